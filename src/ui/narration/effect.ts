@@ -5,6 +5,7 @@ import { SECOND_CLUSTER } from '../../model/outcome.ts';
 import { tellOpenGaps } from '../../model/tell-outcome.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import { say, tell } from '../strings/index.ts';
+import type { Topic } from './trouble.ts';
 
 /** Puts what the engine found a click to have caused into words. */
 
@@ -55,6 +56,18 @@ export function effectWords(experiment: Decided, frame: Frame, circumstances: Ci
   const [retry] = pair.retries;
   if (retry !== undefined) return words.retried(pair.retries.length, retry.withUs, retry.withoutUs);
   return harmlessWords(pair, frame, circumstances);
+}
+
+/** The kinds of trouble that {@link effectWords} tells. A wait that was over at the close is none. */
+export function troublesIn(experiment: Decided): Topic[] {
+  const { waited, waiting, failed } = experiment.pair.with;
+  const service = effectOn(experiment, 'withoutService');
+  const isLagging = experiment.effects.some((each) => each.figure === 'lag' && isWorse(each));
+  const topics: Topic[] = [];
+  if (isWorse(service) && (waited === 0 || waiting + failed > 0)) topics.push('service');
+  if (service === undefined && isLagging) topics.push('delivery');
+  if (isWorse(effectOn(experiment, 'lost'))) topics.push('data');
+  return topics;
 }
 
 function serviceWords(experiment: Decided, frame: Frame, { isMine }: Circumstances): string | null {

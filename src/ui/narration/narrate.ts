@@ -6,7 +6,7 @@ import type { ScenarioCommand, ScenarioDoc } from '../../scenario/document/docum
 import { isImported } from '../../scenario/document/imported.ts';
 import { storeZones } from '../base/lookup.ts';
 import { say, tell, tellStory } from '../strings/index.ts';
-import { withRealIds } from '../subjects/imported.ts';
+import { withRealIds, withRealRegions } from '../subjects/imported.ts';
 import { hasExperiment } from './episode.ts';
 import type { Episode } from './episode.ts';
 import type { Step } from './evidence.ts';
@@ -17,6 +17,7 @@ import { stagingOf } from './staging.ts';
 import { tellEpisode } from './tell-episode.ts';
 import type { Sentence } from './tell-episode.ts';
 import { tellImported } from './tell-imported.ts';
+import { troubleOf } from './trouble.ts';
 
 /** The sentence that announces the followed write comes this long before it. */
 const ANNOUNCED_US = 300_000;
@@ -64,7 +65,10 @@ export function narrate(state: Narrated, frame: Frame | null, now: SimTime): Nar
   if (episode !== null) {
     const told = tellEpisode(episode, experiment, { frame, now, marks });
     const isOver = !episode.isMine && state.commands.every(({ at }) => at <= episode.lastAt);
-    const isWell = lastingTrouble(frame) === null && frame.stores.every(({ health }) => health === 'up');
+    const isWell =
+      troubleOf(frame.outcome) === null &&
+      lastingTrouble(frame) === null &&
+      frame.stores.every(({ health }) => health === 'up');
     if (
       stagingOf(scenario.id).isToldFromTrace &&
       isOver &&
@@ -104,7 +108,8 @@ function ofImported(state: Narrated, scenario: ScenarioDoc, frame: Frame, now: S
     return { at: broken.at, words: say.story.broken(withRealIds(tell(broken.says), scenario)) };
   const news = tellImported(scenario, frame);
   if (episode !== null && isFresh(episode.lastAt)) {
-    const { opening, words } = tellEpisode(episode, experiment, { frame, now, marks });
+    const real = { ...frame, outcome: withRealRegions(frame.outcome, scenario) };
+    const { opening, words } = tellEpisode(episode, experiment, { frame: real, now, marks });
     if (hasExperiment(scenario, episode)) return { at: episode.lastAt, words };
     const done = withRealIds(opening === '' ? words : opening, scenario);
     return { at: episode.lastAt, words: news === null ? done : `${done}${say.story.space}${news.words}` };
@@ -139,7 +144,12 @@ export function writtenCaptions(
 function newsOf(frame: Frame, marks: readonly MarkRow[], now: SimTime, from: SimTime): Sentence | null {
   const broken = marks.find(({ kind, at }) => kind === 'violation' && at <= now);
   if (broken !== undefined) return { at: broken.at, words: say.story.broken(tell(broken.says)) };
-  const words = recoveryWords(frame) ?? lastingTrouble(frame) ?? passingTrouble(frame);
+  const words =
+    recoveryWords(frame) ??
+    lastingTrouble(frame) ??
+    passingTrouble(frame) ??
+    troubleOf(frame.outcome)?.words ??
+    null;
   return words === null ? null : { at: Math.max(0, from), words };
 }
 

@@ -9,7 +9,7 @@ import { regionsById } from '../base/lookup.ts';
 import { withZoneNames, zoneName } from '../base/zone-name.ts';
 import { say, tell } from '../strings/index.ts';
 import type { Decided } from './effect.ts';
-import { effectWords, isDecided, isView, isWorse } from './effect.ts';
+import { effectWords, isDecided, isView, isWorse, troublesIn } from './effect.ts';
 import type { Episode } from './episode.ts';
 import { hasHappened } from './evidence.ts';
 import type { Evidence, Step } from './evidence.ts';
@@ -19,17 +19,27 @@ import { narrationOf } from './narration.ts';
 import { electionOf, ledBy } from './outage-steps.ts';
 import { cancellationOf } from './region-steps.ts';
 import { lastingTrouble, passingTrouble, recoveryWords } from './situation.ts';
+import { troubleOf } from './trouble.ts';
+import type { Topic } from './trouble.ts';
 
 /** After a disaster, these are part of it and get no sentence of their own. */
 const OF_A_DISASTER: ReadonlySet<ActionKind> = new Set(['disaster', 'switchover', 'recover', 'restore']);
 /** A sentence lists this many actions, and counts more. */
 const ACTIONS_MAX = 3;
 
+/** A sentence about what is wrong right now needs no second one, unless a promise is broken. */
+const PRESENT: readonly Topic[] = ['service', 'delivery', 'data'];
+
 export interface Sentence {
   /** Since when it has been the sentence, as far as that is known. */
   readonly at: SimTime;
   /** With the markup of `markup.ts`. */
   readonly words: string;
+}
+
+interface Draft extends Sentence {
+  /** The kinds of trouble that it has told. */
+  readonly tells: readonly Topic[];
 }
 
 export interface ToldEpisode extends Sentence {
@@ -61,15 +71,25 @@ export function tellEpisode(
   // The figures are those of the close only once they were asked for at or after it.
   const isClosed = moment.now >= closedAt && isDecided(experiment) && experiment.without.to === closedAt;
   const opening = openingOf(episode, told);
-  const { at, words } = sentenceOf(episode, told, opening, moment, isClosed);
+  const draft = sentenceOf(episode, told, opening, moment, isClosed);
   return {
-    at,
-    words,
+    at: draft.at,
+    words: withTrouble(draft, episode.isMine ? draft.words : opening, moment.frame),
     opening,
     steps: last.steps.filter((step) => !isClosed || step.at !== null),
     highlights: Object.assign({}, ...told.map(({ command, evidence }) => highlightsOf(command, evidence))),
     isClosed,
   };
+}
+
+/** Trouble stays the news, whatever is done later. It follows `lead`, unless the draft has told it. */
+function withTrouble({ words, tells }: Draft, lead: string, { outcome }: Frame): string {
+  const trouble = troubleOf(outcome);
+  return trouble === null || tells.includes(trouble.topic) ? words : joined(lead, trouble.words);
+}
+
+function joined(first: string, second: string): string {
+  return [first, second].filter((part) => part !== '').join(say.story.space);
 }
 
 type ToldCommand = ReturnType<typeof tellCommand>;
@@ -108,12 +128,13 @@ function sentenceOf(
   opening: string,
   { frame, now, marks }: Moment,
   isClosed: boolean,
-): Sentence {
+): Draft {
   const last = must(told.at(-1), 'a command of an episode');
   const { evidence, reply } = last;
-  const then = (at: SimTime, words: string | null): Sentence => ({
+  const then = (at: SimTime, words: string, tells: readonly Topic[] = []): Draft => ({
     at,
-    words: [opening, words ?? ''].filter((part) => part !== '').join(say.story.space),
+    words: joined(opening, words),
+    tells,
   });
 
   // A script goes on after a promise was broken, but that stays the news. A visitor's later click gets its own answer.
@@ -122,13 +143,14 @@ function sentenceOf(
   );
   if (broken !== undefined) {
     const words = say.story.broken(tell(broken.says));
-    return episode.isMine ? then(broken.at, words) : { at: broken.at, words };
+    const tells = ['promise', ...PRESENT] as const;
+    return episode.isMine ? then(broken.at, words, tells) : { at: broken.at, words, tells };
   }
   if (last.refusal !== null) return then(evidence.at, say.story.refused(last.refusal));
   const recovery = recoveryOf(told, frame);
   const isFailure = hasHappened(reply, evidence) && last.command.do !== 'restore';
   if (recovery !== null && isOfDisaster(episode) && !isFailure)
-    return { at: recoveredAt(frame), words: recovery };
+    return { at: recoveredAt(frame), words: recovery, tells: PRESENT };
   const cancelled = cancellationOf(evidence);
   if (hasHappened(cancelled, evidence)) return then(cancelled.at, say.story.gaveUp(tell(cancelled.reason)));
   const lasting = recovery === null ? lastingTrouble(frame) : null;
@@ -137,10 +159,13 @@ function sentenceOf(
     (each) => isWorse(each) && (each.figure === 'withoutService' || isView(frame, each)),
   );
   if (hasHappened(reply, evidence) && isCostly !== true) return then(reply.at, reply.words);
-  if (closed !== null) return then(closed.closedAt ?? now, closingWords(told, closed, lasting));
-  if (lasting !== null) return then(evidence.at, lasting);
-  const { at, words } = meanwhile(last, recovery !== null);
-  return then(at, words);
+  if (closed !== null) {
+    const words = closingWords(told, closed, lasting);
+    return then(closed.closedAt ?? now, words, words === lasting ? PRESENT : troublesIn(closed));
+  }
+  if (lasting !== null) return then(evidence.at, lasting, PRESENT);
+  const { at, words, tells } = meanwhile(last, recovery !== null);
+  return then(at, words, tells);
 }
 
 /** The frame has a disaster's figures only from its next sample on. */
@@ -168,7 +193,7 @@ function closingWords(told: readonly ToldCommand[], experiment: Decided, lasting
 }
 
 /** What is happening while the experiment is still open. */
-function meanwhile(last: ToldCommand, isRecovering: boolean): { at: SimTime; words: string | null } {
+function meanwhile(last: ToldCommand, isRecovering: boolean): Draft {
   const { command, evidence } = last;
   const { frame, now } = evidence;
   const election = 'region' in command ? null : electionOf(evidence);
@@ -178,11 +203,14 @@ function meanwhile(last: ToldCommand, isRecovering: boolean): { at: SimTime; wor
     return {
       at: election.from,
       words: say.story.vote(store, region, Math.floor(voters / 2) + 1, voters, at <= now),
+      tells: ['service'],
     };
   }
   const process = 'process' in command ? command.process : null;
   const trouble = isRecovering ? null : passingTrouble(frame, process);
-  return { at: evidence.at, words: trouble ?? ledNothing(last) };
+  return trouble === null
+    ? { at: evidence.at, words: ledNothing(last) ?? '', tells: [] }
+    : { at: evidence.at, words: trouble, tells: PRESENT };
 }
 
 /** TiKV puts a merge off while a follower is far behind, as the one on a dead store soon is. */

@@ -19,6 +19,7 @@ import {
 } from '../subjects/imported.ts';
 import { pdTrouble } from './situation.ts';
 import type { Sentence } from './tell-episode.ts';
+import { troubleOf } from './trouble.ts';
 
 /** A sentence names this many stores, and counts more. */
 const NAMES_MAX = 3;
@@ -40,6 +41,8 @@ export function tellImported(scenario: ScenarioDoc, frame: Frame): Sentence | nu
     tellOutage(scenario, frame, counts, change !== null),
     change,
     change === null ? pdTrouble(frame) : null,
+    // A stall is the outage.
+    frame.outcome.service.stalled ? null : (troubleOf(frame.outcome)?.words ?? null),
   ];
   const words = parts.filter((part) => part !== null).join(say.story.space);
   const { since = 0, until = null } = counts.outage ?? {};

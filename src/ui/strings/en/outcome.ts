@@ -19,6 +19,18 @@ export const outcome = {
     withoutService: (ms: number, ofMs: number) => `Time without service: ${span(ms)} of ${span(ofMs)}.`,
     noDelivery: 'No changefeed or view is running.',
     allJudged: 'Nothing was left out.',
+    troubles: {
+      broken: 'A promise has been broken.',
+      clientStopped: (sinceMs: number) => `A client has been stopped since ${span(sinceMs)}.`,
+      stalled: (sinceMs: number, isAll: boolean) =>
+        `${isAll ? 'Writes' : 'Some writes'} have had no service since ${span(sinceMs)}.`,
+      failed: (writes: number) =>
+        `${writes === 1 ? 'One write has' : `${count(writes)} writes have`} failed or timed out.`,
+      changefeedBehind: (id: string) => `Changefeed ${id} has fallen behind.`,
+      changefeedFailed: (id: string) => `Changefeed ${id} has failed.`,
+      views: (views: number) =>
+        `${views === 1 ? 'One view has' : `${count(views)} views have`} fallen behind.`,
+    },
     atRest: 'At rest: nothing is on its way.',
     notAtRest: 'Not at rest: this can still change.',
     toChecks: 'Show the checks',

@@ -1,0 +1,35 @@
+import { expect, test } from 'vitest';
+import { changed } from './engine/outcome/testing.ts';
+import { engineOf, storyOf } from './engine/testing.ts';
+import { US_PER_S } from './model/time.ts';
+import { toldOf } from './ui/narration/testing.ts';
+
+const STORY = storyOf('first-light');
+
+function toldAt(seconds: number, script: readonly string[]) {
+  const engine = engineOf(changed(STORY, script));
+  engine.advance(seconds * US_PER_S);
+  return [engine.frame().outcome.result, toldOf(engine, STORY).plain];
+}
+
+test.each([
+  [['3s kill process=client-1'], 'A client has been stopped since 3.0 s.'],
+  [
+    ['3s fault id=a fault=stall-disk process=store-1', '3s fault id=b fault=stall-disk process=store-2'],
+    'writes have had no service since 3.',
+  ],
+  [['3s pauseChangefeed changefeed=cf-1'], 'While cf-1 is paused'],
+  [['3s fault id=f fault=stall-disk process=r-store-101'], 'Changefeed cf-1 has fallen behind.'],
+])('the script’s next step does not hide trouble: %j', (script, words) => {
+  expect(toldAt(12, script)).toEqual(['degraded', expect.stringContaining(words)]);
+});
+
+test('a harmless click gets its answer, and the trouble follows it', () => {
+  const [, sentence] = toldAt(7.5, ['1s pauseChangefeed changefeed=cf-1', '5s get key=a']);
+  expect(sentence).toMatch(/^You .*\. While cf-1 is paused, its checkpoint stands still\.$/);
+});
+
+test('trouble that the answer to a click has told is not told twice', () => {
+  const [, sentence] = toldAt(8, ['1s kill process=client-1']);
+  expect(sentence?.match(/has been stopped/g)).toHaveLength(1);
+});

@@ -1,0 +1,55 @@
+import type { Outcome } from '../../model/outcome.ts';
+import { isStuck } from '../../model/outcome.ts';
+import { say, tell } from '../strings/index.ts';
+
+export type Topic = 'promise' | 'service' | 'delivery' | 'data';
+
+export interface Trouble {
+  readonly topic: Topic;
+  readonly words: string;
+}
+
+/**
+ * The gravest reason why a run is broken or degraded; null if it is neither. It has no age and no lag, which would change with every
+ * frame, and be read aloud each time.
+ */
+export function troubleOf(outcome: Outcome): Trouble | null {
+  if (outcome.result === 'broken') return { topic: 'promise', words: say.outcome.troubles.broken };
+  if (outcome.result !== 'degraded') return null;
+  const { failed, failedReads } = outcome.service;
+  const found: readonly (readonly [Topic, string | null])[] = [
+    ['service', stallWords(outcome)],
+    ['delivery', deliveryWords(outcome)],
+    ['data', damageWords(outcome)],
+    ['service', failed > 0 ? say.outcome.troubles.failed(failed) : null],
+    ['service', failedReads > 0 ? tell(['outcome.reads-failed', failedReads]) : null],
+  ];
+  for (const [topic, words] of found) if (words !== null) return { topic, words };
+  return null;
+}
+
+function stallWords({ service: { stalled, gaps, blockedThreads } }: Outcome): string | null {
+  const words = say.outcome.troubles;
+  const oldest = gaps.find(({ untilMs }) => untilMs === null);
+  if (!stalled || oldest === undefined)
+    return blockedThreads > 0 ? tell(['outcome.blocked', blockedThreads]) : null;
+  return oldest.cause === 'client'
+    ? words.clientStopped(oldest.fromMs)
+    : words.stalled(oldest.fromMs, oldest.regions.length === 0);
+}
+
+function deliveryWords({ delivery }: Outcome): string | null {
+  const words = say.outcome.troubles;
+  const wrong = delivery.find((each) => each.wrong > 0);
+  if (wrong !== undefined) return tell(['outcome.wrong', ['name.changefeed', wrong.id], wrong.wrong]);
+  const stuck = delivery.filter(isStuck);
+  const changefeed = stuck.find(({ kind }) => kind === 'changefeed');
+  if (changefeed === undefined) return stuck.length === 0 ? null : words.views(stuck.length);
+  const { id, state } = changefeed;
+  if (state === 'stopped') return say.story.situations.changefeedStopped(id);
+  return state === 'failed' ? words.changefeedFailed(id) : words.changefeedBehind(id);
+}
+
+function damageWords({ damage: [first] }: Outcome): string | null {
+  return first === undefined ? null : tell(['outcome.damage', first]);
+}
