@@ -166,16 +166,19 @@ export class DownstreamEquality extends CheckBase {
     this.differing ??= new Set(
       Array.from({ length: this.keys.size }, (_, key) => key).filter((key) => this.differs(key)),
     );
-    const owed = [...this.differing].filter(
-      (key) =>
-        this.inScope(key) && !(this.upstream.isAbsent(key, nowS) && this.downstream.isAbsent(key, nowS)),
-    );
+    const { differing, upstream, downstream } = this;
+    const scopes = this.scopes.all();
+    // One pass without lists: under load a thousand keys differ at every sample.
     return this.scopes.entries().map(([changefeed, scope]) => {
-      const own = owed.filter((key) => scopeHolds(scope, this.keys.keyOf(key)));
       const checkpoint = this.checkpoints.get(changefeed) ?? 0;
-      const isPassed = (key: number) => this.upstream.ts.get(key) <= checkpoint && !this.early.has(key);
-      const wrong = this.isTwoWay ? 0 : own.filter(isPassed).length;
-      return { changefeed, lacking: own.length, wrong };
+      let [lacking, wrong] = [0, 0];
+      for (const key of differing) {
+        if (!scopeHolds(scope, this.keys.keyOf(key)) || !this.inScope(key, scopes)) continue;
+        if (this.hasExpiries && upstream.isAbsent(key, nowS) && downstream.isAbsent(key, nowS)) continue;
+        lacking++;
+        if (upstream.ts.get(key) <= checkpoint && !this.early.has(key)) wrong++;
+      }
+      return { changefeed, lacking, wrong: this.isTwoWay ? 0 : wrong };
     });
   }
 
@@ -408,8 +411,7 @@ export class DownstreamEquality extends CheckBase {
    * A key whose last change is older than the changefeed is nobody's duty, unless it is there all the same
    * and no other changefeed can have left it.
    */
-  private inScope(key: number): boolean {
-    const scopes = this.scopes.all();
+  private inScope(key: number, scopes = this.scopes.all()): boolean {
     if (scopes.length === 0) return true;
     const name = this.keys.keyOf(key);
     const ts = this.upstream.ts.get(key);
