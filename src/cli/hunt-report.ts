@@ -15,7 +15,7 @@ interface Found extends Pick<Find, 'trial' | 'base' | 'control'> {
   readonly atMs: number;
   readonly commands: readonly string[];
   readonly commandsBeforeShrinking: number;
-  /** The checks that the run violates by its end and that a client or a target's reader can see. Null if the hunt was stopped first. */
+  /** The checks that the run violates by its end and that a client or a target's reader can see. Null if the hunt or that run stopped first. */
   readonly noticed: readonly string[] | null;
 }
 

@@ -65,8 +65,8 @@ export interface Played {
   readonly actions: Counts;
   /** How often each rare event happened, such as a merge or a snapshot. */
   readonly paths: Counts;
-  /** Of a job `toEnd`: the violated checks that a client, or the reader of a target, can see. */
-  readonly noticed?: readonly string[];
+  /** Of a job `toEnd`: the violated checks that a client, or the reader of a target, can see. Absent if it was cut short with none. */
+  readonly noticed?: readonly string[] | undefined;
 }
 
 /** A failure means that the cluster cannot be built. */

@@ -33,15 +33,19 @@ function playToEnd({ scenario }: HuntJob): HuntAnswer {
   const built = createEngine({ ...scenario, stopOnViolation: false }, { history: false });
   if (!built.ok) return built;
   const engine = built.value;
+  let isCutShort = false;
   try {
     engine.advance(scenario.untilUs);
   } catch (error) {
     if (!(error instanceof AssertionError)) throw error;
+    isCutShort = true;
   }
-  const { safety } = engine.report().outcome;
+  const { noticed } = engine.report().outcome.safety;
+  // A run that did not reach its end cannot show that nobody would have noticed.
+  const isKnown = noticed.length > 0 || !(isCutShort || engine.state === 'full');
   return ok({
     ...{ scenario, finding: null, control: null, print: engine.print(0), events: engine.events },
-    ...{ refused: [], actions: {}, paths: {}, noticed: safety.noticed },
+    ...{ refused: [], actions: {}, paths: {}, noticed: isKnown ? noticed : undefined },
   });
 }
 
@@ -89,7 +93,6 @@ function replay(given: ScenarioDoc, job: HuntJob): HuntAnswer {
   engine.onRecord = ({ event }) => paths.observe(event);
   const finding = findingOf(engine, job);
   const refused = engine.refusals.map(({ id }) => Number(id.slice(1)) - 1);
-
   return ok({
     scenario: finding === null ? scenario : cut(scenario, finding),
     finding,

@@ -1,0 +1,27 @@
+import { afterEach, expect, test, vi } from 'vitest';
+import { AssertionError } from '../../base/assert.ts';
+import { EngineCore } from '../core.ts';
+import { bare } from '../outcome/testing.ts';
+import { doHuntJob } from './job.ts';
+
+afterEach(() => vi.restoreAllMocks());
+
+function noticedIn(scenario = bare('first-light', 1)) {
+  const played = doHuntJob({
+    scenario,
+    goal: { on: 'violation' },
+    nemesis: false,
+    control: null,
+    toEnd: true,
+  });
+  if (!played.ok) throw new Error(played.error);
+  return played.value.noticed;
+}
+
+test('only a run that reaches its end shows that nobody noticed', () => {
+  expect(noticedIn()).toEqual([]);
+  vi.spyOn(EngineCore.prototype, 'advance').mockImplementation(() => {
+    throw new AssertionError('a store panics');
+  });
+  expect(noticedIn()).toBeUndefined();
+});
