@@ -6,10 +6,10 @@ import { toldOf } from './ui/narration/testing.ts';
 
 const STORY = storyOf('first-light');
 
-function toldAt(seconds: number, script: readonly string[]) {
-  const engine = engineOf(changed(STORY, script));
+function toldAt(seconds: number, script: readonly string[], story = STORY) {
+  const engine = engineOf(changed(story, script));
   engine.advance(seconds * US_PER_S);
-  return [engine.frame().outcome.result, toldOf(engine, STORY).plain];
+  return [engine.frame().outcome.result, toldOf(engine, story).plain];
 }
 
 test.each([
@@ -32,4 +32,19 @@ test('a harmless click gets its answer, and the trouble follows it', () => {
 test('trouble that the answer to a click has told is not told twice', () => {
   const [, sentence] = toldAt(8, ['1s kill process=client-1']);
   expect(sentence?.match(/has been stopped/g)).toHaveLength(1);
+});
+
+test('no write is said to wait while the client is dead', () => {
+  const [, sentence] = toldAt(13.5, ['1s kill process=client-1', '5s reroll salt=1'], {
+    ...STORY,
+    commands: [],
+  });
+  expect(sentence).toMatch(/No write was there to notice\. A client has been stopped since 1\.0 s\.$/);
+});
+
+test('views that were behind already are not said to have kept up', () => {
+  const story = { ...storyOf('ckpt-whole-way'), commands: [], untilUs: 20 * US_PER_S };
+  const [, sentence] = toldAt(18, ['1s pause process=mv-compute-1', '9s reroll salt=1'], story);
+  expect(sentence).toMatch(/views have fallen behind\.$/);
+  expect(sentence).not.toContain('no view');
 });

@@ -1,7 +1,7 @@
 import type { ExperimentState, Figures, Pair } from '../../model/experiment.ts';
 import type { Frame } from '../../model/frame.ts';
 import type { Effect } from '../../model/outcome.ts';
-import { SECOND_CLUSTER } from '../../model/outcome.ts';
+import { isStuck, SECOND_CLUSTER } from '../../model/outcome.ts';
 import { tellOpenGaps } from '../../model/tell-outcome.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import { say, tell } from '../strings/index.ts';
@@ -145,10 +145,11 @@ function harmlessWords(
 ): string {
   const words = say.story.effects;
   if (a.waiting > 0 && b.waiting > 0) return words.noDifference(a.waiting);
-  if (a.withoutServiceUs + b.withoutServiceUs > 0)
-    return words.chance(a.withoutServiceUs, b.withoutServiceUs);
+  // A gap need not keep any write waiting: a client that is down sends none.
+  if (a.waited + b.waited > 0) return words.chance(a.withoutServiceUs, b.withoutServiceUs);
   if (differences.length > 0) return words.onlyChance;
-  if (frame.outcome.delivery.some(({ kind }) => kind === 'view')) return words.viewsUnharmed;
+  const views = frame.outcome.delivery.filter(({ kind }) => kind === 'view');
+  if (views.length > 0 && !views.some(isStuck)) return words.viewsUnharmed;
   return a.writes === 0 ? words.noWrites(tookUs) : words.unnoticed(tookUs);
 }
 
