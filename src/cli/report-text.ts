@@ -31,7 +31,6 @@ export function reportText(report: Report): string {
           `${grouped(operations.whileWriting)} of them while writes were in flight`,
       ],
       ['downstream', downstreamText(downstream, report.drained)],
-
       [
         'traffic',
         `${bytesText(traffic.intraAzBytes)} within zones, ${bytesText(traffic.crossAzBytes)} between zones`,

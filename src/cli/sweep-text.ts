@@ -41,7 +41,6 @@ export function summaryText(report: SweepReport): string {
 const WHY: Readonly<Record<Exclude<WhyNotJudged, 'recovery'>, string>> = {
   memory: 'the memory budget stopped the run',
   script: 'commands were left',
-
   idle: 'no check judged anything',
   rest: 'the run did not come to rest',
   check: 'a check could not finish',

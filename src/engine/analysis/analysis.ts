@@ -98,7 +98,6 @@ export class Analysis {
       this.series = new Series();
       this.heat = new Heat();
       this.totals = new Totals();
-
       this.collector = new Collector(hasRawKeys(scenario));
       this.alerts = new Alerts(paceOf(scenario.config).factor);
       this.losses = new Losses(
@@ -113,7 +112,6 @@ export class Analysis {
     this.series = from.series.clone();
     this.heat = from.heat.clone();
     this.totals = from.totals.clone();
-
     this.collector = from.collector.clone();
     this.alerts = from.alerts.clone();
     this.losses = from.losses.clone(basis);

@@ -45,7 +45,6 @@ export function warningsOf(run: Run, { delivery }: Outcome): string[] {
   for (const { id, changefeed } of scenario.cluster.streaming ?? [])
     if (!conductor.changefeeds.has(changefeed))
       warnings.push(`changefeed ${changefeed} was removed, and the views of ${id} get nothing more from it`);
-
   if (run.state === 'full')
     warnings.push(
       `stopped at ${formatMoment(world.now)}: the run holds its budget of ${Math.round(watch.memory.budget / 1_000_000)} MB; it gets further with fewer threads, shorter values or pauses between operations`,

@@ -31,7 +31,6 @@ export class Progress {
   /** The latest timestamp that a client was told. */
   private newestAcked: Ts = TS_ZERO;
   private writesOutstanding = 0;
-
   private jobsOutstanding = 0;
   /** Keys of the first round of puts without an answer; null when nobody waits for that. */
   private firstRound: Set<string> | null;

@@ -45,7 +45,6 @@ export class Watch {
   rehearsal: Rehearsal | null;
   private readonly scenario: ScenarioDoc;
   private readonly forPage: boolean;
-
   /** Sink URIs of changefeeds that do not write to a TiKV cluster: those of the document, and what was changed since. */
   readonly sinks: Map<ChangefeedId, string>;
   /** As last sampled. */

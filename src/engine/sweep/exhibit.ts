@@ -46,9 +46,3 @@ export function exhibitRun(scenario: ScenarioDoc, wanted: readonly string[] = []
     outcome.result === 'degraded' ? tellOutcome(outcome).map((each) => put(each, english)) : null;
   return ok({ violated: [...found], trouble: sentences?.join(' ') ?? null });
 }
-
-/** The same, for whoever wants only the checks. */
-export function violatedIn(scenario: ScenarioDoc, wanted: readonly string[] = []): Result<readonly string[]> {
-  const shown = exhibitRun(scenario, wanted);
-  return shown.ok ? ok(shown.value.violated) : shown;
-}

@@ -3,7 +3,7 @@ import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
 import { RULES, withRule } from '../../scenario/rules/index.ts';
 import { setPaths } from '../../scenario/document/set.ts';
-import { violatedIn } from '../index.ts';
+import { exhibitRun } from '../index.ts';
 
 /**
  * Each protocol rule with a story, on the story's own seed: with the rule the story runs well, without it one of the
@@ -43,9 +43,9 @@ function storyOf(id: string): ScenarioDoc {
 
 /** The checks that a run violates, the whole of it or until one of `wanted`. */
 function violated(scenario: ScenarioDoc, wanted: readonly string[] = []): readonly string[] {
-  const found = violatedIn(scenario, wanted);
+  const found = exhibitRun(scenario, wanted);
   if (!found.ok) throw new Error(found.error);
-  return found.value;
+  return found.value.violated;
 }
 
 function without(scenario: ScenarioDoc, rule: string): ScenarioDoc {

@@ -157,7 +157,6 @@ function Noticed({ shrunk: { finding, noticed } }: { shrunk: NonNullable<Session
 export function DamageCard({ shown: { state, harm, plan } }: { shown: Session }) {
   const words = say.hunt.damage;
   const finding = state.shrunk?.finding;
-
   const says = harm?.says ?? finding?.says ?? null;
   const { goal } = plan;
   const found =
