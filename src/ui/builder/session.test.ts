@@ -28,12 +28,12 @@ test('its own runs are no edits', async () => {
   expect(session.store.getState().undo).toEqual([]);
 });
 
-test('an action that comes while the run is computed is kept', async () => {
-  const { session, controller, actions } = await building();
+test('an action that comes while the run is computed is kept, at the playhead', async () => {
+  const { session, controller } = await building();
   expect(session.store.getState().isRunning).toBe(true);
   await controller.act(KILL);
   await session.settled();
-  expect(actions()).toEqual(['kill']);
+  expect(session.store.getState().drawn?.scenario.commands).toEqual([{ at: 10 * US_PER_S, ...KILL }]);
   expect(session.store.getState().undo).toHaveLength(1);
 });
 

@@ -103,12 +103,14 @@ export class BuilderSession {
 
   /** Makes the same change to the document, which may be an edit ahead of the engine's. */
   private follow(before: Commands, after: Commands): void {
-    const { scenario } = this.store.getState();
+    const { scenario, moment, isRunning } = this.store.getState();
+    // An action is done where the engine stands. On its way that is any moment, while the playhead is shown at the end.
+    const passing = isRunning ? this.page.store.getState().frame?.at : undefined;
+    const added = without(after, before).map((command) =>
+      command.at === passing ? { ...command, at: moment } : command,
+    );
     const kept = without(scenario.commands, without(before, after));
-    const commands = samePlain(scenario.commands, before)
-      ? after
-      : inOrder([...kept, ...without(after, before)]);
-    this.replace({ ...scenario, commands });
+    this.replace({ ...scenario, commands: inOrder([...kept, ...added]) });
   }
 
   private replace(next: ScenarioDoc): void {
