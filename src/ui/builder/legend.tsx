@@ -38,16 +38,11 @@ export function Legend() {
       {figure('slowest', words.slowestWrite)}
       {valuesOf('gap').some((ms) => ms !== null && ms > 0) && figure('gap', words.withoutService)}
       {valuesOf('lag')[0] !== null && figure('lag', words.lag)}
-      {former !== null && (
-        <span data-figure="former">
-          <small>{words.former}</small>
-        </span>
-      )}
     </p>
   );
 }
 
-/** What the last edit changed. The line keeps its place while there is nothing to say. */
+/** What the last edit changed, and the key to the dashed run. The line keeps its place while there is nothing to say. */
 export function Change() {
   const { effects, isRunning, drawn, former } = useBuilder();
   const isTooSoon =
@@ -55,6 +50,7 @@ export function Change() {
   const isKnown = effects !== null && effects !== 'pending' && !isRunning;
   return (
     <p className="builder-change">
+      {former !== null && <span className="builder-former">{say.builder.former}</span>}
       {effects === 'pending' && !isRunning && <span className="builder-note">{say.difference.pending}</span>}
       <span aria-live="polite" data-effects={isKnown ? effects.length : undefined}>
         {isKnown && tellDifference(effects, 'edit', isTooSoon)}
