@@ -42,7 +42,7 @@ export function Legend() {
   );
 }
 
-/** What the last edit changed. The line keeps its place while there is nothing to say. */
+/** What the last edit changed, and the key to the dashed run. The line keeps its place while there is nothing to say. */
 export function Change() {
   const { effects, isRunning, drawn, former } = useBuilder();
   const isTooSoon =
@@ -50,6 +50,7 @@ export function Change() {
   const isKnown = effects !== null && effects !== 'pending' && !isRunning;
   return (
     <p className="builder-change">
+      {former !== null && <span className="builder-former">{say.builder.former}</span>}
       {effects === 'pending' && !isRunning && <span className="builder-note">{say.difference.pending}</span>}
       <span aria-live="polite" data-effects={isKnown ? effects.length : undefined}>
         {isKnown && tellDifference(effects, 'edit', isTooSoon)}
