@@ -60,8 +60,9 @@ const UI_ROWS = [
   ['pictures', 'transport'],
   ['panels', 'streams', 'recovery', 'cluster'],
   ['story'],
-  ['breaking', 'instruments'],
-  ['hunt', 'course', 'builder', 'compare', 'share', 'help'],
+  ['breaking'],
+  ['messages', 'rules', 'compare', 'script', 'servers', 'heat'],
+  ['dock', 'hunt', 'course', 'builder', 'share', 'help'],
   ['shell'],
 ].map((row) => row.map((name) => `${UI}${name}/`));
 

@@ -50,12 +50,7 @@ describe('imports', () => {
       '../../worker/client.ts',
       'src/ui/state/',
     ],
-    [
-      'a story view that sees the instruments',
-      'src/ui/story/a.tsx',
-      '../instruments/b.tsx',
-      'src/ui/story/ sees only',
-    ],
+    ['a story view that sees the dock', 'src/ui/story/a.tsx', '../dock/b.tsx', 'src/ui/story/ sees only'],
     [
       'a feature that sees another one of its row',
       'src/ui/hunt/a.ts',

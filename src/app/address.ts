@@ -5,6 +5,8 @@ import { NO_ORIGIN, NO_VIEWPOINT } from '../scenario/link/viewpoint.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
 import { aStoreDies } from '../scenario/library/a-store-dies.ts';
 import { stagingOf } from '../ui/narration/staging.ts';
+import { RUN } from '../ui/state/screen.ts';
+import type { Screen } from '../ui/state/screen.ts';
 import { say } from '../ui/strings/index.ts';
 import { LIMITS } from '../scenario/document/limits.ts';
 
@@ -13,12 +15,11 @@ export interface Opened {
   readonly viewpoint: Viewpoint;
   /** Plays although it opens at a moment. */
   readonly play?: boolean;
-  /** The chapter of the course that it is; 0: the list of chapters is shown over it. */
+  /** The chapter of the course that it is; 0: the list of chapters, which hides it. */
   readonly chapter?: number;
   /** The rule without which a hunt starts, in front of this run. */
   readonly huntWithout?: string;
-  /** It is a new scenario, and opens in the builder. */
-  readonly isNew?: boolean;
+
   /** Parts of the link that were left out. */
   readonly ignored: readonly string[];
   readonly origin: LinkOrigin;
@@ -44,10 +45,15 @@ export async function readAddress(href: string): Promise<Result<Opened>> {
   return { ok: true, value: { ...about, scenario, viewpoint } };
 }
 
+/** The screen that an address opens, as far as its text alone tells. It is shown while the rest is read. */
+export function firstScreen(hash: string): Screen {
+  if (/^#\/course\/?(?:\?|$)/.test(hash)) return { kind: 'course' };
+  return /^#\/new(?:\?|$)|[?&]edit(?:&|$)/.test(hash) ? { kind: 'builder', from: 'address' } : RUN;
+}
+
 async function readChapter(text: string): Promise<Result<Opened>> {
   const behind = defaultRun();
-  if (text === '')
-    return ok({ ...behind, viewpoint: { ...behind.viewpoint, look: 'story' }, play: false, chapter: 0 });
+  if (text === '') return ok({ ...behind, play: false, chapter: 0 });
   const [{ CHAPTERS }, { libraryDoc }] = await Promise.all([
     import('../ui/course/chapters.ts'),
     import('../scenario/library/index.ts'),
@@ -56,7 +62,7 @@ async function readChapter(text: string): Promise<Result<Opened>> {
   if (scenario === null) return fail(`link: expected a chapter from 1 to ${CHAPTERS.length} after #/course/`);
   return ok({
     ...fresh(scenario),
-    viewpoint: { ...NO_VIEWPOINT, at: stagingOf(scenario.id).opensAt, look: 'story' },
+    viewpoint: { ...NO_VIEWPOINT, at: stagingOf(scenario.id).opensAt },
     chapter: Number(text),
   });
 }
@@ -65,8 +71,7 @@ async function readNew(): Promise<Result<Opened>> {
   const { presetScenario } = await import('../scenario/builder/presets.ts');
   return ok({
     ...fresh(presetScenario('one-city', say.builder.ownTitle)),
-    viewpoint: { ...NO_VIEWPOINT, at: 0, look: 'story' },
-    isNew: true,
+    viewpoint: { ...NO_VIEWPOINT, at: 0, opens: 'edit' },
   });
 }
 
@@ -77,7 +82,7 @@ async function readHunt(id: string): Promise<Result<Opened>> {
   ]);
   const scenario = libraryDoc(ruleById(id)?.story ?? '');
   if (scenario === null) return fail('link: expected a rule such as R-VOTE-LOG-CHECK after #/hunt/');
-  return ok({ ...fresh(scenario), viewpoint: { ...NO_VIEWPOINT, at: 0, look: 'story' }, huntWithout: id });
+  return ok({ ...fresh(scenario), viewpoint: { ...NO_VIEWPOINT, at: 0 }, huntWithout: id });
 }
 
 export function defaultRun(): Opened {

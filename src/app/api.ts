@@ -3,7 +3,7 @@ import { fail, ok } from '../base/result.ts';
 import type { RunCondition } from '../model/condition.ts';
 import type { Moment, RaftideApi, TimedText } from '../model/page-api.ts';
 import { parseDuration } from '../model/time.ts';
-import { say, tellStory } from '../ui/strings/index.ts';
+import { say } from '../ui/strings/index.ts';
 import { parseCondition } from '../ui/state/conditions.ts';
 import { editCommand, openBranch, redo, removeCommand, undo } from '../ui/state/command-edits.ts';
 import type { Page } from '../ui/state/page.ts';
@@ -67,10 +67,7 @@ function playingCalls(page: Page, ready: Promise<true>) {
       if (!loaded.ok) return loaded;
       store.setState({ banner: warningOf(read.value) });
       const { title, untilUs } = store.getState();
-      document.title = say.app.pageTitle(tellStory(read.value.scenario.id, title));
-      const { encodeLink } = await import('../scenario/link/codec.ts');
-      const link = await encodeLink(read.value.scenario, read.value.viewpoint);
-      history.replaceState(null, '', link.ok ? link.value : '#');
+
       return { ok: true, value: { title, untilUs } };
     },
     async play(rate) {

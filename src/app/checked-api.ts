@@ -103,7 +103,7 @@ const SHOWN: Readonly<Record<keyof Showing, true>> = {
   rate: true,
 };
 
-/** Only the names of its fields: `show` checks their values, since what is offered depends on the run. */
+/** Only the names of its fields: `show` checks their values. */
 const showing: Shape<Showing> = (name, input) => {
   const given = someObject(name, input);
   if (!given.ok) return given;

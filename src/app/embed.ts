@@ -1,8 +1,8 @@
 import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
 import { show } from '../model/arguments.ts';
-import { EMBED_PANES } from '../ui/state/panes.ts';
-import type { EmbedPane } from '../ui/state/panes.ts';
+import type { EmbedView } from '../ui/state/tools.ts';
+import { VIEWS } from '../ui/state/tools.ts';
 import { themeNamed } from '../ui/theme/theme.ts';
 import type { Theme } from '../ui/theme/theme.ts';
 import type { UiStore } from '../ui/state/store.ts';
@@ -25,8 +25,7 @@ import type { RaftideApi } from '../model/page-api.ts';
  *       │     ◀──────────────────────────────────────────────│
  */
 export interface EmbedOptions {
-  /** Shown above the timeline. */
-  readonly pane: EmbedPane;
+  readonly pane: EmbedView;
   readonly theme: Theme | null;
 }
 
@@ -34,7 +33,7 @@ export interface EmbedOptions {
 export function embedOptions(search: string): EmbedOptions | null {
   const query = new URLSearchParams(search);
   if (query.get('embed') !== 'v1') return null;
-  const pane = EMBED_PANES.find((id) => id === query.get('view')) ?? 'map';
+  const pane = (['story', ...VIEWS] as const).find((id) => id === query.get('view')) ?? 'map';
   return { pane, theme: themeNamed(query.get('theme')) };
 }
 

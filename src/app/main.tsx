@@ -4,19 +4,19 @@ import { ok } from '../base/result.ts';
 import type { Result } from '../base/result.ts';
 import { samePlain } from '../base/same.ts';
 import { NO_VIEWPOINT } from '../scenario/link/viewpoint.ts';
-import type { Look } from '../scenario/link/viewpoint.ts';
 import { AppShell } from '../ui/shell/app-shell.tsx';
 import { copyText } from '../ui/base/clipboard.ts';
 import { Controller } from '../ui/state/controller.ts';
-import { storedLayout } from '../ui/state/layout.ts';
-import { firstLook, storeLook, withLook } from '../ui/state/look.ts';
-import { openBuilder } from '../ui/state/navigate.ts';
+import { storedDockHeight } from '../ui/state/dock-height.ts';
+import { openBuilder, openHunt } from '../ui/state/navigate.ts';
 import { applyLanguage, applyTheme, makeLink } from '../ui/state/page.ts';
 import type { Page } from '../ui/state/page.ts';
 import { RUN, withHunt } from '../ui/state/screen.ts';
+import type { Screen } from '../ui/state/screen.ts';
 import { createUiStore } from '../ui/state/store.ts';
-import { isStage } from '../ui/state/panes.ts';
-import type { EmbedPane, StageId } from '../ui/state/panes.ts';
+import type { UiState } from '../ui/state/store.ts';
+import type { EmbedView } from '../ui/state/tools.ts';
+import { partOfView, toolOfLink, toolOfView, withTool } from '../ui/state/tools.ts';
 import { say, storedLanguage, tell, tellStory } from '../ui/strings/index.ts';
 import {
   prefersReducedMotion,
@@ -26,12 +26,13 @@ import {
   watchSystemTheme,
 } from '../ui/theme/theme.ts';
 import '../ui/theme/tokens.css';
-import { defaultRun, fresh, readAddress, readFile, warningOf } from './address.ts';
+import { defaultRun, firstScreen, fresh, readAddress, readFile, warningOf } from './address.ts';
 import type { Opened } from './address.ts';
 import { createApi } from './api.ts';
 import { watchDrops } from './drops.ts';
 import { embedOptions, listenToParent } from './embed.ts';
 import { startEngine } from './engine.ts';
+import { AddressBar } from './history.ts';
 import { keptRun, reloadWith, troubleOf } from './troubles.ts';
 
 const OFFLINE_DELAY_MS = 2_000;
@@ -42,15 +43,16 @@ const embedded = embedOptions(location.search);
 const base = location.href.replace(embedded === null ? /#.*$/ : /[?#].*$/, '');
 const choice = embedded?.theme ?? storedChoice();
 const store = createUiStore({
-  ...(embedded === null ? {} : { embed: embedded.pane, stage: stageOf(embedded.pane) }),
+  ...(embedded === null ? { screen: firstScreen(location.hash) } : embedState(embedded.pane)),
   themeChoice: choice,
   theme: resolveTheme(choice),
   reducedMotion: prefersReducedMotion(),
-  layout: storedLayout(),
-  look: startingLook(),
+  dockPx: storedDockHeight(),
 });
 const engine = startEngine((error) => void crashed(error));
 const controller = new Controller(engine, store, undefined, (error) => void crashed(error));
+
+const address = new AddressBar(store, (more) => makeLink(engine, store, '', more));
 
 const page: Page = {
   store,
@@ -68,23 +70,17 @@ const page: Page = {
       controller.toast('problem', link.error);
       return;
     }
-    rememberAddress(link.value);
+    if (given === null) await address.remember();
     if (await copyText(link.value)) controller.toast('info', say.header.copied);
     else controller.toast('problem', `${say.errors.clipboard} ${link.value}`);
   },
-  async rememberRun() {
-    const link = await page.link();
-    if (link.ok) rememberAddress(link.value);
-  },
   async openDocument(scenario, viewpoint = NO_VIEWPOINT, play = false) {
-    store.setState({ banner: '', dialog: null });
-    await open({ ...fresh(scenario), viewpoint, play });
+    await openAnother({ ...fresh(scenario), viewpoint, play });
   },
   async openFile(file) {
     const run = await readFile(file);
     if (!run.ok) return run;
-    store.setState({ banner: '', dialog: null });
-    await open(run.value);
+    await openAnother(run.value);
     return { ok: true, value: true };
   },
   async oneFile() {
@@ -97,11 +93,6 @@ const page: Page = {
       return { ok: false, error: error instanceof Error ? error.message : String(error) };
     }
   },
-  setLook(look) {
-    store.setState({ look });
-    storeLook(look);
-    controller.refresh();
-  },
   setTheme: (next) => applyTheme(store, next, true),
   setLanguage: (language) => applyLanguage(store, language, true),
   restart: () => void restart(),
@@ -110,8 +101,8 @@ const page: Page = {
 
 /** A chapter in which nothing was done is shared as the chapter, not as its run. */
 function chapterFragment(): Result<string> | null {
-  const { screen, commands, scenario, look } = store.getState();
-  if (screen.kind !== 'chapter' || look !== 'story') return null;
+  const { screen, commands, scenario, tool } = store.getState();
+  if (screen.kind !== 'chapter' || tool !== null) return null;
   return samePlain(commands, scenario?.commands) ? ok(`#/course/${screen.number}`) : null;
 }
 
@@ -119,73 +110,88 @@ function withBase(fragment: Result<string>): Result<string> {
   return fragment.ok ? ok(`${base}${fragment.value}`) : fragment;
 }
 
-function startingLook(): Look {
-  if (embedded === null) return firstLook(location.hash);
-  return embedded.pane === 'story' ? 'story' : 'instruments';
+function embedState(view: EmbedView): Partial<UiState> {
+  return { embed: view, showsPlainStage: partOfView(view) !== null, ...withTool(toolOfView(view)) };
 }
 
-/** The tide and the chart are drawn beside the stage; the others are the stage. */
-function stageOf(pane: EmbedPane): StageId {
-  return isStage(pane) ? pane : 'map';
-}
-
-/** The address shows the copied link without opening it again. */
-function rememberAddress(link: string): void {
-  history.replaceState(null, '', link);
+function screenOf({ huntWithout, chapter, viewpoint }: Opened): Screen {
+  if (huntWithout !== undefined) return withHunt(RUN, { rule: huntWithout });
+  if (chapter === 0) return { kind: 'course' };
+  return viewpoint.opens === 'edit' ? { kind: 'builder', from: 'address' } : RUN;
 }
 
 async function open(run: Opened): Promise<void> {
+  const { scenario, viewpoint, chapter } = run;
   // A link with a moment shows that moment; a story begins to play.
-  const play = run.viewpoint.at === null || run.play === true;
+  const play = viewpoint.at === null || run.play === true;
+  const screen = screenOf(run);
   store.setState({
-    screen: run.huntWithout === undefined ? RUN : withHunt(RUN, { rule: run.huntWithout }),
+    screen,
     holdAt: null,
     huntLeft: null,
-    ...(run.chapter === undefined ? {} : { dialog: null }),
+    ...(chapter === undefined || chapter === 0 ? {} : { dialog: null }),
   });
-  const loaded = await controller.load(run.scenario, { ...run.viewpoint, play }, run.origin);
+  const loaded = await controller.load(scenario, { ...viewpoint, play }, run.origin);
   if (!loaded.ok) {
     // A crash is said by itself.
-    if (store.getState().crash === null) store.setState({ banner: tell(loaded.error) });
+    if (store.getState().crash === null) store.setState({ banner: tell(loaded.error), screen: RUN });
     return;
   }
-  // A chapter starts its story itself, once it holds the playhead at its question.
-  if (run.chapter === 0) store.setState({ dialog: 'stories' });
-  else if (run.chapter !== undefined)
-    store.setState({ screen: { kind: 'chapter', number: run.chapter, brokenRule: null } });
-  if (run.isNew === true) openBuilder(store, 'open-run');
-  const { versus } = run.viewpoint;
-  if (versus !== undefined) store.setState({ compared: versus, dialog: 'compare' });
-  document.title = say.app.pageTitle(tellStory(run.scenario.id, store.getState().title));
+  // The visitor may have gone elsewhere while the run was computed.
+  if (store.getState().screen === screen && store.getState().scenario === scenario) enter(run);
   const warning = warningOf(run);
   if (warning !== '') store.setState({ banner: warning });
+  // The address bar may still show the link with the secret, ready to be passed on.
   if (run.droppedSecrets !== undefined) {
-    // The address bar may still show the link with the secret, ready to be passed on.
-    const link = await page.link();
-    rememberAddress(link.ok ? link.value : '#');
+    history.replaceState(null, '', '#');
+    await address.remember();
   }
+}
+
+/** These screens begin with a run that stands at its moment. A chapter plays it itself, up to its question. */
+function enter({ scenario, viewpoint: { opens }, chapter = 0 }: Opened): void {
+  if (chapter > 0) store.setState({ screen: { kind: 'chapter', number: chapter, brokenRule: null } });
+  else if (opens === 'edit') openBuilder(store, 'open-run');
+  else if (opens === 'hunt') openHunt(store, { scenario });
+}
+
+/** Opens a run that no address has named. An embed must not add to the history of its host. */
+async function openAnother(run: Opened, fragment: string | null = null): Promise<void> {
+  const opening = () => {
+    store.setState({ banner: '', dialog: null, compared: '' });
+    return open(run);
+  };
+  await address.open(opening, embedded === null ? (fragment ?? location.href) : null);
+  if (fragment === null) await address.remember();
 }
 
 async function openStory(id: string): Promise<void> {
   const { libraryDoc } = await import('../scenario/library/index.ts');
   const scenario = libraryDoc(id);
-  if (scenario === null) return;
-  history.pushState(null, '', `${base}${withLook(`#/${id}`, store.getState().look)}`);
-  store.setState({ banner: '' });
-  await open(fresh(scenario));
+  const { tool } = store.getState();
+  if (scenario !== null)
+    await openAnother(fresh(scenario), tool === null ? `#/${id}` : `#/${id}?tool=${tool}`);
 }
 
 async function openAddress(): Promise<void> {
-  const run = await readAddress(location.href);
-  if (run.ok) {
-    // An embed shows the pane that its host asked for.
-    const look = embedded === null ? run.value.viewpoint.look : undefined;
-    store.setState({ banner: '', ...(look === undefined ? {} : { look }) });
-    await open(run.value);
+  const { href } = location;
+  const run = await readAddress(href);
+  // Back was pressed again meanwhile.
+  if (href !== location.href) return;
+  if (!run.ok) {
+    await open(defaultRun());
+    store.setState({ banner: say.errors.badLink(run.error) });
     return;
   }
-  await open(defaultRun());
-  store.setState({ banner: say.errors.badLink(run.error) });
+  const { viewpoint } = run.value;
+  store.setState(({ lastTool }) => ({
+    banner: '',
+    dialog: null,
+    compared: viewpoint.versus ?? '',
+    // An embed shows what its host asked for.
+    ...(embedded === null ? withTool(toolOfLink(viewpoint, lastTool)) : {}),
+  }));
+  await open(run.value);
 }
 
 /** A fresh worker with the run as it last stood, at the newest keyframe before the crash. */
@@ -230,11 +236,11 @@ async function crashed(error: unknown): Promise<void> {
 applyTheme(store, choice, false);
 watchSystemTheme(() => applyTheme(store, store.getState().themeChoice, false));
 watchReducedMotion((reducedMotion) => store.setState({ reducedMotion }));
-// The address keeps up with the look, so that a reload or a copy of the address bar opens the same one.
-store.subscribe(({ look }, before) => {
-  if (look !== before.look && location.hash.length > 2) rememberAddress(withLook(location.hash, look));
+store.subscribe(({ scenario, title }, before) => {
+  if (scenario !== before.scenario) document.title = say.app.pageTitle(tellStory(scenario?.id, title));
 });
-window.addEventListener('hashchange', () => void openAddress());
+if (embedded === null) address.follow();
+window.addEventListener('hashchange', () => void address.open(openAddress));
 window.addEventListener('unhandledrejection', (event) => {
   if (troubleOf(String(event.reason)) !== 'unfetched') return;
   event.preventDefault();
@@ -243,7 +249,7 @@ window.addEventListener('unhandledrejection', (event) => {
 
 const ready = applyLanguage(store, storedLanguage(), false)
   .then(keptRun)
-  .then((kept) => (kept === null ? openAddress() : open(kept)))
+  .then((kept) => address.open(() => (kept === null ? openAddress() : open(kept))))
   .catch(crashed)
   .then((): true => true);
 // The skeleton in index.html outlines the first story, so it stays until that plays. Anything else draws itself at once.

@@ -6,11 +6,10 @@ import type { SimTime } from '../model/time.ts';
 import { LOOKS } from '../scenario/link/viewpoint.ts';
 import { applyTheme } from '../ui/state/page.ts';
 import type { Page } from '../ui/state/page.ts';
-import { showPane } from '../ui/state/show-pane.ts';
 import type { UiState } from '../ui/state/store.ts';
-import { offeredOf, PANES } from '../ui/state/panes.ts';
 import { plainOf } from '../ui/narration/markup.ts';
 import { narrate } from '../ui/narration/narrate.ts';
+import { showView, toggleDock, VIEWS } from '../ui/state/tools.ts';
 import { say } from '../ui/strings/index.ts';
 import { THEME_CHOICES } from '../ui/theme/theme.ts';
 
@@ -19,7 +18,7 @@ import { THEME_CHOICES } from '../ui/theme/theme.ts';
 /** A script's choices are not the visitor's, so none is stored. One bad field changes nothing. */
 export function show({ store, controller }: Page, wanted: Showing): Result<true> {
   const { look, theme, view: pane, caption, rate } = wanted;
-  const lists = { look: LOOKS, theme: THEME_CHOICES, view: offeredOf(PANES, store.getState().scenario) };
+  const lists = { look: LOOKS, theme: THEME_CHOICES, view: VIEWS };
   for (const name of ['look', 'theme', 'view'] as const) {
     const value = wanted[name];
     if (value !== undefined && !lists[name].some((each) => each === value))
@@ -29,9 +28,9 @@ export function show({ store, controller }: Page, wanted: Showing): Result<true>
   if (rate !== undefined && !(Number.isFinite(rate) && rate > 0))
     return fail(`rate: expected a number above 0, got ${String(rate)}`);
 
-  if (look !== undefined) store.setState({ look });
+  if (look !== undefined && (look === 'story') !== (store.getState().tool === null)) toggleDock(controller);
   if (theme !== undefined) applyTheme(store, theme, false);
-  if (pane !== undefined) showPane(controller, pane);
+  if (pane !== undefined) showView(controller, pane);
   if (caption !== undefined) store.setState({ ownCaption: caption });
   if (rate !== undefined) controller.setRate(rate);
   controller.refresh();

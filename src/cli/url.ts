@@ -3,7 +3,7 @@ import { fail, ok } from '../base/result.ts';
 import { baseOf } from '../headless/release.ts';
 import { formatMoment } from '../model/time.ts';
 import { encodeLink } from '../scenario/link/codec.ts';
-import { isLook, SELECTION } from '../scenario/link/viewpoint.ts';
+import { isLook, isTool, SELECTION, TOOLS } from '../scenario/link/viewpoint.ts';
 import type { Args } from './args.ts';
 import type { Command } from './command.ts';
 import { EXIT_OK } from './command.ts';
@@ -21,7 +21,8 @@ export const URL_COMMAND: Command = {
     ...ONE_RUN_FLAGS,
     '--at': { value: 'TIME', about: 'Open the page at this simulated time, such as 12.5s.' },
     '--sel': { value: 'KIND:ID', about: 'Open the page with this selected, such as region:3.' },
-    '--look': { value: 'LOOK', about: 'Open the page in this look: story or instruments.' },
+    '--look': { value: 'LOOK', about: 'Open the page with its dock closed (story) or open (instruments).' },
+    '--tool': { value: 'TOOL', about: 'Open the page with this tool, such as log or messages.' },
     '--base': BASE_FLAG,
   },
   example: "url first-light --do 'at=5s splitRegion region=4' --at 6s",
@@ -40,7 +41,14 @@ async function url(args: Args, io: Io, parts: Parts): Promise<Result<number>> {
   const look = args.value('--look');
   if (look !== null && !isLook(look))
     return fail(`--look: expected story or instruments, got ${JSON.stringify(look)}`);
-  const { scenario, viewpoint } = source.value;
+  const tool = args.value('--tool');
+  if (tool !== null && !isTool(tool))
+    return fail(`--tool: expected one of ${TOOLS.join(', ')}, got ${JSON.stringify(tool)}`);
+  const {
+    scenario,
+    viewpoint: { tool: linked, ...viewpoint },
+  } = source.value;
+  const opened = tool ?? (look === 'story' ? undefined : linked);
   const moment = at.value ?? viewpoint.at;
   if (moment !== null && moment > scenario.untilUs)
     io.err(
@@ -53,6 +61,7 @@ async function url(args: Args, io: Io, parts: Parts): Promise<Result<number>> {
       at: moment,
       selection: selection ?? viewpoint.selection,
       ...(look === null ? {} : { look }),
+      ...(opened === undefined ? {} : { tool: opened }),
     },
     printOf(scenario, moment, parts),
   );

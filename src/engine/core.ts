@@ -376,11 +376,11 @@ export class EngineCore implements Omit<
     return new WriteFollower(this.copyAt(Math.min(from, this.newestAt)), this.past.journal, from, region);
   }
 
-  spaceTime(from: SimTime, to: SimTime): SpaceTime {
+  spaceTime(from: SimTime, to: SimTime, region: RegionId = 0): SpaceTime {
     const { history } = this;
     if (history === null) throw new AssertionError('an engine without history cannot draw the past');
     const copy = this.givenUp(history.keyframes.nearest(Math.max(0, from - 1), this.document));
-    return spaceTimeOf(copy, Math.max(0, from), to, Math.max(this.newestAt, this.at));
+    return spaceTimeOf(copy, Math.max(0, from), to, Math.max(this.newestAt, this.at), region);
   }
 
   committed(process: ProcessId, since: Followed): Committed | null {

@@ -67,12 +67,14 @@ export interface RaftideApi {
 
 /** What is left out stays as it is. */
 export interface Showing {
+  /** `instruments` opens the dock, and `story` closes it. */
   readonly look?: 'story' | 'instruments';
   readonly theme?: 'system' | 'light' | 'dark' | 'contrast';
-  /** The story view opens the last four in its drawer, and gives way to the instruments for the others. */
+  /** A part of the stage, a board, or a tool of the dock. `spacetime` is Messages. */
   readonly view?:
-    | ('map' | 'spacetime' | 'heat' | 'streams' | 'recovery' | 'tide' | 'latency')
-    | ('inspector' | 'log' | 'checks' | 'console');
+    | ('map' | 'tide' | 'latency' | 'streams' | 'stores' | 'regions')
+    | ('checks' | 'log' | 'messages' | 'spacetime' | 'inspector' | 'rules' | 'variant')
+    | ('script' | 'servers' | 'heat' | 'recovery' | 'console');
   /** Stands in place of the page's sentence, until it is null or another run is opened. */
   readonly caption?: string | null;
   /** Simulated seconds per second. */

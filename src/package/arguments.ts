@@ -10,7 +10,7 @@ import type { SimTime } from '../model/time.ts';
 import { TIMERS_NAMES } from '../model/timers.ts';
 import { LIMITS } from '../scenario/document/limits.ts';
 import { flag, issueLine, oneOf, scalar, text, time, whole } from '../scenario/document/schema-parts.ts';
-import { LOOKS, SELECTION } from '../scenario/link/viewpoint.ts';
+import { LOOKS, SELECTION, TOOLS } from '../scenario/link/viewpoint.ts';
 import { didYouMean } from '../scenario/nearest.ts';
 
 /** The shapes of what programs pass in. Types do not protect a caller in JavaScript, and `NaN` is a number. */
@@ -125,6 +125,9 @@ export const linkViewpoint = v.object({
   selection: v.nullish(selection, null),
   versus: v.exactOptional(text()),
   look: v.exactOptional(oneOf(LOOKS)),
+  tool: v.exactOptional(oneOf(TOOLS)),
+  opens: v.exactOptional(oneOf(['edit', 'hunt'])),
+  clicks: v.exactOptional(v.pipe(v.array(v.pipe(v.number(), v.integer(), v.minValue(0))), v.readonly())),
 });
 
 /** Reads an argument, or says in one line what is wrong with it. */

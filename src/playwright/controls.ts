@@ -35,10 +35,6 @@ export class Controls {
     });
   }
 
-  async isStoryView(): Promise<boolean> {
-    return (await this.page.locator('[data-view="story"]').count()) > 0;
-  }
-
   async click(step: string, target: Locator, button: 'left' | 'right' = 'left'): Promise<void> {
     try {
       await this.pointer.click(target, button);
@@ -52,6 +48,10 @@ export class Controls {
     // A second click would open its menu.
     if ((await thing.getAttribute('aria-pressed')) !== 'true') await this.click(step, thing);
     await this.settle();
+  }
+
+  async hasVerb(id: string): Promise<boolean> {
+    return (await this.page.locator(`[data-verb="${id}"]`).count()) > 0;
   }
 
   async verb(id: string): Promise<Offer> {
@@ -142,7 +142,7 @@ export class Controls {
     throw new DemoError(`${step}: ${JSON.stringify(ref)} names nothing${hint}`);
   }
 
-  /** The two looks name captures differently, and the cluster map has a Region only as its replicas. */
+  /** The stage has a capture as its process and a store by its number, and a narrow Region only as its replicas. */
   private async standIns(ref: EntityRef): Promise<readonly EntityRef[]> {
     const [kind, id = ''] = ref.split(':');
     const frame = await this.raftide.frame();

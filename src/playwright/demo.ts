@@ -75,11 +75,6 @@ export class Demo {
     }
     const shown = await this.raftide.show(wanted);
     if (!shown.ok) throw new DemoError(shown.error);
-    // The instruments are fetched when they are first shown.
-    if (wanted.look === 'instruments')
-      await this.page
-        .locator('[data-caption]:not([data-view="story"] *)')
-        .waitFor({ timeout: this.timeoutMs });
     await this.controls.settle();
   }
 
@@ -246,7 +241,7 @@ export class Demo {
     }
   }
 
-  /** The story view has a button for each verb. The instruments have the same actions in a thing's menu. */
+  /** Clicks the verb's button. Where that has another target or there is none, the thing's menu has the action. */
   private async verb(
     step: string,
     id: string,
@@ -261,7 +256,7 @@ export class Demo {
       );
     await this.raftide.pause();
     await this.controls.closeMenu();
-    if (await this.controls.isStoryView()) {
+    if (await this.controls.hasVerb(id)) {
       for (const ref of things) await this.controls.select(step, ref);
       await this.controls.settle();
       const button = await this.controls.verb(id);
@@ -270,7 +265,7 @@ export class Demo {
     }
     const [ref] = things;
     if (ref === undefined)
-      throw new DemoError(`${step}: the instruments have no button for it, so name the Region or capture`);
+      throw new DemoError(`${step}: this view has no button for it, so name the Region or capture`);
     const offers = (await this.controls.menu(step, ref)).filter(isWanted);
     const offer = offers.find(({ impossible }) => impossible === '') ?? offers[0];
     if (offer !== undefined) return this.take(step, offer, options);
@@ -292,7 +287,7 @@ export class Demo {
     const at = await this.controls.command(step, gesture);
     await this.caption(null);
     if (!wait) {
-      // A click in the story view has started the run.
+      // With the dock closed, the click has started the run.
       await this.raftide.pause();
       await this.raftide.seek(at);
       return this.sentence();

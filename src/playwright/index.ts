@@ -1,3 +1,4 @@
+import { TOOLS } from '../scenario/link/viewpoint.ts';
 import { Demo } from './demo.ts';
 import type { Appearance } from './demo.ts';
 import { DemoError, microseconds } from './errors.ts';
@@ -28,8 +29,14 @@ export async function openDemo(run: string | object, options: DemoOptions = {}):
   try {
     await demo.open(run);
     if (at !== undefined) await demo.seek(at);
-    const asksForInstruments = typeof run === 'string' && /[?&]look=instruments\b/.test(run);
-    await demo.show({ look: asksForInstruments ? 'instruments' : 'story', ...appearance });
+    const link = typeof run === 'string' ? run : '';
+    const view = TOOLS.find((tool) => new RegExp(`[?&]tool=${tool}\\b`).test(link));
+    const look = /[?&]look=instruments\b/.test(link) ? 'instruments' : 'story';
+    await demo.show({
+      look,
+      ...(view === undefined || appearance.look === 'story' ? {} : { view }),
+      ...appearance,
+    });
     return demo;
   } catch (error) {
     await demo.close();

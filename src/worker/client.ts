@@ -85,6 +85,7 @@ class Client implements EngineClient {
   act: Calls['act'] = (...args) => this.change(async () => this.remote.act(...args));
   rewrite: Calls['rewrite'] = (...args) => this.change(async () => this.remote.rewrite(...args));
   inspect: Calls['inspect'] = (...args) => this.call(async () => this.remote.inspect(...args));
+  log: Calls['log'] = (...args) => this.call(async () => this.remote.log(...args));
   trace: Calls['trace'] = (...args) => this.call(async () => this.remote.trace(...args));
   series: Calls['series'] = (...args) => this.call(async () => this.remote.series(...args));
   journal: Calls['journal'] = (...args) => this.call(async () => this.remote.journal(...args));

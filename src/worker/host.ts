@@ -1,6 +1,7 @@
 import { must } from '../base/assert.ts';
 import type { Result } from '../base/result.ts';
 import { ok } from '../base/result.ts';
+import type { TraceFilter } from '../engine/api.ts';
 import { createCore } from '../engine/core.ts';
 import type { EngineCore } from '../engine/core.ts';
 import { Comparison } from '../engine/outcome/comparison.ts';
@@ -9,12 +10,13 @@ import { fetchPartsFor, fetchPartsOf } from '../engine/parts/fetch.ts';
 import type { Action } from '../model/command.ts';
 import type { RunCondition } from '../model/condition.ts';
 import type { Frame } from '../model/frame.ts';
+import { withStageNames } from '../model/log.ts';
 import type { Effect } from '../model/outcome.ts';
 import type { MarkRow } from '../model/series.ts';
 import type { ExperimentSpec, ExperimentState, FollowedWrite } from '../model/experiment.ts';
 import type { RegionId } from '../model/ids.ts';
 import type { SimTime } from '../model/time.ts';
-import type { TraceKind, TraceRecord } from '../model/trace.ts';
+import type { TraceEvent, TraceKind, TraceRecord } from '../model/trace.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../scenario/document/document.ts';
 import type { RunPrint } from '../scenario/link/run-print.ts';
 import type { Drills } from './drills.ts';
@@ -163,12 +165,26 @@ export class EngineHost<F, M> implements EngineCalls<F, M> {
     const found = this.engine.search(filter, describe);
     return { ...found, records: found.records.map((record) => withoutBytes(record, filter.cells === true)) };
   };
+  log: EngineCalls['log'] = async (filter, isFolded) => {
+    const [{ describe }, { everyLine, linesThatMatter }] = await Promise.all([
+      readings(),
+      import('./log-lines.ts'),
+    ]);
+    // A line is found by the ids of its processes, and by their names on the page.
+    const inBothNames = (event: TraceEvent) => `${describe(event)}\n${withStageNames(describe(event))}`;
+    const search = (wanted: TraceFilter) => this.engine.search(wanted, inBothNames);
+    const log = (isFolded ? linesThatMatter : everyLine)(search, filter);
+    return {
+      ...log,
+      lines: log.lines.map(({ record, count }) => ({ record: withoutBytes(record, false), count })),
+    };
+  };
   series: EngineCalls['series'] = async (from, to, points) => this.engine.series(from, to, points);
   journal: EngineCalls['journal'] = async (from, to) => this.engine.journal(from, to);
   delivered: EngineCalls['delivered'] = async (after, favourite) => this.engine.delivered(after, favourite);
   heat: EngineCalls['heat'] = async (from, to, columnsMax, bandsMax) =>
     this.engine.heat(from, to, columnsMax, bandsMax);
-  spaceTime: EngineCalls['spaceTime'] = async (from, to) => this.engine.spaceTime(from, to);
+  spaceTime: EngineCalls['spaceTime'] = async (from, to, region) => this.engine.spaceTime(from, to, region);
   written: EngineCalls['written'] = async () => (await readings()).written(this.engine);
   committed: EngineCalls['committed'] = async (process, since) => this.engine.committed(process, since);
   prospects: EngineCalls['prospects'] = async () => (await this.drilling()).prospects();

@@ -8,6 +8,7 @@ import type { RunCondition } from '../model/condition.ts';
 import type { DrillWay, Prospect, Rehearsal } from '../model/drill.ts';
 import type { Frame } from '../model/frame.ts';
 import type { EntityRef, Inspection } from '../model/inspection.ts';
+import type { LogWindow } from '../model/log.ts';
 import type { Effect } from '../model/outcome.ts';
 import type { MarkRow, SeriesWindow } from '../model/series.ts';
 import type { HeatWindow } from '../model/heat.ts';
@@ -69,6 +70,8 @@ export interface EngineCalls<F = Frame, M = readonly MarkRow[]> {
   rewrite(commands: readonly ScenarioCommand[]): Promise<Result<Changed<F, M>, Refused>>;
   inspect(ref: EntityRef): Promise<Inspection | null>;
   trace(filter: TraceFilter): Promise<TraceWindow>;
+  /** The lines of the page's log: all of them, or folded to what matters. */
+  log(filter: TraceFilter, isFolded: boolean): Promise<LogWindow>;
   /** Series between two moments with at most `points` buckets. */
   series(from: SimTime, to: SimTime, points: number): Promise<SeriesWindow>;
   /** Writes and checkpoints between two moments. */
@@ -92,7 +95,8 @@ export interface EngineCalls<F = Frame, M = readonly MarkRow[]> {
   /** Key space × time between two moments, in at most so many cells. */
   heat(from: SimTime, to: SimTime, columnsMax: number, bandsMax: number): Promise<HeatWindow>;
   /** A piece of the run as a space-time diagram; not beyond what has been computed. */
-  spaceTime(from: SimTime, to: SimTime): Promise<SpaceTime>;
+  /** A batch of Raft messages that has one for `region` is shown as that message. */
+  spaceTime(from: SimTime, to: SimTime, region?: RegionId): Promise<SpaceTime>;
   /** The run up to its newest moment as the text of a file that another tool opens. */
   exportTrace(format: TraceFormat): Promise<Result<string>>;
   /** One run of a hunt, from start to end. It does not touch the loaded run. */

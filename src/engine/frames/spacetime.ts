@@ -1,9 +1,10 @@
+import type { RegionId } from '../../model/ids.ts';
 import type { SpaceTime, SpaceTimeItem, SpaceTimeMessage, SpaceTimeNote } from '../../model/spacetime.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceKind, TraceRecord } from '../../model/trace.ts';
 import type { Delivery, Item } from '../../sim/item.ts';
 import type { World } from '../../sim/world.ts';
-import { familyOf, labelOf, regionOf, shapeOf } from '../servers/flights.ts';
+import { familyOf, labelOf, partFor, regionOf, shapeOf } from '../servers/flights.ts';
 import type { Run } from '../run/run.ts';
 
 /** More than this nobody can read, and a diagram of it would take long to send. */
@@ -51,9 +52,15 @@ const NOTABLE: ReadonlySet<TraceKind> = new Set<TraceKind>([
 
 /**
  * Handles everything in `[from, to]` up to the moment `known` again on `run`, a copy that stands before `from` and is given up afterwards, and
- * writes down what it handles.
+ * writes down what it handles. A batch of Raft messages that has one for `region` is written down as that message.
  */
-export function spaceTimeOf(run: Run, from: SimTime, to: SimTime, known: SimTime): SpaceTime {
+export function spaceTimeOf(
+  run: Run,
+  from: SimTime,
+  to: SimTime,
+  known: SimTime,
+  region: RegionId,
+): SpaceTime {
   if (from > 0 && run.world.now < from) run.advance(from - 1, Infinity);
   const items: SpaceTimeItem[] = [];
   const notes: SpaceTimeNote[] = [];
@@ -67,7 +74,7 @@ export function spaceTimeOf(run: Run, from: SimTime, to: SimTime, known: SimTime
     const dropped = next?.type === 'deliver' && world.doomed(next);
     const { handled } = world;
     if (!run.step()) break;
-    if (next !== null && world.handled > handled) items.push(itemOf(next, world, dropped));
+    if (next !== null && world.handled > handled) items.push(itemOf(next, world, dropped, region));
   }
   const cut = items.length >= SPACETIME_ITEMS_MAX;
   const { world } = run;
@@ -75,17 +82,17 @@ export function spaceTimeOf(run: Run, from: SimTime, to: SimTime, known: SimTime
     from,
     to: cut ? world.now : to,
     items,
-    pending: world.flights().map((flight) => messageOf(flight, world, world.doomed(flight))),
+    pending: world.flights().map((flight) => messageOf(flight, world, world.doomed(flight), region)),
     notes,
     cut,
   };
 }
 
-function itemOf(item: Item, world: World, dropped: boolean): SpaceTimeItem {
+function itemOf(item: Item, world: World, dropped: boolean, region: RegionId): SpaceTimeItem {
   const { seq, cause } = item;
   const common = { seq, cause, at: world.now, process: item.to };
   if (item.type === 'deliver')
-    return { ...common, type: 'message', label: '', message: messageOf(item, world, dropped) };
+    return { ...common, type: 'message', label: '', message: messageOf(item, world, dropped, region) };
   switch (item.type) {
     case 'timer':
       return { ...common, type: 'timer', label: item.timer?.kind ?? '', message: null };
@@ -98,8 +105,9 @@ function itemOf(item: Item, world: World, dropped: boolean): SpaceTimeItem {
   }
 }
 
-function messageOf(flight: Delivery, world: World, dropped: boolean): SpaceTimeMessage {
-  const { seq, cause, from, to, sentAt, dueAt, message } = flight;
+function messageOf(flight: Delivery, world: World, dropped: boolean, region: RegionId): SpaceTimeMessage {
+  const { seq, cause, from, to, sentAt, dueAt } = flight;
+  const message = partFor(flight.message, region);
   return {
     seq,
     cause,

@@ -155,6 +155,14 @@ export function shapeOf(message: Message): FlightShape {
   return error === null || error === '' || error === undefined ? 'accepted' : 'rejected';
 }
 
+/** A raft batch reduced to its messages for `region`. Any other message, and a batch without such, stays as it is. */
+export function partFor(message: Message, region: number): Message {
+  if (message.kind !== 'raft.batch') return message;
+  const batch = message as RaftBatch;
+  const part: RaftBatch = { ...batch, items: batch.items.filter((item) => item.region === region) };
+  return part.items.length === 0 ? message : part;
+}
+
 /** 0 when it is about none, or about several. */
 export function regionOf(message: Message): number {
   if (message.kind === 'raft.batch') {

@@ -52,6 +52,7 @@ export type HeldSentences = {
   'held.region-waits-for-range': [region: RegionId];
   'held.asks-pd-for-regions': [];
   'held.subscribes-again': [];
+  'held.region-without-leader': [region: RegionId];
 };
 
 export type Held = StatementOf<HeldSentences>;
@@ -112,6 +113,7 @@ export const heldWords: WordsFor<HeldSentences> = {
   'held.region-waits-for-range': (region) => `Region ${region} waits for its range`,
   'held.asks-pd-for-regions': 'asking PD for Regions',
   'held.subscribes-again': 'a Region is about to be subscribed again',
+  'held.region-without-leader': (region) => `Region ${region} has no leader`,
 };
 
 function unchanged(stillUs: number): string {

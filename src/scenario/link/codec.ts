@@ -14,8 +14,8 @@ import { LIMITS } from '../document/limits.ts';
 import { fragmentOf } from './pasted.ts';
 import type { RunPrint } from './run-print.ts';
 import { formatPrint, parsePrint } from './run-print.ts';
-import type { LinkOrigin, Viewpoint, Look } from './viewpoint.ts';
-import { isLook, NO_ORIGIN, NO_VIEWPOINT, SELECTION } from './viewpoint.ts';
+import type { LinkOrigin, Viewpoint } from './viewpoint.ts';
+import { isLook, isTool, NO_ORIGIN, NO_VIEWPOINT, SELECTION } from './viewpoint.ts';
 import { didYouMean } from '../nearest.ts';
 import { parseScenario } from '../document/parse.ts';
 import { dropSecrets } from '../document/secrets.ts';
@@ -217,8 +217,7 @@ function readParams(search: string): Result<Params> {
   let seed: number | null = null;
   let at: SimTime | null = null;
   let selection: string | null = null;
-  let versus: string | null = null;
-  let look: Look | null = null;
+  let rest: Partial<Viewpoint> = {};
   let fp = '';
   const ignored: string[] = [];
   for (const [name, value] of splitParams(search)) {
@@ -237,22 +236,26 @@ function readParams(search: string): Result<Params> {
     } else if (name === 'vs') {
       if (value.length > LIMITS.textChars || !/^[\x20-\x7e]*$/.test(value))
         return fail(`link: vs: expected changes such as --off R-SORT, got ${show(value)}`);
-      versus = value;
-    } else if (name === 'look' && isLook(value)) {
-      look = value;
+      rest = { ...rest, versus: value };
     } else if (name === 'fp') {
       fp = value;
     } else {
-      ignored.push(name);
+      const shown = readShown(name, value);
+      if (shown === null) ignored.push(name);
+      else rest = { ...rest, ...shown };
     }
   }
-  const viewpoint = {
-    at,
-    selection,
-    ...(versus === null ? {} : { versus }),
-    ...(look === null ? {} : { look }),
-  };
-  return ok({ seed, viewpoint, fp, ignored });
+  return ok({ seed, viewpoint: { at, selection, ...rest }, fp, ignored });
+}
+
+/** A parameter that only says how the run is shown. Null if it is unknown, or has a value from a later version. */
+function readShown(name: string, value: string): Partial<Viewpoint> | null {
+  if (name === 'look' && isLook(value)) return { look: value };
+  if (name === 'tool' && isTool(value)) return { tool: value };
+  if (name === 'edit' || name === 'hunt') return { opens: name };
+  if (name === 'clicks' && /^\d{1,6}(-\d{1,6})*$/.test(value))
+    return { clicks: value.split('-').map(Number) };
+  return null;
 }
 
 /** `a=1&b` as names with their unescaped values. */
@@ -272,6 +275,11 @@ function viewpointParams(viewpoint: Viewpoint): string[] {
     ...(viewpoint.selection === null ? [] : [`sel=${viewpoint.selection}`]),
     ...(viewpoint.versus === undefined ? [] : [`vs=${escapeParam(withoutSecretsInText(viewpoint.versus))}`]),
     ...(viewpoint.look === undefined ? [] : [`look=${viewpoint.look}`]),
+    ...(viewpoint.tool === undefined ? [] : [`tool=${viewpoint.tool}`]),
+    ...(viewpoint.clicks === undefined || viewpoint.clicks.length === 0
+      ? []
+      : [`clicks=${viewpoint.clicks.join('-')}`]),
+    ...(viewpoint.opens === undefined ? [] : [viewpoint.opens]),
   ];
 }
 

@@ -2,12 +2,32 @@ import type { EntityRef } from '../../model/inspection.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { RunPrint } from './run-print.ts';
 
-/** The page's two looks: the story view, or all instruments. */
+/** What `look=` says: the dock is closed (`story`) or open (`instruments`). */
 export const LOOKS = ['story', 'instruments'] as const;
 export type Look = (typeof LOOKS)[number];
 
 export function isLook(text: string | null): text is Look {
   return LOOKS.some((look) => look === text);
+}
+
+/** The tools of the dock, in the order of their tabs. */
+export const TOOLS = [
+  'checks',
+  'log',
+  'messages',
+  'inspector',
+  'rules',
+  'variant',
+  'script',
+  'servers',
+  'heat',
+  'recovery',
+  'console',
+] as const;
+export type ToolId = (typeof TOOLS)[number];
+
+export function isTool(text: string | null): text is ToolId {
+  return TOOLS.some((tool) => tool === text);
 }
 
 /** What of the view a link carries, beside the run. */
@@ -18,8 +38,13 @@ export interface Viewpoint {
   readonly selection: EntityRef | null;
   /** What another run of this does differently that it is compared with (`--off R-SORT`); absent: nothing is compared. */
   readonly versus?: string;
-  /** The look to open in; absent: the one that the visitor last chose, else the instruments. */
+  /** Absent: the dock is closed, unless `tool` or `versus` opens it. */
   readonly look?: Look;
+  readonly tool?: ToolId;
+  /** The run opens in the builder, or in a hunt. */
+  readonly opens?: 'edit' | 'hunt';
+  /** The places of the commands that the sender added. A link of a library story needs none, because its script is known. */
+  readonly clicks?: readonly number[];
 }
 
 export const NO_VIEWPOINT: Viewpoint = { at: null, selection: null };

@@ -125,4 +125,26 @@ export const TIMESTAMP_RULES: readonly RuleSpec[] = [
     'rfcs#86, first draft',
     'hlc-merge',
   ),
+  rule(
+    'R-LOCK-BEFORE-TS',
+    'The memory lock is taken before the write gets its timestamp.',
+    [RESOLVED, 'key-guard'],
+    'rfcs: text/0083-rawkv-change-data-capture.md',
+    'h8-lock-after-ts',
+  ),
+  rule(
+    'R-SECOND-TS',
+    'The timestamp of the data is later than the one of its lock.',
+    [RESOLVED, 'key-guard'],
+    'tikv: src/storage/mod.rs (get_raw_key_guard)',
+    'h8-lock-after-ts',
+  ),
+
+  rule(
+    'R-TS-IN-LATCH',
+    'An atomic operation takes its timestamp inside the latch of its key, not before it waits for it.',
+    ['cas-chain', 'linearizability'],
+    'tikv#13550',
+    'h9-cas-order',
+  ),
 ];

@@ -4,7 +4,7 @@ import { offersFor } from '../offers/offers.ts';
 import { describe } from '../state/describe.ts';
 import type { Point } from '../base/geometry.ts';
 import { usePage } from '../state/context.ts';
-import { showPane } from '../state/show-pane.ts';
+import { showTool } from '../state/tools.ts';
 import { say } from '../strings/index.ts';
 import { withRealIds } from '../subjects/imported.ts';
 import { Menu, MenuItem, MenuLabel, MenuSeparator } from '../widgets/menu.tsx';
@@ -26,12 +26,12 @@ export function ActionsList({
 }) {
   const page = usePage();
   const { store, controller } = page;
-  const { frame, scenario, look } = store.getState();
+  const { frame, scenario } = store.getState();
   if (frame === null) return null;
   const offers = offersFor(frame, target);
-  // The story view knows an imported cluster's stores and Regions by their real ids only.
+  // The page knows an imported cluster's stores and Regions by their real ids only.
   const named = (words: string) =>
-    look === 'story' && scenario !== null && isImported(scenario) ? withRealIds(words, scenario) : words;
+    scenario !== null && isImported(scenario) ? withRealIds(words, scenario) : words;
   const name = named(describe(frame, target)?.name ?? '');
   const groups = (['messages', 'regions', 'processes', 'faults', 'data'] as const)
     .map((group) => offers.filter((offer) => offer.group === group))
@@ -50,12 +50,12 @@ export function ActionsList({
         className="menu-item"
         onSelect={() => {
           controller.select(target);
-          showPane(controller, 'inspector');
+          showTool(controller, 'inspector');
         }}
       >
         {say.menu.inspect}
       </MenuItem>
-      {store.getState().look === 'story' && store.getState().embed === null && (
+      {store.getState().embed === null && (
         <MenuItem
           className="menu-item"
           onSelect={() => store.setState({ paletteOpen: true, paletteText: '' })}

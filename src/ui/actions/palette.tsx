@@ -2,21 +2,20 @@ import { Command } from 'cmdk';
 import { useState } from 'react';
 import { ACTIONS, formatAction } from '../../scenario/actions/index.ts';
 import { parseAction } from '../../scenario/actions/parse-action.ts';
-import { LOOKS } from '../../scenario/link/viewpoint.ts';
+import { TOOLS } from '../../scenario/link/viewpoint.ts';
 import { libraryList } from '../../scenario/library/index.ts';
+import type { ToolId } from '../../scenario/link/viewpoint.ts';
 import { allOffers, offersFor } from '../offers/offers.ts';
 import type { Offer } from '../offers/offer.ts';
 import { isReady, textToFinish } from '../offers/offer.ts';
 import { refTo } from '../base/refs.ts';
+import { resizeDock } from '../state/dock-height.ts';
 import { huntHere, openBuilder } from '../state/navigate.ts';
 import { usePage } from '../state/context.ts';
-import { resetLayout } from '../state/layout.ts';
 import { actAlone } from '../state/act-alone.ts';
-import { showPane } from '../state/show-pane.ts';
-import { offeredOf, PANES } from '../state/panes.ts';
 import { selectMessage } from '../state/messages.ts';
 import type { Page } from '../state/page.ts';
-import type { PaneId } from '../state/panes.ts';
+import { showTool, toggleDock } from '../state/tools.ts';
 import { THEME_CHOICES } from '../theme/theme.ts';
 import { LANGUAGES, say, tellStory } from '../strings/index.ts';
 import { rank } from './palette-rank.ts';
@@ -29,7 +28,13 @@ interface Choice {
   readonly run: () => void;
 }
 
-const PANE_KEYS: Readonly<Partial<Record<PaneId, string>>> = { inspector: 'I', log: 'L', checks: 'C' };
+const TOOL_KEYS: Readonly<Partial<Record<ToolId, string>>> = {
+  inspector: 'I',
+  log: 'L',
+  checks: 'C',
+  variant: 'V',
+  script: 'E',
+};
 
 /** What is searched ({@link rank}); no two actions have the same. */
 function valueOf({ group, words, hint }: Choice): string {
@@ -174,8 +179,8 @@ function makeEntries(page: Page, close: () => void, setText: (text: string) => v
     plain('time', say.timeline.stepBack, ',', () => void controller.stepBack()),
     plain('time', say.timeline.toNewest, 'End', () => void controller.seek(store.getState().newest)),
     ...others.map((offer) => fromOffer(offer.group)(offer)),
-    ...offeredOf(PANES, store.getState().scenario).map((id) =>
-      plain('go', say.palette.show(say.panes[id]), PANE_KEYS[id] ?? '', () => showPane(controller, id)),
+    ...TOOLS.map((id) =>
+      plain('go', say.palette.show(say.dock.tools[id]), TOOL_KEYS[id] ?? '', () => showTool(controller, id)),
     ),
     ...(frame === null
       ? []
@@ -194,22 +199,24 @@ function makeEntries(page: Page, close: () => void, setText: (text: string) => v
     ...libraryList().map((story) =>
       plain('stories', tellStory(story.id, story.title), story.id, () => page.openStory(story.id)),
     ),
-    ...LOOKS.map((look) => plain('page', say.story.showLook[look], 'P', () => page.setLook(look))),
+    plain('page', store.getState().tool === null ? say.dock.open : say.dock.close, 'P', () =>
+      toggleDock(controller),
+    ),
     plain('page', say.header.copyLink, 'Y', () => void page.copyLink()),
     plain('page', say.share.open, '', () => store.setState({ dialog: 'share' })),
     plain('page', say.stories.title, 'G', () => store.setState({ dialog: 'stories' })),
     plain('page', say.header.newScenario, say.builder.makeYourOwn, () => openBuilder(store, 'new')),
     plain('page', say.header.editScenario, say.builder.makeYourOwn, () => openBuilder(store, 'open-run')),
-    plain('page', say.author.title, 'E', () => store.setState({ dialog: 'author' })),
-    plain('page', say.compare.open, 'V', () => store.setState({ dialog: 'compare' })),
+    plain('page', say.author.title, 'E', () => showTool(controller, 'script')),
+    plain('page', say.compare.open, 'V', () => showTool(controller, 'variant')),
     plain('page', say.header.inspect, 'pd-ctl', () => store.setState({ dialog: 'inspect' })),
     plain('page', say.header.huntHere, say.hunt.title, () => void huntHere(page)),
-    plain('page', say.rules.title, '', () => store.setState({ dialog: 'rules' })),
+
     plain('page', say.fidelity.open, '', () => store.setState({ dialog: 'fidelity' })),
     plain('page', say.glossary.title, 'H', () => store.setState({ dialog: 'glossary' })),
     plain('page', say.help.title, '?', () => store.setState({ dialog: 'help' })),
     ...THEME_CHOICES.map((theme) => plain('page', say.header.theme[theme], '', () => page.setTheme(theme))),
-    plain('page', say.panes.resetLayout, '', () => resetLayout(store)),
+    plain('page', say.dock.resetHeight, '', () => resizeDock(store, null)),
     ...LANGUAGES.map(({ id, name }) =>
       plain('page', `${say.header.language}: ${name}`, '', () => void page.setLanguage(id)),
     ),

@@ -65,9 +65,15 @@ export function Verbs({
       ? null
       : refTo.peer(chosen.id, chosen.leader === 0 ? (chosen.stores[0] ?? 0) : chosen.leader);
   const isGone = regionOf(selection) !== null && regionOf(selection) !== chosen?.id;
-  const target = isGone ? leader : (selection ?? leader);
+  const target = isGone || verbs.length === 0 ? leader : (selection ?? leader);
   return (
     <fieldset className="story-verbs" aria-label={say.story.verbs.title}>
+      {verbs.length === 0 &&
+        (Object.keys(ICONS) as VerbId[]).map((id) => (
+          <button key={id} type="button" className="story-verb" aria-disabled="true">
+            <b>{say.story.verbs.names[id]}</b>
+          </button>
+        ))}
       {verbs.map((verb) => (
         <button
           key={verb.id}

@@ -1,5 +1,6 @@
 import type { Frame, PeerRow, RegionRow } from '../../model/frame.ts';
 import type { RegionId, StoreId } from '../../model/ids.ts';
+import { encodeRawKey } from '../../model/key.ts';
 import type { Delivery } from '../../model/outcome.ts';
 import { US_PER_MS } from '../../model/time.ts';
 
@@ -65,4 +66,18 @@ export function stoppedRegions({ outcome }: Frame): { id: RegionId; hasMajority:
       ? regions.map((id) => ({ id, hasMajority: cause === 'no-leader' }))
       : [],
   );
+}
+
+/** A span's keys, from the words in which a frame has its ends. */
+export function rangeOfSpan({
+  startWords,
+  endWords,
+}: {
+  readonly startWords: string;
+  readonly endWords: string;
+}) {
+  return {
+    startKey: startWords === '−∞' ? '' : encodeRawKey(startWords),
+    endKey: endWords === '+∞' ? '' : encodeRawKey(endWords),
+  };
 }

@@ -5,6 +5,8 @@ import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
 import { openHunt, showBroken } from '../state/navigate.ts';
 import { ruleAfter, ruleById } from '../state/rules.ts';
+import { HeaderBar } from '../widgets/header-bar.tsx';
+import { TimersLabel } from '../widgets/timers-switch.tsx';
 import { GRACE_US, runBoth } from './run-both.ts';
 import type { Both } from './run-both.ts';
 import type { RuleSpec } from '../../scenario/rules/index.ts';
@@ -12,7 +14,6 @@ import type { SimTime } from '../../model/time.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { piecesOf } from '../narration/markup.ts';
 import { say, tell, tellRule, tellStory } from '../strings/index.ts';
-import { StoryHeader } from '../story/story-header.tsx';
 import { unitStyle, useVenue } from '../widgets/use-venue.ts';
 import { SubjectPicture } from '../pictures/subject-picture.tsx';
 import { OutcomeBadge } from '../widgets/outcome-badge.tsx';
@@ -53,7 +54,7 @@ export function BreakScreen({ rule: id, header, onward }: BreakProps) {
 
   return (
     <>
-      {header ?? <StoryHeader title={tellStory(story?.id, story?.title ?? '')} />}
+      {header ?? <HeaderBar title={tellStory(story?.id, story?.title ?? '')} />}
       <main
         className="story breaking"
         style={unitStyle(venue)}
@@ -73,7 +74,8 @@ export function BreakScreen({ rule: id, header, onward }: BreakProps) {
         {both !== null && <BothRuns both={both} at={at} />}
         <footer className="breaking-foot">
           <p>
-            <strong>{say.breaking.ruleOff}</strong> {tellRule(rule)} <code>{rule.id}</code>
+            <strong>{say.breaking.ruleOff}</strong> {tellRule(rule)} <code>{rule.id}</code>{' '}
+            {story !== null && <TimersLabel scenario={story} />}
           </p>
           <span className="story-offers">
             <button type="button" className="btn" onClick={leave} title="Esc">

@@ -1,4 +1,4 @@
-import { Braces, Link2, Minus, Plus, Redo2, Undo2 } from 'lucide-react';
+import { Minus, Plus, Redo2, Undo2 } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import { tinykeys } from 'tinykeys';
 import { US_PER_S } from '../../model/time.ts';
@@ -17,7 +17,7 @@ import { piecesOf, plainOf } from '../narration/markup.ts';
 import { say, tellStory } from '../strings/index.ts';
 import { HeaderBar } from '../widgets/header-bar.tsx';
 import { RunBadge } from '../widgets/outcome-badge.tsx';
-import { unitStyle, useVenue } from '../widgets/use-venue.ts';
+import { unitStyle, useVenue, useWindowSize } from '../widgets/use-venue.ts';
 import { BuilderContext, useBuilder } from './context.ts';
 import { ChangefeedsCard } from './changefeeds-card.tsx';
 import { LoadCard } from './load-card.tsx';
@@ -69,16 +69,18 @@ function Header() {
   const page = usePage();
   const { session, undo, redo } = useBuilder();
   const [showsJson, setShowsJson] = useState(false);
+  // A narrow header has room only for the title, Menu and Copy link.
+  const isWide = useWindowSize().w >= 860;
   const words = say.builder;
   const startFrom = (id: string) => {
     const preset = PRESETS.find((each) => each === id);
     const scenario = preset === undefined ? libraryDoc(id) : presetScenario(preset, words.ownTitle);
     if (scenario !== null) session.startFrom(scenario);
   };
-  return (
-    <HeaderBar className="story-header" hasLink={false}>
+  const tools = (
+    <>
       <select
-        className="field w-[112px] max-sm:w-[104px] max-sm:px-1"
+        className="field w-[112px]"
         aria-label={words.startFrom}
         value=""
         onChange={({ target }) => startFrom(target.value)}
@@ -110,6 +112,7 @@ function Header() {
         onClick={() => session.undo()}
       >
         <Undo2 size={14} aria-hidden="true" />
+        {say.timeline.undo}
       </button>
       <button
         type="button"
@@ -120,6 +123,7 @@ function Header() {
         onClick={() => session.redo()}
       >
         <Redo2 size={14} aria-hidden="true" />
+        {say.timeline.redo}
       </button>
       <button
         type="button"
@@ -127,19 +131,29 @@ function Header() {
         aria-haspopup="dialog"
         onClick={() => setShowsJson(true)}
       >
-        <Braces size={14} aria-hidden="true" />
-        <span className="max-md:sr-only">{words.showJson}</span>
+        {words.showJson}
       </button>
-      <button
-        type="button"
-        className="btn btn-ink"
-        onClick={() => void session.settled().then(() => page.copyLink())}
+    </>
+  );
+  return (
+    <>
+      <HeaderBar
+        hasLink={false}
+        link={
+          <button
+            type="button"
+            className="btn btn-ink"
+            onClick={() => void session.settled().then(() => page.copyLink())}
+          >
+            {say.header.copyLink}
+          </button>
+        }
       >
-        <Link2 size={14} aria-hidden="true" />
-        <span className="max-sm:sr-only">{say.header.copyLink}</span>
-      </button>
+        {isWide && tools}
+      </HeaderBar>
+      {!isWide && <div className="flex shrink-0 gap-1 border-b border-line bg-panel px-2 py-1">{tools}</div>}
       {showsJson && <JsonSheet onClose={() => setShowsJson(false)} />}
-    </HeaderBar>
+    </>
   );
 }
 

@@ -5,6 +5,7 @@ import { endsTooSoon } from '../../scenario/document/parting.ts';
 import { tellDifference } from '../narration/tell-difference.ts';
 import { brief, seconds } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
+import { TimersSwitch } from '../widgets/timers-switch.tsx';
 import { useBuilder } from './context.ts';
 
 /** In ms. Writes that still wait count with their age. */
@@ -19,7 +20,7 @@ const spanOf = (ms: number) => (ms === 0 ? seconds(0) : brief(ms * US_PER_MS));
 
 /** What the curves are, with their figures now and before the last edit. */
 export function Legend() {
-  const { drawn, former } = useBuilder();
+  const { drawn, former, scenario, session } = useBuilder();
   const words = say.builder;
   const valuesOf = (id: keyof typeof FIGURES) =>
     [drawn, former].map((run) => (run === null ? null : (FIGURES[id](run.outcome) ?? null)));
@@ -33,12 +34,15 @@ export function Legend() {
     );
   };
   return (
-    <p className="builder-legend" aria-live="polite">
-      {figure('write', words.medianWrite)}
-      {figure('slowest', words.slowestWrite)}
-      {valuesOf('gap').some((ms) => ms !== null && ms > 0) && figure('gap', words.withoutService)}
-      {valuesOf('lag')[0] !== null && figure('lag', words.lag)}
-    </p>
+    <div className="builder-figures">
+      <p className="builder-legend" aria-live="polite">
+        {figure('write', words.medianWrite)}
+        {figure('slowest', words.slowestWrite)}
+        {valuesOf('gap').some((ms) => ms !== null && ms > 0) && figure('gap', words.withoutService)}
+        {valuesOf('lag')[0] !== null && figure('lag', words.lag)}
+      </p>
+      <TimersSwitch scenario={scenario} onSwitch={(timers) => session.switchTimers(timers)} />
+    </div>
   );
 }
 

@@ -3,10 +3,12 @@ import { samePlain } from '../../base/same.ts';
 import type { JournalWindow } from '../../model/journal.ts';
 import type { Effect, Outcome } from '../../model/outcome.ts';
 import { type SimTime, US_PER_S } from '../../model/time.ts';
+import type { Timers } from '../../model/timers.ts';
 import { applyEdit, type Edit } from '../../scenario/builder/edits.ts';
 import { ownCopy } from '../../scenario/builder/presets.ts';
 import { inOrder } from '../../scenario/document/commands.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import { momentWithTimers, withTimers } from '../../scenario/document/with-timers.ts';
 import { effectsBetween } from '../state/effects.ts';
 import type { ComparedRun } from '../state/effects.ts';
 import type { Page } from '../state/page.ts';
@@ -49,7 +51,7 @@ export class BuilderSession {
   private given: ScenarioDoc | null = null;
 
   constructor(
-    private readonly page: Pick<Page, 'store' | 'controller' | 'engine' | 'rememberRun' | 'crashed'>,
+    private readonly page: Pick<Page, 'store' | 'controller' | 'engine' | 'crashed'>,
     scenario: ScenarioDoc,
   ) {
     this.wanted = Math.max(FIRST_MOMENT_US, Math.floor(page.store.getState().cursor));
@@ -99,6 +101,13 @@ export class BuilderSession {
   startFrom(scenario: ScenarioDoc): void {
     this.wanted = FIRST_MOMENT_US;
     this.replace(scenario);
+  }
+
+  /** The same scenario on other timers, run to the matching moment. */
+  switchTimers(timers: Timers): void {
+    const { scenario, moment } = this.store.getState();
+    this.wanted = momentWithTimers(scenario, timers, moment);
+    this.replace(withTimers(scenario, timers));
   }
 
   /** Makes the same change to the document, which may be an edit ahead of the engine's. */
@@ -193,7 +202,7 @@ export class BuilderSession {
     const { frame, cursor } = this.page.store.getState();
     const journal = loaded.ok ? await engine.journal(0, Math.floor(cursor)) : null;
     if (!loaded.ok) controller.toast('problem', loaded.error);
-    else if (this.store.getState().drawn !== null) await this.page.rememberRun();
+
     const now = this.store.getState();
     if (now.scenario !== scenario || now.moment !== moment) return false;
     const drawn =

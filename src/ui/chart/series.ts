@@ -1,18 +1,6 @@
-import type { LineId, SeriesId, SeriesWindow } from '../../model/series.ts';
+import type { LineId, SeriesWindow } from '../../model/series.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { Sample } from './chart.ts';
-
-/** Series drawn on the latency axis, all in milliseconds; rates per second are said in words beside it. */
-export const CHART_SERIES: readonly SeriesId[] = [
-  'write-p50',
-  'write-p99',
-  'oldest-waiting',
-  'pre-propose-p99',
-  'cdc-p50',
-  'cdc-p99',
-  'resolved-ts-lag',
-  'checkpoint-lag',
-];
 
 /** The buckets in which something was measured, each at its middle. */
 export function measuredIn({ t, values, bucketUs }: SeriesWindow, id: LineId): Sample[] {

@@ -22,7 +22,7 @@ export function useComparison(scenario: ScenarioDoc, firstError: string | null) 
     firstError === null ? { stage: 'none' } : { stage: 'failed', error: firstError },
   );
   const stopRun = useRef<(() => void) | null>(null);
-  // Whoever closes the sheet ends the work.
+  // Whoever closes the tool ends the work.
   useEffect(() => () => endWork(stopRun), []);
 
   const stop = () => {

@@ -14,12 +14,13 @@ import { say } from '../strings/index.ts';
 import { BreakScreen } from '../breaking/break-screen.tsx';
 import { HeaderBar } from '../widgets/header-bar.tsx';
 import { StoryView } from '../story/story-view.tsx';
-import { RunBadge } from '../widgets/outcome-badge.tsx';
 import { Predict } from './predict.tsx';
 import './course.css';
 
 const PARTS = ['watch', 'predict', 'do', 'break'] as const;
 type Part = (typeof PARTS)[number];
+/** The width of the four parts in the header. */
+const PARTS_PX = 460;
 
 /** A chapter of the course: the story view, with a panel above it that leads from part to part. */
 export function Chapter({ number, notes }: { number: number; notes: ReactNode }) {
@@ -72,7 +73,7 @@ export function Chapter({ number, notes }: { number: number; notes: ReactNode })
   const header = (
     <HeaderBar
       title={words.chapter(number, CHAPTERS.length, words.chapters[chapter.id].title)}
-      className="story-header"
+      ownPx={PARTS_PX}
     >
       <nav aria-label={words.parts} className="course-parts">
         {PARTS.map((each, index) => (
@@ -87,7 +88,6 @@ export function Chapter({ number, notes }: { number: number; notes: ReactNode })
           </button>
         ))}
       </nav>
-      {breaking === null && <RunBadge inHeader />}
     </HeaderBar>
   );
   if (breaking !== null) {

@@ -1,5 +1,6 @@
 import { memo, useState } from 'react';
 import type { ReactNode } from 'react';
+import { Unbroken } from '../widgets/unbroken.tsx';
 import type { Piece } from './split.ts';
 import type { TermId } from '../strings/terms.ts';
 import { CardButton } from '../widgets/card-button.tsx';
@@ -23,15 +24,23 @@ export const Term = memo(function Term({ id, children }: { id: TermId; children:
   );
 });
 
+/** A line may break after a button, so what belongs to a term is kept with it. */
+const CLINGING = /^(?:’s| \d+\b)?[.,:;!?)，。；：）]*/;
+
 /** A sentence with its terms to ask about. */
 export function Said({ pieces }: { pieces: readonly Piece[] }) {
-  return pieces.map((piece) =>
-    piece.term === null ? (
-      piece.text
+  const clingingAt = (index: number) =>
+    (pieces[index - 1]?.term ?? null) !== null && pieces[index]?.term === null
+      ? (CLINGING.exec(pieces[index].text)?.[0] ?? '')
+      : '';
+  return pieces.map(({ term, text }, index) =>
+    term === null ? (
+      <Unbroken key={`${index} ${text}`} words={text.slice(clingingAt(index).length)} />
     ) : (
-      <Term key={piece.term} id={piece.term}>
-        {piece.text}
-      </Term>
+      <span key={term} className="whitespace-nowrap">
+        <Term id={term}>{text}</Term>
+        {clingingAt(index + 1)}
+      </span>
     ),
   );
 }

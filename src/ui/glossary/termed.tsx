@@ -1,3 +1,4 @@
+import { Unbroken } from '../widgets/unbroken.tsx';
 import { splitTerms } from './split.ts';
 import type { TermId } from '../strings/terms.ts';
 import type { Piece } from '../narration/markup.ts';
@@ -8,7 +9,9 @@ export function Termed({ pieces }: { pieces: readonly Piece[] }) {
   const seen = new Set<TermId>();
   return pieces.map(({ words, marked }, index) =>
     marked ? (
-      <mark key={`${index}/${words}`}>{words}</mark>
+      <mark key={`${index}/${words}`}>
+        <Unbroken words={words} />
+      </mark>
     ) : (
       <Said key={index} pieces={splitTerms(words, seen)} />
     ),

@@ -5,9 +5,11 @@ import type { Failing } from '../../hunt/index.ts';
 import { formatMoment, US_PER_S } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import { libraryDoc } from '../../scenario/library/index.ts';
 import { encodeLink } from '../../scenario/link/codec.ts';
 import { ruleById } from '../state/rules.ts';
 import { RUN, withBrokenRule, withoutHunt } from '../state/screen.ts';
+import { TimersLabel } from '../widgets/timers-switch.tsx';
 import { sessionFor } from './session.ts';
 import type { HuntSession, Session } from './session.ts';
 import { usePage } from '../state/context.ts';
@@ -49,22 +51,27 @@ export function HuntScreen({ request }: { request: HuntRequest }) {
   const failing: Failing | null = state.shrunk ?? state.unrelated[0] ?? null;
   const copyLink = async ({ scenario, finding, print }: Failing) =>
     page.copyLink(await encodeLink(scenario, { at: finding.at, selection: null, look: 'story' }, print));
+  const timed = failing?.scenario ?? plan.scenario ?? libraryDoc(rule?.story ?? '');
   const title =
     plan.scenario === null
       ? say.hunt.title
       : say.hunt.titleIn(tellStory(plan.scenario.id, plan.scenario.title));
   return (
     <>
-      <HeaderBar title={title} className="story-header" hasLink={false}>
-        <button
-          type="button"
-          className="btn btn-ink disabled:opacity-45"
-          disabled={failing === null}
-          onClick={() => failing !== null && void copyLink(failing)}
-        >
-          {say.header.copyLink}
-        </button>
-      </HeaderBar>
+      <HeaderBar
+        title={title}
+        hasLink={false}
+        link={
+          <button
+            type="button"
+            className="btn btn-ink"
+            disabled={failing === null}
+            onClick={() => failing !== null && void copyLink(failing)}
+          >
+            {say.header.copyLink}
+          </button>
+        }
+      />
       <main
         className="story hunt"
         style={unitStyle(venue)}
@@ -89,6 +96,7 @@ export function HuntScreen({ request }: { request: HuntRequest }) {
         </div>
         <FuturesChart state={state} onOpen={(scenario, at) => void watch(scenario, at)} />
         <footer className="hunt-foot">
+          {timed !== null && <TimersLabel scenario={timed} />}
           {plan.scenario !== null && (
             <GoalForm goal={plan.goal} scenario={plan.scenario} onChange={(goal) => session.setGoal(goal)} />
           )}

@@ -2,10 +2,11 @@ import { nameOfSpan } from '../../model/catalogue.ts';
 import type { ChangefeedRow, FaultRow, Frame, ProcessRow } from '../../model/frame.ts';
 import type { EntityRef } from '../../model/inspection.ts';
 import type { ProcessId } from '../../model/ids.ts';
+import { rangesOverlap } from '../../model/region.ts';
 import type { Held } from '../../model/words/held.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
 import { refTo } from '../base/refs.ts';
-import { regionsById } from '../base/lookup.ts';
+import { rangeOfSpan, regionsById, storesById, upstreamRegions } from '../base/lookup.ts';
 
 /** One step from a checkpoint down to what holds it: the thing that it names, and the processes that it waits for. */
 export interface LagStep {
@@ -21,16 +22,29 @@ export interface LagRoot {
 }
 
 export function stepsOf(frame: Frame, changefeed: ChangefeedRow): readonly LagStep[] {
-  const last = changefeed.heldBy.at(-1);
-  // Captures know which Region is late. Only its store knows why.
-  const inStore = last?.[0] === 'held.oldest-region' ? regionsById(frame.regions).get(last[1])?.heldBy : null;
   let ref = refTo.changefeed(changefeed.id);
-  return [...changefeed.heldBy, ...(inStore ? [inStore] : [])].map((says) => {
+  return [...changefeed.heldBy, ...beyondCaptures(frame, changefeed)].map((says) => {
     const [named, waitsFor] = partiesOf(frame, changefeed, says);
     ref = named ?? ref;
     const table = says[0] === 'held.span' ? nameOfSpan(frame.tables?.catalogue, says[1]) : null;
     return { says: table === null ? says : ['held.span', table], ref, waitsFor };
   });
+}
+
+/** Captures know at most which Region is late. Only the cluster knows why. */
+function beyondCaptures({ regions }: Frame, { heldBy, spans }: ChangefeedRow): readonly Held[] {
+  const last = heldBy.at(-1);
+  if (last?.[0] === 'held.oldest-region') {
+    const inStore = regionsById(regions).get(last[1])?.heldBy ?? null;
+    return inStore === null ? [] : [inStore];
+  }
+  if (last?.[0] !== 'held.subscribes-again') return [];
+  const span = spans.find((each) => heldBy.some((says) => says[0] === 'held.span' && says[1] === each.span));
+  const range = span === undefined ? null : rangeOfSpan(span);
+  const leaderless = upstreamRegions(regions).find(
+    (region) => region.leader === 0 && (range === null || rangesOverlap(range, region)),
+  );
+  return leaderless === undefined ? [] : [['held.region-without-leader', leaderless.id]];
 }
 
 function partiesOf(
@@ -45,11 +59,15 @@ function partiesOf(
     case 'held.capture-gone':
     case 'held.capture-silent': {
       const [process = ''] = says[1].split('#');
-      return [refTo.capture(process), [process]];
+      return [refTo.process(process), [process]];
     }
     case 'held.oldest-region':
     case 'held.region-not-initialized':
       return [refTo.region(says[1]), [says[2]]];
+    case 'held.region-without-leader': {
+      const stores = regionsById(frame.regions).get(says[1])?.stores ?? [];
+      return [refTo.region(says[1]), stores.flatMap((id) => storesById(frame.stores).get(id)?.process ?? [])];
+    }
     case 'held.memory-lock':
     case 'held.unapplied-write':
       return [refTo.peer(says[2], says[3]), []];

@@ -8,6 +8,7 @@ import { firstViolations } from '../base/violations.ts';
 import { splitTerms } from '../glossary/split.ts';
 import type { TermId } from '../strings/terms.ts';
 import { say, tell, tellCheck } from '../strings/index.ts';
+import { OutcomeParts } from '../widgets/outcome-card.tsx';
 import { AlertsList } from './alerts-list.tsx';
 import { Said } from '../glossary/term.tsx';
 
@@ -19,14 +20,18 @@ function reachable(area: HTMLElement | null): void {
 /** Every check with how often it was evaluated, violations with the way to their moment, caveats, and active faults. */
 export function ChecksPanel() {
   const { controller } = usePage();
-  const { shown, marks } = useUi((state) => ({ shown: state.shown, marks: state.marks }));
+  const { shown, marks, scenario } = useUi((state) => ({
+    scenario: state.scenario,
+    shown: state.shown,
+    marks: state.marks,
+  }));
   const checks = shown?.checks ?? [];
   const seen = new Set<TermId>();
   const faults = shown?.faults ?? [];
   const caveats = shown?.caveats ?? [];
   const violations = firstViolations(marks);
   return (
-    <div className="h-full overflow-y-auto px-[14px] py-[10px]" ref={reachable}>
+    <div className="h-full overflow-y-auto px-[14px] py-[10px]" ref={reachable} data-view="checks">
       {violations.map(({ mark, times }) => (
         <button
           key={`${mark.at}/${JSON.stringify(mark.says)}`}
@@ -39,6 +44,14 @@ export function ChecksPanel() {
           {times > 1 && <span className="num shrink-0">{say.checks.times(count(times))}</span>}
         </button>
       ))}
+      {shown !== null && scenario !== null && (
+        <section aria-label={say.outcome.title} className="mb-3 text-xs">
+          <OutcomeParts run={{ scenario, checks, outcome: shown.outcome }} />
+          <p className="mt-2 text-ink-2">
+            {shown.outcome.atRest ? say.outcome.atRest : say.outcome.notAtRest}
+          </p>
+        </section>
+      )}
       {caveats.map((caveat) => (
         <p
           key={caveat.id}
@@ -48,8 +61,26 @@ export function ChecksPanel() {
           {tell(caveat.says)}
         </p>
       ))}
+      {faults.length > 0 && (
+        <>
+          <h3 className="mb-1 text-xs font-semibold">{say.checks.faults}</h3>
+          {faults.map((fault) => (
+            <div key={fault.id} className="flex items-center gap-3 border-t border-hairline py-[5px] text-xs">
+              <span className="flex-1">{tell(fault.says)}</span>
+              <span className="num text-2xs text-ink-3">{formatMoment(fault.since)}</span>
+              <button
+                type="button"
+                className="btn min-h-[24px]"
+                onClick={() => void controller.act({ do: 'heal', id: fault.id })}
+              >
+                {say.checks.heal}
+              </button>
+            </div>
+          ))}
+        </>
+      )}
       <AlertsList alerts={shown?.alerts ?? []} />
-      <div className="mb-2 flex items-end justify-between gap-4 text-2xs text-ink-3">
+      <div className="my-2 flex items-end justify-between gap-4 text-2xs text-ink-3">
         <p className="max-w-[560px]">{say.checks.intro}</p>
         <span className="shrink-0">{say.checks.evaluations}</span>
       </div>
@@ -67,24 +98,6 @@ export function ChecksPanel() {
           );
         })}
       </ul>
-      {faults.length > 0 && (
-        <>
-          <h3 className="mt-3 mb-1 text-xs font-semibold">{say.checks.faults}</h3>
-          {faults.map((fault) => (
-            <div key={fault.id} className="flex items-center gap-3 border-t border-hairline py-[5px] text-xs">
-              <span className="flex-1">{tell(fault.says)}</span>
-              <span className="num text-2xs text-ink-3">{formatMoment(fault.since)}</span>
-              <button
-                type="button"
-                className="btn min-h-[24px]"
-                onClick={() => void controller.act({ do: 'heal', id: fault.id })}
-              >
-                {say.checks.heal}
-              </button>
-            </div>
-          ))}
-        </>
-      )}
     </div>
   );
 }

@@ -1,7 +1,9 @@
-import { X } from 'lucide-react';
+import { ChevronDown, X } from 'lucide-react';
 import { useState } from 'react';
 import type { Inspection, InspectionFact } from '../../model/inspection.ts';
+import { withStageNames } from '../../model/log.ts';
 import { wordedInspection } from '../../model/words/worded-inspection.ts';
+import { asLine } from '../base/server-name.ts';
 import type { Offer } from '../offers/offer.ts';
 import { inspectorOffers } from '../offers/offers.ts';
 import { changesBetween } from '../offers/changes.ts';
@@ -9,59 +11,45 @@ import { refTo } from '../base/refs.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { say, spoken, tell } from '../strings/index.ts';
 import { findTerm } from '../glossary/split.ts';
+import { Menu, MenuItem } from '../widgets/menu.tsx';
+import { Blame } from './blame.tsx';
 import { LogMatrixTable } from './log-matrix.tsx';
 import { ProgressTable } from './progress-table.tsx';
 import { QueryBox } from './query-box.tsx';
+import { RunSummary } from './run-summary.tsx';
 import { TakeFiles } from './take-files.tsx';
 import { takeOffer } from '../actions/take-offer.ts';
 import { Term } from '../glossary/term.tsx';
 
-/** The story for who does not know yet what all this is about; links rely on its id. */
-const PRIMER = 'resolved-ts';
-
 /** What the selected thing is, what changed since the last step, and what can be done to it now. */
 export function InspectorPanel() {
-  const { controller, store, openStory } = usePage();
-  const { source, selection, inspection, before, frame, playing } = useUi((state) => ({
-    source: state.scenario?.id ?? '',
+  const { controller } = usePage();
+  const { selection, inspection, before, frame, playing } = useUi((state) => ({
     playing: state.playing,
     selection: state.selection,
     inspection: state.inspection,
     before: state.inspectionBefore,
-    frame: state.shown,
+    frame: state.opening === null ? state.shown : null,
   }));
-  if (selection === null) {
-    return (
-      <div className="flex h-full flex-col items-center justify-center gap-1 px-8 text-center">
-        <p className="chart-voice text-[17px] text-ink-2">{say.inspector.nothing}</p>
-        <p className="max-w-[360px] text-xs text-ink-3">{say.inspector.hint}</p>
-        <p className="mt-2 flex flex-wrap justify-center gap-[6px]">
-          {source !== PRIMER && (
-            <button type="button" className="btn" onClick={() => openStory(PRIMER)}>
-              {say.inspector.beginHere}
-            </button>
-          )}
-          <button type="button" className="btn btn-ghost" onClick={() => store.setState({ dialog: 'help' })}>
-            {say.help.legend}
-          </button>
-        </p>
-      </div>
-    );
-  }
+  if (selection === null || frame === null) return <RunSummary />;
   if (inspection === null || inspection.ref !== selection) {
     return <p className="p-[14px] text-xs text-ink-3">{say.inspector.waiting}</p>;
   }
   const now = wordedInspection(inspection, spoken());
   const was = playing || before?.ref !== selection ? null : wordedInspection(before, spoken());
-  const target = frame?.targets.find(({ process }) => refTo.process(process) === selection);
+  const target = frame.targets.find(({ process }) => refTo.process(process) === selection);
+  const changefeed = frame.changefeeds.find(
+    ({ id }) => id === target?.changefeed || refTo.changefeed(id) === selection,
+  );
   return (
-    <div className="flex h-full flex-col overflow-y-auto">
-      <div className="sticky top-0 z-10 flex items-baseline gap-3 bg-paper px-[14px] pt-[9px] pb-[6px] max-lg:bg-paper">
-        <h3 className="shrink-0 text-[15px] font-semibold">{now.title}</h3>
-        <p className="min-w-0 text-2xs text-ink-3">{now.subtitle}</p>
+    <div className="flex h-full flex-col overflow-y-auto" data-view="inspector">
+      <div className="sticky top-0 z-10 flex items-baseline gap-2 bg-panel px-[14px] py-[6px]">
+        <h3 className="max-w-[55%] shrink-0 text-[14px] font-semibold break-words">{asLine(now.title)}</h3>
+        <p className="min-w-0 flex-1 text-2xs break-words text-ink-2">{withStageNames(now.subtitle)}</p>
+        <Actions offers={inspectorOffers(frame, inspection)} />
         <button
           type="button"
-          className="btn btn-ghost ml-auto min-h-[22px] self-center px-1"
+          className="btn btn-ghost min-h-[24px] self-start px-1"
           aria-label={say.inspector.close}
           title={say.inspector.close}
           onClick={() => controller.select(null)}
@@ -70,11 +58,11 @@ export function InspectorPanel() {
         </button>
       </div>
       <div className="flex flex-col gap-[10px] px-[14px] pb-[14px]">
-        {frame !== null && <Choices offers={inspectorOffers(frame, inspection)} />}
+        {changefeed !== undefined && <Blame frame={frame} changefeed={changefeed} />}
         {target !== undefined && <TakeFiles />}
         {target?.kind === 'sql-server' && <QueryBox key={target.process} process={target.process} />}
-        {was !== null && <Changes before={was} now={now} />}
         {inspection.log !== null && <LogMatrixTable log={inspection.log} />}
+        {was !== null && <Changes before={was} now={now} />}
         {inspection.log !== null && <ProgressTable log={inspection.log} />}
         <Facts inspection={now} before={was} />
       </div>
@@ -119,7 +107,7 @@ function Facts({
   }
   const old = new Map(before?.facts.map((fact) => [`${fact.group}/${fact.name}`, fact.value]));
   return (
-    <div className="grid grid-cols-[repeat(auto-fill,minmax(205px,1fr))] gap-x-6 gap-y-3">
+    <div className="grid grid-cols-[repeat(auto-fill,minmax(180px,1fr))] gap-x-6 gap-y-3">
       {[...groups].map(([group, facts]) => (
         <dl key={group} className={`min-w-0 text-2xs ${facts.some(isText) ? 'col-span-full' : ''}`}>
           <dt className="mb-[2px] font-semibold text-ink-2">{group}</dt>
@@ -157,56 +145,47 @@ function isText({ value }: InspectionFact<string>): boolean {
   return value.length > TEXT_MIN;
 }
 
-/** Shown at once; the rest waits behind a button, so that what the thing is stays in sight. */
-const ACTIONS_FIRST = 4;
-
-/** Impossible actions come last, with their reason. */
-function Choices({ offers }: { offers: readonly Offer[] }) {
-  const [all, setAll] = useState(false);
-  const choices = offers.toSorted((a, b) => Number(a.impossible !== '') - Number(b.impossible !== ''));
-  if (choices.length === 0) return null;
-  const hidden = choices.length - ACTIONS_FIRST;
-  return (
-    <section aria-label={say.inspector.actions}>
-      <div className="flex flex-wrap gap-[5px]">
-        {choices.slice(0, all || hidden === 1 ? choices.length : ACTIONS_FIRST).map((choice) => (
-          <Choice key={choice.words} offer={choice} />
-        ))}
-        {hidden > 1 && (
-          <button
-            type="button"
-            className="btn btn-ghost min-h-[25px] px-2 text-2xs text-ink-2"
-            aria-expanded={all}
-            onClick={() => setAll(!all)}
-          >
-            {all ? say.inspector.fewer : say.inspector.more(hidden)}
-          </button>
-        )}
-      </div>
-    </section>
-  );
-}
-
-function Choice({ offer }: { offer: Offer }) {
+/** What can be done to the selection now. Impossible actions come last, with the engine's reason. */
+function Actions({ offers }: { offers: readonly Offer[] }) {
   const page = usePage();
-  const { words, impossible } = offer;
-  if (impossible === '') {
-    return (
-      <button type="button" className="btn min-h-[25px] px-2 text-2xs" onClick={() => takeOffer(page, offer)}>
-        {words}
-      </button>
-    );
-  }
+  const [menu, setMenu] = useState<{ byKeyboard: boolean } | null>(null);
+  if (offers.length === 0) return null;
   return (
-    <button
-      type="button"
-      className="btn h-auto min-h-[25px] flex-wrap justify-start gap-x-[6px] px-2 py-[2px] text-left text-2xs whitespace-normal"
-      aria-disabled="true"
-      title={say.inspector.impossible(impossible)}
-      onClick={() => page.controller.toast('info', `${words}: ${impossible}`)}
-    >
-      {words}
-      <span className="font-normal">{impossible}</span>
-    </button>
+    <span className="relative self-start">
+      <button
+        type="button"
+        className="btn min-h-[24px]"
+        aria-haspopup="menu"
+        aria-expanded={menu !== null}
+        onClick={({ detail }) => setMenu({ byKeyboard: detail === 0 })}
+      >
+        {say.story.verbs.title}
+        <ChevronDown size={13} aria-hidden="true" />
+      </button>
+      {menu !== null && (
+        <Menu
+          {...menu}
+          label={say.inspector.actions}
+          place={{ position: 'absolute', inset: 0 }}
+          side="top"
+          className="max-h-[60vh] overflow-y-auto"
+          onClose={() => setMenu(null)}
+        >
+          {offers
+            .toSorted((a, b) => Number(a.impossible !== '') - Number(b.impossible !== ''))
+            .map((offer) => (
+              <MenuItem
+                key={offer.words}
+                className="menu-item"
+                disabled={offer.impossible !== ''}
+                onSelect={() => takeOffer(page, offer)}
+              >
+                {offer.words}
+                {offer.impossible !== '' && <span className="text-2xs text-ink-3">{offer.impossible}</span>}
+              </MenuItem>
+            ))}
+        </Menu>
+      )}
+    </span>
   );
 }

@@ -114,7 +114,7 @@ function Row({
       })}
       <td className="num pl-2 text-left align-top leading-[19px] whitespace-nowrap text-ink-3">
         {row.progress === null ? '' : say.inspector.match(row.progress.match)}
-        {row.progress !== null && <span className="max-sm:sr-only">, {row.progress.state}</span>}
+        {row.progress !== null && <span className="sr-only">, {row.progress.state}</span>}
       </td>
     </tr>
   );

@@ -1,100 +1,126 @@
-import { useEffect, useRef, useState } from 'react';
+import { useEffect, useRef } from 'react';
+import type { LogLine } from '../../model/log.ts';
+import { withStageNames } from '../../model/log.ts';
 import { formatMoment } from '../../model/time.ts';
-import type { TraceEvent } from '../../model/trace.ts';
+import type { TraceEvent, TraceRecord } from '../../model/trace.ts';
 import { TRACE_KINDS } from '../../scenario/document/trace-kinds.ts';
+import { asLine } from '../base/server-name.ts';
+import { isNotIn } from '../narration/script.ts';
+import type { UiState } from '../state/store.ts';
 import { count } from '../strings/format.ts';
 import { refTo, stillThere } from '../base/refs.ts';
 import { usePage, useUi } from '../state/context.ts';
-import { say, tellEvent } from '../strings/index.ts';
-import { useSize } from '../widgets/layer.tsx';
-import { useListeners } from '../widgets/listeners.ts';
+import { say, tell, tellEvent } from '../strings/index.ts';
+import { Narrowing } from '../widgets/narrowing.tsx';
+import { Switch } from '../widgets/switch.tsx';
 
 const FAMILIES: readonly string[] = [...new Set(TRACE_KINDS.map((kind) => kind.slice(0, kind.indexOf('.'))))];
-const ROW_H = 24;
-const OVERSCAN = 10;
-
-/** Plain words for everything that was observed up to the cursor; a line leads to its moment and its thing. */
+/** Plain words for what was observed up to the cursor. A line leads to its moment and its thing. */
 export function LogPanel() {
-  const { controller, store } = usePage();
-  const { log, at } = useUi((state) => ({ log: state.log, at: state.shownAt }));
+  const { log, at } = useUi((state) => ({ log: state.log, at: Math.round(state.shownAt) }));
   const scroller = useRef<HTMLDivElement>(null);
-  const records = log?.records ?? [];
-  const [top, setTop] = useState(0);
-  const size = useSize(scroller);
-  const lastN = records.at(-1)?.n ?? -1;
-  // Only a new last line scrolls: reading back must not be disturbed.
+  const lines = log?.lines ?? [];
+  const lastN = lines.at(-1)?.record.n ?? -1;
+  const commandN = lines.findLast(({ record }) => record.event.kind === 'command.applied')?.record.n;
+  const startsAt = useUi(({ logFilter, playing }) => (logFilter.showsAll || playing ? undefined : commandN));
+  // Only a new last line scrolls: reading back must not be disturbed. What matters is read from the newest command on.
   useEffect(() => {
-    if (lastN >= 0) scroller.current?.scrollTo({ top: scroller.current.scrollHeight });
-  }, [lastN]);
-  useListeners(scroller, { scroll: () => setTop(scroller.current?.scrollTop ?? 0) });
-  // All rows have one height, so the visible ones are a division away.
-  const first = Math.max(0, Math.floor(top / ROW_H) - OVERSCAN);
-  const visible = records.slice(first, first + Math.ceil(size.h / ROW_H) + 2 * OVERSCAN);
-  useEffect(() => {
-    controller.refresh();
-  }, [controller]);
+    const first = scroller.current?.querySelector<HTMLElement>(`[data-line="${startsAt}"]`);
+    if (lastN >= 0) scroller.current?.scrollTo({ top: first?.offsetTop ?? scroller.current.scrollHeight });
+  }, [lastN, startsAt]);
+
   return (
-    <div className="flex h-full flex-col">
+    <div className="flex h-full min-h-0 flex-col" data-view="log">
       <Filters />
       <div
         ref={scroller}
-        className="min-h-0 flex-1 overflow-auto border-t border-hairline"
+        className="relative min-h-0 flex-1 overflow-y-auto"
         role="log"
-        aria-label={say.panes.log}
+        aria-label={say.dock.tools.log}
         aria-live="off"
       >
-        {log !== null && log.oldestKept > 0 && (
-          <p className="px-[14px] py-1 text-2xs text-ink-3">{say.log.dropped}</p>
-        )}
-        {log !== null && records.length === 0 && (
-          <p className="chart-voice px-[14px] py-3 text-[15px] text-ink-3">{say.log.none}</p>
-        )}
-        <div className="relative w-full" style={{ height: records.length * ROW_H }}>
-          {visible.map((record, index) => {
-            const words = tellEvent(record.event);
-            const now = record.at === Math.round(at);
-            return (
-              <button
-                key={record.n}
-                type="button"
-                title={words}
-                onClick={() => {
-                  void controller.seek(record.at);
-                  const ref = refOfEvent(record.event);
-                  const frame = store.getState().frame;
-                  if (ref !== null && frame !== null && stillThere(ref, frame)) controller.select(ref);
-                }}
-                className={`absolute left-0 flex w-full items-baseline gap-3 px-[14px] text-left text-2xs hover:bg-shade ${now ? 'bg-shade shadow-[inset_3px_0_var(--accent)]' : ''}`}
-                style={{ top: (first + index) * ROW_H, height: ROW_H, lineHeight: `${ROW_H}px` }}
-              >
-                <span className="num shrink-0 text-ink-3">{formatMoment(record.at)}</span>
-                <span className="num w-[78px] shrink-0 truncate text-ink-3 max-sm:hidden">{record.by}</span>
-                <span className={`truncate ${toneOf(record.event)}`}>{words}</span>
-              </button>
-            );
-          })}
-        </div>
+        {log?.isPartial === true && <p className="px-[14px] py-1 text-2xs text-ink-3">{say.log.dropped}</p>}
+        {log !== null && lines.length === 0 && <p className="tool-empty chart-voice">{say.log.none}</p>}
+        {lines.map((line) => (
+          <LogRow key={line.record.n} {...line} isNow={line.record.at === at} />
+        ))}
       </div>
     </div>
   );
 }
 
+function LogRow({ record, count: times, isNow }: LogLine & { isNow: boolean }) {
+  const { controller, store } = usePage();
+  const go = () => {
+    controller.pause();
+    void controller.seek(record.at);
+    const ref = refOfEvent(record.event);
+    const { frame } = store.getState();
+    if (ref !== null && frame !== null && stillThere(ref, frame)) controller.select(ref);
+  };
+  return (
+    <button
+      type="button"
+      data-line={record.n}
+      title={withStageNames(record.by)}
+      onClick={go}
+      className={`flex min-h-[24px] w-full items-baseline gap-3 border-t border-hairline px-[14px] py-[3px] text-left text-xs -outline-offset-2 hover:bg-shade ${isNow ? 'bg-shade' : ''}`}
+    >
+      <span className="num shrink-0 text-2xs text-ink-3">{formatMoment(record.at)}</span>
+      <span className={`min-w-0 flex-1 break-words ${toneOf(record.event)}`}>
+        {asLine(lineOfRecord(record, store.getState()))}
+      </span>
+      {times > 1 && (
+        <span
+          className="num shrink-0 rounded-full bg-shade px-[7px] text-2xs text-ink-2"
+          title={say.log.times(count(times))}
+        >
+          ×{count(times)}
+        </span>
+      )}
+    </button>
+  );
+}
+
+/** The engine calls every command "You". The page knows which of them are the script's. */
+function lineOfRecord({ at, event }: TraceRecord, { commands, original }: UiState): string {
+  if (event.kind !== 'command.applied' && event.kind !== 'command.refused') return tellEvent(event);
+  const isMine = commands
+    .filter((command) => command.at === at && command.do === event.action)
+    .some(isNotIn(original?.commands ?? commands));
+  if (isMine) return tellEvent(event);
+  return say.log.byScript(
+    event.kind === 'command.applied' ? tell(event.says) : say.timeline.refused(tell(event.reason)),
+  );
+}
+
 function Filters() {
   const { controller } = usePage();
-  const { log, filter, selection } = useUi((state) => ({
-    log: state.log,
+  const { matched, filter } = useUi((state) => ({
+    matched: state.log?.matched ?? 0,
     filter: state.logFilter,
-    selection: state.selection,
   }));
+  const words = say.log;
   return (
-    <div className="flex flex-wrap items-center gap-2 px-[14px] py-[7px] text-2xs">
+    <div className="tool-head">
+      <Switch
+        className="chips"
+        label={say.dock.tools.log}
+        chosen={filter.showsAll ? 'all' : 'matters'}
+        onChoose={(id) => controller.setLogFilter({ showsAll: id === 'all' })}
+        choices={[
+          { id: 'matters', words: words.matters },
+          { id: 'all', words: words.every(count(matched)) },
+        ]}
+      />
+      <Narrowing all={words.everything} />
       <select
-        aria-label={say.log.families}
+        aria-label={words.families}
         value={filter.family}
         onChange={(event) => controller.setLogFilter({ family: event.target.value })}
-        className="h-[26px] rounded-md border border-line bg-panel px-1 text-xs"
+        className="field ml-auto w-[84px] px-1 max-sm:hidden"
       >
-        <option value="">{say.log.all}</option>
+        <option value="">{words.all}</option>
         {FAMILIES.map((family) => (
           <option key={family} value={family}>
             {family}
@@ -103,24 +129,12 @@ function Filters() {
       </select>
       <input
         type="search"
-        aria-label={say.log.filter}
-        placeholder={say.log.filter}
+        aria-label={words.filter}
+        placeholder={words.filter}
         value={filter.text}
         onChange={(event) => controller.setLogFilter({ text: event.target.value })}
-        className="h-[26px] min-w-[100px] flex-1 rounded-md border border-line bg-panel px-2 text-xs placeholder:text-ink-3"
+        className="field w-[104px] max-w-[220px] flex-1 placeholder:text-ink-3"
       />
-      <label className={`flex items-center gap-1 ${selection === null ? 'text-ink-3' : 'text-ink-2'}`}>
-        <input
-          type="checkbox"
-          checked={filter.selectionOnly}
-          disabled={selection === null}
-          onChange={(event) => controller.setLogFilter({ selectionOnly: event.target.checked })}
-        />
-        {say.log.onlySelection}
-      </label>
-      <span className="num text-ink-3">
-        {log === null ? '' : say.log.matched(count(log.records.length), count(log.matched))}
-      </span>
     </div>
   );
 }
@@ -135,6 +149,7 @@ function toneOf(event: TraceEvent): string {
     case 'net.connection-lost':
       return 'text-warn';
     case 'command.applied':
+      return 'font-semibold text-accent';
     case 'raft.role-changed':
       return 'font-medium text-ink';
     default:

@@ -55,7 +55,9 @@ export function RelayStage({ picture }: { picture: Picture }) {
   const beside = !isPhone && (
     <Sized key="other">
       {(sheet) =>
-        other !== null && (
+        other === null ? (
+          <p className="tool-empty chart-voice absolute inset-0 content-center">{say.waiting.twin}</p>
+        ) : (
           <RelayPicture picture={other} sheet={sheet} title={otherTitle} against={picture.usdPerMonth} />
         )
       }

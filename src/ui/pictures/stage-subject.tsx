@@ -6,12 +6,11 @@ import type { Subject } from '../subjects/subject.ts';
 import { CaptureHandles } from './capture-handles.tsx';
 import { GateStage } from './gate-stage.tsx';
 import { RelayStage } from './relay-stage.tsx';
-import { ScriptStrip } from './script-strip.tsx';
 import { layoutSink, SinkPicture } from './sink-picture.tsx';
 import { SpansStage } from './spans-stage.tsx';
 import { Sized, SubjectPicture } from './subject-picture.tsx';
 
-/** The picture of a story's subject on the stage, with whatever can be dragged in it and under it. */
+/** The picture of a story's subject on the stage, with whatever can be dragged in it. */
 export function StageSubject({
   subject,
   frame,
@@ -22,12 +21,7 @@ export function StageSubject({
   records: readonly TraceRecord[];
 }) {
   const picture = useMemo(() => pictureOf(subject, frame, records), [subject, frame, records]);
-  return (
-    <>
-      <WithHandles picture={picture} frame={frame} />
-      {subject.is !== 'log' && subject.is !== 'key' && <ScriptStrip />}
-    </>
-  );
+  return <WithHandles picture={picture} frame={frame} />;
 }
 
 function WithHandles({ picture, frame }: { picture: ReturnType<typeof pictureOf>; frame: Frame }) {

@@ -3,7 +3,6 @@ import { formatMoment, US_PER_MS } from '../../model/time.ts';
 import { physicalMs } from '../../model/ts.ts';
 import { age } from '../strings/format.ts';
 import { usePage, useUi } from '../state/context.ts';
-import { showPane } from '../state/show-pane.ts';
 import { say } from '../strings/index.ts';
 
 /** The run is played from so long before the disaster. */
@@ -36,7 +35,7 @@ export function WayDetails({
   }[way];
   const play = async ({ commands }: Rehearsal): Promise<void> => {
     if (!(await controller.rewrite('edit', commands)).ok) return;
-    showPane(controller, 'map');
+
     await controller.seek(Math.max(0, prospect.at - RUN_UP_US));
     controller.play();
   };

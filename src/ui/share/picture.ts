@@ -6,8 +6,9 @@ import type { Source } from './svg.ts';
 /** How a pane leaves the page as a picture. */
 export type PictureFormat = 'png' | 'svg';
 
-/** Buttons that also say something: terms, the latency chart's legend, a story's steps, and which timestamps and changefeed its stage shows. */
-const LABELS = '[data-ref], .term, [data-view=latency] *, .story-steps *, .stage .switch, .stage .switch *';
+/** Buttons that also say something: terms, the chart's title, a story's steps, its timers, timestamps and changefeed, and lines of the log. */
+const LABELS =
+  '[data-ref], .term, .chart-title, .story-steps *, .timers *, .stage .switch, .stage .switch *, [role=log] *';
 /** What belongs to handling a pane and not to what it shows. */
 const CONTROLS = `:is(button, [role=tablist], fieldset, .story-foot):not(${LABELS})`;
 
@@ -55,7 +56,7 @@ export async function imageOf(
   return image;
 }
 
-/** The element of a pane by its name (`map`, `tide` …), null when it is not on the page now. */
+/** The element of a pane by its name (`story`, `details`), null when it is not on the page now. */
 export function paneElement(name: string): HTMLElement | null {
   return document.querySelector<HTMLElement>(`[data-view="${name}"]`);
 }

@@ -1,9 +1,12 @@
 import { useEffect, useRef, useState } from 'react';
 import type { ReactNode } from 'react';
 import { formatMoment, parseDuration } from '../../model/time.ts';
+import { isTool } from '../../scenario/link/viewpoint.ts';
 import type { TraceFormat } from '../../worker/protocol.ts';
 import { toSparse } from '../../scenario/document/sparse.ts';
 import { copyText } from '../base/clipboard.ts';
+import type { EmbedView } from '../state/tools.ts';
+import { timersWords } from '../widgets/timers-switch.tsx';
 import { embedSnippet } from './embed-snippet.ts';
 import { saveFile } from '../base/file.ts';
 import { FILM_FRAMES_MAX, filmOf, framesOf } from './film.ts';
@@ -11,11 +14,11 @@ import { pictureOf, paneElement } from './picture.ts';
 import type { PictureFormat } from './picture.ts';
 import { usePage, useUi } from '../state/context.ts';
 import type { Page } from '../state/page.ts';
-import type { EmbedPane } from '../state/panes.ts';
 import { say, tellStory } from '../strings/index.ts';
 import { Sheet } from '../widgets/dialog.tsx';
 
-type PaneName = EmbedPane | 'stores' | 'regions' | 'timeline' | 'details';
+/** What a picture can be taken of: the story, and the open dock. */
+type PaneName = 'story' | 'details';
 
 /** Everything that leaves the page: the link, a frame for another page, pictures, a film, the document. */
 export function ShareDialog() {
@@ -106,16 +109,38 @@ function OneFilePart() {
   );
 }
 
+const EMBEDDED = [
+  'story',
+  'map',
+  'tide',
+  'latency',
+  'messages',
+  'log',
+  'servers',
+  'heat',
+  'recovery',
+] as const;
+
 function EmbedPart() {
   const { controller } = usePage();
   const link = useLink();
-  const { title, view: pane } = useUi((state) => ({
-    title: state.title,
-    view: state.look === 'story' || state.stage === 'stores' ? ('story' as const) : state.stage,
-  }));
+  const title = useUi((state) => state.title);
+  const [pane, setPane] = useState<EmbedView>('story');
   const snippet = link === '' ? '' : embedSnippet(link, pane, title);
   return (
     <Part title={say.share.embed} words={say.share.embedWords}>
+      <select
+        className="field mb-1"
+        aria-label={say.share.embedView}
+        value={pane}
+        onChange={({ target }) => setPane(EMBEDDED.find((id) => id === target.value) ?? 'story')}
+      >
+        {EMBEDDED.map((id) => (
+          <option key={id} value={id}>
+            {isTool(id) ? say.dock.tools[id] : say.share.views[id]}
+          </option>
+        ))}
+      </select>
       <textarea
         readOnly
         value={snippet}
@@ -141,20 +166,12 @@ function EmbedPart() {
   );
 }
 
-const nameOf = (pane: PaneName): string => (pane === 'story' ? say.story.screen : say.panes[pane]);
+const nameOf = (pane: PaneName): string => (pane === 'story' ? say.story.screen : say.dock.title);
 
 function PicturePart() {
   const page = usePage();
   const { controller, store } = page;
-  const panes: readonly PaneName[] = [
-    'story',
-    store.getState().stage,
-    'tide',
-    'regions',
-    'latency',
-    'details',
-    'timeline',
-  ];
+  const panes: readonly PaneName[] = store.getState().tool === null ? ['story'] : ['story', 'details'];
   const here = panes.filter((name) => paneElement(name) !== null);
   const save = async (name: PaneName, format: PictureFormat) => {
     const pane = paneElement(name);
@@ -191,7 +208,7 @@ function PicturePart() {
 
 function FilmPart() {
   const { store, controller } = usePage();
-  const state = useUi((all) => ({ at: all.shownAt, rate: all.rate, stage: all.stage, untilUs: all.untilUs }));
+  const state = useUi((all) => ({ at: all.shownAt, rate: all.rate, untilUs: all.untilUs }));
   const [from, setFrom] = useState(() => `${(Math.max(0, state.at - 2_000_000) / 1e6).toFixed(1)}s`);
   const [to, setTo] = useState(() => `${(Math.max(2_000_000, state.at) / 1e6).toFixed(1)}s`);
   const [share, setShare] = useState<number | null>(null);
@@ -208,8 +225,7 @@ function FilmPart() {
   const tooLong = frames > FILM_FRAMES_MAX ? say.share.filmLong(FILM_FRAMES_MAX) : '';
   const problem = plan === null ? say.share.filmRange : tooLong;
   const record = async () => {
-    const name = paneElement('story') === null ? store.getState().stage : 'story';
-    const pane = paneElement(name);
+    const pane = paneElement('story');
     if (plan === null || pane === null) return;
     const abort = new AbortController();
     cancel.current = abort;
@@ -231,7 +247,7 @@ function FilmPart() {
         },
         abort.signal,
       );
-      if (film !== null) saveFile(`raftide-${name}.webm`, film);
+      if (film !== null) saveFile('raftide-story.webm', film);
     } catch (error) {
       controller.toast('problem', say.share.failed(error instanceof Error ? error.message : String(error)));
     }
@@ -355,6 +371,7 @@ async function sourceOf(page: Page) {
   const parts = [
     say.app.pageTitle(tellStory(scenario?.id, title)),
     formatMoment(shownAt),
+    scenario === null ? '' : timersWords(scenario),
     link.length > LINK_SHOWN_MAX ? '' : link,
   ];
   return { words: parts.filter((part) => part !== '').join(' · '), link };

@@ -1,6 +1,8 @@
 import { Fragment, lazy, Suspense, useEffect } from 'react';
 import type { ComponentType, ReactNode } from 'react';
-import { brokenRuleOf } from '../state/screen.ts';
+import { Dock } from '../dock/dock.tsx';
+import { brokenRuleOf, RUN } from '../state/screen.ts';
+import { HeaderBar } from '../widgets/header-bar.tsx';
 import { Announcer } from './announcer.tsx';
 import { Guard } from '../widgets/guard.tsx';
 import { installKeys } from './keys.ts';
@@ -9,35 +11,33 @@ import type { Page } from '../state/page.ts';
 import type { DialogId } from '../state/store.ts';
 import { say } from '../strings/index.ts';
 import { fetchWhenIdle, late } from '../widgets/late.ts';
-import { Banner, Crash, Journey, LinkNote, MemoryNote, Toasts } from './notices.tsx';
-import { StoryHeader } from '../story/story-header.tsx';
+import { Banner, Crash, LinkNote, MemoryNote, Toasts } from './notices.tsx';
 import { StoryView } from '../story/story-view.tsx';
-import { RunBadge } from '../widgets/outcome-badge.tsx';
 
 // Fetched ahead: keys typed right after Ctrl K belong to it.
 const Palette = late(async () => (await import('../actions/palette.tsx')).Palette);
 // A first visit opens a story, which needs none of these.
-const Instruments = late(async () => (await import('../instruments/instruments.tsx')).Instruments);
+
 const BreakScreen = late(async () => (await import('../breaking/break-screen.tsx')).BreakScreen);
 const Chapter = lazy(async () => ({ default: (await import('../course/chapter.tsx')).Chapter }));
 const HuntScreen = lazy(async () => ({ default: (await import('../hunt/hunt-screen.tsx')).HuntScreen }));
 const BuilderScreen = lazy(async () => ({
   default: (await import('../builder/builder-screen.tsx')).BuilderScreen,
 }));
+const EditCommand = late(async () => (await import('../script/edit-command.tsx')).EditCommand);
 const Embedded = lazy(async () => ({ default: (await import('./embedded.tsx')).Embedded }));
 
 const onDemand = (load: () => Promise<ComponentType>) => lazy(async () => ({ default: await load() }));
 
 const DIALOGS: Readonly<Record<DialogId, ComponentType>> = {
   share: onDemand(async () => (await import('../share/share-dialog.tsx')).ShareDialog),
-  author: onDemand(async () => (await import('../share/author-dialog.tsx')).AuthorDialog),
+  author: onDemand(async () => (await import('../script/captions-form.tsx')).AuthorDialog),
   stories: onDemand(async () => (await import('../course/gallery/stories-dialog.tsx')).StoriesDialog),
   help: onDemand(async () => (await import('../help/help-dialog.tsx')).HelpDialog),
   glossary: onDemand(async () => (await import('../glossary/glossary-dialog.tsx')).GlossaryDialog),
   fidelity: onDemand(async () => (await import('../help/fidelity-dialog.tsx')).FidelityDialog),
-  compare: onDemand(async () => (await import('../compare/compare-dialog.tsx')).CompareDialog),
+
   inspect: onDemand(async () => (await import('../cluster/paste/paste-dialog.tsx')).PasteDialog),
-  rules: onDemand(async () => (await import('../help/rules-dialog.tsx')).RulesDialog),
 };
 
 export function AppShell({ page }: { page: Page }) {
@@ -56,7 +56,8 @@ function Everything() {
   if (embed !== null) {
     return (
       <Suspense key={language} fallback={null}>
-        <Embedded pane={embed} />
+        <Embedded view={embed} />
+        <CommandEditor />
       </Suspense>
     );
   }
@@ -66,8 +67,9 @@ function Everything() {
       <div className="flex h-full min-h-0 flex-col">
         <CurrentScreen />
       </div>
-      <Journey />
+
       <Toasts />
+      <CommandEditor />
       <Announcer />
       <DropHint />
       <Crash />
@@ -80,7 +82,7 @@ function Everything() {
 
 function CurrentScreen() {
   const page = usePage();
-  const { screen, look } = useUi((state) => ({ screen: state.screen, look: state.look }));
+  const screen = useUi((state) => state.screen);
   const notes = (
     <>
       <Banner />
@@ -94,24 +96,70 @@ function CurrentScreen() {
     </Guard>
   );
   if (screen.kind === 'hunt') return guarded(<HuntScreen request={screen.request} />, null);
-  if (screen.kind === 'builder') return guarded(<BuilderScreen from={screen.from} />, <StoryHeader />);
-  // A chapter is told in the story view. It waits while its reader looks at the instruments.
-  if (screen.kind === 'chapter' && look === 'story')
-    return guarded(<Chapter key={screen.number} number={screen.number} notes={notes} />, <StoryHeader />);
+  if (screen.kind === 'course') return <CourseScreen />;
+  if (screen.kind === 'builder')
+    return screen.from === 'address' ? (
+      <BuilderOutline />
+    ) : (
+      guarded(<BuilderScreen from={screen.from} />, <BuilderOutline />)
+    );
   const rule = brokenRuleOf(screen);
-  if (rule !== null) return guarded(<BreakScreen key={rule} rule={rule} />, <StoryHeader />);
-  if (look === 'instruments') return guarded(<Instruments notes={notes} />, notes);
-  return (
+  if (screen.kind === 'break')
+    return guarded(<BreakScreen key={screen.rule} rule={screen.rule} />, <HeaderBar />);
+  const run = (
     <>
-      <StoryHeader>
-        <RunBadge inHeader />
-      </StoryHeader>
+      <HeaderBar />
       {notes}
       <Guard page={page}>
         <StoryView />
       </Guard>
     </>
   );
+  return (
+    <>
+      {screen.kind === 'chapter'
+        ? guarded(<Chapter key={screen.number} number={screen.number} notes={notes} />, run)
+        : run}
+      {rule === null && (
+        <Guard page={page}>
+          <Dock />
+        </Guard>
+      )}
+    </>
+  );
+}
+
+/** The list of chapters and stories. The run appears only when the list is closed without a choice. */
+function CourseScreen() {
+  const { store } = usePage();
+  useEffect(() => {
+    store.setState({ dialog: 'stories' });
+    return store.subscribe(({ dialog, screen }) => {
+      if (dialog === null && screen.kind === 'course') store.setState({ screen: RUN });
+    });
+  }, [store]);
+  return <HeaderBar title={say.header.stories} hasLink={false} />;
+}
+
+/** The builder's cards and chart as empty shapes, until its scenario and its scripts are there. */
+function BuilderOutline() {
+  return (
+    <>
+      <HeaderBar title={say.header.newScenario} hasLink={false} />
+      <main className="builder-outline" aria-label={say.header.newScenario} aria-busy="true">
+        <p className="chart-voice">{say.app.loading}</p>
+        <i />
+        <i />
+        <i />
+        <i />
+      </main>
+    </>
+  );
+}
+
+function CommandEditor() {
+  const isEditing = useUi((state) => state.editing !== null);
+  return <Suspense fallback={null}>{isEditing && <EditCommand />}</Suspense>;
 }
 
 /** Where a dragged file would go. */
@@ -127,7 +175,9 @@ function DropHint() {
 
 function Dialogs() {
   // Prefetching must not compete with the download of the engine, or with a long seek.
-  const busy = useUi((state) => state.phase === 'loading' || state.journey !== null);
+  const busy = useUi(
+    (state) => state.phase === 'loading' || state.opening !== null || state.journey !== null,
+  );
   useEffect(() => (busy ? undefined : fetchWhenIdle()), [busy]);
   const { dialog, paletteOpen } = useUi((state) => ({
     dialog: state.dialog,

@@ -1,17 +1,21 @@
+import { Dock } from '../dock/dock.tsx';
+import { Tool } from '../dock/tool.tsx';
 import { usePage, useUi } from '../state/context.ts';
-import type { EmbedPane } from '../state/panes.ts';
+import type { EmbedView } from '../state/tools.ts';
+import { toolOfView } from '../state/tools.ts';
 import { say } from '../strings/index.ts';
+import { RunStrip } from '../transport/run-strip.tsx';
 import { Guard } from '../widgets/guard.tsx';
 import { Logo } from '../widgets/logo.tsx';
 import { Banner, Crash, LinkNote, Toasts } from './notices.tsx';
 import { StoryView } from '../story/story-view.tsx';
-import { TimelinePane } from '../transport/timeline-pane.tsx';
-import { Pane } from '../instruments/pane.tsx';
 import { RunBadge } from '../widgets/outcome-badge.tsx';
 
-/** One pane and its timeline, inside another page. */
-export function Embedded({ pane }: { pane: EmbedPane }) {
+/** The story, or one part of it or one tool, inside another page. */
+export function Embedded({ view }: { view: EmbedView }) {
   const page = usePage();
+  const tool = toolOfView(view);
+  const isDocked = useUi((state) => tool === null && state.tool !== null);
   return (
     <>
       <div className="flex h-full min-h-0 flex-col">
@@ -19,15 +23,19 @@ export function Embedded({ pane }: { pane: EmbedPane }) {
         <Banner />
         <LinkNote />
         <Guard page={page}>
-          {pane === 'story' ? (
-            <StoryView />
+          <StoryView>
+            {tool !== null && (
+              <div className="embedded-tool">
+                <Tool id={tool} />
+              </div>
+            )}
+          </StoryView>
+          {isDocked ? (
+            <Dock />
           ) : (
-            <>
-              <main className="flex min-h-0 flex-1 flex-col">
-                <Pane id={pane} />
-              </main>
-              <TimelinePane />
-            </>
+            <div className="embedded-strip">
+              <RunStrip />
+            </div>
           )}
         </Guard>
       </div>
@@ -39,11 +47,13 @@ export function Embedded({ pane }: { pane: EmbedPane }) {
 
 function EmbedHeader() {
   const page = usePage();
-  const title = useUi((state) => state.title);
+  const title = useUi((state) => state.opening?.scenario.title ?? state.title);
   return (
     <header className="flex h-[36px] shrink-0 items-center gap-2 border-b border-line bg-panel px-[14px]">
       <Logo size={18} />
-      <h1 className="mr-auto min-w-0 truncate text-sm font-semibold">{title}</h1>
+      <h1 className="mr-auto min-w-0 truncate text-sm font-semibold" title={title}>
+        {title}
+      </h1>
       <RunBadge inHeader />
       <button
         type="button"

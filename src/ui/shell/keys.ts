@@ -1,23 +1,20 @@
 import { tinykeys } from 'tinykeys';
+import type { ToolId } from '../../scenario/link/viewpoint.ts';
 import { showBroken } from '../state/navigate.ts';
 import { brokenRuleOf, hidesRun } from '../state/screen.ts';
-import { horizonOf } from '../transport/layout-timeline.ts';
 import type { Page } from '../state/page.ts';
 import { redo, undo } from '../state/command-edits.ts';
 import { selectMessage } from '../state/messages.ts';
-import { showPane } from '../state/show-pane.ts';
-import type { PanelId } from '../state/panes.ts';
+import { showTool, showView, toggleDock } from '../state/tools.ts';
 import { say } from '../strings/index.ts';
 import { toggleFullScreen } from '../base/full-screen.ts';
+import { horizonOf } from '../transport/layout-strip.ts';
 
 /** Installs the page's keys, by physical position; returns how to remove them. Fields and dialogs keep theirs. */
 export function installKeys(page: Page): () => void {
   const { store, controller } = page;
-  const share = (part: number) => {
-    const { untilUs, newest } = store.getState();
-    return controller.seekBy(horizonOf(untilUs, newest) * part);
-  };
-  const panel = (id: PanelId) => showPane(controller, id);
+  const share = (part: number) => controller.seekBy(horizonOf(store.getState()) * part);
+  const tool = (id: ToolId) => showTool(controller, id);
   const free = (action: (event: KeyboardEvent) => void) => (event: KeyboardEvent) => {
     if (busy(event) || hidesRun(store.getState().screen)) return;
     event.preventDefault();
@@ -28,10 +25,10 @@ export function installKeys(page: Page): () => void {
     Period: free(() => void controller.step('event')),
     KeyM: free(() => void controller.step('message')),
     KeyT: free(() => void controller.step('tick')),
-    BracketRight: free(() => showMessage(page, 1)),
-    BracketLeft: free(() => showMessage(page, -1)),
+    BracketRight: free(() => void selectMessage(controller, 1)),
+    BracketLeft: free(() => void selectMessage(controller, -1)),
     KeyO: free(() => void controller.step('selection')),
-    KeyU: free(() => store.setState({ untilOpen: true })),
+    KeyU: free(() => store.setState((state) => ({ untilOpen: true, tool: state.tool ?? state.lastTool }))),
     '$mod+KeyZ': free(() => void undo(controller)),
     '$mod+Shift+KeyZ': free(() => void redo(controller)),
     Comma: free(() => void controller.stepBack()),
@@ -39,28 +36,29 @@ export function installKeys(page: Page): () => void {
     KeyD: free(() => void share(0.01)),
     'Shift+KeyA': free(() => void share(-0.1)),
     'Shift+KeyD': free(() => void share(0.1)),
-    ArrowLeft: free(() => void share(-0.01)),
-    ArrowRight: free(() => void share(0.01)),
     'Shift+ArrowLeft': free(() => void share(-0.1)),
     'Shift+ArrowRight': free(() => void share(0.1)),
     KeyW: free(() => controller.faster()),
     KeyS: free(() => controller.slower()),
     Home: free(() => void controller.seek(0)),
     End: free(() => void controller.seek(store.getState().newest)),
-    Digit1: free(() => focusPane(page, 'map')),
-    Digit2: free(() => focusPane(page, 'tide')),
-    Digit3: free(() => focusPane(page, 'latency')),
-    Digit4: free(() => focusPane(page, 'details')),
-    KeyI: free(() => panel('inspector')),
-    KeyL: free(() => panel('log')),
-    KeyC: free(() => panel('checks')),
-    KeyP: free(() => page.setLook(store.getState().look === 'story' ? 'instruments' : 'story')),
+    Digit1: free(() => focus('.stage [data-spot][tabindex="0"], .story-body button')),
+    Digit2: free(() => {
+      showView(controller, 'tide');
+      focus('.stage-target');
+    }),
+    Digit3: free(() => focus('.story [data-seeker] input')),
+    Digit4: free(() => focus('.dock [role=tab][tabindex="0"]')),
+    KeyI: free(() => tool('inspector')),
+    KeyL: free(() => tool('log')),
+    KeyC: free(() => tool('checks')),
+    KeyP: free(() => toggleDock(controller)),
     KeyB: free(() => void breakIt(page)),
     KeyF: free(() => void toggleFullScreen()),
     KeyG: free(() => store.setState({ dialog: 'stories' })),
-    KeyE: free(() => store.setState({ dialog: 'author' })),
+    KeyE: free(() => tool('script')),
     KeyH: free(() => store.setState({ dialog: 'glossary' })),
-    KeyV: free(() => store.setState({ dialog: 'compare' })),
+    KeyV: free(() => tool('variant')),
     KeyN: free(() => page.setTheme(store.getState().theme === 'dark' ? 'light' : 'dark')),
     KeyY: free(() => void page.copyLink()),
     'Shift+?': free(() => store.setState({ dialog: 'help' })),
@@ -71,10 +69,10 @@ export function installKeys(page: Page): () => void {
     },
     Escape: (event) => {
       if (busy(event) || hidesRun(store.getState().screen)) return;
-      const { screen, drawerOpen, look } = store.getState();
+      const { screen, selection } = store.getState();
       if (brokenRuleOf(screen) !== null) showBroken(store, null);
-      else if (drawerOpen && look === 'story') store.setState({ drawerOpen: false });
-      else controller.select(null);
+      else if (selection !== null) controller.select(null);
+      else showTool(controller, null);
     },
   });
 }
@@ -102,23 +100,6 @@ function busy(event: KeyboardEvent): boolean {
   return control !== null && !control.hasAttribute('data-spot') && event.code === 'Space';
 }
 
-/** The focus goes with the selection, so that Enter opens what can be done to it. */
-function showMessage(page: Page, by: 1 | -1): void {
-  const ref = selectMessage(page.controller, by);
-  if (ref === null) return;
-  requestAnimationFrame(() => document.querySelector<HTMLElement>(`[data-ref="${ref}"]`)?.focus());
-}
-
-function focusPane(page: Page, pane: 'map' | 'tide' | 'latency' | 'details'): void {
-  page.store.setState((state) => ({ narrowPane: pane === 'details' ? state.panel : pane }));
-  requestAnimationFrame(() => {
-    // The large pane is the map, or what stands in its place.
-    const shown = pane === 'map' ? page.store.getState().stage : pane;
-    const section = document.querySelector(`[data-view=${shown}]`);
-    const target =
-      section?.querySelector<HTMLElement>('[data-spot][tabindex="0"], [data-mark], [data-diagram]') ??
-      section?.querySelector<HTMLElement>('[role=tab][aria-selected=true]') ??
-      section?.querySelector<HTMLElement>('[data-spot], button');
-    target?.focus();
-  });
+function focus(selector: string): void {
+  requestAnimationFrame(() => document.querySelector<HTMLElement>(selector)?.focus());
 }

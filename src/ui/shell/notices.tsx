@@ -6,9 +6,6 @@ import { say } from '../strings/index.ts';
 
 const LINE = 'flex shrink-0 items-center gap-3 border-b border-line px-[14px] py-[6px] text-xs';
 
-/** A shorter way is over before it can be read. */
-const JOURNEY_US = 1_000_000;
-
 /** What went wrong on the way in: one line, dismissible, and the page goes on below it. */
 export function Banner() {
   const { store } = usePage();
@@ -129,23 +126,6 @@ export function Crash() {
           </button>
         )}
       </div>
-    </div>
-  );
-}
-
-/** How far a run is on its way to the moment that was asked for, such as that of a link. */
-export function Journey() {
-  const journey = useUi((state) => state.journey);
-  if (journey === null || journey.to - journey.from < JOURNEY_US) return null;
-  const words = say.timeline.onTheWay(formatMoment(journey.to));
-  return (
-    <div className="fixed top-[56px] left-1/2 z-40 flex -translate-x-1/2 items-center gap-3 rounded-full border border-line bg-panel px-4 py-[6px] text-xs shadow-float">
-      {words}
-      <progress
-        value={(journey.at - journey.from) / (journey.to - journey.from)}
-        aria-label={words}
-        className="w-[120px]"
-      />
     </div>
   );
 }

@@ -4,19 +4,16 @@ import { deliveryOf, lagUsOf } from '../base/lookup.ts';
 import { refTo } from '../base/refs.ts';
 import { rect } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
-import { pdNowMs, tsMs } from '../subjects/layout-tide.ts';
+import { pdNowMs, stuckAfterUs, tsMs } from '../base/timestamps.ts';
+import { showTool } from '../state/tools.ts';
 import { extentOf } from './scene.ts';
 import { usePage } from '../state/context.ts';
-import { showPane } from '../state/show-pane.ts';
 import { lettersOf, sentenceCase } from '../strings/format.ts';
 import { ddlHolding } from '../narration/situation.ts';
 import { say } from '../strings/index.ts';
 import { place, Spot } from './spot.tsx';
 import type { RowProps } from './spot.tsx';
 import { Mend } from './zone-rows.tsx';
-
-/** A span whose resolved ts has missed this many turns is waiting for a Region. */
-const WAITS_TURNS = 4;
 
 /** A lane for each capture with the spans that it copies, and below them the changefeed's target. */
 export function CaptureRows(props: RowProps) {
@@ -133,8 +130,9 @@ function spansOf(props: RowProps, capture: CaptureRow) {
   const stateOf = (span: CaptureSpanRow): keyof typeof say.story.stage.span => {
     if (span.tableState !== 'Replicating') return span.tableState.startsWith('Prepar') ? 'prepares' : 'stops';
     if (lost.some((each) => each.span === span.span && each.process !== process)) return 'tookOver';
+    // A capture keeps a safe distance below what its Regions have resolved.
     return (nowMs - tsMs(span.resolvedTs)) * 1_000 >
-      WAITS_TURNS * scenario.config.cdc.minTsIntervalUs + 100_000
+      stuckAfterUs(scenario) + scenario.config.ticdc.safeIntervalUs
       ? 'waits'
       : 'copies';
   };
@@ -177,16 +175,16 @@ function Target({ box, ...props }: RowProps & { box: Rect }) {
             ? { ...box, x: 0, w: box.x + box.w - tabsW }
             : { ...box, w: box.w - tabsW }
         }
-        onChoose={() => server !== undefined && state.embed === null && showPane(controller, 'inspector')}
+        onChoose={() => state.embed === null && showTool(controller, 'inspector')}
       >
         {layout.isCompact ? (
           <>
             <b className="truncate">{name}</b> <b>{figure}</b>
           </>
         ) : (
-          <span className="truncate">
+          <span title={`${figure}${meaning}`}>
             <b>{figure}</b>
-            {meaning}
+            {lettersOf(figure + meaning) * Math.max(6.3, 7.4 * layout.unit) + 30 < box.w - tabsW && meaning}
           </span>
         )}
       </Spot>

@@ -12,13 +12,17 @@ export interface StoreBoxes {
 
 interface LabelBoxes {
   readonly zone: Rect;
-  readonly ofLine: (line: Line) => StoreBoxes;
+  readonly ofLine: (line: Line<unknown>) => StoreBoxes;
   /** What a timestamp is, below the first clock. */
   readonly hint: Rect | null;
 }
 
 /** The labels left of a band. */
-export function layoutLabels(layout: StageLayout, band: Band, isFirst: boolean): LabelBoxes {
+export function layoutLabels(
+  layout: StageLayout<unknown>,
+  band: Band<unknown>,
+  isFirst: boolean,
+): LabelBoxes {
   const { unit, isCompact, isCrowded, header } = layout;
   const left = isCompact ? 4 : 12 * unit;
   const lineH = Math.max(14, 20 * unit);
@@ -30,10 +34,10 @@ export function layoutLabels(layout: StageLayout, band: Band, isFirst: boolean):
 }
 
 /** Zones with several stores list them beside their name, each with its clock. */
-function listed({ header, isCompact, unit }: StageLayout, zone: Rect): LabelBoxes {
+function listed({ header, isCompact, unit }: StageLayout<unknown>, zone: Rect): LabelBoxes {
   const x = zone.x + zone.w;
   const nameW = isCompact ? header.x - x - 2 : Math.max(48, 56 * unit);
-  const ofLine = ({ y, h }: Line) => ({
+  const ofLine = ({ y, h }: Line<unknown>) => ({
     name: rect(x, y, nameW, h),
     clock: !isCompact && h >= 11 ? rect(x + nameW, y, header.x - x - nameW - 6, h) : null,
   });
@@ -42,8 +46,8 @@ function listed({ header, isCompact, unit }: StageLayout, zone: Rect): LabelBoxe
 
 /** A zone of one store has its name and the store's, and below them the clock, as far as the band has lines for them. */
 function single(
-  { header, isCompact }: StageLayout,
-  { box, isFolded }: Band,
+  { header, isCompact }: StageLayout<unknown>,
+  { box, isFolded }: Band<unknown>,
   centred: Rect,
   isFirst: boolean,
 ): LabelBoxes {

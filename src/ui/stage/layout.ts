@@ -1,12 +1,16 @@
 import { clamp, rect } from '../base/geometry.ts';
-import type { ZoneRow, Frame, StoreRow } from '../../model/frame.ts';
+import type { ZoneRow, StoreRow } from '../../model/frame.ts';
 import type { Rect, Size } from '../base/geometry.ts';
-import { storeZones } from '../base/lookup.ts';
+import type { StagePart } from '../state/tools.ts';
 
 /** With more stores than this, each zone gets one row, which opens on a click. */
 const STORES_MAX = 12;
 /** The chart's share of the width, beside the stage. `story.css` has the same figure. */
 const CHART_SHARE = 0.32;
+const TIDE_LEAST_PX = 46;
+const SUBJECT_LEAST_PX = 190;
+/** A chart below the stage, with the space above it. */
+const CHART_LEAST_PX = 136;
 
 /** What the stage has to show besides Regions and stores. */
 export interface Parts {
@@ -16,11 +20,20 @@ export interface Parts {
   /** A picture of the story's subject takes the tide's place. */
   readonly hasSubject: boolean;
   readonly openZone: string | null;
+  /** The story has a subject, so a switch between its picture and the tide needs a row. */
+  readonly hasSwitch: boolean;
+  /** One part alone, as in an embed; `present` is all but the chart. Null: everything. */
+  readonly only: StagePart | 'present' | null;
+}
+
+/** What a layout needs of a store. A document has as much as a frame. */
+interface Placed {
+  readonly az: string;
 }
 
 /** One store, or all stores of a zone that is folded. */
-export interface Line {
-  readonly stores: readonly StoreRow[];
+export interface Line<S = StoreRow> {
+  readonly stores: readonly S[];
   readonly y: number;
   readonly h: number;
   /** Its cells, which are centred in it. */
@@ -28,10 +41,10 @@ export interface Line {
   readonly cellH: number;
 }
 
-export interface Band {
+export interface Band<S = StoreRow> {
   readonly zone: ZoneRow;
   readonly box: Rect;
-  readonly lines: readonly Line[];
+  readonly lines: readonly Line<S>[];
   readonly isFolded: boolean;
 }
 
@@ -39,7 +52,11 @@ export interface Band {
  * Left is the present, by key; right is the past, by time. All rectangles are in CSS pixels from the stage's corner. Those of the left
  * side span the key axis, and their labels stand left of them.
  */
-export interface StageLayout {
+export interface StageLayout<S = StoreRow> {
+  /** At least what its rows need. In a lower place the stage scrolls. */
+  readonly height: number;
+  readonly hasPresent: boolean;
+  readonly hasChart: boolean;
   /** 1 on a page of 1440 × 900. */
   readonly unit: number;
   /** Labels and cells have room for few words. */
@@ -50,10 +67,12 @@ export interface StageLayout {
   readonly client: Rect;
   readonly pd: Rect | null;
   readonly header: Rect;
-  readonly bands: readonly Band[];
+  readonly bands: readonly Band<S>[];
   /** Its top edge is now. */
   readonly tide: Rect | null;
   readonly subject: Rect | null;
+  /** The switch between the subject's picture and the tide. */
+  readonly choice: Rect | null;
   readonly lanes: readonly Rect[];
   readonly target: Rect | null;
   readonly latency: Rect;
@@ -74,51 +93,104 @@ interface Room extends Size, Pick<StageLayout, 'isCompact' | 'isStacked' | 'isCr
   readonly px: (size: number, least: number) => number;
 }
 
-export function layoutStage(
-  frame: Frame,
-  { w, h }: Size,
-  isStacked: boolean,
+export function layoutStage<S extends Placed>(
+  cluster: { readonly zones: readonly ZoneRow[]; readonly stores: readonly S[] },
+  size: Size,
+  isPhone: boolean,
   unit: number,
   parts: Parts,
-): StageLayout {
-  const groups = groupsOf(frame, parts.openZone);
-  const stageW = isStacked ? w : w * (1 - CHART_SHARE);
-  const stackedH = Math.round(h * (parts.hasChangefeed ? 0.25 : 0.22));
+): StageLayout<S> {
+  const { w } = size;
+  const { only } = parts;
+  const groups = only === 'tide' ? [] : groupsOf(cluster.zones, cluster.stores, parts.openZone);
+  const isStacked = isPhone && only !== 'latency';
+  const stageW = isPhone || only !== null ? w : w * (1 - CHART_SHARE);
   const traits = {
     isStacked,
     isCompact: stageW < 640,
     isCrowded: groups.some(({ lines }) => lines.length > 1),
   };
-  const px = (size: number, least: number) => Math.round(Math.max(least, size * unit));
-  const room: Room = { ...traits, w, h, stageW, chartH: isStacked ? stackedH : 0, px };
+  const px = (length: number, least: number) => Math.round(Math.max(least, length * unit));
+  const leastChartH = isStacked && only === null ? CHART_LEAST_PX : 0;
+  const unsized = { ...traits, w, stageW, px };
+  const h =
+    only === 'latency'
+      ? Math.max(size.h, 200)
+      : Math.max(size.h, leastHeight(unsized, groups, parts) + leastChartH);
+  const chartH =
+    leastChartH === 0
+      ? 0
+      : clamp(Math.round(h * 0.25), leastChartH - 10, h - leastHeight(unsized, groups, parts) - 10);
+  const room: Room = { ...unsized, h, chartH };
   const present = layoutPresent(room, groups, parts);
-  const past = isStacked ? chartBelow(room, parts) : chartBeside(room, present, parts);
-  return { unit, ...traits, ...present.rows, ...past };
+  const shown = { hasPresent: only !== 'latency', hasChart: only === null || only === 'latency' };
+  return { unit, height: h, ...shown, ...traits, ...present.rows, ...layoutPast(room, present, parts) };
 }
 
+function layoutPast(room: Room, present: Present, parts: Parts): ChartLayout {
+  if (parts.only === 'latency')
+    return chartBeside(
+      { ...room, stageW: -room.px(24, 16) },
+      { ...present, rows: { ...present.rows, tide: null } },
+      parts,
+    );
+  return room.isStacked || parts.only !== null ? chartBelow(room, parts) : chartBeside(room, present, parts);
+}
+
+/** The heights of the rows that do not grow with the stage. */
+function fixedHeights({ px, isStacked }: Pick<Room, 'px' | 'isStacked'>, parts: Parts) {
+  const { hasChangefeed, hasSubject, hasSwitch, captures, only } = parts;
+  const laneH = Math.max(17, Math.min(px(30, 23), px(100, 68) / Math.max(1, captures)));
+  const targetH = px(32, 24);
+  // The zones share what is left with the tide or the subject's picture, if there is one.
+  const isShared = only !== 'map' && (hasChangefeed || hasSubject);
+  const gaps = { switched: px(30, 28), plain: isStacked ? 10 : px(28, 22) };
+  return {
+    clientH: px(28, 22),
+    top: px(28, 22) * (parts.hasPd ? 2 : 1) + px(32, 22),
+    laneH,
+    targetH,
+    isShared,
+    footH: hasChangefeed ? px(10, 4) + captures * laneH + px(12, 4) + targetH : 0,
+    gap: isShared ? gaps[hasSwitch ? 'switched' : 'plain'] : 0,
+  };
+}
+
+/** No row gets thinner than its words. */
+function leastZonesHeight(
+  { isCrowded }: Pick<Room, 'isCrowded'>,
+  groups: readonly Group[],
+  { hasSubject }: Parts,
+): number {
+  const loneH = hasSubject ? 22 : 31;
+  return groups.reduce(
+    (sum, { lines }) => sum + (isCrowded ? Math.max(1.4, lines.length) * 14 + 7 : loneH + 3),
+    0,
+  );
+}
+
+function leastHeight(room: Omit<Room, 'h' | 'chartH'>, groups: readonly Group[], parts: Parts): number {
+  const { top, footH, gap, isShared } = fixedHeights(room, parts);
+  const sharedH = parts.hasSubject ? SUBJECT_LEAST_PX : TIDE_LEAST_PX;
+  return Math.ceil(top + leastZonesHeight(room, groups, parts) + gap + (isShared ? sharedH : 0) + footH);
+}
+
+type Present = ReturnType<typeof layoutPresent<unknown>>;
+
 /** The rows on the key axis, and the two heights that a chart beside them lines up with. */
-function layoutPresent(room: Room, groups: readonly Group[], parts: Parts) {
-  const { h, stageW, chartH, isStacked, isCompact, px } = room;
+function layoutPresent<S>(room: Room, groups: readonly Group<S>[], parts: Parts) {
+  const { h, stageW, chartH, isCompact, px } = room;
+  const { clientH, top, laneH, targetH, footH, gap, isShared } = fixedHeights(room, parts);
   const { hasChangefeed, hasSubject } = parts;
   const labelW = labelWidth(room, parts);
   const row = (y: number, height: number) =>
     rect(labelW, y, stageW - labelW - px(isCompact ? 0 : 10, 2), height);
 
-  const client = row(0, px(28, 22));
-  const pd = parts.hasPd ? row(client.h, px(28, 22)) : null;
-  const header = row(client.h + (pd?.h ?? 0), px(32, 22));
-  const top = header.y + header.h;
-
-  const laneH = Math.min(px(30, 23), px(100, 68) / Math.max(1, parts.captures));
-  const targetH = px(32, 24);
-  const footH = hasChangefeed ? px(10, 4) + parts.captures * laneH + px(12, 4) + targetH : 0;
-
-  // The zones share what is left with the tide or the subject's picture, if there is one.
-  const isShared = hasChangefeed || hasSubject;
-  const sharedGap = isStacked ? 10 : px(28, 22);
-  const gap = isShared ? sharedGap : 0;
-  const free = h - (isStacked ? chartH + 10 : 0) - top - footH - gap;
-  const zonesH = zonesHeight(room, groups, parts, free);
+  const client = row(0, clientH);
+  const pd = parts.hasPd ? row(clientH, clientH) : null;
+  const header = row(top - px(32, 22), px(32, 22));
+  const free = h - (chartH === 0 ? 0 : chartH + 10) - top - footH - gap;
+  const zonesH = Math.max(leastZonesHeight(room, groups, parts), zonesHeight(room, groups, parts, free));
   const bands = bandsOf(groups, rect(0, top, stageW, zonesH), px(4, 3), px(isShared ? 32 : 48, 22));
   const below = row(top + zonesH + gap, free - zonesH);
 
@@ -131,8 +203,9 @@ function layoutPresent(room: Room, groups: readonly Group[], parts: Parts) {
     pd,
     header,
     bands,
-    tide: hasChangefeed && !hasSubject ? below : null,
-    subject: hasSubject ? rect(0, below.y - gap / 2, stageW, below.h + gap / 2) : null,
+    tide: isShared && !hasSubject ? below : null,
+    subject: hasSubject ? rect(0, below.y, stageW, below.h) : null,
+    choice: parts.hasSwitch ? rect(0, below.y - gap, stageW, gap) : null,
     lanes,
     target: hasChangefeed ? row(lanesY + lanes.length * laneH + px(12, 4), targetH) : null,
   };
@@ -147,8 +220,10 @@ function labelWidth({ isCompact, isCrowded, px }: Room, { hasSubject }: Parts): 
 /** A share of the free height, and no more than the rows of stores can use. */
 function zonesHeight({ isCrowded, px }: Room, groups: readonly Group[], parts: Parts, free: number): number {
   const count = groups.reduce((sum, { lines }) => sum + lines.length, 0);
-  if (parts.hasSubject) return Math.min(free * 0.4, count * (isCrowded ? px(21, 16) : px(34, 22)) + 8);
-  if (parts.hasChangefeed) return Math.min(free * 0.61, count * px(130, 70));
+  if (parts.hasSubject)
+    return Math.min(free * 0.4, free - SUBJECT_LEAST_PX, count * (isCrowded ? px(21, 16) : px(34, 22)) + 8);
+  if (parts.hasChangefeed && parts.only !== 'map')
+    return Math.min(free * 0.61, free - TIDE_LEAST_PX, count * px(130, 70));
   return Math.min(free, count * px(190, 70));
 }
 
@@ -159,7 +234,7 @@ function chartBelow({ w, h, chartH }: Room, parts: Parts): ChartLayout {
   return { ...plotsIn(area, 22, parts, null), aboveChart: null, belowChart: null };
 }
 
-function chartBeside(room: Room, present: ReturnType<typeof layoutPresent>, parts: Parts): ChartLayout {
+function chartBeside(room: Room, present: Present, parts: Parts): ChartLayout {
   const { w, h, stageW, px } = room;
   const { client, header, tide } = present.rows;
   const x = stageW + px(68, 50);
@@ -171,7 +246,7 @@ function chartBeside(room: Room, present: ReturnType<typeof layoutPresent>, part
   const table = rect(x, h - tableH + px(10, 6), w - x, tableH - px(10, 6));
   return {
     ...plotsIn(rect(x, top, w - x, h - top - tableH), px(28, 22), parts, latencyH),
-    aboveChart: w - stageW >= 380 ? above : null,
+    aboveChart: above,
     belowChart: tableH >= 76 ? table : null,
   };
 }
@@ -188,22 +263,27 @@ function plotsIn(area: Rect, trackH: number, { hasChangefeed }: Parts, fixedH: n
   };
 }
 
-interface Group {
+interface Group<S = unknown> {
   readonly zone: ZoneRow;
-  readonly lines: readonly (readonly StoreRow[])[];
+  readonly lines: readonly (readonly S[])[];
   readonly isFolded: boolean;
 }
 
-function groupsOf(frame: Frame, openZone: string | null): readonly Group[] {
-  const upstream = frame.stores.filter(({ cluster }) => cluster === 'upstream');
-  return storeZones(frame).map((zone) => {
-    const stores = upstream.filter(({ az }) => az === zone.id);
-    const isFolded = upstream.length > STORES_MAX && stores.length > 1 && zone.id !== openZone;
-    return { zone, lines: isFolded ? [stores] : stores.map((store) => [store]), isFolded };
-  });
+function groupsOf<S extends Placed>(
+  zones: readonly ZoneRow[],
+  upstream: readonly S[],
+  openZone: string | null,
+): readonly Group<S>[] {
+  return zones
+    .filter(({ id }) => upstream.some(({ az }) => az === id))
+    .map((zone) => {
+      const stores = upstream.filter(({ az }) => az === zone.id);
+      const isFolded = upstream.length > STORES_MAX && stores.length > 1 && zone.id !== openZone;
+      return { zone, lines: isFolded ? [stores] : stores.map((store) => [store]), isFolded };
+    });
 }
 
-function bandsOf(groups: readonly Group[], area: Rect, gap: number, cellMax: number): Band[] {
+function bandsOf<S>(groups: readonly Group<S>[], area: Rect, gap: number, cellMax: number): Band<S>[] {
   // A zone of one row gets a little more than a row's share, for its name.
   const weights = groups.map(({ lines }) => Math.max(1.4, lines.length));
   const each = (area.h - gap * (groups.length - 1)) / weights.reduce((sum, weight) => sum + weight, 0);

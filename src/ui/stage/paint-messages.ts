@@ -41,7 +41,9 @@ export function paintMessages(picture: Picture, arrows: readonly Arrow[]): numbe
     const name = say.story.messageName(arrow.label);
     // One arrow of each kind carries its name, and no column has two names.
     const isFree = !named.has(name) && !named.has(arrow.region) && arrow.progress <= 1;
-    const isNamed = isFree && !layout.isCompact && column.w > 70 && route.isShort;
+    // A name stands between two cells, and must not lie on their words.
+    const hasRoom = Math.abs(route.at(1).y - route.at(0).y) >= 11;
+    const isNamed = isFree && !layout.isCompact && column.w > 70 && route.isShort && hasRoom;
     if (isNamed) named.add(name).add(arrow.region);
     faded(picture, Math.min(1, 2 - arrow.progress), () =>
       paintArrow(picture, arrow, route.at, progress, isNamed ? name : ''),
@@ -64,7 +66,7 @@ function routeOf(
   const isShort = Math.abs(to.y - from.y) < 1.5 * Math.max(from.h, to.h);
   const side = reply ? 1 : -1;
   // Among many rows nothing bows; the longer a way is, the further from the middle it runs.
-  const aside = layout.isCrowded ? Math.min(0.4, Math.abs(to.y - from.y) / (2.5 * layout.latency.h)) : 0.2;
+  const aside = layout.isCrowded ? Math.min(0.4, Math.abs(to.y - from.y) / (1.2 * layout.height)) : 0.2;
   const x0 = x + w / 2 + (isShort ? 0 : side * w * aside);
   const bow = isShort || layout.isCrowded ? 0 : side * Math.min(w * 0.22, 24 * layout.unit);
   // An arrow begins with its head clear of the sender's cell.

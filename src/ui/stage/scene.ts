@@ -19,6 +19,8 @@ export interface Scene {
   readonly changefeed: string | null;
   /** The episode is recent enough to be marked. */
   readonly isMarked: boolean;
+  /** Cells show their term, commit index and election timer, and the tide its locks and newest writes. */
+  readonly hasDetail: boolean;
 }
 
 /** Everything that a painter of the stage needs for one picture. */

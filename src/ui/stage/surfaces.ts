@@ -1,10 +1,9 @@
 import type { Frame, RegionRow } from '../../model/frame.ts';
-import { encodeRawKey } from '../../model/key.ts';
 import { rangesOverlap } from '../../model/region.ts';
 import type { SimTime } from '../../model/time.ts';
 import { maxTs, minTs, TS_MAX, TS_ZERO } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
-import { regionsById } from '../base/lookup.ts';
+import { rangeOfSpan, regionsById } from '../base/lookup.ts';
 import type { Column } from './key-axis.ts';
 
 /**
@@ -24,11 +23,7 @@ export class Surfaces {
     const spans = frame.captures
       .flatMap((capture) => (capture.health === 'down' ? [] : capture.spans))
       .filter((span) => span.changefeed === changefeed)
-      .map(({ startWords, endWords, resolvedTs }) => ({
-        startKey: startWords === '−∞' ? '' : encodeRawKey(startWords),
-        endKey: endWords === '+∞' ? '' : encodeRawKey(endWords),
-        resolvedTs,
-      }));
+      .map((span) => ({ ...rangeOfSpan(span), resolvedTs: span.resolvedTs }));
     const received = (region: RegionRow): Ts =>
       spans.reduce(
         (ts, span) => (rangesOverlap(span, region) ? maxTs(ts, span.resolvedTs) : ts),

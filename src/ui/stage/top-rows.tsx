@@ -56,6 +56,7 @@ function Head({
   previewed,
   narrative,
   isMarked,
+  scenario,
 }: RowProps & { column: Column; index: number }) {
   const region = regionsById(frame.regions).get(column.regions[0] ?? 0);
   if (region === undefined) return null;
@@ -64,22 +65,23 @@ function Head({
   const isNew = isMarked && narrative.highlights.cut?.region === region.id;
   const isChosen = region.id === chosen?.id;
   const isLit = lit.has(ref) || isNew || region.leader === 0;
-  const digitsW = String(region.id).length * Math.max(7, 9 * unit) + 4;
-  const isRoomy = column.w > Math.max(76, 96 * unit);
+  const id = scenario.cluster.regions?.[region.id - 1]?.realId ?? region.id;
+  const digitsW = String(id).length * Math.max(7, 9 * unit) + 4;
+  const isRoomy = column.w > Math.max(65, 83 * unit) + digitsW;
   // Where numbers would touch, only those that matter are written.
   const isNamed = column.w >= digitsW && (axis.columns.length <= 16 || isLit || isChosen || index % 5 === 0);
   const words = say.story.stage;
   const label = () => {
     if (isNew && column.w > 3.2 * digitsW) return words.newRegion(region.id);
-    if (isRoomy) return `Region ${region.id}`;
-    return isNamed && region.id;
+    if (isRoomy) return `Region ${id}`;
+    return isNamed && id;
   };
   return (
     <>
       <Spot
         target={ref}
         name={words.regionName(
-          region.id,
+          id,
           describeBoundary(region.startKey, 'start'),
           describeBoundary(region.endKey, 'end'),
         )}

@@ -3,6 +3,7 @@ import type { Action } from '../../model/command.ts';
 import type { PeerRow, RegionRow, StoreRow } from '../../model/frame.ts';
 import { TS_ZERO } from '../../model/ts.ts';
 import { FAR_US, roundTripUs } from '../../scenario/document/distances.ts';
+import { isImported } from '../../scenario/document/imported.ts';
 import { distanceWords, lettersOf, shortTs } from '../strings/format.ts';
 import { refTo } from '../base/refs.ts';
 import { cutOf } from '../base/cut-zones.ts';
@@ -10,6 +11,7 @@ import { rect } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
 import { peersByStore, regionsById, upstreamRegions } from '../base/lookup.ts';
 import { zoneName } from '../base/zone-name.ts';
+import { realStoreName } from '../subjects/imported.ts';
 import type { Column } from './key-axis.ts';
 import { layoutLabels } from './layout-labels.ts';
 import type { StoreBoxes } from './layout-labels.ts';
@@ -147,7 +149,7 @@ function StoreCount({
 
 function StoreLabel({ row, boxes, ...props }: RowProps & { row: StoreRow; boxes: StoreBoxes }) {
   const ref = refTo.store(row.id);
-  const name = say.map.storeName(row.id);
+  const name = isImported(props.scenario) ? realStoreName(props.scenario, row.id) : say.map.storeName(row.id);
   return (
     <>
       <Spot
@@ -157,7 +159,7 @@ function StoreLabel({ row, boxes, ...props }: RowProps & { row: StoreRow; boxes:
         isLit={props.lit.has(ref) || row.health !== 'up'}
         box={boxes.name}
       >
-        {boxes.name.h >= 11 && (boxes.name.w > 40 ? name : row.id)}
+        {boxes.name.h >= 11 && (boxes.name.w > lettersOf(name) * 5.6 ? name : name.split(' ').at(-1))}
       </Spot>
       {boxes.clock !== null && <Clock {...props} row={row} box={boxes.clock} />}
     </>
@@ -219,6 +221,9 @@ export function Mend({
   );
 }
 
+/** A narrower cell has no room for its detail. */
+const DETAIL_PX = 110;
+
 interface CellProps extends RowProps {
   readonly line: Line;
   readonly column: Column;
@@ -235,6 +240,8 @@ function Cell(props: CellProps) {
   const gutter = gutterOf(column.w);
   const ref = refTo.peer(peer.region, peer.store);
   const threadX = lineThrough(props);
+  const hasDetail =
+    props.hasDetail && state !== 'down' && threadX === null && column.w >= DETAIL_PX && line.cellH >= 15;
   const room = threadX === null ? column.w - gutter : Math.max(threadX, column.w - threadX) - 10;
   const fits = room > lettersOf(words) * Math.max(6.2, 7.2 * layout.unit) && line.cellH >= 15;
   const shift = threadX === null ? 0 : ((threadX > column.w / 2 ? -1 : 1) * (column.w - room - 4)) / 2;
@@ -255,10 +262,27 @@ function Cell(props: CellProps) {
         <i className="stage-heat" style={{ width: `${(loadOf(region) / hottest) * 100}%` }} />
       )}
       {previews && previewed.id === 'split' && <i className="stage-cut" />}
-      {fits && state !== 'down' && (!isPlain || props.isFirst) && (
+      {hasDetail && <Detail peer={peer} words={isPlain ? '' : words} room={room} unit={layout.unit} />}
+      {!hasDetail && fits && state !== 'down' && (!isPlain || props.isFirst) && (
         <span style={{ left: shift }}>{words}</span>
       )}
     </Spot>
+  );
+}
+
+/** A replica's election timer, its role, and its term and commit index. Where they do not all fit, the role stays. */
+function Detail({ peer, words, room, unit }: { peer: PeerRow; words: string; room: number; unit: number }) {
+  const figures = say.story.stage.detail(peer.term, peer.commit);
+  const hasTimer = peer.role !== 'leader' && peer.note !== 'hibernated' && !peer.learner;
+  const needed = (hasTimer ? 14 : 0) + lettersOf(words) * Math.max(5.7, 7 * unit) + figures.length * 6 + 14;
+  return (
+    <span className="stage-detail">
+      {hasTimer && (
+        <i style={{ background: `conic-gradient(currentcolor ${peer.electionLeft}turn, var(--line) 0)` }} />
+      )}
+      {words}
+      {needed <= room && <small className="num">{figures}</small>}
+    </span>
   );
 }
 
@@ -304,6 +328,8 @@ function otherRoleOf(region: RegionRow, peer: PeerRow, hasJustLed: boolean): Rol
   if (peer.role === 'leader') return role('lost', words.staleLeader);
   if (region.leader === 0) return role('lost', words.noLeader);
   if (hasJustLed) return role('former', words.ledBefore);
+  if (peer.member === 'incoming' || peer.member === 'demoting')
+    return role('follows', say.roles[peer.member], true);
   const note = noteOf(peer);
   if (note !== null) return role('follows', note, peer.note !== 'hibernated');
   return role('follows', peer.learner ? words.learner : words.follower);

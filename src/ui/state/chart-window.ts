@@ -13,7 +13,7 @@ export interface TimeWindow {
   readonly to: SimTime;
 }
 
-type Known = Pick<UiState, 'scenario' | 'episode' | 'experiment'>;
+type Known = Pick<UiState, 'scenario' | 'episode' | 'experiment' | 'showsWholeRun'>;
 
 function usualUs({ scenario }: Known): number {
   return clamp(VIEWER_US * (scenario?.rate ?? 1), US_PER_S, 30 * US_PER_S);
@@ -27,6 +27,7 @@ export function markedUntil(known: Known): SimTime {
 /** How much of the past the chart shows. It stretches to keep an episode in sight, and shrinks back afterwards. */
 export function pastShownUs(known: Known, now: SimTime): number {
   const usual = usualUs(known);
+  if (known.showsWholeRun) return Math.max(usual, now);
   if (known.episode === null) return usual;
   const end = Math.min(now, markedUntil(known));
   return clamp(end - known.episode.from + usual / 4 - (now - end), usual, 6 * usual);

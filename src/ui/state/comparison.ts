@@ -79,3 +79,5 @@ export function compareRuns(
 function compared({ scenario, report: { checks, outcome } }: Side) {
   return { scenario, checks, outcome };
 }
+
+export const SIDES = ['a', 'b'] as const;

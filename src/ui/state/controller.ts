@@ -6,20 +6,20 @@ import type { EntityRef } from '../../model/inspection.ts';
 import type { StepKind } from '../../model/page-api.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import type { LinkOrigin } from '../../scenario/link/viewpoint.ts';
+import type { LinkOrigin, Viewpoint } from '../../scenario/link/viewpoint.ts';
 import { NO_ORIGIN } from '../../scenario/link/viewpoint.ts';
 import type { Changed, EngineCalls, Moved, Refused } from '../../worker/protocol.ts';
-import { processOf, regionOf } from '../base/refs.ts';
+import { messageOf, processOf, regionOf } from '../base/refs.ts';
 import { playOn, rateAt, SLOW_MOTION_RATE } from '../narration/pace.ts';
 import { say, tell } from '../strings/index.ts';
 import { kindsToKeep } from '../subjects/for-story.ts';
 import type { Telling } from './authoring.ts';
 import { PAGE_HOST } from './page-host.ts';
 import type { Host } from './page-host.ts';
-import { Picture } from './picture.ts';
+import { focusOf, Picture } from './picture.ts';
 import { EVERYTHING, Questions } from './questions.ts';
 import { RATE_MAX, stepRate } from './rates.ts';
-import type { DiagramState, LogFilter, UiStore } from './store.ts';
+import type { DiagramState, LogFilter, UiState, UiStore } from './store.ts';
 import { StoryTracker } from './story-tracker.ts';
 import { Turns } from './turns.ts';
 import { stepped } from './versions.ts';
@@ -33,8 +33,7 @@ const BUDGET_BEHIND_MS = 30;
 const BUDGET_TRAVEL_MS = 100;
 /** A link's first portion is long, so that the worker does not wait while the page mounts its panes. */
 const BUDGET_OPENING_MS = 600;
-/** On a long seek the progress bar moves with every portion. The panes are drawn less often, because that slows the worker. */
-const TRAVEL_PICTURE_MS = 2_000;
+
 /** A page that was hidden must not leap when it comes back. */
 const LONGEST_FRAME_MS = 100;
 const IDLE_WAIT_MS = 1_000;
@@ -42,6 +41,14 @@ const TOAST_MS = 6_000;
 /** A problem takes longer to read, and is no longer true in the next story. */
 const PROBLEM_MS = 15_000;
 const TOASTS_MAX = 4;
+/** When one of these changes, the page shows something that the engine has not been asked for yet. */
+const ASKED_BY = [
+  'tool',
+  'isFocused',
+  'logFilter',
+  'showsWholeRun',
+  'showsPlainStage',
+] as const satisfies readonly (keyof UiState)[];
 
 /**
  * Drives the engine for the page. One animation-frame loop while playing, at most one `advance` in flight; a paused
@@ -89,42 +96,54 @@ export class Controller {
       this.picture.forgetRate();
     };
     this.turns = new Turns(crashed, over, (working) => store.setState({ working }));
+    store.subscribe((state, before) => {
+      if (ASKED_BY.some((field) => state[field] !== before[field])) this.refresh();
+    });
   }
 
   /** Builds a run and stands at its beginning, or at `at`; then plays it if asked to, unless paused meanwhile. */
   async load(
     scenario: ScenarioDoc,
-    viewpoint: { at: SimTime | null; selection: EntityRef | null; play?: boolean },
+    viewpoint: Pick<Viewpoint, 'at' | 'selection' | 'clicks'> & { play?: boolean },
     origin: LinkOrigin = NO_ORIGIN,
   ): Promise<Result<true>> {
     this.pause();
     this.playOnceThere = viewpoint.play ?? false;
-    this.session++;
+    const session = ++this.session;
     this.questions.begin();
+    const to = Math.min(viewpoint.at ?? 0, scenario.untilUs);
+    this.store.setState({ opening: { scenario, to } });
     const loaded = await this.turns.take(() =>
       this.engine.load(scenario, origin.print, kindsToKeep(scenario)),
     );
-    if (loaded === null) return fail(say.errors.engineStopped);
-    if (!loaded.ok) return loaded;
-    const to = viewpoint.at === null ? null : Math.min(viewpoint.at, loaded.value.untilUs);
-    // Set before the run is shown, so that no pane asks about a moment that is only passed.
-    if (to !== null) {
+    if (loaded === null || !loaded.ok) {
+      if (session === this.session) this.store.setState({ opening: null });
+      return loaded ?? fail(say.errors.engineStopped);
+    }
+    if (viewpoint.at !== null) {
+      // Set before the run is shown, so that no pane asks about a moment that is only passed.
       this.store.setState({ journey: { from: 0, to, at: 0 } });
       // The worker gets a head start while the page mounts its panes. The seek below reports a crash.
       this.engine.advance(to, BUDGET_OPENING_MS).catch(() => undefined);
     }
-    this.picture.begin(scenario, loaded.value, viewpoint.selection, origin);
-    if (to === null) await this.move(() => this.engine.advance(0, BUDGET_MS), null);
+    this.picture.begin(scenario, loaded.value, viewpoint, origin);
+    // The run that was asked for meanwhile takes this one's place.
+    if (session !== this.session) return { ok: true, value: true };
+    if (viewpoint.at === null) await this.move(() => this.engine.advance(0, BUDGET_MS), null);
     else await this.seek(to);
-    this.playIfWished();
+    if (session === this.session) this.playIfWished();
     return { ok: true, value: true };
   }
 
   /* ---- time ------------------------------------------------------------------------------------------- */
 
   play(rate?: number): void {
-    const { phase, frame, cursor, untilUs, waiting } = this.store.getState();
+    const { phase, frame, cursor, untilUs, waiting, opening } = this.store.getState();
     if (rate !== undefined) this.setRate(rate);
+    if (opening !== null) {
+      this.playOnceThere = true;
+      return;
+    }
     // Playing at the wished speed takes the place of playing up to something.
     if (waiting !== null) this.journey++;
     if (phase !== 'ready' || frame === null || this.frameRequest !== null) return;
@@ -184,11 +203,17 @@ export class Controller {
     this.newestSeek = ++this.journey;
     this.store.setState({ inspectionBefore: null });
     if (!waiting) this.travelling = this.travel(target);
-    await this.travelling;
+    let awaited;
+    // A newer seek ends this one halfway, and whoever waits wants a moment that is shown.
+    while (awaited !== this.travelling) {
+      awaited = this.travelling;
+      await awaited;
+    }
   }
 
   /** What is not computed yet is computed in portions, so that the page shows how far it is and can change its mind. */
   private async travel(first: SimTime): Promise<void> {
+    const { session } = this;
     let target = first;
     let mine = this.newestSeek;
     let moved = await this.turns.take(() => {
@@ -198,17 +223,16 @@ export class Controller {
       return this.engine.seek(target, BUDGET_BEHIND_MS);
     });
     const from = moved?.frame.at ?? 0;
-    let drawnMs = this.host.now();
+
     while (moved !== null && mine === this.journey && !isThere(moved, target)) {
       // The next portion is requested first, so that the worker computes while the page draws.
       const next = this.turns.take(() => this.engine.advance(target, BUDGET_TRAVEL_MS));
       this.store.setState({ journey: { from, to: target, at: moved.frame.at } });
-      if (this.host.now() - drawnMs >= TRAVEL_PICTURE_MS) {
-        drawnMs = this.host.now();
-        this.pass(moved);
-      }
       moved = await next;
     }
+    // Nobody asked for the moment at which a newer seek or another run has ended this one.
+    const isOvertaken = mine !== this.newestSeek || session !== this.session;
+    if (moved !== null && isOvertaken && !isThere(moved, target)) return;
     this.store.setState({ journey: null });
     if (moved === null) return;
     this.picture.take(moved, null);
@@ -225,10 +249,13 @@ export class Controller {
   /** Shows all of what was taken last. */
   private arrive(): void {
     this.picture.show(true);
+    const { opening, scenario } = this.store.getState();
+    if (opening?.scenario === scenario) this.store.setState({ opening: null });
     this.refresh();
   }
 
-  private async playAgain(): Promise<void> {
+  /** Also ends the wait for the moment of a link. */
+  async playAgain(): Promise<void> {
     const { playing } = this.store.getState();
     this.playOnceThere = !playing;
     await this.seek(0);
@@ -289,6 +316,16 @@ export class Controller {
         : await this.runUntil({ on: 'thing', region, process });
     if (!found.ok) this.toast('info', found.error);
     return found;
+  }
+
+  /** Goes to the moment that `find` gives. It may move the engine's cursor while it searches, which the page does not show. */
+  async seekFound(find: (engine: EngineCalls) => Promise<SimTime | null>): Promise<boolean> {
+    this.pause();
+    const { cursor, inspection } = this.store.getState();
+    const found = await this.turns.take(() => find(this.engine));
+    await this.seek(found ?? cursor);
+    this.store.setState({ inspectionBefore: inspection });
+    return found !== null;
   }
 
   /** To the moment of the observation before the cursor. */
@@ -385,8 +422,10 @@ export class Controller {
 
   select(ref: EntityRef | null): void {
     if (this.store.getState().selection === ref) return;
-    this.store.setState(({ frame, lastRegion }) => ({
+    this.store.setState(({ frame, lastRegion, focus, isFocused }) => ({
       selection: ref,
+      focus: focusOf(ref, focus),
+      isFocused: isFocused || messageOf(ref) === null,
       lastRegion: frame?.regions.find(({ id }) => id === regionOf(ref)) ?? lastRegion,
       inspection: null,
       inspectionBefore: null,
@@ -396,7 +435,6 @@ export class Controller {
 
   setLogFilter(change: Partial<LogFilter>): void {
     this.store.setState((state) => ({ logFilter: { ...state.logFilter, ...change } }));
-    this.refresh();
   }
 
   /** Series, inspection, log and what else open panes show, for the present moment. */

@@ -3,6 +3,7 @@ import type { EntityRef } from '../../model/inspection.ts';
 import { refTo } from '../base/refs.ts';
 import { say } from '../strings/index.ts';
 import type { Controller } from './controller.ts';
+import { showTool } from './tools.ts';
 
 /** The message in flight beside the selected one, in the order in which they arrive; null when none is drawn. */
 export function messageBeside(
@@ -31,6 +32,6 @@ export function selectMessage(controller: Controller, by: 1 | -1): EntityRef | n
     return null;
   }
   controller.select(found);
-  controller.store.setState({ panel: 'inspector' });
+  showTool(controller, 'messages');
   return found;
 }

@@ -10,7 +10,9 @@ import type { Language } from '../strings/index.ts';
 import type { ThemeChoice } from '../theme/theme.ts';
 import { resolveTheme, storeChoice } from '../theme/theme.ts';
 import type { Controller } from './controller.ts';
-import type { UiState, UiStore } from './store.ts';
+import { clicksOf } from './original.ts';
+import type { UiStore } from './store.ts';
+import { isToolOpen } from './tools.ts';
 
 export type SpareEngine = Pick<
   EngineCalls,
@@ -37,14 +39,12 @@ export interface Page {
   link(): Promise<Result<string>>;
   /** Copies the link to this run, or to the one that `fragment` encodes. */
   copyLink(fragment?: Result<string>): Promise<void>;
-  /** Puts the link to this run into the address bar, so that a reload keeps it. */
-  rememberRun(): Promise<void>;
+
   /** A scenario document from a file of the person's; what is wrong with it is said in one line. */
   openFile(file: File): Promise<Result<true>>;
   /** The page and this run at this moment as one document that opens without a server. */
   oneFile(): Promise<Result<Blob>>;
-  /** One sentence with the map and one chart, or all instruments. Remembered. */
-  setLook(look: UiState['look']): void;
+
   setTheme(choice: ThemeChoice): void;
   /** Resolves when every word of the page is in that language. */
   setLanguage(language: Language): Promise<void>;
@@ -55,18 +55,25 @@ export interface Page {
 
 /** The viewpoint that a link carries. A selected message does not last, so only the link of a crash has it: it may be the cause. */
 export function viewpointOf(store: UiStore): Viewpoint {
-  const { cursor, selection, dialog, compared, look, crash } = store.getState();
+  const state = store.getState();
+  const { cursor, selection, tool, compared, crash } = state;
   return {
     at: cursor === 0 ? null : Math.round(cursor),
     selection: crash === null && selection?.startsWith('message:') === true ? null : selection,
-    ...(dialog === 'compare' && compared !== '' ? { versus: compared } : {}),
-    look,
+    ...(isToolOpen(state, 'variant') && compared !== '' ? { versus: compared } : {}),
+    ...(tool === null ? { look: 'story' } : { look: 'instruments', tool }),
+    clicks: clicksOf(state),
   };
 }
 
-export async function makeLink(engine: EngineCalls, store: UiStore, base: string): Promise<Result<string>> {
+export async function makeLink(
+  engine: EngineCalls,
+  store: UiStore,
+  base: string,
+  more: Partial<Viewpoint> = {},
+): Promise<Result<string>> {
   if (store.getState().scenario === null) return fail(say.errors.notReady);
-  const viewpoint = viewpointOf(store);
+  const viewpoint = { ...viewpointOf(store), ...more };
   const { encodeLink } = await import('../../scenario/link/codec.ts');
   const scenario = await engine.document();
   // A crashed engine has none.

@@ -1,9 +1,9 @@
 import type { EntityRef } from '../../model/inspection.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { isImported } from '../../scenario/document/imported.ts';
-import type { LinkOrigin } from '../../scenario/link/viewpoint.ts';
+import type { LinkOrigin, Viewpoint } from '../../scenario/link/viewpoint.ts';
 import type { Loaded, Moved } from '../../worker/protocol.ts';
+import { messageOf } from '../base/refs.ts';
 import { originalOf } from './original.ts';
 import type { Host } from './page-host.ts';
 import { UNTOLD } from './store.ts';
@@ -35,22 +35,21 @@ export class Picture {
   begin(
     scenario: ScenarioDoc,
     { title, untilUs, frame, commands }: Loaded,
-    selection: EntityRef | null,
+    { selection, clicks }: Pick<Viewpoint, 'selection' | 'clicks'>,
     { mayDiffer }: LinkOrigin,
   ): void {
-    this.store.setState(({ diagram, stage, narrowPane }) => ({
-      // Only an imported cluster has these panes.
-      stage: stage === 'stores' && !isImported(scenario) ? 'map' : stage,
-      narrowPane: (isImported(scenario) ? ['tide'] : ['stores', 'regions']).includes(narrowPane)
-        ? 'map'
-        : narrowPane,
+    this.store.setState(({ diagram, scenario: before, showsPlainStage, embed }) => ({
       phase: 'ready',
+      showsPlainStage: showsPlainStage && (embed !== null || before === null || before.id === scenario.id),
+      variant: null,
+      focus: focusOf(selection, null),
       crash: null,
       scenario,
       title,
       untilUs,
-      frame,
-      shown: frame,
+      // The frame before time 0 is no state of the run: it has no Region and no changefeed yet.
+      frame: null,
+      shown: null,
       cursor: frame.at,
       shownAt: frame.at,
       newest: frame.at,
@@ -81,7 +80,7 @@ export class Picture {
       ...UNTOLD,
       subject: [],
     }));
-    void originalOf(scenario).then((original) => {
+    void originalOf(scenario, clicks).then((original) => {
       if (this.store.getState().scenario === scenario) this.store.setState({ original });
     });
   }
@@ -131,4 +130,9 @@ export class Picture {
   forgetRate(): void {
     this.rateSince = null;
   }
+}
+
+/** A message comes and goes, so Log and Messages stay with what was selected before it. */
+export function focusOf(selection: EntityRef | null, before: EntityRef | null): EntityRef | null {
+  return messageOf(selection) === null ? selection : before;
 }

@@ -1,16 +1,19 @@
 import type { EntityRef, Inspection } from '../../model/inspection.ts';
+import type { ToolId } from '../../scenario/link/viewpoint.ts';
 import type { EngineCalls, TraceFilter } from '../../worker/protocol.ts';
 import { processOf, regionOf } from '../base/refs.ts';
 import { hasPicture, subjectFor } from '../subjects/for-story.ts';
 import { say } from '../strings/index.ts';
+import { pastShownUs } from './chart-window.ts';
 import type { UiStore } from './store.ts';
-import type { PaneId } from './panes.ts';
+import { isToolOpen, narrowedTo } from './tools.ts';
 
 const QUERIES_EVERY_MS = 250;
 const SERIES_POINTS = 200;
-/** The chart shows at most this much of the past. */
-export const CHART_WINDOW_US = 60_000_000;
-const LOG_LINES = 500;
+/** Series cover this much, unless the chart shows the whole run. */
+const CHART_WINDOW_US = 60_000_000;
+/** Nobody reads back in a log that scrolls by. */
+const LOG_LINES = { paused: 500, playing: 60 };
 const CONSOLE_LINES = 100;
 const CONSOLE_KINDS: TraceFilter['kinds'] = [
   'client.answered',
@@ -24,7 +27,7 @@ const CONSOLE_KINDS: TraceFilter['kinds'] = [
   'backup.restored',
 ];
 /** Part of the space-time diagram that lies behind the cursor in time, when that is known already. */
-const AHEAD = 0.25;
+const AHEAD = 0.1;
 /** Cells of the heatmap: not more than pixels that a reader can tell apart. */
 const HEAT_COLUMNS = 120;
 const HEAT_BANDS = 200;
@@ -93,11 +96,14 @@ export class Questions {
   }
 
   private async query(): Promise<void> {
-    const { phase, newest, selection, cursor } = this.store.getState();
-    if (phase !== 'ready') return;
+    const { phase, opening, newest, selection, cursor, showsWholeRun } = this.store.getState();
+    if (phase !== 'ready' || opening !== null) return;
     const session = this.session;
-    const from = Math.max(0, Math.min(cursor - CHART_WINDOW_US / 2, newest - CHART_WINDOW_US));
-    const to = Math.max(from + 1, Math.min(newest, from + CHART_WINDOW_US));
+    const spanUs = showsWholeRun
+      ? newest
+      : Math.max(CHART_WINDOW_US, 2 * pastShownUs(this.store.getState(), cursor));
+    const from = Math.max(0, Math.min(cursor - spanUs / 2, newest - spanUs));
+    const to = Math.max(from + 1, Math.min(newest, from + spanUs));
     const series = await this.engine.series(from, to, SERIES_POINTS);
     if (session !== this.session) return;
     this.store.setState({ series });
@@ -115,21 +121,19 @@ export class Questions {
       if (session === this.session) this.store.setState({ console: answers });
     }
     if (this.isOpen('log')) {
-      const log = await this.engine.trace(await this.logQuery());
+      const log = await this.engine.log(await this.logQuery(), !this.store.getState().logFilter.showsAll);
       if (session === this.session) this.store.setState({ log });
     }
   }
 
-  /** Whether it can be seen, on a wide page or on a narrow one: only then its data is asked for. */
-  private isOpen(pane: PaneId): boolean {
-    const { stage, panel, narrowPane } = this.store.getState();
-    return pane === stage || pane === panel || pane === narrowPane;
+  private isOpen(tool: ToolId): boolean {
+    return isToolOpen(this.store.getState(), tool);
   }
 
   /** Records that the subject of the story is drawn from. */
   private async querySubject(session: number): Promise<void> {
-    const { look, scenario, shownAt } = this.store.getState();
-    const subject = look === 'story' && scenario !== null ? subjectFor(scenario) : null;
+    const { scenario, shownAt } = this.store.getState();
+    const subject = scenario === null ? null : subjectFor(scenario);
     if (subject === null || !hasPicture(subject)) return;
     const { recordsFor } = await import('../subjects/subject.ts');
     const records = await recordsFor(subject, Math.ceil(shownAt), (filter) => this.engine.trace(filter));
@@ -138,10 +142,11 @@ export class Questions {
 
   /** The piece of the run around the cursor, most of it past. */
   private async queryDiagram(session: number): Promise<void> {
-    if (!this.isOpen('spacetime')) return;
+    if (!this.isOpen('messages')) return;
     const { diagram, cursor } = this.store.getState();
+    const region = regionOf(narrowedTo(this.store.getState())) ?? 0;
     const from = Math.max(0, Math.floor(cursor - diagram.spanUs * (1 - AHEAD)));
-    const piece = await this.engine.spaceTime(from, from + diagram.spanUs);
+    const piece = await this.engine.spaceTime(from, from + diagram.spanUs, region);
     if (session === this.session) this.store.setState((state) => ({ diagram: { ...state.diagram, piece } }));
   }
 
@@ -164,11 +169,11 @@ export class Questions {
   }
 
   private async logQuery(): Promise<TraceFilter> {
-    const { frame, logFilter, selection } = this.store.getState();
-    const narrow = logFilter.selectionOnly ? selection : null;
+    const { frame, logFilter, playing } = this.store.getState();
+    const narrow = narrowedTo(this.store.getState());
     return {
       before: frame?.at ?? 0,
-      limit: LOG_LINES,
+      limit: playing ? LOG_LINES.playing : LOG_LINES.paused,
       kinds: await kindsOf(logFilter.family),
       region: narrow === null ? null : regionOf(narrow),
       process: narrow === null ? null : processOf(narrow, frame),

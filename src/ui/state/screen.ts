@@ -3,11 +3,14 @@ import type { ScenarioDoc } from '../../scenario/document/document.ts';
 /** A search for a failure: without a rule, in stories of its area, or in one scenario. */
 export type HuntRequest = { readonly rule: string } | { readonly scenario: ScenarioDoc };
 
-export type BuilderStart = 'new' | 'open-run';
+/** `address`: the scenario of an address, which is still being opened. */
+export type BuilderStart = 'new' | 'open-run' | 'address';
 
 /** What fills the page. */
 export type Screen =
   | { readonly kind: 'run' }
+  /** The list of chapters and stories, with nothing behind it. */
+  | { readonly kind: 'course' }
   /** A rule's story with the rule and without it, side by side. */
   | { readonly kind: 'break'; readonly rule: string }
   /** A chapter of the course, from 1. Its last part breaks a rule. */
@@ -40,5 +43,5 @@ export function withoutHunt(screen: Screen): Screen {
 }
 
 export function hidesRun({ kind }: Screen): boolean {
-  return kind === 'hunt' || kind === 'builder';
+  return kind === 'hunt' || kind === 'builder' || kind === 'course';
 }

@@ -3,6 +3,7 @@ import type { StoreApi } from 'zustand/vanilla';
 import type { Action } from '../../model/command.ts';
 import type { FlightFamily, Frame, RegionRow } from '../../model/frame.ts';
 import type { EntityRef, Inspection } from '../../model/inspection.ts';
+import type { LogWindow } from '../../model/log.ts';
 import type { MarkRow, LineId, SeriesWindow } from '../../model/series.ts';
 import type { ExperimentState, FollowedWrite } from '../../model/experiment.ts';
 import type { JournalWindow, RaftMessageRow } from '../../model/journal.ts';
@@ -13,28 +14,23 @@ import type { RunCondition } from '../../model/condition.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceRecord } from '../../model/trace.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import type { Look } from '../../scenario/link/viewpoint.ts';
+import type { ToolId } from '../../scenario/link/viewpoint.ts';
 import type { TraceWindow } from '../../worker/protocol.ts';
 import type { Language } from '../strings/index.ts';
 import type { Theme, ThemeChoice } from '../theme/theme.ts';
-import type { Density } from './density.ts';
 import type { Draft } from './timeline-flags.ts';
 import type { TimeWindow } from './chart-window.ts';
 import type { Episode } from '../narration/episode.ts';
 import type { Stretch } from '../narration/pace.ts';
-import type { Grab } from './grab.ts';
-import { DEFAULT_LAYOUT } from './layout.ts';
-import type { Layout } from './layout.ts';
 import { RUN } from './screen.ts';
 import type { HuntRequest, Screen } from './screen.ts';
+import type { EmbedView } from './tools.ts';
 import { NO_VERSIONS } from './versions.ts';
 import type { Commands, Versions } from './versions.ts';
-import type { EmbedPane, PanelId, StageId, PaneId } from './panes.ts';
 
 /** What the key-range heatmap colours its cells by. */
 export type HeatBy = 'writes' | 'lag' | 'leader';
-export type DialogId =
-  'share' | 'author' | 'stories' | 'help' | 'glossary' | 'fidelity' | 'rules' | 'compare' | 'inspect';
+export type DialogId = 'share' | 'author' | 'stories' | 'help' | 'glossary' | 'fidelity' | 'inspect';
 
 export interface Notice {
   readonly id: number;
@@ -46,7 +42,8 @@ export interface LogFilter {
   /** '' for every family, else the first word of trace kinds: `raft`, `region`, `cdc` … */
   readonly family: string;
   readonly text: string;
-  readonly selectionOnly: boolean;
+  /** Every line, instead of those that matter with their repeats folded. */
+  readonly showsAll: boolean;
 }
 
 /** How the space-time diagram is looked at, and the piece of the run it has. */
@@ -63,6 +60,8 @@ export interface DiagramState {
  */
 export interface UiState {
   readonly phase: 'loading' | 'ready' | 'crashed';
+  /** The run that is being built and computed up to its moment. Meanwhile the page shows only what this document says. */
+  readonly opening: { readonly scenario: ScenarioDoc; readonly to: SimTime } | null;
   readonly scenario: ScenarioDoc | null;
   readonly title: string;
   readonly untilUs: SimTime;
@@ -87,7 +86,7 @@ export interface UiState {
   readonly caption: string;
   readonly tryNext: string;
   readonly playing: boolean;
-  /** A seek that is still being computed, and how far it has come. */
+  /** A seek that is still being computed, and how far it has come. The picture stays where it was meanwhile. */
   readonly journey: { readonly from: SimTime; readonly to: SimTime; readonly at: SimTime } | null;
   /** The engine has been at one thing for a while, and nothing else moves. */
   readonly working: boolean;
@@ -96,28 +95,34 @@ export interface UiState {
   /** What the engine really achieves while playing; null before it is known. */
   readonly achievedRate: number | null;
   readonly selection: EntityRef | null;
-  readonly hovered: EntityRef | null;
-  /** What is being dragged in the cluster map. */
-  readonly grab: Grab | null;
-  /** Moment under the pointer in any pane with a time axis. */
-  readonly hoverAt: SimTime | null;
+  /** What Log and Messages are narrowed to: the last selection that is not a message. */
+  readonly focus: EntityRef | null;
+  readonly isFocused: boolean;
   readonly inspection: Inspection | null;
   /** The same thing before the last step, for what changed. */
   readonly inspectionBefore: Inspection | null;
   readonly series: SeriesWindow | null;
-  readonly seriesOff: readonly LineId[];
+  /** The curves that were added to the chart. */
+  readonly seriesOn: readonly LineId[];
+  readonly showsWholeRun: boolean;
+  /** The measurements of the variant that this run is compared with. */
+  readonly variant: SeriesWindow | null;
   readonly familiesOff: readonly FlightFamily[];
   readonly diagram: DiagramState;
   readonly heat: HeatWindow | null;
   readonly heatBy: HeatBy;
-  readonly log: TraceWindow | null;
+  readonly log: LogWindow | null;
   /** What the console was answered. */
   readonly console: TraceWindow | null;
   readonly logFilter: LogFilter;
-  /** What the page looks like: one sentence, the map and one chart, or everything there is. */
-  readonly look: Look;
-  /** The story view shows the details panel in a drawer. */
-  readonly drawerOpen: boolean;
+  /** The open tool; null while the dock is closed. */
+  readonly tool: ToolId | null;
+  /** The tool that was opened last, which is never the inspector. */
+  readonly lastTool: ToolId;
+  /** The height that the dock was dragged to. */
+  readonly dockPx: number | null;
+  /** The stage with its tide stands in place of a subject's picture or a board. */
+  readonly showsPlainStage: boolean;
   /** The run that the captions were written for; null until it is known. */
   readonly original: ScenarioDoc | null;
   readonly screen: Screen;
@@ -150,11 +155,7 @@ export interface UiState {
   readonly openZone: string | null;
   /** The chart stands still while its timeline is dragged. */
   readonly heldWindow: TimeWindow | null;
-  readonly stage: StageId;
-  readonly density: Density;
-  readonly layout: Layout;
-  readonly panel: PanelId;
-  readonly narrowPane: PaneId;
+
   readonly dialog: DialogId | null;
   /** What the run that this one is compared with does differently: `--off R-SORT`. */
   readonly compared: string;
@@ -164,8 +165,8 @@ export interface UiState {
   /** What the palette starts with: text already typed. */
   readonly paletteText: string;
   readonly language: Language;
-  /** The page stands inside another one and shows only this pane and its timeline; null: the whole page. */
-  readonly embed: EmbedPane | null;
+  /** The page stands inside another one and shows only this view; null: the whole page. */
+  readonly embed: EmbedView | null;
   /** A file is being dragged over the page. */
   readonly dropping: boolean;
   readonly themeChoice: ThemeChoice;
@@ -207,6 +208,7 @@ export const UNTOLD = {
 
 export const INITIAL: UiState = {
   phase: 'loading',
+  opening: null,
   scenario: null,
   title: '',
   untilUs: 0,
@@ -231,16 +233,19 @@ export const INITIAL: UiState = {
   rate: 0.2,
   achievedRate: null,
   selection: null,
-  hovered: null,
-  grab: null,
-  hoverAt: null,
+  focus: null,
+  isFocused: true,
   inspection: null,
   inspectionBefore: null,
   series: null,
-  seriesOff: ['write-qps', 'read-qps', 'cdc-p99'],
+  seriesOn: [],
+  showsWholeRun: false,
+  variant: null,
   familiesOff: [],
-  look: 'instruments',
-  drawerOpen: false,
+  tool: null,
+  lastTool: 'log',
+  dockPx: null,
+  showsPlainStage: false,
   original: null,
   subject: [],
   screen: RUN,
@@ -249,15 +254,10 @@ export const INITIAL: UiState = {
   ...UNTOLD,
   heat: null,
   heatBy: 'writes',
-  diagram: { piece: null, spanUs: 60_000, axis: 'time', hidden: [] },
+  diagram: { piece: null, spanUs: 10_000, axis: 'time', hidden: [] },
   log: null,
   console: null,
-  logFilter: { family: '', text: '', selectionOnly: false },
-  stage: 'map',
-  density: 'all',
-  layout: DEFAULT_LAYOUT,
-  panel: 'inspector',
-  narrowPane: 'map',
+  logFilter: { family: '', text: '', showsAll: false },
   dialog: null,
   compared: '',
   untilOpen: false,

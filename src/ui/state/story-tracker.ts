@@ -17,8 +17,8 @@ import { chosenRegion } from '../narration/verbs.ts';
 import { brokenRuleOf } from './screen.ts';
 import type { UiState, UiStore } from './store.ts';
 
-/** Dots and arrows start at most this late. The instruments show only the sentence. */
-const EVERY_MS = { story: 50, instruments: 250 } as const;
+/** Dots and arrows start at most this late. */
+const EVERY_MS = 50;
 /** Worker time for an experiment in one call: little while the run itself plays. */
 const BUDGET_PLAYING_MS = 8;
 const BUDGET_PAUSED_MS = 60;
@@ -28,7 +28,7 @@ const AHEAD_MIN_US = 400_000;
 /** The tide shows no write that is older. */
 const TIDE_MAX_US = 30_000_000;
 
-const PACED = ['look', 'rate', 'skipped', 'holdAt'] as const satisfies readonly (keyof UiState)[];
+const PACED = ['rate', 'skipped', 'holdAt'] as const satisfies readonly (keyof UiState)[];
 
 /** Keeps what the story view tells and draws in step with the playhead: the episode, its experiment, the journal, and the pace. */
 export class StoryTracker {
@@ -60,7 +60,7 @@ export class StoryTracker {
   }
 
   refreshSometimes(): void {
-    if (this.now() - this.lastMs >= EVERY_MS[this.store.getState().look]) this.refresh();
+    if (this.now() - this.lastMs >= EVERY_MS) this.refresh();
   }
 
   refresh(): void {
@@ -76,7 +76,8 @@ export class StoryTracker {
       while (this.again && this.store.getState().phase === 'ready') {
         this.again = false;
         // A long seek passes many episodes, and needs the worker for itself.
-        if (this.store.getState().journey !== null) return;
+        const { journey, opening } = this.store.getState();
+        if (journey !== null || opening !== null) return;
         await Promise.all([this.askExperiment(), this.askStage()]);
         await this.askFollowed();
       }
@@ -147,8 +148,8 @@ export class StoryTracker {
 
   private async askStage(): Promise<void> {
     const state = this.store.getState();
-    const { look, scenario, frame, cursor, rate, reducedMotion, selection, lastRegion } = state;
-    if (look !== 'story' || scenario === null || frame === null || isImported(scenario)) return;
+    const { scenario, frame, cursor, rate, reducedMotion, selection, lastRegion } = state;
+    if (scenario === null || frame === null || (isImported(scenario) && !state.showsPlainStage)) return;
     const now = Math.floor(cursor);
     const lags = (state.journal?.lags ?? []).map(({ checkpoint }) =>
       checkpoint === null ? 0 : lagAt(checkpoint, now),
@@ -163,9 +164,9 @@ export class StoryTracker {
   }
 
   private async askFollowed(): Promise<void> {
-    const { look, scenario, frame, commands, episode, playing } = this.store.getState();
+    const { scenario, frame, commands, episode, playing } = this.store.getState();
     const from = stagingOf(scenario?.id ?? '').followsWriteFrom;
-    if (this.hasFollowed || from === null || look !== 'story' || frame === null || episode !== null) return;
+    if (this.hasFollowed || from === null || frame === null || episode !== null) return;
     const region = chosenRegion(frame, null, null)?.id ?? 0;
     const followed = await this.engine.followWrite(
       from,
@@ -206,10 +207,9 @@ export class StoryTracker {
   }
 }
 
-function isPaced({ look, rate, reducedMotion, screen }: UiState, scenario: ScenarioDoc): boolean {
+function isPaced({ rate, reducedMotion, screen }: UiState, scenario: ScenarioDoc): boolean {
   // A visitor who speeds the run up wants no slow motion.
-  if (look !== 'story' || rate > scenario.rate || reducedMotion || brokenRuleOf(screen) !== null)
-    return false;
+  if (rate > scenario.rate || reducedMotion || brokenRuleOf(screen) !== null) return false;
   // An imported cluster has no steps, and its sentence promises one speed.
   return !isImported(scenario);
 }

@@ -140,6 +140,7 @@ class FakeEngine implements EngineCalls {
     return Promise.resolve(null);
   }
 
+  log: EngineCalls['log'] = async () => ({ lines: [], matched: 0, isPartial: false });
   trace() {
     return Promise.resolve({ records: [], matched: 0, oldestKept: 0 });
   }

@@ -1,27 +1,37 @@
+import { ChevronDown } from 'lucide-react';
 import type { ReactNode } from 'react';
+import { useState } from 'react';
 import type { ExperimentState, Figures } from '../../model/experiment.ts';
 import { formatMoment } from '../../model/time.ts';
+import { rect } from '../base/geometry.ts';
 import { brief, tenths } from '../strings/format.ts';
+import { CardButton } from '../widgets/card-button.tsx';
+import { late } from '../widgets/late.ts';
 import { latenciesIn } from './latency-plot.ts';
 import type { StagePainter } from './painter.ts';
 import { usePage } from '../state/context.ts';
 import { effectOn } from '../narration/effect.ts';
 import { say } from '../strings/index.ts';
-import { ClockSwitch } from '../chart/clock-switch.tsx';
 import { Seeker } from '../chart/seeker.tsx';
 import { place } from '../stage/spot.tsx';
 import type { RowProps } from '../stage/spot.tsx';
+
+const CurvesCard = late(async () => (await import('./curves-card.tsx')).CurvesCard);
 
 /** An arrow key moves the playhead by this much of the viewer's time, in µs. */
 const KEY_STEP_US = 400_000;
 /** After a seek the two runs must catch up. Figures that are older than this would contradict the chart. */
 const STALE_US = 250_000;
 
-/** What is not painted of the chart: its timeline as a slider, the switch of timestamps above it, and figures or a legend below it. */
+/** What is not painted of the chart: its timeline as a slider, its title, and figures or a legend below it. */
 export function ChartControls({ painter, ...props }: RowProps & { painter: StagePainter }) {
   const { controller, store } = usePage();
   const { layout, state, narrative, isMarked, scenario } = props;
-  const { latency, timeline, lag, aboveChart, belowChart } = layout;
+  const { latency, timeline, lag, belowChart } = layout;
+  const [isChoosing, setChoosing] = useState(false);
+  const titleBox = layout.isStacked
+    ? rect(latency.x + 6, latency.y, 0, 24)
+    : rect(latency.x, latency.y - layout.header.h / 2 - 10, 0, 24);
   const box = { ...latency, h: latency.h + timeline.h + (lag?.h ?? 0) };
   const { experiment, cursor } = state;
   const isStale = experiment?.closedAt === null && cursor - experiment.reached > STALE_US;
@@ -45,11 +55,17 @@ export function ChartControls({ painter, ...props }: RowProps & { painter: Stage
         onSeek={(at) => void controller.seek(at)}
         onRelease={() => store.setState({ heldWindow: null })}
       />
-      {aboveChart !== null && (
-        <div className="stage-above" style={place(aboveChart)}>
-          <ClockSwitch />
-        </div>
-      )}
+      <CardButton
+        open={isChoosing}
+        setOpen={setChoosing}
+        card={(card) => <CurvesCard {...card} />}
+        className="chart-title"
+        title={say.latency.choose}
+        style={{ left: titleBox.x, top: titleBox.y, height: titleBox.h }}
+      >
+        {say.story.chart.latency}
+        <ChevronDown size={13} aria-hidden="true" />
+      </CardButton>
       {belowChart !== null && (
         <div className="stage-below" style={place(belowChart)}>
           {compared === null ? <Legend /> : <Comparison experiment={compared} {...props} />}
@@ -131,7 +147,7 @@ function Legend() {
           <svg viewBox="0 0 28 12" strokeWidth={1.5} aria-hidden="true">
             {HEADS[kind]}
           </svg>
-          <span className="truncate">{words[kind]}</span>
+          {words[kind]}
         </span>
       ))}
     </div>

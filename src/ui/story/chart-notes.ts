@@ -1,4 +1,3 @@
-import { fit } from '../base/canvas.ts';
 import { widthOf } from '../base/pen.ts';
 import type { PlotLayer, TimeAxis } from '../chart/chart.ts';
 import { text } from '../chart/shapes.ts';
@@ -57,7 +56,8 @@ export function episodeNotes(picture: Picture, axis: TimeAxis): Shape[] {
   const x = xOf(axis, episode.from);
   const [left, right] = [x - latency.x - 12, latency.x + latency.w - x - 12];
   const y = latency.y + Math.max(10, 13 * unit);
-  if (widthOf(picture, name, lettering) < left || left > right)
-    return [text(fit(picture.ctx, name, left), x - 7, y, { ...lettering, align: 'right' })];
-  return [text(fit(picture.ctx, name, right), x + 7, y, lettering)];
+  const width = widthOf(picture, name, lettering);
+  if (width < left) return [text(name, x - 7, y, { ...lettering, align: 'right' })];
+  // The figures stand right of the playhead.
+  return width < Math.min(right, xOf(axis, picture.now) - x - 4) ? [text(name, x + 7, y, lettering)] : [];
 }

@@ -37,7 +37,7 @@ export function Ending({ scenario }: { scenario: ScenarioDoc }) {
       ) : (
         next !== null && (
           <button type="button" className="btn" onClick={() => page.openStory(next.id)}>
-            <span className="truncate">{say.result.next(tellStory(next.id, next.title))}</span>
+            {say.result.next(tellStory(next.id, next.title))}
           </button>
         )
       )}

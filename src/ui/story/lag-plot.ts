@@ -17,6 +17,7 @@ import { curveOf, worstLagOf } from '../stage/scene.ts';
 import type { Picture } from '../stage/scene.ts';
 import { brief, seconds, tenths } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
+import { addedKey, addedLayers } from './added-curves.ts';
 import { figureNotes, markLayers } from './chart-notes.ts';
 
 export function curvesOf({ state, frame }: Picture): LagCurve[] {
@@ -53,8 +54,9 @@ export function lagPlot(picture: Picture, axis: TimeAxis, box: Rect, scale: Scal
     layers: [
       ...markLayers(picture, axis),
       ...(curve === undefined ? [] : curveLayers(picture, axis, values, curve)),
+      ...addedLayers(picture, 'lag', axis.window.from),
     ],
-    notes: [title, ...figures(picture, axis, values, curve)],
+    notes: [title, ...addedKey(picture, 'lag', box, box.y + 10), ...figures(picture, axis, values, curve)],
   };
 }
 

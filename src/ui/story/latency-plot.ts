@@ -3,22 +3,27 @@ import { latencyOf } from '../../model/journal.ts';
 import type { JournalWindow } from '../../model/journal.ts';
 import type { SimTime } from '../../model/time.ts';
 import { clamp } from '../base/geometry.ts';
+import { widthOf } from '../base/pen.ts';
 import { waitingIn } from '../base/waiting.ts';
 import type { Plot, PlotLayer, TimeAxis, ValueAxis } from '../chart/chart.ts';
 import type { Ease } from '../chart/easing.ts';
 import { latencyScale } from '../chart/latency-scale.ts';
-import { latencyLayers, twinStyle } from '../chart/latency.ts';
+import { latencyLayers } from '../chart/latency.ts';
 import { yOf } from '../chart/plot.ts';
 import { measuredIn } from '../chart/series.ts';
-import { horizontal, text } from '../chart/shapes.ts';
+import { text } from '../chart/shapes.ts';
 import type { Shape } from '../chart/shapes.ts';
 import { waitingSince } from '../chart/silence.ts';
 import type { Picture } from '../stage/scene.ts';
+import { PLAYHEAD_SHARE } from '../state/chart-window.ts';
 import { brief, tickMs } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
+import { addedKey, addedLayers, highestOf } from './added-curves.ts';
 import { figureNotes, markLayers } from './chart-notes.ts';
 
 const TWINS_MAX = 30;
+/** The width of the chart's title. */
+const TITLE_PX = 128;
 /** The scale of a chart without writes. */
 const USUAL_LATENCY_US = 3_000;
 const GRID = { tickPx: 46, label: (us: number) => tickMs(us / 1_000) };
@@ -39,14 +44,20 @@ export function latenciesIn(journal: JournalWindow | null, from: SimTime, now: S
 export function latencyPlot(picture: Picture, axis: TimeAxis, ease: Ease): Plot {
   const { state, frame, now, layout } = picture;
   const { medianUs, slowestUs } = latenciesIn(state.journal, axis.window.from, now);
-  const topUs = Math.max(slowestUs, now - (waitingSince(frame.outcome) ?? now));
+  const added = addedLayers(picture, 'latency', axis.window.from);
+  const topUs = Math.max(slowestUs, highestOf(added), now - (waitingSince(frame.outcome) ?? now));
   const scale = latencyScale(Math.max(100, medianUs ?? USUAL_LATENCY_US), topUs, ease);
   const values = { box: layout.latency, scale, grid: GRID };
   return {
     ...values,
     hasPanel: true,
-    layers: [...markLayers(picture, axis), ...writeLayers(picture, medianUs)],
-    notes: [...titleNotes(picture), ...twinKey(picture), ...figures(picture, axis, values, medianUs)],
+    layers: [...markLayers(picture, axis), ...writeLayers(picture, medianUs), ...added],
+    notes: [
+      ...titleNotes(picture),
+      ...addedKey(picture, 'latency', layout.latency, layout.latency.y + 28),
+      ...twinKey(picture),
+      ...figures(picture, axis, values, medianUs),
+    ],
   };
 }
 
@@ -103,30 +114,33 @@ function followedLayers({ narrative: { followed }, colours, layout, now }: Pictu
   return [dot, { is: 'label', sample, offset: { x: -4, y: 19 }, words, ...lettering }];
 }
 
-function titleNotes({ layout, colours }: Picture): Shape[] {
+/** The title itself is a button, which `chart-controls.tsx` places. */
+function keyNotes(picture: Picture): Shape[] {
+  const {
+    state: { episode, experiment },
+    narrative,
+    isMarked,
+    layout,
+    colours,
+  } = picture;
   const box = layout.latency;
   const words = say.story.chart;
-  const bold = { colour: colours.ink, weight: 600 };
-  if (layout.isStacked)
-    return [text(words.latency, box.x + 6, box.y + 11, { ...bold, size: 12, halo: colours.panel })];
-  const y = box.y - layout.header.h / 2 + 2;
-  const title = text(words.latency, box.x, y, { ...bold, size: 15 });
-  if (box.w <= 290) return [title];
+  const lettering = { colour: colours.ink2, size: 12, align: 'right', halo: colours.paper } as const;
+  const hasTwin = episode !== null && experiment !== null && narrative.compares && isMarked;
+  const dashed = hasTwin
+    ? words.dashed(words.ghost(episode.isMine, episode.commands.length, episode.commands[0]?.do === 'kill'))
+    : '';
+  // On a phone the key stands inside the plot, left of the playhead.
+  const right = layout.isStacked ? box.x + box.w * PLAYHEAD_SHARE - 6 : box.x + box.w;
+  const y = layout.isStacked ? box.y + 30 : box.y - layout.header.h / 2 + 2;
+  const room = layout.isStacked ? right - box.x - 6 : box.w - TITLE_PX * Math.max(0.8, layout.unit);
+  const wide = hasTwin ? [`${words.dots} · ${dashed}`, dashed] : [words.latencyKey, words.dots];
+  const key = (layout.isStacked ? [dashed] : wide).find((each) => widthOf(picture, each, lettering) < room);
+  if (key === undefined || key === '') return [];
   return [
-    title,
-    text(words.latencyKey, box.x + box.w, y, { colour: colours.ink2, size: 12, align: 'right' }),
-  ];
-}
-
-function twinKey({ state, narrative, colours, isMarked, layout, unit }: Picture): Shape[] {
-  if (state.episode === null || state.experiment === null || !narrative.compares || !isMarked) return [];
-  const box = layout.latency;
-  const y = box.y + box.h - Math.max(9, 15 * unit);
-  const { isMine, commands } = state.episode;
-  const words = say.story.chart.ghost(isMine, commands.length, commands[0]?.do === 'kill');
-  return [
-    horizontal(box.x + 10, box.x + 28, y, { ...twinStyle(colours), width: 3, opacity: 0.55 }),
-    text(words, box.x + 34, y, { colour: colours.ink2, halo: colours.panel }),
+    layout.isStacked
+      ? text(key, box.x + 6, y, { ...lettering, align: 'left', halo: colours.panel })
+      : text(key, right, y, lettering),
   ];
 }
 
@@ -141,7 +155,7 @@ function figures(picture: Picture, axis: TimeAxis, values: ValueAxis, medianUs: 
   } = picture;
   const { box } = values;
   const words = say.story.chart;
-  const room = Math.max(18, 44 * unit);
+  const room = picture.layout.isCompact ? 20 : Math.max(32, 44 * unit);
   const since = waitingSince(frame.outcome);
   const notes: Shape[] = [];
   let risingY = -Infinity;

@@ -21,6 +21,7 @@ import type { Scale } from '../chart/scales.ts';
 import { curveOf } from '../stage/scene.ts';
 import type { Picture, Scene } from '../stage/scene.ts';
 import { Surfaces } from '../stage/surfaces.ts';
+import { addedLayers, highestOf } from './added-curves.ts';
 import { episodeNotes } from './chart-notes.ts';
 import { curvesOf, lagPlot, worstLagIn } from './lag-plot.ts';
 import { latencyPlot } from './latency-plot.ts';
@@ -63,19 +64,24 @@ export class StagePainter {
     const window = state.heldWindow ?? windowOf(ease('past', pastShownUs(state, now)), now);
     this.window = window;
     const curve = curveOf(curvesOf(picture), scene.changefeed);
-    const worstUs = worstLagIn(curve, window.from, now);
+    const worstUs = Math.max(
+      worstLagIn(curve, window.from, now),
+      highestOf(addedLayers(picture, 'lag', window.from)),
+    );
     // Until the first checkpoint the tide has the usual depth, or more.
     const hasCheckpoint = worstUs > 0 && curve?.checkpoint?.ts !== TS_ZERO;
     const goalUs = depthFor(hasCheckpoint ? worstUs : Math.max(worstUs, USUAL_LAG_US));
     const depthUs = ease('depth', goalUs);
 
-    paintBins(picture);
-    const followedY = this.paintTide(picture, depthUs, ease);
-    paintTraffic(picture);
-    paintHighlights(picture);
-    this.messages = paintMessages(picture, this.arrows.update(picture));
-    paintFollowed(picture, followedY);
-    paintChart(picture, window, depthScale(depthUs, goalUs), ease);
+    if (scene.layout.hasPresent) {
+      paintBins(picture);
+      const followedY = this.paintTide(picture, depthUs, ease);
+      paintTraffic(picture);
+      paintHighlights(picture);
+      this.messages = paintMessages(picture, this.arrows.update(picture));
+      if (scene.layout.bands.length > 0) paintFollowed(picture, followedY);
+    }
+    if (scene.layout.hasChart) paintChart(picture, window, depthScale(depthUs, goalUs), ease);
   }
 
   /** Returns how deep the followed write has sunk. */

@@ -1,21 +1,26 @@
 import { Suspense, useCallback, useLayoutEffect, useMemo, useRef, useState } from 'react';
-import type { RegionRow } from '../../model/frame.ts';
+import type { RegionRow, ZoneRow } from '../../model/frame.ts';
 import type { EntityRef } from '../../model/inspection.ts';
 import { encodeRawKey } from '../../model/key.ts';
 import { refTo } from '../base/refs.ts';
-import type { Size } from '../base/geometry.ts';
 import { upstreamRegions } from '../base/lookup.ts';
+import { Outline } from '../stage/outline.tsx';
 import { markedUntil } from '../state/chart-window.ts';
 import { keyAxisOf } from '../stage/key-axis.ts';
 import { layoutStage } from '../stage/layout.ts';
+import { isExamining } from '../state/tools.ts';
+import { useHasOpened } from '../transport/use-has-opened.ts';
+import { ClockSwitch } from '../widgets/clock-switch.tsx';
+import { Switch } from '../widgets/switch.tsx';
+import { RunTimers } from '../widgets/timers-switch.tsx';
 import { StagePainter } from './painter.ts';
 import type { Scene } from '../stage/scene.ts';
-import { usePage } from '../state/context.ts';
+import { usePage, useUi } from '../state/context.ts';
 import type { UiState } from '../state/store.ts';
 import type { Narrative } from '../narration/narrate.ts';
 import type { Verb } from '../narration/verbs.ts';
 import { say, tellStory } from '../strings/index.ts';
-import { hasPicture, speaksOfPd, subjectFor } from '../subjects/for-story.ts';
+import { subjectFor } from '../subjects/for-story.ts';
 import { ActionsMenu } from '../actions/actions-menu.tsx';
 import { late } from '../widgets/late.ts';
 import { Layer, useSize } from '../widgets/layer.tsx';
@@ -27,9 +32,13 @@ import { moveFocus, place } from '../stage/spot.tsx';
 import type { RowProps } from '../stage/spot.tsx';
 import { TopRows } from '../stage/top-rows.tsx';
 import { ZoneRows } from '../stage/zone-rows.tsx';
+import { stagePartsOf } from './parts.ts';
 import './stage.css';
 
 const StageSubject = late(async () => (await import('../pictures/stage-subject.tsx')).StageSubject);
+
+const StageDrag = late(async () => (await import('../stage/drag/stage-drag.tsx')).StageDrag);
+const HoverCard = late(async () => (await import('../stage/hover-card.tsx')).HoverCard);
 
 interface StageProps {
   readonly state: UiState;
@@ -47,48 +56,91 @@ interface StageProps {
  * moves is painted on one canvas above it.
  */
 export function Stage(props: StageProps) {
-  const area = useRef<HTMLElement>(null);
+  const area = useRef<HTMLDivElement>(null);
   const size = useSize(area);
-  const { scenario, frame } = props.state;
+  const { state, venue } = props;
+  const scenario = state.opening?.scenario ?? state.scenario;
+  const frame = state.opening === null ? state.frame : null;
+  const parts =
+    scenario === null || size.w === 0 ? null : stagePartsOf(scenario, frame, state, venue.isPhone);
+  const layoutOf = <S extends { readonly az: string }>(zones: readonly ZoneRow[], stores: readonly S[]) =>
+    parts === null ? null : layoutStage({ zones, stores }, size, venue.isPhone, venue.unit, parts);
+  const live =
+    frame === null
+      ? null
+      : layoutOf(
+          frame.azs,
+          frame.stores.filter(({ cluster }) => cluster === 'upstream'),
+        );
+  const outline =
+    frame !== null || scenario === null
+      ? null
+      : layoutOf(
+          scenario.cluster.azs,
+          scenario.cluster.stores.map(({ az }, i) => ({ az, id: i + 1 })),
+        );
+  const layout = live ?? outline;
   return (
     <ActionsMenu>
+      <div ref={area} className="stage-room" />
       <section
-        ref={area}
         className="stage"
+        style={{ height: layout?.height ?? 0 }}
         aria-label={say.story.map(tellStory(scenario?.id, scenario?.title ?? ''))}
       >
-        {size.w > 0 && frame !== null && scenario !== null && (
-          <Cluster {...props} size={size} frame={frame} scenario={scenario} />
+        {live !== null && frame !== null && scenario !== null && (
+          <Cluster {...props} layout={live} width={size.w} frame={frame} scenario={scenario} />
         )}
+        {outline !== null && scenario !== null && <Outline layout={outline} scenario={scenario} />}
+        {/* They stay while the run is built again, and keep the focus. */}
+        <div>
+          {layout !== null && layout.aboveChart !== null && (
+            <div className="stage-above" style={place(layout.aboveChart)}>
+              <RunTimers />
+              <ClockSwitch />
+            </div>
+          )}
+          {layout !== null && layout.choice !== null && (
+            <div className="stage-choice" style={place(layout.choice)}>
+              <ViewSwitch own="picture" />
+            </div>
+          )}
+        </div>
       </section>
     </ActionsMenu>
   );
 }
 
+/** A subject's picture or a board, or the plain stage with its tide. */
+export function ViewSwitch({ own }: { own: 'picture' | 'board' }) {
+  const { store } = usePage();
+  const isPlain = useUi((state) => state.showsPlainStage);
+  const words = say.story.stage;
+  return (
+    <Switch
+      label={words.shows}
+      chosen={isPlain ? 'plain' : 'own'}
+      onChoose={(id) => store.setState({ showsPlainStage: id === 'plain' })}
+      choices={[
+        { id: 'own', words: words[own] },
+        { id: 'plain', words: own === 'picture' ? words.tide : words.plain },
+      ]}
+    />
+  );
+}
+
 function Cluster({
-  size,
+  layout,
+  width,
   frame,
   scenario,
   ...props
-}: StageProps & Pick<RowProps, 'frame' | 'scenario'> & { size: Size }) {
+}: StageProps & Pick<RowProps, 'layout' | 'frame' | 'scenario'> & { width: number }) {
   const { controller } = usePage();
-  const { state, narrative, venue, chosen } = props;
+  const { state, narrative, chosen } = props;
+  const hasOpened = useHasOpened();
   const subject = useMemo(() => subjectFor(scenario), [scenario]);
   const firstKeys = useMemo(() => scenario.cluster.splitKeys.map(encodeRawKey).sort(), [scenario]);
-  const isPdTroubled = frame.processes.some(
-    ({ kind, cluster, health }) => kind === 'pd' && cluster === 'upstream' && health !== 'up',
-  );
-  const layout = layoutStage(frame, size, venue.isPhone, venue.unit, {
-    // Over the whole run, so that the stage does not change its shape when a changefeed is created.
-    hasChangefeed:
-      scenario.cluster.changefeeds.length > 0 ||
-      state.commands.some((command) => command.do === 'createChangefeed'),
-    // These pictures draw the captures themselves.
-    captures: ['spans', 'sink', 'gate'].includes(subject.is) ? 0 : frame.captures.length,
-    hasPd: speaksOfPd(scenario) || (isPdTroubled && frame.recovery === null),
-    hasSubject: hasPicture(subject),
-    openZone: state.openZone,
-  });
   const history = { firstKeys, splitKeys: state.journal?.splitKeys ?? [] };
   const scene: Scene = {
     layout,
@@ -100,6 +152,7 @@ function Cluster({
       scenario.cluster.changefeeds[0]?.id ??
       null,
     isMarked: state.cursor < markedUntil(state),
+    hasDetail: isExamining(state),
   };
   const rows: RowProps = { ...scene, state, frame, scenario, lit: props.lit, previewed: props.previewed };
   const { painter, paint, box } = usePainter(scene);
@@ -107,19 +160,27 @@ function Cluster({
     <div
       ref={box}
       role="presentation"
+      data-view="map"
       data-compact={layout.isCompact || undefined}
       data-crowded={layout.isCrowded || undefined}
       onKeyDown={moveFocus}
       onClick={({ target, clientX, currentTarget }) => {
-        // Bins are too narrow to be buttons: a click on a row chooses the Region under it.
-        if (!(target instanceof Element) || !target.matches('.stage-band')) return;
+        // Bins are too narrow to be buttons: a click on a row or on the tide chooses the Region under it.
+        if (!(target instanceof Element) || !target.matches('.stage-band, .stage-water')) return;
         const x = clientX - currentTarget.getBoundingClientRect().left;
         const region = scene.axis.columns.findLast((column) => column.x <= x)?.regions[0];
         if (region !== undefined) controller.select(refTo.region(region));
       }}
     >
-      <ZoneRows {...rows} />
-      <CaptureRows {...rows} />
+      {layout.hasPresent && (
+        <>
+          <ZoneRows {...rows} />
+          <CaptureRows {...rows} />
+        </>
+      )}
+      {layout.hasPresent && layout.tide !== null && (
+        <div className="stage-water" data-view="tide" style={place(layout.tide)} />
+      )}
       {layout.subject !== null && (
         <div
           className="stage-subject"
@@ -131,9 +192,16 @@ function Cluster({
           </Suspense>
         </div>
       )}
-      <Layer size={size} paint={paint} depends={dependsOn} className="stage-canvas" />
-      <TopRows {...rows} />
-      <ChartControls {...rows} painter={painter} />
+      <Layer
+        size={{ w: width, h: layout.height }}
+        paint={paint}
+        depends={dependsOn}
+        className="stage-canvas"
+      />
+      {layout.hasPresent && <TopRows {...rows} />}
+      {layout.hasChart && <ChartControls {...rows} painter={painter} />}
+      <Suspense fallback={null}>{hasOpened && <StageDrag scene={box} layout={layout} />}</Suspense>
+      <Suspense fallback={null}>{scene.hasDetail && <HoverCard scene={box} frame={frame} />}</Suspense>
     </div>
   );
 }
@@ -152,6 +220,11 @@ function dependsOn(state: UiState): readonly unknown[] {
     playing,
     selection,
     state.series,
+    state.seriesOn,
+    state.variant,
+    state.showsWholeRun,
+    state.tool,
+    state.showsPlainStage,
     state.changefeed,
     state.openZone,
     state.heldWindow,

@@ -1,10 +1,12 @@
-import { lazy, Suspense, useEffect, useState } from 'react';
+import { lazy, Suspense, useEffect, useRef, useState } from 'react';
+import type { ReactNode } from 'react';
 import type { Frame } from '../../model/frame.ts';
 import type { EntityRef } from '../../model/inspection.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { isImported } from '../../scenario/document/imported.ts';
 import { sidewaysStep } from '../base/arrow-keys.ts';
 import { firstTrue } from '../base/first-true.ts';
+import { isExamining, partOfView, showTool } from '../state/tools.ts';
 import { lettersOf } from '../strings/format.ts';
 import { withZoneNames } from '../base/zone-name.ts';
 import { usePage } from '../state/context.ts';
@@ -19,17 +21,23 @@ import { chosenRegion, verbsOf } from '../narration/verbs.ts';
 import type { VerbId } from '../narration/verbs.ts';
 import { say, tell } from '../strings/index.ts';
 import { withRealIds } from '../subjects/imported.ts';
+import { StepButtons } from '../transport/step-buttons.tsx';
 import { late } from '../widgets/late.ts';
-import { Stage } from './stage.tsx';
+import { useSize } from '../widgets/layer.tsx';
+import { measureLabel } from '../widgets/measure.ts';
+import { RunTimers } from '../widgets/timers-switch.tsx';
+import { Unbroken } from '../widgets/unbroken.tsx';
+import type { Venue } from '../widgets/use-venue.ts';
+import { ownViewOf } from './parts.ts';
+import { Stage, ViewSwitch } from './stage.tsx';
 import { BackAndNext, Steps } from './steps.tsx';
-import { Transport } from '../transport/transport.tsx';
+import { Offers, Transport } from '../transport/transport.tsx';
 import { useHasOpened } from '../transport/use-has-opened.ts';
 import { useNarrative, useShown } from '../transport/use-narrative.ts';
-import { unitStyle, useVenue } from '../widgets/use-venue.ts';
+import { unitStyle, useDockPx, useVenue } from '../widgets/use-venue.ts';
 import { Verbs } from '../actions/verbs.tsx';
 import './story.css';
-
-const DetailsDrawer = late(async () => (await import('./details-drawer.tsx')).DetailsDrawer);
+import { Progress, useWait } from './wait.tsx';
 
 const Ending = late(async () => (await import('./ending.tsx')).Ending);
 const Termed = late(async () => (await import('../glossary/termed.tsx')).Termed);
@@ -45,14 +53,17 @@ const ImportedVerbs = lazy(async () => ({
   default: (await import('../cluster/board/imported-verbs.tsx')).ImportedVerbs,
 }));
 
-/** One sentence with its steps, the stage with its chart, and four verbs: for a first visit, a talk and a phone. */
-export function StoryView() {
+/** One sentence with its steps, the stage with its chart, and four verbs. An embed may put a tool in the stage's place. */
+export function StoryView({ children = false }: { children?: ReactNode }) {
   const state = useShown();
   const narrative = useNarrative(state);
-  const venue = useVenue();
+  const venue = useVenue(useDockPx());
+  const wait = useWait();
   const [previewed, preview] = useState<VerbId | null>(null);
   useCaptionKeys();
-  const { frame, scenario, selection } = state;
+  const { opening, selection } = state;
+  const scenario = opening?.scenario ?? state.scenario;
+  const frame = opening === null ? state.frame : null;
   const chosen = frame === null ? undefined : chosenRegion(frame, selection, state.lastRegion);
   const verbs =
     frame === null
@@ -64,102 +75,170 @@ export function StoryView() {
           narrative.highlights.transfer,
           isChanging(state.episode, state.cursor),
         );
+  const words = wait?.words ?? narrative.words;
+  const lit = new Set<EntityRef>(piecesOf(words).flatMap(({ refs }) => refs));
+  const isDocked = isExamining(state);
+  // Beside Play there is room for the offers or for the buttons that step, but not for both.
+  const offersAbove = isDocked || venue.isPhone;
+  const offers = frame !== null && <Offers state={state} narrative={narrative} />;
+  const hasBoard =
+    scenario !== null &&
+    ownViewOf(scenario) === 'board' &&
+    partOfView(state.embed) === null &&
+    children === false;
 
-  const isReal = isImported(scenario);
+  const body = () => {
+    if (children !== false) return children;
+    if (hasBoard && !state.showsPlainStage) return <Board scenario={scenario} isWaiting={frame === null} />;
+    return (
+      <Stage
+        state={state}
+        narrative={narrative}
+        venue={venue}
+        chosen={chosen}
+        lit={lit}
+        previewed={verbs.find(({ id }) => id === previewed)}
+      />
+    );
+  };
 
-  const caveat = frame?.caveats.find(({ kind }) => kind === 'damage') ?? frame?.caveats[0];
-
-  const lit = new Set<EntityRef>(piecesOf(narrative.words).flatMap(({ refs }) => refs));
   return (
     <main
       className="story"
       style={unitStyle(venue)}
       data-view="story"
+      data-docked={isDocked || undefined}
       data-talk={venue.isTalk || undefined}
       data-still={venue.isStill || undefined}
+      data-waiting={wait?.kind}
+      aria-busy={wait !== null}
       aria-label={say.story.screen}
     >
-      <Caption words={narrative.words} isLoading={state.phase === 'loading'} />
+      <Caption words={words} isWaiting={wait !== null} />
       <div className="story-under">
-        <BackAndNext />
-        {!isReal && <Steps state={state} narrative={narrative} />}
-        {frame !== null && <Faults frame={frame} scenario={scenario} />}
+        {wait !== null && <Progress wait={wait} />}
+        {wait === null && frame !== null && (
+          <>
+            <BackAndNext />
+            {!isImported(scenario) && <Steps state={state} narrative={narrative} />}
+            <Faults frame={frame} scenario={scenario} unit={venue.unit} />
+            {offersAbove && offers}
+          </>
+        )}
       </div>
-      {caveat !== undefined && (
-        <p className="story-caveat">
-          <b>{caveatTitle(caveat)}</b> · {tell(caveat.says)}
-        </p>
+      {frame !== null && <Caveat frame={frame} />}
+      {hasBoard && (
+        <div className="story-board-head">
+          <ViewSwitch own="board" />
+          {!state.showsPlainStage && <RunTimers />}
+        </div>
       )}
-      {scenario?.cluster.streaming === undefined && !isReal ? (
-        <Stage
-          state={state}
-          narrative={narrative}
-          venue={venue}
-          chosen={chosen}
-          lit={lit}
-          previewed={verbs.find(({ id }) => id === previewed)}
-        />
-      ) : (
-        <Suspense fallback={<div className="flex-1" />}>
-          {isReal ? <ImportedBoard /> : <StreamsBoard />}
-        </Suspense>
-      )}
+      <div className="story-body">{body()}</div>
       <Suspense fallback={null}>
-        {scenario !== null && !isReal && hasEnded(state) && <Ending key={scenario.id} scenario={scenario} />}
+        {wait === null && scenario !== null && hasEnded(state) && (
+          <Ending key={scenario.id} scenario={scenario} />
+        )}
       </Suspense>
       <footer className="story-foot">
-        {isReal ? (
-          <Suspense fallback={<div />}>
-            <ImportedVerbs />
-          </Suspense>
-        ) : (
-          <Verbs verbs={verbs} chosen={chosen} onPreview={preview} />
-        )}
-        <Transport state={state} narrative={narrative} />
+        {hasVerbs(state, venue) &&
+          (frame !== null && isImported(scenario) ? (
+            <Suspense fallback={<div />}>
+              <ImportedVerbs />
+            </Suspense>
+          ) : (
+            <Verbs verbs={verbs} chosen={chosen} onPreview={preview} />
+          ))}
+        <Transport state={state}>
+          {isDocked && <StepButtons />}
+          {!offersAbove && offers}
+        </Transport>
       </footer>
-      <Suspense fallback={null}>{state.drawerOpen && <DetailsDrawer />}</Suspense>
     </main>
   );
 }
 
-function Caption({ words, isLoading }: { words: string; isLoading: boolean }) {
+/** On a phone an open tool takes their place, and an embedded part has its menus instead. */
+function hasVerbs({ tool, embed }: UiState, { isPhone }: Venue): boolean {
+  return (embed === null || embed === 'story') && !(isPhone && tool !== null);
+}
+
+function Board({ scenario, isWaiting }: { scenario: ScenarioDoc; isWaiting: boolean }) {
+  const outline = <div className="outline-shape flex-1" />;
+  if (isWaiting) return outline;
+  return (
+    <Suspense fallback={outline}>{isImported(scenario) ? <ImportedBoard /> : <StreamsBoard />}</Suspense>
+  );
+}
+
+function Caveat({ frame: { caveats } }: { frame: Frame }) {
+  const caveat = caveats.find(({ kind }) => kind === 'damage') ?? caveats[0];
+  return (
+    caveat !== undefined && (
+      <p className="story-caveat">
+        <b>{caveatTitle(caveat)}</b> · {tell(caveat.says)}
+      </p>
+    )
+  );
+}
+
+function Caption({ words, isWaiting }: { words: string; isWaiting: boolean }) {
   const hasOpened = useHasOpened();
   const pieces = piecesOf(words);
   const withoutTerms = pieces.map((piece, index) =>
-    piece.marked ? <mark key={`${index}/${piece.words}`}>{piece.words}</mark> : piece.words,
+    piece.marked ? (
+      <mark key={`${index}/${piece.words}`}>
+        <Unbroken words={piece.words} />
+      </mark>
+    ) : (
+      <Unbroken key={`${index}/${piece.words}`} words={piece.words} />
+    ),
   );
   return (
     <p className="story-caption chart-voice" data-caption="" data-length={lengthOf(words)} aria-live="polite">
       <span>
-        {isLoading ? (
-          say.app.loading
-        ) : (
-          <Suspense fallback={withoutTerms}>{hasOpened ? <Termed pieces={pieces} /> : withoutTerms}</Suspense>
-        )}
+        <Suspense fallback={withoutTerms}>
+          {hasOpened && !isWaiting ? <Termed pieces={pieces} /> : withoutTerms}
+        </Suspense>
       </span>
     </p>
   );
 }
 
-/** The faults in force, the newest first: a long list is shortened at its end. */
-function Faults({ frame, scenario }: { frame: Frame; scenario: ScenarioDoc | null }) {
+/** The faults in force, the newest first. Where their words do not fit they are counted, and Checks lists them. */
+function Faults({ frame, scenario, unit }: { frame: Frame; scenario: ScenarioDoc | null; unit: number }) {
+  const { controller } = usePage();
+  const room = useRef<HTMLSpanElement>(null);
+  const { w } = useSize(room);
   const named = [...new Set(frame.faults.map(({ says }) => withZoneNames(tell(says), frame)))]
     .reverse()
     .join('; ');
-  if (named === '') return null;
+
   const faults = scenario !== null && isImported(scenario) ? withRealIds(named, scenario) : named;
   return (
-    <em className="story-fault truncate" title={faults}>
-      {faults}
-    </em>
+    <span ref={room} className="story-faults" data-some={named !== '' || undefined}>
+      {named !== '' && (
+        <button
+          type="button"
+          className="story-fault"
+          title={faults}
+          onClick={() => showTool(controller, 'checks')}
+        >
+          {measureLabel(faults) * Math.max(1.06, 1.3 * unit) + 24 <= w
+            ? faults
+            : say.story.stage.faults(frame.faults.length)}
+        </button>
+      )}
+    </span>
   );
 }
 
-/** The story has been told to its end, as it was written. An embed and a chapter have endings of their own. */
+/** The story has been told to its end, as it was written. An embed and a chapter have endings of their own, and a tool needs the room. */
 function hasEnded(state: UiState): boolean {
   const { scenario, original, commands, frame, marks, cursor, embed, screen, journey } = state;
   if (scenario === null || original === null || frame === null || scenario.beats.length === 0) return false;
   if (
+    isImported(scenario) ||
+    isExamining(state) ||
     embed !== null ||
     screen.kind === 'chapter' ||
     journey !== null ||
@@ -169,7 +248,7 @@ function hasEnded(state: UiState): boolean {
   return frame.run !== 'running' || isOver(scenario, progressOf(scenario, marks, cursor), cursor);
 }
 
-/** Elsewhere the arrow keys move by hundredths of the run; here they go from sentence to sentence. */
+/** The arrow keys go from sentence to sentence. */
 function useCaptionKeys(): void {
   const { controller } = usePage();
   useEffect(() => {
@@ -180,8 +259,9 @@ function useCaptionKeys(): void {
       const { target } = event;
       const isTaken =
         target instanceof Element &&
-        target.closest('input, textarea, select, [role=dialog], [role=menu], [role=tab], [data-spot]') !==
-          null;
+        target.closest(
+          'input, textarea, select, [role=dialog], [role=menu], [role=tab], [data-spot], [data-command], .dock-tool, .dock-inspector, .embedded-tool',
+        ) !== null;
       if (by === 0 || isTaken || event.shiftKey) return;
       event.stopPropagation();
       event.preventDefault();

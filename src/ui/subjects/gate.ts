@@ -8,7 +8,7 @@ import { ACCOUNTS } from '../../model/table-row.ts';
 import type { TraceEvent, TraceRecord } from '../../model/trace.ts';
 import { physicalMs, TS_ZERO } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
-import { pdNowMs } from './layout-tide.ts';
+import { pdNowMs } from '../base/timestamps.ts';
 import { partitionsOf } from './gate-partitions.ts';
 import type { Partitions } from './gate-partitions.ts';
 import { hasId, isDropped, tableLines } from './table-lines.ts';

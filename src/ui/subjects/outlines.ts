@@ -1,7 +1,7 @@
 import type { Frame, PeerRow, ProcessHealth, RegionRow } from '../../model/frame.ts';
 import { physicalMs, TS_ZERO } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
-import { known, pdNowMs } from './layout-tide.ts';
+import { known, pdNowMs } from '../base/timestamps.ts';
 import { upstreamRegions } from '../base/lookup.ts';
 
 /** The cluster, the tide and the views in outline: for thumbnails and Now break it, where the stage's own pictures have no room. */

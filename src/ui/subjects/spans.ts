@@ -4,7 +4,7 @@ import type { ChangefeedId, ProcessId } from '../../model/ids.ts';
 import { encodeRawKey } from '../../model/key.ts';
 import { recordKey, tableOfKey } from '../../model/record-key.ts';
 import { maxTs, physicalMs, TS_ZERO } from '../../model/ts.ts';
-import { pdNowMs } from './layout-tide.ts';
+import { pdNowMs } from '../base/timestamps.ts';
 
 /** `stops`: told to stop, but its last rows are still on their way. `orphan`: the owner still counts on a dead capture. */
 export type Holding = 'prepares' | 'writes' | 'stops' | 'orphan';

@@ -1,11 +1,11 @@
 import { lagAt } from '../../model/journal.ts';
 import { TS_ZERO } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
-import { waitsUsOf } from '../../scenario/document/distances.ts';
+import { regionsById } from '../base/lookup.ts';
 import { brief, shortTs } from '../strings/format.ts';
 import { clamp } from '../base/geometry.ts';
 import type { Point, Rect } from '../base/geometry.ts';
-import { pdNowMs, tsMs } from '../subjects/layout-tide.ts';
+import { known, pdNowMs, stuckAfterUs, tsMs } from '../base/timestamps.ts';
 import { say } from '../strings/index.ts';
 import type { Column } from '../stage/key-axis.ts';
 import { gutterOf } from '../stage/layout.ts';
@@ -13,8 +13,6 @@ import { dot, faded, level, pill, stroke, trace, widthOf, write } from '../base/
 import { curveOf, worstLagOf, xOfWrite } from '../stage/scene.ts';
 import type { Picture } from '../stage/scene.ts';
 
-/** A resolved ts that has missed this many of its turns is stuck. */
-const STUCK_TURNS = 3;
 const WAVE_PX = 46;
 
 /** The water of one column. `ageUs` is eased, so that the surface rises instead of jumping. */
@@ -36,18 +34,17 @@ export function paintTide(picture: Picture, box: Rect, waters: readonly Water[],
   const checkpoint = own === null ? null : { ts: own.ts, y: yOf(lagAt(own, now)) };
   const checkpointY = checkpoint?.y ?? null;
   const { scenario } = state;
-  // A turn fetches a timestamp and asks a majority, and a write in flight holds it back for as long as that takes.
-  const stuckUs =
-    scenario === null ? 0 : STUCK_TURNS * scenario.config.cdc.minTsIntervalUs + 2 * waitsUsOf(scenario);
+  const stuckUs = scenario === null ? 0 : stuckAfterUs(scenario);
   level(picture, box.x, box.x + box.w, box.y, { colour: colours.line });
   for (const water of waters)
     paintWater(picture, box, water, yOf(water.ageUs), checkpointY, water.ageUs > stuckUs);
   paintSinking(picture, waters, yOf, checkpointY ?? box.y + box.h);
+  if (picture.hasDetail) for (const water of waters) paintHolders(picture, water, yOf);
   paintCheckpoints(picture, box, yOf, checkpointY);
   for (const water of waters) if (water.ageUs > stuckUs) nameStuck(picture, box, water, yOf(water.ageUs));
   const first = waters.find(({ ts }) => ts !== TS_ZERO);
   paintNames(picture, box, first === undefined ? null : { ts: first.ts, y: yOf(first.ageUs) }, checkpoint);
-  if (picture.narrative.followed !== null && !layout.isCompact)
+  if (picture.narrative.followed !== null && !layout.isCompact && layout.choice === null)
     write(picture, say.story.stage.sinks, box.x + 10, box.y - 10, { colour: colours.ink2, size: 12.5 });
   if (checkpointY !== null) paintWorstLag(picture, box, yOf, checkpointY);
 }
@@ -69,7 +66,7 @@ function paintCheckpoints(
   level(picture, box.x, right, ownY, { colour, width: 2 });
   // The pen of the tide gauge: this line draws the lag curve.
   const { lag } = layout;
-  if (lag !== null && !layout.isStacked)
+  if (lag !== null && layout.hasChart && !layout.isStacked)
     faded(picture, 0.4, () => level(picture, right, lag.x, ownY, { colour }));
 }
 
@@ -152,6 +149,23 @@ function paintSinking(
   }
 }
 
+/** What a Region's resolved ts may not pass: a square for each lock or unapplied write. The dotted line is its newest write, until that is resolved. */
+function paintHolders(picture: Picture, { column, ts }: Water, yOf: (us: number) => number): void {
+  const { ctx, colours, frame, axis } = picture;
+  const region = column.isBin ? undefined : regionsById(frame.regions).get(column.regions[0] ?? 0);
+  if (region === undefined) return;
+  const [left, right] = [column.x + 5, column.x + column.w - 5];
+  if (known(region.maxTs) && region.maxTs > ts)
+    level(picture, left, right, yOf(ageOf(region.maxTs, picture)), {
+      colour: colours.ink2,
+      dashes: [1.5, 3],
+    });
+  ctx.fillStyle = colours.ink;
+  for (const held of region.inFlight)
+    if (known(held.ts))
+      ctx.fillRect(clamp(xOfWrite(held, axis), left, right) - 2.5, yOf(ageOf(held.ts, picture)) - 2.5, 5, 5);
+}
+
 function nameStuck(picture: Picture, box: Rect, { column, ageUs }: Water, y: number): void {
   const lettering = {
     colour: picture.colours.accent,
@@ -178,7 +192,7 @@ function paintNames(picture: Picture, box: Rect, resolved: Mark, checkpoint: Mar
   const { isCompact, unit } = layout;
   const words = say.story.stage;
   const lineH = Math.max(13, 17 * unit);
-  const blockH = lineH * (isCompact || box.h > 110 ? 2 : 1) + 6;
+  const blockH = lineH * (box.h > (isCompact ? 64 : 110) ? 2 : 1) + 6;
   const top = clamp(resolved?.y ?? box.y + 14, box.y + 6, box.y + box.h - 2 * blockH + lineH);
   const bottom = clamp(checkpoint?.y ?? Infinity, top + blockH, box.y + box.h - blockH + lineH);
   const left = isCompact ? 4 : 12 * unit;
@@ -189,7 +203,7 @@ function paintNames(picture: Picture, box: Rect, resolved: Mark, checkpoint: Mar
     const lettering = { colour, size: isCompact ? 12 : 15, weight: 600 };
     write(picture, name, left, y, lettering);
     const stamp = shortTs(mark?.ts ?? TS_ZERO);
-    if (isCompact)
+    if (isCompact && blockH > 2 * lineH)
       write(picture, stamp.replace(' · ', '·'), left, y + lineH, { colour: colours.ink2, size: 11 });
     else if (blockH > 2 * lineH)
       write(picture, meaning, left, y + lineH, { colour: colours.ink2, size: 12.5 });
@@ -206,9 +220,10 @@ function paintNames(picture: Picture, box: Rect, resolved: Mark, checkpoint: Mar
         { colour },
       ),
     );
-    const hasRoom = mark === checkpoint || (checkpoint?.y ?? Infinity) - mark.y > lineH + 2;
-    if (hasRoom)
-      write(picture, stamp, box.x + 10, Math.min(mark.y + 0.75 * lineH, box.y + box.h - 8), {
+    // A timestamp stands below its line, if the next line or the floor leaves room for it.
+    const floor = mark === checkpoint ? box.y + box.h : (checkpoint?.y ?? box.y + box.h);
+    if (floor - mark.y > lineH + 2)
+      write(picture, stamp, box.x + 10, mark.y + 0.7 * lineH, {
         colour: colours.ink,
         mono: true,
         size: 12.5,

@@ -15,7 +15,8 @@ export function BreakOffer() {
     <>
       <button
         type="button"
-        className="btn max-sm:hidden"
+        className="btn"
+        data-secondary=""
         data-break-offer=""
         onClick={() => openHunt(store, { rule })}
       >

@@ -1,47 +1,56 @@
-import { Pause, Play } from 'lucide-react';
+import { Pause, Play, RotateCcw } from 'lucide-react';
 import { Suspense } from 'react';
+import type { ReactNode } from 'react';
 import { formatMoment } from '../../model/time.ts';
+import { firstTrue } from '../base/first-true.ts';
 import { undoEpisode } from '../state/command-edits.ts';
-import { usePage } from '../state/context.ts';
-import { showPane } from '../state/show-pane.ts';
+import { usePage, useUi } from '../state/context.ts';
+import { RATE_MAX } from '../state/rates.ts';
 import type { UiState } from '../state/store.ts';
 import type { Narrative } from '../narration/narrate.ts';
 import { rateAt } from '../narration/pace.ts';
+import { showTool } from '../state/tools.ts';
 import { say } from '../strings/index.ts';
 import { late } from '../widgets/late.ts';
-import { ClockSwitch } from '../chart/clock-switch.tsx';
+import { ClockSwitch } from '../widgets/clock-switch.tsx';
+import { RunTimers } from '../widgets/timers-switch.tsx';
 import { useHasOpened } from './use-has-opened.ts';
 
 const BreakOffer = late(async () => (await import('./break-offer.tsx')).BreakOffer);
 
-const SPEEDS = [0.01, 0.05, 0.25, 0.5, 1, 2, 5];
+const SPEEDS = [0.001, 0.01, 0.05, 0.25, 0.5, 1, 2, 5, 20, RATE_MAX];
 
-/** Play and speed, and what can be done about the sentence: skip its slow motion, see it again, or take it back. */
-export function Transport({ state, narrative }: { state: UiState; narrative: Narrative }) {
+/** Play, time and speed. The timers stand here when the chart has no room for them. */
+export function Transport({ state, children }: { state: UiState; children: ReactNode }) {
   const { controller, store } = usePage();
-  const hasOpened = useHasOpened();
-  const { playing, cursor, rate, pace, episode, frame, embed } = state;
+  const { playing, cursor, rate, pace, opening, embed } = state;
+  const achieved = useUi((now) => now.achievedRate);
   const words = say.story.transport;
+  const isReady = opening === null && state.frame !== null;
+  const action = firstTrue({ pause: playing, again: isReady && controller.atEnd() }, 'play');
+  const Icon = { play: Play, pause: Pause, again: RotateCcw }[action];
   const paced = pace.filter((stretch) => stretch.rate > 0 && stretch.to > stretch.from);
 
   const now = rateAt(paced, cursor, rate);
 
+  const isBehind = playing && achieved !== null && achieved < 0.8 * now && now === rate;
   return (
     <div className="story-transport">
       <button
         type="button"
-        aria-label={playing ? say.timeline.pause : say.timeline.play}
-        title={`${playing ? say.timeline.pause : say.timeline.play} (Space)`}
+        aria-label={say.timeline[action]}
+        title={`${say.timeline[action]} (Space)`}
+        disabled={!isReady}
         onClick={() => controller.toggle()}
         className="story-play"
       >
-        {playing ? (
-          <Pause fill="currentColor" strokeWidth={0} />
-        ) : (
-          <Play fill="currentColor" strokeWidth={0} />
-        )}
+        <Icon aria-hidden="true" {...(action === 'again' ? {} : { fill: 'currentColor', strokeWidth: 0 })} />
       </button>
-      <span className="story-time">
+      <span
+        className="story-time"
+        data-behind={isBehind || undefined}
+        title={isBehind ? say.timeline.achieved(words.at(achieved)) : undefined}
+      >
         <b className="num">{formatMoment(cursor)}</b>
         <select
           aria-label={words.speed}
@@ -60,24 +69,41 @@ export function Transport({ state, narrative }: { state: UiState; narrative: Nar
             ))}
         </select>
       </span>
-      <span className="story-offers">
-        <ClockSwitch isBrief />
-        <Suspense fallback={null}>
-          {hasOpened && embed === null && episode?.isMine !== true && <BreakOffer />}
-        </Suspense>
-        {(frame?.recovery ?? null) !== null && embed === null && episode?.isMine !== true && (
-          <button type="button" className="btn" onClick={() => showPane(controller, 'recovery')}>
+      {children}
+      <span className="story-switches">
+        {embed !== null && <ClockSwitch />}
+        <RunTimers />
+      </span>
+    </div>
+  );
+}
+
+/** What can be done about the sentence: break its rule, skip its slow motion, see it again, or take it back. */
+export function Offers({ state, narrative }: { state: UiState; narrative: Narrative }) {
+  const { controller } = usePage();
+  const hasOpened = useHasOpened();
+  const { episode, frame, embed } = state;
+  const words = say.story.transport;
+  return (
+    <span className="story-offers">
+      <Suspense fallback={null}>
+        {hasOpened && embed === null && episode?.isMine !== true && <BreakOffer />}
+      </Suspense>
+      {(frame?.recovery ?? null) !== null &&
+        embed === null &&
+        state.tool === null &&
+        episode?.isMine !== true && (
+          <button type="button" className="btn" onClick={() => showTool(controller, 'recovery')}>
             {words.compareWays}
           </button>
         )}
-        {episode?.isMine === true && (
-          <button type="button" className="btn" onClick={() => void undoEpisode(controller, episode)}>
-            {words.undo}
-          </button>
-        )}
-        <PaceButton state={state} steps={narrative.steps} />
-      </span>
-    </div>
+      {episode?.isMine === true && (
+        <button type="button" className="btn" onClick={() => void undoEpisode(controller, episode)}>
+          {words.undo}
+        </button>
+      )}
+      <PaceButton state={state} steps={narrative.steps} />
+    </span>
   );
 }
 

@@ -1,4 +1,5 @@
 import { useMemo } from 'react';
+import { OBSERVED_US } from '../../model/experiment.ts';
 import { usePage, useUi } from '../state/context.ts';
 import type { UiState } from '../state/store.ts';
 import { narrate } from '../narration/narrate.ts';
@@ -28,7 +29,10 @@ export function useShown(): UiState {
     state.selection,
     state.changefeed,
     state.openZone,
-    state.drawerOpen,
+    state.tool,
+    state.opening,
+    state.showsPlainStage,
+    state.showsWholeRun,
     state.rate,
     state.skipped,
     state.screen,
@@ -41,9 +45,8 @@ export function useShown(): UiState {
 function withClick(state: UiState): Narrated {
   const { clicked, cursor, episode } = state;
   const at = Math.floor(cursor);
-  // A second click joins the sentence of the first, or replaces it. Only the answer tells which.
-  if (clicked === null || (episode?.isMine === true && (state.experiment?.closedAt ?? Infinity) > at))
-    return state;
+  // A second click joins the sentence of the first, or replaces it. The episodes tell which.
+  if (clicked === null || (episode?.isMine === true && at - episode.lastAt < OBSERVED_US)) return state;
   const spec = { commands: [state.commands.length], horizonUs: 0 };
   const commands = [{ ...clicked, at }];
   return { ...state, episode: { spec, commands, from: at, lastAt: at, isMine: true }, experiment: null };

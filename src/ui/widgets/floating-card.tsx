@@ -7,12 +7,14 @@ import type { CardPlace } from './card-button.tsx';
 export function FloatingCard({
   anchor,
   label,
+  side = 'top',
   align = 'center',
   className,
   onClose,
   children,
 }: CardPlace & {
   label: string;
+  side?: 'top' | 'bottom' | 'left';
   align?: 'start' | 'center' | 'end';
   className: string;
   children: ReactNode;
@@ -24,7 +26,7 @@ export function FloatingCard({
       <Popover.Portal>
         <Popover.Content
           className={`menu ${className}`}
-          side="top"
+          side={side}
           align={align}
           sideOffset={6}
           collisionPadding={8}

@@ -1,37 +1,54 @@
-import { ChevronDown, Link2, PencilRuler, Share2 } from 'lucide-react';
+import { ChevronDown, Link2, Search } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { openBuilder } from '../state/navigate.ts';
+import { useState } from 'react';
+import type { Fitted } from '../base/fitting.ts';
+import { fitting } from '../base/fitting.ts';
 import { usePage, useUi } from '../state/context.ts';
+import { huntHere, openBuilder } from '../state/navigate.ts';
+import { RUN, withHunt } from '../state/screen.ts';
 import { say, tellStory } from '../strings/index.ts';
-import { HuntButton } from './hunt-button.tsx';
+import { CardButton } from './card-button.tsx';
+import { late } from './late.ts';
 import { Logo } from './logo.tsx';
+import { useWindowSize } from './use-venue.ts';
+import './widgets.css';
 
-/** What the headers of both looks share: the way to the gallery on the left, and after `children`, the ways to pass a run on. */
+const HeaderMenu = late(async () => (await import('./header-menu.tsx')).HeaderMenu);
+
+/** What never moves into Menu: the logo, 140 px of the title, Menu and Copy link. */
+const FIXED_PX = 480;
+
+/** The one header. As the window narrows its controls move into Menu, the least used first. */
 export function HeaderBar({
   title: given,
-  className = '',
   hasLink = true,
+  ownPx = 0,
+  link,
   children,
 }: {
   title?: string | undefined;
-  className?: string;
-  /** False where the pane shows something other than the open run. */
+  /** False where the screen shows something other than the open run. */
   hasLink?: boolean;
-  children: ReactNode;
+  /** The width of `children`. */
+  ownPx?: number;
+  /** Stands in the place of Copy link. */
+  link?: ReactNode;
+  children?: ReactNode;
 }) {
   const page = usePage();
-  const { title, ready } = useUi((state) => ({
-    title: given ?? tellStory(state.scenario?.id, state.title),
-    ready: state.phase === 'ready',
+  const [isOpen, setOpen] = useState(false);
+  const { title, ready } = useUi(({ opening, scenario, title: own, phase }) => ({
+    title: given ?? tellStory((opening?.scenario ?? scenario)?.id, opening?.scenario.title ?? own),
+    ready: phase === 'ready' && opening === null,
   }));
+  const controls = useControls(hasLink, ready);
+  const shown = fitting(controls, useWindowSize().w - FIXED_PX - ownPx);
   const openGallery = () => page.store.setState({ dialog: 'stories' });
+
   return (
-    <header
-      className={`${className} flex h-[48px] shrink-0 items-center gap-2 border-b border-line bg-panel px-[14px] max-sm:gap-0 max-sm:px-2`}
-    >
+    <header className="page-header">
       <a
         href="#/"
-        className="flex shrink-0 items-center gap-2 rounded-md font-semibold"
         aria-label={say.app.home}
         onClick={(event) => {
           event.preventDefault();
@@ -41,10 +58,11 @@ export function HeaderBar({
         <Logo />
         <span className="text-[16px] tracking-tight max-sm:hidden">{say.app.name}</span>
       </a>
-      <h1 className="min-w-0">
+      <h1>
         <button
           type="button"
           className="btn btn-ghost max-w-full px-2"
+          title={title}
           onClick={openGallery}
           aria-haspopup="dialog"
         >
@@ -52,44 +70,102 @@ export function HeaderBar({
           <ChevronDown size={14} className="shrink-0 text-ink-3" aria-hidden="true" />
         </button>
       </h1>
-      <div className="ml-auto flex items-center gap-2 max-sm:gap-1">
-        {children}
-        {hasLink && (
-          <>
-            <button
-              type="button"
-              className="btn btn-ghost px-[6px] max-md:hidden"
-              aria-label={say.header.editScenario}
-              title={say.header.editScenario}
-              disabled={!ready}
-              onClick={() => openBuilder(page.store, 'open-run')}
-            >
-              <PencilRuler size={16} />
-            </button>
-            <HuntButton />
-            <button
-              type="button"
-              className="btn btn-ghost px-[6px] max-sm:hidden"
-              aria-label={say.share.open}
-              title={say.share.open}
-              aria-haspopup="dialog"
-              disabled={!ready}
-              onClick={() => page.store.setState({ dialog: 'share' })}
-            >
-              <Share2 size={16} />
-            </button>
-            <button
-              type="button"
-              className="btn btn-ink"
-              disabled={!ready}
-              onClick={() => void page.copyLink()}
-            >
-              <Link2 size={14} aria-hidden="true" />
-              <span className="max-sm:sr-only">{say.header.copyLink}</span>
-            </button>
-          </>
+      {children}
+      {shown.map(({ id, words, hint, isDisabled, run }) => (
+        <button
+          key={id}
+          type="button"
+          className={id === 'find' ? 'header-find' : 'btn btn-ghost'}
+          title={hint}
+          disabled={isDisabled}
+          onClick={run}
+        >
+          {id === 'find' && <Search size={13} aria-hidden="true" />}
+          {words}
+          {id === 'find' && <kbd aria-hidden="true">{hint}</kbd>}
+        </button>
+      ))}
+      <CardButton
+        open={isOpen}
+        setOpen={setOpen}
+        card={(place) => (
+          <HeaderMenu
+            {...place}
+            hasRun={hasLink}
+            controls={controls.filter((each) => !shown.includes(each))}
+          />
         )}
-      </div>
+        className="btn btn-ghost"
+      >
+        {say.header.menu}
+        <ChevronDown size={14} className="text-ink-3 max-sm:hidden" aria-hidden="true" />
+      </CardButton>
+      {link}
+      {hasLink && (
+        <button type="button" className="btn btn-ink" disabled={!ready} onClick={() => void page.copyLink()}>
+          <Link2 size={14} className="max-sm:hidden" aria-hidden="true" />
+          {say.header.copyLink}
+        </button>
+      )}
     </header>
   );
+}
+
+/** A control that stands in the header or in its Menu. */
+export interface HeaderControl extends Fitted {
+  readonly id: string;
+  readonly words: string;
+  readonly hint?: string;
+  readonly isDisabled?: boolean;
+  readonly run: () => void;
+}
+
+function useControls(hasRun: boolean, ready: boolean): readonly HeaderControl[] {
+  const page = usePage();
+  const { store } = page;
+  const huntLeft = useUi((state) => state.huntLeft);
+  const words = say.header;
+  if (!hasRun) return [];
+  const isDisabled = !ready;
+  const hunt =
+    huntLeft === null
+      ? { words: say.hunt.title, hint: words.huntHere, rank: 4, run: () => void huntHere(page) }
+      : { words: words.backToHunt, rank: 0, run: () => store.setState({ screen: withHunt(RUN, huntLeft) }) };
+  return [
+    {
+      id: 'find',
+      words: words.find,
+      hint: 'Ctrl K',
+      px: 210,
+      rank: 5,
+      run: () => store.setState({ paletteOpen: true, paletteText: '' }),
+    },
+    {
+      id: 'edit',
+      words: words.edit,
+      hint: words.hints.edit,
+      px: 52,
+      rank: 1,
+      isDisabled,
+      run: () => openBuilder(store, 'open-run'),
+    },
+    { id: 'hunt', px: 132, isDisabled, ...hunt },
+    {
+      id: 'inspect',
+      words: words.inspect,
+      hint: words.hints.inspect,
+      px: 104,
+      rank: 3,
+      run: () => store.setState({ dialog: 'inspect' }),
+    },
+    {
+      id: 'share',
+      words: words.share,
+      hint: words.hints.share,
+      px: 64,
+      rank: 2,
+      isDisabled,
+      run: () => store.setState({ dialog: 'share' }),
+    },
+  ];
 }

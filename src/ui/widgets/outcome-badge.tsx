@@ -1,12 +1,12 @@
 import { Check, CircleDashed, OctagonX, TriangleAlert } from 'lucide-react';
 import type { LucideIcon } from 'lucide-react';
 import { useState } from 'react';
-import type { RunResult } from '../../model/outcome.ts';
+import type { Outcome, RunResult } from '../../model/outcome.ts';
 import type { JudgedRun } from '../narration/outcome-parts.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { resultWords } from '../state/outcome-words.ts';
 import { RUN } from '../state/screen.ts';
-import { showPane } from '../state/show-pane.ts';
+import { showTool } from '../state/tools.ts';
 import { CardButton } from './card-button.tsx';
 import { late } from './late.ts';
 
@@ -21,6 +21,10 @@ const LOOKS: Readonly<Record<RunResult, { readonly Icon: LucideIcon; readonly to
 };
 const NOT_BEGUN = { Icon: CircleDashed, tone: 'text-ink-2' };
 
+export function lookOf({ atMs, result }: Outcome) {
+  return atMs === 0 ? NOT_BEGUN : LOOKS[result];
+}
+
 interface BadgeProps {
   /** It stands in a header, which has no room for words on a narrow page. */
   readonly inHeader?: boolean;
@@ -34,7 +38,7 @@ export function OutcomeBadge({
 }: BadgeProps & { run: JudgedRun; onChecks?: (() => void) | null }) {
   const [open, setOpen] = useState(false);
   const { outcome } = run;
-  const { Icon, tone } = outcome.atMs === 0 ? NOT_BEGUN : LOOKS[outcome.result];
+  const { Icon, tone } = lookOf(outcome);
   const words = resultWords(outcome);
   return (
     <CardButton
@@ -62,9 +66,9 @@ export function RunBadge({ inHeader = false }: BadgeProps) {
   // The checks begin to judge a moment after the run is seen.
   if (shown === null || scenario === null || shown.checks.length === 0) return null;
   const showChecks = () => {
-    // The builder has no panels.
-    if (store.getState().screen.kind === 'builder') store.setState({ screen: RUN });
-    showPane(controller, 'checks');
+    // The builder has no dock.
+    store.setState({ screen: RUN });
+    showTool(controller, 'checks');
   };
   const run = { scenario, checks: shown.checks, outcome: shown.outcome };
   return <OutcomeBadge run={run} inHeader={inHeader} onChecks={isEmbedded ? null : showChecks} />;

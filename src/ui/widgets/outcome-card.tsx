@@ -3,8 +3,24 @@ import type { JudgedRun } from '../narration/outcome-parts.ts';
 import { say } from '../strings/index.ts';
 import type { CardPlace } from './card-button.tsx';
 import { FloatingCard } from './floating-card.tsx';
+import { Unbroken } from './unbroken.tsx';
 
 /** Safety, service, delivery and what was not judged, each in a sentence or a few. */
+export function OutcomeParts({ run }: { run: JudgedRun }) {
+  return (
+    <dl className="grid grid-cols-[auto_1fr] gap-x-4 gap-y-2">
+      {partsOf(run).map(({ id, sentences }) => (
+        <div key={id} className="contents" data-outcome-part={id}>
+          <dt className="font-semibold">{say.outcome.parts[id]}</dt>
+          <dd className="min-w-0 break-words text-ink-2">
+            <Unbroken words={sentences.join(say.story.space)} />
+          </dd>
+        </div>
+      ))}
+    </dl>
+  );
+}
+
 export function OutcomeCard({
   run,
   onChecks,
@@ -17,16 +33,7 @@ export function OutcomeCard({
       label={words.title}
       className="max-h-(--radix-popover-content-available-height) w-[400px] max-w-[calc(100vw-16px)] overflow-y-auto p-3 text-xs"
     >
-      <dl className="grid grid-cols-[auto_1fr] gap-x-4 gap-y-2">
-        {partsOf(run).map(({ id, sentences }) => (
-          <div key={id} className="contents" data-outcome-part={id}>
-            <dt className="font-semibold">{words.parts[id]}</dt>
-            <dd className="min-w-0 break-words text-ink-2">
-              {sentences.join(say.story.space).replaceAll(/(?<=\d) (?=m?s\b)/g, '\u00a0')}
-            </dd>
-          </div>
-        ))}
-      </dl>
+      <OutcomeParts run={run} />
       <div className="mt-3 flex items-center justify-between gap-3 border-t border-hairline pt-2 text-ink-2">
         {run.outcome.atRest ? words.atRest : words.notAtRest}
         {onChecks !== null && (

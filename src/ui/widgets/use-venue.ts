@@ -2,6 +2,9 @@ import { useEffect, useState, useSyncExternalStore } from 'react';
 import type { CSSProperties } from 'react';
 import { isFullScreen } from '../base/full-screen.ts';
 import { PHONE_PX } from '../base/geometry.ts';
+import type { Size } from '../base/geometry.ts';
+import { useUi } from '../state/context.ts';
+import { BAR_PX, dockHeights } from '../state/dock-height.ts';
 
 const STILL_MS = 2_000;
 /** In a talk, letters are this much larger than on a desk. */
@@ -26,12 +29,26 @@ export interface Venue {
   readonly unit: number;
 }
 
-export function useVenue(): Venue {
+export function useWindowSize(): Size {
+  return {
+    w: useSyncExternalStore(listen, () => window.innerWidth),
+    h: useSyncExternalStore(listen, () => window.innerHeight),
+  };
+}
+
+/** The height that the dock takes from the window. */
+export function useDockPx(): number {
+  const size = useWindowSize();
+  const { isOpen, dockPx } = useUi((state) => ({ isOpen: state.tool !== null, dockPx: state.dockPx }));
+  return isOpen ? dockHeights(dockPx, size).px : BAR_PX;
+}
+
+/** `takenPx` of the window's height are not the screen's to use. */
+export function useVenue(takenPx = 0): Venue {
   const isTalk = useSyncExternalStore(listen, isFullScreen);
-  const isPhone = useSyncExternalStore(listen, () => window.innerWidth <= PHONE_PX);
-  const scale = useSyncExternalStore(listen, () =>
-    Math.min(window.innerWidth / 1440, window.innerHeight / 900),
-  );
+  const { w, h } = useWindowSize();
+  const isPhone = w <= PHONE_PX;
+  const scale = Math.min(w / 1440, (h - takenPx) / 900);
   const [isStill, setStill] = useState(true);
   useEffect(() => {
     if (!isTalk) return undefined;

@@ -3,10 +3,10 @@ import type { ImportedCounts } from '../../../model/imported-counts.ts';
 import { US_PER_S } from '../../../model/time.ts';
 import type { ScenarioDoc } from '../../../scenario/document/document.ts';
 import { rehearsesRestart, weightOf } from '../../../scenario/document/imported.ts';
+import { showTool } from '../../state/tools.ts';
 import { count } from '../../strings/format.ts';
 import { refTo } from '../../base/refs.ts';
 import { usePage, useUi } from '../../state/context.ts';
-import { showPane } from '../../state/show-pane.ts';
 import { say } from '../../strings/index.ts';
 import { curvesAt } from './imported-curves.ts';
 import { countOf, plannedOf, realRegionName } from '../../subjects/imported.ts';
@@ -114,7 +114,7 @@ function StoppedRegions({
             aria-pressed={selection === refTo.region(id)}
             onClick={() => {
               controller.select(refTo.region(id));
-              showPane(controller, 'inspector');
+              showTool(controller, 'inspector');
             }}
           >
             {stopped.length > 4

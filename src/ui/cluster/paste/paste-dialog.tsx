@@ -12,6 +12,7 @@ import { traffic, USD_PER_GB } from '../../../dump/questions/traffic.ts';
 import type { ScenarioDoc } from '../../../scenario/document/document.ts';
 import { usePage } from '../../state/context.ts';
 import { pasted } from '../../state/pasted.ts';
+import { showTool } from '../../state/tools.ts';
 import { say } from '../../strings/index.ts';
 import { Sheet } from '../../widgets/dialog.tsx';
 import { FactRow } from './fact-row.tsx';
@@ -57,7 +58,7 @@ function Facts({ imported }: { imported: ImportedCluster }) {
     [imported, keepNames, words],
   );
   const watch = (scenario: ScenarioDoc) => {
-    page.store.setState({ look: 'story' });
+    showTool(page.controller, null);
     void page.openDocument(scenario);
   };
   const run = (outage?: Outage) => {

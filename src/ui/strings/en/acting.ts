@@ -33,7 +33,7 @@ export const acting = {
     held: (region: number) =>
       `Holding a replica of Region ${region}. Arrows choose a store, Enter lets go, Escape puts it back.`,
     hasReplica: 'it has a replica already; only leadership can be handed over',
-    strokeHint: 'Drag across a link to cut it',
+    strokeHint: 'Drag into another zone to cut the link to it',
     zoneHint: (name: string) => `Pull down to take ${name} down, up to bring it back`,
     letGo: (words: string) => `Let go: ${words}`,
   },

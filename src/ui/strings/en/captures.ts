@@ -1,6 +1,8 @@
 /** The captures lane: PD, etcd, captures, changefeeds and the second cluster. */
 export const captures = {
   lane: {
+    links: 'Links',
+    elsewhere: 'Targets',
     changefeed: 'changefeed',
     pdTitle: 'PD',
     tso: 'TSO',

@@ -3,6 +3,9 @@ import type { SeriesId } from '../../../model/series.ts';
 /** The latency chart and its series. */
 export const charts = {
   latency: {
+    choose: 'Curves of the chart',
+    wholeRun: 'Show the whole run',
+    variant: 'dashed: the variant',
     label: 'Latency chart',
     nothing: 'Nothing measured yet.',
     none: '–',

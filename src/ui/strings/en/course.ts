@@ -71,7 +71,7 @@ export const course = {
         question:
           'Store 2 is about to lead, and its clock is 3 s behind. Which timestamp does its next write get?',
         options: { before: 'One before v1', after: 'One after v1', refused: 'None: it is refused' },
-        task: 'Drag the first handle below the clocks to cut store 2 off later. Its clock then has less far to jump.',
+        task: 'Drag the first flag of the run (in Script on a phone) to cut store 2 off later. Its clock then has less far to jump.',
       },
       resolved: {
         title: 'What is complete?',
@@ -103,7 +103,7 @@ export const course = {
           'This changefeed writes a bank’s transfers to a Kafka topic. All changes of one account go to one partition.',
         question: 'Capture A is about to crash. How often do its latest changes reach Kafka?',
         options: { lost: 'Some never do', once: 'Exactly once', twice: 'Some arrive twice' },
-        task: 'Drag the crash along the line below the partitions. The further it is from the last checkpoint, the more is sent twice.',
+        task: 'Drag the flag of the crash along the run. The further it is from the last checkpoint, the more is sent twice.',
       },
       disaster: {
         title: 'The data centre burns',
@@ -112,7 +112,7 @@ export const course = {
           'Transfers move money between ten accounts, so their sum never changes. A changefeed copies them to a second cluster.',
         question: 'The first cluster is about to be lost. What does the second one hold?',
         options: { same: 'Everything', older: 'An older state, with the right sum', wrong: 'A wrong sum' },
-        task: 'Drag the disaster to another moment and watch the sum. Then press Play: the undo returns to the last syncpoint.',
+        task: 'Drag the flag of the disaster to another moment and watch the sum. Then press Play: the undo returns to the last syncpoint.',
       },
       zones: {
         title: 'Paying for zones',

@@ -3,10 +3,26 @@ import type { Area } from '../terms.ts';
 /** Dialogs that explain: rules, what is modelled, keys and signs. */
 export const explain = {
   rules: {
+    areas: {
+      raft: 'Raft and Regions',
+      timestamps: 'Timestamps',
+      txn: 'Transactions',
+      capture: 'Change capture',
+      schemas: 'Schemas',
+      recovery: 'Recovery',
+      streaming: 'Views',
+    },
+    area: 'Area',
+    all: 'All',
+    search: (rules: number) => `Search ${rules} rules`,
+    breakIt: 'Break it',
+    replicationArea: 'Replication',
+    compareOne: 'Compare',
+    actions: (id: string) => `More for ${id}`,
     compare: 'Compare instead',
     title: 'Rules',
     intro:
-      'Safety rules of the protocols. Switch one off and the run starts again without it: the checks named beside it should then find the damage.',
+      'Safety rules of the protocols. Switch one off and the run is computed again without it. The checks that guard it should then find the damage.',
     on: 'on',
     off: 'off',
     guards: 'guarded by',

@@ -8,6 +8,7 @@ import { charts } from './charts.ts';
 import { compare } from './compare.ts';
 import { course } from './course.ts';
 import { diagrams } from './diagrams.ts';
+import { dock } from './dock.ts';
 import { explain } from './explain.ts';
 import { fidelity } from './fidelity.ts';
 import { glossary } from './glossary.ts';
@@ -38,6 +39,7 @@ export const en = {
   ...compare,
   ...course,
   ...diagrams,
+  ...dock,
   ...explain,
   ...fidelity,
   ...glossary,

@@ -1,6 +1,8 @@
 /** The panels beside the large pane. */
 export const panels = {
   inspector: {
+    run: 'About this run',
+    cause: 'What holds the checkpoint',
     nothing: 'Nothing selected',
     hint: 'Click a Region, a store, a capture or a message. Right-click, or Enter on a focused thing, shows what can be done to it.',
     beginHere: 'New here? What a resolved ts is',
@@ -49,6 +51,11 @@ export const panels = {
     more: (rows: number) => `The first ${rows} rows are shown.`,
   },
   log: {
+    byScript: (words: string) => `The script: ${words}`,
+    matters: 'What matters',
+    every: (lines: string) => `All ${lines} lines`,
+    everything: 'Everything',
+    times: (times: string) => `${times} times`,
     filter: 'Filter by words',
     families: 'Kind of event',
     all: 'all',

@@ -1,6 +1,8 @@
 /** Links, pictures, films and files. */
 export const share = {
   share: {
+    embedView: 'What the frame shows',
+    views: { story: 'The whole story', map: 'Zones and captures', tide: 'The tide', latency: 'The chart' },
     open: 'Share and save',
     title: 'Share',
     intro: 'A link carries the whole run: whoever opens it sees exactly this, to the last message.',

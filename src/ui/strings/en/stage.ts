@@ -2,8 +2,8 @@ import { brief, count as grouped, tenths } from '../format.ts';
 
 const FRACTIONS: Readonly<Record<number, string>> = { 2: '½', 4: '¼' };
 const MESSAGES: Readonly<Record<string, string>> = {
-  'append reply': 'ack',
-  vote: 'vote for me',
+  'append reply': 'reply',
+  vote: 'vote request',
   'vote reply': 'vote',
   'heartbeat reply': 'reply',
   MsgTransferLeader: 'take over?',
@@ -24,6 +24,13 @@ export const stage = {
   mend: (verb: string, name: string) => `${verb} ${name}`,
   messageName: (label: string) => MESSAGES[label] ?? label,
   stage: {
+    faults: (faults: number) => (faults === 1 ? '1 fault' : `${faults} faults`),
+    shows: 'What the stage shows',
+    picture: 'Picture',
+    board: 'Board',
+    plain: 'Stage',
+    tide: 'Tide',
+    detail: (term: number, commit: number) => `t${term} #${commit}`,
     client: 'Client',
     inZone: (zone: string) => `in ${zone}`,
     write: (op: string, key: string, ts: string) =>
@@ -97,6 +104,8 @@ export const stage = {
       `: ${lost} transaction${lost === 1 ? '' : 's'} missing${torn === 0 ? '' : `, ${torn} incomplete`}`,
   },
   chart: {
+    dots: 'dot: a write',
+    dashed: (what: string) => `dashed: ${what}`,
     latency: 'Write latency',
     latencyKey: 'dot: a write · line: the slowest',
     lag: 'Replication lag',
@@ -132,7 +141,7 @@ export const stage = {
   },
   legend: {
     title: 'Raft messages',
-    append: 'log entry',
+    append: 'append',
     ack: 'reply',
     vote: 'vote request',
     heartbeat: 'heartbeat',
@@ -140,7 +149,7 @@ export const stage = {
   clocks: {
     title: 'Timestamps',
     names: { 'batch-tso': 'Timestamps from PD', hlc: 'HLC: hybrid logical clocks' },
-    short: { 'batch-tso': 'From PD', hlc: 'HLC' },
+    short: { 'batch-tso': 'ts from PD', hlc: 'HLC' },
     brief: { 'batch-tso': 'PD', hlc: 'HLC' },
     differs: {
       'batch-tso': 'Stores fetch timestamps from PD in batches. A new leader waits for a fresh batch.',

@@ -1,6 +1,8 @@
 /** Moving in time: the timeline, running until something happens, and what runs faster here. */
 export const time = {
   timeline: {
+    back: 'Back',
+    nextEvent: 'Next event',
     onTheWay: (moment: string) => `On the way to ${moment}`,
     label: 'Moment of the run',
     play: 'Play',
@@ -55,7 +57,7 @@ export const time = {
     },
   },
   until: {
-    open: 'Run until …',
+    open: 'Run until',
     title: 'Run until',
     leader: 'a leader changes',
     leaderOf: (region: number) => `Region ${region} gets a new leader`,

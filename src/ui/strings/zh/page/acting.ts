@@ -34,7 +34,7 @@ export const acting: Said<typeof english> = {
   drag: {
     held: (region) => `拿着 Region ${region} 的一个副本。方向键选择 store，Enter 放下，Escape 放回。`,
     hasReplica: '那里已有副本；只能交出 leader',
-    strokeHint: '划过一条链路即可切断它',
+    strokeHint: '拖到另一个可用区，切断两者之间的链路',
     zoneHint: (name) => `向下拉让 ${name} 宕机，向上拉让它恢复`,
     letGo: (words) => `放手：${words}`,
   },

@@ -3,6 +3,8 @@ import type { Said } from '../../said.ts';
 
 export const captures: Said<typeof english> = {
   lane: {
+    links: '链路',
+    elsewhere: '下游',
     changefeed: 'changefeed',
     pdTitle: 'PD',
     tso: 'TSO',

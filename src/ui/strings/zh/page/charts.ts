@@ -3,6 +3,9 @@ import type { Said } from '../../said.ts';
 
 export const charts: Said<typeof english> = {
   latency: {
+    choose: '图表中的曲线',
+    wholeRun: '显示整个运行',
+    variant: '虚线：变体',
     label: '延迟图',
     nothing: '还没有测量值。',
     none: '–',

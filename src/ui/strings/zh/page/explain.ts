@@ -3,6 +3,22 @@ import type { Said } from '../../said.ts';
 
 export const explain: Said<typeof english> = {
   rules: {
+    areas: {
+      raft: 'Raft 与 Region',
+      timestamps: '时间戳',
+      txn: '事务',
+      capture: '变更捕获',
+      schemas: '表结构',
+      recovery: '灾备',
+      streaming: '物化视图',
+    },
+    area: '领域',
+    all: '全部',
+    search: (rules) => `搜索 ${rules} 条规则`,
+    breakIt: '破坏它',
+    replicationArea: '复制',
+    compareOne: '对比',
+    actions: (id) => `${id} 的更多操作`,
     compare: '改为比较',
     title: '规则',
     intro: '协议的安全规则。关掉一条，运行会在没有它的情况下重新开始：写在旁边的检查应当发现损害。',

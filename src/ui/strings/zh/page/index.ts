@@ -7,6 +7,7 @@ import { charts } from './charts.ts';
 import { compare } from './compare.ts';
 import { course } from './course.ts';
 import { diagrams } from './diagrams.ts';
+import { dock } from './dock.ts';
 import { explain } from './explain.ts';
 import { fidelity } from './fidelity.ts';
 import { glossary } from './glossary.ts';
@@ -32,6 +33,7 @@ export const zh: Strings = {
   ...map,
   ...captures,
   ...diagrams,
+  ...dock,
   ...charts,
   ...time,
   ...outcome,

@@ -3,6 +3,8 @@ import type { Said } from '../../said.ts';
 
 export const panels: Said<typeof english> = {
   inspector: {
+    run: '关于这次运行',
+    cause: '是什么拖住了 checkpoint',
     nothing: '未选择任何东西',
     hint: '点击一个 Region、store、capture 或消息。在聚焦的东西上右击或按回车，会列出可对它做的事。',
     beginHere: '第一次来？resolved ts 是什么',
@@ -51,6 +53,11 @@ export const panels: Said<typeof english> = {
     more: (rows) => `显示前 ${rows} 行。`,
   },
   log: {
+    byScript: (words) => `脚本：${words}`,
+    matters: '要点',
+    every: (lines) => `全部 ${lines} 行`,
+    everything: '所有对象',
+    times: (times) => `${times} 次`,
     filter: '按词过滤',
     families: '事件类别',
     all: '全部',

@@ -3,6 +3,8 @@ import type { Said } from '../../said.ts';
 
 export const share: Said<typeof english> = {
   share: {
+    embedView: '嵌入框显示的内容',
+    views: { story: '整个故事', map: '可用区与 capture', tide: '潮汐', latency: '图表' },
     open: '分享与保存',
     title: '分享',
     intro: '链接携带整个运行：打开它的人看到的与此完全相同，直到最后一条消息。',

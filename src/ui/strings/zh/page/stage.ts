@@ -30,6 +30,13 @@ export const stage: Said<typeof english> = {
   mend: (verb, name) => `${verb} ${name}`,
   messageName: (label) => MESSAGES[label] ?? label,
   stage: {
+    faults: (faults) => `${faults} 个故障`,
+    shows: '舞台显示的内容',
+    picture: '图示',
+    board: '面板',
+    plain: '舞台',
+    tide: '潮汐',
+    detail: (term, commit) => `t${term} #${commit}`,
     client: '客户端',
     inZone: (zone) => `位于${zone}`,
     write: (op, key, ts) => (key === '' ? `${op} ${ts}` : `${op} “${key}”${ts === '' ? '' : ` @ ts ${ts}`}`),
@@ -97,6 +104,8 @@ export const stage: Said<typeof english> = {
     lostMeans: (lost, torn) => `：缺少 ${lost} 个事务${torn === 0 ? '' : `，${torn} 个不完整`}`,
   },
   chart: {
+    dots: '点：一次写入',
+    dashed: (what) => `虚线：${what}`,
     latency: '写入延迟',
     latencyKey: '点：一次写入 · 线：最慢的写入',
     lag: '复制延迟',

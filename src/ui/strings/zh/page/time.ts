@@ -3,6 +3,8 @@ import type { Said } from '../../said.ts';
 
 export const time: Said<typeof english> = {
   timeline: {
+    back: '后退',
+    nextEvent: '下一事件',
     onTheWay: (moment) => `正在前往 ${moment}`,
     label: '运行的时刻',
     play: '播放',

@@ -54,6 +54,7 @@ export const heldZh: WordsFor<HeldSentences> = {
   'held.region-waits-for-range': (region) => `Region ${region} 等待它的范围`,
   'held.asks-pd-for-regions': '正在向 PD 询问 Region',
   'held.subscribes-again': '某个 Region 即将重新订阅',
+  'held.region-without-leader': (region) => `Region ${region} 没有 leader`,
 };
 
 function unchanged(stillUs: number): string {

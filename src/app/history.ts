@@ -1,0 +1,97 @@
+import type { Result } from '../base/result.ts';
+import type { Viewpoint } from '../scenario/link/viewpoint.ts';
+import type { Screen } from '../ui/state/screen.ts';
+import type { UiState, UiStore } from '../ui/state/store.ts';
+
+/** A seek by dragging moves the playhead many times a second, and Safari allows only ten changes of the address a second. */
+const SETTLE_MS = 250;
+
+/** The screens that Back and Forward move between. A broken rule is shown within its run or chapter. */
+function placeOf({ kind }: Screen): Screen['kind'] {
+  return kind === 'break' ? 'run' : kind;
+}
+
+/**
+ * Keeps the address in step with the page, so that a reload keeps the run. Another story, the builder and a hunt each get a history
+ * entry; everything else replaces the present one. A story that nobody has touched keeps its short address, and starts again.
+ */
+export class AddressBar {
+  /** Counts changes, so that a link that took long to make cannot overwrite a newer address. */
+  private version = 0;
+  private openings = 0;
+  private isTouched = false;
+  private timer = 0;
+
+  constructor(
+    private readonly store: UiStore,
+    private readonly linkOf: (more: Partial<Viewpoint>) => Promise<Result<string>>,
+  ) {}
+
+  follow(): void {
+    this.store.subscribe((state, before) => {
+      if (this.openings > 0) return;
+      const [place, left] = [placeOf(state.screen), placeOf(before.screen)];
+      // The list of the course stays in the history when a story is chosen from it.
+      if (place !== left && place !== 'course' && !(left === 'course' && place === 'run')) {
+        if (left !== 'hunt') history.pushState(null, '', location.href);
+        void this.remember();
+      } else if (isEdited(state, before)) void this.remember();
+      else if (this.isTouched && hasMoved(state, before)) this.rememberSoon();
+    });
+  }
+
+  /** Opens what the address already says, or will say once `fragment` is pushed. */
+  async open<T>(opening: () => Promise<T>, fragment: string | null = null): Promise<T> {
+    if (fragment !== null) history.pushState(null, '', fragment);
+    this.version++;
+    this.openings++;
+    this.isTouched = false;
+    clearTimeout(this.timer);
+    try {
+      return await opening();
+    } finally {
+      this.openings--;
+    }
+  }
+
+  async remember(): Promise<void> {
+    const mine = ++this.version;
+    this.isTouched = true;
+    clearTimeout(this.timer);
+    // A crash is reported by itself, with its own link.
+    const address = await this.addressOf(this.store.getState()).catch(() => null);
+    if (address !== null && mine === this.version) history.replaceState(null, '', address);
+  }
+
+  private rememberSoon(): void {
+    clearTimeout(this.timer);
+    this.timer = window.setTimeout(() => void this.remember(), SETTLE_MS);
+  }
+
+  /** Null where the address stays as it is. */
+  private async addressOf({ screen, opening }: UiState): Promise<string | null> {
+    if (screen.kind === 'chapter') return `#/course/${screen.number}`;
+    if (screen.kind === 'hunt' && 'rule' in screen.request) return `#/hunt/${screen.request.rule}`;
+    if (screen.kind === 'course' || opening !== null) return null;
+    const opens = { builder: 'edit', hunt: 'hunt', run: null, break: null } as const;
+    const screenOf = opens[screen.kind];
+    const link = await this.linkOf(screenOf === null ? {} : { opens: screenOf });
+    return link.ok ? link.value : null;
+  }
+}
+
+function isEdited(state: UiState, before: UiState): boolean {
+  if (state.opening !== null) return false;
+  return (
+    before.opening !== null ||
+    state.commands !== before.commands ||
+    state.tool !== before.tool ||
+    state.compared !== before.compared
+  );
+}
+
+/** While the run plays, the address keeps the moment of the last click. */
+function hasMoved(state: UiState, before: UiState): boolean {
+  if (state.selection !== before.selection) return true;
+  return !state.playing && (before.playing || state.shownAt !== before.shownAt);
+}

@@ -1,0 +1,14 @@
+import type { ProcessId } from '../../model/ids.ts';
+import { withStageNames } from '../../model/log.ts';
+import { sentenceCase } from '../strings/format.ts';
+
+/** A process as the stage names it at the start of a line: "Store 3", "Capture A". Other ids stay as they are. */
+export function serverName(process: ProcessId): string {
+  return withStageNames(process) === process ? process : asLine(process);
+}
+
+/** A line with the stage's names and a capital, unless it begins with an id such as `client-1`. */
+export function asLine(words: string): string {
+  const named = withStageNames(words);
+  return /^[a-z]+[-.]\w/.test(named) ? named : sentenceCase(named);
+}

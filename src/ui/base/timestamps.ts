@@ -1,0 +1,36 @@
+import type { Frame } from '../../model/frame.ts';
+import type { SimTime } from '../../model/time.ts';
+import { LOGICAL_PER_TICK, TS_MAX, TS_ZERO } from '../../model/ts.ts';
+import type { Ts } from '../../model/ts.ts';
+import { waitsUsOf } from '../../scenario/document/distances.ts';
+import type { ScenarioDoc } from '../../scenario/document/document.ts';
+
+/** Milliseconds with the logical part as a fraction: timestamps inside a millisecond stay apart. */
+export function tsMs(ts: Ts): number {
+  return ts / LOGICAL_PER_TICK;
+}
+
+/** PD's clock at the cursor, ms: what "now" means for timestamps. */
+export function pdNowMs(frame: Frame, cursor: SimTime): number {
+  const pd = frame.pd.find((row) => row.cluster === 'upstream');
+  const offsetUs =
+    pd === undefined ? 0 : (frame.processes.find((row) => row.id === pd.process)?.clockOffsetUs ?? 0);
+  const wall = (cursor + offsetUs) / 1_000;
+  const granted = pd === undefined ? 0 : tsMs(pd.tso);
+  // The TSO may run ahead of the wall clock (a window saved by a predecessor); it never runs behind for long.
+  return Math.max(wall, granted);
+}
+
+export function known(ts: Ts): boolean {
+  return ts > TS_ZERO && ts < TS_MAX;
+}
+
+/**
+ * A resolved ts that is older than this has missed its turns. It is published once a turn, and a turn waits for a majority and for
+ * the writes in flight. A store's raw writes take their timestamps from a batch, which is older than PD's clock.
+ */
+export function stuckAfterUs(scenario: ScenarioDoc): number {
+  const { cdc, causalTs } = scenario.config;
+  const cachedUs = causalTs.generation === 'hlc' ? 0 : causalTs.allocAheadUs;
+  return cachedUs + 2 * cdc.minTsIntervalUs + 2 * waitsUsOf(scenario);
+}

@@ -1,0 +1,56 @@
+import type { AgeId, LineId, SeriesId, SeriesWindow } from '../../model/series.ts';
+import type { Stroke } from '../base/pen.ts';
+import { say } from '../strings/index.ts';
+import type { Palette } from '../theme/palette.ts';
+
+const AGE_DASHES = [[], [4, 3], [1, 3], [8, 3, 1, 3]];
+
+/** The curves that can be added to the latency plot, and to the lag plot. The chart always has the others. */
+const ADDED = {
+  'write-p50': { plot: 'latency', colour: 's1', dashes: [] },
+  'write-p99': { plot: 'latency', colour: 's2', dashes: [] },
+  'pre-propose-p99': { plot: 'latency', colour: 's6', dashes: [1, 3] },
+  'cdc-p50': { plot: 'latency', colour: 's4', dashes: [] },
+  'cdc-p99': { plot: 'latency', colour: 's5', dashes: [] },
+  'resolved-ts-lag': { plot: 'lag', colour: 's3', dashes: [] },
+} as const satisfies Partial<
+  Record<SeriesId, { plot: 'latency' | 'lag'; colour: keyof Palette; dashes: readonly number[] }>
+>;
+
+export interface AddedCurve {
+  readonly id: LineId;
+  readonly name: string;
+  readonly plot: 'latency' | 'lag';
+  readonly stroke: Stroke;
+}
+
+/** Every curve that a run offers. Each materialized view has its age: one colour for a view, one dash for a cluster. */
+export function curvesOnOffer(series: SeriesWindow | null, colours: Palette): AddedCurve[] {
+  const fixed = (Object.keys(ADDED) as (keyof typeof ADDED)[]).map((id): AddedCurve => {
+    const { plot, colour, dashes } = ADDED[id];
+    return { id, name: say.series[id], plot, stroke: { colour: colours[colour], dashes, width: 1.6 } };
+  });
+  const ages = Object.keys(series?.values ?? {})
+    .filter(isAge)
+    .sort();
+  const placeOf = (id: string, part: 0 | 1) =>
+    [...new Set(ages.map((each) => each.split('/')[part]))].indexOf(id.split('/')[part]);
+  const ageColours = [colours.s1, colours.s3, colours.s4, colours.ink, colours.s2];
+  return [
+    ...fixed,
+    ...ages.map((id): AddedCurve => ({
+      id,
+      name: id.slice('age:'.length),
+      plot: 'latency',
+      stroke: {
+        colour: ageColours[placeOf(id, 1) % ageColours.length] ?? colours.ink,
+        dashes: AGE_DASHES[placeOf(id, 0)] ?? [],
+        width: 1.6,
+      },
+    })),
+  ];
+}
+
+export function isAge(id: string): id is AgeId {
+  return id.startsWith('age:');
+}

@@ -1,0 +1,165 @@
+import { useEffect, useMemo, useRef, useState } from 'react';
+import { tellOutcome } from '../../model/tell-outcome.ts';
+import { formatMoment, US_PER_MS } from '../../model/time.ts';
+import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import type { Changes } from '../../scenario/document/variant.ts';
+import { formatChanges, NO_CHANGES, parseChanges } from '../../scenario/document/variant.ts';
+import { endsTooSoon } from '../../scenario/document/parting.ts';
+import { tellDifference } from '../narration/tell-difference.ts';
+import { SIDES } from '../state/comparison.ts';
+import { seconds } from '../strings/format.ts';
+import type { Side, Sides } from '../state/comparison.ts';
+import { usePage, useUi } from '../state/context.ts';
+import { say, tell } from '../strings/index.ts';
+import { withRealRegions } from '../subjects/imported.ts';
+import { AtPlayhead } from './at-playhead.tsx';
+import { CompareFigures } from './compare-figures.tsx';
+import { CompareForm } from './compare-form.tsx';
+import { useComparison } from './use-comparison.ts';
+import { OutcomeBadge } from '../widgets/outcome-badge.tsx';
+
+/** A run that has hardly begun says little: then both are run at least this far. */
+const LEAST_US = 10_000_000;
+
+/** Two variants of one run on the same arrivals: what differs beyond chance, and the figures of both. The chart draws the variant dashed. */
+export function VariantTool() {
+  const { opened, commands } = useUi((state) => ({ opened: state.scenario, commands: state.commands }));
+  const scenario = useMemo(() => (opened === null ? null : { ...opened, commands }), [opened, commands]);
+  return (
+    <div className="h-full overflow-y-auto px-[14px] py-2" data-view="variant">
+      {/* Another command makes another run, and what was found of the former one no longer holds. */}
+      {scenario !== null && (
+        <Comparison
+          key={commands.map((command) => `${command.at} ${command.do}`).join()}
+          scenario={scenario}
+        />
+      )}
+    </div>
+  );
+}
+
+function Comparison({ scenario }: { scenario: ScenarioDoc }) {
+  const page = usePage();
+  const { store } = page;
+  const [start] = useState(() => parseChanges(store.getState().compared));
+  const [changes, setChanges] = useState<Changes>(start.ok ? start.value : NO_CHANGES);
+  const [until, setUntil] = useState(() =>
+    seconds(Math.min(scenario.untilUs, Math.max(store.getState().newest, LEAST_US))),
+  );
+  const { progress, run, stop } = useComparison(scenario, start.ok ? null : start.error);
+  const isEmpty = formatChanges(changes) === '';
+
+  const change = (next: Changes) => {
+    stop();
+    setChanges(next);
+    store.setState({ compared: formatChanges(next) });
+  };
+  // A link to a comparison shows it at once.
+  const begin = useRef(() => {
+    if (!isEmpty) run(changes, until);
+  });
+  useEffect(() => begin.current(), []);
+
+  const variant = progress.stage === 'done' ? progress.sides.b.series : null;
+  useEffect(() => {
+    store.setState({ variant });
+    return () => store.setState({ variant: null });
+  }, [store, variant]);
+
+  const running = progress.stage === 'running';
+  return (
+    <div className="flex flex-col gap-2">
+      <CompareForm scenario={scenario} changes={changes} onChange={change} />
+      <div className="flex flex-wrap items-center gap-2">
+        <label className="flex items-center gap-2 text-xs text-ink-2">
+          {say.compare.until}
+          <input
+            className="field num w-[90px]"
+            value={until}
+            onChange={(event) => setUntil(event.target.value)}
+            spellCheck={false}
+            autoComplete="off"
+          />
+        </label>
+        <button
+          type="button"
+          className="btn btn-ink"
+          disabled={isEmpty && !running}
+          style={isEmpty && !running ? { opacity: 0.45 } : {}}
+          onClick={running ? stop : () => run(changes, until)}
+        >
+          {running ? say.compare.stop : say.compare.run}
+        </button>
+        {progress.stage === 'done' && (
+          <button type="button" className="btn" onClick={() => void page.copyLink()}>
+            {say.compare.link}
+          </button>
+        )}
+        <output className="text-xs text-ink-2">
+          {running &&
+            (progress.done < 1
+              ? say.compare.working(Math.round(progress.done * 100))
+              : say.difference.pending)}
+          {!running && isEmpty && say.compare.nothing}
+        </output>
+      </div>
+      {running && (
+        <progress className="w-full" value={progress.done < 1 ? progress.done : undefined} max={1} />
+      )}
+      {progress.stage === 'failed' && (
+        <p role="alert" className="text-sm text-warn">
+          {progress.error}
+        </p>
+      )}
+      {progress.stage === 'done' && (
+        <>
+          <Findings sides={progress.sides} />
+          <AtPlayhead sides={progress.sides} to={progress.to} />
+          <CompareFigures sides={progress.sides} />
+        </>
+      )}
+      {progress.stage === 'none' && <p className="text-2xs text-ink-3">{say.compare.intro}</p>}
+    </div>
+  );
+}
+
+/** What a reader wants to know first: what differs beyond chance, and how each run went. */
+function Findings({ sides }: { sides: Sides }) {
+  const isTooSoon = endsTooSoon(sides.a.scenario, sides.b.scenario, sides.b.report.outcome);
+  return (
+    <>
+      <p className="chart-voice text-[18px] leading-[22px]" data-effects={sides.effects.length}>
+        {tellDifference(sides.effects, 'variant', isTooSoon)}
+      </p>
+      <dl className="grid grid-cols-[auto_1fr] items-center gap-x-4 gap-y-1 text-sm">
+        {SIDES.map((side) => (
+          <div key={side} className="contents">
+            <dt className="font-semibold">{say.compare.sides[side]}</dt>
+            <dd className="flex flex-wrap items-center gap-x-3 gap-y-1">
+              <SideOutcome side={sides[side]} />
+            </dd>
+          </div>
+        ))}
+      </dl>
+    </>
+  );
+}
+
+function SideOutcome({ side: { scenario, report } }: { side: Side }) {
+  const { checks, outcome } = report;
+  const { violated } = outcome.safety;
+  const first = checks.flatMap((check) => check.first ?? []).toSorted((a, b) => a.atMs - b.atMs)[0];
+  return (
+    <>
+      <OutcomeBadge run={{ scenario, checks, outcome }} />
+      {violated.length > 0 && (
+        <span className="font-semibold text-bad">{say.compare.violates(violated.join(', '))}</span>
+      )}
+      <span className="text-xs text-ink-2">
+        {first === undefined
+          ? tellOutcome(withRealRegions(outcome, scenario)).map(tell).join(say.story.space)
+          : say.compare.firstAt(formatMoment(first.atMs * US_PER_MS), first.words)}
+      </span>
+    </>
+  );
+}

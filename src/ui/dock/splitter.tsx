@@ -1,0 +1,60 @@
+import { useRef } from 'react';
+import { clamp } from '../base/geometry.ts';
+import { usePage, useUi } from '../state/context.ts';
+import { dockHeights, resizeDock } from '../state/dock-height.ts';
+import { say } from '../strings/index.ts';
+import { useListeners } from '../widgets/listeners.ts';
+import { useWindowSize } from '../widgets/use-venue.ts';
+
+const STEP_PX = 20;
+const LARGE_STEP_PX = 100;
+/** A separator that has a value is a widget, not an ornament (ARIA: window splitter). */
+const FOCUSABLE = { tabIndex: 0 } as const;
+
+/** The dock's upper edge. A drag or the arrow keys move it; Enter or a double click restores the usual height. */
+export function Splitter() {
+  const { store } = usePage();
+  const line = useRef<HTMLHRElement>(null);
+  const wished = useUi((state) => state.dockPx);
+  const { px, min, max } = dockHeights(wished, useWindowSize());
+  const to = (height: number | null) => resizeDock(store, height === null ? null : clamp(height, min, max));
+
+  useListeners(line, {
+    pointerdown: (event) => {
+      if (event.button === 0) line.current?.setPointerCapture(event.pointerId);
+    },
+    pointermove: (event) => {
+      if (line.current?.hasPointerCapture(event.pointerId) === true) to(window.innerHeight - event.clientY);
+    },
+    dblclick: () => to(null),
+    keydown: (event) => {
+      const step = event.shiftKey ? LARGE_STEP_PX : STEP_PX;
+      const heights: Readonly<Record<string, number | null>> = {
+        ArrowUp: px + step,
+        ArrowDown: px - step,
+        Home: min,
+        End: max,
+        Enter: null,
+      };
+      const height = heights[event.key];
+      if (height === undefined || event.ctrlKey || event.metaKey || event.altKey) return;
+      event.preventDefault();
+      event.stopPropagation();
+      to(height);
+    },
+  });
+
+  return (
+    <hr
+      ref={line}
+      {...FOCUSABLE}
+      aria-label={say.dock.height}
+      aria-valuenow={px}
+      aria-valuemin={min}
+      aria-valuemax={max}
+      title={say.dock.heightHint}
+      data-splitter="dock"
+      className="dock-splitter"
+    />
+  );
+}

@@ -1,0 +1,136 @@
+import type { KeyboardEvent } from 'react';
+import { ChevronDown, ChevronUp } from 'lucide-react';
+import { Suspense, useRef, useState } from 'react';
+import { TOOLS } from '../../scenario/link/viewpoint.ts';
+import type { ToolId } from '../../scenario/link/viewpoint.ts';
+import { sidewaysStep } from '../base/arrow-keys.ts';
+import { fitting } from '../base/fitting.ts';
+import { usePage, useUi } from '../state/context.ts';
+import { resultWords } from '../state/outcome-words.ts';
+import { showTool, toggleDock } from '../state/tools.ts';
+import { say } from '../strings/index.ts';
+import { late } from '../widgets/late.ts';
+import { useSize } from '../widgets/layer.tsx';
+import { measureLabel } from '../widgets/measure.ts';
+import { lookOf } from '../widgets/outcome-badge.tsx';
+
+const ToolsMenu = late(async () => (await import('./tools-menu.tsx')).ToolsMenu);
+
+/** The button that opens and closes the dock, or on a phone lists the other tools. */
+const BUTTON_PX = { wide: 84, phone: 42 };
+const MORE_PX = 50;
+/** These follow `dock.css`. Letters are measured at 11 px. */
+const VERDICT_PX = { wide: 160, phone: 140 };
+const PADDING_PX = { wide: 14, phone: 6 };
+const LETTERS = { wide: 13 / 11, phone: 12 / 11 };
+
+/** A tab for each tool that has room. The first is the verdict, and a menu has the rest. */
+export function Tabs({ shown, isPhone }: { shown: ToolId | null; isPhone: boolean }) {
+  const { controller } = usePage();
+  const row = useRef<HTMLDivElement>(null);
+  const [menu, setMenu] = useState<{ byKeyboard: boolean } | null>(null);
+  const verdict = useVerdict();
+  const { w } = useSize(row);
+  const size = isPhone ? 'phone' : 'wide';
+  const wordsOf = (id: ToolId) => (id === 'checks' && verdict !== null ? verdict.words : say.dock.tools[id]);
+  const all = TOOLS.filter((id) => isPhone || id !== 'inspector').map((id, index) => ({
+    id,
+    // The verdict keeps the room of its longest words, so that no tab moves under the pointer.
+    px: id === 'checks' ? VERDICT_PX[size] : measureLabel(wordsOf(id)) * LETTERS[size] + PADDING_PX[size],
+    rank: id === shown ? 0.5 : index,
+  }));
+  const room = w - BUTTON_PX[size];
+  const hasMenu = isPhone || fitting(all, room).length < all.length;
+  const tabs = fitting(all, hasMenu && !isPhone ? room - MORE_PX : room).map(({ id }) => id);
+  const stop = shown ?? 'checks';
+  const move = (event: KeyboardEvent, index: number) => {
+    const by = sidewaysStep(event.key);
+    const next = tabs.at((index + by) % tabs.length);
+    if (by === 0 || next === undefined) return;
+    event.preventDefault();
+    event.stopPropagation();
+    showTool(controller, next);
+    document.getElementById(`tab-${next}`)?.focus();
+  };
+  const Chevron = shown === null ? ChevronUp : ChevronDown;
+
+  return (
+    <div ref={row} className="dock-tabs">
+      {!isPhone && (
+        <button
+          type="button"
+          className="dock-toggle"
+          aria-expanded={shown !== null}
+          title="P"
+          onClick={() => toggleDock(controller)}
+        >
+          {say.dock.title}
+          <Chevron size={14} aria-hidden="true" />
+        </button>
+      )}
+      <div role="tablist" aria-label={say.dock.title}>
+        {tabs.map((id, index) => (
+          <button
+            key={id}
+            id={`tab-${id}`}
+            type="button"
+            role="tab"
+            aria-selected={id === shown}
+            aria-controls={id === shown ? 'dock-tool' : undefined}
+            aria-label={
+              id === 'checks' && verdict !== null ? `${say.dock.tools.checks}: ${verdict.name}` : undefined
+            }
+            data-result={id === 'checks' ? verdict?.result : undefined}
+            tabIndex={id === stop ? 0 : -1}
+            // A phone has no other button that closes the dock.
+            onClick={() => showTool(controller, isPhone && id === shown ? null : id)}
+            onKeyDown={(event) => move(event, index)}
+          >
+            {id === 'checks' && verdict?.icon}
+            {wordsOf(id)}
+            {id === 'checks' && verdict?.alerts}
+          </button>
+        ))}
+      </div>
+      {hasMenu && (
+        <span className="relative flex">
+          <button
+            type="button"
+            aria-haspopup="menu"
+            aria-expanded={menu !== null}
+            onClick={({ detail }) => setMenu({ byKeyboard: detail === 0 })}
+          >
+            {isPhone ? say.dock.title : say.dock.more}
+          </button>
+          <Suspense fallback={null}>
+            {menu !== null && (
+              <ToolsMenu
+                {...menu}
+                tools={all.flatMap(({ id }) => (tabs.includes(id) ? [] : [id]))}
+                canClose={isPhone && shown !== null}
+                onClose={() => setMenu(null)}
+              />
+            )}
+          </Suspense>
+        </span>
+      )}
+    </div>
+  );
+}
+
+/** How the run has gone at the playhead; null until there is a moment to judge. */
+function useVerdict() {
+  const frame = useUi(({ shown, opening }) => (opening === null ? shown : null));
+  // The checks begin to judge a moment after the run is seen.
+  if (frame === null || frame.checks.length === 0) return null;
+  const { outcome, alerts } = frame;
+  const { Icon } = lookOf(outcome);
+  const words = resultWords(outcome);
+  return {
+    result: outcome.result,
+    words,
+    name: alerts.length === 0 ? words : `${words}, ${say.header.alerts(alerts.length)}`,
+    icon: <Icon size={14} aria-hidden="true" />,
+    alerts: alerts.length > 0 && <b title={say.header.alerts(alerts.length)}>{alerts.length}</b>,
+  };
+}

@@ -1,0 +1,36 @@
+import type { ComponentType } from 'react';
+import { memo, Suspense } from 'react';
+import type { ToolId } from '../../scenario/link/viewpoint.ts';
+import { useUi } from '../state/context.ts';
+import { say } from '../strings/index.ts';
+import { late } from '../widgets/late.ts';
+
+const COMPONENTS: Readonly<Record<ToolId, ComponentType>> = {
+  checks: late(async () => (await import('../panels/checks-panel.tsx')).ChecksPanel),
+  log: late(async () => (await import('../panels/log-panel.tsx')).LogPanel),
+  messages: late(async () => (await import('../messages/messages-tool.tsx')).MessagesTool),
+  inspector: late(async () => (await import('../panels/inspector-panel.tsx')).InspectorPanel),
+  rules: late(async () => (await import('../rules/rules-tool.tsx')).RulesTool),
+  variant: late(async () => (await import('../compare/variant-tool.tsx')).VariantTool),
+  script: late(async () => (await import('../script/script-tool.tsx')).ScriptTool),
+  servers: late(async () => (await import('../servers/servers-tool.tsx')).ServersTool),
+  heat: late(async () => (await import('../heat/heat-tool.tsx')).HeatTool),
+  recovery: late(async () => (await import('../recovery/recovery-tool.tsx')).RecoveryTool),
+  console: late(async () => (await import('../panels/console-panel.tsx')).ConsolePanel),
+};
+
+/** These show what the document says. They stay while it is run again, and keep their search and their focus. */
+const OF_DOCUMENT: readonly ToolId[] = ['rules', 'inspector'];
+
+/** One tool, which fills its parent. It is fetched when it is first shown. */
+export const Tool = memo(function Tool({ id }: { id: ToolId }) {
+  const isWaiting = useUi(({ opening, shown }) => opening !== null || shown === null);
+  const Shown = COMPONENTS[id];
+  if (isWaiting && !OF_DOCUMENT.includes(id))
+    return <p className="tool-empty chart-voice">{say.waiting.tool}</p>;
+  return (
+    <Suspense fallback={null}>
+      <Shown />
+    </Suspense>
+  );
+});

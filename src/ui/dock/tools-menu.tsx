@@ -1,0 +1,33 @@
+import type { ToolId } from '../../scenario/link/viewpoint.ts';
+import { usePage } from '../state/context.ts';
+import { showTool } from '../state/tools.ts';
+import { say } from '../strings/index.ts';
+import { Menu, MenuItem } from '../widgets/menu.tsx';
+
+/** The tools that have no room for a tab. */
+export function ToolsMenu({
+  tools,
+  canClose,
+  ...menu
+}: {
+  tools: readonly ToolId[];
+  canClose: boolean;
+  byKeyboard: boolean;
+  onClose: () => void;
+}) {
+  const { controller } = usePage();
+  return (
+    <Menu {...menu} label={say.dock.title} place={{ position: 'absolute', inset: 0 }} side="top">
+      {tools.map((id) => (
+        <MenuItem key={id} className="menu-item" onSelect={() => showTool(controller, id)}>
+          {say.dock.tools[id]}
+        </MenuItem>
+      ))}
+      {canClose && (
+        <MenuItem className="menu-item" onSelect={() => showTool(controller, null)}>
+          {say.dock.close}
+        </MenuItem>
+      )}
+    </Menu>
+  );
+}

@@ -1,0 +1,78 @@
+import { memo } from 'react';
+import { usePage, useUi } from '../state/context.ts';
+import type { FlightFamily } from '../../model/frame.ts';
+import { say } from '../strings/index.ts';
+import type { Palette } from '../theme/palette.ts';
+import type { CardPlace } from '../widgets/card-button.tsx';
+import { FloatingCard } from '../widgets/floating-card.tsx';
+import { coloursFor } from '../widgets/layer.tsx';
+
+/** In the order in which they are named everywhere. */
+const FAMILIES: readonly FlightFamily[] = [
+  'client',
+  'raft',
+  'cdc',
+  'check-leader',
+  'pd',
+  'etcd',
+  'capture',
+  'sink',
+];
+
+const COLOURS = {
+  raft: 'water',
+  client: 'ink',
+  pd: 's3',
+  'check-leader': 's5',
+  cdc: 's4',
+  sink: 's2',
+  etcd: 'ink3',
+  capture: 's6',
+} as const satisfies Record<FlightFamily, keyof Palette>;
+
+export function familyColour(family: FlightFamily, colours: Palette): string {
+  return colours[COLOURS[family]];
+}
+
+/** The colour of a family of messages; hollow where the family is hidden. */
+const FamilyDot = memo(function FamilyDot({ family, on }: { family: FlightFamily; on: boolean }) {
+  const colour = familyColour(family, coloursFor(useUi((state) => state.theme)));
+  return (
+    <span
+      aria-hidden="true"
+      className="size-[7px] rounded-full"
+      style={{ background: on ? colour : 'transparent', boxShadow: `inset 0 0 0 1.5px ${colour}` }}
+    />
+  );
+});
+
+/** The families with their colours and how many messages of each are in flight. A click hides or shows one. */
+export function FamiliesCard(place: CardPlace) {
+  const { store } = usePage();
+  const { off, flights } = useUi((state) => ({ off: state.familiesOff, flights: state.shown?.flights }));
+  const toggle = (family: FlightFamily) =>
+    store.setState({
+      familiesOff: off.includes(family) ? off.filter((other) => other !== family) : [...off, family],
+    });
+  return (
+    <FloatingCard {...place} label={say.map.families} className="px-3 py-2 text-xs">
+      {FAMILIES.map((family) => {
+        const flying = flights?.filter((row) => row.family === family).length ?? 0;
+        return (
+          <label
+            key={family}
+            className="flex min-h-[24px] items-center gap-2"
+            title={say.map.family(say.families[family], flying)}
+          >
+            <input type="checkbox" checked={!off.includes(family)} onChange={() => toggle(family)} />
+            <FamilyDot family={family} on={!off.includes(family)} />
+            <span className="flex-1">{say.families[family]}</span>
+            <span className="num text-2xs text-ink-3" aria-hidden="true">
+              {flying}
+            </span>
+          </label>
+        );
+      })}
+    </FloatingCard>
+  );
+}

@@ -1,0 +1,299 @@
+import type { RaftRole } from '../../model/events/raft.ts';
+import { serverKind } from '../../model/servers.ts';
+import type { PeerRow, ProcessRow } from '../../model/frame.ts';
+import type { ProcessId } from '../../model/ids.ts';
+import type { SpaceTime, SpaceTimeMessage, SpaceTimeNote } from '../../model/spacetime.ts';
+import type { SimTime } from '../../model/time.ts';
+import { clamp } from '../base/geometry.ts';
+import type { Point } from '../base/geometry.ts';
+import type { MessageFilter } from './shown.ts';
+import { messagesIn } from './shown.ts';
+
+/** `time`: distances are durations. `order`: every moment at which something happens is one step, quiet is folded. */
+export type SpaceTimeAxis = 'time' | 'order';
+
+export interface Lane {
+  readonly row: ProcessRow;
+  readonly y: number;
+}
+
+export interface Arrow {
+  readonly message: SpaceTimeMessage;
+  readonly from: Point;
+  readonly to: Point;
+  /** It left before the diagram begins. */
+  readonly cutLeft: boolean;
+}
+
+export interface NoteMark {
+  readonly note: SpaceTimeNote;
+  readonly at: Point;
+  readonly major: boolean;
+}
+
+/** A stretch of a process's line: a role other than follower, or without one a write to the disk that a message waited for. */
+export interface Bar {
+  readonly role: { readonly name: RaftRole; readonly term: number } | null;
+  readonly left: number;
+  readonly right: number;
+  readonly y: number;
+}
+
+export interface SpaceTimeLayout {
+  readonly lanes: readonly Lane[];
+  readonly arrows: readonly Arrow[];
+  readonly notes: readonly NoteMark[];
+  /** Of one Region: what its replicas are, and when they wait for their disks. */
+  readonly bars: readonly Bar[];
+  /** Moments with their places, ascending: what the axis writes. */
+  readonly ticks: readonly { readonly at: SimTime; readonly x: number }[];
+  readonly left: number;
+  readonly right: number;
+  readonly top: number;
+  readonly height: number;
+  x(at: SimTime): number;
+}
+
+export const LABEL_W = 104;
+export const BAR_H = 16;
+const TOP = 22;
+const LANE_MIN = 24;
+const LANE_MAX = 64;
+const RIGHT = 16;
+/** Closest two steps of the folded axis. */
+const STEP_MIN = 3;
+
+/** Turns of the story: drawn larger, and named where there is room. */
+export function isMajor(kind: string): boolean {
+  return (
+    kind === 'raft.role-changed' ||
+    kind === 'owner.elected' ||
+    kind === 'check.violated' ||
+    kind === 'span.state-changed' ||
+    kind === 'cdc.error' ||
+    kind.startsWith('region.') ||
+    kind.startsWith('process.') ||
+    kind.startsWith('raft.snapshot') ||
+    kind.startsWith('pd.operator')
+  );
+}
+
+export interface SpaceTimeInput {
+  readonly diagram: SpaceTime;
+  readonly processes: readonly ProcessRow[];
+  readonly filter: MessageFilter;
+  /** The replicas of the filter's Region at `cursor`, each with its store's process. */
+  readonly replicas: readonly (Pick<PeerRow, 'role' | 'term'> & { readonly process: ProcessId })[];
+  readonly cursor: SimTime;
+  readonly axis: SpaceTimeAxis;
+  readonly width: number;
+  readonly height: number;
+}
+
+/** Upstream first (clients, PD, stores, etcd, captures), then the second cluster; as given within a kind. */
+export function laneOrder(processes: readonly ProcessRow[]): ProcessRow[] {
+  const key = (row: ProcessRow) => (row.cluster === 'recovery' ? 10 : 0) + serverKind(row.kind).rank;
+  return [...processes].sort((a, b) => key(a) - key(b));
+}
+
+export function layoutSpaceTime(input: SpaceTimeInput): SpaceTimeLayout {
+  const { diagram, filter, replicas, width } = input;
+  const known = new Set(input.processes.map(({ id }) => id));
+  const messages = messagesIn(diagram, filter).filter(({ from, to }) => known.has(from) && known.has(to));
+  const isNarrowed = filter.region !== null || filter.process !== null;
+  const involved = new Set([
+    filter.process,
+    ...replicas.map(({ process }) => process),
+    ...messages.flatMap(({ from, to }) => [from, to]),
+  ]);
+  const rows = laneOrder(input.processes).filter(
+    ({ id }) => !filter.hidden.includes(id) && (!isNarrowed || involved.has(id)),
+  );
+  const pitch = clamp((input.height - TOP - 2) / Math.max(1, rows.length), LANE_MIN, LANE_MAX);
+  const lanes = rows.map((row, index): Lane => ({ row, y: TOP + pitch * (index + 0.5) }));
+  const yOf = new Map(lanes.map(({ row, y }) => [row.id, y]));
+  const isAbout = ({ event }: SpaceTimeNote) =>
+    filter.region === null || ('region' in event && event.region === filter.region);
+  const notes = diagram.notes.filter((note) => yOf.has(note.process) && isAbout(note));
+  const scale = scaleOf(input.axis, diagram, messages, notes, LABEL_W, Math.max(LABEL_W + 40, width - RIGHT));
+  const bars = stretchesOf(input, messages, notes).flatMap(({ process, from, to, role }) => {
+    const y = yOf.get(process);
+    return y === undefined || to <= from
+      ? []
+      : [{ role, y, left: Math.max(LABEL_W, scale.x(from)), right: scale.x(to) }];
+  });
+  // An arrow ends at the edge of a role's bar, clear of its words.
+  const endOf = (process: ProcessId, at: SimTime, other: ProcessId): Point => {
+    const [x, y] = [scale.x(at), yOf.get(process) ?? 0];
+    const isOnBar = bars.some(
+      (bar) => bar.role !== null && bar.y === y && x >= bar.left - 1 && x <= bar.right + 1,
+    );
+    return { x, y: isOnBar ? y + (Math.sign((yOf.get(other) ?? y) - y) * BAR_H) / 2 : y };
+  };
+  return {
+    lanes,
+    bars,
+    arrows: messages.map((message) => ({
+      message,
+      from: endOf(message.from, message.sentAt, message.to),
+      to: endOf(message.to, message.dueAt, message.from),
+      cutLeft: message.sentAt < diagram.from,
+    })),
+    // A bar tells a change of role.
+    notes: notes
+      .filter(({ event }) => filter.region === null || event.kind !== 'raft.role-changed')
+      .map((note) => ({
+        note,
+        at: { x: scale.x(note.at), y: yOf.get(note.process) ?? 0 },
+        major: isMajor(note.event.kind),
+      })),
+    ticks: scale.ticks,
+    left: LABEL_W,
+    right: Math.max(LABEL_W + 40, width - RIGHT),
+    top: TOP,
+    height: Math.max(input.height, TOP + pitch * rows.length + 2),
+    x: scale.x,
+  };
+}
+
+function stretchesOf(
+  { diagram, replicas, cursor }: SpaceTimeInput,
+  messages: readonly SpaceTimeMessage[],
+  notes: readonly SpaceTimeNote[],
+) {
+  if (replicas.length === 0) return [];
+  const roles = replicas.flatMap(({ process, ...present }) => {
+    const changes = notes.flatMap(({ at, process: by, event }) =>
+      by === process && at <= cursor && event.kind === 'raft.role-changed'
+        ? [{ at, role: event.role, term: event.term }]
+        : [],
+    );
+    // What a replica was before its first change in the window is not known.
+    const known = changes.length === 0 ? [{ at: diagram.from, ...present }] : changes;
+    return known.flatMap(({ at, role, term }, i) =>
+      role === 'follower'
+        ? []
+        : [{ process, from: at, to: known[i + 1]?.at ?? cursor, role: { name: role, term } }],
+    );
+  });
+  const items = new Map(diagram.items.map((item) => [item.seq, item]));
+  const disks = [...new Set(messages.map(({ cause }) => cause))].flatMap((seq) => {
+    const done = items.get(seq);
+    const begun = done?.type === 'disk' ? items.get(done.cause) : undefined;
+    return done === undefined || begun === undefined
+      ? []
+      : [{ process: done.process, from: begun.at, to: done.at, role: null }];
+  });
+  return [...disks, ...roles];
+}
+
+interface Scale {
+  x(at: SimTime): number;
+  readonly ticks: readonly { readonly at: SimTime; readonly x: number }[];
+}
+
+function scaleOf(
+  axis: SpaceTimeAxis,
+  { from, to }: SpaceTime,
+  messages: readonly SpaceTimeMessage[],
+  notes: readonly SpaceTimeNote[],
+  left: number,
+  right: number,
+): Scale {
+  if (axis === 'order') return foldedScale(momentsOf(from, to, messages, notes), left, right);
+  const span = Math.max(1, to - from);
+  const x = (at: SimTime) => left + ((at - from) / span) * (right - left);
+  return { x, ticks: roundMoments(from, to, (right - left) / 90).map((at) => ({ at, x: x(at) })) };
+}
+
+/** When something shown happens, ascending, without doubles. */
+function momentsOf(
+  from: SimTime,
+  to: SimTime,
+  messages: readonly SpaceTimeMessage[],
+  notes: readonly SpaceTimeNote[],
+): SimTime[] {
+  const moments = new Set([from, to]);
+  for (const { sentAt, dueAt } of messages)
+    for (const at of [sentAt, dueAt]) if (at >= from && at <= to) moments.add(at);
+  for (const { at } of notes) moments.add(at);
+  return [...moments].sort((a, b) => a - b);
+}
+
+/** The newest moments that fit get one step each; a moment between two steps lies between them. */
+function foldedScale(all: readonly SimTime[], left: number, right: number): Scale {
+  const room = Math.max(2, Math.floor((right - left) / STEP_MIN));
+  const moments = all.slice(-room);
+  const step = (right - left) / Math.max(1, moments.length - 1);
+  const x = (at: SimTime): number => {
+    let low = 0;
+    let high = moments.length - 1;
+    while (low < high) {
+      const middle = Math.ceil((low + high) / 2);
+      if ((moments[middle] ?? 0) <= at) low = middle;
+      else high = middle - 1;
+    }
+    const here = moments[low] ?? at;
+    const next = moments[low + 1];
+    if (at < here) return left - 8;
+    const part = next === undefined ? Math.min(1, (at - here) / 1_000) : (at - here) / (next - here);
+    return left + step * (low + part);
+  };
+  const every = Math.max(1, Math.ceil(90 / step));
+  return {
+    x,
+    ticks: moments
+      .map((at, index) => ({ at, x: left + step * index }))
+      .filter((_, index) => index % every === 0),
+  };
+}
+
+/** Round moments inside the window, about `count` of them. */
+export function roundMoments(from: SimTime, to: SimTime, count: number): SimTime[] {
+  const rough = (to - from) / Math.max(1, count);
+  const decade = STEPS.find((step) => step >= rough) ?? 60_000_000;
+  const first = Math.ceil(from / decade) * decade;
+  const moments: SimTime[] = [];
+  for (let at = first; at <= to; at += decade) moments.push(at);
+  return moments;
+}
+
+const STEPS: readonly number[] = [
+  10, 20, 50, 100, 200, 500, 1_000, 2_000, 5_000, 10_000, 20_000, 50_000, 100_000, 200_000, 500_000,
+  1_000_000, 2_000_000, 5_000_000, 10_000_000, 30_000_000,
+];
+
+/** The message whose line passes closest to `point`, within a few pixels. */
+export function arrowAt(layout: SpaceTimeLayout, point: Point): Arrow | null {
+  let best: Arrow | null = null;
+  let least = 6;
+  for (const arrow of layout.arrows) {
+    const distance = distanceTo(arrow, point);
+    if (distance < least) {
+      least = distance;
+      best = arrow;
+    }
+  }
+  return best;
+}
+
+export function noteAt(layout: SpaceTimeLayout, point: Point): NoteMark | null {
+  let best: NoteMark | null = null;
+  let least = 8;
+  for (const mark of layout.notes) {
+    const distance = Math.hypot(mark.at.x - point.x, mark.at.y - point.y) - (mark.major ? 2 : 0);
+    if (distance < least) {
+      least = distance;
+      best = mark;
+    }
+  }
+  return best;
+}
+
+function distanceTo({ from, to }: Arrow, point: Point): number {
+  const dx = to.x - from.x;
+  const dy = to.y - from.y;
+  const length = dx * dx + dy * dy;
+  const along = length === 0 ? 0 : clamp(((point.x - from.x) * dx + (point.y - from.y) * dy) / length, 0, 1);
+  return Math.hypot(from.x + along * dx - point.x, from.y + along * dy - point.y);
+}

@@ -1,0 +1,99 @@
+import { ChevronLeft, Eye, Minus, Plus } from 'lucide-react';
+import { useState } from 'react';
+import { US_PER_MS } from '../../model/time.ts';
+import { serverName } from '../base/server-name.ts';
+import { usePage } from '../state/context.ts';
+import type { DiagramState } from '../state/store.ts';
+import { tickMs } from '../strings/format.ts';
+import { say } from '../strings/index.ts';
+import { CardButton } from '../widgets/card-button.tsx';
+import { Narrowing } from '../widgets/narrowing.tsx';
+import { Switch } from '../widgets/switch.tsx';
+import { FamiliesCard } from './families.tsx';
+import { stepMessage } from './shown.ts';
+
+const SPANS_US: readonly number[] = [
+  2_000, 5_000, 10_000, 20_000, 60_000, 150_000, 400_000, 1_000_000, 2_500_000,
+];
+
+/** Which messages are shown, the way from one to the next, and the axis. */
+export function MessagesHeader({ diagram }: { diagram: DiagramState }) {
+  const { controller } = usePage();
+  const [isChoosing, setChoosing] = useState(false);
+  const words = say.spacetime;
+  const spanAt = SPANS_US.indexOf(diagram.spanUs);
+  const zoom = (by: 1 | -1) => {
+    const spanUs = SPANS_US[spanAt + by];
+    return (
+      <button
+        type="button"
+        className="btn btn-ghost min-h-[24px] px-[5px]"
+        aria-label={by === 1 ? words.longer : words.shorter}
+        disabled={spanUs === undefined}
+        onClick={() => spanUs !== undefined && controller.setDiagram({ spanUs })}
+      >
+        {by === 1 ? <Plus size={13} /> : <Minus size={13} />}
+      </button>
+    );
+  };
+  return (
+    <header className="tool-head">
+      <Narrowing all={words.all} />
+      <span className="story-joined">
+        <button
+          type="button"
+          className="btn min-h-[25px] px-1"
+          aria-label={words.earlier}
+          title={words.earlier}
+          onClick={() => void stepMessage(controller, -1)}
+        >
+          <ChevronLeft size={14} />
+        </button>
+        <span>
+          <button type="button" className="btn min-h-[25px]" onClick={() => void stepMessage(controller, 1)}>
+            {words.later}
+          </button>
+        </span>
+      </span>
+      {diagram.hidden.map((id) => (
+        <button
+          key={id}
+          type="button"
+          className="btn btn-ghost min-h-[24px] px-[6px] text-ink-3"
+          aria-label={words.unhide(id)}
+          onClick={() => controller.setDiagram({ hidden: diagram.hidden.filter((other) => other !== id) })}
+        >
+          <Eye size={11} aria-hidden="true" />
+          {serverName(id)}
+        </button>
+      ))}
+      <span className="min-w-0 flex-1 text-xs text-ink-2">
+        <span className="max-[1379px]:hidden">{diagram.piece?.cut === true ? words.cut : words.hint}</span>
+      </span>
+      <CardButton
+        open={isChoosing}
+        setOpen={setChoosing}
+        card={(place) => <FamiliesCard {...place} />}
+        className="btn min-h-[25px]"
+      >
+        {words.kinds}
+      </CardButton>
+      <Switch
+        label={words.axis}
+        chosen={diagram.axis}
+        onChoose={(axis) => controller.setDiagram({ axis })}
+        choices={[
+          { id: 'time', words: words.time, hint: words.axisTime },
+          { id: 'order', words: words.order, hint: words.axisOrder },
+        ]}
+      />
+      <span className="flex items-center rounded-[7px] border border-line text-xs">
+        {zoom(-1)}
+        <output aria-label={words.span(tickMs(diagram.spanUs / US_PER_MS))}>
+          {tickMs(diagram.spanUs / US_PER_MS)}
+        </output>
+        {zoom(1)}
+      </span>
+    </header>
+  );
+}

@@ -1,0 +1,146 @@
+import { useCallback, useMemo, useRef, useState } from 'react';
+import { US_PER_MS } from '../../model/time.ts';
+import { ActionsMenu } from '../actions/actions-menu.tsx';
+import type { Size } from '../base/geometry.ts';
+import { storesById } from '../base/lookup.ts';
+import { messageOf, processOf } from '../base/refs.ts';
+import { tickMs } from '../strings/format.ts';
+import { refUnder } from '../widgets/listeners.ts';
+import { causalityOf } from './causality.ts';
+import { layoutSpaceTime } from './layout-spacetime.ts';
+import type { SpaceTimeLayout } from './layout-spacetime.ts';
+import { MessagesHeader } from './messages-header.tsx';
+import { paintSpaceTime } from './paint-spacetime.ts';
+import { useUi } from '../state/context.ts';
+import type { UiState } from '../state/store.ts';
+import { say } from '../strings/index.ts';
+import type { Paint } from '../widgets/layer.tsx';
+import { Layer, useSize } from '../widgets/layer.tsx';
+import { filterOf } from './shown.ts';
+import { ChainRow } from './spacetime-chain.tsx';
+import { HoverCard, LaneName } from './spacetime-labels.tsx';
+import type { Hover } from './spacetime-labels.tsx';
+import { useDiagramInput } from './use-diagram-input.ts';
+
+const depends = (state: UiState) => [state.shownAt, state.selection];
+
+type Drawn = Pick<UiState, 'focus' | 'isFocused' | 'shown' | 'shownAt' | 'diagram' | 'familiesOff'>;
+
+function layoutOf(state: Drawn, { w, h }: Size): SpaceTimeLayout | null {
+  const { shown: frame, diagram } = state;
+  if (frame === null || diagram.piece === null || w < 200) return null;
+  const filter = filterOf(state);
+  const replicas = frame.peers
+    .filter(({ region }) => region === filter.region)
+    .flatMap(({ store, role, term }) => {
+      const row = storesById(frame.stores).get(store);
+      return row === undefined
+        ? []
+        : [{ process: row.process, role: row.health === 'down' ? ('follower' as const) : role, term }];
+    });
+  return layoutSpaceTime({
+    diagram: diagram.piece,
+    processes: frame.processes,
+    filter,
+    replicas,
+    cursor: state.shownAt,
+    axis: diagram.axis,
+    width: w,
+    height: h,
+  });
+}
+
+/** Processes as lines, messages between them, and for a chosen message what caused it and what it caused. */
+export function MessagesTool() {
+  const pane = useRef<HTMLDivElement>(null);
+  const size = useSize(pane);
+  const [hover, setHover] = useState<Hover | null>(null);
+  const state = useUi((all) => ({
+    diagram: all.diagram,
+    shown: all.shown,
+    shownAt: all.shownAt,
+    focus: all.focus,
+    isFocused: all.isFocused,
+    selection: all.selection,
+    familiesOff: all.familiesOff,
+  }));
+  const { diagram, shown: frame, selection } = state;
+  const { piece } = diagram;
+  const chosen = messageOf(selection);
+  const causality = useMemo(
+    () => (piece === null || chosen === null ? null : causalityOf(piece, chosen)),
+    [piece, chosen],
+  );
+  const layout = useMemo(() => layoutOf(state, size), [state, size]);
+  const canvas = useMemo(
+    () => ({ w: size.w, h: Math.max(size.h, layout?.height ?? 0) }),
+    [size, layout?.height],
+  );
+  const hovered = hover?.seq ?? null;
+  const paint = useCallback<Paint>(
+    (ctx, all, colours) => {
+      if (layout === null) return;
+      const selectedProcess = all.isFocused ? null : processOf(all.selection, all.shown);
+      paintSpaceTime(
+        ctx,
+        layout,
+        {
+          cursor: all.shownAt,
+          selection: all.isFocused ? null : all.selection,
+          selectedProcess,
+          causality,
+          hovered,
+        },
+        colours,
+        size.w,
+      );
+    },
+    [size, layout, causality, hovered],
+  );
+
+  const { visit, messageAt } = useDiagramInput(pane, { layout, piece, chosen, causality }, setHover);
+
+  return (
+    <section
+      aria-label={say.spacetime.label}
+      className="flex min-h-0 min-w-0 flex-1 flex-col"
+      data-view="spacetime"
+    >
+      <MessagesHeader diagram={diagram} />
+      <ActionsMenu targetAt={(event) => messageAt(event) ?? refUnder(event)}>
+        <div ref={pane} className="relative min-h-0 flex-1 overflow-x-hidden overflow-y-auto">
+          <div className="relative" style={{ width: canvas.w, height: canvas.h }}>
+            <Layer size={canvas} paint={paint} depends={depends} className="absolute inset-0" />
+            <button
+              type="button"
+              data-diagram=""
+              aria-label={`${say.dock.tools.messages}. ${say.spacetime.keys}`}
+              className="absolute inset-0 cursor-default bg-transparent"
+            />
+            {layout?.lanes.map((lane) => (
+              <LaneName
+                key={lane.row.id}
+                lane={lane}
+                isSelected={processOf(selection ?? '', frame) === lane.row.id}
+              />
+            ))}
+            {piece === null && (
+              <p className="chart-voice absolute inset-0 flex items-center justify-center text-[15px] text-ink-3">
+                {say.spacetime.waiting}
+              </p>
+            )}
+            {layout?.arrows.length === 0 && (
+              <p className="chart-voice pointer-events-none absolute top-[20px] left-[120px] bg-panel px-1 text-[15px] text-ink-3">
+                {say.spacetime.none(tickMs(diagram.spanUs / US_PER_MS))}
+              </p>
+            )}
+            {hover !== null && <HoverCard hover={hover} canvas={canvas} />}
+          </div>
+        </div>
+      </ActionsMenu>
+      {piece !== null && causality !== null && (
+        <ChainRow piece={piece} causality={causality} choose={visit} />
+      )}
+    </section>
+  );
+}

@@ -1,0 +1,332 @@
+import type { EntityRef } from '../../model/inspection.ts';
+import { withStageNames } from '../../model/log.ts';
+import type { SpaceTimeMessage } from '../../model/spacetime.ts';
+import type { SimTime } from '../../model/time.ts';
+import { firstTrue } from '../base/first-true.ts';
+import { regionOf } from '../base/refs.ts';
+import { kindOf } from '../state/exchanges.ts';
+import type { Palette } from '../theme/palette.ts';
+import type { Causality } from './causality.ts';
+import type { Brush } from '../base/canvas.ts';
+import { roundRect, setFont, strokeRound, textWidth } from '../base/canvas.ts';
+import type { Point, Rect } from '../base/geometry.ts';
+import { overlaps, rect } from '../base/geometry.ts';
+import { familyColour } from './families.tsx';
+import type { Arrow, Bar, NoteMark, SpaceTimeLayout } from './layout-spacetime.ts';
+import { say, tellEvent } from '../strings/index.ts';
+import { BAR_H } from './layout-spacetime.ts';
+import { messageName } from './shown.ts';
+
+export interface SpaceTimeOptions {
+  readonly cursor: SimTime;
+  readonly selection: EntityRef | null;
+  readonly selectedProcess: string | null;
+  readonly causality: Causality | null;
+  readonly hovered: number | null;
+}
+
+/** More lines than this are drawn fainter, so that the picture stays a picture. */
+const CROWD = 160;
+/** With more arrows than this, only the chosen ones are named. */
+const NAMED_MAX = 40;
+
+export function paintSpaceTime(
+  ctx: Brush,
+  layout: SpaceTimeLayout,
+  options: SpaceTimeOptions,
+  colours: Palette,
+  width: number,
+): void {
+  paintAxis(ctx, layout, colours);
+  paintLanes(ctx, layout, options, colours, width);
+  ctx.save();
+  ctx.beginPath();
+  ctx.rect(layout.left - 10, 0, layout.right - layout.left + 24, layout.height);
+  ctx.clip();
+  const crowd = layout.arrows.length > CROWD ? Math.max(0.28, CROWD / layout.arrows.length) : 1;
+  const taken: Rect[] = [];
+  for (const bar of layout.bars.toSorted((a, b) => Number(a.role !== null) - Number(b.role !== null)))
+    paintBar(ctx, bar, colours, taken);
+  // The chosen ones last, so that nothing covers them.
+  const weights = layout.arrows.map((arrow) => weightOf(arrow, options, crowd));
+  for (const strong of [false, true])
+    layout.arrows.forEach((arrow, index) => {
+      const weight = weights[index];
+      if (weight !== undefined && weight.strong === strong) paintArrow(ctx, arrow, weight, colours);
+    });
+  setFont(ctx, `600 11.5px ${colours.sans}`);
+  layout.arrows.forEach((arrow, index) => {
+    const { alpha = 0, accent = false } = weights[index] ?? {};
+    if (alpha > 0.5 && (layout.arrows.length <= NAMED_MAX || accent))
+      nameArrow(ctx, layout, arrow, accent ? colours.accent : colourOf(arrow.message, colours), taken);
+  });
+  paintNotes(ctx, layout, options, colours, taken);
+  paintCursor(ctx, layout, options.cursor, colours);
+  ctx.restore();
+}
+
+/** As on the stage: votes are magenta, appends blue, and heartbeats grey. */
+function colourOf({ family, label }: SpaceTimeMessage, colours: Palette): string {
+  if (family !== 'raft') return familyColour(family, colours);
+  return { vote: colours.accent, append: colours.water, heartbeat: colours.ink3 }[kindOf(label)];
+}
+
+/** Writes words into the first of `places` that is free, and nowhere if none is. */
+function writeWhereFree(
+  ctx: Brush,
+  words: string,
+  places: (w: number) => readonly Point[],
+  taken: Rect[],
+): void {
+  const w = textWidth(ctx, words);
+  const box = places(w)
+    .map(({ x, y }) => rect(x, y - 6, w + 4, 12))
+    .find((each) => !taken.some((other) => overlaps(other, each)));
+  if (box === undefined) return;
+  taken.push(box);
+  ctx.textAlign = 'left';
+  ctx.textBaseline = 'middle';
+  ctx.fillText(words, box.x, box.y + 6.5);
+}
+
+function paintBar(ctx: Brush, { role, left, right, y }: Bar, colours: Palette, taken: Rect[]): void {
+  const w = Math.max(2, right - left);
+  if (role === null) {
+    ctx.fillStyle = colours.ink2;
+    roundRect(ctx, rect(left, y - 3, w, 6), 3);
+    ctx.fill();
+    setFont(ctx, `11px ${colours.sans}`);
+    writeWhereFree(
+      ctx,
+      say.spacetime.toDisk,
+      (width) => (width > w + 16 ? [] : [{ x: left + (w - width) / 2, y: y + 15 }]),
+      taken,
+    );
+    return;
+  }
+  const box = rect(left, y - BAR_H / 2, w, BAR_H);
+  const leads = role.name === 'leader';
+  ctx.fillStyle = leads ? colours.ink : colours.panel;
+  roundRect(ctx, box, 5);
+  ctx.fill();
+  ctx.strokeStyle = leads ? colours.ink : colours.accent;
+  strokeRound(ctx, box, 5, 1.3);
+  setFont(ctx, `500 11px ${colours.sans}`);
+  ctx.fillStyle = leads ? colours.onInk : colours.accent;
+  const name = say.roles[role.name];
+  const words = [say.spacetime.role(name, role.term), name].find((each) => textWidth(ctx, each) + 8 < w);
+  if (words !== undefined) writeWhereFree(ctx, words, (width) => [{ x: left + (w - width) / 2, y }], taken);
+  taken.push(box);
+}
+
+function nameArrow(
+  ctx: Brush,
+  layout: SpaceTimeLayout,
+  { message, from, to }: Arrow,
+  colour: string,
+  taken: Rect[],
+): void {
+  if (message.dropped) return;
+  ctx.fillStyle = colour;
+  const places = (w: number) =>
+    [0.5, 0.3, 0.7]
+      .map((share) => ({ x: from.x + (to.x - from.x) * share + 12, y: from.y + (to.y - from.y) * share }))
+      .filter(({ x }) => x > layout.left && x + w < layout.right + 10);
+  writeWhereFree(ctx, messageName(message), places, taken);
+}
+
+interface Weight {
+  readonly alpha: number;
+  readonly width: number;
+  readonly accent: boolean;
+  readonly strong: boolean;
+}
+
+function weightOf({ message }: Arrow, options: SpaceTimeOptions, crowd: number): Weight {
+  const { causality, hovered } = options;
+  if (message.seq === hovered) return { alpha: 1, width: 2.2, accent: false, strong: true };
+  if (causality !== null) {
+    if (causality.causes.includes(message.seq) || causality.effects.has(message.seq))
+      return { alpha: 1, width: 2, accent: true, strong: true };
+    if (causality.past.has(message.seq) || causality.future.has(message.seq))
+      return { alpha: 0.55, width: 1, accent: false, strong: false };
+    return { alpha: 0.12, width: 1, accent: false, strong: false };
+  }
+  const region = regionOf(options.selection);
+  if (region !== null && message.region === region)
+    return { alpha: 1, width: 1.8, accent: true, strong: true };
+  if (region !== null) return { alpha: 0.18, width: 1, accent: false, strong: false };
+  const { selectedProcess } = options;
+  if (selectedProcess !== null) {
+    const own = message.from === selectedProcess || message.to === selectedProcess;
+    return { alpha: own ? 0.95 : 0.18, width: own ? 1.4 : 1, accent: false, strong: own };
+  }
+  // What is sent after the playhead is known, but has not happened yet.
+  if (message.sentAt > options.cursor) return { alpha: 0.2, width: 1, accent: false, strong: false };
+  return {
+    alpha: crowd * (message.dropped ? 0.55 : 1),
+    width: crowd < 1 ? 1.15 : 1.5,
+    accent: false,
+    strong: false,
+  };
+}
+
+function paintArrow(ctx: Brush, arrow: Arrow, weight: Weight, colours: Palette): void {
+  const { message, from } = arrow;
+  const colour = weight.accent ? colours.accent : colourOf(message, colours);
+  const { to } = arrow;
+  ctx.globalAlpha = weight.alpha;
+  ctx.strokeStyle = colour;
+  ctx.fillStyle = colour;
+  ctx.lineWidth = weight.width;
+  ctx.setLineDash(message.dropped ? [3, 3] : []);
+  ctx.beginPath();
+  ctx.moveTo(from.x, from.y);
+  ctx.lineTo(to.x, to.y);
+  ctx.stroke();
+  ctx.setLineDash([]);
+  if (message.dropped) paintCross(ctx, to.x, to.y);
+  else paintHead(ctx, arrow, weight.width, message.shape !== 'accepted' && message.shape !== 'rejected');
+  ctx.globalAlpha = 1;
+}
+
+/** Requests arrive with a filled head, replies with an open one. */
+function paintHead(ctx: Brush, { from, to }: Arrow, width: number, filled: boolean): void {
+  const length = Math.hypot(to.x - from.x, to.y - from.y);
+  if (length < 7) return;
+  const size = 4.5 + width;
+  const ux = (to.x - from.x) / length;
+  const uy = (to.y - from.y) / length;
+  ctx.beginPath();
+  ctx.moveTo(to.x - ux * size - uy * size * 0.42, to.y - uy * size + ux * size * 0.42);
+  ctx.lineTo(to.x, to.y);
+  ctx.lineTo(to.x - ux * size + uy * size * 0.42, to.y - uy * size - ux * size * 0.42);
+  if (filled) ctx.fill();
+  else ctx.stroke();
+}
+
+function paintCross(ctx: Brush, x: number, y: number): void {
+  ctx.lineWidth = 1.6;
+  ctx.beginPath();
+  ctx.moveTo(x - 3.5, y - 3.5);
+  ctx.lineTo(x + 3.5, y + 3.5);
+  ctx.moveTo(x + 3.5, y - 3.5);
+  ctx.lineTo(x - 3.5, y + 3.5);
+  ctx.stroke();
+}
+
+function paintAxis(ctx: Brush, layout: SpaceTimeLayout, colours: Palette): void {
+  setFont(ctx, `11px ${colours.mono}`);
+  ctx.textAlign = 'center';
+  ctx.textBaseline = 'middle';
+  let clear = -Infinity;
+  const digits = digitsOf(layout);
+  for (const { at, x } of layout.ticks) {
+    ctx.strokeStyle = colours.hairline;
+    ctx.lineWidth = 1;
+    ctx.beginPath();
+    ctx.moveTo(Math.round(x) + 0.5, layout.top - 6);
+    ctx.lineTo(Math.round(x) + 0.5, layout.height);
+    ctx.stroke();
+    const words = `${(at / 1e6).toFixed(digits)} s`;
+    const half = textWidth(ctx, words) / 2;
+    if (x - half < clear || x + half > layout.right + 14) continue;
+    ctx.fillStyle = colours.ink3;
+    ctx.fillText(words, x, 10);
+    clear = x + half + 10;
+  }
+}
+
+/** As many digits as tell neighbouring ticks apart. */
+function digitsOf({ ticks }: SpaceTimeLayout): number {
+  const [first, second] = ticks;
+  const step = first === undefined || second === undefined ? 1_000 : second.at - first.at;
+  if (step >= 1_000) return 3;
+  return step >= 100 ? 4 : 6;
+}
+
+function paintLanes(
+  ctx: Brush,
+  layout: SpaceTimeLayout,
+  options: SpaceTimeOptions,
+  colours: Palette,
+  width: number,
+): void {
+  for (const { row, y } of layout.lanes) {
+    const chosen = row.id === options.selectedProcess;
+    const line = Math.round(y) + 0.5;
+    if (chosen) {
+      ctx.fillStyle = colours.accentSoft;
+      ctx.fillRect(0, y - 11, width, 22);
+    }
+    ctx.strokeStyle = colours.ink3;
+    ctx.globalAlpha = row.health === 'up' ? 0.45 : 0.7;
+    ctx.setLineDash(row.health === 'up' ? [] : [2, 4]);
+    ctx.lineWidth = chosen ? 2 : 1;
+    ctx.beginPath();
+    ctx.moveTo(layout.left, line);
+    ctx.lineTo(layout.right, line);
+    ctx.stroke();
+    ctx.setLineDash([]);
+    ctx.globalAlpha = 1;
+  }
+}
+
+function paintNotes(
+  ctx: Brush,
+  layout: SpaceTimeLayout,
+  options: SpaceTimeOptions,
+  colours: Palette,
+  taken: Rect[],
+): void {
+  setFont(ctx, `11px ${colours.sans}`);
+  ctx.textAlign = 'left';
+  ctx.textBaseline = 'middle';
+  for (const mark of layout.notes) paintNote(ctx, mark, options, colours);
+  for (const mark of layout.notes) {
+    if (!mark.major) continue;
+    const { x, y } = mark.at;
+    ctx.fillStyle = mark.note.event.kind === 'check.violated' ? colours.bad : colours.ink2;
+    const places = (w: number) =>
+      [x + 7, x - 7 - w]
+        .filter((left) => left > layout.left && left + w < layout.right + 10)
+        .map((left) => ({ x: left, y: y - 9 }));
+    writeWhereFree(ctx, withStageNames(tellEvent(mark.note.event)), places, taken);
+  }
+}
+
+function paintNote(
+  ctx: Brush,
+  { note, at, major }: NoteMark,
+  options: SpaceTimeOptions,
+  colours: Palette,
+): void {
+  const { causality } = options;
+  const related =
+    causality === null || causality.causes.includes(note.item) || causality.effects.has(note.item);
+  ctx.globalAlpha = related ? 1 : 0.3;
+  const bad = note.event.kind === 'check.violated' || note.event.kind === 'process.crashed';
+  ctx.fillStyle = colours[firstTrue({ bad, ink: major }, 'ink3')];
+  ctx.beginPath();
+  if (major) {
+    ctx.moveTo(at.x, at.y - 5);
+    ctx.lineTo(at.x + 5, at.y);
+    ctx.lineTo(at.x, at.y + 5);
+    ctx.lineTo(at.x - 5, at.y);
+  } else {
+    ctx.arc(at.x, at.y, 2, 0, 2 * Math.PI);
+  }
+  ctx.fill();
+  ctx.globalAlpha = 1;
+}
+
+function paintCursor(ctx: Brush, layout: SpaceTimeLayout, cursor: SimTime, colours: Palette): void {
+  const x = layout.x(cursor);
+  if (x < layout.left - 1 || x > layout.right + 12) return;
+  ctx.strokeStyle = colours.ink;
+  ctx.lineWidth = 1.5;
+  ctx.beginPath();
+  ctx.moveTo(x, layout.top - 4);
+  ctx.lineTo(x, layout.height);
+  ctx.stroke();
+}

@@ -1,0 +1,73 @@
+import type { FlightFamily } from '../../model/frame.ts';
+import type { ProcessId, RegionId } from '../../model/ids.ts';
+import type { SpaceTime, SpaceTimeMessage } from '../../model/spacetime.ts';
+import { processOf, regionOf } from '../base/refs.ts';
+import type { Controller } from '../state/controller.ts';
+import type { UiState } from '../state/store.ts';
+import { narrowedTo } from '../state/tools.ts';
+import { say } from '../strings/index.ts';
+
+/** Which messages the diagram has. */
+export interface MessageFilter {
+  readonly region: RegionId | null;
+  readonly process: ProcessId | null;
+  readonly hidden: readonly ProcessId[];
+  readonly familiesOff: readonly FlightFamily[];
+}
+
+export function filterOf(
+  state: Pick<UiState, 'focus' | 'isFocused' | 'shown' | 'diagram' | 'familiesOff'>,
+): MessageFilter {
+  const ref = narrowedTo(state);
+  return {
+    region: regionOf(ref),
+    process: processOf(ref, state.shown),
+    hidden: state.diagram.hidden,
+    familiesOff: state.familiesOff,
+  };
+}
+
+export function messagesIn(
+  piece: SpaceTime,
+  { region, process, hidden, familiesOff }: MessageFilter,
+): SpaceTimeMessage[] {
+  return [...piece.items.flatMap(({ message }) => message ?? []), ...piece.pending].filter(
+    ({ from, to, family, region: about }) =>
+      !familiesOff.includes(family) &&
+      !hidden.includes(from) &&
+      !hidden.includes(to) &&
+      (region === null || about === region) &&
+      (process === null || from === process || to === process),
+  );
+}
+
+/** Most steps are short, so the search begins near the playhead. It gives up after a production election timeout. */
+const REACHES_US = [10_000, 100_000, 1_000_000, 5_000_000, 20_000_000];
+const SEARCH_MS = 2_000;
+
+/** Goes to the moment at which the next message of the diagram arrives, or the one before. */
+export async function stepMessage(controller: Controller, by: 1 | -1): Promise<void> {
+  const isFound = await controller.seekFound(async (engine) => {
+    const state = controller.store.getState();
+    const filter = filterOf(state);
+    const now = Math.floor(state.cursor);
+    for (const reach of REACHES_US) {
+      const [from, to] =
+        by === 1 ? [now, Math.min(state.untilUs, now + reach)] : [Math.max(0, now - reach), now];
+      if (to > state.newest) await engine.seek(to, SEARCH_MS);
+      const piece = await engine.spaceTime(from, to, filter.region ?? 0);
+      const arrivals = messagesIn(piece, filter)
+        .map(({ dueAt }) => dueAt)
+        .filter((at) => (at - now) * by > 0 && at <= piece.to);
+      if (arrivals.length > 0) return arrivals.reduce((a, b) => (by * (b - a) < 0 ? b : a));
+    }
+    return null;
+  });
+  if (!isFound) controller.toast('info', say.spacetime.noMore);
+}
+
+/** A message by its name on the stage. The reply to a vote request is its answer. */
+export function messageName({ label, shape }: Pick<SpaceTimeMessage, 'label' | 'shape'>): string {
+  if (!label.endsWith('vote reply')) return say.story.messageName(label);
+  return shape === 'rejected' ? say.spacetime.no : say.spacetime.yes;
+}

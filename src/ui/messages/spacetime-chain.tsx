@@ -1,0 +1,64 @@
+import { withStageNames } from '../../model/log.ts';
+import type { SpaceTime, SpaceTimeItem } from '../../model/spacetime.ts';
+import type { Causality } from './causality.ts';
+import { say } from '../strings/index.ts';
+import { messageName } from './shown.ts';
+
+/** From the root to the chosen message, each a step to go to. */
+export function ChainRow({
+  piece,
+  causality,
+  choose,
+}: {
+  piece: SpaceTime;
+  causality: Causality;
+  choose: (seq: number) => void;
+}) {
+  const items = new Map(piece.items.map((item) => [item.seq, item]));
+  const pending = new Map(piece.pending.map((message) => [message.seq, message]));
+  const steps = causality.causes.map((seq) => {
+    const item = items.get(seq);
+    const message = item?.message ?? pending.get(seq) ?? null;
+    const work = item === undefined ? '' : workWords(item);
+    const words =
+      message === null
+        ? work
+        : withStageNames(say.spacetime.message(messageName(message), message.from, message.to));
+    return { seq, words, isMessage: message !== null };
+  });
+  return (
+    <div
+      className="flex max-h-[44px] shrink-0 flex-wrap items-center gap-x-1 gap-y-[2px] overflow-y-auto border-t border-hairline px-[14px] py-[3px] text-2xs"
+      aria-live="polite"
+    >
+      <span className="text-ink-3">{say.spacetime.causes}</span>
+      {steps.map(({ seq, words, isMessage }, index) => (
+        <span key={seq} className="flex items-center gap-1">
+          {index > 0 && (
+            <span aria-hidden="true" className="text-ink-3">
+              →
+            </span>
+          )}
+          {isMessage ? (
+            <button
+              type="button"
+              className={`rounded-md px-[4px] py-[1px] hover:bg-shade ${index === steps.length - 1 ? 'font-semibold text-accent' : ''}`}
+              onClick={() => choose(seq)}
+            >
+              {words}
+            </button>
+          ) : (
+            <span className="px-[4px] text-ink-2">{words}</span>
+          )}
+        </span>
+      ))}
+      <span className="pl-2 text-ink-3">{say.spacetime.effects(causality.effects.size)}</span>
+    </div>
+  );
+}
+
+function workWords(item: SpaceTimeItem): string {
+  if (item.type === 'message') return '';
+  const kind = say.spacetime.work[item.type];
+  return [withStageNames(item.process), kind, item.label].filter((part) => part !== '').join(' · ');
+}

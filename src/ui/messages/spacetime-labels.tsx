@@ -1,0 +1,73 @@
+import { EyeOff } from 'lucide-react';
+import { refTo } from '../base/refs.ts';
+import type { Point } from '../base/geometry.ts';
+import { serverName } from '../base/server-name.ts';
+import type { SpaceTimeLayout } from './layout-spacetime.ts';
+import { usePage } from '../state/context.ts';
+import { say } from '../strings/index.ts';
+
+/** The message or event under the pointer. */
+export interface Hover {
+  readonly point: Point;
+  readonly title: string;
+  readonly lines: readonly string[];
+  readonly seq: number;
+}
+
+export function HoverCard({ hover, canvas }: { hover: Hover; canvas: { w: number; h: number } }) {
+  return (
+    <div
+      aria-hidden="true"
+      className="pointer-events-none absolute z-20 rounded-lg border border-line bg-raised px-3 py-2 shadow-float"
+      style={{
+        left: Math.min(hover.point.x + 14, Math.max(6, canvas.w - 280)),
+        ...(hover.point.y > canvas.h - 110
+          ? { bottom: canvas.h - hover.point.y + 12 }
+          : { top: hover.point.y + 14 }),
+        maxWidth: 268,
+      }}
+    >
+      <div className="text-xs font-semibold first-letter:uppercase">{hover.title}</div>
+      {hover.lines.map((line) => (
+        <div key={line} className="num text-2xs text-ink-2">
+          {line}
+        </div>
+      ))}
+    </div>
+  );
+}
+
+/** A process's name at the start of its line: it selects the process, and can hide it. */
+export function LaneName({
+  lane: { row, y },
+  isSelected,
+}: {
+  lane: SpaceTimeLayout['lanes'][number];
+  isSelected: boolean;
+}) {
+  const { store, controller } = usePage();
+  return (
+    <span
+      className="group absolute left-[8px] flex h-[24px] w-[96px] items-center justify-between"
+      style={{ top: y - 12 }}
+    >
+      <button
+        type="button"
+        data-ref={refTo.process(row.id)}
+        className={`h-full truncate rounded-md px-[6px] text-xs font-semibold hover:bg-shade ${row.health === 'up' ? '' : 'text-accent'} ${isSelected ? 'underline' : ''}`}
+        title={row.id}
+        onClick={() => controller.select(refTo.process(row.id))}
+      >
+        {serverName(row.id)}
+      </button>
+      <button
+        type="button"
+        className="absolute right-[-18px] flex size-[24px] items-center justify-center rounded-md bg-panel text-ink-3 opacity-0 group-hover:opacity-100 focus-visible:opacity-100 hover:bg-shade"
+        aria-label={say.spacetime.hide(row.id)}
+        onClick={() => controller.setDiagram({ hidden: [...store.getState().diagram.hidden, row.id] })}
+      >
+        <EyeOff size={11} />
+      </button>
+    </span>
+  );
+}

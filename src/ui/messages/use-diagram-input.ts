@@ -1,0 +1,143 @@
+import type { RefObject } from 'react';
+import type { EntityRef } from '../../model/inspection.ts';
+import { withStageNames } from '../../model/log.ts';
+import type { SpaceTime } from '../../model/spacetime.ts';
+import { formatDuration, formatMoment } from '../../model/time.ts';
+import { serverName } from '../base/server-name.ts';
+import { bytes } from '../strings/format.ts';
+import { refTo } from '../base/refs.ts';
+import type { Causality } from './causality.ts';
+import type { Point } from '../base/geometry.ts';
+import { arrowAt, noteAt } from './layout-spacetime.ts';
+import type { SpaceTimeLayout } from './layout-spacetime.ts';
+import { usePage } from '../state/context.ts';
+import { say, tellEvent } from '../strings/index.ts';
+import { useListeners } from '../widgets/listeners.ts';
+import { messageName } from './shown.ts';
+import type { Hover } from './spacetime-labels.tsx';
+
+interface Shown {
+  readonly layout: SpaceTimeLayout | null;
+  readonly piece: SpaceTime | null;
+  /** The selected message. */
+  readonly chosen: number | null;
+  readonly causality: Causality | null;
+}
+
+/** Pointer and keys on the diagram. `visit` selects a message and seeks to it. */
+export function useDiagramInput(
+  pane: RefObject<HTMLElement | null>,
+  { layout, piece, chosen, causality }: Shown,
+  setHover: (hover: Hover | null) => void,
+): { visit: (seq: number) => void; messageAt: (event: MouseEvent) => EntityRef | null } {
+  const { store, controller } = usePage();
+  const choose = (seq: number) => controller.select(refTo.message(seq));
+  const goTo = (seq: number) => {
+    const at = piece === null ? undefined : momentOf(piece, seq);
+    if (at === undefined) return;
+    controller.pause();
+    void controller.seek(at);
+  };
+  const visit = (seq: number) => {
+    choose(seq);
+    goTo(seq);
+  };
+  const pointOf = (event: MouseEvent): Point => {
+    const box = pane.current?.getBoundingClientRect();
+    return {
+      x: event.clientX - (box?.left ?? 0),
+      y: event.clientY - (box?.top ?? 0) + (pane.current?.scrollTop ?? 0),
+    };
+  };
+  useListeners(pane, {
+    pointermove: (event) =>
+      setHover(layout === null || piece === null ? null : under(layout, pointOf(event))),
+    pointerleave: () => setHover(null),
+    click: (event) => {
+      if (layout === null || !isDiagram(event.target)) return;
+      const point = pointOf(event);
+      const arrow = arrowAt(layout, point);
+      if (arrow === null) controller.select(store.getState().focus);
+      else visit(arrow.message.seq);
+    },
+    keydown: (event) => {
+      if (piece === null || !isDiagram(event.target)) return;
+      const next = step(event.key, piece, chosen, causality, store.getState().cursor);
+      if (next === undefined) return;
+      event.preventDefault();
+      event.stopPropagation();
+      if (next === null) return;
+      if (event.key === 'Enter') goTo(next);
+      else choose(next);
+    },
+  });
+  const messageAt = (event: MouseEvent) => {
+    const arrow = layout === null ? null : arrowAt(layout, pointOf(event));
+    return arrow === null ? null : refTo.message(arrow.message.seq);
+  };
+  return { visit, messageAt };
+}
+
+/** The diagram itself, not a name or a button over it. */
+function isDiagram(target: EventTarget | null): boolean {
+  return target instanceof HTMLElement && target.dataset['diagram'] !== undefined;
+}
+
+function under(layout: SpaceTimeLayout, point: Point): Hover | null {
+  const mark = noteAt(layout, point);
+  if (mark !== null)
+    return {
+      point,
+      title: withStageNames(tellEvent(mark.note.event)),
+      lines: [formatMoment(mark.note.at), serverName(mark.note.process)],
+      seq: -1,
+    };
+  const arrow = arrowAt(layout, point);
+  if (arrow === null) return null;
+  const { message } = arrow;
+  return {
+    point,
+    title: messageName(message),
+    seq: message.seq,
+    lines: [
+      withStageNames(`${message.from} → ${message.to}`),
+      `${formatMoment(message.sentAt)} · ${message.dropped ? say.spacetime.dropped : say.spacetime.took(formatDuration(message.dueAt - message.sentAt))}`,
+      bytes(message.bytes),
+    ],
+  };
+}
+
+/** When to look at a message: the moment at which it has just left. */
+function momentOf(piece: SpaceTime, seq: number): number | undefined {
+  const message =
+    piece.items.find((item) => item.seq === seq)?.message ?? piece.pending.find((one) => one.seq === seq);
+  return message?.sentAt;
+}
+
+/** The message that a key leads to; null when there is none that way, undefined for other keys. */
+function step(
+  key: string,
+  piece: SpaceTime,
+  chosen: number | null,
+  causality: Causality | null,
+  cursor: number,
+): number | null | undefined {
+  const order = piece.items.flatMap(({ message }) => (message === null ? [] : [message]));
+  const place = order.findIndex((message) => message.seq === chosen);
+  const isMessage = (seq: number) => order.some((message) => message.seq === seq);
+  switch (key) {
+    case 'ArrowRight':
+    case 'ArrowLeft': {
+      if (place < 0) return order.findLast((message) => message.sentAt <= cursor)?.seq ?? null;
+      return order[place + (key === 'ArrowRight' ? 1 : -1)]?.seq ?? null;
+    }
+    case 'ArrowUp':
+      return causality?.causes.slice(0, -1).findLast(isMessage) ?? null;
+    case 'ArrowDown':
+      return [...(causality?.effects ?? [])].find(isMessage) ?? null;
+    case 'Enter':
+      return chosen;
+    default:
+      return undefined;
+  }
+}

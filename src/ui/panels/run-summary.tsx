@@ -1,0 +1,139 @@
+import { useMemo } from 'react';
+import { formatDuration, US_PER_S } from '../../model/time.ts';
+import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import { paceOf, isDuration } from '../../scenario/document/pace.ts';
+import type { Departure } from '../../scenario/document/pace.ts';
+import { timersOf } from '../../scenario/document/timers.ts';
+import { withTimers } from '../../scenario/document/with-timers.ts';
+import { stagesRace } from '../../scenario/rules/index.ts';
+import { usePage, useUi } from '../state/context.ts';
+import { longSpan } from '../strings/format.ts';
+import { say, tellStory } from '../strings/index.ts';
+
+/** The story for who does not know yet what all this is about; links rely on its id. */
+const PRIMER = 'resolved-ts';
+
+type Config = ScenarioDoc['config'];
+
+/** The timers that decide most durations on the page. */
+const ROWS: Readonly<Record<keyof typeof say.timers.rows, (config: Config) => string>> = {
+  election: ({ raft }) =>
+    say.timers.between(
+      String((raft.electionTicks * raft.tickUs) / US_PER_S),
+      timer(2 * raft.electionTicks * raft.tickUs),
+    ),
+  lease: ({ raft }) => timer(raft.leaderLeaseUs),
+  resolvedTs: ({ cdc }) => timer(cdc.minTsIntervalUs),
+  session: ({ ticdc }) => timer(ticdc.sessionTtlUs),
+  storeDown: ({ pd }) => timer(pd.maxStoreDownUs),
+};
+
+function timer(us: number): string {
+  return us >= 120 * US_PER_S ? longSpan(us) : `${us / US_PER_S} s`;
+}
+
+/** The inspector while nothing is selected: the run's timers beside the others, and what the run is about. */
+export function RunSummary() {
+  const { store, openStory } = usePage();
+  const scenario = useUi((state) => state.opening?.scenario ?? state.scenario);
+  if (scenario === null) return null;
+  return (
+    <section
+      aria-label={say.inspector.run}
+      className="flex h-full flex-col gap-2 overflow-y-auto px-[14px] py-2 text-xs"
+      data-view="inspector"
+    >
+      <TimersTable scenario={scenario} />
+      <h3 className="mt-1 text-[14px] font-semibold">{say.inspector.run}</h3>
+      <p className="text-ink-2">{tellStory(scenario.id, scenario.shows)}</p>
+      <p className="text-ink-3">{say.inspector.hint}</p>
+      <p className="flex flex-wrap gap-[6px]">
+        {scenario.id !== PRIMER && (
+          <button type="button" className="btn" onClick={() => openStory(PRIMER)}>
+            {say.inspector.beginHere}
+          </button>
+        )}
+        <button type="button" className="btn" onClick={() => store.setState({ dialog: 'help' })}>
+          {say.help.legend}
+        </button>
+      </p>
+    </section>
+  );
+}
+
+function TimersTable({ scenario }: { scenario: ScenarioDoc }) {
+  const words = say.timers;
+  const { timers, canSwitch } = timersOf(scenario);
+  const columns = useMemo(
+    () =>
+      (canSwitch ? (['watchable', 'real'] as const) : [timers]).map((id) => ({
+        id,
+        config: withTimers(scenario, id).config,
+      })),
+    [scenario, timers, canSwitch],
+  );
+  const { departures } = paceOf(scenario.config);
+  return (
+    <div data-timers-table="">
+      <h3 className="mr-2 inline text-[14px] font-semibold">{words.title}</h3>
+      <span className="text-ink-2">{words.keepSpeed}</span>
+      <table className="mt-1 w-full text-right [&_td]:pl-3 [&_td]:whitespace-nowrap">
+        <thead>
+          <tr className="text-2xs">
+            <th className="text-left font-normal text-ink-3">{say.pace.setting}</th>
+            {columns.map(({ id }) => (
+              <th key={id} className={id === timers ? 'font-semibold' : 'font-normal text-ink-3'}>
+                {words.names[id]}
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {(Object.keys(ROWS) as (keyof typeof ROWS)[]).map((row) => (
+            <tr key={row} className="h-[24px] border-t border-hairline">
+              <th className="text-left font-normal">{words.rows[row]}</th>
+              {columns.map(({ id, config }) => (
+                <td key={id} className={id === timers ? 'font-semibold' : 'text-ink-3'}>
+                  {ROWS[row](config)}
+                </td>
+              ))}
+            </tr>
+          ))}
+        </tbody>
+      </table>
+      <p className="border-t border-hairline pt-1 text-ink-2">
+        {canSwitch ? words.stretched : words.imported} {stagesRace(scenario.id) && words.race}
+      </p>
+      {departures.length > 0 && (
+        <details>
+          <summary className="min-h-[24px] cursor-pointer content-center underline">
+            {words.all(departures.length)}
+          </summary>
+          <table className="num w-full text-2xs [&_td+td]:pl-3 [&_td+td]:text-right [&_td+td]:whitespace-nowrap">
+            <thead>
+              <tr className="text-right font-sans text-ink-3 *:font-normal">
+                <th className="text-left">{say.pace.setting}</th>
+                <th>{words.thisRun}</th>
+                <th>{words.names.real}</th>
+              </tr>
+            </thead>
+            <tbody>
+              {departures.map((departure) => (
+                <tr key={departure.path} className="border-t border-hairline">
+                  <td className="py-1 break-all">{departure.path.replace('config.', '')}</td>
+                  <td>{valueWords(departure, departure.here)}</td>
+                  <td className="text-ink-2">{valueWords(departure, departure.real)}</td>
+                </tr>
+              ))}
+            </tbody>
+          </table>
+        </details>
+      )}
+    </div>
+  );
+}
+
+function valueWords(departure: Departure, value: Departure['real']): string {
+  if (typeof value === 'boolean') return value ? say.rules.on : say.rules.off;
+  return typeof value === 'number' && isDuration(departure) ? formatDuration(value) : String(value);
+}

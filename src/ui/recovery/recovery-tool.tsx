@@ -1,0 +1,89 @@
+import { useMemo, useState } from 'react';
+import { must } from '../../base/assert.ts';
+import type { DrillWay, Prospect } from '../../model/drill.ts';
+import { formatMoment } from '../../model/time.ts';
+import { useUi } from '../state/context.ts';
+import { say } from '../strings/index.ts';
+import { LossChart } from './loss-chart.tsx';
+import { useProspects, useRehearsals } from './use-drill.ts';
+import { Watermarks } from './watermarks.tsx';
+import { WayDetails } from './way-details.tsx';
+import { WaysTable } from './ways-table.tsx';
+
+/** A disaster at any moment of the run, and what each way of recovery makes of it. */
+export function RecoveryTool() {
+  const { scenario, commands, ready } = useUi((state) => ({
+    scenario: state.scenario,
+    commands: state.commands,
+    ready: state.phase === 'ready',
+  }));
+  const run = useMemo(() => JSON.stringify([scenario, commands]), [scenario, commands]);
+  return (
+    <section
+      aria-label={say.dock.tools.recovery}
+      className="flex min-h-0 min-w-0 flex-1 flex-col"
+      data-view="recovery"
+    >
+      <div className="@container relative min-h-0 flex-1 overflow-y-auto px-[14px] pt-2 pb-4 text-xs">
+        {scenario?.cluster.recovery === null ? (
+          <p className="chart-voice mt-8 text-center text-[17px] text-ink-3">{say.recovery.noSecond}</p>
+        ) : (
+          ready && <Survey key={run} />
+        )}
+        {scenario?.cluster.changefeeds.some(
+          ({ redo, syncpointIntervalUs }) => redo !== undefined && syncpointIntervalUs !== undefined,
+        ) === false && (
+          <p className="mt-4 text-center">
+            <a href="#/dr-redo" className="text-ink-2 underline">
+              {say.recovery.openStory}
+            </a>
+          </p>
+        )}
+      </div>
+    </section>
+  );
+}
+
+function Survey() {
+  const prospects = useProspects();
+  if (prospects === null)
+    return <p className="chart-voice mt-8 text-center text-[17px] text-ink-3">{say.recovery.working}</p>;
+  return <Ways prospects={prospects} />;
+}
+
+/** Begins with the run's own disaster, and its own way. */
+function Ways({ prospects }: { prospects: readonly Prospect[] }) {
+  const commands = useUi((state) => state.commands);
+  const own = commands.find((command) => command.do === 'disaster' || command.do === 'switchover');
+  const [place, setPlace] = useState(() =>
+    own === undefined
+      ? Math.floor(prospects.length / 2)
+      : Math.max(
+          0,
+          prospects.findLastIndex(({ at }) => at <= own.at),
+        ),
+  );
+  const [way, setWay] = useState<DrillWay>(
+    own?.do === 'switchover'
+      ? own.do
+      : (commands.find((command) => command.do === 'recover')?.way ?? 'nothing'),
+  );
+  const prospect = must(prospects[place], 'prospect');
+  const rehearsals = useRehearsals(prospect.at);
+  return (
+    <>
+      <h3 className="chart-voice text-[19px] leading-6">{say.recovery.ifLost(formatMoment(prospect.at))}</h3>
+      <p className="text-ink-3">{say.recovery.drag}</p>
+      <LossChart prospects={prospects} place={place} onPlace={setPlace} />
+      <div className="mt-3 grid gap-x-8 gap-y-4 @2xl:grid-cols-[6fr_5fr]">
+        <WaysTable prospect={prospect} rehearsals={rehearsals} chosen={way} onChoose={setWay} />
+        <Watermarks prospect={prospect} />
+      </div>
+      <WayDetails
+        way={way}
+        prospect={prospect}
+        rehearsal={rehearsals.find((each) => each.way === way) ?? null}
+      />
+    </>
+  );
+}

@@ -1,0 +1,25 @@
+import { CAPTURE_RULES } from '../../scenario/rules/capture.ts';
+import { CDC_RULES } from '../../scenario/rules/cdc.ts';
+import { RECOVERY_RULES } from '../../scenario/rules/recovery.ts';
+import type { RuleSpec } from '../../scenario/rules/rule.ts';
+import { SCHEMA_RULES } from '../../scenario/rules/schemas.ts';
+import { STREAM_RULES } from '../../scenario/rules/streaming.ts';
+import { TIMESTAMP_RULES } from '../../scenario/rules/timestamps.ts';
+import { TXN_RULES } from '../../scenario/rules/txn.ts';
+
+const LISTED = {
+  timestamps: TIMESTAMP_RULES,
+  txn: TXN_RULES,
+  capture: [...CDC_RULES, ...CAPTURE_RULES],
+  schemas: SCHEMA_RULES,
+  recovery: RECOVERY_RULES,
+  streaming: STREAM_RULES,
+} as const;
+
+export type Area = 'raft' | keyof typeof LISTED;
+export const AREAS: readonly Area[] = ['raft', ...(Object.keys(LISTED) as (keyof typeof LISTED)[])];
+
+/** `RULES` itself lists those of Raft and Regions. */
+export function areaOf(rule: RuleSpec): Area {
+  return AREAS.find((area) => area !== 'raft' && LISTED[area].includes(rule)) ?? 'raft';
+}

@@ -1,0 +1,168 @@
+import { ChevronDown } from 'lucide-react';
+import { Switch as Toggle } from 'radix-ui';
+import { useState } from 'react';
+import { formatChanges, NO_CHANGES } from '../../scenario/document/variant.ts';
+import { holds, RULES, withRule } from '../../scenario/rules/index.ts';
+import type { RuleSpec } from '../../scenario/rules/rule.ts';
+import { splitTerms } from '../glossary/split.ts';
+import { Said } from '../glossary/term.tsx';
+import { usePage, useUi } from '../state/context.ts';
+import { openHunt, showBroken } from '../state/navigate.ts';
+import { rerun } from '../state/rerun.ts';
+import { ruleById } from '../state/rules.ts';
+import { withTool } from '../state/tools.ts';
+import { say, tellRule } from '../strings/index.ts';
+import type { TermId } from '../strings/terms.ts';
+import { Menu, MenuItem, MenuLabel } from '../widgets/menu.tsx';
+import { Switch } from '../widgets/switch.tsx';
+import { areaOf, AREAS } from './areas.ts';
+import type { Area } from './areas.ts';
+import { ReplicationDial } from './replication-dial.tsx';
+
+/** Protocol rules as switches. A rule cannot be withdrawn from the past, so a change builds the run again, up to the same moment. */
+export function RulesTool() {
+  const { controller } = usePage();
+  const scenario = useUi((state) => state.opening?.scenario ?? state.scenario);
+  const [area, setArea] = useState<Area | 'replication'>('raft');
+  const [text, setText] = useState('');
+  if (scenario === null) return null;
+  const { config, rules: switched } = scenario;
+  const words = say.rules;
+  const wanted = text.trim().toLowerCase();
+  const isFound = (rule: RuleSpec) =>
+    `${rule.id} ${rule.words} ${tellRule(rule)}`.toLowerCase().includes(wanted);
+  const rules = RULES.filter((rule) => (wanted === '' ? areaOf(rule) === area : isFound(rule)));
+  const offIn = (id: Area) =>
+    RULES.filter((rule) => areaOf(rule) === id && switched.off.includes(rule.id)).length;
+  const chips = AREAS.map((id) => ({
+    id,
+    words: offIn(id) === 0 ? words.areas[id] : `${words.areas[id]} · ${say.header.rulesOff(offIn(id))}`,
+  }));
+  const seen = new Set<TermId>();
+  const isDial = wanted === '' && area === 'replication';
+
+  return (
+    <div className="flex h-full min-h-0 flex-col max-sm:overflow-y-auto" data-view="rules">
+      <div className="tool-head">
+        <Switch
+          className="chips"
+          label={words.area}
+          chosen={wanted === '' ? area : null}
+          onChoose={(id) => {
+            setArea(id);
+            setText('');
+          }}
+          choices={[...chips, { id: 'replication' as const, words: words.replicationArea }]}
+        />
+        <input
+          type="search"
+          value={text}
+          onChange={(event) => setText(event.target.value)}
+          placeholder={words.search(RULES.length)}
+          aria-label={words.filter}
+          className="field ml-auto w-[128px] max-w-[220px] flex-1 placeholder:text-ink-3"
+        />
+      </div>
+      <div className="min-h-0 flex-1 px-[14px] sm:overflow-y-auto">
+        {isDial && (
+          <ReplicationDial
+            cluster={scenario.cluster}
+            mode={config.replication.mode}
+            onChange={(mode) =>
+              void rerun(controller, { config: { ...config, replication: { ...config.replication, mode } } })
+            }
+          />
+        )}
+        {!isDial && rules.length === 0 && <p className="tool-empty chart-voice">{words.none}</p>}
+        <ul>
+          {rules.map((rule) => (
+            <RuleRow
+              key={rule.id}
+              rule={rule}
+              pieces={splitTerms(tellRule(rule), seen)}
+              on={holds(switched, rule.id)}
+              onSwitch={(on) => void rerun(controller, { rules: withRule(switched, rule.id, on) })}
+            />
+          ))}
+        </ul>
+        {!isDial && <p className="border-t border-hairline py-2 text-2xs text-ink-3">{words.intro}</p>}
+      </div>
+    </div>
+  );
+}
+
+interface RuleRowProps {
+  readonly rule: RuleSpec;
+  /** What the rule demands, with its terms marked. */
+  readonly pieces: ReturnType<typeof splitTerms>;
+  readonly on: boolean;
+  readonly onSwitch: (on: boolean) => void;
+}
+
+function RuleRow({ rule, pieces, on, onSwitch }: RuleRowProps) {
+  const { store } = usePage();
+  const [menu, setMenu] = useState<{ byKeyboard: boolean } | null>(null);
+  const words = say.rules;
+  const compare = () =>
+    store.setState({
+      compared: formatChanges({ ...NO_CHANGES, [on ? 'off' : 'on']: [rule.id] }),
+      ...withTool('variant'),
+    });
+  return (
+    <li className="flex flex-wrap items-center gap-x-3 border-t border-hairline py-[3px]">
+      <Toggle.Root
+        checked={on}
+        aria-label={rule.id}
+        onCheckedChange={onSwitch}
+        className="relative h-[17px] w-[30px] shrink-0 rounded-full border border-ink-3 bg-shade transition-colors data-[state=checked]:border-water data-[state=checked]:bg-water"
+      >
+        <Toggle.Thumb className="block size-[11px] translate-x-[2px] rounded-full bg-ink-3 transition-transform data-[state=checked]:translate-x-[15px] data-[state=checked]:bg-panel" />
+      </Toggle.Root>
+      <span className={`min-w-0 flex-1 basis-[240px] ${on ? '' : 'text-warn'}`}>
+        <Said pieces={pieces} />
+      </span>
+      <span className="ml-auto flex items-center gap-1">
+        <span className="num mr-2 text-2xs text-ink-3">{rule.id}</span>
+        {ruleById(rule.id) !== null && (
+          <button type="button" className="btn min-h-[24px]" onClick={() => showBroken(store, rule.id)}>
+            {words.breakIt}
+          </button>
+        )}
+        <span className="relative">
+          <button
+            type="button"
+            className="btn min-h-[24px] px-[5px]"
+            aria-label={words.actions(rule.id)}
+            aria-haspopup="menu"
+            onClick={({ detail }) => setMenu({ byKeyboard: detail === 0 })}
+          >
+            <ChevronDown size={13} aria-hidden="true" />
+          </button>
+          {menu !== null && (
+            <Menu
+              {...menu}
+              label={words.actions(rule.id)}
+              place={{ position: 'absolute', inset: 0 }}
+              side="top"
+              onClose={() => setMenu(null)}
+            >
+              {rule.guards.length > 0 && (
+                <MenuLabel className="px-[9px] py-1 text-2xs text-ink-3">
+                  {words.guards} {rule.guards.join(', ')}
+                </MenuLabel>
+              )}
+              <MenuItem className="menu-item" onSelect={compare}>
+                {words.compareOne}
+              </MenuItem>
+              {rule.guards.length > 0 && (
+                <MenuItem className="menu-item" onSelect={() => openHunt(store, { rule: rule.id })}>
+                  {say.hunt.title}
+                </MenuItem>
+              )}
+            </Menu>
+          )}
+        </span>
+      </span>
+    </li>
+  );
+}

@@ -1,0 +1,176 @@
+import { Redo2, Undo2 } from 'lucide-react';
+import { withStageNames } from '../../model/log.ts';
+import { formatMoment } from '../../model/time.ts';
+import { asLine } from '../base/server-name.ts';
+import { holdsUntil, isNotIn } from '../narration/script.ts';
+import { openBranch, redo, removeCommand, undo } from '../state/command-edits.ts';
+import { branchWords, stepWords } from '../state/command-words.ts';
+import { usePage, useUi } from '../state/context.ts';
+import { flagsOf } from '../state/timeline-flags.ts';
+import { forkOf } from '../state/versions.ts';
+import { sentenceCase } from '../strings/format.ts';
+import { say } from '../strings/index.ts';
+import { RunStrip } from '../transport/run-strip.tsx';
+import { useVenue } from '../widgets/use-venue.ts';
+import { CaptionsForm } from './captions-form.tsx';
+import { TryNext } from './try-next.tsx';
+
+/** What is done to the run and what is said about it: its commands, the branches that were left, and its captions. */
+export function ScriptTool() {
+  const { isPhone } = useVenue();
+  const scenario = useUi((state) => state.scenario);
+  if (scenario === null) return null;
+  return (
+    <div className="h-full overflow-y-auto pb-3 text-xs" data-view="script">
+      {isPhone && (
+        <div className="px-[14px]">
+          <RunStrip />
+        </div>
+      )}
+      <Head />
+      <div className="px-[14px]">
+        <CommandList />
+        <Branches />
+        <h3 className="mt-4 text-sm font-semibold">{say.author.title}</h3>
+        <p className="mb-2 text-ink-2">{say.author.intro}</p>
+        <CaptionsForm scenario={scenario} />
+      </div>
+    </div>
+  );
+}
+
+function Head() {
+  const { controller } = usePage();
+  const { undos, redos, tryNext } = useUi(
+    ({ versions, tryNext: text, scenario, original, commands, shownAt }) => ({
+      undos: versions.undo.length,
+      redos: versions.redo.length,
+      // The suggestion belongs to a caption, and holds as long as that does.
+      tryNext:
+        scenario !== null && original !== null && shownAt < holdsUntil(original, scenario, commands)
+          ? text
+          : '',
+    }),
+  );
+  return (
+    <div className="tool-head">
+      <h3 className="mr-auto text-sm font-semibold">{say.script.commands}</h3>
+      {tryNext !== '' && <TryNext text={tryNext} />}
+      <button
+        type="button"
+        className="btn"
+        title="Ctrl Z"
+        aria-disabled={undos === 0}
+        onClick={() => void undo(controller)}
+      >
+        <Undo2 size={13} aria-hidden="true" />
+        {say.timeline.undo}
+      </button>
+      <button
+        type="button"
+        className="btn"
+        title="Ctrl Shift Z"
+        aria-disabled={redos === 0}
+        onClick={() => void redo(controller)}
+      >
+        <Redo2 size={13} aria-hidden="true" />
+        {say.timeline.redo}
+      </button>
+    </div>
+  );
+}
+
+const ROW = 'flex min-h-[28px] items-center gap-2 border-t border-hairline';
+
+function CommandList() {
+  const { controller, store } = usePage();
+  const { commands, marks, original } = useUi((state) => ({
+    commands: state.commands,
+    marks: state.marks,
+    original: state.original,
+  }));
+  const isMine = isNotIn(original?.commands ?? commands);
+  const flags = flagsOf({
+    marks,
+    commands,
+    draft: null,
+    wordsOf: (command) => stepWords(command, commands),
+    refusedWords: say.timeline.refused,
+  });
+  if (commands.length === 0) return <p className="text-ink-3">{say.script.none}</p>;
+  return (
+    <ol aria-label={say.script.commands}>
+      {commands.map((command, index) => {
+        const words = asLine(flags[index]?.words ?? '');
+        return (
+          <li key={`${index} ${command.at}`} className={ROW}>
+            <button
+              type="button"
+              className="flex min-h-[24px] min-w-0 flex-1 items-baseline gap-3 py-1 text-left hover:underline"
+              onClick={() => void controller.seek(command.at)}
+            >
+              <span className="num shrink-0 text-2xs text-ink-3">{formatMoment(command.at)}</span>
+              <span className={`min-w-0 break-words ${flags[index]?.pending === true ? 'text-ink-3' : ''}`}>
+                {words}
+              </span>
+              {isMine(command) && (
+                <span className="text-2xs font-semibold text-accent">{say.script.yours}</span>
+              )}
+            </button>
+            <button
+              type="button"
+              className="btn btn-ghost min-h-[24px] px-[6px]"
+              aria-label={say.script.edit(words)}
+              onClick={() => store.setState({ editing: index })}
+            >
+              {say.header.edit}
+            </button>
+            <button
+              type="button"
+              className="btn btn-ghost min-h-[24px] px-[6px]"
+              aria-label={say.script.remove(words)}
+              onClick={() => void removeCommand(controller, index)}
+            >
+              {say.timeline.edit.remove}
+            </button>
+          </li>
+        );
+      })}
+    </ol>
+  );
+}
+
+/** The futures that an action or an edit has left, the newest first. */
+function Branches() {
+  const { controller } = usePage();
+  const { branches, commands } = useUi((state) => ({
+    branches: state.versions.branches,
+    commands: state.commands,
+  }));
+  if (branches.length === 0) return null;
+  return (
+    <>
+      <h3 className="mt-3 mb-1 text-sm font-semibold">{say.timeline.branches}</h3>
+      <ul>
+        {branches.toReversed().map((branch) => {
+          const words = withStageNames(branchWords(branch, commands));
+          const fork = formatMoment(forkOf(branch, commands));
+          return (
+            <li key={branches.indexOf(branch)} className={ROW}>
+              <span className="num shrink-0 text-2xs text-ink-3">{fork}</span>
+              <span className="min-w-0 flex-1 break-words">{sentenceCase(words)}</span>
+              <button
+                type="button"
+                className="btn min-h-[24px]"
+                aria-label={say.timeline.branch(words, fork)}
+                onClick={() => void openBranch(controller, branch)}
+              >
+                {say.script.switchTo}
+              </button>
+            </li>
+          );
+        })}
+      </ul>
+    </>
+  );
+}

@@ -1,0 +1,75 @@
+import { nameOfSpan } from '../../model/catalogue.ts';
+import type { CaptureRow, CaptureSpanRow } from '../../model/frame.ts';
+import { US_PER_MS } from '../../model/time.ts';
+import { serverName } from '../base/server-name.ts';
+import { age, count } from '../strings/format.ts';
+import { refTo } from '../base/refs.ts';
+import { known, stuckAfterUs, tsMs } from '../base/timestamps.ts';
+import { useUi } from '../state/context.ts';
+import { say } from '../strings/index.ts';
+import { Card } from './card.tsx';
+
+const SPANS_MAX = 6;
+
+export function CaptureCard({ row, nowMs }: { row: CaptureRow; nowMs: number }) {
+  const words = say.lane;
+  const queues = `${words.sorter} ${count(row.sorterDepth)} · ${words.sink} ${count(row.sinkInFlight)}`;
+  return (
+    <Card
+      isWide
+      refName={refTo.process(row.process)}
+      title={serverName(row.process)}
+      health={row.health}
+      tag={row.owner ? `${words.owner} · ${queues}` : queues}
+    >
+      {row.spans.slice(0, SPANS_MAX).map((span) => (
+        <SpanLine key={`${span.changefeed}/${span.span}`} span={span} nowMs={nowMs} />
+      ))}
+      {row.spans.length > SPANS_MAX && <span>{words.more(row.spans.length - SPANS_MAX)}</span>}
+      {row.spans.length === 0 && <span>{row.capture === '' ? words.unregistered : words.noSpans}</span>}
+    </Card>
+  );
+}
+
+/** A span's water level: how near to now it is resolved (fill) and checkpointed (tick), over this many times the age at which it is stuck. */
+const SPAN_SCALE = 6;
+
+function SpanLine({ span, nowMs }: { span: CaptureSpanRow; nowMs: number }) {
+  const scaleMs = useUi(({ scenario }) =>
+    scenario === null ? 1 : (SPAN_SCALE * stuckAfterUs(scenario)) / US_PER_MS,
+  );
+  const share = (ts: CaptureSpanRow['resolvedTs']) =>
+    known(ts) ? Math.min(1, Math.max(0, 1 - (nowMs - tsMs(ts)) / scaleMs)) : 0;
+  const table = useUi((state) => nameOfSpan(state.shown?.tables?.catalogue, span.span));
+  const scanning = span.regionsInitialized < span.regions;
+  const resolvedAge = known(span.resolvedTs) ? age(Math.max(0, nowMs - tsMs(span.resolvedTs))) : '–';
+  return (
+    <div
+      className="flex w-full items-center gap-2 text-2xs"
+      title={say.lane.initialized(span.regionsInitialized, span.regions)}
+    >
+      <span className="w-[68px] shrink-0 break-words">
+        {table?.replace(/^bank\./, '') ?? say.story.stage.range(span.startWords, span.endWords)}
+      </span>
+      <span
+        aria-hidden="true"
+        className="relative h-[8px] min-w-[30px] flex-1 overflow-hidden rounded-full bg-shade"
+      >
+        <span
+          className="absolute inset-y-0 left-0 rounded-full"
+          style={{ width: `${share(span.resolvedTs) * 100}%`, background: 'var(--water)' }}
+        />
+        <span
+          className="absolute inset-y-0 w-[2px]"
+          style={{ left: `calc(${share(span.checkpointTs) * 100}% - 1px)`, background: 'var(--ink)' }}
+        />
+      </span>
+      <span className="num w-[46px] shrink-0 text-right text-ink-2">{resolvedAge}</span>
+      <span className="w-[66px] shrink-0 text-ink-3">
+        {scanning && span.tableState !== 'Stopped'
+          ? `${span.tableState} ${span.regionsInitialized}/${span.regions}`
+          : span.tableState}
+      </span>
+    </div>
+  );
+}

@@ -1,0 +1,111 @@
+import type { ChangefeedRow, DownstreamRow, Frame } from '../../model/frame.ts';
+import type { Delivery } from '../../model/outcome.ts';
+import type { RecoveryReport } from '../../model/report.ts';
+import { physicalMs } from '../../model/ts.ts';
+import { age, count } from '../strings/format.ts';
+import { refTo } from '../base/refs.ts';
+import { deliveryOf } from '../base/lookup.ts';
+import { say } from '../strings/index.ts';
+import { Card } from './card.tsx';
+
+export function DownstreamCard({
+  frame,
+  changefeed,
+}: {
+  frame: Frame;
+  changefeed: ChangefeedRow | undefined;
+}) {
+  const { downstream } = frame;
+
+  const stores = frame.stores.filter((row) => row.cluster === 'recovery').length;
+  return (
+    <Card
+      isWide
+      refName={refTo.changefeed(changefeed?.id ?? '')}
+      name={say.aria.recovery}
+      title={say.lane.recoveryTitle}
+      tag={say.lane.stores(stores)}
+    >
+      {downstream === null && (
+        <div className="chart-voice mt-2 text-[15px] leading-[19px] text-ink-3">{say.lane.notCompared}</div>
+      )}
+      {frame.recovery !== null && <AfterDisaster bill={frame.recovery} />}
+      {downstream !== null && frame.recovery === null && (
+        <>
+          <Standing downstream={downstream} delivery={deliveryOf(frame, changefeed?.id)} />
+          <div className="mt-[7px] grid w-full grid-cols-3 gap-1 text-2xs">
+            <Figure name={say.lane.missing} value={downstream.missing} />
+            <Figure name={say.lane.stale} value={downstream.stale} />
+            <Figure name={say.lane.extra} value={downstream.extra} />
+          </div>
+          <div className="mt-auto w-full text-2xs text-ink-2">
+            {say.lane.equal(count(downstream.equal), count(downstream.keys))}
+          </div>
+        </>
+      )}
+    </Card>
+  );
+}
+
+/** Upstream is gone: what is left here, and what is not. */
+function AfterDisaster({ bill }: { bill: RecoveryReport }) {
+  const { rpoMs, lostTxns, way, rtoMs } = bill;
+  const moving = way === 'switchover' && rtoMs === null;
+  return (
+    <>
+      <div className="num mt-[3px] text-[18px] leading-[22px] text-ink font-semibold tracking-tight">
+        {age(rpoMs)}
+      </div>
+      <div className="text-2xs text-ink-3">{moving ? say.lane.behind : say.lane.newestLost}</div>
+      {!moving && lostTxns > 0 && (
+        <div className="mt-[7px] text-2xs text-ink-2">{say.lane.lostTxns(count(lostTxns))}</div>
+      )}
+      <div className="mt-auto w-full text-2xs text-ink-2">{stateOf(bill)}</div>
+    </>
+  );
+}
+
+function stateOf({ way, claimedTs, rtoMs }: RecoveryReport): string {
+  if (way === null) return say.lane.notRecovered;
+  if (way === 'switchover') return rtoMs === null ? say.lane.switching : say.lane.switched(age(rtoMs));
+  if (rtoMs === null) return say.lane.recovering;
+  return claimedTs === null
+    ? say.lane.restored(age(rtoMs))
+    : say.lane.recovered(age(physicalMs(claimedTs)), age(rtoMs));
+}
+
+/**
+ * How far behind the second cluster is. That keys differ is no fault while changes are on their way:
+ * only what still differs when nothing is left to come has been lost.
+ */
+function Standing({ downstream, delivery }: { downstream: DownstreamRow; delivery: Delivery | undefined }) {
+  const differ = downstream.missing + downstream.stale + downstream.extra;
+  const atRest = differ === 0 ? [say.lane.same, say.lane.drained] : [count(differ), say.lane.lost];
+  const lagMs = delivery?.lagMs ?? null;
+  const underWay = [
+    lagMs === null ? '–' : age(lagMs),
+    lagMs === null || delivery?.starting === true ? say.lane.lagUnknown : say.lane.behind,
+  ];
+  const [figure, words] = downstream.drained ? atRest : underWay;
+  return (
+    <>
+      <div
+        className={`num mt-[3px] text-[18px] leading-[22px] font-semibold tracking-tight ${downstream.drained && differ > 0 ? 'text-bad' : 'text-ink'}`}
+      >
+        {figure}
+      </div>
+      <div className="text-2xs text-ink-3">{words}</div>
+    </>
+  );
+}
+
+function Figure({ name, value }: { name: string; value: number }) {
+  return (
+    <span className="flex flex-col">
+      <span className={`num text-sm font-medium ${value === 0 ? 'text-ink-3' : 'text-ink'}`}>
+        {count(value)}
+      </span>
+      <span className="text-ink-3">{name}</span>
+    </span>
+  );
+}

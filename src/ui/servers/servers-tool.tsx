@@ -1,0 +1,131 @@
+import type { ReactNode } from 'react';
+import type { Frame, ProcessRow } from '../../model/frame.ts';
+import type { ZoneId } from '../../model/ids.ts';
+import { ActionsMenu } from '../actions/actions-menu.tsx';
+import { cutOf } from '../base/cut-zones.ts';
+import { lagUsOf } from '../base/lookup.ts';
+import { refTo } from '../base/refs.ts';
+import { pdNowMs } from '../base/timestamps.ts';
+import { zoneName, zoneNameIn } from '../base/zone-name.ts';
+import { useUi } from '../state/context.ts';
+import { linkTrouble } from '../state/describe.ts';
+import { bytesPerS, count, usd } from '../strings/format.ts';
+import { say } from '../strings/index.ts';
+import { CaptureCard } from './capture-card.tsx';
+import { Card } from './card.tsx';
+import { DownstreamCard } from './downstream-card.tsx';
+import { EtcdCard } from './etcd-card.tsx';
+import { PdCard } from './pd-card.tsx';
+import { StoreCard } from './store-card.tsx';
+import { TargetCard } from './target-card.tsx';
+
+/** A row of cards for each zone, then what the changefeeds write to, and the links between the zones. */
+export function ServersTool() {
+  const { frame, at } = useUi((state) => ({ frame: state.shown, at: state.shownAt }));
+  if (frame === null) return null;
+  const nowMs = pdNowMs(frame, at);
+  const targets = new Set(frame.targets.map(({ process }) => process));
+  const copying = frame.changefeeds.filter(
+    ({ id, copiesBack }) => copiesBack !== true && !frame.targets.some(({ changefeed }) => changefeed === id),
+  );
+  const slowest = copying.toSorted((a, b) => (lagUsOf(frame, b.id) ?? -1) - (lagUsOf(frame, a.id) ?? -1))[0];
+  const hasSecond = frame.stores.some(({ cluster }) => cluster === 'recovery');
+  const links = frame.links.filter(
+    ({ from, to }) =>
+      from < to || (from > to && !frame.links.some((back) => back.from === to && back.to === from)),
+  );
+  return (
+    <ActionsMenu>
+      <div className="h-full overflow-y-auto px-[14px]" data-view="servers">
+        {frame.azs.map((zone) => {
+          const servers = frame.processes.filter(({ az, id }) => az === zone.id && !targets.has(id));
+          return (
+            servers.length > 0 && (
+              <CardRow
+                key={zone.id}
+                name={
+                  cutOf(frame.faults, zone.id) !== undefined
+                    ? say.lane.zoneCut(zoneName(zone))
+                    : zoneName(zone)
+                }
+              >
+                {servers.map((server) => (
+                  <ServerCard key={server.id} frame={frame} server={server} nowMs={nowMs} />
+                ))}
+              </CardRow>
+            )
+          );
+        })}
+        {(hasSecond || targets.size > 0) && (
+          <CardRow name={say.lane.elsewhere}>
+            {hasSecond && <DownstreamCard frame={frame} changefeed={slowest} />}
+            {frame.targets.map((row) => (
+              <TargetCard key={row.changefeed} frame={frame} row={row} nowMs={nowMs} />
+            ))}
+          </CardRow>
+        )}
+        {links.length > 0 && (
+          <CardRow name={say.lane.links}>
+            {links.map(({ from, to }) => (
+              <LinkCard key={`${from}/${to}`} frame={frame} zones={from < to ? [from, to] : [to, from]} />
+            ))}
+          </CardRow>
+        )}
+      </div>
+    </ActionsMenu>
+  );
+}
+
+function CardRow({ name, children }: { name: string; children: ReactNode }) {
+  return (
+    <section
+      aria-label={name}
+      className="flex gap-x-2 gap-y-1 border-b border-hairline py-[6px] last:border-0 max-sm:flex-col"
+    >
+      <h3 className="shrink-0 pt-[5px] text-xs font-semibold break-words sm:w-[72px]">{name}</h3>
+      <div className="flex min-w-0 flex-wrap items-start gap-[6px]">{children}</div>
+    </section>
+  );
+}
+
+function ServerCard({ frame, server, nowMs }: { frame: Frame; server: ProcessRow; nowMs: number }) {
+  const store = frame.stores.find(({ process }) => process === server.id);
+  if (store !== undefined) return <StoreCard row={store} server={server} />;
+  const capture = frame.captures.find(({ process }) => process === server.id);
+  if (capture !== undefined) return <CaptureCard row={capture} nowMs={nowMs} />;
+  if (server.kind === 'pd') return <PdCard frame={frame} server={server} />;
+  if (server.kind === 'etcd') return <EtcdCard frame={frame} server={server} />;
+  return (
+    <Card refName={refTo.process(server.id)} title={server.id} health={server.health}>
+      {frame.workloads
+        .filter(({ process }) => process === server.id)
+        .map(({ id, acked, total, inFlight }) => (
+          <span key={id}>
+            {total > 0 ? say.map.acked(count(acked), count(total)) : say.map.ackedEndless(count(acked))} ·{' '}
+            {say.map.pending(inFlight)}
+          </span>
+        ))}
+    </Card>
+  );
+}
+
+/** Both directions between two zones: what they carry, and what that costs. */
+function LinkCard({ frame, zones: [a, b] }: { frame: Frame; zones: readonly [ZoneId, ZoneId] }) {
+  const rows = frame.links.filter(({ from, to }) => (from === a && to === b) || (from === b && to === a));
+  const sum = (field: 'bytesPerS' | 'messagesPerS' | 'usdPerMonth') =>
+    rows.reduce((all, row) => all + row[field], 0);
+  const trouble = [...new Set(rows.map(linkTrouble))].filter((words) => words !== '').join(', ');
+  const [aName, bName] = [zoneNameIn(frame, a), zoneNameIn(frame, b)];
+  const carries = say.map.linkCarries(bytesPerS(sum('bytesPerS')), count(sum('messagesPerS')));
+  return (
+    <Card
+      refName={refTo.link(a, b)}
+      title={say.map.link(aName, bName)}
+      name={say.aria.link(aName, bName, trouble === '' ? carries : trouble)}
+      tag={<b className="font-semibold text-accent">{trouble}</b>}
+    >
+      <span>{carries}</span>
+      <span>{say.map.linkBill(usd(sum('usdPerMonth')))}</span>
+    </Card>
+  );
+}

@@ -1,0 +1,53 @@
+import type { ProcessRow, StoreRow } from '../../model/frame.ts';
+import { formatDuration } from '../../model/time.ts';
+import { TS_ZERO } from '../../model/ts.ts';
+import { isImported } from '../../scenario/document/imported.ts';
+import { refTo } from '../base/refs.ts';
+import { useUi } from '../state/context.ts';
+import { offset, sentenceCase, shortTs } from '../strings/format.ts';
+import { say } from '../strings/index.ts';
+import { realStoreName } from '../subjects/imported.ts';
+import { Card } from './card.tsx';
+
+/** Clocks are never quite right; only an error that matters is said. */
+const CLOCK_SAID_US = 5_000;
+
+/** A store's queues, its disk and its clock. */
+export function StoreCard({ row, server }: { row: StoreRow; server: ProcessRow }) {
+  const name = useUi(({ scenario }) =>
+    scenario !== null && isImported(scenario) && row.cluster === 'upstream'
+      ? realStoreName(scenario, row.id)
+      : say.map.storeName(row.id),
+  );
+  const words = say.map;
+  const facts = [
+    row.fsyncUs === null ? '' : words.fsync(formatDuration(row.fsyncUs)),
+    Math.abs(server.clockOffsetUs) < CLOCK_SAID_US ? '' : words.clock(offset(server.clockOffsetUs)),
+  ];
+  return (
+    <Card
+      refName={refTo.store(row.id)}
+      title={sentenceCase(name)}
+      health={row.health}
+      tag={
+        row.service === 'Up' ? (
+          words.led(row.leaders, row.peers)
+        ) : (
+          <b className="font-semibold text-accent">{row.service}</b>
+        )
+      }
+    >
+      <span>{say.cards.queues(row.raftLogQueue, row.applyQueue, row.cdcQueue)}</span>
+      <span>{facts.filter((fact) => fact !== '').join(' · ')}</span>
+      <span>
+        {row.clockTs === TS_ZERO ? (
+          words.noTs
+        ) : (
+          <>
+            ts <span className="num">{shortTs(row.clockTs)}</span>
+          </>
+        )}
+      </span>
+    </Card>
+  );
+}

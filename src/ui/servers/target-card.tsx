@@ -1,0 +1,106 @@
+import type { ReactElement } from 'react';
+import type { Frame, TargetPart, TargetRow } from '../../model/frame.ts';
+import { physicalMs, TS_ZERO } from '../../model/ts.ts';
+import { age, count } from '../strings/format.ts';
+import { refTo } from '../base/refs.ts';
+import { describe } from '../state/describe.ts';
+import { say } from '../strings/index.ts';
+import { Card } from './card.tsx';
+
+/** What a changefeed has written to a queue, to object storage or to a database: how it compares, and how far readers may rely on it. */
+export function TargetCard({ frame, row, nowMs }: { frame: Frame; row: TargetRow; nowMs: number }) {
+  const ref = refTo.process(row.process);
+  const state = frame.changefeeds.find(({ id }) => id === row.changefeed)?.state ?? 'normal';
+  const lines = linesOf(row, nowMs);
+  return (
+    <Card
+      isWide
+      refName={ref}
+      title={row.changefeed}
+      name={`${row.changefeed}: ${describe(frame, ref)?.name ?? row.process}`}
+      health={row.health}
+      tag={
+        <span>
+          {state !== 'normal' && <span className="text-warn">{state} · </span>}
+          {row.process}
+        </span>
+      }
+    >
+      <div className="w-full">{lines.length === 0 ? say.lane.nothingYet : lines}</div>
+    </Card>
+  );
+}
+
+/** The most important first. */
+function linesOf(row: TargetRow, nowMs: number): readonly ReactElement[] {
+  const { balances, difference, parts, reader } = row;
+  const newest = parts.reduce((ts, { upToTs }) => (upToTs > ts ? upToTs : ts), TS_ZERO);
+  const lines: ReactElement[] = [];
+  if (balances !== null) lines.push(<Sum key="sum" {...balances} />);
+  if (reader !== null && reader.backwards > 0)
+    lines.push(
+      <div key="backwards" className="text-warn">
+        {say.lane.readerBackwards(count(reader.rows), count(reader.backwards))}
+      </div>,
+    );
+  if (difference !== null) lines.push(<Difference key="difference" {...difference} />);
+  if (newest > TS_ZERO)
+    lines.push(
+      <div key="up-to" className="text-ink-2">
+        {say.lane.readable(age(Math.max(0, nowMs - physicalMs(newest))), row.kind === 'broker')}
+      </div>,
+    );
+  for (const part of parts)
+    lines.push(
+      <div key={`part ${part.name}`} className="flex justify-between gap-2">
+        <span className="text-ink-3">{part.name}</span>
+        <span className="num whitespace-nowrap text-ink-2">{amount(row, part)}</span>
+      </div>,
+    );
+  if (reader !== null && reader.rows > 0 && reader.backwards === 0)
+    lines.push(
+      <div key="reader" className="text-ink-3">
+        {say.lane.readerRows(count(reader.rows))}
+      </div>,
+    );
+  return lines;
+}
+
+/** While changes are on their way, some keys differ: that is no fault. */
+function Difference({ keys, equal, missing, stale, extra }: NonNullable<TargetRow['difference']>) {
+  const differing = (
+    [
+      [missing, say.lane.missing],
+      [stale, say.lane.stale],
+      [extra, say.lane.extra],
+    ] as const
+  ).filter(([figure]) => figure > 0);
+  return (
+    <div className="text-ink-2">
+      {differing.length === 0
+        ? say.lane.equal(count(equal), count(keys))
+        : differing.map(([figure, word]) => `${count(figure)} ${word}`).join(' · ')}
+    </div>
+  );
+}
+
+/** Without the right sum the database shows a moment that never was. */
+function Sum({ sum, expected }: NonNullable<TargetRow['balances']>) {
+  return (
+    <div className={`${sum === expected ? 'text-ink-3' : 'text-warn'}`}>
+      {sum === expected
+        ? say.lane.sum(count(sum))
+        : say.lane.sumOff(count(sum), count(Math.abs(sum - expected)))}
+    </div>
+  );
+}
+
+function amount({ kind }: TargetRow, part: TargetPart): string {
+  return UNITS[kind]()(count(part.count));
+}
+
+const UNITS = {
+  broker: () => say.lane.messages,
+  'object-store': () => say.lane.files,
+  'sql-server': () => say.lane.rows,
+} as const;

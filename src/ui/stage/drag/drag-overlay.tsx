@@ -1,0 +1,150 @@
+import type { Frame } from '../../../model/frame.ts';
+import { dropsFor } from '../../offers/drops.ts';
+import type { Drop } from '../../offers/drops.ts';
+import type { ReadyOffer } from '../../offers/offer.ts';
+import { offersTo } from '../../offers/offers.ts';
+import { refTo, regionOf } from '../../base/refs.ts';
+import type { Rect } from '../../base/geometry.ts';
+import { zoneInSentence } from '../../base/zone-name.ts';
+import type { StageLayout } from '../layout.ts';
+import type { Grab } from './grab.ts';
+import { endsOf, pullOf, rowOf, strokeOffers } from './grab.ts';
+import { say } from '../../strings/index.ts';
+
+/** What is held, where it can go, and what letting go there would do. */
+export function DragOverlay({ grab, frame, layout }: { grab: Grab; frame: Frame; layout: StageLayout }) {
+  return (
+    <div className="pointer-events-none absolute inset-0 z-10" data-grab={grab.what}>
+      {grab.what === 'replica' && <Replica grab={grab} frame={frame} layout={layout} />}
+      {grab.what === 'stroke' && <Stroke grab={grab} frame={frame} layout={layout} />}
+      {grab.what === 'zone' && <Zone grab={grab} frame={frame} layout={layout} />}
+    </div>
+  );
+}
+
+type Of<W extends Grab['what']> = { grab: Extract<Grab, { what: W }>; frame: Frame; layout: StageLayout };
+
+function Replica({ grab, frame, layout }: Of<'replica'>) {
+  const drops = dropsFor(frame, grab.ref);
+  const over = drops.find((drop) => drop.store === grab.over);
+  const region = regionOf(grab.ref) ?? 0;
+  return (
+    <>
+      {drops.map((drop) => {
+        const box = rowOf(layout, drop.store);
+        if (box === null) return null;
+        const isOver = drop === over;
+        const possible = drop.impossible === '';
+        return (
+          <div
+            key={drop.store}
+            data-drop={drop.store}
+            data-possible={possible}
+            className={`absolute flex items-center justify-center rounded-[9px] border-2 ${
+              possible ? outlineOf(isOver) : 'border-dashed border-line bg-paper/60'
+            }`}
+            style={at(box)}
+          >
+            {(isOver || !possible) && <Words text={wordsOf(drop)} />}
+          </div>
+        );
+      })}
+      {grab.at !== null && (
+        <div
+          className="absolute rounded-md bg-ink px-[8px] py-[3px] text-2xs font-semibold whitespace-nowrap text-on-ink shadow-float"
+          style={{ left: grab.at.x + 12, top: grab.at.y + 12 }}
+        >
+          {say.tide.region(region)}
+        </div>
+      )}
+      <output className="sr-only">
+        {say.drag.held(region)}{' '}
+        {over === undefined ? '' : `${say.map.storeName(over.store)}: ${wordsOf(over)}`}
+      </output>
+    </>
+  );
+}
+
+function wordsOf(drop: Drop): string {
+  return drop.impossible === '' ? drop.offers.map((offer) => offer.words).join(' · ') : drop.impossible;
+}
+
+function Stroke({ grab, frame, layout }: Of<'stroke'>) {
+  const ends = endsOf(layout, grab.from, grab.at);
+  const actions = strokeOffers(frame, ends);
+  return (
+    <>
+      <svg aria-hidden="true" className="absolute inset-0 size-full">
+        <line
+          x1={grab.from.x}
+          y1={grab.from.y}
+          x2={grab.at.x}
+          y2={grab.at.y}
+          stroke="var(--accent)"
+          strokeWidth="2"
+          strokeDasharray="6 4"
+        />
+        {ends?.map(({ zone, box }) => (
+          <rect
+            key={zone.id}
+            x={box.x}
+            y={box.y}
+            width={box.w}
+            height={box.h}
+            rx="9"
+            fill="var(--accent-soft)"
+            stroke="var(--accent)"
+          />
+        ))}
+      </svg>
+      <output className="absolute" style={{ left: grab.at.x + 12, top: grab.at.y + 12 }}>
+        <Words
+          text={
+            actions.length === 0
+              ? say.drag.strokeHint
+              : actions
+                  .map(({ words, impossible }) => (impossible === '' ? words : `${words}: ${impossible}`))
+                  .join(' · ')
+          }
+        />
+      </output>
+    </>
+  );
+}
+
+function Zone({ grab, frame, layout }: Of<'zone'>) {
+  const zone = layout.bands.find((band) => band.zone.id === grab.zone);
+  const name = zoneInSentence(frame, grab.zone);
+  const pulled = pullOf(grab.pulled);
+  const [offer] = pulled === null ? [] : offersTo(frame, refTo.zone(grab.zone), pulled);
+  if (zone === undefined) return null;
+  const possible = offer !== undefined && offer.impossible === '';
+  return (
+    <output
+      className={`absolute flex items-center justify-center rounded-[11px] border-2 ${outlineOf(possible)}`}
+      style={at(zone.box)}
+    >
+      <Words text={offer === undefined ? say.drag.zoneHint(name) : offerWords(offer)} />
+    </output>
+  );
+}
+
+function Words({ text }: { text: string }) {
+  return (
+    <span className="rounded-md border border-line bg-raised px-[7px] py-[3px] text-center text-2xs text-ink shadow-float">
+      {text}
+    </span>
+  );
+}
+
+function at(box: Rect) {
+  return { left: box.x, top: box.y, width: box.w, height: box.h };
+}
+
+function outlineOf(isReady: boolean): string {
+  return isReady ? 'border-accent bg-accent-soft' : 'border-dashed border-accent';
+}
+
+function offerWords({ words, impossible }: ReadyOffer): string {
+  return impossible === '' ? say.drag.letGo(words) : `${words}: ${impossible}`;
+}

@@ -1,0 +1,61 @@
+import type { Frame } from '../../../model/frame.ts';
+import type { EntityRef } from '../../../model/inspection.ts';
+import type { ZoneId, StoreId } from '../../../model/ids.ts';
+import type { Point, Rect } from '../../base/geometry.ts';
+import { contains } from '../../base/geometry.ts';
+import { refTo } from '../../base/refs.ts';
+import type { ReadyOffer } from '../../offers/offer.ts';
+import { cutsOf } from '../../offers/offers.ts';
+import type { Band, StageLayout } from '../layout.ts';
+
+/**
+ * What a person holds on the stage, and where.
+ *
+ *     nothing ──pointer moves 5 px, or P on a replica──▶ held ──released, or Enter──▶ done, or asked which action
+ *                                                         └──Escape, pointer lost──▶ nothing
+ */
+export type Grab =
+  /** A replica on its way to another store; `at` is null when it is carried by keys. */
+  | {
+      readonly what: 'replica';
+      readonly ref: EntityRef;
+      readonly at: Point | null;
+      readonly over: StoreId | null;
+    }
+  /** A stroke from one zone to another, which cuts the link between them. */
+  | { readonly what: 'stroke'; readonly from: Point; readonly at: Point }
+  /** A zone's name, pulled down to take the zone down or up to bring it back. */
+  | { readonly what: 'zone'; readonly zone: ZoneId; readonly pulled: number };
+
+/** Pulled this far, letting go means it. */
+export const PULL_PX = 36;
+
+/** What letting a zone go would do: nothing before it is pulled far enough. */
+export function pullOf(pulled: number): 'killAz' | 'restartAz' | null {
+  if (Math.abs(pulled) < PULL_PX) return null;
+  return pulled > 0 ? 'killAz' : 'restartAz';
+}
+
+/** The row of one store. A folded zone has none. */
+export function rowOf({ bands }: StageLayout, store: StoreId): Rect | null {
+  for (const { box, lines, isFolded } of bands) {
+    const line = isFolded ? undefined : lines.find(({ stores }) => stores[0]?.id === store);
+    if (line !== undefined) return { ...box, y: line.y, h: line.h };
+  }
+  return null;
+}
+
+export function storeAt({ bands }: StageLayout, point: Point): StoreId | null {
+  const band = bands.find(({ box, isFolded }) => !isFolded && contains(box, point));
+  return band?.lines.findLast(({ y }) => y <= point.y)?.stores[0]?.id ?? null;
+}
+
+/** The zones in which a stroke begins and ends; null unless they are two. */
+export function endsOf({ bands }: StageLayout, from: Point, to: Point): readonly [Band, Band] | null {
+  const [a, b] = bands.filter(({ box }) => contains(box, from) || contains(box, to));
+  return a === undefined || b === undefined ? null : [a, b];
+}
+
+export function strokeOffers(frame: Frame, ends: readonly [Band, Band] | null): readonly ReadyOffer[] {
+  return ends === null ? [] : cutsOf(frame, refTo.link(ends[0].zone.id, ends[1].zone.id));
+}

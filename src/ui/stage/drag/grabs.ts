@@ -1,0 +1,96 @@
+import type { EntityRef } from '../../../model/inspection.ts';
+import { refTo } from '../../base/refs.ts';
+import { dropsFor } from '../../offers/drops.ts';
+import type { Drop } from '../../offers/drops.ts';
+import type { ReadyOffer } from '../../offers/offer.ts';
+import { offersTo } from '../../offers/offers.ts';
+import { actAlone } from '../../state/act-alone.ts';
+import type { Page } from '../../state/page.ts';
+import type { Point } from '../../base/geometry.ts';
+import { isExamining } from '../../state/tools.ts';
+import type { StageLayout } from '../layout.ts';
+import type { Grab } from './grab.ts';
+import { endsOf, pullOf, storeAt, strokeOffers } from './grab.ts';
+import { say } from '../../strings/index.ts';
+
+const STEPS: Readonly<Record<string, 1 | -1>> = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 };
+
+/** What taking, moving and letting go of a thing on the stage does. `choose` asks which of several actions is meant. */
+export function grabsOn(
+  { store, controller }: Page,
+  layout: StageLayout,
+  hold: (grab: Grab | null) => void,
+  choose: (drop: Drop) => void,
+) {
+  const drops = (ref: EntityRef): readonly Drop[] => {
+    const { frame } = store.getState();
+    return frame === null ? [] : dropsFor(frame, ref);
+  };
+  const begin = (ref: EntityRef | null, at: Point): Grab | null => {
+    if (ref === null) return { what: 'stroke', from: at, at };
+    if (ref.startsWith('az:')) return { what: 'zone', zone: ref.slice('az:'.length), pulled: 0 };
+    return drops(ref).length > 0 ? { what: 'replica', ref, at, over: null } : null;
+  };
+  const move = (grab: Grab, at: Point, from: Point): Grab => {
+    switch (grab.what) {
+      case 'replica':
+        return { ...grab, at, over: storeAt(layout, at) };
+      case 'stroke':
+        return { ...grab, at };
+      case 'zone':
+        return { ...grab, pulled: at.y - from.y };
+    }
+  };
+  const carryOut = (offers: readonly ReadyOffer[]) => {
+    const possible = offers.filter((offer) => offer.impossible === '');
+    const refused = offers[0];
+    if (possible.length === 0 && refused !== undefined)
+      controller.toast('info', `${refused.words}: ${refused.impossible}`);
+    for (const { action } of possible) void actAlone(controller, action);
+  };
+  const letGo = (grab: Grab) => {
+    hold(null);
+    const { frame } = store.getState();
+    if (frame === null) return;
+    switch (grab.what) {
+      case 'replica': {
+        const drop = drops(grab.ref).find((each) => each.store === grab.over);
+        if (drop === undefined) return;
+        if (drop.impossible !== '')
+          controller.toast('info', `${say.map.storeName(drop.store)}: ${drop.impossible}`);
+        else if (drop.offers.length > 1) choose(drop);
+        else carryOut(drop.offers);
+        return;
+      }
+      case 'stroke':
+        carryOut(strokeOffers(frame, endsOf(layout, grab.from, grab.at)));
+        return;
+      case 'zone': {
+        const pulled = pullOf(grab.pulled);
+        if (pulled !== null) carryOut(offersTo(frame, refTo.zone(grab.zone), pulled));
+      }
+    }
+  };
+  const pickUp = (event: KeyboardEvent): boolean => {
+    const ref = event.target instanceof Element ? event.target.getAttribute('data-ref') : null;
+    // With the dock closed, P opens it.
+    if (event.code !== 'KeyP' || ref === null || !isExamining(store.getState())) return false;
+    const first = drops(ref)[0];
+    if (first === undefined) return false;
+    hold({ what: 'replica', ref, at: null, over: first.store });
+    return true;
+  };
+  const carry = (grab: Grab, event: KeyboardEvent, cancel: () => void): boolean => {
+    const by = STEPS[event.key];
+    if (event.key === 'Escape' || event.key === 'Tab') cancel();
+    else if (event.key === 'Enter' || event.key === ' ') letGo(grab);
+    else if (grab.what === 'replica' && by !== undefined) {
+      const stores = drops(grab.ref).map((drop) => drop.store);
+      const at = grab.over === null ? -1 : stores.indexOf(grab.over);
+      hold({ ...grab, over: stores[(at + by + stores.length) % stores.length] ?? null });
+    }
+    // While something is held no key means anything else.
+    return event.key !== 'Tab';
+  };
+  return { begin, move, letGo, pickUp, carry };
+}

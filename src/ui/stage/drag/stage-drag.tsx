@@ -1,0 +1,112 @@
+import type { RefObject } from 'react';
+import { useEffect, useRef, useState } from 'react';
+import type { EntityRef } from '../../../model/inspection.ts';
+import type { Point } from '../../base/geometry.ts';
+import type { Drop } from '../../offers/drops.ts';
+import { usePage, useUi } from '../../state/context.ts';
+import { refUnder, useListeners } from '../../widgets/listeners.ts';
+import type { StageLayout } from '../layout.ts';
+import { DragOverlay } from './drag-overlay.tsx';
+import { DropChoice } from './drop-choice.tsx';
+import type { Grab } from './grab.ts';
+import { grabsOn } from './grabs.ts';
+
+/** A hand that trembles is no drag. */
+const DRAG_MIN_PX = 5;
+
+interface Press {
+  readonly at: Point;
+  readonly ref: EntityRef | null;
+  readonly pointer: number;
+}
+
+/**
+ * Dragging on the stage: a replica onto another store, a stroke from zone to zone, a zone by its name. Keys carry a replica too: P picks
+ * it up, the arrows choose the store, Enter lets go, and Escape puts it back.
+ */
+export function StageDrag({ scene, layout }: { scene: RefObject<HTMLElement | null>; layout: StageLayout }) {
+  const page = usePage();
+  const frame = useUi((state) => state.shown);
+  const [grab, hold] = useState<Grab | null>(null);
+  /** Where a replica was let go that could be meant in several ways. */
+  const [drop, setDrop] = useState<Drop | null>(null);
+  const { begin, move, letGo, pickUp, carry } = grabsOn(page, layout, hold, setDrop);
+  const press = useRef<Press | null>(null);
+  /** What the pointer holds, which its next event needs before React has rendered. */
+  const dragged = useRef<Grab | null>(null);
+
+  const pointOf = (event: PointerEvent): Point => {
+    const box = scene.current?.getBoundingClientRect();
+    return { x: event.clientX - (box?.left ?? 0), y: event.clientY - (box?.top ?? 0) };
+  };
+  const cancel = () => {
+    press.current = null;
+    hold(null);
+  };
+
+  useListeners(scene, {
+    pointerdown: (event) => {
+      dragged.current = null;
+      const { target, button, isPrimary, pointerType } = event;
+      if (button !== 0 || !isPrimary || !(target instanceof Element)) return;
+      // A finger on a band scrolls the page.
+      const isStroke = target.matches('.stage-band') && pointerType !== 'touch';
+      if (isStroke || target.closest('.stage-cell, .stage-zone') !== null)
+        press.current = { at: pointOf(event), ref: refUnder(event), pointer: event.pointerId };
+    },
+    pointermove: (event) => {
+      const held = press.current;
+      if (held === null || event.pointerId !== held.pointer || event.buttons === 0) return;
+      const at = pointOf(event);
+      if (dragged.current === null && Math.hypot(at.x - held.at.x, at.y - held.at.y) < DRAG_MIN_PX) return;
+      const begun = dragged.current ?? begin(held.ref, held.at);
+      if (begun === null) return;
+      scene.current?.setPointerCapture(held.pointer);
+      dragged.current = move(begun, at, held.at);
+      hold(dragged.current);
+    },
+    pointerup: () => {
+      if (press.current !== null && dragged.current !== null) letGo(dragged.current);
+      press.current = null;
+    },
+    pointercancel: cancel,
+  });
+  useListeners(
+    scene,
+    {
+      // A drag ends without the click that would select what it began on.
+      click: (event) => {
+        if (dragged.current !== null) event.stopPropagation();
+        dragged.current = null;
+      },
+      keydown: (event) => {
+        if (event.ctrlKey || event.metaKey || event.altKey) return;
+        if (grab === null ? !pickUp(event) : !carry(grab, event, cancel)) return;
+        event.preventDefault();
+        event.stopPropagation();
+      },
+    },
+    true,
+  );
+
+  // The pointer may hold something while the focus is elsewhere.
+  const isHeld = grab !== null;
+  useEffect(() => {
+    if (!isHeld) return undefined;
+    const escape = (event: KeyboardEvent) => {
+      if (event.key !== 'Escape') return;
+      event.stopPropagation();
+      press.current = null;
+      hold(null);
+    };
+    window.addEventListener('keydown', escape, { capture: true });
+    return () => window.removeEventListener('keydown', escape, { capture: true });
+  }, [isHeld]);
+
+  return (
+    <>
+      {frame !== null && grab !== null && <DragOverlay grab={grab} frame={frame} layout={layout} />}
+      {drop !== null && <DropChoice drop={drop} layout={layout} onClose={() => setDrop(null)} />}
+    </>
+  );
+}

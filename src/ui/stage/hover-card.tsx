@@ -1,0 +1,53 @@
+import type { RefObject } from 'react';
+import { useEffect, useRef, useState } from 'react';
+import type { Frame } from '../../model/frame.ts';
+import type { EntityRef } from '../../model/inspection.ts';
+import { clamp } from '../base/geometry.ts';
+import { asLine } from '../base/server-name.ts';
+import { describe } from '../state/describe.ts';
+import { refUnder, useListeners } from '../widgets/listeners.ts';
+
+/** A pointer that only passes shows no card. */
+const RESTS_MS = 350;
+const CARD_W = 268;
+
+/** What the mouse rests on, in words. The card stands below it, and never covers it. */
+export function HoverCard({ scene, frame }: { scene: RefObject<HTMLElement | null>; frame: Frame }) {
+  const [hovered, setHovered] = useState<{ readonly ref: EntityRef; readonly box: DOMRect } | null>(null);
+  const timer = useRef(0);
+  const forget = () => {
+    clearTimeout(timer.current);
+    setHovered(null);
+  };
+  useEffect(() => () => clearTimeout(timer.current), []);
+  useListeners(scene, {
+    pointerover: (event) => {
+      forget();
+      const { target, pointerType, buttons } = event;
+      const ref = refUnder(event);
+      if (ref === null || pointerType !== 'mouse' || buttons !== 0 || !(target instanceof Element)) return;
+      const box = (target.closest('[data-ref]') ?? target).getBoundingClientRect();
+      timer.current = window.setTimeout(() => setHovered({ ref, box }), RESTS_MS);
+    },
+    pointerleave: forget,
+    pointerdown: forget,
+  });
+  const words = hovered === null ? null : describe(frame, hovered.ref);
+  if (hovered === null || words === null || words.lines.length === 0) return null;
+  const { left, bottom } = hovered.box;
+  return (
+    <aside
+      aria-hidden="true"
+      data-hover-card=""
+      className="pointer-events-none fixed z-20 w-max rounded-lg border border-line bg-raised px-3 py-2 shadow-float"
+      style={{ left: clamp(left, 6, window.innerWidth - CARD_W - 6), top: bottom + 6, maxWidth: CARD_W }}
+    >
+      <div className="text-xs font-semibold">{asLine(words.name)}</div>
+      {words.lines.map((line) => (
+        <div key={line} className="num text-2xs text-ink-2">
+          {line}
+        </div>
+      ))}
+    </aside>
+  );
+}

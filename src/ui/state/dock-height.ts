@@ -1,0 +1,39 @@
+import { clamp, PHONE_PX } from '../base/geometry.ts';
+import type { Size } from '../base/geometry.ts';
+import type { UiStore } from './store.ts';
+
+/** The closed dock, and the row of tabs of an open one. */
+export const BAR_PX = 44;
+const USUAL_PX = 268;
+const LEAST_PX = 170;
+/** The header, the sentence, its steps and the transport, which the dock never covers. */
+const KEPT_PX = { wide: 216, phone: 250 };
+const KEY = 'raftide.dock';
+
+/** The height of the open dock in a window, and how far a drag can take it. `wished` is null until somebody has dragged it. */
+export function dockHeights(wished: number | null, { w, h }: Size) {
+  const isPhone = w <= PHONE_PX;
+  const max = Math.max(LEAST_PX, h - (isPhone ? KEPT_PX.phone : KEPT_PX.wide));
+  const usual = isPhone ? 0.36 * h : Math.min(Math.max(USUAL_PX, 0.26 * h), 0.3 * h);
+  return { px: Math.round(clamp(wished ?? usual, LEAST_PX, max)), min: LEAST_PX, max };
+}
+
+export function storedDockHeight(): number | null {
+  try {
+    const px = Number(localStorage.getItem(KEY));
+    return px > 0 ? px : null;
+  } catch {
+    // Storage may be forbidden, as in an embed. The height then lasts as long as the page.
+    return null;
+  }
+}
+
+/** Null gives the dock its usual height again. */
+export function resizeDock(store: UiStore, px: number | null): void {
+  store.setState({ dockPx: px });
+  try {
+    localStorage.setItem(KEY, String(px ?? ''));
+  } catch {
+    // As above.
+  }
+}

@@ -1,0 +1,35 @@
+import type { Timers } from '../../model/timers.ts';
+import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import type { Controller } from './controller.ts';
+import { clicksOf } from './original.ts';
+
+/** Builds the open run again with other settings or rules, and goes on from the same moment. All that was done to it stays. */
+export async function rerun(
+  controller: Controller,
+  change: Partial<Pick<ScenarioDoc, 'config' | 'rules'>>,
+): Promise<boolean> {
+  const state = controller.store.getState();
+  const { scenario, commands, cursor, selection, playing, versions, rate, opening } = state;
+  if (scenario === null) return false;
+  // A second change before the first has arrived is made on top of it.
+  const next = { ...(opening?.scenario ?? { ...scenario, commands }), ...change };
+  const at = opening?.to ?? Math.floor(cursor);
+  const loaded = await controller.load(next, { at, selection, clicks: clicksOf(state), play: playing });
+  if (loaded.ok) controller.store.setState({ versions, rate });
+  else controller.toast('problem', loaded.error);
+  return loaded.ok;
+}
+
+/** Runs the scenario again on other timers, up to the matching moment. Undo would bring back commands at the former pace, so it starts empty. */
+export async function switchTimers(controller: Controller, timers: Timers): Promise<void> {
+  const { momentWithTimers, withTimers } = await import('../../scenario/document/with-timers.ts');
+  const state = controller.store.getState();
+  const { scenario, commands, cursor, selection, playing, opening } = state;
+  const open = opening?.scenario ?? (scenario === null ? null : { ...scenario, commands });
+  if (open === null) return;
+  const next = withTimers(open, timers);
+  if (next === open) return;
+  const at = momentWithTimers(open, timers, opening?.to ?? Math.floor(cursor));
+  const loaded = await controller.load(next, { at, selection, clicks: clicksOf(state), play: playing });
+  if (!loaded.ok) controller.toast('problem', loaded.error);
+}

@@ -1,0 +1,70 @@
+import type { EntityRef } from '../../model/inspection.ts';
+import { isTool, TOOLS } from '../../scenario/link/viewpoint.ts';
+import type { ToolId, Viewpoint } from '../../scenario/link/viewpoint.ts';
+import type { Controller } from './controller.ts';
+import type { UiState } from './store.ts';
+
+/** The parts of the stage that an embed can show alone. */
+const PARTS = ['map', 'tide', 'latency'] as const;
+export type StagePart = (typeof PARTS)[number];
+/** What stands in the stage's place for materialized views and for an imported cluster. */
+const BOARDS = ['streams', 'stores', 'regions'] as const;
+
+/** What `show({ view })` and an embed's `view=` can name. `spacetime` is the published name of Messages. */
+export const VIEWS = [...PARTS, ...BOARDS, 'spacetime', ...TOOLS] as const;
+export type ViewId = (typeof VIEWS)[number];
+export type EmbedView = ViewId | 'story';
+
+export function toolOfView(view: EmbedView): ToolId | null {
+  if (view === 'spacetime') return 'messages';
+  return isTool(view) ? view : null;
+}
+
+export function partOfView(view: EmbedView | null): StagePart | null {
+  return PARTS.find((part) => part === view) ?? null;
+}
+
+/** The state with `tool` open; null closes the dock. The inspector opens beside the tool that was used last. */
+export function withTool(tool: ToolId | null): Partial<UiState> {
+  return tool === null || tool === 'inspector' ? { tool } : { tool, lastTool: tool };
+}
+
+export function showTool({ store }: Controller, tool: ToolId | null): void {
+  store.setState(withTool(tool));
+}
+
+export function toggleDock(controller: Controller): void {
+  const { tool, lastTool } = controller.store.getState();
+  showTool(controller, tool === null ? lastTool : null);
+}
+
+export function showView(controller: Controller, view: ViewId): void {
+  const tool = toolOfView(view);
+  if (tool === null) controller.store.setState({ showsPlainStage: partOfView(view) !== null });
+  else showTool(controller, tool);
+}
+
+/** The dock that a link asks for; null if it is closed. */
+export function toolOfLink({ look, tool, versus }: Viewpoint, lastTool: ToolId): ToolId | null {
+  if (tool !== undefined) return tool;
+  if (versus !== undefined) return 'variant';
+  return look === 'instruments' ? lastTool : null;
+}
+
+export function isToolOpen({ tool, lastTool }: Pick<UiState, 'tool' | 'lastTool'>, id: ToolId): boolean {
+  return tool !== null && lastTool === id;
+}
+
+/** The visitor examines the run: cells and the tide have their detail, and an action neither ends the script nor plays. */
+export function isExamining({ tool, embed }: Pick<UiState, 'tool' | 'embed'>): boolean {
+  return tool !== null || (embed !== null && embed !== 'story');
+}
+
+/** The Region or process whose lines and messages are shown; null for all. */
+export function narrowedTo({ focus, isFocused }: Pick<UiState, 'focus' | 'isFocused'>): EntityRef | null {
+  return isFocused && canNarrow(focus) ? focus : null;
+}
+
+export function canNarrow(ref: EntityRef | null): ref is EntityRef {
+  return /^(region|peer|store|process|capture):/.test(ref ?? '');
+}

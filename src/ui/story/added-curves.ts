@@ -1,0 +1,73 @@
+import type { LineId, SeriesWindow } from '../../model/series.ts';
+import type { SimTime } from '../../model/time.ts';
+import { US_PER_MS } from '../../model/time.ts';
+import type { Rect } from '../base/geometry.ts';
+import type { Stroke } from '../base/pen.ts';
+import type { PlotLayer, Sample } from '../chart/chart.ts';
+import type { AddedCurve } from '../chart/series-style.ts';
+import { curvesOnOffer } from '../chart/series-style.ts';
+import { measuredIn } from '../chart/series.ts';
+import type { Shape } from '../chart/shapes.ts';
+import { text } from '../chart/shapes.ts';
+import type { Picture } from '../stage/scene.ts';
+import { say } from '../strings/index.ts';
+
+/** The curves that were added to one plot. A variant is compared by its 99th percentile, so that is added too. */
+export function addedCurves({ state, colours }: Picture, plot: AddedCurve['plot']): AddedCurve[] {
+  const { series, seriesOn, variant } = state;
+  if (seriesOn.length === 0 && variant === null) return [];
+  const isOn = (id: LineId) => seriesOn.includes(id) || (variant !== null && id === 'write-p99');
+  return curvesOnOffer(series, colours).filter((curve) => curve.plot === plot && isOn(curve.id));
+}
+
+/** Those curves up to the playhead, and the variant's dashed. The lag plot has the variant's checkpoint lag. */
+export function addedLayers(
+  picture: Picture,
+  plot: AddedCurve['plot'],
+  from: SimTime,
+): Extract<PlotLayer, { is: 'line' }>[] {
+  const {
+    state: { series, variant },
+    colours,
+    now,
+  } = picture;
+  const lineOf = (of: SeriesWindow, id: LineId, stroke: Stroke) => ({
+    is: 'line' as const,
+    ...stroke,
+    bucketUs: of.bucketUs,
+    samples: measuredIn(of, id).flatMap(({ at, value }) =>
+      at > from - of.bucketUs && at <= now ? [{ at, value: value * US_PER_MS }] : [],
+    ),
+  });
+  const curves = addedCurves(picture, plot);
+  const own = series === null ? [] : curves.map(({ id, stroke }) => lineOf(series, id, stroke));
+  if (variant === null) return own;
+  const lag = plot === 'lag' ? [{ id: 'checkpoint-lag', stroke: { colour: colours.deep } } as const] : [];
+  return [
+    ...own,
+    ...[...curves, ...lag].map(({ id, stroke }) =>
+      lineOf(variant, id, { ...stroke, width: 2, dashes: [5, 4] }),
+    ),
+  ];
+}
+
+/** The scale of a plot must reach its added curves. */
+export function highestOf(layers: readonly { readonly samples: readonly Sample[] }[]): number {
+  return layers.reduce(
+    (top, { samples }) => samples.reduce((most, { value }) => Math.max(most, value), top),
+    0,
+  );
+}
+
+/** The names of the added curves in their colours, one below the other from `y`, as far as the plot has room. */
+export function addedKey(picture: Picture, plot: AddedCurve['plot'], box: Rect, y: number): Shape[] {
+  const { colours, state } = picture;
+  const names = addedCurves(picture, plot).map(({ name, stroke }) => ({ name, colour: stroke.colour }));
+  if (plot === 'latency' && state.variant !== null)
+    names.push({ name: say.latency.variant, colour: colours.ink2 });
+  return names.flatMap(({ name, colour }, i) =>
+    y + 13 * i > box.y + box.h - 24
+      ? []
+      : [text(name, box.x + 8, y + 13 * i, { colour, size: 11, weight: 600, halo: colours.panel })],
+  );
+}

@@ -1,0 +1,48 @@
+import type { Frame } from '../../model/frame.ts';
+import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import { isImported } from '../../scenario/document/imported.ts';
+import type { Parts } from '../stage/layout.ts';
+import type { UiState } from '../state/store.ts';
+import { partOfView } from '../state/tools.ts';
+import { hasPicture, speaksOfPd, subjectFor } from '../subjects/for-story.ts';
+
+/** Whether a scenario has a board in the stage's place, a subject's picture in the tide's, or neither. */
+export function ownViewOf(scenario: ScenarioDoc): 'board' | 'picture' | null {
+  if (isImported(scenario) || scenario.cluster.streaming !== undefined) return 'board';
+  return hasPicture(subjectFor(scenario)) ? 'picture' : null;
+}
+
+/** What the stage has to show of a run. Before there is a frame, the document alone decides. */
+export function stagePartsOf(
+  scenario: ScenarioDoc,
+  frame: Frame | null,
+  state: UiState,
+  isPhone: boolean,
+): Parts {
+  const commands = frame === null ? scenario.commands : state.commands;
+  // On a phone an open tool takes the chart's place.
+  const only = partOfView(state.embed) ?? (isPhone && state.tool !== null ? 'present' : null);
+  const hasSwitch = ownViewOf(scenario) === 'picture' && partOfView(state.embed) === null;
+  const hasSubject = hasSwitch && !state.showsPlainStage;
+  // These pictures draw the captures themselves.
+  const drawsCaptures = hasSubject && ['spans', 'sink', 'gate'].includes(subjectFor(scenario).is);
+  const hasChangefeed =
+    scenario.cluster.changefeeds.length > 0 || commands.some((command) => command.do === 'createChangefeed');
+  return {
+    // Over the whole run, so that the stage does not change its shape when a changefeed is created.
+    hasChangefeed: hasChangefeed || only === 'tide',
+    captures: drawsCaptures ? 0 : (frame?.captures ?? scenario.cluster.captures).length,
+    hasPd: speaksOfPd(scenario) || (frame !== null && isPdTroubled(frame)),
+    hasSubject,
+    hasSwitch,
+    openZone: state.openZone,
+    only,
+  };
+}
+
+function isPdTroubled({ processes, recovery }: Frame): boolean {
+  return (
+    recovery === null &&
+    processes.some(({ kind, cluster, health }) => kind === 'pd' && cluster === 'upstream' && health !== 'up')
+  );
+}

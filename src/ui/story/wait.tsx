@@ -1,0 +1,76 @@
+import { useEffect, useState } from 'react';
+import type { SimTime } from '../../model/time.ts';
+import { formatMoment } from '../../model/time.ts';
+import { usePage, useUi } from '../state/context.ts';
+import { tenths } from '../strings/format.ts';
+import { say, tellStory } from '../strings/index.ts';
+
+/** A shorter wait is over before it can be read. */
+const NOTICED_MS = 300;
+
+/** Why the page has no sentence: a run is being opened, or a seek or an edit takes long. */
+export interface Wait {
+  readonly kind: 'opening' | 'seeking';
+  readonly words: string;
+  /** The wanted moment; null where there is no progress to show. */
+  readonly to: SimTime | null;
+}
+
+export function useWait(): Wait | null {
+  const { opening, isStarting, seekTo, working } = useUi((state) => ({
+    opening: state.opening,
+    isStarting: state.phase === 'loading',
+    seekTo: state.journey?.to ?? null,
+    working: state.working,
+  }));
+  const isLong = useLasting(seekTo !== null);
+  if (opening !== null) {
+    const { scenario, to } = opening;
+    // A title is somebody's text, and must not end the mark that it stands in.
+    const title = tellStory(scenario.id, scenario.title).replaceAll(']', '］');
+    return to === 0
+      ? { kind: 'opening', words: say.waiting.starting(title), to: null }
+      : { kind: 'opening', words: say.waiting.opening(title, tenths(to)), to };
+  }
+  if (isStarting) return { kind: 'opening', words: say.app.loading, to: null };
+  if (isLong && seekTo !== null)
+    return { kind: 'seeking', words: say.waiting.seeking(tenths(seekTo)), to: seekTo };
+  return working ? { kind: 'seeking', words: say.app.working, to: null } : null;
+}
+
+function useLasting(holds: boolean): boolean {
+  const [hasLasted, setLasted] = useState(false);
+  useEffect(() => {
+    if (!holds) return undefined;
+    const timer = setTimeout(() => setLasted(true), NOTICED_MS);
+    return () => {
+      clearTimeout(timer);
+      setLasted(false);
+    };
+  }, [holds]);
+  return holds && hasLasted;
+}
+
+/** Stands in the place of the steps, so it covers nothing. */
+export function Progress({ wait: { kind, to } }: { wait: Wait }) {
+  const { controller } = usePage();
+  const at = useUi((state) => state.journey?.at ?? 0);
+  const words = say.waiting;
+  if (to === null)
+    return <div className="story-progress" data-working={kind === 'seeking' ? '' : undefined} />;
+  return (
+    <div className="story-progress">
+      <progress value={at / Math.max(1, to)} aria-label={words.progress(formatMoment(to))} />
+      <span>
+        <b>{tenths(at)}</b> {words.of(tenths(to))}
+      </span>
+      <button
+        type="button"
+        className="btn"
+        onClick={() => (kind === 'opening' ? void controller.playAgain() : controller.pause())}
+      >
+        {kind === 'opening' ? words.fromStart : words.stop}
+      </button>
+    </div>
+  );
+}

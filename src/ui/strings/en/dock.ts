@@ -1,0 +1,75 @@
+import { TIMERS_FACTOR } from '../../../model/timers.ts';
+import type { ToolId } from '../../../scenario/link/viewpoint.ts';
+
+/** The dock with its tools, the timers, and the wait for a moment. */
+export const dock = {
+  dock: {
+    title: 'Tools',
+    more: 'More',
+    tools: {
+      checks: 'Checks',
+      log: 'Log',
+      messages: 'Messages',
+      inspector: 'Inspector',
+      rules: 'Rules',
+      variant: 'Variant',
+      script: 'Script',
+      servers: 'Servers',
+      heat: 'Heatmap',
+      recovery: 'Recovery',
+      console: 'Console',
+    } satisfies Record<ToolId, string>,
+    open: 'Open the tools',
+    close: 'Close the tools',
+    height: 'Height of the tools',
+    heightHint: 'Drag, or use the arrow keys. A double click or Enter restores the usual height.',
+    resetHeight: 'Restore the height of the tools',
+    narrowed: 'What is listed',
+    run: 'Run',
+  },
+  timers: {
+    title: 'Timers',
+    names: { watchable: `${TIMERS_FACTOR}× fast`, real: 'Production' },
+    changes: (changes: number) => `and ${changes} ${changes === 1 ? 'change' : 'changes'}`,
+    label: (name: string) => `Timers: ${name}`,
+    about: 'What the timers are',
+    hints: {
+      watchable:
+        'Elections, leases and heartbeats run about ten times as fast as in production. Do not quote these durations.',
+      real: 'Runs it again on the timers that TiKV, PD and TiCDC have by default.',
+    },
+    race: 'This story stages a race, which may not happen on these timers.',
+    keepSpeed: 'Networks and disks keep their speed.',
+    stretched: 'On production timers the script is stretched tenfold.',
+    imported: 'An imported cluster keeps its own timers.',
+    thisRun: 'This run',
+    rows: {
+      election: 'Election timeout',
+      lease: 'Leader lease',
+      resolvedTs: 'Resolved ts is sent every',
+      session: 'A capture’s session',
+      storeDown: 'PD gives a store up after',
+    },
+    between: (least: string, most: string) => `${least} to ${most}`,
+    all: (settings: number) => `All ${settings} settings that differ from production`,
+  },
+  waiting: {
+    opening: (title: string, moment: string) => `Running [[|${title}]] up to ${moment}.`,
+    starting: (title: string) => `Starting [[|${title}]].`,
+    seeking: (moment: string) => `Running on to ${moment}.`,
+    of: (moment: string) => `of ${moment}`,
+    progress: (moment: string) => `On the way to ${moment}`,
+    fromStart: 'Watch from the start',
+    stop: 'Stop here',
+    tool: 'This tool fills when the run has reached its moment.',
+    twin: 'The other run is being computed …',
+  },
+  script: {
+    commands: 'Commands',
+    none: 'Nothing is done to this run yet. Each click on the stage adds a command.',
+    yours: 'yours',
+    edit: (words: string) => `Edit: ${words}`,
+    remove: (words: string) => `Remove: ${words}`,
+    switchTo: 'Switch',
+  },
+} as const;

@@ -1,0 +1,84 @@
+import type { SimTime } from '../../model/time.ts';
+import { US_PER_S } from '../../model/time.ts';
+import type { Rect } from '../base/geometry.ts';
+import { clamp, rect } from '../base/geometry.ts';
+import type { Flag } from '../state/timeline-flags.ts';
+
+export const STRIP_H = 43;
+/** The baseline of the flags' labels. */
+export const LABEL_Y = 13;
+/** Room for the word "Run". */
+const NAME_W = 34;
+const EDGE = 7;
+/** Room for the time at the strip's end. */
+const END_W = 44;
+const ENDS_US = [2, 5, 10, 15, 20, 30, 45, 60, 100, 150, 200, 300, 450, 600, 900, 1_200, 1_800, 3_600].map(
+  (seconds) => seconds * US_PER_S,
+);
+
+/** The line itself: all that is needed to place a moment. */
+export interface StripAxis {
+  readonly track: Rect;
+  /** The moment at the right end. */
+  readonly horizonUs: SimTime;
+}
+
+export interface StripFlag {
+  readonly flag: Flag;
+  readonly x: number;
+  /** The left edge of its label; null where the whole label does not fit. */
+  readonly labelX: number | null;
+}
+
+export function stripAxis(width: number, horizonUs: SimTime): StripAxis {
+  return { track: rect(NAME_W, 27, Math.max(20, width - NAME_W - EDGE), 6), horizonUs };
+}
+
+/** The strip ends a little after the last command or the newest moment. It grows in steps, so that it stands still most of the time. */
+export function horizonOf(run: {
+  readonly untilUs: SimTime;
+  readonly newest: SimTime;
+  readonly commands: readonly { readonly at: SimTime }[];
+}): SimTime {
+  const wanted = 1.2 * Math.max(run.newest, run.commands.at(-1)?.at ?? 0, 4 * US_PER_S);
+  return Math.min(run.untilUs, ENDS_US.find((end) => wanted <= end) ?? run.untilUs);
+}
+
+/** Where a moment stands; at the nearer end when it is beyond both. */
+export function placeOf({ track, horizonUs }: StripAxis, at: SimTime): number {
+  return track.x + clamp(at / Math.max(1, horizonUs), 0, 1) * track.w;
+}
+
+export function momentAt({ track, horizonUs }: StripAxis, x: number): SimTime {
+  return Math.round(clamp((x - track.x) / track.w, 0, 1) * horizonUs);
+}
+
+/** A label stands right of its flag, or else left of it. It never covers another flag, another label or the time at the end. */
+export function layoutStripFlags(
+  axis: StripAxis,
+  flags: readonly Flag[],
+  measure: (words: string) => number,
+): readonly StripFlag[] {
+  const { track } = axis;
+  const placed = flags.map((flag) => ({ flag, x: placeOf(axis, flag.at), labelX: null as number | null }));
+  const taken = placed.map(({ x }) => ({ left: x - 2, right: x + 7 }));
+  const isFree = (left: number, right: number) =>
+    left >= 0 &&
+    right <= track.x + track.w - END_W &&
+    taken.every((other) => right <= other.left || left >= other.right);
+  // Later ones first: what was just done must be readable.
+  for (const each of placed.toReversed().sort((a, b) => rankOf(b.flag) - rankOf(a.flag))) {
+    const w = measure(each.flag.words);
+    const left = [each.x + 10, each.x - 4 - w].find((x) => isFree(x, x + w));
+    if (left === undefined) continue;
+    each.labelX = left;
+    taken.push({ left: left - 6, right: left + w + 6 });
+  }
+  return placed;
+}
+
+/** A violation gets its label first, and a command that is still to come last. */
+function rankOf({ kind, pending }: Flag): number {
+  if (kind === 'violation') return 1;
+  return pending ? -1 : 0;
+}

@@ -1,0 +1,82 @@
+import type { SimTime } from '../../model/time.ts';
+import type { Brush } from '../base/canvas.ts';
+import { roundRect, setFont, strokeRound } from '../base/canvas.ts';
+import { rect } from '../base/geometry.ts';
+import { markColour } from '../base/mark-colour.ts';
+import type { TimeWindow } from '../state/chart-window.ts';
+import { seconds } from '../strings/format.ts';
+import { say } from '../strings/index.ts';
+import type { Palette } from '../theme/palette.ts';
+import { LABEL_Y, placeOf } from './layout-strip.ts';
+import type { StripAxis, StripFlag } from './layout-strip.ts';
+
+/** How far a run is, as the strip shows it. */
+export interface StripTimes {
+  readonly newest: SimTime;
+  readonly cursor: SimTime;
+  /** What the chart shows; null while the run is on its way to the cursor. */
+  readonly window: TimeWindow | null;
+}
+
+/** The track with its computed and its passed part, a frame around what the chart shows, and the playhead. */
+export function paintTrack(
+  ctx: Brush,
+  axis: StripAxis,
+  { newest, cursor, window }: StripTimes,
+  colours: Palette,
+): void {
+  const { track } = axis;
+  const fill = (to: number, colour: string) => {
+    ctx.fillStyle = colour;
+    roundRect(ctx, { ...track, w: Math.max(0, to - track.x) }, 3);
+    ctx.fill();
+  };
+  fill(track.x + track.w, colours.hairline);
+  fill(placeOf(axis, newest), colours.shallow);
+  if (window !== null) {
+    fill(placeOf(axis, cursor), colours.water);
+    const from = placeOf(axis, window.from);
+    ctx.strokeStyle = colours.ink3;
+    ctx.globalAlpha = 0.55;
+    strokeRound(ctx, rect(from - 2, track.y - 4, placeOf(axis, window.to) - from + 4, track.h + 8), 5);
+    ctx.globalAlpha = 1;
+  }
+  ctx.beginPath();
+  ctx.arc(placeOf(axis, cursor), track.y + track.h / 2, 6, 0, 2 * Math.PI);
+  ctx.fillStyle = window === null ? colours.panel : colours.ink;
+  ctx.strokeStyle = window === null ? colours.ink : colours.panel;
+  ctx.lineWidth = 1.5;
+  ctx.fill();
+  ctx.stroke();
+}
+
+/** A flag for each command, hollow while it is still to come, and for what happened by itself. */
+export function paintFlags(ctx: Brush, axis: StripAxis, flags: readonly StripFlag[], colours: Palette): void {
+  const { track, horizonUs } = axis;
+  ctx.textBaseline = 'middle';
+  ctx.fillStyle = colours.ink3;
+  setFont(ctx, `400 11px ${colours.mono}`);
+  ctx.textAlign = 'right';
+  if (flags.every(({ x }) => x < track.x + track.w - 44))
+    ctx.fillText(seconds(horizonUs), track.x + track.w, LABEL_Y);
+  ctx.textAlign = 'left';
+  setFont(ctx, `500 11px ${colours.sans}`);
+  ctx.fillStyle = colours.ink2;
+  ctx.fillText(say.dock.run, 0, track.y + track.h / 2);
+  ctx.lineWidth = 1.2;
+  for (const { flag, x, labelX } of flags) {
+    const colour =
+      flag.command === null || flag.kind === 'refused' ? markColour(flag.kind, colours) : colours.accent;
+    ctx.strokeStyle = colour;
+    ctx.fillStyle = colour;
+    ctx.beginPath();
+    ctx.moveTo(x, track.y + track.h);
+    ctx.lineTo(x, LABEL_Y - 5);
+    ctx.lineTo(x + 7, LABEL_Y - 1);
+    ctx.lineTo(x, LABEL_Y + 3);
+    if (!flag.pending) ctx.fill();
+    ctx.stroke();
+    ctx.fillStyle = flag.kind === 'violation' ? colours.bad : colours.ink2;
+    if (labelX !== null) ctx.fillText(flag.words, labelX, LABEL_Y);
+  }
+}

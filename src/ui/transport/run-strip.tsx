@@ -1,0 +1,180 @@
+import { useCallback, useMemo, useRef, useState } from 'react';
+import { withStageNames } from '../../model/log.ts';
+import type { MarkRow } from '../../model/series.ts';
+import { formatMoment } from '../../model/time.ts';
+import type { SimTime } from '../../model/time.ts';
+import { pastShownUs, windowOf } from '../state/chart-window.ts';
+import { flagsOf } from '../state/timeline-flags.ts';
+import { usePage, useUi } from '../state/context.ts';
+import { stepWords } from '../state/command-words.ts';
+import type { UiState } from '../state/store.ts';
+import { say } from '../strings/index.ts';
+import type { Paint } from '../widgets/layer.tsx';
+import { Layer, useSize } from '../widgets/layer.tsx';
+import { useListeners } from '../widgets/listeners.ts';
+import { measureLabel } from '../widgets/measure.ts';
+import { FlagButton } from './flag-button.tsx';
+import { horizonOf, layoutStripFlags, momentAt, STRIP_H, stripAxis } from './layout-strip.ts';
+import type { StripAxis } from './layout-strip.ts';
+import type { StripTimes } from './paint-strip.ts';
+import { paintFlags, paintTrack } from './paint-strip.ts';
+
+const NO_MARKS: readonly MarkRow[] = [];
+
+/** While a run is opened, the strip has its script and the way to its moment. */
+function runOf(state: UiState) {
+  const { opening, journey, untilUs, newest, commands, marks } = state;
+  if (opening === null) return { untilUs, newest, commands, marks };
+  return {
+    untilUs: opening.scenario.untilUs,
+    newest: Math.max(opening.to, journey?.to ?? 0),
+    commands: opening.scenario.commands,
+    marks: NO_MARKS,
+  };
+}
+
+function timesOf(state: UiState): StripTimes {
+  const { opening, journey, newest, cursor, heldWindow } = state;
+  if (opening !== null) return { newest: journey?.at ?? 0, cursor: opening.to, window: null };
+  if (journey !== null) return { newest: Math.max(newest, journey.at), cursor: journey.to, window: null };
+  return { newest, cursor, window: heldWindow ?? windowOf(pastShownUs(state, cursor), cursor) };
+}
+
+const moving = (state: UiState) => [
+  state.cursor,
+  state.newest,
+  state.journey,
+  state.opening,
+  state.showsWholeRun,
+];
+const still = () => [];
+
+/** The whole run as one line: the playhead, a frame around what the chart shows, and a flag to drag for each command. */
+export function RunStrip() {
+  const pane = useRef<HTMLDivElement>(null);
+  /** The command whose flag is the one stop of the Tab key. */
+  const [stop, setStop] = useState(0);
+  /** A drag to the end computes more of the run. The strip must not grow under the pointer meanwhile. */
+  const [heldUs, hold] = useState<SimTime | null>(null);
+  const { grownUs, marks, commands, draft, isReady } = useUi((state) => {
+    const run = runOf(state);
+    return {
+      grownUs: horizonOf(run),
+      marks: run.marks,
+      commands: run.commands,
+      draft: state.draft,
+      isReady: state.opening === null && state.shown !== null,
+    };
+  });
+  const { w } = useSize(pane);
+  const horizonUs = heldUs ?? grownUs;
+  const axis = useMemo(() => stripAxis(w, horizonUs), [w, horizonUs]);
+  const flags = useMemo(() => {
+    const all = flagsOf({
+      marks,
+      commands,
+      draft,
+      wordsOf: (command) => stepWords(command, commands),
+      refusedWords: say.timeline.refused,
+    });
+    return layoutStripFlags(
+      axis,
+      all.map((flag) => ({ ...flag, words: withStageNames(flag.words) })),
+      measureLabel,
+    );
+  }, [axis, marks, commands, draft]);
+  const paintStill = useCallback<Paint>(
+    (ctx, _, colours) => paintFlags(ctx, axis, flags, colours),
+    [axis, flags],
+  );
+  const paintMoving = useCallback<Paint>(
+    (ctx, state, colours) => paintTrack(ctx, axis, timesOf(state), colours),
+    [axis],
+  );
+  const momentUnder = (clientX: number) =>
+    momentAt(axis, clientX - (pane.current?.getBoundingClientRect().left ?? 0));
+  const size = { w: horizonUs === 0 ? 0 : w, h: STRIP_H };
+
+  return (
+    <div ref={pane} className="run-strip relative min-w-0" style={{ height: STRIP_H }} data-view="timeline">
+      <Layer size={size} paint={paintStill} depends={still} className="absolute inset-0" />
+      <Layer size={size} paint={paintMoving} depends={moving} className="absolute inset-0" />
+      {isReady && <Slider layout={axis} onHold={hold} />}
+      {isReady &&
+        flags.map(({ flag, x }, index) => (
+          <FlagButton
+            key={flag.command === null ? `${flag.at}/${index}` : `command ${flag.command}`}
+            flag={flag}
+            x={x}
+            width={14}
+            isStop={flag.command === Math.min(stop, commands.length - 1)}
+            onFocus={setStop}
+            horizonUs={horizonUs}
+            moment={momentUnder}
+          />
+        ))}
+    </div>
+  );
+}
+
+/** The playhead as a range input. The run pauses while it is held. */
+function Slider({ layout, onHold }: { layout: StripAxis; onHold: (horizonUs: SimTime | null) => void }) {
+  const { store, controller } = usePage();
+  const { at, newest } = useUi((state) => ({
+    at: state.journey?.to ?? state.shownAt,
+    newest: state.shownNewest,
+  }));
+  const input = useRef<HTMLInputElement>(null);
+  const wasPlaying = useRef(false);
+  useListeners(input, {
+    pointercancel: () => onHold(null),
+    pointerdown: () => {
+      onHold(layout.horizonUs);
+      wasPlaying.current = store.getState().playing;
+      controller.pause();
+    },
+    pointerup: () => {
+      onHold(null);
+      if (wasPlaying.current) controller.play();
+      wasPlaying.current = false;
+    },
+    keydown: (event) => {
+      const share = layout.horizonUs / (event.shiftKey ? 10 : 100);
+      const actions: Readonly<Record<string, () => unknown>> = {
+        ArrowLeft: () => controller.seekBy(-share),
+        ArrowDown: () => controller.seekBy(-share),
+        ArrowRight: () => controller.seekBy(share),
+        ArrowUp: () => controller.seekBy(share),
+        PageDown: () => controller.seekBy(-layout.horizonUs / 10),
+        PageUp: () => controller.seekBy(layout.horizonUs / 10),
+        Home: () => controller.seek(0),
+        End: () => controller.seek(store.getState().newest),
+      };
+      const run = actions[event.key];
+      if (run === undefined || event.ctrlKey || event.metaKey) return;
+      event.preventDefault();
+      event.stopPropagation();
+      void run();
+    },
+  });
+  return (
+    <input
+      ref={input}
+      type="range"
+      min={0}
+      max={Math.max(1, Math.round(layout.horizonUs / 1_000))}
+      step={1}
+      value={Math.round(at / 1_000)}
+      aria-label={say.timeline.label}
+      aria-valuetext={`${formatMoment(at)}, ${say.timeline.computed(formatMoment(newest))}`}
+      onChange={(event) => void controller.seek(Number(event.target.value) * 1_000)}
+      className="scrubber absolute"
+      style={{
+        left: layout.track.x,
+        width: layout.track.w,
+        top: STRIP_H - 24,
+        height: 24,
+      }}
+    />
+  );
+}

@@ -1,0 +1,69 @@
+import { ChevronDown, ChevronLeft } from 'lucide-react';
+import { Suspense, useState } from 'react';
+import { usePage, useUi } from '../state/context.ts';
+import { say } from '../strings/index.ts';
+import { late } from '../widgets/late.ts';
+import { RunUntil } from './run-until.tsx';
+
+const StepList = late(async () => (await import('./step-list.tsx')).StepList);
+
+/** What an open dock adds to the transport. */
+export function StepButtons() {
+  const { controller } = usePage();
+  const disabled = useUi(({ shown, opening }) => shown === null || opening !== null);
+  const words = say.timeline;
+  return (
+    <span className="story-stepping">
+      <button
+        type="button"
+        className="btn"
+        title={`${words.stepBack} (,)`}
+        disabled={disabled}
+        onClick={() => void controller.stepBack()}
+      >
+        <ChevronLeft size={13} aria-hidden="true" />
+        {words.back}
+      </button>
+      <span className="story-joined">
+        <button
+          type="button"
+          className="btn"
+          title={`${words.stepEvent} (.)`}
+          disabled={disabled}
+          onClick={() => void controller.step('event')}
+        >
+          {words.nextEvent}
+        </button>
+        <StepMenu disabled={disabled} />
+      </span>
+      <RunUntil disabled={disabled} />
+    </span>
+  );
+}
+
+/** The steps that are longer or choosier than one event. */
+function StepMenu({ disabled }: { disabled: boolean }) {
+  const [opened, setOpened] = useState<{ byKeyboard: boolean } | null>(null);
+  return (
+    <span className="relative inline-flex">
+      <button
+        type="button"
+        className="btn"
+        aria-label={say.timeline.steps}
+        aria-haspopup="menu"
+        aria-expanded={opened !== null}
+        title={say.timeline.steps}
+        disabled={disabled}
+        // A click without a pointer is a key.
+        onClick={(event) => setOpened({ byKeyboard: event.detail === 0 })}
+      >
+        <ChevronDown size={13} />
+      </button>
+      {opened !== null && (
+        <Suspense fallback={null}>
+          <StepList {...opened} onClose={() => setOpened(null)} />
+        </Suspense>
+      )}
+    </span>
+  );
+}

@@ -1,0 +1,33 @@
+import { usePage, useUi } from '../state/context.ts';
+import { rerun } from '../state/rerun.ts';
+import { say } from '../strings/index.ts';
+import { Switch } from './switch.tsx';
+
+const GENERATIONS = ['batch-tso', 'hlc'] as const;
+
+/** Timestamps from PD, or hybrid logical clocks. The run is built anew with the other design, and goes on from the same moment. */
+export function ClockSwitch() {
+  const { controller } = usePage();
+  const config = useUi(({ opening, scenario }) => (opening?.scenario ?? scenario)?.config);
+  const words = say.story.clocks;
+  if (config === undefined) return null;
+  const choose = async (generation: (typeof GENERATIONS)[number]) => {
+    if (await rerun(controller, { config: { ...config, causalTs: { ...config.causalTs, generation } } }))
+      controller.toast('info', words.differs[generation]);
+  };
+  return (
+    <span className="stage-clocks">
+      <Switch
+        label={words.title}
+        chosen={config.causalTs.generation}
+        onChoose={(id) => void choose(id)}
+        choices={GENERATIONS.map((id) => ({
+          id,
+          words: words.short[id],
+          name: words.names[id],
+          hint: words.differs[id],
+        }))}
+      />
+    </span>
+  );
+}

@@ -1,0 +1,89 @@
+import type { Fitted } from '../base/fitting.ts';
+import { toggleFullScreen } from '../base/full-screen.ts';
+import { usePage, useUi } from '../state/context.ts';
+import { fingerprint } from '../strings/format.ts';
+import { LANGUAGES, say } from '../strings/index.ts';
+import { THEME_CHOICES } from '../theme/theme.ts';
+import type { CardPlace } from './card-button.tsx';
+import { ClockSwitch } from './clock-switch.tsx';
+import { FloatingCard } from './floating-card.tsx';
+import type { HeaderControl } from './header-bar.tsx';
+import { Switch } from './switch.tsx';
+
+/** What has no room in the header, and the page's own settings. */
+export function HeaderMenu({
+  controls,
+  hasRun,
+  ...place
+}: CardPlace & { controls: readonly HeaderControl[]; hasRun: boolean }) {
+  const page = usePage();
+  const { store } = page;
+  const { choice, language, hex } = useUi((state) => ({
+    choice: state.themeChoice,
+    language: state.language,
+    hex: state.shown?.fingerprint ?? '',
+  }));
+  const words = say.header;
+  const rows: readonly Omit<HeaderControl, keyof Fitted>[] = [
+    { id: 'stories', words: words.stories, hint: 'G', run: () => store.setState({ dialog: 'stories' }) },
+    ...controls,
+    { id: 'full', words: say.story.fullScreen, hint: 'F', run: () => void toggleFullScreen() },
+    { id: 'help', words: words.help, hint: '?', run: () => store.setState({ dialog: 'help' }) },
+    {
+      id: 'glossary',
+      words: say.glossary.title,
+      hint: 'H',
+      run: () => store.setState({ dialog: 'glossary' }),
+    },
+  ];
+  return (
+    <FloatingCard {...place} label={words.menu} side="bottom" align="end" className="header-menu">
+      {rows.map(({ id, words: name, hint, isDisabled, run }) => (
+        <button
+          key={id}
+          type="button"
+          disabled={isDisabled}
+          onClick={() => {
+            place.onClose();
+            run();
+          }}
+        >
+          {name}
+          <small aria-hidden="true">{hint}</small>
+        </button>
+      ))}
+      {hasRun && (
+        <div>
+          {say.story.clocks.title}
+          <ClockSwitch />
+        </div>
+      )}
+      <div>
+        {words.colours}
+        <Switch
+          label={words.colours}
+          chosen={choice}
+          onChoose={page.setTheme}
+          choices={THEME_CHOICES.map((id) => ({ id, words: words.themeNames[id] }))}
+        />
+      </div>
+      <div>
+        {words.language}
+        <Switch
+          label={words.language}
+          chosen={language}
+          onChoose={(id) => void page.setLanguage(id)}
+          choices={LANGUAGES.map(({ id, name }) => ({ id, words: name }))}
+        />
+      </div>
+      {hasRun && hex !== '' && (
+        <div title={words.fingerprint}>
+          {words.stamp}
+          <small className="num select-all" data-fingerprint={hex}>
+            {fingerprint(hex)}
+          </small>
+        </div>
+      )}
+    </FloatingCard>
+  );
+}

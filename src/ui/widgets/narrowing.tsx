@@ -1,0 +1,36 @@
+import type { Frame } from '../../model/frame.ts';
+import type { EntityRef } from '../../model/inspection.ts';
+import { processOf, regionOf } from '../base/refs.ts';
+import { serverName } from '../base/server-name.ts';
+import { usePage, useUi } from '../state/context.ts';
+import { canNarrow } from '../state/tools.ts';
+import { say } from '../strings/index.ts';
+import { Switch } from './switch.tsx';
+
+/** A Region or a process by its name on the stage. */
+function focusName(ref: EntityRef, frame: Frame | null): string {
+  const region = regionOf(ref);
+  return region === null ? serverName(processOf(ref, frame) ?? ref) : `Region ${region}`;
+}
+
+/** Log and Messages list what concerns the selection. These chips say so, and undo it. */
+export function Narrowing({ all }: { all: string }) {
+  const { store } = usePage();
+  const { name, isFocused } = useUi((state) => ({
+    name: canNarrow(state.focus) ? focusName(state.focus, state.shown) : null,
+    isFocused: state.isFocused,
+  }));
+  if (name === null) return null;
+  return (
+    <Switch
+      className="chips"
+      label={say.dock.narrowed}
+      chosen={isFocused ? 'own' : 'all'}
+      onChoose={(id) => store.setState({ isFocused: id === 'own' })}
+      choices={[
+        { id: 'own', words: name },
+        { id: 'all', words: all },
+      ]}
+    />
+  );
+}

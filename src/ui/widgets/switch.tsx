@@ -1,0 +1,41 @@
+import type { ReactNode } from 'react';
+
+export interface Choice<T> {
+  readonly id: T;
+  readonly words: ReactNode;
+  /** What a screen reader says, where the words are short for it. */
+  readonly name?: string;
+  readonly hint?: string;
+}
+
+/** A row of buttons, one of which is chosen. `chips` is the look of a filter. */
+export function Switch<T extends string>({
+  label,
+  choices,
+  chosen,
+  onChoose,
+  className = 'switch',
+}: {
+  label: string;
+  choices: readonly Choice<T>[];
+  chosen: T | null;
+  onChoose: (id: T) => void;
+  className?: 'switch' | 'chips';
+}) {
+  return (
+    <fieldset className={className} aria-label={label}>
+      {choices.map(({ id, words, name, hint }) => (
+        <button
+          key={id}
+          type="button"
+          aria-label={name}
+          title={hint}
+          aria-pressed={id === chosen}
+          onClick={() => id === chosen || onChoose(id)}
+        >
+          {words}
+        </button>
+      ))}
+    </fieldset>
+  );
+}

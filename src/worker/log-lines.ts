@@ -1,0 +1,111 @@
+import type { TraceFilter, TraceWindow } from '../engine/api.ts';
+import { TURNING_POINTS } from '../engine/history/kept-kinds.ts';
+import type { LogLine, LogWindow } from '../model/log.ts';
+import type { TraceEvent, TraceKind, TraceRecord } from '../model/trace.ts';
+
+/** Besides the turning points: what went wrong, and what was decided. Single writes, entries and timestamps are routine. */
+const NOTABLE: readonly TraceKind[] = [
+  'command.refused',
+  'net.dropped',
+  'net.connection-lost',
+  'client.retried',
+  'client.failed',
+  'client.unknown',
+  'client.scan-failed',
+  'raw.refused',
+  'txn.unknown',
+  'workload.finished',
+  'raft.snapshot-sent',
+  'raft.snapshot-applied',
+  'raft.transfer-started',
+  'raft.forced',
+  'region.destroyed',
+  'region.merge-prepared',
+  'region.merge-rolled-back',
+  'pd.stepped-down',
+  'pd.operator-created',
+  'pd.operator-finished',
+  'pd.operator-cancelled',
+  'pd.unsafe-recovery',
+  'ts.flush-failed',
+  'etcd.lease-expired',
+  'capture.registered',
+  'capture.session-lost',
+  'capture.gone',
+  'span.state-changed',
+  'cdc.error',
+  'changefeed.state-changed',
+  'puller.lock-resolved',
+  'ddl.submitted',
+  'ddl.applied',
+  'recovery.began',
+  'recovery.phase',
+  'recovery.refused',
+  'recovery.failed',
+  'recovery.ended',
+  'backup.began',
+  'backup.ended',
+  'backup.restored',
+  'stream.created',
+  'stream.dropped',
+  'stream.restarting',
+  'stream.running',
+  'stream.log-lost',
+];
+/** Records that are folded for one answer. */
+const FOLDED_MAX = 2_000;
+
+type Search = (filter: TraceFilter) => TraceWindow;
+
+export function everyLine(search: Search, filter: TraceFilter): LogWindow {
+  const { records, matched, oldestKept } = search(filter);
+  return { lines: records.map((record) => ({ record, count: 1 })), matched, isPartial: oldestKept > 0 };
+}
+
+/** The turning points of the whole run and the recent trouble, with repeats folded. A chosen family of events is folded whole. */
+export function linesThatMatter(search: Search, filter: TraceFilter): LogWindow {
+  const { kinds: chosen, text } = filter;
+  const find = (kinds: readonly TraceKind[] | null) =>
+    search({ ...filter, kinds, limit: FOLDED_MAX }).records;
+  // Whoever searches wants to find, whether it is routine or not.
+  const recent = find(chosen !== null || text !== '' ? chosen : NOTABLE);
+  const turns = find(TURNING_POINTS.filter((kind) => chosen?.includes(kind) ?? true));
+  const byOrdinal = new Map([...turns, ...recent].map((record) => [record.n, record]));
+  const records = [...byOrdinal.values()].sort((a, b) => a.n - b.n);
+  const { matched, oldestKept } = search({ ...filter, limit: 1 });
+  return { lines: folded(records).slice(-filter.limit), matched, isPartial: oldestKept > 0 };
+}
+
+/** A repeat is counted at its first line. After a command the count begins again, so that its consequences stand below it. */
+export function folded(records: readonly TraceRecord[]): LogLine[] {
+  const lines: { record: TraceRecord; count: number }[] = [];
+  const open = new Map<string, (typeof lines)[number]>();
+  for (const record of records) {
+    if (record.event.kind === 'command.applied') open.clear();
+    const key = `${record.event.kind} ${subjectOf(record.event)}`;
+    const line = open.get(key) ?? { record, count: 0 };
+    if (line.count++ === 0) lines.push(line);
+    open.set(key, line);
+  }
+  return lines;
+}
+
+/** What two events of one kind share if one repeats the other. */
+function subjectOf(event: TraceEvent): string {
+  switch (event.kind) {
+    case 'net.dropped':
+    case 'net.connection-lost':
+      return event.to;
+    case 'client.retried':
+    case 'client.failed':
+      return JSON.stringify(event.error);
+    case 'raw.refused':
+    case 'cdc.error':
+      return `${event.store} ${event.region}`;
+    case 'client.unknown':
+    case 'txn.unknown':
+      return '';
+    default:
+      return JSON.stringify(event);
+  }
+}
