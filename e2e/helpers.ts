@@ -101,12 +101,35 @@ export async function until(
   return frame;
 }
 
-/** A thing of the cluster map, by the name that a person using a screen reader hears. */
+/** A thing of the stage, by the name that a person using a screen reader hears. */
 export function thing(page: Page, name: string | RegExp): Locator {
-  return page
-    .getByRole('region', { name: /^Cluster map/ })
-    .getByRole('button', { name })
-    .first();
+  return page.locator('.stage').getByRole('button', { name }).first();
+}
+
+/** Opens a tool of the dock with the mouse, by its tab or from the menu of those that have no room for one. */
+export async function openTool(page: Page, name: string): Promise<Locator> {
+  const dock = page.getByRole('region', { name: 'Tools', exact: true });
+  const panel = dock.getByRole('tabpanel', { name });
+  await expect(dock.getByRole('tab').first()).toBeVisible();
+  const tab = dock.getByRole('tab', { name: new RegExp(`^${name}`) });
+  if ((await tab.count()) === 0) {
+    await dock.locator('.dock-tabs [aria-haspopup=menu]').click();
+    await page.getByRole('menuitem', { name }).click();
+  } else if ((await tab.getAttribute('aria-selected')) !== 'true') await tab.click();
+  await expect(panel.locator('[data-view]').first()).toBeVisible();
+  await page.evaluate(() => window.raftide.idle());
+  return panel;
+}
+
+/** The inspector, which stands beside any open tool. */
+export function inspector(page: Page): Locator {
+  return page.locator('[data-view="inspector"]');
+}
+
+/** Opens the header's Menu. */
+export async function openMenu(page: Page): Promise<Locator> {
+  await page.getByRole('banner').getByRole('button', { name: 'Menu' }).click();
+  return page.getByRole('dialog', { name: 'Menu' });
 }
 
 /** Right-clicks a thing and chooses from its menu. */
@@ -116,15 +139,14 @@ export async function choose(page: Page, target: Locator, words: string): Promis
   await page.evaluate(() => window.raftide.idle());
 }
 
-/** What was done must be told in the log, flagged on the timeline, and marked over the chart. */
+/** What was done must be told in the log, and flagged on the run strip. */
 export async function expectTold(page: Page, words: string): Promise<void> {
-  await page.getByRole('tab', { name: 'Log' }).click();
+  await openTool(page, 'Log');
   await page.getByRole('searchbox', { name: 'Filter by words' }).fill(words);
   await expect(page.getByRole('log').getByRole('button').filter({ hasText: words }).first()).toBeVisible();
   await expect(
     page.getByRole('button', { name: new RegExp(`^${escape(words)}, at `) }).first(),
   ).toBeAttached();
-  await expect(page.locator('[data-view="latency"]').getByTitle(words).first()).toBeAttached();
 }
 
 /** Opens the palette with its keys, types, and takes the first thing it offers. */

@@ -53,9 +53,9 @@ export function latencyPlot(picture: Picture, axis: TimeAxis, ease: Ease): Plot 
     hasPanel: true,
     layers: [...markLayers(picture, axis), ...writeLayers(picture, medianUs), ...added],
     notes: [
-      ...titleNotes(picture),
-      ...addedKey(picture, 'latency', layout.latency, layout.latency.y + 28),
-      ...twinKey(picture),
+      ...keyNotes(picture),
+      ...addedKey(picture, 'latency', layout.latency, layout.latency.y + (layout.isStacked ? 43 : 28)),
+
       ...figures(picture, axis, values, medianUs),
     ],
   };
