@@ -34,3 +34,8 @@ export function stuckAfterUs(scenario: ScenarioDoc): number {
   const cachedUs = causalTs.generation === 'hlc' ? 0 : causalTs.allocAheadUs;
   return cachedUs + 2 * cdc.minTsIntervalUs + 2 * waitsUsOf(scenario);
 }
+
+/** The same for a span, whose capture keeps a safe distance below what its Regions have resolved. */
+export function spanWaitsAfterUs(scenario: ScenarioDoc): number {
+  return stuckAfterUs(scenario) + scenario.config.ticdc.safeIntervalUs;
+}

@@ -50,12 +50,18 @@ const diagram = (messages: readonly SpaceTimeMessage[]): SpaceTime => ({
   notes: [],
   cut: false,
 });
-const layout = (messages: readonly SpaceTimeMessage[], axis: 'time' | 'order', hidden: string[] = []) =>
+const layout = (
+  messages: readonly SpaceTimeMessage[],
+  axis: 'time' | 'order',
+  hidden: string[] = [],
+  region: number | null = null,
+) =>
   layoutSpaceTime({
     diagram: diagram(messages),
     processes: PROCESSES,
-    hidden,
-    familiesOff: [],
+    filter: { region, process: null, hidden, familiesOff: [] },
+    replicas: region === null ? [] : [{ process: 'store-1', role: 'leader', term: 7 }],
+    cursor: 800,
     axis,
     width: 900,
     height: 300,
@@ -83,6 +89,15 @@ describe('layoutSpaceTime', () => {
 
   it('draws no message to or from a hidden process', () => {
     expect(layout([message(1, 10, 20)], 'time', ['store-1']).arrows).toEqual([]);
+  });
+
+  it('keeps the messages of the selected Region, the lines that they touch, and its leader as a bar', () => {
+    const drawn = layout([message(1, 10, 20), { ...message(2, 30, 40), region: 2 }], 'time', [], 2);
+    expect(drawn.arrows.map((arrow) => arrow.message.seq)).toEqual([2]);
+    expect(drawn.lanes.map((lane) => lane.row.id)).toEqual(['client-1', 'store-1']);
+    expect(drawn.bars).toMatchObject([
+      { role: { name: 'leader', term: 7 }, left: drawn.x(0), right: drawn.x(800) },
+    ]);
   });
 
   it('finds the message under the pointer and none far from all', () => {

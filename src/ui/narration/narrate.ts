@@ -64,14 +64,14 @@ export function narrate(state: Narrated, frame: Frame | null, now: SimTime): Nar
   if (isImported(scenario)) return { ...QUIET, ...ofImported(state, scenario, frame, now) };
   if (episode !== null) {
     const told = tellEpisode(episode, experiment, { frame, now, marks });
-    const isOver = !episode.isMine && state.commands.every(({ at }) => at <= episode.lastAt);
+
     const isWell =
       troubleOf(frame.outcome) === null &&
       lastingTrouble(frame) === null &&
       frame.stores.every(({ health }) => health === 'up');
     if (
       stagingOf(scenario.id).isToldFromTrace &&
-      isOver &&
+      !episode.isMine &&
       isWell &&
       marks.every(({ kind }) => kind !== 'violation')
     )

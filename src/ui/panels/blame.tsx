@@ -2,7 +2,7 @@ import type { ChangefeedRow, Frame } from '../../model/frame.ts';
 import { withStageNames } from '../../model/log.ts';
 import { formatMoment } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { stuckAfterUs } from '../base/timestamps.ts';
+import { spanWaitsAfterUs } from '../base/timestamps.ts';
 import { stepWords } from '../state/command-words.ts';
 import { age } from '../strings/format.ts';
 import { deliveryOf, lagUsOf } from '../base/lookup.ts';
@@ -65,10 +65,9 @@ export function Blame({ frame, changefeed }: { frame: Frame; changefeed: Changef
   );
 }
 
-/** The resolved ts may be almost stuck, the capture keeps a safe distance below it, and the owner hears of that a turn later. */
+/** A span may be almost waiting, and the owner hears of it up to two turns later. */
 function usualLagUs(scenario: ScenarioDoc): number {
-  const { cdc, ticdc } = scenario.config;
-  return stuckAfterUs(scenario) + ticdc.safeIntervalUs + 2 * cdc.minTsIntervalUs;
+  return spanWaitsAfterUs(scenario) + 2 * scenario.config.cdc.minTsIntervalUs;
 }
 
 function Step({ words, onClick }: { words: string; onClick: () => void }) {

@@ -4,7 +4,7 @@ import { deliveryOf, lagUsOf } from '../base/lookup.ts';
 import { refTo } from '../base/refs.ts';
 import { rect } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
-import { pdNowMs, stuckAfterUs, tsMs } from '../base/timestamps.ts';
+import { pdNowMs, spanWaitsAfterUs, tsMs } from '../base/timestamps.ts';
 import { showTool } from '../state/tools.ts';
 import { extentOf } from './scene.ts';
 import { usePage } from '../state/context.ts';
@@ -130,11 +130,8 @@ function spansOf(props: RowProps, capture: CaptureRow) {
   const stateOf = (span: CaptureSpanRow): keyof typeof say.story.stage.span => {
     if (span.tableState !== 'Replicating') return span.tableState.startsWith('Prepar') ? 'prepares' : 'stops';
     if (lost.some((each) => each.span === span.span && each.process !== process)) return 'tookOver';
-    // A capture keeps a safe distance below what its Regions have resolved.
-    return (nowMs - tsMs(span.resolvedTs)) * 1_000 >
-      stuckAfterUs(scenario) + scenario.config.ticdc.safeIntervalUs
-      ? 'waits'
-      : 'copies';
+
+    return (nowMs - tsMs(span.resolvedTs)) * 1_000 > spanWaitsAfterUs(scenario) ? 'waits' : 'copies';
   };
   return [
     ...own.map((span) => ({ span, how: health === 'paused' ? ('down' as const) : stateOf(span) })),

@@ -1,56 +1,57 @@
-import { describe, expect, it } from 'vitest';
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import type { Flag } from '../state/timeline-flags.ts';
+import { horizonOf, layoutStripFlags, momentAt, placeOf, stripAxis } from './layout-strip.ts';
 
-describe('layoutTimeline', () => {
-  const line = layoutTimeline({
-    width: 616,
-    horizonUs: 60_000_000,
-    marks: [{ at: 1_000_000, kind: 'caption', says: 'a caption', command: null }],
-    flags: [
-      { at: 1_000_000, kind: 'command', words: 'split Region 1', command: 0, pending: false },
-      { at: 1_100_000, kind: 'fault', words: 'kill store-1', command: 1, pending: false },
-    ],
-    branches: [
-      { fork: 10_000_000, newest: 20_000_000, words: 'kill store-2 at 10 s' },
-      { fork: 29_000_000, newest: 59_000_000, words: 'put at 29 s' },
-      { fork: 2_000_000, newest: 59_900_000, words: 'no room for these' },
-    ],
-    measure: () => 80,
-  });
+const axis = stripAxis(441, 10_000_000);
+const flag = (at: number, words: string): Flag => ({
+  at,
+  words,
+  kind: 'command',
+  command: 0,
+  pending: false,
+});
+const measure = (words: string) => 6 * words.length;
 
-  it('puts moments on the track and finds them again', () => {
-    expect([line.track.w, placeOf(line, 30_000_000), placeOf(line, 15_000_000)]).toEqual([600, 308, 158]);
-    expect(placeOf(line, 99_000_000)).toBe(608);
-    expect(momentAt(line, 158)).toBe(15_000_000);
-    expect(momentAt(line, -5)).toBe(0);
-    expect(momentAt(line, 9_999)).toBe(60_000_000);
-  });
+test('a moment and its place lead to each other, and stop at the ends', () => {
+  expect(momentAt(axis, placeOf(axis, 2_500_000))).toBe(2_500_000);
+  expect(placeOf(axis, 99_000_000)).toBe(axis.track.x + axis.track.w);
+  expect([momentAt(axis, -50), momentAt(axis, 9_999)]).toEqual([0, 10_000_000]);
+});
 
-  it('shows a short run whole and lets a long one grow in steps', () => {
-    expect(horizonOf(120_000_000, 1_000_000)).toBe(120_000_000);
-    expect([1, 17, 300, 1_100].map((s) => horizonOf(1_200_000_000, s * 1_000_000) / 1_000_000)).toEqual([
-      20, 40, 480, 1_200,
-    ]);
-  });
+test('the strip ends a little after the last command or the newest moment, and not after the run', () => {
+  const run = { untilUs: 120_000_000, newest: 2_000_000, commands: [{ at: 7_000_000 }] };
+  expect(horizonOf(run)).toBe(10_000_000);
+  expect(horizonOf({ ...run, newest: 22_000_000 })).toBe(30_000_000);
+  expect(horizonOf({ ...run, newest: 119_000_000 })).toBe(120_000_000);
+});
 
-  it('labels the newest of two flags that stand too close', () => {
-    expect(line.flags.map((flag) => flag.label === null)).toEqual([true, false]);
-    expect(line.height).toBeGreaterThan(TRACK_HEIGHT);
-    expect(line.ticks.map((tick) => tick.mark.kind)).toEqual(['caption']);
-  });
+test('a label with no room on its right stands on the left, and one with no room at all is left out', () => {
+  const [late] = layoutStripFlags(axis, [flag(9_000_000, 'restart store 3')], measure);
+  expect(late?.labelX).toBeLessThan(late?.x ?? 0);
+  expect(layoutStripFlags(axis, [flag(5_000_000, 'x'.repeat(60))], measure)).toMatchObject([
+    { labelX: null },
+  ]);
+});
 
-  it('draws former futures one under another, with their words where there is room', () => {
-    expect(line.lanes.map((lane) => [lane.forkX, lane.endX])).toEqual([
-      [108, 208],
-      [298, 598],
-      [28, 607],
-    ]);
-    const [behind, before, none] = line.lanes;
-    expect(behind?.textX).toBeGreaterThan(behind?.endX ?? NaN);
-    expect(before?.textX).toBe(line.track.x);
-    expect((before?.textX ?? NaN) + (before?.textW ?? NaN)).toBeLessThan(before?.forkX ?? NaN);
-    expect(none?.textX).toBeNull();
-    const rows = line.lanes.map((lane) => lane.y);
-    expect(rows).toEqual(rows.toSorted((a, b) => a - b));
-    expect(rows[0]).toBeGreaterThan(TRACK_HEIGHT);
+test('no label covers a flag or another label', () => {
+  const flags = fc.array(fc.tuple(fc.nat(10_000_000), fc.string({ minLength: 1, maxLength: 25 })), {
+    maxLength: 8,
   });
+  fc.assert(
+    fc.property(flags, (given) => {
+      const placed = layoutStripFlags(
+        axis,
+        given.map(([at, words]) => flag(at, words)),
+        measure,
+      );
+      const labels = placed.flatMap(({ flag: { words }, labelX }) =>
+        labelX === null ? [] : [{ left: labelX, right: labelX + measure(words) }],
+      );
+      const all = [...labels, ...placed.map(({ x }) => ({ left: x, right: x + 7 }))];
+      expect(
+        labels.filter((a) => a.left < 0 || all.some((b) => a !== b && a.left < b.right && b.left < a.right)),
+      ).toEqual([]);
+    }),
+  );
 });

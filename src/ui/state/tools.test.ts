@@ -1,0 +1,25 @@
+import { expect, test } from 'vitest';
+import { NO_VIEWPOINT } from '../../scenario/link/viewpoint.ts';
+import { dockHeights } from './dock-height.ts';
+import { toolOfLink, withTool } from './tools.ts';
+
+test('a link opens the dock only if it says so', () => {
+  const toolOf = (more: object) => toolOfLink({ ...NO_VIEWPOINT, ...more }, 'log');
+  expect([{}, { look: 'story' }, { look: 'instruments' }].map(toolOf)).toEqual([null, null, 'log']);
+  expect([{ tool: 'heat' }, { versus: '--off R-SORT', look: 'story' }].map(toolOf)).toEqual([
+    'heat',
+    'variant',
+  ]);
+});
+
+test('the inspector opens beside the tool that was used last', () => {
+  expect([withTool('rules'), withTool('inspector')]).toEqual([
+    { tool: 'rules', lastTool: 'rules' },
+    { tool: 'inspector' },
+  ]);
+});
+
+test('the dock is 268 px high in a window of 900, and never covers the sentence or the transport', () => {
+  const window = { w: 1440, h: 900 };
+  expect([null, 10, 5_000].map((wished) => dockHeights(wished, window).px)).toEqual([268, 170, 684]);
+});
