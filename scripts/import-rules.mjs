@@ -81,7 +81,6 @@ const BELOW_UI = [
 const UI_PACKAGES = [
   'cmdk',
   'd3-scale',
-  'd3-shape',
   'fflate',
   'html-to-image',
   'lucide-react',

@@ -99,8 +99,8 @@ function playingCalls(page: Page, ready: Promise<true>) {
       if (!read.ok) return read;
       const met = await (await import('./presenting.ts')).playUntil(page, read.value);
       if (!met.ok) return met;
-      const effects = read.value === 'outcome' ? { effects: store.getState().experiment?.effects ?? [] } : {};
-      return ok({ ...momentOf(page), met: met.value, ...effects });
+      const effects = read.value === 'outcome' ? (store.getState().experiment?.effects ?? null) : null;
+      return ok({ ...momentOf(page), met: met.value, ...(effects === null ? {} : { effects }) });
     },
     async seek(at) {
       await ready;

@@ -31,7 +31,8 @@ export interface RaftideApi {
   /**
    * Plays at the run's speed, and stops exactly at a condition, at a moment such as `12.5s`, or at `outcome`: where the page has
    * measured what the last action cost. Answers with what made the condition true, else with the page's sentence. At `outcome` it
-   * also has the `effects`, where `a` is the run without the action; they are empty when it made no difference beyond chance.
+   * also has the `effects`, where `a` is the run without the action; they are empty when it made no difference beyond chance, and
+   * absent when that could not be measured.
    */
   playUntil(
     goal: Condition | number,

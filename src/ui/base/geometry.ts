@@ -37,8 +37,5 @@ export function clamp(value: number, low: number, high: number): number {
   return value > high ? high : value;
 }
 
-/** Space between the map's edge and what stands on it. */
-export const MAP_PAD = 14;
-
 /** Below this width the chart goes under the stage. `story.css` has the same figure. */
 export const PHONE_PX = 700;

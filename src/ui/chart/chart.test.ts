@@ -11,7 +11,7 @@ import { latencyScale } from './latency-scale.ts';
 import { latencyLayers } from './latency.ts';
 import { shapesOf } from './layout.ts';
 import { BREAK_US, runsOf, stepped } from './samples.ts';
-import { decadesAround, depthScale, linearScale, logScale } from './scales.ts';
+import { depthScale, linearScale, logScale } from './scales.ts';
 import { decadeTicks, timeTicks } from './ticks.ts';
 import { ticksOn } from './time-axis.ts';
 import { columnShareOf, momentAt, xOf } from './time-scale.ts';
@@ -69,10 +69,7 @@ describe('scales', () => {
     expect(shares).toEqual([0, 0.125, 0.25, 0.5, 0.75, 0.75]);
   });
 
-  test('of milliseconds span whole decades, and at least 1 ms to 1 s', () => {
-    expect(decadesAround([3, 40])).toEqual([1, 1_000]);
-    expect(decadesAround([0.3, 2_500])).toEqual([0.1, 10_000]);
-    expect(decadesAround([])).toEqual([1, 1_000]);
+  test('that are logarithmic give each decade the same height', () => {
     expect([0, 10, 1e6].map(logScale(1, 100).heightOf)).toEqual([0, 0.5, 1]);
   });
 

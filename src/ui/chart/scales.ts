@@ -21,13 +21,6 @@ export function logScale(low: number, high: number): Scale {
   };
 }
 
-/** Whole decades around values in milliseconds, and at least 1 ms to 1 s, so that lines do not dance while a run begins. */
-export function decadesAround(values: readonly number[]): [low: number, high: number] {
-  const least = values.reduce((a, b) => Math.min(a, b), 1);
-  const most = values.reduce((a, b) => Math.max(a, b), 1_000);
-  return [10 ** Math.max(-2, Math.floor(Math.log10(least))), 10 ** Math.min(9, Math.ceil(Math.log10(most)))];
-}
-
 /** The tide's depth, with water left below the worst lag. */
 export function depthFor(worstUs: number): number {
   return roundUp(Math.max(500_000, worstUs * 1.22), [1, 2, 3, 5, 8]);

@@ -4,6 +4,7 @@ import type { ReactNode } from 'react';
 import { must } from '../../base/assert.ts';
 import { samePlain } from '../../base/same.ts';
 import { brokenRuleOf, withBrokenRule } from '../state/screen.ts';
+import { useWindowSize } from '../widgets/use-venue.ts';
 import { CHAPTERS } from './chapters.ts';
 import type { Chapter as ChapterSpec } from './chapters.ts';
 import { finishChapter } from './progress.ts';
@@ -31,6 +32,7 @@ export function Chapter({ number, notes }: { number: number; notes: ReactNode })
     breaking: brokenRuleOf(state.screen),
     isAsked: state.cursor >= chapter.askedAt,
   }));
+  const isWide = useWindowSize().w >= 2 * PARTS_PX;
   const wishes = useRef(0);
   const isGoing = useRef(false);
   const [entered, setEntered] = useState(0);
@@ -70,25 +72,33 @@ export function Chapter({ number, notes }: { number: number; notes: ReactNode })
     if (part === 'break') finishChapter(chapter.id);
   }, [part, isAsked, chapter]);
 
+  const parts = (
+    <nav aria-label={words.parts} className="course-parts">
+      {PARTS.map((each, index) => (
+        <button
+          key={each}
+          type="button"
+          aria-current={each === part ? 'step' : undefined}
+          onClick={() => void enter(each)}
+        >
+          <b aria-hidden="true">{index < PARTS.indexOf(part) ? <Check /> : index + 1}</b>
+          <span>{words.names[each]}</span>
+        </button>
+      ))}
+    </nav>
+  );
   const header = (
-    <HeaderBar
-      title={words.chapter(number, CHAPTERS.length, words.chapters[chapter.id].title)}
-      ownPx={PARTS_PX}
-    >
-      <nav aria-label={words.parts} className="course-parts">
-        {PARTS.map((each, index) => (
-          <button
-            key={each}
-            type="button"
-            aria-current={each === part ? 'step' : undefined}
-            onClick={() => void enter(each)}
-          >
-            <b aria-hidden="true">{index < PARTS.indexOf(part) ? <Check /> : index + 1}</b>
-            <span>{words.names[each]}</span>
-          </button>
-        ))}
-      </nav>
-    </HeaderBar>
+    <>
+      <HeaderBar
+        title={words.chapter(number, CHAPTERS.length, words.chapters[chapter.id].title)}
+        ownPx={PARTS_PX}
+      >
+        {isWide && parts}
+      </HeaderBar>
+      {!isWide && (
+        <div className="flex shrink-0 justify-center border-b border-line bg-panel py-[2px]">{parts}</div>
+      )}
+    </>
   );
   if (breaking !== null) {
     const isLast = number === CHAPTERS.length;

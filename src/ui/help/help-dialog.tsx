@@ -15,8 +15,9 @@ const KEYS: readonly (readonly [readonly string[], keyof Strings['help']['keys']
   [['O'], 'selection'],
   [['[', ']'], 'messages'],
   [[','], 'back'],
-  [['A', '←'], 'left'],
-  [['D', '→'], 'right'],
+  [['←', '→'], 'sentences'],
+  [['A'], 'left'],
+  [['D'], 'right'],
   [['W'], 'faster'],
   [['S'], 'slower'],
   [['Home'], 'home'],
@@ -96,20 +97,10 @@ export function HelpDialog() {
   );
 }
 
-const box = (props: { fill?: string; dash?: string; hatched?: boolean; children?: ReactNode }) => (
+const cell = (fill: string, stroke: string, more?: ReactNode) => (
   <>
-    <rect
-      x="5.5"
-      y="2.5"
-      width="23"
-      height="17"
-      rx="4"
-      fill={props.fill ?? 'none'}
-      stroke="var(--ink)"
-      strokeDasharray={props.dash ?? ''}
-    />
-    {props.hatched === true && <path d="M8 19 22 3M14 19 28 3M6 12 14 3M20 19l8-9" stroke="var(--ink-3)" />}
-    {props.children}
+    <rect x="3.5" y="4.5" width="27" height="13" rx="4" fill={fill} stroke={stroke} />
+    {more}
   </>
 );
 
@@ -121,93 +112,38 @@ function figure(words: string): ReactNode {
   );
 }
 
-/** The second edge of a peer whose vote is about to change. */
-function inner(dash: string): ReactNode {
-  return (
-    <rect
-      x="8.5"
-      y="5.5"
-      width="17"
-      height="11"
-      rx="2"
-      fill="none"
-      stroke="var(--ink)"
-      strokeDasharray={dash}
-    />
-  );
-}
+const WATER = { fill: 'var(--water)', stroke: 'var(--water)' };
 
+/** The stage's marks, which hold in every tool. */
 const SIGNS: readonly { readonly sign: ReactNode; readonly words: keyof Strings['help']['signs'] }[] = [
-  { sign: box({ fill: 'var(--ink)' }), words: 'leader' },
-  { sign: box({}), words: 'follower' },
-  { sign: box({ dash: '3 2.5' }), words: 'learner' },
-  { sign: box({ children: inner('') }), words: 'incoming' },
-  { sign: box({ children: inner('1.5 3') }), words: 'demoting' },
+  { sign: cell('var(--ink)', 'var(--ink)'), words: 'leader' },
+  { sign: cell('var(--panel)', 'var(--ink-3)'), words: 'follower' },
+  { sign: cell('var(--panel)', 'var(--accent)'), words: 'about' },
   {
-    sign: box({
-      dash: '5 2',
-      children: (
-        <>
-          <circle cx="12" cy="11" r="2.6" fill="var(--ink)" />
-          <circle cx="20" cy="11" r="2.6" fill="none" stroke="var(--ink)" />
-        </>
-      ),
-    }),
-    words: 'candidate',
+    sign: cell('none', 'var(--ink-3)', <path d="m6 17 12-12m-6 12L24 5m-6 12L30 5" stroke="var(--ink-3)" />),
+    words: 'down',
   },
-  { sign: box({ hatched: true }), words: 'down' },
   {
-    sign: <path d="M17 4a7 7 0 1 1-7 7" fill="none" stroke="var(--ink-2)" strokeWidth="2.4" />,
+    sign: <path d="M17 5a6 6 0 1 1-6 6" fill="none" stroke="var(--ink-2)" strokeWidth="2.4" />,
     words: 'arc',
   },
-  {
-    sign: (
-      <>
-        <rect x="4" y="6" width="26" height="5" rx="2" fill="var(--s-3)" opacity="0.55" />
-        <rect x="4" y="6" width="20" height="5" rx="2" fill="var(--water)" />
-        <rect x="4" y="13.5" width="17" height="2.5" rx="1" fill="var(--deep)" />
-      </>
-    ),
-    words: 'bars',
-  },
-  {
-    sign: <path d="M4 9h26v10H4z" fill="var(--water)" opacity="0.6" />,
-    words: 'tide',
-  },
-  { sign: figure('3 ms'), words: 'fsync' },
-  { sign: figure('· 7'), words: 'stamp' },
-  { sign: figure('→ 4'), words: 'sorter' },
   { sign: figure('t6'), words: 'term' },
   { sign: figure('#102'), words: 'commit' },
-  { sign: <rect x="13" y="7" width="8" height="8" fill="var(--bad)" />, words: 'headless' },
-  { sign: <circle cx="17" cy="11" r="5" fill="var(--s-1)" />, words: 'request' },
+  { sign: figure('· 7'), words: 'stamp' },
+  { sign: <path d="M4 11h17m0-4 8 4-8 4z" {...WATER} />, words: 'append' },
+  { sign: <path d="M4 11h17m0-4 8 4-8 4z" {...WATER} fill="var(--panel)" />, words: 'reply' },
   {
-    sign: (
-      <>
-        <circle cx="17" cy="11" r="6" fill="none" stroke="var(--s-1)" strokeWidth="1.6" />
-        <path d="M14 11h6M17 8v6" stroke="var(--s-1)" strokeWidth="1.6" />
-      </>
-    ),
-    words: 'accepted',
+    sign: <path d="M4 11h14l5.5-4 5.5 4-5.5 4L18 11" fill="var(--accent)" stroke="var(--accent)" />,
+    words: 'vote',
   },
+  { sign: <path d="m13 7 8 8m0-8-8 8" stroke="var(--accent)" strokeWidth="1.7" />, words: 'dropped' },
+  { sign: <path d="M4 9h26v10H4z" fill="var(--water)" opacity="0.6" />, words: 'tide' },
   {
-    sign: (
-      <>
-        <circle cx="17" cy="11" r="6" fill="none" stroke="var(--s-1)" strokeWidth="1.6" />
-        <path d="M14 11h6" stroke="var(--s-1)" strokeWidth="1.6" />
-      </>
-    ),
-    words: 'rejected',
+    sign: <circle cx="17" cy="11" r="3" fill="none" stroke="var(--deep)" strokeWidth="1.5" />,
+    words: 'write',
   },
-  { sign: <path d="M17 5l6 6-6 6-6-6z" fill="var(--s-4)" />, words: 'stream' },
-  {
-    sign: (
-      <path
-        d="M17 4v4M17 14v4M10 11h4M20 11h4M12 6l3 3M19 13l3 3M22 6l-3 3M15 13l-3 3"
-        stroke="var(--bad)"
-        strokeWidth="1.7"
-      />
-    ),
-    words: 'dropped',
-  },
+  { sign: <rect x="14" y="8" width="6" height="6" fill="var(--ink)" />, words: 'lock' },
+  { sign: <path d="M4 11h26" stroke="var(--ink-2)" strokeDasharray="1.5 3" />, words: 'newest' },
+  { sign: figure('3 ms'), words: 'fsync' },
+  { sign: figure('→ 4'), words: 'sorter' },
 ];

@@ -1,3 +1,4 @@
+import type { CSSProperties } from 'react';
 import { formatMoment } from '../../model/time.ts';
 import { formatTs } from '../../model/ts.ts';
 import type { KeyPicture as Picture } from '../subjects/key.ts';
@@ -13,8 +14,23 @@ export function KeyPicture({ picture: { key, versions, reads } }: { picture: Pic
   // The one that was read stays in the picture, however old it is.
   const first = Math.max(0, versions.length - CARDS_MAX);
   const shown = versions.filter((_, i) => i >= first || i === got).slice(-CARDS_MAX - 1);
+  // All cards are as wide as the longest value, or the key and the timestamp in their smaller letters.
+  const letters = Math.max(
+    0,
+    ...shown.flatMap(({ value, ts }) => [
+      short(value ?? say.breaking.nothing).length,
+      0.42 * Math.max(key.length + 2, formatTs(ts).length),
+    ]),
+  );
+  const style: CSSProperties & { '--across': number } = {
+    '--across': Math.max(64, shown.length * (4.4 * letters + 8)),
+  };
   return (
-    <figure className="subject subject-key" aria-label={`${key}: ${versions.map((v) => v.value).join(', ')}`}>
+    <figure
+      style={style}
+      className="subject subject-key"
+      aria-label={`${key}: ${versions.map((v) => v.value).join(', ')}`}
+    >
       {shown.length === 0 && <small>{say.breaking.unwritten(key)}</small>}
       <ol>
         {shown.map((version) => {

@@ -221,7 +221,7 @@ function labelWidth({ isCompact, isCrowded, px }: Room, { hasSubject }: Parts): 
 function zonesHeight({ isCrowded, px }: Room, groups: readonly Group[], parts: Parts, free: number): number {
   const count = groups.reduce((sum, { lines }) => sum + lines.length, 0);
   if (parts.hasSubject)
-    return Math.min(free * 0.4, free - SUBJECT_LEAST_PX, count * (isCrowded ? px(21, 16) : px(34, 22)) + 8);
+    return Math.min(free * 0.4, free - SUBJECT_LEAST_PX, count * (isCrowded ? px(21, 16) : px(36, 28)) + 8);
   if (parts.hasChangefeed && parts.only !== 'map')
     return Math.min(free * 0.61, free - TIDE_LEAST_PX, count * px(130, 70));
   return Math.min(free, count * px(190, 70));
@@ -230,7 +230,7 @@ function zonesHeight({ isCrowded, px }: Room, groups: readonly Group[], parts: P
 type ChartLayout = Pick<StageLayout, 'latency' | 'timeline' | 'lag' | 'aboveChart' | 'belowChart'>;
 
 function chartBelow({ w, h, chartH }: Room, parts: Parts): ChartLayout {
-  const area = rect(40, h - chartH, w - 40, chartH);
+  const area = rect(46, h - chartH, w - 46, chartH);
   return { ...plotsIn(area, 22, parts, null), aboveChart: null, belowChart: null };
 }
 

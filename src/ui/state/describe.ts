@@ -123,8 +123,6 @@ export function describe(frame: Frame, ref: EntityRef): Description | null {
   }
 }
 
-export const isLinkRef = (ref: EntityRef): boolean => ref.startsWith('link:');
-
 function describeProcess(frame: Frame, id: string): Description | null {
   const process = frame.processes.find((row) => row.id === id);
   const capture = frame.captures.find((row) => row.process === id || row.capture === id);

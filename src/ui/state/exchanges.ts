@@ -1,8 +1,11 @@
 import type { ProcessId, RegionId } from '../../model/ids.ts';
 import type { RaftMessageRow } from '../../model/journal.ts';
 import type { SimTime } from '../../model/time.ts';
-import { STANDING_MS, VISIBLE_MS } from './afterimages.ts';
 
+/** How long a message must be on its way for an eye to follow it, in ms of the viewer. */
+const VISIBLE_MS = 460;
+/** With nothing moving, a mark must stand long enough to be read. */
+const STANDING_MS = 1_100;
 /** So many lifetimes of messages are enough to find what each column shows. */
 export const HISTORY_LIVES = 5;
 /** A leader sends to all its followers in one turn of its loop. */

@@ -102,7 +102,7 @@ export function Stage(props: StageProps) {
           )}
           {layout !== null && layout.choice !== null && (
             <div className="stage-choice" style={place(layout.choice)}>
-              <ViewSwitch own="picture" />
+              <ViewSwitch own="picture" hasTide={layout.target !== null} />
             </div>
           )}
         </div>
@@ -112,7 +112,7 @@ export function Stage(props: StageProps) {
 }
 
 /** A subject's picture or a board, or the plain stage with its tide. */
-export function ViewSwitch({ own }: { own: 'picture' | 'board' }) {
+export function ViewSwitch({ own, hasTide = false }: { own: 'picture' | 'board'; hasTide?: boolean }) {
   const { store } = usePage();
   const isPlain = useUi((state) => state.showsPlainStage);
   const words = say.story.stage;
@@ -123,7 +123,7 @@ export function ViewSwitch({ own }: { own: 'picture' | 'board' }) {
       onChoose={(id) => store.setState({ showsPlainStage: id === 'plain' })}
       choices={[
         { id: 'own', words: words[own] },
-        { id: 'plain', words: own === 'picture' ? words.tide : words.plain },
+        { id: 'plain', words: hasTide ? words.tide : words.plain },
       ]}
     />
   );

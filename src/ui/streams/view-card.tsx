@@ -36,11 +36,12 @@ export function ViewCard({
       onClick={onClick}
     >
       <span className="streams-name">
-        <b>{name}</b>{' '}
-        <small>
-          {committed > 0 && `epoch ${committed} · ${say.streams.safe(view.safe)} · `}
-          {process.slice(stream.id.length + 1)}
-        </small>
+        <b>{name}</b> <small>{process.slice(stream.id.length + 1)}</small>{' '}
+        {committed > 0 && (
+          <small>
+            epoch {committed} · {say.streams.safe(view.safe)}
+          </small>
+        )}
       </span>{' '}
       <span className="streams-age">
         {ageUs === null ? (

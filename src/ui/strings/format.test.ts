@@ -9,10 +9,8 @@ import {
   fingerprint,
   ms,
   offset,
-  rate,
   sentenceCase,
   shortTs,
-  tickAge,
   tickMs,
 } from './format.ts';
 
@@ -35,22 +33,6 @@ describe('format', () => {
     expect([ms(0.85), ms(12.3), ms(2_410)]).toEqual(['850 µs', '12.3 ms', '2.41 s']);
     expect([age(240), age(2_440), age(12_300), age(600_000)]).toEqual(['240 ms', '2.4 s', '12 s', '10 min']);
     expect([tickMs(0.1), tickMs(100), tickMs(10_000)]).toEqual(['100 µs', '100 ms', '10 s']);
-    expect([tickAge(400, 2_000), tickAge(4_000, 20_000), tickAge(120_000, 600_000)]).toEqual([
-      '0.4 s',
-      '4 s',
-      '2 min',
-    ]);
-  });
-
-  it('writes speeds as parts of real time', () => {
-    expect([rate(0.05), rate(0.001), rate(1), rate(5), rate(0.2), rate(100, 100)]).toEqual([
-      '1/20×',
-      '1/1000×',
-      '1×',
-      '5×',
-      '1/5×',
-      'max',
-    ]);
   });
 
   it('writes timestamps, offsets, sizes and fingerprints', () => {

@@ -70,14 +70,6 @@ export function bytes(value: number): string {
   return `${(value / 1_000_000).toFixed(1)} MB`;
 }
 
-/** A speed relative to real time: `1/20×`, `1×`, `5×`. */
-export function rate(value: number, max = Infinity): string {
-  if (value >= max) return 'max';
-  if (value >= 1) return `${trim(value)}×`;
-  const parts = 1 / value;
-  return `1/${trim(parts >= 10 ? Math.round(parts) : Math.round(parts * 10) / 10)}×`;
-}
-
 function trim(value: number): string {
   return String(Math.round(value * 10) / 10);
 }
@@ -104,12 +96,6 @@ export function offset(us: number): string {
 /** Fingerprint in two halves of eight digits. */
 export function fingerprint(hex: string): string {
   return hex.length === 16 ? `${hex.slice(0, 8)} ${hex.slice(8)}` : hex;
-}
-
-/** Ticks of an age axis that reaches down to `rangeMs`: all in one unit, `0.2 s`, `4 s`, `2 min`. */
-export function tickAge(valueMs: number, rangeMs: number): string {
-  if (rangeMs > 120_000) return `${trim(valueMs / 60_000)} min`;
-  return `${rangeMs < 5_000 ? (valueMs / 1_000).toFixed(1) : trim(valueMs / 1_000)} s`;
 }
 
 /** Log-axis and gauge ticks: `1 ms`, `100 ms`, `10 s`. */

@@ -52,7 +52,6 @@ export const captures = {
     lagUnknown: 'no checkpoint yet',
     same: 'equal',
     lost: 'keys differ, and nothing is in flight',
-    noCapture: 'No changefeed captures this cluster yet.',
     calm: (words: string) => `The checkpoint follows ${words} behind, which is usual.`,
     ownerCapture: 'the owner capture',
     inCutZone: (zone: string, who: string) => `${zone} is cut off, and ${who} is in it.`,

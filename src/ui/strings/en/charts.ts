@@ -6,8 +6,6 @@ export const charts = {
     choose: 'Curves of the chart',
     wholeRun: 'Show the whole run',
     variant: 'dashed: the variant',
-    label: 'Latency chart',
-    nothing: 'Nothing measured yet.',
     none: '–',
     at: (words: string) => `at ${words}`,
   },

@@ -2,7 +2,6 @@
 export const compare = {
   compare: {
     open: 'Compare with another run …',
-    title: 'Compare',
     intro:
       'The same arrivals twice: this run as it is, and a variant that you choose. A difference counts only if it comes again when both are repeated.',
     sides: { a: 'this run', b: 'variant' },

@@ -1,18 +1,6 @@
 /** Tide, space-time diagram and heatmap. */
 export const diagrams = {
   tide: {
-    label: 'Tide: how far each Region is resolved, by key',
-    subtitle: 'age of what is resolved, by key',
-    legend: { surface: 'resolved ts', newest: 'newest write', write: 'write in flight', lock: 'lock' },
-    rule: 'No write will come below a Region’s surface; the lowest one holds the changefeed.',
-    now: 'now',
-    resolved: 'resolved ts',
-    checkpoint: 'checkpoint',
-    uncaptured: 'not resolved',
-    dry: 'No capture runs a changefeed now, so there is no checkpoint to draw.',
-    among: (count: number) => `lowest of ${count} Regions`,
-    resolvedAge: (words: string) => `resolved ${words} ago`,
-    writes: (count: number) => `${count} ${count === 1 ? 'write' : 'writes'} in flight`,
     keysLine: (keys: string, qps: string) => `${keys} keys · ${qps} writes/s`,
     region: (id: number) => `Region ${id}`,
   },
@@ -42,7 +30,6 @@ export const diagrams = {
     keys: 'Left and right choose a message, up its cause, down its first effect, Enter goes to it.',
     causes: 'Caused by',
     effects: (count: number) => `${count} ${count === 1 ? 'effect' : 'effects'} so far`,
-    root: 'a timer, or a person',
     hint: 'Click a message to see what caused it.',
     waiting: 'Asking the engine …',
     cut: 'More happened than one diagram holds: it ends early.',

@@ -7,7 +7,6 @@ export const hunt = {
   hunt: {
     title: 'Find the failure',
     titleIn: (scenario: string) => `Find the failure: ${scenario}`,
-    forRule: (rule: string) => `Find the failure without ${rule}`,
     stop: 'Stop',
     huntOn: 'Hunt on',
     watch: 'Watch it fail',

@@ -3,34 +3,16 @@ import type { FlightFamily } from '../../../model/frame.ts';
 /** The cluster map, and the names that its things have everywhere. */
 export const map = {
   map: {
-    label: 'Cluster map: zones, stores, Regions and messages in flight',
-    summary: (zones: number, stores: number, regions: number, replicas: number) =>
-      `${zones} ${zones === 1 ? 'zone' : 'zones'} · ${stores} ${stores === 1 ? 'store' : 'stores'} · ${regions} ${regions === 1 ? 'Region' : 'Regions'} × ${replicas}`,
     families: 'Messages to show',
     family: (name: string, count: number) =>
       `${count} ${name} ${count === 1 ? 'message' : 'messages'} in flight; a click hides or shows them`,
     noMessages: 'No message is in flight.',
     gone: 'This is no longer there.',
-    notShown: (count: number) => `${count} more not drawn`,
-    raftLog: 'raft log',
-    apply: 'apply',
-    cdc: 'cdc',
     storeName: (id: number) => `store ${id}`,
     fsync: (words: string) => `fsync ${words}`,
     clock: (words: string) => `clock ${words}`,
     led: (leaders: number, peers: number) => `leads ${leaders} of ${peers}`,
-    hottest: (region: number, perS: number) => `hottest ${region} · ${perS}/s`,
-    density: 'What stands out',
-    densities: { focus: 'focus', context: 'context', all: 'all' },
-    densityHint: {
-      focus: 'Only the selected Region stands out',
-      context: 'The selected Region and its neighbours stand out',
-      all: 'Everything is drawn alike',
-    },
-    cutOff: 'cut off',
-    isNew: 'new',
     down: 'down',
-    paused: 'paused',
     noTs: 'no timestamp yet',
     link: (a: string, b: string) => `${a} – ${b}`,
     linkBetween: (a: string, b: string) => `Link ${a} – ${b}`,
@@ -39,7 +21,6 @@ export const map = {
     linkLossy: (percent: number) => `loses ${percent} %`,
     linkBill: (usd: string) => `$${usd}/month`,
     linkCarries: (perS: string, messages: string) => `${perS}, ${messages} messages/s`,
-    quiet: 'quiet',
     acked: (acked: string, total: string) => `${acked} / ${total} acked`,
     ackedEndless: (acked: string) => `${acked} acked`,
     pending: (count: number) => `${count} pending`,

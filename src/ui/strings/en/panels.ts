@@ -3,7 +3,6 @@ export const panels = {
   inspector: {
     run: 'About this run',
     cause: 'What holds the checkpoint',
-    nothing: 'Nothing selected',
     hint: 'Click a Region, a store, a capture or a message. Right-click, or Enter on a focused thing, shows what can be done to it.',
     beginHere: 'New here? What a resolved ts is',
     waiting: 'Asking the engine …',
@@ -34,10 +33,7 @@ export const panels = {
     heardLately: 'lately',
     heardNot: 'not lately',
     close: 'Clear selection',
-    impossible: (reason: string) => `not now: ${reason}`,
     splitAt: 'Split at key …',
-    more: (count: number) => `${count} more`,
-    fewer: 'Fewer',
   },
   written: {
     take: 'Download the output (ZIP)',
@@ -59,8 +55,6 @@ export const panels = {
     filter: 'Filter by words',
     families: 'Kind of event',
     all: 'all',
-    onlySelection: 'only the selection',
-    matched: (shown: string, matched: string) => `${shown} of ${matched} lines`,
     none: 'No line matches.',
     dropped: 'The oldest lines are no longer kept.',
   },

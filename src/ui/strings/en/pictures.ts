@@ -5,8 +5,6 @@ export const pictures = {
   pictures: {
     cluster: 'Stores and their replicas',
     views: 'The age of each view',
-    script: 'The script: drag a step to another moment',
-    when: (command: string) => `When: ${command}`,
     clocks: {
       name: 'Clocks and versions in timestamp order',
       past: 'the key’s past',

@@ -12,9 +12,6 @@ const MESSAGES: Readonly<Record<string, string>> = {
 /** The labels and controls of the story view. */
 export const stage = {
   screen: 'Story',
-  look: 'Look of the page',
-  looks: { story: 'Story', instruments: 'Instruments' },
-  showLook: { story: 'Show the story view', instruments: 'Show all instruments' },
   fullScreen: 'Full screen',
   captions: 'Captions',
   caption: (index: number, words: string) => `Caption ${index}: ${words}`,
@@ -150,7 +147,6 @@ export const stage = {
     title: 'Timestamps',
     names: { 'batch-tso': 'Timestamps from PD', hlc: 'HLC: hybrid logical clocks' },
     short: { 'batch-tso': 'ts from PD', hlc: 'HLC' },
-    brief: { 'batch-tso': 'PD', hlc: 'HLC' },
     differs: {
       'batch-tso': 'Stores fetch timestamps from PD in batches. A new leader waits for a fresh batch.',
       hlc: 'Each store counts on its own clock. A new leader moves it past the Region’s last write.',

@@ -51,7 +51,6 @@ export const captures: Said<typeof english> = {
     lagUnknown: '还没有 checkpoint',
     same: '相等',
     lost: '个键不同，且没有变更在途',
-    noCapture: '还没有 changefeed 捕获这个集群。',
     calm: (words) => `checkpoint 落后 ${words}，属于正常。`,
     ownerCapture: '担任 owner 的 capture',
     inCutZone: (zone, who) => `${zone} 被隔离，而 ${who} 就在其中。`,

@@ -6,8 +6,6 @@ export const charts: Said<typeof english> = {
     choose: '图表中的曲线',
     wholeRun: '显示整个运行',
     variant: '虚线：变体',
-    label: '延迟图',
-    nothing: '还没有测量值。',
     none: '–',
     at: (words) => `在 ${words}`,
   },

@@ -4,7 +4,6 @@ import type { Said } from '../../said.ts';
 export const compare: Said<typeof english> = {
   compare: {
     open: '与另一次运行比较 …',
-    title: '比较',
     intro: '同样的到达跑两遍：这次运行照旧，变体只在你说的地方不同。只有重复运行时再次出现的差别才算数。',
     sides: { a: '这次运行', b: '变体' },
     what: '变体有何不同',

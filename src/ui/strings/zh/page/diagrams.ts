@@ -3,18 +3,6 @@ import type { Said } from '../../said.ts';
 
 export const diagrams: Said<typeof english> = {
   tide: {
-    label: '潮汐：每个 Region 按键解析到何处',
-    subtitle: '已解析内容的年龄，按键排列',
-    legend: { surface: 'resolved ts', newest: '最新的写', write: '在途的写', lock: '锁' },
-    rule: 'Region 的水面以下不会再有写；最低的水面拖住 changefeed。',
-    now: '现在',
-    resolved: 'resolved ts',
-    checkpoint: 'checkpoint',
-    uncaptured: '尚未推进',
-    dry: '现在没有 capture 运行 changefeed，所以没有 checkpoint 可画。',
-    among: (count) => `${count} 个 Region 中最低的一个`,
-    resolvedAge: (words) => `${words} 前已解析`,
-    writes: (count) => `${count} 个写在途`,
     keysLine: (keys, qps) => `${keys} 个键 · ${qps} 写/秒`,
     region: (id) => `Region ${id}`,
   },
@@ -44,7 +32,6 @@ export const diagrams: Said<typeof english> = {
     keys: '左右选择消息，上到起因，下到第一个结果，回车前往。',
     causes: '起因',
     effects: (count) => `迄今 ${count} 个结果`,
-    root: '一个定时器，或一个人',
     hint: '选择一条消息：它的起因与结果会亮起；不可能影响它的会变淡。',
     waiting: '正在询问引擎 …',
     cut: '发生的事多于一张图所能容纳：图提前结束。',

@@ -5,7 +5,6 @@ export const hunt: Said<typeof english> = {
   hunt: {
     title: '寻找故障',
     titleIn: (scenario) => `寻找故障：${scenario}`,
-    forRule: (rule) => `关闭 ${rule} 并寻找故障`,
     stop: '停止',
     huntOn: '继续寻找',
     watch: '观看它出错',

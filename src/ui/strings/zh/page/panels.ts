@@ -5,7 +5,6 @@ export const panels: Said<typeof english> = {
   inspector: {
     run: '关于这次运行',
     cause: '是什么拖住了 checkpoint',
-    nothing: '未选择任何东西',
     hint: '点击一个 Region、store、capture 或消息。在聚焦的东西上右击或按回车，会列出可对它做的事。',
     beginHere: '第一次来？resolved ts 是什么',
     waiting: '正在询问引擎 …',
@@ -36,10 +35,7 @@ export const panels: Said<typeof english> = {
     heardLately: '最近有',
     heardNot: '最近没有',
     close: '清除选择',
-    impossible: (reason) => `现在不行：${reason}`,
     splitAt: '在某键处分裂 …',
-    more: (count) => `另有 ${count} 项`,
-    fewer: '收起',
   },
   written: {
     take: '下载输出（ZIP）',
@@ -61,8 +57,6 @@ export const panels: Said<typeof english> = {
     filter: '按词过滤',
     families: '事件类别',
     all: '全部',
-    onlySelection: '只看所选',
-    matched: (shown, matched) => `${matched} 行中的 ${shown} 行`,
     none: '没有匹配的行。',
     dropped: '最旧的行已不再保留。',
   },

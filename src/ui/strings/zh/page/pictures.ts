@@ -5,8 +5,6 @@ export const pictures: Said<typeof english> = {
   pictures: {
     cluster: '各 store 及其副本',
     views: '各视图的数据年龄',
-    script: '脚本：把一个步骤拖到别的时刻',
-    when: (command) => `时刻：${command}`,
     clocks: {
       name: '按时间戳排列的时钟与版本',
       past: '这个键的过去',

@@ -18,9 +18,6 @@ const MESSAGES: Readonly<Record<string, string>> = {
 
 export const stage: Said<typeof english> = {
   screen: '故事',
-  look: '页面外观',
-  looks: { story: '故事', instruments: '仪表' },
-  showLook: { story: '显示故事视图', instruments: '显示全部仪表' },
   fullScreen: '全屏',
   captions: '说明',
   caption: (index, words) => `说明 ${index}：${words}`,
@@ -148,7 +145,6 @@ export const stage: Said<typeof english> = {
     title: '时间戳',
     names: { 'batch-tso': '来自 PD 的时间戳', hlc: 'HLC：混合逻辑时钟' },
     short: { 'batch-tso': '来自 PD', hlc: 'HLC' },
-    brief: { 'batch-tso': 'PD', hlc: 'HLC' },
     differs: {
       'batch-tso': 'store 从 PD 成批获取时间戳。新 leader 要等到新的一批才能写入。',
       hlc: '每个 store 用自己的时钟计数。新 leader 把它推进到 Region 最后一次写入之后。',

@@ -1,0 +1,107 @@
+import type { Page } from '@playwright/test';
+import { copiedBy, expect, open, openTool, painted, pause, seek, test } from './helpers.ts';
+
+const commandsOf = (page: Page) =>
+  page.evaluate(async () => (await window.raftide.commands()).map(({ action }) => action.split(' ')[0]));
+const regionsOf = (page: Page) =>
+  page.evaluate(
+    async () =>
+      (await window.raftide.frame())?.regions.filter(({ cluster }) => cluster === 'upstream').length,
+  );
+const builder = (page: Page) => page.locator('[data-view="builder"][data-running="false"]');
+
+async function reload(page: Page): Promise<void> {
+  await page.reload();
+  await page.waitForFunction(() => 'raftide' in window);
+  await page.evaluate(() => window.raftide.ready);
+}
+
+async function split(page: Page): Promise<void> {
+  await page.locator('[data-verb="split"]').click();
+  await expect.poll(() => commandsOf(page)).toContain('splitRegion');
+  await pause(page);
+}
+
+test('the reader of a link made after a click reads the sentence of its sender', async ({
+  page,
+  context,
+}) => {
+  await open(page, '#/a-store-dies?t=9s');
+  await split(page);
+  await seek(page, '4.6s');
+  const sentence = page.locator('[data-caption]');
+  await expect(sentence).toHaveText(/^Store 3 has died\. Regions 3 and 6 have no leader/);
+  const reader = await context.newPage();
+  await open(reader, await copiedBy(page, page.getByRole('button', { name: 'Copy link' })));
+  await expect(reader.locator('[data-caption]')).toHaveText((await sentence.textContent()) ?? 'nothing');
+  await expect(await openTool(reader, 'Log')).toContainText('The script: kill store 3');
+});
+
+test('a reload keeps every click, the moment and the open tool', async ({ page }) => {
+  await open(page, '#/a-store-dies?t=9s');
+  await split(page);
+  await openTool(page, 'Script');
+  await seek(page, '9.5s');
+  await expect(page).toHaveURL(/t=9\.5s.*tool=script/);
+  await reload(page);
+  expect(await commandsOf(page)).toEqual(['kill', 'restart', 'splitRegion']);
+  await expect(
+    page.getByRole('tabpanel', { name: 'Script' }).getByRole('listitem').filter({ hasText: 'yours' }),
+  ).toHaveText([/Split/]);
+  await expect(page.locator('.story-time')).toContainText('9.500 s');
+});
+
+test('a story that nobody has touched keeps its short address', async ({ page }) => {
+  await open(page, '#/first-light');
+  await pause(page);
+  await seek(page, '2s');
+  await painted(page);
+  await page.getByRole('button', { name: 'Find an action' }).click();
+  await expect(page.getByRole('combobox').first()).toBeVisible();
+  await expect(page).toHaveURL(/#\/first-light$/);
+});
+
+test('Back leaves the builder for its story, Forward returns with the edits, and a reload keeps both', async ({
+  page,
+}) => {
+  await open(page, '#/hlc-transfer?t=1s');
+  const regions = (await regionsOf(page)) ?? 0;
+  await page.getByRole('button', { name: 'Edit', exact: true }).click();
+  await expect(builder(page)).toBeVisible();
+  await expect(page).toHaveURL(/[?&]edit\b/);
+  const unedited = page.url();
+  await page.getByRole('button', { name: 'More Regions' }).click();
+  await expect(page).not.toHaveURL(unedited);
+  await expect.poll(() => regionsOf(page)).toBe(regions + 1);
+  await expect(builder(page)).toBeVisible();
+
+  await page.goBack();
+  await expect(page).toHaveURL(/#\/hlc-transfer\?t=1s$/);
+  await expect(page.locator('[data-view="story"] .story-time')).toContainText('1.000 s');
+  expect(await regionsOf(page)).toBe(regions);
+
+  await page.goForward();
+  await expect(builder(page)).toBeVisible();
+  await expect.poll(() => regionsOf(page)).toBe(regions + 1);
+  await reload(page);
+  await expect(builder(page)).toBeVisible();
+  await expect.poll(() => regionsOf(page)).toBe(regions + 1);
+});
+
+test('a hunt and another story are one step of Back each', async ({ page }) => {
+  await open(page, '#/a-store-dies?t=9s');
+  await split(page);
+  await expect(page).toHaveURL(/#\/run\//);
+  await page.getByRole('button', { name: 'Find the failure' }).click();
+  await expect(page).toHaveURL(/[?&]hunt\b/);
+  await expect(page.locator('[data-view="hunt"]')).toBeVisible();
+  await page.goBack();
+  await expect(page.locator('[data-caption]')).toHaveText(/^You split/);
+
+  await page.keyboard.press('ControlOrMeta+k');
+  await page.getByRole('combobox', { name: 'Commands' }).fill('first-light');
+  await page.getByRole('option', { name: /first-light/ }).click();
+  await expect(page).toHaveURL(/#\/first-light$/);
+  await page.goBack();
+  await expect(page.locator('[data-caption]')).toHaveText(/^You split/);
+});

@@ -1,0 +1,74 @@
+import { expect, frameOf, inspector, open, openTool, painted, test } from './helpers.ts';
+
+const TOOLS = [
+  'Checks',
+  'Log',
+  'Messages',
+  'Rules',
+  'Variant',
+  'Script',
+  'Servers',
+  'Heatmap',
+  'Recovery',
+  'Console',
+];
+
+for (const [width, height] of [
+  [1440, 900],
+  [1280, 720],
+] as const)
+  test(`at ${width} × ${height} no tool covers or cuts the sentence, the stage, the chart or Play`, async ({
+    page,
+  }) => {
+    await page.setViewportSize({ width, height });
+    await open(page, '#/a-store-dies?t=4.6s');
+    for (const tool of TOOLS) {
+      await openTool(page, tool);
+      const dock = await page.locator('.dock').boundingBox();
+      for (const part of ['[data-caption]', '.stage', '[data-seeker]', '.story-play']) {
+        const shown = page.locator('main').locator(part).first();
+        await expect(shown, `${part} beside ${tool}`).toBeInViewport({ ratio: 0.999 });
+        const box = await shown.boundingBox();
+        expect((box?.y ?? Infinity) + (box?.height ?? 0)).toBeLessThanOrEqual(dock?.y ?? 0);
+      }
+    }
+  });
+
+test('every control of the header has a word, at any width', async ({ page }) => {
+  await open(page, '#/ddl-every-kind?t=1s');
+  for (const width of [1440, 1024, 820, 600, 360]) {
+    await page.setViewportSize({ width, height: 800 });
+    await painted(page);
+    const words = await page.getByRole('banner').getByRole('button').allInnerTexts();
+    expect(words.filter((each) => !/\w{3}/.test(each))).toEqual([]);
+    expect(words.slice(-2)).toEqual(['Menu', 'Copy link']);
+    expect((await page.locator('h1 span').boundingBox())?.width).toBeGreaterThanOrEqual(140);
+  }
+});
+
+test('the mouse alone leads from a stuck checkpoint to the crash behind it', async ({ page }) => {
+  await open(page, '#/a-store-dies?t=4.6s');
+  await page.getByRole('button', { name: /^Second cluster: / }).click();
+  const cause = inspector(page).locator('[data-blame]');
+  await expect(cause).toContainText(/What holds the checkpoint: Region [36] has no leader\./);
+  await cause.getByRole('button', { name: 'the story’s action at 3.750 s: kill store 3' }).click();
+  await expect(page.locator('.story-time')).toContainText('3.750 s');
+});
+
+test('the mouse alone follows an election message by message', async ({ page }) => {
+  await open(page, '#/a-store-dies?t=4.6s');
+  await page.locator('.stage [data-ref="region:6"]').click();
+  const messages = await openTool(page, 'Messages');
+  await expect(messages.getByRole('button', { name: 'Region 6' })).toHaveAttribute('aria-pressed', 'true');
+  const seen: string[] = [];
+  while (seen.at(-1) !== 'leader' && seen.length < 30) {
+    const { at } = await frameOf(page);
+    await messages.getByRole('button', { name: 'Next message' }).click();
+    await expect.poll(async () => (await frameOf(page)).at).toBeGreaterThan(at);
+    seen.push(
+      (await frameOf(page)).peers.find(({ region, store }) => region === 6 && store === 1)?.role ?? '',
+    );
+  }
+  expect([...new Set(seen)].slice(-3)).toEqual(['pre-candidate', 'candidate', 'leader']);
+  await expect(page.locator('.stage [data-ref="peer:6@1"]')).toContainText('t7');
+});

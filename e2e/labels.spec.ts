@@ -1,0 +1,55 @@
+import { expect, open, painted, test } from './helpers.ts';
+import { badLabels, watchCanvases } from './labels.ts';
+
+/** A story of every subject at a busy moment, and the dock with the two tools that paint. */
+const LINKS = [
+  'a-store-dies?t=4.6s',
+  'a-store-dies?t=4.755s&sel=region:6&tool=messages',
+  'first-light?t=6s&tool=heat',
+  'hlc-transfer?t=3.6s',
+  'mq-consumer?t=7.5s',
+  'txn-bank?t=4.5s',
+  'dr-redo?t=8.5s',
+  'ddl-every-kind?t=6s',
+  'store-lost?t=7s',
+  'old-term-entry?t=7s',
+  'ckpt-slow-view?t=6s',
+  'fr-agent-crash?t=4s',
+  'capture-joins?t=9s',
+  'rawkv-case-1?t=3s',
+  'h9-cas-order?t=3s',
+];
+/** From a small phone to a desk, with a phone under its browser's bars and one on its side. */
+const SIZES = [
+  [1440, 900],
+  [820, 1180],
+  [390, 844],
+  [360, 740],
+  [390, 664],
+  [844, 390],
+] as const;
+
+for (const [index, link] of LINKS.entries())
+  test(`no label collides or is cut in ${link}`, async ({ page }) => {
+    await page.emulateMedia({ colorScheme: index % 2 === 0 ? 'light' : 'dark' });
+    await watchCanvases(page);
+    await open(page, `#/${link}`);
+    for (const [width, height] of SIZES) {
+      await page.setViewportSize({ width, height });
+      await painted(page);
+      await painted(page);
+      expect.soft(await badLabels(page), `${width} × ${height}`).toEqual([]);
+    }
+  });
+
+test('a label that is cut or covered is found', async ({ page }) => {
+  await watchCanvases(page);
+  await open(page, '#/a-store-dies?t=4.6s');
+  await page.addStyleTag({
+    content: '.stage-head { overflow: hidden; width: 20px !important } .chart-title { translate: 280px }',
+  });
+  await painted(page);
+  const faults = await badLabels(page);
+  expect(faults).toContain('cut off: "Region 1"');
+  expect(faults.join()).toMatch(/"Write latency" on "dot: a write/);
+});

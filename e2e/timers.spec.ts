@@ -1,0 +1,64 @@
+import { expect, inspector, momentOf, open, test } from './helpers.ts';
+
+test('one click runs the story again on production timers, and another brings it back', async ({ page }) => {
+  await open(page, '#/a-store-dies?t=6.3s');
+  const sentence = page.locator('[data-caption]');
+  await expect(sentence).toHaveText(/^Store 3 has died\. .* the slowest 1\.2 s/);
+  const fast = await momentOf(page);
+
+  await page.getByRole('button', { name: 'Production' }).click();
+  await expect(sentence).toHaveText(/^Store 3 has died\. .* the slowest 11\.7 s/, { timeout: 60_000 });
+  expect((await momentOf(page)).at).toBe(63_000_000);
+  await expect(page.locator('.stage-span')).toHaveText([/^copies/, /^copies/, /^copies/, /^copies/]);
+  await expect(page.getByRole('button', { name: 'Production' })).toBeFocused();
+  await page.getByRole('button', { name: 'Timers', exact: true }).click();
+  await expect(inspector(page).getByRole('row', { name: /Election timeout/ })).toHaveText(
+    /1 to 2 s\s*10 to 20 s/,
+  );
+
+  await page.getByRole('button', { name: '10× fast' }).click();
+  await expect(sentence).toHaveText(/the slowest 1\.2 s/);
+  expect(await momentOf(page)).toEqual(fast);
+});
+
+test('a story that stages a race says that it may not happen', async ({ page }) => {
+  await open(page, '#/hlc-transfer?t=0.1s');
+  await expect(page.getByRole('button', { name: /^10× fast and \d changes?$/ })).toHaveAttribute(
+    'aria-pressed',
+    'true',
+  );
+  await page.getByRole('button', { name: 'Production' }).click();
+  await expect(page.locator('[data-toast]')).toContainText('may not happen');
+});
+
+test('the builder runs its scenario again on the other timers', async ({ page }) => {
+  await open(page, '#/new');
+  await page.getByRole('button', { name: 'Production' }).click();
+  await expect(page.locator('[data-timers]')).toHaveAttribute('data-timers', 'real');
+  await expect(page.locator('.builder-foot output')).not.toHaveText('10 s');
+});
+
+for (const [screen, address, width] of [
+  ['a phone', '#/a-store-dies?t=1s', 360],
+  ['a tablet', '#/a-store-dies?t=1s', 720],
+  ['the board of views', '#/ckpt-slow-view?t=1s', 1440],
+  ['a chapter', '#/course/1', 1440],
+  ['a hunt', '#/hunt/R-VOTE-LOG-CHECK', 1440],
+  ['an embedded story', '?embed=v1&view=story#/a-store-dies?t=1s', 600],
+  ['an embedded chart', '?embed=v1&view=latency#/a-store-dies?t=1s', 900],
+  ['an embedded tide', '?embed=v1&view=tide#/a-store-dies?t=1s', 900],
+  ['an embedded tool', '?embed=v1&view=spacetime#/a-store-dies?t=1s', 900],
+] as const)
+  test(`${screen} names its timers, once`, async ({ page }) => {
+    await page.setViewportSize({ width, height: 800 });
+    await page.goto(`./${address}`);
+    const timers = page.locator('main [data-timers]:visible');
+    await expect(timers).toHaveText([/^Timers:? ?10× fast/]);
+    await expect(timers).toBeInViewport({ ratio: 1 });
+  });
+
+test('a broken rule names its timers', async ({ page }) => {
+  await open(page, '#/hlc-transfer?t=1s');
+  await page.getByRole('button', { name: 'Now break it' }).click();
+  await expect(page.locator('[data-view="breaking"] [data-timers]')).toContainText('Timers: 10× fast');
+});
