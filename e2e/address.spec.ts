@@ -46,7 +46,7 @@ test('a reload keeps every click, the moment and the open tool', async ({ page }
   await reload(page);
   expect(await commandsOf(page)).toEqual(['kill', 'restart', 'splitRegion']);
   await expect(
-    page.getByRole('tabpanel', { name: 'Script' }).getByRole('listitem').filter({ hasText: 'yours' }),
+    page.getByRole('list', { name: 'Commands' }).getByRole('listitem').filter({ hasText: 'yours' }),
   ).toHaveText([/Split/]);
   await expect(page.locator('.story-time')).toContainText('9.500 s');
 });
@@ -96,12 +96,12 @@ test('a hunt and another story are one step of Back each', async ({ page }) => {
   await expect(page).toHaveURL(/[?&]hunt\b/);
   await expect(page.locator('[data-view="hunt"]')).toBeVisible();
   await page.goBack();
-  await expect(page.locator('[data-caption]')).toHaveText(/^You split/);
+  await expect(page.locator('[data-caption]')).toHaveText(/^You (asked to )?split/);
 
   await page.keyboard.press('ControlOrMeta+k');
   await page.getByRole('combobox', { name: 'Commands' }).fill('first-light');
   await page.getByRole('option', { name: /first-light/ }).click();
   await expect(page).toHaveURL(/#\/first-light$/);
   await page.goBack();
-  await expect(page.locator('[data-caption]')).toHaveText(/^You split/);
+  await expect(page.locator('[data-caption]')).toHaveText(/^You (asked to )?split/);
 });

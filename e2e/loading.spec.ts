@@ -34,9 +34,9 @@ const release = (page: Page) => page.evaluate(() => window.release());
 for (const call of ['load', 'seek'])
   test(`while ${call} takes long, the page shows the document and claims nothing`, async ({ page }) => {
     await slowWorker(page, [call]);
-    await page.goto('./#/mq-consumer?t=12s&tool=checks');
+    await page.goto('./#/mq-consumer?t=7s&tool=checks');
     const sentence = page.locator('[data-caption]');
-    await expect(sentence).toHaveText(/^Running .+ up to 12\.0 s\.$/);
+    await expect(sentence).toHaveText(/^Running .+ up to 7\.0 s\.$/);
     await expect(page.locator('[data-outline]')).toContainText('Zone 1');
     await expect(page.locator('[data-timers]:visible')).toContainText('10× fast');
     await expect(page.locator('[data-result]')).toHaveCount(0);
@@ -51,7 +51,7 @@ for (const call of ['load', 'seek'])
 
     await release(page);
     await expect(page.locator('[data-result]')).toHaveAttribute('data-result', 'ok');
-    await expect(page.locator('.story-time')).toContainText('12.000 s');
+    await expect(page.locator('.story-time')).toContainText('7.000 s');
   });
 
 test('Watch from the start ends the wait', async ({ page }) => {

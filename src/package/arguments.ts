@@ -113,6 +113,9 @@ const selection = scalar('something like region:3', (input) =>
   typeof input === 'string' && SELECTION.test(input) ? input : undefined,
 );
 
+const PLACE = v.pipe(v.number(), v.integer(), v.minValue(0));
+const PLACES = v.pipe(v.array(PLACE), v.readonly());
+
 export const linkViewpoint = v.object({
   at: v.nullish(
     v.pipe(
@@ -127,7 +130,7 @@ export const linkViewpoint = v.object({
   look: v.exactOptional(oneOf(LOOKS)),
   tool: v.exactOptional(oneOf(TOOLS)),
   opens: v.exactOptional(oneOf(['edit', 'hunt'])),
-  clicks: v.exactOptional(v.pipe(v.array(v.pipe(v.number(), v.integer(), v.minValue(0))), v.readonly())),
+  clicks: v.exactOptional(PLACES),
 });
 
 /** Reads an argument, or says in one line what is wrong with it. */

@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest';
 import { fail } from '../../base/result.ts';
 import { US_PER_S } from '../../model/time.ts';
-import type { Page } from '../state/page.ts';
 import { loaded } from '../state/testing.ts';
 import { BuilderSession } from './session.ts';
 
@@ -14,8 +13,8 @@ async function building() {
     engine.commands = next.commands;
     return load(next);
   };
-  const page = { store, controller, engine, rememberRun: () => Promise.resolve(), crashed: fail };
-  const session = new BuilderSession(page as unknown as Page, { ...scenario, commands: [] });
+  const page = { store, controller, engine, crashed: fail };
+  const session = new BuilderSession(page, { ...scenario, commands: [] });
   session.start();
   const actions = () => session.store.getState().drawn?.scenario.commands.map((command) => command.do);
   return { session, controller, actions };

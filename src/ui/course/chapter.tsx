@@ -32,7 +32,6 @@ export function Chapter({ number, notes }: { number: number; notes: ReactNode })
     breaking: brokenRuleOf(state.screen),
     isAsked: state.cursor >= chapter.askedAt,
   }));
-  const isWide = useWindowSize().w >= 2 * PARTS_PX;
   const wishes = useRef(0);
   const isGoing = useRef(false);
   const [entered, setEntered] = useState(0);
@@ -72,34 +71,8 @@ export function Chapter({ number, notes }: { number: number; notes: ReactNode })
     if (part === 'break') finishChapter(chapter.id);
   }, [part, isAsked, chapter]);
 
-  const parts = (
-    <nav aria-label={words.parts} className="course-parts">
-      {PARTS.map((each, index) => (
-        <button
-          key={each}
-          type="button"
-          aria-current={each === part ? 'step' : undefined}
-          onClick={() => void enter(each)}
-        >
-          <b aria-hidden="true">{index < PARTS.indexOf(part) ? <Check /> : index + 1}</b>
-          <span>{words.names[each]}</span>
-        </button>
-      ))}
-    </nav>
-  );
-  const header = (
-    <>
-      <HeaderBar
-        title={words.chapter(number, CHAPTERS.length, words.chapters[chapter.id].title)}
-        ownPx={PARTS_PX}
-      >
-        {isWide && parts}
-      </HeaderBar>
-      {!isWide && (
-        <div className="flex shrink-0 justify-center border-b border-line bg-panel py-[2px]">{parts}</div>
-      )}
-    </>
-  );
+  const title = words.chapter(number, CHAPTERS.length, words.chapters[chapter.id].title);
+  const header = <ChapterHeader title={title} part={part} onEnter={(next) => void enter(next)} />;
   if (breaking !== null) {
     const isLast = number === CHAPTERS.length;
     const onward = (
@@ -126,6 +99,45 @@ export function Chapter({ number, notes }: { number: number; notes: ReactNode })
         )}
       </section>
       <StoryView />
+    </>
+  );
+}
+
+/** The header with the four parts, which a narrow page has in a row of their own. */
+function ChapterHeader({
+  title,
+  part,
+  onEnter,
+}: {
+  title: string;
+  part: Part;
+  onEnter: (part: Part) => void;
+}) {
+  const isWide = useWindowSize().w >= 2 * PARTS_PX;
+  const words = say.course;
+  const parts = (
+    <nav aria-label={words.parts} className="course-parts">
+      {PARTS.map((each, index) => (
+        <button
+          key={each}
+          type="button"
+          aria-current={each === part ? 'step' : undefined}
+          onClick={() => onEnter(each)}
+        >
+          <b aria-hidden="true">{index < PARTS.indexOf(part) ? <Check /> : index + 1}</b>
+          <span>{words.names[each]}</span>
+        </button>
+      ))}
+    </nav>
+  );
+  return (
+    <>
+      <HeaderBar title={title} ownPx={PARTS_PX}>
+        {isWide && parts}
+      </HeaderBar>
+      {!isWide && (
+        <div className="flex shrink-0 justify-center border-b border-line bg-panel py-[2px]">{parts}</div>
+      )}
     </>
   );
 }

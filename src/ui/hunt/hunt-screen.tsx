@@ -49,29 +49,10 @@ export function HuntScreen({ request }: { request: HuntRequest }) {
     return watch(scenario, scenario.commands[0]?.at ?? finding.at, isRules ? (rule?.id ?? null) : null);
   };
   const failing: Failing | null = state.shrunk ?? state.unrelated[0] ?? null;
-  const copyLink = async ({ scenario, finding, print }: Failing) =>
-    page.copyLink(await encodeLink(scenario, { at: finding.at, selection: null, look: 'story' }, print));
   const timed = failing?.scenario ?? plan.scenario ?? libraryDoc(rule?.story ?? '');
-  const title =
-    plan.scenario === null
-      ? say.hunt.title
-      : say.hunt.titleIn(tellStory(plan.scenario.id, plan.scenario.title));
   return (
     <>
-      <HeaderBar
-        title={title}
-        hasLink={false}
-        link={
-          <button
-            type="button"
-            className="btn btn-ink"
-            disabled={failing === null}
-            onClick={() => failing !== null && void copyLink(failing)}
-          >
-            {say.header.copyLink}
-          </button>
-        }
-      />
+      <HuntHeader scenario={plan.scenario} failing={failing} />
       <main
         className="story hunt"
         style={unitStyle(venue)}
@@ -181,4 +162,29 @@ function useEscape(act: () => void): void {
     window.addEventListener('keydown', onKey, { capture: true });
     return () => window.removeEventListener('keydown', onKey, { capture: true });
   }, [store, act]);
+}
+
+/** Its link is that of the failing run, once there is one. */
+function HuntHeader({
+  scenario: searched,
+  failing,
+}: {
+  scenario: ScenarioDoc | null;
+  failing: Failing | null;
+}) {
+  const page = usePage();
+  const title = searched === null ? say.hunt.title : say.hunt.titleIn(tellStory(searched.id, searched.title));
+  const copyLink = async ({ scenario, finding, print }: Failing) =>
+    page.copyLink(await encodeLink(scenario, { at: finding.at, selection: null, look: 'story' }, print));
+  const link = (
+    <button
+      type="button"
+      className="btn btn-ink"
+      disabled={failing === null}
+      onClick={() => failing !== null && void copyLink(failing)}
+    >
+      {say.header.copyLink}
+    </button>
+  );
+  return <HeaderBar title={title} hasLink={false} link={link} />;
 }

@@ -209,7 +209,7 @@ function layoutPresent<S>(room: Room, groups: readonly Group<S>[], parts: Parts)
     lanes,
     target: hasChangefeed ? row(lanesY + lanes.length * laneH + px(12, 4), targetH) : null,
   };
-  return { rows, zonesH, footH };
+  return { rows, zonesH, footH, gap };
 }
 
 function labelWidth({ isCompact, isCrowded, px }: Room, { hasSubject }: Parts): number {
@@ -241,11 +241,12 @@ function chartBeside(room: Room, present: Present, parts: Parts): ChartLayout {
   const top = header.y + header.h;
   const ownTableH = h >= 440 ? px(112, 84) : 0;
   // Beside a tide the lag has the tide's place and scale, so the checkpoint line draws its curve.
-  const [latencyH, tableH] = tide === null ? [null, ownTableH] : [present.zonesH, present.footH];
+  const [latencyH, trackH, tableH] =
+    tide === null ? [null, px(28, 22), ownTableH] : [present.zonesH, present.gap, present.footH];
   const above = rect(stageW + px(24, 16), -px(9, 6), w - stageW - px(24, 16), client.h + px(6, 4));
   const table = rect(x, h - tableH + px(10, 6), w - x, tableH - px(10, 6));
   return {
-    ...plotsIn(rect(x, top, w - x, h - top - tableH), px(28, 22), parts, latencyH),
+    ...plotsIn(rect(x, top, w - x, h - top - tableH), trackH, parts, latencyH),
     aboveChart: above,
     belowChart: tableH >= 76 ? table : null,
   };

@@ -41,9 +41,7 @@ export function paintMessages(picture: Picture, arrows: readonly Arrow[]): numbe
     const name = say.story.messageName(arrow.label);
     // One arrow of each kind carries its name, and no column has two names.
     const isFree = !named.has(name) && !named.has(arrow.region) && arrow.progress <= 1;
-    // A name stands between two cells, and must not lie on their words.
-    const hasRoom = Math.abs(route.at(1).y - route.at(0).y) >= 11;
-    const isNamed = isFree && !layout.isCompact && column.w > 70 && route.isShort && hasRoom;
+    const isNamed = isFree && route.hasRoomForName;
     if (isNamed) named.add(name).add(arrow.region);
     faded(picture, Math.min(1, 2 - arrow.progress), () =>
       paintArrow(picture, arrow, route.at, progress, isNamed ? name : ''),
@@ -72,7 +70,8 @@ function routeOf(
   // An arrow begins with its head clear of the sender's cell.
   const least = Math.min(0.6, (16 * layout.unit) / Math.abs(y1 - y0));
   return {
-    isShort,
+    // A name stands between two cells, and must not lie on their words.
+    hasRoomForName: isShort && !layout.isCompact && w > 70 && Math.abs(y1 - y0) >= 11,
     least,
     at: (share: number): Point => ({ x: x0 + bow * 4 * share * (1 - share), y: y0 + (y1 - y0) * share }),
   };

@@ -240,10 +240,10 @@ function Cell(props: CellProps) {
   const gutter = gutterOf(column.w);
   const ref = refTo.peer(peer.region, peer.store);
   const threadX = lineThrough(props);
-  const hasDetail =
-    props.hasDetail && state !== 'down' && threadX === null && column.w >= DETAIL_PX && line.cellH >= 15;
+  const hasWords = state !== 'down' && line.cellH >= 15;
+  const hasDetail = props.hasDetail && hasWords && threadX === null && column.w >= DETAIL_PX;
   const room = threadX === null ? column.w - gutter : Math.max(threadX, column.w - threadX) - 10;
-  const fits = room > lettersOf(words) * Math.max(6.2, 7.2 * layout.unit) && line.cellH >= 15;
+  const fits = room > lettersOf(words) * Math.max(6.2, 7.2 * layout.unit);
   const shift = threadX === null ? 0 : ((threadX > column.w / 2 ? -1 : 1) * (column.w - room - 4)) / 2;
   const isPlain = words === say.story.stage.follower;
   const previews =
@@ -263,7 +263,7 @@ function Cell(props: CellProps) {
       )}
       {previews && previewed.id === 'split' && <i className="stage-cut" />}
       {hasDetail && <Detail peer={peer} words={isPlain ? '' : words} room={room} unit={layout.unit} />}
-      {!hasDetail && fits && state !== 'down' && (!isPlain || props.isFirst) && (
+      {hasWords && !hasDetail && fits && (!isPlain || props.isFirst) && (
         <span style={{ left: shift }}>{words}</span>
       )}
     </Spot>

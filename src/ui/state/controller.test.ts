@@ -200,7 +200,8 @@ describe('a change of mind', () => {
     await controller.load(scenario, { at: 4 * S, selection: null });
     // The first portion is the worker's head start, while the page mounts.
     expect(progress).toEqual(new Set([undefined, 0, 2 * S, 3 * S]));
-    expect(drawn).toEqual(new Set([0, 4 * S]));
+    // First the run before it, then nothing.
+    expect([...drawn]).toEqual([0, undefined, 4 * S]);
     expect(store.getState().journey).toBeNull();
   });
 

@@ -111,8 +111,7 @@ export class Controller {
     this.playOnceThere = viewpoint.play ?? false;
     const session = ++this.session;
     this.questions.begin();
-    const to = Math.min(viewpoint.at ?? 0, scenario.untilUs);
-    this.store.setState({ opening: { scenario, to } });
+    this.store.setState({ opening: { scenario, to: Math.min(viewpoint.at ?? 0, scenario.untilUs) } });
     const loaded = await this.turns.take(() =>
       this.engine.load(scenario, origin.print, kindsToKeep(scenario)),
     );
@@ -120,7 +119,9 @@ export class Controller {
       if (session === this.session) this.store.setState({ opening: null });
       return loaded ?? fail(say.errors.engineStopped);
     }
-    if (viewpoint.at !== null) {
+    // The visitor may have chosen the start meanwhile.
+    const to = this.store.getState().opening?.to ?? 0;
+    if (viewpoint.at !== null && session === this.session) {
       // Set before the run is shown, so that no pane asks about a moment that is only passed.
       this.store.setState({ journey: { from: 0, to, at: 0 } });
       // The worker gets a head start while the page mounts its panes. The seek below reports a crash.
@@ -256,7 +257,8 @@ export class Controller {
 
   /** Also ends the wait for the moment of a link. */
   async playAgain(): Promise<void> {
-    const { playing } = this.store.getState();
+    const { playing, opening } = this.store.getState();
+    if (opening !== null) this.store.setState({ opening: { ...opening, to: 0 } });
     this.playOnceThere = !playing;
     await this.seek(0);
     this.playIfWished();

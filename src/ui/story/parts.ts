@@ -46,3 +46,11 @@ function isPdTroubled({ processes, recovery }: Frame): boolean {
     processes.some(({ kind, cluster, health }) => kind === 'pd' && cluster === 'upstream' && health !== 'up')
   );
 }
+
+/** What the page may show: while a run is being opened, its document and no frame. */
+export function visibleRun({ opening, scenario, frame }: UiState): {
+  scenario: ScenarioDoc | null;
+  frame: Frame | null;
+} {
+  return opening === null ? { scenario, frame } : { scenario: opening.scenario, frame: null };
+}

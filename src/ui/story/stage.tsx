@@ -1,9 +1,12 @@
 import { Suspense, useCallback, useLayoutEffect, useMemo, useRef, useState } from 'react';
-import type { RegionRow, ZoneRow } from '../../model/frame.ts';
+import type { Frame, RegionRow } from '../../model/frame.ts';
 import type { EntityRef } from '../../model/inspection.ts';
 import { encodeRawKey } from '../../model/key.ts';
+import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import type { Size } from '../base/geometry.ts';
 import { refTo } from '../base/refs.ts';
 import { upstreamRegions } from '../base/lookup.ts';
+import type { StageLayout } from '../stage/layout.ts';
 import { Outline } from '../stage/outline.tsx';
 import { markedUntil } from '../state/chart-window.ts';
 import { keyAxisOf } from '../stage/key-axis.ts';
@@ -32,7 +35,7 @@ import { moveFocus, place } from '../stage/spot.tsx';
 import type { RowProps } from '../stage/spot.tsx';
 import { TopRows } from '../stage/top-rows.tsx';
 import { ZoneRows } from '../stage/zone-rows.tsx';
-import { stagePartsOf } from './parts.ts';
+import { stagePartsOf, visibleRun } from './parts.ts';
 import './stage.css';
 
 const StageSubject = late(async () => (await import('../pictures/stage-subject.tsx')).StageSubject);
@@ -59,55 +62,66 @@ export function Stage(props: StageProps) {
   const area = useRef<HTMLDivElement>(null);
   const size = useSize(area);
   const { state, venue } = props;
-  const scenario = state.opening?.scenario ?? state.scenario;
-  const frame = state.opening === null ? state.frame : null;
-  const parts =
-    scenario === null || size.w === 0 ? null : stagePartsOf(scenario, frame, state, venue.isPhone);
-  const layoutOf = <S extends { readonly az: string }>(zones: readonly ZoneRow[], stores: readonly S[]) =>
-    parts === null ? null : layoutStage({ zones, stores }, size, venue.isPhone, venue.unit, parts);
-  const live =
-    frame === null
-      ? null
-      : layoutOf(
-          frame.azs,
-          frame.stores.filter(({ cluster }) => cluster === 'upstream'),
-        );
-  const outline =
-    frame !== null || scenario === null
-      ? null
-      : layoutOf(
-          scenario.cluster.azs,
-          scenario.cluster.stores.map(({ az }, i) => ({ az, id: i + 1 })),
-        );
-  const layout = live ?? outline;
+  const { scenario, frame } = visibleRun(state);
+  const layouts = scenario === null || size.w === 0 ? null : layoutsOf(scenario, frame, state, size, venue);
   return (
     <ActionsMenu>
       <div ref={area} className="stage-room" />
-      <section
-        className="stage"
-        style={{ height: layout?.height ?? 0 }}
-        aria-label={say.story.map(tellStory(scenario?.id, scenario?.title ?? ''))}
-      >
-        {live !== null && frame !== null && scenario !== null && (
-          <Cluster {...props} layout={live} width={size.w} frame={frame} scenario={scenario} />
-        )}
-        {outline !== null && scenario !== null && <Outline layout={outline} scenario={scenario} />}
-        {/* They stay while the run is built again, and keep the focus. */}
-        <div>
-          {layout !== null && layout.aboveChart !== null && (
-            <div className="stage-above" style={place(layout.aboveChart)}>
-              <RunTimers />
-              <ClockSwitch />
-            </div>
+      {layouts !== null && scenario !== null && (
+        <section
+          className="stage"
+          style={{ height: layouts.outline.height }}
+          aria-label={say.story.map(tellStory(scenario.id, scenario.title))}
+        >
+          {layouts.live !== null && frame !== null ? (
+            <Cluster {...props} layout={layouts.live} width={size.w} frame={frame} scenario={scenario} />
+          ) : (
+            <Outline layout={layouts.outline} scenario={scenario} />
           )}
-          {layout !== null && layout.choice !== null && (
-            <div className="stage-choice" style={place(layout.choice)}>
-              <ViewSwitch own="picture" hasTide={layout.target !== null} />
-            </div>
-          )}
-        </div>
-      </section>
+          <Switches layout={layouts.outline} />
+        </section>
+      )}
     </ActionsMenu>
+  );
+}
+
+/** `live` has the stores of the frame. `outline` is the same layout, or without a frame that of the document's stores. */
+function layoutsOf(
+  scenario: ScenarioDoc,
+  frame: Frame | null,
+  state: UiState,
+  size: Size,
+  { isPhone, unit }: Venue,
+) {
+  const parts = stagePartsOf(scenario, frame, state, isPhone);
+  if (frame === null) {
+    const stores = scenario.cluster.stores.map(({ az }, i) => ({ az, id: i + 1 }));
+    return {
+      live: null,
+      outline: layoutStage({ zones: scenario.cluster.azs, stores }, size, isPhone, unit, parts),
+    };
+  }
+  const stores = frame.stores.filter(({ cluster }) => cluster === 'upstream');
+  const live = layoutStage({ zones: frame.azs, stores }, size, isPhone, unit, parts);
+  return { live, outline: live };
+}
+
+/** They stay while the run is built again, and so keep the focus. */
+function Switches({ layout: { aboveChart, choice, target } }: { layout: StageLayout<unknown> }) {
+  return (
+    <div>
+      {aboveChart !== null && (
+        <div className="stage-above" style={place(aboveChart)}>
+          <RunTimers />
+          <ClockSwitch />
+        </div>
+      )}
+      {choice !== null && (
+        <div className="stage-choice" style={place(choice)}>
+          <ViewSwitch own="picture" hasTide={target !== null} />
+        </div>
+      )}
+    </div>
   );
 }
 
@@ -147,10 +161,7 @@ function Cluster({
     axis: keyAxisOf(upstreamRegions(frame.regions), history, layout.header, chosen?.id ?? 0),
     narrative,
     chosen,
-    changefeed:
-      (frame.changefeeds.find(({ id }) => id === state.changefeed) ?? frame.changefeeds[0])?.id ??
-      scenario.cluster.changefeeds[0]?.id ??
-      null,
+    changefeed: shownChangefeed(frame, scenario, state.changefeed),
     isMarked: state.cursor < markedUntil(state),
     hasDetail: isExamining(state),
   };
@@ -203,6 +214,18 @@ function Cluster({
       <Suspense fallback={null}>{hasOpened && <StageDrag scene={box} layout={layout} />}</Suspense>
       <Suspense fallback={null}>{scene.hasDetail && <HoverCard scene={box} frame={frame} />}</Suspense>
     </div>
+  );
+}
+
+/** The chosen one if it still exists, else the first. */
+function shownChangefeed(
+  { changefeeds }: Frame,
+  scenario: ScenarioDoc,
+  chosen: string | null,
+): string | null {
+  return (
+    (changefeeds.find(({ id }) => id === chosen) ?? changefeeds[0] ?? scenario.cluster.changefeeds[0])?.id ??
+    null
   );
 }
 

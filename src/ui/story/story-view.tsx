@@ -6,6 +6,7 @@ import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { isImported } from '../../scenario/document/imported.ts';
 import { sidewaysStep } from '../base/arrow-keys.ts';
 import { firstTrue } from '../base/first-true.ts';
+import type { Narrative } from '../narration/narrate.ts';
 import { isExamining, partOfView, showTool } from '../state/tools.ts';
 import { lettersOf } from '../strings/format.ts';
 import { withZoneNames } from '../base/zone-name.ts';
@@ -28,7 +29,7 @@ import { measureLabel } from '../widgets/measure.ts';
 import { RunTimers } from '../widgets/timers-switch.tsx';
 import { Unbroken } from '../widgets/unbroken.tsx';
 import type { Venue } from '../widgets/use-venue.ts';
-import { ownViewOf } from './parts.ts';
+import { ownViewOf, visibleRun } from './parts.ts';
 import { Stage, ViewSwitch } from './stage.tsx';
 import { BackAndNext, Steps } from './steps.tsx';
 import { Offers, Transport } from '../transport/transport.tsx';
@@ -61,9 +62,8 @@ export function StoryView({ children = false }: { children?: ReactNode }) {
   const wait = useWait();
   const [previewed, preview] = useState<VerbId | null>(null);
   useCaptionKeys();
-  const { opening, selection } = state;
-  const scenario = opening?.scenario ?? state.scenario;
-  const frame = opening === null ? state.frame : null;
+  const { selection } = state;
+  const { scenario, frame } = visibleRun(state);
   const chosen = frame === null ? undefined : chosenRegion(frame, selection, state.lastRegion);
   const verbs =
     frame === null
@@ -77,37 +77,13 @@ export function StoryView({ children = false }: { children?: ReactNode }) {
         );
   const words = wait?.words ?? narrative.words;
   const lit = new Set<EntityRef>(piecesOf(words).flatMap(({ refs }) => refs));
-  const isDocked = isExamining(state);
-  // Beside Play there is room for the offers or for the buttons that step, but not for both.
-  const offersAbove = isDocked || venue.isPhone;
-  const offers = frame !== null && <Offers state={state} narrative={narrative} />;
-  const hasBoard =
-    scenario !== null &&
-    ownViewOf(scenario) === 'board' &&
-    partOfView(state.embed) === null &&
-    children === false;
-
-  const body = () => {
-    if (children !== false) return children;
-    if (hasBoard && !state.showsPlainStage) return <Board scenario={scenario} isWaiting={frame === null} />;
-    return (
-      <Stage
-        state={state}
-        narrative={narrative}
-        venue={venue}
-        chosen={chosen}
-        lit={lit}
-        previewed={verbs.find(({ id }) => id === previewed)}
-      />
-    );
-  };
+  const told = { state, narrative, venue };
 
   return (
     <main
       className="story"
       style={unitStyle(venue)}
       data-view="story"
-      data-docked={isDocked || undefined}
       data-talk={venue.isTalk || undefined}
       data-still={venue.isStill || undefined}
       data-waiting={wait?.kind}
@@ -115,45 +91,93 @@ export function StoryView({ children = false }: { children?: ReactNode }) {
       aria-label={say.story.screen}
     >
       <Caption words={words} isWaiting={wait !== null} />
-      <div className="story-under">
-        {wait !== null && <Progress wait={wait} />}
-        {wait === null && frame !== null && (
-          <>
-            <BackAndNext />
-            {!isImported(scenario) && <Steps state={state} narrative={narrative} />}
-            <Faults frame={frame} scenario={scenario} unit={venue.unit} />
-            {offersAbove && offers}
-          </>
-        )}
-      </div>
+      <div className="story-under">{wait === null ? <Under {...told} /> : <Progress wait={wait} />}</div>
       {frame !== null && <Caveat frame={frame} />}
-      {hasBoard && (
-        <div className="story-board-head">
-          <ViewSwitch own="board" />
-          {!state.showsPlainStage && <RunTimers />}
-        </div>
+      {children === false ? (
+        <Body state={state}>
+          <Stage {...told} chosen={chosen} lit={lit} previewed={verbs.find(({ id }) => id === previewed)} />
+        </Body>
+      ) : (
+        <div className="story-body">{children}</div>
       )}
-      <div className="story-body">{body()}</div>
       <Suspense fallback={null}>
         {wait === null && scenario !== null && hasEnded(state) && (
           <Ending key={scenario.id} scenario={scenario} />
         )}
       </Suspense>
-      <footer className="story-foot">
-        {hasVerbs(state, venue) &&
-          (frame !== null && isImported(scenario) ? (
-            <Suspense fallback={<div />}>
-              <ImportedVerbs />
-            </Suspense>
-          ) : (
-            <Verbs verbs={verbs} chosen={chosen} onPreview={preview} />
-          ))}
-        <Transport state={state}>
-          {isDocked && <StepButtons />}
-          {!offersAbove && offers}
-        </Transport>
-      </footer>
+      <Foot {...told}>
+        <Verbs verbs={verbs} chosen={chosen} onPreview={preview} />
+      </Foot>
     </main>
+  );
+}
+
+interface Told {
+  readonly state: UiState;
+  readonly narrative: Narrative;
+  readonly venue: Venue;
+}
+
+/** Beside Play there is room for the offers or for the buttons that step, but not for both. */
+function hasOffersAbove({ state, venue }: Told): boolean {
+  return isExamining(state) || venue.isPhone;
+}
+
+/** The line under the sentence. */
+function Under(told: Told) {
+  const { state, narrative, venue } = told;
+  const { scenario, frame } = state;
+  if (frame === null) return null;
+  return (
+    <>
+      <BackAndNext />
+      {!isImported(scenario) && <Steps state={state} narrative={narrative} />}
+      <Faults frame={frame} scenario={scenario} unit={venue.unit} />
+      {hasOffersAbove(told) && <Offers state={state} narrative={narrative} />}
+    </>
+  );
+}
+
+/** The stage, which is `children`, or the board that stands in its place. */
+function Body({ state, children }: { state: UiState; children: ReactNode }) {
+  const { scenario, frame } = visibleRun(state);
+  const hasBoard = scenario !== null && ownViewOf(scenario) === 'board' && partOfView(state.embed) === null;
+  const showsBoard = hasBoard && !state.showsPlainStage;
+  return (
+    <>
+      {hasBoard && (
+        <div className="story-board-head">
+          <ViewSwitch own="board" />
+          {showsBoard && <RunTimers />}
+        </div>
+      )}
+      <div className="story-body">
+        {showsBoard ? <Board scenario={scenario} isWaiting={frame === null} /> : children}
+      </div>
+    </>
+  );
+}
+
+/** The verbs, which are `children` unless the cluster is imported, and the transport. */
+function Foot({ children, ...told }: Told & { children: ReactNode }) {
+  const { state, narrative, venue } = told;
+  const { scenario, frame } = visibleRun(state);
+  const verbs =
+    frame !== null && isImported(scenario) ? (
+      <Suspense fallback={<div />}>
+        <ImportedVerbs />
+      </Suspense>
+    ) : (
+      children
+    );
+  return (
+    <footer className="story-foot">
+      {hasVerbs(state, venue) && verbs}
+      <Transport state={state}>
+        {isExamining(state) && <StepButtons />}
+        {frame !== null && !hasOffersAbove(told) && <Offers state={state} narrative={narrative} />}
+      </Transport>
+    </footer>
   );
 }
 

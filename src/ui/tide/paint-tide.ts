@@ -194,11 +194,12 @@ function paintNames(picture: Picture, box: Rect, resolved: Mark, checkpoint: Mar
   const lineH = Math.max(13, 17 * unit);
   const blockH = lineH * (box.h > (isCompact ? 64 : 110) ? 2 : 1) + 6;
   const top = clamp(resolved?.y ?? box.y + 14, box.y + 6, box.y + box.h - 2 * blockH + lineH);
-  const bottom = clamp(checkpoint?.y ?? Infinity, top + blockH, box.y + box.h - blockH + lineH);
+  const [checkpointY, bottomY] = [checkpoint?.y ?? Infinity, box.y + box.h];
+  const bottom = clamp(checkpointY, top + blockH, box.y + box.h - blockH + lineH);
   const left = isCompact ? 4 : 12 * unit;
-  for (const [mark, y, name, meaning, colour] of [
-    [resolved, top, words.resolvedTs, words.resolvedMeans, colours.s1],
-    [checkpoint, bottom, words.checkpoint, words.checkpointMeans, colours.deep],
+  for (const [mark, y, floor, name, meaning, colour] of [
+    [resolved, top, Math.min(checkpointY, bottomY), words.resolvedTs, words.resolvedMeans, colours.s1],
+    [checkpoint, bottom, bottomY, words.checkpoint, words.checkpointMeans, colours.deep],
   ] as const) {
     const lettering = { colour, size: isCompact ? 12 : 15, weight: 600 };
     write(picture, name, left, y, lettering);
@@ -221,7 +222,6 @@ function paintNames(picture: Picture, box: Rect, resolved: Mark, checkpoint: Mar
       ),
     );
     // A timestamp stands below its line, if the next line or the floor leaves room for it.
-    const floor = mark === checkpoint ? box.y + box.h : (checkpoint?.y ?? box.y + box.h);
     if (floor - mark.y > lineH + 2)
       write(picture, stamp, box.x + 10, mark.y + 0.7 * lineH, {
         colour: colours.ink,

@@ -43,7 +43,6 @@ export const map = {
     store: (id: number, health: string, leaders: number, peers: number) =>
       `store ${id}, ${health}, ${leaders} leaders of ${peers} peers`,
     process: (id: string, health: string) => `${id}, ${health}`,
-    az: (name: string) => `zone ${name.replace(/^Zone /, '')}`,
     link: (a: string, b: string, words: string) => `link ${a} to ${b}, ${words}`,
     capture: (id: string, health: string, owner: boolean, spans: number) =>
       `${id}, ${health}${owner ? ', owner' : ''}, ${spans} ${spans === 1 ? 'span' : 'spans'}`,

@@ -40,7 +40,6 @@ export const map: Said<typeof english> = {
       `Region ${region}，${leader === 0 ? '没有 leader' : `leader 在 store ${leader}`}${extra}`,
     store: (id, health, leaders, peers) => `store ${id}，${health}，${peers} 个 peer 中 ${leaders} 个 leader`,
     process: (id, health) => `${id}，${health}`,
-    az: (name) => `可用区 ${name.replace(/^可用区 /, '')}`,
     link: (a, b, words) => `链路 ${a} 到 ${b}，${words}`,
     capture: (id, health, owner, spans) => `${id}，${health}${owner ? '，owner' : ''}，${spans} 个 span`,
     recovery: '第二个集群',
