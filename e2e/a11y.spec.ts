@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 import { axeOn } from './axe.ts';
-import { expect, openAt, test, thing } from './helpers.ts';
+import { expect, inspector, leaderName, openAt, openMenu, openTool, test, thing, TOOL_NAMES } from './helpers.ts';
 
 const RULES = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa'];
 
@@ -26,10 +26,12 @@ const DIALOGS: readonly (readonly [title: string, open: (page: Page) => Promise<
   ['Stories', (page) => page.keyboard.press('g')],
   ['Keys', (page) => page.keyboard.press('?')],
   ['Glossary', (page) => page.keyboard.press('h')],
-  ['Tell this run', (page) => page.keyboard.press('e')],
   ['Commands', (page) => page.keyboard.press('ControlOrMeta+k')],
-  ['Rules', (page) => page.getByRole('button', { name: 'Rules', exact: true }).click()],
-  ['Share', (page) => page.getByRole('button', { name: 'Share and save' }).click()],
+  ['Share', (page) => page.getByRole('button', { name: 'Share', exact: true }).click()],
+  ['Menu', async (page) => void (await openMenu(page))],
+  ['Run until', (page) => page.keyboard.press('u')],
+  ['Curves of the chart', (page) => page.getByRole('button', { name: 'Write latency' }).click()],
+  ['Messages to show', (page) => page.getByRole('button', { name: 'Kinds' }).click()],
 ];
 
 for (const theme of THEMES) {
@@ -41,32 +43,27 @@ for (const theme of THEMES) {
       contextOptions: { reducedMotion: 'reduce', contrast: theme === 'contrast' ? 'more' : 'no-preference' },
     });
 
-    test('no pane has an accessibility fault', async ({ page }) => {
+    test('neither the stage nor a tool has an accessibility fault', async ({ page }) => {
       await openAt(page, 'first-light', '20s');
       await expect(page.locator('html')).toHaveAttribute('data-theme', theme);
       expect.soft(await faults(page, kind)).toEqual([]);
 
-      await thing(page, /^Region 4, leader/).click();
-      await expect(page.getByRole('region', { name: 'What can be done now' })).toBeVisible();
+      await openTool(page, 'Log');
+      await expect(inspector(page)).toContainText('About this run');
+      expect.soft(await faults(page, kind), 'with the dock open').toEqual([]);
+
+      await thing(page, leaderName(4)).click();
+      await expect(inspector(page).getByRole('button', { name: 'Actions' })).toBeVisible();
       expect.soft(await faults(page, kind, '[data-view=details]'), 'with a selection').toEqual([]);
 
-      for (const tab of ['Log', 'Checks', 'Console']) {
-        await page.getByRole('tab', { name: tab }).click();
-        await expect(page.getByRole('tab', { name: tab })).toHaveAttribute('aria-selected', 'true');
-        expect.soft(await faults(page, kind, '[data-view=details]'), tab).toEqual([]);
-      }
-      for (const [tab, pane] of [
-        ['Space-time', 'spacetime'],
-        ['Heatmap', 'heat'],
-      ] as const) {
-        await page.getByRole('tab', { name: tab }).click();
-        await expect(page.locator(`[data-view=${pane}]`)).toBeVisible();
-        expect.soft(await faults(page, kind, `[data-view=${pane}]`), tab).toEqual([]);
+      for (const name of TOOL_NAMES) {
+        await openTool(page, name);
+        expect.soft(await faults(page, kind, '[role=tabpanel]'), name).toEqual([]);
       }
     });
 
     test('no dialog, menu or popover has an accessibility fault', async ({ page }) => {
-      await openAt(page, 'first-light', '20s');
+      await openAt(page, 'first-light', '20s', 'messages');
       for (const [title, show] of DIALOGS) {
         await show(page);
         await expect(page.getByRole('dialog', { name: title })).toBeVisible();
@@ -78,7 +75,7 @@ for (const theme of THEMES) {
       await expect(page.getByRole('dialog').getByRole('button', { name: 'All terms' })).toBeVisible();
       expect.soft(await faults(page, kind, '[role=dialog]'), 'a term').toEqual([]);
       await page.keyboard.press('Escape');
-      await thing(page, /^store 1, up/).click({ button: 'right', position: { x: 8, y: 8 } });
+      await thing(page, /^store 1$/).click({ button: 'right' });
       await expect(page.getByRole('menu')).toBeVisible();
       expect.soft(await faults(page, kind, '[role=menu]'), 'a menu').toEqual([]);
     });
@@ -86,18 +83,23 @@ for (const theme of THEMES) {
     test('the narrow page has no accessibility fault', async ({ page }) => {
       await page.setViewportSize({ width: 390, height: 844 });
       await openAt(page, 'first-light', '20s');
-      for (const tab of ['Cluster', 'Tide', 'Latency', 'Inspector', 'Log', 'Checks', 'Console']) {
-        await page.getByRole('tab', { name: tab }).click();
-        expect.soft(await faults(page, kind), tab).toEqual([]);
+      expect.soft(await faults(page, kind), 'with the dock closed').toEqual([]);
+      await openTool(page, 'Inspector');
+      expect.soft(await faults(page, kind), 'Inspector').toEqual([]);
+      for (const name of TOOL_NAMES) {
+        await openTool(page, name);
+        expect.soft(await faults(page, kind, '[data-view=details]'), name).toEqual([]);
       }
     });
   });
 }
 
-test('everything on the map has a role and a name', async ({ page }) => {
+test('everything on the stage and in Servers has a role and a name', async ({ page }) => {
   await openAt(page, 'first-light', '20s');
+  const servers = await openTool(page, 'Servers');
   const names = await page
-    .getByRole('region', { name: /^Cluster map/ })
+    .getByRole('region', { name: /^Stores and Regions of/ })
+    .or(servers)
     .getByRole('button')
     .evaluateAll((buttons) =>
       buttons.map((button) => button.getAttribute('aria-label') ?? button.textContent ?? ''),
@@ -105,8 +107,10 @@ test('everything on the map has a role and a name', async ({ page }) => {
   expect(names.length).toBeGreaterThan(20);
   expect(names.filter((name) => name.trim() === '')).toEqual([]);
   for (const wanted of [
-    /^Region \d+, leader on store \d+/,
-    /^Region \d+, follower on store \d+/,
+    /^Region \d+, store \d+, leader$/,
+    /^Region \d+, store \d+, follower$/,
+    /^store 3$/,
+    /^Capture A/,
     /^store 3, up/,
     /^capture-a, up/,
     /^pd-1, up/,

@@ -111,7 +111,7 @@ test('an impossible action typed into the palette is told on the page', async ({
   await openAt(page, 'first-light', '5s');
   const before = await momentOf(page);
   await typeIntoPalette(page, 'transferLeader region=4 store=99');
-  await expect(page.getByRole('status')).toContainText(/store/i);
+  await expect(page.locator('[data-toast]')).toContainText(/store/i);
   expect(await momentOf(page)).toEqual(before);
 });
 

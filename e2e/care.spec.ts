@@ -1,20 +1,7 @@
 import type { Page } from '@playwright/test';
 import { encodeLink } from '../src/scenario/link/codec.ts';
 import { libraryDoc } from '../src/scenario/library/index.ts';
-import {
-  act,
-  expect,
-  frameOf,
-  momentOf,
-  open,
-  openAt,
-  seek,
-  test,
-  thing,
-  typeIntoPalette,
-  until,
-  upstream,
-} from './helpers.ts';
+import { act, expect, frameOf, inspector, leaderName, momentOf, open, openAt, openTool, painted, seek, test, thing, TOOL_NAMES, typeIntoPalette, until, upstream } from './helpers.ts';
 import { chooseByKeys, focusByArrows, tabTo } from './keys.ts';
 
 /** What the page does is done by keyboard alone, is told to a screen reader, and needs no motion. */
@@ -30,18 +17,19 @@ async function closeDialog(page: Page): Promise<void> {
 test.describe('by keyboard alone', () => {
   test.setTimeout(240_000);
 
-  test('time: play, rates, steps, seeking, running until something, undo, redo, a former future', async ({
+  test('time: play, rates, steps, seeking, running until something, TOOL_NAMES, undo, redo, a former future', async ({
     page,
   }) => {
-    await open(page);
+    await open(page, '#/first-light?tool=script');
+    await expect(page.getByRole('button', { name: 'Pause', exact: true })).toBeVisible();
     await page.keyboard.press('Space');
     await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
-    const speed = page.getByRole('slider', { name: 'Speed' });
-    const normal = await speed.getAttribute('aria-valuetext');
+    const speed = page.getByRole('combobox', { name: 'Speed' });
+    const normal = await speed.inputValue();
     await page.keyboard.press('w');
-    await expect(speed).not.toHaveAttribute('aria-valuetext', normal ?? '');
+    await expect(speed).not.toHaveValue(normal);
     await page.keyboard.press('s');
-    await expect(speed).toHaveAttribute('aria-valuetext', normal ?? '');
+    await expect(speed).toHaveValue(normal);
 
     await page.keyboard.press('d');
     await idle(page);
@@ -94,12 +82,12 @@ test.describe('by keyboard alone', () => {
   test('acting: split, merge, transfer, kill and restart, pause and resume, a cut zone and its healing', async ({
     page,
   }) => {
-    await openAt(page, 'first-light', '3s');
+    await openAt(page, 'first-light', '3s', 'log');
     const forward = async (what: string, wanted: Parameters<typeof until>[2]) =>
       until(page, what, wanted, 12, 0.4);
     const before = upstream(await frameOf(page)).length;
 
-    await focusByArrows(page, /^Region 2, leader/);
+    await focusByArrows(page, leaderName(2));
     await chooseByKeys(page, 'Split Region 2 in the middle');
     const split = await forward('two halves', (frame) => upstream(frame).length === before + 1);
     const half = Math.max(...upstream(split).map(({ id }) => id));
@@ -111,7 +99,7 @@ test.describe('by keyboard alone', () => {
 
     const { leader = 1, stores = [] } = upstream(merged).find(({ id }) => id === 3) ?? {};
     const next = stores.find((store) => store !== leader) ?? 1;
-    await focusByArrows(page, /^Region 3, leader/);
+    await focusByArrows(page, leaderName(3));
     await chooseByKeys(page, `Transfer leader of Region 3 to store ${next}`);
     await forward('the chosen leader', (frame) =>
       upstream(frame).some((row) => row.id === 3 && row.leader === next),
@@ -120,10 +108,10 @@ test.describe('by keyboard alone', () => {
     const health =
       (id: string, wanted: string) => (frame: { processes: readonly { id: string; health: string }[] }) =>
         frame.processes.some((row) => row.id === id && row.health === wanted);
-    await focusByArrows(page, /^capture-a, up/);
+    await focusByArrows(page, /^Capture A(, owner)?$/);
     await chooseByKeys(page, 'Kill capture-a');
     await forward('it is down', health('capture-a', 'down'));
-    await focusByArrows(page, /^capture-a, down/);
+    await focusByArrows(page, /^Capture A, down/);
     await chooseByKeys(page, 'Restart capture-a');
     await forward('it is up', health('capture-a', 'up'));
     await typeIntoPalette(page, 'Pause store-3');
@@ -139,20 +127,23 @@ test.describe('by keyboard alone', () => {
     await forward('no fault', (frame) => frame.faults.length === 0);
   });
 
-  test('the page: views, panels, density, language, colours, dialogs, the glossary', async ({ page }) => {
+  test('the page: tools, narrowing, language, colours, dialogs, the glossary', async ({ page }) => {
     await openAt(page, 'first-light', '6.2s');
-    // The large pane.
-    await tabTo(page, page.getByRole('tab', { name: 'Cluster' }));
-    for (const pane of ['Space-time', 'Heatmap', 'Recovery', 'Cluster']) {
+    // From tab to tab.
+    const tab = (name: string) => page.getByRole('tab', { name: new RegExp(`^${name}`) });
+    await page.keyboard.press('4');
+    await expect(tab('Checks')).toBeFocused();
+    for (const name of [...TOOL_NAMES.slice(1), 'Checks']) {
       await page.keyboard.press('ArrowRight');
-      await expect(page.getByRole('tab', { name: pane })).toHaveAttribute('aria-selected', 'true');
+      await expect(tab(name)).toHaveAttribute('aria-selected', 'true');
+      await expect(tab(name)).toBeFocused();
     }
-    await tabTo(page, page.getByRole('button', { name: 'focus', exact: true }));
+    await typeIntoPalette(page, 'Select Region 2');
+    await page.keyboard.press('l');
+    const everything = page.getByRole('button', { name: 'Everything' });
+    await tabTo(page, everything);
     await page.keyboard.press('Enter');
-    await expect(page.getByRole('button', { name: 'focus', exact: true })).toHaveAttribute(
-      'aria-pressed',
-      'true',
-    );
+    await expect(everything).toHaveAttribute('aria-pressed', 'true');
 
     // A term where it stands, its neighbour, and all of them.
     await tabTo(page, page.locator('[data-caption] .term').first());
@@ -166,17 +157,22 @@ test.describe('by keyboard alone', () => {
     await expect(dialog(page)).toContainText('Recovery point objective');
     await closeDialog(page);
 
-    // The panels.
-    for (const [key, tab] of [
+    // The tools that have a key.
+    await page.keyboard.press('p');
+    await expect(inspector(page)).toHaveCount(0);
+    await page.keyboard.press('i');
+    await expect(inspector(page)).toContainText('Region 2');
+    for (const [key, name] of [
+      ['e', 'Script'],
+      ['v', 'Variant'],
       ['l', 'Log'],
       ['c', 'Checks'],
-      ['i', 'Inspector'],
     ] as const) {
       await page.keyboard.press(key);
-      await expect(page.getByRole('tab', { name: tab })).toHaveAttribute('aria-selected', 'true');
+      await expect(tab(name)).toHaveAttribute('aria-selected', 'true');
     }
-    await tabTo(page, page.getByRole('tab', { name: 'Inspector' }));
-    for (let i = 0; i < 3; i++) await page.keyboard.press('ArrowRight');
+    await tabTo(page, tab('Checks'));
+    await page.keyboard.press('ArrowLeft');
     await tabTo(page, page.getByRole('textbox', { name: 'Operation to send' }));
     await page.keyboard.type('put key=hand value=made');
     await page.keyboard.press('Enter');
@@ -190,40 +186,41 @@ test.describe('by keyboard alone', () => {
     // Dialogs that have a key, and those that have a button.
     for (const [key, title] of [
       ['?', 'The picture and the keys'],
-      ['e', 'Tell this run'],
       ['h', 'Glossary'],
     ] as const) {
       await page.keyboard.press(key);
       await expect(page.getByRole('dialog', { name: title })).toBeVisible();
       await closeDialog(page);
     }
-    await tabTo(page, page.getByRole('button', { name: 'Share and save' }));
+    await tabTo(page, page.getByRole('button', { name: 'Share', exact: true }));
     await page.keyboard.press('Enter');
     await expect(page.getByRole('dialog', { name: 'Share' })).toBeVisible();
     await closeDialog(page);
 
-    await tabTo(page, page.getByRole('button', { name: /^Colours: / }));
-    for (const theme of ['light', 'dark', 'contrast']) {
+    const press = async (name: string) => {
+      await tabTo(page, page.getByRole('button', { name, exact: true }));
       await page.keyboard.press('Enter');
-      await expect(page.locator('html')).toHaveAttribute('data-theme', theme);
+    };
+    await press('Menu');
+    for (const theme of ['Light', 'Dark', 'Contrast']) {
+      await press(theme);
+      await expect(page.locator('html')).toHaveAttribute('data-theme', theme.toLowerCase());
     }
-    await tabTo(page, page.getByRole('button', { name: /^Language: / }));
-    await page.keyboard.press('Enter');
+    await press('中文');
     await expect(page.locator('html')).toHaveAttribute('lang', 'zh-Hans');
-    await tabTo(page, page.getByRole('button', { name: '语言: English' }));
-    await page.keyboard.press('Enter');
+    await press('菜单');
+    await press('English');
     await expect(page.locator('html')).toHaveAttribute('lang', 'en');
 
     // A rule switched off starts the run again without it.
-    await tabTo(page, page.getByRole('button', { name: 'Rules', exact: true }));
-    await page.keyboard.press('Enter');
+    await typeIntoPalette(page, 'Show Rules');
     await tabTo(page, page.getByRole('searchbox', { name: 'Find a rule' }));
     await page.keyboard.type('R-SORT');
     await tabTo(page, page.getByRole('switch', { name: 'R-SORT', exact: true }));
     await page.keyboard.press('Space');
-    await tabTo(page, page.getByRole('button', { name: 'Run with these rules' }), 'Shift+Tab');
-    await page.keyboard.press('Enter');
     await expect(page.getByRole('button', { name: /1 switched off/ })).toBeVisible();
+    await idle(page);
+    await expect(page.getByRole('switch', { name: 'R-SORT', exact: true })).toBeFocused();
 
     // Another story.
     await page.keyboard.press('g');
@@ -270,20 +267,22 @@ test.describe('with reduced motion', () => {
     });
     const still = await frameOf(page);
     // Until something happens, the same messages are under way: their picture is the same too.
+    // The tide and the chart share the canvas, and they follow the time.
     const picture = () =>
-      page
-        .locator('[data-view=map] canvas')
-        .last()
-        .evaluate((canvas) => {
-          if (!(canvas instanceof HTMLCanvasElement)) throw new Error('no canvas');
-          return canvas.toDataURL();
-        });
-    const painted = () =>
-      page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))));
-    await painted();
+      page.locator('.stage canvas').evaluate((canvas) => {
+        if (!(canvas instanceof HTMLCanvasElement)) throw new Error('no canvas');
+        const at = canvas.getBoundingClientRect();
+        const bands = [...document.querySelectorAll('.stage-band')].map((band) => band.getBoundingClientRect());
+        const [first, last] = [bands[0], bands.at(-1)];
+        if (first === undefined || last === undefined) throw new Error('no zones');
+        const zones = Object.assign(document.createElement('canvas'), { width: first.width, height: last.bottom - first.top });
+        zones.getContext('2d')?.drawImage(canvas, at.left - first.left, at.top - first.top, at.width, at.height);
+        return zones.toDataURL();
+      });
+    await painted(page);
     const before = await picture();
     await seek(page, (still.validUntil - 1) / 1e6);
-    await painted();
+    await painted(page);
     expect((await frameOf(page)).flights.map(({ id }) => id)).toEqual(still.flights.map(({ id }) => id));
     expect(await picture()).toBe(before);
     const moving = await page.evaluate(
@@ -299,7 +298,7 @@ test.describe('with reduced motion', () => {
     await seek(page, still.at / 1e6);
     const names = (of: Page) =>
       of
-        .getByRole('region', { name: /^Cluster map/ })
+        .getByRole('region', { name: /^Stores and Regions of/ })
         .getByRole('button')
         .evaluateAll((buttons) =>
           buttons.map((button) => button.getAttribute('aria-label') ?? button.textContent),
@@ -323,10 +322,12 @@ test('a first visit shows something happening, says what it is, and offers somet
   await open(page);
   await expect(page.getByRole('button', { name: 'Pause', exact: true })).toBeVisible();
   await expect(page.locator('[data-caption]')).not.toBeEmpty();
-  await expect(thing(page, /^store 1, up/)).toBeVisible();
+  await expect(thing(page, /^store 1$/)).toBeVisible();
   await page.evaluate(() => window.raftide.pause());
   await seek(page, '1s');
-  const offer = page.getByRole('button', { name: /^Try:/ });
+  await expect(page.getByRole('button', { name: /^Split/ })).toBeEnabled();
+  const script = await openTool(page, 'Script');
+  const offer = script.getByRole('button', { name: /^Try:/ });
   await expect(offer).toBeVisible();
   const commands = () => page.evaluate(async () => (await window.raftide.commands()).length);
   const before = await commands();

@@ -1,10 +1,10 @@
 import type { Page } from '@playwright/test';
 import { axeOn } from './axe.ts';
-import { expect, openAt, test } from './helpers.ts';
+import { expect, openAt, openTool, test } from './helpers.ts';
 
 /** Opens the console: what is typed there is sent, and its answer awaited. */
 async function openConsole(page: Page) {
-  await page.getByRole('tab', { name: 'Console' }).click();
+  await openTool(page, 'Console');
   const line = page.getByRole('textbox', { name: 'Operation to send' });
   const answers = page.getByRole('log', { name: 'Answers of the cluster' });
   const type = async (words: string) => {

@@ -1,89 +1,61 @@
-import type { Locator, Page } from '@playwright/test';
-import { expect, openAt, painted, test, thing } from './helpers.ts';
+import { expect, inspector, leaderName, openAt, openTool, test, thing } from './helpers.ts';
 
-/** The darkest grey that the map has painted inside a thing, 0 (black) to 255: what stands back is pale. */
-async function darkest(page: Page, target: Locator): Promise<number> {
-  const box = await target.boundingBox();
-  if (box === null) throw new Error('it is not on the map');
-  return page.evaluate(({ x, y, width, height }) => {
-    const canvas = document.querySelector<HTMLCanvasElement>('[data-view=map] canvas');
-    const ctx = canvas?.getContext('2d') ?? null;
-    if (canvas === null || ctx === null) throw new Error('no map');
-    const at = canvas.getBoundingClientRect();
-    const scale = canvas.width / at.width;
-    const { data } = ctx.getImageData(
-      Math.round((x - at.left) * scale),
-      Math.round((y - at.top) * scale),
-      Math.round(width * scale),
-      Math.round(height * scale),
-    );
-    let least = 255;
-    for (let i = 0; i < data.length; i += 4) {
-      const grey = ((data[i] ?? 0) + (data[i + 1] ?? 0) + (data[i + 2] ?? 0)) / 3;
-      if ((data[i + 3] ?? 0) > 128) least = Math.min(least, grey);
-    }
-    return least;
-  }, box);
-}
-
-const leader = (page: Page, region: number) => thing(page, new RegExp(`^Region ${region}, leader`));
-
-test.use({ colorScheme: 'light' });
-
-test('with a Region chosen, the others stand back as far as one wishes', async ({ page }) => {
+test('a selection narrows Log and Messages to it, and a chip shows everything again', async ({ page }) => {
   await openAt(page, 'first-light', '3s');
-  await leader(page, 2).click();
-  const choose = async (density: string) => {
-    await page.getByRole('button', { name: density, exact: true }).click();
-    await painted(page);
-  };
-  const strengths = async () => ({
-    own: await darkest(page, leader(page, 2)),
-    neighbour: await darkest(page, leader(page, 3)),
-    far: await darkest(page, leader(page, 5)),
-  });
+  const log = await openTool(page, 'Log');
+  const lines = log.getByRole('log').getByRole('button');
+  const others = lines.filter({ hasText: /Region [13-6]\b/ });
+  await expect(others.first()).toBeAttached();
+  await thing(page, leaderName(2)).click();
+  const own = page.getByRole('group', { name: 'What is listed' }).getByRole('button', { name: 'Region 2' });
+  await expect(own).toHaveAttribute('aria-pressed', 'true');
+  await expect(others).toHaveCount(0);
+  await expect(lines.filter({ hasText: 'Region 2' }).first()).toBeAttached();
+  await log.getByRole('button', { name: 'Everything' }).click();
+  await expect(others.first()).toBeAttached();
+  await own.click();
+  await expect(others).toHaveCount(0);
 
-  await choose('all');
-  const all = await strengths();
-  expect(all.far).toBeLessThan(all.own + 30);
-
-  await choose('context');
-  const context = await strengths();
-  expect(context.own).toBeLessThan(all.own + 10);
-  expect(context.neighbour).toBeGreaterThan(context.own + 30);
-  expect(context.far).toBeGreaterThan(context.neighbour + 30);
-
-  await choose('focus');
-  const focus = await strengths();
-  expect(focus.own).toBeLessThan(all.own + 10);
-  expect(focus.neighbour).toBeGreaterThan(context.neighbour + 30);
+  const messages = await openTool(page, 'Messages');
+  const lanes = messages.locator('[data-ref^="process:"]');
+  await expect(own).toHaveAttribute('aria-pressed', 'true');
+  await expect(lanes.first()).toBeVisible();
+  const narrowed = await lanes.count();
+  await messages.getByRole('button', { name: 'All messages' }).click();
+  await expect.poll(() => lanes.count()).toBeGreaterThan(narrowed);
 });
 
 test('the more Regions a cluster has, the less is said of each, and each can still be chosen', async ({
   page,
 }) => {
-  const map = page.getByRole('region', { name: /^Cluster map/ });
-  const replicas = map.getByRole('button', { name: /^Region / });
-  await openAt(page, 'first-light', '3s');
-  await expect(replicas).toHaveCount(6 * 3);
-  const few = await replicas.first().boundingBox();
-  await openAt(page, 'large', '1s');
-  await expect(replicas).toHaveCount(100 * 3);
-  const many = await replicas.first().boundingBox();
-  expect(many?.width).toBeLessThan((few?.width ?? 0) / 1.5);
+  const stage = page.getByRole('region', { name: /^Stores and Regions of/ });
+  const heads = stage.getByRole('button', { name: /^Region \d+, keys/ });
+  await openAt(page, 'first-light', '3s', 'log');
+  await expect(stage.getByRole('button', { name: /^Region \d+, store/ })).toHaveCount(6 * 3);
+  await expect(heads.first()).toHaveText('Region 1');
 
-  // A thousand are marks of a few pixels: the keyboard walks over them, and a mouse can choose each.
-  await openAt(page, 'huge', '1s');
-  await expect(replicas).toHaveCount(0);
-  await expect(map.getByRole('button', { name: /^store \d+/ })).toHaveCount(30);
-  await map.getByRole('button', { name: /^store 1\b/ }).focus();
-  await page.keyboard.press('ArrowDown');
+  // A thousand are marks of a few pixels. The chosen one and its neighbours have columns, so the keyboard walks from one to the next.
+  await page.goto('about:blank');
+  await openAt(page, 'huge', '1s', 'log');
+  await expect(heads).toHaveCount(3);
+  const title = inspector(page).getByRole('heading').first();
+  const chosen = stage.locator('.stage-head[data-state=chosen]');
+  const first = await chosen.getAttribute('data-ref');
+  await chosen.focus();
   await page.keyboard.press('ArrowRight');
-  await expect(replicas).toBeFocused();
-  const name = (await replicas.getAttribute('aria-label')) ?? '';
-  const mark = await replicas.boundingBox();
-  await page.keyboard.press('ArrowRight');
-  await expect(map.getByRole('button', { name, exact: true })).toHaveCount(0);
-  await page.mouse.click((mark?.x ?? 0) + (mark?.width ?? 0) / 2, (mark?.y ?? 0) + (mark?.height ?? 0) / 2);
-  await expect(map.getByRole('button', { name, exact: true, pressed: true })).toBeVisible();
+  await page.keyboard.press('Enter');
+  await expect(chosen).toBeFocused();
+  await expect(chosen).not.toHaveAttribute('data-ref', first ?? '');
+  await expect(title).toHaveText(/^Region \d+$/);
+
+  const before = await title.textContent();
+  const band = await stage.locator('.stage-band').first().boundingBox();
+  if (band === null) throw new Error('no zone');
+  await page.mouse.click(band.x + band.width - 30, band.y + band.height / 2);
+  await expect(title).not.toHaveText(before ?? '');
+  await expect(title).toHaveText(/^Region \d+$/);
+  await expect(chosen).toHaveAccessibleName(new RegExp(`^${await title.textContent()}, keys`));
+
+  const servers = await openTool(page, 'Servers');
+  await expect(servers.getByRole('button', { name: /^store \d+/ })).toHaveCount(30);
 });

@@ -1,5 +1,5 @@
 import type { Locator, Page } from '@playwright/test';
-import { expect, frameOf, openAt, test, thing, until, upstream } from './helpers.ts';
+import { expect, frameOf, leaderName, openAt, test, thing, until, upstream } from './helpers.ts';
 
 const leaderOf = async (page: Page, region: number): Promise<number> =>
   upstream(await frameOf(page)).find((row) => row.id === region)?.leader ?? 0;
@@ -29,13 +29,13 @@ async function middle(target: Locator): Promise<{ x: number; y: number }> {
 const grabbed = (page: Page) => page.locator('[data-grab]');
 
 test('a leader dragged onto another store leads there', async ({ page }) => {
-  await openAt(page, 'first-light', '3s');
+  await openAt(page, 'first-light', '3s', 'log');
   const from = await leaderOf(page, 1);
   const to = from === 3 ? 2 : 3;
   await drag(
     page,
-    await middle(thing(page, new RegExp(`^Region 1, leader on store ${from}`))),
-    await middle(thing(page, new RegExp(`^store ${to}, `))),
+    await middle(thing(page, leaderName(1, from))),
+    await middle(thing(page, new RegExp(`^Region 1, store ${to}, `))),
     async () => {
       await expect(page.locator(`[data-drop="${to}"]`)).toContainText(`store ${to}`);
       await expect(page.locator('[data-possible="true"]')).toHaveCount(2);
@@ -46,9 +46,9 @@ test('a leader dragged onto another store leads there', async ({ page }) => {
 });
 
 test('a leader is carried to another store by keys alone, and put back with Escape', async ({ page }) => {
-  await openAt(page, 'first-light', '3s');
+  await openAt(page, 'first-light', '3s', 'log');
   const from = await leaderOf(page, 1);
-  const replica = thing(page, new RegExp(`^Region 1, leader on store ${from}`));
+  const replica = thing(page, leaderName(1, from));
   await replica.focus();
   await page.keyboard.press('p');
   await expect(page.locator('[data-possible="true"]')).toHaveCount(2);
@@ -65,13 +65,13 @@ test('a leader is carried to another store by keys alone, and put back with Esca
 });
 
 test('a follower has nowhere to go where every store has a replica, and says why', async ({ page }) => {
-  await openAt(page, 'first-light', '3s');
+  await openAt(page, 'first-light', '3s', 'log');
   const from = await leaderOf(page, 1);
   const [a, b] = [1, 2, 3].filter((store) => store !== from);
   await drag(
     page,
-    await middle(thing(page, new RegExp(`^Region 1, follower on store ${a}`))),
-    await middle(thing(page, new RegExp(`^store ${b}, `))),
+    await middle(thing(page, new RegExp(`^Region 1, store ${a}, follower`))),
+    await middle(thing(page, new RegExp(`^Region 1, store ${b}, `))),
     async () => {
       await expect(page.locator('[data-possible="false"]')).toHaveCount(2);
     },
@@ -79,14 +79,19 @@ test('a follower has nowhere to go where every store has a replica, and says why
   await expect(page.getByText(/it has a replica already/).first()).toBeVisible();
 });
 
-test('a stroke across a link cuts it, and a zone pulled down by its header goes down', async ({ page }) => {
-  await openAt(page, 'first-light', '3s');
-  const link = await middle(thing(page, /^link Zone 1 to Zone 2/));
-  await drag(page, { x: link.x, y: link.y - 14 }, { x: link.x + 4, y: link.y + 6 });
+test('a stroke from zone to zone cuts their link, and a zone pulled down by its name goes down', async ({ page }) => {
+  await openAt(page, 'first-light', '3s', 'log');
+  // A band is free of cells at its left edge.
+  const edgeOf = async (zone: number) => {
+    const box = await page.locator('.stage-band').nth(zone - 1).boundingBox();
+    if (box === null) throw new Error(`no zone ${zone}`);
+    return { x: box.x + 3, y: box.y + box.height / 2 };
+  };
+  await drag(page, await edgeOf(1), await edgeOf(2));
   await expect
     .poll(async () => (await frameOf(page)).faults.map((fault) => fault.id))
     .toEqual(['cut-az-1-az-2']);
-  const header = await middle(thing(page, /^zone 2/));
+  const header = await middle(thing(page, /^Zone 2/));
   await drag(page, header, { x: header.x, y: header.y + 20 });
   const health = async () =>
     (await frameOf(page)).processes.filter((row) => row.az === 'az-2').map((row) => row.health);
@@ -100,31 +105,26 @@ test('a stroke across a link cuts it, and a zone pulled down by its header goes 
 test.describe('with a finger', () => {
   test.use({ hasTouch: true, viewport: { width: 390, height: 844 } });
 
-  test('a replica that was tapped can be dragged; the map scrolls along at its edge', async ({ page }) => {
-    await openAt(page, 'first-light', '3s');
+  test('a leader that was tapped can be dragged onto another store', async ({ page }) => {
+    await openAt(page, 'first-light', '3s', 'log');
     const from = await leaderOf(page, 1);
-    const replica = thing(page, new RegExp(`^Region 1, leader on store ${from}`));
-    await replica.scrollIntoViewIfNeeded();
+    const to = from === 3 ? 1 : 3;
+    const replica = thing(page, leaderName(1, from));
     await replica.tap();
-    await page.getByRole('tab', { name: 'Cluster' }).tap();
+    await expect(replica).toHaveAttribute('aria-pressed', 'true');
     const start = await middle(replica);
+    const end = await middle(thing(page, new RegExp(`^Region 1, store ${to}, `)));
     const touch = await page.context().newCDPSession(page);
     const send = (type: 'touchStart' | 'touchMove' | 'touchEnd', y: number) =>
       touch.send('Input.dispatchTouchEvent', {
         type,
         touchPoints: type === 'touchEnd' ? [] : [{ x: start.x, y }],
       });
-    const scrolled = () =>
-      page.locator('[data-view="map"] .overflow-y-auto').evaluate((element) => element.scrollTop);
-    const before = await scrolled();
-    const map = await page.locator('[data-view="map"]').boundingBox();
-    const edge = (map?.y ?? 0) + (map?.height ?? 0) - 10;
     await send('touchStart', start.y);
-    for (let y = start.y; y < edge; y += 12) await send('touchMove', y);
-    for (let i = 0; i < 12; i++) await send('touchMove', edge - (i % 2));
-    await expect(page.locator('[data-grab="replica"]')).toBeAttached();
-    expect(await scrolled()).toBeGreaterThan(before + 50);
-    await send('touchEnd', edge);
+    for (let step = 1; step <= 10; step++) await send('touchMove', start.y + ((end.y - start.y) * step) / 10);
+    await expect(page.locator(`[data-drop="${to}"]`)).toContainText(`store ${to}`);
+    await send('touchEnd', end.y);
     await expect(grabbed(page)).toHaveCount(0);
+    await until(page, 'the other store leads', (frame) => upstream(frame)[0]?.leader === to);
   });
 });

@@ -4,10 +4,12 @@ import { libraryList } from '../src/scenario/library/index.ts';
 import {
   choose,
   copiedBy,
+  copyLink,
   escape,
   expect,
   expectTold,
   frameOf,
+  leaderName,
   momentOf,
   open,
   openAt,
@@ -24,6 +26,8 @@ import { chooseByKeys, focusByArrows } from './keys.ts';
 /** The Region that these tests work on: none of the story's own commands touches it before 26 s. */
 const REGION = 4;
 const CAPTURE = 'capture-b';
+const CAPTURE_UP = /^Capture B(, owner)?$/;
+const CAPTURE_DOWN = /^Capture B, down$/;
 
 const leaderOf = (frame: WordedFrame, region: number): number =>
   upstream(frame).find((row) => row.id === region)?.leader ?? 0;
@@ -48,26 +52,26 @@ test('something happens within a second of the first picture', async ({ page }) 
     })
     .toBeGreaterThan(first?.traceLength ?? 0);
   await expect(page.getByRole('button', { name: 'Pause', exact: true })).toBeVisible();
-  await expect(thing(page, /^store 1, up/)).toBeVisible();
-  await expect(page.locator('footer').getByRole('paragraph')).toContainText(/\w+ \w+ \w+/);
+  await expect(thing(page, /^store 1$/)).toBeVisible();
+  await expect(page.locator('[data-caption]')).toContainText(/\w+ \w+ \w+/);
 });
 
 test(
   'a Region is split, merged back and led elsewhere, a capture killed and restarted, by click',
   { tag: '@quick' },
   async ({ page }) => {
-    await openAt(page, 'first-light', '2s');
+    await openAt(page, 'first-light', '2s', 'log');
     const before = await until(page, 'a leader', (frame) => leaderOf(frame, REGION) !== 0);
 
     await choose(
       page,
-      thing(page, new RegExp(`^Region ${REGION}, leader`)),
+      thing(page, leaderName(REGION)),
       `Split Region ${REGION} in the middle`,
     );
     const split = await until(page, 'the split', (frame) => ids(frame).length === ids(before).length + 1);
     const half = ids(split).find((id) => !ids(before).includes(id));
     await until(page, 'a leader of the new half', (frame) => leaderOf(frame, half ?? 0) !== 0);
-    await expect(thing(page, new RegExp(`^Region ${half}, leader on store`))).toBeVisible();
+    await expect(thing(page, leaderName(half ?? 0))).toBeVisible();
     await expectTold(page, `split Region ${REGION} in the middle of its data`);
 
     await mergeByMenu(page, REGION, half ?? 0);
@@ -78,22 +82,22 @@ test(
     const target = followerOf(await frameOf(page), REGION);
     await choose(
       page,
-      thing(page, new RegExp(`^Region ${REGION}, follower on store ${target}`)),
+      thing(page, new RegExp(`^Region ${REGION}, store ${target}, follower`)),
       `Transfer leader of Region ${REGION} to store ${target}`,
     );
     await until(page, 'the transfer', (frame) => leaderOf(frame, REGION) === target);
-    await expect(thing(page, new RegExp(`^Region ${REGION}, leader on store ${target}`))).toBeVisible();
+    await expect(thing(page, leaderName(REGION, target))).toBeVisible();
     await expectTold(page, `transfer the leader of Region ${REGION} to store ${target}`);
 
-    await choose(page, thing(page, new RegExp(`^${CAPTURE}, up`)), `Kill ${CAPTURE}`);
+    await choose(page, thing(page, CAPTURE_UP), `Kill ${CAPTURE}`);
     await until(page, 'the kill', (frame) => healthOf(frame, CAPTURE) === 'down');
-    await expect(thing(page, new RegExp(`^${CAPTURE}, down`))).toBeVisible();
-    await expectTold(page, `kill ${CAPTURE}`);
+    await expect(thing(page, CAPTURE_DOWN)).toBeVisible();
+    await expectTold(page, 'kill capture B');
 
-    await choose(page, thing(page, new RegExp(`^${CAPTURE}, down`)), `Restart ${CAPTURE}`);
+    await choose(page, thing(page, CAPTURE_DOWN), `Restart ${CAPTURE}`);
     await until(page, 'the restart', (frame) => healthOf(frame, CAPTURE) === 'up');
-    await expect(thing(page, new RegExp(`^${CAPTURE}, up`))).toBeVisible();
-    await expectTold(page, `restart ${CAPTURE}`);
+    await expect(thing(page, CAPTURE_UP)).toBeVisible();
+    await expectTold(page, 'restart capture B');
   },
 );
 
@@ -101,18 +105,19 @@ async function mergeByMenu(page: Page, into: number, half: number): Promise<void
   const frame = await frameOf(page);
   const side = ids(frame).indexOf(half) < ids(frame).indexOf(into) ? 'right' : 'left';
   const words = `Merge Region ${half} into Region ${into} (${side})`;
-  await choose(page, thing(page, new RegExp(`^Region ${half}, leader`)), words);
+  await choose(page, thing(page, leaderName(half)), words);
 }
 
 test('the same by keyboard alone', async ({ page }) => {
   await open(page);
+  await page.keyboard.press('p');
   await page.keyboard.press('Space');
   await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
   await advanceUntil(page, (frame) => leaderOf(frame, REGION) !== 0 && frame.at > 2e6);
   const before = await frameOf(page);
 
-  // From the map: to the Region's leader with the arrows, its menu with Enter, down to the words.
-  await focusByArrows(page, new RegExp(`^Region ${REGION}, leader`));
+  // From the stage: to the Region's leader with the arrows, its menu with Enter, down to the words.
+  await focusByArrows(page, leaderName(REGION));
   await chooseByKeys(page, `Split Region ${REGION} in the middle`);
   await advanceUntil(page, (frame) => ids(frame).length === ids(before).length + 1);
   const half = ids(await frameOf(page)).find((id) => !ids(before).includes(id)) ?? 0;
@@ -127,12 +132,12 @@ test('the same by keyboard alone', async ({ page }) => {
   const target = followerOf(await frameOf(page), REGION);
   await typeIntoPalette(page, `Transfer leader of Region ${REGION} to store ${target}`);
   await advanceUntil(page, (frame) => leaderOf(frame, REGION) === target);
-  await expect(thing(page, new RegExp(`^Region ${REGION}, leader on store ${target}`))).toBeVisible();
+  await expect(thing(page, leaderName(REGION, target))).toBeVisible();
 
-  await focusByArrows(page, new RegExp(`^${CAPTURE}, up`));
+  await focusByArrows(page, CAPTURE_UP);
   await chooseByKeys(page, `Kill ${CAPTURE}`);
   await advanceUntil(page, (frame) => healthOf(frame, CAPTURE) === 'down');
-  await focusByArrows(page, new RegExp(`^${CAPTURE}, down`));
+  await focusByArrows(page, CAPTURE_DOWN);
   await chooseByKeys(page, `Restart ${CAPTURE}`);
   await advanceUntil(page, (frame) => healthOf(frame, CAPTURE) === 'up');
 
@@ -141,8 +146,8 @@ test('the same by keyboard alone', async ({ page }) => {
     `split Region ${REGION} in the middle of its data`,
     `merge Region ${half} into Region ${REGION}`,
     `transfer the leader of Region ${REGION} to store ${target}`,
-    `kill ${CAPTURE}`,
-    `restart ${CAPTURE}`,
+    'kill capture B',
+    'restart capture B',
   ]) {
     await expectTold(page, words);
   }
@@ -167,19 +172,19 @@ test(
   'a copied link opened elsewhere shows the same moment of the same run',
   { tag: '@quick' },
   async ({ page, context }) => {
-    await openAt(page, 'first-light', '3s');
+    await openAt(page, 'first-light', '3s', 'log');
     await until(page, 'a leader', (frame) => leaderOf(frame, REGION) !== 0);
-    await thing(page, new RegExp(`^Region ${REGION}, leader`)).click();
+    await thing(page, leaderName(REGION)).click();
     await choose(
       page,
-      thing(page, new RegExp(`^Region ${REGION}, leader`)),
+      thing(page, leaderName(REGION)),
       `Split Region ${REGION} in the middle`,
     );
     await seek(page, '4.2s');
-    await choose(page, thing(page, new RegExp(`^${CAPTURE}, up`)), `Kill ${CAPTURE}`);
+    await choose(page, thing(page, CAPTURE_UP), `Kill ${CAPTURE}`);
     await seek(page, '6.123456s');
 
-    const link = await copiedBy(page, page.getByRole('button', { name: 'Copy link' }));
+    const link = await copiedBy(page, copyLink(page));
     expect(link).toContain('#/run/v1.');
     const here = await momentOf(page);
     expect(here.at).toBeLessThanOrEqual(6_123_456);
@@ -188,10 +193,8 @@ test(
     await open(other, link);
     expect(await momentOf(other)).toEqual(here);
     expect(await frameOf(other)).toEqual(await frameOf(page));
-    await expect(thing(other, new RegExp(`^${CAPTURE}, down`))).toBeVisible();
-    await expect(
-      thing(other, new RegExp(`^Region ${REGION}, `)).and(other.locator('[aria-pressed="true"]')),
-    ).toBeVisible();
+    await expect(thing(other, CAPTURE_DOWN)).toBeVisible();
+    await expect(other.locator('.stage').getByRole('button', { name: new RegExp(`^Region ${REGION}, `), pressed: true })).toBeVisible();
     await expectTold(other, `split Region ${REGION} in the middle of its data`);
 
     // And it goes on in the same way.
@@ -202,14 +205,14 @@ test(
 
 test('a link of a story as it is stays short', async ({ page }) => {
   await openAt(page, 'first-light', '12.5s');
-  const link = await copiedBy(page, page.getByRole('button', { name: 'Copy link' }));
-  expect(link).toMatch(/#\/first-light\?t=12\.5s&look=instruments&fp=[\w-]{21}$/);
+  const link = await copiedBy(page, copyLink(page));
+  expect(link).toMatch(/#\/first-light\?t=12\.5s&look=story&fp=[\w-]{21}$/);
 });
 
 test('time goes back and forth, and a step is one event', { tag: '@quick' }, async ({ page }) => {
-  await openAt(page, 'first-light', '5s');
+  await openAt(page, 'first-light', '5s', 'log');
   const five = await momentOf(page);
-  await page.getByRole('button', { name: 'Step one event' }).click();
+  await page.getByRole('button', { name: 'Next event' }).click();
   const next = await momentOf(page);
   expect(next.at).toBeGreaterThanOrEqual(five.at);
   await seek(page, '1s');
@@ -230,7 +233,7 @@ test('paused, the page asks for no animation frames', async ({ page }) => {
       return real(callback);
     };
   });
-  await openAt(page, 'first-light', '3s');
+  await openAt(page, 'first-light', '3s', 'messages');
   const counted = () =>
     page.evaluate(() => (window as Window & { askedForFrames?: number }).askedForFrames ?? 0);
   const whilePlaying = await counted();

@@ -1,10 +1,9 @@
 import { axeOn } from './axe.ts';
-import { expect, frameOf, openAt, test } from './helpers.ts';
+import { expect, frameOf, inspector, openAt, openTool, test } from './helpers.ts';
 
 test('the heatmap tells of each cell by keyboard, and goes to its moment and Region', async ({ page }) => {
   await openAt(page, 'first-light', '20s');
-  await page.getByRole('tab', { name: 'Heatmap' }).click();
-  await page.evaluate(() => window.raftide.idle());
+  await openTool(page, 'Heatmap');
   await page.getByRole('button', { name: /^Key range × time/ }).focus();
   await page.keyboard.press('ArrowRight');
   const told = page.locator('[data-view=heat] [aria-live=polite]');
@@ -16,10 +15,10 @@ test('the heatmap tells of each cell by keyboard, and goes to its moment and Reg
   await page.keyboard.press('Enter');
   await page.evaluate(() => window.raftide.idle());
   expect((await frameOf(page)).at).toBeLessThan(20_000_000);
-  await expect(page.getByRole('tabpanel')).toContainText(/Region \d+/);
+  await expect(inspector(page).getByRole('heading').first()).toHaveText(/Region \d+/);
 
   await page.getByRole('button', { name: 'leading store' }).click();
-  await expect(page.locator('[data-view=heat] footer')).toContainText('store 2');
+  await expect(page.locator('[data-view=heat] header')).toContainText('store 2');
   const { violations } = await axeOn(page).analyze();
   expect(violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html ?? ''}`)).toEqual([]);
 });

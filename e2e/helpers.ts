@@ -3,6 +3,7 @@ import type { Locator, Page } from '@playwright/test';
 // For the type of `window.raftide`.
 import type {} from '../src/app/api.ts';
 import type { WordedFrame } from '../src/model/page-api.ts';
+import type { ToolId } from '../src/scenario/link/viewpoint.ts';
 
 export { expect };
 
@@ -30,12 +31,17 @@ export async function open(page: Page, hash = '#/first-light'): Promise<void> {
     await window.raftide.ready;
     await document.fonts.ready;
   });
-  await expect(page.getByRole('button', { name: 'Copy link' })).toBeEnabled();
+  await expect(copyLink(page)).toBeEnabled();
 }
 
-/** Opens a story and holds it at a moment. */
-export async function openAt(page: Page, story: string, at: string): Promise<void> {
-  await open(page, `#/${story}`);
+/** The header's Copy link: some tools have one of their own. */
+export function copyLink(page: Page): Locator {
+  return page.getByRole('banner').getByRole('button', { name: 'Copy link' });
+}
+
+/** Opens a story and holds it at a moment. With a `tool` the dock is open, so an action keeps the script and does not play. */
+export async function openAt(page: Page, story: string, at: string, tool?: ToolId): Promise<void> {
+  await open(page, tool === undefined ? `#/${story}` : `#/${story}?tool=${tool}`);
   await pause(page);
   await seek(page, at);
 }
@@ -106,6 +112,21 @@ export function thing(page: Page, name: string | RegExp): Locator {
   return page.locator('.stage').getByRole('button', { name }).first();
 }
 
+/** The name of the cell that leads a Region. */
+export function leaderName(region: number, store: number | '\\d+' = '\\d+'): RegExp {
+  return new RegExp(`^Region ${region}, store ${store}, (new )?leader`);
+}
+
+/** The tools that have a tab or a menu item at every width, by their names. */
+export const TOOL_NAMES = ['Checks', 'Log', 'Messages', 'Rules', 'Variant', 'Script', 'Servers', 'Heatmap', 'Recovery', 'Console'] as const;
+
+/** The link to the run as it stands. */
+export async function linkOf(page: Page): Promise<string> {
+  const link = await page.evaluate(() => window.raftide.link());
+  if (!link.ok) throw new Error(link.error);
+  return link.value;
+}
+
 /** Opens a tool of the dock with the mouse, by its tab or from the menu of those that have no room for one. */
 export async function openTool(page: Page, name: string): Promise<Locator> {
   const dock = page.getByRole('region', { name: 'Tools', exact: true });
@@ -141,7 +162,10 @@ export async function choose(page: Page, target: Locator, words: string): Promis
 
 /** What was done must be told in the log, and flagged on the run strip. */
 export async function expectTold(page: Page, words: string): Promise<void> {
-  await openTool(page, 'Log');
+  const log = await openTool(page, 'Log');
+  // A selection narrows the log.
+  const everything = log.getByRole('button', { name: 'Everything' });
+  if ((await everything.count()) > 0) await everything.click();
   await page.getByRole('searchbox', { name: 'Filter by words' }).fill(words);
   await expect(page.getByRole('log').getByRole('button').filter({ hasText: words }).first()).toBeVisible();
   await expect(
@@ -152,7 +176,7 @@ export async function expectTold(page: Page, words: string): Promise<void> {
 /** Opens the palette with its keys, types, and takes the first thing it offers. */
 export async function typeIntoPalette(page: Page, words: string): Promise<void> {
   await page.keyboard.press('ControlOrMeta+k');
-  await expect(page.getByRole('combobox')).toBeFocused();
+  await expect(page.getByRole('dialog').getByRole('combobox')).toBeFocused();
   await page.keyboard.type(words);
   await page.keyboard.press('Enter');
   await expect(page.getByRole('dialog')).toHaveCount(0);

@@ -4,7 +4,7 @@ import { EXAMPLE } from '../src/dump/example.ts';
 import { changefeedText, QUESTIONS, slowTableLine } from '../src/dump/testing.ts';
 import { decodeLink } from '../src/scenario/link/codec.ts';
 import { axeOn } from './axe.ts';
-import { copiedBy, expect, frameOf, open, pause, seek, test } from './helpers.ts';
+import { copiedBy, copyLink, expect, frameOf, inspector, open, openTool, pause, seek, test, thing } from './helpers.ts';
 
 /** From the text that an operator has to the answer, and on to the simulation. */
 
@@ -33,7 +33,7 @@ test('each of ten questions is answered from a pasted text, and answers lead to 
   await expect(page.getByRole('button', { name: 'Backpressure from a slow Kafka' })).toBeVisible();
   await paste(page, QUESTIONS.at(-1)?.[1] ?? '');
   await page.getByRole('region', { name: 'Who holds barriers back' }).getByRole('button').click();
-  await expect(page).toHaveURL(/#\/ckpt-slow-view\?look=\w+$/);
+  await expect(page).toHaveURL(/#\/ckpt-slow-view(\?|$)/);
 });
 
 test('a change is planned from menus, and its rehearsal runs to its end', async ({ page }) => {
@@ -82,7 +82,7 @@ test('dropped files add up, a zone dies with one click, and nothing private leav
     /1 of \d+ Regions stands still, without a majority/,
   );
   const carried = async () => {
-    const link = await copiedBy(page, page.getByRole('button', { name: 'Copy link' }));
+    const link = await copiedBy(page, copyLink(page));
     return JSON.stringify(await decodeLink(new URL(link).hash));
   };
   const hidden = await carried();
@@ -97,7 +97,7 @@ test('dropped files add up, a zone dies with one click, and nothing private leav
   expect(sent.filter((request) => !/^GET (assets\/[\w.-]+|favicon\.svg)$/.test(request))).toEqual([]);
 });
 
-test('the run of a cluster shows what stands still, in the story view and in the instruments', async ({
+test('the run of a cluster shows what stands still, with the dock closed and open', async ({
   page,
 }) => {
   await open(page, '');
@@ -113,15 +113,20 @@ test('the run of a cluster shows what stands still, in the story view and in the
   await expect(page.getByRole('button', { name: /^Store 3, down/ })).toBeVisible();
   expect((await axeOn(page).include('[data-view=story]').analyze()).violations).toEqual([]);
   await press(page, 'Region 60: no majority');
-  await expect(page.getByText('real id')).toBeVisible();
-  await press(page, 'Close');
+  await expect(inspector(page).getByText('real id')).toBeVisible();
+  await press(page, 'Tools');
+  await expect(inspector(page)).toHaveCount(0);
 
   await seek(page, '500ms');
   await expect(count).toHaveText('0');
-  await press(page, 'Instruments');
+  await openTool(page, 'Log');
   await seek(page, '6s');
   await expect(count).toHaveText('1');
   await expect(page.locator('[data-view=tide]')).toHaveCount(0);
-  await page.getByRole('tab', { name: 'Stores' }).click();
   await expect(page.getByRole('button', { name: /^Store 3, down/ })).toBeVisible();
+  await press(page, 'Stage');
+  await expect(count).toHaveCount(0);
+  await expect(thing(page, /^Region \d+, keys/)).toBeVisible();
+  await press(page, 'Board');
+  await expect(count).toHaveText('1');
 });

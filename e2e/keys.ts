@@ -20,11 +20,13 @@ export async function tabTo(page: Page, target: Locator, key: 'Tab' | 'Shift+Tab
   throw new Error(`${key} does not reach ${String(target)}`);
 }
 
-/** Moves the focus over the map with the arrow keys, always along the longer way that is left. */
+/** Moves the focus over the stage with the arrow keys, always along the longer way that is left. */
 export async function focusByArrows(page: Page, name: RegExp): Promise<void> {
   await page.keyboard.press('1');
+  // The key gives the focus in the next animation frame.
+  await page.evaluate(() => new Promise(requestAnimationFrame));
   const target = await thing(page, name).boundingBox();
-  if (target === null) throw new Error(`${name} is not on the map`);
+  if (target === null) throw new Error(`${name} is not on the stage`);
   const visited = new Set<string>();
   const trail: string[] = [];
   for (let presses = 0; presses < SPOTS_MAX; presses++) {
@@ -32,7 +34,7 @@ export async function focusByArrows(page: Page, name: RegExp): Promise<void> {
     const label = (await focused.getAttribute('aria-label')) ?? '';
     if (name.test(label)) return;
     const here = await focused.boundingBox();
-    if (here === null) throw new Error('nothing on the map has the focus');
+    if (here === null) throw new Error('nothing on the stage has the focus');
     const dx = target.x + target.width / 2 - (here.x + here.width / 2);
     const dy = target.y + target.height / 2 - (here.y + here.height / 2);
     const across = Math.abs(dx) > Math.abs(dy) === !visited.has(label);
@@ -47,6 +49,12 @@ export async function focusByArrows(page: Page, name: RegExp): Promise<void> {
 
 /** Opens the menu of what has the focus and goes down to the words. */
 export async function chooseByKeys(page: Page, words: string): Promise<void> {
+  const focused = page.locator(':focus');
+  // On the stage the first Enter selects, and the second opens the menu.
+  if ((await focused.getAttribute('aria-pressed')) === 'false') {
+    await page.keyboard.press('Enter');
+    await expect(focused).toHaveAttribute('aria-pressed', 'true');
+  }
   await page.keyboard.press('Enter');
   await expect(page.getByRole('menu')).toBeVisible();
   const item = page.getByRole('menuitem', { name: words, exact: true });

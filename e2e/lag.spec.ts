@@ -1,17 +1,24 @@
+import type { Page } from '@playwright/test';
 import { axeOn } from './axe.ts';
-import { act, expect, frameOf, open, openAt, seek, test, thing } from './helpers.ts';
+import { act, expect, frameOf, open, openAt, openTool, seek, test } from './helpers.ts';
+
+/** The stage's bottom bar says how far the target is behind. A click on it says why. */
+const askWhy = (page: Page) => page.locator('.stage-target').click();
 
 test('a dead capture is named as the cause before the lag is large', async ({ page }) => {
   await open(page, '#/mq-consumer?t=5s');
-  await expect(page.locator('[data-blame]')).toContainText('capture-a');
+  await askWhy(page);
+  await expect(page.locator('[data-blame]')).toContainText(/capture A/i);
   await expect(page.locator('[data-blame]')).not.toContainText('usual');
   // The target's age is another figure than the changefeed's lag, and says what it measures.
-  await expect(page.getByText(/^last watermark [\d.]+ m?s old$/)).toBeVisible();
+  const servers = await openTool(page, 'Servers');
+  await expect(servers.getByText(/^last watermark [\d.]+ m?s old$/)).toBeVisible();
 });
 
 test('a lag is followed from a calm checkpoint down to the person’s own action', async ({ page }) => {
   const blame = page.locator('[data-blame]');
   await openAt(page, 'first-light', '3s');
+  await askWhy(page);
   await expect(blame).toContainText('which is usual');
   await expect(blame.getByRole('button')).toHaveCount(0);
 
@@ -19,8 +26,9 @@ test('a lag is followed from a calm checkpoint down to the person’s own action
   await seek(page, '4.5s');
   await expect(blame).toContainText('Zone 1 is cut off, and the owner capture is in it.');
   expect((await axeOn(page).include('[data-blame]').analyze()).violations).toEqual([]);
-  await blame.getByRole('button', { name: /^capture-/ }).click();
-  await expect(page.locator('[data-ref^="capture:"][aria-pressed=true]')).toHaveCount(1);
+  await blame.getByRole('button', { name: /^capture [AB]/ }).click();
+  await expect(page.locator('.stage-capture[aria-pressed=true]')).toHaveCount(1);
+  await askWhy(page);
   await blame.getByRole('button', { name: /^your action at 3/ }).click();
   await expect.poll(async () => (await frameOf(page)).at).toBe(3_000_000);
 });
@@ -28,10 +36,12 @@ test('a lag is followed from a calm checkpoint down to the person’s own action
 test('the chain reaches into the store, and a slow link is shown and not blamed', async ({ page }) => {
   const blame = page.locator('[data-blame]');
   await openAt(page, 'resolved-ts', '6s');
+  await askWhy(page);
   expect(await act(page, 'fault id=slow fault=slow-link from=az:az-1 to=az:az-3')).toBe('');
   await seek(page, '7.5s');
-  await expect(blame).toContainText('What holds the checkpoint: the apply worker of store-2 stalls');
+  await expect(blame).toContainText('What holds the checkpoint: the apply worker of store 2 stalls');
   await expect(blame.getByRole('button', { name: /^memory lock/ })).toBeVisible();
   await expect(blame.getByRole('button', { name: /^the story’s action at 5/ })).toBeVisible();
-  await expect(thing(page, /^link .*slow/)).toBeAttached();
+  const servers = await openTool(page, 'Servers');
+  await expect(servers.getByRole('button', { name: /^link .*slow/ })).toBeAttached();
 });

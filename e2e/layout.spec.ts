@@ -1,11 +1,12 @@
 import { mkdirSync } from 'node:fs';
-import { expect, openAt, test, thing } from './helpers.ts';
+import { TOOLS } from '../src/scenario/link/viewpoint.ts';
+import { expect, inspector, leaderName, openAt, openTool, painted, test, thing, TOOL_NAMES } from './helpers.ts';
 import { unreadable } from './unreadable.ts';
 
 const SHOTS = '.reports/shots';
 const SIZES = [
   { width: 1440, height: 900 },
-  { width: 1280, height: 800 },
+  { width: 1280, height: 720 },
   { width: 390, height: 844 },
 ] as const;
 
@@ -19,24 +20,19 @@ for (const size of SIZES) {
       await openAt(page, 'first-light', '21s');
       const shot = (what: string) => page.screenshot({ path: `${SHOTS}/${size.width}-${theme}-${what}.png` });
 
-      if (size.width >= 1000) {
-        await shot('page');
-        expect(await unreadable(page)).toEqual([]);
-        await thing(page, /^Region 4, leader/).click();
-        await expect(page.getByRole('region', { name: 'What can be done now' })).toBeVisible();
-        await shot('selected');
-        expect(await unreadable(page), 'with a selection').toEqual([]);
-        for (const tab of ['Log', 'Checks']) {
-          await page.getByRole('tab', { name: tab }).click();
-          await shot(tab.toLowerCase());
-          expect(await unreadable(page), tab).toEqual([]);
-        }
-      } else {
-        for (const tab of ['Cluster', 'Tide', 'Latency', 'Inspector', 'Log', 'Checks']) {
-          await page.getByRole('tab', { name: tab }).click();
-          await shot(tab.toLowerCase());
-          expect(await unreadable(page), tab).toEqual([]);
-        }
+      await shot('page');
+      expect.soft(await unreadable(page)).toEqual([]);
+      await openTool(page, size.width >= 1000 ? 'Log' : 'Inspector');
+      await expect(inspector(page)).toContainText('About this run');
+      expect.soft(await unreadable(page), 'about the run').toEqual([]);
+      await thing(page, leaderName(4)).click();
+      await expect(inspector(page).getByRole('button', { name: 'Actions' })).toBeVisible();
+      await shot('selected');
+      expect.soft(await unreadable(page), 'with a selection').toEqual([]);
+      for (const name of TOOL_NAMES) {
+        await openTool(page, name);
+        await shot(name.toLowerCase());
+        expect.soft(await unreadable(page), name).toEqual([]);
       }
     });
   }
@@ -59,9 +55,11 @@ for (const size of SIZES) {
     await expect(page.locator('[data-caption]')).toContainText('分裂');
     await page.screenshot({ path: `${SHOTS}/${size.width}-zh.png` });
     expect(await unreadable(page)).toEqual([]);
-    for (const tab of ['检视', '日志', '检查', '控制台']) {
-      await page.getByRole('tab', { name: tab, exact: true }).click();
-      expect(await unreadable(page), tab).toEqual([]);
+    for (const view of TOOLS) {
+      await page.evaluate((id) => window.raftide.show({ view: id }), view);
+      await expect(page.locator('.dock-tool [data-view]').first()).toBeVisible();
+      await painted(page);
+      expect.soft(await unreadable(page), view).toEqual([]);
     }
   });
 }
@@ -71,10 +69,7 @@ const DIALOGS = [
   ['Stories', 'Stories'],
   ['The picture and the keys', 'The picture and the keys'],
   ['Glossary', 'Glossary'],
-  ['Tell this run', 'Tell this run'],
-  ['Rules', 'Rules'],
   ['Share and save', 'Share'],
-  ['Compare', 'Compare'],
   ['What is modelled', 'What is modelled, simplified, left out'],
 ] as const;
 
@@ -83,7 +78,7 @@ test('on a narrow page the palette opens every dialog, and none is wider than it
   await openAt(page, 'first-light', '5s');
   for (const [words, title] of DIALOGS) {
     await page.keyboard.press('ControlOrMeta+k');
-    await expect(page.getByRole('combobox')).toBeFocused();
+    await expect(page.getByRole('dialog').getByRole('combobox')).toBeFocused();
     await page.keyboard.type(words);
     await page.keyboard.press('Enter');
     const dialog = page.getByRole('dialog', { name: title, exact: true });
@@ -97,17 +92,45 @@ test('on a narrow page the palette opens every dialog, and none is wider than it
   }
 });
 
-test('whatever happens, the map keeps its things inside it', async ({ page }) => {
+test('on a narrow page no tool is wider than it', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await openAt(page, 'first-light', '5s');
+  for (const name of ['Inspector', ...TOOL_NAMES]) {
+    const tool = await openTool(page, name);
+    const beside = await tool.evaluate((panel) =>
+      [panel, ...panel.children].some((part) => part.scrollWidth > part.clientWidth + 1),
+    );
+    expect.soft(beside, name).toBe(false);
+  }
+});
+
+for (const size of SIZES.filter(({ width }) => width >= 1000)) {
+  test(`at ${size.width} × ${size.height} an open tool leaves the sentence, the stage, the chart and Play whole`, async ({ page }) => {
+    await page.setViewportSize(size);
+    await openAt(page, 'first-light', '21s');
+    for (const name of TOOL_NAMES) {
+      await openTool(page, name);
+      const dock = await page.getByRole('region', { name: 'Tools', exact: true }).boundingBox();
+      for (const part of ['[data-caption]', '.stage', '.stage [data-seeker]', '.story-play']) {
+        await expect(page.locator(part), `${name}: ${part}`).toBeInViewport({ ratio: 0.999 });
+        const box = await page.locator(part).boundingBox();
+        expect((box?.y ?? Infinity) + (box?.height ?? 0), `${name}: ${part}`).toBeLessThanOrEqual(dock?.y ?? 0);
+      }
+    }
+  });
+}
+
+test('whatever happens, the stage keeps its things inside it', async ({ page }) => {
   await openAt(page, 'first-light', '0s');
-  const map = await page.getByRole('region', { name: /^Cluster map/ }).boundingBox();
-  if (map === null) throw new Error('there is no map');
+  const stage = await page.getByRole('region', { name: /^Stores and Regions of/ }).boundingBox();
+  if (stage === null) throw new Error('there is no stage');
   for (const at of [5, 17, 28, 40, 50, 58, 70]) {
     await page.evaluate(async (seconds) => {
       await window.raftide.seek(seconds);
       await window.raftide.idle();
     }, at);
     const outside = await page
-      .getByRole('region', { name: /^Cluster map/ })
+      .getByRole('region', { name: /^Stores and Regions of/ })
       .getByRole('button')
       .evaluateAll((buttons, inside) => {
         const out = [];
@@ -116,7 +139,7 @@ test('whatever happens, the map keeps its things inside it', async ({ page }) =>
           if (box.left < inside.x - 1 || box.right > inside.x + inside.width + 1) out.push(button.ariaLabel);
         }
         return out;
-      }, map);
+      }, stage);
     expect(outside, `at ${at} s`).toEqual([]);
   }
 });

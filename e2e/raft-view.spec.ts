@@ -1,11 +1,10 @@
 import type { Page } from '@playwright/test';
 import type { WrittenInspection as Inspection } from '../src/model/page-api.ts';
-import { expect, frameOf, openAt, test } from './helpers.ts';
+import { expect, frameOf, inspector, openAt, test } from './helpers.ts';
 
 /** What the inspector shows of a Region's raft group, as a person sees it. */
 
-const details = (page: Page) => page.locator('[data-view="details"]');
-const matrix = (page: Page) => details(page).getByRole('figure', { name: 'Raft log' });
+const matrix = (page: Page) => inspector(page).getByRole('figure', { name: 'Raft log' });
 
 /** A fact of Region 1: its group, and what its name and value must match, as `name: value`. */
 type Wanted = readonly [group: string, words: string];
@@ -39,7 +38,7 @@ async function goUntil(page: Page, wanted: Wanted): Promise<Inspection> {
 test('the logs stand in aligned columns; what is not committed is dashed; match and next have their marks', async ({
   page,
 }) => {
-  await openAt(page, 'az-move', '2s');
+  await openAt(page, 'az-move', '2s', 'inspector');
   const now = await goUntil(page, UNCOMMITTED);
   const rows = await matrix(page)
     .locator('tbody tr')
@@ -77,9 +76,9 @@ test('the logs stand in aligned columns; what is not committed is dashed; match 
 });
 
 test('terms, votes, the lease and what the leader knows of each follower are in words', async ({ page }) => {
-  await openAt(page, 'az-move', '2s');
+  await openAt(page, 'az-move', '2s', 'inspector');
   const now = await goUntil(page, ['raft', '^lease left: \\d']);
-  const panel = details(page);
+  const panel = inspector(page);
   const leader = now.log?.rows.find((row) => row.leader)?.store ?? 0;
   const followers = now.log?.rows.filter((row) => !row.leader).map((row) => row.store) ?? [];
   expect(followers).toHaveLength(2);
@@ -124,9 +123,9 @@ test('a replica that moves shows its snapshot in flight and then both halves of 
   page,
 }) => {
   test.slow();
-  await openAt(page, 'az-move', '1s');
+  await openAt(page, 'az-move', '1s', 'inspector');
   await goUntil(page, ['progress', 'snapshot up to \\d+ on its way']);
-  const panel = details(page);
+  const panel = inspector(page);
   await expect(panel.getByRole('table', { name: 'progress' })).toContainText(
     /snapshot: a snapshot.*snapshot up to \d+/,
   );
@@ -148,7 +147,7 @@ const FIELDS: readonly [type: string, fields: readonly string[]][] = [
 
 test('a raft message tells every field in words', async ({ page }) => {
   test.slow();
-  await openAt(page, 'az-move', '2s');
+  await openAt(page, 'az-move', '2s', 'inspector');
   const open = new Map(FIELDS);
   for (let i = 0; i < 2_000 && open.size > 0; i++) {
     const frame = await frameOf(page);
@@ -160,7 +159,7 @@ test('a raft message tells every field in words', async ({ page }) => {
       if (group === undefined) continue;
       await page.evaluate((id) => window.raftide.select(`message:${id}`), flight.id);
       await page.evaluate(() => window.raftide.idle());
-      const list = details(page)
+      const list = inspector(page)
         .locator('dl')
         .filter({ has: page.locator('dt', { hasText: new RegExp(`: ${group}$`) }) })
         .first();

@@ -1,9 +1,9 @@
 import { axeOn } from './axe.ts';
-import { expect, frameOf, openAt, test } from './helpers.ts';
+import { expect, frameOf, openAt, openTool, test } from './helpers.ts';
 
 test('a disaster is dragged along the run, the ways are compared, and one is played', async ({ page }) => {
   await openAt(page, 'dr-redo', '1s');
-  await page.getByRole('tab', { name: 'Recovery' }).click();
+  await openTool(page, 'Recovery');
   const undo = page.locator('[data-way=undo]');
   await expect(undo).toContainText('3.9');
   const slider = page.getByRole('slider', { name: 'Moment of the disaster' });
@@ -26,7 +26,7 @@ test('a disaster is dragged along the run, the ways are compared, and one is pla
 
 test('the console takes the command line of the real tool', async ({ page }) => {
   await openAt(page, 'dr-redo', '6.5s');
-  await page.getByRole('tab', { name: 'Console' }).click();
+  await openTool(page, 'Console');
   const line = page.getByRole('textbox', { name: 'Operation to send' });
   await line.fill('cdc redo apply --storage s3://redo/cf-1');
   await line.press('Enter');

@@ -1,17 +1,14 @@
-import { expect, frameOf, open, pause, seek, test, until } from './helpers.ts';
+import { expect, frameOf, linkOf, open, openAt, openTool, test, until } from './helpers.ts';
 
 test('a rule switched off on the page is caught by the check that guards it, and the link carries it', async ({
   page,
   context,
 }) => {
-  await open(page);
-  await pause(page);
-  await page.getByRole('button', { name: 'Rules' }).click();
+  await openAt(page, 'first-light', '1s');
+  await openTool(page, 'Rules');
   await page.getByRole('searchbox', { name: 'Find a rule' }).fill('R-SORT');
   await page.getByRole('switch', { name: 'R-SORT', exact: true }).click();
-  await page.getByRole('button', { name: 'Run with these rules' }).click();
-  await expect(page.getByRole('dialog')).toHaveCount(0);
-  await pause(page);
+  await expect(page.getByRole('button', { name: /1 switched off/ })).toBeVisible();
 
   const violated = await until(
     page,
@@ -22,22 +19,16 @@ test('a rule switched off on the page is caught by the check that guards it, and
   );
   const broken = violated.checks.filter((check) => check.violations > 0).map((check) => check.id);
   expect(broken).toContain('checkpoint-soundness');
-  await expect(page.getByRole('button', { name: 'Promise broken' })).toBeVisible();
+  await expect(page.getByRole('tab', { name: 'Checks: Promise broken' })).toBeVisible();
   await page.getByRole('tab', { name: 'Checks' }).click();
   await expect(page.getByRole('tabpanel')).toContainText(/violated \d+ ×/);
 
-  // It began to play when the rules changed, and a picture lasts until the next event.
-  await pause(page);
-  await seek(page, (await frameOf(page)).at / 1e6);
-  const link = await page.evaluate(async () => {
-    const made = await window.raftide.link();
-    return made.ok ? made.value : made.error;
-  });
+  const link = await linkOf(page);
   const other = await context.newPage();
   await open(other, link);
   const seen = await frameOf(page);
   // Half a minute of the run is computed first.
   await expect.poll(async () => (await frameOf(other)).at, { timeout: 60_000 }).toBe(seen.at);
   expect(await frameOf(other)).toEqual(seen);
-  await expect(other.getByRole('button', { name: 'Promise broken' })).toBeVisible();
+  await expect(other.getByRole('tab', { name: 'Checks: Promise broken' })).toBeVisible();
 });

@@ -1,12 +1,12 @@
 import { axeOn } from './axe.ts';
-import { expect, frameOf, momentOf, openAt, test } from './helpers.ts';
+import { expect, frameOf, inspector, momentOf, openAt, openTool, test } from './helpers.ts';
 
 test('the space-time diagram shows by keyboard what caused a message, and goes to it', async ({ page }) => {
   await openAt(page, 'first-light', '6.2s');
   const { fingerprint } = await momentOf(page);
-  await page.getByRole('tab', { name: 'Space-time' }).click();
-  const diagram = page.getByRole('button', { name: /^Space-time/ });
-  await expect(page.getByRole('button', { name: 'store-1', exact: true })).toBeVisible();
+  await openTool(page, 'Messages');
+  const diagram = page.getByRole('button', { name: /^Messages\./ });
+  await expect(page.getByRole('button', { name: 'Store 1', exact: true })).toBeVisible();
   await page.evaluate(() => window.raftide.idle());
   await diagram.focus();
   for (let i = 0; i < 3; i++) await page.keyboard.press('ArrowLeft');
@@ -19,7 +19,7 @@ test('the space-time diagram shows by keyboard what caused a message, and goes t
   const { at, flights } = await frameOf(page);
   expect(at).toBeLessThan(6_200_000);
   expect(flights.length).toBeGreaterThan(0);
-  await expect(page.getByRole('tabpanel')).toContainText('sent while handling');
+  await expect(inspector(page)).toContainText('sent while handling');
 
   await page.keyboard.press('ArrowUp');
   await expect(chain).toContainText('Caused by');
@@ -31,17 +31,38 @@ test('the diagram folds quiet time, shows more or less, hides a process and show
   page,
 }) => {
   await openAt(page, 'first-light', '6.2s');
-  await page.getByRole('tab', { name: 'Space-time' }).click();
-  await expect(page.getByText('60 ms across')).toBeVisible();
+  await openTool(page, 'Messages');
+  await expect(page.getByRole('status', { name: '10 ms across' })).toBeVisible();
   await page.getByRole('button', { name: 'Show more time' }).click();
-  await expect(page.getByText('150 ms across')).toBeVisible();
-  await page.getByRole('button', { name: /^Axis/ }).click();
-  await expect(page.getByRole('button', { name: 'Axis: by order' })).toBeVisible();
-  await page.getByRole('button', { name: 'store-2', exact: true }).hover();
+  await expect(page.getByRole('status', { name: '20 ms across' })).toBeVisible();
+  await page.getByRole('button', { name: 'By order' }).click();
+  await expect(page.getByRole('button', { name: 'By order', pressed: true })).toBeVisible();
+  await page.getByRole('button', { name: 'Store 2', exact: true }).hover();
   await page.getByRole('button', { name: 'Hide store-2' }).click();
-  await expect(page.getByRole('button', { name: 'store-2', exact: true })).toHaveCount(0);
+  await expect(page.getByRole('button', { name: 'Store 2', exact: true })).toHaveCount(0);
   await page.getByRole('button', { name: 'Show store-2' }).click();
-  await expect(page.getByRole('button', { name: 'store-2', exact: true })).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Store 2', exact: true })).toBeVisible();
   const { violations } = await axeOn(page).analyze();
   expect(violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html ?? ''}`)).toEqual([]);
+});
+
+test('the mouse goes from message to message, and chooses which kinds are drawn', async ({ page }) => {
+  await openAt(page, 'first-light', '6.2s');
+  const messages = await openTool(page, 'Messages');
+  const at = async () => (await momentOf(page)).at;
+  await messages.getByRole('button', { name: 'Next message' }).click();
+  await expect.poll(at).toBeGreaterThan(6_200_000);
+  const next = await at();
+  await messages.getByRole('button', { name: 'Previous message' }).click();
+  await expect.poll(at).toBeLessThan(next);
+
+  const none = messages.getByText(/^No message in these/);
+  await expect(none).toHaveCount(0);
+  await messages.getByRole('button', { name: 'Kinds' }).click();
+  const kinds = page.getByRole('dialog', { name: 'Messages to show' }).getByRole('checkbox');
+  await expect(kinds).toHaveCount(8);
+  for (const kind of await kinds.all()) await kind.uncheck();
+  await expect(none).toBeVisible();
+  for (const kind of await kinds.all()) await kind.check();
+  await expect(none).toHaveCount(0);
 });

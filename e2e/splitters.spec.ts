@@ -1,56 +1,59 @@
 import type { Page } from '@playwright/test';
-import { expect, openAt, test, typeIntoPalette } from './helpers.ts';
+import { copyLink, expect, openAt, test, typeIntoPalette } from './helpers.ts';
 
-const width = async (page: Page, pane: string): Promise<number> =>
-  (await page.locator(`[data-view="${pane}"]`).boundingBox())?.width ?? 0;
-const height = async (page: Page, pane: string): Promise<number> =>
-  (await page.locator(`[data-view="${pane}"]`).boundingBox())?.height ?? 0;
+const heightOf = async (page: Page, part: string): Promise<number> =>
+  (await page.locator(part).boundingBox())?.height ?? 0;
+const splitter = (page: Page) => page.getByRole('separator', { name: 'Height of the tools' });
 
-test('panes are resized by pointer and by keys, within bounds, and stay so after a reload', async ({
+test('the dock is resized by pointer and by keys, within bounds, and stays so after a reload', async ({
   page,
 }) => {
-  await openAt(page, 'first-light', '3s');
-  const stage = page.getByRole('separator', { name: 'Width of the large pane' });
-  const before = await width(page, 'map');
-  const line = await stage.boundingBox();
+  await openAt(page, 'first-light', '3s', 'log');
+  const dock = () => heightOf(page, '.dock');
+  const edge = splitter(page);
+  const before = await dock();
+  const stageBefore = await heightOf(page, '.stage');
+  const line = await edge.boundingBox();
   if (line === null) throw new Error('no splitter');
-  await page.mouse.move(line.x, line.y + 200);
+  const y = line.y + line.height / 2;
+  await page.mouse.move(400, y);
   await page.mouse.down();
-  await page.mouse.move(line.x - 120, line.y + 220, { steps: 5 });
+  await page.mouse.move(420, y - 60, { steps: 5 });
   await page.mouse.up();
-  expect(await width(page, 'map')).toBeCloseTo(before - 120, -1);
+  await expect.poll(dock).toBeCloseTo(before + 60, -1);
+  await expect.poll(() => heightOf(page, '.stage')).toBeLessThan(stageBefore);
 
-  const tide = page.getByRole('separator', { name: 'Height of the tide' });
-  const tideBefore = await height(page, 'tide');
-  await tide.focus();
+  const dragged = await dock();
+  await edge.focus();
   await page.keyboard.press('ArrowDown');
-  await page.keyboard.press('Shift+ArrowDown');
-  await expect(tide).toHaveAttribute('aria-valuenow', '62');
-  expect(await height(page, 'tide')).toBeGreaterThan(tideBefore + 20);
+  await page.keyboard.press('Shift+ArrowUp');
+  await expect.poll(dock).toBe(dragged + 80);
   await page.keyboard.press('End');
-  await expect(tide).toHaveAttribute('aria-valuenow', (await tide.getAttribute('aria-valuemax')) ?? '');
+  const most = Number(await edge.getAttribute('aria-valuemax'));
+  await page.keyboard.press('ArrowUp');
+  await expect(edge).toHaveAttribute('aria-valuenow', String(most));
+  await expect(page.locator('[data-caption]')).toBeInViewport({ ratio: 0.999 });
+  await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeInViewport({ ratio: 0.999 });
 
-  const wide = await width(page, 'map');
   await page.reload();
-  await expect(page.getByRole('button', { name: 'Copy link' })).toBeEnabled();
-  expect(await width(page, 'map')).toBeCloseTo(wide, 0);
-  await expect(tide).toHaveAttribute('aria-valuenow', (await tide.getAttribute('aria-valuemax')) ?? '');
+  await expect(copyLink(page)).toBeEnabled();
+  await expect.poll(dock).toBe(most);
 
-  await typeIntoPalette(page, 'Put all panes back');
-  expect(await width(page, 'map')).toBeCloseTo(before, 0);
-  await expect(tide).toHaveAttribute('aria-valuenow', '50');
+  await typeIntoPalette(page, 'Restore the height of the tools');
+  await expect.poll(dock).toBe(before);
 });
 
-test('Enter and a double click put one splitter back', async ({ page }) => {
-  await openAt(page, 'first-light', '3s');
-  const charts = page.getByRole('separator', { name: 'Size of the charts' });
-  const made = (await charts.getAttribute('aria-valuenow')) ?? '';
-  await charts.focus();
+test('Enter and a double click restore the usual height', async ({ page }) => {
+  await openAt(page, 'first-light', '3s', 'log');
+  const edge = splitter(page);
+  const usual = (await edge.getAttribute('aria-valuenow')) ?? '';
+  await edge.focus();
   await page.keyboard.press('ArrowUp');
-  await expect(charts).not.toHaveAttribute('aria-valuenow', made);
+  await expect(edge).not.toHaveAttribute('aria-valuenow', usual);
   await page.keyboard.press('Enter');
-  await expect(charts).toHaveAttribute('aria-valuenow', made);
+  await expect(edge).toHaveAttribute('aria-valuenow', usual);
   await page.keyboard.press('Home');
-  await charts.dblclick();
-  await expect(charts).toHaveAttribute('aria-valuenow', made);
+  await expect(edge).toHaveAttribute('aria-valuenow', (await edge.getAttribute('aria-valuemin')) ?? '');
+  await edge.dblclick();
+  await expect(edge).toHaveAttribute('aria-valuenow', usual);
 });

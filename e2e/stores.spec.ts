@@ -1,17 +1,12 @@
-import { expect, openAt, seek, test, thing, until, upstream } from './helpers.ts';
+import { choose, expect, openAt, seek, test, thing, until, upstream } from './helpers.ts';
 
 /** Stores come and go with a click, as operators do it with `pd-ctl` and `tiup`. */
 test('a new store takes the place of one that is taken out of service', async ({ page }) => {
-  await openAt(page, 'ycsb-a', '1s');
-  const menuOf = async (name: RegExp): Promise<void> => {
-    await thing(page, name).click({ button: 'right', position: { x: 8, y: 8 } });
-  };
-  await menuOf(/^zone 2/);
-  await page.getByRole('menuitem', { name: 'Add a store in zone 2', exact: true }).click();
+  await openAt(page, 'ycsb-a', '1s', 'servers');
+  await choose(page, thing(page, /^Zone 2/), 'Add a store in zone 2');
   await until(page, 'a fourth store', (frame) => frame.stores.some(({ id }) => id === 4));
   await seek(page, '2s');
-  await menuOf(/^store 2, up/);
-  await page.getByRole('menuitem', { name: 'Take store 2 out of service', exact: true }).click();
+  await choose(page, thing(page, /^store 2$/), 'Take store 2 out of service');
   const frame = await until(page, 'an empty store 2', (now) =>
     now.stores.some(({ id, service }) => id === 2 && service === 'Tombstone'),
   );

@@ -1,14 +1,15 @@
 import type { Page } from '@playwright/test';
-import { expect, frameOf, momentOf, open, openAt, pause, seek, test } from './helpers.ts';
+import { expect, frameOf, momentOf, open, openAt, openTool, pause, seek, test } from './helpers.ts';
 
 const BASE = { v: 1, id: 'time-test', title: 'Time test', untilUs: 20_000_000 };
 
-/** A run of twenty seconds to which nothing is done yet. */
+/** A run of twenty seconds to which nothing is done yet, with Script open. */
 async function openQuiet(page: Page): Promise<void> {
   await open(page);
   const loaded = await page.evaluate((scenario) => window.raftide.load(scenario), BASE);
   expect(loaded.ok).toBe(true);
   await pause(page);
+  await openTool(page, 'Script');
 }
 
 async function act(page: Page, action: string): Promise<void> {
@@ -20,6 +21,9 @@ const commands = (page: Page) => page.evaluate(() => window.raftide.commands());
 const branches = (page: Page) => page.evaluate(() => window.raftide.branches());
 const flag = (page: Page, words: string | RegExp) =>
   page.locator('[data-command]').and(page.getByRole('button', { name: words }));
+const strip = (page: Page) => page.getByRole('slider', { name: 'Moment of the run' });
+/** The seconds at the run strip's end. */
+const horizonOf = async (page: Page) => Number(await strip(page).getAttribute('max')) / 1_000;
 
 test('acting in the past keeps the former future as a branch, and a click goes back to it', async ({
   page,
@@ -36,7 +40,7 @@ test('acting in the past keeps the former future as a branch, and a click goes b
   await seek(page, '6s');
   expect((await momentOf(page)).fingerprint).not.toBe(former.fingerprint);
 
-  await page.getByRole('button', { name: /^Switch to the other branch: kill store-1/ }).click();
+  await page.getByRole('button', { name: /^Switch to the other branch: kill store 1/ }).click();
   await expect.poll(() => commands(page)).toMatchObject([{ at: 2, action: 'kill process=store-1' }]);
   await page.evaluate(() => window.raftide.idle());
   expect(await momentOf(page)).toEqual(former);
@@ -45,6 +49,7 @@ test('acting in the past keeps the former future as a branch, and a click goes b
   // A link carries the present run and none of its branches.
   const link = await page.evaluate(() => window.raftide.link());
   if (!link.ok) throw new Error(link.error);
+  await page.goto('about:blank');
   await open(page, link.value);
   expect(await momentOf(page)).toEqual(former);
   expect(await branches(page)).toEqual([]);
@@ -61,7 +66,7 @@ test('undo and redo by keyboard and by click', async ({ page }) => {
   await page.keyboard.press('Control+Shift+z');
   await expect.poll(() => commands(page)).toHaveLength(1);
   expect(await momentOf(page)).toEqual(after);
-  await page.getByRole('button', { name: 'Undo' }).click();
+  await page.getByRole('tabpanel').getByRole('button', { name: 'Undo' }).click();
   await expect.poll(() => commands(page)).toEqual([]);
   await page.getByRole('button', { name: 'Redo' }).click();
   await expect.poll(() => commands(page)).toHaveLength(1);
@@ -75,12 +80,13 @@ test('a flag is dragged to another moment', async ({ page }) => {
   await seek(page, '6s');
   const held = flag(page, /kill/i);
   const box = await held.boundingBox();
-  const track = await page.getByRole('slider', { name: 'Moment of the run' }).boundingBox();
+  const track = await strip(page).boundingBox();
+  const horizon = await horizonOf(page);
   if (box === null || track === null) throw new Error('nothing to drag');
   await page.mouse.move(box.x + 4, box.y + 6);
   await page.mouse.down();
   await page.mouse.move(box.x - 20, box.y + 6, { steps: 4 });
-  await page.mouse.move(track.x + track.width * 0.1, box.y + 6, { steps: 4 });
+  await page.mouse.move(track.x + (track.width * 2) / horizon, box.y + 6, { steps: 4 });
   await page.mouse.up();
   await expect.poll(async () => (await commands(page))[0]?.at).toBeLessThan(2.1);
   expect((await commands(page))[0]?.at).toBeGreaterThan(1.9);
@@ -94,12 +100,13 @@ test('flags by keyboard: arrows move, Enter edits, Delete removes', async ({ pag
   await seek(page, '4s');
   await act(page, 'kill process=store-1');
   await seek(page, '6s');
+  const horizon = await horizonOf(page);
   await flag(page, /kill/i).focus();
   await page.keyboard.press('ArrowRight');
-  await expect.poll(async () => (await commands(page))[0]?.at).toBeCloseTo(4.1, 3);
+  await expect.poll(async () => (await commands(page))[0]?.at).toBeCloseTo(4 + horizon / 200, 3);
   await expect(flag(page, /kill/i)).toBeFocused();
   await page.keyboard.press('Shift+ArrowLeft');
-  await expect.poll(async () => (await commands(page))[0]?.at).toBeCloseTo(3.1, 3);
+  await expect.poll(async () => (await commands(page))[0]?.at).toBeCloseTo(4 + horizon / 200 - horizon / 20, 3);
 
   await page.keyboard.press('Enter');
   const dialog = page.getByRole('dialog', { name: 'Change what is done' });
@@ -120,10 +127,30 @@ test('flags by keyboard: arrows move, Enter edits, Delete removes', async ({ pag
   await expect.poll(() => commands(page)).toHaveLength(1);
 });
 
-test('runs until a leader changes, a lag is above a bound, the log says something', async ({ page }) => {
-  await openAt(page, 'first-light', '2s');
+test('a click on the run strip goes to that moment; Script edits and removes a command', async ({ page }) => {
+  await openQuiet(page);
+  await seek(page, '4s');
   await act(page, 'kill process=store-1');
-  await page.getByRole('button', { name: 'Run until …' }).click();
+  await seek(page, '6s');
+  const horizon = await horizonOf(page);
+  const track = await strip(page).boundingBox();
+  if (track === null) throw new Error('no run strip');
+  await strip(page).click({ position: { x: (track.width * 2) / horizon, y: track.height / 2 } });
+  await expect.poll(async () => (await momentOf(page)).at / 1e6).toBeCloseTo(2, 0);
+
+  await page.getByRole('button', { name: 'Edit: Kill store 1' }).click();
+  const dialog = page.getByRole('dialog', { name: 'Change what is done' });
+  await dialog.getByRole('textbox', { name: 'Moment' }).fill('1s');
+  await dialog.getByRole('button', { name: 'Save' }).click();
+  await expect.poll(() => commands(page)).toEqual([{ at: 1, action: 'kill process=store-1' }]);
+  await page.getByRole('button', { name: 'Remove: Kill store 1' }).click();
+  await expect.poll(() => commands(page)).toEqual([]);
+});
+
+test('runs until a leader changes, a lag is above a bound, the log says something', async ({ page }) => {
+  await openAt(page, 'first-light', '2s', 'log');
+  await act(page, 'kill process=store-1');
+  await page.getByRole('button', { name: 'Run until' }).click();
   await page.getByRole('dialog', { name: 'Run until' }).getByRole('button', { name: 'Go' }).click();
   await expect(page.getByText(/^Stopped here: .*leader/)).toBeVisible();
   const first = await momentOf(page);
@@ -163,7 +190,7 @@ test('steps: one event, one message, one tick, the selection’s next event', as
   expect(after.traceLength).toBeGreaterThan(before.traceLength);
 });
 
-test('the timeline looks calm: flags, branches, popovers', async ({ page }, info) => {
+test('flags, branches and Run until fit the page', async ({ page }, info) => {
   for (const [width, height, theme] of [
     [1440, 900, 'light'],
     [1440, 900, 'dark'],
@@ -172,7 +199,8 @@ test('the timeline looks calm: flags, branches, popovers', async ({ page }, info
   ] as const) {
     await page.setViewportSize({ width, height });
     await page.emulateMedia({ colorScheme: theme });
-    await openAt(page, 'first-light', '9s');
+    await page.goto('about:blank');
+    await openAt(page, 'first-light', '9s', 'script');
     await act(page, 'kill process=store-1');
     await seek(page, '14s');
     await act(page, 'restart process=store-1');
@@ -186,7 +214,8 @@ test('the timeline looks calm: flags, branches, popovers', async ({ page }, info
     const overflow = await page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
     expect(overflow).toBeLessThanOrEqual(0);
     await page.screenshot({ path: info.outputPath(`timeline-${width}-${theme}.png`) });
-    await page.getByRole('button', { name: 'Run until …' }).click();
+    await page.getByRole('button', { name: 'Run until' }).click();
+    await expect(page.getByRole('dialog', { name: 'Run until' })).toBeInViewport({ ratio: 0.999 });
     await page.screenshot({ path: info.outputPath(`until-${width}-${theme}.png`) });
     await page.keyboard.press('Escape');
   }

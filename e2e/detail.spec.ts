@@ -1,0 +1,139 @@
+import type { Locator, Page } from '@playwright/test';
+import { act, choose, expect, frameOf, inspector, leaderName, momentOf, openAt, openTool, painted, test, thing, until } from './helpers.ts';
+
+/** What the stage, the chart and Servers show to whoever examines a run with the mouse. */
+
+/** The pixels that the stage's canvas has under a part of the page. */
+async function pixelsUnder(page: Page, part: Locator): Promise<string> {
+  await painted(page);
+  return part.evaluate((element) => {
+    const canvas = document.querySelector<HTMLCanvasElement>('.stage canvas');
+    if (canvas === null) throw new Error('no canvas');
+    const [all, box] = [canvas.getBoundingClientRect(), element.getBoundingClientRect()];
+    const piece = Object.assign(document.createElement('canvas'), { width: box.width, height: box.height });
+    piece.getContext('2d')?.drawImage(canvas, all.left - box.left, all.top - box.top, all.width, all.height);
+    return piece.toDataURL();
+  });
+}
+
+const chartOf = (page: Page) => pixelsUnder(page, page.locator('.stage [data-seeker]'));
+
+test('with the dock open a cell has its term, commit index and timer, and a card under the pointer', async ({ page }) => {
+  await openAt(page, 'first-light', '3s');
+  const leader = thing(page, leaderName(2));
+  const follower = thing(page, /^Region 2, store \d, follower/);
+  await expect(leader).toHaveText('leader');
+  await page.getByRole('button', { name: 'Tools', exact: true }).click();
+  const peer = (await frameOf(page)).peers.find(({ region, role }) => region === 2 && role === 'leader');
+  await expect(leader).toContainText(`t${peer?.term} #${peer?.commit}`);
+  await expect(follower.locator('.stage-detail i')).toBeVisible();
+
+  const card = page.locator('[data-hover-card]');
+  // The card is fetched after the dock opens, and appears only for a pointer that arrives later.
+  await expect(async () => {
+    await follower.hover();
+    await leader.hover();
+    await expect(card).toContainText(`term ${peer?.term} · log ${peer?.last}`, { timeout: 1_000 });
+  }).toPass({ timeout: 15_000 });
+  await thing(page, /^store 1$/).hover();
+  await expect(card).toContainText(/raft log \d+ · apply \d+/);
+  await page.mouse.move(0, 0);
+  await expect(card).toHaveCount(0);
+});
+
+test('Servers has the cards of each zone, of the second cluster and of the links', async ({ page }) => {
+  await openAt(page, 'first-light', '6s');
+  const servers = await openTool(page, 'Servers');
+  const zone = servers.getByRole('region', { name: 'Zone 1' });
+  const store = zone.getByRole('button', { name: /^store 1, up/ });
+  await expect(store).toContainText(/raft log \d+ · apply \d+ · cdc \d+.*fsync/);
+  await expect(zone.getByRole('button', { name: /^capture-a, up/ })).toContainText('Replicating');
+  await expect(servers.getByRole('button', { name: /^pd-\d, up/ })).toHaveCount(3);
+  await expect(servers.getByRole('button', { name: /^pd-\d, up/ }).filter({ hasText: /owner capture [AB]/ })).toHaveCount(1);
+  await expect(servers.getByRole('button', { name: /second cluster/i })).toBeAttached();
+  const link = servers.getByRole('button', { name: /^link Zone 1 to Zone 2/ });
+  await expect(link).toContainText(/messages\/s.*\$[\d.,]+\/month/);
+
+  await store.click();
+  await expect(inspector(page).getByRole('heading').first()).toHaveText('Store 1');
+  await expect(thing(page, /^store 1$/)).toHaveAttribute('aria-pressed', 'true');
+  await choose(page, link, 'Cut the link Zone 1 – Zone 2');
+  await until(page, 'the cut', ({ faults }) => faults.length === 1);
+  await expect(link).toHaveAccessibleName(/, cut$/);
+});
+
+test('a click on the chart’s title adds curves, or shows the whole run', async ({ page }) => {
+  await openAt(page, 'first-light', '20s');
+  const plain = await chartOf(page);
+  await page.getByRole('button', { name: 'Write latency' }).click();
+  const card = page.getByRole('dialog', { name: 'Curves of the chart' });
+  for (const name of ['write p50', 'write p99', 'before propose p99', 'CDC p50', 'CDC p99', 'resolved ts lag', 'Show the whole run']) {
+    const box = card.getByRole('checkbox', { name });
+    await box.check();
+    await expect.poll(async () => (await chartOf(page)) === plain, name).toBe(false);
+    await box.uncheck();
+    await expect.poll(async () => (await chartOf(page)) === plain, name).toBe(true);
+  }
+});
+
+test('a variant’s curves are drawn into the chart, until it is removed', async ({ page }) => {
+  await openAt(page, 'first-light', '2s');
+  const variant = await openTool(page, 'Variant');
+  const plain = await chartOf(page);
+  await variant.getByLabel('What the variant does differently').selectOption('set');
+  await variant.getByLabel('Setting').fill('config.net.crossAzUs=9000');
+  await variant.getByRole('button', { name: 'Add' }).click();
+  await variant.getByLabel('Up to').fill('2s');
+  await variant.getByRole('button', { name: 'Compare', exact: true }).click();
+  await expect(variant.locator('[data-effects]')).toBeAttached({ timeout: 60_000 });
+  await expect.poll(async () => (await chartOf(page)) === plain).toBe(false);
+  await variant.getByRole('button', { name: /^Remove config/ }).click();
+  await expect.poll(async () => (await chartOf(page)) === plain).toBe(true);
+});
+
+test('the tide stands beside a subject’s picture, and the stage beside the board of views', async ({ page }) => {
+  const shows = page.getByRole('group', { name: 'What the stage shows' });
+  const tide = page.locator('[data-view=tide]');
+  for (const [story, plain, own] of [
+    ['mq-consumer', 'Tide', 'Picture'],
+    ['ckpt-slow-view', 'Stage', 'Board'],
+  ] as const) {
+    await page.goto('about:blank');
+    await openAt(page, story, '2s');
+    await expect(shows.getByRole('button', { name: own })).toHaveAttribute('aria-pressed', 'true');
+    await expect(page.locator(own === 'Picture' ? '.stage-subject' : '.story-board-head')).toBeVisible();
+    await expect(tide).toHaveCount(0);
+    await shows.getByRole('button', { name: plain }).click();
+    await expect(own === 'Picture' ? tide : thing(page, /^store 1$/)).toBeVisible();
+    await shows.getByRole('button', { name: own }).click();
+    await expect(tide).toHaveCount(0);
+  }
+});
+
+test('the first tab is the verdict, and Checks lists alerts and heals a fault', async ({ page }) => {
+  await openAt(page, 'first-light', '3s');
+  const verdict = page.getByRole('tab').first();
+  await expect(verdict).toHaveAccessibleName(/^Checks: OK/);
+  expect(await act(page, 'fault id=cut fault=partition-az az=az-1')).toBe('');
+  expect(await act(page, 'kill process=capture-b')).toBe('');
+  await until(page, 'an alert', ({ alerts }) => alerts.length > 0, 30, 2);
+  await expect(verdict).toHaveAccessibleName(/\d+ alerts?$/);
+  await verdict.click();
+  const checks = page.getByRole('tabpanel', { name: 'Checks' });
+  await expect(checks).toContainText('Alerts that a real Prometheus would fire');
+  await checks.getByRole('button', { name: 'Heal' }).click();
+  await until(page, 'the healing', ({ faults }) => faults.length === 0);
+});
+
+test('the inspector lists the timers, and their switch runs the story again', async ({ page }) => {
+  await openAt(page, 'first-light', '0.5s');
+  await page.getByRole('button', { name: 'Timers', exact: true }).click();
+  const election = inspector(page).getByRole('row', { name: /^Election timeout/ });
+  await expect(election.getByRole('cell')).toHaveText(['1 to 2 s', '10 to 20 s']);
+  await inspector(page).getByText(/^All \d+ settings that differ/).click();
+  await expect(inspector(page).getByRole('cell', { name: 'raft.tickUs' })).toBeVisible();
+  const production = page.getByRole('group', { name: 'Timers' }).getByRole('button', { name: /^Production/ });
+  await production.click();
+  await expect(production).toHaveAttribute('aria-pressed', 'true');
+  await expect.poll(async () => (await momentOf(page)).at).toBe(5_000_000);
+});
