@@ -23,6 +23,7 @@ export function Dock() {
       data-open={shown !== null || undefined}
       data-resting={(venue.isTalk && venue.isStill) || undefined}
     >
+      <h2 className="sr-only">{say.dock.title}</h2>
       {shown !== null && <Splitter />}
       <Tabs shown={shown} isPhone={isPhone} />
       {!isPhone && <RunStrip />}
