@@ -251,7 +251,7 @@ function Cell(props: CellProps) {
   return (
     <Spot
       target={ref}
-      name={`Region ${peer.region}, ${say.map.storeName(peer.store)}, ${words}`}
+      name={`Region ${peer.region}, ${say.map.storeName(peer.store)}, ${spokenRole(state, words)}`}
       className="stage-cell"
       state={state}
       isLit={isLit}
@@ -268,6 +268,12 @@ function Cell(props: CellProps) {
       )}
     </Spot>
   );
+}
+
+/** Only its fill shows that a cell leads while it says what it does, such as "asleep". A screen reader needs the word. */
+function spokenRole(state: string, words: string): string {
+  const { leader, newLeader } = say.story.stage;
+  return state === 'leads' && words !== leader && words !== newLeader ? `${leader}, ${words}` : words;
 }
 
 /** A replica's election timer, its role, and its term and commit index. Where they do not all fit, the role stays. */
