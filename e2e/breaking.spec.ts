@@ -4,7 +4,6 @@ import { expect, open, openAt, pause, test } from './helpers.ts';
 const caption = '[data-view=breaking] [data-caption]';
 
 test('a rule’s story ends with the same run without the rule, stopped at the damage', async ({ page }) => {
-  await page.addInitScript(() => localStorage.setItem('raftide.look', 'story'));
   await openAt(page, 'half-committed', '8s');
   await page.getByRole('button', { name: 'Now break it', exact: true }).click();
   await expect(page.locator(caption)).toHaveText(

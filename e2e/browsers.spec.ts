@@ -2,6 +2,9 @@ import { execFileSync } from 'node:child_process';
 import process from 'node:process';
 import { test as base } from '@playwright/test';
 import { GROUPS, groupOf } from '../src/scenario/library/catalogue.ts';
+import { TOOLS } from '../src/scenario/link/viewpoint.ts';
+import type { ToolId } from '../src/scenario/link/viewpoint.ts';
+import { dock as words } from '../src/ui/strings/en/dock.ts';
 import { goldens } from './goldens.ts';
 import { expect, open, test } from './helpers.ts';
 import { BROWSERS } from './other-browsers.ts';
@@ -33,6 +36,20 @@ const trouble = (tab: Tab) =>
   );
 
 const caption = (tab: Tab) => tab.evaluate(() => document.querySelector('[data-caption]')?.textContent ?? '');
+
+/** The open tool, and how it stands in the window. */
+const dock = (tab: Tab) =>
+  tab.evaluate(() => {
+    const panel = document.querySelector('.dock [role=tabpanel]');
+    const view = panel?.querySelector<HTMLElement>('[data-view]');
+    const bottomOf = (selector: string) => document.querySelector(selector)?.getBoundingClientRect().bottom;
+    const top = document.querySelector('.dock')?.getBoundingClientRect().top ?? 0;
+    return {
+      tool: panel?.getAttribute('aria-label'),
+      isFilled: (view?.offsetHeight ?? 0) > 100 && view?.innerText.trim() !== '',
+      coversStory: (bottomOf('.story-play') ?? Infinity) > top,
+    };
+  });
 
 const seek = (tab: Tab, at: string) =>
   tab.evaluate(async (moment) => {
@@ -92,6 +109,25 @@ for (const browser of BROWSERS)
       },
     );
 
+    inTab('every tool of the dock opens under the stage, and a reload keeps the last', async ({ tab }) => {
+      inTab.slow();
+      await seek(tab, '4.76s');
+      await tab.click('Tools');
+      await expect.poll(() => dock(tab)).toEqual({ tool: 'Log', isFilled: true, coversStory: false });
+      for (const tool of TOOLS.filter((id) => id !== 'inspector')) {
+        await tab.evaluate(async (view) => (await window.raftide.show({ view: view as ToolId })).ok, tool);
+        const opened = { tool: words.dock.tools[tool], isFilled: true, coversStory: false };
+        await expect.poll(() => dock(tab)).toEqual(opened);
+        expect(await trouble(tab), tool).toBe('');
+      }
+      await tab.click('Messages');
+      await expect.poll(() => tab.evaluate(() => location.hash)).toContain('tool=messages');
+      await visit(tab, await tab.evaluate(() => location.href));
+      await expect.poll(() => dock(tab)).toEqual({ tool: 'Messages', isFilled: true, coversStory: false });
+      await expect.poll(() => caption(tab)).toContain('Store 3 has died');
+      expect(await trouble(tab)).toBe('');
+    });
+
     inTab('stories have the fingerprints that they have in Node', async ({ tab }) => {
       inTab.setTimeout(stories.length * 60_000);
       for (const { scenario, untilMs, fingerprint, events } of stories) {
@@ -114,7 +150,7 @@ test('the page does without what an iPhone or a page over plain http lacks', asy
   await page.keyboard.press('f');
   await page.getByRole('button', { name: 'Copy link' }).click();
   await expect(page.getByText('The browser does not allow copying; here is the link:')).toBeVisible();
-  await page.getByRole('button', { name: 'Share and save' }).click();
+  await page.getByRole('button', { name: 'Share', exact: true }).click();
   await page.getByRole('button', { name: 'Copy the snippet' }).click();
   await expect(page.getByText('select the text and copy it')).toBeVisible();
   await expect(page.getByRole('alertdialog')).toHaveCount(0);

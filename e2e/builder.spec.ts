@@ -89,7 +89,7 @@ test('a story is edited by keyboard, what cannot work says why, and undo gives t
   page,
 }) => {
   await open(page, '#/a-store-dies?t=9s&look=story');
-  await button(page, 'Edit this scenario').press('Enter');
+  await button(page, 'Edit').press('Enter');
   await ran(page);
   const story = await momentOf(page);
 

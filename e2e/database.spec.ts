@@ -1,14 +1,12 @@
-import { expect, openAt, seek, test } from './helpers.ts';
+import { expect, openAt, seek, test, thing } from './helpers.ts';
 
-test('SQLite is fetched when the card of a database is opened, and its answers follow the run', async ({
-  page,
-}) => {
+test('SQLite is fetched when a database is inspected, and its answers follow the run', async ({ page }) => {
   const fetched: string[] = [];
   page.on('request', (request) => fetched.push(request.url()));
   const sqlite = () => fetched.filter((url) => /sqlite|sql-wasm/.test(url));
   await openAt(page, 'sql-sink', '4s');
   expect(sqlite()).toEqual([]);
-  await page.evaluate(() => window.raftide.select('process:mysql-1'));
+  await thing(page, /^mysql-1: /).click();
   const box = page.locator('[data-view=database]');
   await expect(box.getByRole('cell', { name: '4000' })).toBeVisible();
   expect(sqlite().length).toBeGreaterThan(0);

@@ -1,5 +1,5 @@
 import { openDemo } from '../src/playwright/index.ts';
-import { expect, test } from './helpers.ts';
+import { expect, inspector, test } from './helpers.ts';
 
 /** The driver on a page that it is given. `scripts/pack.test.mjs` has it start its own browser and server, and record. */
 const QUICKLY = { url: './', pace: 0, rate: 5, timeout: '1m' } as const;
@@ -39,7 +39,9 @@ test('the driver clicks the verbs under a visible pointer, and stops at exact mo
   expect(await page.evaluate(() => localStorage.getItem('raftide.theme'))).toBeNull();
 });
 
-test('in the instruments the driver uses menus and the palette', async ({ page }) => {
+test('with the dock open the driver uses the same verbs, menus and palette, and the script stays', async ({
+  page,
+}) => {
   const demo = await openDemo('#/first-light?t=2s&look=instruments', { ...QUICKLY, page });
   await demo.caption('Mine.');
   expect(await demo.sentence()).toBe('Mine.');
@@ -53,11 +55,16 @@ test('in the instruments the driver uses menus and the palette', async ({ page }
     'put key=a value=b',
     'scan',
   ]);
-  await expect(demo.split()).rejects.toThrow('split: the instruments have no button for it');
+  await expect(page.getByRole('tabpanel')).toBeVisible();
+  const before = await demo.raftide.commands();
+  expect(before.filter(({ at }) => at > 2)).not.toEqual([]);
+  await demo.split({ wait: false });
+  expect(await demo.raftide.commands()).toHaveLength(before.length + 1);
   await demo.show({ look: 'story' });
+  await expect(page.getByRole('tabpanel')).toHaveCount(0);
   await demo.select('store:2');
   await demo.show({ view: 'inspector' });
-  await expect(page.locator('.story-drawer')).toContainText('Store 2');
+  await expect(inspector(page)).toContainText('Store 2');
 });
 
 test('a mistake in a demo is one line, and the demo can go on', async ({ page }) => {

@@ -1,5 +1,5 @@
 import { axeOn } from './axe.ts';
-import { expect, openAt, test } from './helpers.ts';
+import { expect, inspector, openAt, test } from './helpers.ts';
 
 test('the gallery finds stories by known words and by topic, and opens one', async ({ page }) => {
   await openAt(page, 'first-light', '0.1s');
@@ -38,9 +38,12 @@ test('below 600 px the cards stand under each other', async ({ page }) => {
   expect(second?.y).toBeGreaterThan((first?.y ?? 0) + (first?.height ?? 0));
 });
 
-test('the badge says which clocks run faster than in production', async ({ page }) => {
+test('the timers switch leads to the settings that differ from production', async ({ page }) => {
   await openAt(page, 'first-light', '0.1s');
-  await page.getByRole('button', { name: 'clocks 10× faster' }).click();
-  const list = page.getByRole('dialog', { name: 'Settings that differ from production' });
-  await expect(list.getByRole('row', { name: /raft\.tickUs 1(\.\d+)? s 100/ })).toBeVisible();
+  await expect(page.getByRole('button', { name: /^10× fast/, pressed: true })).toBeVisible();
+  await page.getByRole('button', { name: 'Timers', exact: true }).click();
+  await inspector(page)
+    .getByText(/^All \d+ settings that differ from production$/)
+    .click();
+  await expect(inspector(page).getByRole('row', { name: /^raft\.tickUs 100 ?ms 1 ?s$/ })).toBeVisible();
 });

@@ -76,7 +76,7 @@ for (const [name, start] of Object.entries({ 'raftide serve': raftideServe, 'a f
       return momentOf(page);
     };
     const save = async () => {
-      await page.getByRole('button', { name: 'Share and save' }).click();
+      await page.getByRole('button', { name: 'Share', exact: true }).click();
       const saving = page.waitForEvent('download', { timeout: 60_000 });
       await page.getByRole('button', { name: 'Save as one HTML file' }).click();
       await (await saving).saveAs(info.outputPath('run.html'));

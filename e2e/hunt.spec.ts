@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 import { axeOn } from './axe.ts';
-import { expect, open, seek, test } from './helpers.ts';
+import { expect, open, openTool, seek, test } from './helpers.ts';
 
 const RULE = 'R-VOTE-LOG-CHECK';
 const LONG = { timeout: 150_000 };
@@ -33,8 +33,9 @@ test('a hunt finds the same failure with one worker and with three, and its runs
   test.setTimeout(400_000);
   await withWorkers(page, 1);
   await open(page, '#/first-light');
-  await page.getByRole('button', { name: /^Rules/ }).click();
-  await button(page, `Find the failure without ${RULE}`).click();
+  await openTool(page, 'Rules');
+  await button(page, `More for ${RULE}`).click();
+  await page.getByRole('menuitem', { name: 'Find the failure' }).click();
   const link = await linkOfFind(page);
   await expect(page.locator('.hunt-dots [data-outcome=failed]')).toHaveCount(1);
   await expect(page.locator('.hunt-steps [data-is=kept]').first()).toBeVisible();
@@ -68,7 +69,7 @@ test('a hunt in the open scenario can be stopped, says that it proves nothing, a
 }) => {
   test.setTimeout(240_000);
   await open(page, '#/resolved-ts');
-  await button(page, 'Hunt for a failure in this scenario').click();
+  await button(page, 'Find the failure').click();
   await expect(page.locator('.hunt-dots button').first()).toBeVisible(LONG);
   await button(page, 'Stop').click();
   await expect(page.locator('[data-caption]')).toContainText('That proves nothing.');

@@ -1,9 +1,80 @@
 import type { Page } from '@playwright/test';
-import { act, copiedBy, expect, frameOf, open, pause, seek, test } from './helpers.ts';
+import type { Showing } from '../src/model/page-api.ts';
+import { packed } from '../src/scenario/testing.ts';
+import {
+  act,
+  copiedBy,
+  expect,
+  frameOf,
+  inspector,
+  momentOf,
+  open,
+  openTool,
+  pause,
+  seek,
+  test,
+  thing,
+} from './helpers.ts';
+import { unreadable } from './unreadable.ts';
 
-const look = (page: Page, name: 'Story' | 'Instruments') => page.getByRole('button', { name, exact: true });
-const expectLook = (page: Page, name: 'Story' | 'Instruments') =>
-  expect(look(page, name)).toHaveAttribute('aria-pressed', 'true');
+/** Links, calls, embeds and keys that are published, and so must go on working. Their names are spelled out here for that reason. */
+
+/** Each view that is a tool, with the name of the tool and the `data-view` of its content. */
+const TOOL_VIEWS = [
+  ['spacetime', 'Messages', 'spacetime'],
+  ['heat', 'Heatmap', 'heat'],
+  ['recovery', 'Recovery', 'recovery'],
+  ['log', 'Log', 'log'],
+  ['checks', 'Checks', 'checks'],
+  ['console', 'Console', 'console'],
+  ['messages', 'Messages', 'spacetime'],
+  ['rules', 'Rules', 'rules'],
+  ['variant', 'Variant', 'variant'],
+  ['script', 'Script', 'script'],
+  ['servers', 'Servers', 'servers'],
+] as const;
+
+const caption = (page: Page) => page.locator('[data-caption]');
+const view = (page: Page, id: string) => page.locator(`[data-view=${id}]`);
+const replicas = (page: Page) => page.getByRole('button', { name: /^Region \d, store \d/ });
+
+/** `name` is the open tool; null: the dock is closed. The story stands above it either way. */
+async function expectTool(page: Page, name: string | null): Promise<void> {
+  await expect(caption(page)).toBeInViewport({ ratio: 1 });
+  await expect(page.getByRole('region', { name: 'Tools', exact: true })).toBeVisible();
+  if (name === null) await expect(page.getByRole('tabpanel')).toHaveCount(0);
+  else await expect(page.getByRole('tabpanel')).toHaveAccessibleName(name);
+}
+
+/** Another address behind the `#` alone would not load the page anew. */
+async function openAnew(page: Page, address: string): Promise<void> {
+  await page.goto('about:blank');
+  await open(page, address);
+}
+
+async function embed(page: Page, query: string, hash = '#/a-store-dies?t=4.76s'): Promise<void> {
+  await page.setViewportSize({ width: 900, height: 600 });
+  await page.goto(`./?embed=v1${query}${hash}`);
+  await page.waitForFunction(() => 'raftide' in window);
+  await page.evaluate(() => window.raftide.idle());
+}
+
+async function show(page: Page, wanted: Showing): Promise<void> {
+  expect(await page.evaluate((each) => window.raftide.show(each), wanted)).toMatchObject({ ok: true });
+}
+
+async function linkOf(page: Page): Promise<string> {
+  const link = await page.evaluate(() => window.raftide.link());
+  if (!link.ok) throw new Error(link.error);
+  return link.value;
+}
+
+/** The ids of a real cluster make a document an imported one. */
+async function importedLink(): Promise<string> {
+  const stores = [1, 2, 3].map((id) => ({ az: `az-${id}`, realId: 10 + id }));
+  const cluster = { stores, splitKeys: [], regions: [{ voters: [1, 2, 3], leader: 1, realId: 20 }] };
+  return `${await packed(JSON.stringify({ fp: '', doc: { v: 1, id: 'imported', cluster } }))}?t=1s`;
+}
 
 async function chooseStory(page: Page, title: string): Promise<void> {
   await page.getByRole('heading', { level: 1 }).getByRole('button').click();
@@ -11,51 +82,235 @@ async function chooseStory(page: Page, title: string): Promise<void> {
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(title);
 }
 
-for (const width of [1440, 390])
-  test(`a pointer gets to the instruments and back at ${width} px`, async ({ page }) => {
-    await page.setViewportSize({ width, height: 844 });
-    await open(page, '');
-    await look(page, 'Instruments').click();
-    await expect(page.getByRole('tab', { name: 'Log' })).toBeVisible();
-    await expect(page.getByRole('button', { name: 'Copy link' })).toBeInViewport({ ratio: 1 });
-    await look(page, 'Story').click();
-    await expect(page.locator('[data-view=story]')).toBeVisible();
+for (const [query, tool] of [
+  ['', null],
+  ['&look=story', null],
+  ['&look=instruments', 'Log'],
+  ['&tool=servers', 'Servers'],
+  ['&look=instruments&tool=messages', 'Messages'],
+] as const)
+  test(`the link ?t=4.6s${query} opens the story with ${tool ?? 'no tool'}`, async ({ page }) => {
+    await open(page, `#/a-store-dies?t=4.6s${query}`);
+    await expectTool(page, tool);
+    await expect(caption(page)).toContainText('Store 3 has died.');
+    await expect(page.locator('.stage [data-ref="peer:1@1"]')).toBeVisible();
   });
+
+test('a link with vs= opens Variant, with either look, and is copied with it', async ({ page }) => {
+  const versus = `vs=${encodeURIComponent('--off R-SORT')}`;
+  for (const look of ['', '&look=story']) {
+    await openAnew(page, `#/first-light?t=1s&${versus}${look}`);
+    await expectTool(page, 'Variant');
+    await expect(view(page, 'variant').getByRole('listitem')).toContainText('R-SORT');
+    expect(await linkOf(page)).toContain(versus);
+  }
+});
+
+test('a link with sel= selects on the stage, and in the inspector when the dock is open', async ({
+  page,
+}) => {
+  await open(page, '#/a-store-dies?t=3s&sel=region:2&look=instruments');
+  await expect(inspector(page).getByRole('heading', { name: 'Region 2' })).toBeVisible();
+  await expect(thing(page, /^Region 2, keys/)).toHaveAttribute('aria-pressed', 'true');
+  await openAnew(page, '#/a-store-dies?t=3s&sel=region:2');
+  await expectTool(page, null);
+  await expect(thing(page, /^Region 2, keys/)).toHaveAttribute('aria-pressed', 'true');
+});
+
+test('link() writes the look, and the tool if one is open', async ({ page }) => {
+  await open(page, '#/a-store-dies?t=3s');
+  const query = async () => {
+    const fields = new URLSearchParams((await linkOf(page)).split('?').at(-1));
+    return [fields.get('look'), fields.get('tool')];
+  };
+  expect(await query()).toEqual(['story', null]);
+  await openTool(page, 'Heatmap');
+  expect(await query()).toEqual(['instruments', 'heat']);
+  await openAnew(page, await linkOf(page));
+  await expectTool(page, 'Heatmap');
+});
 
 test('a copied link opens in its look, whatever the recipient chose before', async ({ page }) => {
   await open(page, '');
   await pause(page);
   const link = await copiedBy(page, page.getByRole('button', { name: 'Copy link' }));
-  await look(page, 'Instruments').click();
+  await openTool(page, 'Log');
+  await expect(page).toHaveURL(/tool=log/);
   await page.reload();
-  await expectLook(page, 'Instruments');
-  await page.goto('about:blank');
-  await open(page, link);
-  await expectLook(page, 'Story');
+  await expectTool(page, 'Log');
+  await openAnew(page, link);
+  await expectTool(page, null);
 });
 
-test('a link without a look opens in the instruments, as it always did', async ({ page }) => {
+test('show() opens and closes the dock by its look, and any tool by its view', async ({ page }) => {
   await open(page, '#/a-store-dies?t=3s');
-  await expectLook(page, 'Instruments');
+  for (const [look, tool] of [
+    ['story', null],
+    ['instruments', 'Log'],
+    ['instruments', 'Log'],
+    ['story', null],
+  ] as const) {
+    await show(page, { look });
+    await expectTool(page, tool);
+  }
+  await show(page, { view: 'inspector' });
+  await expect(inspector(page)).toBeVisible();
+  for (const [id, name, content] of TOOL_VIEWS) {
+    await show(page, { view: id });
+    await expectTool(page, name);
+    await expect(view(page, content)).toBeVisible();
+  }
 });
 
-test('the cluster is drawn after a streaming story, and a reload keeps the look', async ({ page }) => {
-  await open(page, '');
+test('show() brings the parts of the stage out from behind a picture or a board, and the board back', async ({
+  page,
+}) => {
+  await open(page, '#/half-committed?t=4.1s');
+  await expect(page.locator('.stage-subject')).toBeVisible();
+  await show(page, { view: 'tide' });
+  await expect(page.locator('.stage-subject')).toHaveCount(0);
+
+  await openAnew(page, '#/ckpt-slow-view?t=1s');
+  for (const [id, part] of [
+    ['map', replicas(page).first()],
+    ['latency', page.getByRole('button', { name: 'Write latency' })],
+    ['tide', page.locator('.stage')],
+  ] as const) {
+    await show(page, { view: id });
+    await expect(part).toBeVisible();
+    await show(page, { view: 'streams' });
+    await expect(page.locator('.streams')).toBeVisible();
+    await expect(part).toHaveCount(0);
+  }
+
+  await openAnew(page, await importedLink());
+  for (const id of ['stores', 'regions'] as const) {
+    await show(page, { view: 'map' });
+    await expect(page.locator('.stage')).toBeVisible();
+    await show(page, { view: id });
+    await expect(page.locator('.imported-board')).toBeVisible();
+  }
+});
+
+for (const [query, parts] of [
+  ['&view=story', ['map', 'tide', 'latency']],
+  ['', ['map']],
+  ['&view=map', ['map']],
+  ['&view=tide', ['tide']],
+  ['&view=latency', ['latency']],
+] as const)
+  test(`?embed=v1${query} shows ${parts.join(', ')}, and names its timers`, async ({ page }) => {
+    await embed(page, query);
+    await expect(caption(page)).toContainText('Store 3 has died.');
+    const marks = { map: replicas(page), tide: view(page, 'tide'), latency: page.locator('.chart-title') };
+    for (const [part, mark] of Object.entries(marks))
+      await expect(mark.first(), part).toBeVisible({ visible: parts.some((each) => each === part) });
+    await expect(page.getByRole('button', { name: /^10× fast/ })).toBeInViewport({ ratio: 1 });
+    await expect(view(page, 'timeline')).toBeInViewport({ ratio: 1 });
+    expect(await unreadable(page)).toEqual([]);
+  });
+
+test('an embed shows any tool alone, whatever its link says of the dock', async ({ page }) => {
+  test.slow();
+  for (const [id, , content] of [...TOOL_VIEWS, ['inspector', '', 'inspector']]) {
+    await embed(page, `&view=${id}`, '#/a-store-dies?t=1s&look=instruments');
+    await expect(view(page, content), id).toBeInViewport({ ratio: 1 });
+    await expect(page.locator('.stage, .dock')).toHaveCount(0);
+    await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeInViewport({ ratio: 1 });
+  }
+});
+
+test('an embed shows the boards of views and of an imported cluster', async ({ page }) => {
+  await embed(page, '&view=streams', '#/ckpt-slow-view?t=1s');
+  await expect(page.locator('.streams')).toBeVisible();
+  for (const id of ['stores', 'regions']) {
+    await embed(page, `&view=${id}`, await importedLink());
+    await expect(page.locator('.imported-board')).toBeVisible();
+  }
+});
+
+test('P opens and closes the dock, and I, L, C, V and E open their tools', async ({ page }) => {
+  await open(page, '#/a-store-dies?t=3s');
+  for (const [key, tool] of [
+    ['p', 'Log'],
+    ['c', 'Checks'],
+    ['v', 'Variant'],
+    ['l', 'Log'],
+    ['e', 'Script'],
+    ['p', null],
+    ['p', 'Script'],
+    ['p', null],
+  ] as const) {
+    await page.keyboard.press(key);
+    await expectTool(page, tool);
+  }
+  await page.keyboard.press('i');
+  await expect(inspector(page)).toBeVisible();
+});
+
+test('1 to 4 focus the stage, the tide, the chart and the dock', async ({ page }) => {
+  await open(page, '#/a-store-dies?t=3s');
+  for (const [key, part] of [
+    ['1', page.locator('.stage [data-ref^="region:"]:focus')],
+    ['2', thing(page, /^Second cluster/)],
+    ['3', page.locator('.stage').getByRole('slider')],
+    ['4', page.getByRole('tab', { name: /^Checks/ })],
+  ] as const) {
+    await page.keyboard.press(key);
+    await expect(part, key).toBeFocused();
+  }
+});
+
+for (const look of ['story', 'instruments'])
+  test(`the arrows go by sentence, A and D by time (look=${look})`, async ({ page }) => {
+    await open(page, `#/a-store-dies?t=4.4s&look=${look}`);
+    const at = async () => (await momentOf(page)).at;
+    const stepUs = 10 * Number(await view(page, 'timeline').getByRole('slider').getAttribute('max'));
+    await page.keyboard.press('d');
+    await expect.poll(at).toBe(4_400_000 + stepUs);
+    await page.keyboard.press('a');
+    await expect.poll(at).toBe(4_400_000);
+    for (const [key, words] of [
+      ['ArrowRight', 'needs two votes'],
+      ['ArrowRight', 'None was lost'],
+      ['ArrowLeft', 'needs two votes'],
+    ] as const) {
+      await page.keyboard.press(key);
+      await expect(caption(page)).toContainText(words);
+    }
+  });
+
+for (const [width, close] of [
+  [1440, (page: Page) => page.getByRole('button', { name: 'Tools', exact: true })],
+  [390, (page: Page) => page.getByRole('tab', { name: 'Log' })],
+] as const)
+  test(`a pointer opens the dock and closes it at ${width} px`, async ({ page }) => {
+    await page.setViewportSize({ width, height: 844 });
+    await open(page, '');
+    await openTool(page, 'Log');
+    await expectTool(page, 'Log');
+    await expect(page.getByRole('button', { name: 'Copy link' })).toBeInViewport({ ratio: 1 });
+    await close(page).click();
+    await expectTool(page, null);
+  });
+
+test('the cluster is drawn after a streaming story, and a reload keeps the tool', async ({ page }) => {
+  await open(page, '#/first-light?tool=checks');
   await chooseStory(page, 'One slow view holds back all others');
   await chooseStory(page, 'A store dies');
-  await expect(page.getByRole('button', { name: /^Region \d, store \d/ })).toHaveCount(18);
+  await expect(replicas(page)).toHaveCount(18);
   await page.reload();
-  await expectLook(page, 'Story');
+  await expectTool(page, 'Checks');
 });
 
-test('Inspect opens the inspector without leaving the story', async ({ page }) => {
+test('Inspect opens the inspector under the story', async ({ page }) => {
   await open(page, '#/a-store-dies?t=3s&look=story');
-  await page.getByRole('button', { name: /^Region 1, store 1/ }).click({ button: 'right' });
+  await thing(page, /^Region 1, store 1/).click({ button: 'right' });
   await page.getByRole('menuitem', { name: 'Inspect' }).click();
-  await expect(page.getByRole('heading', { name: /Region 1/ })).toBeVisible();
-  await expectLook(page, 'Story');
-  await page.getByRole('button', { name: 'Close', exact: true }).click();
-  await expect(page.getByRole('tab', { name: 'Inspector' })).toHaveCount(0);
+  await expect(inspector(page).getByRole('heading', { name: /Region 1/ })).toBeVisible();
+  await expect(replicas(page)).toHaveCount(18);
+  await page.getByRole('button', { name: 'Tools', exact: true }).click();
+  await expect(inspector(page)).toHaveCount(0);
 });
 
 test('a finished run offers nothing that it would refuse', async ({ page }) => {

@@ -4,7 +4,7 @@ import type { Page } from '@playwright/test';
 import type { Report } from '../src/model/report.ts';
 import { age, tenths } from '../src/ui/strings/format.ts';
 import { axeOn } from './axe.ts';
-import { act, expect, frameOf, open, seek, test } from './helpers.ts';
+import { act, expect, frameOf, open, openTool, seek, test } from './helpers.ts';
 
 const badge = (page: Page) => page.locator('[data-result]');
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
@@ -15,8 +15,19 @@ async function ran(page: Page): Promise<void> {
   });
 }
 
-async function show(page: Page, look: 'story' | 'instruments'): Promise<void> {
-  await page.evaluate((wanted) => window.raftide.show({ look: wanted }), look);
+/** Whether the chart has the shade of a gap in service just left of the playhead, where it has no curve. */
+function hasShade(page: Page): Promise<boolean> {
+  return page.evaluate(() => {
+    const canvas = document.querySelector<HTMLCanvasElement>('.stage canvas');
+    const chart = document.querySelector('.stage [data-seeker]')?.getBoundingClientRect();
+    if (canvas === null || chart === undefined) return false;
+    const { x, y } = canvas.getBoundingClientRect();
+    const pixel = canvas
+      .getContext('2d')
+      ?.getImageData(chart.x + chart.width * 0.6 - x, chart.y + 3 - y, 1, 1);
+    const [red = 0, , blue = 0] = pixel?.data ?? [];
+    return red - blue > 20;
+  });
 }
 
 test('the builder counts the writes that wait, and says what an edit changed', async ({ page }) => {
@@ -42,7 +53,7 @@ test('the builder counts the writes that wait, and says what an edit changed', a
 
   await badge(page).click();
   await button(page, 'Show the checks').click();
-  await expect(page.getByRole('tab', { name: 'Checks', selected: true })).toBeVisible();
+  await expect(page.getByRole('tab', { name: /^Checks/, selected: true })).toBeVisible();
 });
 
 test('the builder does not call an action at the end of the run harmless', async ({ page }) => {
@@ -80,16 +91,34 @@ test('the builder keeps no dots of former runs', async ({ page }) => {
   await expect(page.locator('[data-figure=slowest] b')).toHaveText('–');
 });
 
-test('both looks say that writes have no service, and the badge opens by keyboard', async ({ page }) => {
+test('the verdict and the chart say that writes have no service, and Checks opens by keyboard', async ({
+  page,
+}) => {
   await open(page, '#/first-light?t=3s&look=story');
   for (const store of [1, 2]) expect(await act(page, `kill process=store-${store}`)).toBe('');
   await seek(page, '7s');
   await expect(badge(page)).toHaveAttribute('data-result', 'degraded');
-  await show(page, 'instruments');
-  await expect(page.locator('[data-view=latency] [data-gap=open]')).toBeVisible();
-  await expect(badge(page)).toHaveAttribute('data-result', 'degraded');
-  await expect(page.getByRole('button', { name: /^oldest waiting\s*[34]\.\d+ s$/ })).toBeVisible();
+  await expect.poll(() => hasShade(page)).toBe(true);
+  await button(page, 'Write latency').click();
+  await expect(page.getByRole('checkbox', { name: /^oldest waiting\s*[34]\.\d+ s$/ })).toBeVisible();
+  await page.keyboard.press('Escape');
 
+  await badge(page).press('Enter');
+  await expect(badge(page)).toHaveAttribute('data-result', 'degraded');
+  const parts = page.getByRole('region', { name: 'How the run has gone' });
+  await expect(parts.locator('dt')).toHaveText(['Safety', 'Service', 'Delivery', 'Not judged']);
+  await expect(parts).toContainText('All four threads wait.');
+  expect((await axeOn(page).include('.dock').analyze()).violations).toEqual([]);
+  await page.keyboard.press('Escape');
+  await expect(parts).toHaveCount(0);
+  await expect(badge(page)).toBeFocused();
+});
+
+test('in an embed, which has no dock, the badge opens its card by keyboard', async ({ page }) => {
+  await page.goto('./?embed=v1&view=story#/first-light?t=3s');
+  await page.waitForFunction(() => 'raftide' in window);
+  for (const store of [1, 2]) expect(await act(page, `kill process=store-${store}`)).toBe('');
+  await seek(page, '7s');
   await badge(page).press('Enter');
   const card = page.getByRole('dialog', { name: 'How the run has gone' });
   await expect(card.getByRole('term')).toHaveText(['Safety', 'Service', 'Delivery', 'Not judged']);
@@ -118,8 +147,8 @@ test('the page has the outcome of the headless run, and prints one lag', async (
 
   const lagMs = outcome.delivery[0]?.lagMs ?? 0;
   await expect(button(page, `Second cluster: ${tenths(lagMs * 1_000)} behind`)).toBeVisible();
-  await show(page, 'instruments');
-  await expect(page.getByText(age(lagMs), { exact: true }).first()).toBeVisible();
+  const servers = await openTool(page, 'Servers');
+  await expect(servers.getByText(age(lagMs), { exact: true }).first()).toBeVisible();
 });
 
 test('before anything has run nothing holds, and the changefeed is starting', async ({ page }) => {
@@ -135,16 +164,15 @@ test('before anything has run nothing holds, and the changefeed is starting', as
 test('a comparison leads with the time without service', async ({ page }) => {
   const variant = encodeURIComponent(`--do 'at=3s fault id=f fault=cut-link from=client-1 to=store-2'`);
   await page.goto(`./#/first-light?t=2s&vs=${variant}`);
-  const dialog = page.getByRole('dialog', { name: 'Compare' });
-  await expect(dialog.locator('[data-effects]')).toContainText(
+  const tool = page.getByRole('tabpanel', { name: 'Variant' });
+  await expect(tool.locator('[data-effects]')).toContainText(
     /^The variant is worse in 3 of 3 pairs of runs: [\d.]+ s without service/,
     { timeout: 60_000 },
   );
-  await expect(dialog.locator('[data-result]')).toHaveText([/^OK/, 'Degraded']);
-  await expect(dialog.locator('[data-gap=open]').first()).toBeVisible();
-  await expect(dialog.locator('[title="outcome.service.stalled"] td')).toHaveText(['no', 'yes']);
-  await expect(dialog.locator('[title="outcome.service.offered"]')).toBeVisible();
-  await expect(dialog.locator('[title="outcome.service.latency.count"]')).toHaveCount(0);
+  await expect(tool.locator('[data-result]')).toHaveText([/^OK/, 'Degraded']);
+  await expect(tool.locator('[title="outcome.service.stalled"] td')).toHaveText(['no', 'yes']);
+  await expect(tool.locator('[title="outcome.service.offered"]')).toBeVisible();
+  await expect(tool.locator('[title="outcome.service.latency.count"]')).toHaveCount(0);
 });
 
 test('on a phone every screen of a run has one badge, in sight', async ({ page }) => {

@@ -1,20 +1,23 @@
 import { readFileSync } from 'node:fs';
 import { axeOn } from './axe.ts';
-import { expect, momentOf, open, openAt, test } from './helpers.ts';
+import { expect, momentOf, open, openAt, openTool, test } from './helpers.ts';
 
 async function openSheet(page: import('@playwright/test').Page) {
-  await page.getByRole('button', { name: 'Share and save' }).click();
+  await page.getByRole('button', { name: 'Share', exact: true }).click();
   await expect(page.getByRole('dialog', { name: 'Share' })).toBeVisible();
 }
 
-test('pictures of every pane are saved, as PNG and as SVG', async ({ page }) => {
+test('pictures of the story and of the open tool are saved, as PNG and as SVG', async ({ page }) => {
   await openAt(page, 'first-light', '3s');
+  await openTool(page, 'Messages');
   await openSheet(page);
   const { violations } = await axeOn(page).analyze();
   expect(violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html ?? ''}`)).toEqual([]);
   for (const [pane, format, magic] of [
-    ['Cluster', 'PNG', '\x89PNG'],
-    ['Tide', 'SVG', '<svg'],
+    ['Story', 'PNG', '\x89PNG'],
+    ['Story', 'SVG', '<svg'],
+    ['Tools', 'PNG', '\x89PNG'],
+    ['Tools', 'SVG', '<svg'],
   ] as const) {
     const saving = page.waitForEvent('download');
     await page.getByRole('button', { name: `Save ${pane} as ${format}` }).click();
@@ -36,13 +39,13 @@ test('an SVG has shapes and text of its own, and a control character spoils no p
     await page.getByRole('button', { name: `Save ${what}` }).click();
     return readFileSync(await (await saving).path(), 'utf8');
   };
-  expect(await saved('Cluster as PNG')).toMatch(/^.PNG/);
+  expect(await saved('Story as PNG')).toMatch(/^.PNG/);
   const tags = await page.evaluate(
     (svg) =>
       [...new DOMParser().parseFromString(svg, 'image/svg+xml').querySelectorAll('*')].map(
         ({ tagName }) => tagName,
       ),
-    await saved('Cluster as SVG'),
+    await saved('Story as SVG'),
   );
   expect(tags).toEqual(expect.arrayContaining(['text', 'rect', 'image']));
   expect(tags.filter((tag) => ['parsererror', 'foreignObject'].includes(tag))).toEqual([]);
@@ -67,7 +70,7 @@ test('the trace is saved for other tools', async ({ page }) => {
 test('a stretch of the run is saved as a WebM film', async ({ page }) => {
   await openAt(page, 'first-light', '3s');
   const { fingerprint } = await momentOf(page);
-  await page.getByRole('tab', { name: 'Heatmap' }).click();
+  await openTool(page, 'Heatmap');
   await openSheet(page);
   await page.getByLabel('from').fill('2.9s');
   await page.getByLabel('to', { exact: true }).fill('3.0s');
@@ -116,7 +119,7 @@ test('the document is saved and opened again as the same run; a wrong file is sa
   expect((await momentOf(page)).fingerprint).toBe(fingerprint);
 });
 
-test('embedded, one pane and its timeline stand in another page, which steers it by messages', async ({
+test('embedded, one tool and the run strip stand in another page, which steers it by messages', async ({
   page,
   baseURL,
 }) => {
@@ -163,7 +166,8 @@ test('embedded, one pane and its timeline stand in another page, which steers it
   // The colours of the page around are no choice of the visitor's.
   await expect(inside.locator('html')).toHaveAttribute('data-theme', 'dark');
   expect(await inside.locator('html').evaluate(() => localStorage.getItem('raftide.theme'))).toBeNull();
-  await expect(inside.getByRole('button', { name: /^Space-time/ })).toBeVisible();
+  await expect(inside.locator('[data-view=spacetime]')).toBeVisible();
+  await expect(inside.locator('[data-view=timeline]').getByRole('slider')).toHaveValue('2500');
   await expect(inside.getByRole('button', { name: 'Copy link' })).toHaveCount(0);
   await expect(inside.locator('html')).toHaveAttribute('data-theme', 'dark');
 });

@@ -15,7 +15,7 @@ for (const [name, width, height, letters] of [
     await pause(page);
     await seek(page, '4.4s');
     await page.keyboard.press('f');
-    await expect(page.locator('.story-header')).toBeHidden();
+    await expect(page.locator('.page-header')).toBeHidden();
     const size = () =>
       page.locator(caption).evaluate((element) => Number.parseFloat(getComputedStyle(element).fontSize));
     await expect.poll(size).toBeGreaterThan(letters);

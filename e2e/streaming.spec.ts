@@ -9,7 +9,7 @@ test('the views say who is late and why, answer SQL, and are fetched only where 
   context.on('request', (request) => fetched.push(request.url()));
   const ofStreaming = () => fetched.filter((url) => /assets\/streams-/.test(url));
   await openAt(page, 'first-light', '1s');
-  await expect(page.getByRole('tab', { name: 'Views' })).toHaveCount(0);
+  await expect(page.locator('.streams')).toHaveCount(0);
   expect(ofStreaming()).toEqual([]);
 
   await open(page, '#/ckpt-global-vs-partial');
@@ -25,9 +25,12 @@ test('the views say who is late and why, answer SQL, and are fetched only where 
     /[5-9]\.\d s old .*waits for alike on global-compute-2/,
   );
   await expect(card('partial', 'rich')).toHaveAccessibleName(/ [01]\.\d s old$/);
-  await expect(
-    page.locator('[data-view="latency"]').getByRole('button', { name: /^partial\/alike/ }),
-  ).toBeVisible();
+  const shows = page.locator('.story-board-head').getByRole('group').first().getByRole('button');
+  await shows.last().click();
+  await page.getByRole('button', { name: 'Write latency' }).click();
+  await expect(page.getByRole('checkbox', { name: /^partial\/alike/ })).toBeVisible();
+  await page.keyboard.press('Escape');
+  await shows.first().click();
 
   await card('global', 'alike').click();
   expect((await axeOn(page).include('.streams').analyze()).violations).toEqual([]);

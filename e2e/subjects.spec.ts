@@ -32,10 +32,10 @@ test('the sink counts what the consumer counts, also after the crash is dragged'
     `${before} of them duplicates`,
   );
   await expectSound(page);
-  const slider = page.getByRole('slider', { name: 'When: kill capture-a' });
-  const { x, width, middle } = await boxOf(slider);
-  const share = Number(await slider.inputValue()) / Number(await slider.getAttribute('max'));
-  await dragBy(page, { x: x + 12 + share * (width - 24), y: middle.y }, -width * 0.032, 0);
+  const strip = page.locator('[data-view=timeline]');
+  const { width } = await boxOf(strip.getByRole('slider'));
+  const { middle } = await boxOf(strip.getByRole('button', { name: /^kill capture A, at /i }));
+  await dragBy(page, middle, -width * 0.032, 0);
   await expect.poll(twice).not.toBe(before);
   await seek(page, '9s');
   await expect(page.getByRole('figure', { name: `${await twice()} rows arrived twice` })).toBeVisible();

@@ -8,7 +8,7 @@ noisy('a part that is gone from the server is named, and the run outlives the re
   await seek(page, '2.5s');
   const before = await momentOf(page);
   await page.route('**/assets/**', (route) => route.fulfill({ status: 404 }));
-  await page.getByRole('button', { name: 'Share and save' }).click();
+  await page.getByRole('button', { name: 'Share', exact: true }).click();
   await expect(page.getByRole('alertdialog', { name: 'A part of the page did not arrive' })).toBeVisible();
   await page.unrouteAll();
   await Promise.all([

@@ -1,12 +1,13 @@
 import { readFileSync } from 'node:fs';
 import { strFromU8, unzipSync } from 'fflate';
-import { expect, openAt, test } from './helpers.ts';
+import { expect, openAt, openTool, test } from './helpers.ts';
 
 test('what was written can be taken along, and each changefeed has its card', async ({ page }) => {
-  await page.addInitScript(() => localStorage.setItem('raftide.look', 'story'));
   await openAt(page, 'many-changefeeds', '4s');
   await page.getByRole('button', { name: /^kafka-1: / }).click();
-  for (const id of ['cf-queue', 'cf-files', 'cf-sql']) await expect(page.getByText(id).first()).toBeVisible();
+  const servers = await openTool(page, 'Servers');
+  for (const id of ['cf-queue', 'cf-files', 'cf-sql'])
+    await expect(servers.getByText(id).first()).toBeVisible();
   const download = page.waitForEvent('download');
   await page.getByRole('button', { name: 'Download the output (ZIP)' }).click();
   const file = await download;
@@ -21,6 +22,6 @@ test('what was written can be taken along, and each changefeed has its card', as
 
 test('an alert is shown while it fires, with the text of its rule', async ({ page }) => {
   await openAt(page, 'alerts-fire', '25s');
-  await page.getByRole('button', { name: '1 alert' }).click();
+  await page.getByRole('tab', { name: /, 1 alert$/ }).click();
   await expect(page.getByText(/^changes\(tikv_cdc_min_resolved_ts\[1m\]\) < 1 .* for 60 s$/)).toBeVisible();
 });

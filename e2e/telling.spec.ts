@@ -1,4 +1,4 @@
-import { act, expect, openAt, seek, test } from './helpers.ts';
+import { act, expect, openAt, openTool, seek, test } from './helpers.ts';
 
 const caption = '[data-caption]';
 
@@ -7,7 +7,10 @@ test('a story’s captions fall silent once the run is another one, and the page
 }) => {
   await openAt(page, 'first-light', '9s');
   await expect(page.locator(caption)).toContainText('Region 2 transfers its leadership to store 3');
+  // With the dock open, an action leaves the rest of the script in place.
+  await openTool(page, 'Script');
   await seek(page, '5s');
+  await expect(page.getByRole('button', { name: /^Try:/ })).toBeVisible();
   expect(await act(page, 'kill process=store-3')).toBe('');
   await seek(page, '5.6s');
   await expect(page.locator(caption)).toContainText('You killed store 3.');
@@ -18,7 +21,6 @@ test('a story’s captions fall silent once the run is another one, and the page
 });
 
 test('without a rule the page does not say that all is well', async ({ page }) => {
-  await page.addInitScript(() => localStorage.setItem('raftide.look', 'story'));
   await openAt(page, 'half-committed', '9s');
   await expect(page.locator(caption)).toContainText('The sum has not changed.');
   await page.keyboard.press('b');
@@ -30,7 +32,6 @@ test('without a rule the page does not say that all is well', async ({ page }) =
 });
 
 test('what a story is about is drawn large', async ({ page }) => {
-  await page.addInitScript(() => localStorage.setItem('raftide.look', 'story'));
   await openAt(page, 'half-committed', '4.1s');
   await expect(page.getByRole('figure', { name: 'Total: 200' })).toBeVisible();
   await openAt(page, 'h1-transfer-without-flush', '3.6s');
@@ -48,7 +49,6 @@ for (const [story, at, shown] of [
   ['fr-2-2-1', '1.5s', /Store 3relay.*2 paid copies/],
 ] as const)
   test(`the story view of ${story} shows what its captions speak of`, async ({ page }) => {
-    await page.addInitScript(() => localStorage.setItem('raftide.look', 'story'));
     await openAt(page, story, at);
     await expect(page.locator('.stage-subject')).toContainText(shown);
     expect(await act(page, 'fault id=f fault=stall-disk process=store-2')).toBe('');

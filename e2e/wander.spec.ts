@@ -2,6 +2,7 @@ import process from 'node:process';
 import { setTimeout } from 'node:timers/promises';
 import type { Page } from '@playwright/test';
 import { Rng } from '../src/base/rng.ts';
+import { TOOLS } from '../src/scenario/link/viewpoint.ts';
 import { goldens } from './goldens.ts';
 import { expect, frameOf, open, test } from './helpers.ts';
 
@@ -17,6 +18,7 @@ const STORIES = goldens
 
 const CONTROLS = ['button', 'menuitem', 'tab', 'option', 'radio', 'switch', 'checkbox'];
 const KEYS = ['Space', 'Control+z', 'Control+Shift+z', 'ArrowLeft', 'ArrowRight', 'Home', 'End', 'b'];
+const DOCK_KEYS = ['p', 'p', 'i', 'l', 'c', 'v', 'e', 'u', '1', '2', '3', '4'];
 
 /** One thing that a visitor does. It returns what it did, for the report of a failure. */
 type Move = (page: Page, rng: Rng) => Promise<string>;
@@ -26,9 +28,10 @@ function pick<T>(rng: Rng, items: readonly T[]): T | undefined {
 }
 
 /** The enabled controls that a pointer can reach now. An open menu or dialog covers the others. */
-function controlsOf(page: Page) {
-  return page.evaluate((roles) => {
-    const all = document.querySelectorAll(['button', ...roles.map((role) => `[role=${role}]`)].join());
+function controlsOf(page: Page, within: string) {
+  const kinds = ['button', ...CONTROLS.map((role) => `[role=${role}]`)];
+  return page.evaluate((selector) => {
+    const all = document.querySelectorAll(selector);
     return [...all].flatMap((control) => {
       if (control.matches(':disabled')) return [];
       const box = control.getBoundingClientRect();
@@ -38,13 +41,13 @@ function controlsOf(page: Page) {
       if (box.width === 0 || !(control.contains(top) || top instanceof HTMLCanvasElement)) return [];
       return [{ x, y, name: (control.ariaLabel ?? control.textContent).slice(0, 60) }];
     });
-  }, CONTROLS);
+  }, `${within} :is(${kinds.join()})`);
 }
 
 const click =
-  (button: 'left' | 'right'): Move =>
+  (button: 'left' | 'right', within = 'body'): Move =>
   async (page, rng) => {
-    const control = pick(rng, await controlsOf(page));
+    const control = pick(rng, await controlsOf(page, within));
     if (control !== undefined) await page.mouse.click(control.x, control.y, { button });
     return `${button} click on "${control?.name}"`;
   };
@@ -58,7 +61,8 @@ const press =
   };
 
 const changeStory: Move = async (page, rng) => {
-  const hash = `#/${pick(rng, STORIES)}?look=${pick(rng, ['story', 'instruments'])}`;
+  const dock = pick(rng, ['', '?look=story', '?look=instruments', `?tool=${pick(rng, TOOLS)}`]);
+  const hash = `#/${pick(rng, STORIES)}${dock}`;
   await page.evaluate((next) => location.assign(next), hash);
   return `open ${hash}`;
 };
@@ -99,13 +103,50 @@ const resize: Move = async (page, rng) => {
   return `resize to ${width}`;
 };
 
+const resizeDock: Move = async (page, rng) => {
+  const [edge] = await page
+    .locator('.dock-splitter')
+    .evaluateAll((all) =>
+      all.map((each) => each.getBoundingClientRect()).map(({ y, height }) => y + height / 2),
+    );
+  if (edge === undefined) return 'find no dock to resize';
+  const to = rng.below(900);
+  await page.mouse.move(200, edge);
+  await page.mouse.down();
+  await page.mouse.move(200, to, { steps: 2 });
+  await page.mouse.up();
+  return `drag the dock to ${to}`;
+};
+
+/** Only within the page: before its first entry in the history lies a blank one. */
+const travel =
+  (way: 'Back' | 'Forward'): Move =>
+  async (page) => {
+    if (!(await page.evaluate((each) => navigation[`canGo${each}`], way))) return `find no way ${way}`;
+    await page[`go${way}`]();
+    await page.waitForFunction(() => 'raftide' in window);
+    return way;
+  };
+
+const reload: Move = async (page) => {
+  await page.reload();
+  await page.waitForFunction(() => 'raftide' in window);
+  return `reload ${page.url().slice(0, 2_000)}`;
+};
+
 /** Each move with its weight. */
 const MOVES = (
   [
     [click('left'), 12],
     [click('right'), 2],
     [press('Escape'), 4],
-    [press('p'), 1],
+    [click('left', '.dock-tabs'), 3],
+    [click('left', ':is(.dock-tool, .dock-inspector)'), 4],
+    [press(...DOCK_KEYS), 2],
+    [resizeDock, 1],
+    [travel('Back'), 2],
+    [travel('Forward'), 1],
+    [reload, 1],
     [press(...KEYS), 3],
     [changeStory, 2],
     [seek, 2],
@@ -120,7 +161,8 @@ function fault(): string {
   if (box !== null) return `an error box: ${box.textContent}`;
   const sections = document.querySelectorAll<HTMLElement>('main section[aria-label]');
   const stage = [...sections].find(({ offsetHeight }) => offsetHeight > 0) ?? document.querySelector('main');
-  if (stage === null) return 'no stage';
+  // The list of the course has no run behind it.
+  if (stage === null) return document.querySelector('[role=dialog] a') === null ? 'no stage' : '';
   const canvases = [...stage.querySelectorAll('canvas')].filter(({ width, height }) => width * height > 0);
   const isPainted = (canvas: HTMLCanvasElement): boolean => {
     const small = new OffscreenCanvas(64, 64).getContext('2d');
@@ -153,7 +195,8 @@ test(`a restless visitor meets no error and no empty stage (seed ${SEED})`, asyn
     await expect.poll(() => page.evaluate(fault), { message, timeout: PATIENCE_MS }).toBe('');
     expect(thrown, message).toEqual([]);
   }
-  process.stdout.write(
-    `${done.length} moves, among them ${done.filter((each) => each.startsWith('open')).length} stories\n`,
+  const counts = ['open', 'Back', 'Forward', 'reload'].map(
+    (kind) => `${kind} ${done.filter((each) => each.startsWith(kind)).length}`,
   );
+  process.stdout.write(`${done.length} moves, among them: ${counts.join(', ')}\n`);
 });

@@ -24,8 +24,8 @@ const SECTIONS = {
   link: measureLink,
   visit: measureVisit,
   verbs: measureVerbs,
-  story: measureStories('story'),
-  instruments: measureStories('instruments'),
+  story: measureStories('story', 'look=story'),
+  dock: measureStories('dock', 'tool=messages'),
 };
 const PORT = Number(process.env.BENCH_PORT ?? 4188);
 const baseURL = `http://localhost:${PORT}`;

@@ -13,7 +13,7 @@ interface Told {
 export interface StoryOptions {
   /** Folder for a picture per beat; null: none are taken. */
   readonly pictures: string | null;
-  /** Takes them of the story view, on every screen and in both themes. */
+  /** Takes them with the dock closed, on every screen and in both themes. */
   readonly screens?: boolean;
 }
 
@@ -30,8 +30,7 @@ export async function playStory(demo: Demo, scenario: ScenarioDoc, options: Stor
   const told: Told[] = [];
   const note = async (words: string) => {
     // The first story is told from its trace, in other words.
-    if (options.screens !== true || scenario.id !== 'a-store-dies')
-      await expect.poll(() => demo.sentence()).toContain(words);
+    if (scenario.id !== 'a-store-dies') await expect.poll(() => demo.sentence()).toContain(words);
     told.push({ at: (await demo.raftide.moment()).at, words });
     if (options.pictures !== null) {
       const name = path.join(options.pictures, `${scenario.id}-${String(told.length).padStart(2, '0')}`);

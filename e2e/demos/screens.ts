@@ -9,7 +9,7 @@ const SCREENS = [
   { width: 1440, height: 900 },
 ];
 
-/** The story view as it stands, on each screen and in both themes: nothing may scroll, overlap or be cut. `name` begins the files. */
+/** The page as it stands, on each screen and in both themes: nothing may scroll, overlap or be cut. `name` begins the files. */
 export async function onAllScreens(demo: Demo, name: string): Promise<void> {
   const { page } = demo;
   await page.emulateMedia({ reducedMotion: 'reduce' });

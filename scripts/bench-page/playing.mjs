@@ -28,13 +28,13 @@ async function pausedMs(page) {
   return (await taskMs()) - before;
 }
 
-/** @param {'story' | 'instruments'} look @returns {import('../bench-page.mjs').Section} */
-export function measureStories(look) {
+/** `query` says in the link which tool is open. @param {string} section @param {string} query @returns {import('../bench-page.mjs').Section} */
+export function measureStories(section, query) {
   return async (newPage) => {
     for (const story of STORIES) {
-      const name = `${story.id} (${look})`;
+      const name = `${story.id} (${section})`;
       const page = await newPage();
-      await page.goto(`/#/${story.id}?look=${look}`);
+      await page.goto(`/#/${story.id}?${query}`);
       await page.waitForFunction(() => 'raftide' in window);
       await page.evaluate(async (from) => {
         await window.raftide.ready;
@@ -42,6 +42,8 @@ export function measureStories(look) {
         await window.raftide.seek(from);
         await window.raftide.idle();
       }, story.from);
+      // A tool is fetched when it is first shown, which is no cost of playing.
+      if (query.startsWith('tool=')) await page.locator('.dock-tool [data-view]').waitFor();
       await page.waitForTimeout(1_500);
       const found = await traced(page, async () => {
         await page.evaluate(() => void window.raftide.play());
