@@ -85,16 +85,15 @@ async function breakIt({ store, controller }: Page): Promise<void> {
   else showBroken(store, rule.id);
 }
 
+const KEEPS_KEYS =
+  'input:not([type=range]), textarea, select, [role=dialog], [role=alertdialog], [role=menu], [contenteditable=true]';
+
 /** Typing, an open dialog or menu, or a control that uses the key itself. Things of the scene use Enter only. */
 function busy(event: KeyboardEvent): boolean {
   const target = event.target;
   if (!(target instanceof Element)) return false;
-  if (
-    target.closest(
-      'input, textarea, select, [role=dialog], [role=alertdialog], [role=menu], [contenteditable=true]',
-    ) !== null
-  )
-    return true;
+  if (target.closest(KEEPS_KEYS) !== null) return true;
+  if (target.matches('[type=range]')) return /^(Arrow|Page|Home|End)/.test(event.code);
   if (target.hasAttribute('data-scrolls')) return event.code.startsWith('Arrow');
   const control = target.closest('button, a, [role=tab], [role=switch]');
   return control !== null && !control.hasAttribute('data-spot') && event.code === 'Space';
