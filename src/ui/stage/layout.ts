@@ -129,11 +129,7 @@ export function layoutStage<S extends Placed>(
 
 function layoutPast(room: Room, present: Present, parts: Parts): ChartLayout {
   if (parts.only === 'latency')
-    return chartBeside(
-      { ...room, stageW: -room.px(24, 16) },
-      { ...present, rows: { ...present.rows, tide: null } },
-      parts,
-    );
+    return chartBeside({ ...room, stageW: 0 }, { ...present, rows: { ...present.rows, tide: null } }, parts);
   return room.isStacked || parts.only !== null ? chartBelow(room, parts) : chartBeside(room, present, parts);
 }
 
