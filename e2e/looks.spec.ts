@@ -220,6 +220,13 @@ test('an embed shows any tool alone, whatever its link says of the dock', async 
   }
 });
 
+test('an embedded tool goes on following the run after a key that would close it', async ({ page }) => {
+  await embed(page, '&view=log', '#/a-store-dies?t=1s');
+  for (const key of ['Escape', 'c']) await page.keyboard.press(key);
+  await seek(page, '5s');
+  await expect(page.getByRole('log')).toContainText(/kill.* store 3/i);
+});
+
 test('an embed shows the boards of views and of an imported cluster', async ({ page }) => {
   await embed(page, '&view=streams', '#/ckpt-slow-view?t=1s');
   await expect(page.locator('.streams')).toBeVisible();

@@ -2,7 +2,7 @@ import { Dock } from '../dock/dock.tsx';
 import { Tool } from '../dock/tool.tsx';
 import { usePage, useUi } from '../state/context.ts';
 import type { EmbedView } from '../state/tools.ts';
-import { toolOfView } from '../state/tools.ts';
+import { hasDock, toolOfView } from '../state/tools.ts';
 import { say } from '../strings/index.ts';
 import { RunStrip } from '../transport/run-strip.tsx';
 import { Guard } from '../widgets/guard.tsx';
@@ -15,7 +15,7 @@ import { RunBadge } from '../widgets/outcome-badge.tsx';
 export function Embedded({ view }: { view: EmbedView }) {
   const page = usePage();
   const tool = toolOfView(view);
-  const isDocked = useUi((state) => tool === null && state.tool !== null);
+  const isDocked = useUi((state) => hasDock(state) && state.tool !== null);
   return (
     <>
       <div className="flex h-full min-h-0 flex-col">

@@ -29,8 +29,13 @@ export function withTool(tool: ToolId | null): Partial<UiState> {
   return tool === null || tool === 'inspector' ? { tool } : { tool, lastTool: tool };
 }
 
+/** An embedded tool stands alone, so no other can open and it cannot close. */
+export function hasDock({ embed }: Pick<UiState, 'embed'>): boolean {
+  return embed === null || toolOfView(embed) === null;
+}
+
 export function showTool({ store }: Controller, tool: ToolId | null): void {
-  store.setState(withTool(tool));
+  if (hasDock(store.getState())) store.setState(withTool(tool));
 }
 
 export function toggleDock(controller: Controller): void {

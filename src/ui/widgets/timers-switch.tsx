@@ -4,7 +4,7 @@ import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { timersOf } from '../../scenario/document/timers.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { switchTimers } from '../state/rerun.ts';
-import { showTool } from '../state/tools.ts';
+import { hasDock, showTool } from '../state/tools.ts';
 import { say } from '../strings/index.ts';
 import { Switch } from './switch.tsx';
 
@@ -81,6 +81,7 @@ export function TimersSwitch({
 export function RunTimers() {
   const { controller } = usePage();
   const scenario = useUi((state) => state.opening?.scenario ?? state.scenario);
+  const hasInspector = useUi(hasDock);
   if (scenario === null) return null;
   const choose = async (timers: Timers) => {
     await switchTimers(controller, timers);
@@ -91,5 +92,11 @@ export function RunTimers() {
     controller.select(null);
     showTool(controller, 'inspector');
   };
-  return <TimersSwitch scenario={scenario} onSwitch={(timers) => void choose(timers)} onAbout={about} />;
+  return (
+    <TimersSwitch
+      scenario={scenario}
+      onSwitch={(timers) => void choose(timers)}
+      onAbout={hasInspector ? about : undefined}
+    />
+  );
 }
