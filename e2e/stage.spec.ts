@@ -19,7 +19,9 @@ for (const [name, width, height, letters] of [
     const size = () =>
       page.locator(caption).evaluate((element) => Number.parseFloat(getComputedStyle(element).fontSize));
     await expect.poll(size).toBeGreaterThan(letters);
-    await expect(page.locator('.story-transport')).toBeHidden();
+    await expect(page.locator('.story-play')).toBeHidden();
+    await expect(page.getByRole('tablist')).toBeHidden();
+    await expect(page.getByRole('button', { name: /^10× fast/ })).toBeVisible();
     await page.keyboard.press('ArrowRight');
     await expect(page.locator(caption)).toContainText('needs two votes');
     await page.keyboard.press('ArrowRight');
@@ -28,7 +30,7 @@ for (const [name, width, height, letters] of [
     await expect(page.locator(caption)).toContainText('needs two votes');
     await page.mouse.move(300, 300);
     await page.mouse.move(320, 320);
-    await expect(page.locator('.story-transport')).toBeVisible();
+    await expect(page.locator('.story-play')).toBeVisible();
     expect(await unreadable(page)).toEqual([]);
   });
 

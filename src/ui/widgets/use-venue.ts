@@ -48,7 +48,8 @@ export function useVenue(takenPx = 0): Venue {
   const isTalk = useSyncExternalStore(listen, isFullScreen);
   const { w, h } = useWindowSize();
   const isPhone = w <= PHONE_PX;
-  const scale = Math.min(w / 1440, (h - takenPx) / 900);
+  // A talk has no header, which makes up for the dock's bar.
+  const scale = Math.min(w / 1440, (h - Math.max(0, takenPx - (isTalk ? BAR_PX : 0))) / 900);
   const [isStill, setStill] = useState(true);
   useEffect(() => {
     if (!isTalk) return undefined;
