@@ -13,6 +13,7 @@ import type { Refused } from '../worker/protocol.ts';
 import { fresh, readAddress, readDocument, warningOf } from './address.ts';
 import type { Opened } from './address.ts';
 import { checkedApi } from './checked-api.ts';
+import type { AddressBar } from './history.ts';
 
 declare global {
   interface Window {
@@ -20,12 +21,12 @@ declare global {
   }
 }
 
-export function createApi(page: Page, ready: Promise<true>): RaftideApi {
+export function createApi(page: Page, ready: Promise<true>, address: AddressBar): RaftideApi {
   const api: RaftideApi = {
     version: say.app.version,
     ready,
     moment: () => ready.then(() => momentOf(page)),
-    ...playingCalls(page, ready),
+    ...playingCalls(page, ready, address),
     ...editingCalls(page, ready),
     ...lookingCalls(page, ready),
   };
@@ -51,7 +52,7 @@ export function createApi(page: Page, ready: Promise<true>): RaftideApi {
 }
 
 /** Opening a run and moving through it. */
-function playingCalls(page: Page, ready: Promise<true>) {
+function playingCalls(page: Page, ready: Promise<true>, address: AddressBar) {
   const { controller, store } = page;
   return {
     async idle() {
@@ -67,7 +68,8 @@ function playingCalls(page: Page, ready: Promise<true>) {
       if (!loaded.ok) return loaded;
       store.setState({ banner: warningOf(read.value) });
       const { title, untilUs } = store.getState();
-
+      // The caller may reload the page next.
+      await address.written();
       return { ok: true, value: { title, untilUs } };
     },
     async play(rate) {

@@ -21,6 +21,7 @@ export class AddressBar {
   private openings = 0;
   private isTouched = false;
   private timer = 0;
+  private writing = Promise.resolve();
 
   constructor(
     private readonly store: UiStore,
@@ -54,7 +55,17 @@ export class AddressBar {
     }
   }
 
-  async remember(): Promise<void> {
+  remember(): Promise<void> {
+    this.writing = this.write();
+    return this.writing;
+  }
+
+  /** Resolves when the address has the newest change. Making a link takes a moment. */
+  written(): Promise<void> {
+    return this.writing;
+  }
+
+  private async write(): Promise<void> {
     const mine = ++this.version;
     this.isTouched = true;
     clearTimeout(this.timer);

@@ -256,7 +256,7 @@ const ready = applyLanguage(store, storedLanguage(), false)
 const removeSkeleton = () => document.getElementById('skeleton')?.remove();
 if ('firstStory' in document.documentElement.dataset) void ready.then(removeSkeleton);
 else removeSkeleton();
-window.raftide = createApi(page, ready);
+window.raftide = createApi(page, ready, address);
 if (embedded !== null) listenToParent(window.raftide, store);
 watchDrops(page);
 // Installed, the page opens without a network; while developing, nothing may be kept.
