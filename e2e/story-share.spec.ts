@@ -102,7 +102,7 @@ test('an embedded story fits its frame and answers a verb', async ({ page }) => 
   await seek(page, '18s');
   await expect(page.locator('[data-caption]')).toContainText('behind');
   await page.screenshot({ path: test.info().outputPath('embed.png') });
-  for (const verb of [/^Split/, /^Merge/, /^Move leader/, /^Kill capture/, 'Undo'])
+  for (const verb of [/^Split/, /^Merge/, /^Move leader/, /^Kill capture/, /^HLC/, 'Undo'])
     await expect(page.getByRole('button', { name: verb })).toBeInViewport({ ratio: 1 });
   expect(await unreadable(page)).toEqual([]);
 });

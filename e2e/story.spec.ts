@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 import { axeOn } from './axe.ts';
-import { expect, frameOf, open, pause, seek, test, upstream } from './helpers.ts';
+import { expect, frameOf, open, openMenu, pause, seek, test, upstream } from './helpers.ts';
 import { unreadable } from './unreadable.ts';
 
 const caption = (page: Page) => page.locator('[data-caption]');
@@ -194,7 +194,7 @@ for (const [name, width, height] of [
   }) => {
     await page.setViewportSize({ width, height });
     await openFirst(page, '4.6s');
-    for (const verb of [/^Split/, /^Merge/, /^Move leader/, /^Kill capture/, /^HLC/])
+    for (const verb of [/^Split/, /^Merge/, /^Move leader/, /^Kill capture/])
       await expect(button(page, verb)).toBeInViewport({ ratio: 1 });
     const overflow = await page
       .getByRole('main')
@@ -203,4 +203,7 @@ for (const [name, width, height] of [
     expect(await unreadable(page)).toEqual([]);
     const { violations } = await axeOn(page).analyze();
     expect(violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html}`)).toEqual([]);
+    // A narrow page has the choice of timestamps only in Menu.
+    const place = width > 900 ? page.getByRole('main') : await openMenu(page);
+    await expect(place.getByRole('button', { name: /^HLC/ })).toBeInViewport({ ratio: 1 });
   });

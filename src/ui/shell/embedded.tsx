@@ -5,6 +5,7 @@ import type { EmbedView } from '../state/tools.ts';
 import { hasDock, toolOfView } from '../state/tools.ts';
 import { say } from '../strings/index.ts';
 import { RunStrip } from '../transport/run-strip.tsx';
+import { ClockSwitch } from '../widgets/clock-switch.tsx';
 import { Guard } from '../widgets/guard.tsx';
 import { Logo } from '../widgets/logo.tsx';
 import { Banner, Crash, LinkNote, Toasts } from './notices.tsx';
@@ -45,6 +46,7 @@ export function Embedded({ view }: { view: EmbedView }) {
   );
 }
 
+/** An embed has no Menu, so the choice of timestamps stands here. */
 function EmbedHeader() {
   const page = usePage();
   const title = useUi((state) => state.opening?.scenario.title ?? state.title);
@@ -54,6 +56,7 @@ function EmbedHeader() {
       <h1 className="mr-auto min-w-0 truncate text-sm font-semibold" title={title}>
         {title}
       </h1>
+      <ClockSwitch />
       <RunBadge inHeader />
       <button
         type="button"

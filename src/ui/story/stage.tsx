@@ -97,7 +97,7 @@ export function Stage(props: StageProps) {
           {layout !== null && layout.aboveChart !== null && (
             <div className="stage-above" style={place(layout.aboveChart)}>
               <RunTimers />
-              <ClockSwitch />
+              {state.embed === null && <ClockSwitch />}
             </div>
           )}
           {layout !== null && layout.choice !== null && (

@@ -12,7 +12,6 @@ import { rateAt } from '../narration/pace.ts';
 import { showTool } from '../state/tools.ts';
 import { say } from '../strings/index.ts';
 import { late } from '../widgets/late.ts';
-import { ClockSwitch } from '../widgets/clock-switch.tsx';
 import { RunTimers } from '../widgets/timers-switch.tsx';
 import { useHasOpened } from './use-has-opened.ts';
 
@@ -23,7 +22,7 @@ const SPEEDS = [0.001, 0.01, 0.05, 0.25, 0.5, 1, 2, 5, 20, RATE_MAX];
 /** Play, time and speed. The timers stand here when the chart has no room for them. */
 export function Transport({ state, children }: { state: UiState; children: ReactNode }) {
   const { controller, store } = usePage();
-  const { playing, cursor, rate, pace, opening, embed } = state;
+  const { playing, cursor, rate, pace, opening } = state;
   const achieved = useUi((now) => now.achievedRate);
   const words = say.story.transport;
   const isReady = opening === null && state.frame !== null;
@@ -71,7 +70,6 @@ export function Transport({ state, children }: { state: UiState; children: React
       </span>
       {children}
       <span className="story-switches">
-        {embed !== null && <ClockSwitch />}
         <RunTimers />
       </span>
     </div>
