@@ -42,7 +42,7 @@ export function installKeys(page: Page): () => void {
     KeyS: free(() => controller.slower()),
     Home: free(() => void controller.seek(0)),
     End: free(() => void controller.seek(store.getState().newest)),
-    Digit1: free(() => focus('.stage [data-spot][tabindex="0"], .story-body button')),
+    Digit1: free(() => focus('.stage [data-spot][tabindex="0"]', '.story-body button')),
     Digit2: free(() => {
       showView(controller, 'tide');
       focus('.stage-target');
@@ -99,6 +99,9 @@ function busy(event: KeyboardEvent): boolean {
   return control !== null && !control.hasAttribute('data-spot') && event.code === 'Space';
 }
 
-function focus(selector: string): void {
-  requestAnimationFrame(() => document.querySelector<HTMLElement>(selector)?.focus());
+/** Focuses the first of these that is on the page. */
+function focus(...selectors: readonly string[]): void {
+  requestAnimationFrame(() =>
+    selectors.flatMap((selector) => document.querySelector<HTMLElement>(selector) ?? [])[0]?.focus(),
+  );
 }
