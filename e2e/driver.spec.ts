@@ -58,7 +58,7 @@ test('with the dock open the driver uses the same verbs, menus and palette, and 
   await expect(page.getByRole('tabpanel')).toBeVisible();
   const before = await demo.raftide.commands();
   expect(before.filter(({ at }) => at > 2)).not.toEqual([]);
-  await demo.split({ wait: false });
+  await demo.split({ region: 5, wait: false });
   expect(await demo.raftide.commands()).toHaveLength(before.length + 1);
   await demo.show({ look: 'story' });
   await expect(page.getByRole('tabpanel')).toHaveCount(0);

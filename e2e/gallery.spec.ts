@@ -45,5 +45,5 @@ test('the timers switch leads to the settings that differ from production', asyn
   await inspector(page)
     .getByText(/^All \d+ settings that differ from production$/)
     .click();
-  await expect(inspector(page).getByRole('row', { name: /^raft\.tickUs 100 ?ms 1 ?s$/ })).toBeVisible();
+  await expect(inspector(page).getByRole('row', { name: 'raft.tickUs 100 ms 1.00 s' })).toBeVisible();
 });

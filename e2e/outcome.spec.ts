@@ -15,6 +15,20 @@ async function ran(page: Page): Promise<void> {
   });
 }
 
+/** The result gives the words that canvases have painted since, one a line. */
+async function watchPaintedWords(page: Page): Promise<() => Promise<string>> {
+  const words = await page.evaluateHandle(() => {
+    const seen: string[] = [];
+    const fillText = Reflect.get(CanvasRenderingContext2D.prototype, 'fillText');
+    CanvasRenderingContext2D.prototype.fillText = function (this: CanvasRenderingContext2D, ...given) {
+      seen.push(given[0]);
+      fillText.apply(this, given);
+    };
+    return seen;
+  });
+  return () => words.evaluate((seen) => seen.join('\n'));
+}
+
 /** Whether the chart has the shade of a gap in service just left of the playhead, where it has no curve. */
 function hasShade(page: Page): Promise<boolean> {
   return page.evaluate(() => {
@@ -95,13 +109,12 @@ test('the verdict and the chart say that writes have no service, and Checks open
   page,
 }) => {
   await open(page, '#/first-light?t=3s&look=story');
+  const painted = await watchPaintedWords(page);
   for (const store of [1, 2]) expect(await act(page, `kill process=store-${store}`)).toBe('');
   await seek(page, '7s');
   await expect(badge(page)).toHaveAttribute('data-result', 'degraded');
   await expect.poll(() => hasShade(page)).toBe(true);
-  await button(page, 'Write latency').click();
-  await expect(page.getByRole('checkbox', { name: /^oldest waiting\s*[34]\.\d+ s$/ })).toBeVisible();
-  await page.keyboard.press('Escape');
+  await expect.poll(painted).toMatch(/\n[34]\.\d s\nand rising\n/);
 
   await badge(page).press('Enter');
   await expect(badge(page)).toHaveAttribute('data-result', 'degraded');

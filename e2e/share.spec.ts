@@ -72,7 +72,7 @@ test('a stretch of the run is saved as a WebM film', async ({ page }) => {
   const { fingerprint } = await momentOf(page);
   await openTool(page, 'Heatmap');
   await openSheet(page);
-  await page.getByLabel('from').fill('2.9s');
+  await page.getByLabel('from', { exact: true }).fill('2.9s');
   await page.getByLabel('to', { exact: true }).fill('3.0s');
   await expect(page.getByText('5 pictures')).toBeVisible();
   const saving = page.waitForEvent('download', { timeout: 60_000 });
