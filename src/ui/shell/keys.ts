@@ -42,7 +42,7 @@ export function installKeys(page: Page): () => void {
     KeyS: free(() => controller.slower()),
     Home: free(() => void controller.seek(0)),
     End: free(() => void controller.seek(store.getState().newest)),
-    Digit1: free(() => focus('.stage [data-spot][tabindex="0"], .story-body button')),
+    Digit1: free(() => focus('.stage [data-spot][tabindex="0"]', '.story-body button')),
     Digit2: free(() => {
       showView(controller, 'tide');
       focus('.stage-target');
@@ -85,21 +85,23 @@ async function breakIt({ store, controller }: Page): Promise<void> {
   else showBroken(store, rule.id);
 }
 
+const KEEPS_KEYS =
+  'input:not([type=range]), textarea, select, [role=dialog], [role=alertdialog], [role=menu], [contenteditable=true]';
+
 /** Typing, an open dialog or menu, or a control that uses the key itself. Things of the scene use Enter only. */
 function busy(event: KeyboardEvent): boolean {
   const target = event.target;
   if (!(target instanceof Element)) return false;
-  if (
-    target.closest(
-      'input, textarea, select, [role=dialog], [role=alertdialog], [role=menu], [contenteditable=true]',
-    ) !== null
-  )
-    return true;
+  if (target.closest(KEEPS_KEYS) !== null) return true;
+  if (target.matches('[type=range]')) return /^(Arrow|Page|Home|End)/.test(event.code);
   if (target.hasAttribute('data-scrolls')) return event.code.startsWith('Arrow');
   const control = target.closest('button, a, [role=tab], [role=switch]');
   return control !== null && !control.hasAttribute('data-spot') && event.code === 'Space';
 }
 
-function focus(selector: string): void {
-  requestAnimationFrame(() => document.querySelector<HTMLElement>(selector)?.focus());
+/** Focuses the first of these that is on the page. */
+function focus(...selectors: readonly string[]): void {
+  requestAnimationFrame(() =>
+    selectors.flatMap((selector) => document.querySelector<HTMLElement>(selector) ?? [])[0]?.focus(),
+  );
 }

@@ -108,12 +108,13 @@ function layoutsOf(
 
 /** They stay while the run is built again, and so keep the focus. */
 function Switches({ layout: { aboveChart, choice, target } }: { layout: StageLayout<unknown> }) {
+  const isEmbedded = useUi(({ embed }) => embed !== null);
   return (
     <div>
       {aboveChart !== null && (
         <div className="stage-above" style={place(aboveChart)}>
           <RunTimers />
-          <ClockSwitch />
+          {!isEmbedded && <ClockSwitch />}
         </div>
       )}
       {choice !== null && (
