@@ -18,6 +18,7 @@ const LINKS = [
   'capture-joins?t=9s',
   'rawkv-case-1?t=3s',
   'h9-cas-order?t=3s',
+  'new',
 ];
 /** From a small phone to a desk, with a phone under its browser's bars and one on its side. */
 const SIZES = [

@@ -1,4 +1,4 @@
-import { useMemo } from 'react';
+import { memo, useMemo } from 'react';
 import { formatDuration, US_PER_S } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { paceOf, isDuration } from '../../scenario/document/pace.ts';
@@ -33,7 +33,7 @@ function timer(us: number): string {
 }
 
 /** The inspector while nothing is selected: the run's timers beside the others, and what the run is about. */
-export function RunSummary() {
+export const RunSummary = memo(function RunSummary() {
   const { store, openStory } = usePage();
   const scenario = useUi((state) => state.opening?.scenario ?? state.scenario);
   if (scenario === null) return null;
@@ -59,7 +59,7 @@ export function RunSummary() {
       </p>
     </section>
   );
-}
+});
 
 function TimersTable({ scenario }: { scenario: ScenarioDoc }) {
   const words = say.timers;

@@ -87,7 +87,9 @@ function paintArrow(
   const { ctx, colours, layout } = picture;
   const kind = kindOf(arrow.label);
   const colour = { vote: colours.accent, append: colours.water, heartbeat: colours.ink3 }[kind];
-  const size = Math.max(4, (layout.isCrowded ? 4.5 : 6.5) * layout.unit) * (kind === 'heartbeat' ? 0.75 : 1);
+  const usual = Math.max(4, (layout.isCrowded ? 4.5 : 6.5) * layout.unit) * (kind === 'heartbeat' ? 0.75 : 1);
+  // Between rows that are close, a head must not reach into the words of a cell.
+  const size = clamp(Math.abs(at(1).y - at(0).y) / 2, 2.6, usual);
   const [start, head] = [at(0), at(progress)];
   const fade = ctx.createLinearGradient(start.x, start.y, head.x, head.y);
   fade.addColorStop(0, /^#\w{6}$/.test(colour) ? `${colour}30` : colour);

@@ -45,3 +45,7 @@ export function withoutHunt(screen: Screen): Screen {
 export function hidesRun({ kind }: Screen): boolean {
   return kind === 'hunt' || kind === 'builder' || kind === 'course';
 }
+
+export function withoutBrokenRule(screen: Screen): Screen {
+  return brokenRuleOf(screen) === null ? screen : withBrokenRule(screen, null);
+}

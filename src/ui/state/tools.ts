@@ -2,6 +2,7 @@ import type { EntityRef } from '../../model/inspection.ts';
 import { isTool, TOOLS } from '../../scenario/link/viewpoint.ts';
 import type { ToolId, Viewpoint } from '../../scenario/link/viewpoint.ts';
 import type { Controller } from './controller.ts';
+import { withoutBrokenRule } from './screen.ts';
 import type { UiState } from './store.ts';
 
 /** The parts of the stage that an embed can show alone. */
@@ -35,7 +36,10 @@ export function hasDock({ embed }: Pick<UiState, 'embed'>): boolean {
 }
 
 export function showTool({ store }: Controller, tool: ToolId | null): void {
-  if (hasDock(store.getState())) store.setState(withTool(tool));
+  const { screen, embed } = store.getState();
+  // The screen of a broken rule has no dock.
+  if (hasDock({ embed }))
+    store.setState({ ...withTool(tool), screen: tool === null ? screen : withoutBrokenRule(screen) });
 }
 
 export function toggleDock(controller: Controller): void {
