@@ -1,5 +1,6 @@
 import type { ProcessId } from '../../model/ids.ts';
 import type { Point } from '../base/geometry.ts';
+import { clamp } from '../base/geometry.ts';
 import { say } from '../strings/index.ts';
 import { isReply, kindOf } from '../state/exchanges.ts';
 import type { Arrow } from '../state/exchanges.ts';
