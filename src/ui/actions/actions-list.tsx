@@ -1,13 +1,12 @@
 import type { EntityRef } from '../../model/inspection.ts';
-import { isImported } from '../../scenario/document/imported.ts';
 import { offersFor } from '../offers/offers.ts';
 import { describe } from '../state/describe.ts';
 import type { Point } from '../base/geometry.ts';
 import { usePage } from '../state/context.ts';
 import { showTool } from '../state/tools.ts';
 import { say } from '../strings/index.ts';
-import { withRealIds } from '../subjects/imported.ts';
 import { Menu, MenuItem, MenuLabel, MenuSeparator } from '../widgets/menu.tsx';
+import { useRealIds } from '../widgets/use-ids.ts';
 import { takeOffer } from './take-offer.ts';
 
 /** What can be done to `target`, at a point of the window. */
@@ -26,12 +25,11 @@ export function ActionsList({
 }) {
   const page = usePage();
   const { store, controller } = page;
-  const { frame, scenario } = store.getState();
+  const { frame } = store.getState();
+  const named = useRealIds();
   if (frame === null) return null;
   const offers = offersFor(frame, target);
-  // The page knows an imported cluster's stores and Regions by their real ids only.
-  const named = (words: string) =>
-    scenario !== null && isImported(scenario) ? withRealIds(words, scenario) : words;
+
   const name = named(describe(frame, target)?.name ?? '');
   const groups = (['messages', 'regions', 'processes', 'faults', 'data'] as const)
     .map((group) => offers.filter((offer) => offer.group === group))

@@ -2,6 +2,7 @@ import { EyeOff } from 'lucide-react';
 import { refTo } from '../base/refs.ts';
 import type { Point } from '../base/geometry.ts';
 import { serverName } from '../base/server-name.ts';
+import { useRealIds } from '../widgets/use-ids.ts';
 import type { SpaceTimeLayout } from './layout-spacetime.ts';
 import { usePage } from '../state/context.ts';
 import { say } from '../strings/index.ts';
@@ -46,6 +47,7 @@ export function LaneName({
   isSelected: boolean;
 }) {
   const { store, controller } = usePage();
+  const withIds = useRealIds();
   return (
     <span
       className="group absolute left-[8px] flex h-[24px] w-[96px] items-center justify-between"
@@ -58,7 +60,7 @@ export function LaneName({
         title={row.id}
         onClick={() => controller.select(refTo.process(row.id))}
       >
-        {serverName(row.id)}
+        {withIds(serverName(row.id))}
       </button>
       <button
         type="button"

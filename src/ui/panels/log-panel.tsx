@@ -13,6 +13,7 @@ import { usePage, useUi } from '../state/context.ts';
 import { say, tell, tellEvent } from '../strings/index.ts';
 import { Narrowing } from '../widgets/narrowing.tsx';
 import { Switch } from '../widgets/switch.tsx';
+import { useRealIds } from '../widgets/use-ids.ts';
 
 const FAMILIES: readonly string[] = [...new Set(TRACE_KINDS.map((kind) => kind.slice(0, kind.indexOf('.'))))];
 /** Plain words for what was observed up to the cursor. A line leads to its moment and its thing. */
@@ -51,6 +52,7 @@ export function LogPanel() {
 
 function LogRow({ record, count: times, isNow }: LogLine & { isNow: boolean }) {
   const { controller, store } = usePage();
+  const withIds = useRealIds();
   const go = () => {
     controller.pause();
     void controller.seek(record.at);
@@ -62,13 +64,13 @@ function LogRow({ record, count: times, isNow }: LogLine & { isNow: boolean }) {
     <button
       type="button"
       data-line={record.n}
-      title={withStageNames(record.by)}
+      title={withStageNames(withIds(record.by))}
       onClick={go}
       className={`flex min-h-[24px] w-full items-baseline gap-3 border-t border-hairline px-[14px] py-[3px] text-left text-xs -outline-offset-2 hover:bg-shade ${isNow ? 'bg-shade' : ''}`}
     >
       <span className="num shrink-0 text-2xs text-ink-3">{formatMoment(record.at)}</span>
       <span className={`min-w-0 flex-1 break-words ${toneOf(record.event)}`}>
-        {asLine(lineOfRecord(record, store.getState()))}
+        {asLine(withIds(lineOfRecord(record, store.getState())))}
       </span>
       {times > 1 && (
         <span

@@ -1,5 +1,6 @@
 import { memo, useMemo } from 'react';
 import { formatDuration, US_PER_S } from '../../model/time.ts';
+import { DEFAULT_CONFIG } from '../../scenario/document/defaults.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { paceOf, isDuration } from '../../scenario/document/pace.ts';
 import type { Departure } from '../../scenario/document/pace.ts';
@@ -95,6 +96,9 @@ function TimersTable({ scenario }: { scenario: ScenarioDoc }) {
               {columns.map(({ id, config }) => (
                 <td key={id} className={id === timers ? 'font-semibold' : 'text-ink-3'}>
                   {ROWS[row](config)}
+                  {id === 'real' && ROWS[row](config) !== ROWS[row](DEFAULT_CONFIG) && (
+                    <small className="font-normal"> {words.byDefault(ROWS[row](DEFAULT_CONFIG))}</small>
+                  )}
                 </td>
               ))}
             </tr>

@@ -22,7 +22,7 @@ export function ClocksPicture({ picture, sheet }: { picture: Picture; sheet: She
   const underKey = hasLabels ? 3.9 : 0.8;
   const axisY = h - (key === null ? 0.5 : underKey) * em;
   const rowH = (axisY - top - (key === null ? 0 : 3.6 * em)) / clocks.length;
-  const x = scaleOf(picture, left + 2.2 * em, w - (hasLabels ? 8 : 2.4) * em);
+  const x = scaleOf(picture, left + 2.2 * em, w - (hasLabels ? 9.2 : 2.4) * em);
   const edge = pastTs === TS_ZERO ? left : x(pastTs);
 
   return (

@@ -11,6 +11,7 @@ import { forkOf } from '../state/versions.ts';
 import { sentenceCase } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 import { RunStrip } from '../transport/run-strip.tsx';
+import { useRealIds } from '../widgets/use-ids.ts';
 import { useVenue } from '../widgets/use-venue.ts';
 import { CaptionsForm } from './captions-form.tsx';
 import { TryNext } from './try-next.tsx';
@@ -89,6 +90,7 @@ function CommandList() {
     marks: state.marks,
     original: state.original,
   }));
+  const withIds = useRealIds();
   const isMine = isNotIn(original?.commands ?? commands);
   const flags = flagsOf({
     marks,
@@ -101,7 +103,7 @@ function CommandList() {
   return (
     <ol aria-label={say.script.commands}>
       {commands.map((command, index) => {
-        const words = asLine(flags[index]?.words ?? '');
+        const words = asLine(withIds(flags[index]?.words ?? ''));
         return (
           <li key={`${index} ${command.at}`} className={ROW}>
             <button
@@ -147,13 +149,14 @@ function Branches() {
     branches: state.versions.branches,
     commands: state.commands,
   }));
+  const withIds = useRealIds();
   if (branches.length === 0) return null;
   return (
     <>
       <h3 className="mt-3 mb-1 text-sm font-semibold">{say.timeline.branches}</h3>
       <ul>
         {branches.toReversed().map((branch) => {
-          const words = withStageNames(branchWords(branch, commands));
+          const words = withStageNames(withIds(branchWords(branch, commands)));
           const fork = formatMoment(forkOf(branch, commands));
           return (
             <li key={branches.indexOf(branch)} className={ROW}>

@@ -4,11 +4,12 @@ import { deliveryOf, lagUsOf } from '../base/lookup.ts';
 import { refTo } from '../base/refs.ts';
 import { rect } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
+import { serverName } from '../base/server-name.ts';
 import { pdNowMs, spanWaitsAfterUs, tsMs } from '../base/timestamps.ts';
 import { showTool } from '../state/tools.ts';
 import { extentOf } from './scene.ts';
 import { usePage } from '../state/context.ts';
-import { lettersOf, sentenceCase } from '../strings/format.ts';
+import { lettersOf } from '../strings/format.ts';
 import { ddlHolding } from '../narration/situation.ts';
 import { say } from '../strings/index.ts';
 import { place, Spot } from './spot.tsx';
@@ -36,7 +37,7 @@ function Lane({ lane, capture, ...props }: RowProps & { lane: Rect; capture: Cap
   const { process, health, owner } = capture;
   const words = say.story.stage;
   const ref = refTo.process(process);
-  const name = sentenceCase(say.story.process(process));
+  const name = serverName(process);
   const spans = spansOf(props, capture);
   const pad = Math.min(3.5 * layout.unit, lane.h / 8);
   const left = layout.isCompact ? 4 : 12 * layout.unit;
@@ -58,7 +59,11 @@ function Lane({ lane, capture, ...props }: RowProps & { lane: Rect; capture: Cap
         isPreviewed={previewed?.about.includes(ref) === true}
         box={rect(left, lane.y, nameW, lane.h)}
       >
-        {lane.h >= 11 && <span className="truncate">{name}</span>}
+        {lane.h >= 11 && (
+          <span className="truncate" title={name}>
+            {name}
+          </span>
+        )}
       </Spot>
       {owner && health === 'up' && !layout.isCompact && lane.h >= 16 && (
         <span aria-hidden="true" className="stage-tag" style={{ left: tag.x, top: tag.y, height: tag.h }}>

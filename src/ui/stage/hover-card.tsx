@@ -6,6 +6,7 @@ import { clamp } from '../base/geometry.ts';
 import { asLine } from '../base/server-name.ts';
 import { describe } from '../state/describe.ts';
 import { refUnder, useListeners } from '../widgets/listeners.ts';
+import { useRealIds } from '../widgets/use-ids.ts';
 
 /** A pointer that only passes shows no card. */
 const RESTS_MS = 350;
@@ -14,6 +15,7 @@ const CARD_W = 268;
 /** What the mouse rests on, in words. The card stands below it, and never covers it. */
 export function HoverCard({ scene, frame }: { scene: RefObject<HTMLElement | null>; frame: Frame }) {
   const [hovered, setHovered] = useState<{ readonly ref: EntityRef; readonly box: DOMRect } | null>(null);
+  const withIds = useRealIds();
   const timer = useRef(0);
   const forget = () => {
     clearTimeout(timer.current);
@@ -42,7 +44,7 @@ export function HoverCard({ scene, frame }: { scene: RefObject<HTMLElement | nul
       className="pointer-events-none fixed z-20 w-max rounded-lg border border-line bg-raised px-3 py-2 shadow-float"
       style={{ left: clamp(left, 6, window.innerWidth - CARD_W - 6), top: bottom + 6, maxWidth: CARD_W }}
     >
-      <div className="text-xs font-semibold">{asLine(words.name)}</div>
+      <div className="text-xs font-semibold">{asLine(withIds(words.name))}</div>
       {words.lines.map((line) => (
         <div key={line} className="num text-2xs text-ink-2">
           {line}

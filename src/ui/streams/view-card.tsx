@@ -36,7 +36,7 @@ export function ViewCard({
       onClick={onClick}
     >
       <span className="streams-name">
-        <b>{name}</b> <small>{process.slice(stream.id.length + 1)}</small>{' '}
+        <b title={name}>{name}</b> <small>{process.slice(stream.id.length + 1)}</small>{' '}
         {committed > 0 && (
           <small>
             epoch {committed} · {say.streams.safe(view.safe)}

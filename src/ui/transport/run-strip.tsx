@@ -13,6 +13,7 @@ import type { Paint } from '../widgets/layer.tsx';
 import { Layer, useSize } from '../widgets/layer.tsx';
 import { useListeners } from '../widgets/listeners.ts';
 import { measureLabel } from '../widgets/measure.ts';
+import { useRealIds } from '../widgets/use-ids.ts';
 import { FlagButton } from './flag-button.tsx';
 import { horizonOf, layoutStripFlags, momentAt, STRIP_H, stripAxis } from './layout-strip.ts';
 import type { StripAxis } from './layout-strip.ts';
@@ -67,6 +68,7 @@ export function RunStrip() {
     };
   });
   const { w } = useSize(pane);
+  const withIds = useRealIds();
   const horizonUs = heldUs ?? grownUs;
   const axis = useMemo(() => stripAxis(w, horizonUs), [w, horizonUs]);
   const flags = useMemo(() => {
@@ -79,10 +81,10 @@ export function RunStrip() {
     });
     return layoutStripFlags(
       axis,
-      all.map((flag) => ({ ...flag, words: withStageNames(flag.words) })),
+      all.map((flag) => ({ ...flag, words: withStageNames(withIds(flag.words)) })),
       measureLabel,
     );
-  }, [axis, marks, commands, draft]);
+  }, [axis, marks, commands, draft, withIds]);
   const paintStill = useCallback<Paint>(
     (ctx, _, colours) => paintFlags(ctx, axis, flags, colours),
     [axis, flags],

@@ -6,6 +6,7 @@ import { usePage, useUi } from '../state/context.ts';
 import { canNarrow } from '../state/tools.ts';
 import { say } from '../strings/index.ts';
 import { Switch } from './switch.tsx';
+import { useRealIds } from './use-ids.ts';
 
 /** A Region or a process by its name on the stage. */
 function focusName(ref: EntityRef, frame: Frame | null): string {
@@ -20,6 +21,7 @@ export function Narrowing({ all }: { all: string }) {
     name: canNarrow(state.focus) ? focusName(state.focus, state.shown) : null,
     isFocused: state.isFocused,
   }));
+  const withIds = useRealIds();
   if (name === null) return null;
   return (
     <Switch
@@ -28,7 +30,7 @@ export function Narrowing({ all }: { all: string }) {
       chosen={isFocused ? 'own' : 'all'}
       onChoose={(id) => store.setState({ isFocused: id === 'own' })}
       choices={[
-        { id: 'own', words: name },
+        { id: 'own', words: withIds(name) },
         { id: 'all', words: all },
       ]}
     />

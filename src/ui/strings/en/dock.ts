@@ -42,6 +42,7 @@ export const dock = {
     keepSpeed: 'Networks and disks keep their speed.',
     stretched: 'On production timers the script is stretched tenfold.',
     imported: 'An imported cluster keeps its own timers.',
+    byDefault: (value: string) => `(default: ${value})`,
     thisRun: 'This run',
     rows: {
       election: 'Election timeout',

@@ -41,6 +41,7 @@ export const dock: Said<typeof english> = {
     keepSpeed: '网络和磁盘的速度不变。',
     stretched: '在生产环境的定时器下，脚本拉长为十倍。',
     imported: '导入的集群保留自己的定时器。',
+    byDefault: (value) => `（默认 ${value}）`,
     thisRun: '本次运行',
     rows: {
       election: '选举超时',
