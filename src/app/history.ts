@@ -3,7 +3,7 @@ import type { Viewpoint } from '../scenario/link/viewpoint.ts';
 import type { Screen } from '../ui/state/screen.ts';
 import type { UiState, UiStore } from '../ui/state/store.ts';
 
-/** A seek by dragging moves the playhead many times a second, and Safari allows only ten changes of the address a second. */
+/** A seek by dragging moves the playhead many times a second, and browsers limit how often the address may change. */
 const SETTLE_MS = 250;
 
 /** The screens that Back and Forward move between. A broken rule is shown within its run or chapter. */
