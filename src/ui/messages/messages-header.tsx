@@ -68,7 +68,7 @@ export function MessagesHeader({ diagram }: { diagram: DiagramState }) {
         </button>
       ))}
       <span className="min-w-0 flex-1 text-xs text-ink-2">
-        <span className="max-[1379px]:hidden">{diagram.piece?.cut === true ? words.cut : words.hint}</span>
+        {diagram.piece?.cut === true ? words.cut : <span className="max-[1379px]:hidden">{words.hint}</span>}
       </span>
       <CardButton
         open={isChoosing}
