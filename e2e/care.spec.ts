@@ -1,7 +1,25 @@
 import type { Page } from '@playwright/test';
 import { encodeLink } from '../src/scenario/link/codec.ts';
 import { libraryDoc } from '../src/scenario/library/index.ts';
-import { act, expect, frameOf, inspector, leaderName, momentOf, open, openAt, openTool, painted, seek, test, thing, TOOL_NAMES, typeIntoPalette, until, upstream } from './helpers.ts';
+import {
+  act,
+  expect,
+  frameOf,
+  inspector,
+  leaderName,
+  momentOf,
+  open,
+  openAt,
+  openTool,
+  painted,
+  seek,
+  test,
+  thing,
+  TOOL_NAMES,
+  typeIntoPalette,
+  until,
+  upstream,
+} from './helpers.ts';
 import { chooseByKeys, focusByArrows, tabTo } from './keys.ts';
 
 /** What the page does is done by keyboard alone, is told to a screen reader, and needs no motion. */
@@ -17,7 +35,7 @@ async function closeDialog(page: Page): Promise<void> {
 test.describe('by keyboard alone', () => {
   test.setTimeout(240_000);
 
-  test('time: play, rates, steps, seeking, running until something, TOOL_NAMES, undo, redo, a former future', async ({
+  test('time: play, rates, steps, seeking, running until something, undo, redo, a former future', async ({
     page,
   }) => {
     await open(page, '#/first-light?tool=script');
@@ -140,7 +158,7 @@ test.describe('by keyboard alone', () => {
     }
     await typeIntoPalette(page, 'Select Region 2');
     await page.keyboard.press('l');
-    const everything = page.getByRole('button', { name: 'Everything' });
+    const everything = page.getByRole('button', { name: 'Everything', exact: true });
     await tabTo(page, everything);
     await page.keyboard.press('Enter');
     await expect(everything).toHaveAttribute('aria-pressed', 'true');
@@ -272,11 +290,18 @@ test.describe('with reduced motion', () => {
       page.locator('.stage canvas').evaluate((canvas) => {
         if (!(canvas instanceof HTMLCanvasElement)) throw new Error('no canvas');
         const at = canvas.getBoundingClientRect();
-        const bands = [...document.querySelectorAll('.stage-band')].map((band) => band.getBoundingClientRect());
+        const bands = [...document.querySelectorAll('.stage-band')].map((band) =>
+          band.getBoundingClientRect(),
+        );
         const [first, last] = [bands[0], bands.at(-1)];
         if (first === undefined || last === undefined) throw new Error('no zones');
-        const zones = Object.assign(document.createElement('canvas'), { width: first.width, height: last.bottom - first.top });
-        zones.getContext('2d')?.drawImage(canvas, at.left - first.left, at.top - first.top, at.width, at.height);
+        const zones = Object.assign(document.createElement('canvas'), {
+          width: first.width,
+          height: last.bottom - first.top,
+        });
+        zones
+          .getContext('2d')
+          ?.drawImage(canvas, at.left - first.left, at.top - first.top, at.width, at.height);
         return zones.toDataURL();
       });
     await painted(page);

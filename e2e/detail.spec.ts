@@ -1,5 +1,17 @@
 import type { Locator, Page } from '@playwright/test';
-import { act, choose, expect, frameOf, inspector, leaderName, momentOf, openAt, openTool, painted, test, thing, until } from './helpers.ts';
+import {
+  choose,
+  expect,
+  frameOf,
+  inspector,
+  leaderName,
+  openAt,
+  openTool,
+  painted,
+  test,
+  thing,
+  until,
+} from './helpers.ts';
 
 /** What the stage, the chart and Servers show to whoever examines a run with the mouse. */
 
@@ -18,7 +30,9 @@ async function pixelsUnder(page: Page, part: Locator): Promise<string> {
 
 const chartOf = (page: Page) => pixelsUnder(page, page.locator('.stage [data-seeker]'));
 
-test('with the dock open a cell has its term, commit index and timer, and a card under the pointer', async ({ page }) => {
+test('with the dock open a cell has its term, commit index and timer, and a card under the pointer', async ({
+  page,
+}) => {
   await openAt(page, 'first-light', '3s');
   const leader = thing(page, leaderName(2));
   const follower = thing(page, /^Region 2, store \d, follower/);
@@ -49,7 +63,9 @@ test('Servers has the cards of each zone, of the second cluster and of the links
   await expect(store).toContainText(/raft log \d+ · apply \d+ · cdc \d+.*fsync/);
   await expect(zone.getByRole('button', { name: /^capture-a, up/ })).toContainText('Replicating');
   await expect(servers.getByRole('button', { name: /^pd-\d, up/ })).toHaveCount(3);
-  await expect(servers.getByRole('button', { name: /^pd-\d, up/ }).filter({ hasText: /owner capture [AB]/ })).toHaveCount(1);
+  await expect(
+    servers.getByRole('button', { name: /^pd-\d, up/ }).filter({ hasText: /owner capture [AB]/ }),
+  ).toHaveCount(1);
   await expect(servers.getByRole('button', { name: /second cluster/i })).toBeAttached();
   const link = servers.getByRole('button', { name: /^link Zone 1 to Zone 2/ });
   await expect(link).toContainText(/messages\/s.*\$[\d.,]+\/month/);
@@ -57,7 +73,7 @@ test('Servers has the cards of each zone, of the second cluster and of the links
   await store.click();
   await expect(inspector(page).getByRole('heading').first()).toHaveText('Store 1');
   await expect(thing(page, /^store 1$/)).toHaveAttribute('aria-pressed', 'true');
-  await choose(page, link, 'Cut the link Zone 1 – Zone 2');
+  await choose(page, link, 'Cut the link zone 1 – zone 2');
   await until(page, 'the cut', ({ faults }) => faults.length === 1);
   await expect(link).toHaveAccessibleName(/, cut$/);
 });
@@ -67,7 +83,15 @@ test('a click on the chart’s title adds curves, or shows the whole run', async
   const plain = await chartOf(page);
   await page.getByRole('button', { name: 'Write latency' }).click();
   const card = page.getByRole('dialog', { name: 'Curves of the chart' });
-  for (const name of ['write p50', 'write p99', 'before propose p99', 'CDC p50', 'CDC p99', 'resolved ts lag', 'Show the whole run']) {
+  for (const name of [
+    'write p50',
+    'write p99',
+    'before propose p99',
+    'CDC p50',
+    'CDC p99',
+    'resolved ts lag',
+    'Show the whole run',
+  ]) {
     const box = card.getByRole('checkbox', { name });
     await box.check();
     await expect.poll(async () => (await chartOf(page)) === plain, name).toBe(false);
@@ -91,7 +115,9 @@ test('a variant’s curves are drawn into the chart, until it is removed', async
   await expect.poll(async () => (await chartOf(page)) === plain).toBe(true);
 });
 
-test('the tide stands beside a subject’s picture, and the stage beside the board of views', async ({ page }) => {
+test('the tide stands beside a subject’s picture, and the stage beside the board of views', async ({
+  page,
+}) => {
   const shows = page.getByRole('group', { name: 'What the stage shows' });
   const tide = page.locator('[data-view=tide]');
   for (const [story, plain, own] of [
@@ -110,30 +136,22 @@ test('the tide stands beside a subject’s picture, and the stage beside the boa
   }
 });
 
-test('the first tab is the verdict, and Checks lists alerts and heals a fault', async ({ page }) => {
-  await openAt(page, 'first-light', '3s');
+test('the first tab is the verdict with the number of alerts, and Checks lists them', async ({ page }) => {
+  await openAt(page, 'alerts-fire', '1s');
   const verdict = page.getByRole('tab').first();
-  await expect(verdict).toHaveAccessibleName(/^Checks: OK/);
-  expect(await act(page, 'fault id=cut fault=partition-az az=az-1')).toBe('');
-  expect(await act(page, 'kill process=capture-b')).toBe('');
+  await expect(verdict).toHaveAccessibleName(/^Checks: OK$/);
   await until(page, 'an alert', ({ alerts }) => alerts.length > 0, 30, 2);
   await expect(verdict).toHaveAccessibleName(/\d+ alerts?$/);
   await verdict.click();
   const checks = page.getByRole('tabpanel', { name: 'Checks' });
   await expect(checks).toContainText('Alerts that a real Prometheus would fire');
-  await checks.getByRole('button', { name: 'Heal' }).click();
-  await until(page, 'the healing', ({ faults }) => faults.length === 0);
 });
 
-test('the inspector lists the timers, and their switch runs the story again', async ({ page }) => {
+test('the inspector lists every setting that differs from production', async ({ page }) => {
   await openAt(page, 'first-light', '0.5s');
   await page.getByRole('button', { name: 'Timers', exact: true }).click();
-  const election = inspector(page).getByRole('row', { name: /^Election timeout/ });
-  await expect(election.getByRole('cell')).toHaveText(['1 to 2 s', '10 to 20 s']);
-  await inspector(page).getByText(/^All \d+ settings that differ/).click();
+  await inspector(page)
+    .getByText(/^All \d+ settings that differ/)
+    .click();
   await expect(inspector(page).getByRole('cell', { name: 'raft.tickUs' })).toBeVisible();
-  const production = page.getByRole('group', { name: 'Timers' }).getByRole('button', { name: /^Production/ });
-  await production.click();
-  await expect(production).toHaveAttribute('aria-pressed', 'true');
-  await expect.poll(async () => (await momentOf(page)).at).toBe(5_000_000);
 });

@@ -79,11 +79,16 @@ test('a follower has nowhere to go where every store has a replica, and says why
   await expect(page.getByText(/it has a replica already/).first()).toBeVisible();
 });
 
-test('a stroke from zone to zone cuts their link, and a zone pulled down by its name goes down', async ({ page }) => {
+test('a stroke from zone to zone cuts their link, and a zone pulled down by its name goes down', async ({
+  page,
+}) => {
   await openAt(page, 'first-light', '3s', 'log');
   // A band is free of cells at its left edge.
   const edgeOf = async (zone: number) => {
-    const box = await page.locator('.stage-band').nth(zone - 1).boundingBox();
+    const box = await page
+      .locator('.stage-band')
+      .nth(zone - 1)
+      .boundingBox();
     if (box === null) throw new Error(`no zone ${zone}`);
     return { x: box.x + 3, y: box.y + box.height / 2 };
   };
@@ -98,7 +103,10 @@ test('a stroke from zone to zone cuts their link, and a zone pulled down by its 
   expect(await health()).not.toContain('down');
   await drag(page, header, { x: header.x, y: header.y + 60 });
   await expect.poll(async () => [...new Set(await health())]).toEqual(['down']);
-  await drag(page, header, { x: header.x, y: header.y - 60 });
+  // With a member of PD down the stage has a row more.
+  await expect(thing(page, /^pd-2, down/)).toBeVisible();
+  const moved = await middle(thing(page, /^Zone 2/));
+  await drag(page, moved, { x: moved.x, y: moved.y - 60 });
   await expect.poll(health).not.toContain('down');
 });
 

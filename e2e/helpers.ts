@@ -118,7 +118,18 @@ export function leaderName(region: number, store: number | '\\d+' = '\\d+'): Reg
 }
 
 /** The tools that have a tab or a menu item at every width, by their names. */
-export const TOOL_NAMES = ['Checks', 'Log', 'Messages', 'Rules', 'Variant', 'Script', 'Servers', 'Heatmap', 'Recovery', 'Console'] as const;
+export const TOOL_NAMES = [
+  'Checks',
+  'Log',
+  'Messages',
+  'Rules',
+  'Variant',
+  'Script',
+  'Servers',
+  'Heatmap',
+  'Recovery',
+  'Console',
+] as const;
 
 /** The link to the run as it stands. */
 export async function linkOf(page: Page): Promise<string> {
@@ -164,7 +175,7 @@ export async function choose(page: Page, target: Locator, words: string): Promis
 export async function expectTold(page: Page, words: string): Promise<void> {
   const log = await openTool(page, 'Log');
   // A selection narrows the log.
-  const everything = log.getByRole('button', { name: 'Everything' });
+  const everything = log.getByRole('button', { name: 'Everything', exact: true });
   if ((await everything.count()) > 0) await everything.click();
   await page.getByRole('searchbox', { name: 'Filter by words' }).fill(words);
   await expect(page.getByRole('log').getByRole('button').filter({ hasText: words }).first()).toBeVisible();

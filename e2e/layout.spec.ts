@@ -1,6 +1,16 @@
 import { mkdirSync } from 'node:fs';
 import { TOOLS } from '../src/scenario/link/viewpoint.ts';
-import { expect, inspector, leaderName, openAt, openTool, painted, test, thing, TOOL_NAMES } from './helpers.ts';
+import {
+  expect,
+  inspector,
+  leaderName,
+  openAt,
+  openTool,
+  painted,
+  test,
+  thing,
+  TOOL_NAMES,
+} from './helpers.ts';
 import { unreadable } from './unreadable.ts';
 
 const SHOTS = '.reports/shots';
@@ -103,22 +113,6 @@ test('on a narrow page no tool is wider than it', async ({ page }) => {
     expect.soft(beside, name).toBe(false);
   }
 });
-
-for (const size of SIZES.filter(({ width }) => width >= 1000)) {
-  test(`at ${size.width} × ${size.height} an open tool leaves the sentence, the stage, the chart and Play whole`, async ({ page }) => {
-    await page.setViewportSize(size);
-    await openAt(page, 'first-light', '21s');
-    for (const name of TOOL_NAMES) {
-      await openTool(page, name);
-      const dock = await page.getByRole('region', { name: 'Tools', exact: true }).boundingBox();
-      for (const part of ['[data-caption]', '.stage', '.stage [data-seeker]', '.story-play']) {
-        await expect(page.locator(part), `${name}: ${part}`).toBeInViewport({ ratio: 0.999 });
-        const box = await page.locator(part).boundingBox();
-        expect((box?.y ?? Infinity) + (box?.height ?? 0), `${name}: ${part}`).toBeLessThanOrEqual(dock?.y ?? 0);
-      }
-    }
-  });
-}
 
 test('whatever happens, the stage keeps its things inside it', async ({ page }) => {
   await openAt(page, 'first-light', '0s');

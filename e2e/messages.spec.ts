@@ -1,5 +1,16 @@
 import type { Page } from '@playwright/test';
-import { expect, frameOf, inspector, linkOf, open, openAt, seek, test, typeIntoPalette } from './helpers.ts';
+import {
+  expect,
+  frameOf,
+  inspector,
+  linkOf,
+  open,
+  openAt,
+  painted,
+  seek,
+  test,
+  typeIntoPalette,
+} from './helpers.ts';
 import { chooseByKeys, tabTo } from './keys.ts';
 
 /** Steps until raft messages are on their way and selects the first with the keys; gives its number. */
@@ -12,10 +23,15 @@ async function catchRaftMessage(page: Page): Promise<number> {
   }
   for (let i = 0; i < 60; i++) {
     await page.keyboard.press(']');
-    const id = Number(/sel=message:([\d.]+)/.exec(await linkOf(page))?.[1]);
+    await painted(page);
+    const number = await inspector(page)
+      .getByRole('definition')
+      .filter({ hasText: /^number/ })
+      .textContent();
+    const id = Number(number?.replace(/\D/g, ''));
     const frame = await frameOf(page);
-    const row = frame.flights.find((each) => each.id === id);
-    if (row?.family === 'raft' && row.dueAt > frame.at) return Math.floor(id);
+    const row = frame.flights.find((each) => Math.floor(each.id) === id);
+    if (row?.family === 'raft' && row.dueAt > frame.at) return id;
   }
   throw new Error('no raft message on its way');
 }
@@ -31,9 +47,7 @@ test('a message is chosen by keys alone and dropped from its menu; the link repl
   const isDoomed = (rows: Awaited<ReturnType<typeof frameOf>>) =>
     rows.flights.filter((row) => Math.floor(row.id) === message).map((row) => row.doomed);
   expect(isDoomed(await frameOf(page))).toContain(true);
-  await expect(
-    inspector(page).getByText('no: it gets lost on its way').last(),
-  ).toBeVisible();
+  await expect(inspector(page).getByText('no: it gets lost on its way').last()).toBeVisible();
   const { fingerprint, at } = await frameOf(page);
   const link = await linkOf(page);
   await page.goto('about:blank');

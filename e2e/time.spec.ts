@@ -83,10 +83,11 @@ test('a flag is dragged to another moment', async ({ page }) => {
   const track = await strip(page).boundingBox();
   const horizon = await horizonOf(page);
   if (box === null || track === null) throw new Error('nothing to drag');
-  await page.mouse.move(box.x + 4, box.y + 6);
+  const y = box.y + box.height / 2;
+  await page.mouse.move(box.x + box.width / 2, y);
   await page.mouse.down();
-  await page.mouse.move(box.x - 20, box.y + 6, { steps: 4 });
-  await page.mouse.move(track.x + (track.width * 2) / horizon, box.y + 6, { steps: 4 });
+  await page.mouse.move(box.x - 20, y, { steps: 4 });
+  await page.mouse.move(track.x + (track.width * 2) / horizon, y, { steps: 4 });
   await page.mouse.up();
   await expect.poll(async () => (await commands(page))[0]?.at).toBeLessThan(2.1);
   expect((await commands(page))[0]?.at).toBeGreaterThan(1.9);
@@ -106,7 +107,9 @@ test('flags by keyboard: arrows move, Enter edits, Delete removes', async ({ pag
   await expect.poll(async () => (await commands(page))[0]?.at).toBeCloseTo(4 + horizon / 200, 3);
   await expect(flag(page, /kill/i)).toBeFocused();
   await page.keyboard.press('Shift+ArrowLeft');
-  await expect.poll(async () => (await commands(page))[0]?.at).toBeCloseTo(4 + horizon / 200 - horizon / 20, 3);
+  await expect
+    .poll(async () => (await commands(page))[0]?.at)
+    .toBeCloseTo(4 + horizon / 200 - horizon / 20, 3);
 
   await page.keyboard.press('Enter');
   const dialog = page.getByRole('dialog', { name: 'Change what is done' });
