@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { expect, frameOf, momentOf, open, openAt, openTool, pause, seek, test } from './helpers.ts';
+import { expect, frameOf, momentOf, open, openAt, openTool, painted, pause, seek, test } from './helpers.ts';
 
 const BASE = { v: 1, id: 'time-test', title: 'Time test', untilUs: 20_000_000 };
 
@@ -194,6 +194,17 @@ test('steps: one event, one message, one tick, the selection’s next event', as
 });
 
 test('flags, branches and Run until fit the page', async ({ page }, info) => {
+  await openAt(page, 'first-light', '9s', 'script');
+  await act(page, 'kill process=store-1');
+  await seek(page, '14s');
+  await act(page, 'restart process=store-1');
+  await seek(page, '18s');
+  await seek(page, '11s');
+  await act(page, 'kill process=store-2');
+  await seek(page, '16s');
+  await seek(page, '5s');
+  await act(page, 'put key=g value=hello');
+  await seek(page, '8s');
   for (const [width, height, theme] of [
     [1440, 900, 'light'],
     [1440, 900, 'dark'],
@@ -202,18 +213,7 @@ test('flags, branches and Run until fit the page', async ({ page }, info) => {
   ] as const) {
     await page.setViewportSize({ width, height });
     await page.emulateMedia({ colorScheme: theme });
-    await page.goto('about:blank');
-    await openAt(page, 'first-light', '9s', 'script');
-    await act(page, 'kill process=store-1');
-    await seek(page, '14s');
-    await act(page, 'restart process=store-1');
-    await seek(page, '18s');
-    await seek(page, '11s');
-    await act(page, 'kill process=store-2');
-    await seek(page, '16s');
-    await seek(page, '5s');
-    await act(page, 'put key=g value=hello');
-    await seek(page, '8s');
+    await painted(page);
     const overflow = await page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
     expect(overflow).toBeLessThanOrEqual(0);
     await page.screenshot({ path: info.outputPath(`timeline-${width}-${theme}.png`) });
@@ -221,6 +221,7 @@ test('flags, branches and Run until fit the page', async ({ page }, info) => {
     await expect(page.getByRole('dialog', { name: 'Run until' })).toBeInViewport({ ratio: 0.999 });
     await page.screenshot({ path: info.outputPath(`until-${width}-${theme}.png`) });
     await page.keyboard.press('Escape');
+    await expect(page.getByRole('dialog')).toHaveCount(0);
   }
 });
 
