@@ -1,6 +1,16 @@
 import type { Page } from '@playwright/test';
 import { axeOn } from './axe.ts';
-import { expect, inspector, leaderName, openAt, openMenu, openTool, test, thing, TOOL_NAMES } from './helpers.ts';
+import {
+  expect,
+  inspector,
+  leaderName,
+  openAt,
+  openMenu,
+  openTool,
+  test,
+  thing,
+  TOOL_NAMES,
+} from './helpers.ts';
 
 const RULES = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa'];
 

@@ -58,7 +58,8 @@ test('a story is told by keyboard alone, and saved as a file', async ({ page }) 
   await page.keyboard.press('e');
   const script = page.getByRole('tabpanel', { name: 'Script' });
   await expect(script).toBeVisible();
-  const reach = (name: string, role: 'textbox' | 'button') => tabTo(page, script.getByRole(role, { name, exact: true }));
+  const reach = (name: string, role: 'textbox' | 'button') =>
+    tabTo(page, script.getByRole(role, { name, exact: true }));
   await reach('Title', 'textbox');
   await page.keyboard.press('ControlOrMeta+a');
   await page.keyboard.type('By keys alone');

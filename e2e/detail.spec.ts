@@ -139,7 +139,7 @@ test('the tide stands beside a subject’s picture, and the stage beside the boa
 test('the first tab is the verdict with the number of alerts, and Checks lists them', async ({ page }) => {
   await openAt(page, 'alerts-fire', '1s');
   const verdict = page.getByRole('tab').first();
-  await expect(verdict).toHaveAccessibleName(/^Checks: OK$/);
+  await expect(verdict).toHaveAccessibleName(/^Checks: OK · \d+ checks held$/);
   await until(page, 'an alert', ({ alerts }) => alerts.length > 0, 30, 2);
   await expect(verdict).toHaveAccessibleName(/\d+ alerts?$/);
   await verdict.click();

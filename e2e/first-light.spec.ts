@@ -63,11 +63,7 @@ test(
     await openAt(page, 'first-light', '2s', 'log');
     const before = await until(page, 'a leader', (frame) => leaderOf(frame, REGION) !== 0);
 
-    await choose(
-      page,
-      thing(page, leaderName(REGION)),
-      `Split Region ${REGION} in the middle`,
-    );
+    await choose(page, thing(page, leaderName(REGION)), `Split Region ${REGION} in the middle`);
     const split = await until(page, 'the split', (frame) => ids(frame).length === ids(before).length + 1);
     const half = ids(split).find((id) => !ids(before).includes(id));
     await until(page, 'a leader of the new half', (frame) => leaderOf(frame, half ?? 0) !== 0);
@@ -175,11 +171,7 @@ test(
     await openAt(page, 'first-light', '3s', 'log');
     await until(page, 'a leader', (frame) => leaderOf(frame, REGION) !== 0);
     await thing(page, leaderName(REGION)).click();
-    await choose(
-      page,
-      thing(page, leaderName(REGION)),
-      `Split Region ${REGION} in the middle`,
-    );
+    await choose(page, thing(page, leaderName(REGION)), `Split Region ${REGION} in the middle`);
     await seek(page, '4.2s');
     await choose(page, thing(page, CAPTURE_UP), `Kill ${CAPTURE}`);
     await seek(page, '6.123456s');
@@ -194,7 +186,9 @@ test(
     expect(await momentOf(other)).toEqual(here);
     expect(await frameOf(other)).toEqual(await frameOf(page));
     await expect(thing(other, CAPTURE_DOWN)).toBeVisible();
-    await expect(other.locator('.stage').getByRole('button', { name: new RegExp(`^Region ${REGION}, `), pressed: true })).toBeVisible();
+    await expect(
+      other.locator('.stage').getByRole('button', { name: new RegExp(`^Region ${REGION}, `), pressed: true }),
+    ).toBeVisible();
     await expectTold(other, `split Region ${REGION} in the middle of its data`);
 
     // And it goes on in the same way.

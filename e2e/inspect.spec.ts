@@ -4,7 +4,19 @@ import { EXAMPLE } from '../src/dump/example.ts';
 import { changefeedText, QUESTIONS, slowTableLine } from '../src/dump/testing.ts';
 import { decodeLink } from '../src/scenario/link/codec.ts';
 import { axeOn } from './axe.ts';
-import { copiedBy, copyLink, expect, frameOf, inspector, open, openTool, pause, seek, test, thing } from './helpers.ts';
+import {
+  copiedBy,
+  copyLink,
+  expect,
+  frameOf,
+  inspector,
+  open,
+  openTool,
+  pause,
+  seek,
+  test,
+  thing,
+} from './helpers.ts';
 
 /** From the text that an operator has to the answer, and on to the simulation. */
 
@@ -97,9 +109,7 @@ test('dropped files add up, a zone dies with one click, and nothing private leav
   expect(sent.filter((request) => !/^GET (assets\/[\w.-]+|favicon\.svg)$/.test(request))).toEqual([]);
 });
 
-test('the run of a cluster shows what stands still, with the dock closed and open', async ({
-  page,
-}) => {
+test('the run of a cluster shows what stands still, with the dock closed and open', async ({ page }) => {
   await open(page, '');
   await press(page, 'Your cluster');
   await paste(page, storeText(EXAMPLE) + regionText(EXAMPLE));
