@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { expect, frameOf, momentOf, open, openAt, openTool, pause, seek, test } from './helpers.ts';
+import { expect, frameOf, momentOf, open, openAt, openTool, painted, pause, seek, test } from './helpers.ts';
 
 const BASE = { v: 1, id: 'time-test', title: 'Time test', untilUs: 20_000_000 };
 
@@ -83,10 +83,11 @@ test('a flag is dragged to another moment', async ({ page }) => {
   const track = await strip(page).boundingBox();
   const horizon = await horizonOf(page);
   if (box === null || track === null) throw new Error('nothing to drag');
-  await page.mouse.move(box.x + 4, box.y + 6);
+  const y = box.y + box.height / 2;
+  await page.mouse.move(box.x + box.width / 2, y);
   await page.mouse.down();
-  await page.mouse.move(box.x - 20, box.y + 6, { steps: 4 });
-  await page.mouse.move(track.x + (track.width * 2) / horizon, box.y + 6, { steps: 4 });
+  await page.mouse.move(box.x - 20, y, { steps: 4 });
+  await page.mouse.move(track.x + (track.width * 2) / horizon, y, { steps: 4 });
   await page.mouse.up();
   await expect.poll(async () => (await commands(page))[0]?.at).toBeLessThan(2.1);
   expect((await commands(page))[0]?.at).toBeGreaterThan(1.9);
@@ -106,7 +107,9 @@ test('flags by keyboard: arrows move, Enter edits, Delete removes', async ({ pag
   await expect.poll(async () => (await commands(page))[0]?.at).toBeCloseTo(4 + horizon / 200, 3);
   await expect(flag(page, /kill/i)).toBeFocused();
   await page.keyboard.press('Shift+ArrowLeft');
-  await expect.poll(async () => (await commands(page))[0]?.at).toBeCloseTo(4 + horizon / 200 - horizon / 20, 3);
+  await expect
+    .poll(async () => (await commands(page))[0]?.at)
+    .toBeCloseTo(4 + horizon / 200 - horizon / 20, 3);
 
   await page.keyboard.press('Enter');
   const dialog = page.getByRole('dialog', { name: 'Change what is done' });
@@ -191,6 +194,17 @@ test('steps: one event, one message, one tick, the selection’s next event', as
 });
 
 test('flags, branches and Run until fit the page', async ({ page }, info) => {
+  await openAt(page, 'first-light', '9s', 'script');
+  await act(page, 'kill process=store-1');
+  await seek(page, '14s');
+  await act(page, 'restart process=store-1');
+  await seek(page, '18s');
+  await seek(page, '11s');
+  await act(page, 'kill process=store-2');
+  await seek(page, '16s');
+  await seek(page, '5s');
+  await act(page, 'put key=g value=hello');
+  await seek(page, '8s');
   for (const [width, height, theme] of [
     [1440, 900, 'light'],
     [1440, 900, 'dark'],
@@ -199,18 +213,7 @@ test('flags, branches and Run until fit the page', async ({ page }, info) => {
   ] as const) {
     await page.setViewportSize({ width, height });
     await page.emulateMedia({ colorScheme: theme });
-    await page.goto('about:blank');
-    await openAt(page, 'first-light', '9s', 'script');
-    await act(page, 'kill process=store-1');
-    await seek(page, '14s');
-    await act(page, 'restart process=store-1');
-    await seek(page, '18s');
-    await seek(page, '11s');
-    await act(page, 'kill process=store-2');
-    await seek(page, '16s');
-    await seek(page, '5s');
-    await act(page, 'put key=g value=hello');
-    await seek(page, '8s');
+    await painted(page);
     const overflow = await page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
     expect(overflow).toBeLessThanOrEqual(0);
     await page.screenshot({ path: info.outputPath(`timeline-${width}-${theme}.png`) });
@@ -218,6 +221,7 @@ test('flags, branches and Run until fit the page', async ({ page }, info) => {
     await expect(page.getByRole('dialog', { name: 'Run until' })).toBeInViewport({ ratio: 0.999 });
     await page.screenshot({ path: info.outputPath(`until-${width}-${theme}.png`) });
     await page.keyboard.press('Escape');
+    await expect(page.getByRole('dialog')).toHaveCount(0);
   }
 });
 
