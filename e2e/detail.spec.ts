@@ -43,12 +43,8 @@ test('with the dock open a cell has its term, commit index and timer, and a card
   await expect(follower.locator('.stage-detail i')).toBeVisible();
 
   const card = page.locator('[data-hover-card]');
-  // The card is fetched after the dock opens, and appears only for a pointer that arrives later.
-  await expect(async () => {
-    await follower.hover();
-    await leader.hover();
-    await expect(card).toContainText(`term ${peer?.term} · log ${peer?.last}`, { timeout: 1_000 });
-  }).toPass({ timeout: 15_000 });
+  await leader.hover();
+  await expect(card).toContainText(`term ${peer?.term} · log ${peer?.last}`);
   await thing(page, /^store 1$/).hover();
   await expect(card).toContainText(/raft log \d+ · apply \d+/);
   await page.mouse.move(0, 0);

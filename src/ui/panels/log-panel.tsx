@@ -120,7 +120,7 @@ function Filters() {
         aria-label={words.families}
         value={filter.family}
         onChange={(event) => controller.setLogFilter({ family: event.target.value })}
-        className="field ml-auto w-[84px] px-1 max-sm:hidden"
+        className="field ml-auto w-[84px]  px-1"
       >
         <option value="">{words.all}</option>
         {FAMILIES.map((family) => (

@@ -6,6 +6,7 @@ import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { Size } from '../base/geometry.ts';
 import { refTo } from '../base/refs.ts';
 import { upstreamRegions } from '../base/lookup.ts';
+import { HoverCard } from '../stage/hover-card.tsx';
 import type { StageLayout } from '../stage/layout.ts';
 import { Outline } from '../stage/outline.tsx';
 import { markedUntil } from '../state/chart-window.ts';
@@ -41,7 +42,6 @@ import './stage.css';
 const StageSubject = late(async () => (await import('../pictures/stage-subject.tsx')).StageSubject);
 
 const StageDrag = late(async () => (await import('../stage/drag/stage-drag.tsx')).StageDrag);
-const HoverCard = late(async () => (await import('../stage/hover-card.tsx')).HoverCard);
 
 interface StageProps {
   readonly state: UiState;
@@ -213,7 +213,7 @@ function Cluster({
       {layout.hasPresent && <TopRows {...rows} />}
       {layout.hasChart && <ChartControls {...rows} painter={painter} />}
       <Suspense fallback={null}>{hasOpened && <StageDrag scene={box} layout={layout} />}</Suspense>
-      <Suspense fallback={null}>{scene.hasDetail && <HoverCard scene={box} frame={frame} />}</Suspense>
+      {scene.hasDetail && <HoverCard scene={box} frame={frame} />}
     </div>
   );
 }

@@ -3,7 +3,7 @@ export const panels = {
   inspector: {
     run: 'About this run',
     cause: 'What holds the checkpoint',
-    hint: 'Click a Region, a store, a capture or a message. Right-click, or Enter on a focused thing, shows what can be done to it.',
+    hint: 'Click a Region, a store, a capture or a message. A right click shows what can be done to it.',
     beginHere: 'New here? What a resolved ts is',
     waiting: 'Asking the engine …',
     actions: 'What can be done now',

@@ -5,7 +5,7 @@ export const panels: Said<typeof english> = {
   inspector: {
     run: '关于这次运行',
     cause: '是什么拖住了 checkpoint',
-    hint: '点击一个 Region、store、capture 或消息。在聚焦的东西上右击或按回车，会列出可对它做的事。',
+    hint: '点击一个 Region、store、capture 或消息。右击会列出可对它做的事。',
     beginHere: '第一次来？resolved ts 是什么',
     waiting: '正在询问引擎 …',
     actions: '现在可以做的',
