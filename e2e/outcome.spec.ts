@@ -186,6 +186,9 @@ test('a comparison leads with the time without service', async ({ page }) => {
   await expect(tool.locator('[title="outcome.service.stalled"] td')).toHaveText(['no', 'yes']);
   await expect(tool.locator('[title="outcome.service.offered"]')).toBeVisible();
   await expect(tool.locator('[title="outcome.service.latency.count"]')).toHaveCount(0);
+  const painted = await watchPaintedWords(page);
+  await seek(page, '4s');
+  await expect.poll(painted).toContain('dashed: the variant');
 });
 
 test('on a phone every screen of a run has one badge, in sight', async ({ page }) => {
