@@ -120,17 +120,24 @@ export function Tabs({ shown, isPhone }: { shown: ToolId | null; isPhone: boolea
 
 /** How the run has gone at the playhead; null until there is a moment to judge. */
 function useVerdict() {
-  const frame = useUi(({ shown, opening }) => (opening === null ? shown : null));
-  // The checks begin to judge a moment after the run is seen.
-  if (frame === null || frame.checks.length === 0) return null;
-  const { outcome, alerts } = frame;
-  const { Icon } = lookOf(outcome);
-  const words = resultWords(outcome);
+  const verdict = useUi(({ shown, opening }) => {
+    // The checks begin to judge a moment after the run is seen.
+    if (opening !== null || shown === null || shown.checks.length === 0) return null;
+    const { outcome } = shown;
+    return {
+      result: outcome.result,
+      words: resultWords(outcome),
+      Icon: lookOf(outcome).Icon,
+      alerts: shown.alerts.length,
+    };
+  });
+  if (verdict === null) return null;
+  const { result, words, Icon, alerts } = verdict;
   return {
-    result: outcome.result,
+    result,
     words,
-    name: alerts.length === 0 ? words : `${words}, ${say.header.alerts(alerts.length)}`,
+    name: alerts === 0 ? words : `${words}, ${say.header.alerts(alerts)}`,
     icon: <Icon size={14} aria-hidden="true" />,
-    alerts: alerts.length > 0 && <b title={say.header.alerts(alerts.length)}>{alerts.length}</b>,
+    alerts: alerts > 0 && <b title={say.header.alerts(alerts)}>{alerts}</b>,
   };
 }

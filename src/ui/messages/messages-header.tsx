@@ -1,9 +1,9 @@
 import { ChevronLeft, Eye, Minus, Plus } from 'lucide-react';
-import { useState } from 'react';
+import { memo, useState } from 'react';
 import { US_PER_MS } from '../../model/time.ts';
 import { serverName } from '../base/server-name.ts';
-import { usePage } from '../state/context.ts';
-import type { DiagramState } from '../state/store.ts';
+import { usePage, useUi } from '../state/context.ts';
+
 import { tickMs } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 import { CardButton } from '../widgets/card-button.tsx';
@@ -17,8 +17,14 @@ const SPANS_US: readonly number[] = [
 ];
 
 /** Which messages are shown, the way from one to the next, and the axis. */
-export function MessagesHeader({ diagram }: { diagram: DiagramState }) {
+export const MessagesHeader = memo(function MessagesHeader() {
   const { controller } = usePage();
+  const diagram = useUi(({ diagram: { spanUs, hidden, axis, piece } }) => ({
+    spanUs,
+    hidden,
+    axis,
+    isCut: piece?.cut === true,
+  }));
   const [isChoosing, setChoosing] = useState(false);
   const words = say.spacetime;
   const spanAt = SPANS_US.indexOf(diagram.spanUs);
@@ -68,7 +74,7 @@ export function MessagesHeader({ diagram }: { diagram: DiagramState }) {
         </button>
       ))}
       <span className="min-w-0 flex-1 text-xs text-ink-2">
-        {diagram.piece?.cut === true ? words.cut : <span className="max-[1379px]:hidden">{words.hint}</span>}
+        {diagram.isCut ? words.cut : <span className="max-[1379px]:hidden">{words.hint}</span>}
       </span>
       <CardButton
         open={isChoosing}
@@ -96,4 +102,4 @@ export function MessagesHeader({ diagram }: { diagram: DiagramState }) {
       </span>
     </header>
   );
-}
+});

@@ -22,7 +22,7 @@ import { HoverCard, LaneName } from './spacetime-labels.tsx';
 import type { Hover } from './spacetime-labels.tsx';
 import { useDiagramInput } from './use-diagram-input.ts';
 
-const depends = (state: UiState) => [state.shownAt, state.selection];
+const depends = (state: UiState) => [state.selection];
 
 type Drawn = Pick<UiState, 'focus' | 'isFocused' | 'shown' | 'shownAt' | 'diagram' | 'familiesOff'>;
 
@@ -50,15 +50,25 @@ function layoutOf(state: Drawn, { w, h }: Size): SpaceTimeLayout | null {
   });
 }
 
+/** A playhead that has run past the piece changes nothing in the diagram, so the moment is kept until the next piece comes. */
+function momentKeeper() {
+  let kept: UiState | null = null;
+  return (state: UiState) => {
+    const isPast = state.playing && state.shownAt > (state.diagram.piece?.to ?? 0);
+    if (kept === null || !isPast || kept.diagram !== state.diagram) kept = state;
+    return { shown: kept.shown, shownAt: kept.shownAt };
+  };
+}
+
 /** Processes as lines, messages between them, and for a chosen message what caused it and what it caused. */
 export function MessagesTool() {
   const pane = useRef<HTMLDivElement>(null);
   const size = useSize(pane);
   const [hover, setHover] = useState<Hover | null>(null);
+  const [momentOf] = useState(momentKeeper);
   const state = useUi((all) => ({
     diagram: all.diagram,
-    shown: all.shown,
-    shownAt: all.shownAt,
+    ...momentOf(all),
     focus: all.focus,
     isFocused: all.isFocused,
     selection: all.selection,
@@ -106,7 +116,7 @@ export function MessagesTool() {
       className="flex min-h-0 min-w-0 flex-1 flex-col"
       data-view="spacetime"
     >
-      <MessagesHeader diagram={diagram} />
+      <MessagesHeader />
       <ActionsMenu targetAt={(event) => messageAt(event) ?? refUnder(event)}>
         <div ref={pane} className="relative min-h-0 flex-1 overflow-x-hidden overflow-y-auto">
           <div className="relative" style={{ width: canvas.w, height: canvas.h }}>
@@ -120,7 +130,9 @@ export function MessagesTool() {
             {layout?.lanes.map((lane) => (
               <LaneName
                 key={lane.row.id}
-                lane={lane}
+                id={lane.row.id}
+                y={lane.y}
+                isUp={lane.row.health === 'up'}
                 isSelected={processOf(selection ?? '', frame) === lane.row.id}
               />
             ))}

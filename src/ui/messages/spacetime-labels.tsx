@@ -1,9 +1,9 @@
+import { memo } from 'react';
 import { EyeOff } from 'lucide-react';
 import { refTo } from '../base/refs.ts';
 import type { Point } from '../base/geometry.ts';
 import { serverName } from '../base/server-name.ts';
 import { useRealIds } from '../widgets/use-ids.ts';
-import type { SpaceTimeLayout } from './layout-spacetime.ts';
 import { usePage } from '../state/context.ts';
 import { say } from '../strings/index.ts';
 
@@ -39,11 +39,15 @@ export function HoverCard({ hover, canvas }: { hover: Hover; canvas: { w: number
 }
 
 /** A process's name at the start of its line: it selects the process, and can hide it. */
-export function LaneName({
-  lane: { row, y },
+export const LaneName = memo(function LaneName({
+  id,
+  y,
+  isUp,
   isSelected,
 }: {
-  lane: SpaceTimeLayout['lanes'][number];
+  id: string;
+  y: number;
+  isUp: boolean;
   isSelected: boolean;
 }) {
   const { store, controller } = usePage();
@@ -55,21 +59,21 @@ export function LaneName({
     >
       <button
         type="button"
-        data-ref={refTo.process(row.id)}
-        className={`h-full truncate rounded-md px-[6px] text-xs font-semibold hover:bg-shade ${row.health === 'up' ? '' : 'text-accent'} ${isSelected ? 'underline' : ''}`}
-        title={row.id}
-        onClick={() => controller.select(refTo.process(row.id))}
+        data-ref={refTo.process(id)}
+        className={`h-full truncate rounded-md px-[6px] text-xs font-semibold hover:bg-shade ${isUp ? '' : 'text-accent'} ${isSelected ? 'underline' : ''}`}
+        title={id}
+        onClick={() => controller.select(refTo.process(id))}
       >
-        {withIds(serverName(row.id))}
+        {withIds(serverName(id))}
       </button>
       <button
         type="button"
         className="absolute right-[-18px] flex size-[24px] items-center justify-center rounded-md bg-panel text-ink-3 opacity-0 group-hover:opacity-100 focus-visible:opacity-100 hover:bg-shade"
-        aria-label={say.spacetime.hide(row.id)}
-        onClick={() => controller.setDiagram({ hidden: [...store.getState().diagram.hidden, row.id] })}
+        aria-label={say.spacetime.hide(id)}
+        onClick={() => controller.setDiagram({ hidden: [...store.getState().diagram.hidden, id] })}
       >
         <EyeOff size={11} />
       </button>
     </span>
   );
-}
+});

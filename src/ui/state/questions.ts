@@ -5,6 +5,7 @@ import { processOf, regionOf } from '../base/refs.ts';
 import { hasPicture, subjectFor } from '../subjects/for-story.ts';
 import { say } from '../strings/index.ts';
 import { pastShownUs } from './chart-window.ts';
+import { describe } from './describe.ts';
 import type { UiStore } from './store.ts';
 import { isToolOpen, narrowedTo } from './tools.ts';
 
@@ -108,7 +109,7 @@ export class Questions {
     if (session !== this.session) return;
     this.store.setState({ series });
     if (selection !== null) {
-      const inspection = (await this.engine.inspect(selection)) ?? (await this.inspectHere(selection));
+      const inspection = (await this.engine.inspect(selection)) ?? this.inspectHere(selection);
       if (this.store.getState().selection === selection) this.store.setState({ inspection });
     }
     await this.querySubject(session);
@@ -158,8 +159,7 @@ export class Questions {
   }
 
   /** What the page itself knows of a thing that the engine has no page for, or that is gone. */
-  private async inspectHere(ref: EntityRef): Promise<Inspection> {
-    const { describe } = await import('./describe.ts');
+  private inspectHere(ref: EntityRef): Inspection {
     const { frame, inspection } = this.store.getState();
     const words = frame === null ? null : describe(frame, ref);
     const title = words?.name ?? (inspection?.ref === ref ? inspection.title : ref);

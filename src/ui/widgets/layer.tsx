@@ -78,14 +78,7 @@ export function useSize(ref: RefObject<HTMLElement | null>): Size {
   return size;
 }
 
-/** `fresh`: the canvas is empty; else, where the layer keeps what was painted, the last picture is on it. */
-export type Paint = (
-  ctx: CanvasRenderingContext2D,
-  state: UiState,
-  colours: Palette,
-  size: Size,
-  fresh: boolean,
-) => void;
+export type Paint = (ctx: CanvasRenderingContext2D, state: UiState, colours: Palette, size: Size) => void;
 
 /**
  * A canvas that paints when what `depends` names has changed: it listens to the store itself, so nothing of React
@@ -95,14 +88,13 @@ export function Layer({
   size,
   paint,
   depends,
-  keep = false,
+
   className,
 }: {
   size: Size;
   paint: Paint;
   depends: (state: UiState) => readonly unknown[];
-  /** The painter paints over its last picture, which is not wiped for it. */
-  keep?: boolean;
+
   className?: string;
 }) {
   const { store } = usePage();
@@ -113,20 +105,18 @@ export function Layer({
     const ctx = element?.getContext('2d') ?? null;
     if (element === null || ctx === null || w < 1 || h < 1) return;
     const scale = Math.min(3, window.devicePixelRatio || 1);
-    element.width = Math.round(w * scale);
-    element.height = Math.round(h * scale);
-    let fresh = true;
+    const [width, height] = [Math.round(w * scale), Math.round(h * scale)];
+    // Setting a canvas's size allocates it again, even when the size is the same.
+    const isResized = element.width !== width || element.height !== height;
+    if (isResized) Object.assign(element, { width, height });
+
     const draw = () => {
       const state = store.getState();
       ctx.setTransform(scale, 0, 0, scale, 0, 0);
-      if (!keep) ctx.clearRect(0, 0, w, h);
-      paint(ctx, state, coloursFor(state.theme), { w, h }, fresh || !keep);
-      fresh = false;
+      ctx.clearRect(0, 0, w, h);
+      paint(ctx, state, coloursFor(state.theme), { w, h });
     };
-    const redraw = () => {
-      fresh = true;
-      invalidate(draw);
-    };
+    const redraw = () => invalidate(draw);
     let seen: readonly unknown[] = [];
     const look = (state: UiState) => {
       const now = [state.theme, ...depends(state)];
@@ -138,13 +128,16 @@ export function Layer({
     askForFonts();
     look(store.getState());
     // A resized canvas is empty until painted: do it before the browser shows it.
-    draw();
+    if (isResized) {
+      dirty.delete(draw);
+      draw();
+    }
     const stop = store.subscribe(look);
     return () => {
       stop();
       everyone.delete(redraw);
       dirty.delete(draw);
     };
-  }, [store, w, h, paint, depends, keep]);
+  }, [store, w, h, paint, depends]);
   return <canvas ref={canvas} aria-hidden="true" className={className} style={{ width: w, height: h }} />;
 }

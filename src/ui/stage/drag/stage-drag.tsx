@@ -26,8 +26,8 @@ interface Press {
  */
 export function StageDrag({ scene, layout }: { scene: RefObject<HTMLElement | null>; layout: StageLayout }) {
   const page = usePage();
-  const frame = useUi((state) => state.shown);
   const [grab, hold] = useState<Grab | null>(null);
+  const frame = useUi((state) => (grab === null ? null : state.shown));
   /** Where a replica was let go that could be meant in several ways. */
   const [drop, setDrop] = useState<Drop | null>(null);
   const { begin, move, letGo, pickUp, carry } = grabsOn(page, layout, hold, setDrop);
