@@ -94,8 +94,10 @@ export interface EngineCalls<F = Frame, M = readonly MarkRow[]> {
   compare(a: ComparedRun, b: ComparedRun, budgetMs: number): Promise<Result<readonly Effect[]> | 'pending'>;
   /** Key space × time between two moments, in at most so many cells. */
   heat(from: SimTime, to: SimTime, columnsMax: number, bandsMax: number): Promise<HeatWindow>;
-  /** A piece of the run as a space-time diagram; not beyond what has been computed. */
-  /** A batch of Raft messages that has one for `region` is shown as that message. */
+  /**
+   * A piece of the run as a space-time diagram; not beyond what has been computed. A batch of Raft messages that has one for `region` is
+   * shown as that message.
+   */
   spaceTime(from: SimTime, to: SimTime, region?: RegionId): Promise<SpaceTime>;
   /** The run up to its newest moment as the text of a file that another tool opens. */
   exportTrace(format: TraceFormat): Promise<Result<string>>;

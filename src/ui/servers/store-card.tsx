@@ -19,10 +19,9 @@ export function StoreCard({ row, server }: { row: StoreRow; server: ProcessRow }
       ? realStoreName(scenario, row.id)
       : say.map.storeName(row.id),
   );
-  const words = say.map;
   const facts = [
-    row.fsyncUs === null ? '' : words.fsync(formatDuration(row.fsyncUs)),
-    Math.abs(server.clockOffsetUs) < CLOCK_SAID_US ? '' : words.clock(offset(server.clockOffsetUs)),
+    row.fsyncUs === null ? '' : say.map.fsync(formatDuration(row.fsyncUs)),
+    Math.abs(server.clockOffsetUs) < CLOCK_SAID_US ? '' : say.map.clock(offset(server.clockOffsetUs)),
   ];
   return (
     <Card
@@ -31,7 +30,7 @@ export function StoreCard({ row, server }: { row: StoreRow; server: ProcessRow }
       health={row.health}
       tag={
         row.service === 'Up' ? (
-          words.led(row.leaders, row.peers)
+          say.map.led(row.leaders, row.peers)
         ) : (
           <b className="font-semibold text-accent">{row.service}</b>
         )
@@ -41,7 +40,7 @@ export function StoreCard({ row, server }: { row: StoreRow; server: ProcessRow }
       <span>{facts.filter((fact) => fact !== '').join(' · ')}</span>
       <span>
         {row.clockTs === TS_ZERO ? (
-          words.noTs
+          say.map.noTs
         ) : (
           <>
             ts <span className="num">{shortTs(row.clockTs)}</span>

@@ -11,7 +11,7 @@ export const LABEL_Y = 13;
 const NAME_W = 34;
 const EDGE = 7;
 /** Room for the time at the strip's end. */
-const END_W = 44;
+export const END_W = 44;
 const ENDS_US = [2, 5, 10, 15, 20, 30, 45, 60, 100, 150, 200, 300, 450, 600, 900, 1_200, 1_800, 3_600].map(
   (seconds) => seconds * US_PER_S,
 );

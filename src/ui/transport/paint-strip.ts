@@ -7,7 +7,7 @@ import type { TimeWindow } from '../state/chart-window.ts';
 import { seconds } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 import type { Palette } from '../theme/palette.ts';
-import { LABEL_Y, placeOf } from './layout-strip.ts';
+import { END_W, LABEL_Y, placeOf } from './layout-strip.ts';
 import type { StripAxis, StripFlag } from './layout-strip.ts';
 
 /** How far a run is, as the strip shows it. */
@@ -57,7 +57,7 @@ export function paintFlags(ctx: Brush, axis: StripAxis, flags: readonly StripFla
   ctx.fillStyle = colours.ink3;
   setFont(ctx, `400 11px ${colours.mono}`);
   ctx.textAlign = 'right';
-  if (flags.every(({ x }) => x < track.x + track.w - 44))
+  if (flags.every(({ x }) => x < track.x + track.w - END_W))
     ctx.fillText(seconds(horizonUs), track.x + track.w, LABEL_Y);
   ctx.textAlign = 'left';
   setFont(ctx, `500 11px ${colours.sans}`);

@@ -13,7 +13,6 @@ export const explain = {
       streaming: 'Views',
     },
     area: 'Area',
-    all: 'All',
     search: (rules: number) => `Search ${rules} rules`,
     breakIt: 'Break it',
     replicationArea: 'Replication',

@@ -13,7 +13,6 @@ export const explain: Said<typeof english> = {
       streaming: '物化视图',
     },
     area: '领域',
-    all: '全部',
     search: (rules) => `搜索 ${rules} 条规则`,
     breakIt: '破坏它',
     replicationArea: '复制',
