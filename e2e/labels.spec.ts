@@ -16,7 +16,7 @@ const LINKS = [
   'ckpt-slow-view?t=6s',
   'fr-agent-crash?t=4s',
   'capture-joins?t=9s',
-  'rawkv-case-1?t=3s',
+  'rawkv-case-1?t=2s',
   'h9-cas-order?t=3s',
   'new',
 ];

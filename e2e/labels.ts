@@ -45,7 +45,7 @@ export function badLabels(page: Page): Promise<string[]> {
   return page.evaluate(() => {
     const SLACK = 2.5;
     const faults = new Set<string>();
-    const boxes: Box[] = [];
+    const boxes: (Box & { source: Node | null; layer: Element | null })[] = [];
     const isSeen = (element: Element) =>
       element.checkVisibility({ opacityProperty: true, visibilityProperty: true });
 
@@ -71,7 +71,12 @@ export function badLabels(page: Page): Promise<string[]> {
       }
       return isCut || box.left < -SLACK || box.right > innerWidth + SLACK;
     };
-    const take = (box: Box, element: Element) => {
+    /** What scrolls passes under a sticky part, which hides it. */
+    const layerOf = (element: Element | null): Element | null =>
+      element === null || getComputedStyle(element).position === 'sticky'
+        ? element
+        : layerOf(element.parentElement);
+    const take = (box: Box, element: Element, source: Node | null = null) => {
       const whole = box.right - box.left;
       const isCut = clip(box, element);
       if (isCut === null) return;
@@ -81,7 +86,7 @@ export function badLabels(page: Page): Promise<string[]> {
           ? element.closest('[title]') !== null && shows > whole / 2
           : shows >= 140;
       if (isCut && !isAllowed) faults.add(`cut off: "${box.words}"`);
-      boxes.push(box);
+      boxes.push({ ...box, source, layer: layerOf(element) });
     };
 
     const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
@@ -100,7 +105,7 @@ export function badLabels(page: Page): Promise<string[]> {
       range.setEnd(node, from + words.length);
       // The letters are lower than their line.
       for (const { left, right, top, height } of [...range.getClientRects()].filter(({ width }) => width > 1))
-        take({ words, left, right, top: top + 0.19 * height, bottom: top + 0.81 * height }, element);
+        take({ words, left, right, top: top + 0.19 * height, bottom: top + 0.81 * height }, element, node);
     }
     for (const canvas of [...document.querySelectorAll<Lettered>('canvas')].filter(isSeen)) {
       const { x, y, width } = canvas.getBoundingClientRect();
@@ -114,8 +119,11 @@ export function badLabels(page: Page): Promise<string[]> {
     const overlap = (a: Box, b: Box) =>
       Math.min(a.right, b.right) - Math.max(a.left, b.left) > SLACK &&
       Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > SLACK;
+    // A text with an ellipsis has two boxes: the whole, and the part that shows.
+    const canCollide = (a: (typeof boxes)[number], b: typeof a) =>
+      a.layer === b.layer && (a.source === null || a.source !== b.source);
     for (const [i, a] of boxes.entries())
-      for (const b of boxes.slice(i + 1).filter((other) => overlap(a, other)))
+      for (const b of boxes.slice(i + 1).filter((other) => canCollide(a, other) && overlap(a, other)))
         faults.add(`"${a.words}" on "${b.words}"`);
     return [...faults];
   });

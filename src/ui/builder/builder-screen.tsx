@@ -151,7 +151,9 @@ function Header() {
       >
         {isWide && tools}
       </HeaderBar>
-      {!isWide && <div className="flex shrink-0 gap-1 border-b border-line bg-panel px-2 py-1">{tools}</div>}
+      {!isWide && (
+        <div className="flex shrink-0 flex-wrap gap-1 border-b border-line bg-panel px-2 py-1">{tools}</div>
+      )}
       {showsJson && <JsonSheet onClose={() => setShowsJson(false)} />}
     </>
   );
