@@ -9,8 +9,8 @@ test('a story’s captions fall silent once the run is another one, and the page
   await expect(page.locator(caption)).toContainText('Region 2 transfers its leadership to store 3');
   // With the dock open, an action leaves the rest of the script in place.
   await openTool(page, 'Script');
-  await seek(page, '5s');
   await expect(page.getByRole('button', { name: /^Try:/ })).toBeVisible();
+  await seek(page, '5s');
   expect(await act(page, 'kill process=store-3')).toBe('');
   await seek(page, '5.6s');
   await expect(page.locator(caption)).toContainText('You killed store 3.');
@@ -41,7 +41,7 @@ test('what a story is about is drawn large', async ({ page }) => {
   await openAt(page, 'lease-in-merge', '2.5s');
   await expect(page.getByRole('button', { name: 'Region 1, store 1, stale leader' })).toBeVisible();
   await openAt(page, 'hot-region', '4s');
-  await expect(page.getByRole('button', { name: /^Region 1, store \d, \d+\/s$/ })).toHaveCount(1);
+  await expect(page.getByRole('button', { name: /^Region 1, store \d, leader, \d+\/s$/ })).toHaveCount(1);
 });
 
 for (const [story, at, shown] of [
