@@ -169,8 +169,11 @@ function fault(): string {
     small?.drawImage(canvas, 0, 0, 64, 64);
     return new Set(new Uint32Array(small?.getImageData(0, 0, 64, 64).data.buffer ?? [])).size > 1;
   };
+  // On a phone a tool takes the chart's place. Until a message flies, the stage may then have nothing to paint.
+  const hasOnlyRows =
+    stage.querySelector('.stage-cell') !== null && stage.querySelector('.chart-title') === null;
   const shown =
-    canvases.length > 0
+    canvases.length > 0 && !hasOnlyRows
       ? canvases.some(isPainted)
       : stage.innerText.trim() !== '' || stage.querySelector('svg *') !== null;
   return shown ? '' : `an empty stage: ${stage.ariaLabel}`;
