@@ -1,17 +1,4 @@
-import { expect, frameOf, inspector, open, openTool, painted, test } from './helpers.ts';
-
-const TOOLS = [
-  'Checks',
-  'Log',
-  'Messages',
-  'Rules',
-  'Variant',
-  'Script',
-  'Servers',
-  'Heatmap',
-  'Recovery',
-  'Console',
-];
+import { expect, frameOf, inspector, open, openTool, painted, test, TOOL_NAMES } from './helpers.ts';
 
 for (const [width, height] of [
   [1440, 900],
@@ -22,7 +9,7 @@ for (const [width, height] of [
   }) => {
     await page.setViewportSize({ width, height });
     await open(page, '#/a-store-dies?t=4.6s');
-    for (const tool of TOOLS) {
+    for (const tool of TOOL_NAMES) {
       await openTool(page, tool);
       const dock = await page.locator('.dock').boundingBox();
       for (const part of ['[data-caption]', '.stage', '[data-seeker]', '.story-play']) {

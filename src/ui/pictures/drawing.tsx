@@ -24,7 +24,14 @@ export type Tone =
 export function Drawing({ sheet, name, children }: { sheet: Sheet; name: string; children: ReactNode }) {
   return (
     <figure className="drawing" aria-label={name} data-labels={sheet.hasLabels}>
-      <svg aria-hidden="true" width={sheet.w} height={sheet.h} fontSize={sheet.em}>
+      {/* A new size is a new drawing: its parts must not glide in from where they stood in the old one. */}
+      <svg
+        key={`${sheet.w} ${sheet.h}`}
+        aria-hidden="true"
+        width={sheet.w}
+        height={sheet.h}
+        fontSize={sheet.em}
+      >
         {children}
       </svg>
     </figure>
