@@ -28,11 +28,13 @@ export function Announcer() {
       const after: Heard = { frame: shown, marks };
       // Another run is not a later picture of this one.
       const news = before === null || scenario !== run ? [] : newsBetween(before, after);
+      // What still waits is not true of another run, or of an earlier moment.
+      if (scenario !== run || shown.at < (before?.frame.at ?? 0)) waiting = [];
       before = after;
       run = scenario;
-      const now = news.filter((one) => one.urgent);
+      const now = news.filter(({ weight }) => weight === 'urgent');
       if (now.length > 0) setUrgent(inOneBreath(now));
-      waiting.push(...news.filter((one) => !one.urgent));
+      waiting.push(...news.filter(({ weight }) => weight !== 'urgent'));
       if (timer === null) speak();
     });
     return () => {

@@ -4,6 +4,7 @@ import type { MarkRow } from '../../model/series.ts';
 import { outcomeWith } from '../../model/testing.ts';
 import { testFrame } from '../base/testing.ts';
 import { inOneBreath, newsBetween } from './news.ts';
+import type { News } from './news.ts';
 
 const words = (before: Frame, after: Frame, marks: readonly MarkRow[] = [], known: readonly MarkRow[] = []) =>
   newsBetween({ frame: before, marks: known }, { frame: after, marks }).map((one) => one.words);
@@ -46,8 +47,8 @@ describe('news', () => {
     const broken: Frame = { ...LATER, checks: [{ ...check, violations: 1 }], run: 'violated', outcome };
     const news = newsBetween({ frame: held, marks: [] }, { frame: broken, marks: [] });
     expect(news).toEqual([
-      { urgent: true, words: 'Violated: Leaders are single.' },
-      { urgent: false, words: 'The run has ended: Promise broken.' },
+      { weight: 'urgent', words: 'Violated: Leaders are single.' },
+      { weight: 'major', words: 'The run has ended: Promise broken.' },
     ]);
     expect(words(broken, { ...broken, at: broken.at + 1 })).toEqual([]);
   });
@@ -58,12 +59,16 @@ describe('news', () => {
     expect(words(START, START, [done], [done])).toEqual([]);
     const refused: MarkRow = { ...done, kind: 'refused', says: 'store-1 is down already' };
     expect(newsBetween({ frame: START, marks: [] }, { frame: START, marks: [refused] })).toEqual([
-      { urgent: true, words: 'store-1 is down already.' },
+      { weight: 'urgent', words: 'store-1 is down already.' },
     ]);
   });
 
-  it('puts what waited into one breath', () => {
-    const waiting = ['a', 'b', 'c', 'd', 'e'].map((letter) => ({ urgent: false, words: `${letter}.` }));
-    expect(inOneBreath(waiting)).toBe('a. b. c. And 2 more.');
+  it('keeps what was done and the newest changes when too much has waited', () => {
+    const minor = (letter: string): News => ({ weight: 'minor', words: `${letter}.` });
+    const changes = ['a', 'b', 'c', 'd'].map(minor);
+    const action: News = { weight: 'major', words: 'put.' };
+    expect(inOneBreath(changes)).toBe('a. b. c. d.');
+    expect(inOneBreath([...changes, action])).toBe('c. d. put. And 2 more.');
+    expect(inOneBreath([action, ...changes])).toBe('put. c. d. And 2 more.');
   });
 });

@@ -5,8 +5,8 @@ import { say, tell, tellCheck } from '../strings/index.ts';
 
 /** What a person who does not see the page must hear, in one sentence. */
 export interface News {
-  /** Said at once, into whatever is being said. */
-  readonly urgent: boolean;
+  /** `urgent` is said at once, into whatever is being said. `minor` is the first to be left out when too much waits. */
+  readonly weight: 'urgent' | 'major' | 'minor';
   readonly words: string;
 }
 
@@ -33,18 +33,20 @@ export function newsBetween(before: Heard, after: Heard): readonly News[] {
   ];
 }
 
-/** What waited to be said, as one sentence after the other; what is left out is counted. */
+/** What waited to be said, in order. Where that is too much, the newest and weightiest sentences stay, and the rest is counted. */
 export function inOneBreath(waiting: readonly News[]): string {
-  return few(waiting, say.live.more)
-    .map(({ words }) => words)
-    .join(' ');
+  const isMinor = ({ weight }: News) => weight === 'minor';
+  const ranked = [...waiting.filter(isMinor), ...waiting.filter((one) => !isMinor(one))];
+  const left = ranked.length > TOLD_MAX + 1 ? ranked.slice(0, -TOLD_MAX) : [];
+  const told = waiting.filter((one) => !left.includes(one)).map(({ words }) => words);
+  return [...told, ...(left.length === 0 ? [] : [say.live.more(left.length)])].join(' ');
 }
 
 function violations(before: Frame, after: Frame): News[] {
   const [known, violated] = [before.outcome.safety.violated, after.outcome.safety.violated];
   return after.checks
     .filter(({ id }) => violated.includes(id) && !known.includes(id))
-    .map((check) => ({ urgent: true, words: say.live.violated(tellCheck(check.id, check.title)) }));
+    .map((check) => ({ weight: 'urgent', words: say.live.violated(tellCheck(check.id, check.title)) }));
 }
 
 function leaders(before: Frame, after: Frame): News[] {
@@ -53,7 +55,7 @@ function leaders(before: Frame, after: Frame): News[] {
   return after.regions
     .filter((row) => upstream(row) && row.leader !== (was.get(row.id) ?? 0))
     .map(({ id, leader }) => ({
-      urgent: false,
+      weight: 'minor',
       words: leader === 0 ? say.live.noLeader(id) : say.live.leads(leader, id),
     }));
 }
@@ -64,21 +66,21 @@ function actions(before: Heard, after: Heard): News[] {
   return after.marks
     .filter(({ kind }) => kind === 'command' || kind === 'fault' || kind === 'heal' || kind === 'refused')
     .filter((mark) => mark.at <= after.frame.at && (mark.at > before.frame.at || !known.has(nameOf(mark))))
-    .map(({ kind, says }) => ({ urgent: kind === 'refused', words: `${tell(says)}.` }));
+    .map(({ kind, says }) => ({ weight: kind === 'refused' ? 'urgent' : 'major', words: `${tell(says)}.` }));
 }
 
-/** A action done while time stands still is a new mark at the same moment. */
+/** An action done while time stands still is a new mark at the same moment. */
 function nameOf({ at, kind, says }: MarkRow): string {
   return `${at} ${kind} ${JSON.stringify(says)}`;
 }
 
 function verdict(before: Frame, after: Frame): News[] {
   if (before.run !== 'running' || after.run === 'running') return [];
-  return [{ urgent: false, words: say.live.ended(resultWords(after.outcome)) }];
+  return [{ weight: 'major', words: say.live.ended(resultWords(after.outcome)) }];
 }
 
 function few(news: readonly News[], rest: (count: number) => string): News[] {
   const left = news.length - TOLD_MAX;
   if (left <= 1) return [...news];
-  return [...news.slice(0, TOLD_MAX), { urgent: false, words: rest(left) }];
+  return [...news.slice(0, TOLD_MAX), { weight: 'minor', words: rest(left) }];
 }
