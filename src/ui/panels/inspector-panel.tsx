@@ -20,6 +20,7 @@ import { RunSummary } from './run-summary.tsx';
 import { TakeFiles } from './take-files.tsx';
 import { takeOffer } from '../actions/take-offer.ts';
 import { Term } from '../glossary/term.tsx';
+import { useRealIds } from '../widgets/use-ids.ts';
 
 /** What the selected thing is, what changed since the last step, and what can be done to it now. */
 export function InspectorPanel() {
@@ -31,6 +32,7 @@ export function InspectorPanel() {
     before: state.inspectionBefore,
     frame: state.opening === null ? state.shown : null,
   }));
+  const withIds = useRealIds();
   if (selection === null || frame === null) return <RunSummary />;
   if (inspection === null || inspection.ref !== selection) {
     return <p className="p-[14px] text-xs text-ink-3">{say.inspector.waiting}</p>;
@@ -44,8 +46,12 @@ export function InspectorPanel() {
   return (
     <div className="flex h-full flex-col overflow-y-auto" data-view="inspector">
       <div className="sticky top-0 z-10 flex items-baseline gap-2 bg-panel px-[14px] py-[6px]">
-        <h3 className="max-w-[55%] shrink-0 text-[14px] font-semibold break-words">{asLine(now.title)}</h3>
-        <p className="min-w-0 flex-1 text-2xs break-words text-ink-2">{withStageNames(now.subtitle)}</p>
+        <h3 className="max-w-[55%] shrink-0 text-[14px] font-semibold break-words">
+          {asLine(withIds(now.title))}
+        </h3>
+        <p className="min-w-0 flex-1 text-2xs break-words text-ink-2">
+          {withStageNames(withIds(now.subtitle))}
+        </p>
         <Actions offers={inspectorOffers(frame, inspection)} />
         <button
           type="button"

@@ -170,11 +170,12 @@ function Pills({ state, layout, axis, narrative, chosen, scenario }: RowProps) {
           {words.wait(count, isCompact, journal?.isSample ?? false)}
         </span>
       ))}
-      {box !== null && groups.every(({ x }) => Math.abs(x - box.x - box.w / 2) > (waitingW + box.w) / 2) && (
-        <span className="stage-pill" data-write="" data-lit={isFollowed || undefined} style={place(box)}>
-          {text}
-        </span>
-      )}
+      {box !== null &&
+        groups.every(({ x }) => Math.abs(x - box.x - box.w / 2) > (waitingW + box.w) / 2 + 6) && (
+          <span className="stage-pill" data-write="" data-lit={isFollowed || undefined} style={place(box)}>
+            {text}
+          </span>
+        )}
     </>
   );
 }

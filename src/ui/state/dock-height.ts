@@ -6,8 +6,8 @@ import type { UiStore } from './store.ts';
 export const BAR_PX = 44;
 const USUAL_PX = 268;
 const LEAST_PX = 170;
-/** The header, the sentence, its steps and the transport, which the dock never covers. */
-const KEPT_PX = { wide: 216, phone: 250 };
+/** The header, the sentence, its steps and the transport, which the dock never covers. A phone also keeps its zones. */
+const KEPT_PX = { wide: 216, phone: 400 };
 const KEY = 'raftide.dock';
 
 /** The height of the open dock in a window, and how far a drag can take it. `wished` is null until somebody has dragged it. */

@@ -38,16 +38,13 @@ export function lagPlot(picture: Picture, axis: TimeAxis, box: Rect, scale: Scal
   const label = (us: number) => (us === 0 ? top : seconds(us));
   const values = { box, scale, grid: { tickPx: layout.isCompact ? 24 : 34, label, halo: colours.paper } };
   const curve = curveOf(curvesOf(picture), changefeed);
-  const title = text(
-    words.lag,
-    box.x + (layout.isCompact ? 6 : 10),
-    box.y + box.h - Math.max(10, 16 * unit),
-    {
-      colour: colours.deep,
-      size: layout.isStacked ? 12 : 15,
-      weight: 600,
-    },
-  );
+  // In a low plot the curve runs along the bottom.
+  const titleY = layout.isStacked ? box.y + 9 : box.y + box.h - Math.max(10, 16 * unit);
+  const title = text(words.lag, box.x + (layout.isCompact ? 6 : 10), titleY, {
+    colour: colours.deep,
+    size: layout.isStacked ? 12 : 15,
+    weight: 600,
+  });
   return {
     ...values,
     hasPanel: true,
@@ -56,7 +53,11 @@ export function lagPlot(picture: Picture, axis: TimeAxis, box: Rect, scale: Scal
       ...(curve === undefined ? [] : curveLayers(picture, axis, values, curve)),
       ...addedLayers(picture, 'lag', axis.window.from),
     ],
-    notes: [title, ...addedKey(picture, 'lag', box, box.y + 10), ...figures(picture, axis, values, curve)],
+    notes: [
+      title,
+      ...addedKey(picture, 'lag', box, box.y + (layout.isStacked ? 23 : 10)),
+      ...figures(picture, axis, values, curve),
+    ],
   };
 }
 
