@@ -56,7 +56,7 @@ const UI_ROWS = [
   ['widgets'],
   ['glossary', 'actions'],
   ['stage'],
-  ['tide', 'chart'],
+  ['tide', 'chart', 'causes'],
   ['pictures', 'transport'],
   ['panels', 'streams', 'recovery', 'cluster'],
   ['story'],

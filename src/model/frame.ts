@@ -26,6 +26,7 @@ import type { Held } from './words/held.ts';
 import type { OperatorStatement } from './words/operators.ts';
 import type { WorkloadStatement } from './words/workloads.ts';
 import type { StreamRow } from './streaming/rows.ts';
+import type { RoundRow, TimerRow } from './waits.ts';
 
 /**
  * Everything the page needs to draw any instant in `[at, validUntil)`, as rows of ids, numbers and short strings. Besides frames,
@@ -73,6 +74,9 @@ export interface Frame {
   /** Null unless the document was made of a real cluster. */
   readonly census: ImportedCounts | null;
   readonly faults: readonly FaultRow[];
+  /** Of the upstream cluster. Both are capped, and keep the oldest waits. */
+  readonly timers: readonly TimerRow[];
+  readonly rounds: readonly RoundRow[];
   /** Bytes per second over the last second of simulated time, for each ordered AZ pair with traffic. */
   readonly links: readonly LinkRow[];
   /** How log entries travel between upstream stores; null before the first one, and with more than twelve stores. */

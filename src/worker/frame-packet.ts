@@ -56,6 +56,8 @@ export const TABLES: { readonly [N in TableName]: (row: RowsOf<N>) => Key } = {
   alerts: byId,
   alertGauges: ({ alert }) => alert,
   faults: byId,
+  timers: ({ what, owner, of, region }) => `${what}/${owner}/${of}/${region}`,
+  rounds: ({ what, region, asker }) => `${what}/${region}/${asker}`,
   links: ({ from, to }) => `${from}>${to}`,
 };
 

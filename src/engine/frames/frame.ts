@@ -75,6 +75,8 @@ export function frameOf(run: Run): Frame {
     rehearsal: progressOf(watch.rehearsal),
     census: standing.counts,
     faults: conductor.faults,
+    timers: [],
+    rounds: [],
     links: watch.rates.links().map((link) => ({
       ...link,
       usdPerMonth: link.from === link.to ? 0 : usdPerMonth(link.bytesPerS, scenario),
