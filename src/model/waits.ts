@@ -3,6 +3,9 @@ import type { SimTime } from './time.ts';
 
 /** What the cluster waits for: timers that run out, and majorities that are being counted. A healthy cluster has neither in its frame. */
 
+/** A shorter wait is part of a healthy run. */
+export const LONG_WAIT_US = 100_000;
+
 /**
  * `lease`: a leader may answer reads alone. `vote-ban`: a restarted store gives no vote. `session`: the etcd lease of a capture or of
  * PD's leader. `lock`: the TTL of a transaction's lock.
@@ -12,7 +15,7 @@ export type TimerKind = 'election' | 'lease' | 'vote-ban' | 'session' | 'lock';
 /** A timer that has missed a renewal, a ban while it lasts, or the TTL of a lock that somebody waits for. */
 export interface TimerRow {
   readonly what: TimerKind;
-  /** The process by whose clock it runs. A session has two rows: that of its holder, and that of etcd. */
+  /** The process by whose clock it runs. A session has two rows: that of its holder, and that of etcd. A lock runs by PD's clock, and belongs to its leader's store. */
   readonly owner: ProcessId;
   /** The holder of a session, or the key of a lock; otherwise ''. */
   readonly of: string;
@@ -31,7 +34,7 @@ export type Refusal = 'log' | 'voted' | 'hears-leader' | 'vote-ban' | 'term' | '
 
 export interface Answer {
   readonly store: StoreId;
-  /** When the voter decided. */
+  /** When the voter decided. For a yes outside an election: when the round began. */
   readonly at: SimTime;
   /** Null for a yes. */
   readonly refusal: Refusal | null;
@@ -49,14 +52,14 @@ export interface RoundRow {
   readonly what: RoundKind;
   readonly region: RegionId;
   readonly asker: StoreId;
-  /** Of a pre-vote: the term that it would begin. */
+  /** Of a pre-vote: the term that it would begin. Of a `commit`: that of its entry. */
   readonly term: number;
   /** The entry that a `commit` is about; otherwise 0. */
   readonly index: number;
   readonly since: SimTime;
   /** Null while it is open. */
   readonly ended: { readonly at: SimTime; readonly isWon: boolean } | null;
-  /** Two lists in a joint configuration: each needs its majority. */
+  /** Two lists in a joint configuration, the old one first: each needs its majority. */
   readonly voters: readonly (readonly StoreId[])[];
   /** A voter that is not listed has not answered. */
   readonly answers: readonly Answer[];

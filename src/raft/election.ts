@@ -138,6 +138,26 @@ export function onVoteRequest(r: Raft, m: Message): void {
   learnCommit(r, m);
 }
 
+/** Our leader is alive as far as we know, so a candidate of a later term is ignored, unless that leader sent it. */
+export function ignoresCandidate(r: Raft, m: Message): boolean {
+  const leased = r.settings.checkQuorum && r.lead !== NONE && r.electionElapsed < r.settings.electionTick;
+  return leased && m.context !== CAMPAIGN_TRANSFER;
+}
+
+export type VoteRefusal = 'term' | 'hears-leader' | 'voted' | 'log';
+
+/** Why a request for a vote or a pre-vote would be refused or ignored if it were stepped now; null if it would be granted. */
+export function whyNoVote(r: Raft, m: Message): VoteRefusal | null {
+  if (m.term < r.term) return 'term';
+  if (m.term > r.term) {
+    if (ignoresCandidate(r, m)) return 'hears-leader';
+  } else if (r.vote !== m.from) {
+    if (r.vote !== NONE) return 'voted';
+    if (r.lead !== NONE) return 'hears-leader';
+  }
+  return acceptsLog(r, m) ? null : 'log';
+}
+
 function acceptsLog(r: Raft, m: Message): boolean {
   const log = r.log;
   if (!r.settings.rules.voteLogCheck) return true;

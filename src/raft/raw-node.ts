@@ -2,6 +2,7 @@ import { assert } from '../base/assert.ts';
 import { EMPTY } from '../base/lists.ts';
 import { resolveConfig, type Config, type SettledConfig } from './config.ts';
 import { Raft, type LogFetch } from './core.ts';
+import { whyNoVote, type VoteRefusal } from './election.ts';
 import { makeEntry } from './entry.ts';
 import { endForce, forceCampaign } from './force.ts';
 import type { MemberConfig } from './membership-config.ts';
@@ -289,6 +290,16 @@ class Node extends Raft {
   /** Why this leader sends `id` its entries itself; null where they travel by an agent, or to one. */
   whyDirect(id: PeerId): DirectReason | null {
     return whyDirect(this, id);
+  }
+
+  /** Why this peer would not grant that request for a vote; null if it would. Changes nothing. */
+  whyNoVote(request: Message): VoteRefusal | null {
+    return whyNoVote(this, request);
+  }
+
+  /** Whether `id` has confirmed this leader for the oldest read that waits. */
+  hasConfirmedRead(id: PeerId): boolean {
+    return this.readOnly?.isConfirmedBy(id) ?? false;
   }
 
   /** Fetches of cold entries that the owner is to start; taken out (raft-rs async log fetch). */

@@ -53,6 +53,11 @@ export class ReadOnly {
     if (before === undefined || before.match < position) this.acks.set(from, { match: position, zone: 0 });
   }
 
+  /** Whether a read waits, and `id` has confirmed the oldest. */
+  isConfirmedBy(id: PeerId): boolean {
+    return this.waiting > 0 && (this.acks.get(id)?.match ?? 0) > this.newest - this.waiting;
+  }
+
   /** Takes out the reads that a quorum of `config` has confirmed, oldest first. */
   advance(config: MemberConfig): readonly PendingRead[] {
     const confirmed =

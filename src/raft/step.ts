@@ -1,10 +1,9 @@
 import { assert } from '../base/assert.ts';
 import { hex, type Raft } from './core.ts';
-import { campaignKind, hup, onVoteRequest, onVoteResponse } from './election.ts';
+import { campaignKind, hup, ignoresCandidate, onVoteRequest, onVoteResponse } from './election.ts';
 import { onAppend, onBroadcast, onHeartbeat, onSnapshot, stepFollower } from './follower.ts';
 import { stepLeader } from './leader.ts';
 import { appliedSnapshot, appliedTo } from './membership.ts';
-import { CAMPAIGN_TRANSFER } from './message.ts';
 import { appliedSize, releaseUncommitted } from './replication.ts';
 import { roleName } from './role.ts';
 import { NONE, type Entry, type Message, type Snapshot, type StepResult } from './types.ts';
@@ -47,9 +46,8 @@ export function step(r: Raft, m: Message): StepResult {
 function onHigherTerm(r: Raft, m: Message): boolean {
   const { type } = m;
   if (type === 'MsgVote' || type === 'MsgPreVote') {
-    const leased = r.settings.checkQuorum && r.lead !== NONE && r.electionElapsed < r.settings.electionTick;
-    if (leased && m.context !== CAMPAIGN_TRANSFER) {
-      // Our leader is alive as far as we know: do not help to disturb it (thesis §4.2.3).
+    if (ignoresCandidate(r, m)) {
+      // Do not help to disturb a live leader (thesis §4.2.3).
       r.sink?.(
         'info',
         `${hex(r.id)} [logterm: ${r.log.lastTerm()}, index: ${r.log.lastIndex}, vote: ${hex(r.vote)}] ignored ${type} from ` +

@@ -459,9 +459,12 @@ export class World {
 
   trace(by: ProcessId, event: TraceEvent): void {
     const { fingerprint } = this;
-    fingerprint.number(this.now);
-    fingerprint.string(by);
-    mixEvent(fingerprint, event);
+    // Saved links carry digits of the fingerprint, and must not call a run another one for a record that only explains it.
+    if (event.kind !== 'quorum.answered') {
+      fingerprint.number(this.now);
+      fingerprint.string(by);
+      mixEvent(fingerprint, event);
+    }
     const n = this.traceLength++;
     if (this.onRecord !== null) {
       this.onRecord({ n, at: this.now, by, item: this.currentSeq, cause: this.currentCause, event });

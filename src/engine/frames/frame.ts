@@ -35,6 +35,7 @@ import { UNJUDGED } from '../analysis/findings.ts';
 import type { Standing } from '../analysis/findings.ts';
 import { part } from '../parts/index.ts';
 import { zonesOf } from '../servers/zones.ts';
+import { waitRows } from './waits.ts';
 
 /** The picture of a run at its moment: plain rows, made from what each server shows of itself. */
 export function frameOf(run: Run): Frame {
@@ -42,6 +43,7 @@ export function frameOf(run: Run): Frame {
   const standing = run.witness?.standing(run) ?? UNJUDGED;
   const stores = storeStatuses(world);
   const changefeeds = changefeedRows(run);
+  const regions = regionRows(stores, changefeeds, run);
   const sent = watch.rates.replication();
   const { outcome, caveats } = outcomeOf(run, standing);
   return {
@@ -54,7 +56,7 @@ export function frameOf(run: Run): Frame {
     processes: processRows(world),
     stores: stores.map((shown) => storeRow(shown, world)),
     peers: stores.flatMap(peerRows),
-    regions: regionRows(stores, changefeeds, run),
+    regions,
     ...flightRows(world),
     pd: pdRows(world),
     etcd: etcdRow(world),
@@ -75,8 +77,7 @@ export function frameOf(run: Run): Frame {
     rehearsal: progressOf(watch.rehearsal),
     census: standing.counts,
     faults: conductor.faults,
-    timers: [],
-    rounds: [],
+    ...waitRows(run, regions),
     links: watch.rates.links().map((link) => ({
       ...link,
       usdPerMonth: link.from === link.to ? 0 : usdPerMonth(link.bytesPerS, scenario),

@@ -21,6 +21,8 @@ import { Progress } from './progress.ts';
 import { Rates } from './rates.ts';
 import { followRehearsal, type Rehearsal, REHEARSAL_START } from './rehearsal.ts';
 
+const BLOCKED_KEPT = 16;
+
 /** µs; −1 while there is nothing to measure. */
 export interface Lags {
   readonly resolvedUs: number;
@@ -47,6 +49,8 @@ export class Watch {
   private readonly forPage: boolean;
   /** Sink URIs of changefeeds that do not write to a TiKV cluster: those of the document, and what was changed since. */
   readonly sinks: Map<ChangefeedId, string>;
+  /** The locks that clients ran into last, oldest first. Replaced, never changed. */
+  blocked: readonly { readonly key: string; readonly lockTs: Ts }[] = [];
   /** As last sampled. */
   private sampled: Lags = { resolvedUs: -1, checkpointUs: -1 };
 
@@ -79,6 +83,7 @@ export class Watch {
       this.service = from.service.clone();
       this.rest = from.rest;
       this.sinks = new Map(from.sinks);
+      this.blocked = from.blocked;
       this.sampled = from.sampled;
     }
   }
@@ -97,6 +102,13 @@ export class Watch {
     this.positions.observe(record);
     if (kind === 'changefeed.writes-to') this.sinks.set(event.changefeed, event.sink);
     if (kind === 'changefeed.state-changed' && event.state === 'removed') this.sinks.delete(event.changefeed);
+    if (kind === 'txn.blocked') {
+      const { key, lockTs } = event;
+      this.blocked = [
+        ...this.blocked.filter((each) => each.key !== key).slice(1 - BLOCKED_KEPT),
+        { key, lockTs },
+      ];
+    }
     return this.progress.observe(event);
   }
 

@@ -1,7 +1,9 @@
 import { AssertionError } from '../../base/assert.ts';
 import type { EtcdRow } from '../../model/frame.ts';
+import type { ProcessId } from '../../model/ids.ts';
 import type { World } from '../../sim/world.ts';
 import { EtcdActor } from '../../systems/etcd/actor.ts';
+import type { Lease } from '../../systems/etcd/leases.ts';
 import type { EtcdMember } from '../../systems/etcd/member.ts';
 import { OWNER_PREFIX, StatusTap } from '../../systems/ticdc/index.ts';
 import type { Builder } from './builder.ts';
@@ -26,19 +28,35 @@ export function addEtcd(builder: Builder): void {
 
 /** Null in a cluster without etcd. */
 export function etcdRow(world: World): EtcdRow | null {
-  if (!world.hasProcess(ETCD)) return rowInPd(world);
+  return etcdOf(world)?.status(OWNER_PREFIX, world.now) ?? null;
+}
+
+/** Its leases, and the process whose clock counts them down: none while etcd is down or has no leader. */
+export function etcdLeases(world: World): {
+  readonly leases: readonly Lease[];
+  readonly counter: ProcessId | null;
+} {
+  const etcd = etcdOf(world);
+  if (etcd === null) return { leases: [], counter: null };
+  const { process } = etcd.status(OWNER_PREFIX, world.now);
+  const counts = etcd instanceof EtcdActor ? world.process(process).health !== 'down' : etcd.countsLeases;
+  return { leases: etcd.leases, counter: counts ? process : null };
+}
+
+function etcdOf(world: World): EtcdActor | EtcdMember | null {
+  if (!world.hasProcess(ETCD)) return memberInPd(world);
   const { actor } = world.process(ETCD);
-  if (actor instanceof EtcdActor) return actor.status(OWNER_PREFIX, world.now);
+  if (actor instanceof EtcdActor) return actor;
   throw new AssertionError(`${ETCD} is no etcd`);
 }
 
-/** As its leader has it; without one, whoever has applied most. */
-function rowInPd(world: World): EtcdRow | null {
+/** Its leader; without one, whoever has applied most. */
+function memberInPd(world: World): EtcdMember | null {
   let best: EtcdMember | null = null;
   for (const process of pdMembers(world)) {
     const member = etcdInside(world, process);
     if (member === null || world.process(process).health === 'down') continue;
     if (best === null || member.leads || (!best.leads && member.revision > best.revision)) best = member;
   }
-  return best?.status(OWNER_PREFIX, world.now) ?? null;
+  return best;
 }

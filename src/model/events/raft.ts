@@ -1,4 +1,5 @@
 import type { PeerId, RegionId, StoreId } from '../ids.ts';
+import type { Refusal, RoundKind } from '../waits.ts';
 
 export type RaftRole = 'follower' | 'pre-candidate' | 'candidate' | 'leader';
 
@@ -14,6 +15,21 @@ export type RaftEvent =
       lead: PeerId;
     }
   | { kind: 'raft.voted'; region: RegionId; store: StoreId; term: number; candidate: PeerId }
+  /**
+   * `store` has decided what to tell `asker`, who counts a majority; `reason` is null for a yes, and `other` is as in a frame's
+   * `Answer`. Some refusals are never sent. Left out are the votes granted as the cluster starts, and for reads and CheckLeader every
+   * answer that is the same as before. It only explains other records, and is no part of the fingerprint.
+   */
+  | {
+      kind: 'quorum.answered';
+      what: Exclude<RoundKind, 'commit'>;
+      region: RegionId;
+      asker: StoreId;
+      store: StoreId;
+      term: number;
+      reason: Refusal | null;
+      other: number;
+    }
   /**
    * Entries entered this peer's log (in memory) at `from`, replacing whatever was there from that index on.
    * `terms[i]` and `digests[i]` belong to index `from + i`. Emitted before any effect of the entries.

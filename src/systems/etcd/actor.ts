@@ -2,6 +2,7 @@ import { unreachable } from '../../base/assert.ts';
 import type { EtcdRow } from '../../model/frame.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import type { Actor, Context, Message, Timer, Work } from '../../sim/actor.ts';
+import type { Lease } from './leases.ts';
 import type { EtcdRequest, EtcdTap } from './msg.ts';
 import type { Change } from './state.ts';
 import { answer, EtcdState, HEADER_BYTES } from './state.ts';
@@ -92,6 +93,10 @@ export class EtcdActor implements Actor {
 
   afterCrash(): EtcdActor {
     return this.with(this.state.durable());
+  }
+
+  get leases(): readonly Lease[] {
+    return this.state.leases.all();
   }
 
   /** The row of the page; see {@link EtcdState.view}. */

@@ -32,6 +32,11 @@ export class LeaseTable {
     return this.leases.get(id) ?? null;
   }
 
+  /** Oldest first. */
+  all(): Lease[] {
+    return [...this.leases.values()];
+  }
+
   grant(owner: ProcessId, ttlUs: number, nowUs: number): Lease {
     const lease: Lease = { id: this.nextId++, ttlUs, owner, expiresAtUs: nowUs + ttlUs, ending: false };
     this.leases.set(lease.id, lease);

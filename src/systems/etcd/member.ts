@@ -21,6 +21,7 @@ import {
 } from '../../raft/index.ts';
 import type { Context, Message, Timer, Work } from '../../sim/actor.ts';
 import type { EtcdFailed, EtcdKeepAlive, EtcdPeerMessage, EtcdRange, EtcdRequest, EtcdTap } from './msg.ts';
+import type { Lease } from './leases.ts';
 import type { Change } from './state.ts';
 import { answer, EtcdState, HEADER_BYTES } from './state.ts';
 
@@ -428,7 +429,11 @@ export class EtcdMember {
 
   /* ---- leases ------------------------------------------------------------------------------------------- */
 
-  private get countsLeases(): boolean {
+  get leases(): readonly Lease[] {
+    return this.state.leases.all();
+  }
+
+  get countsLeases(): boolean {
     return this.leads && this.countsIn === this.node.term;
   }
 

@@ -79,6 +79,10 @@ export class PdActor implements Actor {
     return this.leads && this.tso.serving;
   }
 
+  leaseEndUs(lease: number): number | null {
+    return this.election?.endOf(lease) ?? null;
+  }
+
   /** Revision of its newest election, 0 before the first. */
   get electedAt(): number {
     return this.election?.revision ?? 0;

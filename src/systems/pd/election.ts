@@ -111,6 +111,11 @@ export class Election {
     return this.leaseUntil;
   }
 
+  /** When that lease ends by this member's clock; null if it holds another. */
+  endOf(lease: number): number | null {
+    return lease === this.lease ? this.leaseUntil : null;
+  }
+
   /** Revision of the newest election it won; 0 before the first. */
   get revision(): number {
     return this.created;

@@ -270,6 +270,10 @@ export class CaptureActor implements Actor {
     return { capture, changefeeds: this.owner === null ? null : this.owner.rows(this.mirror) };
   }
 
+  leaseEndUs(lease: number): number | null {
+    return this.session.endOf(lease);
+  }
+
   /* ---- identity and session ------------------------------------------------------------------------- */
 
   private becomeFresh(ctx: Context): void {

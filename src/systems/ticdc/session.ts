@@ -42,6 +42,11 @@ export class Session {
     return this.leaseNow;
   }
 
+  /** When that lease ends by this capture's clock; null if it holds another. */
+  endOf(lease: number): number | null {
+    return lease === this.leaseNow ? this.deadlineUs : null;
+  }
+
   /** Begins when the limiter lets it; with a timer `ticdc.reset` otherwise. */
   begin(etcd: EtcdClient, context: CaptureContext): void {
     const nowUs = context.ctx.monotonicUs();

@@ -1,6 +1,7 @@
 import type { Rng } from '../../base/rng.ts';
 import { needsZones } from '../../model/config.ts';
-import type { ProcessId, RegionId } from '../../model/ids.ts';
+import type { ProcessId, RegionId, StoreId } from '../../model/ids.ts';
+import type { RoundRow, TimerRow } from '../../model/waits.ts';
 import type { Actor, Context, Message, Misdirected, Timer, Work } from '../../sim/actor.ts';
 import type {
   AskSplitResponse,
@@ -10,10 +11,13 @@ import type {
   ValidatePeerResponse,
 } from '../pd/msg.ts';
 import { CdcEndpoint } from './cdc/endpoint.ts';
+import { storeRounds } from './counts.ts';
 import { onGcSafePoint, pollSafePoint } from './gc.ts';
 import { onMisdirected } from './misdirected.ts';
 import type { TikvMessage } from './msg.ts';
 import { onPdGone, onTsoResponse, registerStore } from './pd-line.ts';
+import { forgetOldAnswers } from './raftstore/answers.ts';
+import { isBallotShown } from './raftstore/ballots.ts';
 import { onApplyWork, onLateObservation } from './raftstore/apply.ts';
 import { checkMerge, onWantRollback, tryMergeWishes } from './raftstore/merge.ts';
 import { onGcPeer, onGcPeerResponse, remindRemoved } from './raftstore/gc-peers.ts';
@@ -56,6 +60,7 @@ import { RawService, STORAGE_LANE } from './rawkv/service.ts';
 import { Readers } from './readers.ts';
 import type { Replica } from './replicas.ts';
 import { holdsUnloggedWrite, sameReplica } from './replicas.ts';
+import { ledLock, storeTimers } from './timers.ts';
 import { TxnService } from './txn/service.ts';
 import type { TsTimeout } from './timestamps.ts';
 import { peerDetail, storeStatus } from './status.ts';
@@ -77,6 +82,8 @@ type StoreTimer = {
     | 'stale-check'
     | 'zones';
 };
+
+const TICK: StoreTimer = { kind: 'tick' };
 
 /**
  * One TiKV store as an actor: it only tells who handles what. The raftstore, RawKV and CDC share its {@link Store}.
@@ -118,7 +125,7 @@ export class StoreActor implements Actor {
     registerStore(s, ctx);
     s.timestamps.start(ctx);
     // Stores do not tick in step: the first tick comes after a part of the interval.
-    ctx.setTimer(ctx.rng('tick').below(config.raft.tickUs) + 1, { kind: 'tick' });
+    this.armTick(ctx.rng('tick').below(config.raft.tickUs) + 1, ctx);
     ctx.setTimer(config.store.mergeCheckTickUs, { kind: 'merge-check' });
     ctx.setTimer(config.store.regionHeartbeatUs, { kind: 'region-heartbeat' });
     ctx.setTimer(config.store.storeHeartbeatUs, { kind: 'store-heartbeat' });
@@ -298,7 +305,7 @@ export class StoreActor implements Actor {
         return;
       case 'tick':
         this.onTick(ctx);
-        ctx.setTimer(config.raft.tickUs, t);
+        this.armTick(config.raft.tickUs, ctx);
         return;
       case 'ts.renew':
         s.timestamps.onRenewTimer(ctx);
@@ -347,12 +354,19 @@ export class StoreActor implements Actor {
     }
   }
 
+  private armTick(delayUs: number, ctx: Context): void {
+    this.s.nextTickUs = ctx.monotonicUs() + delayUs;
+    ctx.setTimer(delayUs, TICK);
+  }
+
   private onTick(ctx: Context): void {
     const { s } = this;
+    if (s.answers.size > 0) forgetOldAnswers(s, ctx.monotonicUs());
     // As slow as can be: PD hears of it at once.
     if (s.slowScore.tick(ctx.monotonicUs(), s.options.config.store.slowWriteUs)) heartbeatStore(s, ctx);
     for (const peer of s.peers.values()) {
       tickPeer(s, peer, ctx);
+      if (peer.ballot !== null && !isBallotShown(peer, ctx.monotonicUs())) peer.ballot = null;
       if (peer.snapshotsSent !== null) checkSnapshots(s, peer, ctx);
       if (peer.isLeader) {
         tryTransfer(s, peer, ctx);
@@ -486,6 +500,22 @@ export class StoreActor implements Actor {
   /** What the page and the inspector may know. */
   status(nowUs: number): StoreStatus {
     return storeStatus(this.s, this.cdc, nowUs);
+  }
+
+  get storeId(): StoreId {
+    return this.s.storeId;
+  }
+
+  timers(nowUs: number): TimerRow[] {
+    return storeTimers(this.s, nowUs);
+  }
+
+  rounds(stores: ReadonlyMap<StoreId, StoreActor>, nowUs: number): RoundRow[] {
+    return storeRounds(this.s, this.cdc.rounds, (store) => stores.get(store)?.s, nowUs);
+  }
+
+  ledLock(key: string): ReturnType<typeof ledLock> {
+    return ledLock(this.s, key);
   }
 
   /** Raft detail of one peer, null when the store has none of the Region. */

@@ -1,6 +1,7 @@
 import { unreachable } from '../../../base/assert.ts';
 import type { RaftEvent } from '../../events/raft.ts';
 import type { EventOf } from '../../trace.ts';
+import type { Refusal } from '../../waits.ts';
 import { bytesOf } from '../formats.ts';
 import type { LinesFor } from './lines.ts';
 
@@ -8,6 +9,8 @@ export const raftLines: LinesFor<RaftEvent['kind']> = {
   'raft.role-changed': (event) => `Region ${event.region}: store ${event.store} ${becomes(event)}`,
   'raft.voted': ({ region, store, candidate, term }) =>
     `Region ${region}: store ${store} votes for peer ${candidate} in term ${term}`,
+  'quorum.answered': ({ what, region, asker, store, reason, other }) =>
+    `Region ${region}: store ${store} ${reason === null ? 'agrees to' : 'refuses'} the ${ROUNDS[what]} of store ${asker}${reason === null ? '' : `: ${because(reason, other)}`}`,
   'raft.appended': ({ region, store, from, terms }) =>
     `Region ${region}: store ${store} appends ${entries(from, terms.length)} to its log`,
   'raft.persisted': ({ region, store, index }) =>
@@ -49,6 +52,26 @@ function becomes({ role, term, lead }: EventOf<'raft.role-changed'>): string {
     default:
       return unreachable(role);
   }
+}
+
+const ROUNDS = {
+  'pre-vote': 'pre-vote request',
+  vote: 'vote request',
+  read: 'read index',
+  'check-leader': 'CheckLeader',
+  rollback: 'merge rollback',
+};
+
+function because(reason: Refusal, other: number): string {
+  return {
+    log: `its own log, up to entry ${other}, is newer`,
+    voted: `it has voted for store ${other}`,
+    'hears-leader': `it hears from its leader, store ${other}`,
+    'vote-ban': 'it has just restarted',
+    term: `it does not follow that store in term ${other}`,
+    epoch: 'their epochs differ',
+    'no-replica': 'it has no such replica',
+  }[reason];
 }
 
 function entries(from: number, count: number): string {

@@ -1,8 +1,9 @@
 import { EMPTY } from '../../../base/lists.ts';
 import type { RegionId, StoreId } from '../../../model/ids.ts';
-import { hasQuorum, isVoter } from '../../../model/region.ts';
+import { hasQuorum, isVoter, sameEpoch } from '../../../model/region.ts';
 import type { Ts } from '../../../model/ts.ts';
 import { minTs } from '../../../model/ts.ts';
+import type { Refusal } from '../../../model/waits.ts';
 import type { Context } from '../../../sim/actor.ts';
 import type { KeyGuard } from '../locks.ts';
 import type { CheckLeader, LeaderInfo } from '../msg.ts';
@@ -125,12 +126,12 @@ export function acknowledge(s: Store, round: Round, store: StoreId, regions: rea
   return { ...round, open, confirmed, silent: round.silent.filter((each) => each !== store) };
 }
 
-/** R-CHECK-LEADER, R-CHECK-EPOCH: does this store see the same leader, term and epoch? */
-export function agrees(s: Store, info: LeaderInfo, checkEpoch: boolean): boolean {
+/** R-CHECK-LEADER, R-CHECK-EPOCH: null if this store sees the same leader, term and epoch. */
+export function whyNotConfirm(s: Store, info: LeaderInfo, checkEpoch: boolean): Refusal | null {
   const peer = s.peers.get(info.region);
-  if (peer === undefined || peer.raft.lead !== info.peer || peer.raft.term !== info.term) return false;
-  const { epoch } = peer.region;
-  return !checkEpoch || (epoch.confVer === info.epoch.confVer && epoch.version === info.epoch.version);
+  if (peer === undefined) return 'no-replica';
+  if (peer.raft.lead !== info.peer || peer.raft.term !== info.term) return 'term';
+  return !checkEpoch || sameEpoch(peer.region.epoch, info.epoch) ? null : 'epoch';
 }
 
 /**

@@ -1,10 +1,12 @@
-import type { ProcessId, RegionId } from '../../../model/ids.ts';
+import type { ProcessId, RegionId, StoreId } from '../../../model/ids.ts';
 import { TS_ZERO } from '../../../model/ts.ts';
+import { LONG_WAIT_US } from '../../../model/waits.ts';
 import type { Context, Timer } from '../../../sim/actor.ts';
-import type { CheckLeader, CheckLeaderResponse } from '../msg.ts';
+import type { CheckLeader, CheckLeaderResponse, LeaderInfo } from '../msg.ts';
+import { noteRepeatedAnswer } from '../raftstore/answers.ts';
 import { wakeRegions } from '../raftstore/hibernate.ts';
 import type { Store } from '../raftstore/state.ts';
-import { acknowledge, agrees, chooseCandidate, startRound } from './min-ts.ts';
+import { acknowledge, chooseCandidate, startRound, whyNotConfirm } from './min-ts.ts';
 import type { Candidate, Round, RoundResult } from './min-ts.ts';
 import type { CdcRules } from './rules.ts';
 
@@ -20,6 +22,13 @@ const NO_ROUND: RoundResult = {
 /** What a round came to: this candidate holds for these Regions, but for those with an older write in flight. */
 export interface Resolved extends Pick<Candidate, 'candidate' | 'unapplied'> {
   readonly regions: readonly RegionId[];
+}
+
+/** A Region without a majority: since the start of the first round in a row that found none. */
+interface Lack {
+  readonly sinceUs: number;
+  readonly agreed: readonly StoreId[];
+  readonly silent: readonly StoreId[];
 }
 
 interface RoundTimeout {
@@ -39,6 +48,8 @@ export class Rounds {
   private open: Round | null = null;
   /** How the newest round ended. */
   last: RoundResult = NO_ROUND;
+  /** The Regions that it left unconfirmed. Replaced, never changed. */
+  private lacks: ReadonlyMap<RegionId, Lack> = new Map();
 
   constructor(store: Store, rules: CdcRules) {
     this.s = store;
@@ -61,6 +72,7 @@ export class Rounds {
     const round = regions.length === 0 ? null : startRound(this.s, this.nextId++, regions, this.rules, ctx);
     if (round === null) {
       this.last = { ...NO_ROUND, atUs: ctx.monotonicUs(), withoutTs: regions.length > 0 };
+      this.lacks = new Map();
       this.arm(minTsIntervalUs, ctx);
       return null;
     }
@@ -73,9 +85,7 @@ export class Rounds {
 
   /** Another store asks whether it leads (R-CHECK-LEADER, R-CHECK-EPOCH). */
   answer(from: ProcessId, message: CheckLeader, ctx: Context): void {
-    const regions = message.infos
-      .filter((info) => agrees(this.s, info, this.rules.checkEpoch))
-      .map((info) => info.region);
+    const regions = message.infos.filter((info) => this.confirms(from, info, ctx)).map((info) => info.region);
     const response: CheckLeaderResponse = {
       kind: 'cdc.check-leader-response',
       bytes: 16 + regions.length * 8,
@@ -84,6 +94,29 @@ export class Rounds {
       regions,
     };
     ctx.send(from, response);
+  }
+
+  private confirms(from: ProcessId, info: LeaderInfo, ctx: Context): boolean {
+    const { s } = this;
+    const refusal = whyNotConfirm(s, info, this.rules.checkEpoch);
+    if (refusal === null && s.answers.size === 0) return true;
+    const { region, term } = info;
+    const other = refusal === 'term' ? s.peer(region).raft.term : 0;
+    for (const [asker, process] of s.options.storeProcesses)
+      if (process === from)
+        noteRepeatedAnswer(s, { what: 'check-leader', region, asker, term }, refusal, other, ctx);
+    return refusal === null;
+  }
+
+  /** How the Region stands without its majority. Until a new round has had time for its answers, the one before it is shown. */
+  lackOf(region: RegionId, nowUs: number): Lack | undefined {
+    const { open } = this;
+    const before = this.lacks.get(region);
+    if (open === null) return before;
+    const agreed = open.open.get(region);
+    if (agreed === undefined) return undefined;
+    if (nowUs - open.startedUs < LONG_WAIT_US) return before;
+    return { sinceUs: before?.sinceUs ?? open.startedUs, agreed, silent: open.silent };
   }
 
   onAnswer(message: CheckLeaderResponse, ctx: Context): Resolved | null {
@@ -101,6 +134,13 @@ export class Rounds {
     const round = this.open;
     if (round === null) return null;
     this.open = null;
+    const { startedUs, silent } = round;
+    this.lacks = new Map(
+      [...round.open].map(([region, agreed]) => [
+        region,
+        { sinceUs: this.lacks.get(region)?.sinceUs ?? startedUs, agreed, silent },
+      ]),
+    );
     const late = this.s.options.config.cdc.checkLeader === 'beforeMinTs';
     const { candidate, heldBy, unapplied } = late
       ? (chooseCandidate(this.s, round.confirmed, this.rules) ?? NO_ROUND)
@@ -125,6 +165,7 @@ export class Rounds {
     copy.nextId = this.nextId;
     copy.open = this.open;
     copy.last = this.last;
+    copy.lacks = new Map(this.lacks);
     return copy;
   }
 }

@@ -261,8 +261,22 @@ export function onWantRollback(
   }
   const merge = peer?.mergeState ?? null;
   if (peer === undefined || merge === null || !peer.isLeader || merge.commit !== wish.commit) return;
-  if (!peer.rollbackWishes.includes(wish.store))
+  if (!peer.rollbackWishes.includes(wish.store)) {
+    if (peer.rollbackWishes.length === 0) peer.rollbackSinceUs = ctx.monotonicUs();
     peer.rollbackWishes = pushed(peer.rollbackWishes, wish.store);
+    const { region, store } = wish;
+    const { term } = peer.raft;
+    ctx.trace({
+      kind: 'quorum.answered',
+      what: 'rollback',
+      region,
+      asker: s.storeId,
+      store,
+      term,
+      reason: null,
+      other: 0,
+    });
+  }
   // A forced leader has no majority to ask (tikv#15580).
   const agreed = peer.raft.isForced || hasQuorum(peer.region, (p) => peer.rollbackWishes.includes(p.storeId));
   if (!agreed && s.rules.rollbackMajority) return;

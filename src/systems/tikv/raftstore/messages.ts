@@ -2,6 +2,8 @@ import { EMPTY } from '../../../base/lists.ts';
 import { rangesOverlap } from '../../../model/region.ts';
 import type { Context } from '../../../sim/actor.ts';
 import type { RaftBatch, RegionRaftMessage } from '../msg.ts';
+import { noteRepeatedAnswer } from './answers.ts';
+import { answerCandidate, asksForVote, countVote, noteVote } from './ballots.ts';
 import { destroyPeer } from './destroy.ts';
 import { votesTooEarly } from './early-votes.ts';
 import { fromRemoved, isPastMerge, sendGc } from './gc-peers.ts';
@@ -18,10 +20,17 @@ export function onRaftBatch(s: Store, batch: RaftBatch, ctx: Context): void {
 }
 
 export function onRaftMessage(s: Store, item: RegionRaftMessage, ctx: Context): void {
-  if (buried(s, item) || (s.failedStores.length > 0 && s.failedStores.includes(item.fromStore))) return;
-  const peer = receiverOf(s, item, ctx);
-  if (peer === null || peer.id !== item.toPeer) return;
+  if (s.failedStores.length > 0 && s.failedStores.includes(item.fromStore)) return;
+  const { message } = item;
+  const isCandidate = asksForVote(message);
+  const peer = buried(s, item) ? null : receiverOf(s, item, ctx);
+  if (peer === null || peer.id !== item.toPeer) {
+    // A request that waits for a split is answered then.
+    if (isCandidate && s.early.get(item.region) !== item) answerCandidate(s, item, 'no-replica', 0, ctx);
+    return;
+  }
   if (fromRemoved(peer, item)) {
+    if (isCandidate) answerCandidate(s, item, 'epoch', 0, ctx);
     sendGc(s, item.region, item.fromPeer, item.fromStore, ctx);
     return;
   }
@@ -29,14 +38,36 @@ export function onRaftMessage(s: Store, item: RegionRaftMessage, ctx: Context): 
   // Whoever this peer does not know yet gets its answers all the same (TiKV's peer cache).
   if (peer.peerById(item.fromPeer) === null) (peer.contacts ??= new Map()).set(item.fromPeer, item.fromStore);
   if (item.targets !== undefined) learnTargets(peer, item, item.targets);
-  const { message } = item;
-  if (votesTooEarly(s, message, ctx)) return;
+  if (votesTooEarly(s, message, ctx)) {
+    answerCandidate(s, item, 'vote-ban', 0, ctx);
+    return;
+  }
+  if (isCandidate) noteVote(s, peer, item, ctx);
+  else if (message.term < peer.raft.term) refuseRead(s, peer, item, ctx);
+  countVote(peer, message, ctx);
   if (message.type === 'MsgSnap' && refusesSnapshot(s, peer, item, ctx)) return;
   if (message.type === 'MsgHeartbeatResp') peer.heardUs?.set(item.fromPeer, ctx.monotonicUs());
   peer.raft.step(message);
   // Whoever still leads will campaign for the new Regions, once it has applied the split.
   if (peer.unled.length > 0 && peer.raft.role === 'follower' && peer.raft.lead !== 0) peer.unled = EMPTY;
   s.touch(peer, ctx);
+}
+
+/** A deposed leader asks to be confirmed with a heartbeat that has a context. */
+function refuseRead(
+  s: Store,
+  peer: Peer,
+  { region, fromStore, message }: RegionRaftMessage,
+  ctx: Context,
+): void {
+  if (message.type !== 'MsgHeartbeat' || message.context === '') return;
+  noteRepeatedAnswer(
+    s,
+    { what: 'read', region, asker: fromStore, term: message.term },
+    'term',
+    peer.raft.term,
+    ctx,
+  );
 }
 
 /** Only its leader can talk to a hibernating peer without waking it, and not about an election. */

@@ -80,6 +80,19 @@ export interface SyncStatus {
 
 const NOT_SYNCED: SyncStatus = { term: 0, version: 0, synced: false };
 
+/** A candidate's count of its newest election (`ballots.ts`). Replaced, never changed. */
+export interface Ballot {
+  readonly what: 'pre-vote' | 'vote';
+  readonly term: number;
+  readonly sinceUs: number;
+  readonly ended: { readonly at: number; readonly isWon: boolean } | null;
+  readonly counted: readonly {
+    readonly store: StoreId;
+    readonly atUs: number;
+    readonly isGranted: boolean;
+  }[];
+}
+
 /** Frozen. */
 export interface SentSnapshot {
   readonly term: number;
@@ -118,6 +131,7 @@ export class Peer {
   /** Regions that a split made here while another store led this one: nobody may have campaigned for them yet. */
   unled: readonly RegionId[] = EMPTY;
   mergeState: MergeState | null = null;
+  ballot: Ballot | null = null;
 
   // A leader's tick.
   /** Until then (monotonic µs) this leader may answer reads alone. */
@@ -184,6 +198,8 @@ export class Peer {
   mergedInto: Region | null = null;
   /** Stores that saw the merge's target move on and want it undone (R-ROLLBACK-MAJORITY). */
   rollbackWishes: readonly StoreId[] = EMPTY;
+  /** When the first of them said so (monotonic µs). */
+  rollbackSinceUs = 0;
   /** Stores of senders that this peer does not know as members: it may have slept through their coming. */
   contacts: Map<PeerId, StoreId> | null = null;
   /** Counter of writes and moment (monotonic µs) of the last heartbeat to PD. */
@@ -297,6 +313,8 @@ export class Peer {
     copy.observeId = this.observeId;
     copy.snapshotsSent = this.snapshotsSent && new Map(this.snapshotsSent);
     copy.rollbackWishes = sliced(this.rollbackWishes);
+    copy.rollbackSinceUs = this.rollbackSinceUs;
+    copy.ballot = this.ballot;
     copy.mergedInto = this.mergedInto;
     copy.contacts = this.contacts && new Map(this.contacts);
     copy.removed = sliced(this.removed);

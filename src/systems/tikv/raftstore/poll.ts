@@ -5,6 +5,7 @@ import type { Context } from '../../../sim/actor.ts';
 import type { Message as RaftMessage, Ready } from '../../../raft/index.ts';
 import { APPEND_THREAD, APPLY_THREAD } from '../../../raft/index.ts';
 import type { RaftBatch, RegionRaftMessage } from '../msg.ts';
+import { closeBallot, countVote, openBallot } from './ballots.ts';
 import { digestOf } from './command.ts';
 import { wake } from './hibernate.ts';
 import { traceForced } from './metadata.ts';
@@ -49,6 +50,7 @@ function pollPeer(s: Store, peer: Peer, ctx: Context): void {
 
 function onReady(s: Store, peer: Peer, ready: Ready, ctx: Context): void {
   if (ready.softState !== null || ready.hardState !== null) noticeState(s, peer, ctx);
+  if (peer.role === 'candidate' || peer.role === 'pre-candidate') openBallot(peer, ready.messages, ctx);
   if (ready.entries.length > 0) {
     if (peer.isLeader) s.meter.entries += ready.entries.length;
     traceAppended(s, peer, ready, ctx);
@@ -85,6 +87,7 @@ function noticeState(s: Store, peer: Peer, ctx: Context): void {
   peer.role = raft.role;
   peer.term = raft.term;
   peer.lead = raft.lead;
+  closeBallot(peer, ctx);
   if (peer.isLeader && !wasLeader && raft.isForced) traceForced(s, peer, ctx);
   ctx.trace({
     kind: 'raft.role-changed',
@@ -316,8 +319,10 @@ export type SnapshotInstaller = (
 /** Answers that waited for storage: the peer's own are stepped, others leave with the next flush. */
 export function deliver(s: Store, peer: Peer, responses: readonly RaftMessage[], ctx: Context): void {
   for (const response of responses) {
-    if (response.to === peer.id) peer.raft.step(response);
-    else post(s, peer, response, ctx);
+    if (response.to === peer.id) {
+      countVote(peer, response, ctx);
+      peer.raft.step(response);
+    } else post(s, peer, response, ctx);
   }
 }
 

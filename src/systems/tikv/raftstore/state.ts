@@ -28,6 +28,7 @@ import { KvEngine } from '../engine.ts';
 import { ConcurrencyManager } from '../locks.ts';
 import type { RegionRaftMessage } from '../msg.ts';
 import { StoreTimestamps } from '../timestamps.ts';
+import type { GivenAnswer } from './answers.ts';
 import { Meter } from './meter.ts';
 import { Peer } from './peer.ts';
 import { SlowScore } from './slow-score.ts';
@@ -259,6 +260,10 @@ export class Store {
   incarnation = 1;
   /** Until then (monotonic µs) it hears no request for a vote (R-NO-EARLY-VOTE). */
   noVotesUntilUs = 0;
+  /** When its peers tick next (monotonic µs). */
+  nextTickUs = 0;
+  /** What it has lately told those who count a majority (`answers.ts`). */
+  answers = new Map<string, GivenAnswer>();
   applyQueued = 0;
   /** What it has sent to which store, in all its lives: a bill does not vanish with a process. */
   meter = new Meter();
@@ -398,6 +403,8 @@ export class Store {
     copy.nextId = this.nextId;
     copy.incarnation = this.incarnation;
     copy.noVotesUntilUs = this.noVotesUntilUs;
+    copy.nextTickUs = this.nextTickUs;
+    copy.answers = new Map(this.answers);
     copy.applyQueued = this.applyQueued;
     copy.meter = this.meter.clone();
     copy.zones = this.zones.clone();
@@ -415,6 +422,8 @@ export class Store {
     next.fences = this.fences;
     next.failedStores = this.failedStores;
     next.meter = this.meter;
+    // A yes may be lost with the process. A refusal that has arrived still needs its reason.
+    for (const [key, answer] of this.answers) if (answer.refusal !== null) next.answers.set(key, answer);
     for (const [id, tombstone] of this.tombstones) next.tombstones.set(id, tombstone);
     for (const old of this.peers.values()) {
       if (!old.initialized) continue;

@@ -8,6 +8,8 @@ export const raftLines: LinesFor<RaftEvent['kind']> = {
   'raft.role-changed': (event) => `Region ${event.region}：store ${event.store} ${becomes(event)}`,
   'raft.voted': ({ region, store, candidate, term }) =>
     `Region ${region}：store ${store} 在任期 ${term} 投票给 peer ${candidate}`,
+  'quorum.answered': ({ what, region, asker, store, reason, other }) =>
+    `Region ${region}：store ${store} ${reason === null ? '同意' : '拒绝'} store ${asker} 的${ROUNDS[what]}${reason === null ? '' : `：${because(reason, other)}`}`,
   'raft.appended': ({ region, store, from, terms }) =>
     `Region ${region}：store ${store} 把${entries(from, terms.length)}追加到日志`,
   'raft.persisted': ({ region, store, index }) =>
@@ -51,4 +53,24 @@ function becomes({ role, term, lead }: EventOf<'raft.role-changed'>): string {
 
 function entries(from: number, count: number): string {
   return count === 1 ? `第 ${from} 条` : `第 ${from} 到 ${from + count - 1} 条`;
+}
+
+const ROUNDS = {
+  'pre-vote': '预投票请求',
+  vote: '投票请求',
+  read: ' read index 请求',
+  'check-leader': ' CheckLeader 请求',
+  rollback: '合并回滚',
+};
+
+function because(reason: NonNullable<EventOf<'quorum.answered'>['reason']>, other: number): string {
+  return {
+    log: `它自己的日志（到第 ${other} 条）更新`,
+    voted: `它已投票给 store ${other}`,
+    'hears-leader': `它仍能收到 leader（store ${other}）的消息`,
+    'vote-ban': '它刚刚重启',
+    term: `它在任期 ${other} 不跟随该 store`,
+    epoch: '双方的 epoch 不同',
+    'no-replica': '它没有这个副本',
+  }[reason];
 }

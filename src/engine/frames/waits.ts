@@ -1,0 +1,96 @@
+import type { RegionRow } from '../../model/frame.ts';
+import type { ProcessId, StoreId } from '../../model/ids.ts';
+import { decodeRawKey } from '../../model/key.ts';
+import { US_PER_MS } from '../../model/time.ts';
+import type { Ts } from '../../model/ts.ts';
+import { physicalMs } from '../../model/ts.ts';
+import type { RoundRow, TimerRow } from '../../model/waits.ts';
+import { LONG_WAIT_US } from '../../model/waits.ts';
+import type { Process } from '../../sim/process.ts';
+import type { World } from '../../sim/world.ts';
+import type { Lease } from '../../systems/etcd/leases.ts';
+import type { StoreActor } from '../../systems/tikv/index.ts';
+import type { Run } from '../run/run.ts';
+import { pdTimeUs } from '../run/watch.ts';
+import { captureActor } from '../servers/captures.ts';
+import { etcdLeases } from '../servers/etcd.ts';
+import { pdOf } from '../servers/pd.ts';
+import { isStore, storeActor } from '../servers/stores.ts';
+
+/** What the cluster waits for at this moment (`model/waits.ts`). */
+export function waitRows(
+  run: Run,
+  regions: readonly RegionRow[],
+): { timers: TimerRow[]; rounds: RoundRow[] } {
+  const { world } = run;
+  const stores = [...world.allProcesses()].filter(isStore);
+  const actors = new Map<StoreId, StoreActor>(stores.map(storeActor).map((actor) => [actor.storeId, actor]));
+  const running = stores.filter(({ health }) => health !== 'down');
+  return {
+    timers: [
+      ...running.flatMap((store) => storeActor(store).timers(world.now)),
+      ...sessionTimers(world),
+      ...lockTimers(run, regions, running),
+    ],
+    rounds: running.flatMap((store) => storeActor(store).rounds(actors, world.now)),
+  };
+}
+
+/** Both parties are shown as soon as one has missed a renewal: which of them runs out first is the point. */
+function sessionTimers(world: World): TimerRow[] {
+  const etcd = etcdLeases(world);
+  const newest = new Map<ProcessId, Lease>(etcd.leases.map((lease) => [lease.owner, lease]));
+  const rows: TimerRow[] = [];
+  for (const [of, { id, ttlUs, expiresAtUs }] of newest) {
+    const ends = new Map<ProcessId, number>();
+    if (etcd.counter !== null) ends.set(etcd.counter, expiresAtUs);
+    // Where PD's leader is etcd's too, its own view is the one that ends first.
+    const ownUs = ownEndUs(world, of, id);
+    if (ownUs !== null) ends.set(of, ownUs);
+    // Holders renew after a third of the TTL.
+    const lateUs = world.now + (ttlUs * 2) / 3 - LONG_WAIT_US;
+    if ([...ends.values()].every((endUs) => endUs >= lateUs)) continue;
+    for (const [owner, endUs] of ends) {
+      const leftUs = Math.max(0, endUs - world.now);
+      rows.push({ what: 'session', owner, of, region: 0, leftUs, fullUs: Math.max(ttlUs, leftUs) });
+    }
+  }
+  return rows;
+}
+
+/** Null when the holder is down, or has given that lease up. */
+function ownEndUs(world: World, holder: ProcessId, lease: number): number | null {
+  const process = world.process(holder);
+  if (process.health === 'down') return null;
+  if (process.kind === 'capture') return captureActor(process).leaseEndUs(lease);
+  return process.kind === 'pd' ? pdOf(world, holder).leaseEndUs(lease) : null;
+}
+
+/** Locks that a client has run into, or that hold a resolved ts. */
+function lockTimers(
+  { world, watch }: Run,
+  regions: readonly RegionRow[],
+  stores: readonly Process[],
+): TimerRow[] {
+  const awaited = new Map<string, Ts>(watch.blocked.map(({ key, lockTs }) => [key, lockTs]));
+  for (const { heldBy } of regions)
+    if (heldBy?.[0] === 'held.transaction-lock' && awaited.size < 32) awaited.set(heldBy[2], heldBy[1]);
+  const find = (key: string, startTs: Ts) => {
+    for (const store of stores) {
+      const led = storeActor(store).ledLock(key);
+      if (led?.lock.startTs === startTs) return { owner: store.id, ...led };
+    }
+    return null;
+  };
+  const rows: TimerRow[] = [];
+  for (const [of, startTs] of awaited) {
+    const ageUs = Math.floor(pdTimeUs(world)) - physicalMs(startTs) * US_PER_MS;
+    const found = ageUs < LONG_WAIT_US ? null : find(of, startTs);
+    if (found === null) continue;
+    const { owner, region, lock } = found;
+    // A client that is alive extends only the TTL of its primary.
+    const fullUs = (find(decodeRawKey(lock.primary), startTs)?.lock ?? lock).ttlMs * US_PER_MS;
+    rows.push({ what: 'lock', owner, of, region, leftUs: Math.max(0, fullUs - ageUs), fullUs });
+  }
+  return rows;
+}

@@ -1,0 +1,74 @@
+import type { RegionId, StoreId } from '../../../model/ids.ts';
+import { US_PER_S } from '../../../model/time.ts';
+import type { Refusal, RoundKind } from '../../../model/waits.ts';
+import type { Context } from '../../../sim/actor.ts';
+import type { Store } from './state.ts';
+
+/**
+ * What a store has lately told those who count a majority. It is kept to be shown: no message carries the reason of a refusal, and
+ * no decision reads this.
+ */
+
+export interface Question {
+  readonly what: Exclude<RoundKind, 'commit'>;
+  readonly region: RegionId;
+  readonly asker: StoreId;
+  readonly term: number;
+}
+
+/** Frozen. */
+export interface GivenAnswer {
+  readonly term: number;
+  readonly atUs: number;
+  readonly refusal: Refusal | null;
+  readonly other: number;
+}
+
+/** An election stays in the frame for so long after its end. */
+export const SHOWN_AFTER_US = US_PER_S;
+
+function keyOf({ what, region, asker }: Question): string {
+  return `${what}/${region}/${asker}`;
+}
+
+export function answerTo(s: Store, question: Question): GivenAnswer | undefined {
+  const given = s.answers.get(keyOf(question));
+  return given?.term === question.term ? given : undefined;
+}
+
+export function noteAnswer(
+  s: Store,
+  question: Question,
+  refusal: Refusal | null,
+  other: number,
+  ctx: Context,
+): void {
+  const { what, region, asker, term } = question;
+  s.answers.set(keyOf(question), { term, atUs: ctx.monotonicUs(), refusal, other });
+  ctx.trace({ kind: 'quorum.answered', what, region, asker, store: s.storeId, term, reason: refusal, other });
+}
+
+/** For a question that comes again and again: a yes is the rule, and only a change is traced. */
+export function noteRepeatedAnswer(
+  s: Store,
+  question: Question,
+  refusal: Refusal | null,
+  other: number,
+  ctx: Context,
+): void {
+  const key = keyOf(question);
+  const before = s.answers.get(key);
+  if ((before?.refusal ?? null) !== refusal) noteAnswer(s, question, refusal, other, ctx);
+  if (refusal === null) s.answers.delete(key);
+  else s.answers.set(key, { term: question.term, atUs: ctx.monotonicUs(), refusal, other });
+}
+
+/** No round is open for longer than the longest election timeout, or than CheckLeader takes to come again. */
+export function forgetOldAnswers(s: Store, nowUs: number): void {
+  const { raft, cdc } = s.options.config;
+  const roundUs = Math.max(
+    2 * raft.electionTicks * raft.tickUs,
+    cdc.checkLeaderTimeoutUs + cdc.minTsIntervalUs,
+  );
+  for (const [key, { atUs }] of s.answers) if (nowUs - atUs > roundUs + SHOWN_AFTER_US) s.answers.delete(key);
+}

@@ -1,0 +1,73 @@
+import { encodeRawKey } from '../../model/key.ts';
+import { hasQuorum, isVoter, rangeContains } from '../../model/region.ts';
+import type { TimerRow } from '../../model/waits.ts';
+import { LONG_WAIT_US } from '../../model/waits.ts';
+import { isStarting } from './raftstore/ballots.ts';
+import type { Peer } from './raftstore/peer.ts';
+import { INIT_TERM } from './raftstore/state.ts';
+import type { Store } from './raftstore/state.ts';
+import { decodeLock } from './txn-records.ts';
+import type { Lock } from './txn-records.ts';
+
+/** When a store of a large cluster dies, thousands of timers run. Nobody can follow more than these of one kind on one store. */
+const SHOWN_MAX = 32;
+
+/** The timers of a store that are worth showing: those of elections and leases once they have missed a renewal, and its ban on voting. */
+export function storeTimers(s: Store, nowUs: number): TimerRow[] {
+  const { electionTicks, tickUs, leaderLeaseUs } = s.options.config.raft;
+  const timeoutUs = electionTicks * tickUs;
+  const rows: TimerRow[] = [];
+  const shown = { election: 0, lease: 0, 'vote-ban': 0 };
+  const add = (what: keyof typeof shown, peer: Peer, leftUs: number, fullUs: number): void => {
+    if (shown[what]++ < SHOWN_MAX)
+      rows.push({ what, owner: s.options.process, of: '', region: peer.region.id, leftUs, fullUs });
+  };
+  for (const peer of s.peers.values()) {
+    if (peer.asleep) continue;
+    if (peer.isLeader) {
+      if (isLeaseAtRisk(s, peer, nowUs)) add('lease', peer, peer.leaseUntilUs - nowUs, leaderLeaseUs);
+      continue;
+    }
+    if (missesLeader(s, peer, nowUs) && votes(peer))
+      add('election', peer, electionLeftUs(s, peer, nowUs), 2 * timeoutUs);
+    if (nowUs < s.noVotesUntilUs && votes(peer)) add('vote-ban', peer, s.noVotesUntilUs - nowUs, timeoutUs);
+  }
+  return rows;
+}
+
+function votes(peer: Peer): boolean {
+  const member = peer.peerById(peer.id);
+  return member !== null && isVoter(member);
+}
+
+/** Stores do not tick in step, so a heartbeat that is on time can come one tick late. */
+function missesLeader(s: Store, { raft, missedTicks }: Peer, nowUs: number): boolean {
+  if (raft.electionElapsed + missedTicks > s.options.config.raft.heartbeatTicks + 1) return true;
+  const awaitsFirstLeader = raft.role === 'follower' && raft.term <= INIT_TERM;
+  return raft.lead === 0 && !awaitsFirstLeader && !isStarting(raft.term, nowUs);
+}
+
+function electionLeftUs(s: Store, { raft, missedTicks }: Peer, nowUs: number): number {
+  const laterTicks = raft.randomizedElectionTimeout - raft.electionElapsed - missedTicks - 1;
+  return Math.max(0, laterTicks) * s.options.config.raft.tickUs + Math.max(0, s.nextTickUs - nowUs);
+}
+
+/** A quiet leader renews its lease late, so the heartbeats tell earlier that no majority is left to renew it. */
+function isLeaseAtRisk(s: Store, peer: Peer, nowUs: number): boolean {
+  if (peer.leaseUntilUs <= nowUs) return false;
+  if (peer.renewal !== null && nowUs - peer.renewal.startedUs >= LONG_WAIT_US) return true;
+  const { heartbeatTicks, tickUs, leaderLeaseUs } = s.options.config.raft;
+  const dueUs = nowUs - (heartbeatTicks + 1) * tickUs;
+  if (peer.leaseUntilUs - leaderLeaseUs >= dueUs) return false;
+  return !hasQuorum(peer.region, ({ id }) => id === peer.id || (peer.heardUs?.get(id) ?? 0) >= dueUs);
+}
+
+/** The lock of a transaction on a key, if this store leads the key's Region. */
+export function ledLock(s: Store, key: string): { readonly region: number; readonly lock: Lock } | null {
+  const encoded = encodeRawKey(key);
+  const value = s.engine.getCf('lock', encoded);
+  if (value === null) return null;
+  for (const { isLeader, region } of s.peers.values())
+    if (isLeader && rangeContains(region, encoded)) return { region: region.id, lock: decodeLock(value) };
+  return null;
+}
