@@ -37,7 +37,7 @@ test('what a story is about is drawn large', async ({ page }) => {
   await openAt(page, 'h1-transfer-without-flush', '3.6s');
   await expect(page.locator('.stage-subject')).toContainText('get a → v2');
   await openAt(page, 'old-term-entry', '9.4s');
-  await expect(page.locator('.subject-log tbody tr')).toHaveCount(3);
+  await expect(page.locator('.log-entries')).toHaveCount(3);
   await openAt(page, 'lease-in-merge', '2.5s');
   await expect(page.getByRole('button', { name: 'Region 1, store 1, stale leader' })).toBeVisible();
   await openAt(page, 'hot-region', '4s');

@@ -26,7 +26,8 @@ function expectTrue({ damage, subject, rows, broken }: Both): void {
   } else if (says[0] === 'state-machine-safety.other-command') {
     const [, , store, line, term, other, otherTerm] = says;
     const logs = picture?.is === 'log' ? picture.rows : [];
-    const termOf = (id: number) => logs.find((log) => log.store === id)?.terms.get(line);
+    const termOf = (id: number) =>
+      logs.find((log) => log.store === id)?.slots.find(({ index }) => index === line)?.entry?.term;
     expect([termOf(store), termOf(other)]).toEqual([term, otherTerm]);
   } else if (says[0] === 'linearizability.read' || says[0] === 'read-your-writes.older') {
     expect(subject).toEqual({ is: 'key', key: says[1] });

@@ -4,7 +4,7 @@ import type { Ts } from '../../model/ts.ts';
 import type { Both } from './run-both.ts';
 import type { Row, Step } from './steps.ts';
 import { say, tellEvent } from '../strings/index.ts';
-import { short } from '../pictures/short.ts';
+import { short } from '../base/short.ts';
 
 const seconds = (at: SimTime): string => `${(at / 1e6).toFixed(2)} s`;
 

@@ -107,7 +107,7 @@ function ofPicture(picture: Picture, frame: Frame): string | null {
     }
     case 'log': {
       const up = picture.rows.filter(({ role }) => role !== 'down');
-      return up.length === 0 ? null : words.log(up.length, Math.min(...up.map(({ applied }) => applied)));
+      return up.length === 0 ? null : words.log(up.length, Math.min(...up.map(({ commit }) => commit)));
     }
     default:
       return null;

@@ -6,7 +6,7 @@ import { say } from '../strings/index.ts';
 import type { Clock, ClocksPicture as Picture } from '../subjects/clocks.ts';
 import { Arrow, Box, Drawing, nameOf, Text } from './drawing.tsx';
 import type { Sheet } from './drawing.tsx';
-import { short } from './short.ts';
+import { short } from '../base/short.ts';
 import { statusOf } from './status.ts';
 
 /** A dial's hand goes round once in this time. */

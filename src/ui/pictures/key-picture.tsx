@@ -3,7 +3,7 @@ import { formatMoment } from '../../model/time.ts';
 import { formatTs } from '../../model/ts.ts';
 import type { KeyPicture as Picture } from '../subjects/key.ts';
 import { say } from '../strings/index.ts';
-import { short } from './short.ts';
+import { short } from '../base/short.ts';
 
 const CARDS_MAX = 3;
 

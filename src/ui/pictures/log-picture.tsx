@@ -1,73 +1,38 @@
-import type { LogPicture as Picture, LogRow } from '../subjects/log.ts';
+import { indexesIn, LogEntries, LogKey } from '../causes/log-entries.tsx';
+import { sentenceCase } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
-import { short } from './short.ts';
+import type { LogPicture as Picture } from '../subjects/log.ts';
+import type { Sheet } from './drawing.tsx';
 
-const COLUMNS = 9;
+const KEY_PX = 20;
+const ROW_MAX_PX = 72;
 
-/** A Region's log on each of its stores: filled lines are carried out, dashed ones only written. */
-export function LogPicture({
-  picture: { key, rows },
-  line,
-}: {
-  picture: Picture;
-  /** The one that is spoken of, framed through all rows. */
-  line: number | null;
-}) {
-  const last = Math.max(1, ...rows.map((row) => row.last));
-  const end = line === null ? last : Math.min(last, line + COLUMNS - 3);
-  // Logs begin behind what a Region is made with.
-  const oldest = Math.min(end, ...rows.flatMap(({ terms }) => [...terms.keys()]));
-  const first = Math.max(oldest, end - COLUMNS + 1);
-  const columns = Array.from({ length: end - first + 1 }, (_, i) => first + i);
+/** The Log by itself: a row for each store of a Region. */
+export function LogPicture({ picture, sheet: { w, h, hasLabels } }: { picture: Picture; sheet: Sheet }) {
+  const rowH = Math.min(ROW_MAX_PX, (h - (hasLabels ? KEY_PX : 0)) / Math.max(1, picture.rows.length) - 3);
+  const pad = Math.round(rowH / 8);
+  const nameW = hasLabels ? Math.min(140, Math.max(64, w / 4.5)) : 0;
+  const indexes = indexesIn(picture, w - nameW, hasLabels ? undefined : 44);
+  const roles = { ...say.roles, down: say.story.stage.health.down };
   return (
-    <figure className="subject subject-log" data-rows={rows.length}>
-      <table>
-        <thead>
-          <tr>
-            <th scope="col">{say.breaking.line}</th>
-            {columns.map((index) => (
-              <th key={index} scope="col" className="num" data-line={index === line || undefined}>
-                {index}
-              </th>
-            ))}
-            <th scope="col">{key}</th>
-          </tr>
-        </thead>
-        <tbody>
-          {rows.map((row) => (
-            <tr key={row.store}>
-              <th scope="row">
-                {say.map.storeName(row.store)}
-                <small>{{ follows: '', down: say.breaking.down, leads: say.breaking.leads }[row.role]}</small>
-              </th>
-              {columns.map((index) => (
-                <td key={index} data-line={index === line || undefined}>
-                  <Entry row={row} index={index} />
-                </td>
-              ))}
-              <td className="subject-value">
-                {key === null || row.value === undefined
-                  ? ''
-                  : `${key}=${short(row.value ?? say.breaking.nothing)}`}
-              </td>
-            </tr>
-          ))}
-        </tbody>
-      </table>
-      <figcaption>
-        <i data-done="" /> {say.breaking.done} <i /> {say.breaking.written}
-      </figcaption>
+    <figure className="log-picture" data-mark="log">
+      {picture.rows.map((row) => (
+        <div
+          key={row.store}
+          className="log-store"
+          data-role={row.role}
+          style={{ height: rowH, paddingBlock: pad }}
+        >
+          {hasLabels && (
+            <p style={{ width: nameW }}>
+              <b>{sentenceCase(say.map.storeName(row.store))}</b>{' '}
+              {(nameW >= 140 || rowH >= 32) && roles[row.role]}
+            </p>
+          )}
+          <LogEntries log={picture} row={row} indexes={indexes} w={w - nameW} h={rowH - 2 * pad} />
+        </div>
+      ))}
+      {hasLabels && <LogKey />}
     </figure>
-  );
-}
-
-/** Terms take turns with four colours; the number tells them apart for everybody else. */
-function Entry({ row: { terms, applied }, index }: { row: LogRow; index: number }) {
-  const term = terms.get(index);
-  if (term === undefined) return <i className="subject-entry" data-none="" />;
-  return (
-    <i className="subject-entry num" data-done={index <= applied || undefined} data-term={term % 4}>
-      {term}
-    </i>
   );
 }

@@ -47,7 +47,7 @@ function drawn(picture: Picture, sheet: Sheet): ReactNode {
     case 'accounts':
       return <AccountsPicture picture={picture} />;
     case 'log':
-      return <LogPicture picture={picture} line={picture.line} />;
+      return <LogPicture picture={picture} sheet={sheet} />;
     case 'copy':
       return <CopyPicture picture={picture} />;
     case 'clocks':

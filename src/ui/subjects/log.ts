@@ -1,115 +1,82 @@
 import type { RegionId, StoreId } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceRecord } from '../../model/trace.ts';
+import { replicasAt } from './replicas.ts';
+import type { Entry, Replica, Told } from './replicas.ts';
+
+const INDEXES_MAX = 6;
+
+/** One index of one store's log. */
+export interface Slot {
+  readonly index: number;
+  readonly entry: Entry | null;
+  readonly lost: Entry | null;
+}
 
 export interface LogRow {
   readonly store: StoreId;
-  readonly role: 'leads' | 'follows' | 'down';
-  /** Term by index; absent where the log has nothing. */
-  readonly terms: ReadonlyMap<number, number>;
-  readonly applied: number;
+  readonly role: Replica['role'];
   readonly last: number;
-  /** What a reader of this store's data would get for the key spoken of; undefined: it never had one. */
-  readonly value: string | null | undefined;
+  readonly commit: number;
+  /** One for each of the picture's indexes. */
+  readonly slots: readonly Slot[];
 }
 
+/** The Log: the few entries of a Region that matter, on each of its stores. */
 export interface LogPicture {
   readonly region: RegionId;
-  /** A key that shows what the lines have done to the data; null where none was written. */
-  readonly key: string | null;
+  /** The most telling first, so that a narrow drawing can leave out the end. */
+  readonly indexes: readonly number[];
   readonly rows: readonly LogRow[];
+  readonly told: readonly Told[];
 }
 
-interface Draft {
-  role: LogRow['role'];
-  terms: Map<number, number>;
-  applied: number;
-  last: number;
-  values: Map<string, string | null>;
-}
-
-/** The log of a Region on each of its stores, as it stood at `at`. `about`: the line whose key is followed. */
+/** `line` is the entry that matters. It fixes the indexes, so that two runs show the same ones. */
 export function logAt(
   records: readonly TraceRecord[],
   region: RegionId,
   at: SimTime,
-  about: number | null = null,
+  line: number | null = null,
 ): LogPicture {
-  const logs = new Map<StoreId, Draft>();
-  const writes = new Map<string, { readonly key: string; readonly value: string | null }>();
-  const keys = new Map<number, string>();
-  const of = (store: StoreId): Draft => {
-    const known = logs.get(store);
-    if (known !== undefined) return known;
-    const fresh: Draft = { role: 'follows', terms: new Map(), applied: 0, last: 0, values: new Map() };
-    logs.set(store, fresh);
-    return fresh;
-  };
-  for (const { at: when, event } of records) {
-    if (when > at) break;
-    if (event.kind === 'process.crashed' || event.kind === 'process.started') {
-      const log = logs.get(storeOf(event.process));
-      if (log !== undefined) log.role = event.kind === 'process.crashed' ? 'down' : 'follows';
-      continue;
-    }
-    if (!('region' in event) || event.region !== region) continue;
-    switch (event.kind) {
-      case 'raw.proposed':
-        if (event.cluster !== 'upstream') break;
-        writes.set(`${event.index}/${event.term}`, { key: event.key, value: event.value });
-        if (!keys.has(event.index)) keys.set(event.index, event.key);
-        break;
-      case 'raft.appended': {
-        const log = of(event.store);
-        for (let index = event.from; index <= log.last; index++) log.terms.delete(index);
-        event.terms.forEach((term, i) => log.terms.set(event.from + i, term));
-        log.last = event.from + event.terms.length - 1;
-        break;
-      }
-      case 'raft.applied': {
-        const log = of(event.store);
-        event.terms.forEach((term, i) => {
-          const write = writes.get(`${event.from + i}/${term}`);
-          if (write !== undefined) log.values.set(write.key, write.value);
-        });
-        log.applied = event.from + event.terms.length - 1;
-        break;
-      }
-      case 'raft.recovered': {
-        const log = of(event.store);
-        for (let index = event.last + 1; index <= log.last; index++) log.terms.delete(index);
-        log.last = event.last;
-        log.applied = event.applied;
-        break;
-      }
-      case 'raft.snapshot-applied': {
-        const log = of(event.store);
-        log.terms.clear();
-        log.last = event.index;
-        log.applied = event.index;
-        break;
-      }
-      case 'raft.role-changed':
-        of(event.store).role = event.role === 'leader' ? 'leads' : 'follows';
-        break;
-      default:
-    }
-  }
-  const key = (about === null ? undefined : keys.get(about)) ?? [...keys.values()][0] ?? null;
-  const rows = [...logs]
+  const { replicas, told } = replicasAt(records, region, at);
+  const all = [...replicas.values()];
+  const known = all.flatMap(({ entries, lost }) => [...entries.keys(), ...lost.keys()]);
+  const [oldest, newest] = [Math.min(...known), Math.max(0, ...known)];
+  const wanted = line === null ? telling(all, oldest, newest) : around(line);
+  const indexes = [...new Set(wanted)]
+    .filter((index) => index >= oldest && (line !== null || index <= newest))
+    .slice(0, INDEXES_MAX);
+  const rows = [...replicas]
     .sort(([a], [b]) => a - b)
-    .map(([store, { role, terms, applied, last, values }]): LogRow => ({
-      store,
-      role,
-      terms,
-      applied,
-      last,
-      value: key === null ? undefined : values.get(key),
+    .map(([store, { role, last, commit, entries, lost }]) => ({
+      ...{ store, role, last, commit },
+      slots: indexes.map((index) => ({
+        index,
+        entry: entries.get(index) ?? null,
+        lost: lost.get(index) ?? null,
+      })),
     }));
-  return { region, key, rows };
+  return { region, indexes, rows, told: told.filter(({ index }) => indexes.includes(index)) };
 }
 
-/** 0 for a process that is no store. */
-function storeOf(process: string): StoreId {
-  return Number(/^store-(\d+)$/.exec(process)?.[1] ?? 0);
+function around(index: number): number[] {
+  return [0, -1, 1, -2, -3, 2].map((offset) => index + offset);
+}
+
+/** The first entry about which the stores differ, with its neighbours, and then the newest ones. */
+function telling(replicas: readonly Replica[], oldest: number, newest: number): number[] {
+  const last = Array.from({ length: INDEXES_MAX }, (_, back) => newest - back);
+  for (let index = oldest; index <= newest; index++)
+    if (differs(replicas, index)) return [index, index - 1, index + 1, ...last, ...around(index)];
+  return last;
+}
+
+function differs(replicas: readonly Replica[], index: number): boolean {
+  // A store has what is older than its first record, or than its snapshot.
+  const states = replicas.flatMap(({ entries, lost, last }) => {
+    const entry = entries.get(index);
+    if (entry === undefined) return index > last ? ['none'] : [];
+    return [`${entry.term} ${entry.onDiskAt === null} ${lost.get(index)?.write?.key}`];
+  });
+  return new Set(states).size > 1;
 }

@@ -37,7 +37,7 @@ export function pictureOf(subject: Subject, frame: Frame, records: readonly Trac
       return { is: subject.is, ...accounts, right: reads[0]?.sum ?? null, points: pointsAt(records, upTo) };
     }
     case 'log':
-      return { is: subject.is, ...logAt(records, subject.region, at, subject.line), line: subject.line };
+      return { is: subject.is, ...logAt(records, subject.region, at, subject.line) };
     case 'copy':
       return { is: subject.is, ...copyAt(records, subject.key, at) };
     case 'clocks':

@@ -38,8 +38,8 @@ export async function recordsOf(
       ? []
       : (await ask({ before, limit: RECORDS, kinds: wanted, region: of, process: null, text: '' })).records;
   if (region === null) return asked(kinds, null);
-  // What happens to a process belongs to no Region.
-  const isProcess = (kind: TraceKind) => kind.startsWith('process.');
+  // What happens to a process or a client belongs to no Region.
+  const isProcess = (kind: TraceKind) => /^(process|client)\./.test(kind);
   const own = await asked(
     kinds.filter((kind) => !isProcess(kind)),
     region,

@@ -11,17 +11,12 @@ export interface Recorded {
 
 export type Recordings = Readonly<Record<string, Recorded>>;
 
-/** JSON with a story on each line. A log's picture has maps, which are written as their entries. */
+/** JSON with a story on each line. */
 export function writeRecordings(all: Recordings): string {
-  const plain = (_: string, value: unknown) => (value instanceof Map ? { entries: [...value] } : value);
-  const lines = Object.entries(all).map(([id, each]) => `"${id}":${JSON.stringify(each, plain)}`);
+  const lines = Object.entries(all).map(([id, each]) => `"${id}":${JSON.stringify(each)}`);
   return `{\n${lines.join(',\n')}\n}\n`;
 }
 
 export function readRecordings(text: string): Recordings {
-  return JSON.parse(text, (_, value: unknown) =>
-    typeof value === 'object' && value !== null && Object.hasOwn(value, 'entries')
-      ? new Map((value as { entries: [unknown, unknown][] }).entries)
-      : value,
-  ) as Recordings;
+  return JSON.parse(text) as Recordings;
 }

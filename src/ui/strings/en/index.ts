@@ -4,6 +4,7 @@ import { breaking } from './breaking.ts';
 import { builder } from './builder.ts';
 import { captures } from './captures.ts';
 import { board } from './board.ts';
+import { causes } from './causes.ts';
 import { charts } from './charts.ts';
 import { compare } from './compare.ts';
 import { course } from './course.ts';
@@ -35,6 +36,7 @@ export const en = {
   ...builder,
   ...captures,
   ...board,
+  ...causes,
   ...charts,
   ...compare,
   ...course,

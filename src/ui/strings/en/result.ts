@@ -41,6 +41,6 @@ export const result = {
     key: (key: string, value: string | null, us: number) =>
       `the last read of ${key}, at ${tenths(us)}, returned ${value === null ? 'nothing' : `“${value}”`}`,
     log: (stores: number, entry: number) =>
-      `all ${stores} running replicas have applied the log up to entry ${entry}`,
+      `all ${stores} running replicas know that the log is committed up to entry ${entry}`,
   },
 } as const;

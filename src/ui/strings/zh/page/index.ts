@@ -3,6 +3,7 @@ import { acting } from './acting.ts';
 import { breaking } from './breaking.ts';
 import { builder } from './builder.ts';
 import { captures } from './captures.ts';
+import { causes } from './causes.ts';
 import { charts } from './charts.ts';
 import { compare } from './compare.ts';
 import { course } from './course.ts';
@@ -34,6 +35,7 @@ export const zh: Strings = {
   ...captures,
   ...diagrams,
   ...dock,
+  ...causes,
   ...charts,
   ...time,
   ...outcome,

@@ -1,0 +1,116 @@
+import { short } from '../base/short.ts';
+import { lettersOf } from '../strings/format.ts';
+import { say } from '../strings/index.ts';
+import type { LogPicture, LogRow, Slot } from '../subjects/log.ts';
+import type { Entry, Write } from '../subjects/replicas.ts';
+import './log.css';
+
+/** An entry needs this width for a short write. */
+const SLOT_PX = 58;
+/** Lower than this, an entry has one line. */
+const TWO_LINES_PX = 34;
+
+/** The indexes that a log of this width has room for, in order. */
+export function indexesIn({ indexes }: LogPicture, width: number, slotPx = SLOT_PX): number[] {
+  return indexes.slice(0, Math.max(2, Math.floor(width / slotPx))).toSorted((a, b) => a - b);
+}
+
+/** `a=1`. A workload's long key is known by its first letters. */
+export function writeWords({ key, value }: Write): string {
+  return `${key.length > 6 ? key.slice(0, 2) : key}=${value === null ? '∅' : short(value)}`;
+}
+
+interface EntriesProps {
+  readonly log: LogPicture;
+  readonly row: LogRow;
+  readonly indexes: readonly number[];
+  readonly w: number;
+  readonly h: number;
+}
+
+/** One store's entries. The colour is the term, hollow is in memory and filled is on disk. A line stands behind the commit index. */
+export function LogEntries({ log, row, indexes, w, h }: EntriesProps) {
+  const committed = Math.max(...log.rows.map(({ commit }) => commit));
+  const slots = indexes.flatMap((index) => row.slots.filter((slot) => slot.index === index));
+  const lastCommitted = indexes.findLast((index) => index <= row.commit);
+  const room = { w: w / Math.max(1, indexes.length) - 10, h };
+  return (
+    <ol className="log-entries" aria-label={say.causes.log.of(log.region, row.store)} data-store={row.store}>
+      {slots.map((slot, i) => {
+        const state = stateOf(slot, row, committed);
+        return (
+          <li
+            key={slot.index}
+            data-commit={slot.index === lastCommitted || undefined}
+            data-folded={slot.index > (indexes[i - 1] ?? Infinity) + 1 || undefined}
+          >
+            {state !== null && (
+              <EntryBox slot={slot} state={state} isCommitted={slot.index <= row.commit} {...room} />
+            )}
+          </li>
+        );
+      })}
+    </ol>
+  );
+}
+
+type State = keyof typeof say.causes.log.states;
+
+function stateOf({ index, entry, lost }: Slot, { last }: LogRow, committed: number): State | null {
+  if (entry !== null) return entry.onDiskAt === null ? 'memory' : 'disk';
+  if (lost !== null) return 'lost';
+  return index > last && index <= committed ? 'missing' : null;
+}
+
+interface BoxProps {
+  readonly slot: Slot;
+  readonly state: State;
+  readonly isCommitted: boolean;
+  readonly w: number;
+  readonly h: number;
+}
+
+function EntryBox({ slot: { index, entry, lost }, state, isCommitted, w, h }: BoxProps) {
+  const words = say.causes.log;
+  const shown = entry ?? lost;
+  const overwritten = entry === null || lost === null ? null : namesOf(lost)[0];
+  const names = shown === null ? [words.states.missing] : namesOf(shown);
+  const fitting = (choices: readonly (string | null | undefined)[], letterPx: number) =>
+    choices.find((each) => typeof each === 'string' && lettersOf(each) * letterPx <= w);
+  const below = state === 'memory' || state === 'lost' ? words.states[state] : null;
+  const spoken = words.entry(index, names[0] ?? '', words.states[state], isCommitted);
+  return (
+    <span
+      role="img"
+      className="log-entry"
+      data-state={state}
+      data-term={shown === null ? undefined : shown.term % 4}
+      aria-label={overwritten === null ? spoken : `${spoken}, ${words.overwrote(overwritten ?? '')}`}
+    >
+      {h >= 13 && <b data-write={(shown?.write ?? null) !== null || undefined}>{fitting(names, 7.4)}</b>}
+      {h >= TWO_LINES_PX && shown !== null && (
+        <small data-struck={overwritten !== null || undefined}>
+          {fitting(overwritten === null ? [below, words.term(shown.term)] : [overwritten], 6.2)}
+        </small>
+      )}
+    </span>
+  );
+}
+
+/** From the longest to the shortest. */
+function namesOf({ write, beginsTerm, term }: Entry): string[] {
+  const words = say.causes.log;
+  if (write !== null) return [writeWords(write), write.value === null ? '∅' : short(write.value)];
+  return beginsTerm ? [words.termBegins(term), words.term(term), `t${term}`] : [words.admin, '·'];
+}
+
+/** What hollow, filled and the line mean. */
+export function LogKey() {
+  const { states, committed } = say.causes.log;
+  return (
+    <span className="log-key" aria-hidden="true">
+      <i data-state="disk" /> {states.disk} <i data-state="memory" /> {states.memory} <i data-commit="" />{' '}
+      {committed}
+    </span>
+  );
+}
