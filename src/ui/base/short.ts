@@ -3,3 +3,8 @@ export function short(value: string): string {
   const text = value.replace(/\.{3,}$/, '').replace(/^[^=]*k\d+=/, '#');
   return text.length > 16 ? `${text.slice(0, 15)}…` : text;
 }
+
+/** A workload's long key is known by its first two letters, which place it. */
+export function shortKey(key: string): string {
+  return key.length > 8 ? `${key.slice(0, /^[a-z]{2}-/.test(key) ? 2 : 6)}…` : key;
+}

@@ -42,7 +42,7 @@ export function LogEntries({ log, row, indexes, w, h }: EntriesProps) {
           <li
             key={slot.index}
             data-commit={slot.index === lastCommitted || undefined}
-            data-folded={slot.index > (indexes[i - 1] ?? Infinity) + 1 || undefined}
+            data-folded={(state !== null && slot.index > (indexes[i - 1] ?? Infinity) + 1) || undefined}
           >
             {state !== null && (
               <EntryBox slot={slot} state={state} isCommitted={slot.index <= row.commit} {...room} />
@@ -73,24 +73,25 @@ interface BoxProps {
 function EntryBox({ slot: { index, entry, lost }, state, isCommitted, w, h }: BoxProps) {
   const words = say.causes.log;
   const shown = entry ?? lost;
-  const overwritten = entry === null || lost === null ? null : namesOf(lost)[0];
+  const overwritten = entry === null || lost === null ? undefined : namesOf(lost)[0];
   const names = shown === null ? [words.states.missing] : namesOf(shown);
   const fitting = (choices: readonly (string | null | undefined)[], letterPx: number) =>
     choices.find((each) => typeof each === 'string' && lettersOf(each) * letterPx <= w);
   const below = state === 'memory' || state === 'lost' ? words.states[state] : null;
   const spoken = words.entry(index, names[0] ?? '', words.states[state], isCommitted);
   return (
-    <span
-      role="img"
-      className="log-entry"
-      data-state={state}
-      data-term={shown === null ? undefined : shown.term % 4}
-      aria-label={overwritten === null ? spoken : `${spoken}, ${words.overwrote(overwritten ?? '')}`}
-    >
-      {h >= 13 && <b data-write={(shown?.write ?? null) !== null || undefined}>{fitting(names, 7.4)}</b>}
+    <span className="log-entry" data-state={state} data-term={shown === null ? undefined : shown.term % 4}>
+      <span className="sr-only">
+        {overwritten === undefined ? spoken : `${spoken}, ${words.overwrote(overwritten)}`}
+      </span>
+      {h >= 13 && (
+        <b aria-hidden="true" data-write={(shown?.write ?? null) !== null || undefined}>
+          {fitting(names, 7.4)}
+        </b>
+      )}
       {h >= TWO_LINES_PX && shown !== null && (
-        <small data-struck={overwritten !== null || undefined}>
-          {fitting(overwritten === null ? [below, words.term(shown.term)] : [overwritten], 6.2)}
+        <small aria-hidden="true" data-struck={overwritten !== undefined || undefined}>
+          {fitting(overwritten === undefined ? [below, words.term(shown.term)] : [overwritten], 6.2)}
         </small>
       )}
     </span>

@@ -1,4 +1,4 @@
-import type { FlightRow } from '../../model/frame.ts';
+import type { FlightRow, Frame } from '../../model/frame.ts';
 import type { RaftMessageRow } from '../../model/journal.ts';
 import type { SimTime } from '../../model/time.ts';
 import { SLOW_MOTION_RATE } from '../narration/pace.ts';
@@ -31,10 +31,18 @@ export class Arrows {
       ({ label, sentAt }) => sentAt > this.votesSeenUntil || kindOf(label) !== 'vote',
     );
     return [
-      ...this.exchanges.update(unseen, now, lifeUs),
+      ...this.exchanges.update(unseen, now, lifeUs).filter((arrow) => !isDecided(arrow, frame)),
       ...this.flights.update(frame.flights, delivered, now, lifeUs / 2, lifeUs),
     ];
   }
+}
+
+/** A vote that is drawn slower than life would still be on its way when its candidate leads. The full count tells of it instead. */
+function isDecided({ label, region }: Arrow, { rounds }: Frame): boolean {
+  return (
+    kindOf(label) === 'vote' &&
+    rounds.some((round) => round.region === region && round.what === 'vote' && round.ended?.isWon === true)
+  );
 }
 
 /** Messages at their true places. Those that have just landed fade, so that a quick one is not missed. */

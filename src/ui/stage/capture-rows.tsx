@@ -1,5 +1,5 @@
 import { nameOfSpan } from '../../model/catalogue.ts';
-import type { CaptureRow, CaptureSpanRow, ChangefeedRow } from '../../model/frame.ts';
+import type { CaptureRow, CaptureSpanRow, ChangefeedRow, Frame } from '../../model/frame.ts';
 import { deliveryOf, lagUsOf } from '../base/lookup.ts';
 import { refTo } from '../base/refs.ts';
 import { rect } from '../base/geometry.ts';
@@ -15,6 +15,10 @@ import { say } from '../strings/index.ts';
 import { place, Spot } from './spot.tsx';
 import type { RowProps } from './spot.tsx';
 import { Mend } from './zone-rows.tsx';
+import { withStageNames } from '../../model/log.ts';
+import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import { lineEndWords } from '../causes/line.ts';
+import { stepsOf } from '../narration/lag-cause.ts';
 
 /** A lane for each capture with the spans that it copies, and below them the changefeed's target. */
 export function CaptureRows(props: RowProps) {
@@ -215,7 +219,7 @@ function Target({ box, ...props }: RowProps & { box: Rect }) {
 
 /** How far the target is behind, or what a disaster has lost; and what that means. */
 function lagWords(
-  { frame, state, changefeed }: RowProps,
+  { frame, state, changefeed, scenario }: RowProps,
   row: ChangefeedRow | undefined,
 ): readonly [figure: string, meaning: string] {
   const words = say.story.stage;
@@ -234,7 +238,21 @@ function lagWords(
   if (delivery.starting && delivery.state === 'following') return [words.starting, words.startingMeans];
   const figure = words.behind(lagUs);
   if (row !== undefined && row.state !== 'normal') return [figure, words.changefeedIs(row.state)];
-  const held = row === undefined ? null : ddlHolding(frame, row);
+  const held = row === undefined ? null : (ddlHolding(frame, row) ?? holderOf(frame, row, scenario));
   if (held !== null) return [figure, words.heldBy(held)];
   return [figure, delivery.starting ? words.startingMeans : words.behindMeans];
+}
+
+/** Where the Line ends, once the changefeed has missed its turns. */
+function holderOf(frame: Frame, row: ChangefeedRow, scenario: ScenarioDoc): string | null {
+  const oldestMs = pdNowMs(frame, frame.at) - spanWaitsAfterUs(scenario) / 1_000;
+  const spans = frame.captures
+    .flatMap((capture) => capture.spans)
+    .filter(({ changefeed }) => changefeed === row.id);
+  const isWaiting = spans.some(
+    ({ tableState, resolvedTs }) => tableState === 'Replicating' && tsMs(resolvedTs) < oldestMs,
+  );
+  const end =
+    isWaiting || deliveryOf(frame, row.id)?.state === 'behind' ? stepsOf(frame, row).at(-1) : undefined;
+  return end === undefined ? null : withStageNames(lineEndWords(end.says));
 }

@@ -12,6 +12,10 @@ const CUT_MIN = 22;
 /** Among bins, the chosen Region and its two neighbours get columns this wide. */
 const LENS = 44;
 
+/** The share of the axis that a Region takes while its log is open, and how much of its column its cells keep. */
+const OPEN_SHARE = 0.64;
+const OPEN_CELL = { share: 0.4, leastPx: 56, mostPx: 320 };
+
 /** A Region, or a bin of neighbours. */
 export interface Column {
   readonly regions: readonly RegionId[];
@@ -19,6 +23,8 @@ export interface Column {
   readonly startKey: string;
   readonly x: number;
   readonly w: number;
+  /** Only while the Region's log is open: the width of its cells. The entries stand right of them. */
+  readonly cellW?: number;
 }
 
 /** The one horizontal axis of the stage. */
@@ -44,6 +50,7 @@ export function keyAxisOf(
   history: { readonly firstKeys: readonly string[]; readonly splitKeys: readonly string[] },
   { x, w }: { readonly x: number; readonly w: number },
   chosen: RegionId,
+  opened: RegionId | null = null,
 ): KeyAxis {
   const first = ['', ...history.firstKeys];
   const anchors: Anchor[] = first.map((key, i) => ({ key, share: i / first.length }));
@@ -60,7 +67,9 @@ export function keyAxisOf(
   };
   const shares = regions.map(({ startKey }) => shareOf(startKey));
   const columns =
-    w / regions.length < COLUMN_MIN ? binsOf(regions, x, w, chosen) : columnsOf(regions, shares, x, w);
+    w / regions.length < COLUMN_MIN
+      ? binsOf(regions, x, w, chosen)
+      : withOpened(columnsOf(regions, shares, x, w), opened, x, w);
   const byRegion = new Map(columns.flatMap((column) => column.regions.map((id) => [id, column] as const)));
   const edges = [...columns.map(({ startKey }) => shareOf(startKey)), 1];
   return {
@@ -93,6 +102,29 @@ function columnsOf(regions: readonly RegionRow[], shares: readonly number[], x: 
     x: edge(i),
     w: edge(i + 1) - edge(i),
   }));
+}
+
+/** Widens one column for its log, as far as the others stay wide enough to click. */
+function withOpened(columns: Column[], opened: RegionId | null, x: number, w: number): Column[] {
+  const own = columns.find(({ regions }) => regions[0] === opened);
+  if (own === undefined) return columns;
+  const narrowest = Math.min(...columns.flatMap((column) => (column === own ? [] : [column.w])));
+  const scale = clamp((w * (1 - OPEN_SHARE)) / (w - own.w || 1), Math.min(1, COLUMN_MIN / narrowest), 1);
+  const openW = w - (w - own.w) * scale;
+  const cellW = clamp(openW * OPEN_CELL.share, OPEN_CELL.leastPx, OPEN_CELL.mostPx);
+  if (openW < 2.5 * OPEN_CELL.leastPx) return columns;
+  let left = x;
+  return columns.map((column) => {
+    const placed =
+      column === own ? { ...column, x: left, w: openW, cellW } : { ...column, x: left, w: column.w * scale };
+    left += placed.w;
+    return placed;
+  });
+}
+
+/** The part of a column that its cells take. */
+export function cellsOf({ x, w, cellW = w }: Column): { readonly x: number; readonly w: number } {
+  return { x, w: cellW };
 }
 
 function binsOf(regions: readonly RegionRow[], x: number, w: number, chosen: RegionId): Column[] {

@@ -7,6 +7,7 @@ import type { Arrow } from '../state/exchanges.ts';
 import type { Line } from './layout.ts';
 import { faded, stroke, trace, widthOf, write } from '../base/pen.ts';
 import type { Picture } from './scene.ts';
+import { cellsOf } from './key-axis.ts';
 
 /** With more columns than this, only the chosen Region shows its heartbeats. */
 const QUIET_ABOVE = 12;
@@ -22,6 +23,8 @@ export function paintMessages(picture: Picture, arrows: readonly Arrow[]): numbe
     for (const { process } of line.stores) lines.set(process, line);
   const dead = new Set(frame.stores.flatMap(({ process, health }) => (health === 'down' ? [process] : [])));
   const named = new Set<string | number>();
+  // Marks have their words between the cells too, and matter more.
+  const hasMarks = frame.faults.length + frame.timers.length > 0;
   let count = 0;
   // Left to right, so that a name stays with one column while its message flies.
   const placed = arrows.flatMap((arrow) => {
@@ -35,14 +38,14 @@ export function paintMessages(picture: Picture, arrows: readonly Arrow[]): numbe
     const isChosen = arrow.region === chosen?.id;
     if (!isChosen && (count >= ARROWS_MAX || (kind === 'heartbeat' && axis.columns.length > QUIET_ABOVE)))
       continue;
-    const route = routeOf(picture, column, from, to, isReply(arrow.label));
+    const route = routeOf(picture, cellsOf(column), from, to, isReply(arrow.label));
     const progress = picture.state.reducedMotion
       ? 0.92
       : Math.min(1, route.least + (1 - route.least) * arrow.progress);
     const name = say.story.messageName(arrow.label);
     // One arrow of each kind carries its name, and no column has two names.
     const isFree = !named.has(name) && !named.has(arrow.region) && arrow.progress <= 1;
-    const isNamed = isFree && route.hasRoomForName;
+    const isNamed = isFree && route.hasRoomForName && !hasMarks;
     if (isNamed) named.add(name).add(arrow.region);
     faded(picture, Math.min(1, 2 - arrow.progress), () =>
       paintArrow(picture, arrow, route.at, progress, isNamed ? name : ''),

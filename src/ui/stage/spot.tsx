@@ -26,6 +26,7 @@ export function place({ x, y, w, h }: Rect): CSSProperties {
 export function Spot({
   target,
   name,
+  description,
   box,
   className,
   state,
@@ -38,6 +39,7 @@ export function Spot({
 }: {
   target: EntityRef;
   name: string;
+  description?: string | undefined;
   box: Rect;
   className: string;
   state?: string | undefined;
@@ -64,6 +66,7 @@ export function Spot({
       style={place(box)}
       tabIndex={isTabStop ? 0 : -1}
       aria-label={name}
+      title={description}
       aria-pressed={isSelected}
       onClick={({ currentTarget }) => {
         onChoose?.();

@@ -2,7 +2,7 @@ import type { WriteRow } from '../../model/journal.ts';
 import { decodeRawKey, describeBoundary } from '../../model/key.ts';
 import { TS_ZERO } from '../../model/ts.ts';
 import { shortTs } from '../strings/format.ts';
-import { refTo } from '../base/refs.ts';
+import { refTo, regionOf } from '../base/refs.ts';
 import { clamp, rect } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
 import { regionsById, upstreamRegions } from '../base/lookup.ts';
@@ -13,6 +13,10 @@ import { xOfWrite } from './scene.ts';
 import { say } from '../strings/index.ts';
 import { place, Spot } from './spot.tsx';
 import type { RowProps } from './spot.tsx';
+import { cellsOf } from './key-axis.ts';
+import { usePage } from '../state/context.ts';
+import { isImported } from '../../scenario/document/imported.ts';
+import { shortKey } from '../base/short.ts';
 
 /** The write that shows its timestamp stays for this much of the viewer's time, in µs. */
 const NAMED_US = 2_400_000;
@@ -23,7 +27,7 @@ export function TopRows(props: RowProps) {
   const { client, header, isCompact } = layout;
   const zone = frame.azs.find(({ id }) => id === frame.processes.find(({ kind }) => kind === 'client')?.az);
   const words = say.story.stage;
-  const regions = upstreamRegions(frame.regions).length;
+
   return (
     <>
       <div className="stage-label" style={place({ ...client, x: 0, w: client.x })}>
@@ -35,7 +39,7 @@ export function TopRows(props: RowProps) {
       <Pills {...props} />
       <PdRow {...props} />
       <div className="stage-label" style={place({ ...header, x: 0, w: header.x })}>
-        {isCompact ? <b>{words.regions}</b> : <small className="truncate">{words.keys(regions)}</small>}
+        <AxisName {...props} />
       </div>
       {axis.columns.map(
         (column, index) =>
@@ -43,6 +47,27 @@ export function TopRows(props: RowProps) {
       )}
     </>
   );
+}
+
+/** What the axis is; or, once a Region is selected, the button that opens and closes its log. */
+function AxisName({ layout, frame, axis, state: { selection, pinnedLog, openLog }, scenario }: RowProps) {
+  const { store } = usePage();
+  const words = say.story.stage;
+  const region = pinnedLog ?? regionOf(selection);
+  const canOpen =
+    !isImported(scenario) && !axis.columns.some(({ isBin }) => isBin) && region !== openLog?.region;
+  if (region !== null && (pinnedLog !== null || canOpen))
+    return (
+      <button
+        type="button"
+        className="stage-log-button"
+        onClick={() => store.setState({ pinnedLog: pinnedLog === null ? region : null })}
+      >
+        {pinnedLog === null ? say.causes.log.open : say.causes.log.close}
+      </button>
+    );
+  if (layout.isCompact) return <b>{words.regions}</b>;
+  return <small className="truncate">{words.keys(upstreamRegions(frame.regions).length)}</small>;
 }
 
 function Head({
@@ -67,7 +92,7 @@ function Head({
   const isLit = lit.has(ref) || isNew || region.leader === 0;
   const id = scenario.cluster.regions?.[region.id - 1]?.realId ?? region.id;
   const digitsW = String(id).length * Math.max(7, 9 * unit) + 4;
-  const isRoomy = column.w > Math.max(65, 83 * unit) + digitsW;
+  const isRoomy = cellsOf(column).w > Math.max(65, 83 * unit) + digitsW;
   // Where numbers would touch, only those that matter are written.
   const isNamed = column.w >= digitsW && (axis.columns.length <= 16 || isLit || isChosen || index % 5 === 0);
   const words = say.story.stage;
@@ -86,7 +111,7 @@ function Head({
           describeBoundary(region.endKey, 'end'),
         )}
         className="stage-head"
-        box={rect(column.x, header.y, column.w, header.h)}
+        box={{ ...header, ...cellsOf(column) }}
         state={isChosen ? 'chosen' : undefined}
         isLit={isLit}
         isPreviewed={previewed?.about.includes(ref) === true}
@@ -178,11 +203,6 @@ function Pills({ state, layout, axis, narrative, chosen, scenario }: RowProps) {
         )}
     </>
   );
-}
-
-/** Workloads put two letters before a long name; those letters place the key. */
-function shortKey(key: string): string {
-  return key.length > 8 ? `${key.slice(0, /^[a-z]{2}-/.test(key) ? 2 : 6)}…` : key;
 }
 
 function PdRow({ layout, frame, lit }: RowProps) {

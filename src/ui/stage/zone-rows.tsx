@@ -1,6 +1,6 @@
 import { Fragment } from 'react';
 import type { Action } from '../../model/command.ts';
-import type { PeerRow, RegionRow, StoreRow } from '../../model/frame.ts';
+import type { StoreRow } from '../../model/frame.ts';
 import { TS_ZERO } from '../../model/ts.ts';
 import { FAR_US, roundTripUs } from '../../scenario/document/distances.ts';
 import { isImported } from '../../scenario/document/imported.ts';
@@ -12,24 +12,25 @@ import type { Rect } from '../base/geometry.ts';
 import { peersByStore, regionsById, upstreamRegions } from '../base/lookup.ts';
 import { zoneName } from '../base/zone-name.ts';
 import { realStoreName } from '../subjects/imported.ts';
-import type { Column } from './key-axis.ts';
 import { layoutLabels } from './layout-labels.ts';
 import type { StoreBoxes } from './layout-labels.ts';
-import { gutterOf } from './layout.ts';
-import type { Band, Line } from './layout.ts';
-import { xOfWrite } from './scene.ts';
+import type { Band } from './layout.ts';
 import { actAlone } from '../state/act-alone.ts';
 import { usePage } from '../state/context.ts';
 import { say } from '../strings/index.ts';
 import { isHeated } from '../subjects/for-story.ts';
 import { place, Spot } from './spot.tsx';
 import type { RowProps } from './spot.tsx';
+import { stuckAfterUs } from '../base/timestamps.ts';
+import { locksThatHold } from '../causes/cells.ts';
+import { Cell, loadOf } from './cell.tsx';
 
 /** Zones as bands, stores as rows in them, and a cell for each replica: filled where it leads. */
 export function ZoneRows(props: RowProps) {
   const { layout, frame, axis, scenario } = props;
   const hottest = isHeated(scenario) ? Math.max(1, ...upstreamRegions(frame.regions).map(loadOf)) : 0;
   const columns = axis.columns.filter(({ isBin }) => !isBin);
+  const locks = locksThatHold(frame, stuckAfterUs(scenario));
   return layout.bands.map((band, index) => (
     <Fragment key={band.zone.id}>
       <div
@@ -63,6 +64,7 @@ export function ZoneRows(props: RowProps) {
               peer={isWaiting && outlived?.store === peer.store ? outlived : peer}
               isFirst={i === 0}
               hottest={hottest}
+              locks={locks}
             />
           );
         });
@@ -70,8 +72,6 @@ export function ZoneRows(props: RowProps) {
     </Fragment>
   ));
 }
-
-const loadOf = ({ readQps, writeQps }: RegionRow): number => readQps + writeQps;
 
 function Labels({ band, isFirst, ...props }: RowProps & { band: Band; isFirst: boolean }) {
   const { layout, frame, lit, scenario } = props;
@@ -219,128 +219,4 @@ export function Mend({
       {words}
     </button>
   );
-}
-
-/** A narrower cell has no room for its detail. */
-const DETAIL_PX = 110;
-
-interface CellProps extends RowProps {
-  readonly line: Line;
-  readonly column: Column;
-  readonly region: RegionRow;
-  readonly peer: PeerRow;
-  readonly isFirst: boolean;
-  /** What the busiest Region is asked per second; 0 where load is not the subject. */
-  readonly hottest: number;
-}
-
-function Cell(props: CellProps) {
-  const { line, column, region, peer, hottest, previewed, layout } = props;
-  const { state, words, isLit } = roleOf(props);
-  const gutter = gutterOf(column.w);
-  const ref = refTo.peer(peer.region, peer.store);
-  const threadX = lineThrough(props);
-  const hasWords = state !== 'down' && line.cellH >= 15;
-  const hasDetail = props.hasDetail && hasWords && threadX === null && column.w >= DETAIL_PX;
-  const room = threadX === null ? column.w - gutter : Math.max(threadX, column.w - threadX) - 10;
-  const fits = room > lettersOf(words) * Math.max(6.2, 7.2 * layout.unit);
-  const shift = threadX === null ? 0 : ((threadX > column.w / 2 ? -1 : 1) * (column.w - room - 4)) / 2;
-  const isPlain = words === say.story.stage.follower;
-  const previews =
-    previewed?.about.some((about) => about === ref || about === refTo.region(region.id)) === true;
-  return (
-    <Spot
-      target={ref}
-      name={`Region ${peer.region}, ${say.map.storeName(peer.store)}, ${spokenRole(state, words)}`}
-      className="stage-cell"
-      state={state}
-      isLit={isLit}
-      isPreviewed={previews}
-      box={rect(column.x + gutter / 2, line.cellY, column.w - gutter, line.cellH)}
-    >
-      {hottest > 0 && state === 'leads' && (
-        <i className="stage-heat" style={{ width: `${(loadOf(region) / hottest) * 100}%` }} />
-      )}
-      {previews && previewed.id === 'split' && <i className="stage-cut" />}
-      {hasDetail && <Detail peer={peer} words={isPlain ? '' : words} room={room} unit={layout.unit} />}
-      {hasWords && !hasDetail && fits && (!isPlain || props.isFirst) && (
-        <span style={{ left: shift }}>{words}</span>
-      )}
-    </Spot>
-  );
-}
-
-/** Only its fill shows that a cell leads while it says what it does, such as "asleep". A screen reader needs the word. */
-function spokenRole(state: string, words: string): string {
-  const { leader, newLeader } = say.story.stage;
-  return state === 'leads' && words !== leader && words !== newLeader ? `${leader}, ${words}` : words;
-}
-
-/** A replica's election timer, its role, and its term and commit index. Where they do not all fit, the role stays. */
-function Detail({ peer, words, room, unit }: { peer: PeerRow; words: string; room: number; unit: number }) {
-  const figures = say.story.stage.detail(peer.term, peer.commit);
-  const hasTimer = peer.role !== 'leader' && peer.note !== 'hibernated' && !peer.learner;
-  const needed = (hasTimer ? 14 : 0) + lettersOf(words) * Math.max(5.7, 7 * unit) + figures.length * 6 + 14;
-  return (
-    <span className="stage-detail">
-      {hasTimer && (
-        <i style={{ background: `conic-gradient(currentcolor ${peer.electionLeft}turn, var(--line) 0)` }} />
-      )}
-      {words}
-      {needed <= room && <small className="num">{figures}</small>}
-    </span>
-  );
-}
-
-/** Where the followed write's thread or a closed seam runs through a cell, from its left edge: the words make way for it. */
-function lineThrough({
-  narrative: { followed, highlights },
-  isMarked,
-  axis,
-  region,
-  column,
-}: CellProps): number | null {
-  if (followed?.region === region.id) return xOfWrite(followed.write, axis) - column.x;
-  const keys =
-    isMarked && highlights.seam !== undefined ? [highlights.seam.startKey, highlights.seam.endKey] : [];
-  const seam = keys.find((key) => key > region.startKey && (region.endKey === '' || key < region.endKey));
-  return seam === undefined ? null : axis.xOf(seam) - column.x;
-}
-
-interface Role {
-  readonly state: string;
-  readonly words: string;
-  readonly isLit: boolean;
-}
-
-const role = (state: string, words: string, isLit = false): Role => ({ state, words, isLit });
-
-function roleOf({ line, region, peer, narrative, isMarked, hottest }: CellProps): Role {
-  const words = say.story.stage;
-  const health = line.stores.find(({ id }) => id === peer.store)?.health ?? 'up';
-  if (health !== 'up') return role('down', words.health[health]);
-  const { cut, transfer } = isMarked ? narrative.highlights : {};
-  const movedFrom = transfer?.region === region.id && transfer.to === region.leader ? transfer.from : null;
-  if (region.leader !== peer.store) return otherRoleOf(region, peer, movedFrom === peer.store);
-  if (movedFrom !== null) return role('leads', words.newLeader, true);
-  const doing = hottest > 0 ? say.story.rate(Math.round(loadOf(region))) : noteOf(peer);
-  return role('leads', doing ?? words.leader, cut?.region === region.id);
-}
-
-/** The role of a replica that does not lead its Region. */
-function otherRoleOf(region: RegionRow, peer: PeerRow, hasJustLed: boolean): Role {
-  const words = say.story.stage;
-  if (peer.role === 'candidate' || peer.role === 'pre-candidate') return role('candidate', words.candidate);
-  if (peer.role === 'leader') return role('lost', words.staleLeader);
-  if (region.leader === 0) return role('lost', words.noLeader);
-  if (hasJustLed) return role('former', words.ledBefore);
-  if (peer.member === 'incoming' || peer.member === 'demoting')
-    return role('follows', say.roles[peer.member], true);
-  const note = noteOf(peer);
-  if (note !== null) return role('follows', note, peer.note !== 'hibernated');
-  return role('follows', peer.learner ? words.learner : words.follower);
-}
-
-function noteOf({ note }: PeerRow): string | null {
-  return note === '' || note === 'syncing-ts' ? null : say.notes[note];
 }

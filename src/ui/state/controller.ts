@@ -48,6 +48,7 @@ const ASKED_BY = [
   'logFilter',
   'showsWholeRun',
   'showsPlainStage',
+  'pinnedLog',
 ] as const satisfies readonly (keyof UiState)[];
 
 /**

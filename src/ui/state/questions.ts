@@ -6,8 +6,12 @@ import { hasPicture, subjectFor } from '../subjects/for-story.ts';
 import { say } from '../strings/index.ts';
 import { pastShownUs } from './chart-window.ts';
 import { describe } from './describe.ts';
-import type { UiStore } from './store.ts';
+import type { UiStore, UiState } from './store.ts';
 import { isToolOpen, narrowedTo } from './tools.ts';
+import { regionsById } from '../base/lookup.ts';
+import { isImported } from '../../scenario/document/imported.ts';
+import { logsThatExplain } from '../subjects/open-log.ts';
+import type { OpenLog } from '../subjects/open-log.ts';
 
 const QUERIES_EVERY_MS = 250;
 const SERIES_POINTS = 200;
@@ -16,6 +20,9 @@ const CHART_WINDOW_US = 60_000_000;
 /** Nobody reads back in a log that scrolls by. */
 const LOG_LINES = { paused: 500, playing: 60 };
 const CONSOLE_LINES = 100;
+const OPEN_LOG_RECORDS = 1_200;
+/** An open log outlasts its reason by this much of the viewer's time, in µs, so that short waits do not make the stage flicker. */
+const OPEN_LOG_STAYS_US = 3_000_000;
 const CONSOLE_KINDS: TraceFilter['kinds'] = [
   'client.answered',
   'recovery.began',
@@ -113,6 +120,7 @@ export class Questions {
       if (this.store.getState().selection === selection) this.store.setState({ inspection });
     }
     await this.querySubject(session);
+    await this.queryOpenLog(session);
     await this.queryDiagram(session);
     await this.queryHeat(session);
     if (this.isOpen('console')) {
@@ -139,6 +147,22 @@ export class Questions {
     const { recordsFor } = await import('../subjects/subject.ts');
     const records = await recordsFor(subject, Math.ceil(shownAt), (filter) => this.engine.trace(filter));
     if (session === this.session) this.store.setState({ subject: records });
+  }
+
+  private async queryOpenLog(session: number): Promise<void> {
+    const state = this.store.getState();
+    const wanted = logToOpen(state);
+    if (wanted === null) {
+      if (state.openLog !== null) this.store.setState({ openLog: null });
+      return;
+    }
+    const { recordsFor } = await import('../subjects/subject.ts');
+    const records = await recordsFor(
+      { is: 'log', region: wanted.region, line: null },
+      Math.ceil(state.cursor),
+      (filter) => this.engine.trace({ ...filter, limit: OPEN_LOG_RECORDS }),
+    );
+    if (session === this.session) this.store.setState({ openLog: { ...wanted, records } });
   }
 
   /** The piece of the run around the cursor, most of it past. */
@@ -180,6 +204,23 @@ export class Questions {
       text: logFilter.text,
     };
   }
+}
+
+/** The visitor's choice, else the story's subject, else the log that explains the oldest wait. */
+function logToOpen(state: UiState): Omit<OpenLog, 'records'> | null {
+  const { scenario, frame, pinnedLog, openLog, cursor, playing, rate } = state;
+  if (scenario === null || frame === null || isImported(scenario)) return null;
+  const subject = subjectFor(scenario);
+  const explaining = logsThatExplain(frame);
+  const region = [
+    pinnedLog,
+    subject.is === 'log' ? subject.region : null,
+    explaining.find((id) => id === openLog?.region),
+    ...explaining,
+  ].find((id) => regionsById(frame.regions).has(id ?? 0));
+  if (typeof region === 'number') return { region, wantedAt: cursor };
+  const sinceUs = cursor - (openLog?.wantedAt ?? -Infinity);
+  return playing && sinceUs >= 0 && sinceUs < OPEN_LOG_STAYS_US * rate ? openLog : null;
 }
 
 /** The kinds of a family, null for all kinds. */

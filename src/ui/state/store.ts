@@ -8,7 +8,7 @@ import type { MarkRow, LineId, SeriesWindow } from '../../model/series.ts';
 import type { ExperimentState, FollowedWrite } from '../../model/experiment.ts';
 import type { JournalWindow, RaftMessageRow } from '../../model/journal.ts';
 import type { HeatWindow } from '../../model/heat.ts';
-import type { ProcessId } from '../../model/ids.ts';
+import type { ProcessId, RegionId } from '../../model/ids.ts';
 import type { SpaceTime } from '../../model/spacetime.ts';
 import type { RunCondition } from '../../model/condition.ts';
 import type { SimTime } from '../../model/time.ts';
@@ -27,6 +27,7 @@ import type { HuntRequest, Screen } from './screen.ts';
 import type { EmbedView } from './tools.ts';
 import { NO_VERSIONS } from './versions.ts';
 import type { Commands, Versions } from './versions.ts';
+import type { OpenLog } from '../subjects/open-log.ts';
 
 /** What the key-range heatmap colours its cells by. */
 export type HeatBy = 'writes' | 'lag' | 'leader';
@@ -130,6 +131,9 @@ export interface UiState {
   readonly huntLeft: HuntRequest | null;
   /** What the subject of the story is drawn from. */
   readonly subject: readonly TraceRecord[];
+  readonly openLog: OpenLog | null;
+  /** The Region whose log the visitor has opened. */
+  readonly pinnedLog: RegionId | null;
   /** From here on the story view tells the run from its trace; null until `original` is known. */
   readonly tracedFrom: SimTime | null;
   /** The commands that the story view's sentence is about, and the run compared with and without them. */
@@ -202,6 +206,8 @@ export const UNTOLD = {
   skipped: false,
   lastRegion: null,
   changefeed: null,
+  openLog: null,
+  pinnedLog: null,
   openZone: null,
   heldWindow: null,
 } as const satisfies Partial<UiState>;

@@ -41,6 +41,7 @@ import './stage.css';
 
 const StageSubject = late(async () => (await import('../pictures/stage-subject.tsx')).StageSubject);
 
+const StageMarks = late(async () => (await import('../stage/stage-marks.tsx')).StageMarks);
 const StageDrag = late(async () => (await import('../stage/drag/stage-drag.tsx')).StageDrag);
 
 interface StageProps {
@@ -159,7 +160,13 @@ function Cluster({
   const history = { firstKeys, splitKeys: state.journal?.splitKeys ?? [] };
   const scene: Scene = {
     layout,
-    axis: keyAxisOf(upstreamRegions(frame.regions), history, layout.header, chosen?.id ?? 0),
+    axis: keyAxisOf(
+      upstreamRegions(frame.regions),
+      history,
+      layout.header,
+      chosen?.id ?? 0,
+      state.openLog?.region,
+    ),
     narrative,
     chosen,
     changefeed: shownChangefeed(frame, scenario, state.changefeed),
@@ -188,6 +195,7 @@ function Cluster({
         <>
           <ZoneRows {...rows} />
           <CaptureRows {...rows} />
+          <Suspense fallback={null}>{hasMarks(frame, state) && <StageMarks {...rows} />}</Suspense>
         </>
       )}
       {layout.hasPresent && layout.tide !== null && (
@@ -216,6 +224,10 @@ function Cluster({
       {scene.hasDetail && <HoverCard scene={box} frame={frame} />}
     </div>
   );
+}
+
+function hasMarks({ faults, timers }: Frame, { openLog }: UiState): boolean {
+  return openLog !== null || faults.length > 0 || timers.some(({ what }) => what === 'session');
 }
 
 /** The chosen one if it still exists, else the first. */
@@ -251,6 +263,7 @@ function dependsOn(state: UiState): readonly unknown[] {
     state.showsPlainStage,
     state.changefeed,
     state.openZone,
+    state.openLog,
     state.heldWindow,
     state.reducedMotion,
   ];

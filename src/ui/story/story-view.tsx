@@ -132,27 +132,40 @@ function Under(told: Told) {
     <>
       <BackAndNext />
       {!isImported(scenario) && <Steps state={state} narrative={narrative} />}
-      <Faults frame={frame} scenario={scenario} unit={venue.unit} />
+      {showsBoard(state) ? (
+        <Faults frame={frame} scenario={scenario} unit={venue.unit} />
+      ) : (
+        <span className="flex-1" />
+      )}
       {hasOffersAbove(told) && <Offers state={state} narrative={narrative} />}
     </>
   );
 }
 
+function hasBoard(state: UiState): boolean {
+  const { scenario } = visibleRun(state);
+  return scenario !== null && ownViewOf(scenario) === 'board' && partOfView(state.embed) === null;
+}
+
+function showsBoard(state: UiState): boolean {
+  return hasBoard(state) && !state.showsPlainStage;
+}
+
 /** The stage, which is `children`, or the board that stands in its place. */
 function Body({ state, children }: { state: UiState; children: ReactNode }) {
   const { scenario, frame } = visibleRun(state);
-  const hasBoard = scenario !== null && ownViewOf(scenario) === 'board' && partOfView(state.embed) === null;
-  const showsBoard = hasBoard && !state.showsPlainStage;
+
+  const isOnBoard = scenario !== null && showsBoard(state);
   return (
     <>
-      {hasBoard && (
+      {hasBoard(state) && (
         <div className="story-board-head">
           <ViewSwitch own="board" />
-          {showsBoard && <RunTimers />}
+          {isOnBoard && <RunTimers />}
         </div>
       )}
       <div className="story-body">
-        {showsBoard ? <Board scenario={scenario} isWaiting={frame === null} /> : children}
+        {isOnBoard ? <Board scenario={scenario} isWaiting={frame === null} /> : children}
       </div>
     </>
   );
@@ -228,7 +241,7 @@ function Caption({ words, isWaiting }: { words: string; isWaiting: boolean }) {
   );
 }
 
-/** The faults in force, the newest first. Where their words do not fit they are counted, and Checks lists them. */
+/** A board has no place for a fault, so they are listed, the newest first. Where their words do not fit they are counted, and Checks lists them. */
 function Faults({ frame, scenario, unit }: { frame: Frame; scenario: ScenarioDoc | null; unit: number }) {
   const { controller } = usePage();
   const room = useRef<HTMLSpanElement>(null);

@@ -23,8 +23,8 @@ export function ViewCard({
   const owes = stream.views.some((reader) => logFor.includes(reader.name) && reader.heldBy.length > 0);
   const calm = owes ? say.streams.log((logBytes / 1_000).toFixed(1), logFor.join(', ')) : '';
   // The view that is waited for tells the rest on its own card.
-  const why =
-    heldBy[0]?.[0] === 'late.waits' || heldBy[0]?.[0] === 'late.upstream' ? heldBy.slice(0, 1) : heldBy;
+  const waitsForOther = heldBy[0]?.[0] === 'late.waits' || heldBy[0]?.[0] === 'late.upstream';
+  const why = waitsForOther ? heldBy.slice(0, 1) : heldBy;
   return (
     <button
       type="button"
@@ -32,6 +32,7 @@ export function ViewCard({
       style={{ gridArea: area }}
       data-state={state}
       data-late={heldBy.length > 0 || undefined}
+      data-holds={(heldBy.length > 0 && !waitsForOther) || undefined}
       aria-pressed={selected}
       onClick={onClick}
     >

@@ -17,9 +17,9 @@ export function subjectFor(scenario: ScenarioDoc): Subject {
   return is === 'key' ? { is, key: keyOf(scenario) ?? 'aa-t000k0000' } : { is };
 }
 
-/** The stage draws the cluster and the tide itself, and views have a board of their own. */
+/** The stage draws the cluster, the tide and a log itself, and views have a board of their own. */
 export function hasPicture({ is }: Subject): boolean {
-  return is !== 'cluster' && is !== 'tide' && is !== 'views';
+  return is !== 'cluster' && is !== 'tide' && is !== 'log' && is !== 'views';
 }
 
 /** The records that the engine must keep from the beginning on. Accounts are too busy for that; recent transactions tell their balances. */

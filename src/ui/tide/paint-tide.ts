@@ -12,8 +12,11 @@ import { gutterOf } from '../stage/layout.ts';
 import { dot, faded, level, pill, stroke, trace, widthOf, write } from '../base/pen.ts';
 import { curveOf, worstLagOf, xOfWrite } from '../stage/scene.ts';
 import type { Picture } from '../stage/scene.ts';
+import { paintLine } from './paint-line.ts';
 
 const WAVE_PX = 46;
+/** More Lines than this would hide the stage, and mostly end at the same thing. */
+const LINES_MAX = 2;
 
 /** The water of one column. `ageUs` is eased, so that the surface rises instead of jumping. */
 export interface Water {
@@ -41,7 +44,13 @@ export function paintTide(picture: Picture, box: Rect, waters: readonly Water[],
   paintSinking(picture, waters, yOf, checkpointY ?? box.y + box.h);
   if (picture.hasDetail) for (const water of waters) paintHolders(picture, water, yOf);
   paintCheckpoints(picture, box, yOf, checkpointY);
-  for (const water of waters) if (water.ageUs > stuckUs) nameStuck(picture, box, water, yOf(water.ageUs));
+  const stuck = waters.filter(({ ageUs }) => ageUs > stuckUs);
+  const oldest = stuck
+    .filter(({ column }) => !column.isBin)
+    .sort((a, b) => a.ts - b.ts)
+    .slice(0, LINES_MAX);
+  for (const { column, ageUs } of oldest) paintLine(picture, box, column, yOf(ageUs));
+  for (const water of stuck) nameStuck(picture, box, water, yOf(water.ageUs));
   const first = waters.find(({ ts }) => ts !== TS_ZERO);
   paintNames(picture, box, first === undefined ? null : { ts: first.ts, y: yOf(first.ageUs) }, checkpoint);
   if (picture.narrative.followed !== null && !layout.isCompact && layout.choice === null)

@@ -26,7 +26,10 @@ export function useShown(): UiState {
     state.playing ? null : state.experiment,
     state.playing ? null : state.journal,
     state.subject,
+    // While the run plays, its records can wait for the next moment.
+    state.playing ? state.openLog?.region : state.openLog,
     state.selection,
+    state.pinnedLog,
     state.changefeed,
     state.openZone,
     state.tool,

@@ -1,0 +1,63 @@
+import { Lock } from 'lucide-react';
+import type { CSSProperties } from 'react';
+import { lettersOf } from '../strings/format.ts';
+import { Dots } from './dots.tsx';
+import type { Dot } from './dots.tsx';
+
+/** A mark that stands in a replica's cell. */
+export interface CellMark {
+  readonly is: 'count' | 'answer' | 'timer' | 'lock';
+  /** From the longest to the shortest. */
+  readonly names: readonly string[];
+  readonly detail: string;
+  readonly dots: readonly (readonly Dot[])[];
+  readonly bar?: { readonly share: number; readonly isFirst: boolean };
+}
+
+/** All of a mark in words, for a tooltip and a screen reader. */
+export function spokenMark({ names, detail }: CellMark): string {
+  return detail === '' ? (names[0] ?? '') : `${names[0]}: ${detail}`;
+}
+
+/** Shows as much of a mark as a cell has room for: the circles first, then the name, then the detail. */
+export function InCell({ mark, w, h, unit }: { mark: CellMark; w: number; h: number; unit: number }) {
+  const { is, names, detail, dots, bar } = mark;
+  const voters = dots.flat().length;
+  const textH = bar === undefined ? h : h - 5;
+  const dotPx = Math.floor(
+    Math.min(textH - 6, (w > 200 ? 24 : 15) * Math.max(1, unit), (w - 6) / Math.max(1, voters) - 2),
+  );
+  const hasDots = voters > 0 && dotPx >= 5;
+  const room = w - 12 - (hasDots ? voters * (dotPx + 2) + 4 * dots.length : 0) - (is === 'lock' ? 16 : 0);
+  const fits = (words: string, letterPx: number) => lettersOf(words) * letterPx <= room;
+  const name = textH >= 12 ? names.find((each) => fits(each, Math.max(5.9, 6.7 * unit))) : undefined;
+  const below =
+    textH >= 28 && name !== undefined
+      ? [detail, detail.split(' · ')[0] ?? ''].find((each) => fits(each, 5.7))
+      : '';
+  const style: CSSProperties & { '--dot': string } = { '--dot': `${dotPx}px`, height: textH - 2 };
+  return (
+    <>
+      <span className="cause-cell" data-mark={is} data-first={bar?.isFirst || undefined} style={style}>
+        {is === 'lock' && <Lock size={12} strokeWidth={2.6} />}
+        {name !== undefined && (
+          <span>
+            <b>{name}</b>
+            {below !== '' && <small>{below}</small>}
+          </span>
+        )}
+        {hasDots && dots.map((half, i) => <Dots key={i} dots={half} />)}
+      </span>
+      {bar !== undefined && <Bar share={bar.share} />}
+    </>
+  );
+}
+
+/** What is left of a timer. */
+export function Bar({ share }: { share: number }) {
+  return (
+    <i className="cause-bar">
+      <i style={{ width: `${share * 100}%` }} />
+    </i>
+  );
+}

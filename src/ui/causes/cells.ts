@@ -1,0 +1,57 @@
+import type { Frame, PeerRow } from '../../model/frame.ts';
+
+import { storesById, upstreamRegions } from '../base/lookup.ts';
+import { known, pdNowMs, tsMs } from '../base/timestamps.ts';
+import type { CellMark } from './cell-mark.tsx';
+import { answerOf, countOf } from './count.ts';
+import { holdOf } from './line.ts';
+import type { Hold } from './line.ts';
+import { timerOf } from './timer.ts';
+
+export type Lock = NonNullable<Hold['lock']>;
+
+/** The locks that have kept a resolved ts standing for longer than `stuckUs`. */
+export function locksThatHold(frame: Frame, stuckUs: number): Lock[] {
+  const nowMs = pdNowMs(frame, frame.at);
+  return upstreamRegions(frame.regions)
+    .filter(
+      ({ heldBy, resolvedTs }) =>
+        heldBy !== null && known(resolvedTs) && (nowMs - tsMs(resolvedTs)) * 1_000 > stuckUs,
+    )
+    .flatMap((region) => holdOf(frame, region).lock ?? []);
+}
+
+/**
+ * What a replica's cell shows of a wait: its own count, else its answer to another's, else a lock, else its timer. The timer's bar stays
+ * under any of them. `role` is what the cell says without a mark.
+ */
+export function cellMarkOf(
+  frame: Frame,
+  peer: PeerRow,
+  role: string,
+  locks: readonly Lock[],
+): CellMark | null {
+  const { region, store } = peer;
+  const rounds = frame.rounds.filter((round) => round.region === region).sort((a, b) => b.since - a.since);
+  const timers = frame.timers.filter((timer) => timer.region === region);
+  const process = storesById(frame.stores).get(store)?.process;
+  const owned = timers.filter(({ owner }) => owner === process);
+  // A ban or a lease is the reason why the election timer does not help.
+  const own = owned.find(({ what }) => what !== 'election') ?? owned[0];
+  const timer = own === undefined ? null : timerOf(own, timers);
+
+  const asked = rounds.find(
+    ({ asker, ended }) => asker === store && (ended === null || (ended.isWon && peer.role === 'leader')),
+  );
+  const answers = rounds.flatMap((round) => {
+    const answer = round.asker === store ? undefined : round.answers.find((each) => each.store === store);
+    const isCurrent = round.ended === null || round.ended.isWon || answer?.refusal !== null;
+    return answer !== undefined && isCurrent ? (answerOf(round, answer) ?? []) : [];
+  });
+  const lost = rounds.find(({ asker, ended }) => asker === store && ended?.isWon === false);
+  const count = asked ?? (peer.role === 'leader' ? undefined : lost);
+  const lock = locks.find((each) => each.region === region && each.store === store)?.mark;
+  const mark = (count === undefined ? undefined : countOf(count, role)) ?? answers[0] ?? lock;
+  if (mark === undefined || timer?.bar === undefined) return mark ?? timer;
+  return { ...mark, bar: timer.bar, detail: [mark.detail, timer.names[0]].filter(Boolean).join(' · ') };
+}

@@ -1,0 +1,39 @@
+import type { StoreId } from '../../model/ids.ts';
+import type { Answer, RoundRow } from '../../model/waits.ts';
+import { say } from '../strings/index.ts';
+import type { Dot } from './dots.tsx';
+import type { CellMark } from './cell-mark.tsx';
+
+/** The Count, at the store that asks: a circle for each voter, in two groups for a joint configuration. */
+export function countOf(round: RoundRow, role: string): CellMark {
+  const { what, term, voters, answers, ended } = round;
+  const words = say.causes.count;
+  const dotOf = (store: StoreId): Dot => {
+    const answer = answers.find((each) => each.store === store);
+    if (answer?.isCounted !== true) return 'none';
+    return answer.refusal === null ? 'yes' : 'no';
+  };
+  const dots = voters.map((half) => half.map(dotOf));
+  const tallies = dots.map((half) =>
+    words.tally(half.filter((dot) => dot === 'yes').length, Math.floor(half.length / 2) + 1, half.length),
+  );
+  const name = ended?.isWon === true ? role : words.rounds[what];
+  const isElection = what === 'vote' || what === 'pre-vote';
+  const names = isElection ? [words.inTerm(name, term), `${name} t${term}`, name] : [name, words.short[what]];
+  return { is: 'count', names, detail: tallies.join('; '), dots };
+}
+
+/** A voter's answer, with the reason for a no. */
+export function answerOf({ what, asker }: RoundRow, answer: Answer): CellMark | null {
+  const words = say.causes.count;
+  const { refusal, other, isCounted } = answer;
+  const detail = isCounted ? '' : words.notCounted;
+  if (refusal !== null) {
+    const { long, short } = words.refusals[refusal];
+    return { is: 'answer', names: [long(other), short(other)], detail, dots: [['no']] };
+  }
+  // The other rounds repeat all the time, so their yes is no news.
+  if (what !== 'vote' && what !== 'pre-vote') return null;
+  const names = [words.yes(what === 'vote', asker), words.yesShort(asker)];
+  return { is: 'answer', names, detail, dots: [[isCounted ? 'yes' : 'none']] };
+}

@@ -1,0 +1,101 @@
+import type { Frame } from '../../model/frame.ts';
+import type { ProcessId, RegionId } from '../../model/ids.ts';
+import { withStageNames } from '../../model/log.ts';
+import type { FaultStatement } from '../../model/words/faults.ts';
+import { withZoneNames } from '../base/zone-name.ts';
+import { brief } from '../strings/format.ts';
+import { say, tell } from '../strings/index.ts';
+import { shareLeft, timeLeft } from './timer.ts';
+
+/** A fault, or the timer of a process that has no cell: a few words at the place where it is. */
+export interface Note {
+  readonly id: string;
+  readonly icon: 'stall' | 'slow' | 'cut' | 'disk' | 'clock' | 'timer';
+  /** One process, or the two ends of a link. A zone is `az:az-1`. */
+  readonly ends: readonly [ProcessId] | readonly [ProcessId, ProcessId];
+  readonly isOneWay: boolean;
+  /** 0 unless it concerns one Region. */
+  readonly region: RegionId;
+  readonly words: string;
+  /** The whole of it, for a tooltip and a screen reader. */
+  readonly sentence: string;
+  /** What is left of a timer. */
+  readonly share?: number;
+}
+
+export function notesOf(frame: Frame): Note[] {
+  const faults = summed(frame.faults.map(({ says }) => says)).flatMap((says): Note[] => {
+    const drawn = drawnAs(says);
+    const sentence = endName(tell(says), frame);
+    return drawn === null ? [] : [{ id: sentence, isOneWay: false, region: 0, sentence, ...drawn }];
+  });
+  const sessions = frame.timers
+    .filter(({ what }) => what === 'session')
+    .map((timer): Note => {
+      const holder = timer.of.split('#')[0] ?? '';
+      const { own, other } = say.causes.timers.session;
+      const words =
+        holder === timer.owner ? own(timeLeft(timer)) : other(timeLeft(timer), endName(holder, frame));
+      return {
+        ...{
+          id: `${timer.owner}/${timer.of}`,
+          icon: 'timer',
+          ends: [timer.owner],
+          isOneWay: false,
+          region: 0,
+        },
+        ...{ words, sentence: `${endName(timer.owner, frame)}: ${words}`, share: shareLeft(timer) },
+      };
+    });
+  return [...sessions, ...faults];
+}
+
+export function endName(end: string, frame: Frame): string {
+  return withStageNames(withZoneNames(end, frame));
+}
+
+/** Delays of one disk or link add up, and other faults that say the same are one. */
+function summed(faults: readonly FaultStatement[]): FaultStatement[] {
+  const sums = new Map<string, FaultStatement>();
+  for (const says of faults) {
+    const isDelay = says[0] === 'fault.link-slow' || says[0] === 'fault.disk-slow';
+    const key = (isDelay ? says.slice(0, -1) : says).join();
+    const beforeUs = isDelay ? Number(sums.get(key)?.at(-1) ?? 0) : 0;
+    if (says[0] === 'fault.link-slow')
+      sums.set(key, [says[0], says[1], says[2], says[3], beforeUs + says[4]]);
+    else sums.set(key, says[0] === 'fault.disk-slow' ? [says[0], says[1], beforeUs + says[2]] : says);
+  }
+  return [...sums.values()];
+}
+
+/** Null for a zone that is cut off, which its band shows. */
+function drawnAs(says: FaultStatement): (Pick<Note, 'icon' | 'ends' | 'words'> & Partial<Note>) | null {
+  const words = say.causes.faults;
+  switch (says[0]) {
+    case 'fault.zone-cut-off':
+      return null;
+    case 'fault.link-cut':
+      return { icon: 'cut', ends: [says[1], says[2]], isOneWay: says[3] === 'one', words: words.cut };
+    case 'fault.link-slow':
+      return {
+        icon: 'slow',
+        ends: [says[1], says[2]],
+        isOneWay: says[3] === 'one',
+        words: words.slowLink(brief(says[4])),
+      };
+    case 'fault.link-lossy':
+      return { icon: 'cut', ends: [says[1], says[2]], isOneWay: says[3] === 'one', words: words.lossy };
+    case 'fault.disk-slow':
+      return { icon: 'disk', ends: [says[1]], words: words.slowDisk(brief(says[2])) };
+    case 'fault.disk-lies':
+      return { icon: 'disk', ends: [says[1]], words: words.diskLies };
+    case 'fault.disk-stalled':
+      return { icon: 'disk', ends: [says[1]], words: words.diskStalls };
+    case 'fault.clock-skewed': {
+      const offset = `${says[2] < 0 ? '−' : '+'}${brief(Math.abs(says[2]))}`;
+      return { icon: 'clock', ends: [says[1]], words: says[2] === 0 ? words.drifts : words.clock(offset) };
+    }
+    case 'fault.worker-stalled':
+      return { icon: 'stall', ends: [says[1]], region: says[3], words: words.stalls(says[2]) };
+  }
+}

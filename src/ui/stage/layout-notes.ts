@@ -1,0 +1,143 @@
+import type { ProcessId } from '../../model/ids.ts';
+import { clamp, overlaps, rect } from '../base/geometry.ts';
+import type { Rect } from '../base/geometry.ts';
+import type { Note } from '../causes/notes.ts';
+import { lettersOf } from '../strings/format.ts';
+import type { KeyAxis } from './key-axis.ts';
+import type { Line, StageLayout } from './layout.ts';
+
+/** A pill is at least this high. In a lower strip only its icon stands. */
+const PILL_LEAST_PX = 14;
+const ICON_PX = 13;
+const STEP_PX = 12;
+
+export interface PlacedNote {
+  readonly note: Note;
+  readonly box: Rect;
+  /** '' where there is room only for the icon. */
+  readonly words: string;
+  /** A link between two rows of stores, from the top down. It passes behind the rows between them, so it has a piece in each strip. */
+  readonly link: Link | null;
+}
+
+export interface Link {
+  readonly pieces: readonly Rect[];
+  readonly way: 'up' | 'down' | 'both';
+}
+
+/**
+ * Notes stand in the strips between the rows of cells: below their store, or between the ends of their link. One that has no room there
+ * leaves its icon, and its words go below the zones with the names of its ends. So do those of processes that have no row.
+ */
+export function layoutNotes(
+  notes: readonly Note[],
+  layout: StageLayout,
+  axis: KeyAxis,
+  nameOf: (end: ProcessId) => string,
+  taken: readonly Rect[] = [],
+): PlacedNote[] {
+  const room: Room = { layout, axis, taken: [...taken] };
+  const spanOf = ({ ends }: Note) => {
+    const [a, b] = ends.map((end) => lineOf(layout, end)?.y);
+    return a === undefined || b === undefined ? 0 : Math.abs(a - b);
+  };
+  // Long links come first, so that the others keep clear of their lines.
+  return notes
+    .toSorted((a, b) => spanOf(b) - spanOf(a))
+    .flatMap((note) => {
+      const named = `${note.ends.map(nameOf).join(note.isOneWay ? ' → ' : ' ↔ ')}: ${note.words}`;
+      const here = inPlace(room, note, named);
+      if (here !== null && here.words !== '') return [here];
+      const aside = put(room, note, named, spareStrip(layout), 0);
+      const icon = here ?? (aside === null ? put(room, note, '', spareStrip(layout), 0) : null);
+      return [icon, aside].filter((each) => each !== null);
+    });
+}
+
+interface Room {
+  readonly layout: StageLayout;
+  readonly axis: KeyAxis;
+  readonly taken: Rect[];
+}
+
+const pillHeight = ({ unit }: StageLayout): number => Math.max(17, 20 * unit);
+
+/** Null if none of the note's ends has a row, or not even its icon has room. */
+function inPlace(room: Room, note: Note, named: string): PlacedNote | null {
+  const { layout, axis } = room;
+  const { header } = layout;
+  const lines = layout.bands.flatMap((band) => band.lines);
+  const rows = note.ends.map((end) => lineOf(layout, end));
+  const [from, to = from] = rows.filter((row) => row !== undefined);
+  if (from === undefined || to === undefined) return null;
+  const isLink = from !== to;
+  const upper = to.y < from.y ? to : from;
+  const strip = stripBelow(
+    layout,
+    upper,
+    lines[lines.indexOf(upper) + 1],
+    isLink ? Infinity : pillHeight(layout) + 4,
+  );
+  const column = axis.columnOf(note.region) ?? { x: header.x, w: 0 };
+  const x = isLink ? header.x + header.w : column.x + column.w / 2;
+  // The place names the ends, unless one of them has no row, or shares it.
+  const isPlain = rows.every((row) => row?.stores.length === 1) && (isLink || rows.length === 1);
+  const placed = put(room, note, isPlain ? note.words : named, strip, x) ?? put(room, note, '', strip, x);
+  if (placed === null || !isLink) return placed;
+  const link = linkOf(lines, from, to, placed.box.x + placed.box.w / 2, note.isOneWay);
+  room.taken.push(...link.pieces);
+  return { ...placed, link };
+}
+
+/** Takes the free place in a strip that is nearest to `x`. */
+function put({ layout, taken }: Room, note: Note, words: string, strip: Rect, x: number): PlacedNote | null {
+  const h = words === '' ? ICON_PX : Math.min(pillHeight(layout), strip.h);
+  const w = words === '' ? ICON_PX : lettersOf(words) * Math.max(6.1, 6.8 * layout.unit) + 32;
+  if ((words !== '' && h < PILL_LEAST_PX) || w > strip.w) return null;
+  const wished = clamp(x - w / 2, strip.x, strip.x + strip.w - w);
+  const box = Array.from({ length: Math.floor((strip.w - w) / STEP_PX) + 1 }, (_, i) => strip.x + i * STEP_PX)
+    .concat(wished)
+    .sort((a, b) => Math.abs(a - wished) - Math.abs(b - wished))
+    .map((left) => rect(left, strip.y + (strip.h - h) / 2, w, h))
+    .find((free) => taken.every((other) => !overlaps({ ...free, x: free.x - 3, w: free.w + 6 }, other)));
+  if (box === undefined) return null;
+  taken.push(box);
+  return { note, box, words, link: null };
+}
+
+function lineOf({ bands }: StageLayout, end: ProcessId): Line | undefined {
+  return (
+    bands.find(({ zone }) => end === `az:${zone.id}`)?.lines[0] ??
+    bands.flatMap((band) => band.lines).find(({ stores }) => stores.some(({ process }) => process === end))
+  );
+}
+
+function linkOf(lines: readonly Line[], from: Line, to: Line, x: number, isOneWay: boolean): Link {
+  const [a, b] = [lines.indexOf(from), lines.indexOf(to)];
+  const passed = lines.slice(Math.min(a, b), Math.max(a, b) + 1);
+  const pieces = passed.slice(1).map(({ cellY }, i) => {
+    const top = (passed[i]?.cellY ?? 0) + (passed[i]?.cellH ?? 0);
+    return rect(x - 1, top, 2, cellY - top);
+  });
+  const way = a < b ? 'down' : 'up';
+  return { pieces, way: isOneWay ? way : 'both' };
+}
+
+function stripBelow({ header }: StageLayout, line: Line, next: Line | undefined, mostH: number): Rect {
+  const top = line.cellY + line.cellH;
+  return rect(header.x + 2, top, header.w - 4, Math.min(mostH, (next?.cellY ?? line.y + line.h) - top));
+}
+
+/** The switch between picture and tide stands at the right end of the strip below the zones. */
+const SWITCH_PX = 150;
+
+/** The gap below the zones, or without one the foot of the last zone. */
+export function spareStrip({ bands, header, tide, subject, choice }: StageLayout): Rect {
+  const [band, line] = [bands.at(-1)?.box, bands.at(-1)?.lines.at(-1)];
+  const bottom = band === undefined ? header.y + header.h : band.y + band.h;
+  const below = tide ?? subject;
+  const right = header.x + header.w - (choice === null ? 0 : SWITCH_PX);
+  if (below !== null) return rect(4, bottom + 1, right - 4, below.y - bottom - 2);
+  const h = Math.min(26, bottom - (line === undefined ? bottom : line.cellY + line.cellH));
+  return rect(header.x + 2, bottom - h, header.w - 4, h);
+}

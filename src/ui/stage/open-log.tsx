@@ -1,0 +1,75 @@
+import { CircleCheck } from 'lucide-react';
+import { useMemo } from 'react';
+import { formatMoment } from '../../model/time.ts';
+import { rect } from '../base/geometry.ts';
+import { indexesIn, LogEntries, writeWords } from '../causes/log-entries.tsx';
+import { say } from '../strings/index.ts';
+import { logAt } from '../subjects/log.ts';
+import type { LogPicture, LogRow } from '../subjects/log.ts';
+import type { OpenLog as Opened } from '../subjects/open-log.ts';
+import type { PeerRow } from '../../model/frame.ts';
+import { cellsOf } from './key-axis.ts';
+import type { Column } from './key-axis.ts';
+import { place } from './spot.tsx';
+import type { RowProps } from './spot.tsx';
+
+/** A Region's log, right of its cells. Above each entry stands its index, or that a client was told OK. */
+export function OpenLog({ openLog, column, layout, frame }: RowProps & { openLog: Opened; column: Column }) {
+  const { region, records } = openLog;
+  const log = useMemo(() => logAt(records, region, frame.at), [records, region, frame.at]);
+  const cells = cellsOf(column);
+  const [x, w] = [cells.x + cells.w + 2, column.w - cells.w - 4];
+  const indexes = indexesIn(log, w, Math.min(110, Math.max(58, w / 4)));
+  const slotW = w / Math.max(1, indexes.length);
+  const words = say.causes.log;
+  return (
+    <>
+      {indexes.map((index, i) => {
+        const told = log.told.findLast((each) => each.index === index);
+        const title = told && words.toldAt(writeWords(told), formatMoment(told.at));
+        return (
+          <span
+            key={index}
+            className="log-index"
+            title={title}
+            style={place({ ...layout.header, x: x + i * slotW, w: slotW })}
+          >
+            <span className="num">{index}</span>
+            {told !== undefined && (
+              <b data-mark="told">
+                <CircleCheck size={13} strokeWidth={2.6} />
+                {slotW >= 100 && <span aria-hidden="true">{words.told}</span>}
+                <span className="sr-only">{title}</span>
+              </b>
+            )}
+          </span>
+        );
+      })}
+      {layout.bands
+        .flatMap((band) => band.lines)
+        .map(({ stores, y, h, cellY, cellH }) => {
+          const peer = frame.peers.find(
+            (each) => each.region === region && stores.some(({ id }) => id === each.store),
+          );
+          const style = {
+            ...place(rect(x, cellY, w, cellH)),
+            '--reach': `${Math.min(cellY - y, (h - cellH) / 2) + 2}px`,
+          };
+          return (
+            peer !== undefined && (
+              <div key={peer.store} className="pointer-events-none flex" data-mark="log" style={style}>
+                <LogEntries log={log} row={rowOf(log, peer)} indexes={indexes} w={w} h={cellH} />
+              </div>
+            )
+          );
+        })}
+    </>
+  );
+}
+
+/** A store that has long been silent is in none of the newest records, but the frame knows where its log ends. */
+function rowOf({ rows, indexes }: LogPicture, { store, role, last, commit }: PeerRow): LogRow {
+  const row = rows.find((each) => each.store === store);
+  if (row !== undefined && row.last > 0) return { ...row, commit: row.commit || commit };
+  return { store, role, last, commit, slots: indexes.map((index) => ({ index, entry: null, lost: null })) };
+}

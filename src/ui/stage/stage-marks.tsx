@@ -1,0 +1,75 @@
+import { Clock, HardDrive, Hourglass, Pause, Snail, Unplug } from 'lucide-react';
+import { Fragment } from 'react';
+import { Bar } from '../causes/cell-mark.tsx';
+import { LogKey } from '../causes/log-entries.tsx';
+import { endName, notesOf } from '../causes/notes.ts';
+import { useRealIds } from '../widgets/use-ids.ts';
+import { layoutNotes, spareStrip } from './layout-notes.ts';
+import type { Link, PlacedNote } from './layout-notes.ts';
+import { OpenLog } from './open-log.tsx';
+import { place } from './spot.tsx';
+import type { RowProps } from './spot.tsx';
+
+const ICONS = { stall: Pause, slow: Snail, cut: Unplug, disk: HardDrive, clock: Clock, timer: Hourglass };
+const KEY_PX = 270;
+
+/** The marks that do not stand in a cell: an open log, faults, and the timers of processes that have no cell. */
+export function StageMarks(props: RowProps) {
+  const { layout, axis, frame, state } = props;
+  const withIds = useRealIds();
+  const { openLog } = state;
+  const column = axis.columnOf(openLog?.region ?? 0);
+  const isOpen = openLog !== null && column?.cellW !== undefined;
+  const spare = spareStrip(layout);
+  const key =
+    isOpen && spare.h >= 14 && spare.w > 2 * KEY_PX
+      ? [{ ...spare, x: spare.x + spare.w - KEY_PX, w: KEY_PX }]
+      : [];
+  const placed = layoutNotes(notesOf(frame), layout, axis, (end) => withIds(endName(end, frame)), key);
+  return (
+    <>
+      {isOpen && <OpenLog {...props} openLog={openLog} column={column} />}
+      {key.map((box) => (
+        <div key="key" className="flex justify-end" style={place(box)}>
+          <LogKey />
+        </div>
+      ))}
+      {placed.map((each) => (
+        <Fragment key={`${each.note.id}/${each.words === ''}`}>
+          {each.link !== null && <LinkLine {...each.link} />}
+          <Pill {...each} sentence={withIds(each.note.sentence)} />
+        </Fragment>
+      ))}
+    </>
+  );
+}
+
+function Pill({ note, box, words, sentence }: PlacedNote & { sentence: string }) {
+  const Icon = ICONS[note.icon];
+  return (
+    <span
+      className="cause-note"
+      data-mark={note.share === undefined ? 'fault' : 'timer'}
+
+      title={sentence}
+      style={place(box)}
+    >
+      <Icon size={words === '' ? 9 : 12} strokeWidth={2.6} />
+      {words !== '' && <span aria-hidden="true">{words}</span>}
+      <span className="sr-only">{sentence}</span>
+      {note.share !== undefined && <Bar share={note.share} />}
+    </span>
+  );
+}
+
+function LinkLine({ pieces, way }: Link) {
+  return pieces.map((piece, i) => (
+    <span
+      key={piece.y}
+      className="cause-link"
+      data-up={(i === 0 && way !== 'down') || undefined}
+      data-down={(i === pieces.length - 1 && way !== 'up') || undefined}
+      style={place(piece)}
+    />
+  ));
+}
