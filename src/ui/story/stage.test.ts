@@ -37,6 +37,17 @@ describe('the key axis', () => {
     expect(edgesOf(['g', 'p'], ['h', 'k'], ['h', 'k'])).toEqual([100, 460, 520]);
   });
 
+  test('widens the column of an open log, and keeps the others wide enough to click', () => {
+    const widthsOf = (count: number) => {
+      const keys = Array.from({ length: count - 1 }, (_, i) => `k${String(i).padStart(2, '0')}`);
+      const history = { firstKeys: keys.map(encodeRawKey), splitKeys: [] };
+      return keyAxisOf(regionsAt(keys), history, BOX, 1, 1).columns.map(({ w }) => Math.round(w));
+    };
+    expect(widthsOf(1)).toEqual([720]);
+    expect(widthsOf(3)).toEqual([461, 130, 130]);
+    expect(widthsOf(40).slice(0, 2)).toEqual([369, 9]);
+  });
+
   test('has every Region once and in order, and puts a key into its Region’s column', () => {
     const keys = fc.uniqueArray(fc.stringMatching(/^[a-z]{1,4}$/), { maxLength: 300, size: 'max' });
     fc.assert(
