@@ -1,0 +1,105 @@
+/** The marks that show why the cluster waits. */
+export const causes = {
+  causes: {
+    log: {
+      of: (region: number, store: number) => `The log of Region ${region} on store ${store}`,
+      entry: (index: number, name: string, state: string, isCommitted: boolean) =>
+        `Entry ${index}, ${name}: ${state}${isCommitted ? ', committed' : ''}`,
+      overwrote: (name: string) => `in place of ${name}`,
+      states: { disk: 'on disk', memory: 'in memory', lost: 'lost', missing: 'missing' },
+      committed: 'committed',
+      term: (term: number) => `term ${term}`,
+      termBegins: (term: number) => `term ${term} begins`,
+      admin: 'admin',
+      told: 'told OK',
+      toldAt: (write: string, moment: string) => `The client was told OK for ${write} at ${moment}`,
+      open: 'Open log',
+      close: 'Close log',
+    },
+    count: {
+      rounds: {
+        'pre-vote': 'pre-vote',
+        vote: 'candidate',
+        commit: 'waits for disks',
+        read: 'a read waits',
+        'check-leader': 'asks who confirms it',
+        rollback: 'asks to roll back',
+      },
+      short: { commit: 'disks', read: 'read', 'check-leader': 'confirm', rollback: 'rollback' },
+      inTerm: (name: string, term: number) => `${name}, term ${term}`,
+      tally: (yes: number, needs: number, voters: number) =>
+        yes >= needs ? `${yes} of ${voters}` : `has ${yes}, needs ${needs} of ${voters}`,
+      yes: (isVote: boolean, store: number) => `${isVote ? 'voted' : 'would vote'} for store ${store}`,
+      yesShort: (store: number) => `for store ${store}`,
+      notCounted: 'has not arrived',
+      refusals: {
+        log: { long: (last: number) => `No: my log is newer, up to ${last}`, short: () => 'newer log' },
+        voted: {
+          long: (store: number) => `No: I voted for store ${store}`,
+          short: (store: number) => `voted for ${store}`,
+        },
+        'hears-leader': { long: () => 'No: I hear a leader', short: () => 'has a leader' },
+        'vote-ban': { long: () => 'No: a lease may be alive', short: () => 'no vote yet' },
+        term: { long: (term: number) => `No: I am in term ${term}`, short: (term: number) => `term ${term}` },
+        epoch: { long: () => 'No: my epoch differs', short: () => 'other epoch' },
+        'no-replica': { long: () => 'No: I have no replica', short: () => 'no replica' },
+      },
+    },
+    timers: {
+      election: {
+        long: (left: string) => `election in ${left}`,
+        short: (left: string) => `elect in ${left}`,
+      },
+      lease: {
+        long: (left: string) => `its lease ends in ${left}`,
+        short: (left: string) => `lease ${left}`,
+      },
+      'vote-ban': {
+        long: (left: string) => `gives no vote for ${left}`,
+        short: (left: string) => `no vote: ${left}`,
+      },
+      lock: {
+        long: (left: string, key: string) => `the lock of “${key}” expires in ${left}`,
+        short: (left: string) => `lock: ${left}`,
+      },
+      session: {
+        own: (left: string) => `lease ends in ${left}`,
+        other: (left: string, holder: string) => `drops ${holder} in ${left}`,
+      },
+    },
+    line: {
+      legs: {
+        'held.no-leader': ['needs a leader', 'no leader'],
+        'held.no-quorum': ['needs a majority', 'majority'],
+        'held.no-timestamp': ['needs a ts from PD', 'needs PD'],
+        'held.waits-for-snapshot': ['waits for a snapshot', 'snapshot'],
+        'held.scan-queued': ['its scan is queued', 'scan'],
+        'held.scan-running': ['waits for its scan', 'scan'],
+        'held.feed-congested': ['its capture is slow', 'congested'],
+        'held.endpoint-busy': ['the CDC worker is busy', 'worker'],
+      },
+      unknown: ['waits for its leader', 'waits'],
+      forLeader: ['waits for its leader', 'leader'],
+      forLock: ['waits for a lock', 'lock'],
+      storeLock: 'waits for the oldest lock of its store',
+      lock: 'lock',
+      lockOf: (key: string) => `lock of “${key}”`,
+      oldestOf: (locks: number) => `oldest of ${locks} locks`,
+      heldFor: (time: string) => `held for ${time}`,
+      lockOn: (key: string, store: number) =>
+        `the lock of “${key}”${store === 0 ? '' : ` on store ${store}`}`,
+      leaderless: (region: number) => `Region ${region}, which has no leader`,
+    },
+    faults: {
+      cut: 'link cut',
+      lossy: 'lossy link',
+      slowLink: (delay: string) => `slow link +${delay}`,
+      slowDisk: (delay: string) => `slow disk +${delay}`,
+      diskLies: 'disk lies',
+      diskStalls: 'disk stalls',
+      clock: (offset: string) => `clock ${offset}`,
+      drifts: 'clock drifts',
+      stalls: (lane: string) => `${lane} stalls`,
+    },
+  },
+} as const;
