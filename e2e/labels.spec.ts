@@ -13,6 +13,11 @@ const LINKS = [
   'ddl-every-kind?t=6s',
   'store-lost?t=7s',
   'old-term-entry?t=7s',
+  'incomplete-log?t=3.2s',
+  'stuck-quorum?t=6s',
+  'one-lock-holds-all?t=6s',
+  'lost-lease?t=4.8s',
+  'forgotten-lease?t=5.6s',
   'ckpt-slow-view?t=6s',
   'fr-agent-crash?t=4s',
   'capture-joins?t=9s',
@@ -35,6 +40,8 @@ for (const [index, link] of LINKS.entries())
     await page.emulateMedia({ colorScheme: index % 2 === 0 ? 'light' : 'dark' });
     await watchCanvases(page);
     await open(page, `#/${link}`);
+    // Marks and pictures are fetched when they are first needed.
+    await page.waitForLoadState('networkidle');
     for (const [width, height] of SIZES) {
       await page.setViewportSize({ width, height });
       await painted(page);

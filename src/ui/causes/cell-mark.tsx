@@ -30,7 +30,7 @@ export function InCell({ mark, w, h, unit }: { mark: CellMark; w: number; h: num
   const hasDots = voters > 0 && dotPx >= 5;
   const room = w - 12 - (hasDots ? voters * (dotPx + 2) + 4 * dots.length : 0) - (is === 'lock' ? 16 : 0);
   const fits = (words: string, letterPx: number) => lettersOf(words) * letterPx <= room;
-  const name = textH >= 12 ? names.find((each) => fits(each, Math.max(5.9, 6.7 * unit))) : undefined;
+  const name = textH >= 12 ? names.find((each) => fits(each, Math.max(5.9, 6.5 * unit))) : undefined;
   const below =
     textH >= 28 && name !== undefined
       ? [detail, detail.split(' · ')[0] ?? ''].find((each) => fits(each, 5.7))

@@ -13,7 +13,7 @@ export function countOf(round: RoundRow, role: string): CellMark {
     if (answer?.isCounted !== true) return 'none';
     return answer.refusal === null ? 'yes' : 'no';
   };
-  const dots = voters.map((half) => half.map(dotOf));
+  const dots = voters.map((half) => half.toSorted((a, b) => a - b).map(dotOf));
   const tallies = dots.map((half) =>
     words.tally(half.filter((dot) => dot === 'yes').length, Math.floor(half.length / 2) + 1, half.length),
   );

@@ -41,5 +41,6 @@ export function lineEndWords(says: Held): string {
   if (says[0] === 'held.memory-lock' || says[0] === 'held.unapplied-write')
     return words.lockOn(shortKey(says[1]), says[3]);
   if (says[0] === 'held.transaction-lock') return words.lockOn(shortKey(says[2]), 0);
+  if (says[0] === 'held.no-quorum') return words.unconfirmed;
   return says[0] === 'held.region-without-leader' ? words.leaderless(says[1]) : `“${tell(says)}”`;
 }

@@ -7,7 +7,7 @@ import { brief } from '../strings/format.ts';
 import { say, tell } from '../strings/index.ts';
 import { shareLeft, timeLeft } from './timer.ts';
 
-/** A fault, or the timer of a process that has no cell: a few words at the place where it is. */
+/** A fault, or the state or timer of a process that has no cell: a few words at the place where it is. */
 export interface Note {
   readonly id: string;
   readonly icon: 'stall' | 'slow' | 'cut' | 'disk' | 'clock' | 'timer';
@@ -47,7 +47,19 @@ export function notesOf(frame: Frame): Note[] {
         ...{ words, sentence: `${endName(timer.owner, frame)}: ${words}`, share: shareLeft(timer) },
       };
     });
-  return [...sessions, ...faults];
+  return [...sessions, ...faults, ...stoppedOf(frame)];
+}
+
+/** Processes that are down or paused, and have no row on the stage to say so. A disaster is drawn by itself. */
+function stoppedOf({ processes, recovery }: Frame): Note[] {
+  return processes.flatMap(({ id, kind, cluster, health }): Note[] => {
+    const hasNoRow = kind === 'client' || kind === 'etcd' || cluster === 'recovery';
+    if (health === 'up' || recovery !== null || !hasNoRow) return [];
+    const words = say.story.stage.health[health];
+    return [
+      { id, icon: 'stall', ends: [id], isOneWay: false, region: 0, words, sentence: `${id}: ${words}` },
+    ];
+  });
 }
 
 export function endName(end: string, frame: Frame): string {

@@ -23,8 +23,9 @@ export function paintMessages(picture: Picture, arrows: readonly Arrow[]): numbe
     for (const { process } of line.stores) lines.set(process, line);
   const dead = new Set(frame.stores.flatMap(({ process, health }) => (health === 'down' ? [process] : [])));
   const named = new Set<string | number>();
-  // Marks have their words between the cells too, and matter more.
-  const hasMarks = frame.faults.length + frame.timers.length > 0;
+  // Marks matter more than the heartbeats and the names that would cross them.
+  const marked = new Set([...frame.timers, ...frame.rounds].map(({ region }) => region));
+  const hasMarks = frame.faults.length + marked.size > 0;
   let count = 0;
   // Left to right, so that a name stays with one column while its message flies.
   const placed = arrows.flatMap((arrow) => {
@@ -38,6 +39,7 @@ export function paintMessages(picture: Picture, arrows: readonly Arrow[]): numbe
     const isChosen = arrow.region === chosen?.id;
     if (!isChosen && (count >= ARROWS_MAX || (kind === 'heartbeat' && axis.columns.length > QUIET_ABOVE)))
       continue;
+    if (kind === 'heartbeat' && marked.has(arrow.region)) continue;
     const route = routeOf(picture, cellsOf(column), from, to, isReply(arrow.label));
     const progress = picture.state.reducedMotion
       ? 0.92

@@ -22,15 +22,13 @@ export function StageMarks(props: RowProps) {
   const isOpen = openLog !== null && column?.cellW !== undefined;
   const spare = spareStrip(layout);
   const key =
-    isOpen && spare.h >= 14 && spare.w > 2 * KEY_PX
-      ? [{ ...spare, x: spare.x + spare.w - KEY_PX, w: KEY_PX }]
-      : [];
+    isOpen && spare.h >= 14 && spare.w > 2 * KEY_PX ? [{ ...spare, x: layout.header.x + 2, w: KEY_PX }] : [];
   const placed = layoutNotes(notesOf(frame), layout, axis, (end) => withIds(endName(end, frame)), key);
   return (
     <>
       {isOpen && <OpenLog {...props} openLog={openLog} column={column} />}
       {key.map((box) => (
-        <div key="key" className="flex justify-end" style={place(box)}>
+        <div key="key" className="flex" style={place(box)}>
           <LogKey />
         </div>
       ))}

@@ -226,8 +226,9 @@ function Cluster({
   );
 }
 
-function hasMarks({ faults, timers }: Frame, { openLog }: UiState): boolean {
-  return openLog !== null || faults.length > 0 || timers.some(({ what }) => what === 'session');
+function hasMarks({ faults, timers, processes }: Frame, { openLog }: UiState): boolean {
+  const hasStopped = processes.some(({ health }) => health !== 'up');
+  return openLog !== null || hasStopped || faults.length > 0 || timers.some(({ what }) => what === 'session');
 }
 
 /** The chosen one if it still exists, else the first. */

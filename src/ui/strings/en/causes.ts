@@ -48,7 +48,7 @@ export const causes = {
     timers: {
       election: {
         long: (left: string) => `election in ${left}`,
-        short: (left: string) => `elect in ${left}`,
+        short: (left: string) => `election ${left}`,
       },
       lease: {
         long: (left: string) => `its lease ends in ${left}`,
@@ -88,6 +88,7 @@ export const causes = {
       heldFor: (time: string) => `held for ${time}`,
       lockOn: (key: string, store: number) =>
         `the lock of “${key}”${store === 0 ? '' : ` on store ${store}`}`,
+      unconfirmed: 'a leader that no majority confirms',
       leaderless: (region: number) => `Region ${region}, which has no leader`,
     },
     faults: {

@@ -70,6 +70,7 @@ export const causes: Pick<Strings, 'causes'> = {
       oldestOf: (locks) => `${locks} 把锁中最旧的`,
       heldFor: (time) => `已持有 ${time}`,
       lockOn: (key, store) => `${store === 0 ? '' : `store ${store} 上`}“${key}”的锁`,
+      unconfirmed: '得不到多数派确认的 leader',
       leaderless: (region) => `没有 leader 的 Region ${region}`,
     },
     faults: {

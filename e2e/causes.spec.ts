@@ -1,0 +1,71 @@
+import type { Page } from '@playwright/test';
+import { act, expect, open, openAt, openMenu, painted, seek, test, thing } from './helpers.ts';
+
+const cell = (page: Page, region: number, store: number) =>
+  page.locator(`.stage [data-ref="peer:${region}@${store}"]`);
+const marks = (page: Page) => page.locator('.stage [data-mark]');
+const entries = (page: Page, store: number) =>
+  page.getByRole('list', { name: new RegExp(`on store ${store}$`) });
+
+test('an election shows its timers, then its count, and the stage is calm again', async ({ page }) => {
+  await openAt(page, 'a-store-dies', '3.7s');
+  await painted(page);
+  await expect(marks(page)).toHaveCount(0);
+  await seek(page, '4.5s');
+  await expect(cell(page, 6, 1)).toHaveAccessibleDescription('election in 0.25 s');
+  await expect(cell(page, 6, 1).locator('[data-first]')).toBeVisible();
+  await expect(cell(page, 6, 2).locator('[data-mark=timer]:not([data-first])')).toBeVisible();
+  await expect(page.locator('.stage-target')).toContainText(/held by Region [36], which has no leader/);
+  await seek(page, '4.85s');
+  await expect(cell(page, 6, 1)).toHaveAccessibleDescription('leader, term 7: 2 of 3');
+  await expect(cell(page, 6, 1).locator('[data-dot=yes]')).toHaveCount(2);
+  await expect(cell(page, 6, 2)).toHaveAccessibleDescription('voted for store 1');
+  await seek(page, '6.5s');
+  await expect(marks(page)).toHaveCount(0);
+});
+
+test('a refused vote has its reason at the voter, beside the logs and the slow link', async ({ page }) => {
+  await open(page, '#/incomplete-log?t=3.2s');
+  await expect(cell(page, 1, 2)).toContainText('No: my log is newer');
+  await expect(cell(page, 1, 3)).toContainText('has 1, needs 2 of 3');
+  await expect(entries(page, 2)).toContainText('Entry 8, a=second: on disk, committed');
+  await expect(entries(page, 3).locator('[data-state=missing]')).toHaveCount(1);
+  await expect(page.locator('[data-mark=fault]')).toContainText(['slow link +1.3 s']);
+  await (await openMenu(page)).getByRole('button', { name: '中文' }).click();
+  await expect(cell(page, 1, 2)).toContainText('拒绝：我的日志更新');
+});
+
+test('a visitor’s own stalled disks open a log, and it closes when they are healed', async ({ page }) => {
+  await openAt(page, 'first-light', '2s', 'script');
+  for (const store of [2, 3])
+    expect(await act(page, `fault id=d${store} fault=stall-disk process=store-${store}`)).toBe('');
+  await seek(page, '2.8s');
+  await expect(page.locator('[data-mark=fault]')).toHaveCount(2);
+  await expect(page.locator('.log-entries')).toHaveCount(3);
+  await expect(page.locator('.log-entry[data-state=memory]').first()).toBeVisible();
+  for (const store of [2, 3]) expect(await act(page, `heal id=d${store}`)).toBe('');
+  await seek(page, '5.5s');
+  await expect(marks(page)).toHaveCount(0);
+});
+
+test('the mouse opens and closes the log of any Region', async ({ page }) => {
+  await open(page, '#/first-light?t=3s');
+  await thing(page, /^Region 2, keys/).click();
+  await page.getByRole('button', { name: 'Open log' }).click();
+  await expect(page.getByRole('list', { name: /^The log of Region 2/ })).toHaveCount(3);
+  await expect(page.locator('[data-mark=told]').first()).toBeVisible();
+  await page.getByRole('button', { name: 'Close log' }).click();
+  await expect(marks(page)).toHaveCount(0);
+});
+
+test('the line of a stuck tide ends at a lock in another Region', async ({ page }) => {
+  await open(page, '#/one-lock-holds-all?t=6s');
+  await expect(cell(page, 4, 1)).toHaveAccessibleDescription('lock of “x”: held for 3.8 s');
+  await expect(page.locator('.stage-target')).toContainText('held by the lock of “x” on store 1');
+});
+
+test('of the views that are late, one is marked as the cause', async ({ page }) => {
+  await open(page, '#/ckpt-slow-view?t=8s');
+  await expect(page.locator('.streams-card[data-late]')).toHaveCount(5);
+  await expect(page.locator('.streams-card[data-holds]')).toHaveCount(1);
+});
