@@ -523,7 +523,7 @@ export class EngineCore implements Omit<
       if (this.waiting?.onRecord(record) === true) run.halt();
     };
     if (history !== null) {
-      run.world.onDelivered = (batch, isDropped) => history.delivered.note(batch, isDropped);
+      run.world.onDelivered = (batch, isDropped) => history.delivered.note(batch, isDropped, run.world);
       run.onWrite = (event) => history.journal.writes.noteWrite(event);
     }
     run.onSampled = () => {

@@ -156,6 +156,11 @@ export interface PeerRow {
   readonly votesNeeded: number;
   /** A special state, if any. `relaying`: it forwards its leader's entries to other replicas in its zone. */
   readonly note: '' | 'snapshot' | 'merging' | 'syncing-ts' | 'hibernated' | 'transferring' | 'relaying';
+  /**
+   * The encoded range and the epoch version as this replica has them, in the middle of a split or merge. Absent where they are those
+   * of its Region's row, and while it waits for its first snapshot. Present if its Region has no row.
+   */
+  readonly own?: { readonly startKey: string; readonly endKey: string; readonly version: number };
 }
 
 export interface RegionRow {
@@ -222,6 +227,8 @@ export interface FlightRow {
   readonly bytes: number;
   /** When set it will not arrive: the link is cut or the receiver is down. */
   readonly doomed: boolean;
+  /** A Raft message that is a rejection, or that its receiver would turn away: its sender was removed, or there is no such replica. */
+  readonly refused?: true;
 }
 
 export interface PdRow {

@@ -93,4 +93,6 @@ export interface RaftMessageRow {
   readonly sentAt: SimTime;
   readonly dueAt: SimTime;
   readonly doomed: boolean;
+  /** As in a frame's flights. */
+  readonly refused?: true;
 }

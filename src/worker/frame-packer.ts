@@ -62,8 +62,12 @@ function peersPacket(before: readonly PeerRow[] | undefined, rows: readonly Peer
   if (from === null && before !== undefined) return null;
   const changed = freshOf(from, rows);
   const fresh = new Float64Array(changed.length * PEER_COLUMNS);
-  changed.forEach((row, index) => writePeer(row, fresh, index * PEER_COLUMNS));
-  return { from: from ?? new Int32Array(0), fresh };
+  const owns = new Map<number, PeerRow['own']>();
+  changed.forEach((row, index) => {
+    writePeer(row, fresh, index * PEER_COLUMNS);
+    if (row.own !== undefined) owns.set(index, row.own);
+  });
+  return { from: from ?? new Int32Array(0), fresh, owns };
 }
 
 function peerKey({ store, region }: PeerRow): Key {

@@ -1,4 +1,4 @@
-import type { Frame } from '../model/frame.ts';
+import type { Frame, PeerRow } from '../model/frame.ts';
 import type { MarkRow } from '../model/series.ts';
 import type { EngineCalls } from './protocol.ts';
 
@@ -86,6 +86,8 @@ export interface RowsPacket<R> {
 export interface PeersPacket {
   readonly from: Int32Array;
   readonly fresh: Float64Array;
+  /** Of the few changed rows that have one, by their place among the changed. */
+  readonly owns: ReadonlyMap<number, PeerRow['own']>;
 }
 
 /** Null: those that were sent last. */

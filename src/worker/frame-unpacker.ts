@@ -46,7 +46,11 @@ function rowsOf<R>(before: readonly R[] | undefined, packet: RowsPacket<R> | nul
 
 function peersOf(before: readonly PeerRow[] | undefined, packet: PeersPacket | null): readonly PeerRow[] {
   if (packet === null) return must(before, 'former rows');
-  return merge(before ?? [], packet.from, (index) => readPeer(packet.fresh, index * PEER_COLUMNS));
+  return merge(before ?? [], packet.from, (index) => {
+    const row = readPeer(packet.fresh, index * PEER_COLUMNS);
+    const own = packet.owns.get(index);
+    return own === undefined ? row : { ...row, own };
+  });
 }
 
 function merge<R>(before: readonly R[], from: Int32Array, fresh: (index: number) => R): readonly R[] {

@@ -1,4 +1,5 @@
 import { assert, must } from '../base/assert.ts';
+import { samePlain } from '../base/same.ts';
 import type { PeerRow } from '../model/frame.ts';
 
 /** Numbers as they are, in this order. */
@@ -78,6 +79,7 @@ export function samePeer(a: PeerRow, b: PeerRow): boolean {
     a.member === b.member &&
     a.note === b.note &&
     a.learner === b.learner &&
+    samePlain(a.own, b.own) &&
     NUMBERS.every((name) => a[name] === b[name])
   );
 }

@@ -55,7 +55,7 @@ export function frameOf(run: Run): Frame {
     azs: zonesOf(scenario, world),
     processes: processRows(world),
     stores: stores.map((shown) => storeRow(shown, world)),
-    peers: stores.flatMap(peerRows),
+    peers: allPeerRows(stores, regions),
     regions,
     ...flightRows(world),
     pd: pdRows(world),
@@ -141,6 +141,25 @@ function storeRow({ status, health, fsyncUs }: ShownStore, world: World): StoreR
     cdcQueue: 0,
     tsCached: 0,
   };
+}
+
+function allPeerRows(stores: readonly ShownStore[], regions: readonly RegionRow[]): PeerRow[] {
+  const rows = { upstream: new Map<RegionId, RegionRow>(), recovery: new Map<RegionId, RegionRow>() };
+  for (const row of regions) rows[row.cluster].set(row.id, row);
+  return stores.flatMap((shown) => {
+    const owns = new Map<RegionId, PeerRow['own']>();
+    for (const { region } of shown.status.regions) {
+      const { id, startKey, endKey, epoch } = region;
+      const row = rows[shown.status.store.cluster].get(id);
+      if (row?.version !== epoch.version || row.startKey !== startKey || row.endKey !== endKey)
+        owns.set(id, { startKey, endKey, version: epoch.version });
+    }
+    if (owns.size === 0) return peerRows(shown);
+    return peerRows(shown).map((peer) => {
+      const own = owns.get(peer.region);
+      return own === undefined ? peer : { ...peer, own };
+    });
+  });
 }
 
 /** What a dead process had in memory is nothing to show: its replicas lie on the disk as followers of nobody. */

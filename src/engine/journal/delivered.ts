@@ -1,9 +1,11 @@
+import { EMPTY, pushed } from '../../base/lists.ts';
 import type { RegionId } from '../../model/ids.ts';
 import type { RaftMessageRow } from '../../model/journal.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { Delivery } from '../../sim/item.ts';
-import type { RaftBatch } from '../../systems/tikv/msg.ts';
-import { raftLabel } from '../servers/flights.ts';
+import type { World } from '../../sim/world.ts';
+import type { RaftBatch, RegionRaftMessage } from '../../systems/tikv/msg.ts';
+import { isRefused, raftLabel } from '../servers/flights.ts';
 
 const BATCHES_KEPT = 512;
 /** A column shows one exchange at a time, so a few of each Region are enough to choose from. */
@@ -14,13 +16,19 @@ const ROWS_MAX = 400;
 export class Delivered {
   private readonly batches: Delivery[] = [];
   private readonly dropped: boolean[] = [];
+  private readonly refused: (readonly RegionRaftMessage[])[] = [];
   private count = 0;
 
-  note(delivery: Delivery, isDropped: boolean): void {
+  /** Called before the receiver has it. */
+  note(delivery: Delivery, isDropped: boolean, world: World): void {
     if (delivery.message.kind !== 'raft.batch') return;
     const slot = this.count++ % BATCHES_KEPT;
     this.batches[slot] = delivery;
     this.dropped[slot] = isDropped;
+    let refused: readonly RegionRaftMessage[] = EMPTY;
+    for (const item of (delivery.message as RaftBatch).items)
+      if (isRefused(item, delivery.to, world)) refused = pushed(refused, item);
+    this.refused[slot] = refused;
   }
 
   clear(): void {
@@ -35,11 +43,23 @@ export class Delivered {
       const { seq, from, to, sentAt, dueAt, message } = this.batches[i % BATCHES_KEPT] as Delivery;
       if (dueAt <= after) break;
       const doomed = this.dropped[i % BATCHES_KEPT] === true;
-      for (const { region, message: raft } of (message as RaftBatch).items) {
+      const refused = new Set(this.refused[i % BATCHES_KEPT]);
+      for (const item of (message as RaftBatch).items) {
+        const { region, message: raft } = item;
         const count = taken.get(region) ?? 0;
         if (count >= ROWS_PER_REGION || (rows.length >= ROWS_MAX && region !== favourite)) continue;
         taken.set(region, count + 1);
-        rows.push({ seq, region, from, to, label: raftLabel(raft), sentAt, dueAt, doomed });
+        rows.push({
+          seq,
+          region,
+          from,
+          to,
+          label: raftLabel(raft),
+          sentAt,
+          dueAt,
+          doomed,
+          ...(refused.has(item) && { refused: true }),
+        });
       }
     }
     return rows.reverse();

@@ -7,6 +7,7 @@ import type { Delivery } from '../../sim/item.ts';
 import type { World } from '../../sim/world.ts';
 import type { Message as RaftMessage } from '../../raft/index.ts';
 import type { RaftBatch, RegionRaftMessage } from '../../systems/tikv/msg.ts';
+import { storeActor } from './stores.ts';
 
 /** More moving dots than this nobody can follow; the rest is counted. */
 const FLIGHTS_SHOWN_MAX = 400;
@@ -90,11 +91,16 @@ function pushBatch(
       shape: raftShape(first.message),
       region: isLast ? 0 : region,
       count: isLast ? left : items.length,
+      ...(!isLast && isRefused(first, delivery.to, world) && { refused: true }),
     });
     if (isLast) return;
     left -= items.length;
     k++;
   }
+}
+
+export function isRefused(item: RegionRaftMessage, to: ProcessId, world: World): boolean {
+  return item.message.reject || storeActor(world.process(to)).turnsAway(item);
 }
 
 function rowOf(delivery: Delivery, world: World, doomed: boolean): FlightRow {

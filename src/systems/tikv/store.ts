@@ -14,7 +14,7 @@ import { CdcEndpoint } from './cdc/endpoint.ts';
 import { storeRounds } from './counts.ts';
 import { onGcSafePoint, pollSafePoint } from './gc.ts';
 import { onMisdirected } from './misdirected.ts';
-import type { TikvMessage } from './msg.ts';
+import type { RegionRaftMessage, TikvMessage } from './msg.ts';
 import { onPdGone, onTsoResponse, registerStore } from './pd-line.ts';
 import { forgetOldAnswers } from './raftstore/answers.ts';
 import { isBallotShown } from './raftstore/ballots.ts';
@@ -31,7 +31,7 @@ import {
 } from './raftstore/hibernate.ts';
 import type { Meter } from './raftstore/meter.ts';
 import { tryMemberWishes } from './raftstore/members.ts';
-import { onRaftBatch } from './raftstore/messages.ts';
+import { onRaftBatch, turnsAway } from './raftstore/messages.ts';
 import { forbidVotes } from './raftstore/early-votes.ts';
 import { traceBeginning, traceRegion } from './raftstore/metadata.ts';
 import { checkSize, onAskSplitResponse, onOperatorStep } from './raftstore/pd-tasks.ts';
@@ -512,6 +512,10 @@ export class StoreActor implements Actor {
 
   rounds(stores: ReadonlyMap<StoreId, StoreActor>, nowUs: number): RoundRow[] {
     return storeRounds(this.s, this.cdc.rounds, (store) => stores.get(store)?.s, nowUs);
+  }
+
+  turnsAway(item: RegionRaftMessage): boolean {
+    return turnsAway(this.s, item);
   }
 
   ledLock(key: string): ReturnType<typeof ledLock> {

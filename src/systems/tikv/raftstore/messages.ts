@@ -53,6 +53,14 @@ export function onRaftMessage(s: Store, item: RegionRaftMessage, ctx: Context): 
   s.touch(peer, ctx);
 }
 
+/** Whether {@link onRaftMessage} would keep the message from Raft for want of the right replica at either end. Changes nothing. */
+export function turnsAway(s: Store, item: RegionRaftMessage): boolean {
+  if (buried(s, item) || s.failedStores.includes(item.fromStore)) return true;
+  const peer = s.peers.get(item.region);
+  if (peer === undefined) return asksForVote(item.message) || awaitsSplit(s, item);
+  return peer.id > item.toPeer || (peer.id === item.toPeer && fromRemoved(peer, item));
+}
+
 /** A deposed leader asks to be confirmed with a heartbeat that has a context. */
 function refuseRead(
   s: Store,
@@ -105,15 +113,11 @@ function buried(s: Store, item: RegionRaftMessage): boolean {
  * a snapshot will fill it.
  */
 function createUninitialized(s: Store, item: RegionRaftMessage): Peer | null {
-  const range = { startKey: item.startKey, endKey: item.endKey };
-  for (const peer of s.peers.values()) {
-    if (!peer.initialized || !rangesOverlap(peer.region, range)) continue;
-    if (item.message.type === 'MsgSnap' || isPastMerge(peer, { id: item.region, epoch: item.epoch }))
-      continue;
+  if (awaitsSplit(s, item)) {
     s.early.set(item.region, item);
     return null;
   }
-  if (item.message.type === 'MsgVote' || item.message.type === 'MsgPreVote') return null;
+  if (asksForVote(item.message)) return null;
   const storage = makePeerStorage();
   const raft = s.makeRaft(item.region, item.toPeer, storage, 0);
   const region = {
@@ -126,4 +130,13 @@ function createUninitialized(s: Store, item: RegionRaftMessage): Peer | null {
   const peer = new Peer(region, item.toPeer, storage, raft, 0, 0);
   s.peers.set(item.region, peer);
   return peer;
+}
+
+function awaitsSplit(s: Store, item: RegionRaftMessage): boolean {
+  if (item.message.type === 'MsgSnap') return false;
+  for (const peer of s.peers.values()) {
+    if (!peer.initialized || !rangesOverlap(peer.region, item)) continue;
+    if (!isPastMerge(peer, { id: item.region, epoch: item.epoch })) return true;
+  }
+  return false;
 }
