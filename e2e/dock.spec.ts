@@ -57,5 +57,5 @@ test('the mouse alone follows an election message by message', async ({ page }) 
     );
   }
   expect([...new Set(seen)].slice(-3)).toEqual(['pre-candidate', 'candidate', 'leader']);
-  await expect(page.locator('.stage [data-ref="peer:6@1"]')).toContainText('t7');
+  await expect(page.locator('.stage [data-ref="peer:6@1"]')).toHaveAccessibleDescription(/term 7: 2 of 3$/);
 });

@@ -12,7 +12,7 @@ import type { RowProps } from './spot.tsx';
 import { InCell, spokenMark } from '../causes/cell-mark.tsx';
 import { cellMarkOf } from '../causes/cells.ts';
 import type { Lock } from '../causes/cells.ts';
-import { cellsOf } from './key-axis.ts';
+import type { Rect } from '../base/geometry.ts';
 
 export const loadOf = ({ readQps, writeQps }: RegionRow): number => readQps + writeQps;
 
@@ -22,6 +22,8 @@ const DETAIL_PX = 106;
 interface CellProps extends RowProps {
   readonly line: Line;
   readonly column: Column;
+  /** Its column, unless the store has other bounds for it than the Region's leader. */
+  readonly extent: Pick<Rect, 'x' | 'w'>;
   readonly region: RegionRow;
   readonly peer: PeerRow;
   readonly isFirst: boolean;
@@ -32,9 +34,9 @@ interface CellProps extends RowProps {
 
 /** A replica: its role, or the mark of what it waits for. */
 export function Cell(props: CellProps) {
-  const { line, column, region, peer, hottest, previewed, layout, frame, locks } = props;
+  const { line, region, peer, hottest, previewed, layout, frame, locks } = props;
   const { state, words, isLit } = roleOf(props);
-  const { x, w } = cellsOf(column);
+  const { x, w } = props.extent;
   const gutter = gutterOf(w);
   const box = rect(x + gutter / 2, line.cellY, w - gutter, line.cellH);
   const ref = refTo.peer(peer.region, peer.store);
@@ -48,7 +50,7 @@ export function Cell(props: CellProps) {
       description={mark === null ? undefined : spokenMark(mark)}
       className="stage-cell"
       state={state}
-      isLit={isLit}
+      isLit={isLit || peer.own !== undefined}
       isPreviewed={previews}
       box={box}
     >
@@ -125,7 +127,8 @@ function roleOf({ line, region, peer, narrative, isMarked, hottest }: CellProps)
   if (health !== 'up') return role('down', words.health[health]);
   const { cut, transfer } = isMarked ? narrative.highlights : {};
   const movedFrom = transfer?.region === region.id && transfer.to === region.leader ? transfer.from : null;
-  if (region.leader !== peer.store) return otherRoleOf(region, peer, movedFrom === peer.store);
+  if (region.leader !== peer.store || region.id !== peer.region)
+    return otherRoleOf(region, peer, movedFrom === peer.store);
   if (movedFrom !== null) return role('leads', words.newLeader, true);
   const doing = hottest > 0 ? say.story.rate(Math.round(loadOf(region))) : noteOf(peer);
   return role('leads', doing ?? words.leader, cut?.region === region.id);
@@ -135,11 +138,14 @@ function roleOf({ line, region, peer, narrative, isMarked, hottest }: CellProps)
 function otherRoleOf(region: RegionRow, peer: PeerRow, hasJustLed: boolean): Role {
   const words = say.story.stage;
   if (peer.role === 'candidate' || peer.role === 'pre-candidate') return role('candidate', words.candidate);
-  if (peer.role === 'leader') return role('lost', words.staleLeader);
+  // A store learns a moment after its Raft core that it has won.
+  if (peer.role === 'leader')
+    return region.leader === 0 ? role('candidate', words.candidate) : role('lost', words.staleLeader);
   if (region.leader === 0) return role('lost', words.noLeader);
   if (hasJustLed) return role('former', words.ledBefore);
   if (peer.member === 'incoming' || peer.member === 'demoting')
     return role('follows', say.roles[peer.member], true);
+  if (peer.own !== undefined && peer.note === '') return role('follows', say.causes.asBefore(peer.region));
   const note = noteOf(peer);
   if (note !== null) return role('follows', note, peer.note !== 'hibernated');
   return role('follows', peer.learner ? words.learner : words.follower);

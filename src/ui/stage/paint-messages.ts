@@ -5,7 +5,7 @@ import { say } from '../strings/index.ts';
 import { isReply, kindOf } from '../state/exchanges.ts';
 import type { Arrow } from '../state/exchanges.ts';
 import type { Line } from './layout.ts';
-import { faded, stroke, trace, widthOf, write } from '../base/pen.ts';
+import { faded, level, stroke, trace, widthOf, write } from '../base/pen.ts';
 import type { Picture } from './scene.ts';
 import { cellsOf } from './key-axis.ts';
 
@@ -35,16 +35,13 @@ export function paintMessages(picture: Picture, arrows: readonly Arrow[]): numbe
   for (const { arrow, column } of placed.sort((a, b) => a.column.x - b.column.x)) {
     const [from, to] = [lines.get(arrow.from), lines.get(arrow.to)];
     if (from === undefined || to === undefined || from === to || dead.has(arrow.from)) continue;
-    const kind = kindOf(arrow.label);
     const isChosen = arrow.region === chosen?.id;
-    if (!isChosen && (count >= ARROWS_MAX || (kind === 'heartbeat' && axis.columns.length > QUIET_ABOVE)))
-      continue;
-    if (kind === 'heartbeat' && marked.has(arrow.region)) continue;
+    const isRoutine = kindOf(arrow.label) === 'heartbeat' && arrow.refused !== true;
+    const givesWay = marked.has(arrow.region) || (!isChosen && axis.columns.length > QUIET_ABOVE);
+    if ((isRoutine && givesWay) || (!isChosen && count >= ARROWS_MAX)) continue;
     const route = routeOf(picture, cellsOf(column), from, to, isReply(arrow.label));
-    const progress = picture.state.reducedMotion
-      ? 0.92
-      : Math.min(1, route.least + (1 - route.least) * arrow.progress);
-    const name = say.story.messageName(arrow.label);
+    const progress = progressOf(picture, arrow, route.least);
+    const name = nameOf(arrow);
     // One arrow of each kind carries its name, and no column has two names.
     const isFree = !named.has(name) && !named.has(arrow.region) && arrow.progress <= 1;
     const isNamed = isFree && route.hasRoomForName && !hasMarks;
@@ -55,6 +52,14 @@ export function paintMessages(picture: Picture, arrows: readonly Arrow[]): numbe
     count++;
   }
   return count;
+}
+
+function nameOf({ label, refused }: Arrow): string {
+  return refused === true ? say.causes.refused : say.story.messageName(label);
+}
+
+function progressOf({ state }: Picture, { progress }: Arrow, least: number): number {
+  return state.reducedMotion ? 0.92 : Math.min(1, least + (1 - least) * progress);
 }
 
 /** Neighbours are joined straight. A longer way bows around the cells between, requests on the left and replies on the right. */
@@ -92,7 +97,10 @@ function paintArrow(
 ): void {
   const { ctx, colours, layout } = picture;
   const kind = kindOf(arrow.label);
-  const colour = { vote: colours.accent, append: colours.water, heartbeat: colours.ink3 }[kind];
+  const colour =
+    arrow.refused === true
+      ? colours.accent
+      : { vote: colours.accent, append: colours.water, heartbeat: colours.ink3 }[kind];
   const usual = Math.max(4, (layout.isCrowded ? 4.5 : 6.5) * layout.unit) * (kind === 'heartbeat' ? 0.75 : 1);
   // Between rows that are close, a head must not reach into the words of a cell.
   const size = clamp(Math.abs(at(1).y - at(0).y) / 2, 2.6, usual);
@@ -126,6 +134,11 @@ function paintArrow(
         ],
         { colour: colours.accent, width: 1.6 },
       );
+  }
+  if (arrow.refused === true && !arrow.doomed) {
+    // It runs into a bar: it arrives, and is turned away.
+    const { x, y } = at(1);
+    level(picture, x - 1.6 * usual, x + 1.6 * usual, y, { colour, width: 3 });
   }
   if (name === '') return;
   const lettering = { colour, weight: 600, halo: colours.sea };

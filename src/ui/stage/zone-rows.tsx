@@ -9,7 +9,7 @@ import { refTo } from '../base/refs.ts';
 import { cutOf } from '../base/cut-zones.ts';
 import { rect } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
-import { peersByStore, regionsById, upstreamRegions } from '../base/lookup.ts';
+import { upstreamRegions } from '../base/lookup.ts';
 import { zoneName } from '../base/zone-name.ts';
 import { realStoreName } from '../subjects/imported.ts';
 import { layoutLabels } from './layout-labels.ts';
@@ -24,12 +24,13 @@ import type { RowProps } from './spot.tsx';
 import { stuckAfterUs } from '../base/timestamps.ts';
 import { locksThatHold } from '../causes/cells.ts';
 import { Cell, loadOf } from './cell.tsx';
+import { cellsOfLine } from './layout-cells.ts';
 
 /** Zones as bands, stores as rows in them, and a cell for each replica: filled where it leads. */
 export function ZoneRows(props: RowProps) {
   const { layout, frame, axis, scenario } = props;
   const hottest = isHeated(scenario) ? Math.max(1, ...upstreamRegions(frame.regions).map(loadOf)) : 0;
-  const columns = axis.columns.filter(({ isBin }) => !isBin);
+  const first = axis.columns.find(({ isBin }) => !isBin);
   const locks = locksThatHold(frame, stuckAfterUs(scenario));
   return layout.bands.map((band, index) => (
     <Fragment key={band.zone.id}>
@@ -39,36 +40,19 @@ export function ZoneRows(props: RowProps) {
         style={place(band.box)}
       />
       <Labels {...props} band={band} isFirst={index === 0} />
-      {band.lines.map((line) => {
-        const shown = new Set(columns.map(({ regions }) => regions[0]));
-        const all = line.stores.flatMap(({ id }) => peersByStore(frame.peers).get(id) ?? []);
-        const peers = all.filter(({ region }) => shown.has(region));
-        // The leader of a Region that was merged away has no column. It stands where its store still waits for the merge.
-        const outlived = all.find(
-          ({ role, region }) => role === 'leader' && !regionsById(frame.regions).has(region),
-        );
-        return columns.map((column, i) => {
-          const own = peers.filter(({ region }) => region === column.regions[0]);
-          const region = regionsById(frame.regions).get(column.regions[0] ?? 0);
-          const peer = own.find(({ store }) => store === region?.leader) ?? own[0];
-          if (peer === undefined || region === undefined) return null;
-          const isWaiting = peer.note === 'merging' && region.leader !== peer.store;
-          const key = `${region.id}@${line.stores[0]?.id}`;
-          return (
-            <Cell
-              key={key}
-              {...props}
-              line={line}
-              column={column}
-              region={region}
-              peer={isWaiting && outlived?.store === peer.store ? outlived : peer}
-              isFirst={i === 0}
-              hottest={hottest}
-              locks={locks}
-            />
-          );
-        });
-      })}
+      {band.lines.map((line) =>
+        cellsOfLine(line, frame, axis).map((cell) => (
+          <Cell
+            key={`${cell.peer.region}@${line.stores[0]?.id}`}
+            {...props}
+            {...cell}
+            line={line}
+            isFirst={cell.column === first}
+            hottest={hottest}
+            locks={locks}
+          />
+        )),
+      )}
     </Fragment>
   ));
 }

@@ -21,6 +21,7 @@ export interface Arrow {
   readonly to: ProcessId;
   readonly label: string;
   readonly doomed: boolean;
+  readonly refused?: true;
   /** 0 … 1 on its way. Above 1 it has landed, and fades until 2. */
   readonly progress: number;
 }

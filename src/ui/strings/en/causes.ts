@@ -1,6 +1,8 @@
 /** The marks that show why the cluster waits. */
 export const causes = {
   causes: {
+    refused: 'refused',
+    asBefore: (region: number) => `old Region ${region}`,
     log: {
       of: (region: number, store: number) => `The log of Region ${region} on store ${store}`,
       entry: (index: number, name: string, state: string, isCommitted: boolean) =>

@@ -1,0 +1,49 @@
+import type { Frame, PeerRow, RegionRow } from '../../model/frame.ts';
+import type { Rect } from '../base/geometry.ts';
+import { peersByStore, regionsById } from '../base/lookup.ts';
+import { cellsOf } from './key-axis.ts';
+import type { Column, KeyAxis } from './key-axis.ts';
+import type { Line } from './layout.ts';
+
+/** A range of a few keys can still be seen. */
+const LEAST_PX = 6;
+
+export interface PlacedCell {
+  readonly peer: PeerRow;
+  /** The column in which it begins, and that column's Region. A replica that was merged away elsewhere has none of its own. */
+  readonly column: Column;
+  readonly region: RegionRow;
+  readonly extent: Pick<Rect, 'x' | 'w'>;
+}
+
+/**
+ * The cells of one row. Each replica has the keys that its store gives it: one that has not split yet spans both halves, and two that
+ * have not merged yet share one column. A row of several stores has one cell for each Region, the leader's if it is among them.
+ */
+export function cellsOfLine({ stores }: Line, frame: Frame, axis: KeyAxis): PlacedCell[] {
+  const regions = regionsById(frame.regions);
+  const columns = axis.columns.filter(({ isBin }) => !isBin);
+
+  const cells = new Map<number, PlacedCell>();
+  for (const peer of stores.flatMap(({ id }) => peersByStore(frame.peers).get(id) ?? [])) {
+    const own = stores.length === 1 && columns.length === axis.columns.length ? peer.own : undefined;
+    const column =
+      axis.columnOf(peer.region) ?? (own && columns.findLast(({ startKey }) => startKey <= own.startKey));
+    const region = regions.get(column?.regions[0] ?? 0);
+    if (column === undefined || column.isBin || region === undefined) continue;
+    if (cells.has(peer.region) && peer.store !== region.leader) continue;
+    const extent = extentOf(own, column, axis);
+    if (region.id === peer.region || column.cellW === undefined)
+      cells.set(peer.region, { peer, column, region, extent });
+  }
+  return [...cells.values()].sort((a, b) => a.extent.x - b.extent.x);
+}
+
+function extentOf(own: PeerRow['own'], column: Column, axis: KeyAxis): PlacedCell['extent'] {
+  // An open log has the rest of its column.
+  if (own === undefined || column.cellW !== undefined) return cellsOf(column);
+  const last = axis.columns.at(-1) ?? column;
+  const x = axis.xOf(own.startKey);
+  const right = own.endKey === '' ? last.x + last.w : axis.xOf(own.endKey);
+  return { x, w: Math.max(LEAST_PX, right - x) };
+}
