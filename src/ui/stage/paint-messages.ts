@@ -36,9 +36,9 @@ export function paintMessages(picture: Picture, arrows: readonly Arrow[]): numbe
     const [from, to] = [lines.get(arrow.from), lines.get(arrow.to)];
     if (from === undefined || to === undefined || from === to || dead.has(arrow.from)) continue;
     const isChosen = arrow.region === chosen?.id;
-    const isRoutine = kindOf(arrow.label) === 'heartbeat' && arrow.refused !== true;
-    const givesWay = marked.has(arrow.region) || (!isChosen && axis.columns.length > QUIET_ABOVE);
-    if ((isRoutine && givesWay) || (!isChosen && count >= ARROWS_MAX)) continue;
+    if (isRoutine(arrow) && (marked.has(arrow.region) || (!isChosen && axis.columns.length > QUIET_ABOVE)))
+      continue;
+    if (!isChosen && count >= ARROWS_MAX) continue;
     const route = routeOf(picture, cellsOf(column), from, to, isReply(arrow.label));
     const progress = progressOf(picture, arrow, route.least);
     const name = nameOf(arrow);
@@ -52,6 +52,10 @@ export function paintMessages(picture: Picture, arrows: readonly Arrow[]): numbe
     count++;
   }
   return count;
+}
+
+function isRoutine({ label, refused }: Arrow): boolean {
+  return kindOf(label) === 'heartbeat' && refused !== true;
 }
 
 function nameOf({ label, refused }: Arrow): string {
