@@ -3,6 +3,8 @@ import type { Check, CheckSpec } from './check.ts';
 import { COMMON_CHECKS, named } from './common.ts';
 import { SCHEMA_CHECKS } from './schemas/index.ts';
 import { STREAM_CHECKS } from './streaming/index.ts';
+import { provideReaders } from './targets/contents.ts';
+import { FORMAT_READERS } from './targets/format-readers.ts';
 
 export { Basis } from './basis.ts';
 export type { ByRegion, RegionRows } from './region-rows.ts';
@@ -17,6 +19,8 @@ export type {
   TargetComparison,
   Violation,
 } from './check.ts';
+
+provideReaders(FORMAT_READERS);
 
 /** Every check there is. */
 export const CHECKS: readonly CheckSpec[] = [...COMMON_CHECKS, ...SCHEMA_CHECKS, ...STREAM_CHECKS];

@@ -10,12 +10,24 @@ export async function fetchPartsOf({ cluster, commands }: ScenarioDoc): Promise<
     cluster.streaming && import('../streaming/index.ts').then((streaming) => provide({ streaming })),
     cluster.tables &&
       import('../../checks/schemas/index.ts').then((schemaChecks) => provide({ schemaChecks })),
+    ((cluster.streaming ?? cluster.tables) !== undefined || cluster.changefeeds.some(namesSink)) &&
+      fetchOtherSinks(),
+    cluster.etcd === null && import('../../systems/etcd/member.ts').then((etcdInPd) => provide({ etcdInPd })),
     fetchPartsFor(commands),
   ]);
 }
 
 /** Fetches the parts that actions need before they are added to a run. */
 export async function fetchPartsFor(actions: readonly Action[]): Promise<void> {
+  if (actions.some(namesSink)) await fetchOtherSinks();
   if (actions.some((action) => STARTS_A_TOOL.includes(action.do)))
     provide({ recoveryTools: await import('../servers/recovery-tools.ts') });
+}
+
+function namesSink(spec: object): boolean {
+  return 'sink' in spec && spec.sink !== undefined;
+}
+
+async function fetchOtherSinks(): Promise<void> {
+  provide({ otherSinks: await import('./other-sinks.ts') });
 }

@@ -8,6 +8,8 @@ export interface Parts {
   readonly streaming: typeof import('../streaming/index.ts');
   readonly schemaChecks: typeof import('../../checks/schemas/index.ts');
   readonly recoveryTools: typeof import('../servers/recovery-tools.ts');
+  readonly otherSinks: typeof import('./other-sinks.ts');
+  readonly etcdInPd: typeof import('../../systems/etcd/member.ts');
 }
 
 let loaded: Partial<Parts> = {};

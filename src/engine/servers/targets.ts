@@ -13,10 +13,10 @@ import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { Actor } from '../../sim/actor.ts';
 import type { Process } from '../../sim/process.ts';
 import type { World } from '../../sim/world.ts';
-import { BrokerActor } from '../../systems/broker/actor.ts';
-import { ConsumerActor } from '../../systems/consumer/actor.ts';
+import type { BrokerActor } from '../../systems/broker/actor.ts';
 import { ObjectStoreActor } from '../../systems/object-store/actor.ts';
-import { SqlServerActor } from '../../systems/sql-server/actor.ts';
+import type { SqlServerActor } from '../../systems/sql-server/actor.ts';
+import { part } from '../parts/index.ts';
 import type { Run } from '../run/run.ts';
 import type { Builder } from './builder.ts';
 
@@ -34,10 +34,15 @@ const SINK_SERVERS: { readonly [K in SinkKind]: SinkServers<K> | null } = {
   blackhole: null,
   kafka: {
     add({ server, topic, protocol, extension }, builder) {
-      addOnce(server, 'broker', new BrokerActor(), builder);
+      addOnce(server, 'broker', new (part('otherSinks').BrokerActor)(), builder);
       // Without the extension a consumer could not tell which of two messages is newer.
       if (protocol === 'canal-json' && extension)
-        addOnce(`consumer-${topic}`, 'consumer', new ConsumerActor(server, topic), builder);
+        addOnce(
+          `consumer-${topic}`,
+          'consumer',
+          new (part('otherSinks').ConsumerActor)(server, topic),
+          builder,
+        );
     },
     row: ({ server, topic }, process, { world }) => ({
       parts: brokerActor(process).parts(topic),
@@ -49,7 +54,8 @@ const SINK_SERVERS: { readonly [K in SinkKind]: SinkServers<K> | null } = {
     row: ({ root }, process) => ({ parts: tablesIn(objectStoreActor(process), root) }),
   },
   mysql: {
-    add: ({ server }, builder, tables) => addOnce(server, 'sql-server', new SqlServerActor(tables), builder),
+    add: ({ server }, builder, tables) =>
+      addOnce(server, 'sql-server', new (part('otherSinks').SqlServerActor)(tables), builder),
     row(_, process, { scenario }) {
       const server = sqlServerActor(process);
       const tables = scenario.cluster.tables === undefined ? {} : { tables: server.status() };
@@ -90,7 +96,7 @@ function addOnce(id: ProcessId, kind: ProcessKind, actor: Actor, builder: Builde
 }
 
 export function brokerActor(process: Process): BrokerActor {
-  if (process.actor instanceof BrokerActor) return process.actor;
+  if (process.actor instanceof part('otherSinks').BrokerActor) return process.actor;
   throw new AssertionError(`${process.id} is no broker`);
 }
 
@@ -100,7 +106,7 @@ export function objectStoreActor(process: Process): ObjectStoreActor {
 }
 
 export function sqlServerActor(process: Process): SqlServerActor {
-  if (process.actor instanceof SqlServerActor) return process.actor;
+  if (process.actor instanceof part('otherSinks').SqlServerActor) return process.actor;
   throw new AssertionError(`${process.id} is no SQL database`);
 }
 
@@ -127,7 +133,7 @@ export function targetRows(run: Run, comparisons: readonly TargetComparison[]): 
 
 /** Folders of data as the tables that they are of: `{root}/{schema}/{table}/{version}/{date}`. */
 function tablesIn(store: ObjectStoreActor, root: string): readonly TargetPart[] {
-  return store.parts(root).map((part) => ({ ...part, name: part.name.split('/').slice(-4, -2).join('.') }));
+  return store.parts(root).map((each) => ({ ...each, name: each.name.split('/').slice(-4, -2).join('.') }));
 }
 
 /** Money is only moved upstream, so the sum is the same there at every moment. */
@@ -146,7 +152,7 @@ function balancesIn(server: SqlServerActor, { workload }: ScenarioDoc): TargetRo
 
 function readerOf(world: World, broker: ProcessId, topic: string): ReaderRow | null {
   for (const { id, actor } of world.allProcesses())
-    if (actor instanceof ConsumerActor && actor.broker === broker && actor.topic === topic)
+    if (actor instanceof part('otherSinks').ConsumerActor && actor.broker === broker && actor.topic === topic)
       return { process: id, ...actor.status() };
   return null;
 }

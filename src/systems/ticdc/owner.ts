@@ -5,7 +5,7 @@ import type { Ts } from '../../model/ts.ts';
 import type { EtcdTxnResponse } from '../etcd/msg.ts';
 import type { TsoResponse, UpdateSafePointResponse } from '../pd/msg.ts';
 import { Coordinator, type Outgoing } from './coordinator.ts';
-import { DdlManager } from './ddl/ddl-manager.ts';
+import type { DdlManager } from './ddl/ddl-manager.ts';
 import type { EtcdClient, Purpose } from './etcd-client.ts';
 import { GcManager } from './gc-manager.ts';
 import { infoKey, isRunning, type ChangefeedStatus, type Position } from './keys.ts';
@@ -17,7 +17,7 @@ import { PdClock } from './pd-clock.ts';
 import type { Processor } from './processor.ts';
 import { LogCleanup } from './redo/cleanup.ts';
 import { Retries } from './retries.ts';
-import { announce } from './sinks/watermark.ts';
+import { announce, serverSinks } from './sinks/index.ts';
 import { StatusWriter, type StatusWrite } from './status-writer.ts';
 import { changefeedRow } from './status.ts';
 
@@ -298,7 +298,8 @@ export class Owner {
     const nowUs = context.ctx.monotonicUs();
     const balanceUs = context.env.config.ticdc.balanceIntervalUs;
     const former = this.retired.get(spec.id) ?? null;
-    const ddl = context.env.tables === undefined ? null : DdlManager.from(spec, status, former, context);
+    const ddl =
+      context.env.tables === undefined ? null : serverSinks().DdlManager.from(spec, status, former, context);
     const fresh = new Coordinator(spec, status, this.revision, nowUs, balanceUs, ddl);
     this.coordinators.set(spec.id, fresh);
     return fresh;
