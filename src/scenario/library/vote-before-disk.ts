@@ -5,8 +5,8 @@ export const voteBeforeDisk = drill({
   id: 'vote-before-disk',
   title: 'A vote must be persisted before it is sent',
   shows:
-    'Store 1 fails, and store 2 asks store 3 for its vote. The disk of store 3 stalls, so the vote is not persisted and not sent. Then store 3 loses power ' +
-    'and forgets it. Without R-VOTE-AFTER-PERSIST it votes for store 2 and later for store 1 in the same term, which gives two leaders.',
+    'Store 1 fails, and store 2 asks store 3 for its vote. The disk of store 3 stalls, so no answer is sent, not even to the pre-vote. Then store 3 loses ' +
+    'power. Without R-VOTE-AFTER-PERSIST it votes for store 2 and later for store 1 in the same term, which gives two leaders.',
   commands: [
     { at: at(3), do: 'fault', id: 'disk', fault: 'stall-disk', with: { process: 'store-3' } },
     { at: at(3.2), do: 'kill', process: 'store-1' },
@@ -29,7 +29,8 @@ export const voteBeforeDisk = drill({
     {
       id: 'forgot',
       on: { kind: 'process.crashed', nth: 2 },
-      caption: 'Store 3 loses power before its vote is on disk. Store 2 is cut off.',
+      caption:
+        'Store 3 loses power while its answer to the pre-vote still waits for the disk, so it never voted. Store 2 is cut off.',
     },
     {
       id: 'back',

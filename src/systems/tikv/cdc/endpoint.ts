@@ -41,7 +41,7 @@ import type { Question, Queued, ScanWork } from './tasks.ts';
  */
 export class CdcEndpoint implements RaftstoreObserver {
   private readonly c: CdcState;
-  readonly rounds: Rounds;
+  rounds: Rounds;
 
   constructor(store: Store, state: CdcState = new CdcState(store)) {
     this.c = state;

@@ -279,7 +279,7 @@ export const REGIONS = {
     beats: {
       start: '三个 store 上的两个 Region，轻负载。',
       killed: 'store 3 的磁盘停住时 store 1 失效。store 2 竞选，只有自己的一票。',
-      forgot: 'store 3 带着内存中的一票断电；store 2 被切断。',
+      forgot: 'Store 3 断电时，它对预投票的答复还在等磁盘，所以它从未投票。Store 2 被隔离。',
       back: 'store 1 与 3 回来并选出 leader，在没有别人领导的任期。',
       healed: 'store 2 也回来并跟随。',
     },
