@@ -63,13 +63,15 @@ export function noteVote(s: Store, peer: Peer, item: RegionRaftMessage, ctx: Con
   answerCandidate(s, item, refusal, refusal === null ? 0 : others[refusal], ctx);
 }
 
+/** Does nothing for a message that asks for no vote. */
 export function answerCandidate(
   s: Store,
-  { region, fromStore: asker, message: { type, term } }: RegionRaftMessage,
+  { region, fromStore: asker, message }: RegionRaftMessage,
   refusal: Refusal | null,
   other: number,
   ctx: Context,
 ): void {
-  if (refusal === null && isStarting(term, ctx.monotonicUs())) return;
+  const { type, term } = message;
+  if (!asksForVote(message) || (refusal === null && isStarting(term, ctx.monotonicUs()))) return;
   noteAnswer(s, { what: type === 'MsgVote' ? 'vote' : 'pre-vote', region, asker, term }, refusal, other, ctx);
 }

@@ -22,15 +22,14 @@ export function onRaftBatch(s: Store, batch: RaftBatch, ctx: Context): void {
 export function onRaftMessage(s: Store, item: RegionRaftMessage, ctx: Context): void {
   if (s.failedStores.length > 0 && s.failedStores.includes(item.fromStore)) return;
   const { message } = item;
-  const isCandidate = asksForVote(message);
   const peer = buried(s, item) ? null : receiverOf(s, item, ctx);
   if (peer === null || peer.id !== item.toPeer) {
     // A request that waits for a split is answered then.
-    if (isCandidate && s.early.get(item.region) !== item) answerCandidate(s, item, 'no-replica', 0, ctx);
+    if (s.early.get(item.region) !== item) answerCandidate(s, item, 'no-replica', 0, ctx);
     return;
   }
   if (fromRemoved(peer, item)) {
-    if (isCandidate) answerCandidate(s, item, 'epoch', 0, ctx);
+    answerCandidate(s, item, 'epoch', 0, ctx);
     sendGc(s, item.region, item.fromPeer, item.fromStore, ctx);
     return;
   }
@@ -42,9 +41,7 @@ export function onRaftMessage(s: Store, item: RegionRaftMessage, ctx: Context): 
     answerCandidate(s, item, 'vote-ban', 0, ctx);
     return;
   }
-  if (isCandidate) noteVote(s, peer, item, ctx);
-  else if (message.term < peer.raft.term) refuseRead(s, peer, item, ctx);
-  countVote(peer, message, ctx);
+  noteCounts(s, peer, item, ctx);
   if (message.type === 'MsgSnap' && refusesSnapshot(s, peer, item, ctx)) return;
   if (message.type === 'MsgHeartbeatResp') peer.heardUs?.set(item.fromPeer, ctx.monotonicUs());
   peer.raft.step(message);
@@ -59,6 +56,14 @@ export function turnsAway(s: Store, item: RegionRaftMessage): boolean {
   const peer = s.peers.get(item.region);
   if (peer === undefined) return asksForVote(item.message) || awaitsSplit(s, item);
   return peer.id > item.toPeer || (peer.id === item.toPeer && fromRemoved(peer, item));
+}
+
+/** What the message means for those who count a majority, before Raft has it. */
+function noteCounts(s: Store, peer: Peer, item: RegionRaftMessage, ctx: Context): void {
+  const { message } = item;
+  if (asksForVote(message)) noteVote(s, peer, item, ctx);
+  else if (message.term < peer.raft.term) refuseRead(s, peer, item, ctx);
+  countVote(peer, message, ctx);
 }
 
 /** A deposed leader asks to be confirmed with a heartbeat that has a context. */

@@ -275,11 +275,11 @@ export const REGIONS = {
   'vote-before-disk': {
     title: '投票必须先持久化再发出',
     shows:
-      'store 1 失效，store 2 请 store 3 投票，而后者的磁盘停住：它作了决定，在决定持久之前什么也不说。然后 store 3 断电，忘了它。没有 R-VOTE-AFTER-PERSIST，它就对 store 2 说了是，又在同一任期对 store 1 说是：两个 leader。',
+      'store 1 失效，store 2 请 store 3 投票，而后者的磁盘停住：它什么答复也发不出，连预投票也不例外。然后 store 3 断电。没有 R-VOTE-AFTER-PERSIST，它就对 store 2 说了是，又在同一任期对 store 1 说是：两个 leader。',
     beats: {
       start: '三个 store 上的两个 Region，轻负载。',
       killed: 'store 3 的磁盘停住时 store 1 失效。store 2 竞选，只有自己的一票。',
-      forgot: 'Store 3 断电时，它对预投票的答复还在等磁盘，所以它从未投票。Store 2 被隔离。',
+      forgot: 'store 3 断电时，它对预投票的答复还在等磁盘，所以它从未投票。store 2 被切断。',
       back: 'store 1 与 3 回来并选出 leader，在没有别人领导的任期。',
       healed: 'store 2 也回来并跟随。',
     },
