@@ -39,7 +39,7 @@ test('a hunt finds the same failure with one worker and with three, and its runs
   const link = await linkOfFind(page);
   await expect(page.locator('.hunt-dots [data-outcome=failed]')).toHaveCount(1);
   await expect(page.locator('.hunt-steps [data-is=kept]').first()).toBeVisible();
-  await expect(page.locator('.hunt-picture .subject-frame > *').first()).toBeVisible();
+  await expect(page.locator('.hunt-picture :is(.receipt, .subject-frame > *)').first()).toBeVisible();
   await expect(screen(page)).toContainText('With the rule on, the same steps do no harm.');
   const future = button(page, /^From 0\.000 s, \d+ of 12 futures fail/);
   await expect(future).toBeVisible(LONG);

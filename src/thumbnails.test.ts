@@ -100,7 +100,7 @@ async function recorded(id: string): Promise<Recorded> {
   const subject = subjectFor(scenario);
   const captions = writtenCaptions(scenario, engine.marks(), engine.at, Infinity);
   // These pictures keep what happened, so they show most at the end.
-  const accumulates = subject.is === 'clocks' || subject.is === 'sink' || subject.is === 'key';
+  const accumulates = subject.is === 'clocks' || subject.is === 'sink';
   const usual = accumulates
     ? engine.at
     : (captions.at(captions.length > 2 ? -2 : -1)?.at ?? 0) + AFTER_CAPTION_US;

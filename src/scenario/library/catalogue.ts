@@ -40,7 +40,6 @@ export type SubjectId =
   | 'alerts'
   | 'accounts'
   | 'log'
-  | 'key'
   | 'copies'
   | 'views';
 
@@ -126,13 +125,13 @@ const ROWS = {
   'deposed-reader': {
     topic: 'regions',
     level: 'intermediate',
-    subject: 'key',
+    subject: 'cluster',
     keywords: ['split brain', 'linearizability'],
   },
   'read-across-split': {
     topic: 'regions',
     level: 'intermediate',
-    subject: 'key',
+    subject: 'cluster',
     keywords: ['linearizability'],
   },
   'merge-meets-transfer': { topic: 'regions', level: 'intermediate', subject: 'cluster' },
@@ -152,18 +151,28 @@ const ROWS = {
   'read-before-own-term': {
     topic: 'regions',
     level: 'advanced',
-    subject: 'key',
+    subject: 'cluster',
     keywords: ['linearizability'],
   },
-  'late-heartbeat': { topic: 'regions', level: 'advanced', subject: 'key', keywords: ['linearizability'] },
+  'late-heartbeat': {
+    topic: 'regions',
+    level: 'advanced',
+    subject: 'cluster',
+    keywords: ['linearizability'],
+  },
   'forgotten-lease': {
     topic: 'regions',
     level: 'advanced',
-    subject: 'key',
+    subject: 'cluster',
     keywords: ['split brain', 'linearizability'],
     degradedBy: 'A put is sent to a store that does not lead, and is refused.',
   },
-  'lease-in-merge': { topic: 'regions', level: 'advanced', subject: 'key', keywords: ['linearizability'] },
+  'lease-in-merge': {
+    topic: 'regions',
+    level: 'advanced',
+    subject: 'cluster',
+    keywords: ['linearizability'],
+  },
   'merge-generations': { topic: 'regions', level: 'advanced', subject: 'cluster' },
   'merge-rollback-minority': { topic: 'regions', level: 'advanced', subject: 'cluster' },
   'merge-crash-in-snapshot': { topic: 'regions', level: 'advanced', subject: 'cluster' },
@@ -204,7 +213,7 @@ const ROWS = {
   'h6-merge-on-one-store': { topic: 'timestamps', level: 'advanced', subject: 'clocks' },
   'h7-snapshot-without-max-ts': { topic: 'timestamps', level: 'advanced', subject: 'clocks' },
   'hlc-unapplied': { topic: 'timestamps', level: 'advanced', subject: 'clocks' },
-  'h9-cas-order': { topic: 'timestamps', level: 'advanced', subject: 'key' },
+  'h9-cas-order': { topic: 'timestamps', level: 'advanced', subject: 'cluster' },
   'h10-failed-flush': { topic: 'timestamps', level: 'advanced', subject: 'clocks' },
   'h11-pd-falls-back': { topic: 'timestamps', level: 'advanced', subject: 'clocks' },
   'h12-clear-after-insert': { topic: 'timestamps', level: 'advanced', subject: 'clocks' },
@@ -270,7 +279,7 @@ const ROWS = {
   'scan-meets-split': { topic: 'capture', level: 'advanced', subject: 'tide' },
   'rts-before-init': { topic: 'capture', level: 'advanced', subject: 'tide' },
   'merge-subscribed-twice': { topic: 'capture', level: 'advanced', subject: 'tide' },
-  'one-batch-twice': { topic: 'capture', level: 'advanced', subject: 'key' },
+  'one-batch-twice': { topic: 'capture', level: 'advanced', subject: 'cluster' },
   'merge-resolved-ts': { topic: 'capture', level: 'advanced', subject: 'tide' },
   'split-behind-leader': { topic: 'capture', level: 'advanced', subject: 'tide' },
   'stale-leader': { topic: 'capture', level: 'advanced', subject: 'tide' },

@@ -1,5 +1,6 @@
+import { US_PER_S } from '../../model/time.ts';
 import type { RuleSpec } from './rule.ts';
-import { rule } from './rule.ts';
+import { provoked, rule } from './rule.ts';
 
 const POINT = 'point-in-time';
 const COVERAGE = 'redo-coverage';
@@ -13,7 +14,11 @@ export const RECOVERY_RULES: readonly RuleSpec[] = [
     'tiflow: cdc/syncpointstore/mysql_syncpoint_store.go',
     'dr-syncpoint-race',
   ),
-  rule(
+  provoked(
+    [
+      { at: 5 * US_PER_S, do: 'disaster' },
+      { at: 8 * US_PER_S, do: 'recover', way: 'redo' },
+    ],
     'R-REDO-FIRST',
     'No change goes downstream before the meta file of the redo log covers it.',
     [COVERAGE],

@@ -1,3 +1,4 @@
+import type { ScenarioCommand } from '../document/document.ts';
 import type { StoryId } from '../library/catalogue.ts';
 
 /**
@@ -15,6 +16,8 @@ export interface RuleSpec {
   readonly story: StoryId | '';
   /** Settings with which the story shows it, as for `--set`: what they stand for is wrong whether the rule holds or not. */
   readonly given?: readonly string[];
+  /** Commands that Now break it adds to both runs of the story, so that somebody is harmed by what broke. */
+  readonly provoke?: readonly ScenarioCommand[];
   /** Most rules hold unless `rules.off` names them. A rule that the real systems lack holds only where `rules.on` does. */
   readonly initially: 'on' | 'off';
 }
@@ -31,6 +34,15 @@ export const rule = (
 export const remedy = (given: readonly string[], ...entry: Parameters<typeof rule>): RuleSpec => ({
   ...rule(...entry),
   given,
+});
+
+/** A rule whose story harms nobody until these commands are added. */
+export const provoked = (
+  provoke: readonly ScenarioCommand[],
+  ...entry: Parameters<typeof rule>
+): RuleSpec => ({
+  ...rule(...entry),
+  provoke,
 });
 
 /** A rule that the real systems do not have. */

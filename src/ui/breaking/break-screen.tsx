@@ -7,18 +7,21 @@ import { openHunt, showBroken } from '../state/navigate.ts';
 import { ruleAfter, ruleById } from '../state/rules.ts';
 import { HeaderBar } from '../widgets/header-bar.tsx';
 import { TimersLabel } from '../widgets/timers-switch.tsx';
-import { GRACE_US, runBoth } from './run-both.ts';
-import type { Both } from './run-both.ts';
+import { runBoth } from './run-both.ts';
+import type { Both, Drawn } from './run-both.ts';
 import type { RuleSpec } from '../../scenario/rules/index.ts';
 import type { SimTime } from '../../model/time.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { piecesOf } from '../narration/markup.ts';
 import { say, tell, tellRule, tellStory } from '../strings/index.ts';
 import { unitStyle, useVenue } from '../widgets/use-venue.ts';
-import { SubjectPicture } from '../pictures/subject-picture.tsx';
+import { Sized, SubjectPicture } from '../pictures/subject-picture.tsx';
 import { OutcomeBadge } from '../widgets/outcome-badge.tsx';
-import { Fork } from './fork.tsx';
-import { explained, Steps } from './steps-list.tsx';
+import { ReceiptMark } from '../causes/receipt-mark.tsx';
+import { isNoticed } from './damage.ts';
+import { LostRowsPicture } from './lost-rows-picture.tsx';
+import { Steps } from './steps-list.tsx';
+import { TimelinePicture } from './timeline-picture.tsx';
 import './breaking.css';
 
 /** What a viewer needs to take both runs in, and not longer. */
@@ -33,13 +36,13 @@ interface BreakProps {
   readonly onward?: ReactNode;
 }
 
-/** A rule's story with the rule and without it, side by side, stopped at the damage. */
+/** A rule's story with the rule and without it, side by side, stopped at the harm. */
 export function BreakScreen({ rule: id, header, onward }: BreakProps) {
   const page = usePage();
   const rule = ruleById(id);
   const state = useBoth(rule);
   const both = 'both' in state ? state.both : null;
-  const { at, again } = usePlayed(both);
+  const { share, again } = usePlayed(both);
   const open = useUi((all) => all.scenario);
   const venue = useVenue();
   if (rule === null) return null;
@@ -71,7 +74,7 @@ export function BreakScreen({ rule: id, header, onward }: BreakProps) {
         {'share' in state && (
           <progress value={state.share} aria-label={say.breaking.working} className="breaking-progress" />
         )}
-        {both !== null && <BothRuns both={both} at={at} />}
+        {both !== null && <BothRuns both={both} share={share} />}
         <footer className="breaking-foot">
           <p>
             <strong>{say.breaking.ruleOff}</strong> {tellRule(rule)} <code>{rule.id}</code>{' '}
@@ -117,42 +120,55 @@ function captionOf(state: State, story: ScenarioDoc | null): string {
   if ('error' in state) return say.breaking.failed(state.error);
   if ('share' in state) return say.breaking.working;
   if (state.both === null) return say.breaking.held(((story?.untilUs ?? 0) / 1e6).toFixed(1));
-  return say.breaking.damage(state.both.damage.says);
+  const { damage, broken } = state.both;
+  const { receipt } = broken;
+  if (receipt.form === 'rows') return say.breaking.keysWrong(receipt.differing, receipt.claim);
+  if (receipt.found.label === 'copiedSum' && !receipt.holds)
+    return say.breaking.tornSum(String(receipt.found.value), String(receipt.told.value));
+  return say.breaking.damage(damage.says);
 }
 
-function BothRuns({ both, at }: { both: Both; at: SimTime }) {
-  const isOver = at >= both.damage.at;
+/** `share`: how much has been played, from 0 to 1. */
+function BothRuns({ both, share }: { both: Both; share: number }) {
+  const [isOpen, setOpen] = useState(both.broken.cause.is === 'steps');
   return (
     <>
       <div className="breaking-sides">
-        <Side side="safe" both={both} at={at} />
-        <Side side="broken" both={both} at={at} />
+        {(['safe', 'broken'] as const).map((side) => (
+          <Side key={side} {...{ side, both, share, isOpen, setOpen }} />
+        ))}
       </div>
-      <p className="breaking-why" data-over={isOver || undefined}>
-        <strong>
-          {both.subject === null || both.subject.is === 'copy'
-            ? say.breaking.whatBroke
-            : say.breaking.noOrder}
-        </strong>{' '}
-        {explained(both) ?? tell(both.damage.says)}
-      </p>
-      <Fork both={both} at={at} />
+      {both.broken.receipt.form === 'value' && both.broken.receipt.found.label !== 'read' && (
+        <p className="breaking-why">
+          <strong>{isNoticed(both.damage) ? say.breaking.whatBroke : say.breaking.unnoticed}</strong>{' '}
+          {tell(both.damage.says)}
+        </p>
+      )}
     </>
   );
 }
 
-function Side({ side, both, at }: { side: 'safe' | 'broken'; both: Both; at: SimTime }): ReactNode {
+interface SideProps {
+  readonly side: 'safe' | 'broken';
+  readonly both: Both;
+  readonly share: number;
+  /** The steps of both halves fold together, so that their pictures keep one scale. */
+  readonly isOpen: boolean;
+  readonly setOpen: (isOpen: boolean) => void;
+}
+
+function Side({ side, both, share, isOpen, setOpen }: SideProps): ReactNode {
   const isSafe = side === 'safe';
   const holds = isSafe && both.alsoBroken === null;
   const safeTitle = holds ? say.breaking.withRule : say.breaking.alsoBroken;
-  const until = isSafe && at >= both.damage.at ? at + GRACE_US : at;
-  const share = (at - both.from) / Math.max(1, both.damage.at - both.from);
-  const step = Math.floor(share * (both[side].length - 1));
-  const [picture, run] = [both[side][step], both.judged[side][step]];
+  const { receipt, cause, judged } = both[side];
+  const { from, to } = both.played;
+  const now = share >= 1 ? Infinity : from + (to - from) * share;
   return (
     <section
       className="breaking-side"
       data-side={side}
+      data-cause={cause.is}
       aria-label={isSafe ? say.breaking.withRule : say.breaking.without}
     >
       <div className="flex items-center justify-between gap-2">
@@ -160,12 +176,45 @@ function Side({ side, both, at }: { side: 'safe' | 'broken'; both: Both; at: Sim
           <i aria-hidden="true">{holds ? <Check /> : <X />}</i>
           {isSafe ? safeTitle : say.breaking.without}
         </h2>
-        {run !== undefined && <OutcomeBadge run={run} inHeader />}
+        <OutcomeBadge run={judged} inHeader />
       </div>
-      {picture !== undefined && <SubjectPicture picture={picture} />}
-      <Steps rows={both.rows} side={side} at={until} />
+      <ReceiptMark receipt={receipt} />
+      <CauseMark {...{ cause, share, now }} isBroken={!isSafe} />
+      <details open={isOpen} onToggle={(event) => setOpen(event.currentTarget.open)}>
+        <summary>{say.breaking.steps}</summary>
+        <Steps rows={both.rows} side={side} at={now} />
+      </details>
     </section>
   );
+}
+
+function CauseMark({
+  cause,
+  share,
+  now,
+  isBroken,
+}: {
+  cause: Drawn;
+  share: number;
+  now: SimTime;
+  isBroken: boolean;
+}): ReactNode {
+  switch (cause.is) {
+    case 'picture': {
+      const picture = cause.pictures[Math.floor(share * (cause.pictures.length - 1))];
+      return picture !== undefined && <SubjectPicture picture={picture} />;
+    }
+    case 'timeline':
+      return (
+        <Sized>
+          {(sheet) => <TimelinePicture timeline={cause.timeline} {...{ now, isBroken, sheet }} />}
+        </Sized>
+      );
+    case 'lost-rows':
+      return <Sized>{(sheet) => <LostRowsPicture rows={cause.rows} {...{ now, sheet }} />}</Sized>;
+    case 'steps':
+      return null;
+  }
 }
 
 /** The rule's story, or a run without the rule. */
@@ -201,7 +250,7 @@ function useBoth(rule: RuleSpec | null): State {
 }
 
 /** Both runs in step, from a little before they part to the damage; at once where nothing may move. */
-function usePlayed(both: Both | null): { at: SimTime; again: () => void } {
+function usePlayed(both: Both | null): { share: number; again: () => void } {
   const reduced = useUi((state) => state.reducedMotion);
   const [from, setFrom] = useState(0);
   const [part, setPart] = useState(0);
@@ -219,7 +268,5 @@ function usePlayed(both: Both | null): { at: SimTime; again: () => void } {
     setPart(0);
     setFrom((count) => count + 1);
   };
-  if (both === null) return { at: 0, again };
-  const end = both.damage.at;
-  return { at: reduced || part >= 1 ? end : both.from + (end - both.from) * part, again };
+  return { share: reduced ? 1 : part, again };
 }

@@ -1,7 +1,8 @@
 import type { SimTime } from '../../model/time.ts';
 import type { TraceRecord } from '../../model/trace.ts';
 import type { ViolationStatement } from '../../model/words/violations/index.ts';
-import type { Subject } from '../subjects/subject.ts';
+import { hasTwoNumbers, waiterOf } from '../causes/receipt-promises.ts';
+import { topicOf } from '../causes/receipt.ts';
 
 /** What a rule is there to prevent, as it happened. */
 export interface Damage {
@@ -10,80 +11,78 @@ export interface Damage {
   readonly says: ViolationStatement;
 }
 
-/** What somebody sees who uses the database; then what its data are; everything else is an inner promise. */
+/** The lower, the better a violation shows what a rule is for. */
+const RANK = {
+  /** A wrong read, sum or row, at its full size: nothing that follows would be shown instead. */
+  harm: 0,
+  /** Rows that are wrong now. More may follow, or they may stay wrong for good. */
+  rows: 1,
+  /** A reader of the second cluster can see half a transaction. */
+  torn: 2,
+  /** Something else that a client or a target's reader sees. */
+  seen: 3,
+  /** A promise of two numbers, which nobody has noticed yet. */
+  numbers: 4,
+  inner: 5,
+} as const;
+
 const SEEN = [
   'linearizability.',
-  'read-your-writes.',
-  'bank-sum.',
   'scan-sees-writes.',
-  'state-machine-safety.other-command',
+  'target-contents.',
+  'stream-answer.',
+  'ddl-complete.',
+  'no-loop.',
 ];
-const STORED = [
-  'checkpoint-soundness.',
-  'downstream-equality.',
-  'txn-atomicity.',
-  'causality.',
-  'tso-monotonic.',
-  'single-writer.',
-];
-/** A promise to whoever copies the data, which nobody notices yet. */
-const PROMISED = ['resolved-ts-safety.'];
-/** Damage that is nearer to a reader may come a little later than the promise that was broken first. */
-const PATIENCE_US = 4_000_000;
+/** The first torn transactions open the accounts, and a sum needs all of them. */
+const TORN_US = 1_500_000;
 
-function rankOf([name]: ViolationStatement): number {
-  if (SEEN.some((start) => name.startsWith(start))) return 0;
-  if (STORED.some((start) => name.startsWith(start))) return 1;
-  return PROMISED.some((start) => name.startsWith(start)) ? 2 : 3;
+function rankOf(says: ViolationStatement): number {
+  const topic = topicOf(says);
+  if (says[0] === 'checkpoint-soundness.lacks') return RANK.rows;
+  if (topic === 'copied-sum') return RANK.torn;
+  if (topic !== 'promise' || says[0] === 'target-contents.differs') return RANK.harm;
+  if (SEEN.some((start) => says[0].startsWith(start))) return RANK.seen;
+  return hasTwoNumbers(says) ? RANK.numbers : RANK.inner;
+}
+
+/** Somebody has read something wrong, could read it, or waits. */
+export function isNoticed({ says }: Damage): boolean {
+  return rankOf(says) <= RANK.seen || waiterOf(says) !== null;
+}
+
+/** Up to when a run must go for its receipt to show all of this damage. */
+export function fullAt({ at, says }: Damage): SimTime {
+  return rankOf(says) === RANK.torn ? at + TORN_US : at;
 }
 
 /** Whether nothing that would be shown instead can still come. */
-export function isSettled(found: Damage | null, first: SimTime | null, now: SimTime): boolean {
-  if (found === null || first === null) return false;
-  return rankOf(found.says) === 0 || now > first + PATIENCE_US;
+export function isSettled(found: Damage | null, now: SimTime): boolean {
+  if (found === null) return false;
+  const rank = rankOf(found.says);
+  return rank === RANK.harm || (rank === RANK.torn && now >= fullAt(found));
 }
 
-/**
- * The violation that shows best what a rule is for: the first that a reader notices, else the first in the data, else the first
- * of the rule's own guards.
- */
+export function violationsOf(records: readonly TraceRecord[]): Damage[] {
+  return records.flatMap(({ at, event }) =>
+    event.kind === 'check.violated' ? [{ at, check: event.check, says: event.says }] : [],
+  );
+}
+
+const sizeOf = (says: ViolationStatement): number => (says[0] === 'checkpoint-soundness.lacks' ? says[6] : 0);
+
+/** The violation that is nearest to a reader, and of those the largest or else the first. Inner promises count only if the rule guards them. */
 export function damageOf(records: readonly TraceRecord[], guards: readonly string[]): Damage | null {
-  let best: Damage | null = null;
-  let first: SimTime | null = null;
-  for (const { at, event } of records) {
-    if (event.kind !== 'check.violated') continue;
-    first ??= at;
-    if (at > first + PATIENCE_US) break;
-    const { check, says } = event;
-    const rank = rankOf(says);
-    if (rank === 3 && !guards.includes(check)) continue;
-    if (best === null || rank < rankOf(best.says)) best = { at, check, says };
-  }
-  return best;
+  return (
+    violationsOf(records)
+      .filter(({ check, says }) => rankOf(says) < RANK.inner || guards.includes(check) || isOfLog(says))
+      .sort(
+        (a, b) =>
+          rankOf(a.says) - rankOf(b.says) ||
+          Number(isOfLog(b.says)) - Number(isOfLog(a.says)) ||
+          sizeOf(b.says) - sizeOf(a.says),
+      )[0] ?? null
+  );
 }
 
-export type Damaged = Extract<Subject, { is: 'key' | 'log' | 'copy' }> | { readonly is: 'accounts' };
-
-/** What was damaged; null: the events speak for themselves. */
-export function subjectOf({ says }: Damage): Damaged | null {
-  switch (says[0]) {
-    case 'linearizability.read':
-    case 'linearizability.swapped':
-    case 'linearizability.not-swapped':
-    case 'linearizability.acknowledged':
-    case 'read-your-writes.older':
-    case 'read-your-writes.never-written':
-    case 'causality.earlier':
-      return { is: 'key', key: says[1] };
-    case 'bank-sum.other-sum':
-      return { is: 'accounts' };
-    case 'state-machine-safety.other-command':
-      return { is: 'log', region: says[1], line: says[3] };
-    case 'checkpoint-soundness.lacks':
-      return { is: 'copy', key: says[3] };
-    case 'downstream-equality.differs':
-      return { is: 'copy', key: says[6][1] };
-    default:
-      return null;
-  }
-}
+const isOfLog = ([name]: ViolationStatement): boolean => name === 'state-machine-safety.other-command';

@@ -1,38 +1,58 @@
 import type { Result } from '../../base/result.ts';
 import { fail, ok } from '../../base/result.ts';
+import { must } from '../../base/assert.ts';
 import type { SimTime } from '../../model/time.ts';
+import type { TraceKind, TraceRecord } from '../../model/trace.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { setPaths } from '../../scenario/document/set.ts';
 import { withRule } from '../../scenario/rules/index.ts';
 import type { RuleSpec } from '../../scenario/rules/index.ts';
 import type { EngineCalls, TraceFilter } from '../../worker/protocol.ts';
 import type { JudgedRun } from '../narration/outcome-parts.ts';
+import type { Receipt } from '../causes/receipt-data.ts';
+import { isCounted } from '../causes/receipt-promises.ts';
+import { questionOf, RECEIPT_KINDS, receiptKindsFor, receiptOf } from '../causes/receipt.ts';
+import type { Question } from '../causes/receipt.ts';
 import { kindsToKeep, subjectFor } from '../subjects/for-story.ts';
 import { kindsFor } from '../subjects/kinds.ts';
 import { pictureOf } from '../subjects/picture.ts';
 import type { Picture } from '../subjects/picture.ts';
-import { recordsFor, recordsOf } from '../subjects/subject.ts';
+import { recordsFor } from '../subjects/subject.ts';
 import type { Subject } from '../subjects/subject.ts';
-import { damageOf, isSettled, subjectOf } from './damage.ts';
-import type { Damage, Damaged } from './damage.ts';
-import { rowsOf } from './steps.ts';
+import { causeOf } from './cause.ts';
+import { damageOf, fullAt, isSettled, violationsOf } from './damage.ts';
+import type { Damage } from './damage.ts';
+import { LOST_ROWS_KINDS, lostRowsOf } from './lost-rows.ts';
+import type { LostRows } from './lost-rows.ts';
+import { rowsOf, stepKindsFor, toldOf } from './steps.ts';
 import type { Row } from './steps.ts';
-import { witnessesOf } from './witnesses.ts';
+import { lastElected, rangeOf, TIMELINE_KINDS, timelineOf } from './timeline.ts';
+import type { Sample, Stretch, Timeline } from './timeline.ts';
 
 type RunEngine = Pick<EngineCalls, 'load' | 'advance' | 'seek' | 'trace'> & { close(): void };
 
-/** One story with a rule and without it, up to the damage. */
+/** The cause as one run has it. `pictures` are at even steps over the time that the screen plays. */
+export type Drawn =
+  | { readonly is: 'picture'; readonly pictures: readonly Picture[] }
+  | { readonly is: 'timeline'; readonly timeline: Timeline }
+  | { readonly is: 'lost-rows'; readonly rows: LostRows }
+  | { readonly is: 'steps' };
+
+export interface Half {
+  readonly receipt: Receipt;
+  readonly cause: Drawn;
+  /** How the run has gone up to its receipt. */
+  readonly judged: JudgedRun;
+}
+
+/** One story with a rule and without it, up to the harm. */
 export interface Both {
   readonly damage: Damage;
-  readonly subject: Damaged | null;
+  readonly safe: Half;
+  readonly broken: Half;
   readonly rows: readonly Row[];
-  /** When the screen begins to play: a little before the runs part. */
-  readonly from: SimTime;
-  /** The picture of each run, at even steps from `from` to the damage. */
-  readonly safe: readonly Picture[];
-  readonly broken: readonly Picture[];
-  /** How each run has gone, at the same steps. */
-  readonly judged: Readonly<Record<'safe' | 'broken', readonly JudgedRun[]>>;
+  /** What the screen plays: from a little before the runs part. */
+  readonly played: Stretch;
   /** The run without the rule, to look around in. */
   readonly scenario: ScenarioDoc;
   /** What is wrong with the rule, too; null: nothing. */
@@ -40,23 +60,40 @@ export interface Both {
 }
 
 /** The run with the rule is seen a little longer: there the same operations may take longer. */
-export const GRACE_US = 150_000;
+const GRACE_US = 150_000;
+/** With the rule, a read may have to wait for an election, and the last rows for a slower way. */
+const PATIENCE_US = 3_000_000;
 const STEP_US = 500_000;
 const BUDGET_MS = 200;
 const PICTURES = 16;
-/** The pictures of these subjects show most damage of their stories. */
-const SHOWS_DAMAGE: ReadonlySet<Subject['is']> = new Set(['clocks', 'spans', 'sink', 'gate', 'relay']);
+/** As many as an engine keeps. */
+const RECORDS = 40_000;
 
-/** The document with the rule and without it; settings that only belong to a fault of the real system come with both. */
+/** The records that an engine must keep for any receipt and cause. */
+export function kindsToBreak(scenario: ScenarioDoc): readonly TraceKind[] {
+  const log = kindsFor({ is: 'log', region: 1, line: null });
+  // Logs are busy, and matter only where the story has no workload that would drown them.
+  const quiet = scenario.workload.length === 0 ? log : [];
+  return [
+    ...new Set([...kindsToKeep(scenario), ...RECEIPT_KINDS, ...TIMELINE_KINDS, ...LOST_ROWS_KINDS, ...quiet]),
+  ];
+}
+
+/** The document with the rule and without it; the rule's settings, and the commands that provoke its harm, come with both. */
 export function scenariosOf(
   rule: RuleSpec,
   scenario: ScenarioDoc,
 ): Result<{ readonly safe: ScenarioDoc; readonly broken: ScenarioDoc }> {
   const set = rule.given === undefined ? ok(scenario) : setPaths(scenario, rule.given);
   if (!set.ok) return set;
+  const { commands } = set.value;
+  const added = (rule.provoke ?? []).filter(
+    (wanted) => !commands.some((each) => each.at === wanted.at && each.do === wanted.do),
+  );
   const side = (on: boolean): ScenarioDoc => ({
     ...set.value,
     rules: withRule(set.value.rules, rule.id, on),
+    commands: added.length === 0 ? commands : [...commands, ...added].sort((a, b) => a.at - b.at),
     stopOnViolation: false,
   });
   return ok({ safe: side(true), broken: side(false) });
@@ -78,46 +115,12 @@ export async function runBoth(
       [without, scenarios.value.broken],
       [with_, scenarios.value.safe],
     ] as const) {
-      const loaded = await engine.load(each, null, kindsToKeep(each));
+      const loaded = await engine.load(each, null, kindsToBreak(each));
       if (!loaded.ok) return loaded;
     }
     const damage = await findDamage(without, scenarios.value.broken, rule.guards, progress);
     if (damage === null) return ok(null);
-    await advanceTo(with_, damage.at + GRACE_US, (share) => progress(0.6 + 0.4 * share));
-    const subject = subjectOf(damage);
-    const kinds = [
-      ...new Set([
-        ...(subject === null ? [] : kindsFor(subject)),
-        ...(subject === null || subject.is === 'copy'
-          ? witnessesOf(damage.says).map(({ kind }) => kind)
-          : []),
-      ]),
-    ];
-    const region = subject?.is === 'log' ? subject.region : null;
-    const [safe, broken] = await Promise.all([
-      recordsOf(asks(with_), damage.at + GRACE_US, kinds, region),
-      recordsOf(asks(without), damage.at, kinds, region),
-    ]);
-    const wrong = await recordsOf(asks(with_), damage.at, ['check.violated'], null);
-    const rows = rowsOf(damage, subject, safe, broken);
-    const first = rows[0]?.broken?.at ?? damage.at;
-    const from = Math.floor(Math.max(0, first - (damage.at - first) * 0.15 - 50_000));
-    const drawn = drawnFor(subjectFor(scenario), subject);
-    const [withIt, withoutIt] = await Promise.all([
-      picturesOf(with_, scenarios.value.safe, drawn, from, damage.at, damage.at + GRACE_US),
-      picturesOf(without, scenarios.value.broken, drawn, from, damage.at, damage.at),
-    ]);
-    return ok({
-      damage,
-      subject,
-      rows,
-      from,
-      safe: withIt.pictures,
-      broken: withoutIt.pictures,
-      judged: { safe: withIt.judged, broken: withoutIt.judged },
-      scenario: scenarios.value.broken,
-      alsoBroken: damageOf(wrong, rule.guards),
-    });
+    return ok(await compared(with_, without, scenarios.value, rule, damage, progress));
   } catch (error) {
     return fail(error instanceof Error ? error.message : String(error));
   } finally {
@@ -125,38 +128,150 @@ export async function runBoth(
   }
 }
 
-const asks = (engine: RunEngine) => (filter: TraceFilter) => engine.trace(filter);
+type Pair<T> = readonly [safe: T, broken: T];
 
-/** What shows the damage best: the story's own subject, or the thing that was damaged. */
-export function drawnFor(story: Subject, damaged: Damaged | null): Subject {
-  if (story.is === 'clocks' && damaged?.is === 'key') return { is: 'clocks', key: damaged.key };
-  // A missing change is in no lane and on no tape.
-  if (damaged?.is === 'copy') return damaged;
-  return SHOWS_DAMAGE.has(story.is) ? story : (damaged ?? story);
+async function compared(
+  with_: RunEngine,
+  without: RunEngine,
+  { safe, broken }: Readonly<Record<'safe' | 'broken', ScenarioDoc>>,
+  rule: RuleSpec,
+  damage: Damage,
+  progress: (share: number) => void,
+): Promise<Both> {
+  const { question, ...wrong } = await receiptIn(without, broken, damage);
+  const mayWait = question.is === 'read' || (question.is === 'rows' && question.claim.is !== 'checkpoint');
+  const safeAt = Math.min(safe.untilUs, wrong.at + (mayWait ? PATIENCE_US : GRACE_US));
+  await advanceTo(with_, safeAt, (share) => progress(0.6 + 0.4 * share));
+  const right = await answerIn(with_, safe, question, damage, safeAt);
+
+  const before = violationsOf(await recordsIn(without, damage.at, ['check.violated']));
+  const told = toldOf(damage, before);
+  const stepKinds = stepKindsFor(told);
+  const rows = rowsOf(
+    told,
+    await recordsIn(with_, told.at + GRACE_US, stepKinds),
+    await recordsIn(without, told.at, stepKinds),
+  );
+  const leadUp = (to: SimTime): Stretch => {
+    const first = Math.min(to, rows[0]?.broken?.at ?? to);
+    return { from: Math.floor(Math.max(0, first - (to - first) * 0.15 - 50_000)), to };
+  };
+
+  const cause = causeOf(subjectFor(broken), damage, question, before);
+  let played = leadUp(cause.is === 'picture' ? cause.at : damage.at);
+  let drawn: Pair<Drawn> = [{ is: 'steps' }, { is: 'steps' }];
+  if (cause.is === 'picture') {
+    // A log needs a moment to show what the new leader has made of it.
+    const late = cause.subject.is === 'log' ? GRACE_US : 0;
+    drawn = await Promise.all([
+      picturesOf(with_, cause.subject, played, cause.at + GRACE_US),
+      picturesOf(without, cause.subject, played, cause.at + late),
+    ]);
+  } else if (cause.is === 'timeline') {
+    const records = await recordsIn(without, damage.at, TIMELINE_KINDS);
+    const { region } = lastElected(records, damage.at, cause.region);
+    const asked = question.is === 'read' ? question : null;
+    const wanted = rangeOf(records, region, asked, damage.at);
+    const range = (played = { from: wanted.from, to: Math.min(wanted.to, broken.untilUs) });
+    const along = async (engine: RunEngine, end: SimTime): Promise<Drawn> => {
+      const samples = await samplesOf(engine, range);
+      const own = await recordsIn(engine, Math.max(end, range.to), TIMELINE_KINDS);
+      return { is: 'timeline', timeline: timelineOf(own, samples, region, asked, range) };
+    };
+    drawn = await Promise.all([along(with_, safeAt), along(without, damage.at)]);
+  } else if (cause.is === 'lost-rows' && question.is === 'rows') {
+    const kinds = [...receiptKindsFor(damage.says), ...LOST_ROWS_KINDS];
+    const [a, b] = lostRowsOf(question.claim, [
+      [await recordsIn(with_, right.at, kinds), right.at],
+      [await recordsIn(without, wrong.at, kinds), wrong.at],
+    ]);
+    drawn = [
+      { is: 'lost-rows', rows: must(a, 'the safe tide') },
+      { is: 'lost-rows', rows: must(b, 'the broken tide') },
+    ];
+    played = { from: 0, to: Math.max(right.at, wrong.at) };
+  }
+  return {
+    damage,
+    safe: { receipt: right.receipt, judged: right.judged, cause: drawn[0] },
+    broken: { receipt: wrong.receipt, judged: wrong.judged, cause: drawn[1] },
+    rows,
+    played,
+    scenario: broken,
+    alsoBroken: damageOf(await recordsIn(with_, damage.at, ['check.violated']), rule.guards),
+  };
 }
 
-/** The last picture is taken at `last` instead of `to`. */
-async function picturesOf(
+async function recordsIn(
+  engine: RunEngine,
+  before: SimTime,
+  kinds: readonly TraceKind[],
+): Promise<readonly TraceRecord[]> {
+  if (kinds.length === 0) return [];
+  return (await engine.trace({ before, limit: RECORDS, kinds, region: null, process: null, text: '' }))
+    .records;
+}
+
+async function frameAt(engine: RunEngine, at: SimTime) {
+  for (;;) {
+    const { frame } = await engine.seek(at, BUDGET_MS);
+    if (frame.at >= at || frame.run !== 'running') return frame;
+  }
+}
+
+/** The receipt of the run in which the damage was done, and the question that the other run must answer. */
+export async function receiptIn(engine: RunEngine, scenario: ScenarioDoc, damage: Damage) {
+  const records = await recordsIn(engine, damage.at, receiptKindsFor(damage.says));
+  const question = questionOf(damage.says, damage.at, records);
+  // A count of violations is at its full size when the story ends.
+  const at = question.is === 'promise' && isCounted(damage.says) ? scenario.untilUs : fullAt(damage);
+  return {
+    question,
+    ...(await answerIn(engine, scenario, question, damage, Math.min(at, scenario.untilUs))),
+  };
+}
+
+async function answerIn(
   engine: RunEngine,
   scenario: ScenarioDoc,
-  subject: Subject,
-  from: SimTime,
-  to: SimTime,
-  last: SimTime,
-): Promise<{ pictures: Picture[]; judged: JudgedRun[] }> {
-  const records = await recordsFor(subject, last, asks(engine));
-  const pictures: Picture[] = [];
-  const judged: JudgedRun[] = [];
-  for (let step = 0; step <= PICTURES; step++) {
-    const at = step === PICTURES ? last : Math.floor(from + ((to - from) * step) / PICTURES);
-    const { frame } = await engine.seek(at, BUDGET_MS);
-    pictures.push(pictureOf(subject, frame, records));
-    judged.push({ scenario, checks: frame.checks, outcome: frame.outcome });
-  }
-  return { pictures, judged };
+  question: Question,
+  damage: Damage,
+  at: SimTime,
+) {
+  const frame = await frameAt(engine, at);
+  const records = await recordsIn(engine, frame.at, receiptKindsFor(damage.says));
+  const judged: JudgedRun = { scenario, checks: frame.checks, outcome: frame.outcome };
+  return { at: frame.at, receipt: receiptOf(question, frame, records), judged };
 }
 
-/** Plays the loaded run until its damage is known; null when it ends without any. */
+const stepsOver = ({ from, to }: Stretch): SimTime[] =>
+  Array.from({ length: PICTURES + 1 }, (_, step) => Math.floor(from + ((to - from) * step) / PICTURES));
+
+/** The last picture is taken at `last`. */
+async function picturesOf(
+  engine: RunEngine,
+  subject: Subject,
+  played: Stretch,
+  last: SimTime,
+): Promise<Drawn> {
+  await frameAt(engine, last);
+  const records = await recordsFor(subject, last, (filter: TraceFilter) => engine.trace(filter));
+  const pictures: Picture[] = [];
+  for (const at of stepsOver(played).with(-1, last))
+    pictures.push(pictureOf(subject, await frameAt(engine, at), records));
+  return { is: 'picture', pictures };
+}
+
+async function samplesOf(engine: RunEngine, range: Stretch): Promise<Sample[]> {
+  const samples: Sample[] = [];
+  for (const moment of stepsOver(range)) {
+    const { at, timers } = await frameAt(engine, moment);
+    samples.push({ at, timers });
+  }
+  return samples;
+}
+
+/** Plays the loaded run on to the harm, or else to its end; null when nothing breaks. */
 export async function findDamage(
   engine: RunEngine,
   { untilUs }: ScenarioDoc,
@@ -166,9 +281,9 @@ export async function findDamage(
   for (let to = STEP_US; ; to += STEP_US) {
     const ended = await advanceTo(engine, Math.min(to, untilUs));
     progress((0.6 * Math.min(to, untilUs)) / untilUs);
-    const records = await recordsOf(asks(engine), Math.min(to, untilUs), ['check.violated'], null);
+    const records = await recordsIn(engine, Math.min(to, untilUs), ['check.violated']);
     const found = damageOf(records, guards);
-    if (ended || to >= untilUs || isSettled(found, records[0]?.at ?? null, to)) return found;
+    if (ended || to >= untilUs || isSettled(found, to)) return found;
   }
 }
 

@@ -1,7 +1,6 @@
 import type { SimTime } from '../../model/time.ts';
 import { formatTs } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
-import type { Both } from './run-both.ts';
 import type { Row, Step } from './steps.ts';
 import { say, tellEvent } from '../strings/index.ts';
 import { short } from '../base/short.ts';
@@ -69,19 +68,4 @@ function told(step: Step | null): { readonly words: string; readonly value: stri
 function versionOf({ value, ts }: { readonly value: string | null; readonly ts: Ts }): string {
   const text = value === null ? say.breaking.nothing : short(value);
   return `${text} · ${formatTs(ts)}`;
-}
-
-/** Why no order explains it; null: the violation's own words say it. */
-export function explained({ subject, rows }: Both): string | null {
-  if (subject?.is === 'accounts') return say.breaking.money;
-  if (subject?.is === 'log') return say.breaking.twoVersions;
-  if (subject?.is !== 'key') return null;
-  const steps = rows.flatMap(({ broken }) => (broken === null ? [] : [broken.what]));
-  const write = steps.findLast((what) => what.is === 'write');
-  const read = steps.findLast((what) => what.is === 'read');
-  if (write === undefined || read === undefined || write.value === read.value) return null;
-  return say.breaking.lostWrite(
-    write.value === null ? null : short(write.value),
-    read.value === null ? null : short(read.value),
-  );
 }

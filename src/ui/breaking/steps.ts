@@ -1,9 +1,10 @@
 import type { SimTime } from '../../model/time.ts';
-import type { TraceEvent, TraceRecord } from '../../model/trace.ts';
+import type { TraceEvent, TraceKind, TraceRecord } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
 import { accountsAt } from '../subjects/accounts.ts';
 import { keyAt } from '../subjects/key.ts';
-import type { Damage, Damaged } from './damage.ts';
+import { CLIENT_KINDS, kindsFor } from '../subjects/kinds.ts';
+import type { Damage } from './damage.ts';
 import { witnessesOf } from './witnesses.ts';
 
 /** One of the operations that no order explains, as a run had it. */
@@ -30,12 +31,43 @@ export interface Row {
 
 type Records = readonly TraceRecord[];
 
+/** What was damaged; null: the events that the violation speaks of tell it. */
+function subjectOf({ says }: Damage) {
+  switch (says[0]) {
+    case 'linearizability.read':
+    case 'linearizability.swapped':
+    case 'read-your-writes.older':
+    case 'read-your-writes.never-written':
+    case 'causality.earlier':
+      return { is: 'key', key: says[1] } as const;
+    case 'bank-sum.other-sum':
+      return { is: 'accounts' } as const;
+    case 'state-machine-safety.other-command':
+      return { is: 'log', region: says[1], line: says[3] } as const;
+    default:
+      return null;
+  }
+}
+
+/** The violation whose steps are told: a wrong read or sum, or else the first promise that was broken on the way to the damage. */
+export function toldOf(damage: Damage, before: readonly Damage[]): Damage {
+  if (subjectOf(damage) !== null) return damage;
+  return before.find(({ says }) => witnessesOf(says).length > 0) ?? damage;
+}
+
+export function stepKindsFor(damage: Damage): readonly TraceKind[] {
+  const subject = subjectOf(damage);
+  if (subject === null) return [...new Set(witnessesOf(damage.says).map(({ kind }) => kind))];
+  return subject.is === 'key' ? CLIENT_KINDS : subject.is === 'log' ? ['raft.applied'] : kindsFor(subject);
+}
+
 /** What matters of both runs, side by side, oldest first. */
-export function rowsOf(damage: Damage, subject: Damaged | null, safe: Records, broken: Records): Row[] {
+export function rowsOf(damage: Damage, safe: Records, broken: Records): Row[] {
+  const subject = subjectOf(damage);
   const { at } = damage;
   const end = safe.at(-1)?.at ?? at;
   const pairsOf = (): readonly Pair[] => {
-    if (subject === null || subject.is === 'copy') return ofEvents(damage, safe, broken);
+    if (subject === null) return ofEvents(damage, safe, broken);
     if (subject.is === 'key') return paired(ofKey(safe, subject.key, end), ofKey(broken, subject.key, at));
     if (subject.is === 'accounts') return inStep(ofSums(safe, end), ofSums(broken, at));
     return paired(ofLine(safe, subject, end), ofLine(broken, subject, at));

@@ -7,6 +7,7 @@ import type { Session } from './session.ts';
 import { stepRows } from './steps.ts';
 import { stepWords } from '../state/command-words.ts';
 import { say, tell } from '../strings/index.ts';
+import { ReceiptMark } from '../causes/receipt-mark.tsx';
 import { SubjectPicture } from '../pictures/subject-picture.tsx';
 
 /** The grid has at least so many places, and grows by so many. */
@@ -170,7 +171,14 @@ export function DamageCard({ shown: { state, harm, plan } }: { shown: Session })
       name={words.name}
       note={finding === undefined ? words.waiting : words.at(formatMoment(finding.at))}
     >
-      <div className="hunt-picture">{harm !== null && <SubjectPicture picture={harm.picture} />}</div>
+      <div className="hunt-picture">
+        {harm !== null &&
+          ('receipt' in harm.shown ? (
+            <ReceiptMark receipt={harm.shown.receipt} />
+          ) : (
+            <SubjectPicture picture={harm.shown.picture} />
+          ))}
+      </div>
       {what !== undefined && (
         <p className="hunt-harm" title={what}>
           {what}

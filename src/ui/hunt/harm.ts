@@ -1,10 +1,11 @@
 import type { Failing } from '../../hunt/index.ts';
 import type { RunCondition } from '../../model/condition.ts';
 import type { ViolationStatement } from '../../model/words/violations/index.ts';
-import { subjectOf } from '../breaking/damage.ts';
-import { advanceTo, drawnFor, findDamage } from '../breaking/run-both.ts';
+import { causeOf } from '../breaking/cause.ts';
+import { advanceTo, findDamage, kindsToBreak, receiptIn } from '../breaking/run-both.ts';
+import type { Receipt } from '../causes/receipt-data.ts';
 import type { SpareEngine } from '../state/page.ts';
-import { kindsToKeep, subjectFor } from '../subjects/for-story.ts';
+import { subjectFor } from '../subjects/for-story.ts';
 import { pictureOf } from '../subjects/picture.ts';
 import type { Picture } from '../subjects/picture.ts';
 import { recordsFor } from '../subjects/subject.ts';
@@ -12,8 +13,9 @@ import type { Subject } from '../subjects/subject.ts';
 
 /** What a failing run leads to. */
 export interface Harm {
-  readonly picture: Picture;
-  /** The violation that the picture shows; it may follow the one that ended the trial. Null: no check reported any. */
+  /** The picture of the cause, or where there is none the receipt of a wrong read or row. */
+  readonly shown: { readonly receipt: Receipt } | { readonly picture: Picture };
+  /** The violation that is shown; it may follow the one that ended the trial. Null: no check reported any. */
   readonly says: ViolationStatement | null;
 }
 
@@ -28,18 +30,22 @@ export async function harmOf(
   const scenario = { ...given, stopOnViolation: false };
   const engine = startEngine();
   try {
-    const loaded = await engine.load(scenario, null, kindsToKeep(scenario));
+    const loaded = await engine.load(scenario, null, kindsToBreak(scenario));
     if (!loaded.ok) throw new Error(loaded.error);
     const damage = finding.says === null ? null : await findDamage(engine, scenario, [finding.check]);
     const at = damage?.at ?? finding.at;
     await advanceTo(engine, at);
     const isLag = goal.on === 'lag' && goal.of !== 'write';
-    const subject: Subject = isLag
-      ? { is: 'tide' }
-      : drawnFor(subjectFor(scenario), damage && subjectOf(damage));
+    let subject: Subject = isLag ? { is: 'tide' } : subjectFor(scenario);
+    if (damage !== null && !isLag) {
+      const { question, receipt } = await receiptIn(engine, scenario, damage);
+      const cause = causeOf(subject, damage, question, [damage]);
+      if (cause.is === 'picture') subject = cause.subject;
+      else if (question.is !== 'promise') return { shown: { receipt }, says: damage.says };
+    }
     const records = await recordsFor(subject, at, (filter) => engine.trace(filter));
     const { frame } = await engine.seek(at, BUDGET_MS);
-    return { picture: pictureOf(subject, frame, records), says: damage?.says ?? finding.says };
+    return { shown: { picture: pictureOf(subject, frame, records) }, says: damage?.says ?? finding.says };
   } finally {
     engine.close();
   }

@@ -100,11 +100,6 @@ function ofPicture(picture: Picture, frame: Frame): string | null {
       );
       return ages.length === 0 ? null : words.views(ages.length, Math.min(...ages), Math.max(...ages));
     }
-    case 'key': {
-      const read = picture.reads.at(-1);
-      if (read === undefined) return null;
-      return words.key(picture.key, read.value?.slice(0, 24) ?? null, read.at);
-    }
     case 'log': {
       const up = picture.rows.filter(({ role }) => role !== 'down');
       return up.length === 0 ? null : words.log(up.length, Math.min(...up.map(({ commit }) => commit)));

@@ -6,11 +6,9 @@ import { AccountsPicture } from './accounts-picture.tsx';
 import { AlertsPicture } from './alerts-picture.tsx';
 import { ClocksPicture } from './clocks-picture.tsx';
 import { CopiesPicture } from './copies-picture.tsx';
-import { CopyPicture } from './copy-picture.tsx';
 import { sheetOf } from './drawing.tsx';
 import type { Sheet } from './drawing.tsx';
 import { GatePicture } from './gate-picture.tsx';
-import { KeyPicture } from './key-picture.tsx';
 import { LogPicture } from './log-picture.tsx';
 import { ClusterOutline, TideOutline, ViewsOutline } from './outline-pictures.tsx';
 import { RelayPicture } from './relay-picture.tsx';
@@ -42,14 +40,10 @@ export function Sized({
 
 function drawn(picture: Picture, sheet: Sheet): ReactNode {
   switch (picture.is) {
-    case 'key':
-      return <KeyPicture picture={picture} />;
     case 'accounts':
       return <AccountsPicture picture={picture} />;
     case 'log':
       return <LogPicture picture={picture} sheet={sheet} />;
-    case 'copy':
-      return <CopyPicture picture={picture} />;
     case 'clocks':
       return <ClocksPicture picture={picture} sheet={sheet} />;
     case 'sink':

@@ -116,7 +116,7 @@ function leavesUpstream({ event }: TraceRecord): boolean {
 const sumOf = (balances: readonly number[]): number => balances.reduce((all, each) => all + each, 0);
 
 /** `balance=103 note=…`: how rows of the bank are written in the trace. */
-function balanceOf(value: string | null): number | null {
+export function balanceOf(value: string | null): number | null {
   const found = /^balance=(-?\d+)/.exec(value ?? '');
   return found === null ? null : Number(found[1]);
 }

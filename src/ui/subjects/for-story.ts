@@ -13,8 +13,7 @@ export function subjectFor(scenario: ScenarioDoc): Subject {
   const is = rowOf(scenario.id)?.subject ?? guessed(scenario);
   if (is === 'log') return { is, region: 1, line: null };
   if (is === 'clocks') return { is, key: keyOf(scenario) };
-  // The lock workload's first key.
-  return is === 'key' ? { is, key: keyOf(scenario) ?? 'aa-t000k0000' } : { is };
+  return { is };
 }
 
 /** The stage draws the cluster, the tide and a log itself, and views have a board of their own. */
@@ -36,8 +35,7 @@ function guessed(scenario: ScenarioDoc): SubjectId {
   if (config.replication.mode !== 'leader') return 'relay';
   if (cluster.tables !== undefined && cluster.changefeeds.length > 0) return 'gate';
   if (cluster.changefeeds.some(({ sink = '' }) => /^(kafka|s3|mysql):/.test(sink))) return 'sink';
-  if (workload.length > 0 && workload.every(({ kind }) => kind === 'bank')) return 'accounts';
-  return keyOf(scenario) === null ? 'cluster' : 'key';
+  return workload.length > 0 && workload.every(({ kind }) => kind === 'bank') ? 'accounts' : 'cluster';
 }
 
 /** The key of the script's first put or get. */

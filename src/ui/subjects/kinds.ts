@@ -5,7 +5,6 @@ export const CLIENT_KINDS: readonly TraceKind[] = ['client.invoked', 'client.ack
 const GRANT_KINDS: readonly TraceKind[] = ['tso.granted', 'ts.led', 'ts.flushed'];
 
 const KINDS: Partial<Readonly<Record<Subject['is'], readonly TraceKind[]>>> = {
-  key: CLIENT_KINDS,
   clocks: [...CLIENT_KINDS, ...GRANT_KINDS],
   sink: ['queue.appended', 'queue.watermark', 'storage.put', 'sql.committed'],
   gate: [
@@ -19,7 +18,6 @@ const KINDS: Partial<Readonly<Record<Subject['is'], readonly TraceKind[]>>> = {
     'recovery.began',
     'recovery.refused',
   ],
-  copy: ['raw.proposed', 'txn.commit-proposed', 'sink.wrote', 'changefeed.checkpoint'],
   accounts: [
     'txn.prewrite-proposed',
     'txn.commit-proposed',

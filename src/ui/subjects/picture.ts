@@ -2,9 +2,7 @@ import type { Frame } from '../../model/frame.ts';
 import type { TraceRecord } from '../../model/trace.ts';
 import { accountsAt, pointsAt } from './accounts.ts';
 import { clocksAt } from './clocks.ts';
-import { copyAt } from './copy.ts';
 import { gateAt } from './gate.ts';
-import { keyAt } from './key.ts';
 import { logAt } from './log.ts';
 import { clusterAt, tideAt, viewsAt } from './outlines.ts';
 import { relayAt } from './relay.ts';
@@ -16,20 +14,10 @@ import type { Subject } from './subject.ts';
 export type Picture = ReturnType<typeof pictureOf>;
 export type PictureOf<Is extends Picture['is']> = Extract<Picture, { is: Is }>;
 
-/** A key's picture shows its newest versions only. */
-const VERSIONS_MAX = 8;
-
 /** `records` are those of `kindsFor(subject)`. They may reach beyond the frame. */
 export function pictureOf(subject: Subject, frame: Frame, records: readonly TraceRecord[]) {
   const { at } = frame;
   switch (subject.is) {
-    case 'key': {
-      const { key, versions, reads } = keyAt(records, subject.key, at);
-      const read = reads.at(-1);
-      const got = versions.findLast(({ value }) => value === read?.value);
-      const kept = versions.filter((each, i) => each === got || i >= versions.length - VERSIONS_MAX);
-      return { is: subject.is, key, versions: kept, reads: reads.slice(-1) };
-    }
     case 'accounts': {
       // Between two records nothing changes, and a reader's answer stands until the next one.
       const upTo = records.findLast((record) => record.at <= at)?.at ?? 0;
@@ -38,8 +26,6 @@ export function pictureOf(subject: Subject, frame: Frame, records: readonly Trac
     }
     case 'log':
       return { is: subject.is, ...logAt(records, subject.region, at, subject.line) };
-    case 'copy':
-      return { is: subject.is, ...copyAt(records, subject.key, at) };
     case 'clocks':
       return { is: subject.is, ...clocksAt(frame, records, subject.key) };
     case 'sink':

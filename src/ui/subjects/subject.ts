@@ -5,11 +5,9 @@ import type { SubjectId } from '../../scenario/library/catalogue.ts';
 import type { TraceFilter, TraceWindow } from '../../worker/protocol.ts';
 import { kindsFor } from './kinds.ts';
 
-/** A subject, with what its picture must be told. `copy` is one key in both clusters: only damage has that subject. */
+/** A subject, with what its picture must be told. */
 export type Subject =
-  | { readonly is: Exclude<SubjectId, 'key' | 'clocks' | 'log'> }
-  | { readonly is: 'key'; readonly key: string }
-  | { readonly is: 'copy'; readonly key: string }
+  | { readonly is: Exclude<SubjectId, 'clocks' | 'log'> }
   /** `key`: the one whose versions are shown; null: any. */
   | { readonly is: 'clocks'; readonly key: string | null }
   /** `line`: the entry that matters. */

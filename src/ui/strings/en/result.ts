@@ -38,8 +38,6 @@ export const result = {
       tenths(newestUs) === tenths(oldestUs)
         ? `the ${views} views are ${tenths(oldestUs)} old`
         : `the ${views} views are between ${tenths(newestUs)} and ${tenths(oldestUs)} old`,
-    key: (key: string, value: string | null, us: number) =>
-      `the last read of ${key}, at ${tenths(us)}, returned ${value === null ? 'nothing' : `“${value}”`}`,
     log: (stores: number, entry: number) =>
       `all ${stores} running replicas know that the log is committed up to entry ${entry}`,
   },

@@ -28,8 +28,6 @@ export const result: Said<typeof english> = {
     relay: (copies, usd) => `${copies} 份日志拷贝跨可用区，折合每月 $${usd}`,
     views: (views, newestUs, oldestUs) =>
       `${views} 个视图的数据年龄在 ${tenths(newestUs)} 到 ${tenths(oldestUs)} 之间`,
-    key: (key, value, us) =>
-      `最后一次读 ${key} 在 ${tenths(us)}，得到${value === null ? '空值' : `“${value}”`}`,
     log: (stores, entry) => `${stores} 个运行中的副本都知道日志已提交到第 ${entry} 条`,
   },
 };

@@ -1,0 +1,39 @@
+import type { RegionId } from '../../model/ids.ts';
+import type { SimTime } from '../../model/time.ts';
+import type { Question } from '../causes/receipt.ts';
+import type { Subject } from '../subjects/subject.ts';
+import type { Damage } from './damage.ts';
+
+/** What is drawn below the receipt. `at` is the moment where the runs part. */
+export type Cause =
+  | { readonly is: 'picture'; readonly subject: Subject; readonly at: SimTime }
+  /** `region` null: the one whose leader changed last. */
+  | { readonly is: 'timeline'; readonly region: RegionId | null }
+  | { readonly is: 'lost-rows' }
+  /** No picture shows it, and the steps stand in its place. */
+  | { readonly is: 'steps' };
+
+/** The pictures of these subjects show most damage of their stories. */
+const SHOWS_DAMAGE: ReadonlySet<Subject['is']> = new Set(['clocks', 'spans', 'sink', 'gate', 'relay']);
+/** Their first parameter is a Region, in which the wrong store leads. */
+const OF_LEADERS = ['lease-disjoint.', 'election-safety.', 'leader-calm.'];
+
+/** `before`: the violations up to the damage. */
+export function causeOf(
+  story: Subject,
+  damage: Damage,
+  question: Question,
+  before: readonly Damage[],
+): Cause {
+  for (const { at, says } of before)
+    if (says[0] === 'state-machine-safety.other-command')
+      return { is: 'picture', subject: { is: 'log', region: says[1], line: says[3] }, at };
+  const picture = (subject: Subject): Cause => ({ is: 'picture', subject, at: damage.at });
+  if (question.is === 'rows') return { is: 'lost-rows' };
+  if (question.is === 'sum') return picture({ is: 'accounts' });
+  if (story.is === 'clocks' && question.is === 'read') return picture({ is: 'clocks', key: question.key });
+  const region = before.find(({ says }) => OF_LEADERS.some((start) => says[0].startsWith(start)))?.says[1];
+  if (typeof region === 'number') return { is: 'timeline', region };
+  if (SHOWS_DAMAGE.has(story.is)) return picture(story);
+  return question.is === 'read' ? { is: 'timeline', region: null } : { is: 'steps' };
+}

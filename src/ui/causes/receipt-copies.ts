@@ -1,0 +1,133 @@
+import type { ChangefeedId } from '../../model/ids.ts';
+import type { SimTime } from '../../model/time.ts';
+import type { EventOf, TraceRecord } from '../../model/trace.ts';
+import { TS_MAX, TS_ZERO } from '../../model/ts.ts';
+import type { Ts } from '../../model/ts.ts';
+import { balanceOf } from '../subjects/accounts.ts';
+import { compared } from './receipt-data.ts';
+import type { KeyRow, RowsReceipt, ValueReceipt } from './receipt-data.ts';
+
+/** What says that the second cluster has upstream's data: the end of all copying, a checkpoint, or a syncpoint or recovery at `ts`. */
+export type Claim =
+  | { readonly is: 'at-rest' }
+  | { readonly is: 'checkpoint'; readonly changefeed: ChangefeedId }
+  | { readonly is: 'point'; readonly ts: Ts };
+
+/** A key in both clusters. `ts` and `at` are those of the version that is owed, or of the one that should not be there. */
+export interface ComparedKey extends KeyRow {
+  readonly ts: Ts;
+  readonly at: SimTime;
+}
+
+type Write = EventOf<'raw.proposed' | 'txn.commit-proposed'> & { readonly at: SimTime };
+
+/** The proposed writes, without those that a later leader has overwritten in the log. */
+function writesOf(records: readonly TraceRecord[], now: SimTime): Write[] {
+  const writes = records.flatMap(({ at, event }) =>
+    at <= now && (event.kind === 'raw.proposed' || event.kind === 'txn.commit-proposed')
+      ? [{ ...event, at }]
+      : [],
+  );
+  const firsts = new Map<string, Write>();
+  for (const write of writes) {
+    const id = `${write.cluster} ${write.region} ${write.term}`;
+    if (!firsts.has(id)) firsts.set(id, write);
+  }
+  const terms = [...firsts.values()];
+  // A leader's first write follows the empty entry with which its term begins.
+  const isLost = ({ cluster, region, term, index }: Write) =>
+    terms.some(
+      (first) =>
+        first.cluster === cluster && first.region === region && first.term > term && first.index - 1 <= index,
+    );
+  return writes.filter((write) => !isLost(write));
+}
+
+function newest(writes: readonly Write[], cluster: Write['cluster'], upTo: Ts): Map<string, Write> {
+  const found = new Map<string, Write>();
+  for (const write of writes)
+    if (write.cluster === cluster && write.ts <= upTo && write.ts >= (found.get(write.key)?.ts ?? 0))
+      found.set(write.key, write);
+  return found;
+}
+
+/** The timestamps at which the claim reads upstream and the second cluster. */
+export function boundsOf(claim: Claim, records: readonly TraceRecord[], now: SimTime): readonly [Ts, Ts] {
+  if (claim.is === 'at-rest') return [TS_MAX, TS_MAX];
+  let bounds: readonly [Ts, Ts] = [TS_ZERO, TS_MAX];
+  for (const { at, event } of records) {
+    if (at > now) break;
+    if (claim.is === 'checkpoint') {
+      if (event.kind === 'changefeed.checkpoint' && event.changefeed === claim.changefeed)
+        bounds = [event.checkpoint, TS_MAX];
+    } else if (event.kind === 'syncpoint.written' && event.primaryTs <= claim.ts)
+      bounds = [event.primaryTs, event.secondaryTs];
+    else if (event.kind === 'recovery.ended') bounds = [event.claimedTs, TS_MAX];
+  }
+  return bounds;
+}
+
+/** Every key that the claim covers, in key order. */
+export function keysAt(claim: Claim, records: readonly TraceRecord[], now: SimTime): ComparedKey[] {
+  const writes = writesOf(records, now);
+  const [upTo, asOf] = boundsOf(claim, records, now);
+  const [here, there] = [newest(writes, 'upstream', upTo), newest(writes, 'recovery', asOf)];
+  return [...new Set([...here.keys(), ...there.keys()])].sort().flatMap((key): ComparedKey[] => {
+    const [owed, copy] = [here.get(key), there.get(key)];
+    const version = owed ?? copy;
+    if (version === undefined) return [];
+    const found = copy?.value ?? null;
+    // A checkpoint lets the copy be ahead of it.
+    const isAhead = claim.is === 'checkpoint' && copy !== undefined && copy.sourceTs > (owed?.ts ?? 0);
+    const told = isAhead ? found : (owed?.value ?? null);
+    const wrong = found === null ? 'missing' : told === null ? 'extra' : 'stale';
+    return [
+      {
+        key,
+        told,
+        found,
+        status: told === found ? 'equal' : wrong,
+        ts: owed?.ts ?? version.sourceTs,
+        at: version.at,
+      },
+    ];
+  });
+}
+
+export function rowsReceipt(claim: Claim, all: readonly ComparedKey[], keys: readonly string[]): RowsReceipt {
+  const differing = all.filter(({ status }) => status !== 'equal').length;
+  const rows = keys.map((key): KeyRow => {
+    const row = all.find((each) => each.key === key);
+    return { key, told: row?.told ?? null, found: row?.found ?? null, status: row?.status ?? 'equal' };
+  });
+  return { form: 'rows', claim: claim.is, differing, rows, holds: differing === 0 };
+}
+
+/** The bank's sum, beside the one furthest from it that a snapshot of all accounts in the second cluster has. */
+export function copiedSum(records: readonly TraceRecord[]): ValueReceipt {
+  const writes = writesOf(records, Infinity).filter(({ value }) => balanceOf(value) !== null);
+  const sumOf = (accounts: Iterable<Write>) =>
+    [...accounts].reduce((sum, { value }) => sum + (balanceOf(value) ?? 0), 0);
+  const opened = new Map<string, Write>();
+  for (const write of writes)
+    if (write.cluster === 'upstream' && !opened.has(write.key)) opened.set(write.key, write);
+  const right = sumOf(opened.values());
+  const copies = writes.filter(({ cluster }) => cluster === 'recovery').sort((a, b) => a.ts - b.ts);
+  const held = new Map<string, Write>();
+  // The keys of the newest transactions may not all be committed yet.
+  const settled = (records.at(-1)?.at ?? 0) - COMMIT_US;
+  let worst: { readonly at: SimTime; readonly sum: number } | null = null;
+  for (const [i, write] of copies.entries()) {
+    if (write.at > settled) break;
+    held.set(write.key, write);
+    if (copies[i + 1]?.ts === write.ts || held.size < opened.size) continue;
+    const sum = sumOf(held.values());
+    if (worst === null || Math.abs(sum - right) >= Math.abs(worst.sum - right)) worst = { at: write.at, sum };
+  }
+  return compared(
+    { label: 'upstreamSum', at: null, value: right },
+    { label: 'copiedSum', at: worst?.at ?? null, value: worst?.sum ?? null },
+  );
+}
+
+const COMMIT_US = 200_000;

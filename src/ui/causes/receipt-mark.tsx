@@ -1,0 +1,107 @@
+import { say } from '../strings/index.ts';
+import { short } from '../base/short.ts';
+import type { Receipt, RowsReceipt, Slip, ValueReceipt } from './receipt-data.ts';
+import './receipt.css';
+
+/** What somebody was told, beside what is there. It is all text, and as wide as its parent. */
+export function ReceiptMark({ receipt }: { receipt: Receipt }) {
+  return (
+    <div
+      className="receipt"
+      role="group"
+      aria-label={receipt.holds ? say.receipt.right : say.receipt.wrong}
+      data-receipt={receipt.form}
+      data-wrong={!receipt.holds || undefined}
+    >
+      {receipt.form === 'value' ? <OneValue receipt={receipt} /> : <Rows receipt={receipt} />}
+    </div>
+  );
+}
+
+/** A row of the bank is told by its balance. */
+function shown(value: Slip['value']): string {
+  if (value === null) return say.breaking.nothing;
+  return typeof value === 'number'
+    ? String(value)
+    : short(value.replace(/^(?:balance|amount)=(\S+).*/, '$1'));
+}
+
+function OneValue({ receipt: { told, found, sign, holds, waitUs } }: { receipt: ValueReceipt }) {
+  return (
+    <div className="receipt-value">
+      <SlipCard slip={told} />
+      <span className="receipt-sign">{sign ?? (holds ? '✓' : '✗')}</span>
+      <SlipCard slip={found} waitUs={waitUs} />
+    </div>
+  );
+}
+
+/** These labels leave the key to the value: `a=4`. */
+const WITH_KEY: ReadonlySet<Slip['label']> = new Set([
+  'acked',
+  'unacked',
+  'read',
+  'unanswered',
+  'swapped',
+  'swapFound',
+]);
+
+function SlipCard({
+  slip: { label, of = '', at, value },
+  waitUs,
+}: {
+  slip: Slip;
+  waitUs?: number | undefined;
+}) {
+  const words = say.receipt;
+  const counted: Readonly<Record<string, string>> = words.counted;
+  const hasKey = WITH_KEY.has(label);
+  const name = label === 'counted' ? (counted[of] ?? words.violations) : words.labels[label];
+  return (
+    <p className="receipt-slip">
+      <small>
+        {at !== null && `${(at / 1e6).toFixed(2)} s: `}
+        {!hasKey && label !== 'counted' && of !== '' && `${of}: `}
+        {name}
+      </small>{' '}
+      <b>
+        {hasKey && <span data-long={of.length > 4 || undefined}>{of}=</span>}
+        {shown(value)}
+      </b>
+      {waitUs !== undefined && <small> {words.wait((waitUs / 1e6).toFixed(1))}</small>}
+    </p>
+  );
+}
+
+function Rows({ receipt: { claim, differing, rows } }: { receipt: RowsReceipt }) {
+  const words = say.receipt;
+  return (
+    <div className="receipt-rows">
+      <p>
+        <b>{differing}</b> <strong>{words.differ(differing)}</strong> <small>{words.claims[claim]}</small>
+      </p>
+      <table>
+        <thead>
+          <tr>
+            <td />
+            <th scope="col">{words.here}</th>
+            <td />
+            <th scope="col">{words.there}</th>
+            <td />
+          </tr>
+        </thead>
+        <tbody>
+          {rows.map(({ key, told, found, status }) => (
+            <tr key={key}>
+              <th scope="row">{key}</th>
+              <td>{shown(told)}</td>
+              <td className="receipt-sign">{status === 'equal' ? '=' : '≠'}</td>
+              <td data-found="">{shown(found)}</td>
+              <td data-status="">{status === 'equal' ? '' : words.statuses[status]}</td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </div>
+  );
+}

@@ -1,0 +1,199 @@
+import type { Frame } from '../../model/frame.ts';
+import { furthestBehind } from '../../model/outcome.ts';
+import { US_PER_MS } from '../../model/time.ts';
+import type { SimTime } from '../../model/time.ts';
+import type { TraceEvent, TraceKind, TraceRecord } from '../../model/trace.ts';
+import { formatTs } from '../../model/ts.ts';
+import type { Ts } from '../../model/ts.ts';
+import { answerFor, when } from '../../model/words/violations/cases.ts';
+import type { Case } from '../../model/words/violations/cases.ts';
+import type { ViolationStatement } from '../../model/words/violations/index.ts';
+import { compared } from './receipt-data.ts';
+import type { SlipLabel, ValueReceipt } from './receipt-data.ts';
+
+/** A promise that one number is not below another, or with `isLimit` not above it. */
+interface Order {
+  readonly labels: readonly [bound: SlipLabel, next: SlipLabel];
+  /** The two numbers as the check reported them. */
+  readonly reported: readonly [bound: number, next: number];
+  readonly kinds: readonly TraceKind[];
+  /** Where a run that keeps the promise has them. Without `bound`, each number is the bound of the next. */
+  readonly next: (event: TraceEvent) => number | false;
+  readonly bound?: (event: TraceEvent) => number | false;
+  readonly isLimit?: true;
+  /** The numbers are no timestamps. */
+  readonly isPlain?: true;
+}
+
+const belowResolved = (region: number, resolved: Ts, ts: Ts): Order => ({
+  labels: ['resolved', 'nextWrite'],
+  reported: [resolved, ts],
+  kinds: ['cdc.resolved', 'raw.proposed', 'txn.commit-proposed'],
+  bound: (event) => event.kind === 'cdc.resolved' && event.regions.includes(region) && event.ts,
+  next: (event) =>
+    (event.kind === 'raw.proposed' || event.kind === 'txn.commit-proposed') &&
+    event.cluster === 'upstream' &&
+    event.region === region &&
+    event.ts,
+});
+
+const ORDERS: readonly Case<Order | null>[] = [
+  when(['tso-monotonic.granted-again'], (says) => ({
+    labels: ['granted', 'next'],
+    reported: [says[5], says[3]],
+    kinds: ['tso.granted'],
+    next: (event) => event.kind === 'tso.granted' && event.last,
+  })),
+  when(['tso-window.bound-fell'], (says) => ({
+    labels: ['saved', 'next'],
+    reported: [says[4], says[2]],
+    kinds: ['tso.window-saved'],
+    next: (event) => event.kind === 'tso.window-saved' && event.savedMs,
+    isPlain: true,
+  })),
+  when(['causality.earlier'], (says) => ({
+    labels: ['stamped', 'nextWrite'],
+    reported: [says[4], says[2]],
+    kinds: ['client.acked'],
+    next: (event) =>
+      event.kind === 'client.acked' &&
+      event.key === says[1] &&
+      event.op !== 'get' &&
+      event.ts > 0 &&
+      event.ts,
+  })),
+  when(['provider-order.went-back'], (says) => ({
+    labels: ['granted', 'nextWrite'],
+    reported: [says[3][1], says[2]],
+    kinds: ['raw.stamped'],
+    next: (event) => event.kind === 'raw.stamped' && event.ts,
+  })),
+  when(['resolved-ts-safety.late-write'], (says) => belowResolved(says[1], says[6], says[3])),
+  when(['resolved-ts-safety.sent'], ([, region, , , ts, , state]) =>
+    state[0] === 'subscription.resolved' ? belowResolved(region, state[1], ts) : null,
+  ),
+  when(['sink-order.beyond-resolved'], (says) => ({
+    labels: ['resolved', 'copied'],
+    reported: [says[5], says[3]],
+    kinds: ['puller.resolved', 'sink.wrote'],
+    bound: (event) => event.kind === 'puller.resolved' && event.span === says[4] && event.ts,
+    next: (event) => event.kind === 'sink.wrote' && event.span === says[4] && event.ts,
+    isLimit: true,
+  })),
+  when(['owner-writes.went-back'], (says) => ({
+    labels: ['checkpoint', 'next'],
+    reported: [says[2], says[3]],
+    kinds: ['changefeed.persisted'],
+    next: (event) =>
+      event.kind === 'changefeed.persisted' && event.changefeed === says[1] && event.checkpoint,
+  })),
+  when(['sink-memory.over-quota'], (says) => ({
+    labels: ['quota', 'used'],
+    reported: [says[3], says[2]],
+    kinds: ['cdc.sink-memory'],
+    bound: () => says[3],
+    next: (event) => event.kind === 'cdc.sink-memory' && event.store === says[1] && event.used,
+    isLimit: true,
+    isPlain: true,
+  })),
+];
+
+/** All that `ORDERS` names. */
+export const PROMISE_KINDS: readonly TraceKind[] = [
+  'tso.granted',
+  'tso.window-saved',
+  'client.acked',
+  'raw.stamped',
+  'raw.proposed',
+  'txn.commit-proposed',
+  'cdc.resolved',
+  'cdc.sink-memory',
+  'puller.resolved',
+  'sink.wrote',
+  'changefeed.persisted',
+];
+
+const orderOf = (says: ViolationStatement): Order | null => answerFor(ORDERS, says) ?? null;
+
+export const promiseKindsFor = (says: ViolationStatement): readonly TraceKind[] => orderOf(says)?.kinds ?? [];
+
+export const hasTwoNumbers = (says: ViolationStatement): boolean => orderOf(says) !== null;
+
+/** Who waits when this promise is broken; null: it is no promise of progress. */
+export function waiterOf([name]: ViolationStatement): 'changefeed' | 'client' | null {
+  if (name.startsWith('resolved-ts-progress.') || name === 'store-id.outdated') return 'changefeed';
+  return name === 'write-availability.refused' || name === 'leader-calm.still-leads' ? 'client' : null;
+}
+
+/** Its receipt says how often the promise was broken. */
+export const isCounted = (says: ViolationStatement): boolean =>
+  !hasTwoNumbers(says) && waiterOf(says) === null;
+
+/** Where no read, sum or row is wrong: the wait, the two numbers of the promise, or how often it was broken. */
+export function promiseReceipt(
+  says: ViolationStatement,
+  at: SimTime,
+  frame: Frame,
+  records: readonly TraceRecord[],
+): ValueReceipt {
+  const [check = ''] = says[0].split('.');
+  const violations = frame.checks.find(({ id }) => id === check)?.violations ?? 0;
+  const waiter = waiterOf(says);
+  if (waiter !== null)
+    return { form: 'value', ...waitOf(waiter, frame), sign: null, holds: violations === 0 };
+  const order = orderOf(says);
+  if (order === null)
+    return compared(
+      { label: 'allowed', at: null, value: 0 },
+      { label: 'counted', of: check, at: null, value: violations },
+    );
+  const isReported = records.some(
+    (record) =>
+      record.at === at && record.event.kind === 'check.violated' && record.event.says[0] === says[0],
+  );
+  const [bound, next, nextAt] = isReported ? [...order.reported, at] : pairNear(order, at, records);
+  const shown = (value: number | null) => (value === null || order.isPlain ? value : formatTs(value as Ts));
+  const sign = bound === null || next === null ? null : bound === next ? '=' : bound < next ? '<' : '>';
+  return {
+    form: 'value',
+    told: { label: order.labels[0], at: null, value: shown(bound) },
+    found: { label: order.labels[1], at: nextAt, value: shown(next) },
+    sign,
+    holds: !isReported && sign !== (order.isLimit ? '<' : '>'),
+  };
+}
+
+/** The first number from `moment` on, or else the last before it, with the bound that it had. */
+function pairNear(order: Order, moment: SimTime, records: readonly TraceRecord[]) {
+  let bound: number | null = null;
+  let pair: readonly [bound: number | null, next: number | null, at: SimTime | null] = [null, null, null];
+  for (const { at, event } of records) {
+    const next = order.next(event);
+    if (next !== false) pair = [bound, next, at];
+    if (next !== false && at >= moment) break;
+    const raised = (order.bound ?? order.next)(event);
+    if (raised !== false) bound = Math.max(bound ?? raised, raised);
+  }
+  return pair[1] === null ? ([bound, null, null] as const) : pair;
+}
+
+function waitOf(
+  waiter: 'changefeed' | 'client',
+  { at, outcome }: Frame,
+): Pick<ValueReceipt, 'told' | 'found' | 'waitUs'> {
+  if (waiter === 'client') {
+    const { offered, answered, withoutServiceMs } = outcome.service;
+    return {
+      told: { label: 'offered', at: null, value: offered },
+      found: { label: 'answered', at, value: answered },
+      waitUs: withoutServiceMs * US_PER_MS,
+    };
+  }
+  const waitUs = (furthestBehind(outcome.delivery, 'changefeed')?.lagMs ?? 0) * US_PER_MS;
+  const seconds = (us: number) => `${(us / 1e6).toFixed(1)} s`;
+  return {
+    told: { label: 'now', at: null, value: seconds(at) },
+    found: { label: 'copiedUpTo', at: null, value: seconds(Math.max(0, at - waitUs)) },
+    waitUs,
+  };
+}

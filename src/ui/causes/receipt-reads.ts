@@ -1,0 +1,126 @@
+import type { ProcessId } from '../../model/ids.ts';
+import type { SimTime } from '../../model/time.ts';
+import type { ClientOp, TraceRecord } from '../../model/trace.ts';
+import { compared } from './receipt-data.ts';
+import type { Slip, ValueReceipt } from './receipt-data.ts';
+
+/** A read that began at `since`, and the value that was acknowledged last before it. */
+export interface ReadAsked {
+  readonly key: string;
+  readonly client: ProcessId;
+  readonly since: SimTime;
+  readonly written: string | null;
+}
+
+export interface Operation {
+  readonly client: ProcessId;
+  readonly op: ClientOp;
+  readonly since: SimTime;
+  /** What it writes. */
+  readonly value: string | null;
+  readonly expected: string | null;
+  /** When it was acknowledged; Infinity: never. */
+  at: SimTime;
+  /** What a read or a swap found. */
+  got: string | null;
+  /** False for a read, and for a swap that found something else. */
+  writes: boolean;
+}
+
+/** The operations on a key, in the order in which they began. */
+export function operationsOn(records: readonly TraceRecord[], key: string): Operation[] {
+  const all = new Map<number, Operation>();
+  for (const { at, event } of records) {
+    if (event.kind === 'client.invoked' && event.key === key) {
+      const { client, op, value, expected = null } = event;
+      all.set(event.request, {
+        client,
+        op,
+        since: at,
+        value,
+        expected,
+        at: Infinity,
+        got: null,
+        writes: op !== 'get',
+      });
+    } else if (event.kind === 'client.acked' && event.key === key) {
+      const known = all.get(event.request);
+      if (known === undefined) continue;
+      known.at = at;
+      known.got = event.value;
+      if (event.op === 'cas' && event.ts === 0) known.writes = false;
+    }
+  }
+  return [...all.values()];
+}
+
+function ackedBefore(operations: readonly Operation[], moment: SimTime): Operation | undefined {
+  return operations
+    .filter(({ writes, at }) => writes && at <= moment)
+    .sort((a, b) => a.at - b.at)
+    .at(-1);
+}
+
+export function readAsked(
+  records: readonly TraceRecord[],
+  key: string,
+  client: ProcessId,
+  at: SimTime,
+): ReadAsked {
+  const operations = operationsOn(records, key);
+  const since =
+    operations.findLast((each) => each.op === 'get' && each.client === client && each.at <= at)?.since ?? at;
+  return { key, client, since, written: ackedBefore(operations, since)?.value ?? null };
+}
+
+/** The client's read that began nearest to the asked one: once runs have parted, a workload's moments differ. */
+export function readOf(
+  { client, since }: ReadAsked,
+  operations: readonly Operation[],
+): Operation | undefined {
+  return operations
+    .filter((each) => each.op === 'get' && each.client === client)
+    .sort((a, b) => Math.abs(a.since - since) - Math.abs(b.since - since))[0];
+}
+
+export function readReceipt(asked: ReadAsked, records: readonly TraceRecord[]): ValueReceipt {
+  const { key } = asked;
+  const operations = operationsOn(records, key);
+  const read = readOf(asked, operations);
+  const slipOf = (write: Operation | undefined, by: SimTime): Slip =>
+    write === undefined || write.at > by
+      ? { label: 'unacked', of: key, at: write?.since ?? null, value: write?.value ?? null }
+      : { label: 'acked', of: key, at: write.at, value: write.value };
+  const writes = operations.filter((each) => each.writes);
+  const same = writes.findLast(({ value }) => value === asked.written);
+  if (read === undefined || read.at === Infinity) {
+    const found: Slip = { label: 'unanswered', of: key, at: read?.since ?? null, value: '…' };
+    return { form: 'value', told: slipOf(same, Number.MAX_VALUE), found, sign: null, holds: true };
+  }
+  const found: Slip = { label: 'read', of: key, at: read.at, value: read.got };
+  const last = ackedBefore(operations, read.since);
+  // A write that was under way may have taken effect, whether or not its client heard of it.
+  const seen =
+    read.got === (last?.value ?? null)
+      ? last
+      : (writes.findLast(
+          ({ value, since, at }) => value === read.got && since <= read.at && at > (last?.since ?? 0),
+        ) ?? last);
+  const receipt = compared(slipOf(seen, read.at), found);
+  return receipt.holds && same !== undefined && same !== seen && same.since <= read.at && same.at > read.at
+    ? { ...receipt, told: slipOf(same, read.at), sign: null }
+    : receipt;
+}
+
+/** A swap that succeeded, beside the one before it: it must have found what that one wrote. */
+export function swapReceipt(key: string, at: SimTime, records: readonly TraceRecord[]): ValueReceipt {
+  const won = operationsOn(records, key)
+    .filter((each) => each.writes && each.at < Infinity)
+    .sort((a, b) => a.at - b.at);
+  const swap = won.findLast((each) => each.op === 'cas' && each.at <= at);
+  const before = swap === undefined ? undefined : won[won.indexOf(swap) - 1];
+  return compared(
+    { label: 'swapped', of: key, at: before?.at ?? null, value: before?.value ?? null },
+    { label: 'swapFound', of: key, at: swap?.at ?? null, value: swap?.expected ?? null },
+  );
+}

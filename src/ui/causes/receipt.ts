@@ -1,0 +1,195 @@
+import type { Frame } from '../../model/frame.ts';
+import type { SimTime } from '../../model/time.ts';
+import type { TraceKind, TraceRecord } from '../../model/trace.ts';
+import type { ViolationStatement } from '../../model/words/violations/index.ts';
+import { accountsAt } from '../subjects/accounts.ts';
+import { CLIENT_KINDS, kindsFor } from '../subjects/kinds.ts';
+import { copiedSum, keysAt, rowsReceipt } from './receipt-copies.ts';
+import type { Claim } from './receipt-copies.ts';
+import { compared } from './receipt-data.ts';
+import type { Receipt } from './receipt-data.ts';
+import { PROMISE_KINDS, promiseKindsFor, promiseReceipt } from './receipt-promises.ts';
+import { readAsked, readReceipt, swapReceipt } from './receipt-reads.ts';
+import type { ReadAsked } from './receipt-reads.ts';
+
+/** What a receipt is about. It is taken from the run that broke, and any run of the same story can answer it. */
+export type Question =
+  | ({ readonly is: 'read' } & ReadAsked)
+  | { readonly is: 'swap'; readonly key: string; readonly at: SimTime }
+  | { readonly is: 'sum'; readonly at: SimTime }
+  | { readonly is: 'copied-sum' }
+  /** `keys`: the ones to show. */
+  | { readonly is: 'rows'; readonly claim: Claim; readonly keys: readonly string[] }
+  | { readonly is: 'view'; readonly stream: string; readonly view: string; readonly epoch: number }
+  | { readonly is: 'promise'; readonly says: ViolationStatement; readonly at: SimTime };
+
+type Records = readonly TraceRecord[];
+
+const ROWS_SHOWN = 3;
+const ACCOUNT_KINDS = kindsFor({ is: 'accounts' });
+const COPY_KINDS: readonly TraceKind[] = [
+  'raw.proposed',
+  'txn.commit-proposed',
+  'changefeed.checkpoint',
+  'syncpoint.written',
+  'recovery.ended',
+];
+
+/** All that any receipt reads: an engine must keep these from the beginning on. */
+export const RECEIPT_KINDS: readonly TraceKind[] = [
+  ...new Set<TraceKind>([
+    ...CLIENT_KINDS,
+    ...ACCOUNT_KINDS,
+    ...COPY_KINDS,
+    ...PROMISE_KINDS,
+    'stream.committed',
+  ]),
+];
+
+export function topicOf([name]: ViolationStatement): Question['is'] {
+  switch (name) {
+    case 'linearizability.read':
+    case 'read-your-writes.older':
+    case 'read-your-writes.never-written':
+      return 'read';
+    case 'linearizability.swapped':
+      return 'swap';
+    case 'bank-sum.other-sum':
+      return 'sum';
+    case 'txn-atomicity.carried-in-part':
+      return 'copied-sum';
+    case 'downstream-equality.differs':
+    case 'checkpoint-soundness.lacks':
+    case 'point-in-time.differs':
+      return 'rows';
+    case 'stream-content.differs':
+      return 'view';
+    default:
+      return 'promise';
+  }
+}
+
+/** The records that the question about this violation, and its receipts, need. */
+export function receiptKindsFor(says: ViolationStatement): readonly TraceKind[] {
+  switch (topicOf(says)) {
+    case 'read':
+    case 'swap':
+      return CLIENT_KINDS;
+    case 'sum':
+      return ACCOUNT_KINDS;
+    case 'copied-sum':
+    case 'rows':
+      return COPY_KINDS;
+    case 'view':
+      return ['stream.committed', 'check.violated'];
+    case 'promise':
+      return ['check.violated', ...promiseKindsFor(says)];
+  }
+}
+
+/** `records`: of the run in which the check said so at `at`. */
+export function questionOf(says: ViolationStatement, at: SimTime, records: Records): Question {
+  const rows = (claim: Claim): Question => {
+    const wrong = keysAt(claim, records, at).filter(({ status }) => status !== 'equal');
+    // One of each kind comes first: three missing keys would hide that others are stale.
+    const firsts = wrong.filter((row) => wrong.find(({ status }) => status === row.status) === row);
+    const keys = [...new Set([...firsts, ...wrong])].slice(0, ROWS_SHOWN).map(({ key }) => key);
+    return { is: 'rows', claim, keys };
+  };
+  switch (says[0]) {
+    case 'linearizability.read':
+    case 'read-your-writes.older':
+    case 'read-your-writes.never-written':
+      return { is: 'read', ...readAsked(records, says[1], says[2], at) };
+    case 'linearizability.swapped':
+      return { is: 'swap', key: says[1], at };
+    case 'bank-sum.other-sum':
+      return { is: 'sum', at };
+    case 'txn-atomicity.carried-in-part':
+      return { is: 'copied-sum' };
+    case 'downstream-equality.differs':
+      return rows({ is: 'at-rest' });
+    case 'checkpoint-soundness.lacks':
+      return rows({ is: 'checkpoint', changefeed: says[1] });
+    case 'point-in-time.differs':
+      return rows({ is: 'point', ts: says[1] });
+    case 'stream-content.differs':
+      return { is: 'view', stream: says[1], view: says[2], epoch: says[3] };
+    default:
+      return { is: 'promise', says, at };
+  }
+}
+
+/** What somebody was told, beside what is there. `records` reach up to the frame. */
+export function receiptOf(question: Question, frame: Frame, records: Records): Receipt {
+  switch (question.is) {
+    case 'read':
+      return readReceipt(question, records);
+    case 'swap':
+      return swapReceipt(question.key, question.at, records);
+    case 'sum': {
+      const { reads } = accountsAt(records, frame.at);
+      const [first, last] = [reads[0], reads.find(({ at }) => at >= question.at) ?? reads.at(-1)];
+      return compared(
+        { label: 'firstSum', at: first?.at ?? null, value: first?.sum ?? null },
+        { label: 'sum', at: last?.at ?? null, value: last?.sum ?? null },
+      );
+    }
+    case 'copied-sum':
+      return copiedSum(records);
+    case 'rows':
+      return rowsReceipt(question.claim, keysAt(question.claim, records, frame.at), question.keys);
+    case 'view':
+      return viewReceipt(question, records);
+    case 'promise':
+      return promiseReceipt(question.says, question.at, frame, records);
+  }
+}
+
+/** The trace has a view's rows only as a count and a digest, so the check's word decides whether they are the right ones. */
+function viewReceipt({ stream, view, epoch }: Extract<Question, { is: 'view' }>, records: Records): Receipt {
+  let commit: { at: SimTime; epoch: number; rows: number } | null = null;
+  const expected = new Map<number, number>();
+  for (const { at, event } of records) {
+    if (event.kind === 'stream.committed' && event.stream === stream && event.view === view) {
+      if (event.epoch <= epoch) commit = { at, epoch: event.epoch, rows: event.rows };
+    } else if (event.kind === 'check.violated' && event.says[0] === 'stream-content.differs') {
+      if (event.says[1] === stream && event.says[2] === view) expected.set(event.says[3], event.says[5]);
+    }
+  }
+  const rows = commit?.rows ?? 0;
+  const right = expected.get(commit?.epoch ?? 0);
+  return {
+    form: 'value',
+    told: { label: 'defined', of: view, at: null, value: right ?? rows },
+    found: {
+      label: right === rows ? 'otherRows' : 'published',
+      of: view,
+      at: commit?.at ?? null,
+      value: rows,
+    },
+    sign: right === undefined ? '=' : '≠',
+    holds: right === undefined,
+  };
+}
+
+/** What `receiptAt` reads. */
+export const STAGE_RECEIPT_KINDS: readonly TraceKind[] = [
+  ...new Set<TraceKind>([...CLIENT_KINDS, ...ACCOUNT_KINDS, 'check.violated']),
+];
+
+/** The receipt of a single run: the sum after a disaster, or else its newest wrong read or sum. Null: nobody was told anything wrong. */
+export function receiptAt(frame: Frame, records: Records): Receipt | null {
+  const past = records.filter(({ at }) => at <= frame.at);
+  const { cluster, reads, sum, accounts } = accountsAt(past, frame.at);
+  const [first] = reads;
+  if (cluster === 'recovery' && first !== undefined && accounts.length > 0)
+    return compared(
+      { label: 'firstSum', at: first.at, value: first.sum },
+      { label: 'copiedSum', at: frame.at, value: sum },
+    );
+  for (const { at, event } of past.toReversed())
+    if (event.kind === 'check.violated' && ['read', 'swap', 'sum'].includes(topicOf(event.says)))
+      return receiptOf(questionOf(event.says, at, past), frame, past);
+  return null;
+}
