@@ -1,4 +1,5 @@
 import { axeOn } from './axe.ts';
+import { badLabels } from './labels.ts';
 import { expect, open, openAt, pause, test } from './helpers.ts';
 
 const caption = '[data-view=breaking] [data-caption]';
@@ -16,6 +17,9 @@ test('a rule’s story ends with the same run without the rule, stopped at the d
   const broken = page.getByRole('region', { name: 'Without it' });
   await expect(broken.getByRole('figure')).toHaveAccessibleName('Total: 203', { timeout: 15_000 });
   await expect(safe.getByRole('figure')).toHaveAccessibleName('Total: 200');
+  await expect(broken.getByRole('group', { name: 'Receipt: wrong' })).toContainText(/200.*≠.*203/);
+  await expect(safe.getByRole('group', { name: 'Receipt: right' })).toContainText(/200.*=.*200/);
+  await broken.getByText('Steps', { exact: true }).click();
   await expect(broken.getByRole('listitem').last()).toContainText('203');
 
   await page.getByRole('button', { name: 'Look around in the broken run' }).click();
@@ -62,9 +66,7 @@ for (const [name, width, height] of [
     await expect(page.locator(caption)).toContainText('disagree about entry 8', { timeout: 30_000 });
     const overflow = await page.evaluate(() => {
       const box = (element: Element) => element.getBoundingClientRect();
-      const parts = [
-        ...document.querySelectorAll('.subject, .subject table, .breaking-steps li, .breaking-foot .btn'),
-      ];
+      const parts = [...document.querySelectorAll('.subject, .receipt, .breaking-foot .btn')];
       return {
         page: document.documentElement.scrollHeight - window.innerHeight,
         cut: parts.filter((part) => {
@@ -77,3 +79,37 @@ for (const [name, width, height] of [
     const { violations } = await axeOn(page).analyze();
     expect(violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html}`)).toEqual([]);
   });
+
+for (const [width, height] of [
+  [1440, 900],
+  [390, 844],
+] as const)
+  for (const [story, harm] of [
+    ['forgotten-lease', 'a read is stale'],
+    ['full-hands', 'keys are wrong'],
+    ['ckpt-whole-way', 'rows that TiKV never had'],
+  ] as const)
+    test(`no text leaves its half in ${story} at ${width} px`, async ({ page }) => {
+      await page.emulateMedia({ reducedMotion: 'reduce' });
+      await page.setViewportSize({ width, height });
+      await open(page, `#/${story}`);
+      await pause(page);
+      await page.keyboard.press('b');
+      await expect(page.locator(caption)).toContainText(harm, { timeout: 60_000 });
+      await expect(page.locator('.breaking-side .receipt')).toHaveCount(2);
+      await expect(page.locator('.breaking-side .subject-frame:empty')).toHaveCount(0);
+      const outside = await page.evaluate(() =>
+        [...document.querySelectorAll('.breaking-side')].flatMap((side) => {
+          const half = side.getBoundingClientRect();
+          return [...side.querySelectorAll('text, b, small, th, td, li span')]
+            .filter((text) => {
+              const { left, right, width: wide } = text.getBoundingClientRect();
+              return wide > 0 && (left < half.left || right > half.right);
+            })
+            .map((text) => text.textContent);
+        }),
+      );
+      expect(outside).toEqual([]);
+      // A phone scrolls through the halves.
+      if (width > 700) expect(await badLabels(page)).toEqual([]);
+    });

@@ -2,7 +2,10 @@ import { describe, expect, test } from 'vitest';
 import { must } from './base/assert.ts';
 import { libraryDoc } from './scenario/library/index.ts';
 import { RULES } from './scenario/rules/index.ts';
-import { runBoth } from './ui/breaking/run-both.ts';
+import { receiptAt, STAGE_RECEIPT_KINDS, topicOf } from './ui/causes/receipt.ts';
+import { CHAPTERS } from './ui/course/chapters.ts';
+import { overlapOf } from './ui/breaking/timeline.ts';
+import { advanceTo, runBoth } from './ui/breaking/run-both.ts';
 import type { Both } from './ui/breaking/run-both.ts';
 import { breaking as english } from './ui/strings/en/breaking.ts';
 import { breaking as chinese } from './ui/strings/zh/page/breaking.ts';
@@ -15,36 +18,52 @@ const startEngine = () =>
 
 const shown = RULES.filter(({ story, guards }) => story !== '' && guards.length > 0);
 
-/** What the pictures and operations say, compared with what the check counted by itself. */
-function expectTrue({ damage, subject, rows, broken }: Both): void {
-  const { says } = damage;
-  const picture = broken.at(-1);
-  const last = rows.findLast((row) => row.broken !== null)?.broken?.what;
-  if (says[0] === 'bank-sum.other-sum') {
-    expect(last).toMatchObject({ is: 'sum', sum: says[4] });
-    expect(picture).toMatchObject({ is: 'accounts', sum: says[4] });
-  } else if (says[0] === 'state-machine-safety.other-command') {
-    const [, , store, line, term, other, otherTerm] = says;
-    const logs = picture?.is === 'log' ? picture.rows : [];
-    const termOf = (id: number) =>
-      logs.find((log) => log.store === id)?.slots.find(({ index }) => index === line)?.entry?.term;
-    expect([termOf(store), termOf(other)]).toEqual([term, otherTerm]);
-  } else if (says[0] === 'linearizability.read' || says[0] === 'read-your-writes.older') {
-    expect(subject).toEqual({ is: 'key', key: says[1] });
-    expect(last).toMatchObject({ is: 'read', key: says[1] });
-    const read = last?.is === 'read' ? last.value : undefined;
-    // The check shortens long values.
-    expect(read?.slice(0, 12)).toBe(says[3]?.slice(0, 12));
+/** The receipt, compared with what the check counted by itself. */
+function expectTrue({ damage: { says }, broken: { receipt, cause }, safe }: Both): void {
+  if (receipt.form === 'rows') {
+    if (says[0] === 'downstream-equality.differs') expect(receipt.differing).toBe(says[1]);
+    else if (says[0] === 'point-in-time.differs') expect(receipt.differing).toBe(says[3] + 1);
+    // This check counts changes, of which a key may lack several.
+    else if (says[0] === 'checkpoint-soundness.lacks')
+      expect(receipt.differing).toBeLessThanOrEqual(says[6] + 1);
+    const tides = [safe.cause, cause].map((each) => (each.is === 'lost-rows' ? each.rows : null));
+    const lost = tides.map((tide) => tide?.dots.filter(({ state }) => state === 'lost').length);
+    expect(lost).toEqual([0, receipt.differing]);
+    expect(tides[0]?.range).toEqual(tides[1]?.range);
+    expect(receipt.rows).toHaveLength(Math.min(3, receipt.differing));
+    return;
   }
+  const values = [receipt.told.value, receipt.found.value];
+  expect(values).not.toEqual([null, null]);
+  // The check shortens long values.
+  const start = (value: string | number | null) => (value === null ? null : String(value).slice(0, 12));
+  if (says[0] === 'bank-sum.other-sum') expect(values).toEqual([says[7], says[4]]);
+  else if (says[0] === 'stream-content.differs') expect(values).toEqual([says[5], says[4]]);
+  else if (says[0] === 'read-your-writes.older')
+    expect(values.map(start)).toEqual([says[4], says[3]].map(start));
+  else if (says[0] === 'linearizability.read') expect(start(receipt.found.value)).toBe(start(says[3]));
+  else if (says[0] === 'txn-atomicity.carried-in-part') expect(values).toEqual([1000, expect.any(Number)]);
+}
+
+async function broken(id: string): Promise<Both> {
+  const rule = must(
+    shown.find((each) => each.id === id),
+    'the rule',
+  );
+  const both = await runBoth(startEngine, rule, must(libraryDoc(rule.story), 'the story'));
+  if (!both.ok) throw new Error(both.error);
+  return must(both.value, 'the damage');
 }
 
 describe('"Now break it"', () => {
   test.each(shown.map((rule) => [rule.id, rule] as const))(
-    '%s: the damage, and operations in which both runs differ',
-    async (_, rule) => {
-      const both = await runBoth(startEngine, rule, must(libraryDoc(rule.story), 'the story'));
-      if (!both.ok) throw new Error(both.error);
-      const found = must(both.value, 'the damage');
+    '%s: two receipts that differ, and operations in which both runs differ',
+    async (id, rule) => {
+      const found = await broken(id);
+      expect([found.safe.receipt.holds, found.broken.receipt.holds]).toEqual([true, false]);
+      expect({ ...found.safe.receipt, holds: null }).not.toEqual({ ...found.broken.receipt, holds: null });
+      if (CHAPTERS.some((chapter) => chapter.rule === id))
+        expect(topicOf(found.damage.says)).not.toBe('promise');
       expect(found.rows.some(({ differs }) => differs)).toBe(true);
       expect(found.rows.filter(({ broken }) => broken !== null).length).toBeLessThanOrEqual(4);
       // Settings that belong to a fault of the real system break more than what the rule guards.
@@ -56,6 +75,48 @@ describe('"Now break it"', () => {
     },
     60_000,
   );
+
+  test('shows the harm at its full size, and where the capture began too late', async () => {
+    const { broken: without } = await broken('R-REDISPATCH-FROM-CKPT');
+    expect(without.receipt).toMatchObject({ form: 'rows', claim: 'at-rest', differing: 28 });
+    const { resumed } = must(without.cause.is === 'lost-rows' ? without.cause.rows : null, 'the tide');
+    expect(resumed?.ts).toBeGreaterThan(resumed?.checkpoint ?? Infinity);
+  }, 60_000);
+
+  test('lays a forgotten lease along time: without the rule, two stores lead when the read is served', async () => {
+    const { broken: without, damage } = await broken('R-NO-EARLY-VOTE');
+    const timeline = must(without.cause.is === 'timeline' ? without.cause.timeline : null, 'the timeline');
+    expect(timeline.requests).toMatchObject([
+      { op: 'put', value: 'new', store: 2 },
+      { op: 'get', value: 'old', store: 1 },
+    ]);
+    expect(overlapOf(timeline)?.from).toBeLessThan(damage.at);
+    expect(overlapOf(timeline)?.to).toBeGreaterThan(damage.at);
+  }, 60_000);
+
+  test('a single run has a receipt after its disaster, and none before', async () => {
+    const engine = startEngine();
+    await engine.load(must(libraryDoc('dr-undo'), 'the story'), null, STAGE_RECEIPT_KINDS);
+    const receiptOf = async (before: number) => {
+      await advanceTo(engine, before);
+      const { frame } = await engine.seek(before, Infinity);
+      const filter = {
+        before,
+        limit: 8_000,
+        kinds: STAGE_RECEIPT_KINDS,
+        region: null,
+        process: null,
+        text: '',
+      };
+      return receiptAt(frame, (await engine.trace(filter)).records);
+    };
+    expect(await receiptOf(5_000_000)).toBeNull();
+    expect(await receiptOf(7_000_000)).toMatchObject({
+      told: { value: 1000 },
+      found: { value: 985 },
+      holds: false,
+    });
+  }, 60_000);
 
   test('says so when what was done to the run leaves nothing to break', async () => {
     const rule = must(

@@ -1,4 +1,5 @@
-import { rule } from './rule.ts';
+import { US_PER_MS } from '../../model/time.ts';
+import { provoked, rule } from './rule.ts';
 import type { RuleSpec } from './rule.ts';
 
 const TSO = 'tso-monotonic';
@@ -76,7 +77,8 @@ export const TIMESTAMP_RULES: readonly RuleSpec[] = [
     'tikv: components/causal_ts/src/tso.rs',
     'h10-failed-flush',
   ),
-  rule(
+  provoked(
+    [{ at: 3_145 * US_PER_MS, do: 'get', key: 'a' }],
     'R-CLEAR-INSERT-ATOMIC',
     'A flush empties the cache and puts the new batch in as one step.',
     [PROVIDER, CAUSALITY],

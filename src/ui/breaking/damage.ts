@@ -1,7 +1,7 @@
 import type { SimTime } from '../../model/time.ts';
 import type { TraceRecord } from '../../model/trace.ts';
 import type { ViolationStatement } from '../../model/words/violations/index.ts';
-import { hasTwoNumbers, waiterOf } from '../causes/receipt-promises.ts';
+import { hasTwoNumbers, isOfProgress } from '../causes/receipt-promises.ts';
 import { topicOf } from '../causes/receipt.ts';
 
 /** What a rule is there to prevent, as it happened. */
@@ -33,9 +33,10 @@ const SEEN = [
   'stream-answer.',
   'ddl-complete.',
   'no-loop.',
+  'write-availability.',
 ];
 /** The first torn transactions open the accounts, and a sum needs all of them. */
-const TORN_US = 1_500_000;
+const TORN_US = 3_000_000;
 
 function rankOf(says: ViolationStatement): number {
   const topic = topicOf(says);
@@ -48,7 +49,7 @@ function rankOf(says: ViolationStatement): number {
 
 /** Somebody has read something wrong, could read it, or waits. */
 export function isNoticed({ says }: Damage): boolean {
-  return rankOf(says) <= RANK.seen || waiterOf(says) !== null;
+  return rankOf(says) <= RANK.seen || isOfProgress(says);
 }
 
 /** Up to when a run must go for its receipt to show all of this damage. */

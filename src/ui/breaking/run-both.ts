@@ -10,7 +10,7 @@ import type { RuleSpec } from '../../scenario/rules/index.ts';
 import type { EngineCalls, TraceFilter } from '../../worker/protocol.ts';
 import type { JudgedRun } from '../narration/outcome-parts.ts';
 import type { Receipt } from '../causes/receipt-data.ts';
-import { isCounted } from '../causes/receipt-promises.ts';
+import { isCounted, isOfProgress } from '../causes/receipt-promises.ts';
 import { questionOf, RECEIPT_KINDS, receiptKindsFor, receiptOf } from '../causes/receipt.ts';
 import type { Question } from '../causes/receipt.ts';
 import { kindsToKeep, subjectFor } from '../subjects/for-story.ts';
@@ -61,8 +61,8 @@ export interface Both {
 
 /** The run with the rule is seen a little longer: there the same operations may take longer. */
 const GRACE_US = 150_000;
-/** With the rule, a read may have to wait for an election, and the last rows for a slower way. */
-const PATIENCE_US = 3_000_000;
+/** With the rule, a read may have to wait for an election. */
+const ELECTION_US = 3_000_000;
 const STEP_US = 500_000;
 const BUDGET_MS = 200;
 const PICTURES = 16;
@@ -139,8 +139,7 @@ async function compared(
   progress: (share: number) => void,
 ): Promise<Both> {
   const { question, ...wrong } = await receiptIn(without, broken, damage);
-  const mayWait = question.is === 'read' || (question.is === 'rows' && question.claim.is !== 'checkpoint');
-  const safeAt = Math.min(safe.untilUs, wrong.at + (mayWait ? PATIENCE_US : GRACE_US));
+  const safeAt = Math.min(safe.untilUs, wrong.at + patienceFor(question));
   await advanceTo(with_, safeAt, (share) => progress(0.6 + 0.4 * share));
   const right = await answerIn(with_, safe, question, damage, safeAt);
 
@@ -200,6 +199,14 @@ async function compared(
     scenario: broken,
     alsoBroken: damageOf(await recordsIn(with_, damage.at, ['check.violated']), rule.guards),
   };
+}
+
+/** How much longer the run with the rule has for its answer. */
+function patienceFor(question: Question): number {
+  if (question.is === 'read') return ELECTION_US;
+  // Without a rule, a changefeed may come to rest early because it skips its work.
+  if (question.is === 'rows' && question.claim.is !== 'checkpoint') return Infinity;
+  return question.is === 'promise' && isOfProgress(question.says) ? 0 : GRACE_US;
 }
 
 async function recordsIn(

@@ -49,10 +49,14 @@ function subjectOf({ says }: Damage) {
   }
 }
 
-/** The violation whose steps are told: a wrong read or sum, or else the first promise that was broken on the way to the damage. */
+/** The violation whose steps are told. Rows that are wrong in the end went wrong earlier, when a promise was first broken. */
 export function toldOf(damage: Damage, before: readonly Damage[]): Damage {
   if (subjectOf(damage) !== null) return damage;
-  return before.find(({ says }) => witnessesOf(says).length > 0) ?? damage;
+  const tellable = before.filter(({ says }) => witnessesOf(says).length > 0);
+  const isLate = damage.says[0] === 'stream-content.differs' || witnessesOf(damage.says).length === 0;
+  return (
+    tellable.find(({ check }) => check === 'checkpoint-soundness') ?? (isLate ? tellable[0] : null) ?? damage
+  );
 }
 
 export function stepKindsFor(damage: Damage): readonly TraceKind[] {

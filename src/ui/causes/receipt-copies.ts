@@ -75,7 +75,8 @@ export function keysAt(claim: Claim, records: readonly TraceRecord[], now: SimTi
   return [...new Set([...here.keys(), ...there.keys()])].sort().flatMap((key): ComparedKey[] => {
     const [owed, copy] = [here.get(key), there.get(key)];
     const version = owed ?? copy;
-    if (version === undefined) return [];
+    // The second cluster has rows of its own, such as the table of syncpoints.
+    if (version === undefined || (owed === undefined && version.sourceTs === TS_ZERO)) return [];
     const found = copy?.value ?? null;
     // A checkpoint lets the copy be ahead of it.
     const isAhead = claim.is === 'checkpoint' && copy !== undefined && copy.sourceTs > (owed?.ts ?? 0);

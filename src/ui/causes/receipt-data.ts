@@ -26,8 +26,6 @@ export type SlipLabel =
   | 'used'
   | 'now'
   | 'copiedUpTo'
-  | 'offered'
-  | 'answered'
   | 'allowed'
   | 'counted';
 

@@ -66,7 +66,7 @@ const ORDERS: readonly Case<Order | null>[] = [
     labels: ['granted', 'nextWrite'],
     reported: [says[3][1], says[2]],
     kinds: ['raw.stamped'],
-    next: (event) => event.kind === 'raw.stamped' && event.ts,
+    next: (event) => event.kind === 'raw.stamped' && event.store === says[1] && event.ts,
   })),
   when(['resolved-ts-safety.late-write'], (says) => belowResolved(says[1], says[6], says[3])),
   when(['resolved-ts-safety.sent'], ([, region, , , ts, , state]) =>
@@ -119,15 +119,12 @@ export const promiseKindsFor = (says: ViolationStatement): readonly TraceKind[] 
 
 export const hasTwoNumbers = (says: ViolationStatement): boolean => orderOf(says) !== null;
 
-/** Who waits when this promise is broken; null: it is no promise of progress. */
-export function waiterOf([name]: ViolationStatement): 'changefeed' | 'client' | null {
-  if (name.startsWith('resolved-ts-progress.') || name === 'store-id.outdated') return 'changefeed';
-  return name === 'write-availability.refused' || name === 'leader-calm.still-leads' ? 'client' : null;
-}
+/** A changefeed stands still when this promise is broken. */
+export const isOfProgress = ([name]: ViolationStatement): boolean =>
+  name.startsWith('resolved-ts-progress.') || name === 'store-id.outdated';
 
 /** Its receipt says how often the promise was broken. */
-export const isCounted = (says: ViolationStatement): boolean =>
-  !hasTwoNumbers(says) && waiterOf(says) === null;
+export const isCounted = (says: ViolationStatement): boolean => !hasTwoNumbers(says) && !isOfProgress(says);
 
 /** Where no read, sum or row is wrong: the wait, the two numbers of the promise, or how often it was broken. */
 export function promiseReceipt(
@@ -138,19 +135,22 @@ export function promiseReceipt(
 ): ValueReceipt {
   const [check = ''] = says[0].split('.');
   const violations = frame.checks.find(({ id }) => id === check)?.violations ?? 0;
-  const waiter = waiterOf(says);
-  if (waiter !== null)
-    return { form: 'value', ...waitOf(waiter, frame), sign: null, holds: violations === 0 };
+  if (isOfProgress(says)) return { form: 'value', ...waitOf(frame), sign: null, holds: violations === 0 };
+  const isReported = records.some(
+    (record) =>
+      record.at === at && record.event.kind === 'check.violated' && record.event.says[0] === says[0],
+  );
+  if (says[0] === 'target-contents.differs')
+    return compared(
+      { label: 'allowed', at: null, value: 0 },
+      { label: 'counted', of: 'rows', at: null, value: isReported ? says[3] : violations },
+    );
   const order = orderOf(says);
   if (order === null)
     return compared(
       { label: 'allowed', at: null, value: 0 },
       { label: 'counted', of: check, at: null, value: violations },
     );
-  const isReported = records.some(
-    (record) =>
-      record.at === at && record.event.kind === 'check.violated' && record.event.says[0] === says[0],
-  );
   const [bound, next, nextAt] = isReported ? [...order.reported, at] : pairNear(order, at, records);
   const shown = (value: number | null) => (value === null || order.isPlain ? value : formatTs(value as Ts));
   const sign = bound === null || next === null ? null : bound === next ? '=' : bound < next ? '<' : '>';
@@ -177,18 +177,7 @@ function pairNear(order: Order, moment: SimTime, records: readonly TraceRecord[]
   return pair[1] === null ? ([bound, null, null] as const) : pair;
 }
 
-function waitOf(
-  waiter: 'changefeed' | 'client',
-  { at, outcome }: Frame,
-): Pick<ValueReceipt, 'told' | 'found' | 'waitUs'> {
-  if (waiter === 'client') {
-    const { offered, answered, withoutServiceMs } = outcome.service;
-    return {
-      told: { label: 'offered', at: null, value: offered },
-      found: { label: 'answered', at, value: answered },
-      waitUs: withoutServiceMs * US_PER_MS,
-    };
-  }
+function waitOf({ at, outcome }: Frame): Pick<ValueReceipt, 'told' | 'found' | 'waitUs'> {
   const waitUs = (furthestBehind(outcome.delivery, 'changefeed')?.lagMs ?? 0) * US_PER_MS;
   const seconds = (us: number) => `${(us / 1e6).toFixed(1)} s`;
   return {
