@@ -1,6 +1,8 @@
 /** The marks that show why the cluster waits. */
 export const causes = {
   causes: {
+    refused: 'refused',
+    asBefore: (region: number) => `old Region ${region}`,
     log: {
       of: (region: number, store: number) => `The log of Region ${region} on store ${store}`,
       entry: (index: number, name: string, state: string, isCommitted: boolean) =>
@@ -48,7 +50,7 @@ export const causes = {
     timers: {
       election: {
         long: (left: string) => `election in ${left}`,
-        short: (left: string) => `elect in ${left}`,
+        short: (left: string) => `election ${left}`,
       },
       lease: {
         long: (left: string) => `its lease ends in ${left}`,
@@ -88,6 +90,7 @@ export const causes = {
       heldFor: (time: string) => `held for ${time}`,
       lockOn: (key: string, store: number) =>
         `the lock of “${key}”${store === 0 ? '' : ` on store ${store}`}`,
+      unconfirmed: 'a leader that no majority confirms',
       leaderless: (region: number) => `Region ${region}, which has no leader`,
     },
     faults: {

@@ -2,6 +2,8 @@ import type { Strings } from '../../en/index.ts';
 
 export const causes: Pick<Strings, 'causes'> = {
   causes: {
+    refused: '被拒绝',
+    asBefore: (region) => `旧的 Region ${region}`,
     log: {
       of: (region, store) => `Region ${region} 在 store ${store} 上的日志`,
       entry: (index, name, state, isCommitted) =>
@@ -70,6 +72,7 @@ export const causes: Pick<Strings, 'causes'> = {
       oldestOf: (locks) => `${locks} 把锁中最旧的`,
       heldFor: (time) => `已持有 ${time}`,
       lockOn: (key, store) => `${store === 0 ? '' : `store ${store} 上`}“${key}”的锁`,
+      unconfirmed: '得不到多数派确认的 leader',
       leaderless: (region) => `没有 leader 的 Region ${region}`,
     },
     faults: {
