@@ -69,14 +69,14 @@ export function lostRowsOf(claim: Claim, runs: readonly (readonly [Records, SimT
 function resumedOf(records: Records, now: SimTime): LostRows['resumed'] {
   let checkpoint: Ts | null = null;
   let resumed: LostRows['resumed'] = null;
-  const captures = new Map<number, string>();
+  const captures = new Map<string, string>();
   for (const { at, event } of records) {
     if (at > now) break;
     if (event.kind === 'changefeed.checkpoint') checkpoint = event.checkpoint;
     if (event.kind !== 'cdc.subscribed') continue;
     // The same capture subscribes again after every split or change of leader, from where it stands.
-    const hasMoved = (captures.get(event.region) ?? event.capture) !== event.capture;
-    captures.set(event.region, event.capture);
+    const hasMoved = (captures.get(event.startKey) ?? event.capture) !== event.capture;
+    captures.set(event.startKey, event.capture);
     if (hasMoved && checkpoint !== null) resumed = { ts: event.checkpointTs, checkpoint };
   }
   return resumed;

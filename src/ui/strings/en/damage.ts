@@ -122,6 +122,10 @@ const DAMAGE: readonly Case<string>[] = [
     (says) => `Without the rule, the redo log [[|lacks rows of ${says[3]}]] that it claims to have.`,
   ),
   when(
+    ['target-contents.differs'],
+    (says) => `Without the rule, [[|${says[3]} of ${says[4]} rows stay wrong]] in ${says[2]}.`,
+  ),
+  when(
     ['target-contents.untrue'],
     (says) => `Without the rule, ${says[4]} gets [[|a row that upstream never had]].`,
   ),

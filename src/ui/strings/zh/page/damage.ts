@@ -88,6 +88,10 @@ const DAMAGE: readonly Case<string>[] = [
     ['tables-covered.redo'],
     (says) => `没有这条规则，redo 日志[[|缺少 ${says[3]} 的行]]，却声称已经包含。`,
   ),
+  when(
+    ['target-contents.differs'],
+    (says) => `没有这条规则，${says[2]} 的 ${says[4]} 行中[[|有 ${says[3]} 行一直是错的]]。`,
+  ),
   when(['target-contents.untrue'], (says) => `没有这条规则，${says[4]} 收到了[[|上游从未有过的行]]。`),
   when(
     ['sink-order.older', 'sink-order.beyond-resolved'],
