@@ -45,7 +45,7 @@ function expectTrue({ damage: { says }, broken: { receipt, cause }, safe }: Both
   else if (says[0] === 'txn-atomicity.carried-in-part') expect(values).toEqual([1000, expect.any(Number)]);
 }
 
-async function broken(id: string): Promise<Both> {
+async function bothOf(id: string): Promise<Both> {
   const rule = must(
     shown.find((each) => each.id === id),
     'the rule',
@@ -59,7 +59,7 @@ describe('"Now break it"', () => {
   test.each(shown.map((rule) => [rule.id, rule] as const))(
     '%s: two receipts that differ, and operations in which both runs differ',
     async (id, rule) => {
-      const found = await broken(id);
+      const found = await bothOf(id);
       expect([found.safe.receipt.holds, found.broken.receipt.holds]).toEqual([true, false]);
       expect({ ...found.safe.receipt, holds: null }).not.toEqual({ ...found.broken.receipt, holds: null });
       if (CHAPTERS.some((chapter) => chapter.rule === id))
@@ -77,14 +77,14 @@ describe('"Now break it"', () => {
   );
 
   test('shows the harm at its full size, and where the capture began too late', async () => {
-    const { broken: without } = await broken('R-REDISPATCH-FROM-CKPT');
+    const { broken: without } = await bothOf('R-REDISPATCH-FROM-CKPT');
     expect(without.receipt).toMatchObject({ form: 'rows', claim: 'at-rest', differing: 28 });
     const { resumed } = must(without.cause.is === 'lost-rows' ? without.cause.rows : null, 'the tide');
     expect(resumed?.ts).toBeGreaterThan(resumed?.checkpoint ?? Infinity);
   }, 60_000);
 
   test('lays a forgotten lease along time: without the rule, two stores lead when the read is served', async () => {
-    const { broken: without, damage } = await broken('R-NO-EARLY-VOTE');
+    const { broken: without, damage } = await bothOf('R-NO-EARLY-VOTE');
     const timeline = must(without.cause.is === 'timeline' ? without.cause.timeline : null, 'the timeline');
     expect(timeline.requests).toMatchObject([
       { op: 'put', value: 'new', store: 2 },

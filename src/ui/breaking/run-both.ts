@@ -171,7 +171,8 @@ async function compared(
     const { region } = lastElected(records, damage.at, cause.region);
     const asked = question.is === 'read' ? question : null;
     const wanted = rangeOf(records, region, asked, damage.at);
-    const range = (played = { from: wanted.from, to: Math.min(wanted.to, broken.untilUs) });
+    const range = { from: wanted.from, to: Math.min(wanted.to, broken.untilUs) };
+    played = range;
     const along = async (engine: RunEngine, end: SimTime): Promise<Drawn> => {
       const samples = await samplesOf(engine, range);
       const own = await recordsIn(engine, Math.max(end, range.to), TIMELINE_KINDS);
