@@ -62,7 +62,8 @@ export function toldOf(damage: Damage, before: readonly Damage[]): Damage {
 export function stepKindsFor(damage: Damage): readonly TraceKind[] {
   const subject = subjectOf(damage);
   if (subject === null) return [...new Set(witnessesOf(damage.says).map(({ kind }) => kind))];
-  return subject.is === 'key' ? CLIENT_KINDS : subject.is === 'log' ? ['raft.applied'] : kindsFor(subject);
+  if (subject.is === 'key') return CLIENT_KINDS;
+  return subject.is === 'log' ? ['raft.applied'] : kindsFor(subject);
 }
 
 /** What matters of both runs, side by side, oldest first. */

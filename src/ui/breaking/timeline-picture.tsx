@@ -20,7 +20,8 @@ function requestWords({ op, value, isAnswered }: Request): string {
 }
 
 function stateWords({ is, term }: Lane['states'][number]): string {
-  return is === 'follows' ? '' : is === 'down' ? say.breaking.isDown : say.breaking[is](term);
+  if (is === 'follows') return '';
+  return is === 'down' ? say.breaking.isDown : say.breaking[is](term);
 }
 
 /** Who leads, whose lease runs and who votes, along time up to `now`. */
@@ -45,15 +46,13 @@ export function TimelinePicture(props: {
   const bar = Math.min(2.4 * em, pitch * 0.34);
   const middle = (lane: number) => top + (lane + 0.48) * pitch;
   const laneOf = (store: number) => lanes.findIndex((each) => each.store === store);
-  /** A label that does not fit is left out. */
-  const fits = (words: string, width: number) => words !== '' && widthOf(words, em) + em < width;
   const step = STEPS_US.find((us) => ((right - left) * us) / (to - from) > 4.5 * em) ?? to - from;
   const ticks = Array.from(
     { length: Math.floor(to / step) - Math.ceil(from / step) + 1 },
     (_, i) => (Math.ceil(from / step) + i) * step,
   );
   const overlap = isBroken ? overlapOf(timeline) : null;
-  const hasRoom = pitch > 4 * em;
+  const scale = { em, width: sheet.w, right, top, pitch, bar, x, middle, laneOf };
   const name = lanes
     .map(({ store, states, timers }) =>
       [
@@ -97,105 +96,10 @@ export function TimelinePicture(props: {
             />
           ),
       )}
-      {lanes.map(({ store, states, timers, votes, cutFrom }, lane) => {
-        const y = middle(lane);
-        return (
-          <g key={store}>
-            {states.map((state) => {
-              const w = Math.max(4, x(Math.min(now, state.to)) - x(state.from));
-              const h = state.is === 'follows' ? 3 : bar;
-              return (
-                state.from < now && (
-                  <g key={state.from}>
-                    <Box x={x(state.from)} y={y - h / 2} w={w} h={h} tone={TONES[state.is]} />
-                    {fits(stateWords(state), w) && (
-                      <Text
-                        x={x(state.from) + 0.6 * em}
-                        y={y}
-                        tone={state.is === 'leads' ? 'on' : 'quiet'}
-                        isBold={state.is === 'leads'}
-                      >
-                        {stateWords(state)}
-                      </Text>
-                    )}
-                  </g>
-                )
-              );
-            })}
-            {timers.map((timer) => {
-              const w = x(Math.min(now, timer.to)) - x(timer.from);
-              const h = Math.min(1.4 * em, pitch * 0.25);
-              return (
-                timer.from < now && (
-                  <g key={`${timer.is} ${timer.from}`}>
-                    <Box x={x(timer.from)} y={y + bar / 2 + 2} w={w} h={h} tone="shallow" />
-                    {hasRoom && fits(say.breaking.timers[timer.is], w) && (
-                      <Text x={x(timer.from) + 0.6 * em} y={y + bar / 2 + 2 + h / 2} tone="ink">
-                        {say.breaking.timers[timer.is]}
-                      </Text>
-                    )}
-                  </g>
-                )
-              );
-            })}
-            {votes.map(({ at, to: elected }) => {
-              const end = middle(laneOf(elected));
-              return (
-                at <= now && (
-                  <g key={at} data-tone="ink">
-                    <Arrow
-                      from={[x(at), y]}
-                      to={[x(at), end + (Math.sign(y - end) * bar) / 2]}
-                      tone="quiet"
-                    />
-                    <circle cx={x(at)} cy={y} r={0.35 * em} />
-                    {hasRoom && cutFrom.length === 0 && (
-                      <Text x={x(at) + 0.6 * em} y={y - bar / 2 - 0.6 * em}>
-                        {votes.at(-1)?.at === at &&
-                          fits(say.breaking.votes, right - x(at)) &&
-                          say.breaking.votes}
-                      </Text>
-                    )}
-                  </g>
-                )
-              );
-            })}
-            {cutFrom.length > 0 && (
-              <Text x={right} y={y - bar / 2 - 0.75 * em} align="end" tone="accent" isBold>
-                {say.breaking.cutFrom(cutFrom.join(', '))}
-              </Text>
-            )}
-          </g>
-        );
-      })}
-      {requests.map((request, i) => {
-        const { op, at } = request;
-        const words = requestWords(request);
-        const tone = isBroken && op === 'get' ? 'accent' : 'water';
-        // The write's words end at its dot and the read's begin at theirs, each on its own line, and both stay in the picture.
-        const wanted = op === 'put' ? x(at) - widthOf(words, em) : x(at);
-        return (
-          at <= now && (
-            <g key={op} data-tone={tone}>
-              <circle
-                className="drawing-dot"
-                data-filled={request.isAnswered || undefined}
-                cx={x(at)}
-                cy={top - 0.7 * em}
-                r={0.35 * em}
-              />
-              <Text
-                x={Math.max(0, Math.min(wanted, sheet.w - widthOf(words, em)))}
-                y={(0.6 + 1.15 * i) * em}
-                tone={tone}
-                isBold
-              >
-                {words}
-              </Text>
-            </g>
-          )
-        );
-      })}
+      {lanes.map((each, lane) => (
+        <LaneMarks key={each.store} {...{ each, lane, now, scale }} />
+      ))}
+      <RequestMarks {...{ requests, now, isBroken, scale }} />
       {ticks.map(
         (at) =>
           x(at) < sheet.w - 1.8 * em && (
@@ -206,6 +110,121 @@ export function TimelinePicture(props: {
       )}
     </Drawing>
   );
+}
+
+interface Scale extends Readonly<Record<'em' | 'width' | 'right' | 'top' | 'pitch' | 'bar', number>> {
+  readonly x: (at: SimTime) => number;
+  readonly middle: (lane: number) => number;
+  readonly laneOf: (store: number) => number;
+}
+
+function LaneMarks({ each, lane, now, scale }: { each: Lane; lane: number; now: SimTime; scale: Scale }) {
+  const { states, timers, votes, cutFrom } = each;
+  const { em, right, pitch, bar, x, middle, laneOf } = scale;
+  const hasRoom = pitch > 4 * em;
+  /** A label that does not fit is left out. */
+  const fits = (words: string, width: number) => words !== '' && widthOf(words, em) + em < width;
+  const y = middle(lane);
+  return (
+    <g>
+      {states.map((state) => {
+        const w = Math.max(4, x(Math.min(now, state.to)) - x(state.from));
+        const h = state.is === 'follows' ? 3 : bar;
+        return (
+          state.from < now && (
+            <g key={state.from}>
+              <Box x={x(state.from)} y={y - h / 2} w={w} h={h} tone={TONES[state.is]} />
+              {fits(stateWords(state), w) && (
+                <Text
+                  x={x(state.from) + 0.6 * em}
+                  y={y}
+                  tone={state.is === 'leads' ? 'on' : 'quiet'}
+                  isBold={state.is === 'leads'}
+                >
+                  {stateWords(state)}
+                </Text>
+              )}
+            </g>
+          )
+        );
+      })}
+      {timers.map((timer) => {
+        const w = x(Math.min(now, timer.to)) - x(timer.from);
+        const h = Math.min(1.4 * em, pitch * 0.25);
+        return (
+          timer.from < now && (
+            <g key={`${timer.is} ${timer.from}`}>
+              <Box x={x(timer.from)} y={y + bar / 2 + 2} w={w} h={h} tone="shallow" />
+              {hasRoom && fits(say.breaking.timers[timer.is], w) && (
+                <Text x={x(timer.from) + 0.6 * em} y={y + bar / 2 + 2 + h / 2} tone="ink">
+                  {say.breaking.timers[timer.is]}
+                </Text>
+              )}
+            </g>
+          )
+        );
+      })}
+      {votes.map(({ at, to: elected }) => {
+        const end = middle(laneOf(elected));
+        return (
+          at <= now && (
+            <g key={at} data-tone="ink">
+              <Arrow from={[x(at), y]} to={[x(at), end + (Math.sign(y - end) * bar) / 2]} tone="quiet" />
+              <circle cx={x(at)} cy={y} r={0.35 * em} />
+              {hasRoom && cutFrom.length === 0 && (
+                <Text x={x(at) + 0.6 * em} y={y - bar / 2 - 0.6 * em}>
+                  {votes.at(-1)?.at === at && fits(say.breaking.votes, right - x(at)) && say.breaking.votes}
+                </Text>
+              )}
+            </g>
+          )
+        );
+      })}
+      {cutFrom.length > 0 && (
+        <Text x={right} y={y - bar / 2 - 0.75 * em} align="end" tone="accent" isBold>
+          {say.breaking.cutFrom(cutFrom.join(', '))}
+        </Text>
+      )}
+    </g>
+  );
+}
+
+function RequestMarks(props: {
+  requests: readonly Request[];
+  now: SimTime;
+  isBroken: boolean;
+  scale: Scale;
+}) {
+  const { requests, now, isBroken } = props;
+  const { em, width, top, x } = props.scale;
+  return requests.map((request, i) => {
+    const { op, at } = request;
+    const words = requestWords(request);
+    const tone = isBroken && op === 'get' ? 'accent' : 'water';
+    // The write's words end at its dot and the read's begin at theirs, each on its own line, and both stay in the picture.
+    const wanted = op === 'put' ? x(at) - widthOf(words, em) : x(at);
+    return (
+      at <= now && (
+        <g key={op} data-tone={tone}>
+          <circle
+            className="drawing-dot"
+            data-filled={request.isAnswered || undefined}
+            cx={x(at)}
+            cy={top - 0.7 * em}
+            r={0.35 * em}
+          />
+          <Text
+            x={Math.max(0, Math.min(wanted, width - widthOf(words, em)))}
+            y={(0.6 + 1.15 * i) * em}
+            tone={tone}
+            isBold
+          >
+            {words}
+          </Text>
+        </g>
+      )
+    );
+  });
 }
 
 /** An estimate: a Chinese character is as wide as it is high. */

@@ -124,13 +124,15 @@ export function timelineOf(
   };
 }
 
+const STATES = { leader: 'leads', follower: 'follows', candidate: 'asks', 'pre-candidate': 'asks' } as const;
+
 function statesOf(records: readonly TraceRecord[], region: RegionId, store: StoreId): Lane['states'] {
   const changes: Omit<Lane['states'][number], 'to'>[] = [];
   for (const { at, event } of records) {
     let next: Omit<Lane['states'][number], 'from' | 'to'> | null = null;
     if (event.kind === 'raft.role-changed' && event.region === region && event.store === store)
       next = {
-        is: event.role === 'leader' ? 'leads' : event.role === 'follower' ? 'follows' : 'asks',
+        is: STATES[event.role],
         term: event.term,
       };
     else if (

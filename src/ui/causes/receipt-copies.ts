@@ -81,7 +81,8 @@ export function keysAt(claim: Claim, records: readonly TraceRecord[], now: SimTi
     // A checkpoint lets the copy be ahead of it.
     const isAhead = claim.is === 'checkpoint' && copy !== undefined && copy.sourceTs > (owed?.ts ?? 0);
     const told = isAhead ? found : (owed?.value ?? null);
-    const wrong = found === null ? 'missing' : told === null ? 'extra' : 'stale';
+    const present = told === null ? 'extra' : 'stale';
+    const wrong = found === null ? 'missing' : present;
     return [
       {
         key,

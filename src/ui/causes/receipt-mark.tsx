@@ -6,15 +6,14 @@ import './receipt.css';
 /** What somebody was told, beside what is there. It is all text, and as wide as its parent. */
 export function ReceiptMark({ receipt }: { receipt: Receipt }) {
   return (
-    <div
+    <fieldset
       className="receipt"
-      role="group"
       aria-label={receipt.holds ? say.receipt.right : say.receipt.wrong}
       data-receipt={receipt.form}
       data-wrong={!receipt.holds || undefined}
     >
       {receipt.form === 'value' ? <OneValue receipt={receipt} /> : <Rows receipt={receipt} />}
-    </div>
+    </fieldset>
   );
 }
 
@@ -83,11 +82,11 @@ function Rows({ receipt: { claim, differing, rows } }: { receipt: RowsReceipt })
       <table>
         <thead>
           <tr>
-            <td />
+            <td aria-hidden="true" />
             <th scope="col">{words.here}</th>
-            <td />
+            <td aria-hidden="true" />
             <th scope="col">{words.there}</th>
-            <td />
+            <td aria-hidden="true" />
           </tr>
         </thead>
         <tbody>

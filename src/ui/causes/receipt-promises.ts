@@ -153,7 +153,7 @@ export function promiseReceipt(
     );
   const [bound, next, nextAt] = isReported ? [...order.reported, at] : pairNear(order, at, records);
   const shown = (value: number | null) => (value === null || order.isPlain ? value : formatTs(value as Ts));
-  const sign = bound === null || next === null ? null : bound === next ? '=' : bound < next ? '<' : '>';
+  const sign = bound === null || next === null ? null : signOf(bound, next);
   return {
     form: 'value',
     told: { label: order.labels[0], at: null, value: shown(bound) },
@@ -161,6 +161,11 @@ export function promiseReceipt(
     sign,
     holds: !isReported && sign !== (order.isLimit ? '<' : '>'),
   };
+}
+
+function signOf(a: number, b: number): '<' | '=' | '>' {
+  if (a === b) return '=';
+  return a < b ? '<' : '>';
 }
 
 /** The first number from `moment` on, or else the last before it, with the bound that it had. */
