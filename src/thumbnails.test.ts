@@ -69,6 +69,7 @@ const MOMENTS: Readonly<Record<string, number>> = {
   'merge-meets-transfer': 4.3,
   'merge-rollback-minority': 1.6,
   'one-lock-holds-all': 6,
+  'one-write': 2.3,
   'rts-lock-free': 4.5,
   'owner-switch': 6,
   'pd-leader-paused': 6.5,

@@ -86,6 +86,7 @@ const ROWS = {
   'ycsb-a': { topic: 'first', level: 'beginner', subject: 'cluster' },
   'busy-feed': { topic: 'first', level: 'beginner', subject: 'tide' },
 
+  'one-write': { topic: 'regions', level: 'beginner', subject: 'log', keywords: ['quorum', 'majority'] },
   'ack-before-disk': { topic: 'regions', level: 'beginner', subject: 'log', keywords: ['fsync'] },
   'store-lost': { topic: 'regions', level: 'beginner', subject: 'cluster', keywords: ['failover'] },
   'store-replaced': { topic: 'regions', level: 'beginner', subject: 'cluster', keywords: ['scale-in'] },

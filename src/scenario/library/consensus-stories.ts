@@ -3,11 +3,13 @@ import { ackBeforeDisk } from './ack-before-disk.ts';
 import { deposedReader } from './deposed-reader.ts';
 import { incompleteLog } from './incomplete-log.ts';
 import { oldTermEntry } from './old-term-entry.ts';
+import { oneWrite } from './one-write.ts';
 import { voteBeforeDisk } from './vote-before-disk.ts';
 import type { Story } from './story.ts';
 
 /** Directed schedules about consensus: what each of its rules is for. */
 export const CONSENSUS_STORIES: readonly Story[] = [
+  oneWrite,
   ackBeforeDisk,
   oldTermEntry,
   jointHalves,

@@ -223,6 +223,22 @@ export const REGIONS = {
       healed: '大家又在一起。答复过的必须还在。',
     },
   },
+  'one-write': {
+    title: '一次写入，三份副本',
+    shows:
+      '写入何时才安全？三块磁盘中任意两块有了它就安全，其中不必有 leader 的那块（TiKV 的 max-apply-unpersisted-log-limit）。没有 R-ACK-AFTER-PERSIST，只有一块磁盘存下写入时客户端就得到 OK，一次断电就会丢掉它。',
+    beats: {
+      start: '三个 store 保存同一份日志。其中一个是 leader，接收客户端的写入。',
+      first: '客户端写入 a=1。每个 store 先把它放进内存，再写到磁盘。',
+      follower: '一个 follower 的磁盘卡住，客户端写入 a=2。',
+      freed: '客户端不必等 store 3。它的磁盘恢复工作，并追了上来。',
+      leader: 'leader 自己的磁盘卡住，a=3 照样得到答复：三块磁盘中任意两块就够了。',
+      two: '两块磁盘卡住。只有一块存下了 a=4，所以客户端在等。',
+      dark: '断电，只在内存里的内容没了。没有人被告知 a=4 是安全的。',
+      again: 'store 2 和 store 3 回来了，并选出了 leader。客户端重发 a=4。',
+      read: '读到的是 4：每个得到 OK 的写入都还在。',
+    },
+  },
   'ack-before-disk': {
     title: '两块磁盘停住，然后断电',
     shows:

@@ -1,0 +1,96 @@
+import type { ScenarioCommand } from '../document/document.ts';
+import { at, drill, release } from './drill.ts';
+
+function put(when: number, value: string): ScenarioCommand {
+  return { at: at(when), do: 'put', key: 'a', value };
+}
+
+function stall(when: number, store: number): ScenarioCommand {
+  return {
+    at: at(when),
+    do: 'fault',
+    id: `disk-${store}`,
+    fault: 'stall-disk',
+    with: { process: `store-${store}` },
+  };
+}
+
+/** One Region, one key and four writes, with no other load: every entry of the log can be followed by eye. */
+export const oneWrite = drill({
+  id: 'one-write',
+  title: 'One write, three copies',
+  shows:
+    'When is a write safe? When any two of three disks have it, and the leader’s need not be one of them (max-apply-unpersisted-log-limit in TiKV). Without ' +
+    'R-ACK-AFTER-PERSIST the client is told OK while only one disk has its write, and a power failure loses it.',
+  seed: 8,
+  cluster: { splitKeys: [] },
+  workload: [],
+  commands: [
+    put(0.5, '1'),
+    stall(1, 3),
+    put(1.1, '2'),
+    release(1.4, 'disk-3'),
+    stall(2, 1),
+    put(2.1, '3'),
+    release(2.4, 'disk-1'),
+    stall(3, 2),
+    stall(3, 3),
+    put(3.1, '4'),
+    { at: at(3.4), do: 'kill', process: 'store-2' },
+    { at: at(3.4), do: 'kill', process: 'store-3' },
+    { at: at(3.4), do: 'kill', process: 'store-1' },
+    release(3.5, 'disk-2'),
+    release(3.5, 'disk-3'),
+    { at: at(3.6), do: 'restart', process: 'store-2' },
+    { at: at(3.6), do: 'restart', process: 'store-3' },
+    { at: at(6), do: 'get', key: 'a' },
+  ],
+  rate: 0.1,
+  beats: [
+    {
+      id: 'start',
+      on: { at: 0 },
+      caption: 'Three stores keep the same log. One of them, the leader, takes the client’s writes.',
+    },
+    {
+      id: 'first',
+      on: { at: at(0.5) },
+      caption: 'The client writes a=1. Each store has it in memory first, and then on disk.',
+    },
+    {
+      id: 'follower',
+      on: { at: at(1) },
+      caption: 'A follower’s disk stalls, and the client writes a=2.',
+    },
+    {
+      id: 'freed',
+      on: { at: at(1.4) },
+      caption: 'The client did not have to wait for store 3. Its disk works again, and catches up.',
+    },
+    {
+      id: 'leader',
+      on: { at: at(2.1) },
+      caption: 'The leader’s own disk stalls, and a=3 is answered too: any two disks of three are enough.',
+    },
+    {
+      id: 'two',
+      on: { at: at(3) },
+      caption: 'Two disks stall. Only one has a=4, so the client waits.',
+    },
+    {
+      id: 'dark',
+      on: { at: at(3.4) },
+      caption: 'The power fails, and what was only in memory is gone. Nobody was told that a=4 is safe.',
+    },
+    {
+      id: 'again',
+      on: { kind: 'raw.proposed', nth: 5 },
+      caption: 'Stores 2 and 3 are back, and have elected a leader. The client sends a=4 again.',
+    },
+    {
+      id: 'read',
+      on: { kind: 'client.acked', nth: 5 },
+      caption: 'A read finds 4: every write that was told OK has survived.',
+    },
+  ],
+});
