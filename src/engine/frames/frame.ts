@@ -35,6 +35,7 @@ import { UNJUDGED } from '../analysis/findings.ts';
 import type { Standing } from '../analysis/findings.ts';
 import { part } from '../parts/index.ts';
 import { zonesOf } from '../servers/zones.ts';
+import { waitRows } from './waits.ts';
 
 /** The picture of a run at its moment: plain rows, made from what each server shows of itself. */
 export function frameOf(run: Run): Frame {
@@ -42,6 +43,7 @@ export function frameOf(run: Run): Frame {
   const standing = run.witness?.standing(run) ?? UNJUDGED;
   const stores = storeStatuses(world);
   const changefeeds = changefeedRows(run);
+  const regions = regionRows(stores, changefeeds, run);
   const sent = watch.rates.replication();
   const { outcome, caveats } = outcomeOf(run, standing);
   return {
@@ -53,8 +55,8 @@ export function frameOf(run: Run): Frame {
     azs: zonesOf(scenario, world),
     processes: processRows(world),
     stores: stores.map((shown) => storeRow(shown, world)),
-    peers: stores.flatMap(peerRows),
-    regions: regionRows(stores, changefeeds, run),
+    peers: allPeerRows(stores, regions),
+    regions,
     ...flightRows(world),
     pd: pdRows(world),
     etcd: etcdRow(world),
@@ -75,8 +77,7 @@ export function frameOf(run: Run): Frame {
     rehearsal: progressOf(watch.rehearsal),
     census: standing.counts,
     faults: conductor.faults,
-    timers: [],
-    rounds: [],
+    ...waitRows(run, regions),
     links: watch.rates.links().map((link) => ({
       ...link,
       usdPerMonth: link.from === link.to ? 0 : usdPerMonth(link.bytesPerS, scenario),
@@ -140,6 +141,25 @@ function storeRow({ status, health, fsyncUs }: ShownStore, world: World): StoreR
     cdcQueue: 0,
     tsCached: 0,
   };
+}
+
+function allPeerRows(stores: readonly ShownStore[], regions: readonly RegionRow[]): PeerRow[] {
+  const rows = { upstream: new Map<RegionId, RegionRow>(), recovery: new Map<RegionId, RegionRow>() };
+  for (const row of regions) rows[row.cluster].set(row.id, row);
+  return stores.flatMap((shown) => {
+    const owns = new Map<RegionId, PeerRow['own']>();
+    for (const { region } of shown.status.regions) {
+      const { id, startKey, endKey, epoch } = region;
+      const row = rows[shown.status.store.cluster].get(id);
+      if (row?.version !== epoch.version || row.startKey !== startKey || row.endKey !== endKey)
+        owns.set(id, { startKey, endKey, version: epoch.version });
+    }
+    if (owns.size === 0) return peerRows(shown);
+    return peerRows(shown).map((peer) => {
+      const own = owns.get(peer.region);
+      return own === undefined ? peer : { ...peer, own };
+    });
+  });
 }
 
 /** What a dead process had in memory is nothing to show: its replicas lie on the disk as followers of nobody. */
