@@ -2,18 +2,18 @@ import type { Page } from '@playwright/test';
 import { axeOn } from './axe.ts';
 import { copiedBy, expect, frameOf, open, test } from './helpers.ts';
 
-/** For each chapter: the right options, and a wrong one. */
-const GUESSES: readonly (readonly [right: readonly string[], wrong: string])[] = [
-  [['They wait for a second disk'], 'One disk is enough'],
-  [['Region 3', 'Region 6'], 'Region 1'],
-  [['Where the reads divide in half'], 'Next to its hottest key'],
-  [['One after v1'], 'One before v1'],
-  [['Those of all Regions'], 'Only those of Region 2'],
-  [['At the checkpoint'], 'At the beginning'],
-  [['Some arrive twice'], 'Exactly once'],
-  [['A wrong sum'], 'Everything'],
-  [['About half'], 'Nearly all'],
-  [['All of them'], 'Only the slow one'],
+/** For each chapter: the right option, a wrong one, and words from the reply to it. */
+const GUESSES: readonly (readonly [right: string, wrong: string, reply: string])[] = [
+  ['It is answered as usual', 'It waits for the leader’s disk', 'just one of three'],
+  ['About a second', 'One heartbeat', 'might only be late'],
+  ['All of it', 'Half', 'a split moves nothing'],
+  ['Just above v1', 'The true time', 'only PD knows'],
+  ['It is held back from the copy', 'It is copied as usual', 'Region 1 is healthy'],
+  ['At the checkpoint', 'After the last row that arrived', 'nobody has recorded'],
+  ['Yes, for a while', 'No: they are atomic', 'repeats old transfers'],
+  ['A wrong sum', 'Everything', 'The copy follows later'],
+  ['Not at all', 'By that hop', 'have no vote'],
+  ['They keep a growing log', 'They notice nothing', 'needs every change'],
 ];
 
 const press = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click();
@@ -34,23 +34,21 @@ for (const [where, size, isRight] of [
     await page.emulateMedia({ reducedMotion: 'reduce' });
     await open(page, '#/course/1');
     const parts = page.getByRole('navigation', { name: 'Parts of the chapter' });
-    for (const [index, [right, wrong]] of GUESSES.entries()) {
+    for (const [index, [right, wrong, reply]] of GUESSES.entries()) {
       await expect(page.getByRole('heading', { level: 1 })).toContainText(`${index + 1}/10`);
       await parts.getByRole('button', { name: 'Predict' }).click();
       const guess = page.getByRole('group', { name: 'Your guess' });
-      for (const name of isRight ? right : [wrong])
-        await guess.getByRole('button', { name, exact: true }).click();
-      if (right.length > 1) await press(page, 'Run it and see');
+      await guess.getByRole('button', { name: isRight ? right : wrong, exact: true }).click();
       // A short way to the answer is over before it can be skipped.
       await page
         .getByRole('button', { name: 'Skip to the answer' })
         .evaluateAll((buttons) => buttons.forEach((button) => (button as HTMLElement).click()));
       await expect(page.locator('[data-verdict]')).toContainText(
-        isRight ? /^Right\. .*\d/ : /^Not quite\. .*\d/,
+        isRight ? /^Right\. .*\d/ : new RegExp(`^Not quite\\. .*${reply}.*\\d`),
         { timeout: 60_000 },
       );
-      await expect(guess.getByRole('button', { name: /^right answer/ })).toHaveText([...right]);
-      if (index === 3) await expectSound(page);
+      await expect(guess.getByRole('button', { name: /^right answer/ })).toHaveText([right]);
+      if (index === 0 || index === 3) await expectSound(page);
       await press(page, 'Your turn');
       await press(page, 'Do it for me');
       await expect(page.getByRole('button', { name: 'Do it for me' })).toHaveCount(0);
@@ -65,12 +63,73 @@ for (const [where, size, isRight] of [
 test('a chapter waits at its question, has a link, and is remembered', async ({ page }) => {
   await page.addInitScript(() => localStorage.setItem('raftide.course', 'write leader'));
   await open(page, '#/course/9');
-  await expect(page.getByRole('group', { name: 'Your guess' })).toBeVisible();
-  expect((await frameOf(page)).at).toBe(450_000);
+  await expect(page.getByRole('group', { name: 'Your guess' })).toBeVisible({ timeout: 60_000 });
+  expect((await frameOf(page)).at).toBe(3_000_000);
   expect(await copiedBy(page, page.getByRole('button', { name: 'Copy link' }))).toMatch(/#\/course\/9$/);
   await page.keyboard.press('g');
   await page.getByRole('link', { name: 'Continue with chapter 3' }).click();
   await expect(page.getByRole('heading', { level: 1 })).toContainText('3/10');
   await page.goto('./#/course/11');
   await expect(page.getByText('expected a chapter from 1 to 10')).toBeVisible();
+});
+
+async function enter(page: Page, chapter: number, part: string): Promise<void> {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await open(page, `#/course/${chapter}`);
+  await page
+    .getByRole('navigation', { name: 'Parts of the chapter' })
+    .getByRole('button', { name: part })
+    .click();
+}
+
+for (const [chapter, telling] of [
+  [4, /^HLC$/],
+  [7, /^sent twice$/],
+  [7, /Magenta: applied twice/],
+  [10, /^published together$/],
+] as const)
+  test(`chapter ${chapter} hides “${telling.source}” until the guess`, async ({ page }) => {
+    await enter(page, chapter, 'Predict');
+    const options = page.getByRole('group', { name: 'Your guess' }).getByRole('button');
+    await expect(options.first()).toBeVisible();
+    const words = page.locator('main').getByText(telling).first();
+    await expect(words).toBeAttached();
+    await expect(words).toBeHidden();
+    await options.first().click();
+    await expect(words).toBeVisible();
+  });
+
+test('in chapter 1 a write waits for two stalled disks, and not for one', async ({ page }) => {
+  await enter(page, 1, 'Do');
+  const disk = (store: number) => page.getByRole('button', { name: `Stall the disk of store ${store}` });
+  const newest = page.locator('.write-request').last();
+  const count = page.locator('.write-count');
+  await expect(page.getByRole('button', { name: 'Write a=4' })).toBeVisible();
+  await disk(1).click();
+  await expect(disk(1)).toHaveAttribute('aria-pressed', 'true');
+  await press(page, 'Write a=4');
+  await expect(newest).toHaveText(/^put a=4 OK in \d\.\d\sms$/);
+  await expect(count).toContainText('2 of 3 disks');
+  await expect(page.getByRole('region', { name: 'Store 1' })).toContainText('a=4 in memory');
+  await expect(page.getByRole('button', { name: 'Do it for me' })).toBeVisible();
+
+  await disk(3).click();
+  await expect(disk(3)).toHaveAttribute('aria-pressed', 'true');
+  await press(page, 'Write a=5');
+  // The run stops by itself, a little after each click.
+  await expect(newest).toHaveText(/^put a=5 waits 150\sms$/);
+  await expect(count).toContainText('1 of 3 disks');
+  await expect(page.getByText('With two disks stalled, a write waits.')).toBeVisible();
+  await expectSound(page);
+
+  await disk(3).click();
+  await expect(newest).toHaveText(/^put a=5 OK in 15\d\sms$/);
+  await press(page, 'Now break a rule');
+  await expect(page.locator('[data-side=broken]')).toContainText('a=4', { timeout: 60_000 });
+});
+
+test('chapter 1 plays its first write in slow motion', async ({ page }) => {
+  await open(page, '#/course/1');
+  await page.waitForFunction(() => document.querySelector('.story-time')?.textContent.includes('1/3000'));
+  await expect(page.locator('.write-request').first()).toContainText('put a=1');
 });

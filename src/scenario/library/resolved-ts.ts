@@ -49,14 +49,13 @@ export const resolvedTs = story({
       id: 'feed',
       on: { at: 3_900 * US_PER_MS },
       caption:
-        'A changefeed’s resolved ts is that of its lowest Region. It sends the rows below that to the second cluster in timestamp order. When they have ' +
-        'arrived, the checkpoint follows.',
+        'The changefeed sends the rows that are final to the second cluster. When they have arrived, the checkpoint follows.',
     },
     {
       id: 'held',
       on: { kind: 'fault.began', nth: 1 },
       caption:
-        'Now store 2 stops applying Region 2. Its writes stay in flight, so its resolved ts stands still. Regions 1 and 3 move on, but the changefeed stays with the lowest.',
+        'Now store 2 stops applying Region 2. Its writes stay in flight, so its resolved ts stands still. Regions 1 and 3 move on, but a changefeed’s resolved ts is that of its lowest Region.',
     },
     {
       id: 'waiting',

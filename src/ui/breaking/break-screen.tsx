@@ -1,5 +1,5 @@
 import { Check, X } from 'lucide-react';
-import { useEffect, useState } from 'react';
+import { useEffect, useMemo, useState } from 'react';
 import type { ReactNode } from 'react';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
@@ -31,12 +31,17 @@ interface BreakProps {
   /** A chapter has its own header, and its own way on in place of the next rule. */
   readonly header?: ReactNode;
   readonly onward?: ReactNode;
+  /** A story to break in place of the rule's own. */
+  readonly story?: RuleSpec['story'] | undefined;
 }
 
 /** A rule's story with the rule and without it, side by side, stopped at the damage. */
-export function BreakScreen({ rule: id, header, onward }: BreakProps) {
+export function BreakScreen({ rule: id, story: other, header, onward }: BreakProps) {
   const page = usePage();
-  const rule = ruleById(id);
+  const rule = useMemo(() => {
+    const known = ruleById(id);
+    return known === null || other === undefined ? known : { ...known, story: other };
+  }, [id, other]);
   const state = useBoth(rule);
   const both = 'both' in state ? state.both : null;
   const { at, again } = usePlayed(both);

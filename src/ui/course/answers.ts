@@ -1,58 +1,62 @@
 import type { Frame } from '../../model/frame.ts';
-import { furthestBehind, isStuck, lengthMs } from '../../model/outcome.ts';
+import { isStuck, lengthMs } from '../../model/outcome.ts';
 import type { SimTime } from '../../model/time.ts';
-import { US_PER_MS } from '../../model/time.ts';
+import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import type { TraceKind, TraceRecord } from '../../model/trace.ts';
-import { maxTs, TS_ZERO } from '../../model/ts.ts';
+import { maxTs, physicalMs, TS_ZERO } from '../../model/ts.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { firstTrue } from '../base/first-true.ts';
-import { count, unbrokenTs, usd } from '../strings/format.ts';
-import { deliveryOf, upstreamRegions } from '../base/lookup.ts';
+import { bytes, count, ms, unbrokenTs } from '../strings/format.ts';
+import { upstreamRegions } from '../base/lookup.ts';
 import type { SpareEngine } from '../state/page.ts';
 import { otherReplication } from '../state/twin.ts';
 import { say } from '../strings/index.ts';
 import { accountsAt } from '../subjects/accounts.ts';
-import { keyAt } from '../subjects/key.ts';
-import { CLIENT_KINDS, kindsFor } from '../subjects/kinds.ts';
-import { tideAt } from '../subjects/outlines.ts';
+import { kindsFor } from '../subjects/kinds.ts';
 import { recordsOf } from '../subjects/subject.ts';
 import type { Chapter, ChapterId } from './chapters.ts';
 
-/** What really happens: the options that are right, and a sentence with the run's figures. It is computed for the story's own script. */
+/** What really happens: the option that is right, and a sentence with the run's figures. It is computed for the story's own script. */
 export interface Answer {
-  readonly right: readonly string[];
+  readonly right: string;
   readonly words: string;
 }
 
 /** A run from the question to its answer: a frame every `STEP_US`, and all records of some kinds since the beginning. */
 interface Trial {
+  readonly scenario: ScenarioDoc;
   readonly frames: readonly Frame[];
-  /** As long before the question as the answer comes after the second frame. */
-  readonly earlier: Frame;
   readonly first: Frame;
   readonly last: Frame;
   readonly records: readonly TraceRecord[];
 }
 
-type Try = (kinds?: readonly TraceKind[], vary?: (scenario: ScenarioDoc) => ScenarioDoc) => Promise<Trial>;
+interface Wanted {
+  readonly kinds?: readonly TraceKind[];
+  readonly vary?: (scenario: ScenarioDoc) => ScenarioDoc;
+  /** How far to run on after the moment at which the reader is shown the answer. */
+  readonly furtherUs?: number;
+}
+
+type Try = (wanted?: Wanted) => Promise<Trial>;
 type Engine = Pick<SpareEngine, 'load' | 'advance' | 'trace'>;
 
 const STEP_US = 50_000;
 const BUDGET_MS = 200;
-/** A resolved ts or a checkpoint that is older than this has fallen behind. */
-const LATE_MS = 1_500;
+/** The Region that chapter 2 asks about. */
+const ORPHANED_REGION = 6;
 
-export function answerOf(chapter: Chapter, scenario: ScenarioDoc, engine: Engine): Promise<Answer> {
-  return ANSWERS[chapter.id](async (kinds = [], vary = (same) => same) => {
-    const loaded = await engine.load(vary(scenario), null, kinds);
+export function answerOf(chapter: Chapter, story: ScenarioDoc, engine: Engine): Promise<Answer> {
+  return ANSWERS[chapter.id](async ({ kinds = [], vary, furtherUs = 0 } = {}) => {
+    const scenario = vary?.(story) ?? story;
+    const loaded = await engine.load(scenario, null, kinds);
     if (!loaded.ok) throw new Error(loaded.error);
-    const earlier = await frameAt(engine, Math.max(0, 2 * chapter.askedAt + STEP_US - chapter.answeredAt));
+    const end = chapter.answeredAt + furtherUs;
     const frames: Frame[] = [];
-    for (let at = chapter.askedAt; at < chapter.answeredAt; at += STEP_US)
-      frames.push(await frameAt(engine, at));
-    const last = await frameAt(engine, chapter.answeredAt);
+    for (let at = chapter.askedAt; at < end; at += STEP_US) frames.push(await frameAt(engine, at));
+    const last = await frameAt(engine, end);
     const records = await recordsOf((filter) => engine.trace(filter), last.at, kinds, null);
-    return { frames, earlier, first: frames[0] ?? last, last, records };
+    return { scenario, frames, first: frames[0] ?? last, last, records };
   });
 }
 
@@ -63,119 +67,154 @@ async function frameAt(engine: Engine, at: SimTime): Promise<Frame> {
   }
 }
 
+/** The puts that were acknowledged after `from`. */
+function putsAfter(records: readonly TraceRecord[], from: SimTime) {
+  return records.flatMap(({ at, event }) =>
+    at > from && event.kind === 'client.acked' && event.op === 'put' ? [{ ...event, at }] : [],
+  );
+}
+
 const ANSWERS: Readonly<Record<ChapterId, (run: Try) => Promise<Answer>>> = {
   async write(run) {
-    const { earlier, first, frames, last } = await run();
-    // What was already on two disks is still answered in the first moments.
-    const from = frames[1] ?? first;
-    const between = (start: Frame, end: Frame, how: 'answered' | 'failed') =>
-      end.outcome.service[how] - start.outcome.service[how];
-    const [during, before] = [between(from, last, 'answered'), between(earlier, first, 'answered')];
-    const right = firstTrue({ one: during > 0, fail: between(from, last, 'failed') > 0 }, 'wait');
-    return { right: [right], words: say.course.answers.write(during, before, last.at - from.at) };
+    const { first, last, records } = await run({ kinds: ['client.acked', 'raft.persisted'] });
+    const [put] = putsAfter(records, first.at);
+    const isReplaced = last.regions[0]?.leader !== first.regions[0]?.leader;
+    if (put === undefined)
+      return { right: isReplaced ? 'election' : 'disk', words: say.course.answers.noWrite };
+    const disks = records.flatMap(({ at, event }) =>
+      event.kind === 'raft.persisted' && at > put.at - put.latencyUs && at <= put.at ? [event.store] : [],
+    );
+    return {
+      right: isReplaced ? 'election' : 'answered',
+      words: say.course.answers.write(put.latencyUs, new Set(disks).size),
+    };
   },
   async leader(run) {
-    const { first, last } = await run();
+    const { scenario, first, last } = await run();
     const { service, atMs } = last.outcome;
-    const gaps = service.gaps.filter(
-      ({ zone, untilMs }) => zone === null && (untilMs ?? atMs) > first.outcome.atMs,
+    const gap = service.gaps.findLast(
+      ({ zone, regions, untilMs }) =>
+        zone === null && regions.includes(ORPHANED_REGION) && (untilMs ?? atMs) > first.outcome.atMs,
     );
-    const stopped = upstreamRegions(first.regions).flatMap(({ id }) => {
-      const lengths = gaps.flatMap((gap) => (gap.regions.includes(id) ? [lengthMs(gap, atMs)] : []));
-      return lengths.length === 0 ? [] : [{ id, us: Math.max(...lengths) * US_PER_MS }];
-    });
-    return { right: stopped.map(({ id }) => String(id)), words: say.course.answers.leader(stopped) };
+    const us = gap === undefined ? 0 : lengthMs(gap, atMs) * US_PER_MS;
+    const { tickUs, heartbeatTicks, electionTicks } = scenario.config.raft;
+    const heartbeatUs = heartbeatTicks * tickUs;
+    return {
+      right: firstTrue(
+        { back: gap?.untilMs === null, trip: us < heartbeatUs / 2, heartbeat: us < 2 * heartbeatUs },
+        'timeout',
+      ),
+      words: say.course.answers.leader(us, heartbeatUs, electionTicks * tickUs),
+    };
   },
   async split(run) {
-    const { last, records } = await run(['client.acked']);
-    const [, second] = upstreamRegions(last.regions);
-    const reads = records.flatMap(({ event }) =>
-      event.kind === 'client.acked' && event.op === 'get' ? [event.key] : [],
-    );
-    const percent = Math.round(
-      (100 * reads.filter((key) => key < (second?.startWords ?? '')).length) / Math.max(1, reads.length),
-    );
-    const right = firstTrue({ never: second === undefined, reads: Math.abs(percent - 50) <= 20 }, 'edge');
-    return { right: [right], words: say.course.answers.split(second?.startWords ?? null, percent) };
+    const { first, last } = await run();
+    const regions = upstreamRegions(last.regions);
+    const led = regions.filter(({ leader }) => leader === first.regions[0]?.leader);
+    const loadOf = (rows: typeof regions) => rows.reduce((sum, row) => sum + row.readQps + row.writeQps, 0);
+    const percent = Math.round((100 * loadOf(led)) / Math.max(1, loadOf(regions)));
+    return {
+      right: firstTrue({ all: percent > 75, half: percent > 41 }, 'third'),
+      words: say.course.answers.split(led.length, regions.length, percent),
+    };
   },
   async clock(run) {
-    const { last, records } = await run(CLIENT_KINDS);
-    const [former, later] = keyAt(records, 'a', last.at).versions.toSorted((a, b) => a.at - b.at);
+    const [former, later] = putsAfter((await run({ kinds: ['client.acked'] })).records, 0);
     if (former === undefined || later === undefined)
-      return { right: ['refused'], words: say.course.answers.noWrite };
+      return { right: 'refused', words: say.course.answers.noWrite };
+    const [formerMs, laterMs] = [physicalMs(former.ts), physicalMs(later.ts)];
+    const isNearer = laterMs - formerMs < later.at / US_PER_MS - laterMs;
     return {
-      right: [later.ts > former.ts ? 'after' : 'before'],
+      right: firstTrue({ own: later.ts < former.ts, above: isNearer }, 'now'),
       words: say.course.answers.clock(unbrokenTs(former.ts), unbrokenTs(later.ts)),
     };
   },
   async resolved(run) {
-    const { last } = await run();
-    const { columns } = tideAt(last);
-    const lagMs = furthestBehind(last.outcome.delivery, 'changefeed')?.lagMs ?? 0;
-    const stuck = columns.filter(({ ageMs }) => (ageMs ?? 0) > LATE_MS).length;
-    const right = firstTrue({ all: lagMs > LATE_MS, region: stuck > 0 }, 'nobody');
+    const { first, records } = await run({ kinds: ['client.acked', 'sink.wrote'] });
+    const end = upstreamRegions(first.regions)[0]?.endWords ?? '';
+    // A write from the first moments may still be older than everything that the stalled Region holds.
+    const puts = putsAfter(records, first.at + STEP_US).filter(({ key }) => key < end);
+    const written = new Set(records.flatMap(({ event }) => (event.kind === 'sink.wrote' ? [event.ts] : [])));
+    const copied = puts.filter(({ ts }) => written.has(ts)).length;
     return {
-      right: [right],
-      words: say.course.answers.resolved(stuck, columns.length, lagMs * US_PER_MS),
+      right: firstTrue({ unanswered: puts.length === 0, held: copied < puts.length / 4 }, 'copied'),
+      words: say.course.answers.resolved(puts.length, copied),
     };
   },
   async capture(run) {
-    const { first, records } = await run(['span.table-state']);
-    const held = first.captures.at(-1)?.spans[0];
-    const start = records.reduce(
-      (found, { at, event }) =>
-        found === TS_ZERO && at > first.at && event.kind === 'span.table-state' && event.span === held?.span
-          ? maxTs(found, event.checkpoint)
-          : found,
-      TS_ZERO,
-    );
-    const right = firstTrue(
-      {
-        beginning: held === undefined || start === TS_ZERO,
-        checkpoint: start <= (held?.checkpointTs ?? TS_ZERO),
-      },
-      'resolved',
-    );
+    const { first, records } = await run({ kinds: ['span.table-state', 'raw.proposed'] });
+    const {
+      span,
+      startWords = '',
+      checkpointTs = TS_ZERO,
+      resolvedTs = TS_ZERO,
+    } = first.captures.at(-1)?.spans[0] ?? {};
+    let [start, arrived] = [TS_ZERO, TS_ZERO];
+    for (const { at, event } of records) {
+      if (start !== TS_ZERO) break;
+      // Only the second cluster's writes have a source, and the dying capture has the last span.
+      if (event.kind === 'raw.proposed' && event.key >= startWords) arrived = maxTs(arrived, event.sourceTs);
+      if (event.kind === 'span.table-state' && at > first.at && event.span === span) start = event.checkpoint;
+    }
     return {
-      right: [right],
-      words: say.course.answers.capture(unbrokenTs(start), unbrokenTs(held?.resolvedTs ?? TS_ZERO)),
+      right: firstTrue({ checkpoint: start <= checkpointTs, arrived: start <= arrived }, 'received'),
+      words: say.course.answers.capture(unbrokenTs(start), unbrokenTs(arrived), unbrokenTs(resolvedTs)),
     };
   },
   async sink(run) {
-    const { last } = await run();
-    const [target] = last.targets;
-    const delivery = deliveryOf(last, target?.changefeed);
-    const twice = target?.reader?.repeated ?? 0;
-    const lost = (delivery?.lacking ?? 0) + (delivery?.wrong ?? 0);
+    // The reader is shown the wrong sum. Whether it stays wrong is known only later.
+    const { frames, last } = await run({ furtherUs: 3 * US_PER_S });
+    const { sum, expected = 0 } = last.targets[0]?.balances ?? {};
+    const wrong = frames
+      .map(({ targets }) => targets[0]?.balances?.sum ?? expected)
+      .filter((each) => each !== expected);
+    const [worst] = wrong.toSorted((a, b) => Math.abs(b - expected) - Math.abs(a - expected));
+    if (worst === undefined) return { right: 'atomic', words: say.course.answers.rightSum(count(expected)) };
     return {
-      right: [firstTrue({ twice: twice > 0, lost: lost > 0 }, 'once')],
-      words: say.course.answers.sink(twice, lost),
+      right: sum === expected ? 'passing' : 'forever',
+      words: say.course.answers.sink(count(worst), count(expected), wrong.length * STEP_US),
     };
   },
   async disaster(run) {
-    const { first, last, records } = await run(kindsFor({ is: 'accounts' }));
+    const { first, last, records } = await run({ kinds: kindsFor({ is: 'accounts' }) });
     const [before, after] = [accountsAt(records, first.at).sum, accountsAt(records, last.at).sum];
     const { lostTxns = 0, tornTxns = 0 } = last.recovery ?? {};
     const right = firstTrue({ wrong: after !== before, older: lostTxns > 0 }, 'same');
     return {
-      right: [right],
+      right,
       words: say.course.answers.disaster(count(after), count(before), lostTxns, tornTxns),
     };
   },
   async zones(run) {
-    const relayed = (await run()).last.replication?.usdPerMonth ?? 0;
-    const direct = (await run([], otherReplication)).last.replication?.usdPerMonth ?? 0;
-    const percent = direct === 0 ? 0 : Math.round(100 * (1 - relayed / direct));
-    const right = firstTrue({ little: percent < 25, half: percent < 70 }, 'most');
-    return { right: [right], words: say.course.answers.zones(usd(direct), usd(relayed), percent) };
+    const { scenario, last: relayed } = await run();
+    const { last: direct } = await run({ vary: otherReplication });
+    const [withMs = 0, withoutMs = 0] = [relayed, direct].map(
+      ({ outcome }) => outcome.service.latency?.p50Ms,
+    );
+    const [bill = 0, fullBill = 0] = [relayed, direct].map(({ replication }) => replication?.usdPerMonth);
+    const hopMs = scenario.config.net.intraAzUs / US_PER_MS;
+    const percent = fullBill === 0 ? 0 : Math.round(100 * (1 - bill / fullBill));
+    return {
+      right: firstTrue({ none: withMs - withoutMs < hopMs / 2, hop: withMs < 1.5 * withoutMs }, 'twice'),
+      words: say.course.answers.zones(ms(withMs), ms(withoutMs), percent),
+    };
   },
   async views(run) {
     const { streams, outcome } = (await run()).last;
-    const [global = [], partial = []] = streams.map((stream) =>
-      outcome.delivery.filter(({ kind, id }) => kind === 'view' && id.startsWith(`${stream.id}/`)),
+    const { id, views = [] } = streams.at(-1) ?? {};
+    const join = views.find(({ inputs }) => inputs.length > 1);
+    const read = views.filter(({ name }) => join?.inputs.some(({ from }) => from === name));
+    const fresh = read.filter(
+      ({ name }) => !outcome.delivery.some((each) => each.id === `${id}/${name}` && isStuck(each)),
     );
-    const late = (views: typeof global) => views.filter(isStuck).length;
-    const right = firstTrue({ none: late(global) === 0, all: late(global) === global.length }, 'one');
-    return { right: [right], words: say.course.answers.views(late(global), late(partial), global.length) };
+    // A reader that keeps up is owed some log too, for a moment of every epoch.
+    const owes = (join?.heldBy.length ?? 0) > 0 && read.some(({ logBytes }) => logBytes > 0);
+    return {
+      right: firstTrue({ stale: fresh.length < read.length, log: owes }, 'nothing'),
+      words: say.course.answers.views(
+        fresh.length,
+        read.map(({ logBytes }) => bytes(logBytes)),
+      ),
+    };
   },
 };

@@ -16,6 +16,7 @@ import { BreakScreen } from '../breaking/break-screen.tsx';
 import { HeaderBar } from '../widgets/header-bar.tsx';
 import { StoryView } from '../story/story-view.tsx';
 import { Predict } from './predict.tsx';
+import { WriteScene } from './write-scene.tsx';
 import './course.css';
 
 const PARTS = ['watch', 'predict', 'do', 'break'] as const;
@@ -36,6 +37,7 @@ export function Chapter({ number, notes }: { number: number; notes: ReactNode })
   const isGoing = useRef(false);
   const [entered, setEntered] = useState(0);
   const part = breaking !== null ? 'break' : chosen;
+  const hasScene = chapter.id === 'write';
   const words = say.course;
   useEffect(() => {
     store.setState({ holdAt: chapter.askedAt });
@@ -80,15 +82,32 @@ export function Chapter({ number, notes }: { number: number; notes: ReactNode })
         {isLast ? words.finish : words.next}
       </a>
     );
-    return <BreakScreen key={breaking} rule={breaking} header={header} onward={onward} />;
+    const above = (
+      <>
+        {header}
+        <section className="course-panel" data-part={part} aria-label={words.names[part]}>
+          <p>{words.chapters[chapter.id].breaks}</p>
+        </section>
+      </>
+    );
+    return (
+      <BreakScreen key={breaking} rule={breaking} story={chapter.brokenIn} header={above} onward={onward} />
+    );
   }
   return (
     <>
       {header}
       {notes}
-      <section className="course-panel" data-part={part} aria-label={words.names[part]}>
+      <section
+        className="course-panel"
+        data-part={part}
+        data-scene={hasScene || undefined}
+        aria-label={words.names[part]}
+      >
         {part === 'predict' && <Predict key={entered} chapter={chapter} onward={() => void enter('do')} />}
-        {part === 'do' && <Task chapter={chapter} onward={() => void enter('break')} />}
+        {part === 'do' && (
+          <Task chapter={chapter} restart={() => enter('do')} onward={() => void enter('break')} />
+        )}
         {part === 'watch' && (
           <>
             <p>{words.chapters[chapter.id].intro}</p>
@@ -98,7 +117,7 @@ export function Chapter({ number, notes }: { number: number; notes: ReactNode })
           </>
         )}
       </section>
-      <StoryView />
+      <StoryView>{hasScene && <WriteScene isYours={part === 'do'} />}</StoryView>
     </>
   );
 }
@@ -142,11 +161,24 @@ function ChapterHeader({
   );
 }
 
-function Task({ chapter: { id, task }, onward }: { chapter: ChapterSpec; onward: () => void }) {
+interface TaskProps {
+  readonly chapter: ChapterSpec;
+  readonly restart: () => Promise<void>;
+  readonly onward: () => void;
+}
+
+function Task({ chapter, restart, onward }: TaskProps) {
   const { controller, store } = usePage();
-  const isDone = useUi(({ scenario, commands }) => !samePlain(commands, scenario?.commands));
+  const { id, task } = chapter;
+  const { isChanged, isMet } = useUi(({ scenario, commands, shown }) => ({
+    isChanged: !samePlain(commands, scenario?.commands),
+    isMet: shown !== null && (chapter.isDone?.(shown) ?? true),
+  }));
+  const isDone = isChanged && isMet;
   const words = say.course;
+  const texts = words.chapters[id];
   const show = async () => {
+    if (isChanged) await restart();
     if ('act' in task) for (const action of task.act) await actAlone(controller, action);
     else
       await moveCommand(
@@ -157,7 +189,7 @@ function Task({ chapter: { id, task }, onward }: { chapter: ChapterSpec; onward:
   };
   return (
     <>
-      <p>{words.chapters[id].task}</p>
+      <p aria-live="polite">{isDone && 'taskDone' in texts ? texts.taskDone : texts.task}</p>
       {!isDone && (
         <button type="button" className="btn" onClick={() => void show()}>
           {words.doIt}

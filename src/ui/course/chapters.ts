@@ -1,4 +1,6 @@
 import type { Action } from '../../model/command.ts';
+import type { Frame } from '../../model/frame.ts';
+import type { StoreId } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import type { StoryId } from '../../scenario/library/catalogue.ts';
@@ -6,7 +8,7 @@ import type { StoryId } from '../../scenario/library/catalogue.ts';
 export type ChapterId =
   'write' | 'leader' | 'split' | 'clock' | 'resolved' | 'capture' | 'sink' | 'disaster' | 'zones' | 'views';
 
-/** Watch a story up to a question, predict, do something in the same story, and break a rule in the rule's own. */
+/** Watch a story up to a question, predict, do something in the same story, and break a rule. */
 export interface Chapter {
   readonly id: ChapterId;
   readonly story: StoryId;
@@ -16,18 +18,31 @@ export interface Chapter {
   /** The reader's task begins at this moment. A button does it for whoever does not find the way: it acts, or moves a command of the script. */
   readonly taskAt: SimTime;
   readonly task: { readonly act: readonly Action[] } | { readonly move: Action['do']; readonly to: SimTime };
+  /** When the reader's own changes have done the task. Without it, any change has. */
+  readonly isDone?: (frame: Frame) => boolean;
   readonly rule: string;
+  /** Break takes this story in place of the rule's own. */
+  readonly brokenIn?: StoryId;
 }
 
 const ms = (count: number): SimTime => count * US_PER_MS;
 
+/** A write that takes this long has waited: a healthy one takes under 4 ms. */
+const WAITED_MS = 20;
+
+export function stallDisk(store: StoreId): Action {
+  return { do: 'fault', id: `disk-${store}`, fault: 'stall-disk', with: { process: `store-${store}` } };
+}
+
 export const CHAPTERS: readonly Chapter[] = [
   {
     id: 'write',
-    story: 'ack-before-disk',
-    ...{ askedAt: ms(2_990), answeredAt: ms(3_390), taskAt: ms(3_350) },
-    task: { act: [{ do: 'heal', id: 'disk-2' }] },
+    story: 'one-write',
+    ...{ askedAt: ms(2_050), answeredAt: ms(2_130), taskAt: ms(2_500) },
+    task: { act: [stallDisk(2), stallDisk(3), { do: 'put', key: 'a', value: '4' }] },
+    isDone: ({ outcome }) => (outcome.service.latency?.maxMs ?? 0) >= WAITED_MS,
     rule: 'R-ACK-AFTER-PERSIST',
+    brokenIn: 'one-write',
   },
   {
     id: 'leader',
@@ -39,7 +54,7 @@ export const CHAPTERS: readonly Chapter[] = [
   {
     id: 'split',
     story: 'hot-region',
-    ...{ askedAt: ms(1_000), answeredAt: ms(3_500), taskAt: ms(3_500) },
+    ...{ askedAt: ms(2_000), answeredAt: ms(2_490), taskAt: ms(3_500) },
     task: { act: [{ do: 'splitRegion', region: 1 }] },
     rule: 'R-READ-EPOCH-RECHECK',
   },
@@ -75,8 +90,8 @@ export const CHAPTERS: readonly Chapter[] = [
   },
   {
     id: 'sink',
-    story: 'mq-consumer',
-    ...{ askedAt: ms(3_990), answeredAt: ms(7_700), taskAt: ms(7_700) },
+    story: 'sql-sink',
+    ...{ askedAt: ms(5_990), answeredAt: ms(11_000), taskAt: ms(11_000) },
     task: { move: 'kill', to: ms(3_700) },
     rule: 'R-TXN-SINK-WHOLE',
   },
@@ -90,7 +105,7 @@ export const CHAPTERS: readonly Chapter[] = [
   {
     id: 'zones',
     story: 'fr-vs-leader',
-    ...{ askedAt: ms(450), answeredAt: ms(2_500), taskAt: ms(2_500) },
+    ...{ askedAt: ms(3_000), answeredAt: ms(3_500), taskAt: ms(3_500) },
     task: { act: [{ do: 'kill', process: 'store-2' }] },
     rule: 'R-RELAY-OWN-ACK',
   },

@@ -3,7 +3,6 @@ import { useEffect, useState } from 'react';
 import { answerOf } from './answers.ts';
 import type { Answer } from './answers.ts';
 import type { Chapter } from './chapters.ts';
-import { upstreamRegions } from '../base/lookup.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { say } from '../strings/index.ts';
 
@@ -11,9 +10,8 @@ import { say } from '../strings/index.ts';
 export function Predict({ chapter, onward }: { chapter: Chapter; onward: () => void }) {
   const { controller, store } = usePage();
   const answer = useAnswer(chapter);
-  const [guess, setGuess] = useState<readonly string[]>([]);
+  const [guess, setGuess] = useState<string | null>(null);
   const [stage, setStage] = useState<'asking' | 'playing' | 'shown'>('asking');
-  const [regions] = useState(() => upstreamRegions(store.getState().frame?.regions ?? []));
   const hasArrived = useUi(({ cursor, frame }) => cursor >= chapter.answeredAt || frame?.run !== 'running');
   if (stage === 'playing' && hasArrived) setStage('shown');
   useEffect(() => {
@@ -24,20 +22,15 @@ export function Predict({ chapter, onward }: { chapter: Chapter; onward: () => v
   }, [controller, store, chapter, stage]);
 
   const words = say.course;
-  const { question, options: named } = words.chapters[chapter.id];
-  // A question without options asks for Regions, and for any number of them.
-  const isMany = Object.keys(named).length === 0;
-  const options = isMany
-    ? regions.map(({ id }) => [String(id), `Region ${id}`] as const)
-    : Object.entries<string>(named);
+  const { question, options, replies } = words.chapters[chapter.id];
   const shown = stage === 'shown' ? answer : null;
-  const isRight = shown?.right.toSorted().join() === guess.toSorted().join();
+  const isRight = shown?.right === guess;
+  const replyTo = new Map<string | null, string>(Object.entries(replies));
+  // The replies were written for the story's own outcome. On other timers the run may end otherwise, and then only its figures hold.
+  const reply = shown === null || replyTo.has(shown.right) ? undefined : replyTo.get(guess);
   const pick = (id: string) => {
-    if (isMany) setGuess(guess.includes(id) ? guess.filter((each) => each !== id) : [...guess, id]);
-    else {
-      setGuess([id]);
-      setStage('playing');
-    }
+    setGuess(id);
+    setStage('playing');
   };
   return (
     <>
@@ -46,33 +39,29 @@ export function Predict({ chapter, onward }: { chapter: Chapter; onward: () => v
           question
         ) : (
           <>
-            <mark>{isRight ? words.right : words.wrong}</mark> {shown.words}
+            <mark>{isRight ? words.right : words.wrong}</mark> {reply ?? shown.words}{' '}
+            {reply !== undefined && <small>{shown.words}</small>}
           </>
         )}
       </p>
       <fieldset aria-label={words.guess} disabled={stage !== 'asking'}>
-        {options.map(([id, text]) => (
+        {Object.entries<string>(options).map(([id, text]) => (
           <button
             key={id}
             type="button"
-            aria-pressed={guess.includes(id)}
-            data-right={shown?.right.includes(id)}
+            aria-pressed={id === guess}
+            data-right={shown === null ? undefined : id === shown.right}
             onClick={() => pick(id)}
           >
-            {shown?.right.includes(id) === true ? (
+            {id === shown?.right ? (
               <Check aria-label={words.isRight} />
             ) : (
-              shown !== null && guess.includes(id) && <X aria-label={words.isWrong} />
+              shown !== null && id === guess && <X aria-label={words.isWrong} />
             )}
             {text}
           </button>
         ))}
       </fieldset>
-      {stage === 'asking' && isMany && (
-        <button type="button" className="btn btn-ink" onClick={() => setStage('playing')}>
-          {words.see}
-        </button>
-      )}
       {stage !== 'asking' && shown === null && (
         <button type="button" className="btn" onClick={() => void controller.seek(chapter.answeredAt)}>
           {words.toAnswer}

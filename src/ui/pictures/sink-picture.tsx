@@ -83,18 +83,23 @@ export function SinkPicture({ picture, sheet }: { picture: Picture; sheet: Sheet
         />
       )}
       {only !== undefined && (
-        <Figure
-          x={(right + w) / 2 + 0.3 * em}
-          y={top + (balances === null ? rowH * tapes.length : tapesH) * 0.5}
-          sheet={sheet}
-          {...(only.backwards > 0
-            ? { figure: only.backwards, words: words.outOfOrder }
-            : { figure: repeated, words: words.twice })}
-        />
+        <g data-repeats="">
+          <Figure
+            x={(right + w) / 2 + 0.3 * em}
+            y={top + (balances === null ? rowH * tapes.length : tapesH) * 0.5}
+            sheet={sheet}
+            {...(only.backwards > 0
+              ? { figure: only.backwards, words: words.outOfOrder }
+              : { figure: repeated, words: words.twice })}
+          />
+        </g>
       )}
-      <Text x={isWide ? left : 0} y={h - 0.6 * em} size={0.9}>
-        {words.legend[only?.kind ?? 'several']}
-      </Text>
+      <g data-repeats="">
+        {' '}
+        <Text x={isWide ? left : 0} y={h - 0.6 * em} size={0.9}>
+          {words.legend[only?.kind ?? 'several']}
+        </Text>
+      </g>
     </Drawing>
   );
 }

@@ -151,6 +151,8 @@ export interface UiState {
   readonly skipped: boolean;
   /** Where playing stops, as at the question of a chapter. */
   readonly holdAt: SimTime | null;
+  /** What a chapter's own scene wants to show slowly. */
+  readonly slowMotion: readonly Stretch[];
   /** The Region that was selected last. The verbs keep it while a store or a capture is selected. */
   readonly lastRegion: RegionRow | null;
   /** The changefeed that the stage shows; null: the first. */
@@ -257,6 +259,7 @@ export const INITIAL: UiState = {
   screen: RUN,
   huntLeft: null,
   holdAt: null,
+  slowMotion: [],
   ...UNTOLD,
   heat: null,
   heatBy: 'writes',

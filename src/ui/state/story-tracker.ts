@@ -28,7 +28,7 @@ const AHEAD_MIN_US = 400_000;
 /** The tide shows no write that is older. */
 const TIDE_MAX_US = 30_000_000;
 
-const PACED = ['rate', 'skipped', 'holdAt'] as const satisfies readonly (keyof UiState)[];
+const PACED = ['rate', 'skipped', 'holdAt', 'slowMotion'] as const satisfies readonly (keyof UiState)[];
 
 /** Keeps what the story view tells and draws in step with the playhead: the episode, its experiment, the journal, and the pace. */
 export class StoryTracker {
@@ -193,8 +193,13 @@ export class StoryTracker {
   private paceOf(state: UiState): readonly Stretch[] {
     const { scenario, rate, skipped, episode, experiment, followed, frame, cursor } = state;
     if (scenario === null || !isPaced(state, scenario)) return [];
+    const { slowMotion } = state;
     if (state.tracedFrom === Infinity)
-      return skipped ? [] : quietStretchOf(scenario, progressOf(scenario, state.marks, cursor));
+      return skipped
+        ? []
+        : [...slowMotion, ...quietStretchOf(scenario, progressOf(scenario, state.marks, cursor))];
+    // A scene has no steps to wait for.
+    if (slowMotion.length > 0) return skipped ? [] : slowMotion;
     // The playhead stops at the next episode for one frame, so that it does not run past its first steps.
     const next = this.episodes.find(({ from }) => from > cursor)?.from;
     const stop = next === undefined ? [] : [{ from: next, to: next, rate }];

@@ -1,7 +1,4 @@
-import { tenths } from '../format.ts';
-
-const and = (parts: readonly (string | number)[]) =>
-  parts.length < 2 ? parts.join('') : `${parts.slice(0, -1).join(', ')} and ${parts.at(-1)}`;
+import { brief, tenths } from '../format.ts';
 
 export const course = {
   course: {
@@ -16,7 +13,6 @@ export const course = {
     names: { watch: 'Watch', predict: 'Predict', do: 'Do', break: 'Break' },
     toQuestion: 'Skip to the question',
     guess: 'Your guess',
-    see: 'Run it and see',
     toAnswer: 'Skip to the answer',
     right: 'Right.',
     wrong: 'Not quite.',
@@ -27,139 +23,237 @@ export const course = {
     toBreak: 'Now break a rule',
     next: 'Next chapter',
     finish: 'Finish the course',
+    scene: {
+      name: 'The client’s writes, and what each store has of them',
+      client: 'Client',
+      write: (write: string) => `Write ${write}`,
+      waits: (time: string) => `waits ${time}`,
+      ok: (time: string) => `OK in ${time}`,
+      store: (id: number) => `Store ${id}`,
+      roles: { leader: 'leader', follower: 'follower', candidate: 'candidate', down: 'down' },
+      disk: 'disk',
+      stalls: 'disk stalls',
+      stall: (id: number) => `Stall the disk of store ${id}`,
+      notYet: 'not yet',
+      disks: (saved: number, all: number) => `${saved} of ${all} disks`,
+      enough: 'a majority: the leader answers',
+      tooFew: 'too few: the client waits',
+    },
+    // `replies` answers each wrong option: why it tempts, and where it fails. `breaks` introduces the run of the last part.
     chapters: {
       write: {
         title: 'One write, three copies',
         teaser: 'When is a write safe?',
-        intro:
-          'Each Region is a Raft group: its leader appends a write to a log and sends it to two followers. The table shows that log on each store.',
-        question: 'The disks of stores 2 and 3 are about to stall. What happens to new writes?',
+        intro: 'Follow a write in slow motion: into memory, onto disk, and back to the client.',
+        question: 'Now the leader’s own disk stalls. What happens to the next write?',
         options: {
-          one: 'One disk is enough',
-          wait: 'They wait for a second disk',
-          fail: 'They fail at once',
+          disk: 'It waits for the leader’s disk',
+          election: 'It waits for another leader',
+          answered: 'It is answered as usual',
         },
-        task: 'Two disks are still stalled. Free one of them, and watch the waiting writes commit.',
+        replies: {
+          disk: 'The leader gives the answer, but its disk is just one of three. Any two make a write safe.',
+          election:
+            'A dead leader is replaced. This one still talks to its followers, so nobody calls an election.',
+        },
+        task: 'Make a write wait. Click a disk to stall or free it, then write.',
+        taskDone: 'With two disks stalled, a write waits. It is answered once a second disk has it.',
+        breaks: 'Two disks stall, the client writes a=4, and the power fails.',
       },
       leader: {
         title: 'The leader dies',
-        teaser: 'Which Regions stop?',
+        teaser: 'What does a dead store cost?',
         intro:
-          'Six Regions share three stores. Each column is a Region, and the dark cell is its leader, which takes all its writes.',
-        question: 'Store 3 is about to die. Which Regions stop taking writes?',
-        options: {},
+          'Six Regions share three stores. Each column is a Region with a log of its own, and the dark cell is its leader.',
+        question: 'Store 3 leads Region 6, and is about to die. How long will that Region’s writes wait?',
+        options: {
+          trip: 'One round trip',
+          heartbeat: 'One heartbeat',
+          timeout: 'About a second',
+          back: 'Until store 3 is back',
+        },
+        replies: {
+          trip: 'The vote is about that quick. But nobody is told of a death: a follower’s timer must run out first.',
+          heartbeat:
+            'A heartbeat does go missing, but it might only be late. Followers wait for five or more.',
+          back: 'A single server would have to come back. Here two replicas are left, and they elect a leader.',
+        },
         task: 'Two stores are left. Kill a second one (click it twice), and see whether one replica can elect a leader.',
+        breaks: 'Another election, in a new run: store 3 asks for votes, but its log lacks the latest write.',
       },
       split: {
         title: 'Regions split and merge',
-        teaser: 'Where is a hot Region split?',
-        intro:
-          'All requests go to one Region, so one store does all the work. That store samples the keys that are read.',
-        question: 'This Region is too busy. Where will its store split it?',
-        options: {
-          edge: 'Next to its hottest key',
-          reads: 'Where the reads divide in half',
-          never: 'Nowhere: it is small',
+        teaser: 'What does a split change?',
+        intro: 'All requests go to one Region. A store splits a Region that stays too busy.',
+        question: 'Store 1 is about to split its hot Region. How much of the load does it have right after?',
+        options: { all: 'All of it', half: 'Half', third: 'A third' },
+        replies: {
+          half: 'There are two Regions now. But a split moves nothing, so the same store leads both.',
+          third:
+            'Three stores hold the data, but only a leader serves requests, and a split moves no leader.',
         },
-        task: 'Use the buttons below: split a Region, move a leader, then merge two Regions. The chart shows what each costs.',
+        task: 'PD has now moved one leader. Use the buttons below to split, move and merge. The chart shows what each costs.',
+        breaks:
+          'Another split, in a new run: a read waits on a slow store while its key moves to another Region.',
       },
       clock: {
         title: 'What time is it?',
-        teaser: 'Can a write land in the past?',
+        teaser: 'Whose clock stamps a write?',
         intro:
           'A read returns the version with the largest timestamp. Each store stamps writes with its own hybrid logical clock (HLC).',
-        question:
-          'Store 2 is about to lead, and its clock is 3 s behind. Which timestamp does its next write get?',
-        options: { before: 'One before v1', after: 'One after v1', refused: 'None: it is refused' },
+        question: 'Store 2 is about to lead, and its clock stands 3 s behind. What does it stamp on v2?',
+        options: {
+          own: 'The time on its clock',
+          above: 'Just above v1',
+          now: 'The true time',
+          refused: 'Nothing, without PD',
+        },
+        replies: {
+          own: 'It does use its own clock, but v2 would then hide behind v1. So it first moves that clock past v1.',
+          now: 'That would be in order too. But only PD knows the true time, and store 2 cannot reach it.',
+          refused: 'A store that fetches timestamps from PD would stop. With an HLC it counts on by itself.',
+        },
         task: 'Drag the first flag of the run (in Script on a phone) to cut store 2 off later. Its clock then has less far to jump.',
+        breaks: 'The same run, but the new leader leaves its clock where it stands.',
       },
       resolved: {
         title: 'What is complete?',
         teaser: 'One Region stalls. Who waits?',
-        intro:
-          'A changefeed copies all writes to a second cluster in timestamp order. It may copy only what is final.',
-        question:
-          'Region 2 is about to stop applying writes. Whose changes stop reaching the second cluster?',
-        options: { nobody: 'Nobody’s', region: 'Only those of Region 2', all: 'Those of all Regions' },
+        intro: 'A changefeed copies the writes of three Regions to a second cluster.',
+        question: 'Region 2 is about to stall. What happens to a write to Region 1?',
+        options: {
+          copied: 'It is copied as usual',
+          held: 'It is held back from the copy',
+          unanswered: 'It is not answered',
+        },
+        replies: {
+          copied:
+            'Region 1 is healthy. But the copy goes in timestamp order, and Region 2 may still bring an older write.',
+          unanswered:
+            'Something does wait, but not the client. Each Region commits by itself; only the copy needs all.',
+        },
         task: 'Stall Region 3 as well. The checkpoint does not fall further behind: only the slowest Region counts.',
+        breaks:
+          'In a new run, a write stalls just after it got its timestamp. Only a lock keeps the resolved ts below it.',
       },
       capture: {
         title: 'A capture dies',
         teaser: 'Where does the next one begin?',
         intro:
-          'Captures divide the keys into spans. One of them, the owner, assigns the spans and saves the checkpoint.',
-        question: 'Capture B is about to die with rows unsent. Where will capture A resume its span?',
+          'Captures divide the keys into spans. Each receives the rows of its span, and sends them to the second cluster.',
+        question: 'Capture B is about to die with rows unsent. Where will capture A begin?',
         options: {
-          beginning: 'At the beginning',
           checkpoint: 'At the checkpoint',
-          resolved: 'After the last row that B received',
+          arrived: 'After the last row that arrived',
+          received: 'After the last row that B received',
+        },
+        replies: {
+          arrived:
+            'That would save work, but nobody has recorded which rows arrived. Only the checkpoint is saved.',
+          received:
+            'B had got that far, but only in its memory. The rows that it had not sent would be lost.',
         },
         task: 'Drag a span to the other capture. The new one prepares first, and writes only after the old one has stopped.',
+        breaks: 'The same run, but capture A begins after the last row that B received.',
       },
       sink: {
-        title: 'Kafka, S3, MySQL',
-        teaser: 'Lost, twice, or exactly once?',
-        intro:
-          'This changefeed writes a bank’s transfers to a Kafka topic. All changes of one account go to one partition.',
-        question: 'Capture A is about to crash. How often do its latest changes reach Kafka?',
-        options: { lost: 'Some never do', once: 'Exactly once', twice: 'Some arrive twice' },
-        task: 'Drag the flag of the crash along the run. The further it is from the last checkpoint, the more is sent twice.',
+        title: 'A copy in MySQL',
+        teaser: 'What does a reader see after a crash?',
+        intro: 'This changefeed writes a bank’s transfers to MySQL, where a reader adds up all accounts.',
+        question: 'Each transfer is one SQL transaction. Capture A is about to crash. Can the sum be wrong?',
+        options: {
+          atomic: 'No: they are atomic',
+          replay: 'No: a replay changes nothing',
+          forever: 'Yes, for good',
+          passing: 'Yes, for a while',
+        },
+        replies: {
+          atomic:
+            'Each one is. But the next capture repeats old transfers, and puts old balances beside newer ones.',
+          replay: 'That holds once the replay is over. Until then, it writes old balances over newer ones.',
+          forever:
+            'Old balances do overwrite newer ones. But the replay goes on, and writes the newer ones again.',
+        },
+        task: 'Drag the flag of the crash to another moment, and watch the sum. Then press Play: it is right once the replay is over.',
+        breaks:
+          'In a new run, the bank is copied to a second cluster, and the sink may write a transfer in pieces.',
       },
       disaster: {
         title: 'The data centre burns',
-        teaser: 'Does the money still add up?',
-        intro:
-          'Transfers move money between ten accounts, so their sum never changes. A changefeed copies them to a second cluster.',
+        teaser: 'What is left?',
+        intro: 'Transfers move money between ten accounts. A changefeed copies them to a second cluster.',
         question: 'The first cluster is about to be lost. What does the second one hold?',
         options: { same: 'Everything', older: 'An older state, with the right sum', wrong: 'A wrong sum' },
+        replies: {
+          same: 'Every transfer was safe on two disks, but both were in the first cluster. The copy follows later.',
+          older:
+            'That is true of the last syncpoint. Since then each capture wrote at its own pace, and tore transfers.',
+        },
         task: 'Drag the flag of the disaster to another moment and watch the sum. Then press Play: the undo returns to the last syncpoint.',
+        breaks:
+          'A new run uses another remedy: a redo log, which gets each change before the copy does. Its storage fails.',
       },
       zones: {
         title: 'Paying for zones',
-        teaser: 'Can the bill be halved?',
+        teaser: 'What does a smaller bill cost?',
         intro:
           'Cloud providers bill every byte between zones. Here each zone holds two replicas of one Region.',
-        question:
-          'The leader sends one copy to each zone, and a replica there relays it. How much of the bill does that save?',
-        options: { little: 'Almost nothing', half: 'About half', most: 'Nearly all' },
+        question: 'A relay in each zone saves copies, but adds a hop. How much slower is a write?',
+        options: { none: 'Not at all', hop: 'By that hop', twice: 'Twice as slow' },
+        replies: {
+          hop: 'The learners do get it a hop later. But they have no vote, so no write waits for them.',
+          twice:
+            'It is two hops instead of one, but only to the learners. The voters still get it from the leader.',
+        },
         task: 'Kill a relay (click store 2 twice). The leader then sends that zone’s copy straight to the learner.',
+        breaks: 'In a new run, all five replicas vote, and a relay cannot reach the replica behind it.',
       },
       views: {
         title: 'Views that stay fresh',
-        teaser: 'Who waits for the slow one?',
+        teaser: 'Who pays for a slow view?',
         intro:
-          'Two streaming databases compute the same materialized views. A query sees a view as of its last checkpoint.',
-        question: 'One view is about to become slow. With a global checkpoint, which views fall behind?',
-        options: { none: 'None', one: 'Only the slow one', all: 'All of them' },
-        task: 'Let each view of the first cluster commit by itself: set its checkpoint scope to “view”.',
+          'Two streaming databases compute the same materialized views. The join “alike” reads two others.',
+        question:
+          'In the second database each view commits by itself. The join turns slow. And the views it reads?',
+        options: {
+          stale: 'They turn stale too',
+          log: 'They keep a growing log',
+          nothing: 'They notice nothing',
+        },
+        replies: {
+          stale:
+            'They do in the first database, where all commit together. In the second, they go on without the join.',
+          nothing:
+            'They stay fresh, but the join still needs every change. They must keep what it has not read.',
+        },
+        task: 'Let each view of the first database commit by itself: set its checkpoint scope to “view”.',
+        breaks:
+          'In a new run with one database, the slow join gets each barrier from two inputs, at different times.',
       },
     },
     answers: {
-      write: (during: number, before: number, us: number) =>
-        `In ${tenths(us)} with one working disk, ${during} writes were acknowledged, against ${before} just before. A write is safe on two disks of three.`,
-      leader: (stopped: readonly { readonly id: number; readonly us: number }[]) =>
-        stopped.length === 0
-          ? 'No Region lost its leader.'
-          : `Only what store 3 led stopped: ${and(stopped.map(({ id, us }) => `Region ${id} for ${tenths(us)}`))}, until an election ended.`,
-      split: (key: string | null, percent: number) =>
-        key === null
-          ? 'The Region was not split.'
-          : `It was split at key ${key}, which has ${percent} % of the reads on its left.`,
-      noWrite: 'The second write was not acknowledged.',
+      noWrite: 'The write was not acknowledged.',
+      write: (us: number, disks: number) =>
+        `The client was told OK after ${brief(us)}, with the write on ${disks} of 3 disks.`,
+      leader: (us: number, heartbeatUs: number, timeoutUs: number) =>
+        `Region 6 took no writes for ${tenths(us)}. A heartbeat is due every ${brief(heartbeatUs)}, and an election after ${tenths(timeoutUs)} of silence or more.`,
+      split: (led: number, regions: number, percent: number) =>
+        `Store 1 leads ${led} of ${regions} Regions, with ${percent} % of the load, until PD moves a leader.`,
       clock: (former: string, later: string) =>
         `v1 has timestamp ${former}, and v2 has ${later}. A new leader must stamp above every earlier write of its Region.`,
-      resolved: (stuck: number, regions: number, us: number) =>
-        `${stuck} of ${regions} Regions is stuck, and the whole checkpoint is ${tenths(us)} behind: it cannot pass the lowest resolved ts.`,
-      capture: (start: string, resolved: string) =>
-        `A resumes at timestamp ${start}, although B had received everything up to ${resolved}. Only the checkpoint is known to be written.`,
-      sink: (twice: number, lost: number) =>
-        `${twice} changes arrived twice, and ${lost === 0 ? 'no account is out of date' : `${lost} accounts are not up to date yet`}. Delivery is at least once.`,
+      resolved: (answered: number, copied: number) =>
+        `Region 1 answered ${answered} writes, and ${copied} of them were copied. A changefeed cannot pass its lowest resolved ts.`,
+      capture: (start: string, arrived: string, received: string) =>
+        `A begins at timestamp ${start}, although rows up to ${arrived} had arrived, and B had received all up to ${received}.`,
+      sink: (worst: string, expected: string, wrongUs: number) =>
+        `The replay made the sum ${worst} instead of ${expected}. It was wrong for ${tenths(wrongUs)}.`,
+      rightSum: (sum: string) => `The sum was ${sum} throughout.`,
       disaster: (after: string, before: string, lost: number, torn: number) =>
-        `The accounts add up to ${after}, and did to ${before}: ${lost} transfers are lost, and ${torn} arrived in part.`,
-      zones: (direct: string, relayed: string, percent: number) =>
-        `The bill falls from $${direct} to $${relayed} a month, by ${percent} %. Acknowledgements still cross zones.`,
-      views: (global: number, partial: number, all: number) =>
-        `With a global checkpoint ${global} of ${all} views fell behind. With a checkpoint for each view, ${partial} did.`,
+        `The accounts add up to ${after} instead of ${before}: ${lost} transfers are lost, and ${torn} arrived in part.`,
+      zones: (relayed: string, direct: string, percent: number) =>
+        `A write takes ${relayed} with relays and ${direct} without, and the bill is ${percent} % lower.`,
+      views: (fresh: number, logs: readonly string[]) =>
+        `${fresh} of its ${logs.length} inputs are fresh, and they keep ${logs.join(' and ')} of log for the join.`,
     },
   },
 } as const;

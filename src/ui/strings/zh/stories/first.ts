@@ -48,8 +48,8 @@ export const FIRST = {
       stamped: '写先取得时间戳，然后复制、apply。这之间它在途：潮汐上的一个点，时间戳已经过去，行还没有。',
       resolved:
         '所以 Region 不能说自己到现在为止是完整的。它的 resolved ts 说它到了哪里：低于每一个在途的写。这就是它的水面；水面以下不会再有写。',
-      feed: 'changefeed 不会比最低的 Region 更远：这就是它的 resolved ts。其下的行按时间戳的顺序送往第二个集群；送到之后，checkpoint 跟上。',
-      held: '现在 store 2 停止 apply Region 2。它的写一直在途，它的水面停住。Region 1 和 3 继续上涨，但 changefeed 的线留在最低处。',
+      feed: 'changefeed 把已成定局的行送往第二个集群；送到之后，checkpoint 跟上。',
+      held: '现在 store 2 停止 apply Region 2。它的写一直在途，它的水面停住。Region 1 和 3 继续上涨，但 changefeed 的 resolved ts 取自最低的 Region。',
       waiting:
         '其他 Region 的行在 sorter 中等待：少了缺的那些，第二个集群会得到一个从未存在过的状态。延迟在增长：是 Region 2 拖住了它。',
       healed:
