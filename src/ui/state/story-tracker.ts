@@ -193,13 +193,8 @@ export class StoryTracker {
   private paceOf(state: UiState): readonly Stretch[] {
     const { scenario, rate, skipped, episode, experiment, followed, frame, cursor } = state;
     if (scenario === null || !isPaced(state, scenario)) return [];
-    const { slowMotion } = state;
-    if (state.tracedFrom === Infinity)
-      return skipped
-        ? []
-        : [...slowMotion, ...quietStretchOf(scenario, progressOf(scenario, state.marks, cursor))];
     // A scene has no steps to wait for.
-    if (slowMotion.length > 0) return skipped ? [] : slowMotion;
+    if (state.tracedFrom === Infinity || state.slowMotion.length > 0) return writtenPace(state, scenario);
     // The playhead stops at the next episode for one frame, so that it does not run past its first steps.
     const next = this.episodes.find(({ from }) => from > cursor)?.from;
     const stop = next === undefined ? [] : [{ from: next, to: next, rate }];
@@ -210,6 +205,14 @@ export class StoryTracker {
     const known = Math.max(episode.lastAt, (experiment?.reached ?? 0) - STEP_US * rate);
     return [...stop, ...slow, { from: known, to: Number.MAX_SAFE_INTEGER, rate: 0 }];
   }
+}
+
+/** The pace that needs no episode: a scene's slow motion, and fast-forward between a story's written captions. */
+function writtenPace(state: UiState, scenario: ScenarioDoc): readonly Stretch[] {
+  const { skipped, slowMotion, tracedFrom, marks, cursor } = state;
+  if (skipped) return [];
+  const quiet = tracedFrom === Infinity ? quietStretchOf(scenario, progressOf(scenario, marks, cursor)) : [];
+  return [...slowMotion, ...quiet];
 }
 
 function isPaced({ rate, reducedMotion, screen }: UiState, scenario: ScenarioDoc): boolean {
