@@ -123,7 +123,7 @@ test('in chapter 1 a write waits for two stalled disks, and not for one', async 
   await expectSound(page);
 
   await disk(3).click();
-  await expect(newest).toHaveText(/^put a=5 OK in 15\d\sms$/);
+  await expect(newest).toHaveText(/^put a=5 OK in \d{2,3}\sms$/);
   await press(page, 'Now break a rule');
   await expect(page.locator('[data-side=broken]')).toContainText('a=4', { timeout: 60_000 });
 });

@@ -209,9 +209,10 @@ export class StoryTracker {
 
 /** The pace that needs no episode: a scene's slow motion, and fast-forward between a story's written captions. */
 function writtenPace(state: UiState, scenario: ScenarioDoc): readonly Stretch[] {
-  const { skipped, slowMotion, tracedFrom, marks, cursor } = state;
+  const { skipped, slowMotion, marks, cursor } = state;
   if (skipped) return [];
-  const quiet = tracedFrom === Infinity ? quietStretchOf(scenario, progressOf(scenario, marks, cursor)) : [];
+  const quiet =
+    state.tracedFrom === Infinity ? quietStretchOf(scenario, progressOf(scenario, marks, cursor)) : [];
   return [...slowMotion, ...quiet];
 }
 
