@@ -125,7 +125,7 @@ test('in chapter 1 a write waits for two stalled disks, and not for one', async 
   await disk(3).click();
   await expect(newest).toHaveText(/^put a=5 OK in \d{2,3}\sms$/);
   await press(page, 'Now break a rule');
-  await expect(page.locator('[data-side=broken]')).toContainText('a=4', { timeout: 60_000 });
+  await expect(page.getByRole('region', { name: 'Without it' })).toContainText('a=4', { timeout: 60_000 });
 });
 
 test('chapter 1 plays its first write in slow motion', async ({ page }) => {
