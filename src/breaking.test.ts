@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { must } from './base/assert.ts';
 import { libraryDoc } from './scenario/library/index.ts';
 import { RULES } from './scenario/rules/index.ts';
-import { receiptAt, STAGE_RECEIPT_KINDS, topicOf } from './ui/causes/receipt.ts';
+import { receiptAt, topicOf } from './ui/causes/receipt.ts';
 import { CHAPTERS } from './ui/course/chapters.ts';
 import { overlapOf } from './ui/breaking/timeline.ts';
 import { advanceTo, runBoth } from './ui/breaking/run-both.ts';
@@ -10,6 +10,7 @@ import type { Both } from './ui/breaking/run-both.ts';
 import { breaking as english } from './ui/strings/en/breaking.ts';
 import { breaking as chinese } from './ui/strings/zh/page/breaking.ts';
 import { EngineHost } from './worker/host.ts';
+import { kindsFor } from './ui/subjects/kinds.ts';
 
 const startEngine = () =>
   Object.assign(new EngineHost({ frame: (frame) => frame, marks: (marks) => marks }), {
@@ -96,14 +97,14 @@ describe('"Now break it"', () => {
 
   test('a single run has a receipt after its disaster, and none before', async () => {
     const engine = startEngine();
-    await engine.load(must(libraryDoc('dr-undo'), 'the story'), null, STAGE_RECEIPT_KINDS);
+    await engine.load(must(libraryDoc('dr-undo'), 'the story'), null, kindsFor({ is: 'accounts' }));
     const receiptOf = async (before: number) => {
       await advanceTo(engine, before);
       const { frame } = await engine.seek(before, Infinity);
       const filter = {
         before,
         limit: 8_000,
-        kinds: STAGE_RECEIPT_KINDS,
+        kinds: kindsFor({ is: 'accounts' }),
         region: null,
         process: null,
         text: '',

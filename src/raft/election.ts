@@ -144,6 +144,7 @@ export function ignoresCandidate(r: Raft, m: Message): boolean {
   return leased && m.context !== CAMPAIGN_TRANSFER;
 }
 
+/** The candidate's term is old, the voter hears a leader, it has voted for another, or its log is newer. */
 export type VoteRefusal = 'term' | 'hears-leader' | 'voted' | 'log';
 
 /** Why a request for a vote or a pre-vote would be refused or ignored if it were stepped now; null if it would be granted. */

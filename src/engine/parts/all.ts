@@ -1,5 +1,5 @@
 import * as schemaChecks from '../../checks/schemas/index.ts';
-import * as etcdInPd from '../../systems/etcd/member.ts';
+
 import * as recoveryTools from '../servers/recovery-tools.ts';
 import * as streaming from '../streaming/index.ts';
 import type { Parts } from './index.ts';
@@ -7,4 +7,4 @@ import { provide } from './index.ts';
 import * as otherSinks from './other-sinks.ts';
 
 /** Whoever imports this file can run any document without waiting. */
-provide({ streaming, schemaChecks, recoveryTools, otherSinks, etcdInPd } satisfies Parts);
+provide({ streaming, schemaChecks, recoveryTools, otherSinks } satisfies Parts);

@@ -12,7 +12,7 @@ export async function fetchPartsOf({ cluster, commands }: ScenarioDoc): Promise<
       import('../../checks/schemas/index.ts').then((schemaChecks) => provide({ schemaChecks })),
     ((cluster.streaming ?? cluster.tables) !== undefined || cluster.changefeeds.some(namesSink)) &&
       fetchOtherSinks(),
-    cluster.etcd === null && import('../../systems/etcd/member.ts').then((etcdInPd) => provide({ etcdInPd })),
+
     fetchPartsFor(commands),
   ]);
 }

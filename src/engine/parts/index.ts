@@ -9,7 +9,6 @@ export interface Parts {
   readonly schemaChecks: typeof import('../../checks/schemas/index.ts');
   readonly recoveryTools: typeof import('../servers/recovery-tools.ts');
   readonly otherSinks: typeof import('./other-sinks.ts');
-  readonly etcdInPd: typeof import('../../systems/etcd/member.ts');
 }
 
 let loaded: Partial<Parts> = {};

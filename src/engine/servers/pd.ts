@@ -9,12 +9,11 @@ import { LIMITS } from '../../scenario/document/limits.ts';
 import { isolationOf } from '../../scenario/document/placement.ts';
 import type { Actor } from '../../sim/actor.ts';
 import type { World } from '../../sim/world.ts';
-import type { EtcdMember } from '../../systems/etcd/member.ts';
+import { EtcdMember } from '../../systems/etcd/member.ts';
 import { PdServer } from '../../systems/pd-server/index.ts';
 import { PdActor } from '../../systems/pd/index.ts';
 import type { Known, PdOptions } from '../../systems/pd/index.ts';
 import { StatusTap } from '../../systems/ticdc/index.ts';
-import { part } from '../parts/index.ts';
 import type { Builder } from './builder.ts';
 import { ETCD, membersOf, pdProcesses, RECOVERY_PD, UPSTREAM_PD } from './members.ts';
 
@@ -66,14 +65,7 @@ function etcdMember(
   const { etcdTickUs, etcdElectionUs } = scenario.config.pd;
   const rng = chance.fork(`${process}/etcd`);
   const tap = new StatusTap(scenario.cluster.tables !== undefined);
-  return new (part('etcdInPd').EtcdMember)({
-    process,
-    members,
-    tickUs: etcdTickUs,
-    electionUs: etcdElectionUs,
-    rng,
-    tap,
-  });
+  return new EtcdMember({ process, members, tickUs: etcdTickUs, electionUs: etcdElectionUs, rng, tap });
 }
 
 /** The upstream PD's leader; where nobody leads, its first member. */

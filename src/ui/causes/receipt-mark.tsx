@@ -55,7 +55,7 @@ function SlipCard({
   const words = say.receipt;
   const counted: Readonly<Record<string, string>> = words.counted;
   const hasKey = WITH_KEY.has(label);
-  const name = label === 'counted' ? (counted[of] ?? words.violations) : words.labels[label];
+  const name = label === 'counted' ? (counted[of] ?? words.timesBroken) : words.labels[label];
   return (
     <p className="receipt-slip">
       <small>

@@ -173,12 +173,7 @@ function viewReceipt({ stream, view, epoch }: Extract<Question, { is: 'view' }>,
   };
 }
 
-/** What `receiptAt` reads. */
-export const STAGE_RECEIPT_KINDS: readonly TraceKind[] = [
-  ...new Set<TraceKind>([...CLIENT_KINDS, ...ACCOUNT_KINDS, 'check.violated']),
-];
-
-/** The receipt of a single run: the sum after a disaster, or else its newest wrong read or sum. Null: nobody was told anything wrong. */
+/** The receipt above a bank's accounts: the sum after a disaster, or else the newest wrong one that a reader got. */
 export function receiptAt(frame: Frame, records: Records): Receipt | null {
   const past = records.filter(({ at }) => at <= frame.at);
   const { cluster, reads, sum, accounts } = accountsAt(past, frame.at);
@@ -189,7 +184,7 @@ export function receiptAt(frame: Frame, records: Records): Receipt | null {
       { label: 'copiedSum', at: frame.at, value: sum },
     );
   for (const { at, event } of past.toReversed())
-    if (event.kind === 'check.violated' && ['read', 'swap', 'sum'].includes(topicOf(event.says)))
+    if (event.kind === 'check.violated' && topicOf(event.says) === 'sum')
       return receiptOf(questionOf(event.says, at, past), frame, past);
   return null;
 }

@@ -9,6 +9,8 @@ import { RelayStage } from './relay-stage.tsx';
 import { layoutSink, SinkPicture } from './sink-picture.tsx';
 import { SpansStage } from './spans-stage.tsx';
 import { Sized, SubjectPicture } from './subject-picture.tsx';
+import { ReceiptMark } from '../causes/receipt-mark.tsx';
+import { receiptAt } from '../causes/receipt.ts';
 
 /** The picture of a story's subject on the stage, with whatever can be dragged in it. */
 export function StageSubject({
@@ -21,7 +23,16 @@ export function StageSubject({
   records: readonly TraceRecord[];
 }) {
   const picture = useMemo(() => pictureOf(subject, frame, records), [subject, frame, records]);
-  return <WithHandles picture={picture} frame={frame} />;
+  const receipt = useMemo(
+    () => (subject.is === 'accounts' ? receiptAt(frame, records) : null),
+    [subject, frame, records],
+  );
+  return (
+    <>
+      {receipt !== null && <ReceiptMark receipt={receipt} />}
+      <WithHandles picture={picture} frame={frame} />
+    </>
+  );
 }
 
 function WithHandles({ picture, frame }: { picture: ReturnType<typeof pictureOf>; frame: Frame }) {

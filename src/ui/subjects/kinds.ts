@@ -27,6 +27,7 @@ const KINDS: Partial<Readonly<Record<Subject['is'], readonly TraceKind[]>>> = {
     'recovery.reversed',
     'syncpoint.written',
     'redo.durable',
+    'check.violated',
   ],
   log: [
     'raft.appended',

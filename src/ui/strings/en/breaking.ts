@@ -108,7 +108,7 @@ export const breaking = {
       'write-availability': 'writes refused',
       'no-loop': 'changes that came back',
     },
-    violations: 'times the promise was broken',
+    timesBroken: 'times the promise was broken',
     wait: (seconds: string) => `a wait of ${seconds} s`,
     differ: (keys: number): string => (keys === 1 ? 'key differs' : 'keys differ'),
     claims: {

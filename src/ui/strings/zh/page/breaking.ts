@@ -101,7 +101,7 @@ export const breaking: Said<typeof english> = {
       'write-availability': '被拒绝的写入',
       'no-loop': '被复制回来的变更',
     },
-    violations: '承诺被打破的次数',
+    timesBroken: '承诺被打破的次数',
     wait: (seconds) => `等待 ${seconds} 秒`,
     differ: () => '个 key 不同',
     claims: { 'at-rest': '全部复制完之后', checkpoint: '截至 checkpoint', point: '在恢复点上' },
