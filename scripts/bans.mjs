@@ -180,7 +180,8 @@ const RAW_MATERIAL = new Map([
   ['checkpointLagUs', []],
   ['checkpointLagMs', []],
   ['evaluations', LISTERS],
-  ['violations', [...LISTERS, 'src/cli/bench-recovery.ts']],
+  // A receipt prints how often one check was violated.
+  ['violations', [...LISTERS, 'src/cli/bench-recovery.ts', 'src/ui/causes/receipt-promises.ts']],
 ]);
 
 /**

@@ -5,7 +5,7 @@ import type { LogPicture as Picture } from '../subjects/log.ts';
 import type { Sheet } from './drawing.tsx';
 
 const KEY_PX = 20;
-const ROW_MAX_PX = 72;
+const ROW_MAX_PX = 92;
 
 /** The Log by itself: a row for each store of a Region. */
 export function LogPicture({ picture, sheet: { w, h, hasLabels } }: { picture: Picture; sheet: Sheet }) {
