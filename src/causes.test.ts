@@ -35,6 +35,13 @@ function cellsOf(frame: Frame, scenario: ScenarioDoc): Record<string, string> {
   );
 }
 
+test('an entry of an older term is not said to lack its disks', () => {
+  const scenario = storyOf('old-term-entry');
+  const engine = engineOf(scenario, false);
+  engine.advance(6.3 * US_PER_S);
+  expect(cellsOf(engine.frame(), scenario)['1@1']).toBe('entry of an older term: 2 of 3, not committed');
+});
+
 test('a healthy cluster has no mark', () => {
   const scenario = storyOf('first-light');
   const engine = engineOf(scenario, false);

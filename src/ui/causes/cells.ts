@@ -51,7 +51,7 @@ export function cellMarkOf(
   const lost = rounds.find(({ asker, ended }) => asker === store && ended?.isWon === false);
   const count = asked ?? (peer.role === 'leader' ? undefined : lost);
   const lock = locks.find((each) => each.region === region && each.store === store)?.mark;
-  const mark = (count === undefined ? undefined : countOf(count, role)) ?? answers[0] ?? lock;
+  const mark = (count === undefined ? undefined : countOf(count, peer.term, role)) ?? answers[0] ?? lock;
   if (mark === undefined || timer?.bar === undefined) return mark ?? timer;
   return { ...mark, bar: timer.bar, detail: [mark.detail, timer.names[0]].filter(Boolean).join(' · ') };
 }

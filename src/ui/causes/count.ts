@@ -5,7 +5,7 @@ import type { Dot } from './dots.tsx';
 import type { CellMark } from './cell-mark.tsx';
 
 /** The Count, at the store that asks: a circle for each voter, in two groups for a joint configuration. */
-export function countOf(round: RoundRow, role: string): CellMark {
+export function countOf(round: RoundRow, askerTerm: number, role: string): CellMark {
   const { what, term, voters, answers, ended } = round;
   const words = say.causes.count;
   const dotOf = (store: StoreId): Dot => {
@@ -17,6 +17,9 @@ export function countOf(round: RoundRow, role: string): CellMark {
   const tallies = dots.map((half) =>
     words.tally(half.filter((dot) => dot === 'yes').length, Math.floor(half.length / 2) + 1, half.length),
   );
+  // Raft commits an entry of an older term only with one of the leader's own, whatever its count.
+  if (what === 'commit' && term < askerTerm)
+    return { is: 'count', names: words.olderTerm, detail: words.notEnough(tallies.join('; ')), dots };
   const name = ended?.isWon === true ? role : words.rounds[what];
   const isElection = what === 'vote' || what === 'pre-vote';
   const names = isElection ? [words.inTerm(name, term), `${name} t${term}`, name] : [name, words.short[what]];

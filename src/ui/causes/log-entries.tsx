@@ -91,7 +91,12 @@ function EntryBox({ slot: { index, entry, lost }, state, isCommitted, w, h }: Bo
       )}
       {h >= TWO_LINES_PX && shown !== null && (
         <small aria-hidden="true" data-struck={overwritten !== undefined || undefined}>
-          {fitting(overwritten === undefined ? [below, words.term(shown.term)] : [overwritten], 6.2)}
+          {fitting(
+            overwritten === undefined
+              ? [below, shown.beginsTerm ? null : words.term(shown.term)]
+              : [overwritten],
+            6.2,
+          )}
         </small>
       )}
     </span>

@@ -38,8 +38,11 @@ export function lagPlot(picture: Picture, axis: TimeAxis, box: Rect, scale: Scal
   const label = (us: number) => (us === 0 ? top : seconds(us));
   const values = { box, scale, grid: { tickPx: layout.isCompact ? 24 : 34, label, halo: colours.paper } };
   const curve = curveOf(curvesOf(picture), changefeed);
-  // In a low plot the curve runs along the bottom.
-  const titleY = layout.isStacked ? box.y + 9 : box.y + box.h - Math.max(10, 16 * unit);
+  // In a low plot the title takes the half that the curve leaves free.
+  const titleAt = axis.window.from + (axis.window.to - axis.window.from) / 8;
+  const nearUs = curve?.points.find(({ at }) => at >= titleAt)?.us ?? 0;
+  const isAtTop = layout.isStacked && yOf(values, nearUs) > box.y + box.h / 2;
+  const titleY = isAtTop ? box.y + 9 : box.y + box.h - Math.max(10, 16 * unit);
   const title = text(words.lag, box.x + (layout.isCompact ? 6 : 10), titleY, {
     colour: colours.deep,
     size: layout.isStacked ? 12 : 15,
@@ -55,7 +58,7 @@ export function lagPlot(picture: Picture, axis: TimeAxis, box: Rect, scale: Scal
     ],
     notes: [
       title,
-      ...addedKey(picture, 'lag', box, box.y + (layout.isStacked ? 23 : 10)),
+      ...addedKey(picture, 'lag', box, box.y + (isAtTop ? 23 : 10)),
       ...figures(picture, axis, values, curve),
     ],
   };

@@ -33,7 +33,9 @@ export const causes = {
         yes >= needs ? `${yes} of ${voters}` : `has ${yes}, needs ${needs} of ${voters}`,
       yes: (isVote: boolean, store: number) => `${isVote ? 'voted' : 'would vote'} for store ${store}`,
       yesShort: (store: number) => `for store ${store}`,
-      notCounted: 'has not arrived',
+      notCounted: 'not received',
+      olderTerm: ['entry of an older term', 'older term'],
+      notEnough: (tally: string) => `${tally}, not committed`,
       refusals: {
         log: { long: (last: number) => `No: my log is newer, up to ${last}`, short: () => 'newer log' },
         voted: {

@@ -34,7 +34,9 @@ export const causes: Pick<Strings, 'causes'> = {
         yes >= needs ? `${voters} 个中的 ${yes} 个` : `已有 ${yes}，需要 ${needs}/${voters}`,
       yes: (isVote, store) => `${isVote ? '已投给' : '愿意投给'} store ${store}`,
       yesShort: (store) => `投 store ${store}`,
-      notCounted: '尚未送达',
+      notCounted: '对方未收到',
+      olderTerm: ['旧任期的条目', '旧任期'],
+      notEnough: (tally) => `${tally}，未提交`,
       refusals: {
         log: { long: (last) => `拒绝：我的日志更新，已到 ${last}`, short: () => '日志更新' },
         voted: { long: (store) => `拒绝：已投给 store ${store}`, short: (store) => `已投给 ${store}` },
