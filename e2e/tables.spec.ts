@@ -8,7 +8,7 @@ test('a schema change is a gate that names the lag, and opens', async ({ page })
   expect((await axeOn(page).analyze()).violations.map(({ id }) => id)).toEqual([]);
   await seek(page, '18s');
   await expect(page.getByRole('figure', { name: 'ADD INDEX bank.journal: running' })).toBeHidden();
-  await expect(page.locator('.stage-target')).not.toContainText('held by');
+  await expect(page.locator('.stage-target')).not.toContainText('ADD INDEX');
 });
 
 test('a schema change and a capture that are added by mouse are in the link', async ({ page }) => {
