@@ -35,6 +35,8 @@ const SIZES = [
   [844, 390],
 ] as const;
 
+const settles = expect.configure({ soft: true, timeout: 2_000 });
+
 for (const [index, link] of LINKS.entries())
   test(`no label collides or is cut in ${link}`, async ({ page }) => {
     await page.emulateMedia({ colorScheme: index % 2 === 0 ? 'light' : 'dark' });
@@ -46,7 +48,8 @@ for (const [index, link] of LINKS.entries())
       await page.setViewportSize({ width, height });
       await painted(page);
       await painted(page);
-      expect.soft(await badLabels(page), `${width} × ${height}`).toEqual([]);
+      // A story's ending arrives by itself, and the stage takes a frame to make room for it.
+      await settles.poll(() => badLabels(page), `${width} × ${height}`).toEqual([]);
     }
   });
 

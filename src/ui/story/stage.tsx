@@ -1,4 +1,4 @@
-import { Suspense, useCallback, useLayoutEffect, useMemo, useRef, useState } from 'react';
+import { Suspense, useCallback, useInsertionEffect, useMemo, useRef, useState } from 'react';
 import type { Frame, RegionRow } from '../../model/frame.ts';
 import type { EntityRef } from '../../model/inspection.ts';
 import { encodeRawKey } from '../../model/key.ts';
@@ -275,7 +275,8 @@ function usePainter(scene: Scene) {
   const [painter] = useState(() => new StagePainter());
   const newest = useRef(scene);
   const box = useRef<HTMLDivElement>(null);
-  useLayoutEffect(() => {
+  // A resized canvas paints in a layout effect, and a child's would run before ours.
+  useInsertionEffect(() => {
     newest.current = scene;
   });
   const paint = useCallback<Paint>(

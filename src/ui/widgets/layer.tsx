@@ -1,4 +1,4 @@
-import { useEffect, useRef, useState } from 'react';
+import { useEffect, useLayoutEffect, useRef, useState } from 'react';
 import type { RefObject } from 'react';
 import { usePage } from '../state/context.ts';
 import type { UiState } from '../state/store.ts';
@@ -100,7 +100,8 @@ export function Layer({
   const { store } = usePage();
   const canvas = useRef<HTMLCanvasElement>(null);
   const { w, h } = size;
-  useEffect(() => {
+  // A layout effect, so that a resized canvas never shows its old picture under the new layout.
+  useLayoutEffect(() => {
     const element = canvas.current;
     const ctx = element?.getContext('2d') ?? null;
     if (element === null || ctx === null || w < 1 || h < 1) return;
