@@ -81,11 +81,14 @@ for (const [name, start] of Object.entries({ 'raftide serve': raftideServe, 'a f
       await page.getByRole('button', { name: 'Save as one HTML file' }).click();
       await (await saving).saveAs(info.outputPath('run.html'));
     };
-    let online;
+    let online, saved;
     try {
       online = await visit();
       await save();
       await page.waitForFunction(() => navigator.serviceWorker.controller !== null);
+      saved = await frameOf(page);
+      // The page fetches its other parts while it is idle, and would report a request that the server cut off.
+      await page.goto('about:blank');
     } finally {
       stop();
     }
@@ -98,7 +101,7 @@ for (const [name, start] of Object.entries({ 'raftide serve': raftideServe, 'a f
       });
       await alone.goto(`file://${info.outputPath('run.html')}`);
       await alone.waitForFunction(() => 'raftide' in window);
-      expect(await frameOf(alone)).toEqual(await frameOf(page));
+      expect(await frameOf(alone)).toEqual(saved);
       await expectEveryPartToLoad(alone);
       expect(asked).toEqual([]);
       await alone.close();
