@@ -1,3 +1,5 @@
+import { stripVTControlCharacters } from 'node:util';
+
 /**
  * Counting tests from the reports that the runners write.
  *
@@ -64,6 +66,28 @@ export function fromPlaywright(report) {
   const { expected, unexpected, flaky, skipped } = written.stats;
   // A test that passed only on a retry, which a command line can still ask for, has failed.
   return { passed: expected, failed: unexpected + flaky + (written.errors?.length ?? 0), skipped };
+}
+
+/**
+ * @typedef {{ results: { error?: { message?: string } }[] }} Attempts
+ * @typedef {{ specs?: { file: string, title: string, ok: boolean, tests: Attempts[] }[], suites?: Suite[] }} Suite
+ */
+
+/**
+ * The browser tests that failed, each with the start of its error on one line.
+ *
+ * @param {unknown} report what Playwright's json reporter wrote, or a suite in it
+ * @returns {{ file: string, why: string }[]}
+ */
+export function failedSpecs(report) {
+  const { specs = [], suites = [] } = /** @type {Suite | null} */ (report) ?? {};
+  const failed = specs
+    .filter(({ ok }) => !ok)
+    .map(({ file, title, tests }) => {
+      const message = stripVTControlCharacters(tests[0]?.results[0]?.error?.message ?? '');
+      return { file, why: `${title}: ${message.replaceAll(/\s+/g, ' ').slice(0, 400)}` };
+    });
+  return [...failed, ...suites.flatMap(failedSpecs)];
 }
 
 /** @param {Tally} tally */

@@ -4,7 +4,7 @@ import process from 'node:process';
 import { ensureInstalled } from './install.mjs';
 import { runNode } from './run.mjs';
 import { root } from './sources.mjs';
-import { closingLine, failedFiles, fromPlaywright, fromVitest } from './tally.mjs';
+import { closingLine, failedFiles, failedSpecs, fromPlaywright, fromVitest } from './tally.mjs';
 
 /**
  * Runs one of the two tiers of tests: the quick one (`npm test`) or, with `--long`, exactly the rest (`npm run test:long`). Either
@@ -151,7 +151,9 @@ async function endToEnd() {
     env,
     40 * MINUTE_MS,
   );
-  return tested(ended, fromPlaywright(readReport(E2E_REPORT)));
+  const report = readReport(E2E_REPORT);
+  for (const { file, why } of failedSpecs(report)) details.push(`e2e/${file} failed: ${why}`);
+  return tested(ended, fromPlaywright(report));
 }
 
 if (!existsSync(path.join(root, 'package-lock.json'))) process.stdout.write('package-lock.json is missing\n');

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { missingFromLock } from './check-lock.mjs';
 import { firstScripts } from './size.mjs';
-import { closingLine, failedFiles, fromPlaywright, fromVitest } from './tally.mjs';
+import { closingLine, failedFiles, failedSpecs, fromPlaywright, fromVitest } from './tally.mjs';
 
 describe('the closing line', () => {
   test('sums what vitest reports, and a file that did not load is a failure', () => {
@@ -37,6 +37,14 @@ describe('the closing line', () => {
   test('sums what Playwright reports; a test that needed a retry has failed', () => {
     const report = { stats: { expected: 7, unexpected: 1, flaky: 1, skipped: 2 }, errors: [{}] };
     expect(fromPlaywright(report)).toEqual({ passed: 7, failed: 3, skipped: 2 });
+  });
+
+  test('names each failed browser test with its error, in nested suites too', () => {
+    const error = { message: '\u001B[31mexpected\u001B[39m []\n\n+ "cut off"' };
+    const failed = { file: 'a.spec.ts', title: 'fits', ok: false, tests: [{ results: [{ error }] }] };
+    const report = { suites: [{ specs: [{ ...failed, ok: true }], suites: [{ specs: [failed] }] }] };
+    expect(failedSpecs(report)).toEqual([{ file: 'a.spec.ts', why: 'fits: expected [] + "cut off"' }]);
+    expect(failedSpecs(null)).toEqual([]);
   });
 
   test('does not count a report that is not there', () => {
