@@ -2,7 +2,8 @@ import { describe, expect, test } from 'vitest';
 import { must } from './base/assert.ts';
 import { libraryDoc } from './scenario/library/index.ts';
 import { RULES } from './scenario/rules/index.ts';
-import { receiptAt, topicOf } from './ui/causes/receipt.ts';
+import { receiptAt, receiptOf, topicOf } from './ui/causes/receipt.ts';
+import type { Question } from './ui/causes/receipt.ts';
 import { CHAPTERS } from './ui/course/chapters.ts';
 import { overlapOf } from './ui/breaking/timeline.ts';
 import { advanceTo, runBoth } from './ui/breaking/run-both.ts';
@@ -18,6 +19,15 @@ const startEngine = () =>
   });
 
 const shown = RULES.filter(({ story, guards }) => story !== '' && guards.length > 0);
+
+/** These rules are kept by withholding an answer, a timestamp or a checkpoint, so their runs have nothing to compare. */
+const WITHHELD = new Set([
+  'R-READ-QUORUM',
+  'R-READ-CTX-UNIQUE',
+  'R-CLEAR-ON-FAILED-FLUSH',
+  'R-RTS-HONOUR-DISCARD',
+  'R-SAFE-INTERVAL',
+]);
 
 /** The receipt, compared with what the check counted by itself. */
 function expectTrue({ damage: { says }, broken: { receipt, cause }, safe }: Both): void {
@@ -61,7 +71,10 @@ describe('"Now break it"', () => {
     '%s: two receipts that differ, and operations in which both runs differ',
     async (id, rule) => {
       const found = await bothOf(id);
-      expect([found.safe.receipt.holds, found.broken.receipt.holds]).toEqual([true, false]);
+      expect([found.safe.receipt.holds, found.broken.receipt.holds]).toEqual([
+        WITHHELD.has(id) ? null : true,
+        false,
+      ]);
       expect({ ...found.safe.receipt, holds: null }).not.toEqual({ ...found.broken.receipt, holds: null });
       if (CHAPTERS.some((chapter) => chapter.rule === id))
         expect(topicOf(found.damage.says)).not.toBe('promise');
@@ -95,10 +108,26 @@ describe('"Now break it"', () => {
     expect(overlapOf(timeline)?.to).toBeGreaterThan(damage.at);
   }, 60_000);
 
+  test('a receipt to which nothing has answered is neither right nor wrong', async () => {
+    const engine = startEngine();
+    await engine.load(must(libraryDoc('txn-bank'), 'the story'), null, []);
+    const { frame } = await engine.seek(0, Infinity);
+    const questions: Question[] = [
+      { is: 'read', key: 'a', client: 'client-1', since: 0, written: null },
+      { is: 'swap', key: 'a', at: 0 },
+      { is: 'sum', at: 0 },
+      { is: 'copied-sum' },
+      { is: 'rows', claim: { is: 'at-rest' }, keys: [] },
+      { is: 'view', stream: 'orders', view: 'totals', epoch: 1 },
+      { is: 'promise', says: (await bothOf('R-PREVOTE')).damage.says, at: 0 },
+    ];
+    expect(questions.map((each) => receiptOf(each, frame, []).holds)).toEqual(questions.map(() => null));
+  });
+
   test('a single run has a receipt after its disaster, and none before', async () => {
     const engine = startEngine();
     await engine.load(must(libraryDoc('dr-undo'), 'the story'), null, kindsFor({ is: 'accounts' }));
-    const receiptOf = async (before: number) => {
+    const receiptBefore = async (before: number) => {
       await advanceTo(engine, before);
       const { frame } = await engine.seek(before, Infinity);
       const filter = {
@@ -111,8 +140,8 @@ describe('"Now break it"', () => {
       };
       return receiptAt(frame, (await engine.trace(filter)).records);
     };
-    expect(await receiptOf(5_000_000)).toBeNull();
-    expect(await receiptOf(7_000_000)).toMatchObject({
+    expect(await receiptBefore(5_000_000)).toBeNull();
+    expect(await receiptBefore(7_000_000)).toMatchObject({
       told: { value: 1000 },
       found: { value: 985 },
       holds: false,

@@ -19,6 +19,7 @@ import { Sized, SubjectPicture } from '../pictures/subject-picture.tsx';
 import { OutcomeBadge } from '../widgets/outcome-badge.tsx';
 import { ReceiptMark } from '../causes/receipt-mark.tsx';
 import { isNoticed } from './damage.ts';
+import { LinePicture } from './line-picture.tsx';
 import { LostRowsPicture } from './lost-rows-picture.tsx';
 import { Steps } from './steps-list.tsx';
 import { TimelinePicture } from './timeline-picture.tsx';
@@ -128,7 +129,7 @@ function captionOf(state: State, story: ScenarioDoc | null): string {
   const { damage, broken } = state.both;
   const { receipt } = broken;
   if (receipt.form === 'rows') return say.breaking.keysWrong(receipt.differing, receipt.claim);
-  if (receipt.found.label === 'copiedSum' && !receipt.holds)
+  if (receipt.found.label === 'copiedSum' && receipt.holds === false)
     return say.breaking.tornSum(String(receipt.found.value), String(receipt.told.value));
   return say.breaking.damage(damage.says);
 }
@@ -217,6 +218,8 @@ function CauseMark({
       );
     case 'lost-rows':
       return <Sized>{(sheet) => <LostRowsPicture rows={cause.rows} {...{ now, sheet }} />}</Sized>;
+    case 'line':
+      return <LinePicture legs={cause.legs} isStuck={isBroken} />;
     case 'steps':
       return null;
   }

@@ -1,5 +1,6 @@
 import type { RegionId } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
+import { isOfProgress } from '../causes/receipt-promises.ts';
 import type { Question } from '../causes/receipt.ts';
 import type { Subject } from '../subjects/subject.ts';
 import type { Damage } from './damage.ts';
@@ -10,6 +11,7 @@ export type Cause =
   /** `region` null: the one whose leader changed last. */
   | { readonly is: 'timeline'; readonly region: RegionId | null }
   | { readonly is: 'lost-rows' }
+  | { readonly is: 'line' }
   /** No picture shows it, and the steps stand in its place. */
   | { readonly is: 'steps' };
 
@@ -30,6 +32,7 @@ export function causeOf(
       return { is: 'picture', subject: { is: 'log', region: says[1], line: says[3] }, at };
   const picture = (subject: Subject): Cause => ({ is: 'picture', subject, at: damage.at });
   if (question.is === 'rows') return { is: 'lost-rows' };
+  if (isOfProgress(damage.says)) return { is: 'line' };
   if (question.is === 'sum') return picture({ is: 'accounts' });
   if (story.is === 'clocks' && question.is === 'read') return picture({ is: 'clocks', key: question.key });
   const region = before.find(({ says }) => OF_LEADERS.some((start) => says[0].startsWith(start)))?.says[1];

@@ -1,8 +1,11 @@
 import type { Result } from '../../base/result.ts';
 import { fail, ok } from '../../base/result.ts';
 import { must } from '../../base/assert.ts';
+import type { Frame } from '../../model/frame.ts';
+import { furthestBehind } from '../../model/outcome.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceKind, TraceRecord } from '../../model/trace.ts';
+import type { Held } from '../../model/words/held.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { setPaths } from '../../scenario/document/set.ts';
 import { withRule } from '../../scenario/rules/index.ts';
@@ -13,6 +16,7 @@ import type { Receipt } from '../causes/receipt-data.ts';
 import { isCounted, isOfProgress } from '../causes/receipt-promises.ts';
 import { questionOf, RECEIPT_KINDS, receiptKindsFor, receiptOf } from '../causes/receipt.ts';
 import type { Question } from '../causes/receipt.ts';
+import { stepsOf } from '../narration/lag-cause.ts';
 import { kindsToKeep, subjectFor } from '../subjects/for-story.ts';
 import { kindsFor } from '../subjects/kinds.ts';
 import { pictureOf } from '../subjects/picture.ts';
@@ -36,6 +40,7 @@ export type Drawn =
   | { readonly is: 'picture'; readonly pictures: readonly Picture[] }
   | { readonly is: 'timeline'; readonly timeline: Timeline }
   | { readonly is: 'lost-rows'; readonly rows: LostRows }
+  | { readonly is: 'line'; readonly legs: readonly Held[] }
   | { readonly is: 'steps' };
 
 export interface Half {
@@ -179,6 +184,8 @@ async function compared(
       return { is: 'timeline', timeline: timelineOf(own, samples, region, asked, range) };
     };
     drawn = await Promise.all([along(with_, safeAt), along(without, damage.at)]);
+  } else if (cause.is === 'line') {
+    drawn = [lineIn(await frameAt(with_, right.at)), lineIn(await frameAt(without, wrong.at))];
   } else if (cause.is === 'lost-rows' && question.is === 'rows') {
     const kinds = [...receiptKindsFor(damage.says), ...LOST_ROWS_KINDS];
     const [a, b] = lostRowsOf(question.claim, [
@@ -199,6 +206,16 @@ async function compared(
     played,
     scenario: broken,
     alsoBroken: damageOf(await recordsIn(with_, damage.at, ['check.violated']), rule.guards),
+  };
+}
+
+/** What the slowest changefeed waits for, leg by leg. */
+function lineIn(frame: Frame): Drawn {
+  const slowest = furthestBehind(frame.outcome.delivery, 'changefeed');
+  const changefeed = frame.changefeeds.find(({ id }) => id === slowest?.id);
+  return {
+    is: 'line',
+    legs: changefeed === undefined ? [] : stepsOf(frame, changefeed).map(({ says }) => says),
   };
 }
 

@@ -102,7 +102,7 @@ export function rowsReceipt(claim: Claim, all: readonly ComparedKey[], keys: rea
     const row = all.find((each) => each.key === key);
     return { key, told: row?.told ?? null, found: row?.found ?? null, status: row?.status ?? 'equal' };
   });
-  return { form: 'rows', claim: claim.is, differing, rows, holds: differing === 0 };
+  return { form: 'rows', claim: claim.is, differing, rows, holds: all.length === 0 ? null : differing === 0 };
 }
 
 /** The bank's sum, beside the one furthest from it that a snapshot of all accounts in the second cluster has. */

@@ -14,6 +14,7 @@ export type SlipLabel =
   | 'defined'
   | 'published'
   | 'otherRows'
+  | 'overdrawn'
   | 'granted'
   | 'stamped'
   | 'saved'
@@ -39,13 +40,16 @@ export interface Slip {
   readonly value: string | number | null;
 }
 
+/** Null: there is nothing to compare, because nobody has answered or nothing was copied. */
+type Holds = boolean | null;
+
 export interface ValueReceipt {
   readonly form: 'value';
   readonly told: Slip;
   readonly found: Slip;
   /** Null: the two are not to be compared, as when a write was never acknowledged. */
   readonly sign: '=' | '≠' | '<' | '>' | null;
-  readonly holds: boolean;
+  readonly holds: Holds;
   /** Of a promise of progress: how long somebody has waited. */
   readonly waitUs?: number;
 }
@@ -64,7 +68,7 @@ export interface RowsReceipt {
   readonly claim: 'at-rest' | 'checkpoint' | 'point';
   readonly differing: number;
   readonly rows: readonly KeyRow[];
-  readonly holds: boolean;
+  readonly holds: Holds;
 }
 
 /** What somebody was told, beside what is there. */
@@ -72,6 +76,12 @@ export type Receipt = ValueReceipt | RowsReceipt;
 
 /** Two values that should be equal. */
 export function compared(told: Slip, found: Slip): ValueReceipt {
+  if (found.at === null && found.value === null) return undecided(told, found);
   const holds = told.value === found.value;
   return { form: 'value', told, found, sign: holds ? '=' : '≠', holds };
+}
+
+/** Silence is neither right nor wrong. */
+export function undecided(told: Slip, found: Slip): ValueReceipt {
+  return { form: 'value', told, found, sign: null, holds: null };
 }

@@ -8,14 +8,21 @@ export function ReceiptMark({ receipt }: { receipt: Receipt }) {
   return (
     <fieldset
       className="receipt"
-      aria-label={receipt.holds ? say.receipt.right : say.receipt.wrong}
+      aria-label={say.receipt[verdictOf(receipt)]}
       data-receipt={receipt.form}
-      data-wrong={!receipt.holds || undefined}
+      data-verdict={verdictOf(receipt)}
     >
       {receipt.form === 'value' ? <OneValue receipt={receipt} /> : <Rows receipt={receipt} />}
     </fieldset>
   );
 }
+
+function verdictOf({ holds }: Receipt): keyof typeof SIGNS {
+  if (holds === null) return 'undecided';
+  return holds ? 'right' : 'wrong';
+}
+
+const SIGNS = { right: '✓', wrong: '✗', undecided: '?' };
 
 /** A row of the bank is told by its balance. */
 function shown(value: Slip['value']): string {
@@ -25,11 +32,12 @@ function shown(value: Slip['value']): string {
     : short(value.replace(/^(?:balance|amount)=(\S+).*/, '$1'));
 }
 
-function OneValue({ receipt: { told, found, sign, holds, waitUs } }: { receipt: ValueReceipt }) {
+function OneValue({ receipt }: { receipt: ValueReceipt }) {
+  const { told, found, sign, waitUs } = receipt;
   return (
     <div className="receipt-value">
       <SlipCard slip={told} />
-      <span className="receipt-sign">{sign ?? (holds ? '✓' : '✗')}</span>
+      <span className="receipt-sign">{sign ?? SIGNS[verdictOf(receipt)]}</span>
       <SlipCard slip={found} waitUs={waitUs} />
     </div>
   );
@@ -72,12 +80,14 @@ function SlipCard({
   );
 }
 
-function Rows({ receipt: { claim, differing, rows } }: { receipt: RowsReceipt }) {
+function Rows({ receipt: { claim, differing, rows, holds } }: { receipt: RowsReceipt }) {
   const words = say.receipt;
   return (
     <div className="receipt-rows">
       <p>
-        <b>{differing}</b> <strong>{words.differ(differing)}</strong> <small>{words.claims[claim]}</small>
+        <b>{holds === null ? SIGNS.undecided : differing}</b>{' '}
+        <strong>{holds === null ? words.noKeys : words.differ(differing)}</strong>{' '}
+        <small>{words.claims[claim]}</small>
       </p>
       <table>
         <thead>

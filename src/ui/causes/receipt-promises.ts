@@ -8,8 +8,8 @@ import type { Ts } from '../../model/ts.ts';
 import { answerFor, when } from '../../model/words/violations/cases.ts';
 import type { Case } from '../../model/words/violations/cases.ts';
 import type { ViolationStatement } from '../../model/words/violations/index.ts';
-import { compared } from './receipt-data.ts';
-import type { SlipLabel, ValueReceipt } from './receipt-data.ts';
+import { compared, undecided } from './receipt-data.ts';
+import type { Slip, SlipLabel, ValueReceipt } from './receipt-data.ts';
 
 /** A promise that one number is not below another, or with `isLimit` not above it. */
 interface Order {
@@ -134,33 +134,27 @@ export function promiseReceipt(
   records: readonly TraceRecord[],
 ): ValueReceipt {
   const [check = ''] = says[0].split('.');
-  const violations = frame.checks.find(({ id }) => id === check)?.violations ?? 0;
+  const { violations = 0, evaluations = 0 } = frame.checks.find(({ id }) => id === check) ?? {};
   if (isOfProgress(says)) return { form: 'value', ...waitOf(frame), sign: null, holds: violations === 0 };
   const isReported = records.some(
     (record) =>
       record.at === at && record.event.kind === 'check.violated' && record.event.says[0] === says[0],
   );
-  if (says[0] === 'target-contents.differs')
-    return compared(
+  const counted = (of: string, times: number) =>
+    compared(
       { label: 'allowed', at: null, value: 0 },
-      { label: 'counted', of: 'rows', at: null, value: isReported ? says[3] : violations },
+      { label: 'counted', of, at: null, value: times + evaluations === 0 ? null : times },
     );
+  if (says[0] === 'target-contents.differs') return counted('rows', isReported ? says[3] : violations);
   const order = orderOf(says);
-  if (order === null)
-    return compared(
-      { label: 'allowed', at: null, value: 0 },
-      { label: 'counted', of: check, at: null, value: violations },
-    );
+  if (order === null) return counted(check, violations);
   const [bound, next, nextAt] = isReported ? [...order.reported, at] : pairNear(order, at, records);
   const shown = (value: number | null) => (value === null || order.isPlain ? value : formatTs(value as Ts));
-  const sign = bound === null || next === null ? null : signOf(bound, next);
-  return {
-    form: 'value',
-    told: { label: order.labels[0], at: null, value: shown(bound) },
-    found: { label: order.labels[1], at: nextAt, value: shown(next) },
-    sign,
-    holds: !isReported && sign !== (order.isLimit ? '<' : '>'),
-  };
+  const told: Slip = { label: order.labels[0], at: null, value: shown(bound) };
+  const found: Slip = { label: order.labels[1], at: nextAt, value: shown(next) };
+  if (bound === null || next === null) return undecided(told, found);
+  const sign = signOf(bound, next);
+  return { form: 'value', told, found, sign, holds: !isReported && sign !== (order.isLimit ? '<' : '>') };
 }
 
 function signOf(a: number, b: number): '<' | '=' | '>' {

@@ -1,7 +1,7 @@
 import type { ProcessId } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { ClientOp, TraceRecord } from '../../model/trace.ts';
-import { compared } from './receipt-data.ts';
+import { compared, undecided } from './receipt-data.ts';
 import type { Slip, ValueReceipt } from './receipt-data.ts';
 
 /** A read that began at `since`, and the value that was acknowledged last before it. */
@@ -95,7 +95,7 @@ export function readReceipt(asked: ReadAsked, records: readonly TraceRecord[]): 
   const same = writes.findLast(({ value }) => value === asked.written);
   if (read === undefined || read.at === Infinity) {
     const found: Slip = { label: 'unanswered', of: key, at: read?.since ?? null, value: '…' };
-    return { form: 'value', told: slipOf(same, Number.MAX_VALUE), found, sign: null, holds: true };
+    return undecided(slipOf(same, Number.MAX_VALUE), found);
   }
   const found: Slip = { label: 'read', of: key, at: read.at, value: read.got };
   const last = ackedBefore(operations, read.since);
@@ -107,7 +107,11 @@ export function readReceipt(asked: ReadAsked, records: readonly TraceRecord[]): 
           ({ value, since, at }) => value === read.got && since <= read.at && at > (last?.since ?? 0),
         ) ?? last);
   const receipt = compared(slipOf(seen, read.at), found);
-  return receipt.holds && same !== undefined && same !== seen && same.since <= read.at && same.at > read.at
+  return receipt.holds === true &&
+    same !== undefined &&
+    same !== seen &&
+    same.since <= read.at &&
+    same.at > read.at
     ? { ...receipt, told: slipOf(same, read.at), sign: null }
     : receipt;
 }

@@ -2,11 +2,12 @@ import type { Frame } from '../../model/frame.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceKind, TraceRecord } from '../../model/trace.ts';
 import type { ViolationStatement } from '../../model/words/violations/index.ts';
+import { firstTrue } from '../base/first-true.ts';
 import { accountsAt } from '../subjects/accounts.ts';
 import { CLIENT_KINDS, kindsFor } from '../subjects/kinds.ts';
 import { copiedSum, keysAt, rowsReceipt } from './receipt-copies.ts';
 import type { Claim } from './receipt-copies.ts';
-import { compared } from './receipt-data.ts';
+import { compared, undecided } from './receipt-data.ts';
 import type { Receipt } from './receipt-data.ts';
 import { PROMISE_KINDS, promiseKindsFor, promiseReceipt } from './receipt-promises.ts';
 import { readAsked, readReceipt, swapReceipt } from './receipt-reads.ts';
@@ -157,15 +158,20 @@ function viewReceipt({ stream, view, epoch }: Extract<Question, { is: 'view' }>,
       if (event.says[1] === stream && event.says[2] === view) expected.set(event.says[3], event.says[5]);
     }
   }
-  const rows = commit?.rows ?? 0;
-  const right = expected.get(commit?.epoch ?? 0);
+  if (commit === null)
+    return undecided(
+      { label: 'defined', of: view, at: null, value: null },
+      { label: 'published', of: view, at: null, value: null },
+    );
+  const { rows } = commit;
+  const right = expected.get(commit.epoch);
   return {
     form: 'value',
     told: { label: 'defined', of: view, at: null, value: right ?? rows },
     found: {
-      label: right === rows ? 'otherRows' : 'published',
+      label: firstTrue({ otherRows: right === rows, overdrawn: rows < 0 }, 'published'),
       of: view,
-      at: commit?.at ?? null,
+      at: commit.at,
       value: rows,
     },
     sign: right === undefined ? '=' : '≠',

@@ -17,6 +17,8 @@ export const breaking = {
     withRule: 'With the rule',
     without: 'Without it',
     alsoBroken: 'With the rule (something else breaks here, too)',
+    stuckOn: 'The checkpoint is stuck behind',
+    follows: 'The checkpoint follows',
     whatBroke: 'What was broken:',
     wrote: (key: string, text: string | null) =>
       text === null ? `delete ${key}` : `write ${key} = ${value(text)}`,
@@ -71,6 +73,8 @@ export const breaking = {
   receipt: {
     right: 'Receipt: right',
     wrong: 'Receipt: wrong',
+    undecided: 'Receipt: nothing to compare',
+    noKeys: 'no key yet',
     labels: {
       acked: 'told OK',
       unacked: 'not told OK',
@@ -78,13 +82,14 @@ export const breaking = {
       unanswered: 'a read gets no answer',
       swapped: 'a swap wins',
       swapFound: 'the next winner finds',
-      firstSum: 'the accounts add up to',
+      firstSum: 'the first reader counts',
       sum: 'a later reader counts',
       upstreamSum: 'sum in the first cluster',
       copiedSum: 'sum in the second cluster',
       defined: 'rows by its definition',
       published: 'rows published',
       otherRows: 'as many rows, but others',
+      overdrawn: 'more rows deleted than inserted',
       granted: 'timestamp handed out',
       stamped: 'acknowledged write',
       saved: 'saved limit, in ms',

@@ -1,0 +1,14 @@
+import type { Held } from '../../model/words/held.ts';
+import { say, tell } from '../strings/index.ts';
+
+/** The Line by itself: from a checkpoint down through everything that it waits for. */
+export function LinePicture({ legs, isStuck }: { legs: readonly Held[]; isStuck: boolean }) {
+  return (
+    <ol className="breaking-line" data-stuck={isStuck || undefined}>
+      <li>{isStuck ? say.breaking.stuckOn : say.breaking.follows}</li>
+      {legs.map((says) => (
+        <li key={says.join()}>{tell(says)}</li>
+      ))}
+    </ol>
+  );
+}
