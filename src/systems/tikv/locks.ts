@@ -6,6 +6,7 @@ import type { Lock } from './txn-records.ts';
 
 export interface KeyGuard {
   readonly region: RegionId;
+  /** As people read it, not encoded. */
   readonly key: string;
   readonly ts: Ts;
   readonly sinceUs: number;

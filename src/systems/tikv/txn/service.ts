@@ -1,6 +1,6 @@
 import { ruleOn } from '../../../model/config.ts';
 import type { ProcessId, RegionId } from '../../../model/ids.ts';
-import { encodeRawKey } from '../../../model/key.ts';
+import { decodeRawKey, encodeRawKey } from '../../../model/key.ts';
 import { isRecordKey } from '../../../model/record-key.ts';
 import { TS_ZERO } from '../../../model/ts.ts';
 import type { Ts } from '../../../model/ts.ts';
@@ -159,7 +159,7 @@ export class TxnService implements TxnServer {
     if (!this.memoryLocks) return [];
     const sinceUs = ctx.monotonicUs();
     return result.memoryLocks.map(({ key, lock }) => {
-      this.s.locks.lockTxn(key, { region, key, ts: lock.startTs, sinceUs }, lock);
+      this.s.locks.lockTxn(key, { region, key: decodeRawKey(key), ts: lock.startTs, sinceUs }, lock);
       return key;
     });
   }
