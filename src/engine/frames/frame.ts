@@ -194,7 +194,13 @@ function regionRows(
     const mine = stores.filter(({ status }) => status.store.cluster === cluster);
     const running = mine.filter(({ health }) => health !== 'down');
     const table = new RegionTable<Best>();
-    for (const best of bestOf(running.length > 0 ? running : mine)) table.upsert(best);
+    const asked = running.length > 0 ? running : mine;
+    const bests = bestOf(asked);
+    for (const best of bests) table.upsert(best);
+    // A leader that has not applied its split overlaps the new half, and was displaced. Its followers know what is left of its range.
+    for (const best of bests)
+      if (table.byId(best.region.id) === null)
+        table.upsert({ ...best, region: newestOf(best.region, asked) });
     for (const best of table.all())
       rows.push(regionRow(best, cluster, cluster === 'upstream' ? changefeeds : [], run));
   }
@@ -215,6 +221,16 @@ function bestOf(stores: readonly ShownStore[]): Best[] {
   return [...found.values()].sort(
     (a, b) => a.region.epoch.version - b.region.epoch.version || a.region.id - b.region.id,
   );
+}
+
+function newestOf(region: Region, stores: readonly ShownStore[]): Region {
+  return stores
+    .flatMap(({ status }) => status.regions)
+    .reduce(
+      (newest, { region: own }) =>
+        own.id === region.id && own.epoch.version > newest.epoch.version ? own : newest,
+      region,
+    );
 }
 
 function beats(led: LedRegion, leader: StoreId, known: Best): boolean {
