@@ -71,6 +71,7 @@ const MOMENTS: Readonly<Record<string, number>> = {
   'one-lock-holds-all': 6,
   'one-write': 2.3,
   'rts-lock-free': 4.5,
+  'split-vote': 3.6,
   'owner-switch': 6,
   'pd-leader-paused': 6.5,
   'rawkv-case-3-1-split': 1.6,

@@ -92,6 +92,12 @@ const ROWS = {
   'hot-region': { topic: 'regions', level: 'beginner', subject: 'cluster' },
   balance: { topic: 'regions', level: 'beginner', subject: 'cluster', keywords: ['scale-out'] },
   'az-move': { topic: 'regions', level: 'beginner', subject: 'cluster', keywords: ['joint consensus'] },
+  'split-vote': {
+    topic: 'regions',
+    level: 'beginner',
+    subject: 'cluster',
+    keywords: ['election', 'timeout'],
+  },
   'lonely-candidate': {
     topic: 'regions',
     level: 'beginner',

@@ -43,6 +43,17 @@ export function hold(
   };
 }
 
+/** Nothing reaches the store's disk until `disk-N` is released. */
+export function stallDisk(when: number, store: number): ScenarioCommand {
+  return {
+    at: at(when),
+    do: 'fault',
+    id: `disk-${store}`,
+    fault: 'stall-disk',
+    with: { process: `store-${store}` },
+  };
+}
+
 export function release(when: number, id: string): ScenarioCommand {
   return { at: at(when), do: 'heal', id };
 }

@@ -1,18 +1,8 @@
 import type { ScenarioCommand } from '../document/document.ts';
-import { at, drill, release } from './drill.ts';
+import { at, drill, release, stallDisk } from './drill.ts';
 
 function put(when: number, value: string): ScenarioCommand {
   return { at: at(when), do: 'put', key: 'a', value };
-}
-
-function stall(when: number, store: number): ScenarioCommand {
-  return {
-    at: at(when),
-    do: 'fault',
-    id: `disk-${store}`,
-    fault: 'stall-disk',
-    with: { process: `store-${store}` },
-  };
 }
 
 /** One Region, one key and four writes, with no other load: every entry of the log can be followed by eye. */
@@ -27,14 +17,14 @@ export const oneWrite = drill({
   workload: [],
   commands: [
     put(0.5, '1'),
-    stall(1, 3),
+    stallDisk(1, 3),
     put(1.1, '2'),
     release(1.4, 'disk-3'),
-    stall(2, 1),
+    stallDisk(2, 1),
     put(2.1, '3'),
     release(2.4, 'disk-1'),
-    stall(3, 2),
-    stall(3, 3),
+    stallDisk(3, 2),
+    stallDisk(3, 3),
     put(3.1, '4'),
     { at: at(3.4), do: 'kill', process: 'store-2' },
     { at: at(3.4), do: 'kill', process: 'store-3' },

@@ -1,17 +1,5 @@
-import type { ScenarioCommand } from '../document/document.ts';
-import { at, drill, release } from './drill.ts';
+import { at, drill, release, stallDisk } from './drill.ts';
 import { slowWay } from './line-faults.ts';
-
-/** What the store was told to keep is not on its disk before the stall ends. */
-function stallDisk(when: number, store: number): ScenarioCommand {
-  return {
-    at: at(when),
-    do: 'fault',
-    id: `disk-${store}`,
-    fault: 'stall-disk',
-    with: { process: `store-${store}` },
-  };
-}
 
 /** tikv#6340, etcd#7332: what a new leader does not know yet. */
 export const readBeforeOwnTerm = drill({

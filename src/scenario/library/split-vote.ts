@@ -1,0 +1,60 @@
+import { at, drill, release } from './drill.ts';
+import { slowWay } from './line-faults.ts';
+
+const DELAY_US = 200_000;
+
+/** The Raft paper, section 5.2: why election timeouts are random. The seed makes the first two nearly equal. */
+export const splitVote = drill({
+  id: 'split-vote',
+  title: 'A split vote',
+  shows:
+    'The leader dies, and the timers of its two followers run out almost together. Each votes for itself before it hears from the other, so the term has no ' +
+    'leader. Both draw new random timeouts, and the first to run out wins the next term.',
+  seed: 7,
+  cluster: { splitKeys: [] },
+  workload: [],
+  commands: [
+    { at: at(0.5), do: 'put', key: 'a', value: '1' },
+    slowWay(0.8, 'slow-23', 2, 3, DELAY_US),
+    slowWay(0.8, 'slow-32', 3, 2, DELAY_US),
+    { at: at(1), do: 'kill', process: 'store-1' },
+    { at: at(1.2), do: 'put', key: 'a', value: '2' },
+    release(5, 'slow-23'),
+    release(5, 'slow-32'),
+  ],
+  beats: [
+    {
+      id: 'start',
+      on: { at: 0 },
+      caption: 'Store 1 leads. Every heartbeat restarts the election timers of the other two.',
+    },
+    {
+      id: 'dies',
+      on: { at: at(1) },
+      caption:
+        'Store 1 dies, and the link between the others is slow. Their timers are random, but this time nearly equal.',
+    },
+    {
+      id: 'ask',
+      on: { at: at(2.65) },
+      caption: 'Both timers have run out. The two pre-votes cross on the link, and both are granted.',
+    },
+    {
+      id: 'split',
+      on: { at: at(3.25) },
+      caption:
+        'Each candidate has voted for itself, and has no vote left for the other. Term 7 gets no leader.',
+    },
+    {
+      id: 'again',
+      on: { at: at(4.15) },
+      caption: 'Both have drawn a new random timeout. This time store 2 is well ahead, and asks alone.',
+    },
+    {
+      id: 'elected',
+      on: { at: at(4.95) },
+      caption:
+        'Store 3 has voted for store 2, which leads term 8. The split vote cost the client a second election.',
+    },
+  ],
+});
