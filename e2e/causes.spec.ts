@@ -69,3 +69,19 @@ test('of the views that are late, one is marked as the cause', async ({ page }) 
   await expect(page.locator('.streams-card[data-late]')).toHaveCount(5);
   await expect(page.locator('.streams-card[data-holds]')).toHaveCount(1);
 });
+
+test('the session timer of a dead capture stands in its lane, and the bar names it', async ({ page }) => {
+  await open(page, '#/capture-joins?t=9s');
+  const timer = await page.locator('.cause-note[data-mark=timer]').boundingBox();
+  const lane = await thing(page, 'Capture B, down').boundingBox();
+  const middle = (timer?.y ?? 0) + (timer?.height ?? 0) / 2 - (lane?.y ?? Infinity);
+  expect(middle).toBeGreaterThan(0);
+  expect(middle).toBeLessThan(lane?.height ?? 0);
+  await expect(page.locator('.stage-target')).toContainText('held by capture B, which is down');
+});
+
+test('views keep their names on a crowded board', async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 760 });
+  await open(page, '#/nemesis-streaming?t=4s');
+  await expect(page.locator('[data-crowded] .streams-name b').first()).toBeVisible();
+});

@@ -1,23 +1,33 @@
 import { expect, test } from 'vitest';
+import { must } from './base/assert.ts';
 import { engineOf, storyOf } from './engine/testing.ts';
 import type { Frame } from './model/frame.ts';
 import { US_PER_MS, US_PER_S } from './model/time.ts';
 import type { ScenarioDoc } from './scenario/document/document.ts';
 import { CATALOGUE } from './scenario/library/catalogue.ts';
-import { stuckAfterUs } from './ui/base/timestamps.ts';
+import type { StoryId } from './scenario/library/catalogue.ts';
+import { upstreamRegions } from './ui/base/lookup.ts';
+import { known, pdNowMs, stuckAfterUs, tsMs } from './ui/base/timestamps.ts';
 import { spokenMark } from './ui/causes/cell-mark.tsx';
 import { cellMarkOf, locksThatHold } from './ui/causes/cells.ts';
+import { countOf } from './ui/causes/count.ts';
+import { holdOf } from './ui/causes/line.ts';
 import { notesOf } from './ui/causes/notes.ts';
+import { say } from './ui/strings/index.ts';
 
 const STEP_US = 100 * US_PER_MS;
 const WAITED_MS = 500;
 
-/** Waits that have no mark: a write that outlasts the fault that delayed it, and a transaction that keeps losing conflicts. */
+/**
+ * Waits whose cause has no mark: a write that outlasts the fault that delayed it, a transaction that keeps losing conflicts, and a
+ * resolved ts between the release of its lock and the next round.
+ */
 const UNMARKED: Readonly<Record<string, readonly number[]>> = {
   'h10-failed-flush': [6.1, 6.2, 6.3, 6.4, 6.5, 6.6, 6.7, 6.8],
   'late-lock': [4.5, 4.6, 4.7],
   'ddl-job-lock': [8],
   'txn-bank': [1.1],
+  'txn-lock-holds-resolved-ts': [6.1],
   'mq-order-lost': [4.8],
 };
 
@@ -42,6 +52,52 @@ test('an entry of an older term is not said to lack its disks', () => {
   expect(cellsOf(engine.frame(), scenario)['1@1']).toBe('entry of an older term: 2 of 3, not committed');
 });
 
+function frameOf(id: StoryId, seconds: number): Frame {
+  const engine = engineOf(storyOf(id), false);
+  engine.advance(Math.round(seconds * US_PER_S));
+  return engine.frame();
+}
+
+test('a split vote is two counts that both fall short', () => {
+  const rounds = frameOf('split-vote', 3.6).rounds.filter(
+    ({ what, ended }) => what === 'vote' && ended === null,
+  );
+  expect(
+    rounds.map((round) => countOf(round, round.term, '').dots).sort((a, b) => (a.join() < b.join() ? -1 : 1)),
+  ).toEqual([[['none', 'no', 'yes']], [['none', 'yes', 'no']]]);
+});
+
+test('a Region stays in the picture while its leader has not applied the split', () => {
+  const { regions, peers } = frameOf('split-behind-leader', 6.3);
+  expect(regions.filter(({ cluster }) => cluster === 'upstream')).toMatchObject([
+    { id: 2, leader: 3 },
+    { id: 1, leader: 1, endKey: '' },
+  ]);
+  expect(peers.find(({ region, store }) => region === 1 && store === 1)?.own).toMatchObject({
+    startKey: '',
+    endKey: '',
+  });
+});
+
+test.each([
+  ['stale-leader', 6],
+  ['merge-resolved-ts', 4.3],
+  ['split-behind-leader', 6.3],
+] as const)('in %s the Line ends at the former leader', (id, seconds) => {
+  const frame = frameOf(id, seconds);
+  expect(holdOf(frame, must(frame.regions[0], 'a Region'))).toMatchObject({
+    stores: [1],
+    names: expect.arrayContaining(['former leader']),
+  });
+});
+
+test('the memory lock of a transaction names its row', () => {
+  expect(frameOf('async-commit', 2.8).regions[0]?.heldBy?.slice(0, 2)).toEqual([
+    'held.memory-lock',
+    expect.stringMatching(/^t1_r\d$/),
+  ]);
+});
+
 test('a healthy cluster has no mark', () => {
   const scenario = storyOf('first-light');
   const engine = engineOf(scenario, false);
@@ -52,7 +108,7 @@ test('a healthy cluster has no mark', () => {
 });
 
 test.each(CATALOGUE.map(({ id }) => id))(
-  '%s shows a cause whenever a write has waited half a second',
+  '%s shows a cause whenever a write has waited half a second or a resolved ts is stuck',
   (id) => {
     const scenario = storyOf(id);
     const engine = engineOf(scenario, false);
@@ -60,7 +116,14 @@ test.each(CATALOGUE.map(({ id }) => id))(
     for (let at = STEP_US; at <= 12 * US_PER_S && !engine.ended; at += STEP_US) {
       engine.advance(at);
       const frame = engine.frame();
-      if ((frame.outcome.service.oldestWaitingMs ?? 0) < WAITED_MS) continue;
+      const oldestMs = pdNowMs(frame, frame.at) - stuckAfterUs(scenario) / US_PER_MS;
+      const isStuck = upstreamRegions(frame.regions).some(
+        (region) =>
+          known(region.resolvedTs) &&
+          tsMs(region.resolvedTs) < oldestMs &&
+          holdOf(frame, region).names === say.causes.line.unknown,
+      );
+      if (!isStuck && (frame.outcome.service.oldestWaitingMs ?? 0) < WAITED_MS) continue;
       const isDown = frame.processes.some(({ health }) => health !== 'up');
       if (!isDown && frame.faults.length + Object.keys(cellsOf(frame, scenario)).length === 0)
         bare.push(at / US_PER_S);

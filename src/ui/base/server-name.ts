@@ -1,4 +1,4 @@
-import type { ProcessId } from '../../model/ids.ts';
+import type { ProcessId, StoreId } from '../../model/ids.ts';
 import { withStageNames } from '../../model/log.ts';
 import { sentenceCase } from '../strings/format.ts';
 
@@ -11,4 +11,9 @@ export function serverName(process: ProcessId): string {
 export function asLine(words: string): string {
   const named = withStageNames(words);
   return /^[a-z]+[-.]\w/.test(named) ? named : sentenceCase(named);
+}
+
+/** 0 for a process that is no store of the first cluster. */
+export function storeIdOf(process: ProcessId): StoreId {
+  return Number(/^store-(\d+)$/.exec(process)?.[1] ?? 0);
 }

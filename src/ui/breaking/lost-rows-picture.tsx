@@ -2,7 +2,7 @@ import type { SimTime } from '../../model/time.ts';
 import { formatTs } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
 import { Box, Drawing, Text } from '../pictures/drawing.tsx';
-import type { Sheet } from '../pictures/drawing.tsx';
+import type { Sheet } from '../base/sheet.ts';
 import { say } from '../strings/index.ts';
 import type { LostRows } from './lost-rows.ts';
 

@@ -1,7 +1,8 @@
 import type { SimTime } from '../../model/time.ts';
 import { short } from '../base/short.ts';
 import { Arrow, Box, Drawing, nameOf, Text } from '../pictures/drawing.tsx';
-import type { Sheet, Tone } from '../pictures/drawing.tsx';
+import type { Sheet } from '../base/sheet.ts';
+import type { Tone } from '../pictures/drawing.tsx';
 import { say } from '../strings/index.ts';
 import { overlapOf } from './timeline.ts';
 import type { Lane, Request, Timeline } from './timeline.ts';

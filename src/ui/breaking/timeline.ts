@@ -4,6 +4,7 @@ import type { TraceKind, TraceRecord } from '../../model/trace.ts';
 import type { TimerRow } from '../../model/waits.ts';
 import { operationsOn, readOf } from '../causes/receipt-reads.ts';
 import type { ReadAsked } from '../causes/receipt-reads.ts';
+import { storeIdOf } from '../base/server-name.ts';
 
 export const TIMELINE_KINDS: readonly TraceKind[] = [
   'raft.role-changed',
@@ -58,8 +59,6 @@ export interface Sample {
   readonly at: SimTime;
   readonly timers: readonly TimerRow[];
 }
-
-const storeOf = (process: string): StoreId => Number(/^store-(\d+)$/.exec(process)?.[1] ?? 0);
 
 export function lastElected(records: readonly TraceRecord[], before: SimTime, region: RegionId | null) {
   for (const { at, event } of records.toReversed())
@@ -137,7 +136,7 @@ function statesOf(records: readonly TraceRecord[], region: RegionId, store: Stor
       };
     else if (
       (event.kind === 'process.crashed' || event.kind === 'process.started') &&
-      storeOf(event.process) === store
+      storeIdOf(event.process) === store
     )
       next = { is: event.kind === 'process.crashed' ? 'down' : 'follows', term: 0 };
     const last = changes.at(-1);
@@ -155,7 +154,7 @@ function timersOf(samples: readonly Sample[], region: RegionId, store: StoreId):
       if (
         (what !== 'lease' && what !== 'vote-ban') ||
         of !== region ||
-        storeOf(owner) !== store ||
+        storeIdOf(owner) !== store ||
         leftUs <= 0
       )
         continue;
@@ -173,9 +172,9 @@ function cutFrom(records: readonly TraceRecord[], store: StoreId): StoreId[] {
     else if (
       event.kind === 'fault.began' &&
       event.says[0] === 'fault.link-cut' &&
-      storeOf(event.says[1]) === store
+      storeIdOf(event.says[1]) === store
     )
-      cuts.set(event.id, storeOf(event.says[2]));
+      cuts.set(event.id, storeIdOf(event.says[2]));
   }
   return [...new Set(cuts.values())].filter((other) => other > 0).sort((a, b) => a - b);
 }

@@ -13,6 +13,8 @@ export interface Note {
   readonly icon: 'stall' | 'slow' | 'cut' | 'disk' | 'clock' | 'timer';
   /** One process, or the two ends of a link. A zone is `az:az-1`. */
   readonly ends: readonly [ProcessId] | readonly [ProcessId, ProcessId];
+  /** Of a session's timer: the process whose session it is. */
+  readonly holder?: ProcessId;
   readonly isOneWay: boolean;
   /** 0 unless it concerns one Region. */
   readonly region: RegionId;
@@ -37,14 +39,15 @@ export function notesOf(frame: Frame): Note[] {
       const words =
         holder === timer.owner ? own(timeLeft(timer)) : other(timeLeft(timer), endName(holder, frame));
       return {
-        ...{
-          id: `${timer.owner}/${timer.of}`,
-          icon: 'timer',
-          ends: [timer.owner],
-          isOneWay: false,
-          region: 0,
-        },
-        ...{ words, sentence: `${endName(timer.owner, frame)}: ${words}`, share: shareLeft(timer) },
+        id: `${timer.owner}/${timer.of}`,
+        icon: 'timer',
+        ends: [timer.owner],
+        holder,
+        isOneWay: false,
+        region: 0,
+        words,
+        sentence: `${endName(timer.owner, frame)}: ${words}`,
+        share: shareLeft(timer),
       };
     });
   return [...sessions, ...faults, ...stoppedOf(frame)];

@@ -17,6 +17,7 @@ import {
   transferOf,
   transferSteps,
 } from './region-steps.ts';
+import { storeIdOf } from '../base/server-name.ts';
 
 /** How one kind of action is told. */
 interface Narration<A> {
@@ -82,8 +83,8 @@ function stops(how: 'dies' | 'freezes', processes: readonly ProcessId[], evidenc
 }
 
 function marked(process: ProcessId): string {
-  const store = /^store-(\d+)$/.exec(process)?.[1];
-  return `[[${store === undefined ? `process:${process}` : `store:${store}`}|${say.story.process(process)}]]`;
+  const store = storeIdOf(process);
+  return `[[${store === 0 ? `process:${process}` : `store:${store}`}|${say.story.process(process)}]]`;
 }
 
 function zoneLink(zone: string, { frame }: Evidence): string {

@@ -33,7 +33,7 @@ export function AccountsPicture({ picture }: { picture: PictureOf<'accounts'> })
         </ol>
       ) : (
         <div className="subject-cards">
-          {accounts.map(({ key, balance, pending }, index) => (
+          {accounts.map(({ key, balance, pending, isPrimary = false }, index) => (
             <Fragment key={key}>
               {index > 0 && <span className="subject-sign">+</span>}
               <span className="subject-card">
@@ -43,7 +43,9 @@ export function AccountsPicture({ picture }: { picture: PictureOf<'accounts'> })
                   {pending !== null && (
                     <>
                       <Lock aria-hidden="true" />
-                      {say.breaking.waitsFor(`${pending > 0 ? '+' : '−'}${Math.abs(pending)}`)}
+                      {say.breaking[isPrimary ? 'decides' : 'waitsFor'](
+                        `${pending > 0 ? '+' : '−'}${Math.abs(pending)}`,
+                      )}
                     </>
                   )}
                 </small>

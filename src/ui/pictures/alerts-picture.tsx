@@ -4,7 +4,7 @@ import { decimal } from '../strings/format.ts';
 import { rect } from '../base/geometry.ts';
 import { say } from '../strings/index.ts';
 import { Box, Drawing, Text } from './drawing.tsx';
-import type { Sheet } from './drawing.tsx';
+import type { Sheet } from '../base/sheet.ts';
 
 /** Each alert rule with its metric, its threshold, and how much of its waiting time has passed. Those nearest to firing stay when room is short. */
 export function AlertsPicture({ gauges, sheet }: { gauges: readonly AlertGauge[]; sheet: Sheet }) {

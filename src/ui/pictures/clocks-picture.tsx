@@ -5,7 +5,7 @@ import { age, shortTs } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 import type { Clock, ClocksPicture as Picture } from '../subjects/clocks.ts';
 import { Arrow, Box, Drawing, nameOf, Text } from './drawing.tsx';
-import type { Sheet } from './drawing.tsx';
+import type { Sheet } from '../base/sheet.ts';
 import { short } from '../base/short.ts';
 import { statusOf } from './status.ts';
 

@@ -2,7 +2,8 @@ import type { DownstreamRow } from '../../model/frame.ts';
 import { count } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 import { Arrow, Box, Drawing, Text } from './drawing.tsx';
-import type { Sheet, Tone } from './drawing.tsx';
+import type { Sheet } from '../base/sheet.ts';
+import type { Tone } from './drawing.tsx';
 
 /** With more keys than this, a square stands for several. */
 const SQUARES_MAX = 120;

@@ -1,21 +1,10 @@
 import type { ReactNode } from 'react';
-import { clamp } from '../base/geometry.ts';
-import type { Rect, Size } from '../base/geometry.ts';
+import type { Rect } from '../base/geometry.ts';
+import type { Sheet } from '../base/sheet.ts';
 import { sentenceCase } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 
 /** What the pictures that are drawn in SVG share. `drawing.css` gives each tone its colours. */
-
-export interface Sheet extends Size {
-  /** The size of a label, which is the unit of all layouts. */
-  readonly em: number;
-  /** A thumbnail has no room for labels. */
-  readonly hasLabels: boolean;
-}
-
-export function sheetOf({ w, h }: Size, hasLabels: boolean): Sheet {
-  return { w, h, hasLabels, em: hasLabels ? clamp(Math.min(w / 35, h / 21), 10.5, 22) : w / 30 };
-}
 
 /** `ink` leads, `water` is data, `accent` is the thing to look at, `pale` its cause, `dead` is down. */
 export type Tone =

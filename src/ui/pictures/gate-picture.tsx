@@ -5,7 +5,7 @@ import type { Rect } from '../base/geometry.ts';
 import { say } from '../strings/index.ts';
 import type { Gate, Lane, GatePicture as Picture } from '../subjects/gate.ts';
 import { Arrow, Box, Drawing, nameOf, Text } from './drawing.tsx';
-import type { Sheet } from './drawing.tsx';
+import type { Sheet } from '../base/sheet.ts';
 import { PartitionTapes, TableCard, widthOf } from './gate-target.tsx';
 
 /** This age is half way down. The scale never changes, and older things lie closer together. */

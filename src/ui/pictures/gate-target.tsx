@@ -7,7 +7,8 @@ import { say } from '../strings/index.ts';
 import { isWrong } from '../subjects/gate-partitions.ts';
 import type { Message, Partitions } from '../subjects/gate-partitions.ts';
 import { Box, Text } from './drawing.tsx';
-import type { Sheet, Tone } from './drawing.tsx';
+import type { Sheet } from '../base/sheet.ts';
+import type { Tone } from './drawing.tsx';
 
 /** What stands above and below the lanes of `gate-picture.tsx`: a table on one side, and the partitions of a topic. */
 

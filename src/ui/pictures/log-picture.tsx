@@ -2,7 +2,7 @@ import { indexesIn, LogEntries, LogKey } from '../causes/log-entries.tsx';
 import { sentenceCase } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 import type { LogPicture as Picture } from '../subjects/log.ts';
-import type { Sheet } from './drawing.tsx';
+import type { Sheet } from '../base/sheet.ts';
 
 const KEY_PX = 20;
 const ROW_MAX_PX = 92;

@@ -5,7 +5,8 @@ import type { Rect } from '../base/geometry.ts';
 import { say } from '../strings/index.ts';
 import type { Cell, ClusterPicture, TidePicture, ViewsPicture } from '../subjects/outlines.ts';
 import { Box, Drawing, nameOf, Text } from './drawing.tsx';
-import type { Sheet, Tone } from './drawing.tsx';
+import type { Sheet } from '../base/sheet.ts';
+import type { Tone } from './drawing.tsx';
 
 const CELLS: Readonly<Record<Exclude<Cell, 'none'>, Tone>> = {
   leader: 'ink',

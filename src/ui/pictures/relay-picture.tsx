@@ -6,7 +6,7 @@ import { zoneName } from '../base/zone-name.ts';
 import { say } from '../strings/index.ts';
 import type { RelayPicture as Picture, RelayStore } from '../subjects/relay.ts';
 import { Box, Drawing, nameOf, Text } from './drawing.tsx';
-import type { Sheet } from './drawing.tsx';
+import type { Sheet } from '../base/sheet.ts';
 import { statusOf } from './status.ts';
 
 /** A ribbon of this rate is one `em` wide. The scale is fixed, so that two pictures can be compared. */

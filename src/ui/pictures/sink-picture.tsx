@@ -5,7 +5,8 @@ import type { Rect } from '../base/geometry.ts';
 import { say } from '../strings/index.ts';
 import type { SinkPicture as Picture, SinkTarget, Tape, Tile } from '../subjects/sink.ts';
 import { Arrow, Box, Drawing, nameOf, Text } from './drawing.tsx';
-import type { Sheet, Tone } from './drawing.tsx';
+import type { Sheet } from '../base/sheet.ts';
+import type { Tone } from './drawing.tsx';
 import { statusOf } from './status.ts';
 
 /** A capture's bar is full with this many rows. */
@@ -95,7 +96,6 @@ export function SinkPicture({ picture, sheet }: { picture: Picture; sheet: Sheet
         </g>
       )}
       <g data-repeats="">
-        {' '}
         <Text x={isWide ? left : 0} y={h - 0.6 * em} size={0.9}>
           {words.legend[only?.kind ?? 'several']}
         </Text>

@@ -6,34 +6,21 @@ import { say } from '../strings/index.ts';
 import { canWrite } from '../subjects/spans.ts';
 import type { SpansPicture as Picture } from '../subjects/spans.ts';
 import { Arrow, Box, Drawing, nameOf, Text } from './drawing.tsx';
-import type { Sheet } from './drawing.tsx';
+import type { Sheet } from '../base/sheet.ts';
 import { tableName } from './gate-target.tsx';
+import { layoutSpans } from '../subjects/layout-spans.ts';
 import { statusOf } from './status.ts';
 
 const SQUARES_MAX = 5;
 /** A span that is further behind than this is late. */
 const LATE_US = 1_800_000;
 
-/** Where the picture has its parts, for whoever lays handles over it. */
-export function layoutSpans({ captures, columns }: Picture, { w, h, em, hasLabels }: Sheet) {
-  const left = hasLabels ? 6.2 * em : 0;
-  const top = hasLabels ? 1.6 * em : 0;
-  const target = rect(left, h - 2.2 * em, w - left, 2.2 * em);
-  const laneH = Math.min(4.6 * em, ((target.y - top) * 0.72) / Math.max(1, captures.length));
-  const columnW = (w - left) / Math.max(1, columns.length);
-  const lane = (row: number): Rect =>
-    rect(left, top + row * laneH, w - left, laneH - Math.max(3, laneH * 0.12));
-  const cell = (row: number, column: number): Rect =>
-    rect(left + column * columnW + 4, lane(row).y + 3, columnW - 8, lane(row).h - 6);
-  return { lane, cell, target };
-}
-
 /** A lane for each capture and a column for each span. Two captures that can write in one column are framed. */
 export function SpansPicture({ picture, sheet }: { picture: Picture; sheet: Sheet }) {
   const { captures, columns } = picture;
   const { em } = sheet;
   const words = say.pictures.spans;
-  const layout = layoutSpans(picture, sheet);
+  const layout = layoutSpans(captures.length, columns.length, sheet);
   const { lane, target } = layout;
   return (
     <Drawing sheet={sheet} name={words.name}>

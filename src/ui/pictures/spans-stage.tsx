@@ -9,7 +9,8 @@ import type { SpansPicture as Picture } from '../subjects/spans.ts';
 import { Mend } from '../stage/zone-rows.tsx';
 import { CaptureHandles } from './capture-handles.tsx';
 import { DragHandle } from './drag-handle.tsx';
-import { layoutSpans, SpansPicture } from './spans-picture.tsx';
+import { layoutSpans } from '../subjects/layout-spans.ts';
+import { SpansPicture } from './spans-picture.tsx';
 import { Sized } from './subject-picture.tsx';
 
 /** The spans in place of the stage's lanes: a capture can be chosen, and a span dragged to another capture. */
@@ -23,7 +24,7 @@ export function SpansStage({ picture, frame }: { picture: Picture; frame: Frame 
   return (
     <Sized>
       {(sheet) => {
-        const { lane, cell } = layoutSpans(picture, sheet);
+        const { lane, cell } = layoutSpans(captures.length, columns.length, sheet);
         return (
           <>
             <SpansPicture picture={picture} sheet={sheet} />

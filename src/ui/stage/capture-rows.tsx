@@ -18,7 +18,7 @@ import { Mend } from './zone-rows.tsx';
 import { withStageNames } from '../../model/log.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { lineEndWords } from '../causes/line.ts';
-import { stepsOf } from '../narration/lag-cause.ts';
+import { rootOf, stepsOf } from '../narration/lag-cause.ts';
 
 /** A lane for each capture with the spans that it copies, and below them the changefeed's target. */
 export function CaptureRows(props: RowProps) {
@@ -113,7 +113,7 @@ function Lane({ lane, capture, ...props }: RowProps & { lane: Rect; capture: Cap
 }
 
 /** The spans of the shown changefeed that a capture has or has just lost, each with what it is doing. */
-function spansOf(props: RowProps, capture: CaptureRow) {
+export function spansOf(props: RowProps, capture: CaptureRow) {
   const { frame, narrative, isMarked, changefeed, scenario, state } = props;
   const { process, health } = capture;
   const lost = (isMarked ? (narrative.highlights.lostSpans ?? []) : []).filter(
@@ -243,8 +243,12 @@ function lagWords(
   return [figure, delivery.starting ? words.startingMeans : words.behindMeans];
 }
 
-/** Where the Line ends, once the changefeed has missed its turns. */
+/** Where the Line ends, once the changefeed has missed its turns or waits for a process that has stopped. */
 function holderOf(frame: Frame, row: ChangefeedRow, scenario: ScenarioDoc): string | null {
+  const steps = stepsOf(frame, row);
+  const stopped = rootOf(frame, steps)?.process;
+  if (stopped?.kind === 'capture' && stopped.health !== 'up')
+    return withStageNames(say.causes.line.stopped(stopped.id, say.story.stage.health[stopped.health]));
   const oldestMs = pdNowMs(frame, frame.at) - spanWaitsAfterUs(scenario) / 1_000;
   const spans = frame.captures
     .flatMap((capture) => capture.spans)
@@ -252,7 +256,10 @@ function holderOf(frame: Frame, row: ChangefeedRow, scenario: ScenarioDoc): stri
   const isWaiting = spans.some(
     ({ tableState, resolvedTs }) => tableState === 'Replicating' && tsMs(resolvedTs) < oldestMs,
   );
-  const end =
-    isWaiting || deliveryOf(frame, row.id)?.state === 'behind' ? stepsOf(frame, row).at(-1) : undefined;
-  return end === undefined ? null : withStageNames(lineEndWords(end.says));
+  const isLate =
+    deliveryOf(frame, row.id)?.state === 'behind' ||
+    (lagUsOf(frame, row.id) ?? 0) > 2 * spanWaitsAfterUs(scenario);
+  const end = isWaiting || isLate ? steps.at(-1)?.says : undefined;
+  // Rows always wait for the next tick, which explains no delay.
+  return end === undefined || end[0] === 'held.rows-wait-for-tick' ? null : withStageNames(lineEndWords(end));
 }

@@ -25,9 +25,16 @@ export interface Link {
   readonly way: 'up' | 'down' | 'both';
 }
 
+/** Where a process other than a store has its notes, and the words in that place which they must not cover. */
+export interface Lane {
+  readonly process: ProcessId;
+  readonly strip: Rect;
+  readonly taken: readonly Rect[];
+}
+
 /**
- * Notes stand in the strips between the rows of cells: below their store, or between the ends of their link. One that has no room there
- * leaves its icon, and its words go below the zones with the names of its ends. So do those of processes that have no row.
+ * Notes stand in the strips between the rows of cells: below their store, or between the ends of their link. Those of a capture stand in its
+ * lane. Any other goes below the zones with the names of its ends, and so do the words of one that has room only for its icon.
  */
 export function layoutNotes(
   notes: readonly Note[],
@@ -35,8 +42,9 @@ export function layoutNotes(
   axis: KeyAxis,
   nameOf: (end: ProcessId) => string,
   taken: readonly Rect[] = [],
+  lanes: readonly Lane[] = [],
 ): PlacedNote[] {
-  const room: Room = { layout, axis, taken: [...taken] };
+  const room: Room = { layout, axis, taken: [...taken, ...lanes.flatMap((lane) => lane.taken)] };
   const spanOf = ({ ends }: Note) => {
     const [a, b] = ends.map((end) => lineOf(layout, end)?.y);
     return a === undefined || b === undefined ? 0 : Math.abs(a - b);
@@ -46,7 +54,7 @@ export function layoutNotes(
     .toSorted((a, b) => spanOf(b) - spanOf(a))
     .flatMap((note) => {
       const named = `${note.ends.map(nameOf).join(note.isOneWay ? ' → ' : ' ↔ ')}: ${note.words}`;
-      const here = inPlace(room, note, named);
+      const here = inPlace(room, note, named) ?? inLane(room, note, named, lanes);
       if (here !== null && here.words !== '') return [here];
       const aside = put(room, note, named, spareStrip(layout), 0);
       const icon = here ?? (aside === null ? put(room, note, '', spareStrip(layout), 0) : null);
@@ -87,6 +95,13 @@ function inPlace(room: Room, note: Note, named: string): PlacedNote | null {
   const link = linkOf(lines, from, to, placed.box.x + placed.box.w / 2, note.isOneWay);
   room.taken.push(...link.pieces);
   return { ...placed, link };
+}
+
+function inLane(room: Room, note: Note, named: string, lanes: readonly Lane[]): PlacedNote | null {
+  const [lane] = [note.holder, ...note.ends].flatMap((end) => lanes.filter(({ process }) => process === end));
+  if (lane === undefined) return null;
+  const isOwn = note.ends.every((end) => end === lane.process);
+  return put(room, note, isOwn ? note.words : named, lane.strip, lane.strip.x + lane.strip.w);
 }
 
 /** Takes the free place in a strip that is nearest to `x`. */

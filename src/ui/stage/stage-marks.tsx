@@ -1,11 +1,13 @@
 import { Clock, HardDrive, Hourglass, Pause, Snail, Unplug } from 'lucide-react';
 import { Fragment } from 'react';
+import type { ProcessId } from '../../model/ids.ts';
 import { Bar } from '../causes/cell-mark.tsx';
 import { LogKey } from '../causes/log-entries.tsx';
 import { endName, notesOf } from '../causes/notes.ts';
 import { useRealIds } from '../widgets/use-ids.ts';
 import { layoutNotes, spareStrip } from './layout-notes.ts';
 import type { Link, PlacedNote } from './layout-notes.ts';
+import { noteLanesOf } from './note-lanes.ts';
 import { OpenLog } from './open-log.tsx';
 import { place } from './spot.tsx';
 import type { RowProps } from './spot.tsx';
@@ -23,7 +25,8 @@ export function StageMarks(props: RowProps) {
   const spare = spareStrip(layout);
   const key =
     isOpen && spare.h >= 14 && spare.w > 2 * KEY_PX ? [{ ...spare, x: layout.header.x + 2, w: KEY_PX }] : [];
-  const placed = layoutNotes(notesOf(frame), layout, axis, (end) => withIds(endName(end, frame)), key);
+  const nameOf = (end: ProcessId) => withIds(endName(end, frame));
+  const placed = layoutNotes(notesOf(frame), layout, axis, nameOf, key, noteLanesOf(props));
   return (
     <>
       {isOpen && <OpenLog {...props} openLog={openLog} column={column} />}
@@ -48,7 +51,6 @@ function Pill({ note, box, words, sentence }: PlacedNote & { sentence: string })
     <span
       className="cause-note"
       data-mark={note.share === undefined ? 'fault' : 'timer'}
-
       title={sentence}
       style={place(box)}
     >

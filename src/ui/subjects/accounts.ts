@@ -8,6 +8,8 @@ export interface AccountRow {
   readonly balance: number;
   /** What a transfer that is neither committed nor rolled back would change; null: no lock. */
   readonly pending: number | null;
+  /** Its lock decides whether the transfer commits. */
+  readonly isPrimary?: true;
 }
 
 /** Somebody added all accounts up. */
@@ -94,7 +96,8 @@ export function accountsAt(records: readonly TraceRecord[], at: SimTime): Accoun
     if (lock !== undefined && after !== null && committed.has(`${lock.startTs}/${lock.primary}`))
       return [{ key, balance: after, pending: null }];
     if (before === null) return [];
-    return [{ key, balance: before, pending: after === null ? null : after - before }];
+    const row = { key, balance: before, pending: after === null ? null : after - before };
+    return [lock?.primary === key ? { ...row, isPrimary: true } : row];
   });
   // Who moves money reads two accounts; only who reads all of them knows the sum.
   const sums = reads.filter(({ balances }) => balances.size >= accounts.length);

@@ -1,6 +1,7 @@
 import type { RegionId, StoreId } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { EventOf, RaftRole, TraceEvent, TraceRecord } from '../../model/trace.ts';
+import { storeIdOf } from '../base/server-name.ts';
 
 /** A client's write. `value` is null for a delete. */
 export interface Write {
@@ -52,7 +53,7 @@ export function replicasAt(records: readonly TraceRecord[], region: RegionId, at
   for (const record of past) {
     const { event } = record;
     if (event.kind === 'process.crashed' || event.kind === 'process.started') {
-      const replica = replicas.get(Number(/^store-(\d+)$/.exec(event.process)?.[1]));
+      const replica = replicas.get(storeIdOf(event.process));
       if (replica !== undefined) notePower(replica, event.kind === 'process.started');
     } else if (
       'region' in event &&

@@ -15,14 +15,14 @@ export function paintLine(picture: Picture, tide: Rect, column: Column, y: numbe
   const { frame, layout, colours } = picture;
   const region = regionsById(frame.regions).get(column.regions[0] ?? 0);
   if (region === undefined) return;
-  const stores = region.leader === 0 ? region.stores : [region.leader];
+  const hold = holdOf(frame, region);
   const lines = layout.bands.flatMap((band) => band.lines);
   const end = lines.findLast((line) =>
-    line.stores.some(({ id, health }) => health !== 'down' && stores.includes(id)),
+    line.stores.some(({ id, health }) => health !== 'down' && hold.stores.includes(id)),
   );
   const cells = cellsOf(column);
   const x = cells.x + cells.w - Math.min(12, cells.w / 4);
-  const hold = holdOf(frame, region);
+
   if (end !== undefined) {
     const ends = [
       { x, y },

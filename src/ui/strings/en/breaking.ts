@@ -41,6 +41,7 @@ export const breaking = {
     account: (number: string) => `Account ${number}`,
     together: 'Total',
     inSecond: 'Second cluster',
+    decides: (change: string) => `primary: ${change}`,
     waitsFor: (change: string) => `locked: ${change}`,
     syncpoint: (moment: string) => `syncpoint at ${moment}`,
     redo: (moment: string) => `redo up to ${moment}`,

@@ -39,6 +39,7 @@ export const breaking: Said<typeof english> = {
     account: (number) => `账户 ${number}`,
     together: '总和',
     inSecond: '第二个集群',
+    decides: (change) => `主锁：${change}`,
     waitsFor: (change) => `已锁定：${change}`,
     syncpoint: (moment) => `syncpoint 在 ${moment}`,
     redo: (moment) => `redo 至 ${moment}`,

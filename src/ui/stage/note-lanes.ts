@@ -1,0 +1,42 @@
+import { rect } from '../base/geometry.ts';
+import { sheetOf } from '../base/sheet.ts';
+import { layoutSpans } from '../subjects/layout-spans.ts';
+import { subjectFor } from '../subjects/for-story.ts';
+import { spansOf } from './capture-rows.tsx';
+import type { Lane } from './layout-notes.ts';
+import { extentOf } from './scene.ts';
+import type { RowProps } from './spot.tsx';
+
+/** A span's words stand in its middle, and are at most this wide. */
+const WORDS_PX = 170;
+/** The button that restarts a capture. */
+const MEND_PX = 90;
+const STRIP_PX = 20;
+
+/** The lanes of the captures: those below the tide, or those of the picture of spans. */
+export function noteLanesOf(props: RowProps): Lane[] {
+  const { layout, frame, scenario } = props;
+  const { subject } = layout;
+  if (subject === null || subjectFor(scenario).is !== 'spans') return belowTide(props);
+  const { lane } = layoutSpans(frame.captures.length, 1, sheetOf(subject, true));
+  return frame.captures.flatMap(({ process }, row) => {
+    const { x, y, w, h } = lane(row);
+    const strip = rect(subject.x + x + MEND_PX, subject.y + y + h - STRIP_PX + 2, w - MEND_PX - 8, STRIP_PX);
+    // In a lower lane the strip would reach the words in its middle.
+    return h < 2.4 * STRIP_PX ? [] : { process, strip, taken: [] };
+  });
+}
+
+function belowTide(props: RowProps): Lane[] {
+  const { layout, frame } = props;
+  return frame.captures.flatMap((capture, i) => {
+    const strip = layout.lanes[i];
+    if (strip === undefined || layout.isCompact) return [];
+    const taken = spansOf(props, capture).map(({ span }) => {
+      const [from, to] = extentOf(span, props);
+      const w = Math.min(to - from, WORDS_PX * Math.max(1, layout.unit));
+      return rect((from + to - w) / 2, strip.y, w, strip.h);
+    });
+    return { process: capture.process, strip, taken };
+  });
+}
