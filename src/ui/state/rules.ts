@@ -28,10 +28,7 @@ export function ruleById(id: string): RuleSpec | null {
 
 /** The next one of the same story, else of the next story; behind the last comes the first. */
 export function ruleAfter(rule: RuleSpec): RuleSpec {
-  const same = SHOWN.filter(({ story }) => story === rule.story);
-  const next = same[same.indexOf(rule) + 1];
-  if (next !== undefined) return next;
-  const place = SHOWN.indexOf(rule);
-  const told = new Set(SHOWN.slice(0, place + 1).map(({ story }) => story));
-  return SHOWN.slice(place).find(({ story }) => !told.has(story)) ?? SHOWN[0] ?? rule;
+  const stories = [...new Set(SHOWN.map(({ story }) => story))];
+  const order = stories.flatMap((story) => SHOWN.filter((each) => each.story === story));
+  return order[order.findIndex(({ id }) => id === rule.id) + 1] ?? order[0] ?? rule;
 }
