@@ -157,7 +157,9 @@ export const changefeedActionWords: WordsFor<ChangefeedActionSentences> = {
   'do.update-changefeed': (changefeed) => `change changefeed ${changefeed}`,
   'do.split-spans': (changefeed) => `divide the spans of ${changefeed} anew`,
   'do.move-span': (changefeed, key, to) =>
-    `move the span of ${changefeed} that holds ${JSON.stringify(key)} to ${to}`,
+    key === ''
+      ? `move the first span of ${changefeed} to ${to}`
+      : `move the span of ${changefeed} that holds ${JSON.stringify(key)} to ${to}`,
   'do.add-capture': (zone) => `add a capture in zone ${zone}`,
   'do.add-named-capture': (process, zone) => `add ${process} in zone ${zone}`,
   'do.drain-capture': (process) => `move all spans away from ${process}`,

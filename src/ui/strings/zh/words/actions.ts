@@ -52,7 +52,9 @@ export const actionsZh: WordsFor<ActionSentences> = {
   'do.update-changefeed': (changefeed) => `更改 changefeed ${changefeed}`,
   'do.split-spans': (changefeed) => `重新划分 ${changefeed} 的 span`,
   'do.move-span': (changefeed, key, to) =>
-    `把 ${changefeed} 中包含 ${JSON.stringify(key)} 的 span 移到 ${to}`,
+    key === ''
+      ? `把 ${changefeed} 的第一个 span 移到 ${to}`
+      : `把 ${changefeed} 中包含 ${JSON.stringify(key)} 的 span 移到 ${to}`,
   'do.add-capture': (zone) => `在可用区 ${zone} 增加一个 capture`,
   'do.add-named-capture': (process, zone) => `在可用区 ${zone} 增加 ${process}`,
   'do.ddl': (verb, table) => `在 ${table} 上执行 ${verb}`,
