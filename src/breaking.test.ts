@@ -108,6 +108,13 @@ describe('"Now break it"', () => {
     expect(overlapOf(timeline)?.to).toBeGreaterThan(damage.at);
   }, 60_000);
 
+  test('two leaders of one term are both on the timeline', async () => {
+    const { cause } = (await bothOf('R-VOTE-AFTER-PERSIST')).broken;
+    const { lanes } = must(cause.is === 'timeline' ? cause.timeline : null, 'the timeline');
+    const leading = lanes.filter(({ states }) => states.some(({ is, term }) => is === 'leads' && term === 7));
+    expect(leading.map(({ store }) => store)).toEqual([1, 2]);
+  });
+
   test('a receipt to which nothing has answered is neither right nor wrong', async () => {
     const engine = startEngine();
     await engine.load(must(libraryDoc('txn-bank'), 'the story'), null, []);

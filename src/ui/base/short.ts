@@ -1,6 +1,7 @@
-/** Values of workloads are padded to their length with dots; what tells them apart stands in front. */
+import { withoutPadding } from '../strings/format.ts';
+
 export function short(value: string): string {
-  const text = value.replace(/\.{3,}$/, '').replace(/^[^=]*k\d+=/, '#');
+  const text = withoutPadding(value);
   return text.length > 16 ? `${text.slice(0, 15)}…` : text;
 }
 

@@ -49,7 +49,7 @@ function rankOf(says: ViolationStatement): number {
 
 /** Somebody has read something wrong, could read it, or waits. */
 export function isNoticed({ says }: Damage): boolean {
-  return rankOf(says) <= RANK.seen || isOfProgress(says);
+  return rankOf(says) <= RANK.seen || isOfProgress(says) || says[0] === 'leader-calm.still-leads';
 }
 
 /** Up to when a run must go for its receipt to show all of this damage. */

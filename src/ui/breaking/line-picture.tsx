@@ -1,3 +1,4 @@
+import { withStageNames } from '../../model/log.ts';
 import type { Held } from '../../model/words/held.ts';
 import { say, tell } from '../strings/index.ts';
 
@@ -7,7 +8,7 @@ export function LinePicture({ legs, isStuck }: { legs: readonly Held[]; isStuck:
     <ol className="breaking-line" data-stuck={isStuck || undefined}>
       <li>{isStuck ? say.breaking.stuckOn : say.breaking.follows}</li>
       {legs.map((says) => (
-        <li key={says.join()}>{tell(says)}</li>
+        <li key={says.join()}>{withStageNames(tell(says))}</li>
       ))}
     </ol>
   );

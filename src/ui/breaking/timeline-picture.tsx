@@ -20,9 +20,12 @@ function requestWords({ op, value, isAnswered }: Request): string {
   return op === 'put' ? say.breaking.put(text, isAnswered) : `get: ${isAnswered ? text : '…'}`;
 }
 
-function stateWords({ is, term }: Lane['states'][number]): string {
-  if (is === 'follows') return '';
-  return is === 'down' ? say.breaking.isDown : say.breaking[is](term);
+/** From the longest to the shortest. */
+function stateWords({ is, term }: Lane['states'][number]): readonly string[] {
+  if (is === 'follows') return [];
+  return is === 'down'
+    ? [say.breaking.isDown]
+    : [say.breaking[is](term), say.breaking.ofTerm(term), `t${term}`];
 }
 
 /** Who leads, whose lease runs and who votes, along time up to `now`. */
@@ -131,18 +134,19 @@ function LaneMarks({ each, lane, now, scale }: { each: Lane; lane: number; now: 
       {states.map((state) => {
         const w = Math.max(4, x(Math.min(now, state.to)) - x(state.from));
         const h = state.is === 'follows' ? 3 : bar;
+        const words = stateWords(state).find((each) => fits(each, w));
         return (
           state.from < now && (
             <g key={state.from}>
               <Box x={x(state.from)} y={y - h / 2} w={w} h={h} tone={TONES[state.is]} />
-              {fits(stateWords(state), w) && (
+              {words !== undefined && (
                 <Text
                   x={x(state.from) + 0.6 * em}
                   y={y}
                   tone={state.is === 'leads' ? 'on' : 'quiet'}
                   isBold={state.is === 'leads'}
                 >
-                  {stateWords(state)}
+                  {words}
                 </Text>
               )}
             </g>

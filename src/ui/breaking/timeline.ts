@@ -68,11 +68,11 @@ export function lastElected(records: readonly TraceRecord[], before: SimTime, re
       event.role === 'leader' &&
       (region ?? event.region) === event.region
     )
-      return { at, region: event.region };
-  return { at: 0, region: region ?? 1 };
+      return { at, region: event.region, term: event.term };
+  return { at: 0, region: region ?? 1, term: 0 };
 }
 
-/** From a little before the last election, or the write if that is earlier, to a little after the damage. */
+/** From a little before the first election of the newest term, or the write if that is earlier, to a little after the damage. */
 export function rangeOf(
   records: readonly TraceRecord[],
   region: RegionId,
@@ -80,7 +80,10 @@ export function rangeOf(
   at: SimTime,
 ): Stretch {
   const [write] = requestsOf(records, asked);
-  const first = Math.max(at - LONGEST_US, Math.min(lastElected(records, at, region).at, write?.at ?? at));
+  const last = lastElected(records, at, region);
+  const rival = lastElected(records, last.at - 1, region);
+  const elected = rival.term === last.term ? rival : last;
+  const first = Math.max(at - LONGEST_US, Math.min(elected.at, write?.at ?? at));
   const margin = Math.max(150_000, Math.round((at - first) * 0.3));
   return { from: Math.max(0, first - margin), to: at + 2 * margin };
 }

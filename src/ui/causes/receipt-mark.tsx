@@ -10,7 +10,7 @@ export function ReceiptMark({ receipt }: { receipt: Receipt }) {
       className="receipt"
       aria-label={say.receipt[verdictOf(receipt)]}
       data-receipt={receipt.form}
-      data-verdict={verdictOf(receipt)}
+      data-holds={verdictOf(receipt)}
     >
       {receipt.form === 'value' ? <OneValue receipt={receipt} /> : <Rows receipt={receipt} />}
     </fieldset>

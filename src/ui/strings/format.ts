@@ -125,3 +125,8 @@ export function unbrokenTs(ts: Ts): string {
 export function distanceWords(us: number): string {
   return `${Math.round(us / 10) / 100} ms`;
 }
+
+/** Values of workloads begin with their key and are padded with dots; only what stands between tells them apart. */
+export function withoutPadding(value: string): string {
+  return value.replace(/\.{3,}…?$/, '').replace(/^[^=]*k\d+=/, '#');
+}

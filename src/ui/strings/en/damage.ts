@@ -1,8 +1,9 @@
 import { answerFor, when } from '../../../model/words/violations/cases.ts';
 import type { Case } from '../../../model/words/violations/cases.ts';
 import type { ViolationStatement } from '../../../model/words/violations/index.ts';
+import { withoutPadding } from '../format.ts';
 
-const value = (text: string | null): string => (text === null ? 'nothing' : `“${text}”`);
+const value = (text: string | null): string => (text === null ? 'nothing' : `“${withoutPadding(text)}”`);
 
 const DAMAGE: readonly Case<string>[] = [
   when(
