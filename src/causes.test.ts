@@ -91,6 +91,23 @@ test.each([
   });
 });
 
+test.each([
+  ['store-lost', 4.5, /^store 3: PD declares it down in \d/],
+  ['store-replaced', 2.8, /^store 2: Offline/],
+  ['slow-disk-evicted', 3.9, /^store 1: PD keeps leaders off it/],
+  ['slow-capture', 3.9, /^store 1: CDC quota \d+ % used/],
+] as const)('in %s the store says what is happening to it', (id, seconds, words) => {
+  expect(notesOf(frameOf(id, seconds)).map(({ sentence }) => sentence)).toContainEqual(
+    expect.stringMatching(words),
+  );
+});
+
+test('PD’s wait for a dead store is not shown where no other could replace it', () => {
+  const frame = frameOf('a-store-dies', 6.5);
+  expect(frame.timers).toMatchObject([{ what: 'store-down', of: 'store-3' }]);
+  expect(notesOf(frame)).toEqual([]);
+});
+
 test('the memory lock of a transaction names its row', () => {
   expect(frameOf('async-commit', 2.8).regions[0]?.heldBy?.slice(0, 2)).toEqual([
     'held.memory-lock',

@@ -121,6 +121,8 @@ export interface StoreRow {
   readonly raftLogQueue: number;
   readonly applyQueue: number;
   readonly cdcQueue: number;
+  /** The share of its memory quota that changes waiting for captures use. */
+  readonly cdcQuotaUsed: number;
   readonly leaders: number;
   readonly peers: number;
   /** The largest timestamp this store has issued (or would issue next); TS_ZERO before the first. */

@@ -8,18 +8,18 @@ export const LONG_WAIT_US = 100_000;
 
 /**
  * `lease`: a leader may answer reads alone. `vote-ban`: a restarted store gives no vote. `session`: the etcd lease of a capture or of
- * PD's leader. `lock`: the TTL of a transaction's lock.
+ * PD's leader. `lock`: the TTL of a transaction's lock. `store-down`: PD waits for a silent store before it replaces its replicas.
  */
-export type TimerKind = 'election' | 'lease' | 'vote-ban' | 'session' | 'lock';
+export type TimerKind = 'election' | 'lease' | 'vote-ban' | 'session' | 'lock' | 'store-down';
 
 /** A timer that has missed a renewal, a ban while it lasts, or the TTL of a lock that somebody waits for. */
 export interface TimerRow {
   readonly what: TimerKind;
   /** The process by whose clock it runs. A session has two rows: that of its holder, and that of etcd. A lock runs by PD's clock, and belongs to its leader's store. */
   readonly owner: ProcessId;
-  /** The holder of a session, or the key of a lock; otherwise ''. */
+  /** The holder of a session, the key of a lock, or the silent store's process; otherwise ''. */
   readonly of: string;
-  /** 0 for a session. */
+  /** 0 for a session or a store. */
   readonly region: RegionId;
   readonly leftUs: number;
   /** The longest that a timer of this kind runs, so that its bars share a scale. */

@@ -139,6 +139,7 @@ function storeRow({ status, health, fsyncUs }: ShownStore, world: World): StoreR
     raftLogQueue: 0,
     applyQueue: 0,
     cdcQueue: 0,
+    cdcQuotaUsed: 0,
     tsCached: 0,
   };
 }

@@ -14,7 +14,7 @@ import type { Run } from '../run/run.ts';
 import { pdTimeUs } from '../run/watch.ts';
 import { captureActor } from '../servers/captures.ts';
 import { etcdLeases } from '../servers/etcd.ts';
-import { pdOf } from '../servers/pd.ts';
+import { pdLeader, pdOf } from '../servers/pd.ts';
 import { isStore, storeActor } from '../servers/stores.ts';
 
 /** What the cluster waits for at this moment (`model/waits.ts`). */
@@ -30,6 +30,7 @@ export function waitRows(
     timers: [
       ...running.flatMap((store) => storeActor(store).timers(world.now)),
       ...sessionTimers(world),
+      ...downTimers(world, stores),
       ...lockTimers(run, regions, running),
     ],
     rounds: running.flatMap((store) => storeActor(store).rounds(actors, world.now)),
@@ -56,6 +57,17 @@ function sessionTimers(world: World): TimerRow[] {
     }
   }
   return rows;
+}
+
+function downTimers(world: World, stores: readonly Process[]): TimerRow[] {
+  const owner = pdLeader(world);
+  const pd = pdOf(world, owner);
+  if (world.process(owner).health !== 'up' || !pd.serving) return [];
+  return stores.flatMap((store) => {
+    const timer =
+      store.cluster === 'upstream' ? pd.state.downTimerOf(storeActor(store).storeId, world.now) : null;
+    return timer === null ? [] : { what: 'store-down' as const, owner, of: store.id, region: 0, ...timer };
+  });
 }
 
 /** Null when the holder is down, or has given that lease up. */

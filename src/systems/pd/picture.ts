@@ -19,6 +19,7 @@ import type { RegionRow } from './operators.ts';
 import type { Scheduler, SchedulerWorld } from './scheduler.ts';
 import { StoreBook } from './store-book.ts';
 import type { StoreState } from './store-book.ts';
+import type { DownTimer } from './store-book.ts';
 
 /** PD waits for so much of what it is to hear, at most five times as long as for an operator's step: 5 min. */
 const COLLECT_FACTOR = 0.9;
@@ -174,6 +175,11 @@ export class Picture {
 
   stateOf(store: StoreId, nowUs: number): StoreState {
     return this.book.state(store, nowUs, this.config);
+  }
+
+  downTimerOf(store: StoreId, nowUs: number): DownTimer | null {
+    const leftUs = this.book.leftUntilDown(store, nowUs, this.config);
+    return leftUs === null ? null : { leftUs, fullUs: this.config.maxStoreDownUs };
   }
 
   private facts(records: readonly StoreRecord[], nowUs: number): ClusterInfo['stores'] {

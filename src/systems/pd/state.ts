@@ -23,6 +23,7 @@ import type { SchedulerWorld } from './scheduler.ts';
 import { STATES, StoreRegistry } from './store-registry.ts';
 import type { StoreStanding } from './store-registry.ts';
 import type { UnsafeRecovery } from './unsafe-recovery.ts';
+import type { DownTimer } from './store-book.ts';
 
 /** PD's own settings, and what it learns from its stores: the size at which they split Regions. */
 export type PdSettings = Pick<SystemConfig, 'pd'> & {
@@ -158,6 +159,14 @@ export class PdState {
       evicted,
       labels: record.labels ?? {},
     };
+  }
+
+  /** Null unless PD misses the heartbeats of a store that it has not given up yet. */
+  downTimerOf(store: StoreId, nowUs: number): DownTimer | null {
+    const record = this.stores.get(store);
+    return record === null || record.leaving !== undefined
+      ? null
+      : this.patrol.picture.downTimerOf(store, nowUs);
   }
 
   /** Stores that a person keeps free of leaders. */

@@ -16,6 +16,12 @@ import type { StoreHeartbeat } from './msg.ts';
  */
 export type StoreState = 'up' | 'disconnected' | 'down';
 
+/** What is left of `max-store-down-time`. */
+export interface DownTimer {
+  readonly leftUs: number;
+  readonly fullUs: number;
+}
+
 export interface StoreFacts {
   readonly store: StoreId;
   readonly zone: ZoneId;
@@ -68,6 +74,13 @@ export class StoreBook {
     const silentUs = nowUs - (this.seenUs.get(store) ?? this.startedUs);
     if (Math.min(silentUs, nowUs - (this.joinedUs.get(store) ?? 0)) > config.maxStoreDownUs) return 'down';
     return silentUs > config.storeDisconnectedUs ? 'disconnected' : 'up';
+  }
+
+  /** How long a disconnected store has until it counts as down; null for any other. */
+  leftUntilDown(store: StoreId, nowUs: number, config: PdConfig): number | null {
+    if (this.state(store, nowUs, config) !== 'disconnected') return null;
+    const sinceUs = Math.max(this.seenUs.get(store) ?? this.startedUs, this.joinedUs.get(store) ?? 0);
+    return sinceUs + config.maxStoreDownUs - nowUs;
   }
 
   /** Of the stores that may have replicas. */

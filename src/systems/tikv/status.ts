@@ -69,6 +69,7 @@ export function storeStatus(s: Store, cdc: CdcEndpoint, nowUs: number): StoreSta
       raftLogQueue: s.writeQueue.reduce((sum, write) => sum + write.entries.length, 0),
       applyQueue: s.applyQueued,
       cdcQueue: cdc.queued,
+      cdcQuotaUsed: cdc.waitingBytes / s.options.config.cdc.sinkMemoryQuotaBytes,
       leaders,
       peers: s.peers.size,
       clockTs: clock?.now ?? provider.nextTs ?? provider.lastTs,

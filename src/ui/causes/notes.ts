@@ -1,16 +1,19 @@
-import type { Frame } from '../../model/frame.ts';
+import type { Frame, StoreRow } from '../../model/frame.ts';
 import type { ProcessId, RegionId } from '../../model/ids.ts';
 import { withStageNames } from '../../model/log.ts';
+import type { TimerRow } from '../../model/waits.ts';
 import type { FaultStatement } from '../../model/words/faults.ts';
 import { withZoneNames } from '../base/zone-name.ts';
 import { brief } from '../strings/format.ts';
 import { say, tell } from '../strings/index.ts';
+import { statesOf, timersOfProcesses } from './standing.ts';
+import type { StoreState } from './standing.ts';
 import { shareLeft, timeLeft } from './timer.ts';
 
-/** A fault, or the state or timer of a process that has no cell: a few words at the place where it is. */
+/** A fault, or a state or timer that stands in no cell: a few words at the place where it is. */
 export interface Note {
   readonly id: string;
-  readonly icon: 'stall' | 'slow' | 'cut' | 'disk' | 'clock' | 'timer';
+  readonly icon: 'stall' | 'slow' | 'cut' | 'disk' | 'clock' | 'timer' | 'leaves';
   /** One process, or the two ends of a link. A zone is `az:az-1`. */
   readonly ends: readonly [ProcessId] | readonly [ProcessId, ProcessId];
   /** Of a session's timer: the process whose session it is. */
@@ -31,37 +34,56 @@ export function notesOf(frame: Frame): Note[] {
     const sentence = endName(tell(says), frame);
     return drawn === null ? [] : [{ id: sentence, isOneWay: false, region: 0, sentence, ...drawn }];
   });
-  const sessions = frame.timers
-    .filter(({ what }) => what === 'session')
-    .map((timer): Note => {
-      const holder = timer.of.split('#')[0] ?? '';
-      const { own, other } = say.causes.timers.session;
-      const words =
-        holder === timer.owner ? own(timeLeft(timer)) : other(timeLeft(timer), endName(holder, frame));
-      return {
-        id: `${timer.owner}/${timer.of}`,
-        icon: 'timer',
-        ends: [timer.owner],
-        holder,
-        isOneWay: false,
-        region: 0,
-        words,
-        sentence: `${endName(timer.owner, frame)}: ${words}`,
-        share: shareLeft(timer),
-      };
-    });
-  return [...sessions, ...faults, ...stoppedOf(frame)];
+  const timers = timersOfProcesses(frame).map((timer) => timerNote(timer, frame));
+  const states = frame.stores.flatMap((store) =>
+    statesOf(store).map((state) => stateNote(store, state, frame)),
+  );
+  return [...timers, ...faults, ...states, ...stoppedOf(frame)];
+}
+
+function timerNote(timer: TimerRow, frame: Frame): Note {
+  const holder = timer.of.split('#')[0] ?? '';
+  const { session, storeDown } = say.causes.timers;
+  const left = timeLeft(timer);
+  const common = { icon: 'timer', share: shareLeft(timer) } as const;
+  if (timer.what === 'store-down')
+    return { ...noteAt(holder, storeDown(left), frame), ...common, id: `${holder}/down` };
+  const words = holder === timer.owner ? session.own(left) : session.other(left, endName(holder, frame));
+  return { ...noteAt(timer.owner, words, frame), ...common, id: `${timer.owner}/${timer.of}`, holder };
+}
+
+function stateNote({ process, slowScore, cdcQuotaUsed }: StoreRow, state: StoreState, frame: Frame): Note {
+  const { leaving, evicted, slow, quota } = say.causes.stores;
+  const words = {
+    leaving,
+    evicted,
+    slow: slow(Math.round(slowScore)),
+    quota: quota(Math.round(100 * cdcQuotaUsed)),
+  }[state];
+  return {
+    ...noteAt(process, words, frame),
+    id: `${process}/${state}`,
+    icon: state === 'slow' || state === 'quota' ? 'slow' : 'leaves',
+  };
+}
+
+function noteAt(process: ProcessId, words: string, frame: Frame): Omit<Note, 'id' | 'icon'> {
+  return {
+    ends: [process],
+    isOneWay: false,
+    region: 0,
+    words,
+    sentence: `${endName(process, frame)}: ${words}`,
+  };
 }
 
 /** Processes that are down or paused, and have no row on the stage to say so. A disaster is drawn by itself. */
-function stoppedOf({ processes, recovery }: Frame): Note[] {
+function stoppedOf(frame: Frame): Note[] {
+  const { processes, recovery } = frame;
   return processes.flatMap(({ id, kind, cluster, health }): Note[] => {
     const hasNoRow = kind === 'client' || kind === 'etcd' || cluster === 'recovery';
     if (health === 'up' || recovery !== null || !hasNoRow) return [];
-    const words = say.story.stage.health[health];
-    return [
-      { id, icon: 'stall', ends: [id], isOneWay: false, region: 0, words, sentence: `${id}: ${words}` },
-    ];
+    return [{ ...noteAt(id, say.story.stage.health[health], frame), id, icon: 'stall' }];
   });
 }
 

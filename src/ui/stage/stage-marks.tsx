@@ -1,4 +1,4 @@
-import { Clock, HardDrive, Hourglass, Pause, Snail, Unplug } from 'lucide-react';
+import { Clock, HardDrive, Hourglass, LogOut, Pause, Snail, Unplug } from 'lucide-react';
 import { Fragment } from 'react';
 import type { ProcessId } from '../../model/ids.ts';
 import { Bar } from '../causes/cell-mark.tsx';
@@ -12,7 +12,15 @@ import { OpenLog } from './open-log.tsx';
 import { place } from './spot.tsx';
 import type { RowProps } from './spot.tsx';
 
-const ICONS = { stall: Pause, slow: Snail, cut: Unplug, disk: HardDrive, clock: Clock, timer: Hourglass };
+const ICONS = {
+  stall: Pause,
+  slow: Snail,
+  cut: Unplug,
+  disk: HardDrive,
+  clock: Clock,
+  timer: Hourglass,
+  leaves: LogOut,
+};
 const KEY_PX = 270;
 
 /** The marks that do not stand in a cell: an open log, faults, and the timers of processes that have no cell. */

@@ -6,6 +6,7 @@ import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { Size } from '../base/geometry.ts';
 import { refTo } from '../base/refs.ts';
 import { upstreamRegions } from '../base/lookup.ts';
+import { statesOf, timersOfProcesses } from '../causes/standing.ts';
 import { HoverCard } from '../stage/hover-card.tsx';
 import type { StageLayout } from '../stage/layout.ts';
 import { Outline } from '../stage/outline.tsx';
@@ -226,9 +227,14 @@ function Cluster({
   );
 }
 
-function hasMarks({ faults, timers, processes }: Frame, { openLog }: UiState): boolean {
-  const hasStopped = processes.some(({ health }) => health !== 'up');
-  return openLog !== null || hasStopped || faults.length > 0 || timers.some(({ what }) => what === 'session');
+function hasMarks(frame: Frame, { openLog }: UiState): boolean {
+  const { faults, processes, stores } = frame;
+  return (
+    openLog !== null ||
+    faults.length + timersOfProcesses(frame).length > 0 ||
+    processes.some(({ health }) => health !== 'up') ||
+    stores.some((store) => statesOf(store).length > 0)
+  );
 }
 
 /** The chosen one if it still exists, else the first. */

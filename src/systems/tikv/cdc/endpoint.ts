@@ -72,6 +72,11 @@ export class CdcEndpoint implements RaftstoreObserver {
     return this.c.queued;
   }
 
+  /** Bytes that wait for captures, and count against the quota. */
+  get waitingBytes(): number {
+    return this.c.channels.used;
+  }
+
   subscriptions(region: RegionId): readonly Downstream[] {
     return this.c.delegates.get(region)?.downstreams ?? [];
   }

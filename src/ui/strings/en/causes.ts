@@ -70,6 +70,13 @@ export const causes = {
         own: (left: string) => `lease ends in ${left}`,
         other: (left: string, holder: string) => `drops ${holder} in ${left}`,
       },
+      storeDown: (left: string) => `PD declares it down in ${left}`,
+    },
+    stores: {
+      leaving: 'Offline: PD empties it',
+      evicted: 'PD keeps leaders off it',
+      slow: (score: number) => `slow score ${score} of 100`,
+      quota: (percent: number) => `CDC quota ${percent} % used`,
     },
     line: {
       legs: {

@@ -53,6 +53,13 @@ export const causes: Pick<Strings, 'causes'> = {
       'vote-ban': { long: (left) => `${left} 内不投票`, short: (left) => `禁投 ${left}` },
       lock: { long: (left, key) => `“${key}”的锁 ${left} 后过期`, short: (left) => `锁：${left}` },
       session: { own: (left) => `租约还剩 ${left}`, other: (left, holder) => `${left} 后移除 ${holder}` },
+      storeDown: (left) => `PD 在 ${left} 后判定它宕机`,
+    },
+    stores: {
+      leaving: 'Offline：PD 正在迁空它',
+      evicted: 'PD 不让它当 leader',
+      slow: (score) => `慢评分 ${score}/100`,
+      quota: (percent) => `CDC 配额已用 ${percent} %`,
     },
     line: {
       legs: {

@@ -1,0 +1,27 @@
+import type { Frame, StoreRow } from '../../model/frame.ts';
+import type { TimerRow } from '../../model/waits.ts';
+
+/** Below this share, changes that wait for a capture are part of a healthy run. */
+const QUOTA_SHOWN = 0.5;
+
+export type StoreState = 'leaving' | 'evicted' | 'slow' | 'quota';
+
+/** What explains why PD moves things off a store, or why it ends subscriptions. */
+export function statesOf({ service, health, evicted, slowScore, cdcQuotaUsed }: StoreRow): StoreState[] {
+  const states: StoreState[] = [];
+  if (service === 'Offline') states.push('leaving');
+  if (evicted) states.push('evicted');
+  if (health === 'up' && slowScore > 1) states.push('slow');
+  if (cdcQuotaUsed >= QUOTA_SHOWN) states.push('quota');
+  return states;
+}
+
+/** The timers that stand in no cell. PD's wait for a silent store matters only if another store could take its replicas. */
+export function timersOfProcesses({ timers, stores, regions }: Frame): TimerRow[] {
+  return timers.filter(({ what, of }) => {
+    if (what !== 'store-down') return what === 'session';
+    const silent = stores.find(({ process }) => process === of)?.id ?? 0;
+    const spare = stores.filter(({ cluster, service }) => cluster === 'upstream' && service === 'Up');
+    return regions.some((region) => region.stores.includes(silent) && region.stores.length < spare.length);
+  });
+}
