@@ -41,6 +41,7 @@ import './story.css';
 import { Progress, useWait } from './wait.tsx';
 
 const Ending = late(async () => (await import('./ending.tsx')).Ending);
+const WrongReceipt = late(async () => (await import('./wrong-receipt.tsx')).WrongReceipt);
 const Termed = late(async () => (await import('../glossary/termed.tsx')).Termed);
 
 const StreamsBoard = lazy(async () => ({
@@ -93,6 +94,7 @@ export function StoryView({ children = false }: { children?: ReactNode }) {
       <Caption words={words} isWaiting={wait !== null} />
       <div className="story-under">{wait === null ? <Under {...told} /> : <Progress wait={wait} />}</div>
       {frame !== null && <Caveat frame={frame} />}
+      <Harm state={state} />
       {children === false ? (
         <Body state={state}>
           <Stage {...told} chosen={chosen} lit={lit} previewed={verbs.find(({ id }) => id === previewed)} />
@@ -215,6 +217,18 @@ function Caveat({ frame: { caveats } }: { frame: Frame }) {
         <b>{caveatTitle(caveat)}</b> · {tell(caveat.says)}
       </p>
     )
+  );
+}
+
+/** An embed and an open tool have no room for a receipt. */
+function Harm({ state }: { state: UiState }) {
+  const failed =
+    state.frame?.checks.filter(({ noticeable, violations }) => noticeable && violations > 0) ?? [];
+  if (failed.length === 0 || state.embed !== null || isExamining(state)) return null;
+  return (
+    <Suspense fallback={null}>
+      <WrongReceipt failed={failed.map(({ id }) => id).join()} />
+    </Suspense>
   );
 }
 

@@ -247,7 +247,7 @@ export const REGIONS = {
       start: 'store 1 是 leader。每次心跳都会重置另外两个 store 的选举计时器。',
       dies: 'store 1 宕机，另外两个之间的链路很慢。它们的计时器是随机的，但这次几乎相等。',
       ask: '两个计时器都到期了。两个预投票请求在链路上交错，都得到了同意。',
-      split: '两个候选人都投票给了自己，没有票可以给对方。任期 7 选不出 leader。',
+      split: '两个 candidate 都投票给了自己，没有票可以给对方。任期 7 选不出 leader。',
       again: '两者都重新随机选取了超时时间。这次 store 2 早得多，只有它发起请求。',
       elected: 'store 3 投票给了 store 2，后者成为任期 8 的 leader。选票被瓜分，让客户端多等了一轮选举。',
     },

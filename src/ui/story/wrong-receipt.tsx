@@ -1,0 +1,51 @@
+import { useEffect, useState } from 'react';
+import type { TraceKind } from '../../model/trace.ts';
+import type { Frame } from '../../model/frame.ts';
+import type { EngineCalls } from '../../worker/protocol.ts';
+import type { Receipt } from '../causes/receipt-data.ts';
+import { ReceiptMark } from '../causes/receipt-mark.tsx';
+import { questionOf, receiptKindsFor, receiptOf, topicOf } from '../causes/receipt.ts';
+import { usePage, useUi } from '../state/context.ts';
+
+const RECORDS = 8_000;
+/** A sum has its receipt above the accounts, and rows need the records of a whole run, which only "Now break it" keeps. */
+const TOPICS: ReadonlySet<string> = new Set(['read', 'swap', 'view']);
+
+/** The receipt of a wrong answer in the open run. It is looked for again when the run changes, or another check fails. */
+export function WrongReceipt({ failed }: { failed: string }) {
+  const page = usePage();
+  const scenario = useUi((state) => state.scenario);
+  const commands = useUi((state) => state.commands);
+  const [receipt, setReceipt] = useState<Receipt | null>(null);
+  useEffect(() => {
+    const { frame } = page.store.getState();
+    let isWanted = true;
+    if (frame !== null)
+      void newestReceipt(page.engine, frame).then((found) => isWanted && setReceipt(found), page.crashed);
+    return () => {
+      isWanted = false;
+    };
+  }, [page, scenario, commands, failed]);
+  return (
+    receipt !== null && (
+      <div className="story-receipt">
+        <ReceiptMark receipt={receipt} />
+      </div>
+    )
+  );
+}
+
+async function newestReceipt(engine: Pick<EngineCalls, 'trace'>, frame: Frame): Promise<Receipt | null> {
+  const recordsOf = async (before: number, kinds: readonly TraceKind[]) =>
+    (await engine.trace({ before, limit: RECORDS, kinds, region: null, process: null, text: '' })).records;
+  for (const { at, event } of (await recordsOf(frame.at, ['check.violated'])).toReversed()) {
+    if (event.kind !== 'check.violated' || !TOPICS.has(topicOf(event.says))) continue;
+    const records = await recordsOf(at, receiptKindsFor(event.says));
+    const receipt = receiptOf(questionOf(event.says, at, records), frame, records);
+    // The trace may have dropped the write by now.
+    return receipt.form === 'value' && receipt.holds === false && receipt.told.value !== null
+      ? receipt
+      : null;
+  }
+  return null;
+}
