@@ -18,8 +18,7 @@ import { RegionFlow } from './region-flow.ts';
 import type { RegionRow } from './operators.ts';
 import type { Scheduler, SchedulerWorld } from './scheduler.ts';
 import { StoreBook } from './store-book.ts';
-import type { StoreState } from './store-book.ts';
-import type { DownTimer } from './store-book.ts';
+import type { DownTimer, StoreState } from './store-book.ts';
 
 /** PD waits for so much of what it is to hear, at most five times as long as for an operator's step: 5 min. */
 const COLLECT_FACTOR = 0.9;

@@ -127,14 +127,14 @@ function LaneMarks({ each, lane, now, scale }: { each: Lane; lane: number; now: 
   const { em, right, pitch, bar, x, middle, laneOf } = scale;
   const hasRoom = pitch > 4 * em;
   /** A label that does not fit is left out. */
-  const fits = (words: string, width: number) => words !== '' && widthOf(words, em) + em < width;
+  const fits = (words: string, width: number) => widthOf(words, em) + em < width;
   const y = middle(lane);
   return (
     <g>
       {states.map((state) => {
         const w = Math.max(4, x(Math.min(now, state.to)) - x(state.from));
         const h = state.is === 'follows' ? 3 : bar;
-        const words = stateWords(state).find((each) => fits(each, w));
+        const words = stateWords(state).find((text) => fits(text, w));
         return (
           state.from < now && (
             <g key={state.from}>
