@@ -1,5 +1,5 @@
 import { ChevronDown } from 'lucide-react';
-import { Suspense, useRef, useState } from 'react';
+import { memo, Suspense, useRef, useState } from 'react';
 import type { ReactNode } from 'react';
 import type { RegionRow } from '../../model/frame.ts';
 import type { EntityRef } from '../../model/inspection.ts';
@@ -102,7 +102,7 @@ export function Verbs({
 }
 
 /** The menu of everything that can be done to `target`. */
-export function MoreVerbs({ target }: { target: EntityRef | null }) {
+export const MoreVerbs = memo(function MoreVerbs({ target }: { target: EntityRef | null }) {
   const [menu, setMenu] = useState<{ readonly at: Point; readonly byKeyboard: boolean } | null>(null);
   return (
     <>
@@ -127,4 +127,4 @@ export function MoreVerbs({ target }: { target: EntityRef | null }) {
       )}
     </>
   );
-}
+});

@@ -31,6 +31,7 @@ export function cellMarkOf(
   role: string,
   locks: readonly Lock[],
 ): CellMark | null {
+  if (frame.rounds.length + frame.timers.length + locks.length === 0) return null;
   const { region, store } = peer;
   const rounds = frame.rounds.filter((round) => round.region === region).sort((a, b) => b.since - a.since);
   const timers = frame.timers.filter((timer) => timer.region === region);

@@ -1,3 +1,4 @@
+import type { ReactNode } from 'react';
 import type { PeerRow, RegionRow } from '../../model/frame.ts';
 import { lettersOf } from '../strings/format.ts';
 import { refTo } from '../base/refs.ts';
@@ -43,6 +44,10 @@ export function Cell(props: CellProps) {
   const mark = state === 'down' ? null : cellMarkOf(frame, peer, words, locks);
   const previews =
     previewed?.about.some((about) => about === ref || about === refTo.region(region.id)) === true;
+  const hasHeat = hottest > 0 && state === 'leads';
+  const hasCut = previews && previewed.id === 'split';
+  const plain = state !== 'down' && box.h >= 15 && wordsOf(props, words, box.w);
+  const content = mark === null ? plain : <InCell mark={mark} w={box.w} h={box.h} unit={layout.unit} />;
   return (
     <Spot
       target={ref}
@@ -54,17 +59,20 @@ export function Cell(props: CellProps) {
       isPreviewed={previews}
       box={box}
     >
-      {hottest > 0 && state === 'leads' && (
-        <i className="stage-heat" style={{ width: `${(loadOf(region) / hottest) * 100}%` }} />
+      {hasHeat || hasCut ? (
+        <>
+          {hasHeat && <i className="stage-heat" style={{ width: `${(loadOf(region) / hottest) * 100}%` }} />}
+          {hasCut && <i className="stage-cut" />}
+          {content}
+        </>
+      ) : (
+        content
       )}
-      {previews && previewed.id === 'split' && <i className="stage-cut" />}
-      {mark !== null && <InCell mark={mark} w={box.w} h={box.h} unit={layout.unit} />}
-      {mark === null && state !== 'down' && box.h >= 15 && <Words {...props} words={words} w={box.w} />}
     </Spot>
   );
 }
 
-function Words({ words, w, ...props }: CellProps & { words: string; w: number }) {
+function wordsOf(props: CellProps, words: string, w: number): ReactNode {
   const { peer, column, layout } = props;
   const threadX = column.cellW === undefined ? lineThrough(props) : null;
   const room = threadX === null ? w : Math.max(threadX, column.w - threadX) - 10;

@@ -1,3 +1,4 @@
+import { memo } from 'react';
 import type { CSSProperties, KeyboardEvent, ReactNode } from 'react';
 import type { Frame } from '../../model/frame.ts';
 import type { EntityRef } from '../../model/inspection.ts';
@@ -22,38 +23,58 @@ export function place({ x, y, w, h }: Rect): CSSProperties {
   return { left: x, top: y, width: w, height: h };
 }
 
+interface SpotProps {
+  readonly target: EntityRef;
+  readonly name: string;
+  readonly description?: string | undefined;
+  readonly box: Rect;
+  readonly className: string;
+  readonly state?: string | undefined;
+  readonly isLit?: boolean;
+  readonly isPreviewed?: boolean;
+  /** The stage is one stop of the Tab key; the arrow keys move within it. */
+  readonly isTabStop?: boolean;
+  /** No verb works on it, so the first click opens its menu. */
+  readonly opensAtOnce?: boolean;
+  readonly onChoose?: () => void;
+  readonly children?: ReactNode;
+}
+
 /** Something on the stage that can be chosen. A click selects it for the verbs, and a second click opens all that can be done to it. */
-export function Spot({
+export function Spot({ box, ...props }: SpotProps) {
+  const { store } = usePage();
+  return (
+    <SpotButton
+      {...props}
+      x={box.x}
+      y={box.y}
+      w={box.w}
+      h={box.h}
+      isSelected={store.getState().selection === props.target}
+    />
+  );
+}
+
+/** Most spots do not change from one moment to the next. Their props are plain values, so React can skip them. */
+const SpotButton = memo(function SpotButton({
   target,
   name,
   description,
-  box,
+  x,
+  y,
+  w,
+  h,
   className,
   state,
   isLit = false,
   isPreviewed = false,
   isTabStop = false,
   opensAtOnce = false,
+  isSelected,
   onChoose,
   children,
-}: {
-  target: EntityRef;
-  name: string;
-  description?: string | undefined;
-  box: Rect;
-  className: string;
-  state?: string | undefined;
-  isLit?: boolean;
-  isPreviewed?: boolean;
-  /** The stage is one stop of the Tab key; the arrow keys move within it. */
-  isTabStop?: boolean;
-  /** No verb works on it, so the first click opens its menu. */
-  opensAtOnce?: boolean;
-  onChoose?: () => void;
-  children?: ReactNode;
-}) {
-  const { controller, store } = usePage();
-  const isSelected = store.getState().selection === target;
+}: Omit<SpotProps, 'box'> & Rect & { isSelected: boolean }) {
+  const { controller } = usePage();
   return (
     <button
       type="button"
@@ -63,7 +84,7 @@ export function Spot({
       data-lit={isLit || undefined}
       data-previewed={isPreviewed || undefined}
       className={className}
-      style={place(box)}
+      style={place({ x, y, w, h })}
       tabIndex={isTabStop ? 0 : -1}
       aria-label={name}
       title={description}
@@ -72,14 +93,14 @@ export function Spot({
         onChoose?.();
         controller.select(target);
         if (!isSelected && !opensAtOnce) return;
-        const { x, y } = centre(boxOf(currentTarget));
-        currentTarget.dispatchEvent(new MouseEvent('contextmenu', { bubbles: true, clientX: x, clientY: y }));
+        const { x: clientX, y: clientY } = centre(boxOf(currentTarget));
+        currentTarget.dispatchEvent(new MouseEvent('contextmenu', { bubbles: true, clientX, clientY }));
       }}
     >
       {children}
     </button>
   );
-}
+});
 
 function boxOf(element: Element): Rect {
   const { x, y, width, height } = element.getBoundingClientRect();

@@ -1,5 +1,5 @@
 import { ChevronLeft, ChevronRight } from 'lucide-react';
-import { useRef } from 'react';
+import { memo, useRef } from 'react';
 import { firstTrue } from '../base/first-true.ts';
 import { brief, count } from '../strings/format.ts';
 import { usePage } from '../state/context.ts';
@@ -75,7 +75,7 @@ export function Steps({ state, narrative }: { state: UiState; narrative: Narrati
 }
 
 /** From sentence to sentence, as the arrow keys do. A run that was playing plays on from there. */
-export function BackAndNext() {
+export const BackAndNext = memo(function BackAndNext() {
   const { controller, store } = usePage();
   // A search for the next sentence takes several seeks, so a second click waits for it.
   const going = useRef(Promise.resolve());
@@ -106,7 +106,7 @@ export function BackAndNext() {
       </button>
     </span>
   );
-}
+});
 
 function timeOf(step: Step, steps: readonly Step[], from: number): string {
   const us = (step.at ?? from) - from;

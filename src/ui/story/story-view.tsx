@@ -1,4 +1,4 @@
-import { lazy, Suspense, useEffect, useRef, useState } from 'react';
+import { lazy, memo, Suspense, useEffect, useRef, useState } from 'react';
 import type { ReactNode } from 'react';
 import type { Frame } from '../../model/frame.ts';
 import type { EntityRef } from '../../model/inspection.ts';
@@ -232,7 +232,7 @@ function Harm({ state }: { state: UiState }) {
   );
 }
 
-function Caption({ words, isWaiting }: { words: string; isWaiting: boolean }) {
+const Caption = memo(function Caption({ words, isWaiting }: { words: string; isWaiting: boolean }) {
   const hasOpened = useHasOpened();
   const pieces = piecesOf(words);
   const withoutTerms = pieces.map((piece, index) =>
@@ -253,7 +253,7 @@ function Caption({ words, isWaiting }: { words: string; isWaiting: boolean }) {
       </span>
     </p>
   );
-}
+});
 
 /** A board has no place for a fault, so they are listed, the newest first. Where their words do not fit they are counted, and Checks lists them. */
 function Faults({ frame, scenario, unit }: { frame: Frame; scenario: ScenarioDoc | null; unit: number }) {

@@ -1,5 +1,5 @@
 import { Pause, Play, RotateCcw } from 'lucide-react';
-import { Suspense } from 'react';
+import { memo, Suspense } from 'react';
 import type { ReactNode } from 'react';
 import { formatMoment } from '../../model/time.ts';
 import { firstTrue } from '../base/first-true.ts';
@@ -21,7 +21,7 @@ const SPEEDS = [0.001, 0.01, 0.05, 0.25, 0.5, 1, 2, 5, 20, RATE_MAX];
 
 /** Play, time and speed. The timers stand here when the chart has no room for them. */
 export function Transport({ state, children }: { state: UiState; children: ReactNode }) {
-  const { controller, store } = usePage();
+  const { controller } = usePage();
   const { playing, cursor, rate, pace, opening } = state;
   const achieved = useUi((now) => now.achievedRate);
   const words = say.story.transport;
@@ -51,22 +51,7 @@ export function Transport({ state, children }: { state: UiState; children: React
         title={isBehind ? say.timeline.achieved(words.at(achieved)) : undefined}
       >
         <b className="num">{formatMoment(cursor)}</b>
-        <select
-          aria-label={words.speed}
-          value={rate}
-          onChange={({ target }) => {
-            controller.setRate(Number(target.value));
-            store.setState({ skipped: true });
-          }}
-        >
-          {[...new Set([...SPEEDS, rate, state.scenario?.rate ?? rate])]
-            .sort((a, b) => a - b)
-            .map((speed) => (
-              <option key={speed} value={speed}>
-                {words.at(speed === rate ? now : speed)}
-              </option>
-            ))}
-        </select>
+        <Speed rate={rate} now={now} own={state.scenario?.rate ?? rate} />
       </span>
       {children}
       <span className="story-switches">
@@ -75,6 +60,30 @@ export function Transport({ state, children }: { state: UiState; children: React
     </div>
   );
 }
+
+/** `now`: the rate in slow motion. `own`: the story's. */
+const Speed = memo(function Speed({ rate, now, own }: { rate: number; now: number; own: number }) {
+  const { controller, store } = usePage();
+  const words = say.story.transport;
+  return (
+    <select
+      aria-label={words.speed}
+      value={rate}
+      onChange={({ target }) => {
+        controller.setRate(Number(target.value));
+        store.setState({ skipped: true });
+      }}
+    >
+      {[...new Set([...SPEEDS, rate, own])]
+        .sort((a, b) => a - b)
+        .map((speed) => (
+          <option key={speed} value={speed}>
+            {words.at(speed === rate ? now : speed)}
+          </option>
+        ))}
+    </select>
+  );
+});
 
 /** What can be done about the sentence: break its rule, skip its slow motion, see it again, or take it back. */
 export function Offers({ state, narrative }: { state: UiState; narrative: Narrative }) {

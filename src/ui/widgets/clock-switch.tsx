@@ -1,3 +1,4 @@
+import { memo } from 'react';
 import { usePage, useUi } from '../state/context.ts';
 import { rerun } from '../state/rerun.ts';
 import { say } from '../strings/index.ts';
@@ -6,7 +7,7 @@ import { Switch } from './switch.tsx';
 const GENERATIONS = ['batch-tso', 'hlc'] as const;
 
 /** Timestamps from PD, or hybrid logical clocks. The run is built anew with the other design, and goes on from the same moment. */
-export function ClockSwitch() {
+export const ClockSwitch = memo(function ClockSwitch() {
   const { controller } = usePage();
   const config = useUi(({ opening, scenario }) => (opening?.scenario ?? scenario)?.config);
   const words = say.story.clocks;
@@ -30,4 +31,4 @@ export function ClockSwitch() {
       />
     </span>
   );
-}
+});

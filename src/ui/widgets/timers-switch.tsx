@@ -1,4 +1,4 @@
-import { useMemo } from 'react';
+import { memo, useMemo } from 'react';
 import type { Timers } from '../../model/timers.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { timersOf } from '../../scenario/document/timers.ts';
@@ -78,7 +78,7 @@ export function TimersSwitch({
 }
 
 /** The switch of the run that is open. */
-export function RunTimers() {
+export const RunTimers = memo(function RunTimers() {
   const { controller } = usePage();
   const scenario = useUi((state) => state.opening?.scenario ?? state.scenario);
   const hasInspector = useUi(hasDock);
@@ -99,4 +99,4 @@ export function RunTimers() {
       onAbout={hasInspector ? about : undefined}
     />
   );
-}
+});
