@@ -40,12 +40,13 @@ test('a visitor’s own stalled disks open a log, and it closes when they are he
   for (const store of [2, 3])
     expect(await act(page, `fault id=d${store} fault=stall-disk process=store-${store}`)).toBe('');
   await seek(page, '2.8s');
-  await expect(page.locator('[data-mark=fault]')).toHaveCount(2);
+  await expect(marks(page).filter({ hasText: 'disk stalls' })).toHaveCount(2);
   await expect(page.locator('.log-entries')).toHaveCount(3);
   await expect(page.locator('.log-entry[data-state=memory]').first()).toBeVisible();
   for (const store of [2, 3]) expect(await act(page, `heal id=d${store}`)).toBe('');
   await seek(page, '5.5s');
-  await expect(marks(page)).toHaveCount(0);
+  // A store's slow score takes much longer to fall than to rise.
+  await expect(marks(page).filter({ hasNotText: /slow score|keeps leaders off/ })).toHaveCount(0);
 });
 
 test('the mouse opens and closes the log of any Region', async ({ page }) => {
