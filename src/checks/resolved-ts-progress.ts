@@ -68,6 +68,8 @@ class ResolvedTsProgress extends CheckBase {
   private down: readonly (StoreId | null)[] = [];
   private newestRegion: RegionId = 0;
   private grantedAt = new Map<StoreId, SimTime>();
+  /** A store without a cache asks PD only between its rounds. Then transactions show that PD answers. */
+  private clientGrantedAt: SimTime = -Infinity;
   /** Writes proposed on a store that it has not applied: by store, then by entry, oldest first. */
   private inFlight = new Map<StoreId, InFlight<number, SimTime>>();
   /** Subscriptions whose Region has left the store, and since when. */
@@ -105,6 +107,7 @@ class ResolvedTsProgress extends CheckBase {
       case 'tso.granted': {
         const store = storeOf(event.to);
         if (store !== null) this.grantedAt.set(store, at);
+        else if (event.cluster === 'upstream' && event.to.startsWith('client-')) this.clientGrantedAt = at;
         return;
       }
       case 'raft.role-changed':
@@ -174,6 +177,7 @@ class ResolvedTsProgress extends CheckBase {
     copy.calmSince = this.calmSince;
     copy.storeCalmSince = new Map(this.storeCalmSince);
     copy.grantedAt = new Map(this.grantedAt);
+    copy.clientGrantedAt = this.clientGrantedAt;
     for (const [store, list] of this.inFlight) copy.inFlight.set(store, new InFlight(list));
     copy.orphans = new Map(this.orphans);
     copy.locks = this.locks.clone();
@@ -226,7 +230,8 @@ class ResolvedTsProgress extends CheckBase {
   ): void {
     const { at } = record;
     this.noticeSlowWrites(store, this.inFlight.get(store) ?? NONE, at);
-    if (at - (this.grantedAt.get(store) ?? -Infinity) > RECENT_US) this.storeCalmSince.set(store, at);
+    const grantedAt = Math.max(this.grantedAt.get(store) ?? -Infinity, this.clientGrantedAt);
+    if (at - grantedAt > RECENT_US) this.storeCalmSince.set(store, at);
     const leader = this.leaders.get(region);
     if (this.subscriptions.size === 0 || leader === undefined || !this.isCalm(store, leader.since, at))
       return;

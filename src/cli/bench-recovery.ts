@@ -151,8 +151,7 @@ function scenarioOf({ redo, commands }: Setup): ScenarioDoc {
     ...scenario,
     commands,
     untilUs: TO_US,
-    // The safe interval is for raw keys.
-    config: { ...DEFAULT_CONFIG, ticdc: { ...DEFAULT_CONFIG.ticdc, safeIntervalUs: 0 } },
+    config: DEFAULT_CONFIG,
     cluster: {
       ...scenario.cluster,
       changefeeds: scenario.cluster.changefeeds.map((changefeed) => ({ ...changefeed, ...precautions })),

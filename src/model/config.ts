@@ -14,6 +14,14 @@ export type ClientConfig = SystemConfig['client'];
 export type NetConfig = SystemConfig['net'];
 export type DiskConfig = SystemConfig['disk'];
 
+/** What RawKV costs a changefeed, and tables do not need. */
+export interface RawDelays {
+  /** Stores cache timestamps from their start, as under API V2. Otherwise they ask PD for each. */
+  readonly cachesTimestamps: boolean;
+  /** The spans whose resolved ts is lowered by the safe interval; `raw` are those that reach into the raw keys. */
+  readonly safeIntervalFor: 'all' | 'raw' | 'none';
+}
+
 export type PdSchedulerName = (typeof PD_SCHEDULERS)[number];
 
 /**

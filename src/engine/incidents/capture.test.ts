@@ -72,7 +72,7 @@ describe('locks', () => {
     '0s fault id=slow fault=slow-link from=client-1 to=pd-1 ways=one addUs=400ms',
     '2.2s kill process=client-1',
   ];
-  const tables = { seconds: 14, workload: [bank], set: ['ticdc.safeIntervalUs=0'] };
+  const tables = { seconds: 14, workload: [bank] };
 
   test.each([
     ['ticdc#5947: older than the changefeed', [], '5s createChangefeed changefeed=cf-1'],
@@ -91,7 +91,7 @@ describe('locks', () => {
     const run = captured({
       ...tables,
       seconds: 18,
-      set: [...tables.set, 'client.rpcTimeoutUs=20s'],
+      set: ['client.rpcTimeoutUs=20s'],
       workload: [{ ...bank, threads: 1, endAtUs: '10s', keepAlive: true }],
       script: ['2s fault id=slow fault=slow-link from=client-1 to=pd-1 ways=one addUs=6s'],
     });

@@ -1,5 +1,6 @@
 import { waitsUsOf } from '../../scenario/document/distances.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import { rawDelaysUs } from '../../scenario/document/raw-delays.ts';
 
 /** A new owner or leader takes about this many election timeouts to get a changefeed going again. */
 const ELECTIONS = 3;
@@ -15,10 +16,11 @@ export interface Patience {
 }
 
 export function patienceOf(scenario: ScenarioDoc): Patience {
-  const { raft, ticdc, causalTs } = scenario.config;
+  const { raft } = scenario.config;
+  const { cachedUs, safeIntervalUs } = rawDelaysUs(scenario);
   const electionUs = raft.electionTicks * raft.tickUs;
   // These two hold a healthy changefeed back. They decide only where they are long and Raft's timers are short.
-  const heldBackUs = ticdc.safeIntervalUs + causalTs.allocAheadUs;
+  const heldBackUs = safeIntervalUs + cachedUs;
   return {
     waitsUs: waitsUsOf(scenario),
     electionUs,

@@ -1,5 +1,6 @@
 import type { ZoneId, ClusterName, ProcessId } from '../../model/ids.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import { rawDelaysOf } from '../../scenario/document/raw-delays.ts';
 import type { Process } from '../../sim/process.ts';
 import type { World } from '../../sim/world.ts';
 import { ClientActor } from '../../systems/client/actor.ts';
@@ -95,6 +96,7 @@ export function startReversedChangefeed(
       recoveryPd: UPSTREAM_PD,
       recoveryPdMembers: membersOf('upstream', scenario),
     },
+    safeIntervalFor: rawDelaysOf(scenario).safeIntervalFor,
     changefeeds: [{ ...changefeed, atUs: 0, endKey: '', spans: 1 }],
   });
   builder.add(SECOND_ETCD, 'etcd', 'recovery', zone, new EtcdActor(SECOND_ETCD, new StatusTap()));

@@ -24,8 +24,6 @@ const SETTINGS = [
     'cluster.replicas=1',
     'cluster.stores=[{"az":"az-1"}]',
     'config.cdc.minTsIntervalUs=20ms',
-    'config.causalTs.renewUs=20ms',
-    'config.causalTs.allocAheadUs=20ms',
   ],
 
   ...['ownerTickUs', 'processorTickUs', 'heartbeatUs', 'sinkTickUs'].map(

@@ -3,6 +3,7 @@ import type { CaptureRow } from '../../model/frame.ts';
 import { type ZoneId, captureProcess, type ChangefeedId, type ProcessId } from '../../model/ids.ts';
 import { TS_ZERO } from '../../model/ts.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import { rawDelaysOf } from '../../scenario/document/raw-delays.ts';
 import type { Process } from '../../sim/process.ts';
 import type { World } from '../../sim/world.ts';
 import { CaptureActor } from '../../systems/ticdc/index.ts';
@@ -48,6 +49,7 @@ function addCapture(
     ...{ process, zone, config: scenario.config, rules: scenario.rules, changefeeds },
     ...{ etcd: turned[0] ?? '', etcdMembers: turned },
     ...{ upstreamPd: UPSTREAM_PD, recoveryPd: RECOVERY_PD },
+    safeIntervalFor: rawDelaysOf(scenario).safeIntervalFor,
     ...tablesOf(scenario),
     ...(pdMembers.length > 1 ? { upstreamPdMembers: pdMembers } : {}),
   });

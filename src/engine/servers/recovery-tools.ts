@@ -8,6 +8,7 @@ import { sqlTargetOf } from '../../model/sink-uri.ts';
 import { US_PER_S } from '../../model/time.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import { rawDelaysOf } from '../../scenario/document/raw-delays.ts';
 import type { Actor } from '../../sim/actor.ts';
 import type { World } from '../../sim/world.ts';
 import { Backup } from '../../systems/recovery/backup.ts';
@@ -90,11 +91,12 @@ function startTool(
   while (world.hasProcess(`tool-${n}`)) n++;
   const process = `tool-${n}`;
   const { config, rules } = scenario;
+  const { safeIntervalFor } = rawDelaysOf(scenario);
   new Builder(scenario, world).add(
     process,
     'recovery-tool',
     cluster,
     zoneOf(cluster, scenario),
-    make({ process, pd: membersOf(cluster, scenario), config, rules }),
+    make({ process, pd: membersOf(cluster, scenario), config, rules, safeIntervalFor }),
   );
 }

@@ -3,6 +3,7 @@ import type { ZoneId, ClusterName, PeerId, ProcessId, RegionId, StoreId } from '
 import type { Region } from '../../model/region.ts';
 import { LIMITS } from '../../scenario/document/limits.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import { rawDelaysOf } from '../../scenario/document/raw-delays.ts';
 import type { Process } from '../../sim/process.ts';
 import type { World } from '../../sim/world.ts';
 import type { StoreOptions } from '../../systems/tikv/index.ts';
@@ -43,6 +44,7 @@ export function addStores(
 ): void {
   const { scenario, strings, chance } = builder;
   const { config, rules } = scenario;
+  const { cachesTimestamps } = rawDelaysOf(scenario);
   const regions = placed.map((entry) => entry.region);
   const pdMembers = membersOf(cluster, scenario);
   const [pd = ''] = pdMembers;
@@ -53,7 +55,7 @@ export function addStores(
   for (const { id: storeId, az: zone, labels, learners, rawResolvedTs } of stores) {
     const process = storeProcess(storeId);
     const options: StoreOptions = {
-      ...{ process, storeId, cluster, zone, config, rules, pd, storeProcesses, strings },
+      ...{ process, storeId, cluster, zone, config, rules, pd, storeProcesses, strings, cachesTimestamps },
       ...(pdMembers.length > 1 ? { pdMembers } : {}),
       ...(labels === undefined ? {} : { labels }),
       ...(learners === true ? { learners } : {}),

@@ -28,7 +28,7 @@ export const TICDC = {
   heartbeatUs: rhythm(100 * US_PER_MS),
   /**
    * A resolved ts is lowered by this much before use (R-SAFE-INTERVAL). TiKV-CDC lowers every resolved ts by 3 s: as much as
-   * the causal cache is ahead.
+   * the causal cache is ahead. Tables pay it only where a document sets another value.
    */
   safeIntervalUs: time(3 * US_PER_S, 300 * US_PER_MS),
   /** sorter.resolved-ts interpolation 200 ms; sink tick 500 ms. */

@@ -1,5 +1,6 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import { bankInto, QUEUE_CONFIG, TRANSFERS } from './queue-parts.ts';
+import { WATCHABLE_CONFIG } from '../document/defaults.ts';
+import { bankInto, TRANSFERS } from './queue-parts.ts';
 import { story } from './story.ts';
 
 export const alertsFire = story({
@@ -24,7 +25,7 @@ export const alertsFire = story({
       },
     ],
   },
-  config: QUEUE_CONFIG,
+  config: WATCHABLE_CONFIG,
   workload: [{ ...TRANSFERS, thinkUs: 200 * US_PER_MS, endAtUs: 14 * US_PER_S }],
   commands: [
     { at: 1_500 * US_PER_MS, do: 'kill', process: 'kafka-1' },

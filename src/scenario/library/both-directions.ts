@@ -1,5 +1,6 @@
+import { WATCHABLE_CONFIG } from '../document/defaults.ts';
 import { DEFAULT_BANK } from '../workloads/bank.ts';
-import { BARE_CONFIG, CAPTURED } from './captured.ts';
+import { CAPTURED } from './captured.ts';
 import { at } from './drill.ts';
 import { story } from './story.ts';
 
@@ -24,7 +25,7 @@ export const bothDirections = story({
     ...CAPTURED,
     changefeeds: [{ id: 'cf-1', atUs: 0, startKey: '', endKey: '', spans: 1, bdrMode: true }],
   },
-  config: BARE_CONFIG,
+  config: WATCHABLE_CONFIG,
   workload: [
     { ...BANK, id: 'here' },
     { ...BANK, id: 'there', cluster: 'recovery', firstAccount: 5 },

@@ -1,5 +1,5 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import { QUEUE_CONFIG } from './queue-parts.ts';
+import { WATCHABLE_CONFIG } from '../document/defaults.ts';
 import { story } from './story.ts';
 import { bankAndJournal, tablesInto } from './table-parts.ts';
 
@@ -17,7 +17,7 @@ export const captureJoins = story({
     captures: [{ az: 'az-1' }],
     tables: ['journal', 'loans', 'cards', 'fees', 'audit'].map((name) => ({ name })),
   },
-  config: { ...QUEUE_CONFIG, ticdc: { ...QUEUE_CONFIG.ticdc, balanceIntervalUs: 3 * US_PER_S } },
+  config: { ...WATCHABLE_CONFIG, ticdc: { ...WATCHABLE_CONFIG.ticdc, balanceIntervalUs: 3 * US_PER_S } },
   workload: bankAndJournal(19, 160),
   commands: [
     { at: 2 * US_PER_S, do: 'addCapture', az: 'az-2' },

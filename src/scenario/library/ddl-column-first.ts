@@ -1,5 +1,5 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import { QUEUE_CONFIG } from './queue-parts.ts';
+import { WATCHABLE_CONFIG } from '../document/defaults.ts';
 import { story } from './story.ts';
 import { bankAndJournal, ddlAt, tablesInto } from './table-parts.ts';
 
@@ -15,7 +15,7 @@ export const columnFirst = story({
   untilUs: 20 * US_PER_S,
   stopWhenDrained: true,
   cluster: tablesInto(TOPIC),
-  config: QUEUE_CONFIG,
+  config: WATCHABLE_CONFIG,
   workload: bankAndJournal(6, 40),
   commands: [
     { ...ddlAt(2_000), op: 'addColumn', table: 'journal', column: 'fee', default: 7 },

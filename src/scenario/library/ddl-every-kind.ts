@@ -1,5 +1,5 @@
 import { US_PER_S } from '../../model/time.ts';
-import { QUEUE_CONFIG } from './queue-parts.ts';
+import { WATCHABLE_CONFIG } from '../document/defaults.ts';
 import { story } from './story.ts';
 import { bankAndJournal, ddlAt, tablesInto } from './table-parts.ts';
 
@@ -14,7 +14,7 @@ export const everyDdl = story({
   untilUs: 40 * US_PER_S,
   stopWhenDrained: true,
   cluster: tablesInto('mysql://root@mysql-1:3306/'),
-  config: QUEUE_CONFIG,
+  config: WATCHABLE_CONFIG,
   workload: bankAndJournal(9),
   commands: [
     { ...ddlAt(1_500), op: 'addColumn', table: 'journal', column: 'fee', default: 7 },

@@ -1,5 +1,6 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import { DISASTER_CONFIG, POINTS_AND_LOG, SECOND_CLUSTER } from './disasters.ts';
+import { WATCHABLE_CONFIG } from '../document/defaults.ts';
+import { POINTS_AND_LOG, SECOND_CLUSTER } from './disasters.ts';
 import { FOUR_ZONES, story } from './story.ts';
 import { bankAndJournal } from './table-parts.ts';
 
@@ -21,7 +22,7 @@ export const noWayBack = story({
     tables: [{ name: 'journal' }],
     changefeeds: [{ id: 'cf-1', atUs: 0, startKey: 't1_r0', endKey: '', spans: 1, ...POINTS_AND_LOG }],
   },
-  config: DISASTER_CONFIG,
+  config: WATCHABLE_CONFIG,
   workload: bankAndJournal(7),
   commands: [
     { at: 2_100 * US_PER_MS, do: 'ddl', op: 'truncateTable', table: 'journal' },

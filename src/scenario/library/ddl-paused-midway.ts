@@ -1,5 +1,5 @@
 import { US_PER_S } from '../../model/time.ts';
-import { QUEUE_CONFIG } from './queue-parts.ts';
+import { WATCHABLE_CONFIG } from '../document/defaults.ts';
 import { story } from './story.ts';
 import { bankAndJournal, ddlAt, OWNER_APART, tablesInto } from './table-parts.ts';
 
@@ -12,7 +12,7 @@ export const pausedMidway = story({
   untilUs: 30 * US_PER_S,
   stopWhenDrained: true,
   cluster: tablesInto('mysql://root@mysql-1:3306/'),
-  config: QUEUE_CONFIG,
+  config: WATCHABLE_CONFIG,
   workload: bankAndJournal(8),
   commands: [
     ...OWNER_APART,

@@ -20,10 +20,6 @@ const REDO_LOG = {
 };
 export const POINTS_AND_LOG = { ...EVERY_2_S, ...REDO_LOG };
 export const SECOND_CLUSTER = { stores: 1, replicas: 1, az: 'dr' };
-export const DISASTER_CONFIG = {
-  ...WATCHABLE_CONFIG,
-  ticdc: { ...WATCHABLE_CONFIG.ticdc, safeIntervalUs: 0 },
-};
 const DISASTER = { at: 5_900 * US_PER_MS, do: 'disaster' } as const;
 /** One of the two writers falls behind first. */
 const CUT: ScenarioCommand = {
@@ -46,7 +42,7 @@ function disasterStory(
   recovery: ClusterSpec['recovery'] = SECOND_CLUSTER,
 ): Story {
   return story({
-    config: DISASTER_CONFIG,
+    config: WATCHABLE_CONFIG,
     ...told,
     seed: 12,
     untilUs: 14 * US_PER_S,
@@ -326,7 +322,7 @@ export const DISASTER_STORIES: readonly Story[] = [
       shows:
         'The second cluster keeps old versions for two seconds, which is also the syncpoint interval. By default both are ten minutes. While the operators ' +
         'decide what to do, the last syncpoint’s versions are collected, and neither flashback nor undo can return to it.',
-      config: { ...DISASTER_CONFIG, pd: { ...DISASTER_CONFIG.pd, gcRunIntervalUs: 500 * US_PER_MS } },
+      config: { ...WATCHABLE_CONFIG, pd: { ...WATCHABLE_CONFIG.pd, gcRunIntervalUs: 500 * US_PER_MS } },
       commands: [CUT, DISASTER, MENDED, { at: 8 * US_PER_S, do: 'recover', way: 'flashback' }],
       beats: [
         START,

@@ -1,5 +1,5 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import { BARE_CONFIG } from './captured.ts';
+import { WATCHABLE_CONFIG } from '../document/defaults.ts';
 import { FOUR_ZONES, story } from './story.ts';
 import { BETWEEN_TWO_ACCOUNTS, RECOVERY_SITE, slowToAccount0, twoAccounts } from './txn-parts.ts';
 
@@ -19,7 +19,7 @@ export const locksBeforeChangefeed = story({
     splitKeys: BETWEEN_TWO_ACCOUNTS,
     changefeeds: [{ id: 'cf-1', atUs: 3_800 * US_PER_MS, startKey: '', endKey: '', spans: 1 }],
   },
-  config: BARE_CONFIG,
+  config: WATCHABLE_CONFIG,
   workload: [twoAccounts({ endAtUs: 6 * US_PER_S })],
   commands: [slowToAccount0(900 * US_PER_MS)],
   beats: [

@@ -1,5 +1,6 @@
 import { US_PER_S } from '../../model/time.ts';
-import { bankInto, QUEUE_CONFIG, TRANSFERS } from './queue-parts.ts';
+import { WATCHABLE_CONFIG } from '../document/defaults.ts';
+import { bankInto, TRANSFERS } from './queue-parts.ts';
 import { story } from './story.ts';
 
 const changefeed = (id: string, sink: string) => ({
@@ -27,7 +28,7 @@ export const manyChangefeeds = story({
       changefeed('cf-sql', 'mysql://root@mysql-1:3306/?transaction-atomicity=table'),
     ],
   },
-  config: QUEUE_CONFIG,
+  config: WATCHABLE_CONFIG,
   workload: [{ ...TRANSFERS, endAtUs: 12 * US_PER_S }],
   commands: [
     { at: 4 * US_PER_S, do: 'kill', process: 'mysql-1' },

@@ -1,5 +1,6 @@
 import { US_PER_S } from '../../model/time.ts';
-import { bankInto, QUEUE_CONFIG, TRANSFERS } from './queue-parts.ts';
+import { WATCHABLE_CONFIG } from '../document/defaults.ts';
+import { bankInto, TRANSFERS } from './queue-parts.ts';
 import { story } from './story.ts';
 
 export const mqOrderLost = story({
@@ -15,7 +16,7 @@ export const mqOrderLost = story({
   cluster: bankInto(
     'kafka://kafka-1:9092/bank?protocol=canal-json&enable-tidb-extension=true&partition-num=3&partition=ts',
   ),
-  config: QUEUE_CONFIG,
+  config: WATCHABLE_CONFIG,
   workload: [TRANSFERS],
   beats: [
     {

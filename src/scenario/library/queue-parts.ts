@@ -1,5 +1,4 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import { WATCHABLE_CONFIG } from '../document/defaults.ts';
 import type { ClusterSpec, WorkloadSpec } from '../document/document.ts';
 import { DEFAULT_BANK } from '../workloads/bank.ts';
 import { FOUR_ZONES } from './story.ts';
@@ -14,11 +13,6 @@ export function bankInto(sink: string): Partial<ClusterSpec> {
     changefeeds: [{ id: 'cf-1', atUs: 0, startKey: '', endKey: '', spans: 1, sink }],
   };
 }
-
-export const QUEUE_CONFIG = {
-  ...WATCHABLE_CONFIG,
-  ticdc: { ...WATCHABLE_CONFIG.ticdc, safeIntervalUs: 0 },
-};
 
 export const TRANSFERS: Extract<WorkloadSpec, { kind: 'bank' }> = {
   ...DEFAULT_BANK,

@@ -1,5 +1,6 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import { bankInto, QUEUE_CONFIG, TRANSFERS } from './queue-parts.ts';
+import { WATCHABLE_CONFIG } from '../document/defaults.ts';
+import { bankInto, TRANSFERS } from './queue-parts.ts';
 import { story } from './story.ts';
 
 export const sqlSink = story({
@@ -13,7 +14,7 @@ export const sqlSink = story({
   untilUs: 30 * US_PER_S,
   stopWhenDrained: true,
   cluster: bankInto('mysql://root@mysql-1:3306/?transaction-atomicity=table'),
-  config: QUEUE_CONFIG,
+  config: WATCHABLE_CONFIG,
   workload: [{ ...TRANSFERS, accounts: 40, endAtUs: 11 * US_PER_S }],
   commands: [
     { at: 3 * US_PER_S, do: 'drainCapture', process: 'capture-b' },

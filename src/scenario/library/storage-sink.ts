@@ -1,5 +1,6 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import { bankInto, QUEUE_CONFIG, TRANSFERS } from './queue-parts.ts';
+import { WATCHABLE_CONFIG } from '../document/defaults.ts';
+import { bankInto, TRANSFERS } from './queue-parts.ts';
 import { story } from './story.ts';
 
 /** The second file is written at 5.15 s, and the checkpoint follows it at 5.4 s. */
@@ -16,7 +17,7 @@ export const storageSink = story({
   untilUs: 30 * US_PER_S,
   stopWhenDrained: true,
   cluster: bankInto('s3://backup/prod?protocol=csv&flush-interval=2s'),
-  config: QUEUE_CONFIG,
+  config: WATCHABLE_CONFIG,
   workload: [{ ...TRANSFERS, endAtUs: 10 * US_PER_S }],
   commands: [
     { at: 3 * US_PER_S, do: 'drainCapture', process: 'capture-b' },

@@ -15,7 +15,7 @@ export const txnBank = story({
   untilUs: 20 * US_PER_S,
   stopWhenDrained: true,
   cluster: { ...RECOVERY_SITE, azs: FOUR_ZONES, splitKeys: ['t1_r3', 't1_r7'] },
-  config: { ...WATCHABLE_CONFIG, ticdc: { ...WATCHABLE_CONFIG.ticdc, safeIntervalUs: 0 } },
+  config: WATCHABLE_CONFIG,
   workload: [
     {
       ...DEFAULT_BANK,

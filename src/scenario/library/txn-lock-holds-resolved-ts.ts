@@ -17,7 +17,7 @@ export const txnLockHoldsResolvedTs = story({
   cluster: { ...RECOVERY_SITE, azs: FOUR_ZONES, splitKeys: ['t1_r4'] },
   // Captures that look after old locks themselves have a story of their own, stuck-lock.
   rules: { off: ['R-RESOLVE-STUCK-LOCKS'] },
-  config: { ...WATCHABLE_CONFIG, ticdc: { ...WATCHABLE_CONFIG.ticdc, safeIntervalUs: 0 } },
+  config: WATCHABLE_CONFIG,
   workload: [
     {
       ...DEFAULT_BANK,

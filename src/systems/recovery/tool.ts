@@ -1,5 +1,5 @@
 import { AssertionError } from '../../base/assert.ts';
-import type { RuleSet, SystemConfig } from '../../model/config.ts';
+import type { RawDelays, RuleSet, SystemConfig } from '../../model/config.ts';
 import type { RecoveryEvent } from '../../model/events/recovery.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import type { RecoveryPhase, ToolName } from '../../model/recovery.ts';
@@ -30,6 +30,8 @@ export interface ToolOptions {
   readonly pd: readonly ProcessId[];
   readonly config: SystemConfig;
   readonly rules: RuleSet;
+  /** Absent: for all spans. */
+  readonly safeIntervalFor?: RawDelays['safeIntervalFor'] | undefined;
 }
 
 /** The answer to what a tool asked last. */
@@ -243,11 +245,11 @@ export abstract class Tool<Options extends ToolOptions = ToolOptions, State exte
 
   /** That of a capture without lease and owner, whose upstream and downstream are one cluster. */
   protected context(ctx: Context): CaptureContext {
-    const { process, pd, config, rules } = this.options;
+    const { process, pd, config, rules, safeIntervalFor } = this.options;
     const [first = ''] = pd;
     const env = {
       ...{ process, config, rules, incarnation: this.starts, capture: `${process}#${this.starts}` },
-      ...{ etcd: '', upstreamPd: first, upstreamPdMembers: pd, recoveryPd: first },
+      ...{ etcd: '', upstreamPd: first, upstreamPdMembers: pd, recoveryPd: first, safeIntervalFor },
     };
     return { ctx, env, ids: this.ids, router: this.router };
   }

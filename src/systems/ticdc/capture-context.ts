@@ -1,5 +1,5 @@
 import { hash32 } from '../../base/hash.ts';
-import type { RuleSet, SystemConfig } from '../../model/config.ts';
+import type { RawDelays, RuleSet, SystemConfig } from '../../model/config.ts';
 import type { CaptureId, ProcessId } from '../../model/ids.ts';
 import type { Table } from '../../model/table-row.ts';
 import type { Context } from '../../sim/actor.ts';
@@ -18,6 +18,8 @@ export interface Env {
   readonly recoveryPdMembers?: readonly ProcessId[];
   readonly config: SystemConfig;
   readonly rules: RuleSet;
+  /** Absent: for all spans. */
+  readonly safeIntervalFor?: RawDelays['safeIntervalFor'] | undefined;
   /** The tables that the run began with; absent where schemas never change. */
   readonly tables?: readonly Table[] | undefined;
 }

@@ -500,6 +500,7 @@ export class CaptureActor implements Actor {
       recoveryPdMembers: this.options.recoveryPdMembers ?? [recoveryPd],
       config,
       rules,
+      safeIntervalFor: this.options.safeIntervalFor,
       tables: this.options.tables,
     };
   }

@@ -1,7 +1,7 @@
 import { unreachable } from '../../base/assert.ts';
 import { ruleOn } from '../../model/config.ts';
 import type { ChangefeedId, ProcessId, RegionId } from '../../model/ids.ts';
-import { encodeRawKey } from '../../model/key.ts';
+import { encodeRawKey, isTableKey } from '../../model/key.ts';
 import { rangeContains, rangesOverlap, type KeyRange } from '../../model/region.ts';
 import { LOGICAL_PER_TICK, TS_ZERO, type Ts } from '../../model/ts.ts';
 import type { Held } from '../../model/words/held.ts';
@@ -9,7 +9,7 @@ import type { ScanRegions, ScanRegionsResponse } from '../pd/msg.ts';
 import type { CdcDeregister, CdcError, CdcEventBatch, CdcRegister } from '../tikv/msg.ts';
 import { blameOf, type Subscription, type RegionTask } from './subscription.ts';
 import { smallerEnd, SpanFrontier } from './frontier.ts';
-import { setTimer, type CaptureContext } from './capture-context.ts';
+import { setTimer, type CaptureContext, type Env } from './capture-context.ts';
 import { Limiter } from './limiter.ts';
 import { Matcher } from './matcher.ts';
 import type { Span } from './msg.ts';
@@ -147,10 +147,10 @@ export class KvClient {
 
   onResolved(requestId: number, ts: Ts, context: CaptureContext): void {
     const subscription = this.byRequest.get(requestId);
-    const { rules, config } = context.env;
+    const { rules } = context.env;
     if (subscription === undefined || (!subscription.initialized && ruleOn(rules, R_NO_RTS_BEFORE_INIT)))
       return;
-    const lowered = ruleOn(rules, R_SAFE_INTERVAL) ? lowerTs(ts, config.ticdc.safeIntervalUs) : ts;
+    const lowered = lowerTs(ts, this.safeIntervalUs(context.env));
     if (lowered <= subscription.resolved) return;
     subscription.published = ts;
     subscription.resolved = lowered;
@@ -224,6 +224,12 @@ export class KvClient {
     for (const [region, limiter] of this.limiters) copy.limiters.set(region, limiter.clone());
     copy.stores = this.stores.clone();
     return copy;
+  }
+
+  /** R-SAFE-INTERVAL is TiKV-CDC's. TiCDC, which replicates tables, has none. */
+  private safeIntervalUs({ rules, config, safeIntervalFor = 'all' }: Env): number {
+    const pays = safeIntervalFor === 'raw' ? !isTableKey(this.range.startKey) : safeIntervalFor === 'all';
+    return pays && ruleOn(rules, R_SAFE_INTERVAL) ? config.ticdc.safeIntervalUs : 0;
   }
 
   /** In the order of the store, where the records of tables come after all raw keys. */

@@ -1,4 +1,4 @@
-import type { RuleSet, SystemConfig } from '../../model/config.ts';
+import type { RawDelays, RuleSet, SystemConfig } from '../../model/config.ts';
 import type { CaptureRow, ChangefeedRow } from '../../model/frame.ts';
 import type { ZoneId, ChangefeedId, ProcessId } from '../../model/ids.ts';
 import type { Precautions } from '../../model/recovery.ts';
@@ -10,6 +10,8 @@ export interface CaptureOptions {
   readonly zone: ZoneId;
   readonly config: SystemConfig;
   readonly rules: RuleSet;
+  /** Absent: for all spans. */
+  readonly safeIntervalFor?: RawDelays['safeIntervalFor'] | undefined;
   readonly etcd: ProcessId;
   /** Where etcd has several: whom to ask, the first one first. */
   readonly etcdMembers?: readonly ProcessId[];

@@ -1,6 +1,7 @@
 import type { ProcessId } from '../../model/ids.ts';
 import type { Context } from '../../sim/actor.ts';
 import type { RegisterStore, TsoResponse } from '../pd/msg.ts';
+import type { CdcEndpoint } from './cdc/endpoint.ts';
 import { heartbeatPd } from './raftstore/pd-reports.ts';
 import { onPdLost } from './raftstore/pd-tasks.ts';
 import { onProposalBatch } from './raftstore/propose.ts';
@@ -10,6 +11,12 @@ import type { RawService } from './rawkv/service.ts';
 import type { TsReady } from './timestamps.ts';
 
 /** The store's line to PD: which member it talks to, what that one must hear first, and what waits for timestamps. */
+
+/** The parts of a store that wait for timestamps, beside the raftstore. */
+export interface TsUsers {
+  readonly raw: RawService;
+  readonly cdc: CdcEndpoint;
+}
 
 export function registerStore(s: Store, ctx: Context): void {
   const { process, storeId, zone, labels, learners, address } = s.options;
@@ -21,9 +28,9 @@ export function registerStore(s: Store, ctx: Context): void {
   s.sendPd(hello, ctx);
 }
 
-export function onTsoResponse(s: Store, raw: RawService, response: TsoResponse, ctx: Context): void {
+export function onTsoResponse(s: Store, users: TsUsers, response: TsoResponse, ctx: Context): void {
   if (response.error?.[0] === 'tso.not-leader') s.pd.follow('');
-  onTimestamps(s, raw, s.timestamps.onResponse(response, s.storeId, ctx), ctx);
+  onTimestamps(s, users, s.timestamps.onResponse(response, s.storeId, ctx), ctx);
   if (!s.reportToPd || response.error !== null) return;
   // A new leader of PD has Regions without leaders until it hears from them.
   s.reportToPd = false;
@@ -32,18 +39,21 @@ export function onTsoResponse(s: Store, raw: RawService, response: TsoResponse, 
 }
 
 /** The member of PD that this store talks to does not answer or does not lead; `leader` is who does, if known. */
-export function onPdGone(s: Store, raw: RawService, leader: ProcessId, ctx: Context): void {
+export function onPdGone(s: Store, users: TsUsers, leader: ProcessId, ctx: Context): void {
   onPdLost(s);
   s.pd.follow(leader);
   s.reportToPd = (s.options.pdMembers?.length ?? 1) > 1;
-  onTimestamps(s, raw, s.timestamps.onLost(s.storeId, ctx), ctx);
+  onTimestamps(s, users, s.timestamps.onLost(s.storeId, ctx), ctx);
 }
 
-function onTimestamps(s: Store, raw: RawService, ready: readonly TsReady[], ctx: Context): void {
+function onTimestamps(s: Store, users: TsUsers, ready: readonly TsReady[], ctx: Context): void {
   for (const done of ready) {
     const { waiter } = done;
     if (waiter.type === 'flush') onFlushed(s, done, ctx);
     else if (waiter.type === 'proposal') onProposalBatch(s, waiter.work, waiter.attempts, done.error, ctx);
-    else raw.onBatch(waiter.from, waiter.message, waiter.attempts, done.error, ctx);
+    else if (waiter.type === 'round') users.cdc.onTimestamp(done.ts, ctx);
+    else if (waiter.type === 'cas')
+      users.raw.atomic.onBatch(waiter.from, waiter.message, waiter.attempts, done.error, ctx);
+    else users.raw.onBatch(waiter.from, waiter.message, waiter.attempts, done.error, ctx);
   }
 }

@@ -15,6 +15,7 @@ import { storeRounds } from './counts.ts';
 import { onGcSafePoint, pollSafePoint } from './gc.ts';
 import { onMisdirected } from './misdirected.ts';
 import type { RegionRaftMessage, TikvMessage } from './msg.ts';
+import type { TsUsers } from './pd-line.ts';
 import { onPdGone, onTsoResponse, registerStore } from './pd-line.ts';
 import { forgetOldAnswers } from './raftstore/answers.ts';
 import { isBallotShown } from './raftstore/ballots.ts';
@@ -135,6 +136,10 @@ export class StoreActor implements Actor {
     if (needsZones(config)) askZones(s, ctx);
     this.cdc.start(ctx);
     poll(s, ctx);
+  }
+
+  private get tsUsers(): TsUsers {
+    return { raw: this.raw, cdc: this.cdc };
   }
 
   private bootstrap(ctx: Context): void {
@@ -262,10 +267,10 @@ export class StoreActor implements Actor {
     const { s } = this;
     switch (m.kind) {
       case 'pd.tso-response':
-        onTsoResponse(s, this.raw, m satisfies TsoResponse, ctx);
+        onTsoResponse(s, this.tsUsers, m satisfies TsoResponse, ctx);
         return;
       case 'pd.not-leader':
-        if (from === s.pd.current) onPdGone(s, this.raw, m.leader, ctx);
+        if (from === s.pd.current) onPdGone(s, this.tsUsers, m.leader, ctx);
         return;
       case 'pd.operator-step':
         onOperatorStep(s, m satisfies OperatorStep, ctx);
@@ -311,7 +316,7 @@ export class StoreActor implements Actor {
         s.timestamps.onRenewTimer(ctx);
         return;
       case 'ts.timeout':
-        if (s.timestamps.waitsFor(t.id)) onPdGone(s, this.raw, '', ctx);
+        if (s.timestamps.waitsFor(t.id)) onPdGone(s, this.tsUsers, '', ctx);
         return;
       case 'raw.scheduled':
         this.raw.atomic.onScheduled(t, ctx);
@@ -406,7 +411,7 @@ export class StoreActor implements Actor {
   disconnected(peer: ProcessId, ctx: Context): void {
     const { s } = this;
     if (peer === s.pd.current) {
-      onPdGone(s, this.raw, '', ctx);
+      onPdGone(s, this.tsUsers, '', ctx);
       return;
     }
     wakeNeighbours(s, peer);

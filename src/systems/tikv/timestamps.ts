@@ -6,18 +6,21 @@ import type { Context } from '../../sim/actor.ts';
 import type { PdMembers, TsoRequest, TsoResponse } from '../pd/msg.ts';
 import type { RenewOutcome, TsoCall } from '../timestamps/index.ts';
 import { BatchTsoProvider, GET_TS_ATTEMPTS_MAX, HybridClock } from '../timestamps/index.ts';
-import type { ReceivedWrite } from './msg.ts';
+import type { RawCas, ReceivedWrite } from './msg.ts';
 import type { ProposalWork } from './raftstore/command.ts';
 
 /** Who waits for timestamps. */
 export type TsWaiter =
   /** A leader that may not stamp before its flush. */
   | { readonly type: 'flush'; readonly region: RegionId; readonly term: number; readonly version: number }
+  /** A round of resolved ts, in a store without a cache. */
+  | { readonly type: 'round' }
   | (WaitingWrite & { readonly attempts: number });
 
 /** A write that found the cache used up: in the storage layer, or as it was to be proposed. */
 type WaitingWrite =
   | { readonly type: 'write'; readonly from: ProcessId; readonly message: ReceivedWrite }
+  | { readonly type: 'cas'; readonly from: ProcessId; readonly message: RawCas }
   | { readonly type: 'proposal'; readonly work: ProposalWork };
 
 /** A waiter that is done, and how. */
@@ -39,7 +42,8 @@ const PD_TIMEOUT_US = 2_000_000;
 /**
  * The store's causal timestamp provider and its line to PD: one call under way at a time, renewed in the
  * background, flushed on leadership and merge. In the first generation (`clock` is not null) the timer only
- * refreshes a hybrid clock and nothing is ever flushed.
+ * refreshes a hybrid clock and nothing is ever flushed. A store without raw keys caches nothing, and asks PD
+ * for each timestamp that it needs.
  */
 export class StoreTimestamps {
   provider: BatchTsoProvider;
@@ -55,16 +59,26 @@ export class StoreTimestamps {
   /** Set by the first batch: the store serves writes only from then on. */
   ready = false;
 
-  constructor(config: SystemConfig, rules: RuleSet, pd: PdMembers) {
+  constructor(config: SystemConfig, rules: RuleSet, pd: PdMembers, caches = true) {
     this.config = config;
     this.rules = rules;
     this.pd = pd;
     this.provider = new BatchTsoProvider(config.causalTs, rules);
+    this.provider.caches = caches;
     this.clock = config.causalTs.generation === 'hlc' ? new HybridClock() : null;
   }
 
+  get caches(): boolean {
+    return this.provider.caches;
+  }
+
   start(ctx: Context): void {
-    this.onRenewTimer(ctx);
+    if (this.caches) this.onRenewTimer(ctx);
+  }
+
+  /** A timestamp that PD grants from now on, for a round of resolved ts. */
+  requestForRound(ctx: Context): void {
+    this.request(true, { type: 'round' }, ctx);
   }
 
   onRenewTimer(ctx: Context): void {
@@ -81,7 +95,12 @@ export class StoreTimestamps {
   }
 
   get hasWaitingWrite(): boolean {
-    return [...this.waiters.values()].some(({ type }) => type !== 'flush');
+    return [...this.waiters.values()].some(({ type }) => type !== 'flush' && type !== 'round');
+  }
+
+  /** The cache lacks the two timestamps of a write. */
+  get isUsedUp(): boolean {
+    return this.clock === null && this.provider.remain < 2;
   }
 
   getTs(): Ts | null {
@@ -95,6 +114,7 @@ export class StoreTimestamps {
   /** False when the write has waited often enough (TsoBatchUsedUp). */
   waitForBatch(write: WaitingWrite, attempts: number, ctx: Context): boolean {
     if (attempts >= GET_TS_ATTEMPTS_MAX) return false;
+    this.needCache(ctx);
     this.request(false, { ...write, attempts: attempts + 1 }, ctx);
     return true;
   }
@@ -124,6 +144,13 @@ export class StoreTimestamps {
     return this.finish(this.provider.onRenewFailed(call.id), storeId, ctx);
   }
 
+  /** A raw write in a cluster of tables, such as one typed by hand, makes the store begin to cache. */
+  private needCache(ctx: Context): void {
+    if (this.caches) return;
+    this.provider.caches = true;
+    this.onRenewTimer(ctx);
+  }
+
   private request(flush: boolean, waiter: TsWaiter, ctx: Context): void {
     const id = this.nextWaiter++;
     this.waiters.set(id, waiter);
@@ -132,9 +159,7 @@ export class StoreTimestamps {
 
   private finish(outcome: RenewOutcome, store: StoreId, ctx: Context): readonly TsReady[] {
     if (outcome.error === null) this.ready = true;
-    if (outcome.flush === 'flushed') ctx.trace({ kind: 'ts.flushed', store, ts: outcome.firstTs });
-    else if (outcome.flush === 'failed' && outcome.error !== null)
-      ctx.trace({ kind: 'ts.flush-failed', store, reason: outcome.error });
+    if (this.caches) traceFlush(outcome, store, ctx);
     this.send(outcome.next, ctx);
     const done: TsReady[] = [];
     for (const ended of outcome.ended) {
@@ -169,4 +194,9 @@ export class StoreTimestamps {
     copy.ready = this.ready;
     return copy;
   }
+}
+
+function traceFlush({ flush, firstTs, error }: RenewOutcome, store: StoreId, ctx: Context): void {
+  if (flush === 'flushed') ctx.trace({ kind: 'ts.flushed', store, ts: firstTs });
+  else if (flush === 'failed' && error !== null) ctx.trace({ kind: 'ts.flush-failed', store, reason: error });
 }

@@ -87,6 +87,8 @@ export class BatchTsoProvider {
   private issued: Ts = TS_ZERO;
   /** How many renews' worth of use is kept cached, and how many batches the list holds. */
   readonly cacheMultiplier: number;
+  /** While false, a call asks for one timestamp for each waiter, so that nothing is left over. */
+  caches = true;
 
   constructor(config: BatchConfig, rules: RuleSet) {
     this.config = config;
@@ -180,11 +182,13 @@ export class BatchTsoProvider {
     copy.lastCallId = this.lastCallId;
     copy.pops = this.pops;
     copy.issued = this.issued;
+    copy.caches = this.caches;
     return copy;
   }
 
   /** `clamp(usage × M − (flush ? 0 : remain), min, max)`. */
   private renewSize(flush: boolean): number {
+    if (!this.caches) return this.calling.length;
     const wanted = this.pops * this.cacheMultiplier - (flush ? 0 : this.list.remain);
     return Math.max(this.config.batchMin, Math.min(wanted, this.config.batchMax));
   }

@@ -4,6 +4,7 @@ import { LOGICAL_PER_TICK, TS_MAX, TS_ZERO } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
 import { waitsUsOf } from '../../scenario/document/distances.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import { rawDelaysUs } from '../../scenario/document/raw-delays.ts';
 
 /** Milliseconds with the logical part as a fraction: timestamps inside a millisecond stay apart. */
 export function tsMs(ts: Ts): number {
@@ -30,12 +31,10 @@ export function known(ts: Ts): boolean {
  * the writes in flight. A store's raw writes take their timestamps from a batch, which is older than PD's clock.
  */
 export function stuckAfterUs(scenario: ScenarioDoc): number {
-  const { cdc, causalTs } = scenario.config;
-  const cachedUs = causalTs.generation === 'hlc' ? 0 : causalTs.allocAheadUs;
-  return cachedUs + 2 * cdc.minTsIntervalUs + 2 * waitsUsOf(scenario);
+  return rawDelaysUs(scenario).cachedUs + 2 * scenario.config.cdc.minTsIntervalUs + 2 * waitsUsOf(scenario);
 }
 
 /** The same for a span, whose capture keeps a safe distance below what its Regions have resolved. */
 export function spanWaitsAfterUs(scenario: ScenarioDoc): number {
-  return stuckAfterUs(scenario) + scenario.config.ticdc.safeIntervalUs;
+  return stuckAfterUs(scenario) + rawDelaysUs(scenario).safeIntervalUs;
 }

@@ -1,6 +1,7 @@
 import type { ProcessId, RegionId } from '../../../model/ids.ts';
 import type { Region } from '../../../model/region.ts';
 import type { RaftRole, RegionChange } from '../../../model/trace.ts';
+import type { Ts } from '../../../model/ts.ts';
 import type { Context, Timer, Work } from '../../../sim/actor.ts';
 import type {
   CdcDeregister,
@@ -202,6 +203,11 @@ export class CdcEndpoint implements RaftstoreObserver {
       this.rounds.onTimer(timer, () => [...this.c.delegates.keys()], ctx),
       ctx,
     );
+  }
+
+  /** PD's answer to a store without cached timestamps; null when it gave none. */
+  onTimestamp(ts: Ts | null, ctx: Context): void {
+    this.onRound(this.rounds.begin([...this.c.delegates.keys()], ts, ctx), ctx);
   }
 
   onCheckLeader(from: ProcessId, message: CheckLeader, ctx: Context): void {

@@ -40,14 +40,13 @@ export interface Candidate {
   readonly unapplied: readonly KeyGuard[];
 }
 
-/** Null when there is no timestamp. */
+/** `ts0`: the store's newest timestamp. */
 export function chooseCandidate(
   s: Store,
+  ts0: Ts,
   regions: readonly RegionId[],
   rules: Pick<CdcRules, 'globalMinLock'>,
-): Candidate | null {
-  const ts0 = s.timestamps.getTs();
-  if (ts0 === null) return null;
+): Candidate {
   s.locks.updateMaxTs(ts0);
   const oldest = rules.globalMinLock ? s.locks.oldest() : null;
   const heldBy = oldest !== null && oldest.ts < ts0 ? oldest : null;
@@ -65,7 +64,7 @@ function oldestUnapplied(s: Store, region: RegionId): KeyGuard | readonly [] {
  * Chooses the candidate, then asks the other stores whether this one still leads the Regions it wants to speak for.
  * The check comes after the choice: a later leader's timestamps are then above the candidate.
  *
- *     M2 ts from the provider ─▶ M3 smallest guard ─▶ M4 CheckLeader to every store ─▶ M5 quorum ─▶ M6 into the FIFO
+ *     M2 ts from the cache or PD ─▶ M3 smallest guard ─▶ M4 CheckLeader to every store ─▶ M5 quorum ─▶ M6 into the FIFO
  *
  * With `checkLeader: beforeMinTs` M2 and M3 come after M5 instead: the answer of the quorum may then be older than the
  * timestamps that a new leader has given out meanwhile.
@@ -73,12 +72,12 @@ function oldestUnapplied(s: Store, region: RegionId): KeyGuard | readonly [] {
 export function startRound(
   s: Store,
   id: number,
+  ts0: Ts,
   regions: readonly RegionId[],
   rules: CdcRules,
   ctx: Context,
-): Round | null {
-  const chosen = chooseCandidate(s, regions, rules);
-  if (chosen === null) return null;
+): Round {
+  const chosen = chooseCandidate(s, ts0, regions, rules);
   const confirmed: RegionId[] = [];
   const open = new Map<RegionId, readonly StoreId[]>();
   const perStore = new Map<StoreId, LeaderInfo[]>();

@@ -1,4 +1,5 @@
 import type { ProcessId, RegionId, StoreId } from '../../../model/ids.ts';
+import type { Ts } from '../../../model/ts.ts';
 import { TS_ZERO } from '../../../model/ts.ts';
 import { LONG_WAIT_US } from '../../../model/waits.ts';
 import type { Context, Timer } from '../../../sim/actor.ts';
@@ -40,12 +41,16 @@ interface RoundTimeout {
  * The rounds that advance resolved ts, one after the other:
  *
  *     idle ──timer──▶ open: waiting for stores ──all confirmed, or time-out──▶ idle (next timer one interval after the start)
+ *
+ * A store without cached timestamps first waits for one from PD.
  */
 export class Rounds {
   private readonly s: Store;
   private readonly rules: CdcRules;
   private nextId = 1;
   private open: Round | null = null;
+  /** When the timer of the newest round went off. */
+  private dueUs = 0;
   /** How the newest round ended. */
   last: RoundResult = NO_ROUND;
   /** The Regions that it left unconfirmed. Replaced, never changed. */
@@ -62,24 +67,33 @@ export class Rounds {
 
   /** Handles both timers of a round; the result when it is complete. */
   onTimer(timer: Timer, regions: () => readonly RegionId[], ctx: Context): Resolved | null {
-    if (timer.kind === 'cdc.min-ts') return this.begin(regions(), ctx);
+    if (timer.kind === 'cdc.min-ts') return this.onDue(regions(), ctx);
     const late = timer.kind === 'cdc.round-timeout' && this.open?.id === (timer as RoundTimeout).id;
     return late ? this.finish(ctx) : null;
   }
 
-  private begin(regions: readonly RegionId[], ctx: Context): Resolved | null {
-    const { minTsIntervalUs, checkLeaderTimeoutUs } = this.s.options.config.cdc;
-    const round = regions.length === 0 ? null : startRound(this.s, this.nextId++, regions, this.rules, ctx);
-    if (round === null) {
+  private onDue(regions: readonly RegionId[], ctx: Context): Resolved | null {
+    const { timestamps } = this.s;
+    this.dueUs = ctx.monotonicUs();
+    if (timestamps.caches) return this.begin(regions, regions.length === 0 ? null : timestamps.getTs(), ctx);
+    // TiKV asks whether or not anything is subscribed. That also tells the store when PD has another leader.
+    timestamps.requestForRound(ctx);
+    return null;
+  }
+
+  /** `ts0` is null when the store got no timestamp. */
+  begin(regions: readonly RegionId[], ts0: Ts | null, ctx: Context): Resolved | null {
+    if (ts0 === null || regions.length === 0) {
       this.last = { ...NO_ROUND, atUs: ctx.monotonicUs(), withoutTs: regions.length > 0 };
       this.lacks = new Map();
-      this.arm(minTsIntervalUs, ctx);
+      this.armNext(ctx);
       return null;
     }
+    const round = startRound(this.s, this.nextId++, ts0, regions, this.rules, ctx);
     this.open = round;
     if (this.isOver(round)) return this.finish(ctx);
     const timeout: RoundTimeout = { kind: 'cdc.round-timeout', id: round.id };
-    ctx.setTimer(checkLeaderTimeoutUs, timeout);
+    ctx.setTimer(this.s.options.config.cdc.checkLeaderTimeoutUs, timeout);
     return null;
   }
 
@@ -142,9 +156,7 @@ export class Rounds {
       ]),
     );
     const late = this.s.options.config.cdc.checkLeader === 'beforeMinTs';
-    const { candidate, heldBy, unapplied } = late
-      ? (chooseCandidate(this.s, round.confirmed, this.rules) ?? NO_ROUND)
-      : round;
+    const { candidate, heldBy, unapplied } = late ? this.chooseLate(round.confirmed) : round;
     this.last = {
       atUs: ctx.monotonicUs(),
       candidate,
@@ -155,15 +167,25 @@ export class Rounds {
     };
     // Where no quorum agreed, somebody must find out who leads.
     wakeRegions(this.s, this.last.unconfirmed);
-    const elapsed = ctx.monotonicUs() - round.startedUs;
-    this.arm(Math.max(0, this.s.options.config.cdc.minTsIntervalUs - elapsed), ctx);
+    this.armNext(ctx);
     return round.confirmed.length === 0 ? null : { candidate, unapplied, regions: round.confirmed };
+  }
+
+  private chooseLate(regions: readonly RegionId[]): Candidate {
+    const ts0 = this.s.timestamps.getTs();
+    return ts0 === null ? NO_ROUND : chooseCandidate(this.s, ts0, regions, this.rules);
+  }
+
+  private armNext(ctx: Context): void {
+    const elapsed = ctx.monotonicUs() - this.dueUs;
+    this.arm(Math.max(0, this.s.options.config.cdc.minTsIntervalUs - elapsed), ctx);
   }
 
   clone(store: Store): Rounds {
     const copy = new Rounds(store, this.rules);
     copy.nextId = this.nextId;
     copy.open = this.open;
+    copy.dueUs = this.dueUs;
     copy.last = this.last;
     copy.lacks = new Map(this.lacks);
     return copy;

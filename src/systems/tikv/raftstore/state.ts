@@ -64,6 +64,8 @@ export interface StoreOptions {
   readonly learners?: true;
   /** In place of the cluster's setting. */
   readonly rawResolvedTs?: RawResolvedTs;
+  /** False: it expects no raw keys, and asks PD for each timestamp. */
+  readonly cachesTimestamps?: boolean;
   /** It has no disk any more. */
   readonly diskLost?: true;
   /** Where the values of all stores are kept: replicas have the same ones. */
@@ -279,7 +281,7 @@ export class Store {
     this.rng = options.rng.clone();
     this.engine = KvEngine.over(options.strings);
     this.pd = new PdMembers(options.pdMembers ?? [options.pd]);
-    this.timestamps = new StoreTimestamps(options.config, options.rules, this.pd);
+    this.timestamps = new StoreTimestamps(options.config, options.rules, this.pd, options.cachesTimestamps);
     const on = (id: string): boolean => ruleOn(options.rules, id);
     this.rules = {
       flushLeader: on('R-FLUSH-LEADER'),

@@ -3,6 +3,7 @@ import type { ProcessId } from '../../../model/ids.ts';
 import { encodeRawKey } from '../../../model/key.ts';
 import type { Ts } from '../../../model/ts.ts';
 import { TS_ZERO } from '../../../model/ts.ts';
+import type { BusyReason } from '../../../model/words/clients.ts';
 import type { Context } from '../../../sim/actor.ts';
 import { exponential } from '../../../sim/draw.ts';
 import type { RawCas, RawCasResponse, RegionError } from '../msg.ts';
@@ -66,7 +67,7 @@ export class AtomicCommands {
     this.state = state ?? new AtomicState();
   }
 
-  onCas(from: ProcessId, message: RawCas, ctx: Context): void {
+  onCas(from: ProcessId, message: RawCas, ctx: Context, attempts = 0): void {
     const never = neverTaken('raw_compare_and_swap', message.key, message.value);
     if (never !== null) {
       answerNever('raw.cas-response', { from, ...message }, never, ctx);
@@ -77,6 +78,8 @@ export class AtomicCommands {
       this.refuse(from, message, peer, ctx);
       return;
     }
+    const { timestamps } = this.s;
+    if (timestamps.isUsedUp && timestamps.waitForBatch({ type: 'cas', from, message }, attempts, ctx)) return;
     let early: Stamp | null = null;
     if (!this.s.rules.tsInLatch) {
       early = this.raw.takeStamp(peer, message.request, message.key, ctx);
@@ -90,6 +93,12 @@ export class AtomicCommands {
     this.state.tasks.set(task, { from, message, receivedUs, early, previous: null, dataTs: TS_ZERO });
     const timer: ScheduledTimer = { kind: 'raw.scheduled', task };
     ctx.setTimer(exponential(ctx.rng('storage'), this.s.options.config.store.scheduleUs), timer);
+  }
+
+  /** Timestamps came, or did not, for a request that found the cache used up. */
+  onBatch(from: ProcessId, message: RawCas, attempts: number, error: BusyReason | null, ctx: Context): void {
+    if (error === null) this.onCas(from, message, ctx, attempts);
+    else this.refuse(from, message, { type: 'TsoBatchUsedUp', reason: error }, ctx);
   }
 
   onScheduled({ task }: ScheduledTimer, ctx: Context): void {

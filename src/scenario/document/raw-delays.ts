@@ -1,0 +1,37 @@
+import type { RawDelays } from '../../model/config.ts';
+import { writesRawKeys } from '../workloads/traits.ts';
+import type { ScenarioDoc } from './document.ts';
+import { CAUSAL_TS } from '../../model/settings/causal-ts.ts';
+import { TICDC } from '../../model/settings/ticdc.ts';
+import type { Setting } from '../../model/settings/setting.ts';
+
+/**
+ * Which of RawKV's two delays a document pays (docs/protocols/timestamps.md#who-pays-for-raw-keys). Commands have no say: one that is
+ * added to a run must not change its past.
+ */
+export function rawDelaysOf({ workload, cluster, config }: ScenarioDoc): RawDelays {
+  const hasRawKeys = workload.length === 0 ? cluster.tables === undefined : workload.some(writesRawKeys);
+  const { causalTs, cdc, ticdc } = config;
+  const cachesTimestamps =
+    hasRawKeys ||
+    // Only a cache has a timestamp at hand when the quorum answers.
+    cdc.checkLeader === 'beforeMinTs' ||
+    Object.entries(causalTs).some(([name, value]) => isOwn(value, CAUSAL_TS[name as keyof typeof CAUSAL_TS]));
+  if (isOwn(ticdc.safeIntervalUs, TICDC.safeIntervalUs)) return { cachesTimestamps, safeIntervalFor: 'all' };
+  return { cachesTimestamps, safeIntervalFor: hasRawKeys ? 'raw' : 'none' };
+}
+
+/** How much older than PD's clock a store's next timestamp may be, and by how much a capture may lower a resolved ts. */
+export function rawDelaysUs(scenario: ScenarioDoc): { cachedUs: number; safeIntervalUs: number } {
+  const { cachesTimestamps, safeIntervalFor } = rawDelaysOf(scenario);
+  const { causalTs, ticdc } = scenario.config;
+  return {
+    cachedUs: cachesTimestamps && causalTs.generation !== 'hlc' ? causalTs.allocAheadUs : 0,
+    safeIntervalUs: safeIntervalFor === 'none' ? 0 : ticdc.safeIntervalUs,
+  };
+}
+
+/** The document has set it: the value is that of neither production nor fast timers. */
+function isOwn(value: unknown, { real, watchable }: Setting<unknown>): boolean {
+  return value !== real && value !== watchable;
+}
