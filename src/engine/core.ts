@@ -33,7 +33,7 @@ import { ReplayCheck } from './history/replay-check.ts';
 import { PrintLog } from './history/print-log.ts';
 import { whySinkIsUnfit } from '../scenario/document/sinks.ts';
 import { futile } from './actions/futile.ts';
-import { impossible } from './actions/index.ts';
+import { discouraged, impossible } from './actions/index.ts';
 import { withRolesFilled } from './actions/roles.ts';
 import { ReplaySelfTest } from './history/replay-self-test.ts';
 import type { Analysis } from './analysis/analysis.ts';
@@ -308,9 +308,11 @@ export class EngineCore implements Omit<
   impossible(given: Action): RefusalStatement | null {
     const { conductor, world } = this.run;
     const action = withRolesFilled(given, world);
+    const at = conductor.situation(this.document, world);
     const unfit = whySinkIsUnfit(action, world.now, this.document);
     return (
-      impossible(action, conductor.situation(this.document, world)) ??
+      impossible(action, at) ??
+      discouraged(action, at) ??
       (unfit === null ? futile(action, world) : ['no.sink', unfit])
     );
   }

@@ -262,6 +262,8 @@ export interface CaptureRow {
   readonly az: ZoneId;
   readonly health: ProcessHealth;
   readonly owner: boolean;
+  /** It takes no spans and does not campaign, until it restarts. */
+  readonly drained: boolean;
   readonly spans: readonly CaptureSpanRow[];
   readonly sorterDepth: number;
   /** Rows handed to the downstream client and not acknowledged. */

@@ -1,8 +1,11 @@
+import type { ActionStatement } from './actions/index.ts';
 import type { ProcessId, RegionId, ZoneId } from './ids.ts';
 import type { Quantiles } from './quantiles.ts';
 import type { WhyNotJudged } from './verdict.ts';
 import type { CaveatStatement } from './words/caveats.ts';
+import type { CancelStatement } from './words/operators.ts';
 import type { DeliveryReason } from './words/outcome.ts';
+import type { RefusalStatement } from './words/refusals.ts';
 
 /**
  * How a run has gone up to a moment. The engine computes it, and everything else only prints it. What is missing counts with its
@@ -20,8 +23,22 @@ export interface Outcome {
   /** Data that is wrong or lost by the user's choice. */
   readonly damage: readonly CaveatStatement[];
   readonly notJudged: readonly { readonly why: WhyNotJudged; readonly says: CaveatStatement }[];
+  /** Commands that were accepted and have not taken effect. They do not change the result. */
+  readonly notCarriedOut: readonly NotCarriedOut[];
+  /** Commands of the document that were carried out, although a new action like them would be refused. */
+  readonly discouraged: readonly { readonly says: ActionStatement; readonly why: RefusalStatement }[];
   /** No command is left, no request is open, no write is on its way, and every changefeed and view has passed the last one. */
   readonly atRest: boolean;
+}
+
+export interface NotCarriedOut {
+  /** Its place among the document's commands. Null for an order of the run itself, such as a changefeed that begins later. */
+  readonly command: number | null;
+  readonly atMs: number;
+  readonly says: ActionStatement;
+  /** `waiting` is listed once something has stood in its way for 2 s, and at the end of the run. */
+  readonly state: 'waiting' | 'failed';
+  readonly why: CancelStatement;
 }
 
 /**

@@ -18,6 +18,19 @@ export function tellOutcome(outcome: Outcome): OutcomeStatement[] {
   return [...told, ...tellCaveats(outcome)];
 }
 
+/** The commands that did not do what they say, and those that a person could not give any more. */
+export function tellCommands({ notCarriedOut, discouraged }: Outcome): OutcomeStatement[] {
+  return [
+    ...discouraged.map(({ says, why }): OutcomeStatement => ['outcome.discouraged', says, why]),
+    ...notCarriedOut.map(({ says, why, state }): OutcomeStatement => [
+      'outcome.not-carried-out',
+      says,
+      why,
+      state === 'waiting',
+    ]),
+  ];
+}
+
 export function tellService(outcome: Outcome): OutcomeStatement[] {
   const { offered, answered, failed, latency, gaps, lost, blockedThreads, failedReads } = outcome.service;
   const present = tellOpenGaps(outcome);

@@ -40,7 +40,15 @@ export function outcomeWith(
       },
       ...service,
     },
-    ...{ delivery: [], lost: 0, damage: [], notJudged: [], atRest: false },
+    ...{
+      delivery: [],
+      lost: 0,
+      damage: [],
+      notJudged: [],
+      notCarriedOut: [],
+      discouraged: [],
+      atRest: false,
+    },
     ...parts,
   };
 }

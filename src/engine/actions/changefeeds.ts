@@ -16,22 +16,33 @@ import type { RefusalStatement } from '../../model/words/refusals.ts';
 import { LIMITS } from '../../scenario/document/limits.ts';
 import type { World } from '../../sim/world.ts';
 import { boundsByRegions, boundsByWrites, tsOfTarget } from '../../systems/ticdc/index.ts';
-import type { ConsoleMessage } from '../../systems/ticdc/msg.ts';
+
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { pdTimeUs } from '../run/watch.ts';
 import { Builder } from '../servers/builder.ts';
-import { captures, joinCapture, liveCapture, nextCapture } from '../servers/captures.ts';
-import { infoOfChangefeed, ownerRow, sinkOfChangefeed, stateOfChangefeed } from '../servers/changefeeds.ts';
+import { captures, cdcOwner, joinCapture, nextCapture } from '../servers/captures.ts';
+import { infoOfChangefeed, sinkOfChangefeed } from '../servers/changefeeds.ts';
 import { pdOf } from '../servers/pd.ts';
-import { addTarget } from '../servers/targets.ts';
+
 import { toolsOf } from '../recovery/index.ts';
 import { zoneIds } from '../servers/zones.ts';
+import {
+  creationOrder,
+  drainOrder,
+  expected,
+  moveOrder,
+  pauseOrder,
+  removalOrder,
+  resumeOrder,
+  updateOrder,
+  whyNoSpan,
+  whyTakesNone,
+} from './capture-orders.ts';
 import type { Handlers, Situation, Stage } from './handler.ts';
-import { creationOrder, ORDER_BYTES } from './orders.ts';
+import { dumpTs, resumesAt, withTarget } from './new-target.ts';
 import { whyDown, whyNoCapture, whyNoZone } from './refusals.ts';
-import { orderChangefeed } from './removals.ts';
 
-/** What an operator says to the capture cluster: any capture hands it to the owner. */
+/** What an operator says to the capture cluster. An order is judged by what the earlier ones will have done. */
 export const CHANGEFEED_HANDLERS = {
   createChangefeed: {
     whyNot: (
@@ -48,31 +59,34 @@ export const CHANGEFEED_HANDLERS = {
       return whyNoCapture(world);
     },
     perform: ({ changefeed, startKey = '', endKey = '', startTs = 'now', sink, targetTs }, on) => {
-      const { scenario, world, standing } = on;
-      // An operator copies the schema that the changefeed starts from.
-      const tables = startTs === 'now' ? standing.schema.tables : undefined;
-      if (sink !== undefined) addTarget(sink, new Builder(scenario, world), tables);
+      const { standing } = on;
       standing.changefeeds = new Set([...standing.changefeeds, changefeed]);
-      const spec = {
+      const start = startOf(startTs, sink, on);
+      const generation = standing.generations.get(changefeed) ?? 0;
+      const order = creationOrder({
         ...{ id: changefeed, startKey, endKey, spans: 1 },
         ...(sink === undefined ? {} : { sink }),
-      };
-      const start = startOf(startTs, on);
-      const target = targetTs === undefined ? undefined : tsOf(targetTs);
-      orderChangefeed(creationOrder(spec, start, target, standing.generations.get(changefeed)), on);
+        startTs: start,
+        ...(targetTs === undefined ? {} : { targetTs: tsOf(targetTs) }),
+        ...(generation === 0 ? {} : { generation }),
+      });
+      on.give(withTarget(order, sink, () => start, on));
     },
   },
   pauseChangefeed: {
     whyNot: ({ changefeed }, at) =>
       whyNoChangefeed(changefeed, at) ??
-      (stateOfChangefeed(changefeed, at.world) === 'stopped' ? ['no.changefeed-running', changefeed] : null),
-    perform: ({ changefeed }, on) => setChangefeed(changefeed, 'stopped', on),
+      (expected(changefeed, at).state === 'stopped' ? ['no.changefeed-running', changefeed] : null),
+    perform: ({ changefeed }, on) => {
+      notePaused(changefeed, true, on);
+      on.give(pauseOrder(changefeed));
+    },
   },
   resumeChangefeed: {
     whyNot: ({ changefeed, overwriteCheckpointTs: from }, at) => {
       const missing = whyNoChangefeed(changefeed, at);
       if (missing !== null) return missing;
-      if (!hasStopped(changefeed, at.world)) return ['no.changefeed-stopped', changefeed];
+      if (!hasStopped(changefeed, at)) return ['no.changefeed-stopped', changefeed];
       if (from === undefined) return null;
       if (from !== 'now' && isFuture(from, at.world)) return ['no.future-checkpoint'];
       return hasPrecautions(infoOfChangefeed(changefeed, at.world) ?? {})
@@ -81,11 +95,7 @@ export const CHANGEFEED_HANDLERS = {
     },
     perform: ({ changefeed, overwriteCheckpointTs: from }, on) => {
       notePaused(changefeed, false, on);
-      const moved = from === undefined ? {} : { checkpoint: from === 'now' ? from : tsOf(from) };
-      orderChangefeed(
-        { kind: 'ticdc.set-changefeed', bytes: ORDER_BYTES, changefeed, to: 'normal', ...moved },
-        on,
-      );
+      on.give(resumeOrder(changefeed, from === undefined || from === 'now' ? from : tsOf(from)));
     },
   },
   removeChangefeed: {
@@ -95,7 +105,8 @@ export const CHANGEFEED_HANDLERS = {
       standing.changefeeds = new Set([...standing.changefeeds].filter((each) => each !== changefeed));
       const generation = (standing.generations.get(changefeed) ?? 0) + 1;
       standing.generations = new Map(standing.generations).set(changefeed, generation);
-      setChangefeed(changefeed, 'removed', on);
+      notePaused(changefeed, false, on);
+      on.give(removalOrder(changefeed));
     },
   },
   updateChangefeed: {
@@ -103,7 +114,7 @@ export const CHANGEFEED_HANDLERS = {
       const missing = whyNoChangefeed(changefeed, at);
       if (missing !== null) return missing;
       // As there: ErrChangefeedUpdateRefused.
-      if (!hasStopped(changefeed, at.world)) return ['no.changefeed-stopped', changefeed];
+      if (!hasStopped(changefeed, at)) return ['no.changefeed-stopped', changefeed];
       if (sink === undefined && targetTs === undefined) return ['no.change'];
       if (sink === undefined) return null;
       // Its log would go on, and the cluster that it is for would not.
@@ -115,12 +126,11 @@ export const CHANGEFEED_HANDLERS = {
       return whyNoSink(sink, at.scenario, at.world);
     },
     perform: ({ changefeed, sink, targetTs }, on) => {
-      if (sink !== undefined) addTarget(sink, new Builder(on.scenario, on.world), on.standing.schema.tables);
       const change = {
         ...(sink === undefined ? {} : { sink }),
         ...(targetTs === undefined ? {} : { targetTs: tsOf(targetTs) }),
       };
-      orderChangefeed({ kind: 'ticdc.update-changefeed', bytes: ORDER_BYTES, changefeed, change }, on);
+      on.give(withTarget(updateOrder(changefeed, change), sink, (world) => resumesAt(changefeed, world), on));
     },
   },
   splitSpans: {
@@ -137,27 +147,26 @@ export const CHANGEFEED_HANDLERS = {
     },
     perform: ({ changefeed, by, key }, on) => {
       const { world } = on;
-      const before = infoOfChangefeed(changefeed, world)?.splitKeys ?? [];
+      const before = expected(changefeed, on).info?.splitKeys ?? [];
       const splitKeys = key === undefined ? boundsFor(changefeed, by, world) : [...before, key];
-      const change = { splitKeys };
-      orderChangefeed({ kind: 'ticdc.update-changefeed', bytes: ORDER_BYTES, changefeed, change }, on);
+      on.give(updateOrder(changefeed, { splitKeys }));
     },
   },
   moveSpan: {
     whyNot: ({ changefeed, key, to }, at) =>
       whyNoTarget(to, at.world, changefeed) ??
       whyNoChangefeed(changefeed, at) ??
-      (spanAt(changefeed, key, at.world) === null ? ['no.span', changefeed, key] : null),
-    perform: ({ changefeed, key, to }, { world }) => {
-      const span = must(spanAt(changefeed, key, world), 'span');
-      send({ kind: 'ticdc.move-span', bytes: ORDER_BYTES, changefeed, span, toProcess: to }, world);
-    },
+      whyNoSpan(changefeed, key, at),
+    whyNotAnew: ({ to }, { world }) => whyTakesNone(to, world),
+    perform: ({ changefeed, key, to }, { give }) => give(moveOrder(changefeed, key, to)),
   },
   drainCapture: {
     whyNot: ({ process }, { world }) =>
       whyNoTarget(process, world) ?? (captures(world).length < 2 ? ['no.other-capture'] : null),
-    perform: ({ process }, { world }) =>
-      send({ kind: 'ticdc.drain-capture', bytes: ORDER_BYTES, process }, world),
+    // As there (tiflow: cdc/api/v1/api.go).
+    whyNotAnew: ({ process }, { world }) =>
+      cdcOwner(world) === process ? ['no.drain-owner', process] : whyTakesNone(process, world),
+    perform: ({ process }, { world, give }) => give(drainOrder(process, cdcOwner(world) === process)),
   },
   addCapture: {
     whyNot: ({ az: zone }, { scenario, world, standing }) => {
@@ -175,18 +184,6 @@ export const CHANGEFEED_HANDLERS = {
   },
 } satisfies Partial<Handlers>;
 
-function send(order: ConsoleMessage, world: World): void {
-  world.inject(
-    must(liveCapture(world, 'changefeed' in order ? order.changefeed : undefined), 'running capture').id,
-    order,
-  );
-}
-
-function setChangefeed(changefeed: ChangefeedId, to: 'stopped' | 'removed', on: Stage): void {
-  notePaused(changefeed, to === 'stopped', on);
-  orderChangefeed({ kind: 'ticdc.set-changefeed', bytes: ORDER_BYTES, changefeed, to }, on);
-}
-
 function notePaused(changefeed: ChangefeedId, paused: boolean, { standing }: Stage): void {
   const others = [...standing.paused].filter((each) => each !== changefeed);
   standing.paused = new Set(paused ? [...others, changefeed] : others);
@@ -194,9 +191,12 @@ function notePaused(changefeed: ChangefeedId, paused: boolean, { standing }: Sta
 
 function startOf(
   startTs: NonNullable<ActionOf['createChangefeed']['startTs']>,
-  { standing }: Situation,
+  sink: string | undefined,
+  at: Situation,
 ): Ts | 'now' | 'beginning' {
-  if (startTs === 'now' || startTs === 'beginning') return startTs;
+  const { standing } = at;
+  if (startTs === 'now') return dumpTs(sink, at) ?? startTs;
+  if (startTs === 'beginning') return startTs;
   return startTs === 'backup' ? must(standing.failover?.backupTs, 'backup ts') : tsOf(startTs);
 }
 
@@ -249,8 +249,8 @@ function whyNoSink(sink: string, { cluster }: ScenarioDoc, world: World): Refusa
   return kind === server.kind ? null : ['no.sink', `${server.id} is a ${serverKind(kind).name}`];
 }
 
-function hasStopped(changefeed: ChangefeedId, world: World): boolean {
-  const state = stateOfChangefeed(changefeed, world);
+function hasStopped(changefeed: ChangefeedId, at: Situation): boolean {
+  const { state } = expected(changefeed, at);
   return state === 'stopped' || state === 'failed';
 }
 
@@ -278,15 +278,4 @@ function boundsFor(
   const bounds = (by === 'written-keys' ? boundsByWrites : boundsByRegions)(regions, count);
   const target = parseSinkUri(sinkOfChangefeed(changefeed, world));
   return target.ok && target.value.kind === 'tikv' ? bounds.filter((bound) => !isRecordKey(bound)) : bounds;
-}
-
-/** The id of the span that holds `key`, null when the owner knows none. */
-function spanAt(changefeed: ChangefeedId, key: string, world: World): string | null {
-  const spans = ownerRow(changefeed, world)?.spans ?? [];
-  // In the order of the store, where t3_r10 comes after t3_r9.
-  const at = encodeRawKey(key);
-  const holds = ({ startWords, endWords }: (typeof spans)[number]): boolean =>
-    (startWords === '−∞' || encodeRawKey(startWords) <= at) &&
-    (endWords === '+∞' || at < encodeRawKey(endWords));
-  return spans.find(holds)?.span ?? null;
 }

@@ -1,26 +1,27 @@
-import { must } from '../../base/assert.ts';
 import type { PdResign } from '../../systems/pd/msg.ts';
 import type { ResignOwner } from '../../systems/ticdc/msg.ts';
-import { liveCapture } from '../servers/captures.ts';
+import { cdcOwner } from '../servers/captures.ts';
 import { pdLeader, pdMembers } from '../servers/pd.ts';
 import type { Handlers } from './handler.ts';
-import { ORDER_BYTES } from './orders.ts';
-import { whyNoCapture, whyNoPd } from './refusals.ts';
+import { ORDER_BYTES, tell } from './orders.ts';
+import { whyNoCapture, whyNoOwner, whyNoPd } from './refusals.ts';
 
 /** Leaders that give up what etcd elected them to. */
 export const ELECTION_HANDLERS = {
   resignOwner: {
     whyNot: (_, { world }) => whyNoCapture(world),
+    whyNotAnew: (_, { world }) => whyNoOwner(world),
     perform: (_, { world }) => {
       const order: ResignOwner = { kind: 'ticdc.resign-owner', bytes: ORDER_BYTES };
-      world.inject(must(liveCapture(world), 'running capture').id, order);
+      const owner = cdcOwner(world);
+      if (owner !== undefined) tell(owner, order, world);
     },
   },
   resignPd: {
     whyNot: (_, { world }) => (pdMembers(world).length === 1 ? ['no.other-pd-member'] : whyNoPd(world)),
     perform: (_, { world }) => {
       const order: PdResign = { kind: 'pd.resign', bytes: ORDER_BYTES };
-      world.inject(pdLeader(world), order);
+      tell(pdLeader(world), order, world);
     },
     says: (_, world) => ['do.resign-pd-member', pdLeader(world)],
   },

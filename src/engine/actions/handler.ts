@@ -8,8 +8,9 @@ import type { RefusalStatement } from '../../model/words/refusals.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { World } from '../../sim/world.ts';
 import type { Failover } from '../recovery/index.ts';
-import type { Removal } from './removals.ts';
+import type { FollowUp, Order } from './follow-up.ts';
 import type { RollingRestart } from './rolling-restart.ts';
+import type { DdlJob, DoneJob } from '../../model/catalogue.ts';
 
 /** A fault that holds until it is healed. */
 export interface ActiveFault {
@@ -29,8 +30,10 @@ export interface Standing {
   generations: ReadonlyMap<ChangefeedId, number>;
   /** The tables once every schema change so far is done. */
   schema: Schema;
-  /** Removals that are still under way. */
-  removals: readonly Removal[];
+  /** The schema changes so far, each with its commit ts once it is done. */
+  jobs: readonly (DdlJob | DoneJob)[];
+  /** The orders that have not taken effect. */
+  readonly orders: FollowUp;
   /** Null: none is under way. */
   rolling: RollingRestart | null;
   /** The upstream cluster is gone for good. */
@@ -56,12 +59,18 @@ export interface Stage extends Situation {
     expectRemoval(id: ChangefeedId): void;
     expectsRemoval(id: ChangefeedId): boolean;
   };
+  /** Gives an order to a server, and follows it up in the name of whoever is acting. */
+  readonly give: (order: Order) => void;
 }
 
 /** What the engine knows of one kind of action. How it is written and told is declared in `src/model/actions/`. */
 export interface Handler<K extends ActionKind> {
   /** Why it cannot be carried out now; null when it can. */
   readonly whyNot: (action: ActionOf[K], at: Situation) => RefusalStatement | null;
+  /**
+   * Why a person may not do it, although a document may: saved links have such actions, and must replay. The report mentions it.
+   */
+  readonly whyNotAnew?: (action: ActionOf[K], at: Situation) => RefusalStatement | null;
   /** Does what an operator of the real system would do. Only what `whyNot` lets pass, inside `world.external`. */
   readonly perform: (action: ActionOf[K], on: Stage) => void;
   /** What a possible action does, with the names of what it meets in `world`; left out where the action says it all. */

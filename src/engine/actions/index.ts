@@ -44,6 +44,11 @@ export function impossible(action: Action, at: Situation): RefusalStatement | nu
   );
 }
 
+/** Why a person may not do what a document may; null when they may. */
+export function discouraged(action: Action, at: Situation): RefusalStatement | null {
+  return judgedAnew(action.do, action, at);
+}
+
 /** What a possible action does, with the names of what it meets in `world`. */
 export function saidOf(action: Action, world: World): ActionStatement {
   return saidBy(action.do, action, world) ?? statementOf(action);
@@ -56,6 +61,14 @@ export function perform(action: Action, on: Stage): void {
 
 function judged<K extends ActionKind>(kind: K, action: ActionOf[K], at: Situation): RefusalStatement | null {
   return HANDLERS[kind].whyNot(action, at);
+}
+
+function judgedAnew<K extends ActionKind>(
+  kind: K,
+  action: ActionOf[K],
+  at: Situation,
+): RefusalStatement | null {
+  return HANDLERS[kind].whyNotAnew?.(action, at) ?? null;
 }
 
 function saidBy<K extends ActionKind>(

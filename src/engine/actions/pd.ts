@@ -1,9 +1,11 @@
 import { must } from '../../base/assert.ts';
+import { hasChange } from '../../base/has-change.ts';
 import { readPdOption } from '../../model/settings/pd-options.ts';
 import type { LabelStore, RemoveOperator, SetPdConfig, SwitchScheduler } from '../../systems/pd/msg.ts';
 import { pdLeader, pdOf } from '../servers/pd.ts';
 import type { Handlers } from './handler.ts';
-import { ORDER_BYTES } from './orders.ts';
+import { ORDER_BYTES, tell } from './orders.ts';
+import { settingOrder } from './pd-orders.ts';
 import { whyNoPd } from './refusals.ts';
 
 /** What PD is told about its own work, as `pd-ctl` tells it. */
@@ -13,7 +15,7 @@ export const PD_HANDLERS = {
       whyNoPd(world) ?? (pdOf(world).state.isBusy(region) ? null : ['no.operator', region]),
     perform: ({ region }, { world }) => {
       const order: RemoveOperator = { kind: 'pd.remove-operator', bytes: ORDER_BYTES, region };
-      world.inject(pdLeader(world), order);
+      tell(pdLeader(world), order, world);
     },
   },
   labelStore: {
@@ -24,9 +26,9 @@ export const PD_HANDLERS = {
       if (label === null) return ['no.store', store];
       return label === zone ? ['no.label-change', store, zone] : null;
     },
-    perform: ({ store, zone }, { world }) => {
+    perform: ({ store, zone }, { give }) => {
       const order: LabelStore = { kind: 'pd.label-store', bytes: ORDER_BYTES, store, zone };
-      world.inject(pdLeader(world), order);
+      give(settingOrder(`label/${store}`, order, ({ stores }) => stores.get(store)?.zone === zone));
     },
   },
   pdScheduler: {
@@ -36,10 +38,16 @@ export const PD_HANDLERS = {
       const on = pdOf(world).state.schedulers().includes(name);
       return on === (state === 'on') ? ['no.scheduler-change', name, state] : null;
     },
-    perform: ({ name, state }, { world }) => {
+    perform: ({ name, state }, { give }) => {
       const on = state === 'on';
       const order: SwitchScheduler = { kind: 'pd.switch-scheduler', bytes: ORDER_BYTES, name, on };
-      world.inject(pdLeader(world), order);
+      give(
+        settingOrder(
+          `scheduler/${name}`,
+          order,
+          ({ schedule }) => schedule?.schedulers.includes(name) === on,
+        ),
+      );
     },
   },
   pdConfig: {
@@ -47,10 +55,14 @@ export const PD_HANDLERS = {
       whyNoPd(world) ??
       (name === 'max-replicas' && !pdOf(world).state.followsMaxReplicas ? ['no.default-rule'] : null) ??
       (readPdOption(name, value) === null ? ['no.option-value', name, value] : null),
-    perform: ({ name, value }, { world }) => {
+    perform: ({ name, value }, { give }) => {
       const settings = must(readPdOption(name, value), 'a value that was judged');
       const order: SetPdConfig = { kind: 'pd.set-config', bytes: ORDER_BYTES, settings };
-      world.inject(pdLeader(world), order);
+      give(
+        settingOrder(`config/${name}`, order, ({ schedule }) =>
+          hasChange(schedule?.settings ?? {}, settings),
+        ),
+      );
     },
   },
 } satisfies Partial<Handlers>;

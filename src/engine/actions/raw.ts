@@ -12,8 +12,9 @@ import type {
   SingleSpec,
 } from '../../systems/client/index.ts';
 import { CLIENT } from '../servers/clients.ts';
+import type { TraceEvent } from '../../model/trace.ts';
 import type { Handler, Handlers } from './handler.ts';
-import { ORDER_BYTES } from './orders.ts';
+import { ORDER_BYTES, request } from './orders.ts';
 import { whyDown } from './refusals.ts';
 
 /** Operations typed by hand, as the client takes them. */
@@ -47,12 +48,13 @@ function sends<K extends keyof typeof RAW_ACTIONS>(
 ): Handler<K> {
   return {
     whyNot: (_, { world }) => whyDown(CLIENT, world),
-    perform: (action, { world }) => {
+    perform: (action, { world, give }) => {
       const order: ClientDo = {
         ...{ kind: 'client.do', bytes: ORDER_BYTES },
         ...{ spec: specOf(action), typed: typedText(action) },
       };
-      world.inject(CLIENT, order);
+      const isAnswer = (event: TraceEvent) => event.kind === 'client.answered' && event.typed === order.typed;
+      give(request(CLIENT, order, isAnswer, { world }));
     },
   };
 }

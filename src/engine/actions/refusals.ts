@@ -1,7 +1,7 @@
 import type { ZoneId, ChangefeedId, ProcessId } from '../../model/ids.ts';
 import type { RefusalStatement } from '../../model/words/refusals.ts';
 import type { World } from '../../sim/world.ts';
-import { captures, liveCapture } from '../servers/captures.ts';
+import { captures, cdcOwner, liveCapture } from '../servers/captures.ts';
 import { ETCD } from '../servers/members.ts';
 import { etcdInside, pdLeader, pdMembers, pdOf } from '../servers/pd.ts';
 
@@ -36,6 +36,10 @@ export function whyNoProcess(process: ProcessId, world: World): RefusalStatement
 export function whyNoCapture(world: World, changefeed?: ChangefeedId): RefusalStatement | null {
   if (captures(world).length === 0) return ['no.captures'];
   return liveCapture(world, changefeed) === null ? ['no.running-capture'] : null;
+}
+
+export function whyNoOwner(world: World, changefeed?: ChangefeedId): RefusalStatement | null {
+  return whyNoCapture(world, changefeed) ?? (cdcOwner(world, changefeed) === undefined ? ['no.owner'] : null);
 }
 
 export function whyNoZone(zone: ZoneId, zones: readonly ZoneId[]): RefusalStatement | null {

@@ -8,8 +8,8 @@ import type { World } from '../../sim/world.ts';
 import type { Order, Step } from '../../systems/pd/msg.ts';
 import { firstRecoveryRegion, storeIds, storeProcess } from '../servers/stores.ts';
 import { pdOf } from '../servers/pd.ts';
-import type { Handlers, Situation } from './handler.ts';
-import { askPd } from './orders.ts';
+import type { Handlers, Situation, Stage } from './handler.ts';
+import { operatorOrder } from './pd-orders.ts';
 import { whyDown, whyNoPd } from './refusals.ts';
 
 /** What PD is asked to do to a Region, as `pd-ctl operator add` asks it. */
@@ -26,7 +26,7 @@ export const REGION_HANDLERS = {
       if (highest + 1 >= firstRecoveryRegion(scenario)) return ['no.region-ids-left'];
       return whyPd(id, splitAt(key), world);
     },
-    perform: ({ region, key }, { world }) => askPd(region, splitAt(key), world),
+    perform: ({ region, key }, on) => ask(region, splitAt(key), on),
   },
   mergeRegion: {
     whyNot: ({ region, target }, { world }) => {
@@ -37,9 +37,9 @@ export const REGION_HANDLERS = {
       if (into === null) return target === undefined ? ['no.region-after', region] : ['no.region', target];
       return whyPd(region, { type: 'merge', target: into }, world);
     },
-    perform: ({ region, target }, { world }) => {
-      const into = must(targetOf(region, target, world), 'merge target');
-      askPd(region, { type: 'merge', target: into }, world);
+    perform: ({ region, target }, on) => {
+      const into = must(targetOf(region, target, on.world), 'merge target');
+      ask(region, { type: 'merge', target: into }, on);
     },
     says: ({ region, target }, world) => [
       'do.merge-region',
@@ -58,22 +58,25 @@ export const REGION_HANDLERS = {
         whyDown(storeProcess(store), world) ?? whyPd(id, { type: 'transfer-leader', toStore: store }, world)
       );
     },
-    perform: ({ region, store }, { world }) =>
-      askPd(region, { type: 'transfer-leader', toStore: store }, world),
+    perform: ({ region, store }, on) => ask(region, { type: 'transfer-leader', toStore: store }, on),
   },
   addPeer: {
     whyNot: ({ region, store }, at) => whyChangePeers(region, { type: 'add-peer', store }, store, at),
-    perform: ({ region, store }, { world }) => askPd(region, { type: 'add-peer', store }, world),
+    perform: ({ region, store }, on) => ask(region, { type: 'add-peer', store }, on),
   },
   removePeer: {
     whyNot: ({ region, store }, at) => whyChangePeers(region, { type: 'remove-peer', store }, null, at),
-    perform: ({ region, store }, { world }) => askPd(region, { type: 'remove-peer', store }, world),
+    perform: ({ region, store }, on) => ask(region, { type: 'remove-peer', store }, on),
   },
   movePeer: {
     whyNot: ({ region, from, to }, at) => whyChangePeers(region, { type: 'move-peer', from, to }, to, at),
-    perform: ({ region, from, to }, { world }) => askPd(region, { type: 'move-peer', from, to }, world),
+    perform: ({ region, from, to }, on) => ask(region, { type: 'move-peer', from, to }, on),
   },
 } satisfies Partial<Handlers>;
+
+function ask(id: RegionId, step: Step | Order, { world, give }: Stage): void {
+  give(operatorOrder(must(regionOf(id, world), 'a Region that PD knows'), step));
+}
 
 /** Where a merge goes when nobody says: into the Region after it. */
 export function mergeTarget(id: RegionId, world: World): Region | null {

@@ -1,11 +1,9 @@
 import type { StoreId } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
-import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import type { World } from '../../sim/world.ts';
-import type { EvictLeader } from '../../systems/pd/msg.ts';
-import { isGivenUp, pdLeader, pdOf } from '../servers/pd.ts';
+import { isGivenUp, pdOf } from '../servers/pd.ts';
 import { hasDisk, storeProcess } from '../servers/stores.ts';
-import { ORDER_BYTES } from './orders.ts';
+import type { Stage } from './handler.ts';
+import { evictionOrder } from './pd-orders.ts';
 import { whyNoPd } from './refusals.ts';
 
 /**
@@ -39,7 +37,7 @@ export function beginRolling(
 }
 
 /** Its next step; null when it is over. Call inside `world.external`. */
-export function roll(rolling: RollingRestart, scenario: ScenarioDoc, world: World): RollingRestart | null {
+export function roll(rolling: RollingRestart, { scenario, world, give }: Stage): RollingRestart | null {
   const { left, phase, since } = rolling;
   const { now } = world;
   const { tickUs } = scenario.config.raft;
@@ -57,7 +55,7 @@ export function roll(rolling: RollingRestart, scenario: ScenarioDoc, world: Worl
   switch (phase) {
     case 'next':
       if (process.health !== 'up') return { ...later, left: others };
-      evictLeaders(store, true, world);
+      give(evictionOrder(store, true));
       return onTo('evicting', tickUs);
     case 'evicting': {
       const leads = pdOf(world)
@@ -68,12 +66,7 @@ export function roll(rolling: RollingRestart, scenario: ScenarioDoc, world: Worl
       return onTo('stopped', rolling.downUs ?? AWAY_TICKS * tickUs);
     }
     case 'stopped':
-      evictLeaders(store, false, world);
+      give(evictionOrder(store, false));
       return { ...onTo('next', tickUs), left: others };
   }
-}
-
-export function evictLeaders(store: StoreId, on: boolean, world: World): void {
-  const order: EvictLeader = { kind: 'pd.evict-leader', bytes: ORDER_BYTES, store, on };
-  world.inject(pdLeader(world), order);
 }

@@ -8,20 +8,22 @@ import type { RemoveFailedStores, SetLeaving } from '../../systems/pd/msg.ts';
 import { pdLeader, pdOf } from '../servers/pd.ts';
 import { joinStore, storeIds, storeOf, storeProcess } from '../servers/stores.ts';
 import { zoneIds } from '../servers/zones.ts';
+import type { Order } from './follow-up.ts';
 import type { Handlers } from './handler.ts';
-import { ORDER_BYTES } from './orders.ts';
+import { ORDER_BYTES, tell } from './orders.ts';
+import { evictionOrder, settingOrder } from './pd-orders.ts';
 import { whyNoPd } from './refusals.ts';
-import { beginRolling, evictLeaders } from './rolling-restart.ts';
+import { beginRolling } from './rolling-restart.ts';
 
 /** Stores that come and go, as `pd-ctl` and `tiup` have it. */
 export const STORE_HANDLERS = {
   deleteStore: {
     whyNot: ({ store }, { world }) => whyNoPd(world) ?? pdOf(world).state.whyNotLeave(store),
-    perform: ({ store }, { world }) => setLeaving(store, true, world),
+    perform: ({ store }, { give }) => give(leavingOrder(store, true)),
   },
   cancelDeleteStore: {
     whyNot: ({ store }, { world }) => whyNoPd(world) ?? pdOf(world).state.whyNotStay(store),
-    perform: ({ store }, { world }) => setLeaving(store, false, world),
+    perform: ({ store }, { give }) => give(leavingOrder(store, false)),
   },
   addStore: {
     whyNot: ({ az: zone, labels, addressOf }, { scenario, world }) => {
@@ -56,12 +58,17 @@ export const STORE_HANDLERS = {
       if (state === 'off') return evicted ? null : ['no.eviction', store];
       return evicted ? ['no.eviction-twice', store] : null;
     },
-    perform: ({ store, state }, { world }) => evictLeaders(store, state !== 'off', world),
+    perform: ({ store, state }, { give }) => give(evictionOrder(store, state !== 'off')),
   },
   rollingRestart: {
     whyNot: (_, { world, standing }) => (standing.rolling === null ? whyNoPd(world) : ['no.rolling-twice']),
-    perform: ({ downUs = null }, { world, standing }) => {
+    perform: ({ downUs = null }, { world, standing, give }) => {
       standing.rolling = beginRolling(storeIds(world), world.now, downUs);
+      give({
+        send: () => {},
+        look: (at) =>
+          at.standing.rolling === null ? 'done' : { waits: whyNoPd(at.world) ?? ['no.rolling-end'] },
+      });
     },
   },
   removeFailedStores: {
@@ -71,7 +78,8 @@ export const STORE_HANDLERS = {
       const order: RemoveFailedStores = {
         ...{ kind: 'pd.remove-failed-stores', bytes: ORDER_BYTES, stores: idsOf(stores) },
       };
-      world.inject(pdLeader(world), order);
+      // The outcome says itself when an unsafe recovery has not finished.
+      tell(pdLeader(world), order, world);
     },
   },
   loseDisk: {
@@ -111,7 +119,16 @@ function idsOf(stores: string): StoreId[] {
     .map((each) => (/^\s*\d{1,4}\s*$/.test(each) ? Number(each) : 0));
 }
 
-function setLeaving(store: StoreId, leaving: boolean, world: World): void {
+function leavingOrder(store: StoreId, leaving: boolean): Order {
   const order: SetLeaving = { kind: 'pd.set-leaving', bytes: ORDER_BYTES, store, leaving };
-  world.inject(pdLeader(world), order);
+  return settingOrder(
+    `leaving/${store}`,
+    order,
+    ({ stores }) => stores.has(store) && (stores.get(store)?.leaving !== undefined) === leaving,
+    (world) => {
+      const { state } = pdOf(world);
+      if ((state.storeStanding(store)?.state !== 'Up') === leaving) return null;
+      return leaving ? state.whyNotLeave(store) : state.whyNotStay(store);
+    },
+  );
 }

@@ -1,5 +1,5 @@
 import { isStuck } from '../../model/outcome.ts';
-import type { Delivery, Outcome } from '../../model/outcome.ts';
+import type { Delivery, NotCarriedOut, Outcome } from '../../model/outcome.ts';
 import { caveatLines } from '../../model/report.ts';
 import type { CaveatReport, Report } from '../../model/report.ts';
 import { formatDuration, formatMoment, US_PER_MS } from '../../model/time.ts';
@@ -18,7 +18,7 @@ import { pdOf } from '../servers/pd.ts';
 import type { Outage } from '../outcome/outages.ts';
 
 /** What breaks no promise, and what the reader of a report would yet want to know. */
-export function warningsOf(run: Run, { delivery }: Outcome): string[] {
+export function warningsOf(run: Run, { delivery, notCarriedOut }: Outcome): string[] {
   const { scenario, world, watch, conductor } = run;
   const warnings = [true, false].flatMap((hasMajority) =>
     outageWarning(
@@ -33,6 +33,9 @@ export function warningsOf(run: Run, { delivery }: Outcome): string[] {
         `${formatTimed({ at: command.at, action: command })} changed nothing: ${put(reason, english)}`,
       );
   }
+  for (const { at, action, reason } of conductor.discouraged)
+    warnings.push(`${formatTimed({ at, action })} would be refused as a new action: ${put(reason, english)}`);
+  warnings.push(...notCarriedOut.map((each) => commandWarning(each, scenario)));
   for (const { store, replicas, sinceUs, reason } of conductor.lost
     ? []
     : pdOf(world).state.stalled(world.now))
@@ -87,6 +90,18 @@ export function reportedCaveats(
       .filter(({ kind }) => kind === 'not-judged')
       .map((each) => ({ why: each.why ?? 'check', ...worded(each) })),
   };
+}
+
+function commandWarning(
+  { command, atMs, says, state, why }: NotCarriedOut,
+  { commands }: ScenarioDoc,
+): string {
+  const action = commands[command ?? -1];
+  const what =
+    action === undefined
+      ? `the order at ${formatMoment(Math.round(atMs * US_PER_MS))} to ${put(says, english)}`
+      : formatTimed({ at: action.at, action });
+  return `${what} was not carried out${state === 'waiting' ? ' yet' : ''}: ${put(why, english)}`;
 }
 
 function stuckWarning({ id, state, lagMs, sinceMs, why, restarts }: Delivery): string {

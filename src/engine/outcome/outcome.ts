@@ -1,13 +1,19 @@
-import type { Gap, Outcome, RunResult } from '../../model/outcome.ts';
+import { statementOf } from '../../model/actions/index.ts';
+import type { Gap, NotCarriedOut, Outcome, RunResult } from '../../model/outcome.ts';
 import { isStuck } from '../../model/outcome.ts';
-import { US_PER_MS } from '../../model/time.ts';
+import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import type { Caveat } from '../../model/verdict.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { weightOf } from '../../scenario/document/imported.ts';
+import type { Unfinished } from '../actions/follow-up.ts';
 import type { Standing } from '../analysis/findings.ts';
 import type { Run } from '../run/run.ts';
 import { deliveryOf, lostOf, lostWrites } from './delivery.ts';
 import { caveatsOf } from './not-judged.ts';
+
+/** A healthy cluster carries out an order sooner, unless it is work that takes its time. */
+const LATE_US = 2 * US_PER_S;
+const AT_WORK: readonly string[] = ['no.operator-end', 'no.rolling-end'];
 
 /** How a run has gone up to its moment, with the caveats in full. The frame and the report both get it from here. */
 export function outcomeOf(run: Run, standing: Standing): { outcome: Outcome; caveats: readonly Caveat[] } {
@@ -30,9 +36,22 @@ export function outcomeOf(run: Run, standing: Standing): { outcome: Outcome; cav
     notJudged: caveats
       .filter(({ kind }) => kind === 'not-judged')
       .map(({ why = 'check', says }) => ({ why, says })),
+    notCarriedOut: notCarriedOut(run),
+    discouraged: run.conductor.discouraged.map(({ action, reason }) => ({
+      says: statementOf(action),
+      why: reason,
+    })),
     atRest: run.atRest,
   };
   return { outcome: { result: resultOf(parts), ...parts }, caveats };
+}
+
+function notCarriedOut({ conductor, scenario, world, state }: Run): NotCarriedOut[] {
+  const isLate = ({ at, why }: Unfinished) => world.now - at > LATE_US && !AT_WORK.includes(why[0]);
+  return conductor.orders
+    .unfinished(conductor.situation(scenario, world))
+    .filter((each) => each.state === 'failed' || state !== 'running' || isLate(each))
+    .map(({ at, ...each }) => ({ ...each, atMs: at / US_PER_MS }));
 }
 
 function weighted(gap: Gap, scenario: ScenarioDoc): Gap {

@@ -46,7 +46,7 @@ export function isTargetComplete(run: Run, changefeed: ChangefeedId): boolean {
   return (
     writers.includes(changefeed) &&
     writers.every((id) => progress.hasCaughtUp(id)) &&
-    conductor.removals.length === 0 &&
+    !conductor.orders.isBusy &&
     !isRecovering(conductor.failover, world) &&
     !isAnythingUnderWay(world, patience.waitsUs)
   );
@@ -57,6 +57,7 @@ function isQuiet({ watch: { progress, patience }, conductor, world }: Run): bool
     progress.haveWritesEnded &&
     progress.isDelivered &&
     conductor.rolling === null &&
+    !conductor.orders.isBusy &&
     !isRecovering(conductor.failover, world) &&
     !isAnythingUnderWay(world, patience.waitsUs)
   );

@@ -26,6 +26,7 @@ import { infoOfChangefeed, sinkOfChangefeed, stateOfChangefeed } from '../server
 import { beginSwitchover, idleFailover } from './failover.ts';
 import type { Handlers, Situation } from '../actions/handler.ts';
 import { whyDown } from '../actions/refusals.ts';
+import { hasChangefeedOrders } from '../actions/capture-orders.ts';
 
 export const DISASTER_HANDLERS = {
   disaster: {
@@ -205,7 +206,7 @@ function whyNotSwitchOver({ scenario, world, standing }: Situation): RefusalStat
     changefeed.endKey === '' &&
     changefeed.targetTs === undefined &&
     writesToTikv(sinkOfChangefeed(id, world));
-  const alone = other === undefined && standing.removals.length === 0;
+  const alone = other === undefined && !hasChangefeedOrders({ scenario, world, standing });
   return carriesAll && alone && stateOfChangefeed(id, world) === 'normal' ? null : ['no.switchover-feed'];
 }
 

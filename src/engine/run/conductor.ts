@@ -1,4 +1,6 @@
+import { must } from '../../base/assert.ts';
 import { Rng } from '../../base/rng.ts';
+import { statementOf } from '../../model/actions/index.ts';
 import { initialTables } from '../../model/catalogue.ts';
 import type { Action } from '../../model/command.ts';
 import type { ChangefeedId } from '../../model/ids.ts';
@@ -9,23 +11,21 @@ import type { SimTime } from '../../model/time.ts';
 import type { TraceRecord } from '../../model/trace.ts';
 import type { ChangefeedSpec, ScenarioCommand, ScenarioDoc } from '../../scenario/document/document.ts';
 import type { World } from '../../sim/world.ts';
+import { specOfChangefeed } from '../../systems/ticdc/index.ts';
 import type { Failover } from '../recovery/index.ts';
 import { advanceFailover, followFailover } from '../recovery/index.ts';
 import { withRolesFilled } from '../actions/roles.ts';
 import type { Refusal } from '../api.ts';
-import { fromTheStart, liveCapture } from '../servers/captures.ts';
+import { fromTheStart } from '../servers/captures.ts';
 import { Churn } from './churn.ts';
-import type { ActiveFault, Situation, Standing } from '../actions/handler.ts';
-import { impossible, perform, saidOf } from '../actions/index.ts';
-import { createChangefeed } from '../actions/orders.ts';
-import type { Removal } from '../actions/removals.ts';
-import { followRemoval } from '../actions/removals.ts';
+import type { ActiveFault, Situation, Stage, Standing } from '../actions/handler.ts';
+import { discouraged, impossible, perform, saidOf } from '../actions/index.ts';
+import { creationOrder } from '../actions/capture-orders.ts';
+import { FollowUp } from '../actions/follow-up.ts';
+import type { Giver, Order } from '../actions/follow-up.ts';
 import type { RollingRestart } from '../actions/rolling-restart.ts';
 import { roll } from '../actions/rolling-restart.ts';
 import type { Progress } from './progress.ts';
-
-/** How soon a changefeed that nobody could be asked to create is tried again. */
-const CREATE_RETRY_US = 100_000;
 
 /** A changefeed that is created during the run. */
 interface Awaited {
@@ -35,7 +35,7 @@ interface Awaited {
 }
 
 /**
- * What the document wants to happen, and when: changefeeds, churn, a rolling restart, a failover, removals, commands, in this order at one moment. It acts
+ * What the document wants to happen, and when: changefeeds, churn, a rolling restart, a failover, open orders, commands, in this order at one moment. It acts
  * from outside the world, after everything inside that is due at that moment.
  */
 export class Conductor implements Standing {
@@ -43,13 +43,16 @@ export class Conductor implements Standing {
   executed = 0;
   faults: readonly ActiveFault[] = [];
   refusals: readonly Refusal[] = [];
+  /** Commands that were carried out, and that a person would have been refused. */
+  discouraged: readonly Refusal[] = [];
   changefeeds: ReadonlySet<ChangefeedId>;
   /** When each changefeed was asked for, also those that have been removed since. One that is not due yet is absent. */
   askedAt: ReadonlyMap<ChangefeedId, SimTime>;
   paused: ReadonlySet<ChangefeedId> = new Set();
   generations: ReadonlyMap<ChangefeedId, number> = new Map();
   schema: Schema;
-  removals: readonly Removal[] = [];
+  jobs: Standing['jobs'] = [];
+  readonly orders: FollowUp;
   rolling: RollingRestart | null = null;
   lost = false;
   failover: Failover | null = null;
@@ -58,6 +61,7 @@ export class Conductor implements Standing {
 
   constructor(scenario: ScenarioDoc, from: Conductor | null = null) {
     this.schema = from?.schema ?? firstSchema(initialTables(scenario.cluster.tables));
+    this.orders = from?.orders.clone() ?? new FollowUp();
     if (from !== null) {
       this.executed = from.executed;
       this.faults = from.faults;
@@ -66,7 +70,8 @@ export class Conductor implements Standing {
       this.askedAt = from.askedAt;
       this.paused = from.paused;
       this.generations = from.generations;
-      this.removals = from.removals;
+      this.jobs = from.jobs;
+      this.discouraged = from.discouraged;
       this.rolling = from.rolling;
       this.lost = from.lost;
       this.failover = from.failover;
@@ -91,15 +96,18 @@ export class Conductor implements Standing {
     for (const churn of this.churns) if (churn.nextAt < next) next = churn.nextAt;
     if (this.rolling !== null && this.rolling.nextAt < next) next = this.rolling.nextAt;
     if (this.failover !== null && this.failover.nextAt < next) next = this.failover.nextAt;
-    for (const { nextAt } of this.removals) if (nextAt < next) next = nextAt;
-    return next;
+    return Math.min(next, this.orders.nextAt);
   }
 
   /** Called with each record: true when it has made something due. */
   follow(progress: Progress, record: TraceRecord): boolean {
     const { failover } = this;
     if (failover !== null) this.failover = followFailover(failover, record);
-    return this.followWorkloads(progress, record.at) || this.failover !== failover;
+    const { event, at } = record;
+    if (event.kind === 'ddl.done')
+      this.jobs = this.jobs.map((job) => (job.version === event.version ? { ...job, ts: event.ts } : job));
+    const hasEndedOrder = this.orders.hear(event, at);
+    return this.followWorkloads(progress, at) || hasEndedOrder || this.failover !== failover;
   }
 
   /** True when a moment that a changefeed counts from has come just now. */
@@ -129,9 +137,16 @@ export class Conductor implements Standing {
 
   private performDue(scenario: ScenarioDoc, world: World, progress: Progress): void {
     const { now } = world;
+    const stage = (giver: Omit<Giver, 'at'> | null): Stage => {
+      const on: Stage = {
+        ...{ scenario, world, standing: this, progress },
+        give: (order) => this.orders.give(order, { ...must(giver, 'who gives an order'), at: now }, on),
+      };
+      return on;
+    };
     const due = this.awaited.find((entry) => entry.dueAt <= now);
     if (due !== undefined) {
-      this.create(due, world);
+      this.create(due, stage({ command: null, says: ['do.create-changefeed', due.spec.id] }));
       return;
     }
     const churn = this.churns.find((each) => each.nextAt <= now);
@@ -141,23 +156,19 @@ export class Conductor implements Standing {
     }
     const { rolling } = this;
     if (rolling !== null && rolling.nextAt <= now) {
-      this.rolling = world.external(() => roll(rolling, scenario, world));
+      this.rolling = world.external(() =>
+        roll(rolling, stage({ command: null, says: statementOf({ do: 'rollingRestart' }) })),
+      );
       return;
     }
     const { failover } = this;
     if (failover !== null && failover.nextAt <= now) {
-      this.failover = world.external(() =>
-        advanceFailover(failover, { scenario, world, standing: this, progress }, progress),
-      );
+      this.failover = world.external(() => advanceFailover(failover, stage(null), progress));
       return;
     }
-    const removal = this.removals.find(({ nextAt }) => nextAt <= now);
-    if (removal !== undefined) {
-      world.external(() => followRemoval(removal, { scenario, world, standing: this, progress }));
-      return;
-    }
+    if (this.orders.lookAfterNext(stage(null))) return;
     const command = scenario.commands[this.executed];
-    if (command !== undefined && command.at <= now) this.execute(command, scenario, world, progress);
+    if (command !== undefined && command.at <= now) this.execute(command, scenario, world, stage);
   }
 
   situation(scenario: ScenarioDoc, world: World): Situation {
@@ -168,20 +179,24 @@ export class Conductor implements Standing {
     return new Conductor(scenario, this);
   }
 
-  private create(due: Awaited, world: World): void {
-    if (!this.askedAt.has(due.spec.id)) this.noteAsked(due.spec.id, world.now);
-    if (liveCapture(world) === null) {
-      const later = { spec: due.spec, dueAt: world.now + CREATE_RETRY_US };
-      this.awaited = this.awaited.map((entry) => (entry === due ? later : entry));
-      return;
-    }
-    this.awaited = this.awaited.filter((entry) => entry !== due);
+  private create({ spec }: Awaited, { world, give }: Stage): void {
+    this.noteAsked(spec.id, world.now);
+    this.awaited = this.awaited.filter((entry) => entry.spec !== spec);
     // It was removed before its time came.
-    if (this.generations.has(due.spec.id)) return;
-    world.external(() => createChangefeed(due.spec, 'beginning', world));
+    if (this.generations.has(spec.id)) return;
+    // Orders that came before their changefeed wait for it, so it must not wait for them.
+    const order = creationOrder(specOfChangefeed(spec, 'beginning'));
+    const look: Order['look'] = (at, ageUs) =>
+      at.standing.generations.has(spec.id) ? 'done' : order.look(at, ageUs);
+    world.external(() => give({ ...order, subject: `creation/${spec.id}`, look }));
   }
 
-  private execute(command: ScenarioCommand, scenario: ScenarioDoc, world: World, progress: Progress): void {
+  private execute(
+    command: ScenarioCommand,
+    scenario: ScenarioDoc,
+    world: World,
+    stage: (giver: Omit<Giver, 'at'>) => Stage,
+  ): void {
     this.executed++;
     const id = `c${this.executed}`;
     const action = withRolesFilled(actionOf(command), world);
@@ -192,8 +207,12 @@ export class Conductor implements Standing {
         world.trace('', { kind: 'command.refused', id, action: action.do, reason });
         return;
       }
-      world.trace('', { kind: 'command.applied', id, action: action.do, says: saidOf(action, world) });
-      perform(action, { scenario, world, standing: this, progress });
+      const against = discouraged(action, this.situation(scenario, world));
+      if (against !== null)
+        this.discouraged = [...this.discouraged, { id, at: world.now, action, reason: against }];
+      const says = saidOf(action, world);
+      world.trace('', { kind: 'command.applied', id, action: action.do, says });
+      perform(action, stage({ command: this.executed - 1, says }));
     });
   }
 }

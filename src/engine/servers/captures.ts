@@ -95,6 +95,7 @@ export function captureRows(world: World): CaptureRow[] {
         health: process.health,
         capture: '',
         owner: false,
+        drained: false,
         spans: [],
         sorterDepth: 0,
         sinkInFlight: 0,
@@ -104,7 +105,15 @@ export function captureRows(world: World): CaptureRow[] {
     });
 }
 
+/** The captures that take themselves for the owner, the one that was elected last first. */
+export function owners(world: World, changefeed?: ChangefeedId): Process[] {
+  const revisionOf = (process: Process) => captureActor(process).ownerRevision;
+  return captures(world, changefeed)
+    .filter((process) => revisionOf(process) > 0)
+    .sort((a, b) => revisionOf(b) - revisionOf(a));
+}
+
 /** The running capture that is the owner, if one is. */
-export function cdcOwner(world: World): ProcessId | undefined {
-  return captures(world).find((process) => process.health === 'up' && captureActor(process).isOwner)?.id;
+export function cdcOwner(world: World, changefeed?: ChangefeedId): ProcessId | undefined {
+  return owners(world, changefeed).find(({ health }) => health === 'up')?.id;
 }

@@ -1,32 +1,37 @@
 import type { ChangefeedId } from '../../model/ids.ts';
 import { DEFAULT_SINK } from '../../model/sink-uri.ts';
 import type { World } from '../../sim/world.ts';
+import type { CaptureActor } from '../../systems/ticdc/index.ts';
 import type { ChangefeedSpec } from '../../systems/ticdc/msg.ts';
-import { captureActor, captures } from './captures.ts';
+import { captureActor, captures, owners } from './captures.ts';
 
-/** What the captures know of the changefeed; null before they do. */
+/** What etcd holds of the changefeed, as far as any capture has seen it; null before one has. */
 export function infoOfChangefeed(changefeed: ChangefeedId, world: World): ChangefeedSpec | null {
-  for (const process of captures(world, changefeed)) {
-    const known = captureActor(process).changefeed(changefeed);
-    if (process.health !== 'down' && known !== null) return known;
-  }
-  return null;
+  return bestInformed(changefeed, world)?.changefeed(changefeed) ?? null;
 }
 
 export function sinkOfChangefeed(changefeed: ChangefeedId, world: World): string {
   return infoOfChangefeed(changefeed, world)?.sink ?? DEFAULT_SINK;
 }
 
-/** As the owner shows it; '' while there is none. */
+/** As etcd holds it, so also without an owner. '' before the first one. */
 export function stateOfChangefeed(changefeed: ChangefeedId, world: World): string {
-  return ownerRow(changefeed, world)?.state ?? '';
+  return statusOfChangefeed(changefeed, world)?.state ?? '';
+}
+
+export function statusOfChangefeed(changefeed: ChangefeedId, world: World) {
+  return bestInformed(changefeed, world)?.statusOf(changefeed) ?? null;
 }
 
 export function ownerRow(changefeed: ChangefeedId, world: World) {
-  for (const process of captures(world, changefeed)) {
-    if (process.health === 'down') continue;
-    const { changefeeds } = captureActor(process).status();
-    if (changefeeds !== null) return changefeeds.find(({ id }) => id === changefeed);
-  }
-  return undefined;
+  const owner = owners(world, changefeed).find(({ health }) => health !== 'down');
+  if (owner === undefined) return undefined;
+  return captureActor(owner)
+    .status()
+    .changefeeds?.find(({ id }) => id === changefeed);
+}
+
+function bestInformed(changefeed: ChangefeedId, world: World): CaptureActor | undefined {
+  const all = captures(world, changefeed).map(captureActor);
+  return all.toSorted((a, b) => b.seenRevision - a.seenRevision)[0];
 }

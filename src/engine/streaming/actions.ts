@@ -5,10 +5,12 @@ import type { ProcessId } from '../../model/ids.ts';
 import { noSuchView } from '../../model/streaming/plan.ts';
 import { frontendOf, metaOf } from '../../model/streaming/spec.ts';
 import { parseSql, parseViewName } from '../../model/streaming/sql.ts';
+import type { TraceEvent } from '../../model/trace.ts';
 import type { RefusalStatement } from '../../model/words/refusals.ts';
 import { sized } from '../../systems/streaming/msg.ts';
 import type { StoredView } from '../../systems/streaming/version.ts';
-import type { Handler, Situation } from '../actions/handler.ts';
+import type { Handler, Situation, Stage } from '../actions/handler.ts';
+import { request, tell } from '../actions/orders.ts';
 import { whyDown, whyNoProcess } from '../actions/refusals.ts';
 import { clustersOf } from './cluster.ts';
 import type { Cluster } from './cluster.ts';
@@ -26,10 +28,21 @@ function handler<K extends ActionKind>(
         .map((order) => (order.ok ? whyDown(order.value[0], at.world) : order.error))
         .find((reason) => reason !== null) ?? null,
     perform: (action, at) => {
-      for (const order of ordersOf(action, at))
-        if (order.ok) at.world.inject(order.value[0], sized(order.value[1]));
+      for (const order of ordersOf(action, at)) if (order.ok) send(...order.value, at);
     },
   };
+}
+
+/** A statement waits for its answer. The others take effect as they arrive. */
+function send(process: ProcessId, body: Parameters<typeof sized>[0], { world, give }: Stage): void {
+  const message = sized(body);
+  if (body.kind !== 'stream.sql') {
+    tell(process, message, world);
+    return;
+  }
+  const isAnswer = (event: TraceEvent) =>
+    event.kind === 'stream.answered' && frontendOf(event.stream) === process && event.text === body.text;
+  give(request(process, message, isAnswer, { world }));
 }
 
 function inClusters(

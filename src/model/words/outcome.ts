@@ -1,8 +1,11 @@
+import type { ActionStatement } from '../actions/index.ts';
 import type { RegionId } from '../ids.ts';
 import { counted, grouped, span, spelled } from './amounts.ts';
 import type { CaveatStatement } from './caveats.ts';
 import type { Held } from './held.ts';
 import type { ChangefeedStateReason } from './servers.ts';
+import type { CancelStatement } from './operators.ts';
+import type { RefusalStatement } from './refusals.ts';
 import type { StatementOf, WordsFor } from './statement.ts';
 import type { ViewHeld } from './streaming.ts';
 
@@ -58,6 +61,8 @@ type SummarySentences = {
   'outcome.views-stopped': [count: number, why: DeliveryReason];
   'outcome.damage': [says: CaveatStatement];
   'outcome.not-judged': [says: CaveatStatement];
+  'outcome.not-carried-out': [says: ActionStatement, why: CancelStatement, isWaiting: boolean];
+  'outcome.discouraged': [says: ActionStatement, why: RefusalStatement];
 };
 export type OutcomeStatement = StatementOf<SummarySentences>;
 export type OutcomeSentences = ReasonSentences & NameSentences & SummarySentences;
@@ -148,4 +153,7 @@ export const outcomeWords: WordsFor<OutcomeSentences> = {
     `${some(count, 'view')} ${verb(count, 'has', 'have')} stopped: ${why}.`,
   'outcome.damage': (says) => `Damage: ${says}.`,
   'outcome.not-judged': (says) => `Not judged: ${says}.`,
+  'outcome.not-carried-out': (says, why, isWaiting) =>
+    `“${says}” was not carried out${isWaiting ? ' yet' : ''}: ${why}.`,
+  'outcome.discouraged': (says, why) => `“${says}” would be refused as a new action: ${why}.`,
 };

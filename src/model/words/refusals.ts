@@ -99,6 +99,22 @@ export type RefusalSentences = {
   'no.running-capture': [];
   'no.capture': [process: ProcessId, all: string];
   'no.other-capture': [];
+  'no.owner': [];
+  'no.drain-owner': [process: ProcessId];
+  'no.capture-drained': [process: ProcessId];
+  'no.spans-in-state': [changefeed: ChangefeedId, state: string];
+
+  // Why an order that was accepted has not taken effect.
+  'no.done-by-owner': [];
+  'no.saved-by-etcd': [];
+  'no.saved-by-pd': [];
+  'no.operator-end': [];
+  'no.rolling-end': [];
+  'no.operator-kept': [];
+  'no.schema-to-copy': [];
+  'no.answer-yet': [process: ProcessId];
+  'no.answer-before-crash': [process: ProcessId];
+
   'no.downstream': [];
   /** `problem` is what the product answers. */
   'no.sink': [problem: string];
@@ -270,6 +286,19 @@ export const refusalWords: WordsFor<RefusalSentences & ExpectationSentences> = {
   'no.running-capture': 'no capture is running',
   'no.capture': (process, all) => `there is no capture ${JSON.stringify(process)}; there are ${all}`,
   'no.other-capture': 'there is no other capture',
+  'no.owner': 'the captures have no owner',
+  'no.drain-owner': (process) => `TiCDC cannot drain the owner: let ${process} resign first`,
+  'no.capture-drained': (process) => `${process} is drained, and takes no span until it restarts`,
+  'no.spans-in-state': (changefeed, state) => `${changefeed} has no spans in the state ${state}`,
+  'no.done-by-owner': 'the owner has not finished it',
+  'no.saved-by-etcd': 'etcd has not saved it',
+  'no.saved-by-pd': 'PD has not saved it',
+  'no.operator-end': 'PD’s operator has not finished',
+  'no.rolling-end': 'not every store has restarted',
+  'no.operator-kept': 'PD lost the operator with its leader',
+  'no.schema-to-copy': 'a schema change is under way, so the tables cannot be copied',
+  'no.answer-yet': (process) => `${process} has no answer yet`,
+  'no.answer-before-crash': (process) => `${process} went down without an answer, so the result is unknown`,
   'no.sink': (problem) => problem,
   'no.downstream': 'there is no downstream cluster to replicate to',
   'no.changefeed': (changefeed) => `there is no changefeed ${JSON.stringify(changefeed)}`,

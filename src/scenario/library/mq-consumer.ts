@@ -1,6 +1,6 @@
 import { US_PER_S } from '../../model/time.ts';
 import { WATCHABLE_CONFIG } from '../document/defaults.ts';
-import { bankInto, TRANSFERS } from './queue-parts.ts';
+import { A_WRITES, bankInto, TRANSFERS } from './queue-parts.ts';
 import { story } from './story.ts';
 
 export const mqConsumer = story({
@@ -19,7 +19,7 @@ export const mqConsumer = story({
   config: WATCHABLE_CONFIG,
   workload: [TRANSFERS],
   commands: [
-    { at: 3 * US_PER_S, do: 'drainCapture', process: 'capture-b' },
+    A_WRITES,
     { at: 4 * US_PER_S, do: 'kill', process: 'capture-a' },
     { at: 7 * US_PER_S, do: 'restart', process: 'capture-a' },
   ],

@@ -1,5 +1,6 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import type { ClusterSpec, WorkloadSpec } from '../document/document.ts';
+
+import type { ClusterSpec, ScenarioCommand, WorkloadSpec } from '../document/document.ts';
 import { DEFAULT_BANK } from '../workloads/bank.ts';
 import { FOUR_ZONES } from './story.ts';
 
@@ -13,6 +14,17 @@ export function bankInto(sink: string): Partial<ClusterSpec> {
     changefeeds: [{ id: 'cf-1', atUs: 0, startKey: '', endKey: '', spans: 1, sink }],
   };
 }
+
+/** Whichever capture a seed gives the span to, the first one writes from now on. */
+export const A_WRITES: ScenarioCommand = {
+  at: 3 * US_PER_S,
+  do: 'moveSpan',
+  changefeed: 'cf-1',
+  key: '',
+  to: 'capture-a',
+};
+
+
 
 export const TRANSFERS: Extract<WorkloadSpec, { kind: 'bank' }> = {
   ...DEFAULT_BANK,

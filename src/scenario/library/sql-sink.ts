@@ -1,6 +1,6 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { WATCHABLE_CONFIG } from '../document/defaults.ts';
-import { bankInto, TRANSFERS } from './queue-parts.ts';
+import { A_WRITES, bankInto, TRANSFERS } from './queue-parts.ts';
 import { story } from './story.ts';
 
 export const sqlSink = story({
@@ -17,7 +17,7 @@ export const sqlSink = story({
   config: WATCHABLE_CONFIG,
   workload: [{ ...TRANSFERS, accounts: 40, endAtUs: 11 * US_PER_S }],
   commands: [
-    { at: 3 * US_PER_S, do: 'drainCapture', process: 'capture-b' },
+    A_WRITES,
     {
       ...{ at: 4 * US_PER_S, do: 'fault', id: 'slow', fault: 'slow-disk' },
       with: { process: 'mysql-1', addUs: 250 * US_PER_MS },

@@ -1,6 +1,6 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { WATCHABLE_CONFIG } from '../document/defaults.ts';
-import { bankInto, TRANSFERS } from './queue-parts.ts';
+import { A_WRITES, bankInto, TRANSFERS } from './queue-parts.ts';
 import { story } from './story.ts';
 
 /** The second file is written at 5.15 s, and the checkpoint follows it at 5.4 s. */
@@ -20,7 +20,7 @@ export const storageSink = story({
   config: WATCHABLE_CONFIG,
   workload: [{ ...TRANSFERS, endAtUs: 10 * US_PER_S }],
   commands: [
-    { at: 3 * US_PER_S, do: 'drainCapture', process: 'capture-b' },
+    A_WRITES,
     { at: KILLED_US, do: 'kill', process: 'capture-a' },
     { at: 9 * US_PER_S, do: 'restart', process: 'capture-a' },
   ],

@@ -22,11 +22,13 @@ export function bankAndJournal(endAtS: number, thinkMs = 80): readonly WorkloadS
   ];
 }
 
-/** The first capture is the owner and writes no rows, so what happens to its links concerns schema changes alone. */
+/** The first capture is the owner and gives its tables away, so what happens to its links concerns schema changes alone. */
 export const OWNER_APART: readonly ScenarioCommand[] = [
   { at: 0, do: 'kill', process: 'capture-b' },
   { at: 300 * US_PER_MS, do: 'restart', process: 'capture-b' },
-  { at: 1_500 * US_PER_MS, do: 'drainCapture', process: 'capture-a' },
+  ...['t1_r0', 't3_r0'].map(
+    (key) => ({ at: 1_500 * US_PER_MS, do: 'moveSpan', changefeed: 'cf-1', key, to: 'capture-b' }) as const,
+  ),
 ];
 
 /** The beginning of a schema change at so many milliseconds. */

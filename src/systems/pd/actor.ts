@@ -74,6 +74,11 @@ export class PdActor implements Actor {
     return this.service.state;
   }
 
+  /** What its successor would begin with. */
+  get saved(): Readonly<PdDisk> {
+    return this.disk;
+  }
+
   /** It leads and grants timestamps. */
   get serving(): boolean {
     return this.leads && this.tso.serving;

@@ -70,6 +70,8 @@ export interface RegisterStore extends Message {
   readonly address?: ProcessId | undefined;
   /** It takes learners only, as stores of columnar replicas do (TiFlash announces itself by the label engine=tiflash). */
   readonly learners?: true;
+  /** It has not restarted, and only fears that PD missed it: a label that a person has set stays. */
+  readonly again?: true;
 }
 
 /** One step of an operator, pushed on the heartbeat stream to the Region's leader. */

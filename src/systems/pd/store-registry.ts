@@ -69,17 +69,17 @@ export class StoreRegistry {
     return [...this.records.values()].some(({ leaving, failed }) => leaving === 'offline' || failed === true);
   }
 
-  register({ store, process, zone, labels, learners, address }: RegisterStore, ctx: Context): void {
+  register({ store, process, zone, labels, learners, address, again }: RegisterStore, ctx: Context): void {
     const known = this.records.get(store);
     if (known?.failed === true) return;
-    if (known !== undefined && known.process === process && known.zone === zone) return;
+    if (known !== undefined && known.process === process && (again === true || known.zone === zone)) return;
     this.keep(
       { ...known, store, process, zone, labels, address, ...(learners === true ? { learners } : {}) },
       ctx,
     );
   }
 
-  /** pd-ctl `store label`: where the store counts as being, until it announces itself anew. */
+  /** pd-ctl `store label`: where the store counts as being, until it restarts. */
   label(store: StoreId, zone: string, ctx: Context): void {
     const record = this.records.get(store);
     if (record !== undefined) this.keep({ ...record, zone }, ctx);

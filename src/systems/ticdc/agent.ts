@@ -281,7 +281,8 @@ export class Agent {
     const spans = new Set([...this.tablesBySpan.keys(), ...heartbeat.spans]);
     const tables = [...spans].map((span) => this.statusOf(span, context));
     const bytes = HEADER_BYTES + tables.length * STATUS_BYTES;
-    return { kind: 'ticdc.heartbeat-response', bytes, ...this.header(context), tables };
+    const drained = context.drained === true ? { drained: true as const } : {};
+    return { kind: 'ticdc.heartbeat-response', bytes, ...this.header(context), tables, ...drained };
   }
 
   private dispatchResponse(table: TableStatus, context: CaptureContext): AgentToOwner {

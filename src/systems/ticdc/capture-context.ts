@@ -33,6 +33,7 @@ export interface CaptureContext {
   readonly router: Map<number, string>;
   /** The lease may have run out: it was not confirmed within its time, counted from when that was asked for. */
   readonly leaseDoubtful?: boolean;
+  readonly drained?: boolean;
 }
 
 /** More numbers than an incarnation can use; a late answer to an older one matches nothing. */

@@ -4,7 +4,7 @@ import type { Held } from '../../model/words/held.ts';
 import { R_FENCE } from './sinks/tikv/sink-host.ts';
 import type { CaptureRecord } from './keys.ts';
 import type { CaptureContext } from './capture-context.ts';
-import type { TableStatus } from './msg.ts';
+import type { HeartbeatResponse, TableStatus } from './msg.ts';
 
 /** A capture that has not answered for this long is said to be silent: several heartbeats. */
 const SILENT_US = 1_000_000;
@@ -59,18 +59,11 @@ export class CaptureManager {
     return newcomers;
   }
 
-  onHeartbeatResponse(
-    capture: CaptureId,
-    epoch: number,
-    tables: readonly TableStatus[],
-    nowUs: number,
-  ): void {
+  onHeartbeatResponse({ capture, processorEpoch, tables, drained }: HeartbeatResponse, nowUs: number): void {
     const member = this.known.get(capture);
-    if (member !== undefined) this.known.set(capture, { ...member, epoch, tables, heardAtUs: nowUs });
-  }
-
-  drain(process: ProcessId): void {
-    for (const [capture, member] of this.known) if (member.process === process) this.drained.add(capture);
+    if (member === undefined) return;
+    this.known.set(capture, { ...member, epoch: processorEpoch, tables, heardAtUs: nowUs });
+    if (drained === true) this.drained.add(capture);
   }
 
   /** The captures that may be given spans. */
@@ -79,7 +72,7 @@ export class CaptureManager {
       .filter(([capture, member]) => member.epoch !== 0 && !this.lost.has(capture))
       .map(([capture]) => capture);
     const staying = able.filter((capture) => !this.drained.has(capture));
-    // Spans must be somewhere: with nobody else left, a capture that is drained keeps them.
+    // Spans must be somewhere: an owner that a document has drained keeps them when nobody else is left.
     return staying.length === 0 ? able : staying;
   }
 

@@ -12,7 +12,7 @@ import type { Outgoing } from './coordinator.ts';
 import { Creation } from './creation.ts';
 import { campaign, CAMPAIGN_EVERY_US, ownedRevision, resign } from './election.ts';
 import { EtcdClient } from './etcd-client.ts';
-import { infoKey, ownerKey } from './keys.ts';
+import { infoKey, ownerKey, type ChangefeedStatus } from './keys.ts';
 import { Intake } from './intake.ts';
 import { IdSource, setTimer, type CaptureTimer, type Env, type CaptureContext } from './capture-context.ts';
 import { Mirror } from './mirror.ts';
@@ -53,6 +53,8 @@ export class CaptureActor implements Actor {
   private owner: Owner | null = null;
   /** Gave ownership up, and the owner key is not known to be gone yet. */
   private resigned = false;
+  /** It takes no spans and does not campaign, until its process restarts (tiflow: LivenessCaptureStopping). */
+  private drained = false;
   private processor = new Processor();
   private creation = new Creation([]);
   private intake = new Intake();
@@ -140,7 +142,7 @@ export class CaptureActor implements Actor {
         this.maybeLost(context);
         return;
       case 'ticdc.campaign':
-        if (this.session.live) campaign(this.session.lease, this.etcd, context);
+        if (this.session.live) this.campaign(context);
         return;
       case 'ticdc.owner-tick':
         if (this.owner === null || this.owner.revision !== id) return;
@@ -219,6 +221,7 @@ export class CaptureActor implements Actor {
     copy.mirror = this.mirror.clone();
     copy.owner = this.owner === null ? null : this.owner.clone();
     copy.resigned = this.resigned;
+    copy.drained = this.drained;
     copy.processor = this.processor.clone();
     copy.creation = this.creation.clone();
     copy.intake = this.intake.clone();
@@ -240,6 +243,20 @@ export class CaptureActor implements Actor {
     return this.mirror.changefeeds().find((spec) => spec.id === id) ?? null;
   }
 
+  statusOf(id: ChangefeedId): ChangefeedStatus | null {
+    return this.mirror.status(id)?.status ?? null;
+  }
+
+  /** Up to here it has seen what etcd holds. */
+  get seenRevision(): number {
+    return this.mirror.revision;
+  }
+
+  /** It is about to put the changefeed into etcd. */
+  creates(id: ChangefeedId): boolean {
+    return this.creation.wants(id);
+  }
+
   /** It sees the changefeed in etcd, is about to put it there, or still runs a span of it. */
   knows(id: ChangefeedId): boolean {
     return this.mirror.has(infoKey(id)) || this.creation.wants(id) || this.processor.runs(id);
@@ -254,6 +271,15 @@ export class CaptureActor implements Actor {
     return this.owner !== null;
   }
 
+  /** 0 unless it is the owner. A newer owner has a larger one. */
+  get ownerRevision(): number {
+    return this.owner?.revision ?? 0;
+  }
+
+  get isDrained(): boolean {
+    return this.drained;
+  }
+
   status(): CaptureStatus {
     const { process, zone, config } = this.options;
     const capture = captureRow(
@@ -262,6 +288,7 @@ export class CaptureActor implements Actor {
         az: zone,
         capture: this.session.registered ? this.env.capture : '',
         owner: this.owner !== null,
+        drained: this.drained,
       },
       [...this.processor.tables()],
       this.processor.rowsPerTick,
@@ -312,7 +339,7 @@ export class CaptureActor implements Actor {
 
   private becomeLive(context: CaptureContext): void {
     const { ticdc } = this.env.config;
-    campaign(this.session.lease, this.etcd, context);
+    this.campaign(context);
     setTimer(context, ticdc.processorTickUs, 'ticdc.processor-tick');
     this.processor.start(context);
     this.creation.tick(this.mirror, this.etcd, context);
@@ -379,6 +406,11 @@ export class CaptureActor implements Actor {
     if (this.owner !== null && this.owner.revision !== revision) this.owner = null;
     this.owner?.onMirrorChanged(this.mirror, context);
     if (this.owner !== null || revision === 0) return;
+    // It had campaigned before it was drained.
+    if (this.drained) {
+      this.resign(context);
+      return;
+    }
     const { process, capture } = this.env;
     this.owner = new Owner(revision, ownerKey(this.session.lease));
     context.ctx.trace({ kind: 'owner.elected', process, capture, revision });
@@ -394,7 +426,17 @@ export class CaptureActor implements Actor {
     this.session.onReconnect(this.etcd, context);
     this.etcd.watchFrom(this.mirror.revision + 1, context);
     if (this.resigned) resign(this.session.lease, this.etcd, context);
-    else if (!this.mirror.has(ownerKey(this.session.lease))) campaign(this.session.lease, this.etcd, context);
+    else if (!this.mirror.has(ownerKey(this.session.lease))) this.campaign(context);
+  }
+
+  private campaign(context: CaptureContext): void {
+    if (!this.drained) campaign(this.session.lease, this.etcd, context);
+  }
+
+  private resign(context: CaptureContext): void {
+    this.owner = null;
+    this.resigned = true;
+    resign(this.session.lease, this.etcd, context);
   }
 
   /* ---- ticks and messages ---------------------------------------------------------------------------------- */
@@ -418,16 +460,14 @@ export class CaptureActor implements Actor {
       if (this.session.live) this.creation.tick(this.mirror, this.etcd, context);
       return;
     }
-    if (this.owner === null) {
-      const { ownerProcess } = this.mirror;
-      if (ownerProcess !== null && ownerProcess !== this.env.process) context.ctx.send(ownerProcess, message);
+    if (message.kind === 'ticdc.drain-capture' && message.process === this.env.process) {
+      this.drained = true;
       return;
     }
+    if (this.owner === null) return;
     switch (message.kind) {
       case 'ticdc.resign-owner':
-        this.owner = null;
-        this.resigned = true;
-        resign(this.session.lease, this.etcd, context);
+        this.resign(context);
         return;
       case 'ticdc.rebalance':
         this.owner.rebalance(context.ctx.monotonicUs());
@@ -442,7 +482,7 @@ export class CaptureActor implements Actor {
         this.owner.updateChangefeed(message);
         return;
       case 'ticdc.drain-capture':
-        this.owner.drain(message.process);
+        context.ctx.send(message.process, message);
         return;
       default:
         unreachable(message);
@@ -484,7 +524,14 @@ export class CaptureActor implements Actor {
 
   private context(ctx: Context): CaptureContext {
     const leaseDoubtful = this.session.doubtful(ctx.monotonicUs());
-    return { ctx, env: this.env, ids: this.ids, router: this.processor.router, leaseDoubtful };
+    return {
+      ctx,
+      env: this.env,
+      ids: this.ids,
+      router: this.processor.router,
+      leaseDoubtful,
+      drained: this.drained,
+    };
   }
 
   private envOf(incarnation: number): Env {

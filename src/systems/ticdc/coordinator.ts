@@ -99,11 +99,6 @@ export class Coordinator {
     this.moves.push({ span, to });
   }
 
-  /** Its spans go to the others, and it gets none, for as long as it lives. */
-  drain(process: ProcessId): void {
-    this.captures.drain(process);
-  }
-
   /** Keeps the points of its changefeed, by what etcd holds of it. */
   keepPoints(stored: ChangefeedStatus, context: CaptureContext): void {
     this.syncpoints ??= Syncpoints.from(this.spec, stored.checkpoint, context);
@@ -187,12 +182,7 @@ export class Coordinator {
         if (member.epoch !== 0 && member.epoch !== answer.processorEpoch) return false;
       }
       if (answer.kind === 'ticdc.heartbeat-response')
-        this.captures.onHeartbeatResponse(
-          answer.capture,
-          answer.processorEpoch,
-          answer.tables,
-          this.tickedAtUs,
-        );
+        this.captures.onHeartbeatResponse(answer, this.tickedAtUs);
       return true;
     });
   }

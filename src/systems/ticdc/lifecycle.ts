@@ -1,3 +1,4 @@
+import { hasChange } from '../../base/has-change.ts';
 import type { ChangefeedId } from '../../model/ids.ts';
 import { TS_ZERO, type Ts } from '../../model/ts.ts';
 import type { GcManager } from './gc-manager.ts';
@@ -129,6 +130,8 @@ export class Lifecycle {
     const change = this.updates.get(spec.id);
     if (change === undefined) return null;
     this.updates.delete(spec.id);
+    // The operator repeats an order until etcd shows it.
+    if (hasChange(spec, change)) return null;
     return {
       status: { ...status, ...reached, epoch: status.epoch + 1 },
       reason: ['feed.updated'],

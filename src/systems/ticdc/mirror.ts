@@ -1,4 +1,4 @@
-import type { CaptureId, ChangefeedId, ProcessId } from '../../model/ids.ts';
+import type { CaptureId, ChangefeedId } from '../../model/ids.ts';
 import type { EtcdEvent, EtcdKeyValue } from '../etcd/msg.ts';
 import {
   CAPTURE_PREFIX,
@@ -55,13 +55,6 @@ export class Mirror {
       if (winner === null || kv.createRevision < winner.createRevision) winner = kv;
     }
     return winner;
-  }
-
-  /** Process of the capture that owns, as far as known. */
-  get ownerProcess(): ProcessId | null {
-    const { winner } = this;
-    if (winner === null) return null;
-    return this.captures().find((record) => record.capture === winner.value)?.process ?? null;
   }
 
   /** Live captures, in the order they registered. */

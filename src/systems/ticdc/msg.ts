@@ -63,17 +63,17 @@ export interface CreateChangefeed extends Message {
   readonly spec: ChangefeedSpec;
 }
 
-/** The owner gives up its ownership and campaigns again; to any capture. */
+/** The owner gives up its ownership and campaigns again. */
 export interface ResignOwner extends Message {
   readonly kind: 'ticdc.resign-owner';
 }
 
-/** Evens out the spans of every changefeed now instead of at the next check; to any capture. */
+/** Evens out the spans of every changefeed now instead of at the next check; to the owner. */
 export interface Rebalance extends Message {
   readonly kind: 'ticdc.rebalance';
 }
 
-/** Moves one span to the capture that runs in `toProcess`; to any capture. Ignored unless the span is Replicating. */
+/** Moves one span to the capture that runs in `toProcess`; to the owner. Ignored unless the span is Replicating. */
 export interface MoveSpan extends Message {
   readonly kind: 'ticdc.move-span';
   readonly changefeed: ChangefeedId;
@@ -81,7 +81,7 @@ export interface MoveSpan extends Message {
   readonly toProcess: string;
 }
 
-/** Stops a changefeed, lets it go on from its checkpoint, or removes it; to any capture. */
+/** Stops a changefeed, lets it go on from its checkpoint, or removes it; to the owner. */
 export interface SetChangefeed extends Message {
   readonly kind: 'ticdc.set-changefeed';
   readonly changefeed: ChangefeedId;
@@ -90,14 +90,14 @@ export interface SetChangefeed extends Message {
   readonly checkpoint?: 'now' | Ts;
 }
 
-/** Changes what a changefeed is; to any capture. It goes on from its checkpoint, with new spans. */
+/** Changes what a changefeed is; to the owner. It goes on from its checkpoint, with new spans. */
 export interface UpdateChangefeed extends Message {
   readonly kind: 'ticdc.update-changefeed';
   readonly changefeed: ChangefeedId;
   readonly change: Pick<ChangefeedSpec, 'sink' | 'targetTs' | 'splitKeys'>;
 }
 
-/** Moves every span away from the capture that runs in `process`; to any capture. */
+/** The capture that runs in `process` is to give its spans away. The owner passes it on. */
 export interface DrainCapture extends Message {
   readonly kind: 'ticdc.drain-capture';
   readonly process: string;
@@ -142,6 +142,8 @@ export interface DdlBarriers {
 export interface HeartbeatResponse extends AgentHeader {
   readonly kind: 'ticdc.heartbeat-response';
   readonly tables: readonly TableStatus[];
+  /** Each coordinator learns it from the capture itself, so a drain outlives owners and epochs. */
+  readonly drained?: true;
 }
 
 /** `secondary`: prepare without writing downstream. `checkpoint`: replicate what is later than this. */

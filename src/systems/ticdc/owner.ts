@@ -72,10 +72,6 @@ export class Owner {
     this.lifecycle.updateChangefeed(order);
   }
 
-  drain(process: ProcessId): void {
-    for (const coordinator of this.coordinators.values()) coordinator.drain(process);
-  }
-
   /** It learns schema changes through the `processor` of its own capture. */
   tick(
     mirror: Mirror,

@@ -9,7 +9,7 @@ import type { Table } from './table.ts';
 
 /** The capture's row of the page, from its tables. `rowsPerTick`: rows received in each of the last ticks. */
 export function captureRow(
-  identity: Pick<CaptureRow, 'process' | 'az' | 'capture' | 'owner'>,
+  identity: Pick<CaptureRow, 'process' | 'az' | 'capture' | 'owner' | 'drained'>,
   tables: readonly Table[],
   rowsPerTick: readonly number[],
   tickUs: number,

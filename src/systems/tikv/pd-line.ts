@@ -18,12 +18,13 @@ export interface TsUsers {
   readonly cdc: CdcEndpoint;
 }
 
-export function registerStore(s: Store, ctx: Context): void {
+export function registerStore(s: Store, ctx: Context, again = false): void {
   const { process, storeId, zone, labels, learners, address } = s.options;
   const hello: RegisterStore = {
     ...{ kind: 'pd.register-store', bytes: 64, store: storeId, process, zone, address },
     ...(labels === undefined ? {} : { labels }),
     ...(learners === true ? { learners } : {}),
+    ...(again ? { again } : {}),
   };
   s.sendPd(hello, ctx);
 }
@@ -34,7 +35,7 @@ export function onTsoResponse(s: Store, users: TsUsers, response: TsoResponse, c
   if (!s.reportToPd || response.error !== null) return;
   // A new leader of PD has Regions without leaders until it hears from them.
   s.reportToPd = false;
-  registerStore(s, ctx);
+  registerStore(s, ctx, true);
   for (const peer of s.peers.values()) heartbeatPd(s, peer, ctx);
 }
 

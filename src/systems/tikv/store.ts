@@ -452,6 +452,10 @@ export class StoreActor implements Actor {
     return this.s.peers.values();
   }
 
+  replica(region: RegionId): Replica | null {
+    return this.s.peers.get(region) ?? null;
+  }
+
   /** It has accepted a write that is in no log yet. Those in the storage lane are the kernel's to count. */
   get holdsUnloggedWrite(): boolean {
     return holdsUnloggedWrite(this.s);

@@ -38,7 +38,14 @@ export function notesOf(frame: Frame): Note[] {
   const states = frame.stores.flatMap((store) =>
     statesOf(store).map((state) => stateNote(store, state, frame)),
   );
-  return [...timers, ...faults, ...states, ...stoppedOf(frame)];
+  const drained = frame.captures
+    .filter((capture) => capture.drained)
+    .map(({ process }): Note => ({
+      ...noteAt(process, say.causes.drained, frame),
+      id: `${process}/drained`,
+      icon: 'leaves',
+    }));
+  return [...timers, ...faults, ...states, ...drained, ...stoppedOf(frame)];
 }
 
 function timerNote(timer: TimerRow, frame: Frame): Note {

@@ -60,7 +60,7 @@ function captureOffers(frame: Frame): readonly Offer[] {
             'processes',
             { do: 'moveSpan', changefeed: id, key: startWords === '−∞' ? '' : startWords, to },
             say.offers.moveSpan(nameOfSpan(frame.tables?.catalogue, span) ?? span, to),
-            to === holder ? say.offers.why.hasSpan : noOwner,
+            to === holder ? say.offers.why.hasSpan : noOwner || whyDrained(to, frame),
             [...about, refTo.capture(to), ...(holder === undefined ? [] : [refTo.capture(holder)])],
           ),
         );
@@ -79,7 +79,7 @@ function captureOffers(frame: Frame): readonly Offer[] {
       'processes',
       { do: 'drainCapture', process },
       say.offers.drain(process),
-      captures.length < 2 ? say.offers.why.onlyCapture : noOwner,
+      captures.length < 2 ? say.offers.why.onlyCapture : noOwner || whyNoDrain(process, frame),
       [refTo.capture(process), refTo.process(process)],
     ),
   );
@@ -116,4 +116,12 @@ export function aboutProcess(frame: Frame, process: ProcessRow): readonly Entity
 export function processWords(frame: Frame, id: ProcessId): string {
   const store = frame.stores.find((row) => row.process === id);
   return store === undefined ? id : say.map.storeName(store.id);
+}
+
+function whyNoDrain(process: ProcessId, frame: Frame): string {
+  return frame.etcd?.ownerProcess === process ? say.offers.why.isOwner : whyDrained(process, frame);
+}
+
+function whyDrained(process: ProcessId, { captures }: Frame): string {
+  return captures.some((row) => row.process === process && row.drained) ? say.offers.why.drained : '';
 }

@@ -228,11 +228,12 @@ function Cluster({
 }
 
 function hasMarks(frame: Frame, { openLog }: UiState): boolean {
-  const { faults, processes, stores } = frame;
+  const { faults, processes, stores, captures } = frame;
   return (
     openLog !== null ||
     faults.length + timersOfProcesses(frame).length > 0 ||
     processes.some(({ health }) => health !== 'up') ||
+    captures.some(({ drained }) => drained) ||
     stores.some((store) => statesOf(store).length > 0)
   );
 }

@@ -1,6 +1,8 @@
 import { lazy, memo, Suspense, useEffect, useRef, useState } from 'react';
 import type { ReactNode } from 'react';
 import type { Frame } from '../../model/frame.ts';
+import { withStageNames } from '../../model/log.ts';
+import { tellCommands } from '../../model/tell-outcome.ts';
 import type { EntityRef } from '../../model/inspection.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { isImported } from '../../scenario/document/imported.ts';
@@ -209,14 +211,20 @@ function Board({ scenario, isWaiting }: { scenario: ScenarioDoc; isWaiting: bool
   );
 }
 
-function Caveat({ frame: { caveats } }: { frame: Frame }) {
+function Caveat({ frame: { caveats, outcome } }: { frame: Frame }) {
   const caveat = caveats.find(({ kind }) => kind === 'damage') ?? caveats[0];
+  // A request without an answer is told by the marks and by its own sentence.
+  const notCarriedOut = outcome.notCarriedOut.filter(({ why }) => !why[0].startsWith('no.answer-'));
+  const command = tellCommands({ ...outcome, notCarriedOut }).at(-1);
   return (
-    caveat !== undefined && (
-      <p className="story-caveat">
-        <b>{caveatTitle(caveat)}</b> · {tell(caveat.says)}
-      </p>
-    )
+    <>
+      {caveat !== undefined && (
+        <p className="story-caveat">
+          <b>{caveatTitle(caveat)}</b> · {tell(caveat.says)}
+        </p>
+      )}
+      {command !== undefined && <p className="story-caveat">{withStageNames(tell(command))}</p>}
+    </>
   );
 }
 

@@ -39,5 +39,12 @@ function healing(frame: Frame): readonly Action[] {
   const leading = stores
     .filter((row) => row.evicted)
     .map((row): Action => ({ do: 'evictLeader', store: row.id, state: 'off' }));
-  return [...heals, ...back, ...gone, ...leading, ...frame.streams.flatMap(streamHealing)];
+  // A drain is the first half of a restart.
+  const drained = frame.captures
+    .filter((row) => row.drained)
+    .flatMap(({ process }): Action[] => [
+      { do: 'kill', process },
+      { do: 'restart', process },
+    ]);
+  return [...heals, ...back, ...drained, ...gone, ...leading, ...frame.streams.flatMap(streamHealing)];
 }

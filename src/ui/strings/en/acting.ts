@@ -98,6 +98,8 @@ export const acting = {
       diskLost: 'its disk is lost',
       hasSpan: 'it has it already',
       onlyCapture: 'there is no other capture',
+      isOwner: 'the owner must resign first',
+      drained: 'drained until it restarts',
       down: 'it is down',
       alreadyDown: 'it is already down',
       running: 'it is running',

@@ -72,6 +72,7 @@ export const causes = {
       },
       storeDown: (left: string) => `PD declares it down in ${left}`,
     },
+    drained: 'drained until it restarts',
     stores: {
       leaving: 'Offline: PD empties it',
       evicted: 'PD keeps leaders off it',

@@ -11,7 +11,13 @@ export const outcome = {
     results: { broken: 'Promise broken', degraded: 'Degraded', unjudged: 'Not judged' },
     ok: (judged: number) => `OK · ${checks(judged)} held`,
     notBegun: 'Nothing has run yet',
-    parts: { safety: 'Safety', service: 'Service', delivery: 'Delivery', notJudged: 'Not judged' },
+    parts: {
+      safety: 'Safety',
+      service: 'Service',
+      delivery: 'Delivery',
+      notJudged: 'Not judged',
+      commands: 'Commands',
+    },
     held: (judged: number) =>
       judged === 0 ? 'No check has judged anything yet.' : `${checks(judged)} judged this run, and held.`,
     violated: (title: string) => `Violated: ${title}.`,

@@ -97,6 +97,8 @@ export const acting: Said<typeof english> = {
       diskLost: '它的磁盘已丢失',
       hasSpan: '它已经在那里',
       onlyCapture: '没有别的 capture',
+      isOwner: 'owner 必须先卸任',
+      drained: '重启之前保持排空',
       down: '它已宕机',
       alreadyDown: '它已经宕机',
       running: '它正在运行',

@@ -55,6 +55,7 @@ export const causes: Pick<Strings, 'causes'> = {
       session: { own: (left) => `租约还剩 ${left}`, other: (left, holder) => `${left} 后移除 ${holder}` },
       storeDown: (left) => `PD 在 ${left} 后判定它宕机`,
     },
+    drained: '重启之前保持排空',
     stores: {
       leaving: 'Offline：PD 正在迁空它',
       evicted: 'PD 不让它当 leader',

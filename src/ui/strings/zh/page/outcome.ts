@@ -9,7 +9,7 @@ export const outcome: Said<typeof english> = {
     results: { broken: '承诺被打破', degraded: '已降级', unjudged: '未判断' },
     ok: (judged) => `正常 · ${judged} 项检查成立`,
     notBegun: '还没有开始运行',
-    parts: { safety: '安全性', service: '服务', delivery: '投递', notJudged: '未判断' },
+    parts: { safety: '安全性', service: '服务', delivery: '投递', notJudged: '未判断', commands: '命令' },
     held: (judged) => (judged === 0 ? '还没有任何检查作出判断。' : `${judged} 项检查作出了判断，全部成立。`),
     violated: (title) => `被违反：${title}。`,
     unnoticed: '客户端和目标都没有察觉。',

@@ -58,4 +58,7 @@ export const outcomeZh: WordsFor<OutcomeSentences> = {
   'outcome.views-stopped': (count, why) => `${count} 个视图已停止：${why}。`,
   'outcome.damage': (says) => `损坏：${says}。`,
   'outcome.not-judged': (says) => `未判断：${says}。`,
+  'outcome.not-carried-out': (says, why, isWaiting) =>
+    `“${says}”${isWaiting ? '尚未' : '没有'}执行：${why}。`,
+  'outcome.discouraged': (says, why) => `“${says}”如果是新操作会被拒绝：${why}。`,
 };

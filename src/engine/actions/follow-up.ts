@@ -1,0 +1,154 @@
+import type { ActionStatement } from '../../model/actions/index.ts';
+import { US_PER_MS } from '../../model/time.ts';
+import type { SimTime } from '../../model/time.ts';
+import type { TraceEvent } from '../../model/trace.ts';
+import type { CancelStatement } from '../../model/words/operators.ts';
+import type { Message } from '../../sim/actor.ts';
+import type { Situation, Stage } from './handler.ts';
+
+/**
+ * A server can lose an order at any step: it has no owner or leader, dies, or cannot save. So the operator does what a careful one would:
+ *
+ *     wait for earlier orders on the subject ──▶ send ──▶ look ──done──▶ forget it
+ *                                                 ▲        ├──fails──▶ the outcome names it
+ *                                                 └─waits──┘           (also one that still waits)
+ */
+export interface Order {
+  /** What it asks for, where later commands are judged by that. */
+  readonly message?: Message;
+  /** Orders on one subject are given one after the other. The run is not at rest while one is open. */
+  readonly subject?: string;
+  /** It does not wait for earlier orders on its subject, and replaces them. */
+  readonly replaces?: true;
+  /** It is sent again until it is done, so it must do no harm twice. */
+  readonly repeats?: true;
+  /** Does nothing while nobody can take it. */
+  readonly send: (on: Stage, isFirst: boolean) => void;
+  /** Judges by the state of the world, and changes nothing. */
+  readonly look: (at: Situation, ageUs: number) => Status;
+  /** For an end that only a record tells. Null: this one says nothing about it. */
+  readonly hear?: (event: TraceEvent) => Status | null;
+  readonly onDone?: (on: Stage) => void;
+}
+
+export type Status = 'done' | { readonly waits: CancelStatement } | { readonly fails: CancelStatement };
+
+/** Who wanted an order. `command` is its place among the document's commands; null for one that the run gave by itself. */
+export interface Giver {
+  readonly command: number | null;
+  readonly at: SimTime;
+  readonly says: ActionStatement;
+}
+
+export interface OpenOrder {
+  readonly order: Order;
+  readonly giver: Giver;
+  /** Null while an earlier order on its subject is open. */
+  readonly sentAt: SimTime | null;
+  readonly nextAt: SimTime;
+  readonly heard: Status | null;
+}
+
+export interface Unfinished extends Giver {
+  readonly state: 'waiting' | 'failed';
+  readonly why: CancelStatement;
+}
+
+const LOOK_EVERY_US = 100 * US_PER_MS;
+
+/** The orders of a run that have not taken effect. Its lists are frozen, so a copy is cheap. */
+export class FollowUp {
+  constructor(
+    private openNow: readonly OpenOrder[] = [],
+    private failed: readonly Unfinished[] = [],
+  ) {}
+
+  /** In the order in which they were given. */
+  get open(): readonly OpenOrder[] {
+    return this.openNow;
+  }
+
+  get isBusy(): boolean {
+    return this.openNow.some(({ order }) => order.subject !== undefined);
+  }
+
+  get nextAt(): SimTime {
+    return this.openNow.reduce((next, { nextAt }) => Math.min(next, nextAt), Infinity);
+  }
+
+  /** Call inside `world.external`. */
+  give(order: Order, giver: Giver, on: Stage): void {
+    const isRival = (each: OpenOrder) => order.subject !== undefined && each.order.subject === order.subject;
+    if (order.replaces === true) this.openNow = this.openNow.filter((each) => !isRival(each));
+    const earlier = this.openNow.find(isRival);
+    const added: OpenOrder = { order, giver, sentAt: null, nextAt: Infinity, heard: null };
+    this.openNow = [...this.openNow, added];
+    if (earlier === undefined) this.send(added, on);
+    // It may have ended since the last look.
+    else this.update(earlier, { nextAt: on.world.now });
+  }
+
+  /** True when the record has ended an order. An answer ends only the oldest order that it fits. */
+  hear(event: TraceEvent, now: SimTime): boolean {
+    for (const open of this.openNow) {
+      const heard = open.sentAt === null || open.heard !== null ? null : (open.order.hear?.(event) ?? null);
+      if (heard === null) continue;
+      this.update(open, { heard, nextAt: now });
+      return true;
+    }
+    return false;
+  }
+
+  /** Looks after one order that is due. False when none is. */
+  lookAfterNext(on: Stage): boolean {
+    const { world } = on;
+    const due = this.openNow.find(({ nextAt }) => nextAt <= world.now);
+    if (due === undefined) return false;
+    const { order, giver } = due;
+    const status = statusOf(due, on);
+    if (status !== 'done' && 'waits' in status) {
+      if (order.repeats === true) world.external(() => this.send(due, on));
+      else this.update(due, { nextAt: world.now + LOOK_EVERY_US });
+      return true;
+    }
+    this.openNow = this.openNow.filter((each) => each !== due);
+    if (status !== 'done') this.failed = [...this.failed, { ...giver, state: 'failed', why: status.fails }];
+    else if (order.onDone !== undefined) world.external(() => order.onDone?.(on));
+    const next = this.openNow.find((each) => each.sentAt === null && each.order.subject === order.subject);
+    if (next !== undefined) world.external(() => this.send(next, on));
+    return true;
+  }
+
+  /** An order that waits for its turn has the reason of the one before it. */
+  unfinished(at: Situation): Unfinished[] {
+    const waiting = this.openNow.flatMap((open): Unfinished[] => {
+      const first = this.openNow.find(({ order }) => order.subject === open.order.subject);
+      const status = statusOf(open.sentAt === null ? (first ?? open) : open, at);
+      if (status === 'done') return [];
+      return [{ ...open.giver, state: 'waiting', why: 'waits' in status ? status.waits : status.fails }];
+    });
+    return [...this.failed, ...waiting].sort((a, b) => a.at - b.at);
+  }
+
+  clone(): FollowUp {
+    return new FollowUp(this.openNow, this.failed);
+  }
+
+  /** A server may answer while it is being told, so the order must be listening by then. */
+  private send(open: OpenOrder, on: Stage): void {
+    const { now } = on.world;
+    this.update(open, { sentAt: open.sentAt ?? now, nextAt: now + LOOK_EVERY_US });
+    open.order.send(on, open.sentAt === null);
+  }
+
+  private update(open: OpenOrder, change: Partial<OpenOrder>): void {
+    this.openNow = this.openNow.map((each) => (each === open ? { ...each, ...change } : each));
+  }
+}
+
+/** What the world shows counts before a failure that was heard: PD may cancel an operator whose last step then succeeds. */
+function statusOf({ order, sentAt, heard }: OpenOrder, at: Situation): Status {
+  if (heard === 'done') return heard;
+  const seen = order.look(at, at.world.now - (sentAt ?? at.world.now));
+  return seen === 'done' ? seen : (heard ?? seen);
+}

@@ -1,0 +1,72 @@
+import { initialTables, tablesAt } from '../../model/catalogue.ts';
+import type { DoneJob } from '../../model/catalogue.ts';
+import type { ChangefeedId } from '../../model/ids.ts';
+import { parseSinkUri, serverOf } from '../../model/sink-uri.ts';
+import { TS_MAX, TS_ZERO } from '../../model/ts.ts';
+import type { Ts } from '../../model/ts.ts';
+import type { World } from '../../sim/world.ts';
+import type { ChangefeedSpec } from '../../systems/ticdc/msg.ts';
+import { Builder } from '../servers/builder.ts';
+import { statusOfChangefeed } from '../servers/changefeeds.ts';
+import { pdOf } from '../servers/pd.ts';
+import { addTarget } from '../servers/targets.ts';
+import type { Order } from './follow-up.ts';
+import type { Situation, Stage } from './handler.ts';
+import { whyNoPd } from './refusals.ts';
+
+/** Before a changefeed writes to a new database, its operator copies the tables' definitions as of the timestamp that it starts from. */
+
+type Start = ChangefeedSpec['startTs'];
+
+/** The timestamp of a copy that is made now: a schema change between it and the owner's "now" would be lost. Null where none is made. */
+export function dumpTs(sink: string | undefined, at: Situation): Ts | null {
+  const { tso } = pdOf(at.world).status();
+  return needsCopy(sink, at) && whyNoPd(at.world) === null && tso !== TS_ZERO ? tso : null;
+}
+
+/** A schema change at the checkpoint is executed again unless the barrier has passed it. */
+export function resumesAt(changefeed: ChangefeedId, world: World): Start {
+  const status = statusOfChangefeed(changefeed, world);
+  if (status === null) return 'now';
+  return status.barrier === status.checkpoint ? ((status.checkpoint - 1) as Ts) : status.checkpoint;
+}
+
+/** The order, with its sink's server added first. The copy waits for the schema changes that are under way, as a read would. */
+export function withTarget(
+  order: Order,
+  sink: string | undefined,
+  startOf: (world: World) => Start,
+  on: Stage,
+): Order {
+  if (sink === undefined) return order;
+  if (!needsCopy(sink, on)) {
+    addTarget(sink, new Builder(on.scenario, on.world));
+    return order;
+  }
+  const begun = on.standing.jobs.length;
+  const mustWait = ({ standing }: Situation) => standing.jobs.slice(0, begun).some((job) => !('ts' in job));
+  return {
+    ...order,
+    send(stage, isFirst) {
+      if (mustWait(stage)) return;
+      if (needsCopy(sink, stage))
+        addTarget(sink, new Builder(stage.scenario, stage.world), tablesAsOf(startOf(stage.world), stage));
+      order.send(stage, isFirst);
+    },
+    look: (at, ageUs) => (mustWait(at) ? { waits: ['no.schema-to-copy'] } : order.look(at, ageUs)),
+  };
+}
+
+function needsCopy(sink: string | undefined, { scenario, world }: Situation): boolean {
+  const target = parseSinkUri(sink ?? '');
+  const server = target.ok ? serverOf(target.value) : null;
+  return (
+    scenario.cluster.tables !== undefined && server?.kind === 'sql-server' && !world.hasProcess(server.id)
+  );
+}
+
+function tablesAsOf(start: Start, { scenario, standing }: Situation) {
+  const jobs = standing.jobs.filter((job): job is DoneJob => 'ts' in job).sort((a, b) => a.ts - b.ts);
+  const ts = typeof start === 'number' ? start : { now: TS_MAX, beginning: TS_ZERO }[start];
+  return tablesAt({ initial: initialTables(scenario.cluster.tables), jobs }, ts);
+}

@@ -1,0 +1,94 @@
+import type { RegionId, StoreId } from '../../model/ids.ts';
+import { isJoint, isVoter, peerOnStore, rangeCovers } from '../../model/region.ts';
+import type { Region } from '../../model/region.ts';
+import type { RefusalStatement } from '../../model/words/refusals.ts';
+import type { Message } from '../../sim/actor.ts';
+import type { World } from '../../sim/world.ts';
+import { requested } from '../../systems/pd/index.ts';
+import type { PdDisk } from '../../systems/pd/index.ts';
+import type { EvictLeader, Order as PeerOrder, Step } from '../../systems/pd/msg.ts';
+import { pdLeader, pdOf } from '../servers/pd.ts';
+import { upstreamStores } from '../servers/regions.ts';
+import type { Order } from './follow-up.ts';
+import { adminRequest, ORDER_BYTES } from './orders.ts';
+import { whyNoPd } from './refusals.ts';
+
+/** A setting counts once PD has saved it: a leader that dies before takes it along, and the next one is told again. */
+export function settingOrder(
+  subject: string,
+  message: Message,
+  isSaved: (disk: Readonly<PdDisk>) => boolean,
+  whyNot: (world: World) => RefusalStatement | null = () => null,
+): Order {
+  return {
+    ...{ subject: `pd/${subject}`, replaces: true, repeats: true },
+    send({ world }) {
+      if (whyNoPd(world) === null) world.inject(pdLeader(world), message);
+    },
+    look({ world }) {
+      if (isSaved(pdOf(world).saved)) return 'done';
+      const away = whyNoPd(world);
+      const refusal = away === null ? whyNot(world) : null;
+      return refusal === null ? { waits: away ?? ['no.saved-by-pd'] } : { fails: refusal };
+    },
+  };
+}
+
+export function evictionOrder(store: StoreId, on: boolean): Order {
+  const message: EvictLeader = { kind: 'pd.evict-leader', bytes: ORDER_BYTES, store, on };
+  return settingOrder(`evict/${store}`, message, ({ schedule }) => schedule?.evicted.includes(store) === on);
+}
+
+/** An operator lives in the memory of PD's leader. Like `pd-ctl`, we do not add it again when that is lost. */
+export function operatorOrder(before: Region, step: Step | PeerOrder): Order {
+  const { id } = before;
+  const message = adminRequest(id, step);
+  const words = requested(id, step).join();
+  return {
+    send: ({ world }) => world.inject(pdLeader(world), message),
+    hear(event) {
+      if (event.kind !== 'pd.operator-finished' && event.kind !== 'pd.operator-cancelled') return null;
+      if (event.says.join() !== words) return null;
+      return event.kind === 'pd.operator-finished' ? 'done' : { fails: event.reason };
+    },
+    look({ scenario, world }, ageUs) {
+      const isKnown = (says: readonly unknown[]) => says.join() === words;
+      const away = whyNoPd(world);
+      if (hasHappened(before, step, world)) return 'done';
+      if (away === null && pdOf(world).state.operators().some(isKnown)) return { waits: ['no.operator-end'] };
+      // A store may still carry out the step that it was given.
+      const mayHappen = ageUs < scenario.config.pd.operatorTimeoutUs;
+      return mayHappen ? { waits: away ?? ['no.operator-kept'] } : { fails: ['no.operator-kept'] };
+    },
+  };
+}
+
+/** As any store has it, whatever PD has heard. */
+function hasHappened(before: Region, step: Step | PeerOrder, world: World): boolean {
+  const watched: RegionId = step.type === 'merge' ? step.target.id : before.id;
+  return upstreamStores(world).some(({ store }) => {
+    const replica = store.replica(watched);
+    if (replica === null || !replica.initialized) return false;
+    if (step.type === 'transfer-leader') return replica.isLeader && store.storeId === step.toStore;
+    return shows(replica.region, before, step);
+  });
+}
+
+function shows(region: Region, before: Region, step: Step | PeerOrder): boolean {
+  const hasVoter = (store: StoreId) => region.peers.some((peer) => peer.storeId === store && isVoter(peer));
+  const hasNewPeers = region.epoch.confVer > before.epoch.confVer && !isJoint(region);
+  switch (step.type) {
+    case 'split':
+      return region.epoch.version > before.epoch.version && !rangeCovers(region, before);
+    case 'merge':
+      return region.epoch.version > step.target.epoch.version && rangeCovers(region, before);
+    case 'add-peer':
+      return hasNewPeers && hasVoter(step.store);
+    case 'remove-peer':
+      return hasNewPeers && peerOnStore(region, step.store) === null;
+    case 'move-peer':
+      return hasNewPeers && hasVoter(step.to) && peerOnStore(region, step.from) === null;
+    default:
+      return false;
+  }
+}

@@ -1,0 +1,160 @@
+import { describe, expect, test } from 'vitest';
+import { told } from '../testing.ts';
+import { replay } from './testing.ts';
+
+const CLUSTER = {
+  splitKeys: ['t3_r0', 't998_r0'],
+  captures: [{ az: 'az-1' }, { az: 'az-2' }],
+  tables: [{ name: 'journal' }],
+  changefeeds: [{ id: 'cf-1', startKey: 't1_r0', sink: 'mysql://root@mysql-1:3306/' }],
+};
+const WORKLOAD = [
+  { kind: 'bank', id: 'bank', threads: 1, thinkUs: '500ms', endAtUs: '40s' },
+  { kind: 'journal', id: 'journal', threads: 1, rows: 12, thinkUs: '500ms', reloadUs: '2s', endAtUs: '40s' },
+];
+const PAUSE = 'pauseChangefeed changefeed=cf-1';
+const RESUME = 'resumeChangefeed changefeed=cf-1';
+const OTHER = 'sink=mysql://root@mysql-2:3306/';
+
+/** Two tables into MySQL on production timers. `capture-a` is the owner. */
+function play(...script: readonly string[]) {
+  const run = replay({ seconds: 60, realClocks: true, cluster: CLUSTER, workload: WORKLOAD, script });
+  expect(run.engine.violations).toEqual([]);
+  const states = run.report.outcome.delivery.map(({ id, state }) => `${id} ${state}`);
+  return { ...run, states };
+}
+
+describe('an order outlasts its owner', () => {
+  test('ticdc#1443: a pause while the owner changes', () => {
+    const { states, first, report } = play('10s kill process=capture-a', `12s ${PAUSE}`);
+    expect(states).toEqual(['cf-1 stopped']);
+    expect(first('changefeed.state-changed', 12).s - first('owner.elected', 12).s).toBeLessThan(0.5);
+    expect(report.outcome.notCarriedOut).toEqual([]);
+  });
+
+  test('an update as the owner resigns', () => {
+    const { all, states } = play(
+      ...[
+        `10s ${PAUSE}`,
+        `20s updateChangefeed changefeed=cf-1 ${OTHER}`,
+        '20s resignOwner',
+        `30s ${RESUME}`,
+      ],
+    );
+    expect(new Set(all('sql.committed', 30).map(({ process }) => process))).toEqual(new Set(['mysql-2']));
+    expect(states).toEqual(['cf-1 following']);
+  });
+
+  test('a creation whose capture dies while etcd is down', () => {
+    const { states } = play(
+      ...['10s kill process=etcd-1', '11s createChangefeed changefeed=cf-2 startKey=t1_r0 sink=blackhole://'],
+      ...['12s kill process=capture-a', '13s restart process=etcd-1'],
+    );
+    expect(states).toEqual(['cf-1 following', 'cf-2 following']);
+  });
+
+  test('a resume and a move are judged by what etcd holds', () => {
+    const { states, engine } = play(
+      ...[`10s ${PAUSE}`, '20s kill process=capture-a', `22s ${RESUME}`, '22s addCapture az=az-3'],
+      '22s moveSpan changefeed=cf-1 key=t3_r0 to=capture-c',
+    );
+    expect(states).toEqual(['cf-1 following']);
+    expect(engine.frame().changefeeds[0]?.spans[1]?.primary).toBe('capture-c#1');
+  });
+
+  test('orders at one instant are carried out in their order', () => {
+    const { all } = play(
+      `10s ${PAUSE}`,
+      `10s updateChangefeed changefeed=cf-1 targetTs=50s`,
+      `10s ${RESUME}`,
+    );
+    expect(all('changefeed.state-changed', 10).map(({ state }) => state)).toEqual([
+      'stopped',
+      'stopped',
+      'normal',
+      'finished',
+    ]);
+  });
+
+  test('without any owner the report names each order, and the run is not at rest', () => {
+    const { report } = play('45s kill process=etcd-1', `46s ${PAUSE}`, `47s ${RESUME}`);
+    expect(report.warnings.filter((each) => each.includes('not carried out'))).toEqual([
+      `at=46s ${PAUSE} was not carried out yet: the captures have no owner`,
+      `at=47s ${RESUME} was not carried out yet: the captures have no owner`,
+    ]);
+    expect(report.outcome.atRest).toBe(false);
+  });
+
+  test('a paused changefeed has no span to move', () => {
+    const { engine } = play(`10s ${PAUSE}`);
+    const refusal = engine.impossible({ do: 'moveSpan', changefeed: 'cf-1', key: 't1_r0', to: 'capture-b' });
+    expect(told(refusal)).toBe('cf-1 has no spans in the state stopped');
+  });
+});
+
+describe('tiflow#3988: a new database begins with the tables as of the start ts', () => {
+  const ADD = 'ddl op=addColumn table=journal column=fee default=0';
+  const CREATE = `createChangefeed changefeed=cf-2 startKey=t1_r0 ${OTHER}`;
+
+  test.each([
+    ['after a schema change', [`10s ${ADD}`, `25s ${CREATE} startTs=20s`], 0],
+    ['before one', [`22s ${ADD}`, `25s ${CREATE} startTs=20s`], 1],
+    ['now, while one is under way', [`25s ${ADD}`, `25s ${CREATE}`], 1],
+    ['now, just before one', [`25s ${CREATE}`, `25s ${ADD}`], 1],
+    [
+      'at the checkpoint of an updated changefeed',
+      [
+        `10s ${PAUSE}`,
+        '15s ddl op=dropColumn table=journal column=note',
+        `25s updateChangefeed changefeed=cf-1 ${OTHER}`,
+        `30s ${RESUME}`,
+      ],
+      1,
+    ],
+  ])('%s', (_, script, executed) => {
+    const { all, report } = play(...script);
+    const applied = all('ddl.applied').filter(({ process }) => process === 'mysql-2');
+    expect(applied.map(({ error }) => error)).toEqual(Array.from({ length: executed }, () => null));
+    expect(
+      report.outcome.delivery.every(({ state, restarts }) => state === 'following' && restarts === 0),
+    ).toBe(true);
+  });
+});
+
+describe('tiflow#6042: a drained capture stays drained', () => {
+  const DRAIN = '15s drainCapture process=capture-b';
+  const given = (run: ReturnType<typeof play>, from: number, to?: number) =>
+    run.all('span.state-changed', from, to).filter(({ secondary }) => secondary?.startsWith('capture-b'));
+
+  test('through a new owner, a pause and another changefeed', () => {
+    const run = play(
+      ...[DRAIN, '20s resignOwner', `25s ${PAUSE}`, `27s ${RESUME}`],
+      '30s createChangefeed changefeed=cf-2 startKey=t1_r0 sink=blackhole://',
+    );
+    expect(run.all('owner.elected', 15).map(({ process }) => process)).toEqual(['capture-a']);
+    expect(given(run, 15)).toEqual([]);
+    expect(run.engine.frame().captures[1]).toMatchObject({ drained: true, spans: [] });
+    expect(run.states).toEqual(['cf-1 following', 'cf-2 following']);
+  });
+
+  test('until it restarts, also when nobody else is left', () => {
+    const run = play(
+      DRAIN,
+      '20s kill process=capture-a',
+      '40s kill process=capture-b',
+      '41s restart process=capture-b',
+    );
+    expect(run.all('owner.elected', 15, 41)).toEqual([]);
+    expect(given(run, 41)).toHaveLength(2);
+  });
+
+  test('the owner is refused, and a document that drains it runs with a warning', () => {
+    const { engine, report } = play('15s drainCapture process=capture-a');
+    const why = 'TiCDC cannot drain the owner: let capture-a resign first';
+    expect(told(engine.impossible({ do: 'drainCapture', process: 'capture-a' }))).toBe(why);
+    expect(report.warnings).toEqual([
+      `at=15s drainCapture process=capture-a would be refused as a new action: ${why}`,
+    ]);
+    expect(engine.frame().captures[0]).toMatchObject({ owner: true, spans: [] });
+  });
+});
