@@ -43,7 +43,7 @@ export const truncatedTwice = story({
     },
     {
       id: 'resigns',
-      on: { kind: 'owner.elected', nth: 2 },
+      on: { kind: 'owner.elected', nth: 3 },
       caption:
         'New rows are in MySQL, and the checkpoint is still at TRUNCATE. The new owner reads the barrier, and does not repeat it.',
     },

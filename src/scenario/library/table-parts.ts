@@ -22,10 +22,14 @@ export function bankAndJournal(endAtS: number, thinkMs = 80): readonly WorkloadS
   ];
 }
 
-/** The first capture is the owner and gives its tables away, so what happens to its links concerns schema changes alone. */
+/**
+ * capture-a becomes the owner and writes no rows, so what happens to its links concerns schema changes alone. capture-b registers first,
+ * and so gets each new table too.
+ */
 export const OWNER_APART: readonly ScenarioCommand[] = [
-  { at: 0, do: 'kill', process: 'capture-b' },
-  { at: 300 * US_PER_MS, do: 'restart', process: 'capture-b' },
+  { at: 0, do: 'kill', process: 'capture-a' },
+  { at: 100 * US_PER_MS, do: 'restart', process: 'capture-a' },
+  { at: 200 * US_PER_MS, do: 'resignOwner' },
   ...['t1_r0', 't3_r0'].map(
     (key) => ({ at: 1_500 * US_PER_MS, do: 'moveSpan', changefeed: 'cf-1', key, to: 'capture-b' }) as const,
   ),
