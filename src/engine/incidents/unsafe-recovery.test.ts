@@ -174,3 +174,83 @@ describe('unsafe recovery', () => {
     );
   });
 });
+
+describe.each([
+  ['the label engine=tiflash', { labels: { engine: 'tiflash' } }],
+  ['learners only', { learners: true }],
+])('unsafe recovery beside a store with %s', (_, columnar) => {
+  /** Store 4 is TiFlash. */
+  const cluster = (others: number, learners = [4]) => ({
+    stores: [...stores(3), { az: 'az-1', ...columnar }, ...stores(others)],
+    regions: [{ voters: [1, 2, 3], learners, leader: 2 }],
+  });
+  const ALL_LOST = ['1s put key=k value=1', ...lose('2s', 1, 2, 3), '4.5s removeFailedStores stores=1,2,3'];
+
+  it('starts the Region empty where TiFlash alone has it', () => {
+    const run = recovered({ seconds: 10, cluster: cluster(1), script: [...ALL_LOST, '8.5s get key=k'] });
+    expect(stages(run)).toEqual(['begun', 'tiflash-destroyed', 'created', 'finished']);
+    expect(run.leaders(4.5).map(({ store }) => store)).toEqual([5]);
+    expect(run.first('client.acked', 8.5).value).toBeNull();
+    expect(run.report.damage[0]).toMatchObject({ size: 1, unit: 'writes', keys: ['k'] });
+  });
+
+  it('forces a voter that lags, and loses what only TiFlash had (pd#9624)', () => {
+    const run = recovered({
+      seconds: 10,
+      cluster: cluster(0),
+      script: [
+        ...[
+          '1s put key=k value=old',
+          '1.5s kill process=store-1',
+          '2s put key=k value=new',
+          ...lose('2.5s', 2, 3),
+        ],
+        ...['2.6s restart process=store-1', '5s removeFailedStores stores=2,3', '8.5s get key=k'],
+      ],
+    });
+    expect(stages(run)).toEqual(['begun', 'tiflash-destroyed', 'forced', 'finished']);
+    expect(run.leaders(5).map(({ store }) => store)).toEqual([1]);
+    expect(run.first('client.acked', 8.5).value).toBe('old');
+    expect(run.report.damage[0]).toMatchObject({ size: 1, unit: 'writes', keys: ['k'] });
+  });
+
+  it('prefers a learner on TiKV that has as much, and keeps both', () => {
+    const run = recovered({ seconds: 9, cluster: cluster(1, [4, 5]), script: ALL_LOST });
+    expect(stages(run)).toEqual(['begun', 'forced', 'finished']);
+    expect(run.leaders(4.5).map(({ store }) => store)).toEqual([5]);
+    expect(run.report.damage).toEqual([]);
+  });
+
+  it('fails where no TiKV store is left, and succeeds with a new one', () => {
+    const script = [...ALL_LOST, '8s addStore az=az-2', '9s removeFailedStores stores=1,2,3'];
+    const run = recovered({ seconds: 14, cluster: cluster(0), script });
+    expect(stages(run)).toEqual([
+      'begun',
+      'tiflash-destroyed',
+      'only-tiflash',
+      'begun',
+      'created',
+      'finished',
+    ]);
+    expect(run.leaders(4.5).map(({ store }) => store)).toEqual([5]);
+    expect(run.report.damage[0]).toMatchObject({ size: 1, unit: 'writes', keys: ['k'] });
+  });
+});
+
+describe('during an unsafe recovery', () => {
+  it('no checker creates an operator, and no Region splits', () => {
+    const regions = [
+      { voters: [1, 2, 3], leader: 1 },
+      { voters: [1, 4, 5], leader: 4 },
+    ];
+    const run = recovered({
+      seconds: 10,
+      cluster: { stores: stores(5), splitKeys: ['m'], regions },
+      script: [...lose('2s', 2, 3), '4.5s removeFailedStores stores=2,3', '4.6s splitRegion region=2 key=t'],
+    });
+    const finished = run.all('pd.unsafe-recovery').at(-1)?.s;
+    expect(run.all('pd.operator-created', 4.5, finished)).toMatchObject([{ region: 2, s: 4.6 }]);
+    expect(run.first('pd.operator-cancelled', 4.6).reason).toEqual(['cancel.scheduling-halted']);
+    expect(run.all('region.split-proposed')).toEqual([]);
+  });
+});

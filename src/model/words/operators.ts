@@ -32,9 +32,11 @@ export type RecoverySentences = {
   'recovery.begun': [stores: string];
   'recovery.forced': [regions: string];
   'recovery.destroyed': [regions: string];
+  'recovery.tiflash-destroyed': [regions: string];
   'recovery.created': [ranges: string];
   'recovery.finished': [];
   'recovery.no-store': [];
+  'recovery.only-tiflash': [];
   'recovery.store-alive': [store: number];
   'recovery.no-report': [stores: string];
   'recovery.timed-out': [];
@@ -44,6 +46,7 @@ export type RecoveryStatement = StatementOf<RecoverySentences>;
 export type CancelSentences = {
   'cancel.removed-by-hand': [];
   'cancel.timed-out': [];
+  'cancel.scheduling-halted': [];
   'cancel.no-peer-id': [];
   'cancel.no-heir': [];
   'cancel.region-gone': [region: RegionId];
@@ -133,9 +136,12 @@ export const recoveryWords: WordsFor<RecoverySentences> = {
   'recovery.forced': (regions) =>
     `Regions ${regions} have lost their majority: in each, the survivor with the newest log is forced to lead`,
   'recovery.destroyed': (regions) => `obsolete replicas of Regions ${regions} are destroyed`,
+  'recovery.tiflash-destroyed': (regions) =>
+    `TiFlash has the newest log of Regions ${regions}, but cannot lead: its replicas are destroyed`,
   'recovery.created': (ranges) => `no replica is left of ${ranges}: empty Regions take their place`,
   'recovery.finished': 'finished: every key has a Region with a majority again',
   'recovery.no-store': 'failed: no store is left',
+  'recovery.only-tiflash': 'failed: only TiFlash stores are left, and they cannot take an empty Region',
   'recovery.store-alive': (store) => `failed: store ${store} was given up, but sends heartbeats`,
   'recovery.no-report': (stores) => `failed: no report came from stores ${stores}`,
   'recovery.timed-out': 'failed: the time ran out before every key had a Region with a majority',
@@ -144,6 +150,7 @@ export const recoveryWords: WordsFor<RecoverySentences> = {
 export const cancelWords: WordsFor<CancelSentences> = {
   'cancel.removed-by-hand': 'removed by hand',
   'cancel.timed-out': 'timed out',
+  'cancel.scheduling-halted': 'PD allows no split during an unsafe recovery',
   'cancel.no-peer-id': 'no peer id is available yet',
   'cancel.no-heir': 'nobody could lead afterwards',
   'cancel.region-gone': (region) => `Region ${region} is gone`,

@@ -139,6 +139,8 @@ export interface AskSplitResponse extends Message {
   readonly ids: readonly { readonly regionId: RegionId; readonly peerIds: readonly PeerId[] }[];
   /** The Region is not what it was: there are no ids. */
   readonly stale: boolean;
+  /** An unsafe recovery is under way: there are no ids either. */
+  readonly halted?: boolean;
 }
 
 /** After a split was applied on the leader: both halves, so that routes are fresh at once. */

@@ -27,8 +27,9 @@ export interface PeerReports extends Message {
 export interface PeerReport {
   readonly region: Region;
   readonly peer: PeerId;
-  /** Term and index of its last entry. */
+  /** Term and commit index of its hard state, and the index of its last entry. */
   readonly term: number;
+  readonly commit: number;
   readonly last: number;
   /** A CommitMerge is in its log and not applied yet. */
   readonly commitsMerge: boolean;

@@ -7,10 +7,14 @@ import type { PeerReport } from './recovery-msg.ts';
 /** A replica on a living store. */
 export interface Survivor extends PeerReport {
   readonly store: StoreId;
+  /** Its store keeps columns, from which no Region can be served. */
+  readonly onTiFlash: boolean;
 }
 
 /** The next stage of an unsafe recovery. Each needs those before it done. */
 export type Plan =
+  /** Replicas on TiFlash that would otherwise be forced to lead. */
+  | { readonly stage: 'destroy-tiflash'; readonly peers: readonly Survivor[] }
   /** `absent`: living stores that should have a replica of the Region, and have none. */
   | { readonly stage: 'force'; readonly leaders: readonly (Survivor & { absent: readonly StoreId[] })[] }
   | { readonly stage: 'destroy'; readonly peers: readonly Survivor[] }
@@ -44,17 +48,24 @@ export function planOf(peers: readonly Survivor[], failed: readonly StoreId[]): 
     .all()
     .map(({ region }) => region)
     .filter((region) => !canElect(region));
+  const unforced = (regions: readonly Region[]) =>
+    regions.filter((region) => !members(region).some(({ forced }) => forced));
+  const bestOf = (region: Region) =>
+    members(region).reduce((best, peer) => (hasMore(peer, best) ? peer : best));
+  const columnar = unforced(lost)
+    .map(bestOf)
+    .filter(({ onTiFlash }) => onTiFlash);
+  if (columnar.length > 0) return { stage: 'destroy-tiflash', peers: columnar };
+
   // A source that got a leader first would write over the PrepareMerge that its target is about to hand it (tikv#12627).
   const targets = lost.filter((region) => members(region).some(({ commitsMerge }) => commitsMerge));
-  const leaders = (targets.length > 0 ? targets : lost)
-    .filter((region) => !members(region).some(({ forced }) => forced))
-    .map((region) => {
-      const replicas = members(region);
-      const absent = region.peers
-        .map(({ storeId }) => storeId)
-        .filter((store) => !failed.includes(store) && !replicas.some((each) => each.store === store));
-      return { ...replicas.reduce((best, peer) => (hasMore(peer, best) ? peer : best)), absent };
-    });
+  const leaders = unforced(targets.length > 0 ? targets : lost).map((region) => {
+    const replicas = members(region);
+    const absent = region.peers
+      .map(({ storeId }) => storeId)
+      .filter((store) => !failed.includes(store) && !replicas.some((each) => each.store === store));
+    return { ...bestOf(region), absent };
+  });
   if (leaders.length > 0) return { stage: 'force', leaders };
   if (lost.length > 0 || peers.some(({ forced }) => forced)) return { stage: 'wait' };
 
@@ -99,11 +110,12 @@ function isMember({ store, peer }: Survivor, region: Region): boolean {
   return peerOnStore(region, store)?.id === peer;
 }
 
-/** The newer term of the last entry, then the longer log, then a voter before a learner. */
+/** PD's `isRaftStale`: the higher term, the longer log, the higher commit index, TiKV before TiFlash, a voter before a learner. */
 function hasMore(a: Survivor, b: Survivor): boolean {
   const votes = ({ region, peer }: Survivor) =>
     region.peers.some((each) => each.id === peer && staysVoter(each)) ? 1 : 0;
-  return (a.term - b.term || a.last - b.last || votes(a) - votes(b)) > 0;
+  const engine = Number(b.onTiFlash) - Number(a.onTiFlash);
+  return (a.term - b.term || a.last - b.last || a.commit - b.commit || engine || votes(a) - votes(b)) > 0;
 }
 
 /** Between ranges in key order. */

@@ -33,7 +33,7 @@ const SLOW_STEP_BYTES = 10 * MIB;
 export interface SchedulerWorld {
   readonly regions: RegionService;
   readonly ids: IdAllocator;
-  /** The joint state checker is on. */
+  /** The joint state checker is on, and no unsafe recovery halts it. */
   readonly leavesJointStates: boolean;
   mayLead(region: Region, store: StoreId): boolean;
   isTiFlash(store: StoreId): boolean;

@@ -185,8 +185,10 @@ export class PdService {
     const { id, region, count } = request;
     const row = state.regionService.table.byId(region.id);
     const stale = row !== null && row.region.epoch.version > region.epoch.version;
+    // pd: server/cluster/cluster_worker.go, HandleAskBatchSplit.
+    const halted = state.recovery !== null;
     let ids: AskSplitResponse['ids'] = [];
-    if (!stale) {
+    if (!stale && !halted) {
       const given = state.ids.allocate(count, region.peers.length);
       // A request that has to wait must ask for more in the same breath, or nothing would wake it.
       this.saveIds(ctx);
@@ -204,6 +206,7 @@ export class PdService {
       region: region.id,
       ids,
       stale,
+      ...(halted ? { halted } : {}),
     };
     ctx.send(from, response);
   }

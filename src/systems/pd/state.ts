@@ -105,7 +105,7 @@ export class PdState {
     return {
       regions: this.regionService,
       ids: this.ids,
-      leavesJointStates: picture.isOn('joint-state-checker'),
+      leavesJointStates: this.recovery === null && picture.isOn('joint-state-checker'),
       isGone: (store) => this.stores.get(store)?.leaving === 'tombstone',
       isTiFlash: (store) => this.stores.isTiFlash(store),
       mayLead: (region, store) => picture.mayLead(region, store, this.stores.all(), nowUs),

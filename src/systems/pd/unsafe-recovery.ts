@@ -19,7 +19,8 @@ const PATIENCE = 5;
  * (pd: pkg/unsaferecovery/unsafe_recovery_controller.go). In each round every living store reports its replicas with its next
  * heartbeat, and PD orders the first of these that is needed:
  *
- *     force leaders ──▶ destroy replicas that newer Regions overlap ──▶ create empty Regions in the holes ──▶ finished
+ *     destroy TiFlash replicas that would lead ──▶ force leaders ──▶ destroy replicas that newer Regions overlap
+ *       ──▶ create empty Regions in the holes ──▶ finished
  *
  * Frozen: each step makes a new one. It is kept in memory only, so a change of PD's leader ends it.
  */
@@ -89,7 +90,7 @@ export function onHeard(
   return recovery;
 }
 
-/** Null when it has finished. */
+/** Null when it has finished or failed. */
 export function onReports(
   recovery: UnsafeRecovery,
   { store, round, peers }: PeerReports,
@@ -100,7 +101,7 @@ export function onReports(
   const { living, failed } = recovery;
   const reports = new Map(recovery.reports).set(
     store,
-    peers.map((peer) => ({ ...peer, store })),
+    peers.map((peer) => ({ ...peer, store, onTiFlash: isColumnar(store, pd.stores) })),
   );
   if (living.some((each) => !reports.has(each))) return { ...recovery, reports };
   const plan = planOf(
@@ -117,14 +118,27 @@ export function onReports(
         send(to, { kind: 'pd.force-leader', bytes: 64, region: region.id, without }, pd.stores, ctx);
       }
       break;
+    case 'destroy-tiflash':
     case 'destroy':
-      tell(['recovery.destroyed', regionsOf(plan.peers)], ctx);
+      tell(
+        [
+          plan.stage === 'destroy' ? 'recovery.destroyed' : 'recovery.tiflash-destroyed',
+          regionsOf(plan.peers),
+        ],
+        ctx,
+      );
       for (const { store: to, region, peer } of plan.peers)
         send(to, { kind: 'pd.destroy-peer', bytes: 32, region: region.id, peer }, pd.stores, ctx);
       break;
-    case 'create':
-      create(plan.holes, living, pd, ctx);
+    case 'create': {
+      const hosts = living.filter((each) => !isColumnar(each, pd.stores));
+      if (hosts.length === 0) {
+        tell(['recovery.only-tiflash'], ctx);
+        return null;
+      }
+      create(plan.holes, hosts, pd, ctx);
       break;
+    }
     case 'wait':
       break;
     case 'done':
@@ -140,12 +154,13 @@ export function onReports(
   return { ...recovery, round: round + 1, roundBeganUs: ctx.monotonicUs(), reports: new Map() };
 }
 
+/** A store that takes learners only stands for TiFlash too. */
+function isColumnar(store: StoreId, stores: StoreRegistry): boolean {
+  return stores.isTiFlash(store) || stores.get(store)?.learners === true;
+}
+
 /** Each with one replica. Without ids it is left to the next round. */
-function create(holes: readonly KeyRange[], living: readonly StoreId[], pd: Recovering, ctx: Context): void {
-  const ordinary = living.filter(
-    (store) => pd.stores.get(store)?.learners !== true && !pd.stores.isTiFlash(store),
-  );
-  const hosts = ordinary.length > 0 ? ordinary : living;
+function create(holes: readonly KeyRange[], hosts: readonly StoreId[], pd: Recovering, ctx: Context): void {
   const ids = pd.ids.allocate(holes.length, 1);
   if (ids === null) return;
   tell(['recovery.created', holes.map(keysOf).join(', ')], ctx);

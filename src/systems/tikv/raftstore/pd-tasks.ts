@@ -146,6 +146,10 @@ export function onAskSplitResponse(s: Store, message: AskSplitResponse, ctx: Con
   const ask = s.splitAsks.get(message.id);
   s.splitAsks.delete(message.id);
   if (ask === undefined) return;
+  if (message.halted === true) {
+    failOperator(s, ask.operator, ask.region, ['cancel.scheduling-halted'], ctx);
+    return;
+  }
   const peer = s.peers.get(ask.region);
   if (
     message.stale ||

@@ -10,9 +10,12 @@ export const operatorsZh: WordsFor<OperatorSentences & CancelSentences & Recover
   'recovery.begun': (stores) => `放弃 store ${stores}；询问其余的 store 还有什么`,
   'recovery.forced': (regions) => `Region ${regions} 失去了多数 voter：各由日志最多的副本与剩下的一起领导`,
   'recovery.destroyed': (regions) => `销毁 Region ${regions} 已过时的副本`,
+  'recovery.tiflash-destroyed': (regions) =>
+    `Region ${regions} 的最新日志在 TiFlash 上，但它不能当 leader：销毁这些副本`,
   'recovery.created': (ranges) => `${ranges} 没有剩下任何副本：由空 Region 填补`,
   'recovery.finished': '完成：每个键又都属于一个有多数派的 Region',
   'recovery.no-store': '失败：没有剩下任何 store',
+  'recovery.only-tiflash': '失败：只剩下 TiFlash store，无法在其上创建空 Region',
   'recovery.store-alive': (store) => `失败：store ${store} 已被放弃，却仍在发送心跳`,
   'recovery.no-report': (stores) => `失败：没有收到 store ${stores} 的报告`,
   'recovery.timed-out': '失败：已超时，仍有键不属于有多数派的 Region',
@@ -53,6 +56,7 @@ export const operatorsZh: WordsFor<OperatorSentences & CancelSentences & Recover
 
   'cancel.removed-by-hand': '手动移除',
   'cancel.timed-out': '超时',
+  'cancel.scheduling-halted': 'unsafe recovery 期间 PD 不允许分裂',
   'cancel.no-peer-id': '还没有可用的 peer id',
   'cancel.no-heir': '之后没有谁能领导',
   'cancel.region-gone': (region) => `Region ${region} 已消失`,
