@@ -11,6 +11,12 @@ class Collected extends TraceBuilder {
     return this.add({ kind: 'pd.gc-safe-point', pd: 'pd-1', cluster, ts: (ms * MS) as Ts });
   }
 
+  stored(ms: number, changefeed = 'cf-1'): this {
+    const ts = (ms * MS) as Ts;
+    const status = { checkpoint: ts, resolved: ts, state: 'normal', fresh: false, revision: 1 };
+    return this.add({ kind: 'changefeed.persisted', changefeed, process: 'capture-a', ...status });
+  }
+
   from(ms: number): this {
     const whole = { startKey: '', endKey: '', observeId: 1, capture: 'capture-a#1', changefeed: 'cf-1' };
     const checkpointTs = (ms * MS) as Ts;
@@ -27,4 +33,16 @@ it('reports one that begins where versions may be gone', () => {
   expect(judge(gcSafePoint, new Collected().upTo(10).from(9)).words).toEqual([
     'Region 1: cf-1 subscribes on store 1 from 9 ms · 0, but versions up to 10 ms · 0 may have been collected',
   ]);
+});
+
+it('accepts one from further back than its changefeed needs, as of a span that is being prepared', () => {
+  expect(judge(gcSafePoint, new Collected().stored(11).upTo(10).from(5)).words).toEqual([]);
+});
+
+it.each([
+  ['is below the safe point too', new Collected().stored(9)],
+  ['was set back', new Collected().stored(11).stored(5)],
+  ['is not the one that has advanced', new Collected().stored(11, 'cf-2')],
+])('reports that one where the checkpoint %s', (_, history) => {
+  expect(judge(gcSafePoint, history.upTo(10).from(5)).words).toHaveLength(1);
 });

@@ -1,6 +1,6 @@
 import type { RegionId, StoreId } from '../ids.ts';
 import type { Ts } from '../ts.ts';
-import { TS_ZERO } from '../ts.ts';
+import { formatTs, TS_ZERO } from '../ts.ts';
 import type { NoTimestamp } from './servers.ts';
 import type { StatementOf, WordsFor } from './statement.ts';
 
@@ -29,6 +29,7 @@ export type FailureSentences = {
   'failure.stale-command': [];
   'failure.proposal-dropped': [];
   'failure.max-ts-not-synced': [];
+  'failure.gc-too-early': [safePoint: Ts];
   'failure.read-index-not-ready': [];
   'failure.no-such-store': [store: StoreId];
   'failure.key-too-large': [bytes: number, max: number];
@@ -119,6 +120,8 @@ export const clientWords: WordsFor<ClientSentences> = {
   'failure.stale-command': 'StaleCommand: the leader changed before it was applied',
   'failure.proposal-dropped': 'ProposalDropped: the leader is handing over',
   'failure.max-ts-not-synced': 'MaxTimestampNotSynced: the new leader has not flushed its timestamps yet',
+  'failure.gc-too-early': (safePoint) =>
+    `error 9006: GC life time is shorter than transaction duration, the safe point is ${formatTs(safePoint)}`,
   'failure.read-index-not-ready': 'ReadIndexNotReady: the Region is being merged',
   'failure.no-such-store': (store) => `StoreNotMatch: there is no store ${store}`,
   'failure.key-too-large': (bytes, max) =>

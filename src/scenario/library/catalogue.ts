@@ -220,6 +220,7 @@ const ROWS = {
   'h6-merge-on-one-store': { topic: 'timestamps', level: 'advanced', subject: 'clocks' },
   'h7-snapshot-without-max-ts': { topic: 'timestamps', level: 'advanced', subject: 'clocks' },
   'hlc-unapplied': { topic: 'timestamps', level: 'advanced', subject: 'clocks' },
+  'hlc-resolved-ts': { topic: 'timestamps', level: 'advanced', subject: 'clocks' },
   'h9-cas-order': { topic: 'timestamps', level: 'advanced', subject: 'cluster' },
   'h10-failed-flush': { topic: 'timestamps', level: 'advanced', subject: 'clocks' },
   'h11-pd-falls-back': { topic: 'timestamps', level: 'advanced', subject: 'clocks' },

@@ -10,6 +10,7 @@ import { h5MergeWithoutFlush } from './h5-merge-without-flush.ts';
 import { h6MergeOnOneStore } from './h6-merge-on-one-store.ts';
 import { h7SnapshotWithoutMaxTs } from './h7-snapshot-without-max-ts.ts';
 import { hlcMerge } from './hlc-merge.ts';
+import { hlcResolvedTs } from './hlc-resolved-ts.ts';
 import { hlcSplit } from './hlc-split.ts';
 import { hlcTransfer } from './hlc-transfer.ts';
 import { hlcUnapplied } from './hlc-unapplied.ts';
@@ -32,6 +33,7 @@ export const TIMESTAMP_STORIES: readonly Story[] = [
   hlcMerge,
   h7SnapshotWithoutMaxTs,
   hlcUnapplied,
+  hlcResolvedTs,
   h10FailedFlush,
   h11PdFallsBack,
   h12ClearAfterInsert,

@@ -128,6 +128,13 @@ export const TIMESTAMP_RULES: readonly RuleSpec[] = [
     'hlc-merge',
   ),
   rule(
+    'R-HLC-RESOLVED',
+    'With HLC, a store that confirms a resolved ts passes it on with its Raft messages, and every clock advances past it.',
+    [RESOLVED],
+    'rfcs#86, first draft, which lifts a clock above writes only',
+    'hlc-resolved-ts',
+  ),
+  rule(
     'R-LOCK-BEFORE-TS',
     'The memory lock is taken before the write gets its timestamp.',
     [RESOLVED, 'key-guard'],

@@ -7,6 +7,7 @@ import { encodeRawKey } from '../../model/key.ts';
 import type { KeyRange } from '../../model/region.ts';
 import { US_PER_S } from '../../model/time.ts';
 import type { Ts } from '../../model/ts.ts';
+import { minTs, TS_MAX, TS_ZERO } from '../../model/ts.ts';
 import type { Answer as Answered, Failure } from '../../model/words/clients.ts';
 import type { Actor, Context, Message, Timer } from '../../sim/actor.ts';
 import type { Answer, Call, CallSpec } from '../tikv-client/call.ts';
@@ -409,8 +410,25 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
 
   private onSweep(ctx: Context): void {
     this.tikv.sweep(this, ctx);
+    this.holdGc(ctx);
     this.sweeping = false;
     if (this.busy > 0 || !this.tikv.idle) this.keepSweeping(ctx);
+  }
+
+  /**
+   * TiDB keeps the safe point below its oldest running transaction (tidb: pkg/store/gcworker/gc_worker.go, calcSafePointByMinStartTS).
+   * It reports that all the time; here only one that has used up half of the life time is worth a message.
+   */
+  private holdGc(ctx: Context): void {
+    const beforeUs = ctx.monotonicUs() - (this.options.config.pd?.gcLifeTimeUs ?? Infinity) / 2;
+    if (beforeUs < 0) return;
+    let oldest = TS_MAX;
+    for (const slot of this.slots.busy()) {
+      if (slot.spec.op !== 'txn') continue;
+      const { startTs, startedUs } = workOf(slot);
+      if (startTs !== TS_ZERO && startedUs <= beforeUs) oldest = minTs(oldest, startTs);
+    }
+    if (oldest !== TS_MAX) this.tikv.holdGc(oldest, this.client.rpcTimeoutUs, ctx);
   }
 
   /* ---- parts ----------------------------------------------------------------------------------------- */

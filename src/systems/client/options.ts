@@ -9,7 +9,8 @@ export interface ClientOptions {
   readonly pd: ProcessId;
   /** All its members, where there are more than `pd`. */
   readonly pdMembers?: readonly ProcessId[];
-  readonly config: Pick<SystemConfig, 'client'>;
+  /** Without `pd` it does not hold garbage collection back. */
+  readonly config: Pick<SystemConfig, 'client'> & Partial<Pick<SystemConfig, 'pd'>>;
   readonly rules: RuleSet;
   readonly workloads: readonly WorkloadSpec[];
   /** Of a document with `cluster.tables`. */

@@ -3,7 +3,7 @@ import type { ProcessId } from '../../model/ids.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { Context, Message } from '../../sim/actor.ts';
 import { PdMembers } from '../pd/msg.ts';
-import type { PdNotLeader, ScanRegionsResponse, TsoResponse } from '../pd/msg.ts';
+import type { PdNotLeader, ScanRegionsResponse, TsoResponse, UpdateSafePoint } from '../pd/msg.ts';
 import type { RegionError } from '../tikv/msg.ts';
 import type { Answer, CallSpec } from './call.ts';
 import type { Caller, ClientHost } from './caller.ts';
@@ -67,6 +67,13 @@ export class TikvClient {
   askTs(caller: number, host: ClientHost, ctx: Context): void {
     this.tsQueue.push(caller);
     this.askPd(host, ctx);
+  }
+
+  /** Asks PD to keep what a transaction that began at `startTs` reads, for `ttlUs`. Nobody waits for an answer. */
+  holdGc(startTs: Ts, ttlUs: number, ctx: Context): void {
+    const ts = (startTs - 1) as Ts;
+    const hold: UpdateSafePoint = { kind: 'pd.update-safe-point', bytes: 48, service: ctx.self, ts, ttlUs };
+    ctx.send(this.pdLink.member, hold);
   }
 
   /** False when the message is no answer to this client. */

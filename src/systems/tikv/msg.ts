@@ -14,6 +14,8 @@ import type { TxnMessage } from './txn/msg.ts';
 export interface RaftBatch extends Message {
   readonly kind: 'raft.batch';
   readonly items: readonly RegionRaftMessage[];
+  /** With hybrid clocks: the largest resolved ts that the sender has heard of (R-HLC-RESOLVED). */
+  readonly promised?: Ts;
 }
 
 export interface RegionRaftMessage {
@@ -42,6 +44,8 @@ export interface CheckLeader extends Message {
   readonly kind: 'cdc.check-leader';
   readonly id: number;
   readonly infos: readonly LeaderInfo[];
+  /** What is to become the resolved ts. */
+  readonly candidate: Ts;
 }
 
 export interface CheckLeaderResponse extends Message {

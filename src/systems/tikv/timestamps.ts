@@ -1,6 +1,7 @@
 import type { RuleSet, SystemConfig } from '../../model/config.ts';
 import type { ProcessId, RegionId, StoreId } from '../../model/ids.ts';
 import type { Ts } from '../../model/ts.ts';
+import { maxTs, minTs, TS_ZERO } from '../../model/ts.ts';
 import type { BusyReason } from '../../model/words/clients.ts';
 import type { Context } from '../../sim/actor.ts';
 import type { PdMembers, TsoRequest, TsoResponse } from '../pd/msg.ts';
@@ -49,6 +50,10 @@ export class StoreTimestamps {
   provider: BatchTsoProvider;
   /** The store's clock in generation `hlc`, else null. */
   clock: HybridClock | null;
+  /** Generation `hlc`: the largest resolved ts that any store may have published, as far as this one has heard. Durable. */
+  promised: Ts = TS_ZERO;
+  /** The newest timestamp of PD that has set the clock. */
+  private lastTso: Ts = TS_ZERO;
   private lastRefresh = 0;
   private unanswered = 0;
   private readonly config: SystemConfig;
@@ -107,6 +112,19 @@ export class StoreTimestamps {
     return this.clock === null ? this.provider.getTs() : this.clock.next();
   }
 
+  /** For a resolved ts. A hybrid clock may have counted past PD, which has yet to grant those timestamps to transactions. */
+  getCandidate(): Ts | null {
+    const ts = this.getTs();
+    return ts === null || this.clock === null ? ts : minTs(ts, this.lastTso);
+  }
+
+  /** A hybrid clock stays above `ts` from now on. */
+  promise(ts: Ts): void {
+    if (this.clock === null || ts <= this.promised) return;
+    this.promised = ts;
+    this.clock.advance((ts + 1) as Ts);
+  }
+
   requestFlush(region: RegionId, term: number, version: number, ctx: Context): void {
     this.request(true, { type: 'flush', region, term, version }, ctx);
   }
@@ -122,7 +140,9 @@ export class StoreTimestamps {
   onResponse(response: TsoResponse, storeId: StoreId, ctx: Context): readonly TsReady[] {
     if (this.clock !== null) {
       this.unanswered = 0;
-      if (response.error === null) this.clock.refresh(response.last);
+      if (response.error !== null) return [];
+      this.clock.refresh(response.last);
+      this.lastTso = maxTs(this.lastTso, response.last);
       return [];
     }
     const outcome =
@@ -189,6 +209,8 @@ export class StoreTimestamps {
     copy.provider = this.provider.clone();
     copy.clock = this.clock?.clone() ?? null;
     copy.lastRefresh = this.lastRefresh;
+    copy.lastTso = this.lastTso;
+    copy.promised = this.promised;
     for (const [id, waiter] of this.waiters) copy.waiters.set(id, waiter);
     copy.nextWaiter = this.nextWaiter;
     copy.ready = this.ready;

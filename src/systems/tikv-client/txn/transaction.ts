@@ -217,6 +217,10 @@ function onCommitError(caller: TxnCaller, index: number, error: KeyError, host: 
     onCommitted(caller, index, host, ctx);
     return;
   }
+  if (error.type === 'GCTooEarly') {
+    giveUp(caller, ['failure.gc-too-early', error.safePoint], host, ctx);
+    return;
+  }
   if (error.type === 'CommitTsExpired') {
     caller.work = { ...work, phase: 'commit-ts' } satisfies TxnWork;
     host.askTs(caller, ctx);
@@ -239,6 +243,10 @@ function onKeyError(caller: TxnCaller, index: number, error: KeyError, host: Txn
   if (phase !== 'read' && phase !== 'prewrite') return;
   if (error.type === 'KeyIsLocked') {
     onObstacle(caller, index, error.lock, host, ctx);
+    return;
+  }
+  if (error.type === 'GCTooEarly') {
+    giveUp(caller, ['failure.gc-too-early', error.safePoint], host, ctx);
     return;
   }
   // The next attempt reads what the other one wrote; a key that exists already will exist then too.

@@ -10,6 +10,7 @@ import type { CheckLeader, LeaderInfo } from '../msg.ts';
 import { commandOf } from '../raftstore/command.ts';
 import type { Peer } from '../raftstore/peer.ts';
 import { unappliedWrites } from '../raftstore/propose.ts';
+import { notePromised } from '../raftstore/region-max-ts.ts';
 import type { Store } from '../raftstore/state.ts';
 import type { CdcRules } from './rules.ts';
 
@@ -48,6 +49,7 @@ export function chooseCandidate(
   rules: Pick<CdcRules, 'globalMinLock'>,
 ): Candidate {
   s.locks.updateMaxTs(ts0);
+  notePromised(s, ts0);
   const oldest = rules.globalMinLock ? s.locks.oldest() : null;
   const heldBy = oldest !== null && oldest.ts < ts0 ? oldest : null;
   const unapplied =
@@ -99,7 +101,13 @@ export function startRound(
     }
   }
   for (const [store, infos] of perStore) {
-    const message: CheckLeader = { kind: 'cdc.check-leader', bytes: 16 + infos.length * 32, id, infos };
+    const message: CheckLeader = {
+      kind: 'cdc.check-leader',
+      bytes: 16 + infos.length * 32,
+      id,
+      infos,
+      candidate: chosen.candidate,
+    };
     ctx.send(s.processOf(store), message);
   }
   return { id, startedUs: ctx.monotonicUs(), ...chosen, open, confirmed, silent: [...perStore.keys()] };

@@ -6,6 +6,7 @@ import type { Context, Timer } from '../../../sim/actor.ts';
 import type { CheckLeader, CheckLeaderResponse, LeaderInfo } from '../msg.ts';
 import { noteRepeatedAnswer } from '../raftstore/answers.ts';
 import { wakeRegions } from '../raftstore/hibernate.ts';
+import { notePromised } from '../raftstore/region-max-ts.ts';
 import type { Store } from '../raftstore/state.ts';
 import { acknowledge, chooseCandidate, startRound, whyNotConfirm } from './min-ts.ts';
 import type { Candidate, Round, RoundResult } from './min-ts.ts';
@@ -75,7 +76,8 @@ export class Rounds {
   private onDue(regions: readonly RegionId[], ctx: Context): Resolved | null {
     const { timestamps } = this.s;
     this.dueUs = ctx.monotonicUs();
-    if (timestamps.caches) return this.begin(regions, regions.length === 0 ? null : timestamps.getTs(), ctx);
+    if (timestamps.caches)
+      return this.begin(regions, regions.length === 0 ? null : timestamps.getCandidate(), ctx);
     // TiKV asks whether or not anything is subscribed. That also tells the store when PD has another leader.
     timestamps.requestForRound(ctx);
     return null;
@@ -99,6 +101,7 @@ export class Rounds {
 
   /** Another store asks whether it leads (R-CHECK-LEADER, R-CHECK-EPOCH). */
   answer(from: ProcessId, message: CheckLeader, ctx: Context): void {
+    notePromised(this.s, message.candidate);
     const regions = message.infos.filter((info) => this.confirms(from, info, ctx)).map((info) => info.region);
     const response: CheckLeaderResponse = {
       kind: 'cdc.check-leader-response',
@@ -172,7 +175,7 @@ export class Rounds {
   }
 
   private chooseLate(regions: readonly RegionId[]): Candidate {
-    const ts0 = this.s.timestamps.getTs();
+    const ts0 = this.s.timestamps.getCandidate();
     return ts0 === null ? NO_ROUND : chooseCandidate(this.s, ts0, regions, this.rules);
   }
 

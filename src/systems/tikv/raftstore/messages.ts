@@ -10,12 +10,14 @@ import { fromRemoved, isPastMerge, sendGc } from './gc-peers.ts';
 import { hearLeader, wake } from './hibernate.ts';
 import { Peer } from './peer.ts';
 import { makePeerStorage } from './peer-storage.ts';
+import { notePromised } from './region-max-ts.ts';
 import { learnTargets } from './relaying.ts';
 import { admitSnapshot } from './snapshot.ts';
 import type { Store } from './state.ts';
 
 /** Raft messages of many Regions arrive. */
 export function onRaftBatch(s: Store, batch: RaftBatch, ctx: Context): void {
+  if (batch.promised !== undefined) notePromised(s, batch.promised);
   for (const item of batch.items) onRaftMessage(s, item, ctx);
 }
 

@@ -12,6 +12,8 @@ export interface RegionSnapshot extends Payload {
   readonly data: EngineSnapshot;
   /** Largest timestamp the sender knew for the Region (R-RMT-SNAP); used by generation `hlc` only. */
   readonly maxTs: Ts;
+  /** Up to where the sender had collected old versions. */
+  readonly gcSafePoint: Ts;
   /** The sender's count, where Regions began with more than `data` holds. */
   readonly size?: { readonly bytes: number; readonly keys: number };
 }

@@ -1,6 +1,7 @@
 import { EMPTY, pushed, sliced } from '../../../base/lists.ts';
 import { needsZones } from '../../../model/config.ts';
 import type { StoreId } from '../../../model/ids.ts';
+import { TS_ZERO } from '../../../model/ts.ts';
 import type { Context } from '../../../sim/actor.ts';
 import type { Message as RaftMessage, Ready } from '../../../raft/index.ts';
 import { APPEND_THREAD, APPLY_THREAD } from '../../../raft/index.ts';
@@ -234,7 +235,8 @@ function flushOutbox(s: Store, ctx: Context): void {
   for (const [store, items] of s.outbox) {
     if (items.length === 0) continue;
     const batch: RaftBatch = { kind: 'raft.batch', bytes: batchBytes(s, store, items), items };
-    ctx.send(s.processOf(store), batch);
+    const { promised } = s.timestamps;
+    ctx.send(s.processOf(store), promised === TS_ZERO ? batch : { ...batch, promised });
     s.outbox.set(store, EMPTY);
   }
 }

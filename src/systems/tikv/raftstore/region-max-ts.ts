@@ -15,6 +15,11 @@ import type { Store } from './state.ts';
  *     split: the parent's ──R-RMT-SPLIT──┤               ──CommitMerge: R-RMT-MERGE───▶
  *     merge: the larger ──R-RMT-MERGE────┘
  *
+ * A resolved ts is in no log, so it needs a way of its own (R-HLC-RESOLVED). The majority that confirms it and the one that elects the
+ * next leader have a store in common:
+ *
+ *     leader ──CheckLeader──▶ follower ──every Raft message, also its vote──▶ next leader: clock := max(clock, resolved ts + 1)
+ *
  * The generation that shipped keeps the number too, for the page, and needs none of this.
  */
 
@@ -61,4 +66,9 @@ export function leadClock(s: Store, peer: Peer, rule: boolean, ctx: Context): vo
     maxTs: peer.maxTs,
     clock: clock.now,
   });
+}
+
+/** `ts` may be published as a resolved ts: this store stamps nothing at or below it, and passes it on. */
+export function notePromised(s: Store, ts: Ts): void {
+  if (s.rules.hlcResolved) s.timestamps.promise(ts);
 }

@@ -28,6 +28,7 @@ export function makeWantedSnapshot(s: Store, peer: Peer): boolean {
     region: peer.region,
     data: s.engine.snapshot(peer.appliedIndex),
     maxTs: peer.maxTs,
+    gcSafePoint: s.gcSafePoint,
     ...(s.options.sizes === undefined ? {} : { size: { bytes: peer.bytes, keys: peer.keys } }),
   };
   peer.storage.createSnapshot(peer.appliedIndex, confStateOf(peer.region), data, peer.appliedTerm);
@@ -61,7 +62,7 @@ function clearWay(s: Store, stale: readonly Peer[], ctx: Context): void {
 
 /** The snapshot is durable: log, metadata and data of the Region are replaced together. */
 export function installSnapshot(s: Store, peer: Peer, snapshot: Snapshot, ctx: Context): void {
-  const { region, data, maxTs, size } = snapshot.data as RegionSnapshot;
+  const { region, data, maxTs, gcSafePoint, size } = snapshot.data as RegionSnapshot;
   if (!peer.storage.applySnapshot(snapshot)) return;
   peer.storage.releaseSnapshot();
   const stale = [...s.peers.values()].filter(
@@ -81,6 +82,7 @@ export function installSnapshot(s: Store, peer: Peer, snapshot: Snapshot, ctx: C
   peer.applying = EMPTY;
   peer.waitsFor = 0;
   maxTsFromSnapshot(s, peer, maxTs);
+  if (gcSafePoint > s.gcSafePoint) s.gcSafePoint = gcSafePoint;
   ctx.trace({
     kind: 'raft.snapshot-applied',
     region: region.id,

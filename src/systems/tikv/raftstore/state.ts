@@ -89,6 +89,7 @@ export interface StoreRules {
   readonly rmtMerge: boolean;
   readonly rmtSnap: boolean;
   readonly rmtAppended: boolean;
+  readonly hlcResolved: boolean;
   readonly mergeCatchupByIndex: boolean;
   readonly rollbackMajority: boolean;
   readonly mergeAtomicDestroy: boolean;
@@ -256,7 +257,7 @@ export class Store {
   /** Raw writes proposed here, and how long they had been in the storage layer by then, µs. */
   proposedWrites = 0;
   preProposeUs = 0;
-  /** Up to where it has collected old versions. */
+  /** Up to where old versions may be gone: it has collected them, or the sender of a snapshot had. */
   gcSafePoint = TS_ZERO;
   nextId = 1;
   incarnation = 1;
@@ -295,6 +296,7 @@ export class Store {
       rmtLeader: on('R-RMT-LEADER'),
       rmtSplit: on('R-RMT-SPLIT'),
       rmtMerge: on('R-RMT-MERGE'),
+      hlcResolved: on('R-HLC-RESOLVED'),
       rmtSnap: on('R-RMT-SNAP'),
       rmtAppended: on('R-RMT-APPENDED'),
       mergeCatchupByIndex: on('R-MERGE-CATCHUP-BY-INDEX'),
@@ -422,6 +424,8 @@ export class Store {
     next.nextId = this.nextId + 1_000_000;
     next.engine = this.engine;
     next.fences = this.fences;
+    next.gcSafePoint = this.gcSafePoint;
+    next.timestamps.promise(this.timestamps.promised);
     next.failedStores = this.failedStores;
     next.meter = this.meter;
     // A yes may be lost with the process. A refusal that has arrived still needs its reason.

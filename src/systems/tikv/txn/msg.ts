@@ -60,6 +60,8 @@ export type KeyError =
       readonly attemptedCommitTs: Ts;
       readonly minCommitTs: Ts;
     }
+  /** Records that the answer would rest on may have been collected. */
+  | { readonly type: 'GCTooEarly'; readonly safePoint: Ts }
   | { readonly type: 'InvalidKeyMode'; readonly key: string };
 
 /** Reads the newest version at or below `ts`. */

@@ -69,16 +69,19 @@ export interface Result {
 export class Actions {
   private readonly engine: KvEngine;
   private readonly rules: TxnRules;
+  private readonly safePoint: Ts;
   private modifies: Modify[] = [];
   private changes: TxnChange[] = [];
   private memoryLocks: { key: string; lock: Lock }[] = [];
 
-  /** For one command. `maxReadTs` is the largest ts that readers or resolved ts were promised. */
-  constructor(engine: KvEngine, rules: TxnRules) {
+  /** For one command. Records at or below `safePoint` may have been collected. */
+  constructor(engine: KvEngine, rules: TxnRules, safePoint = TS_ZERO) {
     this.engine = engine;
     this.rules = rules;
+    this.safePoint = safePoint;
   }
 
+  /** `maxReadTs` is the largest ts that readers or resolved ts were promised. */
   run(message: KeyCommand, maxReadTs: Ts): Result {
     const body = this.dispatch(message, maxReadTs);
     // A command that fails for one key changes none.
@@ -116,6 +119,8 @@ export class Actions {
       keyError,
       minCommitTs,
     });
+    // The delete that it conflicts with, or its own rollback record, may be gone.
+    if (message.startTs <= this.safePoint) return answer({ type: 'GCTooEarly', safePoint: this.safePoint });
     for (const mutation of message.mutations) {
       const lock = this.prewriteKey(message, mutation, maxReadTs);
       if ('error' in lock) return answer(lock.error);
@@ -195,6 +200,8 @@ export class Actions {
       const lock = lockOf(this.engine, key);
       if (lock === null || lock.startTs !== startTs) {
         if (outcomeOf(this.engine, key, startTs).type === 'committed') continue;
+        // An earlier attempt may have committed it, and that record may be gone.
+        if (startTs <= this.safePoint) return { type: 'GCTooEarly', safePoint: this.safePoint };
         return { type: 'TxnLockNotFound', key: userKey, startTs };
       }
       if (commitTs < lock.minCommitTs) {

@@ -89,6 +89,11 @@ export class TxnReads {
   private get(from: ProcessId, message: KvGet, ctx: Context): void {
     const { s } = this;
     const { ts, bypass } = message;
+    // In client-go the reader compares, with a safe point that it polls (tikv/kv.go, CheckVisibility).
+    if (ts < s.gcSafePoint) {
+      this.refuse(from, message, null, { type: 'GCTooEarly', safePoint: s.gcSafePoint }, ctx);
+      return;
+    }
     const key = encodeRawKey(message.key);
     const minded = (lock: Lock | null): lock is Lock =>
       this.mindLocks && lock !== null && conflicts(lock, ts) && !bypass.includes(lock.startTs);

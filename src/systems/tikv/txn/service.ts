@@ -123,7 +123,7 @@ export class TxnService implements TxnServer {
     }
     const result = isFlashback(message)
       ? flashback(s.engine, peer.region, this.rules, message)
-      : new Actions(s.engine, this.rules).run(message, s.locks.maxTs);
+      : new Actions(s.engine, this.rules, s.gcSafePoint).run(message, s.locks.maxTs);
     const body = result.body;
     const memory = this.lockInMemory(peer.region.id, result, ctx);
     this.tasks.set(id, { ...task, body, memory });

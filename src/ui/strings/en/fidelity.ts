@@ -40,7 +40,7 @@ export const fidelity = {
       ],
       hlc: [
         'Timestamps of the first design',
-        'Where a story asks for it, each store has a hybrid clock, and Region-Max-TS orders writes when leadership moves. A published resolved ts is not part of that maximum, so it is safe there only together with the safe interval of the captures.',
+        'Where a story asks for it, each store has a hybrid clock, and Region-Max-TS orders writes when leadership moves. A published resolved ts is not part of that maximum. Raftide closes this hole with a rule of its own, R-HLC-RESOLVED: stores pass the resolved ts on with their Raft messages, and keep it across a crash at no cost.',
       ],
     },
     simplified: {
@@ -92,7 +92,7 @@ export const fidelity = {
       ],
       garbageCollection: [
         'Garbage collection',
-        'The worker that moves the safe point runs within PD’s leader. It keeps the life time of versions, the safe points of services and their TTL, and waits for old locks, which the real one resolves. A store drops all that it may as soon as it hears of a new safe point, not when a compaction comes by. Ten minutes, unless a story asks for less.',
+        'The worker that moves the safe point runs within PD’s leader. It keeps the life time of versions, the safe points of services and their TTL, and waits for old locks, which the real one resolves. A store drops all that it may as soon as it hears of a new safe point, not when a compaction comes by. A client holds the safe point below its running transactions. If it cannot reach PD, they fail with error 9006; the store notices that, where the real client does. Ten minutes, unless a story asks for less.',
       ],
       transactionsDownstream: [
         'Transactions downstream',

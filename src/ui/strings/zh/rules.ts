@@ -15,6 +15,7 @@ export const RULES_ZH: Readonly<Record<string, string>> = {
   'R-RMT-APPENDED': '使用 HLC 时，Region 的最大时间戳计入日志中的内容，不只计入已 apply 的。',
   'R-RMT-SNAP': '使用 HLC 时，快照带上其 Region 的最大时间戳。',
   'R-RMT-SPLIT': '使用 HLC 时，新 Region 继承被分裂者的最大时间戳。',
+  'R-HLC-RESOLVED': '使用 HLC 时，确认了 resolved ts 的 store 随 Raft 消息把它传出去，每个时钟都提到其上。',
   'R-RMT-MERGE': '使用 HLC 时，吸收 Region 的 leader 把时钟提到两者最大时间戳之上。',
   'R-LOCK-BEFORE-TS': '先取 memory lock，写再取得时间戳。',
   'R-SECOND-TS': '数据的时间戳晚于其锁的时间戳。',

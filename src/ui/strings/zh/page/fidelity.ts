@@ -41,7 +41,7 @@ export const fidelity: Pick<Strings, 'fidelityNotes'> = {
       ],
       hlc: [
         '最初设计的时间戳',
-        '故事要求时每个 store 有混合时钟，领导权转移时由 Region-Max-TS 给写排序。已发布的 resolved ts 不计入该最大值，所以只有配合 capture 的安全间隔才安全。',
+        '故事要求时每个 store 有混合时钟，领导权转移时由 Region-Max-TS 给写排序。已发布的 resolved ts 不计入该最大值。Raftide 用自己的规则 R-HLC-RESOLVED 补上这个漏洞：store 随 Raft 消息传递 resolved ts，并且不计代价地在崩溃后保留它。',
       ],
     },
     simplified: {
@@ -77,7 +77,7 @@ export const fidelity: Pick<Strings, 'fidelityNotes'> = {
       ],
       garbageCollection: [
         '垃圾回收',
-        '推进安全点的 worker 在 PD leader 里运行。它遵守版本的保留时间、各服务的安全点及其 TTL，并等待旧锁结束，而真实的 worker 会解决它们。store 一得知新的安全点就丢弃可丢弃的一切，不等 compaction 经过。保留十分钟，除非故事要求更短。',
+        '推进安全点的 worker 在 PD leader 里运行。它遵守版本的保留时间、各服务的安全点及其 TTL，并等待旧锁结束，而真实的 worker 会解决它们。store 一得知新的安全点就丢弃可丢弃的一切，不等 compaction 经过。客户端把安全点挡在其运行中的事务之下；若连不上 PD，这些事务以错误 9006 失败。这由 store 发现，真实系统中则由客户端发现。保留十分钟，除非故事要求更短。',
       ],
       transactionsDownstream: [
         '下游事务',

@@ -127,6 +127,18 @@ export const TIMESTAMPS = {
       'beat-4': '现在它要来领导。',
     },
   },
+  'hlc-resolved-ts': {
+    title: '混合逻辑时钟（HLC）：resolved ts',
+    shows:
+      'store 2 接管 Region 1 时，它的时钟落后于 store 1 已发布的 resolved ts。Region 的最大时间戳只涵盖写入，所以 resolved ts 也必须传到新 leader（R-HLC-RESOLVED），否则 changefeed 会漏掉它的下一次写入。',
+    beats: {
+      start: '每个 store 有自己的混合逻辑时钟（HLC）。时钟由 PD 校准，而 store 2 即将失去到 PD 的连接。',
+      written: 'store 1 为键 a 的写入打上时间戳。之后没有别的写入，但 resolved ts 不断上升。',
+      transfer: 'store 2 接管。此时 resolved ts 已比 Region 的最后一次写入高出数秒。',
+      again:
+        'store 2 为下一次写入打上时间戳。capture 从自己的 resolved ts 重新订阅，所以只能得到高于它的写入。',
+    },
+  },
   'hlc-unapplied': {
     title: '混合逻辑时钟（HLC）：尚未 apply 的条目',
     shows:

@@ -1,4 +1,4 @@
-import { TS_ZERO } from '../../../../model/ts.ts';
+import { formatTs, TS_ZERO } from '../../../../model/ts.ts';
 import type { ClientSentences } from '../../../../model/words/clients.ts';
 import type { WordsFor } from '../../../../model/words/statement.ts';
 
@@ -27,6 +27,8 @@ export const clientsZh: WordsFor<ClientSentences> = {
   'failure.stale-command': 'StaleCommand：apply 之前 leader 已变更',
   'failure.proposal-dropped': 'ProposalDropped：leader 正在移交',
   'failure.max-ts-not-synced': 'MaxTimestampNotSynced：新 leader 尚未刷新时间戳',
+  'failure.gc-too-early': (safePoint) =>
+    `错误 9006：GC life time 短于事务时长，safe point 是 ${formatTs(safePoint)}`,
   'failure.read-index-not-ready': 'ReadIndexNotReady：Region 正在合并',
   'failure.no-such-store': (store) => `StoreNotMatch：没有 store ${store}`,
   'failure.key-too-large': (bytes, max) =>

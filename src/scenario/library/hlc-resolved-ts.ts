@@ -1,0 +1,53 @@
+import { CAPTURED } from './captured.ts';
+import { HLC_CONFIG, cutFromPd, healLine, ms, timestampStory } from './timestamps-setup.ts';
+
+export const hlcResolvedTs = timestampStory({
+  id: 'hlc-resolved-ts',
+  title: 'Hybrid logical clocks (HLC): a resolved ts',
+  shows:
+    'Store 2 takes over Region 1 while its clock is behind the resolved ts that store 1 has published. The Region’s largest timestamp covers only writes. ' +
+    'So the resolved ts must reach the new leader too (R-HLC-RESOLVED), or the changefeed misses its next write.',
+  config: HLC_CONFIG,
+  untilUs: ms(7_000),
+  cluster: CAPTURED,
+  commands: [
+    cutFromPd(2),
+    { at: ms(1_000), do: 'put', key: 'a', value: 'v1' },
+    // A write that the capture is already subscribed for arrives late, but is not lost.
+    {
+      at: ms(3_400),
+      do: 'fault',
+      id: 'far',
+      fault: 'slow-link',
+      with: { from: 'capture-a', to: 'store-2', ways: 'one', addUs: ms(500) },
+    },
+    { at: ms(3_500), do: 'transferLeader', region: 1, store: 2 },
+    { at: ms(3_800), do: 'put', key: 'a', value: 'v2' },
+    healLine(2, ms(4_000)),
+    { at: ms(4_000), do: 'heal', id: 'far' },
+  ],
+  beats: [
+    {
+      id: 'start',
+      on: { at: 0 },
+      caption:
+        'Each store has its own hybrid logical clock (HLC). Store 2 is about to lose its link to PD, which sets that clock.',
+    },
+    {
+      id: 'written',
+      on: { kind: 'client.acked', nth: 1 },
+      caption: 'Store 1 stamps a write of key a. No other write follows, but the resolved ts keeps rising.',
+    },
+    {
+      id: 'transfer',
+      on: { at: ms(3_500) },
+      caption: 'Store 2 takes over. The resolved ts is now seconds above the Region’s last write.',
+    },
+    {
+      id: 'again',
+      on: { kind: 'client.acked', nth: 2 },
+      caption:
+        'Store 2 stamps the next write. The capture subscribes again from its resolved ts, so it gets only writes above that.',
+    },
+  ],
+});
