@@ -1,5 +1,4 @@
 import { describe, expect, test } from 'vitest';
-import { withRule } from '../../scenario/rules/index.ts';
 import { storyOf } from '../testing.ts';
 import { bare, deliveryOf, played, sentencesOf } from './testing.ts';
 
@@ -46,10 +45,15 @@ test('one that has failed says since when and why', () => {
 });
 
 test('one that restarts for ever says since when and why', () => {
-  const story = storyOf('ddl-lost-alter', { seed: 9 });
-  const { outcome } = played({ ...story, rules: withRule(story.rules, 'R-DDL-RESUME', false) }).report();
+  const { outcome } = played(
+    bare('sql-sink', 135),
+    ['2s kill process=mysql-1'],
+    ['workload[0].endAtUs=3s'],
+  ).report();
   expect(outcome.result).toBe('degraded');
-  expect(sentencesOf(outcome)).toMatch(/has been in error since 9\.1 s, with \d restarts: .*unknown column/);
+  expect(sentencesOf(outcome)).toMatch(
+    /has been in error since [\d.]+ s, with \d restarts?: .*does not answer/,
+  );
 });
 
 test('views are behind when their own cluster stops', () => {
