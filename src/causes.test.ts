@@ -26,9 +26,8 @@ const UNMARKED: Readonly<Record<string, readonly number[]>> = {
   'h10-failed-flush': [6.1, 6.2, 6.3, 6.4, 6.5, 6.6, 6.7, 6.8],
   'late-lock': [4.5, 4.6, 4.7],
   'ddl-job-lock': [8],
-  'txn-bank': [1.1],
-  'txn-lock-holds-resolved-ts': [6.1],
-  'mq-order-lost': [4.8],
+  'txn-bank': [1.2],
+  'txn-lock-holds-resolved-ts': [6.2],
 };
 
 /** What the cells of running stores say, by replica. */

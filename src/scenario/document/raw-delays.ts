@@ -25,8 +25,9 @@ export function rawDelaysOf({ workload, cluster, config }: ScenarioDoc): RawDela
 export function rawDelaysUs(scenario: ScenarioDoc): { cachedUs: number; safeIntervalUs: number } {
   const { cachesTimestamps, safeIntervalFor } = rawDelaysOf(scenario);
   const { causalTs, ticdc } = scenario.config;
+  const aheadUs = causalTs.generation === 'hlc' ? causalTs.hlcRefreshUs : causalTs.allocAheadUs;
   return {
-    cachedUs: cachesTimestamps && causalTs.generation !== 'hlc' ? causalTs.allocAheadUs : 0,
+    cachedUs: cachesTimestamps ? aheadUs : 0,
     safeIntervalUs: safeIntervalFor === 'none' ? 0 : ticdc.safeIntervalUs,
   };
 }

@@ -20,7 +20,7 @@ export const bothDirections = story({
   shows:
     'Each cluster serves five accounts and replicates them to the other. A sink marks its writes, and stores send no marked row to the reverse changefeed. ' +
     'Without R-BDR-SOURCE a restarted capture forgets the mark, and old balances come back and overwrite new ones.',
-  seed: 1,
+  seed: 3,
   cluster: {
     ...CAPTURED,
     changefeeds: [{ id: 'cf-1', atUs: 0, startKey: '', endKey: '', spans: 1, bdrMode: true }],

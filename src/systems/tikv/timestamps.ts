@@ -114,6 +114,8 @@ export class StoreTimestamps {
 
   /** For a resolved ts. A hybrid clock may have counted past PD, which has yet to grant those timestamps to transactions. */
   getCandidate(): Ts | null {
+    // PD has missed a refresh, so the candidate would be the same as before.
+    if (this.unanswered > 1) return null;
     const ts = this.getTs();
     return ts === null || this.clock === null ? ts : minTs(ts, this.lastTso);
   }
