@@ -9,7 +9,7 @@ import { answerOf } from './ui/course/answers.ts';
 import { CHAPTERS, stallDisk } from './ui/course/chapters.ts';
 import type { ChapterId } from './ui/course/chapters.ts';
 import { slowWrites, writesAt } from './ui/course/writes.ts';
-import { en } from './ui/strings/en/index.ts';
+import { long as en } from './ui/strings/en/long.ts';
 import { course as zh } from './ui/strings/zh/page/course.ts';
 import { kindsFor } from './ui/subjects/kinds.ts';
 import { writtenCaptions } from './ui/narration/narrate.ts';

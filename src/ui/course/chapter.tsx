@@ -11,7 +11,7 @@ import { finishChapter } from './progress.ts';
 import { actAlone } from '../state/act-alone.ts';
 import { moveCommand } from '../state/command-edits.ts';
 import { usePage, useUi } from '../state/context.ts';
-import { say } from '../strings/index.ts';
+import { sayLong } from '../strings/long.ts';
 import { BreakScreen } from '../breaking/break-screen.tsx';
 import { HeaderBar } from '../widgets/header-bar.tsx';
 import { StoryView } from '../story/story-view.tsx';
@@ -38,7 +38,7 @@ export function Chapter({ number, notes }: { number: number; notes: ReactNode })
   const [entered, setEntered] = useState(0);
   const part = breaking !== null ? 'break' : chosen;
   const hasScene = chapter.id === 'write';
-  const words = say.course;
+  const words = sayLong().course;
   useEffect(() => {
     store.setState({ holdAt: chapter.askedAt });
     controller.play();
@@ -133,7 +133,7 @@ function ChapterHeader({
   onEnter: (part: Part) => void;
 }) {
   const isWide = useWindowSize().w >= 2 * PARTS_PX;
-  const words = say.course;
+  const words = sayLong().course;
   const parts = (
     <nav aria-label={words.parts} className="course-parts">
       {PARTS.map((each, index) => (
@@ -175,7 +175,7 @@ function Task({ chapter, restart, onward }: TaskProps) {
     isMet: shown !== null && (chapter.isDone?.(shown) ?? true),
   }));
   const isDone = isChanged && isMet;
-  const words = say.course;
+  const words = sayLong().course;
   const texts = words.chapters[id];
   const show = async () => {
     if (isChanged) await restart();

@@ -8,6 +8,7 @@ import { isStatement, put, putChain } from '../../model/words/statement.ts';
 import type { Vocabulary } from '../../model/words/statement.ts';
 import { en } from './en/index.ts';
 import type { Strings } from './en/index.ts';
+import type { Said } from './said.ts';
 
 export type { Strings } from './en/index.ts';
 
@@ -22,7 +23,14 @@ export const LANGUAGES: readonly { readonly id: Language; readonly name: string 
  * The words of the page in its present language. One object whose groups are exchanged by {@link speak}: read it
  * while drawing (`say.map.down`), never keep a part of it in a module's constant.
  */
-export const say: Strings = { ...en };
+export const say: Said<typeof en> = { ...en };
+
+let translated: Strings | null = null;
+
+/** Null while English is spoken. */
+export function translation(): Strings | null {
+  return translated;
+}
 
 /** The words of what the engine says, and of the lines of its log. */
 let vocabulary: Vocabulary = english;
@@ -73,6 +81,7 @@ export function tellStory(id: string | undefined, text: string): string {
 export async function speak(language: Language): Promise<void> {
   if (language === 'en') {
     Object.assign(say, en);
+    translated = null;
     catalogues = null;
     vocabulary = english;
     lines = englishLines;
@@ -82,6 +91,7 @@ export async function speak(language: Language): Promise<void> {
       import('./zh/index.ts'),
     ]);
     Object.assign(say, zh);
+    translated = zh;
     catalogues = cataloguesZh;
     vocabulary = engineZh;
     lines = chineseLines;

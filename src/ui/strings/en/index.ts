@@ -7,15 +7,13 @@ import { board } from './board.ts';
 import { causes } from './causes.ts';
 import { charts } from './charts.ts';
 import { compare } from './compare.ts';
-import { course } from './course.ts';
 import { diagrams } from './diagrams.ts';
 import { dock } from './dock.ts';
 import { explain } from './explain.ts';
-import { fidelity } from './fidelity.ts';
-import { glossary } from './glossary.ts';
 import { hunt } from './hunt.ts';
 import { imported } from './imported.ts';
 import { paste } from './paste.ts';
+import type { long } from './long.ts';
 import { map } from './map.ts';
 import { outcome } from './outcome.ts';
 import { panels } from './panels.ts';
@@ -39,12 +37,10 @@ export const en = {
   ...causes,
   ...charts,
   ...compare,
-  ...course,
   ...diagrams,
   ...dock,
   ...explain,
-  ...fidelity,
-  ...glossary,
+
   ...hunt,
   ...imported,
   ...paste,
@@ -62,4 +58,4 @@ export const en = {
   ...time,
 } as const;
 
-export type Strings = Said<typeof en>;
+export type Strings = Said<typeof en & typeof long>;
