@@ -52,7 +52,8 @@ class RegionMaxTs extends CheckBase {
       this.writes.observe(record, (write) => this.onEffective(write));
     }
     const { event } = record;
-    if (event.kind === 'region.updated') {
+    // Only upstream's writes are kept here, and the second cluster has other timestamps for the same keys.
+    if (event.kind === 'region.updated' && event.cluster === 'upstream') {
       const { startKey, endKey } = event;
       this.ranges.set(at(event.region, event.store), { startKey, endKey });
     } else if (event.kind === 'ts.led') {

@@ -140,6 +140,14 @@ describe('with hybrid clocks a resolved ts holds', () => {
     expect(first('raw.stamped', 8).store).toBe(2);
   });
 
+  test('and a leader of the second cluster need not be above the writes of the first', () => {
+    const { all } = run([
+      ...['1s pause process=r-pd-1', '2s kill process=r-store-101', '3s put key=a value=1'],
+      '3.1s restart process=r-store-101',
+    ]);
+    expect(all('ts.led', 3.1).map(({ store }) => store)).toContain(101);
+  });
+
   test('for transactions, whose timestamps come from PD', () => {
     const busy = { ...WRITERS, threads: 4, thinkUs: '2ms', startAtUs: '1s' };
     const often = ['causalTs.hlcRefreshUs=50ms', 'cdc.minTsIntervalUs=20ms'];

@@ -1,6 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { US_PER_S } from '../../model/time.ts';
 import { physicalMs } from '../../model/ts.ts';
+import { played } from '../outcome/testing.ts';
+import { storyOf } from '../testing.ts';
 import type { Incident } from './testing.ts';
 import { replay, THREE_PDS, WRITERS } from './testing.ts';
 
@@ -34,10 +36,10 @@ describe('on production timers', () => {
     ['a safe interval that the document sets is obeyed', { set: ['ticdc.safeIntervalUs=5s'] }, 5],
     ['and so is a cache', { set: ['causalTs.allocAheadUs=2s'] }, 2],
   ])('%s', (_, incident, delayS) => {
-    const played = run(incident);
-    expect(played.engine.violations).toEqual([]);
-    expect(lagS(played)).toBeGreaterThan(delayS - 0.2);
-    expect(lagS(played)).toBeLessThan(delayS + 1.5);
+    const ran = run(incident);
+    expect(ran.engine.violations).toEqual([]);
+    expect(lagS(ran)).toBeGreaterThan(delayS - 0.2);
+    expect(lagS(ran)).toBeLessThan(delayS + 1.5);
   });
 });
 
@@ -58,6 +60,12 @@ describe('stores without a cache', () => {
     const elected = first('pd.elected', 5).s;
     const served = all('tso.granted', elected, elected + 7).map(({ to }) => to);
     expect(served).toEqual(expect.arrayContaining(['store-1', 'store-2', 'store-3']));
+  });
+
+  test('are not excused for a round that hangs, although they do not ask PD meanwhile', () => {
+    const story = storyOf('silent-store', { rules: { off: ['R-EARLY-QUORUM'] } });
+    const bank = `workload=${JSON.stringify([{ ...BANK, thinkUs: '50ms' }])}`;
+    expect(played(story, [], [bank]).violations[0]?.check).toBe('resolved-ts-progress');
   });
 
   test('take raw keys that are typed by hand, and the changefeed carries them', () => {

@@ -1,9 +1,9 @@
 import type { RawDelays } from '../../model/config.ts';
+import { CAUSAL_TS } from '../../model/settings/causal-ts.ts';
+import type { Setting } from '../../model/settings/setting.ts';
+import { TICDC } from '../../model/settings/ticdc.ts';
 import { writesRawKeys } from '../workloads/traits.ts';
 import type { ScenarioDoc } from './document.ts';
-import { CAUSAL_TS } from '../../model/settings/causal-ts.ts';
-import { TICDC } from '../../model/settings/ticdc.ts';
-import type { Setting } from '../../model/settings/setting.ts';
 
 /**
  * Which of RawKV's two delays a document pays (docs/protocols/timestamps.md#who-pays-for-raw-keys). Commands have no say: one that is
