@@ -14,19 +14,37 @@ import type {
 } from '../../systems/ticdc/msg.ts';
 import { captureActor, captures, cdcOwner, liveCapture } from '../servers/captures.ts';
 import { infoOfChangefeed, ownerRow, stateOfChangefeed } from '../servers/changefeeds.ts';
-import type { Order, Status } from './follow-up.ts';
 import type { Situation } from './handler.ts';
+import { resumesAt, withTarget } from './new-target.ts';
 import { ORDER_BYTES } from './orders.ts';
+import type { Plan, Status } from './plan.ts';
 import { whyDown, whyNoCapture, whyNoOwner } from './refusals.ts';
 
 /** What `cdc cli` asks of the capture cluster, and how the operator sees that it has happened. */
+export const CAPTURE_PLANS = {
+  /** `jobs`: how many schema changes had been submitted by then. */
+  create: (spec: ChangefeedSpec, jobs: number) =>
+    withTarget(creation(spec), spec.sink, jobs, () => spec.startTs),
+  update: (changefeed: ChangefeedId, change: UpdateChangefeed['change'], jobs: number) =>
+    withTarget(update(changefeed, change), change.sink, jobs, (world) => resumesAt(changefeed, world)),
+  ...{ begin, pause, resume, remove, move, drain },
+};
+
+/** A changefeed of the document. Orders that came before its time wait for it, so it must not wait for them. */
+function begin(spec: ChangefeedSpec): Plan {
+  const plan = creation(spec);
+  return {
+    ...{ ...plan, subject: `creation/${spec.id}` },
+    look: (at, ageUs) => (at.standing.generations.has(spec.id) ? 'done' : plan.look(at, ageUs)),
+  };
+}
 
 /** Any capture writes a new changefeed to etcd. */
-export function creationOrder(spec: ChangefeedSpec): Order {
+function creation(spec: ChangefeedSpec): Plan {
   const message: CreateChangefeed = { kind: 'ticdc.create-changefeed', bytes: ORDER_BYTES, spec };
   const { id } = spec;
   return {
-    ...{ message, subject: subjectOf(id), repeats: true },
+    ...{ subject: subjectOf(id), repeats: true },
     send({ world, progress }) {
       progress.expectChangefeed(id);
       // A second capture that tried it could bring the changefeed back after its removal.
@@ -41,19 +59,19 @@ export function creationOrder(spec: ChangefeedSpec): Order {
   };
 }
 
-export function pauseOrder(changefeed: ChangefeedId): Order {
-  return ownerOrder(
+function pause(changefeed: ChangefeedId): Plan {
+  return toOwner(
     setting(changefeed, 'stopped'),
     (world) => stateOfChangefeed(changefeed, world) === 'stopped',
   );
 }
 
 /** A changefeed may fail again at once, so its state alone cannot tell that it was resumed. */
-export function resumeOrder(changefeed: ChangefeedId, checkpoint: SetChangefeed['checkpoint']): Order {
+function resume(changefeed: ChangefeedId, checkpoint: SetChangefeed['checkpoint']): Plan {
   const message = { ...setting(changefeed, 'normal'), ...(checkpoint === undefined ? {} : { checkpoint }) };
   const runs = (world: World) => !['', 'stopped', 'failed'].includes(stateOfChangefeed(changefeed, world));
   return {
-    ...ownerOrder(message, runs),
+    ...toOwner(message, runs),
     hear(event) {
       if (event.kind !== 'changefeed.state-changed' || event.changefeed !== changefeed) return null;
       return event.state === 'failed' ? 'done' : null;
@@ -61,24 +79,24 @@ export function resumeOrder(changefeed: ChangefeedId, checkpoint: SetChangefeed[
   };
 }
 
-export function updateOrder(changefeed: ChangefeedId, change: UpdateChangefeed['change']): Order {
+function update(changefeed: ChangefeedId, change: UpdateChangefeed['change']): Plan {
   const message: UpdateChangefeed = {
     kind: 'ticdc.update-changefeed',
     bytes: ORDER_BYTES,
     changefeed,
     change,
   };
-  return ownerOrder(message, (world) => {
+  return toOwner(message, (world) => {
     const info = infoOfChangefeed(changefeed, world);
     return info !== null && hasChange(info, change);
   });
 }
 
 /** It ends only when no running capture knows the name any more, so that a successor cannot be taken for it. */
-export function removalOrder(changefeed: ChangefeedId): Order {
+function remove(changefeed: ChangefeedId): Plan {
   const message = setting(changefeed, 'removed');
   return {
-    ...{ message, subject: subjectOf(changefeed), repeats: true },
+    ...{ subject: subjectOf(changefeed), repeats: true },
     send({ world, progress }, isFirst) {
       if (isFirst) progress.expectRemoval(changefeed);
       tellOwner(message, world);
@@ -100,7 +118,7 @@ export function removalOrder(changefeed: ChangefeedId): Order {
 }
 
 /** The span is looked up each time: a schema change or an update may replace it. */
-export function moveOrder(changefeed: ChangefeedId, key: string, toProcess: ProcessId): Order {
+function move(changefeed: ChangefeedId, key: string, toProcess: ProcessId): Plan {
   return {
     ...{ subject: `span/${changefeed}/${key}`, replaces: true, repeats: true },
     send({ world }) {
@@ -123,7 +141,7 @@ export function moveOrder(changefeed: ChangefeedId, key: string, toProcess: Proc
 }
 
 /** `isOwner`: a document may drain the owner, which TiCDC refuses. It then stays the owner, and gives its spans away. */
-export function drainOrder(process: ProcessId, isOwner: boolean): Order {
+function drain(process: ProcessId, isOwner: boolean): Plan {
   const message: DrainCapture = { kind: 'ticdc.drain-capture', bytes: ORDER_BYTES, process };
   return {
     ...{ subject: `drain/${process}`, replaces: true, repeats: true },
@@ -147,19 +165,17 @@ export function expected(
 ): { readonly info: ChangefeedSpec | null; readonly state: string } {
   let info = infoOfChangefeed(changefeed, world);
   let state = stateOfChangefeed(changefeed, world);
-  for (const { order } of standing.orders.open) {
-    if (order.subject !== subjectOf(changefeed)) continue;
-    const message = order.message as ConsoleMessage;
-    if (message.kind === 'ticdc.create-changefeed') [info, state] = [message.spec, 'normal'];
-    else if (message.kind === 'ticdc.set-changefeed') state = message.to;
-    else if (message.kind === 'ticdc.update-changefeed' && info !== null)
-      info = { ...info, ...message.change };
+  for (const { order, subject } of standing.orders.open) {
+    if (subject !== subjectOf(changefeed)) continue;
+    if (order[0] === 'create') info = order[1];
+    if (order[0] === 'update' && info !== null) info = { ...info, ...order[2] };
+    state = STATE_AFTER[order[0]] ?? state;
   }
   return { info, state };
 }
 
 export function hasChangefeedOrders({ standing }: Situation): boolean {
-  return standing.orders.open.some(({ order }) => order.subject?.startsWith(subjectOf('')) === true);
+  return standing.orders.open.some(({ subject }) => subject?.startsWith(subjectOf('')) === true);
 }
 
 /** An owner that has not listed the spans yet is no reason: it will. */
@@ -176,6 +192,12 @@ export function whyTakesNone(process: ProcessId, world: World): RefusalStatement
   return captureActor(capture).isDrained ? ['no.capture-drained', process] : null;
 }
 
+const STATE_AFTER: Readonly<Record<string, string>> = {
+  create: 'normal',
+  pause: 'stopped',
+  resume: 'normal',
+  remove: 'removed',
+};
 const NOT_YET: RefusalStatement = ['no.done-by-owner'];
 
 function subjectOf(changefeed: ChangefeedId): string {
@@ -186,10 +208,10 @@ function setting(changefeed: ChangefeedId, to: SetChangefeed['to']): SetChangefe
   return { kind: 'ticdc.set-changefeed', bytes: ORDER_BYTES, changefeed, to };
 }
 
-function ownerOrder(message: SetChangefeed | UpdateChangefeed, isDone: (world: World) => boolean): Order {
+function toOwner(message: SetChangefeed | UpdateChangefeed, isDone: (world: World) => boolean): Plan {
   const { changefeed } = message;
   return {
-    ...{ message, subject: subjectOf(changefeed), repeats: true },
+    ...{ subject: subjectOf(changefeed), repeats: true },
     send: ({ world }) => tellOwner(message, world),
     look(at): Status {
       if (isDone(at.world)) return 'done';

@@ -26,20 +26,9 @@ import { pdOf } from '../servers/pd.ts';
 
 import { toolsOf } from '../recovery/index.ts';
 import { zoneIds } from '../servers/zones.ts';
-import {
-  creationOrder,
-  drainOrder,
-  expected,
-  moveOrder,
-  pauseOrder,
-  removalOrder,
-  resumeOrder,
-  updateOrder,
-  whyNoSpan,
-  whyTakesNone,
-} from './capture-orders.ts';
+import { expected, whyNoSpan, whyTakesNone } from './capture-orders.ts';
 import type { Handlers, Situation, Stage } from './handler.ts';
-import { dumpTs, resumesAt, withTarget } from './new-target.ts';
+import { dumpTs } from './new-target.ts';
 import { whyDown, whyNoCapture, whyNoZone } from './refusals.ts';
 
 /** What an operator says to the capture cluster. An order is judged by what the earlier ones will have done. */
@@ -63,14 +52,14 @@ export const CHANGEFEED_HANDLERS = {
       standing.changefeeds = new Set([...standing.changefeeds, changefeed]);
       const start = startOf(startTs, sink, on);
       const generation = standing.generations.get(changefeed) ?? 0;
-      const order = creationOrder({
+      const spec = {
         ...{ id: changefeed, startKey, endKey, spans: 1 },
         ...(sink === undefined ? {} : { sink }),
         startTs: start,
         ...(targetTs === undefined ? {} : { targetTs: tsOf(targetTs) }),
         ...(generation === 0 ? {} : { generation }),
-      });
-      on.give(withTarget(order, sink, () => start, on));
+      };
+      on.give(['create', spec, standing.jobs.length]);
     },
   },
   pauseChangefeed: {
@@ -79,7 +68,7 @@ export const CHANGEFEED_HANDLERS = {
       (expected(changefeed, at).state === 'stopped' ? ['no.changefeed-running', changefeed] : null),
     perform: ({ changefeed }, on) => {
       notePaused(changefeed, true, on);
-      on.give(pauseOrder(changefeed));
+      on.give(['pause', changefeed]);
     },
   },
   resumeChangefeed: {
@@ -95,7 +84,7 @@ export const CHANGEFEED_HANDLERS = {
     },
     perform: ({ changefeed, overwriteCheckpointTs: from }, on) => {
       notePaused(changefeed, false, on);
-      on.give(resumeOrder(changefeed, from === undefined || from === 'now' ? from : tsOf(from)));
+      on.give(['resume', changefeed, from === undefined || from === 'now' ? from : tsOf(from)]);
     },
   },
   removeChangefeed: {
@@ -106,7 +95,7 @@ export const CHANGEFEED_HANDLERS = {
       const generation = (standing.generations.get(changefeed) ?? 0) + 1;
       standing.generations = new Map(standing.generations).set(changefeed, generation);
       notePaused(changefeed, false, on);
-      on.give(removalOrder(changefeed));
+      on.give(['remove', changefeed]);
     },
   },
   updateChangefeed: {
@@ -130,7 +119,7 @@ export const CHANGEFEED_HANDLERS = {
         ...(sink === undefined ? {} : { sink }),
         ...(targetTs === undefined ? {} : { targetTs: tsOf(targetTs) }),
       };
-      on.give(withTarget(updateOrder(changefeed, change), sink, (world) => resumesAt(changefeed, world), on));
+      on.give(['update', changefeed, change, on.standing.jobs.length]);
     },
   },
   splitSpans: {
@@ -149,7 +138,7 @@ export const CHANGEFEED_HANDLERS = {
       const { world } = on;
       const before = expected(changefeed, on).info?.splitKeys ?? [];
       const splitKeys = key === undefined ? boundsFor(changefeed, by, world) : [...before, key];
-      on.give(updateOrder(changefeed, { splitKeys }));
+      on.give(['update', changefeed, { splitKeys }, 0]);
     },
   },
   moveSpan: {
@@ -158,7 +147,7 @@ export const CHANGEFEED_HANDLERS = {
       whyNoChangefeed(changefeed, at) ??
       whyNoSpan(changefeed, key, at),
     whyNotAnew: ({ to }, { world }) => whyTakesNone(to, world),
-    perform: ({ changefeed, key, to }, { give }) => give(moveOrder(changefeed, key, to)),
+    perform: ({ changefeed, key, to }, { give }) => give(['move', changefeed, key, to]),
   },
   drainCapture: {
     whyNot: ({ process }, { world }) =>
@@ -166,7 +155,7 @@ export const CHANGEFEED_HANDLERS = {
     // As there (tiflow: cdc/api/v1/api.go).
     whyNotAnew: ({ process }, { world }) =>
       cdcOwner(world) === process ? ['no.drain-owner', process] : whyTakesNone(process, world),
-    perform: ({ process }, { world, give }) => give(drainOrder(process, cdcOwner(world) === process)),
+    perform: ({ process }, { world, give }) => give(['drain', process, cdcOwner(world) === process]),
   },
   addCapture: {
     whyNot: ({ az: zone }, { scenario, world, standing }) => {

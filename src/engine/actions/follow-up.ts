@@ -3,35 +3,11 @@ import { US_PER_MS } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceEvent } from '../../model/trace.ts';
 import type { CancelStatement } from '../../model/words/operators.ts';
-import type { Message } from '../../sim/actor.ts';
+
 import type { Situation, Stage } from './handler.ts';
-
-/**
- * A server can lose an order at any step: it has no owner or leader, dies, or cannot save. So the operator does what a careful one would:
- *
- *     wait for earlier orders on the subject ──▶ send ──▶ look ──done──▶ forget it
- *                                                 ▲        ├──fails──▶ the outcome names it
- *                                                 └─waits──┘           (also one that still waits)
- */
-export interface Order {
-  /** What it asks for, where later commands are judged by that. */
-  readonly message?: Message;
-  /** Orders on one subject are given one after the other. The run is not at rest while one is open. */
-  readonly subject?: string;
-  /** It does not wait for earlier orders on its subject, and replaces them. */
-  readonly replaces?: true;
-  /** It is sent again until it is done, so it must do no harm twice. */
-  readonly repeats?: true;
-  /** Does nothing while nobody can take it. */
-  readonly send: (on: Stage, isFirst: boolean) => void;
-  /** Judges by the state of the world, and changes nothing. */
-  readonly look: (at: Situation, ageUs: number) => Status;
-  /** For an end that only a record tells. Null: this one says nothing about it. */
-  readonly hear?: (event: TraceEvent) => Status | null;
-  readonly onDone?: (on: Stage) => void;
-}
-
-export type Status = 'done' | { readonly waits: CancelStatement } | { readonly fails: CancelStatement };
+import type { Status } from './plan.ts';
+import { planOf } from './plans.ts';
+import type { Order } from './plans.ts';
 
 /** Who wanted an order. `command` is its place among the document's commands; null for one that the run gave by itself. */
 export interface Giver {
@@ -42,6 +18,7 @@ export interface Giver {
 
 export interface OpenOrder {
   readonly order: Order;
+  readonly subject: string | null;
   readonly giver: Giver;
   /** Null while an earlier order on its subject is open. */
   readonly sentAt: SimTime | null;
@@ -56,7 +33,15 @@ export interface Unfinished extends Giver {
 
 const LOOK_EVERY_US = 100 * US_PER_MS;
 
-/** The orders of a run that have not taken effect. Its lists are frozen, so a copy is cheap. */
+/**
+ * A server can lose an order at any step: it has no owner or leader, dies, or cannot save. So the operator does what a careful one would:
+ *
+ *     wait for earlier orders on the subject ──▶ send ──▶ look ──done──▶ forget it
+ *                                                 ▲        ├──fails──▶ the outcome names it
+ *                                                 └─waits──┘           (also one that still waits)
+ *
+ * Its lists are replaced, never changed, so that copies share them.
+ */
 export class FollowUp {
   constructor(
     private openNow: readonly OpenOrder[] = [],
@@ -69,7 +54,7 @@ export class FollowUp {
   }
 
   get isBusy(): boolean {
-    return this.openNow.some(({ order }) => order.subject !== undefined);
+    return this.openNow.some(({ subject }) => subject !== null);
   }
 
   get nextAt(): SimTime {
@@ -78,10 +63,11 @@ export class FollowUp {
 
   /** Call inside `world.external`. */
   give(order: Order, giver: Giver, on: Stage): void {
-    const isRival = (each: OpenOrder) => order.subject !== undefined && each.order.subject === order.subject;
-    if (order.replaces === true) this.openNow = this.openNow.filter((each) => !isRival(each));
+    const { subject = null, replaces = false } = planOf(order);
+    const isRival = (each: OpenOrder) => subject !== null && each.subject === subject;
+    if (replaces) this.openNow = this.openNow.filter((each) => !isRival(each));
     const earlier = this.openNow.find(isRival);
-    const added: OpenOrder = { order, giver, sentAt: null, nextAt: Infinity, heard: null };
+    const added: OpenOrder = { order, subject, giver, sentAt: null, nextAt: Infinity, heard: null };
     this.openNow = [...this.openNow, added];
     if (earlier === undefined) this.send(added, on);
     // It may have ended since the last look.
@@ -91,7 +77,8 @@ export class FollowUp {
   /** True when the record has ended an order. An answer ends only the oldest order that it fits. */
   hear(event: TraceEvent, now: SimTime): boolean {
     for (const open of this.openNow) {
-      const heard = open.sentAt === null || open.heard !== null ? null : (open.order.hear?.(event) ?? null);
+      const heard =
+        open.sentAt === null || open.heard !== null ? null : (planOf(open.order).hear?.(event) ?? null);
       if (heard === null) continue;
       this.update(open, { heard, nextAt: now });
       return true;
@@ -104,17 +91,18 @@ export class FollowUp {
     const { world } = on;
     const due = this.openNow.find(({ nextAt }) => nextAt <= world.now);
     if (due === undefined) return false;
-    const { order, giver } = due;
+    const { subject, giver } = due;
+    const { repeats = false, onDone } = planOf(due.order);
     const status = statusOf(due, on);
     if (status !== 'done' && 'waits' in status) {
-      if (order.repeats === true) world.external(() => this.send(due, on));
+      if (repeats) world.external(() => this.send(due, on));
       else this.update(due, { nextAt: world.now + LOOK_EVERY_US });
       return true;
     }
     this.openNow = this.openNow.filter((each) => each !== due);
     if (status !== 'done') this.failed = [...this.failed, { ...giver, state: 'failed', why: status.fails }];
-    else if (order.onDone !== undefined) world.external(() => order.onDone?.(on));
-    const next = this.openNow.find((each) => each.sentAt === null && each.order.subject === order.subject);
+    else if (onDone !== undefined) world.external(() => onDone(on));
+    const next = this.openNow.find((each) => each.sentAt === null && each.subject === subject);
     if (next !== undefined) world.external(() => this.send(next, on));
     return true;
   }
@@ -122,7 +110,7 @@ export class FollowUp {
   /** An order that waits for its turn has the reason of the one before it. */
   unfinished(at: Situation): Unfinished[] {
     const waiting = this.openNow.flatMap((open): Unfinished[] => {
-      const first = this.openNow.find(({ order }) => order.subject === open.order.subject);
+      const first = this.openNow.find(({ subject }) => subject === open.subject);
       const status = statusOf(open.sentAt === null ? (first ?? open) : open, at);
       if (status === 'done') return [];
       return [{ ...open.giver, state: 'waiting', why: 'waits' in status ? status.waits : status.fails }];
@@ -138,7 +126,7 @@ export class FollowUp {
   private send(open: OpenOrder, on: Stage): void {
     const { now } = on.world;
     this.update(open, { sentAt: open.sentAt ?? now, nextAt: now + LOOK_EVERY_US });
-    open.order.send(on, open.sentAt === null);
+    planOf(open.order).send(on, open.sentAt === null);
   }
 
   private update(open: OpenOrder, change: Partial<OpenOrder>): void {
@@ -149,6 +137,6 @@ export class FollowUp {
 /** What the world shows counts before a failure that was heard: PD may cancel an operator whose last step then succeeds. */
 function statusOf({ order, sentAt, heard }: OpenOrder, at: Situation): Status {
   if (heard === 'done') return heard;
-  const seen = order.look(at, at.world.now - (sentAt ?? at.world.now));
+  const seen = planOf(order).look(at, at.world.now - (sentAt ?? at.world.now));
   return seen === 'done' ? seen : (heard ?? seen);
 }

@@ -8,7 +8,8 @@ import type { RefusalStatement } from '../../model/words/refusals.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { World } from '../../sim/world.ts';
 import type { Failover } from '../recovery/index.ts';
-import type { FollowUp, Order } from './follow-up.ts';
+import type { FollowUp } from './follow-up.ts';
+import type { Order } from './plans.ts';
 import type { RollingRestart } from './rolling-restart.ts';
 import type { DdlJob, DoneJob } from '../../model/catalogue.ts';
 

@@ -10,8 +10,8 @@ import { Builder } from '../servers/builder.ts';
 import { statusOfChangefeed } from '../servers/changefeeds.ts';
 import { pdOf } from '../servers/pd.ts';
 import { addTarget } from '../servers/targets.ts';
-import type { Order } from './follow-up.ts';
-import type { Situation, Stage } from './handler.ts';
+import type { Situation } from './handler.ts';
+import type { Plan } from './plan.ts';
 import { whyNoPd } from './refusals.ts';
 
 /** Before a changefeed writes to a new database, its operator copies the tables' definitions as of the timestamp that it starts from. */
@@ -31,29 +31,24 @@ export function resumesAt(changefeed: ChangefeedId, world: World): Start {
   return status.barrier === status.checkpoint ? ((status.checkpoint - 1) as Ts) : status.checkpoint;
 }
 
-/** The order, with its sink's server added first. The copy waits for the schema changes that are under way, as a read would. */
+/** Adds the sink's server first. The copy waits for the first `begun` schema changes, as a read would. */
 export function withTarget(
-  order: Order,
+  plan: Plan,
   sink: string | undefined,
+  begun: number,
   startOf: (world: World) => Start,
-  on: Stage,
-): Order {
-  if (sink === undefined) return order;
-  if (!needsCopy(sink, on)) {
-    addTarget(sink, new Builder(on.scenario, on.world));
-    return order;
-  }
-  const begun = on.standing.jobs.length;
-  const mustWait = ({ standing }: Situation) => standing.jobs.slice(0, begun).some((job) => !('ts' in job));
+): Plan {
+  const mustWait = (at: Situation) =>
+    needsCopy(sink, at) && at.standing.jobs.slice(0, begun).some((job) => !('ts' in job));
   return {
-    ...order,
+    ...plan,
     send(stage, isFirst) {
       if (mustWait(stage)) return;
-      if (needsCopy(sink, stage))
+      if (sink !== undefined)
         addTarget(sink, new Builder(stage.scenario, stage.world), tablesAsOf(startOf(stage.world), stage));
-      order.send(stage, isFirst);
+      plan.send(stage, isFirst);
     },
-    look: (at, ageUs) => (mustWait(at) ? { waits: ['no.schema-to-copy'] } : order.look(at, ageUs)),
+    look: (at, ageUs) => (mustWait(at) ? { waits: ['no.schema-to-copy'] } : plan.look(at, ageUs)),
   };
 }
 

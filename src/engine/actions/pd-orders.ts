@@ -1,25 +1,61 @@
+import { hasChange } from '../../base/has-change.ts';
+import type { PdSchedulerName } from '../../model/config.ts';
 import type { RegionId, StoreId } from '../../model/ids.ts';
 import { isJoint, isVoter, peerOnStore, rangeCovers } from '../../model/region.ts';
 import type { Region } from '../../model/region.ts';
 import type { RefusalStatement } from '../../model/words/refusals.ts';
-import type { Message } from '../../sim/actor.ts';
+
 import type { World } from '../../sim/world.ts';
 import { requested } from '../../systems/pd/index.ts';
 import type { PdDisk } from '../../systems/pd/index.ts';
-import type { EvictLeader, Order as PeerOrder, Step } from '../../systems/pd/msg.ts';
+import type { Order, PdMessage, SetPdConfig, Step } from '../../systems/pd/msg.ts';
 import { pdLeader, pdOf } from '../servers/pd.ts';
 import { upstreamStores } from '../servers/regions.ts';
-import type { Order } from './follow-up.ts';
-import { adminRequest, ORDER_BYTES } from './orders.ts';
+import { adminRequest, ORDER_BYTES as bytes } from './orders.ts';
+import type { Plan } from './plan.ts';
 import { whyNoPd } from './refusals.ts';
 
+/** What `pd-ctl` and `tiup` ask of PD, and how the operator sees that it has happened. */
+export const PD_PLANS = {
+  operator,
+  leave,
+  evict: (store: StoreId, on: boolean) =>
+    setting(
+      `evict/${store}`,
+      { kind: 'pd.evict-leader', bytes, store, on },
+      ({ schedule }) => schedule?.evicted.includes(store) === on,
+    ),
+  label: (store: StoreId, zone: string) =>
+    setting(
+      `label/${store}`,
+      { kind: 'pd.label-store', bytes, store, zone },
+      ({ stores }) => stores.get(store)?.zone === zone,
+    ),
+  scheduler: (name: PdSchedulerName, on: boolean) =>
+    setting(
+      `scheduler/${name}`,
+      { kind: 'pd.switch-scheduler', bytes, name, on },
+      ({ schedule }) => schedule?.schedulers.includes(name) === on,
+    ),
+  config: (name: string, settings: SetPdConfig['settings']) =>
+    setting(`config/${name}`, { kind: 'pd.set-config', bytes, settings }, ({ schedule }) =>
+      hasChange(schedule?.settings ?? {}, settings),
+    ),
+  /** Its steps are in `rolling-restart.ts`. */
+  rolling: (): Plan => ({
+    send: () => {},
+    look: ({ world, standing }) =>
+      standing.rolling === null ? 'done' : { waits: whyNoPd(world) ?? ['no.rolling-end'] },
+  }),
+};
+
 /** A setting counts once PD has saved it: a leader that dies before takes it along, and the next one is told again. */
-export function settingOrder(
+function setting(
   subject: string,
-  message: Message,
+  message: PdMessage,
   isSaved: (disk: Readonly<PdDisk>) => boolean,
   whyNot: (world: World) => RefusalStatement | null = () => null,
-): Order {
+): Plan {
   return {
     ...{ subject: `pd/${subject}`, replaces: true, repeats: true },
     send({ world }) {
@@ -34,13 +70,21 @@ export function settingOrder(
   };
 }
 
-export function evictionOrder(store: StoreId, on: boolean): Order {
-  const message: EvictLeader = { kind: 'pd.evict-leader', bytes: ORDER_BYTES, store, on };
-  return settingOrder(`evict/${store}`, message, ({ schedule }) => schedule?.evicted.includes(store) === on);
+function leave(store: StoreId, leaving: boolean): Plan {
+  return setting(
+    `leaving/${store}`,
+    { kind: 'pd.set-leaving', bytes, store, leaving },
+    ({ stores }) => stores.has(store) && (stores.get(store)?.leaving !== undefined) === leaving,
+    (world) => {
+      const { state } = pdOf(world);
+      if ((state.storeStanding(store)?.state !== 'Up') === leaving) return null;
+      return leaving ? state.whyNotLeave(store) : state.whyNotStay(store);
+    },
+  );
 }
 
 /** An operator lives in the memory of PD's leader. Like `pd-ctl`, we do not add it again when that is lost. */
-export function operatorOrder(before: Region, step: Step | PeerOrder): Order {
+function operator(before: Region, step: Step | Order): Plan {
   const { id } = before;
   const message = adminRequest(id, step);
   const words = requested(id, step).join();
@@ -64,7 +108,7 @@ export function operatorOrder(before: Region, step: Step | PeerOrder): Order {
 }
 
 /** As any store has it, whatever PD has heard. */
-function hasHappened(before: Region, step: Step | PeerOrder, world: World): boolean {
+function hasHappened(before: Region, step: Step | Order, world: World): boolean {
   const watched: RegionId = step.type === 'merge' ? step.target.id : before.id;
   return upstreamStores(world).some(({ store }) => {
     const replica = store.replica(watched);
@@ -74,7 +118,7 @@ function hasHappened(before: Region, step: Step | PeerOrder, world: World): bool
   });
 }
 
-function shows(region: Region, before: Region, step: Step | PeerOrder): boolean {
+function shows(region: Region, before: Region, step: Step | Order): boolean {
   const hasVoter = (store: StoreId) => region.peers.some((peer) => peer.storeId === store && isVoter(peer));
   const hasNewPeers = region.epoch.confVer > before.epoch.confVer && !isJoint(region);
   switch (step.type) {

@@ -1,11 +1,9 @@
 import { must } from '../../base/assert.ts';
-import { hasChange } from '../../base/has-change.ts';
 import { readPdOption } from '../../model/settings/pd-options.ts';
-import type { LabelStore, RemoveOperator, SetPdConfig, SwitchScheduler } from '../../systems/pd/msg.ts';
+import type { RemoveOperator } from '../../systems/pd/msg.ts';
 import { pdLeader, pdOf } from '../servers/pd.ts';
 import type { Handlers } from './handler.ts';
 import { ORDER_BYTES, tell } from './orders.ts';
-import { settingOrder } from './pd-orders.ts';
 import { whyNoPd } from './refusals.ts';
 
 /** What PD is told about its own work, as `pd-ctl` tells it. */
@@ -26,10 +24,7 @@ export const PD_HANDLERS = {
       if (label === null) return ['no.store', store];
       return label === zone ? ['no.label-change', store, zone] : null;
     },
-    perform: ({ store, zone }, { give }) => {
-      const order: LabelStore = { kind: 'pd.label-store', bytes: ORDER_BYTES, store, zone };
-      give(settingOrder(`label/${store}`, order, ({ stores }) => stores.get(store)?.zone === zone));
-    },
+    perform: ({ store, zone }, { give }) => give(['label', store, zone]),
   },
   pdScheduler: {
     whyNot: ({ name, state }, { world }) => {
@@ -38,31 +33,14 @@ export const PD_HANDLERS = {
       const on = pdOf(world).state.schedulers().includes(name);
       return on === (state === 'on') ? ['no.scheduler-change', name, state] : null;
     },
-    perform: ({ name, state }, { give }) => {
-      const on = state === 'on';
-      const order: SwitchScheduler = { kind: 'pd.switch-scheduler', bytes: ORDER_BYTES, name, on };
-      give(
-        settingOrder(
-          `scheduler/${name}`,
-          order,
-          ({ schedule }) => schedule?.schedulers.includes(name) === on,
-        ),
-      );
-    },
+    perform: ({ name, state }, { give }) => give(['scheduler', name, state === 'on']),
   },
   pdConfig: {
     whyNot: ({ name, value }, { world }) =>
       whyNoPd(world) ??
       (name === 'max-replicas' && !pdOf(world).state.followsMaxReplicas ? ['no.default-rule'] : null) ??
       (readPdOption(name, value) === null ? ['no.option-value', name, value] : null),
-    perform: ({ name, value }, { give }) => {
-      const settings = must(readPdOption(name, value), 'a value that was judged');
-      const order: SetPdConfig = { kind: 'pd.set-config', bytes: ORDER_BYTES, settings };
-      give(
-        settingOrder(`config/${name}`, order, ({ schedule }) =>
-          hasChange(schedule?.settings ?? {}, settings),
-        ),
-      );
-    },
+    perform: ({ name, value }, { give }) =>
+      give(['config', name, must(readPdOption(name, value), 'a value that was judged')]),
   },
 } satisfies Partial<Handlers>;

@@ -12,9 +12,9 @@ import type {
   SingleSpec,
 } from '../../systems/client/index.ts';
 import { CLIENT } from '../servers/clients.ts';
-import type { TraceEvent } from '../../model/trace.ts';
+
 import type { Handler, Handlers } from './handler.ts';
-import { ORDER_BYTES, request } from './orders.ts';
+import { ORDER_BYTES } from './orders.ts';
 import { whyDown } from './refusals.ts';
 
 /** Operations typed by hand, as the client takes them. */
@@ -53,8 +53,7 @@ function sends<K extends keyof typeof RAW_ACTIONS>(
         ...{ kind: 'client.do', bytes: ORDER_BYTES },
         ...{ spec: specOf(action), typed: typedText(action) },
       };
-      const isAnswer = (event: TraceEvent) => event.kind === 'client.answered' && event.typed === order.typed;
-      give(request(CLIENT, order, isAnswer, { world }));
+      give(['typed', order, world.process(CLIENT).incarnation]);
     },
   };
 }

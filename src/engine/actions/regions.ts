@@ -9,7 +9,7 @@ import type { Order, Step } from '../../systems/pd/msg.ts';
 import { firstRecoveryRegion, storeIds, storeProcess } from '../servers/stores.ts';
 import { pdOf } from '../servers/pd.ts';
 import type { Handlers, Situation, Stage } from './handler.ts';
-import { operatorOrder } from './pd-orders.ts';
+
 import { whyDown, whyNoPd } from './refusals.ts';
 
 /** What PD is asked to do to a Region, as `pd-ctl operator add` asks it. */
@@ -75,7 +75,7 @@ export const REGION_HANDLERS = {
 } satisfies Partial<Handlers>;
 
 function ask(id: RegionId, step: Step | Order, { world, give }: Stage): void {
-  give(operatorOrder(must(regionOf(id, world), 'a Region that PD knows'), step));
+  give(['operator', must(regionOf(id, world), 'a Region that PD knows'), step]);
 }
 
 /** Where a merge goes when nobody says: into the Region after it. */

@@ -3,7 +3,6 @@ import type { SimTime } from '../../model/time.ts';
 import { isGivenUp, pdOf } from '../servers/pd.ts';
 import { hasDisk, storeProcess } from '../servers/stores.ts';
 import type { Stage } from './handler.ts';
-import { evictionOrder } from './pd-orders.ts';
 import { whyNoPd } from './refusals.ts';
 
 /**
@@ -55,7 +54,7 @@ export function roll(rolling: RollingRestart, { scenario, world, give }: Stage):
   switch (phase) {
     case 'next':
       if (process.health !== 'up') return { ...later, left: others };
-      give(evictionOrder(store, true));
+      give(['evict', store, true]);
       return onTo('evicting', tickUs);
     case 'evicting': {
       const leads = pdOf(world)
@@ -66,7 +65,7 @@ export function roll(rolling: RollingRestart, { scenario, world, give }: Stage):
       return onTo('stopped', rolling.downUs ?? AWAY_TICKS * tickUs);
     }
     case 'stopped':
-      give(evictionOrder(store, false));
+      give(['evict', store, false]);
       return { ...onTo('next', tickUs), left: others };
   }
 }

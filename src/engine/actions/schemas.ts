@@ -1,11 +1,11 @@
 import { assert } from '../../base/assert.ts';
 import { ddlStatement } from '../../formats/ddl.ts';
 import { planJob, schemaAfter } from '../../model/schema.ts';
-import type { TraceEvent } from '../../model/trace.ts';
+
 import type { SubmitDdl } from '../../systems/client/msg.ts';
 import { CLIENT } from '../servers/clients.ts';
 import type { Handlers } from './handler.ts';
-import { ORDER_BYTES, request } from './orders.ts';
+import { ORDER_BYTES } from './orders.ts';
 import { whyDown } from './refusals.ts';
 
 /** The first client stands for the TiDB server that runs schema changes. */
@@ -16,15 +16,14 @@ export const SCHEMA_HANDLERS = {
       const job = planJob(standing.schema, action);
       return job.ok ? whyDown(CLIENT, world) : job.error;
     },
-    perform: (action, { world, standing, give }) => {
+    perform: (action, { standing, give }) => {
       const planned = planJob(standing.schema, action);
       assert(planned.ok, 'a job that was not refused');
       const job = planned.value;
       standing.schema = schemaAfter(standing.schema, job);
       const order: SubmitDdl = { kind: 'client.ddl', bytes: ORDER_BYTES, job, sql: ddlStatement(job) };
       standing.jobs = [...standing.jobs, job];
-      const isDone = (event: TraceEvent) => event.kind === 'ddl.done' && event.version === job.version;
-      give(request(CLIENT, order, isDone, { world, durable: true }));
+      give(['ddl', order]);
     },
   },
 } satisfies Partial<Handlers>;

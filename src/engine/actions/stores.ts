@@ -4,14 +4,12 @@ import type { RefusalStatement } from '../../model/words/refusals.ts';
 import { LIMITS } from '../../scenario/document/limits.ts';
 import { handAddressOver } from '../../sim/connections.ts';
 import type { World } from '../../sim/world.ts';
-import type { RemoveFailedStores, SetLeaving } from '../../systems/pd/msg.ts';
+import type { RemoveFailedStores } from '../../systems/pd/msg.ts';
 import { pdLeader, pdOf } from '../servers/pd.ts';
 import { joinStore, storeIds, storeOf, storeProcess } from '../servers/stores.ts';
 import { zoneIds } from '../servers/zones.ts';
-import type { Order } from './follow-up.ts';
 import type { Handlers } from './handler.ts';
 import { ORDER_BYTES, tell } from './orders.ts';
-import { evictionOrder, settingOrder } from './pd-orders.ts';
 import { whyNoPd } from './refusals.ts';
 import { beginRolling } from './rolling-restart.ts';
 
@@ -19,11 +17,11 @@ import { beginRolling } from './rolling-restart.ts';
 export const STORE_HANDLERS = {
   deleteStore: {
     whyNot: ({ store }, { world }) => whyNoPd(world) ?? pdOf(world).state.whyNotLeave(store),
-    perform: ({ store }, { give }) => give(leavingOrder(store, true)),
+    perform: ({ store }, { give }) => give(['leave', store, true]),
   },
   cancelDeleteStore: {
     whyNot: ({ store }, { world }) => whyNoPd(world) ?? pdOf(world).state.whyNotStay(store),
-    perform: ({ store }, { give }) => give(leavingOrder(store, false)),
+    perform: ({ store }, { give }) => give(['leave', store, false]),
   },
   addStore: {
     whyNot: ({ az: zone, labels, addressOf }, { scenario, world }) => {
@@ -58,17 +56,13 @@ export const STORE_HANDLERS = {
       if (state === 'off') return evicted ? null : ['no.eviction', store];
       return evicted ? ['no.eviction-twice', store] : null;
     },
-    perform: ({ store, state }, { give }) => give(evictionOrder(store, state !== 'off')),
+    perform: ({ store, state }, { give }) => give(['evict', store, state !== 'off']),
   },
   rollingRestart: {
     whyNot: (_, { world, standing }) => (standing.rolling === null ? whyNoPd(world) : ['no.rolling-twice']),
     perform: ({ downUs = null }, { world, standing, give }) => {
       standing.rolling = beginRolling(storeIds(world), world.now, downUs);
-      give({
-        send: () => {},
-        look: (at) =>
-          at.standing.rolling === null ? 'done' : { waits: whyNoPd(at.world) ?? ['no.rolling-end'] },
-      });
+      give(['rolling']);
     },
   },
   removeFailedStores: {
@@ -117,18 +111,4 @@ function idsOf(stores: string): StoreId[] {
     .split(',')
     .filter((each) => each.trim() !== '')
     .map((each) => (/^\s*\d{1,4}\s*$/.test(each) ? Number(each) : 0));
-}
-
-function leavingOrder(store: StoreId, leaving: boolean): Order {
-  const order: SetLeaving = { kind: 'pd.set-leaving', bytes: ORDER_BYTES, store, leaving };
-  return settingOrder(
-    `leaving/${store}`,
-    order,
-    ({ stores }) => stores.has(store) && (stores.get(store)?.leaving !== undefined) === leaving,
-    (world) => {
-      const { state } = pdOf(world);
-      if ((state.storeStanding(store)?.state !== 'Up') === leaving) return null;
-      return leaving ? state.whyNotLeave(store) : state.whyNotStay(store);
-    },
-  );
 }

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { told } from '../testing.ts';
+import { variantOf } from '../recovery/testing.ts';
+import { engineAt, told } from '../testing.ts';
 import { replay } from './testing.ts';
 
 const CLUSTER = {
@@ -157,4 +158,21 @@ describe('tiflow#6042: a drained capture stays drained', () => {
     ]);
     expect(engine.frame().captures[0]).toMatchObject({ owner: true, spans: [] });
   });
+});
+
+test('an order that is open in a keyframe goes on after a seek', () => {
+  const script = ['kill process=cdc-owner', PAUSE, 'splitRegion region=1', 'put key=a value=1'];
+  const engine = engineAt(
+    variantOf(
+      'first-light',
+      script.map((line) => `at=3s ${line}`),
+    ),
+    9e6,
+  );
+  const { fingerprint } = engine;
+  for (const second of [3.5, 4.5, 5.5]) {
+    engine.seek(second * 1e6);
+    engine.seek(9e6);
+    expect(engine.fingerprint).toBe(fingerprint);
+  }
 });

@@ -20,9 +20,9 @@ import { fromTheStart } from '../servers/captures.ts';
 import { Churn } from './churn.ts';
 import type { ActiveFault, Situation, Stage, Standing } from '../actions/handler.ts';
 import { discouraged, impossible, perform, saidOf } from '../actions/index.ts';
-import { creationOrder } from '../actions/capture-orders.ts';
+
 import { FollowUp } from '../actions/follow-up.ts';
-import type { Giver, Order } from '../actions/follow-up.ts';
+import type { Giver } from '../actions/follow-up.ts';
 import type { RollingRestart } from '../actions/rolling-restart.ts';
 import { roll } from '../actions/rolling-restart.ts';
 import type { Progress } from './progress.ts';
@@ -184,11 +184,7 @@ export class Conductor implements Standing {
     this.awaited = this.awaited.filter((entry) => entry.spec !== spec);
     // It was removed before its time came.
     if (this.generations.has(spec.id)) return;
-    // Orders that came before their changefeed wait for it, so it must not wait for them.
-    const order = creationOrder(specOfChangefeed(spec, 'beginning'));
-    const look: Order['look'] = (at, ageUs) =>
-      at.standing.generations.has(spec.id) ? 'done' : order.look(at, ageUs);
-    world.external(() => give({ ...order, subject: `creation/${spec.id}`, look }));
+    world.external(() => give(['begin', specOfChangefeed(spec, 'beginning')]));
   }
 
   private execute(

@@ -5,12 +5,12 @@ import type { ProcessId } from '../../model/ids.ts';
 import { noSuchView } from '../../model/streaming/plan.ts';
 import { frontendOf, metaOf } from '../../model/streaming/spec.ts';
 import { parseSql, parseViewName } from '../../model/streaming/sql.ts';
-import type { TraceEvent } from '../../model/trace.ts';
+
 import type { RefusalStatement } from '../../model/words/refusals.ts';
 import { sized } from '../../systems/streaming/msg.ts';
 import type { StoredView } from '../../systems/streaming/version.ts';
 import type { Handler, Situation, Stage } from '../actions/handler.ts';
-import { request, tell } from '../actions/orders.ts';
+import { tell } from '../actions/orders.ts';
 import { whyDown, whyNoProcess } from '../actions/refusals.ts';
 import { clustersOf } from './cluster.ts';
 import type { Cluster } from './cluster.ts';
@@ -36,13 +36,9 @@ function handler<K extends ActionKind>(
 /** A statement waits for its answer. The others take effect as they arrive. */
 function send(process: ProcessId, body: Parameters<typeof sized>[0], { world, give }: Stage): void {
   const message = sized(body);
-  if (body.kind !== 'stream.sql') {
-    tell(process, message, world);
-    return;
-  }
-  const isAnswer = (event: TraceEvent) =>
-    event.kind === 'stream.answered' && frontendOf(event.stream) === process && event.text === body.text;
-  give(request(process, message, isAnswer, { world }));
+  if (body.kind === 'stream.sql')
+    give(['sql', process, message, body.text, world.process(process).incarnation]);
+  else tell(process, message, world);
 }
 
 function inClusters(

@@ -1,0 +1,23 @@
+import { CAPTURE_PLANS } from './capture-orders.ts';
+import { PD_PLANS } from './pd-orders.ts';
+import type { Plan } from './plan.ts';
+import { REQUEST_PLANS } from './requests.ts';
+
+const PLANS = { ...CAPTURE_PLANS, ...PD_PLANS, ...REQUEST_PLANS };
+
+/** The name of a plan with its arguments. It is plain data, because keyframes hold the orders that are open. */
+export type Order = {
+  [K in keyof typeof PLANS]: readonly [K, ...Parameters<(typeof PLANS)[K]>];
+}[keyof typeof PLANS];
+
+/** An open order hears every record, so its plan is made once. */
+const made = new WeakMap<Order, Plan>();
+
+export function planOf(order: Order): Plan {
+  const known = made.get(order);
+  if (known !== undefined) return known;
+  const [name, ...given] = order;
+  const plan = (PLANS[name] as (...all: readonly unknown[]) => Plan)(...given);
+  made.set(order, plan);
+  return plan;
+}

@@ -1,0 +1,53 @@
+import type { ProcessId } from '../../model/ids.ts';
+import { frontendOf } from '../../model/streaming/spec.ts';
+import type { TraceEvent } from '../../model/trace.ts';
+import type { Message } from '../../sim/actor.ts';
+import type { ClientDo, SubmitDdl } from '../../systems/client/msg.ts';
+import { CLIENT } from '../servers/clients.ts';
+import type { Plan } from './plan.ts';
+import { whyDown } from './refusals.ts';
+
+/** Requests that a process answers with a record. `incarnation` is that of the process when it is asked. */
+export const REQUEST_PLANS = {
+  typed: (message: ClientDo, incarnation: number) =>
+    request(
+      CLIENT,
+      message,
+      incarnation,
+      (event) => event.kind === 'client.answered' && event.typed === message.typed,
+    ),
+  ddl: (message: SubmitDdl) =>
+    request(
+      CLIENT,
+      message,
+      null,
+      (event) => event.kind === 'ddl.done' && event.version === message.job.version,
+    ),
+  sql: (process: ProcessId, message: Message, text: string, incarnation: number) =>
+    request(
+      process,
+      message,
+      incarnation,
+      (event) =>
+        event.kind === 'stream.answered' && frontendOf(event.stream) === process && event.text === text,
+    ),
+};
+
+/** It dies with that incarnation. With null it goes on after a restart. */
+function request(
+  process: ProcessId,
+  message: Message,
+  incarnation: number | null,
+  isAnswer: (event: TraceEvent) => boolean,
+): Plan {
+  return {
+    send: ({ world }) => world.inject(process, message),
+    hear: (event) => (isAnswer(event) ? 'done' : null),
+    look({ world }) {
+      const asked = world.process(process);
+      if (incarnation !== null && (asked.health === 'down' || asked.incarnation !== incarnation))
+        return { fails: ['no.answer-before-crash', process] };
+      return { waits: whyDown(process, world) ?? ['no.answer-yet', process] };
+    },
+  };
+}
