@@ -164,8 +164,9 @@ test('two changefeeds of a document that overwrite each other’s files do damag
     { id: 'low', endKey: 't1_r5', sink: CSV },
     { id: 'high', startKey: 't1_r5', sink: CSV },
   ];
+  // With this seed both flush at once. Otherwise the second finds the first one's file, and takes the next number.
   const { ok, damage } = new Played(
-    bank([], [], [`cluster.changefeeds=${JSON.stringify(changefeeds)}`]),
+    bank([], [], [`cluster.changefeeds=${JSON.stringify(changefeeds)}`, 'seed=1']),
     8,
   ).engine.report();
   expect([ok, damage[0]?.cause]).toEqual([true, null]);

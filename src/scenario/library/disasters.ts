@@ -187,7 +187,7 @@ export const DISASTER_STORIES: readonly Story[] = [
       title: 'Redo log: roll forward after a disaster',
       shows:
         'Upstream is lost, but its redo log survives in a remote object store, with changes that had not reached the second cluster. A tool applies them in ' +
-        'commit order. Only what happened since the log’s last flush is lost, about a second.',
+        'commit order. Only what happened since the log’s last flush is lost, here half a second.',
       commands: [CUT, DISASTER, MENDED, { at: 8 * US_PER_S, do: 'recover', way: 'redo' }],
       beats: [
         START,

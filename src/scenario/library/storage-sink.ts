@@ -3,8 +3,8 @@ import { WATCHABLE_CONFIG } from '../document/defaults.ts';
 import { A_WRITES, bankInto, TRANSFERS } from './queue-parts.ts';
 import { story } from './story.ts';
 
-/** The second file is written at 5.15 s, and the checkpoint follows it at 5.4 s. */
-const KILLED_US = 5_250 * US_PER_MS;
+/** The second file is written at 5.35 s, and the checkpoint follows it at 5.6 s. */
+const KILLED_US = 5_450 * US_PER_MS;
 
 export const storageSink = story({
   id: 'storage-sink',
