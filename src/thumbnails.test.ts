@@ -32,6 +32,7 @@ const MOMENTS: Readonly<Record<string, number>> = {
   'ckpt-upload-fails': 4.3,
   'ckpt-view-fails': 7.5,
   'capture-joins': 9,
+  'ddl-behind-index': 18,
   'ddl-column-first': 3.6,
   'ddl-every-kind': 3.8,
   'ddl-index-stops-checkpoint': 9,

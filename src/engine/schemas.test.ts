@@ -81,7 +81,7 @@ describe('schema changes', () => {
     expect(heldBy[0]?.slice(0, 3)).toEqual(['held.ddl-running', 'ADD INDEX', 'bank.journal']);
   });
 
-  test('TiDB is waited for ten seconds, and an index that it then loses is a warning', () => {
+  test('TiDB is waited for ten seconds, and an index that it does not have yet is a warning', () => {
     const crash = [{ at: 12_500_000, do: 'kill', process: 'mysql-1' }] as const;
     const { engine, first } = played('tidb://mysql-1:4000/', [...index, ...crash], large, 1);
     engine.advance(13 * S);

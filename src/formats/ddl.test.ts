@@ -7,13 +7,13 @@ import type { DdlRequest } from '../model/schema.ts';
 import { composeTs } from '../model/ts.ts';
 import { wireTs } from '../model/wire-time.ts';
 import { canalDdl } from './canal-json.ts';
-import { tableOfJob } from './ddl.ts';
+import { ddlStatement, tableOfJob } from './ddl.ts';
 import { openDdl } from './open-protocol.ts';
 import { schemaFile } from './storage-paths.ts';
 
 const TS = composeTs(1_234, 56);
 const FEE = { op: 'addColumn', table: 'journal', column: 'fee', default: 7 } as const;
-const ADD_FEE = 'ALTER TABLE `bank`.`journal` ADD COLUMN `fee` bigint DEFAULT 7';
+const ADD_FEE = 'ALTER TABLE `bank`.`journal` ADD COLUMN `fee` BIGINT DEFAULT 7';
 
 function jobOf(request: DdlRequest): DoneJob {
   const initial = initialTables([{ name: 'journal' }]);
@@ -29,6 +29,21 @@ test('a schema change in Canal-JSON has the fields of the example in the documen
     `"sql":"${ADD_FEE}","sqlType":null,"mysqlType":null,"data":null,"old":null`;
   expect(canalDdl(jobOf(FEE), 2_000, false)).toBe(`${plain}}`);
   expect(canalDdl(jobOf(FEE), 2_000, true)).toBe(`${plain},"_tidb":{"commitTs":${wireTs(TS)}}}`);
+});
+
+// The forms are those of TestAddSpecialComment in tiflow: cdc/owner/ddl_sink_test.go.
+test.each<[DdlRequest, string]>([
+  [FEE, ADD_FEE],
+  [
+    { op: 'addIndex', table: 'journal', column: 'amount' },
+    'ALTER TABLE `bank`.`journal` ADD INDEX `by_amount`(`amount`)',
+  ],
+  [
+    { op: 'createTable', table: 'audit' },
+    'CREATE TABLE `bank`.`audit` (`id` BIGINT NOT NULL,`amount` BIGINT,`note` VARCHAR(255),PRIMARY KEY(`id`))',
+  ],
+])('%j is written as TiCDC writes it', (request, statement) => {
+  expect(ddlStatement(jobOf(request))).toBe(statement);
 });
 
 // The types are those of convertDdlEventType in tiflow, and the numbers those of "DDL Type Code" in the documentation of Open Protocol.

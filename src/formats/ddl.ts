@@ -6,7 +6,7 @@ import { columnsOf, describedTable } from './row-change.ts';
 import type { ColumnInfo, TableInfo } from './row-change.ts';
 import { quoted } from './sql.ts';
 
-const TEXT = 'varchar(255)';
+const TEXT = 'VARCHAR(255)';
 
 /** TiDB's numbers for the kinds of job (ActionType). */
 export const ACTION_TYPES: Readonly<Record<DdlOp, number>> = {
@@ -24,7 +24,7 @@ export function tableOfJob({ before, after, ts }: DoneJob): TableInfo {
   return { ...describedTable(must(after ?? before, 'table of a job')), tableVersion: ts };
 }
 
-/** The statement that a user would have typed. Sinks pass it on unchanged. */
+/** The statement as every sink gets it: the owner parses the user's text and writes it out again (tiflow: cdc/owner/ddl_sink.go). */
 export function ddlStatement({ op, column = '', before, after }: DdlJob): string {
   const table = nameOf(must(before ?? after, 'table of a job'));
   switch (op) {
@@ -56,7 +56,7 @@ export function createStatements(tables: readonly Table[] = [ACCOUNTS], longText
   return [
     ...[...schemas].map((schema) => `CREATE DATABASE IF NOT EXISTS ${quoted(schema)}`),
     ...tables.flatMap((table) => [
-      `CREATE TABLE IF NOT EXISTS ${definition(table, longText ? 'longtext' : TEXT)}`,
+      `CREATE TABLE IF NOT EXISTS ${definition(table, longText ? 'LONGTEXT' : TEXT)}`,
       ...(table.indexes ?? []).map((column) => `ALTER TABLE ${nameOf(table)} ADD ${index(column)}`),
     ]),
   ];
@@ -65,17 +65,17 @@ export function createStatements(tables: readonly Table[] = [ACCOUNTS], longText
 function definition(table: Table, text: string): string {
   const columns = columnsOf(table);
   const key = columns.filter((column) => column.key).map((column) => quoted(column.name));
-  return `${nameOf(table)} (${columns.map((column) => field(column, text)).join(', ')}, PRIMARY KEY (${key.join(',')}))`;
+  return `${nameOf(table)} (${columns.map((column) => field(column, text)).join(',')},PRIMARY KEY(${key.join(', ')}))`;
 }
 
 function field(column: ColumnInfo, text: string): string {
-  const type = column.type === 'int' ? 'bigint' : text;
+  const type = column.type === 'int' ? 'BIGINT' : text;
   const standard = column.default === undefined ? '' : ` DEFAULT ${column.default}`;
   return `${quoted(column.name)} ${type}${column.key ? ' NOT NULL' : standard}`;
 }
 
 function index(column: string): string {
-  return `INDEX ${quoted(`by_${column}`)} (${quoted(column)})`;
+  return `INDEX ${quoted(`by_${column}`)}(${quoted(column)})`;
 }
 
 function nameOf({ name }: Table): string {

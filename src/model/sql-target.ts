@@ -9,7 +9,10 @@ export interface SqlTarget {
   readonly kind: 'mysql';
   /** The database server, as a process of the run. */
   readonly server: ProcessId;
-  /** TiDB takes the new values of several rows in one UPDATE; MySQL would see some of them too early. */
+  /**
+   * Whether a server of this address is TiDB; one that exists already knows better. TiDB builds an index without its client, and takes
+   * the new values of several rows in one UPDATE.
+   */
   readonly tidb: boolean;
   /** Connections that write at the same time. */
   readonly workers: number;
@@ -70,7 +73,7 @@ export function sqlOf(
   return ok({
     kind: 'mysql',
     server: /^[a-z]/i.test(named) ? named : `${scheme}-${named}`,
-    tidb: scheme === 'tidb',
+    tidb: isTidb(scheme, host),
     workers: workers.value,
     txnRowsMax: txnRowsMax.value,
     multiUpdateRowsMax: multiUpdateRowsMax.value,
@@ -80,6 +83,12 @@ export function sqlOf(
     atomicity,
     writeTimeoutUs: writeTimeoutUs.value,
   });
+}
+
+/** TiCDC treats both schemes alike and asks the server (tiflow: pkg/sink/mysql/db_helper.go), so the address counts first. */
+function isTidb(scheme: 'mysql' | 'tidb', host: string): boolean {
+  if (/^tidb|:4000$/i.test(host)) return true;
+  return scheme === 'tidb' && !/^mysql|:3306$/i.test(host);
 }
 
 /** What is too small is refused, what is too large becomes the largest, as there. */

@@ -9,13 +9,13 @@ import type { WatchedChangefeed, Say } from './schema-check.ts';
 
 const INFO = {
   id: 'ddl-once',
-  title: 'No schema change is repeated over later rows',
+  title: 'No schema change is repeated over later rows, or piles up',
   words:
-    'A schema change may reach the target twice, but not after a later row of its table was written there.',
-  source: 'tiflow#6927',
+    'A schema change may reach the target twice, but not after a later row of its table was written there. Nor do copies of it pile up behind an index.',
+  source: 'tiflow#6927; tiflow#10682',
   noticeable: true,
   only: ONLY,
-  kinds: [...CHANGEFEED_KINDS, 'sink.wrote', 'ddl.applied', 'recovery.began'],
+  kinds: [...CHANGEFEED_KINDS, 'sink.wrote', 'ddl.queued', 'ddl.applied', 'recovery.began'],
 } as const satisfies CheckInfo;
 
 class DdlOnce extends SchemaCheck {
@@ -27,6 +27,14 @@ class DdlOnce extends SchemaCheck {
     // Redo apply repeats a job at its checkpoint, and then writes all later rows again.
     if (event.kind === 'recovery.began' && event.way === 'redo') changefeed.marks.clear();
     if (event.kind === 'sink.wrote') raise(changefeed, `table ${tableOfKey(event.key)}`, event.ts);
+    // The index itself comes again after a change of owner or a broken connection, and nothing can prevent that.
+    if (event.kind === 'ddl.queued' && this.jobOf(event.version)?.op !== 'addIndex') {
+      const copies = 1 + (changefeed.marks.get(`queued ${event.version}`) ?? 0);
+      raise(changefeed, `queued ${event.version}`, copies);
+      this.evaluations++;
+      if (copies > 1)
+        say(['ddl-once.piled-up', changefeed.id, event.verb, event.table, event.ts, event.process, copies]);
+    }
     if (event.kind !== 'ddl.applied') return;
     const job = this.jobOf(event.version);
     if (job === undefined) return;

@@ -20,7 +20,10 @@ test.each([
   const run = played(sink, [`at=1s kill process=${server}`], 14);
   const [, warned, failed] = run.all('changefeed.state-changed');
   expect(statesOf(run)).toEqual(['normal', 'warning', 'failed']);
-  expect(((failed?.at ?? 0) - (warned?.at ?? 0)) / S).toBeCloseTo(8, 0);
+  const moved = run
+    .all('changefeed.checkpoint')
+    .find((each, _, all) => each.checkpoint === all.at(-1)?.checkpoint);
+  expect(((failed?.at ?? 0) - (moved?.at ?? 0)) / S).toBeCloseTo(8, 0);
   expect(run.all('span.table-state').filter(({ state }) => state === 'Replicating')).toHaveLength(1);
   expect(run.all('sink.sent').filter(({ at }) => at > (warned?.at ?? 0)).length).toBeGreaterThan(1);
 

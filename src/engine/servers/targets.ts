@@ -54,8 +54,8 @@ const SINK_SERVERS: { readonly [K in SinkKind]: SinkServers<K> | null } = {
     row: ({ root }, process) => ({ parts: tablesIn(objectStoreActor(process), root) }),
   },
   mysql: {
-    add: ({ server }, builder, tables) =>
-      addOnce(server, 'sql-server', new (part('otherSinks').SqlServerActor)(tables), builder),
+    add: ({ server, tidb }, builder, tables) =>
+      addOnce(server, 'sql-server', new (part('otherSinks').SqlServerActor)(tables, tidb), builder),
     row(_, process, { scenario }) {
       const server = sqlServerActor(process);
       const tables = scenario.cluster.tables === undefined ? {} : { tables: server.status() };

@@ -1,5 +1,6 @@
 import type { ChangefeedId, ProcessId } from '../ids.ts';
 import type { Ts } from '../ts.ts';
+import type { SinkError } from '../words/servers.ts';
 
 /** Which schema change it is: `ADD INDEX` on `bank.journal`. */
 type Job = { version: number; verb: string; table: string };
@@ -18,6 +19,12 @@ export type DdlEvent =
   | ({ kind: 'ddl.pulled'; global: boolean } & CarriedJob)
   /** The checkpoint has reached it, and the owner sends it downstream. */
   | ({ kind: 'ddl.sent'; process: ProcessId } & CarriedJob)
+  /** The owner holds it back, since TiDB is building an index of its table. */
+  | ({ kind: 'ddl.postponed'; process: ProcessId } & CarriedJob)
+  /** The database `process` has put it in line behind an index of its table. */
+  | ({ kind: 'ddl.queued'; process: ProcessId } & CarriedJob)
+  /** The owner rebuilds its DDL sink, and will send it again. */
+  | ({ kind: 'ddl.failed'; error: SinkError } & CarriedJob)
   /** It has reached the target `process`. `error`: it had no effect there, for a reason that a sink ignores. */
   | ({ kind: 'ddl.applied'; process: ProcessId; error: string | null } & CarriedJob)
   /** The owner is done with it. `waited` false: the target is still building the index. */

@@ -46,6 +46,8 @@ export type HeldSentences = {
   'held.ddl-waits': [verb: string, table: string, ts: Ts];
   'held.ddl-redo': [verb: string, table: string];
   'held.ddl-running': [verb: string, table: string, sinceUs: number];
+  'held.ddl-index': [verb: string, table: string, sinceUs: number];
+  'held.ddl-error': [verb: string, table: string, error: SinkError];
   'held.oldest-region': [region: RegionId, process: ProcessId];
   'held.region-not-initialized': [region: RegionId, process: ProcessId];
   'held.subscribed': [agoUs: number];
@@ -104,6 +106,9 @@ export const heldWords: WordsFor<HeldSentences> = {
     `${verb} on ${table}: it waits until it is in the redo log and the checkpoint of the log has reached it`,
   'held.ddl-running': (verb, table, sinceUs) =>
     `${verb} on ${table}, running downstream for ${formatDuration(sinceUs)}`,
+  'held.ddl-index': (verb, table, sinceUs) =>
+    `${verb} on ${table}, waiting for ${formatDuration(sinceUs)} until TiDB has built an index of that table`,
+  'held.ddl-error': (verb, table, error) => `${verb} on ${table}, tried again after an error: ${error}`,
   'held.sink-rebuilt': (error) => `sink: tries again after an error: ${error}`,
   'held.rows-wait-for-tick': (rows) =>
     `sink: ${rows} ${rows === 1 ? 'row waits' : 'rows wait'} for the next tick`,

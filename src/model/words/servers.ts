@@ -65,6 +65,7 @@ export type ChangefeedStateSentences = {
   'feed.target-reached': [targetTs: Ts];
   'feed.replicated-twice': [span: string, capture: CaptureId | null, other: CaptureId];
   'feed.sink-failed': [capture: CaptureId, error: SinkError];
+  'feed.ddl-failed': [verb: string, table: string, error: SinkError];
   'feed.start-collected': [startTs: Ts, safePoint: Ts];
   'feed.checkpoint-collected': [checkpoint: Ts, safePoint: Ts];
   'feed.checkpoint-too-old': [gcTtlUs: number];
@@ -128,6 +129,7 @@ export const serverWords: WordsFor<ServerSentences> = {
   'feed.replicated-twice': (span, capture, other) =>
     `${span} is replicated by ${capture ?? 'no capture'} and by ${other}`,
   'feed.sink-failed': (capture, error) => `the sink on ${capture} gave up: ${error}`,
+  'feed.ddl-failed': (verb, table, error) => `${verb} on ${table} failed downstream: ${error}`,
   'feed.start-collected': (startTs, safePoint) =>
     `ErrStartTsBeforeGC: start ts ${formatTs(startTs)} is not above the GC safe point ${formatTs(safePoint)}`,
   'feed.checkpoint-collected': (checkpoint, safePoint) =>

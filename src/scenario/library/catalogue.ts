@@ -310,6 +310,7 @@ const ROWS = {
   'ddl-every-kind': { topic: 'schemas', level: 'beginner', subject: 'gate' },
   'ddl-job-lock': { topic: 'schemas', level: 'intermediate', subject: 'gate' },
   'ddl-column-first': { topic: 'schemas', level: 'intermediate', subject: 'gate' },
+  'ddl-behind-index': { topic: 'schemas', level: 'intermediate', subject: 'gate' },
   'ddl-no-way-back': {
     topic: 'schemas',
     level: 'intermediate',

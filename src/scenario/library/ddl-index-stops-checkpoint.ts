@@ -7,7 +7,7 @@ export const indexStopsCheckpoint = story({
   id: 'ddl-index-stops-checkpoint',
   title: 'An index stops the checkpoint',
   shows:
-    'MySQL needs 14 s to build an index on the journal. The journal’s rows wait all that time, and so does the checkpoint, while the accounts flow on. With a tidb:// sink the changefeed would wait 10 s at most.',
+    'MySQL needs 14 s to build an index on the journal. The journal’s rows wait all that time, and so does the checkpoint, while the accounts flow on. For TiDB the changefeed would wait 10 s, and then go on without the index.',
   seed: 4,
   untilUs: 40 * US_PER_S,
   stopWhenDrained: true,

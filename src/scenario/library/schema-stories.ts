@@ -1,3 +1,4 @@
+import { behindIndex } from './ddl-behind-index.ts';
 import { columnFirst } from './ddl-column-first.ts';
 import { everyDdl } from './ddl-every-kind.ts';
 import { indexStopsCheckpoint } from './ddl-index-stops-checkpoint.ts';
@@ -14,4 +15,5 @@ export const SCHEMA_STORIES = [
   pausedMidway,
   truncatedTwice,
   columnFirst,
+  behindIndex,
 ];

@@ -32,6 +32,13 @@ export const SCHEMA_RULES: readonly RuleSpec[] = [
     'ddl-truncated-twice',
   ),
   rule(
+    'R-DDL-WAIT-INDEX',
+    'A schema change is not sent to TiDB while TiDB builds an index of its table.',
+    ['ddl-once'],
+    'tiflow#10682',
+    'ddl-behind-index',
+  ),
+  rule(
     'R-DDL-FORGET',
     'A changefeed that starts again forgets the schema change and the list of tables that it had in hand.',
     ['tables-covered'],
@@ -63,7 +70,7 @@ export const SCHEMA_RULES: readonly RuleSpec[] = [
     'R-REDO-DDL',
     'The redo log reaches no further than a schema change that makes a table, until a span pulls that table.',
     ['tables-covered'],
-    'tiflow#6277',
+    'tiflow#8963',
     'ddl-no-way-back',
   ),
 ];

@@ -1,4 +1,3 @@
-import { ddlStatement } from '../../formats/ddl.ts';
 import type { RedoRow } from '../../formats/redo-log.ts';
 import { mounted, rowChangeOf } from '../../formats/row-change.ts';
 import type { RowChange } from '../../formats/row-change.ts';
@@ -10,12 +9,12 @@ import type { ProcessId } from '../../model/ids.ts';
 import type { SqlTarget } from '../../model/sql-target.ts';
 import { TS_ZERO } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
+import type { SinkError } from '../../model/words/servers.ts';
 import type { Context, Message } from '../../sim/actor.ts';
-import { isIgnorable } from '../sql-server/msg.ts';
-import type { ExecuteDdl, ExecuteTxn, ExecuteTxnResponse } from '../sql-server/msg.ts';
+import type { ExecuteTxn, ExecuteTxnResponse } from '../sql-server/msg.ts';
 import { requestNumber } from '../ticdc/capture-context.ts';
 import type { CaptureContext } from '../ticdc/capture-context.ts';
-import { statementRequest } from '../ticdc/ddl/ddl-sink.ts';
+import { SqlDdl } from '../ticdc/ddl/sql-ddl.ts';
 import { REQUEST_BYTES } from '../ticdc/redo/store.ts';
 import { databaseRequest } from '../ticdc/sinks/sql/index.ts';
 import { RedoApply } from './redo-apply.ts';
@@ -28,15 +27,17 @@ interface SqlOptions extends RedoApplyOptions {
 /** `cdc redo apply` into an SQL database: the same batches, as the statements of the SQL sink in safe mode, through one connection. */
 export class SqlRedoApply extends RedoApply<SqlOptions> {
   private request = databaseRequest(this.options.database);
+  private statement: SqlDdl | null = null;
 
   override disconnected(peer: ProcessId, ctx: Context): void {
     super.disconnected(peer, ctx);
-    this.request.disconnected(peer, this.context(ctx));
+    for (const each of [this.request, this.statement]) each?.disconnected(peer, this.context(ctx));
   }
 
   override clone(): SqlRedoApply {
     const copy = this.copyInto(this.fresh());
     copy.request = this.request.clone();
+    copy.statement = this.statement?.clone() ?? null;
     return copy;
   }
 
@@ -58,26 +59,39 @@ export class SqlRedoApply extends RedoApply<SqlOptions> {
   }
 
   protected override execute(job: DoneJob, context: CaptureContext): void {
-    const bytes = REQUEST_BYTES + ddlStatement(job).length;
-    const { changefeed } = this;
-    const message: ExecuteDdl = { kind: 'sql.ddl', bytes, id: requestNumber(context), changefeed, job };
-    this.request = statementRequest(this.options.database, job);
-    this.request.send(message, context);
+    this.statement = new SqlDdl(this.options.database, this.changefeed, job);
+    this.statement.begin(context);
   }
 
   protected override take(from: ProcessId, message: Message, context: CaptureContext): boolean {
+    if (this.statement?.receive(from, message, context) === true) {
+      if (this.statement.stage !== 'done') return true;
+      this.statement = null;
+      this.writeNext(context);
+      return true;
+    }
     if (!this.request.takes(from, message)) return super.take(from, message, context);
     const { error } = message as ExecuteTxnResponse;
-    if (error === null || (this.state.executing !== null && isIgnorable(error))) this.writeNext(context);
-    else if (error === 'ErrMySQLDuplicateEntry')
-      this.giveUp('failed', ['tool.duplicate-entry', 'PRIMARY'], context);
-    else this.giveUp('failed', ['tool.sql-error', error], context);
+    if (error === null) this.writeNext(context);
+    else this.fail(['sink.error', error], context);
     return true;
   }
 
   protected override tick(context: CaptureContext): void {
-    if (this.request.tick(context)) super.tick(context);
-    else this.giveUp('failed', ['tool.no-database', this.options.database.server], context);
+    this.statement?.tick(context);
+    const failure: SinkError | null = this.request.tick(context)
+      ? (this.statement?.failure ?? null)
+      : ['sink.no-answer'];
+    if (failure === null) super.tick(context);
+    else this.fail(failure, context);
+  }
+
+  private fail([, error]: SinkError, context: CaptureContext): void {
+    if (error === undefined)
+      this.giveUp('failed', ['tool.no-database', this.options.database.server], context);
+    else if (error === 'ErrMySQLDuplicateEntry')
+      this.giveUp('failed', ['tool.duplicate-entry', 'PRIMARY'], context);
+    else this.giveUp('failed', ['tool.sql-error', error], context);
   }
 }
 

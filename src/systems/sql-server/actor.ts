@@ -1,4 +1,4 @@
-import { unreachable } from '../../base/assert.ts';
+import { must, unreachable } from '../../base/assert.ts';
 import { hash32 } from '../../base/hash.ts';
 import { SharedLog } from '../../base/shared-log.ts';
 import { ddlStatement } from '../../formats/ddl.ts';
@@ -10,7 +10,7 @@ import { ACCOUNTS } from '../../model/table-row.ts';
 import type { Table } from '../../model/table-row.ts';
 import { TS_ZERO } from '../../model/ts.ts';
 import type { Actor, Context, Message, Timer, Work } from '../../sim/actor.ts';
-import type { ExecuteDdl, ExecuteTxn, ExecuteTxnResponse, SqlError, SqlMessage } from './msg.ts';
+import type { ExecuteDdl, ExecuteTxn, ExecuteTxnResponse, SqlError, SqlRequest } from './msg.ts';
 import { isIgnorable } from './msg.ts';
 import { afterDdl, afterStatements, emptyTable } from './tables.ts';
 import type { SqlTables } from './tables.ts';
@@ -18,17 +18,27 @@ import type { SqlTables } from './tables.ts';
 const RESPONSE_BYTES = 40;
 /** How long building an index takes for each row (modelled). */
 const INDEX_US_PER_ROW = 10;
+/** An index is built in steps of this length. After a restart TiDB repeats only the last one. */
+const STEP_US = 1_000_000;
 
 interface Commit extends Work {
   readonly kind: 'sql.commit';
   readonly from: ProcessId;
-  readonly request: ExecuteTxn | ExecuteDdl;
+  readonly request: ExecuteTxn;
 }
 
-/** An index is built: the schema change can be committed. */
-interface Built extends Timer {
-  readonly kind: 'sql.built';
-  readonly work: Commit;
+/** A step of the first schema change of a table is over: as a timer its work, as a write its commit. */
+interface Step extends Timer, Work {
+  readonly kind: 'sql.step';
+  readonly table: string;
+}
+
+interface Job {
+  /** Null: its client's connection ended with a restart. */
+  readonly from: ProcessId | null;
+  readonly request: ExecuteDdl;
+  /** The work that is left; null until it is the first of its table. */
+  readonly leftUs: number | null;
 }
 
 /** A transaction that took effect. */
@@ -47,59 +57,59 @@ export interface CommittedTxn {
 export class SqlServerActor implements Actor {
   private tables: SqlTables;
   /** Schema changes in the order of their arrival. Each waits for the earlier ones of its table; rows do not. */
-  private altering: readonly Commit[] = [];
+  private jobs: readonly Job[] = [];
   private committed: SharedLog<CommittedTxn> = SharedLog.empty<CommittedTxn>();
 
   /** `initial`: the tables that it begins with, empty. */
-  constructor(readonly initial: readonly Table[] = [ACCOUNTS]) {
+  constructor(
+    readonly initial: readonly Table[] = [ACCOUNTS],
+    private readonly tidb = false,
+  ) {
     this.tables = new Map(initial.map((table) => [table.name, emptyTable(table)]));
   }
 
-  start(): void {
-    // Whoever wants something asks.
+  start(ctx: Context): void {
+    for (const table of new Set(this.jobs.map(tableOf))) this.work(table, ctx);
   }
 
   receive(from: ProcessId, message: Message, ctx: Context): void {
-    const request = message as SqlMessage;
+    const request = message as SqlRequest;
+    const { tidb } = this;
+    if ((request.tidb ?? tidb) !== tidb) return answer(from, request, { tidb }, ctx);
     switch (request.kind) {
       case 'sql.execute': {
         const work: Commit = { kind: 'sql.commit', from, request };
-        ctx.write(work, request.bytes);
-        return;
+        return ctx.write(work, request.bytes);
       }
-      case 'sql.ddl': {
-        const work: Commit = { kind: 'sql.commit', from, request };
-        this.altering = [...this.altering, work];
-        if (this.altering.filter((other) => tableOf(other) === tableOf(work)).length === 1)
-          this.alter(work, ctx);
-        return;
-      }
-      case 'sql.execute-response':
-        return;
+      case 'sql.ddl':
+        return this.queue({ from, request, leftUs: null }, ctx);
+      case 'sql.show-ddl-jobs':
+        return answer(from, request, { building: request.tables.some((table) => this.builds(table)) }, ctx);
       default:
-        unreachable(request);
+        return unreachable(request);
     }
   }
 
   timer(timer: Timer, ctx: Context): void {
-    const { work } = timer as Built;
-    ctx.write(work, work.request.bytes);
+    const step = timer as Step;
+    const job = must(this.firstOf(step.table), 'running job');
+    const leftUs = Math.max(0, (job.leftUs ?? 0) - STEP_US);
+    this.jobs = this.jobs.map((each) => (each === job ? { ...job, leftUs } : each));
+    if (leftUs > 0) this.work(step.table, ctx);
+    else ctx.write(step, job.request.bytes);
   }
 
   written(work: Work, ctx: Context): void {
-    const { from, request } = work as Commit;
-    const error = request.kind === 'sql.ddl' ? this.commitDdl(request, ctx) : this.commit(from, request, ctx);
-    const response: ExecuteTxnResponse = {
-      kind: 'sql.execute-response',
-      bytes: RESPONSE_BYTES,
-      id: request.id,
-      error,
-    };
-    ctx.send(from, response);
-    if (request.kind !== 'sql.ddl') return;
-    const [first, next] = this.altering.filter((other) => tableOf(other) === tableOf(work as Commit));
-    this.altering = this.altering.filter((other) => other !== first);
-    if (next !== undefined) this.alter(next, ctx);
+    const done = work as Commit | Step;
+    if (done.kind === 'sql.commit') {
+      answer(done.from, done.request, { error: this.commit(done.from, done.request, ctx) }, ctx);
+      return;
+    }
+    const job = must(this.firstOf(done.table), 'running job');
+    this.jobs = this.jobs.filter((each) => each !== job);
+    const error = this.commitDdl(job.request, ctx);
+    if (job.from !== null) answer(job.from, job.request, { error }, ctx);
+    this.work(done.table, ctx);
   }
 
   worked(): void {
@@ -136,17 +146,17 @@ export class SqlServerActor implements Actor {
   }
 
   clone(): SqlServerActor {
-    const copy = new SqlServerActor(this.initial);
+    const copy = new SqlServerActor(this.initial, this.tidb);
     copy.tables = this.tables;
-    copy.altering = this.altering;
+    copy.jobs = this.jobs;
     copy.committed = this.committed.clone();
     return copy;
   }
 
-  /** Only what was on disk had taken effect. */
+  /** Only what was on disk had taken effect. TiDB stores its schema changes as jobs, and goes on with them; MySQL forgets them. */
   afterCrash(): SqlServerActor {
     const next = this.clone();
-    next.altering = [];
+    next.jobs = this.tidb ? this.jobs.map((job) => ({ ...job, from: null })) : [];
     return next;
   }
 
@@ -169,13 +179,39 @@ export class SqlServerActor implements Actor {
     return null;
   }
 
+  private firstOf(table: string): Job | undefined {
+    return this.jobs.find((job) => tableOf(job) === table);
+  }
+
+  private builds(table: string): boolean {
+    return this.jobs.some((job) => tableOf(job) === table && job.request.job.op === 'addIndex');
+  }
+
+  private queue(job: Job, ctx: Context): void {
+    const table = tableOf(job);
+    const { changefeed, job: change } = job.request;
+    if (this.builds(table))
+      ctx.trace({ kind: 'ddl.queued', ...carriedJob(changefeed, change), process: ctx.self });
+    this.jobs = [...this.jobs, job];
+    if (this.firstOf(table) === job) this.work(table, ctx);
+  }
+
+  /** Begins the next step of a table's first job, if it has one. */
+  private work(table: string, ctx: Context): void {
+    const job = this.firstOf(table);
+    if (job === undefined) return;
+    const leftUs = job.leftUs ?? this.durationUs(job);
+    this.jobs = this.jobs.map((each) => (each === job ? { ...job, leftUs } : each));
+    const step: Step = { kind: 'sql.step', table };
+    ctx.setTimer(Math.min(leftUs, STEP_US), step);
+  }
+
   /** Only an index takes time: the other changes rewrite no row. */
-  private alter(work: Commit, ctx: Context): void {
-    const { job } = work.request as ExecuteDdl;
-    const table = this.tables.get(tableOf(work));
-    const builds = table !== undefined && job.op === 'addIndex' && afterDdl(this.tables, job).ok;
-    const built: Built = { kind: 'sql.built', work };
-    ctx.setTimer(builds ? (table.rows.size + table.otherRows) * INDEX_US_PER_ROW : 0, built);
+  private durationUs(job: Job): number {
+    const table = this.tables.get(tableOf(job));
+    const change = job.request.job;
+    const builds = table !== undefined && change.op === 'addIndex' && afterDdl(this.tables, change).ok;
+    return builds ? (table.rows.size + table.otherRows) * INDEX_US_PER_ROW : 0;
   }
 
   private commitDdl({ changefeed, job }: ExecuteDdl, ctx: Context): SqlError | null {
@@ -196,6 +232,17 @@ export class SqlServerActor implements Actor {
   }
 }
 
-function tableOf({ request }: Commit): string {
-  return request.kind === 'sql.ddl' ? nameOfJob(request.job)[1] : '';
+function tableOf({ request }: Job): string {
+  return nameOfJob(request.job)[1];
+}
+
+function answer(to: ProcessId, { id }: SqlRequest, says: Partial<ExecuteTxnResponse>, ctx: Context): void {
+  const response: ExecuteTxnResponse = {
+    kind: 'sql.execute-response',
+    bytes: RESPONSE_BYTES,
+    id,
+    error: null,
+    ...says,
+  };
+  ctx.send(to, response);
 }

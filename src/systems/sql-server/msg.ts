@@ -6,10 +6,15 @@ import type { Message } from '../../sim/actor.ts';
 
 /** Messages to and from an SQL database. */
 
-/** BEGIN, the statements, COMMIT. */
-export interface ExecuteTxn extends Message {
-  readonly kind: 'sql.execute';
+interface Request extends Message {
   readonly id: number;
+  /** What the sender takes the server for, where that matters. */
+  readonly tidb?: boolean;
+}
+
+/** BEGIN, the statements, COMMIT. */
+export interface ExecuteTxn extends Request {
+  readonly kind: 'sql.execute';
   readonly changefeed: ChangefeedId;
   readonly statements: readonly SqlStatement[];
   /** What is in them, for the trace. */
@@ -17,11 +22,16 @@ export interface ExecuteTxn extends Message {
 }
 
 /** A schema change, on a connection of its own. */
-export interface ExecuteDdl extends Message {
+export interface ExecuteDdl extends Request {
   readonly kind: 'sql.ddl';
-  readonly id: number;
   readonly changefeed: ChangefeedId;
   readonly job: DoneJob;
+}
+
+/** ADMIN SHOW DDL JOBS: is an index of one of these tables being built, or waiting to be? */
+export interface ShowDdlJobs extends Request {
+  readonly kind: 'sql.show-ddl-jobs';
+  readonly tables: readonly string[];
 }
 
 /** MySQL's errors, but for the duplicate entry, which goes by the name that the capture gives it. */
@@ -46,6 +56,10 @@ export interface ExecuteTxnResponse extends Message {
   readonly id: number;
   /** Null: committed. */
   readonly error: SqlError | null;
+  /** Nothing was executed, since the sender took the server for the other kind. It stands for a sink's `select tidb_version()`. */
+  readonly tidb?: boolean;
+  /** The answer to {@link ShowDdlJobs}. */
+  readonly building?: boolean;
 }
 
-export type SqlMessage = ExecuteTxn | ExecuteDdl | ExecuteTxnResponse;
+export type SqlRequest = ExecuteTxn | ExecuteDdl | ShowDdlJobs;

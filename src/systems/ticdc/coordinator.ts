@@ -76,7 +76,7 @@ export class Coordinator {
 
   /** Why a sink is being rebuilt; null while none is. */
   get warning(): ChangefeedStateReason | null {
-    return this.replication.warning;
+    return this.ddl?.sink?.reason ?? this.replication.warning;
   }
 
   receive(message: AgentToOwner): void {
@@ -112,8 +112,6 @@ export class Coordinator {
     const newcomers = this.captures.follow(alive, nowUs, context);
     const answers = this.takeAnswers(context);
     if (!this.initialized) this.maybeInitialize(context);
-    const failure = this.ddl?.sink?.failure ?? null;
-    if (failure !== null) this.failureNow = ['feed.sink-failed', context.env.capture, failure];
     if (this.initialized) this.replicate(answers, context);
     this.log?.tick(this.checkpoint, this.logged(context), context);
     const out = this.dispatchMessages(revision);

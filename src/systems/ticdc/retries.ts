@@ -20,6 +20,13 @@ interface Errors {
   readonly untilUs: number;
 }
 
+/** When a changefeed's checkpoint last moved, or else when its epoch began. */
+interface Move {
+  readonly epoch: number;
+  readonly checkpoint: Ts;
+  readonly atUs: number;
+}
+
 export interface Transition {
   readonly status: ChangefeedStatus;
   readonly reason: ChangefeedStateReason;
@@ -27,6 +34,7 @@ export interface Transition {
 
 /**
  * What errors do to the state of a changefeed (tiflow: cdc/owner/feed_state_manager.go). A new owner counts them anew.
+ * Restarts are given up 30 minutes after the first error, and warnings 30 minutes after the checkpoint's last move.
  *
  *     normal ──a sink is rebuilt──▶ warning ──the checkpoint moves──▶ normal
  *        │                           │   ▲
@@ -34,10 +42,11 @@ export interface Transition {
  */
 export class Retries {
   private errors = new Map<ChangefeedId, Errors>();
+  private moves = new Map<ChangefeedId, Move>();
 
   whilePending({ id, status }: StoredStatus, context: CaptureContext): Transition | null {
     const errors = this.errors.get(id) ?? this.restart(id, status, context);
-    const failed = giveUp(errors, status, context);
+    const failed = giveUp(errors.sinceUs, status, context);
     if (failed !== null || context.ctx.monotonicUs() < errors.untilUs) return failed;
     return { status: { ...status, state: 'warning' }, reason: ['feed.starts-over'] };
   }
@@ -48,6 +57,7 @@ export class Retries {
     context: CaptureContext,
   ): Transition | null {
     const { checkpoint, position, epoch, failure, warning } = coordinator;
+    const movedAtUs = this.movedAtUs(id, epoch, status.checkpoint, context);
     if (failure !== null) {
       // Until etcd has the new state, each tick finds the same failure again.
       if (this.errors.get(id)?.epoch !== epoch) this.restart(id, coordinator, context);
@@ -56,11 +66,11 @@ export class Retries {
     if (warning !== null) {
       const errors = { ...this.errorsOf(id, checkpoint, context), checkpoint };
       this.errors.set(id, errors);
-      if (status.state !== 'normal') return giveUp(errors, status, context);
+      if (status.state !== 'normal') return giveUp(movedAtUs, status, context);
       return { status: { ...status, state: 'warning' }, reason: warning };
     }
     if (status.state === 'normal') {
-      this.forget(id);
+      this.errors.delete(id);
       return null;
     }
     const errors = this.errorsOf(id, status.checkpoint, context);
@@ -71,12 +81,22 @@ export class Retries {
 
   forget(id: ChangefeedId): void {
     this.errors.delete(id);
+    this.moves.delete(id);
   }
 
   clone(): Retries {
     const copy = new Retries();
     copy.errors = new Map(this.errors);
+    copy.moves = new Map(this.moves);
     return copy;
+  }
+
+  private movedAtUs(id: ChangefeedId, epoch: number, checkpoint: Ts, { ctx }: CaptureContext): number {
+    const last = this.moves.get(id);
+    if (last?.epoch === epoch && last.checkpoint >= checkpoint) return last.atUs;
+    const atUs = ctx.monotonicUs();
+    this.moves.set(id, { epoch, checkpoint, atUs });
+    return atUs;
   }
 
   private errorsOf(id: ChangefeedId, checkpoint: Ts, { ctx }: CaptureContext): Errors {
@@ -107,11 +127,7 @@ export class Retries {
   }
 }
 
-function giveUp(
-  { sinceUs }: Errors,
-  status: ChangefeedStatus,
-  { ctx, env }: CaptureContext,
-): Transition | null {
+function giveUp(sinceUs: number, status: ChangefeedStatus, { ctx, env }: CaptureContext): Transition | null {
   const { changefeedErrorStuckUs } = env.config.ticdc;
   if (ctx.monotonicUs() - sinceUs < changefeedErrorStuckUs) return null;
   return {

@@ -212,6 +212,12 @@ const WITNESSES: readonly Case<readonly Witness[]>[] = [
     seen('ddl.sent', (event) => event.ts === says[4]),
     applied(says[4]),
   ]),
+  when(['ddl-once.piled-up'], (says) => [
+    seen('ddl.finished', (event) => !event.waited),
+    seen('ddl.postponed', (event) => event.ts === says[4]),
+    seen('ddl.sent', (event) => event.ts === says[4]),
+    seen('ddl.queued', (event) => event.ts === says[4]),
+  ]),
   when(['ddl-complete.lost'], (says) => {
     const [, , checkpoint, , , jobTs] = says;
     return [seen('ddl.sent', (event) => event.ts === jobTs), applied(jobTs), passed(checkpoint)];

@@ -81,11 +81,13 @@ function partiesOf(
     case 'held.ddl-waits':
       return [refTo.table(says[2]), []];
     case 'held.ddl-running':
+    case 'held.ddl-index':
+    case 'held.ddl-error':
     case 'held.rows-not-acknowledged':
     case 'held.sink-rebuilt':
     case 'held.table-stopping': {
       const target = frame.targets.find((row) => row.changefeed === changefeed.id)?.process;
-      const table = says[0] === 'held.ddl-running' ? refTo.table(says[2]) : null;
+      const table = says[2] === undefined ? null : refTo.table(says[2]);
       return [table, target === undefined ? all(({ cluster }) => cluster === 'recovery') : [target]];
     }
     default:

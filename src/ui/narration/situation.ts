@@ -75,6 +75,7 @@ export function ddlHolding({ regions }: Frame, { heldBy }: ChangefeedRow): strin
   const words = say.story.stage;
   for (const held of heldBy) {
     if (held[0] === 'held.ddl-running' && held[3] > USUAL_US) return words.ddlRuns(held[1], held[2], held[3]);
+    if (held[0] === 'held.ddl-index') return words.ddlWaits(held[1], held[2]);
     if (held[0] !== 'held.ddl-jobs') continue;
     const locks = regions.flatMap(({ inFlight }) => inFlight);
     const lock = locks.find(({ key, sinceUs }) => isJobKey(key) && sinceUs > USUAL_US);

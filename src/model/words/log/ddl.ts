@@ -10,6 +10,11 @@ export const ddlLines: LinesFor<DdlEvent['kind']> = {
     `Changefeed ${changefeed}: ${verb} on ${table} holds ${global ? 'all tables' : 'its table'} at ${formatTs(ts)}`,
   'ddl.sent': ({ changefeed, process, verb, table }) =>
     `Changefeed ${changefeed}: the checkpoint has reached ${verb} on ${table}, and ${process} sends it downstream`,
+  'ddl.postponed': ({ changefeed, process, verb, table }) =>
+    `Changefeed ${changefeed}: ${process} holds ${verb} on ${table} back while TiDB builds an index of that table`,
+  'ddl.queued': ({ process, verb, table }) => `${process} queues ${verb} on ${table} behind an index`,
+  'ddl.failed': ({ changefeed, verb, table, error }) =>
+    `Changefeed ${changefeed} will send ${verb} on ${table} again: ${error}`,
   'ddl.applied': ({ changefeed, process, verb, table, error }) =>
     error === null
       ? `${process} has ${verb} on ${table}, from ${changefeed}`

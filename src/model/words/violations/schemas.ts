@@ -18,6 +18,14 @@ export type SchemaViolations = {
     server: ProcessId,
     rowTs: Ts,
   ];
+  'ddl-once.piled-up': [
+    changefeed: ChangefeedId,
+    verb: string,
+    table: string,
+    jobTs: Ts,
+    server: ProcessId,
+    copies: number,
+  ];
   'ddl-complete.lost': [changefeed: ChangefeedId, checkpoint: Ts, verb: string, table: string, jobTs: Ts];
   'tables-covered.checkpoint': Uncovered;
   'tables-covered.redo': Uncovered;
@@ -30,6 +38,8 @@ export const schemaViolations: WordsFor<SchemaViolations> = {
     `Changefeed ${changefeed} wrote ${key} of ${formatTs(ts)} only after the later ${verb} on ${table} of ${formatTs(jobTs)}`,
   'ddl-once.again': (changefeed, verb, table, jobTs, server, rowTs) =>
     `Changefeed ${changefeed} sent ${verb} on ${table} of ${formatTs(jobTs)} to ${server} again, when rows up to ${formatTs(rowTs)} were there already`,
+  'ddl-once.piled-up': (changefeed, verb, table, jobTs, server, copies) =>
+    `Changefeed ${changefeed} has queued ${verb} on ${table} of ${formatTs(jobTs)} ${copies} times behind an index in ${server}, which will execute each`,
   'ddl-complete.lost': (changefeed, checkpoint, verb, table, jobTs) =>
     `Changefeed ${changefeed} has checkpoint ${formatTs(checkpoint)}, but ${verb} on ${table} of ${formatTs(jobTs)} never reached its target`,
   'tables-covered.checkpoint': (changefeed, ts, table, id) =>

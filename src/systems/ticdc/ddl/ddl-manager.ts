@@ -150,7 +150,7 @@ export class DdlManager {
     if (job === undefined) return [['held.ddl-jobs', this.knownTs], ...this.jobsHeldBy];
     if (this.sending === null && this.log !== null) return [['held.ddl-redo', ...nameOfJob(job)]];
     if (this.sending === null || this.sending.done) return [['held.ddl-waits', ...nameOfJob(job), job.ts]];
-    return [['held.ddl-running', ...nameOfJob(job), nowUs - this.sending.sentAtUs]];
+    return [this.sending.blame(nowUs)];
   }
 
   row(nowUs: number): DdlRow {

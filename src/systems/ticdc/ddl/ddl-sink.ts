@@ -1,84 +1,95 @@
 import { assert, unreachable } from '../../../base/assert.ts';
 import { canalDdl } from '../../../formats/canal-json.ts';
-import { ddlStatement, tableOfJob } from '../../../formats/ddl.ts';
-import { openDdl, openMessage } from '../../../formats/open-protocol.ts';
+import { tableOfJob } from '../../../formats/ddl.ts';
+import { openDdl, openMessage, RECORD_OVERHEAD } from '../../../formats/open-protocol.ts';
 import { schemaFile } from '../../../formats/storage-paths.ts';
-import { carriedJob, encodeJob } from '../../../model/catalogue.ts';
+import { carriedJob, encodeJob, nameOfJob } from '../../../model/catalogue.ts';
 import type { DoneJob } from '../../../model/catalogue.ts';
 import type { ChangefeedId, ProcessId } from '../../../model/ids.ts';
 import { jobKey } from '../../../model/record-key.ts';
 import { parseSinkUri } from '../../../model/sink-uri.ts';
-import type { QueueTarget, SinkSpec } from '../../../model/sink-uri.ts';
-import type { SqlTarget } from '../../../model/sql-target.ts';
-import { US_PER_S } from '../../../model/time.ts';
+import type { QueueTarget } from '../../../model/sink-uri.ts';
 import { TS_ZERO } from '../../../model/ts.ts';
-import type { SinkError } from '../../../model/words/servers.ts';
+import type { Held } from '../../../model/words/held.ts';
+import type { ChangefeedStateReason, SinkError } from '../../../model/words/servers.ts';
 import type { Message } from '../../../sim/actor.ts';
 import { bytesOf } from '../../broker/msg.ts';
 import type { Produce } from '../../broker/msg.ts';
 import type { PutObject } from '../../object-store/msg.ts';
-import { isIgnorable } from '../../sql-server/msg.ts';
-import type { ExecuteDdl, ExecuteTxnResponse } from '../../sql-server/msg.ts';
 import { requestNumber } from '../capture-context.ts';
 import type { CaptureContext } from '../capture-context.ts';
 import { makeSink } from '../sinks/index.ts';
 import type { SpanSink } from '../sinks/index.ts';
-import { ServerRequest } from '../sinks/request.ts';
+import { rebuildWaitUs, ServerRequest } from '../sinks/request.ts';
+import { SqlDdl } from './sql-ddl.ts';
 
 const REQUEST_BYTES = 64;
 
-/** TiDB goes on building an index when its client stops waiting (tiflow: cdc/sink/ddlsink/mysql/async_ddl.go). */
-const INDEX_WAIT_US = 10 * US_PER_S;
-
-/** Sends one schema change to the target of a changefeed, and tries again until it is answered (tiflow: cdc/sink/ddlsink/). */
+/**
+ * Sends one schema change to the target of a changefeed (tiflow: cdc/owner/ddl_sink.go). After an error only this sink is rebuilt, and
+ * tries the same change again for as long as the changefeed runs.
+ */
 export class DdlSink {
   private request: ServerRequest | null = null;
+  private statement: SqlDdl | null = null;
   /** To the second cluster a job goes as a copy of its row. */
   private copier: SpanSink | null = null;
-  private waitsUntilUs = Infinity;
+  /** What the trace last said of this attempt. */
+  private traced: 'ddl.postponed' | 'ddl.sent' | null = null;
+  private attempts = 0;
+  private retryAtUs = Infinity;
   done = false;
-  failure: SinkError | null = null;
+  /** The newest error, until the target has the change. */
+  private warning: SinkError | null = null;
 
   private constructor(
+    private readonly uri: string,
     private readonly changefeed: ChangefeedId,
     readonly job: DoneJob,
     readonly sentAtUs: number,
   ) {}
 
   static send(uri: string, changefeed: ChangefeedId, job: DoneJob, context: CaptureContext): DdlSink {
-    const { ctx, env } = context;
-    const target = parseSinkUri(uri);
-    assert(target.ok, `sink for ${uri}`);
-    const sink = new DdlSink(changefeed, job, ctx.monotonicUs());
-    ctx.trace({ kind: 'ddl.sent', ...carriedJob(changefeed, job), process: env.process });
-    sink.begin(uri, target.value, context);
+    const sink = new DdlSink(uri, changefeed, job, context.ctx.monotonicUs());
+    sink.begin(context);
     return sink;
   }
 
-  /** By which its timers come back. */
+  /** By which the timers of this attempt come back. */
   get table(): string {
-    return `ddl/${this.changefeed}/${this.job.version}`;
+    return `ddl/${this.changefeed}/${this.job.version}/${this.attempts}`;
+  }
+
+  /** Why the changefeed is in the state `warning`; null if not for this. */
+  get reason(): ChangefeedStateReason | null {
+    return this.warning && ['feed.ddl-failed', ...nameOfJob(this.job), this.warning];
+  }
+
+  /** Why it is not done. */
+  blame(nowUs: number): Held {
+    const name = nameOfJob(this.job);
+    if (this.traced === 'ddl.postponed') return ['held.ddl-index', ...name, nowUs - this.sentAtUs];
+    if (this.warning !== null) return ['held.ddl-error', ...name, this.warning];
+    return ['held.ddl-running', ...name, nowUs - this.sentAtUs];
   }
 
   tick(context: CaptureContext): void {
     if (this.done) return;
+    if (context.ctx.monotonicUs() >= this.retryAtUs) this.begin(context);
     this.copier?.tick(context);
-    if (this.request?.tick(context) === false) this.failure = ['sink.no-answer'];
-    if (context.ctx.monotonicUs() >= this.waitsUntilUs && this.request?.connected === true)
-      this.finish(false, context);
+    this.statement?.tick(context);
+    if (this.request?.tick(context) === false) this.fail(['sink.no-answer'], context);
+    this.follow(context);
   }
 
   /** False when the message is no answer to this. */
   receive(from: ProcessId, message: Message, context: CaptureContext): boolean {
     if (this.done) return false;
-    if (this.copier?.receive(from, message, context) === true) {
-      if (this.copier.inFlight === 0) this.arrived(context.env.recoveryPd, context);
-      return true;
-    }
-    if (this.request?.takes(from, message) !== true) return false;
-    const { error = null } = message as Partial<ExecuteTxnResponse>;
-    if (error === null || isIgnorable(error)) this.finish(true, context);
-    else this.failure = ['sink.error', error];
+    if (this.request?.takes(from, message) === true) this.finish(true, context);
+    else if (this.statement?.receive(from, message, context) === true) this.follow(context);
+    else if (this.copier?.receive(from, message, context) !== true) return false;
+    else if (this.copier.inFlight === 0 && !this.copier.failure)
+      this.arrived(context.env.recoveryPd, context);
     return true;
   }
 
@@ -87,40 +98,42 @@ export class DdlSink {
   }
 
   disconnected(peer: ProcessId, context: CaptureContext): void {
-    this.request?.disconnected(peer, context);
-    this.copier?.disconnected(peer, context);
+    for (const each of [this.request, this.statement, this.copier]) each?.disconnected(peer, context);
   }
 
   clone(): DdlSink {
-    const copy = new DdlSink(this.changefeed, this.job, this.sentAtUs);
-    copy.request = this.request?.clone() ?? null;
-    copy.copier = this.copier?.clone() ?? null;
-    copy.waitsUntilUs = this.waitsUntilUs;
-    copy.done = this.done;
-    copy.failure = this.failure;
-    return copy;
+    const copy = new DdlSink(this.uri, this.changefeed, this.job, this.sentAtUs);
+    return Object.assign(copy, this, {
+      request: this.request?.clone() ?? null,
+      statement: this.statement?.clone() ?? null,
+      copier: this.copier?.clone() ?? null,
+    });
   }
 
-  private begin(uri: string, target: SinkSpec, context: CaptureContext): void {
-    const { changefeed, job } = this;
+  private begin(context: CaptureContext): void {
+    const { uri, changefeed, job } = this;
+    const parsed = parseSinkUri(uri);
+    assert(parsed.ok, `sink for ${uri}`);
+    const target = parsed.value;
+    this.attempts++;
+    this.retryAtUs = Infinity;
+    if (target.kind === 'mysql') {
+      this.statement = new SqlDdl(target, changefeed, job);
+      this.statement.begin(context);
+      return this.follow(context);
+    }
+    this.trace('ddl.sent', context);
     const id = requestNumber(context);
     switch (target.kind) {
-      case 'mysql': {
-        const bytes = REQUEST_BYTES + ddlStatement(job).length;
-        const execute: ExecuteDdl = { kind: 'sql.ddl', bytes, id, changefeed, job };
-        this.ask(statementRequest(target, job), execute, context);
-        if (target.tidb && job.op === 'addIndex') this.waitsUntilUs = this.sentAtUs + INDEX_WAIT_US;
-        return;
-      }
       case 'kafka':
-        return this.ask(new ServerRequest(target.server), this.message(target, id, context), context);
+        return this.produce(target, id, context);
       case 's3': {
         const file = schemaFile(tableOfJob(job), target.root, job);
         const put: PutObject = {
           ...{ kind: 's3.put', bytes: REQUEST_BYTES + file.body.length, id, changefeed },
           ...{ ...file, changes: [], ddl: job },
         };
-        return this.ask(new ServerRequest(target.server), put, context);
+        return this.ask(target.server, put, context);
       }
       case 'tikv': {
         const copier = makeSink(uri, { table: this.table, changefeed, span: '', token: 0 }, TS_ZERO, context);
@@ -139,33 +152,57 @@ export class DdlSink {
     }
   }
 
-  private ask(
-    request: ServerRequest,
-    message: Message & { readonly id: number },
-    context: CaptureContext,
-  ): void {
-    this.request = request;
-    request.send(message, context);
+  private ask(server: ProcessId, message: Message & { readonly id: number }, context: CaptureContext): void {
+    this.request = new ServerRequest(server);
+    this.request.send(message, context);
   }
 
   /** Canal-JSON tells partition 0 alone, so readers of the others can meet a new column first. */
-  private message(target: QueueTarget, id: number, { ctx }: CaptureContext): Produce {
+  private produce(target: QueueTarget, id: number, context: CaptureContext): void {
     const { changefeed, job } = this;
     const { topic, partitions, partitionsGiven, protocol, extension } = target;
     const everywhere = protocol !== 'canal-json';
     const bytes = everywhere
       ? openMessage([openDdl(job)])
-      : { key: '', value: canalDdl(job, ctx.wallMs(), extension) };
+      : { key: '', value: canalDdl(job, context.ctx.wallMs(), extension) };
+    if (bytes.key.length + bytes.value.length + RECORD_OVERHEAD > target.messageBytesMax) {
+      this.fail(['sink.error', 'ErrMessageTooLarge'], context);
+      return;
+    }
     const record = { ...bytes, changes: [], watermark: TS_ZERO };
-    return {
+    const message: Produce = {
       ...{ kind: 'mq.produce', bytes: REQUEST_BYTES + bytesOf(record), id, changefeed, topic },
-      ...{
-        partitions,
-        partitionsGiven,
-        batches: [{ partition: 0, records: [record] }],
-        ddl: { job, everywhere },
-      },
+      ...{ partitions, partitionsGiven, ddl: { job, everywhere } },
+      batches: [{ partition: 0, records: [record] }],
     };
+    this.ask(target.server, message, context);
+  }
+
+  /** Acts on what the statement or the copy has come to. */
+  private follow(context: CaptureContext): void {
+    const { statement } = this;
+    const failure = (statement ?? this.copier)?.failure ?? null;
+    if (failure !== null) this.fail(failure, context);
+    else if (statement?.stage === 'done') this.finish(true, context);
+    else if (statement?.runsByItself(context.ctx.monotonicUs()) === true) this.finish(false, context);
+    else if (statement?.stage === 'postponed') this.trace('ddl.postponed', context);
+    else if (statement?.stage === 'sent') this.trace('ddl.sent', context);
+  }
+
+  private trace(kind: 'ddl.postponed' | 'ddl.sent', { ctx, env }: CaptureContext): void {
+    if (kind !== this.traced)
+      ctx.trace({ kind, ...carriedJob(this.changefeed, this.job), process: env.process });
+    this.traced = kind;
+  }
+
+  private fail(error: SinkError, context: CaptureContext): void {
+    this.request = null;
+    this.statement = null;
+    this.copier = null;
+    this.traced = null;
+    this.warning = error;
+    this.retryAtUs = context.ctx.monotonicUs() + rebuildWaitUs(context);
+    context.ctx.trace({ kind: 'ddl.failed', ...carriedJob(this.changefeed, this.job), error });
   }
 
   /** For targets that do not say so themselves. */
@@ -181,17 +218,7 @@ export class DdlSink {
 
   private finish(waited: boolean, { ctx }: CaptureContext): void {
     this.done = true;
+    this.warning = null;
     ctx.trace({ kind: 'ddl.finished', ...carriedJob(this.changefeed, this.job), waited });
   }
-}
-
-/** Twenty tries, and no timeout while an index is built (tiflow: cdc/sink/ddlsink/mysql/mysql_ddl_sink.go). */
-export function statementRequest({ server, writeTimeoutUs }: SqlTarget, { op }: DoneJob): ServerRequest {
-  const timeoutUs = op === 'addIndex' ? Infinity : writeTimeoutUs;
-  return new ServerRequest(server, {
-    triesMax: 20,
-    backoffUs: 500_000,
-    backoffMaxUs: 60 * US_PER_S,
-    timeoutUs,
-  });
 }

@@ -1,5 +1,6 @@
 import type { ProcessId } from '../../../model/ids.ts';
 import type { Message } from '../../../sim/actor.ts';
+import { requestNumber } from '../capture-context.ts';
 import type { CaptureContext } from '../capture-context.ts';
 
 /** How long a server may be away before the changefeed is told. */
@@ -10,6 +11,8 @@ export interface Patience {
   /** The wait doubles with each try, up to this. */
   readonly backoffMaxUs: number;
   readonly timeoutUs: number;
+  /** Each try has a connection of its own, so the answer to an earlier one is lost. */
+  readonly reconnects?: true;
 }
 
 /** sarama: Producer.Retry, as TiCDC sets it. */
@@ -19,6 +22,11 @@ const PRODUCER: Patience = {
   backoffMaxUs: 100_000,
   timeoutUs: 10_000_000,
 };
+
+/** From 5 to 30 s on production timers, before a sink that failed is built anew (tiflow: pkg/retry/error_retry.go). */
+export function rebuildWaitUs({ ctx, env }: CaptureContext): number {
+  return Math.ceil(env.config.ticdc.changefeedBackoffUs / 10) * (5 + ctx.rng('sink-rebuild').below(25));
+}
 
 interface Asked {
   readonly message: Message & { readonly id: number };
@@ -68,14 +76,18 @@ export class ServerRequest {
   }
 
   /** Tries again when it is time; false when there were enough tries. */
-  tick({ ctx }: CaptureContext): boolean {
+  tick(context: CaptureContext): boolean {
+    const { ctx } = context;
     const { asked } = this;
     if (asked === null) return true;
     const nowUs = ctx.monotonicUs();
     if (nowUs < asked.atUs + (asked.broken ? 0 : this.patience.timeoutUs)) return true;
     if (asked.tries === this.patience.triesMax) return false;
-    this.asked = { ...asked, tries: asked.tries + 1, atUs: nowUs, broken: false };
-    ctx.send(this.server, asked.message);
+    const message = this.patience.reconnects
+      ? { ...asked.message, id: requestNumber(context) }
+      : asked.message;
+    this.asked = { message, tries: asked.tries + 1, atUs: nowUs, broken: false };
+    ctx.send(this.server, message);
     return true;
   }
 

@@ -6,7 +6,7 @@ import type { Message } from '../../../sim/actor.ts';
 import type { CaptureContext } from '../capture-context.ts';
 import type { MountedRow } from '../ddl/mounter.ts';
 import { rowBytes } from '../row-bytes.ts';
-import { ServerRequest } from './request.ts';
+import { rebuildWaitUs, ServerRequest } from './request.ts';
 import type { SpanScope, SpanSink } from './span-sink.ts';
 import { R_CKPT_AFTER_FLUSH } from './tikv/raw-sink.ts';
 
@@ -118,13 +118,9 @@ export abstract class ServerSink implements SpanSink {
     return copy;
   }
 
-  /**
-   * The processor goes on, reports a warning, and after 5 to 30 s writes again from its checkpoint (tiflow:
-   * cdc/processor/sinkmanager/manager.go, pkg/retry/error_retry.go).
-   */
-  protected rebuild(error: SinkError, { ctx, env }: CaptureContext): void {
-    const stepUs = Math.ceil(env.config.ticdc.changefeedBackoffUs / 10);
-    this.rebuiltAtUs = ctx.monotonicUs() + stepUs * (5 + ctx.rng('sink-rebuild').below(25));
+  /** The processor goes on, reports a warning, and later writes again from its checkpoint (tiflow: cdc/processor/sinkmanager/manager.go). */
+  protected rebuild(error: SinkError, context: CaptureContext): void {
+    this.rebuiltAtUs = context.ctx.monotonicUs() + rebuildWaitUs(context);
     this.error = error;
     this.request = new ServerRequest(this.server);
     this.takeBack();

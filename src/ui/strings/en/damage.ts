@@ -111,6 +111,10 @@ const DAMAGE: readonly Case<string>[] = [
     (says) => `Without the rule, ${says[2]} [[|runs a second time]], after newer rows have arrived.`,
   ),
   when(
+    ['ddl-once.piled-up'],
+    (says) => `Without the rule, ${says[2]} times out behind the index and [[|is queued again and again]].`,
+  ),
+  when(
     ['ddl-complete.lost'],
     (says) => `Without the rule, ${says[3]} [[|never reaches the target]], and the checkpoint goes on.`,
   ),

@@ -90,6 +90,8 @@ export const stage = {
     heldBy: (what: string) => `: held by ${what}`,
     ddlRuns: (verb: string, table: string, us: number) =>
       `${verb} on ${table}, running downstream for ${tenths(us)}`,
+    ddlWaits: (verb: string, table: string) =>
+      `an index that TiDB is building, for which ${verb} on ${table} waits`,
     jobLock: (us: number) => `a lock in the job table, ${tenths(us)} old`,
     changefeedIs: (state: string) => `; the changefeed’s state is “${state}”`,
     starting: 'starting',

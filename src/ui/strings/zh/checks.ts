@@ -3,7 +3,7 @@ export const CHECKS_ZH: Readonly<Record<string, string>> = {
   'election-safety': '选举安全',
   'ddl-order': 'schema 变更在行之间的位置不变',
   'ddl-complete': '每个 schema 变更都会到达',
-  'ddl-once': 'schema 变更不会在更晚的行之后重复',
+  'ddl-once': 'schema 变更不会在更晚的行之后重复，也不会堆积',
   'tables-covered': '没有表被遗漏',
   'log-matching': '日志匹配',
   'leader-completeness': 'leader 完整性',

@@ -35,6 +35,7 @@ export const RULES_ZH: Readonly<Record<string, string>> = {
     '新 owner 发现 checkpoint 正在已保存的 barrier 上时，会执行那里的 schema 变更，因为它可能还没执行过。',
   'R-DDL-ONCE':
     '已保存的 barrier 越过 checkpoint 时，新 owner 不再执行那里的 schema 变更：更晚的行可能已经发出。',
+  'R-DDL-WAIT-INDEX': 'TiDB 为某张表建索引期间，不向它发送这张表的 schema 变更。',
   'R-DDL-FORGET': '重新启动的 changefeed 会忘掉手头的 schema 变更和表的清单。',
   'R-DDL-BY-TS': 'schema 变更只按 commit ts 排序，与其 schema 版本无关。',
   'R-MOUNT-AT-COMMIT': '一行按其 commit ts 时的 schema 解码，而不是按最新的。',

@@ -26,7 +26,7 @@ const SPLIT_ROWS = 1_024;
 /** BEGIN, COMMIT and what belongs to the protocol. */
 const REQUEST_BYTES = 80;
 /** What the network may take on top of the time that the database is given. */
-const DRIFT_US = 5_000_000;
+export const DRIFT_US = 5_000_000;
 
 /** tiflow: pkg/sink/mysql/config.go (BackoffBaseDelay), mysql.go (defaultDMLMaxRetry) */
 export function databaseRequest({ server, writeTimeoutUs }: SqlTarget): ServerRequest {
@@ -73,7 +73,7 @@ export class SqlSink implements SpanSink {
   constructor(
     private readonly scope: SpanScope,
     startTs: Ts,
-    private readonly target: SqlTarget,
+    private target: SqlTarget,
   ) {
     this.marked = startTs;
     this.dispatch = new Dispatch(target.workers);
@@ -141,8 +141,12 @@ export class SqlSink implements SpanSink {
     if (message.kind === 'pd.tso-response') return this.onTso(message as TsoResponse, context);
     const lane = this.lanes.find(({ request }) => request.takes(from, message));
     if (lane === undefined) return false;
-    const { error } = message as ExecuteTxnResponse;
-    if (error === null) this.arrived(lane, context);
+    const { error, tidb } = message as ExecuteTxnResponse;
+    if (tidb !== undefined) {
+      this.target = { ...this.target, tidb };
+      lane.queue = [...lane.underWay, ...lane.queue];
+      lane.underWay = [];
+    } else if (error === null) this.arrived(lane, context);
     else this.error ??= ['sink.error', error];
     this.write(context);
     return true;
@@ -199,7 +203,7 @@ export class SqlSink implements SpanSink {
     const { ctx, env } = context;
     const { changefeed, span } = this.scope;
     const message: ExecuteTxn = {
-      ...{ kind: 'sql.execute', id, changefeed, statements },
+      ...{ kind: 'sql.execute', id, changefeed, statements, tidb: this.target.tidb },
       bytes: statements.reduce((sum, { text }) => sum + text.length + 1, REQUEST_BYTES),
       changes: lane.underWay.flatMap(({ rows }) => rows.map(({ key, ts }) => ({ key, ts }))),
     };

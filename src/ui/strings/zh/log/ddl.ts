@@ -10,6 +10,11 @@ export const ddlLines: LinesFor<DdlEvent['kind']> = {
     `Changefeed ${changefeed}：${table} 上的 ${verb} 把${global ? '所有表' : '该表'}挡在 ${formatTs(ts)}`,
   'ddl.sent': ({ changefeed, process, verb, table }) =>
     `Changefeed ${changefeed}：checkpoint 已到达 ${table} 上的 ${verb}，${process} 把它发往下游`,
+  'ddl.postponed': ({ changefeed, process, verb, table }) =>
+    `Changefeed ${changefeed}：TiDB 正在为 ${table} 建索引，${process} 暂不发送该表的 ${verb}`,
+  'ddl.queued': ({ process, verb, table }) => `${process} 把 ${table} 上的 ${verb} 排在一个索引之后`,
+  'ddl.failed': ({ changefeed, verb, table, error }) =>
+    `Changefeed ${changefeed} 将再次发送 ${table} 上的 ${verb}：${error}`,
   'ddl.applied': ({ changefeed, process, verb, table, error }) =>
     error === null
       ? `${process} 已收到 ${changefeed} 发来的 ${table} 上的 ${verb}`

@@ -77,6 +77,7 @@ const DAMAGE: readonly Case<string>[] = [
     (says) => `没有这条规则，行与 ${says[4]} 到达目标的[[|顺序错了]]。`,
   ),
   when(['ddl-once.again'], (says) => `没有这条规则，更新的行到达之后，${says[2]} [[|又执行了一次]]。`),
+  when(['ddl-once.piled-up'], (says) => `没有这条规则，${says[2]} 在索引后面超时，[[|一次又一次地排队]]。`),
   when(
     ['ddl-complete.lost'],
     (says) => `没有这条规则，${says[3]} [[|永远到不了目标]]，而 checkpoint 照常推进。`,

@@ -91,6 +91,7 @@ export const stage: Said<typeof english> = {
     behindMeans: '：它拥有 checkpoint 之前的全部写入',
     heldBy: (what) => `：受阻于 ${what}`,
     ddlRuns: (verb, table, us) => `${table} 上的 ${verb}，已在下游执行 ${tenths(us)}`,
+    ddlWaits: (verb, table) => `TiDB 正在建的索引，${table} 上的 ${verb} 在等它`,
     jobLock: (us) => `DDL job 表中的一把锁，已持续 ${tenths(us)}`,
     changefeedIs: (state) => `；changefeed 的状态是“${state}”`,
     starting: '正在启动',

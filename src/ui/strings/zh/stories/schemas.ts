@@ -16,7 +16,7 @@ export const SCHEMAS = {
   'ddl-index-stops-checkpoint': {
     title: '一个索引让 checkpoint 停住',
     shows:
-      'MySQL 为流水表建索引需要 14 秒。流水表的行一直在等，checkpoint 也一样，而账户表照常流动。换成 tidb:// sink，changefeed 最多等 10 秒。',
+      'MySQL 为流水表建索引需要 14 秒。流水表的行一直在等，checkpoint 也一样，而账户表照常流动。如果下游是 TiDB，changefeed 只等 10 秒，然后不等索引建完就继续。',
     beats: {
       start: '两张表流入 MySQL：账户表和一张 140 万行的流水表。',
       index: 'checkpoint 到达了 ADD INDEX，MySQL 开始建索引。流水表更晚的行都在等待。',
@@ -24,6 +24,19 @@ export const SCHEMAS = {
       second: '流水表的第二个变更排在第一个之后。这张表的 barrier 仍在较早的那个上。',
       built: '索引建好了。积压的行随即发出，直到下一个 barrier。',
       drained: 'checkpoint 追上来了。什么也没丢，但在那 14 秒里，故障切换都要从索引处重来。',
+    },
+  },
+  'ddl-behind-index': {
+    title: '在索引后面等待',
+    shows:
+      'TiDB 建一个索引需要 26 秒，changefeed 等 10 秒后就继续。这张表的下一个变更要等索引建完。如果立即发送，它会在 TiDB 的队列里超时，每重试一次就再排一次队。',
+    beats: {
+      start: '两张表流入 TiDB：账户表和一张 260 万行的流水表。',
+      index: 'TiDB 开始为流水表建索引，checkpoint 在等待。',
+      alone: '10 秒后 changefeed 继续前进。TiDB 已保存这个 job，即使重启也会把它做完。',
+      waits: 'TRUNCATE 会排在索引后面。owner 暂不发送它，每 5 秒问一次 TiDB 索引是否建完。',
+      sent: '索引建好了。owner 这时才发送 TRUNCATE。',
+      drained: 'TiDB 只执行了一次 TRUNCATE。changefeed 落后过，但从未出错。',
     },
   },
   'ddl-job-lock': {

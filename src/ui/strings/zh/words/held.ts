@@ -46,6 +46,9 @@ export const heldZh: WordsFor<HeldSentences> = {
   'held.ddl-redo': (verb, table) => `${table} 上的 ${verb}：要等它写入 redo log，且日志的 checkpoint 到达它`,
   'held.ddl-running': (verb, table, sinceUs) =>
     `${table} 上的 ${verb}，已在下游执行 ${formatDuration(sinceUs)}`,
+  'held.ddl-index': (verb, table, sinceUs) =>
+    `${table} 上的 ${verb}，等待 TiDB 建完该表的索引已有 ${formatDuration(sinceUs)}`,
+  'held.ddl-error': (verb, table, error) => `${table} 上的 ${verb}，出错后正在重试：${error}`,
   'held.sink-rebuilt': (error) => `sink：出错后正在重试：${error}`,
   'held.rows-wait-for-tick': (rows) => `sink：${rows} 行等待下一个 tick`,
   'held.oldest-region': (region, process) => `${process} 上的 Region ${region} 的 resolved ts 最旧`,

@@ -47,6 +47,7 @@ export const serversZh: WordsFor<ServerSentences> = {
   'feed.replicated-twice': (span, capture, other) =>
     `${span} 同时由 ${capture ?? '无 capture'} 和 ${other} 复制`,
   'feed.sink-failed': (capture, error) => `${capture} 上的 sink 放弃了：${error}`,
+  'feed.ddl-failed': (verb, table, error) => `${table} 上的 ${verb} 在下游失败：${error}`,
   'feed.start-collected': (startTs, safePoint) =>
     `ErrStartTsBeforeGC：起始 ts ${formatTs(startTs)} 不高于 GC 安全点 ${formatTs(safePoint)}`,
   'feed.checkpoint-collected': (checkpoint, safePoint) =>

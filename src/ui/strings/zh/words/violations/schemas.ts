@@ -9,6 +9,8 @@ export const schemasZh: WordsFor<SchemaViolations> = {
     `Changefeed ${changefeed} 直到更晚的 ${table} 上的 ${verb}（${formatTs(jobTs)}）之后，才写入 ${formatTs(ts)} 的 ${key}`,
   'ddl-once.again': (changefeed, verb, table, jobTs, server, rowTs) =>
     `Changefeed ${changefeed} 把 ${table} 上的 ${verb}（${formatTs(jobTs)}）再次发给 ${server}，而那里已有直到 ${formatTs(rowTs)} 的行`,
+  'ddl-once.piled-up': (changefeed, verb, table, jobTs, server, copies) =>
+    `Changefeed ${changefeed} 把 ${table} 上的 ${verb}（${formatTs(jobTs)}）在 ${server} 的一个索引之后排了 ${copies} 次，每一次都会被执行`,
   'ddl-complete.lost': (changefeed, checkpoint, verb, table, jobTs) =>
     `Changefeed ${changefeed} 的 checkpoint 已是 ${formatTs(checkpoint)}，但 ${table} 上的 ${verb}（${formatTs(jobTs)}）从未到达目标`,
   'tables-covered.checkpoint': (changefeed, ts, table, id) =>

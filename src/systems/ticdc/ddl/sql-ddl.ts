@@ -1,0 +1,112 @@
+import { ddlStatement } from '../../../formats/ddl.ts';
+import type { DdlOp, DoneJob } from '../../../model/catalogue.ts';
+import { ruleOn } from '../../../model/config.ts';
+import type { ChangefeedId, ProcessId } from '../../../model/ids.ts';
+import type { SqlTarget } from '../../../model/sql-target.ts';
+import { US_PER_S } from '../../../model/time.ts';
+import type { SinkError } from '../../../model/words/servers.ts';
+import type { Message } from '../../../sim/actor.ts';
+import { isIgnorable } from '../../sql-server/msg.ts';
+import type { ExecuteDdl, ExecuteTxnResponse, ShowDdlJobs } from '../../sql-server/msg.ts';
+import { requestNumber } from '../capture-context.ts';
+import type { CaptureContext } from '../capture-context.ts';
+import { ServerRequest } from '../sinks/request.ts';
+import { DRIFT_US } from '../sinks/sql/index.ts';
+
+const REQUEST_BYTES = 64;
+const ASK_EVERY_US = 5 * US_PER_S;
+/** TiDB goes on building an index when its client stops waiting. */
+const INDEX_WAIT_US = 10 * US_PER_S;
+/** These may rewrite a table, so they have no timeout (isReorgOrPartitionDDL). */
+const REORGANIZING: readonly DdlOp[] = ['addIndex', 'addColumn', 'dropColumn'];
+
+/**
+ * Executes one schema change in an SQL database, in up to twenty tries (tiflow: cdc/sink/ddlsink/mysql/). Behind an index that TiDB is
+ * building, the statement would time out and be queued again with each try, so it is held back until no index of its table is left.
+ *
+ *     asking ──no index──▶ sent ──▶ done
+ *       ▲ │
+ *       └─┘ postponed, for 5 s
+ */
+export class SqlDdl {
+  stage: 'asking' | 'postponed' | 'sent' | 'done' = 'asking';
+  failure: SinkError | null = null;
+  private request: ServerRequest | null = null;
+  /** When it last asked, or sent the statement. */
+  private atUs = 0;
+
+  constructor(
+    private target: SqlTarget,
+    private readonly changefeed: ChangefeedId,
+    private readonly job: DoneJob,
+  ) {}
+
+  begin(context: CaptureContext): void {
+    const { before, after } = this.job;
+    if (!this.target.tidb || before === null || !ruleOn(context.env.rules, 'R-DDL-WAIT-INDEX')) {
+      this.execute(context);
+      return;
+    }
+    const question: ShowDdlJobs = {
+      ...{ kind: 'sql.show-ddl-jobs', bytes: REQUEST_BYTES, id: requestNumber(context), tidb: true },
+      tables: [before.name, after?.name ?? before.name],
+    };
+    this.send(question, true, context);
+  }
+
+  /** The statement is an index that TiDB has had for long enough to be left alone with it. */
+  runsByItself(nowUs: number): boolean {
+    const isAtTidb = this.target.tidb && this.stage === 'sent' && this.request?.connected === true;
+    return isAtTidb && this.job.op === 'addIndex' && nowUs >= this.atUs + INDEX_WAIT_US;
+  }
+
+  tick(context: CaptureContext): void {
+    if (this.request?.tick(context) === false) this.failure = ['sink.no-answer'];
+    const isIdle = this.stage === 'postponed' && this.request?.pending === false;
+    if (isIdle && context.ctx.monotonicUs() >= this.atUs + ASK_EVERY_US) this.begin(context);
+  }
+
+  /** False when the message is no answer to this. */
+  receive(from: ProcessId, message: Message, context: CaptureContext): boolean {
+    if (this.request?.takes(from, message) !== true) return false;
+    const { error, tidb, building } = message as ExecuteTxnResponse;
+    if (tidb !== undefined) {
+      this.target = { ...this.target, tidb };
+      this.stage = 'asking';
+      this.begin(context);
+    } else if (error !== null && !isIgnorable(error)) this.failure = ['sink.error', error];
+    else if (this.stage === 'sent') this.stage = 'done';
+    else if (building === true) this.stage = 'postponed';
+    else this.execute(context);
+    return true;
+  }
+
+  disconnected(peer: ProcessId, context: CaptureContext): void {
+    this.request?.disconnected(peer, context);
+  }
+
+  clone(): SqlDdl {
+    const copy = new SqlDdl(this.target, this.changefeed, this.job);
+    return Object.assign(copy, this, { request: this.request?.clone() ?? null });
+  }
+
+  private execute(context: CaptureContext): void {
+    const { changefeed, job, target } = this;
+    const statement: ExecuteDdl = {
+      ...{ kind: 'sql.ddl', bytes: REQUEST_BYTES + ddlStatement(job).length, id: requestNumber(context) },
+      ...{ changefeed, job, tidb: target.tidb },
+    };
+    this.stage = 'sent';
+    this.send(statement, !REORGANIZING.includes(job.op), context);
+  }
+
+  private send(message: ExecuteDdl | ShowDdlJobs, timesOut: boolean, context: CaptureContext): void {
+    const { server, writeTimeoutUs } = this.target;
+    this.atUs = context.ctx.monotonicUs();
+    this.request = new ServerRequest(server, {
+      ...{ triesMax: 20, backoffUs: 500_000, backoffMaxUs: 60 * US_PER_S, reconnects: true },
+      timeoutUs: timesOut ? writeTimeoutUs + DRIFT_US : Infinity,
+    });
+    this.request.send(message, context);
+  }
+}
