@@ -33,6 +33,7 @@ const MOMENTS: Readonly<Record<string, number>> = {
   'ckpt-view-fails': 7.5,
   'capture-joins': 9,
   'ddl-behind-index': 18,
+  'target-says-no': 12,
   'ddl-column-first': 3.6,
   'ddl-every-kind': 3.8,
   'ddl-index-stops-checkpoint': 9,

@@ -11,6 +11,7 @@ import { slowDisk } from './slow-disk.ts';
 import { slowLink } from './slow-link.ts';
 import { stallDisk } from './stall-disk.ts';
 import { stallLane } from './stall-lane.ts';
+import { targetError } from './target-error.ts';
 
 export type { FaultKind, FaultParam, FaultParams, FaultWorld } from './fault.ts';
 
@@ -28,6 +29,7 @@ export const FAULTS: readonly FaultKind[] = [
   clockSkew,
   stallLane,
   lyingDisk,
+  targetError,
 ];
 
 /** The kind called `id`, or which there are. */

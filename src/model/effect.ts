@@ -1,4 +1,5 @@
 import type { ZoneId, ProcessId, RegionId } from './ids.ts';
+import type { WriteRefusal } from './target-errors.ts';
 
 /**
  * What a fault does while it is active, as data. The kernel folds the effects of all active faults into the condition
@@ -17,6 +18,8 @@ export type Effect =
   | { readonly type: 'disk-stalled'; readonly process: ProcessId }
   /** Every fsync completes, and a crash takes the disk back to when this began. */
   | { readonly type: 'disk-lies'; readonly process: ProcessId }
+  /** A target answers some writes with an error. */
+  | ({ readonly type: 'writes-refused'; readonly process: ProcessId } & WriteRefusal)
   /** The wall clock is off by this much; drift in parts per million on top. */
   | {
       readonly type: 'clock-skew';

@@ -1,6 +1,7 @@
 import type { Rng } from '../base/rng.ts';
 import type { ProcessId } from '../model/ids.ts';
 import type { RequestEvent } from '../model/request.ts';
+import type { WriteRefusal } from '../model/target-errors.ts';
 import type { TraceEvent } from '../model/trace.ts';
 
 /** A message between processes. A frozen plain object; `bytes` is its size on the wire. */
@@ -74,6 +75,8 @@ export interface Context {
    * as `region:3`) names whose work it is, so that a fault can stop that alone: then the order holds per tag.
    */
   enqueue(lane: string, work: Work, costUs: number, tag?: string): void;
+  /** The writes that active faults make this process refuse, the oldest fault first. */
+  refusals(): readonly WriteRefusal[];
   trace(event: TraceEvent): void;
   /** Tells whoever measures the service. Unlike `trace`, it leaves no record. */
   report(event: RequestEvent): void;

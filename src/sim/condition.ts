@@ -1,5 +1,6 @@
 import type { Effect, Endpoint } from '../model/effect.ts';
 import type { ZoneId, ProcessId } from '../model/ids.ts';
+import type { WriteRefusal } from '../model/target-errors.ts';
 import type { SimTime } from '../model/time.ts';
 
 interface ActiveFault {
@@ -67,6 +68,12 @@ export class Conditions {
       }
     }
     return addUs;
+  }
+
+  refusals(process: ProcessId): readonly WriteRefusal[] {
+    return this.faults.flatMap(({ effects }) =>
+      effects.flatMap((each) => (each.type === 'writes-refused' && each.process === process ? [each] : [])),
+    );
   }
 
   diskLies(process: ProcessId): boolean {

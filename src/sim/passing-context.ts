@@ -1,6 +1,7 @@
 import type { Rng } from '../base/rng.ts';
 import type { ProcessId } from '../model/ids.ts';
 import type { RequestEvent } from '../model/request.ts';
+import type { WriteRefusal } from '../model/target-errors.ts';
 import type { TraceEvent } from '../model/trace.ts';
 import type { Context, Message, Timer, Work } from './actor.ts';
 
@@ -46,6 +47,10 @@ export class PassingContext implements Context {
 
   trace(event: TraceEvent): void {
     this.ctx.trace(event);
+  }
+
+  refusals(): readonly WriteRefusal[] {
+    return this.ctx.refusals();
   }
 
   report(event: RequestEvent): void {

@@ -2,6 +2,7 @@ import { must } from '../base/assert.ts';
 import type { Rng } from '../base/rng.ts';
 import type { ProcessId } from '../model/ids.ts';
 import type { RequestEvent } from '../model/request.ts';
+import type { WriteRefusal } from '../model/target-errors.ts';
 import type { TraceEvent } from '../model/trace.ts';
 import type { Context, Message, Timer, Work } from './actor.ts';
 import type { Process } from './process.ts';
@@ -35,6 +36,10 @@ export class WorldContext implements Context {
 
   wallMs(): number {
     return Math.max(0, Math.floor((this.world.now + this.world.wallOffsetUs(this.mine)) / 1000));
+  }
+
+  refusals(): readonly WriteRefusal[] {
+    return this.world.conditions.refusals(this.self);
   }
 
   rng(stream: string): Rng {

@@ -2,7 +2,9 @@ import { AssertionError } from '../../base/assert.ts';
 import type { FaultKind, FaultParams } from '../../faults/index.ts';
 import { findFault } from '../../faults/index.ts';
 import type { ActionOf } from '../../model/command.ts';
-import type { ZoneId } from '../../model/ids.ts';
+import type { ProcessId, ZoneId } from '../../model/ids.ts';
+import { errorsOf } from '../../model/target-errors.ts';
+import type { WriteRefusal } from '../../model/target-errors.ts';
 import type { RefusalStatement } from '../../model/words/refusals.ts';
 import type { World } from '../../sim/world.ts';
 import { zoneIds, zoneOfEndpoint } from '../servers/zones.ts';
@@ -25,7 +27,8 @@ export const FAULT_HANDLERS = {
         const missing = whyNoSubject(param.type, value, zones, world);
         if (missing !== null) return missing;
       }
-      return null;
+      const [effect] = kind.value.effects(params.value, { zones });
+      return effect?.type === 'writes-refused' ? whyNoError(effect, world) : null;
     },
     perform: (action, { scenario, world, standing }) => {
       const { id, fault } = action;
@@ -65,6 +68,21 @@ function whyNoSubject(
   if (type !== 'endpoint') return null;
   const zone = zoneOfEndpoint(value);
   return zone === null ? whyNoProcess(value, world) : whyNoZone(zone, zones);
+}
+
+/** The process must be a target that has such an error and takes such writes. */
+function whyNoError(
+  { process, error, on }: WriteRefusal & { readonly process: ProcessId },
+  world: World,
+): RefusalStatement | null {
+  const target = world.process(process);
+  const errors = errorsOf(target);
+  if (errors.length === 0) {
+    const targets = [...world.allProcesses()].filter((each) => errorsOf(each).length > 0);
+    return ['no.target-fault', process, targets.map(({ id }) => id).join(', ')];
+  }
+  if (!errors.includes(error)) return ['no.target-error', process, error, errors.join(', ')];
+  return on === 'metadata' && target.kind === 'sql-server' ? ['no.target-metadata', process] : null;
 }
 
 /** The action must have been validated. */

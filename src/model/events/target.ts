@@ -1,4 +1,5 @@
 import type { ChangefeedId, ProcessId } from '../ids.ts';
+import type { WriteKind } from '../target-errors.ts';
 import type { Ts } from '../ts.ts';
 
 /** What the targets of changefeeds hold, apart from TiKV clusters. `keys[i]` was changed at `tss[i]`. */
@@ -40,6 +41,8 @@ export type TargetEvent =
       keys: readonly string[];
       tss: readonly Ts[];
     }
+  /** A fault made a target answer a write with this error of its own. */
+  | { kind: 'target.refused'; process: ProcessId; changefeed: ChangefeedId; write: WriteKind; error: string }
   /** Only of the store that holds redo logs: a check must know which of their files are left. */
   | { kind: 'storage.deleted'; process: ProcessId; path: string }
   | {

@@ -1,4 +1,5 @@
 import type { ZoneId, ProcessId, RegionId } from '../ids.ts';
+import type { TargetErrorId, WriteRefusal } from '../target-errors.ts';
 import { formatDuration } from '../time.ts';
 import type { StatementOf, WordsFor } from './statement.ts';
 
@@ -18,9 +19,23 @@ export type FaultSentences = {
   'fault.clock-skewed': [process: ProcessId, offsetUs: number, driftPpm: number];
   /** Region 0: for all of them. */
   'fault.worker-stalled': [process: ProcessId, lane: string, region: RegionId];
+  'fault.target-error': [
+    process: ProcessId,
+    error: TargetErrorId,
+    on: WriteRefusal['on'],
+    percent: number,
+    aboveBytes: number,
+  ];
 };
 
 export type FaultStatement = StatementOf<FaultSentences>;
+
+const WRITES = {
+  all: 'writes',
+  rows: 'writes of rows',
+  'schema-changes': 'schema changes',
+  metadata: 'writes of metadata',
+};
 
 export const faultWords: WordsFor<FaultSentences> = {
   'fault.zone-cut-off': (zone) => `zone ${zone} is cut off from the others`,
@@ -39,6 +54,8 @@ export const faultWords: WordsFor<FaultSentences> = {
   },
   'fault.worker-stalled': (process, lane, region) =>
     `the ${lane} worker of ${process} stalls${region === 0 ? '' : ` for Region ${region}`}`,
+  'fault.target-error': (process, error, on, percent, aboveBytes) =>
+    `${process} answers ${percent === 100 ? '' : `${percent} % of `}${WRITES[on]}${aboveBytes === 0 ? '' : ` above ${aboveBytes} bytes`} with the error “${error}”`,
 };
 
 /** `store-1 → zone az-2` or `store-1 ↔ zone az-2`. */

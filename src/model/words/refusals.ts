@@ -154,6 +154,9 @@ export type RefusalSentences = {
   'no.talk': [from: ProcessId, to: ProcessId, through: ProcessId];
   'no.disk-of': [process: ProcessId, all: string];
   'no.store-fault': [process: ProcessId, all: string];
+  'no.target-fault': [process: ProcessId, all: string];
+  'no.target-error': [process: ProcessId, error: string, all: string];
+  'no.target-metadata': [process: ProcessId];
   'no.fault-twice': [id: string];
   'no.fault-kind': [kind: string, all: string];
   'no.fault-parameter': [kind: string, name: string, all: string];
@@ -343,6 +346,11 @@ export const refusalWords: WordsFor<RefusalSentences & ExpectationSentences> = {
     `${from} and ${to} talk only through ${through}; try the link between ${from} and ${through}`,
   'no.disk-of': (process, all) => `${process} writes to no disk of its own; try ${all}`,
   'no.store-fault': (process, all) => `this is a fault of stores, and ${process} is none; try ${all}`,
+  'no.target-fault': (process, all) =>
+    `this is a fault of a changefeed's database, queue or bucket, and ${process} is none; ${all === '' ? 'this cluster has none' : `try ${all}`}`,
+  'no.target-error': (process, error, all) => `${process} has no error ${error}; it has ${all}`,
+  'no.target-metadata': (process) =>
+    `${process} is a database, and gets no metadata; expected on=all, rows or schema-changes`,
   'no.fault-twice': (id) => `a fault ${JSON.stringify(id)} is active already; heal it or use another id`,
   'no.fault-kind': (kind, all) => `no fault ${JSON.stringify(kind)}; there are ${all}`,
   'no.fault-parameter': (kind, name, all) =>

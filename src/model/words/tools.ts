@@ -14,6 +14,7 @@ export type ToolSentences = {
   'tool.sql-error': [error: string];
   'tool.no-redo-log': [storage: string];
   'tool.no-store': [];
+  'tool.store-error': [error: string];
   'tool.no-database': [server: string];
   'tool.duplicate-entry': [key: string];
   'tool.backup-exists': [storage: string];
@@ -42,6 +43,7 @@ export const toolWords: WordsFor<ToolSentences> = {
   'tool.no-redo-log': (storage) =>
     `ErrRedoMetaFileNotFound: there is no meta file of a redo log in ${storage}`,
   'tool.no-store': 'the object store does not answer',
+  'tool.store-error': (error) => `the object store answers ${error}`,
   'tool.no-database': (server) => `${server} does not answer`,
   'tool.duplicate-entry': (key) => `ErrMySQLTxnError: Error 1062: Duplicate entry ${key}`,
   'tool.backup-exists': (storage) => `backup meta file exists in ${storage}: name another folder`,

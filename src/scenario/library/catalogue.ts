@@ -297,6 +297,12 @@ const ROWS = {
   'storage-sink': { topic: 'sinks', level: 'beginner', subject: 'sink' },
   'sql-sink': { topic: 'sinks', level: 'beginner', subject: 'sink' },
   'many-changefeeds': { topic: 'sinks', level: 'beginner', subject: 'sink' },
+  'target-says-no': {
+    topic: 'sinks',
+    level: 'intermediate',
+    subject: 'gate',
+    keywords: ['error', 'read-only'],
+  },
   'mq-order-lost': { topic: 'sinks', level: 'intermediate', subject: 'sink' },
   'slow-sink-backpressure': {
     topic: 'sinks',

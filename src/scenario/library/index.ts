@@ -11,6 +11,7 @@ import { mqConsumer } from './mq-consumer.ts';
 import { mqOrderLost } from './mq-order-lost.ts';
 import { storageSink } from './storage-sink.ts';
 import { sqlSink } from './sql-sink.ts';
+import { targetSaysNo } from './target-says-no.ts';
 import { alertsFire } from './alerts-fire.ts';
 import { spanHotKey } from './span-hot-key.ts';
 import { manyChangefeeds } from './many-changefeeds.ts';
@@ -103,6 +104,7 @@ const STORIES: readonly Story[] = [
   mqOrderLost,
   storageSink,
   sqlSink,
+  targetSaysNo,
   ...SCHEMA_STORIES,
   noWayBack,
   manyChangefeeds,

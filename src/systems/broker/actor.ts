@@ -6,6 +6,7 @@ import type { TargetPart } from '../../model/frame.ts';
 import { TS_ZERO } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { Actor, Context, Message, Work } from '../../sim/actor.ts';
+import { refuse } from '../../sim/refusal.ts';
 import { bytesOf, HEADER_BYTES } from './msg.ts';
 import type {
   BrokerMessage,
@@ -24,6 +25,14 @@ interface Append extends Work {
   readonly kind: 'mq.append';
   readonly from: ProcessId;
   readonly request: Produce;
+}
+
+/** Its size is that of its largest message. */
+function writeOf({ changefeed, batches, ddl }: Produce) {
+  const records = batches.flatMap((batch) => batch.records);
+  const is = records.some(({ watermark }) => watermark > TS_ZERO) ? 'metadata' : 'rows';
+  const bytes = records.reduce((max, record) => Math.max(max, bytesOf(record)), 0);
+  return { changefeed, bytes, is: ddl === undefined ? is : 'schema-changes' } as const;
 }
 
 type Topic = readonly SharedLog<QueueRecord>[];
@@ -48,8 +57,18 @@ export class BrokerActor implements Actor {
     const request = message as BrokerMessage;
     switch (request.kind) {
       case 'mq.produce': {
+        const error = refuse('broker', writeOf(request), ctx);
         const work: Append = { kind: 'mq.append', from, request };
-        ctx.write(work, request.bytes);
+        if (error === null) ctx.write(work, request.bytes);
+        else {
+          const refusal: ProduceResponse = {
+            kind: 'mq.produce-response',
+            bytes: HEADER_BYTES,
+            id: request.id,
+            error,
+          };
+          ctx.send(from, refusal);
+        }
         return;
       }
       case 'mq.fetch':

@@ -1,5 +1,6 @@
 import type { DoneJob } from '../../model/catalogue.ts';
 import type { ChangefeedId } from '../../model/ids.ts';
+import type { TargetError } from '../../model/target-errors.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { Message } from '../../sim/actor.ts';
 
@@ -50,6 +51,8 @@ export interface Produce extends Message {
 export interface ProduceResponse extends Message {
   readonly kind: 'mq.produce-response';
   readonly id: number;
+  /** Nothing was appended. */
+  readonly error?: TargetError<'broker'>;
   /** Nothing was appended, since the topic has so many partitions. It stands for a producer's request for metadata. */
   readonly partitions?: number;
 }

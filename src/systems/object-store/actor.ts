@@ -6,11 +6,13 @@ import type { ProcessId } from '../../model/ids.ts';
 import { REDO_STORE } from '../../model/recovery.ts';
 import { TS_ZERO, type Ts } from '../../model/ts.ts';
 import type { Actor, Context, Message, Work } from '../../sim/actor.ts';
-import type { ObjectMessage, ObjectRequest, ObjectResponse } from './msg.ts';
+import { refuse } from '../../sim/refusal.ts';
+import type { ObjectMessage, ObjectRequest, ObjectResponse, PutObject } from './msg.ts';
 
 const HEADER_BYTES = 200;
 /** The trace has the contents of these, for the check that reads them. */
 const SINK_FILE = /\/CDC\d+\.\w+$/;
+const METADATA = /\/meta\/|\/metadata$|\.meta$/;
 
 interface Change extends Work {
   readonly kind: 's3.change';
@@ -38,8 +40,20 @@ export class ObjectStoreActor implements Actor {
     switch (request.kind) {
       case 's3.put':
       case 's3.delete': {
+        const error = request.kind === 's3.put' ? refuse('object-store', writeOf(request), ctx) : null;
         const work: Change = { kind: 's3.change', from, request };
-        ctx.write(work, request.bytes);
+        if (error === null) ctx.write(work, request.bytes);
+        else {
+          const refusal: ObjectResponse = {
+            kind: 's3.response',
+            bytes: HEADER_BYTES,
+            id: request.id,
+            body: null,
+            paths: [],
+            error,
+          };
+          ctx.send(from, refusal);
+        }
         return;
       }
       case 's3.get':
@@ -129,6 +143,11 @@ export class ObjectStoreActor implements Actor {
   afterCrash(): ObjectStoreActor {
     return this.clone();
   }
+}
+
+function writeOf({ changefeed, path, body, ddl }: PutObject) {
+  const is = METADATA.test(path) ? 'metadata' : 'rows';
+  return { changefeed, bytes: body.length, is: ddl === undefined ? is : 'schema-changes' } as const;
 }
 
 function answer(

@@ -1,5 +1,6 @@
 import type { DoneJob } from '../../model/catalogue.ts';
 import type { ChangefeedId } from '../../model/ids.ts';
+import type { TargetError } from '../../model/target-errors.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { Message } from '../../sim/actor.ts';
 
@@ -43,6 +44,8 @@ export interface ObjectResponse extends Message {
   readonly id: number;
   /** Of a get; null where nothing is. */
   readonly body: string | null;
+  /** Of a put that was refused. */
+  readonly error?: TargetError<'object-store'>;
   /** Of a list. */
   readonly paths: readonly string[];
 }

@@ -81,7 +81,7 @@ export class SqlRedoApply extends RedoApply<SqlOptions> {
     this.statement?.tick(context);
     const failure: SinkError | null = this.request.tick(context)
       ? (this.statement?.failure ?? null)
-      : ['sink.no-answer'];
+      : this.request.failure;
     if (failure === null) super.tick(context);
     else this.fail(failure, context);
   }

@@ -223,7 +223,9 @@ export abstract class Tool<Options extends ToolOptions = ToolOptions, State exte
   }
 
   protected tick(context: CaptureContext): void {
-    if (!this.store.tick(context)) this.giveUp('failed', ['tool.no-store'], context);
+    const [, error] = this.store.failure;
+    if (!this.store.tick(context))
+      this.giveUp('failed', error === undefined ? ['tool.no-store'] : ['tool.store-error', error], context);
     this.askPd(context);
     this.tikv.sweep(this.host(context), context.ctx);
     setTimer(context, context.env.config.ticdc.sinkTickUs, 'ticdc.sink-tick');

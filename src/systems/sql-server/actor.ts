@@ -10,6 +10,7 @@ import { ACCOUNTS } from '../../model/table-row.ts';
 import type { Table } from '../../model/table-row.ts';
 import { TS_ZERO } from '../../model/ts.ts';
 import type { Actor, Context, Message, Timer, Work } from '../../sim/actor.ts';
+import { refuse } from '../../sim/refusal.ts';
 import type { ExecuteDdl, ExecuteTxn, ExecuteTxnResponse, SqlError, SqlRequest } from './msg.ts';
 import { isIgnorable } from './msg.ts';
 import { afterDdl, afterStatements, emptyTable } from './tables.ts';
@@ -76,6 +77,14 @@ export class SqlServerActor implements Actor {
     const request = message as SqlRequest;
     const { tidb } = this;
     if ((request.tidb ?? tidb) !== tidb) return answer(from, request, { tidb }, ctx);
+    if (request.kind !== 'sql.show-ddl-jobs') {
+      const error = refuse(
+        'sql-server',
+        { ...request, is: request.kind === 'sql.ddl' ? 'schema-changes' : 'rows' },
+        ctx,
+      );
+      if (error !== null) return answer(from, request, { error }, ctx);
+    }
     switch (request.kind) {
       case 'sql.execute': {
         const work: Commit = { kind: 'sql.commit', from, request };

@@ -1,6 +1,7 @@
 import type { SqlStatement } from '../../formats/sql.ts';
 import type { DoneJob } from '../../model/catalogue.ts';
 import type { ChangefeedId } from '../../model/ids.ts';
+import type { TargetError } from '../../model/target-errors.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { Message } from '../../sim/actor.ts';
 
@@ -36,6 +37,7 @@ export interface ShowDdlJobs extends Request {
 
 /** MySQL's errors, but for the duplicate entry, which goes by the name that the capture gives it. */
 export type SqlError =
+  | TargetError<'sql-server'>
   | 'ErrMySQLDuplicateEntry'
   | '1050 (table exists)'
   | '1051 (unknown table)'
@@ -46,9 +48,18 @@ export type SqlError =
   | '1091 (cannot drop)'
   | '1146 (no such table)';
 
+const IGNORABLE: readonly SqlError[] = [
+  '1050 (table exists)',
+  '1051 (unknown table)',
+  '1054 (unknown column)',
+  '1060 (duplicate column)',
+  '1061 (duplicate index)',
+  '1091 (cannot drop)',
+];
+
 /** What a schema change meets that was executed before. A sink takes these for success (tiflow: pkg/errorutil/util.go). */
 export function isIgnorable(error: SqlError): boolean {
-  return error !== '1146 (no such table)' && error !== '1072 (no such key column)';
+  return IGNORABLE.includes(error);
 }
 
 export interface ExecuteTxnResponse extends Message {

@@ -65,6 +65,10 @@ export class FakeContext implements Context {
     this.queued.push({ lane, work, costUs, tag });
   }
 
+  refusals(): readonly [] {
+    return [];
+  }
+
   report(event: RequestEvent): void {
     this.reported.push(event);
   }

@@ -274,7 +274,7 @@ export class Agent {
   private withLog({ key }: Table, status: TableStatus): TableStatus {
     if (this.log === null) return status;
     const resolved = maxTs(status.checkpoint, this.log.durable(key));
-    return { ...status, resolved, ...(this.log.failed ? { error: ['sink.no-answer'] } : {}) };
+    return { ...status, resolved, ...(this.log.failure === null ? {} : { error: this.log.failure }) };
   }
 
   private heartbeatResponse(heartbeat: Heartbeat, context: CaptureContext): AgentToOwner {

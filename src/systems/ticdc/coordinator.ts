@@ -114,6 +114,8 @@ export class Coordinator {
     if (!this.initialized) this.maybeInitialize(context);
     if (this.initialized) this.replicate(answers, context);
     this.log?.tick(this.checkpoint, this.logged(context), context);
+    const refusal = this.log?.failure ?? this.ddl?.log?.failure ?? null;
+    if (refusal !== null) this.failureNow = ['feed.sink-failed', context.env.capture, refusal];
     const out = this.dispatchMessages(revision);
     const due = nowUs >= this.heartbeatAtUs + context.env.config.ticdc.heartbeatUs;
     if (due) this.heartbeatAtUs = nowUs;

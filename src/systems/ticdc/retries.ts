@@ -5,6 +5,7 @@ import type { CaptureContext } from './capture-context.ts';
 import type { Coordinator } from './coordinator.ts';
 import type { ChangefeedStatus } from './keys.ts';
 import type { StoredStatus } from './mirror.ts';
+import { failsChangefeed } from './sinks/errors.ts';
 
 /** The longest wait before a changefeed starts over, in first waits. */
 const BACKOFF_CAP = 60;
@@ -58,6 +59,8 @@ export class Retries {
   ): Transition | null {
     const { checkpoint, position, epoch, failure, warning } = coordinator;
     const movedAtUs = this.movedAtUs(id, epoch, status.checkpoint, context);
+    if (failure?.[0] === 'feed.sink-failed' && failsChangefeed(failure[2]))
+      return { status: { ...position, state: 'failed', epoch: epoch + 1, resumable: true }, reason: failure };
     if (failure !== null) {
       // Until etcd has the new state, each tick finds the same failure again.
       if (this.errors.get(id)?.epoch !== epoch) this.restart(id, coordinator, context);

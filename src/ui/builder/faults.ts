@@ -8,6 +8,7 @@ const CHIPS = {
   kill: ['kill', 'killAz'],
   cut: ['partition-az', 'cut-link'],
   slow: ['slow-disk', 'stall-disk', 'slow-link', 'lossy-link', 'pause'],
+  error: ['target-error'],
   split: ['splitRegion', 'mergeRegion'],
   leader: ['transferLeader'],
   repair: ['restart', 'restartAz', 'resume', 'heal'],
@@ -15,7 +16,16 @@ const CHIPS = {
 } as const satisfies Record<string, readonly string[]>;
 
 export type Chip = keyof typeof CHIPS;
-export const CHIP_IDS: readonly Chip[] = ['kill', 'cut', 'slow', 'split', 'leader', 'repair', 'more'];
+export const CHIP_IDS: readonly Chip[] = [
+  'kill',
+  'cut',
+  'slow',
+  'error',
+  'split',
+  'leader',
+  'repair',
+  'more',
+];
 
 /** What a chip can do at the moment of `frame`. What is impossible then is left out. */
 export function offersOf(chip: Chip, frame: Frame): readonly ReadyOffer[] {

@@ -133,6 +133,8 @@ function drawnAs(says: FaultStatement): (Pick<Note, 'icon' | 'ends' | 'words'> &
       return { icon: 'disk', ends: [says[1]], words: words.slowDisk(brief(says[2])) };
     case 'fault.disk-lies':
       return { icon: 'disk', ends: [says[1]], words: words.diskLies };
+    case 'fault.target-error':
+      return { icon: 'stall', ends: [says[1]], words: words.refuses(says[2]) };
     case 'fault.disk-stalled':
       return { icon: 'disk', ends: [says[1]], words: words.diskStalls };
     case 'fault.clock-skewed': {

@@ -1,6 +1,7 @@
 import type { ActionOf } from '../../model/command.ts';
 import type { Frame } from '../../model/frame.ts';
 import type { EntityRef } from '../../model/inspection.ts';
+import { errorsOf, nameOfError } from '../../model/target-errors.ts';
 import { refTo } from '../base/refs.ts';
 import { cutOf } from '../base/cut-zones.ts';
 import { zoneInSentence } from '../base/zone-name.ts';
@@ -59,6 +60,19 @@ export function faultOffers(frame: Frame): readonly Offer[] {
       start(`slow-${row.id}`, 'slow-disk', given, say.offers.slowDisk(name), about),
     );
   }
+  for (const row of frame.processes)
+    for (const error of errorsOf(row)) {
+      const words = say.offers.targetError(row.id, nameOfError(error, row.kind) ?? error);
+      offers.push(
+        start(
+          `${error}-${row.id}`,
+          'target-error',
+          { process: row.id, error },
+          words,
+          aboutProcess(frame, row),
+        ),
+      );
+    }
   for (const fault of frame.faults) {
     const strikes = (name: string) => fault.says.some((each) => each === name);
     const about = frame.processes

@@ -1,5 +1,8 @@
+import { must } from '../../../base/assert.ts';
 import { FAULTS } from '../../../faults/index.ts';
 import type { Action } from '../../../model/command.ts';
+import { parseSinkUri, serverOf } from '../../../model/sink-uri.ts';
+import { errorsOf } from '../../../model/target-errors.ts';
 import { storeProcess } from '../../../engine/servers/stores.ts';
 import type { ScenarioDoc } from '../../../scenario/document/document.ts';
 import type { Scene } from './aim.ts';
@@ -58,6 +61,11 @@ const fault = (kind: string, given: Readonly<Record<string, string | number>>): 
   fault: kind,
   with: given,
 });
+
+const TARGET_ERROR = must(
+  FAULTS.find(({ id }) => id === 'target-error'),
+  'fault of targets',
+);
 
 const replicasOf = (scene: Scene) => (aimedRegion(scene)?.stores ?? []).map(storeProcess);
 
@@ -164,6 +172,29 @@ const slowTarget: Move = (scene) => {
   ];
 };
 
+/** Not with the error that fails a changefeed for good: only an operator ends that, and it may come after the healing. */
+const refuseWrites: Move = (scene) => {
+  const { frame, rng } = scene;
+  const target = oneOf(
+    frame.processes.filter((row) => errorsOf(row).length > 0),
+    rng,
+  );
+  if (target === undefined) return [];
+  const error =
+    oneOf(
+      errorsOf(target).filter((each) => each !== 'min-insync-replicas'),
+      rng,
+    ) ?? '';
+  const drawn = drawFault(TARGET_ERROR, '', scene);
+  const on = rng.chance(1, 2) ? { on: 'all' } : {};
+  return [{ ...drawn, with: { ...drawn.with, process: target.id, error, ...on } }];
+};
+
+function hasTargetServer({ sink = '', redo }: ScenarioDoc['cluster']['changefeeds'][number]): boolean {
+  const spec = parseSinkUri(sink);
+  return redo !== undefined || (spec.ok && serverOf(spec.value) !== null);
+}
+
 const crashCapture: Move = ({ frame, rng }) => {
   const process = oneOf(
     frame.captures.filter(({ spans }) => spans.length > 0),
@@ -244,6 +275,14 @@ export function troublesOf({ cluster }: ScenarioDoc): readonly Trouble[] {
       alsoAt: ['sink flush', 'span move', 'redo flush', 'syncpoint'],
     },
   ];
+  const refusing: Trouble = {
+    name: 'target error + capture change',
+    weight: 4,
+    move: refuseWrites,
+    meanwhile: either(crashCapture, anyOf(changefeedOrders), () => []),
+    asTheme: [],
+    alsoAt: ['sink flush', 'schema change', 'redo flush'],
+  };
   return [
     operation('split', 3, splits),
     operation('merge', 3, merges),
@@ -276,12 +315,15 @@ export function troublesOf({ cluster }: ScenarioDoc): readonly Trouble[] {
       asTheme: [],
       alsoAt: ['vote', 'new leader', 'snapshot'],
     },
-    ...FAULTS.filter(({ breaksPromises }) => breaksPromises !== true).map((kind): Trouble => ({
-      name: kind.id,
-      weight: 1,
-      move: (scene) => [drawFault(kind, '', scene)],
-    })),
+    ...FAULTS.filter((kind) => kind.breaksPromises !== true && kind !== TARGET_ERROR).map(
+      (kind): Trouble => ({
+        name: kind.id,
+        weight: 1,
+        move: (scene) => [drawFault(kind, '', scene)],
+      }),
+    ),
     ...(cluster.replicas > 1 ? replicated : []),
     ...(cluster.changefeeds.length > 0 ? captured : []),
+    ...(cluster.changefeeds.some(hasTargetServer) ? [refusing] : []),
   ];
 }

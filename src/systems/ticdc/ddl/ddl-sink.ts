@@ -60,8 +60,9 @@ export class DdlSink {
     return `ddl/${this.changefeed}/${this.job.version}/${this.attempts}`;
   }
 
-  /** Why the changefeed is in the state `warning`; null if not for this. */
+  /** Why the changefeed is in the state `warning`; null if not for this, or if the error is over and the database at work. */
   get reason(): ChangefeedStateReason | null {
+    if (this.statement?.isBusy === true) return null;
     return this.warning && ['feed.ddl-failed', ...nameOfJob(this.job), this.warning];
   }
 
@@ -69,7 +70,7 @@ export class DdlSink {
   blame(nowUs: number): Held {
     const name = nameOfJob(this.job);
     if (this.traced === 'ddl.postponed') return ['held.ddl-index', ...name, nowUs - this.sentAtUs];
-    if (this.warning !== null) return ['held.ddl-error', ...name, this.warning];
+    if (this.warning !== null && this.reason !== null) return ['held.ddl-error', ...name, this.warning];
     return ['held.ddl-running', ...name, nowUs - this.sentAtUs];
   }
 
@@ -78,7 +79,7 @@ export class DdlSink {
     if (context.ctx.monotonicUs() >= this.retryAtUs) this.begin(context);
     this.copier?.tick(context);
     this.statement?.tick(context);
-    if (this.request?.tick(context) === false) this.fail(['sink.no-answer'], context);
+    if (this.request?.tick(context) === false) this.fail(this.request.failure, context);
     this.follow(context);
   }
 

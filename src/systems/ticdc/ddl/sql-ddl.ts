@@ -32,7 +32,7 @@ export class SqlDdl {
   stage: 'asking' | 'postponed' | 'sent' | 'done' = 'asking';
   failure: SinkError | null = null;
   private request: ServerRequest | null = null;
-  /** When it last asked, or sent the statement. */
+  /** When it last sent something. */
   private atUs = 0;
 
   constructor(
@@ -54,14 +54,22 @@ export class SqlDdl {
     this.send(question, true, context);
   }
 
+  /** The database is at work on this change or on an index before it, which may take any time. */
+  get isBusy(): boolean {
+    if (this.stage === 'postponed') return true;
+    return (
+      this.stage === 'sent' && REORGANIZING.includes(this.job.op) && this.request?.connectedAtUs !== null
+    );
+  }
+
   /** The statement is an index that TiDB has had for long enough to be left alone with it. */
   runsByItself(nowUs: number): boolean {
-    const isAtTidb = this.target.tidb && this.stage === 'sent' && this.request?.connected === true;
-    return isAtTidb && this.job.op === 'addIndex' && nowUs >= this.atUs + INDEX_WAIT_US;
+    const isIndex = this.target.tidb && this.stage === 'sent' && this.job.op === 'addIndex';
+    return isIndex && nowUs >= (this.request?.connectedAtUs ?? Infinity) + INDEX_WAIT_US;
   }
 
   tick(context: CaptureContext): void {
-    if (this.request?.tick(context) === false) this.failure = ['sink.no-answer'];
+    if (this.request?.tick(context) === false) this.failure = this.request.failure;
     const isIdle = this.stage === 'postponed' && this.request?.pending === false;
     if (isIdle && context.ctx.monotonicUs() >= this.atUs + ASK_EVERY_US) this.begin(context);
   }
@@ -104,7 +112,7 @@ export class SqlDdl {
     const { server, writeTimeoutUs } = this.target;
     this.atUs = context.ctx.monotonicUs();
     this.request = new ServerRequest(server, {
-      ...{ triesMax: 20, backoffUs: 500_000, backoffMaxUs: 60 * US_PER_S, reconnects: true },
+      ...{ triesMax: 20, backoffUs: 500_000, backoffMaxUs: 60 * US_PER_S, statement: 'ddl' },
       timeoutUs: timesOut ? writeTimeoutUs + DRIFT_US : Infinity,
     });
     this.request.send(message, context);

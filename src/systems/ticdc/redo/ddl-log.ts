@@ -3,6 +3,7 @@ import type { DoneJob } from '../../../model/catalogue.ts';
 import type { ChangefeedId, ProcessId } from '../../../model/ids.ts';
 import { jobKey } from '../../../model/record-key.ts';
 import { TS_MAX, type Ts } from '../../../model/ts.ts';
+import type { SinkError } from '../../../model/words/servers.ts';
 import type { Message } from '../../../sim/actor.ts';
 import type { PutObject } from '../../object-store/msg.ts';
 import { requestNumber } from '../capture-context.ts';
@@ -23,6 +24,11 @@ export class DdlLog {
     return job === undefined ? TS_MAX : ((job.ts - 1) as Ts);
   }
 
+  /** The store's error, if it refuses a file: the changefeed starts over. */
+  get failure(): SinkError | null {
+    return this.request.refusal;
+  }
+
   add(job: DoneJob): void {
     this.jobs = [...this.jobs, job];
   }
@@ -30,7 +36,8 @@ export class DdlLog {
   /** Like the meta file, it is tried until the captures end the changefeed. */
   tick(context: CaptureContext): void {
     const [job] = this.jobs;
-    if (job === undefined || (this.request.tick(context) && this.request.pending)) return;
+    if (job === undefined || this.failure !== null || (this.request.tick(context) && this.request.pending))
+      return;
     const { changefeed } = this;
     const id = requestNumber(context);
     const body = jobText(job);

@@ -14,6 +14,7 @@ import { ruleOn } from '../../../model/config.ts';
 import type { ChangefeedId, ProcessId } from '../../../model/ids.ts';
 import type { RedoSpec } from '../../../model/recovery.ts';
 import { TS_ZERO, type Ts } from '../../../model/ts.ts';
+import type { SinkError } from '../../../model/words/servers.ts';
 import type { Message } from '../../../sim/actor.ts';
 import type { ObjectRequest, ObjectResponse } from '../../object-store/msg.ts';
 import { requestNumber } from '../capture-context.ts';
@@ -68,12 +69,18 @@ export class MetaLog {
     return this.written?.checkpointTs ?? TS_ZERO;
   }
 
+  /** The store's error, if it refuses a file: the changefeed starts over. */
+  get failure(): SinkError | null {
+    return this.request.refusal;
+  }
+
   /** `resolved`: every span has its rows up to there in files. */
   tick(checkpoint: Ts, resolved: Ts, context: CaptureContext): void {
     this.wanted = mergeMeta(this.wanted, { checkpointTs: checkpoint, resolvedTs: resolved });
     if (!ruleOn(context.env.rules, 'R-REDO-MONOTONE')) this.wanted = { ...this.wanted, resolvedTs: resolved };
     // The captures end the changefeed when the store is away for too long. Until then the owner goes on asking.
-    if (!this.request.tick(context)) this.begin(must(this.job, 'job under way'), context);
+    if (!this.request.tick(context) && this.failure === null)
+      this.begin(must(this.job, 'job under way'), context);
     this.next(context);
   }
 

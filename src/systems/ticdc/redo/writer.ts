@@ -5,6 +5,7 @@ import type { ChangefeedId, ProcessId } from '../../../model/ids.ts';
 import type { RedoSpec } from '../../../model/recovery.ts';
 import { TS_ZERO, type Ts } from '../../../model/ts.ts';
 import { sizeOf } from '../../../model/value.ts';
+import type { SinkError } from '../../../model/words/servers.ts';
 import type { Message } from '../../../sim/actor.ts';
 import type { PutObject } from '../../object-store/msg.ts';
 import { requestNumber } from '../capture-context.ts';
@@ -33,8 +34,8 @@ export class RedoWriter {
   private durableTs = new Map<string, Ts>();
   private flushedAtUs = -1;
   private request = storeRequest();
-  /** The store was away for too long: the changefeed starts over. */
-  failed = false;
+  /** The store refused a file, or was away for too long: the changefeed starts over. */
+  failure: SinkError | null = null;
 
   constructor(
     private readonly changefeed: ChangefeedId,
@@ -71,7 +72,7 @@ export class RedoWriter {
   }
 
   tick(context: CaptureContext): void {
-    if (!this.request.tick(context)) this.failed = true;
+    if (!this.request.tick(context)) this.failure = this.request.failure;
     const nowUs = context.ctx.monotonicUs();
     if (this.flushedAtUs < 0) this.flushedAtUs = nowUs;
     if (this.covers !== null || nowUs < this.flushedAtUs + this.spec.flushUs) return;
@@ -106,7 +107,7 @@ export class RedoWriter {
     copy.durableTs = new Map(this.durableTs);
     copy.flushedAtUs = this.flushedAtUs;
     copy.request = this.request.clone();
-    copy.failed = this.failed;
+    copy.failure = this.failure;
     return copy;
   }
 

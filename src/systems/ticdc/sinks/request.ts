@@ -1,7 +1,10 @@
 import type { ProcessId } from '../../../model/ids.ts';
+import type { SinkError } from '../../../model/words/servers.ts';
 import type { Message } from '../../../sim/actor.ts';
 import { requestNumber } from '../capture-context.ts';
 import type { CaptureContext } from '../capture-context.ts';
+import { isRetried } from './errors.ts';
+import type { ServerError, Statement } from './errors.ts';
 
 /** How long a server may be away before the changefeed is told. */
 export interface Patience {
@@ -11,8 +14,8 @@ export interface Patience {
   /** The wait doubles with each try, up to this. */
   readonly backoffMaxUs: number;
   readonly timeoutUs: number;
-  /** Each try has a connection of its own, so the answer to an earlier one is lost. */
-  readonly reconnects?: true;
+  /** For a database. Each try of a schema change has a connection of its own, so the answer to an earlier one is lost. */
+  readonly statement?: Statement;
 }
 
 /** sarama: Producer.Retry, as TiCDC sets it. */
@@ -31,12 +34,14 @@ export function rebuildWaitUs({ ctx, env }: CaptureContext): number {
 interface Asked {
   readonly message: Message & { readonly id: number };
   readonly tries: number;
-  /** When it was sent; when it may be sent again, once its connection broke. */
+  /** When it was sent; when it may be sent again, once it is broken. */
   readonly atUs: number;
+  /** This try is over: its connection broke, or the server refused it. */
   readonly broken: boolean;
+  readonly error?: ServerError;
 }
 
-/** One request at a time to the server of a sink. It is sent again when nobody answers, so it may be carried out twice. */
+/** One request at a time to the server of a sink. It is sent again after some errors, and when nobody answers, so it may be carried out twice. */
 export class ServerRequest {
   private asked: Asked | null = null;
 
@@ -49,9 +54,28 @@ export class ServerRequest {
     return this.asked !== null;
   }
 
-  /** What was asked is on its way, or at the server. */
-  get connected(): boolean {
-    return this.asked?.broken === false;
+  /** What was asked may still take effect. */
+  get unanswered(): boolean {
+    return this.asked !== null && this.asked.error === undefined;
+  }
+
+  /** The server's error, if no try is to follow it. */
+  get refusal(): SinkError | null {
+    const { error, tries } = this.asked ?? {};
+    if (error === undefined) return null;
+    return tries === this.patience.triesMax || !isRetried(error, this.patience.statement)
+      ? ['sink.error', error]
+      : null;
+  }
+
+  /** What the last try came to, once `tick` has given up. */
+  get failure(): SinkError {
+    return this.refusal ?? ['sink.no-answer'];
+  }
+
+  /** Since when the newest try has been on its way, or at the server; null if it is over. */
+  get connectedAtUs(): number | null {
+    return this.unanswered && this.asked?.broken === false ? this.asked.atUs : null;
   }
 
   send(message: Message & { readonly id: number }, { ctx }: CaptureContext): void {
@@ -59,33 +83,39 @@ export class ServerRequest {
     ctx.send(this.server, message);
   }
 
-  /** Whether the message answers what was asked. */
-  takes(from: ProcessId, message: Message & { readonly id?: number }): boolean {
-    if (from !== this.server || this.asked === null || message.id !== this.asked.message.id) return false;
-    this.asked = null;
-    return true;
+  /** Whether the message is the answer: a success, or a database's error that is not retried. `tick` deals with all other errors. */
+  takes(
+    from: ProcessId,
+    message: Message & { readonly id?: number; readonly error?: ServerError | null },
+  ): boolean {
+    const { asked } = this;
+    if (from !== this.server || asked === null || message.id !== asked.message.id) return false;
+    const { error = null } = message;
+    const { statement } = this.patience;
+    const isAnswer = error === null || (statement !== undefined && !isRetried(error, statement));
+    this.asked = isAnswer ? null : { ...asked, error };
+    return isAnswer;
   }
 
-  disconnected(peer: ProcessId, { ctx }: CaptureContext): void {
-    if (peer !== this.server || this.asked === null) return;
-    const { backoffUs, backoffMaxUs } = this.patience;
-    let waitUs = backoffUs;
-    for (let i = 1; i < this.asked.tries && waitUs < backoffMaxUs; i++) waitUs *= 2;
-    const atUs = ctx.monotonicUs() + Math.min(waitUs, backoffMaxUs);
-    this.asked = { ...this.asked, broken: true, atUs };
+  disconnected(peer: ProcessId, context: CaptureContext): void {
+    if (peer === this.server && this.asked !== null) this.backOff(this.asked, context);
   }
 
-  /** Tries again when it is time; false when there were enough tries. */
+  /** Tries again when it is time; false when there were enough tries, or after an error that is not retried. */
   tick(context: CaptureContext): boolean {
     const { ctx } = context;
     const { asked } = this;
     if (asked === null) return true;
+    const { statement, timeoutUs, triesMax } = this.patience;
+    if (this.refusal !== null) return false;
+    if (asked.error !== undefined && !asked.broken) {
+      this.backOff(asked, context);
+      return true;
+    }
     const nowUs = ctx.monotonicUs();
-    if (nowUs < asked.atUs + (asked.broken ? 0 : this.patience.timeoutUs)) return true;
-    if (asked.tries === this.patience.triesMax) return false;
-    const message = this.patience.reconnects
-      ? { ...asked.message, id: requestNumber(context) }
-      : asked.message;
+    if (nowUs < asked.atUs + (asked.broken ? 0 : timeoutUs)) return true;
+    if (asked.tries === triesMax) return false;
+    const message = statement === 'ddl' ? { ...asked.message, id: requestNumber(context) } : asked.message;
     this.asked = { message, tries: asked.tries + 1, atUs: nowUs, broken: false };
     ctx.send(this.server, message);
     return true;
@@ -95,5 +125,12 @@ export class ServerRequest {
     const copy = new ServerRequest(this.server, this.patience);
     copy.asked = this.asked;
     return copy;
+  }
+
+  private backOff(asked: Asked, { ctx }: CaptureContext): void {
+    const { backoffUs, backoffMaxUs } = this.patience;
+    let waitUs = backoffUs;
+    for (let i = 1; i < asked.tries && waitUs < backoffMaxUs; i++) waitUs *= 2;
+    this.asked = { ...asked, broken: true, atUs: ctx.monotonicUs() + Math.min(waitUs, backoffMaxUs) };
   }
 }

@@ -57,7 +57,7 @@ export abstract class ServerSink implements SpanSink {
   }
 
   get unanswered(): number {
-    return this.request.pending ? 1 : 0;
+    return this.request.unanswered ? 1 : 0;
   }
 
   get warning(): SinkError | null {
@@ -82,7 +82,8 @@ export abstract class ServerSink implements SpanSink {
   }
 
   tick(context: CaptureContext): void {
-    if (!this.request.tick(context)) this.rebuild(['sink.no-answer'], context);
+    if (this.closed && !this.request.unanswered) return;
+    if (!this.request.tick(context)) this.rebuild(this.request.failure, context);
     this.maybeWrite(context);
   }
 

@@ -67,6 +67,7 @@ export const acting = {
     addStore: (name: string) => `Add a store in ${name}`,
     rollingRestart: 'Restart every store, one after the other',
     stallDisk: (name: string) => `Stall the disk of ${name}`,
+    targetError: (name: string, error: string) => `Make ${name} answer ${error}`,
     slowDisk: (name: string) => `Slow the disk of ${name}`,
     heal: (words: string) => `Heal: ${words}`,
     resignPd: 'Make the leader of PD resign',

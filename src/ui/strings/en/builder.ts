@@ -91,6 +91,7 @@ export const builder = {
       kill: 'kill',
       cut: 'cut off',
       slow: 'slow down',
+      error: 'sink error',
       split: 'split',
       leader: 'move leader',
       repair: 'repair',

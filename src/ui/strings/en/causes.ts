@@ -113,6 +113,7 @@ export const causes = {
       lossy: 'lossy link',
       slowLink: (delay: string) => `slow link +${delay}`,
       slowDisk: (delay: string) => `slow disk +${delay}`,
+      refuses: (error: string) => `error: ${error}`,
       diskLies: 'disk lies',
       diskStalls: 'disk stalls',
       clock: (offset: string) => `clock ${offset}`,

@@ -12,11 +12,13 @@ import type { RowChange } from '../../../../formats/row-change.ts';
 import type { QueueTarget } from '../../../../model/sink-uri.ts';
 import { TS_ZERO } from '../../../../model/ts.ts';
 import type { Ts } from '../../../../model/ts.ts';
+import type { SinkError } from '../../../../model/words/servers.ts';
 import { bytesOf } from '../../../broker/msg.ts';
 import type { Produce, ProduceResponse, QueueRecord } from '../../../broker/msg.ts';
 import { requestNumber } from '../../capture-context.ts';
 import type { CaptureContext } from '../../capture-context.ts';
 import type { MountedRow } from '../../ddl/mounter.ts';
+import { INVALID_KAFKA_CONFIG } from '../errors.ts';
 import { ServerSink } from '../server-sink.ts';
 import type { SpanScope } from '../span-sink.ts';
 
@@ -27,6 +29,8 @@ const REQUEST_BYTES = 64;
  * like the latter. Messages of a partition are there in the order of their commit ts, and may be there again after a retry.
  */
 export class QueueSink extends ServerSink {
+  failure: SinkError | null = null;
+
   constructor(
     scope: SpanScope,
     startTs: Ts,
@@ -40,7 +44,7 @@ export class QueueSink extends ServerSink {
   }
 
   protected write(context: CaptureContext): void {
-    if (this.rows.length === 0) return;
+    if (this.rows.length === 0 || this.failure !== null) return;
     const { sinkBatchEntries } = context.env.config.ticdc;
     this.underWay = this.rows.slice(0, sinkBatchEntries);
     this.rows = this.rows.slice(sinkBatchEntries);
@@ -81,8 +85,15 @@ export class QueueSink extends ServerSink {
     this.takeBack();
   }
 
+  /** A rebuilt sink checks the topic's settings. Here its first write stands for that check. */
+  protected override rebuild(error: SinkError, context: CaptureContext): void {
+    if (error[1] === 'NOT_ENOUGH_REPLICAS' && this.warning?.[1] === error[1])
+      this.failure = ['sink.error', INVALID_KAFKA_CONFIG];
+    super.rebuild(error, context);
+  }
+
   protected copy(): QueueSink {
-    return new QueueSink(this.scope, TS_ZERO, this.target);
+    return Object.assign(new QueueSink(this.scope, TS_ZERO, this.target), { failure: this.failure });
   }
 
   private messagesOf(rows: readonly MountedRow[], sentMs: number): Produce['batches'] {

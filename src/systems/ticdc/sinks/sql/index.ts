@@ -31,7 +31,7 @@ export const DRIFT_US = 5_000_000;
 /** tiflow: pkg/sink/mysql/config.go (BackoffBaseDelay), mysql.go (defaultDMLMaxRetry) */
 export function databaseRequest({ server, writeTimeoutUs }: SqlTarget): ServerRequest {
   return new ServerRequest(server, {
-    ...{ triesMax: 8, backoffUs: 500_000, backoffMaxUs: 60_000_000 },
+    ...{ triesMax: 8, backoffUs: 500_000, backoffMaxUs: 60_000_000, statement: 'dml' },
     timeoutUs: writeTimeoutUs + DRIFT_US,
   });
 }
@@ -101,7 +101,7 @@ export class SqlSink implements SpanSink {
   }
 
   get unanswered(): number {
-    return this.lanes.filter(({ request }) => request.pending).length;
+    return this.lanes.filter(({ request }) => request.unanswered).length;
   }
 
   checkpoint(context: CaptureContext): Ts {
@@ -133,7 +133,8 @@ export class SqlSink implements SpanSink {
   }
 
   tick(context: CaptureContext): void {
-    for (const { request } of this.lanes) if (!request.tick(context)) this.error ??= ['sink.no-answer'];
+    for (const { request } of this.lanes)
+      if ((request.unanswered || !this.closed) && !request.tick(context)) this.error ??= request.failure;
     this.write(context);
   }
 

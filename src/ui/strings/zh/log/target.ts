@@ -9,6 +9,8 @@ export const targetLines: LinesFor<TargetEvent['kind']> = {
     `Changefeed ${changefeed}：分区 ${partition} 中的 watermark 表示 ${formatTs(ts)} 之前的变更都已在 ${topic} 中`,
   'sql.committed': ({ process, changefeed, statements, keys }) =>
     `${process} 提交了 ${changefeed} 的 ${statements} 条语句，含 ${keys.length} 个变更`,
+  'target.refused': ({ process, changefeed, write, error }) =>
+    `${process} 拒绝了 ${changefeed} 的${{ rows: '行', 'schema-changes': '一个 schema 变更', metadata: '元数据' }[write]}：${error}`,
   'storage.deleted': ({ process, path }) => `${process} 删除 ${path}`,
   'storage.put': ({ process, path, bytes, keys }) =>
     `${process} 保存了 ${path}：${bytes} 字节${keys.length === 0 ? '' : `，${keys.length} 个变更`}`,

@@ -66,6 +66,7 @@ export const acting: Said<typeof english> = {
     addStore: (name) => `在 ${name} 增加一个 store`,
     rollingRestart: '逐个重启所有 store',
     stallDisk: (name) => `卡住 ${name} 的磁盘`,
+    targetError: (name, error) => `让 ${name} 返回 ${error}`,
     slowDisk: (name) => `放慢 ${name} 的磁盘`,
     heal: (words) => `治愈：${words}`,
     resignPd: '让 PD leader 辞任',

@@ -78,6 +78,7 @@ export const builder: Said<typeof english> = {
       kill: '杀死',
       cut: '切断',
       slow: '变慢',
+      error: 'sink 报错',
       split: '分裂',
       leader: '转移 leader',
       repair: '修复',

@@ -95,6 +95,7 @@ export const causes: Pick<Strings, 'causes'> = {
       lossy: '链路丢包',
       slowLink: (delay) => `链路变慢 +${delay}`,
       slowDisk: (delay) => `磁盘变慢 +${delay}`,
+      refuses: (error) => `错误：${error}`,
       diskLies: '磁盘谎报',
       diskStalls: '磁盘卡住',
       clock: (offset) => `时钟 ${offset}`,

@@ -12,6 +12,20 @@ export const TARGETS = {
       drained: '另一个 capture 从 checkpoint 开始，把这些变更又发了一次。读者拥有每个账户的最新版本。',
     },
   },
+  'target-says-no': {
+    title: '数据库说不',
+    shows:
+      '死锁会被重试，没有人察觉。缺少权限的 schema 变更先让 changefeed 进入 warning，然后让它失败。授权之后操作员恢复它，什么也没有丢。',
+    beats: {
+      start: '两张表流入 MySQL。',
+      deadlock: 'MySQL 因死锁回滚了一个事务。sink 在 0.5 秒后重新发送，changefeed 保持正常。',
+      denied: 'MySQL 拒绝了 ADD COLUMN。changefeed 发出警告，owner 一再重试。流水表在等待；账户表照常流动。',
+      failed: 'checkpoint 停得太久，changefeed 失败了。这里只需 8 秒，生产环境中是 30 分钟。',
+      granted: '权限已经授予。失败的 changefeed 不会自己重试。',
+      resumed: '操作员从它的 checkpoint 恢复它。若从更晚的位置恢复，MySQL 就永远得不到这一列。',
+      drained: 'MySQL 有了这一列和所有的行。',
+    },
+  },
   'mq-order-lost': {
     title: 'Kafka sink：分区之间没有顺序',
     shows:

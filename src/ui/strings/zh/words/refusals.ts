@@ -156,6 +156,10 @@ export const refusalsZh: WordsFor<RefusalSentences & ExpectationSentences> = {
     `${from} 与 ${to} 只通过 ${through} 通信；请试试 ${from} 与 ${through} 之间的链路`,
   'no.disk-of': (process, all) => `${process} 不写自己的磁盘；请试试 ${all}`,
   'no.store-fault': (process, all) => `这是 store 的故障，而 ${process} 不是 store；请试试 ${all}`,
+  'no.target-fault': (process, all) =>
+    `这是 changefeed 的数据库、队列或 bucket 的故障，而 ${process} 不是其中之一；${all === '' ? '这个集群没有这样的目标' : `请试试 ${all}`}`,
+  'no.target-error': (process, error, all) => `${process} 没有错误 ${error}；它有 ${all}`,
+  'no.target-metadata': (process) => `${process} 是数据库，不接收元数据；应为 on=all、rows 或 schema-changes`,
   'no.fault-twice': (id) => `故障 ${JSON.stringify(id)} 已在生效；请治愈它或换一个 id`,
   'no.fault-kind': (kind, all) => `没有故障种类 ${JSON.stringify(kind)}；现有 ${all}`,
   'no.fault-parameter': (kind, name, all) => `故障 ${kind}：没有参数 ${JSON.stringify(name)}；它接受 ${all}`,

@@ -18,6 +18,7 @@ export const toolsZh: WordsFor<ToolSentences> = {
   'tool.sql-error': (error) => `数据库返回错误 ${error}`,
   'tool.no-redo-log': (storage) => `ErrRedoMetaFileNotFound：${storage} 中没有 redo log 的 meta 文件`,
   'tool.no-store': '对象存储没有应答',
+  'tool.store-error': (error) => `对象存储返回 ${error}`,
   'tool.no-database': (server) => `${server} 没有应答`,
   'tool.duplicate-entry': (key) => `ErrMySQLTxnError：Error 1062：${key} 主键重复`,
   'tool.backup-exists': (storage) => `${storage} 中已有 backupmeta：请换一个目录`,

@@ -1,0 +1,43 @@
+import { TARGET_ERRORS, WRITE_KINDS } from '../model/target-errors.ts';
+import type { WriteRefusal } from '../model/target-errors.ts';
+import type { FaultKind, FaultParams } from './fault.ts';
+import { checkParams, choiceParam, numberOf, numberParam, processParam, textOf } from './fault.ts';
+
+const params = [
+  processParam('process', 'the database, queue or bucket of a changefeed'),
+  choiceParam('error', 'what it answers', TARGET_ERRORS, 'access-denied'),
+  choiceParam('on', 'to which writes', ['all', ...WRITE_KINDS], 'all'),
+  numberParam('percent', 'to how many of them', 100, 1, 100, [20, 50, 100, 100]),
+  numberParam(
+    'aboveBytes',
+    'only to a transaction, message or file above this size',
+    0,
+    0,
+    1_000_000_000,
+    [0, 0, 0, 400],
+  ),
+];
+
+export const targetError: FaultKind = {
+  id: 'target-error',
+  about:
+    'Makes a database, queue or bucket answer writes with an error of its own, and carry none of them out.',
+  source: 'tiflow: pkg/errorutil/util.go',
+  params,
+  example: { process: 'mysql-1', error: 'read-only' },
+  check: (given) => checkParams('target-error', params, given),
+  says: (given) => {
+    const { error, on, percent, aboveBytes } = refusalOf(given);
+    return ['fault.target-error', textOf(given, 'process'), error, on, percent, aboveBytes];
+  },
+  effects: (given) => [{ type: 'writes-refused', process: textOf(given, 'process'), ...refusalOf(given) }],
+};
+
+function refusalOf(given: FaultParams): WriteRefusal {
+  return {
+    error: textOf(given, 'error') as WriteRefusal['error'],
+    on: textOf(given, 'on') as WriteRefusal['on'],
+    percent: numberOf(given, 'percent'),
+    aboveBytes: numberOf(given, 'aboveBytes'),
+  };
+}
