@@ -138,7 +138,7 @@ describe('a database', () => {
   describe('that cannot parse a schema change (tiflow#1519)', () => {
     const script = [
       `1s ${refuse('mysql-1', 'error=syntax on=schema-changes')}`,
-      '2s ddl op=truncateTable table=journal',
+      '2s ddl op=addColumn table=journal column=fee default=0',
     ];
 
     test('fails the changefeed, which healing alone does not revive', () => {

@@ -221,6 +221,15 @@ const tamper: Move = ({ frame, aim, electionUs, rng }) => {
   ];
 };
 
+const REFUSING: Trouble = {
+  name: 'target error + capture change',
+  weight: 4,
+  move: refuseWrites,
+  meanwhile: either(crashCapture, anyOf(changefeedOrders), () => []),
+  asTheme: [],
+  alsoAt: ['sink flush', 'schema change', 'redo flush'],
+};
+
 /** Those that can matter in this document. A new kind of fault takes part without an edit here. */
 export function troublesOf({ cluster }: ScenarioDoc): readonly Trouble[] {
   const operation = (name: string, weight: number, list: Move): Trouble => ({
@@ -275,14 +284,6 @@ export function troublesOf({ cluster }: ScenarioDoc): readonly Trouble[] {
       alsoAt: ['sink flush', 'span move', 'redo flush', 'syncpoint'],
     },
   ];
-  const refusing: Trouble = {
-    name: 'target error + capture change',
-    weight: 4,
-    move: refuseWrites,
-    meanwhile: either(crashCapture, anyOf(changefeedOrders), () => []),
-    asTheme: [],
-    alsoAt: ['sink flush', 'schema change', 'redo flush'],
-  };
   return [
     operation('split', 3, splits),
     operation('merge', 3, merges),
@@ -324,6 +325,6 @@ export function troublesOf({ cluster }: ScenarioDoc): readonly Trouble[] {
     ),
     ...(cluster.replicas > 1 ? replicated : []),
     ...(cluster.changefeeds.length > 0 ? captured : []),
-    ...(cluster.changefeeds.some(hasTargetServer) ? [refusing] : []),
+    ...(cluster.changefeeds.some(hasTargetServer) ? [REFUSING] : []),
   ];
 }
