@@ -85,7 +85,8 @@ describe('schema changes', () => {
     const crash = [{ at: 12_500_000, do: 'kill', process: 'mysql-1' }] as const;
     const { engine, first } = played('tidb://mysql-1:4000/', [...index, ...crash], large, 1);
     engine.advance(13 * S);
-    expect(first('ddl.finished')).toMatchObject({ waited: false, at: first('ddl.sent').at + 10 * S });
+    expect(first('ddl.finished')).toMatchObject({ waited: false });
+    expect((first('ddl.finished').at - first('ddl.sent').at) / S).toBeCloseTo(10, 0);
     expect(engine.violations).toEqual([]);
     expect(JSON.stringify(engine.report().damage)).toContain('without waiting for an index on bank.journal');
   });

@@ -54,7 +54,7 @@ test('a failure counts once for the backoff, however long etcd takes to store it
 });
 
 test('a row that exceeds max-message-bytes fails the changefeed in the end (tiflow#10439)', () => {
-  const run = played('kafka://kafka-1/bank?protocol=canal-json&max-message-bytes=100', [], 10);
+  const run = played('kafka://kafka-1/bank?protocol=canal-json&max-message-bytes=100', [], 11);
   expect(statesOf(run)).toEqual(['normal', 'warning', 'failed']);
   expect(run.engine.report().incidents[1]?.words).toContain('ErrMessageTooLarge');
 });

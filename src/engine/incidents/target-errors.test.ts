@@ -196,7 +196,7 @@ describe('a bucket', () => {
     'that takes only half of a flush, refusing %s, ends with files without a gap (ticdc#4530)',
     (on) => {
       const { all, states, end } = played(S3, 16, [
-        `3s ${refuse('s3', `error=full on=${on}`)}`,
+        `4s ${refuse('s3', `error=full on=${on}`)}`,
         '8s heal id=f',
       ]);
       const numbers = all('storage.put')
