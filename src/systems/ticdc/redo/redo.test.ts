@@ -73,13 +73,13 @@ describe('the writer of a redo log', () => {
       writer.tick(bench.context);
       writer.disconnected(REDO_STORE, bench.context);
     }
-    expect(writer.failed).toBe(false);
+    expect(writer.failure).toBeNull();
     for (let s = 200; s < 400; s++) {
       bench.ctx.nowUs = s * S;
       writer.tick(bench.context);
       writer.disconnected(REDO_STORE, bench.context);
     }
-    expect(writer.failed).toBe(true);
+    expect(writer.failure).toEqual(['sink.no-answer']);
   });
 });
 
