@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { must } from './base/assert.ts';
 import { engineAt } from './engine/testing.ts';
+import { initialTables } from './model/catalogue.ts';
 import { latencyOf } from './model/journal.ts';
 import { US_PER_MS, US_PER_S } from './model/time.ts';
 import { GEOGRAPHIES, geographyOf, zonesOf } from './scenario/builder/distances.ts';
@@ -67,6 +68,11 @@ function editsOf({ cluster, commands }: ScenarioDoc): readonly (readonly Edit[])
         { do: 'redo', changefeed, isOn },
         { do: 'syncpoints', changefeed, isOn },
       ]),
+    ),
+    changefeeds.flatMap((changefeed) =>
+      (cluster.tables === undefined ? [] : initialTables(cluster.tables)).flatMap(({ name: table }) =>
+        [true, false].map((isOn): Edit => ({ do: 'table', changefeed, table, isOn })),
+      ),
     ),
     cluster.stores.map((_, i) => ({
       do: 'addCommand',
@@ -225,6 +231,25 @@ describe('edits', () => {
   test.each(['mixed', 'bank', 'ycsb'] as const)('the load %s reaches every Region', (load) => {
     const { regions } = engineAt(edited(city, { do: 'load', load }), 3 * US_PER_S).frame();
     expect(regions.filter(({ cluster, keys }) => cluster === 'upstream' && keys > 0)).toHaveLength(6);
+  });
+
+  test('a table that is switched off is left out by a rule, and the rule goes with the tables', () => {
+    const audit = { do: 'table', changefeed: 'cf-1', table: 'bank.audit' } as const;
+    const all = edited(
+      city,
+      { do: 'load', load: 'tables' },
+      { do: 'target', changefeed: 'cf-1', target: 'mysql' },
+    );
+    const without = edited(all, { ...audit, isOn: false });
+    expect(without.cluster.changefeeds[0]?.filter).toEqual(['bank.*', '!bank.audit']);
+    const filled = (scenario: ScenarioDoc) =>
+      engineAt(scenario, 6 * US_PER_S)
+        .frame()
+        .targets[0]?.parts.map(({ name }) => name);
+    expect(filled(all)).toEqual(['bank.accounts', 'bank.journal', 'bank.audit']);
+    expect(filled(without)).toEqual(['bank.accounts', 'bank.journal']);
+    expect(edited(without, { ...audit, isOn: true })).toEqual(all);
+    expect(edited(without, { do: 'load', load: 'bank' }).cluster.changefeeds[0]).not.toHaveProperty('filter');
   });
 
   test('an edited story loses its captions and its name, and nothing else', () => {

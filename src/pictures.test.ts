@@ -131,3 +131,16 @@ test('the gauges that have waited long enough are the alerts that fire', async (
     ...new Set(engine.frame().alerts.map(({ alert }) => alert)),
   ]);
 });
+
+test('a table that the filter leaves out is marked, and its changes do not wait', async () => {
+  const everywhere = must(libraryDoc('ddl-by-name'), 'story').workload.map((spec) =>
+    spec.kind === 'journal' ? { ...spec, tables: ['bank.*'] } : spec,
+  );
+  const { lanes } = (await pictured('gate', 'ddl-by-name', 4, { workload: everywhere })).picture;
+  expect(lanes.map(({ name, isLeftOut, dots }) => [name, isLeftOut, dots.length > 0])).toEqual([
+    ['bank.accounts', undefined, true],
+    ['bank.journal', undefined, true],
+    ['bank.drafts', true, false],
+  ]);
+  expect((await pictured('gate', 'ddl-by-name', 6.5)).picture.hasFailed).toBe(true);
+});

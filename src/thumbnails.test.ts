@@ -34,6 +34,7 @@ const MOMENTS: Readonly<Record<string, number>> = {
   'capture-joins': 9,
   'ddl-behind-index': 18,
   'target-says-no': 12,
+  'ddl-by-name': 6.5,
   'ddl-column-first': 3.6,
   'ddl-every-kind': 3.8,
   'ddl-index-stops-checkpoint': 9,

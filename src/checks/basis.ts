@@ -11,6 +11,7 @@ import { EffectiveTxns } from './effective-txns.ts';
 import { EffectiveWrites } from './effective-writes.ts';
 import { KeyTable } from './key-table.ts';
 import { LostWrites } from './lost-writes.ts';
+import { OwedTables } from './owed-tables.ts';
 import { PeerLogs } from './peer-log.ts';
 import { RegionRows } from './region-rows.ts';
 
@@ -22,15 +23,22 @@ export interface PlannedChangefeed extends Precautions {
   readonly id: ChangefeedId;
   readonly startKey: string;
   readonly endKey: string;
+  readonly filter?: readonly string[];
   readonly sink?: string;
   readonly bdrMode?: boolean;
   readonly splitKeys?: readonly string[];
 }
 
-export function changefeedHolds({ startKey, endKey }: PlannedChangefeed, key: string): boolean {
+export function changefeedHolds(
+  { id, startKey, endKey }: PlannedChangefeed,
+  key: string,
+  ts: number,
+  owed: OwedTables,
+): boolean {
   return (
-    (startKey === '' || encodeRawKey(key) >= encodeRawKey(startKey)) &&
-    (endKey === '' || encodeRawKey(key) < encodeRawKey(endKey))
+    owed.row(id, key, ts) ??
+    ((startKey === '' || encodeRawKey(key) >= encodeRawKey(startKey)) &&
+      (endKey === '' || encodeRawKey(key) < encodeRawKey(endKey)))
   );
 }
 
@@ -47,6 +55,7 @@ export class Basis {
   readonly acked: AckedVersions;
   readonly choices: Choices;
   readonly lost: LostWrites;
+  readonly owed: OwedTables;
   /** There are tables and a second cluster: the two may be compared as of a moment of the past. */
   readonly hasPoints: boolean;
 
@@ -71,6 +80,7 @@ export class Basis {
       this.acked = new AckedVersions();
       this.choices = new Choices(changefeeds.flatMap(({ sink }) => sink ?? []));
       this.lost = new LostWrites(this);
+      this.owed = new OwedTables(this.writes, catalogue === ACCOUNTS_ONLY ? [] : changefeeds);
       return;
     }
     this.keys = from.keys;
@@ -81,6 +91,7 @@ export class Basis {
     this.acked = from.acked.clone();
     this.choices = from.choices.clone();
     this.lost = from.lost.clone(this);
+    this.owed = from.owed.clone(this.writes);
   }
 
   /** For a run with these settings. */

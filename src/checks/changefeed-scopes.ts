@@ -7,9 +7,11 @@ import { writesToTikv } from '../model/sink-uri.ts';
 import type { EventOf, TraceEvent } from '../model/trace.ts';
 import type { Ts } from '../model/ts.ts';
 import { maxTs, minTs, TS_ZERO } from '../model/ts.ts';
+import type { OwedTables } from './owed-tables.ts';
 
 /** What a changefeed has promised to carry: the changes of these keys after `startTs`. */
 export interface Scope extends KeyRange {
+  readonly changefeed: ChangefeedId;
   /** False until it subscribed something: then its range is not known, and the whole key space is assumed. */
   readonly subscribed: boolean;
   readonly startTs: Ts;
@@ -19,6 +21,7 @@ export interface Scope extends KeyRange {
  * The scope of each changefeed, learned from what it does. The range is the hull of everything it subscribed,
  * so that a hole between subscriptions stays inside; the start is the smallest checkpoint it ever asked from
  * (or its first own checkpoint, as long as it has not subscribed). An operator who overwrites the checkpoint moves the start there.
+ * In a document with tables the range counts only for raw keys: `OwedTables` knows the rows.
  */
 export class ChangefeedScopes {
   static readonly kinds = [
@@ -160,8 +163,8 @@ export class ChangefeedScopes {
     this.end(changefeed);
   }
 
-  private set(changefeed: ChangefeedId, scope: Scope): void {
-    this.scopes.set(changefeed, scope);
+  private set(changefeed: ChangefeedId, scope: Omit<Scope, 'changefeed'>): void {
+    this.scopes.set(changefeed, { ...scope, changefeed });
     this.version++;
   }
 }
@@ -175,6 +178,10 @@ export function wholeSpace(scope: Scope): boolean {
   return scope.startKey === '' && scope.endKey === '';
 }
 
-export function scopeHolds(scope: Scope, userKey: string): boolean {
-  return wholeSpace(scope) || rangeContains(scope, encodeRawKey(userKey));
+/** `ts`: the commit ts of the change. */
+export function scopeHolds(scope: Scope, userKey: string, ts: number, owed: OwedTables): boolean {
+  return (
+    owed.row(scope.changefeed, userKey, ts) ??
+    (wholeSpace(scope) || rangeContains(scope, encodeRawKey(userKey)))
+  );
 }

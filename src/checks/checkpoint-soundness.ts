@@ -12,6 +12,7 @@ import { CheckBase } from './check.ts';
 import { NumberChunks } from './chunks.ts';
 import type { EffectiveWrites, Proposal } from './effective-writes.ts';
 import type { KeyTable } from './key-table.ts';
+import type { OwedTables } from './owed-tables.ts';
 
 const INFO = {
   id: 'checkpoint-soundness',
@@ -33,6 +34,7 @@ type Due = SortedBTree<number, readonly number[]>;
 class CheckpointSoundness extends CheckBase {
   private readonly keys: KeyTable;
   private readonly writes: EffectiveWrites;
+  private readonly owed: OwedTables;
   private scopes = new ChangefeedScopes();
   private due = new Map<ChangefeedId, Due>();
   /** Per key: the newest upstream timestamp. */
@@ -45,12 +47,13 @@ class CheckpointSoundness extends CheckBase {
 
   private readonly bdrMode: boolean;
 
-  constructor({ keys, writes, bdrMode }: Basis, source: ClusterName = 'upstream') {
+  constructor({ keys, writes, owed, bdrMode }: Basis, source: ClusterName = 'upstream') {
     super(INFO, writes);
     this.bdrMode = bdrMode;
     this.scopes.source = source;
     this.keys = keys;
     this.writes = writes;
+    this.owed = owed;
   }
 
   observe(record: RecordFor<typeof INFO>, report: Report): void {
@@ -149,7 +152,7 @@ class CheckpointSoundness extends CheckBase {
     return (
       ts > scope.startTs &&
       ts >= this.scanned.get(key) &&
-      scopeHolds(scope, name) &&
+      scopeHolds(scope, name, ts, this.owed) &&
       !this.writes.isLate(name, ts)
     );
   }

@@ -1,6 +1,8 @@
 import { isJobChangefeed } from '../model/catalogue.ts';
 import type { ActionKind } from '../model/command.ts';
 import type { ChangefeedId, StoreId } from '../model/ids.ts';
+import { decodeRawKey } from '../model/key.ts';
+import { isRecordKey } from '../model/record-key.ts';
 import { hullOf, rangesOverlap } from '../model/region.ts';
 import type { KeyRange } from '../model/region.ts';
 import { DEFAULT_SINK, parseSinkUri, suitsViews } from '../model/sink-uri.ts';
@@ -8,6 +10,7 @@ import type { EventOf, TraceRecord } from '../model/trace.ts';
 import { TS_ZERO } from '../model/ts.ts';
 import type { Ts } from '../model/ts.ts';
 import type { Cause } from '../model/verdict.ts';
+import type { OwedTables } from './owed-tables.ts';
 
 /**
  * Something an operator did that the real system allows and that forfeits a guarantee.
@@ -117,7 +120,7 @@ export class Choices {
   constructor(private readonly planned: readonly string[] = []) {}
 
   /** Call with each record, before any check sees it. */
-  observe({ at, event }: TraceRecord): void {
+  observe({ at, event }: TraceRecord, owed: OwedTables): void {
     switch (event.kind) {
       case 'command.applied': {
         const { id, action, says } = event;
@@ -143,7 +146,7 @@ export class Choices {
         return;
       case 'cdc.subscribed':
         if (!event.capture.startsWith('tool-') && !isJobChangefeed(event.changefeed))
-          this.onSubscribed(event);
+          this.onSubscribed(event, owed);
         return;
       case 'changefeed.checkpoint': {
         const writer = this.writers.get(event.changefeed);
@@ -225,23 +228,36 @@ export class Choices {
       this.add('foreign-feed', this.writerOf(changefeed), cause);
   }
 
-  private onSubscribed({ changefeed, startKey, endKey, checkpointTs }: EventOf<'cdc.subscribed'>): void {
+  private onSubscribed(
+    { changefeed, startKey, endKey, checkpointTs }: EventOf<'cdc.subscribed'>,
+    owed: OwedTables,
+  ): void {
     // A subscription that was on its way when its changefeed ended.
     const ended = this.former.findLast((each) => each.changefeed === changefeed);
     const writer = this.writerOf(changefeed);
     if (!this.writers.has(changefeed) && ended !== undefined && !isNewer(writer, ended)) return;
     const range = writer.range === null ? { startKey, endKey } : hullOf(writer.range, { startKey, endKey });
-    if (writer.range?.startKey === range.startKey && writer.range.endKey === range.endKey) return;
+    // A filter leaves holes in the hull, and a new one may fill them.
+    const isKnown = writer.range?.startKey === range.startKey && writer.range.endKey === range.endKey;
+    if (isKnown && !owed.hasFilter(changefeed)) return;
     this.set({ ...writer, range });
+    const isTable = isRecordKey(decodeRawKey(startKey));
     const shares = (other: Writer) =>
-      other.target === writer.target && other.range !== null && rangesOverlap(other.range, range);
+      other.target === writer.target &&
+      other.range !== null &&
+      rangesOverlap(other.range, range) &&
+      (!isTable || !owed.areApart(changefeed, other.changefeed));
     for (const other of this.writers.values()) {
       if (other.changefeed === changefeed || !shares(other)) continue;
       const second = isNewer(other, writer) ? other : writer;
-      this.add('second-writer', second, second.cause);
+      this.add(
+        'second-writer',
+        second,
+        second.cause ?? (owed.hasFilter(changefeed) ? this.command('updateChangefeed', changefeed) : null),
+      );
     }
     const predecessor = this.former.findLast(shares);
-    if (predecessor !== undefined && predecessor.checkpoint < checkpointTs)
+    if (!isKnown && predecessor !== undefined && predecessor.checkpoint < checkpointTs)
       this.add('skip', writer, writer.cause);
   }
 

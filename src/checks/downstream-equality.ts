@@ -10,6 +10,7 @@ import type { Cause, Caveat } from '../model/verdict.ts';
 import { keysNamed, someKeys } from '../model/verdict.ts';
 import type { Difference } from '../model/words/violations/capture.ts';
 import { ChangefeedScopes, scopeHolds, wholeSpace } from './changefeed-scopes.ts';
+import type { Scope } from './changefeed-scopes.ts';
 import type { Basis } from './basis.ts';
 import type { Arrival, CheckInfo, CheckSpec, Comparison, RecordFor, Report } from './check.ts';
 import { CheckBase } from './check.ts';
@@ -19,6 +20,7 @@ import type { EffectiveWrites, Proposal } from './effective-writes.ts';
 import type { KeyTable } from './key-table.ts';
 import { MortalVersions } from './mortal-versions.ts';
 import type { MortalVersion } from './mortal-versions.ts';
+import type { OwedTables } from './owed-tables.ts';
 
 const INFO = {
   id: 'downstream-equality',
@@ -103,6 +105,7 @@ interface Survey {
 export class DownstreamEquality extends CheckBase {
   private readonly keys: KeyTable;
   private readonly writes: EffectiveWrites;
+  private readonly owed: OwedTables;
   private readonly choices: Choices;
   private mortal = new MortalVersions();
   /** Keys that the sink deleted though their value had time left: it may have believed a wrong clock. */
@@ -133,11 +136,12 @@ export class DownstreamEquality extends CheckBase {
   /** Both clusters are written to, so a difference may be on its way in either direction. */
   private readonly isTwoWay: boolean;
 
-  constructor({ keys, writes, choices, bdrMode }: Basis) {
+  constructor({ keys, writes, choices, owed, bdrMode }: Basis) {
     super(INFO, writes);
     this.isTwoWay = bdrMode;
     this.keys = keys;
     this.writes = writes;
+    this.owed = owed;
     this.choices = choices;
   }
 
@@ -173,7 +177,7 @@ export class DownstreamEquality extends CheckBase {
       const checkpoint = this.checkpoints.get(changefeed) ?? 0;
       let [lacking, wrong] = [0, 0];
       for (const key of differing) {
-        if (!scopeHolds(scope, this.keys.keyOf(key)) || !this.inScope(key, scopes)) continue;
+        if (!this.holds(scope, key) || !this.inScope(key, scopes)) continue;
         if (this.hasExpiries && upstream.isAbsent(key, nowS) && downstream.isAbsent(key, nowS)) continue;
         lacking++;
         if (upstream.ts.get(key) <= checkpoint && !this.early.has(key)) wrong++;
@@ -393,17 +397,20 @@ export class DownstreamEquality extends CheckBase {
 
   /** Of a key that nobody owes: it would be owed if no change had been skipped. */
   private wasSkipped(key: number): boolean {
-    const name = this.keys.keyOf(key);
     return (
       (this.upstream.ts.get(key) > this.firstStartTs || this.downstream.ts.get(key) > 0) &&
-      this.scopes.all().some((scope) => scopeHolds(scope, name))
+      this.scopes.all().some((scope) => this.holds(scope, key))
     );
   }
 
   private carriesEverything(): boolean {
     const scopes = this.scopes.all();
     return (
-      scopes.length === 0 || scopes.some((scope) => wholeSpace(scope) && scope.startTs < this.firstUpstreamTs)
+      scopes.length === 0 ||
+      scopes.some(
+        (scope) =>
+          wholeSpace(scope) && !this.owed.hasFilter(scope.changefeed) && scope.startTs < this.firstUpstreamTs,
+      )
     );
   }
 
@@ -417,7 +424,11 @@ export class DownstreamEquality extends CheckBase {
     const ts = this.upstream.ts.get(key);
     if (this.writes.isLate(name, Infinity)) return false;
     const copied = !this.scopes.leftovers && this.downstream.ts.get(key) > 0;
-    return scopes.some((scope) => (ts > scope.startTs || copied) && scopeHolds(scope, name));
+    return scopes.some((scope) => (ts > scope.startTs || copied) && this.holds(scope, key));
+  }
+
+  private holds(scope: Scope, key: number): boolean {
+    return scopeHolds(scope, this.keys.keyOf(key), this.upstream.ts.get(key), this.owed);
   }
 }
 

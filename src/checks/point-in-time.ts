@@ -14,7 +14,7 @@ import type { CheckInfo, CheckSpec, RecordFor, Report } from './check.ts';
 import { CheckBase, IdleCheck } from './check.ts';
 import type { Applied, EffectiveWrites, Proposal } from './effective-writes.ts';
 import type { KeyTable } from './key-table.ts';
-import { holdsJob } from './schemas/schema-check.ts';
+import type { OwedTables } from './owed-tables.ts';
 
 const INFO = {
   id: 'point-in-time',
@@ -79,6 +79,7 @@ interface Claim extends SyncpointPair {
 class PointInTime extends CheckBase {
   private readonly keys: KeyTable;
   private readonly writes: EffectiveWrites;
+  private readonly owed: OwedTables;
   private upstream = new Past();
   private downstream = new Past();
   /** By changefeed: its newest syncpoints, and the checkpoint of its redo log. */
@@ -94,13 +95,14 @@ class PointInTime extends CheckBase {
   private readonly choices: Choices;
 
   constructor(
-    { keys, writes, choices }: Basis,
+    { keys, writes, choices, owed }: Basis,
     private changefeeds: readonly PlannedChangefeed[],
   ) {
     super(INFO, writes);
     this.keys = keys;
     this.choices = choices;
     this.writes = writes;
+    this.owed = owed;
   }
 
   observe(record: RecordFor<typeof INFO>, report: Report): void {
@@ -185,7 +187,7 @@ class PointInTime extends CheckBase {
   ): void {
     const changefeed = this.changefeeds.find(({ id }) => id === this.recovering);
     if (changefeed === undefined) return;
-    for (const job of this.writes.catalogue.jobs.filter((each) => holdsJob(changefeed, each))) {
+    for (const job of this.writes.catalogue.jobs.filter((each) => this.owed.job(changefeed.id, each))) {
       const name = `${changefeed.id} ${job.version}`;
       const later = job.ts > claimedTs;
       // It rewrites the job table like any other.
@@ -236,7 +238,9 @@ class PointInTime extends CheckBase {
     const found = this.changefeeds.find(({ id }) => id === changefeed);
     // Nobody reads a table that was dropped or truncated by then.
     const owed = keys.filter(
-      (key) => (found === undefined || changefeedHolds(found, key)) && !this.writes.isLate(key, primaryTs),
+      (key) =>
+        (found === undefined || changefeedHolds(found, key, primaryTs, this.owed)) &&
+        !this.writes.isLate(key, primaryTs),
     );
     this.evaluations += owed.length;
     const [first, ...more] = owed

@@ -8,7 +8,7 @@ import { isRemoval } from './changefeed-scopes.ts';
 import { CheckBase, IdleCheck } from './check.ts';
 import type { CheckInfo, CheckSpec, RecordFor, Report } from './check.ts';
 import type { Applied, EffectiveWrites, Proposal } from './effective-writes.ts';
-import { holdsJob } from './schemas/schema-check.ts';
+import type { OwedTables } from './owed-tables.ts';
 
 const INFO = {
   id: 'redo-coverage',
@@ -59,13 +59,15 @@ class Log {
 
 class RedoCoverage extends CheckBase {
   private readonly writes: EffectiveWrites;
+  private readonly owed: OwedTables;
 
   constructor(
-    { writes }: Basis,
+    { writes, owed }: Basis,
     private logs: readonly Log[],
   ) {
     super(INFO, writes);
     this.writes = writes;
+    this.owed = owed;
   }
 
   observe(record: RecordFor<typeof INFO>, report: Report): void {
@@ -119,7 +121,11 @@ class RedoCoverage extends CheckBase {
   private onEffective(write: Proposal, applied: Applied, report: Report): void {
     const { cluster, key, ts, sourceTs } = write;
     for (const log of this.logs) {
-      if (!isRecordKey(key) || !changefeedHolds(log.changefeed, key)) continue;
+      if (
+        !isRecordKey(key) ||
+        !changefeedHolds(log.changefeed, key, cluster === 'upstream' ? ts : sourceTs, this.owed)
+      )
+        continue;
       if (cluster === 'upstream') log.unlogged.set(`${ts} ${key}`, { key, ts });
       else if (sourceTs > 0) this.onDownstream(log, key, sourceTs, applied, report, write);
     }
@@ -146,12 +152,15 @@ class RedoCoverage extends CheckBase {
     const passed = [...log.unlogged].filter(([, { ts }]) => ts <= resolved);
     for (const [name] of passed) log.unlogged.delete(name);
     const jobs = this.writes.catalogue.jobs
-      .filter((job) => job.ts > log.jobsTs && job.ts <= resolved && holdsJob(log.changefeed, job))
+      .filter((job) => job.ts > log.jobsTs && job.ts <= resolved && this.owed.job(log.changefeed.id, job))
       .map(({ version, ts }) => ({ key: jobKey(version), ts }))
       .filter(({ key }) => !log.jobs.includes(key));
     log.jobsTs = log.resolved;
     const lacking = [...passed.map(([, row]) => row), ...jobs].find(
-      ({ key, ts }) => ts > log.checkpoint && !this.writes.isLate(key, ts),
+      ({ key, ts }) =>
+        ts > log.checkpoint &&
+        !this.writes.isLate(key, ts) &&
+        (isJobKey(key) || changefeedHolds(log.changefeed, key, ts, this.owed)),
     );
     if (lacking !== undefined)
       report(

@@ -13,6 +13,7 @@ import type { Choices } from './choices.ts';
 import { targetOf } from './choices.ts';
 import { NumberChunks } from './chunks.ts';
 import type { KeyTable } from './key-table.ts';
+import type { OwedTables } from './owed-tables.ts';
 import type {
   Arrival,
   CheckInfo,
@@ -92,20 +93,22 @@ class TargetCompleteness extends CheckBase {
   private left = new Map<string, Debt>();
   private changefeeds = new Map<number, ChangefeedId>();
   private readonly writes: EffectiveWrites;
+  private readonly owed: OwedTables;
   private readonly keys: KeyTable;
   private readonly choices: Choices;
   /** By key, its newest version upstream; below 0 where that is a deletion. */
   private newest = new NumberChunks();
 
-  constructor({ keys, writes, choices }: Basis) {
+  constructor({ keys, writes, choices, owed }: Basis) {
     super(INFO, writes);
     this.keys = keys;
     this.writes = writes;
+    this.owed = owed;
     this.choices = choices;
   }
 
   targets(): readonly TargetComparison[] {
-    return [...this.debts].map(([changefeed, debt]) => ({ changefeed, ...this.compare(debt) }));
+    return [...this.debts].map(([changefeed, debt]) => ({ changefeed, ...this.compare(changefeed, debt) }));
   }
 
   /** Nothing is known of one that has not subscribed yet. */
@@ -193,7 +196,7 @@ class TargetCompleteness extends CheckBase {
     return copy;
   }
 
-  private compare(debt: Debt): Comparison {
+  private compare(changefeed: ChangefeedId, debt: Debt): Comparison {
     const { range, scanned, shown, tablesOnly } = debt;
     const startTs = debt.firstStartTs ?? debt.startTs;
     const counts = { equal: 0, missing: 0, stale: 0, extra: 0 };
@@ -204,13 +207,17 @@ class TargetCompleteness extends CheckBase {
         const there = shown.get(id);
         if (newest === 0 || (tablesOnly && !isRowKey(key)) || this.writes.isLate(key, Infinity)) continue;
         if (Math.abs(newest) <= startTs && !scanned.has(key)) continue;
-        if (!rangeContains(range, encodeRawKey(key))) continue;
+        if (!this.holds(changefeed, range, key, Math.abs(newest))) continue;
         if (newest < 0) counts.extra += there > 0 && there < -newest ? 1 : 0;
         else if (there === 0) counts.missing++;
         else if (there < newest) counts.stale++;
         else counts.equal++;
       }
     return { keys: counts.equal + counts.missing + counts.stale, ...counts };
+  }
+
+  private holds(changefeed: ChangefeedId, subscribed: KeyRange, key: string, ts: number): boolean {
+    return this.owed.row(changefeed, key, ts) ?? rangeContains(subscribed, encodeRawKey(key));
   }
 
   private onCreated({ changefeed, sink }: EventOf<'changefeed.writes-to'>): void {
@@ -289,7 +296,7 @@ class TargetCompleteness extends CheckBase {
         ts > firstStartTs &&
         ts <= startTs &&
         there.get(key)?.includes(ts) !== true &&
-        rangeContains(range, encodeRawKey(key)),
+        this.holds(changefeed, range, key, ts),
     );
     if (cause === undefined || lost.length === 0) return;
     const keys = new Set([...(skipped?.keys ?? []), ...lost.map(({ key }) => key)]);
@@ -312,7 +319,7 @@ class TargetCompleteness extends CheckBase {
     for (const { key, ts } of due) {
       const { range, startTs } = debt;
       const mine =
-        range !== null && startTs !== null && ts > startTs && rangeContains(range, encodeRawKey(key));
+        range !== null && startTs !== null && ts > startTs && this.holds(changefeed, range, key, ts);
       if (!mine || ts < (debt.scanned.get(key) ?? 0)) continue;
       this.evaluations++;
       const there = debt.there.get(key) ?? [];

@@ -1,4 +1,5 @@
 import { must } from '../base/assert.ts';
+import { stepsOf } from '../model/catalogue.ts';
 import type { DdlJob, DdlOp, DoneJob } from '../model/catalogue.ts';
 import { ACCOUNTS } from '../model/table-row.ts';
 import type { Table } from '../model/table-row.ts';
@@ -25,7 +26,8 @@ export function tableOfJob({ before, after, ts }: DoneJob): TableInfo {
 }
 
 /** The statement as every sink gets it: the owner parses the user's text and writes it out again (tiflow: cdc/owner/ddl_sink.go). */
-export function ddlStatement({ op, column = '', before, after }: DdlJob): string {
+export function ddlStatement(job: DdlJob): string {
+  const { op, column = '', before, after } = job;
   const table = nameOf(must(before ?? after, 'table of a job'));
   switch (op) {
     case 'addColumn': {
@@ -41,7 +43,7 @@ export function ddlStatement({ op, column = '', before, after }: DdlJob): string
     case 'truncateTable':
       return `TRUNCATE TABLE ${table}`;
     case 'renameTable':
-      return `RENAME TABLE ${table} TO ${nameOf(must(after, 'renamed table'))}`;
+      return `RENAME TABLE ${stepsOf(job).map(renaming).join(', ')}`;
     case 'dropTable':
       return `DROP TABLE ${table}`;
   }
@@ -52,7 +54,7 @@ export function ddlStatement({ op, column = '', before, after }: DdlJob): string
  * Data to MySQL). Text is `varchar(255)` as in messages and schema files, unless the bank writes `longText`.
  */
 export function createStatements(tables: readonly Table[] = [ACCOUNTS], longText = false): readonly string[] {
-  const schemas = new Set(tables.map(({ name }) => name.split('.')[0] ?? ''));
+  const schemas = new Set([ACCOUNTS, ...tables].map(({ name }) => name.split('.')[0] ?? ''));
   return [
     ...[...schemas].map((schema) => `CREATE DATABASE IF NOT EXISTS ${quoted(schema)}`),
     ...tables.flatMap((table) => [
@@ -60,6 +62,10 @@ export function createStatements(tables: readonly Table[] = [ACCOUNTS], longText
       ...(table.indexes ?? []).map((column) => `ALTER TABLE ${nameOf(table)} ADD ${index(column)}`),
     ]),
   ];
+}
+
+function renaming({ before, after }: DdlJob): string {
+  return [before, after].map((table) => nameOf(must(table, 'renamed table'))).join(' TO ');
 }
 
 function definition(table: Table, text: string): string {

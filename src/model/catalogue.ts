@@ -34,6 +34,8 @@ export interface DdlJob {
   readonly before: Table | null;
   /** Null: it drops the table. After TRUNCATE the table has another id. */
   readonly after: Table | null;
+  /** The further tables of a RENAME, in their order. Each takes the next version. */
+  readonly more?: readonly Pick<DdlJob, 'before' | 'after'>[];
 }
 
 /** A job whose row was committed at `ts`. Rows with that very commit ts still come before it. */
@@ -44,7 +46,7 @@ export interface DoneJob extends DdlJob {
 /** Every definition that a table ever had. Frozen. */
 export interface Catalogue {
   readonly initial: readonly Table[];
-  /** Ascending by ts. */
+  /** Ascending by ts. A RENAME of several tables is here as its steps. */
   readonly jobs: readonly DoneJob[];
 }
 
@@ -75,15 +77,30 @@ export function decodeJob(value: string): DdlJob {
   return JSON.parse(value) as DdlJob;
 }
 
+/** A RENAME of several tables as one job for each, which is how a changefeed executes it (tiflow: cdc/entry/schema_storage.go). */
+export function stepsOf({ more = [], ...first }: DdlJob): readonly DdlJob[] {
+  return [first, ...more.map((step, i) => ({ ...first, ...step, version: first.version + 1 + i }))];
+}
+
+export function lastVersionOf({ version, more = [] }: DdlJob): number {
+  return version + more.length;
+}
+
 /** The same job again changes nothing. */
 export function withJob(catalogue: Catalogue, job: DdlJob, ts: Ts): Catalogue {
   if (catalogue.jobs.some(({ version }) => version === job.version)) return catalogue;
-  const done = { ...job, ts, after: job.after && { ...job.after, changedTs: ts } };
-  return { ...catalogue, jobs: [...catalogue.jobs, done].toSorted((a, b) => a.ts - b.ts) };
+  const done = stepsOf(job).map((step) => ({
+    ...step,
+    ts,
+    after: step.after && { ...step.after, changedTs: ts },
+  }));
+  return { ...catalogue, jobs: [...catalogue.jobs, ...done].toSorted((a, b) => a.ts - b.ts) };
 }
 
 /** Ascending by id. */
-export function tablesAfter(tables: readonly Table[], { before, after }: DdlJob): readonly Table[] {
+export function tablesAfter(tables: readonly Table[], job: DdlJob): readonly Table[] {
+  if (job.more !== undefined) return stepsOf(job).reduce(tablesAfter, tables);
+  const { before, after } = job;
   const others = tables.filter(({ id }) => id !== before?.id);
   return after === null ? others : [...others, after].toSorted((a, b) => a.id - b.id);
 }

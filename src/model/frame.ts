@@ -337,6 +337,8 @@ export interface TablesRow {
   readonly catalogue: Catalogue;
   /** The number of rows, by table id. A table without rows is absent. */
   readonly rows: Readonly<Record<number, number>>;
+  /** The rules of each changefeed that has a filter. */
+  readonly filters: readonly { readonly changefeed: ChangefeedId; readonly rules: readonly string[] }[];
 }
 
 /** A table of an SQL database. */

@@ -1,6 +1,7 @@
+import { must } from '../base/assert.ts';
 import { fail, ok } from '../base/result.ts';
 import type { Result } from '../base/result.ts';
-import { qualified, tablesAfter } from './catalogue.ts';
+import { lastVersionOf, qualified, tablesAfter } from './catalogue.ts';
 import type { DdlJob, DdlOp } from './catalogue.ts';
 import { JOB_TABLE, LIST_TABLE } from './record-key.ts';
 import { ACCOUNTS, FIRST_COLUMNS } from './table-row.ts';
@@ -15,7 +16,7 @@ export interface Schema {
   readonly tableIdMax: number;
 }
 
-/** What a user asks for. Names are without their database. */
+/** What a user asks for. Names are without their database. A RENAME takes lists: `a,b` to `old,a`. */
 export interface DdlRequest {
   readonly op: DdlOp;
   readonly table: string;
@@ -43,7 +44,7 @@ export function firstSchema(tables: readonly Table[]): Schema {
 
 export function schemaAfter({ tables, tableIdMax }: Schema, job: DdlJob): Schema {
   return {
-    version: job.version,
+    version: lastVersionOf(job),
     tables: tablesAfter(tables, job),
     tableIdMax: Math.max(tableIdMax, job.after?.id ?? 0),
   };
@@ -51,13 +52,27 @@ export function schemaAfter({ tables, tableIdMax }: Schema, job: DdlJob): Schema
 
 /** The next job, or why TiDB would refuse the statement. */
 export function planJob(schema: Schema, request: DdlRequest): Result<DdlJob, RefusalStatement> {
-  const { op, column } = request;
+  const { op, table, to } = request;
   for (const parameter of ['column', 'default', 'to'] as const) {
     const takes = PARAMETERS[op].includes(parameter);
     if (!takes && request[parameter] !== undefined) return fail(['no.ddl-takes', op, parameter]);
     if (takes && parameter !== 'default' && request[parameter] === undefined)
       return fail(['no.ddl-needs', op, parameter]);
   }
+  const [tables, names] = [table.split(','), to?.split(',') ?? ['']];
+  if (tables.length !== names.length) return fail(['no.ddl-tables', op]);
+  const steps: DdlJob[] = [];
+  for (const [i, each] of tables.entries()) {
+    const step = planStep(steps.reduce(schemaAfter, schema), { ...request, table: each, to: names[i] ?? '' });
+    if (!step.ok) return step;
+    steps.push(step.value);
+  }
+  const more = steps.slice(1).map(({ before, after }) => ({ before, after }));
+  return ok({ ...must(steps[0], 'first step'), ...(more.length === 0 ? {} : { more }) });
+}
+
+function planStep(schema: Schema, request: DdlRequest): Result<DdlJob, RefusalStatement> {
+  const { op, column } = request;
   const name = qualified(request.table);
   const before = schema.tables.find((table) => table.name === name) ?? null;
   if (op === 'createTable' && before !== null) return fail(['no.table-twice', name]);

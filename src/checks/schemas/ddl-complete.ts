@@ -4,7 +4,7 @@ import type { Ts } from '../../model/ts.ts';
 import type { Caveat } from '../../model/verdict.ts';
 import type { Basis } from '../basis.ts';
 import type { CheckInfo, CheckSpec } from '../check.ts';
-import { CHANGEFEED_KINDS, holdsTable, ONLY, raise, SchemaCheck, tablesOf } from './schema-check.ts';
+import { CHANGEFEED_KINDS, ONLY, raise, SchemaCheck } from './schema-check.ts';
 import type { WatchedChangefeed, Say } from './schema-check.ts';
 
 const INFO = {
@@ -28,11 +28,7 @@ class DdlComplete extends SchemaCheck {
     if (event.kind === 'ddl.finished' && !event.waited) raise(changefeed, `building ${event.version}`, 1);
     if (event.kind !== 'changefeed.persisted') return;
     for (const job of this.catalogue.jobs) {
-      if (
-        job.ts <= changefeed.startTs ||
-        job.ts >= event.checkpoint ||
-        !tablesOf(job).some((table) => holdsTable(changefeed, table))
-      )
+      if (job.ts <= changefeed.startTs || job.ts >= event.checkpoint || !this.owed.job(changefeed.id, job))
         continue;
       this.evaluations++;
       if (changefeed.marks.has(`judged ${job.version}`) || changefeed.marks.has(`building ${job.version}`))

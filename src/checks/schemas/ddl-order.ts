@@ -34,7 +34,12 @@ class DdlOrder extends SchemaCheck {
     if (ts <= (changefeed.marks.get(`table ${table}`) ?? 0)) return;
     raise(changefeed, `table ${table}`, ts);
     for (const job of this.catalogue.jobs) {
-      if (job.ts <= changefeed.startTs || !tablesOf(job).includes(table)) continue;
+      if (
+        job.ts <= changefeed.startTs ||
+        !tablesOf(job).includes(table) ||
+        !this.owed.job(changefeed.id, job)
+      )
+        continue;
       this.evaluations++;
       const arrived = changefeed.marks.has(`job ${job.version}`);
       if (arrived === ts > job.ts) continue;

@@ -1,13 +1,12 @@
 import type { Catalogue, DoneJob } from '../../model/catalogue.ts';
 import type { ChangefeedId } from '../../model/ids.ts';
-import { encodeRawKey } from '../../model/key.ts';
-import { recordKey } from '../../model/record-key.ts';
 import type { TraceRecord } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { ViolationStatement } from '../../model/words/violations/index.ts';
 import type { Basis } from '../basis.ts';
 import { CheckBase } from '../check.ts';
 import type { CheckInfo, Report } from '../check.ts';
+import type { OwedTables } from '../owed-tables.ts';
 
 /** What every such check reads. */
 export const CHANGEFEED_KINDS = [
@@ -24,8 +23,6 @@ export type Say = (says: ViolationStatement) => void;
 /** A changefeed from its start, or from where an operator has set its checkpoint. */
 export interface WatchedChangefeed {
   readonly id: ChangefeedId;
-  readonly startKey: string;
-  readonly endKey: string;
   /** Null until etcd has its first status. */
   readonly startTs: Ts | null;
   /** What the check has noted of it, under names of its own. */
@@ -38,13 +35,17 @@ export abstract class SchemaCheck extends CheckBase {
 
   constructor(
     info: CheckInfo,
-    private readonly basis: Basis,
+    protected readonly basis: Basis,
   ) {
     super(info, basis.writes);
   }
 
   protected get catalogue(): Catalogue {
     return this.basis.writes.catalogue;
+  }
+
+  protected get owed(): OwedTables {
+    return this.basis.owed;
   }
 
   protected abstract judge(
@@ -63,8 +64,6 @@ export abstract class SchemaCheck extends CheckBase {
       if (event.kind !== 'ddl.followed') return;
       this.changefeeds.set(id, {
         id,
-        startKey: event.startKey,
-        endKey: event.endKey,
         startTs: null,
         marks: new Map(),
       });
@@ -93,23 +92,9 @@ export abstract class SchemaCheck extends CheckBase {
   }
 }
 
-export function holdsTable(
-  { startKey, endKey }: Pick<WatchedChangefeed, 'startKey' | 'endKey'>,
-  table: number,
-): boolean {
-  return (
-    (startKey === '' || encodeRawKey(startKey) < encodeRawKey(recordKey(table + 1, 0))) &&
-    (endKey === '' || encodeRawKey(endKey) > encodeRawKey(recordKey(table, 0)))
-  );
-}
-
 /** The ids that the table of a job has before and after it. */
 export function tablesOf({ before, after }: DoneJob): readonly number[] {
   return [before, after].flatMap((table) => table?.id ?? []);
-}
-
-export function holdsJob(changefeed: Pick<WatchedChangefeed, 'startKey' | 'endKey'>, job: DoneJob): boolean {
-  return tablesOf(job).some((table) => holdsTable(changefeed, table));
 }
 
 export function raise({ marks }: WatchedChangefeed, name: string, value: number): void {

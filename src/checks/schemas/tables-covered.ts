@@ -1,23 +1,49 @@
-import { endOfTable, makesTable } from '../../model/catalogue.ts';
-import type { TraceEvent } from '../../model/trace.ts';
+import { makesTable } from '../../model/catalogue.ts';
+import { tableOfKey } from '../../model/record-key.ts';
+import type { Table } from '../../model/table-row.ts';
+import type { TraceEvent, TraceRecord } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
+import type { Caveat } from '../../model/verdict.ts';
 import type { Basis } from '../basis.ts';
-import type { CheckInfo, CheckSpec } from '../check.ts';
-import { CHANGEFEED_KINDS, holdsTable, ONLY, raise, SchemaCheck } from './schema-check.ts';
+import type { CheckInfo, CheckSpec, Report } from '../check.ts';
+import { NumberChunks } from '../chunks.ts';
+import { countIfLost, lostTables, rowsTakenInLate } from './left-out.ts';
+import { CHANGEFEED_KINDS, ONLY, raise, SchemaCheck } from './schema-check.ts';
 import type { WatchedChangefeed, Say } from './schema-check.ts';
 
 const INFO = {
   id: 'tables-covered',
   title: 'No table is left out',
   words:
-    'Neither the checkpoint nor the redo log passes a moment at which a table existed that no span had pulled up to there.',
-  source: 'tiflow#7682; tiflow#6277',
+    'Neither the checkpoint nor the redo log passes a moment at which a chosen table existed that no span had pulled up to there. Nothing of a table that the filter leaves out reaches the target.',
+  source: 'tiflow#7682; tiflow#6277; tiflow#3607',
   noticeable: false,
   only: ONLY,
-  kinds: [...CHANGEFEED_KINDS, 'sink.flushed', 'puller.resolved', 'redo.durable'],
+  kinds: [...CHANGEFEED_KINDS, 'sink.flushed', 'puller.resolved', 'redo.durable', 'sink.wrote', 'ddl.sent'],
 } as const satisfies CheckInfo;
 
+/** A table for as long as it keeps its id and its name. */
+interface Tenure {
+  readonly table: Table;
+  readonly fromTs: number;
+  readonly untilTs: number;
+}
+
 class TablesCovered extends SchemaCheck {
+  /** By key, the commit ts of its newest version upstream; below 0 where that is a deletion. */
+  private newest = new NumberChunks();
+
+  override observe(record: TraceRecord, report: Report): void {
+    this.basis.writes.observe(record, (write) => {
+      if (write.cluster !== 'upstream') return;
+      const key = this.basis.keys.idOf(write.key);
+      if (write.ts >= Math.abs(this.newest.get(key)))
+        this.newest.set(key, write.value === null ? 0 - write.ts : write.ts);
+      for (const changefeed of this.changefeeds.values()) countIfLost(changefeed, write, this.basis);
+    });
+    super.observe(record, report);
+  }
+
   protected judge(
     event: TraceEvent,
     changefeed: WatchedChangefeed & { readonly startTs: Ts },
@@ -28,6 +54,16 @@ class TablesCovered extends SchemaCheck {
     else if (event.kind === 'changefeed.persisted')
       this.compare(changefeed, 'sink.flushed', event.checkpoint, say);
     else if (event.kind === 'redo.durable') this.compare(changefeed, 'puller.resolved', event.resolved, say);
+    else if (event.kind === 'ddl.sent') this.judgeChosen(changefeed, event.table, event.ts, say);
+    else if (event.kind === 'sink.wrote' && this.owed.hasFilter(changefeed.id))
+      this.judgeChosen(changefeed, this.owed.nameAt(tableOfKey(event.key), event.ts), event.ts, say);
+  }
+
+  caveats(): readonly Caveat[] {
+    return [...this.changefeeds.values()].flatMap((changefeed) => [
+      ...lostTables(changefeed, this.id, this.basis),
+      ...rowsTakenInLate(changefeed, this.newest, this.id, this.basis),
+    ]);
   }
 
   /** `kind`: the events that tell how far a span is. */
@@ -37,11 +73,11 @@ class TablesCovered extends SchemaCheck {
     claimed: Ts,
     say: Say,
   ): void {
-    const { catalogue } = this;
-    const made = catalogue.jobs.flatMap((job) => (makesTable(job) && job.after !== null ? [job.after] : []));
-    for (const { id, name, changedTs = 0 } of [...catalogue.initial, ...made]) {
-      const owed = Math.min(claimed, endOfTable(catalogue, id)?.ts ?? Infinity);
-      if (owed <= Math.max(changefeed.startTs, changedTs) || !holdsTable(changefeed, id)) continue;
+    for (const { table, fromTs, untilTs } of this.tenures()) {
+      const { id, name } = table;
+      const owed = Math.min(claimed, untilTs);
+      if (owed <= Math.max(changefeed.startTs, fromTs) || !this.owed.table(changefeed.id, table, owed))
+        continue;
       this.evaluations++;
       if ((changefeed.marks.get(`${kind} ${id}`) ?? 0) >= owed) continue;
       // It is told once.
@@ -56,8 +92,31 @@ class TablesCovered extends SchemaCheck {
     }
   }
 
+  private tenures(): readonly Tenure[] {
+    const tenures = this.catalogue.initial.map((table): Tenure => ({ table, fromTs: 0, untilTs: Infinity }));
+    for (const job of this.catalogue.jobs) {
+      const { op, before, after, ts } = job;
+      if (after !== null && op !== 'renameTable' && !makesTable(job)) continue;
+      const at = tenures.findLastIndex(({ table }) => table.id === before?.id);
+      const ended = tenures[at];
+      if (ended !== undefined) tenures[at] = { ...ended, untilTs: ts };
+      if (after !== null) tenures.push({ table: after, fromTs: ts, untilTs: Infinity });
+    }
+    return tenures;
+  }
+
+  /** `name`: empty for a raw key. */
+  private judgeChosen(changefeed: WatchedChangefeed, name: string, ts: Ts, say: Say): void {
+    if (name === '' || changefeed.marks.has(`unchosen ${name}`) || !this.owed.neverChose(changefeed.id, name))
+      return;
+    raise(changefeed, `unchosen ${name}`, 1);
+    say(['tables-covered.unchosen', changefeed.id, name, ts]);
+  }
+
   clone(basis: Basis): TablesCovered {
-    return this.copyInto(new TablesCovered(INFO, basis));
+    const copy = this.copyInto(new TablesCovered(INFO, basis));
+    copy.newest = this.newest.clone();
+    return copy;
   }
 }
 

@@ -7,6 +7,7 @@ import type { ViolationStatement } from '../../model/words/violations/index.ts';
 import { scopeHolds } from '../changefeed-scopes.ts';
 import type { ChangefeedScopes } from '../changefeed-scopes.ts';
 import type { Choices } from '../choices.ts';
+import type { OwedTables } from '../owed-tables.ts';
 
 /** A changefeed for as long as it writes to one target. */
 export interface WatchedChangefeed {
@@ -38,9 +39,16 @@ export interface WatchedChangefeed {
   isComplete: boolean;
 }
 
-export function carries({ id, scopes, tablesOnly }: WatchedChangefeed, key: string, ts: number): boolean {
+export function carries(
+  { id, scopes, tablesOnly }: WatchedChangefeed,
+  key: string,
+  ts: number,
+  owed: OwedTables,
+): boolean {
   const scope = scopes.get(id);
-  return scope !== null && ts > scope.startTs && (!tablesOnly || isRowKey(key)) && scopeHolds(scope, key);
+  return (
+    scope !== null && ts > scope.startTs && (!tablesOnly || isRowKey(key)) && scopeHolds(scope, key, ts, owed)
+  );
 }
 
 /** What its target lacks by the user's choice, and what is not judged if the run ends now. */

@@ -4,7 +4,8 @@ import { isRowKey, tableOfKey } from '../../model/record-key.ts';
 import { parseSinkUri, takesRawKeys } from '../../model/sink-uri.ts';
 import type { SinkSpec } from '../../model/sink-uri.ts';
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
-import { TS_ZERO } from '../../model/ts.ts';
+import { maxTs, TS_ZERO } from '../../model/ts.ts';
+import type { Ts } from '../../model/ts.ts';
 import type { Cause, Caveat } from '../../model/verdict.ts';
 import type { ViolationStatement } from '../../model/words/violations/index.ts';
 import type { Culprit, Mistake } from '../../model/words/violations/targets.ts';
@@ -85,7 +86,7 @@ class TargetContents extends CheckBase {
     this.basis.writes.observe(record, (write) => {
       if (write.cluster !== 'upstream' || !this.history.add(write)) return;
       for (const changefeed of this.changefeeds.values())
-        if (carries(changefeed, write.key, write.ts)) changefeed.ahead++;
+        if (carries(changefeed, write.key, write.ts, this.basis.owed)) changefeed.ahead++;
     });
     const { event } = record;
     const say: Say = (says, cause = null) => report({ ...this.violation(record, 0, 0, says), cause });
@@ -323,15 +324,15 @@ class TargetContents extends CheckBase {
         continue;
       }
       if (ts > checkpoint) {
-        if (carries(changefeed, key, ts)) changefeed.ahead++;
+        if (carries(changefeed, key, ts, this.basis.owed)) changefeed.ahead++;
         continue;
       }
       const isRow = isRowKey(key);
       const row = rows.get(keyId);
       if (row !== undefined && !finished && this.isPutOff(row, changefeed, version)) continue;
       due.delete(version);
-      if (!carries(changefeed, key, ts)) {
-        if (ts > scope.startTs && scopeHolds(scope, key)) changefeed.dropped++;
+      if (!carries(changefeed, key, ts, this.basis.owed)) {
+        if (ts > scope.startTs && scopeHolds(scope, key, ts, this.basis.owed)) changefeed.dropped++;
         continue;
       }
       // A database keeps only the newest version, and a scan of raw keys sends no other.
@@ -357,7 +358,10 @@ class TargetContents extends CheckBase {
       changefeed.neverCopied.delete(key);
       return false;
     }
-    const neverCopied = row === undefined && history.get(history.asOf(keyId, startTs), 'digest') > 0;
+    // While a filter left the table out, the row may also have come back after a delete.
+    const takenIn = this.basis.owed.takenInAt(changefeed.id, key) as Ts;
+    const isAbsent = row === undefined || (takenIn > 0 && row.value === null);
+    const neverCopied = isAbsent && history.get(history.asOf(keyId, maxTs(startTs, takenIn)), 'digest') > 0;
     if (neverCopied) changefeed.neverCopied.add(key);
     return !neverCopied;
   }
@@ -392,7 +396,7 @@ class TargetContents extends CheckBase {
       const ts = history.get(history.newest(keyId), 'ts');
       if (
         ts > changefeed.checkpoint ||
-        !carries(changefeed, key, ts) ||
+        !carries(changefeed, key, ts, this.basis.owed) ||
         this.basis.writes.isLate(key, changefeed.checkpoint)
       )
         continue;

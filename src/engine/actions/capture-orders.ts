@@ -15,7 +15,7 @@ import type {
 import { captureActor, captures, cdcOwner, liveCapture } from '../servers/captures.ts';
 import { infoOfChangefeed, ownerRow, stateOfChangefeed } from '../servers/changefeeds.ts';
 import type { Situation } from './handler.ts';
-import { resumesAt, withTarget } from './new-target.ts';
+import { resumesAt, targetAfter, withTarget } from './new-target.ts';
 import { ORDER_BYTES } from './orders.ts';
 import type { Plan, Status } from './plan.ts';
 import { whyDown, whyNoCapture, whyNoOwner } from './refusals.ts';
@@ -24,9 +24,19 @@ import { whyDown, whyNoCapture, whyNoOwner } from './refusals.ts';
 export const CAPTURE_PLANS = {
   /** `jobs`: how many schema changes had been submitted by then. */
   create: (spec: ChangefeedSpec, jobs: number) =>
-    withTarget(creation(spec), spec.sink, jobs, () => spec.startTs),
+    withTarget(
+      creation(spec),
+      () => spec,
+      jobs,
+      () => spec.startTs,
+    ),
   update: (changefeed: ChangefeedId, change: UpdateChangefeed['change'], jobs: number) =>
-    withTarget(update(changefeed, change), change.sink, jobs, (world) => resumesAt(changefeed, world)),
+    withTarget(
+      update(changefeed, change),
+      (world) => targetAfter(changefeed, change, world),
+      jobs,
+      (world) => resumesAt(changefeed, world),
+    ),
   ...{ begin, pause, resume, remove, move, drain },
 };
 

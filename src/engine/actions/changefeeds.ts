@@ -27,19 +27,22 @@ import { pdOf } from '../servers/pd.ts';
 import { toolsOf } from '../recovery/index.ts';
 import { zoneIds } from '../servers/zones.ts';
 import { expected, whyNoSpan, whyTakesNone } from './capture-orders.ts';
+import { filterField, whyNoFilter } from './filters.ts';
 import type { Handlers, Situation, Stage } from './handler.ts';
 import { dumpTs } from './new-target.ts';
+import type { Target } from './new-target.ts';
 import { whyDown, whyNoCapture, whyNoZone } from './refusals.ts';
 
 /** What an operator says to the capture cluster. An order is judged by what the earlier ones will have done. */
 export const CHANGEFEED_HANDLERS = {
   createChangefeed: {
     whyNot: (
-      { changefeed, startKey = '', endKey = '', sink, startTs, targetTs },
+      { changefeed, startKey = '', endKey = '', sink, startTs, targetTs, filter },
       { scenario, world, standing },
     ) => {
       const problem =
         whyNoSink(sink ?? DEFAULT_SINK, scenario, world) ??
+        whyNoFilter(changefeed, filter, { scenario, world, standing }) ??
         whyNoStart(startTs, targetTs, { scenario, world, standing });
       if (problem !== null) return problem;
       if (standing.changefeeds.has(changefeed)) return ['no.changefeed-twice', changefeed];
@@ -47,13 +50,14 @@ export const CHANGEFEED_HANDLERS = {
         return ['no.key-in-range', startKey, endKey];
       return whyNoCapture(world);
     },
-    perform: ({ changefeed, startKey = '', endKey = '', startTs = 'now', sink, targetTs }, on) => {
+    perform: ({ changefeed, startKey = '', endKey = '', startTs = 'now', sink, targetTs, filter }, on) => {
       const { standing } = on;
       standing.changefeeds = new Set([...standing.changefeeds, changefeed]);
-      const start = startOf(startTs, sink, on);
+      const start = startOf(startTs, { sink, ...filterField(filter) }, on);
       const generation = standing.generations.get(changefeed) ?? 0;
       const spec = {
         ...{ id: changefeed, startKey, endKey, spans: 1 },
+        ...filterField(filter),
         ...(sink === undefined ? {} : { sink }),
         startTs: start,
         ...(targetTs === undefined ? {} : { targetTs: tsOf(targetTs) }),
@@ -99,12 +103,12 @@ export const CHANGEFEED_HANDLERS = {
     },
   },
   updateChangefeed: {
-    whyNot: ({ changefeed, sink, targetTs }, at) => {
-      const missing = whyNoChangefeed(changefeed, at);
+    whyNot: ({ changefeed, sink, targetTs, filter }, at) => {
+      const missing = whyNoChangefeed(changefeed, at) ?? whyNoFilter(changefeed, filter, at);
       if (missing !== null) return missing;
       // As there: ErrChangefeedUpdateRefused.
       if (!hasStopped(changefeed, at)) return ['no.changefeed-stopped', changefeed];
-      if (sink === undefined && targetTs === undefined) return ['no.change'];
+      if ((sink ?? targetTs ?? filter) === undefined) return ['no.change'];
       if (sink === undefined) return null;
       // Its log would go on, and the cluster that it is for would not.
       if (
@@ -114,8 +118,9 @@ export const CHANGEFEED_HANDLERS = {
         return ['no.redo-elsewhere'];
       return whyNoSink(sink, at.scenario, at.world);
     },
-    perform: ({ changefeed, sink, targetTs }, on) => {
+    perform: ({ changefeed, sink, targetTs, filter }, on) => {
       const change = {
+        ...filterField(filter),
         ...(sink === undefined ? {} : { sink }),
         ...(targetTs === undefined ? {} : { targetTs: tsOf(targetTs) }),
       };
@@ -180,11 +185,11 @@ function notePaused(changefeed: ChangefeedId, paused: boolean, { standing }: Sta
 
 function startOf(
   startTs: NonNullable<ActionOf['createChangefeed']['startTs']>,
-  sink: string | undefined,
+  target: Target,
   at: Situation,
 ): Ts | 'now' | 'beginning' {
   const { standing } = at;
-  if (startTs === 'now') return dumpTs(sink, at) ?? startTs;
+  if (startTs === 'now') return dumpTs(target, at) ?? startTs;
   if (startTs === 'beginning') return startTs;
   return startTs === 'backup' ? must(standing.failover?.backupTs, 'backup ts') : tsOf(startTs);
 }

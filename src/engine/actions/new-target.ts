@@ -1,27 +1,42 @@
 import { initialTables, tablesAt } from '../../model/catalogue.ts';
 import type { DoneJob } from '../../model/catalogue.ts';
 import type { ChangefeedId } from '../../model/ids.ts';
-import { parseSinkUri, serverOf } from '../../model/sink-uri.ts';
+import { parseSinkUri, serverOf, sqlTargetOf } from '../../model/sink-uri.ts';
+import { chosenTables, filterAccepts } from '../../model/table-filter.ts';
+import type { TableFilter } from '../../model/table-filter.ts';
 import { TS_MAX, TS_ZERO } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { World } from '../../sim/world.ts';
 import type { ChangefeedSpec } from '../../systems/ticdc/msg.ts';
 import { Builder } from '../servers/builder.ts';
-import { statusOfChangefeed } from '../servers/changefeeds.ts';
+import { infoOfChangefeed, statusOfChangefeed } from '../servers/changefeeds.ts';
 import { pdOf } from '../servers/pd.ts';
-import { addTarget } from '../servers/targets.ts';
+import { addTarget, sqlServerActor } from '../servers/targets.ts';
 import type { Situation } from './handler.ts';
 import type { Plan } from './plan.ts';
 import { whyNoPd } from './refusals.ts';
 
-/** Before a changefeed writes to a new database, its operator copies the tables' definitions as of the timestamp that it starts from. */
+/** Before a changefeed writes to a new database, or more tables to one, its operator copies the tables' definitions as of the timestamp that it starts from. */
 
 type Start = ChangefeedSpec['startTs'];
 
+/** Where a changefeed will write, and which tables. */
+export interface Target {
+  readonly sink?: string | undefined;
+  readonly filter?: TableFilter;
+}
+
+/** Empty where an update changes neither. */
+export function targetAfter(changefeed: ChangefeedId, change: Target, world: World): Target {
+  return (change.sink ?? change.filter) === undefined
+    ? {}
+    : { ...infoOfChangefeed(changefeed, world), ...change };
+}
+
 /** The timestamp of a copy that is made now: a schema change between it and the owner's "now" would be lost. Null where none is made. */
-export function dumpTs(sink: string | undefined, at: Situation): Ts | null {
+export function dumpTs(target: Target, at: Situation): Ts | null {
   const { tso } = pdOf(at.world).status();
-  return needsCopy(sink, at) && whyNoPd(at.world) === null && tso !== TS_ZERO ? tso : null;
+  return needsCopy(target, at) && whyNoPd(at.world) === null && tso !== TS_ZERO ? tso : null;
 }
 
 /** A schema change at the checkpoint is executed again unless the barrier has passed it. */
@@ -34,29 +49,46 @@ export function resumesAt(changefeed: ChangefeedId, world: World): Start {
 /** Adds the sink's server first. The copy waits for the first `begun` schema changes, as a read would. */
 export function withTarget(
   plan: Plan,
-  sink: string | undefined,
+  targetOf: (world: World) => Target,
   begun: number,
   startOf: (world: World) => Start,
 ): Plan {
   const mustWait = (at: Situation) =>
-    needsCopy(sink, at) && at.standing.jobs.slice(0, begun).some((job) => !('ts' in job));
+    needsCopy(targetOf(at.world), at) && at.standing.jobs.slice(0, begun).some((job) => !('ts' in job));
   return {
     ...plan,
     send(stage, isFirst) {
       if (mustWait(stage)) return;
-      if (sink !== undefined)
-        addTarget(sink, new Builder(stage.scenario, stage.world), tablesAsOf(startOf(stage.world), stage));
+      copy(targetOf(stage.world), startOf(stage.world), stage);
       plan.send(stage, isFirst);
     },
     look: (at, ageUs) => (mustWait(at) ? { waits: ['no.schema-to-copy'] } : plan.look(at, ageUs)),
   };
 }
 
-function needsCopy(sink: string | undefined, { scenario, world }: Situation): boolean {
+function needsCopy({ sink, filter }: Target, { scenario, world }: Situation): boolean {
   const target = parseSinkUri(sink ?? '');
   const server = target.ok ? serverOf(target.value) : null;
   return (
-    scenario.cluster.tables !== undefined && server?.kind === 'sql-server' && !world.hasProcess(server.id)
+    scenario.cluster.tables !== undefined &&
+    server?.kind === 'sql-server' &&
+    (filter !== undefined || !world.hasProcess(server.id))
+  );
+}
+
+/** Not a table that a changefeed carries there already: that may have a CREATE or a RENAME of it still to execute. */
+function copy({ sink, filter }: Target, start: Start, at: Situation): void {
+  if (sink === undefined) return;
+  const { scenario, world, standing } = at;
+  const tables = chosenTables(filter, tablesAsOf(start, at));
+  addTarget(sink, new Builder(scenario, world), tables);
+  const server = sqlTargetOf(sink)?.server;
+  if (server === undefined || filter === undefined) return;
+  const writers = [...standing.changefeeds]
+    .flatMap((id) => infoOfChangefeed(id, world) ?? [])
+    .filter((info) => sqlTargetOf(info.sink)?.server === server);
+  sqlServerActor(world.process(server)).create(
+    tables.filter(({ name }) => !writers.some((info) => filterAccepts(info.filter, name))),
   );
 }
 

@@ -63,8 +63,9 @@ export class Judges {
   }
 
   observe(record: TraceRecord): void {
-    const { writes, txns, choices, lost } = this.basis;
-    choices.observe(record);
+    const { writes, txns, choices, lost, owed } = this.basis;
+    owed.observe(record.event);
+    choices.observe(record, owed);
     lost.observe(record);
     const effects = (writes.tookEffect(record) ? WRITE : 0) | (txns.tookEffect(record) ? TXN_STEP : 0);
     const readers = this.readersOf(record.event.kind)[effects] as readonly Check[];
@@ -131,6 +132,7 @@ export class Judges {
     if (catalogue === ACCOUNTS_ONLY) return null;
     return {
       catalogue,
+      filters: this.basis.owed.filters,
       rows: this.checks.find((check) => check.rowsByTable !== undefined)?.rowsByTable?.() ?? {},
     };
   }

@@ -10,6 +10,7 @@ import { english } from '../../model/words/index.ts';
 import { put } from '../../model/words/statement.ts';
 import { formatTimed } from '../../scenario/actions/index.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import { filterWarnings } from '../../scenario/document/filters.ts';
 import { sinkWarnings } from '../../scenario/document/sinks.ts';
 import { futile } from '../actions/futile.ts';
 import { withRolesFilled } from '../actions/roles.ts';
@@ -45,6 +46,7 @@ export function warningsOf(run: Run, { delivery, notCarriedOut }: Outcome): stri
   for (const each of delivery)
     if (each.kind === 'changefeed' && isStuck(each)) warnings.push(stuckWarning(each));
   warnings.push(...sinkWarnings(scenario, conductor.executed));
+  warnings.push(...filterWarnings(scenario, conductor.executed));
   for (const { id, changefeed } of scenario.cluster.streaming ?? [])
     if (!conductor.changefeeds.has(changefeed))
       warnings.push(`changefeed ${changefeed} was removed, and the views of ${id} get nothing more from it`);

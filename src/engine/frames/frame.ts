@@ -99,7 +99,11 @@ export function tablesRow(
   if (tables === undefined) return null;
   return {
     submitted: run.conductor.schema,
-    ...(standing.tables ?? { catalogue: { initial: initialTables(tables), jobs: [] }, rows: {} }),
+    ...(standing.tables ?? {
+      catalogue: { initial: initialTables(tables), jobs: [] },
+      rows: {},
+      filters: [],
+    }),
   };
 }
 

@@ -45,7 +45,7 @@ export class AckedWrites {
 
   /** `database`: the changefeed whose SQL database stands in for the second cluster, if any. */
   constructor(
-    private readonly basis: Pick<Basis, 'keys' | 'writes'>,
+    private readonly basis: Pick<Basis, 'keys' | 'writes' | 'owed'>,
     readonly database: ChangefeedId | null = null,
   ) {}
 
@@ -94,10 +94,12 @@ export class AckedWrites {
     if (this.told.length >= this.tidyAt) this.tidy(horizon);
   }
 
-  /** What the second cluster lacks, the oldest first; with `ts`, what it would lack as a copy of that moment. */
+  /** What the second cluster lacks, the oldest first; with `ts`, what it would lack as a copy of that moment. Tables that a filter leaves out do not count. */
   missing(ts: Ts | null = null): readonly MissingTxn[] {
     const lacks = (row: Told): boolean =>
-      row.ts > (ts ?? this.shownOf(row.key)) && !this.basis.writes.isLate(row.key, row.ts);
+      row.ts > (ts ?? this.shownOf(row.key)) &&
+      !this.basis.writes.isLate(row.key, row.ts) &&
+      !this.basis.owed.leaveOut(this.database, row.key, row.ts);
     const units = new Map(
       this.told
         .filter(lacks)

@@ -10,6 +10,7 @@ import { must } from '../../base/assert.ts';
 import { createStatements } from '../../formats/ddl.ts';
 import { rowChangeOf } from '../../formats/row-change.ts';
 import { statementsOf } from '../../formats/sql.ts';
+import type { DdlOp } from '../../model/catalogue.ts';
 import { ACCOUNTS, encodeRow } from '../../model/table-row.ts';
 import type { Cell } from '../../model/table-row.ts';
 import { recordKey } from '../../model/record-key.ts';
@@ -42,6 +43,24 @@ describe.skipIf(skipped)('MariaDB (skipped without Debian’s mariadb-server)', 
   /** Every row, as the columns that the simulated server shows. */
   const rowsOf = (): readonly string[] =>
     query('SELECT id, balance, note FROM bank.accounts ORDER BY id').stdout.split('\n').filter(Boolean);
+
+  const linesOf = (sql: string) =>
+    query(sql)
+      .stdout.split('\n')
+      .filter(Boolean)
+      .map((line) => line.split('\t'));
+
+  /** By name: the names of the columns, then the rows. */
+  const tablesThere = () =>
+    Object.fromEntries(
+      linesOf('SHOW TABLES FROM bank').map(([name]) => [
+        `bank.${name}`,
+        [
+          linesOf(`DESCRIBE bank.${name}`).map(([column]) => column),
+          ...linesOf(`SELECT * FROM bank.${name} ORDER BY id`),
+        ],
+      ]),
+    );
 
   beforeAll(async () => {
     const own = [`--datadir=${folder}`, `--socket=${socket}`, `--pid-file=${join(folder, 'pid')}`];
@@ -88,23 +107,33 @@ describe.skipIf(skipped)('MariaDB (skipped without Debian’s mariadb-server)', 
   test('executes every kind of schema change across crashes of the captures, and has the tables of upstream', () => {
     const engine = everyDdlWithCrashes(['mysql://root@mysql-1:3306/']);
     executed(engine.written()[0]?.text ?? '');
-    const linesOf = (sql: string) =>
-      query(sql)
-        .stdout.split('\n')
-        .filter(Boolean)
-        .map((line) => line.split('\t'));
-    const there = linesOf('SHOW TABLES FROM bank').map(([name]) => [
-      `bank.${name}`,
-      [
-        linesOf(`DESCRIBE bank.${name}`).map(([column]) => column),
-        ...linesOf(`SELECT * FROM bank.${name} ORDER BY id`),
-      ],
-    ]);
-    const upstream = Object.entries(tablesInStores(engine));
-    expect(there).toEqual(
-      upstream.map(([name, rows]) => [name, rows.map((row) => row.map((cell) => String(cell ?? 'NULL')))]),
-    );
+    expect(tablesThere()).toEqual(tablesUpstream(engine));
     expect(query('SHOW INDEX FROM bank.ledger').stdout).toContain('by_amount');
+  });
+
+  test('fed by a filtered changefeed across crashes, it ends with the chosen tables of upstream and no others', () => {
+    const story = storyOf('ddl-by-name');
+    const ddl = (ms: number, op: DdlOp, table: string) => ({ at: ms * 1_000, do: 'ddl', op, table }) as const;
+    const commands = [
+      ...story.commands.map((each) => ('filter' in each ? { ...each, filter: 'bank.*,!bank.tmp_*' } : each)),
+      { at: 2_200_000, do: 'kill', process: 'capture-a' } as const,
+      { at: 2_700_000, do: 'restart', process: 'capture-a' } as const,
+      ddl(8_200, 'createTable', 'tmp_1'),
+      ddl(8_400, 'createTable', 'next'),
+      { ...ddl(8_800, 'renameTable', 'journal,next,tmp_1'), to: 'archive,journal,tmp_2' },
+      { ...ddl(9_400, 'addColumn', 'orders'), column: 'fee', default: 2 },
+    ].toSorted((a, b) => a.at - b.at);
+    const workload = story.workload.map((spec) =>
+      spec.id === 'orders' ? { ...spec, tables: ['bank.orders', 'bank.tmp_*'] } : spec,
+    );
+    const engine = engineOf({ ...story, workload, commands }, false);
+    engine.advance(story.untilUs);
+    expect([engine.drained, engine.violations, engine.refusals]).toEqual([true, [], []]);
+    executed(engine.written()[0]?.text ?? '');
+    const { 'bank.tmp_2': leftOut = [], ...chosen } = tablesUpstream(engine);
+    expect(tablesThere()).toEqual(chosen);
+    expect(Object.keys(chosen)).toHaveLength(4);
+    for (const rows of [leftOut, ...Object.values(chosen)]) expect(rows.length).toBeGreaterThan(1);
   });
 
   test('takes texts with every letter that needs care, and deletes what is deleted', () => {
@@ -146,6 +175,15 @@ describe.skipIf(skipped)('MariaDB (skipped without Debian’s mariadb-server)', 
     );
   });
 });
+
+function tablesUpstream(engine: Engine): Record<string, readonly (readonly string[])[]> {
+  return Object.fromEntries(
+    Object.entries(tablesInStores(engine)).map(([name, rows]) => [
+      name,
+      rows.map((row) => row.map((cell) => String(cell ?? 'NULL'))),
+    ]),
+  );
+}
 
 function simulatedRows(engine: Engine): readonly string[] {
   return must(engine.inspect('process:mysql-1'), 'inspection')

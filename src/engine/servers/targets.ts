@@ -4,9 +4,10 @@ import { initialTables } from '../../model/catalogue.ts';
 import type { ReaderRow, TargetPart, TargetRow } from '../../model/frame.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import { REDO_STORE } from '../../model/recovery.ts';
-import { parseSinkUri, serverOf } from '../../model/sink-uri.ts';
+import { parseSinkUri, serverOf, sqlTargetOf } from '../../model/sink-uri.ts';
 import type { SinkKind, SinkOf } from '../../model/sink-uri.ts';
 import type { ProcessKind } from '../../model/servers.ts';
+import { filterAccepts } from '../../model/table-filter.ts';
 import { ACCOUNTS } from '../../model/table-row.ts';
 import type { Table } from '../../model/table-row.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
@@ -70,8 +71,15 @@ function serversOf<K extends SinkKind>(kind: K): SinkServers<K> | null {
 
 /** The servers, besides TiKV clusters, that the changefeeds of a document write to. */
 export function addTargets(builder: Builder): void {
-  for (const { sink, redo } of builder.scenario.cluster.changefeeds) {
-    if (sink !== undefined) addTarget(sink, builder);
+  const { changefeeds, tables } = builder.scenario.cluster;
+  for (const { sink, redo } of changefeeds) {
+    const sharing = changefeeds.filter(
+      (other) => sqlTargetOf(other.sink)?.server === sqlTargetOf(sink)?.server,
+    );
+    const chosen = initialTables(tables).filter(({ name }) =>
+      sharing.some(({ filter }) => filterAccepts(filter, name)),
+    );
+    if (sink !== undefined) addTarget(sink, builder, chosen);
     if (redo !== undefined) addObjectStore(REDO_STORE, builder);
   }
 }

@@ -174,7 +174,10 @@ export class Mix implements Troublemaker {
       case 'typedKey':
         return KEYS;
       case 'sqlName':
+      case 'sqlNames':
         return ['journal', 'journal', 'accounts', 'amount', 'fee'];
+      case 'filter':
+        return ['*.*', 'bank.*,!bank.journal', 'bank.journal', 'bank.*,!bank.fee'];
       case 'keys':
         return ['a,m', 'g,t,z'];
       case 'pairs':

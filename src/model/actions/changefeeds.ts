@@ -8,6 +8,13 @@ const SOURCE = 'tiflow: cdc/api/v1/api.go';
 
 const CHANGEFEED = param('name', 'its id');
 
+const FILTER = optional(
+  param(
+    'filter',
+    'rules that choose its tables by name, such as bank.*,!bank.audit. A database gets the tables that they add, empty',
+  ),
+);
+
 const TARGET = orTso(
   optional(
     rangeParam(
@@ -43,6 +50,7 @@ export const CHANGEFEED_ACTIONS = {
         ),
       ),
       targetTs: TARGET,
+      filter: FILTER,
     },
     says: ({ changefeed }) => ['do.create-changefeed', changefeed],
     example: 'createChangefeed changefeed=cf-2 startKey=a endKey=m',
@@ -81,11 +89,12 @@ export const CHANGEFEED_ACTIONS = {
   }),
   updateChangefeed: action({
     words:
-      'Give a stopped changefeed another sink, or another end. It goes on from its checkpoint when it is resumed.',
+      'Give a stopped changefeed another sink, end or filter. It goes on from its checkpoint when it is resumed.',
     params: {
       changefeed: CHANGEFEED,
       sink: optional(param('text', 'the new sink URI; it gets what comes behind the checkpoint')),
       targetTs: TARGET,
+      filter: FILTER,
     },
     says: ({ changefeed }) => ['do.update-changefeed', changefeed],
     example: 'updateChangefeed changefeed=cf-1 sink=blackhole://',

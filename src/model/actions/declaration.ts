@@ -13,6 +13,10 @@ export interface ValueTypes {
   readonly name: string;
   /** Of a table or a column. */
   readonly sqlName: string;
+  /** `a,b` */
+  readonly sqlNames: string;
+  /** `bank.*,!bank.audit` */
+  readonly filter: string;
   readonly choice: string;
   readonly key: string;
   /** A key, or `""` for the end of the key space. */

@@ -8,12 +8,15 @@ export const SCHEMA_ACTIONS = {
     words: 'Change the schema upstream. It needs a document with `cluster.tables`.',
     params: {
       op: choiceParam(DDL_OPS, 'the kind of change'),
-      table: param('sqlName', 'a table of the database bank, such as journal'),
+      table: param(
+        'sqlNames',
+        'a table of the database bank, such as journal; for renameTable also several, such as journal,draft',
+      ),
       column: optional(param('sqlName', 'the column to add, drop or index; a new one holds integers')),
       default: optional(rangeParam('number', 0, 1_000_000_000, 'of an added column; NULL when omitted')),
-      to: optional(param('sqlName', 'the new name of a renamed table')),
+      to: optional(param('sqlNames', 'the new name of each renamed table, such as old,journal')),
     },
-    says: ({ op, table }) => ['do.ddl', verbOf(op), qualified(table)],
+    says: ({ op, table }) => ['do.ddl', verbOf(op), table.split(',').map(qualified).join(', ')],
     example: 'ddl op=addColumn table=journal column=fee default=0',
     source: 'tidb: docs/design/2018-10-08-online-DDL.md',
   }),

@@ -13,8 +13,14 @@ export type DdlEvent =
   | ({ kind: 'ddl.submitted'; sql: string } & Job)
   /** `ts`: its commit ts, or a later one where the answer to its commit was lost. */
   | ({ kind: 'ddl.done'; ts: Ts } & Job)
-  /** In a document with tables, a changefeed carries those in this range of user keys. */
-  | { kind: 'ddl.followed'; changefeed: ChangefeedId; startKey: string; endKey: string }
+  /** In a document with tables, a changefeed carries those in this range of user keys that its filter chooses. */
+  | {
+      kind: 'ddl.followed';
+      changefeed: ChangefeedId;
+      startKey: string;
+      endKey: string;
+      filter?: readonly string[];
+    }
   /** The owner has pulled it: it is a barrier from now on, for its table or for all. */
   | ({ kind: 'ddl.pulled'; global: boolean } & CarriedJob)
   /** The checkpoint has reached it, and the owner sends it downstream. */

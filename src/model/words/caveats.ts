@@ -16,6 +16,9 @@ export type CaveatSentences = {
   'damage.never-copied': [changefeed: string, count: number, keys: string];
   'damage.not-carried': [changefeed: string, changes: number];
   'damage.index-missing': [changefeed: string, table: string];
+  'damage.out-of-range': [changefeed: string, table: string, id: number, changes: number];
+  'damage.renamed-out': [changefeed: string, from: string, to: string, changes: number];
+  'damage.taken-in-late': [changefeed: string, count: number, keys: string];
   'unjudged.unfinished': [changefeed: string, changes: number];
   'unjudged.memory': [atUs: number, untilUs: number];
   'unjudged.script': [commands: number, firstUs: number];
@@ -51,6 +54,12 @@ export const caveatWords: WordsFor<CaveatSentences> = {
     `changefeed ${changefeed} dropped ${counted(changes, 'change')} of raw keys: its format carries only tables`,
   'damage.index-missing': (changefeed, table) =>
     `changefeed ${changefeed} went on without waiting for an index on ${table}, and TiDB does not have it`,
+  'damage.out-of-range': (changefeed, table, id, changes) =>
+    `changefeed ${changefeed} lost ${table} and ${counted(changes, 'later change')} of it: TRUNCATE gave it the id ${id}, outside the key range; a filter would follow it by name`,
+  'damage.renamed-out': (changefeed, from, to, changes) =>
+    `changefeed ${changefeed} left out ${counted(changes, 'change')} of ${from} after it was renamed to ${to}, which the filter does not choose`,
+  'damage.taken-in-late': (changefeed, count, keys) =>
+    `changefeed ${changefeed} never copied the last change of ${counted(count, 'row')} (${keys}): its filter took the table in only later`,
   'unjudged.unfinished': (changefeed, changes) =>
     `changefeed ${changefeed} did not get to the last ${counted(changes, 'change')}, so its target was compared only up to its checkpoint`,
   'unjudged.memory': (atUs, untilUs) =>

@@ -129,6 +129,9 @@ export type RefusalSentences = {
   'no.column': [table: string, column: string, columns: string];
   'no.column-twice': [table: string, column: string];
   'no.index-twice': [table: string, column: string];
+  'no.ddl-tables': [op: string];
+  'no.filter-tables': [];
+  'no.filter-fixed': [changefeed: string];
   'no.ddl-needs': [op: string, parameter: string];
   'no.ddl-takes': [op: string, parameter: string];
   'no.accounts-needed': [];
@@ -317,6 +320,11 @@ export const refusalWords: WordsFor<RefusalSentences & ExpectationSentences> = {
     `${table} has no column ${column} beside its primary key; it has ${columns}`,
   'no.column-twice': (table, column) => `${table} has a column ${column} already`,
   'no.index-twice': (table, column) => `${table} has an index on ${column} already`,
+  'no.ddl-tables': (op) =>
+    op === 'renameTable' ? 'renameTable needs one new name for each table' : `${op} takes one table`,
+  'no.filter-tables': 'only a scenario with cluster.tables takes a filter, such as ddl-by-name',
+  'no.filter-fixed': (changefeed) =>
+    `${changefeed} keeps its filter: its redo log, its syncpoints or its views would lack the tables that a new one adds or drops`,
   'no.ddl-needs': (op, parameter) => `${op} needs the parameter ${parameter}`,
   'no.ddl-takes': (op, parameter) => `${op} takes no parameter ${parameter}`,
   'no.accounts-needed': 'the bank needs bank.accounts with its rows and its first columns',

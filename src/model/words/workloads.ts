@@ -8,6 +8,7 @@ export type WorkloadSentences = {
   'workload.counter': [threads: number, keys: number, readBack: number];
   'workload.mixed': [threads: number, keys: number, puts: number, deletes: number, gets: number];
   'workload.journal': [threads: number, rows: number];
+  'workload.journal-of': [threads: number, rows: number, tables: string];
   'workload.ranges': [threads: number, ranges: number];
   'workload.locks': [threads: number, locks: number];
   /** `opsPerS` 0: as fast as they are answered. */
@@ -28,6 +29,8 @@ export const workloadWords: WordsFor<WorkloadSentences> = {
     `${threads} threads over ${keys} keys: ${puts} % put, ${deletes} % delete, ${gets} % get`,
   'workload.journal': (threads, rows) =>
     `${threads} threads insert, update and delete among ${rows} rows of each table`,
+  'workload.journal-of': (threads, rows, tables) =>
+    `${threads} threads insert, update and delete among ${rows} rows of ${tables}`,
   'workload.ranges': (threads, ranges) =>
     `${threads} threads put and get by the weights of key ranges: ${ranges}`,
   'workload.locks': (threads, locks) =>

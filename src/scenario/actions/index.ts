@@ -44,6 +44,8 @@ const LISTED_AS: Readonly<Record<ValueKind, ActionParam['type']>> = {
   name: 'name',
   choice: 'name',
   sqlName: 'name',
+  sqlNames: 'name',
+  filter: 'text',
   key: 'key',
   boundary: 'key',
   typedKey: 'key',

@@ -1,6 +1,7 @@
 import * as v from 'valibot';
 import type { Action, ActionKind } from '../../model/command.ts';
 import { folderOf } from '../../model/recovery.ts';
+import { splitRules } from '../../model/table-filter.ts';
 import { parseDuration, US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { tsOfWire } from '../../model/wire-time.ts';
 import { LIMITS } from '../document/limits.ts';
@@ -18,6 +19,7 @@ import {
   time,
   typedKey,
   whole,
+  withRules,
 } from '../document/schema-parts.ts';
 import type { Param, ValueKind, ValueTypes } from '../../model/actions/declaration.ts';
 import { ACTION_KINDS, DECLARATIONS } from '../../model/actions/index.ts';
@@ -41,6 +43,12 @@ const pairList = scalar(
 );
 
 const keyList = matching('keys such as a,b,c', /^[\x20-\x7e]*$/, LIMITS.textChars);
+
+const sqlNames = matching(
+  'a name of a-z, 0-9 and _ that begins with a letter (at most 32 characters), or several such as a,b',
+  /^[a-z][a-z0-9_]{0,31}(?:,[a-z][a-z0-9_]{0,31})*$/,
+  LIMITS.textChars,
+);
 
 const seconds = scalar(
   'whole seconds such as 10s, at least 1s',
@@ -94,6 +102,8 @@ const VALUES: { readonly [V in ValueKind]: (param: Param) => v.GenericSchema<unk
       oneOf(choices),
     ),
   sqlName: () => sqlName,
+  sqlNames: () => sqlNames,
+  filter: () => withRules(text(), splitRules),
   key: () => key,
   boundary: () => boundary,
   typedKey: () => typedKey,

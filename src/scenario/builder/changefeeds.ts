@@ -1,6 +1,7 @@
 import { must } from '../../base/assert.ts';
 import { REDO_DEFAULTS } from '../../model/recovery.ts';
 import { DEFAULT_SINK, parseSinkUri, type SinkKind, writesToTikv } from '../../model/sink-uri.ts';
+import { filterAccepts } from '../../model/table-filter.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { DEFAULT_CHANGEFEED } from '../document/defaults.ts';
 import type { ChangefeedSpec, ScenarioDoc } from '../document/document.ts';
@@ -15,6 +16,7 @@ export type Target = (typeof TARGETS)[number];
 
 /** Faster than in a real system, as the other clocks of a new scenario are. */
 const REDO_LOG = { ...REDO_DEFAULTS, flushUs: 500 * US_PER_MS, metaFlushUs: 100 * US_PER_MS };
+const ALL_TABLES = 'bank.*';
 const SYNCPOINT_EVERY_US = 2 * US_PER_S;
 const NO_SYNCPOINTS = {
   syncpointIntervalUs: undefined,
@@ -84,6 +86,18 @@ export function setSpans(scenario: ScenarioDoc, id: string, spans: number): Edit
   });
 }
 
+/** Adds a rule for this one table, unless dropping the table's own rule is enough. */
+export function setTableChosen(scenario: ScenarioDoc, id: string, table: string, isOn: boolean): Edited {
+  return withChangefeed(scenario, id, (changefeed) => {
+    if (isReadByViews(scenario, id)) return 'views-read-it';
+    const others = (changefeed.filter ?? [ALL_TABLES]).filter((rule) => rule.replace(/^!/, '') !== table);
+    const isEnough = others.length > 0 && filterAccepts(others, table) === isOn;
+    const filter = isEnough ? others : [...others, isOn ? table : `!${table}`];
+    if (filter.length > LIMITS.filterRules) return 'limit';
+    return changed(changefeed, { filter: filter.join() === ALL_TABLES ? undefined : filter });
+  });
+}
+
 export function setRedo(scenario: ScenarioDoc, id: string, isOn: boolean): Edited {
   return withChangefeed(scenario, id, (changefeed) => {
     if (!isOn) return changed(changefeed, { redo: undefined });
@@ -120,6 +134,7 @@ export function changefeedsForLoad(scenario: ScenarioDoc): Edited {
     changefeeds.push(
       changed(changefeed, {
         ...{ startKey: '', endKey: '', splitKeys: undefined, after: undefined, bdrMode: undefined },
+        filter: undefined,
         sink: keepsSink ? changefeed.sink : sinkUri(target, changefeed.id, writesOnlyRows(scenario)),
       }),
     );

@@ -13,6 +13,7 @@ import {
   setRedo,
   setSpans,
   setSyncpoints,
+  setTableChosen,
   setTarget,
   type Target,
 } from './changefeeds.ts';
@@ -46,6 +47,7 @@ export type Edit =
   | { readonly do: 'target'; readonly changefeed: string; readonly target: Target }
   | { readonly do: 'spans'; readonly changefeed: string; readonly value: number }
   | { readonly do: 'redo' | 'syncpoints'; readonly changefeed: string; readonly isOn: boolean }
+  | { readonly do: 'table'; readonly changefeed: string; readonly table: string; readonly isOn: boolean }
   | { readonly do: 'addCommand'; readonly command: ScenarioCommand }
   | { readonly do: 'moveCommand'; readonly index: number; readonly at: SimTime }
   | { readonly do: 'removeCommand'; readonly index: number };
@@ -111,6 +113,8 @@ function edited(scenario: ScenarioDoc, edit: Edit): Edited {
       return setTarget(scenario, edit.changefeed, edit.target);
     case 'spans':
       return setSpans(scenario, edit.changefeed, edit.value);
+    case 'table':
+      return setTableChosen(scenario, edit.changefeed, edit.table, edit.isOn);
     case 'redo':
       return setRedo(scenario, edit.changefeed, edit.isOn);
     case 'syncpoints':

@@ -1,15 +1,17 @@
+import { qualified } from '../../model/catalogue.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import type { ScenarioDoc, WorkloadSpec } from '../document/document.ts';
 import { LIMITS } from '../document/limits.ts';
 import { keyAt } from '../library/many-regions.ts';
 import { DEFAULT_BANK } from '../workloads/bank.ts';
+import { DEFAULT_JOURNAL } from '../workloads/journal.ts';
 import { DEFAULT_MIXED } from '../workloads/mixed.ts';
 import { DEFAULT_YCSB } from '../workloads/ycsb.ts';
 import { changefeedsForLoad } from './changefeeds.ts';
 import { type Edited, withCluster } from './refusal.ts';
 import { withCommands } from './renaming.ts';
 
-export const LOADS = ['none', 'mixed', 'bank', 'ycsb'] as const;
+export const LOADS = ['none', 'mixed', 'bank', 'ycsb', 'tables'] as const;
 export type Load = (typeof LOADS)[number];
 
 /** Every load offers each thread this much work, so that loads can be compared. */
@@ -17,11 +19,14 @@ const THINK_US = 200 * US_PER_MS;
 const OPS_PER_THREAD = 5;
 /** Far more accounts than threads: otherwise most transfers conflict. */
 const ACCOUNTS = 60;
+/** Beside the accounts, each with a thread of its own that pauses so many times as long. */
+const TABLES = { journal: 1, audit: 3 } as const;
 /** The first elections are over by then, at any distance that the presets have. */
 const START_US = 600 * US_PER_MS;
 
 /** Null for a story whose load is none of those that the builder makes. */
 export function loadOf({ workload }: ScenarioDoc): Load | null {
+  if (workload.map(({ id }) => id).join() === ['load', ...Object.keys(TABLES)].join()) return 'tables';
   return workload.length > 1 ? null : (LOADS.find((load) => load === (workload[0]?.kind ?? 'none')) ?? null);
 }
 
@@ -35,6 +40,14 @@ export function readPercentOf({ workload: [spec] }: ScenarioDoc): number | null 
 export function setLoad(scenario: ScenarioDoc, load: Load): Edited {
   const threads = Math.min(scenario.workload[0]?.threads ?? 8, DEFAULT_MIXED.keys);
   const common = { id: 'load', threads, startAtUs: START_US };
+  const bank = {
+    ...DEFAULT_BANK,
+    ...common,
+    kind: 'bank',
+    accounts: ACCOUNTS,
+    thinkUs: THINK_US,
+    sumPercent: 5,
+  } as const;
   const workloads: Readonly<Record<Load, readonly WorkloadSpec[]>> = {
     none: [],
     mixed: [
@@ -48,8 +61,13 @@ export function setLoad(scenario: ScenarioDoc, load: Load): Edited {
         valueBytes: 128,
       },
     ],
-    bank: [
-      { ...DEFAULT_BANK, ...common, kind: 'bank', accounts: ACCOUNTS, thinkUs: THINK_US, sumPercent: 5 },
+    bank: [bank],
+    tables: [
+      bank,
+      ...Object.entries(TABLES).map(([id, pauses]): WorkloadSpec => ({
+        ...{ ...DEFAULT_JOURNAL, kind: 'journal', id, threads: 1, startAtUs: START_US },
+        ...{ tables: [qualified(id)], thinkUs: pauses * THINK_US },
+      })),
     ],
     ycsb: [
       {
@@ -64,10 +82,12 @@ export function setLoad(scenario: ScenarioDoc, load: Load): Edited {
   };
   const plain = withCommands(
     scenario,
-    scenario.commands.map((command) => (command.do === 'ddl' ? null : command)),
+    scenario.commands.map((command) => (command.do === 'ddl' || 'filter' in command ? null : command)),
   );
   const next = changefeedsForLoad({
-    ...withCluster(plain, { tables: undefined }),
+    ...withCluster(plain, {
+      tables: load === 'tables' ? Object.keys(TABLES).map((name) => ({ name })) : undefined,
+    }),
     workload: workloads[load],
   });
   return typeof next === 'string' || load === 'none'

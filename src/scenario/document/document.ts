@@ -148,6 +148,8 @@ export interface ChangefeedSpec extends Precautions {
    * then waits `pauseBetweenUs`), `workload` is when every workload has finished. Absent: from the start of the run.
    */
   readonly after?: 'first-puts' | 'workload';
+  /** Rules that choose among the tables of its range by name, such as `bank.*` and `!bank.audit` (TiCDC: filter.rules). Absent: all. */
+  readonly filter?: readonly string[];
   /** Where it writes to, as a URI; absent: the downstream TiKV cluster. */
   readonly sink?: string;
   /** A moment of PD's clock, µs: once everything up to it has arrived, the changefeed is finished. Absent: it goes on. */

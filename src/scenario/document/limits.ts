@@ -33,6 +33,7 @@ export const LIMITS = {
   /** Spans of one changefeed; each is a row in the captures lane. */
   spans: 100,
   tables: 200,
+  filterRules: 50,
   workloads: 16,
   /** Clients; each has a request in flight. */
   threads: 1_000,

@@ -1,5 +1,6 @@
 import * as v from 'valibot';
 import { show } from '../../model/arguments.ts';
+import { whyNoRule } from '../../model/table-filter.ts';
 import { parseDuration } from '../../model/time.ts';
 import { LIMITS } from './limits.ts';
 import { pathText } from './path-text.ts';
@@ -157,6 +158,25 @@ export function list<S extends v.GenericSchema>(item: S, max: number, min = 0) {
       if (length > max) addIssue({ message: `expected at most ${max} entries, got ${length}` });
       if (length < min)
         addIssue({ message: `expected at least ${min} ${min === 1 ? 'entry' : 'entries'}, got ${length}` });
+    }),
+  );
+}
+
+/** Rules that choose tables by name. */
+export const filterRules = /* @__PURE__ */ list(
+  /* @__PURE__ */ withRules(text(LIMITS.nameChars), (rule) => [rule]),
+  LIMITS.filterRules,
+  1,
+);
+
+/** A text of `schema` in which `rulesOf` finds nothing but filter rules. */
+/* @__NO_SIDE_EFFECTS__ */
+export function withRules(schema: ReturnType<typeof text>, rulesOf: (text: string) => readonly string[]) {
+  return v.pipe(
+    schema,
+    v.rawCheck(({ dataset, addIssue }) => {
+      const wrong = dataset.typed ? rulesOf(dataset.value).find(whyNoRule) : undefined;
+      if (wrong !== undefined) addIssue({ message: `expected ${whyNoRule(wrong)}, got ${show(wrong)}` });
     }),
   );
 }

@@ -14,6 +14,7 @@ import { LIMITS } from './limits.ts';
 import {
   boundary,
   exactly,
+  filterRules,
   flag,
   key,
   list,
@@ -104,6 +105,7 @@ const changefeed = section({
   endKey: or(boundary, DEFAULT_CHANGEFEED.endKey),
   spans: or(whole(1, LIMITS.spans), DEFAULT_CHANGEFEED.spans),
   after: v.exactOptional(oneOf(['first-puts', 'workload'])),
+  filter: v.exactOptional(filterRules),
   sink: v.exactOptional(text()),
   targetTs: v.exactOptional(time()),
   splitKeys: v.exactOptional(list(key, LIMITS.spans)),

@@ -113,6 +113,9 @@ function validateRegions({ cluster: { regions, splitKeys, stores } }: ScenarioDo
 
 function validateTables({ cluster: { tables, changefeeds }, workload }: ScenarioDoc): string | null {
   const stray = workload.findIndex(({ kind }) => kind === (tables === undefined ? 'journal' : 'append'));
+  const filtered = changefeeds.findIndex(({ filter }) => filter !== undefined);
+  if (tables === undefined && filtered >= 0)
+    return `${pathText(['cluster', 'changefeeds', filtered, 'filter'])}: expected cluster.tables to choose from, such as [{"name": "journal"}]`;
   if (tables === undefined)
     return stray < 0
       ? null

@@ -35,6 +35,7 @@ export function resolveStreams({ cluster }: ScenarioDoc): Result<readonly Resolv
       );
     if (changefeed.startKey !== '' || changefeed.endKey !== '' || changefeed.targetTs !== undefined)
       return wrongChangefeed('a changefeed without startKey, endKey and targetTs');
+    if (changefeed.filter !== undefined) return wrongChangefeed('a changefeed without a filter');
     const { server, topic } = queue;
     if (
       cluster.changefeeds.map(queueOf).filter((other) => other?.server === server && other.topic === topic)

@@ -317,6 +317,12 @@ const ROWS = {
   'ddl-job-lock': { topic: 'schemas', level: 'intermediate', subject: 'gate' },
   'ddl-column-first': { topic: 'schemas', level: 'intermediate', subject: 'gate' },
   'ddl-behind-index': { topic: 'schemas', level: 'intermediate', subject: 'gate' },
+  'ddl-by-name': {
+    topic: 'schemas',
+    level: 'intermediate',
+    subject: 'gate',
+    keywords: ['table filter', 'ErrSyncRenameTableFailed'],
+  },
   'ddl-no-way-back': {
     topic: 'schemas',
     level: 'intermediate',

@@ -1,4 +1,5 @@
 import { behindIndex } from './ddl-behind-index.ts';
+import { byName } from './ddl-by-name.ts';
 import { columnFirst } from './ddl-column-first.ts';
 import { everyDdl } from './ddl-every-kind.ts';
 import { indexStopsCheckpoint } from './ddl-index-stops-checkpoint.ts';
@@ -16,4 +17,5 @@ export const SCHEMA_STORIES = [
   truncatedTwice,
   columnFirst,
   behindIndex,
+  byName,
 ];

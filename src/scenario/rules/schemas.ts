@@ -53,6 +53,13 @@ export const SCHEMA_RULES: readonly RuleSpec[] = [
     'ddl-column-first',
   ),
   rule(
+    'R-FILTER-RENAME',
+    'A changefeed fails when a table is renamed into its filter, since the target has neither that table nor its rows.',
+    ['tables-covered', 'target-completeness'],
+    'tiflow#3607',
+    'ddl-by-name',
+  ),
+  rule(
     'R-MOUNT-AT-COMMIT',
     'A row is decoded with the schema of its commit ts, not with the newest one.',
     ['target-contents', 'target-completeness'],

@@ -1,13 +1,15 @@
 import * as v from 'valibot';
 import { US_PER_MS } from '../../model/time.ts';
-import { flag, name, or, percent, section, time, whole } from '../document/schema-parts.ts';
+import { filterRules, flag, name, or, percent, section, time, whole } from '../document/schema-parts.ts';
 import { threads } from './parts.ts';
 
-/** Transactions that insert, update and delete rows in every table of `cluster.tables` but the accounts, and in those created later. */
+/** Transactions that insert, update and delete rows in the tables of `cluster.tables`, and in those created later. */
 export interface JournalWorkload {
   readonly kind: 'journal';
   readonly id: string;
   readonly threads: number;
+  /** Filter rules for the tables that it writes to, such as `bank.journal`. Absent: all. It never writes to the accounts. */
+  readonly tables?: readonly string[];
   /** Primary keys in use in each table. A row that is not there is inserted. */
   readonly rows: number;
   /** A row that is there is deleted so often, and updated otherwise. */
@@ -39,6 +41,7 @@ export const journalSchema = section({
   kind: v.literal('journal'),
   id: name,
   threads: or(threads, DEFAULT_JOURNAL.threads),
+  tables: v.exactOptional(filterRules),
   rows: or(whole(1, 1_000), DEFAULT_JOURNAL.rows),
   deletePercent: or(percent, DEFAULT_JOURNAL.deletePercent),
   startAtUs: or(time(), DEFAULT_JOURNAL.startAtUs),

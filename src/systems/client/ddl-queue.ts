@@ -1,4 +1,4 @@
-import { nameOfJob } from '../../model/catalogue.ts';
+import { nameOfJob, stepsOf } from '../../model/catalogue.ts';
 import type { DdlJob } from '../../model/catalogue.ts';
 import { jobKey } from '../../model/record-key.ts';
 import type { Context } from '../../sim/actor.ts';
@@ -73,9 +73,11 @@ export function transactionOf(job: DdlJob): TxnSpec {
 
 /** By name, since a new table may take the name that another one gives up. */
 function collide(a: DdlJob, b: DdlJob): boolean {
-  return [a.before, a.after].some(
-    (table) => table !== null && (table.name === b.before?.name || table.name === b.after?.name),
-  );
+  return namesOf(a).some((name) => namesOf(b).includes(name));
+}
+
+function namesOf(job: DdlJob): readonly string[] {
+  return stepsOf(job).flatMap(({ before, after }) => [before, after].flatMap((table) => table?.name ?? []));
 }
 
 function named(job: DdlJob) {

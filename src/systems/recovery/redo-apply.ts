@@ -146,7 +146,10 @@ export class RedoApply<Options extends RedoApplyOptions = RedoApplyOptions> exte
     }
     // Each owner logs the jobs that it finds pending.
     const once = new Map(jobs.map((job) => [job.version, job]));
-    this.update({ rows: rowsToApply(rows, meta), jobs: [...once.values()].toSorted((a, b) => a.ts - b.ts) });
+    this.update({
+      rows: rowsToApply(rows, meta),
+      jobs: [...once.values()].toSorted((a, b) => a.ts - b.ts || a.version - b.version),
+    });
     this.enter('apply-log', this.state.rows.length, context);
     this.writeNext(context);
   }

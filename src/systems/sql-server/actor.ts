@@ -1,7 +1,7 @@
 import { must, unreachable } from '../../base/assert.ts';
 import { hash32 } from '../../base/hash.ts';
 import { SharedLog } from '../../base/shared-log.ts';
-import { ddlStatement } from '../../formats/ddl.ts';
+import { createStatements, ddlStatement } from '../../formats/ddl.ts';
 import type { SqlRow } from '../../formats/sql.ts';
 import { carriedJob, nameOfJob } from '../../model/catalogue.ts';
 import type { SqlTableRow, TargetPart } from '../../model/frame.ts';
@@ -127,6 +127,14 @@ export class SqlServerActor implements Actor {
 
   disconnected(): void {
     // Requests are answered or sent again.
+  }
+
+  /** What an operator does before a changefeed takes more tables: CREATE TABLE IF NOT EXISTS. */
+  create(tables: readonly Table[]): void {
+    const missing = tables.filter(({ name }) => !this.tables.has(name));
+    if (missing.length === 0) return;
+    this.tables = new Map([...this.tables, ...missing.map((each) => [each.name, emptyTable(each)] as const)]);
+    for (const statement of createStatements(missing)) this.keep([statement], { isDdl: true });
   }
 
   /** Every transaction that took effect, in order. */

@@ -71,7 +71,7 @@ export class Coordinator {
 
   /** Why the changefeed must start over; null while it need not. */
   get failure(): ChangefeedStateReason | null {
-    return this.failureNow;
+    return this.ddl?.refusal ?? this.failureNow;
   }
 
   /** Why a sink is being rebuilt; null while none is. */

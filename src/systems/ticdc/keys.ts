@@ -94,6 +94,7 @@ export function encodeInfo(spec: ChangefeedSpec): string {
     splitKeys,
     bdrMode: spec.bdrMode,
     generation: spec.generation,
+    filter: spec.filter,
   });
 }
 

@@ -132,8 +132,10 @@ export class Lifecycle {
     this.updates.delete(spec.id);
     // The operator repeats an order until etcd shows it.
     if (hasChange(spec, change)) return null;
+    // A barrier beyond the checkpoint says nothing of the tables that a new filter adds.
+    const isStale = change.filter !== undefined && reached.barrier !== reached.checkpoint;
     return {
-      status: { ...status, ...reached, epoch: status.epoch + 1 },
+      status: { ...status, ...reached, ...(isStale ? { barrier: undefined } : {}), epoch: status.epoch + 1 },
       reason: ['feed.updated'],
       info: { ...spec, ...change },
     };

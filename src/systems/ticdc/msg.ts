@@ -12,6 +12,8 @@ export interface ChangefeedSpec extends Precautions {
   readonly id: ChangefeedId;
   readonly startKey: string;
   readonly endKey: string;
+  /** Rules that choose among the tables of that range by name; absent: all. */
+  readonly filter?: readonly string[];
   /** How many spans the range is divided into; at least 1. */
   readonly spans: number;
   /** `beginning` also copies what was written before; `now` starts at a TSO taken by the owner. */
@@ -94,7 +96,7 @@ export interface SetChangefeed extends Message {
 export interface UpdateChangefeed extends Message {
   readonly kind: 'ticdc.update-changefeed';
   readonly changefeed: ChangefeedId;
-  readonly change: Pick<ChangefeedSpec, 'sink' | 'targetTs' | 'splitKeys'>;
+  readonly change: Pick<ChangefeedSpec, 'sink' | 'targetTs' | 'splitKeys' | 'filter'>;
 }
 
 /** The capture that runs in `process` is to give its spans away. The owner passes it on. */

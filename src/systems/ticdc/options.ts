@@ -32,6 +32,7 @@ export interface ConfiguredChangefeed extends Precautions {
   readonly atUs: number;
   readonly startKey: string;
   readonly endKey: string;
+  readonly filter?: readonly string[];
   readonly spans: number;
   /** 'beginning' when omitted. */
   readonly startTs?: 'now' | 'beginning';

@@ -185,7 +185,14 @@ export class Processor {
       agent.abandon(context);
       this.agents.delete(id);
     }
-    for (const { id, sink = DEFAULT_SINK, targetTs = TS_MAX, redo, bdrMode } of mirror.changefeeds()) {
+    for (const {
+      id,
+      sink = DEFAULT_SINK,
+      targetTs = TS_MAX,
+      redo,
+      bdrMode,
+      filter,
+    } of mirror.changefeeds()) {
       const status = mirror.status(id)?.status;
       if (status === undefined) continue;
       const agent = this.agents.get(id);
@@ -193,7 +200,7 @@ export class Processor {
         agent.abandon(context);
         this.agents.delete(id);
       }
-      const goal = { sink, targetTs, bdrMode, ...(redo === undefined ? {} : { redo }) };
+      const goal = { sink, targetTs, bdrMode, filter, ...(redo === undefined ? {} : { redo }) };
       if (isRunning(status.state) && !this.agents.has(id))
         this.agents.set(id, new Agent(id, status.epoch, goal, context));
     }

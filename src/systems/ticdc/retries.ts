@@ -59,7 +59,10 @@ export class Retries {
   ): Transition | null {
     const { checkpoint, position, epoch, failure, warning } = coordinator;
     const movedAtUs = this.movedAtUs(id, epoch, status.checkpoint, context);
-    if (failure?.[0] === 'feed.sink-failed' && failsChangefeed(failure[2]))
+    if (
+      failure?.[0] === 'feed.renamed-in' ||
+      (failure?.[0] === 'feed.sink-failed' && failsChangefeed(failure[2]))
+    )
       return { status: { ...position, state: 'failed', epoch: epoch + 1, resumable: true }, reason: failure };
     if (failure !== null) {
       // Until etcd has the new state, each tick finds the same failure again.

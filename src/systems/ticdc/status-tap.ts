@@ -10,9 +10,10 @@ export class StatusTap implements EtcdTap {
   onPut(from: ProcessId, { key, value, createRevision, modRevision }: EtcdKeyValue, ctx: Context): void {
     const described = changefeedOfInfo(key);
     if (described !== null) {
-      const { sink, startKey, endKey } = decodeInfo(value);
+      const { sink, startKey, endKey, filter } = decodeInfo(value);
       if (sink !== undefined) ctx.trace({ kind: 'changefeed.writes-to', changefeed: described, sink });
-      if (this.hasTables) ctx.trace({ kind: 'ddl.followed', changefeed: described, startKey, endKey });
+      const tables = { startKey, endKey, ...(filter === undefined ? {} : { filter }) };
+      if (this.hasTables) ctx.trace({ kind: 'ddl.followed', changefeed: described, ...tables });
       return;
     }
     const changefeed = changefeedOfStatus(key);

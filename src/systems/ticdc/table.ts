@@ -4,6 +4,7 @@ import { ruleOn } from '../../model/config.ts';
 import type { ChangefeedId, ProcessId } from '../../model/ids.ts';
 import { writesToTikv } from '../../model/sink-uri.ts';
 import type { RedoSpec } from '../../model/recovery.ts';
+import type { TableFilter } from '../../model/table-filter.ts';
 import { maxTs, minTs, TS_MAX, TS_ZERO, type Ts } from '../../model/ts.ts';
 import type { Held } from '../../model/words/held.ts';
 import type { Message } from '../../sim/actor.ts';
@@ -25,6 +26,7 @@ export interface Goal {
   readonly sink: string;
   readonly targetTs: Ts;
   readonly bdrMode?: boolean | undefined;
+  readonly filter?: TableFilter;
   /** The changes go into a redo log first. */
   readonly redo?: RedoSpec;
 }
@@ -177,7 +179,8 @@ export class Table {
     const { logged, sorter } = this;
     if (logged === null || this.stateNow !== 'Replicating') return;
     for (let row = sorter.next(env.rules); row !== null; row = sorter.next(env.rules)) {
-      const entry = env.tables === undefined ? row : mount(row, this.schemas.catalogue, env.rules);
+      const entry =
+        env.tables === undefined ? row : mount(row, this.schemas.catalogue, this.goal.filter, env.rules);
       if (row.ts > this.flushed && entry !== null) redo.add(entry);
       logged.push(row, env.rules);
     }
@@ -202,7 +205,7 @@ export class Table {
       if (bytes > largest) largest = bytes;
       last = next.ts;
       outlet.next(rules);
-      const row = mount(next, this.schemas.catalogue, rules);
+      const row = mount(next, this.schemas.catalogue, this.goal.filter, rules);
       if (row !== null) this.sink.enqueue(row, context);
     }
     this.sink.mark(next === null ? outlet.gateTs : ((next.ts - 1) as Ts), context);

@@ -224,6 +224,7 @@ const WITNESSES: readonly Case<readonly Witness[]>[] = [
   }),
   when(['tables-covered.checkpoint', 'tables-covered.redo'], (says) => [
     seen('ddl.finished', (event) => event.table === says[3]),
+    seen('changefeed.state-changed', ({ reason }) => reason[0] === 'feed.renamed-in'),
     seen('span.state-changed', (event) => event.span.startsWith(`[t${says[4]}_`)),
     says[0] === 'tables-covered.redo' ? seen('redo.durable', () => true) : passed(says[2]),
   ]),

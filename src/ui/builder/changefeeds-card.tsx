@@ -1,3 +1,5 @@
+import { initialTables } from '../../model/catalogue.ts';
+import { filterAccepts } from '../../model/table-filter.ts';
 import { targetOf, TARGETS } from '../../scenario/builder/changefeeds.ts';
 import type { ChangefeedSpec } from '../../scenario/document/document.ts';
 import { DISTANCES_US } from './steps.ts';
@@ -5,6 +7,8 @@ import { distanceWords } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 import { useBuilder } from './context.ts';
 import { EditButton, RemoveButton, Slider, Stepper, Toggle } from './controls.tsx';
+
+const TABLES_SHOWN = 8;
 
 export function ChangefeedsCard() {
   const { scenario } = useBuilder();
@@ -69,6 +73,31 @@ function Changefeed({ changefeed: spec }: { changefeed: ChangefeedSpec }) {
         edit={{ do: 'syncpoints', changefeed, isOn: !hasSyncpoints }}
       />
       <Stepper name={words.spans} value={spans} edit={(value) => ({ do: 'spans', changefeed, value })} />
+      <Tables changefeed={spec} />
     </fieldset>
+  );
+}
+
+/** A switch for each table that the run begins with, and the filter rules that they come to. */
+function Tables({ changefeed: { id: changefeed, filter } }: { changefeed: ChangefeedSpec }) {
+  const { tables } = useBuilder().scenario.cluster;
+  if (tables === undefined) return null;
+  return (
+    <>
+      {initialTables(tables)
+        .slice(0, TABLES_SHOWN)
+        .map(({ name: table }) => {
+          const isOn = filterAccepts(filter, table);
+          return (
+            <Toggle
+              key={table}
+              name={table}
+              isOn={isOn}
+              edit={{ do: 'table', changefeed, table, isOn: !isOn }}
+            />
+          );
+        })}
+      <p className="builder-note">{say.builder.filter((filter ?? ['*.*']).join(', '))}</p>
+    </>
   );
 }

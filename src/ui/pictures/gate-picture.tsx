@@ -59,6 +59,7 @@ export function GatePicture({ picture, sheet }: { picture: Picture; sheet: Sheet
   const { lane, tide, foot, cardH, yOf, isWide } = layout;
   const props = { picture, layout, sheet };
   const states = gates.map((gate) => `${gate.verb} ${lanes[gate.lane]?.name}: ${words.gates[gate.is]}`);
+  const absent = ({ name }: Lane) => (target?.kind === 'sql-server' ? words.noTable : name);
   const checkpointY = checkpointMs === null ? null : yOf(checkpointMs);
   return (
     <Drawing sheet={sheet} name={words.name([...(picture.jobs.isLocked ? [words.lock] : []), ...states])}>
@@ -87,7 +88,7 @@ export function GatePicture({ picture, sheet }: { picture: Picture; sheet: Sheet
               <>
                 <Box {...box} y={foot.y} h={cardH} tone="band" round={6} />
                 <Text x={box.x + box.w / 2} y={foot.y + cardH / 2} align="middle" size={0.9}>
-                  {target?.kind === 'sql-server' ? words.noTable : each.name}
+                  {each.isLeftOut === true ? words.leftOut : absent(each)}
                 </Text>
               </>
             )}
@@ -187,14 +188,16 @@ function Pile({ lane, index, picture, layout, sheet }: Props & { lane: Lane; ind
 }
 
 function pileWords(
-  { lost, early, waiting, resolvedMs }: Lane,
+  { lost, early, waiting, resolvedMs, isLeftOut }: Lane,
   index: number,
-  { gates, jobs, isPaused }: Picture,
+  { gates, jobs, isPaused, hasFailed }: Picture,
 ): string | null {
   const words = say.pictures.gate;
   if (lost > 0) return words.lost(count(lost));
   if (early > 0) return words.early(count(early));
+  if (isLeftOut === true) return null;
   if (isPaused) return words.paused;
+  if (hasFailed === true) return words.failed;
   if (waiting < PILE_MIN) return null;
   if (jobs.isLocked || gates.some(({ is, barsAll, lane }) => is !== 'open' && (barsAll || lane === index)))
     return words.waiting(count(waiting));

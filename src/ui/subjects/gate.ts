@@ -1,9 +1,18 @@
 import { hash32 } from '../../base/hash.ts';
-import { ACCOUNTS_ONLY, barsAllTables, endOfTable, nameOfJob, verbOf } from '../../model/catalogue.ts';
+import {
+  ACCOUNTS_ONLY,
+  barsAllTables,
+  endOfTable,
+  nameOfJob,
+  tableAt,
+  verbOf,
+} from '../../model/catalogue.ts';
 import type { Catalogue, DoneJob } from '../../model/catalogue.ts';
 import type { ChangefeedRow, Frame, ProcessHealth, SqlTableRow, TargetRow } from '../../model/frame.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import { isJobKey, parseRecordKey, tableOfKey } from '../../model/record-key.ts';
+import { filterAccepts } from '../../model/table-filter.ts';
+import type { TableFilter } from '../../model/table-filter.ts';
 import { ACCOUNTS } from '../../model/table-row.ts';
 import type { TraceEvent, TraceRecord } from '../../model/trace.ts';
 import { physicalMs, TS_ZERO } from '../../model/ts.ts';
@@ -46,6 +55,8 @@ export interface Lane {
   /** Null where the target is no database, or lacks the table. */
   readonly downstream: SqlTableRow | null;
   readonly name: string;
+  /** The changefeed's filter does not choose it. */
+  readonly isLeftOut?: true;
   /** The age of its resolved ts; null while no capture pulls the table. */
   readonly resolvedMs: number | null;
   /** The changes that have not arrived, and those that went wrong. A sample, where there are many. */
@@ -66,6 +77,7 @@ export interface GatePicture {
   /** Of a topic; otherwise null. */
   readonly partitions: Partitions | null;
   readonly isPaused: boolean;
+  readonly hasFailed?: true;
   readonly captures: readonly {
     readonly process: ProcessId;
     readonly health: ProcessHealth;
@@ -79,6 +91,7 @@ interface Known {
   readonly changefeed: ChangefeedRow | undefined;
   readonly target: TargetRow | undefined;
   readonly catalogue: Catalogue;
+  readonly filter: TableFilter;
   readonly events: readonly TraceEvent[];
   readonly checkpoint: Ts;
   readonly ageOf: (ts: Ts) => number;
@@ -99,7 +112,10 @@ export function gateAt(frame: Frame, records: readonly TraceRecord[]): GatePictu
     events.findLast((event) => event.kind === 'changefeed.checkpoint')?.checkpoint ??
     changefeed?.checkpointTs ??
     TS_ZERO;
-  const known = { frame, changefeed, target, catalogue, events, checkpoint, ageOf };
+  const filter = frame.tables?.filters.find(
+    (each) => each.changefeed === (changefeed?.id ?? target?.changefeed),
+  )?.rules;
+  const known = { frame, changefeed, target, catalogue, filter, events, checkpoint, ageOf };
   const lastChange = ({ jobs }: TableLine) => jobs.at(-1)?.ts ?? 0;
   const present = tableLines(catalogue).filter((line) => !isDropped(line) || lastChange(line) >= checkpoint);
   const busiest = present.toSorted((a, b) => lastChange(b) - lastChange(a)).slice(0, LANES_MAX);
@@ -119,6 +135,7 @@ export function gateAt(frame: Frame, records: readonly TraceRecord[]): GatePictu
     partitions:
       target?.kind === 'broker' ? partitionsOf(target.parts.length, catalogue.jobs, usual, events) : null,
     isPaused: changefeed?.state === 'stopped',
+    ...(changefeed?.state === 'failed' ? { hasFailed: true } : {}),
     captures: frame.captures.map(({ process, health, owner }) => ({
       ...{ process, health },
       isOwner: owner && health !== 'down',
@@ -131,7 +148,13 @@ function isViolated(events: readonly TraceEvent[], ...ids: readonly string[]): b
   return events.some((event) => event.kind === 'check.violated' && ids.includes(event.check));
 }
 
-function gateOf(job: DoneJob, lane: number, { changefeed, events, checkpoint, ageOf }: Known): Gate | null {
+function gateOf(
+  job: DoneJob,
+  lane: number,
+  { changefeed, filter, events, checkpoint, ageOf }: Known,
+): Gate | null {
+  if (![job.before, job.after].some((table) => table !== null && filterAccepts(filter, table.name)))
+    return null;
   const arrivals = events.flatMap((event) =>
     event.kind === 'ddl.applied' && event.version === job.version && event.error === null ? [event] : [],
   ).length;
@@ -186,6 +209,7 @@ function laneOf(line: TableLine, known: Known): Lane {
   const rows = frame.tables?.rows[id] ?? 0;
   return {
     name,
+    ...(filterAccepts(known.filter, name) ? {} : { isLeftOut: true }),
     upstream: isDropped(line) ? null : { name, columns: columns.map((each) => each.name), indexes, rows },
     ...{ downstream, resolvedMs, dots, early: early.length, lost: lost.length },
     waiting: pending.filter(({ ts }) => ageOf(ts) >= (resolvedMs ?? 0)).length,
@@ -203,11 +227,13 @@ function deliveredBy(event: TraceEvent): readonly Change[] {
   return event.keys.map((key, i) => ({ key, ts: event.tss[i] ?? TS_ZERO }));
 }
 
-function changesOf(line: TableLine, { frame, catalogue, events, checkpoint }: Known) {
+function changesOf(line: TableLine, { frame, catalogue, filter, events, checkpoint }: Known) {
   const owed = new Map<string, Change>();
   const arrived = new Set<string>();
   const early: Change[] = [];
   const isOutOfOrder = isViolated(events, 'ddl-order');
+  const isChosen = (id: number, ts: Ts) =>
+    filter === undefined || filterAccepts(filter, tableAt(catalogue, id, ts - 1)?.name ?? '');
   let ahead = line.jobs;
   for (const event of events) {
     if (event.kind === 'ddl.applied') ahead = ahead.filter(({ ts }) => ts > event.ts);
@@ -217,7 +243,8 @@ function changesOf(line: TableLine, { frame, catalogue, events, checkpoint }: Kn
       if (!hasId(line, id)) continue;
       if (cluster !== 'upstream') arrived.add(`${key} ${sourceTs}`);
       // A row that was committed after its table's end is dropped by the mounter.
-      else if (ts <= (endOfTable(catalogue, id)?.ts ?? Infinity)) owed.set(`${key} ${ts}`, { key, ts });
+      else if (ts <= (endOfTable(catalogue, id)?.ts ?? Infinity) && isChosen(id, ts))
+        owed.set(`${key} ${ts}`, { key, ts });
     }
     for (const { key, ts } of deliveredBy(event)) {
       arrived.add(`${key} ${ts}`);

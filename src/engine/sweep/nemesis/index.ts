@@ -12,6 +12,7 @@ import type { Aim } from './aim.ts';
 import { completeAim, isIdle } from './aim.ts';
 import { byWeight, duration, electionUsOf, oneOf } from './chance.ts';
 import { isFair } from './fairness.ts';
+import { crossesFilter, cureRenames, drawCrossing, drawFilters } from './filters.ts';
 import { putRight, undoing } from './healing.ts';
 import { drawLoad } from './load.ts';
 import { drawDdl } from './schemas.ts';
@@ -71,7 +72,7 @@ export class Nemesis implements Troublemaker {
   private lasting = 0;
   private faults = 0;
 
-  /** With `asGiven` it leaves the document's load and settings alone. */
+  /** With `asGiven` it leaves the document's load, settings and filters alone. */
   constructor(given: ScenarioDoc, asGiven = false) {
     const rng = Rng.fromSeed(given.seed).fork(`nemesis/${given.id}`);
     const swarm = drawSwarm(given, rng.fork('swarm'));
@@ -79,8 +80,10 @@ export class Nemesis implements Troublemaker {
     const needs = rng.chance(1, WITHOUT_NEEDS_ONE_IN) ? [] : (theme?.asTheme ?? []);
     const load = asGiven ? null : drawLoad(given, swarm.untilUs, needs, rng.fork('load'));
     const settings = asGiven ? null : drawSettings(given.config, needs, rng.fork('settings'));
+    const changefeeds = asGiven ? given.cluster.changefeeds : drawFilters(given, rng.fork('filters'));
     this.scenario = {
       ...given,
+      cluster: { ...given.cluster, changefeeds },
       workload: load?.workload ?? given.workload,
       config: settings?.config ?? given.config,
     };
@@ -90,6 +93,7 @@ export class Nemesis implements Troublemaker {
       ...(swarm.isFocused ? ['one Region'] : []),
       ...(load?.names ?? []),
       ...(settings?.names ?? []),
+      ...new Set(changefeeds.flatMap(({ filter }) => (filter === undefined ? [] : ['table filter']))),
     ];
     this.rng = rng;
     this.swarm = swarm;
@@ -100,9 +104,7 @@ export class Nemesis implements Troublemaker {
       this.repeat(STREAM_GAP_US, (engine) => {
         for (const action of streamTrouble(engine.frame(), rng)) engine.act(action);
       });
-    const { tables } = given.cluster;
-    if (tables !== undefined)
-      this.repeat((swarm.untilUs - FROM_US) / 2, (engine) => this.changeSchema(engine, tables));
+    this.planSchemaChanges();
     this.plan(FROM_US, () => {
       this.watched = swarm.cues;
     });
@@ -127,6 +129,7 @@ export class Nemesis implements Troublemaker {
   heal(engine: Engine): void {
     this.watched = [];
     putRight(engine);
+    cureRenames(engine);
   }
 
   /** Call with each record. */
@@ -202,8 +205,22 @@ export class Nemesis implements Troublemaker {
   /** Sometimes several at once, which then wait for each other or commit out of order. */
   private changeSchema(engine: Engine, tables: readonly TableSpec[]): void {
     let left = oneOf([1, 1, 3], this.rng);
-    for (let draw = 0; draw < 3 * DRAWS_MAX && left > 0; draw++)
-      if (engine.act(drawDdl(tables, this.rng)).ok) left--;
+    for (let draw = 0; draw < 3 * DRAWS_MAX && left > 0; draw++) {
+      const action = drawDdl(tables, this.rng);
+      if (!crossesFilter(action, this.scenario) && engine.act(action).ok) left--;
+    }
+  }
+
+  /** Where there are filters it also renames tables out of them and into them, and cures the changefeeds that fail of it. */
+  private planSchemaChanges(): void {
+    const { tables, changefeeds } = this.scenario.cluster;
+    if (tables === undefined) return;
+    this.repeat((this.untilUs - FROM_US) / 2, (engine) => this.changeSchema(engine, tables));
+    if (changefeeds.every(({ filter }) => filter === undefined)) return;
+    this.repeat(this.untilUs - FROM_US, (engine) => {
+      for (const action of drawCrossing(engine.doc, this.rng)) engine.act(action);
+    });
+    this.repeat(this.electionUs, cureRenames);
   }
 
   /** Plays a trouble with all that goes on meanwhile. False when it was not possible. */

@@ -5,7 +5,8 @@ import type { LinesFor } from './lines.ts';
 export const ddlLines: LinesFor<DdlEvent['kind']> = {
   'ddl.submitted': ({ version, sql }) => `Schema change ${version} is submitted: ${sql}`,
   'ddl.done': ({ verb, table, ts }) => `${verb} on ${table} is done upstream at ${formatTs(ts)}`,
-  'ddl.followed': ({ changefeed }) => `Changefeed ${changefeed} follows the schema changes of its tables`,
+  'ddl.followed': ({ changefeed, filter }) =>
+    `Changefeed ${changefeed} follows the schema changes of its tables${filter === undefined ? '' : `: ${filter.join(', ')}`}`,
   'ddl.pulled': ({ changefeed, verb, table, ts, global }) =>
     `Changefeed ${changefeed}: ${verb} on ${table} holds ${global ? 'all tables' : 'its table'} at ${formatTs(ts)}`,
   'ddl.sent': ({ changefeed, process, verb, table }) =>

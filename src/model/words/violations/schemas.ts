@@ -29,6 +29,7 @@ export type SchemaViolations = {
   'ddl-complete.lost': [changefeed: ChangefeedId, checkpoint: Ts, verb: string, table: string, jobTs: Ts];
   'tables-covered.checkpoint': Uncovered;
   'tables-covered.redo': Uncovered;
+  'tables-covered.unchosen': [changefeed: ChangefeedId, table: string, ts: Ts];
 };
 
 export const schemaViolations: WordsFor<SchemaViolations> = {
@@ -44,6 +45,8 @@ export const schemaViolations: WordsFor<SchemaViolations> = {
     `Changefeed ${changefeed} has checkpoint ${formatTs(checkpoint)}, but ${verb} on ${table} of ${formatTs(jobTs)} never reached its target`,
   'tables-covered.checkpoint': (changefeed, ts, table, id) =>
     `Changefeed ${changefeed} has checkpoint ${formatTs(ts)}, but no span has written ${table} (table ${id}) up to there`,
+  'tables-covered.unchosen': (changefeed, table, ts) =>
+    `Changefeed ${changefeed} sent a change of ${table} of ${formatTs(ts)}, although its filter leaves that table out`,
   'tables-covered.redo': (changefeed, ts, table, id) =>
     `The redo log of ${changefeed} claims to reach ${formatTs(ts)}, but no span has pulled ${table} (table ${id}) up to there`,
 };

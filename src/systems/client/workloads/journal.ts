@@ -1,7 +1,8 @@
 import type { Rng } from '../../../base/rng.ts';
 
-import { decodeJob, tablesAfter } from '../../../model/catalogue.ts';
+import { decodeJob, lastVersionOf, tablesAfter } from '../../../model/catalogue.ts';
 import { jobKey, recordKey } from '../../../model/record-key.ts';
+import { chosenTables } from '../../../model/table-filter.ts';
 import { ACCOUNTS, encodeRow } from '../../../model/table-row.ts';
 import type { Table } from '../../../model/table-row.ts';
 import type { WorkloadStatement } from '../../../model/words/workloads.ts';
@@ -13,9 +14,11 @@ import type { OpSpec } from '../slot.ts';
 import { DONE, Workload } from '../workload.ts';
 import type { Move, WorkloadBase, WorkloadPlace } from '../workload.ts';
 
-/** Inserts, updates and deletes in all tables but the accounts, by a schema that it reloads now and then, as a TiDB server does. */
+/** Inserts, updates and deletes in its tables, by a schema that it reloads now and then, as a TiDB server does. */
 export interface JournalSpec extends WorkloadBase {
   readonly kind: 'journal';
+  /** Filter rules; absent: all tables but the accounts. */
+  readonly tables?: readonly string[];
   readonly rows: number;
   readonly deletePercent: number;
   /** 0: never. */
@@ -35,25 +38,33 @@ export class JournalWorkload extends Workload {
   /** Infinity while a thread reloads: the others write on, so a lock in the job table does not stop them. */
   private reloadAtUs = 0;
   private reloadedAtUs = 0;
+  /** Between the end of a reload and the next move of its thread, which follows at once: a reload is no statement, and has no pause. */
+  private reloaded: 'found a job' | 'up to date' | null = null;
 
   constructor(
     private readonly spec: JournalSpec,
     place: WorkloadPlace,
   ) {
     super(spec, place);
-    this.tables = (place.tables ?? []).filter(({ id }) => id !== ACCOUNTS.id);
+    this.tables = place.tables ?? [];
   }
 
   get says(): WorkloadStatement {
-    return ['workload.journal', this.threads, this.spec.rows];
+    const { rows, tables } = this.spec;
+    return tables === undefined
+      ? ['workload.journal', this.threads, rows]
+      : ['workload.journal-of', this.threads, rows, tables.join(', ')];
   }
 
   next(thread: number, made: number, nowUs: number, rng: () => Rng): Move {
-    const { spec } = this;
+    const { spec, reloaded, ownTables } = this;
+    this.reloaded = null;
     if (this.stopped || (spec.endAtUs > 0 && nowUs >= spec.endAtUs)) return DONE;
     const chance = rng();
-    const table = this.tables[chance.below(Math.max(1, this.tables.length))];
-    if (table === undefined || nowUs >= this.reloadAtUs) return this.reload(nowUs);
+    const table = ownTables[chance.below(Math.max(1, ownTables.length))];
+    // A reload that takes longer than `reloadUs` must not keep the thread from writing.
+    if (table === undefined || (nowUs >= this.reloadAtUs && reloaded !== 'up to date'))
+      return this.reload(nowUs);
     const handles = [...new Set([chance.below(spec.rows), chance.below(spec.rows)])].toSorted(
       (a, b) => a - b,
     );
@@ -74,18 +85,24 @@ export class JournalWorkload extends Workload {
   }
 
   nextDueUs(_dueUs: number, nowUs: number, rng: () => Rng): number {
-    return this.spec.thinkUs === 0 ? nowUs : nowUs + exponential(rng(), this.spec.thinkUs);
+    const { thinkUs, reloadUs } = this.spec;
+    if (this.reloaded === 'up to date' && this.ownTables.length === 0) {
+      this.reloaded = null;
+      return nowUs + reloadUs;
+    }
+    return thinkUs === 0 || this.reloaded !== null ? nowUs : nowUs + exponential(rng(), thinkUs);
   }
 
   override onEnded(_thread: number, op: OpSpec, how: Ending, result: object | null): void {
     if ((op as TxnSpec).program.type !== 'read') return;
     const [value = null] = how === 'acked' ? (result as TxnWork).values : [];
     const job = value === null ? null : decodeJob(value);
+    this.reloaded = job === null ? 'up to date' : 'found a job';
     // After one job it looks for the next at once.
     this.reloadAtUs = this.reloadedAtUs + (job === null ? this.spec.reloadUs : 0);
     if (job?.version !== this.version + 1) return;
-    this.version = job.version;
-    this.tables = tablesAfter(this.tables, job).filter(({ id }) => id !== ACCOUNTS.id);
+    this.version = lastVersionOf(job);
+    this.tables = tablesAfter(this.tables, job);
   }
 
   override clone(): Workload {
@@ -95,6 +112,11 @@ export class JournalWorkload extends Workload {
 
   protected fresh(place: WorkloadPlace): Workload {
     return new JournalWorkload(this.spec, place);
+  }
+
+  /** An application goes by names: it leaves a table that is renamed away, and takes one that gets the name. */
+  private get ownTables(): readonly Table[] {
+    return chosenTables(this.spec.tables, this.tables).filter(({ id }) => id !== ACCOUNTS.id);
   }
 
   private reload(nowUs: number): Move {

@@ -4,6 +4,7 @@ import {
   endOfTable,
   makesTable,
   nameOfJob,
+  tableAt,
   tablesAfter,
   tablesAt,
 } from '../../../model/catalogue.ts';
@@ -11,9 +12,11 @@ import type { Catalogue, DoneJob } from '../../../model/catalogue.ts';
 import { ruleOn } from '../../../model/config.ts';
 import type { DdlRow } from '../../../model/frame.ts';
 import { DEFAULT_SINK } from '../../../model/sink-uri.ts';
+import { chosenTables, filterAccepts, filterAcceptsJob } from '../../../model/table-filter.ts';
 import type { Table } from '../../../model/table-row.ts';
 import { maxTs, minTs, TS_MAX, type Ts } from '../../../model/ts.ts';
 import type { Held } from '../../../model/words/held.ts';
+import type { ChangefeedStateReason } from '../../../model/words/servers.ts';
 import type { CaptureContext } from '../capture-context.ts';
 import type { Position } from '../keys.ts';
 import type { ChangefeedSpec, DdlBarriers } from '../msg.ts';
@@ -21,6 +24,7 @@ import { DdlLog } from '../redo/ddl-log.ts';
 import { carriesJob } from '../span.ts';
 import { DdlSink } from './ddl-sink.ts';
 import type { JobPuller } from './job-puller.ts';
+import { firstRefused } from './renames.ts';
 
 /** What is wrongly kept of a changefeed that starts again, without R-DDL-FORGET. */
 export interface Leftover {
@@ -39,7 +43,7 @@ export interface Leftover {
  */
 export class DdlManager {
   private catalogue: Catalogue | null = null;
-  /** Null until the jobs up to the checkpoint are known. */
+  /** Those that the filter chooses. Null until the jobs up to the checkpoint are known. */
   private tablesNow: readonly Table[] | null = null;
   /** The jobs up to here are over. */
   private passedTs: Ts;
@@ -52,6 +56,7 @@ export class DdlManager {
   private pending: readonly DoneJob[] = [];
   private sending: DdlSink | null = null;
   private jobsHeldBy: readonly Held[] = [];
+  private refused: ChangefeedStateReason | null = null;
   /** Null without a redo log. */
   readonly log: DdlLog | null;
 
@@ -83,6 +88,11 @@ export class DdlManager {
 
   get tables(): readonly Table[] | null {
     return this.tablesNow;
+  }
+
+  /** Why it cannot follow the next job. It is known as soon as that job is pulled, long before the checkpoint gets there. */
+  get refusal(): ChangefeedStateReason | null {
+    return this.refused;
   }
 
   get sink(): DdlSink | null {
@@ -119,12 +129,17 @@ export class DdlManager {
     if (job === undefined || minTs(stored.checkpoint, redoCheckpoint) < job.ts) return;
     this.sending ??= DdlSink.send(this.spec.sink ?? DEFAULT_SINK, this.spec.id, job, context);
     this.sending.tick(context);
-    if (!this.sending.done || (stored.barrier ?? job.ts) <= job.ts) return;
+    // The steps of one RENAME share their barrier.
+    const isLast = this.pending[1]?.ts !== job.ts;
+    if (!this.sending.done || (isLast && (stored.barrier ?? job.ts) <= job.ts)) return;
     this.sending = null;
     this.pending = this.pending.slice(1);
     this.passedTs = job.ts;
     const { leftover, tablesNow } = this;
-    this.tablesNow = leftover?.job.ts === job.ts ? leftover.tables : tablesAfter(tablesNow ?? [], job);
+    this.tablesNow =
+      leftover?.job.ts === job.ts
+        ? leftover.tables
+        : chosenTables(this.spec.filter, tablesAfter(tablesNow ?? [], job));
   }
 
   barriers({ env: { rules } }: CaptureContext): DdlBarriers {
@@ -139,9 +154,14 @@ export class DdlManager {
     };
   }
 
-  /** A job that is over has dropped or truncated it. */
+  /** A job that is over has dropped it, truncated it, or renamed it out of the filter. */
   isGone(table: number): boolean {
-    return this.catalogue !== null && (endOfTable(this.catalogue, table)?.ts ?? TS_MAX) <= this.passedTs;
+    const { catalogue, passedTs } = this;
+    if (catalogue === null) return false;
+    const name = tableAt(catalogue, table, passedTs)?.name;
+    return name === undefined
+      ? (endOfTable(catalogue, table)?.ts ?? TS_MAX) <= passedTs
+      : !filterAccepts(this.spec.filter, name);
   }
 
   /** Why the checkpoint goes no further than `checkpointMax`. */
@@ -181,18 +201,24 @@ export class DdlManager {
     return sending === null || tablesNow === null ? null : { job: sending.job, tables: tablesNow };
   }
 
-  private take({ catalogue, resolved, client }: JobPuller, { ctx }: CaptureContext): void {
+  private take({ catalogue, resolved, client }: JobPuller, { ctx, env }: CaptureContext): void {
     this.jobsHeldBy = client.heldBy(ctx.monotonicUs());
-    if (resolved <= this.takenTs) return;
+    if (resolved <= this.takenTs || this.refused !== null) return;
     this.catalogue = catalogue;
-    this.tablesNow ??= tablesAt(catalogue, this.passedTs);
-    for (const job of catalogue.jobs) {
-      if (job.ts <= this.takenTs || job.ts > resolved || !carriesJob(this.spec, job)) continue;
+    this.tablesNow ??= chosenTables(this.spec.filter, tablesAt(catalogue, this.passedTs));
+    const jobs = catalogue.jobs.filter(
+      (job) => job.ts > this.takenTs && job.ts <= resolved && carriesJob(this.spec, job),
+    );
+    const refused = firstRefused(jobs, this.spec.filter, env.rules);
+    const untilTs = refused === null ? resolved : ((refused.ts - 1) as Ts);
+    this.refused = refused?.reason ?? null;
+    for (const job of jobs) {
+      if (job.ts > untilTs || !filterAcceptsJob(this.spec.filter, job)) continue;
       this.log?.add(job);
       this.pending = [...this.pending, job];
       ctx.trace({ kind: 'ddl.pulled', ...carriedJob(this.spec.id, job), global: isGlobal(job) });
     }
-    this.takenTs = resolved;
+    this.takenTs = untilTs;
     this.unknown = false;
   }
 }

@@ -62,6 +62,8 @@ export const pictures = {
       index: (column: string) => `index(${column})`,
       lacks: (part: string) => `no ${part}`,
       rowsOf: (rows: string, upstream: string) => `${rows} of ${upstream} rows`,
+      failed: 'failed',
+      leftOut: 'filtered out',
       noTable: 'no such table',
       noDdl: 'no DDL',
     },

@@ -38,6 +38,7 @@ export const RULES_ZH: Readonly<Record<string, string>> = {
   'R-DDL-WAIT-INDEX': 'TiDB 为某张表建索引期间，不向它发送这张表的 schema 变更。',
   'R-DDL-FORGET': '重新启动的 changefeed 会忘掉手头的 schema 变更和表的清单。',
   'R-DDL-BY-TS': 'schema 变更只按 commit ts 排序，与其 schema 版本无关。',
+  'R-FILTER-RENAME': '一张表被改名进入过滤规则时，changefeed 失败，因为目标端既没有这张表，也没有它的行。',
   'R-MOUNT-AT-COMMIT': '一行按其 commit ts 时的 schema 解码，而不是按最新的。',
   'R-MOUNT-DEFAULT': '行里没有的列，取添加该列时的默认值。',
   'R-REDO-DDL': '在有 span 拉取新表之前，redo log 不会越过建表的 schema 变更。',

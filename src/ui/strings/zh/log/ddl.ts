@@ -5,7 +5,8 @@ import type { LinesFor } from '../../../../model/words/log/lines.ts';
 export const ddlLines: LinesFor<DdlEvent['kind']> = {
   'ddl.submitted': ({ version, sql }) => `第 ${version} 个 schema 变更已提交执行：${sql}`,
   'ddl.done': ({ verb, table, ts }) => `${table} 上的 ${verb} 于 ${formatTs(ts)} 在上游完成`,
-  'ddl.followed': ({ changefeed }) => `Changefeed ${changefeed} 跟随其各表的 schema 变更`,
+  'ddl.followed': ({ changefeed, filter }) =>
+    `Changefeed ${changefeed} 跟随其各表的 schema 变更${filter === undefined ? '' : `：${filter.join(', ')}`}`,
   'ddl.pulled': ({ changefeed, verb, table, ts, global }) =>
     `Changefeed ${changefeed}：${table} 上的 ${verb} 把${global ? '所有表' : '该表'}挡在 ${formatTs(ts)}`,
   'ddl.sent': ({ changefeed, process, verb, table }) =>

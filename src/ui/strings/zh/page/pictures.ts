@@ -62,6 +62,8 @@ export const pictures: Said<typeof english> = {
       index: (column) => `索引(${column})`,
       lacks: (part) => `缺 ${part}`,
       rowsOf: (rows, upstream) => `${rows} / ${upstream} 行`,
+      failed: '已失败',
+      leftOut: '已被过滤',
       noTable: '没有这张表',
       noDdl: '无 DDL',
     },

@@ -39,6 +39,18 @@ export const SCHEMAS = {
       drained: 'TiDB 只执行了一次 TRUNCATE。changefeed 落后过，但从未出错。',
     },
   },
+  'ddl-by-name': {
+    title: '一张表被改名进入过滤规则',
+    shows:
+      'changefeed 按名字选表：bank 中除草稿表之外的所有表。流水表被 TRUNCATE 后它照样跟随。随后草稿表得到一个过滤规则接受的名字，changefeed 因而失败，因为 MySQL 从未听说过这张表。',
+    beats: {
+      start: '过滤规则是 bank.*, !bank.drafts。账户表和流水表有 span，草稿表没有。',
+      truncate: 'TRUNCATE 给了流水表新的表 id。名字没变，所以 changefeed 继续跟随它。',
+      renamed: '草稿表被改名为过滤规则接受的 orders。MySQL 没有可改名的表，所以 changefeed 失败。',
+      cure: '运维人员在 MySQL 中建好草稿表，把旧名字加入过滤规则，然后恢复。',
+      drained: 'MySQL 执行了 RENAME，并有了每一条订单。',
+    },
+  },
   'ddl-job-lock': {
     title: '所有表都在等，却没有 DDL 在执行',
     shows:

@@ -19,6 +19,12 @@ export const caveatsZh: WordsFor<CaveatSentences> = {
     `changefeed ${changefeed} 丢弃了 raw 键的 ${changes} 个变更：它的格式只能承载表`,
   'damage.index-missing': (changefeed, table) =>
     `changefeed ${changefeed} 没有等 ${table} 上的索引建完就继续了，TiDB 还没有这个索引`,
+  'damage.out-of-range': (changefeed, table, id, changes) =>
+    `changefeed ${changefeed} 丢掉了 ${table} 及其后的 ${changes} 个变更：TRUNCATE 给了它键范围之外的 id ${id}；过滤规则会按名字跟随它`,
+  'damage.renamed-out': (changefeed, from, to, changes) =>
+    `${from} 改名为过滤规则之外的 ${to} 之后，changefeed ${changefeed} 略过了它的 ${changes} 个变更`,
+  'damage.taken-in-late': (changefeed, count, keys) =>
+    `changefeed ${changefeed} 从未复制 ${count} 行（${keys}）的最后一次变更：过滤规则是后来才纳入那张表的`,
   'unjudged.unfinished': (changefeed, changes) =>
     `changefeed ${changefeed} 没有完成最后 ${changes} 个变更，它的目标只比较到 checkpoint 为止`,
   'unjudged.memory': (atUs, untilUs) =>

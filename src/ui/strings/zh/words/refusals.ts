@@ -129,6 +129,11 @@ export const refusalsZh: WordsFor<RefusalSentences & ExpectationSentences> = {
   'no.column': (table, column, columns) => `${table} 除主键外没有列 ${column}；它有 ${columns}`,
   'no.column-twice': (table, column) => `${table} 已有列 ${column}`,
   'no.index-twice': (table, column) => `${table} 在 ${column} 上已有索引`,
+  'no.ddl-tables': (op) =>
+    op === 'renameTable' ? 'renameTable 需要为每张表给出一个新名字' : `${op} 只接受一张表`,
+  'no.filter-tables': '只有带 cluster.tables 的场景才接受过滤规则，例如 ddl-by-name',
+  'no.filter-fixed': (changefeed) =>
+    `${changefeed} 的过滤规则不能更改：它的 redo log、syncpoint 或视图会缺少新规则增减的表`,
   'no.ddl-needs': (op, parameter) => `${op} 需要参数 ${parameter}`,
   'no.ddl-takes': (op, parameter) => `${op} 不接受参数 ${parameter}`,
   'no.accounts-needed': '银行需要 bank.accounts 及其行和最初的列',

@@ -48,6 +48,10 @@ export const serversZh: WordsFor<ServerSentences> = {
     `${span} 同时由 ${capture ?? '无 capture'} 和 ${other} 复制`,
   'feed.sink-failed': (capture, error) => `${capture} 上的 sink 放弃了：${error}`,
   'feed.ddl-failed': (verb, table, error) => `${table} 上的 ${verb} 在下游失败：${error}`,
+  'feed.renamed-in': (from, to, ts) =>
+    `ErrSyncRenameTableFailed：${from} 在 ${formatTs(ts)} 被改名为 ${to}，而过滤规则只包含新名字；请加入旧名字后恢复`,
+  'feed.renamed-twice': (table, ts) =>
+    `ErrHandleDDLFailed：${formatTs(ts)} 的语句把 ${table} 改名了两次（ErrSnapshotTableNotFound）；请用多条语句交换表名`,
   'feed.start-collected': (startTs, safePoint) =>
     `ErrStartTsBeforeGC：起始 ts ${formatTs(startTs)} 不高于 GC 安全点 ${formatTs(safePoint)}`,
   'feed.checkpoint-collected': (checkpoint, safePoint) =>

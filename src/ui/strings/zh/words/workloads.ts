@@ -8,6 +8,8 @@ export const workloadsZh: WordsFor<WorkloadSentences> = {
   'workload.counter': (threads, keys, readBack) =>
     `${threads} 个线程 × ${keys} 个键：put v，put v+1${readBack === 1 ? '，再读回' : ''}`,
   'workload.journal': (threads, rows) => `${threads} 个线程在每张表的 ${rows} 行中插入、更新和删除`,
+  'workload.journal-of': (threads, rows, tables) =>
+    `${threads} 个线程在 ${tables} 的 ${rows} 行中插入、更新和删除`,
   'workload.ranges': (threads, ranges) => `${threads} 个线程按权重读写 ${ranges} 个键范围`,
   'workload.mixed': (threads, keys, puts, deletes, gets) =>
     `${threads} 个线程，${keys} 个键：${puts} % put，${deletes} % delete，${gets} % get`,

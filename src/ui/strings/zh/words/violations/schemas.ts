@@ -15,6 +15,8 @@ export const schemasZh: WordsFor<SchemaViolations> = {
     `Changefeed ${changefeed} 的 checkpoint 已是 ${formatTs(checkpoint)}，但 ${table} 上的 ${verb}（${formatTs(jobTs)}）从未到达目标`,
   'tables-covered.checkpoint': (changefeed, ts, table, id) =>
     `Changefeed ${changefeed} 的 checkpoint 已是 ${formatTs(ts)}，但没有 span 把 ${table}（表 ${id}）写到那里`,
+  'tables-covered.unchosen': (changefeed, table, ts) =>
+    `Changefeed ${changefeed} 发出了 ${table} 在 ${formatTs(ts)} 的变更，尽管它的过滤规则排除了这张表`,
   'tables-covered.redo': (changefeed, ts, table, id) =>
     `${changefeed} 的 redo log 声称已到 ${formatTs(ts)}，但没有 span 把 ${table}（表 ${id}）拉取到那里`,
 };

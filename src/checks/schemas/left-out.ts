@@ -1,0 +1,92 @@
+import { nameOfJob } from '../../model/catalogue.ts';
+import type { DoneJob } from '../../model/catalogue.ts';
+import { tableOfKey } from '../../model/record-key.ts';
+import { keysNamed, someKeys } from '../../model/verdict.ts';
+import type { Caveat } from '../../model/verdict.ts';
+import type { Basis } from '../basis.ts';
+import type { NumberChunks } from '../chunks.ts';
+import type { Proposal } from '../effective-writes.ts';
+import { raise } from './schema-check.ts';
+import type { WatchedChangefeed } from './schema-check.ts';
+
+/** What a target lacks because a table left its changefeed, or joined it late. That breaks no promise, and is told as damage. */
+
+/** Call with each upstream write. */
+export function countIfLost(changefeed: WatchedChangefeed, { key, ts }: Proposal, basis: Basis): void {
+  if (basis.owed.row(changefeed.id, key, ts) !== false || basis.writes.isLate(key, ts)) return;
+  const job = lostAt(changefeed, tableOfKey(key), ts, basis);
+  if (job === null) return;
+  const name = `lost ${job.version}`;
+  raise(changefeed, name, (changefeed.marks.get(name) ?? 0) + 1);
+}
+
+/** A range loses its table without anybody's intent. A rename out of a filter is told once it has cost a change. */
+export function lostTables(changefeed: WatchedChangefeed, check: string, basis: Basis): readonly Caveat[] {
+  const { id, marks } = changefeed;
+  return basis.writes.catalogue.jobs.flatMap((job): Caveat[] => {
+    const size = marks.get(`lost ${job.version}`) ?? 0;
+    const isRename = job.op === 'renameTable';
+    if (!loses(changefeed, job, basis) || (isRename && size === 0)) return [];
+    const [, table] = nameOfJob(job);
+    return [
+      {
+        ...{ id: `${check}/${id}/${job.version}`, kind: 'damage', check, cause: null },
+        ...{ size, unit: 'changes', keys: [] },
+        says: isRename
+          ? ['damage.renamed-out', id, table, job.after?.name ?? '', size]
+          : ['damage.out-of-range', id, table, job.after?.id ?? 0, size],
+      },
+    ];
+  });
+}
+
+/** The rows that were last changed before a new filter took their table in. `newest`: by key, its commit ts; below 0 for a deletion. */
+export function rowsTakenInLate(
+  { id, startTs }: WatchedChangefeed,
+  newest: NumberChunks,
+  check: string,
+  basis: Basis,
+): readonly Caveat[] {
+  const { owed, writes, choices } = basis;
+  const cause = choices.command('updateChangefeed', id);
+  if (cause === null || startTs === null || !owed.hasFilter(id)) return [];
+  const all: string[] = [];
+  for (let keyId = 0; keyId < basis.keys.size; keyId++) {
+    const key = basis.keys.keyOf(keyId);
+    const ts = Math.abs(newest.get(keyId));
+    if (ts <= startTs || ts > owed.takenInAt(id, key) || writes.isLate(key, Infinity)) continue;
+    // A target that never had the row need not hear of its deletion.
+    const matters = newest.get(keyId) > 0 || owed.row(id, key, startTs + 1) === true;
+    if (matters && owed.row(id, key, ts) === false && owed.row(id, key, Infinity) === true) all.push(key);
+  }
+  const [size, keys] = [all.length, keysNamed(all)];
+  if (size === 0) return [];
+  return [
+    {
+      ...{ id: `${check}/${id}/taken-in`, kind: 'damage', check, size, unit: 'rows', keys },
+      cause,
+      says: ['damage.taken-in-late', id, size, someKeys(keys, size)],
+    },
+  ];
+}
+
+/** The changefeed carries this job, and its table no more. */
+function loses({ id, startTs }: WatchedChangefeed, job: DoneJob, { owed }: Basis): boolean {
+  return (
+    job.ts > (startTs ?? Infinity) &&
+    job.after !== null &&
+    owed.job(id, job) &&
+    !owed.table(id, job.after, job.ts + 1)
+  );
+}
+
+/** Follows a table back through its ids, to the last job of it that the changefeed carried. */
+function lostAt(changefeed: WatchedChangefeed, table: number, ts: number, basis: Basis): DoneJob | null {
+  let id: number | undefined = table;
+  for (const job of basis.writes.catalogue.jobs.toReversed()) {
+    if (job.ts >= ts || job.after === null || job.after.id !== id) continue;
+    if (basis.owed.job(changefeed.id, job)) return loses(changefeed, job, basis) ? job : null;
+    id = job.before?.id;
+  }
+  return null;
+}

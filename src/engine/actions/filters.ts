@@ -1,0 +1,25 @@
+import type { ChangefeedId } from '../../model/ids.ts';
+import { hasPrecautions } from '../../model/recovery.ts';
+import { splitRules } from '../../model/table-filter.ts';
+import type { RefusalStatement } from '../../model/words/refusals.ts';
+import { infoOfChangefeed } from '../servers/changefeeds.ts';
+import type { Situation } from './handler.ts';
+
+/** The parameter `filter` of an action, as a field of a changefeed. */
+export function filterField(text: string | undefined): { readonly filter?: readonly string[] } {
+  return text === undefined ? {} : { filter: splitRules(text) };
+}
+
+export function whyNoFilter(
+  changefeed: ChangefeedId,
+  text: string | undefined,
+  { scenario: { cluster }, world, standing }: Situation,
+): RefusalStatement | null {
+  if (text === undefined) return null;
+  if (cluster.tables === undefined) return ['no.filter-tables'];
+  if (!standing.changefeeds.has(changefeed)) return null;
+  const isReadByViews = cluster.streaming?.some((each) => each.changefeed === changefeed) === true;
+  return isReadByViews || hasPrecautions(infoOfChangefeed(changefeed, world) ?? {})
+    ? ['no.filter-fixed', changefeed]
+    : null;
+}

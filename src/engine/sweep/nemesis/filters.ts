@@ -1,0 +1,73 @@
+import type { Rng } from '../../../base/rng.ts';
+import { qualified } from '../../../model/catalogue.ts';
+import type { Action } from '../../../model/command.ts';
+import { hasPrecautions } from '../../../model/recovery.ts';
+import { filterAccepts } from '../../../model/table-filter.ts';
+import type { ChangefeedSpec, ScenarioDoc } from '../../../scenario/document/document.ts';
+import type { Engine } from '../../api.ts';
+import { oneOf } from './chance.ts';
+
+/*
+ * A target keeps a table that has left the filter, and no longer hears of it. So names cross the border of a filter only as a careful
+ * operator has them do: out to a name that was never used, and in from DRAFTS, to which nothing is ever renamed.
+ */
+
+const DRAFTS = 'drafts';
+const OUTSIDE = ['!bank.old_*', `!${qualified(DRAFTS)}`];
+
+const FILTERS = [
+  ['bank.*', ...OUTSIDE],
+  ['*.*', '!*.accounts', ...OUTSIDE],
+  ['bank.accounts', 'bank.[jl]*'],
+  ['bank.accounts'],
+] as const;
+
+/** Half of the changefeeds of a document with tables get a filter. Views take none. */
+export function drawFilters({ cluster }: ScenarioDoc, rng: Rng): readonly ChangefeedSpec[] {
+  if (cluster.tables === undefined || cluster.streaming !== undefined) return cluster.changefeeds;
+  return cluster.changefeeds.map((changefeed) =>
+    changefeed.filter === undefined && rng.chance(1, 2)
+      ? { ...changefeed, filter: oneOf<readonly string[]>(FILTERS, rng) }
+      : changefeed,
+  );
+}
+
+/** A rename that some filter would see as one into it, or out of it. */
+export function crossesFilter(action: Action, { cluster }: ScenarioDoc): boolean {
+  if (action.do !== 'ddl' || action.to === undefined) return false;
+  const [from, to] = [qualified(action.table), qualified(action.to)];
+  return cluster.changefeeds.some(({ filter }) => filterAccepts(filter, from) !== filterAccepts(filter, to));
+}
+
+/** A table is archived, replaced by a draft, or both in one statement, as online schema change tools do. The engine refuses what is impossible. */
+export function drawCrossing({ cluster, commands }: ScenarioDoc, rng: Rng): readonly Action[] {
+  const table = oneOf(['journal', 'ledger'], rng);
+  const archive = `old_${commands.length}`;
+  const rename = (from: string, to: string): Action => ({ do: 'ddl', op: 'renameTable', table: from, to });
+  const draft: Action = { do: 'ddl', op: 'createTable', table: DRAFTS };
+  const isCurable = cluster.changefeeds.every((each) => each.filter === undefined || !hasPrecautions(each));
+  if (!isCurable) return [rename(table, archive), { ...draft, table }];
+  return oneOf(
+    [
+      [rename(table, archive), { ...draft, table }],
+      [rename(DRAFTS, table), draft],
+      [draft, rename(`${table},${DRAFTS}`, `${archive},${table}`)],
+    ],
+    rng,
+  );
+}
+
+/** What ErrSyncRenameTableFailed asks for: the old name in the filter, and a resume. */
+export function cureRenames(engine: Engine): void {
+  const { cluster, commands } = engine.doc;
+  const isFromDrafts = (each: Action) =>
+    each.do === 'ddl' && each.op === 'renameTable' && each.table.split(',').includes(DRAFTS);
+  if (!commands.some(isFromDrafts)) return;
+  for (const { id: changefeed, state } of engine.frame().changefeeds) {
+    const rules = cluster.changefeeds.find(({ id }) => id === changefeed)?.filter;
+    if (state !== 'failed' || rules === undefined) continue;
+    const filter = [...rules, qualified(DRAFTS)].join(',');
+    if (engine.act({ do: 'updateChangefeed', changefeed, filter }).ok)
+      engine.act({ do: 'resumeChangefeed', changefeed });
+  }
+}

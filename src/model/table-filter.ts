@@ -1,0 +1,119 @@
+import { fail, ok } from '../base/result.ts';
+import type { Result } from '../base/result.ts';
+import type { DdlJob } from './catalogue.ts';
+import type { Table } from './table-row.ts';
+
+/** Rules that choose tables by name, such as `bank.*` and `!bank.audit` (tidb: pkg/util/table-filter). Absent or empty: every table. */
+export type TableFilter = readonly string[] | undefined;
+
+/** One character of a name, or with `*` any number of them. */
+type Piece = '*' | ((char: string) => boolean);
+
+interface Rule {
+  readonly accepts: boolean;
+  readonly database: readonly Piece[];
+  readonly table: readonly Piece[];
+}
+
+const QUOTED = /^(?:"(?:""|[^"])+"|`(?:``|[^`])+`)/;
+const WILDCARD = /^(?:[\w$*?\u0080-\uffff]|\\[^\da-z]|\[(?:\\[^\da-z]|[^\\\]])+\])/;
+
+/** As an action takes them: `bank.*,!bank.audit`. */
+export function splitRules(text: string): readonly string[] {
+  return text.split(',').map((rule) => rule.trim());
+}
+
+/** What was expected instead of this text; null for a rule. */
+export function whyNoRule(text: string): string | null {
+  const rule = parseRule(text);
+  return rule.ok ? null : rule.error;
+}
+
+/** Checks ask for every row, so each filter is parsed once and each name matched once. */
+const answers = new WeakMap<readonly string[], Map<string, boolean>>();
+
+/** `name`: `bank.journal`. The last rule that matches decides, and a table that none matches is left out. */
+export function filterAccepts(filter: TableFilter, name: string): boolean {
+  if (filter === undefined || filter.length === 0) return true;
+  const known = answers.get(filter) ?? new Map<string, boolean>();
+  answers.set(filter, known);
+  const answer = known.get(name) ?? decide(filter, name);
+  known.set(name, answer);
+  return answer;
+}
+
+export function chosenTables(filter: TableFilter, tables: readonly Table[]): readonly Table[] {
+  return filter === undefined ? tables : tables.filter(({ name }) => filterAccepts(filter, name));
+}
+
+/** A schema change goes by the name that its table had before it (tiflow: cdc/puller/ddl_puller.go). */
+export function filterAcceptsJob(filter: TableFilter, { before, after }: DdlJob): boolean {
+  return filterAccepts(filter, (before ?? after)?.name ?? '');
+}
+
+function decide(filter: readonly string[], name: string): boolean {
+  const [database = '', table = ''] = name.split('.');
+  const last = filter
+    .map(parseRule)
+    .findLast((rule) => rule.ok && fits(rule.value.database, database) && fits(rule.value.table, table));
+  return last?.ok === true && last.value.accepts;
+}
+
+/** Without backtracking: a rule comes from a link, and must not be able to hang the page. */
+function fits(pieces: readonly Piece[], name: string): boolean {
+  let reached = Array.from({ length: name.length + 1 }, (_, length) => length === 0);
+  for (const piece of pieces) {
+    const before = reached;
+    const first = before.indexOf(true);
+    if (first < 0) return false;
+    reached = before.map((_, length) =>
+      piece === '*' ? length >= first : before[length - 1] === true && piece(name.charAt(length - 1)),
+    );
+  }
+  return reached[name.length] === true;
+}
+
+/** Names are compared without case, as TiCDC does by default. */
+function parseRule(text: string): Result<Rule> {
+  const line = text.trim().toLowerCase();
+  const accepts = !line.startsWith('!');
+  const database = parsePattern(accepts ? line : line.slice(1));
+  const table = database.rest.startsWith('.') ? parsePattern(database.rest.slice(1)) : null;
+  if (table !== null && table.rest === '' && database.pieces.length > 0 && table.pieces.length > 0)
+    return ok({ accepts, database: database.pieces, table: table.pieces });
+  return fail(
+    /^@|^!?\/|\.\//.test(line)
+      ? 'wildcards such as bank.log_*, since Raftide models neither /regular expressions/ nor @files'
+      : 'a rule database.table, such as bank.* or !bank.audit',
+  );
+}
+
+/** Reads as far as the text is a pattern. */
+function parsePattern(text: string): { readonly pieces: readonly Piece[]; readonly rest: string } {
+  const quoted = QUOTED.exec(text)?.[0];
+  if (quoted !== undefined) {
+    const quote = text.charAt(0);
+    const name = quoted.slice(1, -1).replaceAll(quote + quote, quote);
+    return { pieces: name.split('').map(exactly), rest: text.slice(quoted.length) };
+  }
+  const pieces: Piece[] = [];
+  let rest = text;
+  for (let token = WILDCARD.exec(rest)?.[0]; token !== undefined; token = WILDCARD.exec(rest)?.[0]) {
+    pieces.push(pieceOf(token));
+    rest = rest.slice(token.length);
+  }
+  return { pieces, rest };
+}
+
+function pieceOf(token: string): Piece {
+  if (token === '*') return token;
+  if (token === '?') return () => true;
+  if (!token.startsWith('[')) return exactly(token.slice(-1));
+  const negated = token.startsWith('[!');
+  const ranges = [...token.slice(negated ? 2 : 1, -1).matchAll(/\\?(.)(?:-\\?(.))?/g)];
+  return (char) => ranges.some(([, from = '', to = from]) => from <= char && char <= to) !== negated;
+}
+
+function exactly(wanted: string): Piece {
+  return (char) => char === wanted;
+}

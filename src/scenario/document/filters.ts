@@ -1,0 +1,36 @@
+import { initialTables, qualified } from '../../model/catalogue.ts';
+import { filterAccepts, splitRules } from '../../model/table-filter.ts';
+import type { ScenarioDoc } from './document.ts';
+
+/** Filters that choose none of the tables that the document ever names, and rules that match none: most likely a slip. */
+export function filterWarnings(
+  { cluster, workload, commands }: ScenarioDoc,
+  executed: number,
+): readonly string[] {
+  const names = [
+    ...initialTables(cluster.tables).map(({ name }) => name),
+    ...commands.flatMap((each) =>
+      each.do === 'ddl' ? (each.to ?? each.table).split(',').map(qualified) : [],
+    ),
+  ];
+  const choosesNone = (rules: readonly string[]) => !names.some((name) => filterAccepts(rules, name));
+  const remarks = (whose: string, rules: readonly string[] | undefined): readonly string[] => {
+    if (rules === undefined) return [];
+    if (choosesNone(rules))
+      return [`${whose}: ${rules.join(',')} chooses no table; a table that no rule accepts is left out`];
+    return rules
+      .filter((rule) => choosesNone([rule.trim().replace(/^!/, '')]))
+      .map((rule) => `${whose}: the rule ${rule} matches no table`);
+  };
+  return [
+    ...cluster.changefeeds.flatMap(({ id, filter }) => remarks(`the filter of ${id}`, filter)),
+    ...commands
+      .slice(0, executed)
+      .flatMap((each) =>
+        'filter' in each ? remarks(`the filter of ${each.changefeed}`, splitRules(each.filter)) : [],
+      ),
+    ...workload.flatMap((spec) =>
+      spec.kind === 'journal' ? remarks(`the tables of workload ${spec.id}`, spec.tables) : [],
+    ),
+  ];
+}

@@ -1,0 +1,29 @@
+import type { DoneJob } from '../../../model/catalogue.ts';
+import { ruleOn } from '../../../model/config.ts';
+import type { RuleSet } from '../../../model/config.ts';
+import { filterAccepts } from '../../../model/table-filter.ts';
+import type { TableFilter } from '../../../model/table-filter.ts';
+import type { Ts } from '../../../model/ts.ts';
+import type { ChangefeedStateReason } from '../../../model/words/servers.ts';
+
+/**
+ * The first RENAME that a changefeed cannot follow (tiflow: cdc/puller/ddl_puller.go). The target has neither the definition nor the rows
+ * of a table that is renamed into the filter. And the schema snapshot drops all tables of a statement before it creates them under
+ * their new names, so it does not find one that is renamed twice (tiflow#12286).
+ */
+export function firstRefused(
+  jobs: readonly DoneJob[],
+  filter: TableFilter,
+  rules: RuleSet,
+): { readonly ts: Ts; readonly reason: ChangefeedStateReason } | null {
+  for (const [i, { op, before, after, ts }] of jobs.entries()) {
+    if (op !== 'renameTable' || before === null || after === null) continue;
+    const earlier = jobs.slice(0, i).find((job) => job.ts === ts && job.after?.id === before.id)?.before;
+    if (earlier && filterAccepts(filter, earlier.name))
+      return { ts, reason: ['feed.renamed-twice', earlier.name, ts] };
+    const comesIn = !filterAccepts(filter, before.name) && filterAccepts(filter, after.name);
+    if (comesIn && ruleOn(rules, 'R-FILTER-RENAME'))
+      return { ts, reason: ['feed.renamed-in', before.name, after.name, ts] };
+  }
+  return null;
+}
