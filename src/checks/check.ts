@@ -47,6 +47,8 @@ export interface Arrival {
   readonly lacking?: number;
   /** They differ although the checkpoint has passed them. */
   readonly wrong?: number;
+  /** Tables that a missed schema change has left unlike upstream's. */
+  readonly wrongTables?: readonly string[];
 }
 
 /** What a person is told about a check before any run. */

@@ -74,6 +74,7 @@ function deliveryLine(each: Delivery): string {
     // One that is stuck may owe a schema change or a watermark, which are no keys.
     ...(lacking === null || (lacking === 0 && isStuck(each)) ? [] : [lack]),
     ...(wrong > 0 ? [`${counted(wrong, 'key')} wrong`] : []),
+    ...(each.wrongTables === undefined ? [] : [`${each.wrongTables.join(' and ')} unlike upstream`]),
     ...(lost > 0 ? [`${grouped(lost)} lost`] : []),
     ...(hasError ? [`in error${since}`] : []),
     ...(restarts > 0 ? [counted(restarts, 'restart')] : []),

@@ -109,8 +109,9 @@ function streamText(stream: StreamReport): string {
 
 function downstreamText(downstream: Report['downstream'], drained: boolean): string {
   if (downstream === null) return '—';
-  const { compared, missing, extra, stale, equal } = downstream;
-  const differences = `${grouped(missing)} missing, ${grouped(extra)} extra, ${grouped(stale)} stale`;
+  const { compared, missing, extra, stale, equal, wrongTables } = downstream;
+  const tables = wrongTables === undefined ? '' : `, ${wrongTables.join(' and ')} unlike upstream`;
+  const differences = `${grouped(missing)} missing, ${grouped(extra)} extra, ${grouped(stale)} stale${tables}`;
   return `${equal ? 'equal' : 'different'}: ${grouped(compared)} keys compared, ${differences}${drained ? '' : ' (not drained yet)'}`;
 }
 

@@ -129,6 +129,8 @@ export interface Delivery {
   readonly lacking: number | null;
   /** Keys that differ although the checkpoint has passed them. */
   readonly wrong: number;
+  /** Tables that a missed schema change has left unlike upstream's. Absent: none. */
+  readonly wrongTables?: readonly string[];
   /** Acknowledged changes that will never come. */
   readonly lost: number;
   /** The server that a changefeed writes to; null for a view and for a blackhole. */

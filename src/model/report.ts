@@ -62,6 +62,8 @@ export interface Report {
     readonly missing: number;
     readonly extra: number;
     readonly stale: number;
+    /** As in `Delivery`. */
+    readonly wrongTables?: readonly string[];
     readonly equal: boolean;
   } | null;
   readonly traffic: {

@@ -1,9 +1,10 @@
 import { nameOfJob } from '../../model/catalogue.ts';
-import type { TraceEvent } from '../../model/trace.ts';
+import type { TraceEvent, TraceRecord } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { Caveat } from '../../model/verdict.ts';
 import type { Basis } from '../basis.ts';
-import type { CheckInfo, CheckSpec } from '../check.ts';
+import type { Arrival, CheckInfo, CheckSpec, Report } from '../check.ts';
+import { MissedJobs } from './missed-jobs.ts';
 import { CHANGEFEED_KINDS, ONLY, raise, SchemaCheck } from './schema-check.ts';
 import type { WatchedChangefeed, Say } from './schema-check.ts';
 
@@ -15,10 +16,21 @@ const INFO = {
   source: 'tiflow#1260; tiflow: cdc/sink/ddlsink/mysql/async_ddl.go',
   noticeable: true,
   only: ONLY,
-  kinds: [...CHANGEFEED_KINDS, 'ddl.applied', 'ddl.finished'],
+  kinds: [...CHANGEFEED_KINDS, 'changefeed.writes-to', 'ddl.applied', 'ddl.finished'],
 } as const satisfies CheckInfo;
 
 class DdlComplete extends SchemaCheck {
+  private missed = new MissedJobs(this.basis);
+
+  override observe(record: TraceRecord, report: Report): void {
+    super.observe(record, report);
+    this.missed.observe(record.event);
+  }
+
+  arrivals(): readonly Arrival[] {
+    return this.missed.arrivals();
+  }
+
   protected judge(
     event: TraceEvent,
     changefeed: WatchedChangefeed & { readonly startTs: Ts },
@@ -39,7 +51,7 @@ class DdlComplete extends SchemaCheck {
   }
 
   caveats(): readonly Caveat[] {
-    return [...this.changefeeds.values()].flatMap(({ id, marks }) =>
+    const building = [...this.changefeeds.values()].flatMap(({ id, marks }) =>
       this.catalogue.jobs
         .filter(({ version }) => marks.has(`building ${version}`) && !marks.has(`judged ${version}`))
         .map((job): Caveat => ({
@@ -47,10 +59,13 @@ class DdlComplete extends SchemaCheck {
           ...{ size: 1, unit: 'changes', keys: [], says: ['damage.index-missing', id, nameOfJob(job)[1]] },
         })),
     );
+    return [...this.missed.caveats(this.id), ...building];
   }
 
   clone(basis: Basis): DdlComplete {
-    return this.copyInto(new DdlComplete(INFO, basis));
+    const copy = this.copyInto(new DdlComplete(INFO, basis));
+    copy.missed = this.missed.clone(basis);
+    return copy;
   }
 }
 

@@ -1,3 +1,4 @@
+import { SECOND_CLUSTER } from '../../model/outcome.ts';
 import { describe } from '../../model/describe.ts';
 import { quantilesOf } from '../../model/quantiles.ts';
 import type { Report } from '../../model/report.ts';
@@ -25,7 +26,11 @@ export function reportOf(run: Run, analysis: Analysis): Report {
   const { comparison } = standing;
   const { outcome, caveats } = outcomeOf(run, standing);
   const { damage, notJudged } = reportedCaveats(caveats, scenario);
-  const equal = comparison !== null && comparison.missing + comparison.extra + comparison.stale === 0;
+  const wrongTables = outcome.delivery.find(({ target }) => target === SECOND_CLUSTER)?.wrongTables;
+  const equal =
+    comparison !== null &&
+    comparison.missing + comparison.extra + comparison.stale === 0 &&
+    wrongTables === undefined;
   return {
     v: 1,
     scenario: scenario.id,
@@ -61,6 +66,7 @@ export function reportOf(run: Run, analysis: Analysis): Report {
             missing: comparison.missing,
             extra: comparison.extra,
             stale: comparison.stale,
+            ...(wrongTables === undefined ? {} : { wrongTables }),
             equal,
           },
     traffic: traffic(world),

@@ -176,3 +176,54 @@ test('an order that is open in a keyframe goes on after a seek', () => {
     expect(engine.fingerprint).toBe(fingerprint);
   }
 });
+
+describe('tiflow#2766: a schema change that is skipped is damage', () => {
+  const SKIP = `50s ${RESUME} overwriteCheckpointTs=now`;
+  const FEE = 'table=journal column=fee';
+
+  test.each([
+    [['ddl op=truncateTable table=journal'], 'TRUNCATE TABLE bank.journal', ['bank.journal']],
+    [['ddl op=createTable table=audit'], 'CREATE TABLE bank.audit', ['bank.audit']],
+    [['ddl op=renameTable table=journal to=log'], 'RENAME TABLE bank.journal', ['bank.journal', 'bank.log']],
+    [
+      [`ddl op=addColumn ${FEE} default=0`, `ddl op=dropColumn ${FEE}`],
+      'ADD COLUMN bank.journal, DROP COLUMN bank.journal',
+      undefined,
+    ],
+  ])('%s', (changes, named, wrongTables) => {
+    const { report } = play(`45s ${PAUSE}`, ...changes.map((line) => `46s ${line}`), SKIP);
+    expect(report.damage).toMatchObject([
+      { cause: `at=${SKIP}`, size: changes.length, words: expect.stringContaining(`(${named})`) },
+    ]);
+    expect(report.outcome.result).toBe('degraded');
+    expect(report.outcome.delivery[0]?.wrongTables).toEqual(wrongTables);
+  });
+
+  test('also between a changefeed and its successor, and after that is removed too', () => {
+    const create = '50s createChangefeed changefeed=cf-2 startKey=t1_r0 sink=mysql://root@mysql-1:3306/';
+    const { report } = play(
+      ...['45s removeChangefeed changefeed=cf-1', '46s ddl op=truncateTable table=journal', create],
+      '58s removeChangefeed changefeed=cf-2',
+    );
+    expect(report.damage).toMatchObject([{ cause: `at=${create}`, size: 1 }]);
+  });
+
+  test('until an operator goes back before it', () => {
+    const { report } = play(
+      ...[`45s ${PAUSE}`, '46s ddl op=truncateTable table=journal', SKIP],
+      ...[`52s ${PAUSE}`, `53s ${RESUME} overwriteCheckpointTs=45s`],
+    );
+    expect(report.damage).toEqual([]);
+  });
+
+  test('a second cluster that lacks it is not equal', () => {
+    const cluster = {
+      ...CLUSTER,
+      recovery: { az: 'az-3', stores: 3 },
+      changefeeds: [{ id: 'cf-1', startKey: 't1_r0' }],
+    };
+    const script = [`45s ${PAUSE}`, `46s ddl op=addColumn ${FEE} default=0`, SKIP];
+    const { report } = replay({ seconds: 60, realClocks: true, cluster, workload: WORKLOAD, script });
+    expect(report.downstream).toMatchObject({ equal: false, stale: 0, wrongTables: ['bank.journal'] });
+  });
+});

@@ -33,10 +33,12 @@ export function deliveryOf(run: Run, { arrivals, caveats }: Compared): Delivery[
     const lag = changefeedLagUs(run, id);
     const starting = lag !== null && run.watch.positions.checkpointOf(id) === TS_ZERO;
     const arrival = arrivals.find(({ changefeed }) => changefeed === id);
+    const wrongTables = arrival?.wrongTables ?? [];
     return {
       ...{ id, kind: 'changefeed', ...conditionOf(run, id, lag), lagMs: inMs(lag), starting },
       lacking: arrival?.lacking ?? null,
       wrong: run.conductor.lost ? 0 : (arrival?.wrong ?? 0),
+      ...(wrongTables.length === 0 ? {} : { wrongTables }),
       ...{ lost: lostBy(id, targetOf(run, id), caveats), target: targetOf(run, id) },
     };
   });
@@ -126,7 +128,12 @@ function targetOf({ watch }: Run, id: ChangefeedId): Delivery['target'] {
 function lostBy(id: ChangefeedId, target: Delivery['target'], caveats: readonly Caveat[]): number {
   const concerns = ({ says }: Caveat): boolean => {
     if (says[0] === 'damage.left-behind') return target === SECOND_CLUSTER;
-    if (says[0] === 'damage.skipped' || says[0] === 'damage.never-copied' || says[0] === 'damage.not-carried')
+    if (
+      says[0] === 'damage.skipped' ||
+      says[0] === 'damage.ddl-skipped' ||
+      says[0] === 'damage.never-copied' ||
+      says[0] === 'damage.not-carried'
+    )
       return says[1] === id;
     return target !== null && isLostUpstream(says);
   };

@@ -12,6 +12,7 @@ export type CaveatSentences = {
   'damage.findings': [check: string, count: number, first: ViolationStatement];
   'damage.left-behind': [count: number, keys: string];
   'damage.skipped': [changefeed: string, changes: number, count: number, keys: string];
+  'damage.ddl-skipped': [changefeed: string, count: number, changes: string];
   'damage.writes-lost': [writes: number, count: number, keys: string];
   'damage.never-copied': [changefeed: string, count: number, keys: string];
   'damage.not-carried': [changefeed: string, changes: number];
@@ -46,6 +47,8 @@ export const caveatWords: WordsFor<CaveatSentences> = {
     `${counted(count, 'key')} left behind in the downstream cluster (${keys}): no changefeed will bring the skipped changes`,
   'damage.skipped': (changefeed, changes, count, keys) =>
     `changefeed ${changefeed} skipped ${counted(changes, 'change')} of ${counted(count, 'key')} (${keys})`,
+  'damage.ddl-skipped': (changefeed, count, changes) =>
+    `the target of changefeed ${changefeed} never got ${counted(count, 'schema change')} (${changes})`,
   'damage.writes-lost': (writes, count, keys) =>
     `${counted(writes, 'acknowledged write')} of ${counted(count, 'key')} given up (${keys})`,
   'damage.never-copied': (changefeed, count, keys) =>

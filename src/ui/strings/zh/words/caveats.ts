@@ -12,6 +12,8 @@ export const caveatsZh: WordsFor<CaveatSentences> = {
     `下游集群有 ${count} 个键落后（${keys}）：被跳过的变更不会再由任何 changefeed 送达`,
   'damage.skipped': (changefeed, changes, count, keys) =>
     `changefeed ${changefeed} 跳过了 ${count} 个键（${keys}）的 ${changes} 个变更`,
+  'damage.ddl-skipped': (changefeed, count, changes) =>
+    `changefeed ${changefeed} 的目标没有收到 ${count} 个表结构变更（${changes}）`,
   'damage.writes-lost': (writes, count, keys) => `放弃了 ${count} 个键（${keys}）的 ${writes} 次已确认的写`,
   'damage.never-copied': (changefeed, count, keys) =>
     `数据库缺少 changefeed ${changefeed} 开始之前就存在的 ${count} 行（${keys}），对它们的更新没有效果`,

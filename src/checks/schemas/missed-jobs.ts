@@ -1,0 +1,182 @@
+import { nameOfJob, tablesAt } from '../../model/catalogue.ts';
+import type { Catalogue, DoneJob } from '../../model/catalogue.ts';
+import type { ChangefeedId } from '../../model/ids.ts';
+import { DEFAULT_SINK } from '../../model/sink-uri.ts';
+import type { Table } from '../../model/table-row.ts';
+import type { TraceEvent } from '../../model/trace.ts';
+import { someKeys } from '../../model/verdict.ts';
+import type { Cause, Caveat } from '../../model/verdict.ts';
+import type { Basis } from '../basis.ts';
+import type { Arrival } from '../check.ts';
+import { targetOf } from '../choices.ts';
+
+/** By name, the parts of each table. */
+type Tables = ReadonlyMap<string, readonly string[]>;
+
+/** A changefeed for as long as it writes to one target. */
+interface Writer {
+  readonly target: string;
+  /** It brings the schema changes after this. Null until etcd has its next status. */
+  readonly fromTs: number | null;
+}
+
+interface Target {
+  /** Its tables began as they were then: the start of its first changefeed. */
+  readonly baseTs: number;
+  readonly got: ReadonlySet<number>;
+  /** By version, who passed the change over. */
+  readonly missed: ReadonlyMap<number, { readonly changefeed: ChangefeedId; readonly cause: Cause | null }>;
+}
+
+/**
+ * The schema changes that a target will never get, because an operator let its changefeed begin after them or left their table out.
+ * Its maps are replaced, never changed, so that copies share them.
+ */
+export class MissedJobs {
+  constructor(
+    private readonly basis: Basis,
+    private writers: ReadonlyMap<ChangefeedId, Writer> = new Map(),
+    private targets: ReadonlyMap<string, Target> = new Map(),
+  ) {}
+
+  observe(event: TraceEvent): void {
+    if (!('changefeed' in event)) return;
+    const id = event.changefeed;
+    const writer = this.writers.get(id);
+    if (event.kind === 'changefeed.writes-to' || (event.kind === 'ddl.followed' && writer === undefined)) {
+      const target = targetOf(event.kind === 'ddl.followed' ? DEFAULT_SINK : event.sink);
+      if (target !== writer?.target) this.writers = new Map(this.writers).set(id, { target, fromTs: null });
+    }
+    if (writer === undefined) return;
+    if (event.kind === 'changefeed.state-changed' && event.state === 'removed')
+      this.writers = new Map([...this.writers].filter(([each]) => each !== id));
+    else if (event.kind === 'ddl.applied' || event.kind === 'ddl.finished') this.onGot(writer, event.version);
+    else if (event.kind === 'changefeed.overwritten' || event.kind === 'changefeed.persisted') {
+      const begins = event.kind === 'changefeed.overwritten' || writer.fromTs === null;
+      if (begins) this.writers = new Map(this.writers).set(id, { ...writer, fromTs: event.checkpoint });
+      if (writer.target !== 'blackhole') this.onCheckpoint(id, writer.target, event.checkpoint);
+    }
+  }
+
+  caveats(check: string): Caveat[] {
+    return [...this.targets].flatMap(([name, { missed }]): Caveat[] => {
+      const newest = [...missed.values()].at(-1);
+      if (newest === undefined) return [];
+      const jobs = this.catalogue.jobs.filter(({ version }) => missed.has(version));
+      const named = someKeys(
+        jobs.map((job) => nameOfJob(job).join(' ')),
+        jobs.length,
+      );
+      return [
+        {
+          ...{ id: `${check}/missed/${name}`, kind: 'damage', check, cause: newest.cause },
+          ...{ size: jobs.length, unit: 'changes', keys: [] },
+          says: ['damage.ddl-skipped', newest.changefeed, jobs.length, named],
+        },
+      ];
+    });
+  }
+
+  arrivals(): Arrival[] {
+    return [...this.writers].flatMap(([changefeed, writer]) => {
+      const target = this.targets.get(writer.target);
+      return target === undefined || target.missed.size === 0
+        ? []
+        : { changefeed, wrongTables: wrongTables(this.catalogue, target) };
+    });
+  }
+
+  clone(basis: Basis): MissedJobs {
+    return new MissedJobs(basis, this.writers, this.targets);
+  }
+
+  private get catalogue(): Catalogue {
+    return this.basis.writes.catalogue;
+  }
+
+  private onGot({ target: name }: Writer, version: number): void {
+    const target = this.targets.get(name);
+    if (target === undefined) return;
+    const missed = new Map([...target.missed].filter(([each]) => each !== version));
+    this.targets = new Map(this.targets).set(name, {
+      ...target,
+      got: new Set(target.got).add(version),
+      missed,
+    });
+  }
+
+  private onCheckpoint(id: ChangefeedId, name: string, checkpoint: number): void {
+    const { choices } = this.basis;
+    const target: Target = this.targets.get(name) ?? {
+      baseTs: checkpoint,
+      got: new Set(),
+      missed: new Map(),
+    };
+    const passed = this.catalogue.jobs.filter(
+      (job) =>
+        job.ts > target.baseTs &&
+        job.ts < checkpoint &&
+        !target.got.has(job.version) &&
+        !target.missed.has(job.version) &&
+        this.isNeeded(id, job) &&
+        !this.isOnItsWay(name, job),
+    );
+    if (passed.length === 0 && this.targets.has(name)) return;
+    const cause =
+      choices.newest('skip', id)?.cause ??
+      choices.command('updateChangefeed', id) ??
+      choices.command('createChangefeed', id);
+    const missed = new Map([
+      ...target.missed,
+      ...passed.map(({ version }) => [version, { changefeed: id, cause }] as const),
+    ]);
+    this.targets = new Map(this.targets).set(name, { ...target, missed });
+  }
+
+  /** It also needs what was done to a table before a new filter took that in. */
+  private isNeeded(id: ChangefeedId, job: DoneJob): boolean {
+    const { owed } = this.basis;
+    return owed.job(id, job) || (job.after !== null && owed.table(id, job.after, Infinity));
+  }
+
+  /** If it then does not come, that is a violation. */
+  private isOnItsWay(target: string, job: DoneJob): boolean {
+    return [...this.writers].some(
+      ([id, writer]) =>
+        writer.target === target && job.ts > (writer.fromTs ?? Infinity) && this.basis.owed.job(id, job),
+    );
+  }
+}
+
+/** The tables that the missed changes leave unlike upstream's, by name. Two changes can cancel each other out. */
+function wrongTables(catalogue: Catalogue, { baseTs, missed }: Target): string[] {
+  const later = catalogue.jobs.filter(({ ts }) => ts > baseTs);
+  const base: Tables = new Map(tablesAt(catalogue, baseTs).map((table) => [table.name, partsOf(table)]));
+  const upstream = later.reduce(execute, base);
+  const there = later.filter(({ version }) => !missed.has(version)).reduce(execute, base);
+  const names = new Set([...upstream.keys(), ...there.keys()]);
+  return [...names].filter((name) => String(upstream.get(name)) !== String(there.get(name))).sort();
+}
+
+/** Its id is one of them: a table that missed its TRUNCATE keeps the rows of the former one. */
+function partsOf({ id, columns, indexes = [] }: Table): readonly string[] {
+  return [
+    `id ${id}`,
+    ...columns.map(({ name }) => `column ${name}`),
+    ...indexes.map((name) => `index ${name}`),
+  ].sort();
+}
+
+/** As a database would: by name, and only what the statement says. */
+function execute(tables: Tables, { before, after }: DoneJob): Tables {
+  const next = new Map(tables);
+  const held = before === null ? [] : tables.get(before.name);
+  if (held === undefined) return tables;
+  if (before !== null) next.delete(before.name);
+  if (after === null) return next;
+  const [was, is] = [before === null ? [] : partsOf(before), partsOf(after)];
+  const added = is.filter((part) => !was.includes(part));
+  const isReplaced = (part: string) => part.startsWith('id ') && before?.id !== after.id;
+  const kept = held.filter((part) => !isReplaced(part) && (is.includes(part) || !was.includes(part)));
+  return next.set(after.name, [...new Set([...kept, ...added])].sort());
+}
