@@ -50,7 +50,7 @@ describe('damage that the user chose', () => {
     ['dr-syncpoint', 'point-in-time'],
     ['dr-redo', 'redo-coverage'],
   ])('names a second changefeed over the same keys in %s', (story, check) => {
-    const second = '3.5s createChangefeed changefeed=cf-2';
+    const second = '3.2s createChangefeed changefeed=cf-2';
     const { ok, damage } = scripted(story, 6, [second]).report();
     expect(ok).toBe(true);
     expect(damage).toContainEqual(expect.objectContaining({ check, cause: `at=${second}` }));
@@ -96,7 +96,7 @@ describe('no figure is invented', () => {
   });
 
   it('for a switchover that still waits', () => {
-    const script = ['2.9s pauseChangefeed changefeed=cf-1', '3s switchover'];
+    const script = ['2.9s pause process=r-store-101', '3s switchover'];
     const { recovery } = scripted('dr-switchover', 5, script).report();
     expect(recovery).toMatchObject({ way: 'switchover', rtoMs: null, rpoMs: 0, lostTxns: 0, tornTxns: 0 });
   });

@@ -23,7 +23,7 @@ export const sqlSink = story({
       with: { process: 'mysql-1', addUs: 250 * US_PER_MS },
     },
     // By now the slow database is well ahead of the checkpoint, so the next capture has much to write again.
-    { at: 6 * US_PER_S, do: 'kill', process: 'capture-a' },
+    { at: 6_500 * US_PER_MS, do: 'kill', process: 'capture-a' },
     { at: 10 * US_PER_S, do: 'restart', process: 'capture-a' },
   ],
   beats: [
@@ -41,7 +41,7 @@ export const sqlSink = story({
     },
     {
       id: 'killed',
-      on: { at: 6 * US_PER_S },
+      on: { at: 6_500 * US_PER_MS },
       caption: 'The writing capture is killed. The database is already ahead of the checkpoint.',
     },
     {

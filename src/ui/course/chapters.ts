@@ -91,7 +91,7 @@ export const CHAPTERS: readonly Chapter[] = [
   {
     id: 'sink',
     story: 'sql-sink',
-    ...{ askedAt: ms(5_990), answeredAt: ms(11_000), taskAt: ms(11_000) },
+    ...{ askedAt: ms(6_490), answeredAt: ms(11_000), taskAt: ms(11_000) },
     task: { move: 'kill', to: ms(3_700) },
     rule: 'R-TXN-SINK-WHOLE',
   },
