@@ -40,6 +40,27 @@ export function lostTables(changefeed: WatchedChangefeed, check: string, basis: 
   });
 }
 
+/** A target keeps a table that left the filter. A later RENAME to its name meets “table exists”, which a sink takes for success. */
+export function takenNames(changefeed: WatchedChangefeed, check: string, basis: Basis): readonly Caveat[] {
+  const { id, marks } = changefeed;
+  const renames = basis.writes.catalogue.jobs.filter(({ op }) => op === 'renameTable');
+  return renames.flatMap((job, i): Caveat[] => {
+    const name = job.after?.name ?? '';
+    const isTaken =
+      marks.has(`ignored ${job.version}`) &&
+      renames
+        .slice(0, i)
+        .some((earlier) => earlier.after?.name === name && loses(changefeed, earlier, basis));
+    if (!isTaken) return [];
+    return [
+      {
+        ...{ id: `${check}/${id}/${job.version}/taken`, kind: 'damage', check, cause: null },
+        ...{ size: 1, unit: 'changes', keys: [], says: ['damage.name-taken', id, nameOfJob(job)[1], name] },
+      },
+    ];
+  });
+}
+
 /** The rows that were last changed before a new filter took their table in. `newest`: by key, its commit ts; below 0 for a deletion. */
 export function rowsTakenInLate(
   { id, startTs }: WatchedChangefeed,

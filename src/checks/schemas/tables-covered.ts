@@ -7,7 +7,7 @@ import type { Caveat } from '../../model/verdict.ts';
 import type { Basis } from '../basis.ts';
 import type { CheckInfo, CheckSpec, Report } from '../check.ts';
 import { NumberChunks } from '../chunks.ts';
-import { countIfLost, lostTables, rowsTakenInLate } from './left-out.ts';
+import { countIfLost, lostTables, rowsTakenInLate, takenNames } from './left-out.ts';
 import { CHANGEFEED_KINDS, ONLY, raise, SchemaCheck } from './schema-check.ts';
 import type { WatchedChangefeed, Say } from './schema-check.ts';
 
@@ -19,7 +19,15 @@ const INFO = {
   source: 'tiflow#7682; tiflow#6277; tiflow#3607',
   noticeable: false,
   only: ONLY,
-  kinds: [...CHANGEFEED_KINDS, 'sink.flushed', 'puller.resolved', 'redo.durable', 'sink.wrote', 'ddl.sent'],
+  kinds: [
+    ...CHANGEFEED_KINDS,
+    'sink.flushed',
+    'puller.resolved',
+    'redo.durable',
+    'sink.wrote',
+    'ddl.sent',
+    'ddl.applied',
+  ],
 } as const satisfies CheckInfo;
 
 /** A table for as long as it keeps its id and its name. */
@@ -54,6 +62,8 @@ class TablesCovered extends SchemaCheck {
     else if (event.kind === 'changefeed.persisted')
       this.compare(changefeed, 'sink.flushed', event.checkpoint, say);
     else if (event.kind === 'redo.durable') this.compare(changefeed, 'puller.resolved', event.resolved, say);
+    else if (event.kind === 'ddl.applied' && event.error !== null)
+      raise(changefeed, `ignored ${event.version}`, 1);
     else if (event.kind === 'ddl.sent') this.judgeChosen(changefeed, event.table, event.ts, say);
     else if (event.kind === 'sink.wrote' && this.owed.hasFilter(changefeed.id))
       this.judgeChosen(changefeed, this.owed.nameAt(tableOfKey(event.key), event.ts), event.ts, say);
@@ -62,6 +72,7 @@ class TablesCovered extends SchemaCheck {
   caveats(): readonly Caveat[] {
     return [...this.changefeeds.values()].flatMap((changefeed) => [
       ...lostTables(changefeed, this.id, this.basis),
+      ...takenNames(changefeed, this.id, this.basis),
       ...rowsTakenInLate(changefeed, this.newest, this.id, this.basis),
     ]);
   }

@@ -148,6 +148,22 @@ describe('a rename into the filter (tiflow#3607)', () => {
   });
 });
 
+test('a second rename out to the same name has no effect in the database, and that is damage', () => {
+  const archive = (s: number) => [
+    `${s}s ddl op=renameTable table=a to=old`,
+    `${s}s ddl op=createTable table=a`,
+  ];
+  const { engine, damage, all } = run(
+    [{ filter: ['bank.a'] }],
+    [...archive(2), '3s ddl op=dropTable table=old', ...archive(5)],
+  );
+  expect(engine.violations).toEqual([]);
+  expect(all('ddl.applied').map(({ error }) => error !== null)).toEqual([false, false, true, true]);
+  expect(damage.filter((words) => words.includes('did not rename'))).toEqual([
+    'the database of changefeed cf-1 did not rename bank.a, and keeps its old rows: it still has the bank.old that left the filter earlier',
+  ]);
+});
+
 test('renames among tables that are left out concern nobody (tiflow#9476)', () => {
   const { engine, report, applied, failures, there, upstream } = run(
     [{ filter: ['*.*', '!bank.a*', '!bank.b'] }],

@@ -20,6 +20,7 @@ export type CaveatSentences = {
   'damage.out-of-range': [changefeed: string, table: string, id: number, changes: number];
   'damage.renamed-out': [changefeed: string, from: string, to: string, changes: number];
   'damage.taken-in-late': [changefeed: string, count: number, keys: string];
+  'damage.name-taken': [changefeed: string, from: string, to: string];
   'unjudged.unfinished': [changefeed: string, changes: number];
   'unjudged.memory': [atUs: number, untilUs: number];
   'unjudged.script': [commands: number, firstUs: number];
@@ -63,6 +64,8 @@ export const caveatWords: WordsFor<CaveatSentences> = {
     `changefeed ${changefeed} left out ${counted(changes, 'change')} of ${from} after it was renamed to ${to}, which the filter does not choose`,
   'damage.taken-in-late': (changefeed, count, keys) =>
     `changefeed ${changefeed} never copied the last change of ${counted(count, 'row')} (${keys}): its filter took the table in only later`,
+  'damage.name-taken': (changefeed, from, to) =>
+    `the database of changefeed ${changefeed} did not rename ${from}, and keeps its old rows: it still has the ${to} that left the filter earlier`,
   'unjudged.unfinished': (changefeed, changes) =>
     `changefeed ${changefeed} did not get to the last ${counted(changes, 'change')}, so its target was compared only up to its checkpoint`,
   'unjudged.memory': (atUs, untilUs) =>

@@ -27,6 +27,8 @@ export const caveatsZh: WordsFor<CaveatSentences> = {
     `${from} 改名为过滤规则之外的 ${to} 之后，changefeed ${changefeed} 略过了它的 ${changes} 个变更`,
   'damage.taken-in-late': (changefeed, count, keys) =>
     `changefeed ${changefeed} 从未复制 ${count} 行（${keys}）的最后一次变更：过滤规则是后来才纳入那张表的`,
+  'damage.name-taken': (changefeed, from, to) =>
+    `changefeed ${changefeed} 的数据库没有给 ${from} 改名，仍保留着它的旧行：先前离开过滤规则的 ${to} 还在那里`,
   'unjudged.unfinished': (changefeed, changes) =>
     `changefeed ${changefeed} 没有完成最后 ${changes} 个变更，它的目标只比较到 checkpoint 为止`,
   'unjudged.memory': (atUs, untilUs) =>
