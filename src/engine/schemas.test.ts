@@ -88,7 +88,8 @@ describe('schema changes', () => {
     expect(first('ddl.finished')).toMatchObject({ waited: false });
     expect((first('ddl.finished').at - first('ddl.sent').at) / S).toBeCloseTo(10, 0);
     expect(engine.violations).toEqual([]);
-    expect(JSON.stringify(engine.report().damage)).toContain('without waiting for an index on bank.journal');
+    expect(engine.report().damage).toEqual([]);
+    expect(JSON.stringify(engine.report())).toContain('without waiting for an index on bank.journal');
   });
 
   test('a job outlives the client that runs it', () => {

@@ -55,7 +55,7 @@ class DdlComplete extends SchemaCheck {
       this.catalogue.jobs
         .filter(({ version }) => marks.has(`building ${version}`) && !marks.has(`judged ${version}`))
         .map((job): Caveat => ({
-          ...{ id: `${this.id}/${id}/${job.version}`, kind: 'damage', check: this.id, cause: null },
+          ...{ id: `${this.id}/${id}/${job.version}`, kind: 'not-judged', check: this.id, cause: null },
           ...{ size: 1, unit: 'changes', keys: [], says: ['damage.index-missing', id, nameOfJob(job)[1]] },
         })),
     );

@@ -57,7 +57,7 @@ export const caveatWords: WordsFor<CaveatSentences> = {
   'damage.not-carried': (changefeed, changes) =>
     `changefeed ${changefeed} dropped ${counted(changes, 'change')} of raw keys: its format carries only tables`,
   'damage.index-missing': (changefeed, table) =>
-    `changefeed ${changefeed} went on without waiting for an index on ${table}, and TiDB does not have it`,
+    `changefeed ${changefeed} went on without waiting for an index on ${table}, and TiDB does not have it yet`,
   'damage.out-of-range': (changefeed, table, id, changes) =>
     `changefeed ${changefeed} lost ${table} and ${counted(changes, 'later change')} of it: TRUNCATE gave it the id ${id}, outside the key range; a filter would follow it by name`,
   'damage.renamed-out': (changefeed, from, to, changes) =>

@@ -177,7 +177,7 @@ export class DdlManager {
     const { sending } = this;
     const pending = this.pending.map((job) => {
       const [verb, table] = nameOfJob(job);
-      const runningUs = sending?.job.ts === job.ts ? nowUs - sending.sentAtUs : null;
+      const runningUs = sending?.job.ts === job.ts ? sending.runningUs(nowUs) : null;
       return { verb, table, tableId: isGlobal(job) ? null : (job.before?.id ?? null), ts: job.ts, runningUs };
     });
     return { resolvedTs: this.knownTs, pending };

@@ -66,6 +66,11 @@ export class DdlSink {
     return this.warning && ['feed.ddl-failed', ...nameOfJob(this.job), this.warning];
   }
 
+  /** Null while it is held back, or waits to be sent again. */
+  runningUs(nowUs: number): number | null {
+    return this.traced === 'ddl.sent' ? nowUs - this.sentAtUs : null;
+  }
+
   /** Why it is not done. */
   blame(nowUs: number): Held {
     const name = nameOfJob(this.job);
