@@ -12,6 +12,7 @@ function played(
   seconds: number,
   script: readonly string[],
   set: readonly string[] = [],
+  writes = true,
 ) {
   const run = replay({
     ...{ seconds, script, set },
@@ -20,7 +21,9 @@ function played(
       tables: [{ name: 'journal', rows: indexS * 100_000 }],
       changefeeds: sinks.map((sink, i) => ({ id: `cf-${i + 1}`, startKey: 't1_r0', sink })),
     },
-    workload: [{ kind: 'journal', id: 'journal', threads: 1, rows: 6, thinkUs: '400ms', endAtUs: '4s' }],
+    workload: writes
+      ? [{ kind: 'journal', id: 'journal', threads: 1, rows: 6, thinkUs: '400ms', endAtUs: '4s' }]
+      : [],
   });
   return {
     ...run,
@@ -122,7 +125,8 @@ describe('a schema change that cannot be delivered', () => {
   test.each(['canal-json', 'open-protocol'])('as %s above max-message-bytes is never sent', (protocol) => {
     const sink = `kafka://kafka-1/bank?protocol=${protocol}&max-message-bytes=200`;
     const script = ['0.3s ddl op=createTable table=audit'];
-    const { applied, all } = played([sink], 0, 4, script);
+    // An earlier row would be too large as well, and fail the changefeed first.
+    const { applied, all } = played([sink], 0, 4, script, [], false);
     expect(applied).toEqual([]);
     expect(all('ddl.failed')[0]?.error).toEqual(['sink.error', 'ErrMessageTooLarge']);
   });
