@@ -1,9 +1,8 @@
-import { hasChange } from '../../base/has-change.ts';
+import { alreadyHas } from '../../base/already-has.ts';
 import type { ChangefeedId, ProcessId } from '../../model/ids.ts';
 import { encodeRawKey } from '../../model/key.ts';
 import type { RefusalStatement } from '../../model/words/refusals.ts';
 import type { World } from '../../sim/world.ts';
-
 import type {
   ChangefeedSpec,
   ConsoleMessage,
@@ -98,7 +97,7 @@ function update(changefeed: ChangefeedId, change: UpdateChangefeed['change']): P
   };
   return toOwner(message, (world) => {
     const info = infoOfChangefeed(changefeed, world);
-    return info !== null && hasChange(info, change);
+    return info !== null && alreadyHas(info, change);
   });
 }
 

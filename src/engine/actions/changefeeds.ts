@@ -16,14 +16,12 @@ import type { RefusalStatement } from '../../model/words/refusals.ts';
 import { LIMITS } from '../../scenario/document/limits.ts';
 import type { World } from '../../sim/world.ts';
 import { boundsByRegions, boundsByWrites, tsOfTarget } from '../../systems/ticdc/index.ts';
-
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { pdTimeUs } from '../run/watch.ts';
 import { Builder } from '../servers/builder.ts';
 import { captures, cdcOwner, joinCapture, nextCapture } from '../servers/captures.ts';
 import { infoOfChangefeed, sinkOfChangefeed } from '../servers/changefeeds.ts';
 import { pdOf } from '../servers/pd.ts';
-
 import { toolsOf } from '../recovery/index.ts';
 import { zoneIds } from '../servers/zones.ts';
 import { expected, whyNoSpan, whyTakesNone } from './capture-orders.ts';

@@ -3,7 +3,6 @@ import { US_PER_MS } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceEvent } from '../../model/trace.ts';
 import type { CancelStatement } from '../../model/words/operators.ts';
-
 import type { Situation, Stage } from './handler.ts';
 import type { Status } from './plan.ts';
 import { planOf } from './plans.ts';

@@ -1,5 +1,4 @@
 import type { ProcessId, RegionId } from '../../model/ids.ts';
-
 import type { Message } from '../../sim/actor.ts';
 import type { World } from '../../sim/world.ts';
 import type { AdminRequest, Order, Step } from '../../systems/pd/msg.ts';

@@ -1,10 +1,9 @@
-import { hasChange } from '../../base/has-change.ts';
+import { alreadyHas } from '../../base/already-has.ts';
 import type { PdSchedulerName } from '../../model/config.ts';
 import type { RegionId, StoreId } from '../../model/ids.ts';
 import { isJoint, isVoter, peerOnStore, rangeCovers } from '../../model/region.ts';
 import type { Region } from '../../model/region.ts';
 import type { RefusalStatement } from '../../model/words/refusals.ts';
-
 import type { World } from '../../sim/world.ts';
 import { requested } from '../../systems/pd/index.ts';
 import type { PdDisk } from '../../systems/pd/index.ts';
@@ -39,7 +38,7 @@ export const PD_PLANS = {
     ),
   config: (name: string, settings: SetPdConfig['settings']) =>
     setting(`config/${name}`, { kind: 'pd.set-config', bytes, settings }, ({ schedule }) =>
-      hasChange(schedule?.settings ?? {}, settings),
+      alreadyHas(schedule?.settings ?? {}, settings),
     ),
   /** Its steps are in `rolling-restart.ts`. */
   rolling: (): Plan => ({

@@ -12,7 +12,6 @@ import type {
   SingleSpec,
 } from '../../systems/client/index.ts';
 import { CLIENT } from '../servers/clients.ts';
-
 import type { Handler, Handlers } from './handler.ts';
 import { ORDER_BYTES } from './orders.ts';
 import { whyDown } from './refusals.ts';

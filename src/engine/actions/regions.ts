@@ -9,7 +9,6 @@ import type { Order, Step } from '../../systems/pd/msg.ts';
 import { firstRecoveryRegion, storeIds, storeProcess } from '../servers/stores.ts';
 import { pdOf } from '../servers/pd.ts';
 import type { Handlers, Situation, Stage } from './handler.ts';
-
 import { whyDown, whyNoPd } from './refusals.ts';
 
 /** What PD is asked to do to a Region, as `pd-ctl operator add` asks it. */

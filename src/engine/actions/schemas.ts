@@ -1,7 +1,6 @@
 import { assert } from '../../base/assert.ts';
 import { ddlStatement } from '../../formats/ddl.ts';
 import { planJob, schemaAfter } from '../../model/schema.ts';
-
 import type { SubmitDdl } from '../../systems/client/msg.ts';
 import { CLIENT } from '../servers/clients.ts';
 import type { Handlers } from './handler.ts';

@@ -20,7 +20,6 @@ import { fromTheStart } from '../servers/captures.ts';
 import { Churn } from './churn.ts';
 import type { ActiveFault, Situation, Stage, Standing } from '../actions/handler.ts';
 import { discouraged, impossible, perform, saidOf } from '../actions/index.ts';
-
 import { FollowUp } from '../actions/follow-up.ts';
 import type { Giver } from '../actions/follow-up.ts';
 import type { RollingRestart } from '../actions/rolling-restart.ts';

@@ -5,7 +5,6 @@ import type { ProcessId } from '../../model/ids.ts';
 import { noSuchView } from '../../model/streaming/plan.ts';
 import { frontendOf, metaOf } from '../../model/streaming/spec.ts';
 import { parseSql, parseViewName } from '../../model/streaming/sql.ts';
-
 import type { RefusalStatement } from '../../model/words/refusals.ts';
 import { sized } from '../../systems/streaming/msg.ts';
 import type { StoredView } from '../../systems/streaming/version.ts';

@@ -1,5 +1,4 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-
 import type { ClusterSpec, ScenarioCommand, WorkloadSpec } from '../document/document.ts';
 import { DEFAULT_BANK } from '../workloads/bank.ts';
 import { FOUR_ZONES } from './story.ts';
@@ -23,8 +22,6 @@ export const A_WRITES: ScenarioCommand = {
   key: '',
   to: 'capture-a',
 };
-
-
 
 export const TRANSFERS: Extract<WorkloadSpec, { kind: 'bank' }> = {
   ...DEFAULT_BANK,

@@ -1,5 +1,4 @@
 import type { Rng } from '../../../base/rng.ts';
-
 import { decodeJob, lastVersionOf, tablesAfter } from '../../../model/catalogue.ts';
 import { jobKey, recordKey } from '../../../model/record-key.ts';
 import { chosenTables } from '../../../model/table-filter.ts';
