@@ -63,8 +63,16 @@ function gapText(gap: Gap, whose: string): string {
   return `${cause === 'client' ? 'a stopped client' : keys}${whose} ${when}`;
 }
 
+function harmParts({ wrong, wrongTables, lost }: Delivery): string[] {
+  return [
+    ...(wrong > 0 ? [`${counted(wrong, 'key')} wrong`] : []),
+    ...(wrongTables === undefined ? [] : [`${wrongTables.join(' and ')} unlike upstream`]),
+    ...(lost > 0 ? [`${grouped(lost)} lost`] : []),
+  ];
+}
+
 function deliveryLine(each: Delivery): string {
-  const { id, kind, state, lagMs, starting, lacking, wrong, lost, sinceMs, restarts, why } = each;
+  const { id, kind, state, lagMs, starting, lacking, sinceMs, restarts, why } = each;
   const hasError = sinceMs !== null && (state === 'following' || state === 'behind');
   const since = sinceMs === null ? '' : ` since ${moment(sinceMs)}`;
   const lack = lacking === 0 ? 'lacks nothing' : `lacks changes of ${counted(lacking ?? 0, 'key')}`;
@@ -73,9 +81,7 @@ function deliveryLine(each: Delivery): string {
     ...(lagMs === null ? [] : [`${span(lagMs)} ${kind === 'view' ? 'old' : 'behind'}`]),
     // One that is stuck may owe a schema change or a watermark, which are no keys.
     ...(lacking === null || (lacking === 0 && isStuck(each)) ? [] : [lack]),
-    ...(wrong > 0 ? [`${counted(wrong, 'key')} wrong`] : []),
-    ...(each.wrongTables === undefined ? [] : [`${each.wrongTables.join(' and ')} unlike upstream`]),
-    ...(lost > 0 ? [`${grouped(lost)} lost`] : []),
+    ...harmParts(each),
     ...(hasError ? [`in error${since}`] : []),
     ...(restarts > 0 ? [counted(restarts, 'restart')] : []),
   ];
