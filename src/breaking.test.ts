@@ -150,7 +150,7 @@ describe('"Now break it"', () => {
     expect(await receiptBefore(5_000_000)).toBeNull();
     expect(await receiptBefore(7_000_000)).toMatchObject({
       told: { value: 1000 },
-      found: { value: 985 },
+      found: { value: 973 },
       holds: false,
     });
   }, 60_000);

@@ -1,3 +1,5 @@
+import type { ProcessId } from './ids.ts';
+import { REDO_STORE } from './recovery.ts';
 import type { ProcessKind } from './servers.ts';
 
 /** The errors that a fault can make a target answer with, as each kind of server calls them. */
@@ -63,12 +65,12 @@ export function nameOfError<K extends ProcessKind>(error: TargetErrorId, kind: K
 
 /** None for a process that no changefeed can write to, such as the storage of a streaming cluster. */
 export function errorsOf({
+  id,
   kind,
-  cluster,
 }: {
+  readonly id: ProcessId;
   readonly kind: ProcessKind;
-  readonly cluster: string;
 }): readonly TargetErrorId[] {
-  if (cluster !== 'recovery') return [];
+  if (kind === 'object-store' && id !== REDO_STORE) return [];
   return TARGET_ERRORS.filter((error) => nameOfError(error, kind) !== null);
 }

@@ -59,7 +59,7 @@ describe.each([
   ['kafka-1', 'broker', KAFKA],
   ['s3', 'object-store', S3],
 ] as const)('%s', (process, kind, sink) => {
-  const errors = errorsOf({ kind, cluster: 'recovery' }).filter((error) => error !== 'min-insync-replicas');
+  const errors = errorsOf({ id: process, kind }).filter((error) => error !== 'min-insync-replicas');
 
   test.each(errors)('takes nothing while it answers %s, and gets everything afterwards', (error) => {
     const script = [
