@@ -155,6 +155,17 @@ describe('"Now break it"', () => {
     });
   }, 60_000);
 
+  test('a wrong sum has its receipt where there are two banks', async () => {
+    const rule = must(
+      shown.find(({ id }) => id === 'R-BDR-SOURCE'),
+      'the rule',
+    );
+    const both = await runBoth(startEngine, rule, { ...must(libraryDoc(rule.story), 'the story'), seed: 1 });
+    expect(both).toMatchObject({
+      value: { broken: { receipt: { told: { label: 'firstSum' }, holds: false } } },
+    });
+  });
+
   test('says so when what was done to the run leaves nothing to break', async () => {
     const rule = must(
       shown.find(({ id }) => id === 'R-FLUSH-LEADER'),

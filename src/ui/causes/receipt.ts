@@ -3,7 +3,7 @@ import type { SimTime } from '../../model/time.ts';
 import type { TraceKind, TraceRecord } from '../../model/trace.ts';
 import type { ViolationStatement } from '../../model/words/violations/index.ts';
 import { firstTrue } from '../base/first-true.ts';
-import { accountsAt } from '../subjects/accounts.ts';
+import { accountsAt, sumReadOf } from '../subjects/accounts.ts';
 import { CLIENT_KINDS, kindsFor } from '../subjects/kinds.ts';
 import { copiedSum, keysAt, rowsReceipt } from './receipt-copies.ts';
 import type { Claim } from './receipt-copies.ts';
@@ -129,8 +129,13 @@ export function receiptOf(question: Question, frame: Frame, records: Records): R
     case 'swap':
       return swapReceipt(question.key, question.at, records);
     case 'sum': {
-      const { reads } = accountsAt(records, frame.at);
-      const [first, last] = [reads[0], reads.find(({ at }) => at >= question.at) ?? reads.at(-1)];
+      const all = records.filter(({ at }) => at <= frame.at).flatMap(sumReadOf);
+      // A transfer reads two accounts, and a run may have several banks.
+      const sums = all.some(({ balances }) => balances.size > 2)
+        ? all.filter(({ balances }) => balances.size > 2)
+        : all;
+      const last = sums.find(({ at }) => at >= question.at) ?? sums.at(-1);
+      const first = sums.find(({ balances }) => [...balances.keys()].every((key) => last?.balances.has(key)));
       return compared(
         { label: 'firstSum', at: first?.at ?? null, value: first?.sum ?? null },
         { label: 'sum', at: last?.at ?? null, value: last?.sum ?? null },

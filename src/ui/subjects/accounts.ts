@@ -71,20 +71,13 @@ export function accountsAt(records: readonly TraceRecord[], at: SimTime): Accoun
     const { event } = record;
     if (record.at > at) break;
     if (event.kind === 'txn.read') {
-      const { keys, values, client } = event;
-      const balances = new Map(
-        keys.flatMap((key, i) => {
-          const balance = balanceOf(values[i] ?? null);
-          return balance === null ? [] : [[key, balance] as const];
-        }),
-      );
+      const { keys, values } = event;
       // Where the records begin in the middle of a run, what is read tells what was there.
       keys.forEach((key, i) => {
         if (cluster === 'upstream' && !held.has(key))
           held.set(key, { ts: event.startTs, value: values[i] ?? null });
       });
-      if (keys.length > 1 && balances.size === keys.length)
-        reads.push({ at: record.at, client, balances, sum: sumOf([...balances.values()]) });
+      reads.push(...sumReadOf(record));
       continue;
     }
     if ('cluster' in event && event.cluster === cluster) enter(ledger, event);
@@ -108,6 +101,18 @@ export function accountsAt(records: readonly TraceRecord[], at: SimTime): Accoun
       ? accounts.map((row) => ({ ...row, balance: last.balances.get(row.key) ?? row.balance }))
       : accounts;
   return { accounts: shown, sum: sumOf(shown.map(({ balance }) => balance)), reads: sums, cluster };
+}
+
+/** A read of several accounts and nothing else; empty for any other record. */
+export function sumReadOf({ at, event }: TraceRecord): SumRead[] {
+  if (event.kind !== 'txn.read' || event.keys.length < 2) return [];
+  const balances = new Map<string, number>();
+  for (const [i, key] of event.keys.entries()) {
+    const balance = balanceOf(event.values[i] ?? null);
+    if (balance === null) return [];
+    balances.set(key, balance);
+  }
+  return [{ at, client: event.client, balances, sum: sumOf([...balances.values()]) }];
 }
 
 function leavesUpstream({ event }: TraceRecord): boolean {
