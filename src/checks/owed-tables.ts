@@ -132,6 +132,12 @@ export class OwedTables {
     });
   }
 
+  /** False in a document without tables. */
+  nobodyOwes(key: string, ts: number): boolean {
+    const all = [...this.terms];
+    return all.length > 0 && all.every(([id, { isRemoved }]) => isRemoved || this.row(id, key, ts) === false);
+  }
+
   hasFilter(changefeed: ChangefeedId): boolean {
     return this.terms.get(changefeed)?.filters.some((filter) => filter !== undefined) === true;
   }

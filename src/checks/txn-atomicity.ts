@@ -10,6 +10,7 @@ import type { CheckInfo, CheckSpec, RecordFor, Report } from './check.ts';
 import { CheckBase } from './check.ts';
 import type { EffectiveTxns, TxnStep } from './effective-txns.ts';
 import type { Applied } from './effective-writes.ts';
+import type { OwedTables } from './owed-tables.ts';
 
 const INFO = {
   id: 'txn-atomicity',
@@ -48,6 +49,7 @@ class TxnAtomicity extends CheckBase {
   /** `cuts`: encoded keys at which a span begins or ends inside a table. */
   constructor(
     private readonly steps: EffectiveTxns,
+    private readonly owed: OwedTables,
     private cuts: readonly string[],
   ) {
     super(INFO, steps);
@@ -63,8 +65,8 @@ class TxnAtomicity extends CheckBase {
       this.inFlashback = event.kind === 'recovery.began' && event.way === 'flashback';
   }
 
-  clone({ txns }: Basis): TxnAtomicity {
-    const copy = new TxnAtomicity(txns, this.cuts);
+  clone({ txns, owed }: Basis): TxnAtomicity {
+    const copy = new TxnAtomicity(txns, owed, this.cuts);
     copy.inFlashback = this.inFlashback;
     copy.evaluations = this.evaluations;
     copy.txns = new Map(this.txns);
@@ -159,12 +161,16 @@ class TxnAtomicity extends CheckBase {
     report(this.violation(record, 0, 0, says));
   }
 
-  /** Whoever was to be told has been told, and nobody holds a lock any more. */
+  /** Whoever was to be told has been told, and no lock is left but in a table that no changefeed reads. */
   private onDrained(record: TraceRecord, report: Report): void {
     for (const txn of this.txns.values()) {
       if (txn.told === null) continue;
       this.evaluations++;
-      const missing = txn.keys.find((key) => !txn.committed.includes(key));
+      const missing = txn.keys.find(
+        (key) =>
+          !txn.committed.includes(key) &&
+          (txn.rolledBack.includes(key) || !this.owed.nobodyOwes(key, txn.commitTs)),
+      );
       if (missing === undefined) continue;
       const says = ['txn-atomicity.never-committed', txn.startTs, txn.commitTs, missing] as const;
       report(this.violation(record, 0, 0, says));
@@ -197,9 +203,10 @@ function nameOf(cluster: ClusterName, startTs: Ts): string {
 
 export const txnAtomicity: CheckSpec = {
   ...INFO,
-  create: ({ txns, changefeeds }) =>
+  create: ({ txns, owed, changefeeds }) =>
     new TxnAtomicity(
       txns,
+      owed,
       changefeeds.flatMap(({ splitKeys = [] }) => splitKeys.map(encodeRawKey)),
     ),
 };

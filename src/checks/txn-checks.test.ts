@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import type { CheckSpec } from './check.ts';
 import { bankSum } from './bank-sum.ts';
+import { Basis } from './basis.ts';
 import { snapshotIsolation } from './snapshot-isolation.ts';
 import { TraceBuilder, judge } from './testing.ts';
 import { txnAtomicity } from './txn-atomicity.ts';
@@ -44,6 +45,25 @@ test('what a client was told is committed must be, everywhere', () => {
   expect(words(txnAtomicity, undone)[0]).toContain('was told');
   const forgotten = both(started()).commitKey('t1_r0', 10, 20).txnCommitted(10, 20, ['t1_r0', 't1_r1']);
   expect(words(txnAtomicity, forgotten)[0]).toContain('never was');
+});
+
+test.each([
+  ['bank.journal', 0],
+  ['bank.accounts', 1],
+])('a lock may stay in the accounts only if no changefeed reads them: %s', (rule, violations) => {
+  const trace = both(started()).commitKey('t1_r0', 10, 20).txnCommitted(10, 20, ['t1_r0', 't1_r1']);
+  const filtered = () => {
+    const basis = new Basis();
+    basis.owed.observe({
+      kind: 'ddl.followed',
+      changefeed: 'cf-1',
+      startKey: '',
+      endKey: '',
+      filter: [rule],
+    });
+    return basis;
+  };
+  expect(judge(txnAtomicity, trace.add({ kind: 'run.drained' }), filtered).words).toHaveLength(violations);
 });
 
 test('a commit of the second cluster carries upstream transactions whole', () => {

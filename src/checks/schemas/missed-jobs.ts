@@ -118,7 +118,7 @@ export class MissedJobs {
         job.ts < checkpoint &&
         !target.got.has(job.version) &&
         !target.missed.has(job.version) &&
-        this.isNeeded(id, job) &&
+        this.isNeeded(id, job, target) &&
         !this.isOnItsWay(name, job),
     );
     if (passed.length === 0 && this.targets.has(name)) return;
@@ -133,10 +133,13 @@ export class MissedJobs {
     this.targets = new Map(this.targets).set(name, { ...target, missed });
   }
 
-  /** It also needs what was done to a table before a new filter took that in. */
-  private isNeeded(id: ChangefeedId, job: DoneJob): boolean {
+  /** It also needs what was done to a table while the filter left that out. A table that is new to it begins as it is then. */
+  private isNeeded(id: ChangefeedId, job: DoneJob, { baseTs }: Target): boolean {
     const { owed } = this.basis;
-    return owed.job(id, job) || (job.after !== null && owed.table(id, job.after, Infinity));
+    const { after } = job;
+    return (
+      owed.job(id, job) || (after !== null && [baseTs + 1, Infinity].every((ts) => owed.table(id, after, ts)))
+    );
   }
 
   /** If it then does not come, that is a violation. */

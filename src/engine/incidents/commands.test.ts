@@ -208,6 +208,21 @@ describe('tiflow#2766: a schema change that is skipped is damage', () => {
     expect(report.damage).toMatchObject([{ cause: `at=${create}`, size: 1 }]);
   });
 
+  test('also while a filter left its table out, but not before the table first joined', () => {
+    const filtered = (second: number, rules: string) =>
+      [PAUSE, `updateChangefeed changefeed=cf-1 filter=${rules}`, RESUME].map((line) => `${second}s ${line}`);
+    const { report } = play(
+      ...filtered(45, 'bank.accounts'),
+      `47s ddl op=addColumn ${FEE} default=0`,
+      ...filtered(52, 'bank.*'),
+    );
+    expect(report.outcome.delivery[0]?.wrongTables).toEqual(['bank.journal']);
+
+    const cluster = { ...CLUSTER, changefeeds: [{ ...CLUSTER.changefeeds[0], filter: ['bank.accounts'] }] };
+    const script = [`5s ddl op=addColumn ${FEE} default=0`, ...filtered(10, 'bank.*')];
+    expect(replay({ seconds: 20, realClocks: true, cluster, script }).report.damage).toEqual([]);
+  });
+
   test('until an operator goes back before it', () => {
     const { report } = play(
       ...[`45s ${PAUSE}`, '46s ddl op=truncateTable table=journal', SKIP],
