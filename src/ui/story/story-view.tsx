@@ -40,7 +40,6 @@ import { useNarrative, useShown } from '../transport/use-narrative.ts';
 import { unitStyle, useDockPx, useVenue } from '../widgets/use-venue.ts';
 import { Verbs } from '../actions/verbs.tsx';
 import './story.css';
-import { NextFrame } from '../widgets/next-frame.tsx';
 import { Progress, useWait } from './wait.tsx';
 
 const Ending = late(async () => (await import('./ending.tsx')).Ending);
@@ -100,9 +99,7 @@ export function StoryView({ children = false }: { children?: ReactNode }) {
       <Harm state={state} />
       {children === false ? (
         <Body state={state}>
-          <NextFrame isOn={state.playing}>
-            <Stage {...told} chosen={chosen} lit={lit} previewed={verbs.find(({ id }) => id === previewed)} />
-          </NextFrame>
+          <Stage {...told} chosen={chosen} lit={lit} previewed={verbs.find(({ id }) => id === previewed)} />
         </Body>
       ) : (
         <div className="story-body">{children}</div>
