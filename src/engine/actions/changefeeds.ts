@@ -26,7 +26,7 @@ import { toolsOf } from '../recovery/index.ts';
 import { zoneIds } from '../servers/zones.ts';
 import { expected, whyNoSpan, whyTakesNone } from './capture-orders.ts';
 import { filterField, whyNoFilter } from './filters.ts';
-import type { Handlers, Situation, Stage } from './handler.ts';
+import type { Handlers, Situation } from './handler.ts';
 import { dumpTs } from './new-target.ts';
 import type { Target } from './new-target.ts';
 import { whyDown, whyNoCapture, whyNoZone } from './refusals.ts';
@@ -68,10 +68,7 @@ export const CHANGEFEED_HANDLERS = {
     whyNot: ({ changefeed }, at) =>
       whyNoChangefeed(changefeed, at) ??
       (expected(changefeed, at).state === 'stopped' ? ['no.changefeed-running', changefeed] : null),
-    perform: ({ changefeed }, on) => {
-      notePaused(changefeed, true, on);
-      on.give(['pause', changefeed]);
-    },
+    perform: ({ changefeed }, { give }) => give(['pause', changefeed]),
   },
   resumeChangefeed: {
     whyNot: ({ changefeed, overwriteCheckpointTs: from }, at) => {
@@ -85,7 +82,6 @@ export const CHANGEFEED_HANDLERS = {
         : null;
     },
     perform: ({ changefeed, overwriteCheckpointTs: from }, on) => {
-      notePaused(changefeed, false, on);
       on.give(['resume', changefeed, from === undefined || from === 'now' ? from : tsOf(from)]);
     },
   },
@@ -96,7 +92,6 @@ export const CHANGEFEED_HANDLERS = {
       standing.changefeeds = new Set([...standing.changefeeds].filter((each) => each !== changefeed));
       const generation = (standing.generations.get(changefeed) ?? 0) + 1;
       standing.generations = new Map(standing.generations).set(changefeed, generation);
-      notePaused(changefeed, false, on);
       on.give(['remove', changefeed]);
     },
   },
@@ -175,11 +170,6 @@ export const CHANGEFEED_HANDLERS = {
     says: ({ az: zone }, world) => ['do.add-named-capture', nextCapture(world), zone],
   },
 } satisfies Partial<Handlers>;
-
-function notePaused(changefeed: ChangefeedId, paused: boolean, { standing }: Stage): void {
-  const others = [...standing.paused].filter((each) => each !== changefeed);
-  standing.paused = new Set(paused ? [...others, changefeed] : others);
-}
 
 function startOf(
   startTs: NonNullable<ActionOf['createChangefeed']['startTs']>,

@@ -25,8 +25,6 @@ export interface ActiveFault {
 export interface Standing {
   faults: readonly ActiveFault[];
   changefeeds: ReadonlySet<ChangefeedId>;
-  /** Those whose last order was to pause, whether or not the owner has heard it. */
-  paused: ReadonlySet<ChangefeedId>;
   /** How often a changefeed of each name was removed. */
   generations: ReadonlyMap<ChangefeedId, number>;
   /** The tables once every schema change so far is done. */

@@ -26,7 +26,7 @@ import { infoOfChangefeed, sinkOfChangefeed, stateOfChangefeed } from '../server
 import { beginSwitchover, idleFailover } from './failover.ts';
 import type { Handlers, Situation } from '../actions/handler.ts';
 import { whyDown } from '../actions/refusals.ts';
-import { hasChangefeedOrders } from '../actions/capture-orders.ts';
+import { expected, hasChangefeedOrders } from '../actions/capture-orders.ts';
 
 export const DISASTER_HANDLERS = {
   disaster: {
@@ -153,13 +153,14 @@ function whyNotRecover(way: RecoveryWay, at: Situation): RefusalStatement | null
 }
 
 /** While upstream lives, every changefeed into the downstream must stand still. */
-function whyNoDrill({ scenario, world, standing }: Situation): RefusalStatement | null {
+function whyNoDrill(at: Situation): RefusalStatement | null {
+  const { scenario, world, standing } = at;
   const { id, sink = DEFAULT_SINK } = must(changefeedWithRedo(scenario), 'changefeed');
   if (!standing.changefeeds.has(id) || standing.generations.has(id)) return ['no.redo'];
   const running = [...standing.changefeeds].find(
     (each) =>
       (each === id || sameDownstream(sink, sinkOfChangefeed(each, world))) &&
-      !(standing.paused.has(each) && stateOfChangefeed(each, world) === 'stopped'),
+      !(expected(each, at).state === 'stopped' && stateOfChangefeed(each, world) === 'stopped'),
   );
   return running === undefined ? null : ['no.redo-unpaused', running];
 }
@@ -181,13 +182,14 @@ export function whyNotDuringDrill(action: Action, { scenario, world }: Situation
 }
 
 /** A capture that outlives the disaster writes until its lease ends, and one with a paused changefeed until it has closed its spans. */
-function whoMayWrite({ world, standing }: Situation): ProcessId | null {
+function whoMayWrite(at: Situation): ProcessId | null {
+  const { world, standing } = at;
   const capture = captures(world).find((process) => {
     if (process.health === 'down') return false;
     const actor = captureActor(process);
     return standing.lost
       ? actor.mayWrite
-      : actor.status().capture.spans.some(({ changefeed }) => standing.paused.has(changefeed));
+      : actor.status().capture.spans.some(({ changefeed }) => expected(changefeed, at).state === 'stopped');
   });
   const probing = standing.failover !== null && standing.failover.step !== 'idle';
   return capture?.id ?? toolsOf(world).find(({ working }) => working)?.id ?? (probing ? SECOND_CLIENT : null);

@@ -47,7 +47,6 @@ export class Conductor implements Standing {
   changefeeds: ReadonlySet<ChangefeedId>;
   /** When each changefeed was asked for, also those that have been removed since. One that is not due yet is absent. */
   askedAt: ReadonlyMap<ChangefeedId, SimTime>;
-  paused: ReadonlySet<ChangefeedId> = new Set();
   generations: ReadonlyMap<ChangefeedId, number> = new Map();
   schema: Schema;
   jobs: Standing['jobs'] = [];
@@ -67,7 +66,6 @@ export class Conductor implements Standing {
       this.refusals = from.refusals;
       this.changefeeds = from.changefeeds;
       this.askedAt = from.askedAt;
-      this.paused = from.paused;
       this.generations = from.generations;
       this.jobs = from.jobs;
       this.discouraged = from.discouraged;
