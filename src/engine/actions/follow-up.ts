@@ -111,7 +111,8 @@ export class FollowUp {
     const waiting = this.openNow.flatMap((open): Unfinished[] => {
       const first = this.openNow.find(({ subject }) => subject === open.subject);
       const status = statusOf(open.sentAt === null ? (first ?? open) : open, at);
-      if (status === 'done') return [];
+      if (status === 'done')
+        return open.sentAt === null ? [{ ...open.giver, state: 'waiting', why: ['no.done-by-owner'] }] : [];
       return [{ ...open.giver, state: 'waiting', why: 'waits' in status ? status.waits : status.fails }];
     });
     return [...this.failed, ...waiting].sort((a, b) => a.at - b.at);

@@ -86,6 +86,14 @@ describe('an order outlasts its owner', () => {
     expect(report.outcome.atRest).toBe(false);
   });
 
+  test('an order that still waits for its turn at the end is named', () => {
+    // The run ends after the owner's next tick, and before the operator's next look.
+    const script = [`9.96s ${PAUSE}`, `9.96s ${RESUME}`];
+    const { report, first } = replay({ seconds: 10.05, realClocks: true, cluster: CLUSTER, script });
+    expect(first('changefeed.state-changed', 9).state).toBe('stopped');
+    expect(report.outcome.notCarriedOut).toMatchObject([{ command: 1, state: 'waiting' }]);
+  });
+
   test('a paused changefeed has no span to move', () => {
     const { engine } = play(`10s ${PAUSE}`);
     const refusal = engine.impossible({ do: 'moveSpan', changefeed: 'cf-1', key: 't1_r0', to: 'capture-b' });
