@@ -111,7 +111,6 @@ export class CaptureActor implements Actor {
         return;
       case 'ticdc.create-changefeed':
       case 'ticdc.resign-owner':
-      case 'ticdc.rebalance':
       case 'ticdc.move-span':
       case 'ticdc.set-changefeed':
       case 'ticdc.update-changefeed':
@@ -468,9 +467,6 @@ export class CaptureActor implements Actor {
     switch (message.kind) {
       case 'ticdc.resign-owner':
         this.resign(context);
-        return;
-      case 'ticdc.rebalance':
-        this.owner.rebalance(context.ctx.monotonicUs());
         return;
       case 'ticdc.move-span':
         this.owner.moveSpan(message);

@@ -91,10 +91,6 @@ export class Coordinator {
     return this.log;
   }
 
-  rebalance(nowUs: number): void {
-    this.balanceAtUs = nowUs;
-  }
-
   moveSpan(span: string, to: ProcessId): void {
     this.moves.push({ span, to });
   }

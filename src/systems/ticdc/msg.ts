@@ -70,11 +70,6 @@ export interface ResignOwner extends Message {
   readonly kind: 'ticdc.resign-owner';
 }
 
-/** Evens out the spans of every changefeed now instead of at the next check; to the owner. */
-export interface Rebalance extends Message {
-  readonly kind: 'ticdc.rebalance';
-}
-
 /** Moves one span to the capture that runs in `toProcess`; to the owner. Ignored unless the span is Replicating. */
 export interface MoveSpan extends Message {
   readonly kind: 'ticdc.move-span';
@@ -168,5 +163,5 @@ export interface DispatchTableResponse extends AgentHeader {
 export type OwnerToAgent = Heartbeat | DispatchTable;
 export type AgentToOwner = HeartbeatResponse | DispatchTableResponse;
 export type ConsoleMessage =
-  CreateChangefeed | ResignOwner | Rebalance | MoveSpan | SetChangefeed | UpdateChangefeed | DrainCapture;
+  CreateChangefeed | ResignOwner | MoveSpan | SetChangefeed | UpdateChangefeed | DrainCapture;
 export type TicdcMessage = ConsoleMessage | OwnerToAgent | AgentToOwner;

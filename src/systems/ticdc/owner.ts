@@ -56,10 +56,6 @@ export class Owner {
     this.coordinators.get(message.changefeed)?.receive(message);
   }
 
-  rebalance(nowUs: number): void {
-    for (const coordinator of this.coordinators.values()) coordinator.rebalance(nowUs);
-  }
-
   moveSpan(message: MoveSpan): void {
     this.coordinators.get(message.changefeed)?.moveSpan(message.span, message.toProcess);
   }
