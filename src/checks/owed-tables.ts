@@ -135,7 +135,7 @@ export class OwedTables {
   /** False in a document without tables. */
   nobodyOwes(key: string, ts: number): boolean {
     const all = [...this.terms];
-    return all.length > 0 && all.every(([id, { isRemoved }]) => isRemoved || this.row(id, key, ts) === false);
+    return all.length > 0 && all.every(([id, { exists }]) => !exists || this.row(id, key, ts) === false);
   }
 
   hasFilter(changefeed: ChangefeedId): boolean {
