@@ -108,6 +108,14 @@ describe('"Now break it"', () => {
     expect(overlapOf(timeline)?.to).toBeGreaterThan(damage.at);
   }, 60_000);
 
+  test('a swap that is sent twice is told that it lost, where the careful client says that it does not know', async () => {
+    const { rows } = await bothOf('R-CAS-ONCE');
+    const kinds = (side: 'safe' | 'broken') =>
+      rows.flatMap((row) => (row[side]?.what.is === 'event' ? [row[side].what.event.kind] : []));
+    expect(kinds('safe')).toEqual(['client.invoked', 'client.unknown']);
+    expect(kinds('broken')).toEqual(['client.invoked', 'client.acked']);
+  });
+
   test('two leaders of one term are both on the timeline', async () => {
     const { cause } = (await bothOf('R-VOTE-AFTER-PERSIST')).broken;
     const { lanes } = must(cause.is === 'timeline' ? cause.timeline : null, 'the timeline');

@@ -63,6 +63,12 @@ describe('linearizability', () => {
     expect(judge(linearizability, history(['failure.error', 'NotLeader'])).words).toHaveLength(1);
   });
 
+  it('a compare-and-swap that is sent again must not find the value of its own lost attempt', () => {
+    const again = () => trace().swap(1, 'a', null, 'x').retried(1, ['failure.timed-out']);
+    expect(judge(linearizability, again().swapped(1, 'a', null, 10)).words).toEqual([]);
+    expect(judge(linearizability, again().swapped(1, 'a', 'x', 0)).words).toHaveLength(1);
+  });
+
   it('any number of lost attempts keep a key judged, and one takes effect only once', () => {
     const history = (attempts: number) => {
       const built = trace().invoke(1, 'put', 'a', '1');

@@ -133,7 +133,8 @@ class Linearizability extends CheckBase {
     if (!isUndetermined(event.error)) return;
     for (const begun of [...this.begun.values()]) {
       const { key, operation, carrier } = begun;
-      if (carrier !== event.request || operation.op === 'get') continue;
+      // A compare-and-swap gets no such allowance: its answer says whether it swapped, however often it was sent.
+      if (carrier !== event.request || operation.op === 'get' || operation.op === 'cas') continue;
       const ghost = begun.ghost ?? -++this.ghosts;
       this.begun.set(operation.id, { ...begun, ghost });
       this.registers.set(key, loseAttempt(this.registers.get(key) ?? START, { ...operation, id: ghost }));

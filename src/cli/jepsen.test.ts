@@ -119,6 +119,7 @@ describe('registers', () => {
   test.each([
     ['h1-transfer-without-flush', 'R-FLUSH-LEADER', '4s'],
     ['h9-cas-order', 'R-TS-IN-LATCH', '800ms'],
+    ['cas-sent-twice', 'R-CAS-ONCE', '10s'],
   ])('%s is linearizable with %s, and not without', async (story, rule, until) => {
     expect(keysNotLinearizable(await historyOf([story, '--until', until]))).toEqual([]);
     expect(keysNotLinearizable(await historyOf([story, '--until', until, '--off', rule]))).not.toEqual([]);

@@ -130,12 +130,12 @@ export class ClientHistory {
     ]);
   }
 
-  /** A lost attempt may still be carried out, besides the next one. */
+  /** A lost attempt may still be carried out, besides the next one. A compare-and-swap stays one operation: its answer says whether it swapped. */
   private onRetried({ request, error }: EventOf<'client.retried'>): void {
     if (!isUndetermined(error)) return;
     for (const open of this.open.values()) {
       const { operation: lost, slot } = open;
-      if (open.carrier !== request || lost.f === 'read' || lost.f === 'txn') continue;
+      if (open.carrier !== request || lost.f === 'read' || lost.f === 'txn' || lost.f === 'cas') continue;
       lost.ending = { type: 'info', error: errorOf(error), ...this.now() };
       // Of a batch only one call was lost, and another may have written this key already.
       const invoked = 'items' in slot.spec ? lost.invoked : this.now();

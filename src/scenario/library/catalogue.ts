@@ -174,6 +174,13 @@ const ROWS = {
     keywords: ['split brain', 'linearizability'],
     degradedBy: 'A put is sent to a store that does not lead, and is refused.',
   },
+  'cas-sent-twice': {
+    topic: 'regions',
+    level: 'advanced',
+    subject: 'cluster',
+    keywords: ['linearizability'],
+    degradedBy: 'The compare-and-swap ends with an unknown result.',
+  },
   'lease-in-merge': {
     topic: 'regions',
     level: 'advanced',

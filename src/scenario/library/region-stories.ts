@@ -1,5 +1,6 @@
 import { zoneMove } from './az-move.ts';
 import { balance } from './balance.ts';
+import { casSentTwice } from './cas-sent-twice.ts';
 import { forgottenLease } from './forgotten-lease.ts';
 import { hotRegion } from './hot-region.ts';
 import { deafLeader } from './deaf-leader.ts';
@@ -39,5 +40,6 @@ export const REGION_STORIES: readonly Story[] = [
   readAcrossSplit,
   readBeforeOwnTerm,
   lateHeartbeat,
+  casSentTwice,
   mergeMeetsTransfer,
 ];

@@ -80,6 +80,13 @@ export const RULES: readonly RuleSpec[] = [
     'late-heartbeat',
   ),
   rule(
+    'R-CAS-ONCE',
+    'A compare-and-swap that may have been carried out is not sent again.',
+    ['linearizability'],
+    'Raft thesis, 6.3; client-go: internal/locate/region_request.go, which sends it again',
+    'cas-sent-twice',
+  ),
+  rule(
     'R-RELAY-OWN-ACK',
     'A replica that passes entries on acknowledges for itself only.',
     ['leader-completeness', 'state-machine-safety'],

@@ -1,6 +1,7 @@
 import { must } from '../../base/assert.ts';
 import { Sketch } from '../../base/sketch.ts';
 import type { ClientConfig, RuleSet } from '../../model/config.ts';
+import { ruleOn } from '../../model/config.ts';
 import type { WorkloadRow } from '../../model/frame.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import { encodeRawKey } from '../../model/key.ts';
@@ -357,7 +358,9 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
   }
 
   onceOnly(caller: Caller): boolean {
-    return operationOf(this.callerOf(caller.index).spec).onceOnly === true;
+    return (
+      operationOf(this.callerOf(caller.index).spec).onceOnly === true && ruleOn(this.rules, 'R-CAS-ONCE')
+    );
   }
 
   onAnswered(call: Call, answer: Answer, ctx: Context): void {

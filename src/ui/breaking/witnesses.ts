@@ -48,6 +48,15 @@ const WITNESSES: readonly Case<readonly Witness[]>[] = [
       seen('tso.granted', (event) => event.pd === pd && event.to === to && event.last >= from),
     ];
   }),
+  when(['linearizability.not-swapped'], (says) => {
+    const [, key, value] = says;
+    return [
+      seen('client.invoked', (event) => event.key === key && event.value === value),
+      seen('raw.proposed', (event) => event.cluster === 'upstream' && event.key === key),
+      seen('client.unknown', (event) => event.key === key && event.op === 'cas'),
+      seen('client.acked', (event) => event.key === key && event.op === 'cas'),
+    ];
+  }),
   when(['stream-content.differs'], (says) => [
     ofView('stream.took', says[1], says[2]),
     ofView('stream.committed', says[1], says[2]),

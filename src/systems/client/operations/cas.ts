@@ -28,7 +28,7 @@ export interface CasResult {
 const REQUEST_BYTES = 72;
 
 /**
- * A lost answer is its end: a second attempt could find the value of the first and would then deny that it swapped.
+ * A lost answer is its end (R-CAS-ONCE): a second attempt could find the value of the first and would then deny that it swapped.
  * `slot.work` is a {@link CasResult} once it was answered.
  */
 export const cas: OperationKind = {

@@ -15,9 +15,11 @@ const DAMAGE: readonly Case<string>[] = [
     ['read-your-writes.older'],
     (says) => `Without the rule, [[|a read is stale]]: it finds ${value(says[3])} and not ${value(says[4])}.`,
   ),
-  when(
-    ['linearizability.swapped', 'linearizability.not-swapped'],
-    () => 'Without the rule, [[|two clients win]] where only one can.',
+  when(['linearizability.swapped'], () => 'Without the rule, [[|two clients win]] where only one can.'),
+  when(['linearizability.not-swapped'], (says) =>
+    says[2] === says[3]
+      ? 'Without the rule, [[|a swap that won is told that it lost]].'
+      : `Without the rule, [[|a swap finds the wrong value]]: ${value(says[3])}.`,
   ),
   when(
     ['bank-sum.other-sum'],

@@ -100,6 +100,7 @@ export const RULES_ZH: Readonly<Record<string, string>> = {
   'R-LEASE-SUSPECT-EARLY': 'leader 在告诉任何人 PrepareMerge 已提交之前先放弃租约。',
   'R-NO-EARLY-VOTE': '重启的 store 在一个选举超时之内不投票：它已忘记自己支持谁的租约。',
   'R-READ-OWN-TERM': '新 leader 在提交自己任期的条目之前不答复读。',
+  'R-CAS-ONCE': '可能已经执行的 compare-and-swap 不再重发。',
   'R-READ-CTX-UNIQUE': '每个 read index 有自己的上下文，迟到的答复不会确认之后的读。',
   'R-RELAY-OWN-ACK': '转发条目的副本只为自己确认。',
   'R-RELAY-TERM': '副本要为某个 leader 转发的内容，随该 leader 的 term 一起作废。',

@@ -14,9 +14,11 @@ const DAMAGE: readonly Case<string>[] = [
     ['read-your-writes.older'],
     (says) => `没有这条规则，[[|读到的是旧数据]]：得到 ${value(says[3])}，而不是 ${value(says[4])}。`,
   ),
-  when(
-    ['linearizability.swapped', 'linearizability.not-swapped'],
-    () => '没有这条规则，本该只有一个客户端成功，却有[[|两个都成功了]]。',
+  when(['linearizability.swapped'], () => '没有这条规则，本该只有一个客户端成功，却有[[|两个都成功了]]。'),
+  when(['linearizability.not-swapped'], (says) =>
+    says[2] === says[3]
+      ? '没有这条规则，[[|成功的 CAS 被告知失败了]]。'
+      : `没有这条规则，[[|CAS 读到了错误的值]]：${value(says[3])}。`,
   ),
   when(
     ['bank-sum.other-sum'],

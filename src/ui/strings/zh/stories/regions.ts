@@ -301,6 +301,18 @@ export const REGIONS = {
       resumed: 'store 1 继续并请求新的租约。它此刻得到的旧答复属于另一个问题。',
     },
   },
+  'cas-sent-twice': {
+    title: 'compare-and-swap 读到了自己写的值',
+    shows:
+      '客户端用 compare-and-swap 加锁。这次交换已经提交，但 leader 在得知之前就被取代，于是答复 StaleCommand。这里客户端报告结果未知。没有 R-CAS-ONCE，它会像 client-go 那样重发：读到自己写的值，报告锁已被占用。这把锁再也没有人释放。',
+    beats: {
+      start: '键“lock”所在的 Region 由 store 1 领导，锁是空闲的。',
+      sent: '客户端把自己的名字换入该键。条目到达两个 follower，但它们的回复到不了 store 1。',
+      compacted: '新 leader 已提交这次交换。它继续接受写入，并压缩日志。客户端仍在 store 1 等待。',
+      snapshot: 'store 1 靠快照追上，而快照不说明它的条目结局如何。它答复 StaleCommand。',
+      read: '客户端已报告结果未知。读一次便有定论：锁是它自己的。',
+    },
+  },
   'vote-before-disk': {
     title: '投票必须先持久化再发出',
     shows:

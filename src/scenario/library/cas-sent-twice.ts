@@ -1,0 +1,66 @@
+import { WATCHABLE_CONFIG } from '../document/defaults.ts';
+import type { ScenarioCommand } from '../document/document.ts';
+import { at, drill, DRILL_LOAD, release } from './drill.ts';
+
+/** The followers still hear store 1, but it hears neither of them. */
+const unheard = (store: number): ScenarioCommand => ({
+  at: at(0.99),
+  do: 'fault',
+  id: `from-${store}`,
+  fault: 'cut-link',
+  with: { from: `store-${store}`, to: 'store-1', ways: 'one' },
+});
+
+/** client-go retries `StaleCommand`, which its own comment calls undetermined (internal/locate/region_request.go). */
+export const casSentTwice = drill({
+  id: 'cas-sent-twice',
+  title: 'A compare-and-swap that finds its own value',
+  shows:
+    'A client takes a lock by compare-and-swap. The swap is committed, but its leader is deposed before it learns that, and answers StaleCommand. Here the ' +
+    'client reports an unknown result. Without R-CAS-ONCE it sends the swap again, as client-go does: it finds its own value and reports that the lock is ' +
+    'taken. Nobody will ever release that lock.',
+  config: {
+    ...WATCHABLE_CONFIG,
+    // The client outwaits the cut, and a short log makes the new leader send a snapshot.
+    client: { ...WATCHABLE_CONFIG.client, rpcTimeoutUs: at(10) },
+    raft: { ...WATCHABLE_CONFIG.raft, logGcCountLimit: 8, logGcTickUs: at(0.3) },
+  },
+  workload: [
+    { ...DRILL_LOAD, threads: 2, readPercent: 0, startAtUs: at(4), endAtUs: at(9.5), thinkUs: at(0.06) },
+  ],
+  commands: [
+    unheard(2),
+    unheard(3),
+    { at: at(1), do: 'cas', key: 'lock', value: 'mine' },
+    release(6, 'from-2'),
+    release(6, 'from-3'),
+    { at: at(9), do: 'get', key: 'lock' },
+  ],
+  untilUs: at(10),
+  beats: [
+    { id: 'start', on: { at: 0 }, caption: 'Store 1 leads the Region of the key “lock”, which is free.' },
+    {
+      id: 'sent',
+      on: { at: at(1) },
+      caption:
+        'A client swaps its name into the key. The entry reaches both followers, but their replies do not reach store 1.',
+    },
+    {
+      id: 'compacted',
+      on: { at: at(5) },
+      caption:
+        'A new leader has committed the swap. It takes more writes, and compacts its log. The client still waits at store 1.',
+    },
+    {
+      id: 'snapshot',
+      on: { kind: 'raft.snapshot-sent', nth: 1 },
+      caption:
+        'Store 1 catches up from a snapshot, which does not say what became of its entry. It answers StaleCommand.',
+    },
+    {
+      id: 'read',
+      on: { at: at(9) },
+      caption: 'The client has reported an unknown result. A read settles it: the lock is its own.',
+    },
+  ],
+});
