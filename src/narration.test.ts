@@ -92,6 +92,7 @@ test.each(STORIES)(
         expect(sentence, words).not.toMatch(
           /undefined|NaN|null|\[\[|\b(do|fault|no|cancel)\.[a-z]|\s\s|\.\./,
         );
+        expect(sentence, words).not.toMatch(/(?<![\w-])(capture-[a-z]|store-\d+)(?![\w#-])/);
         expect(sentence, words).toMatch(
           action.do === 'disaster' || action.do === 'switchover' ? /upstream cluster|Switch/ : /^You /,
         );

@@ -57,6 +57,15 @@ test('the duplicates in the files are the lines that they have in common', async
   expect(tape?.repeated).toBe(lines.length - new Set(lines).size);
 });
 
+test('a capture that has lost its spans to a drain is told from one that waits for its first', async () => {
+  const commands = [{ at: 3e6, do: 'drainCapture', process: 'capture-b' }] as const;
+  const { picture } = await pictured('spans', 'owner-switch', 6, { commands });
+  expect(picture.captures.flatMap(({ process, isDrained }) => (isDrained ? [process] : []))).toEqual([
+    'capture-b',
+  ]);
+  expect(picture.columns.map(({ holdings }) => holdings[1])).toEqual([null, null, null]);
+});
+
 test('a span has two writers only without its rule', async () => {
   const writers = async (off: readonly string[]) =>
     (await pictured('spans', 'owner-switch', 6, { rules: { off } })).picture.columns.map(

@@ -38,12 +38,17 @@ export interface Reply {
 const actions = () => say.story.actions;
 const whatFollows = (_: unknown, evidence: Evidence): Step[] => aftermath(evidence);
 
+/** An action's own words name servers by their ids: `capture-b` becomes "capture B", as in every other sentence. */
+function named(words: string): string {
+  return markNames(words.replaceAll(/(?<![\w-])(store-\d+|capture-[a-z])(?![\w#-])/g, say.story.process));
+}
+
 /** For actions whose own words say it well: "chose to keep store 2 free of leaders". */
 const CHOSEN: Narration<unknown> = {
-  opening: (_, { words }) => actions().chose(markNames(words)),
+  opening: (_, { words }) => actions().chose(named(words)),
   steps: whatFollows,
 };
-const askedPd = (_: unknown, { words }: Evidence): string => actions().askedPd(markNames(words));
+const askedPd = (_: unknown, { words }: Evidence): string => actions().askedPd(named(words));
 const MEMBERSHIP = { opening: askedPd, steps: membershipSteps };
 
 /** An operation that was typed for a client. Its text is the visitor's, and is not searched for names. */
@@ -227,7 +232,7 @@ const NARRATIONS: { readonly [K in ActionKind]: Narration<ActionOf[K]> } = {
     opening(action, evidence) {
       const zone = cutZoneOf(action);
       return zone === null
-        ? actions().beganFault(markNames(evidence.words))
+        ? actions().beganFault(named(evidence.words))
         : actions().cutOff(zoneLink(zone, evidence));
     },
     steps(action, evidence) {
@@ -236,7 +241,7 @@ const NARRATIONS: { readonly [K in ActionKind]: Narration<ActionOf[K]> } = {
       return aftermath(evidence, zone === null ? [] : inZone(zone, evidence));
     },
   },
-  heal: { opening: (_, { words }) => actions().endedFault(markNames(words)), steps: whatFollows },
+  heal: { opening: (_, { words }) => actions().endedFault(named(words)), steps: whatFollows },
   reroll: { ...CHOSEN, steps: () => [] },
   expectRecovery: CHOSEN,
   dropMessage: CHOSEN,

@@ -24,9 +24,10 @@ export function SpansPicture({ picture, sheet }: { picture: Picture; sheet: Shee
   const { lane, target } = layout;
   return (
     <Drawing sheet={sheet} name={words.name}>
-      {captures.map(({ process, health, isOwner }, row) => {
+      {captures.map(({ process, health, isOwner, isDrained }, row) => {
         const box = lane(row);
-        const idle = columns.some(({ holdings }) => holdings[row] !== null) ? '' : words.idle;
+        const whyIdle = isDrained === true ? words.drained : words.idle;
+        const idle = columns.some(({ holdings }) => holdings[row] !== null) ? '' : whyIdle;
         const role = statusOf(health, isOwner ? say.story.stage.owner : idle);
         return (
           <g key={process}>

@@ -27,6 +27,8 @@ export interface SpansPicture {
     readonly process: ProcessId;
     readonly health: ProcessHealth;
     readonly isOwner: boolean;
+    /** It takes no spans until it restarts. */
+    readonly isDrained?: true;
     /** Rows that it has sent, and that the target has not acknowledged. */
     readonly inFlight: number;
   }[];
@@ -73,10 +75,11 @@ export function spansAt(frame: Frame): SpansPicture {
   const startOf = ({ startWords }: SpanColumn) => (startWords === '−∞' ? '' : encodeRawKey(startWords));
   return {
     changefeed,
-    captures: frame.captures.map(({ process, health, owner, sinkInFlight }) => ({
+    captures: frame.captures.map(({ process, health, owner, drained, sinkInFlight }) => ({
       process,
       health,
       isOwner: owner && health !== 'down',
+      ...(drained ? { isDrained: true } : {}),
       inFlight: health === 'down' ? 0 : sinkInFlight,
     })),
     columns: columns.sort((a, b) => (startOf(a) < startOf(b) ? -1 : 1)),

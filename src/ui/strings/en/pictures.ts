@@ -78,6 +78,7 @@ export const pictures = {
         orphan: 'no writer',
       },
       idle: 'no span yet',
+      drained: 'drained',
       add: '+ capture',
       twoWriters: 'two writers',
       move: (range: string) => `Move the span ${range}`,

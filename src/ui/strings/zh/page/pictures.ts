@@ -78,6 +78,7 @@ export const pictures: Said<typeof english> = {
         orphan: '无人写入',
       },
       idle: '还没有 span',
+      drained: '已排空',
       add: '+ capture',
       twoWriters: '两个写入者',
       move: (range) => `移动 span（${range}）`,
