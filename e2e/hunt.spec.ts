@@ -64,6 +64,20 @@ test('a hunt finds the same failure with one worker and with three, and its runs
   expect(await other.evaluate(async () => (await window.raftide.report()).ok)).toBe(false);
 });
 
+test('a find that nobody would notice is followed by its harm, which can be watched', async ({ page }) => {
+  test.setTimeout(300_000);
+  await page.goto('./#/hunt/R-FLUSH-LEADER');
+  await expect(screen(page)).toContainText('only an internal invariant broke', LONG);
+  const harm = page.getByRole('region', { name: 'Can it do harm?' });
+  await expect(harm).toContainText('Yes. In another run', LONG);
+  expect((await axeOn(page).analyze()).violations.map(({ id }) => id)).toEqual([]);
+  await button(page, 'Watch the harm').click();
+  await expect(page.locator('[data-view=breaking] [data-caption]')).toContainText('Without the rule', LONG);
+  await expect(page.locator('[data-view=breaking]')).toContainText('R-FLUSH-LEADER');
+  await button(page, 'Back to the hunt').click();
+  await expect(harm).toContainText('Yes. In another run');
+});
+
 test('a hunt in the open scenario can be stopped, says that it proves nothing, and takes a lag as its goal', async ({
   page,
 }) => {
@@ -75,7 +89,7 @@ test('a hunt in the open scenario can be stopped, says that it proves nothing, a
   await expect(page.locator('[data-caption]')).toContainText('That proves nothing.');
   await page.setViewportSize({ width: 390, height: 844 });
   await page.getByLabel('Look for').selectOption('checkpoint');
-  await expect(page.locator('.hunt-harm')).toHaveText('checkpoint lag above 5 s', LONG);
+  await expect(page.locator('.hunt-damage')).toHaveText('checkpoint lag above 5 s', LONG);
   expect(await screen(page).evaluate((main) => main.scrollWidth - main.clientWidth)).toBe(0);
   await button(page, 'Back to the story').click();
   await expect(screen(page)).toHaveCount(0);

@@ -213,7 +213,7 @@ function makeEntries(page: Page, close: () => void, setText: (text: string) => v
     plain('page', say.author.title, 'E', () => showTool(controller, 'script')),
     plain('page', sayLong().compare.open, 'V', () => showTool(controller, 'variant')),
     plain('page', say.header.inspect, 'pd-ctl', () => store.setState({ dialog: 'inspect' })),
-    plain('page', say.header.huntHere, say.hunt.title, () => void huntHere(page)),
+    plain('page', say.header.huntHere, say.header.hunt, () => void huntHere(page)),
 
     plain('page', say.fidelity.open, '', () => store.setState({ dialog: 'fidelity' })),
     plain('page', say.glossary.title, 'H', () => store.setState({ dialog: 'glossary' })),

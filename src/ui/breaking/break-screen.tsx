@@ -96,7 +96,7 @@ export function BreakScreen({ rule: id, story: other, header, onward }: BreakPro
             {onward ?? (
               <>
                 <button type="button" className="btn" onClick={() => openHunt(page.store, { rule: rule.id })}>
-                  {say.hunt.title}
+                  {say.header.hunt}
                 </button>
                 <button
                   type="button"

@@ -244,7 +244,7 @@ function Footer() {
       <RunBadge />
       <span className="story-offers">
         <button type="button" className="btn" onClick={whenRun(() => huntHere(page))}>
-          {say.hunt.title}
+          {say.header.hunt}
         </button>
         <button
           type="button"

@@ -6,7 +6,8 @@ import { formatMoment } from '../../model/time.ts';
 import type { Session } from './session.ts';
 import { stepRows } from './steps.ts';
 import { stepWords } from '../state/command-words.ts';
-import { say, tell } from '../strings/index.ts';
+import { tell } from '../strings/index.ts';
+import { sayLong } from '../strings/long.ts';
 import { ReceiptMark } from '../causes/receipt-mark.tsx';
 import { SubjectPicture } from '../pictures/subject-picture.tsx';
 
@@ -43,7 +44,7 @@ export function DotsCard({ shown, onOpen }: { shown: Session; onOpen: (dot: Dot)
   const places = PLACES * Math.max(1, Math.ceil(dots.length / PLACES));
   const failed = dots.filter(({ outcome }) => outcome === 'failed').length;
   const [unrelated] = state.unrelated;
-  const words = say.hunt.dots;
+  const words = sayLong().hunt.dots;
   // The smallest grid of this shape that has room for all.
   const columns = Math.min(30, Math.ceil(10 * Math.sqrt(places / PLACES)));
   return (
@@ -84,7 +85,7 @@ export function DotsCard({ shown, onOpen }: { shown: Session; onOpen: (dot: Dot)
 
 /** The steps of the failing run, struck out as it shrinks; until there is one, what has been tried. */
 export function ShrinkCard({ state: { find, shrunk, futures, tried } }: { state: HuntState }) {
-  const words = say.hunt.shrink;
+  const words = sayLong().hunt.shrink;
   if (find === null || shrunk === null)
     return (
       <Card number={2} name={words.name} note={words.waiting}>
@@ -143,26 +144,26 @@ function Tried({ actions }: { actions: Counts }) {
           </li>
         ))}
       </ol>
-      <p>{say.hunt.shrink.tried(counts.length)}</p>
+      <p>{sayLong().hunt.shrink.tried(counts.length)}</p>
     </>
   );
 }
 
 /** Whether a user of the system could have seen the damage. A goal that was met has none. */
 function Noticed({ shrunk: { finding, noticed } }: { shrunk: NonNullable<Session['state']['shrunk']> }) {
-  const words = say.hunt.damage;
+  const words = sayLong().hunt.damage;
   if (finding.says === null || noticed === undefined) return null;
   return <p>{noticed.length === 0 ? words.unnoticed : words.noticed}</p>;
 }
 
-export function DamageCard({ shown: { state, harm, plan } }: { shown: Session }) {
-  const words = say.hunt.damage;
+export function DamageCard({ shown: { state, damage, plan } }: { shown: Session }) {
+  const words = sayLong().hunt.damage;
   const finding = state.shrunk?.finding;
-  const says = harm?.says ?? finding?.says ?? null;
+  const says = damage?.says ?? finding?.says ?? null;
   const { goal } = plan;
   const found =
     finding?.check === GOAL_MET && goal.on === 'lag'
-      ? words.above(say.hunt.goal.lags[goal.of], goal.aboveMs / 1_000)
+      ? words.above(sayLong().hunt.goal.lags[goal.of], goal.aboveMs / 1_000)
       : finding?.words;
   const what = says === null ? found : tell(says);
   return (
@@ -172,15 +173,15 @@ export function DamageCard({ shown: { state, harm, plan } }: { shown: Session })
       note={finding === undefined ? words.waiting : words.at(formatMoment(finding.at))}
     >
       <div className="hunt-picture">
-        {harm !== null &&
-          ('receipt' in harm.shown ? (
-            <ReceiptMark receipt={harm.shown.receipt} />
+        {damage !== null &&
+          ('receipt' in damage.shown ? (
+            <ReceiptMark receipt={damage.shown.receipt} />
           ) : (
-            <SubjectPicture picture={harm.shown.picture} />
+            <SubjectPicture picture={damage.shown.picture} />
           ))}
       </div>
       {what !== undefined && (
-        <p className="hunt-harm" title={what}>
+        <p className="hunt-damage" title={what}>
           {what}
         </p>
       )}

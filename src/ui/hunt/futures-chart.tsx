@@ -8,7 +8,7 @@ import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { columnShareOf } from '../chart/time-scale.ts';
 import { lanesOf } from './steps.ts';
 import { stepWords } from '../state/command-words.ts';
-import { say } from '../strings/index.ts';
+import { sayLong } from '../strings/long.ts';
 
 type Open = (scenario: ScenarioDoc, at: SimTime) => void;
 
@@ -18,7 +18,7 @@ const LANES_MAX = 4;
 /** Along the shrunk run: from each moment, how many futures fail. */
 export function FuturesChart({ state: { shrunk, futures }, onOpen }: { state: HuntState; onOpen: Open }) {
   const [later, setLater] = useState<Later>('dropped');
-  const words = say.hunt.futures;
+  const words = sayLong().hunt.futures;
   return (
     <section className="hunt-futures" aria-label={words.name}>
       <header>
@@ -60,7 +60,7 @@ function Plot({
   const moments = [...new Set([...momentsOf(run), ...curve.map(({ at }) => at)])].sort((a, b) => a - b);
   const percent = (at: SimTime) => 100 * columnShareOf(moments, at);
   const from = later === 'dropped' ? futures.inevitable?.at : undefined;
-  const words = say.hunt.futures;
+  const words = sayLong().hunt.futures;
   const isBeforeStep = (at: SimTime) => at > 0 && scenario.commands.some((command) => command.at === at + 1);
   return (
     <>

@@ -1,7 +1,7 @@
 import type { RunCondition, WatchedLag } from '../../model/condition.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { LAGS } from '../../model/condition.ts';
-import { say } from '../strings/index.ts';
+import { sayLong } from '../strings/long.ts';
 
 const SECONDS = [1, 2, 5, 10, 30, 60];
 const FIRST_MS = 5_000;
@@ -14,7 +14,7 @@ interface GoalProps {
 
 /** What counts as a failure of one's own scenario. */
 export function GoalForm({ goal, scenario, onChange }: GoalProps) {
-  const words = say.hunt.goal;
+  const words = sayLong().hunt.goal;
   const lags: readonly WatchedLag[] = scenario.cluster.changefeeds.length > 0 ? LAGS : ['write'];
   const choose = (value: string) => {
     const of = lags.find((lag) => lag === value);
@@ -46,7 +46,7 @@ export function GoalForm({ goal, scenario, onChange }: GoalProps) {
           >
             {SECONDS.map((seconds) => (
               <option key={seconds} value={seconds * 1_000}>
-                {say.hunt.futures.seconds(String(seconds))}
+                {sayLong().hunt.futures.seconds(String(seconds))}
               </option>
             ))}
           </select>

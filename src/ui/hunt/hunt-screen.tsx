@@ -16,11 +16,13 @@ import { usePage } from '../state/context.ts';
 import type { HuntRequest } from '../state/screen.ts';
 import { piecesOf } from '../narration/markup.ts';
 import { say, tellRule, tellStory } from '../strings/index.ts';
+import { sayLong } from '../strings/long.ts';
 import { HeaderBar } from '../widgets/header-bar.tsx';
 import { unitStyle, useVenue } from '../widgets/use-venue.ts';
 import { DamageCard, DotsCard, ShrinkCard } from './cards.tsx';
 import { FuturesChart } from './futures-chart.tsx';
 import { GoalForm } from './goal-form.tsx';
+import { HarmStrip } from './harm-strip.tsx';
 import './hunt.css';
 
 /** A run is watched from so long before what it is opened for. */
@@ -58,7 +60,7 @@ export function HuntScreen({ request }: { request: HuntRequest }) {
         style={unitStyle(venue)}
         data-view="hunt"
         data-phase={state.phase}
-        aria-label={say.hunt.title}
+        aria-label={say.header.hunt}
       >
         <p className="story-caption chart-voice" data-caption="" aria-live="polite">
           <span>
@@ -75,6 +77,7 @@ export function HuntScreen({ request }: { request: HuntRequest }) {
           <ShrinkCard state={state} />
           <DamageCard shown={shown} />
         </div>
+        <HarmStrip state={state} onOpen={(harmful) => void watchFailure(harmful)} />
         <FuturesChart state={state} onOpen={(scenario, at) => void watch(scenario, at)} />
         <footer className="hunt-foot">
           {timed !== null && <TimersLabel scenario={timed} />}
@@ -97,7 +100,7 @@ export function HuntScreen({ request }: { request: HuntRequest }) {
               className="btn"
               onClick={() => (isWorking ? session.stop() : session.huntOn())}
             >
-              {isWorking ? say.hunt.stop : say.hunt.huntOn}
+              {isWorking ? sayLong().hunt.stop : sayLong().hunt.huntOn}
             </button>
             <button
               type="button"
@@ -105,7 +108,7 @@ export function HuntScreen({ request }: { request: HuntRequest }) {
               disabled={failing === null}
               onClick={() => failing !== null && void watchFailure(failing)}
             >
-              {say.hunt.watch}
+              {sayLong().hunt.watch}
             </button>
           </span>
         </footer>
@@ -116,7 +119,7 @@ export function HuntScreen({ request }: { request: HuntRequest }) {
 
 function sentenceOf({ plan, state, earlier, error }: Session): string {
   const { phase, stopped, find, shrunk, futures, dots } = state;
-  const words = say.hunt.sentence;
+  const words = sayLong().hunt.sentence;
   if (error !== null) return words.broken(error);
   if (find === null || shrunk === null) {
     if (phase !== 'done') return plan.off.length > 0 ? words.huntingWithout : words.hunting;
@@ -129,7 +132,7 @@ function sentenceOf({ plan, state, earlier, error }: Session): string {
   if (phase === 'shrinking') return words.shrinking(find.trial + 1, find.scenario.commands.length);
   const enough = words.enough(steps);
   const from = futures?.inevitable?.at;
-  if (from === undefined) return words.both(enough, phase === 'futures' || stopped ? '' : words.chance);
+  if (from === undefined) return words.both(enough, phase === 'done' && !stopped ? words.chance : '');
   return words.both(
     enough,
     from === 0 ? words.always(FUTURES_PER_MOMENT) : words.inevitable(formatMoment(from), FUTURES_PER_MOMENT),
@@ -173,7 +176,8 @@ function HuntHeader({
   failing: Failing | null;
 }) {
   const page = usePage();
-  const title = searched === null ? say.hunt.title : say.hunt.titleIn(tellStory(searched.id, searched.title));
+  const title =
+    searched === null ? say.header.hunt : sayLong().hunt.titleIn(tellStory(searched.id, searched.title));
   const copyLink = async ({ scenario, finding, print }: Failing) =>
     page.copyLink(await encodeLink(scenario, { at: finding.at, selection: null, look: 'story' }, print));
   const link = (

@@ -5,8 +5,8 @@ import type { RunCondition } from '../../model/condition.ts';
 import type { Page } from '../state/page.ts';
 import type { HuntRequest } from '../state/screen.ts';
 import { tell } from '../strings/index.ts';
-import { harmOf } from './harm.ts';
-import type { Harm } from './harm.ts';
+import { drawDamage } from './damage.ts';
+import type { DrawnDamage } from './damage.ts';
 import { Pool, workersFor } from './pool.ts';
 
 export interface Session {
@@ -15,7 +15,7 @@ export interface Session {
   /** The trials from before "Hunt on". */
   readonly earlier: readonly Dot[];
   /** Null until shrinking is over. */
-  readonly harm: Harm | null;
+  readonly damage: DrawnDamage | null;
   readonly error: string | null;
 }
 
@@ -39,12 +39,12 @@ export class HuntSession {
   ) {
     const scenario = 'scenario' in request ? request.scenario : null;
     const off = 'rule' in request ? [request.rule] : request.scenario.rules.off;
-    const plan = { ...DEFAULT_PLAN, scenario, off, futures: true };
+    const plan = { ...DEFAULT_PLAN, scenario, off, futures: true, harm: true };
     this.store = createStore<Session>(() => ({
       plan,
       state: startOf(plan),
       earlier: [],
-      harm: null,
+      damage: null,
       error: null,
     }));
   }
@@ -86,9 +86,9 @@ export class HuntSession {
       if (state.phase === 'shrinking' || state.shrunk === drawn || this.pool !== pool) return;
       drawn = state.shrunk;
       if (drawn !== null)
-        harmOf(this.page.startSpareEngine, drawn, plan.goal).then((harm) => update({ harm }), fail);
+        drawDamage(this.page.startSpareEngine, drawn, plan.goal).then((damage) => update({ damage }), fail);
     };
-    update({ plan, earlier, state: startOf(plan), harm: null, error: null });
+    update({ plan, earlier, state: startOf(plan), damage: null, error: null });
     try {
       const ended = await hunt(plan, pool.runJobs, onState);
       if (!ended.ok) fail(tell(ended.error));

@@ -156,7 +156,7 @@ function RuleRow({ rule, pieces, on, onSwitch }: RuleRowProps) {
               </MenuItem>
               {rule.guards.length > 0 && (
                 <MenuItem className="menu-item" onSelect={() => openHunt(store, { rule: rule.id })}>
-                  {say.hunt.title}
+                  {say.header.hunt}
                 </MenuItem>
               )}
             </Menu>

@@ -17,7 +17,7 @@ export function stepWords(command: ScenarioCommand, all: Commands): string {
     const fault = all.findLast(
       (each) => each.do === 'fault' && each.id === command.id && each.at <= command.at,
     );
-    if (fault !== undefined) return say.hunt.heal(stepWords(fault, all));
+    if (fault !== undefined) return say.offers.healed(stepWords(fault, all));
   }
   if (command.do !== 'fault') return wordsOf(command);
   const kind = findFault(command.fault);

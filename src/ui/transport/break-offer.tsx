@@ -20,7 +20,7 @@ export function BreakOffer() {
         data-break-offer=""
         onClick={() => openHunt(store, { rule })}
       >
-        {say.hunt.title}
+        {say.header.hunt}
       </button>
       <button
         type="button"

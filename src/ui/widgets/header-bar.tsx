@@ -129,7 +129,7 @@ function useControls(hasRun: boolean, ready: boolean): readonly HeaderControl[] 
   const isDisabled = !ready;
   const hunt =
     huntLeft === null
-      ? { words: say.hunt.title, hint: words.huntHere, rank: 4, run: () => void huntHere(page) }
+      ? { words: say.header.hunt, hint: words.huntHere, rank: 4, run: () => void huntHere(page) }
       : { words: words.backToHunt, rank: 0, run: () => store.setState({ screen: withHunt(RUN, huntLeft) }) };
   return [
     {

@@ -69,6 +69,7 @@ export const acting = {
     stallDisk: (name: string) => `Stall the disk of ${name}`,
     targetError: (name: string, error: string) => `Make ${name} answer ${error}`,
     slowDisk: (name: string) => `Slow the disk of ${name}`,
+    healed: (fault: string) => `healed: ${fault}`,
     heal: (words: string) => `Heal: ${words}`,
     resignPd: 'Make the leader of PD resign',
     resignOwner: 'Make the owner resign',

@@ -5,12 +5,10 @@ const runs = (count: number): string => `${count} ${count === 1 ? 'run' : 'runs'
 
 export const hunt = {
   hunt: {
-    title: 'Find the failure',
     titleIn: (scenario: string) => `Find the failure: ${scenario}`,
     stop: 'Stop',
     huntOn: 'Hunt on',
     watch: 'Watch it fail',
-    heal: (fault: string) => `healed: ${fault}`,
     sentence: {
       hunting: 'Trying random faults [[|until a run fails]].',
       huntingWithout: 'The rule is off. Trying one run after another [[|until a run fails]].',
@@ -61,6 +59,17 @@ export const hunt = {
       noticed: 'A client or target could notice.',
       unnoticed: 'No client or target noticed: only an internal invariant broke.',
       control: 'With the rule on, the same steps do no harm.',
+    },
+    harm: {
+      name: 'Can it do harm?',
+      hunting: (count: number) =>
+        `Looking for a run in which a client or target could notice: ${runs(count)} so far.`,
+      stopped: (count: number) => `The hunt for the harm was stopped after ${runs(count)}.`,
+      none: (count: number) =>
+        `No harm that a client or target could notice was found in ${runs(count)}. That proves nothing.`,
+      found: (steps: number, moment: string) =>
+        `Yes. In another run, with ${counted(steps, 'step')}, a client or target could notice at ${moment}.`,
+      watch: 'Watch the harm',
     },
     futures: {
       name: 'When did it become inevitable?',

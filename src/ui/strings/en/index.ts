@@ -8,7 +8,6 @@ import { charts } from './charts.ts';
 import { diagrams } from './diagrams.ts';
 import { dock } from './dock.ts';
 import { explain } from './explain.ts';
-import { hunt } from './hunt.ts';
 import { imported } from './imported.ts';
 import { paste } from './paste.ts';
 import type { long } from './long.ts';
@@ -36,8 +35,6 @@ export const en = {
   ...diagrams,
   ...dock,
   ...explain,
-
-  ...hunt,
   ...imported,
   ...paste,
   ...map,

@@ -22,6 +22,7 @@ export const shell = {
     colours: 'Colours',
     themeNames: { system: 'System', light: 'Light', dark: 'Dark', contrast: 'Contrast' },
     stamp: 'Fingerprint',
+    hunt: 'Find the failure',
     huntHere: 'Hunt for a failure in this scenario',
     backToHunt: 'Back to the hunt',
     inspect: 'Your cluster',

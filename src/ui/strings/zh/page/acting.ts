@@ -68,6 +68,7 @@ export const acting: Said<typeof english> = {
     stallDisk: (name) => `卡住 ${name} 的磁盘`,
     targetError: (name, error) => `让 ${name} 返回 ${error}`,
     slowDisk: (name) => `放慢 ${name} 的磁盘`,
+    healed: (fault) => `解除：${fault}`,
     heal: (words) => `治愈：${words}`,
     resignPd: '让 PD leader 辞任',
     resignOwner: '让 owner 辞任',

@@ -3,12 +3,10 @@ import type { Said } from '../../said.ts';
 
 export const hunt: Said<typeof english> = {
   hunt: {
-    title: '寻找故障',
     titleIn: (scenario) => `寻找故障：${scenario}`,
     stop: '停止',
     huntOn: '继续寻找',
     watch: '观看它出错',
-    heal: (fault) => `解除：${fault}`,
     sentence: {
       hunting: '正在尝试随机故障，[[|直到某次运行出错]]。',
       huntingWithout: '规则已关闭。正在逐个尝试，[[|直到某次运行出错]]。',
@@ -54,6 +52,14 @@ export const hunt: Said<typeof english> = {
       noticed: '客户端或目标系统能够察觉。',
       unnoticed: '客户端和目标系统都没有察觉：只是内部的不变式被破坏了。',
       control: '开启规则后，同样的步骤不会造成损害。',
+    },
+    harm: {
+      name: '会造成危害吗？',
+      hunting: (count) => `正在寻找客户端或目标系统能够察觉的运行：已运行 ${count} 次。`,
+      stopped: (count) => `对危害的寻找在 ${count} 次运行后停止。`,
+      none: (count) => `${count} 次运行中没有发现客户端或目标系统能够察觉的危害。这并不能证明什么。`,
+      found: (steps, moment) => `会。在另一次 ${steps} 步的运行中，客户端或目标系统在 ${moment} 能够察觉。`,
+      watch: '观看危害',
     },
     futures: {
       name: '从何时起已无法避免？',

@@ -20,6 +20,7 @@ export const shell: Said<typeof english> = {
     colours: '配色',
     themeNames: { system: '系统', light: '浅色', dark: '深色', contrast: '高对比' },
     stamp: '指纹',
+    hunt: '寻找故障',
     huntHere: '在这个场景中寻找故障',
     backToHunt: '回到故障搜索',
     inspect: '你的集群',

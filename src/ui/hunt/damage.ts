@@ -12,7 +12,7 @@ import { recordsFor } from '../subjects/subject.ts';
 import type { Subject } from '../subjects/subject.ts';
 
 /** What a failing run leads to. */
-export interface Harm {
+export interface DrawnDamage {
   /** The picture of the cause, or where there is none the receipt of a wrong read or row. */
   readonly shown: { readonly receipt: Receipt } | { readonly picture: Picture };
   /** The violation that is shown; it may follow the one that ended the trial. Null: no check reported any. */
@@ -22,11 +22,11 @@ export interface Harm {
 const BUDGET_MS = 200;
 
 /** Plays a failing run with its history, and draws the damage as Now break it would. */
-export async function harmOf(
+export async function drawDamage(
   startEngine: () => SpareEngine,
   { scenario: given, finding }: Failing,
   goal: RunCondition,
-): Promise<Harm> {
+): Promise<DrawnDamage> {
   const scenario = { ...given, stopOnViolation: false };
   const engine = startEngine();
   try {
