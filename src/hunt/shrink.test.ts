@@ -1,7 +1,9 @@
 import { expect, test } from 'vitest';
 import { must } from '../base/assert.ts';
+import type { ScenarioCommand } from '../scenario/document/document.ts';
 import { validate } from '../scenario/document/validate.ts';
 import { libraryDoc } from '../scenario/library/index.ts';
+import type { Played } from './job.ts';
 import { Shrinker } from './shrink.ts';
 
 test('shrinking keeps the workload that a changefeed waits for', () => {
@@ -9,6 +11,52 @@ test('shrinking keeps the workload that a changefeed waits for', () => {
   const finding = { check: 'causality', says: null, words: '', at: 0, seenAt: 0 };
   const found = { scenario, finding, print: { steps: 0, digits: [] } };
   const offered = [...new Shrinker(found, { goal: { on: 'violation' }, control: null }).steps()].flat();
-  expect(offered.length).toBeGreaterThan(2);
+  expect(offered).not.toEqual([]);
   expect(offered.flatMap((job) => validate(job.scenario) ?? [])).toEqual([]);
+});
+
+/** Ten partitions of four cut links each, one after the other. */
+const PARTITIONS = Array.from({ length: 10 }, (_, n): ScenarioCommand[] => {
+  const ids = [1, 2, 3, 4].map((link) => `p${n}-${link}`);
+  const at = (n + 1) * 100_000;
+  const ends = { from: 'store-1', to: 'store-2' };
+  return [
+    ...ids.map((id) => ({ at, do: 'fault', id, fault: 'cut-link', with: ends }) as const),
+    ...ids.map((id) => ({ at: at + 50_000, do: 'heal', id }) as const),
+  ];
+}).flat();
+
+/** Shrinks a run that fails while it has the faults `needed`, and takes `events` each time. */
+function shrunkWith(needed: readonly string[], events: number) {
+  const scenario = { ...must(libraryDoc('first-light'), 'the story'), commands: PARTITIONS };
+  const finding = { check: 'causality', says: null, words: '', at: 0, seenAt: 0 };
+  const print = { steps: 0, digits: [] };
+  const shrinker = new Shrinker({ scenario, finding, print }, { goal: { on: 'violation' }, control: null });
+  const run: string[] = [];
+  for (const jobs of shrinker.steps())
+    for (const [i, job] of jobs.entries()) {
+      run.push(JSON.stringify(job.scenario));
+      const faults = job.scenario.commands.flatMap((each) => (each.do === 'fault' ? [each.id] : []));
+      const played: Played = {
+        ...{ scenario: job.scenario, print, events, control: null, isJudged: true },
+        ...{ refused: [], actions: {}, paths: {}, marks: [] },
+        finding: needed.every((id) => faults.includes(id)) ? finding : null,
+      };
+      if (!shrinker.hear(played, i)) break;
+    }
+  return { best: shrinker.best, run };
+}
+
+test('shrinking finds the two faults that matter, and runs no document twice', () => {
+  const { best, run } = shrunkWith(['p2-1', 'p7-3'], 1_000);
+  expect(best.scenario.commands).toMatchObject([{ id: 'p2-1' }, { id: 'p7-3' }]);
+  expect(best.kept.map((i) => PARTITIONS[i])).toMatchObject([{ id: 'p2-1' }, { id: 'p7-3' }]);
+  expect(new Set(run).size).toBe(run.length);
+});
+
+test('a large run is shrunk to the partitions that matter, within a bounded number of events', () => {
+  const needed = ['p2', 'p7'].flatMap((id) => [1, 2, 3, 4].map((link) => `${id}-${link}`));
+  const { best } = shrunkWith(needed, 150_000);
+  expect(best.scenario.commands).toHaveLength(16);
+  expect(best.events).toBeLessThanOrEqual(2_400_000);
 });

@@ -11,6 +11,8 @@ import type { Failing, Shrunk } from './state.ts';
 /** Each candidate is a whole run. These bound the work for a failure that needs many commands, or a large cluster. */
 const TRIES_MAX = 240;
 const EVENTS_MAX = 800_000;
+/** A large run would use those events up in a handful of tries, so it may take three times as many to get this far. */
+const TRIES_MIN = 24;
 /** So many candidates are handed out at once; the first that still fails is taken. */
 const AT_ONCE = 8;
 const ROUNDINGS_US = [500 * US_PER_MS, 100 * US_PER_MS, 10 * US_PER_MS];
@@ -19,6 +21,9 @@ interface Candidate {
   readonly scenario: ScenarioDoc;
   readonly kept: readonly number[];
 }
+
+/** Indexes of commands, in groups that are dropped together. */
+type Groups = readonly (readonly number[])[];
 
 /** Yields jobs. Its driver shows their answers to `hear`, in order, until that returns false. */
 type Steps<T> = Generator<readonly HuntJob[], T, void>;
@@ -31,6 +36,8 @@ export class Shrinker {
   best: Shrunk;
   private offered: readonly Candidate[] = [];
   private taken = -1;
+  /** The documents that were run, as JSON. Several steps may arrive at the same one, and a run is deterministic. */
+  private readonly tried = new Set<string>();
 
   constructor(
     found: Failing,
@@ -39,12 +46,14 @@ export class Shrinker {
     private readonly plain: SystemConfig = found.scenario.config,
   ) {
     const { scenario, finding, print } = found;
+    this.tried.add(JSON.stringify(scenario));
     this.best = { scenario, finding, print, kept: scenario.commands.map((_, i) => i), tries: 0, events: 0 };
   }
 
   *steps(): Steps<void> {
-    yield* this.first([this.keeping(() => false), this.best]);
-    yield* this.dropInChunks();
+    yield* this.first([this.keeping(() => false)]);
+    yield* this.dropInChunks(incidentsOf);
+    yield* this.dropInChunks(unitsOf);
     yield* this.dropSingly();
     const before = this.best.scenario;
     yield* this.lighten();
@@ -54,28 +63,31 @@ export class Shrinker {
 
   hear({ scenario, finding, control, print, events, refused }: Played, index: number): boolean {
     const { best } = this;
+    const candidate = must(this.offered[index], 'the candidate of an answer');
+    this.tried.add(JSON.stringify(candidate.scenario));
     const spent = { tries: best.tries + 1, events: best.events + events };
     if (finding === null || !isSameFailure(finding, best.finding) || control !== null) {
       this.best = { ...best, ...spent };
       return !this.exhausted;
     }
     // The answer lacks the commands that were not possible, and those that came after the failure.
-    const kept = must(this.offered[index], 'the candidate of an answer')
-      .kept.filter((_, i) => !refused.includes(i))
-      .slice(0, scenario.commands.length);
+    const kept = candidate.kept.filter((_, i) => !refused.includes(i)).slice(0, scenario.commands.length);
     this.best = { scenario, finding, print, kept, ...spent };
     this.taken = index;
     return false;
   }
 
   private get exhausted(): boolean {
-    return this.best.tries >= TRIES_MAX || this.best.events >= EVENTS_MAX;
+    const { tries, events } = this.best;
+    return tries >= TRIES_MAX || events >= (tries < TRIES_MIN ? 3 : 1) * EVENTS_MAX;
   }
 
   /** Takes the first candidate that still fails, and returns its index; −1 when none does. */
   private *first(candidates: readonly Candidate[]): Steps<number> {
     // One part of a document may need another, as a changefeed does the workload that it waits for.
-    const valid = candidates.filter(({ scenario }) => whyNotCluster(scenario) === null);
+    const valid = candidates.filter(
+      ({ scenario }) => !this.tried.has(JSON.stringify(scenario)) && whyNotCluster(scenario) === null,
+    );
     for (let from = 0; from < valid.length && !this.exhausted; from += AT_ONCE) {
       this.offered = valid.slice(from, from + AT_ONCE);
       this.taken = -1;
@@ -111,12 +123,22 @@ export class Shrinker {
     return { scenario: { ...this.best.scenario, ...change }, kept: this.best.kept };
   }
 
-  /** Halves, then quarters, down to one unit at a time. */
-  private *dropInChunks(): Steps<void> {
-    const units = () => unitsOf(this.best.scenario.commands);
-    for (let size = units().length; size > 1;) {
-      size = Math.ceil(Math.min(size, units().length) / 2);
-      yield* this.pass(() => chunksOf(units(), size).map((chunk) => this.without(chunk.flat())));
+  /**
+   * Halves, then quarters, down to one group at a time. Later chunks go first, because the run stays the same up to them. The demand to
+   * recover is left to `dropSingly`: a failure that shows at rest needs it, and would keep its whole chunk.
+   */
+  private *dropInChunks(groupsOf: (commands: readonly ScenarioCommand[]) => Groups): Steps<void> {
+    const groups = () => {
+      const { commands } = this.best.scenario;
+      return groupsOf(commands).filter((group) => group.every((i) => commands[i]?.do !== 'expectRecovery'));
+    };
+    for (let size = groups().length; size > 1;) {
+      size = Math.ceil(Math.min(size, groups().length) / 2);
+      yield* this.pass(() =>
+        chunksOf(groups(), size)
+          .toReversed()
+          .map((chunk) => this.without(chunk.flat())),
+      );
     }
   }
 
@@ -197,8 +219,8 @@ function chunksOf<T>(all: readonly T[], size: number): readonly (readonly T[])[]
   return all.flatMap((_, i) => (i % size === 0 ? [all.slice(i, i + size)] : []));
 }
 
-/** Indexes of the commands that belong together: a fault and its end, a crash and its restart. */
-export function unitsOf(commands: readonly ScenarioCommand[]): readonly (readonly number[])[] {
+/** The commands that belong together: a fault and its end, a crash and its restart. */
+export function unitsOf(commands: readonly ScenarioCommand[]): Groups {
   const units: number[][] = [];
   const open = new Map<string, number[]>();
   for (const [i, command] of commands.entries()) {
@@ -214,6 +236,16 @@ export function unitsOf(commands: readonly ScenarioCommand[]): readonly (readonl
     if (command.do === 'restart' || command.do === 'resume' || command.do === 'heal') open.delete(subject);
   }
   return units;
+}
+
+/** The units that begin at the same moment, such as the cut links of one partition. One of them seldom matters without the others. */
+function incidentsOf(commands: readonly ScenarioCommand[]): Groups {
+  const incidents = new Map<number, readonly number[]>();
+  for (const unit of unitsOf(commands)) {
+    const { at } = must(commands[unit[0] ?? 0], 'the first command of a unit');
+    incidents.set(at, [...(incidents.get(at) ?? []), ...unit]);
+  }
+  return [...incidents.values()];
 }
 
 /** What a command begins or ends; empty for one that stands alone. */
