@@ -1,0 +1,26 @@
+import { expect, test } from 'vitest';
+import type { Action } from '../../../model/command.ts';
+import { US_PER_S } from '../../../model/time.ts';
+import { variantOf } from '../../recovery/testing.ts';
+import { engineOf } from '../../testing.ts';
+import { isFair } from './fairness.ts';
+
+/** In a healthy cluster with these settings. */
+function isFairWith(action: Action, set: readonly string[]): boolean {
+  const scenario = variantOf('first-light', [], ['workload=[]', 'churn=[]', ...set]);
+  const engine = engineOf(scenario, false);
+  engine.advance(US_PER_S);
+  return isFair(action, engine.frame(), scenario);
+}
+
+test('a disk may be lost, but not under group commit', () => {
+  const loseDisk = { do: 'loseDisk', store: 1 } as const;
+  expect(isFairWith(loseDisk, [])).toBe(true);
+  expect(isFairWith(loseDisk, ['config.replication.groupCommit=true'])).toBe(false);
+});
+
+test('stores may be restarted in turn, but not where each Region has a single replica', () => {
+  const rollingRestart = { do: 'rollingRestart' } as const;
+  expect(isFairWith(rollingRestart, [])).toBe(true);
+  expect(isFairWith(rollingRestart, ['cluster.replicas=1'])).toBe(false);
+});

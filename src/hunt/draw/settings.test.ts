@@ -1,0 +1,31 @@
+import { expect, test } from 'vitest';
+import { must } from '../../base/assert.ts';
+import { US_PER_S } from '../../model/time.ts';
+import { WATCHABLE_CONFIG } from '../../scenario/document/defaults.ts';
+import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import { libraryDoc } from '../../scenario/library/index.ts';
+import { withHistoryKept } from './settings.ts';
+
+type Changefeed = ScenarioDoc['cluster']['changefeeds'][number];
+
+/** The life time of versions that is left of one second, beside a second changefeed that is created so. */
+function lifeTimeWith(creation: Partial<Changefeed>): number {
+  const story = must(libraryDoc('first-light'), 'the story');
+  const first = { ...must(story.cluster.changefeeds[0], 'its changefeed'), atUs: 0 };
+  return withHistoryKept({
+    ...story,
+    cluster: { ...story.cluster, changefeeds: [first, { ...first, id: 'second', ...creation }] },
+    config: { ...story.config, pd: { ...story.config.pd, gcLifeTimeUs: US_PER_S } },
+  }).config.pd.gcLifeTimeUs;
+}
+
+test('versions may be short-lived where every changefeed exists from the start', () => {
+  expect(lifeTimeWith({})).toBe(US_PER_S);
+});
+
+test.each([{ atUs: 3 * US_PER_S }, { after: 'workload' }] as const)(
+  'versions outlive the run where a changefeed is created late: %o',
+  (creation) => {
+    expect(lifeTimeWith(creation)).toBe(WATCHABLE_CONFIG.pd.gcLifeTimeUs);
+  },
+);
