@@ -263,7 +263,7 @@ class ResolvedTsProgress extends CheckBase {
         continue;
       }
       // The round that waits may have begun just before the last result was published.
-      if (this.silent.holdRoundOf(store, each.since - RECENT_US, this.newestRegion)) continue;
+      if (this.silent.delayRoundOf(store, each.since - RECENT_US, this.newestRegion)) continue;
       const says = ['resolved-ts-progress.stands-still', region, store, at - each.since] as const;
       report(this.violation(record, region, store, says));
     }

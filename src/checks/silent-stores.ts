@@ -28,6 +28,7 @@ export class SilentStores {
 
   onDestroyed({ region, store }: EventOf<'region.destroyed'>): void {
     this.voters.delete(region, store);
+    this.refusers.delete(region, store);
   }
 
   onAnswer({ what, region, asker, store, reason }: EventOf<'quorum.answered'>): void {
@@ -46,8 +47,8 @@ export class SilentStores {
     this.paused = this.paused.filter((each) => each !== process).concat(isPaused ? [process] : []);
   }
 
-  /** Since `since` a voter was silent towards `asker`, and some Region up to `newest` had no majority without it. */
-  holdRoundOf(asker: StoreId, since: SimTime, newest: RegionId): boolean {
+  /** Since `since` some voter was silent towards `asker`, and some Region up to `newest` had no majority that could end the round early. */
+  delayRoundOf(asker: StoreId, since: SimTime, newest: RegionId): boolean {
     const isSilent = (store: StoreId) =>
       this.paused.includes(`store-${store}`) ||
       (this.lostAt.get(`store-${asker}>store-${store}`) ?? -Infinity) >= since;

@@ -68,7 +68,7 @@ class StoreIdCheck extends CheckBase {
         this.depose(event);
         return;
       case 'region.store-not-match':
-        if (event.message === 'cdc.register' && this.mustPdKnowLeader(event.region))
+        if (event.message === 'cdc.register' && this.isLeaderKnownToPd(event.region))
           this.judge(event, record, report);
         return;
     }
@@ -88,7 +88,7 @@ class StoreIdCheck extends CheckBase {
   }
 
   /** Until PD hears of a new leader it names the former one, and a capture is right to ask for that. */
-  private mustPdKnowLeader(region: RegionId): boolean {
+  private isLeaderKnownToPd(region: RegionId): boolean {
     const leader = this.leaders.get(region);
     if (leader === undefined || this.faults > 0) return false;
     return (this.unheardAt.get(`store-${leader.store}`) ?? -Infinity) < leader.since;

@@ -11,7 +11,7 @@ import type { ProcessId, RegionId } from '../model/ids.ts';
 import type { ExperimentSpec } from '../model/experiment.ts';
 import type { JournalWindow, RaftMessageRow } from '../model/journal.ts';
 import type { Report } from '../model/report.ts';
-import type { SometimesId, SometimesListener } from '../model/sometimes.ts';
+import type { SometimesListener } from '../model/sometimes.ts';
 import type { SpaceTime } from '../model/spacetime.ts';
 import type { SimTime } from '../model/time.ts';
 import type { TraceKind, TraceRecord } from '../model/trace.ts';
@@ -134,9 +134,7 @@ export interface Engine {
    * must not call the engine.
    */
   onRecord: ((record: TraceRecord) => void) | null;
-  /** How often the servers reached each "sometimes" mark up to the cursor. A mark that was never reached is absent. */
-  readonly sometimesCounts: ReadonlyMap<SometimesId, number>;
-  /** Called each time a mark is reached. Like `onRecord`, it is not called during a replay and must not call the engine. */
+  /** Called each time a "sometimes" mark is reached. Like `onRecord`, it is not called during a replay and must not call the engine. */
   onSometimes: SometimesListener | null;
 
   /**

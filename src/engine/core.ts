@@ -11,7 +11,7 @@ import type { HeatWindow } from '../model/heat.ts';
 import type { ProcessId, RegionId } from '../model/ids.ts';
 import type { ExperimentSpec } from '../model/experiment.ts';
 import type { JournalWindow, RaftMessageRow } from '../model/journal.ts';
-import type { SometimesId, SometimesListener } from '../model/sometimes.ts';
+import type { SometimesListener } from '../model/sometimes.ts';
 import type { SpaceTime } from '../model/spacetime.ts';
 import type { SimTime } from '../model/time.ts';
 import type { TraceRecord } from '../model/trace.ts';
@@ -186,10 +186,6 @@ export class EngineCore implements Omit<
 
   get violations(): readonly Violation[] {
     return this.analysisHistory.violations(this.run);
-  }
-
-  get sometimesCounts(): ReadonlyMap<SometimesId, number> {
-    return new Map(this.run.world.sometimesCounts);
   }
 
   /* ---- moving --------------------------------------------------------------------------------------- */

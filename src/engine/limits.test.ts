@@ -4,6 +4,7 @@ import { US_PER_MS } from '../model/time.ts';
 import { parseTimed } from '../scenario/actions/parse-action.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
 import { setPaths } from '../scenario/document/set.ts';
+import { firstMarksOf } from './sweep/marks.ts';
 import { engineOf, storyOf } from './testing.ts';
 
 /** A story in which some limits matter. */
@@ -157,6 +158,7 @@ test('every limit has a case', () => {
 describe.each(CASES)('$story with $limits', (each) => {
   test.each([1, 2, 7])('at %i keeps every check and comes to rest', (value) => {
     const engine = engineOf(documentOf(each, value), false);
+    const marks = firstMarksOf(engine);
     engine.advance(engine.doc.commands.at(-1)?.at ?? 0);
     do engine.advance(engine.at + 200 * US_PER_MS);
     while (!engine.ended && !(engine.atRest && engine.unequalRegions.length === 0));
@@ -164,7 +166,6 @@ describe.each(CASES)('$story with $limits', (each) => {
     expect(engine.violations).toEqual([]);
     expect(engine.ended).toBe(false);
     // A larger value need not be reached.
-    if (value === 1)
-      expect(each.limits.filter((id) => !engine.sometimesCounts.has(`limit.${id}`))).toEqual([]);
+    if (value === 1) expect(each.limits.filter((id) => !marks.has(`limit.${id}`))).toEqual([]);
   });
 });

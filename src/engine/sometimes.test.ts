@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { SometimesListener } from '../model/sometimes.ts';
+import type { ScenarioDoc } from '../scenario/document/document.ts';
 import type { Engine } from './api.ts';
 import { engineOf, storyOf } from './testing.ts';
 
@@ -18,43 +19,39 @@ function listenTo(engine: Engine): Parameters<SometimesListener>[] {
   return heard;
 }
 
-const totalOf = (engine: Engine) => [...engine.sometimesCounts.values()].reduce((a, b) => a + b, 0);
+/** What a run announces that is played straight to `until`. */
+function marksOf(scenario: ScenarioDoc, until: number): Parameters<SometimesListener>[] {
+  const engine = engineOf(scenario, false);
+  const heard = listenTo(engine);
+  engine.advance(until);
+  return heard;
+}
 
 describe('"sometimes" marks', () => {
-  test('are announced with their process, Region and time, as often as they are counted', () => {
-    const engine = engineOf(SCANNING, false);
-    const heard = listenTo(engine);
-    engine.advance(2 * S);
+  test('are announced with their process, Region and time', () => {
+    const heard = marksOf(SCANNING, 2 * S);
     const [, process, region, at] = heard.findLast(([id]) => id === 'limit.cdc.scan-chunk') ?? [];
     expect([process, region]).toEqual(['store-3', 2]);
     expect(at).toBeGreaterThan(1.5 * S);
-    expect(heard).toHaveLength(totalOf(engine));
   });
 
-  test('are counted up to the cursor, and not announced again by a replay', () => {
+  test('are not announced again by a replay', () => {
     const engine = engineOf(SCANNING);
     const heard = listenTo(engine);
-    engine.advance(1.4 * S);
-    const early = engine.sometimesCounts;
     engine.advance(4 * S);
-    const late = engine.sometimesCounts;
-    expect(late).not.toEqual(early);
     engine.seek(1.4 * S);
-    expect(engine.sometimesCounts).toEqual(early);
     engine.seek(4 * S);
-    expect(engine.sometimesCounts).toEqual(late);
-    expect(heard).toHaveLength(totalOf(engine));
+    expect(heard).toEqual(marksOf(SCANNING, 4 * S));
   });
 
   test('are announced again once the future has changed', () => {
     const engine = engineOf(SCANNING);
     engine.advance(4 * S);
     engine.seek(S);
-    const before = totalOf(engine);
     const heard = listenTo(engine);
     expect(engine.act({ do: 'transferLeader', region: 2, store: 1 }).ok).toBe(true);
     engine.advance(2 * S);
     expect(heard.length).toBeGreaterThan(0);
-    expect(heard).toHaveLength(totalOf(engine) - before);
+    expect(heard).toEqual(marksOf(engine.doc, 2 * S).slice(marksOf(SCANNING, S).length));
   });
 });

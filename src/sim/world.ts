@@ -58,8 +58,7 @@ export class World {
   traffic = new Traffic();
   fingerprint = new Fingerprint();
   traceLength = 0;
-  /** How often each "sometimes" mark was reached, and all of them together. */
-  sometimesCounts = new Map<SometimesId, number>();
+  /** How often any "sometimes" mark was reached. It tells a new mark from a replayed one. */
   sometimesTotal = 0;
   private root: Rng;
   private readonly queue: TimedHeap<Item>;
@@ -189,7 +188,6 @@ export class World {
     copy.traffic = this.traffic.clone();
     copy.fingerprint = this.fingerprint.clone();
     copy.traceLength = this.traceLength;
-    copy.sometimesCounts = new Map(this.sometimesCounts);
     copy.sometimesTotal = this.sometimesTotal;
     copy.nextSeq = this.nextSeq;
     copy.currentSeq = this.currentSeq;
@@ -482,7 +480,6 @@ export class World {
   }
 
   countSometimes(id: SometimesId, by: ProcessId, region: RegionId | null): void {
-    this.sometimesCounts.set(id, (this.sometimesCounts.get(id) ?? 0) + 1);
     this.sometimesTotal++;
     this.onSometimes?.(id, by, region, this.now);
   }

@@ -41,7 +41,7 @@ export function addPd(builder: Builder, cluster: ClusterName, start: PdStart): v
   members.forEach((process, i) => {
     const etcd = hasEtcd ? { etcd: process } : separateEtcd;
     const pd = new PdActor({ process, cluster, config, rules, firstRegionId, firstPeerId, ...etcd });
-    if (cluster === 'upstream') for (const service of firstServices(builder.scenario)) pd.keepAllFor(service);
+    if (cluster === 'upstream') for (const service of firstServices(builder.scenario)) pd.holdGcFor(service);
     pd.bootstrap(start.regions, start.leaders, start.known);
     const actor: Actor = hasEtcd ? new PdServer(pd, etcdMember(process, members, builder)) : pd;
     builder.add(process, 'pd', cluster, start.zones[i] ?? '', actor);

@@ -119,7 +119,7 @@ export class PdActor implements Actor {
   }
 
   /** Before `bootstrap`: `service` holds all garbage collection back until it says otherwise. */
-  keepAllFor(service: string): void {
+  holdGcFor(service: string): void {
     const safePoint = { service, ts: TS_ZERO, expiresAtMs: Infinity };
     for (const disk of [this.disk, this.first]) disk.apply({ kind: 'pd.save-safe-point', safePoint });
     const { config, process, cluster } = this.options;

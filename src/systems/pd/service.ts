@@ -148,7 +148,7 @@ export class PdService {
     for (const { from, request } of waiting) this.onAskSplit(from, request, ctx);
   }
 
-  /** Raises the durable bound of ids before the last is given out. */
+  /** Raises the durable bound of ids before the last is given out. False when there was no need. */
   saveIds(ctx: Context): boolean {
     const bounds = this.state.ids.wanted(ctx.limit('pd.id-step'));
     if (bounds !== null) save({ kind: 'pd.save-ids', ...bounds }, IDS_BYTES, ctx);
@@ -194,8 +194,8 @@ export class PdService {
     if (!stale && !halted) {
       const given = state.ids.allocate(count, region.peers.length);
       // A request that has to wait must ask for more in the same breath, or nothing would wake it.
-      const isStepUsed = this.saveIds(ctx);
-      ctx.sometimes('limit.pd.id-step', isStepUsed);
+      const raisedBound = this.saveIds(ctx);
+      ctx.sometimes('limit.pd.id-step', raisedBound);
       if (given === null) {
         ctx.sometimes('pd.split-waits-for-ids', true, region.id);
         this.waitingSplits.push({ from, request });

@@ -60,7 +60,7 @@ export class Syncpoints implements TxnWriter {
     readonly tikv: TikvClient,
   ) {}
 
-  /** For a changefeed that has syncpoints.  `checkpoint`: where its owner finds it. */
+  /** For a changefeed that has syncpoints. `checkpoint`: where its owner finds it. */
   static from(spec: ChangefeedSpec, checkpoint: Ts, { env, ctx }: CaptureContext): Syncpoints {
     const syncpointIntervalUs = must(spec.syncpointIntervalUs, 'interval of syncpoints');
     const everyMs = Math.floor(syncpointIntervalUs / US_PER_MS);

@@ -128,18 +128,18 @@ export interface HibernateAnswer extends Message {
  * The write was proposed, and its peer never saw what became of it: it may be committed. A real store gives the same two errors
  * without saying so (docs/protocols/raw-writes.md#lost-answers).
  */
-interface Doubt {
+interface MaybeCommitted {
   readonly undetermined?: boolean;
 }
 
 export type RegionError =
   | { readonly type: 'NotLeader'; readonly region: RegionId; readonly leaderStore: StoreId }
   | { readonly type: 'EpochNotMatch'; readonly regions: readonly Region[] }
-  | ({ readonly type: 'RegionNotFound'; readonly region: RegionId } & Doubt)
+  | ({ readonly type: 'RegionNotFound'; readonly region: RegionId } & MaybeCommitted)
   | { readonly type: 'KeyNotInRegion'; readonly region: RegionId }
   /** Another store has the address of the one that was asked. */
   | { readonly type: 'StoreNotMatch' }
-  | ({ readonly type: 'StaleCommand' } & Doubt)
+  | ({ readonly type: 'StaleCommand' } & MaybeCommitted)
   | { readonly type: 'ServerIsBusy'; readonly reason: BusyReason }
   /** No timestamp is left for a raw write. The real answer is a plain text, and no Region error. */
   | { readonly type: 'TsoBatchUsedUp'; readonly reason: BusyReason }

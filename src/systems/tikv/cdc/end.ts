@@ -30,7 +30,11 @@ export function endRegion(
   const delegate = c.delegates.get(region);
   if (delegate === undefined || delegate.observeId !== observeId) return;
   ctx.sometimes('cdc.congested', error.type === 'Congested', region);
-  ctx.sometimes('cdc.region-changed-with-locks', delegate.locks.oldest() !== null, region);
+  ctx.sometimes(
+    'cdc.region-changed-with-locks',
+    error.type !== 'Congested' && delegate.locks.oldest() !== null,
+    region,
+  );
   for (const downstream of delegate.downstreams) {
     sendError(c, downstream.stream, region, downstream.requestId, error, ctx);
   }

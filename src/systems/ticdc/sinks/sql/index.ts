@@ -185,12 +185,17 @@ export class SqlSink implements SpanSink {
       this.askTs(context);
       return;
     }
-    context.ctx.reaches('sink.sql-look-ahead', this.dispatch.queued.length);
-    for (const { txn, lane } of this.dispatch.take(context.ctx.limit('sink.sql-look-ahead'))) {
+    const { ctx } = context;
+    const waiting = this.dispatch.queued.length;
+    const considered = ctx.reaches('sink.sql-look-ahead', waiting)
+      ? ctx.limit('sink.sql-look-ahead')
+      : waiting;
+    const taken = this.dispatch.take(considered);
+    for (const { txn, lane } of taken) {
       const chosen = must(this.lanes[lane], 'lane');
       chosen.queue = [...chosen.queue, txn];
     }
-    context.ctx.sometimes('sink.sql-conflict-with-two-connections', this.dispatch.queued.length > 0);
+    ctx.sometimes('sink.sql-conflict-with-two-connections', taken.length < considered);
     for (const lane of this.lanes)
       if (lane.queue.length > 0 && !lane.request.pending) this.send(lane, this.replicatingTs, context);
   }
