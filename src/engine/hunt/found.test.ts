@@ -22,6 +22,17 @@ const FOUND: Readonly<Record<string, readonly [string, readonly string[], number
       'workload[0].endAtUs=0.3s',
     ],
   ],
+  'resolved timestamps do not pile up beyond the quota': [
+    'slow-capture',
+    ['2s pause process=capture-a', '4.5s resume process=capture-a'],
+    10,
+    [
+      'config.cdc.minTsIntervalUs=10ms',
+      'config.cdc.sinkMemoryQuotaBytes=500',
+      'config.cdc.streamWindowBytes=200',
+      'workload=[]',
+    ],
+  ],
   'with hybrid clocks, a new leader commits asynchronously above what the former one has read': [
     'async-commit',
     [

@@ -111,7 +111,7 @@ export function sendError(
   c.channels.send(stream, message, ctx);
 }
 
-/** One ts for many subscriptions of one stream. */
+/** One ts for many subscriptions of one stream. It is dropped if the quota is spent: the next round brings another (tikv: endpoint.rs). */
 export function sendResolved(
   c: CdcState,
   stream: StreamId,
@@ -121,7 +121,7 @@ export function sendResolved(
 ): void {
   ctx.trace({ kind: 'cdc.resolved', store: c.s.storeId, ts, ...group });
   const message: CdcResolved = { kind: 'cdc.resolved', bytes: 16 + group.regions.length * 16, ts, ...group };
-  c.channels.send(stream, message, ctx);
+  if (!c.channels.isCongested(message.bytes)) c.channels.send(stream, message, ctx);
 }
 
 /** A Region error as subscribers see it. */
