@@ -33,6 +33,7 @@ const FOUND: Readonly<Record<string, readonly [string, readonly string[], number
       'workload=[]',
     ],
   ],
+
   'with hybrid clocks, a new leader commits asynchronously above what the former one has read': [
     'async-commit',
     [
@@ -108,4 +109,18 @@ test.each(Object.entries(FOUND))('%s', (_, [story, script, seconds, set]) => {
   const { engine } = new Played({ ...variantOf(story, commands, set), stopWhenDrained: false }, seconds);
   expect([engine.violations, engine.refusals, engine.unequalRegions]).toEqual([[], [], []]);
   expect(engine.atRest).toBe(true);
+});
+
+test('a transaction sends its next heartbeat only when the last one is answered', () => {
+  const script = ['at=0.5s fault id=f fault=slow-link from=client-1 to=store-1 addUs=100ms'];
+  const set = ['keepAlive=true', 'lockTtlMs=4', 'threads=1', 'asyncCommit=false', 'endAtUs=2s'].map(
+    (each) => `workload[0].${each}`,
+  );
+  const run = new Played(
+    variantOf('async-commit', script, [...set, 'cluster.splitKeys=[]', 'cluster.changefeeds=[]']),
+    3,
+  );
+  const beats = run.all('txn.heart-beat-proposed').length;
+  expect(beats).toBeGreaterThan(0);
+  expect(beats).toBeLessThan(3 * run.all('txn.committed').length);
 });

@@ -62,13 +62,14 @@ export const transaction = {
         follow(caller, index, onTold(caller, index), host, ctx);
         return;
       case 'kv.txn-heart-beat-response':
+        onHeartBeatEnded(caller);
         return;
     }
   },
 
   onGaveUp(caller: TxnCaller, call: Call, error: Failure, host: TxnHost, ctx: Context): void {
-    if (call.spec.body.kind === 'kv.txn-heart-beat') return;
-    giveUp(caller, error, host, ctx);
+    if (call.spec.body.kind === 'kv.txn-heart-beat') onHeartBeatEnded(caller);
+    else giveUp(caller, error, host, ctx);
   },
 
   onNoTs(caller: TxnCaller, error: Failure, host: TxnHost, ctx: Context): void {
@@ -159,6 +160,9 @@ function heartBeat(caller: TxnCaller, host: TxnHost, ctx: Context): void {
   host.sleep(caller, beatEveryUs(caller, host), ctx);
   const primary = work.mutations[0]?.key ?? '';
   if (work.phase === 'prewrite' && work.items[0]?.state !== 'done') return;
+  // One at a time, as in client-go: they would queue at a slow store, ahead of the commit.
+  if (work.isBeating) return;
+  caller.work = { ...workOf(caller), isBeating: true } satisfies TxnWork;
   ctx.sometimes('txn.lock-ttl-extended');
   const adviseTtlMs = host.planOf(caller).lockTtlMs + Math.floor((now - work.startedUs) / 1_000);
   send(
@@ -169,6 +173,10 @@ function heartBeat(caller: TxnCaller, host: TxnHost, ctx: Context): void {
     host,
     ctx,
   );
+}
+
+function onHeartBeatEnded(caller: TxnCaller): void {
+  caller.work = { ...workOf(caller), isBeating: false } satisfies TxnWork;
 }
 
 function beatEveryUs(caller: TxnCaller, host: TxnHost): number {

@@ -35,6 +35,8 @@ export interface TxnWork {
   readonly waits: number;
   /** Next sign of life to the primary (monotonic µs). */
   readonly beatUs: number;
+  /** A heartbeat has no answer yet. */
+  readonly isBeating: boolean;
   /** The name of the error for which it rolls back, and whether the same is tried again. */
   readonly error: string;
   readonly again: boolean;
@@ -52,6 +54,7 @@ export const FRESH: TxnWork = {
   bypass: [],
   waits: 0,
   beatUs: 0,
+  isBeating: false,
   error: '',
   again: false,
 };
