@@ -16,11 +16,18 @@ const INFO = {
   id: 'txn-atomicity',
   title: 'Transaction atomicity',
   words:
-    'All keys of a transaction are committed at one commit ts, or none is. A transaction that its client was told is committed stays so. On the second cluster each commit carries upstream transactions whole.',
+    'All keys of a transaction are committed at one commit ts, or none is. A transaction that its client was told is committed stays so, and one that it was told has failed never commits. On the second cluster each commit carries upstream transactions whole.',
   source: 'Percolator paper, 2.2; tiflow: pkg/config/sink.go (transaction-atomicity)',
   noticeable: true,
   only: 'transactions',
-  kinds: ['run.drained', 'txn.committed', 'recovery.began', 'recovery.ended', 'span.table-state'],
+  kinds: [
+    'run.drained',
+    'txn.committed',
+    'txn.aborted',
+    'recovery.began',
+    'recovery.ended',
+    'span.table-state',
+  ],
 } as const satisfies CheckInfo;
 
 /** One transaction as it is seen so far. Replaced, never changed. */
@@ -36,6 +43,8 @@ interface Txn {
   readonly commitTs: Ts;
   /** The client that was told that it is committed. */
   readonly told: ProcessId | null;
+  /** The client that was told that it has no effect. */
+  readonly refused: ProcessId | null;
 }
 
 class TxnAtomicity extends CheckBase {
@@ -59,6 +68,7 @@ class TxnAtomicity extends CheckBase {
     this.steps.observe(record, (step, applied) => this.onStep(step, applied, report));
     const { event } = record;
     if (event.kind === 'txn.committed') this.onTold(event, record, report);
+    else if (event.kind === 'txn.aborted') this.onAborted(event, record, report);
     else if (event.kind === 'run.drained') this.onDrained(record, report);
     else if (event.kind === 'span.table-state') this.onSpan(event.span);
     else if (event.kind === 'recovery.began' || event.kind === 'recovery.ended')
@@ -111,6 +121,10 @@ class TxnAtomicity extends CheckBase {
           : ['txn-atomicity.two-commits', step.startTs, step.key, step.ts, first, before.commitTs];
       report(this.violation(applied, step.region, step.store, says));
     }
+    if (before.refused !== null && before.committed.length === 0) {
+      const says = ['txn-atomicity.told-too-little', before.refused, step.startTs, step.ts] as const;
+      report(this.violation(applied, step.region, step.store, says));
+    }
     const committed = before.committed.includes(step.key)
       ? before.committed
       : [...before.committed, step.key];
@@ -161,6 +175,13 @@ class TxnAtomicity extends CheckBase {
     report(this.violation(record, 0, 0, says));
   }
 
+  private onAborted({ client, startTs }: EventOf<'txn.aborted'>, record: TraceRecord, report: Report): void {
+    const txn = this.txnOf(clusterOf(client), startTs);
+    this.set({ ...txn, refused: client });
+    if (txn.committed.length === 0) return;
+    report(this.violation(record, 0, 0, ['txn-atomicity.told-too-little', client, startTs, txn.commitTs]));
+  }
+
   /** Whoever was to be told has been told, and no lock is left but in a table that no changefeed reads. */
   private onDrained(record: TraceRecord, report: Report): void {
     for (const txn of this.txns.values()) {
@@ -188,6 +209,7 @@ class TxnAtomicity extends CheckBase {
         rolledBack: [],
         commitTs: 0 as Ts,
         told: null,
+        refused: null,
       }
     );
   }

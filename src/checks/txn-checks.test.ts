@@ -5,6 +5,7 @@ import { Basis } from './basis.ts';
 import { snapshotIsolation } from './snapshot-isolation.ts';
 import { TraceBuilder, judge } from './testing.ts';
 import { txnAtomicity } from './txn-atomicity.ts';
+import type { Ts } from '../model/ts.ts';
 
 function started(): TraceBuilder {
   return new TraceBuilder()
@@ -45,6 +46,22 @@ test('what a client was told is committed must be, everywhere', () => {
   expect(words(txnAtomicity, undone)[0]).toContain('was told');
   const forgotten = both(started()).commitKey('t1_r0', 10, 20).txnCommitted(10, 20, ['t1_r0', 't1_r1']);
   expect(words(txnAtomicity, forgotten)[0]).toContain('never was');
+});
+
+test('what a client was told has failed is never committed, before or after', () => {
+  const aborted = {
+    kind: 'txn.aborted',
+    client: 'client-1',
+    request: 1,
+    startTs: 10 as Ts,
+    error: ['failure.error', 'timeout'],
+  } as const;
+  expect(words(txnAtomicity, both(started()).add(aborted).rollbackKey('t1_r0', 10))).toEqual([]);
+  for (const trace of [
+    both(started()).add(aborted).commitKey('t1_r0', 10, 20),
+    both(started()).commitKey('t1_r0', 10, 20).add(aborted),
+  ])
+    expect(words(txnAtomicity, trace)).toEqual([expect.stringContaining('has failed, but it is committed')]);
 });
 
 test.each([

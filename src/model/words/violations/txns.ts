@@ -17,6 +17,7 @@ export type TxnViolations = {
   'txn-atomicity.carried-in-part': [ts: Ts, key: string, sourceTs: Ts, missing: string];
   'txn-atomicity.told-other-ts': [client: ProcessId, startTs: Ts, told: Ts, commitTs: Ts];
   'txn-atomicity.told-too-much': [client: ProcessId, startTs: Ts, told: Ts, rolledBack: string];
+  'txn-atomicity.told-too-little': [client: ProcessId, startTs: Ts, commitTs: Ts];
   'txn-atomicity.never-committed': [startTs: Ts, commitTs: Ts, missing: string];
 
   'snapshot-isolation.lost-update': [key: string, startTs: Ts, ts: Ts, otherStartTs: Ts, otherTs: Ts];
@@ -53,6 +54,8 @@ export const txnViolations: WordsFor<TxnViolations> = {
     `${client} was told that transaction ${formatTs(startTs)} is committed at ${formatTs(told)}, but it is at ${formatTs(commitTs)}`,
   'txn-atomicity.told-too-much': (client, startTs, told, rolledBack) =>
     `${client} was told that transaction ${formatTs(startTs)} is committed at ${formatTs(told)}, but its ${rolledBack} is rolled back`,
+  'txn-atomicity.told-too-little': (client, startTs, commitTs) =>
+    `${client} was told that transaction ${formatTs(startTs)} has failed, but it is committed at ${formatTs(commitTs)}`,
   'txn-atomicity.never-committed': (startTs, commitTs, missing) =>
     `Transaction ${formatTs(startTs)} is committed at ${formatTs(commitTs)}, but its ${missing} never was`,
 

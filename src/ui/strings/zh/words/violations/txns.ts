@@ -14,6 +14,8 @@ export const txnsZh: WordsFor<TxnViolations> = {
     `${client} 被告知事务 ${formatTs(startTs)} 在 ${formatTs(told)} 提交，但实际是在 ${formatTs(commitTs)}`,
   'txn-atomicity.told-too-much': (client, startTs, told, rolledBack) =>
     `${client} 被告知事务 ${formatTs(startTs)} 在 ${formatTs(told)} 提交，但它的 ${rolledBack} 已回滚`,
+  'txn-atomicity.told-too-little': (client, startTs, commitTs) =>
+    `${client} 被告知事务 ${formatTs(startTs)} 已失败，但它已在 ${formatTs(commitTs)} 提交`,
   'txn-atomicity.never-committed': (startTs, commitTs, missing) =>
     `事务 ${formatTs(startTs)} 在 ${formatTs(commitTs)} 提交，但它的 ${missing} 从未提交`,
 
