@@ -86,6 +86,18 @@ const CASES: readonly Case[] = [
     story: 'capture-joins',
     set: ['workload.0.endAtUs=6s', 'workload.1.endAtUs=6s'],
   },
+  {
+    limits: ['client.op-seconds'],
+    story: 'txn-bank',
+    set: [SHORT],
+    script: ['1s kill process=pd-1', '9s restart process=pd-1'],
+  },
+  {
+    limits: ['sink.raw-seconds'],
+    story: 'resolved-ts',
+    set: [SHORT],
+    script: ['1s kill process=r-store-101', '10s restart process=r-store-101'],
+  },
   { limits: ['sink.sql-tries'], story: 'sql-sink', set: [SHORT], script: outage('mysql-1') },
   {
     limits: ['sink.ddl-tries'],

@@ -38,6 +38,8 @@ export const SERVER_LIMITS = {
   'etcd.history': { usual: 8_192, least: 1 },
   /** Routes that a client asks of PD at once. */
   'client.route-page': { usual: 128, least: 1 },
+  /** An operation is given up after so many seconds of retries (modelled), unless its workload is patient. */
+  'client.op-seconds': { usual: 20, least: 1 },
   /** Keys that one log entry of a flashback rewrites. */
   'txn.flashback-batch': { usual: 256, least: 1 },
   /** Entries and bytes that an incremental scan reads in one go: it gives way to others between chunks. */
@@ -58,6 +60,8 @@ export const SERVER_LIMITS = {
   'ticdc.span-moves': { usual: 10, least: 1 },
   /** The index names so many syncpoints at most. Older ones are deleted, whatever the retention. */
   'ticdc.syncpoints': { usual: 256, least: 1 },
+  /** Seconds of retries for a write of raw keys to the second cluster (client-go: rawkvMaxBackoff). The changefeed then starts over. */
+  'sink.raw-seconds': { usual: 20, least: 2 },
   /** Tries of a request to a broker or an object store before the sink is rebuilt (sarama: Producer.Retry, as TiCDC sets it). */
   'sink.tries': { usual: 4, least: 1 },
   /** Tries of a transaction (tiflow: pkg/sink/mysql/mysql.go, defaultDMLMaxRetry), and of a schema change (cdc/sink/ddlsink/mysql/). */

@@ -31,9 +31,6 @@ import type { ClientTimer } from '../tikv-client/client.ts';
 import type { Workload } from './workload.ts';
 import { makeWorkload } from './workloads/index.ts';
 
-/** An operation is given up after this (modelled), unless its workload is patient. */
-export const OP_TIMEOUT_US = 20 * US_PER_S;
-
 type ActorTimer =
   | { readonly kind: 'client.begin'; readonly workload: number }
   /** An operation has slept enough. */
@@ -276,7 +273,8 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
     slot.request = this.nextRequest++;
     slot.invokedAtUs = ctx.monotonicUs();
     const workload = slot.owner === ONE_OFF ? null : this.workload(slot);
-    slot.deadlineUs = workload?.patient === true ? Infinity : slot.invokedAtUs + OP_TIMEOUT_US;
+    slot.deadlineUs =
+      workload?.patient === true ? Infinity : slot.invokedAtUs + ctx.limit('client.op-seconds') * US_PER_S;
     this.busy++;
     if (workload === null) this.oneOff.issued++;
     else {
@@ -371,6 +369,7 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
   onGaveUp(call: Call, error: Failure, ctx: Context): void {
     const slot = this.callerOf(call.caller);
     this.givenUp.add(ctx.monotonicUs() - slot.invokedAtUs);
+    ctx.sometimes('limit.client.op-seconds', slot.deadlineUs - ctx.monotonicUs() < US_PER_S);
     operationOf(slot.spec).onGaveUp(slot, call, error, this, ctx);
   }
 
@@ -394,6 +393,7 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
   onNoTs(caller: number, ctx: Context): void {
     const slot = this.callerOf(caller);
     if (slot.busy) this.givenUp.add(ctx.monotonicUs() - slot.invokedAtUs);
+    ctx.sometimes('limit.client.op-seconds', slot.busy);
     operationOf(slot.spec).onNoTs?.(slot, ['failure.no-timestamp'], this, ctx);
   }
 

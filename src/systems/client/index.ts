@@ -1,5 +1,5 @@
 /** The entry point of the client for the engine. Other systems import `msg.ts` only. */
-export { ClientActor, OP_TIMEOUT_US } from './actor.ts';
+export { ClientActor } from './actor.ts';
 export type { ClientOptions, ClientTotals } from './options.ts';
 export { keyOf, valueOf } from './keys.ts';
 export type { BatchItem, BatchSpec } from './operations/batch.ts';

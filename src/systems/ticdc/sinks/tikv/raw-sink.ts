@@ -17,14 +17,13 @@ import { rowBytes } from '../../row-bytes.ts';
 import type { SpanScope, SpanSink } from '../span-sink.ts';
 import { Batch, SinkHost } from './sink-host.ts';
 import { SinkWorker } from './sink-worker.ts';
+import { US_PER_S } from '../../../../model/time.ts';
 
 export const R_KEY_AFFINITY = 'R-KEY-AFFINITY';
 export const R_OP_ORDER = 'R-OP-ORDER';
 export const R_CKPT_AFTER_FLUSH = 'R-CKPT-AFTER-FLUSH';
 
 const REQUEST_BYTES = 64;
-/** client-go: rawkv/rawkv.go (rawkvMaxBackoff). The changefeed hears of it then, and starts over. */
-const WRITE_TIMEOUT_US = 20_000_000;
 
 /** The rows that each call of a batch carries, by the call's tag. */
 type Parts = readonly (readonly CdcRow[])[];
@@ -137,9 +136,10 @@ export class RawSink implements SpanSink {
     this.tikv.call(batch, spec, host, ctx);
   }
 
-  onGaveUp([why]: Failure): void {
+  onGaveUp([why]: Failure, ctx: Context): void {
     // Somebody else has the span, or the sink is closed: these rows are not for this one to write any more.
     if (this.closed || why === 'failure.cancelled' || why === 'failure.fenced') return;
+    ctx.sometimes('limit.sink.raw-seconds');
     this.error ??= ['sink.no-answer'];
   }
 
@@ -172,7 +172,7 @@ export class RawSink implements SpanSink {
     const batch = this.batch(index);
     batch.request = host.nextRequest();
     batch.work = null;
-    batch.deadlineUs = context.ctx.monotonicUs() + WRITE_TIMEOUT_US;
+    batch.deadlineUs = context.ctx.monotonicUs() + context.ctx.limit('sink.raw-seconds') * US_PER_S;
     this.write(batch, rows, host, context.ctx);
   }
 }
@@ -218,8 +218,8 @@ class RawHost extends SinkHost {
     this.sink.onWritten(call.caller, rows.length, this.context);
   }
 
-  onGaveUp(_call: Call, error: Failure): void {
-    this.sink.onGaveUp(error);
+  onGaveUp(_call: Call, error: Failure, ctx: Context): void {
+    this.sink.onGaveUp(error, ctx);
   }
 
   onScattered(call: Call, range: KeyRange, ctx: Context): void {
