@@ -60,6 +60,7 @@ export interface Stage extends Situation {
     forgetChangefeed(id: ChangefeedId): void;
     expectRemoval(id: ChangefeedId): void;
     expectsRemoval(id: ChangefeedId): boolean;
+    readonly keysWritten: ReadonlySet<string>;
   };
   /** Gives an order to a server, and follows it up in the name of whoever is acting. */
   readonly give: (order: Order) => void;

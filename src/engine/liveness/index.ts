@@ -14,7 +14,7 @@ import { CLIENT, clientActor, clients } from '../servers/clients.ts';
 import { isGivenUp, pdOf } from '../servers/pd.ts';
 import { unequalRegions } from '../servers/replicas.ts';
 import { hasDisk } from '../servers/stores.ts';
-import { answers, type Probe, probesOf, requestOf } from './probes.ts';
+import { answers, type Probe, probesOf, readsOf, requestOf } from './probes.ts';
 
 /** What `expectRecovery` still waits for. Replaced, never changed. */
 export interface Demand {
@@ -25,11 +25,14 @@ export interface Demand {
   readonly steppedAt: SimTime;
 }
 
-export function demandRecovery({ scenario, world, standing }: Stage): void {
+export function demandRecovery({ scenario, world, standing, progress }: Stage): void {
   // After a disaster the recovery has its own probe, and after a switchover the first cluster takes no writes.
   const regions = standing.lost ? [] : [...pdOf(world).state.regions()];
   const mayWrite = (standing.failover?.switched ?? null) === null;
-  const probes = regions.flatMap(({ region }) => probesOf(region, scenario, mayWrite));
+  const probes = regions.flatMap(({ region }) => [
+    ...readsOf(region, progress.keysWritten),
+    ...probesOf(region, scenario, mayWrite),
+  ]);
   standing.demand = { probes, steps: -1, steppedAt: world.now };
   send(probes, world);
 }

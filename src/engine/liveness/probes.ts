@@ -48,6 +48,13 @@ export function probesOf(region: Region, { workload, cluster }: ScenarioDoc, may
   return [probe(hasRawKeys ? 'get' : 'read', first === '' ? own : first)];
 }
 
+/** A read of each of these keys that the Region holds. Data that was lost after the load's last read would go unnoticed otherwise. */
+export function readsOf(region: Region, keys: ReadonlySet<string>): Probe[] {
+  return [...keys]
+    .filter((key) => rangeContains(region, encodeRawKey(key)))
+    .map((key) => ({ region: region.id, key, op: isTableKey(encodeRawKey(key)) ? 'read' : 'get' }));
+}
+
 export function requestOf({ op, key }: Probe): OpSpec {
   if (op === 'put' || op === 'get') {
     const single: SingleSpec = { op, key, value: op === 'put' ? 'probe' : null };

@@ -9,6 +9,9 @@ import { isEndless } from '../../scenario/workloads/traits.ts';
 import { keyOf } from '../../systems/client/index.ts';
 import { CLIENT, dealWorkloads } from '../servers/clients.ts';
 
+/** Enough for a small run to be read back whole, and little to carry in a large one. */
+const KEYS_WRITTEN_MAX = 128;
+
 export interface Operations {
   readonly splits: number;
   readonly merges: number;
@@ -30,6 +33,8 @@ export class Progress {
   newestWrite: Ts = TS_ZERO;
   /** The latest timestamp that a client was told. */
   private newestAcked: Ts = TS_ZERO;
+  /** The first keys that clients have written upstream. Replaced, never changed. */
+  keysWritten: ReadonlySet<string> = new Set();
   /** Answers to clients, and moves of a checkpoint that was behind. While this grows, a run is slow and does not hang. */
   steps = 0;
   private writesOutstanding = 0;
@@ -92,7 +97,7 @@ export class Progress {
       case 'raw.proposed':
       case 'txn.commit-proposed':
         if (event.cluster === 'upstream' && event.sourceTs === TS_ZERO && !isSyncpointKey(event.key))
-          this.newestWrite = maxTs(this.newestWrite, event.ts);
+          this.onProposed(event);
         return false;
       case 'process.crashed':
         if (event.process === CLIENT) {
@@ -194,6 +199,7 @@ export class Progress {
     copy.checkpoints = new Map(this.checkpoints);
     copy.newestWrite = this.newestWrite;
     copy.steps = this.steps;
+    copy.keysWritten = this.keysWritten;
     copy.writesOutstanding = this.writesOutstanding;
     copy.newestAcked = this.newestAcked;
     copy.jobsOutstanding = this.jobsOutstanding;
@@ -215,6 +221,12 @@ export class Progress {
     if (event.op === 'get') return;
     this.writesOutstanding--;
     if (this.firstRound !== null && this.firstRound.size > 0) this.firstRound.delete(event.key);
+  }
+
+  private onProposed({ key, ts }: EventOf<'raw.proposed' | 'txn.commit-proposed'>): void {
+    this.newestWrite = maxTs(this.newestWrite, ts);
+    if (this.keysWritten.size < KEYS_WRITTEN_MAX && !this.keysWritten.has(key))
+      this.keysWritten = new Set([...this.keysWritten, key]);
   }
 
   private onAcked(ts: Ts): void {

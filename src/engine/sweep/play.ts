@@ -4,6 +4,7 @@ import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { LIMITS } from '../../scenario/document/limits.ts';
 import { stuckAfterUs } from '../../scenario/document/stuck-after.ts';
 import type { Engine } from '../api.ts';
+import { electionUsOf } from './nemesis/chance.ts';
 import type { Nemesis, Troublemaker } from './nemesis/index.ts';
 
 /** The course of a trial: trouble, healing, and the demand to recover. */
@@ -14,6 +15,9 @@ const LOOK_EVERY_US = 200 * US_PER_MS;
 const COMMANDS_FOR_HEALING = 100;
 /** How long trouble goes on in a run that has drained. Some stories allow twenty minutes and need a few seconds. */
 const IDLE_TROUBLE_US = 20 * US_PER_S;
+
+/** The longest wait for garbage collection before the last reads, in election timeouts. */
+const IDLE_ELECTIONS = 5;
 
 /** A mix may have destroyed a majority, so it only gets its time to come to rest. */
 export function playMix(engine: Engine, mix: Troublemaker): void {
@@ -33,7 +37,7 @@ export function playNemesis(engine: Engine, nemesis: Nemesis): boolean {
   const latestAt = engine.at + stuckAfterUs(engine.doc);
   wait(engine, nemesis, () => (engine.atRest && nemesis.ending.isOver) || engine.at >= latestAt);
   // The run must not have been quiet at the moment of its last command, or it is computed again.
-  engine.advance(engine.at + 1);
+  engine.advance(engine.at + 1 + collectedAfterUs(engine.doc));
   const isDemanded = engine.act({ do: 'expectRecovery' }).ok;
   engine.expectCommands(false);
   wait(engine, nemesis, () => (isDemanded ? !engine.owesRecovery && engine.atRest : isEven(engine)));
@@ -52,6 +56,13 @@ export function playToRest(engine: Engine, untilUs: SimTime): boolean {
   }
   if (engine.act({ do: 'expectRecovery' }).ok) wait(engine, null, () => !engine.owesRecovery);
   return false;
+}
+
+/** How long it takes until garbage collection has passed the last write; 0 if that is too long to wait for. */
+function collectedAfterUs(scenario: ScenarioDoc): number {
+  const { pd, store } = scenario.config;
+  const us = pd.gcLifeTimeUs + 2 * (pd.gcRunIntervalUs + store.gcPollUs);
+  return us <= IDLE_ELECTIONS * electionUsOf(scenario) ? us : 0;
 }
 
 function isEven(engine: Engine): boolean {

@@ -33,7 +33,7 @@ export function holdsUnloggedWrite(s: Store): boolean {
 
 const FAMILIES: readonly ColumnFamily[] = ['default', 'lock', 'write'];
 
-/** Whether two stores hold the same replica of a Region: membership, log as far as both still have it, and data. */
+/** Whether two stores hold the same replica of a Region: membership, state of a merge, log as far as both still have it, and data. */
 export function sameReplica(a: Store, b: Store, id: Region['id']): boolean {
   const one = a.peers.get(id);
   const other = b.peers.get(id);
@@ -42,6 +42,7 @@ export function sameReplica(a: Store, b: Store, id: Region['id']): boolean {
     one.region.epoch.version === other.region.epoch.version &&
     one.region.epoch.confVer === other.region.epoch.confVer &&
     one.appliedIndex === other.appliedIndex &&
+    one.mergeState?.commit === other.mergeState?.commit &&
     sameLog(one, other) &&
     sameData(a, b, one.region)
   );
