@@ -45,6 +45,7 @@ const PLACES = [
   'split.region-changed-before-ids',
   'merge.applied',
   'merge.prepared',
+  'merge.rollback-wanted',
   'merge.rolled-back',
   'merge.source-gets-missing-entries',
   'merge.target-missing',

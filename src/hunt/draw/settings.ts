@@ -34,7 +34,7 @@ const ALL = Object.entries(SETTINGS as Groups<Setting<unknown>>).flatMap(([group
 const FEATURES: readonly (readonly [oneIn: number, draw: (rng: Rng) => Groups<unknown>])[] = [
   // Garbage collection.
   [
-    3,
+    2,
     (rng) => ({
       pd: {
         gcLifeTimeUs: pick([1_000, 2_000], rng) * US_PER_MS,

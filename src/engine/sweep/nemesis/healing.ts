@@ -14,15 +14,19 @@ export function undoing(action: Action): Action | null {
   return null;
 }
 
-/** Ends every fault, brings every process back and resumes every changefeed. */
 export function putRight(engine: Engine): void {
-  const frame = engine.frame();
-  for (const action of healing(frame, engine.isRolling)) engine.act(action);
-  for (const { id: changefeed, state } of frame.changefeeds)
-    if (state === 'stopped') engine.act({ do: 'resumeChangefeed', changefeed });
+  for (const action of repairsOf(engine)) engine.act(action);
 }
 
-/** What ends every fault and brings everybody back. */
+/** What ends every fault, brings every process back and resumes every changefeed. */
+export function repairsOf(engine: Engine): readonly Action[] {
+  const frame = engine.frame();
+  const resumed = frame.changefeeds
+    .filter(({ state }) => state === 'stopped')
+    .map(({ id }): Action => ({ do: 'resumeChangefeed', changefeed: id }));
+  return [...healing(frame, engine.isRolling), ...resumed];
+}
+
 function healing(frame: Frame, isRolling: boolean): readonly Action[] {
   const heals = frame.faults.map((fault): Action => ({ do: 'heal', id: fault.id }));
   const back = frame.processes

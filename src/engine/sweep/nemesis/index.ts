@@ -14,7 +14,7 @@ import { byWeight, duration, electionUsOf, oneOf, severalOf } from './chance.ts'
 import { Ending } from './ending.ts';
 import { isFair } from './fairness.ts';
 import { crossesFilter, cureRenames, drawCrossing } from './filters.ts';
-import { putRight, undoing } from './healing.ts';
+import { putRight, repairsOf, undoing } from './healing.ts';
 import { drawDdl } from './schemas.ts';
 import { streamTrouble } from './streams.ts';
 import type { Swarm } from './swarm.ts';
@@ -188,8 +188,14 @@ export class Nemesis implements Troublemaker {
     const { tables } = scenario.cluster;
     if (rng.chance(1, 8) && this.ending.strikeDisaster(engine)) return;
     if (tables !== undefined && rng.chance(1, 6)) this.changeSchema(engine, tables);
-    else if (rng.chance(1, 4) && this.lasting <= this.swarm.atOnce)
-      this.attempt(engine, CRASH, aim, this.lengthOf());
+    else if (rng.chance(1, 2) && this.lasting <= this.swarm.atOnce)
+      // It comes back with the state that it had, or so late that the others have gone on without it.
+      this.attempt(
+        engine,
+        CRASH,
+        aim,
+        rng.chance(1, 2) ? this.lengthOf() : duration(2 * this.electionUs, 1, rng),
+      );
     else this.trouble(engine, aim);
   }
 
@@ -198,10 +204,13 @@ export class Nemesis implements Troublemaker {
     const aim = { ...(process === null ? {} : { process }), ...(region === null ? {} : { region }) };
     this.plan(at, (engine) => {
       engine.act({ do: 'reroll', salt });
+      const repairs = repairsOf(engine);
+      this.plan(at + duration(2 * this.electionUs, 5, this.rng), (later) => {
+        for (const action of repairs) later.act(action);
+      });
       this.focus = completeAim(aim, engine.frame(), this.rng);
       if (this.rng.chance(3, 4)) this.strikeAt(engine, aim);
     });
-    this.plan(at + duration(2 * this.electionUs, 5, this.rng), putRight);
   }
 
   private plan(at: SimTime, run: Task['run']): void {

@@ -1,4 +1,5 @@
 import type { Rng } from '../../../base/rng.ts';
+import { parseSinkUri } from '../../../model/sink-uri.ts';
 import type { SimTime } from '../../../model/time.ts';
 import { US_PER_MS, US_PER_S } from '../../../model/time.ts';
 import type { ScenarioDoc } from '../../../scenario/document/document.ts';
@@ -18,10 +19,12 @@ const LENGTHS = [2, 2, 3, 3, 4, 4, 4, 6, 6, 8, 8, 20] as const;
 const ELECTION_ROUNDS = 8;
 /** Streaming clusters recover in seconds. */
 const STREAMING_US = 6 * US_PER_S;
+/** A sink that writes files has nothing to lose before its first flush, and shows the loss at a later one. */
+const FLUSH_ROUNDS = 3;
 /** Trouble goes on for so many election timeouts after the last step of a recovery is due. */
 const ENDING_ELECTIONS = 2;
 /** In election timeouts: a branch is about what comes right after its mark. */
-const BRANCH_LENGTHS = [1, 2, 2, 4] as const;
+const BRANCH_LENGTHS = [1, 2, 3, 4] as const;
 /** Half of the seeds strike at marks, and each of them at one mark in so many. */
 const MARKS_ONE_IN = 8;
 
@@ -51,6 +54,15 @@ function endOfTrouble(scenario: ScenarioDoc): SimTime {
   return Math.max(US_PER_S, Math.floor(scenario.untilUs / 2));
 }
 
+/** The longest among the sinks that write files; 0 without one. */
+function flushIntervalOf({ cluster }: ScenarioDoc): number {
+  const sinks = cluster.changefeeds.map(({ sink = '' }) => parseSinkUri(sink));
+  return Math.max(
+    0,
+    ...sinks.map((sink) => (sink.ok && 'flushIntervalUs' in sink.value ? sink.value.flushIntervalUs : 0)),
+  );
+}
+
 /** Seeds take the themes in turn, so that even a short sweep has them all. One in each turn has none. */
 function themeOf(seed: number, all: readonly Trouble[]): Trouble | undefined {
   const themes = all.filter(({ asTheme }) => asTheme !== undefined);
@@ -66,6 +78,7 @@ export function drawSwarm(scenario: ScenarioDoc, rng: Rng, endingAt = 0, branch?
     theme?.outlastsElection === true ? ELECTION_ROUNDS * electionUs : 0,
     oneOf(LENGTHS, rng) * electionUs,
     scenario.cluster.streaming === undefined ? 0 : STREAMING_US,
+    FLUSH_ROUNDS * flushIntervalOf(scenario),
     scenario.commands.findLast((command) => command.do === 'disaster')?.at ?? 0,
   );
   const fromUs = branch?.at ?? FROM_US;

@@ -18,6 +18,7 @@ import {
   storeChanges,
   transfers,
 } from './operations.ts';
+import { cutOffCapture, isTarget, silentService, silentTarget } from './silence.ts';
 
 /** Actions of one instant, which also end together. The nemesis names the faults among them. */
 export type Move = (scene: Scene) => readonly Action[];
@@ -54,6 +55,14 @@ const either =
   (...moves: readonly Move[]): Move =>
   (scene) =>
     oneOf(moves, scene.rng)?.(scene) ?? [];
+
+/** PD runs one operator on a Region at a time. Two operations can only race if the first is cancelled while its store is at work on it. */
+const overruling =
+  (move: Move): Move =>
+  (scene) =>
+    scene.rng.chance(1, 2)
+      ? [{ do: 'removeOperator', region: scene.aim.region }, ...move(scene)]
+      : move(scene);
 
 const fault = (kind: string, given: Readonly<Record<string, string | number>>): Action => ({
   do: 'fault',
@@ -152,13 +161,9 @@ const powerCut: Move = (scene) => {
     : replicasOf(scene).map((process) => ({ do: 'kill', process }));
 };
 
-/** Whatever a changefeed writes to. */
 const slowTarget: Move = (scene) => {
   const { frame, rng } = scene;
-  const targets = frame.processes.filter(({ kind, cluster }) =>
-    kind === 'store' ? cluster !== 'upstream' : ['broker', 'object-store', 'sql-server'].includes(kind),
-  );
-  const process = oneOf(targets, rng)?.id;
+  const process = oneOf(frame.processes.filter(isTarget), rng)?.id;
   if (process === undefined) return [];
   return [
     oneOf(
@@ -240,7 +245,7 @@ export function troublesOf({ cluster }: ScenarioDoc): readonly Trouble[] {
     move: anyOf(list),
     isOperation: true,
   });
-  const regionChange = anyOf(splits, merges, transfers);
+  const regionChange = overruling(anyOf(splits, merges, merges, transfers));
   const replicated: readonly Trouble[] = [
     operation('transfer', 4, transfers),
     operation('replicas', 2, replicaChanges),
@@ -263,7 +268,7 @@ export function troublesOf({ cluster }: ScenarioDoc): readonly Trouble[] {
       name: 'lagging replica + Region change',
       weight: 3,
       move: either(loseFollower, loseFollower, crash, isolate),
-      meanwhile: anyOf(splits, merges, replicaChanges),
+      meanwhile: overruling(anyOf(splits, merges, replicaChanges)),
       asTheme: ['transactions', 'short logs'],
     },
   ];
@@ -285,6 +290,24 @@ export function troublesOf({ cluster }: ScenarioDoc): readonly Trouble[] {
       asTheme: [],
       alsoAt: ['sink flush', 'span move', 'redo flush', 'syncpoint'],
     },
+    {
+      name: 'silent target',
+      weight: 2,
+      move: silentTarget,
+      meanwhile: either(crashCapture, anyOf(changefeedOrders), () => []),
+      outlastsElection: true,
+      asTheme: [],
+      alsoAt: ['sink flush', 'schema change', 'redo flush', 'syncpoint'],
+    },
+    {
+      name: 'cut-off capture',
+      weight: 2,
+      move: cutOffCapture,
+      meanwhile: either(anyOf(changefeedOrders), () => []),
+      outlastsElection: true,
+      asTheme: [],
+      alsoAt: ['span move', 'schema change'],
+    },
   ];
   return [
     operation('split', 3, splits),
@@ -296,6 +319,15 @@ export function troublesOf({ cluster }: ScenarioDoc): readonly Trouble[] {
     { name: 'power cut', weight: 1, move: powerCut },
     { name: 'messages', weight: 2, move: tamper },
     {
+      name: 'silent service',
+      weight: 2,
+      move: silentService,
+      meanwhile: either(regionChange, () => []),
+      outlastsElection: true,
+      asTheme: [],
+      alsoAt: ['prewrite', 'commit', 'write', 'split', 'merge'],
+    },
+    {
       name: 'slow clients',
       weight: 2,
       move: slowClients,
@@ -306,7 +338,7 @@ export function troublesOf({ cluster }: ScenarioDoc): readonly Trouble[] {
       name: 'slow store + Region change',
       weight: 4,
       move: either(slowPeers, stallStore('apply', 'apply', 'storage', 'cdc')),
-      meanwhile: regionChange,
+      meanwhile: either(regionChange, regionChange, regionChange, regionChange, crash),
       asTheme: ['raw keys'],
       alsoAt: ['split', 'merge', 'transfer'],
     },

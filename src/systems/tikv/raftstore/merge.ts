@@ -242,6 +242,7 @@ export function applyCommitMerge(
 function wantRollback(s: Store, peer: Peer, targetGone: boolean, ctx: Context): void {
   const merge = must(peer.mergeState, 'merge state');
   const leader = peer.leaderStore;
+  ctx.sometimes('merge.rollback-wanted', !peer.isLeader, peer.region.id);
   if (peer.isLeader)
     onWantRollback(s, { region: peer.region.id, store: s.storeId, commit: merge.commit }, ctx);
   else if (leader !== 0) {
