@@ -46,3 +46,25 @@ it.each([
 ])('reports that one where the checkpoint %s', (_, history) => {
   expect(judge(gcSafePoint, history.upTo(10).from(5)).words).toHaveLength(1);
 });
+
+it('reports the collection of the value that a row has at the safe point, and of no older one', () => {
+  const collecting = (ms: number) =>
+    new Collected()
+      .region(1, 1, 'bootstrap', ['', ''], 1)
+      .upTo(1)
+      .commitKey('t1_r0', 2 * MS, 3 * MS)
+      .commitKey('t1_r0', 4 * MS, 5 * MS)
+      .commitKey('t1_r0', 8 * MS, 9 * MS)
+      .add({
+        kind: 'gc.rows-collected',
+        store: 1,
+        cluster: 'upstream',
+        safePoint: (7 * MS) as Ts,
+        keys: ['t1_r0'],
+        tss: [(ms * MS) as Ts],
+      });
+  expect(judge(gcSafePoint, collecting(3))).toMatchObject({ words: [], evaluations: 1 });
+  expect(judge(gcSafePoint, collecting(5)).words).toEqual([
+    'Store 1 has collected t1_r0 of 5 ms · 0, which a read at the safe point 7 ms · 0 still needs',
+  ]);
+});

@@ -6,17 +6,28 @@ import type { Ts } from '../model/ts.ts';
 import { maxTs, TS_MAX, TS_ZERO } from '../model/ts.ts';
 import type { CheckInfo, CheckSpec, RecordFor, Report } from './check.ts';
 import { CheckBase } from './check.ts';
+import type { Basis } from './basis.ts';
+import type { EffectiveTxns } from './effective-txns.ts';
 
 const INFO = {
   id: 'gc-safe-point',
   title: 'What is still needed is not collected',
   words:
-    'No changefeed whose checkpoint is below the safe point of garbage collection subscribes from below it: versions that its incremental scan must find may be gone.',
+    'No changefeed whose checkpoint is below the safe point of garbage collection subscribes from below it: versions that its incremental scan must find may be gone. No store collects the value that a row has at the safe point.',
   source: 'rfcs: text/0083-rawkv-change-data-capture.md; tiflow: pkg/txnutil/gc/gc_manager.go',
   noticeable: false,
   only: 'garbage collection',
-  kinds: ['cdc.subscribed', 'pd.gc-safe-point', 'changefeed.persisted', 'changefeed.state-changed'],
+  kinds: [
+    'cdc.subscribed',
+    'pd.gc-safe-point',
+    'changefeed.persisted',
+    'changefeed.state-changed',
+    'gc.rows-collected',
+  ],
 } as const satisfies CheckInfo;
+
+/** A row with more commits than this above the safe point is not judged. */
+const COMMITS_MAX = 64;
 
 class GcSafePoint extends CheckBase {
   /** Up to where each cluster may have collected. */
@@ -27,13 +38,20 @@ class GcSafePoint extends CheckBase {
    */
   private delivered = new Map<ChangefeedId, Ts>();
 
-  constructor() {
-    super(INFO);
+  /** By cluster and key, the newest commits, ascending. Most runs collect nothing, so they are kept only once there is a safe point. */
+  private commits = new Map<string, readonly Ts[]>();
+
+  constructor(private readonly steps: EffectiveTxns) {
+    super(INFO, steps);
   }
 
   observe(record: RecordFor<typeof INFO>, report: Report): void {
+    this.steps.observe(record, (step) => {
+      if (step.kind === 'txn.commit-proposed') this.onCommit(step);
+    });
     const { event } = record;
-    if (event.kind === 'cdc.subscribed') this.onSubscribed(event, record, report);
+    if (event.kind === 'gc.rows-collected') this.onCollected(event, record, report);
+    else if (event.kind === 'cdc.subscribed') this.onSubscribed(event, record, report);
     else if (event.kind === 'changefeed.persisted') this.delivered.set(event.changefeed, event.checkpoint);
     else if (event.kind === 'changefeed.state-changed' && event.state === 'removed')
       this.delivered.set(event.changefeed, TS_MAX);
@@ -41,12 +59,31 @@ class GcSafePoint extends CheckBase {
       this.safePoints[event.cluster] = maxTs(this.safePoints[event.cluster], event.ts);
   }
 
-  clone(): GcSafePoint {
-    const copy = new GcSafePoint();
+  clone({ txns }: Basis): GcSafePoint {
+    const copy = new GcSafePoint(txns);
+    copy.commits = new Map(this.commits);
     copy.evaluations = this.evaluations;
     copy.safePoints = { ...this.safePoints };
     copy.delivered = new Map(this.delivered);
     return copy;
+  }
+
+  private onCommit({ cluster, key, ts }: EventOf<'txn.commit-proposed'>): void {
+    const safePoint = this.safePoints[cluster];
+    if (safePoint === TS_ZERO) return;
+    const name = `${cluster} ${key}`;
+    this.commits.set(name, [...(this.commits.get(name) ?? []), ts].sort((a, b) => a - b).slice(-COMMITS_MAX));
+  }
+
+  private onCollected(event: EventOf<'gc.rows-collected'>, record: TraceRecord, report: Report): void {
+    const { store, cluster, safePoint, keys, tss } = event;
+    keys.forEach((key, i) => {
+      const needed = this.commits.get(`${cluster} ${key}`)?.findLast((ts) => ts <= safePoint);
+      if (needed === undefined) return;
+      this.evaluations++;
+      if (tss[i] === needed)
+        report(this.violation(record, 0, store, ['gc-safe-point.value-gone', store, key, needed, safePoint]));
+    });
   }
 
   private onSubscribed(event: EventOf<'cdc.subscribed'>, record: TraceRecord, report: Report): void {
@@ -62,4 +99,4 @@ class GcSafePoint extends CheckBase {
   }
 }
 
-export const gcSafePoint: CheckSpec = { ...INFO, create: () => new GcSafePoint() };
+export const gcSafePoint: CheckSpec = { ...INFO, create: ({ txns }) => new GcSafePoint(txns) };

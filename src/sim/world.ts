@@ -468,7 +468,7 @@ export class World {
   trace(by: ProcessId, event: TraceEvent): void {
     const { fingerprint } = this;
     // Saved links carry digits of the fingerprint, and must not call a run another one for a record that only explains it.
-    if (event.kind !== 'quorum.answered') {
+    if (event.kind !== 'quorum.answered' && event.kind !== 'gc.rows-collected') {
       fingerprint.number(this.now);
       fingerprint.string(by);
       mixEvent(fingerprint, event);

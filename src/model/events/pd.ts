@@ -58,6 +58,15 @@ export type PdEvent =
   | { kind: 'pd.gc-safe-point'; pd: ProcessId; cluster: ClusterName; ts: Ts }
   /** A store dropped versions that the safe point allows it to. */
   | { kind: 'gc.collected'; store: StoreId; cluster: ClusterName; safePoint: Ts; versions: number }
+  /** Of each of these rows, the newest committed value that it dropped. */
+  | {
+      kind: 'gc.rows-collected';
+      store: StoreId;
+      cluster: ClusterName;
+      safePoint: Ts;
+      keys: readonly string[];
+      tss: readonly Ts[];
+    }
   /** The store's causal provider discarded its cache and got a fresh batch (R-FLUSH-LEADER / R-FLUSH-MERGE). */
   | { kind: 'ts.flushed'; store: StoreId; ts: Ts }
   | { kind: 'ts.flush-failed'; store: StoreId; reason: NoTimestamp }

@@ -1,4 +1,11 @@
-import { decodeRawValue, decodeTsSuffix, expiryOfRawValue, isTableKey, stripTs } from '../../model/key.ts';
+import {
+  decodeRawKey,
+  decodeRawValue,
+  decodeTsSuffix,
+  expiryOfRawValue,
+  isTableKey,
+  stripTs,
+} from '../../model/key.ts';
 import type { KeyRange } from '../../model/region.ts';
 import { minTs, TS_MAX } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
@@ -17,6 +24,8 @@ interface Garbage {
   readonly cf: ColumnFamily;
   readonly key: string;
   readonly bytes: number;
+  /** It is the record of a committed put. */
+  readonly isPut?: boolean;
 }
 
 /** Asks PD for the safe point, and says which lock here is the oldest (TiKV, GcManager). */
@@ -35,22 +44,36 @@ export function pollSafePoint(s: Store, ctx: Context): void {
 export function onGcSafePoint(s: Store, safePoint: Ts, ctx: Context): void {
   if (safePoint <= s.gcSafePoint) return;
   s.gcSafePoint = safePoint;
-  let versions = 0;
-  for (const peer of s.peers.values()) versions += collect(s.engine, peer, safePoint, ctx.wallMs());
+  const garbage = [...s.peers.values()].flatMap((peer) => collect(s.engine, peer, safePoint, ctx.wallMs()));
+  const versions = garbage.length;
   ctx.sometimes('gc.versions-collected', versions > 0);
   if (versions === 0) return;
-  ctx.trace({ kind: 'gc.collected', store: s.storeId, cluster: s.options.cluster, safePoint, versions });
+  const about = { store: s.storeId, cluster: s.options.cluster, safePoint };
+  ctx.trace({ kind: 'gc.collected', ...about, versions });
+  const rows = newestPuts(garbage);
+  if (rows.size > 0)
+    ctx.trace({ kind: 'gc.rows-collected', ...about, keys: [...rows.keys()], tss: [...rows.values()] });
 }
 
-function collect(engine: KvEngine, peer: Peer, safePoint: Ts, wallMs: number): number {
-  if (!peer.initialized) return 0;
+/** The versions of a key come newest first. */
+function newestPuts(garbage: readonly Garbage[]): ReadonlyMap<string, Ts> {
+  const rows = new Map<string, Ts>();
+  for (const { encodedKey, ts } of garbage.filter(({ isPut }) => isPut).map(({ key }) => splitVersion(key))) {
+    const key = decodeRawKey(encodedKey);
+    if (!rows.has(key)) rows.set(key, ts);
+  }
+  return rows;
+}
+
+function collect(engine: KvEngine, peer: Peer, safePoint: Ts, wallMs: number): readonly Garbage[] {
+  if (!peer.initialized) return [];
   const garbage = garbageOf(engine, peer.region, safePoint, wallMs);
   for (const { cf, key, bytes } of garbage) {
     engine.deleteCf(cf, key);
     peer.keys--;
     peer.bytes -= bytes;
   }
-  return garbage.length;
+  return garbage;
 }
 
 /** What of a range nobody needs any more; `wallMs` decides what has outlived its time. */
@@ -103,7 +126,12 @@ function txnGarbage(engine: KvEngine, range: KeyRange, safePoint: Ts): Garbage[]
     const keep = !found && record.type === 'put';
     if (record.type === 'put' || record.type === 'delete') found = true;
     if (keep) return true;
-    garbage.push({ cf: 'write', key: storageKey, bytes: storageKey.length + bytes.length });
+    garbage.push({
+      cf: 'write',
+      key: storageKey,
+      bytes: storageKey.length + bytes.length,
+      isPut: record.type === 'put',
+    });
     if (record.type !== 'put' || record.shortValue !== null) return true;
     const key = versionKey(encodedKey, record.startTs);
     const value = engine.getCf('default', key);

@@ -27,6 +27,7 @@ export const pdLines: LinesFor<PdEvent['kind']> = {
   'pd.gc-safe-point': ({ pd, ts }) => `${pd} moves the GC safe point to ${formatTs(ts)}`,
   'gc.collected': ({ store, versions, safePoint }) =>
     `Store ${store} collects ${versions === 1 ? 'one old version' : `${versions} old versions`}, the safe point is ${formatTs(safePoint)}`,
+  'gc.rows-collected': ({ store, keys }) => `Store ${store} collects old values of ${keys.join(', ')}`,
   'ts.flushed': ({ store, ts }) =>
     `Store ${store} discards its cached timestamps and gets new ones, from ${formatTs(ts)}`,
   'ts.flush-failed': ({ store, reason }) => `Store ${store} gets no new timestamps: ${reason}`,

@@ -90,6 +90,7 @@ export type CaptureViolations = {
     owner: ProcessId,
   ];
   'owner-writes.went-back': [changefeed: ChangefeedId, before: Ts, checkpoint: Ts, process: ProcessId];
+  'gc-safe-point.value-gone': [store: StoreId, key: string, ts: Ts, safePoint: Ts];
   'gc-safe-point.collected': [
     region: RegionId,
     changefeed: ChangefeedId,
@@ -230,6 +231,8 @@ export const captureViolations: WordsFor<
     `${process} wrote checkpoint ${formatTs(checkpoint)} of ${changefeed} to etcd, although ${owner} became owner after it and writes there`,
   'owner-writes.went-back': (changefeed, before, checkpoint, process) =>
     `The checkpoint of ${changefeed} in etcd went back from ${formatTs(before)} to ${formatTs(checkpoint)}, which ${process} wrote`,
+  'gc-safe-point.value-gone': (store, key, ts, safePoint) =>
+    `Store ${store} has collected ${key} of ${formatTs(ts)}, which a read at the safe point ${formatTs(safePoint)} still needs`,
   'gc-safe-point.collected': (region, changefeed, store, checkpoint, safePoint) =>
     `Region ${region}: ${changefeed} subscribes on store ${store} from ${formatTs(checkpoint)}, but versions up to ${formatTs(safePoint)} may have been collected`,
 

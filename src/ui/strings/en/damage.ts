@@ -145,7 +145,7 @@ const DAMAGE: readonly Case<string>[] = [
     () => 'Without the rule, [[|a former owner overwrites]] what its successor has stored.',
   ),
   when(
-    ['gc-safe-point.collected'],
+    ['gc-safe-point.collected', 'gc-safe-point.value-gone'],
     () => 'Without the rule, [[|garbage collection removes versions]] that are still needed.',
   ),
   when(

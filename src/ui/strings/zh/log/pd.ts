@@ -26,6 +26,7 @@ export const pdLines: LinesFor<PdEvent['kind']> = {
   'pd.gc-safe-point': ({ pd, ts }) => `${pd} 把 GC 安全点移到 ${formatTs(ts)}`,
   'gc.collected': ({ store, versions, safePoint }) =>
     `Store ${store} 回收 ${versions} 个旧版本，安全点是 ${formatTs(safePoint)}`,
+  'gc.rows-collected': ({ store, keys }) => `Store ${store} 回收 ${keys.join('、')} 的旧值`,
   'ts.flushed': ({ store, ts }) => `Store ${store} 丢弃缓存的时间戳，取得新的，从 ${formatTs(ts)} 起`,
   'ts.flush-failed': ({ store, reason }) => `Store ${store} 取不到新的时间戳：${reason}`,
   'ts.led': ({ region, store, term, maxTs, clock }) =>

@@ -105,7 +105,10 @@ const DAMAGE: readonly Case<string>[] = [
     ['owner-writes.former-owner', 'owner-writes.went-back'],
     () => '没有这条规则，[[|前任 owner 覆盖了]]继任者保存的内容。',
   ),
-  when(['gc-safe-point.collected'], () => '没有这条规则，仍然需要的[[|版本被清除]]。'),
+  when(
+    ['gc-safe-point.collected', 'gc-safe-point.value-gone'],
+    () => '没有这条规则，仍然需要的[[|版本被清除]]。',
+  ),
   when(['txn-atomicity.carried-in-part'], () => '没有这条规则，第二个集群只显示[[|半个事务]]。'),
   when(
     ['txn-atomicity.half', 'txn-atomicity.never-committed', 'txn-atomicity.told-too-much'],

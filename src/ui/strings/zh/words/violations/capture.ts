@@ -81,6 +81,8 @@ export const captureZh: WordsFor<
     `${process} 把 ${changefeed} 的 checkpoint ${formatTs(checkpoint)} 写入 etcd，尽管 ${owner} 在它之后成为 owner 并在那里写`,
   'owner-writes.went-back': (changefeed, before, checkpoint, process) =>
     `etcd 中 ${changefeed} 的 checkpoint 从 ${formatTs(before)} 退回 ${formatTs(checkpoint)}，由 ${process} 写入`,
+  'gc-safe-point.value-gone': (store, key, ts, safePoint) =>
+    `Store ${store} 回收了 ${key} 在 ${formatTs(ts)} 的值，但安全点 ${formatTs(safePoint)} 上的读仍然需要它`,
   'gc-safe-point.collected': (region, changefeed, store, checkpoint, safePoint) =>
     `Region ${region}：${changefeed} 在 store ${store} 上从 ${formatTs(checkpoint)} 起订阅，但 ${formatTs(safePoint)} 及之前的版本可能已被回收`,
 
