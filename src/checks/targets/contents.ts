@@ -203,7 +203,7 @@ class TargetContents extends CheckBase {
     };
     const versionsOf = (holdings: Holdings, read: () => readonly Change[]) =>
       readable(read).map((change) =>
-        this.take(change, holdings, (mistake) =>
+        this.take(change, this.changefeeds.get(changefeed), holdings, (mistake) =>
           say(['target-contents.untrue', changefeed, change.type, change.key, process, mistake]),
         ),
       );
@@ -258,10 +258,16 @@ class TargetContents extends CheckBase {
   }
 
   /** Counts a change as present, and returns its version. */
-  private take(change: Change, { copies, lastRead }: Holdings, wrong: (mistake: Mistake) => void): number {
+  private take(
+    change: Change,
+    by: WatchedChangefeed | undefined,
+    { copies, lastRead }: Holdings,
+    wrong: (mistake: Mistake) => void,
+  ): number {
     const { history } = this;
     const key = this.basis.keys.idOf(change.key);
-    const version = history.find(change, lastRead.get(key));
+    const isOwed = (ts: Ts) => by === undefined || carries(by, change.key, ts, this.basis.owed);
+    const version = history.find(change, lastRead.get(key), isOwed);
     this.evaluations++;
     if (version === 0) {
       wrong(['mistake.value']);

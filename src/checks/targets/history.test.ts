@@ -40,3 +40,11 @@ test('a repeated change is not taken for a later one that wrote the same row aga
   // A wrong old value is still found, so that it can be reported.
   expect(history.find({ type: 'UPDATE', key, value: 'balance=2', old: 'balance=9' }, 3)).toBe(4);
 });
+
+test('of two equal changes without a commit ts, the first that is owed comes first', () => {
+  const history = historyOf(['balance=1', null, 'balance=1']);
+  const insert = { type: 'INSERT', key, value: 'balance=1', old: null } as const;
+  expect(history.find(insert, 0)).toBe(1);
+  expect(history.find(insert, 0, (ts) => ts > 2)).toBe(3);
+  expect(history.find(insert, 2)).toBe(3);
+});

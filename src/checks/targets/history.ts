@@ -84,8 +84,11 @@ export class History {
     return true;
   }
 
-  /** The version with the value and commit ts of a change, 0 for none. It is nearly always the one that follows `last`. */
-  find(change: Change, last: number): number {
+  /**
+   * The version with the value and commit ts of a change, 0 for none. It is nearly always the one that follows `last`. `isOwed` tells by
+   * the commit ts whether the reader should get a version at all.
+   */
+  find(change: Change, last: number, isOwed: (ts: Ts) => boolean = () => true): number {
     const { key, value, ts, expireS, old } = change;
     // Without their commit ts, the deletes of a key differ only in the row that they remove.
     const removes = ts === undefined && value === null && old !== undefined;
@@ -99,15 +102,21 @@ export class History {
       fits(version) &&
       this.typeOf(version) === change.type &&
       (old === undefined || this.digestBefore(version) === digestOf(old));
-    return this.search(key, last, agrees) || this.search(key, last, fits);
+    const isDue = (version: number) => agrees(version) && isOwed(this.get(version, 'ts') as Ts);
+    return this.search(key, last, isDue) || this.search(key, last, fits);
   }
 
+  /** Without a commit ts several may fit: first the next one, then one that is repeated, then the oldest of the later ones. */
   private search(key: string, last: number, fits: (version: number) => boolean): number {
-    let version = this.get(last, 'after');
-    if (version > 0 && fits(version)) return version;
-    version = this.newest(this.keys.idOf(key));
-    while (version > 0 && !fits(version)) version = this.get(version, 'before');
-    return version;
+    const next = this.get(last, 'after');
+    if (next > 0 && fits(next)) return next;
+    let later = 0;
+    for (let version = this.newest(this.keys.idOf(key)); version > 0; version = this.get(version, 'before')) {
+      if (!fits(version)) continue;
+      if (version <= last) return version;
+      later = version;
+    }
+    return later;
   }
 
   digestBefore(version: number): number {
