@@ -34,6 +34,17 @@ const FOUND: Readonly<Record<string, readonly [string, readonly string[], number
     ],
   ],
 
+  'an idle Region sends a snapshot although its log is collected more often than it sends heartbeats': [
+    'nemesis-tikv',
+    ['1s addPeer region=1 store=4'],
+    4,
+    [
+      'workload=[]',
+      'cluster.changefeeds=[]',
+      'config.raft.logGcTickUs=50ms',
+      'cluster.stores=[{"az":"az-1"},{"az":"az-2"},{"az":"az-3"},{"az":"az-1"}]',
+    ],
+  ],
   'with hybrid clocks, a new leader commits asynchronously above what the former one has read': [
     'async-commit',
     [
@@ -112,7 +123,12 @@ test.each(Object.entries(FOUND))('%s', (_, [story, script, seconds, set]) => {
 });
 
 test('a transaction sends its next heartbeat only when the last one is answered', () => {
-  const script = ['at=0.5s fault id=f fault=slow-link from=client-1 to=store-1 addUs=100ms'];
+  const script = [
+    'slow-link from=client-1 to=pd-1 addUs=100ms',
+    'slow-disk process=store-1 addUs=20ms',
+    'slow-disk process=store-2 addUs=20ms',
+    'slow-disk process=store-3 addUs=20ms',
+  ].map((fault, i) => `at=0.5s fault id=f${i} fault=${fault}`);
   const set = ['keepAlive=true', 'lockTtlMs=4', 'threads=1', 'asyncCommit=false', 'endAtUs=2s'].map(
     (each) => `workload[0].${each}`,
   );
@@ -120,7 +136,10 @@ test('a transaction sends its next heartbeat only when the last one is answered'
     variantOf('async-commit', script, [...set, 'cluster.splitKeys=[]', 'cluster.changefeeds=[]']),
     3,
   );
-  const beats = run.all('txn.heart-beat-proposed').length;
-  expect(beats).toBeGreaterThan(0);
-  expect(beats).toBeLessThan(3 * run.all('txn.committed').length);
+  const beats = run.all('txn.heart-beat-proposed');
+  expect(beats.length).toBeGreaterThan(0);
+  // One that has waited in a queue asks for a time to live that is long over.
+  const begun = new Map(run.all('txn.begun').map(({ startTs, at }) => [startTs, at]));
+  for (const { startTs, at, ttlMs } of beats)
+    expect((at - (begun.get(startTs) ?? 0)) / 1_000 - ttlMs).toBeLessThan(50);
 });

@@ -12,7 +12,7 @@ import type { Store } from './state.ts';
  * needs a snapshot.
  */
 export function collectLog(s: Store, peer: Peer, ctx: Context): void {
-  releaseSnapshot(peer);
+  releaseSnapshot(s, peer);
   if (!peer.isLeader || peer.mergeState !== null) return;
   const upTo = collectable(s, peer, ctx) - 1;
   if (upTo < peer.storage.firstIndex()) return;
@@ -66,9 +66,19 @@ export function applyCompactLog(s: Store, peer: Peer, { upTo }: CompactLogComman
 }
 
 /** The last snapshot has arrived or was given up: let its data go. */
-function releaseSnapshot(peer: Peer): void {
+function releaseSnapshot(s: Store, peer: Peer): void {
   for (const other of peer.snapshotsSent?.keys() ?? EMPTY) {
     if (peer.raft.matchOf(other) >= peer.storage.firstIndex() - 1) peer.forgetSnapshot(other);
   }
-  if (peer.snapshotsSent === null) peer.storage.releaseSnapshot();
+  if (peer.snapshotsSent === null && !isAwaited(s, peer)) peer.storage.releaseSnapshot();
+}
+
+/** In an idle Region a snapshot is made at one heartbeat and sent at the next. If a collection always falls between them, it must not drop it. */
+function isAwaited(s: Store, peer: Peer): boolean {
+  const { heartbeatTicks, tickUs, logGcTickUs } = s.options.config.raft;
+  return (
+    heartbeatTicks * tickUs >= logGcTickUs &&
+    peer.isLeader &&
+    slowestMatch(peer) < peer.storage.firstIndex() - 1
+  );
 }
