@@ -14,6 +14,7 @@ import { LostWrites } from './lost-writes.ts';
 import { OwedTables } from './owed-tables.ts';
 import { PeerLogs } from './peer-log.ts';
 import { RegionRows } from './region-rows.ts';
+import { CAUSAL_TS } from '../model/settings/causal-ts.ts';
 
 /** With the real settings: 20 s, 10 s, 2 s, and one for the way. */
 const WATCHDOG_US = 33 * US_PER_S;
@@ -67,6 +68,8 @@ export class Basis {
     readonly electionUs = 0,
     /** The tables that the run begins with. */
     catalogue = ACCOUNTS_ONLY,
+    /** Stores cache at least as many timestamps as in the stories. */
+    readonly hasUsualCache = true,
     from?: Basis,
   ) {
     this.watchdogUs = watchdogUs;
@@ -96,7 +99,7 @@ export class Basis {
 
   /** For a run with these settings. */
   static of(
-    { ticdc, raft }: SystemConfig,
+    { ticdc, raft, causalTs }: SystemConfig,
     hasPoints: boolean,
     changefeeds: readonly PlannedChangefeed[] = [],
     tables?: readonly TableSpec[],
@@ -104,7 +107,17 @@ export class Basis {
     const { resolveLockLagUs, resolveLockIntervalUs, resolveLockTickUs } = ticdc;
     const watchdogUs = resolveLockLagUs + resolveLockIntervalUs + resolveLockTickUs + US_PER_S;
     const catalogue = tables === undefined ? ACCOUNTS_ONLY : { initial: initialTables(tables), jobs: [] };
-    return new Basis(watchdogUs, hasPoints, changefeeds, raft.electionTicks * raft.tickUs, catalogue);
+    const hasUsualCache = (['allocAheadUs', 'batchMin', 'batchMax'] as const).every(
+      (name) => causalTs[name] >= CAUSAL_TS[name].watchable,
+    );
+    return new Basis(
+      watchdogUs,
+      hasPoints,
+      changefeeds,
+      raft.electionTicks * raft.tickUs,
+      catalogue,
+      hasUsualCache,
+    );
   }
 
   /** Changefeeds run in both directions. */
@@ -119,6 +132,7 @@ export class Basis {
       this.changefeeds,
       this.electionUs,
       this.writes.catalogue,
+      this.hasUsualCache,
       this,
     );
   }

@@ -191,6 +191,11 @@ describe('resolved timestamps move on', () => {
     expect(words).toHaveLength(1);
     expect(words[0]).toContain('on b holds its resolved ts on store 1, though it expired 33');
     expect(judge(resolvedTsProgress, busy(locked(20_000), 45, false)).words).toEqual([]);
+    // A capture begins to wait anew when the resolved ts rises, as it does when an older lock goes.
+    expect(
+      judge(resolvedTsProgress, busy(busy(locked(3_000), 20, false).resolved(1, 4, [1, 11]), 25, false))
+        .words,
+    ).toEqual([]);
   });
 
   it('leaves a lock in peace for as long as its client says that it is alive, in whatever Region the lock is', () => {

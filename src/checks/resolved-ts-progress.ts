@@ -56,9 +56,9 @@ interface Subscription {
   readonly store: StoreId;
   readonly region: RegionId;
   readonly requestId: number;
-  /** When its scan ended; null while it scans. */
-  readonly initialized: SimTime | null;
-  /** When its resolved ts last rose; null while it scans. */
+  /** When its scan ended or its resolved ts last rose, from where a capture counts how long it stands still; null while it scans. */
+  readonly risen: SimTime | null;
+  /** The same, or when it was last judged to stand still. */
   readonly since: SimTime | null;
 }
 
@@ -162,13 +162,13 @@ class ResolvedTsProgress extends CheckBase {
         return;
       case 'cdc.subscribed': {
         const { store, region, requestId } = event;
-        this.subscriptions.set(nameOf(event), { store, region, requestId, initialized: null, since: null });
+        this.subscriptions.set(nameOf(event), { store, region, requestId, risen: null, since: null });
         return;
       }
       case 'cdc.initialized': {
         const name = nameOf(event);
         const known = this.subscriptions.get(name);
-        if (known !== undefined) this.subscriptions.set(name, { ...known, initialized: at, since: at });
+        if (known !== undefined) this.subscriptions.set(name, { ...known, risen: at, since: at });
         return;
       }
       case 'cdc.resolved':
@@ -221,7 +221,7 @@ class ResolvedTsProgress extends CheckBase {
       const known = this.subscriptions.get(name);
       if (known === undefined) continue;
       this.evaluations++;
-      this.subscriptions.set(name, { ...known, since: record.at });
+      this.subscriptions.set(name, { ...known, risen: record.at, since: record.at });
     }
     this.judgeOrphans(record, report);
   }
@@ -259,7 +259,7 @@ class ResolvedTsProgress extends CheckBase {
       if (!locked && !this.isCalm(store, each.since, at)) continue;
       this.subscriptions.set(name, { ...each, since: at });
       if (locked) {
-        this.judgeLock(lock, each, Math.max(leader.since, each.initialized ?? at), record, report);
+        this.judgeLock(lock, each, Math.max(leader.since, each.risen ?? at), record, report);
         continue;
       }
       // The round that waits may have begun just before the last result was published.

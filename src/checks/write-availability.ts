@@ -27,7 +27,7 @@ const INFO = {
   ],
 } as const satisfies CheckInfo;
 
-/** Less than what every configuration caches ahead: 300 ms where clocks run fast, 3 s as shipped. */
+/** Less than what stores cache ahead: 300 ms where clocks run fast, 3 s as shipped. A run with a smaller cache is not judged. */
 const BOUND_US = 250 * US_PER_MS;
 
 /**
@@ -47,7 +47,7 @@ class WriteAvailability extends CheckBase {
   /** Last time a store came to lead a Region or discarded its cache, which costs what was cached. */
   private emptiedAt = new Map<StoreId, SimTime>();
 
-  constructor() {
+  constructor(private readonly isPromised: boolean) {
     super(INFO);
   }
 
@@ -94,7 +94,7 @@ class WriteAvailability extends CheckBase {
   }
 
   clone(): WriteAvailability {
-    const copy = new WriteAvailability();
+    const copy = new WriteAvailability(this.isPromised);
     copy.evaluations = this.evaluations;
     copy.pdStopped = new Map(this.pdStopped);
     copy.othersStopped = new Set(this.othersStopped);
@@ -107,7 +107,7 @@ class WriteAvailability extends CheckBase {
 
   /** When the outage began in which this store must go on; null when there is none, or something excuses the store. */
   private outageOf(store: StoreId, at: SimTime): SimTime | null {
-    if (this.faults > 0 || this.othersStopped.size > 0) return null;
+    if (!this.isPromised || this.faults > 0 || this.othersStopped.size > 0) return null;
     for (const since of this.pdStopped.values()) {
       if (at - since > BOUND_US) continue;
       // A cache is full again after a few renewals.
@@ -118,4 +118,7 @@ class WriteAvailability extends CheckBase {
   }
 }
 
-export const writeAvailability: CheckSpec = { ...INFO, create: () => new WriteAvailability() };
+export const writeAvailability: CheckSpec = {
+  ...INFO,
+  create: ({ hasUsualCache }) => new WriteAvailability(hasUsualCache),
+};
