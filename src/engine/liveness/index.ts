@@ -13,7 +13,7 @@ import { stateOfChangefeed } from '../servers/changefeeds.ts';
 import { CLIENT, clientActor, clients } from '../servers/clients.ts';
 import { isGivenUp, pdOf } from '../servers/pd.ts';
 import { unequalRegions } from '../servers/replicas.ts';
-import { hasDisk } from '../servers/stores.ts';
+import { hasDisk, isStore, storeActor } from '../servers/stores.ts';
 import { answers, type Probe, probesOf, readsOf, requestOf } from './probes.ts';
 
 /** What `expectRecovery` still waits for. Replaced, never changed. */
@@ -85,7 +85,7 @@ function whyNotRecovered({ probes: [probe] }: Demand, run: Run): ViolationStatem
   const { world, conductor, watch } = run;
   if (isSettled(run)) {
     const [unequal] = conductor.lost ? [] : unequalRegions(world);
-    if (unequal === undefined) return null;
+    if (unequal === undefined) return leakIn(run);
     const unhealed = unhealedIn(run);
     return unhealed === undefined ? ['replicas-differ.region', unequal] : ['not-drained.unhealed', unhealed];
   }
@@ -97,6 +97,12 @@ function whyNotRecovered({ probes: [probe] }: Demand, run: Run): ViolationStatem
   if (behind !== undefined) return ['not-drained.delivery', behind];
   if (isRecovering(conductor.failover, world)) return ['not-drained.recovery'];
   return [conductor.orders.isBusy ? 'not-drained.order' : 'not-drained.request'];
+}
+
+function leakIn({ world, conductor }: Run): ViolationStatement | null {
+  const stores = [...world.allProcesses()].filter((process) => isStore(process) && process.health === 'up');
+  const holder = conductor.lost ? undefined : stores.find((store) => storeActor(store).holdsResources);
+  return holder === undefined ? null : ['not-drained.leak', holder.id];
 }
 
 /** A fault, process or changefeed that a command could put right. */

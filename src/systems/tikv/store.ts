@@ -475,6 +475,11 @@ export class StoreActor implements Actor {
     return holdsUnloggedWrite(this.s);
   }
 
+  /** It holds memory quota, a scan thread or a memory lock. A store at rest has given them all back. */
+  get holdsResources(): boolean {
+    return this.cdc.waitingBytes > 0 || this.cdc.isScanning || [...this.s.locks.all()].length > 0;
+  }
+
   afterCrash(): StoreActor {
     return new StoreActor(this.s.options, {
       store: this.s.afterCrash(),

@@ -9,6 +9,7 @@ export type LivenessViolations = {
   'not-drained.recovery': [];
   'not-drained.order': [];
   'not-drained.request': [];
+  'not-drained.leak': [process: string];
   'replicas-differ.region': [region: RegionId];
 };
 
@@ -20,6 +21,8 @@ export const livenessViolations: WordsFor<LivenessViolations> = {
   'not-drained.recovery': 'the run was healed, and the recovery does not end',
   'not-drained.order': 'the run was healed, and a command is never carried out',
   'not-drained.request': 'the run was healed, and a request never ends',
+  'not-drained.leak': (process) =>
+    `the run is at rest, and ${process} never gives back memory quota, a scan thread or a memory lock`,
   'replicas-differ.region': (region) =>
     `the run was healed, and the replicas of Region ${region} still hold different logs or data`,
 };

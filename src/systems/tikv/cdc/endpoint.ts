@@ -79,6 +79,10 @@ export class CdcEndpoint implements RaftstoreObserver {
     return this.c.channels.used;
   }
 
+  get isScanning(): boolean {
+    return this.c.scanThreads.size + this.c.scanQueue.length > 0;
+  }
+
   subscriptions(region: RegionId): readonly Downstream[] {
     return this.c.delegates.get(region)?.downstreams ?? [];
   }
