@@ -1,3 +1,5 @@
+import { DOZEN_1 } from './dozen-1.mjs';
+
 /**
  * One-line bugs that no rule covers. `right` occurs exactly once in `file`, and
  * `wrong` takes its place in the build.
@@ -111,6 +113,7 @@ export const BUGS = [
     right: 'peer.mergeState = null;',
     wrong: '',
   },
+  ...DOZEN_1,
 ];
 
 /**
