@@ -5,7 +5,7 @@ import type { SimTime } from '../model/time.ts';
 import type { ViolationStatement } from '../model/words/violations/index.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../scenario/document/document.ts';
 import type { RunPrint } from '../scenario/link/run-print.ts';
-import type { Branch, Reached } from '../model/sometimes.ts';
+import type { Branch, Reached, SometimesId } from '../model/sometimes.ts';
 
 /** One run for `doHuntJob` in `engine/hunt/`. Jobs and answers are plain data, so that they can be sent to a worker. */
 export interface HuntJob {
@@ -17,6 +17,8 @@ export interface HuntJob {
   readonly asGiven?: boolean;
   /** With the nemesis: it replays the script up to this moment, and goes on from there. */
   readonly branch?: Branch | undefined;
+  /** Marks that few trials have reached, for the nemesis to strike at. */
+  readonly rare?: readonly SometimesId[];
   /** With the nemesis: at this share of its commands, the faults that stand are held for `us` longer. */
   readonly hold?: { readonly percent: number; readonly us: SimTime } | undefined;
   /** Ids of the checks that judge; all when absent. */

@@ -26,6 +26,15 @@ test('most branches leave the trial that reached a rare mark, until they have us
   expect(ids.slice(100).filter((id) => id === 'common').length).toBeGreaterThan(20);
 });
 
+test('marks are rare until one trial in sixteen has reached them', () => {
+  const leads = new Leads();
+  leads.note(played('rare', 'merge.rolled-back'));
+  expect(leads.rare).toEqual([]);
+  for (let i = 0; i < 30; i++) leads.note(played('common', 'raft.snapshot-applied'));
+  expect(leads.rare).toEqual(expect.arrayContaining(['merge.rolled-back', 'merge.applied']));
+  expect(leads.rare).not.toContain('raft.snapshot-applied');
+});
+
 test('a branch keeps the commands up to its moment, and of the later ones only the ending', () => {
   const commands: ScenarioCommand[] = [
     { at: S, do: 'kill', process: 'store-1' },

@@ -1,5 +1,5 @@
 import type { Rng } from '../base/rng.ts';
-import type { Branch, Reached, SometimesId } from '../model/sometimes.ts';
+import { type Branch, type Reached, SOMETIMES_IDS, type SometimesId } from '../model/sometimes.ts';
 import { US_PER_MS } from '../model/time.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../scenario/document/document.ts';
 import { endingOf } from '../scenario/document/ending.ts';
@@ -21,15 +21,29 @@ const BEFORE_MS = [0, 0, 0, 5, 50, 500] as const;
 /** A lead with one use weighs this much. Weights fall with the square of the uses. */
 const WEIGHT_MAX = 10_000;
 
+/** A mark is rare if fewer than one trial in so many has reached it. */
+const RARE_ONE_IN = 16;
+
 /** For each "sometimes" mark, the newest trial that reached it. The fewer did, the more is worth trying from there. */
 export class Leads {
   private readonly byMark = new Map<SometimesId, Lead>();
+
+  private readonly reaches = new Map<SometimesId, number>();
+  private trials = 0;
+
+  /** None at first, since all would be. */
+  get rare(): readonly SometimesId[] {
+    if (this.trials < RARE_ONE_IN) return [];
+    return SOMETIMES_IDS.filter((id) => (this.reaches.get(id) ?? 0) * RARE_ONE_IN < this.trials);
+  }
 
   get isEmpty(): boolean {
     return this.byMark.size === 0;
   }
 
   note({ scenario, marks, finding }: Played): void {
+    this.trials++;
+    for (const { mark } of marks) this.reaches.set(mark, (this.reaches.get(mark) ?? 0) + 1);
     if (finding !== null) return;
     const demandedAt = scenario.commands.find((command) => command.do === 'expectRecovery')?.at ?? Infinity;
     for (const reached of marks.filter(({ at }) => at < demandedAt))

@@ -89,7 +89,10 @@ export class Trials {
 
   /** A trial that goes on from a moment of an earlier one. */
   branching({ scenario, branch }: ReturnType<typeof branchOf>): Omit<PlannedTrial, 'hear'> {
-    return { job: { scenario, branch, nemesis: true, ...this.judging(scenario) }, plain: WATCHABLE_CONFIG };
+    return {
+      job: { scenario, branch, nemesis: true, rare: this.leads.rare, ...this.judging(scenario) },
+      plain: WATCHABLE_CONFIG,
+    };
   }
 
   private judging({ rules }: ScenarioDoc): Pick<HuntJob, 'goal' | 'checks' | 'control'> {
@@ -114,6 +117,7 @@ export class Trials {
       scenario: { ...drawn, seed: rng.below(SEEDS), rules: this.switched(drawn.rules, false), beats: [] },
       ...this.judging(drawn),
       nemesis,
+      rare: this.leads.rare,
       // Whoever brings a scenario and no rule asks about that very cluster.
       asGiven: scenario !== null && this.rules.length === 0,
       // The nemesis heals within seconds, and no lag would grow beyond that.

@@ -68,6 +68,7 @@ function play(job: HuntJob): HuntAnswer {
     nemesis: job.nemesis,
     asGiven: job.asGiven ?? false,
     branch: job.branch,
+    rare: job.rare,
     checks,
     keepScenario: true,
   });

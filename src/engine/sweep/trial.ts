@@ -23,7 +23,7 @@ import { playMix, playNemesis, playToRest } from './play.ts';
 import { replayable, withRecoveryChecks } from './replayable.ts';
 import { RarePaths } from './rare-paths.ts';
 import { LIMITS } from '../../scenario/document/limits.ts';
-import type { Branch, Reached } from '../../model/sometimes.ts';
+import type { Branch, Reached, SometimesId } from '../../model/sometimes.ts';
 import { stuckAfterUs } from '../../scenario/document/stuck-after.ts';
 
 /** How a trial failed: a check that was violated, work that never came to an end, or a bug of the simulator itself. */
@@ -69,6 +69,8 @@ export interface TrialOptions {
   readonly asGiven?: boolean;
   /** The nemesis leaves the script alone up to this moment, and strikes there first. */
   readonly branch?: Branch | undefined;
+  /** Marks that few trials reach: the nemesis strikes at them whenever they come. */
+  readonly rare?: readonly SometimesId[] | undefined;
   /** Random actions of any kind take the place of the script. They may leave a cluster that never comes to rest. */
   readonly mix?: boolean;
   /** Ids of the checks that judge; all when absent. */
@@ -83,7 +85,7 @@ export interface TrialOptions {
  * After a disaster only the recovery has to end.
  */
 export function runTrial(given: ScenarioDoc, options: TrialOptions): Result<Trial> {
-  const nemesis = options.nemesis ? new Nemesis(given, options.asGiven, options.branch) : null;
+  const nemesis = options.nemesis ? new Nemesis(given, options.asGiven, options.branch, options.rare) : null;
   const scenario = nemesis?.scenario ?? given;
   const mix = options.mix === true ? new Mix(scenario) : null;
   const judged = scenarioToJudge(scenario, mix, nemesis);

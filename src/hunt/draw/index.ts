@@ -8,7 +8,7 @@ import { drawWorkloads } from './load.ts';
 import type { Plot } from './plots.ts';
 import { withRarities } from './rarities.ts';
 import { drawChurn, drawEnding } from './script.ts';
-import { drawConfig, drawLimits, withHistoryKept } from './settings.ts';
+import { drawConfig, drawLimits, withHistoryKept, withRoomForBursts } from './settings.ts';
 import { drawTargets } from './targets.ts';
 
 /** The nemesis keeps to the first half, and its longest trouble takes twenty seconds. */
@@ -36,6 +36,6 @@ export function drawScenario(plot: Plot, rng: Rng): ScenarioDoc {
   for (let attempt = 0; ; attempt++) {
     const drawn = { ...scenario, config: drawConfig(rng.fork(`settings/${attempt}`)) };
     if (validate(drawn) === null || attempt === ATTEMPTS_MAX)
-      return withHistoryKept(withRarities(drawn, plot, rng.fork('rarities')));
+      return withRoomForBursts(withHistoryKept(withRarities(drawn, plot, rng.fork('rarities'))));
   }
 }

@@ -52,7 +52,7 @@ const FEATURES: readonly (readonly [oneIn: number, draw: (rng: Rng) => Groups<un
   ],
   // Quotas that fill.
   [
-    6,
+    3,
     (rng) => ({
       cdc: {
         sinkMemoryQuotaBytes: pick([8_000, 64_000], rng),
@@ -103,6 +103,17 @@ export function withHistoryKept(scenario: ScenarioDoc): ScenarioDoc {
   if (cluster.changefeeds.every(({ atUs, after }) => atUs === 0 && after === undefined)) return scenario;
   const { gcLifeTimeUs } = WATCHABLE_CONFIG.pd;
   return { ...scenario, config: { ...config, pd: { ...config.pd, gcLifeTimeUs } } };
+}
+
+/**
+ * A store fetches as many timestamps as it has used lately. With a tiny minimum, the second cluster would refuse the burst with which a
+ * sink begins, each time that the changefeed starts over.
+ */
+export function withRoomForBursts(scenario: ScenarioDoc): ScenarioDoc {
+  const { cluster, config } = scenario;
+  if (cluster.recovery === null) return scenario;
+  const { batchMin, batchMax } = WATCHABLE_CONFIG.causalTs;
+  return { ...scenario, config: { ...config, causalTs: { ...config.causalTs, batchMin, batchMax } } };
 }
 
 /** Most trials lower about a third of the limits (BUGGIFY in Zhou et al., "FoundationDB", SIGMOD 2021). */

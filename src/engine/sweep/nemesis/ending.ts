@@ -1,4 +1,4 @@
-import type { SimTime } from '../../../model/time.ts';
+import { type SimTime, US_PER_S } from '../../../model/time.ts';
 import type { TraceEvent, TraceKind } from '../../../model/trace.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../../../scenario/document/document.ts';
 import { endingOf } from '../../../scenario/document/ending.ts';
@@ -6,6 +6,8 @@ import type { Engine } from '../../api.ts';
 
 /** A tool that gives up more often has a reason that trouble does not explain. */
 const TRIES_MAX = 4;
+
+const NEAR_US = US_PER_S;
 
 const SUCCESS: readonly TraceKind[] = ['recovery.ended', 'backup.ended', 'backup.restored'];
 
@@ -31,7 +33,9 @@ export class Ending {
     this.lastAt = steps.at(-1)?.at ?? 0;
     const way = steps.find((step) => step.do === 'recover')?.way;
     const prepared = way === 'redo' ? 'redo.durable' : 'syncpoint.written';
-    this.awaited = way === undefined ? null : prepared;
+    // A backup misses a write that trouble holds up for longer than its safe interval, in the real system too.
+    const backup = steps.some((step) => step.do === 'backup') ? 'backup.began' : null;
+    this.awaited = way === undefined ? backup : prepared;
   }
 
   /** Trouble and the disaster may begin. */
@@ -41,6 +45,12 @@ export class Ending {
 
   get isOver(): boolean {
     return this.steps.length === 0;
+  }
+
+  /** It is the next step, and due soon. */
+  isDisasterNear(now: SimTime): boolean {
+    const [step] = this.steps;
+    return step?.do === 'disaster' && step.at - now <= NEAR_US;
   }
 
   observe(event: TraceEvent): void {

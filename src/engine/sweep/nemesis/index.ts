@@ -19,7 +19,7 @@ import { drawDdl } from './schemas.ts';
 import { streamTrouble } from './streams.ts';
 import type { Swarm } from './swarm.ts';
 import { drawSwarm } from './swarm.ts';
-import { CRASH, type Move, type Trouble } from './troubles.ts';
+import { CRASH, ISOLATE, type Move, type Trouble } from './troubles.ts';
 import { varied } from './varied.ts';
 import type { Branch, Reached, SometimesId } from '../../../model/sometimes.ts';
 import { endingOf } from '../../../scenario/document/ending.ts';
@@ -80,19 +80,27 @@ export class Nemesis implements Troublemaker {
   private struck: Map<SometimesId, number> | null = null;
   private isLost = false;
 
-  /** With `asGiven` it leaves the document's load, settings and filters alone. With `branch` it does so too, and begins there. */
-  constructor(given: ScenarioDoc, asGiven = false, branch?: Branch) {
+  /**
+   * With `asGiven` it leaves the document's load, settings and filters alone. With `branch` it does so too, and begins there. It
+   * strikes at the `rare` marks besides those that it draws.
+   */
+  constructor(
+    given: ScenarioDoc,
+    asGiven = false,
+    branch?: Branch,
+    private readonly rare: readonly SometimesId[] = [],
+  ) {
     const rng = Rng.fromSeed(given.seed).fork(
       `nemesis/${given.id}${branch === undefined ? '' : `/${branch.salt}`}`,
     );
     this.ending = new Ending(given);
     const swarm = drawSwarm(given, rng.fork('swarm'), this.ending.lastAt, branch);
-    const { theme, fromUs } = swarm;
+    const { theme, downstream, fromUs } = swarm;
     const { scenario, names } =
       asGiven || branch !== undefined ? { scenario: given, names: [] } : varied(given, swarm, rng);
     this.scenario = { ...scenario, commands: this.ending.rest };
     this.names = [
-      ...new Set([theme ?? [], swarm.troubles].flat().map(({ name }) => name)),
+      ...new Set([theme ?? [], downstream ?? [], swarm.troubles].flat().map(({ name }) => name)),
       ...swarm.cues.map(({ name }) => `at ${name}`),
       ...(swarm.marks.size > 0 ? ['at marks'] : []),
       ...(swarm.isFocused ? ['one Region'] : []),
@@ -105,7 +113,7 @@ export class Nemesis implements Troublemaker {
     this.faults = branch === undefined ? 0 : Math.max(0, ...given.commands.map(faultNumberOf));
     if (branch !== undefined) this.planBranch(branch);
     this.repeat(2 * swarm.gapUs, (engine) => this.trouble(engine));
-    if (theme !== undefined) this.round(theme, fromUs);
+    for (const each of [theme ?? [], downstream ?? []].flat()) this.round(each, fromUs);
     for (const { at } of endingOf(given)) this.plan(at, (engine) => this.ending.act(engine));
     if (!this.ending.isOver) this.repeat(ENDING_GAP_US, (engine) => this.ending.act(engine), 0);
     if (given.cluster.streaming !== undefined)
@@ -115,7 +123,7 @@ export class Nemesis implements Troublemaker {
     this.planSchemaChanges();
     this.plan(fromUs, () => {
       this.watched = swarm.cues;
-      this.struck = swarm.marks.size > 0 ? new Map() : null;
+      this.struck = swarm.marks.size + rare.length > 0 ? new Map() : null;
     });
   }
 
@@ -128,7 +136,7 @@ export class Nemesis implements Troublemaker {
   }
 
   get isWatching(): boolean {
-    return this.watched.length > 0 || this.struck !== null;
+    return this.watched.length > 0 || this.struck !== null || !this.ending.isOver;
   }
 
   strike(engine: Engine): void {
@@ -146,9 +154,15 @@ export class Nemesis implements Troublemaker {
   /** Call with each "sometimes" mark. Many stand between two durable steps, so it strikes at once. */
   onMark({ mark, process, region, at }: Reached): void {
     const times = this.struck?.get(mark) ?? 0;
-    if (this.struck === null || !this.swarm.marks.has(mark) || times >= STRIKES_AT_A_MARK) return;
+    const isRare = this.rare.includes(mark);
+    if (
+      this.struck === null ||
+      !(isRare || this.swarm.marks.has(mark)) ||
+      times >= (isRare ? 1 : STRIKES_AT_A_MARK)
+    )
+      return;
     // Most marks come in bursts, and the first of a burst is not the only one of interest.
-    if (this.rng.chance(1, 2)) return;
+    if (this.rng.chance(1, isRare ? 4 : 2)) return;
     this.struck.set(mark, times + 1);
     this.plan(at, (engine) => this.strikeAt(engine, { process, ...(region === null ? {} : { region }) }));
   }
@@ -156,6 +170,11 @@ export class Nemesis implements Troublemaker {
   /** Call with each record. */
   observe(record: TraceRecord): void {
     this.ending.observe(record.event);
+    // A disaster is at its worst while writes are on their way to the target.
+    if (record.event.kind === 'sink.sent' && this.ending.isDisasterNear(record.at) && this.rng.chance(1, 4))
+      this.plan(record.at + duration(this.electionUs / 8, 5, this.rng), (engine) =>
+        this.ending.strikeDisaster(engine),
+      );
     if (record.event.kind === 'command.applied' && record.event.action === 'disaster') this.isLost = true;
     const cue = this.watched.find(({ kind }) => kind === record.event.kind);
     const seen = cue?.aim(record) ?? null;
@@ -169,7 +188,7 @@ export class Nemesis implements Troublemaker {
     this.watched = this.watched.filter((each) => each !== cue);
     // At once, or a message or a disk write later.
     const at = record.at + oneOf([0, 0, rng.below(US_PER_MS), duration(this.electionUs / 32, 4, rng)], rng);
-    const theme = swarm.theme?.alsoAt?.includes(cue.name) === true ? swarm.theme : undefined;
+    const theme = [swarm.theme, swarm.downstream].find((each) => each?.alsoAt?.includes(cue.name));
     this.plan(at, (engine) => {
       if (theme === undefined) return this.trouble(engine, aim);
       const frame = engine.frame();
@@ -187,13 +206,16 @@ export class Nemesis implements Troublemaker {
     const { rng, scenario } = this;
     const { tables } = scenario.cluster;
     if (rng.chance(1, 8) && this.ending.strikeDisaster(engine)) return;
+    // The others in its Region are in the middle of the same step.
+    const victim = aim.region !== undefined && rng.chance(1, 3) ? { region: aim.region } : aim;
+    const outage = aim.region !== undefined && rng.chance(1, 3) ? ISOLATE : CRASH;
     if (tables !== undefined && rng.chance(1, 6)) this.changeSchema(engine, tables);
     else if (rng.chance(1, 2) && this.lasting <= this.swarm.atOnce)
       // It comes back with the state that it had, or so late that the others have gone on without it.
       this.attempt(
         engine,
-        CRASH,
-        aim,
+        outage,
+        victim,
         rng.chance(1, 2) ? this.lengthOf() : duration(2 * this.electionUs, 1, rng),
       );
     else this.trouble(engine, aim);
@@ -298,7 +320,7 @@ export class Nemesis implements Troublemaker {
   private followUp(kind: Trouble, aim: Aim, now: SimTime, lastsUs: number): void {
     const { rng } = this;
     const { meanwhile } = kind;
-    const isTheme = kind === this.swarm.theme;
+    const isTheme = kind === this.swarm.theme || kind === this.swarm.downstream;
     const soon = () => now + duration(lastsUs, 4, rng);
     // Most failures take two or three things in one place.
     if (rng.chance(1, isTheme ? 8 : 4)) this.plan(soon(), (engine) => this.trouble(engine, aim));

@@ -73,16 +73,18 @@ test('most trouble is short, and none goes beyond half of the run', () => {
     drawn(storyOf('nemesis-tikv', { untilUs }), 60).map((each) => each.untilUs);
   expect(Math.max(...ends(6 * US_PER_S))).toBe(3 * US_PER_S);
   expect(Math.max(...ends(60 * US_PER_S))).toBeGreaterThan(20 * US_PER_S);
-  expect(ends(60 * US_PER_S).filter((end) => end < 7 * US_PER_S).length).toBeGreaterThan(35);
+  expect(ends(60 * US_PER_S).filter((end) => end < 9 * US_PER_S).length).toBeGreaterThan(45);
 });
 
-test('any ten seeds in a row have every theme, and a theme mostly gets the load that it needs', () => {
+test('any twelve seeds in a row have every theme, and a theme mostly gets the load that it needs', () => {
   const story = storyOf('nemesis-tikv');
-  const all = drawn(story, 90);
-  const themes = troublesOf(story).filter(({ asTheme }) => asTheme !== undefined);
+  const all = drawn(story, 160);
+  const themes = troublesOf(story).filter(
+    ({ asTheme, isDownstream }) => asTheme !== undefined && isDownstream !== true,
+  );
   expect(themes.length).toBeGreaterThan(5);
   for (const from of [0, 37])
-    expect(all.slice(from, from + 10).map(({ names }) => names[0])).toEqual(
+    expect(all.slice(from, from + 12).map(({ names }) => names[0])).toEqual(
       expect.arrayContaining(themes.map(({ name }) => name)),
     );
   const scans = all.filter(({ names }) => names[0] === 'stalled scan + resubscribe');

@@ -1,10 +1,10 @@
-import type { Action } from '../../../model/command.ts';
+import type { Action, ActionOf } from '../../../model/command.ts';
 import type { ProcessRow } from '../../../model/frame.ts';
 import type { Scene } from './aim.ts';
-import { oneOf } from './chance.ts';
+import { duration, oneOf } from './chance.ts';
 
 /*
- * A caller hears nothing from a service that it depends on. A link drawn among all processes seldom carries anything, and a service
+ * Trouble between a caller and a service that it depends on. A link drawn among all processes seldom carries anything, and a service
  * with several members answers through another.
  */
 
@@ -30,15 +30,35 @@ const isCapture: Role = ({ kind }) => kind === 'capture';
 export const isTarget: Role = ({ kind, cluster }) =>
   kind === 'store' ? cluster !== 'upstream' : ['broker', 'object-store', 'sql-server'].includes(kind);
 
-/** Mostly only the answers are lost, so the caller repeats what has already been done. */
-function silence({ frame, aim, rng }: Scene, isCaller: Role, isService: Role): readonly Action[] {
+/** Answers are lost, so that the caller repeats what is already done; or requests arrive when it has long gone on without them. */
+function silence({ frame, aim, electionUs, rng }: Scene, isCaller: Role, isService: Role): readonly Action[] {
   const callers = frame.processes.filter(isCaller);
-  const to = (callers.find(({ id }) => id === aim.process) ?? oneOf(callers, rng))?.id;
-  if (to === undefined) return [];
-  const ways = oneOf(['one', 'one', 'both'], rng);
+  const caller = (callers.find(({ id }) => id === aim.process) ?? oneOf(callers, rng))?.id;
+  if (caller === undefined) return [];
+  const addUs = duration(4 * electionUs, 4, rng);
+  const faultOf = oneOf<(service: string) => Pick<ActionOf['fault'], 'fault' | 'with'>>(
+    [
+      (from) => ({ fault: 'cut-link', with: { from, to: caller, ways: 'one' } }),
+      (from) => ({ fault: 'cut-link', with: { from, to: caller } }),
+      (to) => ({ fault: 'slow-link', with: { from: caller, to, ways: 'one', addUs } }),
+      (to) => ({ fault: 'lossy-link', with: { from: caller, to, lossPpm: 200_000 } }),
+    ],
+    rng,
+  );
   return frame.processes
-    .filter((row) => row.id !== to && isService(row))
-    .map(({ id: from }) => ({ do: 'fault', id: '', fault: 'cut-link', with: { from, to, ways } }));
+    .filter((row) => row.id !== caller && isService(row))
+    .map(({ id }) => ({ do: 'fault', id: '', ...faultOf(id) }));
+}
+
+/** Connections between all zones, and within them, break now and then. That loses single messages at moments which no cue knows. */
+export function flakyNetwork({ frame, rng }: Scene): readonly Action[] {
+  const zones = [...new Set(frame.processes.map(({ az }) => `az:${az}`))];
+  const lossPpm = oneOf([3_000, 10_000, 30_000], rng);
+  return zones.flatMap((from, i) =>
+    zones
+      .slice(i)
+      .map((to): Action => ({ do: 'fault', id: '', fault: 'lossy-link', with: { from, to, lossPpm } })),
+  );
 }
 
 export const silentTarget = (scene: Scene) => silence(scene, isCapture, isTarget);

@@ -37,6 +37,8 @@ export interface Swarm {
   readonly untilUs: SimTime;
   /** Played round after round, beside the other troubles. */
   readonly theme: Trouble | undefined;
+  /** A second theme, for captures and their targets. */
+  readonly downstream: Trouble | undefined;
   readonly troubles: readonly Trouble[];
   readonly cues: readonly Cue[];
   /** The "sometimes" marks that it strikes at. */
@@ -65,17 +67,29 @@ function flushIntervalOf({ cluster }: ScenarioDoc): number {
 
 /** Seeds take the themes in turn, so that even a short sweep has them all. One in each turn has none. */
 function themeOf(seed: number, all: readonly Trouble[]): Trouble | undefined {
-  const themes = all.filter(({ asTheme }) => asTheme !== undefined);
+  const themes = all.filter(({ asTheme, isDownstream }) => asTheme !== undefined && isDownstream !== true);
   return themes[seed % (themes.length + 1)];
+}
+
+/** The cluster and what is downstream of it hardly meet, so one trial can test both. Only these reach the rare cases of the latter. */
+function downstreamOf(all: readonly Trouble[], rng: Rng): Trouble | undefined {
+  return rng.chance(1, 4)
+    ? undefined
+    : oneOf(
+        all.filter(({ isDownstream }) => isDownstream),
+        rng,
+      );
 }
 
 /** `endingAt`: when the last step of the script's recovery is due; 0 without one. */
 export function drawSwarm(scenario: ScenarioDoc, rng: Rng, endingAt = 0, branch?: Branch): Swarm {
   const all = troublesOf(scenario);
   const theme = themeOf(branch?.salt ?? scenario.seed, all);
+  const downstream = downstreamOf(all, rng.fork('downstream'));
   const electionUs = electionUsOf(scenario);
   const lengthUs = Math.max(
     theme?.outlastsElection === true ? ELECTION_ROUNDS * electionUs : 0,
+    downstream?.outlastsElection === true ? (ELECTION_ROUNDS / 2) * electionUs : 0,
     oneOf(LENGTHS, rng) * electionUs,
     scenario.cluster.streaming === undefined ? 0 : STREAMING_US,
     FLUSH_ROUNDS * flushIntervalOf(scenario),
@@ -92,8 +106,8 @@ export function drawSwarm(scenario: ScenarioDoc, rng: Rng, endingAt = 0, branch?
   const possible = cuesOf(scenario);
   const ofTheme = severalOf(
     possible,
-    rng.between(0, 1),
-    ({ name }) => Number(theme?.alsoAt?.includes(name) === true),
+    rng.between(0, downstream === undefined ? 1 : 2),
+    ({ name }) => Number([theme, downstream].some((each) => each?.alsoAt?.includes(name))),
     rng,
   );
   const cues = severalOf(possible, oneOf(theme === undefined ? [0, 1, 1, 2] : [0, 1], rng), () => 1, rng);
@@ -117,6 +131,7 @@ export function drawSwarm(scenario: ScenarioDoc, rng: Rng, endingAt = 0, branch?
     fromUs,
     untilUs,
     theme,
+    downstream,
     marks: new Set(
       ofMarks.chance(1, 2) ? SOMETIMES_IDS.filter((id) => ofMarks.fork(id).chance(1, MARKS_ONE_IN)) : [],
     ),

@@ -18,7 +18,7 @@ import {
   storeChanges,
   transfers,
 } from './operations.ts';
-import { cutOffCapture, isTarget, silentService, silentTarget } from './silence.ts';
+import { cutOffCapture, flakyNetwork, isTarget, silentService, silentTarget } from './silence.ts';
 
 /** Actions of one instant, which also end together. The nemesis names the faults among them. */
 export type Move = (scene: Scene) => readonly Action[];
@@ -40,6 +40,8 @@ export interface Trouble {
   readonly asTheme?: readonly Need[];
   /** As a theme it also begins at one of these cues: a hindrance that is already there often keeps the work from starting at all. */
   readonly alsoAt?: readonly string[];
+  /** It is aimed at captures or their targets. As a theme it is played beside one that is aimed at the cluster. */
+  readonly isDownstream?: true;
   /** What an operator does, as opposed to a failure. */
   readonly isOperation?: true;
 }
@@ -161,6 +163,17 @@ const powerCut: Move = (scene) => {
     : replicasOf(scene).map((process) => ({ do: 'kill', process }));
 };
 
+const deposePd: Move = ({ frame, rng }) => {
+  const process = frame.pd.find(({ leader, cluster }) => leader && cluster === 'upstream')?.process;
+  if (process === undefined) return [];
+  return [
+    oneOf<Action>(
+      [{ do: 'resignPd' }, { do: 'resignPd' }, { do: 'kill', process }, { do: 'pause', process }],
+      rng,
+    ),
+  ];
+};
+
 const slowTarget: Move = (scene) => {
   const { frame, rng } = scene;
   const process = oneOf(frame.processes.filter(isTarget), rng)?.id;
@@ -228,8 +241,11 @@ const tamper: Move = ({ frame, aim, electionUs, rng }) => {
 
 export const CRASH: Trouble = { name: 'crash', weight: 4, move: crash };
 
+export const ISOLATE: Trouble = { name: 'isolate', weight: 2, move: isolate };
+
 const REFUSING: Trouble = {
   name: 'target error + capture change',
+  isDownstream: true,
   weight: 4,
   move: refuseWrites,
   meanwhile: either(crashCapture, anyOf(changefeedOrders), () => []),
@@ -249,7 +265,7 @@ export function troublesOf({ cluster }: ScenarioDoc): readonly Trouble[] {
   const replicated: readonly Trouble[] = [
     operation('transfer', 4, transfers),
     operation('replicas', 2, replicaChanges),
-    { name: 'isolate', weight: 2, move: isolate },
+    ISOLATE,
     {
       name: 'deposed leader',
       weight: 6,
@@ -284,6 +300,7 @@ export function troublesOf({ cluster }: ScenarioDoc): readonly Trouble[] {
     },
     {
       name: 'slow target + capture change',
+      isDownstream: true,
       weight: 3,
       move: slowTarget,
       meanwhile: either(crashCapture, anyOf(changefeedOrders)),
@@ -292,6 +309,7 @@ export function troublesOf({ cluster }: ScenarioDoc): readonly Trouble[] {
     },
     {
       name: 'silent target',
+      isDownstream: true,
       weight: 2,
       move: silentTarget,
       meanwhile: either(crashCapture, anyOf(changefeedOrders), () => []),
@@ -301,6 +319,7 @@ export function troublesOf({ cluster }: ScenarioDoc): readonly Trouble[] {
     },
     {
       name: 'cut-off capture',
+      isDownstream: true,
       weight: 2,
       move: cutOffCapture,
       meanwhile: either(anyOf(changefeedOrders), () => []),
@@ -318,6 +337,20 @@ export function troublesOf({ cluster }: ScenarioDoc): readonly Trouble[] {
     { name: 'pause', weight: 2, move: ({ aim: { process } }) => [{ do: 'pause', process }] },
     { name: 'power cut', weight: 1, move: powerCut },
     { name: 'messages', weight: 2, move: tamper },
+    {
+      name: 'flaky network',
+      weight: 3,
+      move: flakyNetwork,
+      meanwhile: overruling(anyOf(splits, merges, merges, transfers, replicaChanges)),
+      asTheme: [],
+    },
+    {
+      name: 'PD failover + Region change',
+      weight: 2,
+      move: deposePd,
+      meanwhile: anyOf(splits, splits, merges, replicaChanges),
+      asTheme: [],
+    },
     {
       name: 'silent service',
       weight: 2,
