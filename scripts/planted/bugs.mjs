@@ -1,4 +1,5 @@
 import { DOZEN_1 } from './dozen-1.mjs';
+import { DOZEN_2 } from './dozen-2.mjs';
 
 /**
  * One-line bugs that no rule covers. `right` occurs exactly once in `file`, and
@@ -114,6 +115,7 @@ export const BUGS = [
     wrong: '',
   },
   ...DOZEN_1,
+  ...DOZEN_2,
 ];
 
 /**
