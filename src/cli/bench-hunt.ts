@@ -1,10 +1,12 @@
 import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
-import type { HuntState } from '../hunt/index.ts';
+import { baseOf } from '../headless/release.ts';
+import type { HuntPlan, HuntState } from '../hunt/index.ts';
 import { hunt } from '../hunt/index.ts';
 import { didYouMean } from '../scenario/nearest.ts';
 import { RULES } from '../scenario/rules/index.ts';
 import type { Args } from './args.ts';
+import { huntReport } from './hunt-report.ts';
 import { readSearch } from './hunt.ts';
 import type { Io } from './io.ts';
 import type { Parts } from './parts.ts';
@@ -30,6 +32,7 @@ interface Row {
     readonly base: string;
     readonly steps: number;
     readonly shrinkEvents: number;
+    readonly link: string;
   } | null;
 }
 
@@ -57,7 +60,7 @@ export async function benchHunt(args: Args, io: Io, parts: Parts): Promise<Resul
     for (const rule of chosen.length > 0 ? chosen : GUARDED) {
       const state = await hunt({ ...plan.value, off: [rule] }, pool.runJobs, () => undefined);
       if (!state.ok) return state;
-      const row = rowOf(rule, state.value);
+      const row = await rowOf({ ...plan.value, off: [rule] }, state.value);
       rows.push(row);
       await print(textOf(row));
       if (io.outIsClosed()) return ok(0);
@@ -77,13 +80,19 @@ export async function benchHunt(args: Args, io: Io, parts: Parts): Promise<Resul
   return ok(0);
 }
 
-function rowOf(rule: string, { tried, find, shrunk }: HuntState): Row {
+async function rowOf(plan: HuntPlan, state: HuntState): Promise<Row> {
+  const { tried, find, shrunk } = state;
+  const rule = plan.off.join();
+  const { found } = await huntReport(plan, state, baseOf(null));
   const row = { rule, runs: tried.runs, events: tried.events };
-  if (find === null || shrunk === null) return { ...row, found: null };
+  if (find === null || shrunk === null || found === null) return { ...row, found: null };
   const { check } = find.finding;
   const guard = RULES.some(({ id, guards }) => id === rule && guards.includes(check));
   const steps = shrunk.scenario.commands.length;
-  return { ...row, found: { check, guard, base: find.base, steps, shrinkEvents: shrunk.events } };
+  return {
+    ...row,
+    found: { check, guard, base: find.base, steps, shrinkEvents: shrunk.events, link: found.link },
+  };
 }
 
 function textOf({ rule, runs, events, found }: Row): string {
