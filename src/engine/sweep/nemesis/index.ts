@@ -104,6 +104,7 @@ export class Nemesis implements Troublemaker {
       ...swarm.cues.map(({ name }) => `at ${name}`),
       ...(swarm.marks.size > 0 ? ['at marks'] : []),
       ...(swarm.isFocused ? ['one Region'] : []),
+      ...(swarm.isDownstreamOnly ? ['downstream only'] : []),
       ...names,
     ];
     this.rng = rng;
@@ -251,8 +252,9 @@ export class Nemesis implements Troublemaker {
   private round(theme: Trouble, after: SimTime): void {
     const { rng, electionUs } = this;
     this.plan(after + duration(electionUs / 2, 2, rng), (engine) => {
+      // A capture also has to get over a short outage, which costs it messages but not its lease.
       const lastsUs =
-        theme.outlastsElection === true
+        theme.outlastsElection === true && (theme.isDownstream !== true || rng.chance(1, 2))
           ? this.lengthOf(theme)
           : (this.longOne() ?? duration(electionUs, 2, rng));
       const isPlayed = this.attempt(engine, theme, this.focused(engine.frame()), lastsUs);
@@ -324,6 +326,9 @@ export class Nemesis implements Troublemaker {
     const soon = () => now + duration(lastsUs, 4, rng);
     // Most failures take two or three things in one place.
     if (rng.chance(1, isTheme ? 8 : 4)) this.plan(soon(), (engine) => this.trouble(engine, aim));
+    const { tables } = this.scenario.cluster;
+    if (isTheme && kind.isDownstream === true && tables !== undefined && rng.chance(1, 2))
+      this.plan(soon(), (engine) => this.changeSchema(engine, tables));
     if (meanwhile === undefined) return;
     for (let left = rng.between(isTheme ? 2 : 1, 3); left > 0; left--)
       this.plan(soon(), (engine) => {

@@ -30,7 +30,7 @@ const isCapture: Role = ({ kind }) => kind === 'capture';
 export const isTarget: Role = ({ kind, cluster }) =>
   kind === 'store' ? cluster !== 'upstream' : ['broker', 'object-store', 'sql-server'].includes(kind);
 
-/** Answers are lost, so that the caller repeats what is already done; or requests arrive when it has long gone on without them. */
+/** Answers are lost, so that the caller repeats what is already done; or messages arrive when it has long gone on without them. */
 function silence({ frame, aim, electionUs, rng }: Scene, isCaller: Role, isService: Role): readonly Action[] {
   const callers = frame.processes.filter(isCaller);
   const caller = (callers.find(({ id }) => id === aim.process) ?? oneOf(callers, rng))?.id;
@@ -41,6 +41,7 @@ function silence({ frame, aim, electionUs, rng }: Scene, isCaller: Role, isServi
       (from) => ({ fault: 'cut-link', with: { from, to: caller, ways: 'one' } }),
       (from) => ({ fault: 'cut-link', with: { from, to: caller } }),
       (to) => ({ fault: 'slow-link', with: { from: caller, to, ways: 'one', addUs } }),
+      (from) => ({ fault: 'slow-link', with: { from, to: caller, ways: 'one', addUs } }),
       (to) => ({ fault: 'lossy-link', with: { from: caller, to, lossPpm: 200_000 } }),
     ],
     rng,

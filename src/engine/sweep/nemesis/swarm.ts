@@ -7,7 +7,7 @@ import { electionUsOf, oneOf, severalOf } from './chance.ts';
 import type { Cue } from './cues.ts';
 import { cuesOf } from './cues.ts';
 import type { Trouble } from './troubles.ts';
-import { troublesOf } from './troubles.ts';
+import { hasTargetServer, troublesOf } from './troubles.ts';
 import { type Branch, SOMETIMES_IDS, type SometimesId } from '../../../model/sometimes.ts';
 
 /** Trouble begins when the cluster has elected its leaders. */
@@ -39,6 +39,8 @@ export interface Swarm {
   readonly theme: Trouble | undefined;
   /** A second theme, for captures and their targets. */
   readonly downstream: Trouble | undefined;
+  /** It leaves the cluster and the load alone, so that rows keep coming and the trial is cheap. */
+  readonly isDownstreamOnly: boolean;
   readonly troubles: readonly Trouble[];
   readonly cues: readonly Cue[];
   /** The "sometimes" marks that it strikes at. */
@@ -73,23 +75,26 @@ function themeOf(seed: number, all: readonly Trouble[]): Trouble | undefined {
 
 /** The cluster and what is downstream of it hardly meet, so one trial can test both. Only these reach the rare cases of the latter. */
 function downstreamOf(all: readonly Trouble[], rng: Rng): Trouble | undefined {
-  return rng.chance(1, 4)
-    ? undefined
-    : oneOf(
-        all.filter(({ isDownstream }) => isDownstream),
-        rng,
-      );
+  const themes = all.filter(({ asTheme, isDownstream }) => asTheme !== undefined && isDownstream === true);
+  return rng.chance(1, 4) ? undefined : oneOf(themes, rng);
 }
 
 /** `endingAt`: when the last step of the script's recovery is due; 0 without one. */
 export function drawSwarm(scenario: ScenarioDoc, rng: Rng, endingAt = 0, branch?: Branch): Swarm {
-  const all = troublesOf(scenario);
+  const every = troublesOf(scenario);
+  const downstream = downstreamOf(every, rng.fork('downstream'));
+  // Any trial tests the cluster, and only a few have this kind of sink.
+  const isDownstreamOnly =
+    downstream !== undefined &&
+    scenario.cluster.changefeeds.some(hasTargetServer) &&
+    rng.fork('only').chance(2, 3);
+  const all = isDownstreamOnly ? every.filter(({ isDownstream }) => isDownstream) : every;
   const theme = themeOf(branch?.salt ?? scenario.seed, all);
-  const downstream = downstreamOf(all, rng.fork('downstream'));
   const electionUs = electionUsOf(scenario);
   const lengthUs = Math.max(
     theme?.outlastsElection === true ? ELECTION_ROUNDS * electionUs : 0,
     downstream?.outlastsElection === true ? (ELECTION_ROUNDS / 2) * electionUs : 0,
+    isDownstreamOnly ? ELECTION_ROUNDS * electionUs : 0,
     oneOf(LENGTHS, rng) * electionUs,
     scenario.cluster.streaming === undefined ? 0 : STREAMING_US,
     FLUSH_ROUNDS * flushIntervalOf(scenario),
@@ -132,6 +137,7 @@ export function drawSwarm(scenario: ScenarioDoc, rng: Rng, endingAt = 0, branch?
     untilUs,
     theme,
     downstream,
+    isDownstreamOnly,
     marks: new Set(
       ofMarks.chance(1, 2) ? SOMETIMES_IDS.filter((id) => ofMarks.fork(id).chance(1, MARKS_ONE_IN)) : [],
     ),

@@ -208,7 +208,7 @@ const refuseWrites: Move = (scene) => {
   return [{ ...drawn, with: { ...drawn.with, process: target.id, error, ...on } }];
 };
 
-function hasTargetServer({ sink = '', redo }: ScenarioDoc['cluster']['changefeeds'][number]): boolean {
+export function hasTargetServer({ sink = '', redo }: ScenarioDoc['cluster']['changefeeds'][number]): boolean {
   const spec = parseSinkUri(sink);
   return redo !== undefined || (spec.ok && serverOf(spec.value) !== null);
 }
@@ -289,7 +289,8 @@ export function troublesOf({ cluster }: ScenarioDoc): readonly Trouble[] {
     },
   ];
   const captured: readonly Trouble[] = [
-    operation('changefeed', 3, changefeedOrders),
+    { ...operation('changefeed', 3, changefeedOrders), isDownstream: true },
+    { name: 'capture crash', weight: 2, move: crashCapture, isDownstream: true },
     {
       name: 'stalled scan + resubscribe',
       weight: 5,

@@ -9,9 +9,11 @@ import type { Swarm } from './swarm.ts';
 const WITHOUT_NEEDS_ONE_IN = 8;
 
 /** The document with the load, settings and filters that a seed draws, and their names. */
-export function varied(given: ScenarioDoc, { theme, untilUs }: Swarm, rng: Rng) {
+export function varied(given: ScenarioDoc, { theme, untilUs, isDownstreamOnly }: Swarm, rng: Rng) {
   const needs = rng.chance(1, WITHOUT_NEEDS_ONE_IN) ? [] : (theme?.asTheme ?? []);
-  const { workload, names: ofLoad } = drawLoad(given, untilUs, needs, rng.fork('load'));
+  const { workload, names: ofLoad } = isDownstreamOnly
+    ? { workload: given.workload, names: [] }
+    : drawLoad(given, untilUs, needs, rng.fork('load'));
   const { config, names: ofSettings } = drawSettings(given.config, needs, rng.fork('settings'));
   const changefeeds = drawFilters(given, rng.fork('filters'));
   const isFiltered = changefeeds.some(({ filter }) => filter !== undefined);
