@@ -3,7 +3,7 @@ import type { Ts } from '../model/ts.ts';
 import { judge, TraceBuilder } from './testing.ts';
 import { writeAvailability } from './write-availability.ts';
 import { Basis } from './basis.ts';
-import { WATCHABLE_CONFIG } from '../scenario/document/defaults.ts';
+import { CONFIG } from '../systems/testing/capture-cluster.ts';
 
 class Trace extends TraceBuilder {
   /** Milliseconds in which nothing happens that matters. */
@@ -53,11 +53,9 @@ test.each([
 });
 
 test('a store that is set to cache few timestamps is not judged', () => {
-  const causalTs = { ...WATCHABLE_CONFIG.causalTs, batchMax: 7 };
+  const causalTs = { ...CONFIG.causalTs, batchMax: 7 };
   const refused = busy().down('pd-1').stampedBy(1).refusedBy(1, 'TsoBatchUsedUp');
-  const wordsWith = (config: typeof WATCHABLE_CONFIG) =>
+  const wordsWith = (config: typeof CONFIG) =>
     judge(writeAvailability, refused, () => Basis.of(config, false)).words;
-  expect([wordsWith(WATCHABLE_CONFIG).length, wordsWith({ ...WATCHABLE_CONFIG, causalTs }).length]).toEqual([
-    1, 0,
-  ]);
+  expect([wordsWith(CONFIG).length, wordsWith({ ...CONFIG, causalTs }).length]).toEqual([1, 0]);
 });
