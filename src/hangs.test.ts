@@ -10,6 +10,7 @@ import { WATCHABLE_CONFIG } from './scenario/document/defaults.ts';
 import type { ScenarioCommand, ScenarioDoc } from './scenario/document/document.ts';
 import { scenarioOf } from './scenario/library/story.ts';
 import { DEFAULT_MIXED } from './scenario/workloads/mixed.ts';
+import { variantOf } from './engine/recovery/testing.ts';
 
 /** A run that never recovers is a failure, and its document fails in the same way. */
 
@@ -63,6 +64,13 @@ describe('expectRecovery', () => {
     const again = engineOf(engine.doc);
     for (const at of [10, 4, 40]) again.seek(at * S);
     expect(again.violations).toEqual(violations);
+  });
+
+  test('waits for a sink whose backoff has grown during a long outage', () => {
+    const script = ['at=2s kill process=mysql-1', 'at=68s restart process=mysql-1', 'at=69s expectRecovery'];
+    const scenario = variantOf('sql-sink', script, ['workload.0.endAtUs=2.5s', 'untilUs=140s']);
+    const engine = engineAt(scenario, scenario.untilUs);
+    expect([engine.violations, engine.owesRecovery]).toEqual([[], false]);
   });
 
   test('gives no verdict in a run that ends first', () => {

@@ -1,4 +1,4 @@
-import type { SimTime } from '../../model/time.ts';
+import { type SimTime, US_PER_S } from '../../model/time.ts';
 import type { TraceEvent } from '../../model/trace.ts';
 import type { ViolationStatement } from '../../model/words/violations/index.ts';
 import { stuckAfterUs } from '../../scenario/document/stuck-after.ts';
@@ -16,6 +16,9 @@ import { unequalRegions } from '../servers/replicas.ts';
 import { hasDisk, isStore, storeActor } from '../servers/stores.ts';
 import { answers, type Probe, probesOf, readsOf, requestOf } from './probes.ts';
 
+/** An SQL sink waits up to a minute before its next try, on any timers. */
+const BACKOFF_MAX_US = 65 * US_PER_S;
+
 /** What `expectRecovery` still waits for. Replaced, never changed. */
 export interface Demand {
   /** Those without an answer. */
@@ -23,6 +26,8 @@ export interface Demand {
   /** The run's count of steps forward, and when it last grew. */
   readonly steps: number;
   readonly steppedAt: SimTime;
+  /** So long without a step is a hang. */
+  readonly patienceUs: number;
 }
 
 export function demandRecovery({ scenario, world, standing, progress }: Stage): void {
@@ -33,7 +38,9 @@ export function demandRecovery({ scenario, world, standing, progress }: Stage): 
     ...readsOf(region, progress.keysWritten),
     ...probesOf(region, scenario, mayWrite),
   ]);
-  standing.demand = { probes, steps: -1, steppedAt: world.now };
+  // A wait that doubles is at most as long as the trouble before it.
+  const patienceUs = Math.max(stuckAfterUs(scenario), Math.min(world.now, BACKOFF_MAX_US));
+  standing.demand = { probes, steps: -1, steppedAt: world.now, patienceUs };
   send(probes, world);
 }
 
@@ -45,7 +52,7 @@ export function followDemand(demand: Demand, event: TraceEvent): Demand {
 
 /** Called with each sample. Null once the verdict is in the trace. A run that is slow but makes progress has no verdict yet. */
 export function judgeDemand(demand: Demand, run: Run): Demand | null {
-  const { world, conductor, scenario, watch } = run;
+  const { world, conductor, watch } = run;
   const why = whyNotRecovered(demand, run);
   const { steps } = watch.progress;
   // A rolling restart may rightly wait a minute for each store whose leaders cannot leave.
@@ -53,7 +60,7 @@ export function judgeDemand(demand: Demand, run: Run): Demand | null {
     steps !== demand.steps ||
     conductor.rolling !== null ||
     (why?.[0] === 'not-drained.request' && isAsleep(run));
-  if (why === null || (!isProgressing && world.now - demand.steppedAt >= stuckAfterUs(scenario))) {
+  if (why === null || (!isProgressing && world.now - demand.steppedAt >= demand.patienceUs)) {
     const region = why?.[0] === 'not-drained.region' || why?.[0] === 'replicas-differ.region' ? why[1] : 0;
     world.trace('', why === null ? { kind: 'run.recovered' } : { kind: 'run.stuck', says: why, region });
     return null;
