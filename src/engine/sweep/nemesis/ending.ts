@@ -3,6 +3,8 @@ import type { TraceEvent, TraceKind } from '../../../model/trace.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../../../scenario/document/document.ts';
 import { endingOf } from '../../../scenario/document/ending.ts';
 import type { Engine } from '../../api.ts';
+import type { Action } from '../../../model/command.ts';
+import type { Frame } from '../../../model/frame.ts';
 
 /** A tool that gives up more often has a reason that trouble does not explain. */
 const TRIES_MAX = 4;
@@ -45,6 +47,12 @@ export class Ending {
 
   get isOver(): boolean {
     return this.steps.length === 0;
+  }
+
+  /** A tool that is done has exited. To kill and restart it would repeat a recovery that has succeeded, which no operator does. */
+  forbids(action: Action, { processes }: Frame): boolean {
+    if (this.isAtWork || action.do !== 'kill') return false;
+    return processes.some(({ id, kind }) => id === action.process && kind === 'recovery-tool');
   }
 
   /** It is the next step, and due soon. */

@@ -364,7 +364,8 @@ export class Nemesis implements Troublemaker {
     if (!this.ending.isPrepared) return false;
     const done = move({ frame, aim, electionUs, rng })
       .map((action): Action => (action.do === 'fault' ? { ...action, id: `n${++this.faults}` } : action))
-      .filter((action) => isFair(action, frame, this.scenario) && engine.act(action).ok);
+      .filter((action) => isFair(action, frame, this.scenario) && !this.ending.forbids(action, frame))
+      .filter((action) => engine.act(action).ok);
     if (done.length === 0) return false;
     this.toAgents.push(...new Set(done.flatMap((action) => actionOnAgent(action, frame) ?? [])));
     const ends = done.flatMap((action) => undoing(action) ?? []);

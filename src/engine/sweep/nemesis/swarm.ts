@@ -79,6 +79,23 @@ function downstreamOf(all: readonly Trouble[], rng: Rng): Trouble | undefined {
   return rng.chance(1, 4) ? undefined : oneOf(themes, rng);
 }
 
+function drawLength(
+  scenario: ScenarioDoc,
+  { theme, downstream, isDownstreamOnly }: Pick<Swarm, 'theme' | 'downstream' | 'isDownstreamOnly'>,
+  rng: Rng,
+): number {
+  const electionUs = electionUsOf(scenario);
+  return Math.max(
+    theme?.outlastsElection === true ? ELECTION_ROUNDS * electionUs : 0,
+    downstream?.outlastsElection === true ? (ELECTION_ROUNDS / 2) * electionUs : 0,
+    isDownstreamOnly ? ELECTION_ROUNDS * electionUs : 0,
+    oneOf(LENGTHS, rng) * electionUs,
+    scenario.cluster.streaming === undefined ? 0 : STREAMING_US,
+    FLUSH_ROUNDS * flushIntervalOf(scenario),
+    scenario.commands.findLast((command) => command.do === 'disaster')?.at ?? 0,
+  );
+}
+
 /** `endingAt`: when the last step of the script's recovery is due; 0 without one. */
 export function drawSwarm(scenario: ScenarioDoc, rng: Rng, endingAt = 0, branch?: Branch): Swarm {
   const every = troublesOf(scenario);
@@ -91,15 +108,7 @@ export function drawSwarm(scenario: ScenarioDoc, rng: Rng, endingAt = 0, branch?
   const all = isDownstreamOnly ? every.filter(({ isDownstream }) => isDownstream) : every;
   const theme = themeOf(branch?.salt ?? scenario.seed, all);
   const electionUs = electionUsOf(scenario);
-  const lengthUs = Math.max(
-    theme?.outlastsElection === true ? ELECTION_ROUNDS * electionUs : 0,
-    downstream?.outlastsElection === true ? (ELECTION_ROUNDS / 2) * electionUs : 0,
-    isDownstreamOnly ? ELECTION_ROUNDS * electionUs : 0,
-    oneOf(LENGTHS, rng) * electionUs,
-    scenario.cluster.streaming === undefined ? 0 : STREAMING_US,
-    FLUSH_ROUNDS * flushIntervalOf(scenario),
-    scenario.commands.findLast((command) => command.do === 'disaster')?.at ?? 0,
-  );
+  const lengthUs = drawLength(scenario, { theme, downstream, isDownstreamOnly }, rng);
   const fromUs = branch?.at ?? FROM_US;
   const untilUs = Math.max(
     branch === undefined

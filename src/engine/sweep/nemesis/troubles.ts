@@ -253,82 +253,88 @@ const REFUSING: Trouble = {
   alsoAt: ['sink flush', 'schema change', 'redo flush'],
 };
 
+const operation = (name: string, weight: number, list: Move): Trouble => ({
+  name,
+  weight,
+  move: anyOf(list),
+  isOperation: true,
+});
+
+const regionChange = overruling(anyOf(splits, merges, merges, transfers));
+
+/** Only with more than one replica. */
+const REPLICATED: readonly Trouble[] = [
+  operation('transfer', 4, transfers),
+  operation('replicas', 2, replicaChanges),
+  ISOLATE,
+  {
+    name: 'deposed leader',
+    weight: 6,
+    move: depose,
+    outlastsElection: true,
+    asTheme: ['raw keys', 'patient clients'],
+  },
+  {
+    name: 'slow peers + transfer',
+    weight: 3,
+    move: either(slowLeader, slowLeader, slowPeers),
+    meanwhile: anyOf(transfers),
+    asTheme: ['raw keys'],
+  },
+  {
+    name: 'lagging replica + Region change',
+    weight: 3,
+    move: either(loseFollower, loseFollower, crash, isolate),
+    meanwhile: overruling(anyOf(splits, merges, replicaChanges)),
+    asTheme: ['transactions', 'short logs'],
+  },
+];
+
+/** Only with a changefeed. */
+const CAPTURED: readonly Trouble[] = [
+  { ...operation('changefeed', 3, changefeedOrders), isDownstream: true },
+  { name: 'capture crash', weight: 2, move: crashCapture, isDownstream: true },
+  {
+    name: 'stalled scan + resubscribe',
+    weight: 5,
+    move: stallScans,
+    meanwhile: anyOf(splits, transfers, transfers),
+    asTheme: ['transactions'],
+    alsoAt: ['scan'],
+  },
+  {
+    name: 'slow target + capture change',
+    isDownstream: true,
+    weight: 3,
+    move: slowTarget,
+    meanwhile: either(crashCapture, anyOf(changefeedOrders)),
+    asTheme: [],
+    alsoAt: ['sink flush', 'span move', 'redo flush', 'syncpoint'],
+  },
+  {
+    name: 'silent target',
+    isDownstream: true,
+    weight: 2,
+    move: silentTarget,
+    meanwhile: either(crashCapture, anyOf(changefeedOrders), () => []),
+    outlastsElection: true,
+    asTheme: [],
+    alsoAt: ['sink flush', 'schema change', 'redo flush', 'syncpoint'],
+  },
+  {
+    name: 'cut-off capture',
+    isDownstream: true,
+    weight: 2,
+    move: cutOffCapture,
+    meanwhile: either(anyOf(changefeedOrders), () => []),
+    outlastsElection: true,
+    asTheme: [],
+    alsoAt: ['span move', 'schema change'],
+  },
+];
+
 /** Those that can matter in this document. A new kind of fault takes part without an edit here. */
 export function troublesOf({ cluster }: ScenarioDoc): readonly Trouble[] {
-  const operation = (name: string, weight: number, list: Move): Trouble => ({
-    name,
-    weight,
-    move: anyOf(list),
-    isOperation: true,
-  });
-  const regionChange = overruling(anyOf(splits, merges, merges, transfers));
-  const replicated: readonly Trouble[] = [
-    operation('transfer', 4, transfers),
-    operation('replicas', 2, replicaChanges),
-    ISOLATE,
-    {
-      name: 'deposed leader',
-      weight: 6,
-      move: depose,
-      outlastsElection: true,
-      asTheme: ['raw keys', 'patient clients'],
-    },
-    {
-      name: 'slow peers + transfer',
-      weight: 3,
-      move: either(slowLeader, slowLeader, slowPeers),
-      meanwhile: anyOf(transfers),
-      asTheme: ['raw keys'],
-    },
-    {
-      name: 'lagging replica + Region change',
-      weight: 3,
-      move: either(loseFollower, loseFollower, crash, isolate),
-      meanwhile: overruling(anyOf(splits, merges, replicaChanges)),
-      asTheme: ['transactions', 'short logs'],
-    },
-  ];
-  const captured: readonly Trouble[] = [
-    { ...operation('changefeed', 3, changefeedOrders), isDownstream: true },
-    { name: 'capture crash', weight: 2, move: crashCapture, isDownstream: true },
-    {
-      name: 'stalled scan + resubscribe',
-      weight: 5,
-      move: stallScans,
-      meanwhile: anyOf(splits, transfers, transfers),
-      asTheme: ['transactions'],
-      alsoAt: ['scan'],
-    },
-    {
-      name: 'slow target + capture change',
-      isDownstream: true,
-      weight: 3,
-      move: slowTarget,
-      meanwhile: either(crashCapture, anyOf(changefeedOrders)),
-      asTheme: [],
-      alsoAt: ['sink flush', 'span move', 'redo flush', 'syncpoint'],
-    },
-    {
-      name: 'silent target',
-      isDownstream: true,
-      weight: 2,
-      move: silentTarget,
-      meanwhile: either(crashCapture, anyOf(changefeedOrders), () => []),
-      outlastsElection: true,
-      asTheme: [],
-      alsoAt: ['sink flush', 'schema change', 'redo flush', 'syncpoint'],
-    },
-    {
-      name: 'cut-off capture',
-      isDownstream: true,
-      weight: 2,
-      move: cutOffCapture,
-      meanwhile: either(anyOf(changefeedOrders), () => []),
-      outlastsElection: true,
-      asTheme: [],
-      alsoAt: ['span move', 'schema change'],
-    },
-  ];
   return [
     operation('split', 3, splits),
     operation('merge', 3, merges),
@@ -391,8 +397,8 @@ export function troublesOf({ cluster }: ScenarioDoc): readonly Trouble[] {
         move: (scene) => [drawFault(kind, '', scene)],
       }),
     ),
-    ...(cluster.replicas > 1 ? replicated : []),
-    ...(cluster.changefeeds.length > 0 ? captured : []),
+    ...(cluster.replicas > 1 ? REPLICATED : []),
+    ...(cluster.changefeeds.length > 0 ? CAPTURED : []),
     ...(cluster.changefeeds.some(hasTargetServer) ? [REFUSING] : []),
   ];
 }
