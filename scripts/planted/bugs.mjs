@@ -1,5 +1,6 @@
 import { DOZEN_1 } from './dozen-1.mjs';
 import { DOZEN_2 } from './dozen-2.mjs';
+import { DOZEN_3 } from './dozen-3.mjs';
 
 /**
  * One-line bugs that no rule covers. `right` occurs exactly once in `file`, and
@@ -116,6 +117,7 @@ export const BUGS = [
   },
   ...DOZEN_1,
   ...DOZEN_2,
+  ...DOZEN_3,
 ];
 
 /**
