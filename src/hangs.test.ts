@@ -68,7 +68,11 @@ describe('expectRecovery', () => {
 
   test('waits for a sink whose backoff has grown during a long outage', () => {
     const script = ['at=2s kill process=mysql-1', 'at=68s restart process=mysql-1', 'at=69s expectRecovery'];
-    const scenario = variantOf('sql-sink', script, ['workload.0.endAtUs=2.5s', 'untilUs=140s']);
+    const scenario = variantOf('sql-sink', script, [
+      'workload.0.endAtUs=2.5s',
+      'untilUs=140s',
+      'stopWhenDrained=false',
+    ]);
     const engine = engineAt(scenario, scenario.untilUs);
     expect([engine.violations, engine.owesRecovery]).toEqual([[], false]);
   });
