@@ -32,6 +32,7 @@ export function outcomeText(outcome: Outcome): string {
         : `${counted(safety.judged, 'check')} judged this run, ${held}`,
     ],
     ...titled('service', serviceLines(outcome)),
+    ...titled('reads', readsLines(outcome)),
     ...titled('delivery', delivery.map(deliveryLine)),
   ];
   return `${table(rows)}\n${resultLine(outcome)}`;
@@ -53,6 +54,14 @@ function serviceLines({ service, atMs }: Outcome): string[] {
   if (gaps.length > shown.length) list.push(`and ${gaps.length - shown.length} shorter`);
   const whose = otherZone === undefined && zone !== null ? `,${from(zone)}` : '';
   return [counts, `no service for ${span(withoutServiceMs)} of ${span(atMs)}${whose}: ${list.join(', ')}`];
+}
+
+function readsLines({ reads }: Outcome): string[] {
+  if (reads === undefined) return [];
+  const { answered, failed, waiting } = reads;
+  return [
+    `${counted(answered + failed + waiting, 'read')}: ${grouped(answered)} answered, ${grouped(failed)} failed, ${grouped(waiting)} still waiting`,
+  ];
 }
 
 function gapText(gap: Gap, whose: string): string {
@@ -102,8 +111,10 @@ export function resultLine(outcome: Outcome): string {
   }
 }
 
-function troublesOf({ service, delivery, damage, lost, atMs }: Outcome): string[] {
-  const { failed, waiting, stalled, blockedThreads, failedReads, gaps } = service;
+function troublesOf({ service, reads, delivery, damage, lost, atMs }: Outcome): string[] {
+  const { failed, waiting, stalled, blockedThreads, gaps } = service;
+  const failedReads = service.failedReads + (reads?.failed ?? 0);
+  const stuckReads = reads?.stuck ?? 0;
   const open = gaps.filter(({ untilMs }) => untilMs === null);
   const isWaiting = open.some(({ cause }) => cause === 'silence' || cause === 'wait');
   const longestMs = Math.max(0, ...open.map((gap) => lengthMs(gap, atMs)));
@@ -115,6 +126,7 @@ function troublesOf({ service, delivery, damage, lost, atMs }: Outcome): string[
     stalled && stall,
     failed > 0 && `${counted(failed, 'write')} failed`,
     failedReads > 0 && `${counted(failedReads, 'read')} failed`,
+    stuckReads > 0 && `${counted(stuckReads, 'read')} still ${stuckReads === 1 ? 'waits' : 'wait'}`,
     blockedThreads > 0 && `${counted(blockedThreads, 'thread')} ${blockedThreads === 1 ? 'is' : 'are'} stuck`,
     ...delivery.filter((each) => each.kind === 'changefeed' && isStuck(each)).map(stuckText),
     views.length > 0 && `${counted(views.length, 'view')} ${views.length === 1 ? 'does' : 'do'} not follow`,

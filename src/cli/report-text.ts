@@ -1,5 +1,6 @@
 import { span } from '../dump/words/figures.ts';
 import type { Quantiles } from '../model/quantiles.ts';
+import type { ReaderReport } from '../model/reads.ts';
 import type { Report } from '../model/report.ts';
 import { outcomeText } from './outcome-text.ts';
 import { grouped, table } from './table.ts';
@@ -68,6 +69,7 @@ export function reportText(report: Report): string {
       [1, 2],
     ),
   ];
+  if (report.reads !== null) sections.push(...readersText(report.reads));
   sections.push(...(report.streaming ?? []).map(streamText));
   if (report.incidents.length > 0) {
     sections.push(
@@ -81,6 +83,50 @@ export function reportText(report: Report): string {
     sections.push(report.warnings.map((warning) => `warning: ${warning}`).join('\n'));
   sections.push(outcomeText(report.outcome));
   return `${sections.join('\n\n')}\n`;
+}
+
+/** What each reader got, then how it was served and at what price. */
+function readersText(readers: readonly ReaderReport[]): string[] {
+  const time = (ms?: number) => (ms === undefined ? '—' : milliseconds(ms));
+  const got = readers.map(
+    ({ id, az, issued, answered, failed, waiting, latency, staleness, longestGapMs }) => [
+      ...[id, az, ...[issued, answered, failed, waiting].map((count) => grouped(count))],
+      ...[latency?.p50Ms, latency?.p99Ms, staleness?.p50Ms, issued === 0 ? undefined : longestGapMs].map(
+        time,
+      ),
+    ],
+  );
+  const ways = readers.map(({ id, served: { lease, readIndex, follower, stale }, ...rest }) => [
+    ...[id, ...[lease, readIndex, follower, stale, rest.fallbacks].map((count) => grouped(count))],
+    ...[bytesText(rest.crossAzBytes), `$${rest.costUsd.toFixed(6)}`],
+  ]);
+  return [
+    table(
+      [
+        [
+          'reader',
+          'zone',
+          'issued',
+          'answered',
+          'failed',
+          'waiting',
+          'p50',
+          'p99',
+          'staleness',
+          'longest gap',
+        ],
+        ...got,
+      ],
+      [2, 3, 4, 5, 6, 7, 8, 9],
+    ),
+    table(
+      [
+        ['keys served', 'lease', 'read index', 'follower', 'stale', 'fallbacks', 'between zones', 'cost'],
+        ...ways,
+      ],
+      [1, 2, 3, 4, 5, 6, 7],
+    ),
+  ];
 }
 
 function streamText(stream: StreamReport): string {
@@ -163,11 +209,11 @@ function replicationText({
 function quantileRow(name: string, quantiles: Quantiles | null): string[] {
   if (quantiles === null) return [name, '—', '—', '—', '—', '—'];
   const { count, p50Ms, p95Ms, p99Ms, maxMs } = quantiles;
-  return [
-    name,
-    grouped(count),
-    ...[p50Ms, p95Ms, p99Ms, maxMs].map((ms) => `${ms.toFixed(ms < 100 ? 2 : 0)} ms`),
-  ];
+  return [name, grouped(count), ...[p50Ms, p95Ms, p99Ms, maxMs].map(milliseconds)];
+}
+
+function milliseconds(ms: number): string {
+  return `${ms.toFixed(ms < 100 ? 2 : 0)} ms`;
 }
 
 function seconds(ms: number): string {

@@ -95,6 +95,7 @@ class FakeEngine implements HeadlessEngine {
       timers: { name: 'production', changes: 0 },
       unanswered: null,
       streaming: null,
+      reads: null,
       changefeeds: [],
       warnings: [],
       damage: [],

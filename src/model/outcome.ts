@@ -17,6 +17,8 @@ export interface Outcome {
   readonly atMs: number;
   readonly safety: Safety;
   readonly service: Service;
+  /** Absent without a `reads` workload. */
+  readonly reads?: ReadsOutcome;
   readonly delivery: readonly Delivery[];
   /** Acknowledged writes and changes that are missing for good, upstream or in any target. */
   readonly lost: number;
@@ -85,6 +87,15 @@ export interface Service {
   readonly blockedThreads: number;
   /** Reads of workloads that were given up. */
   readonly failedReads: number;
+}
+
+/** The reads of all `reads` workloads. They are no part of {@link Service}. */
+export interface ReadsOutcome {
+  readonly answered: number;
+  readonly failed: number;
+  readonly waiting: number;
+  /** Those of `waiting` that are older than an election timeout. */
+  readonly stuck: number;
 }
 
 /** A time in which some keys had no service. */

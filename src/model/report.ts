@@ -1,5 +1,6 @@
 import type { Outcome } from './outcome.ts';
 import type { Quantiles } from './quantiles.ts';
+import type { ReaderReport } from './reads.ts';
 import type { ClaimingWay } from './recovery.ts';
 import type { RehearsalProgress, RehearsalSpec } from './rehearsal.ts';
 import type { Ts } from './ts.ts';
@@ -87,6 +88,8 @@ export interface Report {
     (Omit<RehearsalProgress, 'lastAt'> & { readonly realS: number; readonly plan: RehearsalSpec }) | null;
   /** One for each streaming cluster; null without any. */
   readonly streaming: readonly StreamReport[] | null;
+  /** One for each `reads` workload; null without any. */
+  readonly reads: readonly ReaderReport[] | null;
   readonly drained: boolean;
   readonly incidents: readonly { readonly atMs: number; readonly words: string }[];
   /** What broke no promise and is yet not well, such as a Region without a working leader. Also each `damage` and `notJudged`. */

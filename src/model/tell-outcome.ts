@@ -8,7 +8,7 @@ import type { DeliveryName, NamedRegions, OutcomeStatement } from './words/outco
 /** Service, then delivery, then what was damaged or not judged. Violations have their own words. */
 export function tellOutcome(outcome: Outcome): OutcomeStatement[] {
   if (outcome.atMs === 0) return [['outcome.nothing-yet']];
-  const service = tellService(outcome);
+  const service = [...tellService(outcome), ...tellReads(outcome)];
   const isCalm = service.length === 1 && service[0]?.[0] === 'outcome.all-answered';
   const [first, ...rest] = tellDelivery(outcome);
   const told: OutcomeStatement[] =
@@ -46,6 +46,14 @@ export function tellService(outcome: Outcome): OutcomeStatement[] {
   if (answered === 0) return [...told, offered === 0 ? ['outcome.no-writes'] : waitingOf(outcome)];
   if (hasHadGap) return [...told, ['outcome.answered-in-the-end', answered]];
   return [['outcome.all-answered', answered, latency?.maxMs ?? 0], ...told];
+}
+
+/** What is wrong with the reads of `reads` workloads; empty if nothing is. */
+export function tellReads({ reads }: Outcome): OutcomeStatement[] {
+  const told: OutcomeStatement[] = [];
+  if (reads?.stuck) told.push(['outcome.reads-stuck', reads.stuck]);
+  if (reads?.failed) told.push(['outcome.reads-failed', reads.failed]);
+  return told;
 }
 
 /** What has no service right now; empty if everything has. */

@@ -10,6 +10,7 @@ import type { RegionEvent } from './events/region.ts';
 import type { RunEvent } from './events/run.ts';
 import type { TargetEvent } from './events/target.ts';
 import type { TxnEvent } from './events/txn.ts';
+import type { ReadEvent } from './events/reads.ts';
 import type { ProcessId } from './ids.ts';
 import type { SimTime } from './time.ts';
 import type { StreamEvent } from './events/streaming.ts';
@@ -33,6 +34,7 @@ export type TraceEvent =
   | PdEvent
   | RawEvent
   | TxnEvent
+  | ReadEvent
   | CdcEvent
   | CaptureEvent
   | RecoveryEvent

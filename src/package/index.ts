@@ -22,6 +22,7 @@ export type {
 } from '../model/page-api.ts';
 export type { Quantiles } from '../model/quantiles.ts';
 export type * from '../model/report.ts';
+export type { ReaderReport } from '../model/reads.ts';
 export type { StreamReport } from '../model/streaming/rows.ts';
 export type { TimersName, TimersReport } from '../model/timers.ts';
 export type { TraceEvent, TraceRecord } from '../model/trace.ts';

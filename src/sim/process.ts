@@ -130,6 +130,8 @@ export class Process {
   held: Item[] = [];
   /** Duration of the newest fsync, µs; null before the first. */
   fsyncUs: number | null = null;
+  /** What it has sent to other zones, and they to it, in all its lives. */
+  crossZoneBytes = 0;
 
   constructor(spec: ProcessSpec) {
     this.id = spec.id;
@@ -161,6 +163,7 @@ export class Process {
     for (const [peer, direction] of this.out) copy.out.set(peer, direction.clone());
     copy.held = this.held.slice();
     copy.fsyncUs = this.fsyncUs;
+    copy.crossZoneBytes = this.crossZoneBytes;
     return copy;
   }
 

@@ -415,6 +415,10 @@ export class World {
     const dueAt = arrivalAt(this.config.net, direction, latency, condition, message.bytes, this.now);
     const lost = direction.rng.below(1_000_000) < condition.lossPpm;
     this.traffic.count(from.zone, to.zone, message.kind, message.bytes);
+    if (from.zone !== to.zone) {
+      from.crossZoneBytes += message.bytes;
+      to.crossZoneBytes += message.bytes;
+    }
     const seq = this.nextSeq++;
     this.queue.push(dueAt, seq, {
       type: 'deliver',

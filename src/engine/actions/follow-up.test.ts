@@ -172,6 +172,7 @@ const CASES: Readonly<Record<ActionKind, Case | null>> = {
   failActor: null,
   failUpload: null,
   failCommit: null,
+  read: null,
   ddl: traced('ddl op=addColumn table=journal column=fee default=0', 'ddl.done'),
 };
 

@@ -13,6 +13,7 @@ import { MESSAGE_HANDLERS } from './messages.ts';
 import { PD_HANDLERS } from './pd.ts';
 import { PROCESS_HANDLERS } from './processes.ts';
 import { RAW_HANDLERS } from './raw.ts';
+import { READ_HANDLERS } from './reads.ts';
 import { REGION_HANDLERS } from './regions.ts';
 import { SCHEMA_HANDLERS } from './schemas.ts';
 import { STORE_HANDLERS } from './stores.ts';
@@ -32,6 +33,7 @@ const HANDLERS: Handlers = {
   ...DISASTER_HANDLERS,
   ...STREAM_HANDLERS,
   ...SCHEMA_HANDLERS,
+  ...READ_HANDLERS,
 };
 
 /** Why `action` cannot be carried out now; null when it can. */

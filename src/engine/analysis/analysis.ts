@@ -2,6 +2,7 @@ import { Basis, COMMON_CHECKS, named } from '../../checks/common.ts';
 import type { CheckSpec, Violation } from '../../checks/index.ts';
 import type { ChangefeedId } from '../../model/ids.ts';
 import type { MarkRow } from '../../model/series.ts';
+import { isReader } from '../../model/reads.ts';
 import { hasPrecautions } from '../../model/recovery.ts';
 import type { SimTime } from '../../model/time.ts';
 import { US_PER_MS } from '../../model/time.ts';
@@ -222,6 +223,10 @@ export class Analysis {
       case 'txn.read':
         if (event.keys.length > 0) this.totals.read.add(at - (this.reading.get(event.request) ?? at));
         this.reading.delete(event.request);
+        if (!isReader(event.client)) return;
+        this.totals.endedAt = at;
+        this.totals.gets++;
+        this.series.onReadAcked(at);
         return;
       case 'txn.aborted':
         this.reading.delete(event.request);

@@ -5,8 +5,10 @@ import type { Report } from '../../model/report.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { english } from '../../model/words/index.ts';
 import { timersReport } from '../../scenario/document/timers.ts';
+import { hasReaders } from '../../scenario/workloads/traits.ts';
 import type { World } from '../../sim/world.ts';
 import { outcomeOf } from '../outcome/outcome.ts';
+import { part } from '../parts/index.ts';
 import { progressOf } from '../run/rehearsal.ts';
 import type { Analysis } from './analysis.ts';
 import type { Run } from '../run/run.ts';
@@ -75,6 +77,7 @@ export function reportOf(run: Run, analysis: Analysis): Report {
     recovery: standing.recovery,
     rehearsal: rehearsalOf(run),
     streaming: streams?.report(world, english) ?? null,
+    reads: hasReaders(scenario) ? part('reads').readerReports(run) : null,
     drained: watch.rest.drained,
     incidents: incidents.map(({ at, event }) => ({ atMs: at / US_PER_MS, words: describe(event) })),
     warnings: [...warningsOf(run, outcome), ...caveatWarnings(caveats, scenario)],

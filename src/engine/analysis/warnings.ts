@@ -12,8 +12,10 @@ import { formatTimed } from '../../scenario/actions/index.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { filterWarnings } from '../../scenario/document/filters.ts';
 import { sinkWarnings } from '../../scenario/document/sinks.ts';
+import { hasReaders } from '../../scenario/workloads/traits.ts';
 import { futile } from '../actions/futile.ts';
 import { withRolesFilled } from '../actions/roles.ts';
+import { part } from '../parts/index.ts';
 import type { Run } from '../run/run.ts';
 import { pdOf } from '../servers/pd.ts';
 import type { Outage } from '../outcome/outages.ts';
@@ -45,6 +47,8 @@ export function warningsOf(run: Run, { delivery, notCarriedOut }: Outcome): stri
     );
   for (const each of delivery)
     if (each.kind === 'changefeed' && isStuck(each)) warnings.push(stuckWarning(each));
+  if (hasReaders(scenario))
+    warnings.push(...part('reads').readerWarnings(run, (cause) => put(cause, english)));
   warnings.push(...sinkWarnings(scenario, conductor.executed));
   warnings.push(...filterWarnings(scenario, conductor.executed));
   for (const { id, changefeed } of scenario.cluster.streaming ?? [])

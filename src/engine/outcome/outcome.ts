@@ -5,8 +5,10 @@ import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import type { Caveat } from '../../model/verdict.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { weightOf } from '../../scenario/document/imported.ts';
+import { hasReaders } from '../../scenario/workloads/traits.ts';
 import type { Unfinished } from '../actions/follow-up.ts';
 import type { Standing } from '../analysis/findings.ts';
+import { part } from '../parts/index.ts';
 import type { Run } from '../run/run.ts';
 import { deliveryOf, lostOf, lostWrites } from './delivery.ts';
 import { caveatsOf } from './not-judged.ts';
@@ -30,6 +32,7 @@ export function outcomeOf(run: Run, standing: Standing): { outcome: Outcome; cav
       noticed: violated.filter(({ noticeable }) => noticeable).map(({ id }) => id),
     },
     service: { ...service, gaps, lost: lostWrites(caveats) },
+    ...(hasReaders(run.scenario) && { reads: part('reads').readsOutcome(run) }),
     delivery,
     lost: lostOf(caveats),
     damage: caveats.filter(({ kind }) => kind === 'damage').map(({ says }) => says),
@@ -59,10 +62,18 @@ function weighted(gap: Gap, scenario: ScenarioDoc): Gap {
   return standsFor.some((weight) => weight !== 1) ? { ...gap, standsFor } : gap;
 }
 
-function resultOf({ safety, service, delivery, damage, notJudged }: Omit<Outcome, 'result'>): RunResult {
+function resultOf({
+  safety,
+  service,
+  reads,
+  delivery,
+  damage,
+  notJudged,
+}: Omit<Outcome, 'result'>): RunResult {
   if (safety.violated.length > 0) return 'broken';
   const lacksService = service.stalled || service.failed + service.failedReads + service.blockedThreads > 0;
   const lacksDelivery = delivery.some((each) => isStuck(each) || each.wrong > 0);
-  if (lacksService || lacksDelivery || damage.length > 0) return 'degraded';
+  const lacksReads = reads !== undefined && reads.failed + reads.stuck > 0;
+  if (lacksService || lacksReads || lacksDelivery || damage.length > 0) return 'degraded';
   return notJudged.length > 0 ? 'unjudged' : 'ok';
 }

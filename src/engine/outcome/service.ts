@@ -3,6 +3,7 @@ import type { ProcessId, ZoneId } from '../../model/ids.ts';
 import { encodeRawKey } from '../../model/key.ts';
 import type { Service } from '../../model/outcome.ts';
 import { quantilesOf } from '../../model/quantiles.ts';
+import { isReader } from '../../model/reads.ts';
 import { rangeContains } from '../../model/region.ts';
 import type { RequestEvent, WriteEnding, WriteOp } from '../../model/request.ts';
 import type { SimTime } from '../../model/time.ts';
@@ -69,7 +70,7 @@ export class ServiceMeter {
       this.end(event.request, event.how, world, tell);
       return;
     }
-    if (this.upstream === 'left' && !this.counts(world.process(event.client))) return;
+    if (!this.counts(world.process(event.client))) return;
     if (event.is === 'read-failed') {
       this.failedReads++;
       return;
@@ -192,8 +193,8 @@ export class ServiceMeter {
     return since;
   }
 
-  private counts({ cluster }: Process): boolean {
-    return this.upstream !== 'left' || cluster !== 'upstream';
+  private counts({ id, cluster }: Process): boolean {
+    return !isReader(id) && (this.upstream !== 'left' || cluster !== 'upstream');
   }
 
   private blockedIn(process: Process, now: SimTime): number {

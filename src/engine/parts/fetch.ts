@@ -1,6 +1,7 @@
 import type { Action, ActionKind } from '../../model/command.ts';
 import type { ChangefeedSpec, ScenarioDoc } from '../../scenario/document/document.ts';
 import { isImported } from '../../scenario/document/imported.ts';
+import { hasReaders } from '../../scenario/workloads/traits.ts';
 import type { Parts } from './index.ts';
 import { provide } from './index.ts';
 
@@ -17,6 +18,7 @@ export async function fetchPartsOf(scenario: ScenarioDoc): Promise<void> {
       fetchOtherSinks(),
     isImported(scenario) &&
       import('../analysis/imported-counter.ts').then((imported) => provide({ imported })),
+    hasReaders(scenario) && import('../reads/index.ts').then((reads) => provide({ reads })),
     fetchPartsFor(commands),
   ]);
 }

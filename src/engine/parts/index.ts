@@ -8,6 +8,7 @@ export interface Parts {
   readonly streaming: typeof import('../streaming/index.ts');
   readonly schemaChecks: typeof import('../../checks/schemas/index.ts');
   readonly recoveryTools: typeof import('../servers/recovery-tools.ts');
+  readonly reads: typeof import('../reads/index.ts');
   readonly liveness: typeof import('../liveness/index.ts');
   readonly otherSinks: typeof import('./other-sinks.ts');
   readonly copies: typeof import('./copies.ts');

@@ -8,7 +8,7 @@ import { folderOf, REDO_STORE } from '../../model/recovery.ts';
 import type { RecoveryWay } from '../../model/recovery.ts';
 import { DEFAULT_SINK, parseSinkUri, sameDownstream, writesToTikv } from '../../model/sink-uri.ts';
 import type { RefusalStatement } from '../../model/words/refusals.ts';
-import { writesRows } from '../../scenario/workloads/traits.ts';
+import { hasReaders, writesRows } from '../../scenario/workloads/traits.ts';
 import type { World } from '../../sim/world.ts';
 import { part } from '../parts/index.ts';
 import { captureActor, captures } from '../servers/captures.ts';
@@ -200,6 +200,7 @@ function whyNotSwitchOver({ scenario, world, standing }: Situation): RefusalStat
   if (standing.lost) return ['no.upstream-left'];
   if (scenario.cluster.tables !== undefined) return ['no.switchover-tables'];
   if (!scenario.workload.some(({ kind }) => kind === 'bank')) return ['no.tables'];
+  if (hasReaders(scenario)) return ['no.switchover-readers'];
   if (scenario.workload.some(({ kind }) => kind !== 'bank')) return ['no.switchover-raw'];
   const [id = '', other] = standing.changefeeds;
   const changefeed = infoOfChangefeed(id, world);

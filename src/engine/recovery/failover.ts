@@ -8,6 +8,7 @@ import { TS_ZERO } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { Progress } from '../run/progress.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import { withoutReaders } from '../../scenario/workloads/traits.ts';
 import type { World } from '../../sim/world.ts';
 import type { ClientDo, ClientStop } from '../../systems/client/msg.ts';
 import { probeOf } from '../../systems/client/workloads/bank.ts';
@@ -119,7 +120,7 @@ function stepOf(
       enter('first-commit', world);
       // After a disaster the workloads stay off, so that the recovered state can be looked at and another way tried.
       if (!world.hasProcess(SECOND_CLIENT))
-        startSecondClient(switched === null ? [] : scenario.workload, scenario, world);
+        startSecondClient(switched === null ? [] : withoutReaders(scenario), scenario, world);
       return { step: 'probe' };
     case 'probe':
       probe(scenario, world);

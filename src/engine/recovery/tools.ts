@@ -4,6 +4,7 @@ import { rawDelaysOf } from '../../scenario/document/raw-delays.ts';
 import type { Process } from '../../sim/process.ts';
 import type { World } from '../../sim/world.ts';
 import { ClientActor } from '../../systems/client/actor.ts';
+import type { WorkloadSpec as ClientWorkload } from '../../systems/client/index.ts';
 import { EtcdActor } from '../../systems/etcd/actor.ts';
 import type { Flashback } from '../../systems/recovery/flashback.ts';
 import type { RewindState } from '../../systems/recovery/rewind.ts';
@@ -67,7 +68,7 @@ export function undoSqlOf(process: Process): string {
 }
 
 export function startSecondClient(
-  workloads: ScenarioDoc['workload'],
+  workloads: readonly ClientWorkload[],
   scenario: ScenarioDoc,
   world: World,
 ): void {

@@ -1,6 +1,7 @@
 import type { TraceEvent } from '../../model/trace.ts';
 import { sizeOf } from '../../model/value.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import { firstBank } from '../../scenario/workloads/traits.ts';
 import type { Message } from '../../sim/actor.ts';
 import type { World } from '../../sim/world.ts';
 
@@ -45,7 +46,8 @@ export class Memory {
     readonly budget: number,
   ) {
     for (const spec of scenario.workload) {
-      const reads = spec.kind === 'bank' && spec.sumPercent > 0 ? spec.accounts : 0;
+      let reads = spec.kind === 'bank' && spec.sumPercent > 0 ? spec.accounts : 0;
+      if (spec.kind === 'reads') reads = spec.keys || (spec.accounts ?? firstBank(scenario)?.accounts ?? 0);
       this.kept += spec.threads * (BYTES.thread + reads * BYTES.read);
     }
   }

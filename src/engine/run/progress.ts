@@ -5,7 +5,7 @@ import type { EventOf, TraceEvent } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
 import { maxTs, TS_ZERO } from '../../model/ts.ts';
 import type { ScenarioDoc, WorkloadSpec } from '../../scenario/document/document.ts';
-import { isEndless } from '../../scenario/workloads/traits.ts';
+import { isEndless, readersOf } from '../../scenario/workloads/traits.ts';
 import { keyOf } from '../../systems/client/index.ts';
 import { CLIENT, dealWorkloads } from '../servers/clients.ts';
 
@@ -26,6 +26,8 @@ export interface Operations {
 export class Progress {
   /** Workloads that end by themselves; null when one never does, so the run never drains. */
   private readonly finite: readonly string[] | null;
+  /** Those with a process of their own, which do not begin anew with the first client. */
+  private readonly readers: readonly string[];
   private finished = new Map<string, Ts>();
   private changefeeds: ReadonlySet<ChangefeedId>;
   private checkpoints = new Map<ChangefeedId, Ts>();
@@ -50,6 +52,7 @@ export class Progress {
   constructor(scenario: ScenarioDoc) {
     const endless = scenario.workload.some(isEndless);
     this.finite = endless ? null : scenario.workload.map((spec) => spec.id);
+    this.readers = readersOf(scenario).map(({ id }) => id);
     this.changefeeds = changefeedIds(scenario.cluster.changefeeds);
     // A streaming cluster is waited for like one more changefeed.
     for (const { id } of scenario.cluster.streaming ?? []) this.expectChangefeed(`stream/${id}`);
@@ -102,7 +105,7 @@ export class Progress {
       case 'process.crashed':
         if (event.process === CLIENT) {
           this.writesOutstanding = 0;
-          this.finished = new Map();
+          this.finished = new Map([...this.finished].filter(([id]) => this.readers.includes(id)));
         }
         return false;
       case 'recovery.reversed':

@@ -2,7 +2,7 @@ import type { ChangefeedId } from '../../model/ids.ts';
 import { recordKey } from '../../model/record-key.ts';
 import { reversedId } from '../../model/recovery.ts';
 import { ACCOUNTS } from '../../model/table-row.ts';
-import { runsUpstream } from '../../scenario/workloads/traits.ts';
+import { runsUpstream, withoutReaders } from '../../scenario/workloads/traits.ts';
 import type { Builder } from './builder.ts';
 import { startReversedChangefeed, startSecondClient } from '../recovery/index.ts';
 
@@ -14,7 +14,7 @@ export function addSecondDirection(changefeed: ChangefeedId, { scenario, world }
     world,
   );
   startSecondClient(
-    scenario.workload.filter((spec) => !runsUpstream(spec)),
+    withoutReaders(scenario).filter((spec) => !runsUpstream(spec)),
     scenario,
     world,
   );

@@ -5,6 +5,7 @@ import type { ClusterSpec, Distance, RegionSpec, ScenarioDoc } from '../../scena
 import type { RuleList } from '../../model/placement/rules.ts';
 import { firstRules } from '../../scenario/document/placement.ts';
 import { whyNotCluster } from '../../scenario/document/validate-cluster.ts';
+import { hasReaders } from '../../scenario/workloads/traits.ts';
 import type { ZoneLatencies } from '../../sim/network.ts';
 import { World } from '../../sim/world.ts';
 import { addSecondDirection } from './bdr.ts';
@@ -72,6 +73,7 @@ export function buildWorld(scenario: ScenarioDoc): Result<World> {
   for (const { id, bdrMode } of scenario.cluster.changefeeds)
     if (bdrMode === true) addSecondDirection(id, builder);
   const unbuilt = scenario.cluster.streaming === undefined ? null : part('streaming').addStreams(builder);
+  if (hasReaders(scenario)) part('reads').addReaders(builder);
   return unbuilt === null ? ok(world) : fail(unbuilt);
 }
 

@@ -1,11 +1,12 @@
 import { AssertionError } from '../../base/assert.ts';
 import { Sketch } from '../../base/sketch.ts';
 import type { ProcessId } from '../../model/ids.ts';
-import type { ScenarioDoc, WorkloadSpec } from '../../scenario/document/document.ts';
-import { putsThreadKeys, runsUpstream } from '../../scenario/workloads/traits.ts';
+import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import { putsThreadKeys, runsUpstream, withoutReaders } from '../../scenario/workloads/traits.ts';
 import type { Process } from '../../sim/process.ts';
 import type { World } from '../../sim/world.ts';
 import { ClientActor } from '../../systems/client/index.ts';
+import type { WorkloadSpec } from '../../systems/client/index.ts';
 import type { Builder } from './builder.ts';
 import { membersOf, UPSTREAM_PD } from './members.ts';
 import { tablesOf } from './tables.ts';
@@ -14,10 +15,12 @@ import { tablesOf } from './tables.ts';
 export const CLIENT: ProcessId = 'client-1';
 
 /** Far above what any run issues. */
-const REQUESTS_PER_CLIENT = 1_000_000_000;
+export const REQUESTS_PER_CLIENT = 1_000_000_000;
 
 /** The workloads of each client, which are dealt out in turn. */
-export function dealWorkloads({ workload, cluster }: ScenarioDoc): WorkloadSpec[][] {
+export function dealWorkloads(scenario: ScenarioDoc): WorkloadSpec[][] {
+  const { cluster } = scenario;
+  const workload = withoutReaders(scenario);
   return Array.from({ length: cluster.clients }, (_, i) =>
     workload.filter((spec, at) => runsUpstream(spec) && at % cluster.clients === i),
   );

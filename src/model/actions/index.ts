@@ -12,6 +12,7 @@ import { processActionWords, PROCESS_ACTIONS } from './processes.ts';
 import type { ProcessActionSentences } from './processes.ts';
 import { rawActionWords, RAW_ACTIONS } from './raw.ts';
 import type { RawActionSentences } from './raw.ts';
+import { READ_ACTIONS } from './reads.ts';
 import { changefeedActionWords, CHANGEFEED_ACTIONS } from './changefeeds.ts';
 import type { ChangefeedActionSentences } from './changefeeds.ts';
 import { disasterActionWords, DISASTER_ACTIONS } from './disasters.ts';
@@ -39,6 +40,7 @@ export const DECLARATIONS = {
   ...DISASTER_ACTIONS,
   ...STREAM_ACTIONS,
   ...SCHEMA_ACTIONS,
+  ...READ_ACTIONS,
 };
 
 export const ACTION_KINDS: readonly ActionKind[] = Object.keys(DECLARATIONS).filter(isActionKind);

@@ -110,7 +110,7 @@ export const rawActionWords: WordsFor<RawActionSentences> = {
 /** An operation that was typed is told as it was typed; a pasted key of kilobytes is not. */
 const TYPED_CHARS_MAX = 200;
 
-function asTyped(given: { readonly do: string }): ActionStatement {
+export function asTyped(given: { readonly do: string }): ActionStatement {
   return ['do.typed', typedText(given)];
 }
 

@@ -1,4 +1,5 @@
 import type { RegionId, StoreId } from '../ids.ts';
+import type { ReadWay } from '../reads.ts';
 import type { Ts } from '../ts.ts';
 import { formatTs, TS_ZERO } from '../ts.ts';
 import type { NoTimestamp } from './servers.ts';
@@ -55,6 +56,7 @@ export type AnswerSentences = {
   'answer.read': [value: string, ts: Ts];
   /** At `ts` it was deleted, or has expired; 0: it never was there. */
   'answer.not-found': [ts: Ts];
+  'answer.served': [value: string | null, readTs: Ts, store: StoreId, way: ReadWay];
   'answer.swapped': [ts: Ts];
   'answer.not-swapped': [value: string | null];
   'answer.failed': [error: Failure];
@@ -82,6 +84,7 @@ export type PurposeSentences = {
   'bank.probe': [];
   'probe.region': [];
   'bank.add-up': [];
+  'bank.read': [accounts: number];
   'bank.move': [amount: number, from: number, to: number];
 };
 
@@ -98,6 +101,13 @@ export type ClientSentences = FailureSentences &
   AnswerSentences &
   RowSentences &
   PurposeSentences;
+
+export const WAYS: Readonly<Record<ReadWay, string>> = {
+  lease: 'under the leader’s lease',
+  readIndex: 'after the leader’s read index',
+  follower: 'by a follower read',
+  stale: 'by a stale read',
+};
 
 export const clientWords: WordsFor<ClientSentences> = {
   'failure.timed-out': 'timed out',
@@ -144,6 +154,8 @@ export const clientWords: WordsFor<ClientSentences> = {
   'answer.read': (value, ts) => `${JSON.stringify(value)}, version ${ts}`,
   'answer.not-found': (ts) =>
     ts === TS_ZERO ? 'not found' : `not found: deleted, or expired, version ${ts}`,
+  'answer.served': (value, readTs, store, way) =>
+    `${value === null ? 'not found' : JSON.stringify(value)} as of ${formatTs(readTs)}, from store ${store} ${WAYS[way]}`,
   'answer.swapped': (ts) => `swapped, version ${ts}`,
   'answer.not-swapped': (value) =>
     `not swapped: it holds ${value === null ? 'nothing' : JSON.stringify(value)}`,
@@ -170,6 +182,7 @@ export const clientWords: WordsFor<ClientSentences> = {
   'journal.write': (rows, table) => `write ${counted(rows, 'row')} of ${table}`,
   'bank.open': 'open the accounts',
   'bank.add-up': 'add all accounts up',
+  'bank.read': (accounts) => `read ${counted(accounts, 'account')}`,
   'bank.move': (amount, from, to) => `move ${amount} from account ${from} to account ${to}`,
 };
 

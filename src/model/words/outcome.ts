@@ -46,6 +46,7 @@ type SummarySentences = {
   'outcome.all-threads-wait': [threads: number];
   'outcome.blocked': [threads: number];
   'outcome.reads-failed': [count: number];
+  'outcome.reads-stuck': [count: number];
   'outcome.lost': [count: number, isTransactions: boolean];
   'outcome.starting': [name: DeliveryName];
   'outcome.follows': [name: DeliveryName, lagMs: number];
@@ -128,6 +129,7 @@ export const outcomeWords: WordsFor<OutcomeSentences> = {
   'outcome.blocked': (threads) =>
     `${some(threads, 'thread')} ${verb(threads, 'is', 'are')} stuck in a read or the end of a transaction.`,
   'outcome.reads-failed': (count) => `${some(count, 'read')} failed.`,
+  'outcome.reads-stuck': (count) => `${some(count, 'read')} ${verb(count, 'gets', 'get')} no answer.`,
   'outcome.lost': (count, isTransactions) =>
     `${counted(count, `acknowledged ${isTransactions ? 'transaction' : 'write'}`)} ${verb(count, 'is', 'are')} lost.`,
 

@@ -66,6 +66,10 @@ export type RefusalSentences = {
   'no.upstream-left': [];
   'no.switchover-feed': [];
   'no.switchover-raw': [];
+  'no.switchover-readers': [];
+  /** `all` is '' where there is none. */
+  'no.reader': [reader: string, all: string];
+  'no.record-key': [key: string];
   'no.switchover-tables': [];
   'no.after-switchover': [];
   'no.both-directions': [];
@@ -252,6 +256,10 @@ export const refusalWords: WordsFor<RefusalSentences & ExpectationSentences> = {
   'no.switchover-tables':
     'a switchover is not modelled with cluster.tables: the second cluster runs no schema changes of its own',
   'no.switchover-raw': 'only the bank can move to the second cluster, and another workload writes raw keys',
+  'no.switchover-readers': 'readers cannot move to the second cluster',
+  'no.reader': (reader, all) =>
+    all === '' ? 'this scenario has no reads workload' : `there is no reader ${reader}; there are ${all}`,
+  'no.record-key': (key) => `a reader reads records such as t1_r3, and ${JSON.stringify(key)} is a raw key`,
   'no.after-switchover': 'not possible once a switchover has begun: the first cluster is the standby',
   'no.both-directions':
     'after a switchover only the reversed changefeed runs: outside BDR mode two directions would copy each change back and forth',

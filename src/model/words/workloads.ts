@@ -9,6 +9,7 @@ export type WorkloadSentences = {
   'workload.mixed': [threads: number, keys: number, puts: number, deletes: number, gets: number];
   'workload.journal': [threads: number, rows: number];
   'workload.journal-of': [threads: number, rows: number, tables: string];
+  'workload.reads': [threads: number, keys: number, accounts: number];
   'workload.ranges': [threads: number, ranges: number];
   'workload.locks': [threads: number, locks: number];
   /** `opsPerS` 0: as fast as they are answered. */
@@ -31,6 +32,8 @@ export const workloadWords: WordsFor<WorkloadSentences> = {
     `${threads} threads insert, update and delete among ${rows} rows of each table`,
   'workload.journal-of': (threads, rows, tables) =>
     `${threads} threads insert, update and delete among ${rows} rows of ${tables}`,
+  'workload.reads': (threads, keys, accounts) =>
+    `${threads} threads read ${keys} of ${accounts} accounts at a time`,
   'workload.ranges': (threads, ranges) =>
     `${threads} threads put and get by the weights of key ranges: ${ranges}`,
   'workload.locks': (threads, locks) =>

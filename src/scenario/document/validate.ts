@@ -113,7 +113,7 @@ function validateRun(scenario: ScenarioDoc): string | null {
         `at most ${LIMITS.keysTotal} keys of all threads and workloads together`,
         keys,
       );
-    const problem = workloadProblem(entry);
+    const problem = workloadProblem(entry, scenario);
     if (problem !== null) return expected(['workload', i, problem.field], problem.expected, problem.got);
   }
   const again = firstDuplicate(scenario.beats.map((beat) => beat.id));

@@ -47,7 +47,7 @@ export const DEFAULT_BANK = {
   noteBytes: 0,
 } as const;
 
-const ACCOUNTS_MAX = 1_000;
+export const ACCOUNTS_MAX = 1_000;
 const BALANCE_MAX = 1_000_000_000;
 
 export const bankSchema = section({

@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import type { ScenarioDoc } from '../document/document.ts';
 import { appendSchema, DEFAULT_APPEND } from './append.ts';
 import type { AppendWorkload } from './append.ts';
 import { bankProblem, bankSchema, DEFAULT_BANK } from './bank.ts';
@@ -13,6 +14,8 @@ import { DEFAULT_MIXED, mixedProblem, mixedSchema } from './mixed.ts';
 import type { MixedWorkload } from './mixed.ts';
 import { DEFAULT_RANGES, rangesProblem, rangesSchema } from './ranges.ts';
 import type { RangesWorkload } from './ranges.ts';
+import { DEFAULT_READS, readsProblem, readsSchema } from './reads.ts';
+import type { ReadsWorkload } from './reads.ts';
 import { DEFAULT_YCSB, ycsbProblem, ycsbSchema } from './ycsb.ts';
 import type { YcsbWorkload } from './ycsb.ts';
 import { endProblem } from './parts.ts';
@@ -27,7 +30,8 @@ export type WorkloadSpec =
   | BankWorkload
   | RangesWorkload
   | AppendWorkload
-  | JournalWorkload;
+  | JournalWorkload
+  | ReadsWorkload;
 
 export const workloadSchema = v.variant('kind', [
   counterSchema,
@@ -38,6 +42,7 @@ export const workloadSchema = v.variant('kind', [
   rangesSchema,
   appendSchema,
   journalSchema,
+  readsSchema,
 ]);
 
 /** What else has to be known of a kind; each spec goes only to the row of its own kind. */
@@ -55,6 +60,8 @@ function row(spec: WorkloadSpec): KindRow {
       return { defaults: DEFAULT_APPEND, keys: spec.lists, problem: endProblem(spec) };
     case 'journal':
       return { defaults: DEFAULT_JOURNAL, keys: spec.rows, problem: endProblem(spec) };
+    case 'reads':
+      return { defaults: DEFAULT_READS, keys: 0, problem: null };
     case 'counter':
       return { defaults: DEFAULT_COUNTER, keys: spec.threads * spec.keys, problem: null };
     case 'locks':
@@ -94,6 +101,6 @@ export function workloadKeys(spec: WorkloadSpec): number {
   return row(spec).keys;
 }
 
-export function workloadProblem(spec: WorkloadSpec): Problem | null {
-  return row(spec).problem;
+export function workloadProblem(spec: WorkloadSpec, scenario: ScenarioDoc): Problem | null {
+  return spec.kind === 'reads' ? readsProblem(spec, scenario) : row(spec).problem;
 }

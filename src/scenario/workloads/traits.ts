@@ -1,4 +1,6 @@
+import type { BankWorkload } from './bank.ts';
 import type { WorkloadSpec } from './index.ts';
+import type { ReadsWorkload } from './reads.ts';
 
 /* What the engine asks of a workload. Separate from the schemas, which the engine does not load. */
 
@@ -22,5 +24,35 @@ export function putsThreadKeys({ kind }: WorkloadSpec): boolean {
 }
 
 export function writesRawKeys(spec: WorkloadSpec): boolean {
-  return !writesRows(spec) && spec.kind !== 'append';
+  return !writesRows(spec) && spec.kind !== 'append' && spec.kind !== 'reads';
+}
+
+interface Workloads {
+  readonly workload: readonly WorkloadSpec[];
+}
+
+export function readersOf({ workload }: Workloads): ReadsWorkload[] {
+  return workload.filter((spec) => spec.kind === 'reads');
+}
+
+export function hasReaders({ workload }: Workloads): boolean {
+  return workload.some(({ kind }) => kind === 'reads');
+}
+
+/** The workloads that share the ordinary clients. */
+export function withoutReaders({ workload }: Workloads): Exclude<WorkloadSpec, ReadsWorkload>[] {
+  return workload.filter((spec) => spec.kind !== 'reads');
+}
+
+/** The one that readers read. */
+export function firstBank({ workload }: Workloads): BankWorkload | undefined {
+  return workload.filter((spec) => spec.kind === 'bank').find(runsUpstream);
+}
+
+export function accountsOf(
+  reader: ReadsWorkload,
+  { firstAccount: first = 0, accounts: all }: BankWorkload,
+): { readonly firstAccount: number; readonly accounts: number } {
+  const { firstAccount = first, accounts = first + all - firstAccount } = reader;
+  return { firstAccount, accounts };
 }

@@ -49,12 +49,12 @@ const SWEEPS_PER_TIMEOUT = 8;
  * their client of TiKV. What an operation does is in `operations/`, what a workload does in `workloads/`.
  */
 export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost {
-  private readonly options: ClientOptions;
+  protected readonly options: ClientOptions;
   /** Restarts so far. Nothing else survives one: workloads begin anew, with new values. */
   private readonly run: number;
-  private slots = new Slots();
-  private workloads: Workload[] = [];
-  private tikv: TikvClient;
+  protected slots = new Slots();
+  protected workloads: Workload[] = [];
+  protected tikv: TikvClient;
   private ddl = new DdlQueue();
   private lastId = 0;
   private nextRequest: number;
@@ -212,8 +212,13 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
     this.tikv.disconnected(peer, this, ctx);
   }
 
+  /** One of the same kind that holds nothing yet. */
+  protected blank(run: number, nextRequest: number): ClientActor {
+    return new ClientActor({ ...this.options, workloads: [] }, run, nextRequest);
+  }
+
   clone(): ClientActor {
-    const copy = new ClientActor({ ...this.options, workloads: [] }, this.run, this.nextRequest);
+    const copy = this.blank(this.run, this.nextRequest);
     copy.slots = this.slots.clone();
     copy.workloads = this.workloads.map((workload) => workload.clone());
     copy.tikv = this.tikv.clone();
@@ -228,7 +233,7 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
 
   /** Outstanding operations stay without an end: nobody knows. Request numbers go on, as unique ids would. */
   afterCrash(): ClientActor {
-    const next = new ClientActor({ ...this.options, workloads: [] }, this.run + 1, this.nextRequest);
+    const next = this.blank(this.run + 1, this.nextRequest);
     next.lastId = this.lastId;
     next.ddl = this.ddl.afterCrash();
     next.workloads = this.workloads.map((workload) => workload.anew(this.run + 1));

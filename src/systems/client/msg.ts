@@ -1,4 +1,5 @@
 import type { DdlJob } from '../../model/catalogue.ts';
+import type { StoreId } from '../../model/ids.ts';
 import type { Message } from '../../sim/actor.ts';
 import type { OpSpec } from './slot.ts';
 
@@ -20,4 +21,13 @@ export interface SubmitDdl extends Message {
   readonly kind: 'client.ddl';
   readonly job: DdlJob;
   readonly sql: string;
+}
+
+/** A person asks a reader for one key. */
+export interface ReadOnce extends Message {
+  readonly kind: 'client.read';
+  readonly key: string;
+  /** The replica whose own answer is wanted; 0: the reader chooses. */
+  readonly store: StoreId;
+  readonly typed: string;
 }

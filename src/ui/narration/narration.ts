@@ -187,6 +187,7 @@ const NARRATIONS: { readonly [K in ActionKind]: Narration<ActionOf[K]> } = {
   put: TYPED,
   delete: TYPED,
   get: TYPED,
+  read: TYPED,
   cas: TYPED,
   batchPut: TYPED,
   batchGet: TYPED,

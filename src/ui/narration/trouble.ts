@@ -1,6 +1,7 @@
 import type { Outcome } from '../../model/outcome.ts';
 import { isStuck } from '../../model/outcome.ts';
 import { say, tell } from '../strings/index.ts';
+import { tellReads } from '../../model/tell-outcome.ts';
 
 export type Topic = 'promise' | 'service' | 'delivery' | 'data';
 
@@ -23,6 +24,7 @@ export function troubleOf(outcome: Outcome): Trouble | null {
     ['data', damageWords(outcome)],
     ['service', failed > 0 ? say.outcome.troubles.failed(failed) : null],
     ['service', failedReads > 0 ? tell(['outcome.reads-failed', failedReads]) : null],
+    ...tellReads(outcome).map((says) => ['service', tell(says)] as const),
   ];
   for (const [topic, words] of found) if (words !== null) return { topic, words };
   return null;

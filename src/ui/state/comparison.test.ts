@@ -53,6 +53,7 @@ class FakeEngine implements SpareEngine {
       timers: { name: 'production', changes: 0 },
       unanswered: null,
       streaming: null,
+      reads: null,
       rehearsal: null,
       changefeeds: [],
       warnings: [],

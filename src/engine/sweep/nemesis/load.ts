@@ -2,6 +2,7 @@ import type { Rng } from '../../../base/rng.ts';
 import { US_PER_MS, US_PER_S } from '../../../model/time.ts';
 import { LIMITS } from '../../../scenario/document/limits.ts';
 import type { ScenarioDoc, WorkloadSpec } from '../../../scenario/document/document.ts';
+import { hasReaders } from '../../../scenario/workloads/traits.ts';
 import { electionUsOf, oneOf } from './chance.ts';
 import type { Need } from './troubles.ts';
 
@@ -40,6 +41,7 @@ export function drawLoad(
   if (alone !== null) names.push(alone === 'bank' ? 'transactions only' : 'raw keys only');
 
   const workload = given.flatMap((spec): WorkloadSpec[] => {
+    if (spec.kind === 'reads' && alone === 'mixed') return [];
     if (spec.kind !== 'bank' && spec.kind !== 'mixed') return [spec];
     if (alone !== null && spec.kind !== alone) return [];
     // A few threads soon all wait for the Region in trouble, and then nothing races with anything.
@@ -57,9 +59,9 @@ export function drawLoad(
         ...spec,
         threads,
         asyncCommit,
-        // More of them would reach into the accounts of another bank.
+        // More of them would reach into the accounts of another bank, and fewer would leave readers without theirs.
         accounts:
-          banks.length > 1
+          banks.length > 1 || hasReaders(scenario)
             ? spec.accounts
             : oneOf(needsBank ? [spec.accounts, 40, 40, 100] : [spec.accounts, spec.accounts, 4, 40], rng),
         thinkUs: thinkUs(threads, needsBank ? DENSE : oneOf(TRANSACTIONS, rng)),

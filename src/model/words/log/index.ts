@@ -7,6 +7,7 @@ import { pdLines } from './pd.ts';
 import { processLines } from './process.ts';
 import { raftLines } from './raft.ts';
 import { rawLines } from './raw.ts';
+import { readLines } from './reads.ts';
 import { recoveryLines } from './recovery.ts';
 import { regionLines } from './region.ts';
 import { runLines } from './run.ts';
@@ -22,6 +23,7 @@ export const englishLines: LinesFor<TraceKind> = {
   ...pdLines,
   ...rawLines,
   ...txnLines,
+  ...readLines,
   ...cdcLines,
   ...captureLines,
   ...recoveryLines,

@@ -107,6 +107,6 @@ function allAccounts({ accounts, firstAccount = 0 }: Pick<BankSpec, 'accounts' |
   return Array.from({ length: accounts }, (_, i) => accountKey(firstAccount + i));
 }
 
-function accountKey(account: number): string {
+export function accountKey(account: number): string {
   return recordKey(ACCOUNTS.id, account);
 }

@@ -1,4 +1,5 @@
 import type { RegionId } from '../../../model/ids.ts';
+import type { ReadWay } from '../../../model/reads.ts';
 import type { RegionEpoch } from '../../../model/region.ts';
 import type { Ts } from '../../../model/ts.ts';
 import type { Message } from '../../../sim/actor.ts';
@@ -71,11 +72,15 @@ export interface KvGet extends KvRequest {
   readonly ts: Ts;
   /** Start ts of transactions whose locks need not be minded: they will commit later, or not at all. */
   readonly bypass: readonly Ts[];
+  /** How a `reads` workload wants it served; absent for every other client. */
+  readonly mode?: 'leader';
 }
 
 export interface KvGetResponse extends KvResponse {
   readonly kind: 'kv.get-response';
   readonly value: string | null;
+  /** How it was served, if the request had a `mode` and there is no error. */
+  readonly way?: ReadWay;
   /** Of the version read, TS_ZERO when there is none. */
   readonly commitTs: Ts;
 }

@@ -1,6 +1,7 @@
 import { ruleOn } from '../../../model/config.ts';
 import type { ProcessId } from '../../../model/ids.ts';
 import { encodeRawKey } from '../../../model/key.ts';
+import type { ReadWay } from '../../../model/reads.ts';
 import { isRecordKey } from '../../../model/record-key.ts';
 import { rangeContains } from '../../../model/region.ts';
 import type { KeyRange } from '../../../model/region.ts';
@@ -27,6 +28,7 @@ interface Found {
   readonly keyError?: KeyError | null;
   readonly value?: string | null;
   readonly commitTs?: Ts;
+  readonly way?: ReadWay;
   readonly locks?: readonly LockInfo[];
 }
 
@@ -62,13 +64,13 @@ export class TxnReads {
     if ('type' in checked) this.refuse(from, message, checked, null, ctx);
     else if (leaseHolds(checked, ctx)) {
       traceLeaseRead(this.s, checked, ctx);
-      this.read(from, message, ctx);
+      this.read(from, message, 'lease', ctx);
     } else readIndex(this.s, checked, { type: 'txn-read', from, message }, ctx);
   }
 
   onReady(peer: Peer, from: ProcessId, message: TxnReadMessage, ctx: Context): void {
     // The Region may have shrunk while the read waited for its index (R-READ-EPOCH-RECHECK).
-    if (peer.region.epoch.version === message.epoch.version) this.read(from, message, ctx);
+    if (peer.region.epoch.version === message.epoch.version) this.read(from, message, 'readIndex', ctx);
     else this.refuse(from, message, epochNotMatch(peer), null, ctx);
   }
 
@@ -76,17 +78,17 @@ export class TxnReads {
     this.refuse(from, message, error, null, ctx);
   }
 
-  private read(from: ProcessId, message: TxnReadMessage, ctx: Context): void {
+  private read(from: ProcessId, message: TxnReadMessage, way: ReadWay, ctx: Context): void {
     const { s } = this;
     // First the promise that nothing will commit at or below this ts unseen, then the look.
     s.locks.updateMaxTs(message.ts);
     const peer = s.peers.get(message.region);
     if (peer !== undefined) peer.readsServed++;
-    if (message.kind === 'kv.get') this.get(from, message, ctx);
+    if (message.kind === 'kv.get') this.get(from, message, way, ctx);
     else if (peer !== undefined) this.scanLock(from, message, peer.region, ctx);
   }
 
-  private get(from: ProcessId, message: KvGet, ctx: Context): void {
+  private get(from: ProcessId, message: KvGet, way: ReadWay, ctx: Context): void {
     const { s } = this;
     const { ts, bypass } = message;
     // In client-go the reader compares, with a safe point that it polls (tikv/kv.go, CheckVisibility).
@@ -107,7 +109,8 @@ export class TxnReads {
     const found = readAt(s.engine, key, ts);
     const value = found?.value ?? null;
     const bytes = ANSWER_BYTES + sizeOf(value);
-    answer(from, message, { bytes, value, commitTs: found?.commitTs ?? TS_ZERO }, ctx);
+    const commitTs = found?.commitTs ?? TS_ZERO;
+    answer(from, message, { bytes, value, commitTs, ...(message.mode && { way }) }, ctx);
   }
 
   /** Locks of transactions that began at or before `ts`. One on its way into the log is not for others to end yet. */
@@ -158,7 +161,7 @@ function answer(from: ProcessId, message: TxnReadMessage, found: Found, ctx: Con
   const head = { bytes, request, call, error, keyError };
   const response: TxnReadResponse =
     message.kind === 'kv.get'
-      ? { kind: 'kv.get-response', ...head, value, commitTs }
+      ? { kind: 'kv.get-response', ...head, value, commitTs, ...(found.way && { way: found.way }) }
       : { kind: 'kv.scan-lock-response', ...head, locks };
   ctx.send(from, response);
 }

@@ -1,6 +1,14 @@
 import { formatTs, TS_ZERO } from '../../../../model/ts.ts';
 import type { ClientSentences } from '../../../../model/words/clients.ts';
 import type { WordsFor } from '../../../../model/words/statement.ts';
+import type { ReadWay } from '../../../../model/reads.ts';
+
+export const WAYS: Readonly<Record<ReadWay, string>> = {
+  lease: 'leader 凭租约读',
+  readIndex: 'leader 经 read index 读',
+  follower: 'follower 读',
+  stale: '过期读',
+};
 
 /** What clients are told. */
 export const clientsZh: WordsFor<ClientSentences> = {
@@ -47,6 +55,8 @@ export const clientsZh: WordsFor<ClientSentences> = {
   'answer.written': (ts) => `成功，版本 ${ts}`,
   'answer.read': (value, ts) => `${JSON.stringify(value)}，版本 ${ts}`,
   'answer.not-found': (ts) => (ts === TS_ZERO ? '未找到' : `未找到：已删除或已过期，版本 ${ts}`),
+  'answer.served': (value, readTs, store, way) =>
+    `${value === null ? '未找到' : JSON.stringify(value)}，时间点 ${formatTs(readTs)}，来自 store ${store}（${WAYS[way]}）`,
   'answer.swapped': (ts) => `已交换，版本 ${ts}`,
   'answer.not-swapped': (value) => `未交换：它的值是 ${value === null ? '空' : JSON.stringify(value)}`,
   'answer.failed': (error) => error,
@@ -71,6 +81,7 @@ export const clientsZh: WordsFor<ClientSentences> = {
   'journal.write': (rows, table) => `写入 ${table} 的 ${rows} 行`,
   'bank.open': '开设账户',
   'bank.add-up': '求所有账户的总和',
+  'bank.read': (accounts) => `读取 ${accounts} 个账户`,
   'bank.move': (amount, from, to) => `从账户 ${from} 向账户 ${to} 转 ${amount}`,
 };
 

@@ -37,6 +37,7 @@ export const outcomeZh: WordsFor<OutcomeSentences> = {
   'outcome.all-threads-wait': (threads) => `全部 ${threads} 个线程都在等待。`,
   'outcome.blocked': (threads) => `${threads} 个线程卡在读取或事务的收尾中。`,
   'outcome.reads-failed': (count) => `${grouped(count)} 次读失败。`,
+  'outcome.reads-stuck': (count) => `${grouped(count)} 次读得不到答复。`,
   'outcome.lost': (count, isTransactions) =>
     `丢失了 ${grouped(count)} ${isTransactions ? '个已确认的事务' : '次已确认的写'}。`,
 

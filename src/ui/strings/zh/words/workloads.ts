@@ -14,6 +14,8 @@ export const workloadsZh: WordsFor<WorkloadSentences> = {
   'workload.mixed': (threads, keys, puts, deletes, gets) =>
     `${threads} 个线程，${keys} 个键：${puts} % put，${deletes} % delete，${gets} % get`,
   'workload.append': (threads, lists) => `${threads} 个线程在事务中读取和追加 ${lists} 个列表`,
+  'workload.reads': (threads, keys, accounts) =>
+    `${threads} 个线程每次读取 ${accounts} 个账户中的 ${keys} 个`,
   'workload.locks': (threads, locks) => `${threads} 个线程用 compare-and-swap 取得和释放 ${locks} 个锁`,
   'workload.ycsb': (mix, threads, records, opsPerS) =>
     `YCSB ${mix.toUpperCase()}：${threads} 个线程，${records} 条记录：${MIXES[mix]}，${opsPerS === 0 ? '答复多快就多快' : `每秒 ${opsPerS} 次操作`}`,

@@ -1,0 +1,33 @@
+import { typedText } from '../../model/actions/raw.ts';
+import { readerProcess } from '../../model/reads.ts';
+import { isRecordKey } from '../../model/record-key.ts';
+import type { RefusalStatement } from '../../model/words/refusals.ts';
+import { readersOf } from '../../scenario/workloads/traits.ts';
+import type { ReadOnce } from '../../systems/client/msg.ts';
+import type { Handlers, Situation } from './handler.ts';
+import { ORDER_BYTES } from './orders.ts';
+import { whyDown } from './refusals.ts';
+
+export const READ_HANDLERS = {
+  read: {
+    whyNot: ({ reader, key }, at) =>
+      whyNoReader(reader, at) ?? (isRecordKey(key) ? null : ['no.record-key', key]),
+    perform(action, { world, give }) {
+      const { reader, key, store = 0 } = action;
+      const process = readerProcess(reader);
+      const order: ReadOnce = {
+        kind: 'client.read',
+        bytes: ORDER_BYTES,
+        key,
+        store,
+        typed: typedText(action),
+      };
+      give(['typed', order, world.process(process).incarnation, process]);
+    },
+  },
+} satisfies Partial<Handlers>;
+
+function whyNoReader(reader: string, { scenario, world }: Situation): RefusalStatement | null {
+  const ids = readersOf(scenario).map(({ id }) => id);
+  return ids.includes(reader) ? whyDown(readerProcess(reader), world) : ['no.reader', reader, ids.join(', ')];
+}

@@ -1,0 +1,2 @@
+export { addReaders } from './readers.ts';
+export { readerReports, readerWarnings, readsOutcome } from './report.ts';

@@ -1,0 +1,31 @@
+import { assert, must } from '../../base/assert.ts';
+import { readerProcess } from '../../model/reads.ts';
+import { accountsOf, firstBank, readersOf } from '../../scenario/workloads/traits.ts';
+import type { Process } from '../../sim/process.ts';
+import { ReaderActor } from '../../systems/client/reader/actor.ts';
+import type { Builder } from '../servers/builder.ts';
+import { REQUESTS_PER_CLIENT } from '../servers/clients.ts';
+import { membersOf, UPSTREAM_PD } from '../servers/members.ts';
+
+/** Readers number their requests as if they were clients from this one on, far above any other. */
+const FIRST_CLIENT = 2_000;
+
+export function addReaders(builder: Builder): void {
+  const { scenario } = builder;
+  const { config, rules, cluster } = scenario;
+  const bank = must(firstBank(scenario), 'a bank for the readers');
+  const pdMembers = membersOf('upstream', scenario);
+  for (const [i, spec] of readersOf(scenario).entries()) {
+    const process = readerProcess(spec.id);
+    const { az = cluster.clientAz } = spec;
+    const reads = { ...spec, ...accountsOf(spec, bank) };
+    const options = { process, pd: UPSTREAM_PD, pdMembers, config, rules, workloads: [], reads };
+    const actor = new ReaderActor(options, 0, 1 + (FIRST_CLIENT + i) * REQUESTS_PER_CLIENT);
+    builder.add(process, 'client', 'upstream', az, actor);
+  }
+}
+
+export function readerActor({ id, actor }: Process): ReaderActor {
+  assert(actor instanceof ReaderActor, `${id} is no reader`);
+  return actor;
+}

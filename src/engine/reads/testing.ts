@@ -1,0 +1,35 @@
+import { must } from '../../base/assert.ts';
+import { replay } from '../incidents/testing.ts';
+import type { Incident } from '../incidents/testing.ts';
+
+export const BANK = { kind: 'bank', id: 'bank', threads: 1, thinkUs: '100ms', sumPercent: 0 };
+
+/** PD and all leaders are in zone 1, and zone 3 is this far from the other two. Tests only. */
+export function farZone(roundTripUs: number) {
+  const distances = ['az-1', 'az-2'].map((zone) => ({ between: [zone, 'az-3'], roundTripUs }));
+  return { leaderAz: 'az-1', distances };
+}
+
+/** Plays a bank, and readers in zone 3 that differ from the defaults as given. Tests only. */
+export function playReaders(
+  readers: Readonly<Record<string, object>>,
+  { bank = {}, ...incident }: Partial<Incident> & { readonly bank?: object } = {},
+) {
+  const workload = [
+    { ...BANK, ...bank },
+    ...Object.entries(readers).map(([id, spec]) => ({
+      kind: 'reads',
+      id,
+      az: 'az-3',
+      startAtUs: '300ms',
+      ...spec,
+    })),
+  ];
+  const run = replay({ seconds: 3, script: [], cluster: farZone(30_000), workload, ...incident });
+  const reader = (id: string) =>
+    must(
+      run.report.reads?.find((each) => each.id === id),
+      `reader ${id}`,
+    );
+  return { ...run, reader };
+}

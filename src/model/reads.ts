@@ -1,0 +1,39 @@
+import type { ProcessId, ZoneId } from './ids.ts';
+import type { Quantiles } from './quantiles.ts';
+
+/** How a store served a read: as leader, under its lease or after a read index, as a follower, or alone below its safe ts. */
+export type ReadWay = 'lease' | 'readIndex' | 'follower' | 'stale';
+
+/** Each `reads` workload has a client process of its own. */
+export function readerProcess(id: string): ProcessId {
+  return `reader-${id}`;
+}
+
+export function isReader(process: ProcessId): boolean {
+  return process.startsWith('reader-');
+}
+
+/** What one `reads` workload got. A read is all its keys at one timestamp. */
+export interface ReaderReport {
+  readonly id: string;
+  readonly az: ZoneId;
+  /** `answered + failed + waiting`. */
+  readonly issued: number;
+  readonly answered: number;
+  /** Given up, or lost in a crash of the reader. */
+  readonly failed: number;
+  readonly waiting: number;
+  /** The longest time from the beginning of a read until any was answered, whether or not it is over. */
+  readonly longestGapMs: number;
+  /** Of the reads that were answered, with the wait for the timestamp; null without any. */
+  readonly latency: Quantiles | null;
+  /** How old their timestamps were by then. */
+  readonly staleness: Quantiles | null;
+  /** Keys, by how they were served. */
+  readonly served: Readonly<Record<ReadWay, number>>;
+  /** Keys of stale reads that were served another way. */
+  readonly fallbacks: number;
+  /** Its calls and their answers, and the read index messages that followers sent and got for them. */
+  readonly crossAzBytes: number;
+  readonly costUsd: number;
+}

@@ -1,0 +1,65 @@
+import * as v from 'valibot';
+import type { ZoneId } from '../../model/ids.ts';
+import { US_PER_MS } from '../../model/time.ts';
+import type { ScenarioDoc } from '../document/document.ts';
+import { name, or, section, time, whole } from '../document/schema-parts.ts';
+import { ACCOUNTS_MAX } from './bank.ts';
+import { endProblem, threads } from './parts.ts';
+import type { Problem } from './parts.ts';
+import { accountsOf, firstBank } from './traits.ts';
+
+/** Reads accounts of the first bank, from a client process of its own (docs/protocols/reads.md). */
+export interface ReadsWorkload {
+  readonly kind: 'reads';
+  readonly id: string;
+  /** Where it runs; absent: with the other clients. */
+  readonly az?: ZoneId;
+  /** Accounts that are read at one timestamp; 0: all. */
+  readonly keys: number;
+  /** A part of the bank; absent: from its first account, and up to its last. */
+  readonly firstAccount?: number;
+  readonly accounts?: number;
+  readonly threads: number;
+  readonly startAtUs: number;
+  /** Stops issuing here, 0: never. */
+  readonly endAtUs: number;
+  /** Mean pause of a thread after each read. */
+  readonly thinkUs: number;
+}
+
+export const DEFAULT_READS = {
+  keys: 1,
+  threads: 1,
+  startAtUs: 0,
+  endAtUs: 0,
+  thinkUs: 50 * US_PER_MS,
+} as const;
+
+export const readsSchema = section({
+  kind: v.literal('reads'),
+  id: name,
+  az: v.exactOptional(name),
+  keys: or(whole(0, ACCOUNTS_MAX), DEFAULT_READS.keys),
+  firstAccount: v.exactOptional(whole(0, 2 * ACCOUNTS_MAX)),
+  accounts: v.exactOptional(whole(1, ACCOUNTS_MAX)),
+  threads: or(threads, DEFAULT_READS.threads),
+  startAtUs: or(time(), DEFAULT_READS.startAtUs),
+  endAtUs: or(time(), DEFAULT_READS.endAtUs),
+  thinkUs: or(time(), DEFAULT_READS.thinkUs),
+});
+
+export function readsProblem(spec: ReadsWorkload, scenario: ScenarioDoc): Problem | null {
+  const bank = firstBank(scenario);
+  if (bank === undefined) return { field: 'kind', expected: 'a bank workload to read from', got: spec.kind };
+  const zones = scenario.cluster.azs.map(({ id }) => id);
+  if (spec.az !== undefined && !zones.includes(spec.az))
+    return { field: 'az', expected: `one of ${zones.join(', ')}`, got: spec.az };
+  const { firstAccount: first = 0 } = bank;
+  const { firstAccount, accounts } = accountsOf(spec, bank);
+  const left = first + bank.accounts - firstAccount;
+  if (firstAccount < first || left < 1)
+    return { field: 'firstAccount', expected: `${first} to ${first + bank.accounts - 1}`, got: firstAccount };
+  if (accounts > left) return { field: 'accounts', expected: `at most ${left}`, got: accounts };
+  if (spec.keys > accounts) return { field: 'keys', expected: `at most ${accounts}`, got: spec.keys };
+  return endProblem(spec);
+}

@@ -1,0 +1,68 @@
+import type { Rng } from '../../../base/rng.ts';
+import type { StoreId } from '../../../model/ids.ts';
+import type { WorkloadStatement } from '../../../model/words/workloads.ts';
+import { exponential } from '../../../sim/draw.ts';
+import type { TxnSpec } from '../operations/txn-program.ts';
+import { DONE, Workload } from '../workload.ts';
+import type { Move, WorkloadBase, WorkloadPlace } from '../workload.ts';
+import { accountKey } from '../workloads/bank.ts';
+
+/** A `reads` workload, with its part of the bank filled in. */
+export interface ReadsSpec extends WorkloadBase {
+  readonly kind: 'reads';
+  readonly firstAccount: number;
+  readonly accounts: number;
+  /** Accounts that are read at one timestamp; 0: all. */
+  readonly keys: number;
+  /** 0: never. */
+  readonly endAtUs: number;
+  readonly thinkUs: number;
+}
+
+/** A transaction that only reads. */
+export interface ReadSpec extends TxnSpec {
+  /** The replica whose own answer is wanted; 0: the reader chooses. */
+  readonly pinned: StoreId;
+}
+
+export class ReadsWorkload extends Workload {
+  readonly total = 0;
+
+  constructor(
+    private readonly spec: ReadsSpec,
+    place: WorkloadPlace,
+  ) {
+    super(spec, place);
+  }
+
+  get says(): WorkloadStatement {
+    const { threads, keys, accounts } = this.spec;
+    return ['workload.reads', threads, keys || accounts, accounts];
+  }
+
+  /** Reads neighbouring accounts from a random one on, around the end of its part. */
+  next(_thread: number, _made: number, nowUs: number, rng: () => Rng): Move {
+    const { firstAccount, accounts, keys, endAtUs } = this.spec;
+    if (endAtUs > 0 && nowUs >= endAtUs) return DONE;
+    const from = keys === 0 ? 0 : rng().below(accounts);
+    const reads = Array.from({ length: keys || accounts }, (_, i) =>
+      accountKey(firstAccount + ((from + i) % accounts)),
+    );
+    return { type: 'op', op: this.readOf(reads, 0) };
+  }
+
+  readOf(reads: readonly string[], pinned: StoreId): ReadSpec {
+    return {
+      ...{ op: 'txn', purpose: ['bank.read', reads.length], reads, program: { type: 'read' } },
+      ...{ lockTtlMs: 0, asyncCommit: false, keepAlive: false, pinned },
+    };
+  }
+
+  nextDueUs(_dueUs: number, nowUs: number, rng: () => Rng): number {
+    return this.spec.thinkUs === 0 ? nowUs : nowUs + exponential(rng(), this.spec.thinkUs);
+  }
+
+  protected fresh(place: WorkloadPlace): Workload {
+    return new ReadsWorkload(this.spec, place);
+  }
+}
