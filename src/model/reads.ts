@@ -4,6 +4,21 @@ import type { Quantiles } from './quantiles.ts';
 /** How a store served a read: as leader, under its lease or after a read index, as a follower, or alone below its safe ts. */
 export type ReadWay = 'lease' | 'readIndex' | 'follower' | 'stale';
 
+/** The values of `tidb_replica_read`, but for `closest-adaptive`. */
+export const REPLICA_READS = [
+  'leader',
+  'follower',
+  'leader-and-follower',
+  'prefer-leader',
+  'closest-replicas',
+  'learner',
+] as const;
+
+/** How a reader reads. `setReads` changes it. */
+export interface ReadPolicy {
+  readonly replicaRead: (typeof REPLICA_READS)[number];
+}
+
 /** Each `reads` workload has a client process of its own. */
 export function readerProcess(id: string): ProcessId {
   return `reader-${id}`;

@@ -93,6 +93,13 @@ const PLACES = [
   'txn.read-below-safe-point',
   'txn.read-meets-memory-lock',
   'txn.write-below-safe-point',
+  // Readers.
+  'read.follower-waits-for-apply',
+  'read.follower-without-leader',
+  'read.index-asked-again',
+  'read.index-asked-of-former-leader',
+  'read.leader-has-memory-lock',
+  'read.no-replica-left',
   // A store's CDC endpoint.
   'cdc.congested',
   'cdc.leadership-unconfirmed',

@@ -173,6 +173,7 @@ const CASES: Readonly<Record<ActionKind, Case | null>> = {
   failUpload: null,
   failCommit: null,
   read: null,
+  setReads: null,
   ddl: traced('ddl op=addColumn table=journal column=fee default=0', 'ddl.done'),
 };
 

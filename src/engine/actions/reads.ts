@@ -3,12 +3,21 @@ import { readerProcess } from '../../model/reads.ts';
 import { isRecordKey } from '../../model/record-key.ts';
 import type { RefusalStatement } from '../../model/words/refusals.ts';
 import { readersOf } from '../../scenario/workloads/traits.ts';
-import type { ReadOnce } from '../../systems/client/msg.ts';
+import type { ReadOnce, SetReads } from '../../systems/client/msg.ts';
 import type { Handlers, Situation } from './handler.ts';
 import { ORDER_BYTES } from './orders.ts';
 import { whyDown } from './refusals.ts';
 
 export const READ_HANDLERS = {
+  setReads: {
+    whyNot: ({ reader, replicaRead }, at) =>
+      whyNoReader(reader, at) ?? (replicaRead === undefined ? ['no.read-policy'] : null),
+    perform({ reader, replicaRead }, { world }) {
+      const change = { ...(replicaRead && { replicaRead }) };
+      const order: SetReads = { kind: 'client.set-reads', bytes: ORDER_BYTES, change };
+      world.inject(readerProcess(reader), order);
+    },
+  },
   read: {
     whyNot: ({ reader, key }, at) =>
       whyNoReader(reader, at) ?? (isRecordKey(key) ? null : ['no.record-key', key]),

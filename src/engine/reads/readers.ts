@@ -17,8 +17,8 @@ export function addReaders(builder: Builder): void {
   const pdMembers = membersOf('upstream', scenario);
   for (const [i, spec] of readersOf(scenario).entries()) {
     const process = readerProcess(spec.id);
-    const { az = cluster.clientAz } = spec;
-    const reads = { ...spec, ...accountsOf(spec, bank) };
+    const { az = cluster.clientAz, labels = { zone: az } } = spec;
+    const reads = { ...spec, labels, ...accountsOf(spec, bank) };
     const options = { process, pd: UPSTREAM_PD, pdMembers, config, rules, workloads: [], reads };
     const actor = new ReaderActor(options, 0, 1 + (FIRST_CLIENT + i) * REQUESTS_PER_CLIENT);
     builder.add(process, 'client', 'upstream', az, actor);

@@ -1,3 +1,4 @@
+import type { ProcessId, StoreId } from '../../model/ids.ts';
 import type { ReadsOutcome } from '../../model/outcome.ts';
 import { quantilesOf } from '../../model/quantiles.ts';
 import { readerProcess } from '../../model/reads.ts';
@@ -6,8 +7,10 @@ import { formatDuration, formatMoment, US_PER_MS } from '../../model/time.ts';
 import { counted } from '../../model/words/amounts.ts';
 import type { Failure } from '../../model/words/clients.ts';
 import { readersOf } from '../../scenario/workloads/traits.ts';
+import type { World } from '../../sim/world.ts';
 import { usdOf } from '../analysis/bill.ts';
 import type { Run } from '../run/run.ts';
+import { storeIds, storeOf, storeProcess } from '../servers/stores.ts';
 import { readerActor } from './readers.ts';
 
 /** A reader without an answer for so many election timeouts gets a warning. */
@@ -38,7 +41,7 @@ export function readsOutcome(run: Run): ReadsOutcome {
 export function readerReports(run: Run): ReaderReport[] {
   return readersIn(run).map(({ id, process, tally }) => {
     const { issued, answered, failed, waiting, served, fallbacks } = tally;
-    const crossAzBytes = process.crossZoneBytes;
+    const crossAzBytes = process.crossZoneBytes + readIndexBytes(process.id, run.world);
     return {
       ...{ id, az: process.zone, issued, answered, failed, waiting },
       longestGapMs: tally.longestSilence(run.world.now).lengthUs / US_PER_MS,
@@ -47,6 +50,16 @@ export function readerReports(run: Run): ReaderReport[] {
       ...{ served: { ...served }, fallbacks, crossAzBytes, costUsd: usdOf(crossAzBytes, run.scenario) },
     };
   });
+}
+
+/** Those that crossed zones. */
+function readIndexBytes(reader: ProcessId, world: World): number {
+  const zoneOf = (store: StoreId) => world.process(storeProcess(store)).zone;
+  let bytes = 0;
+  for (const store of storeIds(world))
+    for (const each of storeOf(world, store).replicaReads?.followers.traffic.values() ?? [])
+      if (each.reader === reader && zoneOf(each.store) !== zoneOf(store)) bytes += each.bytes;
+  return bytes;
 }
 
 /** `told` gives the English, which the page's engine does not load with this part. */

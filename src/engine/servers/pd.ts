@@ -10,6 +10,7 @@ import { isolationOf } from '../../scenario/document/placement.ts';
 import type { Actor } from '../../sim/actor.ts';
 import type { World } from '../../sim/world.ts';
 import { EtcdMember } from '../../systems/etcd/member.ts';
+import { hasReaders } from '../../scenario/workloads/traits.ts';
 import { PdServer } from '../../systems/pd-server/index.ts';
 import { PdActor } from '../../systems/pd/index.ts';
 import type { Known, PdOptions } from '../../systems/pd/index.ts';
@@ -34,7 +35,9 @@ export function addPd(builder: Builder, cluster: ClusterName, start: PdStart): v
   const gcLifeTimeUs = cluster === 'recovery' ? builder.scenario.cluster.recovery?.gcLifeTimeUs : undefined;
   const { firstRegionId, firstPeerId } = start;
   const own = gcLifeTimeUs === undefined ? common : { ...common, pd: { ...common.pd, gcLifeTimeUs } };
-  const config = start.rules === null ? own : withPlacement(own, builder.scenario.cluster, start.rules);
+  const placed = start.rules === null ? own : withPlacement(own, builder.scenario.cluster, start.rules);
+  const config: PdOptions['config'] =
+    cluster === 'upstream' && hasReaders(builder.scenario) ? { ...placed, hasReaders: true } : placed;
   const members = membersOf(cluster, builder.scenario);
   const hasEtcd = cluster === 'upstream' && builder.scenario.cluster.etcd === null;
   const separateEtcd = members.length > 1 ? { etcd: ETCD } : {};

@@ -4,6 +4,7 @@ import type { Region } from '../../model/region.ts';
 import { LIMITS } from '../../scenario/document/limits.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { rawDelaysOf } from '../../scenario/document/raw-delays.ts';
+import { hasReaders } from '../../scenario/workloads/traits.ts';
 import type { Process } from '../../sim/process.ts';
 import type { World } from '../../sim/world.ts';
 import type { StoreOptions } from '../../systems/tikv/index.ts';
@@ -62,6 +63,7 @@ export function addStores(
       ...(learners === true ? { learners } : {}),
       ...(rawResolvedTs === undefined ? {} : { rawResolvedTs }),
       ...(sizes.size > 0 ? { sizes } : {}),
+      ...(cluster === 'upstream' && hasReaders(scenario) && { hasReaders: true }),
       limits: scenario.limits,
       bootstrap: regions.filter((region) => hasPeerOn(region, storeId)),
       campaign: placed.filter((entry) => entry.leaderStore === storeId).map((entry) => entry.region.id),

@@ -55,7 +55,10 @@ const LEFT_OUT: Readonly<Record<string, string>> = {
   '.stopOnViolation': 'a trial ends by itself',
   '.workload.cluster=upstream': 'the same as leaving it out',
   ...Object.fromEntries(
-    ['kind=reads', 'az'].map((field) => [`.workload.${field}`, 'readers are not drawn yet']),
+    ['kind=reads', 'az', 'replicaRead', 'labels'].map((field) => [
+      `.workload.${field}`,
+      'readers are not drawn yet',
+    ]),
   ),
   '.rehearsal': 'describes an imported cluster',
   '.cluster.regions': 'describes an imported cluster',

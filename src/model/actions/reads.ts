@@ -1,4 +1,5 @@
-import { action, optional, param } from './declaration.ts';
+import { REPLICA_READS } from '../reads.ts';
+import { action, choiceParam, optional, param } from './declaration.ts';
 import { asTyped } from './raw.ts';
 
 /** What can be asked of a `reads` workload. */
@@ -6,6 +7,16 @@ import { asTyped } from './raw.ts';
 const READER = param('name', 'the id of a reads workload');
 
 export const READ_ACTIONS = {
+  setReads: action({
+    words: 'Change how a reader reads, from its next read on.',
+    params: {
+      reader: READER,
+      replicaRead: optional(choiceParam(REPLICA_READS, 'which replicas it asks')),
+    },
+    says: asTyped,
+    example: 'setReads reader=far replicaRead=follower',
+    source: 'client-go: internal/locate/replica_selector.go',
+  }),
   read: action({
     words: 'Read one record through a reader, in its way.',
     params: {

@@ -10,6 +10,7 @@ export type FailureSentences = {
   'failure.timed-out': [];
   'failure.connection-lost': [];
   'failure.no-route': [];
+  'failure.no-replica': [];
   'failure.no-timestamp': [];
   /** The operation ended before this call did. */
   'failure.cancelled': [];
@@ -113,6 +114,7 @@ export const clientWords: WordsFor<ClientSentences> = {
   'failure.timed-out': 'timed out',
   'failure.connection-lost': 'connection lost',
   'failure.no-route': 'no route',
+  'failure.no-replica': 'no replica could answer',
   'failure.no-timestamp': 'no timestamp',
   'failure.cancelled': 'cancelled',
   'failure.held-back': 'held back',

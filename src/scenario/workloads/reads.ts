@@ -1,19 +1,25 @@
 import * as v from 'valibot';
 import type { ZoneId } from '../../model/ids.ts';
+import type { Labels } from '../../model/placement/labels.ts';
+import { REPLICA_READS } from '../../model/reads.ts';
+import type { ReadPolicy } from '../../model/reads.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import type { ScenarioDoc } from '../document/document.ts';
-import { name, or, section, time, whole } from '../document/schema-parts.ts';
+import { name, oneOf, or, section, time, whole } from '../document/schema-parts.ts';
+import { labelsSchema } from '../document/schema-placement.ts';
 import { ACCOUNTS_MAX } from './bank.ts';
 import { endProblem, threads } from './parts.ts';
 import type { Problem } from './parts.ts';
 import { accountsOf, firstBank } from './traits.ts';
 
 /** Reads accounts of the first bank, from a client process of its own (docs/protocols/reads.md). */
-export interface ReadsWorkload {
+export interface ReadsWorkload extends ReadPolicy {
   readonly kind: 'reads';
   readonly id: string;
   /** Where it runs; absent: with the other clients. */
   readonly az?: ZoneId;
+  /** The stores that `closest-replicas` counts as close; absent: those of its zone. */
+  readonly labels?: Labels;
   /** Accounts that are read at one timestamp; 0: all. */
   readonly keys: number;
   /** A part of the bank; absent: from its first account, and up to its last. */
@@ -28,6 +34,7 @@ export interface ReadsWorkload {
 }
 
 export const DEFAULT_READS = {
+  replicaRead: 'leader',
   keys: 1,
   threads: 1,
   startAtUs: 0,
@@ -39,6 +46,8 @@ export const readsSchema = section({
   kind: v.literal('reads'),
   id: name,
   az: v.exactOptional(name),
+  replicaRead: or(oneOf(REPLICA_READS), DEFAULT_READS.replicaRead),
+  labels: v.exactOptional(labelsSchema),
   keys: or(whole(0, ACCOUNTS_MAX), DEFAULT_READS.keys),
   firstAccount: v.exactOptional(whole(0, 2 * ACCOUNTS_MAX)),
   accounts: v.exactOptional(whole(1, ACCOUNTS_MAX)),

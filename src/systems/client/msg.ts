@@ -1,5 +1,6 @@
 import type { DdlJob } from '../../model/catalogue.ts';
 import type { StoreId } from '../../model/ids.ts';
+import type { ReadPolicy } from '../../model/reads.ts';
 import type { Message } from '../../sim/actor.ts';
 import type { OpSpec } from './slot.ts';
 
@@ -30,4 +31,10 @@ export interface ReadOnce extends Message {
   /** The replica whose own answer is wanted; 0: the reader chooses. */
   readonly store: StoreId;
   readonly typed: string;
+}
+
+/** The reader keeps the change through a restart, as it would its configuration. */
+export interface SetReads extends Message {
+  readonly kind: 'client.set-reads';
+  readonly change: Partial<ReadPolicy>;
 }

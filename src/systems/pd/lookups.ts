@@ -17,12 +17,14 @@ export function getStores(state: PdState): GetStoresResponse {
   return { kind: 'pd.get-stores-response', bytes: ANSWER_BYTES + stores.length * ROUTE_BYTES, stores };
 }
 
-export function scanRegions(state: PdState, request: ScanRegions): ScanRegionsResponse {
+export function scanRegions(state: PdState, request: ScanRegions, withLabels: boolean): ScanRegionsResponse {
   const routes = state.regionService.routes(request.startKey, request.endKey, request.limit);
   const stores = [];
   for (const store of storesOf(routes)) {
     const process = state.processOf(store);
-    if (process !== null) stores.push({ store, process, address: state.stores.get(store)?.address });
+    const record = state.stores.get(store);
+    const labels = withLabels && record !== null && { labels: { ...record.labels, zone: record.zone } };
+    if (process !== null) stores.push({ store, process, address: record?.address, ...labels });
   }
   const { failed } = state.stores;
   return {

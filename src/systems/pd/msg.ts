@@ -178,7 +178,8 @@ export interface ScanRegionsResponse extends Message {
   readonly failed?: readonly StoreId[];
 }
 
-export type StoreAddress = Pick<RegisterStore, 'store' | 'process' | 'address'>;
+/** `labels` include the zone, and are there only in a cluster with readers. */
+export type StoreAddress = Pick<RegisterStore, 'store' | 'process' | 'address' | 'labels'>;
 
 /** An operator asks (pd-ctl): creates a PD operator. Comes from the pseudo process `console`. */
 export interface AdminRequest extends Message {

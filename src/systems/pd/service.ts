@@ -28,15 +28,20 @@ export class PdService {
   constructor(
     readonly state: PdState,
     private readonly gc: GcService,
+    private readonly hasReaders: boolean,
   ) {}
 
   static first(config: PdSettings, place: PdPlace, disk: PdDisk): PdService {
-    return new PdService(PdState.first(config, disk), new GcService(disk, place, new GcWorker(config.pd)));
+    return new PdService(
+      PdState.first(config, disk),
+      new GcService(disk, place, new GcWorker(config.pd)),
+      config.hasReaders === true,
+    );
   }
 
   /** After a crash or an election. */
   anew(disk: PdDisk): PdService {
-    return new PdService(this.state.anew(disk), this.gc.anew(disk));
+    return new PdService(this.state.anew(disk), this.gc.anew(disk), this.hasReaders);
   }
 
   start(ctx: Context): void {
@@ -71,7 +76,7 @@ export class PdService {
         ctx.send(from, getStores(state));
         return;
       case 'pd.scan-regions':
-        ctx.send(from, scanRegions(state, request));
+        ctx.send(from, scanRegions(state, request, this.hasReaders));
         return;
       case 'pd.ask-split':
         this.onAskSplit(from, request, ctx);
@@ -156,7 +161,7 @@ export class PdService {
   }
 
   clone(disk: PdDisk): PdService {
-    const copy = new PdService(this.state.clone(disk), this.gc.clone(disk));
+    const copy = new PdService(this.state.clone(disk), this.gc.clone(disk), this.hasReaders);
     copy.waitingSplits = this.waitingSplits.slice();
     return copy;
   }

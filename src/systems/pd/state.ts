@@ -30,6 +30,7 @@ import type { DownTimer } from './store-book.ts';
 export type PdSettings = Pick<SystemConfig, 'pd'> & {
   readonly store?: Pick<SystemConfig['store'], 'regionSplitBytes'>;
   readonly placement?: Placement;
+  readonly hasReaders?: true;
 };
 
 /**

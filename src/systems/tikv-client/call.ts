@@ -65,6 +65,8 @@ export class Call {
   wake = 0;
   /** The attempt under way is its last. */
   last = false;
+  /** What a host that chooses replicas remembers of the attempts so far. Replaced, never changed. */
+  tries: object | null = null;
   private waits: number[] = [];
 
   /** The attempt under way. */
@@ -108,6 +110,7 @@ export class Call {
     copy.undetermined = this.undetermined;
     copy.wake = this.wake;
     copy.last = this.last;
+    copy.tries = this.tries;
     copy.waits = this.waits.slice();
     copy.store = this.store;
     copy.process = this.process;

@@ -1,11 +1,12 @@
 import type { ClientConfig } from '../../model/config.ts';
-import type { ProcessId } from '../../model/ids.ts';
+import type { ProcessId, StoreId } from '../../model/ids.ts';
 import type { KeyRange } from '../../model/region.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { Failure } from '../../model/words/clients.ts';
 import type { Context } from '../../sim/actor.ts';
 import type { Answer, Call } from './call.ts';
 import type { ClientTimer } from './client.ts';
+import type { Target } from './routes.ts';
 
 /** On whose behalf calls are made: the operation of a thread, a batch of a sink. */
 export interface Caller {
@@ -18,6 +19,11 @@ export interface Caller {
   undetermined: boolean;
   /** Its calls that are not answered, by id. */
   calls: number[];
+}
+
+export interface Choice {
+  readonly store: StoreId;
+  readonly fields?: object;
 }
 
 /** The server that a client belongs to: it hears how calls ended. */
@@ -40,6 +46,8 @@ export interface ClientHost {
   onRetry(call: Call, error: Failure, ctx: Context): void;
   /** Hands `timer` back to the client after `us`. */
   wake(us: number, timer: ClientTimer, ctx: Context): void;
+  /** Where the next attempt goes, and with which `fields` in its message; null when no replica is left to try. Absent: to `leader`. */
+  choose?(call: Call, leader: Target, ctx: Context): Choice | null;
   /** An attempt left for a store. */
   onSent?(call: Call, ctx: Context): void;
   /** True when the call must not be sent now though its route is known: it waits and tries again. */

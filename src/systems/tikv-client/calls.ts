@@ -167,12 +167,19 @@ export class Calls {
       return;
     }
     const { pinned, body } = call.spec;
-    const process = pinned === 0 ? target.process : this.routes.processOf(pinned);
-    if (process === null) {
-      this.giveUp(call, ['failure.no-such-store', pinned], host, ctx);
+    const { region } = target;
+    const choice = host.choose ? host.choose(call, target, ctx) : { store: pinned || target.store };
+    if (choice === null) {
+      // client-go: internal/locate/replica_selector.go, ReplicaSelectMixedStrategy.next.
+      this.routes.forget(region.id, region.epoch);
+      this.retry(call, ['failure.no-replica'], 'regionMiss', host, ctx);
       return;
     }
-    const { region } = target;
+    const process = this.routes.processOf(choice.store);
+    if (process === null) {
+      this.giveUp(call, ['failure.no-such-store', choice.store], host, ctx);
+      return;
+    }
     if (call.spec.keys?.every((key) => rangeContains(region, key)) === false) {
       this.close(call, host);
       ctx.sometimes('client.batch-spans-regions', true, region.id);
@@ -184,7 +191,7 @@ export class Calls {
       return;
     }
     call.state = 'sent';
-    call.store = pinned === 0 ? target.store : pinned;
+    call.store = choice.store;
     call.process = process;
     call.region = region.id;
     call.epoch = region.epoch;
@@ -193,7 +200,7 @@ export class Calls {
     const { request } = host.callerOf(call.caller);
     const message = { request, call: call.number, region: region.id, epoch: region.epoch, ...body };
     host.onSent?.(call, ctx);
-    ctx.send(process, message);
+    ctx.send(process, choice.fields === undefined ? message : { ...message, ...choice.fields });
   }
 
   private onFailedRpc(call: Call, error: Failure, host: ClientHost, ctx: Context): void {

@@ -62,6 +62,8 @@ import type { RetryFlush } from './raftstore/sync.ts';
 import type { AtomicState, ScheduledTimer } from './rawkv/atomic.ts';
 import { RawService, STORAGE_LANE } from './rawkv/service.ts';
 import { Readers } from './readers.ts';
+import type { ReplicaReads } from './replica-reads/service.ts';
+import { newReplicaReads } from './replica-service.ts';
 import type { Replica } from './replicas.ts';
 import { holdsUnloggedWrite, sameReplica } from './replicas.ts';
 import { ledLock, storeTimers } from './timers.ts';
@@ -97,6 +99,8 @@ export class StoreActor implements Actor {
   private readonly raw: RawService;
   private readonly txn: TxnService;
   private readonly cdc: CdcEndpoint;
+  /** Null in a cluster without readers. */
+  readonly replicaReads: ReplicaReads | null;
   private readonly firstStart: boolean;
 
   constructor(
@@ -106,6 +110,7 @@ export class StoreActor implements Actor {
       readonly txn: TxnService | null;
       readonly cdc: CdcEndpoint | null;
       readonly atomic: AtomicState | null;
+      readonly replicaReads: ReplicaReads | null;
       readonly firstStart: boolean;
     },
   ) {
@@ -117,6 +122,10 @@ export class StoreActor implements Actor {
     this.s.atomicServer = this.raw.atomic;
     this.s.readServer = new Readers(this.raw, this.txn, this.cdc);
     this.s.txnServer = this.txn;
+    this.replicaReads = options.hasReaders
+      ? newReplicaReads(this.s, this.txn.reads, parts?.replicaReads ?? null)
+      : null;
+    this.s.replicaReads = this.replicaReads;
     this.firstStart = parts?.firstStart ?? true;
   }
 
@@ -187,6 +196,7 @@ export class StoreActor implements Actor {
   }
 
   receive(from: ProcessId, message: Message, ctx: Context): void {
+    if (this.replicaReads?.receive(from, message, ctx)) return;
     const m = message as Incoming;
     const { s } = this;
     switch (m.kind) {
@@ -395,6 +405,7 @@ export class StoreActor implements Actor {
       }
       if (peer.raft.hasReady()) s.markDirty(peer);
     }
+    this.replicaReads?.onTick(ctx);
     if (s.mergeWishes.size > 0) tryMergeWishes(s, ctx);
     if (s.memberWishes.size > 0) tryMemberWishes(s, ctx);
     poll(s, ctx);
@@ -457,6 +468,7 @@ export class StoreActor implements Actor {
       txn: this.txn,
       cdc: this.cdc,
       atomic: this.raw.atomic.state.clone(),
+      replicaReads: this.replicaReads,
       firstStart: this.firstStart,
     });
   }
@@ -486,6 +498,7 @@ export class StoreActor implements Actor {
       txn: null,
       cdc: null,
       atomic: null,
+      replicaReads: this.replicaReads,
       firstStart: false,
     });
   }

@@ -188,6 +188,7 @@ const NARRATIONS: { readonly [K in ActionKind]: Narration<ActionOf[K]> } = {
   delete: TYPED,
   get: TYPED,
   read: TYPED,
+  setReads: CHOSEN,
   cas: TYPED,
   batchPut: TYPED,
   batchGet: TYPED,

@@ -1,5 +1,7 @@
 import type { Rng } from '../../../base/rng.ts';
 import type { StoreId } from '../../../model/ids.ts';
+import type { Labels } from '../../../model/placement/labels.ts';
+import type { ReadPolicy } from '../../../model/reads.ts';
 import type { WorkloadStatement } from '../../../model/words/workloads.ts';
 import { exponential } from '../../../sim/draw.ts';
 import type { TxnSpec } from '../operations/txn-program.ts';
@@ -8,8 +10,10 @@ import type { Move, WorkloadBase, WorkloadPlace } from '../workload.ts';
 import { accountKey } from '../workloads/bank.ts';
 
 /** A `reads` workload, with its part of the bank filled in. */
-export interface ReadsSpec extends WorkloadBase {
+export interface ReadsSpec extends WorkloadBase, ReadPolicy {
   readonly kind: 'reads';
+  /** What `closest-replicas` matches. */
+  readonly labels: Labels;
   readonly firstAccount: number;
   readonly accounts: number;
   /** Accounts that are read at one timestamp; 0: all. */
@@ -23,16 +27,22 @@ export interface ReadsSpec extends WorkloadBase {
 export interface ReadSpec extends TxnSpec {
   /** The replica whose own answer is wanted; 0: the reader chooses. */
   readonly pinned: StoreId;
+  /** As it was when the read began. */
+  readonly policy: ReadPolicy;
 }
 
 export class ReadsWorkload extends Workload {
   readonly total = 0;
 
   constructor(
-    private readonly spec: ReadsSpec,
+    private spec: ReadsSpec,
     place: WorkloadPlace,
   ) {
     super(spec, place);
+  }
+
+  change(policy: Partial<ReadPolicy>): void {
+    this.spec = { ...this.spec, ...policy };
   }
 
   get says(): WorkloadStatement {
@@ -54,7 +64,7 @@ export class ReadsWorkload extends Workload {
   readOf(reads: readonly string[], pinned: StoreId): ReadSpec {
     return {
       ...{ op: 'txn', purpose: ['bank.read', reads.length], reads, program: { type: 'read' } },
-      ...{ lockTtlMs: 0, asyncCommit: false, keepAlive: false, pinned },
+      ...{ lockTtlMs: 0, asyncCommit: false, keepAlive: false, pinned, policy: this.spec },
     };
   }
 

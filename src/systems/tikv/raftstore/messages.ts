@@ -49,7 +49,12 @@ export function onRaftMessage(s: Store, item: RegionRaftMessage, ctx: Context): 
   noteCounts(s, peer, item, ctx);
   if (message.type === 'MsgSnap' && refusesSnapshot(s, peer, item, ctx)) return;
   if (message.type === 'MsgHeartbeatResp') peer.heardUs?.set(item.fromPeer, ctx.monotonicUs());
-  peer.raft.step(message);
+  const isOfRead = message.type === 'MsgReadIndex' || message.type === 'MsgReadIndexResp';
+  const stepped =
+    isOfRead && s.replicaReads !== null
+      ? s.replicaReads.onReadIndex(peer, message, item.fromStore, ctx)
+      : message;
+  if (stepped !== null) peer.raft.step(stepped);
   // Whoever still leads will campaign for the new Regions, once it has applied the split.
   if (peer.unled.length > 0 && peer.raft.role === 'follower' && peer.raft.lead !== 0) peer.unled = EMPTY;
   s.touch(peer, ctx);

@@ -2,7 +2,7 @@ import type { StoreId } from '../../../model/ids.ts';
 import type { DirectReason, Message as RaftMessage } from '../../../raft/index.ts';
 
 /** Headers of a raft message besides its entries. */
-const MESSAGE_OVERHEAD_BYTES = 64;
+export const MESSAGE_OVERHEAD_BYTES = 64;
 /** Headers of an entry besides its data. */
 const ENTRY_OVERHEAD_BYTES = 16;
 /** What a broadcast says of each target: peer, store, term and index, as varints. */

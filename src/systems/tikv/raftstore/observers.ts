@@ -3,6 +3,7 @@ import type { Region } from '../../../model/region.ts';
 import type { Ts } from '../../../model/ts.ts';
 import type { RaftRole, RegionChange } from '../../../model/trace.ts';
 import type { Context } from '../../../sim/actor.ts';
+import type { Message as RaftMessage } from '../../../raft/index.ts';
 import type { RegionError } from '../msg.ts';
 import type { ColumnFamily } from '../txn-records.ts';
 import type { Modify } from '../txn-changes.ts';
@@ -64,6 +65,12 @@ export interface KvSnapshot {
     visit: (key: string, value: string) => boolean,
   ): void;
   getCf(cf: ColumnFamily, key: string): string | null;
+}
+
+/** What reads on followers need to hear of. */
+export interface ReplicaObserver {
+  /** A MsgReadIndex or its answer has come from a store. Returns what Raft is to get of it. */
+  onReadIndex(peer: Peer, message: RaftMessage, from: StoreId, ctx: Context): RaftMessage | null;
 }
 
 /** Finishes a transaction's command: applied here, or refused. */

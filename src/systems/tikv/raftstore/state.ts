@@ -37,7 +37,14 @@ import { SlowScore } from './slow-score.ts';
 import { confStateOf, makePeerStorage } from './peer-storage.ts';
 import { recoverApplied } from './unpersisted.ts';
 import { ZoneBook } from './zones.ts';
-import type { AtomicServer, ObservedCommand, RaftstoreObserver, ReadServer, TxnServer } from './observers.ts';
+import type {
+  AtomicServer,
+  ObservedCommand,
+  RaftstoreObserver,
+  ReadServer,
+  ReplicaObserver,
+  TxnServer,
+} from './observers.ts';
 
 /** How a store is set up. Shared by all its incarnations and clones. */
 export interface StoreOptions {
@@ -71,6 +78,8 @@ export interface StoreOptions {
   readonly rawResolvedTs?: RawResolvedTs;
   /** False: it expects no raw keys, and asks PD for each timestamp. */
   readonly cachesTimestamps?: boolean;
+  /** It serves reads on followers too (`replica-reads/`). */
+  readonly hasReaders?: true;
   /** It has no disk any more. */
   readonly diskLost?: true;
   /** Where the values of all stores are kept: replicas have the same ones. */
@@ -225,6 +234,8 @@ export class Store {
   atomicServer: AtomicServer | null = null;
   /** Who finishes transactions' commands; attached by the actor. */
   txnServer: TxnServer | null = null;
+  /** Attached by the actor in a cluster with readers. */
+  replicaReads: ReplicaObserver | null = null;
   /** Peers with something to do at the next poll, in the order they were touched. */
   dirty: readonly RegionId[] = EMPTY;
   pollScheduled = false;

@@ -12,11 +12,12 @@ export function checkRequest(
   s: Store,
   message: TxnCommandMessage | TxnReadMessage,
   keys: readonly string[],
+  needsLeader = true,
 ): Peer | RegionError {
   const { region, epoch } = message;
   const peer = s.peers.get(region);
   if (peer === undefined || !peer.initialized) return { type: 'RegionNotFound', region };
-  if (!peer.isLeader) return notLeader(peer);
+  if (needsLeader && !peer.isLeader) return notLeader(peer);
   if (peer.region.epoch.version !== epoch.version) return epochNotMatch(peer);
   if (peer.mergeState !== null) return { type: 'ReadIndexNotReady' };
   if (peer.region.inFlashback === true && !isFlashback(message)) return { type: 'FlashbackInProgress' };

@@ -72,8 +72,17 @@ export interface KvGet extends KvRequest {
   readonly ts: Ts;
   /** Start ts of transactions whose locks need not be minded: they will commit later, or not at all. */
   readonly bypass: readonly Ts[];
-  /** How a `reads` workload wants it served; absent for every other client. */
-  readonly mode?: 'leader';
+  /** How a `reads` workload wants it served; absent for every other client. With `replica` a follower may serve it. */
+  readonly mode?: 'leader' | 'replica';
+}
+
+/** A reader asks whether a store that did not answer is back. */
+export interface KvHealth extends Message {
+  readonly kind: 'kv.health';
+}
+
+export interface KvHealthResponse extends Message {
+  readonly kind: 'kv.health-response';
 }
 
 export interface KvGetResponse extends KvResponse {

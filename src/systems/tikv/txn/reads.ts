@@ -70,7 +70,8 @@ export class TxnReads {
 
   onReady(peer: Peer, from: ProcessId, message: TxnReadMessage, ctx: Context): void {
     // The Region may have shrunk while the read waited for its index (R-READ-EPOCH-RECHECK).
-    if (peer.region.epoch.version === message.epoch.version) this.read(from, message, 'readIndex', ctx);
+    if (peer.region.epoch.version === message.epoch.version)
+      this.read(from, message, peer.isLeader ? 'readIndex' : 'follower', ctx);
     else this.refuse(from, message, epochNotMatch(peer), null, ctx);
   }
 
@@ -133,7 +134,7 @@ export class TxnReads {
     answer(from, message, { bytes: ANSWER_BYTES + locks.length * LOCK_BYTES, locks }, ctx);
   }
 
-  private refuse(
+  refuse(
     from: ProcessId,
     message: TxnReadMessage,
     error: RegionError | null,
@@ -146,7 +147,7 @@ export class TxnReads {
 }
 
 /** Whether its transaction may commit at or below the ts of the read (TiKV, Lock::check_ts_conflict). */
-function conflicts(lock: Lock, ts: Ts): boolean {
+export function conflicts(lock: Lock, ts: Ts): boolean {
   return lock.type !== 'lock' && lock.startTs <= ts && lock.minCommitTs <= ts;
 }
 

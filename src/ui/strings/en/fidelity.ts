@@ -126,13 +126,16 @@ export const fidelity = {
         'The end of a capture’s lease',
         'The owner hands the spans on at once, as in TiKV-CDC. TiCDC first waits for half the lease, and at least 5 s. The setting ticdc.captureRemoveTtlUs adds that wait.',
       ],
+      followerReads: [
+        'Reads across zones',
+        'Only readers ask followers; other clients read at the leader. A store counts as slow only after a timeout. No closest-adaptive, no reads by load, no CPU cost of reads, and no schema lease of TiDB.',
+      ],
       bdr: [
         'Replication in both directions',
         'Source ids and their filter follow TiCDC’s BDR mode, for two clusters and without DDL. The second cluster has one capture. Sinks mark their writes only in this mode. A row that comes back replaces the row there; a real sink may fail on the duplicate key instead.',
       ],
     },
     ignored: {
-      followerReads: ['Follower reads', 'Reads go to the leader.'],
       securityAndQuotas: ['Security and quotas', 'No authentication, no encryption, no resource control.'],
       logBackup: ['Log backup', 'No backup of tables, and no point-in-time restore from a log backup.'],
     },

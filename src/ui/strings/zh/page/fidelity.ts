@@ -111,13 +111,16 @@ export const fidelity: Pick<Strings, 'fidelityNotes'> = {
         'Capture 的租约结束时',
         'Owner 立即转交 span，与 TiKV-CDC 相同。TiCDC 会先等待租约的一半，且至少 5 秒。设置 ticdc.captureRemoveTtlUs 可加上这段等待。',
       ],
+      followerReads: [
+        '跨可用区读',
+        '只有读者会问 follower，其他客户端都在 leader 上读。store 只在超时之后才算慢。没有 closest-adaptive、按负载读、读的 CPU 开销和 TiDB 的 schema 租约。',
+      ],
       bdr: [
         '双向复制',
         'source id 及其过滤遵循 TiCDC 的 BDR 模式，限两个集群，没有 DDL。第二个集群有一个 capture。sink 只在此模式下标记写入。回流的行会替换那里的行；真实的 sink 则可能因主键重复而失败。',
       ],
     },
     ignored: {
-      followerReads: ['从 follower 读', '读都到 leader。'],
       securityAndQuotas: ['安全与配额', '没有认证、加密与资源管控。'],
       logBackup: ['日志备份', '没有表的备份，也没有基于日志备份的按时间点恢复。'],
     },

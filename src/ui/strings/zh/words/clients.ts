@@ -15,6 +15,7 @@ export const clientsZh: WordsFor<ClientSentences> = {
   'failure.timed-out': '超时',
   'failure.connection-lost': '连接断开',
   'failure.no-route': '没有路由',
+  'failure.no-replica': '没有副本能够答复',
   'failure.no-timestamp': '没有时间戳',
   'failure.cancelled': '已取消',
   'failure.held-back': '暂缓发送',
