@@ -34,7 +34,7 @@ export const BUGS = [
   {
     id: 4,
     words: 'the newest lock is taken for the oldest',
-    file: 'src/systems/tikv/cdc/lock-tracker.ts',
+    file: 'src/systems/tikv/resolved-ts/lock-tracker.ts',
     right: 'lock.startTs < oldest.startTs',
     wrong: 'lock.startTs > oldest.startTs',
   },

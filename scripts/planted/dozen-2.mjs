@@ -122,7 +122,7 @@ export const DOZEN_2 = [
   {
     id: 206,
     words: 'a lock that ends before the scan has read the locks is tracked for ever',
-    file: 'src/systems/tikv/cdc/lock-tracker.ts',
+    file: 'src/systems/tikv/resolved-ts/lock-tracker.ts',
     right: 'this.note(key, null);',
     wrong: 'this.change(key, null);',
     source: 'tikv/tikv#17174',

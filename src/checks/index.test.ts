@@ -70,6 +70,7 @@ describe('the list of checks', () => {
       'stream-isolation',
       'stream-created-below',
       'stream-answer',
+      'safe-ts-sound',
     ]);
   });
 
@@ -226,7 +227,7 @@ describe('the list of checks', () => {
     for (const check of checks)
       expect([check.id, check.evaluations > 0]).toEqual([
         check.id,
-        !idle.includes(check.id) && !/^(stream|ddl|tables)-/.test(check.id),
+        !idle.includes(check.id) && !/^(stream|ddl|tables|safe-ts)-/.test(check.id),
       ]);
   });
 });

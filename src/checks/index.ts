@@ -1,6 +1,7 @@
 import { Basis } from './basis.ts';
 import type { Check, CheckSpec } from './check.ts';
 import { COMMON_CHECKS, named } from './common.ts';
+import { safeTsSound } from './safe-ts-sound.ts';
 import { SCHEMA_CHECKS } from './schemas/index.ts';
 import { STREAM_CHECKS } from './streaming/index.ts';
 import { provideReaders } from './targets/contents.ts';
@@ -23,7 +24,12 @@ export type {
 provideReaders(FORMAT_READERS);
 
 /** Every check there is. */
-export const CHECKS: readonly CheckSpec[] = [...COMMON_CHECKS, ...SCHEMA_CHECKS, ...STREAM_CHECKS];
+export const CHECKS: readonly CheckSpec[] = [
+  ...COMMON_CHECKS,
+  ...SCHEMA_CHECKS,
+  ...STREAM_CHECKS,
+  safeTsSound,
+];
 
 /** Fresh checks for one run, all or those named, in the order of {@link CHECKS}. Ids must exist. */
 export function createChecks(ids?: readonly string[], basis = new Basis()): Check[] {

@@ -72,6 +72,12 @@ const CASES: readonly Case[] = [
     ],
     script: ['1s fault id=disk fault=stall-disk process=pd-1', '2s heal id=disk'],
   },
+  {
+    limits: ['read.waiting-pairs'],
+    story: 'txn-bank',
+    set: ['workload=[{"kind":"bank","id":"bank","endAtUs":"3s"},{"kind":"reads","id":"far","endAtUs":"3s"}]'],
+    script: ['500ms fault id=s fault=stall-lane process=store-3 lane=apply', '2500ms heal id=s'],
+  },
   { limits: ['pd.id-step'], story: 'rawkv-case-3-1-split' },
   { limits: ['ticdc.region-failures'], story: 'merged-away' },
   { limits: ['cdc.scan-channel', 'cdc.scan-chunk'], story: 'slow-capture' },

@@ -40,6 +40,8 @@ export const SERVER_LIMITS = {
   'client.route-page': { usual: 128, least: 1 },
   /** An operation is given up after so many seconds of retries (modelled), unless its workload is patient. */
   'client.op-seconds': { usual: 20, least: 1 },
+  /** Safe timestamps that wait for a replica to apply their index (tikv: components/raftstore/src/store/peer.rs, REGION_READ_PROGRESS_CAP). */
+  'read.waiting-pairs': { usual: 128, least: 1 },
   /** Keys that one log entry of a flashback rewrites. */
   'txn.flashback-batch': { usual: 256, least: 1 },
   /** Entries and bytes that an incremental scan reads in one go: it gives way to others between chunks. */

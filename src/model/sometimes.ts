@@ -100,6 +100,10 @@ const PLACES = [
   'read.index-asked-of-former-leader',
   'read.leader-has-memory-lock',
   'read.no-replica-left',
+  'read.safe-ts-falls-at-merge',
+  'read.safe-ts-held-by-lock',
+  'read.safe-ts-lost-in-snapshot',
+  'read.safe-ts-waits-for-apply',
   // A store's CDC endpoint.
   'cdc.congested',
   'cdc.leadership-unconfirmed',

@@ -9,7 +9,7 @@ import { US_PER_MS } from '../../model/time.ts';
 import type { EventOf, TraceEvent, TraceRecord } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { writesRawKeys, writesRows } from '../../scenario/workloads/traits.ts';
+import { hasReaders, writesRawKeys, writesRows } from '../../scenario/workloads/traits.ts';
 import type { World } from '../../sim/world.ts';
 import { Beats } from '../run/beats.ts';
 import { isImported } from '../../scenario/document/imported.ts';
@@ -368,11 +368,13 @@ const MARK_OF: Readonly<Partial<Record<string, MarkRow['kind']>>> = {
 };
 
 /** The checks that are named, or else those that the document can give something to judge. */
-function checksOf({ cluster }: ScenarioDoc, ids: readonly string[] | undefined): readonly CheckSpec[] {
+function checksOf(scenario: ScenarioDoc, ids: readonly string[] | undefined): readonly CheckSpec[] {
+  const { cluster } = scenario;
   const specs = [
     ...COMMON_CHECKS,
     ...((ids ?? cluster.tables) === undefined ? [] : part('schemaChecks').SCHEMA_CHECKS),
     ...((ids ?? cluster.streaming) === undefined ? [] : part('streaming').STREAM_CHECKS),
+    ...(ids !== undefined || hasReaders(scenario) ? [part('reads').safeTsSound] : []),
   ];
   return ids === undefined ? specs : named(specs, ids);
 }

@@ -5,6 +5,7 @@ import { DISK } from './disk.ts';
 import { NET } from './net.ts';
 import { PD } from './pd.ts';
 import { RAFT } from './raft.ts';
+import { READS } from './reads.ts';
 import { REPLICATION } from './replication.ts';
 import { STORE } from './store.ts';
 import { TICDC } from './ticdc.ts';
@@ -25,4 +26,5 @@ export const SETTINGS = {
   net: NET,
   disk: DISK,
   replication: REPLICATION,
+  reads: READS,
 };

@@ -3,7 +3,7 @@ import { isJoint, isVoter, staysVoter } from '../../model/region.ts';
 import type { Region } from '../../model/region.ts';
 import type { Answer, RoundRow } from '../../model/waits.ts';
 import { LONG_WAIT_US } from '../../model/waits.ts';
-import type { Rounds } from './cdc/rounds.ts';
+import type { Rounds } from './resolved-ts/rounds.ts';
 import { answerTo } from './raftstore/answers.ts';
 import { isBallotShown } from './raftstore/ballots.ts';
 import type { Ballot, Peer } from './raftstore/peer.ts';

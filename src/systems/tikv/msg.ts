@@ -37,6 +37,15 @@ export interface LeaderInfo {
   readonly peer: PeerId;
   readonly term: number;
   readonly epoch: RegionEpoch;
+  /** The leader's safe ts; only in a cluster with readers. */
+  readonly safe?: SafePair;
+}
+
+/** A replica that has applied `index` has every commit at or below `ts`, in the range that the Region has at `version`. */
+export interface SafePair {
+  readonly ts: Ts;
+  readonly index: number;
+  readonly version: number;
 }
 
 /** Asks another store whether it sees the same leaders (docs/protocols/change-data-capture.md#resolved-ts). */

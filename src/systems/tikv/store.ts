@@ -147,6 +147,7 @@ export class StoreActor implements Actor {
     ctx.setTimer(config.store.gcPollUs, { kind: 'gc-poll' });
     if (needsZones(config)) askZones(s, ctx);
     this.cdc.start(ctx);
+    this.replicaReads?.start(ctx);
     poll(s, ctx);
   }
 
@@ -380,6 +381,7 @@ export class StoreActor implements Actor {
         return;
       default:
         this.cdc.onTimer(timer, ctx);
+        this.replicaReads?.onTimer(timer, ctx);
     }
   }
 
@@ -451,6 +453,7 @@ export class StoreActor implements Actor {
       }
     }
     this.cdc.onDisconnected(peer, ctx);
+    this.replicaReads?.onDisconnected(peer, ctx);
   }
 
   /** To look at. */

@@ -38,7 +38,7 @@ export interface TsTimeout {
 }
 
 /** A call to PD without an answer is given up after this long (tikv: components/pd_client/src/lib.rs, REQUEST_TIMEOUT). */
-const PD_TIMEOUT_US = 2_000_000;
+export const PD_TIMEOUT_US = 2_000_000;
 
 /**
  * The store's causal timestamp provider and its line to PD: one call under way at a time, renewed in the

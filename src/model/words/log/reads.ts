@@ -6,4 +6,8 @@ import type { LinesFor } from './lines.ts';
 export const readLines: LinesFor<ReadEvent['kind']> = {
   'read.served': ({ reader, store, key, way, readTs }) =>
     `${reader} gets ${key} as of ${formatTs(readTs)} from store ${store}, ${WAYS[way]}`,
+  'safe-ts.advanced': ({ region, store, ts, index }) =>
+    `Region ${region}: the safe ts of store ${store} is ${formatTs(ts)}, as of entry ${index}`,
+  'safe-ts.reset': ({ region, store, ts, after }) =>
+    `Region ${region}: after the ${after} store ${store} has ${ts === 0 ? 'no safe ts' : `the safe ts ${formatTs(ts)}`}`,
 };

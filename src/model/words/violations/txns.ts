@@ -1,4 +1,4 @@
-import type { ClusterName, ProcessId } from '../../ids.ts';
+import type { ClusterName, ProcessId, RegionId, StoreId } from '../../ids.ts';
 import type { Ts } from '../../ts.ts';
 import { formatTs, TS_ZERO } from '../../ts.ts';
 import { quoted } from '../formats.ts';
@@ -31,6 +31,9 @@ export type TxnViolations = {
     expected: string | null,
     ts: Ts,
   ];
+
+  /** The replica had not applied the commit when it took its safe ts, or the commit came only later. */
+  'safe-ts-sound.lacks': [region: RegionId, store: StoreId, safeTs: Ts, key: string, ts: Ts];
 
   'bank-sum.other-sum': [
     client: ProcessId,
@@ -66,6 +69,9 @@ export const txnViolations: WordsFor<TxnViolations> = {
   'snapshot-isolation.wrong-version': (client, key, startTs, got, expected, ts) =>
     `${client} read ${key} as of ${formatTs(startTs)} and got ${quoted(got, 'nothing')}; the newest version committed by then is ` +
     `${quoted(expected, 'nothing')}${ts === TS_ZERO ? '' : ` of ${formatTs(ts)}`}`,
+
+  'safe-ts-sound.lacks': (region, store, safeTs, key, ts) =>
+    `Region ${region}: store ${store} had the safe ts ${formatTs(safeTs)} without the commit of ${key} at ${formatTs(ts)}`,
 
   'bank-sum.other-sum': (client, startTs, accounts, sum, before, beforeTs, beforeSum) =>
     `${client} as of ${formatTs(startTs)} adds ${accounts} accounts up to ${sum}; ${before} as of ${formatTs(beforeTs)} it was ${beforeSum}`,

@@ -3,7 +3,7 @@ import type { KeyRange } from '../../../model/region.ts';
 import type { Ts } from '../../../model/ts.ts';
 import type { KvSnapshot } from '../raftstore/observers.ts';
 import type { StreamId } from './channel.ts';
-import { LockTracker } from './lock-tracker.ts';
+import { LockTracker } from '../resolved-ts/lock-tracker.ts';
 
 /**
  * One subscription of one Region:

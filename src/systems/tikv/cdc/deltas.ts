@@ -5,12 +5,13 @@ import type { Context } from '../../../sim/actor.ts';
 import type { CdcError, CdcRow, CdcTxnRow } from '../msg.ts';
 import type { Ts } from '../../../model/ts.ts';
 import type { StoredPair } from '../raftstore/command.ts';
+import { trackLocks } from '../resolved-ts/lock-tracker.ts';
 import type { Delegate } from './delegate.ts';
 import { endRegion } from './end.ts';
 import { adminError, rowBytes, sendRows, toCdcError } from './event-feed.ts';
 import type { CdcState } from './state.ts';
 import { broadcastTxns } from './txn-event-feed.ts';
-import { type Delta, trackLocks } from './txn-rows.ts';
+import type { Delta } from './txn-rows.ts';
 
 /** What was applied, in the order of the log: rows, and the commands that end the subscription. */
 export function onBatch(

@@ -20,12 +20,12 @@ import type { StreamId } from './channel.ts';
 import type { Downstream } from './delegate.ts';
 import { onBatch } from './deltas.ts';
 import { endRegion, unsubscribe } from './end.ts';
-import type { TrackedLock } from './lock-tracker.ts';
-import type { RoundResult } from './min-ts.ts';
+import type { TrackedLock } from '../resolved-ts/lock-tracker.ts';
+import type { RoundResult } from '../resolved-ts/min-ts.ts';
 import { publish, withoutHeld } from './publish.ts';
 import { onCaptureFailed, onCaptureReady, register } from './register.ts';
-import { Rounds } from './rounds.ts';
-import type { Resolved } from './rounds.ts';
+import { Rounds } from '../resolved-ts/rounds.ts';
+import type { Resolved } from '../resolved-ts/rounds.ts';
 import { initialize, onScan } from './scanner.ts';
 import { CdcState } from './state.ts';
 import { CHECK_LEADER_LANE } from './tasks.ts';
@@ -47,7 +47,7 @@ export class CdcEndpoint implements RaftstoreObserver {
 
   constructor(store: Store, state: CdcState = new CdcState(store)) {
     this.c = state;
-    this.rounds = new Rounds(store, state.rules);
+    this.rounds = new Rounds(store, state.rules, 'cdc');
   }
 
   start(ctx: Context): void {
@@ -206,13 +206,19 @@ export class CdcEndpoint implements RaftstoreObserver {
   /* ---- resolved ts ------------------------------------------------------------------------------------------------------- */
 
   onTimer(timer: Timer, ctx: Context): void {
-    this.onRound(
-      this.rounds.onTimer(timer, () => [...this.c.delegates.keys()], ctx),
-      ctx,
-    );
+    if (timer.kind !== 'cdc.min-ts') {
+      this.onRound(this.rounds.onTimeout(timer, ctx), ctx);
+      return;
+    }
+    const { timestamps } = this.c.s;
+    this.rounds.dueUs = ctx.monotonicUs();
+    if (timestamps.caches)
+      this.onTimestamp(this.c.delegates.size === 0 ? null : timestamps.getCandidate(), ctx);
+    // TiKV asks whether or not anything is subscribed. That also tells the store when PD has another leader.
+    else timestamps.requestForRound(ctx);
   }
 
-  /** PD's answer to a store without cached timestamps; null when it gave none. */
+  /** From the store's cache, or from PD where it has none; null when there was no timestamp. */
   onTimestamp(ts: Ts | null, ctx: Context): void {
     this.onRound(this.rounds.begin([...this.c.delegates.keys()], ts, ctx), ctx);
   }

@@ -4,7 +4,7 @@ import type { Ts } from '../../../model/ts.ts';
 import type { Context } from '../../../sim/actor.ts';
 import type { StreamId } from './channel.ts';
 import { sendResolved } from './event-feed.ts';
-import type { Resolved } from './rounds.ts';
+import type { Resolved } from '../resolved-ts/rounds.ts';
 import type { CdcState } from './state.ts';
 
 /** What one message of resolved ts is about. */

@@ -1,6 +1,6 @@
 import type { ProcessId, RegionId } from '../../../model/ids.ts';
 import type { CdcError, CdcRegister, CheckLeader } from '../msg.ts';
-import type { Resolved } from './rounds.ts';
+import type { Resolved } from '../resolved-ts/rounds.ts';
 import type { Scan } from './delegate.ts';
 import type { ScanChunk } from './scan.ts';
 import type { Delta } from './txn-rows.ts';

@@ -8,7 +8,6 @@ import type { Modify } from '../txn-changes.ts';
 import { readAt, valueOf } from '../mvcc.ts';
 import { decodeLock, decodeWrite, splitVersion, versionKey } from '../txn-records.ts';
 import type { Lock } from '../txn-records.ts';
-import type { LockTracker } from './lock-tracker.ts';
 
 /** An applied command as it waits for the endpoint. */
 export type Delta =
@@ -22,15 +21,6 @@ export type Delta =
 export function deltaOf(engine: KvEngine, command: ObservedCommand): Delta {
   if (command.type !== 'txn') return command;
   return { type: 'txn', modifies: command.modifies, rows: rowsOfModifies(engine, command.modifies) };
-}
-
-export function trackLocks(modifies: readonly Modify[], tracker: LockTracker, nowUs: number): void {
-  for (const { cf, key, value } of modifies) {
-    if (cf !== 'lock') continue;
-    const lock = value === null ? null : decodeLock(value);
-    if (lock === null) tracker.untrack(key);
-    else if (lock.type !== 'lock') tracker.track(key, lock.startTs, nowUs);
-  }
 }
 
 /**

@@ -47,6 +47,7 @@ export function runApply(s: Store, peer: Peer, tasks: readonly ApplyTask[], ctx:
     mayRunAhead(s, peer);
     s.touch(peer, ctx);
   }
+  s.replicaReads?.onAppliedIndex(peer, ctx);
   serveReads(s, peer, ctx);
   answerPreTransfer(s, peer, ctx);
   if (peer.awaitedBy !== 0 && peer.mergeState !== null) resumeTarget(s, peer, ctx);
@@ -189,6 +190,7 @@ function finishRun(s: Store, peer: Peer, run: Run, ctx: Context): void {
       digests: run.digests,
     });
   }
+  s.replicaReads?.onCommands(peer, run.observed, ctx);
   if (peer.observeId !== 0 && run.observed.length > 0) {
     const { region, observeId } = peer;
     if (s.rules.observeBeforeAck) {

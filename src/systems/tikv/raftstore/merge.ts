@@ -231,6 +231,7 @@ export function applyCommitMerge(
   });
   ctx.sometimes('merge.applied', true, peer.region.id);
   announceRegion(s, peer, 'commit-merge', index, ctx);
+  s.replicaReads?.onMerged(peer, local, ctx);
   if (local !== undefined) destroyPeer(s, local, ['gone.merged', peer.region.id], ctx, 'merged');
   if (!peer.isLeader) return;
   onAbsorbed(s, peer, ctx);

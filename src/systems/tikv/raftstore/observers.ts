@@ -4,7 +4,7 @@ import type { Ts } from '../../../model/ts.ts';
 import type { RaftRole, RegionChange } from '../../../model/trace.ts';
 import type { Context } from '../../../sim/actor.ts';
 import type { Message as RaftMessage } from '../../../raft/index.ts';
-import type { RegionError } from '../msg.ts';
+import type { RegionError, SafePair } from '../msg.ts';
 import type { ColumnFamily } from '../txn-records.ts';
 import type { Modify } from '../txn-changes.ts';
 import type { Peer, ReadContinuation } from './peer.ts';
@@ -71,6 +71,15 @@ export interface KvSnapshot {
 export interface ReplicaObserver {
   /** A MsgReadIndex or its answer has come from a store. Returns what Raft is to get of it. */
   onReadIndex(peer: Peer, message: RaftMessage, from: StoreId, ctx: Context): RaftMessage | null;
+  /** As {@link RaftstoreObserver.onApplied}, but for every peer, and also where there is no command. */
+  onCommands(peer: Peer, commands: readonly ObservedCommand[], ctx: Context): void;
+  /** The apply loop has stopped for now, with every split and merge up to the applied index done. */
+  onAppliedIndex(peer: Peer, ctx: Context): void;
+  onMerged(target: Peer, source: Peer | undefined, ctx: Context): void;
+  onSnapshot(peer: Peer, ctx: Context): void;
+  /** What CheckLeader carries to the other replicas; null while there is none. */
+  safePairOf(peer: Peer): SafePair | null;
+  onSafePair(region: RegionId, pair: SafePair, ctx: Context): void;
 }
 
 /** Finishes a transaction's command: applied here, or refused. */

@@ -104,6 +104,7 @@ export function installSnapshot(s: Store, peer: Peer, snapshot: Snapshot, ctx: C
     term: snapshot.term,
   });
   traceRegion(s, peer, 'snapshot', snapshot.index, ctx);
+  s.replicaReads?.onSnapshot(peer, ctx);
 }
 
 /** What the peer held outside of its new range belongs to others now; they bring it with their own snapshots. */

@@ -1,19 +1,24 @@
-import type { ProcessId, StoreId } from '../../../model/ids.ts';
+import type { ProcessId, RegionId, StoreId } from '../../../model/ids.ts';
 import type { Message as RaftMessage } from '../../../raft/index.ts';
-import type { Context, Message } from '../../../sim/actor.ts';
-import type { KvGet, KvHealth, KvHealthResponse } from '../msg.ts';
-import type { ReplicaObserver } from '../raftstore/observers.ts';
+import type { Context, Message, Timer } from '../../../sim/actor.ts';
+import type { TsoResponse } from '../../pd/msg.ts';
+import type { CheckLeaderResponse, KvGet, KvHealth, KvHealthResponse, SafePair } from '../msg.ts';
+import type { ObservedCommand, ReplicaObserver } from '../raftstore/observers.ts';
 import type { Peer } from '../raftstore/peer.ts';
 import type { Store } from '../raftstore/state.ts';
 import { checkRequest } from '../txn/check.ts';
 import type { TxnReads } from '../txn/reads.ts';
 import { FollowerReads } from './follower-reads.ts';
+import { ReadProgress } from './read-progress.ts';
+import { SafeTsResolver } from './safe-ts.ts';
 
 const HEALTHY: KvHealthResponse = { kind: 'kv.health-response', bytes: 16 };
 
 /** The part of a store that serves readers on any replica. */
 export class ReplicaReads implements ReplicaObserver {
   readonly followers: FollowerReads;
+  private readonly progress: ReadProgress;
+  private readonly resolver: SafeTsResolver;
 
   /** `former` is the one that this is a copy of, or the one before a crash. */
   constructor(
@@ -22,17 +27,29 @@ export class ReplicaReads implements ReplicaObserver {
     former: ReplicaReads | null,
   ) {
     this.followers = new FollowerReads(s, reads, former?.followers);
+    const inMemory = former?.s.incarnation === s.incarnation ? former : null;
+    this.progress = new ReadProgress(s, inMemory?.progress);
+    this.resolver = new SafeTsResolver(s, this.progress, inMemory?.resolver);
+  }
+
+  start(ctx: Context): void {
+    this.resolver.start(ctx);
   }
 
   /** False when the message is for the rest of the store. */
   receive(from: ProcessId, message: Message, ctx: Context): boolean {
-    const m = message as KvGet | KvHealth;
+    const m = message as KvGet | KvHealth | TsoResponse | CheckLeaderResponse;
     switch (m.kind) {
       case 'kv.health':
         ctx.send(from, HEALTHY);
         return true;
       case 'kv.get':
         return m.mode === 'replica' && this.onReplicaRead(from, m, ctx);
+      case 'pd.tso-response':
+        return this.resolver.onTso(m, ctx);
+      case 'cdc.check-leader-response':
+        this.resolver.onCheckLeaderResponse(m, ctx);
+        return false;
       default:
         return false;
     }
@@ -42,11 +59,48 @@ export class ReplicaReads implements ReplicaObserver {
     for (const peer of this.s.peers.values()) this.followers.onTick(peer, ctx);
   }
 
+  onTimer(timer: Timer, ctx: Context): void {
+    this.resolver.onTimer(timer, ctx);
+  }
+
+  onDisconnected(process: ProcessId, ctx: Context): void {
+    this.resolver.onDisconnected(process, ctx);
+  }
+
+  /* ---- what the raftstore says ---------------------------------------------------------------------- */
+
   onReadIndex(peer: Peer, message: RaftMessage, from: StoreId, ctx: Context): RaftMessage | null {
     return message.type === 'MsgReadIndex'
       ? this.followers.onAsked(peer, message, ctx)
       : this.followers.onAnswered(peer, message, from, ctx);
   }
+
+  onCommands(peer: Peer, commands: readonly ObservedCommand[], ctx: Context): void {
+    this.resolver.onCommands(peer, commands, ctx);
+  }
+
+  onAppliedIndex(peer: Peer, ctx: Context): void {
+    this.progress.advance(peer, ctx);
+  }
+
+  onMerged(target: Peer, source: Peer | undefined, ctx: Context): void {
+    this.progress.onMerged(target, source, ctx);
+  }
+
+  onSnapshot(peer: Peer, ctx: Context): void {
+    this.progress.onSnapshot(peer, ctx);
+  }
+
+  safePairOf(peer: Peer): SafePair | null {
+    return this.progress.pairOf(peer);
+  }
+
+  onSafePair(region: RegionId, pair: SafePair, ctx: Context): void {
+    const peer = this.s.peers.get(region);
+    if (peer !== undefined) this.progress.offer(peer, pair, ctx);
+  }
+
+  /* ---- reads ---------------------------------------------------------------------------------------- */
 
   /** A leader reads as it always does. */
   private onReplicaRead(from: ProcessId, message: KvGet, ctx: Context): boolean {

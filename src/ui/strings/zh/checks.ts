@@ -31,6 +31,7 @@ export const CHECKS_ZH: Readonly<Record<string, string>> = {
   'txn-atomicity': '事务原子性',
   'snapshot-isolation': '快照隔离',
   'bank-sum': '所有账户之和',
+  'safe-ts-sound': 'safe ts 以下的提交都已到齐',
   'resolved-ts-safety': 'resolved ts 安全',
   'snapshot-cut': '快照与流相接',
   'resolved-ts-quorum': '真正 leader 的 resolved ts',

@@ -6,4 +6,8 @@ import { WAYS } from '../words/clients.ts';
 export const readLines: LinesFor<ReadEvent['kind']> = {
   'read.served': ({ reader, store, key, way, readTs }) =>
     `${reader} 从 store ${store} 读到 ${key} 在 ${formatTs(readTs)} 的值（${WAYS[way]}）`,
+  'safe-ts.advanced': ({ region, store, ts, index }) =>
+    `Region ${region}：store ${store} 的 safe ts 到了 ${formatTs(ts)}，对应日志 ${index}`,
+  'safe-ts.reset': ({ region, store, ts, after }) =>
+    `Region ${region}：${after === 'merge' ? '合并' : '快照'}之后 store ${store} ${ts === 0 ? '没有 safe ts' : `的 safe ts 是 ${formatTs(ts)}`}`,
 };

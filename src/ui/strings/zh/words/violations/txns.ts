@@ -27,6 +27,8 @@ export const txnsZh: WordsFor<TxnViolations> = {
     `${client} 以 ${formatTs(startTs)} 读 ${key} 得到${quoted(got, '空')}；当时已提交的最新版本是` +
     `${quoted(expected, '空')}${ts === TS_ZERO ? '' : `，来自 ${formatTs(ts)}`}`,
 
+  'safe-ts-sound.lacks': (region, store, safeTs, key, ts) =>
+    `Region ${region}：store ${store} 的 safe ts 已到 ${formatTs(safeTs)}，却没有 ${key} 在 ${formatTs(ts)} 的提交`,
   'bank-sum.other-sum': (client, startTs, accounts, sum, before, beforeTs, beforeSum) =>
     `${client} 以 ${formatTs(startTs)} 对 ${accounts} 个账户求和得 ${sum}；${before} 以 ${formatTs(beforeTs)} 得 ${beforeSum}`,
 };

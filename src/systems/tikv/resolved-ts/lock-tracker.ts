@@ -1,5 +1,7 @@
 import type { Ts } from '../../../model/ts.ts';
 import { TS_MAX } from '../../../model/ts.ts';
+import type { Modify } from '../txn-changes.ts';
+import { decodeLock } from '../txn-records.ts';
 import type { Lock } from '../txn-records.ts';
 
 /** A transaction's lock that holds a Region's resolved ts down. */
@@ -85,5 +87,14 @@ export class LockTracker {
   private change(key: string, lock: TrackedLock | null): void {
     if (lock === null) this.locks.delete(key);
     else this.locks.set(key, lock);
+  }
+}
+
+export function trackLocks(modifies: readonly Modify[], tracker: LockTracker, nowUs: number): void {
+  for (const { cf, key, value } of modifies) {
+    if (cf !== 'lock') continue;
+    const lock = value === null ? null : decodeLock(value);
+    if (lock === null) tracker.untrack(key);
+    else if (lock.type !== 'lock') tracker.track(key, lock.startTs, nowUs);
   }
 }

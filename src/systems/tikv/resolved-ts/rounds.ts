@@ -9,8 +9,7 @@ import { wakeRegions } from '../raftstore/hibernate.ts';
 import { notePromised } from '../raftstore/region-max-ts.ts';
 import type { Store } from '../raftstore/state.ts';
 import { acknowledge, chooseCandidate, startRound, whyNotConfirm } from './min-ts.ts';
-import type { Candidate, Round, RoundResult } from './min-ts.ts';
-import type { CdcRules } from './rules.ts';
+import type { Candidate, Round, RoundResult, RoundRules } from './min-ts.ts';
 
 const NO_ROUND: RoundResult = {
   atUs: 0,
@@ -33,54 +32,63 @@ interface Lack {
   readonly silent: readonly StoreId[];
 }
 
+/** Whose rounds they are. The kinds of their timers begin with it. */
+type Owner = 'cdc' | 'safe-ts';
+
+/** The next round is due, unless another has begun after the one of `lastDueUs`. */
+export interface RoundDue {
+  readonly kind: `${Owner}.min-ts`;
+  readonly lastDueUs: number;
+}
+
 interface RoundTimeout {
-  readonly kind: 'cdc.round-timeout';
+  readonly kind: `${Owner}.round-timeout`;
   readonly id: number;
 }
+
+/** Answers to both owners come in the same kind of message, and are told apart by their ids. */
+const FIRST_ID = { cdc: 1, 'safe-ts': 1_000_000_001 };
 
 /**
  * The rounds that advance resolved ts, one after the other:
  *
  *     idle ──timer──▶ open: waiting for stores ──all confirmed, none left to answer, or time-out──▶ idle (next timer one interval after the start)
  *
- * A store without cached timestamps first waits for one from PD.
+ * When the timer goes off, the owner sets `dueUs`, gets a timestamp in its own way, and calls `begin`.
  */
 export class Rounds {
   private readonly s: Store;
-  private readonly rules: CdcRules;
-  private nextId = 1;
+  private readonly rules: RoundRules;
+  private readonly owner: Owner;
+  private nextId: number;
   private open: Round | null = null;
   /** When the timer of the newest round went off. */
-  private dueUs = 0;
+  dueUs = 0;
   /** How the newest round ended. */
   last: RoundResult = NO_ROUND;
   /** The Regions that it left unconfirmed. Replaced, never changed. */
   private lacks: ReadonlyMap<RegionId, Lack> = new Map();
 
-  constructor(store: Store, rules: CdcRules) {
+  constructor(store: Store, rules: RoundRules, owner: Owner) {
     this.s = store;
+    this.owner = owner;
+    this.nextId = FIRST_ID[owner];
     this.rules = rules;
   }
 
+  get isOpen(): boolean {
+    return this.open !== null;
+  }
+
   arm(delayUs: number, ctx: Context): void {
-    ctx.setTimer(delayUs, { kind: 'cdc.min-ts' });
+    const timer: RoundDue = { kind: `${this.owner}.min-ts`, lastDueUs: this.dueUs };
+    ctx.setTimer(delayUs, timer);
   }
 
-  /** Handles both timers of a round; the result when it is complete. */
-  onTimer(timer: Timer, regions: () => readonly RegionId[], ctx: Context): Resolved | null {
-    if (timer.kind === 'cdc.min-ts') return this.onDue(regions(), ctx);
-    const late = timer.kind === 'cdc.round-timeout' && this.open?.id === (timer as RoundTimeout).id;
+  /** The result of the round that has run out of time with this timer, if any has. */
+  onTimeout(timer: Timer, ctx: Context): Resolved | null {
+    const late = timer.kind === `${this.owner}.round-timeout` && this.open?.id === (timer as RoundTimeout).id;
     return late ? this.finish(ctx) : null;
-  }
-
-  private onDue(regions: readonly RegionId[], ctx: Context): Resolved | null {
-    const { timestamps } = this.s;
-    this.dueUs = ctx.monotonicUs();
-    if (timestamps.caches)
-      return this.begin(regions, regions.length === 0 ? null : timestamps.getCandidate(), ctx);
-    // TiKV asks whether or not anything is subscribed. That also tells the store when PD has another leader.
-    timestamps.requestForRound(ctx);
-    return null;
   }
 
   /** `ts0` is null when the store got no timestamp. */
@@ -94,7 +102,7 @@ export class Rounds {
     const round = startRound(this.s, this.nextId++, ts0, regions, this.rules, ctx);
     this.open = round;
     if (this.isOver(round)) return this.finish(ctx);
-    const timeout: RoundTimeout = { kind: 'cdc.round-timeout', id: round.id };
+    const timeout: RoundTimeout = { kind: `${this.owner}.round-timeout`, id: round.id };
     ctx.setTimer(this.s.options.config.cdc.checkLeaderTimeoutUs, timeout);
     return null;
   }
@@ -115,6 +123,7 @@ export class Rounds {
 
   private confirms(from: ProcessId, info: LeaderInfo, ctx: Context): boolean {
     const { s } = this;
+    if (info.safe !== undefined) s.replicaReads?.onSafePair(info.region, info.safe, ctx);
     const refusal = whyNotConfirm(s, info, this.rules.checkEpoch);
     if (refusal === null && s.answers.size === 0) return true;
     const { region, term } = info;
@@ -167,7 +176,7 @@ export class Rounds {
         { sinceUs: this.lacks.get(region)?.sinceUs ?? startedUs, agreed, silent },
       ]),
     );
-    const late = this.s.options.config.cdc.checkLeader === 'beforeMinTs';
+    const late = this.owner === 'cdc' && this.s.options.config.cdc.checkLeader === 'beforeMinTs';
     const { candidate, heldBy, unapplied } = late ? this.chooseLate(round.confirmed) : round;
     this.last = {
       atUs: ctx.monotonicUs(),
@@ -191,11 +200,13 @@ export class Rounds {
 
   private armNext(ctx: Context): void {
     const elapsed = ctx.monotonicUs() - this.dueUs;
-    this.arm(Math.max(0, this.s.options.config.cdc.minTsIntervalUs - elapsed), ctx);
+    const { cdc, reads } = this.s.options.config;
+    const intervalUs = this.owner === 'cdc' ? cdc.minTsIntervalUs : reads.advanceTsIntervalUs;
+    this.arm(Math.max(0, intervalUs - elapsed), ctx);
   }
 
   clone(store: Store): Rounds {
-    const copy = new Rounds(store, this.rules);
+    const copy = new Rounds(store, this.rules, this.owner);
     copy.nextId = this.nextId;
     copy.open = this.open;
     copy.dueUs = this.dueUs;

@@ -12,7 +12,16 @@ import type { Peer } from '../raftstore/peer.ts';
 import { unappliedWrites } from '../raftstore/propose.ts';
 import { notePromised } from '../raftstore/region-max-ts.ts';
 import type { Store } from '../raftstore/state.ts';
-import type { CdcRules } from './rules.ts';
+
+/** The rules that a round keeps. */
+export interface RoundRules {
+  readonly checkLeader: boolean;
+  readonly checkEpoch: boolean;
+  readonly earlyQuorum: boolean;
+  readonly globalMinLock: boolean;
+  /** It leaves out a Region whose PrepareMerge is committed. */
+  readonly rtsHonourDiscard: boolean;
+}
 
 /** One attempt to advance resolved ts (docs/protocols/change-data-capture.md#resolved-ts). */
 export interface Round extends Candidate {
@@ -48,7 +57,7 @@ export function chooseCandidate(
   s: Store,
   ts0: Ts,
   regions: readonly RegionId[],
-  rules: Pick<CdcRules, 'globalMinLock'>,
+  rules: Pick<RoundRules, 'globalMinLock'>,
 ): Candidate {
   s.locks.updateMaxTs(ts0);
   notePromised(s, ts0);
@@ -78,7 +87,7 @@ export function startRound(
   id: number,
   ts0: Ts,
   regions: readonly RegionId[],
-  rules: CdcRules,
+  rules: RoundRules,
   ctx: Context,
 ): Round {
   const chosen = chooseCandidate(s, ts0, regions, rules);
@@ -92,14 +101,15 @@ export function startRound(
       ctx.sometimes('cdc.round-during-merge', true, region);
       continue;
     }
-    if (!rules.checkLeader || hasQuorum(peer.region, (p) => p.storeId === s.storeId)) {
-      confirmed.push(region);
-      continue;
-    }
-    open.set(region, [s.storeId]);
-    const info: LeaderInfo = { region, peer: peer.id, term: peer.raft.term, epoch: peer.region.epoch };
+    const isAlone = !rules.checkLeader || hasQuorum(peer.region, (p) => p.storeId === s.storeId);
+    if (isAlone) confirmed.push(region);
+    else open.set(region, [s.storeId]);
+    // The safe ts rides on the question, so it also goes to those whose answer does not count.
+    const safe = s.replicaReads?.safePairOf(peer);
+    const { epoch } = peer.region;
+    const info: LeaderInfo = { region, peer: peer.id, term: peer.raft.term, epoch, ...(safe && { safe }) };
     for (const other of peer.region.peers) {
-      if (other.storeId === s.storeId || !isVoter(other)) continue;
+      if (other.storeId === s.storeId || (!safe && (isAlone || !isVoter(other)))) continue;
       const infos = perStore.get(other.storeId);
       if (infos === undefined) perStore.set(other.storeId, [info]);
       else infos.push(info);
@@ -108,7 +118,7 @@ export function startRound(
   for (const [store, infos] of perStore) {
     const message: CheckLeader = {
       kind: 'cdc.check-leader',
-      bytes: 16 + infos.length * 32,
+      bytes: infos.reduce((bytes, { safe }) => bytes + (safe ? 48 : 32), 16),
       id,
       infos,
       candidate: chosen.candidate,
@@ -156,7 +166,7 @@ export function whyNotConfirm(s: Store, info: LeaderInfo, checkEpoch: boolean): 
 
 /**
  * A PrepareMerge of this Region is committed, applied here or not: from then on the target may write its range at any
- * moment (R-RTS-HONOUR-DISCARD). TiKV notes this for its safe ts, and does not look at it here.
+ * moment (R-RTS-HONOUR-DISCARD). TiKV notes this for its safe ts, and does not look at it for change capture.
  */
 function mergePrepared(peer: Peer): boolean {
   if (peer.mergeState !== null) return true;

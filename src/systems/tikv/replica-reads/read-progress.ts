@@ -1,0 +1,98 @@
+import type { PeerId, RegionId } from '../../../model/ids.ts';
+import { minTs, TS_ZERO } from '../../../model/ts.ts';
+import type { Ts } from '../../../model/ts.ts';
+import type { Context } from '../../../sim/actor.ts';
+import type { SafePair } from '../msg.ts';
+import type { Peer } from '../raftstore/peer.ts';
+import type { Store } from '../raftstore/state.ts';
+
+/** Frozen. */
+interface Progress {
+  readonly peer: PeerId;
+  /** The pair that gave the replica its safe ts. */
+  readonly safe: SafePair | null;
+  /** Pairs whose index it has not applied, ascending by ts. */
+  readonly waiting: readonly SafePair[];
+}
+
+/**
+ * The safe ts of each replica of a store (tikv: components/raftstore/src/store/util.rs, RegionReadProgress). It is kept in memory, so a
+ * replica has none after a restart, and neither has the new half of a split.
+ *
+ *     pair ──index applied?──yes──▶ safe ts          merge: the lower of the two
+ *                 └─ no ─▶ waits ─────▲              snapshot: none, until the next pair
+ */
+export class ReadProgress {
+  private readonly replicas: Map<RegionId, Progress>;
+
+  constructor(
+    private readonly s: Store,
+    former?: ReadProgress,
+  ) {
+    this.replicas = new Map(former?.replicas);
+  }
+
+  pairOf(peer: Peer): SafePair | null {
+    return this.of(peer).safe;
+  }
+
+  safeTs(peer: Peer): Ts {
+    return this.pairOf(peer)?.ts ?? TS_ZERO;
+  }
+
+  offer(peer: Peer, pair: SafePair, ctx: Context): void {
+    const progress = this.of(peer);
+    if (!peer.initialized || pair.ts <= ((progress.waiting.at(-1) ?? progress.safe)?.ts ?? TS_ZERO)) return;
+    const { id } = peer.region;
+    let waiting = progress.waiting.filter(({ index }) => index < pair.index);
+    // Every other one is dropped, so a replica that is far behind still finds pairs on its way.
+    if (ctx.reaches('read.waiting-pairs', waiting.length, id))
+      waiting = waiting.filter((_, i) => i % 2 === 1);
+    ctx.sometimes('read.safe-ts-waits-for-apply', pair.index > peer.appliedIndex, id);
+    this.replicas.set(id, { ...progress, waiting: [...waiting, pair] });
+    this.advance(peer, ctx);
+  }
+
+  /** Takes the newest pair whose index is applied. One from before a split or merge speaks of another range. */
+  advance(peer: Peer, ctx: Context): void {
+    const progress = this.of(peer);
+    const isDue = ({ index }: SafePair) => index <= peer.appliedIndex;
+    if (!progress.waiting.some(isDue)) return;
+    const { id: region, epoch } = peer.region;
+    const taken = progress.waiting.findLast((pair) => isDue(pair) && pair.version >= epoch.version);
+    const waiting = progress.waiting.filter((pair) => !isDue(pair));
+    this.replicas.set(region, { ...progress, safe: taken ?? progress.safe, waiting });
+    if (taken === undefined) return;
+    ctx.trace({ kind: 'safe-ts.advanced', store: this.s.storeId, region, ts: taken.ts, index: taken.index });
+  }
+
+  onMerged(target: Peer, source: Peer | undefined, ctx: Context): void {
+    const progress = this.of(target);
+    const { safe } = progress;
+    if (safe === null) return;
+    const { id: region } = target.region;
+    const ts = minTs(safe.ts, source === undefined ? TS_ZERO : this.safeTs(source));
+    ctx.sometimes('read.safe-ts-falls-at-merge', ts < safe.ts, region);
+    this.replicas.set(region, { ...progress, safe: ts === TS_ZERO ? null : { ...safe, ts } });
+    ctx.trace({ kind: 'safe-ts.reset', store: this.s.storeId, region, ts, after: 'merge' });
+  }
+
+  onSnapshot(peer: Peer, ctx: Context): void {
+    const { id: region } = peer.region;
+    const hadOne = this.pairOf(peer) !== null;
+    this.replicas.delete(region);
+    ctx.sometimes('read.safe-ts-lost-in-snapshot', hadOne, region);
+    if (hadOne)
+      ctx.trace({ kind: 'safe-ts.reset', store: this.s.storeId, region, ts: TS_ZERO, after: 'snapshot' });
+  }
+
+  forgetGone(): void {
+    for (const region of this.replicas.keys())
+      if (this.s.peers.get(region) === undefined) this.replicas.delete(region);
+  }
+
+  private of({ id, region }: Peer): Progress {
+    const known = this.replicas.get(region.id);
+    return known?.peer === id ? known : { peer: id, safe: null, waiting: [] };
+  }
+}

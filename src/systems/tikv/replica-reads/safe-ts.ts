@@ -1,0 +1,140 @@
+import type { ProcessId, RegionId } from '../../../model/ids.ts';
+import { minTs } from '../../../model/ts.ts';
+import type { Ts } from '../../../model/ts.ts';
+import type { Context, Timer } from '../../../sim/actor.ts';
+import type { TsoRequest, TsoResponse } from '../../pd/msg.ts';
+import { cdcRules } from '../cdc/rules.ts';
+import type { CheckLeaderResponse } from '../msg.ts';
+import type { ObservedCommand } from '../raftstore/observers.ts';
+import type { Peer } from '../raftstore/peer.ts';
+import type { Store } from '../raftstore/state.ts';
+import { LockTracker, trackLocks } from '../resolved-ts/lock-tracker.ts';
+import { Rounds } from '../resolved-ts/rounds.ts';
+import type { Resolved, RoundDue } from '../resolved-ts/rounds.ts';
+import { PD_TIMEOUT_US } from '../timestamps.ts';
+import { decodeLock } from '../txn-records.ts';
+import type { Lock } from '../txn-records.ts';
+import type { ReadProgress } from './read-progress.ts';
+
+/** The locks of a Region, as its leader has followed them since its scan at this term and version. */
+interface Tracked {
+  readonly term: number;
+  readonly version: number;
+  readonly locks: LockTracker;
+}
+
+interface TsoTimeout {
+  readonly kind: 'safe-ts.tso-timeout';
+  readonly id: number;
+}
+
+/**
+ * Advances the safe ts of every Region that this store leads (tikv: components/resolved_ts/src/advance.rs, resolver.rs).
+ *
+ *     timer ─▶ ts from PD ─▶ round ─▶ below each Region's oldest lock, paired with its applied index ─▶ the leader's safe ts
+ *                              └── CheckLeader carries the pair of the round before to the other replicas
+ */
+export class SafeTsResolver {
+  private readonly rounds: Rounds;
+  private readonly tracked = new Map<RegionId, Tracked>();
+  /** The call to PD that is under way; 0: none. Its id is negative, apart from those of the store's cache. */
+  private asking: number;
+
+  constructor(
+    private readonly s: Store,
+    private readonly progress: ReadProgress,
+    former?: SafeTsResolver,
+  ) {
+    const rules = { ...cdcRules(s.options.rules), rtsHonourDiscard: true };
+    this.rounds = former?.rounds.clone(s) ?? new Rounds(s, rules, 'safe-ts');
+    this.asking = former?.asking ?? 0;
+    for (const [region, each] of former?.tracked ?? [])
+      this.tracked.set(region, { ...each, locks: each.locks.clone() });
+  }
+
+  start(ctx: Context): void {
+    this.rounds.arm(this.s.options.config.reads.advanceTsIntervalUs, ctx);
+  }
+
+  /** A leader scans its locks once it has applied an entry of its own term, and again after a split or merge. */
+  onCommands(peer: Peer, commands: readonly ObservedCommand[], ctx: Context): void {
+    if (!peer.isLeader || peer.appliedTerm !== peer.raft.term) return;
+    const locks = this.locksOf(peer) ?? this.scan(peer, ctx);
+    for (const command of commands)
+      if (command.type === 'txn') trackLocks(command.modifies, locks, ctx.monotonicUs());
+  }
+
+  onTimer(timer: Timer, ctx: Context): void {
+    const due = timer as RoundDue | TsoTimeout;
+    if (due.kind === 'safe-ts.tso-timeout') {
+      if (due.id === this.asking) this.begin(null, ctx);
+    } else if (due.kind === 'safe-ts.min-ts') {
+      if (due.lastDueUs === this.rounds.dueUs && this.asking === 0 && !this.rounds.isOpen) this.askPd(ctx);
+    } else this.publish(this.rounds.onTimeout(timer, ctx), ctx);
+  }
+
+  /** False when the answer is for the store's cache. */
+  onTso({ id, last, error }: TsoResponse, ctx: Context): boolean {
+    if (id >= 0) return false;
+    if (id === this.asking) this.begin(error === null ? last : null, ctx);
+    return true;
+  }
+
+  onCheckLeaderResponse(message: CheckLeaderResponse, ctx: Context): void {
+    this.publish(this.rounds.onAnswer(message, ctx), ctx);
+  }
+
+  onDisconnected(process: ProcessId, ctx: Context): void {
+    this.publish(this.rounds.onDisconnected(process, ctx), ctx);
+  }
+
+  private askPd(ctx: Context): void {
+    const id = -this.s.nextId++;
+    this.rounds.dueUs = ctx.monotonicUs();
+    this.asking = id;
+    const request: TsoRequest = { kind: 'pd.tso-request', bytes: 24, id, count: 1 };
+    this.s.sendPd(request, ctx);
+    const timeout: TsoTimeout = { kind: 'safe-ts.tso-timeout', id };
+    ctx.setTimer(PD_TIMEOUT_US, timeout);
+  }
+
+  private begin(ts: Ts | null, ctx: Context): void {
+    this.asking = 0;
+    this.progress.forgetGone();
+    for (const region of this.tracked.keys())
+      if (this.locksOf(this.s.peers.get(region)) === null) this.tracked.delete(region);
+    this.publish(this.rounds.begin([...this.tracked.keys()], ts, ctx), ctx);
+  }
+
+  private publish(resolved: Resolved | null, ctx: Context): void {
+    if (resolved === null) return;
+    for (const region of resolved.regions) {
+      const peer = this.s.peers.get(region);
+      const locks = this.locksOf(peer);
+      if (peer === undefined || locks === null) continue;
+      const ts = minTs(resolved.candidate, locks.minTs());
+      ctx.sometimes('read.safe-ts-held-by-lock', ts < resolved.candidate, region);
+      this.progress.offer(peer, { ts, index: peer.appliedIndex, version: peer.region.epoch.version }, ctx);
+    }
+  }
+
+  /** Null unless this peer leads, and has scanned its present range in its present term. */
+  private locksOf(peer: Peer | undefined): LockTracker | null {
+    if (peer?.isLeader !== true) return null;
+    const known = this.tracked.get(peer.region.id);
+    return known?.term === peer.raft.term && known.version === peer.region.epoch.version ? known.locks : null;
+  }
+
+  private scan({ region, raft }: Peer, ctx: Context): LockTracker {
+    const standing: { key: string; lock: Lock }[] = [];
+    this.s.engine.scanCf('lock', region, (key, bytes) => {
+      const lock = decodeLock(bytes);
+      if (lock.type !== 'lock') standing.push({ key, lock });
+      return true;
+    });
+    const locks = new LockTracker();
+    locks.prepare(standing, ctx.monotonicUs());
+    this.tracked.set(region.id, { term: raft.term, version: region.epoch.version, locks });
+    return locks;
+  }
+}
