@@ -59,6 +59,8 @@ export class Basis {
   readonly owed: OwedTables;
   /** There are tables and a second cluster: the two may be compared as of a moment of the past. */
   readonly hasPoints: boolean;
+  /** The greatest staleness that the document gives a reader; null without readers. */
+  stalenessUs: number | null = null;
 
   constructor(
     watchdogUs = WATCHDOG_US,
@@ -86,6 +88,7 @@ export class Basis {
       this.owed = new OwedTables(this.writes, catalogue === ACCOUNTS_ONLY ? [] : changefeeds);
       return;
     }
+    this.stalenessUs = from.stalenessUs;
     this.keys = from.keys;
     this.rows = from.rows.clone();
     this.writes = from.writes.clone(this.rows);
@@ -103,6 +106,7 @@ export class Basis {
     hasPoints: boolean,
     changefeeds: readonly PlannedChangefeed[] = [],
     tables?: readonly TableSpec[],
+    stalenessUs: number | null = null,
   ): Basis {
     const { resolveLockLagUs, resolveLockIntervalUs, resolveLockTickUs } = ticdc;
     const watchdogUs = resolveLockLagUs + resolveLockIntervalUs + resolveLockTickUs + US_PER_S;
@@ -110,7 +114,7 @@ export class Basis {
     const hasUsualCache = (['allocAheadUs', 'batchMin', 'batchMax'] as const).every(
       (name) => causalTs[name] >= CAUSAL_TS[name].watchable,
     );
-    return new Basis(
+    const basis = new Basis(
       watchdogUs,
       hasPoints,
       changefeeds,
@@ -118,6 +122,8 @@ export class Basis {
       catalogue,
       hasUsualCache,
     );
+    basis.stalenessUs = stalenessUs;
+    return basis;
   }
 
   /** Changefeeds run in both directions. */

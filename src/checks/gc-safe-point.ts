@@ -13,7 +13,7 @@ const INFO = {
   id: 'gc-safe-point',
   title: 'What is still needed is not collected',
   words:
-    'No changefeed whose checkpoint is below the safe point of garbage collection subscribes from below it: versions that its incremental scan must find may be gone. No store collects the value that a row has at the safe point.',
+    'No changefeed whose checkpoint is below the safe point of garbage collection subscribes from below it: versions that its incremental scan must find may be gone. No store collects the value that a row has at the safe point. No stale read is answered below a safe point up to which a store has collected.',
   source: 'rfcs: text/0083-rawkv-change-data-capture.md; tiflow: pkg/txnutil/gc/gc_manager.go',
   noticeable: false,
   only: 'garbage collection',
@@ -23,6 +23,8 @@ const INFO = {
     'changefeed.persisted',
     'changefeed.state-changed',
     'gc.rows-collected',
+    'gc.collected',
+    'read.served',
   ],
 } as const satisfies CheckInfo;
 
@@ -38,6 +40,9 @@ class GcSafePoint extends CheckBase {
    */
   private delivered = new Map<ChangefeedId, Ts>();
 
+  /** The highest safe point that an upstream store has acted on. */
+  private collected = TS_ZERO;
+
   /** By cluster and key, the newest commits, ascending. Most runs collect nothing, so they are kept only once there is a safe point. */
   private commits = new Map<string, readonly Ts[]>();
 
@@ -52,6 +57,9 @@ class GcSafePoint extends CheckBase {
     const { event } = record;
     if (event.kind === 'gc.rows-collected') this.onCollected(event, record, report);
     else if (event.kind === 'cdc.subscribed') this.onSubscribed(event, record, report);
+    else if (event.kind === 'read.served') this.onServed(event, record, report);
+    else if (event.kind === 'gc.collected' && event.cluster === 'upstream')
+      this.collected = maxTs(this.collected, event.safePoint);
     else if (event.kind === 'changefeed.persisted') this.delivered.set(event.changefeed, event.checkpoint);
     else if (event.kind === 'changefeed.state-changed' && event.state === 'removed')
       this.delivered.set(event.changefeed, TS_MAX);
@@ -65,6 +73,7 @@ class GcSafePoint extends CheckBase {
     copy.evaluations = this.evaluations;
     copy.safePoints = { ...this.safePoints };
     copy.delivered = new Map(this.delivered);
+    copy.collected = this.collected;
     return copy;
   }
 
@@ -84,6 +93,17 @@ class GcSafePoint extends CheckBase {
       if (tss[i] === needed)
         report(this.violation(record, 0, store, ['gc-safe-point.value-gone', store, key, needed, safePoint]));
     });
+  }
+
+  /** A store itself refuses a read of the present that has become too old. */
+  private onServed(event: EventOf<'read.served'>, record: TraceRecord, report: Report): void {
+    if (!event.isOfPast || this.collected === TS_ZERO) return;
+    this.evaluations++;
+    const { reader, key, readTs, region, store } = event;
+    if (readTs >= this.collected) return;
+    report(
+      this.violation(record, region, store, ['gc-safe-point.read', reader, key, readTs, this.collected]),
+    );
   }
 
   private onSubscribed(event: EventOf<'cdc.subscribed'>, record: TraceRecord, report: Report): void {

@@ -1,8 +1,11 @@
 import { clusterOf } from '../model/ids.ts';
+import { isReader } from '../model/reads.ts';
 import { isSyncpointKey } from '../model/record-key.ts';
+import { US_PER_MS, US_PER_S } from '../model/time.ts';
 import type { EventOf, TraceRecord } from '../model/trace.ts';
 import type { Ts } from '../model/ts.ts';
-import { TS_ZERO } from '../model/ts.ts';
+import { physicalMs, TS_ZERO } from '../model/ts.ts';
+import type { Caveat } from '../model/verdict.ts';
 import type { Basis } from './basis.ts';
 import { brief } from './brief.ts';
 import type { CheckInfo, CheckSpec, RecordFor, Report } from './check.ts';
@@ -26,8 +29,10 @@ interface Version {
   readonly value: string | null;
 }
 
-/** Versions kept per key. A reader older than all of them is not judged. */
+/** Versions kept per key, and with readers all that they can still ask for. A read older than all of them is not judged. */
 const VERSIONS_MAX = 64;
+/** A read may wait this long before it is given up. That also covers a `setReads` with a somewhat greater staleness. */
+const READ_LASTS_US = 20 * US_PER_S;
 
 interface Key {
   /** Ascending by commit ts. */
@@ -45,7 +50,13 @@ class SnapshotIsolation extends CheckBase {
   /** By cluster and key: after a recovery or a switchover clients read the second cluster. */
   private keys = new Map<string, Key>();
 
-  constructor(private readonly steps: EffectiveTxns) {
+  /** Keys that readers got from before the oldest version that is kept. */
+  private skipped = 0;
+
+  constructor(
+    private readonly steps: EffectiveTxns,
+    private readonly stalenessUs: number | null,
+  ) {
     super(INFO, steps);
   }
 
@@ -58,8 +69,18 @@ class SnapshotIsolation extends CheckBase {
     if (record.event.kind === 'txn.read') this.onRead(record.event, record, report);
   }
 
+  caveats(): readonly Caveat[] {
+    const { skipped: size, id: check } = this;
+    if (size === 0) return [];
+    const says = ['unjudged.old-reads', size] as const;
+    return [
+      { id: `${check}/old`, kind: 'not-judged', check, cause: null, size, unit: 'answers', keys: [], says },
+    ];
+  }
+
   clone({ txns }: Basis): SnapshotIsolation {
-    const copy = new SnapshotIsolation(txns);
+    const copy = new SnapshotIsolation(txns, this.stalenessUs);
+    copy.skipped = this.skipped;
     copy.evaluations = this.evaluations;
     copy.keys = new Map(this.keys);
     return copy;
@@ -89,7 +110,9 @@ class SnapshotIsolation extends CheckBase {
     }
     const versions = [...known.versions.filter((other) => other.ts !== ts), { startTs, ts, value }];
     versions.sort((a, b) => a.ts - b.ts);
-    const cut = versions.length > VERSIONS_MAX;
+    const replacedUs = (physicalMs(ts) - physicalMs(versions[1]?.ts ?? ts)) * US_PER_MS;
+    const isWanted = this.stalenessUs !== null && replacedUs <= this.stalenessUs + READ_LASTS_US;
+    const cut = versions.length > VERSIONS_MAX && !isWanted;
     this.keys.set(name, { ...known, versions: cut ? versions.slice(1) : versions, cut: cut || known.cut });
   }
 
@@ -109,7 +132,7 @@ class SnapshotIsolation extends CheckBase {
           const says = ['snapshot-isolation.wrong-version', ...read, ...versions] as const;
           report(this.violation(record, 0, 0, says));
         }
-      }
+      } else if (isReader(event.client)) this.skipped++;
       if (event.startTs > known.readTs) {
         this.keys.set(name, { ...known, readTs: event.startTs, reader: event.client });
       }
@@ -117,4 +140,7 @@ class SnapshotIsolation extends CheckBase {
   }
 }
 
-export const snapshotIsolation: CheckSpec = { ...INFO, create: ({ txns }) => new SnapshotIsolation(txns) };
+export const snapshotIsolation: CheckSpec = {
+  ...INFO,
+  create: ({ txns, stalenessUs }) => new SnapshotIsolation(txns, stalenessUs),
+};

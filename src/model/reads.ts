@@ -17,6 +17,10 @@ export const REPLICA_READS = [
 /** How a reader reads. `setReads` changes it. */
 export interface ReadPolicy {
   readonly replicaRead: (typeof REPLICA_READS)[number];
+  /** Above 0: it reads as of so long ago. */
+  readonly stalenessUs: number;
+  /** As of the newest moment that is known to be safe, within `stalenessUs`. */
+  readonly bounded: boolean;
 }
 
 /** Each `reads` workload has a client process of its own. */

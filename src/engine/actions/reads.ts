@@ -10,10 +10,15 @@ import { whyDown } from './refusals.ts';
 
 export const READ_HANDLERS = {
   setReads: {
-    whyNot: ({ reader, replicaRead }, at) =>
-      whyNoReader(reader, at) ?? (replicaRead === undefined ? ['no.read-policy'] : null),
-    perform({ reader, replicaRead }, { world }) {
-      const change = { ...(replicaRead && { replicaRead }) };
+    whyNot: ({ reader, replicaRead, stalenessUs, bounded }, at) =>
+      whyNoReader(reader, at) ??
+      ((replicaRead ?? stalenessUs ?? bounded) === undefined ? ['no.read-policy'] : null),
+    perform({ reader, replicaRead, stalenessUs, bounded }, { world }) {
+      const change = {
+        ...(replicaRead && { replicaRead }),
+        ...(stalenessUs !== undefined && { stalenessUs }),
+        ...(bounded && { bounded: bounded === 'yes' }),
+      };
       const order: SetReads = { kind: 'client.set-reads', bytes: ORDER_BYTES, change };
       world.inject(readerProcess(reader), order);
     },

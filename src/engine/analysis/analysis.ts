@@ -9,7 +9,7 @@ import { US_PER_MS } from '../../model/time.ts';
 import type { EventOf, TraceEvent, TraceRecord } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { hasReaders, writesRawKeys, writesRows } from '../../scenario/workloads/traits.ts';
+import { hasReaders, readersOf, writesRawKeys, writesRows } from '../../scenario/workloads/traits.ts';
 import type { World } from '../../sim/world.ts';
 import { Beats } from '../run/beats.ts';
 import { isImported } from '../../scenario/document/imported.ts';
@@ -80,7 +80,15 @@ export class Analysis {
     this.judges =
       from?.judges.clone() ??
       Judges.of(
-        Basis.of(scenario.config, hasPoints(scenario), scenario.cluster.changefeeds, scenario.cluster.tables),
+        Basis.of(
+          scenario.config,
+          hasPoints(scenario),
+          scenario.cluster.changefeeds,
+          scenario.cluster.tables,
+          hasReaders(scenario)
+            ? Math.max(...readersOf(scenario).map(({ stalenessUs }) => stalenessUs))
+            : null,
+        ),
         checksOf(scenario, checks),
       );
     const { basis } = this.judges;

@@ -65,13 +65,15 @@ function readIndexBytes(reader: ProcessId, world: World): number {
 /** `told` gives the English, which the page's engine does not load with this part. */
 export function readerWarnings(run: Run, told: (cause: Failure) => string): string[] {
   return readersIn(run).flatMap(({ id, process, tally }) => {
-    const { issued, failed, lastFailure } = tally;
+    const { issued, failed, lastFailure, served, fallbacks } = tally;
     const { sinceUs, lengthUs, cause } = tally.longestSilence(run.world.now);
     const why = cause === null ? 'no store answered' : told(cause);
     const warnings = [
       issued === 0 && 'has made no read',
       lengthUs > SILENT_ELECTIONS * run.watch.patience.electionUs &&
         `had no answer for ${formatDuration(lengthUs)} from ${formatMoment(sinceUs)} on: ${why}`,
+      fallbacks > served.stale &&
+        `got ${fallbacks} of ${counted(fallbacks + served.stale, 'key')} of its stale reads another way: the replica that it asked first was away, had a lock, or had a safe ts older than the read`,
       lastFailure !== null &&
         `gave up ${counted(failed, 'read')} of ${issued}; the last one: ${told(lastFailure)}`,
     ];

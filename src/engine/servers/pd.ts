@@ -37,7 +37,7 @@ export function addPd(builder: Builder, cluster: ClusterName, start: PdStart): v
   const own = gcLifeTimeUs === undefined ? common : { ...common, pd: { ...common.pd, gcLifeTimeUs } };
   const placed = start.rules === null ? own : withPlacement(own, builder.scenario.cluster, start.rules);
   const config: PdOptions['config'] =
-    cluster === 'upstream' && hasReaders(builder.scenario) ? { ...placed, hasReaders: true } : placed;
+    cluster === 'upstream' && hasReaders(builder.scenario) ? { ...placed, readers: common.reads } : placed;
   const members = membersOf(cluster, builder.scenario);
   const hasEtcd = cluster === 'upstream' && builder.scenario.cluster.etcd === null;
   const separateEtcd = members.length > 1 ? { etcd: ETCD } : {};

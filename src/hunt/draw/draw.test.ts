@@ -55,7 +55,7 @@ const LEFT_OUT: Readonly<Record<string, string>> = {
   '.stopOnViolation': 'a trial ends by itself',
   '.workload.cluster=upstream': 'the same as leaving it out',
   ...Object.fromEntries(
-    ['kind=reads', 'az', 'replicaRead', 'labels'].map((field) => [
+    ['kind=reads', 'az', 'replicaRead', 'labels', 'stalenessUs', 'bounded'].map((field) => [
       `.workload.${field}`,
       'readers are not drawn yet',
     ]),

@@ -1,5 +1,6 @@
 import { REPLICA_READS } from '../reads.ts';
-import { action, choiceParam, optional, param } from './declaration.ts';
+import { US_PER_S } from '../time.ts';
+import { action, choiceParam, optional, param, rangeParam } from './declaration.ts';
 import { asTyped } from './raw.ts';
 
 /** What can be asked of a `reads` workload. */
@@ -12,6 +13,10 @@ export const READ_ACTIONS = {
     params: {
       reader: READER,
       replicaRead: optional(choiceParam(REPLICA_READS, 'which replicas it asks')),
+      stalenessUs: optional(
+        rangeParam('duration', 0, 3_600 * US_PER_S, 'read as of so long ago; 0: the present'),
+      ),
+      bounded: optional(choiceParam(['yes', 'no'], 'yes: as new as is known to be safe, within that time')),
     },
     says: asTyped,
     example: 'setReads reader=far replicaRead=follower',

@@ -13,6 +13,8 @@ export type ReadEvent =
       key: string;
       way: ReadWay;
       readTs: Ts;
+      /** The reader asked for a stale read, whichever way it was served. */
+      isOfPast: boolean;
     }
   /** A replica has applied `index`, and may serve stale reads up to `ts`. */
   | { kind: 'safe-ts.advanced'; store: StoreId; region: RegionId; ts: Ts; index: number }

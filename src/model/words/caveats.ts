@@ -31,6 +31,7 @@ export type CaveatSentences = {
   'unjudged.rehearsal': [];
   'unjudged.idle': [];
   'unjudged.rest': [];
+  'unjudged.old-reads': [answers: number];
   'unjudged.keys': [answers: number, count: number, keys: string];
 };
 
@@ -80,6 +81,8 @@ export const caveatWords: WordsFor<CaveatSentences> = {
   'unjudged.rehearsal': 'the rehearsal did not come to its end',
   'unjudged.idle': 'no check has judged anything yet',
   'unjudged.rest': 'the run did not come to rest before its end',
+  'unjudged.old-reads': (answers) =>
+    `snapshot-isolation left ${counted(answers, 'answer')} unchecked, older than the versions that it keeps`,
   'unjudged.keys': (answers, count, keys) =>
     `linearizability gave up on ${counted(count, 'key')} with too many open operations (${keys}), and left ${counted(answers, 'answer')} unchecked`,
 };

@@ -35,6 +35,9 @@ export type FailureSentences = {
   'failure.max-ts-not-synced': [];
   'failure.gc-too-early': [safePoint: Ts];
   'failure.read-index-not-ready': [];
+  /** `safeTs` 0: the replica has none. */
+  'failure.data-is-not-ready': [safeTs: Ts];
+  'failure.safe-point-unknown': [];
   'failure.no-such-store': [store: StoreId];
   'failure.key-too-large': [bytes: number, max: number];
   'failure.invalid-key-mode': [command: string, key: string];
@@ -139,6 +142,9 @@ export const clientWords: WordsFor<ClientSentences> = {
   'failure.gc-too-early': (safePoint) =>
     `error 9006: GC life time is shorter than transaction duration, the safe point is ${formatTs(safePoint)}`,
   'failure.read-index-not-ready': 'ReadIndexNotReady: the Region is being merged',
+  'failure.data-is-not-ready': (safeTs) =>
+    `DataIsNotReady: ${safeTs === TS_ZERO ? 'there is no safe ts' : `the safe ts is ${formatTs(safeTs)}`}`,
+  'failure.safe-point-unknown': 'PD server timeout: the timestamp may be below the GC safe point',
   'failure.no-such-store': (store) => `StoreNotMatch: there is no store ${store}`,
   'failure.key-too-large': (bytes, max) =>
     `KeyTooLarge: the key has ${bytes} bytes, the limit is ${max} (storage.max-key-size)`,

@@ -260,7 +260,7 @@ export const refusalWords: WordsFor<RefusalSentences & ExpectationSentences> = {
   'no.switchover-readers': 'readers cannot move to the second cluster',
   'no.reader': (reader, all) =>
     all === '' ? 'this scenario has no reads workload' : `there is no reader ${reader}; there are ${all}`,
-  'no.read-policy': 'nothing would change: give replicaRead',
+  'no.read-policy': 'nothing would change: give replicaRead, stalenessUs or bounded',
   'no.record-key': (key) => `a reader reads records such as t1_r3, and ${JSON.stringify(key)} is a raw key`,
   'no.after-switchover': 'not possible once a switchover has begun: the first cluster is the standby',
   'no.both-directions':

@@ -27,7 +27,7 @@ export function withTimers(scenario: ScenarioDoc, timers: Timers): ScenarioDoc {
     config: configOn(scenario.config, timers),
     cluster: clusterOn(scenario.cluster, timers),
     workload: scenario.workload.map((spec) =>
-      withScaled(spec, ['startAtUs', 'endAtUs', 'pauseBetweenUs'], timers),
+      withScaled(spec, ['startAtUs', 'endAtUs', 'pauseBetweenUs', 'stalenessUs'], timers),
     ),
     commands: scenario.commands.map((command) => commandOn(command, timers)),
     churn: scenario.churn.map((spec) => ({

@@ -5,7 +5,7 @@ import { REPLICA_READS } from '../../model/reads.ts';
 import type { ReadPolicy } from '../../model/reads.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import type { ScenarioDoc } from '../document/document.ts';
-import { name, oneOf, or, section, time, whole } from '../document/schema-parts.ts';
+import { flag, name, oneOf, or, section, time, whole } from '../document/schema-parts.ts';
 import { labelsSchema } from '../document/schema-placement.ts';
 import { ACCOUNTS_MAX } from './bank.ts';
 import { endProblem, threads } from './parts.ts';
@@ -35,6 +35,8 @@ export interface ReadsWorkload extends ReadPolicy {
 
 export const DEFAULT_READS = {
   replicaRead: 'leader',
+  stalenessUs: 0,
+  bounded: false,
   keys: 1,
   threads: 1,
   startAtUs: 0,
@@ -48,6 +50,8 @@ export const readsSchema = section({
   az: v.exactOptional(name),
   replicaRead: or(oneOf(REPLICA_READS), DEFAULT_READS.replicaRead),
   labels: v.exactOptional(labelsSchema),
+  stalenessUs: or(time(), DEFAULT_READS.stalenessUs),
+  bounded: or(flag, DEFAULT_READS.bounded),
   keys: or(whole(0, ACCOUNTS_MAX), DEFAULT_READS.keys),
   firstAccount: v.exactOptional(whole(0, 2 * ACCOUNTS_MAX)),
   accounts: v.exactOptional(whole(1, ACCOUNTS_MAX)),
@@ -70,5 +74,7 @@ export function readsProblem(spec: ReadsWorkload, scenario: ScenarioDoc): Proble
     return { field: 'firstAccount', expected: `${first} to ${first + bank.accounts - 1}`, got: firstAccount };
   if (accounts > left) return { field: 'accounts', expected: `at most ${left}`, got: accounts };
   if (spec.keys > accounts) return { field: 'keys', expected: `at most ${accounts}`, got: spec.keys };
+  if (spec.bounded && spec.stalenessUs === 0)
+    return { field: 'stalenessUs', expected: 'a bound above 0 with bounded', got: 0 };
   return endProblem(spec);
 }

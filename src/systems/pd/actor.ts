@@ -167,6 +167,8 @@ export class PdActor implements Actor {
 
   private serve(from: ProcessId, message: Message, ctx: Context): void {
     const request = message as PdMessage;
+    // A successor may have announced a later safe point.
+    if (request.kind === 'pd.get-read-state' && ctx.monotonicUs() >= this.tso.leaseUntilUs) return;
     if (request.kind === 'pd.tso-request') this.tso.onRequest(from, request, ctx);
     else this.service.serve(from, request, ctx);
   }
@@ -300,5 +302,9 @@ const SAVE_TIMEOUT_US_PER_MS = 2_400;
 
 /** Other messages come on streams, or are answers: nobody waits for a word on them. */
 function isRequest(message: Message): boolean {
-  return message.kind !== 'pd.store-heartbeat' && message.kind.startsWith('pd.');
+  return (
+    message.kind !== 'pd.store-heartbeat' &&
+    message.kind !== 'pd.report-safe-ts' &&
+    message.kind.startsWith('pd.')
+  );
 }

@@ -26,7 +26,7 @@ export interface PdPlace {
 export class GcService {
   private safePoints: SafePoints;
   /** The durable one. */
-  private gcSafePoint: Ts;
+  gcSafePoint: Ts;
 
   constructor(
     disk: PdDisk,
@@ -67,12 +67,12 @@ export class GcService {
     ctx.send(from, response);
   }
 
-  onGetGcSafePoint(from: ProcessId, request: GetGcSafePoint, ctx: Context): void {
+  onGetGcSafePoint(from: ProcessId, request: GetGcSafePoint, ctx: Context, ts = this.gcSafePoint): void {
     this.worker.onPoll(request, ctx);
     const response: GetGcSafePointResponse = {
       kind: 'pd.get-gc-safe-point-response',
       bytes: ANSWER_BYTES,
-      ts: this.gcSafePoint,
+      ts,
     };
     ctx.send(from, response);
   }

@@ -268,6 +268,28 @@ export interface GetGcSafePointResponse extends Message {
   readonly ts: Ts;
 }
 
+/** The lowest safe ts among a store's replicas; TS_ZERO if none has one. Only in a cluster with readers, like the next two. */
+export interface ReportSafeTs extends Message {
+  readonly kind: 'pd.report-safe-ts';
+  readonly store: StoreId;
+  readonly ts: Ts;
+}
+
+export interface GetReadState extends Message {
+  readonly kind: 'pd.get-read-state';
+  /** On the reader's clock. It comes back with the answer. */
+  readonly askedUs: number;
+}
+
+export interface GetReadStateResponse extends Message {
+  readonly kind: 'pd.get-read-state-response';
+  readonly askedUs: number;
+  /** Of the stores that have leaders. */
+  readonly lowestSafeTs: Ts;
+  /** Stores may not have heard of it yet. */
+  readonly gcSafePoint: Ts;
+}
+
 /** pd-ctl `store label`: where the store counts as being. */
 export interface LabelStore extends Message {
   readonly kind: 'pd.label-store';
@@ -334,6 +356,8 @@ export class PdMembers {
 
 export type PdMessage =
   | PdNotLeader
+  | ReportSafeTs
+  | GetReadState
   | PdResign
   | TsoRequest
   | TsoResponse

@@ -1,4 +1,5 @@
 import type { ProcessId, StoreId } from '../../model/ids.ts';
+import { TS_ZERO } from '../../model/ts.ts';
 import type { Context } from '../../sim/actor.ts';
 import type { PdDisk, PdWork, Schedule } from './disk.ts';
 import { GcService } from './gc-service.ts';
@@ -6,9 +7,10 @@ import type { PdPlace } from './gc-service.ts';
 import { GcWorker } from './gc-worker.ts';
 import type { GcTimer } from './gc-worker.ts';
 import { getStores, scanRegions, validatePeer } from './lookups.ts';
-import type { AskSplit, AskSplitResponse, PdMessage, PeerReports } from './msg.ts';
+import type { AskSplit, AskSplitResponse, GetReadStateResponse, PdMessage, PeerReports } from './msg.ts';
 import { ANSWER_BYTES, ROUTE_BYTES } from './msg.ts';
 import type { PatrolTimer } from './patrol.ts';
+import { ReaderService } from './reader-service.ts';
 import type { OperatorTimer } from './scheduler.ts';
 import { PdState } from './state.ts';
 import type { PdSettings } from './state.ts';
@@ -28,25 +30,31 @@ export class PdService {
   constructor(
     readonly state: PdState,
     private readonly gc: GcService,
-    private readonly hasReaders: boolean,
+    private readonly readers: ReaderService | null,
   ) {}
 
   static first(config: PdSettings, place: PdPlace, disk: PdDisk): PdService {
     return new PdService(
       PdState.first(config, disk),
       new GcService(disk, place, new GcWorker(config.pd)),
-      config.hasReaders === true,
+      config.readers === undefined ? null : new ReaderService(config.readers.gcNoticeUs),
     );
   }
 
   /** After a crash or an election. */
   anew(disk: PdDisk): PdService {
-    return new PdService(this.state.anew(disk), this.gc.anew(disk), this.hasReaders);
+    return new PdService(
+      this.state.anew(disk),
+      this.gc.anew(disk),
+      this.readers && new ReaderService(this.readers.gcNoticeUs),
+    );
   }
 
   start(ctx: Context): void {
     this.state.patrol.start(this.state.stores.leaving, ctx);
     this.gc.start(ctx);
+    // Nobody knows when a former leader announced it.
+    this.readers?.announce(this.gc.gcSafePoint, ctx.monotonicUs());
   }
 
   serve(from: ProcessId, request: PdMessage, ctx: Context): void {
@@ -76,7 +84,7 @@ export class PdService {
         ctx.send(from, getStores(state));
         return;
       case 'pd.scan-regions':
-        ctx.send(from, scanRegions(state, request, this.hasReaders));
+        ctx.send(from, scanRegions(state, request, this.readers !== null));
         return;
       case 'pd.ask-split':
         this.onAskSplit(from, request, ctx);
@@ -118,8 +126,20 @@ export class PdService {
         this.gc.onUpdateSafePoint(from, request, ctx);
         return;
       case 'pd.get-gc-safe-point':
-        this.gc.onGetGcSafePoint(from, request, ctx);
+        this.gc.onGetGcSafePoint(from, request, ctx, this.readers?.safePointForStores(ctx.monotonicUs()));
         return;
+      case 'pd.report-safe-ts':
+        this.readers?.reported.set(request.store, request.ts);
+        return;
+      case 'pd.get-read-state': {
+        const response: GetReadStateResponse = {
+          ...{ kind: 'pd.get-read-state-response', bytes: ANSWER_BYTES, askedUs: request.askedUs },
+          lowestSafeTs: this.readers?.lowestSafeTs(state.regionService.table.all()) ?? TS_ZERO,
+          gcSafePoint: this.gc.gcSafePoint,
+        };
+        ctx.send(from, response);
+        return;
+      }
       case 'pd.store-heartbeat':
         state.stores.onHeartbeat(request.store, ctx);
         state.patrol.picture.onStoreHeartbeat(request, ctx.monotonicUs());
@@ -145,7 +165,10 @@ export class PdService {
 
   /** It is durable. */
   onSaved(work: PdWork, ctx: Context): void {
-    if (work.kind === 'pd.save-gc-safe-point') this.gc.onSaved(work.ts, ctx);
+    if (work.kind === 'pd.save-gc-safe-point') {
+      this.gc.onSaved(work.ts, ctx);
+      this.readers?.announce(work.ts, ctx.monotonicUs());
+    }
     if (work.kind !== 'pd.save-ids') return;
     this.state.ids.onSaved(work.regionBound, work.peerBound);
     const waiting = this.waitingSplits;
@@ -161,7 +184,7 @@ export class PdService {
   }
 
   clone(disk: PdDisk): PdService {
-    const copy = new PdService(this.state.clone(disk), this.gc.clone(disk), this.hasReaders);
+    const copy = new PdService(this.state.clone(disk), this.gc.clone(disk), this.readers?.clone() ?? null);
     copy.waitingSplits = this.waitingSplits.slice();
     return copy;
   }

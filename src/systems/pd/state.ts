@@ -30,7 +30,8 @@ import type { DownTimer } from './store-book.ts';
 export type PdSettings = Pick<SystemConfig, 'pd'> & {
   readonly store?: Pick<SystemConfig['store'], 'regionSplitBytes'>;
   readonly placement?: Placement;
-  readonly hasReaders?: true;
+  /** Only in a cluster with readers. */
+  readonly readers?: Pick<SystemConfig['reads'], 'gcNoticeUs'>;
 };
 
 /**

@@ -116,7 +116,7 @@ export const CONFIG: SystemConfig = {
     keepaliveTimeoutUs: 3_000_000,
   },
   disk: { fsyncUs: 500, fsyncJitterUs: 0, bytesPerS: 200_000_000 },
-  reads: { advanceTsIntervalUs: 500_000 },
+  reads: { advanceTsIntervalUs: 500_000, pollUs: 200_000, gcNoticeUs: 10_000_000 },
   replication: {
     mode: 'leader',
     agent: 'first',

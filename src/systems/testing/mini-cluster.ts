@@ -114,7 +114,7 @@ export const TEST_CONFIG: SystemConfig = {
     keepaliveTimeoutUs: 3_000_000,
   },
   disk: { fsyncUs: 300, fsyncJitterUs: 300, bytesPerS: 500_000_000 },
-  reads: { advanceTsIntervalUs: 500_000 },
+  reads: { advanceTsIntervalUs: 500_000, pollUs: 200_000, gcNoticeUs: 10_000_000 },
   replication: {
     mode: 'leader',
     agent: 'first',

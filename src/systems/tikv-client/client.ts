@@ -43,6 +43,11 @@ export class TikvClient {
     return this.pdLink.idle && !this.tsQueue.waits;
   }
 
+  /** The member of PD that it talks to. */
+  get pdMember(): ProcessId {
+    return this.pdLink.member;
+  }
+
   /** The encoded key of the oldest call of a caller; null without one. */
   keyOfCall(caller: Caller): string | null {
     return this.calls.keyOf(caller.calls[0] ?? 0);

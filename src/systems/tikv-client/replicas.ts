@@ -1,6 +1,7 @@
 import type { Rng } from '../../base/rng.ts';
 import type { StoreId } from '../../model/ids.ts';
 import type { ReadPolicy } from '../../model/reads.ts';
+import type { Failure } from '../../model/words/clients.ts';
 import type { KvGet } from '../tikv/msg.ts';
 
 /** Which replica a read asks next (client-go: internal/locate/replica_selector.go, nextForReplicaReadMixed). */
@@ -18,6 +19,8 @@ export interface Candidate {
 export interface Attempt {
   readonly store: StoreId;
   readonly mode: NonNullable<KvGet['mode']>;
+  /** What came of it, once that is known. */
+  readonly failure?: Failure;
 }
 
 /** Each counts for more than all below it together. */
@@ -25,26 +28,48 @@ const NOT_SLOW = 16;
 const LABELS_MATCH = 8;
 const PREFERRED_LEADER = 4;
 const WANTED_ROLE = 2;
+const NOT_ATTEMPTED = 1;
 
-/** Null when every replica has been tried. `leader` is the store that is believed to lead. */
+/**
+ * Null when every replica has been tried. `leader` is the store that is believed to lead. A stale read goes
+ *
+ *     to any replica ──DataIsNotReady──▶ to the leader, as an ordinary read ──▶ to the others, as a follower read
+ *
+ * and stays a stale read where the leader is out of reach, since no follower would get a read index.
+ */
 export function nextAttempt(
-  { replicaRead }: ReadPolicy,
+  policy: Pick<ReadPolicy, 'replicaRead' | 'stalenessUs'>,
   candidates: readonly Candidate[],
   leader: StoreId,
   before: readonly Attempt[],
   rng: Rng,
 ): Attempt | null {
-  const left = candidates.filter(
-    ({ store, isSlow }) =>
-      before.every((each) => each.store !== store) &&
-      !(replicaRead === 'prefer-leader' && isSlow && store !== leader),
+  const isStale = policy.stalenessUs > 0;
+  const replicaRead =
+    isStale && policy.replicaRead !== 'closest-replicas' ? 'leader-and-follower' : policy.replicaRead;
+  const at = (store: StoreId) => before.filter((each) => each.store === store);
+  const [atLeader] = at(leader);
+  const isLeadersTurn = (isStale && before.length === 1) || before.at(-1)?.failure?.[1] === 'NotLeader';
+  const canTryLeader = atLeader === undefined && candidates.some(({ store }) => store === leader);
+  if (replicaRead === 'leader' || (isLeadersTurn && canTryLeader)) return { store: leader, mode: 'leader' };
+
+  const left = candidates.filter(({ store, isSlow }) => {
+    const [first, second] = at(store);
+    if (store === leader) return first === undefined;
+    if (isSlow && replicaRead === 'prefer-leader') return false;
+    return first === undefined || (first.failure?.[1] === 'DataIsNotReady' && second === undefined);
+  });
+  const scores = left.map(
+    (each) =>
+      scoreOf(each, each.store === leader, replicaRead) + (at(each.store).length === 0 ? NOT_ATTEMPTED : 0),
   );
-  const scores = left.map((each) => scoreOf(each, each.store === leader, replicaRead));
   const top = Math.max(...scores);
   const best = left.filter((_, i) => scores[i] === top);
-  const chosen = best[best.length > 1 ? rng.below(best.length) : 0];
-  if (chosen === undefined) return null;
-  return { store: chosen.store, mode: chosen.store === leader ? 'leader' : 'replica' };
+  const store = best[best.length > 1 ? rng.below(best.length) : 0]?.store;
+  if (store === undefined) return null;
+  if (isStale && (atLeader === undefined || atLeader.failure?.[0] === 'failure.timed-out'))
+    return { store, mode: 'stale' };
+  return { store, mode: store === leader ? 'leader' : 'replica' };
 }
 
 function scoreOf(each: Candidate, isLeader: boolean, replicaRead: ReadPolicy['replicaRead']): number {

@@ -31,6 +31,8 @@ export function onRegionError(call: Call, error: RegionError, routes: Routes): B
       // There will soon be a new leader: the next replica may be it, or know it.
       routes.tryNext(call.region, call.store);
       return null;
+    case 'DataIsNotReady':
+      return null;
     case 'ServerIsBusy':
     case 'TsoBatchUsedUp':
       return 'serverBusy';
@@ -105,5 +107,7 @@ export function failureOf(error: RegionError): Failure {
       return ['failure.max-ts-not-synced'];
     case 'ReadIndexNotReady':
       return ['failure.read-index-not-ready'];
+    case 'DataIsNotReady':
+      return ['failure.data-is-not-ready', error.safeTs];
   }
 }

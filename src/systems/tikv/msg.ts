@@ -155,6 +155,8 @@ export type RegionError =
   | { readonly type: 'MaxTimestampNotSynced' }
   | { readonly type: 'ProposalInMergingMode'; readonly region: RegionId }
   | { readonly type: 'ReadIndexNotReady' }
+  /** A stale read is above this replica's safe ts. */
+  | { readonly type: 'DataIsNotReady'; readonly safeTs: Ts }
   | { readonly type: 'FlashbackInProgress' }
   /** Raft took the proposal not in: leadership is being handed over. The real answer is a message without a kind. */
   | { readonly type: 'ProposalDropped' }

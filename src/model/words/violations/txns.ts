@@ -35,6 +35,8 @@ export type TxnViolations = {
   /** The replica had not applied the commit when it took its safe ts, or the commit came only later. */
   'safe-ts-sound.lacks': [region: RegionId, store: StoreId, safeTs: Ts, key: string, ts: Ts];
 
+  'gc-safe-point.read': [reader: ProcessId, key: string, readTs: Ts, safePoint: Ts];
+
   'bank-sum.other-sum': [
     client: ProcessId,
     startTs: Ts,
@@ -72,6 +74,9 @@ export const txnViolations: WordsFor<TxnViolations> = {
 
   'safe-ts-sound.lacks': (region, store, safeTs, key, ts) =>
     `Region ${region}: store ${store} had the safe ts ${formatTs(safeTs)} without the commit of ${key} at ${formatTs(ts)}`,
+
+  'gc-safe-point.read': (reader, key, readTs, safePoint) =>
+    `${reader} read ${key} as of ${formatTs(readTs)}, but versions up to ${formatTs(safePoint)} have been collected`,
 
   'bank-sum.other-sum': (client, startTs, accounts, sum, before, beforeTs, beforeSum) =>
     `${client} as of ${formatTs(startTs)} adds ${accounts} accounts up to ${sum}; ${before} as of ${formatTs(beforeTs)} it was ${beforeSum}`,

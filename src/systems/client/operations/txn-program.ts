@@ -12,6 +12,8 @@ export interface TxnSpec extends OpSpec, TxnPlan {
   readonly op: 'txn';
   readonly purpose: Purpose;
   readonly program: Program;
+  /** It reads as of an earlier moment, and so need not see what was committed before it began. */
+  readonly isOfPast?: boolean;
 }
 
 export type Program =

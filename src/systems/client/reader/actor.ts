@@ -1,46 +1,63 @@
-import { readableValue } from '../../../model/table-row.ts';
-import type { Failure } from '../../../model/words/clients.ts';
-import type { ProcessId, StoreId } from '../../../model/ids.ts';
+import type { SystemConfig } from '../../../model/config.ts';
+import type { ProcessId } from '../../../model/ids.ts';
 import { sameEpoch } from '../../../model/region.ts';
+import type { Region } from '../../../model/region.ts';
+import { readableValue } from '../../../model/table-row.ts';
+import { US_PER_MS } from '../../../model/time.ts';
+import { minTs } from '../../../model/ts.ts';
+import type { Ts } from '../../../model/ts.ts';
+import type { Failure } from '../../../model/words/clients.ts';
 import type { Context, Message, Timer } from '../../../sim/actor.ts';
+import type { GetReadState, GetReadStateResponse, ScanRegionsResponse } from '../../pd/msg.ts';
 import type { Answer, Call, CallSpec } from '../../tikv-client/call.ts';
-import type { ScanRegionsResponse } from '../../pd/msg.ts';
 import type { Choice } from '../../tikv-client/caller.ts';
 import { nextAttempt } from '../../tikv-client/replicas.ts';
 import type { Attempt } from '../../tikv-client/replicas.ts';
 import type { Target } from '../../tikv-client/routes.ts';
 import { workOf } from '../../tikv-client/txn/send.ts';
+import type { TxnWork } from '../../tikv-client/txn/work.ts';
 import type { KvGet, KvGetResponse, KvHealthResponse } from '../../tikv/msg.ts';
 import { ClientActor } from '../actor.ts';
 import type { ReadOnce, SetReads } from '../msg.ts';
 import type { Ending } from '../operation.ts';
 import type { ClientOptions } from '../options.ts';
-import { ONE_OFF } from '../slot.ts';
-import type { OpSpec, Slot } from '../slot.ts';
+import { ONE_OFF, Slot } from '../slot.ts';
+import type { OpSpec } from '../slot.ts';
+import { Oracle } from './oracle.ts';
 import { KnownStores } from './stores.ts';
 import { Tally } from './tally.ts';
 import { ReadsWorkload } from './workload.ts';
 import type { ReadSpec, ReadsSpec } from './workload.ts';
 
 export interface ReaderOptions extends ClientOptions {
+  readonly config: SystemConfig;
   readonly reads: ReadsSpec;
 }
 
 /** The attempts of one call since it last had a new route. */
 interface Tries {
-  readonly region: Target['region'];
+  readonly region: Region;
   readonly attempts: readonly Attempt[];
-  /** A replica has refused it as no leader, and its hint or the next voter is to be asked. */
-  readonly isForLeader: boolean;
 }
 
-const LOCKED: Failure = ['failure.error', 'KeyIsLocked'];
+/** The keys at which a stale read has met a lock ride along in its transaction's record. */
+type ReadWork = TxnWork & { readonly locked?: readonly string[] };
 
-/** The client of one `reads` workload. Its reads are ordinary transactions that write nothing; it decides where they go, and counts them. */
+const LOCKED: Failure = ['failure.error', 'KeyIsLocked'];
+const AT_LEADER = { replicaRead: 'leader', stalenessUs: 0 } as const;
+const POLL: Timer = { kind: 'client.poll' };
+/** The caller for whom a poll asks for its timestamp. It is no thread, and never gives up. */
+const POLLER = -1;
+/** A thread that waits for the run to be old enough looks again this often, since `setReads` may end the wait. */
+const LOOK_AGAIN_US = 50 * US_PER_MS;
+
+/** The client of one `reads` workload. Its reads are ordinary transactions that write nothing; it decides their timestamp and their replica, and counts them. */
 export class ReaderActor extends ClientActor {
   declare protected readonly options: ReaderOptions;
   tally = new Tally();
   private stores = new KnownStores();
+  private oracle = new Oracle();
+  private isPollingTso = false;
   /** The newest thing that went wrong. A read that is given up ends right after its own. */
   private trouble = LOCKED;
 
@@ -61,8 +78,13 @@ export class ReaderActor extends ClientActor {
 
   /* ---- Actor -------------------------------------------------------------------------------------- */
 
+  override start(ctx: Context): void {
+    super.start(ctx);
+    this.poll(ctx);
+  }
+
   override receive(from: ProcessId, message: Message, ctx: Context): void {
-    const m = message as ReadOnce | SetReads | KvHealthResponse | ScanRegionsResponse;
+    const m = message as ReadOnce | SetReads | KvHealthResponse | GetReadStateResponse | ScanRegionsResponse;
     switch (m.kind) {
       case 'client.read':
         this.begin(this.slots.takeOneOff(), this.reads.readOf([m.key], m.store), m.typed, ctx);
@@ -73,6 +95,9 @@ export class ReaderActor extends ClientActor {
       case 'kv.health-response':
         this.stores.onHealthy(from);
         return;
+      case 'pd.get-read-state-response':
+        this.oracle.onState(m);
+        return;
       default:
         if (m.kind === 'pd.scan-regions-response') this.stores.learn(m);
         super.receive(from, message, ctx);
@@ -82,7 +107,10 @@ export class ReaderActor extends ClientActor {
   override timer(timer: Timer, ctx: Context): void {
     // A wait for PD has no error of its own until the read is given up.
     if (timer.kind === 'client.sweep') this.noteWaitForPd(ctx);
-    if (timer.kind === 'client.probe') this.stores.onProbeTimer(ctx);
+    if (timer.kind === POLL.kind) this.poll(ctx);
+    else if (timer.kind === 'client.probe') this.stores.onProbeTimer(ctx);
+    else if (timer.kind === 'client.next' && this.reads.isTooEarly(ctx.monotonicUs()))
+      ctx.setTimer(LOOK_AGAIN_US, timer);
     else super.timer(timer, ctx);
   }
 
@@ -94,6 +122,8 @@ export class ReaderActor extends ClientActor {
     const copy = super.clone() as ReaderActor;
     copy.tally = this.tally.clone();
     copy.stores = this.stores.clone();
+    copy.oracle = this.oracle.clone();
+    copy.isPollingTso = this.isPollingTso;
     copy.trouble = this.trouble;
     return copy;
   }
@@ -104,12 +134,53 @@ export class ReaderActor extends ClientActor {
     return next;
   }
 
-  /* ---- the course of a read ------------------------------------------------------------------------- */
+  /* ---- the timestamp of a read ---------------------------------------------------------------------- */
 
-  override begin(slot: Slot, spec: OpSpec, typed: string, ctx: Context): void {
-    if (slot.owner !== ONE_OFF) this.tally.onIssued(ctx.monotonicUs());
-    super.begin(slot, spec, typed, ctx);
+  /** Reads of the present get timestamps anyway, and would have to queue behind that of a poll. */
+  private poll(ctx: Context): void {
+    ctx.setTimer(this.options.config.reads.pollUs, POLL);
+    this.askState(ctx);
+    if (this.isPollingTso || this.reads.policy.stalenessUs === 0) return;
+    this.isPollingTso = true;
+    super.askTs(this.callerOf(POLLER), ctx);
   }
+
+  private askState(ctx: Context): void {
+    const request: GetReadState = { kind: 'pd.get-read-state', bytes: 16, askedUs: ctx.monotonicUs() };
+    ctx.send(this.tikv.pdMember, request);
+  }
+
+  override callerOf(index: number): Slot {
+    return index === POLLER ? new Slot(POLLER, ONE_OFF, 0) : super.callerOf(index);
+  }
+
+  /** A stale read asks PD only for a moment that PD is not known to have passed (client-go: oracle/oracles/pd.go, ValidateReadTS). */
+  override askTs(slot: Slot, ctx: Context): void {
+    const { oracle } = this;
+    const ts = readsPast(slot) ? oracle.staleTs(specOf(slot).policy, ctx.monotonicUs()) : null;
+    if (ts !== null && ts <= oracle.lastTso && oracle.hasHeard) this.startInPast(slot, ts, ctx);
+    else super.askTs(slot, ctx);
+  }
+
+  override onTs(caller: number, ts: Ts, ctx: Context): void {
+    const { oracle } = this;
+    const slot = this.callerOf(caller);
+    oracle.onTso(ts, ctx.monotonicUs());
+    // This member serves, and answers before it gives the first route.
+    if (!oracle.hasHeard) this.askState(ctx);
+    if (caller === POLLER) this.isPollingTso = false;
+    else if (!readsPast(slot)) super.onTs(caller, ts, ctx);
+    else this.startInPast(slot, minTs(ts, oracle.staleTs(specOf(slot).policy, ctx.monotonicUs())), ctx);
+  }
+
+  /** A transaction tells the time from its start ts and the moment when that was new. */
+  private startInPast(slot: Slot, ts: Ts, ctx: Context): void {
+    const nowUs = ctx.monotonicUs();
+    super.onTs(slot.index, ts, ctx);
+    slot.work = { ...workOf(slot), startedUs: nowUs - this.oracle.ageUs(ts, nowUs) } satisfies TxnWork;
+  }
+
+  /* ---- its replica ---------------------------------------------------------------------------------- */
 
   override call(slot: Slot, spec: CallSpec, ctx: Context): void {
     super.call(slot, spec.body.kind === 'kv.get' ? { ...spec, pinned: specOf(slot).pinned } : spec, ctx);
@@ -121,56 +192,91 @@ export class ReaderActor extends ClientActor {
     const { region } = target;
     const known = call.tries as Tries | null;
     const isSame = known?.region.id === region.id && sameEpoch(known.region.epoch, region.epoch);
-    const tries = isSame ? known : { region, attempts: [], isForLeader: false };
-    const attempt = this.attemptAfter(tries, call, target, ctx);
+    const before = isSame ? known.attempts : [];
+    const attempt = this.attemptAfter(before, call, target, ctx);
     ctx.sometimes('read.no-replica-left', attempt === null, region.id);
-    call.tries = attempt && { ...tries, attempts: [...tries.attempts, attempt], isForLeader: false };
-    return attempt && { store: attempt.store, fields: { mode: attempt.mode } };
+    call.tries = attempt && ({ region, attempts: [...before, attempt] } satisfies Tries);
+    const isOfPast = readsPast(this.callerOf(call.caller));
+    return attempt && { store: attempt.store, fields: { mode: attempt.mode, isOfPast } };
   }
 
-  private attemptAfter(
-    { attempts, isForLeader }: Tries,
-    call: Call,
-    target: Target,
-    ctx: Context,
-  ): Attempt | null {
-    const { policy, pinned } = specOf(this.callerOf(call.caller));
-    if (pinned !== 0) return { store: pinned, mode: 'replica' };
-    const toLeader: Attempt = { store: target.store, mode: 'leader' };
-    if (policy.replicaRead === 'leader') return toLeader;
+  private attemptAfter(before: readonly Attempt[], call: Call, target: Target, ctx: Context): Attempt | null {
+    const slot = this.callerOf(call.caller);
+    const { policy, pinned } = specOf(slot);
+    if (pinned !== 0) return { store: pinned, mode: readsPast(slot) ? 'stale' : 'replica' };
+    // client-go: txnkv/txnsnapshot/snapshot.go, DisableStaleReadMeetLock.
+    const hasMetLock = (workOf(slot) as ReadWork).locked?.includes((call.spec.body as KvGet).key) === true;
     const candidates = this.stores.candidates(target.region, this.options.reads.labels, ctx.monotonicUs());
-    const isUntried = (store: StoreId) => attempts.every((each) => each.store !== store);
-    if (isForLeader && isUntried(target.store) && candidates.some(({ store }) => store === target.store))
-      return toLeader;
-    return nextAttempt(policy, candidates, target.store, attempts, ctx.rng('client/replica'));
+    return nextAttempt(
+      hasMetLock ? AT_LEADER : policy,
+      candidates,
+      target.store,
+      before,
+      ctx.rng('client/replica'),
+    );
+  }
+
+  override onRetry(call: Call, failure: Failure, ctx: Context): void {
+    this.note(this.callerOf(call.caller), failure);
+    if (failure[0] === 'failure.connection-lost') this.stores.onSilent(call.store, 0, ctx);
+    if (failure[0] === 'failure.timed-out') this.stores.onSilent(call.store, this.client.rpcTimeoutUs, ctx);
+    const tries = call.tries as Tries | null;
+    if (tries !== null)
+      call.tries = {
+        ...tries,
+        attempts: tries.attempts.map((each) => ({ failure, ...each })),
+      } satisfies Tries;
+    super.onRetry(call, failure, ctx);
+  }
+
+  /* ---- its beginning and its end -------------------------------------------------------------------- */
+
+  override begin(slot: Slot, spec: OpSpec, typed: string, ctx: Context): void {
+    if (slot.owner !== ONE_OFF) this.tally.onIssued(ctx.monotonicUs());
+    super.begin(slot, spec, typed, ctx);
   }
 
   override onAnswered(call: Call, answer: Answer, ctx: Context): void {
     const slot = this.callerOf(call.caller);
-    const { kind, keyError, way, value } = answer as KvGetResponse;
-    if (kind !== 'kv.get-response' || way === undefined) {
-      // Any other call of a read is about a lock in its way.
-      this.note(
-        slot,
-        keyError?.type === 'GCTooEarly' ? ['failure.gc-too-early', keyError.safePoint] : LOCKED,
-      );
-      super.onAnswered(call, answer, ctx);
+    const { way, value } = answer as KvGetResponse;
+    if (way === undefined) {
+      this.onObstacle(slot, call, answer as KvGetResponse, ctx);
       return;
     }
     const { store, region } = call;
     const { key, ts: readTs } = call.spec.body as KvGet;
-    ctx.trace({ kind: 'read.served', reader: this.process, store, region, key, way, readTs });
+    const isOfPast = readsPast(slot);
+    const failure = isOfPast ? this.whyNotVisible(readTs, ctx) : null;
+    if (failure !== null) {
+      this.onGaveUp(call, failure, ctx);
+      return;
+    }
+    ctx.trace({ kind: 'read.served', reader: this.process, store, region, key, way, readTs, isOfPast });
     this.tell(slot, ['answer.served', readableValue(key, value), readTs, store, way], ctx);
-    if (slot.owner !== ONE_OFF) this.tally.served[way]++;
+    if (slot.owner !== ONE_OFF) {
+      this.tally.served[way]++;
+      if (isOfPast && way !== 'stale') this.tally.fallbacks++;
+    }
     super.onAnswered(call, answer, ctx);
   }
 
-  override onRetry(call: Call, error: Failure, ctx: Context): void {
-    this.note(this.callerOf(call.caller), error);
-    if (error[0] === 'failure.connection-lost') this.stores.onSilent(call.store, 0, ctx);
-    if (error[0] === 'failure.timed-out') this.stores.onSilent(call.store, this.client.rpcTimeoutUs, ctx);
-    if (error[1] === 'NotLeader' && call.tries !== null) call.tries = { ...call.tries, isForLeader: true };
-    super.onRetry(call, error, ctx);
+  /** The key was refused, or this answers one of the calls about a lock in its way. */
+  private onObstacle(slot: Slot, call: Call, answer: KvGetResponse, ctx: Context): void {
+    const { keyError } = answer;
+    this.note(slot, keyError?.type === 'GCTooEarly' ? ['failure.gc-too-early', keyError.safePoint] : LOCKED);
+    if (keyError?.type === 'KeyIsLocked' && readsPast(slot)) {
+      ctx.sometimes('read.stale-read-meets-lock', true, call.region);
+      const work: ReadWork = workOf(slot);
+      slot.work = { ...work, locked: [...new Set(work.locked).add(keyError.lock.key)] } satisfies ReadWork;
+    }
+    super.onAnswered(call, answer, ctx);
+  }
+
+  private whyNotVisible(ts: Ts, ctx: Context): Failure | null {
+    const failure = this.oracle.whyNotVisible(ts, this.options.config.reads.gcNoticeUs, ctx.monotonicUs());
+    ctx.sometimes('read.below-safe-point', failure?.[0] === 'failure.gc-too-early');
+    ctx.sometimes('read.safe-point-unknown', failure?.[0] === 'failure.safe-point-unknown');
+    return failure;
   }
 
   override onGaveUp(call: Call, error: Failure, ctx: Context): void {
@@ -208,4 +314,9 @@ export class ReaderActor extends ClientActor {
 
 function specOf(slot: Slot): ReadSpec {
   return slot.spec as ReadSpec;
+}
+
+/** False also for a thread that has ended, and asks for the timestamp that closes its workload. */
+function readsPast(slot: Slot): boolean {
+  return slot.busy && specOf(slot).isOfPast === true;
 }

@@ -41,8 +41,22 @@ export class ReadsWorkload extends Workload {
     super(spec, place);
   }
 
+  get policy(): ReadPolicy {
+    return this.spec;
+  }
+
+  /** The moment that it is to read lies before the run, and it has not ended. */
+  isTooEarly(nowUs: number): boolean {
+    const { stalenessUs, bounded, endAtUs } = this.spec;
+    return !bounded && nowUs < stalenessUs && (endAtUs === 0 || nowUs < endAtUs);
+  }
+
   change(policy: Partial<ReadPolicy>): void {
     this.spec = { ...this.spec, ...policy };
+  }
+
+  override get spread(): boolean {
+    return this.spec.stalenessUs > 0;
   }
 
   get says(): WorkloadStatement {
@@ -64,11 +78,20 @@ export class ReadsWorkload extends Workload {
   readOf(reads: readonly string[], pinned: StoreId): ReadSpec {
     return {
       ...{ op: 'txn', purpose: ['bank.read', reads.length], reads, program: { type: 'read' } },
-      ...{ lockTtlMs: 0, asyncCommit: false, keepAlive: false, pinned, policy: this.spec },
+      ...{
+        lockTtlMs: 0,
+        asyncCommit: false,
+        keepAlive: false,
+        pinned,
+        policy: this.spec,
+        isOfPast: this.spec.stalenessUs > 0,
+      },
     };
   }
 
   nextDueUs(_dueUs: number, nowUs: number, rng: () => Rng): number {
+    // Its reader holds the timer back for as long as that lasts.
+    if (this.isTooEarly(nowUs)) return nowUs + 1;
     return this.spec.thinkUs === 0 ? nowUs : nowUs + exponential(rng(), this.spec.thinkUs);
   }
 

@@ -40,6 +40,16 @@ export class ReadProgress {
     return this.pairOf(peer)?.ts ?? TS_ZERO;
   }
 
+  /** Of the replicas that have a safe ts; TS_ZERO if none has (tikv: components/raftstore/src/store/util.rs, get_min_resolved_ts). */
+  lowest(): Ts {
+    let lowest = TS_ZERO;
+    for (const peer of this.s.peers.values()) {
+      const ts = this.safeTs(peer);
+      if (ts !== TS_ZERO && (lowest === TS_ZERO || ts < lowest)) lowest = ts;
+    }
+    return lowest;
+  }
+
   offer(peer: Peer, pair: SafePair, ctx: Context): void {
     const progress = this.of(peer);
     if (!peer.initialized || pair.ts <= ((progress.waiting.at(-1) ?? progress.safe)?.ts ?? TS_ZERO)) return;

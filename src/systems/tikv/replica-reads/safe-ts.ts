@@ -1,4 +1,5 @@
 import type { ProcessId, RegionId } from '../../../model/ids.ts';
+import { US_PER_S } from '../../../model/time.ts';
 import { minTs } from '../../../model/ts.ts';
 import type { Ts } from '../../../model/ts.ts';
 import type { Context, Timer } from '../../../sim/actor.ts';
@@ -28,6 +29,9 @@ interface TsoTimeout {
   readonly id: number;
 }
 
+/** A round that a reader asks for begins no sooner than this after the one before (DEFAULT_CHECK_LEADER_TIMEOUT_DURATION). */
+const ROUNDS_APART_US = 5 * US_PER_S;
+
 /**
  * Advances the safe ts of every Region that this store leads (tikv: components/resolved_ts/src/advance.rs, resolver.rs).
  *
@@ -39,6 +43,8 @@ export class SafeTsResolver {
   private readonly tracked = new Map<RegionId, Tracked>();
   /** The call to PD that is under way; 0: none. Its id is negative, apart from those of the store's cache. */
   private asking: number;
+  /** The next round has been brought forward. */
+  private isHurried: boolean;
 
   constructor(
     private readonly s: Store,
@@ -48,6 +54,7 @@ export class SafeTsResolver {
     const rules = { ...cdcRules(s.options.rules), rtsHonourDiscard: true };
     this.rounds = former?.rounds.clone(s) ?? new Rounds(s, rules, 'safe-ts');
     this.asking = former?.asking ?? 0;
+    this.isHurried = former?.isHurried ?? false;
     for (const [region, each] of former?.tracked ?? [])
       this.tracked.set(region, { ...each, locks: each.locks.clone() });
   }
@@ -62,6 +69,14 @@ export class SafeTsResolver {
     const locks = this.locksOf(peer) ?? this.scan(peer, ctx);
     for (const command of commands)
       if (command.type === 'txn') trackLocks(command.modifies, locks, ctx.monotonicUs());
+  }
+
+  /** A reader is well beyond a leader's safe ts. */
+  hurry(ctx: Context): void {
+    if (this.isHurried || this.s.options.config.reads.advanceTsIntervalUs <= ROUNDS_APART_US) return;
+    ctx.sometimes('read.round-brought-forward');
+    this.isHurried = true;
+    this.rounds.arm(Math.max(0, this.rounds.dueUs + ROUNDS_APART_US - ctx.monotonicUs()), ctx);
   }
 
   onTimer(timer: Timer, ctx: Context): void {
@@ -92,6 +107,7 @@ export class SafeTsResolver {
     const id = -this.s.nextId++;
     this.rounds.dueUs = ctx.monotonicUs();
     this.asking = id;
+    this.isHurried = false;
     const request: TsoRequest = { kind: 'pd.tso-request', bytes: 24, id, count: 1 };
     this.s.sendPd(request, ctx);
     const timeout: TsoTimeout = { kind: 'safe-ts.tso-timeout', id };

@@ -1,10 +1,12 @@
 import type { ProcessId, RegionId, StoreId } from '../../../model/ids.ts';
+import { physicalMs } from '../../../model/ts.ts';
 import type { Message as RaftMessage } from '../../../raft/index.ts';
 import type { Context, Message, Timer } from '../../../sim/actor.ts';
-import type { TsoResponse } from '../../pd/msg.ts';
+import type { ReportSafeTs, TsoResponse } from '../../pd/msg.ts';
 import type { CheckLeaderResponse, KvGet, KvHealth, KvHealthResponse, SafePair } from '../msg.ts';
 import type { ObservedCommand, ReplicaObserver } from '../raftstore/observers.ts';
 import type { Peer } from '../raftstore/peer.ts';
+import { leaseHolds } from '../raftstore/reads.ts';
 import type { Store } from '../raftstore/state.ts';
 import { checkRequest } from '../txn/check.ts';
 import type { TxnReads } from '../txn/reads.ts';
@@ -13,6 +15,10 @@ import { ReadProgress } from './read-progress.ts';
 import { SafeTsResolver } from './safe-ts.ts';
 
 const HEALTHY: KvHealthResponse = { kind: 'kv.health-response', bytes: 16 };
+const REPORT: Timer = { kind: 'safe-ts.report' };
+
+/** A stale read that is further beyond a leader's safe ts brings the next round forward. */
+const HURRY_MS = 200;
 
 /** The part of a store that serves readers on any replica. */
 export class ReplicaReads implements ReplicaObserver {
@@ -34,6 +40,7 @@ export class ReplicaReads implements ReplicaObserver {
 
   start(ctx: Context): void {
     this.resolver.start(ctx);
+    this.armReport(ctx);
   }
 
   /** False when the message is for the rest of the store. */
@@ -44,6 +51,7 @@ export class ReplicaReads implements ReplicaObserver {
         ctx.send(from, HEALTHY);
         return true;
       case 'kv.get':
+        if (m.mode === 'stale') return this.onStaleRead(from, m, ctx);
         return m.mode === 'replica' && this.onReplicaRead(from, m, ctx);
       case 'pd.tso-response':
         return this.resolver.onTso(m, ctx);
@@ -60,7 +68,23 @@ export class ReplicaReads implements ReplicaObserver {
   }
 
   onTimer(timer: Timer, ctx: Context): void {
-    this.resolver.onTimer(timer, ctx);
+    if (timer.kind !== REPORT.kind) {
+      this.resolver.onTimer(timer, ctx);
+      return;
+    }
+    const { s } = this;
+    const report: ReportSafeTs = {
+      kind: 'pd.report-safe-ts',
+      bytes: 32,
+      store: s.storeId,
+      ts: this.progress.lowest(),
+    };
+    s.sendPd(report, ctx);
+    this.armReport(ctx);
+  }
+
+  private armReport(ctx: Context): void {
+    ctx.setTimer(Math.ceil(this.s.options.config.reads.pollUs / 2), REPORT);
   }
 
   onDisconnected(process: ProcessId, ctx: Context): void {
@@ -101,6 +125,25 @@ export class ReplicaReads implements ReplicaObserver {
   }
 
   /* ---- reads ---------------------------------------------------------------------------------------- */
+
+  /** It wakes no Region. Above the safe ts a leader with a lease reads as usual (tikv: components/raftstore/src/store/worker/read.rs). */
+  private onStaleRead(from: ProcessId, message: KvGet, ctx: Context): boolean {
+    const peer = checkRequest(this.s, message, [message.key], false);
+    if ('type' in peer) {
+      this.reads.refuse(from, message, peer, null, ctx);
+      return true;
+    }
+    const safeTs = this.progress.safeTs(peer);
+    if (message.ts <= safeTs) {
+      this.reads.read(from, message, 'stale', ctx);
+      return true;
+    }
+    if (peer.isLeader && physicalMs(message.ts) > physicalMs(safeTs) + HURRY_MS) this.resolver.hurry(ctx);
+    if (leaseHolds(peer, ctx)) return false;
+    ctx.sometimes('read.data-is-not-ready', true, message.region);
+    this.reads.refuse(from, message, { type: 'DataIsNotReady', safeTs }, null, ctx);
+    return true;
+  }
 
   /** A leader reads as it always does. */
   private onReplicaRead(from: ProcessId, message: KvGet, ctx: Context): boolean {

@@ -72,8 +72,10 @@ export interface KvGet extends KvRequest {
   readonly ts: Ts;
   /** Start ts of transactions whose locks need not be minded: they will commit later, or not at all. */
   readonly bypass: readonly Ts[];
-  /** How a `reads` workload wants it served; absent for every other client. With `replica` a follower may serve it. */
-  readonly mode?: 'leader' | 'replica';
+  /** How a `reads` workload wants it served; absent for every other client. Any replica may serve the last two. */
+  readonly mode?: 'leader' | 'replica' | 'stale';
+  /** Its ts is of the past, and the reader compares it with the safe point of garbage collection. */
+  readonly isOfPast?: boolean;
 }
 
 /** A reader asks whether a store that did not answer is back. */

@@ -79,10 +79,10 @@ export class TxnReads {
     this.refuse(from, message, error, null, ctx);
   }
 
-  private read(from: ProcessId, message: TxnReadMessage, way: ReadWay, ctx: Context): void {
+  read(from: ProcessId, message: TxnReadMessage, way: ReadWay, ctx: Context): void {
     const { s } = this;
-    // First the promise that nothing will commit at or below this ts unseen, then the look.
-    s.locks.updateMaxTs(message.ts);
+    // First the promise that nothing will commit at or below this ts unseen, then the look. A safe ts has made it already (tikv#10443).
+    if (way !== 'stale') s.locks.updateMaxTs(message.ts);
     const peer = s.peers.get(message.region);
     if (peer !== undefined) peer.readsServed++;
     if (message.kind === 'kv.get') this.get(from, message, way, ctx);
@@ -93,7 +93,7 @@ export class TxnReads {
     const { s } = this;
     const { ts, bypass } = message;
     // In client-go the reader compares, with a safe point that it polls (tikv/kv.go, CheckVisibility).
-    if (ts < s.gcSafePoint) {
+    if (ts < s.gcSafePoint && message.isOfPast !== true) {
       ctx.sometimes('txn.read-below-safe-point', true, message.region);
       this.refuse(from, message, null, { type: 'GCTooEarly', safePoint: s.gcSafePoint }, ctx);
       return;

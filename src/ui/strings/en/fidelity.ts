@@ -128,7 +128,7 @@ export const fidelity = {
       ],
       followerReads: [
         'Reads across zones',
-        'Only readers ask followers; other clients read at the leader. A store counts as slow only after a timeout. No closest-adaptive, no reads by load, no CPU cost of reads, and no schema lease of TiDB.',
+        'Only readers ask followers; other clients read at the leader. After a snapshot the safe ts waits for the leader’s next one. A store counts as slow only after a timeout. No closest-adaptive, no reads by load, no CPU cost of reads, and no schema lease of TiDB.',
       ],
       bdr: [
         'Replication in both directions',

@@ -113,7 +113,7 @@ export const fidelity: Pick<Strings, 'fidelityNotes'> = {
       ],
       followerReads: [
         '跨可用区读',
-        '只有读者会问 follower，其他客户端都在 leader 上读。store 只在超时之后才算慢。没有 closest-adaptive、按负载读、读的 CPU 开销和 TiDB 的 schema 租约。',
+        '只有读者会问 follower，其他客户端都在 leader 上读。快照之后，safe ts 要等 leader 的下一个。store 只在超时之后才算慢。没有 closest-adaptive、按负载读、读的 CPU 开销和 TiDB 的 schema 租约。',
       ],
       bdr: [
         '双向复制',

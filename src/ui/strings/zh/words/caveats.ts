@@ -41,6 +41,7 @@ export const caveatsZh: WordsFor<CaveatSentences> = {
   'unjudged.unsafe-recovery': '有损恢复没有完成：有些键可能没有拥有多数派的 Region',
   'unjudged.rehearsal': '演练没有结束',
   'unjudged.idle': '还没有任何检查作出判断',
+  'unjudged.old-reads': (answers) => `有 ${answers} 个答复早于 snapshot-isolation 保留的版本，未经检查`,
   'unjudged.rest': '运行在结束前没有静止下来',
   'unjudged.keys': (answers, count, keys) =>
     `${count} 个键（${keys}）上未决的操作太多，linearizability 放弃了它们，${answers} 个应答未经检查`,

@@ -40,6 +40,9 @@ export const clientsZh: WordsFor<ClientSentences> = {
   'failure.gc-too-early': (safePoint) =>
     `错误 9006：GC life time 短于事务时长，safe point 是 ${formatTs(safePoint)}`,
   'failure.read-index-not-ready': 'ReadIndexNotReady：Region 正在合并',
+  'failure.data-is-not-ready': (safeTs) =>
+    `DataIsNotReady：${safeTs === TS_ZERO ? '还没有 safe ts' : `safe ts 只到 ${formatTs(safeTs)}`}`,
+  'failure.safe-point-unknown': 'PD 超时：时间戳可能已低于 GC 安全点',
   'failure.no-such-store': (store) => `StoreNotMatch：没有 store ${store}`,
   'failure.key-too-large': (bytes, max) =>
     `KeyTooLarge：键有 ${bytes} 字节，上限是 ${max}（storage.max-key-size）`,

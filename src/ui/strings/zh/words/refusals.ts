@@ -71,7 +71,7 @@ export const refusalsZh: WordsFor<RefusalSentences & ExpectationSentences> = {
   'no.switchover-raw': '只有银行负载能迁到第二个集群，而另有负载在写 raw 键',
   'no.switchover-readers': '读者不能迁到第二个集群',
   'no.reader': (reader, all) => (all === '' ? '此场景没有 reads 负载' : `没有读者 ${reader}；现有 ${all}`),
-  'no.read-policy': '不会有任何改变：请给出 replicaRead',
+  'no.read-policy': '不会有任何改变：请给出 replicaRead、stalenessUs 或 bounded',
   'no.record-key': (key) => `读者只读 t1_r3 这样的记录，而 ${JSON.stringify(key)} 是 raw 键`,
   'no.after-switchover': '切换开始之后不能这样做：第一个集群是备用集群',
   'no.both-directions': '切换之后只运行反向的 changefeed：没有 bdrMode 时，双向复制会把每个变更来回复制',

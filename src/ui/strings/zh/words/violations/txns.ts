@@ -29,6 +29,8 @@ export const txnsZh: WordsFor<TxnViolations> = {
 
   'safe-ts-sound.lacks': (region, store, safeTs, key, ts) =>
     `Region ${region}：store ${store} 的 safe ts 已到 ${formatTs(safeTs)}，却没有 ${key} 在 ${formatTs(ts)} 的提交`,
+  'gc-safe-point.read': (reader, key, readTs, safePoint) =>
+    `${reader} 读了 ${key} 在 ${formatTs(readTs)} 的值，但直到 ${formatTs(safePoint)} 的版本已被回收`,
   'bank-sum.other-sum': (client, startTs, accounts, sum, before, beforeTs, beforeSum) =>
     `${client} 以 ${formatTs(startTs)} 对 ${accounts} 个账户求和得 ${sum}；${before} 以 ${formatTs(beforeTs)} 得 ${beforeSum}`,
 };

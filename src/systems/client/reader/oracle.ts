@@ -1,0 +1,62 @@
+import type { ReadPolicy } from '../../../model/reads.ts';
+import { US_PER_MS } from '../../../model/time.ts';
+import { composeTs, maxTs, physicalMs, TS_ZERO } from '../../../model/ts.ts';
+import type { Ts } from '../../../model/ts.ts';
+import type { Failure } from '../../../model/words/clients.ts';
+import type { GetReadStateResponse } from '../../pd/msg.ts';
+
+/** A reader stops this share of the notice before stores may collect, for clocks that drift: after 99 s of 100. */
+const NOTICE_MARGIN = 100;
+
+/** What a reader has heard from PD, from which it makes and judges timestamps of the past without asking. */
+export class Oracle {
+  /** The newest timestamp that PD has granted it, and when that came (monotonic µs). */
+  lastTso = TS_ZERO;
+  private lastTsoUs = 0;
+  private lowestSafeTs = TS_ZERO;
+  private gcSafePoint = TS_ZERO;
+  /** When it sent the newest poll that was answered. */
+  private askedUs: number | null = null;
+
+  get hasHeard(): boolean {
+    return this.askedUs !== null;
+  }
+
+  onTso(ts: Ts, nowUs: number): void {
+    if (ts <= this.lastTso) return;
+    this.lastTso = ts;
+    this.lastTsoUs = nowUs;
+  }
+
+  onState({ askedUs, lowestSafeTs, gcSafePoint }: GetReadStateResponse): void {
+    this.askedUs = Math.max(this.askedUs ?? 0, askedUs);
+    this.lowestSafeTs = maxTs(this.lowestSafeTs, lowestSafeTs);
+    this.gcSafePoint = maxTs(this.gcSafePoint, gcSafePoint);
+  }
+
+  /** client-go: oracle/oracles/pd.go, getStaleTimestampWithLastTS. Nothing is older than the run. */
+  staleTs({ stalenessUs, bounded }: ReadPolicy, nowUs: number): Ts {
+    const agoMs = Math.ceil(Math.min(stalenessUs, nowUs) / US_PER_MS);
+    const oldest = composeTs(Math.max(1, this.pdMs(nowUs) - agoMs), 0);
+    return bounded ? maxTs(oldest, this.lowestSafeTs) : oldest;
+  }
+
+  ageUs(ts: Ts, nowUs: number): number {
+    return Math.max(0, this.pdMs(nowUs) - physicalMs(ts)) * US_PER_MS;
+  }
+
+  /** Why what was read as of `ts` must not be believed (client-go: tikv/kv.go, CheckVisibility). */
+  whyNotVisible(ts: Ts, noticeUs: number, nowUs: number): Failure | null {
+    if (this.askedUs === null || nowUs - this.askedUs > noticeUs - noticeUs / NOTICE_MARGIN)
+      return ['failure.safe-point-unknown'];
+    return ts < this.gcSafePoint ? ['failure.gc-too-early', this.gcSafePoint] : null;
+  }
+
+  clone(): Oracle {
+    return Object.assign(new Oracle(), this);
+  }
+
+  private pdMs(nowUs: number): number {
+    return physicalMs(this.lastTso) + Math.floor((nowUs - this.lastTsoUs) / US_PER_MS);
+  }
+}

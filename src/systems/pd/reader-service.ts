@@ -1,0 +1,40 @@
+import type { StoreId } from '../../model/ids.ts';
+import { maxTs, minTs, TS_MAX, TS_ZERO } from '../../model/ts.ts';
+import type { Ts } from '../../model/ts.ts';
+import type { RegionRow } from './operators.ts';
+
+/** What the leader of PD keeps in memory for readers: the lowest safe ts, and the safe points that stores must not hear of yet. */
+export class ReaderService {
+  readonly reported = new Map<StoreId, Ts>();
+  private lowest = TS_ZERO;
+  /** Oldest first. The first may be one that stores have been told. */
+  private announced: readonly { readonly ts: Ts; readonly atUs: number }[] = [];
+
+  constructor(readonly gcNoticeUs: number) {}
+
+  /** It never falls (pd: server/cluster/cluster.go, CheckAndUpdateMinResolvedTS). */
+  lowestSafeTs(regions: Iterable<RegionRow>): Ts {
+    let ts = TS_MAX;
+    for (const { leaderStore } of regions)
+      if (leaderStore !== 0) ts = minTs(ts, this.reported.get(leaderStore) ?? TS_ZERO);
+    if (ts !== TS_MAX) this.lowest = maxTs(this.lowest, ts);
+    return this.lowest;
+  }
+
+  /** Readers can learn of this safe point from now on. */
+  announce(ts: Ts, atUs: number): void {
+    this.announced = [...this.announced, { ts, atUs }];
+  }
+
+  /** The newest that every reader has heard of, or else has stopped reading. */
+  safePointForStores(nowUs: number): Ts {
+    const at = this.announced.findLastIndex(({ atUs }) => atUs + this.gcNoticeUs <= nowUs);
+    if (at < 0) return TS_ZERO;
+    this.announced = this.announced.slice(at);
+    return this.announced[0]?.ts ?? TS_ZERO;
+  }
+
+  clone(): ReaderService {
+    return Object.assign(new ReaderService(0), this, { reported: new Map(this.reported) });
+  }
+}
