@@ -98,7 +98,7 @@ function readersText(readers: readonly ReaderReport[]): string[] {
   );
   const ways = readers.map(({ id, served: { lease, readIndex, follower, stale }, ...rest }) => [
     ...[id, ...[lease, readIndex, follower, stale, rest.fallbacks].map((count) => grouped(count))],
-    ...[bytesText(rest.crossAzBytes), `$${rest.costUsd.toFixed(6)}`],
+    ...[bytesText(rest.crossAzBytes), `$${rest.costUsd.toFixed(8)}`],
   ]);
   return [
     table(

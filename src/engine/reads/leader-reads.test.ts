@@ -31,6 +31,12 @@ describe('a reader at the leaders', () => {
     expect(report.warnings).toEqual([expect.stringMatching(/^reader far in az-3 had no answer for .*: \w/)]);
   });
 
+  test('is warned of what held it up longest, and not of what it met last', () => {
+    const script = [CUT, '4s heal id=cut', '4s fault id=s fault=stall-lane process=store-3 lane=apply'];
+    const { report } = playReaders({ far: { replicaRead: 'closest-replicas' } }, { seconds: 6, script });
+    expect(report.warnings).toEqual([expect.stringMatching(/ on: no timestamp$/)]);
+  });
+
   test('that never got an answer has no latency', () => {
     const script = [CUT.replace('1s', '0s')];
     const { reader, report } = playReaders({ far: {} }, { seconds: 22, script, bank: { endAtUs: '1s' } });

@@ -45,6 +45,7 @@ import { CONSENSUS_STORIES } from './consensus-stories.ts';
 import { DISASTER_STORIES } from './disasters.ts';
 import { FOLLOWER_REPLICATION_STORIES } from './follower-replication.ts';
 import { halfCommitted } from './half-committed.ts';
+import { READ_STORIES } from './reads.ts';
 import { lateChangefeed } from './late-feed.ts';
 import { lateLock } from './late-lock.ts';
 import { locksBeforeChangefeed } from './locks-before-feed.ts';
@@ -132,6 +133,7 @@ const STORIES: readonly Story[] = [
   ...CONSENSUS_STORIES,
   writeWithoutPd,
   ...FOLLOWER_REPLICATION_STORIES,
+  ...READ_STORIES,
   ...DISASTER_STORIES,
   ...STREAMING_STORIES,
   large,

@@ -1,6 +1,7 @@
 import type { RuleSet } from '../../model/config.ts';
 import { CAPTURE_RULES } from './capture.ts';
 import { CDC_RULES } from './cdc.ts';
+import { READ_RULES } from './reads.ts';
 import { RECOVERY_RULES } from './recovery.ts';
 import { SCHEMA_RULES } from './schemas.ts';
 import { TIMESTAMP_RULES } from './timestamps.ts';
@@ -163,6 +164,7 @@ export const RULES: readonly RuleSpec[] = [
     'Raft thesis, 6.2',
     'deaf-leader',
   ),
+  ...READ_RULES,
   ...STREAM_RULES,
 ];
 

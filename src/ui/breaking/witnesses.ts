@@ -299,6 +299,20 @@ const WITNESSES: readonly Case<readonly Witness[]>[] = [
       seen('txn.commit-proposed', (event) => event.key === key && event.ts === ts),
     ];
   }),
+  when(['snapshot-isolation.wrong-version'], ([, reader, key, readTs, , , ts]) => [
+    ...written(key, ts),
+    seen('txn.read', (event) => event.client === reader && event.startTs === readTs),
+  ]),
+  when(['safe-ts-sound.lacks'], ([, region, store, safeTs, key, ts]) => [
+    ...(['safe-ts.advanced', 'safe-ts.reset'] as const).map((kind) =>
+      seen(kind, (event) => event.region === region && event.store === store && event.ts === safeTs),
+    ),
+    ...written(key, ts),
+  ]),
+  when(['gc-safe-point.read'], ([, reader, , readTs]) => [
+    seen('gc.collected', () => true),
+    seen('read.served', (event) => event.reader === reader && event.readTs === readTs),
+  ]),
   when(['election-safety.two-leaders'], (says) =>
     [says[3], says[2]].map((store) =>
       seen(

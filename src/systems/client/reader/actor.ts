@@ -1,3 +1,4 @@
+import { ruleOn } from '../../../model/config.ts';
 import type { SystemConfig } from '../../../model/config.ts';
 import type { ProcessId } from '../../../model/ids.ts';
 import { sameEpoch } from '../../../model/region.ts';
@@ -217,7 +218,7 @@ export class ReaderActor extends ClientActor {
   }
 
   override onRetry(call: Call, failure: Failure, ctx: Context): void {
-    this.note(this.callerOf(call.caller), failure);
+    this.note(this.callerOf(call.caller), failure, ctx);
     if (failure[0] === 'failure.connection-lost') this.stores.onSilent(call.store, 0, ctx);
     if (failure[0] === 'failure.timed-out') this.stores.onSilent(call.store, this.client.rpcTimeoutUs, ctx);
     const tries = call.tries as Tries | null;
@@ -246,7 +247,7 @@ export class ReaderActor extends ClientActor {
     const { store, region } = call;
     const { key, ts: readTs } = call.spec.body as KvGet;
     const isOfPast = readsPast(slot);
-    const failure = isOfPast ? this.whyNotVisible(readTs, ctx) : null;
+    const failure = isOfPast && ruleOn(this.rules, 'R-STALE-GC') ? this.whyNotVisible(readTs, ctx) : null;
     if (failure !== null) {
       this.onGaveUp(call, failure, ctx);
       return;
@@ -263,7 +264,11 @@ export class ReaderActor extends ClientActor {
   /** The key was refused, or this answers one of the calls about a lock in its way. */
   private onObstacle(slot: Slot, call: Call, answer: KvGetResponse, ctx: Context): void {
     const { keyError } = answer;
-    this.note(slot, keyError?.type === 'GCTooEarly' ? ['failure.gc-too-early', keyError.safePoint] : LOCKED);
+    this.note(
+      slot,
+      keyError?.type === 'GCTooEarly' ? ['failure.gc-too-early', keyError.safePoint] : LOCKED,
+      ctx,
+    );
     if (keyError?.type === 'KeyIsLocked' && readsPast(slot)) {
       ctx.sometimes('read.stale-read-meets-lock', true, call.region);
       const work: ReadWork = workOf(slot);
@@ -280,12 +285,12 @@ export class ReaderActor extends ClientActor {
   }
 
   override onGaveUp(call: Call, error: Failure, ctx: Context): void {
-    this.note(this.callerOf(call.caller), error);
+    this.note(this.callerOf(call.caller), error, ctx);
     super.onGaveUp(call, error, ctx);
   }
 
   override onNoTs(caller: number, ctx: Context): void {
-    this.note(this.callerOf(caller), ['failure.no-timestamp']);
+    this.note(this.callerOf(caller), ['failure.no-timestamp'], ctx);
     super.onNoTs(caller, ctx);
   }
 
@@ -299,16 +304,16 @@ export class ReaderActor extends ClientActor {
     super.end(slot, how, ctx);
   }
 
-  private note(slot: Slot, trouble: Failure): void {
+  private note(slot: Slot, trouble: Failure, ctx: Context): void {
     this.trouble = trouble;
-    if (slot.owner !== ONE_OFF) this.tally.onTrouble(trouble);
+    if (slot.owner !== ONE_OFF) this.tally.onTrouble(trouble, ctx.monotonicUs());
   }
 
   private noteWaitForPd(ctx: Context): void {
     const lateUs = ctx.monotonicUs() - this.client.rpcTimeoutUs / 2;
     const waits = (slot: Slot) => slot.invokedAtUs < lateUs && workOf(slot).phase === 'start-ts';
     const slot = this.slots.busy().find(waits);
-    if (slot !== undefined) this.note(slot, ['failure.no-timestamp']);
+    if (slot !== undefined) this.note(slot, ['failure.no-timestamp'], ctx);
   }
 }
 

@@ -6,8 +6,15 @@ import type { Failure } from '../../../model/words/clients.ts';
 export interface Silence {
   readonly sinceUs: number;
   readonly lengthUs: number;
-  /** What it last met in that time; null if it only waited for a store. */
+  /** What took most of that time; null if it only waited for a store. */
   readonly cause: Failure | null;
+}
+
+/** A silence that is not over. Each trouble is blamed for the time since the one before. Frozen. */
+interface OpenSilence {
+  readonly sinceUs: number;
+  readonly troubledUs: number;
+  readonly blamed: readonly { readonly cause: Failure; readonly us: number }[];
 }
 
 /** What the reads of a workload came to. It outlives a crash of the reader, as the application's own figures would. */
@@ -21,8 +28,7 @@ export class Tally {
   served: Record<ReadWay, number> = { lease: 0, readIndex: 0, follower: 0, stale: 0 };
   fallbacks = 0;
   private longest: Silence = { sinceUs: 0, lengthUs: 0, cause: null };
-  /** The silence that is not over. Its length is that at the newest failure. */
-  private open: Silence | null = null;
+  private open: OpenSilence | null = null;
 
   get answered(): number {
     return this.latency.count;
@@ -34,32 +40,42 @@ export class Tally {
 
   onIssued(nowUs: number): void {
     this.issued++;
-    this.open ??= { sinceUs: nowUs, lengthUs: 0, cause: null };
+    this.open ??= silenceFrom(nowUs);
   }
 
-  onTrouble(cause: Failure): void {
-    if (this.open !== null) this.open = { ...this.open, cause };
+  onTrouble(cause: Failure, nowUs: number): void {
+    if (this.open === null) return;
+    const { sinceUs, troubledUs, blamed } = this.open;
+    const same = blamed.find((each) => nameOf(each.cause) === nameOf(cause));
+    const us = (same?.us ?? 0) + nowUs - troubledUs;
+    this.open = {
+      sinceUs,
+      troubledUs: nowUs,
+      blamed: [...blamed.filter((each) => each !== same), { cause, us }],
+    };
   }
 
   onAnswered(latencyUs: number, stalenessUs: number, nowUs: number): void {
     this.longest = this.longestSilence(nowUs);
     this.latency.add(latencyUs);
     this.staleness.add(stalenessUs);
-    this.open = this.waiting > 0 ? { sinceUs: nowUs, lengthUs: 0, cause: null } : null;
+    this.open = this.waiting > 0 ? silenceFrom(nowUs) : null;
   }
 
   onFailed(cause: Failure, nowUs: number): void {
     this.failed++;
     this.lastFailure = cause;
-    if (this.open !== null) this.open = { ...this.open, lengthUs: nowUs - this.open.sinceUs, cause };
+    this.onTrouble(cause, nowUs);
   }
 
   /** A silence grows only while a read waits: a reader that has stopped asking misses nothing. */
   longestSilence(nowUs: number): Silence {
     const { open, longest } = this;
     if (open === null) return longest;
-    const lengthUs = this.waiting > 0 ? nowUs - open.sinceUs : open.lengthUs;
-    return lengthUs > longest.lengthUs ? { ...open, lengthUs } : longest;
+    const { sinceUs, troubledUs, blamed } = open;
+    const lengthUs = (this.waiting > 0 ? nowUs : troubledUs) - sinceUs;
+    if (lengthUs <= longest.lengthUs) return longest;
+    return { sinceUs, lengthUs, cause: blamed.toSorted((a, b) => b.us - a.us)[0]?.cause ?? null };
   }
 
   clone(): Tally {
@@ -79,4 +95,13 @@ export class Tally {
     next.open = null;
     return next;
   }
+}
+
+function silenceFrom(nowUs: number): OpenSilence {
+  return { sinceUs: nowUs, troubledUs: nowUs, blamed: [] };
+}
+
+/** Without the timestamps and Regions that differ each time. */
+function nameOf(cause: Failure): string {
+  return cause[0] === 'failure.error' ? cause[1] : cause[0];
 }

@@ -1,3 +1,4 @@
+import { ruleOn } from '../../../model/config.ts';
 import type { ProcessId, StoreId } from '../../../model/ids.ts';
 import { encodeRawKey } from '../../../model/key.ts';
 import type { Ts } from '../../../model/ts.ts';
@@ -90,7 +91,7 @@ export class FollowerReads {
     const isLeader = peer.raft.role === 'leader';
     ctx.sometimes('read.index-asked-of-former-leader', !isLeader, peer.region.id);
     // Raft passes it on to the leader, whose locks are the ones that count.
-    if (!isLeader) return message;
+    if (!isLeader && this.holds('R-REPLICA-LOCKS-AT-LEADER')) return message;
     const context = JSON.stringify(this.checked(JSON.parse(message.context) as ReadContext));
     if (!isLeader || !leaseHolds(peer, ctx) || message.from === peer.id) return { ...message, context };
     traceLeaseRead(s, peer, ctx);
@@ -110,7 +111,7 @@ export class FollowerReads {
       raft.appendCommitted(index, term, [], index);
     if (locked === undefined) {
       ctx.sometimes('read.follower-waits-for-apply', index > peer.appliedIndex, peer.region.id);
-      return { ...message, context };
+      return { ...message, context, index: this.holds('R-REPLICA-APPLIED') ? index : 0 };
     }
     const read = peer.reads.find((each) => each.context === context);
     const get = read === undefined ? null : getOf(read);
@@ -126,9 +127,13 @@ export class FollowerReads {
     if (request === undefined) return rest;
     const { locks } = this.s;
     const { key, ts } = request;
-    locks.updateMaxTs(ts);
-    const lock = locks.txnLock(key);
+    if (this.holds('R-REPLICA-MAX-TS')) locks.updateMaxTs(ts);
+    const lock = this.holds('R-REPLICA-LOCKS') ? locks.txnLock(key) : null;
     return lock !== null && conflicts(lock, ts) ? { ...rest, locked: keyIsLocked(key, lock) } : rest;
+  }
+
+  private holds(rule: string): boolean {
+    return ruleOn(this.s.options.rules, rule);
   }
 
   private count(reader: ProcessId, store: StoreId): void {

@@ -1,3 +1,4 @@
+import { ruleOn } from '../../../model/config.ts';
 import type { PeerId, RegionId } from '../../../model/ids.ts';
 import { minTs, TS_ZERO } from '../../../model/ts.ts';
 import type { Ts } from '../../../model/ts.ts';
@@ -66,7 +67,8 @@ export class ReadProgress {
   /** Takes the newest pair whose index is applied. One from before a split or merge speaks of another range. */
   advance(peer: Peer, ctx: Context): void {
     const progress = this.of(peer);
-    const isDue = ({ index }: SafePair) => index <= peer.appliedIndex;
+    const isDue = ({ index }: SafePair) =>
+      index <= peer.appliedIndex || !ruleOn(this.s.options.rules, 'R-SAFE-TS-INDEX');
     if (!progress.waiting.some(isDue)) return;
     const { id: region, epoch } = peer.region;
     const taken = progress.waiting.findLast((pair) => isDue(pair) && pair.version >= epoch.version);
@@ -81,7 +83,8 @@ export class ReadProgress {
     const { safe } = progress;
     if (safe === null) return;
     const { id: region } = target.region;
-    const ts = minTs(safe.ts, source === undefined ? TS_ZERO : this.safeTs(source));
+    const ofSource = source === undefined ? TS_ZERO : this.safeTs(source);
+    const ts = ruleOn(this.s.options.rules, 'R-SAFE-TS-MERGE-MIN') ? minTs(safe.ts, ofSource) : safe.ts;
     ctx.sometimes('read.safe-ts-falls-at-merge', ts < safe.ts, region);
     this.replicas.set(region, { ...progress, safe: ts === TS_ZERO ? null : { ...safe, ts } });
     ctx.trace({ kind: 'safe-ts.reset', store: this.s.storeId, region, ts, after: 'merge' });

@@ -1,3 +1,4 @@
+import { ruleOn } from '../../../model/config.ts';
 import type { ProcessId, RegionId } from '../../../model/ids.ts';
 import { US_PER_S } from '../../../model/time.ts';
 import { minTs } from '../../../model/ts.ts';
@@ -51,7 +52,10 @@ export class SafeTsResolver {
     private readonly progress: ReadProgress,
     former?: SafeTsResolver,
   ) {
-    const rules = { ...cdcRules(s.options.rules), rtsHonourDiscard: true };
+    const rules = {
+      ...cdcRules(s.options.rules),
+      rtsHonourDiscard: ruleOn(s.options.rules, 'R-SAFE-TS-MERGE-STOP'),
+    };
     this.rounds = former?.rounds.clone(s) ?? new Rounds(s, rules, 'safe-ts');
     this.asking = former?.asking ?? 0;
     this.isHurried = former?.isHurried ?? false;
@@ -149,7 +153,7 @@ export class SafeTsResolver {
       return true;
     });
     const locks = new LockTracker();
-    locks.prepare(standing, ctx.monotonicUs());
+    locks.prepare(ruleOn(this.s.options.rules, 'R-SAFE-TS-LOCKS') ? standing : [], ctx.monotonicUs());
     this.tracked.set(region.id, { term: raft.term, version: region.epoch.version, locks });
     return locks;
   }

@@ -1,3 +1,4 @@
+import { ruleOn } from '../../../model/config.ts';
 import type { ProcessId, RegionId, StoreId } from '../../../model/ids.ts';
 import { physicalMs } from '../../../model/ts.ts';
 import type { Message as RaftMessage } from '../../../raft/index.ts';
@@ -134,7 +135,7 @@ export class ReplicaReads implements ReplicaObserver {
       return true;
     }
     const safeTs = this.progress.safeTs(peer);
-    if (message.ts <= safeTs) {
+    if (message.ts <= safeTs || !ruleOn(this.s.options.rules, 'R-STALE-SAFE-TS')) {
       this.reads.read(from, message, 'stale', ctx);
       return true;
     }

@@ -145,6 +145,18 @@ const DAMAGE: readonly Case<string>[] = [
     () => 'Without the rule, [[|a former owner overwrites]] what its successor has stored.',
   ),
   when(
+    ['snapshot-isolation.wrong-version', 'snapshot-isolation.past-changed'],
+    () => 'Without the rule, a read [[|misses a commit]] from before its timestamp.',
+  ),
+  when(
+    ['safe-ts-sound.lacks'],
+    (says) => `Without the rule, store ${says[2]} would answer for a moment of which it [[|lacks a commit]].`,
+  ),
+  when(
+    ['gc-safe-point.read'],
+    () => 'Without the rule, a read is answered from [[|versions that are gone]].',
+  ),
+  when(
     ['gc-safe-point.collected', 'gc-safe-point.value-gone'],
     () => 'Without the rule, [[|garbage collection removes versions]] that are still needed.',
   ),

@@ -106,6 +106,15 @@ const DAMAGE: readonly Case<string>[] = [
     () => '没有这条规则，[[|前任 owner 覆盖了]]继任者保存的内容。',
   ),
   when(
+    ['snapshot-isolation.wrong-version', 'snapshot-isolation.past-changed'],
+    () => '没有这条规则，一次读[[|漏掉了]]早于其时间戳的提交。',
+  ),
+  when(
+    ['safe-ts-sound.lacks'],
+    (says) => `没有这条规则，store ${says[2]} 会为一个[[|缺少提交]]的时间点作答。`,
+  ),
+  when(['gc-safe-point.read'], () => '没有这条规则，一次读的答复来自[[|已被回收的版本]]。'),
+  when(
     ['gc-safe-point.collected', 'gc-safe-point.value-gone'],
     () => '没有这条规则，仍然需要的[[|版本被清除]]。',
   ),

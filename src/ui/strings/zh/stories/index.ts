@@ -3,6 +3,7 @@ import { CAPTURE } from './capture.ts';
 import { DISASTERS } from './disasters.ts';
 import { FIRST } from './first.ts';
 import { RAWKV } from './rawkv.ts';
+import { READS } from './reads.ts';
 import { REGIONS } from './regions.ts';
 import { SCALE } from './scale.ts';
 import { SCHEMAS } from './schemas.ts';
@@ -20,6 +21,7 @@ export const STORIES_ZH: Readonly<Record<StoryId, StoryWords>> = {
   ...DISASTERS,
   ...FIRST,
   ...RAWKV,
+  ...READS,
   ...REGIONS,
   ...SCALE,
   ...SCHEMAS,

@@ -1,0 +1,402 @@
+import { US_PER_MS, US_PER_S } from '../../model/time.ts';
+import { WATCHABLE_CONFIG } from '../document/defaults.ts';
+import type { ClusterSpec, ScenarioCommand } from '../document/document.ts';
+import { DEFAULT_BANK } from '../workloads/bank.ts';
+import type { BankWorkload } from '../workloads/bank.ts';
+import { DEFAULT_READS } from '../workloads/reads.ts';
+import type { ReadsWorkload } from '../workloads/reads.ts';
+import { story } from './story.ts';
+import type { Story } from './story.ts';
+import { BETWEEN_TWO_ACCOUNTS, twoAccounts } from './txn-parts.ts';
+
+/** Readers in a distant zone (docs/protocols/reads.md). A bank that begins at a given moment puts its first transfer exactly there. */
+
+const MS = US_PER_MS;
+const S = US_PER_S;
+
+const FAR: Partial<ClusterSpec> = {
+  distances: [
+    { between: ['az-1', 'az-3'], roundTripUs: 30 * MS },
+    { between: ['az-2', 'az-3'], roundTripUs: 30 * MS },
+  ],
+};
+
+/** Long rows, so that the value is most of the bill. */
+const NOTE_BYTES = 16_000;
+
+function bank(changes: Partial<BankWorkload>): BankWorkload {
+  const pace = { threads: 1, startAtUs: 200 * MS, thinkUs: 100 * MS, sumPercent: 0 };
+  return { ...DEFAULT_BANK, kind: 'bank', id: 'bank', ...pace, ...changes };
+}
+
+function reader(id: string, changes: Partial<ReadsWorkload>): ReadsWorkload {
+  return {
+    ...DEFAULT_READS,
+    kind: 'reads',
+    id,
+    az: 'az-3',
+    replicaRead: 'closest-replicas',
+    startAtUs: 500 * MS,
+    ...changes,
+  };
+}
+
+function during(
+  from: number,
+  until: number,
+  id: string,
+  fault: string,
+  given: Record<string, string | number>,
+): ScenarioCommand[] {
+  return [
+    { at: from, do: 'fault', id, fault, with: given },
+    { at: until, do: 'heal', id },
+  ];
+}
+
+const inOrder = (...commands: ScenarioCommand[]) => commands.sort((a, b) => a.at - b.at);
+
+/** Accounts 0 to 9, opened once. Then the second client moves money between accounts 0 and 1, in Regions 1 and 2. */
+const OPENED = bank({ endAtUs: 500 * MS, noteBytes: NOTE_BYTES });
+const ONE_TRANSFER = twoAccounts({ id: 'transfer', startAtUs: 2 * S, endAtUs: 3 * S, thinkUs: 0 });
+
+/** Each of its steps takes 0.4 s in Region 2. It dies with the primary committed, and resolves the other lock when it is back. */
+function diesHalfway(backAt: number): ScenarioCommand[] {
+  const link = { from: 'client-2', to: 'store-2' };
+  return [
+    ...during(1_900 * MS, 3_700 * MS, 'slow', 'slow-link', { ...link, ways: 'one', addUs: 400 * MS }),
+    ...during(3_400 * MS, 3_700 * MS, 'cut', 'cut-link', link),
+    { at: 3_450 * MS, do: 'kill', process: 'client-2' },
+    { at: backAt, do: 'restart', process: 'client-2' },
+  ];
+}
+
+const threeWays = story({
+  id: 'reads-three-ways',
+  title: 'Three ways to read from far away',
+  shows:
+    'PD and all leaders are in zone 1, and three readers are 30 ms away in zone 3. A follower must ask its leader first, so its read is as slow as the leader’s. ' +
+    'But the value stays in the zone, so it costs far less. Only a read of the past asks nobody, and is fast.',
+  untilUs: 10 * S,
+  cluster: { ...FAR, leaderAz: 'az-1', splitKeys: ['t1_r3', 't1_r6'] },
+  config: WATCHABLE_CONFIG,
+  workload: [
+    bank({ accounts: 9, noteBytes: NOTE_BYTES }),
+    reader('leader', { replicaRead: 'leader', accounts: 3 }),
+    reader('nearest', { firstAccount: 3, accounts: 3, startAtUs: 2_500 * MS }),
+    reader('stale', { firstAccount: 6, stalenessUs: 5 * S }),
+  ],
+  beats: [
+    {
+      id: 'leader',
+      on: { at: 0 },
+      caption:
+        'A reader in zone 3 gets a timestamp from PD, then the value from the leader. That is two round trips of 30 ms, and 16 kB between zones.',
+    },
+    {
+      id: 'nearest',
+      on: { kind: 'read.served', nth: 1, process: 'reader-nearest' },
+      caption:
+        'A second reader asks store 3, which must ask the leader how far to apply. That is two round trips again, but the value stays in the zone.',
+    },
+    {
+      id: 'stale',
+      on: { kind: 'read.served', nth: 1, process: 'reader-stale' },
+      caption:
+        'A third reads as of 5 s ago. That is below the safe ts of store 3, which answers alone in less than a millisecond.',
+      tryNext: 'setReads reader=stale stalenessUs=200ms',
+    },
+  ],
+  rate: 0.5,
+});
+
+const transfers = (id: string, startAtUs: number, endAtUs: number) =>
+  twoAccounts({ id, startAtUs, endAtUs, balance: 1_000, thinkUs: 50 * MS, asyncCommit: true });
+
+const followerWaits = story({
+  id: 'reads-follower-waits',
+  title: 'What a follower read waits for',
+  shows:
+    'A follower read must be as fresh as a read at the leader. So the follower first applies the leader’s read index (R-REPLICA-APPLIED). Async commit asks for more: ' +
+    'the leader raises its max ts for the read (R-REPLICA-MAX-TS), and looks for locks that are not in the log yet (R-REPLICA-LOCKS). Only the present leader can do that (R-REPLICA-LOCKS-AT-LEADER).',
+  untilUs: 10 * S,
+  stopWhenDrained: true,
+  cluster: FAR,
+  config: WATCHABLE_CONFIG,
+  workload: [
+    transfers('bank', 200 * MS, 500 * MS),
+    transfers('unapplied', 1_100 * MS, 1_500 * MS),
+    transfers('stalled', 2_100 * MS, 2_300 * MS),
+    transfers('slow', 3_100 * MS, 4_300 * MS),
+    transfers('moved', 5_250 * MS, 5_450 * MS),
+    reader('far', { keys: 0, threads: 3, thinkUs: 20 * MS, endAtUs: 7 * S }),
+  ],
+  commands: inOrder(
+    ...during(1 * S, 1_700 * MS, 'apply', 'stall-lane', { process: 'store-3', lane: 'apply' }),
+    ...during(2 * S, 2_700 * MS, 'storage-1', 'stall-lane', { process: 'store-1', lane: 'storage' }),
+    ...during(3 * S, 4_500 * MS, 'writer', 'slow-link', {
+      from: 'client-1',
+      to: 'store-1',
+      ways: 'one',
+      addUs: 150 * MS,
+    }),
+    ...during(5 * S, 6_500 * MS, 'news', 'slow-link', {
+      from: 'store-2',
+      to: 'store-3',
+      ways: 'one',
+      addUs: 700 * MS,
+    }),
+    ...during(5 * S, 5_800 * MS, 'storage-2', 'stall-lane', { process: 'store-2', lane: 'storage' }),
+    { at: 5 * S, do: 'transferLeader', region: 1, store: 2 },
+    { at: 5_450 * MS, do: 'read', reader: 'far', key: 't1_r0' },
+  ),
+  beats: [
+    {
+      id: 'start',
+      on: { at: 0 },
+      caption:
+        'Money moves between two accounts by async commit. A reader in zone 3 reads both from store 3, a follower.',
+    },
+    {
+      id: 'apply',
+      on: { at: 1 * S },
+      caption: 'Store 3 stops applying its log. Its reads get a read index beyond what it has, and wait.',
+    },
+    {
+      id: 'lock',
+      on: { at: 2 * S },
+      caption:
+        'A transfer is stuck on its way into the log. Its locks are only in the leader’s memory, so the leader sends them back with the read index.',
+    },
+    {
+      id: 'max-ts',
+      on: { at: 3 * S },
+      caption:
+        'Now the writer is slow, and reads overtake its locks. The leader has raised its max ts for each of them, so the transfers commit above those reads.',
+    },
+    {
+      id: 'moved',
+      on: { at: 5 * S },
+      caption:
+        'Store 2 takes over, and store 3 hears of that late. It asks store 1, which passes the question on to store 2, where the locks are.',
+    },
+    {
+      id: 'drained',
+      on: { kind: 'run.drained', nth: 1 },
+      caption: 'Every read saw all that was committed before it. Now break it.',
+    },
+  ],
+  rate: 0.3,
+});
+
+const zoneCut = story({
+  id: 'reads-zone-cut',
+  title: 'A zone is cut off: what can it still read?',
+  shows:
+    'A read of the present needs PD and a leader, so it stops with the cut. Reads as of 5 s ago go on until the zone’s safe ts is 5 s old. When the zone is back, ' +
+    'its store is slow to catch up. It takes no new safe ts before it has the data (R-SAFE-TS-INDEX), and answers nothing above the old one (R-STALE-SAFE-TS).',
+  untilUs: 16 * S,
+  cluster: { ...FAR, leaderAz: 'az-1', splitKeys: ['t1_r3', 't1_r6'] },
+  config: WATCHABLE_CONFIG,
+  workload: [
+    bank({ accounts: 9 }),
+    reader('leader', { replicaRead: 'leader' }),
+    reader('nearest', {}),
+    reader('stale', { stalenessUs: 5 * S }),
+  ],
+  commands: inOrder(
+    ...during(6 * S, 12 * S, 'cut', 'partition-az', { az: 'az-3' }),
+    ...during(12 * S, 14_500 * MS, 'apply', 'stall-lane', { process: 'store-3', lane: 'apply' }),
+  ),
+  beats: [
+    {
+      id: 'start',
+      on: { at: 0 },
+      caption:
+        'Three readers are in zone 3. One asks the leaders, one the nearest replica, and one will read as of 5 s ago.',
+    },
+    {
+      id: 'cut',
+      on: { at: 6 * S },
+      caption:
+        'Zone 3 hears from nobody. Reads of the present get no timestamp. The safe ts of store 3 stands still, but stale reads are still below it.',
+    },
+    {
+      id: 'over',
+      on: { kind: 'txn.refused', nth: 1, process: 'store-3' },
+      caption: 'The safe ts is 5 s old. Store 3 says DataIsNotReady, and no other replica is in reach.',
+    },
+    {
+      id: 'back',
+      on: { at: 12 * S },
+      caption:
+        'The zone is back, but store 3 has yet to apply what it missed. The new safe ts waits for that, and stale reads go to the leaders.',
+    },
+    {
+      id: 'caught-up',
+      on: { at: 14_500 * MS },
+      caption: 'Store 3 catches up, and answers for its zone again. Now break it.',
+    },
+  ],
+  rate: 0.7,
+});
+
+const lockHoldsSafeTs = story({
+  id: 'reads-lock-holds-safe-ts',
+  title: 'One lock sends all stale reads to the leader',
+  shows:
+    'A client dies, and leaves one lock in Region 2. The safe ts of the whole Region stays below that lock, so stale reads of other accounts soon go to the leader: ' +
+    'their latency and their bill jump. A new leader must find the lock before it advances the safe ts (R-SAFE-TS-LOCKS).',
+  untilUs: 10 * S,
+  cluster: { ...FAR, splitKeys: BETWEEN_TWO_ACCOUNTS, clients: 2 },
+  config: WATCHABLE_CONFIG,
+  workload: [OPENED, ONE_TRANSFER, reader('far', { firstAccount: 2, stalenessUs: 1_500 * MS })],
+  commands: inOrder(...diesHalfway(7 * S), { at: 5 * S, do: 'transferLeader', region: 2, store: 1 }),
+  beats: [
+    {
+      id: 'start',
+      on: { at: 0 },
+      caption:
+        'A reader in zone 3 reads accounts 2 to 9 as of 1.5 s ago, from store 3. They are in Region 2, and so is account 1.',
+    },
+    {
+      id: 'dead',
+      on: { kind: 'process.crashed', nth: 1 },
+      caption:
+        'A client dies with its transfer half committed. Its lock on account 1 holds the safe ts of Region 2.',
+    },
+    {
+      id: 'refused',
+      on: { at: 4 * S },
+      caption:
+        'The reads are above that safe ts now. Store 3 says DataIsNotReady, and each value comes from the leader, 30 ms away.',
+    },
+    {
+      id: 'moved',
+      on: { at: 5 * S },
+      caption: 'Store 1 takes Region 2 over. It scans the locks first, and the safe ts stays where it is.',
+    },
+    {
+      id: 'resolved',
+      on: { at: 7 * S },
+      caption:
+        'The client is back, and commits the lock. Two rounds later store 3 answers again. Now break it.',
+    },
+  ],
+  rate: 0.5,
+});
+
+const throughMerge = story({
+  id: 'reads-through-merge',
+  title: 'The safe ts through merges and a split',
+  shows:
+    'A safe ts speaks for a range of keys, so it must change with the range. A merged Region takes the lower of the two (R-SAFE-TS-MERGE-MIN), and the new half of a split has none. ' +
+    'The source of a merge stops advancing as soon as PrepareMerge commits, since the target may write its keys from then on (R-SAFE-TS-MERGE-STOP).',
+  untilUs: 14 * S,
+  cluster: { ...FAR, splitKeys: BETWEEN_TWO_ACCOUNTS, clients: 3 },
+  config: WATCHABLE_CONFIG,
+  workload: [
+    OPENED,
+    ONE_TRANSFER,
+    twoAccounts({ id: 'later', startAtUs: 10 * S, endAtUs: 10_500 * MS, thinkUs: 100 * MS }),
+    reader('far', { firstAccount: 2, stalenessUs: 1_500 * MS }),
+  ],
+  commands: inOrder(
+    ...diesHalfway(6 * S),
+    { at: 4_700 * MS, do: 'mergeRegion', region: 2, target: 1 },
+    { at: 7 * S, do: 'splitRegion', region: 1, key: 't1_r1' },
+    { at: 8 * S, do: 'transferLeader', region: 1, store: 2 },
+    ...[1, 3].flatMap((store) =>
+      during(8_800 * MS, 12 * S, `apply-${store}`, 'stall-lane', {
+        process: `store-${store}`,
+        lane: 'apply',
+        region: 3,
+      }),
+    ),
+    { at: 9 * S, do: 'mergeRegion', region: 3, target: 1 },
+  ),
+  beats: [
+    {
+      id: 'start',
+      on: { at: 0 },
+      caption:
+        'Account 0 is in Region 1, and the others are in Region 2. A reader in zone 3 reads as of 1.5 s ago.',
+    },
+    {
+      id: 'dead',
+      on: { kind: 'process.crashed', nth: 1 },
+      caption:
+        'A client dies, and leaves a lock that holds the safe ts of Region 2. That of Region 1 goes on.',
+    },
+    {
+      id: 'merged',
+      on: { kind: 'region.merge-committed', nth: 1 },
+      caption: 'Region 1 absorbs Region 2 with its lock. Its safe ts falls to the lower of the two.',
+    },
+    {
+      id: 'split',
+      on: { at: 7 * S },
+      caption:
+        'The lock is gone, and the Region splits again. The new Region 3 has no safe ts until its leader’s next round.',
+    },
+    {
+      id: 'lagging',
+      on: { at: 9 * S },
+      caption:
+        'Region 3 is merged back, but only store 2 applies that, and takes writes for its keys. Store 1 still leads Region 3, and must stop its safe ts.',
+    },
+    {
+      id: 'caught-up',
+      on: { at: 12 * S },
+      caption: 'Stores 1 and 3 catch up. Neither has vouched for a write that it lacked. Now break it.',
+    },
+  ],
+  rate: 0.6,
+});
+
+const tooOld = story({
+  id: 'reads-too-old',
+  title: 'A stale read older than garbage collection allows',
+  shows:
+    'Old versions are kept for 2 s here, and ten minutes in a real cluster. A reader asks for 5 s ago. The store cannot tell a collected version from one that never was, ' +
+    'so the client compares its timestamp with the safe point, and fails with error 9006 (R-STALE-GC). Without the rule it finds accounts missing.',
+  untilUs: 9 * S,
+  cluster: FAR,
+  config: {
+    ...WATCHABLE_CONFIG,
+    pd: { ...WATCHABLE_CONFIG.pd, gcLifeTimeUs: 2 * S, gcRunIntervalUs: 500 * MS },
+    store: { ...WATCHABLE_CONFIG.store, gcPollUs: 250 * MS },
+    reads: { ...WATCHABLE_CONFIG.reads, gcNoticeUs: 1 * S },
+  },
+  workload: [bank({ accounts: 4 }), reader('far', { stalenessUs: 1_500 * MS })],
+  commands: [{ at: 6 * S, do: 'setReads', reader: 'far', stalenessUs: 5 * S }],
+  beats: [
+    {
+      id: 'start',
+      on: { at: 0 },
+      caption: 'A reader in zone 3 reads as of 1.5 s ago. Versions are kept for 2 s after they are replaced.',
+    },
+    {
+      id: 'collected',
+      on: { kind: 'gc.collected', nth: 1 },
+      caption:
+        'Stores collect old versions. They hear of each safe point a second later than the reader does.',
+    },
+    {
+      id: 'too-old',
+      on: { at: 6 * S },
+      caption:
+        'The reader now asks for 5 s ago, below the safe point. It throws each answer away, and fails with error 9006. Now break it.',
+    },
+  ],
+  rate: 0.5,
+});
+
+export const READ_STORIES: readonly Story[] = [
+  threeWays,
+  zoneCut,
+  lockHoldsSafeTs,
+  tooOld,
+  followerWaits,
+  throughMerge,
+];

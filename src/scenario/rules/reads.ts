@@ -1,0 +1,79 @@
+import { rule } from './rule.ts';
+import type { RuleSpec } from './rule.ts';
+
+const SNAPSHOT = ['snapshot-isolation', 'bank-sum'];
+const SAFE_TS = ['safe-ts-sound'];
+
+/** What reads on followers rest on. */
+export const READ_RULES: readonly RuleSpec[] = [
+  rule(
+    'R-REPLICA-APPLIED',
+    'A follower reads only once it has applied the leader’s read index.',
+    SNAPSHOT,
+    'tikv#5051',
+    'reads-follower-waits',
+  ),
+  rule(
+    'R-REPLICA-LOCKS',
+    'The leader looks for a memory lock on the key of a follower read.',
+    SNAPSHOT,
+    'tikv#8926',
+    'reads-follower-waits',
+  ),
+  rule(
+    'R-REPLICA-MAX-TS',
+    'The leader raises its max ts to the timestamp of a follower read.',
+    SNAPSHOT,
+    'tikv#8669',
+    'reads-follower-waits',
+  ),
+  rule(
+    'R-REPLICA-LOCKS-AT-LEADER',
+    'A former leader passes a follower read on without checking it.',
+    SNAPSHOT,
+    'tikv#12115',
+    'reads-follower-waits',
+  ),
+  rule(
+    'R-STALE-SAFE-TS',
+    'A replica answers a stale read only up to its safe ts.',
+    SNAPSHOT,
+    'tikv#9347',
+    'reads-zone-cut',
+  ),
+  rule(
+    'R-SAFE-TS-INDEX',
+    'A replica takes a safe ts only once it has applied the index that came with it.',
+    SAFE_TS,
+    'tikv#10104',
+    'reads-zone-cut',
+  ),
+  rule(
+    'R-SAFE-TS-LOCKS',
+    'A new leader scans its locks before it advances the safe ts.',
+    SAFE_TS,
+    'tikv: components/resolved_ts/src/scanner.rs',
+    'reads-lock-holds-safe-ts',
+  ),
+  rule(
+    'R-SAFE-TS-MERGE-MIN',
+    'A merged Region takes the lower safe ts of the two.',
+    SAFE_TS,
+    'tikv#10215',
+    'reads-through-merge',
+  ),
+  rule(
+    'R-SAFE-TS-MERGE-STOP',
+    'The safe ts of a merge’s source stops when PrepareMerge commits.',
+    SAFE_TS,
+    'tikv#10215',
+    'reads-through-merge',
+  ),
+  rule(
+    'R-STALE-GC',
+    'A client refuses a stale read below the safe point of garbage collection.',
+    ['gc-safe-point'],
+    'client-go: tikv/kv.go (CheckVisibility)',
+    'reads-too-old',
+  ),
+];
