@@ -16,6 +16,7 @@ import { US_PER_MS } from '../../model/time.ts';
 import { parseAction } from '../../scenario/actions/parse-action.ts';
 import type { ScenarioDoc, WorkloadSpec } from '../../scenario/document/document.ts';
 import { LIMITS } from '../../scenario/document/limits.ts';
+import { readersOf } from '../../scenario/workloads/traits.ts';
 import type { Engine } from '../api.ts';
 import { completeAim } from './nemesis/aim.ts';
 import { electionUsOf } from './nemesis/chance.ts';
@@ -72,6 +73,8 @@ export function lightened(spec: WorkloadSpec): WorkloadSpec {
  */
 export class Mix implements Troublemaker {
   readonly untilUs: SimTime;
+  /** Those of the document, and one that it lacks. */
+  private readonly readers: readonly string[];
   /** The run ends here at the latest. */
   readonly healedByUs: SimTime;
   nextAt: SimTime;
@@ -84,6 +87,7 @@ export class Mix implements Troublemaker {
     const rng = Rng.fromSeed(scenario.seed).fork(`mix/${scenario.id}`);
     this.rng = rng;
     this.electionUs = electionUsOf(scenario);
+    this.readers = ['nobody', ...readersOf(scenario).map(({ id }) => id)];
     this.untilUs = MIX_ELECTIONS * this.electionUs;
     this.healedByUs = Math.min(LIMITS.untilUs, this.untilUs + HEALING_ELECTIONS * this.electionUs);
     this.nextAt = rng.below(2 * this.electionUs);
@@ -151,6 +155,8 @@ export class Mix implements Troublemaker {
         return frame.streams.map(({ id }) => id);
       case 'view':
         return frame.streams.flatMap(({ views }) => views.map((view) => view.name));
+      case 'reader':
+        return this.readers;
       case 'targetTs':
         return moments;
     }
