@@ -1,11 +1,9 @@
-import { typedText } from '../../model/actions/raw.ts';
 import { readerProcess } from '../../model/reads.ts';
 import { isRecordKey } from '../../model/record-key.ts';
 import type { RefusalStatement } from '../../model/words/refusals.ts';
 import { readersOf } from '../../scenario/workloads/traits.ts';
-import type { ReadOnce, SetReads } from '../../systems/client/msg.ts';
+import { part } from '../parts/index.ts';
 import type { Handlers, Situation } from './handler.ts';
-import { ORDER_BYTES } from './orders.ts';
 import { whyDown } from './refusals.ts';
 
 export const READ_HANDLERS = {
@@ -13,31 +11,12 @@ export const READ_HANDLERS = {
     whyNot: ({ reader, replicaRead, stalenessUs, bounded }, at) =>
       whyNoReader(reader, at) ??
       ((replicaRead ?? stalenessUs ?? bounded) === undefined ? ['no.read-policy'] : null),
-    perform({ reader, replicaRead, stalenessUs, bounded }, { world }) {
-      const change = {
-        ...(replicaRead && { replicaRead }),
-        ...(stalenessUs !== undefined && { stalenessUs }),
-        ...(bounded && { bounded: bounded === 'yes' }),
-      };
-      const order: SetReads = { kind: 'client.set-reads', bytes: ORDER_BYTES, change };
-      world.inject(readerProcess(reader), order);
-    },
+    perform: (action, on) => part('reads').setReads(action, on),
   },
   read: {
     whyNot: ({ reader, key }, at) =>
       whyNoReader(reader, at) ?? (isRecordKey(key) ? null : ['no.record-key', key]),
-    perform(action, { world, give }) {
-      const { reader, key, store = 0 } = action;
-      const process = readerProcess(reader);
-      const order: ReadOnce = {
-        kind: 'client.read',
-        bytes: ORDER_BYTES,
-        key,
-        store,
-        typed: typedText(action),
-      };
-      give(['typed', order, world.process(process).incarnation, process]);
-    },
+    perform: (action, on) => part('reads').readOnce(action, on),
   },
 } satisfies Partial<Handlers>;
 

@@ -1,8 +1,12 @@
+import { ReaderService } from '../../systems/pd/reader-service.ts';
+import { provideReaderService } from '../../systems/pd/readers.ts';
 import { ReplicaReads } from '../../systems/tikv/replica-reads/service.ts';
 import { provideReplicaReads } from '../../systems/tikv/replica-service.ts';
 
 export { safeTsSound } from '../../checks/safe-ts-sound.ts';
+export { readOnce, setReads } from './actions.ts';
 export { addReaders } from './readers.ts';
 export { readerReports, readerWarnings, readsOutcome } from './report.ts';
 
 provideReplicaReads(ReplicaReads);
+provideReaderService(ReaderService);

@@ -1,6 +1,8 @@
 import type { StoreId } from '../../model/ids.ts';
 import { maxTs, minTs, TS_MAX, TS_ZERO } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
+import type { GetReadState, GetReadStateResponse } from './msg.ts';
+import { ANSWER_BYTES } from './msg.ts';
 import type { RegionRow } from './operators.ts';
 
 /** What the leader of PD keeps in memory for readers: the lowest safe ts, and the safe points that stores must not hear of yet. */
@@ -12,8 +14,13 @@ export class ReaderService {
 
   constructor(readonly gcNoticeUs: number) {}
 
+  answer({ askedUs }: GetReadState, regions: Iterable<RegionRow>, gcSafePoint: Ts): GetReadStateResponse {
+    const lowestSafeTs = this.lowestSafeTs(regions);
+    return { kind: 'pd.get-read-state-response', bytes: ANSWER_BYTES, askedUs, lowestSafeTs, gcSafePoint };
+  }
+
   /** It never falls (pd: server/cluster/cluster.go, CheckAndUpdateMinResolvedTS). */
-  lowestSafeTs(regions: Iterable<RegionRow>): Ts {
+  private lowestSafeTs(regions: Iterable<RegionRow>): Ts {
     let ts = TS_MAX;
     for (const { leaderStore } of regions)
       if (leaderStore !== 0) ts = minTs(ts, this.reported.get(leaderStore) ?? TS_ZERO);

@@ -1,5 +1,4 @@
 import type { ProcessId, StoreId } from '../../model/ids.ts';
-import { TS_ZERO } from '../../model/ts.ts';
 import type { Context } from '../../sim/actor.ts';
 import type { PdDisk, PdWork, Schedule } from './disk.ts';
 import { GcService } from './gc-service.ts';
@@ -7,10 +6,11 @@ import type { PdPlace } from './gc-service.ts';
 import { GcWorker } from './gc-worker.ts';
 import type { GcTimer } from './gc-worker.ts';
 import { getStores, scanRegions, validatePeer } from './lookups.ts';
-import type { AskSplit, AskSplitResponse, GetReadStateResponse, PdMessage, PeerReports } from './msg.ts';
+import type { AskSplit, AskSplitResponse, PdMessage, PeerReports } from './msg.ts';
 import { ANSWER_BYTES, ROUTE_BYTES } from './msg.ts';
 import type { PatrolTimer } from './patrol.ts';
-import { ReaderService } from './reader-service.ts';
+import type { ReaderService } from './reader-service.ts';
+import { newReaderService } from './readers.ts';
 import type { OperatorTimer } from './scheduler.ts';
 import { PdState } from './state.ts';
 import type { PdSettings } from './state.ts';
@@ -37,7 +37,7 @@ export class PdService {
     return new PdService(
       PdState.first(config, disk),
       new GcService(disk, place, new GcWorker(config.pd)),
-      config.readers === undefined ? null : new ReaderService(config.readers.gcNoticeUs),
+      config.readers === undefined ? null : newReaderService(config.readers.gcNoticeUs),
     );
   }
 
@@ -46,7 +46,7 @@ export class PdService {
     return new PdService(
       this.state.anew(disk),
       this.gc.anew(disk),
-      this.readers && new ReaderService(this.readers.gcNoticeUs),
+      this.readers && newReaderService(this.readers.gcNoticeUs),
     );
   }
 
@@ -131,15 +131,10 @@ export class PdService {
       case 'pd.report-safe-ts':
         this.readers?.reported.set(request.store, request.ts);
         return;
-      case 'pd.get-read-state': {
-        const response: GetReadStateResponse = {
-          ...{ kind: 'pd.get-read-state-response', bytes: ANSWER_BYTES, askedUs: request.askedUs },
-          lowestSafeTs: this.readers?.lowestSafeTs(state.regionService.table.all()) ?? TS_ZERO,
-          gcSafePoint: this.gc.gcSafePoint,
-        };
-        ctx.send(from, response);
+      case 'pd.get-read-state':
+        if (this.readers !== null)
+          ctx.send(from, this.readers.answer(request, state.regionService.table.all(), this.gc.gcSafePoint));
         return;
-      }
       case 'pd.store-heartbeat':
         state.stores.onHeartbeat(request.store, ctx);
         state.patrol.picture.onStoreHeartbeat(request, ctx.monotonicUs());
