@@ -15,7 +15,8 @@ import '../parts/all.ts';
 import { SAMPLE_US } from '../run/rates.ts';
 import type { Run } from '../run/run.ts';
 import { startRun } from '../run/start.ts';
-import { Prospects, undoSqlOf } from '../recovery/index.ts';
+import { undoSqlOf } from '../recovery/index.ts';
+import { Prospects } from './prospects.ts';
 
 /** A computation that gives way now and then, so that a page can do other things meanwhile. */
 export type Sliced<T> = Generator<void, T>;

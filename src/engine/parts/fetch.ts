@@ -28,7 +28,8 @@ export async function fetchPartsFor(actions: readonly Action[]): Promise<void> {
   const startsTool = actions.some((action) => STARTS_A_TOOL.includes(action.do));
   // A tool works with an object store.
   if (startsTool || actions.some(namesSink)) await fetchOtherSinks();
-  if (startsTool) provide({ recoveryTools: await import('../servers/recovery-tools.ts') });
+  if (startsTool || actions.some((action) => action.do === 'switchover'))
+    provide({ recoveryTools: await import('../servers/recovery-tools.ts') });
   if (actions.some((action) => action.do === 'expectRecovery'))
     provide({ liveness: await import('../liveness/index.ts') });
 }

@@ -13,7 +13,6 @@ import type { ChangefeedSpec, ScenarioCommand, ScenarioDoc } from '../../scenari
 import type { World } from '../../sim/world.ts';
 import { specOfChangefeed } from '../../systems/ticdc/index.ts';
 import type { Failover } from '../recovery/index.ts';
-import { advanceFailover, followFailover } from '../recovery/index.ts';
 import { withRolesFilled } from '../actions/roles.ts';
 import type { Refusal } from '../api.ts';
 import { fromTheStart } from '../servers/captures.ts';
@@ -102,7 +101,7 @@ export class Conductor implements Standing {
   /** Called with each record: true when it has made something due. */
   follow(progress: Progress, record: TraceRecord): boolean {
     const { failover } = this;
-    if (failover !== null) this.failover = followFailover(failover, record);
+    if (failover !== null) this.failover = part('recoveryTools').followFailover(failover, record);
     const { event, at } = record;
     if (this.demand !== null) this.demand = part('liveness').followDemand(this.demand, event);
     if (event.kind === 'ddl.done')
@@ -164,7 +163,9 @@ export class Conductor implements Standing {
     }
     const { failover } = this;
     if (failover !== null && failover.nextAt <= now) {
-      this.failover = world.external(() => advanceFailover(failover, stage(null), progress));
+      this.failover = world.external(() =>
+        part('recoveryTools').advanceFailover(failover, stage(null), progress),
+      );
       return;
     }
     if (this.orders.lookAfterNext(stage(null))) return;

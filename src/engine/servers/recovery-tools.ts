@@ -25,6 +25,8 @@ import { Builder } from './builder.ts';
 import { membersOf } from './members.ts';
 import { addObjectStore } from './targets.ts';
 
+export { advanceFailover, followFailover } from './failover-steps.ts';
+
 /** Starts the tools of recovery and backup. The page loads this file with the first action that needs one. */
 
 const MIB = 1_048_576;

@@ -7,8 +7,7 @@ import { maxTs, minTs, TS_ZERO } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { AckedWrites } from './acked-writes.ts';
-import { dataLossOf } from './losses.ts';
-import { changefeedWithPoints, changefeedWithRedo } from './tools.ts';
+import { changefeedWithPoints, changefeedWithRedo, dataLossOf } from '../recovery/index.ts';
 
 /** Follows how far the changes of one changefeed have come. */
 export class Prospects {

@@ -1,0 +1,146 @@
+import type { ChangefeedId } from '../../model/ids.ts';
+import { reversedId } from '../../model/recovery.ts';
+import { US_PER_MS } from '../../model/time.ts';
+import type { TraceRecord } from '../../model/trace.ts';
+import type { Progress } from '../run/progress.ts';
+import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import { withoutReaders } from '../../scenario/workloads/traits.ts';
+import type { World } from '../../sim/world.ts';
+import type { ClientDo, ClientStop } from '../../systems/client/msg.ts';
+import { probeOf } from '../../systems/client/workloads/bank.ts';
+import type { SetChangefeed } from '../../systems/ticdc/msg.ts';
+import { cdcOwner } from './captures.ts';
+import { clientActor } from './clients.ts';
+import type { Failover } from '../recovery/index.ts';
+import {
+  enter,
+  OPERATOR,
+  SECOND_CLIENT,
+  startReversedChangefeed,
+  startSecondClient,
+} from '../recovery/index.ts';
+import { infoOfChangefeed, stateOfChangefeed } from './changefeeds.ts';
+import type { Stage } from '../actions/handler.ts';
+import { ORDER_BYTES } from '../actions/orders.ts';
+
+/** Without a bank the probe finds the first account missing, and deletes it. */
+const NO_BANK = { accounts: 1, lockTtlMs: 3_000 };
+const LOOK_EVERY_US = 100 * US_PER_MS;
+
+/** What the operator learns from a record; the same object where that is nothing. */
+export function followFailover(failover: Failover, { at, event }: TraceRecord): Failover {
+  switch (event.kind) {
+    case 'backup.ended':
+      return { ...failover, backupTs: event.backupTs };
+    case 'recovery.began':
+      return event.way === 'undo' || event.way === 'flashback' ? { ...failover, wentBack: true } : failover;
+    case 'recovery.ended':
+      return event.way === 'switchover' || !failover.moves
+        ? failover
+        : { ...failover, step: 'open', nextAt: at };
+    case 'txn.committed':
+      return failover.step === 'probe' && event.client === SECOND_CLIENT
+        ? { ...failover, step: 'served', nextAt: at }
+        : failover;
+    default:
+      return failover;
+  }
+}
+
+/** The operator looks, and takes the next step if it is time for that. */
+export function advanceFailover(failover: Failover, on: Stage, progress: Progress): Failover {
+  const change = stepOf(failover, on, progress);
+  return { ...failover, nextAt: on.world.now + (change === null ? LOOK_EVERY_US : 0), ...change };
+}
+
+function stepOf(
+  { step, switched, stopTs }: Failover,
+  on: Stage,
+  progress: Progress,
+): Partial<Failover> | null {
+  const { scenario, world } = on;
+  const changefeed = switched ?? '';
+  switch (step) {
+    case 'stop-writes':
+      return stopWrites(changefeed, on, progress);
+    case 'drain':
+      if (progress.checkpointOf(changefeed) < stopTs) return null;
+      world.trace('', { kind: 'recovery.ended', process: OPERATOR, way: 'switchover', claimedTs: stopTs });
+      enter('reverse', world);
+      return { step: 'remove' };
+    case 'remove':
+      return reverse(changefeed, on, progress);
+    case 'create':
+      // Only what is written after its start ts will reach the first cluster.
+      return stateOfChangefeed(reversedId(changefeed), world) === 'normal' ? { step: 'open' } : null;
+    case 'open':
+      enter('first-commit', world);
+      // After a disaster the workloads stay off, so that the recovered state can be looked at and another way tried.
+      if (!world.hasProcess(SECOND_CLIENT))
+        startSecondClient(switched === null ? [] : withoutReaders(scenario), scenario, world);
+      return { step: 'probe' };
+    case 'probe':
+      probe(scenario, world);
+      return null;
+    case 'served':
+    case 'idle':
+      world.trace('', { kind: 'recovery.served', client: SECOND_CLIENT });
+      return { step: 'idle', nextAt: Infinity };
+  }
+}
+
+function stopWrites(
+  changefeed: ChangefeedId,
+  { scenario, world }: Stage,
+  progress: Progress,
+): Partial<Failover> | null {
+  const stop: ClientStop = { kind: 'client.stop', bytes: ORDER_BYTES };
+  for (const { id, kind, health } of world.allProcesses())
+    if (kind === 'client' && health === 'up') world.inject(id, stop);
+  const stopTs = progress.endOfWrites(scenario);
+  if (stopTs === null) return null;
+  world.trace('', {
+    kind: 'recovery.began',
+    process: OPERATOR,
+    way: 'switchover',
+    changefeed,
+    claimedTs: stopTs,
+  });
+  enter('drain', world);
+  return { step: 'drain', stopTs };
+}
+
+/** The old changefeed must be gone first: it would copy back what the new one writes. */
+function reverse(
+  changefeed: ChangefeedId,
+  { scenario, world, standing }: Stage,
+  progress: Progress,
+): Partial<Failover> | null {
+  const owner = cdcOwner(world);
+  if (owner === undefined) return null;
+  if (infoOfChangefeed(changefeed, world) !== null) {
+    const order: SetChangefeed = {
+      kind: 'ticdc.set-changefeed',
+      bytes: ORDER_BYTES,
+      changefeed,
+      to: 'removed',
+    };
+    world.inject(owner, order);
+    return null;
+  }
+  const reversed = reversedId(changefeed);
+  standing.changefeeds = new Set([reversed]);
+  progress.forgetChangefeed(changefeed);
+  world.trace('', { kind: 'recovery.reversed', changefeed: reversed });
+  startReversedChangefeed({ id: reversed, startKey: '', startTs: 'now' }, scenario, world);
+  return { step: 'create' };
+}
+
+/** Again whenever the client has given the last one up. */
+function probe(scenario: ScenarioDoc, world: World): void {
+  const client = world.process(SECOND_CLIENT);
+  if (client.health !== 'up' || clientActor(client).totals().inFlight > 0) return;
+  const bank = scenario.workload.find((spec) => spec.kind === 'bank') ?? NO_BANK;
+  const order: ClientDo = { kind: 'client.do', bytes: ORDER_BYTES, spec: probeOf(bank), typed: '' };
+  world.inject(SECOND_CLIENT, order);
+}
