@@ -6,7 +6,7 @@ import type { TraceEvent } from '../../model/trace.ts';
 import { maxTs, minTs, TS_ZERO } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import type { AckedWrites } from './acked-writes.ts';
+import type { AckedWrites } from '../recovery/index.ts';
 import { changefeedWithPoints, changefeedWithRedo, dataLossOf } from '../recovery/index.ts';
 
 /** Follows how far the changes of one changefeed have come. */

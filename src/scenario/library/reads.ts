@@ -11,13 +11,10 @@ import { BETWEEN_TWO_ACCOUNTS, twoAccounts } from './txn-parts.ts';
 
 /** Readers in a distant zone (docs/protocols/reads.md). A bank that begins at a given moment puts its first transfer exactly there. */
 
-const MS = US_PER_MS;
-const S = US_PER_S;
-
 const FAR: Partial<ClusterSpec> = {
   distances: [
-    { between: ['az-1', 'az-3'], roundTripUs: 30 * MS },
-    { between: ['az-2', 'az-3'], roundTripUs: 30 * MS },
+    { between: ['az-1', 'az-3'], roundTripUs: 30 * US_PER_MS },
+    { between: ['az-2', 'az-3'], roundTripUs: 30 * US_PER_MS },
   ],
 };
 
@@ -25,7 +22,7 @@ const FAR: Partial<ClusterSpec> = {
 const NOTE_BYTES = 16_000;
 
 function bank(changes: Partial<BankWorkload>): BankWorkload {
-  const pace = { threads: 1, startAtUs: 200 * MS, thinkUs: 100 * MS, sumPercent: 0 };
+  const pace = { threads: 1, startAtUs: 200 * US_PER_MS, thinkUs: 100 * US_PER_MS, sumPercent: 0 };
   return { ...DEFAULT_BANK, kind: 'bank', id: 'bank', ...pace, ...changes };
 }
 
@@ -36,7 +33,7 @@ function reader(id: string, changes: Partial<ReadsWorkload>): ReadsWorkload {
     id,
     az: 'az-3',
     replicaRead: 'closest-replicas',
-    startAtUs: 500 * MS,
+    startAtUs: 500 * US_PER_MS,
     ...changes,
   };
 }
@@ -57,16 +54,25 @@ function during(
 const inOrder = (...commands: ScenarioCommand[]) => commands.sort((a, b) => a.at - b.at);
 
 /** Accounts 0 to 9, opened once. Then the second client moves money between accounts 0 and 1, in Regions 1 and 2. */
-const OPENED = bank({ endAtUs: 500 * MS, noteBytes: NOTE_BYTES });
-const ONE_TRANSFER = twoAccounts({ id: 'transfer', startAtUs: 2 * S, endAtUs: 3 * S, thinkUs: 0 });
+const OPENED = bank({ endAtUs: 500 * US_PER_MS, noteBytes: NOTE_BYTES });
+const ONE_TRANSFER = twoAccounts({
+  id: 'transfer',
+  startAtUs: 2 * US_PER_S,
+  endAtUs: 3 * US_PER_S,
+  thinkUs: 0,
+});
 
 /** Each of its steps takes 0.4 s in Region 2. It dies with the primary committed, and resolves the other lock when it is back. */
 function diesHalfway(backAt: number): ScenarioCommand[] {
   const link = { from: 'client-2', to: 'store-2' };
   return [
-    ...during(1_900 * MS, 3_700 * MS, 'slow', 'slow-link', { ...link, ways: 'one', addUs: 400 * MS }),
-    ...during(3_400 * MS, 3_700 * MS, 'cut', 'cut-link', link),
-    { at: 3_450 * MS, do: 'kill', process: 'client-2' },
+    ...during(1_900 * US_PER_MS, 3_700 * US_PER_MS, 'slow', 'slow-link', {
+      ...link,
+      ways: 'one',
+      addUs: 400 * US_PER_MS,
+    }),
+    ...during(3_400 * US_PER_MS, 3_700 * US_PER_MS, 'cut', 'cut-link', link),
+    { at: 3_450 * US_PER_MS, do: 'kill', process: 'client-2' },
     { at: backAt, do: 'restart', process: 'client-2' },
   ];
 }
@@ -77,14 +83,14 @@ const threeWays = story({
   shows:
     'PD and all leaders are in zone 1, and three readers are 30 ms away in zone 3. A follower must ask its leader first, so its read is as slow as the leader’s. ' +
     'But the value stays in the zone, so it costs far less. Only a read of the past asks nobody, and is fast.',
-  untilUs: 10 * S,
+  untilUs: 10 * US_PER_S,
   cluster: { ...FAR, leaderAz: 'az-1', splitKeys: ['t1_r3', 't1_r6'] },
   config: WATCHABLE_CONFIG,
   workload: [
     bank({ accounts: 9, noteBytes: NOTE_BYTES }),
     reader('leader', { replicaRead: 'leader', accounts: 3 }),
-    reader('nearest', { firstAccount: 3, accounts: 3, startAtUs: 2_500 * MS }),
-    reader('stale', { firstAccount: 6, stalenessUs: 5 * S }),
+    reader('nearest', { firstAccount: 3, accounts: 3, startAtUs: 2_500 * US_PER_MS }),
+    reader('stale', { firstAccount: 6, stalenessUs: 5 * US_PER_S }),
   ],
   beats: [
     {
@@ -111,7 +117,7 @@ const threeWays = story({
 });
 
 const transfers = (id: string, startAtUs: number, endAtUs: number) =>
-  twoAccounts({ id, startAtUs, endAtUs, balance: 1_000, thinkUs: 50 * MS, asyncCommit: true });
+  twoAccounts({ id, startAtUs, endAtUs, balance: 1_000, thinkUs: 50 * US_PER_MS, asyncCommit: true });
 
 const followerWaits = story({
   id: 'reads-follower-waits',
@@ -119,36 +125,42 @@ const followerWaits = story({
   shows:
     'A follower read must be as fresh as a read at the leader. So the follower first applies the leader’s read index (R-REPLICA-APPLIED). Async commit asks for more: ' +
     'the leader raises its max ts for the read (R-REPLICA-MAX-TS), and looks for locks that are not in the log yet (R-REPLICA-LOCKS). Only the present leader can do that (R-REPLICA-LOCKS-AT-LEADER).',
-  untilUs: 10 * S,
+  untilUs: 10 * US_PER_S,
   stopWhenDrained: true,
   cluster: FAR,
   config: WATCHABLE_CONFIG,
   workload: [
-    transfers('bank', 200 * MS, 500 * MS),
-    transfers('unapplied', 1_100 * MS, 1_500 * MS),
-    transfers('stalled', 2_100 * MS, 2_300 * MS),
-    transfers('slow', 3_100 * MS, 4_300 * MS),
-    transfers('moved', 5_250 * MS, 5_450 * MS),
-    reader('far', { keys: 0, threads: 3, thinkUs: 20 * MS, endAtUs: 7 * S }),
+    transfers('bank', 200 * US_PER_MS, 500 * US_PER_MS),
+    transfers('unapplied', 1_100 * US_PER_MS, 1_500 * US_PER_MS),
+    transfers('stalled', 2_100 * US_PER_MS, 2_300 * US_PER_MS),
+    transfers('slow', 3_100 * US_PER_MS, 4_300 * US_PER_MS),
+    transfers('moved', 5_250 * US_PER_MS, 5_450 * US_PER_MS),
+    reader('far', { keys: 0, threads: 3, thinkUs: 20 * US_PER_MS, endAtUs: 7 * US_PER_S }),
   ],
   commands: inOrder(
-    ...during(1 * S, 1_700 * MS, 'apply', 'stall-lane', { process: 'store-3', lane: 'apply' }),
-    ...during(2 * S, 2_700 * MS, 'storage-1', 'stall-lane', { process: 'store-1', lane: 'storage' }),
-    ...during(3 * S, 4_500 * MS, 'writer', 'slow-link', {
+    ...during(1 * US_PER_S, 1_700 * US_PER_MS, 'apply', 'stall-lane', { process: 'store-3', lane: 'apply' }),
+    ...during(2 * US_PER_S, 2_700 * US_PER_MS, 'storage-1', 'stall-lane', {
+      process: 'store-1',
+      lane: 'storage',
+    }),
+    ...during(3 * US_PER_S, 4_500 * US_PER_MS, 'writer', 'slow-link', {
       from: 'client-1',
       to: 'store-1',
       ways: 'one',
-      addUs: 150 * MS,
+      addUs: 150 * US_PER_MS,
     }),
-    ...during(5 * S, 6_500 * MS, 'news', 'slow-link', {
+    ...during(5 * US_PER_S, 6_500 * US_PER_MS, 'news', 'slow-link', {
       from: 'store-2',
       to: 'store-3',
       ways: 'one',
-      addUs: 700 * MS,
+      addUs: 700 * US_PER_MS,
     }),
-    ...during(5 * S, 5_800 * MS, 'storage-2', 'stall-lane', { process: 'store-2', lane: 'storage' }),
-    { at: 5 * S, do: 'transferLeader', region: 1, store: 2 },
-    { at: 5_450 * MS, do: 'read', reader: 'far', key: 't1_r0' },
+    ...during(5 * US_PER_S, 5_800 * US_PER_MS, 'storage-2', 'stall-lane', {
+      process: 'store-2',
+      lane: 'storage',
+    }),
+    { at: 5 * US_PER_S, do: 'transferLeader', region: 1, store: 2 },
+    { at: 5_450 * US_PER_MS, do: 'read', reader: 'far', key: 't1_r0' },
   ),
   beats: [
     {
@@ -159,24 +171,24 @@ const followerWaits = story({
     },
     {
       id: 'apply',
-      on: { at: 1 * S },
+      on: { at: 1 * US_PER_S },
       caption: 'Store 3 stops applying its log. Its reads get a read index beyond what it has, and wait.',
     },
     {
       id: 'lock',
-      on: { at: 2 * S },
+      on: { at: 2 * US_PER_S },
       caption:
         'A transfer is stuck on its way into the log. Its locks are only in the leader’s memory, so the leader sends them back with the read index.',
     },
     {
       id: 'max-ts',
-      on: { at: 3 * S },
+      on: { at: 3 * US_PER_S },
       caption:
         'Now the writer is slow, and reads overtake its locks. The leader has raised its max ts for each of them, so the transfers commit above those reads.',
     },
     {
       id: 'moved',
-      on: { at: 5 * S },
+      on: { at: 5 * US_PER_S },
       caption:
         'Store 2 takes over, and store 3 hears of that late. It asks store 1, which passes the question on to store 2, where the locks are.',
     },
@@ -195,18 +207,21 @@ const zoneCut = story({
   shows:
     'A read of the present needs PD and a leader, so it stops with the cut. Reads as of 5 s ago go on until the zone’s safe ts is 5 s old. When the zone is back, ' +
     'its store is slow to catch up. It takes no new safe ts before it has the data (R-SAFE-TS-INDEX), and answers nothing above the old one (R-STALE-SAFE-TS).',
-  untilUs: 16 * S,
+  untilUs: 16 * US_PER_S,
   cluster: { ...FAR, leaderAz: 'az-1', splitKeys: ['t1_r3', 't1_r6'] },
   config: WATCHABLE_CONFIG,
   workload: [
     bank({ accounts: 9 }),
     reader('leader', { replicaRead: 'leader' }),
     reader('nearest', {}),
-    reader('stale', { stalenessUs: 5 * S }),
+    reader('stale', { stalenessUs: 5 * US_PER_S }),
   ],
   commands: inOrder(
-    ...during(6 * S, 12 * S, 'cut', 'partition-az', { az: 'az-3' }),
-    ...during(12 * S, 14_500 * MS, 'apply', 'stall-lane', { process: 'store-3', lane: 'apply' }),
+    ...during(6 * US_PER_S, 12 * US_PER_S, 'cut', 'partition-az', { az: 'az-3' }),
+    ...during(12 * US_PER_S, 14_500 * US_PER_MS, 'apply', 'stall-lane', {
+      process: 'store-3',
+      lane: 'apply',
+    }),
   ),
   beats: [
     {
@@ -217,7 +232,7 @@ const zoneCut = story({
     },
     {
       id: 'cut',
-      on: { at: 6 * S },
+      on: { at: 6 * US_PER_S },
       caption:
         'Zone 3 hears from nobody. Reads of the present get no timestamp. The safe ts of store 3 stands still, but stale reads are still below it.',
     },
@@ -228,13 +243,13 @@ const zoneCut = story({
     },
     {
       id: 'back',
-      on: { at: 12 * S },
+      on: { at: 12 * US_PER_S },
       caption:
         'The zone is back, but store 3 has yet to apply what it missed. The new safe ts waits for that, and stale reads go to the leaders.',
     },
     {
       id: 'caught-up',
-      on: { at: 14_500 * MS },
+      on: { at: 14_500 * US_PER_MS },
       caption: 'Store 3 catches up, and answers for its zone again. Now break it.',
     },
   ],
@@ -247,11 +262,16 @@ const lockHoldsSafeTs = story({
   shows:
     'A client dies, and leaves one lock in Region 2. The safe ts of the whole Region stays below that lock, so stale reads of other accounts soon go to the leader: ' +
     'their latency and their bill jump. A new leader must find the lock before it advances the safe ts (R-SAFE-TS-LOCKS).',
-  untilUs: 10 * S,
+  untilUs: 10 * US_PER_S,
   cluster: { ...FAR, splitKeys: BETWEEN_TWO_ACCOUNTS, clients: 2 },
   config: WATCHABLE_CONFIG,
-  workload: [OPENED, ONE_TRANSFER, reader('far', { firstAccount: 2, stalenessUs: 1_500 * MS })],
-  commands: inOrder(...diesHalfway(7 * S), { at: 5 * S, do: 'transferLeader', region: 2, store: 1 }),
+  workload: [OPENED, ONE_TRANSFER, reader('far', { firstAccount: 2, stalenessUs: 1_500 * US_PER_MS })],
+  commands: inOrder(...diesHalfway(7 * US_PER_S), {
+    at: 5 * US_PER_S,
+    do: 'transferLeader',
+    region: 2,
+    store: 1,
+  }),
   beats: [
     {
       id: 'start',
@@ -267,18 +287,18 @@ const lockHoldsSafeTs = story({
     },
     {
       id: 'refused',
-      on: { at: 4 * S },
+      on: { at: 4 * US_PER_S },
       caption:
         'The reads are above that safe ts now. Store 3 says DataIsNotReady, and each value comes from the leader, 30 ms away.',
     },
     {
       id: 'moved',
-      on: { at: 5 * S },
+      on: { at: 5 * US_PER_S },
       caption: 'Store 1 takes Region 2 over. It scans the locks first, and the safe ts stays where it is.',
     },
     {
       id: 'resolved',
-      on: { at: 7 * S },
+      on: { at: 7 * US_PER_S },
       caption:
         'The client is back, and commits the lock. Two rounds later store 3 answers again. Now break it.',
     },
@@ -292,28 +312,33 @@ const throughMerge = story({
   shows:
     'A safe ts speaks for a range of keys, so it must change with the range. A merged Region takes the lower of the two (R-SAFE-TS-MERGE-MIN), and the new half of a split has none. ' +
     'The source of a merge stops advancing as soon as PrepareMerge commits, since the target may write its keys from then on (R-SAFE-TS-MERGE-STOP).',
-  untilUs: 14 * S,
+  untilUs: 14 * US_PER_S,
   cluster: { ...FAR, splitKeys: BETWEEN_TWO_ACCOUNTS, clients: 3 },
   config: WATCHABLE_CONFIG,
   workload: [
     OPENED,
     ONE_TRANSFER,
-    twoAccounts({ id: 'later', startAtUs: 10 * S, endAtUs: 10_500 * MS, thinkUs: 100 * MS }),
-    reader('far', { firstAccount: 2, stalenessUs: 1_500 * MS }),
+    twoAccounts({
+      id: 'later',
+      startAtUs: 10 * US_PER_S,
+      endAtUs: 10_500 * US_PER_MS,
+      thinkUs: 100 * US_PER_MS,
+    }),
+    reader('far', { firstAccount: 2, stalenessUs: 1_500 * US_PER_MS }),
   ],
   commands: inOrder(
-    ...diesHalfway(6 * S),
-    { at: 4_700 * MS, do: 'mergeRegion', region: 2, target: 1 },
-    { at: 7 * S, do: 'splitRegion', region: 1, key: 't1_r1' },
-    { at: 8 * S, do: 'transferLeader', region: 1, store: 2 },
+    ...diesHalfway(6 * US_PER_S),
+    { at: 4_700 * US_PER_MS, do: 'mergeRegion', region: 2, target: 1 },
+    { at: 7 * US_PER_S, do: 'splitRegion', region: 1, key: 't1_r1' },
+    { at: 8 * US_PER_S, do: 'transferLeader', region: 1, store: 2 },
     ...[1, 3].flatMap((store) =>
-      during(8_800 * MS, 12 * S, `apply-${store}`, 'stall-lane', {
+      during(8_800 * US_PER_MS, 12 * US_PER_S, `apply-${store}`, 'stall-lane', {
         process: `store-${store}`,
         lane: 'apply',
         region: 3,
       }),
     ),
-    { at: 9 * S, do: 'mergeRegion', region: 3, target: 1 },
+    { at: 9 * US_PER_S, do: 'mergeRegion', region: 3, target: 1 },
   ),
   beats: [
     {
@@ -335,19 +360,19 @@ const throughMerge = story({
     },
     {
       id: 'split',
-      on: { at: 7 * S },
+      on: { at: 7 * US_PER_S },
       caption:
         'The lock is gone, and the Region splits again. The new Region 3 has no safe ts until its leader’s next round.',
     },
     {
       id: 'lagging',
-      on: { at: 9 * S },
+      on: { at: 9 * US_PER_S },
       caption:
         'Region 3 is merged back, but only store 2 applies that, and takes writes for its keys. Store 1 still leads Region 3, and must stop its safe ts.',
     },
     {
       id: 'caught-up',
-      on: { at: 12 * S },
+      on: { at: 12 * US_PER_S },
       caption: 'Stores 1 and 3 catch up. Neither has vouched for a write that it lacked. Now break it.',
     },
   ],
@@ -360,16 +385,16 @@ const tooOld = story({
   shows:
     'Old versions are kept for 2 s here, and ten minutes in a real cluster. A reader asks for 5 s ago. The store cannot tell a collected version from one that never was, ' +
     'so the client compares its timestamp with the safe point, and fails with error 9006 (R-STALE-GC). Without the rule it finds accounts missing.',
-  untilUs: 9 * S,
+  untilUs: 9 * US_PER_S,
   cluster: FAR,
   config: {
     ...WATCHABLE_CONFIG,
-    pd: { ...WATCHABLE_CONFIG.pd, gcLifeTimeUs: 2 * S, gcRunIntervalUs: 500 * MS },
-    store: { ...WATCHABLE_CONFIG.store, gcPollUs: 250 * MS },
-    reads: { ...WATCHABLE_CONFIG.reads, gcNoticeUs: 1 * S },
+    pd: { ...WATCHABLE_CONFIG.pd, gcLifeTimeUs: 2 * US_PER_S, gcRunIntervalUs: 500 * US_PER_MS },
+    store: { ...WATCHABLE_CONFIG.store, gcPollUs: 250 * US_PER_MS },
+    reads: { ...WATCHABLE_CONFIG.reads, gcNoticeUs: 1 * US_PER_S },
   },
-  workload: [bank({ accounts: 4 }), reader('far', { stalenessUs: 1_500 * MS })],
-  commands: [{ at: 6 * S, do: 'setReads', reader: 'far', stalenessUs: 5 * S }],
+  workload: [bank({ accounts: 4 }), reader('far', { stalenessUs: 1_500 * US_PER_MS })],
+  commands: [{ at: 6 * US_PER_S, do: 'setReads', reader: 'far', stalenessUs: 5 * US_PER_S }],
   beats: [
     {
       id: 'start',
@@ -384,7 +409,7 @@ const tooOld = story({
     },
     {
       id: 'too-old',
-      on: { at: 6 * S },
+      on: { at: 6 * US_PER_S },
       caption:
         'The reader now asks for 5 s ago, below the safe point. It throws each answer away, and fails with error 9006. Now break it.',
     },

@@ -85,22 +85,23 @@ export class ReaderActor extends ClientActor {
   }
 
   override receive(from: ProcessId, message: Message, ctx: Context): void {
-    const m = message as ReadOnce | SetReads | KvHealthResponse | GetReadStateResponse | ScanRegionsResponse;
-    switch (m.kind) {
+    const known = message as
+      ReadOnce | SetReads | KvHealthResponse | GetReadStateResponse | ScanRegionsResponse;
+    switch (known.kind) {
       case 'client.read':
-        this.begin(this.slots.takeOneOff(), this.reads.readOf([m.key], m.store), m.typed, ctx);
+        this.begin(this.slots.takeOneOff(), this.reads.readOf([known.key], known.store), known.typed, ctx);
         return;
       case 'client.set-reads':
-        this.reads.change(m.change);
+        this.reads.change(known.change);
         return;
       case 'kv.health-response':
         this.stores.onHealthy(from);
         return;
       case 'pd.get-read-state-response':
-        this.oracle.onState(m);
+        this.oracle.onState(known);
         return;
       default:
-        if (m.kind === 'pd.scan-regions-response') this.stores.learn(m);
+        if (known.kind === 'pd.scan-regions-response') this.stores.learn(known);
         super.receive(from, message, ctx);
     }
   }

@@ -49,15 +49,23 @@ export function onRaftMessage(s: Store, item: RegionRaftMessage, ctx: Context): 
   noteCounts(s, peer, item, ctx);
   if (message.type === 'MsgSnap' && refusesSnapshot(s, peer, item, ctx)) return;
   if (message.type === 'MsgHeartbeatResp') peer.heardUs?.set(item.fromPeer, ctx.monotonicUs());
-  const isOfRead = message.type === 'MsgReadIndex' || message.type === 'MsgReadIndexResp';
-  const stepped =
-    isOfRead && s.replicaReads !== null
-      ? s.replicaReads.onReadIndex(peer, message, item.fromStore, ctx)
-      : message;
-  if (stepped !== null) peer.raft.step(stepped);
+  step(s, peer, item, ctx);
   // Whoever still leads will campaign for the new Regions, once it has applied the split.
   if (peer.unled.length > 0 && peer.raft.role === 'follower' && peer.raft.lead !== 0) peer.unled = EMPTY;
   s.touch(peer, ctx);
+}
+
+/** With readers, the store has a word on each read index before Raft does. */
+function step(
+  { replicaReads }: Store,
+  peer: Peer,
+  { message, fromStore }: RegionRaftMessage,
+  ctx: Context,
+): void {
+  const isOfRead = message.type === 'MsgReadIndex' || message.type === 'MsgReadIndexResp';
+  const stepped =
+    isOfRead && replicaReads !== null ? replicaReads.onReadIndex(peer, message, fromStore, ctx) : message;
+  if (stepped !== null) peer.raft.step(stepped);
 }
 
 /** Whether {@link onRaftMessage} would keep the message from Raft for want of the right replica at either end. Changes nothing. */
