@@ -77,7 +77,8 @@ export class FollowerReads {
     serveReads(this.s, peer, ctx);
     for (const read of peer.reads) {
       const get = getOf(read);
-      const isDue = !followsLeader(peer) || ctx.monotonicUs() - read.startedUs >= electionTicks * tickUs;
+      const isDue =
+        peer.raft.role !== 'follower' || ctx.monotonicUs() - read.startedUs >= electionTicks * tickUs;
       if (get === null || !isDue) continue;
       ctx.sometimes('read.index-asked-again', followsLeader(peer), peer.region.id);
       peer.reads = peer.reads.filter((each) => each !== read);
