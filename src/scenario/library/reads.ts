@@ -119,6 +119,9 @@ const threeWays = story({
 const transfers = (id: string, startAtUs: number, endAtUs: number) =>
   twoAccounts({ id, startAtUs, endAtUs, balance: 1_000, thinkUs: 50 * US_PER_MS, asyncCommit: true });
 
+/** A transfer must begin within a short time, whatever pause is drawn. */
+const AT_ONCE = { thinkUs: 10 * US_PER_MS };
+
 const followerWaits = story({
   id: 'reads-follower-waits',
   title: 'What a follower read waits for',
@@ -128,13 +131,14 @@ const followerWaits = story({
   untilUs: 10 * US_PER_S,
   stopWhenDrained: true,
   cluster: FAR,
-  config: WATCHABLE_CONFIG,
+  // A round of the safe ts raises the max ts too, and would do by chance what the reads must.
+  config: { ...WATCHABLE_CONFIG, reads: { ...WATCHABLE_CONFIG.reads, advanceTsIntervalUs: 3 * US_PER_S } },
   workload: [
     transfers('bank', 200 * US_PER_MS, 500 * US_PER_MS),
     transfers('unapplied', 1_100 * US_PER_MS, 1_500 * US_PER_MS),
-    transfers('stalled', 2_100 * US_PER_MS, 2_300 * US_PER_MS),
+    { ...transfers('stalled', 2_100 * US_PER_MS, 2_300 * US_PER_MS), ...AT_ONCE },
     transfers('slow', 3_100 * US_PER_MS, 4_300 * US_PER_MS),
-    transfers('moved', 5_250 * US_PER_MS, 5_450 * US_PER_MS),
+    { ...transfers('moved', 5_250 * US_PER_MS, 5_450 * US_PER_MS), ...AT_ONCE },
     reader('far', { keys: 0, threads: 3, thinkUs: 20 * US_PER_MS, endAtUs: 7 * US_PER_S }),
   ],
   commands: inOrder(
