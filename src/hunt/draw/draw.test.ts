@@ -54,12 +54,6 @@ const LEFT_OUT: Readonly<Record<string, string>> = {
   '.stopWhenDrained': 'a trial ends by itself',
   '.stopOnViolation': 'a trial ends by itself',
   '.workload.cluster=upstream': 'the same as leaving it out',
-  ...Object.fromEntries(
-    ['kind=reads', 'az', 'replicaRead', 'labels', 'stalenessUs', 'bounded'].map((field) => [
-      `.workload.${field}`,
-      'readers are not drawn yet',
-    ]),
-  ),
   '.rehearsal': 'describes an imported cluster',
   '.cluster.regions': 'describes an imported cluster',
   '.cluster.stores.realId': 'describes an imported cluster',

@@ -1,4 +1,5 @@
 import type { Rng } from '../../base/rng.ts';
+import { REPLICA_READS } from '../../model/reads.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import type { WorkloadSpec } from '../../scenario/document/document.ts';
 import { DEFAULT_APPEND } from '../../scenario/workloads/append.ts';
@@ -8,13 +9,19 @@ import { DEFAULT_JOURNAL } from '../../scenario/workloads/journal.ts';
 import { DEFAULT_LOCKS } from '../../scenario/workloads/locks.ts';
 import { DEFAULT_MIXED } from '../../scenario/workloads/mixed.ts';
 import { DEFAULT_RANGES } from '../../scenario/workloads/ranges.ts';
+import { DEFAULT_READS, type ReadsWorkload } from '../../scenario/workloads/reads.ts';
 import { DEFAULT_YCSB } from '../../scenario/workloads/ycsb.ts';
 import { pick } from '../incidents.ts';
+import { ZONES } from './cluster.ts';
 import { maybe } from './maybe.ts';
 import type { Plot } from './plots.ts';
 
 /** The load has no end of its own: the nemesis ends it with the trouble, and varies the pace of `mixed` and `bank`. */
-export function drawWorkloads({ data, target }: Plot, rng: Rng): readonly WorkloadSpec[] {
+export function drawWorkloads(plot: Plot, rng: Rng): readonly WorkloadSpec[] {
+  return [...writers(plot, rng), ...readers(plot, rng.fork('readers'))];
+}
+
+function writers({ data, target }: Plot, rng: Rng): WorkloadSpec[] {
   return data.flatMap((kind): WorkloadSpec[] => {
     if (kind === 'raw') return rawKeys(rng);
     if (kind === 'lists') return [lists(rng)];
@@ -24,6 +31,22 @@ export function drawWorkloads({ data, target }: Plot, rng: Rng): readonly Worklo
     if (target !== 'both-ways') return [bank(rng)];
     const half = { ...bank(rng), accounts: 5 };
     return [half, { ...half, id: 'there', cluster: 'recovery', firstAccount: 5 }];
+  });
+}
+
+/** A switchover is refused with readers, who would stay behind. */
+function readers({ data, target, ending }: Plot, rng: Rng): ReadsWorkload[] {
+  if (!data.includes('bank') || target === 'views' || ending === 'switchover' || rng.chance(2, 3)) return [];
+  return ['one', 'other'].slice(0, rng.between(1, 2)).map((id) => {
+    const stalenessUs = pick([0, 0, 300, 1_500], rng) * US_PER_MS;
+    return {
+      ...{ ...DEFAULT_READS, kind: 'reads', id, threads: rng.between(1, 2), thinkUs: 2 * thinkUs(rng) },
+      ...{ replicaRead: pick(REPLICA_READS, rng), keys: pick([0, 1, 2], rng) },
+      ...{ stalenessUs, bounded: stalenessUs > 0 && rng.chance(1, 3) },
+      ...(rng.chance(3, 4) && { az: pick(ZONES, rng) }),
+      ...maybe(6, rng, { labels: { host: 'h2' } }),
+      ...maybe(4, rng, { firstAccount: 1, accounts: 2 }),
+    };
   });
 }
 

@@ -15,6 +15,7 @@ import { Ending } from './ending.ts';
 import { isFair } from './fairness.ts';
 import { crossesFilter, cureRenames, drawCrossing } from './filters.ts';
 import { putRight, repairsOf, undoing } from './healing.ts';
+import { drawReadPolicy } from './reads.ts';
 import { drawDdl } from './schemas.ts';
 import { streamTrouble } from './streams.ts';
 import type { Swarm } from './swarm.ts';
@@ -23,6 +24,7 @@ import { CRASH, ISOLATE, type Move, type Trouble } from './troubles.ts';
 import { varied } from './varied.ts';
 import type { Branch, Reached, SometimesId } from '../../../model/sometimes.ts';
 import { endingOf } from '../../../scenario/document/ending.ts';
+import { readersOf } from '../../../scenario/workloads/traits.ts';
 
 /** Draws until something possible comes up. */
 const DRAWS_MAX = 6;
@@ -122,6 +124,8 @@ export class Nemesis implements Troublemaker {
         for (const action of streamTrouble(engine.frame(), rng)) engine.act(action);
       });
     this.planSchemaChanges();
+    for (const { id } of readersOf(this.scenario))
+      this.repeat(this.lengthUs, (engine) => engine.act(drawReadPolicy(id, rng)));
     this.plan(fromUs, () => {
       this.watched = swarm.cues;
       this.struck = swarm.marks.size + rare.length > 0 ? new Map() : null;
