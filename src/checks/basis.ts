@@ -61,6 +61,8 @@ export class Basis {
   readonly hasPoints: boolean;
   /** The greatest staleness that the document gives a reader; null without readers. */
   stalenessUs: number | null = null;
+  /** Stores cache at least as many timestamps as in the stories. */
+  hasUsualCache = true;
 
   constructor(
     watchdogUs = WATCHDOG_US,
@@ -70,8 +72,6 @@ export class Basis {
     readonly electionUs = 0,
     /** The tables that the run begins with. */
     catalogue = ACCOUNTS_ONLY,
-    /** Stores cache at least as many timestamps as in the stories. */
-    readonly hasUsualCache = true,
     from?: Basis,
   ) {
     this.watchdogUs = watchdogUs;
@@ -89,6 +89,7 @@ export class Basis {
       return;
     }
     this.stalenessUs = from.stalenessUs;
+    this.hasUsualCache = from.hasUsualCache;
     this.keys = from.keys;
     this.rows = from.rows.clone();
     this.writes = from.writes.clone(this.rows);
@@ -114,14 +115,8 @@ export class Basis {
     const hasUsualCache = (['allocAheadUs', 'batchMin', 'batchMax'] as const).every(
       (name) => causalTs[name] >= CAUSAL_TS[name].watchable,
     );
-    const basis = new Basis(
-      watchdogUs,
-      hasPoints,
-      changefeeds,
-      raft.electionTicks * raft.tickUs,
-      catalogue,
-      hasUsualCache,
-    );
+    const basis = new Basis(watchdogUs, hasPoints, changefeeds, raft.electionTicks * raft.tickUs, catalogue);
+    basis.hasUsualCache = hasUsualCache;
     basis.stalenessUs = stalenessUs;
     return basis;
   }
@@ -138,7 +133,6 @@ export class Basis {
       this.changefeeds,
       this.electionUs,
       this.writes.catalogue,
-      this.hasUsualCache,
       this,
     );
   }
