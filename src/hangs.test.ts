@@ -77,6 +77,27 @@ describe('expectRecovery', () => {
     expect([engine.violations, engine.owesRecovery]).toEqual([[], false]);
   });
 
+  test('waits for a replica that is still catching up', () => {
+    const raft = { ...WATCHABLE_CONFIG.raft, maxSizePerMsgBytes: 1, maxInflightMsgs: 1 };
+    const distances = [{ between: ['az-1', 'az-3'], roundTripUs: 400_000 }] as const;
+    const load = {
+      ...DEFAULT_MIXED,
+      kind: 'mixed',
+      id: 'load',
+      threads: 16,
+      thinkUs: S / 100,
+      endAtUs: 2 * S,
+    } as const;
+    const scenario = small([DEMAND], {
+      cluster: { ...small([]).cluster, leaderAz: 'az-1', distances },
+      config: { ...WATCHABLE_CONFIG, raft },
+      workload: [load],
+      untilUs: 35 * S,
+    });
+    const engine = engineAt(scenario, scenario.untilUs);
+    expect([engine.violations, engine.unequalRegions.length > 0]).toEqual([[], true]);
+  });
+
   test('gives no verdict in a run that ends first', () => {
     const { outcome } = engineAt(small([...LOST_MAJORITY, DEMAND], { untilUs: 8 * S }), 8 * S).report();
     expect(outcome).toMatchObject({ safety: { violated: [] }, notJudged: [{ why: 'rest' }] });

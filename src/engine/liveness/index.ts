@@ -12,7 +12,7 @@ import type { Run } from '../run/run.ts';
 import { stateOfChangefeed } from '../servers/changefeeds.ts';
 import { CLIENT, clientActor, clients } from '../servers/clients.ts';
 import { isGivenUp, pdOf } from '../servers/pd.ts';
-import { unequalRegions } from '../servers/replicas.ts';
+import { appliedInAll, unequalRegions } from '../servers/replicas.ts';
 import { hasDisk, isStore, storeActor } from '../servers/stores.ts';
 import { answers, type Probe, probesOf, readsOf, requestOf } from './probes.ts';
 
@@ -54,7 +54,9 @@ export function followDemand(demand: Demand, event: TraceEvent): Demand {
 export function judgeDemand(demand: Demand, run: Run): Demand | null {
   const { world, conductor, watch } = run;
   const why = whyNotRecovered(demand, run);
-  const { steps } = watch.progress;
+  // A replica that is far behind may take long to catch up.
+  const steps =
+    watch.progress.steps + (why?.[0] === 'replicas-differ.region' ? appliedInAll(why[1], world) : 0);
   // A rolling restart may rightly wait a minute for each store whose leaders cannot leave.
   const isProgressing =
     steps !== demand.steps ||

@@ -1,7 +1,7 @@
 import type { RegionId } from '../../model/ids.ts';
 import type { World } from '../../sim/world.ts';
 import { isGivenUp, pdOf } from './pd.ts';
-import { hasDisk, storeOf, storeProcess } from './stores.ts';
+import { hasDisk, isStore, storeActor, storeOf, storeProcess } from './stores.ts';
 
 /** Upstream Regions whose replicas do not all hold the same log and data right now; those on lost disks or stores do not count. */
 export function unequalRegions(world: World): readonly RegionId[] {
@@ -15,4 +15,12 @@ export function unequalRegions(world: World): readonly RegionId[] {
       unequal.push(region.id);
   }
   return unequal;
+}
+
+/** How far the replicas of a Region have applied their logs, added up. */
+export function appliedInAll(region: RegionId, world: World): number {
+  return [...world.allProcesses()]
+    .filter(isStore)
+    .flatMap((process) => [...storeActor(process).replicas()])
+    .reduce((sum, replica) => sum + (replica.region.id === region ? replica.appliedIndex : 0), 0);
 }
