@@ -143,3 +143,20 @@ test('a transaction sends its next heartbeat only when the last one is answered'
   for (const { startTs, at, ttlMs } of beats)
     expect((at - (begun.get(startTs) ?? 0)) / 1_000 - ttlMs).toBeLessThan(50);
 });
+
+test('a compare-and-swap that comes before a hybrid clock is set goes on once it is', () => {
+  const script = [
+    ...[1, 2, 3].map(
+      (n) => `at=0s fault id=f${n} fault=slow-link from=pd-1 to=store-${n} ways=one addUs=200ms`,
+    ),
+    'at=0.05s cas key=a value=1',
+  ];
+  const set = [
+    'config.causalTs.generation=hlc',
+    'workload=[]',
+    'cluster.changefeeds=[]',
+    'cluster.leaderAz=az-1',
+  ];
+  const run = new Played({ ...variantOf('nemesis-tikv', script, set), stopWhenDrained: false }, 1.9);
+  expect(run.all('client.acked').map(({ key }) => key)).toEqual(['a']);
+});

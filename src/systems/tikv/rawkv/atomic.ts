@@ -79,6 +79,10 @@ export class AtomicCommands {
       return;
     }
     const { timestamps } = this.s;
+    if (timestamps.clock?.ready === false) {
+      this.refuse(from, message, { type: 'ServerIsBusy', reason: ['busy.clock-not-set'] }, ctx);
+      return;
+    }
     if (timestamps.isUsedUp && timestamps.waitForBatch({ type: 'cas', from, message }, attempts, ctx)) return;
     let early: Stamp | null = null;
     if (!this.s.rules.tsInLatch) {
