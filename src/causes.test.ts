@@ -26,6 +26,7 @@ const UNMARKED: Readonly<Record<string, readonly number[]>> = {
   'h10-failed-flush': [6.1, 6.2, 6.3, 6.4, 6.5, 6.6, 6.7, 6.8],
   'late-lock': [4.5, 4.6, 4.7],
   'ddl-job-lock': [8, 8.1],
+  'reads-follower-waits': [2.7],
   'txn-bank': [1.2],
   'txn-lock-holds-resolved-ts': [6.2],
 };
