@@ -6,8 +6,11 @@ import { libraryDoc } from '../scenario/library/index.ts';
 import type { Played } from './job.ts';
 import { Shrinker } from './shrink.ts';
 
-test('shrinking keeps the workload that a changefeed waits for', () => {
-  const scenario = must(libraryDoc('rawkv-case-2-after'), 'the story');
+test.each([
+  ['the workload that a changefeed waits for', 'rawkv-case-2-after'],
+  ['the bank of a reader', 'reads-three-ways'],
+])('shrinking keeps %s', (_, story) => {
+  const scenario = must(libraryDoc(story), 'the story');
   const finding = { check: 'causality', says: null, words: '', at: 0, seenAt: 0 };
   const found = { scenario, finding, print: { steps: 0, digits: [] } };
   const offered = [...new Shrinker(found, { goal: { on: 'violation' }, control: null }).steps()].flat();

@@ -3,7 +3,7 @@ import { samePlain } from '../base/same.ts';
 import type { SystemConfig } from '../model/config.ts';
 import { US_PER_MS } from '../model/time.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../scenario/document/document.ts';
-import { whyNotCluster } from '../scenario/document/validate-cluster.ts';
+import { validate } from '../scenario/document/validate.ts';
 import { type Finding, type HuntJob, isHang, type Played } from './job.ts';
 import type { Runner } from './runner.ts';
 import type { Failing, Shrunk } from './state.ts';
@@ -84,9 +84,9 @@ export class Shrinker {
 
   /** Takes the first candidate that still fails, and returns its index; −1 when none does. */
   private *first(candidates: readonly Candidate[]): Steps<number> {
-    // One part of a document may need another, as a changefeed does the workload that it waits for.
+    // One part of a document may need another, as a changefeed needs the workload that it waits for, and a reader its bank.
     const valid = candidates.filter(
-      ({ scenario }) => !this.tried.has(JSON.stringify(scenario)) && whyNotCluster(scenario) === null,
+      ({ scenario }) => !this.tried.has(JSON.stringify(scenario)) && validate(scenario) === null,
     );
     for (let from = 0; from < valid.length && !this.exhausted; from += AT_ONCE) {
       this.offered = valid.slice(from, from + AT_ONCE);
