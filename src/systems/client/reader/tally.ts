@@ -24,6 +24,7 @@ export class Tally {
   /** Why the newest of those was given up. */
   lastFailure: Failure | null = null;
   latency = new Sketch();
+  latencySumUs = 0;
   staleness = new Sketch();
   served: Record<ReadWay, number> = { lease: 0, readIndex: 0, follower: 0, stale: 0 };
   fallbacks = 0;
@@ -58,6 +59,7 @@ export class Tally {
   onAnswered(latencyUs: number, stalenessUs: number, nowUs: number): void {
     this.longest = this.longestSilence(nowUs);
     this.latency.add(latencyUs);
+    this.latencySumUs += latencyUs;
     this.staleness.add(stalenessUs);
     this.open = this.waiting > 0 ? silenceFrom(nowUs) : null;
   }
@@ -68,14 +70,17 @@ export class Tally {
     this.onTrouble(cause, nowUs);
   }
 
-  /** A silence grows only while a read waits: a reader that has stopped asking misses nothing. */
-  longestSilence(nowUs: number): Silence {
-    const { open, longest } = this;
-    if (open === null) return longest;
-    const { sinceUs, troubledUs, blamed } = open;
+  /** The silence that no answer has ended yet. It grows only while a read waits: a reader that has stopped asking misses nothing. */
+  presentSilence(nowUs: number): Silence | null {
+    if (this.open === null) return null;
+    const { sinceUs, troubledUs, blamed } = this.open;
     const lengthUs = (this.waiting > 0 ? nowUs : troubledUs) - sinceUs;
-    if (lengthUs <= longest.lengthUs) return longest;
     return { sinceUs, lengthUs, cause: blamed.toSorted((a, b) => b.us - a.us)[0]?.cause ?? null };
+  }
+
+  longestSilence(nowUs: number): Silence {
+    const present = this.presentSilence(nowUs);
+    return present !== null && present.lengthUs > this.longest.lengthUs ? present : this.longest;
   }
 
   clone(): Tally {
