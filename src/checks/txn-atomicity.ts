@@ -1,6 +1,7 @@
 import type { ClusterName, ProcessId } from '../model/ids.ts';
 import { clusterOf } from '../model/ids.ts';
 import { encodeRawKey } from '../model/key.ts';
+import { isReader } from '../model/reads.ts';
 import { isRecordKey } from '../model/record-key.ts';
 import type { EventOf, TraceRecord } from '../model/trace.ts';
 import type { ViolationStatement } from '../model/words/violations/index.ts';
@@ -176,6 +177,8 @@ class TxnAtomicity extends CheckBase {
   }
 
   private onAborted({ client, startTs }: EventOf<'txn.aborted'>, record: TraceRecord, report: Report): void {
+    // A reader writes nothing, and its timestamp is not its own: a safe ts is often the start ts of a lock.
+    if (isReader(client)) return;
     const txn = this.txnOf(clusterOf(client), startTs);
     this.set({ ...txn, refused: client });
     if (txn.committed.length === 0) return;

@@ -64,6 +64,18 @@ test('what a client was told has failed is never committed, before or after', ()
     expect(words(txnAtomicity, trace)).toEqual([expect.stringContaining('has failed, but it is committed')]);
 });
 
+test('a stale read that fails says nothing of the transaction that began at its timestamp', () => {
+  const failed = {
+    kind: 'txn.aborted',
+    client: 'reader-far',
+    request: 2,
+    startTs: 10 as Ts,
+    error: ['failure.error', 'timeout'],
+  } as const;
+  expect(words(txnAtomicity, both(started()).add(failed).commitKey('t1_r0', 10, 20))).toEqual([]);
+  expect(words(txnAtomicity, both(started()).commitKey('t1_r0', 10, 20).add(failed))).toEqual([]);
+});
+
 test.each([
   ['bank.journal', 0],
   ['bank.accounts', 1],
