@@ -8,8 +8,8 @@ import { CHAPTERS } from './ui/course/chapters.ts';
 import { overlapOf } from './ui/breaking/timeline.ts';
 import { advanceTo, runBoth } from './ui/breaking/run-both.ts';
 import type { Both } from './ui/breaking/run-both.ts';
-import { breaking as english } from './ui/strings/en/breaking.ts';
-import { breaking as chinese } from './ui/strings/zh/page/breaking.ts';
+import { damage as english } from './ui/strings/en/damage.ts';
+import { damage as chinese } from './ui/strings/zh/page/damage.ts';
 import { EngineHost } from './worker/host.ts';
 import { kindsFor } from './ui/subjects/kinds.ts';
 
@@ -83,9 +83,8 @@ describe('"Now break it"', () => {
       // Settings that belong to a fault of the real system break more than what the rule guards.
       if (rule.given === undefined) expect(found.alsoBroken).toBeNull();
       expectTrue(found);
-      for (const words of [english, chinese])
-        expect(words.breaking.damage(found.damage.says)).toMatch(/\[\[\|[^\]]+\]\]/);
-      expect(english.breaking.damage(found.damage.says)).not.toContain('a promise is broken');
+      for (const words of [english, chinese]) expect(words(found.damage.says)).toMatch(/\[\[\|[^\]]+\]\]/);
+      expect(english(found.damage.says)).not.toContain('a promise is broken');
     },
     60_000,
   );

@@ -10,6 +10,7 @@ import { heatColour, paintHeat } from './paint-heat.ts';
 import { usePage, useUi } from '../state/context.ts';
 import type { HeatBy, UiState } from '../state/store.ts';
 import { say } from '../strings/index.ts';
+import { sayLong } from '../strings/long.ts';
 import type { Paint } from '../widgets/layer.tsx';
 import { coloursFor, Layer, useSize } from '../widgets/layer.tsx';
 import { useListeners } from '../widgets/listeners.ts';
@@ -86,14 +87,18 @@ export function HeatTool() {
     },
   });
   return (
-    <section aria-label={say.heat.label} className="flex min-h-0 min-w-0 flex-1 flex-col" data-view="heat">
+    <section
+      aria-label={sayLong().heat.label}
+      className="flex min-h-0 min-w-0 flex-1 flex-col"
+      data-view="heat"
+    >
       <header className="tool-head text-2xs">
         <Switch
           className="chips"
-          label={say.heat.by}
+          label={sayLong().heat.by}
           chosen={by}
           onChoose={(heatBy) => store.setState({ heatBy })}
-          choices={MODES.map((id) => ({ id, words: say.heat[id] }))}
+          choices={MODES.map((id) => ({ id, words: sayLong().heat[id] }))}
         />
         <span className="flex-1" />
         {heat !== null && layout !== null && <Legend by={by} top={layout.top} heat={heat} theme={theme} />}
@@ -102,12 +107,12 @@ export function HeatTool() {
         <Layer size={size} paint={paint} depends={depends} className="absolute inset-0" />
         <button
           type="button"
-          aria-label={`${say.heat.label}. ${say.heat.keys}`}
+          aria-label={`${sayLong().heat.label}. ${sayLong().heat.keys}`}
           className="absolute inset-0 cursor-crosshair bg-transparent"
         />
         {(heat === null || heat.columns === 0) && (
           <p className="chart-voice pointer-events-none absolute inset-0 flex items-center justify-center text-[15px] text-ink-3">
-            {say.heat.nothing}
+            {sayLong().heat.nothing}
           </p>
         )}
       </div>
@@ -122,11 +127,11 @@ function cellWords(heat: HeatWindow, place: HeatPlace): string {
   const cell = cellAt(heat, place);
   if (cell.region === 0) return formatMoment(cell.from);
   return [
-    say.heat.cell(cell.region, `[${cell.startWords}, ${cell.endWords})`),
+    sayLong().heat.cell(cell.region, `[${cell.startWords}, ${cell.endWords})`),
     formatMoment(cell.from),
-    cell.leader === 0 ? say.heat.noLeader : say.heat.ledBy(cell.leader),
-    say.heat.perSecond(rateWords(cell.regionWrites)),
-    cell.lagMs < 0 ? say.heat.notCaptured : say.heat.age(age(cell.lagMs)),
+    cell.leader === 0 ? sayLong().heat.noLeader : sayLong().heat.ledBy(cell.leader),
+    sayLong().heat.perSecond(rateWords(cell.regionWrites)),
+    cell.lagMs < 0 ? sayLong().heat.notCaptured : sayLong().heat.age(age(cell.lagMs)),
   ].join('  ·  ');
 }
 
@@ -148,7 +153,7 @@ function Legend({ by, top, heat, theme }: { by: HeatBy; top: number; heat: HeatW
               className="size-[10px] rounded-[2px]"
               style={{ background: colour(0, leader) }}
             />
-            {leader === 0 ? say.heat.noLeader : say.map.storeName(leader)}
+            {leader === 0 ? sayLong().heat.noLeader : say.map.storeName(leader)}
           </li>
         ))}
       </ul>
@@ -164,7 +169,7 @@ function Legend({ by, top, heat, theme }: { by: HeatBy; top: number; heat: HeatW
         className="h-[10px] w-[110px] rounded-[2px] border border-hairline"
         style={{ background: `linear-gradient(to right, ${stops})` }}
       />
-      {words} {by === 'writes' ? say.heat.writes : ''}
+      {words} {by === 'writes' ? sayLong().heat.writes : ''}
     </p>
   );
 }

@@ -4,10 +4,11 @@ import type { TermId } from '../strings/terms.ts';
 import { usePage } from '../state/context.ts';
 import { say } from '../strings/index.ts';
 import type { Strings } from '../strings/en/index.ts';
+import { sayLong } from '../strings/long.ts';
 import { Sheet } from '../widgets/dialog.tsx';
 import { Said } from '../glossary/term.tsx';
 
-const KEYS: readonly (readonly [readonly string[], keyof Strings['help']['keys']])[] = [
+const KEYS: readonly (readonly [readonly string[], keyof Strings['guide']['keys']])[] = [
   [['Space'], 'play'],
   [['.'], 'event'],
   [['M'], 'message'],
@@ -50,7 +51,7 @@ export function HelpDialog() {
   return (
     <Sheet
       title={say.help.title}
-      intro={say.help.intro}
+      intro={sayLong().guide.intro}
       wide
       onClose={() => store.setState({ dialog: null })}
     >
@@ -64,7 +65,7 @@ export function HelpDialog() {
                   {sign}
                 </svg>
                 <span>
-                  <Said pieces={splitTerms(say.help.signs[words], seen)} />
+                  <Said pieces={splitTerms(sayLong().guide.signs[words], seen)} />
                 </span>
               </li>
             ))}
@@ -88,7 +89,7 @@ export function HelpDialog() {
                   </kbd>
                 ))}
               </dt>
-              <dd className="text-ink-2">{say.help.keys[words]}</dd>
+              <dd className="text-ink-2">{sayLong().guide.keys[words]}</dd>
             </div>
           ))}
         </dl>
@@ -115,7 +116,7 @@ function figure(words: string): ReactNode {
 const WATER = { fill: 'var(--water)', stroke: 'var(--water)' };
 
 /** The stage's marks, which hold in every tool. */
-const SIGNS: readonly { readonly sign: ReactNode; readonly words: keyof Strings['help']['signs'] }[] = [
+const SIGNS: readonly { readonly sign: ReactNode; readonly words: keyof Strings['guide']['signs'] }[] = [
   { sign: cell('var(--ink)', 'var(--ink)'), words: 'leader' },
   { sign: cell('var(--panel)', 'var(--ink-3)'), words: 'follower' },
   { sign: cell('var(--panel)', 'var(--accent)'), words: 'about' },

@@ -3,7 +3,8 @@ import type { DataLoss, DrillWay, Prospect, Rehearsal } from '../../model/drill.
 import { LineKey } from '../chart/line-key.tsx';
 import { useColours } from '../chart/use-colours.ts';
 import { age, count } from '../strings/format.ts';
-import { say, tell } from '../strings/index.ts';
+import { tell } from '../strings/index.ts';
+import { sayLong } from '../strings/long.ts';
 import { strokeOf } from './way-line.ts';
 
 /** Losses are known at once; the downtime when the way has been rehearsed. */
@@ -19,7 +20,7 @@ export function WaysTable({
   onChoose: (way: DrillWay) => void;
 }) {
   const colours = useColours();
-  const words = say.recovery;
+  const words = sayLong().recovery;
   return (
     <div>
       <table aria-label={words.sideBySide} className="w-full text-right [&_td]:px-1.5">
@@ -70,7 +71,7 @@ function Figures({ expected, rehearsal }: { expected: DataLoss | null; rehearsal
   const loss = rehearsal?.report ?? expected;
   const rtoMs = rehearsal?.report?.rtoMs;
   if (refusal !== null) return <Remark words={tell(refusal)} />;
-  if (rtoMs === null && rehearsal?.way !== 'nothing') return <Remark words={say.recovery.neverEnds} />;
+  if (rtoMs === null && rehearsal?.way !== 'nothing') return <Remark words={sayLong().recovery.neverEnds} />;
   if (loss === null) return <Remark words="…" />;
   return (
     <>

@@ -2,7 +2,7 @@ import { long } from './en/long.ts';
 import { translation } from './index.ts';
 import type { Said } from './said.ts';
 
-/** The builder, comparisons, the course, the glossary, the hunt and the list of what is modelled, in the page's language. Their English loads with the parts that show them. */
+/** The words of what the first screen does without (the builder, the course, the help, the hunt, most tools), in the page's language. Their English loads with the parts that show them. */
 export function sayLong(): Said<typeof long> {
   return translation() ?? long;
 }

@@ -4,11 +4,13 @@ import { zoneInSentence } from '../../base/zone-name.ts';
 import { actAlone } from '../../state/act-alone.ts';
 import { usePage, useUi } from '../../state/context.ts';
 import { say } from '../../strings/index.ts';
+import type { Strings } from '../../strings/index.ts';
+import { sayLong } from '../../strings/long.ts';
 import { realStoreName, upstreamStores } from '../../subjects/imported.ts';
 import { MoreVerbs } from '../../actions/verbs.tsx';
 import { useImported } from './use-imported.ts';
 
-type Verb = readonly [action: Action & { do: keyof typeof say.board.verbs }, target: string];
+type Verb = readonly [action: Action & { do: keyof Strings['board']['verbs'] }, target: string];
 
 const PROCESS_VERBS = { up: 'kill', down: 'restart', paused: 'resume' } as const;
 
@@ -48,7 +50,7 @@ export function ImportedVerbs() {
           title={hasEnded ? say.story.verbs.why.ended : undefined}
           onClick={() => void (hasEnded || actAlone(controller, action))}
         >
-          <b>{say.board.verbs[action.do]}</b> <small className="truncate">{target}</small>
+          <b>{sayLong().board.verbs[action.do]}</b> <small className="truncate">{target}</small>
         </button>
       ))}
       <MoreVerbs target={selection ?? refTo.store(id)} />

@@ -1,5 +1,3 @@
-import { damage } from './damage.ts';
-
 const value = (text: string | null): string => (text === null ? 'nothing' : `“${text}”`);
 
 /** "Now break it": a rule's story with the rule and without it. In captions, `[[|…]]` marks what matters. */
@@ -9,7 +7,6 @@ export const breaking = {
     screen: 'With the rule and without it',
     noRule:
       'This story is not about a single rule. For those that are, look in the gallery under Timestamps, Regions or Capture.',
-    damage,
     working: 'Both runs are being computed …',
     held: (seconds: string) =>
       `Nothing broke: with what was done here, the run holds until ${seconds} s without the rule, too.`,

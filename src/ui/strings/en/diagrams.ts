@@ -1,9 +1,5 @@
 /** Tide, space-time diagram and heatmap. */
 export const diagrams = {
-  tide: {
-    keysLine: (keys: string, qps: string) => `${keys} keys · ${qps} writes/s`,
-    region: (id: number) => `Region ${id}`,
-  },
   spacetime: {
     all: 'All messages',
     kinds: 'Kinds',

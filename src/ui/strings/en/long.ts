@@ -1,8 +1,29 @@
+import { board } from './board.ts';
 import { builder } from './builder.ts';
 import { compare } from './compare.ts';
 import { course } from './course.ts';
+import { damage } from './damage.ts';
+import { diagrams } from './diagrams.ts';
 import { fidelity } from './fidelity.ts';
 import { glossary } from './glossary.ts';
 import { hunt } from './hunt.ts';
+import { paste } from './paste.ts';
+import { recovery } from './recovery.ts';
+import { sharing } from './sharing.ts';
+import { guide } from './guide.ts';
 
-export const long = { ...builder, ...compare, ...course, ...fidelity, ...glossary, ...hunt } as const;
+export const long = {
+  ...board,
+  ...builder,
+  ...compare,
+  ...course,
+  damage,
+  ...diagrams,
+  ...fidelity,
+  ...glossary,
+  ...hunt,
+  ...paste,
+  ...recovery,
+  ...sharing,
+  ...guide,
+} as const;

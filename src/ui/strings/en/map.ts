@@ -25,6 +25,10 @@ export const map = {
     ackedEndless: (acked: string) => `${acked} acked`,
     pending: (count: number) => `${count} pending`,
   },
+  tide: {
+    keysLine: (keys: string, qps: string) => `${keys} keys · ${qps} writes/s`,
+    region: (id: number) => `Region ${id}`,
+  },
   families: {
     raft: 'raft',
     client: 'client',

@@ -1,6 +1,5 @@
 import type { breaking as english } from '../../en/breaking.ts';
 import type { Said } from '../../said.ts';
-import { damage } from './damage.ts';
 
 const value = (text: string | null): string => (text === null ? '空' : `“${text}”`);
 
@@ -9,7 +8,6 @@ export const breaking: Said<typeof english> = {
     offer: '现在打破它',
     screen: '有规则与没有规则',
     noRule: '这个故事不是关于某一条规则的。故事库的时间戳、Region 与变更捕获部分有这样的故事。',
-    damage,
     working: '正在计算两次运行……',
     held: (seconds) => `没有出错：在这里所做的操作下，即使没有这条规则，运行到 ${seconds} 秒也保持正确。`,
     failed: (why) => `无法比较两次运行：${why}`,

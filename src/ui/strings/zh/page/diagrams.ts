@@ -2,10 +2,6 @@ import type { diagrams as english } from '../../en/diagrams.ts';
 import type { Said } from '../../said.ts';
 
 export const diagrams: Said<typeof english> = {
-  tide: {
-    keysLine: (keys, qps) => `${keys} 个键 · ${qps} 写/秒`,
-    region: (id) => `Region ${id}`,
-  },
   spacetime: {
     all: '全部消息',
     kinds: '类别',

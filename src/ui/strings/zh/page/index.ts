@@ -7,6 +7,7 @@ import { causes } from './causes.ts';
 import { charts } from './charts.ts';
 import { compare } from './compare.ts';
 import { course } from './course.ts';
+import { damage } from './damage.ts';
 import { diagrams } from './diagrams.ts';
 import { dock } from './dock.ts';
 import { explain } from './explain.ts';
@@ -20,6 +21,8 @@ import { outcome } from './outcome.ts';
 import { panels } from './panels.ts';
 import { pictures } from './pictures.ts';
 import { recovery } from './recovery.ts';
+import { sharing } from './sharing.ts';
+import { guide } from './guide.ts';
 import { result } from './result.ts';
 import { share } from './share.ts';
 import { shell } from './shell.ts';
@@ -50,9 +53,12 @@ export const zh: Strings = {
   ...story,
   ...compare,
   ...breaking,
+  damage,
   ...hunt,
   ...streams,
   ...recovery,
+  ...sharing,
+  ...guide,
   ...pictures,
   ...result,
   ...imported,

@@ -24,6 +24,10 @@ export const map: Said<typeof english> = {
     ackedEndless: (acked) => `${acked} 已确认`,
     pending: (count) => `${count} 待答`,
   },
+  tide: {
+    keysLine: (keys, qps) => `${keys} 个键 · ${qps} 写/秒`,
+    region: (id) => `Region ${id}`,
+  },
   families: {
     raft: 'raft',
     client: '客户端',
