@@ -90,7 +90,8 @@ class LeaderCalm extends CheckBase {
         break;
       }
       case 'region.destroyed':
-        // A removed peer believes nothing any more.
+        // A removed peer believes nothing any more. A new leader is removed in office if it commits what the one before proposed.
+        if (this.leaders.get(event.region)?.store === event.store) this.leaders.delete(event.region);
         if (this.replaced.get(event.region)?.store === event.store) this.replaced.delete(event.region);
         break;
       case 'process.crashed':

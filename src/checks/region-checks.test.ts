@@ -271,4 +271,14 @@ describe('calm leadership', () => {
     const elsewhere = { ...removed, store: 3 };
     expect(judge(leaderCalm, later(replaced().add(elsewhere))).words).toHaveLength(1);
   });
+
+  it('does not wait for a leader to step down that was removed before the next was elected', () => {
+    const afterRemovalFrom = (store: number): readonly string[] => {
+      const history = trace().leader(1, 1, 6).gone(1, store).leader(1, 2, 7);
+      for (let i = 0; i < 600; i++) history.committed(9, 3, i, 6);
+      return judge(leaderCalm, history).words;
+    };
+    expect(afterRemovalFrom(1)).toEqual([]);
+    expect(afterRemovalFrom(3)).toEqual([expect.stringContaining('store 1 still believes that it leads')]);
+  });
 });
