@@ -9,7 +9,7 @@ import { parseScenario } from '../../scenario/document/parse.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
 import { drawScenario } from './index.ts';
 import { PLOTS } from './plots.ts';
-import { FIXED, KNOWN_HOLES } from './settings.ts';
+import { FIXED, KNOWN_HOLES, NEVER_DRAWN } from './settings.ts';
 
 const DRAWN = PLOTS.flatMap((plot) =>
   Array.from({ length: 80 }, (_, i) => drawScenario(plot, Rng.fromSeed(i).fork(plot.name))),
@@ -58,7 +58,7 @@ const LEFT_OUT: Readonly<Record<string, string>> = {
   '.cluster.regions': 'describes an imported cluster',
   '.cluster.stores.realId': 'describes an imported cluster',
   '.cluster.stores.down': 'describes an imported cluster',
-  ...Object.fromEntries(Object.entries(KNOWN_HOLES).map(([value, story]) => [`.config.${value}`, story])),
+  ...Object.fromEntries(Object.entries(NEVER_DRAWN).map(([value, why]) => [`.config.${value}`, why])),
 };
 
 test('every drawn scenario is a valid document', () => {
@@ -83,7 +83,7 @@ test('every setting gets another value than its usual one', () => {
       each.slice(1, each.indexOf('=')),
     ),
   );
-  const holes = Object.keys(KNOWN_HOLES).map((each) => each.slice(0, each.indexOf('=')));
+  const holes = Object.keys(NEVER_DRAWN).map((each) => each.slice(0, each.indexOf('=')));
   const settings = usual.filter((each) => each.includes('=')).map((each) => each.slice(1, each.indexOf('=')));
   expect(settings.filter((each) => !others.has(each) && ![...FIXED, ...holes].includes(each))).toEqual([]);
 });

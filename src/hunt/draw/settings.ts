@@ -18,6 +18,13 @@ export const KNOWN_HOLES: Readonly<Record<string, string>> = {
   'raft.checkQuorum=false': 'deaf-leader',
 };
 
+/** Values that turn a rule round, which is no safer than switching it off. TiKV has none of them. Each with what then goes wrong. */
+const UNSOUND: Readonly<Record<string, string>> = {
+  'cdc.checkLeader=beforeMinTs': 'a store may be deposed between the answers and its choice of a timestamp',
+};
+
+export const NEVER_DRAWN = { ...KNOWN_HOLES, ...UNSOUND };
+
 /** Numbers that are safe only in their ratio to each other, or that set the pace of the whole trial. */
 export const FIXED: readonly string[] = [
   'raft.tickUs',
@@ -81,7 +88,7 @@ export function drawConfig(rng: Rng): SystemConfig {
   for (const { group, name, kind, path } of ALL) {
     const own = rng.fork(path);
     const now = config[group]?.[name];
-    const isSound = (value: unknown) => KNOWN_HOLES[`${path}=${String(value)}`] === undefined;
+    const isSound = (value: unknown) => !(`${path}=${String(value)}` in NEVER_DRAWN);
     if (kind.type === 'flag' && own.chance(1, 5) && isSound(now !== true))
       set(group, { [name]: now !== true });
     if (kind.type === 'one' && own.chance(1, 2)) set(group, { [name]: pick(kind.of.filter(isSound), own) });

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { US_PER_S } from '../../../model/time.ts';
-import { variantOf } from '../../recovery/testing.ts';
+import { Played, variantOf } from '../../recovery/testing.ts';
 import { engineOf } from '../../testing.ts';
 
 const THREE_STORES = 'cluster.stores=[{"az":"az-1"},{"az":"az-2"},{"az":"az-3"}]';
@@ -130,3 +130,21 @@ test.each(Object.entries(FOUND))('%s', (_, [story, script, seconds, set]) => {
   expect([engine.violations, engine.refusals, engine.unequalRegions]).toEqual([[], [], []]);
   expect(engine.atRest).toBe(true);
 });
+
+test.each([
+  ['afterMinTs', []],
+  ['beforeMinTs', ['resolved-ts-quorum']],
+])(
+  'late answers to CheckLeader vouch only for a timestamp from before the question: %s',
+  (order, violated) => {
+    const script = [
+      'at=1s fault id=a fault=slow-link from=store-2 to=store-1 ways=one addUs=400ms',
+      'at=1s fault id=b fault=slow-link from=store-3 to=store-1 ways=one addUs=400ms',
+      'at=1.5s transferLeader region=1 store=2',
+    ];
+    const set = ['workload=[]', THREE_STORES, `config.cdc.checkLeader=${order}`];
+    const run = new Played(variantOf('nemesis-tikv', script, set), 4);
+    expect(run.all('raft.transfer-started')).not.toEqual([]);
+    expect(run.violated).toEqual(violated);
+  },
+);
