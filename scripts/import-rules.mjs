@@ -57,7 +57,7 @@ const UI_ROWS = [
   ['glossary', 'actions', 'causes'],
   ['stage'],
   ['tide', 'chart'],
-  ['pictures', 'transport'],
+  ['pictures', 'reads', 'transport'],
   ['panels', 'streams', 'recovery', 'cluster'],
   ['story'],
   ['breaking'],

@@ -47,6 +47,7 @@ import { startRun } from './run/start.ts';
 import { TraceHistory } from './history/trace-history.ts';
 import type { Describe } from './history/trace-store.ts';
 import { Waiting } from './history/run-until.ts';
+import { hasReaders } from '../scenario/workloads/traits.ts';
 
 /** Items that one `step` to the next message or tick may take: more means that there is none. */
 const STEP_ITEMS_MAX = 100_000;
@@ -103,7 +104,10 @@ export class EngineCore implements Omit<
           replayCheck: new ReplayCheck(),
           trace: new TraceHistory(options.recordsMax, options.keptKinds),
           selfTest: new ReplaySelfTest(),
-          journal: new Journal(waitsUsOf(run.scenario)),
+          journal: new Journal(
+            waitsUsOf(run.scenario),
+            hasReaders(run.scenario) ? new (part('reads').ReadHistory)(run.scenario) : null,
+          ),
           delivered: new Delivered(),
         }
       : null;
@@ -545,6 +549,7 @@ export class EngineCore implements Omit<
     }
     run.onSampled = () => {
       this.prints.note(run.world.now, run.world.fingerprint);
+      history?.journal.reads?.sample(run);
       if (this.waiting?.onSample(run.watch.lags, run.world.now) === true) run.halt();
     };
   }

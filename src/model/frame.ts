@@ -27,6 +27,7 @@ import type { OperatorStatement } from './words/operators.ts';
 import type { WorkloadStatement } from './words/workloads.ts';
 import type { StreamRow } from './streaming/rows.ts';
 import type { RoundRow, TimerRow } from './waits.ts';
+import type { ReadsRow } from './read-rows.ts';
 
 /**
  * Everything the page needs to draw any instant in `[at, validUntil)`, as rows of ids, numbers and short strings. Besides frames,
@@ -58,6 +59,8 @@ export interface Frame {
   readonly tables: TablesRow | null;
   readonly streams: readonly StreamRow[];
   readonly workloads: readonly WorkloadRow[];
+  /** Null in a document without readers. */
+  readonly reads: ReadsRow | null;
   readonly downstream: DownstreamRow | null;
   /** How the run has gone so far. What the checks know is as of their latest sample. */
   readonly outcome: Outcome;

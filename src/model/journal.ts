@@ -1,6 +1,7 @@
 import type { ChangefeedId, ProcessId, RegionId } from './ids.ts';
 import type { SimTime } from './time.ts';
 import type { Ts } from './ts.ts';
+import type { ReaderHistory } from './read-rows.ts';
 
 /** Within one city, a write that takes longer than this has had to wait for something. */
 export const WAITS_US = 50_000;
@@ -79,6 +80,8 @@ export interface JournalWindow {
   readonly copies: readonly CopyRow[];
   /** The encoded key of every split so far, in the order in which they were proposed. */
   readonly splitKeys: readonly string[];
+  /** Absent in a document without readers. */
+  readonly readers?: readonly ReaderHistory[];
 }
 
 /** A Raft message that has reached the end of its way. */

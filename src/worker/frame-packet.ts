@@ -68,6 +68,7 @@ export const SINGLE_NAMES = [
   'outcome',
   'etcd',
   'downstream',
+  'reads',
   'recovery',
   'census',
   'rehearsal',

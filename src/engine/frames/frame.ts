@@ -36,6 +36,7 @@ import type { Standing } from '../analysis/findings.ts';
 import { part } from '../parts/index.ts';
 import { zonesOf } from '../servers/zones.ts';
 import { waitRows } from './waits.ts';
+import { hasReaders } from '../../scenario/workloads/traits.ts';
 
 /** The picture of a run at its moment: plain rows, made from what each server shows of itself. */
 export function frameOf(run: Run): Frame {
@@ -66,6 +67,7 @@ export function frameOf(run: Run): Frame {
     changefeeds,
     streams: scenario.cluster.streaming === undefined ? [] : part('streaming').streamRows(scenario, world),
     workloads: clients(world).flatMap((client) => client.status()),
+    reads: hasReaders(scenario) ? part('reads').readsRow(run) : null,
     downstream: standing.comparison === null ? null : { ...standing.comparison, drained: watch.rest.drained },
     outcome,
     checks: standing.checks,

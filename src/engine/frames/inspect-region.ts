@@ -19,6 +19,8 @@ import { storeIds, storeProcess, storeActor } from '../servers/stores.ts';
 import { mergeTarget } from '../actions/regions.ts';
 import type { Run } from '../run/run.ts';
 import { pdOf } from '../servers/pd.ts';
+import { hasReaders } from '../../scenario/workloads/traits.ts';
+import { part } from '../parts/index.ts';
 
 /** Log columns shown: what a panel is wide enough for. */
 const COLUMNS = 24;
@@ -40,6 +42,7 @@ export function inspectRegion(id: RegionId, run: Run): Inspection | null {
     facts: [
       ...realFacts(run.scenario.cluster.regions?.[id - 1]),
       ...regionFacts(row),
+      ...safeTsFacts(row.id, null, run),
       ...(row.cluster === 'upstream' ? idleFacts(id, run) : []),
       ...raftFacts(row, details, run),
     ],
@@ -85,6 +88,7 @@ export function inspectPeer(region: RegionId, store: StoreId, run: Run): Inspect
     );
   }
   if (shown.note !== '') facts.push(fact('raft', 'now', shown.note));
+  facts.push(...safeTsFacts(region, store, run));
   if (detail !== null) facts.push(...detailFacts(detail), ...relayFacts(detail, run));
   const actions = [
     offer(`lead Region ${region} from store ${store}`, { do: 'transferLeader', region, store }, run),
@@ -100,6 +104,10 @@ export function inspectPeer(region: RegionId, store: StoreId, run: Run): Inspect
         ? [...actions, ...regionActions(row, run).filter(({ action }) => action.do !== 'transferLeader')]
         : [],
   };
+}
+
+function safeTsFacts(region: RegionId, store: StoreId | null, run: Run): InspectionFact[] {
+  return hasReaders(run.scenario) ? part('reads').safeTsFacts(region, store, run) : [];
 }
 
 /** Who votes, in words: both halves where two configurations are in force. */

@@ -11,13 +11,16 @@ import { etcdRow } from '../servers/etcd.ts';
 import { etcdInside, pdOf } from '../servers/pd.ts';
 import { frameOf, tablesRow } from './frame.ts';
 import { fact, label, verbatim, yesOrNo } from './inspection.ts';
+import { isReader } from '../../model/reads.ts';
+import { part } from '../parts/index.ts';
 
 const TOTALS = ['issued', 'acked', 'failed', 'unknown', 'inFlight'] as const;
 
-export function clientFacts(process: Process): InspectionFact[] {
+export function clientFacts(process: Process, run: Run): InspectionFact[] {
   const client = clientActor(process);
   const totals = client.totals();
   return [
+    ...(isReader(process.id) ? part('reads').readerFacts(process, run) : []),
     ...TOTALS.map((name) => fact('operations', name, totals[name])),
     ...client.status().map(({ id, says }) => fact('workloads', verbatim(id), says)),
   ];

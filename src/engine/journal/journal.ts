@@ -6,6 +6,7 @@ import type { Run } from '../run/run.ts';
 import { CheckpointLog } from './checkpoint-log.ts';
 import { WriteLog } from './write-log.ts';
 import type { Place } from './write-log.ts';
+import type { ReadHistory } from '../reads/history.ts';
 
 /** More dots than this merge into a band anyway. */
 const WRITES_SHOWN = 500;
@@ -27,6 +28,8 @@ export class Journal {
 
   constructor(
     readonly waitsUs: number,
+    /** Null without readers, and in a branch. */
+    readonly reads: ReadHistory | null = null,
     readonly writes = new WriteLog(),
     readonly checkpoints = new CheckpointLog(),
   ) {}
@@ -46,6 +49,7 @@ export class Journal {
     const length = run.world.traceLength;
     this.writes.truncate(placeOf(run));
     this.checkpoints.truncate(length);
+    this.reads?.truncate(run.sampledAt);
     this.copies = this.copies.filter(({ n }) => n < length);
     this.splits = this.splits.filter(({ n }) => n < length);
   }
@@ -54,6 +58,7 @@ export class Journal {
   branch(run: Run): Journal {
     return new Journal(
       this.waitsUs,
+      null,
       this.writes.branch(placeOf(run)),
       this.checkpoints.branch(run.world.traceLength),
     );
@@ -71,6 +76,7 @@ export class Journal {
       lags: this.checkpoints.between(from, to),
       copies: this.copies.slice(Math.max(0, copied - COPIES_SHOWN), copied),
       splitKeys: this.splits.flatMap(({ at, key }) => (at <= to ? [key] : [])),
+      ...(this.reads && { readers: this.reads.between(from, to) }),
     };
   }
 }

@@ -5,6 +5,9 @@ import { provideReplicaReads } from '../../systems/tikv/replica-service.ts';
 
 export { safeTsSound } from '../../checks/safe-ts-sound.ts';
 export { readOnce, setReads } from './actions.ts';
+export { readerFacts, safeTsFacts } from './facts.ts';
+export { ReadHistory } from './history.ts';
+export { readsRow } from './rows.ts';
 export { addReaders } from './readers.ts';
 export { readerReports, readerWarnings, readsOutcome } from './report.ts';
 

@@ -12,6 +12,7 @@ import { usdOf } from '../analysis/bill.ts';
 import type { Run } from '../run/run.ts';
 import { storeIds, storeOf, storeProcess } from '../servers/stores.ts';
 import { readerActor } from './readers.ts';
+import type { Process } from '../../sim/process.ts';
 
 /** A reader without an answer for so many election timeouts gets a warning. */
 const SILENT_ELECTIONS = 2;
@@ -41,7 +42,7 @@ export function readsOutcome(run: Run): ReadsOutcome {
 export function readerReports(run: Run): ReaderReport[] {
   return readersIn(run).map(({ id, process, tally }) => {
     const { issued, answered, failed, waiting, served, fallbacks } = tally;
-    const crossAzBytes = process.crossZoneBytes + readIndexBytes(process.id, run.world);
+    const crossAzBytes = crossAzBytesOf(process, run.world);
     return {
       ...{ id, az: process.zone, issued, answered, failed, waiting },
       longestGapMs: tally.longestSilence(run.world.now).lengthUs / US_PER_MS,
@@ -50,6 +51,10 @@ export function readerReports(run: Run): ReaderReport[] {
       ...{ served: { ...served }, fallbacks, crossAzBytes, costUsd: usdOf(crossAzBytes, run.scenario) },
     };
   });
+}
+
+export function crossAzBytesOf({ id, crossZoneBytes }: Process, world: World): number {
+  return crossZoneBytes + readIndexBytes(id, world);
 }
 
 /** Those that crossed zones. */

@@ -22,6 +22,11 @@ export type HeldSentences = {
   'held.feed-congested': [messages: number, capture: CaptureId, stillUs: number];
   'held.endpoint-busy': [tasks: number, stillUs: number];
 
+  // Only a safe ts has these.
+  'held.index-not-applied': [index: number, applied: number];
+  'held.no-word-from-leader': [];
+  'held.merge-source': [];
+
   // From the checkpoint of a changefeed down.
   'held.no-owner': [];
   'held.changefeed-stands-still': [state: string];
@@ -61,6 +66,9 @@ export type Held = StatementOf<HeldSentences>;
 
 export const heldWords: WordsFor<HeldSentences> = {
   'held.no-leader': 'no leader',
+  'held.index-not-applied': (index, applied) => `the next one needs entry ${index}; applied up to ${applied}`,
+  'held.no-word-from-leader': 'no newer one has come from the leader',
+  'held.merge-source': 'the Region is being merged away',
   'held.waits-for-snapshot': (sinceUs) => `waiting for its snapshot for ${formatDuration(sinceUs)}`,
   'held.scan-queued': (scansAhead, sinceUs) =>
     `incremental scan queued behind ${scansAhead} others for ${formatDuration(sinceUs)}`,

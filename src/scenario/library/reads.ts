@@ -291,7 +291,7 @@ const lockHoldsSafeTs = story({
     },
     {
       id: 'refused',
-      on: { at: 4 * US_PER_S },
+      on: { kind: 'txn.refused', nth: 1, process: 'store-3' },
       caption:
         'The reads are above that safe ts now. Store 3 says DataIsNotReady, and each value comes from the leader, 30 ms away.',
     },

@@ -31,7 +31,7 @@ export function ActionsList({
   const offers = offersFor(frame, target);
 
   const name = named(describe(frame, target)?.name ?? '');
-  const groups = (['messages', 'regions', 'processes', 'faults', 'data'] as const)
+  const groups = (['messages', 'reads', 'regions', 'processes', 'faults', 'data'] as const)
     .map((group) => offers.filter((offer) => offer.group === group))
     .filter((group) => group.length > 0);
   return (

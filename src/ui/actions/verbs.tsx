@@ -7,6 +7,7 @@ import { refTo, regionOf } from '../base/refs.ts';
 import type { Point } from '../base/geometry.ts';
 import { usePage } from '../state/context.ts';
 import { takeVerb } from './take-verb.ts';
+import { VERBS } from '../narration/verbs.ts';
 import type { Verb, VerbId } from '../narration/verbs.ts';
 import { say } from '../strings/index.ts';
 import { late } from '../widgets/late.ts';
@@ -40,6 +41,12 @@ const ICONS: Readonly<Record<VerbId, ReactNode>> = {
       <path d="m9.5 6.5 5 5m0-5-5 5" data-accent="" />
     </>
   ),
+  cut: (
+    <>
+      <path d="M2 3h20M2 15h20" />
+      <path d="M1 9h5m3.5 0h5M18 9h5" data-accent="" />
+    </>
+  ),
 };
 
 /** Split, Merge, Move leader and Kill capture, always in their places, and a menu with everything else. */
@@ -69,7 +76,7 @@ export function Verbs({
   return (
     <fieldset className="story-verbs" aria-label={say.story.verbs.title}>
       {verbs.length === 0 &&
-        (Object.keys(ICONS) as VerbId[]).map((id) => (
+        VERBS.map((id) => (
           <button key={id} type="button" className="story-verb" aria-disabled="true">
             <b>{say.story.verbs.names[id]}</b>
           </button>
@@ -92,7 +99,7 @@ export function Verbs({
           <svg viewBox="0 0 24 18" aria-hidden="true">
             {ICONS[verb.id]}
           </svg>
-          <b>{say.story.verbs.names[verb.id]}</b>{' '}
+          <b>{say.story.verbs.names[verb.action?.do === 'heal' ? 'reconnect' : verb.id]}</b>{' '}
           <small className="truncate">{verb.action === null ? verb.why : verb.target}</small>
         </button>
       ))}

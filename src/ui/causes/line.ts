@@ -17,10 +17,10 @@ export interface Hold {
   readonly lock: { readonly region: RegionId; readonly store: StoreId; readonly mark: CellMark } | null;
 }
 
-export function holdOf(frame: Frame, region: RegionRow): Hold {
+export function holdOf(frame: Frame, region: RegionRow, heldBy = region.heldBy): Hold {
   const words = say.causes.line;
   const { regions } = frame;
-  const { heldBy, leader, id } = region;
+  const { leader, id } = region;
   const leg = (names: readonly string[], stores: readonly StoreId[] = [leader]): Hold => ({
     names,
     stores,
@@ -56,7 +56,7 @@ function formerLeaderOf(frame: Frame, region: RegionRow): StoreId | undefined {
   return undefined;
 }
 
-function legOf([name]: Held): readonly string[] {
+export function legOf([name]: Held): readonly string[] {
   const legs: Partial<Record<Held[0], readonly string[]>> = say.causes.line.legs;
   return legs[name] ?? say.causes.line.unknown;
 }

@@ -170,6 +170,15 @@ export const REFERENCES: Readonly<Record<TermId, Reference>> = {
     source: 'tikv: components/resolved_ts/src/advance.rs',
     see: ['resolved-ts', 'quorum'],
   },
+  'safe-ts': { source: 'tikv: components/raftstore/src/store/util.rs', see: ['resolved-ts', 'stale-read'] },
+  'stale-read': {
+    source: 'tikv: components/raftstore/src/store/worker/read.rs',
+    see: ['safe-ts', 'follower-read'],
+  },
+  'follower-read': {
+    source: 'tikv: components/raftstore/src/store/peer.rs',
+    see: ['follower', 'stale-read'],
+  },
   capture: { source: 'tiflow: cdc/capture', see: ['owner', 'span', 'lease'] },
   owner: { source: 'tiflow: cdc/owner', see: ['capture', 'changefeed'] },
   changefeed: { source: 'TiCDC, “Changefeed Overview”', see: ['checkpoint', 'span'] },

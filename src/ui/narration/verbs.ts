@@ -7,9 +7,12 @@ import { processOf, refTo, regionOf, storeOf } from '../base/refs.ts';
 import { upstreamRegions } from '../base/lookup.ts';
 import { say } from '../strings/index.ts';
 import type { Highlights } from './highlights.ts';
+import { cutOf, cutting } from '../base/cut-zones.ts';
+import { zoneInSentence } from '../base/zone-name.ts';
 
 export const VERBS = ['split', 'merge', 'move', 'kill'] as const;
-export type VerbId = (typeof VERBS)[number];
+/** Where there are readers and no captures, `cut` takes the place of `kill`. */
+export type VerbId = (typeof VERBS)[number] | 'cut';
 
 /** One of the four buttons. It always names its target, or why it has none. */
 export type Verb = { readonly id: VerbId; readonly about: readonly EntityRef[] } & (
@@ -47,14 +50,15 @@ export function verbsOf(
 ): readonly Verb[] {
   const { why } = say.story.verbs;
   const cannot = (id: VerbId, reason: string): Verb => ({ id, action: null, why: reason, about: [] });
-  if (frame.run !== 'running') return VERBS.map((id) => cannot(id, why.ended));
+  const last = cutVerb(frame, selection) ?? killVerb(frame, selection);
+  const ids = VERBS.map((id) => (id === 'kill' ? last.id : id));
+  if (frame.run !== 'running') return ids.map((id) => cannot(id, why.ended));
   if (frame.recovery !== null && frame.recovery.way !== 'switchover')
-    return VERBS.map((id) => cannot(id, why.lost));
+    return ids.map((id) => cannot(id, why.lost));
   const obstacleIn = (row: RegionRow) => (willWait ? null : obstacleOf(frame, row));
-  const kill = killVerb(frame, selection);
   const obstacle = region === undefined ? why.noRegion : obstacleIn(region);
   if (region === undefined || obstacle !== null)
-    return VERBS.map((id) => (id === 'kill' ? kill : cannot(id, obstacle ?? '')));
+    return ids.map((id) => (id === last.id ? last : cannot(id, obstacle ?? '')));
   const { target } = say.story.verbs;
   const regions = upstreamRegions(frame.regions);
   const neighbour =
@@ -88,7 +92,7 @@ export function verbsOf(
           target: target.move(region.id, heir),
           about: [refTo.peer(region.id, heir)],
         },
-    kill,
+    last,
   ];
 }
 
@@ -122,6 +126,16 @@ function heirOf(
     [clicked, back].find((store): store is StoreId => store !== null && followers.includes(store)) ??
     followers[0]
   );
+}
+
+/** Cuts the zone of the reader that was clicked, else of the first, off from the others; or reconnects it. */
+function cutVerb(frame: Frame, selection: EntityRef | null): Verb | null {
+  const readers = frame.reads?.readers ?? [];
+  const az = (readers.find(({ process }) => process === processOf(selection, frame)) ?? readers[0])?.az;
+  if (az === undefined || frame.captures.length > 0 || frame.azs.length < 2) return null;
+  const cut = cutOf(frame.faults, az);
+  const action: Action = cut === undefined ? cutting(az) : { do: 'heal', id: cut.id };
+  return { id: 'cut', action, target: zoneInSentence(frame, az), about: [refTo.zone(az)] };
 }
 
 /** The capture that was clicked, else the busiest that is not the owner, else the owner. */

@@ -8,7 +8,7 @@ interface Common {
   /** '' when it can be done now, else why not. */
   readonly impossible: string;
   readonly about: readonly EntityRef[];
-  readonly group: 'messages' | 'regions' | 'processes' | 'faults' | 'data';
+  readonly group: 'messages' | 'reads' | 'regions' | 'processes' | 'faults' | 'data';
 }
 
 /** A click carries it out. */
@@ -20,7 +20,7 @@ export interface ReadyOffer extends Common {
 /** A click opens the palette, where the parameter `asks` is typed. */
 export interface AskingOffer extends Common {
   readonly action: Draft;
-  readonly asks: 'key' | 'byUs';
+  readonly asks: 'key' | 'byUs' | 'stalenessUs';
 }
 
 /**

@@ -13,11 +13,13 @@ import { regionOffers } from './region-offers.ts';
 import { storeOffers } from './store-offers.ts';
 import { tableOffers } from './table-offers.ts';
 import { zoneOffers } from './zone-offers.ts';
+import { readerOffers } from './reader-offers.ts';
 
 /** Everything that can be done, but to messages. */
 export function allOffers(frame: Frame): readonly Offer[] {
   return unlessEnded(frame, [
     ...frame.regions.flatMap((region) => regionOffers(frame, region)),
+    ...readerOffers(frame),
     ...zoneOffers(frame),
     ...processOffers(frame),
     ...storeOffers(frame),

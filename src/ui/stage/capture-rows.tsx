@@ -39,6 +39,7 @@ export function CaptureRows(props: RowProps) {
 function Lane({ lane, capture, ...props }: RowProps & { lane: Rect; capture: CaptureRow }) {
   const { layout, frame, lit, previewed } = props;
   const { process, health, owner } = capture;
+  const showFeed = useShowFeed(layout);
   const words = say.story.stage;
   const ref = refTo.process(process);
   const name = serverName(process);
@@ -62,6 +63,7 @@ function Lane({ lane, capture, ...props }: RowProps & { lane: Rect; capture: Cap
         isLit={lit.has(ref)}
         isPreviewed={previewed?.about.includes(ref) === true}
         box={rect(left, lane.y, nameW, lane.h)}
+        onChoose={showFeed}
       >
         {lane.h >= 11 && (
           <span className="truncate" title={name}>
@@ -92,6 +94,7 @@ function Lane({ lane, capture, ...props }: RowProps & { lane: Rect; capture: Cap
             name={`${name}: ${words.span[how](range)}`}
             className="stage-span"
             state={how}
+            onChoose={showFeed}
             isPreviewed={previewed?.about.includes(ref) === true}
             box={rect(from + 2, lane.y + pad, Math.max(6, to - from - 4), lane.h - 2 * pad)}
           >
@@ -110,6 +113,12 @@ function Lane({ lane, capture, ...props }: RowProps & { lane: Rect; capture: Cap
       )}
     </>
   );
+}
+
+/** Where the tide shows a safe ts, a click on a capture or its target shows the changefeed's instead. */
+function useShowFeed({ showsReads }: RowProps['layout']): (() => void) | undefined {
+  const { store } = usePage();
+  return showsReads ? () => store.setState({ showsPlainStage: true }) : undefined;
 }
 
 /** The spans of the shown changefeed that a capture has or has just lost, each with what it is doing. */
@@ -153,6 +162,7 @@ export function spansOf(props: RowProps, capture: CaptureRow) {
 /** What the changefeed writes to, and how far behind that is. Tabs choose among several changefeeds. */
 function Target({ box, ...props }: RowProps & { box: Rect }) {
   const { layout, frame, state, changefeed } = props;
+  const showFeed = useShowFeed(layout);
   const { controller, store } = usePage();
   const words = say.story.stage;
   const found = frame.changefeeds.find(({ id }) => id === changefeed);
@@ -182,7 +192,10 @@ function Target({ box, ...props }: RowProps & { box: Rect }) {
             ? { ...box, x: 0, w: box.x + box.w - tabsW }
             : { ...box, w: box.w - tabsW }
         }
-        onChoose={() => state.embed === null && showTool(controller, 'inspector')}
+        onChoose={() => {
+          showFeed?.();
+          if (state.embed === null) showTool(controller, 'inspector');
+        }}
       >
         {layout.isCompact ? (
           <>

@@ -29,8 +29,9 @@ export function layoutLabels(
   const longest = Math.max(...layout.bands.map(({ zone }) => lettersOf(zoneName(zone))));
   const share = isCrowded && !isCompact ? 0.36 : 0.6;
   const zoneW = Math.min((header.x - left) * share, longest * Math.max(7, 8.6 * unit) + 6);
-  const centred = rect(left, band.box.y + (band.box.h - lineH) / 2, zoneW, lineH);
-  return isCrowded ? listed(layout, centred) : single(layout, band, centred, isFirst);
+  const box = { ...band.box, h: band.box.h - band.readersH };
+  const centred = rect(left, box.y + (box.h - lineH) / 2, zoneW, lineH);
+  return isCrowded ? listed(layout, centred) : single(layout, { ...band, box }, centred, isFirst);
 }
 
 /** Zones with several stores list them beside their name, each with its clock. */

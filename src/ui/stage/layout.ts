@@ -19,6 +19,10 @@ export interface Parts {
   readonly hasPd: boolean;
   /** A picture of the story's subject takes the tide's place. */
   readonly hasSubject: boolean;
+  /** The zones that have readers. */
+  readonly readerZones?: readonly string[];
+  /** The tide is that of the safe ts, and the chart is about reads. */
+  readonly showsReads?: boolean;
   readonly openZone: string | null;
   /** The story has a subject, so a switch between its picture and the tide needs a row. */
   readonly hasSwitch: boolean;
@@ -46,6 +50,8 @@ export interface Band<S = StoreRow> {
   readonly box: Rect;
   readonly lines: readonly Line<S>[];
   readonly isFolded: boolean;
+  /** The height of its readers' lane, which lies below its stores; 0 without readers. */
+  readonly readersH: number;
 }
 
 /**
@@ -68,6 +74,9 @@ export interface StageLayout<S = StoreRow> {
   readonly pd: Rect | null;
   readonly header: Rect;
   readonly bands: readonly Band<S>[];
+  readonly showsReads: boolean;
+  /** What a read of each reader takes and costs; null where there is no room. */
+  readonly readCosts: Rect | null;
   /** Its top edge is now. */
   readonly tide: Rect | null;
   readonly subject: Rect | null;
@@ -102,7 +111,7 @@ export function layoutStage<S extends Placed>(
 ): StageLayout<S> {
   const { w } = size;
   const { only } = parts;
-  const groups = only === 'tide' ? [] : groupsOf(cluster.zones, cluster.stores, parts.openZone);
+  const groups = only === 'tide' ? [] : groupsOf(cluster.zones, cluster.stores, parts);
   const isStacked = isPhone && only !== 'latency';
   const stageW = isPhone || only !== null ? w : w * (1 - CHART_SHARE);
   const traits = {
@@ -133,13 +142,22 @@ function layoutPast(room: Room, present: Present, parts: Parts): ChartLayout {
   return room.isStacked || parts.only !== null ? chartBelow(room, parts) : chartBeside(room, present, parts);
 }
 
+function hasTide({ hasChangefeed, showsReads = false }: Parts): boolean {
+  return hasChangefeed || showsReads;
+}
+
+/** Room for the pills, and above them for the first stretch of a read's way. */
+function readersHeight({ px }: Pick<Room, 'px'>, { hasReaders }: Group): number {
+  return hasReaders ? px(62, 44) : 0;
+}
+
 /** The heights of the rows that do not grow with the stage. */
 function fixedHeights({ px, isStacked }: Pick<Room, 'px' | 'isStacked'>, parts: Parts) {
   const { hasChangefeed, hasSubject, hasSwitch, captures, only } = parts;
   const laneH = Math.max(17, Math.min(px(30, 23), px(100, 68) / Math.max(1, captures)));
   const targetH = px(32, 24);
   // The zones share what is left with the tide or the subject's picture, if there is one.
-  const isShared = only !== 'map' && (hasChangefeed || hasSubject);
+  const isShared = only !== 'map' && (hasTide(parts) || hasSubject);
   const gaps = { switched: px(30, 28), plain: isStacked ? 10 : px(28, 22) };
   return {
     clientH: px(28, 22),
@@ -148,27 +166,30 @@ function fixedHeights({ px, isStacked }: Pick<Room, 'px' | 'isStacked'>, parts: 
     targetH,
     isShared,
     footH: hasChangefeed ? px(10, 4) + captures * laneH + px(12, 4) + targetH : 0,
-    gap: isShared ? gaps[hasSwitch ? 'switched' : 'plain'] : 0,
+    gap: hasSwitch ? gaps.switched : Number(isShared) * gaps.plain,
   };
 }
 
 /** No row gets thinner than its words. */
 function leastZonesHeight(
-  { isCrowded }: Pick<Room, 'isCrowded'>,
+  room: Pick<Room, 'isCrowded' | 'px'>,
   groups: readonly Group[],
   { hasSubject }: Parts,
 ): number {
   const loneH = hasSubject ? 22 : 31;
-  return groups.reduce(
-    (sum, { lines }) => sum + (isCrowded ? Math.max(1.4, lines.length) * 14 + 7 : loneH + 3),
-    0,
-  );
+  const storesH = ({ lines }: Group) => (room.isCrowded ? Math.max(1.4, lines.length) * 14 + 7 : loneH + 3);
+  return groups.reduce((sum, group) => sum + storesH(group) + readersHeight(room, group), 0);
 }
 
 function leastHeight(room: Omit<Room, 'h' | 'chartH'>, groups: readonly Group[], parts: Parts): number {
   const { top, footH, gap, isShared } = fixedHeights(room, parts);
-  const sharedH = parts.hasSubject ? SUBJECT_LEAST_PX : TIDE_LEAST_PX;
+  const sharedH = parts.hasSubject ? SUBJECT_LEAST_PX : leastTideHeight(parts);
   return Math.ceil(top + leastZonesHeight(room, groups, parts) + gap + (isShared ? sharedH : 0) + footH);
+}
+
+/** The safe ts has a second surface, and the line of stale reads. */
+function leastTideHeight({ showsReads = false }: Parts): number {
+  return showsReads ? 2 * TIDE_LEAST_PX : TIDE_LEAST_PX;
 }
 
 type Present = ReturnType<typeof layoutPresent<unknown>>;
@@ -177,7 +198,7 @@ type Present = ReturnType<typeof layoutPresent<unknown>>;
 function layoutPresent<S>(room: Room, groups: readonly Group<S>[], parts: Parts) {
   const { h, stageW, chartH, isCompact, px } = room;
   const { clientH, top, laneH, targetH, footH, gap, isShared } = fixedHeights(room, parts);
-  const { hasChangefeed, hasSubject } = parts;
+  const { hasChangefeed, hasSubject, showsReads = false } = parts;
   const labelW = labelWidth(room, parts);
   const row = (y: number, height: number) =>
     rect(labelW, y, stageW - labelW - px(isCompact ? 0 : 10, 2), height);
@@ -186,9 +207,12 @@ function layoutPresent<S>(room: Room, groups: readonly Group<S>[], parts: Parts)
   const pd = parts.hasPd ? row(clientH, clientH) : null;
   const header = row(top - px(32, 22), px(32, 22));
   const free = h - (chartH === 0 ? 0 : chartH + 10) - top - footH - gap;
-  const zonesH = Math.max(leastZonesHeight(room, groups, parts), zonesHeight(room, groups, parts, free));
-  const bands = bandsOf(groups, rect(0, top, stageW, zonesH), px(4, 3), px(isShared ? 32 : 48, 22));
-  const below = row(top + zonesH + gap, free - zonesH);
+  const leastH = leastZonesHeight(room, groups, parts);
+  const costsH =
+    showsReads && !isCompact && parts.only === null && free - leastH > px(260, 220) ? px(76, 62) : 0;
+  const zonesH = Math.max(leastH, zonesHeight(room, groups, parts, free - costsH));
+  const bands = bandsOf(room, groups, rect(0, top, stageW, zonesH), px(isShared ? 32 : 48, 22));
+  const below = row(top + zonesH + costsH + gap, free - zonesH - costsH);
 
   const lanesY = below.y + below.h + px(10, 4);
   const lanes = Array.from({ length: hasChangefeed ? parts.captures : 0 }, (_, i) =>
@@ -199,13 +223,15 @@ function layoutPresent<S>(room: Room, groups: readonly Group<S>[], parts: Parts)
     pd,
     header,
     bands,
+    showsReads,
+    readCosts: costsH === 0 ? null : row(top + zonesH, costsH),
     tide: isShared && !hasSubject ? below : null,
     subject: hasSubject ? rect(0, below.y, stageW, below.h) : null,
     choice: parts.hasSwitch ? rect(0, below.y - gap, stageW, gap) : null,
     lanes,
     target: hasChangefeed ? row(lanesY + lanes.length * laneH + px(12, 4), targetH) : null,
   };
-  return { rows, zonesH, footH, gap };
+  return { rows, zonesH: zonesH + costsH, footH, gap };
 }
 
 function labelWidth({ isCompact, isCrowded, px }: Room, { hasSubject }: Parts): number {
@@ -214,13 +240,15 @@ function labelWidth({ isCompact, isCrowded, px }: Room, { hasSubject }: Parts): 
 }
 
 /** A share of the free height, and no more than the rows of stores can use. */
-function zonesHeight({ isCrowded, px }: Room, groups: readonly Group[], parts: Parts, free: number): number {
+function zonesHeight(room: Room, groups: readonly Group[], parts: Parts, free: number): number {
+  const { isCrowded, px } = room;
   const count = groups.reduce((sum, { lines }) => sum + lines.length, 0);
   if (parts.hasSubject)
     return Math.min(free * 0.4, free - SUBJECT_LEAST_PX, count * (isCrowded ? px(21, 16) : px(36, 28)) + 8);
-  if (parts.hasChangefeed && parts.only !== 'map')
-    return Math.min(free * 0.61, free - TIDE_LEAST_PX, count * px(130, 70));
-  return Math.min(free, count * px(190, 70));
+  const readersH = groups.reduce((sum, group) => sum + readersHeight(room, group), 0);
+  if (hasTide(parts) && parts.only !== 'map')
+    return Math.min(free * 0.61, free - leastTideHeight(parts), count * px(130, 70) + readersH);
+  return Math.min(free, count * px(190, 70) + readersH);
 }
 
 type ChartLayout = Pick<StageLayout, 'latency' | 'timeline' | 'lag' | 'aboveChart' | 'belowChart'>;
@@ -248,53 +276,60 @@ function chartBeside(room: Room, present: Present, parts: Parts): ChartLayout {
   };
 }
 
-/** The latency, the timeline, and the lag if there is a changefeed. Without `fixedH` the latency gets a little more than the lag. */
-function plotsIn(area: Rect, trackH: number, { hasChangefeed }: Parts, fixedH: number | null) {
+/** The latency, the timeline, and the lag if there is a tide. Without `fixedH` the latency gets a little more than the lag. */
+function plotsIn(area: Rect, trackH: number, parts: Parts, fixedH: number | null) {
   const plotsH = area.h - trackH;
-  const latencyH = hasChangefeed ? (fixedH ?? Math.round(plotsH * 0.54)) : plotsH;
+  const latencyH = hasTide(parts) ? (fixedH ?? Math.round(plotsH * 0.54)) : plotsH;
   const row = (offset: number, h: number) => rect(area.x, area.y + offset, area.w, h);
   return {
     latency: row(0, latencyH),
     timeline: row(latencyH, trackH),
-    lag: hasChangefeed ? row(latencyH + trackH, plotsH - latencyH) : null,
+    lag: hasTide(parts) ? row(latencyH + trackH, plotsH - latencyH) : null,
   };
 }
 
 interface Group<S = unknown> {
   readonly zone: ZoneRow;
   readonly lines: readonly (readonly S[])[];
+  readonly hasReaders: boolean;
   readonly isFolded: boolean;
 }
 
 function groupsOf<S extends Placed>(
   zones: readonly ZoneRow[],
   upstream: readonly S[],
-  openZone: string | null,
+  { openZone, readerZones = [] }: Parts,
 ): readonly Group<S>[] {
   return zones
-    .filter(({ id }) => upstream.some(({ az }) => az === id))
+    .filter(({ id }) => upstream.some(({ az }) => az === id) || readerZones.includes(id))
     .map((zone) => {
       const stores = upstream.filter(({ az }) => az === zone.id);
       const isFolded = upstream.length > STORES_MAX && stores.length > 1 && zone.id !== openZone;
-      return { zone, lines: isFolded ? [stores] : stores.map((store) => [store]), isFolded };
+      const lines = isFolded ? [stores] : stores.map((store) => [store]);
+      return { zone, lines, isFolded, hasReaders: readerZones.includes(zone.id) };
     });
 }
 
-function bandsOf<S>(groups: readonly Group<S>[], area: Rect, gap: number, cellMax: number): Band<S>[] {
+function bandsOf<S>(room: Room, groups: readonly Group<S>[], area: Rect, cellMax: number): Band<S>[] {
+  const gap = room.px(4, 3);
+  const lanes = groups.map((group) => readersHeight(room, group));
   // A zone of one row gets a little more than a row's share, for its name.
   const weights = groups.map(({ lines }) => Math.max(1.4, lines.length));
-  const each = (area.h - gap * (groups.length - 1)) / weights.reduce((sum, weight) => sum + weight, 0);
+  const total = (all: readonly number[]) => all.reduce((sum, each) => sum + each, 0);
+  const each = (area.h - gap * (groups.length - 1) - total(lanes)) / total(weights);
   let y = area.y;
   return groups.map(({ zone, lines, isFolded }, i) => {
-    const box = rect(area.x, y, area.w, each * (weights[i] ?? 1));
-    const pad = lines.length > 1 ? Math.min(4, box.h / 20) : 0;
-    const h = (box.h - 2 * pad) / lines.length;
+    const [storesH, readersH] = [each * (weights[i] ?? 1), lanes[i] ?? 0];
+    const box = rect(area.x, y, area.w, storesH + readersH);
+    const pad = lines.length > 1 ? Math.min(4, storesH / 20) : 0;
+    const h = (storesH - 2 * pad) / lines.length;
     const cellH = Math.round(clamp(h * (lines.length > 1 ? 0.66 : 0.42), Math.min(h - 2, 18), cellMax));
     y += box.h + gap;
     return {
       zone,
       box,
       isFolded,
+      readersH,
       lines: lines.map((stores, k) => {
         const lineY = box.y + pad + k * h;
         return { stores, y: lineY, h, cellY: Math.round(lineY + (h - cellH) / 2), cellH };

@@ -97,12 +97,12 @@ export function Outline({
       )}
       {layout.hasChart && (
         <div className="outline-panel" style={place(latency)}>
-          {say.story.chart.latency}
+          {!layout.showsReads && say.story.chart.latency}
         </div>
       )}
       {layout.hasChart && lag !== null && (
         <div className="outline-panel" style={place(lag)}>
-          {say.story.chart.lag}
+          {!layout.showsReads && say.story.chart.lag}
         </div>
       )}
     </div>

@@ -9,6 +9,7 @@ import { effectOn, isWorse } from '../narration/effect.ts';
 import type { Narrative } from '../narration/narrate.ts';
 import type { KeyAxis } from './key-axis.ts';
 import type { StageLayout } from './layout.ts';
+import type { Lock } from '../causes/cells.ts';
 
 /** What React has worked out, a few times a second. The canvas adds what moves. */
 export interface Scene {
@@ -17,6 +18,8 @@ export interface Scene {
   readonly narrative: Narrative;
   readonly chosen: RegionRow | undefined;
   readonly changefeed: string | null;
+  /** Locks that hold a safe ts back, and are marked in their cells. */
+  readonly readLocks?: readonly Lock[] | undefined;
   /** The episode is recent enough to be marked. */
   readonly isMarked: boolean;
   /** Cells show their term, commit index and election timer, and the tide its locks and newest writes. */

@@ -36,7 +36,7 @@ interface SpotProps {
   readonly isTabStop?: boolean;
   /** No verb works on it, so the first click opens its menu. */
   readonly opensAtOnce?: boolean;
-  readonly onChoose?: () => void;
+  readonly onChoose?: (() => void) | undefined;
   readonly children?: ReactNode;
 }
 

@@ -31,7 +31,7 @@ export function ZoneRows(props: RowProps) {
   const { layout, frame, axis, scenario } = props;
   const hottest = isHeated(scenario) ? Math.max(1, ...upstreamRegions(frame.regions).map(loadOf)) : 0;
   const first = axis.columns.find(({ isBin }) => !isBin);
-  const locks = locksThatHold(frame, stuckAfterUs(scenario));
+  const locks = props.readLocks ?? locksThatHold(frame, stuckAfterUs(scenario));
   return layout.bands.map((band, index) => (
     <Fragment key={band.zone.id}>
       <div

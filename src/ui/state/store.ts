@@ -157,6 +157,8 @@ export interface UiState {
   readonly lastRegion: RegionRow | null;
   /** The changefeed that the stage shows; null: the first. */
   readonly changefeed: string | null;
+  /** The reader whose zone the tide shows; null: the first that reads the past. */
+  readonly reader: string | null;
   /** The zone whose stores are listed, where there are too many to list all. */
   readonly openZone: string | null;
   /** The chart stands still while its timeline is dragged. */
@@ -208,6 +210,7 @@ export const UNTOLD = {
   skipped: false,
   lastRegion: null,
   changefeed: null,
+  reader: null,
   openLog: null,
   pinnedLog: null,
   openZone: null,

@@ -35,14 +35,16 @@ export function ChartControls({ painter, ...props }: RowProps & { painter: Stage
   const box = { ...latency, h: latency.h + timeline.h + (lag?.h ?? 0) };
   const { experiment, cursor } = state;
   const isStale = experiment?.closedAt === null && cursor - experiment.reached > STALE_US;
-  const compared = narrative.compares && isMarked && !isStale ? experiment : null;
+  const compared = narrative.compares && isMarked && !isStale && !layout.showsReads ? experiment : null;
   const { medianUs } = latenciesIn(state.journal, painter.window.from, state.cursor);
   return (
     <>
       <Seeker
         box={box}
         label={say.story.chart.timeline}
-        valueText={say.story.chart.described(formatMoment(cursor), medianUs)}
+        valueText={
+          layout.showsReads ? formatMoment(cursor) : say.story.chart.described(formatMoment(cursor), medianUs)
+        }
         at={cursor}
         range={{ from: 0, to: state.untilUs }}
         stepUs={KEY_STEP_US * scenario.rate}
@@ -55,17 +57,19 @@ export function ChartControls({ painter, ...props }: RowProps & { painter: Stage
         onSeek={(at) => void controller.seek(at)}
         onRelease={() => store.setState({ heldWindow: null })}
       />
-      <CardButton
-        open={isChoosing}
-        setOpen={setChoosing}
-        card={(card) => <CurvesCard {...card} />}
-        className="chart-title"
-        title={say.latency.choose}
-        style={{ left: titleBox.x, top: titleBox.y, height: titleBox.h }}
-      >
-        {say.story.chart.latency}
-        <ChevronDown size={13} aria-hidden="true" />
-      </CardButton>
+      {!layout.showsReads && (
+        <CardButton
+          open={isChoosing}
+          setOpen={setChoosing}
+          card={(card) => <CurvesCard {...card} />}
+          className="chart-title"
+          title={say.latency.choose}
+          style={{ left: titleBox.x, top: titleBox.y, height: titleBox.h }}
+        >
+          {say.story.chart.latency}
+          <ChevronDown size={13} aria-hidden="true" />
+        </CardButton>
+      )}
       {belowChart !== null && (
         <div className="stage-below" style={place(belowChart)}>
           {compared === null ? <Legend /> : <Comparison experiment={compared} {...props} />}

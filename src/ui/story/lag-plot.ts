@@ -18,7 +18,7 @@ import type { Picture } from '../stage/scene.ts';
 import { brief, seconds, tenths } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 import { addedKey, addedLayers } from './added-curves.ts';
-import { figureNotes, markLayers } from './chart-notes.ts';
+import { figureNotes, markLayers } from '../chart/stage-notes.ts';
 
 export function curvesOf({ state, frame }: Picture): LagCurve[] {
   return lagCurvesOf(state.journal?.lags ?? [], frame.outcome);

@@ -19,7 +19,7 @@ import { PLAYHEAD_SHARE } from '../state/chart-window.ts';
 import { brief, tickMs } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 import { addedKey, addedLayers, highestOf } from './added-curves.ts';
-import { figureNotes, markLayers } from './chart-notes.ts';
+import { figureNotes, markLayers } from '../chart/stage-notes.ts';
 
 const TWINS_MAX = 30;
 /** The width of the chart's title. */

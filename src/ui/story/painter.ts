@@ -11,7 +11,7 @@ import { paintBins, paintHighlights } from '../stage/paint-cluster.ts';
 import { paintMessages } from '../stage/paint-messages.ts';
 import { ageOf, paintTide } from '../tide/paint-tide.ts';
 import { paintFollowed, paintTraffic } from '../stage/paint-writes.ts';
-import type { TimeAxis } from '../chart/chart.ts';
+import type { Plot, TimeAxis } from '../chart/chart.ts';
 import { Easing } from '../chart/easing.ts';
 import type { Ease } from '../chart/easing.ts';
 import { shapesOf } from '../chart/layout.ts';
@@ -22,9 +22,11 @@ import { curveOf } from '../stage/scene.ts';
 import type { Picture, Scene } from '../stage/scene.ts';
 import { Surfaces } from '../stage/surfaces.ts';
 import { addedLayers, highestOf } from './added-curves.ts';
-import { episodeNotes } from './chart-notes.ts';
+import { episodeNotes } from '../chart/stage-notes.ts';
 import { curvesOf, lagPlot, worstLagIn } from './lag-plot.ts';
 import { latencyPlot } from './latency-plot.ts';
+
+export type ReadsPart = typeof import('../reads/part.ts');
 
 const USUAL_LAG_US = 1_200_000;
 
@@ -39,7 +41,14 @@ export class StagePainter {
   private readonly easing = new Easing();
   private lastMs: number | null = null;
 
-  paint(ctx: Brush, state: UiState, colours: Palette, scene: Scene, wallMs: number): void {
+  paint(
+    ctx: Brush,
+    state: UiState,
+    colours: Palette,
+    scene: Scene,
+    wallMs: number,
+    reads: ReadsPart | null = null,
+  ): void {
     const { frame, cursor: now, playing, reducedMotion } = state;
     if (frame === null) return;
     // A paused picture is exact, and so is each picture of a film.
@@ -63,25 +72,25 @@ export class StagePainter {
     };
     const window = state.heldWindow ?? windowOf(ease('past', pastShownUs(state, now)), now);
     this.window = window;
-    const curve = curveOf(curvesOf(picture), scene.changefeed);
-    const worstUs = Math.max(
-      worstLagIn(curve, window.from, now),
-      highestOf(addedLayers(picture, 'lag', window.from)),
-    );
-    // Until the first checkpoint the tide has the usual depth, or more.
-    const hasCheckpoint = worstUs > 0 && curve?.checkpoint?.ts !== TS_ZERO;
-    const goalUs = depthFor(hasCheckpoint ? worstUs : Math.max(worstUs, USUAL_LAG_US));
+    const { layout } = scene;
+    const shown = layout.showsReads ? reads : null;
+    const goalUs = (shown?.depthOfReads ?? depthOfLag)(picture, window);
     const depthUs = ease('depth', goalUs);
 
-    if (scene.layout.hasPresent) {
+    if (layout.hasPresent) {
       paintBins(picture);
-      const followedY = this.paintTide(picture, depthUs, ease);
+      shown?.paintSafeTide(picture, depthUs, ease);
+      const followedY = shown === null ? this.paintTide(picture, depthUs, ease) : null;
       paintTraffic(picture);
       paintHighlights(picture);
       this.messages = paintMessages(picture, this.arrows.update(picture));
-      if (scene.layout.bands.length > 0) paintFollowed(picture, followedY);
+      reads?.paintWays(picture);
+      if (layout.bands.length > 0) paintFollowed(picture, followedY);
     }
-    if (scene.layout.hasChart) paintChart(picture, window, depthScale(depthUs, goalUs), ease);
+    if (layout.hasChart)
+      paintChart(picture, window, (axis) =>
+        (shown?.readPlots ?? writePlots)(picture, axis, depthScale(depthUs, goalUs), ease),
+      );
   }
 
   /** Returns how deep the followed write has sunk. */
@@ -103,7 +112,24 @@ export class StagePainter {
   }
 }
 
-function paintChart(picture: Picture, window: TimeWindow, depth: Scale, ease: Ease): void {
+/** The depth at which the tide shows the worst lag in sight. */
+function depthOfLag(picture: Picture, { from }: TimeWindow): number {
+  const curve = curveOf(curvesOf(picture), picture.changefeed);
+  const worstUs = Math.max(
+    worstLagIn(curve, from, picture.now),
+    highestOf(addedLayers(picture, 'lag', from)),
+  );
+  // Until the first checkpoint the tide has the usual depth, or more.
+  const hasCheckpoint = worstUs > 0 && curve?.checkpoint?.ts !== TS_ZERO;
+  return depthFor(hasCheckpoint ? worstUs : Math.max(worstUs, USUAL_LAG_US));
+}
+
+function writePlots(picture: Picture, axis: TimeAxis, depth: Scale, ease: Ease): Plot[] {
+  const { lag } = picture.layout;
+  return [latencyPlot(picture, axis, ease), ...(lag === null ? [] : [lagPlot(picture, axis, lag, depth)])];
+}
+
+function paintChart(picture: Picture, window: TimeWindow, plotsOn: (axis: TimeAxis) => Plot[]): void {
   const { layout, colours, state, now, unit } = picture;
   const axis: TimeAxis = {
     box: layout.timeline,
@@ -111,8 +137,7 @@ function paintChart(picture: Picture, window: TimeWindow, depth: Scale, ease: Ea
     tickPx: Math.max(52, 60 * unit),
     filledTo: state.newest,
   };
-  const plots = [latencyPlot(picture, axis, ease)];
-  if (layout.lag !== null) plots.push(lagPlot(picture, axis, layout.lag, depth));
+  const plots = plotsOn(axis);
   const cursor = { at: now, colour: colours.ink, width: 1.3 };
   paintShapes(picture, shapesOf({ plots, axis, cursor }, colours));
   paintShapes(picture, episodeNotes(picture, axis));

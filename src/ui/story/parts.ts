@@ -5,10 +5,12 @@ import type { Parts } from '../stage/layout.ts';
 import type { UiState } from '../state/store.ts';
 import { partOfView } from '../state/tools.ts';
 import { hasPicture, speaksOfPd, subjectFor } from '../subjects/for-story.ts';
+import { hasReaders, readersOf } from '../../scenario/workloads/traits.ts';
 
-/** Whether a scenario has a board in the stage's place, a subject's picture in the tide's, or neither. */
-export function ownViewOf(scenario: ScenarioDoc): 'board' | 'picture' | null {
+/** Whether a scenario has a board in the stage's place, a subject's picture or its readers in the tide's, or neither. */
+export function ownViewOf(scenario: ScenarioDoc): 'board' | 'picture' | 'reads' | null {
   if (isImported(scenario) || scenario.cluster.streaming !== undefined) return 'board';
+  if (hasReaders(scenario)) return 'reads';
   return hasPicture(subjectFor(scenario)) ? 'picture' : null;
 }
 
@@ -22,8 +24,9 @@ export function stagePartsOf(
   const commands = frame === null ? scenario.commands : state.commands;
   // On a phone an open tool takes the chart's place.
   const only = partOfView(state.embed) ?? (isPhone && state.tool !== null ? 'present' : null);
-  const hasSwitch = ownViewOf(scenario) === 'picture' && partOfView(state.embed) === null;
-  const hasSubject = hasSwitch && !state.showsPlainStage;
+  const own = ownViewOf(scenario);
+  const hasSwitch = (own === 'picture' || own === 'reads') && partOfView(state.embed) === null;
+  const hasSubject = hasSwitch && own === 'picture' && !state.showsPlainStage;
   // These pictures draw the captures themselves.
   const drawsCaptures = hasSubject && ['spans', 'sink', 'gate'].includes(subjectFor(scenario).is);
   const hasChangefeed =
@@ -35,6 +38,8 @@ export function stagePartsOf(
     hasPd: speaksOfPd(scenario) || (frame !== null && isPdTroubled(frame)),
     hasSubject,
     hasSwitch,
+    readerZones: readersOf(scenario).map(({ az = scenario.cluster.clientAz }) => az),
+    showsReads: hasSwitch && own === 'reads' && !state.showsPlainStage,
     openZone: state.openZone,
     only,
   };

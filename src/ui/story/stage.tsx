@@ -1,4 +1,4 @@
-import { Suspense, useCallback, useInsertionEffect, useMemo, useRef, useState } from 'react';
+import { Suspense, use, useCallback, useInsertionEffect, useMemo, useRef, useState } from 'react';
 import type { Frame, RegionRow } from '../../model/frame.ts';
 import type { EntityRef } from '../../model/inspection.ts';
 import { encodeRawKey } from '../../model/key.ts';
@@ -19,6 +19,7 @@ import { ClockSwitch } from '../widgets/clock-switch.tsx';
 import { Switch } from '../widgets/switch.tsx';
 import { RunTimers } from '../widgets/timers-switch.tsx';
 import { StagePainter } from './painter.ts';
+import type { ReadsPart } from './painter.ts';
 import type { Scene } from '../stage/scene.ts';
 import { usePage, useUi } from '../state/context.ts';
 import type { UiState } from '../state/store.ts';
@@ -37,13 +38,22 @@ import { moveFocus, place } from '../stage/spot.tsx';
 import type { RowProps } from '../stage/spot.tsx';
 import { TopRows } from '../stage/top-rows.tsx';
 import { ZoneRows } from '../stage/zone-rows.tsx';
-import { stagePartsOf, visibleRun } from './parts.ts';
+import { ownViewOf, stagePartsOf, visibleRun } from './parts.ts';
 import './stage.css';
 
 const StageSubject = late(async () => (await import('../pictures/stage-subject.tsx')).StageSubject);
 
 const StageMarks = late(async () => (await import('../stage/stage-marks.tsx')).StageMarks);
 const StageDrag = late(async () => (await import('../stage/drag/stage-drag.tsx')).StageDrag);
+
+let fetchedReads: Promise<ReadsPart> | undefined;
+
+/** Only a run with readers fetches the code that draws them. */
+function useReadsPart({ reads }: Frame): ReadsPart | null {
+  if (reads === null) return null;
+  fetchedReads ??= import('../reads/part.ts');
+  return use(fetchedReads);
+}
 
 interface StageProps {
   readonly state: UiState;
@@ -76,11 +86,14 @@ export function Stage(props: StageProps) {
           aria-label={say.story.map(tellStory(scenario.id, scenario.title))}
         >
           {layouts.live !== null && frame !== null ? (
-            <Cluster {...props} layout={layouts.live} width={size.w} frame={frame} scenario={scenario} />
+            <Suspense fallback={<Outline layout={layouts.outline} scenario={scenario} />}>
+              {' '}
+              <Cluster {...props} layout={layouts.live} width={size.w} frame={frame} scenario={scenario} />
+            </Suspense>
           ) : (
             <Outline layout={layouts.outline} scenario={scenario} />
           )}
-          <Switches layout={layouts.outline} />
+          <Switches layout={layouts.outline} own={ownViewOf(scenario) === 'reads' ? 'reads' : 'picture'} />
         </section>
       )}
     </ActionsMenu>
@@ -109,7 +122,13 @@ function layoutsOf(
 }
 
 /** They stay while the run is built again, and so keep the focus. */
-function Switches({ layout: { aboveChart, choice, target } }: { layout: StageLayout<unknown> }) {
+function Switches({
+  layout: { aboveChart, choice, target },
+  own,
+}: {
+  layout: StageLayout<unknown>;
+  own: 'picture' | 'reads';
+}) {
   const isEmbedded = useUi(({ embed }) => embed !== null);
   return (
     <div>
@@ -121,18 +140,25 @@ function Switches({ layout: { aboveChart, choice, target } }: { layout: StageLay
       )}
       {choice !== null && (
         <div className="stage-choice" style={place(choice)}>
-          <ViewSwitch own="picture" hasTide={target !== null} />
+          <ViewSwitch own={own} hasTide={target !== null} />
         </div>
       )}
     </div>
   );
 }
 
-/** A subject's picture or a board, or the plain stage with its tide. */
-export function ViewSwitch({ own, hasTide = false }: { own: 'picture' | 'board'; hasTide?: boolean }) {
+/** A subject's picture, a board or the reads, or the plain stage with its tide. */
+export function ViewSwitch({
+  own,
+  hasTide = false,
+}: {
+  own: 'picture' | 'board' | 'reads';
+  hasTide?: boolean;
+}) {
   const { store } = usePage();
   const isPlain = useUi((state) => state.showsPlainStage);
   const words = say.story.stage;
+  const plain = hasTide ? words.tide : words.plain;
   return (
     <Switch
       label={words.shows}
@@ -140,7 +166,7 @@ export function ViewSwitch({ own, hasTide = false }: { own: 'picture' | 'board';
       onChoose={(id) => store.setState({ showsPlainStage: id === 'plain' })}
       choices={[
         { id: 'own', words: words[own] },
-        { id: 'plain', words: hasTide ? words.tide : words.plain },
+        { id: 'plain', words: own === 'reads' ? words.writes : plain },
       ]}
     />
   );
@@ -158,6 +184,7 @@ function Cluster({
   const hasOpened = useHasOpened();
   const subject = useMemo(() => subjectFor(scenario), [scenario]);
   const firstKeys = useMemo(() => scenario.cluster.splitKeys.map(encodeRawKey).sort(), [scenario]);
+  const reads = useReadsPart(frame);
   const history = { firstKeys, splitKeys: state.journal?.splitKeys ?? [] };
   const scene: Scene = {
     layout,
@@ -171,11 +198,12 @@ function Cluster({
     narrative,
     chosen,
     changefeed: shownChangefeed(frame, scenario, state.changefeed),
+    readLocks: reads?.locksToMark(frame, layout),
     isMarked: state.cursor < markedUntil(state),
     hasDetail: isExamining(state),
   };
   const rows: RowProps = { ...scene, state, frame, scenario, lit: props.lit, previewed: props.previewed };
-  const { painter, paint, box } = usePainter(scene);
+  const { painter, paint, box } = usePainter(scene, reads);
   return (
     <div
       ref={box}
@@ -196,6 +224,7 @@ function Cluster({
         <>
           <ZoneRows {...rows} />
           <CaptureRows {...rows} />
+          {reads !== null && <reads.ReaderRows {...rows} />}
           <Suspense fallback={null}>{hasMarks(frame, state) && <StageMarks {...rows} />}</Suspense>
         </>
       )}
@@ -270,6 +299,7 @@ function dependsOn(state: UiState): readonly unknown[] {
     state.tool,
     state.showsPlainStage,
     state.changefeed,
+    state.reader,
     state.openZone,
     state.openLog,
     state.heldWindow,
@@ -278,7 +308,7 @@ function dependsOn(state: UiState): readonly unknown[] {
 }
 
 /** One painter for as long as the stage stands. It paints the newest scene that React has committed. */
-function usePainter(scene: Scene) {
+function usePainter(scene: Scene, reads: ReadsPart | null) {
   const [painter] = useState(() => new StagePainter());
   const newest = useRef(scene);
   const box = useRef<HTMLDivElement>(null);
@@ -288,13 +318,13 @@ function usePainter(scene: Scene) {
   });
   const paint = useCallback<Paint>(
     (ctx, state, colours) => {
-      painter.paint(ctx, state, colours, newest.current, performance.now());
+      painter.paint(ctx, state, colours, newest.current, performance.now(), reads);
       // For tests and the page's benchmark, which cannot read a canvas.
       const count = String(painter.messages);
       if (box.current !== null && box.current.dataset['messages'] !== count)
         box.current.dataset['messages'] = count;
     },
-    [painter],
+    [painter, reads],
   );
   return { painter, paint, box };
 }

@@ -1,8 +1,6 @@
 import { roundRect } from '../base/canvas.ts';
 import type { Point, Rect } from '../base/geometry.ts';
-import { regionsById } from '../base/lookup.ts';
 import { dot, stroke, widthOf, write } from '../base/pen.ts';
-import { holdOf } from '../causes/line.ts';
 import type { Hold } from '../causes/line.ts';
 import { cellsOf } from '../stage/key-axis.ts';
 import type { Column } from '../stage/key-axis.ts';
@@ -11,11 +9,8 @@ import type { Picture } from '../stage/scene.ts';
 import { say } from '../strings/index.ts';
 
 /** The Line: from a stuck surface at `y` up to the replica that it waits for, and on to the lock that holds that one back. */
-export function paintLine(picture: Picture, tide: Rect, column: Column, y: number): void {
-  const { frame, layout, colours } = picture;
-  const region = regionsById(frame.regions).get(column.regions[0] ?? 0);
-  if (region === undefined) return;
-  const hold = holdOf(frame, region);
+export function paintLine(picture: Picture, tide: Rect, column: Column, y: number, hold: Hold): void {
+  const { layout, colours } = picture;
   const lines = layout.bands.flatMap((band) => band.lines);
   const end = lines.findLast((line) =>
     line.stores.some(({ id, health }) => health !== 'down' && hold.stores.includes(id)),

@@ -13,10 +13,11 @@ import { dot, faded, level, pill, stroke, trace, widthOf, write } from '../base/
 import { curveOf, worstLagOf, xOfWrite } from '../stage/scene.ts';
 import type { Picture } from '../stage/scene.ts';
 import { paintLine } from './paint-line.ts';
+import { holdOf } from '../causes/line.ts';
 
 const WAVE_PX = 46;
 /** More Lines than this would hide the stage, and mostly end at the same thing. */
-const LINES_MAX = 2;
+export const LINES_MAX = 2;
 
 /** The water of one column. `ageUs` is eased, so that the surface rises instead of jumping. */
 export interface Water {
@@ -45,17 +46,26 @@ export function paintTide(picture: Picture, box: Rect, waters: readonly Water[],
   if (picture.hasDetail) for (const water of waters) paintHolders(picture, water, yOf);
   paintCheckpoints(picture, box, yOf, checkpointY);
   const stuck = waters.filter(({ ageUs }) => ageUs > stuckUs);
-  const oldest = stuck
-    .filter(({ column }) => !column.isBin)
-    .sort((a, b) => a.ts - b.ts)
-    .slice(0, LINES_MAX);
-  for (const { column, ageUs } of oldest) paintLine(picture, box, column, yOf(ageUs));
+  paintLines(picture, box, stuck, yOf);
   for (const water of stuck) nameStuck(picture, box, water, yOf(water.ageUs));
   const first = waters.find(({ ts }) => ts !== TS_ZERO);
   paintNames(picture, box, first === undefined ? null : { ts: first.ts, y: yOf(first.ageUs) }, checkpoint);
   if (picture.narrative.followed !== null && !layout.isCompact && layout.choice === null)
     write(picture, say.story.stage.sinks, box.x + 10, box.y - 10, { colour: colours.ink2, size: 12.5 });
   if (checkpointY !== null) paintWorstLag(picture, box, yOf, checkpointY);
+}
+
+/** The Lines of the surfaces that have been stuck longest. */
+function paintLines(picture: Picture, box: Rect, stuck: readonly Water[], yOf: (us: number) => number): void {
+  const { frame } = picture;
+  const oldest = stuck
+    .filter(({ column }) => !column.isBin)
+    .sort((a, b) => a.ts - b.ts)
+    .slice(0, LINES_MAX);
+  for (const { column, ageUs } of oldest) {
+    const region = regionsById(frame.regions).get(column.regions[0] ?? 0);
+    if (region !== undefined) paintLine(picture, box, column, yOf(ageUs), holdOf(frame, region));
+  }
 }
 
 /** A line for each changefeed's checkpoint. That of the shown one, at `ownY`, is bold. */
@@ -87,7 +97,7 @@ function paintWorstLag(picture: Picture, box: Rect, yOf: (us: number) => number,
   pill(picture, say.story.stage.lagReached(worstUs), box.x + box.w - 8, yOf(worstUs));
 }
 
-function paintWater(
+export function paintWater(
   picture: Picture,
   box: Rect,
   { column, ts }: Water,

@@ -29,6 +29,7 @@ import { KnownStores } from './stores.ts';
 import { Tally } from './tally.ts';
 import { ReadsWorkload } from './workload.ts';
 import type { ReadSpec, ReadsSpec } from './workload.ts';
+import { RecentReads } from './recent.ts';
 
 export interface ReaderOptions extends ClientOptions {
   readonly config: SystemConfig;
@@ -56,8 +57,9 @@ const LOOK_AGAIN_US = 50 * US_PER_MS;
 export class ReaderActor extends ClientActor {
   declare protected readonly options: ReaderOptions;
   tally = new Tally();
+  recent = new RecentReads();
   private stores = new KnownStores();
-  private oracle = new Oracle();
+  oracle = new Oracle();
   private isPollingTso = false;
   /** The newest thing that went wrong. A read that is given up ends right after its own. */
   private trouble = LOCKED;
@@ -73,7 +75,7 @@ export class ReaderActor extends ClientActor {
     return this.slots.busy().flatMap((slot) => (slot.owner === ONE_OFF ? [] : nowUs - slot.invokedAtUs));
   }
 
-  private get reads(): ReadsWorkload {
+  get reads(): ReadsWorkload {
     return this.workloads[0] as ReadsWorkload;
   }
 
@@ -123,6 +125,7 @@ export class ReaderActor extends ClientActor {
   override clone(): ReaderActor {
     const copy = super.clone() as ReaderActor;
     copy.tally = this.tally.clone();
+    copy.recent = this.recent.clone();
     copy.stores = this.stores.clone();
     copy.oracle = this.oracle.clone();
     copy.isPollingTso = this.isPollingTso;
@@ -171,14 +174,19 @@ export class ReaderActor extends ClientActor {
     // This member serves, and answers before it gives the first route.
     if (!oracle.hasHeard) this.askState(ctx);
     if (caller === POLLER) this.isPollingTso = false;
-    else if (!readsPast(slot)) super.onTs(caller, ts, ctx);
+    else if (!readsPast(slot)) this.startAt(slot, ts, ctx);
     else this.startInPast(slot, minTs(ts, oracle.staleTs(specOf(slot).policy, ctx.monotonicUs())), ctx);
+  }
+
+  private startAt(slot: Slot, ts: Ts, ctx: Context): void {
+    this.recent.update(slot.index, { stampedAt: ctx.monotonicUs() });
+    super.onTs(slot.index, ts, ctx);
   }
 
   /** A transaction tells the time from its start ts and the moment when that was new. */
   private startInPast(slot: Slot, ts: Ts, ctx: Context): void {
     const nowUs = ctx.monotonicUs();
-    super.onTs(slot.index, ts, ctx);
+    this.startAt(slot, ts, ctx);
     slot.work = { ...workOf(slot), startedUs: nowUs - this.oracle.ageUs(ts, nowUs) } satisfies TxnWork;
   }
 
@@ -198,6 +206,10 @@ export class ReaderActor extends ClientActor {
     const attempt = this.attemptAfter(before, call, target, ctx);
     ctx.sometimes('read.no-replica-left', attempt === null, region.id);
     call.tries = attempt && ({ region, attempts: [...before, attempt] } satisfies Tries);
+    if (attempt !== null) {
+      const { key } = call.spec.body as KvGet;
+      this.recent.update(call.caller, { key, region: region.id, store: attempt.store });
+    }
     const isOfPast = readsPast(this.callerOf(call.caller));
     return attempt && { store: attempt.store, fields: { mode: attempt.mode, isOfPast } };
   }
@@ -220,6 +232,7 @@ export class ReaderActor extends ClientActor {
 
   override onRetry(call: Call, failure: Failure, ctx: Context): void {
     this.note(this.callerOf(call.caller), failure, ctx);
+    if (failure[1] === 'DataIsNotReady') this.recent.update(call.caller, { refusedBy: call.store });
     if (failure[0] === 'failure.connection-lost') this.stores.onSilent(call.store, 0, ctx);
     if (failure[0] === 'failure.timed-out') this.stores.onSilent(call.store, this.client.rpcTimeoutUs, ctx);
     const tries = call.tries as Tries | null;
@@ -234,7 +247,11 @@ export class ReaderActor extends ClientActor {
   /* ---- its beginning and its end -------------------------------------------------------------------- */
 
   override begin(slot: Slot, spec: OpSpec, typed: string, ctx: Context): void {
-    if (slot.owner !== ONE_OFF) this.tally.onIssued(ctx.monotonicUs());
+    if (slot.owner !== ONE_OFF) {
+      const { reads, isOfPast = false } = spec as ReadSpec;
+      this.tally.onIssued(ctx.monotonicUs());
+      this.recent.begin(slot.index, ctx.monotonicUs(), reads[0] ?? '', isOfPast);
+    }
     super.begin(slot, spec, typed, ctx);
   }
 
@@ -256,6 +273,7 @@ export class ReaderActor extends ClientActor {
     ctx.trace({ kind: 'read.served', reader: this.process, store, region, key, way, readTs, isOfPast });
     this.tell(slot, ['answer.served', readableValue(key, value), readTs, store, way], ctx);
     if (slot.owner !== ONE_OFF) {
+      this.recent.update(slot.index, { key, region, store, way, bytes: answer.bytes });
       this.tally.served[way]++;
       if (isOfPast && way !== 'stale') this.tally.fallbacks++;
     }
@@ -300,13 +318,19 @@ export class ReaderActor extends ClientActor {
     if (slot.owner === ONE_OFF) {
       if (how !== 'acked') this.tell(slot, ['answer.failed', this.trouble], ctx);
     } else if (how === 'acked') {
-      this.tally.onAnswered(nowUs - slot.invokedAtUs, nowUs - workOf(slot).startedUs, nowUs);
-    } else this.tally.onFailed(this.trouble, nowUs);
+      const ageUs = nowUs - workOf(slot).startedUs;
+      this.tally.onAnswered(nowUs - slot.invokedAtUs, ageUs, nowUs);
+      this.recent.end(slot.index, { until: nowUs, ageUs, trouble: null });
+    } else {
+      this.tally.onFailed(this.trouble, nowUs);
+      this.recent.end(slot.index, { until: nowUs, ageUs: 0, trouble: this.trouble });
+    }
     super.end(slot, how, ctx);
   }
 
   private note(slot: Slot, trouble: Failure, ctx: Context): void {
     this.trouble = trouble;
+    this.recent.update(slot.index, { trouble });
     if (slot.owner !== ONE_OFF) this.tally.onTrouble(trouble, ctx.monotonicUs());
   }
 

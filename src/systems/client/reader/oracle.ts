@@ -14,7 +14,7 @@ export class Oracle {
   lastTso = TS_ZERO;
   private lastTsoUs = 0;
   private lowestSafeTs = TS_ZERO;
-  private gcSafePoint = TS_ZERO;
+  gcSafePoint = TS_ZERO;
   /** When it sent the newest poll that was answered. */
   private askedUs: number | null = null;
 

@@ -39,6 +39,11 @@ export class Tally {
     return this.issued - this.answered - this.failed;
   }
 
+  /** Since when it has wanted an answer and had none; null while it wants none. */
+  get silentSinceUs(): number | null {
+    return this.open?.sinceUs ?? null;
+  }
+
   onIssued(nowUs: number): void {
     this.issued++;
     this.open ??= silenceFrom(nowUs);

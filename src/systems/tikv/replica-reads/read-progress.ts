@@ -41,6 +41,11 @@ export class ReadProgress {
     return this.pairOf(peer)?.ts ?? TS_ZERO;
   }
 
+  /** The index that the replica must apply for its next safe ts; null if it waits for none. */
+  awaitedIndex(peer: Peer): number | null {
+    return this.of(peer).waiting[0]?.index ?? null;
+  }
+
   /** Of the replicas that have a safe ts; TS_ZERO if none has (tikv: components/raftstore/src/store/util.rs, get_min_resolved_ts). */
   lowest(): Ts {
     let lowest = TS_ZERO;

@@ -17,6 +17,8 @@ import { PD_TIMEOUT_US } from '../timestamps.ts';
 import { decodeLock } from '../txn-records.ts';
 import type { Lock } from '../txn-records.ts';
 import type { ReadProgress } from './read-progress.ts';
+import { decodeRawKey } from '../../../model/key.ts';
+import type { Held } from '../../../model/words/held.ts';
 
 /** The locks of a Region, as its leader has followed them since its scan at this term and version. */
 interface Tracked {
@@ -105,6 +107,20 @@ export class SafeTsResolver {
 
   onDisconnected(process: ProcessId, ctx: Context): void {
     this.publish(this.rounds.onDisconnected(process, ctx), ctx);
+  }
+
+  /** What kept the newest round from advancing a Region that this store leads. */
+  blame(peer: Peer, nowUs: number): Held | null {
+    const { withoutTs, unconfirmed, heldBy: guard, candidate } = this.rounds.last;
+    const locks = this.locksOf(peer);
+    if (peer.mergeState !== null) return ['held.merge-source'];
+    if (locks === null) return ['held.index-not-applied', peer.committed, peer.appliedIndex];
+    if (withoutTs) return ['held.no-timestamp', 0];
+    if (unconfirmed.includes(peer.region.id)) return ['held.no-quorum', 0];
+    const lock = locks.oldest();
+    if (lock !== null && lock.startTs <= candidate)
+      return ['held.transaction-lock', lock.startTs, decodeRawKey(lock.key), nowUs - lock.sinceUs];
+    return guard && ['held.memory-lock', guard.key, guard.region, this.s.storeId, nowUs - guard.sinceUs];
   }
 
   private askPd(ctx: Context): void {

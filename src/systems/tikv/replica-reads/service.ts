@@ -14,6 +14,9 @@ import type { TxnReads } from '../txn/reads.ts';
 import { FollowerReads } from './follower-reads.ts';
 import { ReadProgress } from './read-progress.ts';
 import { SafeTsResolver } from './safe-ts.ts';
+import type { Region } from '../../../model/region.ts';
+import type { Ts } from '../../../model/ts.ts';
+import type { Held } from '../../../model/words/held.ts';
 
 const HEALTHY: KvHealthResponse = { kind: 'kv.health-response', bytes: 16 };
 const REPORT: Timer = { kind: 'safe-ts.report' };
@@ -90,6 +93,24 @@ export class ReplicaReads implements ReplicaObserver {
 
   onDisconnected(process: ProcessId, ctx: Context): void {
     this.resolver.onDisconnected(process, ctx);
+  }
+
+  /** Each replica's safe ts, and what this store knows to be in the way of the next. */
+  status(nowUs: number): {
+    readonly region: Region;
+    readonly isLeader: boolean;
+    readonly ts: Ts;
+    readonly heldBy: Held | null;
+  }[] {
+    return [...this.s.peers.values()]
+      .filter(({ initialized }) => initialized)
+      .map((peer) => {
+        const { region, isLeader, appliedIndex } = peer;
+        const index = this.progress.awaitedIndex(peer);
+        const own = isLeader ? this.resolver.blame(peer, nowUs) : null;
+        const heldBy: Held | null = index === null ? own : ['held.index-not-applied', index, appliedIndex];
+        return { region, isLeader, ts: this.progress.safeTs(peer), heldBy };
+      });
   }
 
   /* ---- what the raftstore says ---------------------------------------------------------------------- */

@@ -10,6 +10,7 @@ export const acting = {
       messages: 'Messages in flight',
       time: 'Time',
       regions: 'Regions',
+      reads: 'Readers',
       processes: 'Stores and captures',
       faults: 'Faults',
       data: 'Data',

@@ -82,6 +82,9 @@ export const causes = {
     line: {
       legs: {
         'held.no-leader': ['needs a leader', 'no leader'],
+        'held.index-not-applied': ['has not applied its log', 'not applied'],
+        'held.no-word-from-leader': ['no word from the leader', 'no word'],
+        'held.merge-source': ['is being merged away', 'merging'],
         'held.no-quorum': ['needs a majority', 'majority'],
         'held.no-timestamp': ['needs a ts from PD', 'needs PD'],
         'held.waits-for-snapshot': ['waits for a snapshot', 'snapshot'],

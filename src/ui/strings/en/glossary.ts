@@ -104,6 +104,12 @@ const meanings: Readonly<Record<TermId, string>> = {
     'A promise: no change with a timestamp up to it will be seen for the first time any more. A store gives it only after a quorum confirmed that it leads.',
   'check-leader':
     'Asks the other stores whether they agree who leads each Region. Without a quorum of them no resolved ts is given.',
+  'safe-ts':
+    'The resolved ts of one replica: it has applied every commit up to this timestamp, so it can answer reads up to there alone.',
+  'stale-read':
+    'A read as of a moment in the past. A replica whose safe ts has reached that moment answers alone; any other says DataIsNotReady, and the client asks the leader.',
+  'follower-read':
+    'A read of the present at a follower. The follower asks the leader for its commit index, and answers once it has applied that far.',
   capture:
     'A server that subscribes to changes, sorts them and writes them to the second cluster. It lives in etcd under a lease; after losing it it comes back as another one.',
   owner: 'The capture that was elected to run the changefeeds: it hands out spans and advances checkpoints.',

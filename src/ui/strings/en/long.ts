@@ -11,6 +11,7 @@ import { paste } from './paste.ts';
 import { recovery } from './recovery.ts';
 import { sharing } from './sharing.ts';
 import { guide } from './guide.ts';
+import { reads } from './reads.ts';
 
 export const long = {
   ...board,
@@ -22,6 +23,7 @@ export const long = {
   ...fidelity,
   ...glossary,
   ...hunt,
+  ...reads,
   ...paste,
   ...recovery,
   ...sharing,

@@ -26,6 +26,8 @@ export const stage = {
     picture: 'Picture',
     board: 'Board',
     plain: 'Stage',
+    reads: 'Reads',
+    writes: 'Writes',
     tide: 'Tide',
     detail: (term: number, commit: number) => `t${term} #${commit}`,
     client: 'Client',
@@ -156,7 +158,14 @@ export const stage = {
   },
   verbs: {
     title: 'Actions',
-    names: { split: 'Split', merge: 'Merge', move: 'Move leader', kill: 'Kill capture' },
+    names: {
+      split: 'Split',
+      merge: 'Merge',
+      move: 'Move leader',
+      kill: 'Kill capture',
+      cut: 'Cut off',
+      reconnect: 'Reconnect',
+    },
     target: {
       split: (id: number) => `Region ${id}`,
       merge: (id: number, into: number) => `${id} into ${into}`,

@@ -12,6 +12,7 @@ export const acting: Said<typeof english> = {
       messages: '在途消息',
       time: '时间',
       regions: 'Region',
+      reads: '读取方',
       processes: 'store 与 capture',
       faults: '故障',
       data: '数据',

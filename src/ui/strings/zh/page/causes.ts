@@ -65,6 +65,9 @@ export const causes: Pick<Strings, 'causes'> = {
     line: {
       legs: {
         'held.no-leader': ['需要 leader', '无 leader'],
+        'held.index-not-applied': ['日志尚未应用', '未应用'],
+        'held.no-word-from-leader': ['没有 leader 的消息', '无消息'],
+        'held.merge-source': ['正在被合并', '合并中'],
         'held.no-quorum': ['需要多数派确认', '多数派'],
         'held.no-timestamp': ['需要 PD 的时间戳', '需要 PD'],
         'held.waits-for-snapshot': ['等待快照', '快照'],

@@ -77,6 +77,11 @@ const meanings: Readonly<Record<TermId, string>> = {
   initialized: '流中表示扫描完成的标记。从此可以发送 resolved ts。',
   'resolved-ts': '一个承诺：时间戳不超过它的变更不会再首次出现。store 须由多数派确认自己是 leader 才能给出。',
   'check-leader': '询问其他 store 是否同意各 Region 由谁领导。没有多数派同意就不给出 resolved ts。',
+  'safe-ts': '单个副本的 resolved ts：它已应用此时间戳及之前的所有提交，因此可以独自应答到此为止的读。',
+  'stale-read':
+    '读取过去某一时刻的数据。safe ts 已到达该时刻的副本独自应答；其他副本返回 DataIsNotReady，客户端再去问 leader。',
+  'follower-read':
+    '在 follower 上读取当前数据。follower 先向 leader 询问 commit index，应用到那里之后再应答。',
   capture: '订阅变更、排序并写入第二个集群的服务器。它凭 etcd 中的租约存在；失去后以另一个身份回来。',
   owner: '当选负责 changefeed 的 capture：分派 span 并推进 checkpoint。',
   changefeed: '一个复制任务：哪些键、从何时起、到哪里去。',

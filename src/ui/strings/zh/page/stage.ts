@@ -32,6 +32,8 @@ export const stage: Said<typeof english> = {
     picture: '图示',
     board: '面板',
     plain: '舞台',
+    reads: '读',
+    writes: '写',
     tide: '潮汐',
     detail: (term, commit) => `t${term} #${commit}`,
     client: '客户端',
@@ -153,7 +155,14 @@ export const stage: Said<typeof english> = {
   },
   verbs: {
     title: '操作',
-    names: { split: '分裂', merge: '合并', move: '转移 leader', kill: '杀死 capture' },
+    names: {
+      split: '分裂',
+      merge: '合并',
+      move: '转移 leader',
+      kill: '杀死 capture',
+      cut: '切断',
+      reconnect: '恢复连接',
+    },
     target: {
       split: (id) => `Region ${id}`,
       merge: (id, into) => `${id} 并入 ${into}`,

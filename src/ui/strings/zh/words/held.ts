@@ -11,6 +11,9 @@ export const heldZh: WordsFor<HeldSentences> = {
     `增量扫描排在另外 ${scansAhead} 个之后，已 ${formatDuration(sinceUs)}`,
   'held.scan-running': (sinceUs) => `增量扫描已进行 ${formatDuration(sinceUs)}`,
   'held.no-timestamp': (stillUs) => `没有来自 PD 的时间戳${unchanged(stillUs)}`,
+  'held.index-not-applied': (index, applied) => `下一个需要日志 ${index}；目前只应用到 ${applied}`,
+  'held.no-word-from-leader': '没有收到 leader 发来的更新值',
+  'held.merge-source': '这个 Region 正在被合并',
   'held.no-quorum': (stillUs) => `CheckLeader：没有多数派同意这个 store 是 leader${unchanged(stillUs)}`,
   'held.memory-lock': (key, region, store, sinceUs) =>
     `store ${store} 上 Region ${region} 中键 "${key}" 的 memory lock，已在途 ${formatDuration(sinceUs)}`,

@@ -1,8 +1,8 @@
 import { widthOf } from '../base/pen.ts';
-import type { PlotLayer, TimeAxis } from '../chart/chart.ts';
-import { text } from '../chart/shapes.ts';
-import type { Shape } from '../chart/shapes.ts';
-import { xOf } from '../chart/time-scale.ts';
+import type { PlotLayer, TimeAxis } from './chart.ts';
+import { text } from './shapes.ts';
+import type { Shape } from './shapes.ts';
+import { xOf } from './time-scale.ts';
 import { plainOf } from '../narration/markup.ts';
 import type { Picture } from '../stage/scene.ts';
 import { say } from '../strings/index.ts';

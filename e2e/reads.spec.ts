@@ -1,0 +1,64 @@
+import type { Page } from '@playwright/test';
+import { expect, inspector, open, openAt, openTool, seek, test } from './helpers.ts';
+
+const pill = (page: Page, id: string) => page.locator(`.stage [data-ref="process:reader-${id}"]`);
+
+test('a reader is changed with the mouse, and its bill follows', async ({ page }) => {
+  await openAt(page, 'reads-three-ways', '6s');
+  await expect(pill(page, 'leader')).toHaveAccessibleName(
+    /^Reader leader in zone 3: From the leader, \d+\/s$/,
+  );
+  const bill = page.locator('.reads-bill').first();
+  await expect(bill).toContainText(/^\$\d+\.\d\d/);
+  await expect(bill).not.toContainText('$0.');
+  await pill(page, 'leader').click();
+  await expect(page.getByRole('menuitem', { name: /Reader leader: from the leader/ })).toBeDisabled();
+  await page.getByRole('menuitem', { name: 'Reader leader: from the nearest' }).click();
+  await expect(pill(page, 'leader')).toContainText('From the nearest');
+  await seek(page, '9s');
+  await expect(bill).toContainText('$0.');
+});
+
+test('readers in a zone that is cut off say so, and have no figures, until it is reconnected', async ({
+  page,
+}) => {
+  await openAt(page, 'reads-three-ways', '6s');
+  const cut = page.locator('[data-verb="cut"]');
+  await cut.click();
+  await expect(cut).toContainText('Reconnect');
+  await seek(page, '7.5s');
+  await expect(pill(page, 'nearest')).toContainText('no answer');
+  await expect(pill(page, 'stale')).toContainText(/\d\/s/);
+  await expect(page.locator('.reads-bill')).toHaveText(['–', '–', /a month/]);
+  await cut.click();
+  await expect(cut).toContainText('Cut off');
+  await seek(page, '9.9s');
+  await expect(pill(page, 'nearest')).toContainText(/\d\/s/);
+});
+
+test('the lock that holds a safe ts is marked in its cell, and named by the inspector', async ({ page }) => {
+  await openAt(page, 'reads-lock-holds-safe-ts', '4.8s');
+  await expect(page.locator('.stage [data-ref="peer:2@2"]')).toContainText('t1_r1');
+  await page.locator('.stage [data-ref="peer:2@3"]').click();
+  await openTool(page, 'Log');
+  await expect(inspector(page)).toContainText(/transaction lock of start ts .* on "t1_r1"/);
+});
+
+test('with a changefeed too, a click on a capture or a reader says which tide is drawn', async ({ page }) => {
+  await open(page);
+  const workload = [
+    { kind: 'bank', id: 'bank', threads: 1 },
+    { kind: 'reads', id: 'stale', az: 'az-3', replicaRead: 'closest-replicas', stalenessUs: 1_500_000 },
+  ];
+  const cluster = { captures: [{ az: 'az-1' }], changefeeds: [{ id: 'cf', sink: 'blackhole://' }] };
+  await page.evaluate((doc) => window.raftide.load(doc), { v: 1, id: 'mine', cluster, workload });
+  await seek(page, '3s');
+  await expect(pill(page, 'stale')).toBeVisible();
+  const writeChart = page.getByRole('button', { name: 'Write latency' });
+  await expect(writeChart).toHaveCount(0);
+  await page.locator('.stage-capture').first().click();
+  await expect(writeChart).toBeVisible();
+  await pill(page, 'stale').click();
+  await page.keyboard.press('Escape');
+  await expect(writeChart).toHaveCount(0);
+});

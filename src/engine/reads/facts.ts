@@ -1,0 +1,46 @@
+import type { RegionId, StoreId } from '../../model/ids.ts';
+import type { InspectionFact } from '../../model/inspection.ts';
+import { readerProcess } from '../../model/reads.ts';
+import { formatDuration, US_PER_MS } from '../../model/time.ts';
+import { formatTs, TS_ZERO } from '../../model/ts.ts';
+import type { Process } from '../../sim/process.ts';
+import { fact, label, verbatim } from '../frames/inspection.ts';
+import type { Run } from '../run/run.ts';
+import { lagUs, pdTimeUs } from '../run/watch.ts';
+import { readerActor } from './readers.ts';
+import { readerReports } from './report.ts';
+import { safeTsRows } from './rows.ts';
+
+/** For the inspector: the safe ts of a Region's replicas, or of the one on `store`, and what holds it. */
+export function safeTsFacts(region: RegionId, store: StoreId | null, run: Run): InspectionFact[] {
+  const nowUs = pdTimeUs(run.world);
+  return safeTsRows(run)
+    .filter((row) => row.region === region && (store === null || row.store === store))
+    .flatMap(({ store: at, ts, heldBy }) => [
+      fact(
+        'safeTs',
+        verbatim(`store ${at}`),
+        ts === TS_ZERO ? label('none') : `${formatTs(ts)} (${formatDuration(Math.max(0, lagUs(nowUs, ts)))})`,
+        'safe ts',
+      ),
+      ...(heldBy === null ? [] : [fact('safeTs', 'heldBy', heldBy)]),
+    ]);
+}
+
+export function readerFacts(process: Process, run: Run): InspectionFact[] {
+  const { reads, recent } = readerActor(process);
+  const { replicaRead, stalenessUs, bounded } = reads.policy;
+  const report = readerReports(run).find(({ id }) => readerProcess(id) === process.id);
+  if (report === undefined) return [];
+  const { latency, longestGapMs, served, fallbacks } = report;
+  const trouble = (recent.oldestOpen ?? recent.ended.at(-1))?.trouble ?? null;
+  const time = (ms: number) => formatDuration(Math.round(ms * US_PER_MS));
+  return [
+    fact('reader', verbatim('replicaRead'), replicaRead),
+    fact('reader', bounded ? 'stalenessBound' : 'staleness', formatDuration(stalenessUs)),
+    fact('reader', 'medianLatency', latency === null ? label('none') : time(latency.p50Ms)),
+    fact('reader', 'longestWithoutAnswer', time(longestGapMs)),
+    ...(trouble === null ? [] : [fact('reader', 'heldBy', trouble)]),
+    ...Object.entries({ ...served, fallbacks }).map(([way, keys]) => fact('keysServed', verbatim(way), keys)),
+  ];
+}

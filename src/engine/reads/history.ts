@@ -1,0 +1,144 @@
+import type { LagPoint } from '../../model/journal.ts';
+import { readsIn, silentAfterUs } from '../../model/read-rows.ts';
+import type { ReaderHistory, ReaderRow, ReadRow } from '../../model/read-rows.ts';
+import { US_PER_S } from '../../model/time.ts';
+import type { SimTime } from '../../model/time.ts';
+import { minTs, TS_MAX, TS_ZERO } from '../../model/ts.ts';
+import type { Ts } from '../../model/ts.ts';
+import { waitsUsOf } from '../../scenario/document/distances.ts';
+import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import { readersOf } from '../../scenario/workloads/traits.ts';
+import type { World } from '../../sim/world.ts';
+import { usdPerMonth } from '../analysis/bill.ts';
+import type { Run } from '../run/run.ts';
+import { lagUs, pdTimeUs } from '../run/watch.ts';
+import { storeIds, storeProcess } from '../servers/stores.ts';
+import { readerActor } from './readers.ts';
+import { crossAzBytesOf } from './report.ts';
+import { readerRow, replicasOf } from './rows.ts';
+
+/** Five to ten minutes. */
+const SAMPLES_KEPT = 3_000;
+/** More dots than this merge into a band anyway. */
+const READS_SHOWN = 400;
+const RATES_OVER_US = 2 * US_PER_S;
+
+interface Sample {
+  readonly at: SimTime;
+  /** Those that have ended since the sample before. */
+  readonly reads: readonly ReadRow[];
+  readonly silentSince: SimTime | null;
+  readonly safeTs: Ts;
+  /** NaN without a safe ts. */
+  readonly safeAgeUs: number;
+  readonly answered: number;
+  readonly crossAzBytes: number;
+}
+
+/** What each reader experienced, sampled ten times a second. */
+export class ReadHistory {
+  private readonly readers: Map<string, Sample[]>;
+
+  constructor(private readonly scenario: ScenarioDoc) {
+    this.readers = new Map(readersOf(scenario).map(({ id }) => [id, []]));
+  }
+
+  /** A replay takes its samples again. */
+  sample(run: Run): void {
+    const { world } = run;
+    for (const spec of readersOf(this.scenario)) {
+      const samples = this.readers.get(spec.id) ?? [];
+      const before = samples.at(-1)?.at ?? -1;
+      if (world.now <= before) return;
+      const row = readerRow(spec, run);
+      const process = world.process(row.process);
+      const safeTs = safeTsOfZone(row, world);
+      samples.push({
+        at: world.now,
+        reads: row.ended.filter(({ until }) => (until ?? 0) > before),
+        silentSince: row.silentSince,
+        safeTs,
+        safeAgeUs: safeTs === TS_ZERO ? NaN : Math.max(0, lagUs(pdTimeUs(world), safeTs)),
+        answered: readerActor(process).tally.answered,
+        crossAzBytes: crossAzBytesOf(process, world),
+      });
+      if (samples.length > 2 * SAMPLES_KEPT) samples.splice(0, SAMPLES_KEPT);
+    }
+  }
+
+  /** Forgets the samples after `at`. */
+  truncate(at: SimTime): void {
+    for (const samples of this.readers.values()) while ((samples.at(-1)?.at ?? -1) > at) samples.pop();
+  }
+
+  between(from: SimTime, to: SimTime): ReaderHistory[] {
+    return [...this.readers].map(([id, all]) => {
+      const known = all.slice(0, all.findLastIndex(({ at }) => at <= to) + 1);
+      const samples = known.slice(
+        Math.max(
+          0,
+          known.findLastIndex(({ at }) => at < from),
+        ),
+      );
+      return {
+        id,
+        reads: thinned(samples.flatMap(({ reads }) => reads)),
+        silences: silencesIn(samples, silentAfterUs(waitsUsOf(this.scenario))),
+        safeAges: sawtoothOf(samples),
+        rates: this.ratesOf(known),
+      };
+    });
+  }
+
+  private ratesOf(samples: readonly Sample[]): ReaderHistory['rates'] {
+    const last = samples.at(-1);
+    if (last === undefined) return null;
+    // A reader that has just begun is not averaged with the time before.
+    const first = samples.findLast(({ at, answered }) => at <= last.at - RATES_OVER_US || answered === 0);
+    if (first === undefined || first === last) return null;
+    const perS = (count: number) => (count * US_PER_S) / (last.at - first.at);
+    const crossAzBytesPerS = perS(last.crossAzBytes - first.crossAzBytes);
+    return {
+      answeredPerS: perS(last.answered - first.answered),
+      crossAzBytesPerS,
+      usdPerMonth: usdPerMonth(crossAzBytesPerS, this.scenario),
+    };
+  }
+}
+
+/** The lowest among the replicas in a reader's zone that have keys of its; TS_ZERO if one has none, or there is none. */
+function safeTsOfZone(reader: ReaderRow, world: World): Ts {
+  const lowest = storeIds(world)
+    .filter((store) => world.process(storeProcess(store)).zone === reader.az)
+    .flatMap((store) => replicasOf(store, world))
+    .filter(({ region }) => readsIn(reader, region))
+    .reduce((ts, replica) => minTs(ts, replica.ts), TS_MAX);
+  return lowest === TS_MAX ? TS_ZERO : lowest;
+}
+
+/** By each read's own moment, so that it stays in the sample while the window slides over it. */
+function thinned(reads: readonly ReadRow[]): readonly ReadRow[] {
+  let stride = 1;
+  while (reads.length / stride > READS_SHOWN) stride *= 2;
+  return reads.filter(({ at }) => (Math.imul(at, 0x9e3779b1) >>> 12) % stride === 0);
+}
+
+function silencesIn(samples: readonly Sample[], leastUs: number): ReaderHistory['silences'] {
+  return samples.flatMap(({ at, silentSince }, i) => {
+    const from = samples[i - 1]?.silentSince ?? null;
+    return from !== null && from !== silentSince && at - from > leastUs ? [{ from, to: at }] : [];
+  });
+}
+
+/** Where the safe ts has moved, the age that the former one had reached comes first. */
+function sawtoothOf(samples: readonly Sample[]): LagPoint[] {
+  return samples.flatMap(({ at, safeTs, safeAgeUs: us }, i) => {
+    const before = samples[i - 1];
+    if (before === undefined) return [{ at, us }];
+    if (before.safeTs === safeTs) return i === samples.length - 1 ? [{ at, us }] : [];
+    return [
+      { at, us: before.safeAgeUs + at - before.at },
+      { at, us },
+    ];
+  });
+}

@@ -1,0 +1,78 @@
+import type { StoreId } from '../../model/ids.ts';
+import { encodeRawKey } from '../../model/key.ts';
+import type { ReaderRow, ReadsRow, SafeTsRow } from '../../model/read-rows.ts';
+import { readerProcess } from '../../model/reads.ts';
+import { TS_ZERO } from '../../model/ts.ts';
+import type { Held } from '../../model/words/held.ts';
+import { must } from '../../base/assert.ts';
+import { waitsUsOf } from '../../scenario/document/distances.ts';
+import type { ReadsWorkload } from '../../scenario/workloads/reads.ts';
+import { accountsOf, firstBank, readersOf } from '../../scenario/workloads/traits.ts';
+import type { World } from '../../sim/world.ts';
+import { accountKey } from '../../systems/client/workloads/bank.ts';
+import type { Run } from '../run/run.ts';
+import { lagUs, pdTimeUs } from '../run/watch.ts';
+import { storeIds, storeOf, storeProcess } from '../servers/stores.ts';
+import { readerActor } from './readers.ts';
+
+/** What a frame has of readers and safe timestamps. */
+export function readsRow(run: Run): ReadsRow {
+  return {
+    readers: readersOf(run.scenario).map((spec) => readerRow(spec, run)),
+    replicas: safeTsRows(run),
+    roundUs: run.scenario.config.reads.advanceTsIntervalUs,
+  };
+}
+
+export function readerRow(spec: ReadsWorkload, { scenario, world }: Run): ReaderRow {
+  const process = world.process(readerProcess(spec.id));
+  const { reads, recent, tally, oracle } = readerActor(process);
+  const { replicaRead, stalenessUs, bounded } = reads.policy;
+  const { firstAccount, accounts } = accountsOf(spec, must(firstBank(scenario), 'a bank for the readers'));
+  const startsAt = Math.max(spec.startAtUs, reads.isTooEarly(world.now) ? stalenessUs : 0);
+  const isDown = process.health === 'down';
+  const hasEnded = spec.endAtUs > 0 && world.now >= spec.endAtUs;
+  const isIdle = isDown || (tally.waiting === 0 && (hasEnded || startsAt > world.now));
+  return {
+    ...{ id: spec.id, process: process.id, az: process.zone, replicaRead, stalenessUs, bounded },
+    firstKey: encodeRawKey(accountKey(firstAccount)),
+    lastKey: encodeRawKey(accountKey(firstAccount + accounts - 1)),
+    gcSafePoint: oracle.gcSafePoint,
+    startsAt: startsAt > world.now ? startsAt : null,
+    silentSince: isIdle ? null : tally.silentSinceUs,
+    open: isDown ? null : recent.oldestOpen,
+    ended: recent.ended,
+  };
+}
+
+/** The replicas of a store, each with what the store knows of its safe ts. One that is down has none. */
+export function replicasOf(store: StoreId, world: World) {
+  if (world.process(storeProcess(store)).health === 'down') return [];
+  return storeOf(world, store).replicaReads?.status(world.now) ?? [];
+}
+
+/** A follower that has heard its leader's newest safe ts is held by whatever holds the leader. */
+export function safeTsRows({ scenario, world }: Run): SafeTsRow[] {
+  const replicas = storeIds(world).flatMap((store) =>
+    replicasOf(store, world).map((each) => ({ ...each, store })),
+  );
+  // A former leader may not know yet, but its safe ts is the older one.
+  const leaders = new Map(
+    replicas
+      .filter(({ isLeader }) => isLeader)
+      .sort((a, b) => a.ts - b.ts)
+      .map((each) => [each.region.id, each]),
+  );
+  const nowUs = pdTimeUs(world);
+  const roundUs = scenario.config.reads.advanceTsIntervalUs;
+  return replicas.map(({ region, store, ts, isLeader, heldBy: own }) => {
+    // A follower gets each safe ts a round after its leader.
+    const keepsUp = ts !== TS_ZERO && lagUs(nowUs, ts) <= (isLeader ? 1 : 2) * roundUs + waitsUsOf(scenario);
+    const leader = leaders.get(region.id);
+    const inherited = (): Held | null => {
+      if (leader === undefined) return ['held.no-leader'];
+      return leader.ts > ts ? ['held.no-word-from-leader'] : leader.heldBy;
+    };
+    return { region: region.id, store, ts, heldBy: keepsUp ? null : (own ?? inherited()) };
+  });
+}

@@ -1,0 +1,42 @@
+import type { ReadRow } from '../../../model/read-rows.ts';
+
+/** More than a picture needs, and as many as the chart takes from a tenth of a second. */
+const ENDED_KEPT = 12;
+
+/** The reads that are under way and the newest that have ended, for the page. Nothing in the run depends on them. */
+export class RecentReads {
+  /** Oldest first. Replaced, never changed. */
+  ended: readonly ReadRow[] = [];
+  /** By slot, oldest first. */
+  private underWay = new Map<number, ReadRow>();
+
+  get oldestOpen(): ReadRow | null {
+    return this.underWay.values().next().value ?? null;
+  }
+
+  begin(slot: number, at: number, key: string, isOfPast: boolean): void {
+    this.underWay.set(slot, {
+      ...{ at, stampedAt: null, until: null, key, region: 0, store: 0, refusedBy: 0, isOfPast },
+      ...{ way: null, bytes: 0, ageUs: 0, trouble: null },
+    });
+  }
+
+  /** A slot without a read of the workload is ignored. */
+  update(slot: number, change: Partial<ReadRow>): void {
+    const read = this.underWay.get(slot);
+    if (read !== undefined) this.underWay.set(slot, { ...read, ...change });
+  }
+
+  end(slot: number, ending: Pick<ReadRow, 'until' | 'ageUs' | 'trouble'>): void {
+    const read = this.underWay.get(slot);
+    this.underWay.delete(slot);
+    if (read !== undefined) this.ended = [...this.ended.slice(1 - ENDED_KEPT), { ...read, ...ending }];
+  }
+
+  clone(): RecentReads {
+    const copy = new RecentReads();
+    copy.ended = this.ended;
+    copy.underWay = new Map(this.underWay);
+    return copy;
+  }
+}

@@ -1,0 +1,70 @@
+import type { ActionOf } from '../../model/command.ts';
+import type { Frame } from '../../model/frame.ts';
+import type { ReaderRow } from '../../model/read-rows.ts';
+import { REPLICA_READS } from '../../model/reads.ts';
+import { US_PER_MS, US_PER_S } from '../../model/time.ts';
+import { refTo } from '../base/refs.ts';
+import { say } from '../strings/index.ts';
+import { sayLong } from '../strings/long.ts';
+import { askingOffer, offer } from './offer.ts';
+import type { Offer } from './offer.ts';
+
+/** The ways in which each reader could read instead. */
+export function readerOffers(frame: Frame): readonly Offer[] {
+  const { readers = [], roundUs = 0 } = frame.reads ?? {};
+  // One moment that the safe ts has not reached, and one that it has.
+  const [recentUs, pastUs] =
+    roundUs > 2 * US_PER_S ? [5 * US_PER_S, 2.25 * roundUs] : [200 * US_PER_MS, 5 * US_PER_S];
+  const hasLearners = frame.peers.some(({ learner }) => learner);
+  return readers.flatMap((reader) => {
+    const { offers: words, names, stale } = sayLong().reads;
+    const about = [refTo.process(reader.process)];
+    const down = frame.processes.some(({ id, health }) => id === reader.process && health === 'down');
+    const to = (name: string, change: Change) => {
+      const already = isSo(reader, change) ? words.already : '';
+      const action = { do: 'setReads', reader: reader.id, ...change } as const;
+      return offer(
+        'reads',
+        action,
+        words.change(reader.id, name),
+        down ? say.offers.why.down : already,
+        about,
+      );
+    };
+    const past = (us: number, isBounded: boolean) =>
+      to(stale(us, isBounded), {
+        replicaRead: 'closest-replicas',
+        stalenessUs: Math.round(us),
+        bounded: isBounded ? 'yes' : 'no',
+      });
+    const asking = (draft: 'setReads' | 'read', asks: 'stalenessUs' | 'key', name: string) =>
+      askingOffer(
+        'reads',
+        { do: draft, reader: reader.id },
+        asks,
+        words.change(reader.id, name),
+        down ? say.offers.why.down : '',
+        about,
+      );
+    return [
+      ...REPLICA_READS.filter((way) => way !== 'learner' || hasLearners).map((replicaRead) =>
+        to(names[replicaRead], { replicaRead, stalenessUs: 0, bounded: 'no' }),
+      ),
+      past(recentUs, false),
+      past(pastUs, false),
+      past(pastUs, true),
+      asking('setReads', 'stalenessUs', words.otherMoment),
+      asking('read', 'key', words.once),
+    ];
+  });
+}
+
+type Change = Required<Omit<ActionOf['setReads'], 'do' | 'reader'>>;
+
+function isSo(reader: ReaderRow, { replicaRead, stalenessUs, bounded }: Change): boolean {
+  return (
+    reader.replicaRead === replicaRead &&
+    reader.stalenessUs === stalenessUs &&
+    reader.bounded === (bounded === 'yes')
+  );
+}

@@ -1,0 +1,54 @@
+import { clamp, rect } from '../base/geometry.ts';
+import type { Rect } from '../base/geometry.ts';
+import type { Scene } from '../stage/scene.ts';
+import type { Reader } from './readers.ts';
+
+export interface PlacedReader {
+  readonly reader: Reader;
+  /** Its share of the key axis, which no other reader has. */
+  readonly slot: Pick<Rect, 'x' | 'w'>;
+  readonly pill: Rect;
+  /** The band of its zone. */
+  readonly zone: Rect;
+  /** Between the stores of its zone and its pill: where the words of a read's way stand. */
+  readonly wordsY: number;
+}
+
+/** Readers share the key axis evenly, in the order of their keys. Each stands as near to its keys as its share allows. */
+export function layoutReaders(
+  readers: readonly Reader[],
+  { layout, axis }: Pick<Scene, 'layout' | 'axis'>,
+): PlacedReader[] {
+  const { header, unit } = layout;
+  const columnOf = (key: string) => axis.columns.findLast(({ startKey }) => startKey <= key) ?? header;
+  const middleOf = ({ firstKey, lastKey }: Reader) => {
+    const last = columnOf(lastKey);
+    return (columnOf(firstKey).x + last.x + last.w) / 2;
+  };
+
+  const slotW = header.w / readers.length;
+  // The Line of a stuck safe ts passes right of a pill.
+  const [w, h] = [
+    Math.min(slotW - (slotW > 160 ? 22 : 4), Math.max(170, 280 * unit)),
+    Math.round(Math.max(22, 30 * unit)),
+  ];
+  return readers
+    .toSorted((a, b) => middleOf(a) - middleOf(b))
+    .flatMap((reader, i) => {
+      const band = layout.bands.find(({ zone }) => zone.id === reader.az);
+      if (band === undefined) return [];
+      const slot = { x: header.x + i * slotW + 2, w: slotW - 4 };
+      const bottom = band.box.y + band.box.h;
+      const pill = rect(
+        clamp(middleOf(reader) - w / 2, slot.x, slot.x + slot.w - w),
+        bottom - h - Math.max(4, 8 * unit),
+        w,
+        h,
+      );
+      const line = band.lines.at(-1);
+      const top = line === undefined ? band.box.y : line.cellY + line.cellH;
+      return [
+        { reader, slot, pill, zone: band.box, wordsY: Math.max((top + pill.y) / 2, pill.y - 22 * unit) },
+      ];
+    });
+}

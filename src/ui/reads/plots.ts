@@ -1,0 +1,305 @@
+import { WAITS_US } from '../../model/journal.ts';
+import { silentAfterUs } from '../../model/read-rows.ts';
+import type { ReadRow } from '../../model/read-rows.ts';
+import { TS_ZERO } from '../../model/ts.ts';
+import { clamp } from '../base/geometry.ts';
+import type { Rect } from '../base/geometry.ts';
+import { widthOf } from '../base/pen.ts';
+import { zoneInSentence } from '../base/zone-name.ts';
+import type { Plot, PlotLayer, Sample, TimeAxis, ValueAxis } from '../chart/chart.ts';
+import type { Ease } from '../chart/easing.ts';
+import { yOf } from '../chart/plot.ts';
+import type { Scale } from '../chart/scales.ts';
+import { text } from '../chart/shapes.ts';
+import type { Shape } from '../chart/shapes.ts';
+import { figureNotes, markLayers } from '../chart/stage-notes.ts';
+import { innerTicks, roundUp } from '../chart/ticks.ts';
+import { xOf } from '../chart/time-scale.ts';
+import type { Picture } from '../stage/scene.ts';
+import type { TimeWindow } from '../state/chart-window.ts';
+import { brief, seconds, tenths, tickMs } from '../strings/format.ts';
+import { sayLong } from '../strings/long.ts';
+import { ageOf } from '../tide/paint-tide.ts';
+import { askedAgeUs, isUnanswered, nameOf, readersAt, shownReader, tookUs } from './readers.ts';
+import type { Reader } from './readers.ts';
+import { oldestInZone } from './safe-water.ts';
+import { runsOf } from '../chart/samples.ts';
+import { quantile } from 'd3-array';
+
+const STEPS = [1, 1.5, 2, 3, 4, 6, 8];
+
+/** Deep enough for the moment that the shown reader asks for, and for the oldest safe ts in sight. */
+export function depthOfReads({ frame, state, now }: Picture, { from }: TimeWindow): number {
+  const reader = shownReader(readersAt(frame, state.journal, now), state.reader);
+  const ages = (reader?.history?.safeAges ?? []).flatMap(({ at, us }) => (at >= from && us > 0 ? us : []));
+  const askedUs = reader === undefined ? 0 : (askedAgeUs(reader) ?? 0);
+  return roundUp(1.15 * Math.max(2.2 * (frame.reads?.roundUs ?? 0), askedUs, ...ages), STEPS);
+}
+
+export function readPlots(picture: Picture, axis: TimeAxis, depth: Scale, ease: Ease): Plot[] {
+  const { frame, state, layout, now } = picture;
+  const readers = readersAt(frame, state.journal, now);
+  const shown = shownReader(readers, state.reader);
+  const age =
+    layout.lag === null || shown === undefined ? [] : [agePlot(picture, axis, layout.lag, depth, shown)];
+  return [latencyPlot(picture, axis, readers, ease), ...age];
+}
+
+/** The history is a tenth of a second behind the frame. */
+function readsOf({ history, ended }: Reader, from: number): ReadRow[] {
+  const sampled = history?.reads ?? [];
+  const newest = sampled.at(-1)?.until ?? -1;
+  return [...sampled, ...ended.filter(({ until }) => (until ?? 0) > newest)].filter(
+    ({ until }) => (until ?? 0) >= from,
+  );
+}
+
+/** A dot for each read. Those beyond the scale stand at its top, and a long wait has a red band with its length. */
+function latencyPlot(picture: Picture, axis: TimeAxis, readers: readonly Reader[], ease: Ease): Plot {
+  const { layout, colours, state, unit } = picture;
+  const box = layout.latency;
+  const silentUs = silentAfterUs(state.journal?.waitsUs ?? WAITS_US);
+  const reads = readers.map((reader) => readsOf(reader, axis.window.from));
+  // A first read also asks for its route, and should not set the scale.
+  const usual = reads.map(
+    (own) =>
+      quantile(
+        own.map(tookUs).filter((us) => us <= silentUs),
+        0.9,
+      ) ?? 0,
+  );
+  const present = readers.map(({ typical }) => (typical === null ? 0 : tookUs(typical)));
+  const hasBands = readers.some(
+    (reader) => isUnanswered(reader) || (reader.history?.silences.length ?? 0) > 0,
+  );
+  const goalUs = roundUp((hasBands ? 1.6 : 1.25) * Math.max(1_000, ...usual, ...present), STEPS);
+  const topUs = ease('read top', goalUs);
+  const values: ValueAxis = {
+    box,
+    scale: {
+      heightOf: (us) => us / topUs,
+      ticks: (count) => innerTicks(goalUs, count).filter((us) => us < topUs),
+    },
+    padding: { top: 0, bottom: Math.min(box.h / 8, 26 * unit) },
+    grid: { tickPx: 46, label: (us) => (us === 0 ? '0' : tickMs(us / 1_000)) },
+  };
+  const dots = (all: readonly ReadRow[], colour: string): PlotLayer => ({
+    is: 'dots',
+    samples: all.map((read) => ({ at: read.until ?? read.at, value: Math.min(0.99 * topUs, tookUs(read)) })),
+    ...{ radius: Math.max(1.5, 2.1 * unit), colour, opacity: 0.6 },
+  });
+  return {
+    ...values,
+    hasPanel: true,
+    layers: [
+      ...markLayers(picture, axis),
+      ...readers.flatMap((reader, i) =>
+        silenceLayers(
+          picture,
+          axis,
+          reader,
+          (row) => topUs * (1 - (i + row) * Math.min(0.12, 0.8 / readers.length)),
+        ),
+      ),
+      ...readers.map(({ colour }, i) =>
+        dots(reads[i]?.filter(({ trouble }) => trouble === null) ?? [], colours[colour]),
+      ),
+      dots(
+        reads.flat().filter(({ trouble }) => trouble !== null),
+        colours.bad,
+      ),
+    ],
+    notes: [...titleNotes(picture), ...figures(picture, axis, values, readers)],
+  };
+}
+
+/** Each reader has a strip of its own at the top for its times without an answer. `valueAt` gives its upper edge for 0, and its lower for 1. */
+function silenceLayers(
+  picture: Picture,
+  axis: TimeAxis,
+  reader: Reader,
+  valueAt: (row: number) => number,
+): PlotLayer[] {
+  const { colours, now, layout } = picture;
+  const { silent, failing } = sayLong().reads.state;
+  const open =
+    isUnanswered(reader) && reader.silentSince !== null ? [{ from: reader.silentSince, to: now }] : [];
+  return [...(reader.history?.silences ?? []), ...open].flatMap(({ from: since, to }): PlotLayer[] => {
+    const from = Math.max(since, axis.window.from);
+    if (to <= from) return [];
+    const edge = (row: number): Sample[] => [from, to].map((at) => ({ at, value: valueAt(row) }));
+    const band: PlotLayer = {
+      is: 'area',
+      samples: edge(0.12),
+      base: edge(1),
+      colour: colours.bad,
+      opacity: 0.16,
+    };
+    const lettering = { colour: colours.bad, weight: 600, size: 12, align: 'center' } as const;
+    const what = to === now && reader.state === 'failing' ? failing : silent;
+    const name = nameOf(reader, true);
+    const words = [`${name}: ${what}, ${tenths(to - since)}`, `${name}: ${what}`, what].find(
+      (each) => widthOf(picture, each, lettering) < xOf(axis, to) - xOf(axis, from) - 4,
+    );
+    const whose: PlotLayer = { is: 'curve', samples: edge(1), colour: colours[reader.colour], width: 1.5 };
+    if (words === undefined || layout.latency.h < 120) return [band, whose];
+    const sample = { at: (from + to) / 2, value: valueAt(0.56) };
+    return [band, whose, { is: 'label', sample, offset: { x: 0, y: 0 }, words, ...lettering }];
+  });
+}
+
+function titleNotes({ layout: { latency: box, header, isStacked }, colours }: Picture): Shape[] {
+  const words = sayLong().reads.chart;
+  const title = { colour: colours.ink, weight: 600, size: 15 };
+  if (isStacked)
+    return [text(words.latency, box.x + 6, box.y + box.h / 2, { ...title, halo: colours.panel })];
+  const y = box.y - header.h / 2 + 2;
+  return [
+    text(words.latency, box.x, y, title),
+    text(words.key, box.x + box.w, y, { colour: colours.ink2, size: 12, align: 'right' }),
+  ];
+}
+
+/** The longest wait of those without an answer, and below it each other reader's usual latency. They keep apart. */
+function figures(picture: Picture, axis: TimeAxis, values: ValueAxis, readers: readonly Reader[]): Shape[] {
+  const { colours, layout, unit, now } = picture;
+  const { box } = values;
+  const words = sayLong().reads;
+  const unanswered = readers.filter(isUnanswered);
+  const waitUs = now - Math.min(...unanswered.map(({ silentSince }) => silentSince ?? now));
+  const isFailing = unanswered.every(({ state }) => state === 'failing');
+  const all = [
+    ...(unanswered.length === 0
+      ? []
+      : [
+          {
+            y: box.y,
+            figure: tenths(waitUs),
+            means: words.state[isFailing ? 'failing' : 'silent'],
+            colour: colours.bad,
+          },
+        ]),
+    ...readers.flatMap((reader) => {
+      if (reader.typical === null) return [];
+      const us = tookUs(reader.typical);
+      return [
+        {
+          y: yOf(values, us),
+          figure: brief(us),
+          means: nameOf(reader, true),
+          colour: colours[reader.colour],
+        },
+      ];
+    }),
+  ].sort((a, b) => a.y - b.y);
+  if (all.length === 0) {
+    const hasRead = readers.some(({ ended }) => ended.length > 0);
+    const lettering = { colour: colours.ink3, align: 'center', halo: colours.panel } as const;
+    return hasRead || layout.isStacked
+      ? []
+      : [text(words.chart.noReads, box.x + box.w * 0.37, box.y + box.h / 2, lettering)];
+  }
+  const room = layout.isCompact ? 16 : Math.max(32, 42 * unit);
+  const shown = all.slice(0, Math.max(1, Math.floor(box.h / room)));
+  let above = box.y + 0.4 * room - room;
+  return shown.flatMap(({ y, figure, means, colour }, i) => {
+    above = clamp(y - 4, above + room, box.y + box.h - (shown.length - i - 0.35) * room);
+    return figureNotes(picture, axis, above, figure, means, colour);
+  });
+}
+
+/** How old the safe ts of the reader's zone is, downwards from now, like the tide. */
+function agePlot(picture: Picture, axis: TimeAxis, box: Rect, scale: Scale, reader: Reader): Plot {
+  const { colours, layout, frame, unit, now } = picture;
+  const words = sayLong().reads;
+  const label = (us: number) => (us === 0 ? '' : seconds(us));
+  const values = { box, scale, grid: { tickPx: layout.isCompact ? 24 : 34, label, halo: colours.paper } };
+  const replica = oldestInZone(frame, reader);
+  const ageUs = replica === undefined || replica.ts === TS_ZERO ? NaN : ageOf(replica.ts, picture);
+  const past = (reader.history?.safeAges ?? []).flatMap(({ at, us }) =>
+    at <= now ? [{ at, value: us }] : [],
+  );
+  const samples = [...past, { at: now, value: ageUs }];
+  const askedUs = reader.bounded ? null : askedAgeUs(reader);
+  const title = text(
+    words.chart.age(zoneInSentence(frame, reader.az)),
+    box.x + (layout.isCompact ? 6 : 10),
+    box.y + box.h - Math.max(10, 14 * unit),
+    {
+      ...{ colour: colours.deep, size: layout.isStacked ? 12 : 14, weight: 600, halo: colours.panel },
+    },
+  );
+  const y = Number.isNaN(ageUs) ? box.y + box.h / 2 : yOf(values, ageUs);
+  const figureY = clamp(y - 24 * unit, box.y + 12, box.y + box.h - Math.max(12, 28 * unit));
+  const lacks = replica === undefined ? words.tide.noReplica : words.tide.none;
+  return {
+    ...values,
+    hasPanel: true,
+    layers: [
+      ...markLayers(picture, axis),
+      ...runsOf(samples, Infinity).map((run): PlotLayer => ({
+        is: 'area',
+        samples: run,
+        base: Infinity,
+        colour: colours.waterBottom,
+      })),
+      { is: 'curve', samples, colour: colours.deep, width: 1.8 },
+      ...(askedUs === null
+        ? []
+        : [
+            {
+              is: 'level',
+              value: askedUs,
+              colour: colours[reader.colour],
+              width: 2,
+              dashes: [7, 5],
+            } as const,
+          ]),
+      ...(askedUs !== null && replica?.heldBy && ageUs < askedUs
+        ? endLayers(picture, axis, ageUs, askedUs)
+        : []),
+      ...(Number.isNaN(ageUs)
+        ? []
+        : [{ is: 'dots', samples: samples.slice(-1), radius: 4, colour: colours.deep } as const]),
+    ],
+    notes: [
+      title,
+      ...(Number.isNaN(ageUs)
+        ? figureNotes(picture, axis, figureY, '–', lacks, colours.ink2)
+        : figureNotes(picture, axis, figureY, tenths(ageUs), words.chart.behind, colours.deep)),
+    ],
+  };
+}
+
+/** If the safe ts stays where it is, stale reads end when it is as old as they are. */
+function endLayers(
+  { colours, now, layout }: Picture,
+  { window }: TimeAxis,
+  ageUs: number,
+  askedUs: number,
+): PlotLayer[] {
+  const end = { at: now + askedUs - ageUs, value: askedUs };
+  const lettering = { colour: colours.bad, weight: 600, size: 12.5, align: 'right' } as const;
+  const words = sayLong().reads.chart.endsAt(end.at);
+  return [
+    {
+      is: 'curve',
+      samples: [{ at: now, value: ageUs }, end],
+      colour: colours.deep,
+      width: 1.2,
+      dashes: [2, 3],
+    },
+    { is: 'dots', samples: [end], radius: 4.5, colour: colours.panel, outline: colours.bad },
+    ...(layout.isStacked
+      ? []
+      : [
+          {
+            is: 'label',
+            sample: { at: window.to, value: askedUs },
+            offset: { x: -6, y: 14 },
+            words,
+            ...lettering,
+          } as const,
+        ]),
+  ];
+}

@@ -1,0 +1,157 @@
+import { ChevronDown } from 'lucide-react';
+import type { CSSProperties } from 'react';
+import type { ReadRow } from '../../model/read-rows.ts';
+import { rect } from '../base/geometry.ts';
+import type { Rect } from '../base/geometry.ts';
+import { refTo } from '../base/refs.ts';
+import { zoneInSentence } from '../base/zone-name.ts';
+import { place, Spot } from '../stage/spot.tsx';
+import type { RowProps } from '../stage/spot.tsx';
+import { usePage } from '../state/context.ts';
+import { brief, bytesPerS, lettersOf, usd } from '../strings/format.ts';
+import { say } from '../strings/index.ts';
+import { sayLong } from '../strings/long.ts';
+import { layoutReaders } from './layout-readers.ts';
+import type { PlacedReader } from './layout-readers.ts';
+import { isUnanswered, nameOf, readersAt, tookUs } from './readers.ts';
+import type { Reader } from './readers.ts';
+import './reads.css';
+import { min } from 'd3-array';
+
+/** Readers as pills in their zones, and below the zones what a read of each takes and costs. */
+export function ReaderRows(props: RowProps) {
+  const { layout, frame, state } = props;
+  const { header, readCosts } = layout;
+  const placed = layoutReaders(readersAt(frame, state.journal, frame.at), props);
+  const lanes = new Map(placed.map(({ reader, pill }) => [reader.az, { ...pill, x: 0, w: header.x }]));
+  return (
+    <>
+      {[...lanes].map(([zone, box]) => (
+        <div key={zone} className="stage-label" style={place(box)}>
+          <b>{sayLong().reads.readers}</b>
+        </div>
+      ))}
+      {placed.map((each) => (
+        <Pill key={each.reader.id} {...props} {...each} />
+      ))}
+      {readCosts !== null && <Costs placed={placed} box={readCosts} unit={layout.unit} />}
+    </>
+  );
+}
+
+function tint({ colour }: Reader): CSSProperties {
+  return { '--reader': `var(--${colour.replace(/\d/, '-$&')})` } as CSSProperties;
+}
+
+function stateWords({ state, startsAt, history }: Reader): string {
+  const words = sayLong().reads.state;
+  if (state === 'down' || state === 'paused') return say.story.stage.health[state];
+  if (state === 'early') return words.starts(startsAt ?? 0);
+  if (state !== 'answered') return words[state];
+  const perS = history?.rates?.answeredPerS ?? 0;
+  return perS > 0 ? words.perSecond(perS) : '';
+}
+
+function Pill({ reader, pill, frame, layout, lit }: RowProps & PlacedReader) {
+  const { store } = usePage();
+  const ref = refTo.process(reader.process);
+  const [name, state] = [nameOf(reader, false), stateWords(reader)];
+  const letters = (pill.w - 52 * layout.unit) / Math.max(6, 7 * layout.unit);
+  const isRoomy = letters > lettersOf(name) + Math.max(8, lettersOf(state));
+  return (
+    <Spot
+      target={ref}
+      name={sayLong().reads.spoken(reader.id, zoneInSentence(frame, reader.az), name, state)}
+      description={reader.process}
+      className="stage-reader"
+      state={reader.state}
+      isLit={lit.has(ref)}
+      box={pill}
+      opensAtOnce
+      onChoose={() => store.setState({ reader: reader.id, showsPlainStage: false })}
+    >
+      <span style={tint(reader)}>
+        <b className="truncate">{nameOf(reader, !isRoomy)}</b>
+        {letters > 18 && <small>{state}</small>}
+        {letters > 12 && <ChevronDown size={13} aria-hidden="true" />}
+      </span>
+    </Spot>
+  );
+}
+
+function Costs({ placed, box, unit }: { placed: readonly PlacedReader[]; box: Rect; unit: number }) {
+  const words = sayLong().reads.costs;
+  const time = rect(0, box.y + 0.1 * box.h, box.x, 0.48 * box.h);
+  const bill = rect(0, box.y + 0.62 * box.h, box.x, 0.38 * box.h);
+  // A reader that has fallen silent still sets the scale, or the fastest read would fill it.
+  const usual = ({ typical, ended }: Reader) =>
+    typical === null ? (min(ended, tookUs) ?? 0) : tookUs(typical);
+  const slowestUs = Math.max(1, ...placed.map(({ reader }) => usual(reader)));
+  return (
+    <>
+      <div className="stage-label reads-label" style={place(time)}>
+        <b>{words.time}</b>
+        <small>{words.timeMeans}</small>
+      </div>
+      <div className="stage-label" style={place(bill)}>
+        <b>{words.bill}</b>
+      </div>
+      {placed.flatMap(({ reader, slot, pill }) => {
+        const across = { x: pill.x, w: slot.x + slot.w - pill.x };
+        return [
+          <div
+            key={`time ${reader.id}`}
+            className="reads-time"
+            style={{ ...place({ ...time, ...across }), ...tint(reader) }}
+          >
+            {reader.typical === null ? (
+              <small data-bad={isUnanswered(reader) || undefined}>{stateWords(reader)}</small>
+            ) : (
+              <Steps read={reader.typical} pxPerUs={pill.w / slowestUs} unit={unit} />
+            )}
+          </div>,
+          <div key={`bill ${reader.id}`} className="reads-bill" style={place({ ...bill, ...across })}>
+            <Bill reader={reader} isRoomy={across.w > 200 * unit} />
+          </div>,
+        ];
+      })}
+    </>
+  );
+}
+
+/** The wait for a timestamp and the rest, as two bars on the scale of the slowest reader. */
+function Steps({ read, pxPerUs, unit }: { read: ReadRow; pxPerUs: number; unit: number }) {
+  const { costs, way } = sayLong().reads;
+  const stampUs = (read.stampedAt ?? read.at) - read.at;
+  const steps = [
+    { is: 'stamp', name: costs.timestamp, us: stampUs },
+    { is: 'get', name: read.way === 'follower' ? way.readIndex : way.get, us: tookUs(read) - stampUs },
+  ].filter(({ us }) => us > 0);
+  const wordsOf = ({ name, us }: (typeof steps)[number]) =>
+    [`${name}, ${brief(us)}`, brief(us)].find(
+      (each) => lettersOf(each) * Math.max(5.8, 6.4 * unit) + 8 < us * pxPerUs,
+    );
+  return (
+    <>
+      {steps.map((step) => (
+        <span key={step.is} data-step={step.is} style={{ width: Math.max(4, step.us * pxPerUs - 2) }}>
+          {wordsOf(step)}
+        </span>
+      ))}
+      {steps.every((step) => wordsOf(step) === undefined) && <small>{brief(tookUs(read))}</small>}
+    </>
+  );
+}
+
+/** A reader without answers has no bill worth comparing: it would look like the cheapest. */
+function Bill({ reader: { typical, history }, isRoomy }: { reader: Reader; isRoomy: boolean }) {
+  const rates = history?.rates ?? null;
+  if (typical === null || rates === null) return <small>–</small>;
+  return (
+    <>
+      <b>${usd(rates.usdPerMonth)}</b>
+      <span>{sayLong().reads.costs.month}</span>
+      {isRoomy && <small>· {bytesPerS(rates.crossAzBytesPerS)}</small>}
+    </>
+  );
+}

@@ -1,0 +1,94 @@
+import type { Frame } from '../../model/frame.ts';
+import { WAITS_US } from '../../model/journal.ts';
+import type { JournalWindow } from '../../model/journal.ts';
+import { silentAfterUs } from '../../model/read-rows.ts';
+import type { ReaderHistory, ReaderRow, ReadRow } from '../../model/read-rows.ts';
+import { US_PER_S } from '../../model/time.ts';
+import type { SimTime } from '../../model/time.ts';
+import { sayLong } from '../strings/long.ts';
+
+/** A read that ended longer ago says nothing of the present. */
+const RECENT_US = 2 * US_PER_S;
+/** Few enough that the figure follows a change at once. */
+const TYPICAL_OF = 5;
+const COLOURS = ['ink', 's3', 's4', 's2', 's6', 's5', 's1'] as const;
+
+/** A reader as the stage and the chart show it. */
+export interface Reader extends ReaderRow {
+  /** Its key in the palette. */
+  readonly colour: (typeof COLOURS)[number];
+  readonly state: 'down' | 'paused' | 'early' | 'silent' | 'failing' | 'idle' | 'answered';
+  /** Those that have ended lately, oldest first. */
+  readonly recent: readonly ReadRow[];
+  /** The one of median latency among the recent answers; null unless it is `answered`. */
+  readonly typical: ReadRow | null;
+  readonly history: ReaderHistory | undefined;
+}
+
+export function readersAt(frame: Frame, journal: JournalWindow | null, now: SimTime): Reader[] {
+  const silentUs = silentAfterUs(journal?.waitsUs ?? WAITS_US);
+  return (frame.reads?.readers ?? []).map((row, i) => {
+    const recent = row.ended.filter(({ until }) => now - (until ?? now) < RECENT_US);
+    const health = frame.processes.find(({ id }) => id === row.process)?.health ?? 'up';
+    const state = health === 'up' ? stateOf(row, recent, now - (row.silentSince ?? now) > silentUs) : health;
+    const answered = recent
+      .filter(({ trouble }) => trouble === null)
+      .slice(-TYPICAL_OF)
+      .sort((a, b) => tookUs(a) - tookUs(b));
+    return {
+      ...row,
+      colour: COLOURS[i % COLOURS.length] ?? 'ink',
+      state,
+      recent,
+      typical: state === 'answered' ? (answered[Math.floor(answered.length / 2)] ?? null) : null,
+      history: journal?.readers?.find(({ id }) => id === row.id),
+    };
+  });
+}
+
+function stateOf(
+  { startsAt, open }: ReaderRow,
+  recent: readonly ReadRow[],
+  isSilent: boolean,
+): Reader['state'] {
+  const newest = recent.at(-1);
+  if (startsAt !== null && open === null) return 'early';
+  // One that has waited in vain and tries again is silent; one that is turned down at once is failing.
+  if (newest?.trouble && !(isSilent && tookUs(newest) > RECENT_US)) return 'failing';
+  if (isSilent) return 'silent';
+  return newest === undefined ? 'idle' : 'answered';
+}
+
+export function tookUs({ at, until }: ReadRow): number {
+  return (until ?? at) - at;
+}
+
+/** It has only just ended, so the stage still looks as it did then. */
+export function isLatest({ until }: ReadRow, now: SimTime): boolean {
+  return now - (until ?? now) < RECENT_US / 4;
+}
+
+export function isUnanswered({ state }: Reader): boolean {
+  return state === 'silent' || state === 'failing';
+}
+
+/** The one whose zone the tide shows: the chosen one, else the first that reads the past. */
+export function shownReader(readers: readonly Reader[], chosen: string | null): Reader | undefined {
+  return (
+    readers.find(({ id }) => id === chosen) ??
+    readers.find(({ stalenessUs }) => stalenessUs > 0) ??
+    readers[0]
+  );
+}
+
+/** How long ago the moment is that it asks for; null for a reader of the present. A bounded one goes as far back as it has to. */
+export function askedAgeUs({ stalenessUs, bounded, typical }: Reader): number | null {
+  if (stalenessUs === 0) return null;
+  return bounded ? (typical?.ageUs ?? null) : stalenessUs;
+}
+
+export function nameOf({ replicaRead, stalenessUs, bounded }: ReaderRow, isShort: boolean): string {
+  const words = sayLong().reads;
+  if (stalenessUs === 0) return (isShort ? words.short : words.names)[replicaRead];
+  return (isShort ? words.staleShort : words.stale)(stalenessUs, bounded);
+}

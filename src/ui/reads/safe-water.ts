@@ -1,0 +1,64 @@
+import type { Frame, RegionRow } from '../../model/frame.ts';
+import type { ZoneId } from '../../model/ids.ts';
+import { readsIn } from '../../model/read-rows.ts';
+import type { ReaderRow, SafeTsRow } from '../../model/read-rows.ts';
+import { maxTs, minTs, TS_MAX, TS_ZERO } from '../../model/ts.ts';
+import type { Ts } from '../../model/ts.ts';
+import { regionsById, storesById } from '../base/lookup.ts';
+import type { Lock } from '../causes/cells.ts';
+import { holdOf, legOf } from '../causes/line.ts';
+import type { Hold } from '../causes/line.ts';
+import type { Column } from '../stage/key-axis.ts';
+import type { StageLayout } from '../stage/layout.ts';
+
+/** The two surfaces of one column. A bin has the lowest values of its Regions, so that one stuck Region shows. */
+export interface SafeWater {
+  readonly column: Column;
+  /** The newest safe ts of any replica, which is the leader's resolved ts. */
+  readonly resolvedTs: Ts;
+  /** The replica in the zone that is furthest behind; undefined if some Region has none there. */
+  readonly replica: SafeTsRow | undefined;
+}
+
+export function safeWaters(frame: Frame, columns: readonly Column[], zone: ZoneId): SafeWater[] {
+  const stores = storesById(frame.stores);
+  const newest = new Map<number, Ts>();
+  const inZone = new Map<number, SafeTsRow>();
+  for (const row of frame.reads?.replicas ?? []) {
+    newest.set(row.region, maxTs(row.ts, newest.get(row.region) ?? TS_ZERO));
+    if (stores.get(row.store)?.az === zone && row.ts < (inZone.get(row.region)?.ts ?? TS_MAX))
+      inZone.set(row.region, row);
+  }
+  return columns.map((column) => {
+    const own = column.regions.flatMap((region) => inZone.get(region) ?? []).sort((a, b) => a.ts - b.ts);
+    return {
+      column,
+      resolvedTs: column.regions.reduce<Ts>((ts, region) => minTs(ts, newest.get(region) ?? TS_ZERO), TS_MAX),
+      replica: own.length < column.regions.length ? undefined : own[0],
+    };
+  });
+}
+
+/** The replica in a reader's zone that is furthest behind, among the Regions that it reads. */
+export function oldestInZone(frame: Frame, reader: ReaderRow): SafeTsRow | undefined {
+  const [stores, regions] = [storesById(frame.stores), regionsById(frame.regions)];
+  const isOwn = ({ store, region }: SafeTsRow) => {
+    const range = regions.get(region);
+    return stores.get(store)?.az === reader.az && range !== undefined && readsIn(reader, range);
+  };
+  return frame.reads?.replicas.filter(isOwn).sort((a, b) => a.ts - b.ts)[0];
+}
+
+/** The Line of a safe ts that is stuck: it ends at the replica itself, or at its leader if that is what is held. */
+export function holdOfSafeTs(frame: Frame, { region, store, ts, heldBy }: SafeTsRow): Hold | null {
+  const row: RegionRow | undefined = regionsById(frame.regions).get(region);
+  if (heldBy === null || ts === TS_ZERO || row === undefined) return null;
+  const isOwn = heldBy[0] === 'held.index-not-applied' || heldBy[0] === 'held.no-word-from-leader';
+  return isOwn ? { names: legOf(heldBy), stores: [store], lock: null } : holdOf(frame, row, heldBy);
+}
+
+/** The locks that hold a safe ts back; undefined while the tide is a changefeed's, which marks its own. */
+export function locksToMark(frame: Frame, { showsReads }: StageLayout): Lock[] | undefined {
+  if (!showsReads) return undefined;
+  return (frame.reads?.replicas ?? []).flatMap((row) => holdOfSafeTs(frame, row)?.lock ?? []);
+}

@@ -1,0 +1,44 @@
+import type { Frame } from '../../model/frame.ts';
+import type { ReadRow } from '../../model/read-rows.ts';
+import type { SimTime } from '../../model/time.ts';
+import { tell } from '../strings/index.ts';
+import { sayLong } from '../strings/long.ts';
+import { isLatest } from './readers.ts';
+import type { Reader } from './readers.ts';
+
+/**
+ * The read whose way is drawn: one that is kept waiting, else a recent one that went wrong, else the newest. Of those it prefers the
+ * Region `nearby`, or the drawing would jump from column to column with every read.
+ */
+export function readToDraw(
+  reader: Reader,
+  nearby: readonly number[],
+  now: SimTime,
+  waitsUs: number,
+): ReadRow | undefined {
+  const { open, recent, state } = reader;
+  if (state === 'down' || state === 'early') return undefined;
+  if (open !== null && (now - open.at > waitsUs || state === 'silent')) return open;
+
+  const wrong = recent.filter(
+    (read) => isLatest(read, now) && (read.trouble !== null || read.refusedBy !== 0),
+  );
+  const candidates = wrong.length > 0 ? wrong : recent;
+  return candidates.findLast(({ region }) => nearby.includes(region)) ?? candidates.at(-1);
+}
+
+/** What a read that has no answer waits for, or has failed of. */
+export function troubleWords(
+  { stampedAt, store, region, trouble, refusedBy }: ReadRow,
+  frame: Frame,
+): string {
+  const words = sayLong().reads.way;
+  if (stampedAt === null) return words.asksPd;
+  if (trouble?.[0] === 'failure.gc-too-early') return words.tooOld;
+  if (trouble?.[0] === 'failure.error' && trouble[1] === 'KeyIsLocked') return words.locked;
+  if (store === 0) return words.asksRoute;
+  const peer = frame.peers.find((each) => each.region === region && each.store === store);
+  if (peer !== undefined && peer.commit > peer.applied) return words.waitsForApply(peer.commit);
+  if (refusedBy !== 0) return words.notReady;
+  return trouble === null ? words.waits : tell(trouble);
+}
