@@ -80,6 +80,7 @@ const BELOW_UI = [
 
 const UI_PACKAGES = [
   'cmdk',
+  'd3-array',
   'd3-scale',
   'fflate',
   'html-to-image',
