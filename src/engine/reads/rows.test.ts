@@ -6,7 +6,7 @@ import { libraryDoc } from '../../scenario/library/index.ts';
 import { engineOf } from '../testing.ts';
 
 function storyAt(id: string, seconds: number) {
-  const engine = engineOf(must(libraryDoc(id), 'the story'), { history: true });
+  const engine = engineOf(must(libraryDoc(id), 'the story'), true);
   const at = (s: number) => {
     engine.seek(s * US_PER_S);
     const { readers, replicas } = must(engine.frame().reads, 'reads');
