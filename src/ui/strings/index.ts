@@ -8,6 +8,7 @@ import { isStatement, put, putChain } from '../../model/words/statement.ts';
 import type { Vocabulary } from '../../model/words/statement.ts';
 import { en } from './en/index.ts';
 import type { Strings } from './en/index.ts';
+import { plainCommand } from './read-commands.ts';
 import type { Said } from './said.ts';
 
 export type { Strings } from './en/index.ts';
@@ -32,8 +33,12 @@ export function translation(): Strings | null {
   return translated;
 }
 
+function withPlainCommands(words: Vocabulary): Vocabulary {
+  return { ...words, 'do.typed': (typed: string) => plainCommand(typed, say.readCommands) };
+}
+
 /** The words of what the engine says, and of the lines of its log. */
-let vocabulary: Vocabulary = english;
+let vocabulary = withPlainCommands(english);
 let lines: LinesFor<TraceKind> = englishLines;
 
 /** A translation of the fixed texts whose English stands beside the code: of rules, checks and stories, by their ids. */
@@ -83,7 +88,7 @@ export async function speak(language: Language): Promise<void> {
     Object.assign(say, en);
     translated = null;
     catalogues = null;
-    vocabulary = english;
+    vocabulary = withPlainCommands(english);
     lines = englishLines;
   } else {
     const [{ zh }, { cataloguesZh, chineseLines, engineZh }] = await Promise.all([
@@ -93,7 +98,7 @@ export async function speak(language: Language): Promise<void> {
     Object.assign(say, zh);
     translated = zh;
     catalogues = cataloguesZh;
-    vocabulary = engineZh;
+    vocabulary = withPlainCommands(engineZh);
     lines = chineseLines;
   }
   if (typeof document !== 'undefined') document.documentElement.lang = language === 'zh' ? 'zh-Hans' : 'en';

@@ -2,11 +2,14 @@ import { expect, it } from 'vitest';
 import { en } from './en/index.ts';
 import { long } from './en/long.ts';
 
-const sources = import.meta.glob<string>(['../../ui/**/*.{ts,tsx}', '../../app/**/*.{ts,tsx}', '!./**'], {
-  query: '?raw',
-  import: 'default',
-  eager: true,
-});
+const sources = import.meta.glob<string>(
+  ['../../ui/**/*.{ts,tsx}', '../../app/**/*.{ts,tsx}', '!./*/**', '!./*.test.ts'],
+  {
+    query: '?raw',
+    import: 'default',
+    eager: true,
+  },
+);
 
 /** What the code names, e.g. `map.down`, or a whole group where it looks a name up in it. */
 function named(): ReadonlySet<string> {

@@ -12,6 +12,7 @@ import { map } from './map.ts';
 import { outcome } from './outcome.ts';
 import { panels } from './panels.ts';
 import { pictures } from './pictures.ts';
+import { readCommands } from './read-commands.ts';
 import { result } from './result.ts';
 import { share } from './share.ts';
 import { shell } from './shell.ts';
@@ -34,6 +35,7 @@ export const en = {
   ...outcome,
   ...panels,
   ...pictures,
+  ...readCommands,
   ...result,
   ...share,
   ...shell,
