@@ -133,3 +133,14 @@ test('chapter 1 plays its first write in slow motion', async ({ page }) => {
   await page.waitForFunction(() => document.querySelector('.story-time')?.textContent.includes('1/3000'));
   await expect(page.locator('.write-request').first()).toContainText('put a=1');
 });
+
+test('the chapter on zones leads on to the stories of reads', async ({ page }) => {
+  await open(page, '#/course/9');
+  await page
+    .getByRole('navigation', { name: 'Parts of the chapter' })
+    .getByRole('button', { name: 'Break' })
+    .click();
+  await page.getByRole('link', { name: 'Three ways to read from far away' }).click();
+  await expect(page.getByRole('heading', { level: 1 })).toContainText('Three ways to read from far away');
+  await expect(page.locator('.course-panel')).toHaveCount(0);
+});

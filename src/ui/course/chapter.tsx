@@ -3,6 +3,7 @@ import { useEffect, useEffectEvent, useRef, useState } from 'react';
 import type { ReactNode } from 'react';
 import { must } from '../../base/assert.ts';
 import { samePlain } from '../../base/same.ts';
+import { libraryDoc } from '../../scenario/library/index.ts';
 import { brokenRuleOf, withBrokenRule } from '../state/screen.ts';
 import { useWindowSize } from '../widgets/use-venue.ts';
 import { CHAPTERS } from './chapters.ts';
@@ -11,6 +12,7 @@ import { finishChapter } from './progress.ts';
 import { actAlone } from '../state/act-alone.ts';
 import { moveCommand } from '../state/command-edits.ts';
 import { usePage, useUi } from '../state/context.ts';
+import { tellStory } from '../strings/index.ts';
 import { sayLong } from '../strings/long.ts';
 import { BreakScreen } from '../breaking/break-screen.tsx';
 import { HeaderBar } from '../widgets/header-bar.tsx';
@@ -87,6 +89,7 @@ export function Chapter({ number, notes }: { number: number; notes: ReactNode })
         {header}
         <section className="course-panel" data-part={part} aria-label={words.names[part]}>
           <p>{words.chapters[chapter.id].breaks}</p>
+          <LeadsTo chapter={chapter} />
         </section>
       </>
     );
@@ -119,6 +122,21 @@ export function Chapter({ number, notes }: { number: number; notes: ReactNode })
       </section>
       <StoryView>{hasScene && <WriteScene isYours={part === 'do'} />}</StoryView>
     </>
+  );
+}
+
+function LeadsTo({ chapter: { id, leadsTo } }: { chapter: ChapterSpec }) {
+  const texts = sayLong().course.chapters[id];
+  if (leadsTo === undefined || !('leadsTo' in texts)) return null;
+  return (
+    <nav className="course-onward" aria-label={texts.leadsTo}>
+      {texts.leadsTo}
+      {leadsTo.map((story) => (
+        <a key={story} href={`#/${story}`}>
+          {tellStory(story, libraryDoc(story)?.title ?? story)}
+        </a>
+      ))}
+    </nav>
   );
 }
 

@@ -23,6 +23,8 @@ export interface Chapter {
   readonly rule: string;
   /** Break takes this story in place of the rule's own. */
   readonly brokenIn?: StoryId;
+  /** Stories about the other half of its subject, which its last part offers. */
+  readonly leadsTo?: readonly StoryId[];
 }
 
 const ms = (count: number): SimTime => count * US_PER_MS;
@@ -108,6 +110,7 @@ export const CHAPTERS: readonly Chapter[] = [
     ...{ askedAt: ms(3_000), answeredAt: ms(3_500), taskAt: ms(3_500) },
     task: { act: [{ do: 'kill', process: 'store-2' }] },
     rule: 'R-RELAY-OWN-ACK',
+    leadsTo: ['reads-three-ways', 'reads-zone-cut'],
   },
   {
     id: 'views',

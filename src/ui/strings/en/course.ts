@@ -207,6 +207,7 @@ export const course = {
         },
         task: 'Kill a relay (click store 2 twice). The leader then sends that zone’s copy straight to the learner.',
         breaks: 'In a new run, all five replicas vote, and a relay cannot reach the replica behind it.',
+        leadsTo: 'Reads cross zones too. Go on with:',
       },
       views: {
         title: 'Views that stay fresh',

@@ -177,6 +177,7 @@ export const course: Said<typeof english> = {
         },
         task: '杀掉一个转发者（点 store 2 两次）。leader 随后把那个可用区的一份直接发给 learner。',
         breaks: '在新的运行里，五个副本都有投票权，而一个转发者连不上它后面的副本。',
+        leadsTo: '读也会跨可用区。接着看：',
       },
       views: {
         title: '保持新鲜的视图',
