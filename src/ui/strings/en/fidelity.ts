@@ -22,6 +22,10 @@ export const fidelity = {
         'Follower replication',
         'A proposal that TiKV never shipped, off unless a story or a person asks for it: one copy of the log per zone, passed on there. Snapshots come from the leader, the agent or the nearest peer. Learners on stores of their own stand for columnar replicas; PD makes none up when such a store is lost.',
       ],
+      replicaReads: [
+        'Follower reads and stale reads',
+        'Readers in any zone choose a replica as with tidb_replica_read. Follower reads by read index, with the leader’s check of memory locks; stale and bounded reads by each replica’s safe ts, with DataIsNotReady and the client’s fallback. Other clients, and all reads of raw keys, ask the leader.',
+      ],
       timestamps: [
         'Timestamps',
         'TSO with its durable window, the causal provider with batches, renewal and flush, the lock before the timestamp, the sync gate of a new leader.',
@@ -128,7 +132,7 @@ export const fidelity = {
       ],
       followerReads: [
         'Reads across zones',
-        'Only readers ask followers; other clients read at the leader. After a snapshot the safe ts waits for the leader’s next one. A store counts as slow only after a timeout. No closest-adaptive, no reads by load, no CPU cost of reads, and no schema lease of TiDB.',
+        'A read is one call for each key, and takes no CPU time. A store counts as slow only after a timeout. After a snapshot, a split or a merge, a replica waits for a newer safe ts, and a leader scans its locks in no time. A follower keeps its waiting reads through an election. No closest-adaptive, no reads by load, and no schema lease, which would stop a TiDB that is cut off.',
       ],
       bdr: [
         'Replication in both directions',

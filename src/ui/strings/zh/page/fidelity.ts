@@ -23,6 +23,10 @@ export const fidelity: Pick<Strings, 'fidelityNotes'> = {
         'Follower 复制',
         'TiKV 从未发布的一个提案，除非故事或人要求，否则关闭：每个可用区一份日志，在那里转发。快照来自 leader、agent 或最近的 peer。独立 store 上的 learner 代表列存副本；这样的 store 丢失时，PD 不会补上。',
       ],
+      replicaReads: [
+        'Follower read 与 stale read',
+        '任意可用区的读者像 tidb_replica_read 那样选择副本。follower read 经 read index，由 leader 检查 memory lock；stale read 与有界陈旧度依据各副本的 safe ts，带 DataIsNotReady 与客户端的回退。其他客户端以及所有 raw key 的读都问 leader。',
+      ],
       timestamps: [
         '时间戳',
         '带持久窗口的 TSO，带批、续期与 flush 的因果时间戳提供者，先锁后取时间戳，新 leader 的同步闸门。',
@@ -113,7 +117,7 @@ export const fidelity: Pick<Strings, 'fidelityNotes'> = {
       ],
       followerReads: [
         '跨可用区读',
-        '只有读者会问 follower，其他客户端都在 leader 上读。快照之后，safe ts 要等 leader 的下一个。store 只在超时之后才算慢。没有 closest-adaptive、按负载读、读的 CPU 开销和 TiDB 的 schema 租约。',
+        '读每个键一次调用，不花 CPU 时间。store 只在超时之后才算慢。快照、分裂或合并之后，副本要等更新的 safe ts；leader 扫描锁不花时间。follower 在选举前后保留等待中的读。没有 closest-adaptive、按负载读，也没有会让被切断的 TiDB 停下的 schema 租约。',
       ],
       bdr: [
         '双向复制',
