@@ -140,3 +140,44 @@ test('on a phone a cluster grows from nothing, with the chart in sight', async (
   await click(page, 'More Regions', 'Show the JSON');
   await expect(page.getByRole('textbox')).toHaveValue(/"title": "Two sites"[^]*"roundTripUs": 25000/);
 });
+
+test('a reader is added, set, moved and removed with the mouse, and brings its bank', async ({ page }) => {
+  await open(page, '#/new');
+  await click(page, 'Two cities', '+ reader in Zone 3');
+  await expect(page.getByText('so the load is now “Bank transfers”').first()).toBeVisible();
+  await expect(sentence(page)).toContainText('eight threads move money beside one reader');
+  const readerIn = (zone: string) =>
+    page.getByRole('listitem', { name: zone }).getByRole('button', { name: /^reader a/ });
+  await readerIn('Zone 3').click();
+  const latency = page.locator('[data-figure=latency] b');
+  await ran(page);
+  await expect(latency).toHaveText(/^\d\d ms$/);
+  await click(page, 'the nearest replica');
+  const slider = page.getByRole('slider', { name: 'reads as of' });
+  const { width, height } = await boxOf(slider);
+  await slider.click({ position: { x: (width * 4) / 9, y: height / 2 } });
+  await ran(page);
+  await expect(latency).toHaveText(/^0\.\d ms$/);
+  await page.getByRole('switch', { name: /bounded/ }).click();
+  await page.getByRole('combobox', { name: 'runs in' }).selectOption('Zone 2');
+  await expect(readerIn('Zone 2')).toHaveText('reader a asks the nearest replica, at most 2 s ago');
+  await expect(page.getByRole('dialog', { name: 'reader a' })).toBeVisible();
+  await ran(page);
+  expect((await axeOn(page).analyze()).violations).toEqual([]);
+  expect((await frameOf(page)).outcome.reads?.answered).toBeGreaterThan(100);
+
+  await button(page, 'Key-value').click({ force: true });
+  await expect(page.getByText('Remove the readers first').first()).toBeVisible();
+  await click(page, 'Remove reader a', 'Key-value');
+  await expect(sentence(page)).toContainText('eight threads use raw keys;');
+});
+
+test('a story of reads opens with its readers and commands, and runs the same', async ({ page }) => {
+  await open(page, '#/reads-too-old?t=9s&look=story');
+  const story = await momentOf(page);
+  await click(page, 'Edit');
+  await ran(page);
+  expect(await momentOf(page)).toEqual(story);
+  await expect(button(page, 'reader far asks the nearest replica, 1.5 s ago')).toBeVisible();
+  await expect(button(page, 'At 6 s: let reader far read as of 5 s ago')).toBeVisible();
+});

@@ -4,6 +4,7 @@ import { must } from './base/assert.ts';
 import { engineAt } from './engine/testing.ts';
 import { initialTables } from './model/catalogue.ts';
 import { latencyOf } from './model/journal.ts';
+import { REPLICA_READS } from './model/reads.ts';
 import { US_PER_MS, US_PER_S } from './model/time.ts';
 import { GEOGRAPHIES, geographyOf, zonesOf } from './scenario/builder/distances.ts';
 import { applyEdit, type Edit, refusalOf } from './scenario/builder/edits.ts';
@@ -18,6 +19,7 @@ import { sinkWarnings } from './scenario/document/sinks.ts';
 import { toSparse } from './scenario/document/sparse.ts';
 import { libraryDoc, libraryList } from './scenario/library/index.ts';
 import { decodeLink, encodeLink } from './scenario/link/codec.ts';
+import { readersOf } from './scenario/workloads/traits.ts';
 
 const MS = US_PER_MS;
 
@@ -30,7 +32,13 @@ function edited(start: ScenarioDoc, ...edits: readonly Edit[]): ScenarioDoc {
 }
 
 /** Every edit that a control of the page could make to this document, in groups so that each kind is drawn equally often. */
-function editsOf({ cluster, commands }: ScenarioDoc): readonly (readonly Edit[])[] {
+function editsOf({ cluster, commands, workload }: ScenarioDoc): readonly (readonly Edit[])[] {
+  const readers = readersOf({ workload }).map(({ id }) => id);
+  const policies = [
+    ...REPLICA_READS.map((replicaRead) => ({ replicaRead })),
+    ...[0, 200 * MS].map((stalenessUs) => ({ stalenessUs })),
+    ...[true, false].map((bounded) => ({ bounded })),
+  ];
   const zones = zonesOf(cluster).map(({ id }) => id);
   const changefeeds = cluster.changefeeds.map(({ id }) => id);
   const distances = [1 * MS, 60 * MS, 300 * MS];
@@ -58,6 +66,10 @@ function editsOf({ cluster, commands }: ScenarioDoc): readonly (readonly Edit[])
     zones.slice(1).map((zone) => ({ do: 'distance', between: [zones[0] ?? '', zone], us: 12_345 })),
     distances.map((us) => ({ do: 'targetDistance', us })),
     LOADS.map((load) => ({ do: 'load', load })),
+    zones.map((zone) => ({ do: 'addReader', zone })),
+    readers.map((reader) => ({ do: 'removeReader', reader })),
+    readers.flatMap((reader) => zones.map((zone): Edit => ({ do: 'moveReader', reader, zone }))),
+    readers.flatMap((reader) => policies.map((change): Edit => ({ do: 'readPolicy', reader, change }))),
     changefeeds.map((changefeed) => ({ do: 'removeChangefeed', changefeed })),
     changefeeds.flatMap((changefeed) =>
       TARGETS.map((target): Edit => ({ do: 'target', changefeed, target })),

@@ -2,6 +2,7 @@ import type { ZoneId } from '../../model/ids.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import { roundTripUs } from '../document/distances.ts';
 import type { ClusterSpec, ScenarioDoc } from '../document/document.ts';
+import { readersOf } from '../workloads/traits.ts';
 import { type Edited, withCluster } from './refusal.ts';
 
 export const GEOGRAPHIES = ['one-city', 'two-cities', 'three-continents'] as const;
@@ -42,6 +43,14 @@ export function zonesOf({
     clientZone,
   ]);
   return zones.filter(({ id }) => used.has(id) || (id !== RECOVERY_ZONE.id && id !== recovery?.az));
+}
+
+/** Those, and the site of the second cluster if a reader runs there. */
+export function shownZones(scenario: ScenarioDoc): ClusterSpec['azs'] {
+  const own = zonesOf(scenario.cluster);
+  return scenario.cluster.azs.filter(
+    (zone) => own.includes(zone) || readersOf(scenario).some((reader) => reader.az === zone.id),
+  );
 }
 
 /** Asks `distance` for every pair, and writes down those that differ from `config.net.crossAzUs`. */

@@ -1,5 +1,6 @@
 import { fail, ok, type Result } from '../../base/result.ts';
 import type { ZoneId } from '../../model/ids.ts';
+import type { ReadPolicy } from '../../model/reads.ts';
 import type { SimTime } from '../../model/time.ts';
 import { inOrder } from '../document/commands.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../document/document.ts';
@@ -18,6 +19,7 @@ import {
   type Target,
 } from './changefeeds.ts';
 import { type Load, setLoad, setReads, setRegions, setThreads } from './load.ts';
+import { addReader, moveReader, removeReader, setReadPolicy } from './readers.ts';
 import { type Edited, type Refusal, withCluster } from './refusal.ts';
 import { withCommands } from './renaming.ts';
 import {
@@ -33,7 +35,7 @@ import {
 /** What one control of the builder does. Distances are round trips. */
 export type Edit =
   | { readonly do: 'addZone' | 'addChangefeed' }
-  | { readonly do: 'removeZone' | 'clients'; readonly zone: ZoneId }
+  | { readonly do: 'removeZone' | 'clients' | 'addReader'; readonly zone: ZoneId }
   | { readonly do: 'leaders'; readonly zone: ZoneId | null }
   | { readonly do: 'addServer'; readonly kind: ServerKind; readonly zone: ZoneId }
   | { readonly do: 'removeServer'; readonly kind: ServerKind; readonly index: number }
@@ -43,6 +45,9 @@ export type Edit =
   | { readonly do: 'distance'; readonly between: readonly ZoneId[]; readonly us: number }
   | { readonly do: 'targetDistance' | 'length'; readonly us: number }
   | { readonly do: 'load'; readonly load: Load }
+  | { readonly do: 'removeReader'; readonly reader: string }
+  | { readonly do: 'moveReader'; readonly reader: string; readonly zone: ZoneId }
+  | { readonly do: 'readPolicy'; readonly reader: string; readonly change: Partial<ReadPolicy> }
   | { readonly do: 'removeChangefeed'; readonly changefeed: string }
   | { readonly do: 'target'; readonly changefeed: string; readonly target: Target }
   | { readonly do: 'spans'; readonly changefeed: string; readonly value: number }
@@ -105,6 +110,14 @@ function edited(scenario: ScenarioDoc, edit: Edit): Edited {
       return setThreads(scenario, edit.value);
     case 'reads':
       return setReads(scenario, edit.value);
+    case 'addReader':
+      return addReader(scenario, edit.zone);
+    case 'removeReader':
+      return removeReader(scenario, edit.reader);
+    case 'moveReader':
+      return moveReader(scenario, edit.reader, edit.zone);
+    case 'readPolicy':
+      return setReadPolicy(scenario, edit.reader, edit.change);
     case 'addChangefeed':
       return addChangefeed(scenario);
     case 'removeChangefeed':

@@ -3,12 +3,14 @@ import { US_PER_MS } from '../../model/time.ts';
 import type { ScenarioDoc, WorkloadSpec } from '../document/document.ts';
 import { LIMITS } from '../document/limits.ts';
 import { keyAt } from '../library/many-regions.ts';
-import { DEFAULT_BANK } from '../workloads/bank.ts';
+import { type BankWorkload, DEFAULT_BANK } from '../workloads/bank.ts';
 import { DEFAULT_JOURNAL } from '../workloads/journal.ts';
 import { DEFAULT_MIXED } from '../workloads/mixed.ts';
+import { readsProblem, type ReadsWorkload } from '../workloads/reads.ts';
+import { firstBank, readersOf, withoutReaders } from '../workloads/traits.ts';
 import { DEFAULT_YCSB } from '../workloads/ycsb.ts';
 import { changefeedsForLoad } from './changefeeds.ts';
-import { type Edited, withCluster } from './refusal.ts';
+import { changed, type Edited, withCluster } from './refusal.ts';
 import { withCommands } from './renaming.ts';
 
 export const LOADS = ['none', 'mixed', 'bank', 'ycsb', 'tables'] as const;
@@ -24,30 +26,32 @@ const TABLES = { journal: 1, audit: 3 } as const;
 /** The first elections are over by then, at any distance that the presets have. */
 const START_US = 600 * US_PER_MS;
 
-/** Null for a story whose load is none of those that the builder makes. */
-export function loadOf({ workload }: ScenarioDoc): Load | null {
+/** Null for a story whose load is none of those that the builder makes. Readers are no part of the load. */
+export function loadOf(scenario: ScenarioDoc): Load | null {
+  const workload = withoutReaders(scenario);
   if (workload.map(({ id }) => id).join() === ['load', ...Object.keys(TABLES)].join()) return 'tables';
   return workload.length > 1 ? null : (LOADS.find((load) => load === (workload[0]?.kind ?? 'none')) ?? null);
 }
 
 /** The share of reads in the first workload; null where its kind decides that. */
-export function readPercentOf({ workload: [spec] }: ScenarioDoc): number | null {
+export function readPercentOf(scenario: ScenarioDoc): number | null {
+  const [spec] = withoutReaders(scenario);
   if (spec?.kind === 'mixed') return spec.readPercent;
   return spec?.kind === 'bank' ? spec.sumPercent : null;
 }
 
-/** The Regions and the changefeeds follow the keys of the new load. Tables and their schema changes belonged to the former one. */
+export function bankLoad(threads: number): BankWorkload {
+  return {
+    ...{ ...DEFAULT_BANK, kind: 'bank', id: 'load', threads, startAtUs: START_US },
+    ...{ accounts: ACCOUNTS, thinkUs: THINK_US, sumPercent: 5 },
+  };
+}
+
+/** The Regions, the changefeeds and the readers follow the keys of the new load. Tables and their schema changes belonged to the former one. */
 export function setLoad(scenario: ScenarioDoc, load: Load): Edited {
-  const threads = Math.min(scenario.workload[0]?.threads ?? 8, DEFAULT_MIXED.keys);
+  const threads = Math.min(withoutReaders(scenario)[0]?.threads ?? 8, DEFAULT_MIXED.keys);
   const common = { id: 'load', threads, startAtUs: START_US };
-  const bank = {
-    ...DEFAULT_BANK,
-    ...common,
-    kind: 'bank',
-    accounts: ACCOUNTS,
-    thinkUs: THINK_US,
-    sumPercent: 5,
-  } as const;
+  const bank = bankLoad(threads);
   const workloads: Readonly<Record<Load, readonly WorkloadSpec[]>> = {
     none: [],
     mixed: [
@@ -80,6 +84,11 @@ export function setLoad(scenario: ScenarioDoc, load: Load): Edited {
       },
     ],
   };
+  const loaded = { ...scenario, workload: workloads[load] };
+  const readers = readersOf(scenario).map((reader) => fitted(reader, loaded));
+  if (readers.length > 0 && firstBank(loaded) === undefined) return 'readers-need-bank';
+  if (readers.some(({ id }) => loaded.workload.some((spec) => spec.id === id))) return 'reader-named-so';
+  if (loaded.workload.length + readers.length > LIMITS.workloads) return 'limit';
   const plain = withCommands(
     scenario,
     scenario.commands.map((command) => (command.do === 'ddl' || 'filter' in command ? null : command)),
@@ -88,18 +97,34 @@ export function setLoad(scenario: ScenarioDoc, load: Load): Edited {
     ...withCluster(plain, {
       tables: load === 'tables' ? Object.keys(TABLES).map((name) => ({ name })) : undefined,
     }),
-    workload: workloads[load],
+    workload: [...loaded.workload, ...readers],
   });
   return typeof next === 'string' || load === 'none'
     ? next
     : setRegions(next, scenario.cluster.splitKeys.length + 1);
 }
 
+/** A reader whose accounts the new bank lacks reads any of those that it has. */
+function fitted(reader: ReadsWorkload, loaded: ScenarioDoc): ReadsWorkload {
+  if (readsProblem(reader, loaded) === null) return reader;
+  return changed(reader, {
+    firstAccount: undefined,
+    accounts: undefined,
+    keys: Math.min(reader.keys, ACCOUNTS),
+  });
+}
+
+/** In place of the first workload that is no reader. */
+function withFirst(scenario: ScenarioDoc, next: WorkloadSpec): ScenarioDoc {
+  const [first] = withoutReaders(scenario);
+  return { ...scenario, workload: scenario.workload.map((spec) => (spec === first ? next : spec)) };
+}
+
 export function setThreads(scenario: ScenarioDoc, threads: number): Edited {
-  const [spec] = scenario.workload;
+  const [spec] = withoutReaders(scenario);
   if (spec === undefined) return 'no-load';
   if (threads < 1 || threads > LIMITS.threads) return 'limit';
-  return { ...scenario, workload: scenario.workload.with(0, withThreads(spec, threads)) };
+  return withFirst(scenario, withThreads(spec, threads));
 }
 
 function withThreads(spec: WorkloadSpec, threads: number): WorkloadSpec {
@@ -112,26 +137,22 @@ function withThreads(spec: WorkloadSpec, threads: number): WorkloadSpec {
 }
 
 export function setReads(scenario: ScenarioDoc, percent: number): Edited {
-  const [spec] = scenario.workload;
+  const [spec] = withoutReaders(scenario);
   if (spec === undefined) return 'no-load';
-  if (spec.kind === 'bank')
-    return { ...scenario, workload: scenario.workload.with(0, { ...spec, sumPercent: percent }) };
+  if (spec.kind === 'bank') return withFirst(scenario, { ...spec, sumPercent: percent });
   if (spec.kind !== 'mixed') return 'fixed-mix';
   const deletePercent = Math.min(spec.deletePercent, 100 - percent);
-  return {
-    ...scenario,
-    workload: scenario.workload.with(0, { ...spec, readPercent: percent, deletePercent }),
-  };
+  return withFirst(scenario, { ...spec, readPercent: percent, deletePercent });
 }
 
 /** Divides the keys of the first workload evenly. A bank gets at least one account for each Region. */
 export function setRegions(scenario: ScenarioDoc, count: number): Edited {
   if (count < 1 || count > LIMITS.regions) return 'limit';
-  const [first] = scenario.workload;
+  const [first] = withoutReaders(scenario);
   const spec = first?.kind === 'bank' ? { ...first, accounts: Math.max(first.accounts, count) } : first;
   const splitKeys = Array.from({ length: count - 1 }, (_, i) => boundaryOf(spec, i + 1, count));
   const next = withCluster(scenario, { splitKeys, regions: undefined });
-  return spec === undefined ? next : { ...next, workload: scenario.workload.with(0, spec) };
+  return spec === undefined ? next : withFirst(next, spec);
 }
 
 function boundaryOf(spec: WorkloadSpec | undefined, index: number, count: number): string {

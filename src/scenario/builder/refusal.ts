@@ -17,6 +17,9 @@ export type Refusal =
   | 'needs-second-cluster'
   | 'needs-database'
   | 'whole-tables'
+  | 'readers-need-bank'
+  | 'reader-named-so'
+  | 'needs-staleness'
   | 'no-load'
   | 'fixed-mix';
 

@@ -36,7 +36,7 @@ export function addZone(scenario: ScenarioDoc): Edited {
   return addServer(placed, 'store', id);
 }
 
-/** Its servers go with it. What a cluster cannot do without moves to the first zone that is left. */
+/** Its servers go with it. Its readers, and what a cluster cannot do without, move to the first zone that is left. */
 export function removeZone(scenario: ScenarioDoc, zone: ZoneId): Edited {
   const { azs: zones, stores, captures, etcd, clientAz: clientZone, recovery } = scenario.cluster;
   const home = zonesOf(scenario.cluster).find(({ id }) => id !== zone)?.id;
@@ -61,6 +61,12 @@ export function removeZone(scenario: ScenarioDoc, zone: ZoneId): Edited {
         clientAz: moved(clientZone),
         recovery: recovery === null ? null : { ...recovery, az: moved(recovery.az) },
       }),
+    (from) => ({
+      ...from,
+      workload: from.workload.map((spec) =>
+        spec.kind === 'reads' && (spec.az ?? clientZone) === zone ? { ...spec, az: home } : spec,
+      ),
+    }),
     (from) => withDistances(from, (a, b) => roundTripUs(scenario, a, b)),
   ];
   return steps.reduce<Edited>((from, step) => (typeof from === 'string' ? from : step(from)), scenario);

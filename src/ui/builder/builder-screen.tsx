@@ -175,7 +175,7 @@ function Body() {
       <p
         className="story-caption chart-voice"
         data-caption=""
-        data-length={lettersOf(plainOf(sentence)) > 84 ? 'middling' : 'short'}
+        data-length={lettersOf(plainOf(sentence)) > 76 ? 'middling' : 'short'}
       >
         <span>
           {pieces.map(({ words, refs: [card] }, i) =>

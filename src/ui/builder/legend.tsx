@@ -49,13 +49,14 @@ export function Legend() {
 
 /** What the last edit changed, and the key to the dashed run. The line keeps its place while there is nothing to say. */
 export function Change() {
-  const { effects, isRunning, drawn, former } = useBuilder();
+  const { effects, sideEffect, isRunning, drawn, former } = useBuilder();
   const isTooSoon =
     drawn !== null && former !== null && endsTooSoon(former.scenario, drawn.scenario, drawn.outcome);
   const isKnown = effects !== null && effects !== 'pending' && !isRunning;
   return (
     <p className="builder-change">
       {former !== null && <span className="builder-former">{sayLong().builder.former}</span>}
+      <output className="builder-also">{sideEffect !== null && sayLong().builder.also[sideEffect]}</output>
       {effects === 'pending' && !isRunning && <span className="builder-note">{say.difference.pending}</span>}
       <span aria-live="polite" data-effects={isKnown ? effects.length : undefined}>
         {isKnown && tellDifference(effects, 'edit', isTooSoon)}

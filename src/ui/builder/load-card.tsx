@@ -1,6 +1,7 @@
 import { zonesOf } from '../../scenario/builder/distances.ts';
 import { refusalOf } from '../../scenario/builder/edits.ts';
 import { loadOf, LOADS, readPercentOf } from '../../scenario/builder/load.ts';
+import { withoutReaders } from '../../scenario/workloads/traits.ts';
 import { PERCENTS, REGIONS, THREADS } from './steps.ts';
 import { zoneName } from '../base/zone-name.ts';
 import { sayLong } from '../strings/long.ts';
@@ -10,7 +11,8 @@ import { EditButton, Slider, Stepper } from './controls.tsx';
 /** What clients do, and how the data is divided and replicated. */
 export function LoadCard() {
   const { scenario, session } = useBuilder();
-  const { cluster, workload } = scenario;
+  const { cluster } = scenario;
+  const workload = withoutReaders(scenario);
   const words = sayLong().builder;
   const zones = zonesOf(cluster);
   const threads = workload[0]?.threads;

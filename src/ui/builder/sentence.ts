@@ -3,26 +3,29 @@ import { targetOf } from '../../scenario/builder/changefeeds.ts';
 import { loadOf } from '../../scenario/builder/load.ts';
 import { FAR_US, roundTripUs } from '../../scenario/document/distances.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import { readersOf, withoutReaders } from '../../scenario/workloads/traits.ts';
 import { distanceWords } from '../strings/format.ts';
 import { sayLong } from '../strings/long.ts';
 
 /** The document in one sentence. Each marked part names the card that changes it: `[[zones|Three zones]]`. */
 export function sentenceOf(scenario: ScenarioDoc): string {
-  const { cluster, workload } = scenario;
+  const { cluster } = scenario;
   const words = sayLong().builder.sentence;
   const zones = zonesOf(cluster).map(({ id }) => id);
   const farthest = Math.max(
     0,
     ...zones.flatMap((a) => zones.filter((b) => b !== a).map((b) => roundTripUs(scenario, a, b))),
   );
-  const threads = workload.reduce((sum, spec) => sum + spec.threads, 0);
+  const threads = withoutReaders(scenario).reduce((sum, spec) => sum + spec.threads, 0);
+  const load = threads === 0 ? words.idle : words.load(threads, words.does[loadOf(scenario) ?? 'other']);
+  const readers = readersOf(scenario).length;
   return words.whole(
     words.cluster(
       zones.length,
       farthest < FAR_US ? '' : distanceWords(farthest),
       cluster.splitKeys.length + 1,
     ),
-    threads === 0 ? words.idle : words.load(threads, words.does[loadOf(scenario) ?? 'other']),
+    readers === 0 ? load : words.withReaders(load, readers),
     copyingWords(scenario),
   );
 }

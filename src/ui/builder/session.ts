@@ -2,13 +2,16 @@ import { createStore } from 'zustand/vanilla';
 import { samePlain } from '../../base/same.ts';
 import type { JournalWindow } from '../../model/journal.ts';
 import type { Effect, Outcome } from '../../model/outcome.ts';
+import type { ReaderReport } from '../../model/reads.ts';
 import { type SimTime, US_PER_S } from '../../model/time.ts';
 import type { Timers } from '../../model/timers.ts';
 import { applyEdit, type Edit } from '../../scenario/builder/edits.ts';
 import { ownCopy } from '../../scenario/builder/presets.ts';
+import { type SideEffect, sideEffectOf } from '../../scenario/builder/side-effects.ts';
 import { inOrder } from '../../scenario/document/commands.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { momentWithTimers, withTimers } from '../../scenario/document/with-timers.ts';
+import { hasReaders } from '../../scenario/workloads/traits.ts';
 import { effectsBetween } from '../state/effects.ts';
 import type { ComparedRun } from '../state/effects.ts';
 import type { Page } from '../state/page.ts';
@@ -23,6 +26,7 @@ const FIRST_MOMENT_US = 10 * US_PER_S;
 export interface DrawnRun extends ComparedRun {
   readonly outcome: Outcome;
   readonly journal: JournalWindow;
+  readonly readers: readonly ReaderReport[];
   /** The moment that it was run to, unless it ended before. */
   readonly moment: SimTime;
 }
@@ -38,6 +42,8 @@ export interface Building {
   readonly former: DrawnRun | null;
   /** What the last edit changed beyond chance; null if there is nothing to compare. */
   readonly effects: readonly Effect[] | 'pending' | null;
+  /** What else the last edit did to the document. No toast, since the run that follows would clear it. */
+  readonly sideEffect: SideEffect | null;
   readonly isRunning: boolean;
 }
 
@@ -64,6 +70,7 @@ export class BuilderSession {
       drawn: null,
       former: null,
       effects: null,
+      sideEffect: null,
       isRunning: false,
     };
     this.store = createStore<Building>(() => start);
@@ -85,16 +92,18 @@ export class BuilderSession {
     };
   }
 
-  /** Says why, if it cannot be done. */
+  /** Says why if it cannot be done, and what else it has changed if it can. */
   edit(edit: Edit): void {
     const { scenario } = this.store.getState();
-    const next = applyEdit(ownCopy(scenario, sayLong().builder.ownTitle), edit);
-    if (next.ok) this.replace(next.value);
-    else
-      this.page.controller.toast(
-        'info',
-        'line' in next.error ? next.error.line : sayLong().builder.why[next.error.refusal],
-      );
+    const { controller } = this.page;
+    const words = sayLong().builder;
+    const next = applyEdit(ownCopy(scenario, words.ownTitle), edit);
+    if (!next.ok) {
+      controller.toast('info', 'line' in next.error ? next.error.line : words.why[next.error.refusal]);
+      return;
+    }
+    this.replace(next.value);
+    this.store.setState({ sideEffect: sideEffectOf(edit, scenario, next.value) });
   }
 
   /** Another scenario altogether, shown to the usual moment. Undo still leads back. */
@@ -159,7 +168,8 @@ export class BuilderSession {
   }
 
   private show(scenario: ScenarioDoc, undo: Building['undo'], redo: Building['redo']): void {
-    this.store.setState({ scenario, undo, redo, moment: Math.min(this.wanted, scenario.untilUs) });
+    const moment = Math.min(this.wanted, scenario.untilUs);
+    this.store.setState({ scenario, undo, redo, moment, sideEffect: null });
     this.runAgain();
   }
 
@@ -201,6 +211,7 @@ export class BuilderSession {
     const loaded = await controller.load(scenario, { at: moment, selection: null });
     const { frame, cursor } = this.page.store.getState();
     const journal = loaded.ok ? await engine.journal(0, Math.floor(cursor)) : null;
+    const readers = loaded.ok && hasReaders(scenario) ? ((await engine.report()).reads ?? []) : [];
     if (!loaded.ok) controller.toast('problem', loaded.error);
 
     const now = this.store.getState();
@@ -208,7 +219,7 @@ export class BuilderSession {
     const drawn =
       journal === null || frame === null
         ? null
-        : { scenario, moment, journal, checks: frame.checks, outcome: frame.outcome };
+        : { scenario, moment, journal, readers, checks: frame.checks, outcome: frame.outcome };
     const before = scenario === now.drawn?.scenario ? now.former : now.drawn;
     // A shorter run has had less time to go wrong.
     const former = before?.moment === moment ? before : null;

@@ -5,6 +5,7 @@ import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 export const DISTANCES_US = [1, 2, 3, 5, 10, 20, 30, 40, 60, 80, 100, 150, 200, 300].map(
   (ms) => ms * US_PER_MS,
 );
+export const STALENESSES_US = [0, 0.2, 0.5, 1, 2, 5, 10, 20, 30, 60].map((seconds) => seconds * US_PER_S);
 export const THREADS = [1, 2, 4, 8, 16, 32, 64, 128];
 export const PERCENTS = [0, 5, 10, 25, 50, 75, 90, 100];
 export const REGIONS = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 12, 16, 24, 50, 100, 200, 500, 1_000];

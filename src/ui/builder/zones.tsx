@@ -1,10 +1,12 @@
 import { Users } from 'lucide-react';
-import { type CSSProperties, useState } from 'react';
+import { type CSSProperties, type ReactNode, useState } from 'react';
 import type { ZoneRow, Frame, PeerRow } from '../../model/frame.ts';
 import { captureProcess, type StoreId } from '../../model/ids.ts';
-import { GEOGRAPHIES, geographyOf, zonesOf } from '../../scenario/builder/distances.ts';
+import { GEOGRAPHIES, geographyOf, shownZones } from '../../scenario/builder/distances.ts';
+import { zoneOfReader } from '../../scenario/builder/readers.ts';
 import { pdZones, SERVER_KINDS } from '../../scenario/builder/servers.ts';
 import { roundTripUs } from '../../scenario/document/distances.ts';
+import { readersOf } from '../../scenario/workloads/traits.ts';
 import { DISTANCES_US } from './steps.ts';
 import { distanceWords } from '../strings/format.ts';
 import { zoneName } from '../base/zone-name.ts';
@@ -13,6 +15,7 @@ import { say } from '../strings/index.ts';
 import { sayLong } from '../strings/long.ts';
 import { useBuilder } from './context.ts';
 import { EditButton, RemoveButton, useSlider } from './controls.tsx';
+import { Reader } from './reader.tsx';
 import { DistancesSheet } from './sheets.tsx';
 
 /** With more Regions a store shows its counts, not a cell for each. */
@@ -22,8 +25,10 @@ const CELLS_MAX = 12;
 export function Zones() {
   const { scenario } = useBuilder();
   const [showsPairs, setShowsPairs] = useState(false);
+  // Kept here, so that a reader's card stays open when it moves to another zone.
+  const [opened, setOpened] = useState<string | null>(null);
   const words = sayLong().builder;
-  const zones = zonesOf(scenario.cluster);
+  const zones = shownZones(scenario);
   const chosen = geographyOf(scenario);
   return (
     <section className="builder-zones" data-card="zones" aria-label={words.zones} tabIndex={-1}>
@@ -51,7 +56,18 @@ export function Zones() {
       </div>
       <ol>
         {zones.map((zone) => (
-          <ZoneLine key={zone.id} zone={zone} />
+          <ZoneLine key={zone.id} zone={zone}>
+            {readersOf(scenario)
+              .filter((reader) => zoneOfReader(scenario, reader) === zone.id)
+              .map((reader) => (
+                <Reader
+                  key={reader.id}
+                  reader={reader}
+                  isOpen={reader.id === opened}
+                  setOpen={(isOpen) => setOpened(isOpen ? reader.id : null)}
+                />
+              ))}
+          </ZoneLine>
         ))}
       </ol>
       {showsPairs && <DistancesSheet onClose={() => setShowsPairs(false)} />}
@@ -59,7 +75,7 @@ export function Zones() {
   );
 }
 
-function ZoneLine({ zone }: { zone: ZoneRow }) {
+function ZoneLine({ zone, children }: { zone: ZoneRow; children: ReactNode }) {
   const { scenario } = useBuilder();
   const { id } = zone;
   const words = sayLong().builder;
@@ -96,7 +112,19 @@ function ZoneLine({ zone }: { zone: ZoneRow }) {
           ))}
         </span>
         <RemoveButton edit={{ do: 'removeZone', zone: id }} name={name} />
-        <Servers zone={id} />
+        <ul>
+          <Servers zone={id} />
+          {children}
+          <li className="builder-adds">
+            <EditButton
+              edit={{ do: 'addReader', zone: id }}
+              className="builder-add"
+              aria-label={words.addTo(words.reader.one, name)}
+            >
+              + {words.reader.one}
+            </EditButton>
+          </li>
+        </ul>
       </div>
     </li>
   );
@@ -134,7 +162,7 @@ function Servers({ zone }: { zone: string }) {
     ),
   ];
   return (
-    <ul>
+    <>
       {servers
         .filter((server) => server.az === zone)
         .map(({ kind, index, id, name }) => {
@@ -151,7 +179,7 @@ function Servers({ zone }: { zone: string }) {
             </li>
           );
         })}
-    </ul>
+    </>
   );
 }
 

@@ -31,10 +31,12 @@ export const builder = {
         tables: 'write to three tables',
         other: 'run the story’s load',
       },
+      withReaders: (load: string, readers: number) =>
+        `${load} beside [[readers|${counted(readers, 'reader')}]]`,
       idle: 'there is [[load|no load]]',
-      copied: (target: string) => `changes go to [[changefeeds|${target}]]`,
-      changefeeds: (count: number) => `[[changefeeds|${counted(count, 'changefeed')}]] copy the changes`,
-      uncopied: 'there is [[changefeeds|no changefeed]]',
+      copied: (target: string) => `changes go to [[feeds|${target}]]`,
+      changefeeds: (count: number) => `[[feeds|${counted(count, 'changefeed')}]] copy the changes`,
+      uncopied: 'there is [[feeds|no changefeed]]',
       targets: {
         tikv: 'a second cluster',
         kafka: 'Kafka',
@@ -76,6 +78,31 @@ export const builder = {
     capture: (letter: string) => `capture ${letter}`,
     holds: (replicas: number, leaders: number) =>
       `${replicas} ${replicas === 1 ? 'replica' : 'replicas'}, ${leaders} leading`,
+    reader: {
+      one: 'reader',
+      name: (id: string) => `reader ${id}`,
+      runsIn: 'runs in',
+      asks: 'asks',
+      replicas: {
+        leader: 'the leader',
+        follower: 'a follower',
+        'leader-and-follower': 'any replica',
+        'prefer-leader': 'the leader, else a follower',
+        'closest-replicas': 'the nearest replica',
+        learner: 'a learner',
+      },
+      figures: { latency: 'median read', traffic: 'across zones per read' },
+      way: (replicas: string) => `asks ${replicas}`,
+      staleWay: (way: string, time: string) => `${way}, ${time} ago`,
+      boundedWay: (way: string, time: string) => `${way}, at most ${time} ago`,
+      asOf: 'reads as of',
+      now: 'now',
+      ago: (time: string) => `${time} ago`,
+      bounded: 'or newer if safe (bounded)',
+      anyReplica: 'A read of the past goes to any replica, unless you choose the nearest.',
+      waits: (time: string) => `It begins when the run is ${time} old. Run further to see it.`,
+      close: (labels: string) => `It counts stores with ${labels} as near.`,
+    },
     changefeeds: 'Changefeeds',
     changefeed: 'changefeed',
     noChangefeeds: 'A changefeed copies every change to another system.',
@@ -117,6 +144,15 @@ export const builder = {
     runShorter: 'Run less far',
     addCaption: 'Add a caption',
     watch: 'Watch it',
+    also: {
+      'bank-chosen':
+        'A reader reads a bank’s accounts, so the load is now “Bank transfers”. Undo takes that back.',
+      'bank-added': 'A reader reads a bank’s accounts, so a bank now runs beside this scenario’s own load.',
+      'readers-moved': 'The readers of that zone have moved to the first zone.',
+      'readers-widened':
+        'The new bank lacks some accounts. Readers that asked for them now read any of its own.',
+      'commands-dropped': 'The commands for that reader were removed with it.',
+    },
     why: {
       limit: 'That is beyond the limits of a scenario.',
       'last-zone': 'A cluster needs at least one zone.',
@@ -137,6 +173,10 @@ export const builder = {
       'needs-database':
         'A redo log needs a one-way changefeed to the second cluster, or to MySQL when there is no second cluster.',
       'whole-tables': 'S3 and MySQL take whole tables, so this changefeed has one span.',
+      'readers-need-bank':
+        'Readers read a bank’s accounts, and this load has none. Remove the readers first.',
+      'reader-named-so': 'A reader has an id that this load needs. Remove that reader first.',
+      'needs-staleness': 'Only a read of the past has a bound. Choose how long ago first.',
       'no-load': 'There is no load. Choose one first.',
       'fixed-mix': 'This load has a fixed share of reads.',
     },

@@ -1,0 +1,92 @@
+import { must } from '../../base/assert.ts';
+import type { ZoneId } from '../../model/ids.ts';
+import { type ReadPolicy, readerProcess } from '../../model/reads.ts';
+import { WATCHABLE_CONFIG } from '../document/defaults.ts';
+import type { ScenarioDoc } from '../document/document.ts';
+import { LIMITS } from '../document/limits.ts';
+import { TIMER_SETTINGS, timersOf, valueIn } from '../document/timers.ts';
+import { DEFAULT_READS, type ReadsWorkload } from '../workloads/reads.ts';
+import { firstBank, hasReaders, readersOf } from '../workloads/traits.ts';
+import { bankLoad, loadOf, setLoad } from './load.ts';
+import type { Edited, Refusal } from './refusal.ts';
+import { renamed, withCommands } from './renaming.ts';
+
+export function zoneOfReader({ cluster }: ScenarioDoc, reader: ReadsWorkload): ZoneId {
+  return reader.az ?? cluster.clientAz;
+}
+
+/** It reads at the leader, as TiDB does by default. It brings a bank if there is none. */
+export function addReader(scenario: ScenarioDoc, zone: ZoneId): Edited {
+  const next = firstBank(scenario) === undefined ? withBank(scenario) : scenario;
+  if (typeof next === 'string') return next;
+  if (next.workload.length >= LIMITS.workloads) return 'limit';
+  const { startAtUs } = must(firstBank(next), 'a bank');
+  const reader = { ...DEFAULT_READS, kind: 'reads', id: freeId(next), az: zone, startAtUs } as const;
+  return { ...withTimersOfReads(next), workload: [...next.workload, reader] };
+}
+
+/** Its commands go with it. The bank stays. */
+export function removeReader(scenario: ScenarioDoc, id: string): Edited {
+  const left = withCommands(
+    scenario,
+    scenario.commands.map((each) => ('reader' in each && each.reader === id ? null : each)),
+  );
+  return {
+    ...renamed(left, new Map([[readerProcess(id), null]])),
+    workload: scenario.workload.filter((spec) => spec.id !== id),
+  };
+}
+
+export function moveReader(scenario: ScenarioDoc, id: string, zone: ZoneId): Edited {
+  return withReader(scenario, id, (reader) => ({ ...reader, az: zone }));
+}
+
+/** A read of the present has no bound. */
+export function setReadPolicy(scenario: ScenarioDoc, id: string, change: Partial<ReadPolicy>): Edited {
+  return withReader(scenario, id, (reader) => {
+    const next = { ...reader, ...change };
+    if (next.stalenessUs > 0) return next;
+    return change.bounded === true ? 'needs-staleness' : { ...next, bounded: false };
+  });
+}
+
+/** The bank takes the place of a load that the builder can make again, and joins one that it cannot. */
+function withBank(scenario: ScenarioDoc): Edited {
+  if (loadOf(scenario) !== null) return setLoad(scenario, 'bank');
+  return { ...scenario, workload: [...scenario.workload, { ...bankLoad(1), id: freeId(scenario, 'bank-') }] };
+}
+
+/** `a`, `b`, … `z`, `aa`. One that a command still names would give that command a new meaning. */
+function freeId({ workload, commands }: ScenarioDoc, prefix = ''): string {
+  for (let i = 0; ; i++) {
+    const id = prefix + String.fromCodePoint(0x61 + (i % 26)).repeat(1 + Math.floor(i / 26));
+    const isNamed = commands.some((each) => 'reader' in each && each.reader === id);
+    if (!isNamed && !workload.some((spec) => spec.id === id)) return id;
+  }
+}
+
+/** A saved document on fast timers may have none for reads. Its safe ts would then advance only every 20 s. */
+function withTimersOfReads(scenario: ScenarioDoc): ScenarioDoc {
+  const { config } = scenario;
+  const areUnset = TIMER_SETTINGS.filter(({ group }) => group === 'reads').every(
+    (setting) => valueIn(config, setting) === setting.real,
+  );
+  return areUnset && !hasReaders(scenario) && timersOf(scenario).timers === 'watchable'
+    ? { ...scenario, config: { ...config, reads: WATCHABLE_CONFIG.reads } }
+    : scenario;
+}
+
+function withReader(
+  scenario: ScenarioDoc,
+  id: string,
+  change: (reader: ReadsWorkload) => ReadsWorkload | Refusal,
+): Edited {
+  const reader = must(
+    readersOf(scenario).find((each) => each.id === id),
+    `reader ${id}`,
+  );
+  const next = change(reader);
+  return typeof next === 'string'
+    ? next
+    : { ...scenario, workload: scenario.workload.map((spec) => (spec === reader ? next : spec)) };
+}

@@ -1,0 +1,144 @@
+import { BookOpen } from 'lucide-react';
+import { type ReaderReport, type ReadPolicy, readerProcess, REPLICA_READS } from '../../model/reads.ts';
+import { US_PER_MS } from '../../model/time.ts';
+import { shownZones } from '../../scenario/builder/distances.ts';
+import type { Edit } from '../../scenario/builder/edits.ts';
+import { zoneOfReader } from '../../scenario/builder/readers.ts';
+import type { ReadsWorkload } from '../../scenario/workloads/reads.ts';
+import { zoneName } from '../base/zone-name.ts';
+import { useUi } from '../state/context.ts';
+import { brief, bytes } from '../strings/format.ts';
+import { say } from '../strings/index.ts';
+import { sayLong } from '../strings/long.ts';
+import { stalenessWords } from '../strings/read-commands.ts';
+import { CardButton } from '../widgets/card-button.tsx';
+import { FloatingCard } from '../widgets/floating-card.tsx';
+import { useBuilder } from './context.ts';
+import { EditButton, RemoveButton, Slider, Toggle } from './controls.tsx';
+import { STALENESSES_US } from './steps.ts';
+
+interface ReaderProps {
+  readonly reader: ReadsWorkload;
+  readonly isOpen: boolean;
+  readonly setOpen: (isOpen: boolean) => void;
+}
+
+/** A reader among the servers of its zone. It says how it reads, and opens a card that changes that. */
+export function Reader({ reader, isOpen, setOpen }: ReaderProps) {
+  const process = readerProcess(reader.id);
+  const isDown = useUi(({ shown }) => shown?.processes.find(({ id }) => id === process)?.health === 'down');
+  const name = sayLong().builder.reader.name(reader.id);
+  return (
+    <li data-kind="reader" data-down={isDown || undefined}>
+      <CardButton
+        data-card="readers"
+        open={isOpen}
+        setOpen={setOpen}
+        card={(place) => (
+          <FloatingCard {...place} label={name} side="bottom" align="start" className="builder-reader">
+            <h2>{name}</h2>
+            <Figures id={reader.id} />
+            <Controls reader={reader} />
+          </FloatingCard>
+        )}
+      >
+        <BookOpen aria-hidden="true" />
+        {name} {isDown ? <em>{say.map.down}</em> : <small>{wayOf(reader)}</small>}
+      </CardButton>
+      <RemoveButton edit={{ do: 'removeReader', reader: reader.id }} name={name} />
+    </li>
+  );
+}
+
+/** A stale read goes to any replica, unless the nearest is asked for. */
+function ignoresChoice({ replicaRead, stalenessUs }: ReadPolicy): boolean {
+  return stalenessUs > 0 && replicaRead !== 'closest-replicas' && replicaRead !== 'leader-and-follower';
+}
+
+function wayOf(reader: ReadPolicy): string {
+  const words = sayLong().builder.reader;
+  const replicas = words.replicas[ignoresChoice(reader) ? 'leader-and-follower' : reader.replicaRead];
+  if (reader.stalenessUs === 0) return words.way(replicas);
+  return words[reader.bounded ? 'boundedWay' : 'staleWay'](
+    words.way(replicas),
+    stalenessWords(reader.stalenessUs),
+  );
+}
+
+/** Null where no read was answered. */
+const FIGURES = {
+  latency: ({ latency }) => (latency === null ? null : brief(latency.p50Ms * US_PER_MS)),
+  traffic: ({ crossAzBytes, answered }) =>
+    answered === 0 ? null : bytes(Math.round(crossAzBytes / answered)),
+} satisfies Record<string, (report: ReaderReport) => string | null>;
+
+/** What the reader got in the run, and in the one before the last edit if that differs. */
+function Figures({ id }: { id: string }) {
+  const { drawn, former } = useBuilder();
+  const words = sayLong().builder;
+  const reports = [drawn, former].map((run) => run?.readers.find((each) => each.id === id));
+  return (['latency', 'traffic'] as const).map((figure) => {
+    const [value = null, was = null] = reports.map((report) => report && FIGURES[figure](report));
+    return (
+      <p key={figure} className="builder-row" data-figure={figure}>
+        {words.reader.figures[figure]}
+        <span className="whitespace-nowrap">
+          <b className="num">{value ?? '–'}</b>
+          {was !== null && was !== value && <small>{words.was(was)}</small>}
+        </span>
+      </p>
+    );
+  });
+}
+
+function Controls({ reader }: { reader: ReadsWorkload }) {
+  const { scenario, session, moment } = useBuilder();
+  const { id, replicaRead, stalenessUs, bounded, labels } = reader;
+  const words = sayLong().builder.reader;
+  const policy = (change: Partial<ReadPolicy>): Edit => ({ do: 'readPolicy', reader: id, change });
+  const close = Object.entries(labels ?? {}).map((pair) => pair.join('='));
+  return (
+    <>
+      <label className="builder-row">
+        {words.runsIn}
+        <select
+          className="field"
+          value={zoneOfReader(scenario, reader)}
+          onChange={({ target }) => session.edit({ do: 'moveReader', reader: id, zone: target.value })}
+        >
+          {shownZones(scenario).map((zone) => (
+            <option key={zone.id} value={zone.id}>
+              {zoneName(zone)}
+            </option>
+          ))}
+        </select>
+      </label>
+      <fieldset className="builder-choices">
+        <legend>{words.asks}</legend>
+        {REPLICA_READS.map((each) => (
+          <EditButton
+            key={each}
+            edit={policy({ replicaRead: each })}
+            aria-pressed={each === replicaRead}
+            title={`tidb_replica_read = ${each}`}
+          >
+            {words.replicas[each]}
+          </EditButton>
+        ))}
+      </fieldset>
+      <Slider
+        name={words.asOf}
+        steps={STALENESSES_US}
+        value={stalenessUs}
+        words={(us) => (us === 0 ? words.now : words.ago(stalenessWords(us)))}
+        edit={(us) => policy({ stalenessUs: us })}
+      />
+      <Toggle name={words.bounded} isOn={bounded} edit={policy({ bounded: !bounded })} />
+      <div className="builder-note" aria-live="polite">
+        {ignoresChoice(reader) && <p>{words.anyReplica}</p>}
+        {!bounded && stalenessUs >= moment && <p>{words.waits(stalenessWords(stalenessUs))}</p>}
+        {replicaRead === 'closest-replicas' && close.length > 0 && <p>{words.close(close.join(', '))}</p>}
+      </div>
+    </>
+  );
+}
