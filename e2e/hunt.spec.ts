@@ -78,6 +78,16 @@ test('a find that nobody would notice is followed by its harm, which can be watc
   await expect(harm).toContainText('Yes. In another run');
 });
 
+test('a hunt for the harm that is stopped does not say that it found none', async ({ page }) => {
+  test.setTimeout(240_000);
+  await page.goto('./#/hunt/R-PREVOTE');
+  const harm = page.getByRole('region', { name: 'Can it do harm?' });
+  await expect(harm).toContainText('so far', LONG);
+  await button(page, 'Stop').click();
+  await expect(harm).toContainText('was stopped after');
+  await expect(screen(page)).toContainText('stopped before it came to the futures');
+});
+
 test('a hunt in the open scenario can be stopped, says that it proves nothing, and takes a lag as its goal', async ({
   page,
 }) => {

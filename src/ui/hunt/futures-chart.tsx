@@ -16,7 +16,8 @@ const LATERS: readonly Later[] = ['dropped', 'kept'];
 const LANES_MAX = 4;
 
 /** Along the shrunk run: from each moment, how many futures fail. */
-export function FuturesChart({ state: { shrunk, futures }, onOpen }: { state: HuntState; onOpen: Open }) {
+export function FuturesChart({ state, onOpen }: { state: HuntState; onOpen: Open }) {
+  const { shrunk, futures } = state;
   const [later, setLater] = useState<Later>('dropped');
   const words = sayLong().hunt.futures;
   return (
@@ -35,13 +36,18 @@ export function FuturesChart({ state: { shrunk, futures }, onOpen }: { state: Hu
       </header>
       <div className="hunt-plot">
         {shrunk === null || futures === null ? (
-          <p>{words.waiting}</p>
+          <p>{words[whyNone(state)]}</p>
         ) : (
           <Plot run={shrunk} futures={futures} later={later} onOpen={onOpen} />
         )}
       </div>
     </section>
   );
+}
+
+function whyNone({ phase, stopped, shrunk }: HuntState): 'waiting' | 'afterHarm' | 'stopped' {
+  if (stopped && shrunk !== null) return 'stopped';
+  return phase === 'harm' ? 'afterHarm' : 'waiting';
 }
 
 function Plot({

@@ -3,8 +3,15 @@ import { formatMoment } from '../../model/time.ts';
 import { tell } from '../strings/index.ts';
 import { sayLong } from '../strings/long.ts';
 
+interface HarmProps {
+  readonly state: HuntState;
+  /** A hunt that ends with an error stays in its phase. */
+  readonly isWorking: boolean;
+  readonly onOpen: (harmful: Failing) => void;
+}
+
 /** Where the find breaks only an internal invariant: the run in which a client or target is harmed, or that there was none. */
-export function HarmStrip({ state, onOpen }: { state: HuntState; onOpen: (harmful: Failing) => void }) {
+export function HarmStrip({ state, isWorking, onOpen }: HarmProps) {
   const { harm } = state;
   if (harm === null) return null;
   const words = sayLong().hunt.harm;
@@ -13,7 +20,7 @@ export function HarmStrip({ state, onOpen }: { state: HuntState; onOpen: (harmfu
     <section className="hunt-harm" aria-label={words.name}>
       <h2>{words.name}</h2>
       {harmful === null ? (
-        <p>{words[whyNone(state)](harm.runs)}</p>
+        <p>{words[whyNone(state, isWorking)](harm.runs)}</p>
       ) : (
         <>
           <p>
@@ -30,7 +37,7 @@ export function HarmStrip({ state, onOpen }: { state: HuntState; onOpen: (harmfu
 }
 
 /** The futures begin only once the hunt for the harm has used up its budget. */
-function whyNone({ phase, stopped, futures }: HuntState): 'hunting' | 'stopped' | 'none' {
-  if (phase === 'harm') return 'hunting';
-  return stopped && futures === null ? 'stopped' : 'none';
+function whyNone({ futures }: HuntState, isWorking: boolean): 'hunting' | 'stopped' | 'none' {
+  if (futures !== null) return 'none';
+  return isWorking ? 'hunting' : 'stopped';
 }

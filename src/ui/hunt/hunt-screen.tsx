@@ -77,7 +77,7 @@ export function HuntScreen({ request }: { request: HuntRequest }) {
           <ShrinkCard state={state} />
           <DamageCard shown={shown} />
         </div>
-        <HarmStrip state={state} onOpen={(harmful) => void watchFailure(harmful)} />
+        <HarmStrip state={state} isWorking={isWorking} onOpen={(harmful) => void watchFailure(harmful)} />
         <FuturesChart state={state} onOpen={(scenario, at) => void watch(scenario, at)} />
         <footer className="hunt-foot">
           {timed !== null && <TimersLabel scenario={timed} />}

@@ -78,12 +78,16 @@ export class HuntSession {
     const update = (change: Partial<Session>) => {
       if (this.pool === pool) this.store.setState(change);
     };
-    const fail = (error: unknown) =>
+    const fail = (error: unknown) => {
+      pool.close();
       update({ error: error instanceof Error ? error.message : String(error) });
+    };
     let drawn: Shrunk | null = null;
     const onState = (state: HuntState) => {
       update({ state });
-      if (state.phase === 'shrinking' || state.shrunk === drawn || this.pool !== pool) return;
+      // The find is reported while the phase is still `hunting`. Its long run could be drawn last, and replace the shrunk one.
+      const isShrunk = state.phase !== 'hunting' && state.phase !== 'shrinking';
+      if (!isShrunk || state.shrunk === drawn || this.pool !== pool) return;
       drawn = state.shrunk;
       if (drawn !== null)
         drawDamage(this.page.startSpareEngine, drawn, plan.goal).then((damage) => update({ damage }), fail);

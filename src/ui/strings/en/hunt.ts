@@ -76,6 +76,8 @@ export const hunt = {
       note: (count: number) =>
         `From each moment, ${count} futures run with other random draws. They are evidence, not proof.`,
       waiting: 'Once a run has failed and is shrunk, its futures grow here.',
+      afterHarm: 'The futures grow here once the hunt for the harm has ended.',
+      stopped: 'The hunt was stopped before it came to the futures.',
       later: 'Later steps',
       laters: { dropped: 'dropped', kept: 'kept' },
       justBefore: (moment: string) => `just before ${moment}`,
