@@ -27,10 +27,14 @@ describe('a follower read', () => {
   });
 
   test('wakes a hibernating Region', () => {
-    const { reader, report } = playReaders(
-      { far: { ...CLOSEST, startAtUs: '4s' } },
-      { seconds: 5, bank: { endAtUs: '500ms' }, set: ['raft.hibernate=true'] },
-    );
+    const play = (seconds: number) =>
+      playReaders(
+        { far: { ...CLOSEST, startAtUs: '4s' } },
+        { seconds, bank: { endAtUs: '500ms' }, set: ['raft.hibernate=true'] },
+      );
+    const before = play(3.9).engine.frame();
+    expect(before.peers.map(({ note }) => note)).toEqual(Array(3).fill('hibernated'));
+    const { reader, report } = play(5);
     expect(reader('far').served.follower).toBeGreaterThan(3);
     expect(reader('far').latency?.maxMs).toBeLessThan(150);
     expect(report.ok).toBe(true);

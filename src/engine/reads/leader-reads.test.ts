@@ -14,6 +14,7 @@ describe('a reader at the leaders', () => {
     expect(far.served).toMatchObject({ lease: far.answered, follower: 0, stale: 0 });
     expect(far.crossAzBytes).toBeGreaterThan(1_000 * far.answered);
     expect(far.costUsd).toBeGreaterThan(0);
+    expect(reader('near').answered).toBeGreaterThan(15);
     expect(reader('near').crossAzBytes).toBe(0);
     expect(report.outcome.result).toBe('ok');
     expect(report.warnings).toEqual([]);

@@ -24,6 +24,7 @@ describe('the safe ts', () => {
   test('reaches followers and learners one round after the leader', () => {
     const stores = [{ az: 'az-1' }, { az: 'az-2' }, { az: 'az-3' }, { az: 'az-3', learners: true }];
     const run = playReaders(SLOW, { cluster: { ...farZone(30_000), stores } });
+    expect(agesAt(1, run).length).toBeGreaterThanOrEqual(4);
     expect(Math.max(...agesAt(1, run))).toBeLessThan(100);
     for (const store of [3, 4]) {
       expect(agesAt(store, run).length).toBeGreaterThanOrEqual(3);
@@ -39,6 +40,7 @@ describe('the safe ts', () => {
     );
     expect(run.engine.frame().peers.map(({ note }) => note)).toEqual(Array(3).fill('hibernated'));
     expect(agesAt(3, run, 4.2).length).toBeGreaterThanOrEqual(3);
+    expect(Math.max(...agesAt(3, run, 4.2))).toBeLessThan(750);
   });
 
   test('stays sound through a split, a transfer, a merge, a restart and a snapshot', () => {
