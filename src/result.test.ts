@@ -41,6 +41,13 @@ test.each(['first-light', 'txn-bank'])('the end of %s does not hide that writes 
   expect(result).toMatch(/no service for.* No promise was broken, but the run is degraded\.$/);
 });
 
+test.each([
+  ['reads-zone-cut', /Reader “nearest” had no answer for 8\.2 s, from 6\.0 s on\..* held\.$/],
+  ['reads-too-old', /Reader “far” has had no answer for 3\.0 s\. 59 reads failed\..* degraded\.$/],
+])('the end of %s does not hide what readers lacked', async (id, words) => {
+  expect(await resultAtEnd(must(libraryDoc(id), 'a story'))).toMatch(words);
+});
+
 function resultAtEnd(scenario: ScenarioDoc): Promise<string> {
   const built = createEngine(scenario, { history: true, keptKinds: kindsToKeep(scenario) });
   if (!built.ok) throw new Error(built.error);

@@ -48,3 +48,21 @@ test('views that were behind already are not said to have kept up', () => {
   expect(sentence).toMatch(/views have fallen behind\.$/);
   expect(sentence).not.toContain('no view');
 });
+
+const READERS = storyOf('reads-three-ways');
+const CUT = '6s fault id=cut fault=partition-az az=az-3';
+
+test.each([
+  [8, [CUT], 'degraded', /^You cut off zone 3\. Two readers get no answer, the first since \d\.\d s\.$/],
+  [10, [CUT], 'degraded', /No write noticed\. Two readers get no answer/],
+  [9, [CUT, '6s kill process=store-2'], 'degraded', /writes must wait\. Two readers get no answer/],
+  [10, [CUT, '7s heal id=cut'], 'ok', /Reader “\w+” had no answer for \d\.\d s/],
+  [
+    9,
+    ['6s setReads reader=stale stalenessUs=200ms'],
+    'ok',
+    /Reads of “stale” take \d\d ms on average, not 0\.\d ms; a read/,
+  ],
+])('at %i s after %j the sentence speaks of readers', (seconds, script, result, words) => {
+  expect(toldAt(seconds, script, READERS)).toEqual([result, expect.stringMatching(words)]);
+});

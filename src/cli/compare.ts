@@ -123,5 +123,7 @@ function violations({ outcome }: Report): string {
 
 function number(value: number | null): string {
   if (value === null) return '—';
-  return Number.isInteger(value) ? String(value) : value.toFixed(3);
+  if (Number.isInteger(value)) return String(value);
+  // What a short run's reads cost is a small part of a cent.
+  return value.toFixed(Math.abs(value) < 0.001 ? 9 : 3);
 }

@@ -1,6 +1,6 @@
 import type { Delivery, Effect, Gap, Outcome } from '../model/outcome.ts';
 import { isStuck, lengthMs, PAIRS } from '../model/outcome.ts';
-import { regionsOf } from '../model/tell-outcome.ts';
+import { readerClause, regionsOf } from '../model/tell-outcome.ts';
 import { counted, grouped, span } from '../model/words/amounts.ts';
 import { english } from '../model/words/index.ts';
 import { regionsNamed } from '../model/words/outcome.ts';
@@ -58,10 +58,25 @@ function serviceLines({ service, atMs }: Outcome): string[] {
 
 function readsLines({ reads }: Outcome): string[] {
   if (reads === undefined) return [];
-  const { answered, failed, waiting } = reads;
-  return [
-    `${counted(answered + failed + waiting, 'read')}: ${grouped(answered)} answered, ${grouped(failed)} failed, ${grouped(waiting)} still waiting`,
-  ];
+  const { answered, failed, waiting, longestGap, openGaps } = reads;
+  const counts = `${counted(answered + failed + waiting, 'read')}: ${grouped(answered)} answered, ${grouped(failed)} failed, ${grouped(waiting)} still waiting`;
+  if (longestGap === null) return [counts];
+  const list = openGaps.slice(0, GAPS_SHOWN).map((gap) => `reader ${gap.reader} since ${moment(gap.fromMs)}`);
+  if (openGaps.length > list.length) list.push(`and ${openGaps.length - list.length} more`);
+  if (longestGap.lengthMs > (openGaps[0]?.lengthMs ?? 0))
+    list.unshift(
+      `reader ${longestGap.reader} at ${moment(longestGap.fromMs)} for ${span(longestGap.lengthMs)}`,
+    );
+  return [counts, `no answer for up to ${span(longestGap.lengthMs)}: ${list.join(', ')}`];
+}
+
+/** What a last line must not leave out, whatever the result. */
+function silenceOf({ reads }: Outcome): string | null {
+  if (reads === undefined) return null;
+  const { answered, longestGap: gap, openGaps } = reads;
+  if (gap === null) return answered === 0 ? 'no read has been answered' : null;
+  const isOpen = openGaps[0]?.lengthMs === gap.lengthMs;
+  return `reader “${gap.reader}” ${isOpen ? 'has had' : 'had'} no answer for ${span(gap.lengthMs)}`;
 }
 
 function gapText(gap: Gap, whose: string): string {
@@ -99,15 +114,24 @@ function deliveryLine(each: Delivery): string {
 
 export function resultLine(outcome: Outcome): string {
   const { result, safety, notJudged } = outcome;
+  const silence = silenceOf(outcome);
+  const withSilence = (line: string, joint: string) =>
+    silence === null ? line : `${line}${joint}${silence}`;
   switch (result) {
     case 'broken':
       return `NOT ok: ${safety.violated.join(', ')} violated`;
     case 'degraded':
-      return `degraded: no promise was broken, but ${troublesOf(outcome).join(', and ')}`;
+      return withSilence(
+        `degraded: no promise was broken, but ${troublesOf(outcome).join(', and ')}`,
+        ', and ',
+      );
     case 'unjudged':
-      return `not judged: ${notJudged.map(({ says }) => put(says, english)).join('; ')}`;
+      return withSilence(`not judged: ${notJudged.map(({ says }) => put(says, english)).join('; ')}`, '; ');
     case 'ok':
-      return `ok: ${[`${counted(safety.judged, 'check')} held`, ...wellOf(outcome)].join(', ')}`;
+      return withSilence(
+        `ok: ${[`${counted(safety.judged, 'check')} held`, ...wellOf(outcome)].join(', ')}`,
+        ', but ',
+      );
   }
 }
 
@@ -206,6 +230,8 @@ function effectText({ figure, subject, a, b }: Effect): string {
       return `${counted(b, 'acknowledged change')} lost, not ${grouped(a)}`;
     case 'violation':
       return `${counted(b, 'violation')} of ${subject}, not ${grouped(a)}`;
+    default:
+      return put(readerClause({ figure, subject, a, b }), english);
   }
 }
 

@@ -33,6 +33,14 @@ describe('run', () => {
     expect([strict.code, lastLines(strict.out), (await real('run', ...words)).code]).toEqual([code, last, 0]);
   });
 
+  test.each([
+    [[], 'ok: 17 checks held, every write was answered, but reader “nearest” had no answer for 8.2 s'],
+    [['--until', '9s'], 'but 2 reads still wait, and reader “nearest” has had no answer for 3.0 s'],
+    [['--until', '300ms'], 'no read has been answered'],
+  ])('ends with the longest gap of its readers: %j', async (flags, words) => {
+    expect(lastLines((await real('run', 'reads-zone-cut', ...flags)).out)).toContain(words);
+  });
+
   test('does not say that writes were answered before the first one is', async () => {
     const stalled = [1, 2].flatMap((n) => [
       '--do',

@@ -22,6 +22,7 @@ import { firstDifference, inOrder } from '../scenario/document/commands.ts';
 import type { Advanced, Caption, Engine, EngineOptions, Refusal, TraceFilter, TraceWindow } from './api.ts';
 import { LIMITS } from '../scenario/document/limits.ts';
 import type { RunPrint } from '../scenario/link/run-print.ts';
+import { hasReaders } from '../scenario/workloads/traits.ts';
 import { AnalysisHistory } from './analysis/analysis-history.ts';
 import { committedIn } from './frames/committed.ts';
 import { frameOf } from './frames/frame.ts';
@@ -47,7 +48,6 @@ import { startRun } from './run/start.ts';
 import { TraceHistory } from './history/trace-history.ts';
 import type { Describe } from './history/trace-store.ts';
 import { Waiting } from './history/run-until.ts';
-import { hasReaders } from '../scenario/workloads/traits.ts';
 
 /** Items that one `step` to the next message or tick may take: more means that there is none. */
 const STEP_ITEMS_MAX = 100_000;
@@ -402,7 +402,12 @@ export class EngineCore implements Omit<
   }
 
   scrape(): Scrape {
-    return this.analysisHistory.analysis.collector.scrape(this.run.world);
+    const { run } = this;
+    const { at, samples } = this.analysisHistory.analysis.collector.scrape(run.world);
+    return {
+      at,
+      samples: hasReaders(run.scenario) ? [...samples, ...part('reads').readerSamples(run)] : samples,
+    };
   }
 
   get runAtCursor(): Run {

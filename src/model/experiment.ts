@@ -33,6 +33,22 @@ export interface Figures {
   /** When the last write that waited ended; null if none has. */
   readonly waitEndedAt: SimTime | null;
   readonly slowestUs: number | null;
+  /** Absent without a `reads` workload. */
+  readonly readers?: readonly ReaderFigures[];
+}
+
+export interface ReaderFigures {
+  readonly id: string;
+  readonly answered: number;
+  readonly failed: number;
+  /** Its process has been down or paused. */
+  readonly hasStopped: boolean;
+  /** Its present gap, 0 without one, and the worst. */
+  readonly gapUs: number;
+  readonly worstGapUs: number;
+  /** The mean, in which a read that waits counts with its age. Like the bytes between zones, null with too few answers. */
+  readonly latencyUs: number | null;
+  readonly bytesPerRead: number | null;
 }
 
 /** The same write, by key and start, in both runs. */

@@ -42,7 +42,7 @@ export function compareReport(a: Variant, b: Variant, effects: readonly Effect[]
 /** Said of the run as a whole or of this machine: nothing to compare. */
 const APART: readonly string[] = ['seed', 'timers', 'wallMs'];
 
-/** Every number of two reports under its path; a figure that only one of them has is there too. */
+/** Every number of two reports under its path, a reader's under its id; a figure that only one of them has is there too. */
 export function figuresOf(a: Report, b: Report): readonly Figure[] {
   const left = numbersOf(a);
   const right = numbersOf(b);
@@ -63,7 +63,11 @@ function numbersOf(report: Report): ReadonlyMap<string, number> {
       for (const [name, inner] of Object.entries(value)) visit(inner, path === '' ? name : `${path}.${name}`);
     }
   };
-  for (const [name, value] of Object.entries(report)) if (!APART.includes(name)) visit(value, name);
+  for (const [name, value] of Object.entries(report)) {
+    if (!APART.includes(name)) visit(value, name);
+    // Beside their sums in the outcome, and not behind every kind of message.
+    if (name === 'outcome') for (const reader of report.reads ?? []) visit(reader, `reads.${reader.id}`);
+  }
   for (const check of report.checks) {
     if (check.violations > 0) found.set(`violations.${check.id}`, check.violations);
   }

@@ -96,6 +96,18 @@ export interface ReadsOutcome {
   readonly waiting: number;
   /** Those of `waiting` that are older than an election timeout. */
   readonly stuck: number;
+  /** The longest of any reader, over or not; null without one. */
+  readonly longestGap: ReadGap | null;
+  /** Those that no answer has ended, the longest first. */
+  readonly openGaps: readonly ReadGap[];
+}
+
+/** From the beginning of a read until its reader got any answer, where that is longer than distance explains. */
+export interface ReadGap {
+  /** The id of its workload. */
+  readonly reader: string;
+  readonly fromMs: number;
+  readonly lengthMs: number;
 }
 
 /** A time in which some keys had no service. */
@@ -171,14 +183,25 @@ export function lengthMs({ fromMs, untilMs }: Gap, atMs: number): number {
   return (untilMs ?? atMs) - fromMs;
 }
 
-/** A difference between two runs that is not chance. Times are in ms. */
+/** A difference between two runs that is not chance. Times are in ms, and more is worse. */
 export interface Effect {
-  readonly figure: 'withoutService' | 'latency' | 'lag' | 'lost' | 'violation';
-  /** The changefeed or view of a lag, the check of a violation, or for the latency of the Regions that were named `region:6` or `regions`. Otherwise null. */
+  readonly figure: 'withoutService' | 'latency' | 'lag' | 'lost' | 'violation' | ReaderFigure;
+  /** The changefeed or view of a lag, the check of a violation, the reader, or for the latency of the Regions that were named `region:6` or `regions`. Otherwise null. */
   readonly subject: string | null;
   /** Without the action, or in variant a. */
   readonly a: number;
   readonly b: number;
+}
+
+/**
+ * A reader's longest gap, its reads that failed, the answers that it lacks beside the other run, its mean latency, and the bytes
+ * between zones for each of its reads.
+ */
+const READER_FIGURES = ['readGap', 'failedReads', 'missedReads', 'readLatency', 'readBytes'] as const;
+export type ReaderFigure = (typeof READER_FIGURES)[number];
+
+export function isOfReader(effect: Effect): effect is Effect & { readonly figure: ReaderFigure } {
+  return READER_FIGURES.some((figure) => figure === effect.figure);
 }
 
 /** A difference is an effect only if it comes in so many pairs of runs, always in the same direction. */

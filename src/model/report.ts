@@ -39,7 +39,7 @@ export interface Report {
   };
   readonly latency: {
     readonly write: Quantiles | null;
-    /** Gets, and the reads of transactions from their start ts on. */
+    /** Gets, the reads of transactions from their start ts on, and those of readers with the wait for it. */
     readonly read: Quantiles | null;
     /** Of upstream writes, from their arrival at the storage layer to their proposal: guard, timestamps, encoding, waiting. */
     readonly prePropose: Quantiles | null;

@@ -17,6 +17,8 @@ export type SeriesId =
 /** The age of a materialized view: `age:cluster/view`. */
 export type AgeId = `age:${string}`;
 export type LineId = SeriesId | AgeId;
+/** The latency of a reader, or how long it has gone without an answer: `read:ID`. */
+export type ReadId = `read:${string}`;
 
 /** Columns for charts: one value per bucket of simulated time; NaN where a bucket has no data. */
 export interface SeriesWindow {
@@ -24,7 +26,7 @@ export interface SeriesWindow {
   /** Start of each bucket, µs. */
   readonly t: Float64Array;
   /** Milliseconds (lags and latencies) or operations per second. */
-  readonly values: Readonly<Record<LineId, Float64Array>>;
+  readonly values: Readonly<Record<LineId | ReadId, Float64Array>>;
   /** Of an imported cluster: its counts over the whole run, whatever the window. */
   readonly census?: readonly CountPoint[];
   /** Commands and faults on the same axis. */

@@ -1,11 +1,11 @@
-import type { Delivery, Gap, Outcome } from './outcome.ts';
+import type { Delivery, Effect, Gap, Outcome, ReaderFigure } from './outcome.ts';
 import { furthestBehind, isStuck, lengthMs, SECOND_CLUSTER } from './outcome.ts';
 import { isLostUpstream } from './verdict.ts';
-import type { DeliveryName, NamedRegions, OutcomeStatement } from './words/outcome.ts';
+import type { DeliveryName, NamedRegions, OutcomeStatement, ReaderClause } from './words/outcome.ts';
 
 /** Chooses the sentences for an outcome. They lead with time: a stuck thread sends nothing more, so percentiles hardly move. */
 
-/** Service, then delivery, then what was damaged or not judged. Violations have their own words. */
+/** Service, reads and delivery, then what was damaged or not judged. Violations have their own words. */
 export function tellOutcome(outcome: Outcome): OutcomeStatement[] {
   if (outcome.atMs === 0) return [['outcome.nothing-yet']];
   const service = [...tellService(outcome), ...tellReads(outcome)];
@@ -48,12 +48,36 @@ export function tellService(outcome: Outcome): OutcomeStatement[] {
   return [['outcome.all-answered', answered, latency?.maxMs ?? 0], ...told];
 }
 
-/** What is wrong with the reads of `reads` workloads; empty if nothing is. */
-export function tellReads({ reads }: Outcome): OutcomeStatement[] {
+/** What the `reads` workloads lack or have lacked; empty if nothing. */
+export function tellLackOfReads({ reads }: Outcome): OutcomeStatement[] {
+  if (reads === undefined) return [];
+  const { answered, failed, stuck, longestGap, openGaps } = reads;
+  const [open] = openGaps;
   const told: OutcomeStatement[] = [];
-  if (reads?.stuck) told.push(['outcome.reads-stuck', reads.stuck]);
-  if (reads?.failed) told.push(['outcome.reads-failed', reads.failed]);
+  if (open !== undefined) told.push(['outcome.readers-silent', open.reader, openGaps.length, open.lengthMs]);
+  else if (stuck > 0) told.push(['outcome.reads-stuck', stuck]);
+  if (longestGap !== null && longestGap.lengthMs > (open?.lengthMs ?? 0))
+    told.push(['outcome.read-gap', longestGap.reader, longestGap.fromMs, longestGap.lengthMs]);
+  if (failed > 0) told.push(['outcome.reads-failed', failed]);
+  if (answered === 0) told.push(['outcome.reads-answered', 0]);
   return told;
+}
+
+/** The same, or else how many reads were answered; empty without readers. */
+export function tellReads(outcome: Outcome): OutcomeStatement[] {
+  const lack = tellLackOfReads(outcome);
+  return lack.length > 0 || outcome.reads === undefined
+    ? lack
+    : [['outcome.reads-answered', outcome.reads.answered]];
+}
+
+export function readerClause({
+  figure,
+  subject,
+  a,
+  b,
+}: Effect & { readonly figure: ReaderFigure }): ReaderClause {
+  return [`effect.${figure}`, subject ?? '', b, a];
 }
 
 /** What has no service right now; empty if everything has. */

@@ -29,6 +29,7 @@ import { lagUs, pdTimeUs } from '../run/watch.ts';
 import type { EffectiveWrite } from './write-tracker.ts';
 import { WriteTracker } from './write-tracker.ts';
 import { part } from '../parts/index.ts';
+import type { ReadsSampled } from '../reads/index.ts';
 import type { StreamStats } from '../streaming/index.ts';
 
 /** Marks and incidents kept: more do not fit on any timeline; what comes after is in the trace. Commands are always incidents. */
@@ -68,6 +69,7 @@ export class Analysis {
   private readonly checkpoints: Map<ChangefeedId, Ts>;
   /** The command being carried out, as its place in the document. */
   private command = -1;
+  private readers: ReadsSampled = [];
 
   constructor(
     scenario: ScenarioDoc,
@@ -133,6 +135,7 @@ export class Analysis {
     this.length = from.length;
     this.sampledAt = from.sampledAt;
     this.command = from.command;
+    this.readers = from.readers;
   }
 
   clone(): Analysis {
@@ -178,11 +181,19 @@ export class Analysis {
   }
 
   /** Called on a rhythm of simulated time. */
-  sample(world: World, { lags, rehearsal, service }: Watch): void {
+  sample(world: World, { lags, patience, rehearsal, service }: Watch): void {
     const { resolvedUs, checkpointUs } = lags;
     const { now } = world;
     this.sampledAt = now;
     this.streams?.sample(world, this.series);
+    if (hasReaders(this.scenario))
+      this.readers = part('reads').sampleReaders(
+        this.scenario,
+        world,
+        patience.waitsUs,
+        this.series,
+        this.readers,
+      );
     const [outage, ...more] = service.outages.all.filter(
       ({ hasMajority, noticedAt }) => hasMajority && noticedAt === now,
     );
@@ -229,12 +240,7 @@ export class Analysis {
         if (event.kind === 'txn.begun') this.reading.set(event.request, at);
         return;
       case 'txn.read':
-        if (event.keys.length > 0) this.totals.read.add(at - (this.reading.get(event.request) ?? at));
-        this.reading.delete(event.request);
-        if (!isReader(event.client)) return;
-        this.totals.endedAt = at;
-        this.totals.gets++;
-        this.series.onReadAcked(at);
+        this.onTxnRead(event, at);
         return;
       case 'txn.aborted':
         this.reading.delete(event.request);
@@ -255,6 +261,16 @@ export class Analysis {
     this.series.onReadAcked(at);
     this.totals.gets++;
     this.totals.read.add(event.latencyUs);
+  }
+
+  /** A reader's latency is in its own tally. */
+  private onTxnRead({ client, request, keys }: EventOf<'txn.read'>, at: SimTime): void {
+    if (isReader(client)) {
+      this.totals.endedAt = at;
+      this.totals.gets++;
+      this.series.onReadAcked(at);
+    } else if (keys.length > 0) this.totals.read.add(at - (this.reading.get(request) ?? at));
+    this.reading.delete(request);
   }
 
   private onProposed(event: EventOf<'raw.proposed'>, at: SimTime): void {
@@ -378,11 +394,13 @@ const MARK_OF: Readonly<Partial<Record<string, MarkRow['kind']>>> = {
 /** The checks that are named, or else those that the document can give something to judge. */
 function checksOf(scenario: ScenarioDoc, ids: readonly string[] | undefined): readonly CheckSpec[] {
   const { cluster } = scenario;
+  // A check of a part may be named for any document.
+  const needsAll = ids?.some((id) => COMMON_CHECKS.every((spec) => spec.id !== id)) === true;
   const specs = [
     ...COMMON_CHECKS,
-    ...((ids ?? cluster.tables) === undefined ? [] : part('schemaChecks').SCHEMA_CHECKS),
-    ...((ids ?? cluster.streaming) === undefined ? [] : part('streaming').STREAM_CHECKS),
-    ...(ids !== undefined || hasReaders(scenario) ? [part('reads').safeTsSound] : []),
+    ...(needsAll || cluster.tables !== undefined ? part('schemaChecks').SCHEMA_CHECKS : []),
+    ...(needsAll || cluster.streaming !== undefined ? part('streaming').STREAM_CHECKS : []),
+    ...(needsAll || hasReaders(scenario) ? [part('reads').safeTsSound] : []),
   ];
   return ids === undefined ? specs : named(specs, ids);
 }

@@ -51,7 +51,9 @@ export function reportOf(run: Run, analysis: Analysis): Report {
     workload: workloadOf(world),
     latency: {
       write: quantilesOf(totals.write),
-      read: quantilesOf(totals.read),
+      read: quantilesOf(
+        hasReaders(scenario) ? part('reads').withReadersLatency(totals.read, run) : totals.read,
+      ),
       prePropose: quantilesOf(totals.prePropose),
       cdc: quantilesOf(totals.cdc),
       resolvedTsLag: quantilesOf(totals.resolvedLag),

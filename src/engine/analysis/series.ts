@@ -1,5 +1,5 @@
 import { Sketch } from '../../base/sketch.ts';
-import type { AgeId, LineId, SeriesId, SeriesWindow } from '../../model/series.ts';
+import type { AgeId, LineId, ReadId, SeriesId, SeriesWindow } from '../../model/series.ts';
 import type { SimTime } from '../../model/time.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { SAMPLE_US } from '../run/rates.ts';
@@ -18,12 +18,12 @@ class Bucket {
   checkpointLagUs = -1;
   /** Age of the oldest write that waited at a sample, µs; −1: none did. */
   waitingUs = -1;
-  /** Largest age of each materialized view, µs. */
-  ages: Map<AgeId, number> | null = null;
+  /** Largest age of each materialized view, and largest latency of each reader, µs. */
+  peaks: Map<AgeId | ReadId, number> | null = null;
 
-  onAge(id: AgeId, us: number): void {
-    this.ages ??= new Map();
-    this.ages.set(id, Math.max(us, this.ages.get(id) ?? 0));
+  onPeak(id: AgeId | ReadId, us: number): void {
+    this.peaks ??= new Map();
+    this.peaks.set(id, Math.max(us, this.peaks.get(id) ?? 0));
   }
 
   merge(other: Bucket): void {
@@ -32,7 +32,7 @@ class Bucket {
     this.write.merge(other.write);
     this.prePropose.merge(other.prePropose);
     this.cdc.merge(other.cdc);
-    other.ages?.forEach((us, id) => this.onAge(id, us));
+    other.peaks?.forEach((us, id) => this.onPeak(id, us));
     this.waitingUs = Math.max(this.waitingUs, other.waitingUs);
     this.resolvedLagUs = Math.max(this.resolvedLagUs, other.resolvedLagUs);
     this.checkpointLagUs = Math.max(this.checkpointLagUs, other.checkpointLagUs);
@@ -45,7 +45,7 @@ class Bucket {
     copy.write = this.write.clone();
     copy.prePropose = this.prePropose.clone();
     copy.cdc = this.cdc.clone();
-    copy.ages = this.ages && new Map(this.ages);
+    copy.peaks = this.peaks && new Map(this.peaks);
     copy.waitingUs = this.waitingUs;
     copy.resolvedLagUs = this.resolvedLagUs;
     copy.checkpointLagUs = this.checkpointLagUs;
@@ -92,8 +92,8 @@ export class Series {
     bucket.waitingUs = Math.max(bucket.waitingUs, us ?? -1);
   }
 
-  onAge(at: SimTime, id: AgeId, us: number): void {
-    this.at(at).onAge(id, us);
+  onPeak(at: SimTime, id: AgeId | ReadId, us: number): void {
+    this.at(at).onPeak(id, us);
   }
 
   /** `[from, to)` in at most `points` buckets, none finer than what was kept. */
@@ -103,7 +103,7 @@ export class Series {
     const step = Math.max(1, Math.ceil((end - first) / Math.max(1, points)));
     const length = Math.ceil((end - first) / step);
     const starts = new Float64Array(length);
-    const values: Record<LineId, Float64Array> = emptyColumns(length);
+    const values: Record<LineId | ReadId, Float64Array> = emptyColumns(length);
     const bucketUs = this.bucketUs * step;
     for (let i = 0; i < length; i++) {
       const start = first + i * step;
@@ -111,7 +111,7 @@ export class Series {
       const merged =
         step === 1 ? (this.buckets[start] as Bucket) : this.mergedFrom(start, Math.min(end, start + step));
       fill(values, i, merged, bucketUs);
-      for (const [id, us] of merged.ages ?? [])
+      for (const [id, us] of merged.peaks ?? [])
         (values[id] ??= new Float64Array(length).fill(NaN))[i] = ms(us);
     }
     return { bucketUs, t: starts, values };

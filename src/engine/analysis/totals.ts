@@ -5,7 +5,7 @@ import { US_PER_S } from '../../model/time.ts';
 /** What was measured over a whole run, µs. */
 export class Totals {
   write = new Sketch();
-  /** Gets, and the reads of transactions. */
+  /** Gets, and the reads of transactions but those of readers. */
   read = new Sketch();
   gets = 0;
   prePropose = new Sketch();

@@ -221,6 +221,7 @@ export class Experiment {
     // The further pairs elect sooner or later than this one, so a difference at the threshold would not come again.
     const isClear = differs('withoutService', null) && without.withoutServiceUs >= 2 * own.withoutServiceUs;
     if (runs.without.run.watch.service.hasOpenGap(runs.reached) && !isClear) return true;
+    if (without.readers?.some(({ id, gapUs }) => gapUs > 0 && !differs('readGap', id)) === true) return true;
     return without.lags.some(
       ({ id, us }) =>
         us > (own.lags.find((lag) => lag.id === id)?.us || Infinity) + LAG_MIN_US && !differs('lag', id),
@@ -280,6 +281,9 @@ export class Experiment {
 
     const isOlder = ahead.some(({ us }) => us > LAG_MIN_US);
     const hasStalled = [...conductor.askedAt.keys()].some((id) => isCheckpointOverdue(runs.with.run, id));
-    return !(isBehind || hasStalled || isOlder || watch.service.hasOpenGap(now) || this.isPending);
+    const hasGap =
+      watch.service.hasOpenGap(now) ||
+      runs.with.figuresAt(now).readers?.some(({ gapUs }) => gapUs > 0) === true;
+    return !(isBehind || hasStalled || isOlder || hasGap || this.isPending);
   }
 }

@@ -1,6 +1,7 @@
 import type { Figures, Twins } from '../../model/experiment.ts';
 import type { Effect } from '../../model/outcome.ts';
 import { US_PER_MS } from '../../model/time.ts';
+import { readerDifferences } from './reader-effects.ts';
 
 /**
  * The one comparison of two runs. Two runs of one seed part after any action, so their figures differ by chance too. A difference is
@@ -33,6 +34,8 @@ export function differencesOf(a: Figures, b: Figures, waitsUs: number): Effect[]
       found.push({ figure, subject, a: x / US_PER_MS, b: y / US_PER_MS });
   };
   note('withoutService', null, a.withoutServiceUs, b.withoutServiceUs, WAITS_MIN * waitsUs, SERVICE_SHARE);
+  const readers = readerDifferences(a.readers, b.readers);
+  found.push(...readers.lacks);
   const lags = b.lags.flatMap(({ id, worstUs }) => {
     const other = a.lags.find((each) => each.id === id);
     return other === undefined ? [] : [{ id, x: other.worstUs, y: worstUs }];
@@ -41,7 +44,7 @@ export function differencesOf(a: Figures, b: Figures, waitsUs: number): Effect[]
     note('lag', id, x, y, LAG_MIN_US);
   if (a.latencyUs !== null && b.latencyUs !== null)
     note('latency', null, a.latencyUs, b.latencyUs, LATENCY_MIN_US, LATENCY_SHARE);
-  return found;
+  return [...found, ...readers.costs];
 }
 
 /** Those of `differences` that another pair of runs has too. */

@@ -1,5 +1,8 @@
 import type { Figures } from '../../model/experiment.ts';
 import type { SimTime } from '../../model/time.ts';
+import { hasReaders } from '../../scenario/workloads/traits.ts';
+import { part } from '../parts/index.ts';
+import type { ReadsMeter } from '../reads/index.ts';
 import type { Run } from '../run/run.ts';
 import { lagsOf } from './delivery.ts';
 import type { WriteEvent } from './service.ts';
@@ -13,9 +16,11 @@ export class Meter {
   private readonly ended = { count: 0, waited: 0, failed: 0, quickUs: 0, slowestUs: -1 };
   private waitEndedAt: SimTime | null = null;
   private readonly worstLags = new Map<string, number>();
+  private readonly reads: ReadsMeter | null;
 
   constructor(private readonly run: Run) {
     this.withoutServiceBefore = run.watch.service.withoutServiceUs(run.world.now);
+    this.reads = hasReaders(run.scenario) ? new (part('reads').ReadsMeter)(run) : null;
   }
 
   /** Call with each of the run's write events. */
@@ -56,6 +61,7 @@ export class Meter {
       failed: ended.failed,
       waitEndedAt: this.waitEndedAt,
       slowestUs: slowestUs < 0 ? null : slowestUs,
+      ...(this.reads && { readers: this.reads.sample() }),
     };
   }
 }

@@ -14,7 +14,7 @@ import type { Run } from '../run/run.ts';
 import { lagUs, pdTimeUs } from '../run/watch.ts';
 import { storeIds, storeProcess } from '../servers/stores.ts';
 import { readerActor } from './readers.ts';
-import { crossAzBytesOf } from './report.ts';
+import { crossAzBytesOf } from './tallies.ts';
 import { readerRow, replicasOf } from './rows.ts';
 
 /** Five to ten minutes. */

@@ -8,8 +8,11 @@ export { readOnce, setReads } from './actions.ts';
 export { readerFacts, safeTsFacts } from './facts.ts';
 export { ReadHistory } from './history.ts';
 export { readsRow } from './rows.ts';
+export { sampleReaders, type ReadsSampled } from './curves.ts';
+export { ReadsMeter } from './meter.ts';
+export { readerSamples } from './metrics.ts';
 export { addReaders } from './readers.ts';
-export { readerReports, readerWarnings, readsOutcome } from './report.ts';
+export { readerReports, readerWarnings, readsOutcome, withReadersLatency } from './report.ts';
 
 provideReplicaReads(ReplicaReads);
 provideReaderService(ReaderService);

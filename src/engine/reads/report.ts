@@ -1,42 +1,43 @@
-import type { ProcessId, StoreId } from '../../model/ids.ts';
-import type { ReadsOutcome } from '../../model/outcome.ts';
+import type { Sketch } from '../../base/sketch.ts';
+import type { ReadGap, ReadsOutcome } from '../../model/outcome.ts';
 import { quantilesOf } from '../../model/quantiles.ts';
-import { readerProcess } from '../../model/reads.ts';
 import type { ReaderReport } from '../../model/reads.ts';
 import { formatDuration, formatMoment, US_PER_MS } from '../../model/time.ts';
 import { counted } from '../../model/words/amounts.ts';
 import type { Failure } from '../../model/words/clients.ts';
-import { readersOf } from '../../scenario/workloads/traits.ts';
-import type { World } from '../../sim/world.ts';
 import { usdOf } from '../analysis/bill.ts';
 import type { Run } from '../run/run.ts';
-import { storeIds, storeOf, storeProcess } from '../servers/stores.ts';
-import { readerActor } from './readers.ts';
-import type { Process } from '../../sim/process.ts';
+import { crossAzBytesOf, readersIn } from './tallies.ts';
 
 /** A reader without an answer for so many election timeouts gets a warning. */
 const SILENT_ELECTIONS = 2;
 
-/** One that is down has lost its open reads, though its actor learns that only at the restart. */
-function readersIn({ scenario, world }: Run) {
-  return readersOf(scenario).map(({ id }) => {
-    const process = world.process(readerProcess(id));
-    const actor = readerActor(process);
-    const isDown = process.health === 'down';
-    const tally = isDown ? actor.tally.afterCrash() : actor.tally;
-    return { id, process, tally, ages: isDown ? [] : actor.ages(world.now) };
-  });
-}
-
 export function readsOutcome(run: Run): ReadsOutcome {
+  const { world, watch } = run;
+  const readers = readersIn(run);
   const sum = { answered: 0, failed: 0, waiting: 0, stuck: 0 };
-  for (const { tally, ages } of readersIn(run)) {
+  for (const { tally, ages } of readers) {
     sum.answered += tally.answered;
     sum.failed += tally.failed;
     sum.waiting += tally.waiting;
-    sum.stuck += ages.filter((us) => us > run.watch.patience.electionUs).length;
+    sum.stuck += ages.filter((us) => us > watch.patience.electionUs).length;
   }
-  return sum;
+  const gapsOf = (which: 'longestSilence' | 'presentSilence') =>
+    readers
+      .flatMap(({ id: reader, tally }): ReadGap[] => {
+        const { sinceUs = 0, lengthUs = 0 } = tally[which](world.now) ?? {};
+        if (lengthUs <= watch.patience.waitsUs) return [];
+        return [{ reader, fromMs: sinceUs / US_PER_MS, lengthMs: lengthUs / US_PER_MS }];
+      })
+      .sort((a, b) => b.lengthMs - a.lengthMs);
+  return { ...sum, longestGap: gapsOf('longestSilence')[0] ?? null, openGaps: gapsOf('presentSilence') };
+}
+
+/** `others` and the readers' reads, which have their wait for a timestamp in no record. */
+export function withReadersLatency(others: Sketch, run: Run): Sketch {
+  const all = others.clone();
+  for (const { tally } of readersIn(run)) all.merge(tally.latency);
+  return all;
 }
 
 export function readerReports(run: Run): ReaderReport[] {
@@ -51,20 +52,6 @@ export function readerReports(run: Run): ReaderReport[] {
       ...{ served: { ...served }, fallbacks, crossAzBytes, costUsd: usdOf(crossAzBytes, run.scenario) },
     };
   });
-}
-
-export function crossAzBytesOf({ id, crossZoneBytes }: Process, world: World): number {
-  return crossZoneBytes + readIndexBytes(id, world);
-}
-
-/** Those that crossed zones. */
-function readIndexBytes(reader: ProcessId, world: World): number {
-  const zoneOf = (store: StoreId) => world.process(storeProcess(store)).zone;
-  let bytes = 0;
-  for (const store of storeIds(world))
-    for (const each of storeOf(world, store).replicaReads?.followers.traffic.values() ?? [])
-      if (each.reader === reader && zoneOf(each.store) !== zoneOf(store)) bytes += each.bytes;
-  return bytes;
 }
 
 /** `told` gives the English, which the page's engine does not load with this part. */

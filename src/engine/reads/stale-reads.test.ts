@@ -85,7 +85,7 @@ describe('a stale read', () => {
     expect(reader('far').staleness?.maxMs).toSatisfy((ms: number) => ms > 500 && ms < 1_600);
     expect(reader('far').fallbacks).toBe(0);
     const tight = playReaders({ far: { ...stale('300ms'), bounded: true } }, { cluster });
-    expect(tight.reader('far').staleness?.p50Ms).toBeLessThan(400);
+    expect(tight.reader('far').staleness?.maxMs).toBeLessThan(400);
   });
 
   test('brings the rounds of a leader forward to one in 5 s', () => {
@@ -110,17 +110,19 @@ describe('a stale read', () => {
     );
     expect(all('gc.collected')).not.toEqual([]);
     expect(reader('old')).toMatchObject({ answered: 0, latency: null, failed: reader('old').issued });
+    expect(reader('young').answered).toBeGreaterThan(20);
     expect(reader('young').failed).toBe(0);
     expect(report.outcome.result).toBe('degraded');
     expect(report.warnings.join()).toContain('error 9006');
   });
 
   test('of a key with hundreds of newer versions is judged', () => {
-    const { report, all } = playReaders(
+    const { report, all, reader } = playReaders(
       { far: stale('2s') },
       { bank: { accounts: 2, thinkUs: 0 }, cluster: {} },
     );
     expect(all('txn.committed', 1).length).toBeGreaterThan(100);
+    expect(reader('far').served.stale).toBeGreaterThan(5);
     expect(report.outcome).toMatchObject({ result: 'ok', notJudged: [] });
   });
 
@@ -156,4 +158,5 @@ test('a seek with readers comes to the same run and the same report', () => {
   expect(engine.keyframes?.count).toBeGreaterThan(2);
   expect(engine.fingerprint).toBe(straight.fingerprint);
   expect(engine.report().reads).toEqual(report.reads);
+  expect(engine.series(0, 5_000_000, 50).values).toEqual(straight.series(0, 5_000_000, 50).values);
 });

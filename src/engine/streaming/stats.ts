@@ -105,7 +105,7 @@ export class StreamStats {
         if (ageUs === null || stats === undefined) continue;
         stats.age.add(ageUs);
         stats.changefeedLag.add(world.now - ageUs - physicalMs(cluster.visibleTs(view)) * US_PER_MS);
-        series.onAge(world.now, `age:${id}/${view.name}`, ageUs);
+        series.onPeak(world.now, `age:${id}/${view.name}`, ageUs);
       }
     }
   }

@@ -23,3 +23,8 @@ export function span(ms: number): string {
   if (ms >= 600_000) return `${Math.round(ms / 60_000)} min`;
   return `${(ms / 1_000).toFixed(1).replace(/(?<=\d\d)\.0$/, '')} s`;
 }
+
+/** `0.3 kB`, `16 kB`. */
+export function kilobytes(bytes: number): string {
+  return `${bytes < 10_000 ? (bytes / 1_000).toFixed(1) : grouped(Math.round(bytes / 1_000))} kB`;
+}

@@ -1,6 +1,7 @@
 import type { ActionStatement } from '../actions/index.ts';
 import type { RegionId } from '../ids.ts';
-import { counted, grouped, span, spelled } from './amounts.ts';
+import type { ReaderFigure } from '../outcome.ts';
+import { counted, grouped, kilobytes, span, spelled } from './amounts.ts';
 import type { CaveatStatement } from './caveats.ts';
 import type { Held } from './held.ts';
 import type { ChangefeedStateReason } from './servers.ts';
@@ -25,6 +26,12 @@ type NameSentences = {
 };
 export type DeliveryName = StatementOf<NameSentences>;
 
+/** Clauses about what differs for a reader, with the figure of the run that is told first. */
+type ReaderSentences = {
+  [Figure in ReaderFigure as `effect.${Figure}`]: [reader: string, figure: number, other: number];
+};
+export type ReaderClause = StatementOf<ReaderSentences>;
+
 /** Their ids, or in a sampled cluster only how many real Regions they stand for. */
 export type NamedRegions = readonly RegionId[] | number;
 
@@ -47,6 +54,9 @@ type SummarySentences = {
   'outcome.blocked': [threads: number];
   'outcome.reads-failed': [count: number];
   'outcome.reads-stuck': [count: number];
+  'outcome.reads-answered': [count: number];
+  'outcome.readers-silent': [first: string, readers: number, longestMs: number];
+  'outcome.read-gap': [reader: string, fromMs: number, ms: number];
   'outcome.lost': [count: number, isTransactions: boolean];
   'outcome.starting': [name: DeliveryName];
   'outcome.follows': [name: DeliveryName, lagMs: number];
@@ -66,7 +76,7 @@ type SummarySentences = {
   'outcome.discouraged': [says: ActionStatement, why: RefusalStatement];
 };
 export type OutcomeStatement = StatementOf<SummarySentences>;
-export type OutcomeSentences = ReasonSentences & NameSentences & SummarySentences;
+export type OutcomeSentences = ReasonSentences & NameSentences & ReaderSentences & SummarySentences;
 
 const REGIONS_NAMED_MAX = 4;
 
@@ -94,6 +104,18 @@ export const outcomeWords: WordsFor<OutcomeSentences> = {
     `changefeed ${changefeed} was updated to a sink that the views cannot read`,
   'name.second-cluster': 'the second cluster',
   'name.changefeed': (id) => `changefeed ${id}`,
+  'effect.readGap': (reader, ms, otherMs) =>
+    ms === 0
+      ? `reader “${reader}” was spared ${span(otherMs)} without an answer`
+      : `reader “${reader}” had no answer for ${span(ms)}${otherMs === 0 ? '' : `, not ${span(otherMs)}`}`,
+  'effect.failedReads': (reader, count, other) =>
+    `${counted(count, 'read')} of “${reader}” failed, not ${grouped(other)}`,
+  'effect.missedReads': (reader, count, other) =>
+    `reader “${reader}” got ${grouped(count + other)} ${count > other ? 'fewer' : 'more'} answers`,
+  'effect.readLatency': (reader, ms, otherMs) =>
+    `reads of “${reader}” take ${span(ms)} on average, not ${span(otherMs)}`,
+  'effect.readBytes': (reader, bytes, other) =>
+    `a read of “${reader}” sends ${kilobytes(bytes)} between zones, not ${kilobytes(other)}`,
 
   'outcome.nothing-yet': 'Nothing has run yet.',
   'outcome.no-writes': 'No write was made.',
@@ -130,6 +152,12 @@ export const outcomeWords: WordsFor<OutcomeSentences> = {
     `${some(threads, 'thread')} ${verb(threads, 'is', 'are')} stuck in a read or the end of a transaction.`,
   'outcome.reads-failed': (count) => `${some(count, 'read')} failed.`,
   'outcome.reads-stuck': (count) => `${some(count, 'read')} ${verb(count, 'gets', 'get')} no answer.`,
+  'outcome.reads-answered': (count) =>
+    count === 0 ? 'No read was answered.' : `${some(count, 'read')} ${verb(count, 'was', 'were')} answered.`,
+  'outcome.readers-silent': (first, readers, ms) =>
+    `${readers === 1 ? `Reader “${first}” has had no answer for` : `${some(readers, 'reader')} have had no answer for up to`} ${span(ms)}.`,
+  'outcome.read-gap': (reader, fromMs, ms) =>
+    `Reader “${reader}” had no answer for ${span(ms)}, from ${span(fromMs)} on.`,
   'outcome.lost': (count, isTransactions) =>
     `${counted(count, `acknowledged ${isTransactions ? 'transaction' : 'write'}`)} ${verb(count, 'is', 'are')} lost.`,
 

@@ -1,14 +1,17 @@
 import { withStageNames } from '../../model/log.ts';
-import type { SeriesId, SeriesWindow } from '../../model/series.ts';
+import type { ReadId, SeriesId, SeriesWindow } from '../../model/series.ts';
 import type { SimTime } from '../../model/time.ts';
 import { formatMoment } from '../../model/time.ts';
-import { valueAt } from '../chart/series.ts';
+import { bucketAt, valueAt } from '../chart/series.ts';
 import { SIDES } from '../state/comparison.ts';
 import type { Sides } from '../state/comparison.ts';
 import { useUi } from '../state/context.ts';
 import { ms } from '../strings/format.ts';
 import { say, tell } from '../strings/index.ts';
 import { sayLong } from '../strings/long.ts';
+
+/** A reader pauses between its reads, so its newest value may lie so many buckets back. */
+const READ_BUCKETS = 8;
 
 /** What both runs say at the playhead, also for who cannot see the curves. They were run up to `to`. */
 export function AtPlayhead({ sides, to }: { sides: Sides; to: SimTime }) {
@@ -17,10 +20,19 @@ export function AtPlayhead({ sides, to }: { sides: Sides; to: SimTime }) {
     (id) =>
       !id.endsWith('-qps') && SIDES.some((side) => sides[side].series.values[id].some((value) => value > 0)),
   );
-  const value = (series: SeriesWindow, id: SeriesId): string => {
-    const found = valueAt(series, id, at);
-    return Number.isNaN(found) ? say.latency.none : ms(found);
-  };
+  const words = sayLong().compare;
+  const readers = new Set(SIDES.flatMap((side) => Object.keys(sides[side].series.values).filter(isRead)));
+  const rows = [
+    ...measured.map((id) => ({
+      ...{ name: say.series[id], title: say.seriesLong[id] },
+      valueIn: (series: SeriesWindow) => valueAt(series, id, at),
+    })),
+    ...[...readers].map((id) => ({
+      ...{ name: words.reader(id.slice('read:'.length)), title: words.readerCurve },
+      valueIn: (series: SeriesWindow) => readAt(series, id, at),
+    })),
+  ];
+  const figure = (value: number) => (Number.isNaN(value) ? say.latency.none : ms(value));
   return (
     <table className="w-full text-2xs" aria-label={sayLong().compare.atPlayhead}>
       <thead>
@@ -49,14 +61,14 @@ export function AtPlayhead({ sides, to }: { sides: Sides; to: SimTime }) {
             );
           })}
         </tr>
-        {measured.map((id) => (
-          <tr key={id} className="border-t border-hairline">
-            <th className="py-[2px] pr-2 text-left font-normal text-ink-2" title={say.seriesLong[id]}>
-              {say.series[id]}
+        {rows.map(({ name, title, valueIn }) => (
+          <tr key={name} className="border-t border-hairline">
+            <th className="py-[2px] pr-2 text-left font-normal text-ink-2" title={title}>
+              {name}
             </th>
             {SIDES.map((side) => (
               <td key={side} className="num px-2">
-                {value(sides[side].series, id)}
+                {figure(valueIn(sides[side].series))}
               </td>
             ))}
           </tr>
@@ -64,4 +76,14 @@ export function AtPlayhead({ sides, to }: { sides: Sides; to: SimTime }) {
       </tbody>
     </table>
   );
+}
+
+function isRead(id: string): id is ReadId {
+  return id.startsWith('read:');
+}
+
+function readAt(series: SeriesWindow, id: ReadId, at: SimTime): number {
+  const end = (bucketAt(series, at) ?? series.t.length - 1) + 1;
+  const recent = series.values[id]?.subarray(Math.max(0, end - READ_BUCKETS), end);
+  return recent?.findLast((value) => !Number.isNaN(value)) ?? Number.NaN;
 }

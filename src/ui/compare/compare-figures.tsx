@@ -9,6 +9,8 @@ import { sayLong } from '../strings/long.ts';
 const ID_PREFIXES = ['traffic.byKind', 'violations'];
 /** They say again what `simMs` and `outcome.service.offered` say. */
 const REPEATS = new Set(['outcome.atMs', 'outcome.service.latency.count']);
+/** They say again what a reader's `answered` says. */
+const READERS_REPEATS = /^reads\..*\.count$/;
 
 /** Every figure of both reports, in the report's order and without a judgement. Those that are equal are shown on demand. */
 export function CompareFigures({ sides }: { sides: Sides }) {
@@ -18,7 +20,9 @@ export function CompareFigures({ sides }: { sides: Sides }) {
   return (
     <section aria-label={sayLong().compare.figures} className="min-w-0">
       <h3 className="panel-title mb-1">{sayLong().compare.figures}</h3>
-      <p className="mb-1 text-2xs text-ink-2">{sayLong().compare.figuresNote}</p>
+      <p className="mb-1 text-2xs text-ink-2">
+        {sayLong().compare.figuresNote} {sides.b.report.reads !== null && sayLong().compare.readersNote}
+      </p>
       {different.length === 0 ? (
         <p className="chart-voice py-2 text-[15px] text-ink-2">{sayLong().compare.noDifference}</p>
       ) : (
@@ -41,7 +45,7 @@ interface Row extends Figure {
 
 function rowsOf(a: Report, b: Report): Row[] {
   return figuresOf(a, b)
-    .filter(({ name }) => !REPEATS.has(name))
+    .filter(({ name }) => !REPEATS.has(name) && !READERS_REPEATS.test(name))
     .map((figure) => ({
       ...figure,
       isYesNo: [a, b].some((report) => typeof valueAt(report, figure.name) === 'boolean'),
@@ -82,13 +86,22 @@ function Table({ figures }: { figures: readonly Row[] }) {
 
 /** `latency.write.p99Ms` as people say it; what has no words, such as a kind of message, stays. */
 function figureWords(name: string): string {
-  const { segments } = sayLong().compare;
-  const isKnown = (segment: string): segment is keyof typeof segments => Object.hasOwn(segments, segment);
+  const words = sayLong().compare;
+  const [first, id = '', ...rest] = name.split('.');
+  if (first === 'reads') {
+    // Elsewhere the path before these two says what they measure.
+    const segments = { ...words.segments, latency: words.readerLatency, crossAzBytes: words.readerBytes };
+    return `${words.reader(id)} · ${pathWords(rest, segments)}`;
+  }
   const prefix = ID_PREFIXES.find((each) => name.startsWith(`${each}.`));
   const parts =
     prefix === undefined ? name.split('.') : [...prefix.split('.'), name.slice(prefix.length + 1)];
+  return pathWords(parts, words.segments);
+}
+
+function pathWords(parts: readonly string[], segments: Readonly<Record<string, string>>): string {
   return parts
-    .map((segment) => (isKnown(segment) ? segments[segment] : segment))
+    .map((segment) => (Object.hasOwn(segments, segment) ? segments[segment] : segment))
     .filter((words) => words !== '')
     .join(' · ');
 }
@@ -97,5 +110,7 @@ function cell(value: number | null, isYesNo: boolean): string {
   if (value === null) return '–';
   if (isYesNo) return value === 1 ? sayLong().compare.yes : sayLong().compare.no;
   if (Number.isInteger(value)) return decimal(value, 0);
+  // What a short run's reads cost is a small part of a cent.
+  if (Math.abs(value) < 0.001) return decimal(value, 9);
   return decimal(value, Math.abs(value) < 10 ? 3 : 1);
 }

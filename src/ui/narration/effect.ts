@@ -1,10 +1,11 @@
 import type { ExperimentState, Figures, Pair } from '../../model/experiment.ts';
 import type { Frame } from '../../model/frame.ts';
 import type { Effect } from '../../model/outcome.ts';
-import { isStuck, SECOND_CLUSTER } from '../../model/outcome.ts';
-import { tellOpenGaps } from '../../model/tell-outcome.ts';
+import { isOfReader, isStuck, SECOND_CLUSTER } from '../../model/outcome.ts';
+import { readerClause, tellOpenGaps } from '../../model/tell-outcome.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import { say, tell } from '../strings/index.ts';
+import { readsTrouble } from './trouble.ts';
 import type { Topic } from './trouble.ts';
 
 /** Puts what the engine found a click to have caused into words. */
@@ -49,12 +50,17 @@ export function effectWords(experiment: Decided, frame: Frame, circumstances: Ci
     serviceWords(experiment, frame, circumstances) ??
     lagWords(experiment, frame) ??
     latencyWords(experiment, frame, circumstances);
-  const sentences = [isWorse(lost) ? words.lost(lost.b - lost.a) : null, lasting].filter(
-    (each) => each !== null,
-  );
+  const sentences = [
+    isWorse(lost) ? words.lost(lost.b - lost.a) : null,
+    lasting,
+    readerWords(experiment, frame),
+  ].filter((each) => each !== null);
   if (sentences.length > 0) return sentences.join(say.story.space);
   const [retry] = pair.retries;
   if (retry !== undefined) return words.retried(pair.retries.length, retry.withUs, retry.withoutUs);
+  // Readers still go without, which the run's trouble tells. So it did make a difference.
+  if (experiment.effects.some(isOfReader))
+    return pair.with.writes > 0 && pair.with.waited === 0 ? words.unnoticed(null) : '';
   return harmlessWords(pair, frame, circumstances);
 }
 
@@ -96,6 +102,19 @@ function serviceWords(experiment: Decided, frame: Frame, { isMine }: Circumstanc
   else if (a.failed > 0) sentences.push(words.unanswered(a.failed));
   else if (effectOn(experiment, 'lost') === undefined) sentences.push(words.noneLost);
   return sentences.join(say.story.space);
+}
+
+/** The reader that it concerned most. A lack that lasts is told as the run's trouble. */
+function readerWords({ effects }: Decided, { outcome }: Frame): string | null {
+  const isLasting = (effect: Effect) =>
+    effect.b > effect.a &&
+    readsTrouble(outcome) !== null &&
+    outcome.reads?.openGaps.some(({ reader }) => reader === effect.subject) === true;
+  const told = effects.filter(isOfReader).filter((each) => !isLasting(each));
+  const clauses = told
+    .filter(({ subject }) => subject === told[0]?.subject)
+    .map((each) => tell(readerClause(each)));
+  return clauses.length === 0 ? null : say.story.effects.ofReader(clauses);
 }
 
 /** A changefeed comes before the views that it feeds. */

@@ -17,7 +17,7 @@ import { stagingOf } from './staging.ts';
 import { tellEpisode } from './tell-episode.ts';
 import type { Sentence } from './tell-episode.ts';
 import { tellImported } from './tell-imported.ts';
-import { troubleOf } from './trouble.ts';
+import { troubleOf, withReadsTrouble } from './trouble.ts';
 
 /** The sentence that announces the followed write comes this long before it. */
 const ANNOUNCED_US = 300_000;
@@ -150,7 +150,7 @@ function newsOf(frame: Frame, marks: readonly MarkRow[], now: SimTime, from: Sim
     passingTrouble(frame) ??
     troubleOf(frame.outcome)?.words ??
     null;
-  return words === null ? null : { at: Math.max(0, from), words };
+  return words === null ? null : { at: Math.max(0, from), words: withReadsTrouble(words, frame.outcome) };
 }
 
 function stepsOfWrite(followed: FollowedWrite, frame: Frame): readonly Step[] {

@@ -1,5 +1,5 @@
 import type { Outcome } from '../../model/outcome.ts';
-import { tellCommands, tellDelivery, tellService } from '../../model/tell-outcome.ts';
+import { tellCommands, tellDelivery, tellReads, tellService } from '../../model/tell-outcome.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { say, tell, tellCheck } from '../strings/index.ts';
 import { withRealRegions } from '../subjects/imported.ts';
@@ -13,12 +13,12 @@ export interface JudgedRun {
 }
 
 export interface OutcomePart {
-  readonly id: 'safety' | 'service' | 'delivery' | 'notJudged' | 'commands';
+  readonly id: 'safety' | 'service' | 'reads' | 'delivery' | 'notJudged' | 'commands';
   /** Never empty: a part with nothing to tell says so. */
   readonly sentences: readonly string[];
 }
 
-/** The parts of an outcome, in the language of the page. Commands have one only when something is wrong with them. */
+/** The parts of an outcome, in the language of the page. Reads have one only with readers, and commands only when something is wrong with them. */
 export function partsOf(run: JudgedRun): readonly OutcomePart[] {
   const { scenario, outcome } = run;
   const words = say.outcome;
@@ -30,10 +30,12 @@ export function partsOf(run: JudgedRun): readonly OutcomePart[] {
     ...outcome.damage.map((says) => tell(['outcome.damage', says])),
   ];
   const notJudged = outcome.notJudged.map(({ says }) => say.result.alone(tell(says)));
+  const reads = outcome.atMs === 0 ? [] : tellReads(outcome).map(tell);
   const commands = tellCommands(outcome).map(tell);
   return [
     { id: 'safety', sentences: safetyOf(run) },
     { id: 'service', sentences: outcome.atMs === 0 ? [tell(['outcome.nothing-yet'])] : service },
+    ...(reads.length > 0 ? [{ id: 'reads', sentences: reads } as const] : []),
     { id: 'delivery', sentences: delivery.length > 0 ? delivery : [words.noDelivery] },
     { id: 'notJudged', sentences: notJudged.length > 0 ? notJudged : [words.allJudged] },
     ...(commands.length > 0 ? [{ id: 'commands', sentences: commands } as const] : []),

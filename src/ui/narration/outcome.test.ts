@@ -42,6 +42,18 @@ test('the parts of an outcome tell what is missing', () => {
   ]);
 });
 
+test('readers have a part of their own, with the gap that is open and a longer one that is over', async () => {
+  const longestGap = { reader: 'far', fromMs: 1_000, lengthMs: 3_000 };
+  const openGaps = [{ reader: 'near', fromMs: 8_000, lengthMs: 2_000 }];
+  const reads = { answered: 5, failed: 2, waiting: 1, stuck: 1, longestGap, openGaps };
+  const outcome = outcomeWith({ atMs: 10_000, reads });
+  expect(parts(outcome)[2]).toBe(
+    'Reader “near” has had no answer for 2.0 s. Reader “far” had no answer for 3.0 s, from 1.0 s on. Two reads failed.',
+  );
+  await speak('zh');
+  expect(parts(outcome)[2]).toMatch(/^读者“near”已有 2.0 s 没有得到答复。/);
+});
+
 test('before anything has run, no part says that something holds', () => {
   const [safety, service] = parts(outcomeWith({ atMs: 0, safety: { judged: 0, violated: [], noticed: [] } }));
   expect([safety, service]).toEqual(['No check has judged anything yet.', 'Nothing has run yet.']);

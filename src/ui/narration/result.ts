@@ -1,5 +1,5 @@
 import type { Frame } from '../../model/frame.ts';
-import { tellOutcome } from '../../model/tell-outcome.ts';
+import { tellLackOfReads, tellOutcome } from '../../model/tell-outcome.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import type { TraceRecord } from '../../model/trace.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
@@ -22,7 +22,8 @@ export async function resultOf(scenario: ScenarioDoc, frame: Frame, ask: Ask): P
     ? ofCounter(await recordsOf(ask, frame.at, CLIENT_KINDS, null), frame)
     : ofPicture(pictureOf(subject, frame, await recordsFor(subject, frame.at, ask)), frame);
   const verdict = verdictOn(frame);
-  if (own !== null && frame.outcome.result === 'ok') return words.sentence(own, verdict);
+  if (own !== null && frame.outcome.result === 'ok')
+    return [...tellLackOfReads(frame.outcome).map(tell), words.sentence(own, verdict)].join(say.story.space);
   // The subject's figure alone could hide that writes wait, or that a changefeed stands still. Damage, and what was not judged,
   // stand above the stage already.
   const told = tellOutcome(withRealRegions(frame.outcome, scenario))

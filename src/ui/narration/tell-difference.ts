@@ -1,6 +1,7 @@
 import type { Effect } from '../../model/outcome.ts';
 import { PAIRS } from '../../model/outcome.ts';
-import { say } from '../strings/index.ts';
+import { readerClause } from '../../model/tell-outcome.ts';
+import { say, tell } from '../strings/index.ts';
 
 /** Effects come gravest first, and a run with ten views has a lag for each. */
 const CLAUSES_MAX = 3;
@@ -32,7 +33,15 @@ function listOf(effects: readonly Effect[]): string {
 
 function clauseOf({ figure, subject, a, b }: Effect): string {
   const words = say.difference;
-  return figure === 'lag' || figure === 'violation'
-    ? words[figure](subject ?? '', b, a)
-    : words[figure](b, a);
+  switch (figure) {
+    case 'lag':
+    case 'violation':
+      return words[figure](subject ?? '', b, a);
+    case 'withoutService':
+    case 'latency':
+    case 'lost':
+      return words[figure](b, a);
+    default:
+      return tell(readerClause({ figure, subject, a, b }));
+  }
 }

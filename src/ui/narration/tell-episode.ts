@@ -19,7 +19,7 @@ import { narrationOf } from './narration.ts';
 import { electionOf, ledBy } from './outage-steps.ts';
 import { cancellationOf } from './region-steps.ts';
 import { lastingTrouble, passingTrouble, recoveryWords } from './situation.ts';
-import { troubleOf } from './trouble.ts';
+import { troubleOf, withReadsTrouble } from './trouble.ts';
 import type { Topic } from './trouble.ts';
 
 /** After a disaster, these are part of it and get no sentence of their own. */
@@ -85,7 +85,8 @@ export function tellEpisode(
 /** Trouble stays the news, whatever is done later. It follows `lead`, unless the draft has told it. */
 function withTrouble({ words, tells }: Draft, lead: string, { outcome }: Frame): string {
   const trouble = troubleOf(outcome);
-  return trouble === null || tells.includes(trouble.topic) ? words : joined(lead, trouble.words);
+  const isTold = trouble === null || trouble.topic === 'reads' || tells.includes(trouble.topic);
+  return withReadsTrouble(isTold ? words : joined(lead, trouble.words), outcome);
 }
 
 function joined(first: string, second: string): string {

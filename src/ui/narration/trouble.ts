@@ -1,9 +1,8 @@
 import type { Outcome } from '../../model/outcome.ts';
 import { isStuck } from '../../model/outcome.ts';
 import { say, tell } from '../strings/index.ts';
-import { tellReads } from '../../model/tell-outcome.ts';
 
-export type Topic = 'promise' | 'service' | 'delivery' | 'data';
+export type Topic = 'promise' | 'service' | 'reads' | 'delivery' | 'data';
 
 export interface Trouble {
   readonly topic: Topic;
@@ -24,10 +23,27 @@ export function troubleOf(outcome: Outcome): Trouble | null {
     ['data', damageWords(outcome)],
     ['service', failed > 0 ? say.outcome.troubles.failed(failed) : null],
     ['service', failedReads > 0 ? tell(['outcome.reads-failed', failedReads]) : null],
-    ...tellReads(outcome).map((says) => ['service', tell(says)] as const),
+    ['reads', readsTrouble(outcome)],
   ];
   for (const [topic, words] of found) if (words !== null) return { topic, words };
   return null;
+}
+
+/** Why readers degrade a run; null if they do not, or if a broken promise is the news. */
+export function readsTrouble({ result, reads }: Outcome): string | null {
+  if (result !== 'degraded' || reads === undefined || reads.failed + reads.stuck === 0) return null;
+  const { openGaps, stuck, failed } = reads;
+  const [first] = openGaps;
+  if (first !== undefined)
+    return say.outcome.troubles.readers(first.reader, openGaps.length, first.fromMs, failed > 0);
+  return tell(stuck > 0 ? ['outcome.reads-stuck', stuck] : ['outcome.reads-failed', failed]);
+}
+
+/** No other sentence speaks of readers, so their trouble follows whatever else is wrong. */
+export function withReadsTrouble(words: string, outcome: Outcome): string {
+  const reads = readsTrouble(outcome);
+  if (reads === null || reads === words) return words;
+  return words === '' ? reads : `${words}${say.story.space}${reads}`;
 }
 
 function stallWords({ service: { stalled, gaps, blockedThreads } }: Outcome): string | null {

@@ -1,5 +1,5 @@
-import { span } from '../../../model/words/amounts.ts';
-import { count } from '../format.ts';
+import { span, spelled } from '../../../model/words/amounts.ts';
+import { count, sentenceCase } from '../format.ts';
 
 const checks = (many: number) => `${many} ${many === 1 ? 'check' : 'checks'}`;
 const times = (many: number) => (many === 1 ? 'once' : `${count(many)} times`);
@@ -14,6 +14,7 @@ export const outcome = {
     parts: {
       safety: 'Safety',
       service: 'Service',
+      reads: 'Reads',
       delivery: 'Delivery',
       notJudged: 'Not judged',
       commands: 'Commands',
@@ -32,6 +33,8 @@ export const outcome = {
         `${isAll ? 'Writes' : 'Some writes'} have had no service since ${span(sinceMs)}.`,
       failed: (writes: number) =>
         `${writes === 1 ? 'One write has' : `${count(writes)} writes have`} failed or timed out.`,
+      readers: (first: string, readers: number, sinceMs: number, hasFailed: boolean) =>
+        `${readers === 1 ? `Reader “${first}” has had no answer` : `${sentenceCase(spelled(readers))} readers get no answer, the first`} since ${span(sinceMs)}${hasFailed ? ', and reads have failed' : ''}.`,
       changefeedBehind: (id: string) => `Changefeed ${id} has fallen behind.`,
       changefeedFailed: (id: string) => `Changefeed ${id} has failed.`,
       views: (views: number) =>

@@ -161,6 +161,7 @@ export const story = {
         `${Some(count, 'write')} tried again${count === 1 ? ':' : ', the slowest in'} ${brief(us)}, not ${brief(withoutUs)}.`,
       shifted: (id: number | null, us: number, zone: string | null) =>
         `${id === null ? 'Writes to those keys' : `Region ${id}’s writes`} now take ${brief(Math.abs(us))} ${us > 0 ? 'longer' : 'less'}${zone === null ? '' : `: the client is in ${zone}`}.`,
+      ofReader: (clauses: readonly string[]) => `${sentenceCase(clauses.join('; '))}.`,
       viewsUnharmed: 'No write waited for it, and no view fell behind.',
       noDifference: (waiting: number) =>
         `It made no difference: ${some(waiting, 'write')} waited either way.`,

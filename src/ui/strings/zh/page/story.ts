@@ -130,6 +130,7 @@ export const story: Said<typeof english> = {
         `${count} 个写入重试了：最慢 ${brief(us)}，而不是 ${brief(withoutUs)}。`,
       shifted: (id, us, zone) =>
         `${id === null ? '这些键' : `Region ${id} `}的写入现在${us > 0 ? '慢' : '快'}了 ${brief(Math.abs(us))}${zone === null ? '' : `：客户端在${zone}`}。`,
+      ofReader: (clauses) => `${clauses.join('；')}。`,
       viewsUnharmed: '没有写入因此等待，也没有视图落后。',
       noDifference: (waiting) => `没有区别：无论如何都有 ${waiting} 个写入在等待。`,
       noWrites: (tookUs) => `${tookUs === null ? '' : `用时 ${brief(tookUs)}；`}当时没有写入。`,

@@ -1,4 +1,4 @@
-import { grouped, span } from '../../../../model/words/amounts.ts';
+import { grouped, kilobytes, span } from '../../../../model/words/amounts.ts';
 import { countOfRegions } from '../../../../model/words/outcome.ts';
 import type { NamedRegions, OutcomeSentences } from '../../../../model/words/outcome.ts';
 import type { WordsFor } from '../../../../model/words/statement.ts';
@@ -15,6 +15,18 @@ export const outcomeZh: WordsFor<OutcomeSentences> = {
   'delivery.source-unreadable': (changefeed) => `changefeed ${changefeed} 被改成了视图无法读取的 sink`,
   'name.second-cluster': '第二个集群',
   'name.changefeed': (id) => `changefeed ${id} `,
+  'effect.readGap': (reader, ms, otherMs) =>
+    ms === 0
+      ? `读者“${reader}”免去了 ${span(otherMs)} 得不到答复的时间`
+      : `读者“${reader}”有 ${span(ms)} 没有得到答复${otherMs === 0 ? '' : `，而不是 ${span(otherMs)}`}`,
+  'effect.failedReads': (reader, count, other) =>
+    `读者“${reader}”有 ${grouped(count)} 次读失败，而不是 ${grouped(other)} 次`,
+  'effect.missedReads': (reader, count, other) =>
+    `读者“${reader}”${count > other ? '少' : '多'}得到 ${grouped(count + other)} 次答复`,
+  'effect.readLatency': (reader, ms, otherMs) =>
+    `读者“${reader}”的读平均耗时 ${span(ms)}，而不是 ${span(otherMs)}`,
+  'effect.readBytes': (reader, bytes, other) =>
+    `读者“${reader}”每次读跨可用区传输 ${kilobytes(bytes)}，而不是 ${kilobytes(other)}`,
 
   'outcome.nothing-yet': '还没有开始运行。',
   'outcome.no-writes': '没有发生写入。',
@@ -38,6 +50,12 @@ export const outcomeZh: WordsFor<OutcomeSentences> = {
   'outcome.blocked': (threads) => `${threads} 个线程卡在读取或事务的收尾中。`,
   'outcome.reads-failed': (count) => `${grouped(count)} 次读失败。`,
   'outcome.reads-stuck': (count) => `${grouped(count)} 次读得不到答复。`,
+  'outcome.reads-answered': (count) =>
+    count === 0 ? '没有任何读得到答复。' : `${grouped(count)} 次读得到了答复。`,
+  'outcome.readers-silent': (first, readers, ms) =>
+    `${readers === 1 ? `读者“${first}”已有` : `${readers} 个读者已有最长`} ${span(ms)} 没有得到答复。`,
+  'outcome.read-gap': (reader, fromMs, ms) =>
+    `读者“${reader}”从 ${span(fromMs)} 起曾有 ${span(ms)} 没有得到答复。`,
   'outcome.lost': (count, isTransactions) =>
     `丢失了 ${grouped(count)} ${isTransactions ? '个已确认的事务' : '次已确认的写'}。`,
 

@@ -1,0 +1,76 @@
+import type { ReaderFigures } from '../../model/experiment.ts';
+import type { Effect } from '../../model/outcome.ts';
+import { US_PER_MS } from '../../model/time.ts';
+
+/** Two runs end the same gap up to one backoff apart. */
+const GAP_MIN_US = 500_000;
+const LATENCY_MIN_US = 300;
+const LATENCY_SHARE = 0.1;
+/** Polls and routes cost up to this much for each read, and count for more where there are fewer reads. */
+const BYTES_MIN = 100;
+const COUNT_SHARE = 0.25;
+/** A reader pauses at random, and asks more often when it is answered sooner. So only a far smaller count says that it has stopped. */
+const MISSED_MIN = 6;
+const MISSED_FACTOR = 4;
+
+/** What differs for the readers that both runs have: first what they lack, the longest gap first, and then what their answers cost. */
+export function readerDifferences(
+  a: readonly ReaderFigures[] = [],
+  b: readonly ReaderFigures[] = [],
+): { readonly lacks: Effect[]; readonly costs: Effect[] } {
+  const pairs = b.flatMap((y) => a.filter(({ id }) => id === y.id).map((x) => [x, y] as const));
+  const apart = ([x, y]: (typeof pairs)[number]) => Math.abs(y.worstGapUs - x.worstGapUs);
+  const lacks: Effect[] = [];
+  const costs: Effect[] = [];
+  for (const [x, y] of pairs.sort((one, next) => apart(next) - apart(one))) {
+    const lack = lacksOf(x, y);
+    lacks.push(...lack);
+    // The few answers of a reader that lacks the others must not make it look fast or cheap.
+    if (lack.length === 0) costs.push(...costsOf(x, y));
+  }
+  return { lacks, costs };
+}
+
+function lacksOf(a: ReaderFigures, b: ReaderFigures): Effect[] {
+  const subject = a.id;
+  const found: Effect[] = [];
+  if (differ(a.worstGapUs, b.worstGapUs, GAP_MIN_US, 0))
+    found.push({ figure: 'readGap', subject, a: a.worstGapUs / US_PER_MS, b: b.worstGapUs / US_PER_MS });
+  if (differ(a.failed, b.failed, 0, COUNT_SHARE))
+    found.push({ figure: 'failedReads', subject, a: a.failed, b: b.failed });
+  return found.length > 0 ? found : missedOf(a, b);
+}
+
+/** A reader that is down, or makes no read, has no gap. One that is merely slower has its latency. */
+function missedOf(a: ReaderFigures, b: ReaderFigures): Effect[] {
+  const [fewer, more] = a.answered < b.answered ? [a, b] : [b, a];
+  const missed = more.answered - fewer.answered;
+  const isSlower = (fewer.latencyUs ?? 0) > 2 * (more.latencyUs ?? Infinity);
+  const hasStopped = fewer.hasStopped || (!isSlower && more.answered > MISSED_FACTOR * fewer.answered);
+  if (!hasStopped || missed <= MISSED_MIN) return [];
+  return [
+    { figure: 'missedReads', subject: a.id, a: more.answered - a.answered, b: more.answered - b.answered },
+  ];
+}
+
+function costsOf(a: ReaderFigures, b: ReaderFigures): Effect[] {
+  const subject = a.id;
+  const found: Effect[] = [];
+  if (
+    a.latencyUs !== null &&
+    b.latencyUs !== null &&
+    differ(a.latencyUs, b.latencyUs, LATENCY_MIN_US, LATENCY_SHARE)
+  )
+    found.push({ figure: 'readLatency', subject, a: a.latencyUs / US_PER_MS, b: b.latencyUs / US_PER_MS });
+  if (
+    a.bytesPerRead !== null &&
+    b.bytesPerRead !== null &&
+    differ(a.bytesPerRead, b.bytesPerRead, BYTES_MIN, COUNT_SHARE)
+  )
+    found.push({ figure: 'readBytes', subject, a: a.bytesPerRead, b: b.bytesPerRead });
+  return found;
+}
+
+function differ(a: number, b: number, least: number, share: number): boolean {
+  return Math.abs(b - a) > Math.max(least, share * Math.min(a, b));
+}

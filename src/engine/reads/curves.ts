@@ -1,0 +1,30 @@
+import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import type { World } from '../../sim/world.ts';
+import type { Series } from '../analysis/series.ts';
+import { readersIn } from './tallies.ts';
+
+/** What each reader's tally had at the previous sample, in the order of the document. */
+export type ReadsSampled = readonly { readonly answered: number; readonly latencySumUs: number }[];
+
+/** Adds each reader's mean latency since the previous sample to its curve. A reader that has gone longer without an answer gets that time instead. */
+export function sampleReaders(
+  scenario: ScenarioDoc,
+  world: World,
+  waitsUs: number,
+  series: Series,
+  previous: ReadsSampled,
+): ReadsSampled {
+  return readersIn({ scenario, world }).map(({ id, tally }, i) => {
+    const { answered, latencySumUs } = tally;
+    const before = previous[i] ?? { answered: 0, latencySumUs: 0 };
+    const silentUs = tally.presentSilence(world.now)?.lengthUs ?? 0;
+    if (answered > before.answered)
+      series.onPeak(
+        world.now,
+        `read:${id}`,
+        (latencySumUs - before.latencySumUs) / (answered - before.answered),
+      );
+    if (silentUs > waitsUs) series.onPeak(world.now, `read:${id}`, silentUs);
+    return { answered, latencySumUs };
+  });
+}

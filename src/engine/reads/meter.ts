@@ -1,0 +1,53 @@
+import { must } from '../../base/assert.ts';
+import type { ReaderFigures } from '../../model/experiment.ts';
+import type { Run } from '../run/run.ts';
+import { crossAzBytesOf, readersIn } from './tallies.ts';
+
+/** A mean of fewer reads says more about jitter than about the run. */
+const READS_MIN = 6;
+
+/** Measures each reader from one moment on, for the comparison of two runs. */
+export class ReadsMeter {
+  private readonly before: ReturnType<typeof countsOf>;
+  private readonly worstGaps = new Map<string, number>();
+  private readonly stopped = new Set<string>();
+
+  constructor(private readonly run: Run) {
+    this.before = countsOf(run);
+  }
+
+  /** The worst gap is the worst at any of these calls. */
+  sample(): ReaderFigures[] {
+    return countsOf(this.run).map(({ id, isUp, gapUs, ages, ...now }, i) => {
+      const before = must(this.before[i], `reader ${id}`);
+      const worstGapUs = Math.max(gapUs, this.worstGaps.get(id) ?? 0);
+      this.worstGaps.set(id, worstGapUs);
+      if (!isUp) this.stopped.add(id);
+      const answered = now.answered - before.answered;
+      // Without the reads that wait, a reader with one thread stuck would look as fast as ever.
+      const tookUs = ages.reduce((sum, us) => sum + us, now.tookUs - before.tookUs);
+      const isFew = answered < READS_MIN;
+      return {
+        ...{ id, answered, failed: now.failed - before.failed, gapUs, worstGapUs },
+        hasStopped: this.stopped.has(id),
+        latencyUs: isFew ? null : tookUs / (answered + ages.length),
+        bytesPerRead: isFew ? null : (now.bytes - before.bytes) / answered,
+      };
+    });
+  }
+}
+
+function countsOf(run: Run) {
+  const { world, watch } = run;
+  const isLong = (us: number) => us > watch.patience.waitsUs;
+  return readersIn(run).map(({ id, process, tally, ages }) => {
+    const silentUs = tally.presentSilence(world.now)?.lengthUs ?? 0;
+    return {
+      ...{ id, answered: tally.answered, failed: tally.failed, tookUs: tally.latencySumUs },
+      isUp: process.health === 'up',
+      ages: ages.filter(isLong),
+      gapUs: isLong(silentUs) ? silentUs : 0,
+      bytes: crossAzBytesOf(process, world),
+    };
+  });
+}

@@ -1,0 +1,33 @@
+import { readerProcess } from '../../model/reads.ts';
+import type { ProcessId, StoreId } from '../../model/ids.ts';
+import { readersOf } from '../../scenario/workloads/traits.ts';
+import type { Process } from '../../sim/process.ts';
+import type { World } from '../../sim/world.ts';
+import type { Run } from '../run/run.ts';
+import { storeIds, storeOf, storeProcess } from '../servers/stores.ts';
+import { readerActor } from './readers.ts';
+
+/** Each reader with its tally, and the ages of its open reads. One that is down has lost them, though its actor learns that only at the restart. */
+export function readersIn({ scenario, world }: Pick<Run, 'scenario' | 'world'>) {
+  return readersOf(scenario).map(({ id }) => {
+    const process = world.process(readerProcess(id));
+    const actor = readerActor(process);
+    const isDown = process.health === 'down';
+    const tally = isDown ? actor.tally.afterCrash() : actor.tally;
+    return { id, process, tally, ages: isDown ? [] : actor.ages(world.now) };
+  });
+}
+
+/** Its calls and their answers, and the read index messages for them. */
+export function crossAzBytesOf(reader: Process, world: World): number {
+  return reader.crossZoneBytes + readIndexBytes(reader.id, world);
+}
+
+function readIndexBytes(reader: ProcessId, world: World): number {
+  const zoneOf = (store: StoreId) => world.process(storeProcess(store)).zone;
+  let bytes = 0;
+  for (const store of storeIds(world))
+    for (const each of storeOf(world, store).replicaReads?.followers.traffic.values() ?? [])
+      if (each.reader === reader && zoneOf(each.store) !== zoneOf(store)) bytes += each.bytes;
+  return bytes;
+}
