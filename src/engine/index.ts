@@ -1,4 +1,6 @@
 /** The engine's entry point. */
+import './parts/all.ts';
+
 export { createEngine } from './engine.ts';
 export type * from './api.ts';
 export { doHuntJob } from './hunt/job.ts';

@@ -205,7 +205,10 @@ export class EngineHost<F, M> implements EngineCalls<F, M> {
   }
 
   private async drilling(): Promise<Drills> {
-    const { Drills } = await import('./drills.ts');
+    const [{ Drills }] = await Promise.all([
+      import('./drills.ts'),
+      fetchPartsFor([{ do: 'recover', way: 'redo' }]),
+    ]);
     const { doc: scenario } = this.engine;
     return this.drills.get(scenario, [], () => new Drills(scenario, () => this.engine.doc === scenario));
   }

@@ -11,7 +11,6 @@ import type { ScenarioCommand, ScenarioDoc } from '../../scenario/document/docum
 import { impossible } from '../actions/index.ts';
 import { Analysis } from '../analysis/analysis.ts';
 import { violationEvent } from '../analysis/judges.ts';
-import '../parts/all.ts';
 import { SAMPLE_US } from '../run/rates.ts';
 import type { Run } from '../run/run.ts';
 import { startRun } from '../run/start.ts';
@@ -57,7 +56,7 @@ export class Drill {
     this.copies = [this.last];
   }
 
-  /** `checks`: ids of those that judge; all when absent. */
+  /** `checks`: ids of those that judge; all when absent. It needs the parts of its document, and those of `recover`. */
   static of(scenario: ScenarioDoc, checks?: readonly string[]): Result<Drill> {
     const calm = {
       ...scenario,

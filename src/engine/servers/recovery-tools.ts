@@ -27,7 +27,7 @@ import { addObjectStore } from './targets.ts';
 
 export { advanceFailover, followFailover } from './failover-steps.ts';
 
-/** Starts the tools of recovery and backup. The page loads this file with the first action that needs one. */
+/** Starts the tools of recovery and backup. The page loads this file, and the operator's steps, with the first action that needs either. */
 
 const MIB = 1_048_576;
 
