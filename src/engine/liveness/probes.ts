@@ -8,7 +8,7 @@ import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { runsUpstream, writesRawKeys } from '../../scenario/workloads/traits.ts';
 import type { OpSpec, SingleSpec, TxnSpec } from '../../systems/client/index.ts';
 
-/** A request that proves that a Region serves. `rewrite` is a transaction that writes a row back unchanged. */
+/** A request that proves that a Region serves. `rewrite` is a transaction that writes a row back unchanged, if it is there. */
 export interface Probe {
   readonly region: RegionId;
   readonly key: string;
@@ -62,7 +62,7 @@ export function requestOf({ op, key }: Probe): OpSpec {
   }
   const txn: TxnSpec = {
     ...{ op: 'txn', purpose: ['probe.region'], reads: [key] },
-    program: { type: op === 'read' ? 'read' : 'probe' },
+    program: { type: op },
     ...{ lockTtlMs: LOCK_TTL_MS, asyncCommit: false, keepAlive: false },
   };
   return txn;
@@ -70,6 +70,9 @@ export function requestOf({ op, key }: Probe): OpSpec {
 
 export function answers(event: TraceEvent, { op, key }: Probe): boolean {
   if (event.kind === 'client.acked') return event.op === op && event.key === key;
-  if (event.kind === 'txn.read') return op === 'read' && event.keys.includes(key);
+  if (event.kind === 'txn.read') {
+    const value = event.values[event.keys.indexOf(key)];
+    return op === 'read' ? value !== undefined : op === 'rewrite' && value === null;
+  }
   return event.kind === 'txn.committed' && op === 'rewrite' && event.keys.includes(key);
 }

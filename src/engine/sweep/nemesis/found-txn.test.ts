@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { Played, variantOf } from '../../recovery/testing.ts';
+import { Played, S, variantOf } from '../../recovery/testing.ts';
 
 // What several seeds came down to: a transaction that starts over while answers to its former attempt are on their way.
 test('sixteen threads on four accounts and slow disks keep every transaction whole', () => {
@@ -9,4 +9,17 @@ test('sixteen threads on four accounts and slow disks keep every transaction who
   expect(run.violated).toEqual([]);
   expect(run.all('txn.aborted').length).toBeGreaterThan(20);
   expect(run.all('txn.committed').length).toBeGreaterThan(5);
+});
+
+test.each([
+  ['is only read where the bank never opened', '10s', false],
+  ['is written back where it exists', '0s', true],
+])('the account that proves a recovery %s', (_, startAtUs, isWritten) => {
+  const bank = { kind: 'bank', id: 'b', threads: 1, startAtUs, endAtUs: isWritten ? '500ms' : startAtUs };
+  const feed = { id: 'cf-1', sink: 's3://lake/bank?protocol=csv&flush-interval=2s' };
+  const set = [`cluster.changefeeds=${JSON.stringify([feed])}`, `workload=${JSON.stringify([bank])}`];
+  const run = new Played(variantOf('txn-bank', ['at=1s expectRecovery'], set), 6);
+  expect(run.violated).toEqual([]);
+  expect(run.all('txn.read').some(({ at }) => at > 1 * S)).toBe(true);
+  expect(run.all('txn.committed').some(({ at }) => at > 1 * S)).toBe(isWritten);
 });

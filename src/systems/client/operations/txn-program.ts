@@ -21,6 +21,8 @@ export type Program =
   | { readonly type: 'read' }
   /** Writes the first key back as it was read. */
   | { readonly type: 'probe' }
+  /** The same, but only a row that is there. The deletion of a missing row reaches no queue, file or database. */
+  | { readonly type: 'rewrite' }
   /** Creates the accounts that are read, unless they are there. */
   | { readonly type: 'open'; readonly balance: number; readonly note: string }
   /** From the first account that is read to the second. */
@@ -58,6 +60,10 @@ export function mutationsOf(
     case 'probe': {
       const [value = null] = values;
       return [{ op: value === null ? 'delete' : 'put', key: reads[0] ?? '', value }];
+    }
+    case 'rewrite': {
+      const [value = null] = values;
+      return value === null ? [] : [{ op: 'put', key: reads[0] ?? '', value }];
     }
     case 'open': {
       const row = encodeRow(ACCOUNTS, [program.balance, program.note]);
