@@ -41,7 +41,7 @@ export function playNemesis(engine: Engine, nemesis: Nemesis): boolean {
   const isDemanded = engine.act({ do: 'expectRecovery' }).ok;
   engine.expectCommands(false);
   wait(engine, nemesis, () => (isDemanded ? !engine.owesRecovery && engine.atRest : isEven(engine)));
-  return isDemanded && !engine.owesRecovery && nemesis.ending.isOver;
+  return isDemanded && !engine.owesRecovery && nemesis.ending.isOver && !nemesis.ending.hasFailed;
 }
 
 /** False when the run was not at rest by `untilUs`. It then goes on with the demand to recover, which tells a hang from a run that is only too short. */

@@ -142,7 +142,7 @@ function resultOf(
   scenario: ScenarioDoc,
 ): Pick<Trial, 'result' | 'notJudged'> {
   if (failure !== null) return { result: 'broken', notJudged };
-  if (!isCutShort || notJudged.some(({ why }) => why === 'rest'))
+  if (!isCutShort || notJudged.some(({ why }) => why === 'rest' || why === 'recovery'))
     return { result: outcome.result, notJudged };
   return {
     result: outcome.result === 'ok' ? 'unjudged' : outcome.result,

@@ -22,6 +22,8 @@ export class Ending {
   readonly rest: readonly ScenarioCommand[];
   /** When the last step is due; 0 without any. */
   readonly lastAt: SimTime;
+  /** A tool has given up for good, and the steps after it were dropped. */
+  hasFailed = false;
   private steps: readonly ScenarioCommand[];
   private isAtWork = false;
   private tries = 0;
@@ -66,8 +68,21 @@ export class Ending {
     if (!this.isAtWork) return;
     const hasGivenUp = event.kind === 'recovery.refused' || event.kind === 'recovery.failed';
     if (SUCCESS.includes(event.kind)) this.next();
-    else if (hasGivenUp && this.tries < TRIES_MAX) this.isAtWork = false;
-    else if (hasGivenUp) this.steps = [];
+    else if (hasGivenUp) this.onGivenUp();
+  }
+
+  private onGivenUp(): void {
+    const [step] = this.steps;
+    this.isAtWork = false;
+    this.hasFailed = this.tries >= TRIES_MAX;
+    if (this.hasFailed) this.steps = [];
+    else if (step?.do === 'backup') {
+      // A backup that gave up leaves its lock behind, so the next one goes into a new folder.
+      const storage = step.storage.replace(/\/?(?=\?|$)/, '-again');
+      this.steps = this.steps.map((each) =>
+        'storage' in each && each.storage === step.storage ? { ...each, storage } : each,
+      );
+    }
   }
 
   /** Takes the next step if it is due and possible. */
