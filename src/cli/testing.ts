@@ -133,7 +133,7 @@ class FakeEngine implements HeadlessEngine {
       },
       throughput: { seconds: 2, opsPerS: 2, readsPerS: 0, writesPerS: 2 },
       downstream: { compared: 4, missing: 0, extra: 0, stale: 0, equal: true },
-      traffic: { intraAzBytes: 500, crossAzBytes: 2_097_152, byKind: {} },
+      traffic: { intraAzBytes: 500, crossAzBytes: 2_097_152, byKind: {}, byLink: [] },
       replication: NO_REPLICATION,
       recovery: null,
       rehearsal: null,

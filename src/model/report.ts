@@ -71,6 +71,8 @@ export interface Report {
     readonly intraAzBytes: number;
     readonly crossAzBytes: number;
     readonly byKind: Readonly<Record<string, number>>;
+    /** Bytes of every kind, for each ordered pair of zones that had any. */
+    readonly byLink: readonly { readonly from: string; readonly to: string; readonly bytes: number }[];
   };
   /** How the logs of upstream Regions travelled between zones; in every mode, so that two can be compared. */
   readonly replication: ReplicationReport;

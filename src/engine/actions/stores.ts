@@ -12,6 +12,7 @@ import type { Handlers } from './handler.ts';
 import { ORDER_BYTES, tell } from './orders.ts';
 import { whyNoPd } from './refusals.ts';
 import { beginRolling } from './rolling-restart.ts';
+import { labelsIn } from '../../scenario/document/cities.ts';
 
 /** Stores that come and go, as `pd-ctl` and `tiup` have it. */
 export const STORE_HANDLERS = {
@@ -38,7 +39,11 @@ export const STORE_HANDLERS = {
       // Its data compresses as that of the first store with a disk does.
       const ratio = scenario.cluster.stores.find((each) => 'disk' in each)?.disk?.ratio ?? 1;
       const disk = capacityGib === undefined ? undefined : { capacityMib: capacityGib * 1_024, ratio };
-      const place = { zone, disk, labels: parseLabels(labels ?? '') ?? undefined };
+      const place = {
+        zone,
+        disk,
+        labels: labelsIn(scenario.cluster, zone, parseLabels(labels ?? '') ?? undefined),
+      };
       if (addressOf === undefined) {
         joinStore(place, scenario, world);
         return;

@@ -124,6 +124,7 @@ function traffic(world: World): Report['traffic'] {
     intraAzBytes: intraZoneBytes,
     crossAzBytes: crossZoneBytes,
     byKind: Object.fromEntries([...world.traffic.byKind()].sort(byName)),
+    byLink: [...world.traffic.byLink()].map(({ from, to, bytes }) => ({ from, to, bytes })),
   };
 }
 

@@ -46,7 +46,9 @@ export function addPd(builder: Builder, cluster: ClusterName, start: PdStart): v
     const pd = new PdActor({ process, cluster, config, rules, firstRegionId, firstPeerId, ...etcd });
     if (cluster === 'upstream') for (const service of firstServices(builder.scenario)) pd.holdGcFor(service);
     pd.bootstrap(start.regions, start.leaders, start.known);
-    const actor: Actor = hasEtcd ? new PdServer(pd, etcdMember(process, members, builder)) : pd;
+    const actor: Actor = hasEtcd
+      ? new PdServer(pd, etcdMember(process, members, builder), preferenceOf(i, members, builder.scenario))
+      : pd;
     builder.add(process, 'pd', cluster, start.zones[i] ?? '', actor);
   });
 }
@@ -66,6 +68,18 @@ function withPlacement(config: SystemConfig, cluster: ClusterSpec, first: RuleLi
   if ((rules ?? leaderZone) !== undefined) schedulers.add('rule-checker');
   const placement = { rules, leaderZone, isolation: isolationOf(cluster) };
   return { store: config.store, pd: { ...config.pd, schedulers: [...schedulers] }, placement };
+}
+
+/** PD looks once a minute, which is twenty of etcd's election timeouts (pd: server/config/config.go). */
+const ELECTIONS_PER_PRIORITY_CHECK = 20;
+
+/** Null for a member that outranks nobody. */
+function preferenceOf(member: number, members: readonly ProcessId[], { cluster, config }: ScenarioDoc) {
+  const { priorities = [] } = cluster.pd;
+  const lesser = members.filter((_, i) => (priorities[i] ?? 0) < (priorities[member] ?? 0));
+  return lesser.length === 0
+    ? null
+    : { lesser, everyUs: ELECTIONS_PER_PRIORITY_CHECK * config.pd.etcdElectionUs };
 }
 
 function etcdMember(

@@ -12,6 +12,7 @@ import { StoreActor } from '../../systems/tikv/index.ts';
 import { Builder } from './builder.ts';
 import type { PlacedRegion, StorePlace } from './layout.ts';
 import { membersOf } from './members.ts';
+import { storesWithCities } from '../../scenario/document/cities.ts';
 
 /** Recovery stores start here: at most a hundred upstream stores exist (scenario limits). */
 const FIRST_RECOVERY_STORE: StoreId = 101;
@@ -30,7 +31,7 @@ export function storeProcess(id: StoreId): ProcessId {
 }
 
 export function upstreamStores(scenario: ScenarioDoc): StorePlace[] {
-  return scenario.cluster.stores.map((store, i) => ({ id: i + 1, ...store }));
+  return storesWithCities(scenario.cluster).map((store, i) => ({ id: i + 1, ...store }));
 }
 
 export function recoveryStores(count: number, zone: ZoneId): StorePlace[] {

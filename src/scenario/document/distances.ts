@@ -22,5 +22,7 @@ export function farthestUs({ cluster }: ScenarioDoc): number {
  * to a majority. A transaction needs those twice, two for timestamps, and two for its reads.
  */
 export function waitsUsOf(scenario: ScenarioDoc): number {
-  return WAITS_US + farthestUs(scenario) * (scenario.workload.every(writesRawKeys) ? 2 : 8);
+  return (
+    scenario.waitsUs ?? WAITS_US + farthestUs(scenario) * (scenario.workload.every(writesRawKeys) ? 2 : 8)
+  );
 }

@@ -38,6 +38,8 @@ export interface ScenarioDoc {
   readonly beats: readonly Beat[];
   /** The run rehearses a plan: it counts PD's moves, and ends when they are done. */
   readonly rehearsal?: RehearsalSpec;
+  /** A write that takes longer counts as a time without service. Absent: 50 ms more than the distances explain. */
+  readonly waitsUs?: number;
   /** µs; the run ends here at the latest. */
   readonly untilUs: number;
   /** End as soon as the workload finished and the changefeeds caught up. */
@@ -49,7 +51,7 @@ export interface ScenarioDoc {
 }
 
 export interface ClusterSpec {
-  readonly azs: readonly { readonly id: string; readonly name: string }[];
+  readonly azs: readonly ZoneSpec[];
   /** Pairs of zones that are not `config.net.crossAzUs` apart; absent when there are none. */
   readonly distances?: readonly Distance[];
   /**
@@ -66,7 +68,12 @@ export interface ClusterSpec {
   readonly leaderAz?: string;
   readonly placement?: PlacementSpec;
   /** PD's first member, and where its others are: with any, they elect a leader through etcd. */
-  readonly pd: { readonly az: string; readonly otherAzs: readonly string[] };
+  readonly pd: {
+    readonly az: string;
+    readonly otherAzs: readonly string[];
+    /** One for each member: once a minute, one with a higher number than the leader's takes over. Needs etcd inside PD. */
+    readonly priorities?: readonly number[];
+  };
   /** Where etcd runs as a process of its own, one member; null: inside PD, a member in each of PD's, as it really is. */
   readonly etcd: { readonly az: string } | null;
   readonly captures: readonly { readonly az: string }[];
@@ -95,6 +102,13 @@ export interface ClusterSpec {
    * per table. It cannot follow from the commands, since a click would then change the past.
    */
   readonly tables?: readonly TableSpec[];
+}
+
+export interface ZoneSpec {
+  readonly id: string;
+  readonly name: string;
+  /** Also the label `city` of its stores. Absent: it shares a city with the zones that are less than 5 ms away. */
+  readonly city?: string;
 }
 
 export interface Distance {

@@ -133,11 +133,12 @@ const distance = section({
   roundTripUs: time(2, LIMITS.roundTripUs),
 });
 
-const zone = section({ id: name, name: text(LIMITS.nameChars) });
+const zone = section({ id: name, name: text(LIMITS.nameChars), city: v.exactOptional(name) });
 
 const pd = section({
   az: or(name, DEFAULT_CLUSTER.pd.az),
   otherAzs: v.optional(list(name, LIMITS.pdMembers - 1), () => []),
+  priorities: v.exactOptional(list(whole(0, 1_000), LIMITS.pdMembers)),
 });
 
 const recovery = section({
@@ -242,6 +243,7 @@ export const SCENARIO_SCHEMA = section({
   churn: v.optional(list(churn, LIMITS.churn), () => []),
   beats: v.optional(list(beat, LIMITS.beats), () => []),
   rehearsal: v.exactOptional(section({ speedup: count, replicas: amount, dropped: amount, leastS: amount })),
+  waitsUs: v.exactOptional(time(1)),
   untilUs: or(time(1), DEFAULT_RUN.untilUs),
   stopWhenDrained: or(flag, DEFAULT_RUN.stopWhenDrained),
   stopOnViolation: or(flag, DEFAULT_RUN.stopOnViolation),

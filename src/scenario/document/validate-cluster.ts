@@ -56,9 +56,20 @@ function validateCluster(scenario: ScenarioDoc): string | null {
     );
   }
   return (
+    validatePriorities(cluster) ??
     validateAscending(['cluster', 'splitKeys'], cluster.splitKeys) ??
     validateAscending(['cluster', 'recovery', 'splitKeys'], cluster.recovery?.splitKeys ?? [])
   );
+}
+
+function validatePriorities({ pd: { otherAzs, priorities }, etcd }: ScenarioDoc['cluster']): string | null {
+  const path = ['cluster', 'pd', 'priorities'];
+  if (priorities === undefined) return null;
+  if (etcd !== null) return expected(path, 'none while etcd is a process of its own', priorities);
+  const members = otherAzs.length + 1;
+  return priorities.length === members
+    ? null
+    : expected(path, `a number for each of the ${members} members`, priorities);
 }
 
 function validateDistances({ cluster: { azs, distances = [] } }: ScenarioDoc): string | null {

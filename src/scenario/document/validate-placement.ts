@@ -8,6 +8,7 @@ import { LIMITS } from './limits.ts';
 import type { Path } from './path-text.ts';
 import { expected, firstDuplicate, pathText } from './path-text.ts';
 import { firstRules, isolationOf, labelled } from './placement.ts';
+import { storesWithCities } from './cities.ts';
 
 const PLACEMENT = ['cluster', 'placement'];
 
@@ -71,7 +72,9 @@ function validateRule(path: Path, rule: PlacementRule): string | null {
 
 function validateRanges(cluster: ClusterSpec): string | null {
   const list = firstRules(cluster) ?? [];
-  const stores = cluster.stores.filter(({ learners }) => learners !== true).map(labelled);
+  const stores = storesWithCities(cluster)
+    .filter(({ learners }) => learners !== true)
+    .map(labelled);
   const path = cluster.placement?.rules === undefined ? ['cluster', 'replicas'] : [...PLACEMENT, 'rules'];
   const bounds = new Set([...cluster.splitKeys.map(encodeRawKey), ...list.map(({ startKey }) => startKey)]);
   if (list.length > 1 && cluster.regions === undefined && bounds.size > LIMITS.regions)

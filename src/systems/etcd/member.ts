@@ -233,6 +233,12 @@ export class EtcdMember {
     this.goOn(ctx);
   }
 
+  /** Asks the leader to hand leadership to this member (etcd: server/etcdserver/server.go, MoveLeader). */
+  askToLead(ctx: Context): void {
+    this.node.transferLeader(this.options.members.indexOf(this.options.process) + 1);
+    this.goOn(ctx);
+  }
+
   streams(): Iterable<Rng> {
     return [this.rng, this.node.rng];
   }

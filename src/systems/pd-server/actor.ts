@@ -4,6 +4,7 @@ import type { Actor, Context, Message, Timer, Work } from '../../sim/actor.ts';
 import { PassingContext } from '../../sim/passing-context.ts';
 import type { EtcdMember } from '../etcd/member.ts';
 import type { PdActor } from '../pd/index.ts';
+import { must } from '../../base/assert.ts';
 
 /** What one part has sent to its own process, for the other one. */
 interface Letter {
@@ -15,6 +16,15 @@ interface EarlyRequest {
   readonly from: ProcessId;
   readonly message: Message;
 }
+
+/** Where PD's leader should be (pd-ctl: member leader_priority). */
+export interface LeaderPreference {
+  /** The members whose priority is below this one's. */
+  readonly lesser: readonly ProcessId[];
+  readonly everyUs: number;
+}
+
+const CHECK_PRIORITY: Timer = { kind: 'pd.check-priority' };
 
 /** The context of one part: what it sends to this process goes to the other part, without the network. */
 class PartContext extends PassingContext {
@@ -51,7 +61,11 @@ export class PdServer implements Actor {
    */
   private early: readonly EarlyRequest[] | null = [];
 
-  constructor(pd: PdActor, etcd: EtcdMember) {
+  constructor(
+    pd: PdActor,
+    etcd: EtcdMember,
+    private readonly preference: LeaderPreference | null = null,
+  ) {
     this.pd = pd;
     this.etcd = etcd;
   }
@@ -61,6 +75,7 @@ export class PdServer implements Actor {
       this.etcd.start(etcd);
       this.pd.start(pd);
     });
+    if (this.preference !== null) ctx.setTimer(this.preference.everyUs, CHECK_PRIORITY);
   }
 
   receive(from: ProcessId, message: Message, ctx: Context): void {
@@ -76,6 +91,7 @@ export class PdServer implements Actor {
   timer(timer: Timer, ctx: Context): void {
     this.turn(ctx, (pd, etcd) => {
       if (timer.kind === 'etcd.tick') this.etcd.timer(etcd);
+      else if (timer.kind === CHECK_PRIORITY.kind) this.checkPriority(etcd);
       else this.pd.timer(timer, pd);
     });
   }
@@ -101,13 +117,13 @@ export class PdServer implements Actor {
   }
 
   clone(): PdServer {
-    const copy = new PdServer(this.pd.clone(), this.etcd.clone());
+    const copy = new PdServer(this.pd.clone(), this.etcd.clone(), this.preference);
     copy.early = this.early;
     return copy;
   }
 
   afterCrash(): PdServer {
-    return new PdServer(this.pd.afterCrash(), this.etcd.afterCrash());
+    return new PdServer(this.pd.afterCrash(), this.etcd.afterCrash(), this.preference);
   }
 
   /** One thing happens to one part; then both go on until neither has anything to say to the other. */
@@ -123,6 +139,13 @@ export class PdServer implements Actor {
       this.pd.onEtcdLed(this.etcd.leads, pd);
     }
     if (this.early !== null && this.pd.knowsLeader) this.open(ctx);
+  }
+
+  /** A member that outranks etcd's leader takes over, and PD's leadership follows (pd: pkg/member/member.go, CheckPriority). */
+  private checkPriority(ctx: Context): void {
+    const { lesser, everyUs } = must(this.preference, 'a preference');
+    ctx.setTimer(everyUs, CHECK_PRIORITY);
+    if (lesser.includes(this.etcd.leader)) this.etcd.askToLead(ctx);
   }
 
   private open(ctx: Context): void {

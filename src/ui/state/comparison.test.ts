@@ -80,7 +80,7 @@ class FakeEngine implements SpareEngine {
       },
       throughput: null,
       downstream: null,
-      traffic: { intraAzBytes: 0, crossAzBytes: 0, byKind: {} },
+      traffic: { intraAzBytes: 0, crossAzBytes: 0, byKind: {}, byLink: [] },
       replication: NO_REPLICATION,
       recovery: null,
       operations: { splits: 0, merges: 0, transfers: 0, whileWriting: 0 },

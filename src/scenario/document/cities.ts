@@ -1,0 +1,37 @@
+import type { ZoneId } from '../../model/ids.ts';
+import type { Labels } from '../../model/placement/labels.ts';
+import { FAR_US, roundTripUs } from './distances.ts';
+import type { ClusterSpec, ScenarioDoc, StoreSpec } from './document.ts';
+
+export interface City {
+  readonly id: string;
+  readonly zones: readonly ZoneId[];
+}
+
+/** In the order of their first zones. A zone that names no city joins the first with a zone nearby, or is one of its own. */
+export function citiesOf(scenario: ScenarioDoc): City[] {
+  const cities = new Map<string, ZoneId[]>();
+  const { azs } = scenario.cluster;
+  const cityOf = new Map(azs.flatMap(({ id, city }) => (city === undefined ? [] : [[id, city] as const])));
+  for (const { id } of azs) {
+    const near = [...cityOf].find(([zone]) => roundTripUs(scenario, id, zone) < FAR_US)?.[1];
+    const city = cityOf.get(id) ?? near ?? id;
+    cityOf.set(id, city);
+    cities.set(city, [...(cities.get(city) ?? []), id]);
+  }
+  return [...cities].map(([id, zones]) => ({ id, zones }));
+}
+
+/** A store's own labels, and the city of its zone if that names one. */
+export function labelsIn({ azs }: ClusterSpec, zone: ZoneId, own: Labels | undefined): Labels | undefined {
+  const city = azs.find(({ id }) => id === zone)?.city;
+  return city === undefined ? own : { city, ...own };
+}
+
+/** The stores of a document as PD sees them. */
+export function storesWithCities(cluster: ClusterSpec): StoreSpec[] {
+  return cluster.stores.map((store) => {
+    const labels = labelsIn(cluster, store.az, store.labels);
+    return labels === undefined ? store : { ...store, labels };
+  });
+}
