@@ -17,6 +17,7 @@ import { SHOW } from './show.ts';
 import { SWEEP } from './sweep.ts';
 import { TRACE } from './trace.ts';
 import { URL_COMMAND } from './url.ts';
+import { LAYOUTS } from './layouts.ts';
 
 /** In the order of the help. */
 export const COMMANDS: readonly Command[] = [
@@ -37,6 +38,7 @@ export const COMMANDS: readonly Command[] = [
   SWEEP,
   HUNT,
   EXHIBIT,
+  LAYOUTS,
   INSPECT,
   IMPORT,
   RAFT_FUZZ,

@@ -1,7 +1,7 @@
 import { cpuUsage } from 'node:process';
 import type { Result } from '../base/result.ts';
 import type { Shown, Trial } from '../engine/index.ts';
-import { doHuntJob, exhibitRun } from '../engine/index.ts';
+import { doHuntJob, exhibitRun, playLayoutJob } from '../engine/index.ts';
 import type { SweepTask } from '../headless/sweep.ts';
 import { doSweep } from '../headless/sweep.ts';
 import type { HuntAnswer, HuntJob } from '../hunt/index.ts';
@@ -10,6 +10,7 @@ import { fuzz } from '../raft/fuzz.ts';
 import { benchRaft } from './bench-raft.ts';
 import type { BenchFigure } from './parts.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
+import type { LayoutAnswer, LayoutJob } from '../scenario/layouts/runs.ts';
 
 /** Random histories of the raft core, both ends of the range in it. */
 export interface FuzzTask {
@@ -32,6 +33,12 @@ export interface HuntTask {
   readonly job: HuntJob;
 }
 
+/** One run of a layout. */
+export interface LayoutTask {
+  readonly kind: 'layout';
+  readonly job: LayoutJob;
+}
+
 /** One row of the benchmark of the consensus core. */
 export interface RaftBenchTask {
   readonly kind: 'raft-bench';
@@ -46,7 +53,7 @@ export type SweepAnswer = Result<Trial>;
 export type ExhibitAnswer = Result<Shown>;
 
 /** A piece of long work that another thread can do: plain data there and back. */
-export type Task = FuzzTask | SweepTask | ExhibitTask | HuntTask | RaftBenchTask;
+export type Task = FuzzTask | SweepTask | ExhibitTask | HuntTask | LayoutTask | RaftBenchTask;
 export type AnswerOf<T extends Task> = T extends FuzzTask
   ? FuzzReport
   : T extends RaftBenchTask
@@ -55,7 +62,9 @@ export type AnswerOf<T extends Task> = T extends FuzzTask
       ? ExhibitAnswer
       : T extends HuntTask
         ? HuntAnswer
-        : SweepAnswer;
+        : T extends LayoutTask
+          ? LayoutAnswer
+          : SweepAnswer;
 
 /** Does one task on this thread. */
 export function doTask<T extends Task>(task: T): AnswerOf<T>;
@@ -69,6 +78,8 @@ export function doTask(task: Task): AnswerOf<Task> {
       return exhibitRun(task.scenario, task.wanted);
     case 'hunt':
       return doHuntJob(task.job);
+    case 'layout':
+      return playLayoutJob(task.job);
     case 'sweep':
       return doSweep(task);
   }

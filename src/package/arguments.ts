@@ -12,6 +12,8 @@ import { LIMITS } from '../scenario/document/limits.ts';
 import { flag, issueLine, oneOf, scalar, text, time, whole } from '../scenario/document/schema-parts.ts';
 import { LOOKS, SELECTION, TOOLS } from '../scenario/link/viewpoint.ts';
 import { didYouMean } from '../scenario/nearest.ts';
+import { LAYOUT_SEEDS_MAX } from '../headless/layouts.ts';
+import { LAYOUT_LOADS } from '../model/layouts.ts';
 
 /** The shapes of what programs pass in. Types do not protect a caller in JavaScript, and `NaN` is a number. */
 
@@ -96,6 +98,22 @@ export const sweepOptions = v.strictObject({
   mix: v.optional(flag, false),
   shrink: v.optional(flag, false),
   checks: v.optional(v.array(checkId)),
+  base: v.optional(anyText),
+});
+
+export const layoutsOptions = v.strictObject({
+  load: v.optional(v.picklist(LAYOUT_LOADS), 'txn'),
+  seeds: v.optional(
+    v.pipe(
+      v.strictObject({ from: seed, to: seed }),
+      v.check(
+        ({ from, to }) => from <= to && to - from < LAYOUT_SEEDS_MAX,
+        `expected from 1 to ${LAYOUT_SEEDS_MAX} seeds, with from at most to`,
+      ),
+    ),
+    { from: 1, to: 3 },
+  ),
+  only: v.optional(v.array(anyText)),
   base: v.optional(anyText),
 });
 

@@ -2,7 +2,7 @@ import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
 import { readText } from '../dump/read/text.ts';
 import { createEngine } from '../engine/engine.ts';
-import { effectsBetween } from '../engine/index.ts';
+import { effectsBetween, playLayoutJob } from '../engine/index.ts';
 import type { ComparedRun } from '../engine/index.ts';
 import { askedFor, checkFaults, refusalLine } from '../headless/commands.ts';
 import type { InspectReport } from '../headless/inspect.ts';
@@ -27,6 +27,12 @@ import { didYouMean } from '../scenario/nearest.ts';
 import * as shape from './arguments.ts';
 import { defined, read } from './arguments.ts';
 import type { Time } from './arguments.ts';
+import { jobsOf, LayoutResults, whyNoFailures } from '../headless/layouts.ts';
+import type { LayoutsReport } from '../headless/layouts.ts';
+import { LAYOUTS_MAX } from '../model/layouts.ts';
+import type { LayoutLoad } from '../model/layouts.ts';
+import { layoutOf } from '../scenario/layouts/layout.ts';
+import { isPreset, presetLayout, USUAL_PRESETS } from '../scenario/layouts/presets.ts';
 
 /** Commands of the command line as functions. Each runs on the caller's thread, and returns what `--json` prints. */
 
@@ -59,6 +65,17 @@ export interface SweepOptions extends Overrides {
   /** The ids of the checks to run; all of them by default. */
   readonly checks?: readonly string[];
   /** The address that the links of failures begin with. */
+  readonly base?: string;
+}
+
+export interface LayoutsOptions {
+  /** Bank transfers, the default, or raw puts. */
+  readonly load?: LayoutLoad;
+  /** 1 to 3 by default. */
+  readonly seeds?: Seeds;
+  /** The ids of the failures to run, such as `city:a`; all by default. */
+  readonly only?: readonly string[];
+  /** The address that the links of runs begin with. */
   readonly base?: string;
 }
 
@@ -111,6 +128,39 @@ export async function sweep(scenario: Scenario, options: SweepOptions): Promise<
     totals.add(await findingsOf(trial.value, base));
   }
   return ok(sweepReport(plan, totals, RELEASE));
+}
+
+/** Runs one to four layouts against every failure that they can have. Each is the id of a preset, or a scenario whose cluster is taken. */
+export async function layouts(
+  given: readonly Scenario[] = USUAL_PRESETS,
+  options: LayoutsOptions = {},
+): Promise<Result<LayoutsReport>> {
+  if (!Array.isArray(given) || given.length === 0 || given.length > LAYOUTS_MAX)
+    return fail(`layouts: expected a list of 1 to ${LAYOUTS_MAX}`);
+  const checked = read('options', shape.layoutsOptions, defined(options));
+  if (!checked.ok) return checked;
+  const { load, seeds, only = null, base = null } = checked.value;
+  const found: ScenarioDoc[] = [];
+  for (const [i, each] of (given as readonly Scenario[]).entries()) {
+    const scenario = typeof each === 'string' && isPreset(each) ? ok(presetLayout(each)) : find(each);
+    const layout = scenario.ok ? layoutOf(scenario.value) : scenario;
+    if (!layout.ok) return fail(`layouts[${i}]: ${layout.error}`);
+    found.push(layout.value);
+  }
+  const plan = {
+    layouts: found,
+    load,
+    only,
+    seeds: Array.from({ length: seeds.to - seeds.from + 1 }, (_, i) => seeds.from + i),
+  };
+  const problem = whyNoFailures(plan);
+  if (problem !== null) return fail(`options.only: ${problem}`);
+  const results = new LayoutResults(plan);
+  for (const job of jobsOf(plan)) {
+    const added = results.add(job, playLayoutJob(job));
+    if (!added.ok) return added;
+  }
+  return ok(await results.report(baseOf(base)));
 }
 
 /** The scenario on production timers or on the fast ones of the stories, with its script stretched or shrunk tenfold. */

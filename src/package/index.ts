@@ -2,6 +2,7 @@ export type { Result } from '../base/result.ts';
 export type { Violation } from '../checks/index.ts';
 export type { EngineOptions, Refusal, WrittenFile } from '../engine/api.ts';
 export type { InspectReport } from '../headless/inspect.ts';
+export type { FailureReport, LayoutReport, LayoutsReport } from '../headless/layouts.ts';
 export { checkList, faultList, type CheckEntry, type FaultEntry } from '../headless/lists.ts';
 export type { FailedSeed, SweepReport } from '../headless/sweep-report.ts';
 export type { Action } from '../model/command.ts';
@@ -45,10 +46,12 @@ export {
 export {
   compare,
   inspect,
+  layouts,
   sweep,
   withTimers,
   type CompareOptions,
   type InspectOptions,
+  type LayoutsOptions,
   type Scenario,
   type SweepOptions,
 } from './commands.ts';

@@ -1,0 +1,86 @@
+import type { LayoutResults, LayoutsPlan } from '../headless/layouts.ts';
+import type { Range, Remedy } from '../model/layouts.ts';
+import type { ScenarioDoc } from '../scenario/document/document.ts';
+import { atRestOf, rangeOf } from '../scenario/layouts/cells.ts';
+import type { Cell } from '../scenario/layouts/cells.ts';
+import { copiesOf } from '../scenario/layouts/layout.ts';
+import { table } from './table.ts';
+
+const REMEDIES: Readonly<Record<Remedy, string>> = {
+  'start-over': 'must start over: no copy is left',
+  switch: 'must switch to the second cluster',
+  'rebuild-pd': 'must rebuild PD',
+  'remove-failed-stores': 'must remove the failed stores',
+  'mend-link': 'must mend the link: leaders are out of reach',
+  investigate: 'must find out why writes have stopped',
+};
+
+/** A table for each layout. */
+export function layoutsText(plan: LayoutsPlan, results: LayoutResults): string {
+  const { layouts, load, seeds } = plan;
+  const [first, last] = [seeds[0], seeds.at(-1)];
+  const which = first === last ? `seed ${first}` : `seeds ${first} to ${last}`;
+  return [
+    ...layouts.map((layout) => layoutText(layout, results)),
+    `${load === 'txn' ? 'bank transfers' : 'raw puts'}, production timers, ${which}; modelled, not measured`,
+  ].join('\n\n');
+}
+
+function layoutText(layout: ScenarioDoc, results: LayoutResults): string {
+  const rest = atRestOf(layout, results.runsOf(layout));
+  const time = (ms: number | null) => (ms === null ? 'no answer' : `${figure(ms)} ms`);
+  const bytes = (count: number | null) => (count === null ? '-' : `${(count / 1_000).toFixed(1)} kB`);
+  const each = <T>(all: Readonly<Record<string, T>>, ms: (value: T) => number | null) =>
+    Object.entries(all)
+      .map(([place, value]) => `${time(ms(value))} from ${place}`)
+      .join(', ');
+  const head = ['failure', 'from', 'without writes', 'lost', 'then a write', 'notes'];
+  return [
+    `${layout.id}: ${copiesOf(layout)} copies; for each write ${bytes(rest.crossZoneBytesPerWrite)} between zones, ${bytes(rest.crossCityBytesPerWrite)} between cities`,
+    ...(rest.violated.length > 0 ? [`NOT ok at rest: ${rest.violated.join(', ')}`] : []),
+    `a write        ${each(rest.writeMs, (ms) => ms)}`,
+    `a leader read  ${each(rest.reads, ({ leaderMs }) => leaderMs)}`,
+    `a stale read   ${each(rest.reads, ({ staleMs }) => staleMs)}`,
+    table([head, ...results.cellsOf(layout).map(rowOf)]),
+  ].join('\n');
+}
+
+function rowOf(cell: Cell): string[] {
+  const { failure, withoutServiceMs: stop, lostWrites, writeMsAfter } = cell;
+  const stopped = stop?.max === 0 ? 'none' : spanOf(stop, 1_000, ' s');
+  return [
+    failure.id,
+    failure.from,
+    stopped ?? 'no end',
+    spanOf(lostWrites, 1, '') ?? 'unknown',
+    spanOf(writeMsAfter, 1, ' ms') ?? '-',
+    notesOf(cell),
+  ];
+}
+
+function notesOf({ violated, remedy, runs, slower, slowestMsAfter, isStandbyStuck }: Cell): string {
+  const steps = runs.flatMap(({ step }) => step ?? []);
+  const back = spanOf(rangeOf(steps.map(({ writesAfterMs }) => writesAfterMs)), 1_000, ' s');
+  const played =
+    steps[0] === undefined
+      ? 'not played'
+      : `${steps[0].commands.join(', ')}: writes ${back === null ? 'did not come back' : `after ${back}`}`;
+  const isStep = remedy === 'switch' || remedy === 'rebuild-pd' || remedy === 'remove-failed-stores';
+  return [
+    violated.length > 0 && `NOT ok: ${violated.join(', ')}`,
+    remedy !== null && `a person ${REMEDIES[remedy]}${isStep ? ` (${played})` : ''}`,
+    slower === 'some' && `the slowest Region takes ${spanOf(slowestMsAfter, 1, ' ms')}`,
+    remedy === null && isStandbyStuck && 'a changefeed falls behind',
+  ]
+    .filter((note) => note !== false)
+    .join('; ');
+}
+
+function figure(value: number): string {
+  return String(value < 10 ? Number(value.toPrecision(2)) : Math.round(value));
+}
+
+function spanOf(range: Range | null, per: number, unit: string): string | null {
+  if (range === null) return null;
+  return `${[...new Set([range.min, range.max].map((value) => figure(value / per)))].join('-')}${unit}`;
+}

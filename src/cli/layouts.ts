@@ -1,0 +1,137 @@
+import type { Result } from '../base/result.ts';
+import { fail, ok } from '../base/result.ts';
+import { jobsOf, LAYOUT_SEEDS_MAX, LayoutResults, whyNoFailures } from '../headless/layouts.ts';
+import type { LayoutsPlan } from '../headless/layouts.ts';
+import { LAYOUT_LOADS, LAYOUTS_MAX } from '../model/layouts.ts';
+import type { ScenarioDoc } from '../scenario/document/document.ts';
+import { layoutOf } from '../scenario/layouts/layout.ts';
+import { isPreset, PRESET_IDS, presetLayout, USUAL_PRESETS } from '../scenario/layouts/presets.ts';
+import { didYouMean } from '../scenario/nearest.ts';
+import type { Args } from './args.ts';
+import type { Command } from './command.ts';
+import { Counter } from './counter.ts';
+import { BASE_FLAG, JOBS_FLAG, JSON_FLAG, PROGRESS_FLAG } from './flags.ts';
+import type { Io } from './io.ts';
+import { layoutsText } from './layouts-text.ts';
+import type { Parts } from './parts.ts';
+import { readJobs, readSeeds } from './seeds.ts';
+import { loadSource } from './source.ts';
+import { must } from '../base/assert.ts';
+import { baseOf } from '../headless/release.ts';
+
+const STANDARD_SEEDS = '1..3';
+
+export const LAYOUTS: Command = {
+  name: 'layouts',
+  summary: 'Run up to four layouts against every failure that they can have.',
+  usage: ['[layout]…'],
+  arguments: {
+    '[layout]': `A preset (${PRESET_IDS.join(', ')}), or a story, file or link whose cluster is taken (default: ${USUAL_PRESETS.join(', ')}).`,
+  },
+  words: [0, LAYOUTS_MAX],
+  flags: {
+    '--load': { value: 'KIND', about: 'Write with bank transfers or raw puts: txn or raw (default: txn).' },
+    '--seeds': {
+      value: 'RANGE',
+      about: `Run these seeds: a range or a single one (default: ${STANDARD_SEEDS}).`,
+    },
+    '--only': {
+      value: 'ID,…',
+      about: 'Run only these failures, such as city:a,pd-leader. The figures at rest stay.',
+    },
+    '--runs': { about: 'Print the figures and the curve of each run as JSON, one line for each layout.' },
+    '--base': BASE_FLAG,
+    '--jobs': JOBS_FLAG,
+    '--json': JSON_FLAG,
+    '--progress': PROGRESS_FLAG,
+  },
+  example: 'layouts three-zones standby --only city:a --seeds 1',
+  run: layouts,
+};
+
+async function layouts(args: Args, io: Io, parts: Parts): Promise<Result<number>> {
+  const plan = await readPlan(args, io);
+  if (!plan.ok) return plan;
+  const jobs = readJobs(args.value('--jobs'), parts.cpus);
+  if (!jobs.ok) return jobs;
+  const results = await playLayouts(
+    plan.value,
+    jobs.value,
+    parts,
+    (all) => new Counter(io, io.errIsTerminal || args.has('--progress'), all, 'runs'),
+  );
+  if (!results.ok) return results;
+  const report = await results.value.report(baseOf(args.value('--base')));
+  const runs = () =>
+    plan.value.layouts.map((layout) => JSON.stringify(results.value.runsOf(layout))).join('\n');
+  const text = () => (args.has('--runs') ? runs() : layoutsText(plan.value, results.value));
+  await io.out(`${args.has('--json') ? JSON.stringify(report) : text()}\n`);
+  return ok(report.ok ? 0 : 1);
+}
+
+export async function playLayouts(
+  plan: LayoutsPlan,
+  threads: number,
+  parts: Parts,
+  counterOf: (all: number) => Counter,
+): Promise<Result<LayoutResults>> {
+  const jobs = jobsOf(plan);
+  const results = new LayoutResults(plan);
+  const counter = counterOf(jobs.length);
+  const heard = { done: 0, violated: 0, added: ok(null) as Result<null> };
+  await parts.runTasks(
+    jobs.map((job) => ({ kind: 'layout', job }) as const),
+    threads,
+    (answer) => {
+      heard.added = results.add(must(jobs[heard.done++], 'the job of an answer'), answer);
+      heard.violated += Number(answer.ok && answer.value.run.violated.length > 0);
+      counter.show(heard.done, heard.violated);
+      return heard.added.ok;
+    },
+  );
+  counter.clear();
+  return heard.added.ok ? ok(results) : heard.added;
+}
+
+async function readPlan(args: Args, io: Io): Promise<Result<LayoutsPlan>> {
+  if (args.has('--json') && args.has('--runs')) return fail('expected --json or --runs, not both');
+  const load = LAYOUT_LOADS.find((each) => each === (args.value('--load') ?? 'txn'));
+  if (load === undefined)
+    return fail(`--load: expected txn or raw, got ${JSON.stringify(args.value('--load'))}`);
+  const range = readSeeds(args.value('--seeds') ?? STANDARD_SEEDS);
+  if (!range.ok) return range;
+  const count = range.value.to - range.value.from + 1;
+  if (count > LAYOUT_SEEDS_MAX)
+    return fail(`--seeds: expected at most ${LAYOUT_SEEDS_MAX} seeds, got ${count}`);
+  const found: ScenarioDoc[] = [];
+  for (const word of args.positional.length > 0 ? args.positional : USUAL_PRESETS) {
+    const layout = await readLayout(word, args, io);
+    if (!layout.ok) return layout;
+    found.push(layout.value);
+  }
+  const seeds = Array.from({ length: count }, (_, i) => range.value.from + i);
+  const plan = {
+    layouts: found,
+    load,
+    seeds,
+    only:
+      args
+        .value('--only')
+        ?.split(',')
+        .map((id) => id.trim()) ?? null,
+  };
+  const problem = whyNoFailures(plan);
+  return problem === null ? ok(plan) : fail(`--only: ${problem}`);
+}
+
+async function readLayout(word: string, args: Args, io: Io): Promise<Result<ScenarioDoc>> {
+  if (isPreset(word)) return ok(presetLayout(word));
+  const source = await loadSource(word, args, io);
+  if (!source.ok && source.error.startsWith('no story'))
+    return fail(
+      `no preset, story, file or link ${JSON.stringify(word)}${didYouMean(word, PRESET_IDS) || `; the presets are ${PRESET_IDS.join(', ')}`}`,
+    );
+  if (!source.ok) return source;
+  const layout = layoutOf(source.value.scenario);
+  return layout.ok ? layout : fail(`${source.value.scenario.id} cannot be run: ${layout.error}`);
+}

@@ -1,0 +1,168 @@
+import type { Result } from '../../base/result.ts';
+import { fail, ok } from '../../base/result.ts';
+import type { Action } from '../../model/command.ts';
+import type { Frame } from '../../model/frame.ts';
+import { FAILS_AT, WATCHED_UNTIL } from '../../model/layouts.ts';
+import type { FailureRun, Remedy } from '../../model/layouts.ts';
+import { isStuck } from '../../model/outcome.ts';
+import type { Outcome } from '../../model/outcome.ts';
+import { US_PER_MS, US_PER_S } from '../../model/time.ts';
+import { english } from '../../model/words/index.ts';
+import { put } from '../../model/words/statement.ts';
+import { formatAction, formatTimed } from '../../scenario/actions/index.ts';
+import { actionsOf } from '../../scenario/layouts/failures.ts';
+import type { LayoutFailure } from '../../scenario/layouts/failures.ts';
+import { loaded } from '../../scenario/layouts/runs.ts';
+import type { LayoutJob } from '../../scenario/layouts/runs.ts';
+import type { Engine } from '../api.ts';
+import { createEngine } from '../engine.ts';
+import { AckedWrites } from './writes.ts';
+
+/** A person is needed if some Region has taken no write for this long at the end. */
+const STOPPED_US = 20 * US_PER_S;
+const SETTLED_US = 10 * US_PER_S;
+/** How long the step of a person is given, and how long the run goes on once writes are back. */
+const STEP_US = 60 * US_PER_S;
+const AFTER_STEP_US = 5 * US_PER_S;
+
+/** Rests, fails, and is watched. If writes do not come back, it then plays the step that a person would take, where the model has one. */
+export function playFailure(
+  job: LayoutJob,
+  failure: LayoutFailure,
+): Result<{ run: FailureRun; outcome: Outcome }> {
+  const built = createEngine(loaded(job, failure.from, WATCHED_UNTIL + STEP_US), { history: false });
+  if (!built.ok) return built;
+  const engine = built.value;
+  const writes = new AckedWrites(engine.doc);
+  engine.onRecord = (record) => writes.note(record);
+  engine.expectCommands(true);
+  engine.advance(FAILS_AT);
+  for (const action of actionsOf(job.layout, failure, engine.frame())) {
+    const done = engine.act(action);
+    // A zone that holds nothing cannot be killed, and is lost all the same.
+    if (!done.ok && action.do !== 'killAz')
+      return fail(`${formatAction(action)}: ${put(done.error, english)}`);
+  }
+  engine.advance(WATCHED_UNTIL);
+  const frame = engine.frame();
+  const { outcome, latency } = engine.report();
+  const remedy = writes.allServedAfter(WATCHED_UNTIL - STOPPED_US) === null ? remedyFor(frame) : null;
+  const answered = writes.count;
+  const step = playStep(engine, stepFor(remedy, frame), writes);
+  const end = step === null ? { outcome, recovery: frame.recovery } : engine.report();
+  const worst = outcome.delivery.find(isStuck) ?? outcome.delivery[0];
+  const run: FailureRun = {
+    is: 'failure',
+    commands: engine.doc.commands.map(({ at, ...action }) => formatTimed({ at, action })),
+    untilMs: engine.at / US_PER_MS,
+    violated: end.outcome.safety.violated,
+    remedy,
+    withoutServiceMs: remedy === null ? Math.round(outcome.service.withoutServiceMs) : null,
+    writeMsBefore: writes.medianMs(FAILS_AT / 2, FAILS_AT),
+    writeMsAfter: remedy === null ? writes.medianMs(WATCHED_UNTIL - SETTLED_US, WATCHED_UNTIL) : null,
+    slowestMsBefore: writes.slowestMs(FAILS_AT / 2, FAILS_AT),
+    slowestMsAfter: remedy === null ? writes.slowestMs(WATCHED_UNTIL - SETTLED_US, WATCHED_UNTIL) : null,
+    lostWrites: remedy === 'start-over' ? answered : lostWrites(end.outcome, frame, step),
+    lostMs: end.recovery === null ? null : Math.round(end.recovery.rpoMs),
+    step,
+    standby:
+      worst === undefined
+        ? null
+        : {
+            state: worst.state,
+            peakLagMs: Math.round(Math.max(latency.checkpointLag?.maxMs ?? 0, worst.lagMs ?? 0)),
+          },
+    ...leadersIn(frame),
+    curve: writes.curve(WATCHED_UNTIL),
+    gaps: gapsOf(outcome),
+  };
+  return ok({ run, outcome });
+}
+
+function remedyFor(frame: Frame): Remedy {
+  if (frame.recovery !== null) return 'switch';
+  if (
+    frame.regions.some(
+      ({ cluster, id }) => cluster === 'upstream' && replicasOf(frame, id).every(({ isUp }) => !isUp),
+    )
+  )
+    return 'start-over';
+  if (!hasPdMajority(frame)) return 'rebuild-pd';
+  if (!hasMajorities(frame)) return 'remove-failed-stores';
+  return frame.faults.some(({ fault }) => fault === 'cut-link') ? 'mend-link' : 'investigate';
+}
+
+function replicasOf({ peers, stores }: Frame, region: number) {
+  const isUp = (store: number) => stores.some(({ id, health }) => id === store && health === 'up');
+  return peers.flatMap((peer) =>
+    peer.region === region ? [{ isVoter: !peer.learner, isUp: isUp(peer.store) }] : [],
+  );
+}
+
+function hasMajorities(frame: Frame): boolean {
+  return frame.regions.every(({ cluster, id }) => {
+    const voters = replicasOf(frame, id).filter(({ isVoter }) => isVoter);
+    return cluster !== 'upstream' || 2 * voters.filter(({ isUp }) => isUp).length > voters.length;
+  });
+}
+
+/** With etcd as a process of its own, that must run, and any one member. */
+function hasPdMajority({ processes }: Frame): boolean {
+  const own = (kind: string) => processes.filter((each) => each.kind === kind && each.cluster === 'upstream');
+  const running = (kind: string) => own(kind).filter(({ health }) => health === 'up').length;
+  const needsEtcd = own('etcd').length > 0 && own('pd').length > 1;
+  return needsEtcd ? running('etcd') > 0 && running('pd') > 0 : 2 * running('pd') > own('pd').length;
+}
+
+/** The model cannot rebuild PD, nor switch without a redo log. */
+function stepFor(remedy: Remedy | null, { stores }: Frame): Action | null {
+  if (remedy === 'switch') return { do: 'recover', way: 'redo' };
+  if (remedy !== 'remove-failed-stores') return null;
+  const failed = stores.filter(({ cluster, health }) => cluster === 'upstream' && health === 'down');
+  return { do: 'removeFailedStores', stores: failed.map(({ id }) => id).join() };
+}
+
+function playStep(engine: Engine, action: Action | null, writes: AckedWrites): FailureRun['step'] {
+  if (action === null || engine.impossible(action) !== null) return null;
+  engine.act(action);
+  const servedAt = () => {
+    const { recovery } = engine.frame();
+    if (recovery === null) return writes.allServedAfter(WATCHED_UNTIL);
+    return recovery.rtoMs === null ? null : (recovery.disasterAtMs + recovery.rtoMs) * US_PER_MS;
+  };
+  while (!engine.ended && servedAt() === null) engine.advance(engine.at + US_PER_S);
+  const at = servedAt();
+  engine.advance(Math.min(engine.at + AFTER_STEP_US, WATCHED_UNTIL + STEP_US));
+  return {
+    commands: [formatAction(action)],
+    writesAfterMs: at === null ? null : Math.round((at - WATCHED_UNTIL) / US_PER_MS),
+  };
+}
+
+/** What Regions without a majority have lost is known only once they have been recovered. */
+function lostWrites({ service }: Outcome, frame: Frame, step: FailureRun['step']): number | null {
+  const isKnown = frame.recovery !== null || hasMajorities(frame) || (step?.writesAfterMs ?? null) !== null;
+  return isKnown ? service.lost : null;
+}
+
+function leadersIn({ pd, processes, stores }: Frame): Pick<FailureRun, 'pdZone' | 'leaderZones'> {
+  const leads = (process: string) =>
+    pd.some((row) => row.process === process && row.leader && row.cluster === 'upstream');
+  const leading = stores.filter(({ cluster, leaders }) => cluster === 'upstream' && leaders > 0);
+  return {
+    pdZone: processes.find(({ id, health }) => health === 'up' && leads(id))?.az ?? null,
+    leaderZones: [...new Set(leading.map(({ az }) => az))],
+  };
+}
+
+/** Those that overlap as one. */
+function gapsOf({ service }: Outcome): FailureRun['gaps'] {
+  const joined: [number, number | null][] = [];
+  for (const { fromMs, untilMs } of service.gaps.toSorted((a, b) => a.fromMs - b.fromMs)) {
+    const until = untilMs === null ? null : Math.round(untilMs);
+    const last = joined.at(-1);
+    if (last === undefined || fromMs > (last[1] ?? Infinity)) joined.push([Math.round(fromMs), until]);
+    else last[1] = last[1] === null || until === null ? null : Math.max(last[1], until);
+  }
+  return joined;
+}

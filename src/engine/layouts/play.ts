@@ -1,0 +1,76 @@
+import { fail, ok } from '../../base/result.ts';
+import type { ZoneId } from '../../model/ids.ts';
+import { FAILS_AT } from '../../model/layouts.ts';
+import type { ReadsRun, RestRun } from '../../model/layouts.ts';
+import type { Report } from '../../model/report.ts';
+import { citiesOf } from '../../scenario/document/cities.ts';
+import { failuresOf } from '../../scenario/layouts/failures.ts';
+import { loaded, READS_RUN, readsScenario, restRun } from '../../scenario/layouts/runs.ts';
+import type { LayoutAnswer, LayoutJob } from '../../scenario/layouts/runs.ts';
+import { createEngine } from '../engine.ts';
+import { playFailure } from './failure.ts';
+import { AckedWrites } from './writes.ts';
+
+/** Plays one run of a layout. A failure means that the layout cannot be run, and says why in one line. */
+export function playLayoutJob(job: LayoutJob): LayoutAnswer {
+  const failure = failuresOf(job.layout).find(({ id }) => id === job.run);
+  if (failure !== undefined) return playFailure(job, failure);
+  if (job.run === READS_RUN) return playReads(job);
+  const zone = job.layout.cluster.azs.find(({ id }) => restRun(id) === job.run);
+  return zone === undefined ? fail(`there is no failure ${job.run}`) : playRest(job, zone.id);
+}
+
+/** The first half is left out: it has the elections, and opens the accounts. */
+function playRest(job: LayoutJob, zone: ZoneId): LayoutAnswer {
+  const built = createEngine(loaded(job, zone, 2 * FAILS_AT), { history: false });
+  if (!built.ok) return built;
+  const engine = built.value;
+  engine.advance(FAILS_AT);
+  const before = engine.report();
+  const writes = new AckedWrites(engine.doc);
+  engine.onRecord = (record) => writes.note(record);
+  engine.advance(2 * FAILS_AT);
+  const after = engine.report();
+  const cities = citiesOf(job.layout);
+  const cityOf = (id: ZoneId) => cities.find(({ zones }) => zones.includes(id))?.id ?? id;
+  const perWrite = (placeOf: (id: ZoneId) => string) => {
+    const bytes = ({ traffic }: Report) =>
+      traffic.byLink.reduce(
+        (sum, link) => (placeOf(link.from) === placeOf(link.to) ? sum : sum + link.bytes),
+        0,
+      );
+    return writes.count === 0 ? null : Math.round((bytes(after) - bytes(before)) / writes.count);
+  };
+  const run: RestRun = {
+    is: 'rest',
+    violated: after.outcome.safety.violated,
+    writeMs: writes.medianMs(FAILS_AT, Infinity),
+    crossZoneBytesPerWrite: perWrite((id) => id),
+    crossCityBytesPerWrite: perWrite(cityOf),
+  };
+  return ok({ run, outcome: after.outcome });
+}
+
+function playReads(job: LayoutJob): LayoutAnswer {
+  const scenario = readsScenario(job);
+  const built = createEngine(scenario, { history: false });
+  if (!built.ok) return built;
+  built.value.advance(scenario.untilUs);
+  const { reads, outcome } = built.value.report();
+  const reader = (id: string) => reads?.find((each) => each.id === id);
+  const medianMs = (id: string) => {
+    const ms = reader(id)?.latency?.p50Ms;
+    return ms === undefined ? null : Math.round(10 * ms) / 10;
+  };
+  const cities = citiesOf(job.layout).flatMap(({ id }, i) =>
+    reader(`leader-${i}`) === undefined
+      ? []
+      : [[id, { leaderMs: medianMs(`leader-${i}`), staleMs: medianMs(`stale-${i}`) }] as const],
+  );
+  const run: ReadsRun = {
+    is: 'reads',
+    violated: outcome.safety.violated,
+    cities: Object.fromEntries(cities),
+  };
+  return ok({ run, outcome });
+}

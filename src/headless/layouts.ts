@@ -1,0 +1,149 @@
+import type { Result } from '../base/result.ts';
+import { fail, ok } from '../base/result.ts';
+import type { LayoutLoad, LayoutRun, Range, Remedy } from '../model/layouts.ts';
+import type { Outcome } from '../model/outcome.ts';
+import type { ScenarioDoc } from '../scenario/document/document.ts';
+import { atRestOf, cellOf, rangeOf } from '../scenario/layouts/cells.ts';
+import type { AtRest, Cell, KnownRuns } from '../scenario/layouts/cells.ts';
+import { failuresOf } from '../scenario/layouts/failures.ts';
+import { copiesOf } from '../scenario/layouts/layout.ts';
+import { cellScenario, runsOf, WATCH_FROM } from '../scenario/layouts/runs.ts';
+import type { LayoutAnswer, LayoutJob } from '../scenario/layouts/runs.ts';
+import { encodeLink } from '../scenario/link/codec.ts';
+import { didYouMean } from '../scenario/nearest.ts';
+
+/** Layouts as they were asked for. */
+export interface LayoutsPlan {
+  readonly layouts: readonly ScenarioDoc[];
+  readonly load: LayoutLoad;
+  readonly seeds: readonly number[];
+  /** The ids of the failures to run; null: all. */
+  readonly only: readonly string[] | null;
+}
+
+/** What `raftide layouts --json` prints (docs/layouts.md). */
+export interface LayoutsReport {
+  readonly v: 1;
+  readonly load: LayoutLoad;
+  readonly seeds: readonly number[];
+  /** No check was violated. An outage is an answer. */
+  readonly ok: boolean;
+  readonly layouts: readonly LayoutReport[];
+}
+
+export interface LayoutReport {
+  readonly id: string;
+  readonly copies: number;
+  readonly atRest: AtRest;
+  readonly failures: readonly FailureReport[];
+}
+
+export interface FailureReport {
+  readonly id: string;
+  /** The zone of the application. */
+  readonly from: string;
+  readonly needsPerson: boolean;
+  /** What that person has to do. */
+  readonly remedy: Remedy | null;
+  /** The step that was played; `writesAfterMs` is null if writes did not come back on some seed. */
+  readonly step: { readonly commands: readonly string[]; readonly writesAfterMs: Range | null } | null;
+  readonly withoutServiceMs: Range | null;
+  readonly lostWrites: Range | null;
+  readonly writeMsAfter: Range | null;
+  /** The same in the Region that is slowest. */
+  readonly slowestMsAfter: Range | null;
+  readonly runs: readonly {
+    readonly seed: number;
+    readonly link: string;
+    readonly ok: boolean;
+    readonly outcome: Outcome;
+  }[];
+}
+
+/** The more seeds, the longer the report: each run has its link and its outcome. */
+export const LAYOUT_SEEDS_MAX = 200;
+
+/** Says what is wrong with `only`, in one line. */
+export function whyNoFailures({ layouts, only }: LayoutsPlan): string | null {
+  const ids = [...new Set(layouts.flatMap(failuresOf).map(({ id }) => id))];
+  const unknown = only?.find((id) => !ids.includes(id));
+  if (unknown === undefined) return null;
+  return `no failure ${JSON.stringify(unknown)} in these layouts${didYouMean(unknown, ids) || `; there are ${ids.join(', ')}`}`;
+}
+
+export function jobsOf({ layouts, load, seeds, only }: LayoutsPlan): LayoutJob[] {
+  return layouts.flatMap((layout) =>
+    seeds.flatMap((seed) => runsOf(layout, only).map((run) => ({ layout, load, seed, run }))),
+  );
+}
+
+/** Collects the answers to the jobs of a plan, which must come in the order of the jobs. */
+export class LayoutResults {
+  private readonly played = new Map<ScenarioDoc, Map<string, { run: LayoutRun; outcome: Outcome }[]>>();
+
+  constructor(private readonly plan: LayoutsPlan) {}
+
+  /** Fails with one line for a layout that cannot be run. */
+  add({ layout, run }: LayoutJob, answer: LayoutAnswer): Result<null> {
+    if (!answer.ok) return fail(`${layout.id} cannot be run: ${answer.error}`);
+    const own = this.played.get(layout) ?? new Map<string, (typeof answer.value)[]>();
+    this.played.set(layout, own.set(run, [...(own.get(run) ?? []), answer.value]));
+    return ok(null);
+  }
+
+  runsOf(layout: ScenarioDoc): KnownRuns {
+    return Object.fromEntries(
+      [...(this.played.get(layout) ?? [])].map(([id, all]) => [id, all.map(({ run }) => run)]),
+    );
+  }
+
+  cellsOf(layout: ScenarioDoc): Cell[] {
+    const known = this.runsOf(layout);
+    return failuresOf(layout).flatMap((failure) => cellOf(failure, known) ?? []);
+  }
+
+  /** Links begin with `base`. */
+  async report(base: string): Promise<LayoutsReport> {
+    const { load, seeds } = this.plan;
+    const layouts = await Promise.all(
+      this.plan.layouts.map(async (layout) => ({
+        id: layout.id,
+        copies: copiesOf(layout),
+        atRest: atRestOf(layout, this.runsOf(layout)),
+        failures: await Promise.all(
+          this.cellsOf(layout).map((cell) => this.failureReport(layout, cell, base)),
+        ),
+      })),
+    );
+    const held = ({ atRest, failures }: LayoutReport) =>
+      atRest.violated.length === 0 && failures.every(({ runs }) => runs.every((run) => run.ok));
+    return { v: 1, load, seeds, ok: layouts.every(held), layouts };
+  }
+
+  private async failureReport(layout: ScenarioDoc, cell: Cell, base: string): Promise<FailureReport> {
+    const { failure, remedy, withoutServiceMs, lostWrites, writeMsAfter, slowestMsAfter } = cell;
+    const { load, seeds } = this.plan;
+    const steps = cell.runs.flatMap(({ step }) => step ?? []);
+    const runs = (this.played.get(layout)?.get(failure.id) ?? []).map(async ({ outcome }, i) => {
+      const [seed = 0, run = cell.runs[0]] = [seeds[i], cell.runs[i]];
+      const link = await encodeLink(cellScenario({ layout, load, seed }, failure, run), {
+        at: WATCH_FROM,
+        selection: null,
+      });
+      return {
+        seed,
+        link: link.ok ? `${base}${link.value}` : link.error,
+        ok: run.violated.length === 0,
+        outcome,
+      };
+    });
+    return {
+      ...{ id: failure.id, from: failure.from, needsPerson: remedy !== null, remedy },
+      step:
+        steps[0] === undefined
+          ? null
+          : { commands: steps[0].commands, writesAfterMs: rangeOf(steps.map((step) => step.writesAfterMs)) },
+      ...{ withoutServiceMs, lostWrites, writeMsAfter, slowestMsAfter, runs: await Promise.all(runs) },
+    };
+  }
+}

@@ -1,0 +1,131 @@
+import type { CityReads, FailureRun, LayoutRun, Range, Remedy, RestRun } from '../../model/layouts.ts';
+import { isStuck } from '../../model/outcome.ts';
+import { citiesOf } from '../document/cities.ts';
+import type { ScenarioDoc } from '../document/document.ts';
+import type { LayoutFailure } from './failures.ts';
+import { READS_RUN, restRun } from './runs.ts';
+
+/** The runs of a layout that are known, by their ids, each in the order of the seeds. */
+export type KnownRuns = Readonly<Record<string, readonly LayoutRun[] | undefined>>;
+
+/** One failure of one layout, over the seeds. */
+export interface Cell {
+  readonly failure: LayoutFailure;
+  readonly runs: readonly [FailureRun, ...FailureRun[]];
+  readonly violated: readonly string[];
+  /** Of the first seed that needs a person; null if none does. */
+  readonly remedy: Remedy | null;
+  /** Both are null if any seed needs a person. */
+  readonly withoutServiceMs: Range | null;
+  readonly writeMsAfter: Range | null;
+  readonly slowestMsAfter: Range | null;
+  readonly lostWrites: Range | null;
+  /** Which writes take clearly longer afterwards, on some seed: most, or only those of some Regions. */
+  readonly slower: 'most' | 'some' | null;
+  /** A changefeed does not follow at the end, on some seed. */
+  readonly isStandbyStuck: boolean;
+}
+
+export interface AtRest {
+  /** From each zone; null where no write was answered, and absent until it is known. */
+  readonly writeMs: Readonly<Record<string, number | null>>;
+  /** From the application's zone. */
+  readonly crossZoneBytesPerWrite: number | null;
+  readonly crossCityBytesPerWrite: number | null;
+  /** From each city; empty until it is known. */
+  readonly reads: Readonly<Record<string, CityReads>>;
+  readonly violated: readonly string[];
+}
+
+/** Medians differ by up to a fifth between seeds, and between the zones of one city. */
+export const SLOWER_RATIO = 1.3;
+
+/** Null until one seed is known. */
+export function cellOf(failure: LayoutFailure, known: KnownRuns): Cell | null {
+  const [first, ...others] = (known[failure.id] ?? []).filter((run) => run.is === 'failure');
+  if (first === undefined) return null;
+  const runs = [first, ...others] as const;
+  return {
+    failure,
+    runs,
+    violated: violatedIn(runs),
+    remedy: runs.find(({ remedy }) => remedy !== null)?.remedy ?? null,
+    withoutServiceMs: rangeOf(runs.map((run) => run.withoutServiceMs)),
+    writeMsAfter: rangeOf(runs.map((run) => run.writeMsAfter)),
+    slowestMsAfter: rangeOf(runs.map((run) => run.slowestMsAfter)),
+    lostWrites: rangeOf(runs.map((run) => run.lostWrites)),
+    slower: slowerIn(runs, known[restRun(failure.home)]?.find((run) => run.is === 'rest')?.writeMs ?? null),
+    isStandbyStuck: runs.some(({ standby }) => standby !== null && isStuck(standby)),
+  };
+}
+
+/** An application that stands elsewhere for the whole run was slow before the failure too, so it is also held against `homeMs`. */
+function slowerIn(runs: readonly FailureRun[], homeMs: number | null): Cell['slower'] {
+  const isAbove = (after: number | null, before: number | null) =>
+    (after ?? 0) > SLOWER_RATIO * (before ?? Infinity);
+  if (runs.some((run) => isAbove(run.writeMsAfter, run.writeMsBefore) || isAbove(run.writeMsAfter, homeMs)))
+    return 'most';
+  return runs.some((run) => isAbove(run.slowestMsAfter, run.slowestMsBefore)) ? 'some' : null;
+}
+
+/** Null if any value is. */
+export function rangeOf(values: readonly (number | null)[]): Range | null {
+  const known = values.filter((value) => value !== null);
+  return known.length === 0 || known.length < values.length
+    ? null
+    : { min: Math.min(...known), max: Math.max(...known) };
+}
+
+/** Worse means, in this order: a violated check, a person is needed, writes are lost, a longer stop, slower writes, a standby that falls behind. */
+export function worstOf(cells: readonly Cell[]): Cell | undefined {
+  const weights = (cell: Cell) => [
+    cell.violated.length,
+    Number(cell.remedy !== null),
+    cell.lostWrites?.max ?? Number.MAX_SAFE_INTEGER,
+    // Elections differ by seconds from seed to seed, which says nothing about the place that failed.
+    Math.round((cell.withoutServiceMs?.max ?? 0) / 10_000),
+    cell.slower === null ? 0 : (cell.slowestMsAfter?.max ?? 0),
+    Number(cell.isStandbyStuck),
+    cell.withoutServiceMs?.max ?? 0,
+  ];
+  const worseFirst = (a: Cell, b: Cell) => {
+    const ofA = weights(a);
+    return (
+      weights(b)
+        .map((weight, i) => weight - (ofA[i] ?? 0))
+        .find((difference) => difference !== 0) ?? 0
+    );
+  };
+  return cells.toSorted(worseFirst)[0];
+}
+
+/** Each figure is the median over the seeds. */
+export function atRestOf(layout: ScenarioDoc, known: KnownRuns): AtRest {
+  const { azs, clientAz } = layout.cluster;
+  const from = (zone: string) => (known[restRun(zone)] ?? []).filter((run) => run.is === 'rest');
+  const atHome = (figure: (run: RestRun) => number | null) => medianOf(from(clientAz).map(figure));
+  const reads = (known[READS_RUN] ?? []).filter((run) => run.is === 'reads');
+  const readsIn = (city: string): CityReads => ({
+    leaderMs: medianOf(reads.map(({ cities }) => cities[city]?.leaderMs ?? null)),
+    staleMs: medianOf(reads.map(({ cities }) => cities[city]?.staleMs ?? null)),
+  });
+  const zones = azs.filter(({ id }) => from(id).length > 0);
+  const cities = citiesOf(layout).filter(({ id }) => reads.some((run) => Object.hasOwn(run.cities, id)));
+  return {
+    writeMs: Object.fromEntries(zones.map(({ id }) => [id, medianOf(from(id).map((run) => run.writeMs))])),
+    crossZoneBytesPerWrite: atHome((run) => run.crossZoneBytesPerWrite),
+    crossCityBytesPerWrite: atHome((run) => run.crossCityBytesPerWrite),
+    reads: Object.fromEntries(cities.map(({ id }) => [id, readsIn(id)])),
+    violated: violatedIn([...zones.flatMap(({ id }) => from(id)), ...reads]),
+  };
+}
+
+/** Null without values, and if any is missing. */
+export function medianOf(values: readonly (number | null)[]): number | null {
+  const known = values.filter((value) => value !== null).sort((a, b) => a - b);
+  return known.length < values.length ? null : (known[Math.floor(known.length / 2)] ?? null);
+}
+
+function violatedIn(runs: readonly LayoutRun[]): string[] {
+  return [...new Set(runs.flatMap(({ violated }) => violated))];
+}

@@ -1,0 +1,119 @@
+import type { Result } from '../../base/result.ts';
+import { fail, ok } from '../../base/result.ts';
+import { DEFAULT_CONFIG, DEFAULT_RUN, WATCHABLE_CONFIG } from '../document/defaults.ts';
+import type { ChangefeedSpec, ClusterSpec, RegionSpec, ScenarioDoc } from '../document/document.ts';
+import { LIMITS } from '../document/limits.ts';
+import type { SystemConfig } from '../../model/config.ts';
+
+/** Regions of a layout, unless a pasted cluster has more ways of placing them. Each has a thread of its own. */
+const REGIONS = 6;
+
+/**
+ * The places of a document: what is left without its load, script, Regions and switched rules, on production timers. A pasted cluster
+ * keeps its settings, and one Region for each way in which its replicas lie over zones.
+ */
+export function layoutOf(scenario: ScenarioDoc): Result<ScenarioDoc> {
+  const { id, title, cluster, config } = scenario;
+  const problem = whyNoLayout(cluster);
+  if (problem !== null) return fail(problem);
+  const { regions: _, streaming: __, tables: ___, ...places } = cluster;
+  const isPasted = wasPasted(scenario);
+  const regions = isPasted ? regionsToKeep(cluster) : null;
+  if (regions !== null && regions.length > LIMITS.workloads)
+    return fail(
+      `its replicas lie over its zones in ${regions.length} ways; expected at most ${LIMITS.workloads}`,
+    );
+  const { recovery, placement } = cluster;
+  return ok({
+    ...{ ...DEFAULT_RUN, v: 1, id, title, rules: { off: [] }, workload: [], churn: [], beats: [] },
+    cluster: {
+      ...{ ...places, splitKeys: [], clients: 1, changefeeds: cluster.changefeeds.map(overAllKeys) },
+      ...(regions !== null && {
+        regions,
+        splitKeys: [...regions.keys()].slice(1).map((i) => String.fromCharCode(97 + i)),
+      }),
+      recovery: recovery && { stores: recovery.stores, replicas: recovery.replicas, az: recovery.az },
+      ...(placement?.rules && { placement: { ...placement, rules: placement.rules.filter(isOverAllKeys) } }),
+    },
+    config: isPasted ? pastedConfig(config) : { ...DEFAULT_CONFIG, net: config.net, disk: config.disk },
+    // A store that is down in the paste is down in every run.
+    commands: cluster.stores.flatMap(({ down }, i) =>
+      down === true ? [{ at: 0, do: 'kill', process: `store-${i + 1}` } as const] : [],
+    ),
+  });
+}
+
+/** It is told by its stores, since the Regions of a layout have no real ids. */
+export function wasPasted({ cluster }: ScenarioDoc): boolean {
+  return cluster.regions !== undefined && cluster.stores.some(({ realId }) => realId !== undefined);
+}
+
+export function regionCount({ cluster }: ScenarioDoc): number {
+  return cluster.regions?.length ?? REGIONS;
+}
+
+/** Voters, learners and the replicas of the second cluster. */
+export function copiesOf({ cluster }: ScenarioDoc): number {
+  const { placement, replicas, stores, recovery, changefeeds } = cluster;
+  const placed = placement?.rules?.reduce((sum, { count }) => sum + count, 0) ?? replicas;
+  const learners = stores.filter((store) => store.learners === true).length;
+  return placed + learners + (changefeeds.length > 0 ? (recovery?.replicas ?? 0) : 0);
+}
+
+/**
+ * A paste is simulated on fast timers, so what differs from those is its own, and the rest becomes production's. PD moves no replica, or
+ * it would put a misplaced Region right before the failure.
+ */
+function pastedConfig(config: SystemConfig): SystemConfig {
+  const groups = Object.entries(config).map(([name, group]) => {
+    const fast: Record<string, unknown> = WATCHABLE_CONFIG[name as keyof SystemConfig];
+    const own = Object.entries(group).filter(([setting, value]) => value !== fast[setting]);
+    return [name, { ...DEFAULT_CONFIG[name as keyof SystemConfig], ...Object.fromEntries(own) }];
+  });
+  const slow = Object.fromEntries(groups) as SystemConfig;
+  return { ...slow, pd: { ...slow.pd, replicaScheduleLimit: 0, regionScheduleLimit: 0 } };
+}
+
+function whyNoLayout({ changefeeds, placement }: ClusterSpec): string | null {
+  if (changefeeds.some(({ bdrMode }) => bdrMode === true))
+    return 'both of its clusters take writes (bdrMode); expected one application that writes to the first';
+  if (placement?.rules?.some(isOverAllKeys) === false)
+    return 'each of its placement rules is for a range of keys; expected one for all keys, since a layout brings its own';
+  return null;
+}
+
+function isOverAllKeys({ startKey = '', endKey = '' }: { startKey?: string; endKey?: string }): boolean {
+  return startKey === '' && endKey === '';
+}
+
+function overAllKeys({ id, spans, sink, redo, syncpointIntervalUs }: ChangefeedSpec): ChangefeedSpec {
+  return {
+    ...{ id, spans, atUs: 0, startKey: '', endKey: '' },
+    ...(sink !== undefined && { sink }),
+    ...(redo !== undefined && { redo }),
+    ...(syncpointIntervalUs !== undefined && { syncpointIntervalUs }),
+  };
+}
+
+/** One for each way, and then others, so that the usual number of Regions is led from different stores. */
+function regionsToKeep({ regions = [], stores }: ClusterSpec): RegionSpec[] {
+  const zonesOf = (ids: readonly number[]) =>
+    ids
+      .map((id) => stores[id - 1]?.az ?? '')
+      .sort()
+      .join();
+  const firstOfEach = (keyOf: (region: RegionSpec) => string | number) =>
+    [...new Map(regions.toReversed().map((region) => [keyOf(region), region])).values()].toReversed();
+  const ways = firstOfEach(({ voters, learners = [] }) => `${zonesOf(voters)} ${zonesOf(learners)}`);
+  const wanted = [...new Set([...ways, ...firstOfEach(({ leader }) => leader), ...regions])];
+  const kept = new Set(wanted.slice(0, Math.max(REGIONS, ways.length)));
+  return regions
+    .filter((region) => kept.has(region))
+    .map(({ voters, learners, leader }) => ({
+      voters,
+      ...(learners && { learners }),
+      leader,
+      mib: 0,
+      keys: 0,
+    }));
+}

@@ -1,0 +1,46 @@
+import type { ZoneId } from '../../model/ids.ts';
+import { citiesOf } from '../document/cities.ts';
+import { roundTripUs } from '../document/distances.ts';
+import type { ScenarioDoc } from '../document/document.ts';
+
+/** Where the zones of a layout are. A paste does not say that. */
+export interface Places {
+  readonly cityOf: ReadonlyMap<ZoneId, string>;
+  /** By {@link pairKey}. */
+  readonly roundTripsUs: ReadonlyMap<string, number>;
+}
+
+/** What two cities are taken to be apart until somebody says. */
+export const USUAL_ROUND_TRIP_US = 30_000;
+
+export const pairKey = (a: string, b: string): string => [a, b].sort().join(' ');
+
+/** Its cities are called a, b, c … in their order. */
+export function placesOf(layout: ScenarioDoc): Places {
+  const cities = citiesOf(layout).map(({ zones }, i) => ({ id: String.fromCharCode(97 + i), zones }));
+  const apart = cities.flatMap((a, i) =>
+    cities
+      .slice(i + 1)
+      .map((b) => [pairKey(a.id, b.id), roundTripUs(layout, a.zones[0] ?? '', b.zones[0] ?? '')] as const),
+  );
+  return {
+    cityOf: new Map(cities.flatMap(({ id, zones }) => zones.map((zone) => [zone, id] as const))),
+    roundTripsUs: new Map(apart),
+  };
+}
+
+/** Zones of one city are as close as the network's settings say. */
+export function withPlaces(layout: ScenarioDoc, { cityOf, roundTripsUs }: Places): ScenarioDoc {
+  const { distances: _, ...cluster } = layout.cluster;
+  const azs = cluster.azs.map((zone) => ({ ...zone, city: cityOf.get(zone.id) ?? 'a' }));
+  const distances = azs.flatMap((a, i) =>
+    azs
+      .slice(i + 1)
+      .filter((b) => a.city !== b.city)
+      .map((b) => ({
+        between: [a.id, b.id],
+        roundTripUs: roundTripsUs.get(pairKey(a.city, b.city)) ?? USUAL_ROUND_TRIP_US,
+      })),
+  );
+  return { ...layout, cluster: { ...cluster, azs, ...(distances.length > 0 && { distances }) } };
+}

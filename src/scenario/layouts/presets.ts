@@ -1,0 +1,120 @@
+import type { PlacementRule } from '../../model/placement/rules.ts';
+import { REDO_DEFAULTS } from '../../model/recovery.ts';
+import { US_PER_MS } from '../../model/time.ts';
+import { DEFAULT_CHANGEFEED, DEFAULT_CLUSTER, DEFAULT_CONFIG, DEFAULT_RUN } from '../document/defaults.ts';
+import type { ClusterSpec, ScenarioDoc } from '../document/document.ts';
+
+/**
+ * The layouts of PingCAP's guides (pingcap/docs: three-data-centers-in-two-cities-deployment.md, dr-multi-replica.md,
+ * dr-secondary-cluster.md). The first letter of a zone is its city.
+ */
+
+export const PRESET_IDS = [
+  'three-zones',
+  'two-cities-2-1',
+  'two-cities-2-2-1',
+  'three-cities',
+  'standby',
+  'standby-redo',
+] as const;
+export type PresetId = (typeof PRESET_IDS)[number];
+
+/** Those that are compared unless others are named. */
+export const USUAL_PRESETS: readonly PresetId[] = [
+  'three-zones',
+  'two-cities-2-2-1',
+  'three-cities',
+  'standby-redo',
+];
+
+const ROUND_TRIPS_MS: Readonly<Record<string, number>> = { ab: 30, ac: 60, bc: 60 };
+const PD_PRIORITIES: Readonly<Record<string, number>> = { a: 3, b: 2, c: 1 };
+
+const cityOf = (zone: string): string => zone.charAt(0);
+
+/** A store and a member of PD in each of `stores`. */
+function cluster(stores: readonly [string, ...string[]], others: readonly string[] = []): ClusterSpec {
+  const zones = [...new Set([...stores, ...others])];
+  const distances = zones.flatMap((a, i) =>
+    zones.slice(i + 1).flatMap((b) => {
+      const ms = ROUND_TRIPS_MS[cityOf(a) + cityOf(b)];
+      return ms === undefined ? [] : [{ between: [a, b], roundTripUs: ms * US_PER_MS }];
+    }),
+  );
+  const [az, ...otherAzs] = stores;
+  const isSpread = stores.some((zone) => cityOf(zone) !== 'a');
+  return {
+    ...DEFAULT_CLUSTER,
+    azs: zones.map((id) => ({ id, name: id.toUpperCase(), city: cityOf(id) })),
+    ...(distances.length > 0 && { distances }),
+    stores: stores.map((zone) => ({ az: zone })),
+    replicas: stores.length,
+    pd: {
+      az,
+      otherAzs,
+      ...(isSpread && { priorities: stores.map((zone) => PD_PRIORITIES[cityOf(zone)] ?? 0) }),
+    },
+    etcd: null,
+    clientAz: az,
+  };
+}
+
+function rule(city: string, role: PlacementRule['role'], count: number): PlacementRule {
+  const constraints = [{ key: 'city', op: 'in', values: [city] }] as const;
+  return { id: `${city}-${role}`, role, count, constraints, locationLabels: ['zone'] };
+}
+
+function standby(hasRedo: boolean): ClusterSpec {
+  return {
+    ...cluster(['a1', 'a2', 'a3'], ['b1']),
+    captures: [{ az: 'a1' }, { az: 'a2' }],
+    recovery: { stores: 3, replicas: 3, az: 'b1' },
+    changefeeds: [{ ...DEFAULT_CHANGEFEED, id: 'cf-1', spans: 2, ...(hasRedo && { redo: REDO_DEFAULTS }) }],
+  };
+}
+
+const PRESETS: Readonly<Record<PresetId, readonly [title: string, ClusterSpec]>> = {
+  'three-zones': ['Three zones', cluster(['a1', 'a2', 'a3'])],
+  'two-cities-2-1': [
+    'Two cities, 2-1',
+    {
+      ...cluster(['a1', 'a2', 'b1']),
+      placement: { rules: [rule('a', 'voter', 2), rule('b', 'follower', 1)] },
+    },
+  ],
+  'two-cities-2-2-1': [
+    'Two cities, 2-2-1',
+    {
+      ...cluster(['a1', 'a1', 'a2', 'a2', 'b1']),
+      placement: { rules: [rule('a', 'voter', 4), rule('b', 'follower', 1)] },
+    },
+  ],
+  'three-cities': [
+    'Three cities, 2-2-1',
+    {
+      ...cluster(['a1', 'a2', 'b1', 'b2', 'c1']),
+      placement: {
+        rules: [
+          rule('a', 'leader', 1),
+          rule('a', 'voter', 1),
+          rule('b', 'voter', 2),
+          rule('c', 'follower', 1),
+        ],
+      },
+    },
+  ],
+  standby: ['Three zones and a standby', standby(false)],
+  'standby-redo': ['A standby with a redo log', standby(true)],
+};
+
+export function isPreset(id: string): id is PresetId {
+  return PRESET_IDS.some((each) => each === id);
+}
+
+export function presetLayout(id: PresetId): ScenarioDoc {
+  const [title, spec] = PRESETS[id];
+  return {
+    ...{ ...DEFAULT_RUN, v: 1, id, title, cluster: spec, config: DEFAULT_CONFIG, rules: { off: [] } },
+    ...{ workload: [], commands: [], churn: [], beats: [] },
+  };
+}

@@ -1,0 +1,149 @@
+import { must } from '../../base/assert.ts';
+import type { ZoneId } from '../../model/ids.ts';
+import { FAILS_AT, WATCHED_UNTIL } from '../../model/layouts.ts';
+import type { FailureRun, LayoutLoad, LayoutRun } from '../../model/layouts.ts';
+import { US_PER_MS, US_PER_S } from '../../model/time.ts';
+import { parseTimed } from '../actions/parse-action.ts';
+import { citiesOf } from '../document/cities.ts';
+import type { ScenarioDoc } from '../document/document.ts';
+import { LIMITS } from '../document/limits.ts';
+import { DEFAULT_BANK } from '../workloads/bank.ts';
+import type { BankWorkload } from '../workloads/bank.ts';
+import { DEFAULT_MIXED } from '../workloads/mixed.ts';
+import { DEFAULT_READS } from '../workloads/reads.ts';
+import type { ReadsWorkload } from '../workloads/reads.ts';
+import { failuresOf } from './failures.ts';
+import type { FailureKind, LayoutFailure } from './failures.ts';
+import { regionCount } from './layout.ts';
+import type { Result } from '../../base/result.ts';
+import type { Outcome } from '../../model/outcome.ts';
+
+/** One run of a layout. `run` is the id of a failure, `rest:ZONE`, or `reads`. */
+export interface LayoutJob {
+  readonly layout: ScenarioDoc;
+  readonly load: LayoutLoad;
+  readonly seed: number;
+  readonly run: string;
+}
+
+/** `outcome` is as of the moment when a person would act. */
+export type LayoutAnswer = Result<{ readonly run: LayoutRun; readonly outcome: Outcome }>;
+
+/** Those of the page, and of the command unless others are named. */
+export const LAYOUT_SEEDS = [1, 2, 3] as const;
+
+export const READS_RUN = 'reads';
+export const restRun = (zone: ZoneId): string => `rest:${zone}`;
+
+const THINK_US = 300 * US_PER_MS;
+const ACCOUNTS_EACH = 10;
+/** The same for every layout, or a slow link would read as an outage. */
+const WAITS_US = 2 * US_PER_S;
+/** Above two rounds of the safe ts, so that followers answer. */
+const STALENESS_US = 45 * US_PER_S;
+
+/** The largest failures come first, since they tell layouts apart. */
+const URGENCY: readonly FailureKind[] = [
+  'city',
+  'zone',
+  'store',
+  'pd-leader',
+  'capture',
+  'cut-cities',
+  'cut-zones',
+  'slow',
+];
+
+/** The runs of one seed, in the order in which a waiting person wants them. `only` leaves other failures out. */
+export function runsOf(layout: ScenarioDoc, only: readonly string[] | null = null): string[] {
+  const failures = failuresOf(layout)
+    .filter(({ id }) => only?.includes(id) ?? true)
+    .sort((a, b) => URGENCY.indexOf(a.kind) - URGENCY.indexOf(b.kind));
+  return [...layout.cluster.azs.map(({ id }) => restRun(id)), ...failures.map(({ id }) => id), READS_RUN];
+}
+
+/** A run from `zone` in which nothing has failed yet. Each Region has a thread of its own, so one that is stuck does not silence the others. */
+export function loaded(
+  { layout, load, seed }: Omit<LayoutJob, 'run'>,
+  zone: ZoneId,
+  untilUs: number,
+): ScenarioDoc {
+  const count = regionCount(layout);
+  const threads = Array.from({ length: count }, (_, i) => i);
+  const workload =
+    load === 'txn'
+      ? threads.map((i) => bank(`region-${i + 1}`, { firstAccount: i * ACCOUNTS_EACH }))
+      : [
+          {
+            ...DEFAULT_MIXED,
+            kind: 'mixed',
+            id: 'puts',
+            threads: count,
+            keys: count,
+            thinkUs: THINK_US,
+            readPercent: 0,
+          } as const,
+        ];
+  // The only key of a thread of `mixed` begins with every seventh letter.
+  const firstKeys =
+    load === 'txn'
+      ? threads.map((i) => `t1_r${i * ACCOUNTS_EACH}`)
+      : threads.map((i) => String.fromCharCode(97 + ((7 * i) % 26))).sort();
+  const cluster = { ...layout.cluster, clientAz: zone, splitKeys: firstKeys.slice(1) };
+  return { ...layout, seed, cluster, workload, untilUs, waitsUs: WAITS_US, rate: 2 };
+}
+
+/** Under either load the reads need a bank. Their run has a leader read and a stale read from each city. */
+export function readsScenario({ layout, seed }: Omit<LayoutJob, 'run' | 'load'>): ScenarioDoc {
+  const base = loaded({ layout, load: 'txn', seed }, layout.cluster.clientAz, 2 * STALENESS_US);
+  const readers = citiesOf(layout)
+    .slice(0, (LIMITS.workloads - 1) / 2)
+    .flatMap(({ zones }, i): ReadsWorkload[] => {
+      const common = {
+        ...DEFAULT_READS,
+        kind: 'reads',
+        az: must(zones[0], 'a zone'),
+        thinkUs: US_PER_S,
+      } as const;
+      return [
+        { ...common, id: `leader-${i}`, startAtUs: STALENESS_US },
+        { ...common, id: `stale-${i}`, replicaRead: 'closest-replicas', stalenessUs: STALENESS_US },
+      ];
+    });
+  return { ...base, workload: [bank('bank', { accounts: regionCount(layout) * ACCOUNTS_EACH }), ...readers] };
+}
+
+/** The run of a cell as it was played, to be watched from a second before its failure. */
+export function cellScenario(
+  job: Omit<LayoutJob, 'run'>,
+  failure: LayoutFailure,
+  played: FailureRun,
+): ScenarioDoc {
+  const commands = played.commands.map((text) => {
+    const parsed = parseTimed(text);
+    const { at, action } = must(parsed.ok ? parsed.value : null, `the command ${text}`);
+    return { at, ...action };
+  });
+  const scenario = loaded(job, failure.from, Math.max(WATCHED_UNTIL, played.untilMs * US_PER_MS));
+  return {
+    ...scenario,
+    id: `${job.layout.id}-layout`,
+    title: `${job.layout.title || job.layout.id} · ${failure.id}`,
+    commands,
+  };
+}
+
+export const WATCH_FROM = FAILS_AT - US_PER_S;
+
+function bank(id: string, changes: Partial<BankWorkload>): BankWorkload {
+  return {
+    ...DEFAULT_BANK,
+    kind: 'bank',
+    id,
+    threads: 1,
+    accounts: ACCOUNTS_EACH,
+    thinkUs: THINK_US,
+    sumPercent: 0,
+    ...changes,
+  };
+}
