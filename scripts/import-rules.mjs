@@ -62,7 +62,7 @@ const UI_ROWS = [
   ['story'],
   ['breaking'],
   ['messages', 'rules', 'compare', 'script', 'servers', 'heat'],
-  ['dock', 'hunt', 'course', 'builder', 'share', 'help'],
+  ['dock', 'hunt', 'layouts', 'course', 'builder', 'share', 'help'],
   ['shell'],
 ].map((row) => row.map((name) => `${UI}${name}/`));
 

@@ -6,7 +6,7 @@ import type { ScenarioDoc } from '../scenario/document/document.ts';
 import { aStoreDies } from '../scenario/library/a-store-dies.ts';
 import { stagingOf } from '../ui/narration/staging.ts';
 import { RUN } from '../ui/state/screen.ts';
-import type { Screen } from '../ui/state/screen.ts';
+import type { LayoutsRequest, Screen } from '../ui/state/screen.ts';
 import { say } from '../ui/strings/index.ts';
 import { LIMITS } from '../scenario/document/limits.ts';
 
@@ -19,6 +19,8 @@ export interface Opened {
   readonly chapter?: number;
   /** The rule without which a hunt starts, in front of this run. */
   readonly huntWithout?: string;
+  /** The layouts that are compared in front of this run. */
+  readonly layouts?: LayoutsRequest;
 
   /** Parts of the link that were left out. */
   readonly ignored: readonly string[];
@@ -26,6 +28,8 @@ export interface Opened {
   /** The fields from which a password, key or token was removed. */
   readonly droppedSecrets?: readonly string[] | undefined;
 }
+
+const LAYOUTS = /^#\/layouts\/?(?:\?|$)/;
 
 /** What an address says to open. An address without a link is the default story. */
 export async function readAddress(href: string): Promise<Result<Opened>> {
@@ -35,6 +39,7 @@ export async function readAddress(href: string): Promise<Result<Opened>> {
   const course = /^#\/course(?:\/([^?]*))?(?:\?|$)/.exec(rest);
   if (course !== null) return readChapter(course[1] ?? '');
   if (/^#\/new(?:\?|$)/.test(rest)) return readNew();
+  if (LAYOUTS.test(rest)) return readLayouts(rest);
   const hunt = /^#\/hunt\/([^?]*)/.exec(rest);
   if (hunt !== null) return readHunt(hunt[1] ?? '');
   // Only an address that says something needs the codec and the library.
@@ -48,6 +53,7 @@ export async function readAddress(href: string): Promise<Result<Opened>> {
 /** The screen that an address opens, as far as its text alone tells. It is shown while the rest is read. */
 export function firstScreen(hash: string): Screen {
   if (/^#\/course\/?(?:\?|$)/.test(hash)) return { kind: 'course' };
+  if (LAYOUTS.test(hash)) return { kind: 'layouts', request: 'address' };
   return /^#\/new(?:\?|$)|[?&]edit(?:&|$)/.test(hash) ? { kind: 'builder', from: 'address' } : RUN;
 }
 
@@ -76,6 +82,11 @@ async function readNew(): Promise<Result<Opened>> {
     ...fresh(presetScenario('one-city', sayLong().builder.ownTitle)),
     viewpoint: { ...NO_VIEWPOINT, at: 0, opens: 'edit' },
   });
+}
+
+async function readLayouts(fragment: string): Promise<Result<Opened>> {
+  const request = await (await import('../ui/layouts/link.ts')).readLayoutsLink(fragment);
+  return request.ok ? ok({ ...defaultRun(), play: false, layouts: request.value }) : request;
 }
 
 async function readHunt(id: string): Promise<Result<Opened>> {

@@ -12,7 +12,7 @@ function placeOf({ kind }: Screen): Screen['kind'] {
 }
 
 /**
- * Keeps the address in step with the page, so that a reload keeps the run. Another story, the builder and a hunt each get a history
+ * Keeps the address in step with the page, so that a reload keeps the run. Another story, the builder, the layouts and a hunt each get a history
  * entry; everything else replaces the present one. A story that nobody has touched keeps its short address, and starts again.
  */
 export class AddressBar {
@@ -36,7 +36,8 @@ export class AddressBar {
       if (place !== left && place !== 'course' && !(left === 'course' && place === 'run')) {
         if (left !== 'hunt') history.pushState(null, '', location.href);
         void this.remember();
-      } else if (isEdited(state, before)) void this.remember();
+      } else if (isEdited(state, before) || (place === 'layouts' && state.screen !== before.screen))
+        void this.remember();
       else if (this.isTouched && hasMoved(state, before)) this.rememberSoon();
     });
   }
@@ -83,6 +84,11 @@ export class AddressBar {
   private async addressOf({ screen, opening }: UiState): Promise<string | null> {
     if (screen.kind === 'chapter') return `#/course/${screen.number}`;
     if (screen.kind === 'hunt' && 'rule' in screen.request) return `#/hunt/${screen.request.rule}`;
+    if (screen.kind === 'layouts') {
+      if (screen.request === 'address') return null;
+      const link = await (await import('../ui/layouts/link.ts')).layoutsLink(screen.request);
+      return link.ok ? link.value : null;
+    }
     if (screen.kind === 'course' || opening !== null) return null;
     const opens = { builder: 'edit', hunt: 'hunt', run: null, break: null } as const;
     const screenOf = opens[screen.kind];

@@ -59,7 +59,7 @@ const page: Page = {
   controller,
   engine,
   startSpareEngine: () => startEngine(() => undefined),
-  startHuntWorker: () => startEngine(() => undefined),
+  startJobWorker: () => startEngine(() => undefined),
   openDatabase: async (process) => (await import('./database.ts')).openServer(engine, process),
   openStory: (id) => void openStory(id),
   link: () => makeLink(engine, store, base),
@@ -114,7 +114,8 @@ function embedState(view: EmbedView): Partial<UiState> {
   return { embed: view, showsPlainStage: partOfView(view) !== null, ...withTool(toolOfView(view)) };
 }
 
-function screenOf({ huntWithout, chapter, viewpoint }: Opened): Screen {
+function screenOf({ huntWithout, layouts, chapter, viewpoint }: Opened): Screen {
+  if (layouts !== undefined) return { kind: 'layouts', request: layouts };
   if (huntWithout !== undefined) return withHunt(RUN, { rule: huntWithout });
   if (chapter === 0) return { kind: 'course' };
   return viewpoint.opens === 'edit' ? { kind: 'builder', from: 'address' } : RUN;

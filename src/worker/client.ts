@@ -102,6 +102,8 @@ class Client implements EngineClient {
   report: Calls['report'] = (...args) => this.call(async () => this.remote.report(...args));
   huntJob: Calls['huntJob'] = (job) =>
     this.call(async (): ReturnType<Calls['huntJob']> => this.remote.huntJob(job));
+  layoutJob: Calls['layoutJob'] = (job) =>
+    this.call(async (): ReturnType<Calls['layoutJob']> => this.remote.layoutJob(job));
   print: Calls['print'] = (...args) => this.call(async () => this.remote.print(...args));
 
   exportTrace(format: TraceFormat): Promise<Result<string>> {

@@ -197,6 +197,8 @@ export class EngineHost<F, M> implements EngineCalls<F, M> {
   rehearse: EngineCalls['rehearse'] = async (at, way) => (await this.drilling()).rehearse(at, way);
   report: EngineCalls['report'] = async () => (await readings()).report(this.engine);
   huntJob: EngineCalls['huntJob'] = async (job) => (await import('../engine/hunt/job.ts')).doHuntJob(job);
+  layoutJob: EngineCalls['layoutJob'] = async (job) =>
+    (await import('../engine/layouts/play.ts')).playLayoutJob(job);
   document: EngineCalls['document'] = async () => this.engine.doc;
   print: EngineCalls['print'] = async (until) => this.engine.print(until);
 

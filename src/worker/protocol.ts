@@ -22,6 +22,7 @@ import type { TraceKind } from '../model/trace.ts';
 import type { RefusalStatement } from '../model/words/refusals.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../scenario/document/document.ts';
 import type { RunPrint } from '../scenario/link/run-print.ts';
+import type { LayoutAnswer, LayoutJob } from '../scenario/layouts/runs.ts';
 
 export type { TraceFilter, TraceWindow, WrittenFile };
 
@@ -103,6 +104,8 @@ export interface EngineCalls<F = Frame, M = readonly MarkRow[]> {
   exportTrace(format: TraceFormat): Promise<Result<string>>;
   /** One run of a hunt, from start to end. It does not touch the loaded run. */
   huntJob(job: HuntJob): Promise<HuntAnswer>;
+  /** One run of a layout, likewise. */
+  layoutJob(job: LayoutJob): Promise<LayoutAnswer>;
   /** What changefeeds have written to queues, object stores and databases up to the cursor, as files. */
   written(): Promise<readonly WrittenFile[]>;
   /** What an SQL database has executed since; null where there is none at the cursor. */

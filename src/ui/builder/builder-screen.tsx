@@ -10,7 +10,7 @@ import { BuilderSession } from './session.ts';
 import { beyond, MOMENTS_US } from './steps.ts';
 import { lettersOf, seconds } from '../strings/format.ts';
 import { usePage } from '../state/context.ts';
-import { huntHere } from '../state/navigate.ts';
+import { huntHere, tryEveryFailure } from '../state/navigate.ts';
 import { RUN } from '../state/screen.ts';
 import type { BuilderStart } from '../state/screen.ts';
 import { piecesOf, plainOf } from '../narration/markup.ts';
@@ -71,7 +71,7 @@ function Header() {
   const { session, undo, redo } = useBuilder();
   const [showsJson, setShowsJson] = useState(false);
   // A narrow header has room only for the title, Menu and Copy link.
-  const isWide = useWindowSize().w >= 860;
+  const isWide = useWindowSize().w >= 1_000;
   const words = sayLong().builder;
   const startFrom = (id: string) => {
     const preset = PRESETS.find((each) => each === id);
@@ -133,6 +133,13 @@ function Header() {
         onClick={() => setShowsJson(true)}
       >
         {words.showJson}
+      </button>
+      <button
+        type="button"
+        className="btn max-sm:px-2"
+        onClick={() => void session.settled().then(() => tryEveryFailure(page))}
+      >
+        {sayLong().layouts.tryEveryFailure}
       </button>
     </>
   );

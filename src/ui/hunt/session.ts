@@ -1,13 +1,13 @@
 import { createStore } from 'zustand/vanilla';
 import { DEFAULT_PLAN, hunt, startOf } from '../../hunt/index.ts';
-import type { Dot, HuntPlan, HuntState, Shrunk } from '../../hunt/index.ts';
+import type { Dot, HuntPlan, HuntState, Shrunk, HuntAnswer, HuntJob } from '../../hunt/index.ts';
 import type { RunCondition } from '../../model/condition.ts';
 import type { Page } from '../state/page.ts';
 import type { HuntRequest } from '../state/screen.ts';
 import { tell } from '../strings/index.ts';
 import { drawDamage } from './damage.ts';
 import type { DrawnDamage } from './damage.ts';
-import { Pool, workersFor } from './pool.ts';
+import { Pool, workersFor } from '../state/pool.ts';
 
 export interface Session {
   readonly plan: HuntPlan;
@@ -31,10 +31,10 @@ export function sessionFor(page: Page, request: HuntRequest): HuntSession {
 /** One hunt of the page. It works only between `resume` and `pause`. */
 export class HuntSession {
   readonly store;
-  private pool: Pool | null = null;
+  private pool: Pool<HuntJob, HuntAnswer> | null = null;
 
   constructor(
-    private readonly page: Pick<Page, 'startSpareEngine' | 'startHuntWorker'>,
+    private readonly page: Pick<Page, 'startSpareEngine' | 'startJobWorker'>,
     request: HuntRequest,
   ) {
     const scenario = 'scenario' in request ? request.scenario : null;
@@ -73,7 +73,10 @@ export class HuntSession {
 
   private async run(plan: HuntPlan, earlier: readonly Dot[]): Promise<void> {
     this.pool?.close();
-    const pool = new Pool(this.page.startHuntWorker, workersFor(navigator.hardwareConcurrency));
+    const pool = new Pool(() => {
+      const worker = this.page.startJobWorker();
+      return { run: (job: HuntJob) => worker.huntJob(job), close: () => worker.close() };
+    }, workersFor(navigator.hardwareConcurrency));
     this.pool = pool;
     const update = (change: Partial<Session>) => {
       if (this.pool === pool) this.store.setState(change);

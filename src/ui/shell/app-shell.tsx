@@ -21,6 +21,9 @@ const Palette = late(async () => (await import('../actions/palette.tsx')).Palett
 const BreakScreen = late(async () => (await import('../breaking/break-screen.tsx')).BreakScreen);
 const Chapter = lazy(async () => ({ default: (await import('../course/chapter.tsx')).Chapter }));
 const HuntScreen = lazy(async () => ({ default: (await import('../hunt/hunt-screen.tsx')).HuntScreen }));
+const LayoutsScreen = lazy(async () => ({
+  default: (await import('../layouts/layouts-screen.tsx')).LayoutsScreen,
+}));
 const BuilderScreen = lazy(async () => ({
   default: (await import('../builder/builder-screen.tsx')).BuilderScreen,
 }));
@@ -97,6 +100,12 @@ function CurrentScreen() {
   );
   if (screen.kind === 'hunt') return guarded(<HuntScreen request={screen.request} />, null);
   if (screen.kind === 'course') return <CourseScreen />;
+  if (screen.kind === 'layouts') {
+    const waiting = <HeaderBar title={say.header.layouts} hasLink={false} />;
+    return screen.request === 'address'
+      ? waiting
+      : guarded(<LayoutsScreen request={screen.request} />, waiting);
+  }
   if (screen.kind === 'builder')
     return screen.from === 'address' ? (
       <BuilderOutline />

@@ -1,11 +1,20 @@
 import type { Page } from './page.ts';
 import { withBrokenRule, withHunt } from './screen.ts';
-import type { BuilderStart, HuntRequest } from './screen.ts';
+import type { BuilderStart, HuntRequest, LayoutsRequest } from './screen.ts';
 import type { UiStore } from './store.ts';
 
 /** The way back to a hunt, and a chapter's hold on the playhead, belong to the story that is left. */
 export function openBuilder(store: UiStore, from: BuilderStart): void {
   store.setState({ screen: { kind: 'builder', from }, dialog: null, huntLeft: null, holdAt: null });
+}
+
+export function openLayouts(store: UiStore, request: LayoutsRequest | null = null): void {
+  store.setState({ screen: { kind: 'layouts', request }, dialog: null, huntLeft: null, holdAt: null });
+}
+
+/** Puts the open scenario beside the two presets that differ most. */
+export async function tryEveryFailure({ store, engine }: Pick<Page, 'store' | 'engine'>): Promise<void> {
+  openLayouts(store, { of: [await engine.document(), 'three-zones', 'three-cities'], load: 'txn' });
 }
 
 export function openHunt(store: UiStore, request: HuntRequest): void {

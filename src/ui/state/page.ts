@@ -28,8 +28,8 @@ export interface Page {
   readonly engine: EngineCalls;
   /** Another engine in a worker of its own, for pictures of other stories and for other runs. Whoever starts it closes it. */
   startSpareEngine(): SpareEngine;
-  /** A worker for the jobs of a hunt. Whoever starts it closes it. */
-  startHuntWorker(): Pick<EngineCalls, 'huntJob'> & { close(): void };
+  /** A worker for the runs of a hunt or of a layout. Whoever starts it closes it. */
+  startJobWorker(): Pick<EngineCalls, 'huntJob' | 'layoutJob'> & { close(): void };
   /** SQLite with the rows of a simulated database: fetched when it is asked for. Whoever opens it closes it. */
   openDatabase(process: ProcessId): Promise<Database>;
   openStory(id: string): void;

@@ -1,10 +1,18 @@
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import type { LayoutLoad } from '../../model/layouts.ts';
+import type { PresetId } from '../../scenario/layouts/presets.ts';
 
 /** A search for a failure: without a rule, in stories of its area, or in one scenario. */
 export type HuntRequest = { readonly rule: string } | { readonly scenario: ScenarioDoc };
 
 /** `address`: the scenario of an address, which is still being opened. */
 export type BuilderStart = 'new' | 'open-run' | 'address';
+
+/** Layouts side by side. Each is a preset, or a document whose cluster is taken. */
+export interface LayoutsRequest {
+  readonly of: readonly (PresetId | ScenarioDoc)[];
+  readonly load: LayoutLoad;
+}
 
 /** What fills the page. */
 export type Screen =
@@ -16,6 +24,8 @@ export type Screen =
   /** A chapter of the course, from 1. Its last part breaks a rule. */
   | { readonly kind: 'chapter'; readonly number: number; readonly brokenRule: string | null }
   | { readonly kind: 'builder'; readonly from: BuilderStart }
+  /** Without a request it shows the usual presets; `address`: the request is still being read. */
+  | { readonly kind: 'layouts'; readonly request: LayoutsRequest | 'address' | null }
   /** Leaving a hunt returns to the screen `behind` it. */
   | { readonly kind: 'hunt'; readonly request: HuntRequest; readonly behind: Screen };
 
@@ -43,7 +53,7 @@ export function withoutHunt(screen: Screen): Screen {
 }
 
 export function hidesRun({ kind }: Screen): boolean {
-  return kind === 'hunt' || kind === 'builder' || kind === 'course';
+  return kind === 'hunt' || kind === 'builder' || kind === 'course' || kind === 'layouts';
 }
 
 export function withoutBrokenRule(screen: Screen): Screen {

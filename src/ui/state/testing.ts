@@ -210,6 +210,10 @@ class FakeEngine implements EngineCalls {
     return Promise.resolve(null);
   }
 
+  layoutJob() {
+    return Promise.reject(new Error('not asked for'));
+  }
+
   huntJob() {
     return Promise.reject(new Error('not asked for'));
   }

@@ -9,6 +9,7 @@ import { ClockSwitch } from './clock-switch.tsx';
 import { FloatingCard } from './floating-card.tsx';
 import type { HeaderControl } from './header-bar.tsx';
 import { Switch } from './switch.tsx';
+import { openLayouts } from '../state/navigate.ts';
 
 /** What has no room in the header, and the page's own settings. */
 export function HeaderMenu({
@@ -27,6 +28,7 @@ export function HeaderMenu({
   const rows: readonly Omit<HeaderControl, keyof Fitted>[] = [
     { id: 'stories', words: words.stories, hint: 'G', run: () => store.setState({ dialog: 'stories' }) },
     ...controls,
+    { id: 'layouts', words: words.layouts, hint: words.hints.layouts, run: () => openLayouts(store) },
     { id: 'full', words: say.story.fullScreen, hint: 'F', run: () => void toggleFullScreen() },
     { id: 'help', words: words.help, hint: '?', run: () => store.setState({ dialog: 'help' }) },
     {

@@ -9,6 +9,7 @@ import { sayLong } from '../../strings/long.ts';
 import { realStoreName, upstreamStores } from '../../subjects/imported.ts';
 import { MoreVerbs } from '../../actions/verbs.tsx';
 import { useImported } from './use-imported.ts';
+import { tryEveryFailure } from '../../state/navigate.ts';
 
 type Verb = readonly [action: Action & { do: keyof Strings['board']['verbs'] }, target: string];
 
@@ -16,7 +17,8 @@ const PROCESS_VERBS = { up: 'kill', down: 'restart', paused: 'resume' } as const
 
 /** What an operator tries on a real cluster, in place of the four verbs: on the selected store, and on its zone. */
 export function ImportedVerbs() {
-  const { controller } = usePage();
+  const page = usePage();
+  const { controller } = page;
   const selection = useUi((state) => state.selection);
   const shown = useImported();
   if (shown === null) return <div />;
@@ -53,6 +55,9 @@ export function ImportedVerbs() {
           <b>{sayLong().board.verbs[action.do]}</b> <small className="truncate">{target}</small>
         </button>
       ))}
+      <button type="button" className="story-verb max-sm:hidden!" onClick={() => void tryEveryFailure(page)}>
+        <b>{sayLong().layouts.tryEveryFailure}</b>
+      </button>
       <MoreVerbs target={selection ?? refTo.store(id)} />
     </fieldset>
   );

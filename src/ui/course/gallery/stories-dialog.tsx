@@ -5,7 +5,7 @@ import { CATALOGUE, GROUPS, groupOf, keywordsOf } from '../../../scenario/librar
 import type { GroupId } from '../../../scenario/library/catalogue.ts';
 import { libraryDoc } from '../../../scenario/library/index.ts';
 import { search } from './search.ts';
-import { openBuilder } from '../../state/navigate.ts';
+import { openBuilder, openLayouts } from '../../state/navigate.ts';
 import { usePage, useUi } from '../../state/context.ts';
 import { say, tellStory } from '../../strings/index.ts';
 import { sayLong } from '../../strings/long.ts';
@@ -39,6 +39,9 @@ export function StoriesDialog() {
         </button>
         <button type="button" className="btn" onClick={() => openBuilder(page.store, 'open-run')}>
           {say.header.editScenario}
+        </button>
+        <button type="button" className="btn" onClick={() => openLayouts(page.store)}>
+          {sayLong().layouts.compare}
         </button>
       </div>
       <Chapters />

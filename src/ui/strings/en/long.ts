@@ -12,6 +12,7 @@ import { recovery } from './recovery.ts';
 import { sharing } from './sharing.ts';
 import { guide } from './guide.ts';
 import { reads } from './reads.ts';
+import { layouts } from './layouts.ts';
 
 export const long = {
   ...board,
@@ -23,6 +24,7 @@ export const long = {
   ...fidelity,
   ...glossary,
   ...hunt,
+  ...layouts,
   ...reads,
   ...paste,
   ...recovery,

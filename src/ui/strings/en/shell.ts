@@ -17,6 +17,7 @@ export const shell = {
     hints: {
       edit: 'zones, load, faults',
       inspect: 'paste pd-ctl output',
+      layouts: 'every failure, side by side',
       share: 'picture, film, file, embed',
     },
     colours: 'Colours',
@@ -26,6 +27,7 @@ export const shell = {
     huntHere: 'Hunt for a failure in this scenario',
     backToHunt: 'Back to the hunt',
     inspect: 'Your cluster',
+    layouts: 'Layouts',
     newScenario: 'New scenario',
     editScenario: 'Edit this scenario',
     damage: 'Data damaged by choice',

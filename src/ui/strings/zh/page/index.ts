@@ -32,6 +32,7 @@ import { story } from './story.ts';
 import { time } from './time.ts';
 import { streams } from './streams.ts';
 import { reads } from './reads.ts';
+import { layouts } from './layouts.ts';
 
 /** 页面的简体中文。Terms that the field says in English (Region, leader, resolved ts …) stay as they are. */
 export const zh: Strings = {
@@ -57,6 +58,7 @@ export const zh: Strings = {
   ...breaking,
   damage,
   ...hunt,
+  ...layouts,
   ...streams,
   ...recovery,
   ...reads,

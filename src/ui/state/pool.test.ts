@@ -16,10 +16,10 @@ const settled = () => new Promise((resolve) => setTimeout(resolve));
 function bench() {
   const busy = new Map<number, { finish: (answer: HuntAnswer) => void; crash: (error: Error) => void }>();
   const heard: number[] = [];
-  const pool = new Pool(() => {
+  const pool = new Pool<HuntJob, HuntAnswer>(() => {
     let seed = -1;
     return {
-      huntJob: ({ scenario }) =>
+      run: ({ scenario }) =>
         new Promise((finish, crash) => void busy.set((seed = scenario.seed), { finish, crash })),
       close() {
         busy.get(seed)?.crash(new Error('closed'));

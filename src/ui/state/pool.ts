@@ -1,7 +1,5 @@
-import type { HuntAnswer, HuntJob, RunJobs } from '../../hunt/index.ts';
-
-export interface HuntWorker {
-  huntJob(job: HuntJob): Promise<HuntAnswer>;
+export interface JobWorker<Job, Answer> {
+  run(job: Job): Promise<Answer>;
   close(): void;
 }
 
@@ -12,19 +10,23 @@ export function workersFor(cores: number): number {
   return Math.max(1, Math.min(WORKERS_MAX, cores - 1));
 }
 
-/** Runs a hunt's jobs on workers. A paused pool has no workers: the jobs that they were doing start again when it resumes. */
-export class Pool {
-  private workers: HuntWorker[] = [];
-  private idle: HuntWorker[] = [];
+/** Runs jobs on workers. A paused pool has no workers: the jobs that they were doing start again when it resumes. */
+export class Pool<Job, Answer> {
+  private workers: JobWorker<Job, Answer>[] = [];
+  private idle: JobWorker<Job, Answer>[] = [];
   private state: 'running' | 'paused' | 'closed' = 'running';
   private waiting: (() => void)[] = [];
 
   constructor(
-    private readonly startWorker: () => HuntWorker,
+    private readonly startWorker: () => JobWorker<Job, Answer>,
     private readonly size: number,
   ) {}
 
-  readonly runJobs: RunJobs = (jobs, onAnswer) =>
+  /** False from `onAnswer` ends the work. */
+  readonly runJobs = (
+    jobs: readonly Job[],
+    onAnswer: (answer: Answer, index: number) => boolean,
+  ): Promise<void> =>
     new Promise((resolve, reject) => {
       let next = 0;
       let isWanted = true;
@@ -53,7 +55,7 @@ export class Pool {
     this.become('closed');
   }
 
-  private become(state: Pool['state']): void {
+  private become(state: Pool<Job, Answer>['state']): void {
     this.state = state;
     for (const worker of this.workers) worker.close();
     this.workers = [];
@@ -66,7 +68,7 @@ export class Pool {
   }
 
   /** Null when the pool is closed, or the job is no longer wanted. */
-  private async run(job: HuntJob, isWanted: () => boolean): Promise<HuntAnswer | null> {
+  private async run(job: Job, isWanted: () => boolean): Promise<Answer | null> {
     while (this.state !== 'closed' && isWanted()) {
       const worker = this.take();
       if (worker === null) {
@@ -74,7 +76,7 @@ export class Pool {
         continue;
       }
       try {
-        const answer = await worker.huntJob(job);
+        const answer = await worker.run(job);
         if (this.workers.includes(worker)) this.idle.push(worker);
         this.wake();
         return answer;
@@ -86,7 +88,7 @@ export class Pool {
     return null;
   }
 
-  private take(): HuntWorker | null {
+  private take(): JobWorker<Job, Answer> | null {
     if (this.state !== 'running') return null;
     const idle = this.idle.pop();
     if (idle !== undefined || this.workers.length === this.size) return idle ?? null;

@@ -1,0 +1,77 @@
+import type { Page } from '@playwright/test';
+import { copiedBy, copyLink, expect, frameOf, open, seek, test } from './helpers.ts';
+
+const cell = (page: Page, column: number, failure: string) =>
+  page.locator(`[data-column="${column}"] [data-failure="${failure}"]`);
+const sentence = (page: Page) => page.locator('.layouts [data-caption]');
+
+test('the presets are there without a run, and a cell is watched with its figures', async ({ page }) => {
+  await page.goto('#/layouts');
+  await expect(sentence(page)).toContainText('Only Three cities, 2-2-1 gets over a lost city');
+  await expect(page.locator('.layouts [data-waiting]')).toHaveCount(0);
+  expect(page.workers().length).toBeLessThanOrEqual(1);
+  await expect(cell(page, 0, 'city:a')).toContainText('Data is lost for good');
+  await page.getByRole('button', { name: /^A zone is lost/ }).click();
+  await cell(page, 1, 'zone:a1').click();
+  const first = page.locator('.layouts-detail li').first();
+  const stopS = Number(/(\d+)\ss without writes/.exec(await first.innerText())?.[1]);
+  await first.getByRole('button', { name: /^Watch/ }).click();
+  await expect(page.locator('[data-view=map]')).toBeVisible();
+  await seek(page, '70s');
+  expect(Math.round((await frameOf(page)).outcome.service.withoutServiceMs / 1_000)).toBe(stopS);
+  await page.goBack();
+  await expect(sentence(page)).toContainText('Only Three cities');
+});
+
+test('a layout of the builder is run beside two presets, and its link opens elsewhere', async ({
+  page,
+  browser,
+}) => {
+  await open(page, '#/new');
+  await page.getByRole('button', { name: 'Try every failure' }).click();
+  await expect(sentence(page)).toContainText('Running');
+  await expect(cell(page, 2, 'city:a')).toContainText('without writes');
+  const link = await copiedBy(page, copyLink(page));
+  expect(link).toMatch(/#\/layouts\?of=v1\.[\w-]+,three-zones,three-cities$/);
+  await page.close();
+  const other = await (await browser.newContext()).newPage();
+  await other.goto(link);
+  await expect(other.locator('[data-column="0"] [data-failure^="city:"]')).toContainText(
+    'Data is lost for good',
+    { timeout: 60_000 },
+  );
+  await other.context().close();
+});
+
+test('the menu leads there, columns are changed, and a phone shows one failure at a time', async ({
+  page,
+}) => {
+  await open(page);
+  await page.getByRole('button', { name: 'Menu' }).click();
+  await page.getByRole('button', { name: 'Layouts' }).click();
+  await page.getByRole('button', { name: 'Change: Three cities, 2-2-1' }).click();
+  await page.getByRole('menuitem', { name: 'Remove this column' }).click();
+  await page.getByRole('button', { name: 'Raw writes' }).click();
+  await expect(page).toHaveURL(/#\/layouts\?of=three-zones,two-cities-2-2-1,standby-redo&load=raw$/);
+  await page.setViewportSize({ width: 390, height: 844 });
+  await expect(page.locator('.layouts-cell')).toHaveCount(3);
+  await page.getByRole('button', { name: 'Previous' }).click();
+  await expect(page.locator('.layouts-pager')).toContainText('A zone is lost');
+  expect(await page.locator('.layouts').evaluate((main) => main.scrollWidth - main.clientWidth)).toBe(0);
+});
+
+test('a pasted cluster is asked for its cities', async ({ page }) => {
+  await open(page, '');
+  await page.getByRole('button', { name: 'Your cluster' }).click();
+  await page.getByRole('button', { name: 'Try an example' }).click();
+  await page.getByRole('button', { name: 'Watch it happen' }).first().click();
+  await page.getByRole('button', { name: 'Try every failure' }).click();
+  const dialog = page.getByRole('dialog', { name: 'Where are its zones?' });
+  await dialog.getByRole('combobox').last().selectOption('City B');
+  await dialog.getByLabel('Round trip between A and B').fill('45');
+  await dialog.getByRole('button', { name: 'Try every failure' }).click();
+  await expect(page.locator('[data-column="0"] .layouts-map')).toContainText('45 ms');
+  await expect(page.locator('[data-column="0"] [data-row="write"]')).toContainText(/\d\sms from A/, {
+    timeout: 60_000,
+  });
+});

@@ -1,0 +1,94 @@
+import { WATCHED_UNTIL } from '../../model/layouts.ts';
+import type { FailureRun } from '../../model/layouts.ts';
+import { US_PER_MS } from '../../model/time.ts';
+import type { Cell } from '../../scenario/layouts/cells.ts';
+import { logScale } from '../chart/scales.ts';
+import { cellWords } from './words.ts';
+
+const END_MS = WATCHED_UNTIL / US_PER_MS;
+/** All curves share it, so that they can be compared. */
+const SCALE = logScale(2, 600);
+
+interface CellProps {
+  readonly cell: Cell;
+  /** What failed, where the row has a cell for each place. */
+  readonly place?: string;
+  /** The layout and the failure, for a screen reader. */
+  readonly name: string;
+  readonly isOpen: boolean;
+  readonly onClick: () => void;
+}
+
+export function CellButton({ cell, place, name, isOpen, onClick }: CellProps) {
+  const { tone, head, note, cost } = cellWords(cell);
+  return (
+    <button
+      type="button"
+      className="layouts-cell"
+      data-failure={cell.failure.id}
+      data-tone={tone}
+      aria-label={`${name}: ${head}; ${`${note} ${cost}`.trim()}`}
+      aria-expanded={isOpen}
+      onClick={onClick}
+    >
+      <span>
+        <b>
+          {place !== undefined && <code>{place}</code>}
+          {head}
+        </b>
+        <small>
+          {note} <em>{cost}</em>
+        </small>
+      </span>
+      <Sparkline run={runToShow(cell)} />
+    </button>
+  );
+}
+
+/** The first seed, unless only a later one needs a person. */
+export function runToShow({ runs, remedy }: Cell): FailureRun {
+  return runs.find((run) => run.remedy === remedy) ?? runs[0];
+}
+
+/** The times without service, in ms. A client that gives a write up begins another, so a stop without an end has holes that mean nothing. */
+export function stopsOf({ gaps, remedy }: FailureRun): (readonly [number, number])[] {
+  const [first] = gaps;
+  if (remedy !== null && first !== undefined) return [[first[0], END_MS]];
+  return gaps.map(([from, until]) => [from, until ?? END_MS]);
+}
+
+function Sparkline({ run }: { run: FailureRun }) {
+  const stops = stopsOf(run);
+  const isServed = (second: number) =>
+    stops.every(([from, until]) => (second + 1) * 1_000 <= from || second * 1_000 >= until);
+  const stretches: { x: number; y: number }[][] = [[]];
+  for (const [second, ms] of run.curve.entries()) {
+    if (!isServed(second)) stretches.push([]);
+    // The first second opens the accounts.
+    else if (ms !== null && second > 0)
+      stretches.at(-1)?.push({ x: second + 0.5, y: 1 - SCALE.heightOf(ms) });
+  }
+  return (
+    <span className="layouts-spark" aria-hidden="true">
+      <svg viewBox={`0 0 ${run.curve.length} 1`} preserveAspectRatio="none">
+        {stretches
+          .filter((points) => points.length > 1)
+          .map((points) => {
+            const line = points.map(({ x, y }) => `${x},${y.toFixed(3)}`).join(' ');
+            return (
+              <g key={line}>
+                <polygon points={`${points[0]?.x},1 ${line} ${points.at(-1)?.x},1`} />
+                <polyline points={line} />
+              </g>
+            );
+          })}
+      </svg>
+      {stops.map(([from, until]) => (
+        <i
+          key={from}
+          style={{ left: `${(100 * from) / END_MS}%`, right: `${100 - (100 * until) / END_MS}%` }}
+        />
+      ))}
+    </span>
+  );
+}

@@ -1,0 +1,131 @@
+import { useRef } from 'react';
+import { FAILS_AT, WATCHED_UNTIL } from '../../model/layouts.ts';
+import type { FailureRun } from '../../model/layouts.ts';
+import { US_PER_MS, US_PER_S } from '../../model/time.ts';
+import { cellOf } from '../../scenario/layouts/cells.ts';
+import type { Cell } from '../../scenario/layouts/cells.ts';
+import { zonesLost } from '../../scenario/layouts/failures.ts';
+import { cellScenario, LAYOUT_SEEDS, WATCH_FROM } from '../../scenario/layouts/runs.ts';
+import { rect } from '../base/geometry.ts';
+import { ChartSvg } from '../chart/chart-svg.tsx';
+import type { PlotLayer } from '../chart/chart.ts';
+import { logScale } from '../chart/scales.ts';
+import { useColours } from '../chart/use-colours.ts';
+import { usePage } from '../state/context.ts';
+import { tickMs } from '../strings/format.ts';
+import { sayLong } from '../strings/long.ts';
+import { useSize } from '../widgets/layer.tsx';
+import { runToShow, stopsOf } from './cell-button.tsx';
+import type { Column } from './columns.ts';
+import { LayoutMap } from './layout-map.tsx';
+import { cellWords, msOf, placeOf, reasonOf, spanOf, titleOf } from './words.ts';
+
+/** An open cell: what failed, why it went so, a chart of its writes, and each seed to watch. */
+export function CellDetail({ column, cell }: { column: Column; cell: Cell }) {
+  const page = usePage();
+  const { layout, load } = column;
+  const { failure, runs } = cell;
+  const words = sayLong().layouts;
+  const place = placeOf(layout, failure);
+  const title = `${titleOf(column)} · ${words.rows[failure.kind]}${place === '' ? '' : ` (${place})`}`;
+  return (
+    <section className="layouts-detail" aria-label={title}>
+      <div>
+        <h2>{title}</h2>
+        <LayoutMap layout={layout} lost={zonesLost(failure)} />
+        <p>{reasonOf(layout, cell)}</p>
+        <ul>
+          {runs.map((run, i) => {
+            const seed = LAYOUT_SEEDS[i] ?? 0;
+            const { head, note, cost } = cellWords(
+              cellOf(failure, { ...column.known, [failure.id]: [run] }) ?? cell,
+            );
+            const watch = () =>
+              page.openDocument(
+                cellScenario({ layout, load, seed }, failure, run),
+                { at: WATCH_FROM, selection: null },
+                true,
+              );
+            return (
+              <li key={seed}>
+                <small>{words.seed(seed)}</small>
+                <span>
+                  <b>{head}</b>{' '}
+                  <small>
+                    {note} {cost}
+                  </small>
+                </span>
+                <button
+                  type="button"
+                  className={run === runToShow(cell) ? 'btn btn-ink' : 'btn'}
+                  aria-label={`${words.watch}: ${words.seed(seed)}`}
+                  onClick={() => void watch()}
+                >
+                  {words.watch}
+                </button>
+              </li>
+            );
+          })}
+        </ul>
+      </div>
+      <WritesChart run={runToShow(cell)} />
+    </section>
+  );
+}
+
+/** The median write of each second, in the slowest Region. */
+function WritesChart({ run }: { run: FailureRun }) {
+  const area = useRef<HTMLDivElement>(null);
+  const size = useSize(area);
+  const colours = useColours();
+  const words = sayLong().layouts;
+  const samples = run.curve.flatMap((value, second) =>
+    value === null ? [] : [{ at: (second + 0.5) * US_PER_S, value }],
+  );
+  const stopColour = run.remedy === null ? colours.accent : colours.bad;
+  const label = (at: number, value: number, text: string, colour: string): PlotLayer => ({
+    ...{
+      is: 'label',
+      sample: { at, value },
+      offset: { x: 0, y: -14 },
+      words: text,
+      colour,
+      weight: 600,
+      align: 'center',
+    },
+  });
+  const stops = stopsOf(run);
+  const longest = stops.toSorted((a, b) => b[1] - b[0] - (a[1] - a[0]))[0];
+  const stopWords =
+    run.withoutServiceMs === null
+      ? words.noEnd
+      : words.cell.without(spanOf({ min: run.withoutServiceMs, max: run.withoutServiceMs }, 's'));
+  const layers: PlotLayer[] = [
+    ...stops.map(([from, to]): PlotLayer => ({
+      is: 'band',
+      from: from * US_PER_MS,
+      to: to * US_PER_MS,
+      colour: stopColour,
+      opacity: 0.14,
+    })),
+    { is: 'mark', at: FAILS_AT, colour: colours.ink2, dashes: [3, 3] },
+    { is: 'dots', samples, radius: 2.2, colour: colours.water },
+    ...(longest === undefined
+      ? []
+      : [label(((longest[0] + longest[1]) / 2) * US_PER_MS, 1_500, stopWords, stopColour)]),
+    ...(run.slowestMsBefore === null
+      ? []
+      : [label(FAILS_AT / 2, run.slowestMsBefore, msOf(run.slowestMsBefore), colours.ink)]),
+    ...(run.slowestMsAfter === null
+      ? []
+      : [label(WATCHED_UNTIL - FAILS_AT / 2, run.slowestMsAfter, msOf(run.slowestMsAfter), colours.ink)]),
+  ];
+  const box = rect(48, 4, Math.max(1, size.w - 52), Math.max(1, size.h - 26));
+  const plot = { box, scale: logScale(1, 10_000), grid: { tickPx: 44, label: tickMs }, layers };
+  const axis = { box: { ...box, y: box.y + box.h, h: 22 }, window: { from: 0, to: WATCHED_UNTIL } };
+  return (
+    <div ref={area} className="layouts-chart">
+      <ChartSvg chart={{ plots: [plot], axis }} size={size} />
+    </div>
+  );
+}

@@ -1,0 +1,119 @@
+import { useState } from 'react';
+import { LAYOUTS_MAX } from '../../model/layouts.ts';
+import { PRESET_IDS } from '../../scenario/layouts/presets.ts';
+import { NO_VIEWPOINT } from '../../scenario/link/viewpoint.ts';
+import { loaded } from '../../scenario/layouts/runs.ts';
+import { usePage } from '../state/context.ts';
+import type { LayoutsRequest } from '../state/screen.ts';
+import { sayLong } from '../strings/long.ts';
+import { Menu, MenuItem, MenuSeparator } from '../widgets/menu.tsx';
+import { progressOf } from './columns.ts';
+import type { Column } from './columns.ts';
+import { LayoutMap } from './layout-map.tsx';
+import { titleOf } from './words.ts';
+import { wasPasted } from '../../scenario/layouts/layout.ts';
+import { PlacesDialog } from './places-dialog.tsx';
+
+/** How long the run is that the builder gets. */
+const BUILDER_US = 20_000_000;
+
+interface HeadProps {
+  readonly column: Column;
+  readonly index: number;
+  readonly request: LayoutsRequest;
+  readonly lost?: readonly string[];
+}
+
+/** A layout's name and map, with the menu that changes it. */
+export function ColumnHead({ column, lost, ...props }: HeadProps) {
+  const { done, all } = progressOf(column);
+  const words = sayLong().layouts;
+  return (
+    <div className="layouts-head">
+      <h2 className="truncate" title={titleOf(column)}>
+        {titleOf(column)}
+      </h2>
+      <ChangeButton column={column} {...props} />
+      <LayoutMap layout={column.layout} {...(lost && { lost })} />
+      {column.problem !== null && <p role="alert">{words.cannotRun(column.problem)}</p>}
+      {column.preset === null && done < all && (
+        <progress
+          value={done}
+          max={all}
+          aria-label={words.progress(done, all)}
+          title={words.progress(done, all)}
+        />
+      )}
+    </div>
+  );
+}
+
+function ChangeButton({ column, index, request }: Omit<HeadProps, 'lost'>) {
+  const page = usePage();
+  const [isOpen, setOpen] = useState(false);
+  const isPasted = wasPasted(column.layout);
+  const [asksPlaces, setAsksPlaces] = useState(
+    isPasted && column.layout.cluster.azs.some(({ city }) => city === undefined),
+  );
+  const { change: words, presets } = sayLong().layouts;
+  const show = (of: LayoutsRequest['of']) =>
+    page.store.setState({ screen: { kind: 'layouts', request: { ...request, of } } });
+  const { scenario } = page.store.getState();
+  const unused = PRESET_IDS.find((id) => !request.of.includes(id));
+  const edit = () => {
+    const { layout, load } = column;
+    const { waitsUs: _, ...run } = loaded(
+      { layout, load, seed: layout.seed },
+      layout.cluster.clientAz,
+      BUILDER_US,
+    );
+    return page.openDocument({ ...run, title: titleOf(column) }, { ...NO_VIEWPOINT, at: 0, opens: 'edit' });
+  };
+  const item = (name: string, run: () => unknown) => (
+    <MenuItem key={name} className="menu-item" onSelect={() => void run()}>
+      {name}
+    </MenuItem>
+  );
+  return (
+    <span className="relative">
+      <button
+        type="button"
+        className="layouts-change"
+        aria-haspopup="menu"
+        aria-label={`${words.title}: ${titleOf(column)}`}
+        onClick={() => setOpen(true)}
+      >
+        {words.title}
+      </button>
+      {isOpen && (
+        <Menu label={words.title} place={{ position: 'absolute', inset: 0 }} onClose={() => setOpen(false)}>
+          {PRESET_IDS.filter((id) => id !== column.preset).map((id) =>
+            item(presets[id], () => show(request.of.with(index, id))),
+          )}
+          {scenario !== null &&
+            item(words.openRun(titleOf({ preset: null, layout: scenario })), () =>
+              show(request.of.with(index, scenario)),
+            )}
+          <MenuSeparator className="mx-2 my-1 h-px bg-hairline" />
+          {column.problem === null &&
+            (isPasted ? item(words.places, () => setAsksPlaces(true)) : item(words.edit, edit))}
+          {item(words.paste, () => page.store.setState({ dialog: 'inspect' }))}
+          {request.of.length < LAYOUTS_MAX &&
+            unused !== undefined &&
+            item(words.add, () => show(request.of.toSpliced(index + 1, 0, unused)))}
+          {request.of.length > 1 && item(words.remove, () => show(request.of.toSpliced(index, 1)))}
+        </Menu>
+      )}
+      {asksPlaces && (
+        <PlacesDialog
+          layout={column.layout}
+          onClose={() => setAsksPlaces(false)}
+          onDone={(layout) => {
+            setAsksPlaces(false);
+            show(request.of.with(index, layout));
+          }}
+        />
+      )}
+    </span>
+  );
+}

@@ -1,0 +1,110 @@
+import { useEffect, useMemo, useReducer } from 'react';
+import type { LayoutLoad, LayoutRun } from '../../model/layouts.ts';
+import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import type { KnownRuns } from '../../scenario/layouts/cells.ts';
+import { layoutOf } from '../../scenario/layouts/layout.ts';
+import { presetLayout } from '../../scenario/layouts/presets.ts';
+import type { PresetId } from '../../scenario/layouts/presets.ts';
+import { LAYOUT_SEEDS, runsOf } from '../../scenario/layouts/runs.ts';
+import type { LayoutAnswer, LayoutJob } from '../../scenario/layouts/runs.ts';
+import { usePage } from '../state/context.ts';
+import type { Page } from '../state/page.ts';
+import { Pool, workersFor } from '../state/pool.ts';
+import type { LayoutsRequest } from '../state/screen.ts';
+import { toSparse } from '../../scenario/document/sparse.ts';
+
+/** One layout under one load, and as much of its runs as is known. */
+export interface Column {
+  readonly preset: PresetId | null;
+  readonly layout: ScenarioDoc;
+  readonly load: LayoutLoad;
+  known: KnownRuns;
+  /** Why it cannot be run. */
+  problem: string | null;
+}
+
+const RECORDED = import.meta.glob<KnownRuns>('./recorded/*.json', { import: 'default' });
+
+/** Runs outlive the screen, so that one can watch a cell and come back. */
+const kept = new Map<string, Column>();
+
+function columnFor(choice: PresetId | ScenarioDoc, load: LayoutLoad): Column {
+  const isPreset = typeof choice === 'string';
+  const made = isPreset ? ({ ok: true, value: presetLayout(choice) } as const) : layoutOf(choice);
+  const layout = made.ok ? made.value : (choice as ScenarioDoc);
+  const key = `${load} ${isPreset ? choice : JSON.stringify(toSparse(layout))}`;
+  const column = kept.get(key) ?? {
+    preset: isPreset ? choice : null,
+    layout,
+    load,
+    known: {},
+    problem: made.ok ? null : made.error,
+  };
+  kept.set(key, column);
+  return column;
+}
+
+/** The columns of a request. Presets are fetched, and the others run by workers while the screen is open. */
+export function useColumns({ of, load }: LayoutsRequest): readonly Column[] {
+  const page = usePage();
+  const columns = useMemo(() => of.map((choice) => columnFor(choice, load)), [of, load]);
+  const [, redraw] = useReducer((count: number) => count + 1, 0);
+  useEffect(() => {
+    const pool = poolOf(page);
+    const distinct = [...new Set(columns)];
+    const work = [
+      ...distinct.map((column) => fetchRecorded(column).then(redraw)),
+      play(distinct, pool, redraw),
+    ];
+    Promise.all(work).catch(page.crashed);
+    return () => pool.close();
+  }, [page, columns]);
+  return columns;
+}
+
+/** How many of its runs are known, and how many it has. */
+export function progressOf({ layout, known, problem }: Column): { done: number; all: number } {
+  if (problem !== null) return { done: 0, all: 0 };
+  const runs = runsOf(layout);
+  return {
+    done: runs.reduce((sum, run) => sum + (known[run]?.length ?? 0), 0),
+    all: runs.length * LAYOUT_SEEDS.length,
+  };
+}
+
+function poolOf(page: Page): Pool<LayoutJob, LayoutAnswer> {
+  return new Pool(() => {
+    const worker = page.startJobWorker();
+    return { run: (job: LayoutJob) => worker.layoutJob(job), close: () => worker.close() };
+  }, workersFor(navigator.hardwareConcurrency));
+}
+
+async function fetchRecorded(column: Column): Promise<void> {
+  if (column.preset !== null)
+    column.known = (await RECORDED[`./recorded/${column.preset}.${column.load}.json`]?.()) ?? {};
+}
+
+/** Seed by seed, so that every cell has a figure before any has a range. */
+async function play(
+  columns: readonly Column[],
+  pool: Pool<LayoutJob, LayoutAnswer>,
+  redraw: () => void,
+): Promise<void> {
+  for (const [i, seed] of LAYOUT_SEEDS.entries())
+    for (const column of columns) {
+      const { preset, layout, load, problem } = column;
+      if (preset !== null || problem !== null) continue;
+      const runs = runsOf(layout).filter((run) => (column.known[run]?.length ?? 0) === i);
+      const jobs = runs.map((run) => ({ layout, load, seed, run }));
+      await pool.runJobs(jobs, (answer, index) => {
+        if (answer.ok) add(column, runs[index] ?? '', answer.value.run);
+        else column.problem = answer.error;
+        redraw();
+        return answer.ok;
+      });
+    }
+}
+
+function add(column: Column, id: string, run: LayoutRun): void {
+  column.known = { ...column.known, [id]: [...(column.known[id] ?? []), run] };
+}

@@ -1,0 +1,78 @@
+import { Fragment } from 'react';
+import { meetsConstraints } from '../../model/placement/labels.ts';
+import { citiesOf, storesWithCities } from '../../scenario/document/cities.ts';
+import { roundTripUs } from '../../scenario/document/distances.ts';
+import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import { firstRules, labelled } from '../../scenario/document/placement.ts';
+import { zoneNameIn } from '../base/zone-name.ts';
+import { distanceWords } from '../strings/format.ts';
+import { sayLong } from '../strings/long.ts';
+import { cityName } from './words.ts';
+
+/** A zone with more stores shows so many, and their number. */
+const MARKS_MAX = 4;
+
+export type StoreMark = 'leads' | 'follows' | 'second';
+
+/** Cities as boxes around their zones, with a mark for each store. Zones in `lost` are hatched. */
+export function LayoutMap({ layout, lost = [] }: { layout: ScenarioDoc; lost?: readonly string[] }) {
+  const cities = citiesOf(layout);
+  const marks = marksOf(layout);
+  const words = sayLong().layouts;
+  return (
+    <div className="layouts-map">
+      {cities.map(({ id, zones }, i) => {
+        const before = cities[i - 1]?.zones[0];
+        const isStandby = zones.includes(layout.cluster.recovery?.az ?? '');
+        return (
+          <Fragment key={id}>
+            {before !== undefined && (
+              <small className="layouts-way" data-feed={isStandby || undefined}>
+                {distanceWords(roundTripUs(layout, before, zones[0] ?? before))}
+              </small>
+            )}
+            <div className="layouts-city" data-lost={zones.every((zone) => lost.includes(zone)) || undefined}>
+              <b className="truncate">
+                {layout.cluster.azs.some(({ city }) => city === id)
+                  ? words.city(cityName(layout, id))
+                  : cityName(layout, id)}
+              </b>
+              <div>
+                {zones.map((zone) => {
+                  const own = marks.filter(({ az }) => az === zone);
+                  return (
+                    <span
+                      key={zone}
+                      title={zoneNameIn(layout.cluster, zone)}
+                      data-lost={lost.includes(zone) || undefined}
+                    >
+                      {own.slice(0, MARKS_MAX).map(({ mark, n }) => (
+                        <i key={n} className="layouts-store" data-mark={mark} />
+                      ))}
+                      {own.length > MARKS_MAX && <small>{own.length}</small>}
+                    </span>
+                  );
+                })}
+              </div>
+            </div>
+          </Fragment>
+        );
+      })}
+    </div>
+  );
+}
+
+/** Leaders are where a rule puts them, else wherever a voter may lead. */
+function marksOf({ cluster }: ScenarioDoc): { az: string; mark: StoreMark; n: number }[] {
+  const rules = firstRules(cluster)?.[0]?.rules;
+  const role = rules?.some((rule) => rule.role === 'leader') === true ? 'leader' : 'voter';
+  const first = storesWithCities(cluster).map((store) => {
+    const mayLead =
+      rules?.some((rule) => rule.role === role && meetsConstraints(labelled(store), rule.constraints)) ??
+      true;
+    return { az: store.az, mark: mayLead && store.learners !== true ? 'leads' : 'follows' } as const;
+  });
+  const { az = '', stores = 0 } = cluster.recovery ?? {};
+  const second = Array.from({ length: stores }, () => ({ az, mark: 'second' }) as const);
+  return [...first, ...second].map((each, n) => ({ ...each, n }));
+}

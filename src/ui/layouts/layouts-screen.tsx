@@ -1,0 +1,247 @@
+import { ChevronLeft, ChevronRight } from 'lucide-react';
+import { Fragment, useEffect, useState } from 'react';
+import type { CSSProperties, ReactNode } from 'react';
+import { LAYOUT_LOADS } from '../../model/layouts.ts';
+import { cellOf, worstOf } from '../../scenario/layouts/cells.ts';
+import type { Cell } from '../../scenario/layouts/cells.ts';
+import { FAILURE_KINDS, failuresOf, zonesLost } from '../../scenario/layouts/failures.ts';
+import type { FailureKind } from '../../scenario/layouts/failures.ts';
+import { LAYOUT_SEEDS } from '../../scenario/layouts/runs.ts';
+import { piecesOf } from '../narration/markup.ts';
+import { usePage } from '../state/context.ts';
+import type { LayoutsRequest } from '../state/screen.ts';
+import { say } from '../strings/index.ts';
+import { sayLong } from '../strings/long.ts';
+import { HeaderBar } from '../widgets/header-bar.tsx';
+import { Switch } from '../widgets/switch.tsx';
+import { useWindowSize } from '../widgets/use-venue.ts';
+import { CellButton } from './cell-button.tsx';
+import { CellDetail } from './cell-detail.tsx';
+import { ColumnHead } from './column-head.tsx';
+import { useColumns } from './columns.ts';
+import type { Column } from './columns.ts';
+import { layoutsLink, USUAL_REQUEST } from './link.ts';
+import { AtRest, REST_ROWS } from './rest-rows.tsx';
+import { sentenceOf } from './sentence.ts';
+import { placeOf, titleOf } from './words.ts';
+import './layouts.css';
+
+/** Below this width one failure is shown at a time. */
+const TABLE_PX = 900;
+
+/** What the table and the list of a phone both get. */
+interface View {
+  readonly request: LayoutsRequest;
+  readonly columns: readonly Column[];
+  /** The cell that is open: the index of its column, and its failure. */
+  readonly opened: { readonly index: number; readonly id: string } | null;
+  readonly open: (cell: View['opened']) => void;
+}
+
+/** Up to four layouts side by side: at rest, and under every failure that each can have. */
+export function LayoutsScreen({ request: given }: { request: LayoutsRequest | null }) {
+  const page = usePage();
+  const request = given ?? USUAL_REQUEST;
+  const columns = useColumns(request);
+  const [opened, open] = useState<View['opened']>(null);
+  const isWide = useWindowSize().w >= TABLE_PX;
+  const words = sayLong().layouts;
+  useEffect(() => page.controller.pause(), [page]);
+  const view = { request, columns, opened, open };
+  const loads = (
+    <Switch
+      label={words.load}
+      chosen={request.load}
+      onChoose={(load) => page.store.setState({ screen: { kind: 'layouts', request: { ...request, load } } })}
+      choices={LAYOUT_LOADS.map((id) => ({ id, words: words.loads[id] }))}
+    />
+  );
+  const copy = (
+    <button type="button" className="btn btn-ink" onClick={() => void layoutsLink(given).then(page.copyLink)}>
+      {say.header.copyLink}
+    </button>
+  );
+  const failures = columns.reduce(
+    (sum, { layout, problem }) => sum + (problem === null ? failuresOf(layout).length : 0),
+    0,
+  );
+  return (
+    <>
+      <HeaderBar title={say.header.layouts} hasLink={false} link={copy}>
+        {isWide && loads}
+      </HeaderBar>
+      <main className="layouts" data-view="layouts" aria-label={say.header.layouts}>
+        <p className="layouts-sentence chart-voice" data-caption="" aria-live="polite">
+          {piecesOf(sentenceOf(columns)).map((piece, i) =>
+            piece.marked ? <mark key={`${i}/${piece.words}`}>{piece.words}</mark> : piece.words,
+          )}
+        </p>
+        {isWide ? <Table {...view} /> : <OneAtATime {...view} />}
+        <footer>
+          {!isWide && loads}
+          <span>{words.key}</span>
+          <span>{words.modelled(failures, LAYOUT_SEEDS.length)}</span>
+          <span>{words.leftOut}</span>
+        </footer>
+      </main>
+    </>
+  );
+}
+
+function Table(view: View) {
+  const { columns, request } = view;
+  const [listed, list] = useState<FailureKind | null>(null);
+  const words = sayLong().layouts;
+  const each = (draw: (column: Column, index: number) => ReactNode) =>
+    columns.map((column, index) => (
+      <div key={keyOf(column, index)} data-column={index}>
+        {draw(column, index)}
+      </div>
+    ));
+  return (
+    <div className="layouts-table" style={{ '--columns': columns.length } as CSSProperties}>
+      <ul className="layouts-legend">
+        {(['leads', 'follows', 'second'] as const).map((mark) => (
+          <li key={mark}>
+            <i className="layouts-store" data-mark={mark} /> {words.marks[mark]}
+          </li>
+        ))}
+      </ul>
+      {each((column, index) => (
+        <ColumnHead {...{ column, index, request }} />
+      ))}
+      {REST_ROWS.map((row) => (
+        <Fragment key={row}>
+          <h3>{words.rest[row]}</h3>
+          {each((column) => (
+            <AtRest row={row} column={column} />
+          ))}
+        </Fragment>
+      ))}
+      <hr />
+      {FAILURE_KINDS.map((kind) => (
+        <Fragment key={kind}>
+          <h3>
+            {kind === 'pd-leader' || kind === 'capture' ? (
+              words.rows[kind]
+            ) : (
+              <button
+                type="button"
+                aria-expanded={listed === kind}
+                onClick={() => list(listed === kind ? null : kind)}
+              >
+                {words.rows[kind]}
+                <small>{listed === kind ? words.close : words.seeAll}</small>
+              </button>
+            )}
+          </h3>
+          {each((_, index) => (
+            <Cells {...view} index={index} kind={kind} isListed={listed === kind} />
+          ))}
+          <OpenCell {...view} kind={kind} />
+        </Fragment>
+      ))}
+    </div>
+  );
+}
+
+/** A phone pages through the figures at rest and the kinds of failure, with the layouts stacked. */
+function OneAtATime(view: View) {
+  const { columns, request, opened } = view;
+  const pages = [null, ...FAILURE_KINDS];
+  const [at, go] = useState(pages.indexOf('city'));
+  const kind = pages[at] ?? null;
+  const words = sayLong().layouts;
+  const turn = (by: number) => go((at + by + pages.length) % pages.length);
+  return (
+    <>
+      <nav className="layouts-pager" aria-label={words.pages}>
+        <button type="button" aria-label={words.previous} onClick={() => turn(-1)}>
+          <ChevronLeft size={18} />
+        </button>
+        <b aria-live="polite">
+          {kind === null ? words.atRest : words.rows[kind]} <small>{words.page(at + 1, pages.length)}</small>
+        </b>
+        <button type="button" aria-label={words.next} onClick={() => turn(1)}>
+          <ChevronRight size={18} />
+        </button>
+      </nav>
+      {columns.map((column, index) => {
+        const worst =
+          kind === null ? undefined : worstOf(cellsOfKind(column, kind).flatMap(({ cell }) => cell ?? []));
+        return (
+          <div key={keyOf(column, index)} className="layouts-card" data-column={index}>
+            <ColumnHead
+              {...{ column, index, request }}
+              lost={worst === undefined ? [] : zonesLost(worst.failure)}
+            />
+            {kind === null ? (
+              REST_ROWS.map((row) => (
+                <Fragment key={row}>
+                  <h3>{words.rest[row]}</h3>
+                  <AtRest row={row} column={column} />
+                </Fragment>
+              ))
+            ) : (
+              <Cells {...view} index={index} kind={kind} isListed={false} />
+            )}
+            {kind !== null && opened?.index === index && <OpenCell {...view} kind={kind} />}
+          </div>
+        );
+      })}
+    </>
+  );
+}
+
+const keyOf = ({ layout }: Column, index: number): string => `${index} ${layout.id}`;
+
+function cellsOfKind({ layout, known }: Column, kind: FailureKind) {
+  return failuresOf(layout).flatMap((failure) =>
+    failure.kind === kind ? [{ failure, cell: cellOf(failure, known) }] : [],
+  );
+}
+
+/** The worst failure of a kind, which is not known before all are; or with `isListed` each of them. */
+function Cells({
+  columns,
+  index,
+  kind,
+  isListed,
+  opened,
+  open,
+}: View & { index: number; kind: FailureKind; isListed: boolean }) {
+  const column = columns[index];
+  const words = sayLong().layouts;
+  if (column?.problem !== null) return null;
+  const all = cellsOfKind(column, kind);
+  if (all.length === 0) return <p className="layouts-none">{words.lacks(kind)}</p>;
+  const known = all.flatMap(({ cell }) => cell ?? []);
+  const button = (cell: Cell) => {
+    const { id } = cell.failure;
+    const place = placeOf(column.layout, cell.failure);
+    const isOpen = opened?.index === index && opened.id === id;
+    const name = `${titleOf(column)}, ${words.rows[kind]} ${place}`.trim();
+    return (
+      <CellButton
+        key={id}
+        {...{ cell, name, isOpen }}
+        {...(isListed && { place })}
+        onClick={() => open(isOpen ? null : { index, id })}
+      />
+    );
+  };
+  const waiting = (key: string) => (
+    <p key={key} className="layouts-none" data-waiting="">
+      {words.notRun}
+    </p>
+  );
+  if (isListed) return all.map(({ failure, cell }) => (cell === null ? waiting(failure.id) : button(cell)));
+  const worst = known.length === all.length ? worstOf(known) : undefined;
+  return worst === undefined ? waiting(kind) : button(worst);
+}
+
+function OpenCell({ columns, opened, kind }: View & { kind: FailureKind }) {
+  const column = columns[opened?.index ?? -1];
+  const cell = column && cellsOfKind(column, kind).find(({ failure }) => failure.id === opened?.id)?.cell;
+  return column && cell ? <CellDetail column={column} cell={cell} /> : null;
+}

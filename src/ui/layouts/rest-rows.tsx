@@ -1,0 +1,57 @@
+import type { ReactNode } from 'react';
+import { citiesOf } from '../../scenario/document/cities.ts';
+import { atRestOf } from '../../scenario/layouts/cells.ts';
+import { copiesOf } from '../../scenario/layouts/layout.ts';
+import { bytes } from '../strings/format.ts';
+import { sayLong } from '../strings/long.ts';
+import type { Column } from './columns.ts';
+import { cityName, msOf } from './words.ts';
+
+export const REST_ROWS = ['write', 'read', 'cost'] as const;
+
+/** One row of a layout's figures at rest. */
+export function AtRest({ row, column }: { row: (typeof REST_ROWS)[number]; column: Column }) {
+  const words = sayLong().layouts;
+  const figures = column.problem === null ? FIGURES[row](column) : [];
+  return (
+    <p className="layouts-rest" data-row={row}>
+      {figures.map(([figure, meaning]) => (
+        <span key={meaning}>
+          <b>{figure}</b> {meaning}
+        </span>
+      ))}
+      {figures.length === 0 && column.problem === null && <span>{words.notRun}</span>}
+    </p>
+  );
+}
+
+type Figure = readonly [figure: ReactNode, meaning: string];
+
+const FIGURES: Readonly<Record<(typeof REST_ROWS)[number], (column: Column) => Figure[]>> = {
+  // From the application's zone, and from the first zone of each other city.
+  write: ({ layout, known }) => {
+    const { writeMs } = atRestOf(layout, known);
+    const { clientAz } = layout.cluster;
+    return citiesOf(layout)
+      .sort((a, b) => Number(b.zones.includes(clientAz)) - Number(a.zones.includes(clientAz)))
+      .flatMap(({ id, zones }, i): Figure[] => {
+        const name = cityName(layout, id);
+        const ms = writeMs[zones.includes(clientAz) ? clientAz : (zones[0] ?? '')];
+        return ms === undefined ? [] : [[msOf(ms), i === 0 ? sayLong().layouts.from(name) : name]];
+      });
+  },
+  read: ({ layout, known }) =>
+    Object.entries(atRestOf(layout, known).reads).map(([city, { leaderMs, staleMs }]) => [
+      `${msOf(leaderMs).replace(/\sms$/, staleMs === null ? '$&' : '')} · ${msOf(staleMs)}`,
+      cityName(layout, city),
+    ]),
+  cost: ({ layout, known }) => {
+    const { crossZoneBytesPerWrite: zones, crossCityBytesPerWrite: cities } = atRestOf(layout, known);
+    const words = sayLong().layouts;
+    return [
+      [copiesOf(layout), words.copies],
+      ...(zones === null ? [] : [[bytes(zones), words.betweenZones] as const]),
+      ...(cities === null || cities === 0 ? [] : [[bytes(cities), words.betweenCities] as const]),
+    ];
+  },
+};

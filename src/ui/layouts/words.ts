@@ -1,0 +1,112 @@
+import type { Range } from '../../model/layouts.ts';
+import { citiesOf } from '../../scenario/document/cities.ts';
+import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import { rangeOf } from '../../scenario/layouts/cells.ts';
+import type { Cell } from '../../scenario/layouts/cells.ts';
+import type { LayoutFailure } from '../../scenario/layouts/failures.ts';
+import { zoneNameIn } from '../base/zone-name.ts';
+import { tellStory } from '../strings/index.ts';
+import { sayLong } from '../strings/long.ts';
+import type { Column } from './columns.ts';
+
+export function titleOf({ preset, layout }: Pick<Column, 'preset' | 'layout'>): string {
+  return preset === null
+    ? tellStory(layout.id, layout.title) || layout.id
+    : sayLong().layouts.presets[preset];
+}
+
+function figure(value: number): string {
+  return String(value < 10 ? Number(value.toPrecision(2)) : Math.round(value));
+}
+
+/** `14–18 s`, or `16 s` where the seeds agree. */
+export function spanOf({ min, max }: Range, unit: 's' | 'ms' | ''): string {
+  const ends = new Set([min, max].map((value) => figure(unit === 's' ? value / 1_000 : value)));
+  return `${[...ends].join('–')}\u00a0${unit}`.trim();
+}
+
+export function msOf(ms: number | null): string {
+  return ms === null ? sayLong().layouts.noAnswer : spanOf({ min: ms, max: ms }, 'ms');
+}
+
+/** A city that only has the name of its first zone is called like that zone. */
+export function cityName({ cluster }: ScenarioDoc, id: string): string {
+  if (cluster.azs.some(({ city }) => city === id)) return id.charAt(0).toUpperCase() + id.slice(1);
+  return zoneNameIn(cluster, id);
+}
+
+/** `A1`, `A – B`; '' for a failure without a place. */
+export function placeOf(layout: ScenarioDoc, { kind, places, zones }: LayoutFailure): string {
+  const cities = citiesOf(layout);
+  const isOfCities =
+    kind === 'city' ||
+    (places.length === 2 && !cities.some((city) => zones.flat().every((zone) => city.zones.includes(zone))));
+  return places.map((id) => (isOfCities ? cityName(layout, id) : zoneNameIn(layout.cluster, id))).join(' – ');
+}
+
+export interface CellWords {
+  readonly tone: 'bad' | 'plain' | 'good';
+  readonly head: string;
+  /** The second line, and the part of it that is a cost. */
+  readonly note: string;
+  readonly cost: string;
+}
+
+export function cellWords(cell: Cell): CellWords {
+  const { cell: words } = sayLong().layouts;
+  const { violated, remedy, withoutServiceMs: stop, writeMsAfter, lostWrites } = cell;
+  if (violated.length > 0) return { tone: 'bad', head: words.violated, note: violated.join(', '), cost: '' };
+  if (remedy !== null || stop === null)
+    return { tone: 'bad', head: words.remedies[remedy ?? 'investigate'], note: lossWords(cell), cost: '' };
+  const hasStopped = stop.max > 0;
+  const head = hasStopped
+    ? words.without(spanOf(stop, 's'))
+    : words[cell.slower === null ? 'goOn' : 'slower'];
+  const tone = hasStopped || cell.slower !== null ? 'plain' : 'good';
+  if ((lostWrites?.max ?? 1) > 0) return { tone: 'bad', head, note: lossWords(cell), cost: '' };
+  if (writeMsAfter === null) return { tone: 'plain', head, note: '', cost: words.unanswered };
+  if (cell.slower === 'most')
+    return { tone, head, note: words.takes(hasStopped), cost: spanOf(writeMsAfter, 'ms') };
+  if (cell.slower === 'some')
+    return { tone, head, note: words.someTake, cost: spanOf(cell.slowestMsAfter ?? writeMsAfter, 'ms') };
+  if (cell.isStandbyStuck) return { tone, head, note: '', cost: words.behind };
+  const peak =
+    cell.failure.kind === 'capture'
+      ? rangeOf(cell.runs.map(({ standby }) => standby?.peakLagMs ?? null))
+      : null;
+  return {
+    tone,
+    head,
+    note: peak === null ? words.asBefore(hasStopped) : words.peak(spanOf(peak, 's')),
+    cost: '',
+  };
+}
+
+function lossWords({ remedy, lostWrites, runs }: Cell): string {
+  const { cell: words } = sayLong().layouts;
+  if (remedy === 'start-over') return words.noCopy;
+  if (lostWrites === null) return words.mayBeLost;
+  if (lostWrites.max === 0) return remedy === 'mend-link' ? words.outOfReach : words.nothingLost;
+  const lostMs = rangeOf(runs.map((run) => run.lostMs));
+  return words.lost(spanOf(lostWrites, ''), lostMs === null ? '' : spanOf(lostMs, 's'));
+}
+
+/** What happened in the first run of a cell, in a few sentences. */
+export function reasonOf(layout: ScenarioDoc, { failure, runs, remedy, lostWrites }: Cell): string {
+  const words = sayLong().layouts.reason;
+  const name = (zone: string) => zoneNameIn(layout.cluster, zone);
+  const run = runs.find((each) => each.remedy === remedy) ?? runs[0];
+  const { leaderZones, pdZone, step } = run;
+  const back = rangeOf(runs.flatMap((each) => (each.step === null ? [] : [each.step.writesAfterMs])));
+  const isStep = remedy === 'switch' || remedy === 'rebuild-pd' || remedy === 'remove-failed-stores';
+  return [
+    words.from(name(failure.from)),
+    remedy === null && pdZone !== null && words.leaders(leaderZones.map(name).join(', '), name(pdZone)),
+    remedy === null && lostWrites?.max === 0 && words.byItself,
+    remedy !== null && words.remedies[remedy],
+    isStep &&
+      (step === null ? words.notPlayed : words.played(step.commands.join(', '), back && spanOf(back, 's'))),
+  ]
+    .filter((sentence) => sentence !== false)
+    .join(' ');
+}
