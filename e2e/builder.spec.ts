@@ -143,7 +143,9 @@ test('on a phone a cluster grows from nothing, with the chart in sight', async (
 
 test('a reader is added, set, moved and removed with the mouse, and brings its bank', async ({ page }) => {
   await open(page, '#/new');
-  await click(page, 'Two cities', '+ reader in Zone 3');
+  const far = page.getByRole('slider', { name: 'Round trip from the clients to Zone 3' });
+  await far.fill('6');
+  await click(page, '+ reader in Zone 3');
   await expect(page.getByText('so the load is now “Bank transfers”').first()).toBeVisible();
   await expect(sentence(page)).toContainText('eight threads move money beside one reader');
   const readerIn = (zone: string) =>
@@ -170,6 +172,21 @@ test('a reader is added, set, moved and removed with the mouse, and brings its b
   await expect(page.getByText('Remove the readers first').first()).toBeVisible();
   await click(page, 'Remove reader a', 'Key-value');
   await expect(sentence(page)).toContainText('eight threads use raw keys;');
+});
+
+test('cities are built with the mouse, with their replicas and leaders', async ({ page }) => {
+  await open(page, '#/new');
+  await page.getByLabel('Start from…').selectOption('Empty cluster');
+  await click(page, '+ zone', '+ zone', '+ city');
+  await page.getByRole('combobox', { name: 'City of Zone 3' }).selectOption('City B');
+  await click(page, 'More replicas in City A', 'More replicas in City B', 'Key-value');
+  await page.getByRole('combobox', { name: 'leaders in' }).selectOption('City B');
+  await page.getByRole('slider', { name: 'Round trip from the clients to City B' }).fill('8');
+  await expect(sentence(page)).toContainText('Four zones, up to 60 ms apart');
+  await ran(page);
+  // To the leader in B, and from there to a voter in A.
+  await expect(page.locator('[data-figure=write] b')).toHaveText(/^12\d ms$/);
+  expect((await axeOn(page).analyze()).violations).toEqual([]);
 });
 
 test('a story of reads opens with its readers and commands, and runs the same', async ({ page }) => {

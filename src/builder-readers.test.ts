@@ -5,7 +5,7 @@ import { US_PER_MS, US_PER_S } from './model/time.ts';
 import { shownZones } from './scenario/builder/distances.ts';
 import { applyEdit, type Edit, refusalOf } from './scenario/builder/edits.ts';
 import { loadOf } from './scenario/builder/load.ts';
-import { ownCopy, presetScenario } from './scenario/builder/presets.ts';
+import { newScenario, ownCopy } from './scenario/builder/presets.ts';
 import { sideEffectOf } from './scenario/builder/side-effects.ts';
 import type { ScenarioDoc } from './scenario/document/document.ts';
 import { timersOf } from './scenario/document/timers.ts';
@@ -14,7 +14,7 @@ import { libraryDoc, libraryList } from './scenario/library/index.ts';
 import { firstBank, readersOf, withoutReaders } from './scenario/workloads/traits.ts';
 
 const ADD = { do: 'addReader', zone: 'az-3' } as const;
-const cities = presetScenario('two-cities', '');
+const cities = edited(newScenario(''), { do: 'moveZone', zone: 'az-3', us: 30_000 });
 const story = (id: string) => ownCopy(must(libraryDoc(id), id), 'Mine');
 
 function made(before: ScenarioDoc, edit: Edit) {

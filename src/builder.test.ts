@@ -6,11 +6,12 @@ import { initialTables } from './model/catalogue.ts';
 import { latencyOf } from './model/journal.ts';
 import { REPLICA_READS } from './model/reads.ts';
 import { US_PER_MS, US_PER_S } from './model/time.ts';
-import { GEOGRAPHIES, geographyOf, zonesOf } from './scenario/builder/distances.ts';
+import { ownCities } from './scenario/builder/cities.ts';
+import { zonesOf } from './scenario/builder/distances.ts';
 import { applyEdit, type Edit, refusalOf } from './scenario/builder/edits.ts';
 import { TARGETS } from './scenario/builder/changefeeds.ts';
 import { LOADS } from './scenario/builder/load.ts';
-import { ownCopy, presetScenario, PRESETS } from './scenario/builder/presets.ts';
+import { newScenario, ownCopy, presetScenario, PRESETS } from './scenario/builder/presets.ts';
 import { SERVER_KINDS } from './scenario/builder/servers.ts';
 import { roundTripUs } from './scenario/document/distances.ts';
 import type { ScenarioDoc } from './scenario/document/document.ts';
@@ -32,7 +33,9 @@ function edited(start: ScenarioDoc, ...edits: readonly Edit[]): ScenarioDoc {
 }
 
 /** Every edit that a control of the page could make to this document, in groups so that each kind is drawn equally often. */
-function editsOf({ cluster, commands, workload }: ScenarioDoc): readonly (readonly Edit[])[] {
+function editsOf(scenario: ScenarioDoc): readonly (readonly Edit[])[] {
+  const { cluster, commands, workload } = scenario;
+  const cities = ownCities(scenario).map(({ id }) => id);
   const readers = readersOf({ workload }).map(({ id }) => id);
   const policies = [
     ...REPLICA_READS.map((replicaRead) => ({ replicaRead })),
@@ -61,7 +64,14 @@ function editsOf({ cluster, commands, workload }: ScenarioDoc): readonly (readon
     [-1, 1].map((by) => ({ do: 'replicas', value: cluster.replicas + by })),
     [1, 4, 32].map((value) => ({ do: 'threads', value })),
     [0, 50, 100].map((value) => ({ do: 'reads', value })),
-    GEOGRAPHIES.map((geography) => ({ do: 'geography', geography })),
+    [{ do: 'addCity' }, ...cities.map((city): Edit => ({ do: 'addZone', city }))],
+    zones.flatMap((zone) => [...cities, null].map((city): Edit => ({ do: 'toCity', zone, city }))),
+    cities.flatMap((city): Edit[] => [
+      { do: 'leaderCity', city },
+      { do: 'loseCity', city, at: 900 * MS },
+      ...distances.map((us): Edit => ({ do: 'moveCity', city, us })),
+      ...[0, 1, 2].map((value): Edit => ({ do: 'cityReplicas', city, value })),
+    ]),
     zones.flatMap((zone) => distances.map((us): Edit => ({ do: 'moveZone', zone, us }))),
     zones.slice(1).map((zone) => ({ do: 'distance', between: [zones[0] ?? '', zone], us: 12_345 })),
     distances.map((us) => ({ do: 'targetDistance', us })),
@@ -108,7 +118,7 @@ test(
       .map(({ id }) => must(libraryDoc(id), id))
       .filter(({ cluster }) => cluster.splitKeys.length < 50);
     const starts = fc.oneof(
-      fc.constantFrom(...PRESETS.map((preset) => presetScenario(preset, ''))),
+      fc.constantFrom(newScenario(''), ...PRESETS.map((preset) => presetScenario(preset, ''))),
       fc.constantFrom(...stories),
     );
     const draws = fc.array(fc.tuple(fc.noBias(fc.nat()), fc.noBias(fc.nat())), {
@@ -145,7 +155,7 @@ test(
 );
 
 describe('distances', () => {
-  const city = presetScenario('one-city', '');
+  const city = newScenario('');
   const medianMs = (scenario: ScenarioDoc) =>
     must(engineAt(scenario, 4 * US_PER_S).frame().outcome.service.latency, 'a write').p50Ms;
 
@@ -158,7 +168,11 @@ describe('distances', () => {
   });
 
   test('distance alone does not count as waiting, and an election does', () => {
-    const far = presetScenario('three-continents', '');
+    const far = edited(
+      city,
+      { do: 'moveZone', zone: 'az-2', us: 80 * MS },
+      { do: 'moveZone', zone: 'az-3', us: 150 * MS },
+    );
     const waited = (scenario: ScenarioDoc) => {
       const { writes, waitsUs, to } = engineAt(scenario, 6 * US_PER_S).journal(2 * US_PER_S, 6 * US_PER_S);
       return writes.filter((write) => latencyOf(write, to) > waitsUs).length;
@@ -181,16 +195,6 @@ describe('distances', () => {
       roundTripUs(scenario, 'az-4', 'az-3'),
       roundTripUs(scenario, 'az-1', 'az-4'),
     ]).toEqual([60 * MS, 60 * MS, 1 * MS]);
-    expect(geographyOf(scenario)).toBeUndefined();
-    expect(edited(scenario, { do: 'geography', geography: 'one-city' }).cluster).not.toHaveProperty(
-      'distances',
-    );
-  });
-
-  test.each(GEOGRAPHIES)('the preset %s is recognised, and serves writes', (geography) => {
-    const scenario = presetScenario(geography, '');
-    expect(geographyOf(scenario)).toBe(geography);
-    expect(medianMs(scenario)).toBeLessThan(400);
   });
 
   test.each([
@@ -212,7 +216,7 @@ describe('distances', () => {
 });
 
 describe('edits', () => {
-  const city = presetScenario('one-city', '');
+  const city = newScenario('');
 
   test('commands follow their stores when one is removed, and go with it', () => {
     const commands: ScenarioDoc['commands'] = [

@@ -74,12 +74,12 @@ async function readChapter(text: string): Promise<Result<Opened>> {
 }
 
 async function readNew(): Promise<Result<Opened>> {
-  const [{ presetScenario }, { sayLong }] = await Promise.all([
+  const [{ newScenario }, { sayLong }] = await Promise.all([
     import('../scenario/builder/presets.ts'),
     import('../ui/strings/long.ts'),
   ]);
   return ok({
-    ...fresh(presetScenario('one-city', sayLong().builder.ownTitle)),
+    ...fresh(newScenario(sayLong().builder.ownTitle)),
     viewpoint: { ...NO_VIEWPOINT, at: 0, opens: 'edit' },
   });
 }

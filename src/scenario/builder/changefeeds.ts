@@ -7,6 +7,7 @@ import { DEFAULT_CHANGEFEED } from '../document/defaults.ts';
 import type { ChangefeedSpec, ScenarioDoc } from '../document/document.ts';
 import { LIMITS } from '../document/limits.ts';
 import { runsUpstream, writesRawKeys, writesRows } from '../workloads/traits.ts';
+import { moveToCity, namesCities } from './cities.ts';
 import { RECOVERY_ZONE } from './distances.ts';
 import { changed, type Edited, type Refusal, withCluster } from './refusal.ts';
 import { withCommands } from './renaming.ts';
@@ -165,10 +166,11 @@ function withSecondCluster(scenario: ScenarioDoc, before: ScenarioDoc): Edited {
   if (recovery !== null) return next;
   const hasSite = zones.some(({ id }) => id === RECOVERY_ZONE.id);
   if (!hasSite && zones.length >= LIMITS.azs) return 'limit';
-  return withCluster(next, {
+  const added = withCluster(next, {
     azs: hasSite ? zones : [...zones, RECOVERY_ZONE],
     recovery: { stores: 1, replicas: 1, az: RECOVERY_ZONE.id },
   });
+  return hasSite || !namesCities(scenario) ? added : moveToCity(added, RECOVERY_ZONE.id, null);
 }
 
 function withChangefeed(

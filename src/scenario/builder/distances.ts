@@ -1,30 +1,11 @@
 import type { ZoneId } from '../../model/ids.ts';
-import { US_PER_MS } from '../../model/time.ts';
 import { roundTripUs } from '../document/distances.ts';
 import type { ClusterSpec, ScenarioDoc } from '../document/document.ts';
 import { readersOf } from '../workloads/traits.ts';
-import { type Edited, withCluster } from './refusal.ts';
-
-export const GEOGRAPHIES = ['one-city', 'two-cities', 'three-continents'] as const;
-export type Geography = (typeof GEOGRAPHIES)[number];
+import { withCluster } from './refusal.ts';
 
 /** The zone that stories give to the second cluster. */
 export const RECOVERY_ZONE = { id: 'dr', name: 'Recovery site' } as const;
-
-const IN_A_CITY_US = 1 * US_PER_MS;
-/** Modelled: round trips between places, in the order of typical figures for North America, Europe and East Asia. */
-const PLACES_MS: Readonly<Record<Geography, readonly (readonly number[])[]>> = {
-  'one-city': [[0]],
-  'two-cities': [
-    [0, 30],
-    [30, 0],
-  ],
-  'three-continents': [
-    [0, 80, 150],
-    [80, 0, 220],
-    [150, 220, 0],
-  ],
-};
 
 /** The zones of the upstream cluster. The site of the second cluster is one only if something of the first stands in it. */
 export function zonesOf({
@@ -45,11 +26,14 @@ export function zonesOf({
   return zones.filter(({ id }) => used.has(id) || (id !== RECOVERY_ZONE.id && id !== recovery?.az));
 }
 
-/** Those, and the site of the second cluster if a reader runs there. */
+/** Those, and the site of the second cluster while that or a reader runs there. */
 export function shownZones(scenario: ScenarioDoc): ClusterSpec['azs'] {
   const own = zonesOf(scenario.cluster);
   return scenario.cluster.azs.filter(
-    (zone) => own.includes(zone) || readersOf(scenario).some((reader) => reader.az === zone.id),
+    (zone) =>
+      own.includes(zone) ||
+      zone.id === scenario.cluster.recovery?.az ||
+      readersOf(scenario).some((reader) => reader.az === zone.id),
   );
 }
 
@@ -82,33 +66,5 @@ export function moveZone(scenario: ScenarioDoc, zone: ZoneId, us: number): Scena
     const other = a === zone ? b : a;
     if ((a !== zone && b !== zone) || !own.includes(other)) return roundTripUs(scenario, a, b);
     return other === clientZone ? us : Math.max(us, roundTripUs(scenario, clientZone, other));
-  });
-}
-
-/** Of two cities the first has about two thirds of the zones. Continents get theirs in turn. */
-export function setGeography(scenario: ScenarioDoc, geography: Geography): Edited {
-  const ids = zonesOf(scenario.cluster).map(({ id }) => id);
-  const places = PLACES_MS[geography];
-  if (ids.length < places.length) return 'too-few-zones';
-  const placeOf = (zone: ZoneId): number =>
-    geography === 'two-cities'
-      ? Number(ids.indexOf(zone) >= Math.round((2 * ids.length) / 3))
-      : ids.indexOf(zone) % places.length;
-  return withDistances(scenario, (a, b) =>
-    ids.includes(a) && ids.includes(b)
-      ? Math.max(IN_A_CITY_US, (places[placeOf(a)]?.[placeOf(b)] ?? 0) * US_PER_MS)
-      : roundTripUs(scenario, a, b),
-  );
-}
-
-/** The preset that the distances of a document equal, if any. */
-export function geographyOf(scenario: ScenarioDoc): Geography | undefined {
-  const ids = zonesOf(scenario.cluster).map(({ id }) => id);
-  return GEOGRAPHIES.find((geography) => {
-    const preset = setGeography(scenario, geography);
-    return (
-      typeof preset !== 'string' &&
-      ids.every((a) => ids.every((b) => roundTripUs(preset, a, b) === roundTripUs(scenario, a, b)))
-    );
   });
 }

@@ -7,7 +7,9 @@ import type { ScenarioCommand, ScenarioDoc } from '../document/document.ts';
 import { LIMITS } from '../document/limits.ts';
 import { parseEdited } from '../document/parse.ts';
 import { toSparse } from '../document/sparse.ts';
-import { type Geography, moveZone, setDistance, setGeography } from './distances.ts';
+import { loseCity, moveCity, moveToCity } from './cities.ts';
+import { planOf, setCityReplicas, setLeaderCity, withRulesInStep } from './city-rules.ts';
+import { moveZone, setDistance } from './distances.ts';
 import {
   addChangefeed,
   removeChangefeed,
@@ -23,6 +25,7 @@ import { addReader, moveReader, removeReader, setReadPolicy } from './readers.ts
 import { type Edited, type Refusal, withCluster } from './refusal.ts';
 import { withCommands } from './renaming.ts';
 import {
+  addCity,
   addServer,
   addZone,
   removeServer,
@@ -34,13 +37,18 @@ import {
 
 /** What one control of the builder does. Distances are round trips. */
 export type Edit =
-  | { readonly do: 'addZone' | 'addChangefeed' }
+  | { readonly do: 'addCity' | 'addChangefeed' }
+  | { readonly do: 'addZone'; readonly city?: string }
   | { readonly do: 'removeZone' | 'clients' | 'addReader'; readonly zone: ZoneId }
   | { readonly do: 'leaders'; readonly zone: ZoneId | null }
   | { readonly do: 'addServer'; readonly kind: ServerKind; readonly zone: ZoneId }
   | { readonly do: 'removeServer'; readonly kind: ServerKind; readonly index: number }
   | { readonly do: 'regions' | 'replicas' | 'threads' | 'reads'; readonly value: number }
-  | { readonly do: 'geography'; readonly geography: Geography }
+  | { readonly do: 'toCity'; readonly zone: ZoneId; readonly city: string | null }
+  | { readonly do: 'moveCity'; readonly city: string; readonly us: number }
+  | { readonly do: 'cityReplicas'; readonly city: string; readonly value: number }
+  | { readonly do: 'leaderCity'; readonly city: string }
+  | { readonly do: 'loseCity'; readonly city: string; readonly at: SimTime }
   | { readonly do: 'moveZone'; readonly zone: ZoneId; readonly us: number }
   | { readonly do: 'distance'; readonly between: readonly ZoneId[]; readonly us: number }
   | { readonly do: 'targetDistance' | 'length'; readonly us: number }
@@ -75,16 +83,23 @@ export function applyEdit(scenario: ScenarioDoc, edit: Edit): Result<ScenarioDoc
 }
 
 function edited(scenario: ScenarioDoc, edit: Edit): Edited {
+  const next = editedAlone(scenario, edit);
+  return typeof next === 'string' ? next : withRulesInStep(scenario, next);
+}
+
+function editedAlone(scenario: ScenarioDoc, edit: Edit): Edited {
   const { commands, config } = scenario;
   switch (edit.do) {
     case 'addZone':
-      return addZone(scenario);
+      return addZone(scenario, edit.city);
     case 'removeZone':
       return removeZone(scenario, edit.zone);
     case 'clients':
       return withCluster(scenario, { clientAz: edit.zone });
     case 'leaders':
-      return setLeaderZone(scenario, edit.zone);
+      return edit.zone === null && scenario.cluster.placement !== undefined && planOf(scenario) !== null
+        ? setLeaderCity(scenario, null)
+        : setLeaderZone(scenario, edit.zone);
     case 'addServer':
       return addServer(scenario, edit.kind, edit.zone);
     case 'removeServer':
@@ -93,8 +108,18 @@ function edited(scenario: ScenarioDoc, edit: Edit): Edited {
       return setRegions(scenario, edit.value);
     case 'replicas':
       return setReplicas(scenario, edit.value);
-    case 'geography':
-      return setGeography(scenario, edit.geography);
+    case 'addCity':
+      return addCity(scenario);
+    case 'toCity':
+      return moveToCity(scenario, edit.zone, edit.city);
+    case 'moveCity':
+      return moveCity(scenario, edit.city, edit.us);
+    case 'cityReplicas':
+      return setCityReplicas(scenario, edit.city, edit.value);
+    case 'leaderCity':
+      return setLeaderCity(scenario, edit.city);
+    case 'loseCity':
+      return loseCity(scenario, edit.city, edit.at);
     case 'moveZone':
       return moveZone(scenario, edit.zone, edit.us);
     case 'distance':

@@ -2,13 +2,13 @@ import { assert } from '../../base/assert.ts';
 import { US_PER_S } from '../../model/time.ts';
 import { WATCHABLE_CONFIG } from '../document/defaults.ts';
 import type { ScenarioDoc } from '../document/document.ts';
+import { PRESET_IDS, presetLayout } from '../layouts/presets.ts';
 import { libraryDoc } from '../library/index.ts';
 import { scenarioOf } from '../library/story.ts';
-import { GEOGRAPHIES } from './distances.ts';
 import { applyEdit, type Edit } from './edits.ts';
 import { changed } from './refusal.ts';
 
-export const PRESETS = ['empty', ...GEOGRAPHIES] as const;
+export const PRESETS = ['empty', ...PRESET_IDS] as const;
 export type Preset = (typeof PRESETS)[number];
 
 const OWN_ID = 'my-scenario';
@@ -35,18 +35,30 @@ const THREE_ZONES: readonly Edit[] = [
   { do: 'addServer', kind: 'capture', zone: 'az-2' },
 ];
 
-/** A preset is the empty cluster after a few edits. */
+/** Few threads, since a run on production timers is long and every edit repeats it. */
+const LAYOUT_LOAD: readonly Edit[] = [
+  { do: 'load', load: 'bank' },
+  { do: 'threads', value: 4 },
+  { do: 'regions', value: 6 },
+];
+
+/** What a new scenario begins as: three zones and a changefeed, on fast timers. */
+export function newScenario(title: string): ScenarioDoc {
+  return after({ ...EMPTY, title }, THREE_ZONES);
+}
+
+/** The empty cluster, or a preset of Layouts with a load. */
 export function presetScenario(preset: Preset, title: string): ScenarioDoc {
-  const edits: readonly Edit[] =
-    preset === 'empty' ? [] : [...THREE_ZONES, { do: 'geography', geography: preset }];
-  return edits.reduce(
-    (scenario, edit) => {
-      const next = applyEdit(scenario, edit);
-      assert(next.ok, `the edit ${edit.do} of the preset ${preset}`);
-      return next.value;
-    },
-    { ...EMPTY, title },
-  );
+  if (preset === 'empty') return { ...EMPTY, title };
+  return after({ ...presetLayout(preset), id: OWN_ID, title, untilUs: 120 * US_PER_S, rate: 2 }, LAYOUT_LOAD);
+}
+
+function after(start: ScenarioDoc, edits: readonly Edit[]): ScenarioDoc {
+  return edits.reduce((scenario, edit) => {
+    const next = applyEdit(scenario, edit);
+    assert(next.ok, `the edit ${edit.do} of a preset`);
+    return next.value;
+  }, start);
 }
 
 /**

@@ -4,9 +4,9 @@ import type { ClusterSpec, ScenarioDoc } from '../document/document.ts';
 export type Refusal =
   | 'limit'
   | 'last-zone'
-  | 'too-few-zones'
   | 'too-few-stores'
   | 'no-voter-there'
+  | 'no-replica-there'
   | 'rules-decide'
   | 'last-pd'
   | 'last-capture'

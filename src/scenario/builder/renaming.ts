@@ -60,6 +60,13 @@ function renamedCommand(command: ScenarioCommand, names: Renaming): ScenarioComm
       );
       return [field, given.some(([, each]) => each === null) ? null : Object.fromEntries(given)];
     }
+    if (command.do === 'removeFailedStores' && field === 'stores') {
+      const left = command.stores
+        .split(',')
+        .map(store)
+        .filter((id) => id !== null);
+      return [field, left.length === 0 ? null : left.map(Number).join()];
+    }
     if (type === 'store') return [field, store(value)];
     if (type === 'az') return [field, zone(value)];
     return [field, type === 'process' ? rename(value) : value];

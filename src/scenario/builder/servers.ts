@@ -2,8 +2,9 @@ import { type ZoneId, captureProcess } from '../../model/ids.ts';
 import { roundTripUs } from '../document/distances.ts';
 import type { ClusterSpec, ScenarioDoc } from '../document/document.ts';
 import { LIMITS } from '../document/limits.ts';
+import { cityOfZone, freeCity, moveToCity, withCityNames } from './cities.ts';
 import { withDistances, zonesOf } from './distances.ts';
-import { type Edited, withCluster } from './refusal.ts';
+import { changed, type Edited, withCluster } from './refusal.ts';
 import { afterRemoving, renamed } from './renaming.ts';
 
 /** A learner is a store that holds a learner of every Region. */
@@ -14,18 +15,18 @@ export function pdZones({ pd }: ClusterSpec): readonly ZoneId[] {
   return [pd.az, ...pd.otherAzs];
 }
 
-/** With one store, in the same city as the clients. */
-export function addZone(scenario: ScenarioDoc): Edited {
+/** With one store, in `city` or else in that of the clients. */
+export function addZone(
+  scenario: ScenarioDoc,
+  city = cityOfZone(scenario, scenario.cluster.clientAz),
+): Edited {
   const { azs: zones, clientAz: clientZone } = scenario.cluster;
   if (zones.length >= LIMITS.azs) return 'limit';
   let number = zonesOf(scenario.cluster).length + 1;
   while (zones.some(({ id }) => id === `az-${number}`)) number++;
   const id = `az-${number}`;
   const last = zones.findIndex((zone) => zone === zonesOf(scenario.cluster).at(-1));
-  // "Data centre 3" is followed by "Data centre 4".
-  const stem = /^(.*\D)\d+$/.exec(zones[last]?.name ?? '')?.[1];
-  const isFree = !zones.some(({ name }) => name === `${stem}${number}`);
-  const name = stem !== undefined && isFree ? `${stem}${number}` : `AZ ${number}`;
+  const name = nextName(zones, zones[last]?.name ?? '', number, city);
   const grown = withCluster(scenario, { azs: zones.toSpliced(last + 1, 0, { id, name }) });
   const placed = withDistances(grown, (a, b) => {
     const other = a === id ? b : a;
@@ -33,7 +34,23 @@ export function addZone(scenario: ScenarioDoc): Edited {
       ? roundTripUs(scenario, clientZone, other)
       : roundTripUs(scenario, a, b);
   });
-  return addServer(placed, 'store', id);
+  return addServer(city === undefined ? placed : moveToCity(placed, id, city), 'store', id);
+}
+
+/** With one zone. */
+export function addCity(scenario: ScenarioDoc): Edited {
+  const named = withCityNames(scenario);
+  return addZone(named, freeCity(named));
+}
+
+/** "Data centre 3" is followed by "Data centre 4". Zones such as "A1" are counted within their city. */
+function nextName(zones: ClusterSpec['azs'], last: string, number: number, city: string | undefined): string {
+  const stem = /^(.*\D)\d+$/.exec(last)?.[1];
+  const names =
+    city !== undefined && stem?.length === 1
+      ? Array.from({ length: LIMITS.azs }, (_, i) => `${city.toUpperCase()}${i + 1}`)
+      : [`${stem ?? 'AZ '}${number}`];
+  return names.find((name) => !zones.some((zone) => zone.name === name)) ?? `AZ ${number}`;
 }
 
 /** Its servers go with it. Its readers, and what a cluster cannot do without, move to the first zone that is left. */
@@ -52,7 +69,7 @@ export function removeZone(scenario: ScenarioDoc, zone: ZoneId): Edited {
         : removeCaptures(from, (i) => captures[i]?.az === zone),
     (from) =>
       isAll(members)
-        ? withCluster(from, { pd: { az: home, otherAzs: members.slice(1).map(moved) } })
+        ? withCluster(from, { pd: { ...from.cluster.pd, az: home, otherAzs: members.slice(1).map(moved) } })
         : removePdMembers(from, (i) => members[i] === zone),
     (from) =>
       withCluster(renamed(from, new Map([[`az:${zone}`, null]])), {
@@ -81,7 +98,16 @@ export function addServer(scenario: ScenarioDoc, kind: ServerKind, zone: ZoneId)
   if (kind === 'pd')
     return pdZones(scenario.cluster).length >= LIMITS.pdMembers
       ? 'limit'
-      : withCluster(scenario, { pd: { ...pd, otherAzs: [...pd.otherAzs, zone] } });
+      : withCluster(scenario, {
+          pd: changed(pd, {
+            otherAzs: [...pd.otherAzs, zone],
+            // That of a member in the same zone, or else the lowest.
+            priorities: pd.priorities && [
+              ...pd.priorities,
+              pd.priorities[pdZones(scenario.cluster).indexOf(zone)] ?? 0,
+            ],
+          }),
+        });
   if (stores.length >= LIMITS.stores) return 'limit';
   return withCluster(scenario, {
     stores: [...stores, kind === 'learner' ? { az: zone, learners: true } : { az: zone }],
@@ -143,12 +169,13 @@ function removePdMembers(scenario: ScenarioDoc, isRemoved: (index: number) => bo
   const members = pdZones(scenario.cluster);
   const [zone, ...otherZones] = members.filter((_, i) => !isRemoved(i));
   if (zone === undefined) return 'last-pd';
+  const priorities = scenario.cluster.pd.priorities?.filter((_, i) => !isRemoved(i));
   return withCluster(
     renamed(
       scenario,
       afterRemoving(members.length, isRemoved, (i) => `pd-${i + 1}`),
     ),
-    { pd: { az: zone, otherAzs: otherZones } },
+    { pd: changed(scenario.cluster.pd, { az: zone, otherAzs: otherZones, priorities }) },
   );
 }
 

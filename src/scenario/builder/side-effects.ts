@@ -4,11 +4,12 @@ import { firstBank, readersOf } from '../workloads/traits.ts';
 import type { Edit } from './edits.ts';
 import { loadOf } from './load.ts';
 
-/** What an edit has done for the sake of readers, beyond what was asked. The page has a sentence for each. */
+/** What an edit has done beyond what was asked. The page has a sentence for each. */
 export type SideEffect =
-  'bank-chosen' | 'bank-added' | 'readers-moved' | 'readers-widened' | 'commands-dropped';
+  'bank-chosen' | 'bank-added' | 'readers-moved' | 'readers-widened' | 'commands-dropped' | 'clients-moved';
 
 export function sideEffectOf(edit: Edit, before: ScenarioDoc, after: ScenarioDoc): SideEffect | null {
+  if (edit.do === 'loseCity' && after.cluster.clientAz !== before.cluster.clientAz) return 'clients-moved';
   if (edit.do === 'addReader' && firstBank(before) === undefined)
     return loadOf(before) === null ? 'bank-added' : 'bank-chosen';
   if (edit.do === 'removeReader' && after.commands.length < before.commands.length) return 'commands-dropped';

@@ -59,7 +59,7 @@ function cluster(stores: readonly [string, ...string[]], others: readonly string
   };
 }
 
-function rule(city: string, role: PlacementRule['role'], count: number): PlacementRule {
+export function rule(city: string, role: PlacementRule['role'], count: number): PlacementRule {
   const constraints = [{ key: 'city', op: 'in', values: [city] }] as const;
   return { id: `${city}-${role}`, role, count, constraints, locationLabels: ['zone'] };
 }

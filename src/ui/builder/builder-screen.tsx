@@ -2,7 +2,8 @@ import { Minus, Plus, Redo2, Undo2 } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import { tinykeys } from 'tinykeys';
 import { US_PER_S } from '../../model/time.ts';
-import { presetScenario, PRESETS } from '../../scenario/builder/presets.ts';
+import { newScenario, presetScenario, PRESETS } from '../../scenario/builder/presets.ts';
+import { isPreset } from '../../scenario/layouts/presets.ts';
 import { CATALOGUE, GROUPS } from '../../scenario/library/catalogue.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
 import { sentenceOf } from './sentence.ts';
@@ -30,6 +31,9 @@ import './builder.css';
 /** A line may break after a button, so the punctuation that follows one is kept with it. */
 const PUNCTUATION = /^[,;.；。]/;
 
+/** On production timers, a failure and the elections after it need this long. */
+const LAYOUT_MOMENT_US = 60 * US_PER_S;
+
 /** Makes a scenario with controls: a new one, or one from the open run. */
 export function BuilderScreen({ from }: { from: BuilderStart }) {
   const page = usePage();
@@ -42,7 +46,7 @@ export function BuilderScreen({ from }: { from: BuilderStart }) {
   });
   useEffect(() => {
     if (from !== 'new') return;
-    session.startFrom(presetScenario('one-city', sayLong().builder.ownTitle));
+    session.startFrom(newScenario(sayLong().builder.ownTitle));
     // The view is built anew when the language changes, and must then go on with what was made.
     page.store.setState({ screen: { kind: 'builder', from: 'open-run' } });
   }, [page, session, from]);
@@ -76,7 +80,7 @@ function Header() {
   const startFrom = (id: string) => {
     const preset = PRESETS.find((each) => each === id);
     const scenario = preset === undefined ? libraryDoc(id) : presetScenario(preset, words.ownTitle);
-    if (scenario !== null) session.startFrom(scenario);
+    if (scenario !== null) session.startFrom(scenario, isPreset(id) ? LAYOUT_MOMENT_US : undefined);
   };
   const tools = (
     <>
@@ -91,7 +95,7 @@ function Header() {
         </option>
         {PRESETS.map((preset) => (
           <option key={preset} value={preset}>
-            {words.presets[preset]}
+            {preset === 'empty' ? words.emptyCluster : sayLong().layouts.presets[preset]}
           </option>
         ))}
         {GROUPS.map((group) => (

@@ -40,14 +40,16 @@ export function Toggle({ name, isOn, edit }: { name: string; isOn: boolean; edit
   );
 }
 
-/** − 6 +. Without `steps` it counts by one. */
+/** − 6 +. Without `steps` it counts by one. `label` tells it from others of the same name. */
 export function Stepper({
   name,
+  label = name,
   value,
   steps,
   edit,
 }: {
   name: string;
+  label?: string;
   value: number;
   steps?: readonly number[];
   edit: (value: number) => Edit;
@@ -58,13 +60,13 @@ export function Stepper({
     <div className="builder-row">
       {name}
       <span className="builder-stepper">
-        <EditButton edit={next(-1)} aria-label={sayLong().builder.fewer(name)}>
+        <EditButton edit={next(-1)} aria-label={sayLong().builder.fewer(label)}>
           <Minus aria-hidden="true" />
         </EditButton>
-        <output className="num" aria-label={name}>
+        <output className="num" aria-label={label}>
           {value}
         </output>
-        <EditButton edit={next(1)} aria-label={sayLong().builder.more(name)}>
+        <EditButton edit={next(1)} aria-label={sayLong().builder.more(label)}>
           <Plus aria-hidden="true" />
         </EditButton>
       </span>

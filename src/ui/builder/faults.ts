@@ -1,7 +1,15 @@
 import type { Action } from '../../model/command.ts';
 import type { Frame } from '../../model/frame.ts';
+import type { SimTime } from '../../model/time.ts';
+import { citiesAmong } from '../../scenario/builder/cities.ts';
+import { shownZones } from '../../scenario/builder/distances.ts';
+import type { Edit } from '../../scenario/builder/edits.ts';
+import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { isReady, type ReadyOffer } from '../offers/offer.ts';
 import { allOffers } from '../offers/offers.ts';
+import { stepWords } from '../state/command-words.ts';
+import { sayLong } from '../strings/long.ts';
+import { cityName } from './city-name.ts';
 
 /** What can be dropped on the timeline, each with the actions and faults that it stands for. `more` has all others. */
 const CHIPS = {
@@ -27,8 +35,64 @@ export const CHIP_IDS: readonly Chip[] = [
   'more',
 ];
 
-/** What a chip can do at the moment of `frame`. What is impossible then is left out. */
-export function offersOf(chip: Chip, frame: Frame): readonly ReadyOffer[] {
+/** An item of a chip's menu. */
+export interface Choice {
+  readonly words: string;
+  readonly edit: Edit;
+}
+
+/** What a chip can do at `at`, where the run stands as `frame` shows it. What is impossible then is left out. */
+export function choicesOf(chip: Chip, scenario: ScenarioDoc, frame: Frame, at: SimTime): readonly Choice[] {
+  if (frame.run !== 'running') return [];
+  const adding = (action: Action, words: string): Choice => ({
+    words,
+    edit: { do: 'addCommand', command: { at, ...action } },
+  });
+  const steps = chip === 'repair' ? stepsOfAPerson(scenario, frame, at) : [];
+  return [
+    ...(chip === 'kill' ? cityLosses(scenario, frame, at) : []),
+    ...offersOf(chip, frame).map(({ action, words }) => adding(action, words)),
+    ...steps.map((action) => adding(action, stepWords({ at, ...action }, scenario.commands))),
+  ];
+}
+
+function cityLosses(scenario: ScenarioDoc, { processes }: Frame, at: SimTime): readonly Choice[] {
+  const running = processes.filter(({ kind, health }) => kind !== 'client' && health !== 'down');
+  return citiesAmong(scenario, shownZones(scenario))
+    .filter(({ zones }) => running.some(({ az }) => zones.includes(az)))
+    .map(({ id: city }) => ({
+      words: sayLong().builder.lose(cityName(city)),
+      edit: { do: 'loseCity', city, at },
+    }));
+}
+
+/** What is left when a restart is not: to give the first cluster up and switch to the second, or to give stores up. */
+function stepsOfAPerson({ cluster, commands }: ScenarioDoc, frame: Frame, at: SimTime): readonly Action[] {
+  const isDone = (kind: Action['do']) => commands.some((command) => command.do === kind && command.at <= at);
+  if (isDone('disaster')) {
+    const hasRedo = cluster.changefeeds.some(({ redo }) => redo !== undefined);
+    return hasRedo && !isDone('recover') ? [{ do: 'recover', way: 'redo' }] : [];
+  }
+  const down = frame.stores
+    .filter(
+      (store) => store.cluster === 'upstream' && store.health === 'down' && store.service !== 'Tombstone',
+    )
+    .map(({ id }) => id);
+  const lacksMajority = frame.regions.some(({ id, cluster: owner }) => {
+    const voters = frame.peers.filter(({ region, learner }) => region === id && !learner);
+    return (
+      owner === 'upstream' &&
+      2 * voters.filter(({ store }) => down.includes(store)).length >= Math.max(1, voters.length)
+    );
+  });
+  if (!lacksMajority) return [];
+  return [
+    { do: 'removeFailedStores', stores: down.join() },
+    ...(cluster.recovery === null ? [] : [{ do: 'disaster' } as const]),
+  ];
+}
+
+function offersOf(chip: Chip, frame: Frame): readonly ReadyOffer[] {
   const rank = ({ action }: ReadyOffer): number => kindsOf(chip).indexOf(kindOf(action));
   return allOffers(frame)
     .filter(isReady)

@@ -1,10 +1,12 @@
+import { planOf } from '../../scenario/builder/city-rules.ts';
 import { zonesOf } from '../../scenario/builder/distances.ts';
-import { refusalOf } from '../../scenario/builder/edits.ts';
+import { type Edit, refusalOf } from '../../scenario/builder/edits.ts';
 import { loadOf, LOADS, readPercentOf } from '../../scenario/builder/load.ts';
 import { withoutReaders } from '../../scenario/workloads/traits.ts';
 import { PERCENTS, REGIONS, THREADS } from './steps.ts';
 import { zoneName } from '../base/zone-name.ts';
 import { sayLong } from '../strings/long.ts';
+import { cityName } from './city-name.ts';
 import { useBuilder } from './context.ts';
 import { EditButton, Slider, Stepper } from './controls.tsx';
 
@@ -72,29 +74,58 @@ export function LoadCard() {
           value={cluster.splitKeys.length + 1}
           edit={(value) => ({ do: 'regions', value })}
         />
-        <Stepper
-          name={words.replicas}
-          value={cluster.replicas}
-          edit={(value) => ({ do: 'replicas', value })}
-        />
-        <label className="builder-row">
-          {words.leadersIn}
-          <select
-            className="field"
-            value={cluster.leaderAz ?? ''}
-            onChange={({ target }) => session.edit({ do: 'leaders', zone: target.value || null })}
-          >
-            <option value="">{words.anyZone}</option>
-            {zones
-              .filter(({ id }) => refusalOf(scenario, { do: 'leaders', zone: id }) === null)
-              .map((zone) => (
-                <option key={zone.id} value={zone.id}>
-                  {zoneName(zone)}
-                </option>
-              ))}
-          </select>
-        </label>
+        {planOf(scenario) === null ? (
+          <Stepper
+            name={words.replicas}
+            value={cluster.replicas}
+            edit={(value) => ({ do: 'replicas', value })}
+          />
+        ) : (
+          <p className="builder-row">
+            {words.replicas} <b className="num">{words.inCities(cluster.replicas)}</b>
+          </p>
+        )}
+        <Leaders />
       </section>
     </div>
+  );
+}
+
+function Leaders() {
+  const { scenario, session } = useBuilder();
+  const { cluster } = scenario;
+  const words = sayLong().builder;
+  const plan = planOf(scenario);
+  const choices: readonly { value: string; name: string; edit: Edit }[] = [
+    { value: '', name: words.anyZone, edit: { do: 'leaders', zone: null } },
+    ...(plan?.replicas ?? []).map(
+      ({ city }) =>
+        ({ value: `city:${city}`, name: cityName(city), edit: { do: 'leaderCity', city } }) as const,
+    ),
+    ...zonesOf(cluster).map(
+      (zone) => ({ value: zone.id, name: zoneName(zone), edit: { do: 'leaders', zone: zone.id } }) as const,
+    ),
+  ];
+  const city = plan?.leaders ?? null;
+  return (
+    <label className="builder-row">
+      {words.leadersIn}
+      <select
+        className="field"
+        value={cluster.leaderAz ?? (city === null ? '' : `city:${city}`)}
+        onChange={({ target }) => {
+          const chosen = choices.find(({ value }) => value === target.value);
+          if (chosen !== undefined) session.edit(chosen.edit);
+        }}
+      >
+        {choices
+          .filter(({ edit }) => refusalOf(scenario, edit) === null)
+          .map(({ value, name }) => (
+            <option key={value} value={value}>
+              {name}
+            </option>
+          ))}
+      </select>
+    </label>
   );
 }

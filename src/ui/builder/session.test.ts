@@ -13,6 +13,7 @@ async function building() {
     engine.commands = next.commands;
     return load(next);
   };
+  Object.assign(engine, { report: () => Promise.resolve({ traffic: { byLink: [] } }) });
   const page = { store, controller, engine, crashed: fail };
   const session = new BuilderSession(page, { ...scenario, commands: [] });
   session.start();

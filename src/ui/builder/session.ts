@@ -3,6 +3,7 @@ import { samePlain } from '../../base/same.ts';
 import type { JournalWindow } from '../../model/journal.ts';
 import type { Effect, Outcome } from '../../model/outcome.ts';
 import type { ReaderReport } from '../../model/reads.ts';
+import type { Report } from '../../model/report.ts';
 import { type SimTime, US_PER_S } from '../../model/time.ts';
 import type { Timers } from '../../model/timers.ts';
 import { applyEdit, type Edit } from '../../scenario/builder/edits.ts';
@@ -11,7 +12,6 @@ import { type SideEffect, sideEffectOf } from '../../scenario/builder/side-effec
 import { inOrder } from '../../scenario/document/commands.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { momentWithTimers, withTimers } from '../../scenario/document/with-timers.ts';
-import { hasReaders } from '../../scenario/workloads/traits.ts';
 import { effectsBetween } from '../state/effects.ts';
 import type { ComparedRun } from '../state/effects.ts';
 import type { Page } from '../state/page.ts';
@@ -27,6 +27,7 @@ export interface DrawnRun extends ComparedRun {
   readonly outcome: Outcome;
   readonly journal: JournalWindow;
   readonly readers: readonly ReaderReport[];
+  readonly links: Report['traffic']['byLink'];
   /** The moment that it was run to, unless it ended before. */
   readonly moment: SimTime;
 }
@@ -106,9 +107,9 @@ export class BuilderSession {
     this.store.setState({ sideEffect: sideEffectOf(edit, scenario, next.value) });
   }
 
-  /** Another scenario altogether, shown to the usual moment. Undo still leads back. */
-  startFrom(scenario: ScenarioDoc): void {
-    this.wanted = FIRST_MOMENT_US;
+  /** Another scenario altogether, shown to `moment`. Undo still leads back. */
+  startFrom(scenario: ScenarioDoc, moment = FIRST_MOMENT_US): void {
+    this.wanted = moment;
     this.replace(scenario);
   }
 
@@ -211,7 +212,8 @@ export class BuilderSession {
     const loaded = await controller.load(scenario, { at: moment, selection: null });
     const { frame, cursor } = this.page.store.getState();
     const journal = loaded.ok ? await engine.journal(0, Math.floor(cursor)) : null;
-    const readers = loaded.ok && hasReaders(scenario) ? ((await engine.report()).reads ?? []) : [];
+    const report = loaded.ok ? await engine.report() : null;
+    const [readers, links] = [report?.reads ?? [], report?.traffic.byLink ?? []];
     if (!loaded.ok) controller.toast('problem', loaded.error);
 
     const now = this.store.getState();
@@ -219,7 +221,7 @@ export class BuilderSession {
     const drawn =
       journal === null || frame === null
         ? null
-        : { scenario, moment, journal, readers, checks: frame.checks, outcome: frame.outcome };
+        : { scenario, moment, journal, readers, links, checks: frame.checks, outcome: frame.outcome };
     const before = scenario === now.drawn?.scenario ? now.former : now.drawn;
     // A shorter run has had less time to go wrong.
     const former = before?.moment === moment ? before : null;

@@ -4,9 +4,8 @@ import { clamp } from '../base/geometry.ts';
 import { withZoneNames } from '../base/zone-name.ts';
 import { type SimTime, US_PER_S } from '../../model/time.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
-import { type Chip, CHIP_IDS, offersOf } from './faults.ts';
+import { type Chip, CHIP_IDS, type Choice, choicesOf } from './faults.ts';
 import { seconds, sentenceCase } from '../strings/format.ts';
-import type { ReadyOffer } from '../offers/offer.ts';
 import { momentAt, xOf } from '../chart/time-scale.ts';
 import { stepWords } from '../state/command-words.ts';
 import { usePage } from '../state/context.ts';
@@ -23,7 +22,7 @@ import { useTimeDrag } from './use-time-drag.ts';
 const OFFERS_SHOWN = 80;
 
 type Open =
-  | { readonly is: 'offers'; readonly at: SimTime; readonly offers: readonly ReadyOffer[] }
+  | { readonly is: 'offers'; readonly at: SimTime; readonly offers: readonly Choice[] }
   | { readonly is: 'command'; readonly at: SimTime; readonly index: number };
 
 /** The chart of the run, with its commands as flags, and the chips that are dropped on it to add one. */
@@ -56,7 +55,8 @@ export function Timeline() {
     await session.settled();
     await controller.seek(at);
     const { frame } = store.getState();
-    if (frame !== null) setOpen({ is: 'offers', at, offers: offersOf(chip, frame) });
+    if (frame !== null)
+      setOpen({ is: 'offers', at, offers: choicesOf(chip, session.store.getState().scenario, frame, at) });
   };
   const close = () => {
     setOpen(null);
@@ -147,7 +147,7 @@ function keysOf(commands: readonly ScenarioCommand[]): readonly string[] {
   return texts.map((text, i) => `${text}${texts.slice(0, i).filter((other) => other === text).length}`);
 }
 
-function Offers({ at, offers }: { at: SimTime; offers: readonly ReadyOffer[] }) {
+function Offers({ at, offers }: { at: SimTime; offers: readonly Choice[] }) {
   const { session } = useBuilder();
   const [shown, setShown] = useState(OFFERS_SHOWN);
   const words = sayLong().builder;
@@ -156,12 +156,8 @@ function Offers({ at, offers }: { at: SimTime; offers: readonly ReadyOffer[] }) 
       <MenuLabel className="px-[9px] py-1 text-2xs text-ink-2">
         {offers.length === 0 ? words.nothingAt(seconds(at)) : words.at(seconds(at))}
       </MenuLabel>
-      {offers.slice(0, shown).map(({ action, words: name }) => (
-        <MenuItem
-          key={JSON.stringify(action)}
-          className="menu-item"
-          onSelect={() => session.edit({ do: 'addCommand', command: { at, ...action } })}
-        >
+      {offers.slice(0, shown).map(({ edit, words: name }) => (
+        <MenuItem key={JSON.stringify(edit)} className="menu-item" onSelect={() => session.edit(edit)}>
           {sentenceCase(name)}
         </MenuItem>
       ))}

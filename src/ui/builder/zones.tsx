@@ -2,9 +2,13 @@ import { Users } from 'lucide-react';
 import { type CSSProperties, type ReactNode, useState } from 'react';
 import type { ZoneRow, Frame, PeerRow } from '../../model/frame.ts';
 import { captureProcess, type StoreId } from '../../model/ids.ts';
-import { GEOGRAPHIES, geographyOf, shownZones } from '../../scenario/builder/distances.ts';
+import { citiesAmong, cityOfZone } from '../../scenario/builder/cities.ts';
+import { planOf } from '../../scenario/builder/city-rules.ts';
+import { shownZones, zonesOf } from '../../scenario/builder/distances.ts';
 import { zoneOfReader } from '../../scenario/builder/readers.ts';
 import { pdZones, SERVER_KINDS } from '../../scenario/builder/servers.ts';
+import type { Edit } from '../../scenario/builder/edits.ts';
+import type { City } from '../../scenario/document/cities.ts';
 import { roundTripUs } from '../../scenario/document/distances.ts';
 import { readersOf } from '../../scenario/workloads/traits.ts';
 import { DISTANCES_US } from './steps.ts';
@@ -13,15 +17,16 @@ import { zoneName } from '../base/zone-name.ts';
 import { useUi } from '../state/context.ts';
 import { say } from '../strings/index.ts';
 import { sayLong } from '../strings/long.ts';
+import { cityName } from './city-name.ts';
 import { useBuilder } from './context.ts';
-import { EditButton, RemoveButton, useSlider } from './controls.tsx';
+import { EditButton, RemoveButton, Stepper, useSlider } from './controls.tsx';
 import { Reader } from './reader.tsx';
 import { DistancesSheet } from './sheets.tsx';
 
 /** With more Regions a store shows its counts, not a cell for each. */
 const CELLS_MAX = 12;
 
-/** A row for each zone. Its card stands as far to the right as it is from the clients. */
+/** A row for each zone, or for each city once the document names one. Its card stands as far to the right as it is from the clients. */
 export function Zones() {
   const { scenario } = useBuilder();
   const [showsPairs, setShowsPairs] = useState(false);
@@ -29,45 +34,60 @@ export function Zones() {
   const [opened, setOpened] = useState<string | null>(null);
   const words = sayLong().builder;
   const zones = shownZones(scenario);
-  const chosen = geographyOf(scenario);
+  const cities = citiesAmong(scenario, zones);
+  const card = (zone: ZoneRow) => (
+    <ZoneCard key={zone.id} zone={zone} cities={cities}>
+      {readersOf(scenario)
+        .filter((reader) => zoneOfReader(scenario, reader) === zone.id)
+        .map((reader) => (
+          <Reader
+            key={reader.id}
+            reader={reader}
+            isOpen={reader.id === opened}
+            setOpen={(isOpen) => setOpened(isOpen ? reader.id : null)}
+          />
+        ))}
+    </ZoneCard>
+  );
   return (
     <section className="builder-zones" data-card="zones" aria-label={words.zones} tabIndex={-1}>
       <div className="builder-zones-bar">
         <EditButton edit={{ do: 'addZone' }} className="builder-add">
           + {words.zone}
         </EditButton>
-        <span className="builder-note">{zones.length > 1 && words.dragZone}</span>
-        <fieldset className="switch" aria-label={words.distances}>
-          {GEOGRAPHIES.map((geography) => (
-            <EditButton
-              key={geography}
-              edit={{ do: 'geography', geography }}
-              aria-pressed={geography === chosen}
-            >
-              {words.presets[geography]}
-            </EditButton>
-          ))}
-        </fieldset>
-        {zones.length > 1 && (
+        <EditButton edit={{ do: 'addCity' }} className="builder-add">
+          + {words.city}
+        </EditButton>
+        <span className="builder-note">
+          {cities.length === 0 ? zones.length > 1 && words.dragZone : cities.length > 1 && words.dragCity}
+        </span>
+        {zonesOf(scenario.cluster).length > 1 && (
           <button type="button" className="btn" aria-haspopup="dialog" onClick={() => setShowsPairs(true)}>
             {words.eachPair}
           </button>
         )}
       </div>
-      <ol>
-        {zones.map((zone) => (
-          <ZoneLine key={zone.id} zone={zone}>
-            {readersOf(scenario)
-              .filter((reader) => zoneOfReader(scenario, reader) === zone.id)
-              .map((reader) => (
-                <Reader
-                  key={reader.id}
-                  reader={reader}
-                  isOpen={reader.id === opened}
-                  setOpen={(isOpen) => setOpened(isOpen ? reader.id : null)}
-                />
-              ))}
-          </ZoneLine>
+      <ol data-cities={cities.length > 0 || undefined}>
+        {cities.length === 0 &&
+          zones.map((zone) => (
+            <Line
+              key={zone.id}
+              name={zoneName(zone)}
+              zones={[zone.id]}
+              edit={(us) => ({ do: 'moveZone', zone: zone.id, us })}
+            >
+              {card(zone)}
+            </Line>
+          ))}
+        {cities.map((city) => (
+          <Line
+            key={city.id}
+            name={cityName(city.id)}
+            zones={city.zones}
+            edit={(us) => ({ do: 'moveCity', city: city.id, us })}
+          >
+            <CityBox city={city.id}>{zones.filter(({ id }) => city.zones.includes(id)).map(card)}</CityBox>
+          </Line>
         ))}
       </ol>
       {showsPairs && <DistancesSheet onClose={() => setShowsPairs(false)} />}
@@ -75,17 +95,24 @@ export function Zones() {
   );
 }
 
-function ZoneLine({ zone, children }: { zone: ZoneRow; children: ReactNode }) {
+interface LineProps {
+  readonly name: string;
+  readonly zones: City['zones'];
+  readonly edit: (us: number) => Edit;
+  readonly children: ReactNode;
+}
+
+/** The wire from the clients to a zone or a city, with the handle that sets its round trip. */
+function Line({ name, zones, edit, children }: LineProps) {
   const { scenario } = useBuilder();
-  const { id } = zone;
+  const { clientAz: clientZone } = scenario.cluster;
   const words = sayLong().builder;
-  const name = zoneName(zone);
-  const isHome = id === scenario.cluster.clientAz;
+  const isHome = zones.includes(clientZone);
   const { input, shown, share } = useSlider({
     steps: DISTANCES_US,
-    value: roundTripUs(scenario, scenario.cluster.clientAz, id),
+    value: Math.min(...zones.map((zone) => roundTripUs(scenario, clientZone, zone))),
     words: distanceWords,
-    edit: (us) => ({ do: 'moveZone', zone: id, us }),
+    edit,
   });
   const style: CSSProperties & { '--share': number } = { '--share': isHome ? 0 : share };
   return (
@@ -97,36 +124,108 @@ function ZoneLine({ zone, children }: { zone: ZoneRow; children: ReactNode }) {
         </b>
       </span>
       {!isHome && <input {...input} aria-label={words.distanceOf(name)} />}
-      <div className="builder-zone">
-        <h3>{name}</h3>
-        <span className="builder-adds">
-          {SERVER_KINDS.map((kind) => (
-            <EditButton
-              key={kind}
-              edit={{ do: 'addServer', kind, zone: id }}
-              className="builder-add"
-              aria-label={words.addTo(words.servers[kind], name)}
-            >
-              + {words.servers[kind]}
-            </EditButton>
-          ))}
-        </span>
-        <RemoveButton edit={{ do: 'removeZone', zone: id }} name={name} />
-        <ul>
-          <Servers zone={id} />
-          {children}
-          <li className="builder-adds">
-            <EditButton
-              edit={{ do: 'addReader', zone: id }}
-              className="builder-add"
-              aria-label={words.addTo(words.reader.one, name)}
-            >
-              + {words.reader.one}
-            </EditButton>
-          </li>
-        </ul>
-      </div>
+      {children}
     </li>
+  );
+}
+
+function CityBox({ city, children }: { city: string; children: ReactNode }) {
+  const words = sayLong().builder;
+  const name = cityName(city);
+  const replicas = planOf(useBuilder().scenario)?.replicas.find((each) => each.city === city);
+  return (
+    <div className="builder-city">
+      <header>
+        <h3>{name}</h3>
+        {replicas !== undefined && (
+          <Stepper
+            name={words.replicas}
+            label={words.replicasIn(name)}
+            value={replicas.count}
+            edit={(value) => ({ do: 'cityReplicas', city, value })}
+          />
+        )}
+        <EditButton
+          edit={{ do: 'addZone', city }}
+          className="builder-add"
+          aria-label={words.addTo(words.zone, name)}
+        >
+          + {words.zone}
+        </EditButton>
+      </header>
+      {children}
+    </div>
+  );
+}
+
+function ZoneCard({
+  zone,
+  cities,
+  children,
+}: {
+  zone: ZoneRow;
+  cities: readonly City[];
+  children: ReactNode;
+}) {
+  const { scenario, session } = useBuilder();
+  const { id } = zone;
+  const words = sayLong().builder;
+  const name = zoneName(zone);
+  // The site of the second cluster comes and goes with its changefeed.
+  const isOwn = zonesOf(scenario.cluster).some((each) => each.id === id);
+  const Heading = cities.length === 0 ? 'h3' : 'h4';
+  return (
+    <div className="builder-zone">
+      <header>
+        <Heading>{name}</Heading>
+        {cities.length > 0 && (
+          <select
+            aria-label={words.cityOf(name)}
+            title={words.cityOf(name)}
+            value={cityOfZone(scenario, id)}
+            onChange={({ target }) => session.edit({ do: 'toCity', zone: id, city: target.value || null })}
+          >
+            {cities.map((city) => (
+              <option key={city.id} value={city.id}>
+                {cityName(city.id)}
+              </option>
+            ))}
+            <option value="">{words.newCity}</option>
+          </select>
+        )}
+        {isOwn && (
+          <span className="builder-adds">
+            {SERVER_KINDS.map((kind) => (
+              <EditButton
+                key={kind}
+                edit={{ do: 'addServer', kind, zone: id }}
+                className="builder-add"
+                aria-label={words.addTo(words.servers[kind], name)}
+              >
+                + {words.servers[kind]}
+              </EditButton>
+            ))}
+          </span>
+        )}
+      </header>
+      {isOwn && <RemoveButton edit={{ do: 'removeZone', zone: id }} name={name} />}
+      <ul>
+        <Servers zone={id} />
+        {scenario.cluster.recovery?.az === id && (
+          <li data-kind="second">{words.secondCluster(scenario.cluster.recovery.stores)}</li>
+        )}
+        {children}
+        <li className="builder-adds">
+          <EditButton
+            edit={{ do: 'addReader', zone: id }}
+            className="builder-add"
+            aria-label={words.addTo(words.reader.one, name)}
+          >
+            + {words.reader.one}
+          </EditButton>
+        </li>
+      </ul>
+    </div>
   );
 }
 

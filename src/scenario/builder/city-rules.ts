@@ -1,0 +1,172 @@
+import { samePlain } from '../../base/same.ts';
+import { meetsConstraints } from '../../model/placement/labels.ts';
+import { type PlacementRule, replicasOf } from '../../model/placement/rules.ts';
+import { storesWithCities } from '../document/cities.ts';
+import { roundTripUs } from '../document/distances.ts';
+import type { ScenarioDoc } from '../document/document.ts';
+import { LIMITS } from '../document/limits.ts';
+import { labelled } from '../document/placement.ts';
+import { rule as cityRule } from '../layouts/presets.ts';
+import { cityOfZone, ownCities, withCityNames } from './cities.ts';
+import { changed, type Edited, withCluster } from './refusal.ts';
+
+/** What the builder's placement rules by city say. */
+export interface CityPlan {
+  /** Voters, for each city of the upstream cluster in its order. */
+  readonly replicas: readonly { readonly city: string; readonly count: number }[];
+  /** Null: any city. */
+  readonly leaders: string | null;
+}
+
+/** Null with fewer than two cities, and where the document has placement of its own. Without rules: the usual spread over zones. */
+export function planOf(scenario: ScenarioDoc): CityPlan | null {
+  const { placement, leaderAz: leaderZone } = scenario.cluster;
+  const cities = ownCities(scenario);
+  if (cities.length < 2) return null;
+  if (placement === undefined) {
+    const zones = spread(scenario);
+    return {
+      replicas: cities.map((city) => ({
+        city: city.id,
+        count: zones.filter((zone) => city.zones.includes(zone)).length,
+      })),
+      leaders: leaderZone === undefined ? null : (cityOfZone(scenario, leaderZone) ?? null),
+    };
+  }
+  const replicas = cities.map(({ id: city }) => ({
+    city,
+    count: replicasOf((placement.rules ?? []).filter((rule) => rule.constraints?.[0]?.values?.[0] === city)),
+  }));
+  const plans = [null, ...cities.map(({ id }) => id)].map((leaders) => ({ replicas, leaders }));
+  return plans.find((plan) => samePlain(placement, { rules: rulesOf(scenario, plan) })) ?? null;
+}
+
+export function setCityReplicas(scenario: ScenarioDoc, city: string, count: number): Edited {
+  const plan = planOf(scenario);
+  if (plan === null) return 'rules-decide';
+  const replicas = plan.replicas.map((each) => (each.city === city ? { city, count } : each));
+  if (count < 0 || totalOf(replicas) < 1 || totalOf(replicas) > LIMITS.replicas) return 'limit';
+  return count > roomIn(scenario, city) ? 'too-few-stores' : withPlan(scenario, { ...plan, replicas });
+}
+
+export function setLeaderCity(scenario: ScenarioDoc, leaders: string | null): Edited {
+  const plan = planOf(scenario);
+  if (plan === null) return 'rules-decide';
+  if (leaders !== null && countIn(plan, leaders) === 0) return 'no-replica-there';
+  return withPlan(scenario, { ...plan, leaders });
+}
+
+/**
+ * Lets the rules by city follow any edit of the places. Replicas for which a city has no stores left go first to a city that has gained
+ * some. The rules come with the second city, and go with it.
+ */
+export function withRulesInStep(before: ScenarioDoc, after: ScenarioDoc): Edited {
+  const { cluster } = before;
+  if (after.cluster === cluster || after.cluster.placement !== cluster.placement) return after;
+  const cities = ownCities(after).map(({ id }) => id);
+  const plan = cluster.placement === undefined ? null : planOf(before);
+  if (plan === null) {
+    const isFirst = cluster.placement === undefined && ownCities(before).length < 2;
+    // Clients that move to the second cluster's city bring no stores.
+    const first =
+      isFirst && cities.filter((city) => roomIn(after, city) > 0).length > 1 ? planOf(after) : null;
+    return first === null ? after : withPlan(after, first);
+  }
+  const hasOwnPriorities = !samePlain(cluster.pd.priorities ?? null, prioritiesOf(before, plan) ?? null);
+  const withPd = (next: ScenarioDoc) =>
+    hasOwnPriorities ? withCluster(next, { pd: after.cluster.pd }) : next;
+  if (cities.length < 2) {
+    const pd = changed(after.cluster.pd, { priorities: undefined });
+    return withPd(withCluster(after, { placement: undefined, replicas: totalOf(plan.replicas), pd }));
+  }
+  const replicas = cities.map((city) => ({
+    city,
+    count: Math.min(countIn(plan, city), roomIn(after, city)),
+  }));
+  const gain = ({ city }: { city: string }) => roomIn(after, city) - roomIn(before, city);
+  const missing = () => totalOf(plan.replicas) - totalOf(replicas);
+  for (const each of replicas.toSorted((a, b) => gain(b) - gain(a)))
+    each.count = Math.min(each.count + missing(), roomIn(after, each.city));
+  if (missing() > 0) return 'too-few-stores';
+  const next = withPd(withPlan(after, { ...plan, replicas }));
+  // The Regions of an imported cluster stay where they are while the rules do.
+  return samePlain(next.cluster.placement, cluster.placement)
+    ? withCluster(next, { regions: after.cluster.regions })
+    : next;
+}
+
+function withPlan(scenario: ScenarioDoc, wanted: CityPlan): ScenarioDoc {
+  const plan = { ...wanted, leaders: countIn(wanted, wanted.leaders) > 0 ? wanted.leaders : null };
+  // An imported cluster has the number of replicas in PD's settings too.
+  const config = { ...scenario.config, pd: { ...scenario.config.pd, maxReplicas: 0 } };
+  return withCluster(withCityNames({ ...scenario, config }), {
+    placement: { rules: rulesOf(scenario, plan) },
+    replicas: totalOf(plan.replicas),
+    pd: changed(scenario.cluster.pd, { priorities: prioritiesOf(scenario, plan) }),
+    leaderAz: undefined,
+    regions: undefined,
+  });
+}
+
+/** As in the presets. A city with a majority leads alone, since nothing runs without it. Otherwise the nearest one may stand in. */
+function rulesOf(scenario: ScenarioDoc, plan: CityPlan): readonly PlacementRule[] {
+  const { leaders } = plan;
+  const [here, total] = [countIn(plan, leaders), totalOf(plan.replicas)];
+  const leadsAlone = 2 * here > total && here < total;
+  const deputy = leadsAlone ? undefined : deputyOf(scenario, plan);
+  return plan.replicas
+    .flatMap(({ city, count }) => {
+      if (city === leaders && !leadsAlone)
+        return [cityRule(city, 'leader', 1), cityRule(city, 'voter', count - 1)];
+      return [
+        cityRule(city, leaders === null || city === leaders || city === deputy ? 'voter' : 'follower', count),
+      ];
+    })
+    .filter(({ count }) => count > 0);
+}
+
+/** Only an etcd inside PD has priorities. */
+function prioritiesOf(scenario: ScenarioDoc, plan: CityPlan): readonly number[] | undefined {
+  const { pd, etcd } = scenario.cluster;
+  if (plan.leaders === null || etcd !== null) return undefined;
+  const preferred = [deputyOf(scenario, plan), plan.leaders];
+  return [pd.az, ...pd.otherAzs].map((zone) => preferred.indexOf(cityOfZone(scenario, zone)) + 2);
+}
+
+/** The city with replicas that is nearest to that of the leaders. */
+function deputyOf(scenario: ScenarioDoc, plan: CityPlan): string | undefined {
+  const cities = ownCities(scenario);
+  const home = cities.find(({ id }) => id === plan.leaders)?.zones[0] ?? '';
+  return cities
+    .filter(({ id }) => id !== plan.leaders && countIn(plan, id) > 0)
+    .map(({ id, zones: [zone = ''] }) => ({ id, us: roundTripUs(scenario, home, zone) }))
+    .sort((a, b) => a.us - b.us)[0]?.id;
+}
+
+/** The zone of each replica, where each zone gets one before any gets a second. */
+function spread(scenario: ScenarioDoc): readonly string[] {
+  const zones = votingStores(scenario).map(({ az }) => az);
+  return zones
+    .map((zone, i) => ({ zone, round: zones.slice(0, i).filter((other) => other === zone).length }))
+    .sort((a, b) => a.round - b.round)
+    .slice(0, scenario.cluster.replicas)
+    .map(({ zone }) => zone);
+}
+
+function votingStores(scenario: ScenarioDoc) {
+  return storesWithCities(withCityNames(scenario).cluster)
+    .map(labelled)
+    .filter((store) => store.learners !== true && meetsConstraints(store));
+}
+
+function roomIn(scenario: ScenarioDoc, city: string): number {
+  return votingStores(scenario).filter(({ labels }) => labels['city'] === city).length;
+}
+
+function countIn({ replicas }: CityPlan, city: string | null): number {
+  return replicas.find((each) => each.city === city)?.count ?? 0;
+}
+
+function totalOf(replicas: CityPlan['replicas']): number {
+  return replicas.reduce((sum, { count }) => sum + count, 0);
+}
