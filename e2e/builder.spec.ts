@@ -186,7 +186,24 @@ test('cities are built with the mouse, with their replicas and leaders', async (
   await ran(page);
   // To the leader in B, and from there to a voter in A.
   await expect(page.locator('[data-figure=write] b')).toHaveText(/^12\d ms$/);
+  await expect(page.locator('[data-figure=cities] b')).toHaveText(/ kB\/s$/);
   expect((await axeOn(page).analyze()).violations).toEqual([]);
+});
+
+test('a standby’s first city is lost, and writes stop until a person switches', async ({ page }) => {
+  test.slow();
+  await open(page, '#/new');
+  await page.getByLabel('Start from…').selectOption('Three zones, standby with redo');
+  await expect(page.getByRole('listitem', { name: 'City B' })).toContainText('second cluster, three stores');
+  await click(page, 'kill');
+  await page.getByRole('menuitem', { name: 'Lose City A' }).click({ timeout: 60_000 });
+  await ran(page);
+  await expect(page.locator('[data-figure=gap] b')).toHaveText('not over');
+  await click(page, 'repair');
+  await page.getByRole('menuitem', { name: /redo/ }).click({ timeout: 60_000 });
+  await ran(page);
+  await expect(page.locator('[data-figure=gap] b')).toHaveText(/^[\d.]+ s$/);
+  await expect(page.locator('[data-figure=lost] b')).toHaveText(/^[1-9]\d*$/);
 });
 
 test('a story of reads opens with its readers and commands, and runs the same', async ({ page }) => {

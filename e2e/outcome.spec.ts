@@ -55,7 +55,7 @@ test('the builder counts the writes that wait, and says what an edit changed', a
   }
   await expect(badge(page)).toHaveText('Degraded');
   await expect(page.locator('[data-figure=slowest] b')).toHaveText(/^3\.\d s$/);
-  await expect(page.locator('[data-figure=gap]')).toContainText(/^No service [45]\.\d swas 1\.\d s$/);
+  await expect(page.locator('[data-figure=gap]')).toContainText(/^No service not overwas 1\.\d s$/);
   await expect(page.locator('[data-effects]')).toContainText(/worse: [\d.]+ s without service, not/);
 
   const plot = await page.locator('.builder-plot rect').boundingBox();

@@ -1,49 +1,36 @@
-import type { Outcome } from '../../model/outcome.ts';
-import { furthestBehind } from '../../model/outcome.ts';
-import { US_PER_MS } from '../../model/time.ts';
 import { endsTooSoon } from '../../scenario/document/parting.ts';
 import { tellDifference } from '../narration/tell-difference.ts';
-import { brief, seconds } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 import { sayLong } from '../strings/long.ts';
-import { TimersSwitch } from '../widgets/timers-switch.tsx';
 import { useBuilder } from './context.ts';
-
-/** In ms. Writes that still wait count with their age. */
-const FIGURES = {
-  write: ({ service }) => service.latency?.p50Ms,
-  slowest: ({ service }) => service.latency?.maxMs,
-  gap: ({ service }) => service.withoutServiceMs,
-  lag: ({ delivery }) => furthestBehind(delivery, 'changefeed')?.lagMs,
-} satisfies Record<string, (outcome: Outcome) => number | null | undefined>;
-
-const spanOf = (ms: number) => (ms === 0 ? seconds(0) : brief(ms * US_PER_MS));
+import { FIGURES, hasTrouble } from './figures.ts';
 
 /** What the curves are, with their figures now and before the last edit. */
 export function Legend() {
-  const { drawn, former, scenario, session } = useBuilder();
+  const { drawn, former } = useBuilder();
   const words = sayLong().builder;
   const valuesOf = (id: keyof typeof FIGURES) =>
-    [drawn, former].map((run) => (run === null ? null : (FIGURES[id](run.outcome) ?? null)));
+    [drawn, former].map((run) => (run === null ? null : FIGURES[id](run)));
+  const showsTrouble = [drawn, former].some((run) => run !== null && hasTrouble(run));
   const figure = (id: keyof typeof FIGURES, name: string) => {
     const [value = null, was = null] = valuesOf(id);
     return (
       <span data-figure={id}>
-        {name} <b className="num">{value === null ? '–' : spanOf(value)}</b>
-        {was !== null && <small>{words.was(spanOf(was))}</small>}
+        {name} <b className="num">{value ?? '–'}</b>
+        {was !== null && <small>{words.was(was)}</small>}
       </span>
     );
   };
   return (
-    <div className="builder-figures">
-      <p className="builder-legend" aria-live="polite">
-        {figure('write', words.medianWrite)}
-        {figure('slowest', words.slowestWrite)}
-        {valuesOf('gap').some((ms) => ms !== null && ms > 0) && figure('gap', words.withoutService)}
-        {valuesOf('lag')[0] !== null && figure('lag', words.lag)}
-      </p>
-      <TimersSwitch scenario={scenario} onSwitch={(timers) => session.switchTimers(timers)} />
-    </div>
+    <p className="builder-legend" aria-live="polite">
+      {figure('write', words.medianWrite)}
+      {figure('slowest', words.slowestWrite)}
+      {showsTrouble && figure('gap', words.withoutService)}
+      {showsTrouble && figure('lost', words.lostWrites)}
+      {valuesOf('lag')[0] !== null && figure('lag', words.lag)}
+      {valuesOf('zones')[0] !== null && figure('zones', words.acrossZones)}
+      {valuesOf('cities')[0] !== null && figure('cities', words.acrossCities)}
+    </p>
   );
 }
 

@@ -12,6 +12,7 @@ import { usePage } from '../state/context.ts';
 import { sayLong } from '../strings/long.ts';
 import { useSize } from '../widgets/layer.tsx';
 import { Menu, MenuItem, MenuLabel } from '../widgets/menu.tsx';
+import { TimersSwitch } from '../widgets/timers-switch.tsx';
 import { axisOf, RunChart } from './chart.tsx';
 import { useBuilder } from './context.ts';
 import { Flag, FlagItems, GRID_US } from './flag.tsx';
@@ -81,6 +82,7 @@ export function Timeline() {
             )
           }
         />
+        <TimersSwitch scenario={scenario} onSwitch={(timers) => session.switchTimers(timers)} />
       </header>
       <div ref={plot} className="builder-plot">
         <RunChart size={size} axis={axis} />

@@ -1,0 +1,59 @@
+import { furthestBehind, type Outcome } from '../../model/outcome.ts';
+import { US_PER_MS } from '../../model/time.ts';
+import { citiesAmong } from '../../scenario/builder/cities.ts';
+import { brief, bytesPerS, count, seconds } from '../strings/format.ts';
+import { sayLong } from '../strings/long.ts';
+import type { DrawnRun } from './session.ts';
+
+type Run = Pick<DrawnRun, 'scenario' | 'outcome' | 'links'>;
+
+/** The figures of a run in words; null where it has none. Writes that still wait count with their age. */
+export const FIGURES = {
+  write: ({ outcome }) => spanOf(outcome.service.latency?.p50Ms),
+  slowest: ({ outcome }) => spanOf(outcome.service.latency?.maxMs),
+  gap: ({ outcome }) => {
+    if (isStopped(outcome)) return sayLong().builder.notOver;
+    const { offered, withoutServiceMs } = outcome.service;
+    return offered === 0 && withoutServiceMs === 0 ? null : spanOf(withoutServiceMs);
+  },
+  // What is on stores that do not answer is neither lost nor safe.
+  lost: ({ outcome }) => {
+    const { offered, lost } = outcome.service;
+    if (lost === 0 && isStopped(outcome)) return sayLong().builder.notKnown;
+    return offered === 0 ? null : count(lost);
+  },
+  lag: ({ outcome }) => spanOf(furthestBehind(outcome.delivery, 'changefeed')?.lagMs),
+  zones: (run) =>
+    trafficBetween(
+      run,
+      run.scenario.cluster.azs.map(({ id }) => [id]),
+    ),
+  cities: (run) =>
+    trafficBetween(
+      run,
+      citiesAmong(run.scenario, run.scenario.cluster.azs).map(({ zones }) => zones),
+    ),
+} satisfies Record<string, (run: Run) => string | null>;
+
+/** Only then is it news that writes went on, and that none was lost. */
+export function hasTrouble({ scenario, outcome: { service } }: Run): boolean {
+  return scenario.commands.length > 0 || service.gaps.length > 0 || service.lost > 0;
+}
+
+function isStopped({ service }: Outcome): boolean {
+  return service.gaps.some(({ untilMs }) => untilMs === null);
+}
+
+function spanOf(ms: number | null | undefined): string | null {
+  if (ms === null || ms === undefined) return null;
+  return ms === 0 ? seconds(0) : brief(ms * US_PER_MS);
+}
+
+/** The mean of the whole run, over messages of every kind. */
+function trafficBetween({ links, outcome }: Run, places: readonly (readonly string[])[]): string | null {
+  if (places.length < 2 || outcome.atMs === 0) return null;
+  const bytes = links
+    .filter(({ from, to }) => !places.some((zones) => zones.includes(from) && zones.includes(to)))
+    .reduce((sum, link) => sum + link.bytes, 0);
+  return bytesPerS((1_000 * bytes) / outcome.atMs);
+}
