@@ -1,7 +1,11 @@
+import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { must } from './base/assert.ts';
 import { engineAt } from './engine/testing.ts';
 import { US_PER_MS, US_PER_S } from './model/time.ts';
+import { ownCities } from './scenario/builder/cities.ts';
 import { planOf } from './scenario/builder/city-rules.ts';
+import { zonesOf } from './scenario/builder/distances.ts';
 import { applyEdit, type Edit, refusalOf } from './scenario/builder/edits.ts';
 import { newScenario, presetScenario } from './scenario/builder/presets.ts';
 import { sideEffectOf } from './scenario/builder/side-effects.ts';
@@ -101,6 +105,50 @@ test('a city is removed once the others can hold all replicas', () => {
   const left = edited(emptied, remove);
   expect(rulesOf(left)).toEqual(['a-leader 1', 'a-voter 1', 'b-voter 2']);
   expect(left.cluster.pd.priorities).toEqual([3, 3, 2, 2]);
+});
+
+test('after any edits of the places, the steppers still count all replicas', () => {
+  const editsOf = (scenario: ScenarioDoc): readonly Edit[] => {
+    const cities = ownCities(scenario).map(({ id }) => id);
+    return [
+      { do: 'addCity' },
+      { do: 'addChangefeed' },
+      { do: 'removeServer', kind: 'pd', index: 0 },
+      { do: 'removeServer', kind: 'store', index: 0 },
+      ...zonesOf(scenario.cluster).flatMap(({ id: zone }): Edit[] => [
+        { do: 'removeZone', zone },
+        { do: 'clients', zone },
+        { do: 'addServer', kind: 'pd', zone },
+        ...[...cities, null].map((city): Edit => ({ do: 'toCity', zone, city })),
+      ]),
+      ...cities.flatMap((city): Edit[] => [
+        { do: 'addZone', city },
+        { do: 'leaderCity', city },
+        { do: 'moveCity', city, us: 100 * US_PER_MS },
+        ...[0, 1].map((value): Edit => ({ do: 'cityReplicas', city, value })),
+      ]),
+    ];
+  };
+  const starts = [newScenario(''), ...PRESET_IDS.map((id) => presetScenario(id, ''))];
+  const draws = fc.array(fc.noBias(fc.nat()), { minLength: 10, maxLength: 10 });
+  let counted = 0;
+  fc.assert(
+    fc.property(fc.constantFrom(...starts), draws, (start, sequence) => {
+      let scenario = start;
+      for (const draw of sequence) {
+        const edits = editsOf(scenario);
+        const edit = must(edits[draw % edits.length], 'an edit');
+        if (refusalOf(scenario, edit) !== null) continue;
+        scenario = edited(scenario, edit);
+        if (ownCities(scenario).length < 2) continue;
+        counted++;
+        const total = planOf(scenario)?.replicas.reduce((sum, { count }) => sum + count, 0);
+        expect(total).toBe(scenario.cluster.replicas);
+      }
+    }),
+    { numRuns: 150 },
+  );
+  expect(counted).toBeGreaterThan(300);
 });
 
 test('rules that the builder did not write stay', () => {
