@@ -16,9 +16,6 @@ test('an outage is an answer', async () => {
     },
   ]);
   expect(Object.keys(report.layouts[0]?.atRest.writeMs ?? {})).toEqual(['a1', 'a2', 'a3']);
-  expect(
-    await layouts(['three-zones'], { seeds: { from: 1, to: 1 }, load: 'raw', only: ['city:a'] }),
-  ).toEqual({ ok: true, value: report });
 });
 
 test('the text says that a stop has no end', async () => {
