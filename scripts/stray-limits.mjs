@@ -19,6 +19,7 @@ export const EXCEPTIONS = {
   'client/operations/batch.ts TOLD_MAX': SHOWN,
   'client/operations/scan.ts TOLD_MAX': SHOWN,
   'client/operations/scan.ts SCAN_LIMIT_MAX': REFUSED,
+  'client/reader/recent.ts ENDED_KEPT': 'only the page sees these reads',
   'client/workloads/bank.ts AMOUNT_MAX': LOAD,
   'client/workloads/journal.ts AMOUNT_MAX': LOAD,
   'client/workloads/ycsb.ts INSERTS_MAX': LOAD,

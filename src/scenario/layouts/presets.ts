@@ -4,10 +4,7 @@ import { US_PER_MS } from '../../model/time.ts';
 import { DEFAULT_CHANGEFEED, DEFAULT_CLUSTER, DEFAULT_CONFIG, DEFAULT_RUN } from '../document/defaults.ts';
 import type { ClusterSpec, ScenarioDoc } from '../document/document.ts';
 
-/**
- * The layouts of PingCAP's guides (pingcap/docs: three-data-centers-in-two-cities-deployment.md, dr-multi-replica.md,
- * dr-secondary-cluster.md). The first letter of a zone is its city.
- */
+/** Common layouts over zones and cities (docs/layouts.md). The first letter of a zone is its city. */
 
 export const PRESET_IDS = [
   'three-zones',
