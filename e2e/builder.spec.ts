@@ -193,7 +193,7 @@ test('cities are built with the mouse, with their replicas and leaders', async (
 test('a standby’s first city is lost, and writes stop until a person switches', async ({ page }) => {
   test.slow();
   await open(page, '#/new');
-  await page.getByLabel('Start from…').selectOption('Three zones, standby with redo');
+  await page.getByLabel('Start from…').selectOption('A standby with a redo log');
   await expect(page.getByRole('listitem', { name: 'City B' })).toContainText('second cluster, three stores');
   await click(page, 'kill');
   await page.getByRole('menuitem', { name: 'Lose City A' }).click({ timeout: 60_000 });
