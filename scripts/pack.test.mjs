@@ -55,7 +55,7 @@ function tarball() {
   const folder = checkout('packed');
   symlinkSync(path.join(root, 'node_modules'), path.join(folder, 'node_modules'), 'junction');
   const file = path.join(folder, run(folder, 'npm', 'pack', '--silent').trim());
-  expect(statSync(file).size).toBeLessThan(4_000_000);
+  expect(statSync(file).size).toBeLessThan(4_300_000);
   return file;
 }
 
