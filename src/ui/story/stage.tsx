@@ -87,7 +87,6 @@ export function Stage(props: StageProps) {
         >
           {layouts.live !== null && frame !== null ? (
             <Suspense fallback={<Outline layout={layouts.outline} scenario={scenario} />}>
-              {' '}
               <Cluster {...props} layout={layouts.live} width={size.w} frame={frame} scenario={scenario} />
             </Suspense>
           ) : (

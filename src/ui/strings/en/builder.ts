@@ -159,7 +159,7 @@ export const builder = {
       'readers-moved': 'The readers of that zone have moved to the first zone.',
       'readers-widened':
         'The new bank lacks some accounts. Readers that asked for them now read any of its own.',
-      'clients-moved': 'The clients stood in that city, so they now run in the nearest zone that is left.',
+      'clients-moved': 'The clients were in that city, so they now run in the nearest surviving zone.',
       'commands-dropped': 'The commands for that reader were removed with it.',
     },
     why: {

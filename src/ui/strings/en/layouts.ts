@@ -25,7 +25,8 @@ export const layouts = {
     },
     places: {
       title: 'Where are its zones?',
-      intro: 'A paste does not say how far apart its zones are. Unless you do, they are all in one city.',
+      intro:
+        'A paste does not say how far apart its zones are. Unless you say otherwise, they are all in one city.',
       roundTrip: (a: string, b: string) => `Round trip between ${a} and ${b}, in ms`,
     },
     cannotRun: (why: string) => `This layout cannot be run: ${why}.`,
@@ -78,7 +79,7 @@ export const layouts = {
       unanswered: 'no answer in the last 10 s',
       behind: 'the changefeed falls behind',
       peak: (time: string) => `the lag peaks at ${time}`,
-      noCopy: 'no copy is elsewhere',
+      noCopy: 'no other copy exists',
       mayBeLost: 'the last writes may be lost',
       outOfReach: 'leaders are out of reach',
       nothingLost: 'nothing is lost',
@@ -97,9 +98,9 @@ export const layouts = {
         'rebuild-pd':
           'PD has lost its majority. A person must rebuild it with pd-recover, and then recover any Region that has lost its own.',
         'remove-failed-stores':
-          'Some Regions have lost their majority. A person must give the dead stores up, with any writes that only they had.',
+          'Some Regions have lost their majority. A person must remove the failed stores, which loses any writes that only they had.',
         'mend-link':
-          'Every server is well, so no election is held, but the application cannot reach some leaders. TiDB’s enable-forwarding, which is off by default, is not modelled.',
+          'All servers are up, so no election is held, but the application cannot reach some leaders. TiDB’s enable-forwarding, which is off by default, is not modelled.',
         investigate: 'Some Region took no write in the last 20 s. Watch the run to see why.',
       },
       notPlayed: 'That step was not played.',
