@@ -221,10 +221,13 @@ function agePlot(picture: Picture, axis: TimeAxis, box: Rect, scale: Scale, read
   );
   const samples = [...past, { at: now, value: ageUs }];
   const askedUs = reader.bounded ? null : askedAgeUs(reader);
+  const titleY = box.y + box.h - Math.max(10, 14 * unit);
+  const askedY = askedUs === null ? Infinity : yOf(values, askedUs);
   const title = text(
     words.chart.age(zoneInSentence(frame, reader.az)),
     box.x + (layout.isCompact ? 6 : 10),
-    box.y + box.h - Math.max(10, 14 * unit),
+    // The dashed line must not strike it through.
+    Math.abs(askedY - titleY) < 9 ? askedY - 10 : titleY,
     {
       ...{ colour: colours.deep, size: layout.isStacked ? 12 : 14, weight: 600, halo: colours.panel },
     },
