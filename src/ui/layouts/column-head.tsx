@@ -1,4 +1,4 @@
-import { useState } from 'react';
+import { type ReactNode, useState } from 'react';
 import { LAYOUTS_MAX } from '../../model/layouts.ts';
 import { PRESET_IDS } from '../../scenario/layouts/presets.ts';
 import { NO_VIEWPOINT } from '../../scenario/link/viewpoint.ts';
@@ -22,10 +22,11 @@ interface HeadProps {
   readonly index: number;
   readonly request: LayoutsRequest;
   readonly lost?: readonly string[];
+  readonly children?: ReactNode;
 }
 
 /** A layout's name and map, with the menu that changes it. */
-export function ColumnHead({ column, lost, ...props }: HeadProps) {
+export function ColumnHead({ column, lost, children, ...props }: HeadProps) {
   const { done, all } = progressOf(column);
   const words = sayLong().layouts;
   return (
@@ -35,6 +36,7 @@ export function ColumnHead({ column, lost, ...props }: HeadProps) {
       </h2>
       <ChangeButton column={column} {...props} />
       <LayoutMap layout={column.layout} {...(lost && { lost })} />
+      {children}
       {column.problem !== null && <p role="alert">{words.cannotRun(column.problem)}</p>}
       {column.preset === null && done < all && (
         <progress

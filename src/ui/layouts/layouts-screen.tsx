@@ -21,7 +21,7 @@ import { ColumnHead } from './column-head.tsx';
 import { useColumns } from './columns.ts';
 import type { Column } from './columns.ts';
 import { layoutsLink, USUAL_REQUEST } from './link.ts';
-import { AtRest, REST_ROWS } from './rest-rows.tsx';
+import { AtRest, REST_ROWS, RestSummary } from './rest-rows.tsx';
 import { sentenceOf } from './sentence.ts';
 import { placeOf, titleOf } from './words.ts';
 import './layouts.css';
@@ -174,7 +174,9 @@ function OneAtATime(view: View) {
             <ColumnHead
               {...{ column, index, request }}
               lost={worst === undefined ? [] : zonesLost(worst.failure)}
-            />
+            >
+              {kind !== null && column.problem === null && <RestSummary column={column} />}
+            </ColumnHead>
             {kind === null ? (
               REST_ROWS.map((row) => (
                 <Fragment key={row}>

@@ -25,6 +25,18 @@ export function AtRest({ row, column }: { row: (typeof REST_ROWS)[number]; colum
   );
 }
 
+/** The copies and a write's time, for a phone, where the figures at rest have a page of their own. */
+export function RestSummary({ column }: { column: Column }) {
+  const [write] = FIGURES.write(column);
+  return (
+    <small className="layouts-summary">
+      {copiesOf(column.layout)} {sayLong().layouts.copies}
+      <br />
+      {write?.[0]}
+    </small>
+  );
+}
+
 type Figure = readonly [figure: ReactNode, meaning: string];
 
 const FIGURES: Readonly<Record<(typeof REST_ROWS)[number], (column: Column) => Figure[]>> = {
