@@ -35,6 +35,10 @@ test.each([
   ['refusals of another kind', busy().down('pd-1').refusedBy(1, 'EpochNotMatch')],
   ['a refusal while PD is there', busy().refusedBy(1, 'TsoBatchUsedUp')],
   ['a refusal after the bound', busy().down('pd-1').nothingFor(260).refusedBy(1, 'TsoBatchUsedUp')],
+  [
+    'a cache that lasted for most of the bound',
+    busy().down('pd-1').nothingFor(200).stampedBy(1).refusedBy(1, 'TsoBatchUsedUp'),
+  ],
   ['a store that stamped nothing before', busy().down('pd-1').refusedBy(2, 'TsoBatchUsedUp')],
   ['a failed process beside PD', busy().down('store-2').down('pd-1').refusedBy(1, 'TsoBatchUsedUp')],
   [

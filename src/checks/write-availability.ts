@@ -8,7 +8,7 @@ const INFO = {
   id: 'write-availability',
   title: 'Writes go on without PD',
   words:
-    'In the first quarter of a second without PD, while nothing else fails and leaders stay, no store that stamped writes before refuses one for lack of timestamps.',
+    'In the first quarter of a second without PD, while nothing else fails and leaders stay, no store that stamped writes before refuses one for lack of timestamps, unless it has gone on stamping for 150 ms.',
   source: 'tikv#12970',
   noticeable: true,
   only: 'PD away',
@@ -29,6 +29,8 @@ const INFO = {
 
 /** Less than what stores cache ahead: 300 ms where clocks run fast, 3 s as shipped. A run with a smaller cache is not judged. */
 const BOUND_US = 250 * US_PER_MS;
+/** PD may go just before a renewal, when a third of the cache is used, and the load varies. */
+const ENOUGH_US = 150 * US_PER_MS;
 
 /**
  * Liveness, and therefore modest: it speaks only while a PD process is down or paused and everything else runs.
@@ -112,7 +114,8 @@ class WriteAvailability extends CheckBase {
       if (at - since > BOUND_US) continue;
       // A cache is full again after a few renewals.
       const quiet = Math.max(this.disturbedAt, this.emptiedAt.get(store) ?? 0) + BOUND_US <= since;
-      if (quiet && (this.stampedAt.get(store) ?? -Infinity) + BOUND_US >= since) return since;
+      const stampedAt = this.stampedAt.get(store) ?? -Infinity;
+      if (quiet && stampedAt + BOUND_US >= since && stampedAt < since + ENOUGH_US) return since;
     }
     return null;
   }
