@@ -14,6 +14,7 @@ import { TIMESTAMP_RULES } from '../scenario/rules/timestamps.ts';
 import { TXN_RULES } from '../scenario/rules/txn.ts';
 import { type Plot, PLOTS, plotsFor } from './draw/plots.ts';
 import { kindOf } from './job.ts';
+import { canApply } from './features.ts';
 
 /** What trials are made from. `share` is its part of the budget, relative to the others. */
 export type Base = { readonly share: number } & (
@@ -22,6 +23,8 @@ export type Base = { readonly share: number } & (
       readonly use: 'script' | 'nemesis' | 'steady';
       readonly scenario: ScenarioDoc;
     }
+  /** The clusters of these stories, each under a light load and with one incident. */
+  | { readonly use: 'incidents'; readonly scenarios: readonly ScenarioDoc[] }
   /** Scenarios drawn for these plots in turn. */
   | { readonly use: 'drawn'; readonly plots: readonly Plot[] }
   /** Earlier trials, continued from a mark that few have reached. */
@@ -38,8 +41,8 @@ const AREAS: readonly (readonly [GroupId, readonly RuleSpec[]])[] = [
   ['schemas', SCHEMA_RULES],
 ];
 
-/** Of the budget, where there are scripts to vary as well. */
-const DRAWN_PERCENT = 50;
+/** How a hunt with rules off divides its budget. */
+const PERCENT = { script: 22, nemesis: 8, incidents: 35, drawn: 35 };
 /** Of what is left to chance alone. */
 const LEADS_PERCENT = 30;
 
@@ -49,7 +52,7 @@ const TELLING_COMMANDS = 3;
 const ADDED_MAX = 2;
 
 /**
- * The stories of the rules' topics; those of other rules that the same checks guard get a larger share. A rule's own story is never
+ * The stories that have the rules' feature, or else those of their topics; those of other rules that the same checks guard get a larger share. A rule's own story is never
  * among them, nor is one with a copy of its script: that would be a replay, and no search. Drawn scenarios come on top, and stand alone without a rule.
  */
 export function basesFor(rules: readonly RuleSpec[]): readonly Base[] {
@@ -61,18 +64,26 @@ export function basesFor(rules: readonly RuleSpec[]): readonly Base[] {
 
   const own = scenariosOf(rules.map(({ story }) => story));
   const allowed = (scenario: ScenarioDoc) =>
-    !own.some((story) => story === scenario || copies(scenario, story));
+    canApply(rules, scenario) && !own.some((story) => story === scenario || copies(scenario, story));
   const topics = rules.flatMap(topicsOf);
 
-  const scripted = scenariosOf(CATALOGUE.filter(({ group }) => topics.includes(group)).map(({ id }) => id))
+  const isByFeature = rules.every(({ needs }) => needs !== undefined);
+
+  const scripted = scenariosOf(
+    CATALOGUE.filter(({ group }) => isByFeature || topics.includes(group)).map(({ id }) => id),
+  )
     .filter(allowed)
     .map((scenario) => ({ scenario, share: kinship(scenario, rules) }))
     .sort((a, b) => b.share - a.share);
-  const shares = scripted.reduce((sum, { share }) => sum + 1.5 * share, 0);
+  const shares = scripted.reduce((sum, { share }) => sum + share, 0);
+  const stories = (use: 'script' | 'nemesis') =>
+    scripted.map(({ scenario, share }): Base => ({ scenario, use, share: (PERCENT[use] * share) / shares }));
+  const scenarios = scripted.flatMap(({ scenario, share }) => Array<ScenarioDoc>(share).fill(scenario));
   return [
-    ...scripted.map(({ scenario, share }): Base => ({ scenario, use: 'script', share })),
-    ...scripted.map(({ scenario, share }): Base => ({ scenario, use: 'nemesis', share: share / 2 })),
-    ...drawn(plotsFor(topics), Math.max(1, (shares * DRAWN_PERCENT) / (100 - DRAWN_PERCENT))),
+    ...stories('script'),
+    ...stories('nemesis'),
+    ...(scenarios.length === 0 ? [] : [{ use: 'incidents', scenarios, share: PERCENT.incidents } as const]),
+    ...drawn(plotsFor(topics), PERCENT.drawn),
   ];
 }
 

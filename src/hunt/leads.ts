@@ -3,7 +3,7 @@ import { type Branch, type Reached, SOMETIMES_IDS, type SometimesId } from '../m
 import { US_PER_MS } from '../model/time.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../scenario/document/document.ts';
 import { endingOf } from '../scenario/document/ending.ts';
-import { pick } from './incidents.ts';
+import { pick } from './chance.ts';
 import type { Played } from './job.ts';
 import { must } from '../base/assert.ts';
 

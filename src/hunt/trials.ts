@@ -19,12 +19,23 @@ import { strained } from './strain.ts';
 import { forNemesis, vary, withOneIncident } from './vary.ts';
 import { must } from '../base/assert.ts';
 import { WATCHABLE_CONFIG } from '../scenario/document/defaults.ts';
+import { canApply } from './features.ts';
+import type { Plot } from './draw/plots.ts';
+import { pick } from './chance.ts';
 
 /** Some stories allow two minutes, and have shown everything after a few seconds. */
 const STORY_MAX_US = 20 * US_PER_S;
 const SEEDS = 1_000_000;
+const REDRAWS_MAX = 100;
 /** What a trial is taken to cost until one of its base has been run. */
-const GUESSED_EVENTS = { script: 6_000, nemesis: 20_000, steady: 60_000, drawn: 25_000, leads: 25_000 };
+const GUESSED_EVENTS = {
+  script: 6_000,
+  incidents: 6_000,
+  nemesis: 20_000,
+  steady: 60_000,
+  drawn: 25_000,
+  leads: 25_000,
+};
 /** What it costs to build a cluster, in events. */
 const BUILDING_EVENTS = 500;
 
@@ -72,7 +83,7 @@ export class Trials {
       trial - this.plan.from < ROUND && this.accounts.some(({ base }) => base.use === 'script');
     const account = this.accounts
       .filter(({ base }) =>
-        base.use === 'leads' ? !this.leads.isEmpty : base.use !== 'drawn' || !isOfStories,
+        base.use === 'leads' ? !this.leads.isEmpty : base.use === 'script' || !isOfStories,
       )
       .reduce((best, each) => (dueAt(each) < dueAt(best) ? each : best));
     const { base } = account;
@@ -112,7 +123,7 @@ export class Trials {
     // Without a control, nothing would tell a find from what the strain does by itself.
     const isStrained = scenario === null && this.rules.length > 0 && turn > 0 && rng.chance(1, 3);
     const drawn = isStrained ? strained(plain, rng) : plain;
-    const nemesis = base.use !== 'script';
+    const nemesis = base.use !== 'script' && base.use !== 'incidents';
     const job: HuntJob = {
       scenario: { ...drawn, seed: rng.below(SEEDS), rules: this.switched(drawn.rules, false), beats: [] },
       ...this.judging(drawn),
@@ -131,20 +142,24 @@ export class Trials {
 
   /** A script's first trial differs from the story only in its seed. */
   private varied(base: Exclude<Base, { use: 'leads' }>, turn: number, rng: Rng): ScenarioDoc {
-    if (base.use === 'drawn') {
-      // Each series begins with another plot, since a short hunt does not get round to all equally often.
-      const { seed, from } = this.plan;
-      return drawScenario(
-        must(base.plots[(seed + from + turn) % base.plots.length], 'a plot'),
-        rng.fork('draw'),
-      );
-    }
+    if (base.use === 'drawn') return this.drawn(base.plots, turn, rng);
+    if (base.use === 'incidents') return withOneIncident(pick(base.scenarios, rng), rng);
     const { scenario, use } = base;
     if (use === 'steady') return scenario;
     if (use === 'nemesis') return forNemesis(shortened(scenario), rng);
     const others = this.accounts.flatMap(({ base: other }) => (other.use === 'script' ? other.scenario : []));
-    if (turn === 0) return shortened(scenario);
-    return rng.chance(1, 2) ? withOneIncident(scenario, rng) : vary(shortened(scenario), others, rng);
+    return turn === 0 ? shortened(scenario) : vary(shortened(scenario), others, rng);
+  }
+
+  /** Draws again, with the next plot, while the scenario lacks the feature that the rules need. */
+  private drawn(plots: readonly Plot[], turn: number, rng: Rng): ScenarioDoc {
+    // Each series begins with another plot, since a short hunt does not get round to all equally often.
+    const first = this.plan.seed + this.plan.from + turn;
+    for (let again = 0; ; again++) {
+      const plot = must(plots[(first + again) % plots.length], 'a plot');
+      const scenario = drawScenario(plot, rng.fork(again === 0 ? 'draw' : `draw/${again}`));
+      if (canApply(this.rules, scenario) || again === REDRAWS_MAX) return scenario;
+    }
   }
 
   /** A story of the library, with no rule off but the plan's, and with the settings without which those do not matter. */

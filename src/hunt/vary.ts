@@ -5,17 +5,19 @@ import { inOrder } from '../scenario/document/commands.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../scenario/document/document.ts';
 import { validate } from '../scenario/document/validate.ts';
 import { DEFAULT_MIXED } from '../scenario/workloads/mixed.ts';
-import { incident, pick, span } from './incidents.ts';
+import { pick, span } from './chance.ts';
+import { incident, insteadOf } from './incidents/index.ts';
 import { unitsOf } from './shrink.ts';
 
 type Change = (scenario: ScenarioDoc, rng: Rng, others: readonly ScenarioDoc[]) => ScenarioDoc;
 
-const CHANGES_MAX = 4;
+const CHANGES_MAX = 3;
 /** The cluster has elected its leaders by then. */
 const STARTED_US = 600 * US_PER_MS;
 /** A run goes on for so long after its only incident. */
-const AFTERMATH_US = 6 * US_PER_S;
-const INCIDENT_MAX_US = 10 * US_PER_S;
+const AFTERMATHS_US = [2 * US_PER_S, 6 * US_PER_S];
+/** A light load has at most so many threads, with at least this pause. */
+const LIGHT = { threads: 2, thinkUs: 150 * US_PER_MS };
 
 /**
  * A few random changes to a story's script and load, with commands borrowed from `others`. A change that makes the document invalid
@@ -35,17 +37,22 @@ export function vary(scenario: ScenarioDoc, others: readonly ScenarioDoc[], rng:
 export function withOneIncident(scenario: ScenarioDoc, rng: Rng): ScenarioDoc {
   const commands = incident(scenario, rng);
   const at = STARTED_US + rng.between(400, 1_400) * US_PER_MS;
-  const untilUs =
-    at + Math.min(INCIDENT_MAX_US, Math.max(0, ...commands.map((each) => each.at))) + AFTERMATH_US;
-  // The story's own load may have ended by then, and may be too heavy for so long a run.
-  const workload = scenario.workload.map((spec) =>
-    'endAtUs' in spec ? { ...spec, endAtUs: Math.max(spec.startAtUs, at + US_PER_S) } : spec,
+  const endAtUs = at + Math.max(0, ...commands.map((each) => each.at)) + US_PER_S / 2;
+  const untilUs = endAtUs + pick(AFTERMATHS_US, rng);
+  // The story's own load is too heavy for many trials, and may end before the incident.
+  const workload = scenario.workload.flatMap((spec) =>
+    'thinkUs' in spec && spec.kind !== 'mixed'
+      ? {
+          ...spec,
+          threads: Math.min(spec.threads, LIGHT.threads),
+          thinkUs: Math.max(spec.thinkUs, LIGHT.thinkUs),
+          endAtUs: Math.max(spec.startAtUs, endAtUs),
+        }
+      : [],
   );
-  const calm = addLoad(
-    { ...scenario, workload, commands: [], churn: [], untilUs, stopWhenDrained: false },
-    rng,
-  );
-  return ifValid(inserted(rng.chance(1, 2) ? addBurst(calm, at, rng) : calm, commands, at), scenario);
+  const quiet = { ...scenario, workload, commands: [], churn: [], untilUs, stopWhenDrained: false };
+  const calm = addLoad(quiet, rng, 2 * LIGHT.thinkUs);
+  return ifValid(inserted(rng.chance(1, 3) ? addBurst(calm, at, rng) : calm, commands, at), scenario);
 }
 
 /** Heavy traffic for the half second around `at`: it empties caches and fills queues, and costs too much for a whole run. */
@@ -132,18 +139,44 @@ const borrow: Change = (scenario, rng, others) => {
 const addIncident: Change = (scenario, rng) =>
   inserted(scenario, incident(scenario, rng), moment(scenario, rng));
 
+/** Another operation on the same Region, or another hindrance of the same process. What follows an operation waits for its last step. */
+const replace: Change = (scenario, rng) => {
+  const unit = someUnit(scenario, rng);
+  const [first] = unit;
+  if (first === undefined) return scenario;
+  const instead = insteadOf(unit, scenario, rng);
+  if (instead.length === 0) return scenario;
+  const longerUs = 'region' in first ? (instead.at(-1)?.at ?? 0) : 0;
+  const rest = scenario.commands
+    .filter((each) => !unit.includes(each))
+    .map((each) => (each.at > first.at ? { ...each, at: each.at + longerUs } : each));
+  return inserted({ ...scenario, commands: rest, untilUs: scenario.untilUs + longerUs }, instead, first.at);
+};
+
 /** Clients that read and write a few keys all the time notice what a script's single put does not. */
-function addLoad(scenario: ScenarioDoc, rng: Rng): ScenarioDoc {
+function addLoad(scenario: ScenarioDoc, rng: Rng, leastThinkUs = US_PER_S / 20): ScenarioDoc {
   const load = {
     ...DEFAULT_MIXED,
     kind: 'mixed',
     id: 'hunt',
     threads: rng.between(2, 4),
     keys: 4 << rng.below(3),
-    thinkUs: (US_PER_S / 20) << rng.below(4),
+    thinkUs: Math.max(leastThinkUs, (US_PER_S / 20) << rng.below(4)),
     valueBytes: 64,
   } as const;
   return ifValid({ ...scenario, workload: [...scenario.workload, load] }, scenario);
 }
 
-const CHANGES: readonly Change[] = [shift, shift, drop, repeat, borrow, borrow, addIncident, addIncident];
+const CHANGES: readonly Change[] = [
+  shift,
+  shift,
+  drop,
+  repeat,
+  borrow,
+  borrow,
+  addIncident,
+  replace,
+  replace,
+  replace,
+  replace,
+];

@@ -2,7 +2,7 @@ import type { Rng } from '../../base/rng.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import type { ClusterSpec, StoreSpec } from '../../scenario/document/document.ts';
 import { FOUR_ZONES } from '../../scenario/library/story.ts';
-import { pick } from '../incidents.ts';
+import { pick } from '../chance.ts';
 import { maybe } from './maybe.ts';
 import type { Plot } from './plots.ts';
 

@@ -11,7 +11,7 @@ import { DEFAULT_MIXED } from '../../scenario/workloads/mixed.ts';
 import { DEFAULT_RANGES } from '../../scenario/workloads/ranges.ts';
 import { DEFAULT_READS, type ReadsWorkload } from '../../scenario/workloads/reads.ts';
 import { DEFAULT_YCSB } from '../../scenario/workloads/ycsb.ts';
-import { pick } from '../incidents.ts';
+import { pick } from '../chance.ts';
 import { ZONES } from './cluster.ts';
 import { maybe } from './maybe.ts';
 import type { Plot } from './plots.ts';

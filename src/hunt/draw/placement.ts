@@ -1,7 +1,7 @@
 import type { Rng } from '../../base/rng.ts';
 import type { PlacementRule } from '../../model/placement/rules.ts';
 import type { ClusterSpec, PlacementSpec } from '../../scenario/document/document.ts';
-import { pick } from '../incidents.ts';
+import { pick } from '../chance.ts';
 import { maybe } from './maybe.ts';
 
 /** The default rule, and for some of the keys a group of rules in its place: a leader in one zone, followers, and perhaps a learner. */

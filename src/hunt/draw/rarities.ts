@@ -3,7 +3,7 @@ import { RAW_RESOLVED_TS } from '../../model/settings/cdc.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import type { ChangefeedSpec, ClusterSpec, ScenarioDoc } from '../../scenario/document/document.ts';
 import { validate } from '../../scenario/document/validate.ts';
-import { pick } from '../incidents.ts';
+import { pick } from '../chance.ts';
 import { drawRules } from './placement.ts';
 import type { Plot } from './plots.ts';
 

@@ -2,7 +2,7 @@ import type { Rng } from '../../base/rng.ts';
 import { UNDO_MODES } from '../../model/recovery.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import type { ChurnSpec, ScenarioCommand } from '../../scenario/document/document.ts';
-import { pick } from '../incidents.ts';
+import { pick } from '../chance.ts';
 import type { Plot } from './plots.ts';
 
 const BACKUP = 's3://backup/a';

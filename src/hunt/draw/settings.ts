@@ -6,7 +6,7 @@ import type { Setting } from '../../model/settings/setting.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import { WATCHABLE_CONFIG } from '../../scenario/document/defaults.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { pick } from '../incidents.ts';
+import { pick } from '../chance.ts';
 
 type Groups<T> = Record<string, Readonly<Record<string, T>>>;
 

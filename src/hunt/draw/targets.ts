@@ -5,7 +5,7 @@ import { BARRIER_RPCS, SCOPES, type StreamingSpec } from '../../model/streaming/
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import type { ChangefeedSpec, ClusterSpec } from '../../scenario/document/document.ts';
 import { stream, VIEWS } from '../../scenario/library/streaming-parts.ts';
-import { pick } from '../incidents.ts';
+import { pick } from '../chance.ts';
 import { ZONES } from './cluster.ts';
 import { maybe } from './maybe.ts';
 import type { Plot } from './plots.ts';

@@ -5,7 +5,7 @@ import { READ_RULES } from './reads.ts';
 import { RECOVERY_RULES } from './recovery.ts';
 import { SCHEMA_RULES } from './schemas.ts';
 import { TIMESTAMP_RULES } from './timestamps.ts';
-import { rule } from './rule.ts';
+import { needing, rule } from './rule.ts';
 import type { RuleSpec } from './rule.ts';
 import { TXN_RULES } from './txn.ts';
 import { STREAM_RULES } from './streaming.ts';
@@ -87,19 +87,22 @@ export const RULES: readonly RuleSpec[] = [
     'Raft thesis, 6.3; client-go: internal/locate/region_request.go, which sends it again',
     'cas-sent-twice',
   ),
-  rule(
-    'R-RELAY-OWN-ACK',
-    'A replica that passes entries on acknowledges for itself only.',
-    ['leader-completeness', 'state-machine-safety'],
-    'rfcs#98',
-    'fr-own-ack',
-  ),
-  rule(
-    'R-RELAY-TERM',
-    'What a replica was to pass on for a leader is over with that leader’s term.',
-    ['election-safety', 'state-machine-safety'],
-    'raft-rs#485',
-    'fr-late-read',
+  ...needing(
+    'relay',
+    rule(
+      'R-RELAY-OWN-ACK',
+      'A replica that passes entries on acknowledges for itself only.',
+      ['leader-completeness', 'state-machine-safety'],
+      'rfcs#98',
+      'fr-own-ack',
+    ),
+    rule(
+      'R-RELAY-TERM',
+      'What a replica was to pass on for a leader is over with that leader’s term.',
+      ['election-safety', 'state-machine-safety'],
+      'raft-rs#485',
+      'fr-late-read',
+    ),
   ),
   rule(
     'R-MERGE-CATCHUP-BY-INDEX',

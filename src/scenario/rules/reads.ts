@@ -1,11 +1,12 @@
-import { rule } from './rule.ts';
+import { needing, rule } from './rule.ts';
 import type { RuleSpec } from './rule.ts';
 
 const SNAPSHOT = ['snapshot-isolation', 'bank-sum'];
 const SAFE_TS = ['safe-ts-sound'];
 
 /** What reads on followers rest on. */
-export const READ_RULES: readonly RuleSpec[] = [
+export const READ_RULES: readonly RuleSpec[] = needing(
+  'readers',
   rule(
     'R-REPLICA-APPLIED',
     'A follower reads only once it has applied the leader’s read index.',
@@ -76,4 +77,4 @@ export const READ_RULES: readonly RuleSpec[] = [
     'client-go: tikv/kv.go (CheckVisibility)',
     'reads-too-old',
   ),
-];
+);

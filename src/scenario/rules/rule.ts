@@ -1,6 +1,9 @@
 import type { ScenarioCommand } from '../document/document.ts';
 import type { StoryId } from '../library/catalogue.ts';
 
+/** Parts of the system that most scenarios lack. */
+export type Feature = 'hlc' | 'relay' | 'readers' | 'redo' | 'syncpoints';
+
 /**
  * A protocol rule that a scenario can switch. With one off, the checks named here must catch what the real systems
  * suffered. docs/protocols.md#sources explains the short names of sources.
@@ -16,6 +19,8 @@ export interface RuleSpec {
   readonly story: StoryId | '';
   /** Settings with which the story shows it, as for `--set`: what they stand for is wrong whether the rule holds or not. */
   readonly given?: readonly string[];
+  /** The rule applies only in a scenario that has this feature. */
+  readonly needs?: Feature;
   /** Commands that Now break it adds to both runs of the story, so that somebody is harmed by what broke. */
   readonly provoke?: readonly ScenarioCommand[];
   /** Most rules hold unless `rules.off` names them. A rule that the real systems lack holds only where `rules.on` does. */
@@ -50,3 +55,7 @@ export const extraRule = (...entry: Parameters<typeof rule>): RuleSpec => ({
   ...rule(...entry),
   initially: 'off',
 });
+
+/** Rules that apply only with a feature. */
+export const needing = (needs: Feature, ...rules: readonly RuleSpec[]): RuleSpec[] =>
+  rules.map((each) => ({ ...each, needs }));

@@ -1,4 +1,4 @@
-import { rule } from './rule.ts';
+import { needing, rule } from './rule.ts';
 import type { RuleSpec } from './rule.ts';
 
 /** What a changefeed must do when schemas change. docs/protocols/schema-changes.md says what happens without each. */
@@ -73,11 +73,14 @@ export const SCHEMA_RULES: readonly RuleSpec[] = [
     'tiflow#3929; tiflow#4048',
     'ddl-column-first',
   ),
-  rule(
-    'R-REDO-DDL',
-    'The redo log reaches no further than a schema change that makes a table, until a span pulls that table.',
-    ['tables-covered'],
-    'tiflow#8963',
-    'ddl-no-way-back',
+  ...needing(
+    'redo',
+    rule(
+      'R-REDO-DDL',
+      'The redo log reaches no further than a schema change that makes a table, until a span pulls that table.',
+      ['tables-covered'],
+      'tiflow#8963',
+      'ddl-no-way-back',
+    ),
   ),
 ];

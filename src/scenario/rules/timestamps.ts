@@ -1,5 +1,5 @@
 import { US_PER_MS } from '../../model/time.ts';
-import { provoked, rule } from './rule.ts';
+import { needing, provoked, rule } from './rule.ts';
 import type { RuleSpec } from './rule.ts';
 
 const TSO = 'tso-monotonic';
@@ -92,47 +92,50 @@ export const TIMESTAMP_RULES: readonly RuleSpec[] = [
     'tikv#12970',
     'write-without-pd',
   ),
-  rule(
-    'R-RMT-LEADER',
-    'With HLC, a new leader advances its clock past the largest timestamp of its Region.',
-    [REGION_MAX_TS, CAUSALITY],
-    'rfcs#86, first draft',
-    'hlc-transfer',
-  ),
-  rule(
-    'R-RMT-APPENDED',
-    'With HLC, the largest timestamp of a Region counts what is in the log, not only what is applied.',
-    [REGION_MAX_TS, CAUSALITY],
-    'rfcs#86, first draft, which counts applied entries only',
-    'hlc-unapplied',
-  ),
-  rule(
-    'R-RMT-SNAP',
-    'With HLC, a snapshot brings the largest timestamp of its Region along.',
-    [REGION_MAX_TS, CAUSALITY],
-    'rfcs#86, first draft, which leaves snapshots out',
-    'h7-snapshot-without-max-ts',
-  ),
-  rule(
-    'R-RMT-SPLIT',
-    'With HLC, a new Region inherits the largest timestamp of the one it was split from.',
-    [REGION_MAX_TS, CAUSALITY],
-    'rfcs#86, first draft',
-    'hlc-split',
-  ),
-  rule(
-    'R-RMT-MERGE',
-    'With HLC, a leader that absorbs a Region advances its clock past the largest timestamp of both.',
-    [REGION_MAX_TS, CAUSALITY],
-    'rfcs#86, first draft',
-    'hlc-merge',
-  ),
-  rule(
-    'R-HLC-RESOLVED',
-    'With HLC, a store that confirms a resolved ts passes it on with its Raft messages, and every clock advances past it.',
-    [RESOLVED],
-    'rfcs#86, first draft, which lifts a clock above writes only',
-    'hlc-resolved-ts',
+  ...needing(
+    'hlc',
+    rule(
+      'R-RMT-LEADER',
+      'With HLC, a new leader advances its clock past the largest timestamp of its Region.',
+      [REGION_MAX_TS, CAUSALITY],
+      'rfcs#86, first draft',
+      'hlc-transfer',
+    ),
+    rule(
+      'R-RMT-APPENDED',
+      'With HLC, the largest timestamp of a Region counts what is in the log, not only what is applied.',
+      [REGION_MAX_TS, CAUSALITY],
+      'rfcs#86, first draft, which counts applied entries only',
+      'hlc-unapplied',
+    ),
+    rule(
+      'R-RMT-SNAP',
+      'With HLC, a snapshot brings the largest timestamp of its Region along.',
+      [REGION_MAX_TS, CAUSALITY],
+      'rfcs#86, first draft, which leaves snapshots out',
+      'h7-snapshot-without-max-ts',
+    ),
+    rule(
+      'R-RMT-SPLIT',
+      'With HLC, a new Region inherits the largest timestamp of the one it was split from.',
+      [REGION_MAX_TS, CAUSALITY],
+      'rfcs#86, first draft',
+      'hlc-split',
+    ),
+    rule(
+      'R-RMT-MERGE',
+      'With HLC, a leader that absorbs a Region advances its clock past the largest timestamp of both.',
+      [REGION_MAX_TS, CAUSALITY],
+      'rfcs#86, first draft',
+      'hlc-merge',
+    ),
+    rule(
+      'R-HLC-RESOLVED',
+      'With HLC, a store that confirms a resolved ts passes it on with its Raft messages, and every clock advances past it.',
+      [RESOLVED],
+      'rfcs#86, first draft, which lifts a clock above writes only',
+      'hlc-resolved-ts',
+    ),
   ),
   rule(
     'R-LOCK-BEFORE-TS',

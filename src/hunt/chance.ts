@@ -1,0 +1,18 @@
+import { must } from '../base/assert.ts';
+import type { Rng } from '../base/rng.ts';
+import { US_PER_MS } from '../model/time.ts';
+
+export function pick<T>(all: readonly T[], rng: Rng): T {
+  return must(all[rng.below(all.length)], 'one of several');
+}
+
+/** From 4 ms to 4 s, each order of magnitude as likely as the next. */
+export function span(rng: Rng): number {
+  return octave(4, 10, rng);
+}
+
+/** From `leastMs` to `octaves` doublings of it, each doubling as likely as the next. */
+export function octave(leastMs: number, octaves: number, rng: Rng): number {
+  const fromMs = leastMs << rng.below(octaves);
+  return rng.between(fromMs, 2 * fromMs) * US_PER_MS;
+}

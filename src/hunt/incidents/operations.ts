@@ -1,0 +1,120 @@
+import { DDL_OPS } from '../../model/catalogue.ts';
+import type { Action } from '../../model/command.ts';
+import { captureProcess } from '../../model/ids.ts';
+import { REPLICA_READS } from '../../model/reads.ts';
+import { readersOf } from '../../scenario/workloads/traits.ts';
+import { octave, pick } from '../chance.ts';
+import type { Place } from './place.ts';
+
+/** The steps of one thing that an operator or a client does, in their order. */
+type Operation = readonly Action[];
+
+const KEYS = ['b', 'g', 'p', 'w'];
+
+export function ofRegions({ scenario, region, leader, victim, stores, rng }: Place): Operation[] {
+  const others = stores.filter((store) => store !== leader);
+  const other = victim === leader ? pick(others.length > 0 ? others : stores, rng) : victim;
+  const neighbour = region === 1 ? 2 : region - 1;
+  // A split takes the next number.
+  const child = scenario.cluster.splitKeys.length + 2;
+  const transfer = (id: number, store: number): Action => ({ do: 'transferLeader', region: id, store });
+  const split: Action = { do: 'splitRegion', region, ...(rng.chance(1, 2) && { key: pick(KEYS, rng) }) };
+  const merge: Action = rng.chance(1, 2)
+    ? { do: 'mergeRegion', region, target: neighbour }
+    : { do: 'mergeRegion', region: neighbour, target: region };
+  const remove: Action = { do: 'removePeer', region, store: other };
+  return [
+    [transfer(region, other)],
+    [transfer(region, other), transfer(region, leader)],
+    [split],
+    [split, transfer(child, other)],
+    [merge],
+    [merge, pick([split, remove], rng)],
+    // The replica comes back by a snapshot.
+    [remove, { do: 'addPeer', region, store: other }, transfer(region, other)],
+  ];
+}
+
+/** A stand-in takes the store's replicas, and gives them to a new store on the same machine. */
+function ofStores({ scenario, region, leader, stores }: Place): Operation[] {
+  const az = scenario.cluster.stores[leader - 1]?.az ?? '';
+  const standIn = stores.length + 1;
+  return [
+    [
+      { do: 'addStore', az },
+      { do: 'deleteStore', store: leader },
+      { do: 'addStore', az, addressOf: leader },
+      { do: 'deleteStore', store: standIn },
+      { do: 'transferLeader', region, store: standIn + 1 },
+    ],
+  ];
+}
+
+/** Requests that no workload sends. A batch may name a key twice. */
+function ofClients({ rng }: Place): Operation[] {
+  const keys = [1, 2, 3, 4].map(() => pick(KEYS, rng));
+  const pairs = keys.map((key, i) => `${key}=v${i}`).join();
+  return [
+    [
+      { do: 'batchPut', pairs },
+      { do: 'batchGet', keys: KEYS.join() },
+    ],
+  ];
+}
+
+function ofChangefeeds({ scenario: { cluster }, rng }: Place): Operation[] {
+  if (cluster.changefeeds.length === 0) return [];
+  const { id: changefeed, startKey } = pick(cluster.changefeeds, rng);
+  const move = (): Action => {
+    const to = captureProcess(rng.below(Math.max(1, cluster.captures.length)));
+    return { do: 'moveSpan', changefeed, key: pick([startKey || 'a', 'w'], rng), to };
+  };
+  const restart: Operation = [
+    { do: 'pauseChangefeed', changefeed },
+    { do: 'resumeChangefeed', changefeed },
+  ];
+  return [
+    restart,
+    restart,
+    [{ do: 'resignOwner' }],
+    [move(), { do: 'resignOwner' }, move()],
+    [
+      { do: 'createChangefeed', changefeed: 'cf-hunt', sink: 'blackhole://' },
+      { do: 'pauseChangefeed', changefeed: pick(['cf-hunt', changefeed], rng) },
+    ],
+  ];
+}
+
+/** A schema change, and what makes the owner take it up again. */
+function ofTables(place: Place): Operation[] {
+  const { scenario, rng } = place;
+  const { tables = [] } = scenario.cluster;
+  if (tables.length === 0) return [];
+  const table = pick(tables, rng).name;
+  const change = (): Action => {
+    const op = pick(DDL_OPS, rng);
+    if (op === 'renameTable') return { do: 'ddl', op, table, to: 'ledger' };
+    if (op === 'addColumn') return { do: 'ddl', op, table, column: 'fee' };
+    if (op === 'addIndex' || op === 'dropColumn') return { do: 'ddl', op, table, column: 'amount' };
+    return { do: 'ddl', op, table: op === 'createTable' ? 'ledger' : table };
+  };
+  return [[change()], ...ofChangefeeds(place)].map((after) => [change(), ...after]);
+}
+
+function ofReaders({ scenario, rng }: Place): Operation[] {
+  return readersOf(scenario).flatMap(({ id: reader }) =>
+    [0, octave(250, 6, rng)].map((stalenessUs): Operation => [
+      { do: 'setReads', reader, replicaRead: pick(REPLICA_READS, rng), stalenessUs },
+    ]),
+  );
+}
+
+const LISTS = [ofRegions, ofStores, ofClients, ofChangefeeds, ofTables, ofTables, ofReaders];
+
+/** One of those that the document's cluster has something for. */
+export function drawOperation(place: Place): Operation {
+  return pick(
+    LISTS.flatMap((list) => list(place)),
+    place.rng,
+  );
+}
