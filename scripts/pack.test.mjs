@@ -138,9 +138,9 @@ describe.each([
       `export const typed: 0 extends 1 & typeof ${value} ? never : true = true;`;
     writeFileSync(
       path.join(folder, 'mine.ts'),
-      programIn('docs/interfaces.md') + isTyped('engine.doc.workload'),
+      programIn('docs/guides/package.md') + isTyped('engine.doc.workload'),
     );
-    writeFileSync(path.join(folder, 'demo.ts'), programIn('docs/demos.md') + isTyped('demo.page'));
+    writeFileSync(path.join(folder, 'demo.ts'), programIn('docs/guides/talks.md') + isTyped('demo.page'));
     const tsc = path.join(root, 'node_modules/typescript/bin/tsc');
     const { stdout, status } = spawnSync(process.execPath, [tsc], { cwd: folder, encoding: 'utf8' });
     expect({ stdout, status }).toEqual({ stdout: '', status: 0 });

@@ -1,3 +1,5 @@
+import { anchorsOf } from './links.mjs';
+
 /**
  * What references may point at.
  *
@@ -16,7 +18,7 @@ const NOTES = [
   /\b(?:B-\d{2}|I-[A-Z]\d+)[a-z]?\b/,
 ];
 
-/** A file of another repository, written as docs/protocols.md#sources says. */
+/** A file of another repository, written as docs/protocols/README.md#sources says. */
 const FOREIGN = /[\w/-]+: [\w.-]+\/[\w./-]+/g;
 
 const FILE = /(?<![\w./*<…-])(?:\.{1,2}\/)*((?:[\w-]+\/)*[\w-][\w.-]*\.(?:tsx?|mjs|md|css))(?![\w*/])/g;
@@ -41,13 +43,7 @@ export function projectOf(files, pages) {
     }
   }
   const anchors = Object.entries(pages).flatMap(([path, text]) =>
-    [...text.matchAll(/^#+ (.+)$/gm)].map(
-      ([, heading = '']) =>
-        `${path.split('/').at(-1)}#${heading
-          .toLowerCase()
-          .replaceAll(/[^\w -]/g, '')
-          .replaceAll(' ', '-')}`,
-    ),
+    anchorsOf(text).map((anchor) => `${path.split('/').at(-1)}#${anchor}`),
   );
   const histories = Object.values(pages).flatMap((text) => text.match(/(?<=^\| )H\d+[ab]?(?= )/gm) ?? []);
   return { files, endings, anchors: new Set(anchors), histories: new Set(histories) };
@@ -85,7 +81,7 @@ export function deadReferences(file, source, project) {
 function deadIds(text, { anchors, histories }) {
   return [
     ...NOTES.flatMap((note) => note.exec(text)?.[0] ?? []).map((id) => `no reader has ${id}`),
-    ...[...text.matchAll(/(?<![\w-])[a-z-]+\.md#[\w-]+/g)]
+    ...[...text.matchAll(/(?<![\w-])[A-Za-z-]+\.md#[\w-]+/g)]
       .filter(([link]) => !anchors.has(link))
       .map(([link]) => `there is no ${link}`),
     ...[...text.matchAll(/\bH\d{1,2}[ab]?\b/g)]

@@ -2,6 +2,8 @@ import { readdirSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { deadReferences, projectOf } from './references.mjs';
 import { listFiles, readSource, root } from './sources.mjs';
+import { deadLinks } from './links.mjs';
+import { CATALOGUE } from '../src/scenario/library/catalogue.ts';
 
 const atRoot = readdirSync(root, { withFileTypes: true })
   .filter((entry) => entry.isFile())
@@ -21,12 +23,16 @@ describe('references', () => {
     expect(texts.flatMap((file) => deadReferences(file, readSource(file), project))).toEqual([]);
   });
 
+  test('that are links of a page lead to a file and a heading', () => {
+    expect(files.filter((file) => file.endsWith('.md')).flatMap((file) => deadLinks(root, file))).toEqual([]);
+  });
+
   test('from docs/protocols/ to stories name stories of the library', () => {
     const stories = [...protocols.matchAll(/^\|.*\| ((?:`[a-z\d-]+`(?:, )?)+) +\|$/gm)].flatMap(
       ([, cell = '']) => cell.replaceAll('`', '').split(', '),
     );
     expect(stories.length).toBeGreaterThan(30);
-    expect(stories.filter((id) => !files.includes(`src/scenario/library/${id}.ts`))).toEqual([]);
+    expect(stories.filter((id) => !CATALOGUE.some((story) => story.id === id))).toEqual([]);
   });
 });
 

@@ -166,7 +166,7 @@ describe('registers', () => {
 });
 
 describe('transactions', () => {
-  const page = readFileSync(new URL('../../docs/sweeps.md', import.meta.url), 'utf8');
+  const page = readFileSync(new URL('../../docs/guides/sweeps.md', import.meta.url), 'utf8');
   const files = { 'lists.json': must(/```json\n(.*?)```/s.exec(page)?.[1], 'the document of the manual') };
   const LISTS = ['lists.json', '--until', '1.3s'];
 

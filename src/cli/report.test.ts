@@ -4,7 +4,8 @@ import { cli } from './testing.ts';
 
 test('run --json has the fields that the manual names, and no others', async () => {
   const { out } = await cli(['run', 'first-light', '--until', '1s', '--json'], { real: true });
-  const [, section = ''] = /## The report(.*?)\n## /s.exec(readFileSync('docs/interfaces.md', 'utf8')) ?? [];
+  const [, section = ''] =
+    /# The report(.*?)(?:\n## |$)/s.exec(readFileSync('docs/reference/report.md', 'utf8')) ?? [];
   const named = section
     .match(/^\|.*?\|/gm)
     ?.join('')

@@ -21,7 +21,7 @@ export interface LayoutsPlan {
   readonly only: readonly string[] | null;
 }
 
-/** What `raftide layouts --json` prints (docs/layouts.md). */
+/** What `raftide layouts --json` prints (docs/guides/layouts.md). */
 export interface LayoutsReport {
   readonly v: 1;
   readonly load: LayoutLoad;

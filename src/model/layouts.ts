@@ -2,7 +2,7 @@ import type { ZoneId } from './ids.ts';
 import type { Delivery } from './outcome.ts';
 import { US_PER_S } from './time.ts';
 
-/** What the runs of a layout come to (docs/layouts.md). Times are in ms. */
+/** What the runs of a layout come to (docs/guides/layouts.md). Times are in ms. */
 
 export const LAYOUT_LOADS = ['txn', 'raw'] as const;
 export type LayoutLoad = (typeof LAYOUT_LOADS)[number];

@@ -1,6 +1,6 @@
 import type { SimTime } from './time.ts';
 
-/** What a document says of the plan that it rehearses (docs/operators.md#plan-a-change). */
+/** What a document says of the plan that it rehearses (docs/guides/your-cluster.md#plan-a-change). */
 export interface RehearsalSpec {
   /** One second of the run stands for so many in the real cluster. */
   readonly speedup: number;

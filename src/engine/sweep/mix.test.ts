@@ -6,7 +6,7 @@ import { engineOf, storyOf } from '../testing.ts';
 import { lightened, Mix } from './mix.ts';
 import { runTrial } from './trial.ts';
 
-/** One story of each subsystem. docs/development.md has the command for many seeds. */
+/** One story of each subsystem. docs/internals/development.md has the command for many seeds. */
 const STORIES = [
   ...['first-light', 'store-replaced', 'fr-2-2-1', 'txn-bank', 'sql-sink', 'mq-consumer', 'storage-sink'],
   ...['dr-redo', 'both-directions', 'br-restore-then-follow', 'ckpt-whole-way'],

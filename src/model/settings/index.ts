@@ -12,7 +12,7 @@ import { TICDC } from './ticdc.ts';
 
 /**
  * Every setting, by server. Types, defaults and the shape of documents follow from this list. Times are µs unless a name
- * says otherwise. A comment gives a setting's name and value in the real system; docs/protocols.md#default-settings says which
+ * says otherwise. A comment gives a setting's name and value in the real system; docs/protocols/README.md#default-settings says which
  * file has it. Where a cost has no setting there (how long applying an entry takes), the value is a model and says so.
  */
 export const SETTINGS = {

@@ -3,7 +3,7 @@ import type { Cell } from '../table-row.ts';
 import { US_PER_MS, US_PER_S } from '../time.ts';
 import type { Ts } from '../ts.ts';
 
-/** The nouns of a streaming database (docs/streaming.md). */
+/** The nouns of a streaming database (docs/protocols/streaming.md). */
 
 /** `rich` in the default database, `audit.rich` in another. */
 export type ViewName = string;

@@ -13,7 +13,7 @@ import {
 } from './spec.ts';
 import type { Epoch, Policy, SystemParams, ViewName, ViewSpec } from './spec.ts';
 
-/** The SQL of the streaming database, from text to syntax (docs/streaming.md has the grammar). */
+/** The SQL of the streaming database, from text to syntax (docs/protocols/streaming.md has the grammar). */
 
 const COMPARISONS = ['=', '<>', '!=', '<', '<=', '>', '>='] as const;
 export type Comparison = (typeof COMPARISONS)[number];

@@ -49,7 +49,7 @@ export const LIMITS = {
   valueBytes: 1_048_576,
   /** One hour of simulated time: timestamps, series and keyframes are sized for it. */
   untilUs: 3_600 * US_PER_S,
-  /** What one run may come to hold, whatever its fields multiply to; it stops there (docs/interfaces.md#memory). */
+  /** What one run may come to hold, whatever its fields multiply to; it stops there (docs/reference/documents.md#memory). */
   memoryBytes: 1_000_000_000,
   commands: 1_000,
   churn: 16,

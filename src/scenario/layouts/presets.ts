@@ -4,7 +4,7 @@ import { US_PER_MS } from '../../model/time.ts';
 import { DEFAULT_CHANGEFEED, DEFAULT_CLUSTER, DEFAULT_CONFIG, DEFAULT_RUN } from '../document/defaults.ts';
 import type { ClusterSpec, ScenarioDoc } from '../document/document.ts';
 
-/** Common layouts over zones and cities (docs/layouts.md). The first letter of a zone is its city. */
+/** Common layouts over zones and cities (docs/guides/layouts.md). The first letter of a zone is its city. */
 
 export const PRESET_IDS = [
   'three-zones',

@@ -6,7 +6,7 @@ export type Feature = 'hlc' | 'relay' | 'readers' | 'redo' | 'syncpoints';
 
 /**
  * A protocol rule that a scenario can switch. With one off, the checks named here must catch what the real systems
- * suffered. docs/protocols.md#sources explains the short names of sources.
+ * suffered. docs/protocols/README.md#sources explains the short names of sources.
  */
 export interface RuleSpec {
   readonly id: string;

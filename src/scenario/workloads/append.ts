@@ -3,7 +3,7 @@ import { US_PER_MS } from '../../model/time.ts';
 import { flag, name, or, percent, section, time, whole } from '../document/schema-parts.ts';
 import { threads } from './parts.ts';
 
-/** Transactions that read lists and append to them, from which Elle infers the order of versions (docs/sweeps.md#client-histories). */
+/** Transactions that read lists and append to them, from which Elle infers the order of versions (docs/guides/sweeps.md#client-histories). */
 export interface AppendWorkload {
   readonly kind: 'append';
   readonly id: string;

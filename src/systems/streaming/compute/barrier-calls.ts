@@ -13,7 +13,7 @@ interface Failure {
 }
 
 /**
- * A compute node's side of unary barrier calls (docs/streaming.md#stream-or-unary-calls). The node can only answer, so it keeps what
+ * A compute node's side of unary barrier calls (docs/protocols/streaming.md#stream-or-unary-calls). The node can only answer, so it keeps what
  * its actors report, and why they failed, until meta asks.
  */
 export class BarrierCalls {

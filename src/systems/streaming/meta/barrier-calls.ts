@@ -5,7 +5,7 @@ import { namesOf } from './state.ts';
 import type { Job, MetaState, Pending } from './state.ts';
 
 /**
- * Meta's side of unary barrier calls (docs/streaming.md#stream-or-unary-calls). A view's share of a barrier goes through:
+ * Meta's side of unary barrier calls (docs/protocols/streaming.md#stream-or-unary-calls). A view's share of a barrier goes through:
  *
  *     injecting ──its node answers InjectBarrier──▶ injected ──so have all nodes: BarrierComplete──▶ collecting
  *
