@@ -1,5 +1,8 @@
+import { execFileSync, spawnSync } from 'node:child_process';
+import process from 'node:process';
 import { openDemo } from '../src/playwright/index.ts';
 import { expect, inspector, test } from './helpers.ts';
+import { TOOLS } from '../src/scenario/link/viewpoint.ts';
 
 /** The driver on a page that it is given. `scripts/pack.test.mjs` has it start its own browser and server, and record. */
 const QUICKLY = { url: './', pace: 0, rate: 5, timeout: '1m' } as const;
@@ -102,4 +105,65 @@ test('a mistake in a demo is one line, and the demo can go on', async ({ page })
     /: not within the timeout of 0.3 s; the run is at/,
   );
   await expect(hasty.waitForSentence('never')).rejects.toThrow('not within 0.3 s');
+});
+
+test("an action is answered with its own sentence, though the script's next command comes first", async ({
+  page,
+}) => {
+  const demo = await openDemo('first-light', { ...QUICKLY, page, at: '4.9s' });
+  const sentence = await demo.do('kill process=capture-b');
+  expect(sentence).toMatch(/^You killed capture B\. .* behind/);
+  expect((await demo.raftide.moment()).at).toBeGreaterThan(8_000_000);
+  expect(await demo.sentence()).toBe(sentence);
+  await demo.play('100ms');
+  expect(await demo.sentence()).toMatch(/^The script /);
+
+  await demo.open('first-light');
+  await demo.show({ rate: 20, look: 'instruments' });
+  await demo.seek('3s');
+  expect(await demo.do('kill process=store-1', { wait: false })).toMatch(/^You killed store 1\./);
+  expect(await demo.raftide.sentence()).toBe(await demo.sentence());
+  await demo.raftide.undo();
+  expect(await demo.do('pauseChangefeed changefeed=cf-1')).toMatch(/^You paused /);
+});
+
+test("the driver opens one's own document with any tool", async ({ page }) => {
+  const demo = await openDemo({ v: 1, id: 'mine' }, { ...QUICKLY, page, look: 'instruments' });
+  await expect(page.getByRole('tabpanel')).toBeVisible();
+  for (const view of TOOLS) {
+    await demo.show({ view });
+    await expect.poll(() => page.url()).toContain(`tool=${view}`);
+    expect(await demo.sentence()).not.toBe('');
+  }
+});
+
+test('two simulated seconds at rate 1 are two seconds of video, however slow the machine is', async ({
+  page,
+}, info) => {
+  test.skip(
+    spawnSync('ffmpeg', ['-version']).status !== 0 && process.env['NEEDS_PROGRAMS'] !== '1',
+    'no ffmpeg',
+  );
+  const size = { width: 720, height: 480 };
+  const demo = await openDemo('first-light', { ...QUICKLY, page, at: '0.5s', rate: 1, pace: 1, size });
+  const session = await page.context().newCDPSession(page);
+  await session.send('Emulation.setCPUThrottlingRate', { rate: 3 });
+  const file = info.outputPath('two.mp4');
+  await demo.record(file);
+  await demo.play('2s');
+  await demo.hold('1s');
+  await demo.stopRecording();
+
+  const framesOf = (filter: string) =>
+    execFileSync('ffmpeg', ['-v', 'error', '-i', file, '-vf', filter, '-f', 'framecrc', '-'], {
+      encoding: 'utf8',
+    }).match(/^0,/gm)?.length ?? 0;
+  expect(Math.abs(framesOf('null') - 90)).toBeLessThanOrEqual(1);
+  // Of frames that look alike, `mpdecimate` keeps the first.
+  expect(framesOf('trim=end=2,mpdecimate')).toBeGreaterThanOrEqual(59);
+  expect(framesOf('trim=start=2.4,mpdecimate')).toBe(1);
+
+  // The page's clock runs again.
+  await demo.play('100ms');
+  expect(await demo.raftide.moment()).toMatchObject({ at: 2_600_000 });
 });

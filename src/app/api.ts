@@ -172,6 +172,15 @@ function lookingCalls(page: Page, ready: Promise<true>) {
       await ready;
       return (await import('./presenting.ts')).show(page, wanted);
     },
+    async sentence() {
+      await ready;
+      return (await import('./presenting.ts')).sentence();
+    },
+    async stepClock(ms) {
+      await ready;
+      await (await import('./presenting.ts')).stepClock(page, ms);
+      return momentOf(page);
+    },
     async inspect(ref) {
       await ready;
       const inspection = await engine.inspect(ref);

@@ -38,6 +38,7 @@ export function checkedApi(api: RaftideApi): RaftideApi {
     // These have no `Result`, so they reject.
     play: async (rate) => await api.play(orThrow(playRate('rate', rate)) ?? undefined),
     step: async (what) => await api.step(orThrow(stepKind('what', what))),
+    stepClock: async (ms) => await api.stepClock(orThrow(clockStep('ms', ms))),
     select: async (ref) => await api.select(orThrow(selectionOrNull('ref', ref))),
     inspect: async (ref) => await api.inspect(orThrow(anyRef('ref', ref))),
   };
@@ -69,6 +70,10 @@ const playRate = orNull(
   expecting('simulated seconds per second, above 0', (input) =>
     typeof input === 'number' && input > 0 ? input : undefined,
   ),
+);
+
+const clockStep = expecting('milliseconds from 0 to 60000, or null', (input) =>
+  input === null || (typeof input === 'number' && input >= 0 && input <= 60_000) ? input : undefined,
 );
 
 const playGoal: Shape<Condition | number> = (name, input) => {

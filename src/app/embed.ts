@@ -54,6 +54,7 @@ const CALLS = [
   'playUntil',
   'show',
   'moment',
+  'sentence',
   'commands',
   'undo',
   'redo',

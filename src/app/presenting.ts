@@ -12,6 +12,7 @@ import { narrate } from '../ui/narration/narrate.ts';
 import { showView, toggleDock, VIEWS } from '../ui/state/tools.ts';
 import { say } from '../ui/strings/index.ts';
 import { THEME_CHOICES } from '../ui/theme/theme.ts';
+import { stepPageClock } from '../ui/state/page-host.ts';
 
 /** The calls of `window.raftide` that only demos and embedding pages need. They are fetched on first use. */
 
@@ -52,7 +53,8 @@ export async function playUntil(
   }
   if (goal === 'outcome' && store.getState().episode === null) return fail('nothing was done to the run yet');
   const end = (state: UiState) => (goal === 'outcome' ? (state.experiment?.closedAt ?? Infinity) : goal);
-  const { holdAt } = store.getState();
+  const { holdAt, episode } = store.getState();
+  if (goal === 'outcome') store.setState({ heldEpisode: episode });
   await playWhile(page, (state) => {
     const at = end(state);
     // On a slow machine the playhead could overtake the experiment, and would have to jump back to its close.
@@ -62,18 +64,47 @@ export async function playUntil(
   });
   store.setState({ holdAt });
   const at = end(store.getState());
-  if (store.getState().cursor >= at) await controller.seek(at);
+  const isThere = store.getState().cursor >= at;
+  if (isThere) await controller.seek(at);
+  else store.setState({ heldEpisode: null });
   // The end of a run, as at a violation, is an outcome too.
-  else if (goal !== 'outcome' || !controller.atEnd()) return whyNot(page);
+  if (!isThere && (goal !== 'outcome' || !controller.atEnd())) return whyNot(page);
   await controller.idle();
   const state = store.getState();
   return ok(plainOf(narrate(state, state.frame, state.cursor).words));
 }
 
+/** The sentence as it stands on the page, whichever screen is open. */
+export async function sentence(): Promise<string> {
+  await nextFrame();
+  return document.querySelector('[data-caption]')?.textContent ?? '';
+}
+
+/** Resolves when the run, the sentence and the style's animations stand where they would after `ms` on an infinitely fast machine. */
+export async function stepClock({ controller }: Page, ms: number | null): Promise<void> {
+  stepPageClock(ms);
+  if (ms === null) {
+    for (const animation of document.getAnimations()) if (animation.playState === 'paused') animation.play();
+    return;
+  }
+  await nextFrame();
+  await controller.idle();
+  await nextFrame();
+  for (const animation of document.getAnimations()) {
+    // One that is not paused yet has begun since the last step.
+    const atMs = ms + (animation.playState === 'paused' ? Number(animation.currentTime) : 0);
+    animation.pause();
+    if (atMs < Number(animation.effect?.getComputedTiming().endTime)) animation.currentTime = atMs;
+    else animation.finish();
+  }
+}
+
+const nextFrame = () => new Promise(requestAnimationFrame);
+
 /** Also ends when anybody else pauses the run. */
 async function playWhile({ store, controller }: Page, goesOn: (state: UiState) => boolean): Promise<void> {
   if (goesOn(store.getState())) controller.play();
-  while (store.getState().playing && goesOn(store.getState())) await new Promise(requestAnimationFrame);
+  while (store.getState().playing && goesOn(store.getState())) await nextFrame();
   controller.pause();
   await controller.idle();
 }

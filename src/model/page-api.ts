@@ -41,6 +41,13 @@ export interface RaftideApi {
   show(wanted: Showing): Promise<Result<true>>;
   /** Where the playhead is. */
   moment(): Promise<Moment>;
+  /** The sentence on the page, as plain text. */
+  sentence(): Promise<string>;
+  /**
+   * For recording a video: stops the page's clock, moves it on by `ms` of the viewer's time, and resolves when that picture is drawn.
+   * A run that plays then moves only with these steps. Null lets the clock run again.
+   */
+  stepClock(ms: number | null): Promise<Moment>;
   /** Takes the last command back, or forward again. */
   undo(): Promise<Result<Moment>>;
   redo(): Promise<Result<Moment>>;

@@ -1,4 +1,3 @@
-import { setTimeout as sleep } from 'node:timers/promises';
 import type { Page } from 'playwright-core';
 import type { Action } from '../model/command.ts';
 import type { Condition } from '../model/condition.ts';
@@ -9,6 +8,7 @@ import { formatAction } from '../scenario/actions/index.ts';
 import { parseAction, parseActionObject } from '../scenario/actions/parse-action.ts';
 import { libraryList } from '../scenario/library/index.ts';
 import { didYouMean } from '../scenario/nearest.ts';
+import { type Clock, REAL_TIME } from './clock.ts';
 import { Controls } from './controls.ts';
 import type { Offer } from './controls.ts';
 import { DemoError, microseconds, positive, valueOf } from './errors.ts';
@@ -21,6 +21,7 @@ import type { Launched } from './launch.ts';
 
 /** How long an audience gets for a sentence. */
 const READING_MS = { first: 800, perLetter: 35 };
+const TIMEOUT_LOOK_MS = 100;
 
 export interface Appearance extends Omit<Showing, 'caption'> {
   /** Of the page, in CSS pixels. */
@@ -48,8 +49,12 @@ export class Demo {
   ) {
     this.page = launched.page;
     this.raftide = remoteApi(this.page);
-    const pointer = new Pointer(this.page, pace, timeoutMs);
+    const pointer = new Pointer(this.page, () => this.clock, pace, timeoutMs);
     this.controls = new Controls(this.page, this.raftide, pointer, timeoutMs);
+  }
+
+  private get clock(): Clock {
+    return this.recording?.camera ?? REAL_TIME;
   }
 
   /* ---- what is shown ------------------------------------------------------------------------------------ */
@@ -88,7 +93,7 @@ export class Demo {
   /** The sentence on the page. */
   async sentence(): Promise<string> {
     await this.controls.settle();
-    return (await this.page.locator('[data-caption]').first().textContent()) ?? '';
+    return this.raftide.sentence();
   }
 
   /* ---- acting: each answers with the page's sentence ---------------------------------------------------------- */
@@ -176,36 +181,28 @@ export class Demo {
   /** Plays until the page's sentence has these words, and answers with all of it. The run stops within a frame of that. */
   async waitForSentence(words: string | RegExp): Promise<string> {
     await this.caption(null);
-    const { sentence, why } = await this.page.evaluate(
-      async ({ wanted, timeoutMs }) => {
-        const read = () => document.querySelector('[data-caption]')?.textContent ?? '';
-        const isThere = () =>
-          typeof wanted === 'string' ? read().includes(wanted) : read().search(wanted) >= 0;
-        const end = performance.now() + timeoutMs;
-        await new Promise(requestAnimationFrame);
-        if (!isThere()) await window.raftide.play();
-        while (!isThere() && performance.now() < end && (await window.raftide.moment()).playing)
-          await new Promise(requestAnimationFrame);
-        const seen = isThere() ? read() : null;
-        const { playing } = await window.raftide.moment();
-        await window.raftide.pause();
-        await new Promise(requestAnimationFrame);
-        if (seen !== null || isThere()) return { sentence: seen ?? read(), why: null };
-        return {
-          sentence: read(),
-          why: playing ? `not within ${timeoutMs / 1_000} s` : 'the run has stopped',
-        };
-      },
-      { wanted: words, timeoutMs: this.timeoutMs },
-    );
-    if (why !== null)
-      throw new DemoError(`waitForSentence ${quoted(words)}: ${why}; the page says "${sentence}"`);
-    return sentence;
+    const isThere = (text: string) =>
+      typeof words === 'string' ? text.includes(words) : text.search(words) >= 0;
+    const { clock } = this;
+    const endMs = clock.now() + this.timeoutMs;
+    let sentence = await this.raftide.sentence();
+    if (isThere(sentence)) return sentence;
+    await this.raftide.play();
+    let isPlaying = true;
+    while (isPlaying && !isThere(sentence) && clock.now() < endMs) {
+      isPlaying = (await this.raftide.moment()).playing;
+      sentence = await this.raftide.sentence();
+    }
+    await this.raftide.pause();
+    if (!isThere(sentence)) sentence = await this.sentence();
+    if (isThere(sentence)) return sentence;
+    const why = isPlaying ? `not within ${this.timeoutMs / 1_000} s` : 'the run has stopped';
+    throw new DemoError(`waitForSentence ${quoted(words)}: ${why}; the page says "${sentence}"`);
   }
 
   /** Leaves the picture standing, for a span of the audience's time. */
   async hold(span: string): Promise<void> {
-    await sleep((microseconds('hold', span) / 1_000) * this.pace);
+    await this.clock.wait((microseconds('hold', span) / 1_000) * this.pace);
   }
 
   /* ---- what is kept ----------------------------------------------------------------------------------------- */
@@ -284,26 +281,32 @@ export class Demo {
     gesture: () => Promise<void>,
     { wait = true }: ActionOptions,
   ): Promise<string> {
-    const at = await this.controls.command(step, gesture);
-    await this.caption(null);
-    if (!wait) {
-      // With the dock closed, the click has started the run.
+    const camera = this.recording?.camera ?? { isStandingBy: false };
+    camera.isStandingBy = true;
+    try {
+      const at = await this.controls.command(step, gesture);
+      // With the dock closed, the click has started the run, which may have reached the script's next command.
       await this.raftide.pause();
       await this.raftide.seek(at);
-      return this.sentence();
+      await this.caption(null);
+    } finally {
+      camera.isStandingBy = false;
     }
+    if (!wait) return this.sentence();
     const sentence = await this.playUntil(step, 'outcome');
     await this.read(sentence);
     return sentence;
   }
 
   private async playUntil(step: string, goal: Condition | number): Promise<string> {
+    const { clock } = this;
+    const endMs = clock.now() + this.timeoutMs;
     let isLate = false;
     // Repeated, because a pause has no effect on a run that has not begun to play.
     const timer = setInterval(() => {
-      isLate = true;
-      this.raftide.pause().catch(() => undefined);
-    }, this.timeoutMs);
+      isLate = clock.now() >= endMs;
+      if (isLate) this.raftide.pause().catch(() => undefined);
+    }, TIMEOUT_LOOK_MS);
     const done = await this.raftide.playUntil(goal).finally(() => clearInterval(timer));
     if (isLate && !done.ok) {
       const at = formatMoment((await this.raftide.moment()).at);
@@ -316,7 +319,7 @@ export class Demo {
 
   private async read(words: string): Promise<void> {
     await this.controls.settle();
-    await sleep((READING_MS.first + READING_MS.perLetter * words.length) * this.pace);
+    await this.clock.wait((READING_MS.first + READING_MS.perLetter * words.length) * this.pace);
   }
 }
 

@@ -15,7 +15,7 @@ export interface DemoOptions extends Appearance, LaunchOptions {
   readonly at?: string;
   /** Multiplies the time that the pointer takes, and all pauses for the audience. With 0 there are none. Default: 1. */
   readonly pace?: number;
-  /** The longest that one step may wait, in real time. Default: `'2m'`. */
+  /** The longest that one step may wait: in real time, or in the video's time while one is recorded. Default: `'2m'`. */
   readonly timeout?: string;
 }
 

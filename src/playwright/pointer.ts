@@ -1,5 +1,5 @@
-import { setTimeout as sleep } from 'node:timers/promises';
 import type { Locator, Page } from 'playwright-core';
+import type { Clock } from './clock.ts';
 
 const GLIDE_MS = 550;
 /** Long enough to see what the page previews under the pointer. */
@@ -12,6 +12,7 @@ export class Pointer {
 
   constructor(
     private readonly page: Page,
+    private readonly clock: () => Clock,
     private readonly pace: number,
     private readonly timeoutMs: number,
   ) {}
@@ -27,23 +28,30 @@ export class Pointer {
   }
 
   async type(text: string): Promise<void> {
-    await this.page.keyboard.type(text, { delay: KEY_MS * this.pace });
-    await sleep(HOVER_MS * this.pace);
+    const start = this.clock().now();
+    for (const [i, letter] of Array.from(text).entries()) {
+      await this.page.keyboard.type(letter);
+      // Counted from the start, since a frame may be longer than the time between two keys.
+      const leftMs = start + (i + 1) * KEY_MS * this.pace - this.clock().now();
+      if (leftMs > 0) await this.clock().wait(leftMs);
+    }
+    await this.clock().wait(HOVER_MS * this.pace);
     await this.page.keyboard.press('Enter');
   }
 
   private async glideTo(x: number, y: number): Promise<void> {
     await this.page.evaluate(drawPointer);
     const from = this.at ?? { x: x + 160, y: y - 120 };
-    const start = performance.now();
+    const start = this.clock().now();
     // By the clock, not in counted steps: a slow machine makes fewer of them.
     for (let part = 0; part < 1;) {
-      part = this.pace === 0 ? 1 : Math.min(1, (performance.now() - start) / (GLIDE_MS * this.pace));
+      part = this.pace === 0 ? 1 : Math.min(1, (this.clock().now() - start) / (GLIDE_MS * this.pace));
       const eased = part * part * (3 - 2 * part);
       await this.page.mouse.move(from.x + (x - from.x) * eased, from.y + (y - from.y) * eased);
+      if (part < 1) await this.clock().nextFrame();
     }
     this.at = { x, y };
-    await sleep(HOVER_MS * this.pace);
+    await this.clock().wait(HOVER_MS * this.pace);
   }
 }
 

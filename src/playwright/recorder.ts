@@ -1,22 +1,25 @@
 import { execFile } from 'node:child_process';
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { linkSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import process from 'node:process';
 import { promisify } from 'node:util';
 import type { Page } from 'playwright-core';
+import { Camera } from './camera.ts';
 import { DemoError, firstLine, microseconds, positive } from './errors.ts';
+import { remoteApi } from './remote.ts';
 
 export interface VideoOptions {
   /** In pixels. Default: the page's. */
   readonly width?: number;
   /** Default: 30, and 10 for a GIF or WebP. */
   readonly fps?: number;
-  /** Speeds the video up or slows it down to this length, such as `'15s'`. Default: as long as the demo took. */
+  /** Speeds the video up or slows it down to this length, such as `'15s'`. Default: as long as the demo takes for an audience. */
   readonly length?: string;
 }
 
 export interface Recording {
+  readonly camera: Camera;
   /** Writes the video. */
   stop(): Promise<void>;
 }
@@ -43,8 +46,8 @@ const FORMATS: Readonly<Record<string, Format>> = {
 };
 
 /**
- * Keeps the frames that Chromium paints, and has ffmpeg encode them afterwards, when it no longer slows the page. Playwright's own
- * recorder needs a download of its own, and writes only WebM.
+ * Keeps a picture of each frame, and has ffmpeg encode them afterwards. Playwright's own recorder goes by the wall clock, needs a
+ * download of its own, and writes only WebM.
  */
 export async function startRecording(page: Page, file: string, options: VideoOptions): Promise<Recording> {
   const format = FORMATS[path.extname(file).toLowerCase()];
@@ -67,28 +70,35 @@ export async function startRecording(page: Page, file: string, options: VideoOpt
   const folder = mkdtempSync(path.join(tmpdir(), 'raftide-frames-'));
   const remove = () => rmSync(folder, { recursive: true, force: true });
   process.once('exit', remove);
-  const frames: { readonly name: string; readonly ms: number }[] = [];
-  const first = new Promise((resolve) => session.once('Page.screencastFrame', resolve));
-  session.on('Page.screencastFrame', ({ data, sessionId, metadata }) => {
-    const name = `${frames.length}.${format.frames}`;
-    writeFileSync(path.join(folder, name), data, 'base64');
-    frames.push({ name, ms: metadata.timestamp === undefined ? Date.now() : metadata.timestamp * 1_000 });
-    // The last frame may arrive while the session closes.
-    session.send('Page.screencastFrameAck', { sessionId }).catch(() => undefined);
-  });
-  await session.send('Page.startScreencast', { format: format.frames, quality: 92 });
-  await first;
+  const nameOf = (frame: number | '%d') => path.join(folder, `${frame}.${format.frames}`);
+  let [count, last] = [0, ''];
+  const shoot = async () => {
+    const wanted = { format: format.frames, quality: 92, optimizeForSpeed: true };
+    const { data } = await session.send('Page.captureScreenshot', wanted);
+    writeFileSync(nameOf(count++), data, 'base64');
+    const isNew = data !== last;
+    last = data;
+    return isNew;
+  };
+  const repeat = () => linkSync(nameOf(count - 1), nameOf(count++));
+  const raftide = remoteApi(page);
+  await raftide.stepClock(0);
+  const camera = new Camera(raftide, { shoot, repeat }, 1_000 / fps);
 
   return {
+    camera,
     async stop() {
-      const endMs = Date.now();
-      // A page that is already closed still gets its video.
-      await session.detach().catch(() => undefined);
       try {
-        const list = path.join(folder, 'frames.txt');
-        writeFileSync(list, concatList(frames, endMs, lengthMs));
+        await camera.stop();
+        // A page that is already closed still gets its video.
+        if (!page.isClosed()) {
+          if (count === 0) await shoot();
+          await raftide.stepClock(null);
+          await session.detach();
+        }
+        const takenFps = lengthMs === null ? fps : (1_000 * count) / lengthMs;
         const filter = `fps=${fps},scale=trunc(${width}/2)*2:-2:flags=lanczos,${format.filter}`;
-        const input = ['-y', '-v', 'error', '-f', 'concat', '-i', list];
+        const input = ['-y', '-v', 'error', '-framerate', String(takenFps), '-i', nameOf('%d')];
         await ffmpeg([...input, '-filter_complex', filter, ...format.args.split(' '), path.resolve(file)]);
       } finally {
         process.off('exit', remove);
@@ -96,21 +106,6 @@ export async function startRecording(page: Page, file: string, options: VideoOpt
       }
     },
   };
-}
-
-/** Chromium sends a frame only when the picture changes, so each lasts until the next. ffmpeg ignores the last entry's duration. */
-function concatList(
-  frames: readonly { name: string; ms: number }[],
-  endMs: number,
-  lengthMs: number | null,
-): string {
-  const inOrder = frames.toSorted((a, b) => a.ms - b.ms);
-  const speed = lengthMs === null ? 1 : Math.max(1, endMs - (inOrder[0]?.ms ?? 0)) / lengthMs;
-  const entries = inOrder.map(({ name, ms }, i) => {
-    const seconds = Math.max(1, (inOrder[i + 1]?.ms ?? endMs) - ms) / 1_000 / speed;
-    return `file ${name}\nduration ${seconds.toFixed(6)}\n`;
-  });
-  return `${entries.join('')}file ${inOrder.at(-1)?.name ?? ''}\n`;
 }
 
 async function ffmpeg(args: readonly string[]): Promise<void> {

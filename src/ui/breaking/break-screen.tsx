@@ -25,6 +25,7 @@ import { LostRowsPicture } from './lost-rows-picture.tsx';
 import { Steps } from './steps-list.tsx';
 import { TimelinePicture } from './timeline-picture.tsx';
 import './breaking.css';
+import { PAGE_HOST } from '../state/page-host.ts';
 
 /** What a viewer needs to take both runs in, and not longer. */
 const PLAYS_MS = 5_000;
@@ -265,9 +266,9 @@ function usePlayed(both: Both | null): { share: number; again: () => void } {
   const [part, setPart] = useState(0);
   useEffect(() => {
     if (both === null || reduced) return undefined;
-    const began = performance.now();
+    const began = PAGE_HOST.now();
     const timer = setInterval(() => {
-      const next = Math.min(1, (performance.now() - began) / PLAYS_MS);
+      const next = Math.min(1, (PAGE_HOST.now() - began) / PLAYS_MS);
       setPart(next);
       if (next === 1) clearInterval(timer);
     }, 50);

@@ -33,6 +33,8 @@ const BUDGET_BEHIND_MS = 30;
 const BUDGET_TRAVEL_MS = 100;
 /** A link's first portion is long, so that the worker does not wait while the page mounts its panes. */
 const BUDGET_OPENING_MS = 600;
+/** A frame of a video waits for the engine. */
+const BUDGET_RECORDING_MS = 60_000;
 
 /** A page that was hidden must not leap when it comes back. */
 const LONGEST_FRAME_MS = 100;
@@ -482,7 +484,9 @@ export class Controller {
     // While the engine works, time adds up: the next answer catches up with it.
     if (frame === null || this.turns.taken || this.advancing) return;
     const now = this.host.now();
-    const elapsed = Math.min(LONGEST_FRAME_MS, now - this.lastTick);
+    const isHeld = this.host.isHeld?.() === true;
+    if (isHeld && now === this.lastTick) return;
+    const elapsed = Math.min(isHeld ? Infinity : LONGEST_FRAME_MS, now - this.lastTick);
     this.lastTick = now;
     const target = Math.min(untilUs, playOn(pace, cursor, elapsed * 1_000, rate));
     if (target < frame.validUntil && target < untilUs) {
@@ -490,16 +494,17 @@ export class Controller {
       this.picture.show(false);
       this.story.refreshSometimes();
     } else {
-      void this.advanceTo(target);
+      void this.advanceTo(target, isHeld);
     }
   };
 
-  private async advanceTo(target: SimTime): Promise<void> {
+  private async advanceTo(target: SimTime, isUnhurried: boolean): Promise<void> {
     const session = this.session;
     this.advancing = true;
     try {
       const { watch } = this;
-      const budgetMs = this.behind ? BUDGET_BEHIND_MS : BUDGET_MS;
+      const usualMs = this.behind ? BUDGET_BEHIND_MS : BUDGET_MS;
+      const budgetMs = isUnhurried ? BUDGET_RECORDING_MS : usualMs;
       const moved: Moved & { readonly met?: string | null } = await (watch === null
         ? this.engine.advance(Math.floor(target), budgetMs)
         : this.engine.runUntil(watch.condition, budgetMs, Math.floor(target)));

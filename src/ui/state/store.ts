@@ -138,6 +138,8 @@ export interface UiState {
   readonly tracedFrom: SimTime | null;
   /** The commands that the story view's sentence is about, and the run compared with and without them. */
   readonly episode: Episode | null;
+  /** The episode that a script waits for. It is told to its end, even if the story's next command comes first. */
+  readonly heldEpisode: Episode | null;
   readonly experiment: ExperimentState | null;
   readonly followed: FollowedWrite | null;
   /** A script's caption, shown in place of the page's sentence. */
@@ -200,6 +202,7 @@ export type UiStore = StoreApi<UiState>;
 export const UNTOLD = {
   tracedFrom: null,
   episode: null,
+  heldEpisode: null,
   experiment: null,
   followed: null,
   ownCaption: null,

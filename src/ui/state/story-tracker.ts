@@ -104,7 +104,7 @@ export class StoryTracker {
       this.madeFrom.scenario !== scenario ||
       this.madeFrom.commands !== commands;
     if (isNew) this.regroup(original, scenario);
-    const episode = episodeAt(this.episodes, cursor);
+    const episode = this.stillHeld(isNew) ?? episodeAt(this.episodes, cursor);
     if (!isNew && episode?.spec.commands.join() === known?.spec.commands.join()) {
       // Each caption and each command of a script ends a quiet stretch.
       if (this.store.getState().tracedFrom === Infinity) this.setPace();
@@ -119,6 +119,16 @@ export class StoryTracker {
     this.setPace();
     this.again = true;
     if (!this.asking) void this.askWhileWanted();
+  }
+
+  /** Lets the held episode go when the commands change, or the playhead leaves its span. */
+  private stillHeld(isNew: boolean): Episode | null {
+    const { heldEpisode, experiment, cursor } = this.store.getState();
+    if (heldEpisode === null) return null;
+    if (!isNew && heldEpisode.lastAt <= cursor && cursor <= (experiment?.closedAt ?? Infinity))
+      return heldEpisode;
+    this.store.setState({ heldEpisode: null });
+    return null;
   }
 
   private async askExperiment(): Promise<void> {

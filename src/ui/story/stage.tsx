@@ -40,6 +40,7 @@ import { TopRows } from '../stage/top-rows.tsx';
 import { ZoneRows } from '../stage/zone-rows.tsx';
 import { ownViewOf, stagePartsOf, visibleRun } from './parts.ts';
 import './stage.css';
+import { PAGE_HOST } from '../state/page-host.ts';
 
 const StageSubject = late(async () => (await import('../pictures/stage-subject.tsx')).StageSubject);
 
@@ -317,7 +318,7 @@ function usePainter(scene: Scene, reads: ReadsPart | null) {
   });
   const paint = useCallback<Paint>(
     (ctx, state, colours) => {
-      painter.paint(ctx, state, colours, newest.current, performance.now(), reads);
+      painter.paint(ctx, state, colours, newest.current, PAGE_HOST.now(), reads);
       // For tests and the page's benchmark, which cannot read a canvas.
       const count = String(painter.messages);
       if (box.current !== null && box.current.dataset['messages'] !== count)
