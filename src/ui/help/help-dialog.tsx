@@ -7,43 +7,7 @@ import type { Strings } from '../strings/en/index.ts';
 import { sayLong } from '../strings/long.ts';
 import { Sheet } from '../widgets/dialog.tsx';
 import { Said } from '../glossary/term.tsx';
-
-const KEYS: readonly (readonly [readonly string[], keyof Strings['guide']['keys']])[] = [
-  [['Space'], 'play'],
-  [['.'], 'event'],
-  [['M'], 'message'],
-  [['T'], 'tick'],
-  [['O'], 'selection'],
-  [['[', ']'], 'messages'],
-  [[','], 'back'],
-  [['←', '→'], 'sentences'],
-  [['A'], 'left'],
-  [['D'], 'right'],
-  [['W'], 'faster'],
-  [['S'], 'slower'],
-  [['Home'], 'home'],
-  [['End'], 'end'],
-  [['1', '2', '3', '4'], 'panels'],
-  [['I', 'L', 'C'], 'details'],
-  [['←', '↑', '↓', '→'], 'focus'],
-  [['Enter'], 'actions'],
-  [['P'], 'pickUp'],
-  [['Ctrl K'], 'palette'],
-  [['G'], 'stories'],
-  [['E'], 'author'],
-  [['H'], 'glossary'],
-  [['U'], 'until'],
-  [['V'], 'compare'],
-  [['B'], 'breakIt'],
-  [['P'], 'look'],
-  [['F'], 'full'],
-  [['Ctrl Z'], 'undo'],
-
-  [['N'], 'theme'],
-  [['Y'], 'link'],
-  [['Esc'], 'escape'],
-  [['?'], 'help'],
-];
+import { KEYS } from './key-list.ts';
 
 export function HelpDialog() {
   const { store } = usePage();

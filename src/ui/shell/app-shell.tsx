@@ -6,6 +6,7 @@ import { HeaderBar } from '../widgets/header-bar.tsx';
 import { Announcer } from './announcer.tsx';
 import { Guard } from '../widgets/guard.tsx';
 import { installKeys } from './keys.ts';
+import { installRemote } from './remote.ts';
 import { PageContext, usePage, useUi } from '../state/context.ts';
 import type { Page } from '../state/page.ts';
 import type { DialogId } from '../state/store.ts';
@@ -45,6 +46,7 @@ const DIALOGS: Readonly<Record<DialogId, ComponentType>> = {
 
 export function AppShell({ page }: { page: Page }) {
   useEffect(() => installKeys(page), [page]);
+  useEffect(() => installRemote(page), [page]);
   return (
     <PageContext.Provider value={page}>
       <Everything />

@@ -77,8 +77,9 @@ export function installKeys(page: Page): () => void {
   });
 }
 
-/** Shows the story on the page without the rule that it is about. */
+/** Shows the story on the page without the rule that it is about, or whole again. */
 async function breakIt({ store, controller }: Page): Promise<void> {
+  if (brokenRuleOf(store.getState().screen) !== null) return showBroken(store, null);
   const { ruleFor } = await import('../state/rules.ts');
   const rule = ruleFor(store.getState());
   if (rule === null) controller.toast('info', say.breaking.noRule);

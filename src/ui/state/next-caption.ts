@@ -7,10 +7,27 @@ const STRIDE_US = 1_700_000;
 /** So many strides are tried before the page gives up: a minute of most stories. */
 const STRIDES_MAX = 80;
 
-/** Goes on until something new is told, and waits there; or back to what was told before. */
+/** When the sentence at the playhead began. */
+function sentenceSince({ store }: Controller): SimTime {
+  const state = store.getState();
+  return narrate(state, state.frame, state.cursor).at;
+}
+
+/** Plays until the next sentence has come, and pauses there. It also ends when anybody else pauses the run. */
+export async function playToCaption(controller: Controller, isWanted: () => boolean): Promise<void> {
+  await controller.idle();
+  if (!isWanted()) return;
+  const known = sentenceSince(controller);
+  controller.play();
+  while (controller.store.getState().playing && sentenceSince(controller) <= known)
+    await new Promise(requestAnimationFrame);
+  controller.pause();
+}
+
+/** Jumps to the next sentence, or back to the one before, and pauses there. */
 export async function goToCaption(controller: Controller, by: 1 | -1): Promise<void> {
   const { store } = controller;
-  const since = (): SimTime => narrate(store.getState(), store.getState().frame, store.getState().cursor).at;
+  const since = () => sentenceSince(controller);
   const go = async (at: SimTime): Promise<void> => {
     await controller.seek(at);
     await controller.idle();

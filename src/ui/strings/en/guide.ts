@@ -6,7 +6,9 @@ export const guide = {
     keys: {
       breakIt: 'the same story without its rule',
       look: 'open or close the tools',
-      full: 'the whole screen',
+      full: 'full screen',
+      remote: 'in full screen: play to the next sentence, or go back',
+      blank: 'in full screen: blank the screen, and show it again',
       compare: 'compare this run with another',
       pickUp: 'with the tools open, pick a replica up; arrows choose a store, Enter lets go',
       messages: 'select a message in flight',

@@ -8,6 +8,8 @@ export const guide: Said<typeof english> = {
       breakIt: '没有这条规则的同一个故事',
       look: '打开或收起工具',
       full: '全屏',
+      remote: '全屏时：播放到下一句，或回到上一句',
+      blank: '全屏时：黑屏，再按恢复',
       compare: '与另一次运行比较',
       pickUp: '工具打开时拿起一个副本；方向键选 store，Enter 放下',
       messages: '选择一条在途消息',

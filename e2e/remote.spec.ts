@@ -1,0 +1,67 @@
+import type { Page } from '@playwright/test';
+import { expect, openAt, test } from './helpers.ts';
+
+const sentence = (page: Page) => page.evaluate(() => window.raftide.sentence());
+const moment = (page: Page) => page.evaluate(() => window.raftide.moment());
+
+async function present(page: Page, story: string, at: string): Promise<void> {
+  await openAt(page, story, at);
+  await page.keyboard.press('f');
+  await expect(page.locator('[data-talk]')).toBeVisible();
+}
+
+test('in full screen PageDown plays to the next sentence and PageUp goes back, wherever the focus is', async ({
+  page,
+}) => {
+  await present(page, 'h1-transfer-without-flush', '2.9s');
+  await page.locator('.stage-head').first().click();
+  const first = await sentence(page);
+  // With the clock held, the motion waits for the test.
+  await page.evaluate(() => window.raftide.stepClock(0));
+  await page.keyboard.press('PageDown');
+  await expect.poll(() => moment(page)).toMatchObject({ playing: true, at: 2_900_000 });
+  expect(await sentence(page)).toBe(first);
+  await page.evaluate(() => window.raftide.stepClock(null));
+  await expect.poll(() => moment(page), { timeout: 30_000 }).toMatchObject({ playing: false });
+  const second = await sentence(page);
+  expect(second).not.toBe(first);
+
+  await page.getByRole('combobox', { name: 'Speed' }).focus();
+  await page.keyboard.press('PageUp');
+  await expect(page.locator('[data-caption]')).toHaveText(first);
+
+  // A second press during the motion skips it.
+  await page.evaluate(() => window.raftide.stepClock(0));
+  await page.keyboard.press('PageDown');
+  await page.keyboard.press('PageDown');
+  await expect(page.locator('[data-caption]')).toHaveText(second);
+});
+
+test('in full screen the period blanks the screen, and B closes what it opened', async ({ page }) => {
+  await present(page, 'h1-transfer-without-flush', '1s');
+  const blank = page.locator('[data-blank]');
+  for (const key of ['.', 'PageDown']) {
+    await page.keyboard.press('.');
+    await expect(blank).toBeInViewport({ ratio: 1 });
+    await page.keyboard.press(key);
+    await expect(blank).toHaveCount(0);
+    expect(await moment(page)).toMatchObject({ at: 1_000_000, playing: false });
+  }
+
+  await page.keyboard.press('ControlOrMeta+k');
+  await page.locator('[cmdk-input]:focus').pressSequentially('1.5s');
+  await expect(page.locator('[cmdk-input]')).toHaveValue('1.5s');
+  await page.keyboard.press('ControlOrMeta+k');
+  await expect(page.locator('[cmdk-input]')).toHaveCount(0);
+
+  await page.keyboard.press('b');
+  await expect(page.locator('[data-view=story]')).toHaveCount(0);
+  await page.keyboard.press('b');
+  await expect(page.locator('[data-view=story]')).toBeVisible();
+
+  await page.keyboard.press('.');
+  await page.evaluate(() => document.exitFullscreen());
+  await expect(blank).toHaveCount(0);
+  await page.keyboard.press('.');
+  await expect.poll(async () => (await moment(page)).at).toBeGreaterThan(1_000_000);
+});

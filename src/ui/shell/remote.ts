@@ -1,0 +1,55 @@
+import { isFullScreen } from '../base/full-screen.ts';
+import { goToCaption, playToCaption } from '../state/next-caption.ts';
+import type { Page } from '../state/page.ts';
+import { hidesRun, RUN } from '../state/screen.ts';
+
+const TAKES_TEXT = 'input:not([type=range], [type=checkbox], [type=radio]), textarea, [contenteditable=true]';
+
+/**
+ * A presenter's remote sends PageDown, PageUp, and a period to blank the screen. In full screen they are taken before any control
+ * gets them, since the speaker cannot move the focus. Returns how to remove the listeners.
+ */
+export function installRemote({ store, controller }: Page): () => void {
+  const blank = document.createElement('div');
+  blank.dataset['blank'] = '';
+  blank.style.cssText = 'position:fixed;inset:0;z-index:1000;background:#000;cursor:none;pointer-events:auto';
+  const unblank = () => blank.remove();
+  blank.addEventListener('click', unblank);
+
+  // A search for a sentence takes several seeks, so the next key waits for it.
+  let going = Promise.resolve();
+  let isPlayingOn = false;
+  const turn = (by: 1 | -1) => {
+    // Like the next slide, the next sentence comes at once when the key is pressed during the motion.
+    const plays = by === 1 && !isPlayingOn;
+    if (isPlayingOn) controller.pause();
+    isPlayingOn = plays;
+    going = going.then(async () => {
+      await (plays ? playToCaption(controller, () => isPlayingOn) : goToCaption(controller, by));
+      if (plays) isPlayingOn = false;
+    });
+  };
+
+  const press = (event: KeyboardEvent) => {
+    const { key, target } = event;
+    const by = key === 'PageDown' ? 1 : -1;
+    const isPeriod = key === '.' && !(target instanceof Element && target.matches(TAKES_TEXT));
+    const turns = key.startsWith('Page') && (blank.isConnected || !hidesRun(store.getState().screen));
+    if (!isFullScreen() || !(isPeriod || turns)) return;
+    event.preventDefault();
+    event.stopPropagation();
+    if (blank.isConnected) unblank();
+    else if (isPeriod) {
+      controller.pause();
+      document.body.append(blank);
+    } else if (store.getState().screen.kind === 'break') store.setState({ screen: RUN });
+    else turn(by);
+  };
+  window.addEventListener('keydown', press, { capture: true });
+  document.addEventListener('fullscreenchange', unblank);
+  return () => {
+    window.removeEventListener('keydown', press, { capture: true });
+    document.removeEventListener('fullscreenchange', unblank);
+    unblank();
+  };
+}
