@@ -1,4 +1,4 @@
-# The headless runner, for the Job that `raftide sweep … --print kubernetes` prints (docs/sweeps.md):
+# The headless runner, for the Job that `raftide sweep … --print kubernetes` prints (docs/guides/sweeps.md):
 #
 #     podman build -t raftide:0.1.0 .        or        docker build -f Containerfile -t raftide:0.1.0 .
 FROM node:22-bookworm-slim AS build

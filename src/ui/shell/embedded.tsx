@@ -11,6 +11,7 @@ import { Logo } from '../widgets/logo.tsx';
 import { Banner, Crash, LinkNote, Toasts } from './notices.tsx';
 import { StoryView } from '../story/story-view.tsx';
 import { RunBadge } from '../widgets/outcome-badge.tsx';
+import './embedded.css';
 
 /** The story, or one part of it or one tool, inside another page. */
 export function Embedded({ view }: { view: EmbedView }) {
@@ -19,7 +20,7 @@ export function Embedded({ view }: { view: EmbedView }) {
   const isDocked = useUi((state) => hasDock(state) && state.tool !== null);
   return (
     <>
-      <div className="flex h-full min-h-0 flex-col">
+      <div className="embedded flex h-full min-h-0 flex-col">
         <EmbedHeader />
         <Banner />
         <LinkNote />
@@ -52,11 +53,15 @@ function EmbedHeader() {
   const title = useUi((state) => state.opening?.scenario.title ?? state.title);
   return (
     <header className="flex h-[36px] shrink-0 items-center gap-2 border-b border-line bg-panel px-[14px]">
-      <Logo size={18} />
+      <span className="embedded-extra shrink-0">
+        <Logo size={18} />
+      </span>
       <h1 className="mr-auto min-w-0 truncate text-sm font-semibold" title={title}>
         {title}
       </h1>
-      <ClockSwitch />
+      <div className="embedded-extra">
+        <ClockSwitch />
+      </div>
       <RunBadge inHeader />
       <button
         type="button"

@@ -26,6 +26,10 @@ export interface Parts {
   readonly openZone: string | null;
   /** The story has a subject, so a switch between its picture and the tide needs a row. */
   readonly hasSwitch: boolean;
+  /** In a low place it leaves parts out before it scrolls, as in an embed. */
+  readonly shrinks?: boolean;
+  /** Without the rows of the captures and the target. */
+  readonly hidesSink?: boolean;
   /** One part alone, as in an embed; `present` is all but the chart. Null: everything. */
   readonly only: StagePart | 'present' | null;
 }
@@ -102,8 +106,34 @@ interface Room extends Size, Pick<StageLayout, 'isCompact' | 'isStacked' | 'isCr
   readonly px: (size: number, least: number) => number;
 }
 
+interface Cluster<S> {
+  readonly zones: readonly ZoneRow[];
+  readonly stores: readonly S[];
+}
+
 export function layoutStage<S extends Placed>(
-  cluster: { readonly zones: readonly ZoneRow[]; readonly stores: readonly S[] },
+  cluster: Cluster<S>,
+  size: Size,
+  isPhone: boolean,
+  unit: number,
+  parts: Parts,
+): StageLayout<S> {
+  let layout = layoutParts(cluster, size, isPhone, unit, parts);
+  for (const fewer of parts.shrinks === true ? fewerParts(parts, isPhone) : [])
+    if (layout.height > size.h) layout = layoutParts(cluster, size, isPhone, unit, fewer);
+  return layout;
+}
+
+/** First the chart below the stage goes, then the sink's rows, then the tide. The zones and a subject's picture stay. */
+function fewerParts(parts: Parts, isPhone: boolean): readonly Parts[] {
+  const withoutChart: Parts = { ...parts, only: parts.only ?? (isPhone ? 'present' : null) };
+  const withoutSink = { ...withoutChart, hidesSink: true };
+  const isAboutTide = parts.only === 'tide' || parts.only === 'latency';
+  return [withoutChart, withoutSink, { ...withoutSink, hasChangefeed: isAboutTide && parts.hasChangefeed }];
+}
+
+function layoutParts<S extends Placed>(
+  cluster: Cluster<S>,
   size: Size,
   isPhone: boolean,
   unit: number,
@@ -146,6 +176,10 @@ function hasTide({ hasChangefeed, showsReads = false }: Parts): boolean {
   return hasChangefeed || showsReads;
 }
 
+function hasSink({ hasChangefeed, hidesSink = false }: Parts): boolean {
+  return hasChangefeed && !hidesSink;
+}
+
 /** Room for the pills, and above them for the first stretch of a read's way. */
 function readersHeight({ px }: Pick<Room, 'px'>, { hasReaders }: Group): number {
   return hasReaders ? px(62, 44) : 0;
@@ -153,7 +187,7 @@ function readersHeight({ px }: Pick<Room, 'px'>, { hasReaders }: Group): number 
 
 /** The heights of the rows that do not grow with the stage. */
 function fixedHeights({ px, isStacked }: Pick<Room, 'px' | 'isStacked'>, parts: Parts) {
-  const { hasChangefeed, hasSubject, hasSwitch, captures, only } = parts;
+  const { hasSubject, hasSwitch, captures, only } = parts;
   const laneH = Math.max(17, Math.min(px(30, 23), px(100, 68) / Math.max(1, captures)));
   const targetH = px(32, 24);
   // The zones share what is left with the tide or the subject's picture, if there is one.
@@ -165,7 +199,7 @@ function fixedHeights({ px, isStacked }: Pick<Room, 'px' | 'isStacked'>, parts: 
     laneH,
     targetH,
     isShared,
-    footH: hasChangefeed ? px(10, 4) + captures * laneH + px(12, 4) + targetH : 0,
+    footH: hasSink(parts) ? px(10, 4) + captures * laneH + px(12, 4) + targetH : 0,
     gap: hasSwitch ? gaps.switched : Number(isShared) * gaps.plain,
   };
 }
@@ -198,7 +232,7 @@ type Present = ReturnType<typeof layoutPresent<unknown>>;
 function layoutPresent<S>(room: Room, groups: readonly Group<S>[], parts: Parts) {
   const { h, stageW, chartH, isCompact, px } = room;
   const { clientH, top, laneH, targetH, footH, gap, isShared } = fixedHeights(room, parts);
-  const { hasChangefeed, hasSubject, showsReads = false } = parts;
+  const { hasSubject, showsReads = false } = parts;
   const labelW = labelWidth(room, parts);
   const row = (y: number, height: number) =>
     rect(labelW, y, stageW - labelW - px(isCompact ? 0 : 10, 2), height);
@@ -215,7 +249,7 @@ function layoutPresent<S>(room: Room, groups: readonly Group<S>[], parts: Parts)
   const below = row(top + zonesH + costsH + gap, free - zonesH - costsH);
 
   const lanesY = below.y + below.h + px(10, 4);
-  const lanes = Array.from({ length: hasChangefeed ? parts.captures : 0 }, (_, i) =>
+  const lanes = Array.from({ length: hasSink(parts) ? parts.captures : 0 }, (_, i) =>
     row(lanesY + i * laneH, laneH),
   );
   const rows = {
@@ -229,7 +263,7 @@ function layoutPresent<S>(room: Room, groups: readonly Group<S>[], parts: Parts)
     subject: hasSubject ? rect(0, below.y, stageW, below.h) : null,
     choice: parts.hasSwitch ? rect(0, below.y - gap, stageW, gap) : null,
     lanes,
-    target: hasChangefeed ? row(lanesY + lanes.length * laneH + px(12, 4), targetH) : null,
+    target: hasSink(parts) ? row(lanesY + lanes.length * laneH + px(12, 4), targetH) : null,
   };
   return { rows, zonesH: zonesH + costsH, footH, gap };
 }

@@ -42,6 +42,7 @@ export function stagePartsOf(
     showsReads: hasSwitch && own === 'reads' && !state.showsPlainStage,
     openZone: state.openZone,
     only,
+    shrinks: state.embed !== null,
   };
 }
 
