@@ -6,7 +6,7 @@ import type { Ts } from './ts.ts';
 
 /** A table that a document has from the start. */
 export interface TableSpec {
-  /** Without its database, which is always `bank`. */
+  /** The table's name without its database, which is always `bank`. */
   readonly name: string;
   /** Rows that count when an index is built. Nobody can read them. */
   readonly rows?: number;

@@ -24,12 +24,11 @@ export interface RawDelays {
 
 export type PdSchedulerName = (typeof PD_SCHEDULERS)[number];
 
-/**
- * Names of the protocol rules that are switched. Those in `off` do not hold; those in `on` are rules that the real systems
- * lack, and hold only where they are named.
- */
+/** The protocol rules that differ from their default. All are listed under docs/reference/rules.md. */
 export interface RuleSet {
+  /** The ids of rules that do not hold in this run. */
   readonly off: readonly string[];
+  /** The ids of rules that the real systems lack, and that hold in this run. Absent: none. */
   readonly on?: readonly string[];
 }
 

@@ -16,10 +16,11 @@ export const REPLICA_READS = [
 
 /** How a reader reads. `setReads` changes it. */
 export interface ReadPolicy {
+  /** Which replicas it reads from (TiDB: `tidb_replica_read`). */
   readonly replicaRead: (typeof REPLICA_READS)[number];
-  /** Above 0: it reads as of so long ago. */
+  /** Above 0, it makes stale reads: as of so long ago. */
   readonly stalenessUs: number;
-  /** As of the newest moment that is known to be safe, within `stalenessUs`. */
+  /** Whether it reads as of the newest moment that is known to be safe, at most `stalenessUs` ago. */
   readonly bounded: boolean;
 }
 

@@ -32,13 +32,22 @@ export const SYNCPOINT_ALIGNMENTS = ['multiple', 'resolved'] as const;
 
 /** How a changefeed prepares for a disaster. */
 export interface Precautions {
-  /** Every so often the downstream cluster is made equal to upstream, and a row there says of which moments (TiCDC: sync-point-interval). */
+  /**
+   * The time between syncpoints. At each, the downstream cluster equals upstream, and a row there records the two timestamps
+   * (TiCDC: `sync-point-interval`). Absent: no syncpoints.
+   */
   readonly syncpointIntervalUs?: number;
-  /** Older rows are deleted (sync-point-retention); absent: 24 h, longer than any run. */
+  /** The age at which the row of a syncpoint is deleted (TiCDC: `sync-point-retention`). Absent: 24 h, longer than any run. */
   readonly syncpointRetentionUs?: number;
-  /** Absent: `multiple`. */
+  /**
+   * Where syncpoints lie. `multiple`: at multiples of the interval. `resolved`: wherever the resolved ts stands when one is
+   * due. Absent: `multiple`.
+   */
   readonly syncpointAlign?: (typeof SYNCPOINT_ALIGNMENTS)[number];
-  /** Its changes also go into an object store, and nothing goes downstream that is not there yet (consistent.level = eventual). */
+  /**
+   * Keeps a redo log: changes also go into an object store, and none goes downstream before it is there (TiCDC:
+   * `consistent.level = eventual`).
+   */
   readonly redo?: RedoSpec;
 }
 
@@ -78,11 +87,13 @@ export function readSyncpoint(value: string): SyncpointPair | null {
     : { primaryTs: Number(primaryTs) as Ts, secondaryTs: Number(secondaryTs) as Ts };
 }
 
-/** How a changefeed keeps a redo log (TiCDC: consistent.flush-interval, meta-flush-interval, max-log-size). */
+/** How a changefeed keeps a redo log. */
 export interface RedoSpec {
+  /** How often changes are written to the log (TiCDC: `consistent.flush-interval`). */
   readonly flushUs: number;
+  /** How often the log's checkpoint and resolved ts are written (TiCDC: `consistent.meta-flush-interval`). */
   readonly metaFlushUs: number;
-  /** A file is ended before it grows larger. */
+  /** A file of the log is ended before it grows larger than this (TiCDC: `consistent.max-log-size`). */
   readonly fileBytesMax: number;
 }
 

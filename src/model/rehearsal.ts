@@ -2,12 +2,13 @@ import type { SimTime } from './time.ts';
 
 /** What a document says of the plan that it rehearses (docs/guides/your-cluster.md#plan-a-change). */
 export interface RehearsalSpec {
-  /** One second of the run stands for so many in the real cluster. */
+  /** How many seconds in the real cluster one second of the run stands for. */
   readonly speedup: number;
-  /** The real replicas that the plan copies to other stores, and those that it removes without a replacement. */
+  /** The real replicas that the plan copies to other stores. */
   readonly replicas: number;
+  /** The real replicas that the plan removes without a replacement. */
   readonly dropped: number;
-  /** The plan's least time, in the real cluster's seconds. */
+  /** The least time that the plan takes in the real cluster, in seconds. */
   readonly leastS: number;
 }
 

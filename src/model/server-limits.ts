@@ -10,84 +10,118 @@ interface ServerLimit {
  * values, so a document can lower them and exercise the code beyond the boundary. Servers read them with `ctx.limit` and `ctx.reaches`.
  */
 export const SERVER_LIMITS = {
-  /** Bytes of a peer's committed entries that wait in the apply lane. One entry always may. */
+  /** Bytes of a peer's committed entries that may wait to be applied. One entry always may. */
   'raft.apply-bytes': { usual: 16_777_216, least: 1 },
-  /** A log with something to collect is left alone this often (raftstore.raft-log-reserve-max-ticks). */
+  /** How many times in a row a log with something to compact is left alone. TiKV: `raftstore.raft-log-reserve-max-ticks`. */
   'raft.log-gc-skips': { usual: 6, least: 1 },
-  /** Keys at which one split by size cuts (coprocessor.batch-split-limit). */
+  /** Keys at which one split by size cuts. TiKV: `coprocessor.batch-split-limit`. */
   'split.batch': { usual: 10, least: 1 },
-  /** Windows above the threshold, one after the other, before a Region is split by load (split.detect-times). */
+  /** Windows in a row above the threshold before a Region is split by load. TiKV: `split.detect-times`. */
   'split.load-windows': { usual: 10, least: 1 },
-  /** Keys sampled in one window (split.sample-num). */
+  /** Keys that are sampled in one window of load. TiKV: `split.sample-num`. */
   'split.load-samples': { usual: 20, least: 1 },
-  /** One call to PD answers at most this many queued requests (tikv: components/causal_ts/src/tso.rs, like the next). */
+  /** Queued requests for timestamps that one call to PD answers (tikv: components/causal_ts/src/tso.rs). */
   'ts.renew-batch': { usual: 64, least: 1 },
-  /** A write that finds no cached timestamp asks for a renew this often before it fails. */
+  /**
+   * How many times a write that finds no cached timestamp asks for new ones before it fails
+   * (tikv: components/causal_ts/src/tso.rs).
+   */
   'ts.write-tries': { usual: 3, least: 1 },
-  /** A grant that does not fit is tried again on this many ticks before it is refused (pd: pkg/tso/tso.go). */
+  /** Ticks on which PD tries again to grant timestamps that do not fit, before it refuses (pd: pkg/tso/tso.go). */
   'pd.tso-tries': { usual: 10, least: 1 },
   /**
-   * Region ids that one write makes available, with four times as many peer ids. A crash skips at most this many. With 1, an operator
-   * that adds five replicas would never get its ids.
+   * Region ids that one write of PD makes available, with four times as many peer ids. A crash skips at most this many. With 1,
+   * an operator that adds five replicas would never get its ids.
    */
   'pd.id-step': { usual: 100, least: 2 },
-  /** Bytes in one Raft message, and messages under way to one member (etcd: server/etcdserver/raft.go). */
+  /** Bytes in one Raft message of etcd (etcd: server/etcdserver/raft.go). */
   'etcd.message-bytes': { usual: 1_048_576, least: 1 },
+  /** Raft messages that may be on their way to one etcd member (etcd: server/etcdserver/raft.go). */
   'etcd.inflight': { usual: 512, least: 1 },
-  /** Revisions kept for watchers that come back after a broken connection: about half an hour of a busy owner's writes. */
+  /**
+   * Revisions that etcd keeps for watchers that come back after a broken connection. The usual value is about half an hour of a
+   * busy owner's writes.
+   */
   'etcd.history': { usual: 8_192, least: 1 },
   /** Routes that a client asks of PD at once. */
   'client.route-page': { usual: 128, least: 1 },
-  /** An operation is given up after so many seconds of retries (modelled), unless its workload is patient. */
+  /** Seconds of retries after which an operation is given up, unless its workload never gives up. Modelled. */
   'client.op-seconds': { usual: 20, least: 1 },
-  /** Safe timestamps that wait for a replica to apply their index (tikv: components/raftstore/src/store/peer.rs, REGION_READ_PROGRESS_CAP). */
+  /**
+   * Safe timestamps that may wait for a replica to apply their index. TiKV: `REGION_READ_PROGRESS_CAP`
+   * (tikv: components/raftstore/src/store/peer.rs).
+   */
   'read.waiting-pairs': { usual: 128, least: 1 },
   /** Keys that one log entry of a flashback rewrites. */
   'txn.flashback-batch': { usual: 256, least: 1 },
-  /** Entries and bytes that an incremental scan reads in one go: it gives way to others between chunks. */
+  /** Entries that an incremental scan reads in one chunk. It gives way to other work between chunks. */
   'cdc.scan-chunk': { usual: 1_024, least: 1 },
+  /** Bytes that an incremental scan reads in one chunk. */
   'cdc.scan-chunk-bytes': { usual: 262_144, least: 1 },
-  /** A scan waits while this many of its connection's messages are waiting (tikv: components/cdc/src/channel.rs). */
+  /** An incremental scan pauses while this many messages wait on its connection (tikv: components/cdc/src/channel.rs). */
   'cdc.scan-channel': { usual: 128, least: 1 },
-  /** Regions that a capture asks of PD at once (migration: cdc/cdc/kv/client.go, like the next). */
+  /** Regions that a capture asks of PD at once (migration: cdc/cdc/kv/client.go). */
   'ticdc.region-page': { usual: 20, least: 1 },
-  /** A Region's subscription may fail this often at once, then once per interval. */
+  /**
+   * How many times a Region's subscription may fail without a pause; after that, once per interval
+   * (migration: cdc/cdc/kv/client.go).
+   */
   'ticdc.region-failures': { usual: 3, least: 1 },
-  /** A capture may start over this often at once, then once per `sessionResetUs` (migration: cdc/cdc/capture/capture.go). */
+  /**
+   * How many times a capture may start over without a pause; after that, once per `ticdc.sessionResetUs`
+   * (migration: cdc/cdc/capture/capture.go).
+   */
   'ticdc.session-resets': { usual: 2, least: 1 },
-  /** Locks asked for at once (TiCDC: scanLockLimit). The next page begins with the last lock, so a page of 1 would never move on. */
+  /**
+   * Locks that a capture asks for at once. The next page begins with the last lock, so a page of 1 would never move on. TiCDC:
+   * `scanLockLimit`.
+   */
   'ticdc.lock-page': { usual: 1_024, least: 2 },
-  /** Spans added per tick (TiCDC: add-table-batch-size), and spans moved at once (max-task-concurrency). */
+  /** Spans that the owner adds per tick. TiCDC: `add-table-batch-size`. */
   'ticdc.span-adds': { usual: 50, least: 1 },
+  /** Spans that the owner moves at once. TiCDC: `max-task-concurrency`. */
   'ticdc.span-moves': { usual: 10, least: 1 },
-  /** The index names so many syncpoints at most. Older ones are deleted, whatever the retention. */
+  /** The most syncpoints that their index names. Older ones are deleted, whatever the retention. */
   'ticdc.syncpoints': { usual: 256, least: 1 },
-  /** Seconds of retries for a write of raw keys to the second cluster (client-go: rawkvMaxBackoff). The changefeed then starts over. */
+  /**
+   * Seconds of retries for a write of raw keys to the downstream cluster. The changefeed then starts over. client-go:
+   * `rawkvMaxBackoff`.
+   */
   'sink.raw-seconds': { usual: 20, least: 2 },
-  /** Tries of a request to a broker or an object store before the sink is rebuilt (sarama: Producer.Retry, as TiCDC sets it). */
+  /** Tries of a request to a broker or an object store before the sink is rebuilt. sarama: `Producer.Retry`, as TiCDC sets it. */
   'sink.tries': { usual: 4, least: 1 },
-  /** Tries of a transaction (tiflow: pkg/sink/mysql/mysql.go, defaultDMLMaxRetry), and of a schema change (cdc/sink/ddlsink/mysql/). */
+  /** Tries of a transaction in an SQL target. TiCDC: `defaultDMLMaxRetry` (tiflow: pkg/sink/mysql/mysql.go). */
   'sink.sql-tries': { usual: 8, least: 1 },
+  /** Tries of a schema change in an SQL target (tiflow: cdc/sink/ddlsink/mysql/). */
   'sink.ddl-tries': { usual: 20, least: 1 },
-  /** Without atomicity, a transaction is divided after so many rows. TiCDC divides by size instead, at 256 KiB. */
+  /**
+   * Rows after which an SQL sink divides a transaction, if it need not keep it atomic. TiCDC divides by size instead, at 256
+   * KiB.
+   */
   'sink.sql-txn-rows': { usual: 1_024, least: 1 },
-  /** Waiting transactions that are considered for a free connection. Those behind them wait longer. */
+  /** Waiting transactions that an SQL sink considers for a free connection. Those behind them wait longer. */
   'sink.sql-look-ahead': { usual: 1_024, least: 1 },
-  /** TiCDC waits minutes for a write to its redo storage, and the store's client tries again meanwhile (tiflow: pkg/redo/config.go). */
+  /**
+   * Tries of a write to the redo log's storage. TiCDC waits minutes for such a write, and the storage's client tries again
+   * meanwhile (tiflow: pkg/redo/config.go).
+   */
   'redo.tries': { usual: 300, least: 1 },
-  /** Messages of a partition in one answer. */
+  /** Messages of one partition in one answer of the broker. */
   'broker.fetch': { usual: 500, least: 1 },
   /** Rows that one transaction of `redo apply` writes, unless a single one upstream had more. */
   'recovery.redo-batch': { usual: 64, least: 1 },
   /** Keys that one transaction of a collapsed undo writes. */
   'recovery.undo-batch': { usual: 64, least: 1 },
-  /** One write of a restore ends after so many bytes. */
+  /** Bytes after which one write of a restore ends. */
   'recovery.restore-bytes': { usual: 16_384, least: 1 },
-  /** Joined pairs in a chunk, which is one queue item that nothing can interrupt. This many take the host a few milliseconds. */
+  /**
+   * Pairs of rows that a join makes in one chunk, which nothing can interrupt. The usual value takes the simulator a few
+   * milliseconds.
+   */
   'stream.chunk-pairs': { usual: 10_000, least: 1 },
-  /** There is no compactor: one of so many objects has the whole state. */
+  /** One in so many objects of a view's state holds the whole state, since there is no compactor. */
   'stream.object-chain': { usual: 16, least: 1 },
-  /** Tries of an upload (risingwave: src/config/example.toml, `storage.object_store.retry`). */
+  /** Tries of an upload to the object store. RisingWave: `storage.object_store.retry` (risingwave: src/config/example.toml). */
   'stream.put-tries': { usual: 3, least: 1 },
 } as const satisfies Readonly<Record<string, ServerLimit>>;
 

@@ -8,9 +8,11 @@ export interface Labelled {
 export const CONSTRAINT_OPS = ['in', 'notIn', 'exists', 'notExists'] as const;
 
 export interface LabelConstraint {
+  /** The name of a label, such as `zone`. */
   readonly key: string;
+  /** The condition: the label has one of `values` or none of them, or the store has the label or lacks it. */
   readonly op: (typeof CONSTRAINT_OPS)[number];
-  /** For `in` and `notIn`. */
+  /** The label's values, for `in` and `notIn`. */
   readonly values?: readonly string[];
 }
 

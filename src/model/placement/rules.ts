@@ -7,34 +7,40 @@ export const RULE_ROLES = ['leader', 'voter', 'follower', 'learner'] as const;
 
 /** How far apart replicas should be, and must be. */
 export interface Isolation {
-  /** Labels from the largest unit to the smallest, such as zone, rack, host. */
+  /** The labels over which replicas are spread, from the largest unit to the smallest, such as zone, rack, host. */
   readonly locationLabels?: readonly string[];
-  /** One of them: no two replicas are placed in the same such unit, even if one is missing then. */
+  /** One of `locationLabels`. No two replicas are placed in the same such unit, even if a replica is then missing. */
   readonly isolationLevel?: string;
 }
 
-/** So many replicas of one role, on stores that meet the constraints (pd: pkg/schedule/placement/rule.go). */
+/** A rule asks for a number of replicas of one role, on stores that meet its constraints (pd: pkg/schedule/placement/rule.go). */
 export interface PlacementRule extends Isolation {
-  /** Absent: `pd`. */
+  /** The rule's group. Absent: `pd`. */
   readonly group?: string;
+  /** Its name in its group. */
   readonly id: string;
   /** Its order in its group; absent: 0. */
   readonly index?: number;
-  /** It replaces the rules before it in its group. */
+  /** Whether it replaces the rules before it in its group. */
   readonly override?: boolean;
+  /** The first user key to which it applies. Absent: the beginning of the key space. */
   readonly startKey?: string;
+  /** The user key before which it ends. Absent: the end of the key space. */
   readonly endKey?: string;
-  /** A `voter` may lead or follow. */
+  /** The role of its replicas. A `voter` may lead or follow. */
   readonly role: (typeof RULE_ROLES)[number];
+  /** How many replicas it asks for. */
   readonly count: number;
+  /** Conditions on a store's labels, all of which must hold. */
   readonly constraints?: readonly LabelConstraint[];
 }
 
 export interface RuleGroup {
+  /** The group's name, as its rules give it in `group`. */
   readonly id: string;
   /** Its order among the groups; absent: 0. */
   readonly index?: number;
-  /** It replaces the groups before it, in the ranges where it has a rule. */
+  /** Whether it replaces the groups before it, in the ranges where it has a rule. */
   readonly override?: boolean;
 }
 

@@ -2,18 +2,21 @@ import type { Disk } from './score.ts';
 
 export const DISK_GIB_MAX = 1_048_576;
 
-/** A store's disk as a document gives it. How full it is follows from the replicas on it. */
+/** A store's disk. How full it is follows from the replicas on it. */
 export interface DiskSpec {
+  /** Its capacity in MiB. */
   readonly capacityMib: number;
-  /** Files that are not the store's, and stay when its replicas go. Absent: none. */
+  /** MiB of files that are not the store's, and that stay when its replicas go. Absent: none. */
   readonly otherMib?: number;
   /** Bytes on disk for each byte that PD counts, whose sizes are before compression. Absent: 1. */
   readonly ratio?: number;
 }
 
-/** Replicas a minute that may be added to a store and removed from it (pd-ctl `store limit ID`). Absent: the limit of all stores. */
+/** How fast PD may move the replicas of one store (pd-ctl `store limit ID`). */
 export interface StoreLimits {
+  /** Replicas that may be added to it per minute. Absent: the limit of all stores. */
   readonly addPeer?: number;
+  /** Replicas that may be removed from it per minute. Absent: the limit of all stores. */
   readonly removePeer?: number;
 }
 

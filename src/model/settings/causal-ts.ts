@@ -1,26 +1,32 @@
 import { US_PER_MS, US_PER_S } from '../time.ts';
 import { count, oneOf, rhythm } from './setting.ts';
 
-/** Who stamps raw writes, and how far ahead. */
+/** How a store gets the timestamps of raw writes. */
 export const CAUSAL_TS = {
   /**
-   * What orders raw writes: `batch-tso`, the design that shipped (docs/protocols/timestamps.md#cached-timestamps), or `hlc`, the one
-   * proposed first (docs/protocols/timestamps.md#hybrid-clocks). What shipped; an HLC was to be refreshed every 500 ms (rfcs#86); gated
-   * since tikv#13520.
+   * Where the timestamps come from. `batch-tso`: a cache of timestamps from PD, the design that shipped
+   * (docs/protocols/timestamps.md#cached-timestamps). `hlc`: a hybrid logical clock, the design that was proposed first
+   * (rfcs#86, docs/protocols/timestamps.md#hybrid-clocks).
    */
   generation: oneOf(['hlc', 'batch-tso'], 'batch-tso'),
-  /** `hlc`: how often a store takes over the physical part of a TSO. */
+  /** With `hlc`: how often a store takes over the physical part of a timestamp from PD. As proposed in rfcs#86. */
   hlcRefreshUs: rhythm(500 * US_PER_MS),
   /**
-   * `batch-tso`: what makes a store flush for a Region it comes to lead, and whether writes wait. `leader-gated`: flush once
-   * elected, writes refused until it is done (final design). `leader`: flush once elected, but writes do not wait (tikv#12573).
-   * `candidate`: flush when campaigning, nothing after the election (migration#196).
+   * With `batch-tso`: when a store flushes its cache for a Region that it comes to lead, and whether writes wait.
+   * `leader-gated`: once elected, and writes are refused until the flush is done (the final design, since tikv#13520).
+   * `leader`: once elected, but writes do not wait (tikv#12573). `candidate`: when it campaigns, and not after the election
+   * (migration#196).
    */
   flushOn: oneOf(['leader-gated', 'leader', 'candidate'], 'leader-gated'),
-  /** causal-ts.renew-interval 100 ms, alloc-ahead-buffer 3 s, renew-batch-min-size 100, max 8192. */
+  /**
+   * How often a store asks PD for a new batch of timestamps. TiKV: `causal-ts.renew-interval`. Fast timers leave it alone: ten
+   * times as many requests would bury everything else on the map.
+   */
   renewUs: rhythm(100 * US_PER_MS),
-  /** With faster clocks: Renewed at the real rhythm: ten times as many TSO requests would bury everything else on the map. */
+  /** For how long the cached timestamps should last at the current rate of writes. TiKV: `causal-ts.alloc-ahead-buffer`. */
   allocAheadUs: rhythm(3 * US_PER_S, 300 * US_PER_MS),
+  /** The fewest timestamps that a store asks for at once. TiKV: `causal-ts.renew-batch-min-size`. */
   batchMin: count(100),
+  /** The most timestamps that a store asks for at once. TiKV: `causal-ts.renew-batch-max-size`. */
   batchMax: count(8_192),
 };

@@ -4,33 +4,44 @@ import { bytes, count, MIB, oneOf, rhythm, time } from './setting.ts';
 export const RAW_RESOLVED_TS = ['memory-lock', 'lock-free'] as const;
 export type RawResolvedTs = (typeof RAW_RESOLVED_TS)[number];
 
+/** Change data capture inside TiKV: resolved timestamps, incremental scans and the streams to captures. */
 export const CDC = {
-  /** cdc.min-ts-interval 1 s; 0.2 s in TiKV 6.5.0 only. With faster clocks: What TiKV 6.5.0 ships (tikv#12839). */
+  /**
+   * How often a store advances the resolved ts of its captured Regions. TiKV: `cdc.min-ts-interval`. The fast value is the
+   * default of TiKV 6.5.0, and of that release only (tikv#12839).
+   */
   minTsIntervalUs: rhythm(1 * US_PER_S, 200 * US_PER_MS),
-  /** CheckLeader round gives up after 5 s. */
+  /**
+   * How long a store waits for a quorum to confirm that it still leads, before it gives up that round. TiKV: the timeout of
+   * `CheckLeader`.
+   */
   checkLeaderTimeoutUs: rhythm(5 * US_PER_S, 500 * US_PER_MS),
-  /** cdc.incremental-scan-concurrency 6, incremental-scan-speed-limit 128 MiB/s. */
+  /** Incremental scans that a store runs at once. TiKV: `cdc.incremental-scan-concurrency`. */
   scanConcurrency: count(6),
+  /** How fast all incremental scans of a store may read together. TiKV: `cdc.incremental-scan-speed-limit`. */
   scanBytesPerS: bytes(128 * MIB),
-  /** Cost of one endpoint task. Modelled: the endpoint is one thread; a task costs it 20 µs. */
+  /** How long one task takes the CDC endpoint. Modelled: the endpoint is one thread, and each task costs the same. */
   endpointTaskUs: time(20),
   /**
-   * Scans that may wait for a thread; a subscription beyond that is refused with ServerIsBusy.
-   * cdc.incremental-scan-concurrency-limit 10 000.
+   * Incremental scans that may wait for a thread. A subscription beyond that is refused with `ServerIsBusy`. TiKV:
+   * `cdc.incremental-scan-concurrency-limit`.
    */
   scanQueueMax: count(10_000),
-  /** Bytes that may wait to be sent to all captures together (R-CONGESTION). cdc.sink-memory-quota 512 MiB. */
+  /** Bytes that may wait in a store to be sent, to all captures together (R-CONGESTION). TiKV: `cdc.sink-memory-quota`. */
   sinkMemoryQuotaBytes: bytes(512 * MIB),
-  /** Bytes that a capture may be sent before it must say that it took some in. server.grpc-stream-initial-window-size 2 MiB. */
+  /**
+   * Bytes that a store may send to a capture before the capture must acknowledge some. TiKV:
+   * `server.grpc-stream-initial-window-size`.
+   */
   streamWindowBytes: bytes(2 * MIB),
   /**
-   * Whether the quorum is asked before or after the candidate is chosen (R-CHECK-LEADER). After: a later leader's timestamps
-   * are then above the candidate.
+   * Whether a store has its leadership confirmed by a quorum before or after it chooses the candidate for the resolved ts
+   * (R-CHECK-LEADER). If after, the timestamps of any later leader are above the candidate.
    */
   checkLeader: oneOf(['beforeMinTs', 'afterMinTs'], 'afterMinTs'),
   /**
-   * What keeps a resolved ts below raw writes in flight: a memory lock for each, as shipped, or the order of the Region's log
-   * (docs/protocols/change-data-capture.md#resolved-ts-without-locks).
+   * What keeps the resolved ts below raw writes in flight. `memory-lock`: a lock in memory for each write, as shipped.
+   * `lock-free`: the order of the Region's log (docs/protocols/change-data-capture.md#resolved-ts-without-locks).
    */
   rawResolvedTs: oneOf(RAW_RESOLVED_TS, 'memory-lock'),
 };

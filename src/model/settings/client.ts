@@ -1,15 +1,20 @@
 import { US_PER_MS, US_PER_S } from '../time.ts';
 import { rhythm, whole } from './setting.ts';
 
+/** Timeouts and retries of whoever calls the cluster: workloads, captures and tools. */
 export const CLIENT = {
-  /** Modelled: clients give an operation some 10 to 20 s. */
+  /** How long a client waits for the answer to a request. Modelled: real clients give an operation some 10 to 20 s. */
   rpcTimeoutUs: rhythm(10 * US_PER_S, 1 * US_PER_S),
   /**
-   * Backoff after a Region error: first step and cap. regionMiss and regionScheduling back off from 2 ms to 500 ms without
-   * jitter.
+   * The first wait after a Region error. Later waits grow without jitter. client-go: the backoffs `regionMiss` and
+   * `regionScheduling`.
    */
   backoffBaseUs: rhythm(2 * US_PER_MS),
+  /** The longest wait after a Region error. client-go: the cap of `regionMiss` and `regionScheduling`. */
   backoffCapUs: rhythm(500 * US_PER_MS, 200 * US_PER_MS),
-  /** How many times shorter than in client-go the other waits are: 2 to 10 s for a busy store, 100 ms to 2 s for a broken call. */
+  /**
+   * Divides the waits after other errors than Region errors. In client-go they are 2 to 10 s for a busy store, and 100 ms to 2
+   * s for a broken call.
+   */
   backoffRate: whole(1, 1_000, 1, 10),
 };

@@ -11,9 +11,10 @@ import { STORE } from './store.ts';
 import { TICDC } from './ticdc.ts';
 
 /**
- * Every setting, by server. Types, defaults and the shape of documents follow from this list. Times are µs unless a name
- * says otherwise. A comment gives a setting's name and value in the real system; docs/protocols/README.md#default-settings says which
- * file has it. Where a cost has no setting there (how long applying an entry takes), the value is a model and says so.
+ * Every setting, by server. Types, defaults and the shape of documents follow from this list. Times are µs unless a name says
+ * otherwise. `npm run docs` prints the comment of each group and each setting beside its values. A comment says what the
+ * setting means, then its name in the real system, or "Modelled" where it has none there;
+ * docs/protocols/README.md#default-settings says which file has it.
  */
 export const SETTINGS = {
   raft: RAFT,

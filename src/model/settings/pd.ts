@@ -15,83 +15,98 @@ export const PD_SCHEDULERS = [
 
 const limit = (real: number) => whole(0, 1_000_000, real);
 
+/** PD, the placement driver: timestamps, its own election, scheduling and garbage collection. */
 export const PD = {
-  /** tso-update-physical-interval 50 ms; tso-save-interval = leader lease 5 s. */
+  /** How often PD advances the physical part of its timestamps. PD: `tso-update-physical-interval`. */
   tsoUpdateUs: rhythm(50 * US_PER_MS),
+  /**
+   * How many milliseconds ahead PD saves the upper bound of its timestamps. PD: `tso-save-interval`, which equals the leader's
+   * lease.
+   */
   tsoWindowMs: whole(1, 3_600_000, 5_000, 1_000),
-  /** How long a leader of several members leads without renewing its lease in etcd. lease 5 s. */
+  /** How long the leader of several PD members leads without renewing its lease in etcd. PD: `lease`. */
   leaderLeaseUs: rhythm(5 * US_PER_S, 1 * US_PER_S),
-  /** etcd inside PD: how often its leader says that it is there, and after how long without it another campaigns. tick-interval 500 ms, election-interval 3 s. */
+  /** How often the leader of the etcd inside PD sends heartbeats. PD: `tick-interval`. */
   etcdTickUs: rhythm(500 * US_PER_MS, 50 * US_PER_MS),
+  /** How long a member of that etcd goes without a heartbeat before it campaigns. PD: `election-interval`. */
   etcdElectionUs: upTo(50 * US_PER_S, 3 * US_PER_S, 300 * US_PER_MS),
-  /** PD's FastStepWaitTime 60 s (pd: pkg/schedule/operator/step.go). */
+  /**
+   * How long PD waits for an operator, such as a leader transfer, before it gives it up. PD: `FastStepWaitTime`
+   * (pd: pkg/schedule/operator/step.go).
+   */
   operatorTimeoutUs: rhythm(60 * US_PER_S, 6 * US_PER_S),
   /**
-   * Switched on at the start, in the order of {@link PD_SCHEDULERS}. A real PD runs all of them. Here a story switches on
-   * what it shows, so that nothing else moves; out of a joint state PD always leads.
+   * The schedulers and checkers that are on at the start, in the order of the allowed values. A real PD runs all of them. Here
+   * a story switches on those that it shows, so that nothing else moves. By default PD only leads Regions out of a joint state.
    */
   schedulers: someOf(PD_SCHEDULERS, ['joint-state-checker']),
   /**
-   * How often PD looks for something to do. schedule.patrol-region-interval 10 ms is for one Region; modelled: a look at all
-   * of them each second.
+   * How often PD looks at all Regions for something to do. Modelled: PD's `schedule.patrol-region-interval`, 10 ms, is for one
+   * Region.
    */
   patrolUs: rhythm(1 * US_PER_S, 100 * US_PER_MS),
-  /** Operators of one kind at a time; 0: none. schedule.leader-schedule-limit 4, region- 2048, replica- 64, merge- 8, hot-region- 4. */
+  /** Operators that may move leaders at once; 0: none. PD: `schedule.leader-schedule-limit`. */
   leaderScheduleLimit: limit(4),
+  /** Operators that may move replicas for balance at once; 0: none. PD: `schedule.region-schedule-limit`. */
   regionScheduleLimit: limit(2_048),
+  /** Operators that may repair or replace replicas at once; 0: none. PD: `schedule.replica-schedule-limit`. */
   replicaScheduleLimit: limit(64),
+  /** Operators that may merge Regions at once; 0: none. PD: `schedule.merge-schedule-limit`. */
   mergeScheduleLimit: limit(8),
+  /** Operators that may spread hot Regions at once; 0: none. PD: `schedule.hot-region-schedule-limit`. */
   hotRegionScheduleLimit: limit(4),
   /**
-   * By how many average Regions two stores may differ from the mean before PD moves any; 0: one, and five leaders.
-   * schedule.tolerant-size-ratio 0 (pd: pkg/schedule/schedulers/utils.go).
+   * By how many average Regions two stores may differ from the mean before PD moves any. 0 means one Region, or five leaders.
+   * PD: `schedule.tolerant-size-ratio` (pd: pkg/schedule/schedulers/utils.go).
    */
   tolerantSizeRatio: whole(0, 1_000, 0),
-  /** How a store's free space counts in its region score. schedule.region-score-formula-version v2. */
+  /**
+   * How a store's free space counts in its region score, by which PD balances replicas. PD:
+   * `schedule.region-score-formula-version`.
+   */
   regionScoreFormula: oneOf(['v1', 'v2'], 'v2'),
   /**
-   * A store with more of its disk in use than the first gets no replicas. Up to the second, v1 ignores free space.
-   * schedule.low-space-ratio 0.8, high-space-ratio 0.7.
+   * A store with more of its disk in use, in thousandths, is low on space and gets no replicas. PD: `schedule.low-space-ratio`.
    */
   lowSpacePermille: whole(1, 1_000, 800),
+  /** Up to this use of the disk, in thousandths, the formula `v1` ignores free space. PD: `schedule.high-space-ratio`. */
   highSpacePermille: whole(0, 999, 700),
-  /** A store with fewer replicas is not low on space while it has 8 GiB free. InitClusterRegionThreshold 100 (pd: pkg/core/region.go). */
+  /**
+   * A store with fewer replicas than this is not low on space while it has 8 GiB free. PD: `InitClusterRegionThreshold`
+   * (pd: pkg/core/region.go).
+   */
   fewReplicas: limit(100),
   /**
-   * Peers that may be added to, and removed from, one store per minute. store-limit 15 peers per minute, each way (pd:
-   * pkg/schedule/config/config.go).
+   * Replicas that may be added to one store per minute, and as many that may be removed. PD: `store-limit`
+   * (pd: pkg/schedule/config/config.go).
    */
   storeLimitPerMinute: count(15, 150),
-  /**
-   * Without a heartbeat for this long a store is disconnected: nothing is sent there; and down: its replicas are made up. A
-   * store is disconnected after 20 s without a heartbeat, down after max-store-down-time 30 min.
-   */
+  /** After this long without a heartbeat, a store counts as disconnected and PD moves nothing to it. A constant in PD. */
   storeDisconnectedUs: rhythm(20 * US_PER_S, 2 * US_PER_S),
-  /** How long a store must have been quick again before evict-slow-store lets it lead. recovery-duration 30 min. */
+  /** How long a slow store must have been quick again before `evict-slow-store` lets it lead. PD: `recovery-duration`. */
   slowStoreRecoveryUs: long(1_800 * US_PER_S, 9 * US_PER_S),
-  /** With faster clocks: Half a minute would be ten times faster; two hundred times, so that the repair fits into a story. */
-  maxStoreDownUs: rhythm(1_800 * US_PER_S, 5 * US_PER_S),
   /**
-   * A Region is merged when it is smaller than this, and old enough. max-merge-region-size 54 MiB, -keys 540,000;
-   * split-merge-interval 1 h.
+   * After this long without a heartbeat, a store counts as down and PD replaces its replicas. PD: `max-store-down-time`. The
+   * fast value is far less than a tenth, so that the repair fits into a story.
    */
+  maxStoreDownUs: rhythm(1_800 * US_PER_S, 5 * US_PER_S),
+  /** The size up to which PD merges a Region into a neighbour. PD: `max-merge-region-size`. */
   maxMergeRegionBytes: whole(0, 1_099_511_627_776, 54 * MIB),
+  /** The number of keys up to which PD merges a Region into a neighbour. PD: `max-merge-region-keys`. */
   maxMergeRegionKeys: whole(0, 1_000_000_000, 540_000),
+  /** How long after a split PD does not merge a Region. PD: `split-merge-interval`. */
   splitMergeIntervalUs: time(3_600 * US_PER_S, 2 * US_PER_S),
-  /** Whether Regions that begin in different tables may be merged. enable-cross-table-merge true. */
+  /** Whether Regions that begin in different tables may be merged. PD: `enable-cross-table-merge`. */
   crossTableMerge: flag(true),
-  /** Replicas wanted of each Region; 0: as many as it had at the start. */
+  /** The replicas that PD wants of each Region; 0: as many as it had at the start. PD: `max-replicas`. */
   maxReplicas: whole(0, 100, 0),
   /**
-   * Writes and reads per second on one Region above which it counts as hot. Modelled: PD compares the flow of Regions; a
-   * Region below this is never called hot.
+   * Writes and reads per second above which a Region counts as hot. Modelled: the real PD compares the flow of Regions; here a
+   * Region below this is never hot.
    */
   hotRegionOpsPerS: count(100),
-  /**
-   * Versions that a newer one has replaced may be collected when they are older than this … tidb_gc_life_time 10 min,
-   * tidb_gc_run_interval 10 min.
-   */
+  /** How long a version that a newer one has replaced is safe from garbage collection. TiDB: `tidb_gc_life_time`. */
   gcLifeTimeUs: long(600 * US_PER_S),
-  /** … by a worker that moves the safe point this often. */
+  /** How often the safe point of garbage collection is advanced. TiDB: `tidb_gc_run_interval`. */
   gcRunIntervalUs: rhythm(600 * US_PER_S),
 };

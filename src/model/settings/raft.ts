@@ -1,42 +1,56 @@
 import { US_PER_MS, US_PER_S } from '../time.ts';
 import { bytes, count, flag, MIB, rhythm, ticks, time, whole } from './setting.ts';
 
+/** The Raft group of each Region, in TiKV. */
 export const RAFT = {
-  /** raftstore.raft-base-tick-interval 1 s; every tick count is in these. */
+  /** The length of one Raft tick, the unit of `heartbeatTicks` and `electionTicks`. TiKV: `raftstore.raft-base-tick-interval`. */
   tickUs: rhythm(1 * US_PER_S, 100 * US_PER_MS),
-  /** raftstore.raft-heartbeat-ticks 2. */
+  /** Ticks between a leader's heartbeats. TiKV: `raftstore.raft-heartbeat-ticks`. */
   heartbeatTicks: ticks(2),
-  /** raftstore.raft-election-timeout-ticks 10, drawn from [10, 20). */
+  /**
+   * The fewest ticks without a leader before a follower campaigns. Each timeout is drawn from this number up to, but not
+   * including, twice as many. TiKV: `raftstore.raft-election-timeout-ticks`.
+   */
   electionTicks: ticks(10),
   /**
-   * The lease ends before any follower may campaign. raftstore.raft-store-max-leader-lease 9 s: less than the shortest
-   * election timeout.
+   * How long a leader may answer reads without asking a quorum. It is less than the shortest election timeout, so the lease
+   * ends before any follower may campaign. TiKV: `raftstore.raft-store-max-leader-lease`.
    */
   leaderLeaseUs: time(9 * US_PER_S, 900 * US_PER_MS),
-  /** raftstore.prevote true; check-quorum is always on in TiKV. */
+  /** Whether a peer asks if it would win an election before it raises its term. TiKV: `raftstore.prevote`. */
   preVote: flag(true),
+  /** Whether a leader steps down when it has not heard from a quorum for an election timeout. Always on in TiKV. */
   checkQuorum: flag(true),
-  /** raftstore.raft-max-size-per-msg 1 MiB, raft-max-inflight-msgs 256. */
+  /** The most bytes of entries in one append message. TiKV: `raftstore.raft-max-size-per-msg`. */
   maxSizePerMsgBytes: bytes(1 * MIB),
+  /** Append messages that may be on their way to one follower without an answer. TiKV: `raftstore.raft-max-inflight-msgs`. */
   maxInflightMsgs: count(256),
-  /** Entries that all peers have before the log is compacted. raftstore.raft-log-gc-threshold 50, raft-log-gc-tick-interval 3 s. */
+  /** Entries that all peers must have before the log is compacted. TiKV: `raftstore.raft-log-gc-threshold`. */
   logGcThreshold: count(50),
+  /** How often a leader looks whether its log can be compacted. TiKV: `raftstore.raft-log-gc-tick-interval`. */
   logGcTickUs: rhythm(3 * US_PER_S, 300 * US_PER_MS),
   /**
-   * Up to here the log is kept for a peer that lags; then it needs a snapshot. raftstore.raft-log-gc-count-limit and
-   * raft-log-gc-size-limit: 3/4 of coprocessor.region-split-size, in entries of 1 KiB and in bytes.
+   * The most entries that are kept for a peer that lags; beyond that it needs a snapshot. TiKV:
+   * `raftstore.raft-log-gc-count-limit`, three quarters of `coprocessor.region-split-size` in entries of 1 KiB.
    */
   logGcCountLimit: count(196_608),
+  /**
+   * The most bytes of log that are kept for a peer that lags; beyond that it needs a snapshot. TiKV:
+   * `raftstore.raft-log-gc-size-limit`, three quarters of `coprocessor.region-split-size`.
+   */
   logGcSizeLimitBytes: bytes(192 * MIB),
-  /** A leader applies this many entries that a quorum has on disk before its own disk does. raftstore.max-apply-unpersisted-log-limit 1024. */
+  /**
+   * Entries that a leader may apply when a quorum has them on disk and its own disk does not yet. TiKV:
+   * `raftstore.max-apply-unpersisted-log-limit`.
+   */
   maxApplyUnpersisted: whole(0, 1_000_000, 1_024),
-  /** raftstore.leader-transfer-max-log-lag 128 entries. */
+  /** Entries that a follower may lag behind and still be handed the leadership. TiKV: `raftstore.leader-transfer-max-log-lag`. */
   leaderTransferMaxLogLag: count(128),
-  /** Without effect, as in TiKV: nothing has read raftstore.raft-reject-transfer-leader-duration since tikv#6539. */
+  /** Has no effect, as in TiKV: nothing has read `raftstore.raft-reject-transfer-leader-duration` since tikv#6539. */
   rejectTransferUs: time(3 * US_PER_S, 300 * US_PER_MS),
   /**
-   * Regions where nothing happens stop ticking. raftstore.hibernate-regions true. With faster clocks: A Region that stands
-   * still looks broken to whoever watches its clocks.
+   * Whether idle Regions stop ticking. TiKV: `raftstore.hibernate-regions`. It is off on fast timers, because a Region that
+   * stands still looks broken to whoever watches its clocks.
    */
   hibernate: flag(true, false),
 };

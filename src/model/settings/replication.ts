@@ -2,55 +2,69 @@ import { US_PER_S } from '../time.ts';
 import { flag, oneOf, rhythm, time, whole } from './setting.ts';
 
 /**
- * How a Region's log travels between zones. TiKV has `leader` only; the others were proposed and never shipped
- * (tikv/rfcs#98, tikv/raft-rs#485), so none of these but `groupCommit` is a setting of the real system.
+ * How a Region's log travels between zones (docs/protocols/follower-replication.md). TiKV has only the mode `leader`. The
+ * others were proposed and never shipped (tikv/rfcs#98, tikv/raft-rs#485), so only `groupCommit` is a setting of the real
+ * system.
  */
 export const REPLICATION = {
   /**
-   * `leader`: it sends its entries to every replica itself. `broadcast`: once to each other zone, where the replica that gets
-   * them passes them on. `ranges`: the same with less said, so that nothing is passed on by one that cannot take the entries itself.
-   * `forward`: as `broadcast`, and a replica that was away is caught up by a neighbour. `pull`: the others of a zone are told
-   * who has the entries, and ask there.
+   * Who sends entries to the replicas of another zone. `leader`: the leader, to each replica. `broadcast`: the leader sends
+   * them once to each zone, where one replica, the agent, passes them on. `ranges`: the same with less said in the message, so
+   * that an agent that cannot take the entries itself passes nothing on. `forward`: as `broadcast`, and a replica that was away
+   * is caught up by a neighbour. `pull`: the other replicas of a zone are told who has the entries, and ask there.
    */
   mode: oneOf(['leader', 'broadcast', 'ranges', 'forward', 'pull'], 'leader'),
-  /** Which replica of a zone passes entries on, of the voters heard from lately: the oldest, the most or least advanced, any, or the same as before. */
+  /**
+   * Which replica of a zone passes entries on, among the voters heard from lately: the oldest (`first`), the most or the least
+   * advanced (`max-match`, `min-match`), any (`random`), or the same as before (`sticky`).
+   */
   agent: oneOf(['first', 'max-match', 'min-match', 'random', 'sticky'], 'first'),
-  /** When it does: at once, as the proposal says, or once its own disk has them, which is the order that raft-rs keeps. */
+  /**
+   * When the agent passes entries on. `append`: at once, as the proposal says. `fsync`: once its own disk has them, which is
+   * the order that raft-rs keeps.
+   */
   relayAfter: oneOf(['append', 'fsync'], 'append'),
-  /** What the others get where it cannot take the entries: an append without any, to find out what they lack, or nothing. */
+  /**
+   * What the other replicas get when the agent cannot take the entries. `empty-append`: an append without entries, to find out
+   * what they lack. `abort`: nothing.
+   */
   onReject: oneOf(['empty-append', 'abort'], 'empty-append'),
   /**
-   * A replica that missed what was to be passed on gets the next entries the same way `again`, as in the proposals, or
-   * `direct`ly from the leader until its next quorum check.
+   * How a replica gets the next entries after it missed some that were to be passed on. `again`: through the agent, as in the
+   * proposals. `direct`: from the leader, until its next quorum check.
    */
   afterMiss: oneOf(['direct', 'again'], 'direct'),
   /**
-   * Who sends a snapshot to another zone: the leader, whoever passes entries on there, or the nearest replica that could, which may
-   * be a learner (asked for in raft-rs#135; CockroachDB does it, says etcd-io/raft#110).
+   * Who sends a snapshot to a replica in another zone: the leader, that zone's agent, or the nearest replica that could, which
+   * may be a learner (asked for in raft-rs#135; CockroachDB does it, says etcd-io/raft#110).
    */
   snapshotFrom: oneOf(['leader', 'agent', 'nearest'], 'leader'),
   /**
-   * A write is committed only with a copy in two zones, besides a majority: raft-rs's group commit, as TiKV has it with
-   * replication-mode dr-auto-sync (tikv: components/raftstore/src/store/peer.rs). PD's way out when a zone is gone (`async`) is not modelled. In every mode, `leader` too.
+   * Whether a write needs a copy in two zones, besides a majority, to be committed. It works in every mode, `leader` too. It is
+   * the group commit of raft-rs, which TiKV uses with the replication mode `dr-auto-sync`
+   * (tikv: components/raftstore/src/store/peer.rs). PD's way out when a zone is gone (`async`) is not modelled.
    */
   groupCommit: flag(false),
   /**
-   * What a replica has applied drops out of its memory. Read from disk to pass it on, it is `used`; or `dropped`, as TiKV does
-   * with entries read for a peer that does not lead (tikv: components/raftstore/src/store/fsm/peer.rs, on_raft_log_fetched).
+   * What becomes of entries that a replica must read from disk to pass them on, since it has applied them and no longer has
+   * them in memory. They are `used`, or `dropped`, as TiKV does with entries read for a peer that does not lead
+   * (tikv: components/raftstore/src/store/fsm/peer.rs, `on_raft_log_fetched`).
    */
   logReads: oneOf(['used', 'dropped'], 'used'),
-  /** How long such a read takes. Modelled: a random read of an NVMe volume of a cloud machine. */
+  /** How long it takes to read such entries from disk. Modelled: a random read of an NVMe volume of a cloud machine. */
   logReadUs: time(300),
   /**
-   * Where a store keeps what it knows of zones: once, or in each of its peers, which then have to be told one by one, and learn
-   * nothing before that when a split makes them. Both were proposed (tikv#13270).
+   * Where a store keeps what it knows of zones. `store`: once for all peers. `peer`: in each peer; they must then be told one
+   * by one, and a peer that a split makes knows nothing until then. Both were proposed (tikv#13270).
    */
   zonesIn: oneOf(['store', 'peer'], 'store'),
   /**
-   * How often a store asks PD for the zone labels of all stores, where the mode needs them. TiKV's address resolver asks again
-   * after 60 s (tikv: src/server/resolve.rs, STORE_ADDRESS_REFRESH_SECONDS).
+   * How often a store asks PD for the zone labels of all stores, if the mode needs them. As TiKV's address resolver does:
+   * `STORE_ADDRESS_REFRESH_SECONDS` (tikv: src/server/resolve.rs).
    */
   zoneRefreshUs: rhythm(60 * US_PER_S, 1 * US_PER_S),
-  /** What a cloud provider bills for a gigabyte between zones, in US cents: 1 on the way out and 1 on the way in. */
+  /**
+   * What a cloud provider bills for a gigabyte between zones, in US cents. The default is 1 on the way out and 1 on the way in.
+   */
   centsPerGb: whole(0, 1_000, 2),
 };

@@ -1,69 +1,74 @@
 import { US_PER_MS, US_PER_S } from '../time.ts';
 import { bytes, count, long, MIB, rhythm, time, whole } from './setting.ts';
 
+/** A TiKV store: what its work costs, splits and merges, snapshots, and its reports to PD. */
 export const STORE = {
-  /**
-   * Time from a message's arrival to the raftstore handling the batch it is in. raftstore.raft-msg-flush-interval 250 µs:
-   * how long a batch gathers.
-   */
+  /** How long the raftstore gathers a batch of messages before it handles them. TiKV: `raftstore.raft-msg-flush-interval`. */
   pollUs: time(250),
   /**
-   * Time from a write's stamp in the storage layer to the raftstore having it. Modelled: a thread of the scheduler pool
-   * (storage.scheduler-worker-pool-size 4 – 8) needs 10 µs to encode a write of 1 KiB, fill in its header and hand it to the
-   * raftstore's channel.
+   * How long a write takes from getting its timestamp in the storage layer to reaching the raftstore. Modelled: a thread of the
+   * scheduler pool (`storage.scheduler-worker-pool-size`, 4 to 8) encodes a write of 1 KiB, fills in its header and hands it to
+   * the raftstore's channel.
    */
   storageUs: time(10),
-  /**
-   * Mean time until a thread of the scheduler pool takes an atomic command. Modelled: 50 µs until a thread of the pool takes
-   * a command; threads do not wait for each other.
-   */
+  /** The mean time until a thread of the scheduler pool takes an atomic command. Modelled: threads do not wait for each other. */
   scheduleUs: time(50),
-  /**
-   * Added to that: each timestamp that a write takes, and its memory lock (generation `batch-tso`). Modelled: an atomic
-   * counter under a read lock, and an entry in the table of memory locks put in and taken out.
-   */
+  /** What each timestamp that a write takes adds to `storageUs`. Modelled: an atomic counter under a read lock. */
   stampUs: time(1),
+  /**
+   * What a write's memory lock adds to `storageUs`, with `batch-tso`. Modelled: an entry is put into the table of memory locks,
+   * and taken out.
+   */
   guardUs: time(3),
   /**
-   * Apply cost: per batch and per entry. Modelled: 50 µs per write batch and 5 µs per entry, a RocksDB write of small
-   * values.
+   * What it costs to apply a batch of entries, beside `applyEntryUs` for each. Modelled: a RocksDB write batch of small values.
    */
   applyBatchUs: time(50),
+  /** What it costs to apply each entry of a batch. Modelled: a RocksDB write of a small value. */
   applyEntryUs: time(5),
   /**
-   * Added to that where somebody captures the Region. Modelled: the CDC observer copies an applied write for the endpoint in
-   * 2 µs.
+   * What each entry adds to `applyEntryUs` when its Region is captured. Modelled: the CDC observer copies the applied write for
+   * the endpoint.
    */
   observeEntryUs: time(2),
-  /** raftstore.merge-check-tick-interval 2 s, merge-max-log-gap 10. */
+  /** How often a store looks whether a merge that has begun can go on. TiKV: `raftstore.merge-check-tick-interval`. */
   mergeCheckTickUs: rhythm(2 * US_PER_S, 200 * US_PER_MS),
+  /** Entries that the slowest replica may lag behind for its Region to begin a merge. TiKV: `raftstore.merge-max-log-gap`. */
   mergeMaxLogGap: count(10),
   /**
-   * How often a peer without a leader asks the others whether it still belongs, once it missed one for this long.
-   * raftstore.peer-stale-state-check-interval 5 min, abnormal-leader-missing-duration 10 min, max- 2 h.
+   * How often a peer without a leader checks whether it still belongs to its Region. TiKV:
+   * `raftstore.peer-stale-state-check-interval`.
    */
   peerStaleCheckUs: rhythm(300 * US_PER_S, 1 * US_PER_S),
+  /**
+   * After this long without a leader, a peer asks the other peers whether it still belongs. TiKV:
+   * `raftstore.abnormal-leader-missing-duration`.
+   */
   abnormalLeaderMissingUs: long(600 * US_PER_S, 3 * US_PER_S),
-  /** After this long it asks PD. */
+  /** After this long without a leader, a peer asks PD whether it still belongs. TiKV: `raftstore.max-leader-missing-duration`. */
   maxLeaderMissingUs: long(7_200 * US_PER_S, 10 * US_PER_S),
-  /** Snapshots are made and sent at this rate. server.snap-io-max-bytes-per-sec 100 MiB/s (tikv: src/server/config.rs). */
+  /** How fast snapshots are made and sent. TiKV: `server.snap-io-max-bytes-per-sec` (tikv: src/server/config.rs). */
   snapshotBytesPerS: bytes(100 * MIB),
   /**
-   * Requests per second on one Region above which it is split by load. split.qps-threshold 3000 (tikv:
-   * components/raftstore/src/store/worker/split_config.rs); ten windows of 1 s.
+   * Requests per second above which a Region is split by load, after ten such windows in a row (the limit
+   * `split.load-windows`). TiKV: `split.qps-threshold` (tikv: components/raftstore/src/store/worker/split_config.rs).
    */
   loadSplitQps: count(3_000),
-  /** Length of one window of the load sampler. */
+  /** The length of one window in which a Region's load is sampled. A constant in TiKV. */
   loadSplitWindowUs: rhythm(1 * US_PER_S, 100 * US_PER_MS),
-  /** raftstore.pd-heartbeat-tick-interval 60 s (and on change), pd-store-heartbeat-tick-interval 10 s. */
+  /**
+   * How often a leader reports its Region to PD. It also reports each change at once. TiKV:
+   * `raftstore.pd-heartbeat-tick-interval`.
+   */
   regionHeartbeatUs: rhythm(60 * US_PER_S, 6 * US_PER_S),
+  /** How often a store reports to PD. TiKV: `raftstore.pd-store-heartbeat-tick-interval`. */
   storeHeartbeatUs: rhythm(10 * US_PER_S, 1 * US_PER_S),
-  /** A disk write that takes longer is a slow one to the store's slow score. raftstore.inspect-interval 100 ms. */
+  /** A disk write that takes longer than this raises the store's slow score. TiKV: `raftstore.inspect-interval`. */
   slowWriteUs: time(100 * US_PER_MS),
-  /** Bytes above which a Region asks for a split; 0 switches size splits off. coprocessor.region-split-size 256 MiB. */
+  /** The size above which a Region asks for a split; 0: no splits by size. TiKV: `coprocessor.region-split-size`. */
   regionSplitBytes: whole(0, 1_099_511_627_776, 256 * MIB),
   /**
-   * How often a store asks PD for the safe point of garbage collection. GcManager's POLL_SAFE_POINT_INTERVAL 10 s
+   * How often a store asks PD for the safe point of garbage collection. TiKV: `POLL_SAFE_POINT_INTERVAL`
    * (tikv: src/server/gc_worker/gc_manager.rs).
    */
   gcPollUs: rhythm(10 * US_PER_S),

@@ -1,70 +1,85 @@
 import { US_PER_MS, US_PER_S } from '../time.ts';
 import { bytes, count, long, MIB, oneOf, rhythm, time, whole } from './setting.ts';
 
+/** The captures of TiCDC and TiKV-CDC: their sessions, their owner, and the way of a change to its sink. */
 export const TICDC = {
   /**
-   * Before a changefeed starts over; doubles up to sixty times as much. Backoff 10 s (tiflow: cdc/owner/feed_state_manager.go). The sink
-   * of a queue or a bucket is rebuilt after half to three times as much.
+   * How long a changefeed waits after an error before it starts over. The wait doubles, up to sixty times as long. The sink of
+   * a queue or a bucket is rebuilt after half to three times this time. TiCDC: the backoff in
+   * tiflow: cdc/owner/feed_state_manager.go.
    */
   changefeedBackoffUs: rhythm(10 * US_PER_S, 1 * US_PER_S),
-  /** A changefeed that has had errors and no progress for this long fails. changefeed-error-stuck-duration 30 min. */
+  /** A changefeed fails when it has had errors and no progress for this long. TiCDC: `changefeed-error-stuck-duration`. */
   changefeedErrorStuckUs: long(1_800 * US_PER_S, 180 * US_PER_S),
-  /** A capture that lost its session comes back at most this often, after the first two times. 20 s (migration: cdc/cdc/capture/capture.go). */
+  /**
+   * The least time between restarts of a capture that keeps losing its session, after the first two. TiKV-CDC: a constant in
+   * migration: cdc/cdc/capture/capture.go.
+   */
   sessionResetUs: rhythm(20 * US_PER_S, 2 * US_PER_S),
   /**
-   * capture-session-ttl 10 s. With faster clocks: Three times faster only: a lease of 1 s would expire in an ordinary
-   * hiccup.
+   * How long a capture's lease in etcd lasts without renewal. TiCDC: `capture-session-ttl`. The fast value is only about three
+   * times shorter: a lease of 1 s would expire in an ordinary hiccup.
    */
   sessionTtlUs: rhythm(10 * US_PER_S, 3 * US_PER_S),
   /**
-   * The owner leaves the spans of a capture alone for this long after its lease has ended. TiKV-CDC does not wait; TiCDC waits half a
-   * session TTL, at least 5 s (tiflow: pkg/orchestrator/reactor_state.go).
+   * How long the owner leaves the spans of a capture alone after its lease has ended. TiKV-CDC does not wait. TiCDC waits half
+   * a session TTL, and at least 5 s (tiflow: pkg/orchestrator/reactor_state.go).
    */
   captureRemoveTtlUs: time(0),
-  /** TiKV-CDC: owner-flush-interval 200 ms, processor-flush-interval 100 ms. */
+  /** How often the owner does its round of work on each changefeed. TiKV-CDC: `owner-flush-interval`. */
   ownerTickUs: rhythm(200 * US_PER_MS),
+  /** How often a capture does its round of work on the spans that it replicates. TiKV-CDC: `processor-flush-interval`. */
   processorTickUs: rhythm(100 * US_PER_MS),
-  /** TiCDC's scheduler heartbeat 100 ms. */
+  /** How often the owner asks each capture for the state of its spans. TiCDC: the scheduler's heartbeat. */
   heartbeatUs: rhythm(100 * US_PER_MS),
   /**
-   * A resolved ts is lowered by this much before use (R-SAFE-INTERVAL). TiKV-CDC lowers every resolved ts by 3 s: as much as
-   * the causal cache is ahead. Tables pay it only where a document sets another value.
+   * By how much a resolved ts is lowered before use (R-SAFE-INTERVAL). TiKV-CDC lowers each by as much as the cache of
+   * timestamps is ahead (`causalTs.allocAheadUs`). It applies to tables only if a document sets another value.
    */
   safeIntervalUs: time(3 * US_PER_S, 300 * US_PER_MS),
-  /** sorter.resolved-ts interpolation 200 ms; sink tick 500 ms. */
+  /**
+   * How often a sorter hands the changes up to its resolved ts on to the sink. TiKV-CDC: the sorter's interpolation of the
+   * resolved ts.
+   */
   sorterFlushUs: rhythm(200 * US_PER_MS, 50 * US_PER_MS),
+  /** How often a sink flushes what it has gathered. TiKV-CDC: the sink's tick. */
   sinkTickUs: rhythm(500 * US_PER_MS, 100 * US_PER_MS),
-  /** TiKV sink: concurrency 4, at most 4096 entries or 40 MB a batch. */
+  /** Workers that write raw keys to the downstream cluster at once. TiKV-CDC: the `concurrency` of the TiKV sink. */
   sinkWorkers: whole(1, 256, 4),
+  /** The most entries in one batch to the downstream cluster or to a queue. TiKV-CDC: a bound of the TiKV sink. */
   sinkBatchEntries: count(4_096),
+  /** The most bytes in one batch to the downstream cluster. TiKV-CDC: a bound of the TiKV sink. */
   sinkBatchBytes: bytes(40 * MIB),
   /**
-   * What the sinks of a changefeed may keep on a capture, and its sorters while the sinks take nothing more; changefeeds with a sink
-   * URI only. memory-quota 1 GiB (tiflow: pkg/config/server_config.go).
+   * Memory that the sinks of one changefeed may use on a capture, and its sorters too while the sinks take nothing more. It
+   * applies only to changefeeds with a sink URI. TiCDC: `memory-quota` (tiflow: pkg/config/server_config.go).
    */
   memoryQuotaBytes: bytes(1_024 * MIB),
-  /** Region failure limiter 100 ms. */
+  /**
+   * How long a capture waits before it tries a Region's failed subscription again. TiKV-CDC: the rate limiter of Region
+   * failures.
+   */
   retryUs: rhythm(100 * US_PER_MS),
-  /** check-balance-interval 60 s. */
+  /** How often the owner evens out the spans among the captures. TiCDC: `check-balance-interval`. */
   balanceIntervalUs: rhythm(60 * US_PER_S, 6 * US_PER_S),
   /**
-   * A Region whose resolved ts has not risen for this long has its locks looked at (R-RESOLVE-STUCK-LOCKS) … TiCDC's puller
-   * before 8.1: lag 20 s, looked at every 2 s, a Region at most every 10 s.
+   * When a Region's resolved ts has not risen for this long, a capture looks for stuck locks in it (R-RESOLVE-STUCK-LOCKS). As
+   * in TiCDC's puller before 8.1.
    */
   resolveLockLagUs: rhythm(20 * US_PER_S, 2 * US_PER_S),
-  /** … by a watchdog that wakes this often, and a Region at most once per interval. */
+  /** How often a capture looks for Regions whose resolved ts is stuck. As in TiCDC's puller before 8.1. */
   resolveLockTickUs: rhythm(2 * US_PER_S, 200 * US_PER_MS),
+  /** The least time between two searches for stuck locks in one Region. As in TiCDC's puller before 8.1. */
   resolveLockIntervalUs: rhythm(10 * US_PER_S, 1 * US_PER_S),
   /**
-   * How long PD keeps what a changefeed needs, should nobody ask again (R-GC-SAFEPOINT) … gc-ttl 24 h; PD is told at most
-   * every minute.
+   * How long PD keeps the versions that a changefeed needs, if the owner does not ask again (R-GC-SAFEPOINT). TiCDC: `gc-ttl`.
    */
   gcTtlUs: long(86_400 * US_PER_S),
-  /** … and how often the owner asks. */
+  /** How often, at most, the owner tells PD which versions its changefeeds need. A constant in TiCDC. */
   gcUpdateUs: rhythm(60 * US_PER_S),
   /**
-   * With R-FENCE: whether a lost capture’s writes are kept out by waiting for its lease, or by a token (tiflow#9440). Only
-   * with R-FENCE (docs/protocols/capture-cluster.md#writers-without-a-lease).
+   * With R-FENCE only: what keeps the writes of a lost capture out of the target. `leaseWait`: waiting for its lease to end.
+   * `token`: a fencing token (tiflow#9440, docs/protocols/capture-cluster.md#writers-without-a-lease).
    */
   fence: oneOf(['leaseWait', 'token'], 'token'),
 };

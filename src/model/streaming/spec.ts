@@ -52,11 +52,13 @@ export type RestartCause = (typeof RESTART_CAUSES)[number];
 
 /** What `ALTER SYSTEM` changes. */
 export interface SystemParams {
+  /** Which views commit and restart together: all, those of one database, those that are connected, or each by itself. */
   readonly scope: Scope;
-  /** Off: every failure restarts all views. */
+  /** Whether a failure restarts only the views of its scope. Otherwise every failure restarts all views. */
   readonly isolation: boolean;
+  /** The time between two barriers. */
   readonly barrierIntervalUs: number;
-  /** One of so many barriers is a checkpoint. */
+  /** One in so many barriers is a checkpoint. */
   readonly checkpointFrequency: number;
   /** Barriers of a graph that may be injected and not yet committed. */
   readonly inFlightBarriers: number;
@@ -65,18 +67,27 @@ export interface SystemParams {
 }
 
 export interface ViewSpec {
+  /** The view's name: `rich` in the default database, `audit.rich` in another. */
   readonly name: string;
+  /** The query that defines it. */
   readonly sql: string;
-  /** Its compute node, from 1. */
+  /** The compute node that runs it, counted from 1. */
   readonly node: number;
-  /** What one changed row costs its actor. */
+  /** How long it takes for one changed row. */
   readonly rowUs: number;
 }
 
 export interface StreamingSpec extends SystemParams {
+  /** The streaming database's name in actions and reports. */
   readonly id: string;
+  /** The id of the changefeed whose topic it reads. */
   readonly changefeed: ChangefeedId;
+  /** How many compute nodes run its views. */
   readonly computeNodes: number;
+  /**
+   * How its meta node injects and collects barriers. `stream`: over one long-lived stream to each node. `unary`: by two calls
+   * for each barrier.
+   */
   readonly barrierRpc: BarrierRpc;
   /** Rows that a channel takes before its sender stops. */
   readonly channelRows: number;
@@ -88,10 +99,11 @@ export interface StreamingSpec extends SystemParams {
   readonly retentionUs: number;
   /** How far back a query can read. */
   readonly timeTravelUs: number;
-  /** Service time of a request to the object store, and of a commit; network and disk come on top. */
+  /** How long the object store takes for a request. Network and disk come on top. */
   readonly storeUs: number;
+  /** How long a commit takes. Network and disk come on top. */
   readonly commitUs: number;
-  /** Each after those that it reads. */
+  /** Its materialized views, each after those that it reads. */
   readonly views: readonly ViewSpec[];
 }
 

@@ -18,172 +18,228 @@ import type { StreamingSpec } from '../../model/streaming/spec.ts';
  * rest.
  */
 export interface ScenarioDoc {
+  /** The version of the format. */
   readonly v: 1;
+  /** The scenario's name in reports and links. */
   readonly id: string;
+  /** The title that the page shows. */
   readonly title: string;
-  /** One or two sentences: what it shows and what to look at. */
+  /** One or two sentences: what the scenario shows, and what to look at. */
   readonly shows: string;
+  /** The seed of all random choices. The same document with the same seed gives the same run. */
   readonly seed: number;
+  /** The zones and servers at the start. */
   readonly cluster: ClusterSpec;
+  /** Settings of the servers. Those that are left out have their production values. */
   readonly config: SystemConfig;
-  /** `on`: rules that the real systems lack and that hold here; absent when there are none. */
+  /** Protocol rules that are switched off or on. */
   readonly rules: RuleSet;
   /** Lowers limits of the servers, such as the size of a chunk. Absent: all have their usual values. */
   readonly limits?: LoweredLimits;
+  /** What the clients do. */
   readonly workload: readonly WorkloadSpec[];
-  /** Ascending by `at`; those at one moment run in this order. */
+  /**
+   * Actions, each with its time `at`, its name `do` and its parameters. They are in ascending order of `at`; those at one
+   * moment run in the order given.
+   */
   readonly commands: readonly ScenarioCommand[];
-  /** Repeats an operation on a rhythm while writes are in flight (case 3 of the matrix). */
+  /** Splits, merges or leader transfers that are repeated while writes are in flight, as in case 3 of the RawKV matrix. */
   readonly churn: readonly ChurnSpec[];
+  /** Captions that the page shows during the run. */
   readonly beats: readonly Beat[];
-  /** The run rehearses a plan: it counts PD's moves, and ends when they are done. */
+  /** Marks the run as the rehearsal of a plan for a real cluster: it counts PD's moves, and ends when they are done. */
   readonly rehearsal?: RehearsalSpec;
   /** A write that takes longer counts as a time without service. Absent: 50 ms more than the distances explain. */
   readonly waitsUs?: number;
-  /** µs; the run ends here at the latest. */
+  /** The run ends at this time at the latest. */
   readonly untilUs: number;
-  /** End as soon as the workload finished and the changefeeds caught up. */
+  /** Whether the run ends as soon as the workloads have finished and the changefeeds have caught up. */
   readonly stopWhenDrained: boolean;
-  /** Stop at the first violation of a check. */
+  /** Whether the run ends at the first violation of a check. */
   readonly stopOnViolation: boolean;
-  /** What the page starts with: simulated seconds per second of the viewer, e.g. 0.05. */
+  /** The speed at which the page begins to play, such as 0.05 for a twentieth of real time. */
   readonly rate: number;
 }
 
 export interface ClusterSpec {
+  /** The availability zones. */
   readonly azs: readonly ZoneSpec[];
-  /** Pairs of zones that are not `config.net.crossAzUs` apart; absent when there are none. */
+  /** Pairs of zones that are not `config.net.crossAzUs` apart. */
   readonly distances?: readonly Distance[];
-  /**
-   * Upstream stores, in id order; store ids are 1, 2, 3 … One with `learners` holds a learner of every Region and no voter, as
-   * columnar replicas (TiFlash) do.
-   */
+  /** The upstream TiKV stores. Their ids are 1, 2, 3 and so on, in this order. */
   readonly stores: readonly StoreSpec[];
-  /** Boundaries between the initial Regions (user keys, ascending): n keys make n + 1 Regions. */
+  /** The user keys between the initial Regions, in ascending order: n keys make n + 1 Regions. */
   readonly splitKeys: readonly string[];
   /** The initial Regions in key order, one more than `splitKeys`. Absent: they are empty, and spread evenly. */
   readonly regions?: readonly RegionSpec[];
+  /** Voting replicas of each Region. */
   readonly replicas: number;
-  /** The zone that leads the Regions whenever it can. It switches PD's rule checker on. */
+  /** The zone that leads the Regions whenever it can. Naming one switches PD's rule checker on. */
   readonly leaderAz?: string;
+  /** Where PD may put replicas. */
   readonly placement?: PlacementSpec;
-  /** PD's first member, and where its others are: with any, they elect a leader through etcd. */
+  /** Where PD's members run. Several members elect a leader through etcd. */
   readonly pd: {
+    /** The zone of the first member. */
     readonly az: string;
+    /** The zone of each further member. */
     readonly otherAzs: readonly string[];
-    /** One for each member: once a minute, one with a higher number than the leader's takes over. Needs etcd inside PD. */
+    /**
+     * A priority for each member. Once a minute, a member with a higher one than the leader's takes over. It needs etcd inside
+     * PD.
+     */
     readonly priorities?: readonly number[];
   };
-  /** Where etcd runs as a process of its own, one member; null: inside PD, a member in each of PD's, as it really is. */
-  readonly etcd: { readonly az: string } | null;
-  readonly captures: readonly { readonly az: string }[];
+  /**
+   * Runs etcd as a process of its own, with one member. With `null` it runs inside PD, a member in each of PD's, as in the real
+   * system.
+   */
+  readonly etcd: {
+    /** The zone in which it runs. */
+    readonly az: string;
+  } | null;
+  /** The captures: the TiCDC processes that run changefeeds. */
+  readonly captures: readonly {
+    /** The zone in which it runs. */
+    readonly az: string;
+  }[];
+  /** The zone in which the clients run. */
   readonly clientAz: string;
   /**
-   * Client processes, each with routes of its own; workloads are dealt to them in turn. Workloads of different clients may share keys,
-   * but a lock never shares one with plain puts.
+   * Client processes, each with its own cache of routes. Workloads are dealt to them in turn. Workloads of different clients
+   * may share keys, but a lock never shares a key with plain puts.
    */
   readonly clients: number;
-  /** Second cluster; its ids start at 101 (stores) and 1001 (Regions). Null: no capture downstream. */
+  /** The downstream cluster, or `null` for none. The ids of its stores start at 101, and those of its Regions at 1001. */
   readonly recovery: {
+    /** How many stores it has. */
     readonly stores: number;
+    /** Replicas of each of its Regions. */
     readonly replicas: number;
+    /** The zone in which it runs. */
     readonly az: string;
-    /** User keys at which its first Regions are divided; absent: it begins with one. */
+    /** The user keys between its initial Regions. Absent: it begins with one Region. */
     readonly splitKeys?: readonly string[];
     /** How long it keeps replaced versions; absent: `config.pd.gcLifeTimeUs`, as upstream. */
     readonly gcLifeTimeUs?: number;
   } | null;
-  /** Changefeeds; `atUs` 0 means from the start. `spans`: how many spans its range is divided into. */
+  /** The changefeeds. Each replicates a range of keys to a target. */
   readonly changefeeds: readonly ChangefeedSpec[];
-  /** Streaming databases that read the topics of changefeeds; absent when there are none. */
+  /** Streaming databases that read the topics of changefeeds (docs/protocols/streaming.md). */
   readonly streaming?: readonly StreamingSpec[];
   /**
-   * Tables beside `accounts`. Only a document with this field has a job table and takes schema changes, and its changefeeds have a span
-   * per table. It cannot follow from the commands, since a click would then change the past.
+   * Tables beside `accounts`. Only a document with this field has a job table and takes schema changes, and its changefeeds
+   * have a span per table. The commands cannot imply it, since an action added later would then change the past.
    */
   readonly tables?: readonly TableSpec[];
 }
 
 export interface ZoneSpec {
+  /** What other fields and actions call the zone. */
   readonly id: string;
+  /** What the page calls the zone. */
   readonly name: string;
-  /** Also the label `city` of its stores. Absent: it shares a city with the zones that are less than 5 ms away. */
+  /**
+   * The zone's city, which is also the label `city` of its stores. Absent: it shares a city with the zones that are less than 5
+   * ms away.
+   */
   readonly city?: string;
 }
 
 export interface Distance {
   /** The ids of two zones, in any order. */
   readonly between: readonly string[];
-  /** What ping reports. A message takes half of it. */
+  /** The round trip between them, as ping reports it. A message takes half of it. */
   readonly roundTripUs: number;
 }
 
-/** Without `rules`, PD makes its default rule of `replicas` and the isolation given here (`locationLabels` absent: zone). */
+/**
+ * Without `rules`, PD makes its default rule from `cluster.replicas` and the isolation given here. `locationLabels` is then
+ * `zone` unless given.
+ */
 export interface PlacementSpec extends Isolation {
-  /** All rules, the default one included, over user keys. They switch PD's rule checker on. */
+  /** All placement rules, the default one included. Giving them switches PD's rule checker on. */
   readonly rules?: readonly PlacementRule[];
-  /** Those with an index, or that override. */
+  /** The groups of rules that have an index, or that override others. */
   readonly groups?: readonly RuleGroup[];
 }
 
 export interface StoreSpec {
-  /** Also its label `zone`. */
+  /** The store's zone, which is also its label `zone`. */
   readonly az: string;
-  /** Its other labels, such as `host`, or `engine: 'tiflash'`. */
+  /** Its other labels, such as `{"host": "h1"}` or `{"engine": "tiflash"}`. */
   readonly labels?: Labels;
+  /** Whether it holds a learner of every Region and no voter, as a store of columnar replicas (TiFlash) does. */
   readonly learners?: boolean;
-  /** In place of `config.cdc.rawResolvedTs`. */
+  /** Replaces `config.cdc.rawResolvedTs` for this store. */
   readonly rawResolvedTs?: RawResolvedTs;
-  /** Absent: it never fills, and only the size of its replicas counts in its region score. */
+  /** Its disk. Absent: it never fills, and only the size of its replicas counts in its region score. */
   readonly disk?: DiskSpec;
   /** Its region score is divided by this (pd-ctl `store weight`). Absent: 1. */
   readonly regionWeight?: number;
-  /** In place of `config.pd.storeLimitPerMinute`. */
+  /** Replaces `config.pd.storeLimitPerMinute` for this store. */
   readonly limits?: StoreLimits;
-  /** PD counts it as down from the start, until its first heartbeat. A command must kill it, or that comes at once. */
+  /**
+   * Whether PD counts it as down from the start, until its first heartbeat. That comes at once unless a command kills the
+   * store.
+   */
   readonly down?: boolean;
-  /** PD is emptying it from the start. Its limit on removals is lifted, unless `limits` gives one. */
+  /** Whether PD is emptying it from the start. Its limit on removals is then lifted, unless `limits` gives one. */
   readonly offline?: boolean;
-  /** Its id in the real cluster that the document was made of. */
+  /** Its id in the real cluster from which the document was imported. */
   readonly realId?: number;
 }
 
-/** A Region as a run finds it. Replicas are named by their stores. */
+/** A Region at the start of the run. Replicas are named by the ids of their stores. */
 export interface RegionSpec {
+  /** The stores that hold its voters. */
   readonly voters: readonly number[];
+  /** The stores that hold its learners. */
   readonly learners?: readonly number[];
   /** Replicas that PD believes to be behind, until the leader reports. */
   readonly pending?: readonly number[];
   /** The voter that campaigns at once; 0: none does before its election timeout. */
   readonly leader: number;
-  /** Data that counts in heartbeats and snapshots. Nobody can read it. */
+  /** Its size in MiB. This data counts in heartbeats and snapshots, but nobody can read it. */
   readonly mib: number;
+  /** How many keys PD is told that this data has. */
   readonly keys: number;
-  /** Its id in the real cluster that the document was made of. */
+  /** Its id in the real cluster from which the document was imported. */
   readonly realId?: number;
-  /** It stands for so many real Regions, from `realId` on in key order. Absent: one. */
+  /** How many real Regions it stands for, from `realId` on in key order. Absent: one. */
   readonly standsFor?: number;
 }
 
 export interface ChangefeedSpec extends Precautions {
+  /** Its name in actions and reports. */
   readonly id: string;
+  /** When it is created; 0: at the start. */
   readonly atUs: number;
+  /** The first user key of its range; `""`: the beginning of the key space. */
   readonly startKey: string;
+  /** The user key before which its range ends; `""`: the end of the key space. */
   readonly endKey: string;
+  /** Into how many spans its range is divided. Each is replicated by one capture at a time. */
   readonly spans: number;
   /**
-   * Counts `atUs` from a moment of the workload and not from the start of the run, so that the story means the same at
-   * any size: `first-puts` is when every thread of every counter workload has its first round of puts answered (it
-   * then waits `pauseBetweenUs`), `workload` is when every workload has finished. Absent: from the start of the run.
+   * Counts `atUs` from a moment of the workload, so that a story means the same at any size. `first-puts`: when every thread of
+   * every `counter` workload has its first round of puts answered, and begins to wait `pauseBetweenUs`. `workload`: when every
+   * workload has finished. Absent: from the start of the run.
    */
   readonly after?: 'first-puts' | 'workload';
-  /** Rules that choose among the tables of its range by name, such as `bank.*` and `!bank.audit` (TiCDC: filter.rules). Absent: all. */
+  /**
+   * Rules that choose among the tables of its range by name, such as `bank.*` and `!bank.audit` (TiCDC: `filter.rules`).
+   * Absent: all.
+   */
   readonly filter?: readonly string[];
-  /** Where it writes to, as a URI; absent: the downstream TiKV cluster. */
+  /** The URI of its target (docs/protocols/sinks.md). Absent: the downstream cluster. */
   readonly sink?: string;
-  /** A moment of PD's clock, µs: once everything up to it has arrived, the changefeed is finished. Absent: it goes on. */
+  /** A time on PD's clock. Once everything up to it has arrived, the changefeed is finished. Absent: it goes on. */
   readonly targetTs?: number;
-  /** The second cluster runs a changefeed `ID-back` of its tables into the first, and neither carries what the other wrote (TiCDC: bdr-mode). */
+  /**
+   * Whether it replicates in both directions. The downstream cluster then runs a changefeed `ID-back` of the same tables, and
+   * neither carries what the other wrote (TiCDC: `bdr-mode`).
+   */
   readonly bdrMode?: boolean;
   /** User keys at which its spans are divided as well. Each span writes its part of a transaction by itself, as each table does in TiCDC. */
   readonly splitKeys?: readonly string[];
@@ -194,19 +250,38 @@ export type { WorkloadSpec };
 export type ScenarioCommand = { readonly at: number } & Action;
 
 export interface ChurnSpec {
+  /** What is repeated: a split, a merge or a leader transfer. The Region is chosen at random. */
   readonly do: 'split' | 'merge' | 'transfer';
+  /** When the repetitions begin. */
   readonly startAtUs: number;
+  /** The time between two of them. */
   readonly everyUs: number;
+  /** How many there are at most. */
   readonly count: number;
 }
 
-/** A caption shown when the trace event happens (the n-th one matching), or at a time. */
+/** A caption that is shown at a time, or when an event of the trace happens. */
 export interface Beat {
+  /** The beat's name. */
   readonly id: string;
+  /** The text that is shown. */
   readonly caption: string;
+  /** When it is shown. Give either `at`, or `kind` with the fields that narrow it. */
   readonly on:
-    | { readonly at: number }
-    | { readonly kind: TraceKind; readonly nth: number; readonly region?: number; readonly process?: string };
-  /** A thing to try, offered as a button: action text. */
+    | {
+        /** The time at which it is shown. */
+        readonly at: number;
+      }
+    | {
+        /** The kind of event at which it is shown. */
+        readonly kind: TraceKind;
+        /** Which of the matching events it waits for; 1 is the first. */
+        readonly nth: number;
+        /** Only events of this Region match. */
+        readonly region?: number;
+        /** Only events of this process match, such as `store-1`. */
+        readonly process?: string;
+      };
+  /** An action that the page offers as a button, written as text, such as `kill process=store-1`. */
   readonly tryNext?: string;
 }

@@ -221,7 +221,7 @@ const limits = section(
 );
 
 export const SCENARIO_SCHEMA = section({
-  // For editors. It is no part of the run, so reading drops it.
+  /** The address of the JSON Schema, for editors. It is no part of the run, so reading drops it. */
   $schema: v.exactOptional(text()),
   v: exactly(1),
   id: name,

@@ -5,23 +5,35 @@ import { threads } from './parts.ts';
 
 /** Transactions that read lists and append to them, from which Elle infers the order of versions (docs/guides/sweeps.md#client-histories). */
 export interface AppendWorkload {
+  /** The kind of workload. */
   readonly kind: 'append';
+  /** The workload's name. */
   readonly id: string;
+  /** Threads that work at once, each on one transaction at a time. */
   readonly threads: number;
   /** Lists in use at a time: the records `t2_r0`, `t2_r1000000`, and so on. */
   readonly lists: number;
-  /** Most reads and appends in one transaction. */
+  /** The most reads and appends in one transaction. */
   readonly steps: number;
+  /** The percentage of steps that are appends. The others are reads. */
   readonly appendPercent: number;
   /** After so many transactions each list gives way to the record after it, which keeps reads short. */
   readonly rotateAfter: number;
+  /** When it begins. */
   readonly startAtUs: number;
-  /** Stops issuing here, 0: never. */
+  /** No transaction begins after this time; 0: no end. */
   readonly endAtUs: number;
   /** Mean pause of a thread after each transaction. */
   readonly thinkUs: number;
-  /** Short by default: two transactions that each hold a lock which the other wants wait for this long. */
+  /**
+   * For how many milliseconds others leave a transaction's locks alone. It is short by default, since two transactions that
+   * each hold a lock which the other wants wait for this long.
+   */
   readonly lockTtlMs: number;
+  /**
+   * Whether a transaction is committed as soon as all its locks are written, without waiting for the commit of its primary key
+   * (TiDB 5.0).
+   */
   readonly asyncCommit: boolean;
 }
 

@@ -5,31 +5,43 @@ import { flag, name, oneOf, or, percent, section, time, whole } from '../documen
 import { endProblem, threads, valueBytes } from './parts.ts';
 import type { Problem } from './parts.ts';
 
-/** Transactions between records of one table (`t1_r0`, `t1_r1`, …), and sums over all of them at one moment. */
+/**
+ * Transactions that move money between accounts, which are records of one table (`t1_r0`, `t1_r1`, …), and others that add all
+ * accounts up at one moment.
+ */
 export interface BankWorkload {
+  /** The kind of workload. */
   readonly kind: 'bank';
+  /** The workload's name. */
   readonly id: string;
+  /** Threads that work at once, each on one transaction at a time. */
   readonly threads: number;
+  /** How many accounts there are. */
   readonly accounts: number;
-  /** Number of the first of them; absent: 0. */
+  /** The number of the first account. Absent: 0. */
   readonly firstAccount?: number;
-  /** Where it runs; absent: upstream. The second cluster takes writes only in BDR mode. */
+  /** Where it runs. Absent: upstream. The downstream cluster, `recovery`, takes writes only with `bdrMode`. */
   readonly cluster?: ClusterName;
-  /** Of each account in the beginning. */
+  /** The balance of each account at the start. */
   readonly balance: number;
+  /** When it begins. */
   readonly startAtUs: number;
-  /** Stops issuing here, 0: never. */
+  /** No transaction begins after this time; 0: no end. */
   readonly endAtUs: number;
   /** Mean pause of a thread after each transaction. */
   readonly thinkUs: number;
-  /** Transactions that add all accounts up instead of moving money. */
+  /** The percentage of transactions that add all accounts up instead of moving money. */
   readonly sumPercent: number;
-  /** Locks are left alone for this long (client-go: 3 s). */
+  /** For how many milliseconds others leave a transaction's locks alone. The default is client-go's. */
   readonly lockTtlMs: number;
-  /** Committed as soon as all locks stand, without waiting for the primary's commit (TiDB 5.0). */
+  /**
+   * Whether a transaction is committed as soon as all its locks are written, without waiting for the commit of its primary key
+   * (TiDB 5.0).
+   */
   readonly asyncCommit: boolean;
-  /** Transactions say at half their TTL that they are alive, as client-go's large ones do. */
+  /** Whether a transaction renews its locks at half their TTL, as client-go's large transactions do. */
   readonly keepAlive: boolean;
+  /** The size to which the note in each account is padded, to make rows larger. */
   readonly noteBytes: number;
 }
 

@@ -3,18 +3,28 @@ import { flag, name, or, section, time } from '../document/schema-parts.ts';
 import { keys, threads, valueBytes } from './parts.ts';
 
 /**
- * `threads` × `keys`, disjoint; each is put v, at once v+1, then read back. With `pauseBetweenUs`
- * it is two phases: v to every key, all threads wait, then v+1 to every key (case 2 creates the changefeed there).
+ * Each thread has keys of its own. It puts a value v to a key, at once v+1, and then reads the key back. With `pauseBetweenUs`
+ * there are two phases: v to every key, a pause for all threads, then v+1 to every key. Case 2 of the RawKV matrix creates its
+ * changefeed in that pause.
  */
 export interface CounterWorkload {
+  /** The kind of workload. */
   readonly kind: 'counter';
+  /** The workload's name. */
   readonly id: string;
+  /** Threads that work at once, each on one operation at a time. */
   readonly threads: number;
+  /** Keys of each thread. */
   readonly keys: number;
+  /** When it begins. */
   readonly startAtUs: number;
+  /** The mean pause of a thread between its operations. */
   readonly thinkUs: number;
+  /** The pause between the two phases; 0: there is only one phase. */
   readonly pauseBetweenUs: number;
+  /** Whether each key is read after its second put. */
   readonly readBack: boolean;
+  /** The size of each value. */
   readonly valueBytes: number;
 }
 

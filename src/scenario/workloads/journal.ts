@@ -5,23 +5,32 @@ import { threads } from './parts.ts';
 
 /** Transactions that insert, update and delete rows in the tables of `cluster.tables`, and in those created later. */
 export interface JournalWorkload {
+  /** The kind of workload. */
   readonly kind: 'journal';
+  /** The workload's name. */
   readonly id: string;
+  /** Threads that work at once, each on one transaction at a time. */
   readonly threads: number;
   /** Filter rules for the tables that it writes to, such as `bank.journal`. Absent: all. It never writes to the accounts. */
   readonly tables?: readonly string[];
   /** Primary keys in use in each table. A row that is not there is inserted. */
   readonly rows: number;
-  /** A row that is there is deleted so often, and updated otherwise. */
+  /** The percentage of writes to an existing row that delete it. The others update it. */
   readonly deletePercent: number;
+  /** When it begins. */
   readonly startAtUs: number;
-  /** Stops issuing here, 0: never. */
+  /** No transaction begins after this time; 0: no end. */
   readonly endAtUs: number;
   /** Mean pause of a thread after each transaction. */
   readonly thinkUs: number;
   /** How often it looks for schema changes. Until then it writes by the schema that it has. */
   readonly reloadUs: number;
+  /** For how many milliseconds others leave a transaction's locks alone. */
   readonly lockTtlMs: number;
+  /**
+   * Whether a transaction is committed as soon as all its locks are written, without waiting for the commit of its primary key
+   * (TiDB 5.0).
+   */
   readonly asyncCommit: boolean;
 }
 

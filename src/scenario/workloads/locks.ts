@@ -5,13 +5,19 @@ import { threads } from './parts.ts';
 
 /** Threads that take and give up locks by compare-and-swap, all in atomic mode. */
 export interface LocksWorkload {
+  /** The kind of workload. */
   readonly kind: 'locks';
+  /** The workload's name. */
   readonly id: string;
+  /** Threads that work at once, each on one operation at a time. */
   readonly threads: number;
+  /** How many locks the threads compete for. Each is one key. */
   readonly locks: number;
+  /** When it begins. */
   readonly startAtUs: number;
-  /** 0: never. */
+  /** No operation begins after this time; 0: no end. */
   readonly endAtUs: number;
+  /** The mean pause of a thread between its operations. */
   readonly thinkUs: number;
 }
 

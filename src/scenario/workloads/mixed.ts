@@ -4,19 +4,27 @@ import { name, or, percent, section, time } from '../document/schema-parts.ts';
 import { endProblem, keys, threads, valueBytes } from './parts.ts';
 import type { Problem } from './parts.ts';
 
-/** Endless open-loop puts and gets over `keys` keys spread evenly over the alphabet. */
+/** Raw puts, gets and deletes that arrive at random, in an open loop. */
 export interface MixedWorkload {
+  /** The kind of workload. */
   readonly kind: 'mixed';
+  /** The workload's name. */
   readonly id: string;
+  /** Threads that work at once, each on one operation at a time. */
   readonly threads: number;
+  /** How many keys there are. They are spread evenly over the alphabet, and divided among the threads. */
   readonly keys: number;
+  /** When it begins. */
   readonly startAtUs: number;
-  /** Stops issuing here, 0: never. */
+  /** No operation begins after this time; 0: no end. */
   readonly endAtUs: number;
   /** Mean time between operations of one thread. */
   readonly thinkUs: number;
+  /** The percentage of operations that are gets. */
   readonly readPercent: number;
+  /** The percentage of operations that are deletes. Those that are neither gets nor deletes are puts. */
   readonly deletePercent: number;
+  /** The size of each value. */
   readonly valueBytes: number;
 }
 

@@ -7,16 +7,28 @@ import type { Problem } from './parts.ts';
 
 /** Puts and gets that fall on key ranges by weights, as the flow of a real cluster does. */
 export interface RangesWorkload {
+  /** The kind of workload. */
   readonly kind: 'ranges';
+  /** The workload's name. */
   readonly id: string;
+  /** Threads that work at once, each on one operation at a time. */
   readonly threads: number;
-  /** Keys are `from`, `!` and the number of the thread. Weights count against the sum of all of them. */
-  readonly ranges: readonly { readonly from: string; readonly puts: number; readonly gets: number }[];
+  /** The ranges of keys, with their weights. Each weight counts against the sum of all weights. */
+  readonly ranges: readonly {
+    /** Where the range begins. A thread's key in it is `from`, `!` and the number of the thread. */
+    readonly from: string;
+    /** The weight of puts in this range. */
+    readonly puts: number;
+    /** The weight of gets in this range. */
+    readonly gets: number;
+  }[];
+  /** When it begins. */
   readonly startAtUs: number;
-  /** Stops issuing here, 0: never. */
+  /** No operation begins after this time; 0: no end. */
   readonly endAtUs: number;
   /** Mean time between operations of one thread. */
   readonly thinkUs: number;
+  /** The size of each value. */
   readonly valueBytes: number;
 }
 

@@ -12,22 +12,27 @@ import { endProblem, threads } from './parts.ts';
 import type { Problem } from './parts.ts';
 import { accountsOf, firstBank } from './traits.ts';
 
-/** Reads accounts of the first bank, from a client process of its own (docs/protocols/reads.md). */
+/** Reads accounts of the first `bank` workload, from a client process of its own (docs/protocols/reads.md). */
 export interface ReadsWorkload extends ReadPolicy {
+  /** The kind of workload. */
   readonly kind: 'reads';
+  /** The workload's name. */
   readonly id: string;
-  /** Where it runs; absent: with the other clients. */
+  /** The zone in which it runs. Absent: that of the other clients. */
   readonly az?: ZoneId;
-  /** The stores that `closest-replicas` counts as close; absent: those of its zone. */
+  /** The labels of the stores that `closest-replicas` counts as close. Absent: the stores of its zone. */
   readonly labels?: Labels;
   /** Accounts that are read at one timestamp; 0: all. */
   readonly keys: number;
-  /** A part of the bank; absent: from its first account, and up to its last. */
+  /** The number of the first account that it reads. Absent: the bank's first. */
   readonly firstAccount?: number;
+  /** How many accounts it chooses from. Absent: all up to the bank's last. */
   readonly accounts?: number;
+  /** Threads that work at once, each on one read at a time. */
   readonly threads: number;
+  /** When it begins. */
   readonly startAtUs: number;
-  /** Stops issuing here, 0: never. */
+  /** No read begins after this time; 0: no end. */
   readonly endAtUs: number;
   /** Mean pause of a thread after each read. */
   readonly thinkUs: number;

@@ -6,22 +6,35 @@ import type { Problem } from './parts.ts';
 
 /** YCSB's core workloads A, B, C, D and F over one table of records. */
 export interface YcsbWorkload {
+  /** The kind of workload. */
   readonly kind: 'ycsb';
+  /** The workload's name. */
   readonly id: string;
+  /**
+   * Which of YCSB's workloads it runs. `a`: 50 % reads, and updates. `b`: 95 % reads, and updates. `c`: only reads. `d`: 95 %
+   * reads, and inserts. `f`: 50 % reads, and read-modify-writes.
+   */
   readonly mix: 'a' | 'b' | 'c' | 'd' | 'f';
+  /** Threads that work at once, each on one operation at a time. */
   readonly threads: number;
   /** Records loaded before the mix begins. */
   readonly records: number;
+  /** Fields in each record. */
   readonly fields: number;
+  /** The size of each field. */
   readonly fieldBytes: number;
+  /** When it begins. */
   readonly startAtUs: number;
-  /** Operations of all threads after the load, 0: no end. */
+  /** Operations of all threads together, after the records are loaded; 0: no end. */
   readonly operations: number;
-  /** No operation begins after this, 0: no end. */
+  /** No operation begins after this time; 0: no end. */
   readonly endAtUs: number;
-  /** Of all threads together; 0: each thread as fast as it is answered. */
+  /** Operations per second of all threads together; 0: each thread goes as fast as it is answered. */
   readonly targetOpsPerS: number;
-  /** `even`: YCSB's throttle. `random`: an open loop of random arrivals. */
+  /**
+   * How operations are spaced. `even`: by YCSB's throttle. `random`: an open loop of random arrivals, which needs
+   * `targetOpsPerS`.
+   */
   readonly arrivals: 'even' | 'random';
 }
 
