@@ -4,11 +4,11 @@ import { ACTIONS, formatAction } from '../../scenario/actions/index.ts';
 import { parseAction } from '../../scenario/actions/parse-action.ts';
 import { TOOLS } from '../../scenario/link/viewpoint.ts';
 import { libraryList } from '../../scenario/library/index.ts';
-import type { ToolId } from '../../scenario/link/viewpoint.ts';
 import { allOffers, offersFor } from '../offers/offers.ts';
 import type { Offer } from '../offers/offer.ts';
 import { isReady, textToFinish } from '../offers/offer.ts';
 import { refTo } from '../base/refs.ts';
+import { TOOL_KEYS } from '../base/tool-keys.ts';
 import { resizeDock } from '../state/dock-height.ts';
 import { huntHere, openBuilder } from '../state/navigate.ts';
 import { usePage } from '../state/context.ts';
@@ -28,14 +28,6 @@ interface Choice {
   readonly group: keyof typeof say.palette.groups;
   readonly run: () => void;
 }
-
-const TOOL_KEYS: Readonly<Partial<Record<ToolId, string>>> = {
-  inspector: 'I',
-  log: 'L',
-  checks: 'C',
-  variant: 'V',
-  script: 'E',
-};
 
 /** What is searched ({@link rank}); no two actions have the same. */
 function valueOf({ group, words, hint }: Choice): string {
