@@ -6,6 +6,7 @@ const QUICK = [
   'src/{app,base,checks,faults,formats,model,raft,scenario,sim,systems,ui,worker}/**/*.test.{ts,tsx}',
   'src/engine/{engine,undetermined}.test.ts',
   'scripts/{import-rules,limits-and-marks,planted,references,tools}.test.mjs',
+  'scripts/reference/*.test.ts',
 ];
 
 /** Files in those folders that take too long for `npm test`. */

@@ -1,0 +1,116 @@
+import { CHANGEFEED_ACTIONS } from '../../src/model/actions/changefeeds.ts';
+import { DISASTER_ACTIONS } from '../../src/model/actions/disasters.ts';
+import { ELECTION_ACTIONS } from '../../src/model/actions/elections.ts';
+import { FAULT_ACTIONS } from '../../src/model/actions/faults.ts';
+import { MESSAGE_ACTIONS } from '../../src/model/actions/messages.ts';
+import { PD_ACTIONS } from '../../src/model/actions/pd.ts';
+import { PROCESS_ACTIONS } from '../../src/model/actions/processes.ts';
+import { RAW_ACTIONS } from '../../src/model/actions/raw.ts';
+import { READ_ACTIONS } from '../../src/model/actions/reads.ts';
+import { REGION_ACTIONS } from '../../src/model/actions/regions.ts';
+import { SCHEMA_ACTIONS } from '../../src/model/actions/schemas.ts';
+import { STORE_ACTIONS } from '../../src/model/actions/stores.ts';
+import { STREAM_ACTIONS } from '../../src/model/actions/streaming.ts';
+import type { Param, Params, ValueKind } from '../../src/model/actions/declaration.ts';
+import { code, codes, facts, fenced, linkTo, page, prose, table } from './markdown.ts';
+import { range } from './units.ts';
+
+interface Declared {
+  readonly words: string;
+  readonly params: Params;
+  readonly example: string;
+  readonly source: string;
+}
+
+const GROUPS: Readonly<Record<string, Readonly<Record<string, Declared>>>> = {
+  Regions: REGION_ACTIONS,
+  Scheduling: PD_ACTIONS,
+  Stores: STORE_ACTIONS,
+  Processes: PROCESS_ACTIONS,
+  'Raw keys': RAW_ACTIONS,
+  Reads: READ_ACTIONS,
+  Changefeeds: CHANGEFEED_ACTIONS,
+  Elections: ELECTION_ACTIONS,
+  Faults: FAULT_ACTIONS,
+  Messages: MESSAGE_ACTIONS,
+  'Disaster recovery': DISASTER_ACTIONS,
+  'Materialized views': STREAM_ACTIONS,
+  'Schema changes': SCHEMA_ACTIONS,
+};
+
+const VALUES: Readonly<Record<Exclude<ValueKind, 'number' | 'duration' | 'choice' | 'moment'>, string>> = {
+  region: 'a Region’s id',
+  store: 'a store’s id',
+  process: 'a process, such as `store-1`',
+  az: 'a zone’s id',
+  name: 'a name',
+  sqlName: 'an SQL name',
+  sqlNames: 'SQL names, as `a,b`',
+  filter: 'filter rules, as `bank.*,!bank.audit`',
+  key: 'a key',
+  boundary: 'a key, or `""`',
+  typedKey: 'a key',
+  text: 'text',
+  pairs: 'pairs, as `a=1,b=2`',
+  keys: 'keys, as `a,b,c`',
+  seconds: 'seconds, or a duration',
+  storage: 'a URI, as `s3://bucket/prefix`',
+  fault: 'a [fault](faults.md)',
+  faultParams: 'see [faults](faults.md)',
+};
+
+export function actionsPage(): string {
+  const groups = Object.entries(GROUPS);
+  const overview = groups.map(([title, actions]) => [
+    title,
+    Object.keys(actions)
+      .map((id) => linkTo('', id))
+      .join(', '),
+  ]);
+  return page(
+    'Actions',
+    'Everything that can be done to a run: from the page, with `--do`, or in the `commands` of a [scenario](scenario.md).',
+    [
+      'As text, an action is its name and its parameters. `--do` takes the time first:',
+      fenced('sh', "raftide run first-light --do 'at=5s kill process=store-1'"),
+      'In a document, the same is `"commands": [{"at": "5s", "do": "kill", "process": "store-1"}]`. ' +
+        '[Sources](../protocols/README.md#sources) explains the short names of repositories and papers.',
+      table(['group', 'actions'], overview),
+      ...groups.flatMap(([title, actions]) => [
+        `## ${title}`,
+        ...Object.entries(actions).flatMap(actionSection),
+      ]),
+    ],
+  );
+}
+
+function actionSection([id, { words, params, example, source }]: readonly [string, Declared]): string[] {
+  const rows = Object.entries(params).map(([name, param]) => [
+    `${code(name)}${param.optional ? ' (optional)' : ''}`,
+    `${valuesOf(param)}${param.tso === true ? ', or a timestamp as sinks write it' : ''}`,
+    prose(param.words),
+  ]);
+  const isOpen = Object.values(params).some(({ type }) => type === 'faultParams');
+  return [
+    `### ${code(id)}`,
+    prose(words),
+    table(['parameter', 'value', 'meaning'], rows),
+    isOpen ? 'Only a document has `with`. As text, the fault’s parameters follow those of the action.' : '',
+    facts({ Example: code(example), Source: prose(source) }),
+  ];
+}
+
+function valuesOf({ type, min, max, choices }: Param): string {
+  switch (type) {
+    case 'number':
+      return range('', min, max);
+    case 'duration':
+      return range('durationUs', min, max);
+    case 'choice':
+      return codes(choices);
+    case 'moment':
+      return ['a time of the run', ...choices.map(code)].join(', ');
+    default:
+      return VALUES[type];
+  }
+}

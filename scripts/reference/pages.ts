@@ -1,0 +1,33 @@
+import path from 'node:path';
+import { format, resolveConfig } from 'prettier';
+import { root } from '../sources.mjs';
+import { actionsPage } from './actions.ts';
+import { checksPage } from './checks.ts';
+import { commandsPage } from './commands.ts';
+import { faultsPage } from './faults.ts';
+import { glossaryPage } from './glossary.ts';
+import { keysPage } from './keys.ts';
+import { rulesPage } from './rules.ts';
+import { scenarioPage } from './scenario.ts';
+import { settingsPage } from './settings.ts';
+import { storiesPage } from './stories.ts';
+
+const WRITERS = {
+  commands: commandsPage,
+  scenario: scenarioPage,
+  settings: settingsPage,
+  actions: actionsPage,
+  faults: faultsPage,
+  rules: rulesPage,
+  checks: checksPage,
+  stories: storiesPage,
+  keys: keysPage,
+  glossary: glossaryPage,
+};
+
+/** The generated pages, each with its path from the project's root. They are formatted, so that the lint leaves them as they are. */
+export const PAGES = Object.entries(WRITERS).map(([name, write]) => {
+  const file = `docs/reference/${name}.md`;
+  const filepath = path.join(root, file);
+  return { file, text: async () => format(write(), { ...(await resolveConfig(filepath)), filepath }) };
+});

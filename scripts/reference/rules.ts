@@ -1,0 +1,42 @@
+import { RULES } from '../../src/scenario/rules/index.ts';
+import type { Feature, RuleSpec } from '../../src/scenario/rules/rule.ts';
+import { code, facts, fenced, linkTo, page, prose } from './markdown.ts';
+
+const FEATURES: Readonly<Record<Feature, string>> = {
+  hlc: 'hybrid logical clocks (`config.causalTs.generation` is `hlc`)',
+  relay: 'follower replication (`config.replication.mode` is not `leader`), and a zone with two stores',
+  readers: 'a `reads` workload',
+  redo: 'a changefeed with a redo log',
+  syncpoints: 'a changefeed with syncpoints',
+};
+
+export function rulesPage(): string {
+  return page(
+    'Rules',
+    'A rule is a step of a protocol that a scenario can switch off, to see what it is for. The [checks](checks.md) that guard it notice ' +
+      'when it is broken.',
+    [
+      'A rule’s story runs well as it is, and breaks without the rule:',
+      fenced('sh', 'raftide run ack-before-disk --off R-ACK-AFTER-PERSIST'),
+      'A rule that the real systems lack is off by default, and `--on` switches it on. A document has [`rules.off` and `rules.on`](scenario.md#rules). ' +
+        '[Sources](../protocols/README.md#sources) explains the short names of repositories and papers.',
+      ...RULES.flatMap(ruleSection),
+    ],
+  );
+}
+
+function ruleSection({ id, words, guards, story, given = [], source, initially, needs }: RuleSpec): string[] {
+  const settings = given.map((setting) => `--set ${setting}`).join(' ');
+  const shown = `${linkTo('stories.md', story)}${settings === '' ? '' : ` with ${code(settings)}`}`;
+  return [
+    `## ${code(id)}`,
+    prose(words),
+    facts({
+      Default: initially === 'off' ? '**off**' : '',
+      Needs: needs === undefined ? '' : FEATURES[needs],
+      'Guarded by': guards.map((check) => linkTo('checks.md', check)).join(', ') || 'no check',
+      Story: story === '' ? 'none' : shown,
+      Source: prose(source),
+    }),
+  ];
+}

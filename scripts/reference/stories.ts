@@ -1,0 +1,25 @@
+import { CATALOGUE, GROUPS } from '../../src/scenario/library/catalogue.ts';
+import { libraryList } from '../../src/scenario/library/index.ts';
+import { stories as words } from '../../src/ui/strings/en/stories.ts';
+import { code, linkTo, page, prose } from './markdown.ts';
+
+export function storiesPage(): string {
+  const { groups, about } = words.stories;
+  const library = new Map(libraryList().map((story) => [story.id, story]));
+  const topics = GROUPS.map((group) => linkTo('', groups[group].replaceAll(' ', '-'), groups[group]));
+  return page(
+    'Stories',
+    'A story is a built-in scenario. Open one in the page with the key `G`, run it with `raftide run ID`, or print its document with `raftide show ID`.',
+    [
+      `Topics: ${topics.join(', ')}.`,
+      ...GROUPS.flatMap((topic) => [
+        `## ${groups[topic]}`,
+        prose(about[topic]),
+        ...CATALOGUE.filter(({ group }) => group === topic).flatMap(({ id, level }) => {
+          const { title = '', shows = '' } = library.get(id) ?? {};
+          return [`### ${code(id)}`, `**${prose(title)}** (${level}). ${prose(shows)}`];
+        }),
+      ]),
+    ],
+  );
+}
