@@ -12,8 +12,9 @@ export function settingsPage(): string {
     'Every setting of the simulated servers, and every limit that a scenario can lower. A scenario starts from the production values; ' +
       'most stories run on [fast timers](timers.md).',
     [
-      'Set one with `--set`, or in a [document](documents.md) as `"config": {"raft": {"tickUs": "200ms"}}`:',
+      'Set one with `--set`, or in a [document](documents.md) as `"config": {"raft": {"tickUs": "2s"}}`:',
       fenced('sh', 'raftide run first-light --set config.raft.tickUs=200ms'),
+      'Some settings depend on each other: a scenario is refused if, for example, the leader lease is not shorter than the election timeout.',
       'Write a time with its unit or in microseconds, and a size as a number of bytes. The column _fast_ is empty where fast timers keep the ' +
         'production value. [Default settings](../protocols/README.md#default-settings) says where the values come from.',
       `Groups: ${servers.join(', ')}. Then come the [limits](#limits).`,
