@@ -43,10 +43,11 @@ export function curveOf(
 }
 
 /** The worst lag of the shown changefeed, while the episode that caused it is marked; else null. */
-export function worstLagOf({ state, narrative, isMarked, changefeed }: Picture): number | null {
+export function worstLagOf({ state, narrative, isMarked, changefeed, now }: Picture): number | null {
   const { experiment } = state;
+  // After a seek back, the experiment knows what is yet to happen.
   const effect =
-    isMarked && narrative.compares && experiment !== null
+    isMarked && narrative.compares && experiment !== null && now >= (experiment.closedAt ?? Infinity)
       ? effectOn(experiment, 'lag', changefeed)
       : undefined;
   return isWorse(effect) ? effect.b * US_PER_MS : null;
