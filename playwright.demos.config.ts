@@ -1,11 +1,11 @@
 import process from 'node:process';
 import base from './playwright.config.ts';
 
-/** Every story of the library, played by its captions, or the README's animation. Run by `npm run demos`; `npm test` plays three stories. */
+/** Every story of the library, played by its captions, or the pictures of the docs. Run by `npm run demos`; `npm test` plays three stories. */
 export default {
   ...base,
   testDir: 'e2e/demos',
-  testMatch: process.env['DEMO_README'] === undefined ? 'all.demo.ts' : 'readme.demo.ts',
+  testMatch: process.env['DEMO_DOCS'] === undefined ? 'all.demo.ts' : 'pictures.demo.ts',
   outputDir: 'test-results/demos/films',
   // The longest story has minutes of simulated time in it; a film waits for its readers.
   timeout: 300_000,

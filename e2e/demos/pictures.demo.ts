@@ -1,0 +1,135 @@
+import { execFileSync } from 'node:child_process';
+import { readFileSync, statSync } from 'node:fs';
+import type { Page } from '@playwright/test';
+import type { DemoOptions } from '../../src/playwright/index.ts';
+import { openDemo } from '../../src/playwright/index.ts';
+import { expect, open, painted, test } from '../helpers.ts';
+
+/** `npm run pictures`: everything in `docs/pictures/`. */
+
+const size = { width: 1280, height: 760 };
+
+function start(page: Page, run: string | object, options: DemoOptions) {
+  return openDemo(run, { page, url: './', size, theme: 'light', pace: 0, ...options });
+}
+
+/** With a palette, a picture takes a third of the room in the package. */
+async function keep(page: Page, name: string): Promise<void> {
+  await painted(page);
+  const input = await page.screenshot({ animations: 'disabled' });
+  const filter =
+    'split[a][b];[a]palettegen=max_colors=128:reserve_transparent=0[p];[b][p]paletteuse=dither=none';
+  execFileSync(
+    'ffmpeg',
+    ['-y', '-v', 'error', '-i', '-', '-filter_complex', filter, `docs/pictures/${name}.png`],
+    { input },
+  );
+}
+
+test("the README's animation", async ({ page }) => {
+  test.setTimeout(1_200_000);
+  // About as wide as a README is shown. Above the story's own rate there is no slow motion, which would take a minute.
+  const demo = await start(page, 'first-light', {
+    at: '4s',
+    size: { width: 1000, height: 640 },
+    rate: 1.5,
+    pace: 0.7,
+  });
+  const file = 'docs/pictures/four-verbs.gif';
+  await demo.record(file);
+  await demo.caption('Click, and see what it costs.');
+  await demo.split();
+  await demo.merge();
+  await demo.moveLeader();
+  await demo.killCapture();
+  await demo.close();
+  expect(statSync(file).size).toBeLessThan(2_000_000);
+});
+
+/** The parts of the first screen, in the order in which `docs/guides/reading-the-page.md` lists them. */
+const PARTS = [
+  '[data-caption] > span',
+  '.stage-pill',
+  '.stage-band',
+  '.stage-water',
+  '.stage-span',
+  '.stage-target',
+  '.chart-title',
+  '.story-verbs',
+  '.story-play',
+];
+
+test('the first screen, with its parts numbered', async ({ page }) => {
+  await start(page, 'first-light', { at: '3s' });
+  for (const [i, part] of PARTS.entries())
+    await page
+      .locator(part)
+      .first()
+      .evaluate((element, number) => {
+        const { left, top } = element.getBoundingClientRect();
+        const label = document.createElement('b');
+        label.textContent = String(number);
+        label.style.cssText = `position:fixed;left:${left - 24}px;top:${top - 8}px;width:26px;border-radius:13px;background:#f5a623;color:#000;font:700 16px/26px Inter;text-align:center`;
+        document.body.append(label);
+      }, i + 1);
+  await keep(page, 'stage');
+});
+
+test('the clicks of the tutorial', async ({ page }) => {
+  const demo = await start(page, 'first-light', { at: '3s', rate: 2 });
+  await demo.split();
+  await keep(page, 'split');
+  await demo.choose('store:1', /^Kill/);
+  await keep(page, 'kill');
+  const { at } = (await demo.raftide.commands()).at(-1) ?? { at: 0 };
+  await demo.seek(`${at + 0.8}s`);
+  await keep(page, 'back');
+});
+
+test('the scenario of the tutorial', async ({ page }) => {
+  const [, text = ''] = /```json\n(.*?)```/s.exec(readFileSync('docs/tutorial.md', 'utf8')) ?? [];
+  await start(page, JSON.parse(text) as object, { at: '12s' });
+  await keep(page, 'mine');
+});
+
+test('an election', async ({ page }) => {
+  await start(page, 'a-store-dies', { at: '4.5s' });
+  await keep(page, 'election');
+});
+
+test('the dock', async ({ page }) => {
+  await start(page, 'a-store-dies', { at: '4.973s', view: 'messages', size: { ...size, height: 900 } });
+  await page.waitForLoadState('networkidle');
+  await keep(page, 'dock');
+});
+
+test.describe('other screens', () => {
+  test.use({ viewport: size, colorScheme: 'light', reducedMotion: 'reduce' });
+  const SLOWLY = { timeout: 120_000 };
+
+  test('Now break it', async ({ page }) => {
+    await open(page, '#/ack-before-disk');
+    await page.keyboard.press('b');
+    await expect(page.getByText('Promise broken').first()).toBeVisible(SLOWLY);
+    await keep(page, 'break');
+  });
+
+  test('the builder', async ({ page }) => {
+    await open(page, '#/new');
+    await expect(page.locator('[data-view=builder]')).toHaveAttribute('data-running', 'false', SLOWLY);
+    await keep(page, 'builder');
+  });
+
+  test('layouts', async ({ page }) => {
+    await page.goto('#/layouts');
+    await page.locator('.layouts-cell').first().waitFor();
+    await keep(page, 'layouts');
+  });
+
+  test('a hunt', async ({ page }) => {
+    await page.goto('#/hunt/R-VOTE-LOG-CHECK');
+    await expect(page.locator('[data-caption]')).toContainText('enough.', SLOWLY);
+    await expect(page.getByRole('button', { name: 'Stop' })).toHaveCount(0, SLOWLY);
+    await keep(page, 'hunt');
+  });
+});
