@@ -14,6 +14,9 @@ import { root } from './sources.mjs';
  * `npm run bench:page`: what the page costs its main thread, in headless Chromium with software rendering, from a local server. Build
  * first. Script is measured in CPU time, and the calibration says how fast the processor is. `BENCH_SECTIONS=visit,verbs` runs only
  * these sections, and `BENCH_STORIES=large,huge` limits the last two to these stories.
+ *
+ * Use an idle machine: on a busy one there are fewer frames, and each has more to do. Use `chromium-headless-shell`, too: the full
+ * browser starts its own interface beside each page, which adds about 0.5 s to the first message.
  */
 
 /** @typedef {(newPage: (viewport?: { width: number, height: number }) => Promise<import('@playwright/test').Page>) => Promise<void>} Section */

@@ -18,8 +18,11 @@ import { chromium } from '@playwright/test';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { ensureBrowser } from './browser.mjs';
 import { readSource, root } from './sources.mjs';
+import { deadLinks } from './links.mjs';
+import { stepsOf } from './shown-commands.mjs';
 
 const BUILD_MS = 600_000;
+const TARBALL = `raftide-${JSON.parse(readSource('package.json')).version}.tgz`;
 const scratch = mkdtempSync(path.join(tmpdir(), 'raftide-pack-'));
 // Vitest sets it to `test`, with which React would be built for development.
 /** @type {NodeJS.ProcessEnv} */
@@ -54,7 +57,8 @@ function checkout(name) {
 function tarball() {
   const folder = checkout('packed');
   symlinkSync(path.join(root, 'node_modules'), path.join(folder, 'node_modules'), 'junction');
-  const file = path.join(folder, run(folder, 'npm', 'pack', '--silent').trim());
+  expect(run(folder, 'npm', 'pack', '--silent').trim()).toBe(TARBALL);
+  const file = path.join(folder, TARBALL);
   expect(statSync(file).size).toBeLessThan(4_300_000);
   return file;
 }
@@ -79,6 +83,17 @@ async function whileServed(folder, script, visit) {
   } finally {
     server.kill();
   }
+}
+
+/** What a command prints in a shell. The one that serves the page is ended after its first line. @param {string} cwd @param {string} command */
+async function printedBy(cwd, command) {
+  if (command !== 'npx raftide')
+    return spawnSync(command, { cwd, env, shell: true, encoding: 'utf8' }).stdout;
+  // In a group of its own, since npx does not pass a signal on.
+  const server = spawn(command, { cwd, env: { ...env, PORT: '0' }, shell: true, detached: true });
+  const line = String(await once(server.stdout, 'data'));
+  process.kill(-Number(server.pid));
+  return line;
 }
 
 /** @type {string | undefined} */
@@ -127,13 +142,35 @@ describe.each([
     });
   });
 
+  test('it has its docs and examples, and their links resolve', () => {
+    const installed = path.join(folder, 'node_modules/raftide');
+    const pages = readdirSync(installed, { recursive: true, encoding: 'utf8' }).filter((file) =>
+      file.endsWith('.md'),
+    );
+    expect(pages).toEqual(
+      expect.arrayContaining(['docs/tutorial.md', 'examples/README.md'].map((file) => path.normalize(file))),
+    );
+    expect(pages.flatMap((page) => deadLinks(installed, page))).toEqual([]);
+  });
+
+  test.each(['README.md', 'docs/tutorial.md'])('the commands of %s print what it shows', async (page) => {
+    const steps = stepsOf(readSource(page));
+    expect(steps.length).toBeGreaterThan(3);
+    for (const step of steps) {
+      if ('file' in step) writeFileSync(path.join(folder, step.file), step.text);
+      // The package was installed that way before the first test.
+      else if (step.command.startsWith('npm install')) expect(step.command).toBe(`npm install ./${TARBALL}`);
+      else expect(await printedBy(folder, step.command), step.command).toMatch(step.output);
+    }
+  });
+
   test('the examples and the programs in the docs compile strictly', () => {
     for (const tool of ['playwright-core', '@types/node']) {
       const link = path.join(folder, 'node_modules', tool);
       mkdirSync(path.dirname(link), { recursive: true });
       symlinkSync(path.join(root, 'node_modules', tool), link, 'junction');
     }
-    cpSync(path.join(root, 'examples'), folder, { recursive: true });
+    cpSync(path.join(folder, 'node_modules/raftide/examples'), folder, { recursive: true });
     const isTyped = (/** @type {string} */ value) =>
       `export const typed: 0 extends 1 & typeof ${value} ? never : true = true;`;
     writeFileSync(
@@ -147,7 +184,7 @@ describe.each([
   });
 
   test('the engine runs in a program', () => {
-    expect(node('mine.js')).toMatch(/^\d+ .*lead.*\nno promise was broken\n$/);
+    expect(node('mine.js')).toMatch(/^\d+ .*lead.*\nno guarantee was violated\n$/);
   });
 
   test('the sweep finds failures without its rule, and replays one', () => {

@@ -21,6 +21,9 @@ const NOTES = [
 /** A file of another repository, written as docs/protocols/README.md#sources says. */
 const FOREIGN = /[\w/-]+: [\w.-]+\/[\w./-]+/g;
 
+/** What a reader has installed, or is told to create. */
+const READERS_OWN = /node_modules\/[\w./-]+|\bdemo\.mjs/g;
+
 const FILE = /(?<![\w./*<…-])(?:\.{1,2}\/)*((?:[\w-]+\/)*[\w-][\w.-]*\.(?:tsx?|mjs|md|css))(?![\w*/])/g;
 const FROM_ROOT = /(?<![\w./-])((?:src|docs|scripts|e2e)\/[\w./-]*[\w-])/g;
 /** In Markdown only: a folder in backquotes. */
@@ -92,7 +95,7 @@ function deadIds(text, { anchors, histories }) {
 
 /** @param {string} text @param {boolean} markdown @returns {string[]} */
 function pathsIn(text, markdown) {
-  const ours = text.replace(FOREIGN, '');
+  const ours = text.replace(FOREIGN, '').replace(READERS_OWN, '');
   const patterns = markdown ? [FILE, FROM_ROOT, FOLDER] : [FILE, FROM_ROOT];
   return [
     ...new Set(patterns.flatMap((pattern) => [...ours.matchAll(pattern)].map(([, path = '']) => path))),

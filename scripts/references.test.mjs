@@ -12,7 +12,9 @@ const files = [
   ...atRoot,
   ...['src', 'docs', 'scripts', 'e2e', 'examples', 'public'].flatMap((folder) => listFiles(folder, /./)),
 ];
-const pages = Object.fromEntries(listFiles('docs', /\.md$/).map((file) => [file, readSource(file)]));
+const pages = Object.fromEntries(
+  ['README.md', ...listFiles('docs', /\.md$/)].map((file) => [file, readSource(file)]),
+);
 const protocols = listFiles('docs/protocols', /\.md$/).map(readSource).join('');
 const project = projectOf(files, pages);
 

@@ -54,7 +54,7 @@ export const STORE = {
    * `split.load-windows`). TiKV: `split.qps-threshold` (tikv: components/raftstore/src/store/worker/split_config.rs).
    */
   loadSplitQps: count(3_000),
-  /** The length of one window in which a Region's load is sampled. A constant in TiKV. */
+  /** The length of one window in which a Region's load is sampled. */
   loadSplitWindowUs: rhythm(1 * US_PER_S, 100 * US_PER_MS),
   /**
    * How often a leader reports its Region to PD. It also reports each change at once. TiKV:
