@@ -39,10 +39,13 @@ export class Camera implements Clock {
     private readonly film: Film,
     private readonly frameMs: number,
   ) {
-    this.running = this.run().catch((error: unknown) => {
-      this.failure = { error };
-      for (const { reject } of this.waits.splice(0)) reject(error);
-    });
+    this.running = this.run()
+      .catch((error: unknown) => {
+        this.failure = { error };
+        for (const { reject } of this.waits.splice(0)) reject(error);
+      })
+      // Also after a failure, or a step that plays would never end.
+      .then(() => this.step(null));
   }
 
   now(): number {
@@ -62,16 +65,23 @@ export class Camera implements Clock {
     return this.wait(this.frameMs);
   }
 
-  /** Resolves when the last frame is taken. */
-  async stop(): Promise<void> {
+  /** Resolves when the last frame is taken and the page's clock runs again, with the error that ended the frames early, if any. */
+  async stop(): Promise<unknown> {
     this.isOn = false;
     await this.running;
     for (const { resolve } of this.waits.splice(0)) resolve();
+    return this.failure?.error;
+  }
+
+  private async step(ms: number | null): Promise<void> {
+    await this.raftide.stepClock(ms).catch(() => undefined);
   }
 
   private async run(): Promise<void> {
     while (this.isOn) {
-      const isPlaying = !this.isStandingBy && (await this.raftide.moment()).playing;
+      // A script may have taken its page elsewhere, and then nothing plays.
+      const moment = this.isStandingBy ? null : await this.raftide.moment().catch(() => null);
+      const isPlaying = moment?.playing === true;
       if (isPlaying || this.waits.length > 0) await this.takeFrame(isPlaying);
       else await sleep(LOOK_MS);
     }
@@ -79,7 +89,7 @@ export class Camera implements Clock {
 
   private async takeFrame(isPlaying: boolean): Promise<void> {
     if (isPlaying || this.equalFrames < STILL_FRAMES) {
-      await this.raftide.stepClock(this.frameMs);
+      await this.step(this.frameMs);
       this.equalFrames = (await this.film.shoot()) || isPlaying ? 0 : this.equalFrames + 1;
     } else {
       this.film.repeat();

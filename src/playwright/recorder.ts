@@ -89,11 +89,12 @@ export async function startRecording(page: Page, file: string, options: VideoOpt
     camera,
     async stop() {
       try {
-        await camera.stop();
+        const failure = await camera.stop();
         // A page that is already closed still gets its video.
         if (!page.isClosed()) {
+          if (failure !== undefined)
+            throw new DemoError(`record: a frame could not be taken (${firstLine(failure)})`);
           if (count === 0) await shoot();
-          await raftide.stepClock(null);
           await session.detach();
         }
         const takenFps = lengthMs === null ? fps : (1_000 * count) / lengthMs;
