@@ -45,6 +45,24 @@ const FOUND: Readonly<Record<string, readonly [string, readonly string[], number
       'cluster.stores=[{"az":"az-1"},{"az":"az-2"},{"az":"az-3"},{"az":"az-1"}]',
     ],
   ],
+  'a merge brings the source’s leader the entries that its own disk lost': [
+    'nemesis-tikv',
+    [
+      '1s fault id=f fault=stall-disk process=store-1',
+      '1.1s put key=a value=1',
+      '1.2s mergeRegion region=1 target=2',
+      '1.6s kill process=store-1',
+      '1.7s heal id=f',
+      '1.8s restart process=store-1',
+    ],
+    8,
+    [
+      'config.raft.maxApplyUnpersisted=0',
+      'workload=[]',
+      'cluster.changefeeds=[]',
+      'cluster.stores=[{"az":"az-1"},{"az":"az-2"},{"az":"az-3"}]',
+    ],
+  ],
   'with hybrid clocks, a new leader commits asynchronously above what the former one has read': [
     'async-commit',
     [

@@ -94,12 +94,11 @@ function sameStores(a: Region, b: Region): boolean {
   return places(a) === places(b);
 }
 
-/** What every other peer is known to hold. */
+/** What every peer is known to have on disk. That includes the leader: after a crash it may lack its own newest entries. */
 function minMatched(peer: Peer): number {
   let min = peer.raft.lastIndex;
-  for (const other of peer.region.peers) {
-    if (other.id === peer.id) continue;
-    const match = peer.raft.matchOf(other.id);
+  for (const { id } of peer.region.peers) {
+    const match = peer.raft.matchOf(id);
     if (match < min) min = match;
   }
   return min;
