@@ -193,6 +193,9 @@ describe.each([
     expect(said).toMatch(/^seed \d, at [\d.]+ s: \S+/m);
   });
 
+  // Both ways install the same files, so the two examples that need a browser run only once.
+  if (source !== tarball) return;
+
   test.skipIf(lacksFfmpeg)('the talk tells what each verb cost, and leaves a video that moves', () => {
     expect(node('talk/talk.js', '--rehearse').split('\n')).toEqual([
       expect.stringMatching(/^You split Region 2 in two\. \S/),

@@ -8,7 +8,7 @@ import type { SqlAnswer, StreamRow, ViewRow } from './streaming/rows.ts';
 
 /**
  * `window.raftide`: the page for scripts, tests and embedders. Every call answers with a promise of plain data;
- * what cannot be done is a {@link Result} with one line, never a throw. A call that has no `Result` rejects a bad argument with a
+ * a call that returns a {@link Result} never rejects, and says in one line what cannot be done. Any other call rejects a bad argument with a
  * `TypeError` of one line.
  */
 export interface RaftideApi {
