@@ -50,7 +50,7 @@ export const RECOVERY_RULES: readonly RuleSpec[] = [
     ),
     rule(
       'R-REDO-PATIENCE',
-      'A capture waits minutes for the store of the redo log before it fails the changefeed.',
+      'A capture waits minutes for the store of the redo log before it makes the changefeed start over.',
       [],
       'tiflow#8089',
     ),

@@ -14,8 +14,7 @@ export const sharing = {
     making: 'One moment …',
     left: (seconds: number) => (seconds < 60 ? `${seconds} s left` : `${Math.ceil(seconds / 60)} min left`),
     embed: 'In another page',
-    embedWords:
-      'The pane that stands on the left, with its timeline. The page around it can steer it by messages.',
+    embedWords: 'The chosen view, with its timeline. The page around it can steer it by messages.',
     copySnippet: 'Copy the snippet',
     snippetCopied: 'Snippet copied: paste it into the HTML of a page.',
     clipboard: 'The browser does not allow copying; select the text and copy it.',
@@ -23,7 +22,7 @@ export const sharing = {
     pictureWords: 'Each pane as it stands now.',
     save: (pane: string, format: string) => `Save ${pane} as ${format}`,
     film: 'Film',
-    filmWords: 'The pane on the left as WebM, at the speed that is set, drawn picture by picture.',
+    filmWords: 'The story view as WebM, at the speed that is set, drawn picture by picture.',
     from: 'from',
     to: 'to',
     record: 'Record',

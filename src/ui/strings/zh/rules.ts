@@ -56,7 +56,7 @@ export const RULES_ZH: Readonly<Record<string, string>> = {
   'R-REDO-ALL-SPANS': 'redo log 只到它最慢的 span 为止，包括此刻没有 capture 在写的 span。',
   'R-REDO-MONOTONE': '迁移过的 span 报告更早的 resolved ts 时，redo log 的 resolved ts 保持不变。',
   'R-REDO-KEEP': '只有 checkpoint 越过了一个 redo log 文件的所有行，才删除它。',
-  'R-REDO-PATIENCE': 'capture 等待 redo log 的存储数分钟，之后才让 changefeed 失败。',
+  'R-REDO-PATIENCE': 'capture 等待 redo log 的存储数分钟，之后才让 changefeed 重新开始。',
   'R-REDO-APPLY-ALL': 'redo apply 读取每个超过 checkpoint 的文件，包括超过 resolved ts 的文件。',
   'R-REDO-SAFE-MODE': 'redo apply 以替换的方式写上游插入的行：它可能已在下游。',
   'R-REDO-APPLY-QUOTA': '无论日志多长，redo apply 都按内存配额分批写入。',
