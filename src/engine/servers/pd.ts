@@ -17,6 +17,10 @@ import type { Known, PdOptions } from '../../systems/pd/index.ts';
 import { R_GC_SAFEPOINT, serviceOf, StatusTap } from '../../systems/ticdc/index.ts';
 import type { Builder } from './builder.ts';
 import { ETCD, membersOf, pdProcesses, RECOVERY_PD, UPSTREAM_PD } from './members.ts';
+import { firstRecoveryRegion } from './stores.ts';
+
+/** Region ids that are left to the downstream cluster. */
+const RECOVERY_REGION_IDS = 50_000;
 
 /** Where PD's ids begin, and what it knows at the start. */
 export interface PdStart {
@@ -36,8 +40,14 @@ export function addPd(builder: Builder, cluster: ClusterName, start: PdStart): v
   const { firstRegionId, firstPeerId } = start;
   const own = gcLifeTimeUs === undefined ? common : { ...common, pd: { ...common.pd, gcLifeTimeUs } };
   const placed = start.rules === null ? own : withPlacement(own, builder.scenario.cluster, start.rules);
-  const config: PdOptions['config'] =
+  const read =
     cluster === 'upstream' && hasReaders(builder.scenario) ? { ...placed, readers: common.reads } : placed;
+  // Each new leader of PD skips a step of ids, so a dozen failovers reach those of the downstream cluster.
+  const from = firstRecoveryRegion(builder.scenario);
+  const config: PdOptions['config'] =
+    cluster === 'upstream' && builder.scenario.cluster.recovery !== null
+      ? { ...read, reservedRegionIds: { from, to: from + RECOVERY_REGION_IDS } }
+      : read;
   const members = membersOf(cluster, builder.scenario);
   const hasEtcd = cluster === 'upstream' && builder.scenario.cluster.etcd === null;
   const separateEtcd = members.length > 1 ? { etcd: ETCD } : {};

@@ -1,5 +1,11 @@
 import type { PeerId, RegionId } from '../../model/ids.ts';
 
+/** Region ids from `from` up to, but not including, `to`. */
+export interface IdRange {
+  readonly from: RegionId;
+  readonly to: RegionId;
+}
+
 /**
  * Gives out Region and peer ids, each once, also across crashes: an id is given only below a bound that is
  * durable, and whoever starts again starts at that bound. The next bound is saved when half of a step is left.
@@ -14,8 +20,12 @@ export class IdAllocator {
   private shortOfRegions = 0;
   private shortOfPeers = 0;
 
-  /** The bounds found on disk: everything below may have been given out. */
-  constructor(regionBound: RegionId, peerBound: PeerId) {
+  /** The bounds found on disk: everything below may have been given out. It never gives out the `reserved` Region ids. */
+  constructor(
+    regionBound: RegionId,
+    peerBound: PeerId,
+    readonly reserved?: IdRange,
+  ) {
     this.nextRegion = regionBound;
     this.nextPeer = peerBound;
     this.regionBound = regionBound;
@@ -48,6 +58,9 @@ export class IdAllocator {
     count: number,
     replicas: number,
   ): readonly { readonly regionId: RegionId; readonly peerIds: readonly PeerId[] }[] | null {
+    const { reserved } = this;
+    if (reserved !== undefined && this.nextRegion + count > reserved.from)
+      this.nextRegion = Math.max(this.nextRegion, reserved.to);
     const peers = count * replicas;
     if (this.nextRegion + count > this.regionBound || this.nextPeer + peers > this.peerBound) {
       this.shortOfRegions = count;
@@ -71,7 +84,7 @@ export class IdAllocator {
   }
 
   clone(): IdAllocator {
-    const copy = new IdAllocator(this.regionBound, this.peerBound);
+    const copy = new IdAllocator(this.regionBound, this.peerBound, this.reserved);
     copy.nextRegion = this.nextRegion;
     copy.nextPeer = this.nextPeer;
     copy.saving = this.saving;

@@ -8,7 +8,7 @@ import type { RefusalStatement } from '../../model/words/refusals.ts';
 import type { RestStatement } from '../../model/words/rests.ts';
 import { stateOf, touchesLeaving } from './cluster-info.ts';
 import type { Known, PdDisk } from './disk.ts';
-import { IdAllocator } from './id-allocator.ts';
+import { IdAllocator, type IdRange } from './id-allocator.ts';
 import type { Order, RegionRoute, Step } from './msg.ts';
 import { idleCheckers, idleSchedulers, obstacleOf, stalledStores } from './idle.ts';
 import type { Idle, Stalled } from './idle.ts';
@@ -28,6 +28,8 @@ import type { DownTimer } from './store-book.ts';
 
 /** PD's own settings, and what it learns from its stores: the size at which they split Regions. */
 export type PdSettings = Pick<SystemConfig, 'pd'> & {
+  /** Those of another cluster in the same run: the trace and the checks know a Region by its id alone. */
+  readonly reservedRegionIds?: IdRange;
   readonly store?: Pick<SystemConfig['store'], 'regionSplitBytes'>;
   readonly placement?: Placement;
   /** Only in a cluster with readers. */
@@ -49,20 +51,21 @@ export class PdState {
     disk: PdDisk,
     public scheduler: Scheduler,
     readonly patrol: Patrol,
+    reserved?: IdRange,
   ) {
-    this.ids = new IdAllocator(disk.regionBound, disk.peerBound);
+    this.ids = new IdAllocator(disk.regionBound, disk.peerBound, reserved);
     this.regionService = RegionService.fromDisk(disk.regions);
     this.stores = new StoreRegistry(disk.stores);
   }
 
-  static first({ pd, store, placement = BY_ZONE }: PdSettings, disk: PdDisk): PdState {
+  static first({ pd, store, placement = BY_ZONE, reservedRegionIds }: PdSettings, disk: PdDisk): PdState {
     const patrol = new Patrol(new Picture(pd, store?.regionSplitBytes ?? 0, placement));
-    return new PdState(disk, new Scheduler(pd.operatorTimeoutUs), patrol);
+    return new PdState(disk, new Scheduler(pd.operatorTimeoutUs), patrol, reservedRegionIds);
   }
 
   /** After a crash or an election: operators are forgotten, and who leads the Regions is learnt from heartbeats. */
   anew(disk: PdDisk): PdState {
-    return new PdState(disk, this.scheduler.afterCrash(), this.patrol.anew(disk.schedule));
+    return new PdState(disk, this.scheduler.afterCrash(), this.patrol.anew(disk.schedule), this.ids.reserved);
   }
 
   /** The Regions of a new cluster; `leaders[i]` is the store expected to lead `regions[i]`. */
