@@ -1,7 +1,8 @@
 import { isFullScreen } from '../base/full-screen.ts';
+import { showBroken } from '../state/navigate.ts';
 import { goToCaption, playToCaption } from '../state/next-caption.ts';
 import type { Page } from '../state/page.ts';
-import { hidesRun, RUN } from '../state/screen.ts';
+import { brokenRuleOf, hidesRun } from '../state/screen.ts';
 
 const TAKES_TEXT = 'input:not([type=range], [type=checkbox], [type=radio]), textarea, [contenteditable=true]';
 
@@ -42,7 +43,7 @@ export function installRemote({ store, controller }: Page): () => void {
     else if (isPeriod) {
       controller.pause();
       document.body.append(blank);
-    } else if (store.getState().screen.kind === 'break') store.setState({ screen: RUN });
+    } else if (brokenRuleOf(store.getState().screen) !== null) showBroken(store, null);
     else turn(by);
   };
   window.addEventListener('keydown', press, { capture: true });
