@@ -6,7 +6,7 @@ import { peerOnStore } from '../../model/region.ts';
 import type { RefusalStatement } from '../../model/words/refusals.ts';
 import type { World } from '../../sim/world.ts';
 import type { Order, Step } from '../../systems/pd/msg.ts';
-import { firstRecoveryRegion, storeIds, storeProcess } from '../servers/stores.ts';
+import { storeIds, storeProcess } from '../servers/stores.ts';
 import { pdOf } from '../servers/pd.ts';
 import type { Handlers, Situation, Stage } from './handler.ts';
 import { whyDown, whyNoPd } from './refusals.ts';
@@ -14,15 +14,13 @@ import { whyDown, whyNoPd } from './refusals.ts';
 /** What PD is asked to do to a Region, as `pd-ctl operator add` asks it. */
 export const REGION_HANDLERS = {
   splitRegion: {
-    whyNot: ({ region: id, key }, { scenario, world }) => {
+    whyNot: ({ region: id, key }, { world }) => {
       const down = whyNoPd(world);
       if (down !== null) return down;
-      const pd = pdOf(world).state;
       const region = regionOf(id, world);
       if (region !== null && key !== undefined && !isInside(region, encodeRawKey(key)))
         return keyOutside(key, region);
-      const highest = Math.max(...pd.regions().map((each) => each.region.id));
-      if (highest + 1 >= firstRecoveryRegion(scenario)) return ['no.region-ids-left'];
+
       return whyPd(id, splitAt(key), world);
     },
     perform: ({ region, key }, on) => ask(region, splitAt(key), on),

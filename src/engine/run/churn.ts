@@ -1,10 +1,10 @@
 import type { Rng } from '../../base/rng.ts';
 import type { RegionId, StoreId } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
-import type { ChurnSpec, ScenarioDoc } from '../../scenario/document/document.ts';
+import type { ChurnSpec } from '../../scenario/document/document.ts';
 import type { World } from '../../sim/world.ts';
 import type { RegionRoute } from '../../systems/pd/msg.ts';
-import { firstRecoveryRegion, storeProcess } from '../servers/stores.ts';
+import { storeProcess } from '../servers/stores.ts';
 import { askPd } from '../actions/orders.ts';
 import { pdLeader, pdOf } from '../servers/pd.ts';
 
@@ -40,14 +40,14 @@ export class Churn {
   }
 
   /** One beat of the rhythm; inside `world.external`. `over`: the workloads have finished. */
-  tick(scenario: ScenarioDoc, world: World, over: boolean): void {
+  tick(world: World, over: boolean): void {
     if (over) {
       this.nextAt = Infinity;
       return;
     }
     this.nextAt += Math.max(1, this.spec.everyUs);
     if (world.process(pdLeader(world)).health !== 'up') return;
-    if (!this.order(scenario, world)) return;
+    if (!this.order(world)) return;
     this.done++;
     if (this.done >= this.spec.count) this.nextAt = Infinity;
   }
@@ -60,13 +60,13 @@ export class Churn {
     return copy;
   }
 
-  private order(scenario: ScenarioDoc, world: World): boolean {
+  private order(world: World): boolean {
     const regions = pdOf(world)
       .state.regions()
       .filter(({ leaderStore }) => leaderStore !== 0);
     switch (this.spec.do) {
       case 'split':
-        return this.split(regions, scenario, world);
+        return this.split(regions, world);
       case 'merge':
         return this.merge(regions, this.settled(regions, world.now), world);
       case 'transfer':
@@ -91,10 +91,9 @@ export class Churn {
     return settled;
   }
 
-  private split(regions: readonly RegionRoute[], scenario: ScenarioDoc, world: World): boolean {
+  private split(regions: readonly RegionRoute[], world: World): boolean {
     if (regions.length >= REGIONS_MAX) return false;
-    const highest = Math.max(0, ...regions.map(({ region }) => region.id));
-    if (highest + REGIONS_MAX >= firstRecoveryRegion(scenario)) return false;
+
     const pd = pdOf(world);
     const step = { type: 'split', splitKeys: [] } as const;
     const chosen = this.pick(regions.filter(({ region }) => pd.state.refusal(region.id, step) === null));

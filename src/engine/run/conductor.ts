@@ -151,7 +151,7 @@ export class Conductor implements Standing {
     }
     const churn = this.churns.find((each) => each.nextAt <= now);
     if (churn !== undefined) {
-      world.external(() => churn.tick(scenario, world, progress.workloadsFinished));
+      world.external(() => churn.tick(world, progress.workloadsFinished));
       return;
     }
     const { rolling } = this;

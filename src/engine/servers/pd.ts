@@ -40,14 +40,14 @@ export function addPd(builder: Builder, cluster: ClusterName, start: PdStart): v
   const { firstRegionId, firstPeerId } = start;
   const own = gcLifeTimeUs === undefined ? common : { ...common, pd: { ...common.pd, gcLifeTimeUs } };
   const placed = start.rules === null ? own : withPlacement(own, builder.scenario.cluster, start.rules);
-  const read =
+  const withReaders =
     cluster === 'upstream' && hasReaders(builder.scenario) ? { ...placed, readers: common.reads } : placed;
   // Each new leader of PD skips a step of ids, so a dozen failovers reach those of the downstream cluster.
   const from = firstRecoveryRegion(builder.scenario);
   const config: PdOptions['config'] =
     cluster === 'upstream' && builder.scenario.cluster.recovery !== null
-      ? { ...read, reservedRegionIds: { from, to: from + RECOVERY_REGION_IDS } }
-      : read;
+      ? { ...withReaders, reservedRegionIds: { from, to: from + RECOVERY_REGION_IDS } }
+      : withReaders;
   const members = membersOf(cluster, builder.scenario);
   const hasEtcd = cluster === 'upstream' && builder.scenario.cluster.etcd === null;
   const separateEtcd = members.length > 1 ? { etcd: ETCD } : {};

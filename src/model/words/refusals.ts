@@ -23,7 +23,6 @@ export type RefusalSentences = {
 
   'no.region': [region: RegionId];
   'no.region-busy': [region: RegionId, operator: OperatorStatement];
-  'no.region-ids-left': [];
   'no.region-after': [region: RegionId];
   'no.merge-into-itself': [region: RegionId];
   'no.adjacent-regions': [region: RegionId, target: RegionId];
@@ -206,7 +205,6 @@ export const refusalWords: WordsFor<RefusalSentences & ExpectationSentences> = {
 
   'no.region': (region) => `there is no Region ${region}`,
   'no.region-busy': (region, operator) => `Region ${region} is busy: ${operator}`,
-  'no.region-ids-left': 'all Region ids of the upstream cluster are used up',
   'no.region-after': (region) => `Region ${region} is the last one; name the Region to merge it into`,
   'no.merge-into-itself': (region) => `Region ${region} cannot be merged into itself`,
   'no.adjacent-regions': (region, target) => `Regions ${region} and ${target} are not adjacent`,

@@ -23,7 +23,6 @@ export const refusalsZh: WordsFor<RefusalSentences & ExpectationSentences> = {
 
   'no.region': (region) => `没有 Region ${region}`,
   'no.region-busy': (region, operator) => `Region ${region} 正忙：${operator}`,
-  'no.region-ids-left': '上游集群的 Region id 已用完',
   'no.region-after': (region) => `Region ${region} 是最后一个；请说明要并入哪个 Region`,
   'no.merge-into-itself': (region) => `Region ${region} 不能并入自己`,
   'no.adjacent-regions': (region, target) => `Region ${region} 与 ${target} 不相邻`,
