@@ -1,6 +1,6 @@
 import { encodeRawKey } from '../model/key.ts';
 import type { RegionId, StoreId } from '../model/ids.ts';
-import type { KeyRange } from '../model/region.ts';
+import { intersection, type KeyRange, rangeContains } from '../model/region.ts';
 import type { EventOf, TraceRecord } from '../model/trace.ts';
 import type { Ts } from '../model/ts.ts';
 import type { Basis } from './basis.ts';
@@ -19,7 +19,7 @@ const INFO = {
   source: 'rfcs#86, first draft',
   noticeable: false,
   only: 'stores with hybrid clocks',
-  kinds: ['region.updated', 'ts.led'],
+  kinds: ['region.updated', 'region.merge-committed', 'ts.led'],
 } as const satisfies CheckInfo;
 
 class RegionMaxTs extends CheckBase {
@@ -30,6 +30,8 @@ class RegionMaxTs extends CheckBase {
   private known = 0;
   /** By Region and store: the range as that store has it. */
   private ranges = new Map<string, KeyRange>();
+  /** By Region: the newest range on any store, or null once it is merged away. A replica that lags can write nothing outside it. */
+  private current = new Map<RegionId, (KeyRange & { readonly version: number }) | null>();
   /** The comparison waits until the queue item is over: until then it is not known what took effect before it. */
   private waiting: TraceRecord | null = null;
 
@@ -55,8 +57,13 @@ class RegionMaxTs extends CheckBase {
     const { event } = record;
     // Only upstream's writes are kept here, and the second cluster has other timestamps for the same keys.
     if (event.kind === 'region.updated' && event.cluster === 'upstream') {
-      const { startKey, endKey } = event;
-      this.ranges.set(at(event.region, event.store), { startKey, endKey });
+      const { region, startKey, endKey, version } = event;
+      this.ranges.set(at(region, event.store), { startKey, endKey });
+      const known = this.current.get(region);
+      if (known === undefined || (known !== null && version > known.version))
+        this.current.set(region, { startKey, endKey, version });
+    } else if (event.kind === 'region.merge-committed') {
+      this.current.set(event.source, null);
     } else if (event.kind === 'ts.led') {
       this.waiting = record;
     }
@@ -68,6 +75,7 @@ class RegionMaxTs extends CheckBase {
     copy.newest = this.newest.clone();
     copy.known = this.known;
     copy.ranges = new Map(this.ranges);
+    copy.current = new Map(this.current);
     copy.waiting = this.waiting;
     return copy;
   }
@@ -82,13 +90,15 @@ class RegionMaxTs extends CheckBase {
 
   /** Looks at every key: there are few elections, and only generation `hlc` traces them so. */
   private onLed(event: EventOf<'ts.led'>, record: TraceRecord, report: Report): void {
-    const range = this.ranges.get(at(event.region, event.store));
-    if (range === undefined) return;
+    const own = this.ranges.get(at(event.region, event.store));
+    const current = this.current.get(event.region) ?? null;
+    const range = own === undefined || current === null ? null : intersection(own, current);
+    if (range === null) return;
     let newest = 0;
     let key = '';
     for (let id = 0; id < this.known; id++) {
       const ts = this.newest.get(id);
-      if (ts <= newest || !contains(range, encodeRawKey(this.keys.keyOf(id)))) continue;
+      if (ts <= newest || !rangeContains(range, encodeRawKey(this.keys.keyOf(id)))) continue;
       newest = ts;
       key = this.keys.keyOf(id);
     }
@@ -99,10 +109,6 @@ class RegionMaxTs extends CheckBase {
     const says = ['region-max-ts.clock-behind', region, store, clock, key, newest as Ts] as const;
     report(this.violation(record, region, store, says));
   }
-}
-
-function contains(range: KeyRange, key: string): boolean {
-  return key >= range.startKey && (range.endKey === '' || key < range.endKey);
 }
 
 function at(region: RegionId, store: StoreId): string {
