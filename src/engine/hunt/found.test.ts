@@ -63,6 +63,31 @@ const FOUND: Readonly<Record<string, readonly [string, readonly string[], number
       'cluster.stores=[{"az":"az-1"},{"az":"az-2"},{"az":"az-3"}]',
     ],
   ],
+  'removed replicas of a merge’s target apply the merge before they go, so its source does not roll back': [
+    'nemesis-tikv',
+    [
+      ...[1, 3].map((n) => `0.6s fault id=f${n} fault=stall-lane process=store-${n} lane=apply region=2`),
+      '1.2s mergeRegion region=1 target=2',
+      '1.3s removePeer region=2 store=3',
+      '1.4s removePeer region=2 store=1',
+      ...[1, 3].map((n) => `2.5s heal id=f${n}`),
+    ],
+    8,
+    ['workload=[]', 'cluster.changefeeds=[]', 'cluster.stores=[{"az":"az-1"},{"az":"az-2"},{"az":"az-3"}]'],
+  ],
+  'a new Region elects a leader although its other store lost the parent before it applied the split': [
+    'nemesis-tikv',
+    [
+      '0.6s fault id=f fault=stall-lane process=store-3 lane=apply region=1',
+      '0.7s removePeer region=1 store=2',
+      '0.8s splitRegion region=1 key=b',
+      '1.1s removePeer region=1 store=3',
+      '1.2s heal id=f',
+      '1.2s expectRecovery',
+    ],
+    8,
+    ['workload=[]', 'cluster.changefeeds=[]', 'cluster.stores=[{"az":"az-1"},{"az":"az-2"},{"az":"az-3"}]'],
+  ],
   'with hybrid clocks, a new leader commits asynchronously above what the former one has read': [
     'async-commit',
     [
@@ -77,6 +102,22 @@ const FOUND: Readonly<Record<string, readonly [string, readonly string[], number
       'cluster.splitKeys=[]',
       'workload[0].endAtUs=0.35s',
       'workload[0].thinkUs=10ms',
+    ],
+  ],
+  'a Region that is merged away elsewhere may elect a leader whose clock is below the target’s writes': [
+    'nemesis-tikv',
+    [
+      ...[1, 3].map((n) => `0.5s fault id=f${n} fault=stall-lane process=store-${n} lane=apply region=2`),
+      '0.6s transferLeader region=1 store=2',
+      '0.8s mergeRegion region=1 target=2',
+      ...[1, 3].map((n) => `4s heal id=f${n}`),
+    ],
+    8,
+    [
+      'config.causalTs.generation=hlc',
+      'workload=[{"kind":"ranges","id":"keys","threads":4,"thinkUs":50000,"endAtUs":4000000,"ranges":[{"from":"a","puts":1}]}]',
+      'cluster.changefeeds=[]',
+      'cluster.stores=[{"az":"az-1"},{"az":"az-2"},{"az":"az-3"}]',
     ],
   ],
   'a hybrid clock that has missed many refreshes stays with the leader of PD that it is told of': [
@@ -177,4 +218,16 @@ test('a compare-and-swap that comes before a hybrid clock is set goes on once it
   ];
   const run = new Played({ ...variantOf('nemesis-tikv', script, set), stopWhenDrained: false }, 1.9);
   expect(run.all('client.acked').map(({ key }) => key)).toEqual(['a']);
+});
+
+test('a Region still splits after so many failovers of PD that its ids have passed the downstream cluster’s', () => {
+  const failovers = Array.from({ length: 12 }, (_, i) => `at=${1 + 3 * i}s resignPd`);
+  const script = [...failovers, 'at=40s splitRegion region=1 key=b', 'at=42s splitRegion region=1 key=d'];
+  const run = new Played(
+    { ...variantOf('first-light', script, ['workload=[]']), stopWhenDrained: false },
+    44,
+  );
+  expect([run.engine.violations, run.engine.refusals]).toEqual([[], []]);
+  const upstream = run.engine.frame().regions.filter(({ cluster }) => cluster === 'upstream');
+  expect(upstream.filter(({ id }) => id > 1_001)).toHaveLength(2);
 });

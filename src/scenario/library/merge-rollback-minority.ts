@@ -8,13 +8,16 @@ export const mergeRollbackMinority = drill({
     'One store has applied a merge, and the others have not. Then the target’s replica is removed from the store that leads the source, so the target seems ' +
     'gone from there. One store’s view must not roll the merge back.',
   commands: [
-    // The target on stores 2 and 3 has the CommitMerge in its log and does not apply it.
-    hold(1, 'slow-2', 2, 1),
+    // Store 1 leads the target. It proposes the CommitMerge only once store 2 cannot hear it.
+    hold(1, 'slow-1', 1, 2),
+    // The target on store 3 has the CommitMerge in its log and does not apply it.
     hold(1, 'slow-3', 3, 1),
     { at: at(1.2), do: 'mergeRegion', region: 2, target: 1 },
+    { at: at(1.4), do: 'fault', id: 'cut', fault: 'cut-link', with: { from: 'store-1', to: 'store-2' } },
+    release(1.5, 'slow-1'),
     { at: at(1.8), do: 'removePeer', region: 1, store: 2 },
+    release(2, 'cut'),
     release(5, 'slow-3'),
-    release(5.2, 'slow-2'),
   ],
   workload: [],
   untilUs: at(12),
@@ -27,7 +30,8 @@ export const mergeRollbackMinority = drill({
     {
       id: 'committed',
       on: { kind: 'region.merge-committed', nth: 1 },
-      caption: 'Store 1 has applied the merge. Stores 2 and 3 have it only in their logs.',
+      caption:
+        'Store 1 has applied the merge. Store 3 has it only in its log, and store 2 is cut off from store 1.',
     },
     {
       id: 'gone',

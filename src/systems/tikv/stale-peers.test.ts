@@ -62,11 +62,16 @@ describe('a peer that nobody leads any more', () => {
   it('is destroyed where its Region was merged away and the target has left its store', () => {
     const c = watched({ config: IMPATIENT, stores: 4, replicas: 3, splitKeys: ['h'] });
     c.run(1);
-    // Store 3 has the CommitMerge in the log of Region 2 but does not come to apply it.
+    // Store 2 leads the target. It proposes the CommitMerge only once store 3 cannot hear it.
     c.world.external(() =>
-      c.world.beginFault('f', [{ type: 'lane-stalled', process: 'store-3', lane: 'apply', tag: 'region:2' }]),
+      c.world.beginFault('f', [{ type: 'lane-stalled', process: 'store-2', lane: 'apply', tag: 'region:1' }]),
     );
     c.admin(1, { type: 'merge', target: must(c.regionOn(1, 2), 'region 2') });
+    c.run(0.5);
+    c.world.external(() => {
+      c.world.beginFault('cut', [{ type: 'link-cut', from: 'store-2', to: 'store-3' }]);
+      c.world.healFault('f');
+    });
     c.run(2);
     expect(c.regionOn(1, 1)).toBeNull();
     expect(c.regionOn(3, 1)).not.toBeNull();
@@ -74,6 +79,8 @@ describe('a peer that nobody leads any more', () => {
     c.run(2);
     c.admin(2, { type: 'remove-peer', store: 3 });
     c.run(2);
+    c.world.external(() => c.world.healFault('cut'));
+    c.run(5);
     expect(c.regionOn(3, 2)).toBeNull();
     c.run(8);
     expect(reasonOf(c, 3, 1)).toBe('it was removed meanwhile');

@@ -3,6 +3,7 @@ import type { KeyRange } from '../../../model/region.ts';
 import type { PeerGone } from '../../../model/words/servers.ts';
 import type { Context } from '../../../sim/actor.ts';
 import type { RegionError } from '../msg.ts';
+import { commandOf } from './command.ts';
 import { failWrite } from './propose.ts';
 import type { Peer } from './peer.ts';
 import { failReads } from './reads.ts';
@@ -10,6 +11,20 @@ import type { Store } from './state.ts';
 
 /** Merged into its neighbour, no member any more, or overtaken by a newer Region that brings its own data. */
 export type Gone = 'merged' | 'removed' | 'overtaken';
+
+/**
+ * Whether a peer that was removed must stay until it has applied a committed CommitMerge. Without it, the source on this store would find
+ * its target gone, and could join a majority that rolls the committed merge back. TiKV queues a peer's destruction behind all its
+ * committed entries (`handle_destroy_peer`).
+ */
+export function owesMerge(s: Store, { raft, appliedIndex }: Peer): boolean {
+  for (let index = appliedIndex + 1; index <= raft.committed; index++) {
+    const entry = raft.entryAt(index);
+    const command = entry === null ? null : commandOf(entry);
+    if (command?.type === 'commit-merge' && s.peers.get(command.source.id) !== undefined) return true;
+  }
+  return false;
+}
 
 /** The peer leaves this store; everything that waited for it learns that the Region is not here. */
 export function destroyPeer(s: Store, peer: Peer, reason: PeerGone, ctx: Context, why: Gone): void {

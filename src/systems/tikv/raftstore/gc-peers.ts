@@ -2,7 +2,7 @@ import type { PeerId, RegionId, StoreId } from '../../../model/ids.ts';
 import type { Region } from '../../../model/region.ts';
 import type { Context } from '../../../sim/actor.ts';
 import type { GcPeer, GcPeerResponse, RegionRaftMessage } from '../msg.ts';
-import { destroyPeer } from './destroy.ts';
+import { destroyPeer, owesMerge } from './destroy.ts';
 import type { Peer } from './peer.ts';
 import type { Store } from './state.ts';
 
@@ -77,8 +77,11 @@ export function onGcPeer(s: Store, message: GcPeer, ctx: Context): void {
     if (peer !== undefined) peer.mergedInto = mergeTarget;
     if (!isLeftBehind(s, peer, mergeTarget)) return;
   }
-  ctx.sometimes('raft.stale-peer-collected', peer !== undefined && peer.id <= id, region);
-  if (peer !== undefined && peer.id <= id) destroyPeer(s, peer, ['gone.removed-meanwhile'], ctx, 'removed');
+  const isStale = peer !== undefined && peer.id <= id;
+  // Without an answer, the leader sends its reminder again.
+  if (isStale && owesMerge(s, peer)) return;
+  ctx.sometimes('raft.stale-peer-collected', isStale, region);
+  if (isStale) destroyPeer(s, peer, ['gone.removed-meanwhile'], ctx, 'removed');
   const tombstone = s.tombstones.get(region);
   if (id !== ANY_PEER && (tombstone === undefined || tombstone.peer < id))
     s.tombstones.set(region, { merged: false, ...tombstone, peer: id });

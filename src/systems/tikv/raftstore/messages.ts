@@ -4,7 +4,7 @@ import type { Context } from '../../../sim/actor.ts';
 import type { RaftBatch, RegionRaftMessage } from '../msg.ts';
 import { noteRepeatedAnswer } from './answers.ts';
 import { answerCandidate, asksForVote, countVote, noteVote } from './ballots.ts';
-import { destroyPeer } from './destroy.ts';
+import { destroyPeer, owesMerge } from './destroy.ts';
 import { votesTooEarly } from './early-votes.ts';
 import { fromRemoved, isPastMerge, sendGc } from './gc-peers.ts';
 import { hearLeader, wake } from './hibernate.ts';
@@ -72,7 +72,7 @@ function step(
 export function turnsAway(s: Store, item: RegionRaftMessage): boolean {
   if (buried(s, item) || s.failedStores.includes(item.fromStore)) return true;
   const peer = s.peers.get(item.region);
-  if (peer === undefined) return asksForVote(item.message) || awaitsSplit(s, item);
+  if (peer === undefined) return awaitsSplit(s, item);
   return peer.id > item.toPeer || (peer.id === item.toPeer && fromRemoved(peer, item));
 }
 
@@ -120,6 +120,7 @@ function refusesSnapshot(s: Store, peer: Peer, item: RegionRaftMessage, ctx: Con
 function receiverOf(s: Store, item: RegionRaftMessage, ctx: Context): Peer | null {
   const peer = s.peers.get(item.region);
   if (peer !== undefined && peer.id >= item.toPeer) return peer;
+  if (peer !== undefined && owesMerge(s, peer)) return null;
   // Ids rise: a Region that has a newer peer here has removed the older one.
   ctx.sometimes('raft.peer-replaced-by-newer', peer !== undefined, item.region);
   if (peer !== undefined) destroyPeer(s, peer, ['gone.replaced'], ctx, 'removed');
@@ -135,14 +136,14 @@ function buried(s: Store, item: RegionRaftMessage): boolean {
 /**
  * A message for a Region that is not here. If another Region still holds its range, a split has yet to be applied: the
  * first message waits for it (real stores keep pending votes the same way). Otherwise a peer without data begins, and
- * a snapshot will fill it.
+ * a snapshot will fill it. A request for a vote creates one too (TiKV `is_initial_msg`): a new Region could otherwise never elect a leader
+ * if most of its stores lost the parent before they applied the split.
  */
 function createUninitialized(s: Store, item: RegionRaftMessage): Peer | null {
   if (awaitsSplit(s, item)) {
     s.early.set(item.region, item);
     return null;
   }
-  if (asksForVote(item.message)) return null;
   const storage = makePeerStorage();
   const raft = s.makeRaft(item.region, item.toPeer, storage, 0);
   const region = {

@@ -1,7 +1,7 @@
 import type { PdMessage, ValidatePeer, ValidatePeerResponse } from '../../pd/msg.ts';
 import type { Context } from '../../../sim/actor.ts';
 import type { CheckStalePeer } from '../msg.ts';
-import { destroyPeer } from './destroy.ts';
+import { destroyPeer, owesMerge } from './destroy.ts';
 import { ANY_PEER, sendGc, wasRemoved } from './gc-peers.ts';
 import { wake } from './hibernate.ts';
 import type { Peer } from './peer.ts';
@@ -80,6 +80,6 @@ export function onPeerValidated(s: Store, message: ValidatePeerResponse, ctx: Co
   const peer = s.peers.get(message.region);
   if (peer === undefined || peer.id !== message.peer || known === null || peer.raft.lead !== 0) return;
   const member = known.peers.some((p) => p.id === peer.id);
-  if (member || known.epoch.confVer <= peer.region.epoch.confVer) return;
+  if (member || known.epoch.confVer <= peer.region.epoch.confVer || owesMerge(s, peer)) return;
   destroyPeer(s, peer, ['gone.removed-says-pd'], ctx, 'removed');
 }

@@ -97,10 +97,10 @@ export const REGIONS = {
   'merge-rollback-minority': {
     title: '回滚合并需要多数派',
     shows:
-      '合并在一个 store 上已执行，在其他 store 上尚待 apply。然后 target 失去了 source 的 leader 所在 store 上的 peer：从那里看 target 像消失了。一家之言不得回滚合并。',
+      '合并在一个 store 上已执行，在其他 store 上尚未执行。然后 target 失去了 source 的 leader 所在 store 上的 peer：从那里看 target 像消失了。一家之言不得回滚合并。',
     beats: {
       start: '由 store 2 领导的 Region 2 即将并入由 store 1 领导的 Region 1。',
-      committed: 'store 1 已执行合并。store 2 与 3 的日志里有它。',
+      committed: 'store 1 已执行合并。store 3 只在日志里有它，store 2 与 store 1 之间断开。',
       gone: 'target 的 peer 离开 store 2。那里的 source leader 不再看到 target，想撤销合并；store 3 不同意。',
       complete: 'store 3 也执行了合并。store 2 上的残留发现它的 Region 已消失。',
     },
