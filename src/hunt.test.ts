@@ -1,9 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import { must } from './base/assert.ts';
 import { ok } from './base/result.ts';
+import { Rng } from './base/rng.ts';
 import { doHuntJob } from './engine/index.ts';
 import { engineAt, storyOf } from './engine/testing.ts';
 import { basesFor } from './hunt/bases.ts';
+import { drawRace } from './hunt/draw/race.ts';
 import type { HuntAnswer, HuntJob, HuntPlan, HuntState, RunJobs } from './hunt/index.ts';
 import { DEFAULT_PLAN, futureScenario, hunt } from './hunt/index.ts';
 import type { PlannedTrial } from './hunt/trials.ts';
@@ -196,4 +198,18 @@ describe('a hunt that finds nothing', () => {
     });
     expect((await statesOf(plan, () => Promise.resolve())).last).toMatchObject({ stopped: true, dots: [] });
   });
+});
+
+test('races recover, and reach states of a replica that take several events in one place', () => {
+  const played = Array.from({ length: 200 }, (_, seed) => {
+    const scenario = { ...drawRace(Rng.fromSeed(seed)), seed };
+    const answer = doHuntJob({ scenario, goal: { on: 'violation' }, nemesis: false, control: null });
+    if (!answer.ok) throw new Error(answer.error);
+    return answer.value;
+  });
+  expect(played.flatMap(({ finding }) => finding?.words ?? [])).toEqual([]);
+  expect(played.filter(({ isJudged }) => !isJudged)).toHaveLength(0);
+  expect(played.flatMap(({ marks }) => marks.map(({ mark }) => mark))).toEqual(
+    expect.arrayContaining(['merge.rolled-back', 'raft.snapshot-destroys-peer', 'raft.joint-state-entered']),
+  );
 });

@@ -27,8 +27,10 @@ export type Base = { readonly share: number } & (
   | { readonly use: 'incidents'; readonly scenarios: readonly ScenarioDoc[] }
   /** Scenarios drawn for these plots in turn. */
   | { readonly use: 'drawn'; readonly plots: readonly Plot[] }
-  /** Earlier trials, continued from a mark that few have reached. */
-  | { readonly use: 'leads' }
+  /** Small clusters in which operations on Regions overlap with faults. */
+  | { readonly use: 'races' }
+  /** Earlier trials of one kind, continued from a mark that few of them have reached. */
+  | { readonly use: 'leads'; readonly of: 'drawn' | 'races' }
 );
 
 /** The topic of the library that a group of rules is about, whichever stories show them. */
@@ -43,7 +45,9 @@ const AREAS: readonly (readonly [GroupId, readonly RuleSpec[]])[] = [
 
 /** How a hunt with rules off divides its budget. */
 const PERCENT = { script: 22, nemesis: 8, incidents: 35, drawn: 35 };
-/** Of what is left to chance alone. */
+/** A hunt without a rule gives this much to races, and the rest to drawn scenarios. */
+const RACES_PERCENT = 15;
+/** Of the share of drawn scenarios, and of that of races. */
 const LEADS_PERCENT = 30;
 
 /** A script of fewer commands may resemble another by chance. */
@@ -53,14 +57,14 @@ const ADDED_MAX = 2;
 
 /**
  * The stories that have the rules' feature, or else those of their topics; those of other rules that the same checks guard get a larger share. A rule's own story is never
- * among them, nor is one with a copy of its script: that would be a replay, and no search. Drawn scenarios come on top, and stand alone without a rule.
+ * among them, nor is one with a copy of its script: that would be a replay, and no search. Drawn scenarios come on top. Without a rule there are only those, and races.
  */
 export function basesFor(rules: readonly RuleSpec[]): readonly Base[] {
-  const drawn = (plots: readonly Plot[], share: number): Base[] => [
-    { use: 'drawn', plots, share: (share * (100 - LEADS_PERCENT)) / 100 },
-    { use: 'leads', share: (share * LEADS_PERCENT) / 100 },
-  ];
-  if (rules.length === 0) return drawn(PLOTS, 1);
+  if (rules.length === 0)
+    return [
+      ...withLeads({ use: 'drawn', plots: PLOTS, share: 100 - RACES_PERCENT }),
+      ...withLeads({ use: 'races', share: RACES_PERCENT }),
+    ];
 
   const own = scenariosOf(rules.map(({ story }) => story));
   const allowed = (scenario: ScenarioDoc) =>
@@ -83,7 +87,14 @@ export function basesFor(rules: readonly RuleSpec[]): readonly Base[] {
     ...stories('script'),
     ...stories('nemesis'),
     ...(scenarios.length === 0 ? [] : [{ use: 'incidents', scenarios, share: PERCENT.incidents } as const]),
-    ...drawn(plotsFor(topics), PERCENT.drawn),
+    ...withLeads({ use: 'drawn', plots: plotsFor(topics), share: PERCENT.drawn }),
+  ];
+}
+
+function withLeads(base: Base & { readonly use: 'drawn' | 'races' }): readonly Base[] {
+  return [
+    { ...base, share: (base.share * (100 - LEADS_PERCENT)) / 100 },
+    { use: 'leads', of: base.use, share: (base.share * LEADS_PERCENT) / 100 },
   ];
 }
 

@@ -56,3 +56,17 @@ test('a varied script may have another operation in place of its own', () => {
   const kinds = varied.map(({ commands }) => commands.map(kindOf).join());
   expect(kinds).toContain('slow-link,put,splitRegion,transferLeader,put,get');
 });
+
+test('a hunt without a rule plans valid races beside its drawn scenarios, and one with a rule has none', () => {
+  const planned = (off: readonly string[]) => {
+    const trials = Trials.of({ ...PLAN, off });
+    if (!trials.ok) throw new Error(trials.error);
+    return seeds.map((trial) => trials.value.next(trial).job.scenario);
+  };
+  const isRace = ({ id }: ScenarioDoc) => id === 'drawn-race';
+  const all = planned([]);
+  expect(all.filter(isRace).length).toBeGreaterThan(50);
+  expect(all.filter((scenario) => !isRace(scenario)).length).toBeGreaterThan(50);
+  expect(all.filter(isRace).flatMap((scenario) => validate(scenario) ?? [])).toEqual([]);
+  expect(planned(['R-FLUSH-MERGE']).filter(isRace)).toEqual([]);
+});

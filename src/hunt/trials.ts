@@ -11,6 +11,7 @@ import { RULE_IDS, RULES, withRule } from '../scenario/rules/index.ts';
 import type { Base } from './bases.ts';
 import { basesFor } from './bases.ts';
 import { drawScenario } from './draw/index.ts';
+import { drawRace } from './draw/race.ts';
 import type { HuntJob, Played } from './job.ts';
 import { type branchOf, Leads } from './leads.ts';
 import { ROUND } from './runner.ts';
@@ -34,6 +35,7 @@ const GUESSED_EVENTS = {
   nemesis: 20_000,
   steady: 60_000,
   drawn: 25_000,
+  races: 3_000,
   leads: 25_000,
 };
 /** What it costs to build a cluster, in events. */
@@ -61,7 +63,8 @@ export interface PlannedTrial {
  */
 export class Trials {
   private readonly accounts: readonly Account[];
-  private readonly leads = new Leads();
+  /** Kept apart: among the many cheap races, every mark of a capture or a sink would count as rare. */
+  private readonly leads = { drawn: new Leads(), races: new Leads() };
 
   private constructor(
     private readonly plan: HuntPlan,
@@ -83,7 +86,7 @@ export class Trials {
       trial - this.plan.from < ROUND && this.accounts.some(({ base }) => base.use === 'script');
     const account = this.accounts
       .filter(({ base }) =>
-        base.use === 'leads' ? !this.leads.isEmpty : base.use === 'script' || !isOfStories,
+        base.use === 'leads' ? !this.leads[base.of].isEmpty : base.use === 'script' || !isOfStories,
       )
       .reduce((best, each) => (dueAt(each) < dueAt(best) ? each : best));
     const { base } = account;
@@ -91,17 +94,22 @@ export class Trials {
     const hear = (played: Played) => {
       account.runs++;
       account.events += played.events + BUILDING_EVENTS;
-      if (base.use === 'drawn' || base.use === 'leads') this.leads.note(played);
+      const kind = base.use === 'leads' ? base.of : base.use;
+      if (kind === 'drawn' || kind === 'races') this.leads[kind].note(played);
     };
     const rng = Rng.fromSeed(this.plan.seed).fork(`trial/${trial}`);
-    if (base.use === 'leads') return { ...this.branching(this.leads.follow(rng)), hear };
-    return { ...this.job(base, turn, rng), hear };
+    if (base.use !== 'leads') return { ...this.job(base, turn, rng), hear };
+    const leads = this.leads[base.of];
+    return { ...this.branching(leads.follow(rng), leads), hear };
   }
 
   /** A trial that goes on from a moment of an earlier one. */
-  branching({ scenario, branch }: ReturnType<typeof branchOf>): Omit<PlannedTrial, 'hear'> {
+  branching(
+    { scenario, branch }: ReturnType<typeof branchOf>,
+    { rare } = this.leads.drawn,
+  ): Omit<PlannedTrial, 'hear'> {
     return {
-      job: { scenario, branch, nemesis: true, rare: this.leads.rare, ...this.judging(scenario) },
+      job: { scenario, branch, nemesis: true, rare, ...this.judging(scenario) },
       plain: WATCHABLE_CONFIG,
     };
   }
@@ -123,12 +131,12 @@ export class Trials {
     // Without a control, nothing would tell a find from what the strain does by itself.
     const isStrained = scenario === null && this.rules.length > 0 && turn > 0 && rng.chance(1, 3);
     const drawn = isStrained ? strained(plain, rng) : plain;
-    const nemesis = base.use !== 'script' && base.use !== 'incidents';
+    const nemesis = base.use === 'nemesis' || base.use === 'steady' || base.use === 'drawn';
     const job: HuntJob = {
       scenario: { ...drawn, seed: rng.below(SEEDS), rules: this.switched(drawn.rules, false), beats: [] },
       ...this.judging(drawn),
       nemesis,
-      rare: this.leads.rare,
+      rare: this.leads.drawn.rare,
       // Whoever brings a scenario and no rule asks about that very cluster.
       asGiven: scenario !== null && this.rules.length === 0,
       // The nemesis heals within seconds, and no lag would grow beyond that.
@@ -137,12 +145,13 @@ export class Trials {
           ? { percent: rng.below(100), us: Math.ceil(goal.aboveMs) * US_PER_MS + US_PER_S }
           : undefined,
     };
-    return { job, plain: base.use === 'drawn' ? WATCHABLE_CONFIG : plain.config };
+    return { job, plain: base.use === 'drawn' || base.use === 'races' ? WATCHABLE_CONFIG : plain.config };
   }
 
   /** A script's first trial differs from the story only in its seed. */
   private varied(base: Exclude<Base, { use: 'leads' }>, turn: number, rng: Rng): ScenarioDoc {
     if (base.use === 'drawn') return this.drawn(base.plots, turn, rng);
+    if (base.use === 'races') return drawRace(rng);
     if (base.use === 'incidents') return withOneIncident(pick(base.scenarios, rng), rng);
     const { scenario, use } = base;
     if (use === 'steady') return scenario;

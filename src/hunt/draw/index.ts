@@ -1,19 +1,17 @@
 import type { Rng } from '../../base/rng.ts';
 import { US_PER_S } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { validate } from '../../scenario/document/validate.ts';
 import { scenarioOf } from '../../scenario/library/story.ts';
 import { drawCluster } from './cluster.ts';
 import { drawWorkloads } from './load.ts';
 import type { Plot } from './plots.ts';
 import { withRarities } from './rarities.ts';
 import { drawChurn, drawEnding } from './script.ts';
-import { drawConfig, drawLimits, withHistoryKept, withRoomForBursts } from './settings.ts';
+import { drawLimits, withDrawnConfig, withHistoryKept, withRoomForBursts } from './settings.ts';
 import { drawTargets } from './targets.ts';
 
 /** The nemesis keeps to the first half, and its longest trouble takes twenty seconds. */
 const UNTIL_US = 42 * US_PER_S;
-const ATTEMPTS_MAX = 20;
 
 /** A scenario for the nemesis, from independent choices (Groce et al., "Swarm Testing", ISSTA 2012). */
 export function drawScenario(plot: Plot, rng: Rng): ScenarioDoc {
@@ -32,10 +30,6 @@ export function drawScenario(plot: Plot, rng: Rng): ScenarioDoc {
     churn: drawChurn(rng.fork('churn')),
     untilUs: UNTIL_US,
   });
-  // Settings are drawn one by one, and some do not go together.
-  for (let attempt = 0; ; attempt++) {
-    const drawn = { ...scenario, config: drawConfig(rng.fork(`settings/${attempt}`)) };
-    if (validate(drawn) === null || attempt === ATTEMPTS_MAX)
-      return withRoomForBursts(withHistoryKept(withRarities(drawn, plot, rng.fork('rarities'))));
-  }
+  const drawn = withDrawnConfig(scenario, rng);
+  return withRoomForBursts(withHistoryKept(withRarities(drawn, plot, rng.fork('rarities'))));
 }

@@ -6,6 +6,7 @@ import type { Setting } from '../../model/settings/setting.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import { WATCHABLE_CONFIG } from '../../scenario/document/defaults.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import { validate } from '../../scenario/document/validate.ts';
 import { pick } from '../chance.ts';
 
 type Groups<T> = Record<string, Readonly<Record<string, T>>>;
@@ -79,7 +80,7 @@ const FEATURES: readonly (readonly [oneIn: number, draw: (rng: Rng) => Groups<un
 ];
 
 /** Every setting takes part by its kind, so a new one needs no edit here. */
-export function drawConfig(rng: Rng): SystemConfig {
+function drawConfig(rng: Rng): SystemConfig {
   const config = { ...WATCHABLE_CONFIG } as Groups<unknown>;
   const set = (group: string, values: Readonly<Record<string, unknown>>) => {
     config[group] = { ...config[group], ...values };
@@ -102,6 +103,16 @@ export function drawConfig(rng: Rng): SystemConfig {
   for (const [oneIn, draw] of FEATURES)
     if (rng.chance(1, oneIn)) for (const [group, values] of Object.entries(draw(rng))) set(group, values);
   return config as SystemConfig;
+}
+
+const ATTEMPTS_MAX = 20;
+
+/** Settings are drawn one by one, and some do not go together: it draws again until the scenario is valid. */
+export function withDrawnConfig(scenario: ScenarioDoc, rng: Rng): ScenarioDoc {
+  for (let attempt = 0; ; attempt++) {
+    const drawn = { ...scenario, config: drawConfig(rng.fork(`settings/${attempt}`)) };
+    if (validate(drawn) === null || attempt === ATTEMPTS_MAX) return drawn;
+  }
 }
 
 /** A changefeed that is created late begins at the start of the run, and TiCDC too refuses it if garbage collection has passed that. */

@@ -1,0 +1,56 @@
+import type { Rng } from '../../base/rng.ts';
+import type { Action } from '../../model/command.ts';
+import type { SimTime } from '../../model/time.ts';
+import { inOrder } from '../../scenario/document/commands.ts';
+import type { ScenarioCommand, ScenarioDoc } from '../../scenario/document/document.ts';
+import { octave, pick } from '../chance.ts';
+import { drawHindrance } from './hindrances.ts';
+import { ofRegions } from './operations.ts';
+import { drawPlace, type Place } from './place.ts';
+
+/**
+ * Operations on neighbouring Regions while up to three faults overlap. Times count from the first command, and the last one leaves
+ * everything healed. The script is drawn without running it, so some of its commands will be impossible.
+ */
+export function race(scenario: ScenarioDoc, rng: Rng): readonly ScenarioCommand[] {
+  const lastsUs = octave(500, 2, rng);
+  const place = () => drawPlace(scenario, rng);
+  const several = (least: number, most: number, draw: (i: number) => ScenarioCommand[]) =>
+    Array.from({ length: rng.between(least, most) }, (_, i) => draw(i)).flat();
+  return inOrder([
+    ...fault(place(), 'first', 0, lastsUs),
+    ...several(0, 2, (i) => fault(place(), `more${i}`, rng.below(lastsUs), octave(250, 4, rng))),
+    ...several(2, 5, () => operation(place(), rng.below(lastsUs))),
+  ]);
+}
+
+/** `name` keeps the ids of overlapping faults apart. */
+function fault(place: Place, name: string, at: SimTime, lastsUs: number): ScenarioCommand[] {
+  const { begin, end } = drawHindrance(place, lastsUs);
+  const named = (action: Action): Action =>
+    action.do === 'fault' || action.do === 'heal' ? { ...action, id: `${action.id}-${name}` } : action;
+  return [
+    ...begin.map((action) => ({ at, ...named(action) })),
+    ...end.map((action) => ({ at: at + lastsUs, ...named(action) })),
+  ];
+}
+
+/** PD runs one operator on a Region at a time, so most steps first cancel the one that the stores may still be working on. */
+function operation(place: Place, from: SimTime): ScenarioCommand[] {
+  const { rng } = place;
+  const gapUs = octave(10, 5, rng);
+  return pick([...ofRegions(place), moveToNewStore(place)], rng).flatMap((step, i) => {
+    const at = from + i * gapUs;
+    const cancel: ScenarioCommand[] =
+      'region' in step && rng.chance(2, 3) ? [{ at, do: 'removeOperator', region: step.region }] : [];
+    return [...cancel, { at, ...step }];
+  });
+}
+
+/** Every store has every Region, so a replica can only move to a new one. */
+function moveToNewStore({ scenario, region, victim, stores }: Place): readonly Action[] {
+  return [
+    { do: 'addStore', az: scenario.cluster.stores[victim - 1]?.az ?? '' },
+    { do: 'movePeer', region, from: victim, to: stores.length + 1 },
+  ];
+}
