@@ -41,6 +41,21 @@ describe('a peer that nobody leads any more', () => {
     expect(reasonOf(c, 4, 1)).toBe('PD says that it was removed');
   });
 
+  it('asks PD also as a learner, which never forgets its leader', () => {
+    const c = watched({ config: IMPATIENT, stores: 4, replicas: 3 });
+    c.run(1);
+    c.admin(1, { type: 'add-peer', store: 4, learner: true });
+    c.run(2);
+    expect(c.regionOn(4, 1)?.peers.at(-1)?.role).toBe('learner');
+    for (const other of [1, 2, 3])
+      c.world.external(() =>
+        c.world.beginFault(`cut-${other}`, [{ type: 'link-cut', from: `store-${other}`, to: 'store-4' }]),
+      );
+    c.admin(1, { type: 'remove-peer', store: 4 });
+    c.run(12);
+    expect(reasonOf(c, 4, 1)).toBe('PD says that it was removed');
+  });
+
   it('stays where PD says that it is still a member', () => {
     const c = watched({ config: IMPATIENT });
     c.run(1);

@@ -17,14 +17,15 @@ import type { Store } from './state.ts';
  */
 export function checkStale(s: Store, peer: Peer, ctx: Context): void {
   const { abnormalLeaderMissingUs, maxLeaderMissingUs } = s.options.config.store;
-  if (peer.raft.lead !== 0 || peer.isLeader) {
+  if (hasLeader(peer)) {
     peer.leaderMissingUs = null;
     return;
   }
   const nowUs = ctx.monotonicUs();
   peer.leaderMissingUs ??= nowUs;
   const missingUs = nowUs - peer.leaderMissingUs;
-  if (missingUs < abnormalLeaderMissingUs) return;
+  // A learner gets only the later check, as in TiKV (`check_stale_state`).
+  if (missingUs < (peer.raft.lead === 0 ? abnormalLeaderMissingUs : maxLeaderMissingUs)) return;
   if (peer.asleep) wake(peer);
   askOthers(s, peer, ctx);
   if (missingUs < maxLeaderMissingUs) return;
@@ -35,6 +36,11 @@ export function checkStale(s: Store, peer: Peer, ctx: Context): void {
     peer: peer.id,
   };
   s.sendPd(question satisfies PdMessage, ctx);
+}
+
+/** A learner never campaigns, so it remembers its leader however long that has been silent. */
+function hasLeader({ raft, isLeader }: Peer): boolean {
+  return isLeader || (raft.lead !== 0 && raft.electionElapsed < raft.randomizedElectionTimeout);
 }
 
 function askOthers(s: Store, peer: Peer, ctx: Context): void {
@@ -78,7 +84,7 @@ export function onCheckStalePeer(s: Store, message: CheckStalePeer, ctx: Context
 export function onPeerValidated(s: Store, message: ValidatePeerResponse, ctx: Context): void {
   const { known } = message;
   const peer = s.peers.get(message.region);
-  if (peer === undefined || peer.id !== message.peer || known === null || peer.raft.lead !== 0) return;
+  if (peer === undefined || peer.id !== message.peer || known === null || hasLeader(peer)) return;
   const member = known.peers.some((p) => p.id === peer.id);
   if (member || known.epoch.confVer <= peer.region.epoch.confVer || owesMerge(s, peer)) return;
   destroyPeer(s, peer, ['gone.removed-says-pd'], ctx, 'removed');
