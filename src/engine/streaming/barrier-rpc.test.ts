@@ -35,6 +35,14 @@ describe('barriers by unary calls', () => {
     expect(run.reports[0]?.restarts).toEqual([]);
   });
 
+  test('recover from a broken channel although no more barriers may be in flight', () => {
+    const limited = { barrierRpc: 'unary', barrierIntervalUs: 250_000, inFlightBarriers: 2 } as const;
+    const run = Played.of(stream([accounts, levels], limited)).to(2);
+    run.do('fault id=f fault=cut-link from=mv-compute-1 to=mv-compute-2').to(4).do('heal id=f').to(12);
+    expect(run.reports[0]?.restarts.map(({ cause }) => cause)).toContain('channel');
+    expect(run.late).toEqual([]);
+  });
+
   test('end with the error of an actor that fails while the call is open', () => {
     const run = unary({ scope: 'view' }).to(2).do('slowView view=rich rowUs=2s').to(4.5);
     expect(run.do('failActor view=rich').wait(0.01).reports[0]?.restarts).toMatchObject([

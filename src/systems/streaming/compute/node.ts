@@ -150,8 +150,9 @@ export class ComputeNode extends StreamServer implements Actor {
     const actors: ActorId[] = [];
     for (const { id: actor, isRunning, opening } of failed) {
       this.actors.delete(actor);
-      // Before an actor runs, its failure is the answer to the call that opened it.
-      if (this.calls === null || !isRunning) actors.push(actor);
+      // Before an actor runs, its failure is the answer to the call that opened it. A broken channel cannot wait for a call: its
+      // receiver never collects the lost barriers, so meta may have reached its limit of barriers in flight and call no more.
+      if (this.calls === null || !isRunning || cause === 'channel') actors.push(actor);
       else this.calls.onFailed({ actor, view: opening.view.id, cause, culprit });
     }
     if (actors.length > 0)
