@@ -32,6 +32,8 @@ class RegionMaxTs extends CheckBase {
   private ranges = new Map<string, KeyRange>();
   /** By Region: the newest range on any store, or null once it is merged away. A replica that lags can write nothing outside it. */
   private current = new Map<RegionId, (KeyRange & { readonly version: number }) | null>();
+  /** By Region: its leader with the highest term. An earlier one that does not know yet can commit no write. */
+  private leaders = new Map<RegionId, { readonly store: StoreId; readonly term: number }>();
   /** The comparison waits until the queue item is over: until then it is not known what took effect before it. */
   private waiting: TraceRecord | null = null;
 
@@ -65,7 +67,9 @@ class RegionMaxTs extends CheckBase {
     } else if (event.kind === 'region.merge-committed') {
       this.current.set(event.source, null);
     } else if (event.kind === 'ts.led') {
-      this.waiting = record;
+      const { region, store, term } = event;
+      if (term > (this.leaders.get(region)?.term ?? 0)) this.leaders.set(region, { store, term });
+      if (this.leaders.get(region)?.store === store) this.waiting = record;
     }
   }
 
@@ -76,6 +80,7 @@ class RegionMaxTs extends CheckBase {
     copy.known = this.known;
     copy.ranges = new Map(this.ranges);
     copy.current = new Map(this.current);
+    copy.leaders = new Map(this.leaders);
     copy.waiting = this.waiting;
     return copy;
   }

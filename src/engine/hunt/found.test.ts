@@ -3,6 +3,13 @@ import { Played, variantOf } from '../recovery/testing.ts';
 
 const SHORT_LIVES = ['config.pd.gcLifeTimeUs=1s', 'config.store.gcPollUs=250ms'];
 
+const HLC_WITH_WRITES = [
+  'config.causalTs.generation=hlc',
+  'workload=[{"kind":"ranges","id":"keys","threads":4,"thinkUs":50000,"endAtUs":4000000,"ranges":[{"from":"a","puts":1}]}]',
+  'cluster.changefeeds=[]',
+  'cluster.stores=[{"az":"az-1"},{"az":"az-2"},{"az":"az-3"}]',
+];
+
 /** What hunts have found with all rules on, each made small: a story, its script, the seconds to play, and settings. */
 const FOUND: Readonly<Record<string, readonly [string, readonly string[], number, readonly string[]]>> = {
   'the stream of schema changes gets its own window back': [
@@ -113,12 +120,19 @@ const FOUND: Readonly<Record<string, readonly [string, readonly string[], number
       ...[1, 3].map((n) => `4s heal id=f${n}`),
     ],
     8,
+    HLC_WITH_WRITES,
+  ],
+  'a deposed leader that wakes up and applies a merge need not have its clock above its successor’s writes': [
+    'nemesis-tikv',
     [
-      'config.causalTs.generation=hlc',
-      'workload=[{"kind":"ranges","id":"keys","threads":4,"thinkUs":50000,"endAtUs":4000000,"ranges":[{"from":"a","puts":1}]}]',
-      'cluster.changefeeds=[]',
-      'cluster.stores=[{"az":"az-1"},{"az":"az-2"},{"az":"az-3"}]',
+      '0.5s fault id=f fault=stall-lane process=store-2 lane=apply region=2',
+      '0.8s mergeRegion region=1 target=2',
+      '1.2s pause process=store-2',
+      '1.2s heal id=f',
+      '4.2s resume process=store-2',
     ],
+    8,
+    HLC_WITH_WRITES,
   ],
   'a hybrid clock that has missed many refreshes stays with the leader of PD that it is told of': [
     'nemesis-tikv',
