@@ -68,3 +68,19 @@ it('reports the collection of the value that a row has at the safe point, and of
     'Store 1 has collected t1_r0 of 5 ms · 0, which a read at the safe point 7 ms · 0 still needs',
   ]);
 });
+
+it('reports that also for a row that was last written before the first safe point', () => {
+  const history = new Collected()
+    .region(1, 1, 'bootstrap', ['', ''], 1)
+    .commitKey('t1_r0', 2 * MS, 3 * MS)
+    .upTo(7)
+    .add({
+      kind: 'gc.rows-collected',
+      store: 1,
+      cluster: 'upstream',
+      safePoint: (7 * MS) as Ts,
+      keys: ['t1_r0'],
+      tss: [(3 * MS) as Ts],
+    });
+  expect(judge(gcSafePoint, history).words).toHaveLength(1);
+});

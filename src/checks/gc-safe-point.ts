@@ -43,7 +43,7 @@ class GcSafePoint extends CheckBase {
   /** The highest safe point that an upstream store has acted on. */
   private collected = TS_ZERO;
 
-  /** By cluster and key, the newest commits, ascending. Most runs collect nothing, so they are kept only once there is a safe point. */
+  /** By cluster and key, the newest commits, ascending. Most runs collect nothing, so until there is a safe point only the last is kept. */
   private commits = new Map<string, readonly Ts[]>();
 
   constructor(private readonly steps: EffectiveTxns) {
@@ -78,10 +78,9 @@ class GcSafePoint extends CheckBase {
   }
 
   private onCommit({ cluster, key, ts }: EventOf<'txn.commit-proposed'>): void {
-    const safePoint = this.safePoints[cluster];
-    if (safePoint === TS_ZERO) return;
     const name = `${cluster} ${key}`;
-    this.commits.set(name, [...(this.commits.get(name) ?? []), ts].sort((a, b) => a - b).slice(-COMMITS_MAX));
+    const kept = this.safePoints[cluster] === TS_ZERO ? 1 : COMMITS_MAX;
+    this.commits.set(name, [...(this.commits.get(name) ?? []), ts].sort((a, b) => a - b).slice(-kept));
   }
 
   private onCollected(event: EventOf<'gc.rows-collected'>, record: TraceRecord, report: Report): void {
