@@ -46,7 +46,7 @@ const AREAS: readonly (readonly [GroupId, readonly RuleSpec[]])[] = [
 /** How a hunt with rules off divides its budget. */
 const PERCENT = { script: 22, nemesis: 8, incidents: 35, drawn: 35 };
 /** A hunt without a rule gives this much to races, and the rest to drawn scenarios. */
-const RACES_PERCENT = 15;
+const RACES_PERCENT = 20;
 /** Of the share of drawn scenarios, and of that of races. */
 const LEADS_PERCENT = 30;
 

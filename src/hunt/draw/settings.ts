@@ -49,6 +49,8 @@ const FEATURES: readonly (readonly [oneIn: number, draw: (rng: Rng) => Groups<un
         gcRunIntervalUs: pick([250, 500], rng) * US_PER_MS,
       },
       store: { gcPollUs: 250 * US_PER_MS },
+      // Otherwise a changefeed would hold the safe point at its start for a minute, which is longer than a trial.
+      ticdc: { gcUpdateUs: 250 * US_PER_MS },
     }),
   ],
   // Splits by size and by load.
