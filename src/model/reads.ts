@@ -18,7 +18,7 @@ export const REPLICA_READS = [
 export interface ReadPolicy {
   /** Which replicas it reads from (TiDB: `tidb_replica_read`). */
   readonly replicaRead: (typeof REPLICA_READS)[number];
-  /** Above 0, it makes stale reads: as of so long ago. */
+  /** Above 0, it makes stale reads: as of this long ago. */
   readonly stalenessUs: number;
   /** Whether it reads as of the newest moment that is known to be safe, at most `stalenessUs` ago. */
   readonly bounded: boolean;

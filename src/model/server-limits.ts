@@ -119,7 +119,7 @@ export const SERVER_LIMITS = {
    * milliseconds.
    */
   'stream.chunk-pairs': { usual: 10_000, least: 1 },
-  /** One in so many objects of a view's state holds the whole state, since there is no compactor. */
+  /** One in this many objects of a view's state holds the whole state, since there is no compactor. */
   'stream.object-chain': { usual: 16, least: 1 },
   /** Tries of an upload to the object store. RisingWave: `storage.object_store.retry` (risingwave: src/config/example.toml). */
   'stream.put-tries': { usual: 3, least: 1 },

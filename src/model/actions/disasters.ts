@@ -80,7 +80,7 @@ export const DISASTER_ACTIONS = {
           'duration',
           1_000,
           HOUR_US,
-          'so long PD keeps the changes after the backup ts; 5 min when omitted',
+          'how long PD keeps the changes after the backup ts; 5 min when omitted',
         ),
       ),
     },

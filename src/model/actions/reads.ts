@@ -14,7 +14,7 @@ export const READ_ACTIONS = {
       reader: READER,
       replicaRead: optional(choiceParam(REPLICA_READS, 'which replicas it asks')),
       stalenessUs: optional(
-        rangeParam('duration', 0, 3_600 * US_PER_S, 'read as of so long ago; 0: the present'),
+        rangeParam('duration', 0, 3_600 * US_PER_S, 'read as of this long ago; 0: the present'),
       ),
       bounded: optional(choiceParam(['yes', 'no'], 'yes: as new as is known to be safe, within that time')),
     },

@@ -20,7 +20,7 @@ export const CAUSAL_TS = {
   flushOn: oneOf(['leader-gated', 'leader', 'candidate'], 'leader-gated'),
   /**
    * How often a store asks PD for a new batch of timestamps. TiKV: `causal-ts.renew-interval`. Fast timers leave it alone: ten
-   * times as many requests would bury everything else on the map.
+   * times as many requests would bury everything else in the page.
    */
   renewUs: rhythm(100 * US_PER_MS),
   /** For how long the cached timestamps should last at the current rate of writes. TiKV: `causal-ts.alloc-ahead-buffer`. */

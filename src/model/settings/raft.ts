@@ -27,7 +27,7 @@ export const RAFT = {
   maxInflightMsgs: count(256),
   /** Entries that all peers must have before the log is compacted. TiKV: `raftstore.raft-log-gc-threshold`. */
   logGcThreshold: count(50),
-  /** How often a leader looks whether its log can be compacted. TiKV: `raftstore.raft-log-gc-tick-interval`. */
+  /** How often a leader checks whether its log can be compacted. TiKV: `raftstore.raft-log-gc-tick-interval`. */
   logGcTickUs: rhythm(3 * US_PER_S, 300 * US_PER_MS),
   /**
    * The most entries that are kept for a peer that lags; beyond that it needs a snapshot. TiKV:

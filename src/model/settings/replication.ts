@@ -9,7 +9,7 @@ import { flag, oneOf, rhythm, time, whole } from './setting.ts';
 export const REPLICATION = {
   /**
    * Who sends entries to the replicas of another zone. `leader`: the leader, to each replica. `broadcast`: the leader sends
-   * them once to each zone, where one replica, the agent, passes them on. `ranges`: the same with less said in the message, so
+   * them once to each zone, where one replica, the agent, passes them on. `ranges`: the same without terms in the message, so
    * that an agent that cannot take the entries itself passes nothing on. `forward`: as `broadcast`, and a replica that was away
    * is caught up by a neighbour. `pull`: the other replicas of a zone are told who has the entries, and ask there.
    */
@@ -42,7 +42,7 @@ export const REPLICATION = {
   /**
    * Whether a write needs a copy in two zones, besides a majority, to be committed. It works in every mode, `leader` too. It is
    * the group commit of raft-rs, which TiKV uses with the replication mode `dr-auto-sync`
-   * (tikv: components/raftstore/src/store/peer.rs). PD's way out when a zone is gone (`async`) is not modelled.
+   * (tikv: components/raftstore/src/store/peer.rs). PD's switch to `async` after the loss of a zone is not modelled.
    */
   groupCommit: flag(false),
   /**

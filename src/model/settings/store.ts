@@ -31,7 +31,7 @@ export const STORE = {
    * the endpoint.
    */
   observeEntryUs: time(2),
-  /** How often a store looks whether a merge that has begun can go on. TiKV: `raftstore.merge-check-tick-interval`. */
+  /** How often a store checks whether a merge that has begun can continue. TiKV: `raftstore.merge-check-tick-interval`. */
   mergeCheckTickUs: rhythm(2 * US_PER_S, 200 * US_PER_MS),
   /** Entries that the slowest replica may lag behind for its Region to begin a merge. TiKV: `raftstore.merge-max-log-gap`. */
   mergeMaxLogGap: count(10),
@@ -41,11 +41,11 @@ export const STORE = {
    */
   peerStaleCheckUs: rhythm(300 * US_PER_S, 1 * US_PER_S),
   /**
-   * After this long without a leader, a peer asks the other peers whether it still belongs. TiKV:
+   * After this long without a leader, a voter asks the other peers whether it still belongs. TiKV:
    * `raftstore.abnormal-leader-missing-duration`.
    */
   abnormalLeaderMissingUs: long(600 * US_PER_S, 3 * US_PER_S),
-  /** After this long without a leader, a peer asks PD whether it still belongs. TiKV: `raftstore.max-leader-missing-duration`. */
+  /** After this long without a leader, a voter or a learner asks PD whether it still belongs. TiKV: `raftstore.max-leader-missing-duration`. */
   maxLeaderMissingUs: long(7_200 * US_PER_S, 10 * US_PER_S),
   /** How fast snapshots are made and sent. TiKV: `server.snap-io-max-bytes-per-sec` (tikv: src/server/config.rs). */
   snapshotBytesPerS: bytes(100 * MIB),

@@ -1,7 +1,7 @@
 import { US_PER_MS, US_PER_S } from '../time.ts';
 import { bytes, count, long, MIB, oneOf, rhythm, time, whole } from './setting.ts';
 
-/** The captures of TiCDC and TiKV-CDC: their sessions, their owner, and the way of a change to its sink. */
+/** The captures of TiCDC and TiKV-CDC: their sessions, their owner, and the path of a change to its sink. */
 export const TICDC = {
   /**
    * How long a changefeed waits after an error before it starts over. The wait doubles, up to sixty times as long. The sink of

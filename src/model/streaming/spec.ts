@@ -58,11 +58,11 @@ export interface SystemParams {
   readonly isolation: boolean;
   /** The time between two barriers. */
   readonly barrierIntervalUs: number;
-  /** One in so many barriers is a checkpoint. */
+  /** One in this many barriers is a checkpoint. */
   readonly checkpointFrequency: number;
   /** Barriers of a graph that may be injected and not yet committed. */
   readonly inFlightBarriers: number;
-  /** A table stops reading the changefeed while a view is so many epochs of changes behind it; 0: never. */
+  /** A table stops reading the changefeed while a view is this many epochs of changes behind it; 0: never. */
   readonly maxLagEpochs: number;
 }
 
@@ -93,7 +93,7 @@ export interface StreamingSpec extends SystemParams {
   readonly channelRows: number;
   /** Epochs that a reader of a log fetches ahead. */
   readonly logBufferEpochs: number;
-  /** A view that catches up joins its graph when it is at most so many checkpoints behind. */
+  /** A view that catches up joins its graph when it is at most this many checkpoints behind. */
   readonly mergeLagEpochs: number;
   /** How long a log is kept for a reader in another database. */
   readonly retentionUs: number;

@@ -43,7 +43,7 @@ export interface ScenarioDoc {
    * moment run in the order given.
    */
   readonly commands: readonly ScenarioCommand[];
-  /** Splits, merges or leader transfers that are repeated while writes are in flight, as in case 3 of the RawKV matrix. */
+  /** Splits, merges or leader transfers that are repeated while writes are in flight, as in the story `rawkv-case-3-1-split`. */
   readonly churn: readonly ChurnSpec[];
   /** Captions that the page shows during the run. */
   readonly beats: readonly Beat[];

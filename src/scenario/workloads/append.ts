@@ -17,7 +17,7 @@ export interface AppendWorkload {
   readonly steps: number;
   /** The percentage of steps that are appends. The others are reads. */
   readonly appendPercent: number;
-  /** After so many transactions each list gives way to the record after it, which keeps reads short. */
+  /** After this many transactions each list gives way to the record after it, which keeps reads short. */
   readonly rotateAfter: number;
   /** When it begins. */
   readonly startAtUs: number;

@@ -4,7 +4,7 @@ import { keys, threads, valueBytes } from './parts.ts';
 
 /**
  * Each thread has keys of its own. It puts a value v to a key, at once v+1, and then reads the key back. With `pauseBetweenUs`
- * there are two phases: v to every key, a pause for all threads, then v+1 to every key. Case 2 of the RawKV matrix creates its
+ * there are two phases: v to every key, a pause for all threads, then v+1 to every key. The story `rawkv-case-2-between` creates its
  * changefeed in that pause.
  */
 export interface CounterWorkload {
