@@ -155,6 +155,23 @@ describe('resolved timestamps move on', () => {
     expect(judge(resolvedTsProgress, silent).words).toEqual([]);
   });
 
+  it.each([
+    ['TsoBatchUsedUp', 0],
+    ['NotLeader', 1],
+  ])(
+    'after a write refused with %s, has %i findings: only a lack of timestamps excuses it',
+    (error, count) => {
+      const refused = busy(changefeed(), 4, false).add({
+        kind: 'raw.refused',
+        store: 1,
+        region: 1,
+        request: 1,
+        error,
+      });
+      expect(judge(resolvedTsProgress, busy(refused, 3, false)).words).toHaveLength(count);
+    },
+  );
+
   it('excuses a Region where a lock stands, for as long as it stands, and no other', () => {
     const lock: Omit<EventOf<'txn.rollback-proposed'>, 'kind' | 'index' | 'key'> = {
       ...{ store: 1, cluster: 'upstream', region: 1, term: 5, version: 1, request: 1, startTs: 5 as Ts },

@@ -19,7 +19,7 @@ const INFO = {
   id: 'resolved-ts-progress',
   title: 'Resolved timestamps move on',
   words:
-    'While a Region’s leader stays, commits writes and gets timestamps, no write is in flight for long, no lock of a transaction stands in it, no fault is active and no Region of its store needs a silent store for its majority, the resolved ts of every subscription rises at least every 4.5 seconds; a lock whose time is over does not stand for longer than captures need to notice it, if the Region of its primary has a leader; and a subscription of a Region that is gone is ended.',
+    'While a Region’s leader stays, commits writes and gets enough timestamps, no write is in flight for long, no lock of a transaction stands in it, no fault is active and no Region of its store needs a silent store for its majority, the resolved ts of every subscription rises at least every 4.5 seconds; a lock whose time is over does not stand for longer than captures need to notice it, if the Region of its primary has a leader; and a subscription of a Region that is gone is ended.',
   source: 'rfcs: text/0083-rawkv-change-data-capture.md; tikv#15567',
   noticeable: false,
   kinds: [
@@ -36,6 +36,8 @@ const INFO = {
     'region.destroyed',
     'raft.recovered',
     'raw.proposed',
+
+    'raw.refused',
     'raft.committed',
     'cdc.subscribed',
     'cdc.initialized',
@@ -152,6 +154,10 @@ class ResolvedTsProgress extends CheckBase {
           if (list === undefined) this.inFlight.set(event.store, (list = new InFlight<number, SimTime>()));
           list.set(entryOf(event.region, event.index), at);
         }
+        return;
+      case 'raw.refused':
+        // PD may answer and still grant fewer timestamps than the writes take. The rounds then find the cache empty too.
+        if (event.error === 'TsoBatchUsedUp') this.storeCalmSince.set(event.store, at);
         return;
       case 'raft.applied':
         this.onApplied(event, at);
