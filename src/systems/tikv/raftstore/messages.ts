@@ -73,7 +73,8 @@ export function turnsAway(s: Store, item: RegionRaftMessage): boolean {
   if (buried(s, item) || s.failedStores.includes(item.fromStore)) return true;
   const peer = s.peers.get(item.region);
   if (peer === undefined) return awaitsSplit(s, item);
-  return peer.id > item.toPeer || (peer.id === item.toPeer && fromRemoved(peer, item));
+  if (peer.id < item.toPeer) return owesMerge(s, peer);
+  return peer.id > item.toPeer || fromRemoved(peer, item);
 }
 
 /** What the message means for those who count a majority, before Raft has it. */
