@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import type { EventOf } from '../model/trace.ts';
 import type { Ts } from '../model/ts.ts';
 import { gcSafePoint } from './gc-safe-point.ts';
 import { judge, TraceBuilder } from './testing.ts';
@@ -47,6 +48,16 @@ it.each([
   expect(judge(gcSafePoint, history.upTo(10).from(5)).words).toHaveLength(1);
 });
 
+/** Store 1 collects this version of `t1_r0`, at a safe point of 7 ms. */
+const collectionOf = (ms: number): EventOf<'gc.rows-collected'> => ({
+  kind: 'gc.rows-collected',
+  store: 1,
+  cluster: 'upstream',
+  safePoint: (7 * MS) as Ts,
+  keys: ['t1_r0'],
+  tss: [(ms * MS) as Ts],
+});
+
 it('reports the collection of the value that a row has at the safe point, and of no older one', () => {
   const collecting = (ms: number) =>
     new Collected()
@@ -55,14 +66,7 @@ it('reports the collection of the value that a row has at the safe point, and of
       .commitKey('t1_r0', 2 * MS, 3 * MS)
       .commitKey('t1_r0', 4 * MS, 5 * MS)
       .commitKey('t1_r0', 8 * MS, 9 * MS)
-      .add({
-        kind: 'gc.rows-collected',
-        store: 1,
-        cluster: 'upstream',
-        safePoint: (7 * MS) as Ts,
-        keys: ['t1_r0'],
-        tss: [(ms * MS) as Ts],
-      });
+      .add(collectionOf(ms));
   expect(judge(gcSafePoint, collecting(3))).toMatchObject({ words: [], evaluations: 1 });
   expect(judge(gcSafePoint, collecting(5)).words).toEqual([
     'Store 1 has collected t1_r0 of 5 ms · 0, which a read at the safe point 7 ms · 0 still needs',
@@ -74,13 +78,6 @@ it('reports that also for a row that was last written before the first safe poin
     .region(1, 1, 'bootstrap', ['', ''], 1)
     .commitKey('t1_r0', 2 * MS, 3 * MS)
     .upTo(7)
-    .add({
-      kind: 'gc.rows-collected',
-      store: 1,
-      cluster: 'upstream',
-      safePoint: (7 * MS) as Ts,
-      keys: ['t1_r0'],
-      tss: [(3 * MS) as Ts],
-    });
+    .add(collectionOf(3));
   expect(judge(gcSafePoint, history).words).toHaveLength(1);
 });
