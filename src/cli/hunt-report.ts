@@ -1,6 +1,6 @@
 import { CHECKS } from '../checks/index.ts';
 import type { Branching, Counts, Failing, Find, Futures, HuntPlan, HuntState } from '../hunt/index.ts';
-import { FUTURES_PER_MOMENT, GOAL_MET } from '../hunt/index.ts';
+import { FUTURES_PER_MOMENT, GOAL_MET, marksNotReached } from '../hunt/index.ts';
 import { formatMoment, US_PER_MS } from '../model/time.ts';
 import type { TimersReport } from '../model/timers.ts';
 import { timersText } from '../model/timers.ts';
@@ -86,7 +86,7 @@ export async function huntReport(
       ...tried,
       bases,
       notAtRest,
-      marksNotReached: SOMETIMES_IDS.filter((id) => !(id in tried.marks)),
+      marksNotReached: marksNotReached(tried),
     },
     next: state.next,
   };

@@ -2,13 +2,14 @@ import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
 import { exploreFutures } from './futures.ts';
 import { huntHarm } from './harm.ts';
-import type { Counts, Played, RunJobs, StopFlag } from './job.ts';
+import type { Played, RunJobs, StopFlag } from './job.ts';
 import { isHang } from './job.ts';
 import { ROUND, Runner } from './runner.ts';
 import { shrunkOf } from './shrink.ts';
 import type { Dot, Failing, Find, HuntPlan, HuntState } from './state.ts';
 import type { PlannedTrial } from './trials.ts';
 import { Trials } from './trials.ts';
+import { addTried, NOTHING_TRIED, triedIn } from './tried.ts';
 
 /**
  * Searches for a run that fails, shrinks it, and tries its futures. `onState` hears of every step; the last state is also the result.
@@ -89,7 +90,7 @@ export function startOf(plan: HuntPlan): HuntState {
     stopped: false,
     dots: [],
     next: plan.from,
-    tried: { runs: 0, events: 0, deeds: {}, paths: {}, judged: 0, marks: {} },
+    tried: NOTHING_TRIED,
     find: null,
     unrelated: [],
     shrunk: null,
@@ -105,15 +106,7 @@ function afterTrial(state: HuntState, played: Played, plan: HuntPlan): Partial<H
   const counted = {
     dots: [...state.dots, { trial, base: scenario.id, outcome, scenario, finding }],
     next: trial + 1,
-    tried: {
-      runs: tried.runs + 1,
-      // A run without events still takes its turn, so that every budget runs out.
-      events: tried.events + Math.max(1, played.events),
-      deeds: sum(tried.deeds, played.actions),
-      paths: sum(tried.paths, played.paths),
-      judged: tried.judged + Number(played.isJudged),
-      marks: sum(tried.marks, Object.fromEntries(played.marks.map(({ mark }) => [mark, 1]))),
-    },
+    tried: addTried(tried, triedIn(played)),
   };
   if (finding === null || outcome === 'not-at-rest') return counted;
   const otherwise = plan.off.length > 0 ? 'clean' : 'none';
@@ -132,10 +125,4 @@ function outcomeOf({ finding, control, isJudged }: Played): Dot['outcome'] {
   // A varied script may well leave something broken, so a hang with the rule on too says nothing.
   if (isHang(finding) && control !== null) return 'not-at-rest';
   return control === null ? 'failed' : 'unrelated';
-}
-
-function sum(a: Counts, b: Counts): Counts {
-  const sums = { ...a };
-  for (const [name, count] of Object.entries(b)) sums[name] = (sums[name] ?? 0) + count;
-  return sums;
 }

@@ -4,3 +4,4 @@ export { hunt, startOf } from './hunt.ts';
 export * from './job.ts';
 export * from './state.ts';
 export { rulesOf } from './trials.ts';
+export * from './tried.ts';

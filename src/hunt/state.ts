@@ -2,7 +2,8 @@ import type { RunCondition } from '../model/condition.ts';
 import type { SimTime } from '../model/time.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../scenario/document/document.ts';
 import type { RunPrint } from '../scenario/link/run-print.ts';
-import type { Counts, Finding } from './job.ts';
+import type { Finding } from './job.ts';
+import type { Tried } from './tried.ts';
 
 /** What to hunt for. The result depends on nothing else. */
 export interface HuntPlan {
@@ -92,18 +93,6 @@ export interface Futures {
    * known, and where some future escapes to the last.
    */
   readonly inevitable: { readonly at: SimTime; readonly command: ScenarioCommand | null } | null;
-}
-
-export interface Tried {
-  readonly runs: number;
-  /** Counts against the plan's budget. */
-  readonly events: number;
-  readonly deeds: Counts;
-  readonly paths: Counts;
-  /** The runs that were judged to their end. */
-  readonly judged: number;
-  /** How many runs reached each "sometimes" mark. */
-  readonly marks: Counts;
 }
 
 /** The hunt for what a broken invariant does to users. */

@@ -1,0 +1,51 @@
+import type { SometimesId } from '../model/sometimes.ts';
+import { SOMETIMES_IDS } from '../model/sometimes.ts';
+import type { Counts, Played } from './job.ts';
+
+/** What some trials have covered. It says how much a hunt without a find is worth. */
+export interface Tried {
+  readonly runs: number;
+  /** Counts against the plan's budget. */
+  readonly events: number;
+  readonly deeds: Counts;
+  readonly paths: Counts;
+  /** The runs that were judged to their end. */
+  readonly judged: number;
+  /** How many runs reached each "sometimes" mark. */
+  readonly marks: Counts;
+}
+
+export const NOTHING_TRIED: Tried = { runs: 0, events: 0, deeds: {}, paths: {}, judged: 0, marks: {} };
+
+export function triedIn(played: Played): Tried {
+  return {
+    runs: 1,
+    // A run without events still takes its turn, so that every budget runs out.
+    events: Math.max(1, played.events),
+    deeds: played.actions,
+    paths: played.paths,
+    judged: Number(played.isJudged),
+    marks: Object.fromEntries(played.marks.map(({ mark }) => [mark, 1])),
+  };
+}
+
+export function addTried(a: Tried, b: Tried): Tried {
+  return {
+    runs: a.runs + b.runs,
+    events: a.events + b.events,
+    deeds: sum(a.deeds, b.deeds),
+    paths: sum(a.paths, b.paths),
+    judged: a.judged + b.judged,
+    marks: sum(a.marks, b.marks),
+  };
+}
+
+export function marksNotReached({ marks }: Tried): readonly SometimesId[] {
+  return SOMETIMES_IDS.filter((id) => !(id in marks));
+}
+
+function sum(a: Counts, b: Counts): Counts {
+  const sums = { ...a };
+  for (const [name, count] of Object.entries(b)) sums[name] = (sums[name] ?? 0) + count;
+  return sums;
+}
