@@ -5,8 +5,8 @@ import { NO_ORIGIN, NO_VIEWPOINT } from '../scenario/link/viewpoint.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
 import { aStoreDies } from '../scenario/library/a-store-dies.ts';
 import { stagingOf } from '../ui/narration/staging.ts';
-import { RUN } from '../ui/state/screen.ts';
-import type { LayoutsRequest, Screen } from '../ui/state/screen.ts';
+import { DRAWN_HUNT, RUN } from '../ui/state/screen.ts';
+import type { HuntRequest, LayoutsRequest, Screen } from '../ui/state/screen.ts';
 import { say } from '../ui/strings/index.ts';
 import { LIMITS } from '../scenario/document/limits.ts';
 
@@ -17,8 +17,8 @@ export interface Opened {
   readonly play?: boolean;
   /** The chapter of the course that it is; 0: the list of chapters, which hides it. */
   readonly chapter?: number;
-  /** The rule without which a hunt starts, in front of this run. */
-  readonly huntWithout?: string;
+  /** The hunt that starts in front of this run. */
+  readonly hunt?: HuntRequest;
   /** The layouts that are compared in front of this run. */
   readonly layouts?: LayoutsRequest;
 
@@ -40,7 +40,7 @@ export async function readAddress(href: string): Promise<Result<Opened>> {
   if (course !== null) return readChapter(course[1] ?? '');
   if (/^#\/new(?:\?|$)/.test(rest)) return readNew();
   if (LAYOUTS.test(rest)) return readLayouts(rest);
-  const hunt = /^#\/hunt\/([^?]*)/.exec(rest);
+  const hunt = /^#\/hunt(?:\/([^?]*))?(?:\?|$)/.exec(rest);
   if (hunt !== null) return readHunt(hunt[1] ?? '');
   // Only an address that says something needs the codec and the library.
   const { decodeLink } = await import('../scenario/link/codec.ts');
@@ -90,13 +90,14 @@ async function readLayouts(fragment: string): Promise<Result<Opened>> {
 }
 
 async function readHunt(id: string): Promise<Result<Opened>> {
+  if (id === '') return ok({ ...defaultRun(), play: false, hunt: DRAWN_HUNT });
   const [{ ruleById }, { libraryDoc }] = await Promise.all([
     import('../ui/state/rules.ts'),
     import('../scenario/library/index.ts'),
   ]);
   const scenario = libraryDoc(ruleById(id)?.story ?? '');
   if (scenario === null) return fail('link: expected a rule such as R-VOTE-LOG-CHECK after #/hunt/');
-  return ok({ ...fresh(scenario), viewpoint: { ...NO_VIEWPOINT, at: 0 }, huntWithout: id });
+  return ok({ ...fresh(scenario), viewpoint: { ...NO_VIEWPOINT, at: 0 }, hunt: { rule: id } });
 }
 
 export function defaultRun(): Opened {

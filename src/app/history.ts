@@ -36,7 +36,7 @@ export class AddressBar {
       if (place !== left && place !== 'course' && !(left === 'course' && place === 'run')) {
         if (left !== 'hunt') history.pushState(null, '', location.href);
         void this.remember();
-      } else if (isEdited(state, before) || (place === 'layouts' && state.screen !== before.screen))
+      } else if (isEdited(state, before) || hasOtherRequest(state.screen, before.screen))
         void this.remember();
       else if (this.isTouched && hasMoved(state, before)) this.rememberSoon();
     });
@@ -84,6 +84,7 @@ export class AddressBar {
   private async addressOf({ screen, opening }: UiState): Promise<string | null> {
     if (screen.kind === 'chapter') return `#/course/${screen.number}`;
     if (screen.kind === 'hunt' && 'rule' in screen.request) return `#/hunt/${screen.request.rule}`;
+    if (screen.kind === 'hunt' && 'drawn' in screen.request) return '#/hunt';
     if (screen.kind === 'layouts') {
       if (screen.request === 'address') return null;
       const link = await (await import('../ui/layouts/link.ts')).layoutsLink(screen.request);
@@ -95,6 +96,11 @@ export class AddressBar {
     const link = await this.linkOf(screenOf === null ? {} : { opens: screenOf });
     return link.ok ? link.value : null;
   }
+}
+
+/** The layouts and a hunt have their request in the address, and can change it without leaving the screen. */
+function hasOtherRequest(screen: Screen, before: Screen): boolean {
+  return (screen.kind === 'layouts' || screen.kind === 'hunt') && screen !== before;
 }
 
 function isEdited(state: UiState, before: UiState): boolean {

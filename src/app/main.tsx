@@ -114,9 +114,9 @@ function embedState(view: EmbedView): Partial<UiState> {
   return { embed: view, showsPlainStage: partOfView(view) !== null, ...withTool(toolOfView(view)) };
 }
 
-function screenOf({ huntWithout, layouts, chapter, viewpoint }: Opened): Screen {
+function screenOf({ hunt, layouts, chapter, viewpoint }: Opened): Screen {
   if (layouts !== undefined) return { kind: 'layouts', request: layouts };
-  if (huntWithout !== undefined) return withHunt(RUN, { rule: huntWithout });
+  if (hunt !== undefined) return withHunt(RUN, hunt);
   if (chapter === 0) return { kind: 'course' };
   return viewpoint.opens === 'edit' ? { kind: 'builder', from: 'address' } : RUN;
 }

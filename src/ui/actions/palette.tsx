@@ -10,7 +10,8 @@ import { isReady, textToFinish } from '../offers/offer.ts';
 import { refTo } from '../base/refs.ts';
 import { TOOL_KEYS } from '../base/tool-keys.ts';
 import { resizeDock } from '../state/dock-height.ts';
-import { huntHere, openBuilder } from '../state/navigate.ts';
+import { huntHere, openBuilder, openHunt } from '../state/navigate.ts';
+import { DRAWN_HUNT } from '../state/screen.ts';
 import { usePage } from '../state/context.ts';
 import { actAlone } from '../state/act-alone.ts';
 import { selectMessage } from '../state/messages.ts';
@@ -206,7 +207,7 @@ function makeEntries(page: Page, close: () => void, setText: (text: string) => v
     plain('page', sayLong().compare.open, 'V', () => showTool(controller, 'variant')),
     plain('page', say.header.inspect, 'pd-ctl', () => store.setState({ dialog: 'inspect' })),
     plain('page', say.header.huntHere, say.header.hunt, () => void huntHere(page)),
-
+    plain('page', sayLong().hunt.huntDrawn, say.header.hunt, () => openHunt(store, DRAWN_HUNT)),
     plain('page', say.fidelity.open, '', () => store.setState({ dialog: 'fidelity' })),
     plain('page', say.glossary.title, 'H', () => store.setState({ dialog: 'glossary' })),
     plain('page', say.help.title, '?', () => store.setState({ dialog: 'help' })),

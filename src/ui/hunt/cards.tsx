@@ -3,6 +3,7 @@ import type { ReactNode } from 'react';
 import { GOAL_MET } from '../../hunt/index.ts';
 import type { Counts, Dot, HuntState } from '../../hunt/index.ts';
 import { formatMoment } from '../../model/time.ts';
+import { isDrawn } from './session.ts';
 import type { Session } from './session.ts';
 import { stepRows } from './steps.ts';
 import { stepWords } from '../state/command-words.ts';
@@ -38,9 +39,15 @@ function Card({
 }
 
 /** A dot for each trial. */
-export function DotsCard({ shown, onOpen }: { shown: Session; onOpen: (dot: Dot) => void }) {
-  const { state, earlier } = shown;
-  const dots = [...earlier, ...state.dots];
+export function DotsCard({
+  dots,
+  state,
+  onOpen,
+}: {
+  dots: readonly Dot[];
+  state: HuntState;
+  onOpen: (dot: Dot) => void;
+}) {
   const places = PLACES * Math.max(1, Math.ceil(dots.length / PLACES));
   const failed = dots.filter(({ outcome }) => outcome === 'failed').length;
   const [unrelated] = state.unrelated;
@@ -49,30 +56,35 @@ export function DotsCard({ shown, onOpen }: { shown: Session; onOpen: (dot: Dot)
   const columns = Math.min(30, Math.ceil(10 * Math.sqrt(places / PLACES)));
   return (
     <Card number={1} name={words.name} note={words.note(failed, dots.length)}>
-      <div className="hunt-dots" style={{ gridTemplateColumns: `repeat(${columns}, 1fr)` }}>
-        {Array.from({ length: places }, (_, trial) => {
-          const dot = dots[trial];
-          if (dot === undefined)
+      <div className="hunt-trials">
+        <div className="hunt-dots" style={{ gridTemplateColumns: `repeat(${columns}, 1fr)` }}>
+          {Array.from({ length: places }, (_, trial) => {
+            const dot = dots[trial];
+            if (dot === undefined)
+              return (
+                <i
+                  key={trial}
+                  data-next={(trial === dots.length && state.phase === 'hunting') || undefined}
+                />
+              );
+            const label = words.run(trial + 1, dot.base, words.outcomes[dot.outcome]);
             return (
-              <i key={trial} data-next={(trial === dots.length && state.phase === 'hunting') || undefined} />
+              <button
+                key={trial}
+                type="button"
+                title={label}
+                aria-label={label}
+                data-outcome={dot.outcome}
+                aria-current={dot.trial === state.find?.trial || undefined}
+                onClick={() => onOpen(dot)}
+              >
+                <span>
+                  {(dot.outcome === 'failed' || dot.outcome === 'unrelated') && <X aria-hidden="true" />}
+                </span>
+              </button>
             );
-          const label = words.run(trial + 1, dot.base, words.outcomes[dot.outcome]);
-          return (
-            <button
-              key={trial}
-              type="button"
-              title={label}
-              aria-label={label}
-              data-outcome={dot.outcome}
-              aria-current={dot.trial === state.find?.trial || undefined}
-              onClick={() => onOpen(dot)}
-            >
-              <span>
-                {(dot.outcome === 'failed' || dot.outcome === 'unrelated') && <X aria-hidden="true" />}
-              </span>
-            </button>
-          );
-        })}
+          })}
+        </div>
       </div>
       {unrelated === undefined ? (
         <p>{words.hint}</p>
@@ -84,12 +96,18 @@ export function DotsCard({ shown, onOpen }: { shown: Session; onOpen: (dot: Dot)
 }
 
 /** The steps of the failing run, struck out as it shrinks; until there is one, what has been tried. */
-export function ShrinkCard({ state: { find, shrunk, futures, tried } }: { state: HuntState }) {
+export function ShrinkCard({
+  state: { find, shrunk, futures },
+  actions,
+}: {
+  state: HuntState;
+  actions: Counts;
+}) {
   const words = sayLong().hunt.shrink;
   if (find === null || shrunk === null)
     return (
       <Card number={2} name={words.name} note={words.waiting}>
-        <Tried actions={tried.deeds} />
+        <Tried actions={actions} />
       </Card>
     );
   const { commands } = find.scenario;
@@ -186,6 +204,9 @@ export function DamageCard({ shown: { state, damage, plan } }: { shown: Session 
         </p>
       )}
       {state.shrunk !== null && <Noticed shrunk={state.shrunk} />}
+      {isDrawn(plan) && state.find !== null && goal.on === 'violation' && (
+        <p className="text-warn">{words.noRuleOff}</p>
+      )}
       {state.find?.control === 'clean' && (
         <p>
           <Check aria-hidden="true" /> {words.control}

@@ -21,7 +21,7 @@ export function FuturesChart({ state, onOpen }: { state: HuntState; onOpen: Open
   const [later, setLater] = useState<Later>('dropped');
   const words = sayLong().hunt.futures;
   return (
-    <section className="hunt-futures" aria-label={words.name}>
+    <section className="hunt-chart" aria-label={words.name}>
       <header>
         <h2>{words.name}</h2>
         <p>{words.note(FUTURES_PER_MOMENT)}</p>

@@ -1,7 +1,7 @@
 import { useEffect, useMemo } from 'react';
 import { useStore } from 'zustand';
 import { FUTURES_PER_MOMENT } from '../../hunt/index.ts';
-import type { Failing } from '../../hunt/index.ts';
+import type { Failing, HuntPlan } from '../../hunt/index.ts';
 import { formatMoment, US_PER_S } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
@@ -10,7 +10,7 @@ import { encodeLink } from '../../scenario/link/codec.ts';
 import { ruleById } from '../state/rules.ts';
 import { RUN, withBrokenRule, withoutHunt } from '../state/screen.ts';
 import { TimersLabel } from '../widgets/timers-switch.tsx';
-import { sessionFor } from './session.ts';
+import { allTrials, isDrawn, sessionFor } from './session.ts';
 import type { HuntSession, Session } from './session.ts';
 import { usePage } from '../state/context.ts';
 import type { HuntRequest } from '../state/screen.ts';
@@ -21,8 +21,9 @@ import { HeaderBar } from '../widgets/header-bar.tsx';
 import { unitStyle, useVenue } from '../widgets/use-venue.ts';
 import { DamageCard, DotsCard, ShrinkCard } from './cards.tsx';
 import { FuturesChart } from './futures-chart.tsx';
-import { GoalForm } from './goal-form.tsx';
 import { HarmStrip } from './harm-strip.tsx';
+import { MarksChart } from './marks-chart.tsx';
+import { SearchForm } from './search-form.tsx';
 import './hunt.css';
 
 /** A run is watched from so long before what it is opened for. */
@@ -36,6 +37,9 @@ export function HuntScreen({ request }: { request: HuntRequest }) {
   const shown = useStore(session.store);
   const { plan, state, error } = shown;
   const isWorking = state.phase !== 'done' && error === null;
+  const { dots, tried } = allTrials(shown);
+  // Without a rule the find is often a few runs away, so the marks matter only if there is none.
+  const showsMarks = state.find === null && (plan.off.length === 0 || !isWorking);
   const leave = () => page.store.setState(({ screen }) => ({ screen: withoutHunt(screen) }));
   useWhileVisible(session);
   useEscape(isWorking ? () => session.stop() : leave);
@@ -54,7 +58,7 @@ export function HuntScreen({ request }: { request: HuntRequest }) {
   const timed = failing?.scenario ?? plan.scenario ?? libraryDoc(rule?.story ?? '');
   return (
     <>
-      <HuntHeader scenario={plan.scenario} failing={failing} />
+      <HuntHeader title={titleOf(plan)} failing={failing} />
       <main
         className="story hunt"
         style={unitStyle(venue)}
@@ -71,18 +75,23 @@ export function HuntScreen({ request }: { request: HuntRequest }) {
         </p>
         <div className="hunt-cards">
           <DotsCard
-            shown={shown}
+            dots={dots}
+            state={state}
             onOpen={({ scenario, finding }) => void watch(scenario, finding?.at ?? 0)}
           />
-          <ShrinkCard state={state} />
+          <ShrinkCard state={state} actions={tried.deeds} />
           <DamageCard shown={shown} />
         </div>
         <HarmStrip state={state} isWorking={isWorking} onOpen={(harmful) => void watchFailure(harmful)} />
-        <FuturesChart state={state} onOpen={(scenario, at) => void watch(scenario, at)} />
+        {showsMarks ? (
+          <MarksChart tried={tried} />
+        ) : (
+          <FuturesChart state={state} onOpen={(scenario, at) => void watch(scenario, at)} />
+        )}
         <footer className="hunt-foot">
           {timed !== null && <TimersLabel scenario={timed} />}
-          {plan.scenario !== null && (
-            <GoalForm goal={plan.goal} scenario={plan.scenario} onChange={(goal) => session.setGoal(goal)} />
+          {!('rule' in request) && (
+            <SearchForm plan={plan} onChange={(change) => session.startOver(change)} />
           )}
           <p>
             {rule !== null && (
@@ -122,11 +131,12 @@ function sentenceOf({ plan, state, earlier, error }: Session): string {
   const words = sayLong().hunt.sentence;
   if (error !== null) return words.broken(error);
   if (find === null || shrunk === null) {
+    if (phase !== 'done' && isDrawn(plan)) return words.huntingDrawn;
     if (phase !== 'done') return plan.off.length > 0 ? words.huntingWithout : words.hunting;
     if (dots.length === 0) return words.stoppedAtOnce;
-    return earlier.some(({ outcome }) => outcome === 'failed')
+    return earlier.dots.some(({ outcome }) => outcome === 'failed')
       ? words.nothingMore(dots.length)
-      : words.nothing(earlier.length + dots.length);
+      : words.nothing(earlier.dots.length + dots.length);
   }
   const steps = shrunk.scenario.commands.length;
   if (phase === 'shrinking') return words.shrinking(find.trial + 1, find.scenario.commands.length);
@@ -167,17 +177,15 @@ function useEscape(act: () => void): void {
   }, [store, act]);
 }
 
+function titleOf(plan: HuntPlan): string {
+  const { titleIn, search } = sayLong().hunt;
+  if (plan.scenario !== null) return titleIn(tellStory(plan.scenario.id, plan.scenario.title));
+  return isDrawn(plan) ? titleIn(search.drawn) : say.header.hunt;
+}
+
 /** Its link is that of the failing run, once there is one. */
-function HuntHeader({
-  scenario: searched,
-  failing,
-}: {
-  scenario: ScenarioDoc | null;
-  failing: Failing | null;
-}) {
+function HuntHeader({ title, failing }: { title: string; failing: Failing | null }) {
   const page = usePage();
-  const title =
-    searched === null ? say.header.hunt : sayLong().hunt.titleIn(tellStory(searched.id, searched.title));
   const copyLink = async ({ scenario, finding, print }: Failing) =>
     page.copyLink(await encodeLink(scenario, { at: finding.at, selection: null, look: 'story' }, print));
   const link = (

@@ -1,7 +1,6 @@
 import { createStore } from 'zustand/vanilla';
-import { DEFAULT_PLAN, hunt, startOf } from '../../hunt/index.ts';
-import type { Dot, HuntPlan, HuntState, Shrunk, HuntAnswer, HuntJob } from '../../hunt/index.ts';
-import type { RunCondition } from '../../model/condition.ts';
+import { addTried, DEFAULT_BUDGET, DEFAULT_PLAN, hunt, NOTHING_TRIED, startOf } from '../../hunt/index.ts';
+import type { HuntPlan, HuntState, Shrunk, HuntAnswer, HuntJob } from '../../hunt/index.ts';
 import type { Page } from '../state/page.ts';
 import type { HuntRequest } from '../state/screen.ts';
 import { tell } from '../strings/index.ts';
@@ -9,14 +8,41 @@ import { drawDamage } from './damage.ts';
 import type { DrawnDamage } from './damage.ts';
 import { Pool, workersFor } from '../state/pool.ts';
 
+/** With no rule off a failure is rare: some planted bugs take hundreds of trials. This budget allows about 1,500. */
+const DRAWN_BUDGET = 10 * DEFAULT_BUDGET;
+
+export type Trials = Pick<HuntState, 'dots' | 'tried'>;
+
+const NO_TRIALS: Trials = { dots: [], tried: NOTHING_TRIED };
+
+/** What a visitor may change in a plan. */
+export type Search = Pick<HuntPlan, 'goal' | 'seed'>;
+
 export interface Session {
   readonly plan: HuntPlan;
   readonly state: HuntState;
   /** The trials from before "Hunt on". */
-  readonly earlier: readonly Dot[];
+  readonly earlier: Trials;
   /** Null until shrinking is over. */
   readonly damage: DrawnDamage | null;
   readonly error: string | null;
+}
+
+/** The trials from before and after "Hunt on". */
+export function allTrials({ earlier, state }: Session): Trials {
+  return { dots: [...earlier.dots, ...state.dots], tried: addTried(earlier.tried, state.tried) };
+}
+
+/** Whether the hunt has neither a scenario nor a rule off. */
+export function isDrawn({ scenario, off }: HuntPlan): boolean {
+  return scenario === null && off.length === 0;
+}
+
+function planOf(request: HuntRequest): HuntPlan {
+  const plan = { ...DEFAULT_PLAN, futures: true, harm: true };
+  if ('rule' in request) return { ...plan, off: [request.rule] };
+  if ('scenario' in request) return { ...plan, scenario: request.scenario, off: request.scenario.rules.off };
+  return { ...plan, budget: DRAWN_BUDGET };
 }
 
 const sessions = new WeakMap<HuntRequest, HuntSession>();
@@ -37,20 +63,18 @@ export class HuntSession {
     private readonly page: Pick<Page, 'startSpareEngine' | 'startJobWorker'>,
     request: HuntRequest,
   ) {
-    const scenario = 'scenario' in request ? request.scenario : null;
-    const off = 'rule' in request ? [request.rule] : request.scenario.rules.off;
-    const plan = { ...DEFAULT_PLAN, scenario, off, futures: true, harm: true };
+    const plan = planOf(request);
     this.store = createStore<Session>(() => ({
       plan,
       state: startOf(plan),
-      earlier: [],
+      earlier: NO_TRIALS,
       damage: null,
       error: null,
     }));
   }
 
   resume(): void {
-    if (this.pool === null) void this.run(this.store.getState().plan, []);
+    if (this.pool === null) void this.run(this.store.getState().plan, NO_TRIALS);
     else this.pool.resume();
   }
 
@@ -63,15 +87,15 @@ export class HuntSession {
   }
 
   huntOn(): void {
-    const { plan, state, earlier } = this.store.getState();
-    void this.run({ ...plan, from: state.next }, [...earlier, ...state.dots]);
+    const session = this.store.getState();
+    void this.run({ ...session.plan, from: session.state.next }, allTrials(session));
   }
 
-  setGoal(goal: RunCondition): void {
-    void this.run({ ...this.store.getState().plan, goal, from: 0 }, []);
+  startOver(change: Partial<Search>): void {
+    void this.run({ ...this.store.getState().plan, ...change, from: 0 }, NO_TRIALS);
   }
 
-  private async run(plan: HuntPlan, earlier: readonly Dot[]): Promise<void> {
+  private async run(plan: HuntPlan, earlier: Trials): Promise<void> {
     this.pool?.close();
     const pool = new Pool(() => {
       const worker = this.page.startJobWorker();

@@ -6,11 +6,13 @@ const runs = (count: number): string => `${count} ${count === 1 ? 'run' : 'runs'
 export const hunt = {
   hunt: {
     titleIn: (scenario: string) => `Find the failure: ${scenario}`,
+    huntDrawn: 'Hunt for a failure in random scenarios',
     stop: 'Stop',
     huntOn: 'Hunt on',
     watch: 'Watch it fail',
     sentence: {
       hunting: 'Trying random faults [[|until a run fails]].',
+      huntingDrawn: 'Trying random clusters, loads and faults [[|until a run fails]].',
       huntingWithout: 'The rule is off. Trying one run after another [[|until a run fails]].',
       nothing: (count: number) => `Nothing found in ${runs(count)}. [[|That proves nothing.]]`,
       stoppedAtOnce: 'Stopped before a run had finished.',
@@ -58,6 +60,7 @@ export const hunt = {
       above: (lag: string, seconds: number) => `${lag} above ${seconds} s`,
       noticed: 'A client or target could notice.',
       unnoticed: 'No client or target noticed: only an internal invariant broke.',
+      noRuleOff: 'No rule was switched off: this is a known flaw of the real system, or a bug in Raftide.',
       control: 'With the rule on, the same steps do no harm.',
     },
     harm: {
@@ -84,6 +87,22 @@ export const hunt = {
       open: (when: string, failed: number, all: number) =>
         `From ${when}, ${failed} of ${all} futures fail. Watch one${failed < all ? ' that escapes' : ''}.`,
       seconds: (figure: string) => `${figure} s`,
+    },
+    marks: {
+      name: 'How far did the hunt get?',
+      note: (judged: number, all: number, reached: number, marks: number) =>
+        `${judged} of ${runs(all)} judged to the end, ${reached} of ${marks} marks reached.`,
+      hint: 'A mark is a rare case or a limit in the code. Its square is filled once a run has reached it.',
+      mark: (id: string, count: number) =>
+        `${id}: ${count === 0 ? 'not reached' : `reached in ${runs(count)}`}`,
+      missed: 'Not reached',
+    },
+    search: {
+      in: 'in',
+      where: 'Search in',
+      open: 'the open scenario',
+      drawn: 'random scenarios',
+      seed: 'Seed',
     },
     goal: {
       name: 'Look for',

@@ -4,11 +4,13 @@ import type { Said } from '../../said.ts';
 export const hunt: Said<typeof english> = {
   hunt: {
     titleIn: (scenario) => `寻找故障：${scenario}`,
+    huntDrawn: '在随机场景中寻找故障',
     stop: '停止',
     huntOn: '继续寻找',
     watch: '观看它出错',
     sentence: {
       hunting: '正在尝试随机故障，[[|直到某次运行出错]]。',
+      huntingDrawn: '正在尝试随机的集群、负载和故障，[[|直到某次运行出错]]。',
       huntingWithout: '规则已关闭。正在逐个尝试，[[|直到某次运行出错]]。',
       nothing: (count) => `${count} 次运行中没有发现问题。[[|这并不能证明什么。]]`,
       stoppedAtOnce: '还没有运行结束就已停止。',
@@ -51,6 +53,7 @@ export const hunt: Said<typeof english> = {
       above: (lag, seconds) => `${lag}超过 ${seconds} s`,
       noticed: '客户端或目标系统能够察觉。',
       unnoticed: '客户端和目标系统都没有察觉：只是内部的不变式被破坏了。',
+      noRuleOff: '没有关闭任何规则：这是真实系统的已知缺陷，或 Raftide 的缺陷。',
       control: '开启规则后，同样的步骤不会造成损害。',
     },
     harm: {
@@ -73,6 +76,21 @@ export const hunt: Said<typeof english> = {
       open: (when, failed, all) =>
         `从 ${when} 起，${all} 个未来中 ${failed} 个出错。观看其中${failed < all ? '幸免的' : ''}一个。`,
       seconds: (figure) => `${figure} s`,
+    },
+    marks: {
+      name: '搜索覆盖了多少？',
+      note: (judged, all, reached, marks) =>
+        `${all} 次运行中 ${judged} 次完整判定，${marks} 个标记中到达 ${reached} 个。`,
+      hint: '标记是代码中的一种罕见情况或一个上限。只要有运行到达它，对应的方块就会填满。',
+      mark: (id, count) => `${id}：${count === 0 ? '未到达' : `${count} 次运行到达`}`,
+      missed: '未到达',
+    },
+    search: {
+      in: '范围',
+      where: '搜索范围',
+      open: '当前场景',
+      drawn: '随机场景',
+      seed: '种子',
     },
     goal: {
       name: '寻找',

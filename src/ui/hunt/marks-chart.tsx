@@ -1,0 +1,62 @@
+import { marksNotReached } from '../../hunt/index.ts';
+import type { Tried } from '../../hunt/index.ts';
+import { SOMETIMES_IDS } from '../../model/sometimes.ts';
+import { sayLong } from '../strings/long.ts';
+
+const subsystemOf = (mark: string) => mark.slice(0, mark.indexOf('.'));
+
+const SUBSYSTEMS = [...new Set(SOMETIMES_IDS.map(subsystemOf))].map((name) => ({
+  name,
+  marks: SOMETIMES_IDS.filter((mark) => subsystemOf(mark) === name),
+}));
+
+/** How much a hunt without a find has covered: a square for each mark, and the names of those that no trial has reached. */
+export function MarksChart({ tried }: { tried: Tried }) {
+  const words = sayLong().hunt.marks;
+  const missed = marksNotReached(tried);
+  const all = SOMETIMES_IDS.length;
+  return (
+    <section className="hunt-chart" aria-label={words.name}>
+      <header>
+        <h2>{words.name}</h2>
+        <p>{words.note(tried.judged, tried.runs, all - missed.length, all)}</p>
+      </header>
+      <div className="hunt-marks">
+        <div>
+          <ul>
+            {SUBSYSTEMS.map(({ name, marks }) => (
+              <li key={name}>
+                <code>{name}</code>{' '}
+                <span className="num">
+                  {marks.filter((mark) => mark in tried.marks).length}/{marks.length}
+                </span>
+                <div aria-hidden="true">
+                  {marks.map((mark) => (
+                    <i
+                      key={mark}
+                      title={words.mark(mark, tried.marks[mark] ?? 0)}
+                      data-reached={mark in tried.marks || undefined}
+                    />
+                  ))}
+                </div>
+              </li>
+            ))}
+          </ul>
+          <p>{words.hint}</p>
+        </div>
+        <section data-scrolls="" tabIndex={0} aria-label={words.missed}>
+          <h3>
+            {words.missed} <span className="num">{missed.length}</span>
+          </h3>
+          <ul>
+            {missed.map((mark) => (
+              <li key={mark}>
+                <code>{mark}</code>
+              </li>
+            ))}
+          </ul>
+        </section>
+      </div>
+    </section>
+  );
+}

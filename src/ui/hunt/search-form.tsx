@@ -1,0 +1,118 @@
+import type { HuntPlan } from '../../hunt/index.ts';
+import type { RunCondition, WatchedLag } from '../../model/condition.ts';
+import { LAGS } from '../../model/condition.ts';
+import { usePage } from '../state/context.ts';
+import { huntHere, openHunt } from '../state/navigate.ts';
+import { DRAWN_HUNT } from '../state/screen.ts';
+import { sayLong } from '../strings/long.ts';
+import type { Search } from './session.ts';
+
+const SECONDS = [1, 2, 5, 10, 30, 60];
+const FIRST_MS = 5_000;
+
+/** Where to search, and what counts as a failure. */
+export function SearchForm({
+  plan,
+  onChange,
+}: {
+  plan: HuntPlan;
+  onChange: (change: Partial<Search>) => void;
+}) {
+  const page = usePage();
+  const { scenario, goal, seed } = plan;
+  const words = sayLong().hunt.search;
+  const hasChangefeed = scenario === null || scenario.cluster.changefeeds.length > 0;
+  return (
+    <span className="hunt-search">
+      <GoalFields
+        goal={goal}
+        lags={hasChangefeed ? LAGS : ['write']}
+        onChange={(other) => onChange({ goal: other })}
+      />
+      <label>
+        {words.in}
+        <select
+          aria-label={words.where}
+          value={scenario === null ? 'drawn' : 'open'}
+          onChange={({ target }) =>
+            target.value === 'drawn' ? openHunt(page.store, DRAWN_HUNT) : void huntHere(page)
+          }
+        >
+          <option value="open">{words.open}</option>
+          <option value="drawn">{words.drawn}</option>
+        </select>
+      </label>
+      {scenario === null && <SeedField seed={seed} onChange={(other) => onChange({ seed: other })} />}
+    </span>
+  );
+}
+
+/** While the text is no seed, the hunt goes on with the one it has. Leaving the field shows that one again. */
+function SeedField({ seed, onChange }: { seed: number; onChange: (seed: number) => void }) {
+  return (
+    <label>
+      {sayLong().hunt.search.seed}
+      <input
+        type="number"
+        required
+        min={0}
+        max={Number.MAX_SAFE_INTEGER}
+        defaultValue={seed}
+        onChange={({ target }) =>
+          target.validity.valid && target.valueAsNumber !== seed && onChange(target.valueAsNumber)
+        }
+        onBlur={({ target }) => {
+          target.value = String(seed);
+        }}
+      />
+    </label>
+  );
+}
+
+interface GoalProps {
+  readonly goal: RunCondition;
+  readonly lags: readonly WatchedLag[];
+  readonly onChange: (goal: RunCondition) => void;
+}
+
+function GoalFields({ goal, lags, onChange }: GoalProps) {
+  const words = sayLong().hunt.goal;
+  const choose = (value: string) => {
+    const of = lags.find((lag) => lag === value);
+    const aboveMs = goal.on === 'lag' ? goal.aboveMs : FIRST_MS;
+    onChange(of === undefined ? { on: 'violation' } : { on: 'lag', of, aboveMs });
+  };
+  return (
+    <>
+      <label>
+        {words.name}
+        <select
+          value={goal.on === 'lag' ? goal.of : 'violation'}
+          onChange={({ target }) => choose(target.value)}
+        >
+          <option value="violation">{words.violation}</option>
+          {lags.map((lag) => (
+            <option key={lag} value={lag}>
+              {words.lags[lag]}
+            </option>
+          ))}
+        </select>
+      </label>
+      {goal.on === 'lag' && (
+        <label>
+          {words.above}
+          <select
+            value={goal.aboveMs}
+            onChange={({ target }) => onChange({ ...goal, aboveMs: Number(target.value) })}
+          >
+            {SECONDS.map((seconds) => (
+              <option key={seconds} value={seconds * 1_000}>
+                {sayLong().hunt.futures.seconds(String(seconds))}
+              </option>
+            ))}
+          </select>
+        </label>
+      )}
+    </>
+  );
+}
