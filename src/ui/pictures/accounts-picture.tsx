@@ -6,7 +6,8 @@ import { accountNumber } from '../subjects/accounts.ts';
 import type { PictureOf } from '../subjects/picture.ts';
 import { say } from '../strings/index.ts';
 
-const CARDS_MAX = 4;
+/** More cards than these do not fit beside the sum. */
+const CARDS_MAX = 2;
 /** So many bars have room for their figures. */
 const FIGURES_MAX = 14;
 
