@@ -23,41 +23,46 @@ test('whoever moves money between two accounts does not know the sum of all', ()
   expect(picture.reads.map(({ sum }) => sum)).toEqual([200]);
 });
 
-test('a lock counts as soon as the primary of its transaction is committed, and not before', () => {
-  const lock = (at: number, key: string, value: string) =>
-    record(at, {
-      kind: 'txn.prewrite-proposed',
-      ...of,
-      key,
-      startTs: ts(10),
-      op: 'put',
-      value,
-      primary: 't1_r0',
-      ttlMs: 1,
-      minCommitTs: ts(0),
-      asyncCommit: false,
-    });
-  const records = [
-    read(1, ['t1_r0', 't1_r1'], ['balance=100 note=', 'balance=100 note=']),
-    lock(10, 't1_r0', 'balance=97 note='),
-    lock(11, 't1_r1', 'balance=103 note='),
-    record(12, {
-      kind: 'txn.commit-proposed',
-      ...of,
-      key: 't1_r0',
-      startTs: ts(10),
-      value: 'balance=97 note=',
-      ts: ts(12),
-      sourceTs: ts(0),
-    }),
-  ];
-  expect(accountsAt(records, 11).accounts.map(({ balance, pending }) => [balance, pending])).toEqual([
-    [100, -3],
-    [100, 3],
-  ]);
-  expect(accountsAt(records, 12).accounts.map(({ balance }) => balance)).toEqual([97, 103]);
-  expect(accountsAt(records, 12).sum).toBe(200);
-});
+test.each([
+  { asyncCommit: false, key: 't1_r0', value: 'balance=97 note=' },
+  { asyncCommit: true, key: 't1_r1', value: 'balance=103 note=' },
+])(
+  'a lock counts once its primary is committed, or with async commit any key: $key',
+  ({ asyncCommit, ...first }) => {
+    const lock = (at: number, key: string, value: string) =>
+      record(at, {
+        kind: 'txn.prewrite-proposed',
+        ...of,
+        key,
+        startTs: ts(10),
+        op: 'put',
+        value,
+        primary: 't1_r0',
+        ttlMs: 1,
+        minCommitTs: ts(0),
+        asyncCommit,
+      });
+    const records = [
+      read(1, ['t1_r0', 't1_r1'], ['balance=100 note=', 'balance=100 note=']),
+      lock(10, 't1_r0', 'balance=97 note='),
+      lock(11, 't1_r1', 'balance=103 note='),
+      record(12, {
+        kind: 'txn.commit-proposed',
+        ...of,
+        ...first,
+        startTs: ts(10),
+        ts: ts(12),
+        sourceTs: ts(0),
+      }),
+    ];
+    expect(accountsAt(records, 11).accounts.map(({ balance, pending }) => [balance, pending])).toEqual([
+      [100, -3],
+      [100, 3],
+    ]);
+    expect(accountsAt(records, 12).accounts.map(({ balance }) => balance)).toEqual([97, 103]);
+    expect(accountsAt(records, 12).sum).toBe(200);
+  },
+);
 
 test('after a disaster the accounts are those of the second cluster, torn as they are', () => {
   const copied = (at: number, key: string, value: string) =>

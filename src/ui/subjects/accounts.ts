@@ -33,22 +33,22 @@ interface Lock {
   readonly startTs: Ts;
   readonly primary: string;
   readonly value: string | null;
+  readonly asyncCommit: boolean;
 }
 
 /** What one cluster has of the accounts. */
 interface Ledger {
   readonly held: Map<string, { readonly ts: Ts; readonly value: string | null }>;
   readonly locks: Map<string, Lock>;
-  /** Start ts and key of each commit. */
-  readonly committed: Set<string>;
+  /** The keys that each transaction has committed, by its start ts. */
+  readonly committed: Map<Ts, string[]>;
 }
 
 function enter({ held, locks, committed }: Ledger, event: TraceEvent): void {
   if (event.kind === 'txn.prewrite-proposed') {
-    if (event.op !== 'lock' && balanceOf(event.value) !== null)
-      locks.set(event.key, { startTs: event.startTs, primary: event.primary, value: event.value });
+    if (event.op !== 'lock' && balanceOf(event.value) !== null) locks.set(event.key, event);
   } else if (event.kind === 'txn.commit-proposed') {
-    committed.add(`${event.startTs}/${event.key}`);
+    committed.set(event.startTs, [...(committed.get(event.startTs) ?? []), event.key]);
     const before = held.get(event.key);
     const value = event.value ?? locks.get(event.key)?.value ?? null;
     if (balanceOf(value) !== null && (before === undefined || before.ts <= event.ts))
@@ -59,10 +59,15 @@ function enter({ held, locks, committed }: Ledger, event: TraceEvent): void {
   }
 }
 
-/** The accounts of the bank as a reader would find them at `at`: a lock counts once its transaction's primary is committed. */
+/** The primary decides. With async commit the locks have decided already, and the keys are committed in any order. */
+function isCommitted({ startTs, primary, asyncCommit }: Lock, { committed }: Ledger): boolean {
+  return committed.get(startTs)?.some((key) => asyncCommit || key === primary) === true;
+}
+
+/** The accounts of the bank as a reader would find them at `at`: a lock counts once its transaction is committed. */
 export function accountsAt(records: readonly TraceRecord[], at: SimTime): AccountsPicture {
-  const ledger: Ledger = { held: new Map(), locks: new Map(), committed: new Set() };
-  const { held, locks, committed } = ledger;
+  const ledger: Ledger = { held: new Map(), locks: new Map(), committed: new Map() };
+  const { held, locks } = ledger;
   const reads: SumRead[] = [];
   const cluster = records.some((record) => record.at <= at && leavesUpstream(record))
     ? 'recovery'
@@ -86,7 +91,7 @@ export function accountsAt(records: readonly TraceRecord[], at: SimTime): Accoun
     const lock = locks.get(key);
     const before = balanceOf(held.get(key)?.value ?? null);
     const after = balanceOf(lock?.value ?? null);
-    if (lock !== undefined && after !== null && committed.has(`${lock.startTs}/${lock.primary}`))
+    if (lock !== undefined && after !== null && isCommitted(lock, ledger))
       return [{ key, balance: after, pending: null }];
     if (before === null) return [];
     const row = { key, balance: before, pending: after === null ? null : after - before };
