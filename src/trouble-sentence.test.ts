@@ -66,3 +66,10 @@ test.each([
 ])('at %i s after %j the sentence speaks of readers', (seconds, script, result, words) => {
   expect(toldAt(seconds, script, READERS)).toEqual([result, expect.stringMatching(words)]);
 });
+
+test('no votes are counted for a Region that has been merged away since', () => {
+  const script = ['3s mergeRegion region=1', '3s kill process=store-1', '3.1s restart process=store-1'];
+  const [, sentence] = toldAt(4.4, script, { ...STORY, commands: [] });
+  expect(sentence).toMatch(/^You merged Region 1 into 2/);
+  expect(sentence).not.toContain('to lead Region 1');
+});

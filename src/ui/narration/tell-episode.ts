@@ -198,9 +198,10 @@ function meanwhile(last: ToldCommand, isRecovering: boolean): Draft {
   const { command, evidence } = last;
   const { frame, now } = evidence;
   const election = 'region' in command ? null : electionOf(evidence);
-  if (election !== null && election.from <= now) {
+  // The Region may have been merged away since.
+  const voters = election && regionsById(frame.regions).get(election.won.region)?.stores.length;
+  if (election !== null && election.from <= now && typeof voters === 'number') {
     const { region, store, at } = election.won;
-    const voters = regionsById(frame.regions).get(region)?.stores.length ?? 0;
     return {
       at: election.from,
       words: say.story.vote(store, region, Math.floor(voters / 2) + 1, voters, at <= now),
