@@ -1,6 +1,8 @@
 import { expect, test } from 'vitest';
 import { must } from './base/assert.ts';
+import { Rng } from './base/rng.ts';
 import { createEngine } from './engine/index.ts';
+import { drawRace } from './hunt/draw/race.ts';
 import type { ScenarioDoc } from './scenario/document/document.ts';
 import { libraryDoc } from './scenario/library/index.ts';
 import { kindsToKeep, subjectFor } from './ui/subjects/for-story.ts';
@@ -152,4 +154,10 @@ test('a table that the filter leaves out is marked, and its changes do not wait'
     ['bank.drafts', true, false],
   ]);
   expect((await pictured('gate', 'ddl-by-name', 6.5)).picture.hasFailed).toBe(true);
+});
+
+test('a race shows its Regions, whichever way of replication the hunt drew for it', () => {
+  const races = Array.from({ length: 20 }, (_, seed) => drawRace(Rng.fromSeed(seed)));
+  const relayed = races.filter(({ config }) => config.replication.mode !== 'leader');
+  expect(new Set(relayed.map((race) => subjectFor(race).is))).toEqual(new Set(['cluster']));
 });

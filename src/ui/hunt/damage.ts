@@ -1,4 +1,5 @@
-import type { Failing } from '../../hunt/index.ts';
+import { isHang } from '../../hunt/index.ts';
+import type { Failing, Finding } from '../../hunt/index.ts';
 import type { RunCondition } from '../../model/condition.ts';
 import type { ViolationStatement } from '../../model/words/violations/index.ts';
 import { causeOf } from '../breaking/cause.ts';
@@ -35,9 +36,9 @@ export async function drawDamage(
     const damage = finding.says === null ? null : await findDamage(engine, scenario, [finding.check]);
     const at = damage?.at ?? finding.at;
     await advanceTo(engine, at);
-    const isLag = goal.on === 'lag' && goal.of !== 'write';
-    let subject: Subject = isLag ? { is: 'tide' } : subjectFor(scenario);
-    if (damage !== null && !isLag) {
+    const stalled = whatStalls(finding, goal);
+    let subject = stalled ?? subjectFor(scenario);
+    if (damage !== null && stalled === null) {
       const { question, receipt } = await receiptIn(engine, scenario, damage);
       const cause = causeOf(subject, damage, question, [damage]);
       if (cause.is === 'picture') subject = cause.subject;
@@ -49,4 +50,11 @@ export async function drawDamage(
   } finally {
     engine.close();
   }
+}
+
+/** A lag or a hang shows in what stands still, whatever the scenario is about. Null for other finds. */
+function whatStalls(finding: Finding, goal: RunCondition): Subject | null {
+  if (goal.on === 'lag') return goal.of === 'write' ? null : { is: 'tide' };
+  if (!isHang(finding)) return null;
+  return { is: finding.says?.[0] === 'not-drained.delivery' ? 'tide' : 'cluster' };
 }

@@ -32,7 +32,8 @@ export function kindsToKeep(scenario: ScenarioDoc): readonly TraceKind[] {
 function guessed(scenario: ScenarioDoc): SubjectId {
   const { workload, cluster, config } = scenario;
   if (cluster.streaming !== undefined) return 'views';
-  if (config.replication.mode !== 'leader') return 'relay';
+  // A hunt draws the mode by chance, so there it says nothing about the run.
+  if (config.replication.mode !== 'leader' && !scenario.id.startsWith('drawn-')) return 'relay';
   if (cluster.tables !== undefined && cluster.changefeeds.length > 0) return 'gate';
   if (cluster.changefeeds.some(({ sink = '' }) => /^(kafka|s3|mysql):/.test(sink))) return 'sink';
   return workload.length > 0 && workload.every(({ kind }) => kind === 'bank') ? 'accounts' : 'cluster';
