@@ -4,6 +4,7 @@ import { cli } from './cli/testing.ts';
 import type { HuntReport } from './cli/hunt-report.ts';
 import { runTrial, shrink } from './engine/index.ts';
 import { engineAt, engineOf, storyOf } from './engine/testing.ts';
+import { futureScenario } from './hunt/index.ts';
 import type { Report } from './model/report.ts';
 import { US_PER_S } from './model/time.ts';
 import { WATCHABLE_CONFIG } from './scenario/document/defaults.ts';
@@ -170,4 +171,35 @@ test('a hunt finds a hang, and its link opens with the same check and exit code 
   const opened = await cli(['open', found?.link ?? '', '--json'], { real: true });
   expect([opened.code, opened.err]).toEqual([1, '']);
   expect((JSON.parse(opened.out) as Report).outcome.safety.violated).toEqual(['not-drained']);
+});
+
+describe('the futures of a hang', () => {
+  const process = 'store-3';
+  const outages = [0.1, 1].flatMap((from) => [
+    { at: from * S, do: 'kill', process } as const,
+    { at: (from + 0.2) * S, do: 'restart', process } as const,
+  ]);
+  const scenario = small([...outages.slice(0, 2), ...LOST_MAJORITY, ...outages.slice(2), DEMAND], {
+    untilUs: 35 * S,
+  });
+
+  test.each([
+    { at: 0.2, later: ['restart', 'expectRecovery'], fails: false },
+    { at: 0.4, later: ['expectRecovery'], fails: false },
+    { at: 0.5, later: ['expectRecovery'], fails: true },
+  ])('from $at s keep $later, and are judged', ({ at, later, fails }) => {
+    const future = futureScenario(scenario, at * S, 'dropped', 0);
+    expect(future.commands.filter((each) => each.at > at * S).map((each) => each.do)).toEqual(later);
+    const { violations, owesRecovery, refusals } = engineAt(future, future.untilUs);
+    expect([violations.length > 0, owesRecovery, refusals]).toEqual([fails, false, []]);
+  });
+
+  test('fail from the command that caused it, and not from the demand to recover', async () => {
+    const files = { 'lost.json': JSON.stringify(small(LOST_MAJORITY, { workload: [] })) };
+    const { out } = await cli(['hunt', 'lost.json', '--budget', '1', '--futures', '--json'], { files });
+    expect((JSON.parse(out) as HuntReport).futures?.inevitable).toEqual({
+      atMs: 500,
+      command: expect.stringContaining('loseDisk') as string,
+    });
+  });
 });

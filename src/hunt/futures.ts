@@ -1,6 +1,10 @@
 import type { SimTime } from '../model/time.ts';
 import { US_PER_MS } from '../model/time.ts';
-import type { ScenarioDoc } from '../scenario/document/document.ts';
+import type { ScenarioCommand, ScenarioDoc } from '../scenario/document/document.ts';
+import { endingOf } from '../scenario/document/ending.ts';
+import { LIMITS } from '../scenario/document/limits.ts';
+import { stuckAfterUs } from '../scenario/document/stuck-after.ts';
+import { endsOf, isHealing } from './healing.ts';
 import type { HuntJob } from './job.ts';
 import type { Runner } from './runner.ts';
 import type { Branching, Failing, Futures, Later } from './state.ts';
@@ -18,19 +22,49 @@ export function futureScenario(
   later: Later,
   future: number,
 ): ScenarioDoc {
+  const after = later === 'kept' ? scenario.commands : neededToRecover(scenario, at);
+  // The verdict on a hang comes a fixed time after the last progress, which other draws may delay.
+  const graceUs = mustRecover(scenario) ? stuckAfterUs(scenario) : 0;
   return {
     ...scenario,
+    untilUs: Math.min(LIMITS.untilUs, scenario.untilUs + graceUs),
     commands: [
       ...scenario.commands.filter((command) => command.at <= at),
       { at, do: 'reroll', salt: future + 1 },
-      ...(later === 'kept' ? scenario.commands.filter((command) => command.at > at) : []),
+      ...after.filter((command) => command.at > at),
     ],
   };
 }
 
-/** The start, the failure, just before and just after each command, and then the middles of the widest gaps. */
+/** Its failure is a hang, or shows only at rest. */
+export function mustRecover({ commands }: ScenarioDoc): boolean {
+  return commands.some((command) => command.do === 'expectRecovery');
+}
+
+/**
+ * The commands that a future from `at` never drops. Without the demand to recover, no future could fail. Without the healing of
+ * the trouble begun by then, or the rest of a recovery that is under way, every future would.
+ */
+function neededToRecover(scenario: ScenarioDoc, at: SimTime): readonly ScenarioCommand[] {
+  if (!mustRecover(scenario)) return [];
+  const { commands } = scenario;
+  const needless = endsOf(commands).filter((_, i) => (commands[i]?.at ?? 0) > at);
+  const ending = endingOf(scenario);
+  const isEnding = ending.some((step) => step.at <= at);
+  return commands.filter(
+    (command) =>
+      command.do === 'expectRecovery' ||
+      (isHealing(command) && !needless.includes(command)) ||
+      (isEnding && ending.includes(command)),
+  );
+}
+
+/** The start, the failure, just before and just after each command that a future can drop, and then the middles of the widest gaps. */
 export function momentsOf({ scenario, finding }: Failing): readonly SimTime[] {
-  const given = [...new Set(scenario.commands.map(({ at }) => at))].slice(-COMMANDS_MAX);
+  const steps = scenario.commands.filter(
+    (command) => !neededToRecover(scenario, command.at - 1).includes(command),
+  );
+  const given = [...new Set(steps.map(({ at }) => at))].slice(-COMMANDS_MAX);
   const around = given.flatMap((at) => [Math.max(0, at - 1), at]);
   const moments = [...new Set([0, ...around, finding.seenAt])].sort((a, b) => a - b);
   while (moments.length < MOMENTS) {

@@ -1,6 +1,6 @@
 import { X } from 'lucide-react';
 import { useState } from 'react';
-import { futureScenario, FUTURES_PER_MOMENT, momentsOf } from '../../hunt/index.ts';
+import { futureScenario, FUTURES_PER_MOMENT, momentsOf, mustRecover } from '../../hunt/index.ts';
 import type { Branching, Failing, Futures, HuntState, Later } from '../../hunt/index.ts';
 import { formatMoment } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
@@ -24,7 +24,9 @@ export function FuturesChart({ state, onOpen }: { state: HuntState; onOpen: Open
     <section className="hunt-chart" aria-label={words.name}>
       <header>
         <h2>{words.name}</h2>
-        <p>{words.note(FUTURES_PER_MOMENT)}</p>
+        <p>
+          {words.note(FUTURES_PER_MOMENT)} {shrunk !== null && mustRecover(shrunk.scenario) && words.healed}
+        </p>
         <span aria-hidden="true">{words.later}</span>
         <fieldset className="switch" aria-label={words.later}>
           {LATERS.map((each) => (

@@ -1,3 +1,4 @@
+import { endsOf } from '../../hunt/index.ts';
 import type { Find, Shrunk } from '../../hunt/index.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
@@ -48,20 +49,8 @@ const LASTING: ReadonlySet<string> = new Set(['fault', 'kill', 'killAz', 'pause'
 
 /** One lane for each command, but for those that only end another. */
 export function lanesOf(commands: readonly ScenarioCommand[]): readonly Lane[] {
-  const ends = commands.map((command, i) => commands.slice(i + 1).find((later) => isEndOf(command, later)));
+  const ends = endsOf(commands);
   return commands
     .map((command, i): Lane => ({ command, until: ends[i]?.at ?? (LASTING.has(command.do) ? 'end' : null) }))
     .filter(({ command }) => !ends.includes(command));
-}
-
-function isEndOf(command: ScenarioCommand, later: ScenarioCommand): boolean {
-  if (command.do === 'fault') return later.do === 'heal' && later.id === command.id;
-  if (command.do === 'kill') return later.do === 'restart' && later.process === command.process;
-  if (command.do === 'killAz') return later.do === 'restartAz' && later.az === command.az;
-  if (command.do === 'pause') return later.do === 'resume' && later.process === command.process;
-  return (
-    command.do === 'pauseChangefeed' &&
-    later.do === 'resumeChangefeed' &&
-    later.changefeed === command.changefeed
-  );
 }

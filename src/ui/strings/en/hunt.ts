@@ -47,7 +47,7 @@ export const hunt = {
       name: 'Shrink',
       waiting: 'no failing run yet',
       note: (run: number, all: number, left: number) =>
-        `run ${run}: ${counted(all, 'step')}, ${NUMBERS[left] ?? left} left`,
+        `run ${run}: ${counted(all, 'step')}, ${left === 0 ? 'none' : (NUMBERS[left] ?? left)} left`,
       steps: 'Steps of the failing run',
       folded: (count: number) => `${count} more steps`,
       loadAlone: 'This run fails without any fault or action.',
@@ -78,6 +78,7 @@ export const hunt = {
       name: 'When did it become inevitable?',
       note: (count: number) =>
         `From each moment, ${count} futures run with other random draws. They are evidence, not proof.`,
+      healed: 'Each is healed and must recover.',
       waiting: 'Once a run has failed and is shrunk, its futures grow here.',
       afterHarm: 'The futures grow here once the hunt for the harm has ended.',
       stopped: 'The hunt was stopped before it came to the futures.',
