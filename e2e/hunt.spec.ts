@@ -1,4 +1,8 @@
+import { spawnSync } from 'node:child_process';
 import type { Page } from '@playwright/test';
+import type { HuntReport } from '../src/cli/hunt-report.ts';
+import { SOMETIMES_IDS } from '../src/model/sometimes.ts';
+import { decodeLink } from '../src/scenario/link/codec.ts';
 import { axeOn } from './axe.ts';
 import { expect, open, openTool, seek, test } from './helpers.ts';
 
@@ -24,6 +28,11 @@ async function linkOfFind(page: Page): Promise<string> {
   const copied = () => page.evaluate(() => navigator.clipboard.readText());
   await expect.poll(copied).toContain('#/');
   return copied();
+}
+
+function reportOf(...flags: string[]): HuntReport {
+  const args = ['scripts/raftide.mjs', 'hunt', ...flags, '--jobs', '1', '--json'];
+  return JSON.parse(spawnSync(process.execPath, args, { encoding: 'utf8' }).stdout) as HuntReport;
 }
 
 test('a hunt finds the same failure with one worker and with three, and its runs can be watched', async ({
@@ -104,4 +113,63 @@ test('a hunt in the open scenario can be stopped, says that it proves nothing, a
   await button(page, 'Back to the story').click();
   await expect(screen(page)).toHaveCount(0);
   await expect.poll(() => page.workers().length).toBe(1);
+});
+
+test('a hunt in random scenarios runs races, counts its marks across a stop, and keeps its place', async ({
+  page,
+}) => {
+  test.setTimeout(240_000);
+  await open(page, '#/first-light');
+  await button(page, 'Find the failure').click();
+  await page.getByLabel('Search in').selectOption('random scenarios');
+  await expect(page).toHaveURL(/#\/hunt$/);
+  await expect(button(page, 'Run 1, based on drawn-race: clean')).toBeVisible(LONG);
+  const dots = page.locator('.hunt-dots button');
+  const marks = page.getByRole('region', { name: 'How far did the hunt get?' });
+  const stopAfter = async (runs: number) => {
+    await expect(dots.nth(runs)).toBeVisible(LONG);
+    await button(page, 'Stop').click();
+    await expect(screen(page)).toHaveAttribute('data-phase', 'done');
+    const count = await dots.count();
+    const missed = await marks
+      .getByRole('region', { name: 'Not reached' })
+      .getByRole('listitem')
+      .allTextContents();
+    const reached = SOMETIMES_IDS.length - missed.length;
+    await expect(marks).toContainText(
+      `${count} of ${count} runs judged to the end, ${reached} of ${SOMETIMES_IDS.length} marks reached`,
+    );
+    await expect(marks.locator('[data-reached]')).toHaveCount(reached);
+    return { count, missed };
+  };
+  const first = await stopAfter(2);
+  expect(first.missed).toContain('raft.leader-forced');
+  expect(first.missed.length).toBeLessThan(SOMETIMES_IDS.length);
+  await button(page, 'Hunt on').click();
+  const second = await stopAfter(first.count);
+  expect(first.missed).toEqual(expect.arrayContaining(second.missed));
+  expect((await axeOn(page).analyze()).violations.map(({ id }) => id)).toEqual([]);
+
+  await dots.first().click();
+  await expect(page.getByRole('heading', { name: 'A race drawn by a hunt' })).toBeVisible();
+  await expect(page).toHaveURL(/#\/run\//);
+  await page.goBack();
+  await expect(dots).toHaveCount(second.count);
+  await page.setViewportSize({ width: 390, height: 844 });
+  expect(await screen(page).evaluate((main) => main.scrollWidth - main.clientWidth)).toBe(0);
+});
+
+test('in random scenarios the page finds what the command finds with the same seed', async ({ page }) => {
+  test.setTimeout(240_000);
+  const { found } = reportOf('--goal', 'lag write 5s', '--seed', '2');
+  await page.goto('./#/hunt');
+  await page.getByLabel('Look for').selectOption('write');
+  await page.getByLabel('Seed').fill('2');
+  // Node and the browser deflate the same document to different bytes.
+  const documentOf = async (link = '') => {
+    const decoded = await decodeLink(link);
+    if (!decoded.ok) throw new Error(decoded.error);
+    return decoded.value.doc;
+  };
+  expect(await documentOf(await linkOfFind(page))).toEqual(await documentOf(found?.link));
 });
