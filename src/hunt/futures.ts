@@ -59,11 +59,12 @@ function neededToRecover(scenario: ScenarioDoc, at: SimTime): readonly ScenarioC
   );
 }
 
-/** The start, the failure, just before and just after each command that a future can drop, and then the middles of the widest gaps. */
+/** The start, the failure, just before and just after each command that futures drop, and then the middles of the widest gaps. */
 export function momentsOf({ scenario, finding }: Failing): readonly SimTime[] {
-  const steps = scenario.commands.filter(
-    (command) => !neededToRecover(scenario, command.at - 1).includes(command),
-  );
+  const { commands } = scenario;
+  const steps = mustRecover(scenario)
+    ? commands.filter((each) => !isHealing(each) && each.do !== 'expectRecovery')
+    : commands;
   const given = [...new Set(steps.map(({ at }) => at))].slice(-COMMANDS_MAX);
   const around = given.flatMap((at) => [Math.max(0, at - 1), at]);
   const moments = [...new Set([0, ...around, finding.seenAt])].sort((a, b) => a - b);
