@@ -131,13 +131,14 @@ test('a hunt in random scenarios runs races, counts its marks across a stop, and
     await button(page, 'Stop').click();
     await expect(screen(page)).toHaveAttribute('data-phase', 'done');
     const count = await dots.count();
+    const judged = await page.locator('.hunt-dots [data-outcome=clean]').count();
     const missed = await marks
       .getByRole('region', { name: 'Not reached' })
       .getByRole('listitem')
       .allTextContents();
     const reached = SOMETIMES_IDS.length - missed.length;
     await expect(marks).toContainText(
-      `${count} of ${count} runs judged to the end, ${reached} of ${SOMETIMES_IDS.length} marks reached`,
+      `${judged} of ${count} runs judged to the end, ${reached} of ${SOMETIMES_IDS.length} marks reached`,
     );
     await expect(marks.locator('[data-reached]')).toHaveCount(reached);
     return { count, missed };

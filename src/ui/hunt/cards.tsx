@@ -1,7 +1,7 @@
 import { Check, X } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { GOAL_MET } from '../../hunt/index.ts';
-import type { Counts, Dot, HuntState } from '../../hunt/index.ts';
+import type { Counts, Dot, Find, HuntPlan, HuntState } from '../../hunt/index.ts';
 import { formatMoment } from '../../model/time.ts';
 import { isDrawn } from './session.ts';
 import type { Session } from './session.ts';
@@ -174,6 +174,20 @@ function Noticed({ shrunk: { finding, noticed } }: { shrunk: NonNullable<Session
   return <p>{noticed.length === 0 ? words.unnoticed : words.noticed}</p>;
 }
 
+/** What is at fault, where the hunt can tell: the rule that is off, or the system as it is. */
+function Blame({ find, plan }: { find: Find; plan: HuntPlan }) {
+  const words = sayLong().hunt.damage;
+  if (find.control === 'clean')
+    return (
+      <p>
+        <Check aria-hidden="true" /> {words.control}
+      </p>
+    );
+  return isDrawn(plan) && plan.goal.on === 'violation' ? (
+    <p className="text-warn">{words.noRuleOff}</p>
+  ) : null;
+}
+
 export function DamageCard({ shown: { state, damage, plan } }: { shown: Session }) {
   const words = sayLong().hunt.damage;
   const finding = state.shrunk?.finding;
@@ -204,14 +218,7 @@ export function DamageCard({ shown: { state, damage, plan } }: { shown: Session 
         </p>
       )}
       {state.shrunk !== null && <Noticed shrunk={state.shrunk} />}
-      {isDrawn(plan) && state.find !== null && goal.on === 'violation' && (
-        <p className="text-warn">{words.noRuleOff}</p>
-      )}
-      {state.find?.control === 'clean' && (
-        <p>
-          <Check aria-hidden="true" /> {words.control}
-        </p>
-      )}
+      {state.find !== null && <Blame find={state.find} plan={plan} />}
     </Card>
   );
 }

@@ -38,7 +38,7 @@ export function HuntScreen({ request }: { request: HuntRequest }) {
   const { plan, state, error } = shown;
   const isWorking = state.phase !== 'done' && error === null;
   const { dots, tried } = allTrials(shown);
-  // Without a rule the find is often a few runs away, so the marks matter only if there is none.
+  // With a rule off the find is often a few runs away, so the marks matter only if there is none.
   const showsMarks = state.find === null && (plan.off.length === 0 || !isWorking);
   const leave = () => page.store.setState(({ screen }) => ({ screen: withoutHunt(screen) }));
   useWhileVisible(session);

@@ -11,9 +11,9 @@ import { Pool, workersFor } from '../state/pool.ts';
 /** With no rule off a failure is rare: some planted bugs take hundreds of trials. This budget allows about 1,500. */
 const DRAWN_BUDGET = 10 * DEFAULT_BUDGET;
 
-export type Trials = Pick<HuntState, 'dots' | 'tried'>;
+export type TrialsSoFar = Pick<HuntState, 'dots' | 'tried'>;
 
-const NO_TRIALS: Trials = { dots: [], tried: NOTHING_TRIED };
+const NO_TRIALS: TrialsSoFar = { dots: [], tried: NOTHING_TRIED };
 
 /** What a visitor may change in a plan. */
 export type Search = Pick<HuntPlan, 'goal' | 'seed'>;
@@ -22,14 +22,14 @@ export interface Session {
   readonly plan: HuntPlan;
   readonly state: HuntState;
   /** The trials from before "Hunt on". */
-  readonly earlier: Trials;
+  readonly earlier: TrialsSoFar;
   /** Null until shrinking is over. */
   readonly damage: DrawnDamage | null;
   readonly error: string | null;
 }
 
 /** The trials from before and after "Hunt on". */
-export function allTrials({ earlier, state }: Session): Trials {
+export function allTrials({ earlier, state }: Session): TrialsSoFar {
   return { dots: [...earlier.dots, ...state.dots], tried: addTried(earlier.tried, state.tried) };
 }
 
@@ -95,7 +95,7 @@ export class HuntSession {
     void this.run({ ...this.store.getState().plan, ...change, from: 0 }, NO_TRIALS);
   }
 
-  private async run(plan: HuntPlan, earlier: Trials): Promise<void> {
+  private async run(plan: HuntPlan, earlier: TrialsSoFar): Promise<void> {
     this.pool?.close();
     const pool = new Pool(() => {
       const worker = this.page.startJobWorker();
