@@ -194,6 +194,23 @@ describe('the futures of a hang', () => {
     expect([violations.length > 0, owesRecovery, refusals]).toEqual([fails, false, []]);
   });
 
+  test('give up a store whose disk is lost, and let an evicted store lead again', () => {
+    const trouble = [
+      { at: S, do: 'loseDisk', store: 1 },
+      { at: S, do: 'evictLeader', store: 2, state: 'on' },
+    ] as const;
+    const repairs = [
+      { at: 2 * S, do: 'deleteStore', store: 1 },
+      { at: 2 * S, do: 'evictLeader', store: 2, state: 'off' },
+    ] as const;
+    const from = (at: number) =>
+      futureScenario(small([...trouble, ...repairs, DEMAND]), at, 'dropped', 0).commands.filter(
+        (each) => each.at > at,
+      );
+    expect(from(S)).toEqual([...repairs, DEMAND]);
+    expect(from(S - 1)).toEqual([DEMAND]);
+  });
+
   test('fail from the command that caused it, and not from the demand to recover', async () => {
     const files = { 'lost.json': JSON.stringify(small(LOST_MAJORITY, { workload: [] })) };
     const { out } = await cli(['hunt', 'lost.json', '--budget', '1', '--futures', '--json'], { files });

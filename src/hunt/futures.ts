@@ -36,7 +36,7 @@ export function futureScenario(
   };
 }
 
-/** Its failure is a hang, or shows only at rest. */
+/** Shrinking tries to drop the demand to recover, so it stays mainly where the failure is a hang or shows only at rest. */
 export function mustRecover({ commands }: ScenarioDoc): boolean {
   return commands.some((command) => command.do === 'expectRecovery');
 }
@@ -49,12 +49,13 @@ function neededToRecover(scenario: ScenarioDoc, at: SimTime): readonly ScenarioC
   if (!mustRecover(scenario)) return [];
   const { commands } = scenario;
   const needless = endsOf(commands).filter((_, i) => (commands[i]?.at ?? 0) > at);
+  const earlier = commands.filter((command) => command.at <= at);
   const ending = endingOf(scenario);
   const isEnding = ending.some((step) => step.at <= at);
   return commands.filter(
     (command) =>
       command.do === 'expectRecovery' ||
-      (isHealing(command) && !needless.includes(command)) ||
+      (isHealing(command, earlier) && !needless.includes(command)) ||
       (isEnding && ending.includes(command)),
   );
 }
@@ -63,7 +64,7 @@ function neededToRecover(scenario: ScenarioDoc, at: SimTime): readonly ScenarioC
 export function momentsOf({ scenario, finding }: Failing): readonly SimTime[] {
   const { commands } = scenario;
   const steps = mustRecover(scenario)
-    ? commands.filter((each) => !isHealing(each) && each.do !== 'expectRecovery')
+    ? commands.filter((each) => !isHealing(each, commands) && each.do !== 'expectRecovery')
     : commands;
   const given = [...new Set(steps.map(({ at }) => at))].slice(-COMMANDS_MAX);
   const around = given.flatMap((at) => [Math.max(0, at - 1), at]);

@@ -1,30 +1,32 @@
+import { samePlain } from '../base/same.ts';
+import { undoing } from '../scenario/actions/undoing.ts';
 import type { ScenarioCommand } from '../scenario/document/document.ts';
+import { DEFAULT_VIEW } from '../model/streaming/spec.ts';
 
-const HEALING: ReadonlySet<string> = new Set<ScenarioCommand['do']>([
+const HEALING: readonly ScenarioCommand['do'][] = [
   'heal',
   'restart',
   'restartAz',
   'resume',
   'resumeChangefeed',
-]);
+];
 
-export function isHealing(command: ScenarioCommand): boolean {
-  return HEALING.has(command.do);
+/** Whether a command is one of the nemesis's repairs. Deleting a store is one only if `earlier` has lost its disk. */
+export function isHealing(command: ScenarioCommand, earlier: readonly ScenarioCommand[]): boolean {
+  if (command.do === 'evictLeader') return command.state === 'off';
+  if (command.do === 'slowView') return command.rowUs <= DEFAULT_VIEW.rowUs;
+  if (command.do === 'deleteStore')
+    return earlier.some((each) => each.do === 'loseDisk' && each.store === command.store);
+  return HEALING.includes(command.do);
 }
 
 /** For each command, the later one that ends the trouble it began, if there is one. */
 export function endsOf(commands: readonly ScenarioCommand[]): readonly (ScenarioCommand | undefined)[] {
-  return commands.map((command, i) => commands.slice(i + 1).find((later) => isEndOf(command, later)));
-}
-
-function isEndOf(command: ScenarioCommand, later: ScenarioCommand): boolean {
-  if (command.do === 'fault') return later.do === 'heal' && later.id === command.id;
-  if (command.do === 'kill') return later.do === 'restart' && later.process === command.process;
-  if (command.do === 'killAz') return later.do === 'restartAz' && later.az === command.az;
-  if (command.do === 'pause') return later.do === 'resume' && later.process === command.process;
-  return (
-    command.do === 'pauseChangefeed' &&
-    later.do === 'resumeChangefeed' &&
-    later.changefeed === command.changefeed
-  );
+  return commands.map((command, i) => {
+    const end = undoing(command);
+    if (end === null) return undefined;
+    return commands
+      .slice(i + 1)
+      .find((later) => later.do === end.do && samePlain(later, { ...end, at: later.at }));
+  });
 }

@@ -14,7 +14,8 @@ import { byWeight, duration, electionUsOf, oneOf, severalOf } from './chance.ts'
 import { Ending } from './ending.ts';
 import { isFair } from './fairness.ts';
 import { crossesFilter, cureRenames, drawCrossing } from './filters.ts';
-import { putRight, repairsOf, undoing } from './healing.ts';
+import { undoing } from '../../../scenario/actions/undoing.ts';
+import { putRight, repairsOf } from './healing.ts';
 import { drawReadPolicy } from './reads.ts';
 import { drawDdl } from './schemas.ts';
 import { streamTrouble } from './streams.ts';

@@ -78,7 +78,7 @@ export const hunt = {
       name: 'When did it become inevitable?',
       note: (count: number) =>
         `From each moment, ${count} futures run with other random draws. They are evidence, not proof.`,
-      healed: 'Each is healed and must recover.',
+      healed: 'Each keeps the repairs, and must recover.',
       waiting: 'Once a run has failed and is shrunk, its futures grow here.',
       afterHarm: 'The futures grow here once the hunt for the harm has ended.',
       stopped: 'The hunt was stopped before it came to the futures.',

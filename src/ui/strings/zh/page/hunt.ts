@@ -67,7 +67,7 @@ export const hunt: Said<typeof english> = {
     futures: {
       name: '从何时起已无法避免？',
       note: (count) => `从每个时刻起，用不同的随机数运行 ${count} 个未来。这是证据，不是证明。`,
-      healed: '每个未来的故障都会解除，并且必须恢复。',
+      healed: '每个未来都保留修复步骤，并且必须恢复。',
       waiting: '某次运行出错并精简之后，它的各个未来会显示在这里。',
       afterHarm: '寻找危害结束之后，各个未来会显示在这里。',
       stopped: '还没有运行各个未来就已停止。',

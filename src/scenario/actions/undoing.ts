@@ -1,0 +1,12 @@
+import type { Action } from '../../model/command.ts';
+
+/** What ends an action that lasts; null for one that happens once. */
+export function undoing(action: Action): Action | null {
+  if (action.do === 'fault') return { do: 'heal', id: action.id };
+  if (action.do === 'kill') return { do: 'restart', process: action.process };
+  if (action.do === 'pause') return { do: 'resume', process: action.process };
+  if (action.do === 'killAz') return { do: 'restartAz', az: action.az };
+  if (action.do === 'evictLeader') return { ...action, state: 'off' };
+  if (action.do === 'pauseChangefeed') return { do: 'resumeChangefeed', changefeed: action.changefeed };
+  return null;
+}
