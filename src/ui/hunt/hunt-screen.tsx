@@ -133,7 +133,7 @@ function sentenceOf({ plan, state, earlier, error }: Session): string {
   if (find === null || shrunk === null) {
     if (phase !== 'done' && isDrawn(plan)) return words.huntingDrawn;
     if (phase !== 'done') return plan.off.length > 0 ? words.huntingWithout : words.hunting;
-    if (dots.length === 0) return words.stoppedAtOnce;
+    if (dots.length === 0) return earlier.dots.length === 0 ? words.stoppedAtOnce : words.stoppedAgain;
     return earlier.dots.some(({ outcome }) => outcome === 'failed')
       ? words.nothingMore(dots.length)
       : words.nothing(earlier.dots.length + dots.length);

@@ -47,7 +47,7 @@ export function SearchForm({
   );
 }
 
-/** While the text is no seed, the hunt goes on with the one it has. Leaving the field shows that one again. */
+/** Invalid input leaves the hunt running with its current seed, which the field shows again when it loses focus. */
 function SeedField({ seed, onChange }: { seed: number; onChange: (seed: number) => void }) {
   return (
     <label>

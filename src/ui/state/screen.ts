@@ -2,11 +2,11 @@ import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { LayoutLoad } from '../../model/layouts.ts';
 import type { PresetId } from '../../scenario/layouts/presets.ts';
 
-/** A search for a failure: without a rule, in stories of its area; in one scenario; or in drawn scenarios, with no rule off. */
+/** Where a hunt searches: with one rule off, in one scenario, or in drawn scenarios and races. */
 export type HuntRequest =
   { readonly rule: string } | { readonly scenario: ScenarioDoc } | { readonly drawn: true };
 
-/** There is one such request, so whoever returns to it finds the hunt where they left it. */
+/** A hunt's progress is kept per request object, so sharing this one lets a visitor leave the hunt and resume it. */
 export const DRAWN_HUNT: HuntRequest = { drawn: true };
 
 /** `address`: the scenario of an address, which is still being opened. */

@@ -16,6 +16,7 @@ export const hunt = {
       huntingWithout: 'The rule is off. Trying one run after another [[|until a run fails]].',
       nothing: (count: number) => `Nothing found in ${runs(count)}. [[|That proves nothing.]]`,
       stoppedAtOnce: 'Stopped before a run had finished.',
+      stoppedAgain: 'Stopped before another run had finished.',
       nothingMore: (count: number) => `No further failure in ${runs(count)}.`,
       shrinking: (run: number, steps: number) =>
         `Run ${run} fails after ${counted(steps, 'step')}. [[|How few will do?]]`,

@@ -14,6 +14,7 @@ export const hunt: Said<typeof english> = {
       huntingWithout: '规则已关闭。正在逐个尝试，[[|直到某次运行出错]]。',
       nothing: (count) => `${count} 次运行中没有发现问题。[[|这并不能证明什么。]]`,
       stoppedAtOnce: '还没有运行结束就已停止。',
+      stoppedAgain: '还没有新的运行结束就已停止。',
       nothingMore: (count) => `之后的 ${count} 次运行没有再出错。`,
       shrinking: (run, steps) => `第 ${run} 次运行在 ${steps} 步之后出错。[[|最少需要几步？]]`,
       enough: (steps) => (steps === 0 ? '仅凭负载就足够了。' : `${steps} 步就足够了。`),
