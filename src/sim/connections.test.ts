@@ -1,8 +1,15 @@
 import { expect, test } from 'vitest';
 import { SETTLE } from '../base/settle.ts';
 import { runTo, sendNumbers, toy, toyWorld } from './toy-actor.ts';
+import type { World } from './world.ts';
 
 const MS = 1_000;
+
+/** Runs on, and counts how often `a` has lost its connection to `b`. The keepalive timeout is 50 ms. */
+function lossesBy(world: World, ms: number): number {
+  runTo(world, ms * MS);
+  return toy(world, 'a').happened.filter((line) => line === 'lost b').length;
+}
 
 test('a cut link kills the connection; after the keepalive both ends are told, and the next send opens a new one', () => {
   const world = toyWorld(2);
@@ -62,6 +69,53 @@ test('a message to a process that is down is refused and the sender is told', ()
   runTo(world, 50 * MS);
   expect(toy(world, 'a').happened).toContain('lost b');
   expect(toy(world, 'b').happened).not.toContain('1 from a');
+});
+
+test.each([
+  ['both ways', ['a', 'b']],
+  ['on the way back', ['b']],
+])('no reset crosses a link that is cut %s', (_, senders) => {
+  const world = toyWorld(2);
+  runTo(world, 0);
+  sendNumbers(world, 'a', 'b', 1);
+  runTo(world, 10 * MS);
+  const cuts = senders.map((from) => ({ type: 'link-cut', from, to: from === 'a' ? 'b' : 'a' }) as const);
+  world.external(() => world.beginFault('cut', cuts));
+  world.external(() => world.kill('b'));
+  expect([lossesBy(world, 59), lossesBy(world, 61)]).toEqual([0, 1]);
+  sendNumbers(world, 'a', 'b', 2);
+  expect([lossesBy(world, 110), lossesBy(world, 120)]).toEqual([1, 2]);
+});
+
+test('a pause beyond the keepalive breaks an idle connection, and each new one', () => {
+  const world = toyWorld(2);
+  runTo(world, 0);
+  sendNumbers(world, 'b', 'a', 1);
+  runTo(world, 10 * MS);
+  world.external(() => world.pause('b'));
+  expect([lossesBy(world, 59), lossesBy(world, 61)]).toEqual([0, 1]);
+  sendNumbers(world, 'a', 'b', 2);
+  expect([lossesBy(world, 110), lossesBy(world, 120)]).toEqual([1, 2]);
+  sendNumbers(world, 'a', 'b', 3);
+  runTo(world, 130 * MS);
+  world.external(() => world.resume('b'));
+  sendNumbers(world, 'b', 'a', 4);
+  expect(lossesBy(world, 300)).toBe(2);
+  expect(toy(world, 'b').happened.slice(1)).toEqual(['lost a', 'lost a', '3 from a']);
+  expect(toy(world, 'a').happened).not.toContain('4 from b');
+});
+
+test('each pause has the whole keepalive timeout, and a short one loses nothing', () => {
+  const world = toyWorld(2);
+  runTo(world, 0);
+  world.external(() => world.pause('b'));
+  sendNumbers(world, 'a', 'b', 1);
+  runTo(world, 30 * MS);
+  world.external(() => world.resume('b'));
+  runTo(world, 40 * MS);
+  expect(toy(world, 'b').happened).toContain('1 from a');
+  world.external(() => world.pause('b'));
+  expect([lossesBy(world, 89), lossesBy(world, 91)]).toEqual([0, 1]);
 });
 
 test('flights are listed in sending order, and one whose receiver died is doomed', () => {

@@ -1,4 +1,5 @@
 import type { ProcessId } from '../model/ids.ts';
+import type { SimTime } from '../model/time.ts';
 import type { Loss } from '../model/words/servers.ts';
 import type { Context, Message, Misdirected } from './actor.ts';
 import { baseLatencyUs } from './network.ts';
@@ -15,34 +16,43 @@ export function lossReason(
   to: Process,
   direction: Direction,
 ): Loss | null {
-  const { net } = world.config;
   if (direction.epoch !== item.epoch) return ['loss.connection-broken'];
   if (direction.dead) return ['loss.connection-stalled'];
   if (item.fate === 'discarded') return ['loss.discarded'];
-  if (to.health === 'down') {
-    scheduleBreak(world, direction, from, to, baseLatencyUs(world.config, to, from));
-    return ['loss.receiver-down'];
-  }
-  if (world.conditions.link(from.id, from.zone, to.id, to.zone).cut) {
-    direction.dead = true;
-    scheduleBreak(world, direction, from, to, net.keepaliveTimeoutUs);
+  if (isCut(world, from, to)) {
+    stall(world, from, to);
     return ['loss.link-cut'];
+  }
+  if (to.health === 'down') {
+    reset(world, from, to);
+    return ['loss.receiver-down'];
   }
   if (item.fate === 'lost') {
     direction.dead = true;
-    scheduleBreak(world, direction, from, to, baseLatencyUs(world.config, to, from));
+    reset(world, from, to);
     return ['loss.on-the-way'];
   }
   return null;
 }
 
-function scheduleBreak(
-  world: World,
-  direction: Direction,
-  from: Process,
-  to: Process,
-  delayUs: number,
-): void {
+function isCut(world: World, from: Process, to: Process): boolean {
+  return world.conditions.link(from.id, from.zone, to.id, to.zone).cut;
+}
+
+/** Nothing tells `from` that the connection is dead, until its keepalive times out. */
+function stall(world: World, from: Process, to: Process): void {
+  world.direction(from, to).dead = true;
+  scheduleBreak(world, from, to, world.config.net.keepaliveTimeoutUs);
+}
+
+/** The machine of `to` answers with a reset, which has to cross the network like any packet. */
+function reset(world: World, from: Process, to: Process): void {
+  if (isCut(world, to, from)) stall(world, from, to);
+  else scheduleBreak(world, from, to, baseLatencyUs(world.config, to, from));
+}
+
+function scheduleBreak(world: World, from: Process, to: Process, delayUs: number): void {
+  const direction = world.direction(from, to);
   if (direction.breaking) return;
   direction.breaking = true;
   world.pushLocal('break', from, world.now + delayUs, to.id, null, direction.epoch);
@@ -55,16 +65,50 @@ export function breakConnection(world: World, from: Process, to: Process, epoch:
   direction.end();
   world.direction(to, from).end();
   world.pushLocal('disconnected', from, world.now, to.id, null);
-  if (to.health !== 'down') world.pushLocal('disconnected', to, world.now, from.id, null);
+  if (to.health === 'down') return;
+  world.pushLocal(to.health === 'paused' ? 'closed-in-pause' : 'disconnected', to, world.now, from.id, null);
 }
 
-/** The process died: each peer that is up sees its connection reset. */
+/** gRPC's keepalive is answered by the process, not by its machine. So a long pause breaks every connection, idle ones too. */
+export function pingPaused(world: World, paused: Process): void {
+  for (const other of peersOf(world, paused)) ping(world, other, paused, world.now);
+}
+
+/** `from` breaks the connection, unless `paused` resumes within the keepalive timeout after `since`. */
+export function ping(world: World, from: Process, paused: Process, since: SimTime): void {
+  const direction = world.direction(from, paused);
+  if (direction.pinging) return;
+  direction.pinging = true;
+  const at = since + world.config.net.keepaliveTimeoutUs;
+  world.pushLocal('ping-timeout', from, at, paused.id, null, direction.epoch);
+}
+
+export function onPingTimeout(world: World, from: Process, to: Process, epoch: number): void {
+  const direction = world.direction(from, to);
+  if (direction.epoch !== epoch) return;
+  direction.pinging = false;
+  if (to.health !== 'paused') return;
+  const ranMeanwhile = world.now - to.pausedAt < world.config.net.keepaliveTimeoutUs;
+  if (ranMeanwhile) ping(world, from, to, to.pausedAt);
+  else breakConnection(world, from, to, epoch);
+}
+
+/** The processes that it has a connection with. */
+function peersOf(world: World, process: Process): Process[] {
+  return [...world.allProcesses()].filter(
+    (other) => other !== process && (process.out.has(other.id) || other.out.has(process.id)),
+  );
+}
+
+/** The process died: each peer that is up sees its connection reset, unless the link to it is cut. */
 export function resetConnections(world: World, died: Process): void {
-  for (const other of world.allProcesses()) {
-    if (other === died) continue;
+  for (const other of peersOf(world, died)) {
+    if (isCut(world, died, other)) {
+      stall(world, other, died);
+      continue;
+    }
     const out = died.out.get(other.id);
     const back = other.out.get(died.id);
-    if (out === undefined && back === undefined) continue;
     // What it sent before it died still arrives; the reset comes behind it.
     const resetAt = Math.max(out?.lastDueAt ?? 0, world.now + baseLatencyUs(world.config, died, other));
     back?.end();

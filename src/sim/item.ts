@@ -28,7 +28,8 @@ export interface Delivery {
 }
 
 export interface LocalItem {
-  readonly type: 'start' | 'timer' | 'disk' | 'lane' | 'disconnected' | 'break';
+  readonly type:
+    'start' | 'timer' | 'disk' | 'lane' | 'disconnected' | 'closed-in-pause' | 'break' | 'ping-timeout';
   readonly seq: number;
   readonly cause: number;
   readonly to: ProcessId;

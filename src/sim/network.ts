@@ -20,6 +20,8 @@ export class Direction {
   dead = false;
   /** A `disconnected` for the sender is already on its way. */
   breaking = false;
+  /** The sender's keepalive waits for a paused receiver. */
+  pinging = false;
   lastDueAt: SimTime = 0;
   /** When the last byte handed to the link will have left. */
   freeAt: SimTime = 0;
@@ -34,6 +36,7 @@ export class Direction {
     this.epoch++;
     this.dead = false;
     this.breaking = false;
+    this.pinging = false;
   }
 
   /** What lies in the past says nothing any more. */
@@ -47,6 +50,7 @@ export class Direction {
     copy.epoch = this.epoch;
     copy.dead = this.dead;
     copy.breaking = this.breaking;
+    copy.pinging = this.pinging;
     copy.lastDueAt = this.lastDueAt;
     copy.freeAt = this.freeAt;
     return copy;

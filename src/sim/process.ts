@@ -3,6 +3,7 @@ import type { Rng } from '../base/rng.ts';
 import type { ZoneId, ClusterName, ProcessId } from '../model/ids.ts';
 import type { ProcessHealth } from '../model/frame.ts';
 import type { ProcessKind } from '../model/servers.ts';
+import type { SimTime } from '../model/time.ts';
 import type { Actor, Work } from './actor.ts';
 import type { Direction } from './network.ts';
 import type { Item } from './item.ts';
@@ -118,6 +119,8 @@ export class Process {
   /** While its disk lies: the actor as it was when that began, which is all that a crash leaves. */
   durable: Actor | null = null;
   health: ProcessHealth = 'up';
+  /** When its newest pause began. */
+  pausedAt: SimTime = 0;
   /** Raised at every restart: what was meant for the former process is ignored. */
   incarnation = 1;
   /** It is gone for good, and this process listens at its address. */
@@ -155,6 +158,7 @@ export class Process {
     const copy = new Process({ ...this.spec(), actor: this.actor.clone() });
     copy.durable = this.durable?.clone() ?? null;
     copy.health = this.health;
+    copy.pausedAt = this.pausedAt;
     copy.incarnation = this.incarnation;
     copy.successor = this.successor;
     copy.disk = this.disk.clone();

@@ -13,7 +13,16 @@ import type { SimTime } from '../model/time.ts';
 import type { TraceEvent, TraceRecord } from '../model/trace.ts';
 import type { Message, Timer, Work } from './actor.ts';
 import { Conditions } from './condition.ts';
-import { asReceived, breakConnection, lossReason, onDisconnected, resetConnections } from './connections.ts';
+import {
+  asReceived,
+  breakConnection,
+  lossReason,
+  onDisconnected,
+  onPingTimeout,
+  ping,
+  pingPaused,
+  resetConnections,
+} from './connections.ts';
 import type { Delivery, Item, LocalItem } from './item.ts';
 import { onDiskDone, onLaneDone, recallAside, serve } from './mailboxes.ts';
 import { mixRecord } from './mix-record.ts';
@@ -262,6 +271,7 @@ export class World {
     }
     if (to.health === 'paused') {
       to.held.push(item);
+      ping(this, from, to, this.now);
       return;
     }
     to.actor.receive(item.from, asReceived(item), this.context.as(to));
@@ -295,6 +305,14 @@ export class World {
         return;
       case 'break':
         breakConnection(this, process, this.process(item.name), item.epoch);
+        return;
+      case 'ping-timeout':
+        onPingTimeout(this, process, this.process(item.name), item.epoch);
+        return;
+      case 'closed-in-pause':
+        // What it has sent since it resumed went into the old connection.
+        process.out.get(item.name)?.end();
+        onDisconnected(this, process, item.name, ctx);
         return;
       case 'disconnected':
         onDisconnected(this, process, item.name, ctx);
@@ -346,12 +364,14 @@ export class World {
     }
   }
 
-  /** SIGSTOP: nothing is handled; timers of others go on. */
+  /** SIGSTOP: nothing is handled; timers of others go on, their keepalives too. */
   pause(id: ProcessId): void {
     const process = this.process(id);
     assert(process.health === 'up', `${id} is ${process.health}`);
     process.health = 'paused';
+    process.pausedAt = this.now;
     this.trace('', { kind: 'process.paused', process: id });
+    pingPaused(this, process);
   }
 
   resume(id: ProcessId): void {

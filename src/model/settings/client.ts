@@ -3,7 +3,10 @@ import { rhythm, whole } from './setting.ts';
 
 /** Timeouts and retries of whoever calls the cluster: workloads, captures and tools. */
 export const CLIENT = {
-  /** How long a client waits for the answer to a request. Modelled: real clients give an operation some 10 to 20 s. */
+  /**
+   * How long a client waits for the answer to a request, and at most 3 s for PD's. Modelled: real clients give an operation some
+   * 10 to 20 s.
+   */
   rpcTimeoutUs: rhythm(10 * US_PER_S, 1 * US_PER_S),
   /**
    * The first wait after a Region error. Later waits grow without jitter. client-go: the backoffs `regionMiss` and
@@ -14,7 +17,8 @@ export const CLIENT = {
   backoffCapUs: rhythm(500 * US_PER_MS, 200 * US_PER_MS),
   /**
    * Divides the waits after other errors than Region errors. In client-go they are 2 to 10 s for a busy store, and 100 ms to 2
-   * s for a broken call.
+   * s for a broken call. It also divides the second between probes of an unreachable store, and the 10 min after which a route
+   * with such a store expires.
    */
   backoffRate: whole(1, 1_000, 1, 10),
 };

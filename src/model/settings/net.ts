@@ -23,7 +23,8 @@ export const NET = {
   /** How fast a link carries messages. Modelled: 10 Gbit/s. */
   bandwidthBytesPerS: bytes(1_250_000_000),
   /**
-   * How long a silent connection lives before both ends call it broken. TiKV: `server.grpc-keepalive-time` (10 s) plus
+   * How long a silent connection lives before both ends call it broken: across a cut link, or to a paused process.
+   * TiKV: `server.grpc-keepalive-time` (10 s) plus
    * `grpc-keepalive-timeout` (3 s), in tikv: src/server/config.rs.
    */
   keepaliveTimeoutUs: rhythm(13 * US_PER_S, 1_300 * US_PER_MS),

@@ -195,6 +195,8 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
         return;
       case 'client.wake':
       case 'client.pd-retry':
+      case 'client.pd-discover':
+      case 'client.pd-timeout':
         this.tikv.timer(due, this, ctx);
         return;
     }

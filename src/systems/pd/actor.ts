@@ -13,7 +13,7 @@ import { Election } from './election.ts';
 import type { ElectionNews, ElectionTimer } from './election.ts';
 import type { GcTimer } from './gc-worker.ts';
 import { ANSWER_BYTES } from './msg.ts';
-import type { PdMessage, PdNotLeader } from './msg.ts';
+import type { GetMembersResponse, PdMessage, PdNotLeader } from './msg.ts';
 import type { PatrolTimer } from './patrol.ts';
 import { SavingContext } from './saving-context.ts';
 import type { OperatorTimer } from './scheduler.ts';
@@ -157,6 +157,10 @@ export class PdActor implements Actor {
       if (!this.leads) return;
       election.resign(ctx);
       this.stepDown(['pd.resigned'], ctx);
+    } else if (message.kind === 'pd.get-members') {
+      const leader = this.leads ? ctx.self : election.leader;
+      const answer: GetMembersResponse = { kind: 'pd.get-members-response', bytes: ANSWER_BYTES, leader };
+      ctx.send(from, answer);
     } else if (this.leads) {
       this.serve(from, message, new SavingContext(ctx, election));
     } else if (isRequest(message)) {

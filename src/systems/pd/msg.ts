@@ -313,13 +313,24 @@ export interface PdNotLeader extends Message {
   readonly leader: ProcessId;
 }
 
+/** Any member answers who leads PD. */
+export interface GetMembers extends Message {
+  readonly kind: 'pd.get-members';
+}
+
+export interface GetMembersResponse extends Message {
+  readonly kind: 'pd.get-members-response';
+  /** '' when the member knows of none. */
+  readonly leader: ProcessId;
+}
+
 /** An operator asks the leader to give leadership up (pd-ctl member leader resign). */
 export interface PdResign extends Message {
   readonly kind: 'pd.resign';
 }
 
 /**
- * Where someone that talks to PD believes its leader to be: the member it is told of, or the next one when a member
+ * Where a store or a capture believes PD's leader to be: the member it is told of, or the next one when a member
  * breaks off, does not answer or knows no leader.
  */
 export class PdMembers {

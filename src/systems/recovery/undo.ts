@@ -12,6 +12,7 @@ import { Intake } from '../ticdc/intake.ts';
 import { KvClient } from '../ticdc/kv-client.ts';
 import { LockResolver } from '../ticdc/lock-resolver.ts';
 import { Sorter } from '../ticdc/sorter.ts';
+import { pdTimeoutUs } from '../tikv-client/pd-link.ts';
 import type { CdcEventBatch, CdcResolved, CdcRow } from '../tikv/msg.ts';
 import type { Inverse } from './inverse.ts';
 import { inversesOf, sqlOfInverses } from './inverse.ts';
@@ -117,7 +118,7 @@ export class Undo extends Rewind<UndoOptions, UndoState> {
   }
 
   protected override tick(context: CaptureContext): void {
-    this.kvClient?.checkTimeouts(context.env.config.client.rpcTimeoutUs, context);
+    this.kvClient?.checkTimeouts(pdTimeoutUs(context.env.config.client), context);
     super.tick(context);
   }
 

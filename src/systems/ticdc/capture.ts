@@ -98,6 +98,7 @@ export class CaptureActor implements Actor {
         this.owner?.onSafePoint(known, this.mirror, this.etcd, context);
         return;
       case 'pd.not-leader':
+        this.owner?.answer(from, known, context);
         this.processor.receive(from, known, context);
         if (from === this.env.upstreamPd) this.onPdLost(known.leader, context);
         return;

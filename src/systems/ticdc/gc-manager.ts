@@ -5,6 +5,7 @@ import { physicalMs, TS_MAX, TS_ZERO } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { ChangefeedStateReason } from '../../model/words/servers.ts';
 import type { UpdateSafePoint, UpdateSafePointResponse } from '../pd/msg.ts';
+import { pdTimeoutUs } from '../tikv-client/pd-link.ts';
 import type { CaptureContext } from './capture-context.ts';
 
 export const R_GC_SAFEPOINT = 'R-GC-SAFEPOINT';
@@ -58,7 +59,7 @@ export class GcManager {
     const sentAtUs = context.ctx.monotonicUs();
     if (known !== undefined) {
       if (known.answered) return known;
-      if (known.id !== 0 && sentAtUs - known.sentAtUs < context.env.config.client.rpcTimeoutUs) return known;
+      if (known.id !== 0 && sentAtUs - known.sentAtUs < pdTimeoutUs(context.env.config.client)) return known;
     }
     const id = context.ids.next();
     const service = serviceOf(reason, changefeed);

@@ -1,5 +1,6 @@
 import { maxTs, TS_ZERO, type Ts } from '../../model/ts.ts';
 import type { TsoRequest, TsoResponse } from '../pd/msg.ts';
+import { pdTimeoutUs } from '../tikv-client/pd-link.ts';
 import type { CaptureContext } from './capture-context.ts';
 
 /** The owner's knowledge of PD's time: it keeps one request for a timestamp under way. */
@@ -23,7 +24,7 @@ export class PdClock {
 
   /** PD has not answered for so long that another member should be asked (migration#286). */
   isOverdue({ ctx, env }: CaptureContext): boolean {
-    return this.requestId !== 0 && ctx.monotonicUs() - this.sentAtUs >= env.config.client.rpcTimeoutUs;
+    return this.requestId !== 0 && ctx.monotonicUs() - this.sentAtUs >= pdTimeoutUs(env.config.client);
   }
 
   tick(context: CaptureContext): void {

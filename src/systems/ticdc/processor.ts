@@ -4,6 +4,7 @@ import { DEFAULT_SINK } from '../../model/sink-uri.ts';
 import { TS_MAX } from '../../model/ts.ts';
 import type { Message } from '../../sim/actor.ts';
 import type { ScanRegionsResponse } from '../pd/msg.ts';
+import { pdTimeoutUs } from '../tikv-client/pd-link.ts';
 import type { CdcEventBatch, CdcResolved } from '../tikv/msg.ts';
 import { Agent } from './agent.ts';
 import type { JobPuller } from './ddl/job-puller.ts';
@@ -76,7 +77,7 @@ export class Processor {
     const { config } = context.env;
     let rows = 0;
     for (const table of this.tables()) rows += table.takeRowsIn();
-    for (const { client } of this.pullers()) client.checkTimeouts(config.client.rpcTimeoutUs, context);
+    for (const { client } of this.pullers()) client.checkTimeouts(pdTimeoutUs(config.client), context);
     const ticks = Math.floor(1_000_000 / config.ticdc.processorTickUs);
     this.rowsPerTick = [...this.rowsPerTick, rows].slice(-Math.max(1, Math.min(RATE_TICKS_MAX, ticks)));
   }

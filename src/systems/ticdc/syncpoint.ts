@@ -66,7 +66,7 @@ export class Syncpoints implements TxnWriter {
     const everyMs = Math.floor(syncpointIntervalUs / US_PER_MS);
     const reachedMs = physicalMs(checkpoint) + (logicalOf(checkpoint) > 0 ? 1 : 0);
     const next = composeTs(Math.ceil(reachedMs / everyMs) * everyMs, 0);
-    const tikv = new TikvClient([env.recoveryPd], env.config.client);
+    const tikv = new TikvClient(env.recoveryPdMembers ?? [env.recoveryPd], env.config.client);
     const points = new Syncpoints(
       spec,
       everyMs,

@@ -10,9 +10,11 @@ import { backoffUs } from './backoff.ts';
 import type { Backoff } from './backoff.ts';
 import { Call, callOfNumber } from './call.ts';
 import type { Answer, CallSpec } from './call.ts';
-import type { Caller, ClientHost } from './caller.ts';
+import type { Caller, Choice, ClientHost } from './caller.ts';
 import { failureOf, onRegionError, onRpcFailed } from './retry.ts';
 import { Routes } from './routes.ts';
+import type { Target } from './routes.ts';
+import type { KnownStores } from './stores.ts';
 
 /** A backoff is over. */
 export interface WakeTimer {
@@ -33,6 +35,10 @@ export class Calls {
 
   get size(): number {
     return this.open.size;
+  }
+
+  get stores(): KnownStores {
+    return this.routes.stores;
   }
 
   keyOf(call: number): string | null {
@@ -160,30 +166,30 @@ export class Calls {
   }
 
   private attempt(call: Call, host: ClientHost, ctx: Context): void {
-    const target = this.routes.locate(call.encodedKey);
+    const target = this.routes.use(call.encodedKey, host.client, ctx);
     if (target === null) {
       call.state = 'routing';
       this.routing.push(call.id);
       return;
     }
-    const { pinned, body } = call.spec;
+    const { body } = call.spec;
     const { region } = target;
-    const choice = host.choose ? host.choose(call, target, ctx) : { store: pinned || target.store };
+    if (call.spec.keys?.every((key) => rangeContains(region, key)) === false) {
+      this.close(call, host);
+      ctx.sometimes('client.batch-spans-regions', true, region.id);
+      host.onScattered(call, region, ctx);
+      return;
+    }
+    const choice = this.choose(call, target, host, ctx);
     if (choice === null) {
       // client-go: internal/locate/replica_selector.go, ReplicaSelectMixedStrategy.next.
       this.routes.forget(region.id, region.epoch);
       this.retry(call, ['failure.no-replica'], 'regionMiss', host, ctx);
       return;
     }
-    const process = this.routes.processOf(choice.store);
+    const process = this.stores.processOf(choice.store);
     if (process === null) {
       this.giveUp(call, ['failure.no-such-store', choice.store], host, ctx);
-      return;
-    }
-    if (call.spec.keys?.every((key) => rangeContains(region, key)) === false) {
-      this.close(call, host);
-      ctx.sometimes('client.batch-spans-regions', true, region.id);
-      host.onScattered(call, region, ctx);
       return;
     }
     if (host.holdsBack?.(call) === true) {
@@ -203,7 +209,17 @@ export class Calls {
     ctx.send(process, choice.fields === undefined ? message : { ...message, ...choice.fields });
   }
 
+  /** Null when no replica is left to try. */
+  private choose(call: Call, target: Target, host: ClientHost, ctx: Context): Choice | null {
+    const { pinned } = call.spec;
+    const choice = host.choose ? host.choose(call, target, ctx) : { store: pinned || target.store };
+    if (choice === null || pinned !== 0 || this.stores.isReachable(choice.store)) return choice;
+    const store = this.stores.standIn(target.region, call.attempts);
+    return store === null ? null : { ...choice, store };
+  }
+
   private onFailedRpc(call: Call, error: Failure, host: ClientHost, ctx: Context): void {
+    this.stores.onSilent(call.store, error[0] === 'failure.timed-out' ? host.client.rpcTimeoutUs : 0, ctx);
     this.onUndetermined(call, error, onRpcFailed(call, this.routes), host, ctx);
   }
 
@@ -235,7 +251,9 @@ export class Calls {
     }
     const waitUs = backoffUs(backoff, call.waitsOf(backoff), host.client, ctx.rng('client/backoff'));
     call.countWait(backoff);
-    if (ctx.monotonicUs() + waitUs >= host.callerOf(call.caller).deadlineUs) {
+    // A call is not given up from within `begin`, where its operation may be about to make further calls.
+    const isBeginning = call.state === 'routing' && call.attempts === 1;
+    if (!isBeginning && ctx.monotonicUs() + waitUs >= host.callerOf(call.caller).deadlineUs) {
       this.giveUp(call, error, host, ctx);
       return;
     }

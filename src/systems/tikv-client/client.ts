@@ -2,18 +2,25 @@ import type { ClientConfig } from '../../model/config.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { Context, Message } from '../../sim/actor.ts';
-import { PdMembers } from '../pd/msg.ts';
-import type { PdNotLeader, ScanRegionsResponse, TsoResponse, UpdateSafePoint } from '../pd/msg.ts';
-import type { RegionError } from '../tikv/msg.ts';
+import type {
+  GetMembersResponse,
+  PdNotLeader,
+  ScanRegionsResponse,
+  TsoResponse,
+  UpdateSafePoint,
+} from '../pd/msg.ts';
+import type { KvHealthResponse, RegionError } from '../tikv/msg.ts';
 import type { Answer, CallSpec } from './call.ts';
 import type { Caller, ClientHost } from './caller.ts';
 import { Calls } from './calls.ts';
 import type { WakeTimer } from './calls.ts';
+import { PdDiscovery } from './pd-discovery.ts';
 import { PdLink } from './pd-link.ts';
-import type { PdRetryTimer } from './pd-link.ts';
+import type { PdTimer } from './pd-link.ts';
+import type { KnownStores } from './stores.ts';
 import { TsQueue } from './ts-queue.ts';
 
-export type ClientTimer = WakeTimer | PdRetryTimer;
+export type ClientTimer = WakeTimer | PdTimer;
 
 /** What a store answers to a call: each kind of request has its own answer, all with a place for a Region error. */
 interface StoreAnswer extends Answer {
@@ -35,7 +42,7 @@ export class TikvClient {
   private tsQueue = new TsQueue();
 
   constructor(pd: readonly ProcessId[], config: ClientConfig) {
-    this.pdLink = new PdLink(new PdMembers(pd), config);
+    this.pdLink = new PdLink(new PdDiscovery(pd), config);
   }
 
   /** Nothing of PD's is waited for. */
@@ -46,6 +53,10 @@ export class TikvClient {
   /** The member of PD that it talks to. */
   get pdMember(): ProcessId {
     return this.pdLink.member;
+  }
+
+  get stores(): KnownStores {
+    return this.calls.stores;
   }
 
   /** The encoded key of the oldest call of a caller; null without one. */
@@ -81,7 +92,7 @@ export class TikvClient {
     ctx.send(this.pdLink.member, hold);
   }
 
-  /** False when the message is no answer to this client. */
+  /** False when the message is no answer to this client, or is news for the other clients of the process too. */
   receive(from: ProcessId, message: Message, host: ClientHost, ctx: Context): boolean {
     const mine = this.take(from, message, host, ctx);
     if (mine) this.askPd(host, ctx);
@@ -90,7 +101,8 @@ export class TikvClient {
 
   timer(timer: ClientTimer, host: ClientHost, ctx: Context): void {
     if (timer.kind === 'client.wake') this.calls.onWake(timer, host, ctx);
-    else this.pdLink.onRetry();
+    else if (timer.kind === 'client.pd-timeout') this.checkPd(host, ctx);
+    else this.pdLink.onTimer(timer, host, ctx);
     this.askPd(host, ctx);
   }
 
@@ -103,11 +115,15 @@ export class TikvClient {
   /** Finds what has waited too long. One sweep now and then replaces a timer per request. */
   sweep(host: ClientHost, ctx: Context): void {
     const now = ctx.monotonicUs();
-    if (this.pdLink.overdue(now, host.client.rpcTimeoutUs)) this.onPdFailed('', host, ctx);
+    this.checkPd(host, ctx);
     this.calls.onSweep(host, ctx);
     const isOverdue = (caller: number): boolean => now >= host.callerOf(caller).deadlineUs;
     for (const caller of this.tsQueue.takeOverdue(isOverdue)) host.onNoTs(caller, ctx);
     this.askPd(host, ctx);
+  }
+
+  private checkPd(host: ClientHost, ctx: Context): void {
+    if (this.pdLink.checkOverdue(host, ctx)) this.onPdFailed('', host, ctx);
   }
 
   /** Sends whatever is wanted from PD and not under way. */
@@ -127,7 +143,8 @@ export class TikvClient {
   }
 
   private take(from: ProcessId, message: Message, host: ClientHost, ctx: Context): boolean {
-    const incoming = message as ScanRegionsResponse | TsoResponse | PdNotLeader;
+    const incoming = message as
+      ScanRegionsResponse | TsoResponse | PdNotLeader | GetMembersResponse | KvHealthResponse;
     switch (incoming.kind) {
       case 'pd.scan-regions-response': {
         const startKey = from === this.pdLink.member ? this.pdLink.endScan(incoming.id) : null;
@@ -137,9 +154,16 @@ export class TikvClient {
       case 'pd.tso-response':
         return from === this.pdLink.member && this.onTso(incoming, host, ctx);
       case 'pd.not-leader':
-        if (from !== this.pdLink.member) return false;
-        this.onPdFailed(incoming.leader, host, ctx);
-        return true;
+        if (from === this.pdLink.member) this.onPdFailed(incoming.leader, host, ctx);
+        this.askPd(host, ctx);
+        return false;
+      case 'pd.get-members-response':
+        if (this.pdLink.onLeaderNamed(incoming.leader)) this.tsQueue.failed();
+        this.askPd(host, ctx);
+        return false;
+      case 'kv.health-response':
+        this.stores.onHealthy(from);
+        return false;
       default: {
         const answer = message as StoreAnswer;
         return this.calls.onResponse(from, answer, answer.error, host, ctx);

@@ -1,9 +1,11 @@
 import type { ClientConfig } from '../../model/config.ts';
 import type { ProcessId } from '../../model/ids.ts';
+import { US_PER_S } from '../../model/time.ts';
 import type { Context } from '../../sim/actor.ts';
-import type { PdMembers, ScanRegions, TsoRequest } from '../pd/msg.ts';
+import type { ScanRegions, TsoRequest } from '../pd/msg.ts';
 import { backoffUs } from './backoff.ts';
 import type { ClientHost } from './caller.ts';
+import type { DiscoveryTimer, PdDiscovery } from './pd-discovery.ts';
 
 const REQUEST_BYTES = 48;
 
@@ -14,22 +16,31 @@ interface Call {
   readonly startKey: string;
 }
 
-export interface PdRetryTimer {
-  readonly kind: 'client.pd-retry';
-}
+export type PdTimer =
+  | DiscoveryTimer
+  | { readonly kind: 'client.pd-retry'; readonly id: number }
+  | { readonly kind: 'client.pd-timeout' };
 
-const RETRY: PdRetryTimer = { kind: 'client.pd-retry' };
+/** pd: client/opt/option.go, defaultPDTimeout. Fast timers do not divide it by ten, since round trips are as long on them. */
+export function pdTimeoutUs({ rpcTimeoutUs }: ClientConfig): number {
+  return Math.min(3 * US_PER_S, rpcTimeoutUs);
+}
 
 /** The client's two kinds of calls to PD, at most one of each under way; a failed one is made again after a backoff. */
 export class PdLink {
-  private readonly pd: PdMembers;
+  private readonly pd: PdDiscovery;
   readonly config: ClientConfig;
   private scan: Call | null = null;
   private tso: Call | null = null;
   private failures = 0;
-  private resting = false;
+  /** The timer that ends the backoff; 0 without one. */
+  private retryId = 0;
+  /** It has turned to another member without a backoff, and has no answer yet. */
+  private isRedirected = false;
+  /** The newest timeout that has a timer (monotonic µs). */
+  private watchedUs = 0;
 
-  constructor(pd: PdMembers, config: ClientConfig) {
+  constructor(pd: PdDiscovery, config: ClientConfig) {
     this.pd = pd;
     this.config = config;
   }
@@ -57,14 +68,14 @@ export class PdLink {
       endKey: '',
       limit: ctx.limit('client.route-page'),
     };
-    ctx.send(this.pd.current, message);
+    ctx.send(this.pd.leader, message);
   }
 
   /** `count` consecutive timestamps in one answer. */
   sendTso(count: number, host: ClientHost, ctx: Context): void {
     this.tso = { id: host.nextId(), sentAtUs: ctx.monotonicUs(), startKey: '' };
     const message: TsoRequest = { kind: 'pd.tso-request', bytes: REQUEST_BYTES, id: this.tso.id, count };
-    ctx.send(this.pd.current, message);
+    ctx.send(this.pd.leader, message);
   }
 
   /** Start key of the scan that this answer ends, null when it was given up. */
@@ -72,42 +83,59 @@ export class PdLink {
     if (this.scan?.id !== id) return null;
     const { startKey } = this.scan;
     this.scan = null;
-    this.failures = 0;
+    this.onAnswered();
     return startKey;
   }
 
   endTso(id: number): boolean {
     if (this.tso?.id !== id) return false;
     this.tso = null;
-    this.failures = 0;
+    this.onAnswered();
     return true;
   }
 
   /** The member that is asked. */
   get member(): ProcessId {
-    return this.pd.current;
+    return this.pd.leader;
   }
 
-  /** Nothing under way will be answered: rest, then the owner asks again, `leader` or else the next member. */
+  /** Nothing under way will be answered. `leader` is who leads instead, if the member has said so. */
   onFailed(leader: ProcessId, host: ClientHost, ctx: Context): void {
-    this.pd.follow(leader);
-    if (this.idle) return;
-    this.rest(host, ctx);
+    if (!this.pd.follow(leader)) this.pd.onFailed(host, ctx);
+    // Two members that each name the other would otherwise be asked in turn without a pause.
+    else if (!this.isRedirected) this.startOver();
+    if (!this.idle) this.rest(host, ctx);
   }
 
   /** PD answered that it cannot. */
   onRefused(host: ClientHost, ctx: Context): void {
-    this.pd.tryNext();
+    this.pd.onFailed(host, ctx);
     this.rest(host, ctx);
   }
 
-  onRetry(): void {
-    this.resting = false;
+  /** Another member says who leads. True when the client turns to that one, and gives up what is under way. */
+  onLeaderNamed(leader: ProcessId): boolean {
+    const turns = this.pd.isInDoubt && this.pd.follow(leader);
+    if (turns) this.startOver();
+    return turns;
   }
 
-  overdue(nowUs: number, timeoutUs: number): boolean {
-    const late = (call: Call | null): boolean => call !== null && nowUs - call.sentAtUs >= timeoutUs;
-    return late(this.scan) || late(this.tso);
+  onTimer(timer: PdTimer, host: ClientHost, ctx: Context): void {
+    if (timer.kind === 'client.pd-discover') this.pd.onTimer(timer, this.resting || !this.idle, host, ctx);
+    else if (timer.kind === 'client.pd-retry' && timer.id === this.retryId) this.retryId = 0;
+  }
+
+  /** Sweeps are too far apart for this timeout, so a call that has used up half of it gets a timer. */
+  checkOverdue(host: ClientHost, ctx: Context): boolean {
+    const timeoutUs = pdTimeoutUs(this.config);
+    const dueUs = Math.min(this.scan?.sentAtUs ?? Infinity, this.tso?.sentAtUs ?? Infinity) + timeoutUs;
+    const leftUs = dueUs - ctx.monotonicUs();
+    if (leftUs <= 0) return true;
+    if (leftUs <= timeoutUs / 2 && dueUs !== this.watchedUs) {
+      this.watchedUs = dueUs;
+      host.wake(leftUs, { kind: 'client.pd-timeout' }, ctx);
+    }
+    return false;
   }
 
   clone(): PdLink {
@@ -115,15 +143,37 @@ export class PdLink {
     copy.scan = this.scan;
     copy.tso = this.tso;
     copy.failures = this.failures;
-    copy.resting = this.resting;
+    copy.retryId = this.retryId;
+    copy.isRedirected = this.isRedirected;
+    copy.watchedUs = this.watchedUs;
     return copy;
+  }
+
+  private get resting(): boolean {
+    return this.retryId !== 0;
+  }
+
+  private onAnswered(): void {
+    this.failures = 0;
+    this.isRedirected = false;
+    this.pd.onAnswered();
+  }
+
+  /** A new leader is asked at once. */
+  private startOver(): void {
+    this.scan = null;
+    this.tso = null;
+    this.failures = 0;
+    this.retryId = 0;
+    this.isRedirected = true;
   }
 
   private rest(host: ClientHost, ctx: Context): void {
     this.scan = null;
     this.tso = null;
-    if (this.resting) return;
-    this.resting = true;
-    host.wake(backoffUs('pdRpc', this.failures++, this.config, ctx.rng('client/backoff')), RETRY, ctx);
+    this.isRedirected = false;
+    this.retryId = host.nextId();
+    const waitUs = backoffUs('pdRpc', this.failures++, this.config, ctx.rng('client/backoff'));
+    host.wake(waitUs, { kind: 'client.pd-retry', id: this.retryId }, ctx);
   }
 }

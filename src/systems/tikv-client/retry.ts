@@ -49,6 +49,8 @@ export function onRegionError(call: Call, error: RegionError, routes: Routes): B
 
 function onNotLeader(call: Call, hint: number, routes: Routes): Backoff | null {
   if (hint !== 0 && hint !== call.store && routes.setLeader(call.region, hint)) {
+    // The followers have not missed their leader yet, or only this client is cut off from it.
+    if (!routes.stores.isReachable(hint)) return 'regionScheduling';
     call.hints++;
     // Two stores that each name the other would otherwise be asked in turn without end.
     return call.hints === 1 ? null : 'regionScheduling';

@@ -1,14 +1,26 @@
-import type { ProcessId, RegionId, StoreId } from '../../model/ids.ts';
+import type { ClientConfig } from '../../model/config.ts';
+import type { RegionId, StoreId } from '../../model/ids.ts';
 import type { Region, RegionEpoch } from '../../model/region.ts';
 import { isVoter, peerOnStore, sameEpoch } from '../../model/region.ts';
 import { RegionTable } from '../../model/region-table.ts';
+import { US_PER_S } from '../../model/time.ts';
+import type { Context } from '../../sim/actor.ts';
 import type { RegionRoute, ScanRegionsResponse } from '../pd/msg.ts';
+import { KnownStores } from './stores.ts';
+
+/** client-go: internal/locate/region_cache.go, regionCacheTTLSec and regionCacheTTLJitterSec. */
+const TTL_S = 600;
+const TTL_JITTER_S = 60;
+
+interface Route extends RegionRoute {
+  /** Monotonic µs; absent while all its stores have been reachable. */
+  readonly expiresAtUs?: number;
+}
 
 /** Where to send a request for a key now. */
 export interface Target {
   readonly region: Region;
   readonly store: StoreId;
-  readonly process: ProcessId;
 }
 
 /**
@@ -17,27 +29,44 @@ export interface Target {
  * only the first changes anything.
  */
 export class Routes {
-  private table = new RegionTable<RegionRoute>();
-  private processes = new Map<StoreId, ProcessId>();
+  private table = new RegionTable<Route>();
+  stores = new KnownStores();
 
-  /** Region, leader (or, with none known, the first voter) and its process; null: ask PD. */
+  /** Region and leader (or, with none known, the first voter); null: ask PD. */
   locate(encodedKey: string): Target | null {
     const row = this.table.find(encodedKey);
-    if (row === null) return null;
-    const { region } = row;
-    const store = row.leaderStore === 0 ? firstVoter(region) : row.leaderStore;
-    const process = this.processes.get(store);
-    return process === undefined ? null : { region, store, process };
+    return row === null ? null : this.targetOf(row);
   }
 
-  /** Null for a store nobody told us of. */
-  processOf(store: StoreId): ProcessId | null {
-    return this.processes.get(store) ?? null;
+  /**
+   * The same for an attempt that is about to leave. A route with an unreachable store expires even while it is in use: the other replicas
+   * answer, so no error would ever tell the client that PD has replaced that one (client-go#879).
+   */
+  use(encodedKey: string, config: ClientConfig, ctx: Context): Target | null {
+    const row = this.table.find(encodedKey);
+    if (row === null) return null;
+    const nowUs = ctx.monotonicUs();
+    if (nowUs >= (row.expiresAtUs ?? Infinity)) {
+      this.table.remove(row.region.id);
+      return null;
+    }
+    if (this.stores.reachesAll(row.region)) return this.targetOf(row);
+    this.stores.probeDue(row.region, config, ctx);
+    if (row.expiresAtUs === undefined) {
+      const ttlUs = (TTL_S + ctx.rng('client/route-ttl').below(TTL_JITTER_S)) * US_PER_S;
+      this.table.replace({ ...row, expiresAtUs: nowUs + Math.ceil(ttlUs / config.backoffRate) });
+    }
+    return this.targetOf(row);
+  }
+
+  private targetOf({ region, leaderStore }: Route): Target | null {
+    const store = leaderStore === 0 ? firstVoter(region) : leaderStore;
+    return this.stores.processOf(store) === null ? null : { region, store };
   }
 
   /** Takes PD's answer in. Of a Region known with this epoch the client has heard of the leader more recently. */
   learn(response: ScanRegionsResponse): void {
-    for (const { store, process } of response.stores) this.processes.set(store, process);
+    this.stores.learn(response);
     for (const route of response.routes) {
       if (response.failed !== undefined) this.forgetLost(route.region, response.failed);
       const known = this.table.byId(route.region.id);
@@ -67,7 +96,7 @@ export class Routes {
   setLeader(id: RegionId, leaderStore: StoreId): boolean {
     const row = this.table.byId(id);
     if (row === null || peerOnStore(row.region, leaderStore) === null) return false;
-    if (row.leaderStore !== leaderStore) this.table.replace({ region: row.region, leaderStore });
+    if (row.leaderStore !== leaderStore) this.table.replace({ ...row, leaderStore });
     return true;
   }
 
@@ -81,7 +110,7 @@ export class Routes {
     const voters = region.peers.filter(isVoter);
     const at = voters.findIndex((peer) => peer.storeId === triedStore);
     const next = voters[(at + 1) % Math.max(1, voters.length)];
-    if (next !== undefined) this.table.replace({ region, leaderStore: next.storeId });
+    if (next !== undefined) this.table.replace({ ...row, leaderStore: next.storeId });
   }
 
   /** Forgets a route that failed, unless it was renewed meanwhile: the next use asks PD. */
@@ -98,7 +127,7 @@ export class Routes {
   clone(): Routes {
     const copy = new Routes();
     copy.table = this.table.clone();
-    copy.processes = new Map(this.processes);
+    copy.stores = this.stores.clone();
     return copy;
   }
 }

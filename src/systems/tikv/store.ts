@@ -261,6 +261,9 @@ export class StoreActor implements Actor {
         wakeRegions(s, [m.region]);
         this.txn.onCommand(from, m, ctx);
         return;
+      case 'kv.health':
+        ctx.send(from, { kind: 'kv.health-response', bytes: m.bytes });
+        return;
       case 'cdc.register':
         this.cdc.onRegister(from, m, ctx);
         return;

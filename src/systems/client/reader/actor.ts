@@ -9,7 +9,7 @@ import { minTs } from '../../../model/ts.ts';
 import type { Ts } from '../../../model/ts.ts';
 import type { Failure } from '../../../model/words/clients.ts';
 import type { Context, Message, Timer } from '../../../sim/actor.ts';
-import type { GetReadState, GetReadStateResponse, ScanRegionsResponse } from '../../pd/msg.ts';
+import type { GetReadState, GetReadStateResponse } from '../../pd/msg.ts';
 import type { Answer, Call, CallSpec } from '../../tikv-client/call.ts';
 import type { Choice } from '../../tikv-client/caller.ts';
 import { nextAttempt } from '../../tikv-client/replicas.ts';
@@ -17,7 +17,7 @@ import type { Attempt } from '../../tikv-client/replicas.ts';
 import type { Target } from '../../tikv-client/routes.ts';
 import { workOf } from '../../tikv-client/txn/send.ts';
 import type { TxnWork } from '../../tikv-client/txn/work.ts';
-import type { KvGet, KvGetResponse, KvHealthResponse } from '../../tikv/msg.ts';
+import type { KvGet, KvGetResponse } from '../../tikv/msg.ts';
 import { ClientActor } from '../actor.ts';
 import type { ReadOnce, SetReads } from '../msg.ts';
 import type { Ending } from '../operation.ts';
@@ -25,7 +25,6 @@ import type { ClientOptions } from '../options.ts';
 import { ONE_OFF, Slot } from '../slot.ts';
 import type { OpSpec } from '../slot.ts';
 import { Oracle } from './oracle.ts';
-import { KnownStores } from './stores.ts';
 import { Tally } from './tally.ts';
 import { ReadsWorkload } from './workload.ts';
 import type { ReadSpec, ReadsSpec } from './workload.ts';
@@ -58,7 +57,6 @@ export class ReaderActor extends ClientActor {
   declare protected readonly options: ReaderOptions;
   tally = new Tally();
   recent = new RecentReads();
-  private stores = new KnownStores();
   oracle = new Oracle();
   private isPollingTso = false;
   /** The newest thing that went wrong. A read that is given up ends right after its own. */
@@ -87,8 +85,7 @@ export class ReaderActor extends ClientActor {
   }
 
   override receive(from: ProcessId, message: Message, ctx: Context): void {
-    const known = message as
-      ReadOnce | SetReads | KvHealthResponse | GetReadStateResponse | ScanRegionsResponse;
+    const known = message as ReadOnce | SetReads | GetReadStateResponse;
     switch (known.kind) {
       case 'client.read':
         this.begin(this.slots.takeOneOff(), this.reads.readOf([known.key], known.store), known.typed, ctx);
@@ -96,14 +93,10 @@ export class ReaderActor extends ClientActor {
       case 'client.set-reads':
         this.reads.change(known.change);
         return;
-      case 'kv.health-response':
-        this.stores.onHealthy(from);
-        return;
       case 'pd.get-read-state-response':
         this.oracle.onState(known);
         return;
       default:
-        if (known.kind === 'pd.scan-regions-response') this.stores.learn(known);
         super.receive(from, message, ctx);
     }
   }
@@ -112,7 +105,6 @@ export class ReaderActor extends ClientActor {
     // A wait for PD has no error of its own until the read is given up.
     if (timer.kind === 'client.sweep') this.noteWaitForPd(ctx);
     if (timer.kind === POLL.kind) this.poll(ctx);
-    else if (timer.kind === 'client.probe') this.stores.onProbeTimer(ctx);
     else if (timer.kind === 'client.next' && this.reads.isTooEarly(ctx.monotonicUs()))
       ctx.setTimer(LOOK_AGAIN_US, timer);
     else super.timer(timer, ctx);
@@ -126,7 +118,6 @@ export class ReaderActor extends ClientActor {
     const copy = super.clone() as ReaderActor;
     copy.tally = this.tally.clone();
     copy.recent = this.recent.clone();
-    copy.stores = this.stores.clone();
     copy.oracle = this.oracle.clone();
     copy.isPollingTso = this.isPollingTso;
     copy.trouble = this.trouble;
@@ -206,12 +197,13 @@ export class ReaderActor extends ClientActor {
     const attempt = this.attemptAfter(before, call, target, ctx);
     ctx.sometimes('read.no-replica-left', attempt === null, region.id);
     call.tries = attempt && ({ region, attempts: [...before, attempt] } satisfies Tries);
-    if (attempt !== null) {
-      const { key } = call.spec.body as KvGet;
-      this.recent.update(call.caller, { key, region: region.id, store: attempt.store });
-    }
     const isOfPast = readsPast(this.callerOf(call.caller));
     return attempt && { store: attempt.store, fields: { mode: attempt.mode, isOfPast } };
+  }
+
+  onSent({ caller, spec, region, store }: Call): void {
+    if (spec.body.kind === 'kv.get')
+      this.recent.update(caller, { key: (spec.body as KvGet).key, region, store });
   }
 
   private attemptAfter(before: readonly Attempt[], call: Call, target: Target, ctx: Context): Attempt | null {
@@ -220,7 +212,11 @@ export class ReaderActor extends ClientActor {
     if (pinned !== 0) return { store: pinned, mode: readsPast(slot) ? 'stale' : 'replica' };
     // client-go: txnkv/txnsnapshot/snapshot.go, DisableStaleReadMeetLock.
     const hasMetLock = (workOf(slot) as ReadWork).locked?.includes((call.spec.body as KvGet).key) === true;
-    const candidates = this.stores.candidates(target.region, this.options.reads.labels, ctx.monotonicUs());
+    const candidates = this.tikv.stores.candidates(
+      target.region,
+      this.options.reads.labels,
+      ctx.monotonicUs(),
+    );
     return nextAttempt(
       hasMetLock ? AT_LEADER : policy,
       candidates,
@@ -233,8 +229,6 @@ export class ReaderActor extends ClientActor {
   override onRetry(call: Call, failure: Failure, ctx: Context): void {
     this.note(this.callerOf(call.caller), failure, ctx);
     if (failure[1] === 'DataIsNotReady') this.recent.update(call.caller, { refusedBy: call.store });
-    if (failure[0] === 'failure.connection-lost') this.stores.onSilent(call.store, 0, ctx);
-    if (failure[0] === 'failure.timed-out') this.stores.onSilent(call.store, this.client.rpcTimeoutUs, ctx);
     const tries = call.tries as Tries | null;
     if (tries !== null)
       call.tries = {

@@ -4,7 +4,7 @@ import { physicalMs } from '../../../model/ts.ts';
 import type { Message as RaftMessage } from '../../../raft/index.ts';
 import type { Context, Message, Timer } from '../../../sim/actor.ts';
 import type { ReportSafeTs, TsoResponse } from '../../pd/msg.ts';
-import type { CheckLeaderResponse, KvGet, KvHealth, KvHealthResponse, SafePair } from '../msg.ts';
+import type { CheckLeaderResponse, KvGet, SafePair } from '../msg.ts';
 import type { ObservedCommand, ReplicaObserver } from '../raftstore/observers.ts';
 import type { Peer } from '../raftstore/peer.ts';
 import { leaseHolds } from '../raftstore/reads.ts';
@@ -18,7 +18,6 @@ import type { Region } from '../../../model/region.ts';
 import type { Ts } from '../../../model/ts.ts';
 import type { Held } from '../../../model/words/held.ts';
 
-const HEALTHY: KvHealthResponse = { kind: 'kv.health-response', bytes: 16 };
 const REPORT: Timer = { kind: 'safe-ts.report' };
 
 /** A stale read that is further beyond a leader's safe ts brings the next round forward. */
@@ -49,11 +48,8 @@ export class ReplicaReads implements ReplicaObserver {
 
   /** False when the message is for the rest of the store. */
   receive(from: ProcessId, message: Message, ctx: Context): boolean {
-    const m = message as KvGet | KvHealth | TsoResponse | CheckLeaderResponse;
+    const m = message as KvGet | TsoResponse | CheckLeaderResponse;
     switch (m.kind) {
-      case 'kv.health':
-        ctx.send(from, HEALTHY);
-        return true;
       case 'kv.get':
         if (m.mode === 'stale') return this.onStaleRead(from, m, ctx);
         return m.mode === 'replica' && this.onReplicaRead(from, m, ctx);

@@ -78,7 +78,7 @@ export interface KvGet extends KvRequest {
   readonly isOfPast?: boolean;
 }
 
-/** A reader asks whether a store that did not answer is back. */
+/** A client asks whether a store that did not answer is back. */
 export interface KvHealth extends Message {
   readonly kind: 'kv.health';
 }
@@ -273,4 +273,4 @@ export type TxnResponse =
   | KvFlashbackResponse
   | KvTxnHeartBeatResponse;
 
-export type TxnMessage = TxnReadMessage | TxnCommandMessage | TxnResponse;
+export type TxnMessage = TxnReadMessage | TxnCommandMessage | TxnResponse | KvHealth;

@@ -11,6 +11,7 @@ import type { SinkError } from '../../../../model/words/servers.ts';
 import type { Message } from '../../../../sim/actor.ts';
 import type { TsoRequest, TsoResponse } from '../../../pd/msg.ts';
 import type { ExecuteTxn, ExecuteTxnResponse } from '../../../sql-server/msg.ts';
+import { pdTimeoutUs } from '../../../tikv-client/pd-link.ts';
 import { requestNumber } from '../../capture-context.ts';
 import type { CaptureContext } from '../../capture-context.ts';
 import type { MountedRow } from '../../ddl/mounter.ts';
@@ -237,7 +238,7 @@ export class SqlSink implements SpanSink {
   private askTs(context: CaptureContext): void {
     const { ctx, env } = context;
     const nowUs = ctx.monotonicUs();
-    if (this.asked.id !== 0 && nowUs - this.asked.atUs < env.config.client.rpcTimeoutUs) return;
+    if (this.asked.id !== 0 && nowUs - this.asked.atUs < pdTimeoutUs(env.config.client)) return;
     this.asked = { id: context.ids.next(), atUs: nowUs };
     const ask: TsoRequest = { kind: 'pd.tso-request', bytes: 24, id: this.asked.id, count: 1 };
     ctx.send(env.upstreamPd, ask);
