@@ -52,6 +52,12 @@ export const SERVER_LIMITS = {
    * (tikv: components/raftstore/src/store/peer.rs).
    */
   'read.waiting-pairs': { usual: 128, least: 1 },
+  /** Bytes at which a batch of a transaction's keys is closed. client-go: `TxnCommitBatchSize`. */
+  'txn.batch-bytes': { usual: 16_384, least: 1 },
+  /** Batches of one transaction that are under way at once. client-go: `CommitterConcurrency`. */
+  'txn.commit-concurrency': { usual: 128, least: 1 },
+  /** The most keys of an async commit. client-go allows 256 keys and 4 KiB of them, which is 215 record keys. */
+  'txn.async-keys': { usual: 215, least: 1 },
   /** Keys that one log entry of a flashback rewrites. */
   'txn.flashback-batch': { usual: 256, least: 1 },
   /** Entries that an incremental scan reads in one chunk. It gives way to other work between chunks. */
@@ -95,9 +101,11 @@ export const SERVER_LIMITS = {
   /** Tries of a schema change in an SQL target (tiflow: cdc/sink/ddlsink/mysql/). */
   'sink.ddl-tries': { usual: 20, least: 1 },
   /**
-   * Rows after which an SQL sink divides a transaction, if it need not keep it atomic. TiCDC divides by size instead, at 256
-   * KiB.
+   * Bytes after which an SQL sink divides a transaction, if it need not keep it atomic
+   * (tiflow: cdc/processor/sinkmanager/tasks.go).
    */
+  'sink.sql-txn-bytes': { usual: 262_144, least: 1 },
+  /** Rows after which it does so too. Modelled: TiCDC counts the size of a row in memory, which is large even for a short one. */
   'sink.sql-txn-rows': { usual: 1_024, least: 1 },
   /** Waiting transactions that an SQL sink considers for a free connection. Those behind them wait longer. */
   'sink.sql-look-ahead': { usual: 1_024, least: 1 },

@@ -18,7 +18,8 @@ export function nearest(word: string, candidates: readonly string[], limit = 3):
 
 /** `(did you mean a, b?)` with a leading space, or the empty string when nothing is near. */
 export function didYouMean(word: string, candidates: readonly string[]): string {
-  const near = nearest(word, candidates);
+  // A name that is right in another place is no suggestion for itself.
+  const near = candidates.includes(word) ? [] : nearest(word, candidates);
   return near.length === 0 ? '' : ` (did you mean ${near.join(' or ')}?)`;
 }
 

@@ -1,4 +1,5 @@
 import type { ZoneId, ClusterName, ProcessId } from '../../model/ids.ts';
+import { captureConfig } from '../../scenario/document/capture-config.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { rawDelaysOf } from '../../scenario/document/raw-delays.ts';
 import type { Process } from '../../sim/process.ts';
@@ -80,7 +81,8 @@ export function startReversedChangefeed(
   scenario: ScenarioDoc,
   world: World,
 ): void {
-  const { config, rules } = scenario;
+  const { rules } = scenario;
+  const config = captureConfig(scenario);
   const zone = zoneOf('recovery', scenario);
   const builder = new Builder(scenario, world);
   const capture = new CaptureActor({

@@ -2,6 +2,7 @@ import { AssertionError } from '../../base/assert.ts';
 import type { CaptureRow } from '../../model/frame.ts';
 import { type ZoneId, captureProcess, type ChangefeedId, type ProcessId } from '../../model/ids.ts';
 import { TS_ZERO } from '../../model/ts.ts';
+import { captureConfig } from '../../scenario/document/capture-config.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { rawDelaysOf } from '../../scenario/document/raw-delays.ts';
 import type { Process } from '../../sim/process.ts';
@@ -46,7 +47,7 @@ function addCapture(
   // Each begins with another one, as clients of etcd spread over its members.
   const turned = etcdMembers.map((_, n) => etcdMembers[(index + n) % etcdMembers.length] ?? '');
   const actor = new CaptureActor({
-    ...{ process, zone, config: scenario.config, rules: scenario.rules, changefeeds },
+    ...{ process, zone, config: captureConfig(scenario), rules: scenario.rules, changefeeds },
     ...{ etcd: turned[0] ?? '', etcdMembers: turned },
     ...{ upstreamPd: UPSTREAM_PD, recoveryPd: RECOVERY_PD },
     safeIntervalFor: rawDelaysOf(scenario).safeIntervalFor,

@@ -22,8 +22,9 @@ export const TICDC = {
    */
   sessionTtlUs: rhythm(10 * US_PER_S, 3 * US_PER_S),
   /**
-   * How long the owner leaves the spans of a capture alone after its lease has ended. TiKV-CDC does not wait. TiCDC waits half
-   * a session TTL, and at least 5 s (tiflow: pkg/orchestrator/reactor_state.go).
+   * How long the owner leaves the spans of a capture alone after its lease has ended. 0 means as the real system does. With raw
+   * keys that is TiKV-CDC, which does not wait. With tables it is TiCDC, which waits half a session TTL and at least 5 s
+   * (tiflow: pkg/orchestrator/reactor_state.go), or a tenth of that on fast timers.
    */
   captureRemoveTtlUs: time(0),
   /** How often the owner does its round of work on each changefeed. TiKV-CDC: `owner-flush-interval`. */
@@ -63,13 +64,13 @@ export const TICDC = {
   /** How often the owner evens out the spans among the captures. TiCDC: `check-balance-interval`. */
   balanceIntervalUs: rhythm(60 * US_PER_S, 6 * US_PER_S),
   /**
-   * When a Region's resolved ts has not risen for this long, a capture looks for stuck locks in it (R-RESOLVE-STUCK-LOCKS). As
-   * in TiCDC's puller before 8.1.
+   * When a Region's resolved ts has not risen for this long, a capture looks for stuck locks in it (R-RESOLVE-STUCK-LOCKS).
+   * TiCDC: `resolveLockFence` (tiflow: cdc/puller/multiplexing_puller.go).
    */
-  resolveLockLagUs: rhythm(20 * US_PER_S, 2 * US_PER_S),
-  /** How often a capture looks for Regions whose resolved ts is stuck. As in TiCDC's puller before 8.1. */
+  resolveLockLagUs: rhythm(4 * US_PER_S, 2 * US_PER_S),
+  /** How often a capture looks for Regions whose resolved ts is stuck. TiCDC: `resolveLockTickInterval`. */
   resolveLockTickUs: rhythm(2 * US_PER_S, 200 * US_PER_MS),
-  /** The least time between two searches for stuck locks in one Region. As in TiCDC's puller before 8.1. */
+  /** The least time between two searches for stuck locks in one Region. TiCDC: `resolveLockMinInterval`. */
   resolveLockIntervalUs: rhythm(10 * US_PER_S, 1 * US_PER_S),
   /**
    * How long PD keeps the versions that a changefeed needs, if the owner does not ask again (R-GC-SAFEPOINT). TiCDC: `gc-ttl`.

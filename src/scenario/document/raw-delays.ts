@@ -9,9 +9,9 @@ import type { ScenarioDoc } from './document.ts';
  * Which of RawKV's two delays a document pays (docs/protocols/timestamps.md#who-pays-for-raw-keys). Commands have no say: one that is
  * added to a run must not change its past.
  */
-export function rawDelaysOf({ workload, cluster, config }: ScenarioDoc): RawDelays {
-  const hasRawKeys = workload.length === 0 ? cluster.tables === undefined : workload.some(writesRawKeys);
-  const { causalTs, cdc, ticdc } = config;
+export function rawDelaysOf(scenario: ScenarioDoc): RawDelays {
+  const hasRawKeys = usesRawKeys(scenario);
+  const { causalTs, cdc, ticdc } = scenario.config;
   const cachesTimestamps =
     hasRawKeys ||
     // Only a cache has a timestamp at hand when the quorum answers.
@@ -30,6 +30,10 @@ export function rawDelaysUs(scenario: ScenarioDoc): { cachedUs: number; safeInte
     cachedUs: cachesTimestamps ? aheadUs : 0,
     safeIntervalUs: safeIntervalFor === 'none' ? 0 : ticdc.safeIntervalUs,
   };
+}
+
+export function usesRawKeys({ workload, cluster }: ScenarioDoc): boolean {
+  return workload.length === 0 ? cluster.tables === undefined : workload.some(writesRawKeys);
 }
 
 /** The document has set it: the value is that of neither production nor fast timers. */

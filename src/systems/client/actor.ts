@@ -326,8 +326,18 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
     ctx.trace({ kind: 'client.answered', client: this.process, request, typed, answer });
   }
 
+  background({ spec, work, request }: Slot, ctx: Context): Slot {
+    const deadlineUs = ctx.monotonicUs() + ctx.limit('client.op-seconds') * US_PER_S;
+    return Object.assign(this.slots.takeOneOff(), { isBackground: true, spec, work, request, deadlineUs });
+  }
+
   end(slot: Slot, how: Ending, ctx: Context): void {
     this.tikv.forget(slot);
+    if (slot.isBackground) {
+      slot.isBackground = false;
+      this.slots.giveBack(slot);
+      return;
+    }
     slot.busy = false;
     this.busy--;
     if (operationOf(slot.spec).writeOf(slot) !== null)
@@ -375,7 +385,7 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
 
   onGaveUp(call: Call, error: Failure, ctx: Context): void {
     const slot = this.callerOf(call.caller);
-    this.givenUp.add(ctx.monotonicUs() - slot.invokedAtUs);
+    if (slot.busy) this.givenUp.add(ctx.monotonicUs() - slot.invokedAtUs);
     ctx.sometimes('limit.client.op-seconds', slot.deadlineUs - ctx.monotonicUs() < US_PER_S);
     operationOf(slot.spec).onGaveUp(slot, call, error, this, ctx);
   }
@@ -405,8 +415,8 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
   }
 
   onRetry({ caller, attempts: attempt }: Call, error: Failure, ctx: Context): void {
-    const { request } = this.callerOf(caller);
-    ctx.trace({ kind: 'client.retried', client: this.process, request, error, attempt });
+    const { request, busy } = this.callerOf(caller);
+    if (busy) ctx.trace({ kind: 'client.retried', client: this.process, request, error, attempt });
   }
 
   wake(us: number, timer: ClientTimer, ctx: Context): void {

@@ -29,6 +29,8 @@ export interface OperationHost {
   askTs(slot: Slot, ctx: Context): void;
   /** `onWake` follows after so long, unless the operation has ended. */
   sleep(slot: Slot, us: number, ctx: Context): void;
+  /** Another slot that goes on with the operation's work, with a deadline of its own. Nobody waits for it, and it is not counted. */
+  background(slot: Slot, ctx: Context): Slot;
   /** The operation is over; calls still under way are forgotten. */
   end(slot: Slot, how: Ending, ctx: Context): void;
   /** What the console tells the person who typed it; nothing for a workload. Before `end`. */

@@ -25,6 +25,8 @@ export class Slot {
   dueUs = 0;
 
   busy = false;
+  /** It tidies up after an operation that has ended. Such a slot is not busy. */
+  isBackground = false;
   spec: OpSpec = NOTHING;
   /** How far the operation is: its kind's own record, replaced and never changed. */
   work: object | null = null;
@@ -52,6 +54,7 @@ export class Slot {
     copy.made = this.made;
     copy.dueUs = this.dueUs;
     copy.busy = this.busy;
+    copy.isBackground = this.isBackground;
     copy.spec = this.spec;
     copy.work = this.work;
     copy.request = this.request;

@@ -5,6 +5,7 @@ import { encodeRawKey, isTableKey } from '../../model/key.ts';
 import { rangeContains, rangesOverlap, type KeyRange } from '../../model/region.ts';
 import { LOGICAL_PER_TICK, TS_ZERO, type Ts } from '../../model/ts.ts';
 import type { Held } from '../../model/words/held.ts';
+import type { SinkError } from '../../model/words/servers.ts';
 import type { ScanRegions, ScanRegionsResponse } from '../pd/msg.ts';
 import type { CdcDeregister, CdcError, CdcEventBatch, CdcRegister } from '../tikv/msg.ts';
 import { blameOf, type Subscription, type RegionTask } from './subscription.ts';
@@ -49,6 +50,8 @@ interface QueuedRetry {
  */
 export class KvClient {
   readonly range: KeyRange;
+  /** Once it is set, the frontier stands still until the changefeed starts over. */
+  failure: SinkError | null = null;
   private lock: RangeLock;
   private spanFrontier: SpanFrontier;
   private byRequest = new Map<number, Subscription>();
@@ -132,6 +135,8 @@ export class KvClient {
     }
     for (const each of message.txns ?? []) {
       if (!this.isMine(each.key)) continue;
+      if (subscription.matcher.isUnmatched(each, subscription.initialized))
+        this.failure = ['sink.error', 'ErrPrewriteNotMatch'];
       const row = subscription.matcher.take(each, subscription.initialized);
       if (row !== null) sorter.push(row, rules);
     }
@@ -151,7 +156,7 @@ export class KvClient {
     if (subscription === undefined || (!subscription.initialized && ruleOn(rules, R_NO_RTS_BEFORE_INIT)))
       return;
     const lowered = lowerTs(ts, this.safeIntervalUs(context.env));
-    if (lowered <= subscription.resolved) return;
+    if (lowered <= subscription.resolved || this.failure !== null) return;
     subscription.published = ts;
     subscription.resolved = lowered;
     subscription.risenUs = context.ctx.monotonicUs();
@@ -214,6 +219,7 @@ export class KvClient {
 
   clone(): KvClient {
     const copy = new KvClient(this.table, this.changefeed, this.span, TS_ZERO, this.wishes);
+    copy.failure = this.failure;
     copy.lock = this.lock.clone();
     copy.spanFrontier = this.spanFrontier.clone();
     for (const [id, subscription] of this.byRequest)

@@ -4,7 +4,8 @@ import type { ClientConfig } from '../../model/config.ts';
 import type { ProcessId, RegionId } from '../../model/ids.ts';
 import { encodeRawKey } from '../../model/key.ts';
 import type { Region } from '../../model/region.ts';
-import { TS_ZERO } from '../../model/ts.ts';
+import { US_PER_MS } from '../../model/time.ts';
+import { composeTs, minTs, physicalMs, TS_ZERO } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { Message } from '../../sim/actor.ts';
 import type { KvScanLock, KvScanLockResponse, LockInfo, TxnResponse, Unrouted } from '../tikv/msg.ts';
@@ -30,10 +31,17 @@ const TIME_QUESTION: Question = {
   ...{ scan: null, startTs: TS_ZERO },
 };
 
+/** A search of a Region for the locks of transactions that began up to `upTo`. `nowTs` is PD's time when it began. */
+interface Scan {
+  readonly region: Region;
+  readonly upTo: Ts;
+  readonly nowTs: Ts;
+}
+
 /** What is asked: for the locks of a Region, or about one transaction. It is never given up. */
 interface Question extends Caller {
-  /** The Region that is scanned, and the time at which its locks were asked for; null: it is about a transaction. */
-  readonly scan: { readonly region: Region; readonly nowTs: Ts } | null;
+  /** Null: it is about a transaction. */
+  readonly scan: Scan | null;
   readonly startTs: Ts;
 }
 
@@ -118,13 +126,16 @@ export class LockResolver {
     return index === TIME ? TIME_QUESTION : must(this.questions.get(index), 'question');
   }
 
-  /** PD's time: locks of transactions that have begun by now are looked for. */
+  /** PD's time. Locks far above the resolved ts do not hold it, and are left alone (tiflow: cdc/puller/multiplexing_puller.go). */
   onTime(nowTs: Ts, subscriptions: Iterable<Subscription>, context: CaptureContext): void {
     this.askedTime = false;
-    for (const region of this.stuck(subscriptions, context)) {
+    const lagMs = Math.floor(context.env.config.ticdc.resolveLockLagUs / US_PER_MS);
+    for (const { task, published } of this.stuck(subscriptions, context)) {
+      const { region } = task;
+      const upTo = minTs(nowTs, composeTs(physicalMs(published) + lagMs, 0));
       this.lookedUs.set(region.id, context.ctx.monotonicUs());
       this.scanning.add(region.id);
-      this.scan(region, '', nowTs, context);
+      this.scan({ region, upTo, nowTs }, '', context);
     }
   }
 
@@ -132,7 +143,7 @@ export class LockResolver {
     const { scan, startTs } = this.question(index);
     this.questions.delete(index);
     if (message.kind === 'kv.scan-lock-response') {
-      if (scan !== null) this.onLocks(scan.region, scan.nowTs, message, context);
+      if (scan !== null) this.onLocks(scan, message, context);
       return;
     }
     const known = this.inquiries.get(startTs);
@@ -151,41 +162,38 @@ export class LockResolver {
     }
   }
 
-  /** Regions whose resolved ts stands still and which are due for a look, each once. */
-  private stuck(subscriptions: Iterable<Subscription>, context: CaptureContext): readonly Region[] {
+  /** One subscription of each Region whose resolved ts stands still and which is due for a look. */
+  private stuck(subscriptions: Iterable<Subscription>, context: CaptureContext): readonly Subscription[] {
     const { resolveLockLagUs, resolveLockIntervalUs } = context.env.config.ticdc;
     const nowUs = context.ctx.monotonicUs();
-    const found = new Map<RegionId, Region>();
-    for (const { initialized, risenUs, task } of subscriptions) {
+    const found = new Map<RegionId, Subscription>();
+    for (const subscription of subscriptions) {
+      const { initialized, risenUs, task } = subscription;
       if (!initialized || nowUs - risenUs < resolveLockLagUs) continue;
       const { region } = task;
       const rested = nowUs - (this.lookedUs.get(region.id) ?? -Infinity) >= resolveLockIntervalUs;
-      if (rested && !this.scanning.has(region.id)) found.set(region.id, region);
+      if (rested && !this.scanning.has(region.id)) found.set(region.id, subscription);
     }
     return [...found.values()];
   }
 
-  private scan(region: Region, startKey: string, nowTs: Ts, context: CaptureContext): void {
-    const encodedKey = startKey === '' ? region.startKey : encodeRawKey(startKey);
+  private scan(scan: Scan, startKey: string, context: CaptureContext): void {
+    const encodedKey = startKey === '' ? scan.region.startKey : encodeRawKey(startKey);
     const limit = context.ctx.limit('ticdc.lock-page');
-    const body = { kind: 'kv.scan-lock', startKey, ts: nowTs, limit } as const;
-    this.ask(encodedKey, body, { scan: { region, nowTs }, startTs: TS_ZERO }, context);
+    const body = { kind: 'kv.scan-lock', startKey, ts: scan.upTo, limit } as const;
+    this.ask(encodedKey, body, { scan, startTs: TS_ZERO }, context);
   }
 
-  private onLocks(
-    region: Region,
-    nowTs: Ts,
-    { locks, keyError }: KvScanLockResponse,
-    context: CaptureContext,
-  ): void {
+  private onLocks(scan: Scan, { locks, keyError }: KvScanLockResponse, context: CaptureContext): void {
     const { capture } = context.env;
-    const found = { capture, region: region.id, ts: nowTs, locks: locks.length };
+    const { region, nowTs } = scan;
+    const found = { capture, region: region.id, ts: scan.upTo, locks: locks.length };
     if (keyError === null) context.ctx.trace({ kind: 'puller.locks-scanned', ...found });
     for (const lock of locks) this.onLock(lock, nowTs, context);
     const last = context.ctx.reaches('ticdc.lock-page', locks.length, region.id) ? locks.at(-1) : undefined;
     // A lock on its way into the log refuses the scan: the next look will find it there.
     if (last === undefined) this.scanning.delete(region.id);
-    else this.scan(region, last.key, nowTs, context);
+    else this.scan(scan, last.key, context);
   }
 
   private onLock(lock: LockInfo, nowTs: Ts, context: CaptureContext): void {

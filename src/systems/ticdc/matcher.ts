@@ -12,6 +12,11 @@ export class Matcher {
   private held = new Map<string, CdcTxnRow>();
   private early: CdcTxnRow[] = [];
 
+  /** A commit came after the scan, and its value never did. Going on would lose the row (tiflow: cdc/kv/shared_region_worker.go). */
+  isUnmatched({ phase, startTs, key }: CdcTxnRow, initialized: boolean): boolean {
+    return initialized && phase === 'commit' && !this.held.has(`${startTs} ${key}`);
+  }
+
   /** Locks whose end is not known yet. */
   get size(): number {
     return this.held.size;

@@ -269,7 +269,7 @@ export class Table {
 
   status(nowUs: number): TableStatus {
     const { stateNow: state, flushed: checkpoint, resolved } = this;
-    const error = this.sink?.failure ?? null;
+    const error = this.sink?.failure ?? this.kv.failure;
     const { id: span, table } = this.span;
     const status = {
       span,

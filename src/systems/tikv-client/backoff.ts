@@ -49,8 +49,8 @@ function policyOf(kind: Backoff, config: ClientConfig): Policy {
     case 'txnLock':
       return jittered(100, 3_000);
     case 'txnLockFast':
-      // As short as the first steps above, which are never scaled.
-      return { ...jittered(100, 3_000), baseUs: 2 * US_PER_MS };
+      // client-go: kv/variables.go. It is about as long as a commit, which fast timers do not shorten.
+      return { ...jittered(100, 3_000), baseUs: 10 * US_PER_MS };
     case 'pdRpc':
       return jittered(500, 3_000);
   }

@@ -45,9 +45,9 @@ export class TikvClient {
     this.pdLink = new PdLink(new PdDiscovery(pd), config);
   }
 
-  /** Nothing of PD's is waited for. */
+  /** Nothing is waited for. */
   get idle(): boolean {
-    return this.pdLink.idle && !this.tsQueue.waits;
+    return this.calls.size === 0 && this.pdLink.idle && !this.tsQueue.waits;
   }
 
   /** The member of PD that it talks to. */

@@ -45,6 +45,8 @@ export interface WriteRecord {
   readonly shortValue: string | null;
   /** A transaction with this commit ts as its start ts was rolled back too. */
   readonly overlappedRollback: boolean;
+  /** That mark was added after the commit. TiKV tells such a record by its GC fence. */
+  readonly isRewritten?: boolean;
   readonly source?: Lock['source'];
 }
 
@@ -56,6 +58,7 @@ const MIN_COMMIT_TS = 'c';
 const TXN_SOURCE = 's';
 const ASYNC_COMMIT = 'a';
 const OVERLAPPED_ROLLBACK = 'R';
+const REWRITTEN = 'F';
 
 export function encodeLock(lock: Lock): string {
   let out = LOCK_CODES[lock.type] + text(lock.primary) + varint(lock.startTs) + varint(lock.ttlMs);
@@ -98,6 +101,7 @@ export function encodeWrite(write: WriteRecord): string {
   if (write.shortValue !== null) out += SHORT_VALUE + text(write.shortValue);
   if (write.source !== undefined) out += TXN_SOURCE + varint(write.source);
   if (write.overlappedRollback) out += OVERLAPPED_ROLLBACK;
+  if (write.isRewritten === true) out += REWRITTEN;
   return out;
 }
 
@@ -108,13 +112,15 @@ export function decodeWrite(bytes: string): WriteRecord {
   let shortValue: string | null = null;
   let source: number | undefined;
   let overlappedRollback = false;
+  let isRewritten = false;
   while (!reader.done) {
     const field = reader.char();
     if (field === SHORT_VALUE) shortValue = reader.text();
     else if (field === TXN_SOURCE) source = reader.varint();
+    else if (field === REWRITTEN) isRewritten = true;
     else overlappedRollback = field === OVERLAPPED_ROLLBACK;
   }
-  return { type, startTs, shortValue, overlappedRollback, source };
+  return { type, startTs, shortValue, overlappedRollback, isRewritten, source };
 }
 
 /** The key of a version: newer ones sort first. */

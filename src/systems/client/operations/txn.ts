@@ -7,6 +7,7 @@ import type { CallSpec } from '../../tikv-client/call.ts';
 import type { Ending, TxnHost, TxnNews, TxnPlan, TxnWrite } from '../../tikv-client/txn/host.ts';
 import { workOf } from '../../tikv-client/txn/send.ts';
 import { transaction } from '../../tikv-client/txn/transaction.ts';
+import { waitsForTs } from '../../tikv-client/txn/work.ts';
 import type { OperationHost, OperationKind } from '../operation.ts';
 import type { Slot } from '../slot.ts';
 import { mayWrite, mutationsOf } from './txn-program.ts';
@@ -16,9 +17,9 @@ import type { TxnSpec } from './txn-program.ts';
 export const txn: OperationKind = {
   writeOf: (slot) => (mayWrite(specOf(slot)) ? { op: 'txn', key: specOf(slot).reads[0] ?? '' } : null),
   awaitedKey: (slot) => {
-    const { phase, items } = workOf(slot);
-    if (phase === 'start-ts' || phase === 'commit-ts') return null;
-    return items.find(({ state }) => state !== 'done')?.key ?? null;
+    const work = workOf(slot);
+    const item = waitsForTs(work) ? undefined : work.items.find(({ state }) => state !== 'done');
+    return item?.obstacle?.lock.key ?? item?.key ?? null;
   },
   begin: (slot, host, ctx) => transaction.begin(slot, new WorkloadTxn(host), ctx),
   onTs: (slot, ts, host, ctx) => transaction.onTs(slot, ts, new WorkloadTxn(host), ctx),
@@ -26,6 +27,8 @@ export const txn: OperationKind = {
     transaction.onAnswer(slot, call, answer, new WorkloadTxn(host), ctx),
   onGaveUp: (slot, call, error, host, ctx) =>
     transaction.onGaveUp(slot, call, error, new WorkloadTxn(host), ctx),
+  onScattered: (slot, call, range, host, ctx) =>
+    transaction.onScattered(slot, call, range, new WorkloadTxn(host), ctx),
   onNoTs: (slot, error, host, ctx) => transaction.onNoTs(slot, error, new WorkloadTxn(host), ctx),
   onWake: (slot, host, ctx) => transaction.onWake(slot, new WorkloadTxn(host), ctx),
 };
@@ -63,6 +66,10 @@ class WorkloadTxn implements TxnHost {
 
   sleep(slot: Slot, us: number, ctx: Context): void {
     this.host.sleep(slot, us, ctx);
+  }
+
+  background(slot: Slot, ctx: Context): Slot {
+    return this.host.background(slot, ctx);
   }
 
   end(slot: Slot, how: Ending, ctx: Context): void {

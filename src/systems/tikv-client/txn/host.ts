@@ -13,7 +13,7 @@ export type Ending = 'acked' | 'failed' | 'unknown';
 export interface TxnPlan {
   /** Read as of its start, before anything is written. */
   readonly reads: readonly string[];
-  /** How long its locks are left alone, ms, unless it says that it is alive. */
+  /** How long its locks are left alone at least, ms. Its size and its heartbeats lengthen that. */
   readonly lockTtlMs: number;
   readonly asyncCommit: boolean;
   /** Says at half its TTL that it is alive, as client-go does for large transactions only. */
@@ -53,13 +53,15 @@ export interface TxnHost {
   /** The primary is committed before the others (R-TXN-PRIMARY-FIRST). */
   readonly primaryFirst: boolean;
   planOf(caller: TxnCaller): TxnPlan;
-  /** What to write, given what was read; the first is the primary. Nothing: the transaction ends. */
+  /** What to write, given what was read. Nothing: the transaction ends. */
   writesOf(caller: TxnCaller, values: readonly (string | null)[]): readonly TxnWrite[];
   call(caller: TxnCaller, spec: CallSpec, ctx: Context): void;
   /** Cancels the calls under way: none is sent again, and their answers are ignored. */
   cancel(caller: TxnCaller): void;
   askTs(caller: TxnCaller, ctx: Context): void;
   sleep(caller: TxnCaller, us: number, ctx: Context): void;
+  /** Another caller, which takes over the work of this one and goes on after it has ended; null for a host that must write nothing more. */
+  background(caller: TxnCaller, ctx: Context): TxnCaller | null;
   tell(caller: TxnCaller, news: TxnNews, ctx: Context): void;
   end(caller: TxnCaller, how: Ending, ctx: Context): void;
 }

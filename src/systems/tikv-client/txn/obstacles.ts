@@ -1,4 +1,5 @@
-import { TS_ZERO } from '../../../model/ts.ts';
+import { US_PER_MS } from '../../../model/time.ts';
+import { physicalMs, TS_ZERO } from '../../../model/ts.ts';
 import type { Context } from '../../../sim/actor.ts';
 import type { KvCheckSecondaryLocksResponse, KvCheckTxnStatusResponse, LockInfo } from '../../tikv/msg.ts';
 import { backoffUs } from '../backoff.ts';
@@ -25,23 +26,21 @@ import type { TxnWork } from './work.ts';
 /** What follows: wait for an answer, try the key again, or there is no time left. */
 export type Next = 'wait' | 'retry' | 'late';
 
+/** Deals with the transaction of the first lock. The next attempt meets those of others. */
 export function onObstacle(
   caller: TxnCaller,
   index: number,
-  lock: LockInfo,
+  locks: readonly [LockInfo, ...LockInfo[]],
   host: TxnHost,
   ctx: Context,
 ): void {
   const work = workOf(caller);
-  host.tell(caller, { type: 'blocked', key: work.items[index]?.key ?? '', lockTs: lock.startTs }, ctx);
+  const [lock] = locks;
+  host.tell(caller, { type: 'blocked', key: lock.key, lockTs: lock.startTs }, ctx);
   caller.work = withItem(work, index, { state: 'blocked' });
-  take(
-    caller,
-    index,
-    inquire(lock, work.phase === 'read' ? work.startTs : TS_ZERO, nowTs(work, ctx)),
-    host,
-    ctx,
-  );
+  const { inquiry, asks } = inquire(lock, work.phase === 'read' ? work.startTs : TS_ZERO, nowTs(work, ctx));
+  const keys = locks.filter(({ startTs }) => startTs === lock.startTs).map(({ key }) => key);
+  take(caller, index, { inquiry: { ...inquiry, keys }, asks }, host, ctx);
 }
 
 export function onStatus(
@@ -61,12 +60,12 @@ export function onStatus(
   }
   // TxnNotFound: the primary is not there yet.
   ctx.sometimes('txn.primary-not-there-yet', status.lock === null);
-  if (status.lock === null) return sleepOnLock(caller, index, host, ctx);
+  if (status.lock === null) return sleepOnLock(caller, index, obstacle.lock, host, ctx);
   if (work.phase === 'read' && status.action === 'MinCommitTsPushed') {
     caller.work = { ...work, bypass: [...work.bypass, status.lock.startTs] } satisfies TxnWork;
     return 'retry';
   }
-  return sleepOnLock(caller, index, host, ctx);
+  return sleepOnLock(caller, index, status.lock, host, ctx);
 }
 
 export function onSecondary(
@@ -102,11 +101,15 @@ function take(caller: TxnCaller, index: number, { inquiry, asks }: Step, host: T
   for (const { key, body } of asks) send(caller, index, key, body, host, ctx);
 }
 
-/** Waits before looking at a locked key again. */
-function sleepOnLock(caller: TxnCaller, index: number, host: TxnHost, ctx: Context): Next {
+/** Waits before looking at a locked key again, at most until the lock expires. */
+function sleepOnLock(caller: TxnCaller, index: number, lock: LockInfo, host: TxnHost, ctx: Context): Next {
   const work = workOf(caller);
   const kind = work.phase === 'read' ? 'txnLockFast' : 'txnLock';
-  const waitUs = backoffUs(kind, work.waits, host.client, ctx.rng('client/backoff'));
+  const leftMs = Math.max(0, physicalMs(lock.startTs) + lock.ttlMs - physicalMs(nowTs(work, ctx))) + 1;
+  const waitUs = Math.min(
+    leftMs * US_PER_MS,
+    backoffUs(kind, work.waits, host.client, ctx.rng('client/backoff')),
+  );
   if (ctx.monotonicUs() + waitUs >= caller.deadlineUs) return 'late';
   caller.work = withItem({ ...work, waits: work.waits + 1 }, index, { state: 'asleep' });
   host.sleep(caller, waitUs, ctx);

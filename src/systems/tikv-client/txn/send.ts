@@ -3,7 +3,9 @@ import { composeTs, physicalMs } from '../../../model/ts.ts';
 import type { Ts } from '../../../model/ts.ts';
 import type { Context } from '../../../sim/actor.ts';
 import type { KvGet, TxnCommandMessage, Unrouted } from '../../tikv/msg.ts';
+import type { CallSpec } from '../call.ts';
 import type { TxnCaller, TxnHost } from './host.ts';
+import { KEY_BYTES, totalBytes } from './sizes.ts';
 import { FRESH } from './work.ts';
 import type { TxnWork } from './work.ts';
 
@@ -14,7 +16,7 @@ const REQUEST_BYTES = 64;
 /** A request without what the core fills in. */
 export type KvBody = Unrouted<KvGet | TxnCommandMessage>;
 
-/** One call about one key; `tag` is the item it belongs to. */
+/** One call to the Region of `key`; `tag` is the item it belongs to. */
 export function send(
   caller: TxnCaller,
   tag: number,
@@ -23,19 +25,28 @@ export function send(
   host: TxnHost,
   ctx: Context,
 ): void {
-  const bytes = REQUEST_BYTES + key.length;
-  const readOnly = body.kind === 'kv.get';
-  host.call(
-    caller,
-    { encodedKey: encodeRawKey(key), body: { bytes, ...body }, readOnly, tag, pinned: 0 },
-    ctx,
-  );
+  const isPrewrite = body.kind === 'kv.prewrite';
+  const keys = isPrewrite ? body.mutations.map((each) => each.key) : 'keys' in body ? body.keys : [key];
+  const payload = isPrewrite
+    ? totalBytes(body.mutations) + body.secondaries.length * KEY_BYTES
+    : keys.length * KEY_BYTES;
+  const spec: CallSpec = {
+    encodedKey: encodeRawKey(key),
+    body: { bytes: REQUEST_BYTES + payload, ...body },
+    readOnly: body.kind === 'kv.get',
+    tag,
+    pinned: 0,
+  };
+  host.call(caller, keys.length > 1 ? { ...spec, keys: keys.map(encodeRawKey) } : spec, ctx);
+}
+
+export function ageMs(work: TxnWork, ctx: Context): number {
+  return Math.floor((ctx.monotonicUs() - work.startedUs) / 1_000);
 }
 
 /** PD's time now, from the start ts and what has passed since (client-go asks its oracle in the same way). */
 export function nowTs(work: TxnWork, ctx: Context): Ts {
-  const passedMs = Math.floor((ctx.monotonicUs() - work.startedUs) / 1_000);
-  return composeTs(physicalMs(work.startTs) + passedMs, 0);
+  return composeTs(physicalMs(work.startTs) + ageMs(work, ctx), 0);
 }
 
 export function workOf(caller: TxnCaller): TxnWork {

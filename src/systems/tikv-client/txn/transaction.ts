@@ -1,16 +1,19 @@
-import { must } from '../../../base/assert.ts';
+import { compareStrings } from '../../../base/compare.ts';
+import { encodeRawKey } from '../../../model/key.ts';
+import type { KeyRange } from '../../../model/region.ts';
 import { maxTs } from '../../../model/ts.ts';
 import type { Ts } from '../../../model/ts.ts';
 import type { Failure } from '../../../model/words/clients.ts';
 import type { Context } from '../../../sim/actor.ts';
 import type { KeyError, TxnResponse } from '../../tikv/msg.ts';
 import type { Answer, Call } from '../call.ts';
+import { beginPhase, regroup, sendBatches, sendItem } from './batches.ts';
 import type { TxnCaller, TxnHost, TxnWrite } from './host.ts';
 import { onObstacle, onSecondary, onStatus, onTold } from './obstacles.ts';
 import type { Next } from './obstacles.ts';
-import { send, workOf } from './send.ts';
-import type { KvBody } from './send.ts';
-import { allDone, FRESH, openItems, withItem } from './work.ts';
+import { ageMs, send, workOf } from './send.ts';
+import { commitOptions } from './sizes.ts';
+import { allDone, FRESH, readItems, withItem } from './work.ts';
 import type { TxnWork } from './work.ts';
 
 /** A store's answer, without the parts that the core has dealt with. */
@@ -19,7 +22,7 @@ type KvAnswer = Answer & TxnResponse;
 /**
  * A transaction of Percolator with optimistic locks, as client-go commits it: reads at its start ts, locks of all
  * keys (prewrite), a commit ts, the primary, and then the others, which nobody waits for in the sense that the
- * transaction is committed by then. One call per key, so that a call always belongs to one Region.
+ * transaction is committed by then.
  */
 export const transaction = {
   begin(caller: TxnCaller, host: TxnHost, ctx: Context): void {
@@ -30,6 +33,7 @@ export const transaction = {
   onTs(caller: TxnCaller, ts: Ts, host: TxnHost, ctx: Context): void {
     const work = workOf(caller);
     if (work.phase === 'start-ts') start(caller, ts, host, ctx);
+    else if (work.phase === 'min-commit-ts') prewrite(caller, ts, host, ctx);
     else if (work.phase === 'commit-ts') commit(caller, maxTs(ts, work.minCommitTs), host, ctx);
   },
 
@@ -72,6 +76,10 @@ export const transaction = {
     else giveUp(caller, error, host, ctx);
   },
 
+  onScattered(caller: TxnCaller, call: Call, range: KeyRange, host: TxnHost, ctx: Context): void {
+    regroup(caller, call.spec.tag, range, host, ctx);
+  },
+
   onNoTs(caller: TxnCaller, error: Failure, host: TxnHost, ctx: Context): void {
     giveUp(caller, error, host, ctx);
   },
@@ -96,7 +104,7 @@ function start(caller: TxnCaller, startTs: Ts, host: TxnHost, ctx: Context): voi
     phase: 'read',
     startTs,
     startedUs,
-    items: openItems(reads),
+    items: readItems(reads),
     values,
   } satisfies TxnWork;
   host.tell(caller, { type: 'begun', startTs }, ctx);
@@ -117,19 +125,36 @@ function onAllRead(caller: TxnCaller, host: TxnHost, ctx: Context): void {
   host.tell(caller, { type: 'read', startTs, values }, ctx);
   const mutations = host.writesOf(caller, values);
   if (mutations.length === 0) host.end(caller, 'acked', ctx);
-  else prewrite(caller, mutations, host, ctx);
+  else beginCommit(caller, mutations, host, ctx);
 }
 
 /* ---- locking ------------------------------------------------------------------------------------------------ */
 
-function prewrite(caller: TxnCaller, mutations: readonly TxnWrite[], host: TxnHost, ctx: Context): void {
+function beginCommit(caller: TxnCaller, writes: readonly TxnWrite[], host: TxnHost, ctx: Context): void {
+  const before = workOf(caller);
+  const mutations = writes.toSorted((a, b) => compareStrings(encodeRawKey(a.key), encodeRawKey(b.key)));
+  const options = commitOptions(host.planOf(caller), mutations, ctx);
+  const work: TxnWork = { ...before, mutations, options, ttlMs: options.lockTtlMs + ageMs(before, ctx) };
+  if (options.asyncCommit) {
+    // Its commit ts comes from the stores, and must still be above that of whatever has committed by now.
+    caller.work = { ...work, phase: 'min-commit-ts' } satisfies TxnWork;
+    host.askTs(caller, ctx);
+  } else {
+    caller.work = work;
+    prewrite(caller, work.startTs, host, ctx);
+  }
+}
+
+/** The commit ts will be above `floor`. */
+function prewrite(caller: TxnCaller, floor: Ts, host: TxnHost, ctx: Context): void {
   const work = workOf(caller);
-  const beatUs = ctx.monotonicUs() + beatEveryUs(caller, host);
-  const items = openItems(mutations.map((mutation) => mutation.key));
-  const minCommitTs = (work.startTs + 1) as Ts;
-  caller.work = { ...work, phase: 'prewrite', mutations, items, minCommitTs, beatUs } satisfies TxnWork;
-  mutations.forEach((_mutation, index) => sendItem(caller, index, host, ctx));
-  if (host.planOf(caller).keepAlive) host.sleep(caller, beatEveryUs(caller, host), ctx);
+  const beatUs = ctx.monotonicUs() + beatEveryUs(work);
+  const minCommitTs = (maxTs(floor, work.startTs) + 1) as Ts;
+  caller.work = { ...work, minCommitTs, beatUs } satisfies TxnWork;
+  // Answers that an earlier attempt has lost say nothing of this one.
+  caller.undetermined = false;
+  beginPhase(caller, 'prewrite', host, ctx);
+  if (work.options.keepAlive) host.sleep(caller, beatEveryUs(work), ctx);
 }
 
 function onPrewritten(caller: TxnCaller, index: number, minCommitTs: Ts, host: TxnHost, ctx: Context): void {
@@ -138,12 +163,15 @@ function onPrewritten(caller: TxnCaller, index: number, minCommitTs: Ts, host: T
   const known = { ...before, minCommitTs: maxTs(before.minCommitTs, minCommitTs) };
   const work = withItem(known, index, { state: 'done', obstacle: null });
   caller.work = work;
-  if (!allDone(work)) return;
+  if (!allDone(work)) {
+    sendBatches(caller, host, ctx);
+    return;
+  }
   // All locks of an asynchronous commit stand: it is committed, whoever says so first.
-  if (host.planOf(caller).asyncCommit) {
+  if (work.options.asyncCommit) {
     caller.work = { ...work, commitTs: work.minCommitTs } satisfies TxnWork;
     tellCommitted(caller, host, ctx);
-    commitAll(caller, 'secondaries', host, ctx);
+    beginPhase(caller, 'secondaries', host, ctx);
     return;
   }
   caller.work = { ...work, phase: 'commit-ts' } satisfies TxnWork;
@@ -155,16 +183,16 @@ function heartBeat(caller: TxnCaller, host: TxnHost, ctx: Context): void {
   const work = workOf(caller);
   const now = ctx.monotonicUs();
   const locking = work.phase === 'prewrite' || work.phase === 'commit-ts' || work.phase === 'commit';
-  if (!locking || now < work.beatUs || !host.planOf(caller).keepAlive) return;
-  caller.work = { ...work, beatUs: now + beatEveryUs(caller, host) } satisfies TxnWork;
-  host.sleep(caller, beatEveryUs(caller, host), ctx);
+  if (!locking || now < work.beatUs || !work.options.keepAlive) return;
+  caller.work = { ...work, beatUs: now + beatEveryUs(work) } satisfies TxnWork;
+  host.sleep(caller, beatEveryUs(work), ctx);
   const primary = work.mutations[0]?.key ?? '';
   if (work.phase === 'prewrite' && work.items[0]?.state !== 'done') return;
   // One at a time, as in client-go: they would queue at a slow store, ahead of the commit.
   if (work.isBeating) return;
   caller.work = { ...workOf(caller), isBeating: true } satisfies TxnWork;
   ctx.sometimes('txn.lock-ttl-extended');
-  const adviseTtlMs = host.planOf(caller).lockTtlMs + Math.floor((now - work.startedUs) / 1_000);
+  const adviseTtlMs = work.options.lockTtlMs + ageMs(work, ctx);
   send(
     caller,
     0,
@@ -179,45 +207,27 @@ function onHeartBeatEnded(caller: TxnCaller): void {
   caller.work = { ...workOf(caller), isBeating: false } satisfies TxnWork;
 }
 
-function beatEveryUs(caller: TxnCaller, host: TxnHost): number {
-  return Math.floor((host.planOf(caller).lockTtlMs * 1_000) / 2);
+function beatEveryUs(work: TxnWork): number {
+  return Math.floor((work.options.lockTtlMs * 1_000) / 2);
 }
 
 /* ---- committing ---------------------------------------------------------------------------------------------- */
 
 function commit(caller: TxnCaller, commitTs: Ts, host: TxnHost, ctx: Context): void {
-  const work = workOf(caller);
-  caller.work = { ...work, commitTs } satisfies TxnWork;
-  if (!host.primaryFirst) {
-    commitAll(caller, 'commit', host, ctx);
-    return;
-  }
-  const primary = work.mutations[0]?.key ?? '';
-  caller.work = { ...work, commitTs, phase: 'commit', items: openItems([primary]) } satisfies TxnWork;
-  sendItem(caller, 0, host, ctx);
-}
-
-/** In order of the keys; without R-TXN-PRIMARY-FIRST the others are not made to wait for the primary. */
-function commitAll(caller: TxnCaller, phase: 'commit' | 'secondaries', host: TxnHost, ctx: Context): void {
-  const work = workOf(caller);
-  const keys = work.mutations.map((mutation) => mutation.key);
-  caller.work = { ...work, phase, items: openItems(keys) } satisfies TxnWork;
-  for (let index = keys.length - 1; index >= 0; index--) sendItem(caller, index, host, ctx);
+  caller.work = { ...workOf(caller), commitTs } satisfies TxnWork;
+  // Only a lost answer to the commit leaves the result of two phases in doubt.
+  caller.undetermined = false;
+  beginPhase(caller, 'commit', host, ctx);
 }
 
 function onCommitted(caller: TxnCaller, index: number, host: TxnHost, ctx: Context): void {
   const work = withItem(workOf(caller), index, { state: 'done' });
-  caller.work = work;
-  if (!allDone(work)) return;
-  if (work.phase === 'commit') tellCommitted(caller, host, ctx);
-  const secondaries = work.mutations.slice(1).map((mutation) => mutation.key);
-  if (work.phase === 'secondaries' || secondaries.length < work.items.length || secondaries.length === 0) {
-    host.end(caller, 'acked', ctx);
-    return;
-  }
-  ctx.sometimes('txn.primary-committed-alone');
-  caller.work = { ...work, phase: 'secondaries', items: openItems(secondaries) } satisfies TxnWork;
-  secondaries.forEach((_key, i) => sendItem(caller, i, host, ctx));
+  const isDecided = work.phase === 'commit' && (host.primaryFirst || allDone(work));
+  caller.work = isDecided ? ({ ...work, phase: 'secondaries' } satisfies TxnWork) : work;
+  if (isDecided) tellCommitted(caller, host, ctx);
+  ctx.sometimes('txn.primary-committed-alone', isDecided && !allDone(work));
+  if (allDone(work)) host.end(caller, 'acked', ctx);
+  else sendBatches(caller, host, ctx);
 }
 
 function onCommitError(caller: TxnCaller, index: number, error: KeyError, host: TxnHost, ctx: Context): void {
@@ -233,7 +243,8 @@ function onCommitError(caller: TxnCaller, index: number, error: KeyError, host: 
   }
   if (error.type === 'CommitTsExpired') {
     ctx.sometimes('txn.commit-ts-pushed');
-    caller.work = { ...work, phase: 'commit-ts' } satisfies TxnWork;
+    host.cancel(caller);
+    caller.work = { ...work, phase: 'commit-ts', isBeating: false } satisfies TxnWork;
     host.askTs(caller, ctx);
     return;
   }
@@ -251,10 +262,15 @@ function tellCommitted(caller: TxnCaller, host: TxnHost, ctx: Context): void {
 /* ---- giving up ------------------------------------------------------------------------------------------------ */
 
 function onKeyError(caller: TxnCaller, index: number, error: KeyError, host: TxnHost, ctx: Context): void {
-  const { phase } = workOf(caller);
+  const { phase, startTs } = workOf(caller);
   if (phase !== 'read' && phase !== 'prewrite') return;
   if (error.type === 'KeyIsLocked') {
-    onObstacle(caller, index, error.lock, host, ctx);
+    const { lock, others = [] } = error;
+    // A writer waits only for older transactions, so waits cannot form a cycle. A younger one would commit above this one's start ts
+    // anyway (client-go: txnkv/transaction/prewrite.go).
+    if (phase === 'prewrite' && [lock, ...others].some((each) => each.startTs > startTs))
+      rollback(caller, 'WriteConflict', true, host, ctx);
+    else onObstacle(caller, index, [lock, ...others], host, ctx);
     return;
   }
   if (error.type === 'GCTooEarly') {
@@ -271,16 +287,17 @@ function rollback(caller: TxnCaller, error: string, again: boolean, host: TxnHos
   // Other keys may still wait for a prewrite or a lock's status, and the next attempt would take those answers for its own
   // (client-go: txnkv/transaction/2pc.go, batchExecutor.process cancels the other batches at the first error).
   host.cancel(caller);
-  const keys = work.mutations.map((mutation) => mutation.key);
-  caller.work = { ...work, phase: 'rollback', items: openItems(keys), error, again } satisfies TxnWork;
-  if (keys.length === 0) abort(caller, host, ctx);
-  else keys.forEach((_key, index) => sendItem(caller, index, host, ctx));
+  caller.work = { ...work, error, again } satisfies TxnWork;
+  if (work.mutations.length === 0) abort(caller, host, ctx);
+  else beginPhase(caller, 'rollback', host, ctx);
 }
 
 function onRolledBack(caller: TxnCaller, index: number, host: TxnHost, ctx: Context): void {
   const work = withItem(workOf(caller), index, { state: 'done' });
   caller.work = work;
-  if (allDone(work)) abort(caller, host, ctx);
+  if (!allDone(work)) sendBatches(caller, host, ctx);
+  else if (work.phase === 'cleanup') host.end(caller, 'failed', ctx);
+  else abort(caller, host, ctx);
 }
 
 function abort(caller: TxnCaller, host: TxnHost, ctx: Context): void {
@@ -297,15 +314,21 @@ function abort(caller: TxnCaller, host: TxnHost, ctx: Context): void {
 
 /** Its time is over. Whether it is committed is in doubt once the commit of its primary was sent. */
 function giveUp(caller: TxnCaller, error: Failure, host: TxnHost, ctx: Context): void {
-  const { phase, startTs } = workOf(caller);
-  if (phase === 'secondaries') {
-    host.end(caller, 'acked', ctx);
+  const work = workOf(caller);
+  const { phase, startTs } = work;
+  caller.work = { ...work, queue: [] } satisfies TxnWork;
+  if (phase === 'secondaries' || phase === 'cleanup') {
+    host.end(caller, phase === 'cleanup' ? 'failed' : 'acked', ctx);
     return;
   }
-  const doubtful = phase === 'commit' || (phase === 'prewrite' && host.planOf(caller).asyncCommit);
+  const doubtful = phase === 'commit' || (phase === 'prewrite' && work.options.asyncCommit);
   const how = doubtful && caller.undetermined ? 'unknown' : 'failed';
   ctx.sometimes('txn.outcome-unknown', how === 'unknown');
   host.tell(caller, { type: how === 'unknown' ? 'unknown' : 'aborted', startTs, error }, ctx);
+  // Its locks would block others and hold the resolved ts until they expire (client-go: txnkv/transaction/2pc.go, cleanup).
+  const mayHoldLocks = work.mutations.length > 0 && phase !== 'min-commit-ts';
+  const cleaner = how === 'failed' && mayHoldLocks ? host.background(caller, ctx) : null;
+  if (cleaner !== null) beginPhase(cleaner, 'cleanup', host, ctx);
   host.end(caller, how, ctx);
 }
 
@@ -317,54 +340,8 @@ function follow(caller: TxnCaller, index: number, next: Next, host: TxnHost, ctx
 
 /* ---- calls ----------------------------------------------------------------------------------------------------- */
 
-/** Whatever stood in its way is gone, or time has passed: the key's call again. */
+/** Whatever stood in its way is gone, or time has passed: the item's call again. */
 function retryItem(caller: TxnCaller, index: number, host: TxnHost, ctx: Context): void {
   caller.work = withItem(workOf(caller), index, { state: 'open', obstacle: null });
   sendItem(caller, index, host, ctx);
-}
-
-function sendItem(caller: TxnCaller, index: number, host: TxnHost, ctx: Context): void {
-  const { items, mutations, startTs, commitTs, bypass, phase } = workOf(caller);
-  const { key } = must(items[index], 'item');
-  switch (phase) {
-    case 'read':
-      send(caller, index, key, { kind: 'kv.get', key, ts: startTs, bypass }, host, ctx);
-      return;
-    case 'prewrite':
-      send(caller, index, key, prewriteBody(caller, index, host), host, ctx);
-      return;
-    case 'commit':
-    case 'secondaries': {
-      // After the primary the items are the other keys.
-      const others = phase === 'secondaries' && items.length < mutations.length;
-      const sourceTs = mutations[others ? index + 1 : index]?.sourceTs;
-      const body = { kind: 'kv.commit', keys: [key], startTs, commitTs } as const;
-      send(caller, index, key, { ...body, sourceTs: sourceTs === undefined ? [] : [sourceTs] }, host, ctx);
-      return;
-    }
-    case 'rollback':
-      send(caller, index, key, { kind: 'kv.rollback', keys: [key], startTs }, host, ctx);
-      return;
-    case 'start-ts':
-    case 'commit-ts':
-      return;
-  }
-}
-
-function prewriteBody(caller: TxnCaller, index: number, host: TxnHost): KvBody {
-  const { startTs, mutations, minCommitTs } = workOf(caller);
-  const { lockTtlMs, asyncCommit, source } = host.planOf(caller);
-  const keys = mutations.map((mutation) => mutation.key);
-  const { op, key, value } = must(mutations[index], 'mutation');
-  return {
-    kind: 'kv.prewrite',
-    startTs,
-    primary: keys[0] ?? '',
-    mutations: [{ op, key, value }],
-    ttlMs: lockTtlMs,
-    minCommitTs: asyncCommit ? minCommitTs : ((startTs + 1) as Ts),
-    asyncCommit,
-    secondaries: asyncCommit && index === 0 ? keys.slice(1) : [],
-    source,
-  };
 }

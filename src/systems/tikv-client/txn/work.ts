@@ -2,10 +2,14 @@ import type { Ts } from '../../../model/ts.ts';
 import { TS_ZERO } from '../../../model/ts.ts';
 import type { TxnWrite } from './host.ts';
 import type { Inquiry } from './lock-inquiry.ts';
+import type { CommitOptions } from './sizes.ts';
 
-/** One key that is being read, locked, committed or rolled back. Frozen. */
+/** A key that is being read, or a batch of keys that is being locked, committed or rolled back. Frozen. */
 export interface Item {
+  /** Of a batch, the first. */
   readonly key: string;
+  /** Empty for a read. */
+  readonly writes: readonly TxnWrite[];
   readonly state: 'open' | 'done' | 'blocked' | 'asleep';
   /** What is being found out about a lock in its way. */
   readonly obstacle: Inquiry | null;
@@ -18,15 +22,33 @@ export interface Item {
  *        ▲                   │            ▲            │ CommitTsExpired
  *        │                   │            └────────────┤
  *        └──── rollback ◀────┴── conflict, rolled back ┘
+ *
+ * An async commit goes from `read` through `min-commit-ts` and `prewrite` to `secondaries`. `cleanup` is the rollback of a transaction
+ * that was given up.
  */
 export interface TxnWork {
-  readonly phase: 'start-ts' | 'read' | 'prewrite' | 'commit-ts' | 'commit' | 'secondaries' | 'rollback';
+  readonly phase:
+    | 'start-ts'
+    | 'read'
+    | 'min-commit-ts'
+    | 'prewrite'
+    | 'commit-ts'
+    | 'commit'
+    | 'secondaries'
+    | 'rollback'
+    | 'cleanup';
   readonly startTs: Ts;
   /** When `startTs` came (monotonic µs): what time it is now follows from both, as in client-go's oracle. */
   readonly startedUs: number;
   readonly items: readonly Item[];
   readonly values: readonly (string | null)[];
+  /** In key order; the first is the primary. */
   readonly mutations: readonly TxnWrite[];
+  /** Those that are in no batch of this phase yet. */
+  readonly queue: readonly TxnWrite[];
+  readonly options: CommitOptions;
+  /** The TTL of its locks, which counts from the start ts. */
+  readonly ttlMs: number;
   readonly minCommitTs: Ts;
   readonly commitTs: Ts;
   /** Transactions that will commit after this one's snapshot, or not at all. */
@@ -49,6 +71,9 @@ export const FRESH: TxnWork = {
   items: [],
   values: [],
   mutations: [],
+  queue: [],
+  options: { lockTtlMs: 0, asyncCommit: false, keepAlive: false },
+  ttlMs: 0,
   minCommitTs: TS_ZERO,
   commitTs: TS_ZERO,
   bypass: [],
@@ -59,8 +84,12 @@ export const FRESH: TxnWork = {
   again: false,
 };
 
-export function openItems(keys: readonly string[]): Item[] {
-  return keys.map((key) => ({ key, state: 'open', obstacle: null }));
+export function waitsForTs({ phase }: TxnWork): boolean {
+  return phase === 'start-ts' || phase === 'min-commit-ts' || phase === 'commit-ts';
+}
+
+export function readItems(keys: readonly string[]): Item[] {
+  return keys.map((key) => ({ key, writes: [], state: 'open', obstacle: null }));
 }
 
 export function withItem(work: TxnWork, index: number, change: Partial<Item>): TxnWork {
@@ -68,5 +97,5 @@ export function withItem(work: TxnWork, index: number, change: Partial<Item>): T
 }
 
 export function allDone(work: TxnWork): boolean {
-  return work.items.every((item) => item.state === 'done');
+  return work.queue.length === 0 && work.items.every((item) => item.state === 'done');
 }

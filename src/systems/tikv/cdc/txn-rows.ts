@@ -76,7 +76,7 @@ function commitRow(storageKey: string, bytes: string): CdcTxnRow | null {
   const { encodedKey, ts } = splitVersion(storageKey);
   const write = decodeWrite(bytes);
   // The record was told when it was written; what is new about it is only the mark.
-  if (write.type === 'lock' || write.overlappedRollback) return null;
+  if (write.type === 'lock' || write.isRewritten === true) return null;
   const common = {
     key: decodeRawKey(encodedKey),
     value: null,

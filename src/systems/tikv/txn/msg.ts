@@ -41,7 +41,8 @@ export interface LockInfo {
 
 /** Errors about keys, with the real names (kvrpcpb.KeyError; TiKV, storage::mvcc). */
 export type KeyError =
-  | { readonly type: 'KeyIsLocked'; readonly lock: LockInfo }
+  /** `others`: the locks on further keys of a prewrite. */
+  | { readonly type: 'KeyIsLocked'; readonly lock: LockInfo; readonly others?: readonly LockInfo[] }
   | {
       readonly type: 'WriteConflict';
       readonly key: string;
@@ -144,7 +145,7 @@ export interface KvCommit extends KvRequest {
   readonly keys: readonly string[];
   readonly startTs: Ts;
   readonly commitTs: Ts;
-  /** On the second cluster: upstream commit ts of the change that each key carries; [] upstream (hidden ground truth). */
+  /** On the second cluster: upstream commit ts of the change that each key carries; TS_ZERO upstream (hidden ground truth). */
   readonly sourceTs: readonly Ts[];
 }
 

@@ -121,12 +121,16 @@ export class Actions {
     });
     // The delete that it conflicts with, or its own rollback record, may be gone.
     if (message.startTs <= this.safePoint) return answer({ type: 'GCTooEarly', safePoint: this.safePoint });
+    const inTheWay: LockInfo[] = [];
     for (const mutation of message.mutations) {
       const lock = this.prewriteKey(message, mutation, maxReadTs);
-      if ('error' in lock) return answer(lock.error);
-      if (message.asyncCommit) minCommitTs = maxTs(minCommitTs, lock.minCommitTs);
+      if ('error' in lock) {
+        if (lock.error.type !== 'KeyIsLocked') return answer(lock.error);
+        inTheWay.push(lock.error.lock);
+      } else if (message.asyncCommit) minCommitTs = maxTs(minCommitTs, lock.minCommitTs);
     }
-    return answer(null);
+    const [lock, ...others] = inTheWay;
+    return answer(lock === undefined ? null : { type: 'KeyIsLocked', lock, others });
   }
 
   private prewriteKey(
@@ -138,11 +142,12 @@ export class Actions {
     const key = encodeRawKey(mutation.key);
     const held = lockOf(this.engine, key);
     // A second attempt of the same prewrite finds its own lock and changes nothing.
-    if (held !== null) return held.startTs === startTs ? held : { error: keyIsLocked(key, held) };
+    if (held?.startTs === startTs) return held;
     const newest = seekWrite(this.engine, key, TS_MAX);
     const outcome = outcomeOf(this.engine, key, startTs);
-    // Somebody found all of an asynchronous commit's locks and finished it.
+    // Somebody found all of an asynchronous commit's locks and finished it. A lock that has come since must not make it look failed.
     if (outcome.type === 'committed') return { minCommitTs: outcome.commitTs };
+    if (held !== null) return { error: keyIsLocked(key, held) };
     const error = this.conflict(mutation, startTs, newest, outcome.type === 'rolled-back');
     if (error !== null) return { error };
     if (mutation.op === 'insert' && exists(this.engine, key)) {
@@ -264,7 +269,11 @@ export class Actions {
     const at = seekWrite(this.engine, key, startTs);
     // An asynchronous commit may have got this very ts as its commit ts: its record must not be lost.
     if (at !== null && at.commitTs === startTs && at.write.startTs !== startTs) {
-      this.put('write', versionKey(key, startTs), encodeWrite({ ...at.write, overlappedRollback: true }));
+      this.put(
+        'write',
+        versionKey(key, startTs),
+        encodeWrite({ ...at.write, overlappedRollback: true, isRewritten: true }),
+      );
       return;
     }
     const record = { type: 'rollback', startTs, shortValue: null, overlappedRollback: false } as const;

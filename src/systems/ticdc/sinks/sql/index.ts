@@ -38,6 +38,7 @@ export function databaseRequest({ server, writeTimeoutUs }: SqlTarget): ServerRe
 /** A transaction that may get more rows. */
 interface OpenTxn extends RowTxn {
   readonly rows: MountedRow[];
+  bytes: number;
 }
 
 /** A connection: one transaction at a time. */
@@ -119,10 +120,17 @@ export class SqlSink implements SpanSink {
     const txn = this.open.findLast(isPiece);
     const holdsRow = (each: OpenTxn) => isPiece(each) && each.rows.some(({ key }) => key === row.key);
     if (txn !== undefined && this.open.some(holdsRow)) return;
-    const full = this.target.atomicity === 'none' && ctx.reaches('sink.sql-txn-rows', txn?.rows.length ?? 0);
-    this.kept += rowBytes(row);
-    if (txn === undefined || full) this.open.push({ ts, startTs, rows: [row] });
-    else txn.rows.push(row);
+    const full =
+      this.target.atomicity === 'none' &&
+      (ctx.reaches('sink.sql-txn-bytes', txn?.bytes ?? 0) ||
+        ctx.reaches('sink.sql-txn-rows', txn?.rows.length ?? 0));
+    const bytes = rowBytes(row);
+    this.kept += bytes;
+    if (txn === undefined || full) this.open.push({ ts, startTs, rows: [row], bytes });
+    else {
+      txn.rows.push(row);
+      txn.bytes += bytes;
+    }
   }
 
   mark(ts: Ts, context: CaptureContext): void {

@@ -68,6 +68,11 @@ export class TxnWriterHost extends SinkHost implements TxnHost {
     this.wake(us, due);
   }
 
+  /** A writer has no deadline. It gives up when it is closed, and its successor resolves its locks. */
+  background(): null {
+    return null;
+  }
+
   /** What the trace says of a sink is what it wrote. */
   tell(): void {}
 
@@ -83,8 +88,9 @@ export class TxnWriterHost extends SinkHost implements TxnHost {
     transaction.onGaveUp(this.writer.batch, call, error, this, ctx);
   }
 
-  /** Its calls are about one key each. */
-  onScattered(_call: Call, _range: KeyRange): void {}
+  onScattered(call: Call, range: KeyRange, ctx: Context): void {
+    transaction.onScattered(this.writer.batch, call, range, this, ctx);
+  }
 
   onTs(_caller: number, ts: Ts, ctx: Context): void {
     transaction.onTs(this.writer.batch, ts, this, ctx);

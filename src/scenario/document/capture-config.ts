@@ -1,0 +1,19 @@
+import type { SystemConfig } from '../../model/config.ts';
+import { US_PER_S } from '../../model/time.ts';
+import { TIMERS_FACTOR } from '../../model/timers.ts';
+import type { ScenarioDoc } from './document.ts';
+import { usesRawKeys } from './raw-delays.ts';
+import { timersOf } from './timers.ts';
+
+/** tiflow: pkg/orchestrator/reactor_state.go, defaultCaptureRemoveTTL. */
+const REMOVE_TTL_MIN_US = 5 * US_PER_S;
+
+/** The settings of a document's captures. Those that replicate tables are TiCDC, which waits beyond the lease of a lost capture. */
+export function captureConfig(scenario: ScenarioDoc): SystemConfig {
+  const { config } = scenario;
+  const { ticdc } = config;
+  if (ticdc.captureRemoveTtlUs !== 0 || usesRawKeys(scenario)) return config;
+  const factor = timersOf(scenario).timers === 'real' ? 1 : TIMERS_FACTOR;
+  const captureRemoveTtlUs = Math.ceil(Math.max(ticdc.sessionTtlUs / 2, REMOVE_TTL_MIN_US) / factor);
+  return { ...config, ticdc: { ...ticdc, captureRemoveTtlUs } };
+}

@@ -1,0 +1,119 @@
+import { must } from '../../../base/assert.ts';
+import { encodeRawKey } from '../../../model/key.ts';
+import { rangeContains } from '../../../model/region.ts';
+import type { KeyRange } from '../../../model/region.ts';
+import { TS_ZERO } from '../../../model/ts.ts';
+import type { Context } from '../../../sim/actor.ts';
+import type { TxnCaller, TxnHost, TxnWrite } from './host.ts';
+import { send, workOf } from './send.ts';
+import type { KvBody } from './send.ts';
+import { KEY_BYTES, mutationBytes } from './sizes.ts';
+import { withItem } from './work.ts';
+import type { Item, TxnWork } from './work.ts';
+
+/**
+ * Sends the keys of a phase in batches, each for one Region (client-go: txnkv/transaction/2pc.go, doActionOnGroupMutations).
+ *
+ *     queue ──up to txn.batch-bytes──▶ batch ──up to txn.commit-concurrency at once──▶ store
+ *       ▲                                │
+ *       └── keys beyond its Region ──────┘
+ */
+
+/** Begins a phase that sends every key of the transaction. */
+export function beginPhase(caller: TxnCaller, phase: TxnWork['phase'], host: TxnHost, ctx: Context): void {
+  const work = workOf(caller);
+  caller.work = { ...work, phase, items: [], queue: work.mutations } satisfies TxnWork;
+  sendBatches(caller, host, ctx);
+}
+
+export function sendBatches(caller: TxnCaller, host: TxnHost, ctx: Context): void {
+  for (let work = workOf(caller); mayBeginBatch(work, host, ctx); work = workOf(caller)) {
+    const { items, queue } = work;
+    const writes = queue.slice(0, batchLength(work, ctx));
+    const batch: Item = { key: must(writes[0], 'key').key, writes, state: 'open', obstacle: null };
+    caller.work = { ...work, items: [...items, batch], queue: queue.slice(writes.length) } satisfies TxnWork;
+    sendItem(caller, items.length, host, ctx);
+  }
+}
+
+/** A batch reaches beyond `range`, the Region of its first key: it was cut before the route was known, or the Region has split since. */
+export function regroup(
+  caller: TxnCaller,
+  index: number,
+  range: KeyRange,
+  host: TxnHost,
+  ctx: Context,
+): void {
+  const work = workOf(caller);
+  const { writes } = must(work.items[index], 'batch');
+  const isInside = ({ key }: TxnWrite) => rangeContains(range, encodeRawKey(key));
+  const queue = [...writes.filter((each) => !isInside(each)), ...work.queue];
+  caller.work = withItem({ ...work, queue }, index, { writes: writes.filter(isInside) });
+  sendItem(caller, index, host, ctx);
+  sendBatches(caller, host, ctx);
+}
+
+export function sendItem(caller: TxnCaller, index: number, host: TxnHost, ctx: Context): void {
+  const work = workOf(caller);
+  const item = must(work.items[index], 'item');
+  const body = requestOf(work, item, host.planOf(caller).source);
+  if (body !== null) send(caller, index, item.key, body, host, ctx);
+}
+
+function mayBeginBatch({ phase, items, queue }: TxnWork, host: TxnHost, ctx: Context): boolean {
+  if (queue.length === 0) return false;
+  // The first batch has the primary, and its commit decides the transaction (R-TXN-PRIMARY-FIRST).
+  if (phase === 'commit' && host.primaryFirst) return items.length === 0;
+  return !ctx.reaches('txn.commit-concurrency', items.filter(({ state }) => state !== 'done').length);
+}
+
+/** A batch is closed when it reaches the limit. Values count only in prewrites. */
+function batchLength({ phase, queue }: TxnWork, ctx: Context): number {
+  let bytes = 0;
+  for (const [length, write] of queue.entries()) {
+    if (ctx.reaches('txn.batch-bytes', bytes)) return length;
+    bytes += phase === 'prewrite' ? mutationBytes(write) : KEY_BYTES;
+  }
+  return queue.length;
+}
+
+function requestOf(work: TxnWork, { key, writes }: Item, source: number | undefined): KvBody | null {
+  const { phase, startTs, commitTs, bypass, mutations, minCommitTs, ttlMs } = work;
+  const keys = writes.map((write) => write.key);
+  switch (phase) {
+    case 'read':
+      return { kind: 'kv.get', key, ts: startTs, bypass };
+    case 'prewrite': {
+      const { asyncCommit } = work.options;
+      const primary = must(mutations[0], 'primary').key;
+      const secondaries = asyncCommit && key === primary ? mutations.slice(1).map((each) => each.key) : [];
+      return {
+        kind: 'kv.prewrite',
+        startTs,
+        primary,
+        mutations: writes,
+        ttlMs,
+        minCommitTs,
+        asyncCommit,
+        secondaries,
+        source,
+      };
+    }
+    case 'commit':
+    case 'secondaries':
+      return {
+        kind: 'kv.commit',
+        keys,
+        startTs,
+        commitTs,
+        sourceTs: writes.map(({ sourceTs = TS_ZERO }) => sourceTs),
+      };
+    case 'rollback':
+    case 'cleanup':
+      return { kind: 'kv.rollback', keys, startTs };
+    case 'start-ts':
+    case 'min-commit-ts':
+    case 'commit-ts':
+      return null;
+  }
+}
