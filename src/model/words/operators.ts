@@ -45,6 +45,7 @@ export type RecoveryStatement = StatementOf<RecoverySentences>;
 
 export type CancelSentences = {
   'cancel.removed-by-hand': [];
+  'cancel.replaced': [operator: number];
   'cancel.timed-out': [];
   'cancel.scheduling-halted': [];
   'cancel.no-peer-id': [];
@@ -149,6 +150,7 @@ export const recoveryWords: WordsFor<RecoverySentences> = {
 
 export const cancelWords: WordsFor<CancelSentences> = {
   'cancel.removed-by-hand': 'removed by hand',
+  'cancel.replaced': (operator) => `replaced by operator ${operator}, which has a higher priority`,
   'cancel.timed-out': 'timed out',
   'cancel.scheduling-halted': 'PD allows no split during an unsafe recovery',
   'cancel.no-peer-id': 'no peer id is available yet',

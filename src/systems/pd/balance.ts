@@ -1,5 +1,7 @@
 import type { PdSchedulerName } from '../../model/config.ts';
 import type { StoreId } from '../../model/ids.ts';
+import { PRIORITY } from '../../model/operator-priority.ts';
+import type { Priority } from '../../model/operator-priority.ts';
 import { isSatisfied, mayReplace } from '../../model/placement/fit.ts';
 import { isSpecialUse } from '../../model/placement/labels.ts';
 import { isJoint, peerOnStore } from '../../model/region.ts';
@@ -126,7 +128,7 @@ const balanceHot: BalanceScheduler = (info) => {
     loads.set(row.leaderStore, (loads.get(row.leaderStore) ?? 0) + info.flow(row.region.id).opsPerS);
   for (const from of ranked(info, loads, ({ state }) => state === 'up').reverse()) {
     const led = hot
-      .filter((row) => row.leaderStore === from && isFree(info, row))
+      .filter((row) => row.leaderStore === from && isFree(info, row, PRIORITY.high))
       .sort((a, b) => info.flow(b.region.id).opsPerS - info.flow(a.region.id).opsPerS);
     for (const row of led) {
       const rate = info.flow(row.region.id).opsPerS;
@@ -168,8 +170,8 @@ function ranked(
     .sort((a, b) => (counts.get(a) ?? 0) - (counts.get(b) ?? 0) || a - b);
 }
 
-function isFree(info: ClusterInfo, { region }: RegionRow): boolean {
-  return !info.busy(region.id) && !isJoint(region);
+function isFree(info: ClusterInfo, { region }: RegionRow, priority?: Priority): boolean {
+  return !info.busy(region.id, priority) && !isJoint(region);
 }
 
 /** The Region has a replica on `from`. The checks that fail most often come first. */

@@ -1,5 +1,6 @@
 import type { PdConfig } from '../../model/config.ts';
 import type { PeerId, RegionId, StoreId } from '../../model/ids.ts';
+import type { Priority } from '../../model/operator-priority.ts';
 import type { RegionFit, Replica } from '../../model/placement/fit.ts';
 import { fitRegion, mayReplace } from '../../model/placement/fit.ts';
 import { isTiFlash } from '../../model/placement/labels.ts';
@@ -55,7 +56,8 @@ export interface ClusterInfo {
   /** Which replica serves which rule. */
   fit(row: RegionRow): RegionFit<Member>;
   flow(region: RegionId): Flow;
-  busy(region: RegionId): boolean;
+  /** It has an operator that one of this priority would not replace; without a priority, any operator. */
+  busy(region: RegionId, priority?: Priority): boolean;
   /** Whether the store's limit allows a replica of this size; without a size, one of any. */
   mayChange(kind: LimitKind, store: StoreId, sizeMib?: number): boolean;
   /** Some store has a disk or a weight, so that scores are more than sizes. */

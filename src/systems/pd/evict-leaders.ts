@@ -1,5 +1,5 @@
 import type { StoreId } from '../../model/ids.ts';
-import { isJoint } from '../../model/region.ts';
+import { PRIORITY } from '../../model/operator-priority.ts';
 import type { RestStatement } from '../../model/words/rests.ts';
 import type { Advice, ClusterInfo } from './cluster-info.ts';
 import { canLead } from './cluster-info.ts';
@@ -9,7 +9,8 @@ import type { RegionRow } from './operators.ts';
 export function evictLeader(store: StoreId, info: ClusterInfo, pick: (count: number) => number): Advice {
   const led = info.regions.filter((row) => row.leaderStore === store);
   if (led.length === 0) return ['rest.no-leaders-left', store];
-  const free = led.filter(({ region }) => !info.busy(region.id) && !isJoint(region));
+  // A move may need the very leader that hangs, so an eviction does not wait for it (tikv#17363).
+  const free = led.filter(({ region }) => !info.busy(region.id, PRIORITY.urgent));
   const [busy] = led;
   if (free.length === 0 && busy !== undefined) return ['rest.busy', busy.region.id];
   const heirs = (row: RegionRow): StoreId[] =>

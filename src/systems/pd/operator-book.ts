@@ -48,7 +48,7 @@ export class OperatorBook {
   }
 }
 
-function occupied({ origin, step, then }: Operator): readonly RegionId[] {
+export function occupied({ origin, step, then }: Operator): readonly RegionId[] {
   const merge = [step, ...then].find((each) => each.type === 'merge');
   return merge === undefined ? [origin.id] : [origin.id, merge.target.id];
 }

@@ -221,7 +221,7 @@ export class Picture {
       regions: apart.length === 0 ? rows : rows.map((row) => withoutPeersOn(apart, row)),
       operators: scheduler.operators(),
       flow: (region) => flow.of(region),
-      busy: (region) => scheduler.isBusy(region),
+      busy: (region, priority) => scheduler.isBusy(region, priority),
       mayChange: (kind, store, sizeMib) => book.mayChange(kind, record(store), nowUs, config, sizeMib),
       isWeighted: records.some(({ disk, regionWeight = 1 }) => disk !== undefined || regionWeight !== 1),
       score: (store, deltaMib) => {

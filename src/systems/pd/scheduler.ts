@@ -1,4 +1,6 @@
 import type { PeerId, ProcessId, RegionId, StoreId } from '../../model/ids.ts';
+import { PRIORITY, priorityOf } from '../../model/operator-priority.ts';
+import type { Priority } from '../../model/operator-priority.ts';
 import type { Region } from '../../model/region.ts';
 import { isJoint, sameEpoch } from '../../model/region.ts';
 import { MIB } from '../../model/settings/setting.ts';
@@ -8,7 +10,7 @@ import type { Context } from '../../sim/actor.ts';
 import type { Proposal } from './cluster-info.ts';
 import type { IdAllocator } from './id-allocator.ts';
 import type { AdminRequest, Order, OperatorStep, OperatorStepFailed, Step } from './msg.ts';
-import { OperatorBook } from './operator-book.ts';
+import { occupied, OperatorBook } from './operator-book.ts';
 import { progress, refusal, requested } from './operators.ts';
 import type { Operator, OperatorKind, RegionRow } from './operators.ts';
 import { changesOf, changesTowards, isOrder, newVoterOf, planChanges, planLeave } from './placement.ts';
@@ -58,7 +60,7 @@ export interface SchedulerWorld {
  *   running ─────────────────────────────────────▶ next step, or finished
  *     │  ▲ pushed to the leader at once and on each heartbeat
  *     └──┘
- *     │  timeout · the leader failed it · the Region changed in another way
+ *     │  timeout · the leader failed it · the Region changed in another way · one of a higher priority replaced it
  *     └──────────────────────────────────────────▶ cancelled
  * ```
  *
@@ -86,11 +88,16 @@ export class Scheduler {
   }
 
   /** Why the request would be refused now; null when it would not. */
-  refusal(region: RegionId, step: Step | Order, world: SchedulerWorld): RefusalStatement | null {
+  refusal(
+    region: RegionId,
+    step: Step | Order,
+    world: SchedulerWorld,
+    priority: Priority = PRIORITY.urgent,
+  ): RefusalStatement | null {
     const involved = step.type === 'merge' ? [region, step.target.id] : [region];
     for (const id of involved) {
       const busy = this.book.of(id);
-      if (busy !== null) return ['no.region-busy', id, busy.says];
+      if (busy !== null && this.isBusy(id, priority)) return ['no.region-busy', id, busy.says];
     }
     if (isOrder(step)) {
       const gone = changesOf(step).come.find((store) => world.isGone(store));
@@ -102,8 +109,10 @@ export class Scheduler {
     return refusal(region, step, world.regions.table, (store) => world.processOf(store) !== null);
   }
 
-  isBusy(region: RegionId): boolean {
-    return this.book.of(region) !== null;
+  /** It has an operator that one of this priority would not replace. */
+  isBusy(region: RegionId, priority: Priority = PRIORITY.medium): boolean {
+    const operator = this.book.of(region);
+    return operator !== null && priorityOf(operator.says) >= priority;
   }
 
   /** Operators of one kind that are under way. */
@@ -115,7 +124,7 @@ export class Scheduler {
   propose(proposal: Proposal, world: SchedulerWorld, ctx: Context): boolean {
     const { region, step, says, kind } = proposal;
     const row = world.regions.table.byId(region);
-    if (row === null || this.refusal(region, step, world) !== null) return false;
+    if (row === null || this.refusal(region, step, world, priorityOf(says)) !== null) return false;
     const id = this.lastId + 1;
     const steps = this.planned(step, row, world);
     if (!isPlan(steps)) return false;
@@ -154,6 +163,10 @@ export class Scheduler {
     const [step, ...then] = steps;
     if (step === undefined) return;
     const operator: Operator = { id, kind, origin, step, then, says };
+    for (const region of occupied(operator)) {
+      const lesser = this.book.of(region);
+      if (lesser !== null) this.cancel(lesser, ['cancel.replaced', id], ctx);
+    }
     this.book.add(operator);
     ctx.trace({ kind: 'pd.operator-created', pd: ctx.self, operator: id, region: origin.id, says });
     this.watch(operator, world, ctx);

@@ -2,6 +2,7 @@ import type { Action } from '../../model/command.ts';
 import type { CaptureRow, Frame, RegionRow } from '../../model/frame.ts';
 import type { EntityRef } from '../../model/inspection.ts';
 import type { StoreId } from '../../model/ids.ts';
+import { blocksRequests } from '../../model/operator-priority.ts';
 import { rangesTouch } from '../../model/region.ts';
 import { processOf, refTo, regionOf, storeOf } from '../base/refs.ts';
 import { upstreamRegions } from '../base/lookup.ts';
@@ -102,7 +103,7 @@ function obstacleOf(frame: Frame, { id, leader }: RegionRow): string | null {
   const pd = frame.pd.find((row) => row.cluster === 'upstream' && row.leader);
   if (pd === undefined || frame.processes.some((row) => row.id === pd.process && row.health !== 'up'))
     return why.noPd;
-  return pd.operators.some((operator) => operator[1] === id) ? why.busy(id) : null;
+  return pd.operators.some((operator) => blocksRequests(operator, id)) ? why.busy(id) : null;
 }
 
 /** The follower that was clicked, else the one that led before, else the one with the fewest leaders. */

@@ -2,6 +2,7 @@ import { samePlain } from '../../base/same.ts';
 import type { Action } from '../../model/command.ts';
 import type { Frame } from '../../model/frame.ts';
 import type { RegionId } from '../../model/ids.ts';
+import { blocksRequests } from '../../model/operator-priority.ts';
 import { allOffers } from './offers.ts';
 
 /** Whether a suggested action can be done now, as far as a frame tells: an offer that is refused is worse than none. */
@@ -21,6 +22,6 @@ export function isPossible(frame: Frame, action: Action): boolean {
 function isBusy(frame: Frame, region: RegionId): boolean {
   return (
     frame.peers.some((peer) => peer.region === region && peer.note === 'transferring') ||
-    frame.pd.some(({ operators }) => operators.some((operator) => operator[1] === region))
+    frame.pd.some(({ operators }) => operators.some((operator) => blocksRequests(operator, region)))
   );
 }

@@ -55,6 +55,7 @@ export const operatorsZh: WordsFor<OperatorSentences & CancelSentences & Recover
   'operator.leave-joint-state': (region) => `让 Region ${region} 离开联合状态`,
 
   'cancel.removed-by-hand': '手动移除',
+  'cancel.replaced': (operator) => `被优先级更高的 operator ${operator} 取代`,
   'cancel.timed-out': '超时',
   'cancel.scheduling-halted': 'unsafe recovery 期间 PD 不允许分裂',
   'cancel.no-peer-id': '还没有可用的 peer id',

@@ -1,0 +1,44 @@
+import type { RegionId } from './ids.ts';
+import type { OperatorSentences, OperatorStatement } from './words/operators.ts';
+
+/**
+ * A Region has one operator at a time. A new one replaces one of a lower priority, and no other
+ * (pd: pkg/schedule/operator/operator_controller.go, isHigherPriorityOperator).
+ */
+export const PRIORITY = { medium: 1, high: 2, urgent: 3 } as const;
+export type Priority = (typeof PRIORITY)[keyof typeof PRIORITY];
+
+const { medium, high, urgent } = PRIORITY;
+
+const PRIORITIES: Readonly<Record<string, Priority>> = {
+  'operator.evict-leader': urgent,
+  'operator.change-peers': urgent,
+  'operator.add-missing-replica': high,
+  'operator.replace-down-replica': high,
+  'operator.replace-offline-replica': high,
+  'operator.make-room': high,
+  'operator.leave-joint-state': high,
+  'operator.hot-region': high,
+  'operator.balance-leaders': medium,
+  'operator.balance-replicas': medium,
+  'operator.promote-learner': medium,
+  'operator.demote-voter': medium,
+  'operator.remove-orphaned-learner': medium,
+  'operator.remove-down-replica': medium,
+  'operator.remove-offline-replica': medium,
+  'operator.remove-extra-replica': medium,
+  'operator.leader-by-rule': medium,
+  'operator.isolate-replica': medium,
+  'operator.split-by-rule': medium,
+  'operator.merge-small-region': medium,
+} satisfies Record<keyof OperatorSentences, Priority>;
+
+/** What a person asks for is urgent. */
+export function priorityOf([name]: OperatorStatement): Priority {
+  return PRIORITIES[name] ?? urgent;
+}
+
+/** Whether PD would refuse a person's request for the Region because of this operator. */
+export function blocksRequests(operator: OperatorStatement, region: RegionId): boolean {
+  return operator[1] === region && priorityOf(operator) === urgent;
+}
