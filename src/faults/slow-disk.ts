@@ -1,3 +1,4 @@
+import { ifAllIo, IO_PARAM } from './disk-io.ts';
 import type { FaultKind } from './fault.ts';
 import { checkParams, durationParam, numberOf, processParam, textOf } from './fault.ts';
 
@@ -5,6 +6,7 @@ import { checkParams, durationParam, numberOf, processParam, textOf } from './fa
 const params = [
   processParam('process', 'whose disk'),
   durationParam('addUs', 'extra time of each fsync', 20_000),
+  IO_PARAM,
 ];
 
 export const slowDisk: FaultKind = {
@@ -14,8 +16,17 @@ export const slowDisk: FaultKind = {
   params,
   example: { process: 'store-1', addUs: 20_000 },
   check: (given) => checkParams('slow-disk', params, given),
-  says: (given) => ['fault.disk-slow', textOf(given, 'process'), numberOf(given, 'addUs')],
-  effects: (given) => [
-    { type: 'disk-slow', process: textOf(given, 'process'), addUs: numberOf(given, 'addUs') },
+  says: (given) => [
+    'fault.disk-slow',
+    textOf(given, 'process'),
+    numberOf(given, 'addUs'),
+    ...ifAllIo(given, 'all'),
   ],
+  effects: (given) => {
+    const delay = { process: textOf(given, 'process'), addUs: numberOf(given, 'addUs') };
+    return [
+      { type: 'disk-slow', ...delay },
+      ...ifAllIo(given, { type: 'lane-slow', lane: 'apply', ...delay }),
+    ];
+  },
 };

@@ -1,7 +1,8 @@
+import { ifAllIo, IO_PARAM } from './disk-io.ts';
 import type { FaultKind } from './fault.ts';
 import { checkParams, processParam, textOf } from './fault.ts';
 
-const params = [processParam('process', 'whose disk')];
+const params = [processParam('process', 'whose disk'), IO_PARAM];
 
 export const stallDisk: FaultKind = {
   id: 'stall-disk',
@@ -10,6 +11,12 @@ export const stallDisk: FaultKind = {
   params,
   example: { process: 'store-1' },
   check: (given) => checkParams('stall-disk', params, given),
-  says: (given) => ['fault.disk-stalled', textOf(given, 'process')],
-  effects: (given) => [{ type: 'disk-stalled', process: textOf(given, 'process') }],
+  says: (given) => ['fault.disk-stalled', textOf(given, 'process'), ...ifAllIo(given, 'all')],
+  effects: (given) => {
+    const process = textOf(given, 'process');
+    return [
+      { type: 'disk-stalled', process },
+      ...ifAllIo(given, { type: 'lane-stalled', process, lane: 'apply' }),
+    ];
+  },
 };

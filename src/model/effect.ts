@@ -27,6 +27,8 @@ export type Effect =
       readonly offsetUs: number;
       readonly driftPpm: number;
     }
+  /** A local worker takes this much longer for each batch, which is all the work that waits when it begins. */
+  | { readonly type: 'lane-slow'; readonly process: ProcessId; readonly lane: string; readonly addUs: number }
   /** A local worker (apply, cdc …) stops taking work: all of it, or only what bears `tag`. */
   | {
       readonly type: 'lane-stalled';

@@ -99,6 +99,16 @@ export class Conditions {
     return found;
   }
 
+  /** Extra time for each batch of a lane's work. */
+  laneDelayUs(process: ProcessId, lane: string): number {
+    let addUs = 0;
+    for (const fault of this.faults)
+      for (const effect of fault.effects)
+        if (effect.type === 'lane-slow' && effect.process === process && effect.lane === lane)
+          addUs += effect.addUs;
+    return addUs;
+  }
+
   /** Wall clock minus true time, µs, from the active clock faults. */
   clockOffsetUs(process: ProcessId, now: SimTime): number {
     let offset = 0;

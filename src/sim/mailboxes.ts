@@ -25,6 +25,12 @@ export function serve(world: World, process: Process, lane: string | null): void
     const tail = exponential(world.stream(process, 'kernel/disk'), fsyncJitterUs);
     cost = fsyncUs + tail + Math.ceil((first.cost * 1_000_000) / bytesPerS) + extra;
     process.fsyncUs = cost;
+  } else if (mailbox.batched > 0) {
+    mailbox.batched--;
+  } else {
+    const extra = world.conditions.laneDelayUs(process.id, lane);
+    if (extra > 0) mailbox.batched = mailbox.depth - mailbox.asideDepth - 1;
+    cost += extra;
   }
   world.pushLocal(lane === null ? 'disk' : 'lane', process, world.now + cost, lane ?? '', null);
 }

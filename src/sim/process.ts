@@ -30,6 +30,8 @@ export class Mailbox {
   private aside: MailboxEntry[] = [];
   /** True while a queue item of the world stands for the work at the head. */
   busy = false;
+  /** How many of the waiting entries share a delay that a slow lane has already taken. */
+  batched = 0;
 
   /** All that is not handled, set aside or not. */
   get depth(): number {
@@ -87,6 +89,7 @@ export class Mailbox {
     this.head = 0;
     this.aside = [];
     this.busy = false;
+    this.batched = 0;
   }
 
   clone(): Mailbox {
@@ -94,6 +97,7 @@ export class Mailbox {
     copy.queue = sliced(this.queue, this.head);
     copy.aside = this.aside;
     copy.busy = this.busy;
+    copy.batched = this.batched;
     return copy;
   }
 }

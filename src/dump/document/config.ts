@@ -37,7 +37,7 @@ export function configOf(imported: ImportedCluster, regions: number): SystemConf
       ...pd,
       schedulers: holding<PdSchedulerName>([
         ...SCHEDULERS.map(([ours, real]) => !isReduced && runs(real, imported) && ours),
-        imported.schedulers.includes('evict-slow-store-scheduler') && 'evict-slow-store',
+        runs('evict-slow-store-scheduler', imported) && 'evict-slow-store',
         'rule-checker',
         !isReduced && settings.mergeMib > 0 && hasSizes && 'merge-checker',
         'joint-state-checker',

@@ -45,6 +45,7 @@ export function warningsOf(run: Run, { delivery, notCarriedOut }: Outcome): stri
     warnings.push(
       `store ${store} is Offline and has made no progress since ${formatMoment(sinceUs)}, with ${replicas} ${replicas === 1 ? 'replica' : 'replicas'} left${reason === null ? '' : `: ${put(reason, english)}`}`,
     );
+  if (!conductor.lost) warnings.push(...slowStoreWarning(run));
   for (const each of delivery)
     if (each.kind === 'changefeed' && isStuck(each)) warnings.push(stuckWarning(each));
   if (hasReaders(scenario)) warnings.push(...readerWarnings(run, (cause) => put(cause, english)));
@@ -58,6 +59,15 @@ export function warningsOf(run: Run, { delivery, notCarriedOut }: Outcome): stri
       `stopped at ${formatMoment(world.now)}: the run holds its budget of ${Math.round(watch.memory.budget / 1_000_000)} MB; it gets further with fewer threads, shorter values or pauses between operations`,
     );
   return warnings;
+}
+
+/** A document has only the schedulers that it names, so its outage may be one that a stock cluster would end. */
+function slowStoreWarning({ world }: Run): string[] {
+  const store = pdOf(world).state.unevictedSlowStore(world.now);
+  if (store === null) return [];
+  return [
+    `store ${store} has a slow score of 100 and keeps its leaders; a stock PD would move them away, but evict-slow-store is not in config.pd.schedulers`,
+  ];
 }
 
 /** Programs look for these sentences in `warnings` without the prefix that the other caveats have. */

@@ -12,9 +12,9 @@ export type FaultSentences = {
   'fault.link-cut': [from: string, to: string, ways: Ways];
   'fault.link-slow': [from: string, to: string, ways: Ways, addUs: number];
   'fault.link-lossy': [from: string, to: string, ways: Ways, lossPpm: number];
-  'fault.disk-slow': [process: ProcessId, addUs: number];
+  'fault.disk-slow': [process: ProcessId, addUs: number, io?: 'all'];
   'fault.disk-lies': [process: ProcessId];
-  'fault.disk-stalled': [process: ProcessId];
+  'fault.disk-stalled': [process: ProcessId, io?: 'all'];
   /** `offsetUs` is how far it is ahead. */
   'fault.clock-skewed': [process: ProcessId, offsetUs: number, driftPpm: number];
   /** Region 0: for all of them. */
@@ -44,9 +44,10 @@ export const faultWords: WordsFor<FaultSentences> = {
     `${link(from, to, ways)} is slower by ${formatDuration(addUs)}`,
   'fault.link-lossy': (from, to, ways, lossPpm) =>
     `${link(from, to, ways)} resets at ${lossPpm} of a million messages`,
-  'fault.disk-slow': (process, addUs) => `every fsync of ${process} takes ${formatDuration(addUs)} longer`,
+  'fault.disk-slow': (process, addUs, io) =>
+    `every ${io === 'all' ? 'disk write' : 'fsync'} of ${process} takes ${formatDuration(addUs)} longer`,
   'fault.disk-lies': (process) => `the disk of ${process} acknowledges what it has not written`,
-  'fault.disk-stalled': (process) => `the disk of ${process} stalls`,
+  'fault.disk-stalled': (process, io) => `the ${io === 'all' ? 'whole ' : ''}disk of ${process} stalls`,
   'fault.clock-skewed': (process, offsetUs, driftPpm) => {
     const error =
       offsetUs === 0 ? 'right' : `${formatDuration(Math.abs(offsetUs))} ${offsetUs > 0 ? 'ahead' : 'behind'}`;

@@ -1,5 +1,6 @@
 import type { SystemConfig } from '../../model/config.ts';
 import { SETTINGS } from '../../model/settings/index.ts';
+import { PD_SCHEDULERS } from '../../model/settings/pd.ts';
 import type { Setting } from '../../model/settings/setting.ts';
 import { US_PER_S } from '../../model/time.ts';
 import type { ClusterSpec } from './document.ts';
@@ -56,3 +57,12 @@ export const DEFAULT_RUN = {
   stopOnViolation: false,
   rate: 0.2,
 } as const;
+
+/** New documents name this scheduler of a stock PD. It cannot be a default, since saved documents leave their defaults out. */
+export function withSlowStoreEviction(config: SystemConfig): SystemConfig {
+  const { pd } = config;
+  const schedulers = PD_SCHEDULERS.filter(
+    (name) => name === 'evict-slow-store' || pd.schedulers.includes(name),
+  );
+  return { ...config, pd: { ...pd, schedulers } };
+}

@@ -1,7 +1,13 @@
 import type { PlacementRule } from '../../model/placement/rules.ts';
 import { REDO_DEFAULTS } from '../../model/recovery.ts';
 import { US_PER_MS } from '../../model/time.ts';
-import { DEFAULT_CHANGEFEED, DEFAULT_CLUSTER, DEFAULT_CONFIG, DEFAULT_RUN } from '../document/defaults.ts';
+import {
+  DEFAULT_CHANGEFEED,
+  DEFAULT_CLUSTER,
+  DEFAULT_CONFIG,
+  DEFAULT_RUN,
+  withSlowStoreEviction,
+} from '../document/defaults.ts';
 import type { ClusterSpec, ScenarioDoc } from '../document/document.ts';
 
 /** Common layouts over zones and cities (docs/guides/layouts.md). The first letter of a zone is its city. */
@@ -111,7 +117,15 @@ export function isPreset(id: string): id is PresetId {
 export function presetLayout(id: PresetId): ScenarioDoc {
   const [title, spec] = PRESETS[id];
   return {
-    ...{ ...DEFAULT_RUN, v: 1, id, title, cluster: spec, config: DEFAULT_CONFIG, rules: { off: [] } },
+    ...{
+      ...DEFAULT_RUN,
+      v: 1,
+      id,
+      title,
+      cluster: spec,
+      config: withSlowStoreEviction(DEFAULT_CONFIG),
+      rules: { off: [] },
+    },
     ...{ workload: [], commands: [], churn: [], beats: [] },
   };
 }

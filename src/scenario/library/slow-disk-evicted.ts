@@ -6,7 +6,7 @@ export const slowDiskEvicted = drill({
   id: 'slow-disk-evicted',
   title: 'PD evicts leaders from a slow store',
   shows:
-    'The disk of store 1 hangs, so its leaders cannot persist anything. The store raises its own slow score. At 100, PD moves its leaders to other stores, ' +
+    'The disk of store 1 hangs, so its leaders cannot apply any write. The store raises its own slow score. At 100, PD moves its leaders to other stores, ' +
     'and moves none back until the store has been healthy for a long time.',
   config: {
     ...WATCHABLE_CONFIG,
@@ -14,7 +14,7 @@ export const slowDiskEvicted = drill({
   },
   cluster: { splitKeys: ['g', 'm', 't'] },
   commands: [
-    { at: at(1.5), do: 'fault', id: 'disk', fault: 'stall-disk', with: { process: 'store-1' } },
+    { at: at(1.5), do: 'fault', id: 'disk', fault: 'stall-disk', with: { process: 'store-1', io: 'all' } },
     { at: at(6), do: 'heal', id: 'disk' },
   ],
   workload: [{ ...DRILL_LOAD, endAtUs: at(7) }],
@@ -24,7 +24,7 @@ export const slowDiskEvicted = drill({
     {
       id: 'hangs',
       on: { kind: 'fault.began', nth: 1 },
-      caption: 'The disk of store 1 hangs. Its slow score doubles with every round of slow writes.',
+      caption: 'The disk of store 1 hangs, and writes to its Regions wait. Its slow score keeps doubling.',
     },
     {
       id: 'evicted',

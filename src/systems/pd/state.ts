@@ -8,6 +8,7 @@ import type { RefusalStatement } from '../../model/words/refusals.ts';
 import type { RestStatement } from '../../model/words/rests.ts';
 import { stateOf, touchesLeaving } from './cluster-info.ts';
 import type { Known, PdDisk } from './disk.ts';
+import { slowStoreAfter } from './evict-leaders.ts';
 import { IdAllocator, type IdRange } from './id-allocator.ts';
 import type { Order, RegionRoute, Step } from './msg.ts';
 import { idleCheckers, idleSchedulers, obstacleOf, stalledStores } from './idle.ts';
@@ -178,6 +179,15 @@ export class PdState {
   /** Stores that a person keeps free of leaders. */
   evicted(): readonly StoreId[] {
     return this.patrol.picture.schedule.evicted;
+  }
+
+  /** The store whose leaders evict-slow-store would move away, while that scheduler is off; else null. */
+  unevictedSlowStore(nowUs: number): StoreId | null {
+    const { picture } = this.patrol;
+    if (picture.isOn('evict-slow-store')) return null;
+    const info = picture.info(this.around(nowUs), nowUs);
+    const store = slowStoreAfter(null, info, nowUs)?.store ?? null;
+    return info.regions.some(({ leaderStore }) => leaderStore === store) ? store : null;
   }
 
   /** Why a store cannot be taken out of service, or kept in it; null when it can. */

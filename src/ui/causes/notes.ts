@@ -101,7 +101,7 @@ export function endName(end: string, frame: Frame): string {
 /** Delays of one disk or link add up, and other faults that say the same are one. */
 function summed(faults: readonly FaultStatement[]): FaultStatement[] {
   const sums = new Map<string, FaultStatement>();
-  for (const says of faults) {
+  for (const says of faults.map(withoutIo)) {
     const isDelay = says[0] === 'fault.link-slow' || says[0] === 'fault.disk-slow';
     const key = (isDelay ? says.slice(0, -1) : says).join();
     const beforeUs = isDelay ? Number(sums.get(key)?.at(-1) ?? 0) : 0;
@@ -110,6 +110,12 @@ function summed(faults: readonly FaultStatement[]): FaultStatement[] {
     else sums.set(key, says[0] === 'fault.disk-slow' ? [says[0], says[1], beforeUs + says[2]] : says);
   }
   return [...sums.values()];
+}
+
+/** A sick disk has one note, whichever of its writes are affected. */
+function withoutIo(says: FaultStatement): FaultStatement {
+  if (says[0] === 'fault.disk-slow') return [says[0], says[1], says[2]];
+  return says[0] === 'fault.disk-stalled' ? [says[0], says[1]] : says;
 }
 
 /** Null for a zone that is cut off, which its band shows. */

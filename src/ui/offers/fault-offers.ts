@@ -54,7 +54,7 @@ export function faultOffers(frame: Frame): readonly Offer[] {
     if (row.kind !== 'store' && row.kind !== 'pd') continue;
     const about = aboutProcess(frame, row);
     const name = processWords(frame, row.id);
-    const given = { process: row.id };
+    const given = { process: row.id, ...(row.kind === 'store' && { io: 'all' }) };
     offers.push(
       start(`stall-${row.id}`, 'stall-disk', given, say.offers.stallDisk(name), about),
       start(`slow-${row.id}`, 'slow-disk', given, say.offers.slowDisk(name), about),

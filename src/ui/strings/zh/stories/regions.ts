@@ -18,10 +18,10 @@ export const REGIONS = {
   'slow-disk-evicted': {
     title: 'PD 把 leader 迁出慢 store',
     shows:
-      'store 1 的磁盘卡住，它的 leader 参与不了任何需要磁盘的事。store 给自己打慢分；到 100 时 PD 把它的 leader 移到别的 store，等它快了很久之后才送回。',
+      'store 1 的磁盘卡住，它的 leader 无法应用任何写入。store 给自己打慢分；到 100 时 PD 把它的 leader 移到别的 store，等它快了很久之后才送回。',
     beats: {
       start: '三个 store 上有四个 Region；store 1 领导其中两个。',
-      hangs: 'store 1 的磁盘卡住。每一轮慢写都让它的慢分翻倍。',
+      hangs: 'store 1 的磁盘卡住，发往它的 Region 的写入在等待。它的慢分不断翻倍。',
       evicted: '分数是 100，别的 store 都不慢：PD 把 leader 移走。',
       healed: '磁盘又能用了。PD 要等一等才信任它：生产环境中要半小时。',
     },

@@ -10,11 +10,12 @@ export const faultsZh: WordsFor<FaultSentences> = {
   'fault.link-cut': (from, to, ways) => `${link(from, to, ways)} 之间什么也过不去`,
   'fault.link-slow': (from, to, ways, addUs) => `${link(from, to, ways)} 慢了 ${formatDuration(addUs)}`,
   'fault.link-lossy': (from, to, ways, lossPpm) => `${link(from, to, ways)} 每百万条消息重置 ${lossPpm} 次`,
-  'fault.disk-slow': (process, addUs) => `${process} 的每次 fsync 多用 ${formatDuration(addUs)}`,
+  'fault.disk-slow': (process, addUs, io) =>
+    `${process} 的每次${io === 'all' ? '写盘' : ' fsync '}多用 ${formatDuration(addUs)}`,
   'fault.target-error': (process, error, on, percent, aboveBytes) =>
     `${process} 对${aboveBytes === 0 ? '' : `超过 ${aboveBytes} 字节的`}${WRITES[on]}${percent === 100 ? '' : `中的 ${percent}% `}返回错误“${error}”`,
   'fault.disk-lies': (process) => `${process} 的磁盘确认了尚未写入的数据`,
-  'fault.disk-stalled': (process) => `${process} 的磁盘卡住`,
+  'fault.disk-stalled': (process, io) => `${process} 的${io === 'all' ? '整块' : ''}磁盘卡住`,
   'fault.clock-skewed': (process, offsetUs, driftPpm) => {
     const error =
       offsetUs === 0 ? '准确' : `${offsetUs > 0 ? '快' : '慢'} ${formatDuration(Math.abs(offsetUs))}`;

@@ -1,0 +1,18 @@
+import type { FaultParams } from './fault.ts';
+import { choiceParam } from './fault.ts';
+
+/**
+ * A leader may apply ahead of its own log, so a store whose log alone is stuck serves a light load for minutes. Applying writes to the
+ * device too (tikv: components/raftstore/src/store/fsm/apply.rs, write_to_db).
+ */
+export const IO_PARAM = choiceParam(
+  'io',
+  'which writes: those of the log, or on a store also those that apply it',
+  ['log', 'all'],
+  'log',
+);
+
+/** `items` if the fault is one of the whole device, and else nothing. */
+export function ifAllIo<const T extends unknown[]>(given: FaultParams, ...items: T): T | [] {
+  return given['io'] === 'all' ? items : [];
+}
