@@ -111,7 +111,8 @@ function brokenStore(store: Store, imported: ImportedCluster): Fact | false {
   if (isDead(id, imported)) {
     const next: Sentence =
       state === 'Disconnected' ? ['store.replaced', storeDownMs] : ['store.being-replaced'];
-    return fact('broken', says, [silentMs > 0 && ['store.silent', silentMs], next], {
+    const silence: Sentence = silentMs === Infinity ? ['store.no-heartbeat'] : ['store.silent', silentMs];
+    return fact('broken', says, [silentMs > 0 && silence, next], {
       stores,
       symptom: 'down',
     });

@@ -40,7 +40,8 @@ export function readAnswer(value: Json | undefined, source: Source): void {
   if (isConfig(fields)) return readConfig(fields, source);
   if (has('items', 'record_regions'))
     return readList(listOf(fields['items'] ?? fields['record_regions']), source);
-  if (has('summary', 'checkpoint_tso', 'checkpoint_ts', 'info')) return readChangefeed(fields, source);
+  if (has('summary', 'checkpoint_tso', 'checkpoint_ts', 'info') || (has('tso') && has('checkpoint')))
+    return readChangefeed(fields, source);
   if (has('bytes-write-rate', 'bytes-read-rate')) return readStoreRates(fields, source);
   if (has('store-id-ranges')) return readLeaderScheduler(fields, source);
   if (has('log')) readLogLine(textOf(fields['log']), into);

@@ -30,7 +30,11 @@ export function readStores(elements: readonly Json[], into: Reading): readonly S
     return store === null ? [] : [{ store, ms: store.heartbeatMs ?? local }];
   });
   const newest = highest(read, ({ ms }) => ms ?? 0)?.ms ?? 0;
-  for (const { store, ms } of read) into.stores.push({ ...store, silentMs: newest - (ms ?? newest) });
+  for (const { store, ms } of read) {
+    // After its own restart, an older PD prints no heartbeat for a store that has sent none since (pd#712). Other states say so themselves.
+    const isUnheard = ms === null && newest > 0 && store.state === 'Offline';
+    into.stores.push({ ...store, silentMs: isUnheard ? Infinity : newest - (ms ?? newest) });
+  }
   into.kinds.add('store');
   return read.map(({ store }) => store);
 }

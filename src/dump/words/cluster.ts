@@ -36,6 +36,7 @@ export const clusterWords = {
   'store.up': (count: number) => `Every store is Up (${count} checked).`,
   'store.state': (id: number, state: string, replicas: number | null, leaders: number | null) =>
     `Store ${id} is ${state}.${(replicas ?? leaders) === null ? '' : ` PD counts ${held(replicas, null, leaders)} on it.`}`,
+  'store.no-heartbeat': 'PD shows no heartbeat from it, though it does for other stores.',
   'store.silent': (ms: number) => `The silence has lasted ${span(ms)}.`,
   'store.replaced': (ms: number) =>
     `PD replaces the replicas of a store after ${span(ms)} of silence (\`max-store-down-time\`), if another store can take them.`,

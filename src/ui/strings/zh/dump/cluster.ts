@@ -31,6 +31,7 @@ export const clusterZh: typeof clusterWords = {
   'store.up': (count) => `所有 store 均为 Up（已检查 ${count} 个）。`,
   'store.state': (id, state, replicas, leaders) =>
     `store ${id} 处于 ${state}。${(replicas ?? leaders) === null ? '' : `PD 记录其上有 ${held(replicas, null, leaders)}。`}`,
+  'store.no-heartbeat': 'PD 没有显示它的心跳，而其他 store 都有。',
   'store.silent': (ms) => `已失联 ${span(ms)}。`,
   'store.replaced': (ms) =>
     `store 失联 ${span(ms)}（\`max-store-down-time\`）后，若有其他 store 可接收，PD 会补上其副本。`,
