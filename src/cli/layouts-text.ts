@@ -1,9 +1,11 @@
 import type { LayoutResults, LayoutsPlan } from '../headless/layouts.ts';
 import type { Range, Remedy } from '../model/layouts.ts';
+import { US_PER_S } from '../model/time.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
 import { atRestOf, rangeOf } from '../scenario/layouts/cells.ts';
 import type { Cell } from '../scenario/layouts/cells.ts';
 import { copiesOf } from '../scenario/layouts/layout.ts';
+import { STALENESS_US } from '../scenario/layouts/runs.ts';
 import { table } from './table.ts';
 
 const REMEDIES: Readonly<Record<Remedy, string>> = {
@@ -21,12 +23,12 @@ export function layoutsText(plan: LayoutsPlan, results: LayoutResults): string {
   const [first, last] = [seeds[0], seeds.at(-1)];
   const which = first === last ? `seed ${first}` : `seeds ${first} to ${last}`;
   return [
-    ...layouts.map((layout) => layoutText(layout, results)),
-    `${load === 'txn' ? 'bank transfers' : 'raw puts'}, production timers, ${which}; modelled, not measured`,
+    ...layouts.map((layout, i) => layoutText(layout, plan.dropped[i] ?? [], results)),
+    `${load === 'txn' ? 'bank transfers with async commit' : 'raw puts'}, production timers, ${which}; modelled, not measured (see docs/validation.md)`,
   ].join('\n\n');
 }
 
-function layoutText(layout: ScenarioDoc, results: LayoutResults): string {
+function layoutText(layout: ScenarioDoc, dropped: readonly string[], results: LayoutResults): string {
   const rest = atRestOf(layout, results.runsOf(layout));
   const time = (ms: number | null) => (ms === null ? 'no answer' : `${figure(ms)} ms`);
   const bytes = (count: number | null) => (count === null ? '-' : `${(count / 1_000).toFixed(1)} kB`);
@@ -34,13 +36,14 @@ function layoutText(layout: ScenarioDoc, results: LayoutResults): string {
     Object.entries(all)
       .map(([place, value]) => `${time(ms(value))} from ${place}`)
       .join(', ');
-  const head = ['failure', 'from', 'without writes', 'lost', 'then a write', 'notes'];
+  const head = ['failure', 'from', 'without writes', 'lost', 'then a write', 'Regions stopped', 'notes'];
   return [
     `${layout.id}: ${copiesOf(layout)} copies; for each write ${bytes(rest.crossZoneBytesPerWrite)} between zones, ${bytes(rest.crossCityBytesPerWrite)} between cities`,
+    ...(dropped.length > 0 ? [`warning: a layout does not use ${dropped.join(', ')}`] : []),
     ...(rest.violated.length > 0 ? [`NOT ok at rest: ${rest.violated.join(', ')}`] : []),
     `a write        ${each(rest.writeMs, (ms) => ms)}`,
     `a leader read  ${each(rest.reads, ({ leaderMs }) => leaderMs)}`,
-    `a stale read   ${each(rest.reads, ({ staleMs }) => staleMs)}`,
+    `a stale read   ${each(rest.reads, ({ staleMs }) => staleMs)} (of data that is ${STALENESS_US / US_PER_S} s old)`,
     table([head, ...results.cellsOf(layout).map(rowOf)]),
   ].join('\n');
 }
@@ -54,6 +57,7 @@ function rowOf(cell: Cell): string[] {
     stopped ?? 'no end',
     spanOf(lostWrites, 1, '') ?? 'unknown',
     spanOf(writeMsAfter, 1, ' ms') ?? '-',
+    `${spanOf(cell.stoppedRegions, 1, '')} of ${cell.regions}`,
     notesOf(cell),
   ];
 }

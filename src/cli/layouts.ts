@@ -4,6 +4,7 @@ import { jobsOf, LAYOUT_SEEDS_MAX, LayoutResults, whyNoFailures } from '../headl
 import type { LayoutsPlan } from '../headless/layouts.ts';
 import { LAYOUT_LOADS, LAYOUTS_MAX } from '../model/layouts.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
+import { droppedSettings } from '../scenario/layouts/dropped.ts';
 import { layoutOf } from '../scenario/layouts/layout.ts';
 import { isPreset, PRESET_IDS, presetLayout, USUAL_PRESETS } from '../scenario/layouts/presets.ts';
 import { didYouMean } from '../scenario/nearest.ts';
@@ -104,14 +105,19 @@ async function readPlan(args: Args, io: Io): Promise<Result<LayoutsPlan>> {
   if (count > LAYOUT_SEEDS_MAX)
     return fail(`--seeds: expected at most ${LAYOUT_SEEDS_MAX} seeds, got ${count}`);
   const found: ScenarioDoc[] = [];
+  const dropped: string[][] = [];
   for (const word of args.positional.length > 0 ? args.positional : USUAL_PRESETS) {
-    const layout = await readLayout(word, args, io);
-    if (!layout.ok) return layout;
+    const scenario = await readDocument(word, args, io);
+    if (!scenario.ok) return scenario;
+    const layout = layoutOf(scenario.value);
+    if (!layout.ok) return fail(`${scenario.value.id} cannot be run: ${layout.error}`);
     found.push(layout.value);
+    dropped.push(droppedSettings(scenario.value, layout.value));
   }
   const seeds = Array.from({ length: count }, (_, i) => range.value.from + i);
   const plan = {
     layouts: found,
+    dropped,
     load,
     seeds,
     only:
@@ -124,14 +130,12 @@ async function readPlan(args: Args, io: Io): Promise<Result<LayoutsPlan>> {
   return problem === null ? ok(plan) : fail(`--only: ${problem}`);
 }
 
-async function readLayout(word: string, args: Args, io: Io): Promise<Result<ScenarioDoc>> {
+async function readDocument(word: string, args: Args, io: Io): Promise<Result<ScenarioDoc>> {
   if (isPreset(word)) return ok(presetLayout(word));
   const source = await loadSource(word, args, io);
   if (!source.ok && source.error.startsWith('no story'))
     return fail(
       `no preset, story, file or link ${JSON.stringify(word)}${didYouMean(word, PRESET_IDS) || `; the presets are ${PRESET_IDS.join(', ')}`}`,
     );
-  if (!source.ok) return source;
-  const layout = layoutOf(source.value.scenario);
-  return layout.ok ? layout : fail(`${source.value.scenario.id} cannot be run: ${layout.error}`);
+  return source.ok ? ok(source.value.scenario) : source;
 }

@@ -6,7 +6,7 @@ import type { ScenarioDoc } from '../scenario/document/document.ts';
 import { atRestOf, cellOf, rangeOf } from '../scenario/layouts/cells.ts';
 import type { AtRest, Cell, KnownRuns } from '../scenario/layouts/cells.ts';
 import { failuresOf } from '../scenario/layouts/failures.ts';
-import { copiesOf } from '../scenario/layouts/layout.ts';
+import { copiesOf, regionCount } from '../scenario/layouts/layout.ts';
 import { cellScenario, runsOf, WATCH_FROM } from '../scenario/layouts/runs.ts';
 import type { LayoutAnswer, LayoutJob } from '../scenario/layouts/runs.ts';
 import { encodeLink } from '../scenario/link/codec.ts';
@@ -15,6 +15,8 @@ import { didYouMean } from '../scenario/nearest.ts';
 /** Layouts as they were asked for. */
 export interface LayoutsPlan {
   readonly layouts: readonly ScenarioDoc[];
+  /** For each layout, the settings of its document that it does not use. */
+  readonly dropped: readonly (readonly string[])[];
   readonly load: LayoutLoad;
   readonly seeds: readonly number[];
   /** The ids of the failures to run; null: all. */
@@ -33,7 +35,10 @@ export interface LayoutsReport {
 
 export interface LayoutReport {
   readonly id: string;
+  /** The settings of its document that were not used, as paths for `--set`. */
+  readonly dropped: readonly string[];
   readonly copies: number;
+  readonly regions: number;
   readonly atRest: AtRest;
   readonly failures: readonly FailureReport[];
 }
@@ -48,6 +53,7 @@ export interface FailureReport {
   /** The step that was played; `writesAfterMs` is null if writes did not come back on some seed. */
   readonly step: { readonly commands: readonly string[]; readonly writesAfterMs: Range | null } | null;
   readonly withoutServiceMs: Range | null;
+  readonly stoppedRegions: Range;
   readonly lostWrites: Range | null;
   readonly writeMsAfter: Range | null;
   /** The same in the Region that is slowest. */
@@ -106,9 +112,11 @@ export class LayoutResults {
   async report(base: string): Promise<LayoutsReport> {
     const { load, seeds } = this.plan;
     const layouts = await Promise.all(
-      this.plan.layouts.map(async (layout) => ({
+      this.plan.layouts.map(async (layout, i) => ({
         id: layout.id,
+        dropped: this.plan.dropped[i] ?? [],
         copies: copiesOf(layout),
+        regions: regionCount(layout),
         atRest: atRestOf(layout, this.runsOf(layout)),
         failures: await Promise.all(
           this.cellsOf(layout).map((cell) => this.failureReport(layout, cell, base)),
@@ -139,6 +147,7 @@ export class LayoutResults {
     });
     return {
       ...{ id: failure.id, from: failure.from, needsPerson: remedy !== null, remedy },
+      stoppedRegions: cell.stoppedRegions,
       step:
         steps[0] === undefined
           ? null

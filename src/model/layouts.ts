@@ -39,6 +39,9 @@ export interface FailureRun {
   readonly remedy: Remedy | null;
   /** Null if a person has to act: a stop without an end has no length. */
   readonly withoutServiceMs: number | null;
+  /** How many Regions were without service, and how many there are. If a person has to act, those that still are at the end. */
+  readonly stoppedRegions: number;
+  readonly regions: number;
   /** The median before the failure, and that of the last 10 s. Null without answers, and afterwards if a person has to act. */
   readonly writeMsBefore: number | null;
   readonly writeMsAfter: number | null;

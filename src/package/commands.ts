@@ -22,6 +22,7 @@ import { parseScenario } from '../scenario/document/parse.ts';
 import type { Changes } from '../scenario/document/variant.ts';
 import { formatChanges, parseChanges, withChanges } from '../scenario/document/variant.ts';
 import { withTimers as onTimers } from '../scenario/document/with-timers.ts';
+import { droppedSettings } from '../scenario/layouts/dropped.ts';
 import { libraryDoc, libraryList } from '../scenario/library/index.ts';
 import { didYouMean } from '../scenario/nearest.ts';
 import * as shape from './arguments.ts';
@@ -141,14 +142,18 @@ export async function layouts(
   if (!checked.ok) return checked;
   const { load, seeds, only = null, base = null } = checked.value;
   const found: ScenarioDoc[] = [];
+  const dropped: string[][] = [];
   for (const [i, each] of (given as readonly Scenario[]).entries()) {
     const scenario = typeof each === 'string' && isPreset(each) ? ok(presetLayout(each)) : find(each);
-    const layout = scenario.ok ? layoutOf(scenario.value) : scenario;
+    if (!scenario.ok) return fail(`layouts[${i}]: ${scenario.error}`);
+    const layout = layoutOf(scenario.value);
     if (!layout.ok) return fail(`layouts[${i}]: ${layout.error}`);
     found.push(layout.value);
+    dropped.push(droppedSettings(scenario.value, layout.value));
   }
   const plan = {
     layouts: found,
+    dropped,
     load,
     only,
     seeds: Array.from({ length: seeds.to - seeds.from + 1 }, (_, i) => seeds.from + i),

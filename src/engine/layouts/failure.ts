@@ -12,6 +12,7 @@ import { put } from '../../model/words/statement.ts';
 import { formatAction, formatTimed } from '../../scenario/actions/index.ts';
 import { actionsOf } from '../../scenario/layouts/failures.ts';
 import type { LayoutFailure } from '../../scenario/layouts/failures.ts';
+import { regionCount } from '../../scenario/layouts/layout.ts';
 import { loaded } from '../../scenario/layouts/runs.ts';
 import type { LayoutJob } from '../../scenario/layouts/runs.ts';
 import type { Engine } from '../api.ts';
@@ -47,6 +48,11 @@ export function playFailure(
   const frame = engine.frame();
   const { outcome, latency } = engine.report();
   const remedy = writes.allServedAfter(WATCHED_UNTIL - STOPPED_US) === null ? remedyFor(frame) : null;
+  const regions = regionCount(job.layout);
+  const stoppedRegions =
+    remedy === null
+      ? regionsWithGap(outcome, regions)
+      : regions - writes.regionsServedAfter(WATCHED_UNTIL - STOPPED_US);
   const answered = writes.count;
   const step = playStep(engine, stepFor(remedy, frame), writes);
   const end = step === null ? { outcome, recovery: frame.recovery } : engine.report();
@@ -58,6 +64,8 @@ export function playFailure(
     violated: end.outcome.safety.violated,
     remedy,
     withoutServiceMs: remedy === null ? Math.round(outcome.service.withoutServiceMs) : null,
+    stoppedRegions,
+    regions,
     writeMsBefore: writes.medianMs(FAILS_AT / 2, FAILS_AT),
     writeMsAfter: remedy === null ? writes.medianMs(WATCHED_UNTIL - SETTLED_US, WATCHED_UNTIL) : null,
     slowestMsBefore: writes.slowestMs(FAILS_AT / 2, FAILS_AT),
@@ -153,6 +161,11 @@ function leadersIn({ pd, processes, stores }: Frame): Pick<FailureRun, 'pdZone' 
     pdZone: processes.find(({ id, health }) => health === 'up' && leads(id))?.az ?? null,
     leaderZones: [...new Set(leading.map(({ az }) => az))],
   };
+}
+
+function regionsWithGap({ service: { gaps } }: Outcome, all: number): number {
+  if (gaps.some(({ regions }) => regions.length === 0)) return all;
+  return Math.min(all, new Set(gaps.flatMap(({ regions }) => regions)).size);
 }
 
 /** Those that overlap as one. */

@@ -54,6 +54,10 @@ export class AckedWrites {
     );
   }
 
+  regionsServedAfter(from: SimTime): number {
+    return new Set(this.between(from, Infinity).map(({ region }) => region)).size;
+  }
+
   /** When every Region had taken a write after `from`; null if some has not. */
   allServedAfter(from: SimTime): SimTime | null {
     const waiting = new Set([0, ...this.splitKeys.map((_, i) => i + 1)]);

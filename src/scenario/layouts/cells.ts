@@ -15,6 +15,9 @@ export interface Cell {
   readonly violated: readonly string[];
   /** Of the first seed that needs a person; null if none does. */
   readonly remedy: Remedy | null;
+  /** How many of its `regions` stop. If any seed needs a person, over those that do. */
+  readonly stoppedRegions: Range;
+  readonly regions: number;
   /** Both are null if any seed needs a person. */
   readonly withoutServiceMs: Range | null;
   readonly writeMsAfter: Range | null;
@@ -45,11 +48,15 @@ export function cellOf(failure: LayoutFailure, known: KnownRuns): Cell | null {
   const [first, ...others] = (known[failure.id] ?? []).filter((run) => run.is === 'failure');
   if (first === undefined) return null;
   const runs = [first, ...others] as const;
+  const lasting = runs.filter(({ remedy }) => remedy !== null);
+  const stopped = (lasting.length > 0 ? lasting : runs).map((run) => run.stoppedRegions);
   return {
     failure,
     runs,
     violated: violatedIn(runs),
-    remedy: runs.find(({ remedy }) => remedy !== null)?.remedy ?? null,
+    remedy: lasting[0]?.remedy ?? null,
+    stoppedRegions: { min: Math.min(...stopped), max: Math.max(...stopped) },
+    regions: first.regions,
     withoutServiceMs: rangeOf(runs.map((run) => run.withoutServiceMs)),
     writeMsAfter: rangeOf(runs.map((run) => run.writeMsAfter)),
     slowestMsAfter: rangeOf(runs.map((run) => run.slowestMsAfter)),
@@ -76,7 +83,7 @@ export function rangeOf(values: readonly (number | null)[]): Range | null {
     : { min: Math.min(...known), max: Math.max(...known) };
 }
 
-/** Worse means, in this order: a violated check, a person is needed, writes are lost, a longer stop, slower writes, a standby that falls behind. */
+/** Worse means, in this order: a violated check, a person is needed, writes are lost, a longer stop, more Regions stop, slower writes, a standby that falls behind. */
 export function worstOf(cells: readonly Cell[]): Cell | undefined {
   const weights = (cell: Cell) => [
     cell.violated.length,
@@ -84,6 +91,7 @@ export function worstOf(cells: readonly Cell[]): Cell | undefined {
     cell.lostWrites?.max ?? Number.MAX_SAFE_INTEGER,
     // Elections differ by seconds from seed to seed, which says nothing about the place that failed.
     Math.round((cell.withoutServiceMs?.max ?? 0) / 10_000),
+    cell.stoppedRegions.max,
     cell.slower === null ? 0 : (cell.slowestMsAfter?.max ?? 0),
     Number(cell.isStandbyStuck),
     cell.withoutServiceMs?.max ?? 0,

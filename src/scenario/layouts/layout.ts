@@ -1,16 +1,22 @@
 import type { Result } from '../../base/result.ts';
 import { fail, ok } from '../../base/result.ts';
-import { DEFAULT_CONFIG, DEFAULT_RUN, WATCHABLE_CONFIG } from '../document/defaults.ts';
+import {
+  DEFAULT_CONFIG,
+  DEFAULT_RUN,
+  WATCHABLE_CONFIG,
+  withSlowStoreEviction,
+} from '../document/defaults.ts';
 import type { ChangefeedSpec, ClusterSpec, RegionSpec, ScenarioDoc } from '../document/document.ts';
 import { LIMITS } from '../document/limits.ts';
 import type { SystemConfig } from '../../model/config.ts';
+import { withTimers } from '../document/with-timers.ts';
 
 /** Regions of a layout, unless a pasted cluster has more ways of placing them. Each has a thread of its own. */
 const REGIONS = 6;
 
 /**
- * The places of a document: what is left without its load, script, Regions and switched rules, on production timers. A pasted cluster
- * keeps its settings, and one Region for each way in which its replicas lie over zones.
+ * The places and settings of a document: what is left without its load, script, Regions and switched rules, on production timers. A pasted cluster
+ * keeps one Region for each way in which its replicas lie over zones.
  */
 export function layoutOf(scenario: ScenarioDoc): Result<ScenarioDoc> {
   const { id, title, cluster, config } = scenario;
@@ -35,7 +41,7 @@ export function layoutOf(scenario: ScenarioDoc): Result<ScenarioDoc> {
       recovery: recovery && { stores: recovery.stores, replicas: recovery.replicas, az: recovery.az },
       ...(placement?.rules && { placement: { ...placement, rules: placement.rules.filter(isOverAllKeys) } }),
     },
-    config: isPasted ? pastedConfig(config) : { ...DEFAULT_CONFIG, net: config.net, disk: config.disk },
+    config: isPasted ? pastedConfig(config) : withSlowStoreEviction(withTimers(scenario, 'real').config),
     // A store that is down in the paste is down in every run.
     commands: cluster.stores.flatMap(({ down }, i) =>
       down === true ? [{ at: 0, do: 'kill', process: `store-${i + 1}` } as const] : [],

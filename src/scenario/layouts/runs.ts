@@ -40,7 +40,7 @@ const ACCOUNTS_EACH = 10;
 /** The same for every layout, or a slow link would read as an outage. */
 const WAITS_US = 2 * US_PER_S;
 /** Above two rounds of the safe ts, so that followers answer. */
-const STALENESS_US = 45 * US_PER_S;
+export const STALENESS_US = 45 * US_PER_S;
 
 /** The largest failures come first, since they tell layouts apart. */
 const URGENCY: readonly FailureKind[] = [
@@ -144,6 +144,8 @@ function bank(id: string, changes: Partial<BankWorkload>): BankWorkload {
     accounts: ACCOUNTS_EACH,
     thinkUs: THINK_US,
     sumPercent: 0,
+    // The default of a new TiDB cluster.
+    asyncCommit: true,
     ...changes,
   };
 }

@@ -3,7 +3,7 @@ import type { FailureRun } from '../../model/layouts.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import type { Cell } from '../../scenario/layouts/cells.ts';
 import { logScale } from '../chart/scales.ts';
-import { cellWords } from './words.ts';
+import { cellWords, shareOf } from './words.ts';
 
 const END_MS = WATCHED_UNTIL / US_PER_MS;
 /** All curves share it, so that they can be compared. */
@@ -21,13 +21,14 @@ interface CellProps {
 
 export function CellButton({ cell, place, name, isOpen, onClick }: CellProps) {
   const { tone, head, note, cost } = cellWords(cell);
+  const share = shareOf(cell);
   return (
     <button
       type="button"
       className="layouts-cell"
       data-failure={cell.failure.id}
       data-tone={tone}
-      aria-label={`${name}: ${head}; ${`${note} ${cost}`.trim()}`}
+      aria-label={`${name}: ${[head, share, `${note} ${cost}`.trim()].filter((part) => part !== '').join('; ')}`}
       aria-expanded={isOpen}
       onClick={onClick}
     >
@@ -40,7 +41,10 @@ export function CellButton({ cell, place, name, isOpen, onClick }: CellProps) {
           {note} <em>{cost}</em>
         </small>
       </span>
-      <Sparkline run={runToShow(cell)} />
+      <span className="layouts-extent">
+        <Sparkline run={runToShow(cell)} />
+        {share !== '' && <small>{share}</small>}
+      </span>
     </button>
   );
 }

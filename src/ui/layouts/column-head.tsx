@@ -38,6 +38,7 @@ export function ColumnHead({ column, lost, children, ...props }: HeadProps) {
       <LayoutMap layout={column.layout} {...(lost && { lost })} />
       {children}
       {column.problem !== null && <p role="alert">{words.cannotRun(column.problem)}</p>}
+      {column.dropped.length > 0 && <p role="note">{words.dropped(column.dropped.join(', '))}</p>}
       {column.preset === null && done < all && (
         <progress
           value={done}

@@ -2,6 +2,7 @@ import { useEffect, useMemo, useReducer } from 'react';
 import type { LayoutLoad, LayoutRun } from '../../model/layouts.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { KnownRuns } from '../../scenario/layouts/cells.ts';
+import { droppedSettings } from '../../scenario/layouts/dropped.ts';
 import { layoutOf } from '../../scenario/layouts/layout.ts';
 import { presetLayout } from '../../scenario/layouts/presets.ts';
 import type { PresetId } from '../../scenario/layouts/presets.ts';
@@ -18,6 +19,8 @@ export interface Column {
   readonly preset: PresetId | null;
   readonly layout: ScenarioDoc;
   readonly load: LayoutLoad;
+  /** The settings of its document that it does not use. */
+  readonly dropped: readonly string[];
   known: KnownRuns;
   /** Why it cannot be run. */
   problem: string | null;
@@ -32,11 +35,13 @@ function columnFor(choice: PresetId | ScenarioDoc, load: LayoutLoad): Column {
   const isPreset = typeof choice === 'string';
   const made = isPreset ? ({ ok: true, value: presetLayout(choice) } as const) : layoutOf(choice);
   const layout = made.ok ? made.value : (choice as ScenarioDoc);
-  const key = `${load} ${isPreset ? choice : JSON.stringify(toSparse(layout))}`;
+  const dropped = isPreset ? [] : droppedSettings(choice, layout);
+  const key = `${load} ${dropped.join()} ${isPreset ? choice : JSON.stringify(toSparse(layout))}`;
   const column = kept.get(key) ?? {
     preset: isPreset ? choice : null,
     layout,
     load,
+    dropped,
     known: {},
     problem: made.ok ? null : made.error,
   };

@@ -20,7 +20,7 @@ import { ColumnHead } from './column-head.tsx';
 import { useColumns } from './columns.ts';
 import type { Column } from './columns.ts';
 import { layoutsLink, USUAL_REQUEST } from './link.ts';
-import { AtRest, REST_ROWS, RestSummary } from './rest-rows.tsx';
+import { AtRest, REST_ROWS, RestSummary, RestTitle } from './rest-rows.tsx';
 import { sentenceOf } from './sentence.ts';
 import { placeOf, titleOf } from './words.ts';
 import './layouts.css';
@@ -111,7 +111,7 @@ function Table(view: View) {
       ))}
       {REST_ROWS.map((row) => (
         <Fragment key={row}>
-          <h3>{words.rest[row]}</h3>
+          <RestTitle row={row} />
           {each((column) => (
             <AtRest row={row} column={column} />
           ))}
@@ -179,7 +179,7 @@ function OneAtATime(view: View) {
             {kind === null ? (
               REST_ROWS.map((row) => (
                 <Fragment key={row}>
-                  <h3>{words.rest[row]}</h3>
+                  <RestTitle row={row} />
                   <AtRest row={row} column={column} />
                 </Fragment>
               ))

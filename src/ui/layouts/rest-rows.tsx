@@ -1,13 +1,20 @@
 import type { ReactNode } from 'react';
+import { US_PER_S } from '../../model/time.ts';
 import { citiesOf } from '../../scenario/document/cities.ts';
 import { atRestOf } from '../../scenario/layouts/cells.ts';
 import { copiesOf } from '../../scenario/layouts/layout.ts';
+import { STALENESS_US } from '../../scenario/layouts/runs.ts';
 import { bytes } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 import type { Column } from './columns.ts';
 import { cityName, msOf } from './words.ts';
 
 export const REST_ROWS = ['write', 'read', 'cost'] as const;
+
+export function RestTitle({ row }: { row: (typeof REST_ROWS)[number] }) {
+  const { rest } = say.layouts;
+  return <h3>{row === 'read' ? rest.read(STALENESS_US / US_PER_S) : rest[row]}</h3>;
+}
 
 /** One row of a layout's figures at rest. */
 export function AtRest({ row, column }: { row: (typeof REST_ROWS)[number]; column: Column }) {

@@ -53,6 +53,8 @@ export function cellWords(cell: Cell): CellWords {
   const { cell: words } = say.layouts;
   const { violated, remedy, withoutServiceMs: stop, writeMsAfter, lostWrites } = cell;
   if (violated.length > 0) return { tone: 'bad', head: words.violated, note: violated.join(', '), cost: '' };
+  if (remedy === 'mend-link' && lostWrites?.max === 0 && cell.stoppedRegions.max < cell.regions)
+    return { tone: 'plain', head: words.remedies[remedy], note: words.othersGoOn, cost: '' };
   if (remedy !== null || stop === null)
     return { tone: 'bad', head: words.remedies[remedy ?? 'investigate'], note: lossWords(cell), cost: '' };
   const hasStopped = stop.max > 0;
@@ -77,6 +79,13 @@ export function cellWords(cell: Cell): CellWords {
     note: peak === null ? words.asBefore(hasStopped) : words.peak(spanOf(peak, 's')),
     cost: '',
   };
+}
+
+/** How much stops: `2 of 6 Regions`; '' if nothing does. */
+export function shareOf({ stoppedRegions: stopped, regions }: Cell): string {
+  const { cell: words } = say.layouts;
+  if (stopped.max === 0) return '';
+  return stopped.min === regions ? words.allRegions : words.someRegions(spanOf(stopped, ''), regions);
 }
 
 function lossWords({ remedy, lostWrites, runs }: Cell): string {

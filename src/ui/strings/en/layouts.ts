@@ -30,11 +30,16 @@ export const layouts = {
       roundTrip: (a: string, b: string) => `Round trip between ${a} and ${b}, in ms`,
     },
     cannotRun: (why: string) => `This layout cannot be run: ${why}.`,
+    dropped: (paths: string) => `Not used here: ${paths}.`,
     progress: (done: number, all: number) => `${done} of ${all} runs`,
     notRun: 'not run yet',
     noAnswer: 'no answer',
     atRest: 'At rest',
-    rest: { write: 'A write, at rest', read: 'A read: leader · stale', cost: 'A write costs' },
+    rest: {
+      write: 'A write, at rest',
+      read: (seconds: number) => `A read: leader · ${seconds}\u00a0s\u00a0stale`,
+      cost: 'A write costs',
+    },
     from: (city: string) => `from ${city}`,
     copies: 'copies',
     betweenZones: 'across zones',
@@ -70,6 +75,9 @@ export const layouts = {
         investigate: 'Writes stay stopped',
       },
       without: (time: string) => `${time} without writes`,
+      allRegions: 'all Regions',
+      someRegions: (count: string, all: number) => `${count} of ${all} Regions`,
+      othersGoOn: 'only for leaders across the cut',
       goOn: 'Writes go on',
       slower: 'Writes go on, slower',
       takes: (hasStopped: boolean): string => (hasStopped ? 'then a write takes' : 'a write takes'),
@@ -100,7 +108,7 @@ export const layouts = {
         'remove-failed-stores':
           'Some Regions have lost their majority. A person must remove the failed stores, which loses any writes that only they had.',
         'mend-link':
-          'All servers are up, so no election is held, but the application cannot reach some leaders. TiDB’s enable-forwarding, which is off by default, is not modelled.',
+          'All servers are up, so no election is held, but the application cannot reach some leaders. From a zone that still reaches both sides, it would. TiDB’s enable-forwarding, which is off by default, is not modelled.',
         investigate: 'Some Region took no write in the last 20 s. Watch the run to see why.',
       },
       notPlayed: 'That step was not played.',
@@ -141,6 +149,6 @@ export const layouts = {
     modelled: (failures: number, seeds: number) =>
       `Production timers · ${failures} failures, ${seeds} seeds each · modelled, not measured`,
     leftOut:
-      'Left out: the time that people take, load balancers, the amount of data, and the load on servers.',
+      'Transactions use async commit, as in a new TiDB. Left out: the time that people take, load balancers, the amount of data, and the load on servers.',
   },
 } as const;

@@ -32,11 +32,16 @@ export const layouts: Said<typeof english> = {
       roundTrip: (a, b) => `${a} 与 ${b} 之间的往返时间（ms）`,
     },
     cannotRun: (why) => `这个方案无法运行：${why}。`,
+    dropped: (paths) => `这里不使用：${paths}。`,
     progress: (done, all) => `已运行 ${done}/${all} 次`,
     notRun: '尚未运行',
     noAnswer: '无应答',
     atRest: '平时',
-    rest: { write: '平时的一次写入', read: '一次读：leader · 过期读', cost: '一次写入的开销' },
+    rest: {
+      write: '平时的一次写入',
+      read: (seconds) => `一次读：leader · 过期\u00a0${seconds}\u00a0s`,
+      cost: '一次写入的开销',
+    },
     from: (city) => `从 ${city}`,
     copies: '份副本',
     betweenZones: '跨可用区',
@@ -72,6 +77,9 @@ export const layouts: Said<typeof english> = {
         investigate: '写入一直停止',
       },
       without: (time) => `停写 ${time}`,
+      allRegions: '全部 Region',
+      someRegions: (count, all) => `${count}/${all} 个 Region`,
+      othersGoOn: '仅限 leader 在断网另一侧的',
       goOn: '写入不中断',
       slower: '写入不中断，但变慢',
       takes: (hasStopped) => (hasStopped ? '之后一次写入需要' : '一次写入需要'),
@@ -97,7 +105,7 @@ export const layouts: Said<typeof english> = {
         'remove-failed-stores':
           '有些 Region 失去了多数派。需要人工放弃宕机的 store，以及只有它们才有的写入。',
         'mend-link':
-          '服务器都正常，所以不会选举，但应用连不上部分 leader。TiDB 的 enable-forwarding（默认关闭）没有建模。',
+          '服务器都正常，所以不会选举，但应用连不上部分 leader。从与两侧都连通的可用区则连得上。TiDB 的 enable-forwarding（默认关闭）没有建模。',
         investigate: '有 Region 在最后 20 s 没有接受写入。观看这次运行可以看到原因。',
       },
       notPlayed: '这一步没有执行。',
@@ -134,6 +142,7 @@ export const layouts: Said<typeof english> = {
     key: '每条曲线是 70 s 内最慢的 Region 的写入耗时；斜线表示有 Region 无法写入。点击单元格可以观看它的运行。',
     modelled: (failures, seeds) =>
       `生产环境定时器 · ${failures} 种故障，各 ${seeds} 个种子 · 来自模型，并非实测`,
-    leftOut: '未计入：人工所需的时间、负载均衡器、数据量和服务器的负载。',
+    leftOut:
+      '事务使用 async commit，与新建的 TiDB 相同。未计入：人工所需的时间、负载均衡器、数据量和服务器的负载。',
   },
 };

@@ -1,0 +1,36 @@
+import { samePlain } from '../../base/same.ts';
+import type { ScenarioDoc } from '../document/document.ts';
+import { toSparse } from '../document/sparse.ts';
+import { wasPasted } from './layout.ts';
+
+/**
+ * The settings of a document that its layout does not use, as paths for `--set`. They are found by comparing the two, so a new field cannot
+ * be forgotten. The load, its split keys and the script are not named: a layout always brings its own.
+ */
+export function droppedSettings(scenario: ScenarioDoc, layout: ScenarioDoc): string[] {
+  const [given, used] = [toSparse(scenario), toSparse(layout)];
+  const isPasted = wasPasted(scenario);
+  const replaced = ['cluster.splitKeys', ...(isPasted ? ['cluster.regions'] : [])];
+  const halted = (['replicaScheduleLimit', 'regionScheduleLimit'] as const).filter(
+    (name) => scenario.config.pd[name] !== layout.config.pd[name],
+  );
+  return [
+    ...['cluster', 'rules'].flatMap((path) => changedPaths(given[path] ?? {}, used[path] ?? {}, path)),
+    ...changedPaths(given['limits'], used['limits'], 'limits'),
+    ...halted.map((name) => `config.pd.${name}`),
+  ].filter((path) => !replaced.some((each) => path.startsWith(each)));
+}
+
+function changedPaths(given: unknown, used: unknown, path: string): string[] {
+  if (samePlain(given, used)) return [];
+  if (Array.isArray(given) && Array.isArray(used))
+    return given.length === used.length
+      ? given.flatMap((each, i) => changedPaths(each, used[i], `${path}[${i}]`))
+      : [path];
+  if (!isRecord(given) || !isRecord(used)) return [path];
+  return Object.entries(given).flatMap(([name, each]) => changedPaths(each, used[name], `${path}.${name}`));
+}
+
+function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
+  return typeof value === 'object' && value !== null;
+}
