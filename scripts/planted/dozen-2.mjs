@@ -99,7 +99,7 @@ export const DOZEN_2 = [
     id: 205,
     words: 'an asynchronous commit whose prewrite got no answer is reported as failed',
     file: 'src/systems/tikv-client/txn/transaction.ts',
-    right: "phase === 'commit' || (phase === 'prewrite' && host.planOf(caller).asyncCommit);",
+    right: "phase === 'commit' || (phase === 'prewrite' && work.options.asyncCommit);",
     wrong: "phase === 'commit';",
     source: 'pingcap/tidb#20150',
     witness: [

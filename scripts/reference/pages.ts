@@ -7,6 +7,7 @@ import { commandsPage } from './commands.ts';
 import { faultsPage } from './faults.ts';
 import { glossaryPage } from './glossary.ts';
 import { keysPage } from './keys.ts';
+import { validationPage } from './published.ts';
 import { rulesPage } from './rules.ts';
 import { scenarioPage } from './scenario.ts';
 import { settingsPage } from './settings.ts';
@@ -25,9 +26,14 @@ const WRITERS = {
   glossary: glossaryPage,
 };
 
-/** The generated pages, each with its path from the project's root. They are formatted, so that the lint leaves them as they are. */
-export const PAGES = Object.entries(WRITERS).map(([name, write]) => {
-  const file = `docs/reference/${name}.md`;
+/** It is formatted, so that the lint leaves it as it is. */
+function generated(file: string, write: () => string | Promise<string>) {
   const filepath = path.join(root, file);
-  return { file, text: async () => format(write(), { ...(await resolveConfig(filepath)), filepath }) };
-});
+  return { file, text: async () => format(await write(), { ...(await resolveConfig(filepath)), filepath }) };
+}
+
+/** The generated pages, each with its path from the project's root. */
+export const PAGES = [
+  ...Object.entries(WRITERS).map(([name, write]) => generated(`docs/reference/${name}.md`, write)),
+  generated('docs/validation.md', validationPage),
+];

@@ -79,6 +79,12 @@ const CASES: readonly Case[] = [
     set: ['workload=[{"kind":"bank","id":"bank","endAtUs":"3s"},{"kind":"reads","id":"far","endAtUs":"3s"}]'],
     script: ['500ms fault id=s fault=stall-lane process=store-3 lane=apply', '2500ms heal id=s'],
   },
+  {
+    limits: ['txn.batch-bytes', 'txn.commit-concurrency', 'txn.async-keys'],
+    story: 'async-commit',
+    set: [SHORT],
+  },
+  { limits: ['sink.sql-txn-bytes'], story: 'sql-sink', set: [SHORT], script: [] },
   { limits: ['pd.id-step'], story: 'rawkv-case-3-1-split' },
   { limits: ['ticdc.region-failures'], story: 'merged-away' },
   { limits: ['cdc.scan-channel', 'cdc.scan-chunk'], story: 'slow-capture' },

@@ -18,7 +18,7 @@ export interface Store {
   readonly labels: ReadonlyMap<string, string>;
   readonly version: string;
   readonly heartbeatMs: number | null;
-  /** How much older its heartbeat is than the newest of the same list. */
+  /** How much older its heartbeat is than the newest of the same list; Infinity for an Offline store that has none. */
   readonly silentMs: number;
   readonly uptimeMs: number | null;
   /** Bytes; 0: not reported. */

@@ -224,6 +224,8 @@ export class ScriptedStore implements Actor {
       for (const row of this.rows) newest.set(row.key, row);
       const rows = [...newest.values()].filter((row) => row.ts > ask.checkpointTs && inRange(row.key, ask));
       this.sendRows(from, ask, rows, true, ctx);
+    } else if (ask.kind === 'kv.health') {
+      ctx.send(from, { kind: 'kv.health-response', bytes: 1 });
     } else if (ask.kind === 'cdc.deregister') {
       this.subscribers = this.subscribers.filter((each) => each.register.requestId !== ask.requestId);
     } else if (message.kind === 'test.commit') {

@@ -82,8 +82,17 @@ export class Bench {
     return this.newest.get(request) ?? -1;
   }
 
+  /** Every store answers probes at once. */
+  private answerProbes(): void {
+    for (const probe of this.ctx.sent.filter(({ message }) => message.kind === 'kv.health')) {
+      this.ctx.sent.splice(this.ctx.sent.indexOf(probe), 1);
+      this.client.receive(probe.to, this.message({ kind: 'kv.health-response' }), this.ctx);
+    }
+  }
+
   /** Attempts have rising numbers. */
   private note(): void {
+    this.answerProbes();
     for (const { message } of this.ctx.sent) {
       const { request, call } = message as Partial<RawWrite>;
       if (request !== undefined && call !== undefined) this.newest.set(request, call);
@@ -118,6 +127,7 @@ export class Bench {
   /** Time from now until the next request leaves; at most a minute. */
   waitMs(): number {
     const start = this.ctx.nowUs;
+    this.answerProbes();
     for (
       let timer = this.ctx.nextTimer(start + 60_000 * MS);
       timer !== null;

@@ -62,6 +62,10 @@ class PlainStore implements Actor {
   }
 
   receive(from: string, message: Message, ctx: Context): void {
+    if (message.kind === 'kv.health') {
+      ctx.send(from, { kind: 'kv.health-response', bytes: 1 });
+      return;
+    }
     const request = message as RawWrite | RawGet;
     const error = this.errorFor(request);
     const bytes = 64;

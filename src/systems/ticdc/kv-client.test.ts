@@ -345,3 +345,22 @@ describe('the kv-client', () => {
     expect(bench.client.heldBy(0)).toHaveLength(1);
   });
 });
+
+test('a commit without its prewrite is an error, but only after the scan', () => {
+  const bench = new ClientBench();
+  const register = bench.settle()[0] as CdcRegister;
+  const commit: CdcTxnRow = {
+    phase: 'commit',
+    key: 't1_r1',
+    op: 'put',
+    value: null,
+    oldValue: null,
+    startTs: START,
+    commitTs: composeTs(11, 0),
+  };
+  bench.txns(register, [commit]);
+  bench.events(register, [], true);
+  expect(bench.client.failure).toBeNull();
+  bench.txns(register, [commit]);
+  expect(bench.client.failure).toEqual(['sink.error', 'ErrPrewriteNotMatch']);
+});

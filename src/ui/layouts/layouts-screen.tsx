@@ -20,6 +20,7 @@ import { ColumnHead } from './column-head.tsx';
 import { useColumns } from './columns.ts';
 import type { Column } from './columns.ts';
 import { layoutsLink, USUAL_REQUEST } from './link.ts';
+import { PublishedDialog } from './published-dialog.tsx';
 import { AtRest, REST_ROWS, RestSummary, RestTitle } from './rest-rows.tsx';
 import { sentenceOf } from './sentence.ts';
 import { placeOf, titleOf } from './words.ts';
@@ -43,6 +44,7 @@ export function LayoutsScreen({ request: given }: { request: LayoutsRequest | nu
   const request = given ?? USUAL_REQUEST;
   const columns = useColumns(request);
   const [opened, open] = useState<View['opened']>(null);
+  const [showsPublished, showPublished] = useState(false);
   const isWide = useWindowSize().w >= TABLE_PX;
   const words = say.layouts;
   useEffect(() => page.controller.pause(), [page]);
@@ -79,10 +81,17 @@ export function LayoutsScreen({ request: given }: { request: LayoutsRequest | nu
         <footer>
           {!isWide && loads}
           <span>{words.key}</span>
-          <span>{words.modelled(failures, LAYOUT_SEEDS.length)}</span>
+          <span>
+            {words.modelled(failures, LAYOUT_SEEDS.length)}
+            {' · '}
+            <button type="button" className="layouts-published" onClick={() => showPublished(true)}>
+              {say.published.title}
+            </button>
+          </span>
           <span>{words.leftOut}</span>
         </footer>
       </main>
+      {showsPublished && <PublishedDialog onClose={() => showPublished(false)} />}
     </>
   );
 }

@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { must } from '../../../base/assert.ts';
+import { encodeRawKey } from '../../../model/key.ts';
 import type { TsoRequest } from '../../pd/msg.ts';
-import { Bench } from '../../testing/client-bench.ts';
+import { Bench, region } from '../../testing/client-bench.ts';
 import type { TxnCommandMessage, TxnReadMessage } from '../../tikv/msg.ts';
 
 type Request = TxnCommandMessage | TxnReadMessage;
@@ -17,10 +18,15 @@ const APPEND = {
   keepAlive: false,
 };
 
-/** One transaction on two keys, with the test as PD and store. */
+/** One transaction on two keys in two Regions, with the test as PD and store. */
 class TxnBench extends Bench {
   constructor() {
     super();
+    const middle = encodeRawKey('t1_r1');
+    this.routes = [region(1, '', middle), region(2, middle)].map((each) => ({
+      region: each,
+      leaderStore: 1,
+    }));
     const message = { kind: 'client.do', bytes: 1, spec: APPEND, typed: '' };
     this.client.receive('console', message, this.ctx);
   }
@@ -105,4 +111,16 @@ describe('after a write conflict, the next attempt', () => {
     expect(b.requests()).toMatchObject([{ kind: 'kv.get' }, { kind: 'kv.get' }]);
     expect(b.block(late, 5)).toBeUndefined();
   });
+});
+
+it('a prewrite that meets the lock of a younger transaction rolls back without waiting', () => {
+  const b = new TxnBench();
+  expect(b.block(b.prewrites(10)[1], 15)).toMatchObject({ kind: 'kv.rollback', startTs: 10 });
+});
+
+it('a sleep on a lock ends when the lock expires', () => {
+  const b = new TxnBench();
+  const lock = { startTs: 5, ttlMs: 20 };
+  b.answer(b.block(b.prewrites(10)[1], 5), { commitTs: 0, rolledBack: false, lock });
+  expect(b.waitMs()).toBe(21);
 });

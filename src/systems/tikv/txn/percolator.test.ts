@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { StringPool } from '../../../base/string-pool.ts';
 import type { Ts } from '../../../model/ts.ts';
 import { TS_ZERO } from '../../../model/ts.ts';
+import { deltaOf } from '../cdc/txn-rows.ts';
 import { KvEngine } from '../engine.ts';
 import { encodeRawKey } from '../../../model/key.ts';
 import { readAt } from '../mvcc.ts';
@@ -15,6 +16,8 @@ const ts = (n: number): Ts => n as Ts;
 
 class Bench {
   readonly engine = KvEngine.over(new StringPool());
+  /** The commits that a capture would be sent, by their start ts. */
+  readonly captured: Ts[] = [];
 
   do(message: KeyCommand, rules = RULES, maxReadTs = 0): ResponseBody {
     const { modifies, body } = new Actions(this.engine, rules).run(message, ts(maxReadTs));
@@ -22,6 +25,9 @@ class Bench {
       if (value === null) this.engine.deleteCf(cf, key);
       else this.engine.putCf(cf, key, value);
     }
+    const delta = deltaOf(this.engine, { type: 'txn', index: 1, modifies });
+    if (delta.type === 'txn')
+      for (const { phase, startTs } of delta.rows) if (phase === 'commit') this.captured.push(startTs);
     return body;
   }
 
@@ -113,4 +119,25 @@ test('a status check ends a transaction only when its time is over, and pushes i
   });
   const unknown = { ...asked, startTs: ts(99), callerStartTs: TS_ZERO, currentTs: ts(100) };
   expect(bench.error(unknown)).toBe('TxnNotFound');
+});
+
+test('a repeated prewrite finds its own commit under a newer lock', () => {
+  const bench = new Bench();
+  for (const command of [prewrite(10, 'v', true), commit(10, 20), prewrite(30)]) bench.do(command);
+  expect(bench.do(prewrite(10, 'v', true))).toMatchObject({ keyError: null, minCommitTs: 20 });
+});
+
+test('a repeated prewrite answers with the min commit ts of its lock (tikv#8657)', () => {
+  const bench = new Bench();
+  bench.do(prewrite(10, 'v', true), RULES, 50);
+  expect(bench.do(prewrite(10, 'v', true))).toMatchObject({ minCommitTs: 51 });
+});
+
+test.each([
+  ['before', [rollback(20), commit(10, 20)]],
+  ['after', [commit(10, 20), rollback(20)]],
+])('a commit is captured once if a rollback at its commit ts comes %s it', (_, commands) => {
+  const bench = new Bench();
+  for (const command of [prewrite(10, 'v', true), ...commands]) bench.do(command);
+  expect(bench.captured).toEqual([10]);
 });

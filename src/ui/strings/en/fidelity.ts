@@ -70,7 +70,7 @@ export const fidelity = {
       ],
       diskWrites: [
         'Disk writes',
-        'One batch of Raft log per store and fsync; apply writes without waiting for a disk of its own.',
+        'One batch of Raft log per store and fsync; apply writes without waiting for a disk of its own, unless a fault has io=all.',
       ],
       eventFeed: [
         'Event feed',
@@ -91,7 +91,7 @@ export const fidelity = {
       sizes: ['Sizes', 'Values are counted in bytes for disk and network, their contents are short.'],
       transactions: [
         'Transactions',
-        'Percolator with optimistic locks and asynchronous commit. A client makes one call per key, and a thread goes on only when its secondaries are committed. ' +
+        'Percolator with optimistic locks and asynchronous commit. A client writes in batches by Region, reads one key a call, and its thread goes on only when its secondaries are committed. ' +
           'Pessimistic locks, one-phase commit and TiDB itself are not here; a key of the form t1_r42 stands for a record of a table.',
       ],
       garbageCollection: [
@@ -128,11 +128,11 @@ export const fidelity = {
       ],
       captureLease: [
         'The end of a capture’s lease',
-        'The owner hands the spans on at once, as in TiKV-CDC. TiCDC first waits for half the lease, and at least 5 s. The setting ticdc.captureRemoveTtlUs adds that wait.',
+        'With raw keys the owner hands the spans on at once, as in TiKV-CDC. With tables alone it first waits for half the lease, and at least 5 s, as in TiCDC. The setting ticdc.captureRemoveTtlUs overrides both.',
       ],
       followerReads: [
         'Reads across zones',
-        'A read is one call for each key, and takes no CPU time. A store counts as slow only after a timeout. After a snapshot, a split or a merge, a replica waits for a newer safe ts, and a leader scans its locks in no time. A follower keeps its waiting reads through an election. No closest-adaptive, no reads by load, and no schema lease, which would stop a TiDB that is cut off.',
+        'A read is one call for each key, and takes no CPU time. A store counts as slow only after a timeout. A stale read stays stale while the leader is unreachable; in 8.5 no retry does. After a snapshot, a split or a merge, a replica waits for a newer safe ts, and a leader scans its locks in no time. A follower keeps its waiting reads through an election. No closest-adaptive, no reads by load, and no schema lease, which would stop a TiDB that is cut off.',
       ],
       bdr: [
         'Replication in both directions',

@@ -23,6 +23,7 @@ import { outcome } from './outcome.ts';
 import { panels } from './panels.ts';
 import { paste } from './paste.ts';
 import { pictures } from './pictures.ts';
+import { published } from './published.ts';
 import { reads } from './reads.ts';
 import { recovery } from './recovery.ts';
 import { result } from './result.ts';
@@ -55,6 +56,7 @@ export const en = {
   ...hunt,
   ...imported,
   ...layouts,
+  ...published,
   ...map,
   ...outcome,
   ...panels,

@@ -270,11 +270,15 @@ describe('the sink and its client', () => {
     expect(bench.requests()).toHaveLength(1);
     bench.ctx.nowUs += 11_000_000;
     bench.sink.tick(bench.context);
+    expect(bench.requests()).toMatchObject([{ kind: 'kv.health' }]);
+    bench.sink.receive('r-store-101', { kind: 'kv.health-response', bytes: 1 }, bench.context);
     bench.retries(600_000);
     bench.route();
     bench.retries(600_000);
     expect(bench.requests()).toHaveLength(1);
     bench.sink.disconnected('r-store-101', bench.context);
+    expect(bench.requests()).toMatchObject([{ kind: 'kv.health' }]);
+    bench.sink.receive('r-store-101', { kind: 'kv.health-response', bytes: 1 }, bench.context);
     bench.retries(600_000);
     bench.route();
     bench.retries(600_000);

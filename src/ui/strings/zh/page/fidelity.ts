@@ -113,7 +113,7 @@ export const fidelity: Pick<Strings, 'fidelityNotes'> = {
       ],
       captureLease: [
         'Capture 的租约结束时',
-        'Owner 立即转交 span，与 TiKV-CDC 相同。TiCDC 会先等待租约的一半，且至少 5 秒。设置 ticdc.captureRemoveTtlUs 可加上这段等待。',
+        '有 RawKV 键时 Owner 立即转交 span，与 TiKV-CDC 相同。只有表时先等待租约的一半，且至少 5 秒，与 TiCDC 相同。设置 ticdc.captureRemoveTtlUs 可覆盖两者。',
       ],
       followerReads: [
         '跨可用区读',

@@ -20,6 +20,7 @@ import { map } from './map.ts';
 import { outcome } from './outcome.ts';
 import { panels } from './panels.ts';
 import { pictures } from './pictures.ts';
+import { published } from './published.ts';
 import { recovery } from './recovery.ts';
 import { sharing } from './sharing.ts';
 import { guide } from './guide.ts';
@@ -58,6 +59,7 @@ export const zh: Strings = {
   damage,
   ...hunt,
   ...layouts,
+  ...published,
   ...streams,
   ...recovery,
   ...reads,

@@ -1,0 +1,92 @@
+import { assert } from '../../base/assert.ts';
+import { US_PER_S } from '../../model/time.ts';
+import { parseTimed } from '../actions/parse-action.ts';
+import { withSlowStoreEviction } from '../document/defaults.ts';
+import type { ScenarioDoc } from '../document/document.ts';
+import { parseScenario } from '../document/parse.ts';
+
+/** The parts of a document as somebody would write them, on production timers. */
+export interface Setup {
+  readonly cluster: object;
+  readonly workload: readonly object[];
+  readonly config?: object;
+}
+
+export interface Experiment {
+  readonly setup: Setup;
+  /** Actions, as for `--do`. All come at {@link FAULT_AT}. */
+  readonly faults: readonly string[];
+  readonly seconds: number;
+}
+
+export const FAULT_AT = 10 * US_PER_S;
+
+const BANK = { kind: 'bank', id: 'bank', threads: 1, thinkUs: '500ms', sumPercent: 0, asyncCommit: true };
+const READER = { kind: 'reads', id: 'reader', az: 'az-3', replicaRead: 'closest-replicas', thinkUs: '2s' };
+const upTo = (count: number) => Array.from({ length: count }, (_, i) => i);
+const storesIn = (...zones: number[]) => zones.map((zone) => ({ az: `az-${zone}` }));
+
+/** Three zones with a store and a member of PD each. Each of six Regions has a thread of its own. */
+export const PLAIN: Setup = {
+  cluster: {
+    pd: { az: 'az-1', otherAzs: ['az-2', 'az-3'] },
+    etcd: null,
+    clientAz: 'az-2',
+    splitKeys: upTo(5).map((i) => `t1_r${10 * (i + 1)}`),
+  },
+  workload: upTo(6).map((i) => ({ ...BANK, id: `r${i + 1}`, firstAccount: 10 * i })),
+};
+
+/** PD's defaults before 8.5.2. */
+export const OLD_LEASE: Setup = { ...PLAIN, config: { pd: { leaderLeaseUs: '3s', tsoWindowMs: 3_000 } } };
+
+export const MANY_REGIONS: Setup = {
+  cluster: { ...PLAIN.cluster, splitKeys: upTo(149).map((i) => `t1_r${i + 1}`) },
+  workload: [{ ...BANK, threads: 2, accounts: 150 }],
+};
+
+export const CHANGEFEED: Setup = {
+  ...PLAIN,
+  cluster: {
+    ...PLAIN.cluster,
+    captures: storesIn(2, 3),
+    recovery: { az: 'az-2' },
+    changefeeds: [{ id: 'cf-1', spans: 2, splitKeys: ['t1_r30'] }],
+  },
+};
+
+/** Threads that hardly pause, so that some hold locks at the moment of the fault. */
+export const BUSY_CLIENT: Setup = {
+  ...CHANGEFEED,
+  workload: [{ ...BANK, threads: 8, accounts: 60, thinkUs: '1ms', startAtUs: '9.7s' }],
+};
+
+export const DISTANT_READER: Setup = {
+  cluster: { distances: ['az-1', 'az-2'].map((az) => ({ between: [az, 'az-3'], roundTripUs: '100ms' })) },
+  workload: [{ ...BANK, thinkUs: '10s' }, READER],
+};
+
+/** The reader's zone has a second store, on which PD can rebuild its replica. */
+export const SPARE_STORE: Setup = {
+  ...DISTANT_READER,
+  cluster: { stores: storesIn(1, 2, 3, 3), regions: [{ voters: [1, 2, 3], leader: 1 }] },
+};
+
+/** Three replicas in the leader's zone, and two in another. */
+export const FOLLOWER_REPLICATION: Setup = {
+  cluster: { stores: storesIn(1, 1, 1, 2, 2), replicas: 5, leaderAz: 'az-1' },
+  workload: [{ ...BANK, thinkUs: '100ms' }],
+  config: { replication: { mode: 'broadcast' } },
+};
+
+export function documentOf(id: string, title: string, { setup, faults, seconds }: Experiment): ScenarioDoc {
+  const commands = faults.map((line) => {
+    const parsed = parseTimed(`at=${FAULT_AT / US_PER_S}s ${line}`);
+    assert(parsed.ok, `the action ${line}`);
+    return { at: FAULT_AT, ...parsed.value.action };
+  });
+  const run = { untilUs: seconds * US_PER_S, waitsUs: '2s', rate: Math.ceil(seconds / 30) };
+  const parsed = parseScenario({ v: 1, id: `published-${id}`, title, ...run, ...setup, commands });
+  assert(parsed.ok, `the document of ${id}: ${parsed.ok ? '' : parsed.error}`);
+  return { ...parsed.value, config: withSlowStoreEviction(parsed.value.config) };
+}

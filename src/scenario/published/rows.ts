@@ -1,0 +1,303 @@
+import {
+  BUSY_CLIENT,
+  CHANGEFEED,
+  DISTANT_READER,
+  FOLLOWER_REPLICATION,
+  MANY_REGIONS,
+  OLD_LEASE,
+  PLAIN,
+  SPARE_STORE,
+} from './documents.ts';
+import type { Experiment } from './documents.ts';
+
+/** What can be read from a run, each with its unit. */
+export const UNITS = {
+  /** The time without service. */
+  outage: 's',
+  /** The peak age of the checkpoint. */
+  lag: 's',
+  /** From the start of a transfer to the new leader. */
+  transfer: 'ms',
+  /** The median read. */
+  read: 'ms',
+  /** Copies of entries that cross zones, as a share of those that the leader alone would send. */
+  copies: '%',
+  /** How many operations of each thread waited for a silent store. */
+  timeouts: '×',
+  /** From the fault to the first read on the new replica. */
+  return: 'min',
+} as const;
+
+export interface PublishedRow extends Experiment {
+  readonly title: string;
+  readonly sources: readonly (readonly [name: string, url: string])[];
+  /** The year, where the source names no release. */
+  readonly release: string;
+  /** Somebody saw the figure; a test met it or a vendor states it; or it follows from the behaviour that the source describes. */
+  readonly kind: 'measurement' | 'bound' | 'behaviour';
+  readonly published: string;
+  readonly figure: keyof typeof UNITS;
+  /** What agrees with the source. It holds for the median seed of a measurement, and else for every seed. */
+  readonly range: readonly [min: number, max: number];
+  /** Why the runs are outside the range; absent if they are within. */
+  readonly differs?: string;
+}
+
+export const PUBLISHED_SEEDS = [1, 2, 3] as const;
+
+/** A single measurement has no spread of its own, so a quarter either way counts as agreement. */
+const about = (figure: number) => [0.75 * figure, 1.25 * figure] as const;
+
+const ROWS = {
+  'store-killed': {
+    title: 'A store is killed',
+    sources: [
+      [
+        'PingCAP’s forum',
+        'https://ask.pingcap.com/t/after-killing-a-tikv-node-io-is-interrupted-for-more-than-10-seconds/5725',
+      ],
+    ],
+    release: '6.5.1',
+    kind: 'measurement',
+    published: 'about 15 s without I/O',
+    figure: 'outage',
+    range: about(15),
+    setup: PLAIN,
+    faults: ['kill process=store-1'],
+    seconds: 50,
+  },
+  'leader-transfer': {
+    title: 'A leader is transferred',
+    sources: [
+      ['tikv#12410', 'https://github.com/tikv/tikv/issues/12410'],
+      ['tiflow#4762', 'https://github.com/pingcap/tiflow/issues/4762'],
+    ],
+    release: '2022',
+    kind: 'measurement',
+    published: '1 ms and 9 ms for the election',
+    figure: 'transfer',
+    range: [1, 9],
+    setup: PLAIN,
+    faults: ['transferLeader region=1 store=2'],
+    seconds: 15,
+  },
+  'follower-read': {
+    title: 'A follower read, a round trip of 100 ms from PD and the leader',
+    sources: [
+      [
+        'PingCAP’s blog',
+        'https://github.com/pingcap/blog/blob/1a3c97e777855f67deb0e14138f559c5117da575/how-we-reduced-multi-region-read-latency-and-network-traffic-by-50.md',
+      ],
+    ],
+    release: '2019',
+    kind: 'measurement',
+    published: '200 ms',
+    figure: 'read',
+    range: about(200),
+    setup: DISTANT_READER,
+    faults: [],
+    seconds: 30,
+  },
+  'follower-replication': {
+    title: 'Follower replication to two distant replicas',
+    sources: [
+      [
+        'PingCAP’s blog',
+        'https://github.com/pingcap/blog/blob/1a3c97e777855f67deb0e14138f559c5117da575/how-we-reduced-multi-region-read-latency-and-network-traffic-by-50.md',
+      ],
+    ],
+    release: '2019',
+    kind: 'measurement',
+    published: '50 % of the messages between cities, in a prototype',
+    figure: 'copies',
+    range: about(50),
+    setup: FOLLOWER_REPLICATION,
+    faults: [],
+    seconds: 30,
+  },
+  'lag-at-rest': {
+    title: 'A changefeed without a fault',
+    sources: [['tiflow#8244', 'https://github.com/pingcap/tiflow/issues/8244']],
+    release: '2023',
+    kind: 'bound',
+    published: 'lag under 3 s, with TPC-C',
+    figure: 'lag',
+    range: [0, 3],
+    setup: CHANGEFEED,
+    faults: [],
+    seconds: 30,
+  },
+  'rolling-restart': {
+    title: 'A rolling restart of the stores',
+    sources: [['tikv#16698', 'https://github.com/tikv/tikv/issues/16698']],
+    release: '8.2.0',
+    kind: 'bound',
+    published: 'lag under 10 s, with 100,000 Regions',
+    figure: 'lag',
+    range: [0, 10],
+    setup: CHANGEFEED,
+    faults: ['rollingRestart'],
+    seconds: 90,
+  },
+  'owner-killed': {
+    title: 'TiCDC’s owner is killed',
+    sources: [
+      [
+        'PingCAP’s blog',
+        'https://github.com/pingcap/blog/blob/238dc9893bb12da5a936f97153146673be79d44e/replication-latency-in-milliseconds-for-100-tb-clusters.md',
+      ],
+    ],
+    release: '4.0',
+    kind: 'bound',
+    published: 'recovery within 15 s, as claimed',
+    figure: 'lag',
+    range: [0, 15],
+    setup: CHANGEFEED,
+    faults: ['kill process=cdc-owner'],
+    seconds: 40,
+  },
+  'owner-cut': {
+    title: 'The owner is cut from one store for 90 s',
+    sources: [['tiflow#8677', 'https://github.com/pingcap/tiflow/issues/8677']],
+    release: '2023',
+    kind: 'behaviour',
+    published: 'the lag grows throughout: 11 min for a cut of 10',
+    figure: 'lag',
+    range: [90, 99],
+    setup: CHANGEFEED,
+    faults: ['fault id=f fault=cut-link from=cdc-owner to=store-1'],
+    seconds: 100,
+  },
+  'node-isolated': {
+    title: 'A node with PD’s leader and a store is isolated',
+    sources: [
+      [
+        'Perseus',
+        'https://github.com/rystsov/perseus/blob/184f91356989394643bffb6379b2a051a5447e85/tidb/README.md',
+      ],
+      [
+        'Perseus, earlier',
+        'https://github.com/rystsov/perseus/blob/c972b861b8210a35c13bfc81dc93a2cd5e8a694b/tidb/README.md',
+      ],
+    ],
+    release: '1.0',
+    kind: 'measurement',
+    published: '16 s and 59 s until both other nodes write; the node’s roles are unknown',
+    figure: 'outage',
+    range: [16, 59],
+    setup: OLD_LEASE,
+    faults: ['fault id=f fault=partition-az az=az-1'],
+    seconds: 60,
+  },
+  'silent-store': {
+    title: 'A store that leads 50 Regions freezes',
+    sources: [['tidb#34906', 'https://github.com/pingcap/tidb/issues/34906']],
+    release: '2022',
+    kind: 'behaviour',
+    published: 'one timeout, not one for each Region, since the fix',
+    figure: 'timeouts',
+    range: [1, 1],
+    setup: MANY_REGIONS,
+    faults: ['pause process=store-1'],
+    seconds: 70,
+  },
+  'replica-replaced': {
+    title: 'A reader’s nearest replica is replaced',
+    sources: [['client-go#879', 'https://github.com/tikv/client-go/issues/879']],
+    release: '2024',
+    kind: 'behaviour',
+    published: 'reads return to its zone when the route expires, after 10 to 11 min',
+    figure: 'return',
+    range: [10, 11],
+    setup: SPARE_STORE,
+    faults: ['kill process=store-3', 'deleteStore store=3'],
+    seconds: 720,
+  },
+  'stuck-locks': {
+    title: 'A client stops and leaves its locks',
+    sources: [['tiflow#10855', 'https://github.com/pingcap/tiflow/pull/10855']],
+    release: '8.1',
+    kind: 'measurement',
+    published: 'lag of 6 to 15 s, in rolling restarts',
+    figure: 'lag',
+    range: [6, 15],
+    setup: BUSY_CLIENT,
+    faults: ['kill process=client-1'],
+    seconds: 30,
+  },
+  'store-disk-hangs': {
+    title: 'A store’s disk hangs',
+    sources: [['tikv#16368', 'https://github.com/tikv/tikv/issues/16368']],
+    release: '6.5.7',
+    kind: 'bound',
+    published: 'the test allows 5 min; 13 min was a defect, since fixed',
+    figure: 'outage',
+    range: [0, 300],
+    setup: PLAIN,
+    faults: ['fault id=f fault=stall-disk process=store-1 io=all'],
+    seconds: 70,
+  },
+  'pd-killed': {
+    title: 'PD’s leader is killed',
+    sources: [['pd#5122', 'https://github.com/tikv/pd/issues/5122']],
+    release: '2022',
+    kind: 'measurement',
+    published: '7 s to recover',
+    figure: 'outage',
+    range: about(7),
+    differs:
+      'Harsher here. The report does not say how the process was stopped; a graceful stop would spare etcd’s election timeout.',
+    setup: OLD_LEASE,
+    faults: ['kill process=pd-1'],
+    seconds: 40,
+  },
+  'pd-disk-hangs': {
+    title: 'The disk of PD’s leader hangs',
+    sources: [
+      ['pd#8204', 'https://github.com/tikv/pd/issues/8204'],
+      ['pd#10671', 'https://github.com/tikv/pd/issues/10671'],
+    ],
+    release: '8.1.0, 8.5.3',
+    kind: 'measurement',
+    published: '5 min and 48 min without service',
+    figure: 'outage',
+    range: [300, 2_880],
+    differs:
+      'Kinder here: the member hands over at once when its lease ends. The defects that kept a real one in office are not modelled.',
+    setup: PLAIN,
+    faults: ['fault id=f fault=stall-disk process=pd-1'],
+    seconds: 50,
+  },
+  'pd-cut': {
+    title: 'PD’s leader is cut from the other members',
+    sources: [['tiflow#12161', 'https://github.com/pingcap/tiflow/issues/12161']],
+    release: '8.5.2',
+    kind: 'measurement',
+    published: 'lag above 10 min for a cut of 10',
+    figure: 'lag',
+    range: [600, Infinity],
+    differs: 'Kinder here: this is an open defect of TiCDC, and its cause is not established.',
+    setup: CHANGEFEED,
+    faults: ['fault id=f fault=cut-link from=pd-1 to=pd-2', 'fault id=g fault=cut-link from=pd-1 to=pd-3'],
+    seconds: 70,
+  },
+  'store-killed-lag': {
+    title: 'A store stops under a changefeed',
+    sources: [['tiflow#8858', 'https://github.com/pingcap/tiflow/issues/8858']],
+    release: '2023',
+    kind: 'measurement',
+    published: 'lag of about 7 min',
+    figure: 'lag',
+    range: about(420),
+    differs:
+      'Kinder here: the store leads two Regions, not 85,000, and the report was of a defect that 6.5.3 fixed.',
+    setup: CHANGEFEED,
+    faults: ['kill process=store-1'],
+    seconds: 50,
+  },
+} satisfies Record<string, PublishedRow>;
+
+export type PublishedId = keyof typeof ROWS;
+
+export const PUBLISHED: Readonly<Record<PublishedId, PublishedRow>> = ROWS;
+export const PUBLISHED_IDS = Object.keys(ROWS) as readonly PublishedId[];

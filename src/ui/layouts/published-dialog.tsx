@@ -1,0 +1,63 @@
+import { US_PER_S } from '../../model/time.ts';
+import { NO_VIEWPOINT } from '../../scenario/link/viewpoint.ts';
+import { documentOf, FAULT_AT } from '../../scenario/published/documents.ts';
+import { PUBLISHED, PUBLISHED_IDS } from '../../scenario/published/rows.ts';
+import type { PublishedId } from '../../scenario/published/rows.ts';
+import { simulatedText } from '../../scenario/published/simulated.ts';
+import { usePage } from '../state/context.ts';
+import { say } from '../strings/index.ts';
+import { Sheet } from '../widgets/dialog.tsx';
+
+/** The table of docs/validation.md, which the page cannot link to: it may be a single file, or offline. */
+export function PublishedDialog({ onClose }: { onClose: () => void }) {
+  return (
+    <Sheet title={say.published.title} wide onClose={onClose}>
+      <p className="mb-3 text-xs text-ink-2">{say.published.intro}</p>
+      <ul>
+        {PUBLISHED_IDS.map((id) => (
+          <Row key={id} id={id} />
+        ))}
+      </ul>
+    </Sheet>
+  );
+}
+
+function Row({ id }: { id: PublishedId }) {
+  const page = usePage();
+  const row = PUBLISHED[id];
+  const { title, published, differs } = say.published.row(id, row);
+  const watch = () =>
+    page.openDocument(documentOf(id, title, row), { ...NO_VIEWPOINT, at: FAULT_AT - US_PER_S }, true);
+  return (
+    <li className="grid grid-cols-[1fr_auto] items-center gap-x-5 gap-y-1 border-t border-hairline py-2 text-xs md:grid-cols-[1fr_1fr_8rem_auto]">
+      <div className="max-md:col-span-2">
+        <div className="font-medium">{title}</div>
+        <div className="flex gap-2 text-2xs text-ink-2">
+          {row.sources.map(([name, url]) => (
+            <a key={url} className="underline" href={url} target="_blank" rel="noreferrer">
+              {name}
+            </a>
+          ))}
+          {row.release}
+        </div>
+      </div>
+      <div className="max-md:col-span-2">
+        <div className="text-2xs text-ink-2">{say.published.real}</div>
+        {published}
+      </div>
+      <div>
+        <div className="text-2xs text-ink-2">{say.published.here}</div>
+        <b className={differs === undefined ? '' : 'text-warn'}>{simulatedText(id)}</b>
+      </div>
+      <button
+        type="button"
+        className="btn"
+        aria-label={`${say.layouts.watch}: ${title}`}
+        onClick={() => void watch()}
+      >
+        {say.layouts.watch}
+      </button>
+      {differs !== undefined && <p className="col-span-full text-2xs text-warn">{differs}</p>}
+    </li>
+  );
+}

@@ -1,0 +1,14 @@
+import type { PublishedId, PublishedRow } from '../../../scenario/published/rows.ts';
+
+export type RowWords = Pick<PublishedRow, 'title' | 'published' | 'differs'>;
+
+export const published = {
+  published: {
+    title: 'Published beside simulated',
+    intro:
+      'Results that people have published of real clusters, and the same experiments here, on production timers and three seeds. No constant was tuned to fit them.',
+    real: 'Published',
+    here: 'Here',
+    row: (_id: PublishedId, english: RowWords): RowWords => english,
+  },
+} as const;
