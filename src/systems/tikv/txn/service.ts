@@ -201,10 +201,11 @@ export class TxnService implements TxnServer {
       const response = { bytes: 48, request, call, error: null, ...body };
       ctx.send(from, response);
     }
-    for (const next of this.latches.release(id, task.keys)) {
-      const waiting = this.tasks.get(next);
-      if (waiting !== undefined && this.latches.owns(next, waiting.keys)) this.begin(next, ctx);
-    }
+    // The owners are found before any begins: one that ends at once begins its own successors, which must not begin twice.
+    const owners = this.latches
+      .release(id, task.keys)
+      .filter((next) => this.latches.owns(next, this.tasks.get(next)?.keys ?? []));
+    for (const next of owners) this.begin(next, ctx);
   }
 
   private refuse(
