@@ -11,6 +11,8 @@ interface ServerKind {
   readonly apart?: true;
   /** It writes nothing to a disk. */
   readonly diskless?: true;
+  /** It speaks no gRPC. TCP's own keepalive is answered by the machine, so its connections outlast a pause at either end. */
+  readonly plainTcp?: true;
 }
 
 /** The kinds of simulated servers, one entry each. */
@@ -20,9 +22,9 @@ export const SERVERS = {
   store: { name: 'TiKV store', rank: 2, messages: { raft: 'raft', cdc: 'cdc' } },
   etcd: { name: 'coordination service', rank: 3, messages: { etcd: 'etcd' } },
   capture: { name: 'TiCDC capture', rank: 4, messages: { ticdc: 'capture' }, diskless: true },
-  broker: { name: 'message queue', rank: 5, messages: { mq: 'sink' }, apart: true },
-  'object-store': { name: 'object store', rank: 5, messages: { s3: 'sink' }, apart: true },
-  'sql-server': { name: 'SQL database', rank: 5, messages: { sql: 'sink' }, apart: true },
+  broker: { name: 'message queue', rank: 5, messages: { mq: 'sink' }, apart: true, plainTcp: true },
+  'object-store': { name: 'object store', rank: 5, messages: { s3: 'sink' }, apart: true, plainTcp: true },
+  'sql-server': { name: 'SQL database', rank: 5, messages: { sql: 'sink' }, apart: true, plainTcp: true },
   'recovery-tool': { name: 'tool of disaster recovery', rank: 6, messages: {}, apart: true, diskless: true },
   consumer: { name: 'reader of a topic', rank: 6, messages: {}, apart: true, diskless: true },
   'stream-meta': { name: 'streaming coordinator', rank: 7, messages: { stream: 'sink' }, apart: true },

@@ -1,4 +1,5 @@
 import type { ProcessId } from '../model/ids.ts';
+import { serverKind } from '../model/servers.ts';
 import type { SimTime } from '../model/time.ts';
 import type { Loss } from '../model/words/servers.ts';
 import type { Context, Message, Misdirected } from './actor.ts';
@@ -69,13 +70,14 @@ export function breakConnection(world: World, from: Process, to: Process, epoch:
   world.pushLocal(to.health === 'paused' ? 'closed-in-pause' : 'disconnected', to, world.now, from.id, null);
 }
 
-/** gRPC's keepalive is answered by the process, not by its machine. So a long pause breaks every connection, idle ones too. */
+/** gRPC's keepalive is answered by the process, not by its machine. So a long pause breaks its connections, idle ones too. */
 export function pingPaused(world: World, paused: Process): void {
   for (const other of peersOf(world, paused)) ping(world, other, paused, world.now);
 }
 
 /** `from` breaks the connection, unless `paused` resumes within the keepalive timeout after `since`. */
 export function ping(world: World, from: Process, paused: Process, since: SimTime): void {
+  if ([from, paused].some(({ kind }) => serverKind(kind).plainTcp === true)) return;
   const direction = world.direction(from, paused);
   if (direction.pinging) return;
   direction.pinging = true;

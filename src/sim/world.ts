@@ -281,7 +281,9 @@ export class World {
     const process = this.process(item.to);
     if (item.incarnation !== process.incarnation || process.health === 'down') return;
     if (process.health === 'paused') {
-      process.held.push(item);
+      // A process that resumes finds its sockets closed before its overdue timers run, which then open new ones.
+      if (item.type === 'closed-in-pause') process.held.unshift(item);
+      else process.held.push(item);
       return;
     }
     const ctx = this.context.as(process);
