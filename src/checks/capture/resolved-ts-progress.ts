@@ -76,6 +76,9 @@ class ResolvedTsProgress extends CheckBase {
   private grantedAt = new Map<StoreId, SimTime>();
   /** A store without a cache asks PD only between its rounds. Then transactions show that PD answers. */
   private clientGrantedAt: SimTime = -Infinity;
+  /** The upstream PD's newest grant to anybody, and when it last ended a silence. */
+  private anyGrantedAt: SimTime = 0;
+  private pdBackAt: SimTime = 0;
   /** Writes proposed on a store that it has not applied: by store, then by entry, oldest first. */
   private inFlight = new Map<StoreId, InFlight<number, SimTime>>();
   /** Subscriptions whose Region has left the store, and since when. */
@@ -112,12 +115,9 @@ class ResolvedTsProgress extends CheckBase {
       case 'process.resumed':
         this.onProcess(event, at);
         return;
-      case 'tso.granted': {
-        const store = storeOf(event.to);
-        if (store !== null) this.grantedAt.set(store, at);
-        else if (event.cluster === 'upstream' && event.to.startsWith('client-')) this.clientGrantedAt = at;
+      case 'tso.granted':
+        this.onGranted(event, at);
         return;
-      }
       case 'raft.role-changed':
         if (event.role === 'leader') this.leaders.set(event.region, { store: event.store, since: at });
         else this.depose(event);
@@ -198,12 +198,31 @@ class ResolvedTsProgress extends CheckBase {
     copy.storeCalmSince = new Map(this.storeCalmSince);
     copy.grantedAt = new Map(this.grantedAt);
     copy.clientGrantedAt = this.clientGrantedAt;
+    copy.anyGrantedAt = this.anyGrantedAt;
+    copy.pdBackAt = this.pdBackAt;
     for (const [store, list] of this.inFlight) copy.inFlight.set(store, new InFlight(list));
     copy.orphans = new Map(this.orphans);
     copy.locks = this.locks.clone();
     copy.silent = this.silent.clone(basis.rows);
     copy.reported = new Set(this.reported);
     return copy;
+  }
+
+  private onGranted({ to, cluster }: EventOf<'tso.granted'>, at: SimTime): void {
+    if (cluster === 'upstream') {
+      if (at - this.anyGrantedAt > RECENT_US) this.pdBackAt = at;
+      this.anyGrantedAt = at;
+      if (to.startsWith('client-')) this.clientGrantedAt = at;
+    }
+    const store = storeOf(to);
+    if (store === null) return;
+    if (this.seeksPd(store)) this.storeCalmSince.set(store, at);
+    this.grantedAt.set(store, at);
+  }
+
+  /** It has had no timestamp since PD came back. Clients may find a new leader, and commit, before the store does. */
+  private seeksPd(store: StoreId): boolean {
+    return (this.grantedAt.get(store) ?? 0) < this.pdBackAt;
   }
 
   private onApplied(event: EventOf<'raft.applied'>, at: SimTime): void {
@@ -252,7 +271,7 @@ class ResolvedTsProgress extends CheckBase {
     const { at } = record;
     this.noticeSlowWrites(store, this.inFlight.get(store) ?? NONE, at);
     const grantedAt = Math.max(this.grantedAt.get(store) ?? -Infinity, this.clientGrantedAt);
-    if (at - grantedAt > RECENT_US) this.storeCalmSince.set(store, at);
+    if (at - grantedAt > RECENT_US || this.seeksPd(store)) this.storeCalmSince.set(store, at);
     const leader = this.leaders.get(region);
     if (this.subscriptions.size === 0 || leader === undefined || !this.isCalm(store, leader.since, at))
       return;

@@ -74,6 +74,24 @@ test('a changefeed gets past a frozen store', () => {
   expect(report.changefeeds[0]?.checkpointLagMs).toBeLessThan(3_000);
 });
 
+test.each(['kill', 'pause'] as const)(
+  'after a %s of PD’s leader, commits may come before the stores have found the next',
+  (how) => {
+    const { report } = replay({
+      seconds: 35,
+      realClocks: true,
+      cluster: {
+        ...THREE_PDS,
+        captures: [{ az: 'az-2' }],
+        changefeeds: [{ id: 'cf-1', sink: 'blackhole://' }],
+      },
+      workload: [{ kind: 'bank', id: 'bank', threads: 2, thinkUs: '300ms', sumPercent: 0 }],
+      script: LOSSES[how]('pd-1'),
+    });
+    expect(report.outcome.safety.violated).toEqual([]);
+  },
+);
+
 test('on fast timers a route with an unreachable store expires after 60 to 66 s (client-go#879)', () => {
   const { all } = replay({
     seconds: 75,
