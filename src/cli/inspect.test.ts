@@ -52,3 +52,24 @@ test('a plan hides nothing that is broken or at risk already', async () => {
   expect(today.filter((each) => each.startsWith('risk')).length).toBeGreaterThan(1);
   expect(await troubles('--plan', 'restart')).toEqual(today);
 });
+
+test.each([undefined, '1970-01-01T00:00:00Z'])(
+  'an Offline store whose heartbeat is %s counts as dead (pd#712)',
+  async (heartbeat) => {
+    const stores = [1, 2, 3, 4].map((id) => ({
+      store: { id, address: `192.0.2.${id}:20160`, state_name: id === 4 ? 'Offline' : 'Up' },
+      status: { region_count: 900, last_heartbeat_ts: id === 4 ? heartbeat : '2026-03-09T12:00:00Z' },
+    }));
+    const { out } = await cli(['inspect', 'stores'], {
+      files: { stores: JSON.stringify({ count: 4, stores }) },
+    });
+    expect(out).toMatch(/broken +Store 4 is Offline/);
+    expect(out).not.toMatch(/ fine |Keep\s+it\s+running/);
+  },
+);
+
+test('reads the short changefeed query of releases up to 6.1', async () => {
+  const query =
+    '{"state": "error", "tso": 432537600000000001, "checkpoint": "2022-04-15 05:20:00.000", "error": null}';
+  expect((await cli(['inspect', 'query'], { files: { query } })).out).toContain('in the state `error`');
+});

@@ -1,6 +1,6 @@
 import { isDefaultRule, ruleName } from '../../model/placement/rules.ts';
 import { doubtOf, MOVING_SHARE } from '../doubt.ts';
-import { isDown, isTiflash, replicasOf, zoneOf } from '../cluster.ts';
+import { isDead, isDown, isTiflash, replicasOf, zoneOf } from '../cluster.ts';
 import type { ImportedCluster } from '../cluster.ts';
 import { highest, idsOf, knowing, sum } from '../lists.ts';
 import type { Region, Store } from '../read/reading.ts';
@@ -112,6 +112,7 @@ function progress(
     pace[0] === 'offline.still' ? 'risk' : 'note',
     ['offline.left', id, replicas, store.replicaMib, store.leaders],
     [
+      !isDead(id, imported) && ['offline.keep-running'],
       ...timeLeft(store, all, removals, isCounted, imported),
       exampleMove(id, moves, imported),
       store.sendingSnapshots > 0 && ['offline.sending', store.sendingSnapshots],

@@ -40,8 +40,7 @@ export function readAnswer(value: Json | undefined, source: Source): void {
   if (isConfig(fields)) return readConfig(fields, source);
   if (has('items', 'record_regions'))
     return readList(listOf(fields['items'] ?? fields['record_regions']), source);
-  if (has('summary', 'checkpoint_tso', 'checkpoint_ts', 'info') || (has('tso') && has('checkpoint')))
-    return readChangefeed(fields, source);
+  if (isChangefeed(fields)) return readChangefeed(fields, source);
   if (has('bytes-write-rate', 'bytes-read-rate')) return readStoreRates(fields, source);
   if (has('store-id-ranges')) return readLeaderScheduler(fields, source);
   if (has('log')) readLogLine(textOf(fields['log']), into);
@@ -49,6 +48,12 @@ export function readAnswer(value: Json | undefined, source: Source): void {
   else if (isWhole(fields['store'])) readStores([{ ...fields, isExcerpt: !isWhole(value) }], into);
   else if (has('peers') && has('id', 'region_id') && isWhole(value)) readRegion(fields, 'region', into);
   else readHeat(fields, source);
+}
+
+function isChangefeed(fields: Fields): boolean {
+  // `changefeed query -s`, up to release 6.1.
+  const isShort = 'tso' in fields && 'checkpoint' in fields;
+  return isShort || ['summary', 'checkpoint_tso', 'checkpoint_ts', 'info'].some((name) => name in fields);
 }
 
 function isConfig(fields: Fields): boolean {

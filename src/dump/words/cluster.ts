@@ -57,7 +57,8 @@ export const clusterWords = {
   'offline.uncounted': (id: number) =>
     `Store ${id} is Offline. The text does not say how many replicas it still has: paste all of \`pd-ctl store\`.`,
   'offline.left': (id: number, replicas: number, mib: number | null, leaders: number | null) =>
-    `Store ${id} is being emptied: ${held(replicas, mib, leaders)} to go. Keep it running until it is Tombstone.`,
+    `Store ${id} is being emptied: ${held(replicas, mib, leaders)} to go.`,
+  'offline.keep-running': 'Keep it running until it is Tombstone.',
   'offline.target': (region: number, store: number) => `Region ${region} can go to store ${store}.`,
   'offline.sending': (count: number) => `It is sending ${n(count, 'snapshot')}.`,
   'offline.again': 'Paste the store again in ten minutes: the difference gives the time left.',

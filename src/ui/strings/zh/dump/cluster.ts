@@ -51,7 +51,8 @@ export const clusterZh: typeof clusterWords = {
   'offline.uncounted': (id) =>
     `store ${id} 处于 Offline。文本没有给出它还剩多少副本：请粘贴完整的 \`pd-ctl store\`。`,
   'offline.left': (id, replicas, mib, leaders) =>
-    `store ${id} 正在清空：还剩 ${held(replicas, mib, leaders)}。变为 Tombstone 之前请勿关闭。`,
+    `store ${id} 正在清空：还剩 ${held(replicas, mib, leaders)}。`,
+  'offline.keep-running': '变为 Tombstone 之前请勿关闭。',
   'offline.target': (region, store) => `Region ${region} 可以迁往 store ${store}。`,
   'offline.sending': (count) => `它正在发送 ${count} 个快照。`,
   'offline.again': '十分钟后再粘贴一次该 store：由差值可得剩余时间。',
