@@ -75,3 +75,12 @@ test('a pasted cluster is asked for its cities', async ({ page }) => {
     timeout: 60_000,
   });
 });
+
+test('the footer leads to published results, whose runs can be watched', async ({ page }) => {
+  await page.goto('#/layouts');
+  await page.getByRole('button', { name: 'Published beside simulated' }).click();
+  await page.getByRole('button', { name: 'Watch: A store is killed' }).click();
+  await expect(page.locator('[data-view=map]')).toBeVisible();
+  await seek(page, '15s');
+  expect((await frameOf(page)).stores.map(({ health }) => health)).toEqual(['down', 'up', 'up']);
+});

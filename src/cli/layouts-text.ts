@@ -13,7 +13,7 @@ const REMEDIES: Readonly<Record<Remedy, string>> = {
   switch: 'must switch to the second cluster',
   'rebuild-pd': 'must rebuild PD',
   'remove-failed-stores': 'must remove the failed stores',
-  'mend-link': 'must mend the link: leaders are out of reach',
+  'mend-link': 'must mend the link: writes need it',
   investigate: 'must find out why writes have stopped',
 };
 

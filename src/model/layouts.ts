@@ -23,7 +23,7 @@ export type Remedy =
   | 'rebuild-pd'
   /** Regions have lost their majority (online unsafe recovery). */
   | 'remove-failed-stores'
-  /** Every server is well, but the application cannot reach a leader. */
+  /** Every server is well, but writes need the link that is cut. */
   | 'mend-link'
   | 'investigate';
 

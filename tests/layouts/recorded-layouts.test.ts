@@ -11,7 +11,7 @@ import { LAYOUT_SEEDS, runsOf } from '../../src/scenario/layouts/runs.ts';
 import type { Column } from '../../src/ui/layouts/columns.ts';
 import { layoutsLink, readLayoutsLink } from '../../src/ui/layouts/link.ts';
 import { cellsOf, sentenceOf } from '../../src/ui/layouts/sentence.ts';
-import { cellWords } from '../../src/ui/layouts/words.ts';
+import { cellWords, shareOf } from '../../src/ui/layouts/words.ts';
 import { plainOf } from '../../src/ui/narration/markup.ts';
 import { TEST_ALL } from '../matrix.ts';
 
@@ -20,7 +20,14 @@ function columnOf(preset: PresetId, load: LayoutLoad = 'txn'): Column {
     new URL(`../../src/ui/layouts/recorded/${preset}.${load}.json`, import.meta.url),
     'utf8',
   );
-  return { preset, layout: presetLayout(preset), load, known: JSON.parse(text) as KnownRuns, problem: null };
+  return {
+    preset,
+    layout: presetLayout(preset),
+    load,
+    dropped: [],
+    known: JSON.parse(text) as KnownRuns,
+    problem: null,
+  };
 }
 
 /** All runs take a quarter of an hour. A change to the engine moves nearly all of them, so only some of one seed's are played again. */
@@ -48,7 +55,7 @@ describe('the page', () => {
 
   test('names the largest failure that tells layouts apart, and its price', () => {
     expect(said(...USUAL_PRESETS.map((id) => columnOf(id)))).toMatch(
-      /^Only Three cities, 2-2-1 gets over a lost city without a person\. Every write pays for it: 6\d\sms, not \d(\.\d)?\sms\.$/,
+      /^Only Three cities, 2-2-1 gets over a lost city without a person\. Every write pays for it: 3[3-5]\sms, not \d(\.\d)?\sms\.$/,
     );
     expect(said(columnOf('three-zones'), columnOf('standby'))).toMatch(
       /^They need a person for the same failures/,
@@ -76,12 +83,23 @@ describe('the page', () => {
     expect(noteOf('three-cities', 'city:a')).toEqual(['then a write takes']);
   });
 
+  test.each([
+    ['store:a1', '2 of 6 Regions', 'plain'],
+    ['pd-leader', 'all Regions', 'plain'],
+    ['cut:a1/a2', '2 of 6 Regions', 'plain'],
+    ['city:a', 'all Regions', 'bad'],
+    ['cut:a2/a3', '', 'good'],
+  ])('says how much of three zones stops with %s', (id, share, tone) => {
+    const cells = cellsOf(columnOf('three-zones')).filter(({ failure }) => failure.id === id);
+    expect(cells.map((cell) => [shareOf(cell), cellWords(cell).tone])).toEqual([[share, tone]]);
+  });
+
   test('never gives a stop without an end as a number', () => {
     const cells = PRESET_IDS.flatMap((id) => LAYOUT_LOADS.flatMap((load) => cellsOf(columnOf(id, load))));
     const stopped = cells.filter(({ remedy }) => remedy !== null);
     expect(cells).toHaveLength(2 * PRESET_IDS.map(presetLayout).flatMap(failuresOf).length);
     expect(stopped.length).toBeGreaterThan(10);
-    expect(stopped.map(cellWords).filter(({ head, tone }) => /\d/.test(head) || tone !== 'bad')).toEqual([]);
+    expect(stopped.map(cellWords).filter(({ head, tone }) => /\d/.test(head) || tone === 'good')).toEqual([]);
     expect(stopped.filter(({ remedy }) => remedy === 'investigate')).toEqual([]);
   });
 

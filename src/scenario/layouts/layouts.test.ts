@@ -5,9 +5,11 @@ import { citiesOf } from '../document/cities.ts';
 import { DEFAULT_CONFIG } from '../document/defaults.ts';
 import { parseScenario } from '../document/parse.ts';
 import { toSparse } from '../document/sparse.ts';
+import { timersOf } from '../document/timers.ts';
 import { validate } from '../document/validate.ts';
 import { libraryDoc, libraryList } from '../library/index.ts';
 import { cellOf, worstOf } from './cells.ts';
+import { droppedSettings } from './dropped.ts';
 import { failuresOf } from './failures.ts';
 import { copiesOf, layoutOf } from './layout.ts';
 import { PRESET_IDS, presetLayout } from './presets.ts';
@@ -35,7 +37,8 @@ test('every story gives a layout whose runs are valid, or one line that says why
   const problems = libraryList().flatMap(({ id }) => {
     const layout = layoutOf(must(libraryDoc(id), id));
     if (!layout.ok) return /^[^\n]+; expected [^\n]+$/.test(layout.error) ? [] : [`${id}: ${layout.error}`];
-    expect(layout.value.config.raft, id).toEqual(DEFAULT_CONFIG.raft);
+    expect(timersOf(layout.value).timers, id).toBe('real');
+    expect(layout.value.config.pd.schedulers, id).toContain('evict-slow-store');
     const job = { layout: layout.value, seed: 1 };
     const runs = (['txn', 'raw'] as const).map((load) =>
       loaded({ ...job, load }, job.layout.cluster.clientAz, 1),
@@ -75,10 +78,31 @@ test('the application moves to the nearest zone that survives', () => {
   expect(failuresOf(presetLayout('three-zones')).find(({ id }) => id === 'city:a')?.from).toBe('a1');
 });
 
+test('a layout keeps the settings of its document, and names those that it does not use', () => {
+  const standby = presetLayout('standby');
+  const mine = {
+    ...standby,
+    cluster: {
+      ...standby.cluster,
+      changefeeds: standby.cluster.changefeeds.map((each) => ({ ...each, endKey: 'm' })),
+    },
+    config: { ...standby.config, replication: { ...DEFAULT_CONFIG.replication, groupCommit: true } },
+    rules: { off: ['R-SORT'] },
+    limits: { 'txn.async-keys': 1 },
+  };
+  const made = layoutOf(mine);
+  const layout = must(made.ok ? made.value : null, 'a layout');
+  expect(layout.config).toEqual(mine.config);
+  expect(droppedSettings(mine, layout)).toEqual(['cluster.changefeeds[0].endKey', 'rules.off', 'limits']);
+  expect(droppedSettings(standby, layout)).toEqual([]);
+});
+
 const CALM: FailureRun = {
   ...{ is: 'failure', commands: [], untilMs: 70_000, violated: [], remedy: null, withoutServiceMs: 0 },
   ...{ writeMsBefore: 9, writeMsAfter: 9, lostWrites: 0, lostMs: null, step: null, standby: null },
   ...{ slowestMsBefore: 9, slowestMsAfter: 9, pdZone: null, leaderZones: [], curve: [], gaps: [] },
+  stoppedRegions: 0,
+  regions: 6,
 };
 const STOPPED: Partial<FailureRun> = { remedy: 'mend-link', withoutServiceMs: null, writeMsAfter: null };
 
@@ -100,7 +124,8 @@ test('the worst cell is found in any order', () => {
     { standby: { state: 'behind', peakLagMs: 60_000 } },
     { slowestMsAfter: 40 },
     { writeMsAfter: 60, slowestMsAfter: 60 },
-    { withoutServiceMs: 15_000 },
+    { withoutServiceMs: 16_000, stoppedRegions: 2 },
+    { withoutServiceMs: 15_000, stoppedRegions: 6 },
     STOPPED,
     { ...STOPPED, lostWrites: 3 },
     { ...STOPPED, lostWrites: null },

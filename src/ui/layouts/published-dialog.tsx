@@ -25,7 +25,9 @@ export function PublishedDialog({ onClose }: { onClose: () => void }) {
 function Row({ id }: { id: PublishedId }) {
   const page = usePage();
   const row = PUBLISHED[id];
-  const { title, published, differs } = say.published.row(id, row);
+  const { cell } = say.published;
+  const title = cell(id, 'title', row.title);
+  const differs = row.differs && cell(id, 'differs', row.differs);
   const watch = () =>
     page.openDocument(documentOf(id, title, row), { ...NO_VIEWPOINT, at: FAULT_AT - US_PER_S }, true);
   return (
@@ -43,7 +45,7 @@ function Row({ id }: { id: PublishedId }) {
       </div>
       <div className="max-md:col-span-2">
         <div className="text-2xs text-ink-2">{say.published.real}</div>
-        {published}
+        {cell(id, 'published', row.published)}
       </div>
       <div>
         <div className="text-2xs text-ink-2">{say.published.here}</div>

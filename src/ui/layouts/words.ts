@@ -53,10 +53,7 @@ export function cellWords(cell: Cell): CellWords {
   const { cell: words } = say.layouts;
   const { violated, remedy, withoutServiceMs: stop, writeMsAfter, lostWrites } = cell;
   if (violated.length > 0) return { tone: 'bad', head: words.violated, note: violated.join(', '), cost: '' };
-  if (remedy === 'mend-link' && lostWrites?.max === 0 && cell.stoppedRegions.max < cell.regions)
-    return { tone: 'plain', head: words.remedies[remedy], note: words.othersGoOn, cost: '' };
-  if (remedy !== null || stop === null)
-    return { tone: 'bad', head: words.remedies[remedy ?? 'investigate'], note: lossWords(cell), cost: '' };
+  if (remedy !== null || stop === null) return lastingStopWords(cell);
   const hasStopped = stop.max > 0;
   const head = hasStopped
     ? words.without(spanOf(stop, 's'))
@@ -81,6 +78,16 @@ export function cellWords(cell: Cell): CellWords {
   };
 }
 
+/** A cut that stops only some Regions, and loses nothing, is not shown like lost data. */
+function lastingStopWords(cell: Cell): CellWords {
+  const { cell: words } = say.layouts;
+  const { remedy, lostWrites, stoppedRegions, regions } = cell;
+  const head = words.remedies[remedy ?? 'investigate'];
+  return remedy === 'mend-link' && lostWrites?.max === 0 && stoppedRegions.max < regions
+    ? { tone: 'plain', head, note: words.othersGoOn, cost: '' }
+    : { tone: 'bad', head, note: lossWords(cell), cost: '' };
+}
+
 /** How much stops: `2 of 6 Regions`; '' if nothing does. */
 export function shareOf({ stoppedRegions: stopped, regions }: Cell): string {
   const { cell: words } = say.layouts;
@@ -92,7 +99,7 @@ function lossWords({ remedy, lostWrites, runs }: Cell): string {
   const { cell: words } = say.layouts;
   if (remedy === 'start-over') return words.noCopy;
   if (lostWrites === null) return words.mayBeLost;
-  if (lostWrites.max === 0) return remedy === 'mend-link' ? words.outOfReach : words.nothingLost;
+  if (lostWrites.max === 0) return remedy === 'mend-link' ? words.needsLink : words.nothingLost;
   const lostMs = rangeOf(runs.map((run) => run.lostMs));
   return words.lost(spanOf(lostWrites, ''), lostMs === null ? '' : spanOf(lostMs, 's'));
 }

@@ -89,7 +89,7 @@ export const layouts = {
       peak: (time: string) => `the lag peaks at ${time}`,
       noCopy: 'no other copy exists',
       mayBeLost: 'the last writes may be lost',
-      outOfReach: 'leaders are out of reach',
+      needsLink: 'every write needs this link',
       nothingLost: 'nothing is lost',
       lost: (count: string, time: string) => `${count} writes lost${time === '' ? '' : `, the last ${time}`}`,
     },
@@ -108,7 +108,7 @@ export const layouts = {
         'remove-failed-stores':
           'Some Regions have lost their majority. A person must remove the failed stores, which loses any writes that only they had.',
         'mend-link':
-          'All servers are up, so no election is held, but the application cannot reach some leaders. From a zone that still reaches both sides, it would. TiDB’s enable-forwarding, which is off by default, is not modelled.',
+          'All servers are up, so no election is held, but writes need the link: to reach a leader, or with group commit a replica. An application in a third zone still reaches every leader. TiDB’s enable-forwarding, which is off by default, is not modelled.',
         investigate: 'Some Region took no write in the last 20 s. Watch the run to see why.',
       },
       notPlayed: 'That step was not played.',

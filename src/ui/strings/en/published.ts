@@ -9,6 +9,6 @@ export const published = {
       'Results that people have published of real clusters, and the same experiments here, on production timers and three seeds. No constant was tuned to fit them.',
     real: 'Published',
     here: 'Here',
-    row: (_id: PublishedId, english: RowWords): RowWords => english,
+    cell: (_id: PublishedId, _field: keyof RowWords, english: string): string => english,
   },
 } as const;

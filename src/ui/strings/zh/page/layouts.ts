@@ -90,7 +90,7 @@ export const layouts: Said<typeof english> = {
       peak: (time) => `延迟最高到 ${time}`,
       noCopy: '别处没有副本',
       mayBeLost: '最后的写入可能丢失',
-      outOfReach: '连不上 leader',
+      needsLink: '每次写入都需要这条链路',
       nothingLost: '没有数据丢失',
       lost: (count, time) => `丢失 ${count} 次写入${time === '' ? '' : `，即最后 ${time}`}`,
     },
@@ -105,7 +105,7 @@ export const layouts: Said<typeof english> = {
         'remove-failed-stores':
           '有些 Region 失去了多数派。需要人工放弃宕机的 store，以及只有它们才有的写入。',
         'mend-link':
-          '服务器都正常，所以不会选举，但应用连不上部分 leader。从与两侧都连通的可用区则连得上。TiDB 的 enable-forwarding（默认关闭）没有建模。',
+          '服务器都正常，所以不会选举，但写入需要这条链路：要连到 leader，或在 group commit 时连到副本。位于第三个可用区的应用仍连得上所有 leader。TiDB 的 enable-forwarding（默认关闭）没有建模。',
         investigate: '有 Region 在最后 20 s 没有接受写入。观看这次运行可以看到原因。',
       },
       notPlayed: '这一步没有执行。',

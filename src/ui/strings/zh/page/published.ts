@@ -54,6 +54,6 @@ export const published: Said<typeof english> = {
       '真实集群的公开结果，以及同样的实验在这里的结果：生产环境定时器，三个种子。没有为了吻合而调整任何常数。',
     real: '公开数据',
     here: '这里',
-    row: (id) => ROWS[id],
+    cell: (id, field, original) => ROWS[id][field] ?? original,
   },
 };
