@@ -1,5 +1,5 @@
 import type { TraceEvent } from '../../model/trace.ts';
-import { sizeOf } from '../../model/value.ts';
+import { padded, sizeOf } from '../../model/value.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { firstBank } from '../../scenario/workloads/traits.ts';
 import type { Message } from '../../sim/actor.ts';
@@ -48,7 +48,9 @@ export class Memory {
     for (const spec of scenario.workload) {
       let reads = spec.kind === 'bank' && spec.sumPercent > 0 ? spec.accounts : 0;
       if (spec.kind === 'reads') reads = spec.keys || (spec.accounts ?? firstBank(scenario)?.accounts ?? 0);
-      this.kept += spec.threads * (BYTES.thread + reads * BYTES.read);
+      // A transfer holds its two rows, also while it waits or loses a conflict, which leaves no record of them.
+      const rows = spec.kind === 'bank' ? 2 * heldOf(padded('', spec.noteBytes)) : 0;
+      this.kept += spec.threads * (BYTES.thread + reads * BYTES.read + rows);
     }
   }
 
