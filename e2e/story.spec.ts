@@ -35,7 +35,7 @@ freshTest('a first visit sees a store die, and what that cost', { tag: '@quick' 
   await expect(button(page, /^Region \d, store 1, no leader$/)).toHaveCount(2);
   await expect(page.getByText(/^\d writes? waits?$/)).toHaveCount(2);
   await seek(page, '6.5s');
-  await expect(caption(page)).toContainText('Six writes waited, the slowest 1.2 s.');
+  await expect(caption(page)).toContainText('Six writes waited, the slowest 1.3 s.');
   await expect(page.getByRole('row', { name: /^Writes that waited 6 none$/ })).toBeVisible();
   await page.keyboard.press('ArrowLeft');
   await expect(caption(page)).toContainText('two votes of three');

@@ -135,7 +135,7 @@ describe('registers', () => {
     const pauses = steps(...[1, 2, 3].map((store) => `at=1s pause process=store-${store}`));
     const resumes = steps(...[1, 2, 3].map((store) => `at=2.5s resume process=store-${store}`));
     const history = await historyOf(['first-light', '--until', '4s', ...workload, ...pauses, ...resumes]);
-    const lost = history.filter(({ error }) => error === 'timed-out');
+    const lost = history.filter(({ error }) => error === 'timed-out' || error === 'connection-lost');
     expect(lost).not.toEqual([]);
     for (const { type, f, index, value } of lost) {
       expect([type, f]).toEqual(['info', 'write']);

@@ -84,7 +84,12 @@ const CASES: readonly Case[] = [
     story: 'async-commit',
     set: [SHORT],
   },
-  { limits: ['sink.sql-txn-bytes'], story: 'sql-sink', set: [SHORT], script: [] },
+  {
+    limits: ['sink.sql-txn-bytes'],
+    story: 'capture-joins',
+    set: ['workload.0.endAtUs=3s', 'workload.1.endAtUs=3s'],
+    script: [],
+  },
   { limits: ['pd.id-step'], story: 'rawkv-case-3-1-split' },
   { limits: ['ticdc.region-failures'], story: 'merged-away' },
   { limits: ['cdc.scan-channel', 'cdc.scan-chunk'], story: 'slow-capture' },

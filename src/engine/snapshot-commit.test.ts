@@ -6,7 +6,7 @@ test('a follower traces the commit of entries that arrive together with a snapsh
   const { all, first, engine } = replay({
     seconds: 12,
     workload: [{ ...WRITERS, endAtUs: '1.5s' }],
-    set: ['raft.logGcCountLimit=8', 'raft.logGcTickUs=300ms'],
+    set: ['raft.logGcCountLimit=8', 'raft.logGcTickUs=300ms', 'net.keepaliveTimeoutUs=13s'],
     script: [
       '0.5s kill process=store-3',
       '1.9s fault id=slow fault=slow-link from=store-1 to=store-3 ways=one addUs=3500000',

@@ -163,7 +163,7 @@ describe('"Now break it"', () => {
     expect(await receiptBefore(5_000_000)).toBeNull();
     expect(await receiptBefore(7_000_000)).toMatchObject({
       told: { value: 1000 },
-      found: { value: 973 },
+      found: { value: 967 },
       holds: false,
     });
   }, 60_000);

@@ -22,16 +22,15 @@ const STEP_US = 100 * US_PER_MS;
 const WAITED_MS = 500;
 
 /**
- * Waits whose cause has no mark: a write that outlasts the fault that delayed it, a transaction that keeps losing conflicts, and a
+ * Waits whose cause has no mark: a write that outlasts the fault that delayed it, and a
  * resolved ts between the release of its lock and the next round.
  */
 const UNMARKED: Readonly<Record<string, readonly number[]>> = {
   'h10-failed-flush': [6.1, 6.2, 6.3, 6.4, 6.5, 6.6, 6.7, 6.8],
   'late-lock': [4.5, 4.6, 4.7],
-  'ddl-job-lock': [8, 8.1],
+  'ddl-job-lock': [8, 8.1, 8.2, 8.3, 8.4, 8.5],
   'reads-follower-waits': [2.7],
-  'txn-bank': [1.2],
-  'txn-lock-holds-resolved-ts': [6.2],
+  'txn-lock-holds-resolved-ts': [7.5],
 };
 
 test.each(CATALOGUE.map(({ id }) => id))('%s has its fingerprints, captions, causes and result', (id) => {
@@ -46,6 +45,7 @@ test.each(CATALOGUE.map(({ id }) => id))('%s has its fingerprints, captions, cau
   if (env['UPDATE_GOLDEN'] === '1') writeGolden(golden);
   expect.soft(golden).toEqual(readGolden(id));
   expect.soft(unmarked, 'seconds at which a wait shows no cause').toEqual(UNMARKED[id] ?? []);
+  expectEveryCaptionTold(engine);
   expectResultOfItsRow(engine);
 });
 
@@ -81,6 +81,18 @@ function expectCaptionsInOrder(engine: Engine): void {
     )
     .map((at) => Math.min(at, GOLDEN_US));
   expect.soft(told, 'captions come in their order').toEqual(told.toSorted((a, b) => a - b));
+}
+
+/** A caption whose event no longer happens means that the story has lost its point. */
+function expectEveryCaptionTold(engine: Engine): void {
+  const told = new Set(engine.marks().map(({ says }) => says));
+  const untold = engine.doc.beats.filter(({ on, caption }) => 'kind' in on && !told.has(caption));
+  expect
+    .soft(
+      untold.map(({ id }) => id),
+      'captions that never come',
+    )
+    .toEqual([]);
 }
 
 /** It ends ok, unless its row in the catalogue says why not. */

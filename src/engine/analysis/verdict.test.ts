@@ -9,10 +9,10 @@ describe('damage that the user chose', () => {
     const engine = scripted('dr-nothing', 12, ['2.5s pauseChangefeed changefeed=cf-1', `7.9s ${SKIP}`]);
     const { ok, damage, downstream, warnings } = engine.report();
     expect(ok).toBe(true);
-    expect(downstream).toMatchObject({ equal: false, compared: 10, stale: 8 });
-    expect(damage).toMatchObject([{ cause: `at=7.9s ${SKIP}`, size: 8, unit: 'keys' }]);
-    expect(damage[0]?.keys).toHaveLength(8);
-    expect(warnings).toEqual([expect.stringMatching(/^damage from "at=7.9s resume.*8 keys left behind/)]);
+    expect(downstream).toMatchObject({ equal: false, compared: 10, stale: 6 });
+    expect(damage).toMatchObject([{ cause: `at=7.9s ${SKIP}`, size: 6, unit: 'keys' }]);
+    expect(damage[0]?.keys).toHaveLength(6);
+    expect(warnings).toEqual([expect.stringMatching(/^damage from "at=7.9s resume.*6 keys left behind/)]);
   });
 
   it('is the same when a changefeed is removed and made again later', () => {

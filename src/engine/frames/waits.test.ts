@@ -26,7 +26,7 @@ test.each([
     ['lease store-1 347', 'election store-2 673', 'election store-3 648', 'vote-ban store-3 520'],
   ],
   ['lost-lease', 4_800, ['session etcd-1 203', 'session capture-b 203']],
-  ['half-committed', 4_500, ['lock store-1 500', 'lock store-2 500']],
+  ['half-committed', 4_500, ['lock store-1 1100', 'lock store-2 1100']],
 ])('the timers of %s at %i ms', (id, ms, expected) => {
   const told = frameAt(id, ms).timers.map(
     ({ what, owner, leftUs }) => `${what} ${owner} ${Math.round(leftUs / MS)}`,

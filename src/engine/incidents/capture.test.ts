@@ -92,10 +92,11 @@ describe('locks', () => {
       ...tables,
       seconds: 18,
       set: ['client.rpcTimeoutUs=20s'],
-      workload: [{ ...bank, threads: 1, endAtUs: '10s', keepAlive: true }],
-      script: ['2s fault id=slow fault=slow-link from=client-1 to=pd-1 ways=one addUs=6s'],
+      workload: [{ ...bank, threads: 1, endAtUs: '10s', keepAlive: true, lockTtlMs: 1_000 }],
+      script: ['2s fault id=slow fault=slow-link from=client-1 to=pd-1 ways=one addUs=2.9s'],
     });
-    expect(run.report.latency.checkpointLag?.maxMs).toBeGreaterThan(6_000);
+    expect(run.report.latency.checkpointLag?.maxMs).toBeGreaterThan(2_900);
+    expect(run.first('puller.locks-scanned').locks).toBeGreaterThan(0);
     expect(run.all('puller.lock-resolved')).toEqual([]);
     expect(run.all('txn.committed', 8)).not.toEqual([]);
   });

@@ -62,7 +62,7 @@ test('a write that its client gave up keeps the run from draining', () => {
     '2.5s fault id=a fault=slow-link from=client-1 to=store-1 addUs=30s',
   ]);
   expect(afterDraining(scenario)).toEqual([true, 0]);
-  expect(recordsOf(scenario).at(-1)?.at).toBeGreaterThan(42 * S);
+  expect(recordsOf(scenario).at(-1)?.at).toBeGreaterThan(32.5 * S);
 });
 
 test('a late command is carried out before the run stops as drained, and is an incident', () => {

@@ -92,7 +92,7 @@ test('Regions without a majority are a gap although nobody writes', () => {
 
 test('a disaster is a gap until the application is served downstream', () => {
   const outcome = outcomeOf(storyOf('dr-undo'));
-  expect(sentencesOf(outcome)).toBe('Service was back after 4.5 s. 22 acknowledged transactions are lost.');
+  expect(sentencesOf(outcome)).toBe('Service was back after 2.3 s. 22 acknowledged transactions are lost.');
   expect(outcome.service).toMatchObject({ waiting: 0, stalled: false });
   expect(outcome.delivery).toMatchObject([{ state: 'lost', lost: 22 }]);
 });

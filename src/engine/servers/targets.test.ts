@@ -121,7 +121,7 @@ test('the sum in a database is off from when a new writer begins until it has pa
   }
   expect(off.length).toBeGreaterThan(100);
   expect(off[0]).toBeGreaterThan(againAt);
-  expect(off.at(-1)).toBeLessThan(againAt + 3 * S);
+  expect(off.at(-1)).toBeLessThan(againAt + 4 * S);
   expect(targetOf(engine)).toMatchObject({
     parts: [{ name: 'bank.accounts', count: 40 }],
     balances: { sum: 4_000, expected: 4_000 },

@@ -61,7 +61,7 @@ describe('a trial under the nemesis', () => {
     // Fails early: each attempt to shrink it is a short run.
     let seed = 1;
     let trial = trialOf(scenarioOf(seed, ['R-SORT']), true);
-    while ((trial.failure === null || trial.commands === 0) && seed < 8)
+    while ((trial.failure === null || trial.commands < 2) && seed < 8)
       trial = trialOf(scenarioOf(++seed, ['R-SORT']), true);
     const failure = must(trial.failure, 'a failing seed');
     const scenario = must(trial.scenario, 'its document');

@@ -247,3 +247,10 @@ describe('a bad document gets one line naming the path and what was expected', (
     });
   });
 });
+
+test('a field that exists only elsewhere is not suggested for itself', () => {
+  expect(parseScenario({ ...minimal, workload: [{ kind: 'bank', id: 'b', tickUs: 1 }] })).toEqual({
+    ok: false,
+    error: 'workload[0].tickUs: there is no such field',
+  });
+});

@@ -22,7 +22,7 @@ export const asyncCommit = story({
       ...DEFAULT_BANK,
       kind: 'bank',
       id: 'bank',
-      threads: 6,
+      threads: 10,
       endAtUs: 5 * US_PER_S,
       thinkUs: 30 * US_PER_MS,
       asyncCommit: true,

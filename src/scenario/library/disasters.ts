@@ -31,7 +31,7 @@ const CUT: ScenarioCommand = {
 };
 /** Too late for the story. The Recovery view plays it without the disaster, and there replication goes on. */
 const MENDED = { at: 6 * US_PER_S, do: 'heal', id: 'cut' } as const;
-const OWNER_DIES = { at: 3_300 * US_PER_MS, do: 'kill', process: 'cdc-owner' } as const;
+const OWNER_DIES = { at: 3_150 * US_PER_MS, do: 'kill', process: 'cdc-owner' } as const;
 const BACKUP = 's3://backup/monday';
 
 type Told = Pick<Story, 'id' | 'title' | 'shows' | 'commands' | 'beats'> & Partial<Pick<Story, 'config'>>;

@@ -1,4 +1,6 @@
+import { WATCHABLE_CONFIG } from '../document/defaults.ts';
 import { at, drill, DRILL_LOAD, release } from './drill.ts';
+import { withProductionKeepalive } from './story.ts';
 
 /** etcd#20418: a leader is stopped, and an old answer to its heartbeat arrives late. */
 export const lateHeartbeat = drill({
@@ -9,6 +11,7 @@ export const lateHeartbeat = drill({
     'leader and write. When store 1 resumes, it asks again, and the old reply arrives. If it counted for the new request, store 1 would regain its lease ' +
     'and serve stale reads.',
   cluster: { clients: 2 },
+  config: withProductionKeepalive(WATCHABLE_CONFIG),
   commands: [
     {
       at: at(1.5),

@@ -20,7 +20,7 @@ export const lateLock = story({
     twoAccounts({ endAtUs: 6 * US_PER_S, lockTtlMs: 500 }),
     twoAccounts({
       id: 'auditor',
-      startAtUs: 3_500 * US_PER_MS,
+      startAtUs: 4_400 * US_PER_MS,
       endAtUs: 4_500 * US_PER_MS,
       thinkUs: 30 * US_PER_MS,
       sumPercent: 100,

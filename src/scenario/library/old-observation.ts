@@ -28,7 +28,7 @@ export const oldObservation = story({
       sumPercent: 0,
       // The moment in which the accounts are open: all threads begin together, each with a single transfer. Hardly
       // anybody locks these keys again: only a new lock of the same key would push a dead one out of the tracker.
-      startAtUs: 4_700 * US_PER_MS,
+      startAtUs: 4_743 * US_PER_MS,
       endAtUs: 4_870 * US_PER_MS,
       thinkUs: 0,
     },

@@ -1,6 +1,6 @@
 import { US_PER_S } from '../../model/time.ts';
 import { BARE_CONFIG, CAPTURED, traffic } from './captured.ts';
-import { story } from './story.ts';
+import { story, withProductionKeepalive } from './story.ts';
 
 /** tikv#15567. */
 export const silentStore = story({
@@ -11,7 +11,10 @@ export const silentStore = story({
     'versions waited for every store, and one dead store delayed every resolved ts by the 5-second timeout.',
   seed: 6,
   cluster: CAPTURED,
-  config: { ...BARE_CONFIG, cdc: { ...BARE_CONFIG.cdc, checkLeaderTimeoutUs: 5 * US_PER_S } },
+  config: withProductionKeepalive({
+    ...BARE_CONFIG,
+    cdc: { ...BARE_CONFIG.cdc, checkLeaderTimeoutUs: 5 * US_PER_S },
+  }),
   workload: [traffic({ endAtUs: 12 * US_PER_S })],
   commands: [{ at: 2 * US_PER_S, do: 'pause', process: 'store-3' }],
   beats: [

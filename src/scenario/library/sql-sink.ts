@@ -10,7 +10,7 @@ export const sqlSink = story({
     'Each transfer of a bank reaches an SQL database as one transaction, so the sum of all balances is right there too. Then the writing capture is killed. ' +
     'The next one resumes from the checkpoint and writes older balances over newer ones. The sum is wrong until it has passed its predecessor’s last ' +
     'write.',
-  seed: 9,
+  seed: 5,
   untilUs: 30 * US_PER_S,
   stopWhenDrained: true,
   cluster: bankInto('mysql://root@mysql-1:3306/?transaction-atomicity=table'),

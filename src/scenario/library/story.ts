@@ -12,6 +12,11 @@ export type StoryParts<Id extends string = StoryId> = Partial<Omit<ScenarioDoc, 
 /** The three default zones, and a distant one for the second cluster. */
 export const FOUR_ZONES: ClusterSpec['azs'] = [...DEFAULT_CLUSTER.azs, { id: 'dr', name: 'Recovery site' }];
 
+/** For a story whose point needs connections that outlast a pause: fast timers would break them after 1.3 s. */
+export function withProductionKeepalive(config: ScenarioDoc['config']): ScenarioDoc['config'] {
+  return { ...config, net: { ...config.net, keepaliveTimeoutUs: DEFAULT_CONFIG.net.keepaliveTimeoutUs } };
+}
+
 /** A story of the library. An id without a row does not compile. */
 export function story(parts: StoryParts): Story {
   return scenarioOf(parts);

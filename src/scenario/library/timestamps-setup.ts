@@ -13,7 +13,7 @@ import { story } from './story.ts';
 export const ms = (count: number): number => count * US_PER_MS;
 
 /** Stores cache for one second ahead, so that one may well be a second behind another. */
-const CONFIG: SystemConfig = {
+export const CONFIG: SystemConfig = {
   ...WATCHABLE_CONFIG,
   causalTs: { ...WATCHABLE_CONFIG.causalTs, allocAheadUs: 1 * US_PER_S },
   ticdc: { ...WATCHABLE_CONFIG.ticdc, safeIntervalUs: 1 * US_PER_S },

@@ -49,7 +49,7 @@ export const txnBank = story({
       id: 'conflict',
       on: { kind: 'txn.aborted', nth: 1 },
       caption:
-        'Two transfers touch the same account: WriteConflict. The later one rolls back, takes a new timestamp, and reads the new balance.',
+        'Two transfers touch the same account: WriteConflict. The one that locks second rolls back, takes a new timestamp, and reads the new balance.',
     },
     {
       id: 'split',

@@ -32,7 +32,7 @@ export const txnLockHoldsResolvedTs = story({
   ],
   commands: [
     {
-      at: 4_395_000,
+      at: 4_399_000,
       do: 'fault',
       id: 'no-1',
       fault: 'cut-link',

@@ -1,6 +1,6 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { BARE_CONFIG, CAPTURED, traffic } from './captured.ts';
-import { story } from './story.ts';
+import { story, withProductionKeepalive } from './story.ts';
 
 /** tiflow#9440. */
 export const zombieWriter = story({
@@ -14,7 +14,10 @@ export const zombieWriter = story({
   seed: 14,
   cluster: { ...CAPTURED, captures: [{ az: 'az-1' }, { az: 'az-2' }] },
   // Many rows are sorted at once, and leave in many batches: when the capture stops, most of them are in its hands.
-  config: { ...BARE_CONFIG, cdc: { ...BARE_CONFIG.cdc, minTsIntervalUs: 800 * US_PER_MS } },
+  config: withProductionKeepalive({
+    ...BARE_CONFIG,
+    cdc: { ...BARE_CONFIG.cdc, minTsIntervalUs: 800 * US_PER_MS },
+  }),
   rules: { off: [], on: ['R-FENCE'] },
   workload: [traffic({ endAtUs: 8 * US_PER_S, keys: 16 })],
   commands: [

@@ -51,7 +51,8 @@ function subjectOf({ says }: Damage) {
 
 /** The violation whose steps are told. Rows that are wrong in the end went wrong earlier, when a promise was first broken. */
 export function toldOf(damage: Damage, before: readonly Damage[]): Damage {
-  if (subjectOf(damage) !== null) return damage;
+  // With a bank in each cluster, nobody adds up all accounts, so there are no sums to show.
+  if (subjectOf(damage) !== null) return before.find(({ check }) => check === 'no-loop') ?? damage;
   const tellable = before.filter(({ says }) => witnessesOf(says).length > 0);
   const isLate = damage.says[0] === 'stream-content.differs' || witnessesOf(damage.says).length === 0;
   return (

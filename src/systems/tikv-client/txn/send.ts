@@ -26,7 +26,7 @@ export function send(
   ctx: Context,
 ): void {
   const isPrewrite = body.kind === 'kv.prewrite';
-  const keys = isPrewrite ? body.mutations.map((each) => each.key) : 'keys' in body ? body.keys : [key];
+  const keys = keysOf(body) ?? [key];
   const payload = isPrewrite
     ? totalBytes(body.mutations) + body.secondaries.length * KEY_BYTES
     : keys.length * KEY_BYTES;
@@ -38,6 +38,12 @@ export function send(
     pinned: 0,
   };
   host.call(caller, keys.length > 1 ? { ...spec, keys: keys.map(encodeRawKey) } : spec, ctx);
+}
+
+/** Null for a request that can name only one. */
+function keysOf(body: KvBody): readonly string[] | null {
+  if (body.kind === 'kv.prewrite') return body.mutations.map(({ key }) => key);
+  return 'keys' in body ? body.keys : null;
 }
 
 export function ageMs(work: TxnWork, ctx: Context): number {

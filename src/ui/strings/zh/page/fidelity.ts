@@ -66,7 +66,10 @@ export const fidelity: Pick<Strings, 'fidelityNotes'> = {
         '网络',
         '有延迟、抖动与带宽的有序连接。没有 gRPC 或 HTTP/2 流控，没有 TLS；丢包表现为连接断开。可以亲手丢弃、推迟或重复一条消息：raft 消息可以单独缺失或到达两次，其他消息会使连接断开。',
       ],
-      diskWrites: ['磁盘写', '每个 store 每次 fsync 一批 Raft 日志；apply 写入不等待自己的磁盘。'],
+      diskWrites: [
+        '磁盘写',
+        '每个 store 每次 fsync 一批 Raft 日志；apply 写入不等待自己的磁盘，除非故障带有 io=all。',
+      ],
       eventFeed: [
         '事件流',
         'store 的事件流有内存配额，带 sink URI 的 changefeed 的 sorter 也有；写入第二个集群的从不阻塞。',
@@ -77,7 +80,7 @@ export const fidelity: Pick<Strings, 'fidelityNotes'> = {
       sizes: ['大小', '值按字节计入磁盘与网络，内容很短。'],
       transactions: [
         '事务',
-        '乐观锁的 Percolator 与异步提交。客户端每个键一次调用，线程在 secondary 都提交之后才继续。没有悲观锁、一阶段提交与 TiDB 本身；形如 t1_r42 的键代表一张表的一条记录。',
+        '乐观锁的 Percolator 与异步提交。客户端按 Region 分批写入，读则每个键一次调用；线程在 secondary 都提交之后才继续。没有悲观锁、一阶段提交与 TiDB 本身；形如 t1_r42 的键代表一张表的一条记录。',
       ],
       garbageCollection: [
         '垃圾回收',
@@ -117,7 +120,7 @@ export const fidelity: Pick<Strings, 'fidelityNotes'> = {
       ],
       followerReads: [
         '跨可用区读',
-        '读每个键一次调用，不花 CPU 时间。store 只在超时之后才算慢。快照、分裂或合并之后，副本要等更新的 safe ts；leader 扫描锁不花时间。follower 在选举前后保留等待中的读。没有 closest-adaptive、按负载读，也没有会让被切断的 TiDB 停下的 schema 租约。',
+        '读每个键一次调用，不花 CPU 时间。store 只在超时之后才算慢。leader 不可达时，过期读的重试仍是过期读；8.5 中不是。快照、分裂或合并之后，副本要等更新的 safe ts；leader 扫描锁不花时间。follower 在选举前后保留等待中的读。没有 closest-adaptive、按负载读，也没有会让被切断的 TiDB 停下的 schema 租约。',
       ],
       bdr: [
         '双向复制',

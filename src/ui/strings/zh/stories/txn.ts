@@ -8,7 +8,7 @@ export const TXN = {
     beats: {
       start: '十个账户各有 100，是一张表的记录。它们在三个 Region 中，所以多数转账涉及两个 Region。',
       lock: '转账在取得 commit 时间戳之前锁住两个账户。第一个是 primary：它是否提交决定两者。',
-      conflict: '两次转账在一个账户相遇：WriteConflict。后者回滚，取新时间戳，重读另一个留下的结果。',
+      conflict: '两次转账在一个账户相遇：WriteConflict。后加锁的回滚，取新时间戳，重读另一个留下的结果。',
       split: '一个 Region 分裂：锁随键走，capture 订阅两半。',
       drained: '所有转账都已搬运，每次在下游一次提交。两个集群的账户相同。',
     },
