@@ -172,13 +172,15 @@ const DRAWERS = [
 /** They list each check with its own counts. */
 const LISTERS = ['src/ui/panels/checks-panel.tsx', 'src/cli/report-text.ts'];
 
-/** What a verdict, a latency or a lag is made of, and who may use it all the same. @type {ReadonlyMap<string, readonly string[]>} */
+/** What a verdict, a latency, a lag or a cause is made of, and who may use it all the same. @type {ReadonlyMap<string, readonly string[]>} */
 const RAW_MATERIAL = new Map([
   ['latencyOf', DRAWERS],
   ['lagAt', DRAWERS],
   ['quantilesOf', []],
   ['checkpointLagUs', []],
   ['checkpointLagMs', []],
+  // What servers say of themselves is no cause. Scripts still get it in words, and the table of views has a column for it.
+  ['heldBy', ['src/app/worded.ts', 'src/cli/report-text.ts', 'src/cli/bench/']],
   ['evaluations', LISTERS],
   // A receipt prints how often one check was violated.
   ['violations', [...LISTERS, 'src/cli/bench/recovery.ts', 'src/ui/causes/receipt-promises.ts']],
@@ -193,10 +195,16 @@ const RAW_MATERIAL = new Map([
 export function ownSums(file, facts) {
   if (!PRINTERS.some((folder) => file.startsWith(folder)) || file.endsWith('/testing.ts')) return [];
   return facts.nodes.flatMap((node) => {
-    const name = usedName(node);
+    const name = isHeldStatement(node) && !file.startsWith('src/ui/strings/') ? 'heldBy' : usedName(node);
     const allowed = RAW_MATERIAL.get(name)?.some((place) => file.startsWith(place)) ?? true;
     return allowed ? [] : [{ line: facts.lineAt(node.start), what: `${name}: read the outcome instead` }];
   });
+}
+
+/** Any mention of `heldBy`, or of the id of one of its statements. @param {Node} node */
+function isHeldStatement(node) {
+  if (node.type === 'Literal') return typeof node.value === 'string' && node.value.startsWith('held.');
+  return node.name === 'heldBy' && node.role === 'key';
 }
 
 /** The name that a node imports, or the field that it reads. @param {Node} node */

@@ -1,6 +1,7 @@
 import type { ChangefeedId, RegionId, StoreId } from '../model/ids.ts';
 import type { SimTime } from '../model/time.ts';
 import type { EventOf, TraceKind, TraceRecord } from '../model/trace.ts';
+import type { Ts } from '../model/ts.ts';
 import type { Cause, Caveat } from '../model/verdict.ts';
 import type { ViolationStatement } from '../model/words/violations/index.ts';
 import type { Basis } from './basis/basis.ts';
@@ -45,6 +46,8 @@ export interface Arrival {
   readonly changefeed: ChangefeedId;
   /** Their newest change has not arrived. */
   readonly lacking?: number;
+  /** The oldest change that the checkpoint has passed, and that is still missing: a raw scan sends only a key's newest version. */
+  readonly overtakenTs?: Ts;
   /** They differ although the checkpoint has passed them. */
   readonly wrong?: number;
   /** Tables that a missed schema change has left unlike upstream's. */

@@ -34,15 +34,35 @@ export function outcomeText(outcome: Outcome): string {
     ...titled('service', serviceLines(outcome)),
     ...titled('reads', readsLines(outcome)),
     ...titled('delivery', delivery.map(deliveryLine)),
+    ...titled('waiting', waitLines(outcome)),
   ];
   return `${table(rows)}\n${resultLine(outcome)}`;
 }
 
+/** Each wait with its chain. Several views or readers with one root are told once. */
+function waitLines(outcome: Outcome): string[] {
+  const all = waitsOf(outcome);
+  const isAlike = (a: Wait, b: Wait) => a.what[0] === b.what[0] && haveSameRoot(a.cause, b.cause);
+  return all
+    .filter((wait) => wait.what[0] === 'waiter.writes' || all.find((other) => isAlike(wait, other)) === wait)
+    .flatMap((wait) => {
+      const { chain, says, sinceMs, endsAtMs } = wait.cause;
+      const root: WaitStatement = [
+        'wait.since',
+        says,
+        sinceMs,
+        endsAtMs === null ? null : Math.max(0, endsAtMs - outcome.atMs),
+      ];
+      return [put(tellWait(wait), english), `  ← ${putChain([...chain, root], english)}`];
+    });
+}
+
 function serviceLines({ service, atMs }: Outcome): string[] {
-  const { offered, answered, failed, waiting, oldestWaitingMs, withoutServiceMs, gaps } = service;
+  const { offered, answered, slow, failed, waiting, oldestWaitingMs, withoutServiceMs, gaps } = service;
   const oldest = oldestWaitingMs === null ? '' : ` (the oldest ${span(oldestWaitingMs)})`;
   const counts = `${counted(offered, 'write')}: ${grouped(answered)} answered, ${grouped(failed)} failed, ${grouped(waiting)} still waiting${oldest}`;
-  if (gaps.length === 0) return [counts];
+  const slowness = slow === 0 ? [] : [`${counted(slow, 'write')} ${slow === 1 ? 'was' : 'were'} only slow`];
+  if (gaps.length === 0) return [counts, ...slowness];
   const isOpen = (gap: Gap) => (gap.untilMs === null ? 1 : 0);
   const shown = gaps
     .toSorted((a, b) => isOpen(b) - isOpen(a) || lengthMs(b, atMs) - lengthMs(a, atMs))
@@ -53,7 +73,11 @@ function serviceLines({ service, atMs }: Outcome): string[] {
   const list = shown.map((gap) => gapText(gap, otherZone === undefined ? '' : from(gap.zone)));
   if (gaps.length > shown.length) list.push(`and ${gaps.length - shown.length} shorter`);
   const whose = otherZone === undefined && zone !== null ? `,${from(zone)}` : '';
-  return [counts, `no service for ${span(withoutServiceMs)} of ${span(atMs)}${whose}: ${list.join(', ')}`];
+  return [
+    counts,
+    `no service for ${span(withoutServiceMs)} of ${span(atMs)}${whose}: ${list.join(', ')}`,
+    ...slowness,
+  ];
 }
 
 function readsLines({ reads }: Outcome): string[] {
@@ -97,7 +121,7 @@ function harmParts({ wrong, wrongTables, lost }: Delivery): string[] {
 
 function deliveryLine(each: Delivery): string {
   const { id, kind, state, lagMs, starting, lacking, sinceMs, restarts, why } = each;
-  const hasError = sinceMs !== null && (state === 'following' || state === 'behind');
+  const hasError = sinceMs !== null && state === 'behind';
   const since = sinceMs === null ? '' : ` since ${moment(sinceMs)}`;
   const lack = lacking === 0 ? 'lacks nothing' : `lacks changes of ${counted(lacking ?? 0, 'key')}`;
   const parts = [
@@ -139,6 +163,7 @@ function troublesOf({ service, reads, delivery, damage, lost, atMs }: Outcome): 
   const { failed, waiting, stalled, blockedThreads, gaps } = service;
   const failedReads = service.failedReads + (reads?.failed ?? 0);
   const stuckReads = reads?.stuck ?? 0;
+  const stoppedReaders = reads?.stopped ?? 0;
   const open = gaps.filter(({ untilMs }) => untilMs === null);
   const isWaiting = open.some(({ cause }) => cause === 'silence' || cause === 'wait');
   const longestMs = Math.max(0, ...open.map((gap) => lengthMs(gap, atMs)));
@@ -151,6 +176,8 @@ function troublesOf({ service, reads, delivery, damage, lost, atMs }: Outcome): 
     failed > 0 && `${counted(failed, 'write')} failed`,
     failedReads > 0 && `${counted(failedReads, 'read')} failed`,
     stuckReads > 0 && `${counted(stuckReads, 'read')} still ${stuckReads === 1 ? 'waits' : 'wait'}`,
+    stoppedReaders > 0 &&
+      `${counted(stoppedReaders, 'reader')} ${stoppedReaders === 1 ? 'has' : 'have'} stopped`,
     blockedThreads > 0 && `${counted(blockedThreads, 'thread')} ${blockedThreads === 1 ? 'is' : 'are'} stuck`,
     ...delivery.filter((each) => each.kind === 'changefeed' && isStuck(each)).map(stuckText),
     views.length > 0 && `${counted(views.length, 'view')} ${views.length === 1 ? 'does' : 'do'} not follow`,
@@ -160,8 +187,9 @@ function troublesOf({ service, reads, delivery, damage, lost, atMs }: Outcome): 
   return troubles.filter((trouble) => trouble !== false);
 }
 
-function stuckText({ id, state, lagMs }: Delivery): string {
-  if (state === 'behind') return `${id} is ${span(lagMs ?? 0)} behind`;
+function stuckText({ id, state, lagMs, sinceMs }: Delivery): string {
+  if (state === 'behind')
+    return `${id} is ${span(lagMs ?? 0)} behind${sinceMs === null ? '' : ' and in error'}`;
   return `${id} ${state === 'failed' ? 'has failed' : 'is stopped'}`;
 }
 

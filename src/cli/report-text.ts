@@ -130,8 +130,13 @@ function readersText(readers: readonly ReaderReport[]): string[] {
 }
 
 function streamText(stream: StreamReport): string {
-  const { id, scope, barrierRpc, barrierMs, views, restarts, logKeptBytes, rowsRepeated } = stream;
+  const { id, scope, barrierRpc, barrierMs, openBarriers, views, restarts, logKeptBytes, rowsRepeated } =
+    stream;
   const time = (ms: number | null = null) => (ms === null ? '—' : seconds(ms));
+  const open =
+    openBarriers === null
+      ? ''
+      : `; ${openBarriers.count} open, the oldest for ${time(openBarriers.oldestMs)}`;
   const rows = views.map(({ name, committedEpoch, safeEpoch, lagMs, feedLagMs: changefeedLagMs, heldBy }) => [
     name,
     String(committedEpoch ?? '—'),
@@ -145,7 +150,7 @@ function streamText(stream: StreamReport): string {
       [['view', 'epoch', 'safe epoch', 'age p50', 'age p99', 'changefeed lag', ''], ...rows],
       [1, 2, 3, 4, 5],
     ),
-    `barriers by ${barrierRpc === 'unary' ? 'unary calls' : 'stream'}: collected after p50 ${time(barrierMs?.p50)}, p99 ${time(barrierMs?.p99)}`,
+    `barriers by ${barrierRpc === 'unary' ? 'unary calls' : 'stream'}: collected after p50 ${time(barrierMs?.p50)}, p99 ${time(barrierMs?.p99)}${open}`,
     ...restarts.map(
       ({ atMs, cause, tookMs, affected }) =>
         `restart at ${seconds(atMs)} (${cause}) ${tookMs === null ? 'is not over' : `took ${seconds(tookMs)}`}: ${affected.join(', ')}`,

@@ -23,6 +23,9 @@ export interface Figures {
   readonly withoutServiceUs: number;
   /** The mean of the writes that did not wait; null with too few of them. */
   readonly latencyUs: number | null;
+  /** For how long some write waited, with or without a gap, and the mean of all writes. */
+  readonly waitingUs: number;
+  readonly meanUs: number;
   /** Of each changefeed and view, by its id in the outcome: the present lag, which is 0 once it has ended, and the worst. */
   readonly lags: readonly { readonly id: string; readonly us: number; readonly worstUs: number }[];
   readonly writes: number;
@@ -80,6 +83,8 @@ export interface ExperimentState {
   readonly reached: SimTime;
   /** When the run had settled, or the horizon or its end had come; null while that is still ahead of `reached`. */
   readonly closedAt: SimTime | null;
+  /** It has closed before the run had settled, so its figures are not the whole cost. */
+  readonly isCutShort: boolean;
   /** An operator that the commands gave to PD, or a rolling restart, is still under way at `reached`. */
   readonly isPending: boolean;
   /** When the lag was back beside the other run's, after it had been greater; null if it is not, or never was. */

@@ -9,6 +9,7 @@ import type { EventOf, TraceKind } from './trace.ts';
 export const EXPLANATIONS: {
   readonly [K in TraceKind]?: 'record' | readonly Exclude<keyof EventOf<K>, 'kind'>[];
 } = {
+  'changefeed.checkpoint': ['heldBy'],
   'command.applied': ['says'],
   'gc.rows-collected': 'record',
   'quorum.answered': 'record',

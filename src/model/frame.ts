@@ -1,4 +1,5 @@
 import type { Catalogue } from './catalogue.ts';
+import type { Cause } from './cause.ts';
 import type { ImportedCounts } from './imported-counts.ts';
 import type {
   ZoneId,
@@ -50,6 +51,8 @@ export interface Frame {
   /** The total number of messages in flight. `flights` may be capped. */
   readonly flightsTotal: number;
   readonly pd: readonly PdRow[];
+  /** Why the upstream PD serves nobody; absent while it does. */
+  readonly pdCause?: Cause;
   readonly etcd: EtcdRow | null;
   readonly captures: readonly CaptureRow[];
   readonly changefeeds: readonly ChangefeedRow[];
@@ -190,8 +193,11 @@ export interface RegionRow {
   /** The unapplied raw writes and the transaction locks that hold the resolved ts back; oldest first, at most 32. */
   readonly inFlight: readonly InFlightWrite[];
   readonly inFlightTotal: number;
-  /** Why its resolved ts lags; null when there is no notable cause. */
+  /** What its leader's store says of its resolved ts; null when it has nothing to say. */
   readonly heldBy: Held | null;
+  /** Its resolved ts is late, or missing while its changefeed waits. The first 32 such Regions have their cause. */
+  readonly isLate?: true;
+  readonly cause?: Cause;
   /** Approximate number of keys and bytes. */
   readonly keys: number;
   readonly bytes: number;
@@ -284,6 +290,8 @@ export interface CaptureSpanRow {
   readonly tableState: 'Absent' | 'Preparing' | 'Prepared' | 'Replicating' | 'Stopping' | 'Stopped';
   readonly resolvedTs: Ts;
   readonly checkpointTs: Ts;
+  /** Its resolved ts is late. */
+  readonly isLate?: true;
   readonly regionsInitialized: number;
   readonly regions: number;
 }
@@ -307,12 +315,14 @@ export interface ChangefeedRow {
     readonly primary: CaptureId | null;
     readonly secondary: CaptureId | null;
     readonly checkpointTs: Ts;
+    /** Its checkpoint is late. */
+    readonly isLate?: true;
     /** The table that it is of, in a document with tables. */
     readonly table?: { readonly id: number; readonly name: string };
   }[];
   /** Absent in a document without tables. */
   readonly ddl?: DdlRow;
-  /** The chain of causes that holds the checkpoint back, outermost first. */
+  /** What the owner has last heard of its slowest span, outermost first. The cause of a lag is in `outcome.delivery`. */
   readonly heldBy: readonly Held[];
 }
 

@@ -24,3 +24,8 @@ export function clusterOf(process: ProcessId): ClusterName {
 export function captureProcess(index: number): ProcessId {
   return index < 26 ? `capture-${String.fromCharCode(97 + index)}` : `capture-${index + 1}`;
 }
+
+/** `capture-a#2` is the second identity of the process `capture-a`. */
+export function processOfCapture(capture: CaptureId): ProcessId {
+  return capture.split('#')[0] ?? capture;
+}

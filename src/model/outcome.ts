@@ -1,7 +1,9 @@
 import type { ActionStatement } from './actions/index.ts';
+import type { Cause } from './cause.ts';
 import type { ProcessId, RegionId, ZoneId } from './ids.ts';
 import type { Quantiles } from './quantiles.ts';
 import type { WhyNotJudged } from './verdict.ts';
+import type { CauseStatement } from './words/causes.ts';
 import type { CaveatStatement } from './words/caveats.ts';
 import type { CancelStatement } from './words/operators.ts';
 import type { DeliveryReason } from './words/outcome.ts';
@@ -38,9 +40,11 @@ export interface NotCarriedOut {
   readonly command: number | null;
   readonly atMs: number;
   readonly says: ActionStatement;
-  /** `waiting` is listed once something has stood in its way for 2 s, and at the end of the run. */
+  /** `waiting` is listed as soon as something on its path has stopped, else after 2 s, and at the end of the run. */
   readonly state: 'waiting' | 'failed';
   readonly why: CancelStatement;
+  /** Null once it has failed, and while it is on time. */
+  readonly cause: Cause | null;
 }
 
 /**
@@ -70,10 +74,14 @@ export interface Service {
   readonly oldestWaitingMs: number | null;
   /** Of all that were offered. A write that waits counts with its age. */
   readonly latency: Quantiles | null;
+  /** Writes that took longer than distance explains, but were answered without a gap. */
+  readonly slow: number;
   /** The length of the union of all gaps. */
   readonly withoutServiceMs: number;
   /** The open ones and the newest closed ones, by their beginnings. */
   readonly gaps: readonly Gap[];
+  /** Why writes wait now. `regions` share the cause; it is empty for a wait that concerns all keys. */
+  readonly waits: readonly { readonly regions: readonly RegionId[]; readonly cause: Cause }[];
   /** A gap has been open for longer than an election timeout. */
   readonly stalled: boolean;
   /** Acknowledged writes that a disaster or an unsafe recovery has lost. */
@@ -96,13 +104,17 @@ export interface ReadsOutcome {
   readonly waiting: number;
   /** Those of `waiting` that are older than an election timeout. */
   readonly stuck: number;
+  /** Readers with work left that have been down or paused for longer than an election timeout. */
+  readonly stopped: number;
   /** The longest of any reader, over or not; null without one. */
   readonly longestGap: ReadGap | null;
   /** Those that no answer has ended, the longest first. */
   readonly openGaps: readonly ReadGap[];
+  /** Why readers get no answer now. */
+  readonly waits: readonly { readonly reader: string; readonly cause: Cause }[];
 }
 
-/** From the beginning of a read until its reader got any answer, where that is longer than distance explains. */
+/** From the beginning of a read until its reader got any answer, where that is longer than distance explains; or while the reader was stopped. */
 export interface ReadGap {
   /** The id of its workload. */
   readonly reader: string;
@@ -142,9 +154,9 @@ export interface Delivery {
   /** With several streaming clusters, a view is `cluster/view`. */
   readonly id: string;
   readonly kind: 'changefeed' | 'view';
-  /** `behind`: something has not arrived, and the lag exceeds three election timeouts plus two of its usual steps. */
+  /** `behind`: it is in error, or something has not arrived and the lag exceeds three election timeouts plus two of its usual steps. */
   readonly state: 'following' | 'behind' | 'stopped' | 'failed' | 'finished' | 'removed' | 'lost';
-  /** PD's time minus the checkpoint, or a view's age. Before the first, the time since its creation. Null once it has ended. */
+  /** PD's time minus the checkpoint, or minus an older change that the target lacks; or a view's age. Null once it has ended. */
   readonly lagMs: number | null;
   /** It has no checkpoint yet, or no query can read the view yet. */
   readonly starting: boolean;
@@ -160,7 +172,9 @@ export interface Delivery {
   readonly target: ProcessId | typeof SECOND_CLUSTER | null;
   /** Since when it has been stopped, failed or in error, and the reason for that or for being behind. Otherwise null. */
   readonly sinceMs: number | null;
-  readonly why: DeliveryReason | null;
+  readonly why: DeliveryReason | CauseStatement | null;
+  /** Why it waits now; null while it is on time. It has one long before it is `behind`. */
+  readonly cause: Cause | null;
   /** How often it has started over since it was last normal. */
   readonly restarts: number;
 }

@@ -1,3 +1,4 @@
+import type { Cause } from './cause.ts';
 import type { ProcessId, RegionId, StoreId, ZoneId } from './ids.ts';
 import type { LagPoint } from './journal.ts';
 import type { ReadPolicy, ReadWay } from './reads.ts';
@@ -64,8 +65,10 @@ export interface SafeTsRow {
   readonly store: StoreId;
   /** TS_ZERO while it has none. */
   readonly ts: Ts;
-  /** Why it has none, or has missed its rounds; null while it keeps up. */
+  /** What the stores say of it; null while it keeps up. */
   readonly heldBy: Held | null;
+  /** Why it has missed its rounds; null while it keeps up, and before its first. */
+  readonly cause: Cause | null;
 }
 
 /** What one reader experienced between two moments. */

@@ -22,10 +22,10 @@ export function tellOutcome(outcome: Outcome): OutcomeStatement[] {
 export function tellCommands({ notCarriedOut, discouraged }: Outcome): OutcomeStatement[] {
   return [
     ...discouraged.map(({ says, why }): OutcomeStatement => ['outcome.discouraged', says, why]),
-    ...notCarriedOut.map(({ says, why, state }): OutcomeStatement => [
+    ...notCarriedOut.map(({ says, why, state, cause }): OutcomeStatement => [
       'outcome.not-carried-out',
       says,
-      why,
+      cause === null || cause.end === 'unknown' ? why : cause.says,
       state === 'waiting',
     ]),
   ];

@@ -31,6 +31,8 @@ export function outcomeWith(
       ...{ offered: 0, answered: 0, failed: 0, waiting: 0, oldestWaitingMs: null, latency: null },
       ...{
         withoutServiceMs: 0,
+        slow: 0,
+        waits: [],
         gaps: [],
         stalled: false,
         lost: 0,

@@ -27,6 +27,10 @@ export class Conditions {
   /** Changes with every change of the set; lets callers cache a fold. */
   version = 0;
 
+  get active(): readonly ActiveFault[] {
+    return this.faults;
+  }
+
   begin(id: string, effects: readonly Effect[], now: SimTime): void {
     this.faults = [...this.faults.filter((fault) => fault.id !== id), { id, since: now, effects }];
     this.version++;
@@ -129,6 +133,6 @@ export class Conditions {
   }
 }
 
-function matches(endpoint: Endpoint, process: ProcessId, zone: ZoneId): boolean {
+export function matches(endpoint: Endpoint, process: ProcessId, zone: ZoneId): boolean {
   return endpoint === process || (endpoint.startsWith('az:') && endpoint.slice(3) === zone);
 }

@@ -90,8 +90,8 @@ export function onPingTimeout(world: World, from: Process, to: Process, epoch: n
   if (direction.epoch !== epoch) return;
   direction.pinging = false;
   if (to.health !== 'paused') return;
-  const ranMeanwhile = world.now - to.pausedAt < world.config.net.keepaliveTimeoutUs;
-  if (ranMeanwhile) ping(world, from, to, to.pausedAt);
+  const ranMeanwhile = world.now - to.stoppedAt < world.config.net.keepaliveTimeoutUs;
+  if (ranMeanwhile) ping(world, from, to, to.stoppedAt);
   else breakConnection(world, from, to, epoch);
 }
 

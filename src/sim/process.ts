@@ -123,8 +123,8 @@ export class Process {
   /** While its disk lies: the actor as it was when that began, which is all that a crash leaves. */
   durable: Actor | null = null;
   health: ProcessHealth = 'up';
-  /** When its newest pause began. */
-  pausedAt: SimTime = 0;
+  /** When it was last paused, or crashed. */
+  stoppedAt: SimTime = 0;
   /** Raised at every restart: what was meant for the former process is ignored. */
   incarnation = 1;
   /** It is gone for good, and this process listens at its address. */
@@ -162,7 +162,7 @@ export class Process {
     const copy = new Process({ ...this.spec(), actor: this.actor.clone() });
     copy.durable = this.durable?.clone() ?? null;
     copy.health = this.health;
-    copy.pausedAt = this.pausedAt;
+    copy.stoppedAt = this.stoppedAt;
     copy.incarnation = this.incarnation;
     copy.successor = this.successor;
     copy.disk = this.disk.clone();

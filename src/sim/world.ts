@@ -342,6 +342,7 @@ export class World {
 
   private crash(process: Process, event: TraceEvent): void {
     process.health = 'down';
+    process.stoppedAt = this.now;
     process.disk.clear();
     if (process.durable !== null) process.actor = process.durable.clone();
     for (const lane of process.lanes.values()) lane.clear();
@@ -371,7 +372,7 @@ export class World {
     const process = this.process(id);
     assert(process.health === 'up', `${id} is ${process.health}`);
     process.health = 'paused';
-    process.pausedAt = this.now;
+    process.stoppedAt = this.now;
     this.trace('', { kind: 'process.paused', process: id });
     pingPaused(this, process);
   }

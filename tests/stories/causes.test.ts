@@ -15,7 +15,7 @@ test('an entry of an older term is not said to lack its disks', () => {
   const scenario = storyOf('old-term-entry');
   const engine = engineOf(scenario, false);
   engine.advance(6.3 * US_PER_S);
-  expect(cellsOf(engine.frame(), scenario)['1@1']).toBe('entry of an older term: 2 of 3, not committed');
+  expect(cellsOf(engine.frame())['1@1']).toBe('entry of an older term: 2 of 3, not committed');
 });
 
 function frameOf(id: StoryId, seconds: number): Frame {
@@ -86,6 +86,6 @@ test('a healthy cluster has no mark', () => {
   const engine = engineOf(scenario, false);
   for (let at = STEP_US; at < (scenario.commands[0]?.at ?? 0); at += STEP_US / 3) {
     engine.advance(Math.round(at));
-    expect([cellsOf(engine.frame(), scenario), notesOf(engine.frame())], `${at} µs`).toEqual([{}, []]);
+    expect([cellsOf(engine.frame()), notesOf(engine.frame())], `${at} µs`).toEqual([{}, []]);
   }
 });

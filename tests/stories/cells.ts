@@ -1,12 +1,11 @@
 import type { Frame } from '../../src/model/frame.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
-import { stuckAfterUs } from '../../src/ui/base/timestamps.ts';
 import { spokenMark } from '../../src/ui/causes/cell-mark.tsx';
 import { cellMarkOf, locksThatHold } from '../../src/ui/causes/cells.ts';
 
 /** What the cells of running stores say, by replica. */
-export function cellsOf(frame: Frame, scenario: ScenarioDoc): Record<string, string> {
-  const locks = locksThatHold(frame, stuckAfterUs(scenario));
+export function cellsOf(frame: Frame): Record<string, string> {
+  const locks = locksThatHold(frame);
   const running = frame.stores.filter(({ health, cluster }) => health === 'up' && cluster === 'upstream');
   return Object.fromEntries(
     frame.peers

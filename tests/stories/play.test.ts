@@ -71,7 +71,7 @@ function waitsWithoutCause(engine: Engine): boolean {
   );
   if (!isStuck && (frame.outcome.service.oldestWaitingMs ?? 0) < WAITED_MS) return false;
   const isDown = frame.processes.some(({ health }) => health !== 'up');
-  return !isDown && frame.faults.length + Object.keys(cellsOf(frame, engine.doc)).length === 0;
+  return !isDown && frame.faults.length + Object.keys(cellsOf(frame)).length === 0;
 }
 
 function expectCaptionsInOrder(engine: Engine): void {

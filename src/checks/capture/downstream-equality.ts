@@ -115,6 +115,8 @@ export class DownstreamEquality extends CheckBase {
   private downstream = new Visible();
   /** Upstream timestamp that the downstream version carries. */
   private carried = new NumberChunks();
+  /** Of a key that differs: the oldest upstream version that is known to be missing. */
+  private missedTs = new NumberChunks();
   /** Over the whole key space; right as it is when a changefeed carries all of it. */
   private counts = new Counts();
   private firstUpstreamTs = Infinity;
@@ -175,14 +177,18 @@ export class DownstreamEquality extends CheckBase {
     // One pass without lists: under load a thousand keys differ at every sample.
     return this.scopes.entries().map(([changefeed, scope]) => {
       const checkpoint = this.checkpoints.get(changefeed) ?? 0;
-      let [lacking, wrong] = [0, 0];
+      let [lacking, wrong, oldest] = [0, 0, Infinity];
       for (const key of differing) {
         if (!this.holds(scope, key) || !this.inScope(key, scopes)) continue;
         if (this.hasExpiries && upstream.isAbsent(key, nowS) && downstream.isAbsent(key, nowS)) continue;
         lacking++;
         if (upstream.ts.get(key) <= checkpoint && !this.early.has(key)) wrong++;
+        const missedTs = this.missedTs.get(key);
+        if (upstream.ts.get(key) > checkpoint && missedTs > scope.startTs)
+          oldest = Math.min(oldest, missedTs);
       }
-      return { changefeed, lacking, wrong: this.isTwoWay ? 0 : wrong };
+      if (this.isTwoWay) return { changefeed, lacking, wrong: 0 };
+      return { changefeed, lacking, wrong, ...(oldest <= checkpoint && { overtakenTs: oldest as Ts }) };
     });
   }
 
@@ -216,6 +222,7 @@ export class DownstreamEquality extends CheckBase {
     copy.upstream = this.upstream.clone();
     copy.downstream = this.downstream.clone();
     copy.carried = this.carried.clone();
+    copy.missedTs = this.missedTs.clone();
     copy.counts = this.counts.clone();
     copy.firstUpstreamTs = this.firstUpstreamTs;
     copy.recoveryWritten = this.recoveryWritten;
@@ -238,6 +245,7 @@ export class DownstreamEquality extends CheckBase {
     const expireS = write.kind === 'raw.proposed' ? write.expireS : undefined;
     if (expireS !== undefined) this.hasExpiries = true;
     if (write.cluster === this.scopes.source) {
+      if (!this.differs(key) || this.missedTs.get(key) <= this.firstStartTs) this.missedTs.set(key, write.ts);
       this.upstream.write(key, write.ts, write.value, expireS);
       if (this.backup !== null && write.ts <= this.backup.ts)
         this.tooLate = new Map(this.tooLate).set(key, this.backup.cause);
@@ -256,6 +264,7 @@ export class DownstreamEquality extends CheckBase {
         )
       ) {
         this.carried.set(key, write.sourceTs);
+        this.missedTs.set(key, this.upstream.ts.get(key));
         if (mortal === null || over) this.early.delete(key);
         else this.early.set(key, { ts: write.ts, ...mortal });
       }

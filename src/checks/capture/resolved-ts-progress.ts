@@ -83,7 +83,10 @@ class ResolvedTsProgress extends CheckBase {
   private inFlight = new Map<StoreId, InFlight<number, SimTime>>();
   /** Subscriptions whose Region has left the store, and since when. */
   private orphans = new Map<string, SimTime>();
-  private locks = new StandingLocks();
+  private locks = new StandingLocks('upstream');
+  /** An undo subscribes the second cluster, where a dead sink may have left locks. They only excuse their Region. */
+  private downstreamLocks = new StandingLocks('recovery');
+  private downstreamStores: readonly StoreId[] = [];
   private silent: SilentStores;
   /** Locks that were reported, by start ts and key. */
   private reported = new Set<string>();
@@ -99,6 +102,7 @@ class ResolvedTsProgress extends CheckBase {
 
   observe(record: RecordFor<typeof INFO>, report: Report): void {
     this.locks.observe(record, this.basis.txns);
+    this.downstreamLocks.observe(record, this.basis.txns);
     const event = record.event;
     const { at } = record;
     switch (event.kind) {
@@ -203,6 +207,8 @@ class ResolvedTsProgress extends CheckBase {
     for (const [store, list] of this.inFlight) copy.inFlight.set(store, new InFlight(list));
     copy.orphans = new Map(this.orphans);
     copy.locks = this.locks.clone();
+    copy.downstreamLocks = this.downstreamLocks.clone();
+    copy.downstreamStores = this.downstreamStores;
     copy.silent = this.silent.clone(basis.rows);
     copy.reported = new Set(this.reported);
     return copy;
@@ -216,6 +222,8 @@ class ResolvedTsProgress extends CheckBase {
     }
     const store = storeOf(to);
     if (store === null) return;
+    if (cluster !== 'upstream' && !this.downstreamStores.includes(store))
+      this.downstreamStores = [...this.downstreamStores, store];
     if (this.seeksPd(store)) this.storeCalmSince.set(store, at);
     this.grantedAt.set(store, at);
   }
@@ -276,7 +284,9 @@ class ResolvedTsProgress extends CheckBase {
     if (this.subscriptions.size === 0 || leader === undefined || !this.isCalm(store, leader.since, at))
       return;
     const range = this.ranges.get(region);
-    const lock = range === undefined ? null : this.locks.oldestIn(range);
+    const isUpstream = !this.downstreamStores.includes(store);
+    const lock =
+      range === undefined ? null : (isUpstream ? this.locks : this.downstreamLocks).oldestIn(range);
     const locked = lock !== null && at - lock.since > RECENT_US;
     for (const [name, each] of this.subscriptions) {
       if (each.store !== store || each.region !== region || each.since === null) continue;
@@ -284,7 +294,7 @@ class ResolvedTsProgress extends CheckBase {
       if (!locked && !this.isCalm(store, each.since, at)) continue;
       this.subscriptions.set(name, { ...each, since: at });
       if (locked) {
-        this.judgeLock(lock, each, Math.max(leader.since, each.risen ?? at), record, report);
+        if (isUpstream) this.judgeLock(lock, each, Math.max(leader.since, each.risen ?? at), record, report);
         continue;
       }
       // The round that waits may have begun just before the last result was published.

@@ -1,3 +1,4 @@
+import type { ClusterName } from '../../model/ids.ts';
 import { encodeRawKey } from '../../model/key.ts';
 import { rangeContains } from '../../model/region.ts';
 import type { KeyRange } from '../../model/region.ts';
@@ -17,13 +18,15 @@ export interface StandingLock {
   readonly ttlMs: number;
 }
 
-/** The locks of upstream transactions that stand now, and since when: by user key, the oldest first. */
+/** The locks of one cluster's transactions that stand now, and since when: by user key, the oldest first. */
 export class StandingLocks {
   private locks = new Map<string, StandingLock>();
 
+  constructor(private readonly cluster: ClusterName) {}
+
   observe(record: TraceRecord, txns: EffectiveTxns): void {
     txns.observe(record, (step, applied) => {
-      if (step.cluster !== 'upstream') return;
+      if (step.cluster !== this.cluster) return;
       const { key, startTs } = step;
       if (step.kind === 'txn.heart-beat-proposed') this.onHeartBeat(step);
       else if (step.kind !== 'txn.prewrite-proposed') {
@@ -43,7 +46,7 @@ export class StandingLocks {
   }
 
   clone(): StandingLocks {
-    const copy = new StandingLocks();
+    const copy = new StandingLocks(this.cluster);
     copy.locks = new Map(this.locks);
     return copy;
   }

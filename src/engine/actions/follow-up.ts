@@ -26,6 +26,7 @@ export interface OpenOrder {
 }
 
 export interface Unfinished extends Giver {
+  readonly order: Order;
   readonly state: 'waiting' | 'failed';
   readonly why: CancelStatement;
 }
@@ -99,7 +100,8 @@ export class FollowUp {
       return true;
     }
     this.openNow = this.openNow.filter((each) => each !== due);
-    if (status !== 'done') this.failed = [...this.failed, { ...giver, state: 'failed', why: status.fails }];
+    if (status !== 'done')
+      this.failed = [...this.failed, { ...giver, order: due.order, state: 'failed', why: status.fails }];
     else if (onDone !== undefined) world.external(() => onDone(on));
     const next = this.openNow.find((each) => each.sentAt === null && each.subject === subject);
     if (next !== undefined) world.external(() => this.send(next, on));
@@ -112,8 +114,17 @@ export class FollowUp {
       const first = this.openNow.find(({ subject }) => subject === open.subject);
       const status = statusOf(open.sentAt === null ? (first ?? open) : open, at);
       if (status === 'done')
-        return open.sentAt === null ? [{ ...open.giver, state: 'waiting', why: ['no.done-by-owner'] }] : [];
-      return [{ ...open.giver, state: 'waiting', why: 'waits' in status ? status.waits : status.fails }];
+        return open.sentAt === null
+          ? [{ ...open.giver, order: open.order, state: 'waiting', why: ['no.done-by-owner'] }]
+          : [];
+      return [
+        {
+          ...open.giver,
+          order: open.order,
+          state: 'waiting',
+          why: 'waits' in status ? status.waits : status.fails,
+        },
+      ];
     });
     return [...this.failed, ...waiting].sort((a, b) => a.at - b.at);
   }

@@ -99,6 +99,7 @@ export class Experiment {
   private readonly observedUs: number;
 
   private closedAt: SimTime | null = null;
+  private isCutShort = false;
   private wasBehind = false;
   private caughtUpAt: SimTime | null = null;
   /** From the close on: the pairs that have reached it, their twins, and the differences that all of them have. */
@@ -139,6 +140,7 @@ export class Experiment {
     if (!isSettled && !runs.hasEnded && reached - lastAt < this.spec.horizonUs) return reached >= until;
     const { twins, differences } = runs.upTo(reached, this.ranges);
     this.closedAt = reached;
+    this.isCutShort = !isCalm;
     this.agreed = { pairs: 1, twins, differences };
     return this.isDecided;
   }
@@ -150,6 +152,7 @@ export class Experiment {
     return {
       reached,
       closedAt,
+      isCutShort: this.isCutShort,
       isPending: this.isPending,
       caughtUpAt,
       before,
@@ -220,7 +223,7 @@ export class Experiment {
       differences.some((each) => each.figure === figure && each.subject === subject);
     // The further pairs elect sooner or later than this one, so a difference at the threshold would not come again.
     const isClear = differs('withoutService', null) && without.withoutServiceUs >= 2 * own.withoutServiceUs;
-    if (runs.without.run.watch.service.hasOpenGap(runs.reached) && !isClear) return true;
+    if (runs.without.run.watch.service.isWaiting(runs.reached) && !isClear) return true;
     if (without.readers?.some(({ id, gapUs }) => gapUs > 0 && !differs('readGap', id)) === true) return true;
     return without.lags.some(
       ({ id, us }) =>
@@ -282,7 +285,7 @@ export class Experiment {
     const isOlder = ahead.some(({ us }) => us > LAG_MIN_US);
     const hasStalled = [...conductor.askedAt.keys()].some((id) => isCheckpointOverdue(runs.with.run, id));
     const hasGap =
-      watch.service.hasOpenGap(now) ||
+      watch.service.isWaiting(now) ||
       runs.with.figuresAt(now).readers?.some(({ gapUs }) => gapUs > 0) === true;
     return !(isBehind || hasStalled || isOlder || hasGap || this.isPending);
   }

@@ -1,3 +1,5 @@
+import type { Cause } from '../../model/cause.ts';
+import { Present } from '../causes/present.ts';
 import { outcomeOf } from '../outcome/outcome.ts';
 import type { Position } from '../outcome/positions.ts';
 import { readsRow } from '../reads/index.ts';
@@ -36,6 +38,7 @@ import { UNJUDGED } from '../analysis/findings.ts';
 import type { Standing } from '../analysis/findings.ts';
 import { zonesOf } from '../servers/zones.ts';
 import { streamRows } from '../streaming/index.ts';
+import { markCaptures, markChangefeeds, markPd, markRegions, markViews } from './late.ts';
 import { waitRows } from './waits.ts';
 import { hasReaders } from '../../scenario/workloads/traits.ts';
 
@@ -47,7 +50,13 @@ export function frameOf(run: Run): Frame {
   const changefeeds = changefeedRows(run);
   const regions = regionRows(stores, changefeeds, run);
   const sent = watch.rates.replication();
-  const { outcome, caveats } = outcomeOf(run, standing);
+  const present = new Present(run);
+  const { outcome, caveats } = outcomeOf(run, standing, present);
+  const waiting = new Map(
+    outcome.delivery.flatMap(({ id, kind, cause }) =>
+      kind === 'changefeed' && cause !== null ? [[id, cause] as const] : [],
+    ),
+  );
   return {
     at: world.now,
     validUntil: run.state === 'running' ? Math.max(world.now, run.nextAt) : scenario.untilUs,
@@ -58,17 +67,22 @@ export function frameOf(run: Run): Frame {
     processes: processRows(world),
     stores: stores.map((shown) => storeRow(shown, world)),
     peers: allPeerRows(stores, regions),
-    regions,
+    regions:
+      waiting.size === 0 ? regions : markRegions(regions, (row) => causeOver(row, waiting, run), present),
     ...flightRows(world),
     pd: pdRows(world),
+    ...markPd(present),
     etcd: etcdRow(world),
-    captures: captureRows(world),
+    captures: markCaptures(captureRows(world), waiting, present),
     targets: targetRows(run, standing.targets),
     tables: tablesRow(run, standing),
-    changefeeds,
-    streams: scenario.cluster.streaming === undefined ? [] : streamRows(scenario, world),
+    changefeeds: markChangefeeds(changefeeds, waiting, present),
+    streams:
+      scenario.cluster.streaming === undefined
+        ? []
+        : markViews(streamRows(scenario, world), outcome.delivery),
     workloads: clients(world).flatMap((client) => client.status()),
-    reads: hasReaders(scenario) ? readsRow(run) : null,
+    reads: hasReaders(scenario) ? readsRow(run, present) : null,
     downstream: standing.comparison === null ? null : { ...standing.comparison, drained: watch.rest.drained },
     outcome,
     checks: standing.checks,
@@ -288,6 +302,15 @@ function checkpointOver(region: Region, changefeeds: readonly ChangefeedRow[], r
     checkpoint = checkpoint === null ? row.checkpointTs : minTs(checkpoint, row.checkpointTs);
   }
   return checkpoint ?? TS_ZERO;
+}
+
+/** The cause of the first waiting changefeed that covers the Region. */
+function causeOver(region: KeyRange, waiting: ReadonlyMap<string, Cause>, run: Run): Cause | null {
+  for (const [id, cause] of waiting) {
+    const range = changefeedRange(id, run);
+    if (range !== null && rangesOverlap(region, range)) return cause;
+  }
+  return null;
 }
 
 function changefeedRange(id: string, { scenario, conductor }: Run): KeyRange | null {

@@ -227,7 +227,7 @@ function regionFacts(row: RegionRow): InspectionFact[] {
     fact('tide', 'checkpoint', formatTs(row.checkpointTs), 'checkpointTs'),
     fact('tide', 'locks', row.inFlightTotal, 'memory lock'),
   ];
-  if (row.heldBy !== null) facts.push(fact('tide', 'heldBy', row.heldBy, 'resolved ts'));
+  if (row.cause !== undefined) facts.push(fact('tide', 'heldBy', row.cause.says, 'resolved ts'));
   for (const { lock, key, ts, sinceUs } of row.inFlight.slice(0, 5)) {
     const [group, term] = IN_FLIGHT[lock];
     facts.push(fact(group, verbatim(key), ['inspect.lock', formatTs(ts), formatDuration(sinceUs)], term));

@@ -3,6 +3,9 @@ import type { Phrase } from '../../model/words/index.ts';
 import { formatDuration, formatInstant } from '../../model/time.ts';
 import { formatTs } from '../../model/ts.ts';
 import { nameOfSpan, tablesAt } from '../../model/catalogue.ts';
+import { changefeedCause } from '../causes/changefeed.ts';
+import { Present } from '../causes/present.ts';
+import { changefeedLagUs } from '../outcome/delivery.ts';
 import { targetRows } from '../servers/targets.ts';
 import { changefeedRows, tablesRow } from './frame.ts';
 import { familyOf, flightSeq, labelOf } from '../servers/flights.ts';
@@ -97,6 +100,8 @@ function inspectChangefeed(id: string, run: Run): Inspection | null {
   const row = changefeedRows(run).find((each) => each.id === id);
   if (row === undefined) return null;
   const catalogue = tablesRow(run)?.catalogue;
+  const lagUs = changefeedLagUs(run, id);
+  const cause = lagUs === null ? null : changefeedCause(id, lagUs, new Present(run));
   const lag = (us: number | null): string => (us === null ? '—' : formatDuration(us));
   const facts = [
     fact('changefeed', 'state', row.state),
@@ -104,7 +109,9 @@ function inspectChangefeed(id: string, run: Run): Inspection | null {
     fact('changefeed', 'checkpointLag', lag(row.checkpointLagUs), 'checkpoint lag'),
     fact('changefeed', 'resolvedTs', formatTs(row.resolvedTs), 'resolved ts'),
     fact('changefeed', 'resolvedTsLag', lag(row.resolvedLagUs), 'resolved ts'),
-    ...row.heldBy.map((held, i) => fact('heldBy', verbatim(i + 1), held)),
+    ...(cause === null ? [] : [...cause.chain, cause.says]).map((held, i) =>
+      fact('heldBy', verbatim(i + 1), held),
+    ),
     ...row.spans.map(({ span, state, primary, checkpointTs }) =>
       fact(
         'spans',

@@ -47,7 +47,9 @@ export function playFailure(
   engine.advance(WATCHED_UNTIL);
   const frame = engine.frame();
   const { outcome, latency } = engine.report();
-  const remedy = writes.allServedAfter(WATCHED_UNTIL - STOPPED_US) === null ? remedyFor(frame) : null;
+  // Cached timestamps can keep a light raw load going for longer than it is watched.
+  const needsPerson = writes.allServedAfter(WATCHED_UNTIL - STOPPED_US) === null || !hasPdMajority(frame);
+  const remedy = needsPerson ? remedyFor(frame) : null;
   const regions = regionCount(job.layout);
   const stoppedRegions =
     remedy === null

@@ -1,17 +1,22 @@
+import { must } from '../../base/assert.ts';
 import type { Arrival } from '../../checks/index.ts';
+import type { Cause } from '../../model/cause.ts';
 import type { ChangefeedId } from '../../model/ids.ts';
 import type { Delivery } from '../../model/outcome.ts';
 import { SECOND_CLUSTER } from '../../model/outcome.ts';
 import { DEFAULT_SINK, parseSinkUri, serverOf } from '../../model/sink-uri.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import type { Ts } from '../../model/ts.ts';
-import { TS_ZERO } from '../../model/ts.ts';
+import { minTs, TS_MAX, TS_ZERO } from '../../model/ts.ts';
 import { isLostUpstream } from '../../model/verdict.ts';
 import type { Caveat } from '../../model/verdict.ts';
 import type { DeliveryReason } from '../../model/words/outcome.ts';
+import { changefeedCause } from '../causes/changefeed.ts';
+import { Present } from '../causes/present.ts';
+import { stoppedViewCause, viewCause } from '../causes/view.ts';
 import type { Run } from '../run/run.ts';
 import { lagUs, pdTimeUs } from '../run/watch.ts';
-import { ownerRow } from '../servers/changefeeds.ts';
+import { infoOfChangefeed } from '../servers/changefeeds.ts';
 import { viewPositions } from '../streaming/index.ts';
 import type { ViewPosition } from '../streaming/index.ts';
 import { isInError, usualStepUs } from './positions.ts';
@@ -28,21 +33,24 @@ export interface Compared {
 const UNTROUBLED = { sinceMs: null, why: null, restarts: 0 } as const;
 
 /** Every changefeed that has been asked for by now, then every view. */
-export function deliveryOf(run: Run, { arrivals, caveats }: Compared): Delivery[] {
+export function deliveryOf(run: Run, { arrivals, caveats }: Compared, at = new Present(run)): Delivery[] {
   const changefeeds = [...run.conductor.askedAt.keys()].map((id): Delivery => {
-    const lag = changefeedLagUs(run, id);
-    const starting = lag !== null && run.watch.positions.checkpointOf(id) === TS_ZERO;
     const arrival = arrivals.find(({ changefeed }) => changefeed === id);
+    const lag = changefeedLagUs(run, id, arrival?.overtakenTs);
+    const starting = lag !== null && run.watch.positions.checkpointOf(id) === TS_ZERO;
+    const cause = lag === null ? null : changefeedCause(id, lag, at);
+    const lacking = arrival?.lacking ?? null;
     const wrongTables = arrival?.wrongTables ?? [];
     return {
-      ...{ id, kind: 'changefeed', ...conditionOf(run, id, lag), lagMs: inMs(lag), starting },
-      lacking: arrival?.lacking ?? null,
+      ...{ id, kind: 'changefeed', ...conditionOf(run, id, lag, cause), cause, lagMs: inMs(lag), starting },
+      // It does not owe what came after its target ts.
+      lacking: lacking !== null && endOf(run, id) === 'finished' ? (arrival?.wrong ?? 0) : lacking,
       wrong: run.conductor.lost ? 0 : (arrival?.wrong ?? 0),
       ...(wrongTables.length === 0 ? {} : { wrongTables }),
       ...{ lost: lostBy(id, targetOf(run, id), caveats), target: targetOf(run, id) },
     };
   });
-  return [...changefeeds, ...viewsOf(run).map((view) => viewDelivery(run, view))];
+  return [...changefeeds, ...viewsOf(run).map((view) => viewDelivery(run, view, at))];
 }
 
 /** The lag of everything that has one, in µs, by its id. It needs no checks, so copies of a run have it too. */
@@ -57,13 +65,17 @@ export function lagsOf(run: Run): Map<string, number> {
 }
 
 /** Null once it has ended. Where PD's clock cannot tell, the time for which its checkpoint has stood is the least that it can be. */
-export function changefeedLagUs(run: Run, id: ChangefeedId): number | null {
+export function changefeedLagUs(run: Run, id: ChangefeedId, overtakenTs: Ts = TS_MAX): number | null {
   if (endOf(run, id) !== null) return null;
   const { world, watch, conductor } = run;
   const position = watch.positions.changefeeds.get(id);
-  if (position === undefined || position.checkpoint === TS_ZERO)
-    return world.now - (conductor.askedAt.get(id) ?? 0);
-  const us = lagUs(pdTimeUs(world), position.checkpoint);
+  if (position === undefined || position.checkpoint === TS_ZERO) {
+    // The first checkpoint is the start ts (tiflow: cdc/owner/owner.go).
+    const startTs = infoOfChangefeed(id, world)?.startTs;
+    const ageUs = world.now - (conductor.askedAt.get(id) ?? 0);
+    return typeof startTs === 'number' ? Math.max(ageUs, lagUs(pdTimeUs(world), startTs)) : ageUs;
+  }
+  const us = lagUs(pdTimeUs(world), minTs(position.checkpoint, overtakenTs));
   return us < 0 ? world.now - position.movedAt : us;
 }
 
@@ -85,6 +97,7 @@ function conditionOf(
   run: Run,
   id: ChangefeedId,
   lag: number | null,
+  cause: Cause | null,
 ): Pick<Delivery, 'state' | keyof typeof UNTROUBLED> {
   const end = endOf(run, id);
   if (end !== null) return { state: end, ...UNTROUBLED };
@@ -95,13 +108,13 @@ function conditionOf(
   if (condition !== undefined && condition.state !== 'normal' && condition.state !== 'removed') {
     const { state, reason, error, since, restarts } = condition;
     const trouble = { sinceMs: since / US_PER_MS, restarts };
-    if (isInError(state)) return { state: isLate ? 'behind' : 'following', ...trouble, why: error ?? reason };
+    if (isInError(state)) return { state: 'behind', ...trouble, why: error ?? reason };
     if (state !== 'failed') return { state: 'stopped', ...trouble, why: reason };
     return { state, ...trouble, why: error === null ? reason : ['delivery.gave-up', reason, error] };
   }
-  if (!isLate || !lacksSomething(run, position?.checkpoint ?? TS_ZERO))
+  if (cause === null || !isLate || !lacksSomething(run, position?.checkpoint ?? TS_ZERO))
     return { state: 'following', ...UNTROUBLED };
-  return { state: 'behind', ...UNTROUBLED, why: heldBy(run, id) };
+  return { state: 'behind', ...UNTROUBLED, why: cause.says };
 }
 
 function isOverdue({ watch }: Run, lag: number, stepUs: number): boolean {
@@ -110,13 +123,6 @@ function isOverdue({ watch }: Run, lag: number, stepUs: number): boolean {
 
 function lacksSomething({ watch }: Run, upTo: Ts): boolean {
   return upTo < watch.progress.newestWrite;
-}
-
-/** The innermost cause. */
-function heldBy({ world, watch }: Run, id: ChangefeedId): DeliveryReason | null {
-  const row = ownerRow(id, world);
-  if (row !== undefined) return row.heldBy.at(-1) ?? null;
-  return watch.positions.changefeeds.has(id) ? ['held.no-owner'] : ['delivery.not-created'];
 }
 
 function targetOf({ watch }: Run, id: ChangefeedId): Delivery['target'] {
@@ -162,23 +168,28 @@ function viewLagUs({ world, watch }: Run, { path, ageUs }: ViewPosition): number
   return ageUs ?? world.now - (watch.positions.viewsDefinedAt.get(path) ?? 0);
 }
 
-function viewDelivery(run: Run, view: ViewPosition): Delivery {
+function viewDelivery(run: Run, view: ViewPosition, at: Present): Delivery {
   const { id, ageUs, visibleTs, stepUs, changefeed } = view;
   const lag = viewLagUs(run, view);
-  const entry: Delivery = {
+  const entry: Omit<Delivery, 'cause'> = {
     id,
     kind: 'view',
     state: 'following',
     ...{ ...UNTROUBLED, lagMs: inMs(lag), starting: ageUs === null },
     ...{ lacking: null, wrong: 0, lost: 0, target: null },
   };
-  if (view.isTruncated) return { ...entry, state: 'failed', why: view.heldBy() };
-  if (endOf(run, changefeed) === 'removed')
-    return { ...entry, state: 'stopped', why: ['delivery.source-removed', changefeed] };
-  if (!view.canReadSource)
-    return { ...entry, state: 'stopped', why: ['delivery.source-unreadable', changefeed] };
-  const isBehind = isOverdue(run, lag, stepUs) && lacksSomething(run, visibleTs);
-  return isBehind ? { ...entry, state: 'behind', why: view.heldBy() } : entry;
+  const halted = (state: 'failed' | 'stopped', why: DeliveryReason): Delivery => ({
+    ...entry,
+    state,
+    why,
+    cause: stoppedViewCause(why, run.world.now - lag),
+  });
+  if (view.isTruncated) return halted('failed', must(view.heldBy().at(-1), 'why a view is truncated'));
+  if (endOf(run, changefeed) === 'removed') return halted('stopped', ['delivery.source-removed', changefeed]);
+  if (!view.canReadSource) return halted('stopped', ['delivery.source-unreadable', changefeed]);
+  const cause = viewCause(view, at);
+  const isBehind = cause !== null && isOverdue(run, lag, stepUs) && lacksSomething(run, visibleTs);
+  return isBehind ? { ...entry, state: 'behind', why: cause.says, cause } : { ...entry, cause };
 }
 
 function inMs(us: number | null): number | null {

@@ -30,10 +30,11 @@ export function differencesOf(a: Figures, b: Figures, waitsUs: number): Effect[]
     leastUs: number,
     share = 0,
   ) => {
-    if (Math.abs(y - x) > Math.max(leastUs, share * Math.min(x, y)))
-      found.push({ figure, subject, a: x / US_PER_MS, b: y / US_PER_MS });
+    if (differ(x, y, leastUs, share)) found.push({ figure, subject, a: x / US_PER_MS, b: y / US_PER_MS });
   };
   note('withoutService', null, a.withoutServiceUs, b.withoutServiceUs, WAITS_MIN * waitsUs, SERVICE_SHARE);
+  const differsInSlowWrites =
+    found.length === 0 && differ(a.waitingUs, b.waitingUs, WAITS_MIN * waitsUs, SERVICE_SHARE);
   const readers = readerDifferences(a.readers, b.readers);
   found.push(...readers.lacks);
   const lags = b.lags.flatMap(({ id, worstUs }) => {
@@ -42,9 +43,14 @@ export function differencesOf(a: Figures, b: Figures, waitsUs: number): Effect[]
   });
   for (const { id, x, y } of lags.sort((one, next) => Math.abs(next.y - next.x) - Math.abs(one.y - one.x)))
     note('lag', id, x, y, LAG_MIN_US);
-  if (a.latencyUs !== null && b.latencyUs !== null)
+  if (differsInSlowWrites) note('latency', null, a.meanUs, b.meanUs, LATENCY_MIN_US, LATENCY_SHARE);
+  else if (a.latencyUs !== null && b.latencyUs !== null)
     note('latency', null, a.latencyUs, b.latencyUs, LATENCY_MIN_US, LATENCY_SHARE);
   return [...found, ...readers.costs];
+}
+
+function differ(x: number, y: number, least: number, share: number): boolean {
+  return Math.abs(y - x) > Math.max(least, share * Math.min(x, y));
 }
 
 /** Those of `differences` that another pair of runs has too. */

@@ -92,14 +92,14 @@ function mergeInto(gaps: Interval[], gap: Interval, now: SimTime): void {
       regions: [...new Set([...other.regions, ...merged.regions])].sort((a, b) => a - b),
       from: Math.min(other.from, merged.from),
       cause:
-        other.cause === 'wait' ? causeOf(other.from, other.until ?? now, now, merged.cause) : merged.cause,
+        other.cause === 'wait' ? gapCauseOf(other.from, other.until ?? now, now, merged.cause) : merged.cause,
     };
   }
   gaps.push(merged);
 }
 
 /** The last answer came at `answeredAt`. Those that were on their way when a gap began do not break its silence. */
-export function causeOf(
+export function gapCauseOf(
   from: SimTime,
   answeredAt: SimTime,
   now: SimTime,

@@ -12,13 +12,15 @@ const QUICK_WRITES_MIN = 6;
 /** Measures a run from one moment on, with the code of its outcome. */
 export class Meter {
   private readonly withoutServiceBefore: number;
-  private readonly ended = { count: 0, waited: 0, failed: 0, quickUs: 0, slowestUs: -1 };
+  private readonly waitingBefore: number;
+  private readonly ended = { count: 0, waited: 0, failed: 0, allUs: 0, quickUs: 0, slowestUs: -1 };
   private waitEndedAt: SimTime | null = null;
   private readonly worstLags = new Map<string, number>();
   private readonly reads: ReadsMeter | null;
 
   constructor(private readonly run: Run) {
     this.withoutServiceBefore = run.watch.service.withoutServiceUs(run.world.now);
+    this.waitingBefore = run.watch.service.waitingUs(run.world.now);
     this.reads = hasReaders(run.scenario) ? new ReadsMeter(run) : null;
   }
 
@@ -28,6 +30,7 @@ export class Meter {
     const { ended } = this;
     const { at, how, tookUs } = event;
     ended.count++;
+    ended.allUs += tookUs;
     ended.slowestUs = Math.max(ended.slowestUs, tookUs);
     if (how === 'failed' || how === 'unknown') ended.failed++;
     if (tookUs <= this.run.watch.patience.waitsUs) ended.quickUs += tookUs;
@@ -53,6 +56,8 @@ export class Meter {
       at: now,
       withoutServiceUs: service.withoutServiceUs(now) - this.withoutServiceBefore,
       latencyUs: quick < QUICK_WRITES_MIN ? null : ended.quickUs / quick,
+      waitingUs: service.waitingUs(now) - this.waitingBefore,
+      meanUs: ages.reduce((sum, us) => sum + us, ended.allUs) / Math.max(1, ended.count + ages.length),
       lags,
       writes: ended.count + ages.length,
       waited: ended.waited + waiting,

@@ -1,13 +1,17 @@
 import { statementOf } from '../../model/actions/index.ts';
 import type { Gap, NotCarriedOut, Outcome, RunResult } from '../../model/outcome.ts';
 import { isStuck } from '../../model/outcome.ts';
+import { silentAfterUs } from '../../model/read-rows.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import type { Caveat } from '../../model/verdict.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { weightOf } from '../../scenario/document/imported.ts';
 import { hasReaders } from '../../scenario/workloads/traits.ts';
-import type { Unfinished } from '../actions/follow-up.ts';
 import type { Standing } from '../analysis/findings.ts';
+import { writeWaits } from '../causes/clients.ts';
+import { ofOrder } from '../causes/command.ts';
+import { causeOf, isStop } from '../causes/finding.ts';
+import { Present } from '../causes/present.ts';
 import { readsOutcome } from '../reads/index.ts';
 import type { Run } from '../run/run.ts';
 import { deliveryOf, lostOf, lostWrites } from './delivery.ts';
@@ -18,8 +22,12 @@ const LATE_US = 2 * US_PER_S;
 const AT_WORK: readonly string[] = ['no.operator-end', 'no.rolling-end'];
 
 /** How a run has gone up to its moment, with the caveats in full. The frame and the report both get it from here. */
-export function outcomeOf(run: Run, standing: Standing): { outcome: Outcome; caveats: readonly Caveat[] } {
-  const delivery = deliveryOf(run, standing);
+export function outcomeOf(
+  run: Run,
+  standing: Standing,
+  at = new Present(run),
+): { outcome: Outcome; caveats: readonly Caveat[] } {
+  const delivery = deliveryOf(run, standing, at);
   const caveats = caveatsOf(run, standing, delivery);
   const violated = standing.checks.filter(({ violations }) => violations > 0);
   const service = run.watch.service.report(run.world);
@@ -31,15 +39,15 @@ export function outcomeOf(run: Run, standing: Standing): { outcome: Outcome; cav
       violated: violated.map(({ id }) => id),
       noticed: violated.filter(({ noticeable }) => noticeable).map(({ id }) => id),
     },
-    service: { ...service, gaps, lost: lostWrites(caveats) },
-    ...(hasReaders(run.scenario) && { reads: readsOutcome(run) }),
+    service: { ...service, gaps, waits: writeWaits(at), lost: lostWrites(caveats) },
+    ...(hasReaders(run.scenario) && { reads: readsOutcome(run, at) }),
     delivery,
     lost: lostOf(caveats),
     damage: caveats.filter(({ kind }) => kind === 'damage').map(({ says }) => says),
     notJudged: caveats
       .filter(({ kind }) => kind === 'not-judged')
       .map(({ why = 'check', says }) => ({ why, says })),
-    notCarriedOut: notCarriedOut(run),
+    notCarriedOut: notCarriedOut(run, at),
     discouraged: run.conductor.discouraged.map(({ action, reason }) => ({
       says: statementOf(action),
       why: reason,
@@ -49,12 +57,23 @@ export function outcomeOf(run: Run, standing: Standing): { outcome: Outcome; cav
   return { outcome: { result: resultOf(parts), ...parts }, caveats };
 }
 
-function notCarriedOut({ conductor, scenario, world, state }: Run): NotCarriedOut[] {
-  const isLate = ({ at, why }: Unfinished) => world.now - at > LATE_US && !AT_WORK.includes(why[0]);
+function notCarriedOut({ conductor, scenario, world, state, watch }: Run, present: Present): NotCarriedOut[] {
   return conductor.orders
     .unfinished(conductor.situation(scenario, world))
-    .filter((each) => each.state === 'failed' || state !== 'running' || isLate(each))
-    .map(({ at, ...each }) => ({ ...each, atMs: at / US_PER_MS }));
+    .flatMap(({ at, order, ...each }) => {
+      const ageUs = world.now - at;
+      const found =
+        each.state === 'waiting' && ageUs > silentAfterUs(watch.patience.waitsUs)
+          ? ofOrder(order, present)
+          : null;
+      const isLate = isStop(found) || (ageUs > LATE_US && !AT_WORK.includes(each.why[0]));
+      if (each.state === 'waiting' && state === 'running' && !isLate) return [];
+      return {
+        ...each,
+        atMs: at / US_PER_MS,
+        cause: each.state === 'waiting' && isLate ? causeOf(found, at) : null,
+      };
+    });
 }
 
 function weighted(gap: Gap, scenario: ScenarioDoc): Gap {
@@ -73,7 +92,7 @@ function resultOf({
   if (safety.violated.length > 0) return 'broken';
   const lacksService = service.stalled || service.failed + service.failedReads + service.blockedThreads > 0;
   const lacksDelivery = delivery.some((each) => isStuck(each) || each.wrong > 0);
-  const lacksReads = reads !== undefined && reads.failed + reads.stuck > 0;
+  const lacksReads = reads !== undefined && reads.failed + reads.stuck + reads.stopped > 0;
   if (lacksService || lacksReads || lacksDelivery || damage.length > 0) return 'degraded';
   return notJudged.length > 0 ? 'unjudged' : 'ok';
 }

@@ -7,14 +7,16 @@ import { isReader } from '../../model/reads.ts';
 import { rangeContains } from '../../model/region.ts';
 import type { RequestEvent, WriteEnding, WriteOp } from '../../model/request.ts';
 import type { SimTime } from '../../model/time.ts';
-import { US_PER_MS } from '../../model/time.ts';
+import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import type { TraceEvent } from '../../model/trace.ts';
 import type { Process } from '../../sim/process.ts';
 import type { World } from '../../sim/world.ts';
+import { stopsAfter } from '../reads/stops.ts';
+import type { ReaderStop } from '../reads/stops.ts';
 import { clientActor, clientProcesses } from '../servers/clients.ts';
 import { regionAt } from '../servers/pd.ts';
 import type { Interval, Keys } from './gaps.ts';
-import { ALL_KEYS, causeOf, Gaps } from './gaps.ts';
+import { ALL_KEYS, gapCauseOf, Gaps } from './gaps.ts';
 import type { Patience } from './patience.ts';
 import { Outages } from './outages.ts';
 
@@ -34,23 +36,33 @@ interface OpenWrite {
   readonly awaited: (Keys & { readonly zone: ZoneId }) | null;
   /** When another write to those keys was last answered; `at` if none was. */
   readonly overtakenAt: SimTime;
+  /** Up to this age it is only slow. After that, its whole wait is a gap. */
+  readonly graceUs: number;
 }
 
 /** Only the oldest writes decide what is said, and an overloaded run has thousands. */
 const WATCHED_MAX = 16;
+
+/** A write that no server has turned down is only slow for this long, and behind a lock for as long as the lock may live. */
+const SLOW_US = US_PER_S;
+const LOCKED_US = 3 * US_PER_S;
 
 /** Counts every write that clients offer, and the times in which they had no service. */
 export class ServiceMeter {
   readonly outages: Outages;
   /** How many {@link WriteEvent}s there have been. */
   events = 0;
+  readerStops: readonly ReaderStop[] = [];
   private answered = 0;
+  private slow = 0;
   private failed = 0;
   private failedReads = 0;
   /** By request, oldest first. */
   private open = new Map<number, OpenWrite>();
   private ended = new Sketch();
   private gaps = new Gaps();
+  /** The times in which any write waited, slow ones included. Only their union is used. */
+  private waits = new Gaps();
   /** Gaps of all keys, by the client that is stopped, or '' for a disaster or switchover. */
   private standstills = new Map<ProcessId, Interval>();
   /** `lost`: a disaster has struck. `left`: the application has moved downstream, so upstream clients no longer count. */
@@ -76,12 +88,26 @@ export class ServiceMeter {
       return;
     }
     const { client, request, op, key } = event;
-    this.open.set(request, { client, at: world.now, key, awaited: null, overtakenAt: world.now });
+    this.open.set(request, {
+      client,
+      at: world.now,
+      key,
+      awaited: null,
+      overtakenAt: world.now,
+      graceUs: this.graceOf(SLOW_US),
+    });
     tell({ is: 'began', n: this.events++, at: world.now, request, op, key });
   }
 
   observe(event: TraceEvent, world: World, tell: WriteListener): void {
+    this.readerStops = stopsAfter(this.readerStops, event, world);
     switch (event.kind) {
+      case 'client.retried':
+        this.setGrace(event.request, 0, world.now);
+        return;
+      case 'txn.blocked':
+        this.setGrace(event.request, LOCKED_US, world.now);
+        return;
       case 'process.crashed':
       case 'process.paused':
         this.onStopped(world.process(event.process), world, tell);
@@ -122,8 +148,24 @@ export class ServiceMeter {
     return now - (this.oldestAt ?? now) > this.patience.waitsUs;
   }
 
-  hasOpenGap(now: SimTime): boolean {
-    return this.openSince(now) < now;
+  /** A gap is open, or a write is slow. */
+  isWaiting(now: SimTime): boolean {
+    return this.hasSlowWrite(now) || this.openSince(now) < now;
+  }
+
+  /** The gap of a disaster or switchover, while it lasts. */
+  get moving(): Interval | null {
+    return this.standstills.get('') ?? null;
+  }
+
+  get isServedUpstream(): boolean {
+    return this.upstream === 'serving';
+  }
+
+  /** Whether a write has opened a gap. */
+  isUnserved(request: number, now: SimTime): boolean {
+    const write = this.open.get(request);
+    return write !== undefined && now - write.at > write.graceUs;
   }
 
   /** How long the oldest write has waited, if that is longer than distance explains. */
@@ -140,24 +182,30 @@ export class ServiceMeter {
     return this.gaps.totalUs(this.openSince(now), now);
   }
 
+  /** For how long at least one write has been slow or without service. */
+  waitingUs(now: SimTime): number {
+    return this.waits.totalUs(now - (this.oldestWaitingUs(now) ?? 0), now);
+  }
+
   /** What was lost is known only to the checks. */
-  report(world: World): Omit<Service, 'lost'> {
+  report(world: World): Omit<Service, 'lost' | 'waits'> {
     const { now } = world;
-    const { answered, failed, failedReads } = this;
+    const { answered, slow, failed, failedReads } = this;
     const ages = this.ages(now);
     const latency = this.ended.clone();
     for (const us of ages) latency.add(us);
-    const slow = [...this.open.values()].filter(({ at }) => now - at > this.patience.waitsUs);
+    const unserved = [...this.open.values()].filter(({ at, graceUs }) => now - at > graceUs);
     const open = [
       ...this.standstills.values(),
       ...this.outages.gaps,
-      ...slow.map((write) => gapOf(write, world)),
+      ...unserved.map((write) => gapOf(write, world)),
     ];
     const clients = clientProcesses(world).filter((process) => this.counts(process));
     return {
       ...{ offered: answered + failed + ages.length, answered, failed, waiting: ages.length },
       oldestWaitingMs: ages[0] === undefined ? null : ages[0] / US_PER_MS,
       latency: quantilesOf(latency),
+      slow,
       withoutServiceMs: this.withoutServiceUs(now) / US_PER_MS,
       gaps: this.gaps.list(open, now),
       stalled: now - this.openSince(now) > this.patience.electionUs,
@@ -171,6 +219,9 @@ export class ServiceMeter {
     const copy = new ServiceMeter(this.patience, this.isServedByDatabase, this.outages.clone());
     copy.events = this.events;
     copy.answered = this.answered;
+    copy.slow = this.slow;
+    copy.readerStops = this.readerStops;
+    copy.waits = this.waits.clone();
     copy.failed = this.failed;
     copy.failedReads = this.failedReads;
     copy.open = new Map(this.open);
@@ -187,13 +238,33 @@ export class ServiceMeter {
 
   /** When the oldest open gap began; `now` without one. */
   private openSince(now: SimTime): SimTime {
-    let since = this.hasSlowWrite(now) ? (this.oldestAt ?? now) : now;
+    let since = this.oldestUnservedAt(now);
     for (const { from } of [...this.standstills.values(), ...this.outages.gaps])
       since = Math.min(since, from);
     return since;
   }
 
-  private counts({ id, cluster }: Process): boolean {
+  private oldestUnservedAt(now: SimTime): SimTime {
+    for (const { at, graceUs } of this.open.values()) {
+      if (now - at > graceUs) return at;
+      if (now - at <= this.patience.waitsUs) break;
+    }
+    return now;
+  }
+
+  private graceOf(us: number): number {
+    return Math.max(this.patience.waitsUs, Math.min(us, this.patience.electionUs));
+  }
+
+  /** A gap that has begun stays one. */
+  private setGrace(request: number, us: number, now: SimTime): void {
+    const write = this.open.get(request);
+    if (write !== undefined && now - write.at <= write.graceUs)
+      this.open.set(request, { ...write, graceUs: this.graceOf(us) });
+  }
+
+  /** Whether its writes are the application's. */
+  counts({ id, cluster }: Process): boolean {
     return !isReader(id) && (this.upstream !== 'left' || cluster !== 'upstream');
   }
 
@@ -215,8 +286,11 @@ export class ServiceMeter {
     this.ended.add(tookUs);
     if (isAnswered) this.answered++;
     else this.failed++;
-    if (tookUs > this.patience.waitsUs)
-      this.gaps.close(gapOf(isAnswered ? { ...write, overtakenAt: now } : write, world), now);
+    if (tookUs > this.patience.waitsUs) {
+      this.waits.cover(write.at, now);
+      if (isAnswered && tookUs <= write.graceUs) this.slow++;
+      else this.gaps.close(gapOf(isAnswered ? { ...write, overtakenAt: now } : write, world), now);
+    }
     if (isAnswered && this.hasSlowWrite(now)) this.noteOvertaken(write, world);
     tell({ is: 'ended', n: this.events++, at: now, request, how, tookUs });
   }
@@ -288,7 +362,13 @@ export class ServiceMeter {
 function gapOf({ client, at, key, awaited, overtakenAt }: OpenWrite, world: World): Interval {
   const process = world.process(client);
   const keys = awaited ?? keysAt(encodeRawKey(key), process, world);
-  return { ...keys, zone: process.zone, from: at, until: null, cause: causeOf(at, overtakenAt, world.now) };
+  return {
+    ...keys,
+    zone: process.zone,
+    from: at,
+    until: null,
+    cause: gapCauseOf(at, overtakenAt, world.now),
+  };
 }
 
 /** The Region of an encoded key; all keys for a write that waits for a timestamp. */

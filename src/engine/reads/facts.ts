@@ -5,6 +5,8 @@ import { formatDuration, US_PER_MS } from '../../model/time.ts';
 import { formatTs, TS_ZERO } from '../../model/ts.ts';
 import { hasReaders } from '../../scenario/workloads/traits.ts';
 import type { Process } from '../../sim/process.ts';
+import { readerCause } from '../causes/clients.ts';
+import { Present } from '../causes/present.ts';
 import { fact, label, verbatim } from '../frames/inspection.ts';
 import type { Run } from '../run/run.ts';
 import { lagUs, pdTimeUs } from '../run/watch.ts';
@@ -18,24 +20,24 @@ export function safeTsFacts(region: RegionId, store: StoreId | null, run: Run): 
   const nowUs = pdTimeUs(run.world);
   return safeTsRows(run)
     .filter((row) => row.region === region && (store === null || row.store === store))
-    .flatMap(({ store: at, ts, heldBy }) => [
+    .flatMap(({ store: at, ts, cause }) => [
       fact(
         'safeTs',
         verbatim(`store ${at}`),
         ts === TS_ZERO ? label('none') : `${formatTs(ts)} (${formatDuration(Math.max(0, lagUs(nowUs, ts)))})`,
         'safe ts',
       ),
-      ...(heldBy === null ? [] : [fact('safeTs', 'heldBy', heldBy)]),
+      ...(cause === null ? [] : [fact('safeTs', 'heldBy', cause.says)]),
     ]);
 }
 
 export function readerFacts(process: Process, run: Run): InspectionFact[] {
-  const { reads, recent } = readerActor(process);
+  const { reads } = readerActor(process);
   const { replicaRead, stalenessUs, bounded } = reads.policy;
   const report = readerReports(run).find(({ id }) => readerProcess(id) === process.id);
   if (report === undefined) return [];
   const { latency, longestGapMs, served, fallbacks } = report;
-  const trouble = (recent.oldestOpen ?? recent.ended.at(-1))?.trouble ?? null;
+  const trouble = readerCause(process, new Present(run))?.says ?? null;
   const time = (ms: number) => formatDuration(Math.round(ms * US_PER_MS));
   return [
     fact('reader', verbatim('replicaRead'), replicaRead),

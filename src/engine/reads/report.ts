@@ -1,4 +1,5 @@
 import type { Sketch } from '../../base/sketch.ts';
+import type { ProcessId } from '../../model/ids.ts';
 import type { ReadGap, ReadsOutcome } from '../../model/outcome.ts';
 import { quantilesOf } from '../../model/quantiles.ts';
 import type { ReaderReport } from '../../model/reads.ts';
@@ -6,31 +7,55 @@ import { formatDuration, formatMoment, US_PER_MS } from '../../model/time.ts';
 import { counted } from '../../model/words/amounts.ts';
 import type { Failure } from '../../model/words/clients.ts';
 import { usdOf } from '../analysis/bill.ts';
+import { readerCause } from '../causes/clients.ts';
+import type { Present } from '../causes/present.ts';
 import type { Run } from '../run/run.ts';
 import { crossAzBytesOf, readersIn } from './tallies.ts';
 
 /** A reader without an answer for so many election timeouts gets a warning. */
 const SILENT_ELECTIONS = 2;
 
-export function readsOutcome(run: Run): ReadsOutcome {
+export function readsOutcome(run: Run, at: Present): ReadsOutcome {
   const { world, watch } = run;
   const readers = readersIn(run);
-  const sum = { answered: 0, failed: 0, waiting: 0, stuck: 0 };
-  for (const { tally, ages } of readers) {
+  const sum = { answered: 0, failed: 0, waiting: 0, stuck: 0, stopped: 0 };
+  for (const { process, tally, ages } of readers) {
+    if (
+      stopsOf(process.id, run).some(({ isOpen, lengthUs }) => isOpen && lengthUs > watch.patience.electionUs)
+    )
+      sum.stopped++;
     sum.answered += tally.answered;
     sum.failed += tally.failed;
     sum.waiting += tally.waiting;
     sum.stuck += ages.filter((us) => us > watch.patience.electionUs).length;
   }
-  const gapsOf = (which: 'longestSilence' | 'presentSilence') =>
+  const gapsOf = (isOpen: boolean) =>
     readers
-      .flatMap(({ id: reader, tally }): ReadGap[] => {
-        const { sinceUs = 0, lengthUs = 0 } = tally[which](world.now) ?? {};
-        if (lengthUs <= watch.patience.waitsUs) return [];
-        return [{ reader, fromMs: sinceUs / US_PER_MS, lengthMs: lengthUs / US_PER_MS }];
+      .flatMap(({ id: reader, process, tally }): ReadGap[] => {
+        const silence = isOpen ? tally.presentSilence(world.now) : tally.longestSilence(world.now);
+        const stops = stopsOf(process.id, run).filter((stop) => stop.isOpen || !isOpen);
+        const [longest] = [...stops, ...(silence === null ? [] : [silence])].sort(
+          (a, b) => b.lengthUs - a.lengthUs,
+        );
+        if (longest === undefined || longest.lengthUs <= watch.patience.waitsUs) return [];
+        return [{ reader, fromMs: longest.sinceUs / US_PER_MS, lengthMs: longest.lengthUs / US_PER_MS }];
       })
       .sort((a, b) => b.lengthMs - a.lengthMs);
-  return { ...sum, longestGap: gapsOf('longestSilence')[0] ?? null, openGaps: gapsOf('presentSilence') };
+  const waits = readers.flatMap(({ id: reader, process }) => {
+    const cause = readerCause(process, at);
+    return cause === null ? [] : [{ reader, cause }];
+  });
+  return { ...sum, waits, longestGap: gapsOf(false)[0] ?? null, openGaps: gapsOf(true) };
+}
+
+function stopsOf(reader: ProcessId, { watch, world }: Run) {
+  return watch.service.readerStops
+    .filter(({ process }) => process === reader)
+    .map(({ from, until }) => ({
+      sinceUs: from,
+      lengthUs: (until ?? world.now) - from,
+      isOpen: until === null,
+    }));
 }
 
 /** `others` and the readers' reads, which have their wait for a timestamp in no record. */
@@ -46,7 +71,12 @@ export function readerReports(run: Run): ReaderReport[] {
     const crossAzBytes = crossAzBytesOf(process, run.world);
     return {
       ...{ id, az: process.zone, issued, answered, failed, waiting },
-      longestGapMs: tally.longestSilence(run.world.now).lengthUs / US_PER_MS,
+      longestGapMs:
+        Math.max(
+          ...[tally.longestSilence(run.world.now), ...stopsOf(process.id, run)].map(
+            ({ lengthUs }) => lengthUs,
+          ),
+        ) / US_PER_MS,
       latency: quantilesOf(tally.latency),
       staleness: quantilesOf(tally.staleness),
       ...{ served: { ...served }, fallbacks, crossAzBytes, costUsd: usdOf(crossAzBytes, run.scenario) },
@@ -60,7 +90,9 @@ export function readerWarnings(run: Run, told: (cause: Failure) => string): stri
     const { issued, failed, lastFailure, served, fallbacks } = tally;
     const { sinceUs, lengthUs, cause } = tally.longestSilence(run.world.now);
     const why = cause === null ? 'no store answered' : told(cause);
+    const stop = stopsOf(process.id, run).find(({ isOpen }) => isOpen);
     const warnings = [
+      stop !== undefined && `has been ${process.health} since ${formatMoment(stop.sinceUs)}`,
       issued === 0 && 'has made no read',
       lengthUs > SILENT_ELECTIONS * run.watch.patience.electionUs &&
         `had no answer for ${formatDuration(lengthUs)} from ${formatMoment(sinceUs)} on: ${why}`,

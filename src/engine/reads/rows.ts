@@ -10,16 +10,19 @@ import type { ReadsWorkload } from '../../scenario/workloads/reads.ts';
 import { accountsOf, firstBank, readersOf } from '../../scenario/workloads/traits.ts';
 import type { World } from '../../sim/world.ts';
 import { accountKey } from '../../systems/client/workloads/bank.ts';
+import { causeOf } from '../causes/finding.ts';
+import { Present } from '../causes/present.ts';
+import { ofSafeTs } from '../causes/resolved-ts.ts';
 import type { Run } from '../run/run.ts';
 import { lagUs, pdTimeUs } from '../run/watch.ts';
 import { storeIds, storeOf, storeProcess } from '../servers/stores.ts';
 import { readerActor } from './readers.ts';
 
 /** What a frame has of readers and safe timestamps. */
-export function readsRow(run: Run): ReadsRow {
+export function readsRow(run: Run, at = new Present(run)): ReadsRow {
   return {
     readers: readersOf(run.scenario).map((spec) => readerRow(spec, run)),
-    replicas: safeTsRows(run),
+    replicas: safeTsRows(run, at),
     roundUs: run.scenario.config.reads.advanceTsIntervalUs,
   };
 }
@@ -52,7 +55,8 @@ export function replicasOf(store: StoreId, world: World) {
 }
 
 /** A follower that has heard its leader's newest safe ts is held by whatever holds the leader. */
-export function safeTsRows({ scenario, world }: Run): SafeTsRow[] {
+export function safeTsRows(run: Run, at = new Present(run)): SafeTsRow[] {
+  const { scenario, world } = run;
   const replicas = storeIds(world).flatMap((store) =>
     replicasOf(store, world).map((each) => ({ ...each, store })),
   );
@@ -73,6 +77,13 @@ export function safeTsRows({ scenario, world }: Run): SafeTsRow[] {
       if (leader === undefined) return ['held.no-leader'];
       return leader.ts > ts ? ['held.no-word-from-leader'] : leader.heldBy;
     };
-    return { region: region.id, store, ts, heldBy: keepsUp ? null : (own ?? inherited()) };
+    const heldBy = keepsUp ? null : (own ?? inherited());
+    const newest =
+      heldBy === null || ts === TS_ZERO ? undefined : at.regions('upstream').find(region.startKey)?.region;
+    const cause =
+      newest === undefined
+        ? null
+        : causeOf(ofSafeTs(storeProcess(store), newest, at), world.now - at.ageUs(ts));
+    return { region: region.id, store, ts, heldBy, cause };
   });
 }

@@ -1,5 +1,5 @@
 import { IdArray } from '../../base/id-map.ts';
-import type { RegionId } from '../../model/ids.ts';
+import type { ClusterName, RegionId } from '../../model/ids.ts';
 import { RegionTable } from '../../model/region-table.ts';
 import type { Region } from '../../model/region.ts';
 import type { World } from '../../sim/world.ts';
@@ -9,17 +9,28 @@ import { hasDisk, storeProcess } from './stores.ts';
 
 /** The upstream Regions as the stores have them, whatever PD has heard. */
 
-export function upstreamStores(world: World): { readonly store: StoreActor; readonly isUp: boolean }[] {
+export function upstreamStores(world: World) {
+  return storesIn('upstream', world);
+}
+
+function storesIn(
+  wanted: ClusterName,
+  world: World,
+): { readonly store: StoreActor; readonly isUp: boolean }[] {
   return [...world.allProcesses()].flatMap(({ actor, cluster, health }) =>
-    actor instanceof StoreActor && cluster === 'upstream' ? [{ store: actor, isUp: health === 'up' }] : [],
+    actor instanceof StoreActor && cluster === wanted ? [{ store: actor, isUp: health === 'up' }] : [],
   );
 }
 
 /** All but those left out, each as the replica with the newest epoch has it. */
-export function regionsOf(world: World, leftOut = new IdArray<true>()): Map<RegionId, Region> {
+export function regionsOf(
+  world: World,
+  leftOut = new IdArray<true>(),
+  cluster: ClusterName = 'upstream',
+): Map<RegionId, Region> {
   const regions = new Map<RegionId, Region>();
   const changesOf = ({ epoch }: Region) => epoch.confVer + epoch.version;
-  for (const { store } of upstreamStores(world)) {
+  for (const { store } of storesIn(cluster, world)) {
     for (const replica of store.replicas()) {
       const { region } = replica;
       if (leftOut.get(region.id) === true || !replica.initialized) continue;
@@ -27,7 +38,7 @@ export function regionsOf(world: World, leftOut = new IdArray<true>()): Map<Regi
       if (known === undefined || changesOf(region) > changesOf(known)) regions.set(region.id, region);
     }
   }
-  if (!upstreamStores(world).some(({ store }) => store.diskLost)) return regions;
+  if (!storesIn(cluster, world).some(({ store }) => store.diskLost)) return regions;
   // Only PD remembers a Region that has lost every replica.
   for (const { region } of pdOf(world).state.regions())
     if (region.peers.every(({ storeId }) => !hasDisk(world.process(storeProcess(storeId)))))

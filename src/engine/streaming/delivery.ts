@@ -1,9 +1,12 @@
-import type { ChangefeedId } from '../../model/ids.ts';
+import type { ChangefeedId, ProcessId } from '../../model/ids.ts';
 import { suitsViews, parseSinkUri } from '../../model/sink-uri.ts';
+import { frontendOf, metaOf, storageOf } from '../../model/streaming/spec.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { ViewHeld } from '../../model/words/streaming.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { World } from '../../sim/world.ts';
+import { isTable, upstreamsOf } from '../../systems/streaming/version.ts';
+import type { StoredView } from '../../systems/streaming/version.ts';
 import type { Cluster } from './cluster.ts';
 import { clustersOf } from './cluster.ts';
 import { heldBy } from './held.ts';
@@ -22,8 +25,12 @@ export interface ViewPosition {
   /** The time from one checkpoint to the next. */
   readonly stepUs: number;
   readonly isTruncated: boolean;
-  /** The innermost cause of its being late. */
-  readonly heldBy: () => ViewHeld | null;
+  readonly process: ProcessId;
+  readonly servers: Readonly<Record<'meta' | 'frontend' | 'storage' | 'broker', ProcessId>>;
+  /** What it waits for inside its cluster, outermost first; empty while it is on time. */
+  readonly heldBy: () => readonly ViewHeld[];
+  /** Where the rows of its graph, and of the views that it reads, travel. */
+  readonly channels: () => readonly (readonly [from: ProcessId, to: ProcessId])[];
 }
 
 export function viewPositions(
@@ -44,8 +51,28 @@ export function viewPositions(
       ageUs: cluster.ageUs(view),
       stepUs: params.barrierIntervalUs * params.checkpointFrequency,
       isTruncated: view.lost.length > 0,
-      heldBy: () => heldBy(view, cluster).at(-1) ?? null,
+      process: cluster.processOf(view),
+      servers: {
+        meta: metaOf(id),
+        frontend: frontendOf(id),
+        storage: storageOf(id),
+        broker: cluster.meta.env.broker,
+      },
+      heldBy: () => heldBy(view, cluster),
+      channels: () => channelsOf(view, cluster),
     }));
+  });
+}
+
+function channelsOf(view: StoredView, cluster: Cluster): (readonly [ProcessId, ProcessId])[] {
+  const { graphs, version, env } = cluster.meta;
+  const views = new Set(graphs.find((graph) => graph.includes(view)) ?? [view]);
+  for (const each of views) for (const upstream of upstreamsOf(each, version)) views.add(upstream);
+  return [...views].flatMap((each) => {
+    const sources = isTable(each)
+      ? [env.broker]
+      : upstreamsOf(each, version).map((upstream) => cluster.processOf(upstream));
+    return sources.map((source) => [source, cluster.processOf(each)] as const);
   });
 }
 

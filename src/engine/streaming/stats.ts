@@ -128,11 +128,16 @@ export class StreamStats {
           heldBy: heldBy.length === 0 ? null : putChain(heldBy, words),
         };
       });
+      const open = new Map(rows.flatMap(({ name }) => [...(views.get(name)?.injectedAt ?? [])]));
       return {
         id,
         scope: cluster.meta.version.params.scope,
         barrierRpc,
         barrierMs: barrierUs.count === 0 ? null : { p50: ms(barrierUs, 50), p99: ms(barrierUs, 99) },
+        openBarriers:
+          open.size === 0
+            ? null
+            : { count: open.size, oldestMs: (world.now - Math.min(...open.values())) / US_PER_MS },
         views: rows,
         restarts: [...restarts],
         logKeptBytes,

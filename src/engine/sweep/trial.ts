@@ -9,6 +9,7 @@ import { english } from '../../model/words/index.ts';
 import { put } from '../../model/words/statement.ts';
 import { formatTimed } from '../../scenario/actions/index.ts';
 import type { ScenarioDoc, WorkloadSpec } from '../../scenario/document/document.ts';
+import { stuckAfterUs } from '../../scenario/document/stuck-after.ts';
 import type { RunPrint } from '../../scenario/link/run-print.ts';
 import type { Engine } from '../api.ts';
 import { createEngine } from '../engine.ts';
@@ -24,7 +25,6 @@ import { replayable, withRecoveryChecks } from './replayable.ts';
 import { RarePaths } from './rare-paths.ts';
 import { LIMITS } from '../../scenario/document/limits.ts';
 import type { Branch, Reached, SometimesId } from '../../model/sometimes.ts';
-import { stuckAfterUs } from '../../scenario/document/stuck-after.ts';
 
 /** How a trial failed: a check that was violated, work that never came to an end, or a bug of the simulator itself. */
 export interface Failure {

@@ -1,3 +1,4 @@
+import type { Cause } from '../cause.ts';
 import type { ProcessHealth } from '../frame.ts';
 import type { ProcessId } from '../ids.ts';
 import type { SimTime } from '../time.ts';
@@ -47,8 +48,10 @@ export interface ViewRow {
   readonly rows: number;
   /** How old what a query would read is; null while it can read nothing. */
   readonly ageUs: number | null;
-  /** Why it is late, down to the cause; empty when it is not. */
+  /** What it waits for inside its cluster; empty while it is on time. */
   readonly heldBy: readonly ViewHeld[];
+  /** As in the outcome; absent while it is on time. */
+  readonly cause?: Cause;
   readonly logBytes: number;
   readonly logFor: readonly ViewName[];
   readonly inputs: readonly PipeRow[];
@@ -79,6 +82,8 @@ export interface StreamReport {
   readonly barrierRpc: BarrierRpc;
   /** From the injection of a barrier until meta has collected it. */
   readonly barrierMs: { readonly p50: number; readonly p99: number } | null;
+  /** Barriers that were injected and are not collected yet, which `barrierMs` leaves out; null without one. */
+  readonly openBarriers: { readonly count: number; readonly oldestMs: number } | null;
   readonly views: readonly {
     readonly name: ViewName;
     readonly state: ViewRow['state'];

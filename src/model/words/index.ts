@@ -1,5 +1,7 @@
 import { actionWords } from '../actions/index.ts';
 import type { ActionSentences } from '../actions/index.ts';
+import { rootWords } from './causes.ts';
+import type { CauseSentences } from './causes.ts';
 import { caveatWords } from './caveats.ts';
 import type { CaveatSentences } from './caveats.ts';
 import { clientWords } from './clients.ts';
@@ -34,6 +36,7 @@ import type { StreamSentences } from './streaming.ts';
 
 /** Everything that the engine can say. */
 export type Sentences = HeldSentences &
+  CauseSentences &
   ActionSentences &
   InspectionSentences &
   MarkSentences &
@@ -59,6 +62,7 @@ export type Phrase = string | Statement;
 /** English for all of it. */
 export const english: WordsFor<Sentences> = {
   ...heldWords,
+  ...rootWords,
   ...actionWords,
   ...faultWords,
   ...operatorWords,

@@ -2,8 +2,8 @@ import type { ActionStatement } from '../actions/index.ts';
 import type { RegionId } from '../ids.ts';
 import type { ReaderFigure } from '../outcome.ts';
 import { counted, grouped, kilobytes, span, spelled } from './amounts.ts';
+import type { CauseStatement } from './causes.ts';
 import type { CaveatStatement } from './caveats.ts';
-import type { Held } from './held.ts';
 import type { ChangefeedStateReason } from './servers.ts';
 import type { CancelStatement } from './operators.ts';
 import type { RefusalStatement } from './refusals.ts';
@@ -12,13 +12,12 @@ import type { ViewHeld } from './streaming.ts';
 
 type ReasonSentences = {
   'delivery.gave-up': [why: ChangefeedStateReason, error: ChangefeedStateReason];
-  'delivery.not-created': [];
   'delivery.source-removed': [changefeed: string];
   'delivery.source-unreadable': [changefeed: string];
 };
 
 /** Why a changefeed or a view does not follow. */
-export type DeliveryReason = StatementOf<ReasonSentences> | ChangefeedStateReason | Held | ViewHeld;
+export type DeliveryReason = StatementOf<ReasonSentences> | ChangefeedStateReason | ViewHeld;
 
 type NameSentences = {
   'name.second-cluster': [];
@@ -62,17 +61,21 @@ type SummarySentences = {
   'outcome.follows': [name: DeliveryName, lagMs: number];
   'outcome.has-all': [name: DeliveryName];
   'outcome.behind': [name: DeliveryName, lagMs: number, lacking: number, isOnlyTrouble: boolean];
-  'outcome.in-error': [id: string, sinceMs: number, restarts: number, why: DeliveryReason];
+  'outcome.in-error': [id: string, sinceMs: number, restarts: number, why: DeliveryReason | CauseStatement];
   'outcome.stopped': [id: string, sinceMs: number, lagMs: number];
-  'outcome.has-failed': [id: string, sinceMs: number, why: DeliveryReason];
+  'outcome.has-failed': [id: string, sinceMs: number, why: DeliveryReason | CauseStatement];
   'outcome.more-stuck': [count: number];
   'outcome.wrong': [name: DeliveryName, keys: number];
   'outcome.views-follow': [count: number, oldestMs: number];
   'outcome.views-old': [count: number, oldestMs: number, changefeedsFollow: boolean];
-  'outcome.views-stopped': [count: number, why: DeliveryReason];
+  'outcome.views-stopped': [count: number, why: DeliveryReason | CauseStatement];
   'outcome.damage': [says: CaveatStatement];
   'outcome.not-judged': [says: CaveatStatement];
-  'outcome.not-carried-out': [says: ActionStatement, why: CancelStatement, isWaiting: boolean];
+  'outcome.not-carried-out': [
+    says: ActionStatement,
+    why: CancelStatement | CauseStatement,
+    isWaiting: boolean,
+  ];
   'outcome.discouraged': [says: ActionStatement, why: RefusalStatement];
 };
 export type OutcomeStatement = StatementOf<SummarySentences>;
@@ -98,7 +101,6 @@ export function regionsNamed(regions: NamedRegions): string {
 
 export const outcomeWords: WordsFor<OutcomeSentences> = {
   'delivery.gave-up': (why, error) => `${why}; the last error: ${error}`,
-  'delivery.not-created': 'no owner has created it',
   'delivery.source-removed': (changefeed) => `changefeed ${changefeed} was removed`,
   'delivery.source-unreadable': (changefeed) =>
     `changefeed ${changefeed} was updated to a sink that the views cannot read`,

@@ -66,6 +66,7 @@ export type ChangefeedStateSentences = {
   'feed.replicated-twice': [span: string, capture: CaptureId | null, other: CaptureId];
   'feed.sink-failed': [capture: CaptureId, error: SinkError];
   'feed.ddl-failed': [verb: string, table: string, error: SinkError];
+  'feed.watermark-failed': [error: SinkError];
   'feed.renamed-in': [from: string, to: string, ts: Ts];
   'feed.renamed-twice': [table: string, ts: Ts];
   'feed.start-collected': [startTs: Ts, safePoint: Ts];
@@ -132,6 +133,7 @@ export const serverWords: WordsFor<ServerSentences> = {
     `${span} is replicated by ${capture ?? 'no capture'} and by ${other}`,
   'feed.sink-failed': (capture, error) => `the sink on ${capture} gave up: ${error}`,
   'feed.ddl-failed': (verb, table, error) => `${verb} on ${table} failed downstream: ${error}`,
+  'feed.watermark-failed': (error) => `the target refuses its watermarks: ${error}`,
   'feed.renamed-in': (from, to, ts) =>
     `ErrSyncRenameTableFailed: ${from} is renamed to ${to} at ${formatTs(ts)}, and the filter has only the new name; add the old one, and resume`,
   'feed.renamed-twice': (table, ts) =>

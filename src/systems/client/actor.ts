@@ -1,5 +1,6 @@
 import { must } from '../../base/assert.ts';
 import { Sketch } from '../../base/sketch.ts';
+import type { AwaitedReply } from '../../model/awaited.ts';
 import type { ClientConfig, RuleSet } from '../../model/config.ts';
 import { ruleOn } from '../../model/config.ts';
 import type { WorkloadRow } from '../../model/frame.ts';
@@ -13,6 +14,7 @@ import type { Answer as Answered, Failure } from '../../model/words/clients.ts';
 import type { Actor, Context, Message, Timer } from '../../sim/actor.ts';
 import type { Answer, Call, CallSpec } from '../tikv-client/call.ts';
 import { workOf } from '../tikv-client/txn/send.ts';
+import { awaitedLocks } from '../tikv-client/txn/work.ts';
 import { DdlQueue, transactionOf } from './ddl-queue.ts';
 import type { JobTimer } from './ddl-queue.ts';
 import type { ClientDo, SubmitDdl } from './msg.ts';
@@ -129,6 +131,20 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
     if (operation.awaitedKey === undefined) return this.tikv.keyOfCall(slot);
     const key = operation.awaitedKey(slot);
     return key === null ? null : encodeRawKey(key);
+  }
+
+  awaited(slot: Slot): AwaitedReply[] {
+    return [...awaitedLocks(slot.work), ...this.tikv.awaited(slot)];
+  }
+
+  /** Null if this client does not run that transaction. */
+  awaitedByTransaction(startTs: Ts): AwaitedReply[] | null {
+    const slot = this.slots.ofTransaction(startTs);
+    return slot === undefined ? null : this.awaited(slot);
+  }
+
+  get pdMember(): ProcessId {
+    return this.tikv.pdMember;
   }
 
   /** Some thread of a workload has not made its last move. */

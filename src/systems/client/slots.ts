@@ -1,4 +1,5 @@
 import { must } from '../../base/assert.ts';
+import type { Ts } from '../../model/ts.ts';
 import { ONE_OFF, Slot } from './slot.ts';
 
 /** All threads of a client, and the slots of its one-off operations, which are used again. */
@@ -18,6 +19,14 @@ export class Slots {
 
   busy(): readonly Slot[] {
     return this.slots.filter((slot) => slot.busy);
+  }
+
+  /** The slot that runs a transaction, or tidies up after it. */
+  ofTransaction(startTs: Ts): Slot | undefined {
+    return this.slots.find(
+      ({ busy, isBackground, work }) =>
+        (busy || isBackground) && work !== null && 'startTs' in work && work.startTs === startTs,
+    );
   }
 
   addThreads(owner: number, threads: number): void {

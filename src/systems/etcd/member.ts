@@ -153,6 +153,10 @@ export class EtcdMember {
     return this.processOf(this.node.lead);
   }
 
+  get term(): number {
+    return this.node.term;
+  }
+
   get revision(): number {
     return this.state.revision;
   }

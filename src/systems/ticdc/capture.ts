@@ -22,6 +22,7 @@ import { Owner } from './owner.ts';
 import { Processor } from './processor.ts';
 import { Session } from './session.ts';
 import { captureRow } from './status.ts';
+import type { CaptureWaits } from './waits.ts';
 
 export const R_SUICIDE = 'R-SUICIDE';
 
@@ -295,6 +296,17 @@ export class CaptureActor implements Actor {
       config.ticdc.processorTickUs,
     );
     return { capture, changefeeds: this.owner === null ? null : this.owner.rows(this.mirror) };
+  }
+
+  waits(changefeed: ChangefeedId): CaptureWaits {
+    const { capture, etcd, upstreamPd: pd } = this.env;
+    return {
+      capture: this.session.registered ? capture : null,
+      etcd,
+      pd,
+      ...this.processor.waits(changefeed),
+      owner: this.owner?.waits(changefeed) ?? null,
+    };
   }
 
   leaseEndUs(lease: number): number | null {

@@ -4,7 +4,8 @@ import type { CaptureId, ProcessId } from '../../model/ids.ts';
 import type { LimitId } from '../../model/server-limits.ts';
 import { TS_MAX, type Ts } from '../../model/ts.ts';
 import type { Held } from '../../model/words/held.ts';
-import type { ChangefeedStateReason } from '../../model/words/servers.ts';
+import type { ChangefeedStateReason, SinkError } from '../../model/words/servers.ts';
+import type { Message } from '../../sim/actor.ts';
 import { R_EPOCH_FILTER } from './agent.ts';
 import { CaptureManager } from './capture-manager.ts';
 import type { DdlManager } from './ddl/ddl-manager.ts';
@@ -16,6 +17,7 @@ import type { AgentToOwner, ChangefeedSpec, OwnerToAgent, TableStatus } from './
 import { spansOf } from './span.ts';
 import { balance, drainMoves, placeAbsent, type Placement } from './schedulers.ts';
 import { Syncpoints } from './syncpoint.ts';
+import type { OwnerWaits } from './waits.ts';
 
 const HEADER_BYTES = 64;
 
@@ -42,6 +44,11 @@ export class Coordinator {
   private syncpoints: Syncpoints | null = null;
   private log: MetaLog | null;
   private tickedAtUs = 0;
+  /** The request of the newest watermark, and the error that the target has last answered one with. */
+  private watermark: { readonly request: number; readonly error: SinkError | null } = {
+    request: 0,
+    error: null,
+  };
 
   constructor(
     readonly spec: ChangefeedSpec,
@@ -77,7 +84,23 @@ export class Coordinator {
 
   /** Why a sink is being rebuilt; null while none is. */
   get warning(): ChangefeedStateReason | null {
-    return this.ddl?.sink?.reason ?? this.replication.warning;
+    const { error } = this.watermark;
+    return this.ddl?.sink?.reason ?? this.replication.warning ?? (error && ['feed.watermark-failed', error]);
+  }
+
+  onAnnounced(request: number): void {
+    this.watermark = { ...this.watermark, request };
+  }
+
+  /** A refused watermark is a warning until one gets through (tiflow: cdc/owner/ddl_sink.go, retrySinkAction). */
+  takesWatermarkAnswer({
+    kind,
+    id,
+    error = null,
+  }: Message & { readonly id?: number; readonly error?: string | null }): boolean {
+    if (id !== this.watermark.request || !(kind.startsWith('mq.') || kind.startsWith('s3.'))) return false;
+    this.watermark = { request: id, error: error === null ? null : ['sink.error', error] };
+    return true;
   }
 
   receive(message: AgentToOwner): void {
@@ -141,6 +164,22 @@ export class Coordinator {
     return [span, ['held.capture', holder], ...this.replication.blame(slowest.span.id)];
   }
 
+  get waits(): OwnerWaits {
+    const members = this.initialized ? [] : [...this.captures.members];
+    return {
+      unreported: members.flatMap(([capture, { epoch }]) => (epoch === 0 ? [capture] : [])),
+      spans: [...this.replication.all()].map(({ span, primary, captures, checkpoint }) => ({
+        span: span.id,
+        holders: primary === null ? [...captures] : [primary],
+        checkpoint,
+      })),
+      hasPendingDdl: this.ddl?.hasPending ?? false,
+      ddl: this.ddl?.sink?.waits ?? null,
+      redo: [...(this.log?.awaited ?? []), ...(this.ddl?.log?.awaited ?? [])],
+      syncpoint: this.syncpoints?.awaited ?? [],
+    };
+  }
+
   spanRows(): ChangefeedRow['spans'] {
     return this.replication.rows();
   }
@@ -162,6 +201,7 @@ export class Coordinator {
     copy.failureNow = this.failureNow;
     copy.syncpoints = this.syncpoints?.clone() ?? null;
     copy.log = this.log?.clone() ?? null;
+    copy.watermark = this.watermark;
     copy.tickedAtUs = this.tickedAtUs;
     return copy;
   }

@@ -1,4 +1,5 @@
 import { unreachable } from '../../base/assert.ts';
+import type { AwaitedRange } from '../../model/awaited.ts';
 import { ruleOn } from '../../model/config.ts';
 import type { ChangefeedId, ProcessId, RegionId } from '../../model/ids.ts';
 import { encodeRawKey, isTableKey } from '../../model/key.ts';
@@ -205,6 +206,22 @@ export class KvClient {
       if (rangesOverlap(scan.range, slowest)) return [['held.asks-pd-for-regions']];
     }
     return [['held.subscribes-again']];
+  }
+
+  get awaited(): AwaitedRange[] {
+    const retried = [...this.retries.values()].map(({ retry }) =>
+      retry.type === 'range' ? retry : retry.task,
+    );
+    return [
+      ...[...this.byRequest.values()].map(({ lock, process, resolved, sinceUs }) => ({
+        range: lock,
+        subscription: { store: process, region: lock.region, resolved, since: sinceUs },
+      })),
+      ...[...this.waiting, ...this.scans.values(), ...retried].map(({ range }) => ({
+        range,
+        subscription: null,
+      })),
+    ];
   }
 
   get regionsInitialized(): number {

@@ -20,6 +20,7 @@ import { Retries } from './retries.ts';
 import { announce } from './sinks/watermark.ts';
 import { StatusWriter, type StatusWrite } from './status-writer.ts';
 import { changefeedRow } from './status.ts';
+import type { OwnerWaits } from './waits.ts';
 
 /** tiflow: cdc/owner/ddl_sink.go */
 const ANNOUNCE_EVERY_US = 1_000_000;
@@ -150,6 +151,8 @@ export class Owner {
       if (points?.receive(from, message, context) === true) return true;
     for (const { ddl } of this.coordinators.values())
       if ([ddl?.sink, ddl?.log].some((each) => each?.receive(from, message, context) === true)) return true;
+    for (const coordinator of this.coordinators.values())
+      if (coordinator.takesWatermarkAnswer(message)) return true;
     return this.cleanups.some((cleanup) => cleanup.receive(from, message, context));
   }
 
@@ -224,6 +227,10 @@ export class Owner {
       );
   }
 
+  waits(changefeed: ChangefeedId): OwnerWaits | null {
+    return this.coordinators.get(changefeed)?.waits ?? null;
+  }
+
   clone(): Owner {
     const copy = new Owner(this.revision, this.key);
     for (const [id, coordinator] of this.coordinators) copy.coordinators.set(id, coordinator.clone());
@@ -263,12 +270,12 @@ export class Owner {
   }
 
   private maybeAnnounce(changefeed: ChangefeedId, checkpoint: Ts, context: CaptureContext): void {
-    const sink = this.coordinators.get(changefeed)?.spec.sink;
+    const coordinator = this.coordinators.get(changefeed);
     const nowUs = context.ctx.monotonicUs();
-    if (sink === undefined || checkpoint <= BEGINNING) return;
+    if (coordinator?.spec.sink === undefined || checkpoint <= BEGINNING) return;
     if (nowUs < (this.announcedUs.get(changefeed) ?? 0) + ANNOUNCE_EVERY_US) return;
     this.announcedUs.set(changefeed, nowUs);
-    announce(sink, changefeed, checkpoint, context);
+    coordinator.onAnnounced(announce(coordinator.spec.sink, changefeed, checkpoint, context));
   }
 
   private noticeGone(alive: readonly CaptureId[], context: CaptureContext): void {

@@ -15,6 +15,7 @@ import { LockResolver } from './lock-resolver.ts';
 import type { Mirror } from './mirror.ts';
 import type { AgentToOwner, OwnerToAgent } from './msg.ts';
 import type { Table } from './table.ts';
+import type { CaptureWaits } from './waits.ts';
 
 /** What subscribes Regions. */
 type Puller = Table | JobPuller;
@@ -58,6 +59,15 @@ export class Processor {
 
   runs(changefeed: ChangefeedId): boolean {
     return this.agents.has(changefeed);
+  }
+
+  waits(changefeed: ChangefeedId): Pick<CaptureWaits, 'spans' | 'jobs' | 'redo'> {
+    const agent = this.agents.get(changefeed);
+    return {
+      spans: [...(agent?.tables ?? [])].map(({ waits }) => waits),
+      jobs: agent?.jobs?.client.awaited ?? [],
+      redo: agent?.redo?.awaited ?? [],
+    };
   }
 
   start(context: CaptureContext): void {

@@ -265,6 +265,8 @@ export class ReplicationManager {
     const { state: from, primary, secondary } = set;
     const orders = act();
     if (set.state !== from || set.primary !== primary || set.secondary !== secondary) {
+      // What one capture has said of the span is not true of its successor.
+      if ((set.primary ?? set.secondary) !== (primary ?? secondary)) this.heldBy.delete(set.span.id);
       context.ctx.trace({
         kind: 'span.state-changed',
         changefeed: this.spec.id,

@@ -1,5 +1,6 @@
 import { must } from '../../base/assert.ts';
 import { hash32 } from '../../base/hash.ts';
+import type { AwaitedReply } from '../../model/awaited.ts';
 import { ruleOn } from '../../model/config.ts';
 import type { ChangefeedId, ProcessId } from '../../model/ids.ts';
 import { syncpointKey } from '../../model/record-key.ts';
@@ -12,6 +13,7 @@ import type { ClientTimer } from '../tikv-client/client.ts';
 import type { Ending, TxnPlan, TxnWrite } from '../tikv-client/txn/host.ts';
 import { workOf } from '../tikv-client/txn/send.ts';
 import { transaction } from '../tikv-client/txn/transaction.ts';
+import { awaitedLocks } from '../tikv-client/txn/work.ts';
 import type { CaptureContext } from './capture-context.ts';
 import type { ChangefeedStatus } from './keys.ts';
 import type { ChangefeedSpec } from './msg.ts';
@@ -82,6 +84,10 @@ export class Syncpoints implements TxnWriter {
   /** Nothing later goes downstream until this point is written. */
   get barrier(): Ts {
     return this.next;
+  }
+
+  get awaited(): readonly AwaitedReply[] {
+    return this.writing ? [...awaitedLocks(this.batch.work), ...this.tikv.awaited()] : [];
   }
 
   get plan(): TxnPlan {

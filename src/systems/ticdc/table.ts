@@ -19,6 +19,7 @@ import { rowBytes } from './row-bytes.ts';
 import { makeSink } from './sinks/index.ts';
 import type { SpanSink } from './sinks/index.ts';
 import { Sorter } from './sorter.ts';
+import type { SpanWaits } from './waits.ts';
 
 /** Where the changes of a changefeed go, and up to which moment. */
 export interface Goal {
@@ -284,6 +285,21 @@ export class Table {
     return warning !== null ? { ...status, warning } : status;
   }
 
+  get waits(): SpanWaits {
+    const { state, checkpoint, resolved, sink } = this;
+    const hasRows = sink !== null && sink.inFlight + sink.queued > 0;
+    return {
+      span: this.span.id,
+      state,
+      checkpoint,
+      resolved,
+      barrier: this.barredBy,
+      hasRows,
+      sink: sink?.awaited ?? [],
+      ranges: this.kv.awaited,
+    };
+  }
+
   clone(): Table {
     const copy = new Table(this.key, this.changefeed, this.span, this.startTs, this.goal);
     copy.stateNow = this.stateNow;
@@ -324,12 +340,17 @@ export class Table {
     if (this.sink.warning) return [['held.sink-rebuilt', this.sink.warning]];
     if (inFlight > 0) return [['held.rows-not-acknowledged', inFlight]];
     if (queued > 0) return [['held.rows-wait-for-tick', queued]];
-    const { resolved, barrier } = this.schemas;
-    if (minTs(resolved, barrier) < minTs(this.published, minTs(this.barrier, this.durable)))
-      return [['held.ddl-jobs', minTs(resolved, barrier)]];
-    if (this.published > minTs(this.barrier, this.durable))
-      return [this.barrier < this.durable ? ['held.syncpoint', this.barrier] : ['held.redo', this.durable]];
-    return this.kv.heldBy(nowUs);
+    const { barredBy, schemas } = this;
+    if (barredBy === null) return this.kv.heldBy(nowUs);
+    if (barredBy === 'ddl') return [['held.ddl-jobs', minTs(schemas.resolved, schemas.barrier)]];
+    return [barredBy === 'syncpoint' ? ['held.syncpoint', this.barrier] : ['held.redo', this.durable]];
+  }
+
+  private get barredBy(): SpanWaits['barrier'] {
+    const { published, barrier, durable, schemas } = this;
+    if (minTs(schemas.resolved, schemas.barrier) < minTs(published, minTs(barrier, durable))) return 'ddl';
+    if (published <= minTs(barrier, durable)) return null;
+    return barrier < durable ? 'syncpoint' : 'redo';
   }
 
   private advanceCheckpoint(context: CaptureContext): void {

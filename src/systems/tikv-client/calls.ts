@@ -1,5 +1,6 @@
 import { must } from '../../base/assert.ts';
 import { InFlight } from '../../base/in-flight.ts';
+import type { AwaitedReply } from '../../model/awaited.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import { rangeContains } from '../../model/region.ts';
 import type { Failure } from '../../model/words/clients.ts';
@@ -43,6 +44,23 @@ export class Calls {
 
   keyOf(call: number): string | null {
     return this.open.get(call)?.spec.encodedKey ?? null;
+  }
+
+  /** What these calls wait for, or all calls. Those without a route wait for `pd` first. */
+  awaited(ids: readonly number[] | undefined, pd: Extract<AwaitedReply, { on: 'pd' }>): AwaitedReply[] {
+    const calls = ids?.flatMap((id) => this.open.get(id) ?? []) ?? [...this.open.values()];
+    return calls.flatMap(({ state, spec, process, region, sentAtUs }): AwaitedReply[] => [
+      ...(state === 'routing' ? [pd] : []),
+      {
+        on: 'region',
+        key: spec.encodedKey,
+        pd: pd.member,
+        store: state === 'sent' ? process : null,
+        region,
+        isRead: spec.readOnly,
+        sentAt: sentAtUs,
+      },
+    ]);
   }
 
   begin(caller: Caller, spec: CallSpec, host: ClientHost, ctx: Context): void {

@@ -1,3 +1,4 @@
+import type { AwaitedReply } from '../../model/awaited.ts';
 import type { ClientConfig } from '../../model/config.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import type { Ts } from '../../model/ts.ts';
@@ -62,6 +63,12 @@ export class TikvClient {
   /** The encoded key of the oldest call of a caller; null without one. */
   keyOfCall(caller: Caller): string | null {
     return this.calls.keyOf(caller.calls[0] ?? 0);
+  }
+
+  /** What a caller waits for, or all callers. */
+  awaited(caller?: Caller): AwaitedReply[] {
+    const pd = this.pdLink.awaited;
+    return [...this.calls.awaited(caller?.calls, pd), ...(this.tsQueue.has(caller?.index) ? [pd] : [])];
   }
 
   call(caller: Caller, spec: CallSpec, host: ClientHost, ctx: Context): void {

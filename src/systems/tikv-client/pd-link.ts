@@ -1,3 +1,4 @@
+import type { AwaitedReply } from '../../model/awaited.ts';
 import type { ClientConfig } from '../../model/config.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import { US_PER_S } from '../../model/time.ts';
@@ -56,6 +57,15 @@ export class PdLink {
 
   get idle(): boolean {
     return this.scan === null && this.tso === null;
+  }
+
+  get awaited(): Extract<AwaitedReply, { on: 'pd' }> {
+    return {
+      on: 'pd',
+      member: this.member,
+      sentAt: (this.tso ?? this.scan)?.sentAtUs ?? 0,
+      isBackingOff: this.resting,
+    };
   }
 
   sendScan(startKey: string, host: ClientHost, ctx: Context): void {

@@ -7,6 +7,11 @@ export class TsQueue {
     return this.wanted.length > 0;
   }
 
+  /** Whether this caller waits, or any. */
+  has(caller?: number): boolean {
+    return [...this.wanted, ...this.underWay].some((each) => each === (caller ?? each));
+  }
+
   push(caller: number): void {
     this.wanted.push(caller);
   }

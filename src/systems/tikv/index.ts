@@ -5,3 +5,5 @@ export type { LedRegion, PeerDetail, StoreStatus } from './status.ts';
 export { STORAGE_LANE } from './rawkv/service.ts';
 export { termsOfWritesAfter } from './replicas.ts';
 export type { Replica } from './replicas.ts';
+export type { RoundWaits } from './resolved-ts/rounds.ts';
+export type { ReplicaWaits } from './waits.ts';

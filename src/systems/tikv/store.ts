@@ -70,6 +70,8 @@ import { TxnService } from './txn/service.ts';
 import type { TsTimeout } from './timestamps.ts';
 import { peerDetail, storeStatus } from './status.ts';
 import type { PeerDetail, StoreStatus } from './status.ts';
+import { replicaWaits, resolverWaits } from './waits.ts';
+import type { ReplicaWaits, ResolverWaits } from './waits.ts';
 
 type Incoming = TikvMessage | PdMessage | Misdirected;
 
@@ -565,6 +567,16 @@ export class StoreActor implements Actor {
 
   rounds(stores: ReadonlyMap<StoreId, StoreActor>, nowUs: number): RoundRow[] {
     return storeRounds(this.s, this.cdc.rounds, (store) => stores.get(store)?.s, nowUs);
+  }
+
+  waits(region: RegionId, nowUs: number): ReplicaWaits | null {
+    const peer = this.s.peers.get(region);
+    return peer === undefined ? null : replicaWaits(this.s, peer, nowUs);
+  }
+
+  resolverWaits(region: RegionId, nowUs: number): ResolverWaits | null {
+    const peer = this.s.peers.get(region);
+    return peer === undefined ? null : resolverWaits(this.s, this.cdc, peer, nowUs);
   }
 
   turnsAway(item: RegionRaftMessage): boolean {

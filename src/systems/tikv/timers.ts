@@ -47,7 +47,7 @@ function missesLeader(s: Store, { raft, missedTicks }: Peer, nowUs: number): boo
   return raft.lead === 0 && !awaitsFirstLeader && !isStarting(raft.term, nowUs);
 }
 
-function electionLeftUs(s: Store, { raft, missedTicks }: Peer, nowUs: number): number {
+export function electionLeftUs(s: Store, { raft, missedTicks }: Peer, nowUs: number): number {
   const laterTicks = raft.randomizedElectionTimeout - raft.electionElapsed - missedTicks - 1;
   return Math.max(0, laterTicks) * s.options.config.raft.tickUs + Math.max(0, s.nextTickUs - nowUs);
 }

@@ -55,8 +55,3 @@ export function stillThere(ref: EntityRef, frame: Frame): boolean {
   if (store !== null) return frame.stores.some((row) => row.id === store);
   return true;
 }
-
-/** A capture's id is its process and the number of its incarnation: `capture-a#2`. */
-export function processOfCapture(capture: string): ProcessId {
-  return capture.split('#')[0] ?? capture;
-}

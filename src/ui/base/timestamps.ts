@@ -2,9 +2,6 @@ import type { Frame } from '../../model/frame.ts';
 import type { SimTime } from '../../model/time.ts';
 import { LOGICAL_PER_TICK, TS_MAX, TS_ZERO } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
-import { waitsUsOf } from '../../scenario/document/distances.ts';
-import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { rawDelaysUs } from '../../scenario/document/raw-delays.ts';
 
 /** Milliseconds with the logical part as a fraction: timestamps inside a millisecond stay apart. */
 export function tsMs(ts: Ts): number {
@@ -24,17 +21,4 @@ export function pdNowMs(frame: Frame, cursor: SimTime): number {
 
 export function known(ts: Ts): boolean {
   return ts > TS_ZERO && ts < TS_MAX;
-}
-
-/**
- * A resolved ts that is older than this has missed its turns. It is published once a turn, and a turn waits for a majority and for
- * the writes in flight. A store's raw writes take their timestamps from a batch, which is older than PD's clock.
- */
-export function stuckAfterUs(scenario: ScenarioDoc): number {
-  return rawDelaysUs(scenario).cachedUs + 2 * scenario.config.cdc.minTsIntervalUs + 2 * waitsUsOf(scenario);
-}
-
-/** The same for a span, whose capture keeps a safe distance below what its Regions have resolved. */
-export function spanWaitsAfterUs(scenario: ScenarioDoc): number {
-  return stuckAfterUs(scenario) + rawDelaysUs(scenario).safeIntervalUs;
 }

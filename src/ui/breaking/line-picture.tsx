@@ -1,9 +1,9 @@
 import { withStageNames } from '../../model/log.ts';
-import type { Held } from '../../model/words/held.ts';
+import type { Statement } from '../../model/words/index.ts';
 import { say, tell } from '../strings/index.ts';
 
 /** The Line by itself: from a checkpoint down through everything that it waits for. */
-export function LinePicture({ legs, isStuck }: { legs: readonly Held[]; isStuck: boolean }) {
+export function LinePicture({ legs, isStuck }: { legs: readonly Statement[]; isStuck: boolean }) {
   return (
     <ol className="breaking-line" data-stuck={isStuck || undefined}>
       <li>{isStuck ? say.breaking.stuckOn : say.breaking.follows}</li>

@@ -5,7 +5,7 @@ import type { Frame } from '../../model/frame.ts';
 import { furthestBehind } from '../../model/outcome.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceKind, TraceRecord } from '../../model/trace.ts';
-import type { Held } from '../../model/words/held.ts';
+import type { Statement } from '../../model/words/index.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { setPaths } from '../../scenario/document/set.ts';
 import { withRule } from '../../scenario/rules/index.ts';
@@ -16,7 +16,6 @@ import type { Receipt } from '../causes/receipt-data.ts';
 import { isCounted, isOfProgress } from '../causes/receipt-promises.ts';
 import { questionOf, RECEIPT_KINDS, receiptKindsFor, receiptOf } from '../causes/receipt.ts';
 import type { Question } from '../causes/receipt.ts';
-import { stepsOf } from '../narration/lag-cause.ts';
 import { kindsToKeep, subjectFor } from '../subjects/for-story.ts';
 import { kindsFor } from '../subjects/kinds.ts';
 import { pictureOf } from '../subjects/picture.ts';
@@ -40,7 +39,7 @@ export type Drawn =
   | { readonly is: 'picture'; readonly pictures: readonly Picture[] }
   | { readonly is: 'timeline'; readonly timeline: Timeline }
   | { readonly is: 'lost-rows'; readonly rows: LostRows }
-  | { readonly is: 'line'; readonly legs: readonly Held[] }
+  | { readonly is: 'line'; readonly legs: readonly Statement[] }
   | { readonly is: 'steps' };
 
 export interface Half {
@@ -211,12 +210,8 @@ async function compared(
 
 /** What the slowest changefeed waits for, leg by leg. */
 function lineIn(frame: Frame): Drawn {
-  const slowest = furthestBehind(frame.outcome.delivery, 'changefeed');
-  const changefeed = frame.changefeeds.find(({ id }) => id === slowest?.id);
-  return {
-    is: 'line',
-    legs: changefeed === undefined ? [] : stepsOf(frame, changefeed).map(({ says }) => says),
-  };
+  const cause = furthestBehind(frame.outcome.delivery, 'changefeed')?.cause ?? null;
+  return { is: 'line', legs: cause === null ? [] : [...cause.chain, cause.says] };
 }
 
 /** How much longer the run with the rule has for its answer. */

@@ -1,7 +1,6 @@
 import type { Frame, PeerRow } from '../../model/frame.ts';
 
-import { storesById, upstreamRegions } from '../base/lookup.ts';
-import { known, pdNowMs, tsMs } from '../base/timestamps.ts';
+import { storesById } from '../base/lookup.ts';
 import type { CellMark } from './cell-mark.tsx';
 import { answerOf, countOf } from './count.ts';
 import { holdOf } from './line.ts';
@@ -10,15 +9,9 @@ import { timerOf } from './timer.ts';
 
 export type Lock = NonNullable<Hold['lock']>;
 
-/** The locks that have kept a resolved ts standing for longer than `stuckUs`. */
-export function locksThatHold(frame: Frame, stuckUs: number): Lock[] {
-  const nowMs = pdNowMs(frame, frame.at);
-  return upstreamRegions(frame.regions)
-    .filter(
-      ({ heldBy, resolvedTs }) =>
-        heldBy !== null && known(resolvedTs) && (nowMs - tsMs(resolvedTs)) * 1_000 > stuckUs,
-    )
-    .flatMap((region) => holdOf(frame, region).lock ?? []);
+/** The locks that hold a late resolved ts. */
+export function locksThatHold(frame: Frame): Lock[] {
+  return frame.regions.flatMap(({ cause }) => (cause && holdOf(frame, cause).lock) ?? []);
 }
 
 /**

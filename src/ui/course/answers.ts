@@ -208,7 +208,7 @@ const ANSWERS: Readonly<Record<ChapterId, (run: Try) => Promise<Answer>>> = {
       ({ name }) => !outcome.delivery.some((each) => each.id === `${id}/${name}` && isStuck(each)),
     );
     // A reader that keeps up is owed some log too, for a moment of every epoch.
-    const owes = (join?.heldBy.length ?? 0) > 0 && read.some(({ logBytes }) => logBytes > 0);
+    const owes = join?.cause !== undefined && read.some(({ logBytes }) => logBytes > 0);
     return {
       right: firstTrue({ stale: fresh.length < read.length, log: owes }, 'nothing'),
       words: say.course.answers.views(

@@ -6,7 +6,7 @@ import type { ToolId } from '../../scenario/link/viewpoint.ts';
 import { sidewaysStep } from '../base/arrow-keys.ts';
 import { fitting } from '../base/fitting.ts';
 import { usePage, useUi } from '../state/context.ts';
-import { resultWords } from '../state/outcome-words.ts';
+import { badgeWait, resultWords } from '../state/outcome-words.ts';
 import { showTool, toggleDock } from '../state/tools.ts';
 import { say } from '../strings/index.ts';
 import { late } from '../widgets/late.ts';
@@ -81,6 +81,7 @@ export function Tabs({ shown, isPhone }: { shown: ToolId | null; isPhone: boolea
               id === 'checks' && verdict !== null ? `${say.dock.tools.checks}: ${verdict.name}` : undefined
             }
             data-result={id === 'checks' ? verdict?.result : undefined}
+            data-waits={(id === 'checks' && verdict?.waits) || undefined}
             tabIndex={id === stop ? 0 : -1}
             // A phone has no other button that closes the dock.
             onClick={() => showTool(controller, isPhone && id === shown ? null : id)}
@@ -126,15 +127,17 @@ function useVerdict() {
     const { outcome } = shown;
     return {
       result: outcome.result,
+      waits: badgeWait(outcome) !== undefined,
       words: resultWords(outcome),
       Icon: lookOf(outcome).Icon,
       alerts: shown.alerts.length,
     };
   });
   if (verdict === null) return null;
-  const { result, words, Icon, alerts } = verdict;
+  const { result, waits, words, Icon, alerts } = verdict;
   return {
     result,
+    waits,
     words,
     name: alerts === 0 ? words : `${words}, ${say.header.alerts(alerts)}`,
     icon: <Icon size={14} aria-hidden="true" />,

@@ -64,6 +64,49 @@ export function effectWords(experiment: Decided, frame: Frame, circumstances: Ci
   return harmlessWords(pair, frame, circumstances);
 }
 
+/** What it measured is still going on, so its figures are out of date. */
+export function isOutlived({ isCutShort, isPending, pair }: Decided, { outcome }: Frame): boolean {
+  const hasGrown = outcome.delivery.some(
+    ({ id, lagMs, cause }) =>
+      cause !== null &&
+      (lagMs ?? 0) * US_PER_MS > 1 + (pair.with.lags.find((lag) => lag.id === id)?.worstUs ?? Infinity),
+  );
+  return (
+    hasGrown ||
+    (isCutShort && (isPending || outcome.service.waits.some(({ cause }) => cause.end !== 'heal-delay')))
+  );
+}
+
+/**
+ * The figures of the run with the commands come from samples, and end at the close. A wait that has gone on since is the worst so far.
+ * Once that is over, the figures of an experiment that was cut short are `isOutdated`.
+ */
+export function figuresUpToNow(
+  { pair, isCutShort, closedAt }: ExperimentState,
+  { outcome, at }: Frame,
+): { figures: Figures; isOutdated: boolean } {
+  const { slowestUs, lags } = pair.with;
+  const waitingUs = (outcome.service.oldestWaitingMs ?? 0) * US_PER_MS;
+  const presentUs = (id: string) => (outcome.delivery.find((each) => each.id === id)?.lagMs ?? 0) * US_PER_MS;
+  const isGrowing =
+    waitingUs > (slowestUs ?? Infinity) || lags.some(({ id, worstUs }) => presentUs(id) > worstUs);
+  return {
+    figures: {
+      ...pair.with,
+      slowestUs: slowestUs === null ? null : Math.max(slowestUs, waitingUs),
+      lags: lags.map((lag) => ({ ...lag, worstUs: Math.max(lag.worstUs, presentUs(lag.id)) })),
+    },
+    isOutdated: isCutShort && at > (closedAt ?? Infinity) && !isGrowing,
+  };
+}
+
+/** What the run without the commands did, beside an outage that lasts; '' if they did not cause it. */
+export function otherwiseWords(experiment: Decided, isMine: boolean): string {
+  const { with: own, without } = experiment.pair;
+  const isCause = own.waiting > 0 && isWorse(effectOn(experiment, 'withoutService'));
+  return isCause ? say.story.effects.otherwise(isMine, without.withoutServiceUs) : '';
+}
+
 /** The kinds of trouble that {@link effectWords} tells. A wait that was over at the close is none. */
 export function troublesIn(experiment: Decided): Topic[] {
   const { waited, waiting, failed } = experiment.pair.with;
@@ -165,7 +208,7 @@ function harmlessWords(
   const words = say.story.effects;
   if (a.waiting > 0 && b.waiting > 0) return words.noDifference(a.waiting);
   // A gap need not keep any write waiting: a client that is down sends none.
-  if (a.waited + b.waited > 0) return words.chance(a.withoutServiceUs, b.withoutServiceUs);
+  if (a.waited + b.waited > 0) return words.chance(a.waitingUs, b.waitingUs);
   if (differences.length > 0) return words.onlyChance;
   const views = frame.outcome.delivery.filter(({ kind }) => kind === 'view');
   if (views.length > 0 && !views.some(isStuck)) return words.viewsUnharmed;

@@ -12,7 +12,7 @@ import type { Episode } from './episode.ts';
 import type { Step } from './evidence.ts';
 import type { Highlights } from './highlights.ts';
 import { markNames } from './markup.ts';
-import { lastingTrouble, passingTrouble, recoveryWords } from './situation.ts';
+import { lastingTrouble, pdTrouble, presentTrouble, recoveryWords } from './situation.ts';
 import { stagingOf } from './staging.ts';
 import { tellEpisode } from './tell-episode.ts';
 import type { Sentence } from './tell-episode.ts';
@@ -146,8 +146,8 @@ function newsOf(frame: Frame, marks: readonly MarkRow[], now: SimTime, from: Sim
   if (broken !== undefined) return { at: broken.at, words: say.story.broken(tell(broken.says)) };
   const words =
     recoveryWords(frame) ??
-    lastingTrouble(frame) ??
-    passingTrouble(frame) ??
+    presentTrouble(frame) ??
+    pdTrouble(frame) ??
     troubleOf(frame.outcome)?.words ??
     null;
   return words === null ? null : { at: Math.max(0, from), words: withReadsTrouble(words, frame.outcome) };

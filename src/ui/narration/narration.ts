@@ -7,7 +7,7 @@ import { say, tell } from '../strings/index.ts';
 import { expected, first, hasHappened, ifFound } from './evidence.ts';
 import type { Evidence, Step } from './evidence.ts';
 import { markNames } from './markup.ts';
-import { aftermath } from './outage-steps.ts';
+import { aftermath, ofDelivery } from './outage-steps.ts';
 import {
   membershipSteps,
   mergeOf,
@@ -112,9 +112,14 @@ function ddlSteps({ op }: ActionOf['ddl'], evidence: Evidence): Step[] {
     first(evidence, kind, (event) => event.version === version);
   return [
     expected(steps.jobCommits, its('ddl.done')),
-    expected(steps.barsTables(barsAllTables(op)), its('ddl.pulled')),
-    expected(steps.ddlSent, its('ddl.sent')),
-    expected(steps.ddlDone, its('ddl.finished')),
+    ...ofDelivery(
+      [
+        expected(steps.barsTables(barsAllTables(op)), its('ddl.pulled')),
+        expected(steps.ddlSent, its('ddl.sent')),
+        expected(steps.ddlDone, its('ddl.finished')),
+      ],
+      evidence,
+    ),
   ];
 }
 

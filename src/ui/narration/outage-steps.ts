@@ -1,5 +1,6 @@
+import { isDeadEnd } from '../../model/cause.ts';
+import { processOfCapture } from '../../model/ids.ts';
 import type { ProcessId, RegionId } from '../../model/ids.ts';
-import { processOfCapture } from '../base/refs.ts';
 import { say } from '../strings/index.ts';
 import { all, expected, first, ifFound } from './evidence.ts';
 import type { Evidence, Step } from './evidence.ts';
@@ -41,23 +42,39 @@ export function aftermath(evidence: Evidence, stopped: readonly ProcessId[] = []
   const pd = first(evidence, 'pd.elected', ({ cluster }) => cluster === 'upstream');
   const owner = first(evidence, 'owner.elected');
   const restart = first(evidence, 'stream.restarting');
+  const areViewsBlocked = evidence.frame.outcome.delivery.some(
+    ({ kind, cause }) => kind === 'view' && isDeadEnd(cause),
+  );
   const found = [
     ...electionSteps(evidence, lostLeaders),
     ...ifFound(steps.leadsPd(pd?.pd ?? ''), pd),
     ...ifFound(steps.owns(say.story.process(owner?.process ?? '')), owner),
-    ...(lostLeaders ? [] : takeoverSteps(evidence, lostSpans.length)),
+    ...(lostLeaders ? [] : ofDelivery(takeoverSteps(evidence, lostSpans.length), evidence)),
     ...ifFound(steps.viewsRestart(restart?.views.length ?? 0), restart),
-    ...(restart === undefined ? [] : [expected(steps.viewsRun, first(evidence, 'stream.running'))]),
+    ...(restart === undefined || areViewsBlocked
+      ? []
+      : [expected(steps.viewsRun, first(evidence, 'stream.running'))]),
   ].sort((a, b) => (a.at ?? Number.MAX_VALUE) - (b.at ?? Number.MAX_VALUE));
   const caughtUp = { at: experiment?.caughtUpAt ?? null };
   const last =
     lostSpans.length > 0 ? [expected(steps.caughtUp, caughtUp)] : ifFound(steps.caughtUp, caughtUp);
-  return [...found, ...last].slice(0, STEPS_MAX);
+  return [...found, ...ofDelivery(last, evidence)].slice(0, STEPS_MAX);
+}
+
+/** While a changefeed waits for somebody to act, only the steps that the run has taken are told. */
+export function ofDelivery(steps: Step[], { frame }: Evidence): Step[] {
+  const isBlocked = frame.outcome.delivery.some(
+    ({ kind, cause }) => kind === 'changefeed' && isDeadEnd(cause),
+  );
+  return isBlocked ? steps.filter(({ at }) => at !== null) : steps;
 }
 
 function electionSteps(evidence: Evidence, isExpected: boolean): Step[] {
   const election = electionOf(evidence);
-  if (election === null && !isExpected) return [];
+  const causes = evidence.frame.outcome.service.waits.map(({ cause }) => cause);
+  const isBlocked = causes.some(isDeadEnd);
+  const canElect = !isBlocked || causes.some(({ end }) => end === 'election');
+  if (election === null && !(isExpected && canElect)) return [];
   const { steps } = say.story;
   const figures = evidence.experiment?.pair.with;
   const hasWaited = figures !== undefined && figures.waited > 0;
@@ -70,7 +87,7 @@ function electionSteps(evidence: Evidence, isExpected: boolean): Step[] {
       ? []
       : [expected(steps.asksForVotes, election?.asks)]),
     expected(steps.leads, election?.won),
-    ...(hasWaited
+    ...(hasWaited && !isBlocked
       ? [expected(steps.writesGoOn, { at: figures.waiting === 0 ? figures.waitEndedAt : null })]
       : []),
   ];

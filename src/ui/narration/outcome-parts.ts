@@ -1,8 +1,12 @@
+import { tellWait, waitsOf } from '../../model/cause.ts';
+import type { Wait } from '../../model/cause.ts';
 import type { Outcome } from '../../model/outcome.ts';
 import { tellCommands, tellDelivery, tellReads, tellService } from '../../model/tell-outcome.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import { isImported } from '../../scenario/document/imported.ts';
+import { tellOnStage } from '../base/cause-words.ts';
 import { say, tell, tellCheck } from '../strings/index.ts';
-import { withRealRegions } from '../subjects/imported.ts';
+import { withRealIds, withRealRegions } from '../subjects/imported.ts';
 
 /** A scenario with what its run came to. A frame and a report both have the last two. */
 export interface JudgedRun {
@@ -12,8 +16,10 @@ export interface JudgedRun {
   readonly outcome: Outcome;
 }
 
+const WAITS_MAX = 4;
+
 export interface OutcomePart {
-  readonly id: 'safety' | 'service' | 'reads' | 'delivery' | 'notJudged' | 'commands';
+  readonly id: 'waiting' | 'safety' | 'service' | 'reads' | 'delivery' | 'notJudged' | 'commands';
   /** Never empty: a part with nothing to tell says so. */
   readonly sentences: readonly string[];
 }
@@ -32,7 +38,14 @@ export function partsOf(run: JudgedRun): readonly OutcomePart[] {
   const notJudged = outcome.notJudged.map(({ says }) => say.result.alone(tell(says)));
   const reads = outcome.atMs === 0 ? [] : tellReads(outcome).map(tell);
   const commands = tellCommands(outcome).map(tell);
+  const stage = { azs: scenario.cluster.azs, tables: null };
+  const waiting = waitsOf(outcome)
+    .slice(0, WAITS_MAX)
+    .map((wait) =>
+      isImported(scenario) ? tellRealWait(wait, scenario) : tellOnStage(tellWait(wait), stage),
+    );
   return [
+    ...(waiting.length > 0 ? [{ id: 'waiting', sentences: waiting } as const] : []),
     { id: 'safety', sentences: safetyOf(run) },
     { id: 'service', sentences: outcome.atMs === 0 ? [tell(['outcome.nothing-yet'])] : service },
     ...(reads.length > 0 ? [{ id: 'reads', sentences: reads } as const] : []),
@@ -40,6 +53,14 @@ export function partsOf(run: JudgedRun): readonly OutcomePart[] {
     { id: 'notJudged', sentences: notJudged.length > 0 ? notJudged : [words.allJudged] },
     ...(commands.length > 0 ? [{ id: 'commands', sentences: commands } as const] : []),
   ];
+}
+
+/** An imported cluster has its own ids, and may have many real Regions for each simulated one. */
+function tellRealWait({ what, cause }: Wait, scenario: ScenarioDoc): string {
+  return withRealIds(
+    tell(tellWait({ what: what[0] === 'waiter.writes' ? [what[0], []] : what, cause })),
+    scenario,
+  );
 }
 
 function safetyOf({ checks, outcome: { safety } }: JudgedRun): string[] {

@@ -1,4 +1,5 @@
 import { must } from '../../base/assert.ts';
+import { isDeadEnd } from '../../model/cause.ts';
 import type { ActionKind } from '../../model/command.ts';
 import type { ExperimentState } from '../../model/experiment.ts';
 import type { Frame } from '../../model/frame.ts';
@@ -9,7 +10,7 @@ import { regionsById } from '../base/lookup.ts';
 import { withZoneNames, zoneName } from '../base/zone-name.ts';
 import { say, tell } from '../strings/index.ts';
 import type { Decided } from './effect.ts';
-import { effectWords, isDecided, isView, isWorse, troublesIn } from './effect.ts';
+import { effectWords, isDecided, isOutlived, isView, isWorse, otherwiseWords, troublesIn } from './effect.ts';
 import type { Episode } from './episode.ts';
 import { hasHappened } from './evidence.ts';
 import type { Evidence, Step } from './evidence.ts';
@@ -18,7 +19,7 @@ import type { Highlights } from './highlights.ts';
 import { narrationOf } from './narration.ts';
 import { electionOf, ledBy } from './outage-steps.ts';
 import { cancellationOf } from './region-steps.ts';
-import { lastingTrouble, passingTrouble, recoveryWords } from './situation.ts';
+import { lastingTrouble, presentTrouble, recoveryWords } from './situation.ts';
 import { troubleOf, withReadsTrouble } from './trouble.ts';
 import type { Topic } from './trouble.ts';
 
@@ -30,6 +31,9 @@ const ACTIONS_MAX = 3;
 /** A sentence about what is wrong right now needs no second one, unless a promise is broken. */
 const PRESENT: readonly Topic[] = ['service', 'delivery', 'data'];
 
+/** For this long after an election is won, nothing else that waits is told. */
+const VOTE_US = 700_000;
+
 export interface Sentence {
   /** Since when it has been the sentence, as far as that is known. */
   readonly at: SimTime;
@@ -40,6 +44,8 @@ export interface Sentence {
 interface Draft extends Sentence {
   /** The kinds of trouble that it has told. */
   readonly tells: readonly Topic[];
+  /** It follows an election, which is what the writes wait for. */
+  readonly isElection?: boolean;
 }
 
 export interface ToldEpisode extends Sentence {
@@ -70,21 +76,30 @@ export function tellEpisode(
   const closedAt = experiment?.closedAt ?? Infinity;
   // The figures are those of the close only once they were asked for at or after it.
   const isClosed = moment.now >= closedAt && isDecided(experiment) && experiment.without.to === closedAt;
+  const isBlocked = moment.frame.outcome.notCarriedOut.some(
+    ({ command, cause }) => command === episode.spec.commands.at(-1) && isDeadEnd(cause),
+  );
   const opening = openingOf(episode, told);
   const draft = sentenceOf(episode, told, opening, moment, isClosed);
   return {
     at: draft.at,
     words: withTrouble(draft, episode.isMine ? draft.words : opening, moment.frame),
     opening,
-    steps: last.steps.filter((step) => !isClosed || step.at !== null),
+    steps: last.steps.filter((step) => step.at !== null || !(isClosed || isBlocked)),
     highlights: Object.assign({}, ...told.map(({ command, evidence }) => highlightsOf(command, evidence))),
     isClosed,
   };
 }
 
 /** Trouble stays the news, whatever is done later. It follows `lead`, unless the draft has told it. */
-function withTrouble({ words, tells }: Draft, lead: string, { outcome }: Frame): string {
+function withTrouble({ words, tells, isElection = false }: Draft, lead: string, frame: Frame): string {
+  const { outcome } = frame;
   const trouble = troubleOf(outcome);
+  const waiting =
+    tells === PRESENT || trouble?.topic === 'promise' || frame.recovery !== null
+      ? null
+      : presentTrouble(frame);
+  if (waiting !== null && !isElection) return joined(lead, waiting);
   const isTold = trouble === null || trouble.topic === 'reads' || tells.includes(trouble.topic);
   return withReadsTrouble(isTold ? words : joined(lead, trouble.words), outcome);
 }
@@ -161,12 +176,15 @@ function sentenceOf(
   );
   if (hasHappened(reply, evidence) && isCostly !== true) return then(reply.at, reply.words);
   if (closed !== null) {
-    const words = closingWords(told, closed, lasting);
-    return then(closed.closedAt ?? now, words, words === lasting ? PRESENT : troublesIn(closed));
+    const waiting = recovery === null && isOutlived(closed, frame) ? presentTrouble(frame) : null;
+    const at = closed.closedAt ?? now;
+    return waiting === null
+      ? then(at, closingWords(told, closed), troublesIn(closed))
+      : then(at, joined(waiting, otherwiseWords(closed, episode.isMine)), PRESENT);
   }
   if (lasting !== null) return then(evidence.at, lasting, PRESENT);
-  const { at, words, tells } = meanwhile(last, recovery !== null);
-  return then(at, words, tells);
+  const draft = meanwhile(last, recovery !== null);
+  return { ...draft, words: joined(opening, draft.words) };
 }
 
 /** The frame has a disaster's figures only from its next sample on. */
@@ -181,13 +199,12 @@ function isOfDisaster({ isMine, commands }: Episode): boolean {
   );
 }
 
-/** What the commands caused, once their experiment has closed. `lasting` is trouble that has outlived it. */
-function closingWords(told: readonly ToldCommand[], experiment: Decided, lasting: string | null): string {
+/** What the commands caused, once their experiment has closed. */
+function closingWords(told: readonly ToldCommand[], experiment: Decided): string {
   const last = must(told.at(-1), 'a command of an episode');
   const { at, frame, now, isMine } = last.evidence;
   if (experiment.isPending && experiment.effects.length + experiment.pair.retries.length === 0)
-    return mergeObstacle(last) ?? say.story.unfinished((experiment.closedAt ?? now) - at);
-  if (lasting !== null && experiment.pair.with.waiting > 0) return lasting;
+    return say.story.unfinished((experiment.closedAt ?? now) - at);
   const alone = told.length === 1;
   const tookUs = alone && last.doneAt !== undefined ? last.doneAt - at : null;
   return effectWords(experiment, frame, { tookUs, isMine, clientZone: alone ? clientZoneOf(last) : null });
@@ -206,21 +223,15 @@ function meanwhile(last: ToldCommand, isRecovering: boolean): Draft {
       at: election.from,
       words: say.story.vote(store, region, Math.floor(voters / 2) + 1, voters, at <= now),
       tells: ['service'],
+      isElection:
+        now < at + VOTE_US || frame.outcome.service.waits.some(({ cause }) => cause.end === 'election'),
     };
   }
   const process = 'process' in command ? command.process : null;
-  const trouble = isRecovering ? null : passingTrouble(frame, process);
+  const trouble = isRecovering ? null : presentTrouble(frame, process);
   return trouble === null
     ? { at: evidence.at, words: ledNothing(last) ?? '', tells: [] }
     : { at: evidence.at, words: trouble, tells: PRESENT };
-}
-
-/** TiKV puts a merge off while a follower is far behind, as the one on a dead store soon is. */
-function mergeObstacle({ command, evidence: { frame } }: ToldCommand): string | null {
-  if (command.do !== 'mergeRegion') return null;
-  const holders = regionsById(frame.regions).get(command.region)?.stores ?? [];
-  const dead = frame.stores.find(({ id, health }) => health === 'down' && holders.includes(id));
-  return dead === undefined ? null : say.story.mergeWaits(dead.id);
 }
 
 function recoveredAt({ recovery }: Frame): SimTime {

@@ -31,7 +31,8 @@ export function troubleOf(outcome: Outcome): Trouble | null {
 
 /** Why readers degrade a run; null if they do not, or if a broken promise is the news. */
 export function readsTrouble({ result, reads }: Outcome): string | null {
-  if (result !== 'degraded' || reads === undefined || reads.failed + reads.stuck === 0) return null;
+  if (result !== 'degraded' || reads === undefined || reads.failed + reads.stuck + reads.stopped === 0)
+    return null;
   const { openGaps, stuck, failed } = reads;
   const [first] = openGaps;
   if (first !== undefined)
@@ -42,7 +43,8 @@ export function readsTrouble({ result, reads }: Outcome): string | null {
 /** No other sentence speaks of readers, so their trouble follows whatever else is wrong. */
 export function withReadsTrouble(words: string, outcome: Outcome): string {
   const reads = readsTrouble(outcome);
-  if (reads === null || reads === words) return words;
+  const isTold = outcome.reads?.waits.some(({ reader }) => words.includes(tell(['waiter.reader', reader])));
+  if (reads === null || reads === words || isTold === true) return words;
   return words === '' ? reads : `${words}${say.story.space}${reads}`;
 }
 

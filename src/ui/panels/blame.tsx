@@ -1,73 +1,74 @@
+import { tellWait } from '../../model/cause.ts';
+import type { Cause } from '../../model/cause.ts';
 import type { ChangefeedRow, Frame } from '../../model/frame.ts';
+import type { EntityRef } from '../../model/inspection.ts';
 import { withStageNames } from '../../model/log.ts';
-import { formatMoment } from '../../model/time.ts';
-import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { spanWaitsAfterUs } from '../base/timestamps.ts';
+import { formatMoment, US_PER_MS } from '../../model/time.ts';
+import type { ChainLink } from '../../model/words/causes.ts';
+import type { ScenarioCommand } from '../../scenario/document/document.ts';
+import { tellOnStage } from '../base/cause-words.ts';
+import { refTo } from '../base/refs.ts';
 import { stepWords } from '../state/command-words.ts';
 import { age } from '../strings/format.ts';
-import { deliveryOf, lagUsOf } from '../base/lookup.ts';
-import { zoneNameIn } from '../base/zone-name.ts';
+import { deliveryOf } from '../base/lookup.ts';
 import { usePage, useUi } from '../state/context.ts';
-import { commandBehind, rootOf, stepsOf } from '../narration/lag-cause.ts';
-import type { LagRoot, LagStep } from '../narration/lag-cause.ts';
 import { isNotIn } from '../narration/script.ts';
-import { ddlHolding } from '../narration/situation.ts';
-import { say, tell } from '../strings/index.ts';
+import { say } from '../strings/index.ts';
 
 /** Why the changefeed lags, in a sentence. Below it, each step leads to its thing, and the last to the action behind it all. */
 export function Blame({ frame, changefeed }: { frame: Frame; changefeed: ChangefeedRow }) {
-  const { controller } = usePage();
-  const { commands, original, usualUs } = useUi((state) => ({
-    commands: state.commands,
-    original: state.original,
-    usualUs: state.scenario === null ? 0 : usualLagUs(state.scenario),
-  }));
-  const chain = stepsOf(frame, changefeed);
-  const root = rootOf(frame, chain);
-  // Something always comes last, also in a healthy changefeed. A process of the chain that is down or hindered is named at any lag.
-  const isUsual = root === null && (lagUsOf(frame, changefeed.id) ?? Infinity) < usualUs;
-  const steps = isUsual ? [] : chain;
-  const cause =
-    root === null
-      ? undefined
-      : commandBehind(
-          root,
-          commands.filter(({ at }) => at <= frame.at),
-        );
-  const isMine = isNotIn(original?.commands ?? []);
-  const last = steps.at(-1)?.says;
-  // A Region without a leader waits for an election, not for the store that it lost.
-  const isElecting = last?.[0] === 'held.region-without-leader';
-  const sentence =
-    root === null || isElecting ? sentenceOf(frame, changefeed, steps) : rootSentence(frame, root);
+  const { lagMs = null, starting = true, cause = null } = deliveryOf(frame, changefeed.id) ?? {};
+  const calm = lagMs === null || starting ? say.lane.noCheckpoint : say.lane.calm(age(lagMs));
+  if (lagMs === null && !starting) return null;
   return (
     <section data-blame="" aria-label={say.inspector.cause}>
-      <p className="chart-voice text-[17px] leading-[21px]">{withStageNames(sentence)}</p>
-      <p className="mt-1 grid grid-cols-[auto_1fr] items-baseline gap-x-2 text-xs text-ink-2">
-        {steps.map(({ says, ref }, index) => (
-          <Step
-            key={`${index}/${says[0]}`}
-            words={withStageNames(tell(says))}
-            onClick={() => controller.select(ref)}
-          />
-        ))}
-        {cause !== undefined && (
-          <Step
-            words={`${say.lane[isMine(cause) ? 'byYou' : 'byStory'](formatMoment(cause.at))}: ${withStageNames(stepWords(cause, commands))}`}
-            onClick={() => {
-              controller.pause();
-              void controller.seek(cause.at);
-            }}
-          />
-        )}
+      <p className="chart-voice text-[17px] leading-[21px]">
+        {cause === null
+          ? calm
+          : tellOnStage(tellWait({ what: ['waiter.changefeed', changefeed.id], cause }), frame)}
       </p>
+      {cause !== null && <Chain frame={frame} cause={cause} from={refTo.changefeed(changefeed.id)} />}
     </section>
   );
 }
 
-/** A span may be almost waiting, and the owner hears of it up to two turns later. */
-function usualLagUs(scenario: ScenarioDoc): number {
-  return spanWaitsAfterUs(scenario) + 2 * scenario.config.cdc.minTsIntervalUs;
+function Chain({ frame, cause, from }: { frame: Frame; cause: Cause; from: EntityRef }) {
+  const { controller } = usePage();
+  const { commands, original } = useUi((state) => ({ commands: state.commands, original: state.original }));
+  const {
+    chain,
+    says,
+    who: [process],
+    sinceMs,
+    endsAtMs,
+  } = cause;
+  const command = commandBehind(cause, commands, frame);
+  const isMine = isNotIn(original?.commands ?? []);
+  const leftMs = endsAtMs === null ? null : Math.max(0, endsAtMs - frame.outcome.atMs);
+  return (
+    <p className="mt-1 grid grid-cols-[auto_1fr] items-baseline gap-x-2 text-xs text-ink-2">
+      {chain.map((link, index) => (
+        <Step
+          key={`${index}/${link[0]}`}
+          words={tellOnStage(link, frame)}
+          onClick={() => controller.select(refOf(link) ?? from)}
+        />
+      ))}
+      <Step
+        words={tellOnStage(['wait.since', says, sinceMs, leftMs], frame)}
+        onClick={() => controller.select(process === undefined ? from : refTo.process(process))}
+      />
+      {command !== undefined && (
+        <Step
+          words={`${say.lane[isMine(command) ? 'byYou' : 'byStory'](formatMoment(command.at))}: ${withStageNames(stepWords(command, commands))}`}
+          onClick={() => {
+            controller.pause();
+            void controller.seek(command.at);
+          }}
+        />
+      )}
+    </p>
+  );
 }
 
 function Step({ words, onClick }: { words: string; onClick: () => void }) {
@@ -85,19 +86,34 @@ function Step({ words, onClick }: { words: string; onClick: () => void }) {
   );
 }
 
-function rootSentence({ azs: zones, captures }: Frame, { process, fault }: LagRoot): string {
-  const isOwner = captures.some((capture) => capture.owner && capture.process === process.id);
-  const who = isOwner ? say.lane.ownerCapture : process.id;
-  if (fault === null) return say.lane[process.health === 'down' ? 'waitsForDown' : 'waitsForPaused'](who);
-  if (fault.says[0] !== 'fault.zone-cut-off') return say.lane.holds(tell(fault.says));
-  return say.lane.inCutZone(zoneNameIn({ azs: zones }, process.az), who);
+function refOf(link: ChainLink): EntityRef | null {
+  switch (link[0]) {
+    case 'via.span':
+      return link[2] && refTo.process(link[2]);
+    case 'via.ddl':
+      return refTo.table(link[2]);
+    case 'via.lock':
+      return refTo.peer(link[2], link[3]);
+    case 'via.resolved-ts':
+    case 'via.region':
+    case 'via.leader':
+    case 'via.majority':
+      return refTo.region(link[1]);
+    default:
+      return null;
+  }
 }
 
-function sentenceOf(frame: Frame, changefeed: ChangefeedRow, steps: readonly LagStep[]): string {
-  const ddl = steps.length === 0 ? null : ddlHolding(frame, changefeed);
-  if (ddl !== null) return say.lane.holds(ddl);
-  const cause = steps.at(-1)?.says;
-  if (cause !== undefined) return say.lane[steps.length === 1 ? 'alone' : 'holds'](tell(cause));
-  const { lagMs = null, starting = true } = deliveryOf(frame, changefeed.id) ?? {};
-  return lagMs === null || starting ? say.lane.noCheckpoint : say.lane.calm(age(lagMs));
+/** The command that began the root's fault, or stopped its process. */
+function commandBehind(
+  { fault, who, sinceMs }: Cause,
+  commands: readonly ScenarioCommand[],
+  { processes }: Frame,
+): ScenarioCommand | undefined {
+  return commands.findLast((command) => {
+    if (command.at / US_PER_MS !== sinceMs) return false;
+    if (command.do === 'fault') return command.id === fault;
+    if (command.do === 'killAz') return processes.some(({ id, az }) => az === command.az && who.includes(id));
+    return (command.do === 'kill' || command.do === 'pause') && who.includes(command.process);
+  });
 }

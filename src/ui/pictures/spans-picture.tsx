@@ -12,8 +12,6 @@ import { layoutSpans } from '../subjects/layout-spans.ts';
 import { statusOf } from './status.ts';
 
 const SQUARES_MAX = 5;
-/** A span that is further behind than this is late. */
-const LATE_US = 1_800_000;
 
 /** A lane for each capture and a column for each span. Two captures that can write in one column are framed. */
 export function SpansPicture({ picture, sheet }: { picture: Picture; sheet: Sheet }) {
@@ -66,7 +64,7 @@ interface ColumnProps {
 
 /** One span: who holds it, the rows on their way down, and its lag at the target. */
 function SpanColumn({ span, column, captures, layout: { lane, cell, target }, em }: ColumnProps) {
-  const { startWords, endWords, table, holdings, lagUs } = span;
+  const { startWords, endWords, table, holdings, lagUs, isLate = false } = span;
   const words = say.pictures.spans;
   const floor = lane(captures.length).y;
   const writers = holdings.flatMap((holding, row) => (canWrite(holding) ? [row] : []));
@@ -76,7 +74,6 @@ function SpanColumn({ span, column, captures, layout: { lane, cell, target }, em
     table === undefined ? say.story.stage.range(startWords, endWords) : tableName(table, head.w, em);
   const middle = head.x + head.w / 2;
   const [first = 0, last = first] = [writers[0], writers.at(-1)];
-  const isLate = (lagUs ?? 0) > LATE_US;
   return (
     <g>
       {head.w + (table === undefined ? 0 : 14) > 0.58 * em * lettersOf(range) && (

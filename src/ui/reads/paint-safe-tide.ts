@@ -53,7 +53,8 @@ export function paintSafeTide(picture: Picture, depthUs: number, ease: Ease): vo
   const causes = stuck.filter(
     ({ hold }, i) => stuck.findIndex((other) => other.hold.names[0] === hold.names[0]) === i,
   );
-  for (const { column, y, hold } of causes.slice(0, LINES_MAX)) paintLine(picture, box, column, y, hold);
+  for (const [i, start] of causes.slice(0, LINES_MAX).entries())
+    paintLine(picture, box, [start], start.hold, i);
   const askedUs = askedAgeUs(reader);
   if (askedUs !== null) paintStaleReads(picture, box, reader, waters, yOf(askedUs), askedUs);
   paintNames(picture, box, reader, waters, askedUs === null ? null : yOf(askedUs));
@@ -77,7 +78,7 @@ function paintColumn(
   }
   ctx.fillStyle = colours.water;
   faded(picture, 0.36, () => ctx.fillRect(left, safeY, right - left, bottom - safeY));
-  const isStuck = (replica?.heldBy ?? null) !== null;
+  const isStuck = (replica?.cause ?? null) !== null;
   level(picture, left, right, safeY, { colour: isStuck ? colours.accent : colours.deep, width: 2.2 });
 }
 
@@ -100,7 +101,7 @@ function paintUnvouched(picture: Picture, waters: readonly Levels[], yOf: (us: n
   for (const each of state.journal?.writes ?? []) {
     const x = xOfWrite(each, axis);
     const water = waters.findLast(({ column }) => column.x <= x);
-    if (each.outcome !== 'acked' || !water?.replica?.heldBy || each.ts <= water.replica.ts) continue;
+    if (each.outcome !== 'acked' || !water?.replica?.cause || each.ts <= water.replica.ts) continue;
     const { column, safeY } = water;
     const y = yOf(ageOf(each.ts, picture));
     if (safeY === null || y > safeY - 3) continue;
@@ -139,7 +140,7 @@ function paintStaleReads(
   const leftUs = askedUs - ageOf(replica.ts, picture);
   const wordsY = y - Math.max(12, 16 * unit);
   if (leftUs <= 0) writeIn(picture, column, words.above, wordsY, { ...lettering, colour: colours.accent });
-  else if (replica.heldBy !== null && !reader.bounded)
+  else if (replica.cause !== null && !reader.bounded)
     paintTimeLeft(picture, column.x + 14, safeY, y, leftUs, column.w - 30);
   else if (reads.at(-1)?.way === 'stale' && wordsY - safeY > 9)
     writeIn(picture, column, words.under, wordsY, { ...lettering, colour: colours.deep });

@@ -69,7 +69,11 @@ class WayPainter {
     if (wasRefused) this.refusal(read.refusedBy);
     if (read.until === null || read.trouble !== null) {
       if (!wasRefused || read.refusedBy !== read.store) this.unanswered();
-      this.label(troubleWords(read, picture.frame), wasRefused ? 2 : 1, picture.colours.bad);
+      this.label(
+        troubleWords(read, this.placed.reader.id, picture.frame),
+        wasRefused ? 2 : 1,
+        picture.colours.bad,
+      );
       return;
     }
     const [request, value] = [this.between(read.store, 1), this.between(read.store, 0)];

@@ -258,7 +258,7 @@ function agePlot(picture: Picture, axis: TimeAxis, box: Rect, scale: Scale, read
               dashes: [7, 5],
             } as const,
           ]),
-      ...(askedUs !== null && replica?.heldBy && ageUs < askedUs
+      ...(askedUs !== null && replica?.cause && ageUs < askedUs
         ? endLayers(picture, axis, ageUs, askedUs)
         : []),
       ...(Number.isNaN(ageUs)

@@ -1,4 +1,4 @@
-import type { Frame, RegionRow } from '../../model/frame.ts';
+import type { Frame } from '../../model/frame.ts';
 import type { ZoneId } from '../../model/ids.ts';
 import { readsIn } from '../../model/read-rows.ts';
 import type { ReaderRow, SafeTsRow } from '../../model/read-rows.ts';
@@ -6,7 +6,7 @@ import { maxTs, minTs, TS_MAX, TS_ZERO } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
 import { regionsById, storesById } from '../base/lookup.ts';
 import type { Lock } from '../causes/cells.ts';
-import { holdOf, legOf } from '../causes/line.ts';
+import { holdOf } from '../causes/line.ts';
 import type { Hold } from '../causes/line.ts';
 import type { Column } from '../stage/key-axis.ts';
 import type { StageLayout } from '../stage/layout.ts';
@@ -49,12 +49,9 @@ export function oldestInZone(frame: Frame, reader: ReaderRow): SafeTsRow | undef
   return frame.reads?.replicas.filter(isOwn).sort((a, b) => a.ts - b.ts)[0];
 }
 
-/** The Line of a safe ts that is stuck: it ends at the replica itself, or at its leader if that is what is held. */
-export function holdOfSafeTs(frame: Frame, { region, store, ts, heldBy }: SafeTsRow): Hold | null {
-  const row: RegionRow | undefined = regionsById(frame.regions).get(region);
-  if (heldBy === null || ts === TS_ZERO || row === undefined) return null;
-  const isOwn = heldBy[0] === 'held.index-not-applied' || heldBy[0] === 'held.no-word-from-leader';
-  return isOwn ? { names: legOf(heldBy), stores: [store], lock: null } : holdOf(frame, row, heldBy);
+/** The Line of a safe ts that is stuck. */
+export function holdOfSafeTs(frame: Frame, { cause }: SafeTsRow): Hold | null {
+  return cause && holdOf(frame, cause);
 }
 
 /** The locks that hold a safe ts back; undefined while the tide is a changefeed's, which marks its own. */

@@ -1,6 +1,7 @@
 import type { Frame } from '../../model/frame.ts';
 import type { ReadRow } from '../../model/read-rows.ts';
 import type { SimTime } from '../../model/time.ts';
+import { tellOnStage } from '../base/cause-words.ts';
 import { say, tell } from '../strings/index.ts';
 import { isLatest } from './readers.ts';
 import type { Reader } from './readers.ts';
@@ -28,7 +29,8 @@ export function readToDraw(
 
 /** What a read that has no answer waits for, or has failed of. */
 export function troubleWords(
-  { stampedAt, store, region, trouble, refusedBy }: ReadRow,
+  { stampedAt, store, trouble, refusedBy }: ReadRow,
+  reader: string,
   frame: Frame,
 ): string {
   const words = say.reads.way;
@@ -36,8 +38,8 @@ export function troubleWords(
   if (trouble?.[0] === 'failure.gc-too-early') return words.tooOld;
   if (trouble?.[0] === 'failure.error' && trouble[1] === 'KeyIsLocked') return words.locked;
   if (store === 0) return words.asksRoute;
-  const peer = frame.peers.find((each) => each.region === region && each.store === store);
-  if (peer !== undefined && peer.commit > peer.applied) return words.waitsForApply(peer.commit);
   if (refusedBy !== 0) return words.notReady;
+  const cause = frame.outcome.reads?.waits.find((wait) => wait.reader === reader)?.cause;
+  if (cause !== undefined) return tellOnStage(cause.says, frame);
   return trouble === null ? words.waits : tell(trouble);
 }

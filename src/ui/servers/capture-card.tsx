@@ -4,7 +4,7 @@ import { US_PER_MS } from '../../model/time.ts';
 import { serverName } from '../base/server-name.ts';
 import { age, count } from '../strings/format.ts';
 import { refTo } from '../base/refs.ts';
-import { known, stuckAfterUs, tsMs } from '../base/timestamps.ts';
+import { known, tsMs } from '../base/timestamps.ts';
 import { useUi } from '../state/context.ts';
 import { say } from '../strings/index.ts';
 import { Card } from './card.tsx';
@@ -31,12 +31,12 @@ export function CaptureCard({ row, nowMs }: { row: CaptureRow; nowMs: number }) 
   );
 }
 
-/** A span's water level: how near to now it is resolved (fill) and checkpointed (tick), over this many times the age at which it is stuck. */
-const SPAN_SCALE = 6;
+/** A span's water level: how near to now it is resolved (fill) and checkpointed (tick), over this many rounds of the resolved ts. */
+const SPAN_SCALE = 24;
 
 function SpanLine({ span, nowMs }: { span: CaptureSpanRow; nowMs: number }) {
   const scaleMs = useUi(({ scenario }) =>
-    scenario === null ? 1 : (SPAN_SCALE * stuckAfterUs(scenario)) / US_PER_MS,
+    scenario === null ? 1 : (SPAN_SCALE * scenario.config.cdc.minTsIntervalUs) / US_PER_MS,
   );
   const share = (ts: CaptureSpanRow['resolvedTs']) =>
     known(ts) ? Math.min(1, Math.max(0, 1 - (nowMs - tsMs(ts)) / scaleMs)) : 0;

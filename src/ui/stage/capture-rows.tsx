@@ -1,24 +1,19 @@
 import { nameOfSpan } from '../../model/catalogue.ts';
-import type { CaptureRow, CaptureSpanRow, ChangefeedRow, Frame } from '../../model/frame.ts';
+import type { CaptureRow, CaptureSpanRow } from '../../model/frame.ts';
+import { tellOnStage } from '../base/cause-words.ts';
 import { deliveryOf, lagUsOf } from '../base/lookup.ts';
 import { refTo } from '../base/refs.ts';
 import { rect } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
 import { serverName } from '../base/server-name.ts';
-import { pdNowMs, spanWaitsAfterUs, tsMs } from '../base/timestamps.ts';
 import { showTool } from '../state/tools.ts';
 import { extentOf } from './scene.ts';
 import { usePage } from '../state/context.ts';
 import { lettersOf } from '../strings/format.ts';
-import { ddlHolding } from '../narration/situation.ts';
 import { say } from '../strings/index.ts';
 import { place, Spot } from './spot.tsx';
 import type { RowProps } from './spot.tsx';
 import { Mend } from './zone-rows.tsx';
-import { withStageNames } from '../../model/log.ts';
-import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { lineEndWords } from '../causes/line.ts';
-import { rootOf, stepsOf } from '../narration/lag-cause.ts';
 
 /** A lane for each capture with the spans that it copies, and below them the changefeed's target. */
 export function CaptureRows(props: RowProps) {
@@ -123,7 +118,7 @@ function useShowFeed({ showsReads }: RowProps['layout']): (() => void) | undefin
 
 /** The spans of the shown changefeed that a capture has or has just lost, each with what it is doing. */
 export function spansOf(props: RowProps, capture: CaptureRow) {
-  const { frame, narrative, isMarked, changefeed, scenario, state } = props;
+  const { frame, narrative, isMarked, changefeed } = props;
   const { process, health } = capture;
   const lost = (isMarked ? (narrative.highlights.lostSpans ?? []) : []).filter(
     (span) => span.changefeed === changefeed,
@@ -145,12 +140,11 @@ export function spansOf(props: RowProps, capture: CaptureRow) {
   const former = (capture.drained ? [] : lost).filter(
     (span) => span.process === process && ![...own, ...orphans].some((each) => each.span === span.span),
   );
-  const nowMs = pdNowMs(frame, state.cursor);
   const stateOf = (span: CaptureSpanRow): keyof typeof say.story.stage.span => {
     if (span.tableState !== 'Replicating') return span.tableState.startsWith('Prepar') ? 'prepares' : 'stops';
     if (lost.some((each) => each.span === span.span && each.process !== process)) return 'tookOver';
 
-    return (nowMs - tsMs(span.resolvedTs)) * 1_000 > spanWaitsAfterUs(scenario) ? 'waits' : 'copies';
+    return span.isLate === true ? 'waits' : 'copies';
   };
   return [
     ...own.map((span) => ({ span, how: health === 'paused' ? ('down' as const) : stateOf(span) })),
@@ -168,7 +162,8 @@ function Target({ box, ...props }: RowProps & { box: Rect }) {
   const found = frame.changefeeds.find(({ id }) => id === changefeed);
   const server = frame.targets.find((row) => row.changefeed === changefeed);
   const name = server?.process ?? (found?.copiesBack === true ? words.firstCluster : words.secondCluster);
-  const [figure, meaning] = lagWords(props, found);
+  const [figure, meaning] = lagWords(props);
+  const hasCause = (deliveryOf(frame, changefeed)?.cause ?? null) !== null;
   const ref = server === undefined ? refTo.changefeed(changefeed ?? '') : refTo.process(server.process);
   const tabs = frame.changefeeds.length > 1 ? frame.changefeeds : [];
   const tabsW = Math.min(
@@ -202,9 +197,11 @@ function Target({ box, ...props }: RowProps & { box: Rect }) {
             <b className="truncate">{name}</b> <b>{figure}</b>
           </>
         ) : (
-          <span title={`${figure}${meaning}`}>
+          <span className="truncate" title={`${figure}${meaning}`}>
             <b>{figure}</b>
-            {lettersOf(figure + meaning) * Math.max(6.3, 7.4 * layout.unit) + 30 < box.w - tabsW && meaning}
+            {(hasCause ||
+              lettersOf(figure + meaning) * Math.max(6.3, 7.4 * layout.unit) + 30 < box.w - tabsW) &&
+              meaning}
           </span>
         )}
       </Spot>
@@ -232,10 +229,7 @@ function Target({ box, ...props }: RowProps & { box: Rect }) {
 }
 
 /** How far the target is behind, or what a disaster has lost; and what that means. */
-function lagWords(
-  { frame, state, changefeed, scenario }: RowProps,
-  row: ChangefeedRow | undefined,
-): readonly [figure: string, meaning: string] {
+function lagWords({ frame, state, changefeed }: RowProps): readonly [figure: string, meaning: string] {
   const words = say.story.stage;
   const { recovery } = frame;
   const delivery = deliveryOf(frame, changefeed);
@@ -249,31 +243,7 @@ function lagWords(
     const isDue = state.scenario?.cluster.changefeeds.some(({ id }) => id === changefeed) === true;
     return isDue ? [words.starting, words.startingMeans] : [words.noChangefeed, ''];
   }
-  if (delivery.starting && delivery.state === 'following') return [words.starting, words.startingMeans];
-  const figure = words.behind(lagUs);
-  if (row !== undefined && row.state !== 'normal') return [figure, words.changefeedIs(row.state)];
-  const held = row === undefined ? null : (ddlHolding(frame, row) ?? holderOf(frame, row, scenario));
-  if (held !== null) return [figure, words.heldBy(held)];
-  return [figure, delivery.starting ? words.startingMeans : words.behindMeans];
-}
-
-/** Where the Line ends, once the changefeed has missed its turns or waits for a process that has stopped. */
-function holderOf(frame: Frame, row: ChangefeedRow, scenario: ScenarioDoc): string | null {
-  const steps = stepsOf(frame, row);
-  const stopped = rootOf(frame, steps)?.process;
-  if (stopped?.kind === 'capture' && stopped.health !== 'up')
-    return withStageNames(say.causes.line.stopped(stopped.id, say.story.stage.health[stopped.health]));
-  const oldestMs = pdNowMs(frame, frame.at) - spanWaitsAfterUs(scenario) / 1_000;
-  const spans = frame.captures
-    .flatMap((capture) => capture.spans)
-    .filter(({ changefeed }) => changefeed === row.id);
-  const isWaiting = spans.some(
-    ({ tableState, resolvedTs }) => tableState === 'Replicating' && tsMs(resolvedTs) < oldestMs,
-  );
-  const isLate =
-    deliveryOf(frame, row.id)?.state === 'behind' ||
-    (lagUsOf(frame, row.id) ?? 0) > 2 * spanWaitsAfterUs(scenario);
-  const end = isWaiting || isLate ? steps.at(-1)?.says : undefined;
-  // Rows always wait for the next tick, which explains no delay.
-  return end === undefined || end[0] === 'held.rows-wait-for-tick' ? null : withStageNames(lineEndWords(end));
+  if (delivery.cause !== null)
+    return [words.behind(lagUs), words.because(tellOnStage(delivery.cause.says, frame))];
+  return delivery.starting ? [words.starting, words.startingMeans] : [words.behind(lagUs), words.behindMeans];
 }

@@ -1,5 +1,5 @@
 import { clamp, rect } from '../base/geometry.ts';
-import type { ZoneRow, StoreRow } from '../../model/frame.ts';
+import type { Frame, ProcessRow, StoreRow, ZoneRow } from '../../model/frame.ts';
 import type { Rect, Size } from '../base/geometry.ts';
 import type { StagePart } from '../state/tools.ts';
 
@@ -370,6 +370,17 @@ function bandsOf<S>(room: Room, groups: readonly Group<S>[], area: Rect, cellMax
       }),
     };
   });
+}
+
+/** Each member's share of PD's row; empty without that row. */
+export function pdMemberBoxes(
+  { pd, unit }: StageLayout,
+  { processes }: Frame,
+): (ProcessRow & { readonly box: Rect })[] {
+  if (pd === null) return [];
+  const members = processes.filter(({ kind, cluster }) => kind === 'pd' && cluster === 'upstream');
+  const w = Math.min(pd.w / members.length, 190 * unit);
+  return members.map((member, i) => ({ ...member, box: { ...pd, x: pd.x + i * w, w } }));
 }
 
 /** The space between two columns, which shrinks with them. */

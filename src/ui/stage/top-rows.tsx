@@ -9,6 +9,7 @@ import { regionsById, upstreamRegions } from '../base/lookup.ts';
 import { waitingIn } from '../base/waiting.ts';
 import { zoneName } from '../base/zone-name.ts';
 import type { Column } from './key-axis.ts';
+import { pdMemberBoxes } from './layout.ts';
 import { xOfWrite } from './scene.ts';
 import { say } from '../strings/index.ts';
 import { place, Spot } from './spot.tsx';
@@ -206,10 +207,8 @@ function Pills({ state, layout, axis, narrative, chosen, scenario }: RowProps) {
 }
 
 function PdRow({ layout, frame, lit }: RowProps) {
-  const { pd, unit, isCompact } = layout;
+  const { pd, isCompact } = layout;
   if (pd === null) return null;
-  const members = frame.processes.filter(({ kind, cluster }) => kind === 'pd' && cluster === 'upstream');
-  const w = Math.min(pd.w / members.length, 190 * unit);
   const words = say.story.stage;
   return (
     <>
@@ -217,7 +216,7 @@ function PdRow({ layout, frame, lit }: RowProps) {
         <b>PD</b>
         {!isCompact && <small className="truncate">{words.pdDoes}</small>}
       </div>
-      {members.map(({ id, health }, i) => {
+      {pdMemberBoxes(layout, frame).map(({ id, health, box }) => {
         const leads = frame.pd.some(({ process, leader }) => process === id && leader);
         const working = leads ? { state: 'leads', role: words.leader } : { state: 'follows', role: '' };
         const { state, role } = health === 'up' ? working : { state: 'down', role: words.health[health] };
@@ -229,7 +228,7 @@ function PdRow({ layout, frame, lit }: RowProps) {
             className="stage-cell"
             state={state}
             isLit={lit.has(refTo.process(id))}
-            box={rect(pd.x + i * w + 2, pd.y + 2, w - 6, pd.h - 4)}
+            box={rect(box.x + 2, box.y + 2, box.w - 6, box.h - 4)}
           >
             {id} {role}
           </Spot>

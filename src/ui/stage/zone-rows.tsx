@@ -21,7 +21,6 @@ import { say } from '../strings/index.ts';
 import { isHeated } from '../subjects/for-story.ts';
 import { place, Spot } from './spot.tsx';
 import type { RowProps } from './spot.tsx';
-import { stuckAfterUs } from '../base/timestamps.ts';
 import { locksThatHold } from '../causes/cells.ts';
 import { Cell, loadOf } from './cell.tsx';
 import { cellsOfLine } from './layout-cells.ts';
@@ -31,7 +30,7 @@ export function ZoneRows(props: RowProps) {
   const { layout, frame, axis, scenario } = props;
   const hottest = isHeated(scenario) ? Math.max(1, ...upstreamRegions(frame.regions).map(loadOf)) : 0;
   const first = axis.columns.find(({ isBin }) => !isBin);
-  const locks = props.readLocks ?? locksThatHold(frame, stuckAfterUs(scenario));
+  const locks = props.readLocks ?? locksThatHold(frame);
   return layout.bands.map((band, index) => (
     <Fragment key={band.zone.id}>
       <div

@@ -1,6 +1,7 @@
 import type { Frame, LinkRow, PeerRow } from '../../model/frame.ts';
 import type { EntityRef } from '../../model/inspection.ts';
 import { formatDuration } from '../../model/time.ts';
+import { tellOnStage } from '../base/cause-words.ts';
 import { bytes, bytesPerS, count, usd } from '../strings/format.ts';
 import { say, tell } from '../strings/index.ts';
 import { regionsById, storesById } from '../base/lookup.ts';
@@ -73,7 +74,7 @@ export function describe(frame: Frame, ref: EntityRef): Description | null {
         lines: [
           `[${region.startWords}, ${region.endWords}) · epoch ${region.confVer}·${region.version}`,
           say.tide.keysLine(count(region.keys), region.writeQps.toFixed(region.writeQps < 10 ? 1 : 0)),
-          ...(region.heldBy === null ? [] : [tell(region.heldBy)]),
+          ...(region.cause === undefined ? [] : [tellOnStage(region.cause.says, frame)]),
         ],
       };
     }

@@ -1,13 +1,23 @@
+import { waitsOf } from '../../model/cause.ts';
+import type { Wait } from '../../model/cause.ts';
 import type { Outcome } from '../../model/outcome.ts';
 import { formatMoment } from '../../model/time.ts';
 import type { Caveat } from '../../model/verdict.ts';
 import { say, tell } from '../strings/index.ts';
 
 /** The result in a few words. Before anything has run, nothing holds. */
-export function resultWords({ result, atMs, safety }: Outcome): string {
+export function resultWords(outcome: Outcome): string {
+  const { result, atMs, safety } = outcome;
+  const wait = badgeWait(outcome);
   const words = say.outcome;
   if (atMs === 0) return words.notBegun;
+  if (wait !== undefined) return words.waiting[wait.what[0]];
   return result === 'ok' ? words.ok(safety.judged) : words.results[result];
+}
+
+/** A result has the patience of a final verdict. Until it changes, the badge says what waits. */
+export function badgeWait(outcome: Outcome): Wait | undefined {
+  return outcome.result === 'ok' ? waitsOf(outcome)[0] : undefined;
 }
 
 /** What kind of caveat it is, and which action caused it. */

@@ -10,7 +10,7 @@ import { late } from '../widgets/late.ts';
 import { latenciesIn } from './latency-plot.ts';
 import type { StagePainter } from './painter.ts';
 import { usePage } from '../state/context.ts';
-import { effectOn } from '../narration/effect.ts';
+import { effectOn, figuresUpToNow } from '../narration/effect.ts';
 import { say } from '../strings/index.ts';
 import { Seeker } from '../chart/seeker.tsx';
 import { place } from '../stage/spot.tsx';
@@ -85,10 +85,12 @@ type Row = readonly [name: string, withIt: string, withoutIt: string, differs: b
 function Comparison({
   experiment,
   changefeed,
+  frame,
   state: { episode },
 }: RowProps & { experiment: ExperimentState }) {
   const words = say.story.table;
-  const { with: a, without: b, retries } = experiment.pair;
+  const { without: b, retries } = experiment.pair;
+  const { figures: a, isOutdated } = figuresUpToNow(experiment, frame);
   const time = (us: number | null | undefined, format = brief) => (typeof us === 'number' ? format(us) : '–');
   const many = (count: number) => (count === 0 ? words.none : String(count));
   const hasWaits = a.waited + b.waited > 0;
@@ -111,7 +113,9 @@ function Comparison({
   const worstOf = ({ lags }: Figures) => lags.find(({ id }) => id === (lag?.subject ?? changefeed))?.worstUs;
   if (worstOf(a) !== undefined)
     rows.push([words.worstLag, time(worstOf(a), tenths), time(worstOf(b), tenths), lag !== undefined]);
-  const heads = words.heads(episode?.isMine ?? true, episode?.commands.length ?? 1);
+  const heads = isOutdated
+    ? words.first(a.at - (episode?.from ?? 0))
+    : words.heads(episode?.isMine ?? true, episode?.commands.length ?? 1);
   return (
     <table className="stage-table">
       <thead>

@@ -1,3 +1,4 @@
+import { waitsOf } from '../../model/cause.ts';
 import type { Frame } from '../../model/frame.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { isImported } from '../../scenario/document/imported.ts';
@@ -46,10 +47,15 @@ export function stagePartsOf(
   };
 }
 
-function isPdTroubled({ processes, recovery }: Frame): boolean {
+/** A member is stopped, or a Line needs it as its end. */
+function isPdTroubled({ processes, recovery, outcome }: Frame): boolean {
+  const named = waitsOf(outcome).flatMap(({ cause }) => cause.who);
   return (
     recovery === null &&
-    processes.some(({ kind, cluster, health }) => kind === 'pd' && cluster === 'upstream' && health !== 'up')
+    processes.some(
+      ({ id, kind, cluster, health }) =>
+        kind === 'pd' && cluster === 'upstream' && (health !== 'up' || named.includes(id)),
+    )
   );
 }
 

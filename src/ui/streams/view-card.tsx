@@ -1,6 +1,7 @@
 import type { AgeId } from '../../model/series.ts';
 import type { StreamRow, ViewRow } from '../../model/streaming/rows.ts';
 import { US_PER_S } from '../../model/time.ts';
+import { viewChain } from '../base/cause-words.ts';
 import { useUi } from '../state/context.ts';
 import { say, tell } from '../strings/index.ts';
 
@@ -18,21 +19,22 @@ export function ViewCard({
   selected: boolean;
   onClick: () => void;
 }) {
-  const { name, process, state, ageUs, heldBy, committed, ready, logBytes, logFor } = view;
+  const { name, process, state, ageUs, cause, committed, ready, logBytes, logFor } = view;
   // A reader that keeps up is owed some log for a moment of every epoch.
-  const owes = stream.views.some((reader) => logFor.includes(reader.name) && reader.heldBy.length > 0);
+  const owes = stream.views.some((reader) => logFor.includes(reader.name) && reader.cause !== undefined);
   const calm = owes ? say.streams.log((logBytes / 1_000).toFixed(1), logFor.join(', ')) : '';
+  const chain = cause === undefined ? [] : viewChain(cause);
   // The view that is waited for tells the rest on its own card.
-  const waitsForOther = heldBy[0]?.[0] === 'late.waits' || heldBy[0]?.[0] === 'late.upstream';
-  const why = waitsForOther ? heldBy.slice(0, 1) : heldBy;
+  const waitsForOther = chain[0]?.[0] === 'late.waits' || chain[0]?.[0] === 'late.upstream';
+  const why = waitsForOther ? chain.slice(0, 1) : chain;
   return (
     <button
       type="button"
       className="streams-card"
       style={{ gridArea: area }}
       data-state={state}
-      data-late={heldBy.length > 0 || undefined}
-      data-holds={(heldBy.length > 0 && !waitsForOther) || undefined}
+      data-late={chain.length > 0 || undefined}
+      data-holds={(chain.length > 0 && !waitsForOther) || undefined}
       aria-pressed={selected}
       onClick={onClick}
     >

@@ -3,6 +3,7 @@ import type { Action } from '../../model/command.ts';
 import type { StreamRow, ViewRow } from '../../model/streaming/rows.ts';
 import { DEFAULT_VIEW } from '../../model/streaming/spec.ts';
 import { formatDuration, US_PER_MS } from '../../model/time.ts';
+import { viewChain } from '../base/cause-words.ts';
 import { say, tell } from '../strings/index.ts';
 import { SIGNAL } from './cluster-head.tsx';
 import { useAct } from './use-act.ts';
@@ -20,7 +21,7 @@ export function ViewDetails({
   view: ViewRow;
 }) {
   const act = useAct();
-  const { name, process, rowUs, heldBy, logBytes, logFor } = view;
+  const { name, process, rowUs, cause, logBytes, logFor } = view;
   const health = stream.processes.find(({ id }) => id === process)?.health ?? 'up';
   // Clusters side by side are there to be compared: what can be done in all of them is.
   const everywhere = streams.every(({ views }) =>
@@ -42,7 +43,7 @@ export function ViewDetails({
         {say.streams.rows(view.rows)} · {say.streams.cost(formatDuration(rowUs))}
         {logFor.length > 0 && ` · ${say.streams.log((logBytes / 1_000).toFixed(1), logFor.join(', '))}`}
       </p>
-      {heldBy.length > 0 && <p className="text-accent">{tell(heldBy)}</p>}
+      {cause !== undefined && <p className="text-accent">{tell(viewChain(cause))}</p>}
       <div>
         {offer(say.streams.query, { do: 'sql', text: `SELECT * FROM ${name}`, ...where }, true)}
         {offer(isSlow ? say.streams.quick : say.streams.slow, {

@@ -97,10 +97,10 @@ export function viewsAt({ streams }: Frame): ViewsPicture {
   return {
     clusters: streams.map(({ id, views }) => ({
       id,
-      views: views.map(({ name, ageUs, heldBy, state }) => ({
+      views: views.map(({ name, ageUs, cause, state }) => ({
         name,
         ageUs,
-        isLate: heldBy.length > 0 || state !== 'running',
+        isLate: cause !== undefined || state !== 'running',
       })),
     })),
   };

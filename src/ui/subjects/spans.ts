@@ -4,6 +4,7 @@ import type { ChangefeedId, ProcessId } from '../../model/ids.ts';
 import { encodeRawKey } from '../../model/key.ts';
 import { recordKey, tableOfKey } from '../../model/record-key.ts';
 import { maxTs, physicalMs, TS_ZERO } from '../../model/ts.ts';
+import { deliveryOf } from '../base/lookup.ts';
 import { pdNowMs } from '../base/timestamps.ts';
 
 /** `stops`: told to stop, but its last rows are still on their way. `orphan`: the owner still counts on a dead capture. */
@@ -19,6 +20,7 @@ export interface SpanColumn {
   readonly holdings: readonly (Holding | null)[];
   /** How far the target is behind in this span. */
   readonly lagUs: number | null;
+  readonly isLate?: true;
 }
 
 export interface SpansPicture {
@@ -70,7 +72,18 @@ export function spansAt(frame: Frame): SpansPicture {
     );
     const lagUs = checkpointTs === TS_ZERO ? null : Math.round(nowMs - physicalMs(checkpointTs)) * 1_000;
     const table = nameOfSpan(catalogue, span);
-    return { span, startWords, endWords, ...(table === null ? {} : { table }), holdings, lagUs };
+    // Without an owner a span has only its changefeed's checkpoint.
+    const isLate =
+      known === undefined ? (deliveryOf(frame, changefeed)?.cause ?? null) !== null : known.isLate;
+    return {
+      span,
+      startWords,
+      endWords,
+      ...(table === null ? {} : { table }),
+      holdings,
+      lagUs,
+      ...(isLate === true && { isLate }),
+    };
   });
   const startOf = ({ startWords }: SpanColumn) => (startWords === '−∞' ? '' : encodeRawKey(startWords));
   return {

@@ -1,34 +1,76 @@
+import type { StoreRow } from '../../model/frame.ts';
+import type { ProcessId } from '../../model/ids.ts';
+import { SECOND_CLUSTER } from '../../model/outcome.ts';
 import { roundRect } from '../base/canvas.ts';
+import { clamp } from '../base/geometry.ts';
 import type { Point, Rect } from '../base/geometry.ts';
+import { deliveryOf } from '../base/lookup.ts';
 import { dot, stroke, widthOf, write } from '../base/pen.ts';
 import type { Hold } from '../causes/line.ts';
 import { cellsOf } from '../stage/key-axis.ts';
 import type { Column } from '../stage/key-axis.ts';
+import { pdMemberBoxes } from '../stage/layout.ts';
 import type { Line } from '../stage/layout.ts';
 import type { Picture } from '../stage/scene.ts';
 import { say } from '../strings/index.ts';
 
-/** The Line: from a stuck surface at `y` up to the replica that it waits for, and on to the lock that holds that one back. */
-export function paintLine(picture: Picture, tide: Rect, column: Column, y: number, hold: Hold): void {
-  const { layout, colours } = picture;
-  const lines = layout.bands.flatMap((band) => band.lines);
-  const end = lines.findLast((line) =>
-    line.stores.some(({ id, health }) => health !== 'down' && hold.stores.includes(id)),
-  );
-  const cells = cellsOf(column);
-  const x = cells.x + cells.w - Math.min(12, cells.w / 4);
+interface Start {
+  readonly column: Column;
+  readonly y: number;
+}
 
-  if (end !== undefined) {
-    const ends = [
-      { x, y },
-      { x, y: end.cellY + end.cellH },
-    ];
-    stroke(picture, ends, { colour: colours.accent, width: 2 });
-    for (const point of ends) dot(picture, point, 3.5, colours.accent);
-    paintLockLeg(picture, hold, end, x);
+/** The Line: from each stuck surface to the root of its cause, and to the lock on the way. The tag of the `nth` cause stands lower. */
+export function paintLine(picture: Picture, tide: Rect, starts: readonly Start[], hold: Hold, nth = 0): void {
+  const colour = picture.colours.accent;
+  const points = starts.map(({ column, y }) => {
+    const cells = cellsOf(column);
+    return { x: cells.x + cells.w - Math.min(12, cells.w / 4), y };
+  });
+  const lockLine = storeLine(picture, ({ id }) => id === hold.lock?.store);
+  for (const from of points) {
+    for (const path of hold.ends.map((process) => pathTo(process, from.x, picture))) {
+      const end = path.at(-1);
+      if (end === undefined) continue;
+      stroke(picture, [from, ...path], { colour, width: 2 });
+      for (const point of [from, end]) dot(picture, point, 3.5, colour);
+    }
+    if (lockLine?.stores.some(({ process }) => hold.ends.includes(process)))
+      paintLockLeg(picture, hold, lockLine, from.x);
   }
-  // Lower down stands the age of the surface.
-  if (y - tide.y > 42) tag(picture, hold.names, { x, y: tide.y + 12 }, column);
+  const [first] = points;
+  if (first === undefined) return;
+  // Just above a surface stands its age.
+  const y = first.y - tide.y > 42 ? tide.y + 12 : Math.min(first.y + 16, tide.y + tide.h - 10);
+  tag(picture, hold.names, { x: first.x, y: y + 22 * nth }, tide);
+}
+
+/** From the tide at `x` to the place of a process; empty for one that the stage does not show. */
+function pathTo(process: ProcessId, x: number, picture: Picture): Point[] {
+  const { layout, frame, changefeed } = picture;
+  const line = storeLine(picture, (store) => store.process === process);
+  if (line !== undefined) return [{ x, y: line.cellY + line.cellH }];
+  const lane = layout.lanes[frame.captures.findIndex((capture) => capture.process === process)];
+  if (lane !== undefined) return [{ x, y: lane.y + lane.h / 2 }];
+  const member = pdMemberBoxes(layout, frame).find(({ id }) => id === process)?.box;
+  if (member !== undefined) {
+    const y = member.y + member.h;
+    return [
+      { x, y },
+      { x: clamp(x, member.x + 12, member.x + member.w - 16), y },
+    ];
+  }
+  const { kind, cluster } = frame.processes.find(({ id }) => id === process) ?? {};
+  if (kind === 'client') return [{ x, y: layout.client.y + layout.client.h }];
+  const target = deliveryOf(frame, changefeed)?.target;
+  const isTarget =
+    target === SECOND_CLUSTER
+      ? cluster === 'recovery' && (kind === 'store' || kind === 'pd')
+      : target === process;
+  return isTarget && layout.target !== null ? [{ x, y: layout.target.y }] : [];
+}
+
+function storeLine({ layout }: Picture, isMeant: (store: StoreRow) => boolean): Line | undefined {
+  return layout.bands.flatMap(({ lines }) => lines).find(({ stores }) => stores.some(isMeant));
 }
 
 /** To the lock of another Region on the same store. It runs below the cells, so that it crosses no words. */

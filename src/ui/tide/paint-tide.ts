@@ -1,11 +1,13 @@
+import { haveSameRoot, linkOf } from '../../model/cause.ts';
+import type { RegionId } from '../../model/ids.ts';
 import { lagAt } from '../../model/journal.ts';
 import { TS_ZERO } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
-import { regionsById } from '../base/lookup.ts';
+import { deliveryOf, regionsById } from '../base/lookup.ts';
 import { brief, shortTs } from '../strings/format.ts';
 import { clamp } from '../base/geometry.ts';
 import type { Point, Rect } from '../base/geometry.ts';
-import { known, pdNowMs, stuckAfterUs, tsMs } from '../base/timestamps.ts';
+import { known, pdNowMs, tsMs } from '../base/timestamps.ts';
 import { say } from '../strings/index.ts';
 import type { Column } from '../stage/key-axis.ts';
 import { gutterOf } from '../stage/layout.ts';
@@ -37,35 +39,48 @@ export function paintTide(picture: Picture, box: Rect, waters: readonly Water[],
   const own = curveOf(state.journal?.lags, changefeed)?.checkpoint ?? null;
   const checkpoint = own === null ? null : { ts: own.ts, y: yOf(lagAt(own, now)) };
   const checkpointY = checkpoint?.y ?? null;
-  const { scenario } = state;
-  const stuckUs = scenario === null ? 0 : stuckAfterUs(scenario);
+  const regions = regionsById(picture.frame.regions);
+  const stuck = waters.filter(
+    ({ column, ts }) => ts !== TS_ZERO && column.regions.some((id) => regions.get(id)?.isLate),
+  );
   level(picture, box.x, box.x + box.w, box.y, { colour: colours.line });
   for (const water of waters)
-    paintWater(picture, box, water, yOf(water.ageUs), checkpointY, water.ageUs > stuckUs);
+    paintWater(picture, box, water, yOf(water.ageUs), checkpointY, stuck.includes(water));
   paintSinking(picture, waters, yOf, checkpointY ?? box.y + box.h);
   if (picture.hasDetail) for (const water of waters) paintHolders(picture, water, yOf);
   paintCheckpoints(picture, box, yOf, checkpointY);
-  const stuck = waters.filter(({ ageUs }) => ageUs > stuckUs);
-  paintLines(picture, box, stuck, yOf);
   for (const water of stuck) nameStuck(picture, box, water, yOf(water.ageUs));
   const first = waters.find(({ ts }) => ts !== TS_ZERO);
   paintNames(picture, box, first === undefined ? null : { ts: first.ts, y: yOf(first.ageUs) }, checkpoint);
+  paintLines(picture, box, stuck, yOf, checkpointY);
   if (picture.narrative.followed !== null && !layout.isCompact && layout.choice === null)
     write(picture, say.story.stage.sinks, box.x + 10, box.y - 10, { colour: colours.ink2, size: 12.5 });
   if (checkpointY !== null) paintWorstLag(picture, box, yOf, checkpointY);
 }
 
-/** The Lines of the surfaces that have been stuck longest. */
-function paintLines(picture: Picture, box: Rect, stuck: readonly Water[], yOf: (us: number) => number): void {
-  const { frame } = picture;
-  const oldest = stuck
-    .filter(({ column }) => !column.isBin)
+/** The Lines of the shown changefeed's cause. They start at the surfaces that it holds, or else at the checkpoint. */
+function paintLines(
+  picture: Picture,
+  box: Rect,
+  stuck: readonly Water[],
+  yOf: (us: number) => number,
+  checkpointY: number | null,
+): void {
+  const { frame, changefeed, axis } = picture;
+  const cause = deliveryOf(frame, changefeed)?.cause ?? null;
+  if (cause === null) return;
+  const isHeld = (id: RegionId) => {
+    const own = regionsById(frame.regions).get(id)?.cause;
+    return own !== undefined && haveSameRoot(own, cause);
+  };
+  const starts = stuck
+    .filter(({ column }) => column.regions.some(isHeld))
     .sort((a, b) => a.ts - b.ts)
-    .slice(0, LINES_MAX);
-  for (const { column, ageUs } of oldest) {
-    const region = regionsById(frame.regions).get(column.regions[0] ?? 0);
-    if (region !== undefined) paintLine(picture, box, column, yOf(ageUs), holdOf(frame, region));
-  }
+    .slice(0, LINES_MAX)
+    .map(({ column, ageUs }) => ({ column, y: yOf(ageUs) }));
+  const column = axis.columnOf(linkOf(cause, 'via.resolved-ts')?.[1] ?? 0) ?? axis.columns.at(-1);
+  if (starts.length === 0 && column !== undefined) starts.push({ column, y: checkpointY ?? box.y + box.h });
+  paintLine(picture, box, starts, holdOf(frame, cause));
 }
 
 /** A line for each changefeed's checkpoint. That of the shown one, at `ownY`, is bold. */

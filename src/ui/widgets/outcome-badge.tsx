@@ -1,10 +1,10 @@
-import { Check, CircleDashed, OctagonX, TriangleAlert } from 'lucide-react';
+import { Check, CircleDashed, Hourglass, OctagonX, TriangleAlert } from 'lucide-react';
 import type { LucideIcon } from 'lucide-react';
 import { useState } from 'react';
 import type { Outcome, RunResult } from '../../model/outcome.ts';
 import type { JudgedRun } from '../narration/outcome-parts.ts';
 import { usePage, useUi } from '../state/context.ts';
-import { resultWords } from '../state/outcome-words.ts';
+import { badgeWait, resultWords } from '../state/outcome-words.ts';
 import { RUN } from '../state/screen.ts';
 import { showTool } from '../state/tools.ts';
 import { CardButton } from './card-button.tsx';
@@ -20,9 +20,11 @@ const LOOKS: Readonly<Record<RunResult, { readonly Icon: LucideIcon; readonly to
   broken: { Icon: OctagonX, tone: 'border-bad bg-bad-soft text-bad' },
 };
 const NOT_BEGUN = { Icon: CircleDashed, tone: 'text-ink-2' };
+const WAITING = { Icon: Hourglass, tone: 'border-warn text-warn' };
 
-export function lookOf({ atMs, result }: Outcome) {
-  return atMs === 0 ? NOT_BEGUN : LOOKS[result];
+export function lookOf(outcome: Outcome) {
+  if (outcome.atMs === 0) return NOT_BEGUN;
+  return badgeWait(outcome) === undefined ? LOOKS[outcome.result] : WAITING;
 }
 
 interface BadgeProps {

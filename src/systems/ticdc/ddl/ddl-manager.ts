@@ -96,6 +96,10 @@ export class DdlManager {
     return this.refused;
   }
 
+  get hasPending(): boolean {
+    return this.pending.length > 0;
+  }
+
   get sink(): DdlSink | null {
     return this.sending;
   }

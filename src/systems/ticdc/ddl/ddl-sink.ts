@@ -3,11 +3,12 @@ import { canalDdl } from '../../../formats/canal-json.ts';
 import { tableOfJob } from '../../../formats/ddl.ts';
 import { openDdl, openMessage, RECORD_OVERHEAD } from '../../../formats/open-protocol.ts';
 import { schemaFile } from '../../../formats/storage-paths.ts';
+import type { AwaitedReply } from '../../../model/awaited.ts';
 import { carriedJob, encodeJob, nameOfJob } from '../../../model/catalogue.ts';
 import type { DoneJob } from '../../../model/catalogue.ts';
 import type { ChangefeedId, ProcessId } from '../../../model/ids.ts';
 import { jobKey } from '../../../model/record-key.ts';
-import { parseSinkUri } from '../../../model/sink-uri.ts';
+import { parseSinkUri, serverOf } from '../../../model/sink-uri.ts';
 import type { QueueTarget } from '../../../model/sink-uri.ts';
 import { TS_ZERO } from '../../../model/ts.ts';
 import type { Held } from '../../../model/words/held.ts';
@@ -21,6 +22,7 @@ import type { CaptureContext } from '../capture-context.ts';
 import { makeSink } from '../sinks/index.ts';
 import type { SpanSink } from '../sinks/index.ts';
 import { rebuildWaitUs, ServerRequest } from '../sinks/request.ts';
+import type { OwnerWaits } from '../waits.ts';
 import { SqlDdl } from './sql-ddl.ts';
 
 const REQUEST_BYTES = 64;
@@ -68,15 +70,45 @@ export class DdlSink {
 
   /** Null while it is held back, or waits to be sent again. */
   runningUs(nowUs: number): number | null {
-    return this.traced === 'ddl.sent' ? nowUs - this.sentAtUs : null;
+    return this.traced === 'ddl.sent' && this.lastError === null ? nowUs - this.sentAtUs : null;
   }
 
   /** Why it is not done. */
   blame(nowUs: number): Held {
     const name = nameOfJob(this.job);
     if (this.traced === 'ddl.postponed') return ['held.ddl-index', ...name, nowUs - this.sentAtUs];
-    if (this.warning !== null && this.reason !== null) return ['held.ddl-error', ...name, this.warning];
+    const error = this.lastError ?? (this.reason && this.warning);
+    if (error !== null) return ['held.ddl-error', ...name, error];
     return ['held.ddl-running', ...name, nowUs - this.sentAtUs];
+  }
+
+  get waits(): OwnerWaits['ddl'] {
+    if (this.done) return null;
+    const [verb, table] = nameOfJob(this.job);
+    return {
+      verb,
+      table,
+      since: this.sentAtUs,
+      isPostponed: this.traced === 'ddl.postponed',
+      awaited: this.awaited,
+    };
+  }
+
+  private get awaited(): readonly AwaitedReply[] {
+    const attempt = this.request ?? this.statement ?? this.copier;
+    if (attempt !== null) return attempt.awaited ?? [];
+    const target = parseSinkUri(this.uri);
+    const server = target.ok ? serverOf(target.value) : null;
+    return server === null
+      ? []
+      : [{ on: 'target', server: server.id, error: this.warning, retryAt: this.retryAtUs }];
+  }
+
+  /** What the last try came to, until the next one begins. */
+  private get lastError(): SinkError | null {
+    const [first] = this.awaited;
+    if (first?.on !== 'target' || first.retryAt === null) return null;
+    return first.error ?? ['sink.no-answer'];
   }
 
   tick(context: CaptureContext): void {

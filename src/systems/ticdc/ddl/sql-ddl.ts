@@ -1,4 +1,5 @@
 import { ddlStatement } from '../../../formats/ddl.ts';
+import type { AwaitedReply } from '../../../model/awaited.ts';
 import type { DdlOp, DoneJob } from '../../../model/catalogue.ts';
 import { ruleOn } from '../../../model/config.ts';
 import type { ChangefeedId, ProcessId } from '../../../model/ids.ts';
@@ -66,6 +67,10 @@ export class SqlDdl {
   runsByItself(nowUs: number): boolean {
     const isIndex = this.target.tidb && this.stage === 'sent' && this.job.op === 'addIndex';
     return isIndex && nowUs >= (this.request?.connectedAtUs ?? Infinity) + INDEX_WAIT_US;
+  }
+
+  get awaited(): readonly AwaitedReply[] {
+    return this.request?.awaited ?? [];
   }
 
   tick(context: CaptureContext): void {

@@ -1,4 +1,5 @@
 import { ddlFile, jobText } from '../../../formats/redo-log.ts';
+import type { AwaitedReply } from '../../../model/awaited.ts';
 import type { DoneJob } from '../../../model/catalogue.ts';
 import type { ChangefeedId, ProcessId } from '../../../model/ids.ts';
 import { jobKey } from '../../../model/record-key.ts';
@@ -31,6 +32,10 @@ export class DdlLog {
 
   add(job: DoneJob): void {
     this.jobs = [...this.jobs, job];
+  }
+
+  get awaited(): readonly AwaitedReply[] {
+    return this.request.awaited;
   }
 
   /** Like the meta file, it is tried until the captures end the changefeed. */

@@ -9,6 +9,7 @@ import {
   redoFolder,
 } from '../../../formats/redo-log.ts';
 import type { RedoMeta } from '../../../formats/redo-log.ts';
+import type { AwaitedReply } from '../../../model/awaited.ts';
 import type { RuleSet } from '../../../model/config.ts';
 import { ruleOn } from '../../../model/config.ts';
 import type { ChangefeedId, ProcessId } from '../../../model/ids.ts';
@@ -72,6 +73,10 @@ export class MetaLog {
   /** The store's error, if it refuses a file: the changefeed starts over. */
   get failure(): SinkError | null {
     return this.request.refusal;
+  }
+
+  get awaited(): readonly AwaitedReply[] {
+    return this.request.awaited;
   }
 
   /** `resolved`: every span has its rows up to there in files. */

@@ -1,5 +1,6 @@
 import { logFile, rowsText } from '../../../formats/redo-log.ts';
 import type { RedoRow } from '../../../formats/redo-log.ts';
+import type { AwaitedReply } from '../../../model/awaited.ts';
 import { ruleOn } from '../../../model/config.ts';
 import type { ChangefeedId, ProcessId } from '../../../model/ids.ts';
 import type { RedoSpec } from '../../../model/recovery.ts';
@@ -72,6 +73,10 @@ export class RedoWriter {
   forget(table: string): void {
     this.reachedTs.delete(table);
     this.durableTs.delete(table);
+  }
+
+  get awaited(): readonly AwaitedReply[] {
+    return this.request.awaited;
   }
 
   tick(context: CaptureContext): void {

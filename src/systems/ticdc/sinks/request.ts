@@ -1,3 +1,4 @@
+import type { AwaitedReply } from '../../../model/awaited.ts';
 import type { ProcessId } from '../../../model/ids.ts';
 import type { LimitId } from '../../../model/server-limits.ts';
 import type { SinkError } from '../../../model/words/servers.ts';
@@ -41,6 +42,8 @@ interface Asked {
   /** This try is over: its connection broke, or the server refused it. */
   readonly broken: boolean;
   readonly error?: ServerError;
+  /** What the server answered to the try before. */
+  readonly formerError?: ServerError | undefined;
 }
 
 /** One request at a time to the server of a sink. It is sent again after some errors, and when nobody answers, so it may be carried out twice. */
@@ -76,6 +79,20 @@ export class ServerRequest {
   /** Since when the newest try has been on its way, or at the server; null if it is over. */
   get connectedAtUs(): number | null {
     return this.unanswered && this.asked?.broken === false ? this.asked.atUs : null;
+  }
+
+  get awaited(): AwaitedReply[] {
+    if (this.asked === null) return [];
+    const { error, formerError, broken, atUs } = this.asked;
+    const name = error ?? (broken ? undefined : formerError);
+    return [
+      {
+        on: 'target',
+        server: this.server,
+        error: name === undefined ? null : ['sink.error', name],
+        retryAt: broken ? atUs : null,
+      },
+    ];
   }
 
   send(message: Message & { readonly id: number }, { ctx }: CaptureContext): void {
@@ -120,7 +137,14 @@ export class ServerRequest {
     if (asked.tries === triesMax) return this.giveUp(asked, ctx);
     const message = statement === 'ddl' ? { ...asked.message, id: requestNumber(context) } : asked.message;
     ctx.sometimes('sink.unanswered-request-repeated', asked.error === undefined);
-    this.asked = { message, tries: asked.tries + 1, triesMax, atUs: nowUs, broken: false };
+    this.asked = {
+      message,
+      tries: asked.tries + 1,
+      triesMax,
+      atUs: nowUs,
+      broken: false,
+      formerError: asked.error,
+    };
     ctx.send(this.server, message);
     return true;
   }

@@ -1,3 +1,4 @@
+import type { AwaitedReply } from '../../../model/awaited.ts';
 import { ruleOn } from '../../../model/config.ts';
 import type { ProcessId } from '../../../model/ids.ts';
 import type { Ts } from '../../../model/ts.ts';
@@ -62,6 +63,16 @@ export abstract class ServerSink implements SpanSink {
 
   get warning(): SinkError | null {
     return this.error;
+  }
+
+  get awaited(): readonly AwaitedReply[] {
+    const { server, error, request } = this;
+    return error === null
+      ? request.awaited
+      : [
+          ...request.awaited,
+          { on: 'target', server, error, retryAt: request.pending ? null : this.rebuiltAtUs },
+        ];
   }
 
   checkpoint(context: CaptureContext): Ts {

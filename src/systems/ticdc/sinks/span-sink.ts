@@ -1,3 +1,4 @@
+import type { AwaitedReply } from '../../../model/awaited.ts';
 import type { ChangefeedId, ProcessId } from '../../../model/ids.ts';
 import type { Ts } from '../../../model/ts.ts';
 import type { SinkError } from '../../../model/words/servers.ts';
@@ -48,5 +49,7 @@ export interface SpanSink {
   readonly failure?: SinkError | null;
   /** What interrupted the writing; the sink tries again by itself. */
   readonly warning?: SinkError | null;
+  /** What its rows wait for. */
+  readonly awaited?: readonly AwaitedReply[];
   clone(): SpanSink;
 }

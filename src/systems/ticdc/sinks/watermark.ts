@@ -16,17 +16,17 @@ const REQUEST_BYTES = 64;
 
 /**
  * The owner's word to whoever reads the target: everything up to `checkpoint` has been written at least once (tiflow:
- * cdc/owner/ddl_sink.go). It goes to every partition of a topic, or into the file `metadata`. Nobody waits for an answer: the next
- * one follows soon.
+ * cdc/owner/ddl_sink.go). It goes to every partition of a topic, or into the file `metadata`. It is not repeated, since the next
+ * one follows soon. Returns the id of the request; 0 if the target takes none.
  */
 export function announce(
   uri: string,
   changefeed: ChangefeedId,
   checkpoint: Ts,
   context: CaptureContext,
-): void {
+): number {
   const spec = parseSinkUri(uri);
-  if (!spec.ok) return;
+  if (!spec.ok) return 0;
   const target = spec.value;
   switch (target.kind) {
     case 's3':
@@ -36,7 +36,7 @@ export function announce(
     case 'tikv':
     case 'mysql':
     case 'blackhole':
-      return undefined;
+      return 0;
     default:
       return unreachable(target);
   }
@@ -47,13 +47,14 @@ function putMetadata(
   changefeed: ChangefeedId,
   checkpoint: Ts,
   context: CaptureContext,
-): void {
+): number {
   const body = metadataText(checkpoint);
   const put: PutObject = {
     ...{ kind: 's3.put', bytes: REQUEST_BYTES + body.length, id: requestNumber(context) },
     ...{ changefeed, path: metadataPath(target.root), body, changes: [], upToTs: checkpoint },
   };
   context.ctx.send(target.server, put);
+  return put.id;
 }
 
 function produceWatermark(
@@ -61,8 +62,8 @@ function produceWatermark(
   changefeed: ChangefeedId,
   checkpoint: Ts,
   context: CaptureContext,
-): void {
-  if (target.protocol === 'canal-json' && !target.extension) return;
+): number {
+  if (target.protocol === 'canal-json' && !target.extension) return 0;
   const { ctx } = context;
   const message =
     target.protocol === 'canal-json'
@@ -80,4 +81,5 @@ function produceWatermark(
     ...{ changefeed, topic, partitions, partitionsGiven, batches },
   };
   ctx.send(target.server, produce);
+  return produce.id;
 }

@@ -1,3 +1,4 @@
+import type { AwaitedReply } from '../../../model/awaited.ts';
 import type { Ts } from '../../../model/ts.ts';
 import { TS_ZERO } from '../../../model/ts.ts';
 import type { TxnWrite } from './host.ts';
@@ -98,4 +99,14 @@ export function withItem(work: TxnWork, index: number, change: Partial<Item>): T
 
 export function allDone(work: TxnWork): boolean {
   return work.queue.length === 0 && work.items.every((item) => item.state === 'done');
+}
+
+/** The locks that a caller has run into; none if its work is no transaction. */
+export function awaitedLocks(work: Partial<TxnWork> | null): AwaitedReply[] {
+  const items = work?.startTs === undefined ? [] : (work.items ?? []);
+  return items.flatMap(({ state, obstacle }) =>
+    obstacle === null || (state !== 'asleep' && state !== 'blocked')
+      ? []
+      : { on: 'lock' as const, key: obstacle.lock.key, startTs: obstacle.lock.startTs },
+  );
 }

@@ -1,4 +1,4 @@
-import type { ProcessId, RegionId } from '../../../model/ids.ts';
+import type { ProcessId, RegionId, StoreId } from '../../../model/ids.ts';
 import type { Region } from '../../../model/region.ts';
 import type { RaftRole, RegionChange } from '../../../model/trace.ts';
 import type { Ts } from '../../../model/ts.ts';
@@ -97,6 +97,10 @@ export class CdcEndpoint implements RaftstoreObserver {
       scansAhead: c.scanQueue.findIndex((scan) => scan.region === region),
       messages: c.channels.waitingFor(stream),
     };
+  }
+
+  silentStores(nowUs: number): readonly StoreId[] {
+    return this.rounds.silentStores(nowUs);
   }
 
   /** The transaction lock that holds this Region's resolved ts down, null without one. */

@@ -12,7 +12,7 @@ import type { Peer } from '../raftstore/peer.ts';
 import type { Store } from '../raftstore/state.ts';
 import { LockTracker, trackLocks } from '../resolved-ts/lock-tracker.ts';
 import { Rounds } from '../resolved-ts/rounds.ts';
-import type { Resolved, RoundDue } from '../resolved-ts/rounds.ts';
+import type { Resolved, RoundDue, RoundWaits } from '../resolved-ts/rounds.ts';
 import { PD_TIMEOUT_US } from '../timestamps.ts';
 import { decodeLock } from '../txn-records.ts';
 import type { Lock } from '../txn-records.ts';
@@ -121,6 +121,11 @@ export class SafeTsResolver {
     if (lock !== null && lock.startTs <= candidate)
       return ['held.transaction-lock', lock.startTs, decodeRawKey(lock.key), nowUs - lock.sinceUs];
     return guard && ['held.memory-lock', guard.key, guard.region, this.s.storeId, nowUs - guard.sinceUs];
+  }
+
+  waits(region: RegionId, nowUs: number): RoundWaits {
+    const lock = this.locksOf(this.s.peers.get(region))?.oldest() ?? null;
+    return { write: this.s.locks.oldest(), lock, silent: this.rounds.silentStores(nowUs) };
   }
 
   private askPd(ctx: Context): void {

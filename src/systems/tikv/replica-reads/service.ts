@@ -9,6 +9,7 @@ import type { ObservedCommand, ReplicaObserver } from '../raftstore/observers.ts
 import type { Peer } from '../raftstore/peer.ts';
 import { leaseHolds } from '../raftstore/reads.ts';
 import type { Store } from '../raftstore/state.ts';
+import type { RoundWaits } from '../resolved-ts/rounds.ts';
 import { checkRequest } from '../txn/check.ts';
 import type { TxnReads } from '../txn/reads.ts';
 import { FollowerReads } from './follower-reads.ts';
@@ -89,6 +90,10 @@ export class ReplicaReads implements ReplicaObserver {
 
   onDisconnected(process: ProcessId, ctx: Context): void {
     this.resolver.onDisconnected(process, ctx);
+  }
+
+  waits(region: RegionId, nowUs: number): RoundWaits {
+    return this.resolver.waits(region, nowUs);
   }
 
   /** Each replica's safe ts, and what this store knows to be in the way of the next. */

@@ -3,11 +3,13 @@ import type { Ts } from '../../../model/ts.ts';
 import { TS_ZERO } from '../../../model/ts.ts';
 import { LONG_WAIT_US } from '../../../model/waits.ts';
 import type { Context, Timer } from '../../../sim/actor.ts';
+import type { KeyGuard } from '../locks.ts';
 import type { CheckLeader, CheckLeaderResponse, LeaderInfo } from '../msg.ts';
 import { noteRepeatedAnswer } from '../raftstore/answers.ts';
 import { wakeRegions } from '../raftstore/hibernate.ts';
 import { notePromised } from '../raftstore/region-max-ts.ts';
 import type { Store } from '../raftstore/state.ts';
+import type { TrackedLock } from './lock-tracker.ts';
 import { acknowledge, chooseCandidate, startRound, whyNotConfirm } from './min-ts.ts';
 import type { Candidate, Round, RoundResult, RoundRules } from './min-ts.ts';
 
@@ -29,6 +31,15 @@ export interface Resolved extends Pick<Candidate, 'candidate' | 'unapplied'> {
 interface Lack {
   readonly sinceUs: number;
   readonly agreed: readonly StoreId[];
+  readonly silent: readonly StoreId[];
+}
+
+/** What keeps a round from resolving a Region up to now. */
+export interface RoundWaits {
+  /** The oldest raw write that the resolved ts may not pass. A memory lock holds all Regions of its store. */
+  readonly write: KeyGuard | null;
+  readonly lock: TrackedLock | null;
+  /** The stores that the open round has waited long for. */
   readonly silent: readonly StoreId[];
 }
 
@@ -143,6 +154,11 @@ export class Rounds {
     if (agreed === undefined) return undefined;
     if (nowUs - open.startedUs < LONG_WAIT_US) return before;
     return { sinceUs: before?.sinceUs ?? open.startedUs, agreed, silent: open.silent };
+  }
+
+  /** The stores that the open round has waited long for. */
+  silentStores(nowUs: number): readonly StoreId[] {
+    return this.open === null || nowUs - this.open.startedUs < LONG_WAIT_US ? [] : this.open.awaited;
   }
 
   onAnswer(message: CheckLeaderResponse, ctx: Context): Resolved | null {

@@ -53,10 +53,6 @@ export const captures = {
     same: 'equal',
     lost: 'keys differ, and nothing is in flight',
     calm: (words: string) => `The checkpoint follows ${words} behind, which is usual.`,
-    ownerCapture: 'the owner capture',
-    inCutZone: (zone: string, who: string) => `${zone} is cut off, and ${who} is in it.`,
-    waitsForDown: (who: string) => `The checkpoint waits for ${who}, which is down.`,
-    waitsForPaused: (who: string) => `The checkpoint waits for ${who}, which is frozen.`,
     byYou: (moment: string) => `your action at ${moment}`,
     byStory: (moment: string) => `the story’s action at ${moment}`,
     noCheckpoint: 'The changefeed has no checkpoint yet.',
@@ -64,7 +60,5 @@ export const captures = {
     notCompared: 'Nothing to compare yet.',
     more: (count: number) => `${count} more`,
     /** A cause that is a sentence. */
-    alone: (cause: string) => `${cause.charAt(0).toUpperCase()}${cause.slice(1)}.`,
-    holds: (cause: string) => `What holds the checkpoint: ${cause}.`,
   },
 } as const;

@@ -77,7 +77,7 @@ export const pictures = {
         frozen: 'frozen',
         orphan: 'no writer',
       },
-      idle: 'no span yet',
+      idle: 'no span',
       drained: 'drained',
       add: '+ capture',
       twoWriters: 'two writers',

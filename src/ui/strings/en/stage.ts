@@ -89,13 +89,7 @@ export const stage = {
     firstCluster: 'First cluster',
     behind: (us: number) => `${tenths(us)} behind`,
     behindMeans: ': it has every write up to the checkpoint',
-    heldBy: (what: string) => `: held by ${what}`,
-    ddlRuns: (verb: string, table: string, us: number) =>
-      `${verb} on ${table}, running downstream for ${tenths(us)}`,
-    ddlWaits: (verb: string, table: string) =>
-      `an index that TiDB is building, for which ${verb} on ${table} waits`,
-    jobLock: (us: number) => `a lock in the job table, ${tenths(us)} old`,
-    changefeedIs: (state: string) => `; the changefeed’s state is “${state}”`,
+    because: (cause: string) => `, because ${cause}`,
     starting: 'starting',
     startingMeans: ': the changefeed has no checkpoint yet',
     finished: 'finished',
@@ -129,6 +123,7 @@ export const stage = {
       medianUs === null ? moment : `${moment}; median write latency ${brief(medianUs)}`,
   },
   table: {
+    first: (us: number) => `In the first ${tenths(us)}`,
     heads: (isMine: boolean, clicks: number) =>
       isMine ? `Since your ${clicks === 1 ? 'click' : `${clicks} clicks`}` : 'Since it happened',
     with: 'with',

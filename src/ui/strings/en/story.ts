@@ -81,7 +81,6 @@ export const story = {
     vote: (id: number, of: number, needed: number, voters: number, hasWon: boolean) =>
       `${store(id, `Store ${id}`)} ${hasWon ? 'got' : 'needs'} ${number(needed)} vote${needed === 1 ? '' : 's'} of ${number(voters)} to lead ${region(of)}.`,
     unfinished: (us: number) => `That was not finished after ${tenths(us)}.`,
-    mergeWaits: (id: number) => `A merge waits until every replica has caught up, and ${store(id)} is down.`,
     ledNothing: 'It led no Region.',
     refused: (reason: string) => `The last action was refused: ${reason}.`,
     gaveUp: (reason: string) => `PD gave up: ${reason}.`,
@@ -92,23 +91,14 @@ export const story = {
     broken: (what: string) => `[[|A promise is broken.]] ${sentenceCase(what)}.`,
 
     situations: {
-      noMajority: (stuck: number, all: number) =>
-        `${stuck === all ? 'No Region has' : `${Some(stuck, 'Region')} of ${number(all)} ${stuck === 1 ? 'lacks' : 'lack'}`} a majority of replicas, so ${stuck === all ? 'no write is' : 'no write there is'} answered.`,
-      noPd: (running: number, members: number) =>
-        members === 1
-          ? 'PD is down, so no new timestamps are handed out.'
-          : `With ${number(running)} of ${number(members)} members PD has no majority, and hands out no timestamps.`,
-      noCapture: 'No capture is left, so nothing is copied.',
+      noMajority: (stuck: number, all: number, cause: string) =>
+        `${stuck === all ? 'No Region has' : `${Some(stuck, 'Region')} of ${number(all)} ${stuck === 1 ? 'lacks' : 'lack'}`} a majority of replicas: ${cause}.`,
+      noPd: (hasMembers: boolean, cause: string) =>
+        `PD ${hasMembers ? 'has no majority, and ' : ''}hands out no timestamps: ${cause}.`,
+      spansStand: 'Its spans stand still until its lease runs out.',
       noLeader: (ids: readonly number[]) =>
         `${regions(ids)} ${ids.length === 1 ? 'has no leader: its' : 'have no leader: their'} writes must wait.`,
-      spansStand: (capture: string | null) =>
-        `${capture === null ? 'Its spans' : `The spans of ${capture}`} stand still until its lease runs out.`,
-      noOwner: 'The checkpoint stands still until another capture is the owner.',
-      spansMove: 'Another capture is taking the spans over.',
-      targetDown: (name: string) => `While ${name} is down, changes cannot be written to it.`,
       changefeedStopped: (id: string) => `While ${id} is paused, its checkpoint stands still.`,
-      checkpointHeld: (what: string) => `The checkpoint is held by ${what}.`,
-      viewsLate: 'Some views are falling behind.',
     },
     recovery: {
       ways: { undo: 'undo', flashback: 'flashback', redo: 'redo', restore: 'the restore' },

@@ -2,6 +2,7 @@ import { must } from '../../../../base/assert.ts';
 import { rowChangeOf } from '../../../../formats/row-change.ts';
 import { statementsOf } from '../../../../formats/sql.ts';
 import type { SqlTxn } from '../../../../formats/sql.ts';
+import type { AwaitedReply } from '../../../../model/awaited.ts';
 import { ruleOn } from '../../../../model/config.ts';
 import type { ProcessId } from '../../../../model/ids.ts';
 import type { SqlTarget } from '../../../../model/sql-target.ts';
@@ -102,6 +103,16 @@ export class SqlSink implements SpanSink {
 
   get unanswered(): number {
     return this.lanes.filter(({ request }) => request.unanswered).length;
+  }
+
+  get awaited(): readonly AwaitedReply[] {
+    const {
+      error,
+      target: { server },
+    } = this;
+    return error === null
+      ? this.lanes.flatMap(({ request }) => request.awaited)
+      : [{ on: 'target', server, error, retryAt: null }];
   }
 
   checkpoint(context: CaptureContext): Ts {

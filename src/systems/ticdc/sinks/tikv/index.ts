@@ -1,8 +1,10 @@
+import type { AwaitedReply } from '../../../../model/awaited.ts';
 import type { ProcessId } from '../../../../model/ids.ts';
 import { minTs } from '../../../../model/ts.ts';
 import type { Ts } from '../../../../model/ts.ts';
 import type { SinkError } from '../../../../model/words/servers.ts';
 import type { Message } from '../../../../sim/actor.ts';
+import { awaitedLocks } from '../../../tikv-client/txn/work.ts';
 import type { CdcRow } from '../../../tikv/msg.ts';
 import { TikvClient } from '../../../tikv-client/client.ts';
 import type { CaptureContext } from '../../capture-context.ts';
@@ -48,6 +50,10 @@ export class TikvSink implements SpanSink {
 
   get unanswered(): number {
     return this.raw.unanswered + this.txn.unanswered;
+  }
+
+  get awaited(): readonly AwaitedReply[] {
+    return [...this.raw.tikv.awaited(), ...awaitedLocks(this.txn.batch.work), ...this.txn.tikv.awaited()];
   }
 
   checkpoint(context: CaptureContext): Ts {

@@ -34,7 +34,7 @@ type Parts = readonly (readonly CdcRow[])[];
  * once); the worker waits for all of it, which keeps the order per key.
  */
 export class RawSink implements SpanSink {
-  private readonly tikv: TikvClient;
+  readonly tikv: TikvClient;
   private workers: SinkWorker[] = [];
   private batches: Batch[] = [];
   private nextWorker = 0;

@@ -77,7 +77,7 @@ export const pictures: Said<typeof english> = {
         frozen: '已冻结',
         orphan: '无人写入',
       },
-      idle: '还没有 span',
+      idle: '没有 span',
       drained: '已排空',
       add: '+ capture',
       twoWriters: '两个写入者',

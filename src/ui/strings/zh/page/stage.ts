@@ -91,11 +91,7 @@ export const stage: Said<typeof english> = {
     firstCluster: '第一个集群',
     behind: (us) => `落后 ${tenths(us)}`,
     behindMeans: '：它拥有 checkpoint 之前的全部写入',
-    heldBy: (what) => `：受阻于 ${what}`,
-    ddlRuns: (verb, table, us) => `${table} 上的 ${verb}，已在下游执行 ${tenths(us)}`,
-    ddlWaits: (verb, table) => `TiDB 正在建的索引，${table} 上的 ${verb} 在等它`,
-    jobLock: (us) => `DDL job 表中的一把锁，已持续 ${tenths(us)}`,
-    changefeedIs: (state) => `；changefeed 的状态是“${state}”`,
+    because: (cause) => `，因为 ${cause}`,
     starting: '正在启动',
     startingMeans: '：changefeed 还没有 checkpoint',
     finished: '已完成',
@@ -126,6 +122,7 @@ export const stage: Said<typeof english> = {
       medianUs === null ? moment : `${moment}；写入延迟中位数 ${brief(medianUs)}`,
   },
   table: {
+    first: (us) => `最初 ${tenths(us)} 内`,
     heads: (isMine, clicks) =>
       isMine ? `自你${clicks === 1 ? '' : `的 ${clicks} 次`}点击以来` : '自发生以来',
     with: '有',

@@ -64,7 +64,6 @@ export const story: Said<typeof english> = {
     vote: (id, of, needed, voters, hasWon) =>
       `${store(id)} ${hasWon ? '得到了' : '需要'} ${voters} 票中的 ${needed} 票来领导 ${region(of)}。`,
     unfinished: (us) => `${tenths(us)} 之后仍未完成。`,
-    mergeWaits: (id) => `合并要等每个副本都追上，而 ${store(id)} 已宕机。`,
     ledNothing: '它不是任何 Region 的 leader。',
     refused: (reason) => `上一个操作被拒绝：${reason}。`,
     gaveUp: (reason) => `PD 放弃了：${reason}。`,
@@ -75,21 +74,12 @@ export const story: Said<typeof english> = {
     broken: (what) => `[[|一个承诺被打破。]]${what}。`,
 
     situations: {
-      noMajority: (stuck, all) =>
-        `${stuck === all ? '每个 Region 都' : `${all} 个 Region 中有 ${stuck} 个`}失去了多数副本，那里的写入得不到答复。`,
-      noPd: (running, members) =>
-        members === 1
-          ? 'PD 已宕机，不再发放新的时间戳。'
-          : `PD 的 ${members} 个成员只剩 ${running} 个，没有多数派，不再发放时间戳。`,
-      noCapture: '没有 capture 在运行，复制停止了。',
+      noMajority: (stuck, all, cause) =>
+        `${stuck === all ? '每个 Region 都' : `${all} 个 Region 中有 ${stuck} 个`}失去了多数副本：${cause}。`,
+      noPd: (hasMembers, cause) => `PD ${hasMembers ? '没有多数派，' : ''}不再发放时间戳：${cause}。`,
+      spansStand: '在租约到期之前，它的 span 停滞不前。',
       noLeader: (ids) => `${regions(ids)} 没有 leader，写入必须等待。`,
-      spansStand: (capture) => `在租约到期之前，${capture === null ? '它' : `${capture} `}的 span 停滞不前。`,
-      noOwner: '在另一个 capture 成为 owner 之前，checkpoint 停滞不前。',
-      spansMove: '另一个 capture 正在接管这些 span。',
-      targetDown: (name) => `${name} 宕机期间，变更无法写入。`,
       changefeedStopped: (id) => `${id} 暂停期间，它的 checkpoint 停滞不前。`,
-      checkpointHeld: (what) => `checkpoint 受阻于 ${what}。`,
-      viewsLate: '有些视图正在落后。',
     },
     recovery: {
       ways: { undo: 'undo', flashback: 'flashback', redo: 'redo', restore: '备份' },

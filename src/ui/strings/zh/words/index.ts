@@ -1,6 +1,7 @@
 import type { Sentences } from '../../../../model/words/index.ts';
 import type { WordsFor } from '../../../../model/words/statement.ts';
 import { actionsZh } from './actions.ts';
+import { causesZh } from './causes.ts';
 import { caveatsZh } from './caveats.ts';
 import { clientsZh } from './clients.ts';
 import { faultsZh } from './faults.ts';
@@ -27,6 +28,7 @@ import { streamingZh } from './streaming.ts';
 /** Chinese for everything that the engine can say. */
 export const engineZh: WordsFor<Sentences> = {
   ...heldZh,
+  ...causesZh,
   ...actionsZh,
   ...faultsZh,
   ...operatorsZh,

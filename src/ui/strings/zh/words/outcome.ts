@@ -3,14 +3,13 @@ import { countOfRegions } from '../../../../model/words/outcome.ts';
 import type { NamedRegions, OutcomeSentences } from '../../../../model/words/outcome.ts';
 import type { WordsFor } from '../../../../model/words/statement.ts';
 
-const named = (regions: NamedRegions) =>
+export const regionsNamedZh = (regions: NamedRegions) =>
   typeof regions === 'number' || regions.length > 4
     ? `${grouped(countOfRegions(regions))} 个 Region`
     : `Region ${regions.join('、')}`;
 
 export const outcomeZh: WordsFor<OutcomeSentences> = {
   'delivery.gave-up': (why, error) => `${why}；最后一个错误：${error}`,
-  'delivery.not-created': '还没有 owner 创建它',
   'delivery.source-removed': (changefeed) => `changefeed ${changefeed} 已被删除`,
   'delivery.source-unreadable': (changefeed) => `changefeed ${changefeed} 被改成了视图无法读取的 sink`,
   'name.second-cluster': '第二个集群',
@@ -35,13 +34,13 @@ export const outcomeZh: WordsFor<OutcomeSentences> = {
   'outcome.answered-in-the-end': (count) => `${grouped(count)} 次写最终都得到了答复。`,
   'outcome.failed': (failed, offered) => `${grouped(offered)} 次写中有 ${grouped(failed)} 次失败或超时。`,
   'outcome.silent': (regions, ms) =>
-    `${countOfRegions(regions) === 0 ? '' : `${named(regions)} `}已有 ${span(ms)} 没有任何写得到答复。`,
+    `${countOfRegions(regions) === 0 ? '' : `${regionsNamedZh(regions)} `}已有 ${span(ms)} 没有任何写得到答复。`,
   'outcome.silent-twice': (first, ms, second, otherMs) =>
-    `${named(first)} 已有 ${span(ms)} 没有任何写得到答复，${named(second)} 已有 ${span(otherMs)}。`,
+    `${regionsNamedZh(first)} 已有 ${span(ms)} 没有任何写得到答复，${regionsNamedZh(second)} 已有 ${span(otherMs)}。`,
   'outcome.gap-open': (regions, ms) =>
-    `${countOfRegions(regions) === 0 ? '写入' : `${named(regions)} `}已中断最长 ${span(ms)}。`,
+    `${countOfRegions(regions) === 0 ? '写入' : `${regionsNamedZh(regions)} `}已中断最长 ${span(ms)}。`,
   'outcome.gap-over': (regions, ms) =>
-    `${countOfRegions(regions) === 0 ? '写入' : `${named(regions)} `}曾中断最长 ${span(ms)}。`,
+    `${countOfRegions(regions) === 0 ? '写入' : `${regionsNamedZh(regions)} `}曾中断最长 ${span(ms)}。`,
   'outcome.client-stopped': (ms) => `一个客户端已停止 ${span(ms)}，不再发送请求。`,
   'outcome.down': (ms) => `服务已中断 ${span(ms)}。`,
   'outcome.back': (ms) => `服务在 ${span(ms)} 后恢复。`,

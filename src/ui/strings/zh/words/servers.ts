@@ -48,6 +48,7 @@ export const serversZh: WordsFor<ServerSentences> = {
     `${span} 同时由 ${capture ?? '无 capture'} 和 ${other} 复制`,
   'feed.sink-failed': (capture, error) => `${capture} 上的 sink 放弃了：${error}`,
   'feed.ddl-failed': (verb, table, error) => `${table} 上的 ${verb} 在下游失败：${error}`,
+  'feed.watermark-failed': (error) => `下游拒绝了它的 watermark：${error}`,
   'feed.renamed-in': (from, to, ts) =>
     `ErrSyncRenameTableFailed：${from} 在 ${formatTs(ts)} 被改名为 ${to}，而过滤规则只包含新名字；请加入旧名字后恢复`,
   'feed.renamed-twice': (table, ts) =>

@@ -1,0 +1,159 @@
+import { unreachable } from '../../base/assert.ts';
+import type { AwaitedReply } from '../../model/awaited.ts';
+import { needsAction } from '../../model/cause.ts';
+import type { ClusterName, ProcessId, RegionId } from '../../model/ids.ts';
+import { encodeRawKey } from '../../model/key.ts';
+import { isReader } from '../../model/reads.ts';
+import type { Region } from '../../model/region.ts';
+import type { SimTime } from '../../model/time.ts';
+import type { Ts } from '../../model/ts.ts';
+import { readerActor } from '../reads/readers.ts';
+import { clientActor, clientProcesses } from '../servers/clients.ts';
+import { isStore, storeActor, storeProcess } from '../servers/stores.ts';
+import { endedBy, finding, heaviest, ifStopOr, lightest, via, WEIGHT_US, work } from './finding.ts';
+import type { Finding, Found } from './finding.ts';
+import { between, ofDisk, ofProcess, ofRefusal } from './obstacles.ts';
+import { ofPd } from './pd.ts';
+import type { Present } from './present.ts';
+import { ofApplying, ofMerge, ofOutdated, ofRequest, ofWriting, regionLeadership } from './region.ts';
+
+/** A transaction waits only for older ones, but the chain is for a person to read. */
+const LOCKS_MAX = 4;
+
+/** What keeps `asker` from all that it has asked for. */
+export function ofAwaited(asker: ProcessId, all: readonly AwaitedReply[], at: Present, locks = 0): Found {
+  return heaviest(...all.map((each) => ofOne(asker, each, at, locks)));
+}
+
+function ofOne(asker: ProcessId, awaited: AwaitedReply, at: Present, locks: number): Found {
+  switch (awaited.on) {
+    case 'pd':
+      return heaviest(ofPd(asker, awaited.member, at), awaited.isBackingOff ? backoff(asker) : null);
+    case 'region':
+      return ofCall(asker, awaited, at);
+    case 'lock':
+      return ofLock(awaited.key, awaited.startTs, at, locks) ?? backoff(asker);
+    case 'target':
+      return ofTarget(asker, awaited, at);
+    default:
+      return unreachable(awaited);
+  }
+}
+
+function backoff(asker: ProcessId): Finding {
+  return { ...work(['cause.backoff', asker], [asker]), end: 'retry' };
+}
+
+function ofCall(
+  asker: ProcessId,
+  { key, pd, store, region: routed, isRead }: Extract<AwaitedReply, { on: 'region' }>,
+  at: Present,
+): Found {
+  const region = at.regions(at.world.process(pd).cluster).find(key)?.region;
+  const waiting = store === null ? backoff(asker) : null;
+  if (region === undefined) return waiting;
+  // A read needs no disk, but waits for what is committed and not applied.
+  const atLeader = (leader: ProcessId) =>
+    isRead
+      ? heaviest(ofApplying(leader, region.id, at), ofMerge(leader, region.id, at))
+      : ofWriting(leader, region, at);
+  const { leader } = regionLeadership(region, at);
+  const found =
+    isRead && leader !== null && mayReadFollowers(asker, at)
+      ? ofReplicaRead(asker, store, leader, region, at)
+      : ofRequest(asker, store, region, at, atLeader);
+  return via(
+    ['via.region', region.id],
+    heaviest(found, endedBy('timeout', ofOutdated(store, routed, at)), waiting),
+  );
+}
+
+function mayReadFollowers(client: ProcessId, { world }: Present): boolean {
+  const policy = isReader(client) ? readerActor(world.process(client)).reads.policy : null;
+  return policy !== null && (policy.replicaRead !== 'leader' || policy.stalenessUs > 0);
+}
+
+/** A follower asks its leader for a read index, and applies up to it. After a timeout the reader tries another replica. */
+function ofReplicaRead(
+  reader: ProcessId,
+  store: ProcessId | null,
+  leader: ProcessId,
+  { id, peers }: Region,
+  at: Present,
+): Found {
+  const ofReplica = (each: ProcessId) =>
+    heaviest(between(reader, each, at), between(each, leader, at), ofApplying(each, id, at));
+  const best = lightest(peers.map(({ storeId }) => ofReplica(storeProcess(storeId))));
+  if (store === null) return best;
+  const isBehind = appliedAt(store, id, at) < appliedAt(leader, id, at);
+  return heaviest(
+    endedBy('timeout', ofReplica(store)),
+    best,
+    isBehind ? work(['cause.applying', store, id], [store]) : null,
+  );
+}
+
+function appliedAt(store: ProcessId, region: RegionId, { world }: Present): number {
+  return storeActor(world.process(store)).replica(region)?.appliedIndex ?? 0;
+}
+
+/** What keeps the transaction of a lock from ending; null if the lock is gone. */
+export function ofLock(key: string, startTs: Ts, at: Present, locks = 0): Found {
+  const { world } = at;
+  for (const process of world.allProcesses()) {
+    const led = isStore(process) && process.health !== 'down' ? storeActor(process).ledLock(key) : null;
+    if (led?.lock.startTs !== startTs) continue;
+    const since = Math.max(0, world.now - at.ageUs(startTs));
+    const abandoned = finding(['cause.lock-abandoned', key], [process.id], { since, end: 'lock-ttl' });
+    // Whoever ends the transaction needs the Regions of this lock and of its primary.
+    const regions = [encodeRawKey(key), led.lock.primary].map((each) =>
+      ofWritingKey(each, process.cluster, at),
+    );
+    const found = heaviest(ofHolder(key, startTs, since, at, locks) ?? abandoned, ...regions);
+    return via(['via.lock', key, led.region, storeActor(process).storeId, since], found);
+  }
+  return null;
+}
+
+function ofWritingKey(key: string, cluster: ClusterName, at: Present): Found {
+  const region = at.regions(cluster).find(key)?.region;
+  if (region === undefined) return null;
+  const { leader, lost } = regionLeadership(region, at);
+  return leader === null ? lost : ofWriting(leader, region, at);
+}
+
+/** Null if no client runs that transaction any more. Others end one that is stuck once its locks have expired. */
+function ofHolder(key: string, startTs: Ts, since: SimTime, at: Present, locks: number): Found {
+  for (const process of clientProcesses(at.world)) {
+    const { id } = process;
+    const awaited = clientActor(process).awaitedByTransaction(startTs);
+    if (awaited === null) continue;
+    const stuck = ofProcess(id, at) ?? (locks < LOCKS_MAX ? ofAwaited(id, awaited, at, locks + 1) : null);
+    const held = finding(['cause.lock-held', key, id], [id], { since, weightUs: WEIGHT_US.work });
+    return heaviest(held, stuck !== null && needsAction(stuck) ? endedBy('lock-ttl', stuck) : stuck);
+  }
+  return null;
+}
+
+function ofTarget(
+  asker: ProcessId,
+  { server, error, retryAt }: Extract<AwaitedReply, { on: 'target' }>,
+  at: Present,
+): Found {
+  const way = ofServer(asker, server, at);
+  if (error?.[0] === 'sink.error') {
+    const refusal = ofRefusal(server, error[1], retryAt, at);
+    return heaviest(way, ifStopOr(retryAt !== null, refusal));
+  }
+  return heaviest(
+    way,
+    retryAt === null
+      ? null
+      : finding(['cause.sink-backoff', asker, server], [asker], { end: 'retry', endsAt: retryAt }),
+  );
+}
+
+/** What keeps `asker` from writing to a server with one disk. */
+export function ofServer(asker: ProcessId, server: ProcessId, at: Present): Found {
+  return heaviest(between(asker, server, at), ofDisk(server, at));
+}

@@ -1,0 +1,238 @@
+import type { Cause } from '../../model/cause.ts';
+import { processOfCapture } from '../../model/ids.ts';
+import type { CaptureId, ChangefeedId, ProcessId } from '../../model/ids.ts';
+import { REDO_STORE } from '../../model/recovery.ts';
+import { DEFAULT_SINK, parseSinkUri, serverOf, writesToTikv } from '../../model/sink-uri.ts';
+import { US_PER_MS } from '../../model/time.ts';
+import { minTs, physicalMs, TS_MAX, TS_ZERO } from '../../model/ts.ts';
+import type { Ts } from '../../model/ts.ts';
+import type { ChangefeedStateReason, SinkError } from '../../model/words/servers.ts';
+import type { OwnerWaits, SpanWaits } from '../../systems/ticdc/index.ts';
+import { isInError } from '../outcome/positions.ts';
+import type { Condition } from '../outcome/positions.ts';
+import { captures } from '../servers/captures.ts';
+import { infoOfChangefeed, sinkOfChangefeed } from '../servers/changefeeds.ts';
+import { RECOVERY_PD } from '../servers/members.ts';
+import { ofAwaited, ofServer } from './awaited.ts';
+import { captureWaits, ofItsEtcd, ofSession, ownership } from './captures.ts';
+import { causeOf, finding, heaviest, ifStopOr, isStop, via, WEIGHT_US, work } from './finding.ts';
+import type { Found } from './finding.ts';
+import { checkpointLateUs } from './lateness.ts';
+import { between } from './obstacles.ts';
+import { ofPd } from './pd.ts';
+import type { Present } from './present.ts';
+import { ofRequest, ofWriting } from './region.ts';
+import { isRangeLate, ofRanges } from './resolved-ts.ts';
+
+/** Why a changefeed with this lag waits; null if it is on time, and nothing on its path has stopped. */
+export function changefeedCause(id: ChangefeedId, lagUs: number, at: Present): Cause | null {
+  const { world, run } = at;
+  const { conditions, changefeeds } = run.watch.positions;
+  const isNormal = (conditions.get(id)?.state ?? 'normal') === 'normal';
+  const position = changefeeds.get(id);
+  const askedAt = run.conductor.askedAt.get(id) ?? 0;
+  const lateUs = lateUsOf(id, at);
+  // The first checkpoints also wait for elections and for a scan.
+  const isStarting = world.now - askedAt < 2 * lateUs;
+  const isLate = !isNormal || lagUs > (isStarting ? 2 : 1) * lateUs || hasLateRange(id, at);
+  if (!isLate && !at.isDisturbed) return null;
+  const found = ofChangefeed(id, at);
+  return isLate || isStop(found) ? causeOf(found, position?.movedAt ?? askedAt) : null;
+}
+
+export function lateUsOf(id: ChangefeedId, at: Present): number {
+  return at.once(`late ${id}`, () => checkpointLateUs(at.run.scenario, infoOfChangefeed(id, at.world)));
+}
+
+function hasLateRange(id: ChangefeedId, at: Present): boolean {
+  return captures(at.world, id)
+    .filter(({ health }) => health === 'up')
+    .flatMap((process) => captureWaits(process.id, id, at).spans)
+    .some(({ state, ranges }) => state === 'Replicating' && ranges.some((range) => isRangeLate(range, at)));
+}
+
+export function ofChangefeed(id: ChangefeedId, at: Present): Found {
+  return at.once(`changefeed ${id}`, () => {
+    const condition = at.run.watch.positions.conditions.get(id);
+    const halt = { weightUs: WEIGHT_US.stop, since: condition?.since ?? null };
+    if (condition?.state === 'stopped')
+      return finding(['cause.changefeed-paused', id], [], { ...halt, end: 'resume' });
+    if (condition?.state === 'failed')
+      return finding(['cause.changefeed-failed', id, condition.error ?? condition.reason], [], {
+        ...halt,
+        end: 'change',
+      });
+    const { owner, lost } = ownership(id, at);
+    if (owner === null) return lost;
+    const error =
+      condition !== undefined && isInError(condition.state) ? ofError(id, owner, condition, at) : null;
+    const running = condition?.state === 'pending' ? null : ofOwner(id, owner, at);
+    return heaviest(running, error, ofItsEtcd(owner, id, at));
+  });
+}
+
+/** An error stays the cause during the backoff, and through the next start for as long as the target has not recovered. */
+function ofError(
+  id: ChangefeedId,
+  owner: ProcessId,
+  { state, error, reason, since }: Condition,
+  at: Present,
+): Found {
+  const last = error ?? reason;
+  const found = finding(['cause.error', last], [], { since, end: 'retry' });
+  const sinkError = sinkErrorOf(last);
+  if (sinkError === null) return { ...found, weightUs: 2 * WEIGHT_US.step };
+  const asker = last[0] === 'feed.sink-failed' ? processOfCapture(last[1]) : owner;
+  const servers = serversOf(id, at).map((server) =>
+    ofAwaited(asker, [{ on: 'target', server, error: sinkError, retryAt: null }], at),
+  );
+  const isWaiting = state === 'pending' || last[0] === 'feed.watermark-failed';
+  return heaviest(
+    via(['via.sink'], heaviest(...servers, ofSecondCluster(id, asker, at))),
+    isWaiting ? found : null,
+  );
+}
+
+function sinkErrorOf(reason: ChangefeedStateReason): SinkError | null {
+  if (reason[0] === 'feed.sink-failed') return reason[2];
+  if (reason[0] === 'feed.ddl-failed') return reason[3];
+  return reason[0] === 'feed.watermark-failed' ? reason[1] : null;
+}
+
+/** The servers that it writes rows or a redo log to. */
+function serversOf(id: ChangefeedId, at: Present): ProcessId[] {
+  const spec = at.once(`spec ${id}`, () => infoOfChangefeed(id, at.world));
+  const sink = parseSinkUri(spec?.sink ?? DEFAULT_SINK);
+  const server = sink.ok ? serverOf(sink.value) : null;
+  return [...(server === null ? [] : [server.id]), ...(spec?.redo === undefined ? [] : [REDO_STORE])];
+}
+
+/** A sink that has given up has no request to follow. Its next start needs the second cluster's PD and Regions. */
+function ofSecondCluster(id: ChangefeedId, asker: ProcessId, at: Present): Found {
+  if (!writesToTikv(sinkOfChangefeed(id, at.world)) || at.world.process(asker).cluster !== 'upstream')
+    return null;
+  const regions = [...at.regions('recovery').all()].map(({ region }) =>
+    ofRequest(asker, null, region, at, (leader) => ofWriting(leader, region, at)),
+  );
+  return heaviest(ofPd(asker, RECOVERY_PD, at), ...regions);
+}
+
+function ofOwner(id: ChangefeedId, owner: ProcessId, at: Present): Found {
+  const { owner: waits, jobs, pd } = captureWaits(owner, id, at);
+  const starting = finding(['cause.owner-starting', owner], [owner]);
+  if (waits === null) return heaviest(ofPd(owner, pd, at), starting);
+  const { unreported, spans, ddl, redo, syncpoint } = waits;
+  const oldest = spans.reduce<Ts>((ts, { checkpoint }) => minTs(ts, checkpoint), TS_MAX);
+  const ofSpans = spans
+    .toSorted((a, b) => a.checkpoint - b.checkpoint)
+    .flatMap(({ span, holders, checkpoint }) => {
+      if (holders.length === 0) return via(['via.span', span, null], starting);
+      const inside = (process: ProcessId) => ofSpan(span, process, id, checkpoint === oldest, at);
+      return holders.map((holder) =>
+        via(['via.span', span, processOfCapture(holder)], ofReporting(holder, owner, id, at, inside)),
+      );
+    });
+  return heaviest(
+    // A capture reports only once it has seen the changefeed in etcd.
+    ...unreported.map((capture) =>
+      ofReporting(capture, owner, id, at, (process) => heaviest(ofItsEtcd(process, id, at), starting)),
+    ),
+    ddl && ofDdl(owner, ddl, at),
+    ...ofSpans,
+    via(['via.schemas'], ofRanges(owner, pd, jobs, true, at)),
+    via(['via.redo'], ofAwaited(owner, redo, at)),
+    via(['via.syncpoint'], ofAwaited(owner, syncpoint, at)),
+    ofCatchingUp(id, owner, waits, at),
+  );
+}
+
+/** Nobody knows what a capture without a session does, so the search ends there. */
+function ofReporting(
+  capture: CaptureId,
+  owner: ProcessId,
+  id: ChangefeedId,
+  at: Present,
+  inside: (process: ProcessId) => Found,
+): Found {
+  const process = processOfCapture(capture);
+  return ofSession(capture, id, at) ?? heaviest(between(owner, process, at), inside(process));
+}
+
+function ofDdl(
+  owner: ProcessId,
+  { verb, table, since, isPostponed, awaited }: NonNullable<OwnerWaits['ddl']>,
+  at: Present,
+): Found {
+  const servers = awaited.flatMap((each) => (each.on === 'target' ? [each.server] : []));
+  const hindered = via(['via.ddl', verb, table], ofAwaited(owner, awaited, at));
+  return heaviest(
+    hindered,
+    finding([isPostponed ? 'cause.ddl-index' : 'cause.ddl-running', verb, table], servers, { since }),
+  );
+}
+
+/** From the sink up to the stores: rows that cannot leave hold back those behind them. */
+function ofSpan(span: string, process: ProcessId, id: ChangefeedId, isSlowest: boolean, at: Present): Found {
+  const { spans, pd, jobs, redo } = captureWaits(process, id, at);
+  const own = spans.find((each) => each.span === span);
+  const takeover = finding(['cause.takeover', process], [process]);
+  if (own === undefined) return ifStopOr(isSlowest, heaviest(ofItsEtcd(process, id, at), takeover));
+  const { state, sink, ranges, barrier } = own;
+  const writing = via(['via.sink'], ofAwaited(process, sink, at));
+  if (state === 'Stopping' || state === 'Stopped')
+    return ifStopOr(isSlowest, heaviest(writing, finding(['cause.handover', process], [process])));
+  const pulling = ofRanges(process, pd, ranges, isSlowest, at);
+  // Every takeover scans. The scan is the news only where it takes long.
+  const isLongScan =
+    pulling?.says[0] === 'cause.scan' && at.world.now - (pulling.since ?? 0) > WEIGHT_US.step;
+  if (state !== 'Replicating') return ifStopOr(isSlowest, isLongScan ? pulling : heaviest(takeover, pulling));
+  const downstream = heaviest(
+    writing,
+    via(['via.redo'], ofAwaited(process, redo, at)),
+    ofSlowTarget(process, id, at),
+    ofBacklog(own, process, at),
+  );
+  const barred =
+    isSlowest && (barrier === 'redo' || barrier === 'syncpoint') ? work([`cause.${barrier}`], []) : null;
+  return heaviest(
+    ifStopOr(isSlowest, downstream),
+    pulling,
+    via(['via.schemas'], ofRanges(process, pd, jobs, isSlowest, at)),
+    barred,
+  );
+}
+
+/** A slow target adds to the lag between two requests too. */
+function ofSlowTarget(process: ProcessId, id: ChangefeedId, at: Present): Found {
+  const all = at.once(`targets ${process} ${id}`, () => [
+    ...serversOf(id, at).map((server) => ofServer(process, server, at)),
+    ofSecondCluster(id, process, at),
+  ]);
+  return via(['via.sink'], heaviest(...all.filter((found) => !isStop(found) && found?.fault !== null)));
+}
+
+/** A backlog builds up behind a target that is even a little slow, which is then the root. */
+function ofBacklog(
+  { hasRows, checkpoint, resolved, sink }: SpanWaits,
+  process: ProcessId,
+  at: Present,
+): Found {
+  const { minTsIntervalUs } = at.run.scenario.config.cdc;
+  if (!hasRows || (physicalMs(resolved) - physicalMs(checkpoint)) * US_PER_MS <= 2 * minTsIntervalUs)
+    return null;
+  const backlog = work(['cause.backlog', process], [process]);
+  const slow = via(['via.sink'], ofAwaited(process, sink, at));
+  return slow === null ? backlog : { ...slow, weightUs: Math.max(slow.weightUs, backlog.weightUs) };
+}
+
+/** Only with evidence: the checkpoint has just moved, or every span has what it needs to move it. */
+function ofCatchingUp(id: ChangefeedId, owner: ProcessId, { hasPendingDdl }: OwnerWaits, at: Present): Found {
+  const { checkpoint = TS_ZERO, movedAt = 0 } = at.run.watch.positions.changefeeds.get(id) ?? {};
+  const spans = captures(at.world, id).flatMap((each) =>
+    each.health === 'up' ? captureWaits(each.id, id, at).spans : [],
+  );
+  const isMoving =
+    at.world.now - movedAt < lateUsOf(id, at) ||
+    (spans.length > 0 && spans.every(({ resolved }) => resolved > checkpoint));
+  return isMoving ? work([hasPendingDdl ? 'cause.ddl-queue' : 'cause.catching-up'], [owner]) : null;
+}

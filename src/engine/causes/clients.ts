@@ -1,0 +1,132 @@
+import type { Cause } from '../../model/cause.ts';
+import type { RegionId } from '../../model/ids.ts';
+import type { GapCause, Service } from '../../model/outcome.ts';
+import { silentAfterUs } from '../../model/read-rows.ts';
+import type { Process } from '../../sim/process.ts';
+import { readerActor } from '../reads/readers.ts';
+import { isRecovering } from '../recovery/failover.ts';
+import { clientActor, clientProcesses } from '../servers/clients.ts';
+import { ofAwaited } from './awaited.ts';
+import { causeOf, finding, heaviest, ifStopOr, isStop, WEIGHT_US, work } from './finding.ts';
+import type { Finding, Found } from './finding.ts';
+import { ofProcess } from './obstacles.ts';
+import { ofPd } from './pd.ts';
+import type { Present } from './present.ts';
+import { ofWriting, regionLeadership } from './region.ts';
+
+/** Only the oldest requests decide what is said, and an overloaded client has thousands. */
+const REQUESTS_MAX = 32;
+
+/** Why writes wait, with the Regions that share each cause. A Region that has stopped counts whether or not anybody writes to it. */
+export function writeWaits(at: Present): Service['waits'] {
+  const { service } = at.run.watch;
+  const { moving } = service;
+  if (moving !== null) return [{ regions: [], cause: causeOf(ofMoving(moving.cause, at), moving.from) }];
+  const clients = clientProcesses(at.world).filter((process) => service.counts(process));
+  const waits = new Map<string, { regions: Set<RegionId>; cause: Cause }>();
+  for (const [region, cause] of [
+    ...stoppedRegions(at),
+    ...clients.flatMap((client) => lateWrites(client, at)),
+  ]) {
+    const key = `${cause.says.join()} ${cause.end} ${region === null}`;
+    const wait = waits.get(key) ?? { regions: new Set(), cause };
+    waits.set(key, wait);
+    if (region !== null) wait.regions.add(region);
+  }
+  return [...waits.values()].map(({ regions, cause }) => ({
+    regions: [...regions].sort((a, b) => a - b),
+    cause,
+  }));
+}
+
+function ofMoving(why: GapCause, { run, world }: Present): Finding {
+  if (why === 'switchover') return finding(['cause.switchover'], []);
+  return finding(['cause.disaster'], [], {
+    end: isRecovering(run.conductor.failover, world) ? 'step' : 'recovery',
+  });
+}
+
+type Waiting = readonly [region: RegionId | null, cause: Cause];
+
+function stoppedRegions(at: Present): Waiting[] {
+  const { service } = at.run.watch;
+  if (!service.isServedUpstream || (!at.isDisturbed && service.outages.gaps.length === 0)) return [];
+  const stoppedAt = new Map(
+    service.outages.gaps.flatMap(({ regions, from }) => regions.map((id) => [id, from] as const)),
+  );
+  return [...at.regions('upstream').all()].flatMap(({ region }): Waiting[] => {
+    const since = stoppedAt.get(region.id);
+    const { leader, lost } = regionLeadership(region, at);
+    const found = leader !== null && since !== undefined ? ofWriting(leader, region, at) : lost;
+    // The list of outages is only as new as its last sample.
+    return ifStopOr(since !== undefined, found) === null
+      ? []
+      : [[region.id, causeOf(found, since ?? at.world.now)]];
+  });
+}
+
+function lateWrites(client: Process, at: Present): Waiting[] {
+  const { world, run } = at;
+  const stopped = ofProcess(client.id, at);
+  if (stopped !== null) return clientActor(client).hasWorkLeft ? [[null, causeOf(stopped, world.now)]] : [];
+  return slowRequests(client, at).flatMap(({ request, since, found }): Waiting[] => {
+    const isHindered =
+      world.now - since > silentAfterUs(run.watch.patience.waitsUs) &&
+      (found?.weightUs ?? 0) > WEIGHT_US.work;
+    // Transactions wait for each other's locks in a healthy cluster too.
+    if (!isStop(found) && !isHindered && !run.watch.service.isUnserved(request, world.now)) return [];
+    const [first] = found?.chain ?? [];
+    const locked = first?.[0] === 'via.lock' ? first[2] : null;
+    return [[first?.[0] === 'via.region' ? first[1] : locked, causeOf(found, since)]];
+  });
+}
+
+/** The requests of a client that have taken longer than distance explains, the oldest first. */
+export function slowRequests(client: Process, at: Present) {
+  const actor = clientActor(client);
+  const lateAt = at.world.now - at.run.watch.patience.waitsUs;
+  return actor
+    .busyThreads()
+    .filter(({ slot }) => slot.invokedAtUs < lateAt)
+    .sort((a, b) => a.slot.invokedAtUs - b.slot.invokedAtUs)
+    .slice(0, REQUESTS_MAX)
+    .map(({ slot, workload }) => {
+      const awaited = actor.awaited(slot);
+      const isMoving =
+        awaited.length > 0 && awaited.every((each) => 'sentAt' in each && each.sentAt >= lateAt);
+      const found =
+        ofAwaited(client.id, awaited, at) ??
+        (isMoving ? work(['cause.retrying', client.id], [client.id]) : null);
+      return { request: slot.request, since: slot.invokedAtUs, isOfWorkload: workload !== null, found };
+    });
+}
+
+/** Why a reader gets no answer; null while it does, or wants none. */
+export function readerCause(reader: Process, at: Present): Cause | null {
+  const { world, run } = at;
+  const actor = readerActor(reader);
+  const stopped = ofProcess(reader.id, at);
+  if (stopped !== null) return actor.hasWorkLeft ? causeOf(stopped, world.now) : null;
+  const slow = slowRequests(reader, at);
+  const since = Math.min(
+    slow[0]?.since ?? world.now,
+    actor.hasWorkLeft ? (actor.tally.silentSinceUs ?? world.now) : world.now,
+  );
+  const found = heaviest(...slow.map((each) => each.found), ofLastRead(reader, at));
+  return isStop(found) || world.now - since > silentAfterUs(run.watch.patience.waitsUs)
+    ? causeOf(found, since)
+    : null;
+}
+
+/** A read that is turned down at once leaves no request to follow. */
+function ofLastRead(reader: Process, at: Present): Found {
+  const actor = readerActor(reader);
+  const failure = actor.recent.ended.at(-1)?.trouble ?? null;
+  if (failure === null || !actor.hasWorkLeft) return null;
+  const found = work(['cause.read-fails', failure], [reader.id]);
+  const needsPd = failure[0] === 'failure.safe-point-unknown' || failure[0] === 'failure.no-timestamp';
+  return heaviest(needsPd ? ofPd(reader.id, actor.pdMember, at) : null, {
+    ...found,
+    end: failure[0] === 'failure.gc-too-early' ? 'change' : 'retry',
+  });
+}

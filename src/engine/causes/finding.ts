@@ -1,0 +1,119 @@
+import { needsAction } from '../../model/cause.ts';
+import type { Cause, CauseEnd } from '../../model/cause.ts';
+import type { ProcessId } from '../../model/ids.ts';
+import { US_PER_MS } from '../../model/time.ts';
+import type { SimTime } from '../../model/time.ts';
+import type { CauseStatement, ChainLink } from '../../model/words/causes.ts';
+
+/** A candidate for a cause. */
+export interface Finding extends Omit<Cause, 'sinceMs' | 'endsAtMs'> {
+  /** About how much delay it explains. Of several on the path of a wait, the heaviest is the cause. */
+  readonly weightUs: number;
+  readonly since: SimTime | null;
+  readonly endsAt: SimTime | null;
+}
+
+export type Found = Finding | null;
+
+/**
+ * Nothing gets past a `stop`. A `step` of a recovery outweighs a link or disk that is only a little slow. `work` goes on in a healthy
+ * cluster too, so it explains a delay only where nothing else does.
+ */
+export const WEIGHT_US = { stop: Infinity, step: 600_000, work: 100_000 } as const;
+
+export function finding(
+  says: CauseStatement,
+  who: readonly ProcessId[],
+  rest: Partial<Finding> = {},
+): Finding {
+  return {
+    says,
+    who,
+    fault: null,
+    chain: [],
+    weightUs: WEIGHT_US.step,
+    since: null,
+    end: 'step',
+    endsAt: null,
+    ...rest,
+  };
+}
+
+export function work(says: CauseStatement, who: readonly ProcessId[]): Finding {
+  return finding(says, who, { weightUs: WEIGHT_US.work });
+}
+
+export function isStop(found: Found): boolean {
+  return found?.weightUs === WEIGHT_US.stop;
+}
+
+/** What only slows a path, or is a passing step, counts only where that path is late. */
+export function ifStopOr(isLate: boolean, found: Found): Found {
+  return isLate || isStop(found) ? found : null;
+}
+
+/** Of several things that are all needed. Among equals the first wins. */
+export function heaviest(...all: readonly Found[]): Found {
+  return all.reduce((best, each) => (isHeavier(each, best) ? each : best), null);
+}
+
+/** Of several things of which any one would do. */
+export function lightest(all: readonly Found[]): Found {
+  return all.reduce((best, each) => (isHeavier(best, each) ? each : best), all[0] ?? null);
+}
+
+/** Of two stops, the one that needs a person outlasts the other. */
+function isHeavier(a: Found, b: Found): boolean {
+  if (a === null || b === null) return a !== null;
+  return a.weightUs > b.weightUs || (a.weightUs === b.weightUs && needsAction(a) && !needsAction(b));
+}
+
+/** What holds a majority back: the obstacle of the slowest member that it cannot do without. */
+export function ofMajority<M>(
+  members: readonly M[],
+  obstacleOf: (member: M) => Found,
+  isEnough: (some: readonly M[]) => boolean,
+): Found {
+  const all = members.map((member) => ({ member, found: obstacleOf(member) }));
+  const noWorseThan = (limit: Found) =>
+    all.filter(({ found }) => !isHeavier(found, limit)).map(({ member }) => member);
+  const obstacles = all.map(({ found }) => found);
+  return withOthers(lightest(obstacles.filter((each) => isEnough(noWorseThan(each)))), obstacles);
+}
+
+/** Names all processes that are down, or all that are paused, where the return of any one would help. */
+export function withOthers(found: Found, all: readonly Found[]): Found {
+  const kind = found?.says[0];
+  if (found === null || (kind !== 'cause.down' && kind !== 'cause.paused')) return found;
+  const alike = all.flatMap((each) => (each?.says[0] === kind ? [each] : []));
+  const who = [...new Set(alike.flatMap((each) => each.who))].sort();
+  return {
+    ...found,
+    who,
+    says: [kind, who.join(', ')],
+    since: Math.max(...alike.map(({ since }) => since ?? 0)),
+  };
+}
+
+export function via(link: ChainLink, found: Found): Found {
+  return found && { ...found, chain: [link, ...found.chain] };
+}
+
+/** The cluster gets around a stop by itself. */
+export function endedBy(end: CauseEnd, found: Found, endsAt: SimTime | null = null): Found {
+  return found !== null && isStop(found) ? { ...found, end, endsAt } : found;
+}
+
+export function causeOf(found: Found, waitsSince: SimTime): Cause {
+  const { says, who, fault, since, end, endsAt, chain } =
+    found ?? finding(['cause.unknown'], [], { end: 'unknown' });
+  return {
+    says,
+    who,
+    fault,
+    sinceMs: (since ?? waitsSince) / US_PER_MS,
+    end,
+    endsAtMs: endsAt === null ? null : endsAt / US_PER_MS,
+    chain,
+  };
+}

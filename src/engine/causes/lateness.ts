@@ -1,0 +1,36 @@
+import { DEFAULT_SINK, parseSinkUri } from '../../model/sink-uri.ts';
+import { waitsUsOf } from '../../scenario/document/distances.ts';
+import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import { rawDelaysUs } from '../../scenario/document/raw-delays.ts';
+import type { ChangefeedSpec } from '../../systems/ticdc/msg.ts';
+
+/** What counts as late. Each bound is the most that a healthy cluster with these timers and distances takes. */
+
+/**
+ * A resolved ts is published once a round, may miss one in a split or a transfer, and waits for a majority and for the writes in flight.
+ * Raw writes take their timestamps from a batch, which is older than PD's clock.
+ */
+export function regionLateUs(scenario: ScenarioDoc): number {
+  return rawDelaysUs(scenario).cachedUs + 2 * scenario.config.cdc.minTsIntervalUs + 2 * waitsUsOf(scenario);
+}
+
+/** A capture keeps a safe distance below what its Regions have resolved. */
+export function spanLateUs(scenario: ScenarioDoc): number {
+  return regionLateUs(scenario) + rawDelaysUs(scenario).safeIntervalUs;
+}
+
+/** Resolved rows then wait for each tick on their way, and each barrier takes a round trip through the owner. */
+export function checkpointLateUs(scenario: ScenarioDoc, spec: ChangefeedSpec | null): number {
+  const { ownerTickUs, processorTickUs, heartbeatUs, sorterFlushUs, sinkTickUs } = scenario.config.ticdc;
+  const reportUs = ownerTickUs + Math.max(ownerTickUs, heartbeatUs) + processorTickUs;
+  const writeUs = sorterFlushUs + sinkTickUs + waitsUsOf(scenario);
+  const sink = parseSinkUri(spec?.sink ?? DEFAULT_SINK);
+  const delays = [
+    spanLateUs(scenario) + writeUs + reportUs,
+    scenario.cluster.tables === undefined ? 0 : reportUs,
+    sink.ok && sink.value.kind === 's3' ? sink.value.flushIntervalUs : 0,
+    spec?.redo === undefined ? 0 : spec.redo.flushUs + spec.redo.metaFlushUs + 2 * reportUs,
+    spec?.syncpointIntervalUs === undefined ? 0 : writeUs + 2 * reportUs,
+  ];
+  return delays.reduce((sum, us) => sum + us);
+}

@@ -1,0 +1,136 @@
+import { regionTag } from '../../model/effect.ts';
+import type { Effect } from '../../model/effect.ts';
+import type { ProcessId, RegionId } from '../../model/ids.ts';
+import type { SimTime } from '../../model/time.ts';
+import type { CauseStatement } from '../../model/words/causes.ts';
+import { matches } from '../../sim/condition.ts';
+import { hasDisk } from '../servers/stores.ts';
+import { finding, heaviest, isStop, WEIGHT_US, work } from './finding.ts';
+import type { Finding, Found } from './finding.ts';
+import type { Present } from './present.ts';
+
+/** What is wrong with one process, link, disk or worker; null if nothing is. */
+
+/** A request or a round of Raft meets a slow link or disk about this often. */
+const PASSES = 4;
+/** A loss breaks a connection, and what follows is a backoff: 5 % of messages weigh as much as a second. */
+const LOSS_US_PER_PPM = 20;
+/** Less than this makes nothing late. */
+const SLOW_MIN_US = 5_000;
+
+export function ofProcess(id: ProcessId, { world, run }: Present): Found {
+  const process = world.process(id);
+  const { health, stoppedAt, cluster } = process;
+  if (health === 'up') return null;
+  const isGone = !hasDisk(process) || (run.conductor.lost && cluster === 'upstream');
+  const wayBack = health === 'down' ? 'restart' : 'resume';
+  return finding([`cause.${health}`, id], [id], {
+    weightUs: WEIGHT_US.stop,
+    since: stoppedAt,
+    end: isGone ? 'recovery' : wayBack,
+  });
+}
+
+/** What keeps `from` from getting an answer of `to`. */
+export function between(from: ProcessId, to: ProcessId, at: Present): Found {
+  if (from === to) return ofProcess(to, at);
+  return at.once(
+    `${from}>${to}`,
+    () => ofProcess(to, at) ?? heaviest(ofLink(from, to, at), ofLink(to, from, at)),
+  );
+}
+
+/** One direction. */
+export function ofLink(from: ProcessId, to: ProcessId, at: Present): Found {
+  const [sender, receiver] = [at.world.process(from), at.world.process(to)];
+  const broken = ofFaults([from, to], at, (effect, fault) => {
+    if (
+      !('from' in effect) ||
+      !matches(effect.from, from, sender.zone) ||
+      !matches(effect.to, to, receiver.zone)
+    )
+      return null;
+    if (effect.type === 'link-slow')
+      return [['cause.link-slow', from, to, effect.addUs], PASSES * effect.addUs];
+    if (effect.type === 'link-lossy')
+      return [['cause.link-lossy', from, to], LOSS_US_PER_PPM * effect.lossPpm];
+    const says = at.run.conductor.faults.find(({ id }) => id === fault)?.says;
+    if (says?.[0] !== 'fault.zone-cut-off') return [['cause.link-cut', from, to], WEIGHT_US.stop];
+    return [['cause.zone-cut-off', says[1], sender.zone === says[1] ? from : to], WEIGHT_US.stop];
+  });
+  if (broken?.says[0] === 'cause.zone-cut-off') return { ...broken, who: [broken.says[2]] };
+  const { dead = false, lastDueAt = 0 } = sender.out.get(to) ?? {};
+  const isDelayed = lastDueAt - at.world.now > at.run.watch.patience.waitsUs;
+  if (!dead || broken?.says[0] === 'cause.link-lossy')
+    return broken ?? (isDelayed ? work(['cause.in-transit', from, to], [from, to]) : null);
+  // A connection stays dead after its link is back, until a keepalive fails.
+  return heaviest(
+    broken,
+    finding(['cause.connection', from, to], [from, to], { weightUs: WEIGHT_US.stop, end: 'timeout' }),
+  );
+}
+
+export function ofDisk(process: ProcessId, at: Present): Found {
+  return ofFaults([process], at, (effect) => {
+    if (effect.type === 'disk-stalled' && effect.process === process)
+      return [['cause.disk-stalled', process], WEIGHT_US.stop];
+    if (effect.type !== 'disk-slow' || effect.process !== process) return null;
+    return [['cause.disk-slow', process, effect.addUs], PASSES * effect.addUs];
+  });
+}
+
+/** A worker of a store, for the work of one Region; 0 for work of none. Where it only waits for a sick disk, the disk is named. */
+export function ofWorker(process: ProcessId, lane: string, region: RegionId, at: Present): Found {
+  const found = ofFaults([process], at, (effect) => {
+    if (!('lane' in effect) || effect.process !== process || effect.lane !== lane) return null;
+    if (effect.type === 'lane-slow')
+      return [['cause.disk-slow', process, effect.addUs], PASSES * effect.addUs];
+    const isMeant = effect.tag === undefined || effect.tag === regionTag(region);
+    return isMeant ? [['cause.worker-stalled', process, lane], WEIGHT_US.stop] : null;
+  });
+  const disk = found && ofDisk(process, at);
+  return disk?.fault === found?.fault ? disk : found;
+}
+
+export function ofClock(process: ProcessId, at: Present): Found {
+  const offsetUs = Math.abs(at.world.conditions.clockOffsetUs(process, at.world.now));
+  // Timestamps go on from wherever the clock is, so its error explains a delay only where no step does.
+  const weightUs = Math.min(offsetUs, 2 * WEIGHT_US.work);
+  return ofFaults([process], at, (effect) =>
+    effect.type === 'clock-skew' && effect.process === process ? [['cause.clock', process], weightUs] : null,
+  );
+}
+
+/** A target has answered with this error. Without a fault behind it, the next try may succeed. */
+export function ofRefusal(server: ProcessId, error: string, retryAt: SimTime | null, at: Present): Finding {
+  const says: CauseStatement = ['cause.refused', server, error];
+  const lasting = ofFaults([server], at, (effect) => {
+    if (effect.type !== 'writes-refused' || effect.process !== server) return null;
+    return [says, effect.percent === 100 ? WEIGHT_US.stop : 2 * WEIGHT_US.step];
+  });
+  if (lasting !== null && isStop(lasting)) return lasting;
+  return { ...(lasting ?? finding(says, [server])), end: 'retry', endsAt: retryAt };
+}
+
+function ofFaults(
+  who: readonly ProcessId[],
+  { world }: Present,
+  judge: (effect: Effect, fault: string) => readonly [says: CauseStatement, weightUs: number] | null,
+): Found {
+  let found: Found = null;
+  for (const { id, since, effects } of world.conditions.active)
+    for (const effect of effects) {
+      const [says, weightUs = 0] = judge(effect, id) ?? [];
+      if (says !== undefined && weightUs >= PASSES * SLOW_MIN_US)
+        found = heaviest(
+          found,
+          finding(says, who, {
+            fault: id,
+            since,
+            weightUs,
+            end: weightUs === WEIGHT_US.stop ? 'heal' : 'heal-delay',
+          }),
+        );
+    }
+  return found;
+}

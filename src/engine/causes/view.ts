@@ -1,0 +1,84 @@
+import type { Cause } from '../../model/cause.ts';
+import type { SimTime } from '../../model/time.ts';
+import type { DeliveryReason } from '../../model/words/outcome.ts';
+import type { ViewHeld } from '../../model/words/streaming.ts';
+import type { ViewPosition } from '../streaming/index.ts';
+import { ofServer } from './awaited.ts';
+import { ownership } from './captures.ts';
+import { ofChangefeed } from './changefeed.ts';
+import { causeOf, finding, heaviest, via, work } from './finding.ts';
+import type { Found } from './finding.ts';
+import { between, ofDisk, ofProcess } from './obstacles.ts';
+import type { Present } from './present.ts';
+
+/** Why a view is late; null if it is not. `engine/streaming/` follows its barriers from view to view, and this goes on from the last link. */
+export function viewCause(view: ViewPosition, at: Present): Cause | null {
+  const chain = view.heldBy();
+  const last = chain.at(-1);
+  if (last === undefined) return null;
+  const found = ofLastLink(last, view, at);
+  const links = last[0] === 'late.down' || last[0] === 'late.paused' ? chain.slice(0, -1) : chain;
+  const cause = causeOf(found, at.world.now - (view.ageUs ?? 0));
+  return { ...cause, chain: [...links, ...cause.chain] };
+}
+
+/** Nothing will reach the view until somebody changes it or its changefeed. */
+export function stoppedViewCause(reason: DeliveryReason, since: SimTime): Cause {
+  return causeOf(finding(['cause.view-stopped', reason], [], { end: 'change' }), since);
+}
+
+function ofLastLink(last: ViewHeld, view: ViewPosition, at: Present): Found {
+  const { meta, storage } = view.servers;
+  const orPath = (found: Found) => heaviest(ofPath(view, at), found);
+  switch (last[0]) {
+    case 'late.down':
+    case 'late.paused':
+      return ofProcess(last[1], at);
+    case 'late.storage':
+      return heaviest(ofServer(last[1], storage, at), orPath(work(['cause.view-checkpoint'], [storage])));
+    case 'late.commit':
+      return heaviest(ofDisk(meta, at), work(['cause.view-checkpoint'], [meta]));
+    case 'late.network':
+      return orPath(between(meta, last[1], at));
+    case 'late.busy':
+      return finding(['cause.view-slow', last[1], last[2]], [last[2]]);
+    case 'late.restart':
+      return orPath(
+        finding(['cause.view-restarting', last[1], last[2]], [meta], { since: at.world.now - last[3] }),
+      );
+    case 'late.feed':
+      return heaviest(work(['cause.view-checkpoint'], [meta]), ofSource(view, at));
+    case 'late.next':
+      return orPath(work(['cause.view-checkpoint'], [meta]));
+    case 'late.never':
+      return finding(['cause.view-slow', last[1], view.process], [view.process], { end: 'change' });
+    case 'late.snapshot':
+    case 'late.topic':
+    case 'late.log':
+      return orPath(finding(['cause.view-backfill', last[1]], [view.process]));
+    default:
+      return null;
+  }
+}
+
+/** A barrier goes from meta through the nodes of the view's graph to storage, and its commit to the frontend. */
+function ofPath({ servers: { meta, frontend, storage }, channels }: ViewPosition, at: Present): Found {
+  const links = channels().flatMap(([from, to]) => [
+    between(meta, to, at),
+    between(to, from, at),
+    ofServer(to, storage, at),
+  ]);
+  return heaviest(...links, ofDisk(meta, at), between(meta, frontend, at));
+}
+
+/** Watermarks go from the changefeed's owner through the broker to the nodes that read its topic. */
+function ofSource(view: ViewPosition, at: Present): Found {
+  const {
+    changefeed,
+    servers: { broker },
+  } = view;
+  if (at.run.conductor.lost) return finding(['cause.disaster'], [], { end: 'recovery' });
+  const { owner } = ownership(changefeed, at);
+  const sending = heaviest(ofChangefeed(changefeed, at), owner === null ? null : ofServer(owner, broker, at));
+  return heaviest(via(['via.changefeed', changefeed], sending), ofPath(view, at));
+}

@@ -1,0 +1,88 @@
+import type { Cause } from '../../model/cause.ts';
+import type { CaptureRow, ChangefeedRow, Frame, RegionRow } from '../../model/frame.ts';
+import type { ChangefeedId } from '../../model/ids.ts';
+import type { Delivery } from '../../model/outcome.ts';
+import type { StreamRow } from '../../model/streaming/rows.ts';
+import { physicalMs } from '../../model/ts.ts';
+import { lateUsOf } from '../causes/changefeed.ts';
+import { causeOf, isStop } from '../causes/finding.ts';
+import { regionLateUs, spanLateUs } from '../causes/lateness.ts';
+import { ofPdItself } from '../causes/pd.ts';
+import type { Present } from '../causes/present.ts';
+import { regionLeadership } from '../causes/region.ts';
+import { ofResolvedTs } from '../causes/resolved-ts.ts';
+
+/** Marks what is late in the rows of a frame, so that no picture needs a threshold of its own. */
+
+/** The page draws few Lines, and a dead store can make thousands of Regions late. */
+const CAUSES_MAX = 32;
+
+/** A Region that nobody has subscribed has no resolved ts. It is late if the changefeed that covers it waits. */
+export function markRegions(
+  rows: readonly RegionRow[],
+  coveringCause: (row: RegionRow) => Cause | null,
+  at: Present,
+): RegionRow[] {
+  const lateUs = regionLateUs(at.run.scenario);
+  let explained = 0;
+  return rows.map((row) => {
+    const isSubscribed = physicalMs(row.resolvedTs) > 0;
+    if (row.cluster !== 'upstream' || (isSubscribed && at.ageUs(row.resolvedTs) <= lateUs)) return row;
+    const covering = coveringCause(row);
+    if (covering === null) return row;
+    const region = explained++ < CAUSES_MAX ? at.regions('upstream').byId(row.id)?.region : undefined;
+    if (region === undefined) return { ...row, isLate: true };
+    const { leader, lost } = regionLeadership(region, at);
+    if (leader !== null && !isSubscribed) return { ...row, isLate: true, cause: covering };
+    const found = leader === null ? lost : ofResolvedTs(leader, region, at);
+    return { ...row, isLate: true, cause: causeOf(found, at.world.now - at.ageUs(row.resolvedTs)) };
+  });
+}
+
+export function markChangefeeds(
+  rows: readonly ChangefeedRow[],
+  waiting: ReadonlyMap<ChangefeedId, Cause>,
+  at: Present,
+): ChangefeedRow[] {
+  return rows.map((row) => {
+    if (!waiting.has(row.id)) return row;
+    return {
+      ...row,
+      spans: row.spans.map((span) => marked(span, at.ageUs(span.checkpointTs) > lateUsOf(row.id, at))),
+    };
+  });
+}
+
+export function markCaptures(
+  rows: readonly CaptureRow[],
+  waiting: ReadonlyMap<ChangefeedId, Cause>,
+  at: Present,
+): CaptureRow[] {
+  const lateUs = spanLateUs(at.run.scenario);
+  return rows.map((row) => ({
+    ...row,
+    spans: row.spans.map((span) =>
+      marked(span, waiting.has(span.changefeed) && at.ageUs(span.resolvedTs) > lateUs),
+    ),
+  }));
+}
+
+export function markViews(streams: readonly StreamRow[], delivery: readonly Delivery[]): StreamRow[] {
+  return streams.map((stream) => ({
+    ...stream,
+    views: stream.views.map((view) => {
+      const ids = [view.name, `${stream.id}/${view.name}`];
+      const cause = delivery.find(({ kind, id }) => kind === 'view' && ids.includes(id))?.cause ?? null;
+      return cause === null ? view : { ...view, cause };
+    }),
+  }));
+}
+
+export function markPd(at: Present): Pick<Frame, 'pdCause'> {
+  const found = at.isDisturbed ? ofPdItself(at) : null;
+  return isStop(found) ? { pdCause: causeOf(found, at.world.now) } : {};
+}
+
+function marked<Row>(row: Row, isLate: boolean): Row {
+  return isLate ? { ...row, isLate } : row;
+}

@@ -1,0 +1,39 @@
+import type { ProcessId } from '../../model/ids.ts';
+import { isReader } from '../../model/reads.ts';
+import type { SimTime } from '../../model/time.ts';
+import type { TraceEvent } from '../../model/trace.ts';
+import type { World } from '../../sim/world.ts';
+import { clientActor } from '../servers/clients.ts';
+
+/** A time in which a reader with work left was down or paused. It sends nothing then, so its own tally cannot show the gap. */
+export interface ReaderStop {
+  readonly process: ProcessId;
+  readonly from: SimTime;
+  /** Null while it lasts. */
+  readonly until: SimTime | null;
+}
+
+export function stopsAfter(
+  stops: readonly ReaderStop[],
+  event: TraceEvent,
+  world: World,
+): readonly ReaderStop[] {
+  switch (event.kind) {
+    case 'process.crashed':
+    case 'process.paused': {
+      const { process } = event;
+      const isNew =
+        isReader(process) && !stops.some((each) => each.process === process && each.until === null);
+      return isNew && clientActor(world.process(process)).hasWorkLeft
+        ? [...stops, { process, from: world.now, until: null }]
+        : stops;
+    }
+    case 'process.started':
+    case 'process.resumed':
+      return stops.map((each) =>
+        each.process === event.process ? { ...each, until: each.until ?? world.now } : each,
+      );
+    default:
+      return stops;
+  }
+}

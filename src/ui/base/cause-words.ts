@@ -1,0 +1,20 @@
+import { nameOfSpan } from '../../model/catalogue.ts';
+import type { Cause } from '../../model/cause.ts';
+import type { Frame } from '../../model/frame.ts';
+import { withStageNames } from '../../model/log.ts';
+import type { Statement } from '../../model/words/index.ts';
+import { tell } from '../strings/index.ts';
+import { withZoneNames } from './zone-name.ts';
+
+/** A statement about a cause, with servers and zones named as on the stage. */
+export function tellOnStage(says: Statement, frame: Pick<Frame, 'azs' | 'tables'>): string {
+  const table = says[0] === 'via.span' ? nameOfSpan(frame.tables?.catalogue, says[1]) : null;
+  const named: Statement = says[0] === 'via.span' && table !== null ? [says[0], table, says[2]] : says;
+  return withZoneNames(withStageNames(tell(named)), frame);
+}
+
+/** A view's chain within its cluster, and a root that lies outside the views. Any other root would repeat the last link. */
+export function viewChain({ chain, says }: Cause): readonly Statement[] {
+  const own = chain.filter(([kind]) => kind.startsWith('late.'));
+  return own.length > 0 && says[0].startsWith('cause.view-') ? own : [...own, says];
+}

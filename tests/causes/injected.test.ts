@@ -1,0 +1,74 @@
+import { afterAll, describe, expect, test } from 'vitest';
+import { waitsOf } from '../../src/model/cause.ts';
+import { partOf } from '../matrix.ts';
+import { fault, harmsOf, SETUP_IDS, stop } from './cases.ts';
+import { wrongIn } from './judge.ts';
+import { framesOf } from './play.ts';
+
+const CASES = SETUP_IDS.flatMap((setup) => harmsOf(setup).map((harm) => ({ setup, harm })));
+
+describe.each([
+  ['watchable', 5],
+  ['real', 11],
+] as const)('on %s timers', (timers, nth) => {
+  const samples = { known: 0, unknown: 0 };
+
+  test.each(SETUP_IDS)('nothing is late in a healthy run: %s', (setup) => {
+    const frames = framesOf(setup, timers, []);
+    expect(frames.flatMap(({ outcome }) => waitsOf(outcome))).toEqual([]);
+    expect(
+      frames.flatMap(({ reads }) => reads?.replicas ?? []).filter(({ cause }) => cause !== null),
+    ).toEqual([]);
+    expect(frames.at(-1)?.outcome.service.answered).toBeGreaterThan(50);
+  });
+
+  test.each(partOf(CASES, nth).map(({ setup, harm }) => [setup, harm.action, harm] as const))(
+    'the cause is the harm or its recovery: %s, %s',
+    (setup, _, harm) => {
+      const frames = framesOf(setup, timers, [harm]);
+      expect(wrongIn(frames, timers, [harm])).toEqual([]);
+      for (const { cause } of frames.flatMap(({ outcome }) => waitsOf(outcome)))
+        samples[cause.end === 'unknown' ? 'unknown' : 'known']++;
+    },
+  );
+
+  afterAll(() => {
+    if (19 * samples.unknown > samples.known)
+      throw new Error(`more than one cause of twenty is not known: ${JSON.stringify(samples)}`);
+  });
+});
+
+describe('with two harms', () => {
+  test.each([
+    ['raw', stop('kill', 'capture-b'), stop('kill', 'pd-3')],
+    ['raw', stop('kill', 'r-store-101'), fault('stall-disk process=store-3')],
+    ['raw', stop('kill', 'store-2'), fault('slow-link from=az:az-1 to=az:az-3 addUs=10ms')],
+    ['raw', fault('stall-lane process=store-1 lane=cdc'), fault('cut-link from=store-2 to=store-3', 'g')],
+    ['raw', stop('pause', 'pd-1'), fault('clock-skew process=store-1 offsetUs=5s')],
+    ['tables', stop('kill', 'mysql-1'), fault('cut-link from=client-1 to=capture-a')],
+    [
+      'tables',
+      fault('slow-disk process=mysql-1 addUs=800ms'),
+      fault('stall-lane process=store-1 lane=scan', 'g'),
+    ],
+    ['views', stop('pause', 'mv-s3'), stop('kill', 'consumer-bank')],
+    ['readers', stop('kill', 'store-3'), stop('pause', 'pd-2')],
+  ] as const)('the harmless one is not blamed: %s, case %#', (setup, harm, harmless) => {
+    const frames = framesOf(setup, 'watchable', [harm, harmless]);
+    expect(wrongIn(frames, 'watchable', [harm])).toEqual([]);
+    expect(wrongIn(frames, 'watchable', [harmless]).join()).toContain('names a bystander');
+  });
+
+  test.each([
+    ['raw', stop('kill', 'capture-a'), stop('kill', 'capture-b')],
+    ['raw', stop('kill', 'store-1'), stop('pause', 'store-2')],
+    ['raw', stop('kill', 'pd-1'), stop('kill', 'pd-2')],
+    ['raw', stop('kill', 'store-1'), fault('stall-disk process=store-2')],
+    ['raw', stop('kill', 'store-1'), fault('stall-lane process=store-2 lane=check-leader')],
+    ['raw', stop('kill', 'capture-b'), fault('stall-lane process=store-3 lane=scan')],
+    ['tables', stop('kill', 'capture-a'), fault('target-error process=mysql-1')],
+    ['views', stop('kill', 'store-1'), stop('kill', 'kafka-1')],
+  ] as const)('one that matters is named: %s, case %#', (setup, ...harms) => {
+    expect(wrongIn(framesOf(setup, 'watchable', harms), 'watchable', harms)).toEqual([]);
+  });
+});

@@ -1,0 +1,34 @@
+import { changed } from '../../src/engine/outcome/testing.ts';
+import { engineOf } from '../../src/engine/testing.ts';
+import { waitsOf } from '../../src/model/cause.ts';
+import type { Frame } from '../../src/model/frame.ts';
+import { US_PER_MS } from '../../src/model/time.ts';
+import type { Timers } from '../../src/model/timers.ts';
+import { scenarioOf } from './cases.ts';
+import type { Harm, SetupId } from './cases.ts';
+
+/** In ms. A harm lasts long enough for every timer that gets around it to run out. The steps are no multiples of any tick. */
+export const SCHEDULES = {
+  watchable: { harmAt: 4_030, repairAt: 13_030, step: 130, calm: 1_500, endAt: 90_000 },
+  real: { harmAt: 12_030, repairAt: 57_030, step: 730, calm: 5_000, endAt: 240_000 },
+} as const satisfies Record<Timers, unknown>;
+
+/** The frames of a run in which these harms are done and repaired, until nothing has waited for a while. */
+export function framesOf(setup: SetupId, timers: Timers, harms: readonly Harm[]): Frame[] {
+  const { harmAt, repairAt, step, calm, endAt } = SCHEDULES[timers];
+  const script = [
+    ...harms.map(({ action }) => `${harmAt}ms ${action}`),
+    ...harms.map(({ repair }) => `${repairAt}ms ${repair}`),
+  ];
+  const engine = engineOf(changed(scenarioOf(setup, timers), script), false);
+  const frames: Frame[] = [];
+  let waitedAt: number = repairAt;
+  for (let at = step + (harms.length > 0 ? harmAt : 0); at < Math.min(endAt, waitedAt + calm); at += step) {
+    engine.advance(at * US_PER_MS);
+    const frame = engine.frame();
+    frames.push(frame);
+    if (waitsOf(frame.outcome).length > 0) waitedAt = Math.max(waitedAt, at);
+  }
+  if (engine.refusals.length > 0) throw new Error(`refused: ${JSON.stringify(engine.refusals)}`);
+  return frames;
+}
