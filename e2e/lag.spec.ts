@@ -24,7 +24,7 @@ test('a lag is followed from a calm checkpoint down to the person’s own action
 
   expect(await act(page, 'fault id=cut fault=partition-az az=az-1')).toBe('');
   await seek(page, '4.5s');
-  await expect(blame).toContainText('Zone 1 is cut off, and the owner capture is in it.');
+  await expect(blame).toContainText('waits for a lease to run out: capture A is cut off in zone 1.');
   expect((await axeOn(page).include('[data-blame]').analyze()).violations).toEqual([]);
   await blame.getByRole('button', { name: /^capture [AB]/ }).click();
   await expect(page.locator('.stage-capture[aria-pressed=true]')).toHaveCount(1);
@@ -39,9 +39,25 @@ test('the chain reaches into the store, and a slow link is shown and not blamed'
   await askWhy(page);
   expect(await act(page, 'fault id=slow fault=slow-link from=az:az-1 to=az:az-3')).toBe('');
   await seek(page, '7.5s');
-  await expect(blame).toContainText('What holds the checkpoint: the apply worker of store 2 stalls');
-  await expect(blame.getByRole('button', { name: /^memory lock/ })).toBeVisible();
+  await expect(blame).toContainText('waits for a repair: the apply worker of store 2 is stalled');
+  await expect(blame.getByRole('button', { name: /^the lock of/ })).toBeVisible();
   await expect(blame.getByRole('button', { name: /^the story’s action at 5/ })).toBeVisible();
   const servers = await openTool(page, 'Servers');
   await expect(servers.getByRole('button', { name: /^link .*slow/ })).toBeAttached();
 });
+
+for (const [process, root] of [
+  ['capture-b', 'capture B is down'],
+  ['pd-1', 'pd-1 is down'],
+  ['r-store-101', 'r-store-101 is down'],
+] as const)
+  test(`badge, bar and inspector agree after ${process} is killed`, async ({ page }) => {
+    await openAt(page, 'first-light', '3s');
+    expect(await act(page, `kill process=${process}`)).toBe('');
+    await seek(page, '4s');
+    await expect(page.locator('#tab-checks')).toHaveText('A changefeed waits');
+    await expect(page.locator('#tab-checks')).toHaveAttribute('data-result', 'ok');
+    await expect(page.locator('.stage-target')).toContainText(`behind, because ${root}`);
+    await askWhy(page);
+    await expect(page.locator('[data-blame]')).toContainText(`${root} (since 3.0 s`);
+  });

@@ -1,10 +1,13 @@
+import { haveSameRoot, tellWait, waitsOf } from '../model/cause.ts';
+import type { Wait } from '../model/cause.ts';
 import type { Delivery, Effect, Gap, Outcome } from '../model/outcome.ts';
 import { isStuck, lengthMs, PAIRS } from '../model/outcome.ts';
 import { readerClause, regionsOf } from '../model/tell-outcome.ts';
 import { counted, grouped, span } from '../model/words/amounts.ts';
+import type { WaitStatement } from '../model/words/causes.ts';
 import { english } from '../model/words/index.ts';
 import { regionsNamed } from '../model/words/outcome.ts';
-import { put } from '../model/words/statement.ts';
+import { put, putChain } from '../model/words/statement.ts';
 import { EXIT_FAILED, EXIT_OK } from './command.ts';
 import { table } from './table.ts';
 

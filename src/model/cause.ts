@@ -78,5 +78,6 @@ export function waitsOf({ service, reads, delivery, notCarriedOut }: Outcome): W
 
 /** Who waits, why, and until what, as one sentence. It has no duration, so it does not change with every frame. */
 export function tellWait({ what, cause }: Wait): WaitStatement {
+  if (cause.end === 'step') return ['wait.while', what, cause.says];
   return ['wait.because', what, cause.says, [`end.${cause.end}`]];
 }

@@ -51,8 +51,8 @@ export interface Frame {
   /** The total number of messages in flight. `flights` may be capped. */
   readonly flightsTotal: number;
   readonly pd: readonly PdRow[];
-  /** Why the upstream PD serves nobody; absent while it does. */
-  readonly pdCause?: Cause;
+  /** Why the upstream PD serves nobody; null while it does. */
+  readonly pdCause: Cause | null;
   readonly etcd: EtcdRow | null;
   readonly captures: readonly CaptureRow[];
   readonly changefeeds: readonly ChangefeedRow[];

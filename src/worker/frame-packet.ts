@@ -66,6 +66,7 @@ export const TABLE_NAMES = Object.keys(TABLES) as readonly TableName[];
 /** Small things that are sent whole when something in them changed. */
 export const SINGLE_NAMES = [
   'outcome',
+  'pdCause',
   'etcd',
   'downstream',
   'reads',

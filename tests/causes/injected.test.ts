@@ -68,7 +68,8 @@ describe('with two harms', () => {
     ['raw', stop('kill', 'capture-b'), fault('stall-lane process=store-3 lane=scan')],
     ['tables', stop('kill', 'capture-a'), fault('target-error process=mysql-1')],
     ['views', stop('kill', 'store-1'), stop('kill', 'kafka-1')],
-  ] as const)('one that matters is named: %s, case %#', (setup, ...harms) => {
+  ] as const)('one that matters is named: %s, case %#', (setup, first, second) => {
+    const harms = [first, second];
     expect(wrongIn(framesOf(setup, 'watchable', harms), 'watchable', harms)).toEqual([]);
   });
 });

@@ -120,7 +120,7 @@ function misprinted(frame: Frame): string[] {
   const sentence = plainOf(presentTrouble(frame) ?? '');
   if (causes.length === 0) return sentence === '' ? [] : [`nothing waits, but: ${sentence}`];
   const isWhole =
-    causes.some(({ says }) => sentence.endsWith(`: ${tellOnStage(says, frame)}.`)) &&
+    causes.some(({ says }) => sentence.endsWith(` ${tellOnStage(says, frame)}.`)) &&
     !/undefined|(cause|end|via)\.\w/.test(sentence);
   return [
     ...(isWhole ? [] : [`the sentence is: ${sentence}`]),

@@ -51,10 +51,8 @@ test.each([
   ['split-behind-leader', 6.3],
 ] as const)('in %s the Line ends at the former leader', (id, seconds) => {
   const frame = frameOf(id, seconds);
-  expect(holdOf(frame, must(frame.regions[0], 'a Region'))).toMatchObject({
-    stores: [1],
-    names: expect.arrayContaining(['former leader']),
-  });
+  const cause = must(frame.outcome.delivery[0]?.cause, 'a cause');
+  expect(holdOf(frame, cause).ends).toContain('store-1');
 });
 
 test.each([

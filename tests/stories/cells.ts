@@ -1,5 +1,4 @@
 import type { Frame } from '../../src/model/frame.ts';
-import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { spokenMark } from '../../src/ui/causes/cell-mark.tsx';
 import { cellMarkOf, locksThatHold } from '../../src/ui/causes/cells.ts';
 

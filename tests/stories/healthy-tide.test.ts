@@ -1,13 +1,7 @@
 import { expect, test } from 'vitest';
 import { engineOf, storyOf } from '../../src/engine/testing.ts';
-import type { Frame } from '../../src/model/frame.ts';
 import { US_PER_S } from '../../src/model/time.ts';
-import type { Ts } from '../../src/model/ts.ts';
 import { withTimers } from '../../src/scenario/document/with-timers.ts';
-import { pdNowMs, spanWaitsAfterUs, stuckAfterUs, tsMs } from '../../src/ui/base/timestamps.ts';
-
-const oldestUs = (frame: Frame, stamps: readonly Ts[]) =>
-  1_000 * Math.max(...stamps.map((ts) => pdNowMs(frame, frame.at) - tsMs(ts)));
 
 test.each([
   ['watchable', 1],
@@ -18,21 +12,9 @@ test.each([
   const looksStuck = (seconds: number) => {
     engine.seek(Math.round(seconds * factor * US_PER_S));
     const frame = engine.frame();
-    const regions = frame.regions.filter(
-      ({ cluster, resolvedTs }) => cluster === 'upstream' && resolvedTs > 0,
-    );
-    const spans = frame.captures.flatMap((capture) => capture.spans);
     return {
-      tide:
-        oldestUs(
-          frame,
-          regions.map(({ resolvedTs }) => resolvedTs),
-        ) > stuckAfterUs(scenario),
-      span:
-        oldestUs(
-          frame,
-          spans.map(({ resolvedTs }) => resolvedTs),
-        ) > spanWaitsAfterUs(scenario),
+      tide: frame.regions.some(({ isLate }) => isLate),
+      span: frame.captures.some(({ spans }) => spans.some(({ isLate }) => isLate)),
     };
   };
   // The steps do not divide a turn of the resolved ts, so they meet every phase of it.

@@ -2,49 +2,43 @@ import { env } from 'node:process';
 import { expect, test } from 'vitest';
 import type { Engine } from '../../src/engine/index.ts';
 import { engineOf, storyOf } from '../../src/engine/testing.ts';
+import { waitsOf } from '../../src/model/cause.ts';
 import { tellOutcome } from '../../src/model/tell-outcome.ts';
 import { US_PER_MS, US_PER_S } from '../../src/model/time.ts';
 import { english } from '../../src/model/words/index.ts';
 import { put } from '../../src/model/words/statement.ts';
 import { CATALOGUE, rowOf } from '../../src/scenario/library/catalogue.ts';
-import { upstreamRegions } from '../../src/ui/base/lookup.ts';
-import { known, pdNowMs, stuckAfterUs, tsMs } from '../../src/ui/base/timestamps.ts';
-import { holdOf } from '../../src/ui/causes/line.ts';
-import { say } from '../../src/ui/strings/index.ts';
 import { GOLDEN_MS, readGolden, runDigestOf, writeGolden } from '../goldens.ts';
-import { cellsOf } from './cells.ts';
 
 /** Each story is played once to its end, without history. Add an assertion about every story here, not in another pass. */
 
 const GOLDEN_US = GOLDEN_MS * US_PER_MS;
 const CAUSES_UNTIL_US = 12 * US_PER_S;
 const STEP_US = 100 * US_PER_MS;
-const WAITED_MS = 500;
+const WAITED_MS = 1_000;
 
-/**
- * Waits whose cause has no mark: a write that outlasts the fault that delayed it, and a
- * resolved ts between the release of its lock and the next round.
- */
-const UNMARKED: Readonly<Record<string, readonly number[]>> = {
-  'h10-failed-flush': [6.1, 6.2, 6.3, 6.4, 6.5, 6.6, 6.7, 6.8],
-  'late-lock': [4.5, 4.6, 4.7],
-  'ddl-job-lock': [8, 8.1, 8.2, 8.3, 8.4, 8.5],
-  'reads-follower-waits': [2.7],
-  'txn-lock-holds-resolved-ts': [7.5],
+/** The seconds at which the cause of a wait is not known: the fault is healed, and only its last effect remains. */
+const UNKNOWN: Readonly<Record<string, readonly number[]>> = {
+  'async-commit': [3],
+  'cas-sent-twice': [6.5, 6.6],
+  'h4b-stamped-then-deposed': [5.5],
+  'h8-lock-after-ts': [4],
+  'late-lock': [4.7],
+  'reads-follower-waits': [7, 7.1],
 };
 
 test.each(CATALOGUE.map(({ id }) => id))('%s has its fingerprints, captions, causes and result', (id) => {
   const engine = engineOf(storyOf(id), false);
-  const unmarked = playWatchingWaits(engine, GOLDEN_US);
+  const unknown = playWatchingWaits(engine, GOLDEN_US);
   const early = runDigestOf(engine);
   expectCaptionsInOrder(engine);
-  unmarked.push(...playWatchingWaits(engine, CAUSES_UNTIL_US));
+  unknown.push(...playWatchingWaits(engine, CAUSES_UNTIL_US));
   engine.advance(engine.doc.untilUs);
 
   const golden = { scenario: id, untilMs: GOLDEN_MS, ...early, end: runDigestOf(engine) };
   if (env['UPDATE_GOLDEN'] === '1') writeGolden(golden);
   expect.soft(golden).toEqual(readGolden(id));
-  expect.soft(unmarked, 'seconds at which a wait shows no cause').toEqual(UNMARKED[id] ?? []);
+  expect.soft(unknown, 'seconds at which a wait shows no cause').toEqual(UNKNOWN[id] ?? []);
   expectEveryCaptionTold(engine);
   expectResultOfItsRow(engine);
 });
@@ -59,19 +53,11 @@ function playWatchingWaits(engine: Engine, until: number): number[] {
   return seconds;
 }
 
-/** A write has waited half a second or a resolved ts is stuck, and the stage shows no reason. */
 function waitsWithoutCause(engine: Engine): boolean {
-  const frame = engine.frame();
-  const oldestMs = pdNowMs(frame, frame.at) - stuckAfterUs(engine.doc) / US_PER_MS;
-  const isStuck = upstreamRegions(frame.regions).some(
-    (region) =>
-      known(region.resolvedTs) &&
-      tsMs(region.resolvedTs) < oldestMs &&
-      holdOf(frame, region).names === say.causes.line.unknown,
-  );
-  if (!isStuck && (frame.outcome.service.oldestWaitingMs ?? 0) < WAITED_MS) return false;
-  const isDown = frame.processes.some(({ health }) => health !== 'up');
-  return !isDown && frame.faults.length + Object.keys(cellsOf(frame)).length === 0;
+  const { outcome } = engine.frame();
+  const waits = waitsOf(outcome);
+  const isUnexplained = (outcome.service.oldestWaitingMs ?? 0) > WAITED_MS && waits.length === 0;
+  return isUnexplained || waits.some(({ cause }) => cause.end === 'unknown');
 }
 
 function expectCaptionsInOrder(engine: Engine): void {

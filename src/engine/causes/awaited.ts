@@ -7,12 +7,13 @@ import { isReader } from '../../model/reads.ts';
 import type { Region } from '../../model/region.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { Ts } from '../../model/ts.ts';
+import { STORAGE_LANE } from '../../systems/tikv/index.ts';
 import { readerActor } from '../reads/readers.ts';
 import { clientActor, clientProcesses } from '../servers/clients.ts';
 import { isStore, storeActor, storeProcess } from '../servers/stores.ts';
 import { endedBy, finding, heaviest, ifStopOr, lightest, via, WEIGHT_US, work } from './finding.ts';
 import type { Finding, Found } from './finding.ts';
-import { between, ofDisk, ofProcess, ofRefusal } from './obstacles.ts';
+import { between, ofDisk, ofProcess, ofRefusal, ofWorker } from './obstacles.ts';
 import { ofPd } from './pd.ts';
 import type { Present } from './present.ts';
 import { ofApplying, ofMerge, ofOutdated, ofRequest, ofWriting, regionLeadership } from './region.ts';
@@ -62,10 +63,10 @@ function ofCall(
     isRead && leader !== null && mayReadFollowers(asker, at)
       ? ofReplicaRead(asker, store, leader, region, at)
       : ofRequest(asker, store, region, at, atLeader);
-  return via(
-    ['via.region', region.id],
-    heaviest(found, endedBy('timeout', ofOutdated(store, routed, at)), waiting),
-  );
+  // A former leader turns a write down only once its worker gets to it.
+  const queued = isRead || store === null ? null : ofWorker(store, STORAGE_LANE, routed, at);
+  const astray = endedBy('timeout', heaviest(ofOutdated(store, routed, at), queued));
+  return via(['via.region', region.id], heaviest(found, astray, waiting));
 }
 
 function mayReadFollowers(client: ProcessId, { world }: Present): boolean {

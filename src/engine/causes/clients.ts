@@ -1,10 +1,11 @@
+import { linkOf } from '../../model/cause.ts';
 import type { Cause } from '../../model/cause.ts';
 import type { RegionId } from '../../model/ids.ts';
 import type { GapCause, Service } from '../../model/outcome.ts';
 import { silentAfterUs } from '../../model/read-rows.ts';
 import type { Process } from '../../sim/process.ts';
 import { readerActor } from '../reads/readers.ts';
-import { isRecovering } from '../recovery/failover.ts';
+import { isRecovering } from '../recovery/index.ts';
 import { clientActor, clientProcesses } from '../servers/clients.ts';
 import { ofAwaited } from './awaited.ts';
 import { causeOf, finding, heaviest, ifStopOr, isStop, WEIGHT_US, work } from './finding.ts';
@@ -28,7 +29,7 @@ export function writeWaits(at: Present): Service['waits'] {
     ...stoppedRegions(at),
     ...clients.flatMap((client) => lateWrites(client, at)),
   ]) {
-    const key = `${cause.says.join()} ${cause.end} ${region === null}`;
+    const key = `${cause.says.join()} ${cause.end} ${region === null} ${linkOf(cause, 'via.lock') === undefined}`;
     const wait = waits.get(key) ?? { regions: new Set(), cause };
     waits.set(key, wait);
     if (region !== null) wait.regions.add(region);

@@ -62,10 +62,12 @@ export function lightest(all: readonly Found[]): Found {
   return all.reduce((best, each) => (isHeavier(best, each) ? each : best), all[0] ?? null);
 }
 
-/** Of two stops, the one that needs a person outlasts the other. */
+/** Of two stops, the one that needs a person outlasts the other. After that, the older one has caused more of the delay. */
 function isHeavier(a: Found, b: Found): boolean {
   if (a === null || b === null) return a !== null;
-  return a.weightUs > b.weightUs || (a.weightUs === b.weightUs && needsAction(a) && !needsAction(b));
+  if (a.weightUs !== b.weightUs) return a.weightUs > b.weightUs;
+  if (needsAction(a) !== needsAction(b)) return needsAction(a);
+  return isStop(a) && (a.since ?? Infinity) < (b.since ?? Infinity);
 }
 
 /** What holds a majority back: the obstacle of the slowest member that it cannot do without. */

@@ -103,7 +103,9 @@ function ofLease(member: ProcessId, at: Present): Found {
 function ofWindow(member: ProcessId, at: Present): Found {
   if (!hasUsedWindow(member, at)) return null;
   if (!usesEtcd(at)) return ofDisk(member, at);
-  return at.world.hasProcess(ETCD) ? ofEtcdItself(at) : heaviest(ofEtcdItself(at), ofDisk(member, at));
+  return at.world.hasProcess(ETCD)
+    ? ofEtcdItself(at)
+    : heaviest(ofEtcdItself(at), endedBy('pd-election', ofDisk(member, at)));
 }
 
 function hasUsedWindow(member: ProcessId, { world }: Present): boolean {

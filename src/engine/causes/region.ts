@@ -124,7 +124,7 @@ export function waitsAt(store: ProcessId, region: RegionId, { world }: Present):
 }
 
 /** PD takes the leaders off a store whose disk is sick, if it has that scheduler. */
-function evictable(found: Found, at: Present): Found {
+export function evictable(found: Found, at: Present): Found {
   const [store = ''] = found?.who ?? [];
   if (found === null || at.world.process(store).cluster !== 'upstream' || !isStop(ofDisk(store, at)))
     return found;

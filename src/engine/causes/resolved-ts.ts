@@ -14,7 +14,16 @@ import { spanLateUs } from './lateness.ts';
 import { between, ofProcess, ofWorker } from './obstacles.ts';
 import { ofPd, ofPdTime } from './pd.ts';
 import type { Present } from './present.ts';
-import { ofApplying, ofConfirming, ofMerge, ofOutdated, ofRequest, ofWriting, waitsAt } from './region.ts';
+import {
+  evictable,
+  ofApplying,
+  ofConfirming,
+  ofMerge,
+  ofOutdated,
+  ofRequest,
+  ofWriting,
+  waitsAt,
+} from './region.ts';
 
 /** Only the oldest ranges decide what is said, and a large cluster has thousands. */
 const RANGES_MAX = 32;
@@ -154,6 +163,7 @@ function ofWrite(
   const unexplained = { ...work(['cause.unknown'], [store]), end: 'unknown' } as const;
   return via(
     ['via.lock', key, id, storeActor(process).storeId, sinceUs],
-    heaviest(found, ofWorker(store, STORAGE_LANE, id, at)) ?? unexplained,
+    heaviest(found, ofWorker(store, STORAGE_LANE, id, at), evictable(ofApplying(store, id, at), at)) ??
+      unexplained,
   );
 }

@@ -38,7 +38,7 @@ import { UNJUDGED } from '../analysis/findings.ts';
 import type { Standing } from '../analysis/findings.ts';
 import { zonesOf } from '../servers/zones.ts';
 import { streamRows } from '../streaming/index.ts';
-import { markCaptures, markChangefeeds, markPd, markRegions, markViews } from './late.ts';
+import { markCaptures, markChangefeeds, pdCause, markRegions, markViews } from './late.ts';
 import { waitRows } from './waits.ts';
 import { hasReaders } from '../../scenario/workloads/traits.ts';
 
@@ -71,7 +71,7 @@ export function frameOf(run: Run): Frame {
       waiting.size === 0 ? regions : markRegions(regions, (row) => causeOver(row, waiting, run), present),
     ...flightRows(world),
     pd: pdRows(world),
-    ...markPd(present),
+    pdCause: pdCause(present),
     etcd: etcdRow(world),
     captures: markCaptures(captureRows(world), waiting, present),
     targets: targetRows(run, standing.targets),

@@ -6,6 +6,7 @@ import { nameOfSpan, tablesAt } from '../../model/catalogue.ts';
 import { changefeedCause } from '../causes/changefeed.ts';
 import { Present } from '../causes/present.ts';
 import { changefeedLagUs } from '../outcome/delivery.ts';
+import { stateOfChangefeed } from '../servers/changefeeds.ts';
 import { targetRows } from '../servers/targets.ts';
 import { changefeedRows, tablesRow } from './frame.ts';
 import { familyOf, flightSeq, labelOf } from '../servers/flights.ts';
@@ -100,11 +101,13 @@ function inspectChangefeed(id: string, run: Run): Inspection | null {
   const row = changefeedRows(run).find((each) => each.id === id);
   if (row === undefined) return null;
   const catalogue = tablesRow(run)?.catalogue;
+  // A changefeed keeps its state in etcd while it has no owner.
+  const state = stateOfChangefeed(id, run.world) || 'creating';
   const lagUs = changefeedLagUs(run, id);
   const cause = lagUs === null ? null : changefeedCause(id, lagUs, new Present(run));
   const lag = (us: number | null): string => (us === null ? '—' : formatDuration(us));
   const facts = [
-    fact('changefeed', 'state', row.state),
+    fact('changefeed', 'state', state),
     fact('changefeed', 'checkpoint', formatTs(row.checkpointTs), 'checkpointTs'),
     fact('changefeed', 'checkpointLag', lag(row.checkpointLagUs), 'checkpoint lag'),
     fact('changefeed', 'resolvedTs', formatTs(row.resolvedTs), 'resolved ts'),
@@ -112,11 +115,11 @@ function inspectChangefeed(id: string, run: Run): Inspection | null {
     ...(cause === null ? [] : [...cause.chain, cause.says]).map((held, i) =>
       fact('heldBy', verbatim(i + 1), held),
     ),
-    ...row.spans.map(({ span, state, primary, checkpointTs }) =>
+    ...row.spans.map(({ span, state: spanState, primary, checkpointTs }) =>
       fact(
         'spans',
         verbatim(nameOfSpan(catalogue, span) ?? span),
-        ['inspect.span', state, primary, formatTs(checkpointTs)],
+        ['inspect.span', spanState, primary, formatTs(checkpointTs)],
         'span',
       ),
     ),
@@ -125,7 +128,7 @@ function inspectChangefeed(id: string, run: Run): Inspection | null {
     ref: `changefeed:${id}`,
     title: `Changefeed ${id}`,
     // What holds it stands below, cause by cause.
-    subtitle: ['inspect.changefeed', row.state, row.spans.length],
+    subtitle: ['inspect.changefeed', state, row.spans.length],
     facts,
     log: null,
     actions: [offer('make the owner resign', { do: 'resignOwner' }, run)],

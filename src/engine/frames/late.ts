@@ -1,5 +1,6 @@
+import { isDeadEnd, linkOf } from '../../model/cause.ts';
 import type { Cause } from '../../model/cause.ts';
-import type { CaptureRow, ChangefeedRow, Frame, RegionRow } from '../../model/frame.ts';
+import type { CaptureRow, ChangefeedRow, RegionRow } from '../../model/frame.ts';
 import type { ChangefeedId } from '../../model/ids.ts';
 import type { Delivery } from '../../model/outcome.ts';
 import type { StreamRow } from '../../model/streaming/rows.ts';
@@ -45,9 +46,16 @@ export function markChangefeeds(
   at: Present,
 ): ChangefeedRow[] {
   return rows.map((row) => {
-    if (!waiting.has(row.id)) return row;
+    const cause = waiting.get(row.id);
+    if (cause === undefined) return row;
     return {
       ...row,
+      // The owner takes a statement for running as soon as it has sent it.
+      ...(row.ddl !== undefined &&
+        isDeadEnd(cause) &&
+        linkOf(cause, 'via.ddl') !== undefined && {
+          ddl: { ...row.ddl, pending: row.ddl.pending.map((each) => ({ ...each, runningUs: null })) },
+        }),
       spans: row.spans.map((span) => marked(span, at.ageUs(span.checkpointTs) > lateUsOf(row.id, at))),
     };
   });
@@ -78,9 +86,9 @@ export function markViews(streams: readonly StreamRow[], delivery: readonly Deli
   }));
 }
 
-export function markPd(at: Present): Pick<Frame, 'pdCause'> {
+export function pdCause(at: Present): Cause | null {
   const found = at.isDisturbed ? ofPdItself(at) : null;
-  return isStop(found) ? { pdCause: causeOf(found, at.world.now) } : {};
+  return isStop(found) ? causeOf(found, at.world.now) : null;
 }
 
 function marked<Row>(row: Row, isLate: boolean): Row {

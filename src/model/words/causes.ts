@@ -104,9 +104,12 @@ type WaiterSentences = {
   'waiter.command': [says: ActionStatement];
 };
 
-type EndSentences = { [End in CauseEnd as `end.${End}`]: [] };
+type EndSentences = { [End in Exclude<CauseEnd, 'step'> as `end.${End}`]: [] };
 
 type WaitSentences = {
+  'wait.while': [what: WaiterStatement, root: CauseStatement];
+  /** After a sentence that has named the root. */
+  'wait.for': [what: WaiterStatement, end: readonly [keyof EndSentences]];
   'wait.since': [root: CauseStatement, sinceMs: number, timerLeftMs: number | null];
   'wait.because': [what: WaiterStatement, root: CauseStatement, end: readonly [keyof EndSentences]];
 };
@@ -210,9 +213,8 @@ export const rootWords: WordsFor<CauseSentences> = {
   'end.lock-ttl': 'for a lock to be resolved',
   'end.retry': 'for the next try',
   'end.eviction': 'for PD to move the leader',
-  'end.step': 'for now',
   'end.restart': 'for a restart',
-  'end.resume': 'for a resume',
+  'end.resume': 'for the pause to end',
   'end.heal': 'for a repair',
   'end.heal-delay': 'longer than usual',
   'end.recovery': 'for a recovery',
@@ -221,5 +223,7 @@ export const rootWords: WordsFor<CauseSentences> = {
 
   'wait.since': (root, sinceMs, leftMs) =>
     `${root} (since ${span(sinceMs)}${leftMs === null ? '' : `; the timer runs out in ${span(leftMs)}`})`,
+  'wait.while': (what, root) => `${what} while ${root}.`,
+  'wait.for': (what, end) => `${what} ${end}.`,
   'wait.because': (what, root, end) => `${what} ${end}: ${root}.`,
 };

@@ -248,6 +248,10 @@ describe('a bad document gets one line naming the path and what was expected', (
   });
 });
 
+test('a nested limit is told its full name', () => {
+  expect(errorOf({ ...minimal, limits: { cdc: {} } })).toMatch(/^limits\.cdc: .*in full, such as "cdc\.\w+/);
+});
+
 test('a field that exists only elsewhere is not suggested for itself', () => {
   expect(parseScenario({ ...minimal, workload: [{ kind: 'bank', id: 'b', tickUs: 1 }] })).toEqual({
     ok: false,

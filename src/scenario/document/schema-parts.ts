@@ -202,12 +202,10 @@ export function issueLine(
   const where = pathText(path.map((step) => step.key)) || root;
   if (issue.type === 'strict_object' && issue.expected === 'never') {
     const unknown = path.at(-1)?.key;
-    // The name may be that of a field elsewhere.
-    const others = fieldNames.filter((name) => name !== unknown);
-    const dotted = others.find((name) => name.startsWith(`${String(unknown)}.`));
+    const dotted = fieldNames.find((name) => name.startsWith(`${String(unknown)}.`));
     if (path.at(-2)?.key === 'limits' && dotted !== undefined)
       return `${where}: there is no such field (a limit is named in full, such as "${dotted}")`;
-    return `${where}: there is no such field${typeof unknown === 'string' ? didYouMean(unknown, others) : ''}`;
+    return `${where}: there is no such field${typeof unknown === 'string' ? didYouMean(unknown, fieldNames) : ''}`;
   }
   if (issue.type === 'union')
     return `${where}: expected {"at": …} or {"kind": …, "nth": …} with valid values, got ${show(issue.input)}`;

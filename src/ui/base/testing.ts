@@ -108,6 +108,7 @@ export function testFrame(zones = 3, keys: readonly string[] = ['e', 'm', 'u'], 
         operators: [],
       },
     ],
+    pdCause: null,
     etcd: null,
     captures: [
       {

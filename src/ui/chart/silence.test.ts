@@ -73,7 +73,7 @@ test('a lag rises up to the playhead while its checkpoint stands still, and befo
   const stuck: LagCurve = { changefeed: 'cf-1', points: [{ at: S, us: 1.2 * S }], checkpoint };
   const starting: Delivery = {
     ...{ id: 'cf-2', kind: 'changefeed', state: 'behind', lagMs: 6_000, starting: true, lacking: null },
-    ...{ wrong: 0, lost: 0, target: null, sinceMs: null, why: null, restarts: 0 },
+    ...{ wrong: 0, lost: 0, target: null, sinceMs: null, why: null, cause: null, restarts: 0 },
   };
   const curves = lagCurvesOf([stuck], outcomeWith({ atMs: 8_000, delivery: [starting] }));
   expect(curves.map((curve) => lagsUntil(curve, 8 * S).at(-1))).toEqual([

@@ -3,10 +3,8 @@ import { must } from '../../base/assert.ts';
 import type { Delivery, Effect, Gap, Outcome } from '../../model/outcome.ts';
 import { outcomeWith } from '../../model/testing.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
-import { testFrame } from '../base/testing.ts';
 import { speak } from '../strings/index.ts';
 import { partsOf } from './outcome-parts.ts';
-import { lastingTrouble, passingTrouble } from './situation.ts';
 import { tellDifference } from './tell-difference.ts';
 
 afterEach(() => speak('en'));
@@ -23,7 +21,7 @@ const SILENT: Gap = {
 };
 const FEED: Delivery = {
   ...{ id: 'cf-1', kind: 'changefeed', state: 'following', lagMs: 1_200, starting: false, lacking: 0 },
-  ...{ wrong: 0, lost: 0, target: null, sinceMs: null, why: null, restarts: 0 },
+  ...{ wrong: 0, lost: 0, target: null, sinceMs: null, why: null, cause: null, restarts: 0 },
 };
 
 function parts(outcome: Outcome): string[] {
@@ -45,7 +43,7 @@ test('the parts of an outcome tell what is missing', () => {
 test('readers have a part of their own, with the gap that is open and a longer one that is over', async () => {
   const longestGap = { reader: 'far', fromMs: 1_000, lengthMs: 3_000 };
   const openGaps = [{ reader: 'near', fromMs: 8_000, lengthMs: 2_000 }];
-  const reads = { answered: 5, failed: 2, waiting: 1, stuck: 1, longestGap, openGaps };
+  const reads = { answered: 5, failed: 2, waiting: 1, stopped: 0, waits: [], stuck: 1, longestGap, openGaps };
   const outcome = outcomeWith({ atMs: 10_000, reads });
   expect(parts(outcome)[2]).toBe(
     'Reader “near” has had no answer for 2.0 s. Reader “far” had no answer for 3.0 s, from 1.0 s on. Two reads failed.',
@@ -57,19 +55,6 @@ test('readers have a part of their own, with the gap that is open and a longer o
 test('before anything has run, no part says that something holds', () => {
   const [safety, service] = parts(outcomeWith({ atMs: 0, safety: { judged: 0, violated: [], noticed: [] } }));
   expect([safety, service]).toEqual(['No check has judged anything yet.', 'Nothing has run yet.']);
-});
-
-test('the situation has the Regions without a majority, and a changefeed that has failed or is in error', () => {
-  const frameWith = (outcome: Outcome) => ({ ...testFrame(3, ['m']), outcome });
-  const gaps: Gap[] = [{ ...SILENT, zone: null, cause: 'no-majority' }];
-  expect(lastingTrouble(frameWith(outcomeWith({}, { gaps })))).toMatch(/^One Region of two lacks a majority/);
-  const inError: Delivery = { ...FEED, sinceMs: 2_000, why: ['delivery.not-created'], restarts: 3 };
-  expect(passingTrouble(frameWith(outcomeWith({ delivery: [inError] })))).toMatch(
-    /in error since 2.0 s, with 3 restarts/,
-  );
-  expect(lastingTrouble(frameWith(outcomeWith({ delivery: [{ ...inError, state: 'failed' }] })))).toMatch(
-    /cf-1 failed at 2.0 s/,
-  );
 });
 
 const OUTAGE: Effect = { figure: 'withoutService', subject: null, a: 0, b: 9_900 };

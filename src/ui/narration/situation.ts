@@ -1,7 +1,8 @@
 import { isDeadEnd, linkOf, tellWait, waitsOf } from '../../model/cause.ts';
-import type { Wait } from '../../model/cause.ts';
+import type { Cause, Wait } from '../../model/cause.ts';
+import type { Action } from '../../model/command.ts';
 import type { Frame } from '../../model/frame.ts';
-import type { ProcessId } from '../../model/ids.ts';
+import type { WaitStatement } from '../../model/words/causes.ts';
 import { tellOnStage } from '../base/cause-words.ts';
 import { upstreamRegions } from '../base/lookup.ts';
 import { say } from '../strings/index.ts';
@@ -10,14 +11,14 @@ import { markNames } from './markup.ts';
 /** These sentences speak of the present frame alone, so they are true whatever led to it. */
 
 /** A wait that nothing ends until somebody acts; null if there is none. */
-export function lastingTrouble(frame: Frame): string | null {
-  const wait = waitsOf(frame.outcome).find(({ cause }) => isDeadEnd(cause));
-  return wait === undefined ? pdTrouble(frame) : waitWords(wait, frame, null);
+export function lastingTrouble(frame: Frame, told?: Action): string | null {
+  const waits = waitsOf(frame.outcome).filter(({ cause }) => isDeadEnd(cause));
+  return gravest(waits, frame, told) ?? pdTrouble(frame);
 }
 
 /** Null unless PD is lost until somebody acts. Cached timestamps may hide that from every write. */
 export function pdTrouble(frame: Frame): string | null {
-  const { pdCause = null } = frame;
+  const { pdCause } = frame;
   if (pdCause === null || !isDeadEnd(pdCause)) return null;
   return say.story.situations.noPd(
     linkOf(pdCause, 'via.pd-majority') !== undefined,
@@ -25,27 +26,53 @@ export function pdTrouble(frame: Frame): string | null {
   );
 }
 
-/** The gravest wait; null if nothing waits. `named` is the process that the sentence has just named. */
-export function presentTrouble(frame: Frame, named: ProcessId | null = null): string | null {
-  const [wait] = waitsOf(frame.outcome);
-  return wait === undefined ? null : (lastingTrouble(frame) ?? waitWords(wait, frame, named));
+/** What waits, why and until what; null if nothing does. `told` is the action that the sentence has just named. */
+export function presentTrouble(frame: Frame, told?: Action): string | null {
+  const waits = waitsOf(frame.outcome);
+  return waits.length === 0 ? null : (lastingTrouble(frame, told) ?? gravest(waits, frame, told));
 }
 
-/** The commonest waits have a shorter sentence of their own. */
-function waitWords(wait: Wait, frame: Frame, named: ProcessId | null): string {
+/** A wait that the told action has caused comes first, and needs no second mention of its root. */
+function gravest(waits: readonly Wait[], frame: Frame, told: Action | undefined): string | null {
+  const own = told && waits.find(({ cause }) => isRootOf(told, cause));
+  const wait = own ?? waits[0];
+  if (wait === undefined) return null;
+  return (
+    commonWords(wait, frame, own !== undefined) ??
+    markNames(tellOnStage(own === undefined ? tellWait(wait) : tellEnd(wait), frame))
+  );
+}
+
+function isRootOf(action: Action, { says, who, fault }: Cause): boolean {
+  if (action.do === 'fault') return action.id === fault;
+  return (
+    (action.do === 'kill' || action.do === 'pause') &&
+    (says[0] === 'cause.down' || says[0] === 'cause.paused') &&
+    who.join() === action.process
+  );
+}
+
+/** A target's error code is news, and so is who stands in a zone that is cut off. */
+function tellEnd(wait: Wait): WaitStatement {
+  const { says, end } = wait.cause;
+  const isNews = says[0] === 'cause.refused' || says[0] === 'cause.zone-cut-off';
+  return isNews || end === 'step' ? tellWait(wait) : ['wait.for', wait.what, [`end.${end}`]];
+}
+
+/** The commonest waits have a sentence of their own. */
+function commonWords({ what, cause }: Wait, frame: Frame, isRootTold: boolean): string | null {
   const words = say.story.situations;
-  const { what, cause } = wait;
-  const isNamed = named !== null && cause.who.join() === named;
   const root = markNames(tellOnStage(cause.says, frame));
-  if (what[0] === 'waiter.writes' && typeof what[1] !== 'number' && what[1].length > 0) {
-    if (isNamed && cause.end === 'election' && linkOf(cause, 'via.lock') === undefined)
-      return words.noLeader(what[1]);
-    if (isDeadEnd(cause) && cause.chain[0]?.[0] === 'via.majority')
-      return words.noMajority(what[1].length, upstreamRegions(frame.regions).length, root);
-  }
-  if (isDeadEnd(cause) && linkOf(cause, 'via.pd-majority') !== undefined) return words.noPd(true, root);
-  if (isNamed && cause.end === 'lease' && cause.chain[0]?.[0] === 'via.span') return words.spansStand;
-  return markNames(tellOnStage(tellWait(wait), frame));
+  const first = cause.chain[0]?.[0];
+  const regions = what[0] === 'waiter.writes' && typeof what[1] !== 'number' ? what[1] : [];
+  if (cause.says[0] === 'cause.changefeed-paused') return words.changefeedStopped(cause.says[1]);
+  if (isRootTold && first === 'via.leader' && regions.length > 0) return words.noLeader(regions);
+  if (isRootTold && first === 'via.span' && cause.end === 'lease') return words.spansStand;
+  if (!isDeadEnd(cause)) return null;
+  if (first === 'via.replicas') return words.mergeWaits(root);
+  if (first === 'via.majority' && regions.length > 0)
+    return words.noMajority(regions.length, upstreamRegions(frame.regions).length, root);
+  return linkOf(cause, 'via.pd-majority') === undefined ? null : words.noPd(true, root);
 }
 
 /** A disaster and the recovery from it are one event, however many processes it takes down. */

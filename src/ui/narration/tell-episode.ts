@@ -83,7 +83,7 @@ export function tellEpisode(
   const draft = sentenceOf(episode, told, opening, moment, isClosed);
   return {
     at: draft.at,
-    words: withTrouble(draft, episode.isMine ? draft.words : opening, moment.frame),
+    words: withTrouble(draft, episode.isMine ? draft.words : opening, moment.frame, last.command),
     opening,
     steps: last.steps.filter((step) => step.at !== null || !(isClosed || isBlocked)),
     highlights: Object.assign({}, ...told.map(({ command, evidence }) => highlightsOf(command, evidence))),
@@ -92,13 +92,15 @@ export function tellEpisode(
 }
 
 /** Trouble stays the news, whatever is done later. It follows `lead`, unless the draft has told it. */
-function withTrouble({ words, tells, isElection = false }: Draft, lead: string, frame: Frame): string {
+function withTrouble(
+  { words, tells, isElection = false }: Draft,
+  lead: string,
+  frame: Frame,
+  command: ScenarioCommand,
+): string {
   const { outcome } = frame;
   const trouble = troubleOf(outcome);
-  const waiting =
-    tells === PRESENT || trouble?.topic === 'promise' || frame.recovery !== null
-      ? null
-      : presentTrouble(frame);
+  const waiting = tells === PRESENT || trouble?.topic === 'promise' ? null : presentTrouble(frame, command);
   if (waiting !== null && !isElection) return joined(lead, waiting);
   const isTold = trouble === null || trouble.topic === 'reads' || tells.includes(trouble.topic);
   return withReadsTrouble(isTold ? words : joined(lead, trouble.words), outcome);
@@ -169,14 +171,15 @@ function sentenceOf(
     return { at: recoveredAt(frame), words: recovery, tells: PRESENT };
   const cancelled = cancellationOf(evidence);
   if (hasHappened(cancelled, evidence)) return then(cancelled.at, say.story.gaveUp(tell(cancelled.reason)));
-  const lasting = recovery === null ? lastingTrouble(frame) : null;
+  const lasting = recovery === null ? lastingTrouble(frame, last.command) : null;
   const closed = isClosed && isDecided(evidence.experiment) ? evidence.experiment : null;
   const isCostly = closed?.effects.some(
     (each) => isWorse(each) && (each.figure === 'withoutService' || isView(frame, each)),
   );
   if (hasHappened(reply, evidence) && isCostly !== true) return then(reply.at, reply.words);
   if (closed !== null) {
-    const waiting = recovery === null && isOutlived(closed, frame) ? presentTrouble(frame) : null;
+    const waiting =
+      recovery === null && isOutlived(closed, frame) ? presentTrouble(frame, last.command) : null;
     const at = closed.closedAt ?? now;
     return waiting === null
       ? then(at, closingWords(told, closed), troublesIn(closed))
@@ -227,8 +230,7 @@ function meanwhile(last: ToldCommand, isRecovering: boolean): Draft {
         now < at + VOTE_US || frame.outcome.service.waits.some(({ cause }) => cause.end === 'election'),
     };
   }
-  const process = 'process' in command ? command.process : null;
-  const trouble = isRecovering ? null : presentTrouble(frame, process);
+  const trouble = isRecovering ? null : presentTrouble(frame, command);
   return trouble === null
     ? { at: evidence.at, words: ledNothing(last) ?? '', tells: [] }
     : { at: evidence.at, words: trouble, tells: PRESENT };

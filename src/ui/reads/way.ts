@@ -1,7 +1,7 @@
 import type { Frame } from '../../model/frame.ts';
 import type { ReadRow } from '../../model/read-rows.ts';
 import type { SimTime } from '../../model/time.ts';
-import { tellOnStage } from '../base/cause-words.ts';
+import { storesById } from '../base/lookup.ts';
 import { say, tell } from '../strings/index.ts';
 import { isLatest } from './readers.ts';
 import type { Reader } from './readers.ts';
@@ -29,7 +29,7 @@ export function readToDraw(
 
 /** What a read that has no answer waits for, or has failed of. */
 export function troubleWords(
-  { stampedAt, store, trouble, refusedBy }: ReadRow,
+  { stampedAt, store, region, trouble, refusedBy }: ReadRow,
   reader: string,
   frame: Frame,
 ): string {
@@ -38,8 +38,11 @@ export function troubleWords(
   if (trouble?.[0] === 'failure.gc-too-early') return words.tooOld;
   if (trouble?.[0] === 'failure.error' && trouble[1] === 'KeyIsLocked') return words.locked;
   if (store === 0) return words.asksRoute;
-  if (refusedBy !== 0) return words.notReady;
   const cause = frame.outcome.reads?.waits.find((wait) => wait.reader === reader)?.cause;
-  if (cause !== undefined) return tellOnStage(cause.says, frame);
+  const isRootThere = cause?.who.join() === storesById(frame.stores).get(store)?.process;
+  const peer = frame.peers.find((each) => each.region === region && each.store === store);
+  if (isRootThere && peer !== undefined && peer.commit > peer.applied)
+    return words.waitsForApply(peer.commit);
+  if (refusedBy !== 0) return words.notReady;
   return trouble === null ? words.waits : tell(trouble);
 }

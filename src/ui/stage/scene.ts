@@ -18,6 +18,8 @@ export interface Scene {
   readonly narrative: Narrative;
   readonly chosen: RegionRow | undefined;
   readonly changefeed: string | null;
+  /** Of the shown changefeed. The chart prints it too, so that chart and bar agree during play. */
+  readonly lagUs?: number | null;
   /** Locks that hold a safe ts back, and are marked in their cells. */
   readonly readLocks?: readonly Lock[] | undefined;
   /** The episode is recent enough to be marked. */

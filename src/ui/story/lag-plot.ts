@@ -122,7 +122,7 @@ function figures(picture: Picture, axis: TimeAxis, values: ValueAxis, curve: Lag
   const { box } = values;
   const words = say.story.chart;
   const within = (y: number) => clamp(y - 4, box.y + 12, box.y + box.h - Math.max(12, 28 * unit));
-  const us = lagUsOf(frame, changefeed);
+  const us = picture.lagUs ?? lagUsOf(frame, changefeed);
   if (us !== null && curve !== undefined && curve.checkpoint !== null) {
     // The dot ends the curve, which joins the peaks. The figure is the lag of this moment.
     const end = { x: xOf(axis, now), y: yOf(values, lagAt(curve.checkpoint, now)) };

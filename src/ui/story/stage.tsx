@@ -5,7 +5,7 @@ import { encodeRawKey } from '../../model/key.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { Size } from '../base/geometry.ts';
 import { refTo } from '../base/refs.ts';
-import { upstreamRegions } from '../base/lookup.ts';
+import { lagUsOf, upstreamRegions } from '../base/lookup.ts';
 import { statesOf, timersOfProcesses } from '../causes/standing.ts';
 import { HoverCard } from '../stage/hover-card.tsx';
 import type { StageLayout } from '../stage/layout.ts';
@@ -186,6 +186,7 @@ function Cluster({
   const firstKeys = useMemo(() => scenario.cluster.splitKeys.map(encodeRawKey).sort(), [scenario]);
   const reads = useReadsPart(frame);
   const history = { firstKeys, splitKeys: state.journal?.splitKeys ?? [] };
+  const changefeed = shownChangefeed(frame, scenario, state.changefeed);
   const scene: Scene = {
     layout,
     axis: keyAxisOf(
@@ -197,7 +198,8 @@ function Cluster({
     ),
     narrative,
     chosen,
-    changefeed: shownChangefeed(frame, scenario, state.changefeed),
+    changefeed,
+    lagUs: lagUsOf(frame, changefeed),
     readLocks: reads?.locksToMark(frame, layout),
     isMarked: state.cursor < markedUntil(state),
     hasDetail: isExamining(state),

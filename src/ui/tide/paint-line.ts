@@ -19,10 +19,12 @@ interface Start {
   readonly y: number;
 }
 
-/** The Line: from each stuck surface to the root of its cause, and to the lock on the way. The tag of the `nth` cause stands lower. */
+/** The Line: from each stuck surface to the root of its cause, and to the lock on the way. The tag of the `nth` cause keeps clear of the others. */
 export function paintLine(picture: Picture, tide: Rect, starts: readonly Start[], hold: Hold, nth = 0): void {
   const colour = picture.colours.accent;
-  const points = starts.map(({ column, y }) => {
+  // A second Line across all zones to PD would only hide them.
+  const isFar = pdMemberBoxes(picture.layout, picture.frame).some(({ id }) => hold.ends.includes(id));
+  const points = (isFar ? starts.slice(0, 1) : starts).map(({ column, y }) => {
     const cells = cellsOf(column);
     return { x: cells.x + cells.w - Math.min(12, cells.w / 4), y };
   });
@@ -39,8 +41,10 @@ export function paintLine(picture: Picture, tide: Rect, starts: readonly Start[]
   }
   const [first] = points;
   if (first === undefined) return;
-  // Just above a surface stands its age.
-  const y = first.y - tide.y > 42 ? tide.y + 12 : Math.min(first.y + 16, tide.y + tide.h - 10);
+  // The tag stands on the Line where there is room. Just above a surface stands its age.
+  const goesDown = hold.ends.every((process) => (pathTo(process, first.x, picture)[0]?.y ?? 0) > first.y);
+  const isBelow = first.y - tide.y <= 42 || (goesDown && tide.y + tide.h - first.y >= 24);
+  const y = isBelow ? Math.min(tide.y + tide.h - 11, first.y + (goesDown ? 34 : 16)) : tide.y + 12;
   tag(picture, hold.names, { x: first.x, y: y + 22 * nth }, tide);
 }
 
@@ -50,7 +54,7 @@ function pathTo(process: ProcessId, x: number, picture: Picture): Point[] {
   const line = storeLine(picture, (store) => store.process === process);
   if (line !== undefined) return [{ x, y: line.cellY + line.cellH }];
   const lane = layout.lanes[frame.captures.findIndex((capture) => capture.process === process)];
-  if (lane !== undefined) return [{ x, y: lane.y + lane.h / 2 }];
+  if (lane !== undefined) return [{ x, y: lane.y + 3 }];
   const member = pdMemberBoxes(layout, frame).find(({ id }) => id === process)?.box;
   if (member !== undefined) {
     const y = member.y + member.h;

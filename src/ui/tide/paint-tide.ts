@@ -1,4 +1,5 @@
 import { haveSameRoot, linkOf } from '../../model/cause.ts';
+import type { Cause } from '../../model/cause.ts';
 import type { RegionId } from '../../model/ids.ts';
 import { lagAt } from '../../model/journal.ts';
 import { TS_ZERO } from '../../model/ts.ts';
@@ -12,7 +13,7 @@ import { say } from '../strings/index.ts';
 import type { Column } from '../stage/key-axis.ts';
 import { gutterOf } from '../stage/layout.ts';
 import { dot, faded, level, pill, stroke, trace, widthOf, write } from '../base/pen.ts';
-import { curveOf, worstLagOf, xOfWrite } from '../stage/scene.ts';
+import { curveOf, extentOf, worstLagOf, xOfWrite } from '../stage/scene.ts';
 import type { Picture } from '../stage/scene.ts';
 import { paintLine } from './paint-line.ts';
 import { holdOf } from '../causes/line.ts';
@@ -66,7 +67,7 @@ function paintLines(
   yOf: (us: number) => number,
   checkpointY: number | null,
 ): void {
-  const { frame, changefeed, axis } = picture;
+  const { frame, changefeed } = picture;
   const cause = deliveryOf(frame, changefeed)?.cause ?? null;
   if (cause === null) return;
   const isHeld = (id: RegionId) => {
@@ -78,9 +79,24 @@ function paintLines(
     .sort((a, b) => a.ts - b.ts)
     .slice(0, LINES_MAX)
     .map(({ column, ageUs }) => ({ column, y: yOf(ageUs) }));
-  const column = axis.columnOf(linkOf(cause, 'via.resolved-ts')?.[1] ?? 0) ?? axis.columns.at(-1);
+  const column = columnOfCause(cause, picture);
   if (starts.length === 0 && column !== undefined) starts.push({ column, y: checkpointY ?? box.y + box.h });
   paintLine(picture, box, starts, holdOf(frame, cause));
+}
+
+/** That of the Region in its chain, or the last one that ends within its span. */
+function columnOfCause(cause: Cause, picture: Picture): Column | undefined {
+  const { frame, changefeed, axis } = picture;
+  const id = linkOf(cause, 'via.span')?.[1];
+  const span = frame.changefeeds
+    .find((each) => each.id === changefeed)
+    ?.spans.find((each) => each.span === id);
+  const right = span === undefined ? Infinity : extentOf(span, picture)[1];
+  return (
+    axis.columnOf(linkOf(cause, 'via.resolved-ts')?.[1] ?? 0) ??
+    axis.columns.findLast(({ x, w }) => x + w <= right + 1) ??
+    axis.columns[0]
+  );
 }
 
 /** A line for each changefeed's checkpoint. That of the shown one, at `ownY`, is bold. */

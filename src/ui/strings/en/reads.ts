@@ -49,6 +49,7 @@ export const reads = {
       notReady: 'DataIsNotReady',
       tooOld: 'below the GC safe point',
       locked: 'meets a lock',
+      waitsForApply: (index: number) => `waits for entry ${index}`,
       waits: 'waits',
     },
     costs: {

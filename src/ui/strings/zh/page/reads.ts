@@ -46,6 +46,7 @@ export const reads: Said<typeof english> = {
       notReady: 'DataIsNotReady',
       tooOld: '低于 GC safe point',
       locked: '遇到锁',
+      waitsForApply: (index) => `等待日志 ${index}`,
       waits: '等待中',
     },
     costs: {

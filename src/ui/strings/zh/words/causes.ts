@@ -97,7 +97,6 @@ export const causesZh: WordsFor<CauseSentences> = {
   'end.lock-ttl': '在等待锁被清理',
   'end.retry': '在等待下一次重试',
   'end.eviction': '在等待 PD 迁走 leader',
-  'end.step': '暂时在等待',
   'end.restart': '在等待重启',
   'end.resume': '在等待恢复运行',
   'end.heal': '在等待故障修复',
@@ -108,5 +107,7 @@ export const causesZh: WordsFor<CauseSentences> = {
 
   'wait.since': (root, sinceMs, leftMs) =>
     `${root}（自 ${span(sinceMs)} 起${leftMs === null ? '' : `；计时器还剩 ${span(leftMs)}`}）`,
+  'wait.while': (what, root) => `${what}暂时在等待：${root}。`,
+  'wait.for': (what, end) => `${what}${end}。`,
   'wait.because': (what, root, end) => `${what}${end}：${root}。`,
 };

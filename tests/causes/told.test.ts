@@ -1,0 +1,115 @@
+import { expect, test } from 'vitest';
+import { must } from '../../src/base/assert.ts';
+import { changed, deliveryOf } from '../../src/engine/outcome/testing.ts';
+import { engineAt, storyOf } from '../../src/engine/testing.ts';
+import { US_PER_MS, US_PER_S } from '../../src/model/time.ts';
+import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
+import { withTimers } from '../../src/scenario/document/with-timers.ts';
+import { tellOnStage } from '../../src/ui/base/cause-words.ts';
+import { figuresUpToNow } from '../../src/ui/narration/effect.ts';
+import { toldOf } from '../../src/ui/narration/testing.ts';
+import { resultWords } from '../../src/ui/state/outcome-words.ts';
+import { spansAt } from '../../src/ui/subjects/spans.ts';
+
+/** What the page says once a story's script is left. */
+
+function momentOf(story: ScenarioDoc, seconds: number, ...clicks: string[]) {
+  const engine = engineAt(changed(story, clicks), Math.round(seconds * US_PER_S));
+  const frame = engine.frame();
+  const told = toldOf(engine, story);
+  const { cause, lagMs } = deliveryOf(frame.outcome, 'cf-1');
+  return {
+    engine,
+    frame,
+    told,
+    lagMs,
+    root: cause && tellOnStage(cause.says, frame),
+    steps: told.steps.map(({ words }) => words),
+  };
+}
+
+const FIRST = storyOf('a-store-dies', { commands: [] });
+const KILL_B = '3s kill process=capture-b';
+const KILL_A = '3s kill process=capture-a';
+
+test('after a capture’s death no store or Region is ever blamed', () => {
+  const { engine } = momentOf(FIRST, 3, KILL_B);
+  const roots = new Set<string>();
+  while (engine.at < 8 * US_PER_S) {
+    engine.advance(engine.at + 100_000);
+    const frame = engine.frame();
+    const { cause } = deliveryOf(frame.outcome, 'cf-1');
+    roots.add(cause === null ? '' : tellOnStage(cause.says, frame));
+  }
+  expect([...roots].slice(0, 2)).toEqual(['capture B is down', 'capture A is taking over a span']);
+  expect([...roots].join()).not.toMatch(/Region|store/);
+  expect([...roots].at(-1)).toBe('');
+});
+
+test('the death of PD’s leader is told with what it holds back', () => {
+  const { root, told } = momentOf(FIRST, 4, '3s kill process=pd-1');
+  expect([root, told.plain]).toEqual([
+    'pd-1 is down',
+    'You killed pd-1. Changefeed cf-1 waits for PD to elect a leader.',
+  ]);
+});
+
+test('a capture whose lease ran out long ago is not blamed', () => {
+  expect(momentOf(FIRST, 13.3, KILL_B, KILL_A, '13s restart process=capture-b').root).toMatch(/capture B/);
+});
+
+test('without captures nothing is promised, and the worst lag is the present one', () => {
+  expect(momentOf(FIRST, 4, KILL_B, KILL_A).steps).toEqual(['capture A dies']);
+  const { engine, frame, told, lagMs } = momentOf(FIRST, 14, KILL_B, KILL_A);
+  expect(told.plain).toMatch(/waits for a restart: capture A and capture B are down\.$/);
+  const { figures } = figuresUpToNow(must(told.experiment, 'an experiment'), frame);
+  expect(figures.lags[0]?.worstUs).toBeCloseTo((lagMs ?? 0) * US_PER_MS);
+  expect(JSON.stringify(engine.inspect('changefeed:cf-1')?.facts)).not.toContain('no owner');
+});
+
+test('without a majority no election is promised', () => {
+  const { told, steps } = momentOf(FIRST, 3.5, '3s kill process=store-1', '3s kill process=store-2');
+  expect(told.plain).toContain('No Region has a majority of replicas: store 1 and store 2 are down.');
+  expect(steps).toEqual(['store 2 dies']);
+});
+
+test('a merge names the dead store within a second', () => {
+  const { told, steps } = momentOf(
+    FIRST,
+    9,
+    '2s kill process=store-3',
+    '5s splitRegion region=4',
+    '8s mergeRegion region=4',
+  );
+  expect(told.plain).toMatch(/every replica has caught up, and store 3 is down\.$/);
+  expect(steps).toEqual([]);
+});
+
+test('the badge says that writes wait before the result changes', () => {
+  const { outcome } = momentOf(
+    withTimers(FIRST, 'real'),
+    17,
+    '10s fault id=f fault=partition-az az=az-2',
+  ).frame;
+  expect([outcome.result, resultWords(outcome)]).toEqual(['ok', 'Writes wait']);
+});
+
+test('of two stops the older one is named', () => {
+  expect(momentOf(storyOf('one-lock-holds-all'), 6.2, '5.5s kill process=store-3').root).toBe(
+    'the apply worker of store 1 is stalled',
+  );
+});
+
+test('the report follows a Region’s resolved ts to its root', () => {
+  const { outcome } = momentOf(storyOf('stuck-quorum'), 7.5).engine.report();
+  const { why, cause } = deliveryOf(outcome, 'cf-1');
+  expect(why?.[0]).toBe('cause.worker-stalled');
+  expect(cause?.chain.map(([kind]) => kind)).toEqual(['via.span', 'via.resolved-ts', 'via.majority']);
+});
+
+test('healthy spans are not late on production timers', () => {
+  const { columns } = spansAt(momentOf(withTimers(storyOf('owner-switch'), 'real'), 19).frame);
+  expect(columns.map(({ lagUs, isLate }) => [(lagUs ?? 0) > 2 * US_PER_S, isLate])).toEqual(
+    columns.map(() => [true, undefined]),
+  );
+});
