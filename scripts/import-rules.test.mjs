@@ -210,3 +210,14 @@ test('the page and the command line work out no verdict, latency or lag', () => 
   expect(breachesIn({ ...journal, 'src/ui/builder/a.ts': latency })).toHaveLength(1);
   expect(breachesIn({ ...journal, 'src/ui/chart/a.ts': latency, 'src/engine/a.ts': verdict })).toEqual([]);
 });
+
+test.each(['(row) => row.heldBy', '({ heldBy }) => heldBy', "(says) => says[0] === 'held.no-quorum'"])(
+  'the page derives no cause from what a server says of itself: %s',
+  (code) => {
+    const source = `export const why = ${code};`;
+    expect(breachesIn({ 'src/ui/tide/a.ts': source })).toContainEqual(
+      expect.stringContaining('heldBy: read the outcome'),
+    );
+    expect(breachesIn({ 'src/engine/a.ts': source })).toEqual([]);
+  },
+);

@@ -84,7 +84,8 @@ describe('Chinese', () => {
     const said = Object.entries<string | ((...about: never[]) => string)>(engineZh);
     expect(said.length).toBeGreaterThan(250);
     expect(said.filter(([, words]) => !CHINESE.test(words.toString())).map(([id]) => id)).toEqual([
-      ...['held.span', 'held.capture', 'do.typed', 'no.process-health', 'no.process-already', 'no.sink'],
+      ...['held.span', 'held.capture', 'cause.view-stopped', 'wait.for', 'wait.because'],
+      ...['do.typed', 'no.process-health', 'no.process-already', 'no.sink'],
       ...['no.argument', 'sink.error', 'name.changefeed'],
       ...['failure.error', 'failure.epoch-not-match', 'failure.server-is-busy'],
       ...['busy.timestamps-used-up', 'busy.no-timestamps'],

@@ -144,7 +144,7 @@ export function measureRecovery(
   );
 }
 
-function scenarioOf({ redo, commands }: Setup): ScenarioDoc {
+export function scenarioOf({ redo, commands }: Pick<Setup, 'redo' | 'commands'>): ScenarioDoc {
   const scenario = must(libraryDoc('dr-nothing'), 'story');
   const precautions = { syncpointIntervalUs: SYNCPOINT_US, ...(redo ? { redo: REDO_DEFAULTS } : {}) };
   return {

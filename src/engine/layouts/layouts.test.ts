@@ -150,3 +150,8 @@ test.each([
   engine.advance(engine.doc.untilUs);
   expect([engine.refusals, engine.report().outcome.service.lost]).toEqual([[], run.lostWrites]);
 });
+
+test('the loss of the only PD needs a person, although cached timestamps keep raw writes going', () => {
+  const layout = layoutWith({ azs: [{ id: 'az-1', name: 'Hall' }], stores: [{ az: 'az-1' }], replicas: 1 });
+  expect(failed(layout, 'pd-leader').remedy).toBe('rebuild-pd');
+});
