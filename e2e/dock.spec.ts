@@ -38,7 +38,7 @@ test('the mouse alone leads from a stuck checkpoint to the crash behind it', asy
   await open(page, '#/a-store-dies?t=4.6s');
   await page.getByRole('button', { name: /^Second cluster: / }).click();
   const cause = inspector(page).locator('[data-blame]');
-  await expect(cause).toContainText(/What holds the checkpoint: Region [36] has no leader\./);
+  await expect(cause).toContainText('waits for an election: store 3 is down.');
   await cause.getByRole('button', { name: 'the story’s action at 3.750 s: kill store 3' }).click();
   await expect(page.locator('.story-time')).toContainText('3.750 s');
 });

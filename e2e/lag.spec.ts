@@ -24,10 +24,10 @@ test('a lag is followed from a calm checkpoint down to the person’s own action
 
   expect(await act(page, 'fault id=cut fault=partition-az az=az-1')).toBe('');
   await seek(page, '4.5s');
-  await expect(blame).toContainText('waits for a lease to run out: capture A is cut off in zone 1.');
+  await expect(blame).toContainText('waits for a lease to run out: pd-1 is cut off in zone 1.');
   expect((await axeOn(page).include('[data-blame]').analyze()).violations).toEqual([]);
-  await blame.getByRole('button', { name: /^capture [AB]/ }).click();
-  await expect(page.locator('.stage-capture[aria-pressed=true]')).toHaveCount(1);
+  await blame.getByRole('button', { name: /^pd-1 / }).click();
+  await expect(page.locator('.stage [data-ref="process:pd-1"][aria-pressed=true]')).toHaveCount(1);
   await askWhy(page);
   await blame.getByRole('button', { name: /^your action at 3/ }).click();
   await expect.poll(async () => (await frameOf(page)).at).toBe(3_000_000);

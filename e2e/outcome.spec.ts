@@ -119,7 +119,7 @@ freshTest(
     await badge(page).press('Enter');
     await expect(badge(page)).toHaveAttribute('data-result', 'degraded');
     const parts = page.getByRole('region', { name: 'How the run has gone' });
-    await expect(parts.locator('dt')).toHaveText(['Safety', 'Service', 'Delivery', 'Not judged']);
+    await expect(parts.locator('dt')).toHaveText(['Waiting', 'Safety', 'Service', 'Delivery', 'Not judged']);
     await expect(parts).toContainText('All four threads wait.');
     expect((await axeOn(page).include('.dock').analyze()).violations).toEqual([]);
     await page.keyboard.press('Escape');
@@ -135,7 +135,7 @@ test('in an embed, which has no dock, the badge opens its card by keyboard', asy
   await seek(page, '7s');
   await badge(page).press('Enter');
   const card = page.getByRole('dialog', { name: 'How the run has gone' });
-  await expect(card.getByRole('term')).toHaveText(['Safety', 'Service', 'Delivery', 'Not judged']);
+  await expect(card.getByRole('term')).toHaveText(['Waiting', 'Safety', 'Service', 'Delivery', 'Not judged']);
   await expect(card).toContainText('All four threads wait.');
   expect((await axeOn(page).include('[role=dialog]').analyze()).violations).toEqual([]);
   await page.keyboard.press('Escape');

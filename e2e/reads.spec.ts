@@ -41,7 +41,7 @@ test('the lock that holds a safe ts is marked in its cell, and named by the insp
   await expect(page.locator('.stage [data-ref="peer:2@2"]')).toContainText('t1_r1');
   await page.locator('.stage [data-ref="peer:2@3"]').click();
   await openTool(page, 'Log');
-  await expect(inspector(page)).toContainText(/transaction lock of start ts .* on "t1_r1"/);
+  await expect(inspector(page)).toContainText(/lock of “t1_r1”/);
 });
 
 test('with a changefeed too, a click on a capture or a reader says which tide is drawn', async ({ page }) => {

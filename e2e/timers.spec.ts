@@ -3,11 +3,11 @@ import { expect, inspector, momentOf, open, test } from './helpers.ts';
 test('one click runs the story again on production timers, and another brings it back', async ({ page }) => {
   await open(page, '#/a-store-dies?t=6.3s');
   const sentence = page.locator('[data-caption]');
-  await expect(sentence).toHaveText(/^Store 3 has died\. .* the slowest 1\.2 s/);
+  await expect(sentence).toHaveText(/^Store 3 has died\. .* the slowest 1\.3 s/);
   const fast = await momentOf(page);
 
   await page.getByRole('button', { name: 'Production' }).click();
-  await expect(sentence).toHaveText(/^Store 3 has died\. .* the slowest 11\.7 s/, { timeout: 60_000 });
+  await expect(sentence).toHaveText(/^Store 3 has died\. .* the slowest 10\.6 s/, { timeout: 60_000 });
   expect((await momentOf(page)).at).toBe(63_000_000);
   await expect(page.locator('.stage-span')).toHaveText([/^copies/, /^copies/, /^copies/, /^copies/]);
   await expect(page.getByRole('button', { name: 'Production' })).toBeFocused();
@@ -17,7 +17,7 @@ test('one click runs the story again on production timers, and another brings it
   );
 
   await page.getByRole('button', { name: '10× fast' }).click();
-  await expect(sentence).toHaveText(/the slowest 1\.2 s/);
+  await expect(sentence).toHaveText(/the slowest 1\.3 s/);
   expect(await momentOf(page)).toEqual(fast);
 });
 

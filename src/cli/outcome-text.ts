@@ -165,8 +165,7 @@ export function resultLine(outcome: Outcome): string {
 function troublesOf({ service, reads, delivery, damage, lost, atMs }: Outcome): string[] {
   const { failed, waiting, stalled, blockedThreads, gaps } = service;
   const failedReads = service.failedReads + (reads?.failed ?? 0);
-  const stuckReads = reads?.stuck ?? 0;
-  const stoppedReaders = reads?.stopped ?? 0;
+  const { stuck: stuckReads, stopped: stoppedReaders } = reads ?? { stuck: 0, stopped: 0 };
   const open = gaps.filter(({ untilMs }) => untilMs === null);
   const isWaiting = open.some(({ cause }) => cause === 'silence' || cause === 'wait');
   const longestMs = Math.max(0, ...open.map((gap) => lengthMs(gap, atMs)));

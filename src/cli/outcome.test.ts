@@ -12,13 +12,15 @@ const lastLines = (text: string, count = 1) => text.trimEnd().split('\n').slice(
 describe('run', () => {
   test('ends with safety, service, delivery and the result', async () => {
     const { code, out } = await real('run', ...BARE, '--do', CUT);
-    expect([code, lastLines(out, 5)]).toEqual([
+    expect([code, lastLines(out, 7)]).toEqual([
       0,
       [
         'safety    28 checks judged this run, and held',
         'service   135 writes: 131 answered, 0 failed, 4 still waiting (the oldest 9.9 s)',
         '          no service for 9.9 s of 15 s, from az-1: Region 2 since 5.081 s, Region 5 since 5.560 s',
         'delivery  cf-1 following, 1.2 s behind, lacks nothing',
+        'waiting   Writes to Regions 2 and 5 wait for a repair: the link from client-1 to store-2 is cut.',
+        '            ← a request to Region 2 ← the link from client-1 to store-2 is cut (since 5.0 s)',
         'degraded: no promise was broken, but 4 writes still wait',
       ].join('\n'),
     ]);

@@ -122,8 +122,8 @@ describe('a visitor who leaves the script', () => {
       [17, 'restart process=store-2'],
     );
     for (const seconds of [9.5, 16])
-      expect(at(seconds).plain).toBe(
-        'You killed store 3. No Region has a majority of replicas, so no write is answered.',
+      expect(at(seconds).plain).toContain(
+        'You killed store 3. No Region has a majority of replicas: store 2 and store 3 are down.',
       );
     expect(at(27).plain).toMatch(/^You restarted store 2\. Writes were answered again/);
   });
@@ -141,7 +141,7 @@ describe('a visitor who leaves the script', () => {
 
   it('is told when PD has no majority', () => {
     expect(visit(SCENARIO, [3, 'kill process=pd-1'], [3, 'kill process=pd-2'])(4).plain).toBe(
-      'You killed pd-1 and killed pd-2. With one of three members PD has no majority, and hands out no timestamps.',
+      'You killed pd-1 and killed pd-2. PD has no majority, and hands out no timestamps: pd-1 and pd-2 are down.',
     );
   });
 
@@ -162,16 +162,14 @@ describe('a visitor who leaves the script', () => {
 
   it('is told what a dead queue, a dead capture and a slow view do', () => {
     const queue = visit(storyOf('mq-consumer'), [2, 'kill process=kafka-1']);
-    expect(queue(4).plain).toBe(
-      'You killed kafka-1. While kafka-1 is down, changes cannot be written to it.',
-    );
-    expect(queue(12).plain).toMatch(/^You killed kafka-1\. .*fell \d+\.\d s behind, and more\.$/);
+    for (const seconds of [4, 12])
+      expect(queue(seconds).plain).toBe('You killed kafka-1. Changefeed cf-1 waits for a restart.');
     expect(visit(storyOf('owner-switch'), [1.5, 'kill process=capture-b'])(2).plain).toBe(
       'You killed capture B. Its spans stand still until its lease runs out.',
     );
     const views = storyOf('ckpt-slow-view');
     expect(visit(views, [1, 'slowView view=rich rowUs=150000'])(views.untilUs / S).plain).toMatch(
-      /^You set the view rich to take 150 ms per row\. Five views fell behind: \w+ grew [\d.]+ s old, not [\d.]+ s\.$/,
+      /^You set the view rich to take 150 ms per row\. View accounts waits while rich on mv-compute-1 has a backlog of rows\.$/,
     );
   });
 

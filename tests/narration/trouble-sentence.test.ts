@@ -13,13 +13,16 @@ function toldAt(seconds: number, script: readonly string[], story = STORY) {
 }
 
 test.each([
-  [['3s kill process=client-1'], 'A client has been stopped since 3.0 s.'],
+  [['3s kill process=client-1'], 'A client sends no writes: client-1 is down.'],
   [
     ['3s fault id=a fault=stall-disk process=store-1', '3s fault id=b fault=stall-disk process=store-2'],
-    'writes have had no service since 3.',
+    'lack a majority of replicas: the disk of store 1 is stalled.',
   ],
   [['3s pauseChangefeed changefeed=cf-1'], 'While cf-1 is paused'],
-  [['3s fault id=f fault=stall-disk process=r-store-101'], 'Changefeed cf-1 has fallen behind.'],
+  [
+    ['3s fault id=f fault=stall-disk process=r-store-101'],
+    'Changefeed cf-1 waits for a repair: the disk of r-store-101 is stalled.',
+  ],
 ])('the script’s next step does not hide trouble: %j', (script, words) => {
   expect(toldAt(12, script)).toEqual(['degraded', expect.stringContaining(words)]);
 });
@@ -31,7 +34,7 @@ test('a harmless click gets its answer, and the trouble follows it', () => {
 
 test('trouble that the answer to a click has told is not told twice', () => {
   const [, sentence] = toldAt(8, ['1s kill process=client-1']);
-  expect(sentence?.match(/has been stopped/g)).toHaveLength(1);
+  expect(sentence?.match(/A client/g)).toHaveLength(1);
 });
 
 test('no write is said to wait while the client is dead', () => {
@@ -39,13 +42,13 @@ test('no write is said to wait while the client is dead', () => {
     ...STORY,
     commands: [],
   });
-  expect(sentence).toMatch(/No write was there to notice\. A client has been stopped since 1\.0 s\.$/);
+  expect(sentence).toMatch(/\)\. A client sends no writes: client-1 is down\.$/);
 });
 
 test('views that were behind already are not said to have kept up', () => {
   const story = { ...storyOf('ckpt-whole-way'), commands: [], untilUs: 20 * US_PER_S };
   const [, sentence] = toldAt(18, ['1s pause process=mv-compute-1', '9s reroll salt=1'], story);
-  expect(sentence).toMatch(/views have fallen behind\.$/);
+  expect(sentence).toMatch(/waits for the pause to end: mv-compute-1 is paused\.$/);
   expect(sentence).not.toContain('no view');
 });
 
@@ -55,7 +58,7 @@ const CUT = '6s fault id=cut fault=partition-az az=az-3';
 test.each([
   [8, [CUT], 'degraded', /^You cut off zone 3\. Two readers get no answer, the first since \d\.\d s\.$/],
   [10, [CUT], 'degraded', /No write noticed\. Two readers get no answer/],
-  [9, [CUT, '6s kill process=store-2'], 'degraded', /writes must wait\. Two readers get no answer/],
+  [9, [CUT, '6s kill process=store-2'], 'degraded', /store 2 is down\. Two readers get no answer/],
   [10, [CUT, '7s heal id=cut'], 'ok', /Reader “\w+” had no answer for \d\.\d s/],
   [
     9,

@@ -283,10 +283,8 @@ class ResolvedTsProgress extends CheckBase {
     const leader = this.leaders.get(region);
     if (this.subscriptions.size === 0 || leader === undefined || !this.isCalm(store, leader.since, at))
       return;
-    const range = this.ranges.get(region);
     const isUpstream = !this.downstreamStores.includes(store);
-    const lock =
-      range === undefined ? null : (isUpstream ? this.locks : this.downstreamLocks).oldestIn(range);
+    const lock = this.oldestLockOf(region, isUpstream);
     const locked = lock !== null && at - lock.since > RECENT_US;
     for (const [name, each] of this.subscriptions) {
       if (each.store !== store || each.region !== region || each.since === null) continue;
@@ -302,6 +300,11 @@ class ResolvedTsProgress extends CheckBase {
       const says = ['resolved-ts-progress.stands-still', region, store, at - each.since] as const;
       report(this.violation(record, region, store, says));
     }
+  }
+
+  private oldestLockOf(region: RegionId, isUpstream: boolean): StandingLock | null {
+    const range = this.ranges.get(region);
+    return range === undefined ? null : (isUpstream ? this.locks : this.downstreamLocks).oldestIn(range);
   }
 
   /** A lock excuses its Region for as long as its client may come back, and a capture needs to find that it does not. */

@@ -60,7 +60,7 @@ function stoppedRegions(at: Present): Waiting[] {
     const { leader, lost } = regionLeadership(region, at);
     const found = leader !== null && since !== undefined ? ofWriting(leader, region, at) : lost;
     // The list of outages is only as new as its last sample.
-    return ifStopOr(since !== undefined, found) === null
+    return ifStopOr(since !== undefined && (found?.weightUs ?? 0) >= WEIGHT_US.work, found) === null
       ? []
       : [[region.id, causeOf(found, since ?? at.world.now)]];
   });
@@ -95,9 +95,10 @@ export function slowRequests(client: Process, at: Present) {
       const awaited = actor.awaited(slot);
       const isMoving =
         awaited.length > 0 && awaited.every((each) => 'sentAt' in each && each.sentAt >= lateAt);
-      const found =
-        ofAwaited(client.id, awaited, at) ??
-        (isMoving ? work(['cause.retrying', client.id], [client.id]) : null);
+      const found = heaviest(
+        ofAwaited(client.id, awaited, at),
+        isMoving ? work(['cause.retrying', client.id], [client.id]) : null,
+      );
       return { request: slot.request, since: slot.invokedAtUs, isOfWorkload: workload !== null, found };
     });
 }

@@ -27,7 +27,9 @@ export function safeTsFacts(region: RegionId, store: StoreId | null, run: Run): 
         ts === TS_ZERO ? label('none') : `${formatTs(ts)} (${formatDuration(Math.max(0, lagUs(nowUs, ts)))})`,
         'safe ts',
       ),
-      ...(cause === null ? [] : [fact('safeTs', 'heldBy', cause.says)]),
+      ...(cause === null ? [] : [...cause.chain, cause.says]).map((step, i) =>
+        fact('heldBy', verbatim(`store ${at} · ${i + 1}`), step),
+      ),
     ]);
 }
 

@@ -202,7 +202,7 @@ export function issueLine(
   const where = pathText(path.map((step) => step.key)) || root;
   if (issue.type === 'strict_object' && issue.expected === 'never') {
     const unknown = path.at(-1)?.key;
-    const dotted = fieldNames.find((name) => name.startsWith(`${String(unknown)}.`));
+    const dotted = fieldNames.find((field) => field.startsWith(`${String(unknown)}.`));
     if (path.at(-2)?.key === 'limits' && dotted !== undefined)
       return `${where}: there is no such field (a limit is named in full, such as "${dotted}")`;
     return `${where}: there is no such field${typeof unknown === 'string' ? didYouMean(unknown, fieldNames) : ''}`;

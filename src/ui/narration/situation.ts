@@ -7,6 +7,7 @@ import { tellOnStage } from '../base/cause-words.ts';
 import { upstreamRegions } from '../base/lookup.ts';
 import { say } from '../strings/index.ts';
 import { markNames } from './markup.ts';
+import { readsTrouble } from './trouble.ts';
 
 /** These sentences speak of the present frame alone, so they are true whatever led to it. */
 
@@ -38,6 +39,7 @@ function gravest(waits: readonly Wait[], frame: Frame, told: Action | undefined)
   const wait = own ?? waits[0];
   if (wait === undefined) return null;
   return (
+    clientWords(wait, frame, own !== undefined) ??
     commonWords(wait, frame, own !== undefined) ??
     markNames(tellOnStage(own === undefined ? tellWait(wait) : tellEnd(wait), frame))
   );
@@ -57,6 +59,16 @@ function tellEnd(wait: Wait): WaitStatement {
   const { says, end } = wait.cause;
   const isNews = says[0] === 'cause.refused' || says[0] === 'cause.zone-cut-off';
   return isNews || end === 'step' ? tellWait(wait) : ['wait.for', wait.what, [`end.${end}`]];
+}
+
+/** Readers are counted where their root needs no mention. A client that is stopped has no write that could wait. */
+function clientWords({ what, cause }: Wait, frame: Frame, isRootTold: boolean): string | null {
+  if (what[0] === 'waiter.reader') return isRootTold ? readsTrouble(frame.outcome) : null;
+  const isStopped =
+    what[0] === 'waiter.writes' &&
+    cause.chain.length === 0 &&
+    (cause.end === 'restart' || cause.end === 'resume');
+  return isStopped ? say.story.situations.noClient(tellOnStage(cause.says, frame)) : null;
 }
 
 /** The commonest waits have a sentence of their own. */

@@ -173,10 +173,7 @@ function sentenceOf(
   if (hasHappened(cancelled, evidence)) return then(cancelled.at, say.story.gaveUp(tell(cancelled.reason)));
   const lasting = recovery === null ? lastingTrouble(frame, last.command) : null;
   const closed = isClosed && isDecided(evidence.experiment) ? evidence.experiment : null;
-  const isCostly = closed?.effects.some(
-    (each) => isWorse(each) && (each.figure === 'withoutService' || isView(frame, each)),
-  );
-  if (hasHappened(reply, evidence) && isCostly !== true) return then(reply.at, reply.words);
+  if (hasHappened(reply, evidence) && !isCostly(closed, frame)) return then(reply.at, reply.words);
   if (closed !== null) {
     const waiting =
       recovery === null && isOutlived(closed, frame) ? presentTrouble(frame, last.command) : null;
@@ -188,6 +185,12 @@ function sentenceOf(
   if (lasting !== null) return then(evidence.at, lasting, PRESENT);
   const draft = meanwhile(last, recovery !== null);
   return { ...draft, words: joined(opening, draft.words) };
+}
+
+function isCostly(closed: Decided | null, frame: Frame): boolean {
+  return (closed?.effects ?? []).some(
+    (each) => isWorse(each) && (each.figure === 'withoutService' || isView(frame, each)),
+  );
 }
 
 /** The frame has a disaster's figures only from its next sample on. */

@@ -44,7 +44,7 @@ export function readsTrouble({ result, reads }: Outcome): string | null {
 export function withReadsTrouble(words: string, outcome: Outcome): string {
   const reads = readsTrouble(outcome);
   const isTold = outcome.reads?.waits.some(({ reader }) => words.includes(tell(['waiter.reader', reader])));
-  if (reads === null || reads === words || isTold === true) return words;
+  if (reads === null || words.endsWith(reads) || isTold === true) return words;
   return words === '' ? reads : `${words}${say.story.space}${reads}`;
 }
 

@@ -43,8 +43,10 @@ export function paintLine(picture: Picture, tide: Rect, starts: readonly Start[]
   if (first === undefined) return;
   // The tag stands on the Line where there is room. Just above a surface stands its age.
   const goesDown = hold.ends.every((process) => (pathTo(process, first.x, picture)[0]?.y ?? 0) > first.y);
-  const isBelow = first.y - tide.y <= 42 || (goesDown && tide.y + tide.h - first.y >= 24);
-  const y = isBelow ? Math.min(tide.y + tide.h - 11, first.y + (goesDown ? 34 : 16)) : tide.y + 12;
+  const isBelow = (first.y - tide.y <= 42 || goesDown) && tide.y + tide.h - first.y >= 20;
+  const y = isBelow
+    ? Math.min(tide.y + tide.h - 11, first.y + (goesDown ? 34 : 16))
+    : Math.min(tide.y + 12, first.y - 30);
   tag(picture, hold.names, { x: first.x, y: y + 22 * nth }, tide);
 }
 

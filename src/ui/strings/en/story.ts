@@ -96,6 +96,7 @@ export const story = {
       noPd: (hasMembers: boolean, cause: string) =>
         `PD ${hasMembers ? 'has no majority, and ' : ''}hands out no timestamps: ${cause}.`,
       mergeWaits: (root: string) => `A merge waits until every replica has caught up, and ${root}.`,
+      noClient: (root: string) => `A client sends no writes: ${root}.`,
       spansStand: 'Its spans stand still until its lease runs out.',
       noLeader: (ids: readonly number[]) =>
         `${regions(ids)} ${ids.length === 1 ? 'has no leader: its' : 'have no leader: their'} writes must wait.`,

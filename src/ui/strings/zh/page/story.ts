@@ -78,6 +78,7 @@ export const story: Said<typeof english> = {
         `${stuck === all ? '每个 Region 都' : `${all} 个 Region 中有 ${stuck} 个`}失去了多数副本：${cause}。`,
       noPd: (hasMembers, cause) => `PD ${hasMembers ? '没有多数派，' : ''}不再发放时间戳：${cause}。`,
       mergeWaits: (root) => `合并要等每个副本都追上，而 ${root}。`,
+      noClient: (root) => `有客户端不再发送写入：${root}。`,
       spansStand: '在租约到期之前，它的 span 停滞不前。',
       noLeader: (ids) => `${regions(ids)} 没有 leader，写入必须等待。`,
       changefeedStopped: (id) => `${id} 暂停期间，它的 checkpoint 停滞不前。`,
