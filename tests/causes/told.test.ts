@@ -54,6 +54,13 @@ test('the death of PD’s leader is told with what it holds back', () => {
   ]);
 });
 
+test('a cut link is not said to have spans', () => {
+  const cuts = [1, 2, 3].map((n) => `3s fault id=f${n} fault=cut-link from=capture-b to=pd-${n}`);
+  expect(momentOf(FIRST, 4, ...cuts.toReversed()).told.plain).toMatch(
+    /\. Changefeed cf-1 waits for a lease to run out\.$/,
+  );
+});
+
 test('a capture whose lease ran out long ago is not blamed', () => {
   expect(momentOf(FIRST, 13.3, KILL_B, KILL_A, '13s restart process=capture-b').root).toMatch(/capture B/);
 });

@@ -79,7 +79,8 @@ function commonWords({ what, cause }: Wait, frame: Frame, isRootTold: boolean): 
   const regions = what[0] === 'waiter.writes' && typeof what[1] !== 'number' ? what[1] : [];
   if (cause.says[0] === 'cause.changefeed-paused') return words.changefeedStopped(cause.says[1]);
   if (isRootTold && first === 'via.leader' && regions.length > 0) return words.noLeader(regions);
-  if (isRootTold && first === 'via.span' && cause.end === 'lease') return words.spansStand;
+  const isProcessTold = isRootTold && cause.fault === null;
+  if (isProcessTold && first === 'via.span' && cause.end === 'lease') return words.spansStand;
   if (!isDeadEnd(cause)) return null;
   if (first === 'via.replicas') return words.mergeWaits(root);
   if (first === 'via.majority' && regions.length > 0)
