@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { TEST_ALL } from '../tests/matrix.ts';
+import { partOf, TEST_ALL } from '../tests/matrix.ts';
 import { axeOn } from './axe.ts';
 import {
   expect,
@@ -101,7 +101,7 @@ test('the narrow page has no accessibility fault', async ({ page }) => {
   expect.soft(await faults(page), 'with the dock closed').toEqual([]);
   await openTool(page, 'Inspector');
   expect.soft(await faults(page), 'Inspector').toEqual([]);
-  for (const name of TOOL_NAMES) {
+  for (const name of partOf(TOOL_NAMES)) {
     await openTool(page, name);
     expect.soft(await faults(page, '[data-view=details]'), name).toEqual([]);
   }

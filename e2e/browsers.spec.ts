@@ -4,6 +4,7 @@ import { test as base } from '@playwright/test';
 import { TOOLS } from '../src/scenario/link/viewpoint.ts';
 import type { ToolId } from '../src/scenario/link/viewpoint.ts';
 import { dock as words } from '../src/ui/strings/en/dock.ts';
+import { partOf } from '../tests/matrix.ts';
 import { expect, open, freshTest as test } from './helpers.ts';
 import { BROWSERS } from './other-browsers.ts';
 import type { Tab } from './other-browsers.ts';
@@ -102,12 +103,15 @@ for (const browser of BROWSERS)
       },
     );
 
-    inTab('every tool of the dock opens under the stage, and a reload keeps the last', async ({ tab }) => {
+    inTab('the tools of the dock open under the stage, and a reload keeps the last', async ({ tab }) => {
       inTab.slow();
       await seek(tab, '4.76s');
       await tab.click('Tools');
       await expect.poll(() => dock(tab)).toEqual({ tool: 'Log', isFilled: true, coversStory: false });
-      for (const tool of TOOLS.filter((id) => id !== 'inspector')) {
+      for (const tool of partOf(
+        TOOLS.filter((id) => id !== 'inspector'),
+        2,
+      )) {
         await tab.evaluate(async (view) => (await window.raftide.show({ view: view as ToolId })).ok, tool);
         const opened = { tool: words.dock.tools[tool], isFilled: true, coversStory: false };
         await expect.poll(() => dock(tab)).toEqual(opened);
@@ -123,7 +127,7 @@ for (const browser of BROWSERS)
 
     inTab('stories have the fingerprints that they have in Node', async ({ tab }) => {
       inTab.setTimeout(BROWSER_STORIES.length * 60_000);
-      for (const { scenario, untilMs, fingerprint, events } of BROWSER_STORIES) {
+      for (const { scenario, untilMs, fingerprint, events } of partOf(BROWSER_STORIES, 2)) {
         expect(await tab.evaluate(async (id) => (await window.raftide.load(id)).ok, scenario)).toBe(true);
         expect(await seek(tab, `${untilMs}ms`), scenario).toEqual({ fingerprint, events });
         expect(await trouble(tab), scenario).toBe('');

@@ -8,8 +8,8 @@ import { framesOf } from './play.ts';
 const CASES = SETUP_IDS.flatMap((setup) => harmsOf(setup).map((harm) => ({ setup, harm })));
 
 describe.each([
-  ['watchable', 5],
-  ['real', 11],
+  ['watchable', 7],
+  ['real', 23],
 ] as const)('on %s timers', (timers, nth) => {
   const samples = { known: 0, unknown: 0 };
 

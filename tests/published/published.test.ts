@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { medianOf } from '../../src/scenario/layouts/cells.ts';
 import { documentOf } from '../../src/scenario/published/documents.ts';
 import { PUBLISHED, PUBLISHED_IDS, PUBLISHED_SEEDS } from '../../src/scenario/published/rows.ts';
+import { partOf } from '../matrix.ts';
 import { measure } from './figures.ts';
 
 const FILE = new URL('../../src/scenario/published/simulated.json', import.meta.url);
@@ -18,11 +19,15 @@ function record(id: string, figures: number[]): void {
 test.each(PUBLISHED_IDS)('%s agrees with its source, unless the row says why not', (id) => {
   const row = PUBLISHED[id];
   const scenario = documentOf(id, row.title, row);
-  const figures = PUBLISHED_SEEDS.map((seed) => measure({ ...scenario, seed }, row.figure));
-  if (process.env['UPDATE_GOLDEN'] === '1') record(id, figures);
+  const figureOf = (seed: number) => measure({ ...scenario, seed }, row.figure);
+  if (process.env['UPDATE_GOLDEN'] === '1') record(id, PUBLISHED_SEEDS.map(figureOf));
+  const figures = recorded()[id] ?? [];
+  expect(
+    partOf(PUBLISHED_SEEDS).map(figureOf),
+    'UPDATE_GOLDEN=1 records them; then run `npm run docs`',
+  ).toEqual(partOf(figures));
   const [min, max] = row.range;
   const judged = row.kind === 'measurement' ? [medianOf(figures) ?? NaN] : figures;
   const agrees = judged.every((figure) => figure >= min && figure <= max);
   expect(agrees, `${figures.join(', ')} against ${min} to ${max}`).toBe(row.differs === undefined);
-  expect(figures, 'UPDATE_GOLDEN=1 records them; then run `npm run docs`').toEqual(recorded()[id]);
 });
