@@ -8,6 +8,7 @@ import { PROCESS_ACTIONS } from '../../src/model/actions/processes.ts';
 import { RAW_ACTIONS } from '../../src/model/actions/raw.ts';
 import { READ_ACTIONS } from '../../src/model/actions/reads.ts';
 import { REGION_ACTIONS } from '../../src/model/actions/regions.ts';
+import { RUN_ACTIONS } from '../../src/model/actions/run.ts';
 import { SCHEMA_ACTIONS } from '../../src/model/actions/schemas.ts';
 import { STORE_ACTIONS } from '../../src/model/actions/stores.ts';
 import { STREAM_ACTIONS } from '../../src/model/actions/streaming.ts';
@@ -36,6 +37,7 @@ const GROUPS: Readonly<Record<string, Readonly<Record<string, Declared>>>> = {
   'Disaster recovery': DISASTER_ACTIONS,
   'Materialized views': STREAM_ACTIONS,
   'Schema changes': SCHEMA_ACTIONS,
+  'The run': RUN_ACTIONS,
 };
 
 const VALUES: Readonly<Record<Exclude<ValueKind, 'number' | 'duration' | 'choice' | 'moment'>, string>> = {

@@ -6,6 +6,7 @@ import { checkFaults } from '../headless/commands.ts';
 import type { SimTime } from '../model/time.ts';
 import { parseDuration } from '../model/time.ts';
 import { TIMERS_BY_NAME, TIMERS_NAMES } from '../model/timers.ts';
+import { batchEndOf } from '../scenario/document/continuation.ts';
 import { decodeLink } from '../scenario/link/codec.ts';
 import { fragmentOf } from '../scenario/link/pasted.ts';
 import type { LinkOrigin, Viewpoint } from '../scenario/link/viewpoint.ts';
@@ -88,7 +89,7 @@ export async function loadSource(word: string, args: Args, io: Io): Promise<Resu
     );
   const timed = onTimers(found.value, args, io);
   if (!timed.ok) return timed;
-  const scenario = override(timed.value.scenario, args);
+  const scenario = override(timed.value, args);
   if (!scenario.ok) return scenario;
   const faulty = checkFaults(scenario.value);
   if (faulty !== null) return fail(faulty);
@@ -160,7 +161,7 @@ async function find(word: string, io: Io): Promise<Result<Source>> {
     : scenario;
 }
 
-function override(start: ScenarioDoc, args: Args): Result<ScenarioDoc> {
+function override({ scenario: start, viewpoint }: Source, args: Args): Result<ScenarioDoc> {
   const changed = withChanges(start, {
     set: args.all('--set'),
     on: args.all('--on'),
@@ -180,8 +181,8 @@ function override(start: ScenarioDoc, args: Args): Result<ScenarioDoc> {
   }
   const until = readMoment('--until', args);
   if (!until.ok) return until;
-  if (until.value !== null) scenario = { ...scenario, untilUs: until.value };
-  return ok(scenario);
+  const untilUs = until.value ?? batchEndOf(scenario, viewpoint.at);
+  return ok(untilUs === scenario.untilUs ? scenario : { ...scenario, untilUs });
 }
 
 /** A moment given by a flag such as `--until 60s`; null when it is absent. */

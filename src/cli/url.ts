@@ -2,6 +2,7 @@ import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
 import { baseOf } from '../headless/release.ts';
 import { formatMoment } from '../model/time.ts';
+import { openEndOf } from '../scenario/document/continuation.ts';
 import { encodeLink } from '../scenario/link/codec.ts';
 import { isLook, isTool, SELECTION, TOOLS } from '../scenario/link/viewpoint.ts';
 import type { Args } from './args.ts';
@@ -50,7 +51,7 @@ async function url(args: Args, io: Io, parts: Parts): Promise<Result<number>> {
   } = source.value;
   const opened = tool ?? (look === 'story' ? undefined : linked);
   const moment = at.value ?? viewpoint.at;
-  if (moment !== null && moment > scenario.untilUs)
+  if (moment !== null && moment > openEndOf(scenario))
     io.err(
       `note: the run ends at ${formatMoment(scenario.untilUs)}, and the link opens there; --until makes it longer\n`,
     );
@@ -63,7 +64,7 @@ async function url(args: Args, io: Io, parts: Parts): Promise<Result<number>> {
       ...(look === null ? {} : { look }),
       ...(opened === undefined ? {} : { tool: opened }),
     },
-    printOf(scenario, moment, parts),
+    printOf({ ...scenario, untilUs: openEndOf(scenario) }, moment, parts),
   );
   if (!link.ok) return link;
   await io.out(`${baseOf(args.value('--base'))}${link.value}\n`);

@@ -33,6 +33,8 @@ export interface EngineOptions {
   readonly memoryBytes?: number;
   /** The ids of the checks to run; all of them by default. */
   readonly checks?: readonly string[] | undefined;
+  /** Somebody steers the run, so with `continueRun` it may last an hour. Otherwise it ends at `untilUs` all the same. */
+  readonly isOpenEnded?: boolean;
 }
 
 /** A command that could not be carried out: it was traced, and nothing else happened. */

@@ -16,6 +16,7 @@ import type { SpaceTime } from '../model/spacetime.ts';
 import type { SimTime } from '../model/time.ts';
 import type { TraceRecord } from '../model/trace.ts';
 import type { RefusalStatement } from '../model/words/refusals.ts';
+import { isContinuation, keepsFromDraining, openEndOf } from '../scenario/document/continuation.ts';
 import { waitsUsOf } from '../scenario/document/distances.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../scenario/document/document.ts';
 import { firstDifference, inOrder } from '../scenario/document/commands.ts';
@@ -84,8 +85,7 @@ export class EngineCore implements Omit<
   /** As of the newest moment. */
   private rest = RESTLESS;
   private readonly prints = new PrintLog();
-  /** As the document was given. */
-  private readonly givenCommands: readonly ScenarioCommand[];
+  private readonly given: ScenarioDoc;
   /** What the run is played up to just now. */
   private waiting: Waiting | null = null;
   onRecord: ((record: TraceRecord) => void) | null = null;
@@ -95,8 +95,9 @@ export class EngineCore implements Omit<
     run: Run,
     private readonly options: EngineOptions,
   ) {
-    this.document = run.scenario;
-    this.givenCommands = run.scenario.commands;
+    this.given = run.scenario;
+    this.document = this.documentWith(run.scenario.commands);
+    run.scenario = this.document;
     this.run = run;
     this.analysisHistory = new AnalysisHistory(run.scenario, options.history, options.checks);
     this.history = options.history
@@ -117,6 +118,11 @@ export class EngineCore implements Omit<
 
   get doc(): ScenarioDoc {
     return this.document;
+  }
+
+  /** The document as it is saved and shared: a continued run keeps the end that it would have without its continuation. */
+  get savedDoc(): ScenarioDoc {
+    return { ...this.given, commands: this.document.commands };
   }
 
   get at(): SimTime {
@@ -260,7 +266,7 @@ export class EngineCore implements Omit<
   act(action: Action): Result<null, RefusalStatement> {
     // A command of a moment comes after everything else of that moment, now as in every replay.
     this.advance(this.at);
-    if (this.ended) return fail(['no.run-left']);
+    if (this.ended && !this.revives(action)) return fail(['no.run-left']);
     const reason = this.impossible(action);
     if (reason !== null) return fail(reason);
     if (this.run.conductor.executed >= LIMITS.commands) return fail(['no.commands-left', LIMITS.commands]);
@@ -268,16 +274,18 @@ export class EngineCore implements Omit<
     const { run } = this;
     const { executed } = run.conductor;
     const { commands } = this.document;
-    const command = { at: this.at, ...action };
-    this.document = {
-      ...this.document,
-      commands: [...commands.slice(0, executed), command, ...commands.slice(executed)],
-    };
-    run.scenario = this.document;
     const { drained, lastQuietAt } = run.watch.rest;
+    const wasHeldByScript = action.do === 'continueRun' && lastQuietAt !== null && !drained;
+    const command: ScenarioCommand = {
+      at: this.at,
+      ...action,
+      ...(wasHeldByScript && { script: 'unfinished' }),
+    };
+    this.setCommands(commands.toSpliced(executed, 0, command));
     // The document now has a command left at the moment when the run drained, so its replay will not drain there.
-    if (drained) this.redo(lastQuietAt ?? 0, executed + 1);
-    else run.performCommand();
+    if (drained && keepsFromDraining(command)) this.redo(lastQuietAt ?? 0, executed + 1);
+    else if (this.ended) this.redo(this.at, executed + 1);
+    else run.performNext();
     this.note();
     return ok(null);
   }
@@ -292,23 +300,27 @@ export class EngineCore implements Omit<
 
   rewrite(commands: readonly ScenarioCommand[]): Result<null, RefusalStatement> {
     const { document } = this;
+    const { untilUs } = this.documentWith(commands);
     if (this.history === null) return fail(['no.history']);
     if (commands.length > LIMITS.commands) return fail(['no.commands-left', LIMITS.commands]);
     for (const { at, do: what } of commands)
-      if (!Number.isInteger(at) || at < 0 || at > document.untilUs)
-        return fail(['no.moment', what, at, document.untilUs]);
+      if (!Number.isInteger(at) || at < 0 || at > untilUs) return fail(['no.moment', what, at, untilUs]);
     const sorted = inOrder(commands);
     const differsAt = firstDifference(document.commands, sorted);
     const { at } = this;
-    this.document = { ...document, commands: sorted };
-    this.run.scenario = this.document;
+    this.setCommands(sorted);
     // The last command decides when the run drains.
     const [lastBefore, last] = [lastCommandAt(document), lastCommandAt(this.document)];
     const drainsAt =
       lastBefore === last
         ? Infinity
         : Math.max(this.rest.firstQuietAt ?? Infinity, Math.min(lastBefore, last));
-    const from = Math.min(differsAt, drainsAt);
+    // Whether it is continued decides whether it ends.
+    const isEndMoved = document.commands.some(isContinuation) !== sorted.some(isContinuation);
+    const endsAt = isEndMoved
+      ? Math.min(this.rest.firstQuietAt ?? Infinity, this.newestAt, untilUs)
+      : Infinity;
+    const from = Math.min(differsAt, drainsAt, endsAt);
     if (from > this.newestAt) return ok(null);
     // Nothing before the first difference changes; all of its own moment is done anew.
     this.restore(from - 1);
@@ -316,6 +328,26 @@ export class EngineCore implements Omit<
     this.cut();
     if (at < from || from < differsAt) this.seek(Math.min(at, differsAt - 1));
     return ok(null);
+  }
+
+  /** A violation and the memory budget end a run for good. */
+  private revives(action: Action): boolean {
+    return (
+      isContinuation(action) &&
+      this.state === 'ended' &&
+      this.at < this.documentWith([{ ...action, at: this.at }]).untilUs
+    );
+  }
+
+  private documentWith(commands: readonly ScenarioCommand[]): ScenarioDoc {
+    const next = commands === this.given.commands ? this.given : { ...this.given, commands };
+    const untilUs = this.options.isOpenEnded === true ? openEndOf(next) : next.untilUs;
+    return untilUs === next.untilUs ? next : { ...next, untilUs };
+  }
+
+  private setCommands(commands: readonly ScenarioCommand[]): void {
+    this.document = this.documentWith(commands);
+    this.run.scenario = this.document;
   }
 
   impossible(given: Action): RefusalStatement | null {
@@ -427,7 +459,7 @@ export class EngineCore implements Omit<
   differsFrom(print: RunPrint): SimTime | null {
     const until = Math.min(
       this.document.untilUs,
-      firstDifference(this.givenCommands, this.document.commands),
+      firstDifference(this.given.commands, this.document.commands),
     );
     return this.prints.differsFrom(print, until, this.ended ? this.at : null);
   }
@@ -462,6 +494,7 @@ export class EngineCore implements Omit<
     const { at, newestSometimes, onRecord, options } = this;
     const { expectsCommands, world } = this.run;
     const heard = world.traceLength;
+    const hadDrained = this.drained;
     if (this.history === null) {
       const started = startRun(this.document, false, options.memoryBytes);
       assert(started.ok, 'a cluster that was built before cannot be built again');
@@ -477,7 +510,7 @@ export class EngineCore implements Omit<
     this.run.expectsCommands = expectsCommands;
     this.onRecord = (record) => {
       const isNew = record.at === at && this.run.conductor.executed === executed && record.n >= heard - 1;
-      if (isNew || record.event.kind === 'run.drained') onRecord?.(record);
+      if (isNew || (record.event.kind === 'run.drained' && !hadDrained)) onRecord?.(record);
     };
     this.advance(at);
     this.onRecord = onRecord;
@@ -513,13 +546,12 @@ export class EngineCore implements Omit<
     const { history, run } = this;
     const isPast = run.world.handled < this.newestHandled || run.world.now < this.newestAt;
     if (!isPast || history === null) return;
-    this.document = { ...this.document, commands: this.document.commands.slice(0, run.conductor.executed) };
-    run.scenario = this.document;
+    this.setCommands(this.document.commands.slice(0, run.conductor.executed));
     this.cut();
   }
 
   /** The cursor's moment is the newest: what was computed beyond it is forgotten. */
-  private cut(): void {
+  cut(): void {
     const { history, run } = this;
     this.prints.truncate(run.sampledAt);
     this.newestAt = run.world.now;
@@ -561,7 +593,8 @@ export class EngineCore implements Omit<
   }
 }
 
-/** Of the commands that are due within the run; −1 without any. */
+/** Of the commands that the run must carry out before it can drain; −1 without any. */
 function lastCommandAt({ commands, untilUs }: ScenarioDoc): SimTime {
-  return commands.findLast(({ at }) => at <= untilUs)?.at ?? -1;
+  const end = commands.findIndex((command) => command.at > untilUs || !keepsFromDraining(command));
+  return commands[(end < 0 ? commands.length : end) - 1]?.at ?? -1;
 }

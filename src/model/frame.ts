@@ -198,6 +198,8 @@ export interface RegionRow {
   /** Its resolved ts is late, or missing while its changefeed waits. The first 32 such Regions have their cause. */
   readonly isLate?: true;
   readonly cause?: Cause;
+  /** It can be split in the middle. `keys` does not tell, since it counts versions. */
+  readonly hasTwoKeys: boolean;
   /** Approximate number of keys and bytes. */
   readonly keys: number;
   readonly bytes: number;
@@ -250,6 +252,8 @@ export interface PdRow {
   /** Upper bound of the durable window, ms of PD's clock. */
   readonly savedMs: number;
   readonly operators: readonly OperatorStatement[];
+  /** Regions whose leader has not reported to this member yet, so that it takes no order for them. Only of the member that serves. */
+  readonly unheard?: readonly RegionId[];
 }
 
 export interface EtcdRow {

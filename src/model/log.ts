@@ -18,7 +18,7 @@ export interface LogWindow {
 /** A text with processes named as on the stage: `store 3`, `capture A`. A capture's incarnation is named from its second on: `capture A #2`. */
 export function withStageNames(words: string): string {
   return words
-    .replaceAll(/(?<![\w=-])store-(\d+)\b/g, 'store $1')
+    .replaceAll(/(?<![\w=-])(?:r-)?store-(\d+)\b/g, 'store $1')
     .replaceAll(
       /(?<![\w=-])capture-([a-z])(?:#(\d+))?(?![\w-])/g,
       (_, letter: string, life = '1') => `capture ${letter.toUpperCase()}${life === '1' ? '' : ` #${life}`}`,

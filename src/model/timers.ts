@@ -19,8 +19,7 @@ export interface TimersReport {
   readonly changes: number;
 }
 
-/** `10× fast and 3 changes`. */
+/** `fast and 3 changes`. */
 export function timersText({ name, changes }: TimersReport): string {
-  const timers = name === 'fast' ? `${TIMERS_FACTOR}× fast` : name;
-  return changes === 0 ? timers : `${timers} and ${counted(changes, 'change')}`;
+  return changes === 0 ? name : `${name} and ${counted(changes, 'change')}`;
 }

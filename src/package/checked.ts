@@ -72,7 +72,7 @@ export function createEngine(scenario: ScenarioInput, options: EngineOptions): R
   if (!parsed.ok) return parsed;
   const given = read('options', shape.engineOptions, options);
   if (!given.ok) return given;
-  const built = createInner(parsed.value, defined(given.value) as EngineOptions);
+  const built = createInner(parsed.value, { ...(defined(given.value) as EngineOptions), isOpenEnded: true });
   return built.ok ? ok(checked(built.value)) : built;
 }
 

@@ -17,6 +17,7 @@ import type { SimTime } from '../model/time.ts';
 import type { TimersName } from '../model/timers.ts';
 import { TIMERS_BY_NAME } from '../model/timers.ts';
 import { formatTimed } from '../scenario/actions/index.ts';
+import { batchEndOf } from '../scenario/document/continuation.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
 import { parseScenario } from '../scenario/document/parse.ts';
 import type { Changes } from '../scenario/document/variant.ts';
@@ -218,7 +219,7 @@ function overridden(start: ScenarioDoc, overrides: ReadOverrides): Result<Scenar
   if (!scenario.ok) return scenario;
   const faulty = checkFaults(scenario.value);
   return faulty === null
-    ? ok({ ...scenario.value, untilUs: overrides.until ?? scenario.value.untilUs })
+    ? ok({ ...scenario.value, untilUs: overrides.until ?? batchEndOf(scenario.value, null) })
     : fail(faulty);
 }
 

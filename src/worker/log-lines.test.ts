@@ -34,6 +34,6 @@ test('a search also finds routine lines, and a Region keeps only its own', () =>
 test('processes get the names of the stage, but not inside a command or another id', () => {
   expect(withStageNames('store-3 to capture-b#1, capture-a#2')).toBe('store 3 to capture B, capture A #2');
   expect(withStageNames('process=store-3 r-store-101 capture-owner')).toBe(
-    'process=store-3 r-store-101 capture-owner',
+    'process=store-3 store 101 capture-owner',
   );
 });

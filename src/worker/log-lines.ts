@@ -15,6 +15,7 @@ const NOTABLE: readonly TraceKind[] = [
   'raw.refused',
   'txn.unknown',
   'workload.finished',
+  'workload.resumed',
   'raft.snapshot-sent',
   'raft.snapshot-applied',
   'raft.transfer-started',

@@ -26,7 +26,7 @@ test('a find exits with 1, and its link fails the same check', async () => {
     expect.stringContaining(`${found?.check} fails: ${found?.words}`),
     'No client or target noticed: only an internal invariant broke.',
     `With ${RULE} on, the same run is clean.`,
-    'Timers: 10× fast and 2 changes.',
+    'Timers: fast and 2 changes.',
     found?.link,
     '',
   ]);

@@ -57,7 +57,8 @@ export const FAULT_HANDLERS = {
   },
   reroll: { whyNot: () => null, perform: ({ salt }, { world }) => world.reroll(salt) },
   expectRecovery: {
-    whyNot: (_, { scenario }) => (scenario.workload.some(isEndless) ? ['no.endless-load'] : null),
+    whyNot: (_, { scenario, standing }) =>
+      standing.isContinued || scenario.workload.some(isEndless) ? ['no.endless-load'] : null,
     perform: (_, on) => demandRecovery(on),
   },
 } satisfies Partial<Handlers>;

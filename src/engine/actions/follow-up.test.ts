@@ -158,6 +158,7 @@ const CASES: Readonly<Record<ActionKind, Case | null>> = {
   fault: traced(FAULT, 'fault.began'),
   heal: traced('heal id=f', 'fault.healed', { before: FAULT }),
   reroll: null,
+  continueRun: null,
   expectRecovery: null,
   dropMessage: null,
   delayMessage: null,

@@ -42,6 +42,8 @@ export interface Standing {
   failover: Failover | null;
   /** Null unless `expectRecovery` waits for its verdict. */
   demand: Demand | null;
+  /** `continueRun` has been carried out. */
+  isContinued: boolean;
 }
 
 /** What decides whether an action is possible. */
@@ -60,6 +62,7 @@ export interface Stage extends Situation {
     forgetChangefeed(id: ChangefeedId): void;
     expectRemoval(id: ChangefeedId): void;
     expectsRemoval(id: ChangefeedId): boolean;
+    makeEndless(): void;
     readonly keysWritten: ReadonlySet<string>;
   };
   /** Gives an order to a server, and follows it up in the name of whoever is acting. */

@@ -16,6 +16,7 @@ import { PD_HANDLERS } from './pd.ts';
 import { PROCESS_HANDLERS } from './processes.ts';
 import { RAW_HANDLERS } from './raw.ts';
 import { REGION_HANDLERS } from './regions.ts';
+import { RUN_HANDLERS } from './run.ts';
 import { SCHEMA_HANDLERS } from './schemas.ts';
 import { STORE_HANDLERS } from './stores.ts';
 
@@ -34,6 +35,7 @@ const HANDLERS: Handlers = {
   ...STREAM_HANDLERS,
   ...SCHEMA_HANDLERS,
   ...READ_HANDLERS,
+  ...RUN_HANDLERS,
 };
 
 /** Why `action` cannot be carried out now; null when it can. */

@@ -308,8 +308,8 @@ export class Analysis {
     switch (event.kind) {
       case 'command.applied':
         this.command = placeOf(event.id);
-        // Faults are marked when they begin and end, in words that say what they do.
-        if (event.action !== 'fault' && event.action !== 'heal')
+        // Faults are marked when they begin and end, in words that say what they do. A continuation changes nothing.
+        if (!['fault', 'heal', 'continueRun'].includes(event.action))
           this.mark(at, MARK_OF[event.action] ?? 'command', event.says, this.command);
         if (!TOLD_BY_EFFECT.includes(event.action)) this.incident(at, event);
         return;

@@ -19,7 +19,7 @@ export class Branch {
   ) {
     this.journal = journal.branch(run);
     this.meter = new Meter(run);
-    this.samples = [this.meter.sample()];
+    this.samples = [this.meter.baseline()];
     run.onWrite = (event) => {
       this.journal.writes.noteWrite(event);
       this.meter.note(event);

@@ -140,7 +140,7 @@ export class Experiment {
     if (!isSettled && !runs.hasEnded && reached - lastAt < this.spec.horizonUs) return reached >= until;
     const { twins, differences } = runs.upTo(reached, this.ranges);
     this.closedAt = reached;
-    this.isCutShort = !isCalm;
+    this.isCutShort = !isCalm || (reached - lastAt < this.observedUs && !runs.with.run.atRest);
     this.agreed = { pairs: 1, twins, differences };
     return this.isDecided;
   }

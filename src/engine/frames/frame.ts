@@ -287,6 +287,7 @@ function regionRow(
     inFlight: isLed ? led.inFlight : [],
     inFlightTotal: isLed ? led.inFlightTotal : 0,
     heldBy: isLed ? led.heldBy : ['held.no-leader'],
+    hasTwoKeys: led.hasTwoKeys,
     keys: led.keys,
     bytes: led.bytes,
     ...run.watch.rates.region(region.id),

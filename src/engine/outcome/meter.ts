@@ -40,6 +40,13 @@ export class Meter {
     }
   }
 
+  /** The figures before anything is measured. Their lag may be the peak of earlier trouble, so it does not count as the worst. */
+  baseline(): Figures {
+    const figures = this.sample();
+    this.worstLags.clear();
+    return figures;
+  }
+
   /** The figures up to now. The worst lag is the worst at any of these calls. */
   sample(): Figures {
     const { run, ended, worstLags } = this;

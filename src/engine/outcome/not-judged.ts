@@ -30,7 +30,7 @@ export function caveatsOf(run: Run, standing: Standing, delivery: readonly Deliv
 }
 
 function owesRest({ scenario, conductor, atRest }: Run): boolean {
-  return (scenario.stopWhenDrained || conductor.demand !== null) && !atRest;
+  return (scenario.stopWhenDrained || conductor.demand !== null) && !atRest && !conductor.isContinued;
 }
 
 /** A run that a violation stopped has been judged. */

@@ -1,6 +1,7 @@
 import type { ChangefeedId } from '../../model/ids.ts';
 import { DEFAULT_SINK, writesToTikv } from '../../model/sink-uri.ts';
 import type { SimTime } from '../../model/time.ts';
+import { keepsFromDraining } from '../../scenario/document/continuation.ts';
 import { isRecovering } from '../recovery/index.ts';
 import type { Run } from '../run/run.ts';
 import { isAnythingUnderWay } from './under-way.ts';
@@ -68,5 +69,6 @@ function isQuiet({ watch: { progress, patience }, conductor, world }: Run): bool
 }
 
 function hasCommandsLeft({ scenario, conductor }: Run): boolean {
-  return (scenario.commands[conductor.executed]?.at ?? Infinity) <= scenario.untilUs;
+  const next = scenario.commands[conductor.executed];
+  return next !== undefined && next.at <= scenario.untilUs && keepsFromDraining(next);
 }

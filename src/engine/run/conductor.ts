@@ -13,6 +13,7 @@ import type { TraceRecord } from '../../model/trace.ts';
 import type { ChangefeedSpec, ScenarioCommand, ScenarioDoc } from '../../scenario/document/document.ts';
 import type { World } from '../../sim/world.ts';
 import { specOfChangefeed } from '../../systems/ticdc/index.ts';
+import { continueLoads } from '../actions/run.ts';
 import { followDemand } from '../liveness/index.ts';
 import { advanceFailover, followFailover } from '../recovery/index.ts';
 import type { Failover } from '../recovery/index.ts';
@@ -57,6 +58,9 @@ export class Conductor implements Standing {
   lost = false;
   failover: Failover | null = null;
   demand: Standing['demand'] = null;
+  isContinued = false;
+  /** A client that was stopped, or is new, has yet to be told that the run is continued. */
+  private loadsDueAt = Infinity;
   private awaited: readonly Awaited[];
   private churns: Churn[];
 
@@ -76,6 +80,8 @@ export class Conductor implements Standing {
       this.lost = from.lost;
       this.failover = from.failover;
       this.demand = from.demand;
+      this.isContinued = from.isContinued;
+      this.loadsDueAt = from.loadsDueAt;
       this.awaited = from.awaited;
       this.churns = from.churns.map((churn) => churn.clone());
       return;
@@ -97,7 +103,7 @@ export class Conductor implements Standing {
     for (const churn of this.churns) if (churn.nextAt < next) next = churn.nextAt;
     if (this.rolling !== null && this.rolling.nextAt < next) next = this.rolling.nextAt;
     if (this.failover !== null && this.failover.nextAt < next) next = this.failover.nextAt;
-    return Math.min(next, this.orders.nextAt);
+    return Math.min(next, this.orders.nextAt, this.loadsDueAt);
   }
 
   /** Called with each record: true when it has made something due. */
@@ -109,21 +115,36 @@ export class Conductor implements Standing {
     if (event.kind === 'ddl.done')
       this.jobs = this.jobs.map((job) => (job.version === event.version ? { ...job, ts: event.ts } : job));
     const hasEndedOrder = this.orders.hear(event, at);
-    return this.followWorkloads(progress, at) || hasEndedOrder || this.failover !== failover;
+    const mayHaveNewClient = this.isContinued && event.kind.startsWith('process.');
+    if (mayHaveNewClient) this.loadsDueAt = at;
+    return (
+      this.followWorkloads(progress, at) || hasEndedOrder || mayHaveNewClient || this.failover !== failover
+    );
   }
 
   /** True when a moment that a changefeed counts from has come just now. */
   private followWorkloads(progress: Progress, now: SimTime): boolean {
     let found = false;
     for (const { spec, dueAt } of this.awaited)
-      if (dueAt === Infinity && hasCome(spec, progress)) found = true;
+      if (dueAt === Infinity && this.hasCome(spec, progress)) found = true;
     if (!found) return false;
     this.awaited = this.awaited.map((entry) =>
-      entry.dueAt === Infinity && hasCome(entry.spec, progress)
+      entry.dueAt === Infinity && this.hasCome(entry.spec, progress)
         ? { spec: entry.spec, dueAt: now + entry.spec.atUs }
         : entry,
     );
     return true;
+  }
+
+  private hasCome({ after }: ChangefeedSpec, progress: Progress): boolean {
+    return after === 'first-puts'
+      ? progress.firstPutsDone
+      : after === 'workload' && this.isPlanOver(progress);
+  }
+
+  /** The load of a continued run never ends, so what waits for its end must not wait any longer. */
+  private isPlanOver(progress: Progress): boolean {
+    return progress.workloadsFinished || this.isContinued;
   }
 
   /** Does the one thing that is due first at `world.now`. */
@@ -146,6 +167,11 @@ export class Conductor implements Standing {
       };
       return on;
     };
+    if (this.loadsDueAt <= now) {
+      this.loadsDueAt = Infinity;
+      world.external(() => continueLoads(scenario, world));
+      return;
+    }
     const due = this.awaited.find((entry) => entry.dueAt <= now);
     if (due !== undefined) {
       this.create(due, stage({ command: null, says: ['do.create-changefeed', due.spec.id] }));
@@ -153,7 +179,7 @@ export class Conductor implements Standing {
     }
     const churn = this.churns.find((each) => each.nextAt <= now);
     if (churn !== undefined) {
-      world.external(() => churn.tick(world, progress.workloadsFinished));
+      world.external(() => churn.tick(world, this.isPlanOver(progress)));
       return;
     }
     const { rolling } = this;
@@ -214,10 +240,6 @@ export class Conductor implements Standing {
       perform(action, stage({ command: this.executed - 1, says }));
     });
   }
-}
-
-function hasCome({ after }: ChangefeedSpec, progress: Progress): boolean {
-  return after === 'first-puts' ? progress.firstPutsDone : after === 'workload' && progress.workloadsFinished;
 }
 
 /** The command without its moment. */

@@ -25,7 +25,7 @@ export interface Operations {
  */
 export class Progress {
   /** Workloads that end by themselves; null when one never does, so the run never drains. */
-  private readonly finite: readonly string[] | null;
+  private finite: readonly string[] | null;
   /** Those with a process of their own, which do not begin anew with the first client. */
   private readonly readers: readonly string[];
   private finished = new Map<string, Ts>();
@@ -79,6 +79,11 @@ export class Progress {
     this.changefeeds = new Set([...this.changefeeds, id]);
   }
 
+  /** The load goes on for ever. */
+  makeEndless(): void {
+    this.finite = null;
+  }
+
   /** True where the event may have brought the run to rest. */
   observe(event: TraceEvent): boolean {
     switch (event.kind) {
@@ -123,6 +128,9 @@ export class Progress {
       case 'workload.finished':
         this.finished.set(event.workload, event.ts);
         return true;
+      case 'workload.resumed':
+        this.finished.delete(event.workload);
+        return false;
       case 'changefeed.checkpoint':
         this.advance(event.changefeed, event.checkpoint);
         return true;
@@ -197,6 +205,7 @@ export class Progress {
 
   clone(scenario: ScenarioDoc): Progress {
     const copy = new Progress({ ...scenario, cluster: { ...scenario.cluster, changefeeds: [] } });
+    copy.finite = this.finite;
     copy.finished = new Map(this.finished);
     copy.changefeeds = this.changefeeds;
     copy.checkpoints = new Map(this.checkpoints);

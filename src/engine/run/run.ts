@@ -3,6 +3,7 @@ import type { RunState } from '../../model/frame.ts';
 import type { ChangefeedId } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceEvent, TraceRecord } from '../../model/trace.ts';
+import { continuedAt } from '../../scenario/document/continuation.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { World } from '../../sim/world.ts';
 import { judgeDemand } from '../liveness/index.ts';
@@ -98,7 +99,7 @@ export class Run {
       if (world.stopRequested) continue;
       if (world.nextAt <= stop || world.now < stop) break;
       if (this.nextSampleAt <= world.now) this.sample();
-      else if (dueAt <= world.now) conductor.performNext(this.scenario, world, this.watch.progress);
+      else if (dueAt <= world.now) this.performNext();
       else if (world.now >= this.scenario.untilUs) this.state = 'ended';
       else if (world.now >= goal) break;
     }
@@ -122,9 +123,11 @@ export class Run {
     return true;
   }
 
-  /** Carries the next command out; it is due now and everything before it has been done. */
-  performCommand(): void {
-    this.conductor.performNext(this.scenario, this.world, this.watch.progress);
+  /** Carries out the first thing that the document wants now. */
+  performNext(): void {
+    const { conductor, watch } = this;
+    conductor.performNext(this.scenario, this.world, watch.progress);
+    if (conductor.isContinued && watch.rest.drained) watch.rest = { ...watch.rest, drained: false };
   }
 
   get parts(): RunParts {
@@ -163,7 +166,11 @@ export class Run {
     watch.sample(world);
     if (watch.rehearsal !== null) {
       watch.rehearsal = judgeRehearsal(watch.rehearsal, world, scenario, conductor.rolling !== null);
-      if (watch.rehearsal.state === 'done' && conductor.executed === scenario.commands.length)
+      if (
+        watch.rehearsal.state === 'done' &&
+        conductor.executed === scenario.commands.length &&
+        !conductor.isContinued
+      )
         this.state = 'ended';
     }
     // No record tells that the last command is done, or that a write which nobody waits for has been dropped.
@@ -199,7 +206,8 @@ export class Run {
 
   private drain(): void {
     this.world.trace('', { kind: 'run.drained' });
-    if (this.scenario.stopWhenDrained) this.end('ended');
+    const { stopWhenDrained, commands, untilUs } = this.scenario;
+    if (stopWhenDrained && continuedAt(commands) > untilUs) this.end('ended');
   }
 
   /** Once the run has drained, every target has been compared. */

@@ -143,8 +143,11 @@ export function pdRows(world: World): PdRow[] {
   return [...pdMembers(world), RECOVERY_PD]
     .filter((id) => world.hasProcess(id))
     .map((id) => {
-      const row = pdOf(world, id).status();
-      return world.process(id).health === 'down' ? { ...row, leader: false, operators: [] } : row;
+      const pd = pdOf(world, id);
+      const row = pd.status();
+      if (world.process(id).health === 'down') return { ...row, leader: false, operators: [] };
+      const unheard = row.leader ? pd.state.regions().filter(({ leaderStore }) => leaderStore === 0) : [];
+      return unheard.length === 0 ? row : { ...row, unheard: unheard.map(({ region }) => region.id) };
     });
 }
 

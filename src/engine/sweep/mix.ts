@@ -42,8 +42,8 @@ const GROUPS = [
   CHANGEFEED_ACTIONS,
   DISASTER_ACTIONS,
 ].map((group) => ACTION_KINDS.filter((kind) => kind in group));
-/** These two are nothing that an operator can do. */
-const OPERATIONS = ACTION_KINDS.filter((kind) => kind !== 'reroll' && kind !== 'expectRecovery');
+/** These are nothing that an operator can do. */
+const OPERATIONS = ACTION_KINDS.filter((kind) => !['reroll', 'expectRecovery', 'continueRun'].includes(kind));
 const SINGLE_KINDS = 8;
 
 /** After these little else can be done, so only one in so many draws of them counts. */

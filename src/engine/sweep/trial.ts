@@ -8,6 +8,7 @@ import { US_PER_S } from '../../model/time.ts';
 import { english } from '../../model/words/index.ts';
 import { put } from '../../model/words/statement.ts';
 import { formatTimed } from '../../scenario/actions/index.ts';
+import { isContinuation } from '../../scenario/document/continuation.ts';
 import type { ScenarioDoc, WorkloadSpec } from '../../scenario/document/document.ts';
 import { stuckAfterUs } from '../../scenario/document/stuck-after.ts';
 import type { RunPrint } from '../../scenario/link/run-print.ts';
@@ -158,7 +159,9 @@ const AFTER_FAILURE_US = 2 * US_PER_S;
 /** The scenario as a trial plays it: it stops at a violation, and its load ends with the trouble. */
 function scenarioToJudge(scenario: ScenarioDoc, mix: Mix | null, nemesis: Nemesis | null): ScenarioDoc {
   // Healing may make the run longer, but not its script.
-  const commands = scenario.commands.filter(({ at }) => at <= scenario.untilUs);
+  const due = scenario.commands.filter(({ at }) => at <= scenario.untilUs);
+  // A continued load would never let the run come to rest after the nemesis.
+  const commands = nemesis === null ? due : due.filter((command) => !isContinuation(command));
   // Replicas still have to hear what is committed, so it goes on when drained.
   const judged: ScenarioDoc = {
     ...scenario,

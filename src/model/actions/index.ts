@@ -24,6 +24,8 @@ import { faultActionWords, FAULT_ACTIONS } from './faults.ts';
 import type { FaultActionSentences } from './faults.ts';
 import { messageActionWords, MESSAGE_ACTIONS } from './messages.ts';
 import type { MessageActionSentences } from './messages.ts';
+import { RUN_ACTIONS, runActionWords } from './run.ts';
+import type { RunActionSentences } from './run.ts';
 import { streamActionWords, STREAM_ACTIONS } from './streaming.ts';
 import type { StreamActionSentences } from './streaming.ts';
 
@@ -42,6 +44,7 @@ export const DECLARATIONS = {
   ...STREAM_ACTIONS,
   ...SCHEMA_ACTIONS,
   ...READ_ACTIONS,
+  ...RUN_ACTIONS,
 };
 
 export const ACTION_KINDS: readonly ActionKind[] = Object.keys(DECLARATIONS).filter(isActionKind);
@@ -63,6 +66,7 @@ export type ActionSentences = RegionActionSentences &
   StreamActionSentences &
   SchemaActionSentences &
   ReadActionSentences &
+  RunActionSentences &
   DisasterActionSentences;
 
 export type ActionStatement = StatementOf<ActionSentences>;
@@ -81,6 +85,7 @@ export const actionWords: WordsFor<ActionSentences> = {
   ...streamActionWords,
   ...schemaActionWords,
   ...readActionWords,
+  ...runActionWords,
 };
 
 /** What an action does, from what it says itself: a run that carries it out may know more. */

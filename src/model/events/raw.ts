@@ -81,6 +81,8 @@ export type RawEvent =
   | { kind: 'client.retried'; client: ProcessId; request: number; error: Failure; attempt: number }
   /** Every operation of the workload ended; `ts` is a TSO taken afterwards. */
   | { kind: 'workload.finished'; client: ProcessId; workload: string; ts: Ts }
+  /** A continued run has started a finished workload again. */
+  | { kind: 'workload.resumed'; client: ProcessId; workload: string }
   /**
    * A stamped write entered the leader's log at (index, term). `key` is the user key; `value` null is a delete.
    * Whether it took effect is known from `raft.applied` of that index with that term.

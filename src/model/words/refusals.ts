@@ -152,6 +152,8 @@ export type RefusalSentences = {
   'no.message-twice': [label: string];
 
   'no.run-left': [];
+  'no.continued': [];
+  'no.recovery-demanded': [];
   'no.endless-load': [];
   'no.commands-left': [max: number];
   'no.history': [];
@@ -352,6 +354,8 @@ export const refusalWords: WordsFor<RefusalSentences & ExpectationSentences> = {
     `${label} travels on a stream that delivers each message once; only raft messages can come twice`,
 
   'no.endless-load': 'a workload never ends, so the run cannot come to rest; give it an endAtUs',
+  'no.continued': 'the run is already continued',
+  'no.recovery-demanded': 'expectRecovery is waiting for the load to end',
   'no.run-left': 'the run has ended; go back to change what happens',
   'no.commands-left': (max) => `a run carries at most ${max} commands`,
   'no.argument': (problem) => problem,

@@ -83,8 +83,8 @@ test('a timer of the scenario’s own is stretched and counted, and a latency is
   });
   expect(timersOf(real).changes).toEqual(['config.raft.tickUs', 'config.pd.storeLimitPerMinute']);
   expect([FIRST, own, real].map((each) => timersText(timersReport(each)))).toEqual([
-    '10× fast',
-    '10× fast and 2 changes',
+    'fast',
+    'fast and 2 changes',
     'production and 2 changes',
   ]);
 });

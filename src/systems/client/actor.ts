@@ -17,7 +17,7 @@ import { workOf } from '../tikv-client/txn/send.ts';
 import { awaitedLocks } from '../tikv-client/txn/work.ts';
 import { DdlQueue, transactionOf } from './ddl-queue.ts';
 import type { JobTimer } from './ddl-queue.ts';
-import type { ClientDo, SubmitDdl } from './msg.ts';
+import type { ClientContinue, ClientDo, SubmitDdl } from './msg.ts';
 import type { Ending, OperationHost } from './operation.ts';
 import { operationOf } from './operations/index.ts';
 import type { TxnSpec } from './operations/txn-program.ts';
@@ -25,7 +25,7 @@ import type { ClientOptions, ClientTotals } from './options.ts';
 import { ONE_OFF } from './slot.ts';
 import type { OpSpec, Slot } from './slot.ts';
 import { Slots } from './slots.ts';
-import { rest, step } from './threads.ts';
+import { rest, resume, step } from './threads.ts';
 import type { ThreadHost, ThreadTimer } from './threads.ts';
 import type { Caller, ClientHost } from '../tikv-client/caller.ts';
 import { TikvClient } from '../tikv-client/client.ts';
@@ -183,6 +183,8 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
       this.ddl.submit(job, sql, ctx);
     } else if (message.kind === 'client.stop') {
       for (const workload of this.workloads) workload.stopped = true;
+    } else if (message.kind === 'client.continue') {
+      this.onContinue(message as ClientContinue, ctx);
     } else this.tikv.receive(from, message, this, ctx);
   }
 
@@ -269,6 +271,29 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
       if (workload.spread) rest(slot, workload, this, ctx);
       else step(slot, workload, this, ctx);
     }
+  }
+
+  private onContinue({ workloads, added }: ClientContinue, ctx: Context): void {
+    if (added !== null && this.workloads.length === 0) {
+      this.workloads.push(
+        makeWorkload(added, { firstThread: 0, run: this.run, tables: this.options.tables }),
+      );
+      this.slots.addThreads(0, added.threads);
+      this.onBegin(0, ctx);
+    }
+    for (const workload of this.workloads) {
+      if (workload.continued || !workloads.includes(workload.id)) continue;
+      workload.continued = true;
+      this.resumeIfContinued(workload, ctx);
+    }
+  }
+
+  /** A workload that is closing finishes first, since one of its threads waits for that timestamp. */
+  private resumeIfContinued(workload: Workload, ctx: Context): void {
+    if (!workload.continued || workload.stopped || workload.closing) return;
+    if (workload.active === 0)
+      ctx.trace({ kind: 'workload.resumed', client: this.process, workload: workload.id });
+    resume(this.slots.ofWorkload(this.workloads.indexOf(workload)), workload, this, ctx);
   }
 
   private onNext(slot: Slot, ctx: Context): void {
@@ -421,6 +446,7 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
     if (workload?.closing !== true) return;
     workload.closing = false;
     ctx.trace({ kind: 'workload.finished', client: this.process, workload: workload.id, ts });
+    this.resumeIfContinued(workload, ctx);
   }
 
   onNoTs(caller: number, ctx: Context): void {

@@ -22,3 +22,6 @@ export function keyOf(thread: number, i: number): string {
 export function valueOf(key: string, n: number, bytes: number): string {
   return padded(`${key}=${n}`, bytes);
 }
+
+/** Values of a thread are numbered from here in each run of the client process. */
+export const VALUES_PER_RUN = 1_000_000_000;

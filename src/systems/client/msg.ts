@@ -3,6 +3,7 @@ import type { StoreId } from '../../model/ids.ts';
 import type { ReadPolicy } from '../../model/reads.ts';
 import type { Message } from '../../sim/actor.ts';
 import type { OpSpec } from './slot.ts';
+import type { WorkloadSpec } from './workloads/index.ts';
 
 /** What a person asks the client to do once, from the pseudo process `console`. */
 export interface ClientDo extends Message {
@@ -15,6 +16,13 @@ export interface ClientDo extends Message {
 /** The bank begins no more transactions, also after a restart: its cluster becomes the standby. */
 export interface ClientStop extends Message {
   readonly kind: 'client.stop';
+}
+
+/** These workloads go on for ever, also after a restart. A client without any begins `added`. */
+export interface ClientContinue extends Message {
+  readonly kind: 'client.continue';
+  readonly workloads: readonly string[];
+  readonly added: WorkloadSpec | null;
 }
 
 /** A schema change, with its statement. */

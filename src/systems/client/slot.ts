@@ -23,6 +23,8 @@ export class Slot {
   /** Operations made so far, and when the last one was due. */
   made = 0;
   dueUs = 0;
+  /** The thread has made its last move. */
+  isDone = false;
 
   busy = false;
   /** It tidies up after an operation that has ended. Such a slot is not busy. */
@@ -53,6 +55,7 @@ export class Slot {
     copy.stream = this.stream;
     copy.made = this.made;
     copy.dueUs = this.dueUs;
+    copy.isDone = this.isDone;
     copy.busy = this.busy;
     copy.isBackground = this.isBackground;
     copy.spec = this.spec;

@@ -31,6 +31,7 @@ export function step(slot: Slot, workload: Workload, host: ThreadHost, ctx: Cont
       }
       return;
     case 'done':
+      slot.isDone = true;
       workload.active--;
       if (workload.active > 0) return;
       // A timestamp above all that it wrote: whoever compares later knows where it ended.
@@ -51,6 +52,17 @@ export function rest(slot: Slot, workload: Workload, host: ThreadHost, ctx: Cont
   }
   const timer: ThreadTimer = { kind: 'client.next', slot: slot.index };
   ctx.setTimer(slot.dueUs - now, timer);
+}
+
+/** Starts the threads again that have made their last move. */
+export function resume(slots: readonly Slot[], workload: Workload, host: ThreadHost, ctx: Context): void {
+  const done = slots.filter(({ isDone }) => isDone);
+  workload.active += done.length;
+  for (const slot of done) {
+    slot.isDone = false;
+    slot.dueUs = ctx.monotonicUs();
+    rest(slot, workload, host, ctx);
+  }
 }
 
 function rngOf(slot: Slot, workload: Workload, ctx: Context): Rng {

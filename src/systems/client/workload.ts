@@ -55,6 +55,8 @@ export abstract class Workload {
   closing = false;
   /** An operator has ended it before its time. */
   stopped = false;
+  /** It goes on past the end of its plan. */
+  continued = false;
 
   constructor(spec: WorkloadBase, place: WorkloadPlace) {
     assert(spec.threads >= 1, `workload ${spec.id} needs threads`);
@@ -94,6 +96,11 @@ export abstract class Workload {
     // Most plans do not depend on how operations end.
   }
 
+  /** `endAtUs` is 0 for a plan without an end. */
+  protected isOver(endAtUs: number, nowUs: number): boolean {
+    return this.stopped || (!this.continued && endAtUs > 0 && nowUs >= endAtUs);
+  }
+
   /** A fresh one of the same plan; `clone` fills in the counters. */
   protected abstract fresh(place: WorkloadPlace): Workload;
 
@@ -109,6 +116,7 @@ export abstract class Workload {
     copy.released = this.released;
     copy.closing = this.closing;
     copy.stopped = this.stopped;
+    copy.continued = this.continued;
     return copy;
   }
 
@@ -116,11 +124,12 @@ export abstract class Workload {
   anew(run: number): Workload {
     const next = this.fresh({ ...this.place, run });
     next.stopped = this.stopped;
+    next.continued = this.continued;
     return next;
   }
 
   row(process: ProcessId): WorkloadRow {
     const { id, says, issued, acked, failed, unknown, inFlight, total } = this;
-    return { id, process, says, issued, acked, failed, unknown, inFlight, total };
+    return { id, process, says, issued, acked, failed, unknown, inFlight, total: this.continued ? 0 : total };
   }
 }

@@ -1,5 +1,5 @@
 import type { StringPool } from '../../base/string-pool.ts';
-import { decodeRawValue, decodeTsSuffix, expiryOfRawValue } from '../../model/key.ts';
+import { decodeRawValue, decodeTsSuffix, expiryOfRawValue, stripTs } from '../../model/key.ts';
 import type { KeyRange } from '../../model/region.ts';
 import type { Ts } from '../../model/ts.ts';
 import { sizeOf } from '../../model/value.ts';
@@ -110,6 +110,25 @@ export class KvEngine {
       if (isLeft) left = raw.next();
       else right = committed.next();
     }
+  }
+
+  /** A range with fewer keys has no middle to split at, however many versions it holds. */
+  hasTwoKeys(range: KeyRange): boolean {
+    const first = this.firstVersion(range);
+    // No timestamp sorts after this character.
+    return (
+      first !== null &&
+      this.firstVersion({ startKey: `${stripTs(first)}\uffff`, endKey: range.endKey }) !== null
+    );
+  }
+
+  private firstVersion(range: KeyRange): string | null {
+    let first: string | null = null;
+    this.scanVersions(range, (key) => {
+      first = key;
+      return false;
+    });
+    return first;
   }
 
   /** The same as `scan` from the end of the range backwards. `endKey` must not be ''. */

@@ -37,6 +37,7 @@ export interface LedRegion {
   readonly inFlight: readonly InFlightWrite[];
   readonly inFlightTotal: number;
   readonly keys: number;
+  readonly hasTwoKeys: boolean;
   readonly bytes: number;
   readonly writesApplied: number;
   readonly readsServed: number;
@@ -180,6 +181,7 @@ function regionStatus(
     inFlight: flying.slice(0, IN_FLIGHT_SHOWN_MAX),
     inFlightTotal: flying.length,
     keys: peer.keys,
+    hasTwoKeys: peer.keys > 1 && s.engine.hasTwoKeys(peer.region),
     bytes: peer.bytes,
     writesApplied: peer.writesApplied,
     readsServed: peer.readsServed,

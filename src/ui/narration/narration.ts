@@ -251,6 +251,7 @@ const NARRATIONS: { readonly [K in ActionKind]: Narration<ActionOf[K]> } = {
   heal: { opening: (_, { words }) => actions().endedFault(named(words)), steps: whatFollows },
   reroll: { ...CHOSEN, steps: () => [] },
   expectRecovery: CHOSEN,
+  continueRun: CHOSEN,
   dropMessage: CHOSEN,
   delayMessage: CHOSEN,
   duplicateMessage: CHOSEN,

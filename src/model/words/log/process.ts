@@ -15,6 +15,6 @@ export const processLines: LinesFor<ProcessEvent['kind']> = {
   'net.connection-lost': ({ from, to }) => `The connection from ${from} to ${to} breaks`,
   'fault.began': ({ id, words }) => `Fault “${id}” begins: ${words}`,
   'fault.healed': ({ id, words }) => `Fault “${id}” is healed: ${words}`,
-  'command.applied': ({ words }) => `You: ${words}`,
-  'command.refused': ({ action, reason }) => `You: ${action} is not possible: ${reason}`,
+  'command.applied': ({ words }) => `Command: ${words}`,
+  'command.refused': ({ action, reason }) => `Command: ${action} is not possible: ${reason}`,
 };

@@ -19,6 +19,7 @@ export const rawLines: LinesFor<RawEvent['kind']> = {
   'client.answered': ({ client, typed, answer }) => `${client}: ${typed} → ${answer}`,
   'client.retried': ({ client, request, attempt, error }) =>
     `${client} retries request ${request}, attempt ${attempt}: ${error}`,
+  'workload.resumed': ({ client, workload }) => `${client} resumes the workload “${workload}”`,
   'workload.finished': ({ client, workload, ts }) =>
     `${client} has finished the workload “${workload}” at ${formatTs(ts)}`,
   'raw.proposed': ({ region, store, value, key, ts, index, term }) =>

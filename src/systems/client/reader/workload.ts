@@ -48,7 +48,7 @@ export class ReadsWorkload extends Workload {
   /** The moment that it is to read lies before the run, and it has not ended. */
   isTooEarly(nowUs: number): boolean {
     const { stalenessUs, bounded, endAtUs } = this.spec;
-    return !bounded && nowUs < stalenessUs && (endAtUs === 0 || nowUs < endAtUs);
+    return !bounded && nowUs < stalenessUs && !this.isOver(endAtUs, nowUs);
   }
 
   change(policy: Partial<ReadPolicy>): void {
@@ -67,7 +67,7 @@ export class ReadsWorkload extends Workload {
   /** Reads neighbouring accounts from a random one on, around the end of its part. */
   next(_thread: number, _made: number, nowUs: number, rng: () => Rng): Move {
     const { firstAccount, accounts, keys, endAtUs } = this.spec;
-    if (endAtUs > 0 && nowUs >= endAtUs) return DONE;
+    if (this.isOver(endAtUs, nowUs)) return DONE;
     const from = keys === 0 ? 0 : rng().below(accounts);
     const reads = Array.from({ length: keys || accounts }, (_, i) =>
       accountKey(firstAccount + ((from + i) % accounts)),

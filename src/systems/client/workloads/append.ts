@@ -38,7 +38,7 @@ export class AppendWorkload extends Workload {
 
   next(_thread: number, _made: number, nowUs: number, rng: () => Rng): Move {
     const { spec } = this;
-    if (this.stopped || (spec.endAtUs > 0 && nowUs >= spec.endAtUs)) return DONE;
+    if (this.isOver(spec.endAtUs, nowUs)) return DONE;
     const chance = rng();
     const rotations = Math.floor(this.issued / spec.rotateAfter);
     const steps = Array.from({ length: 1 + chance.below(spec.steps) }, () => ({

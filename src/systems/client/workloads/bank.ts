@@ -54,7 +54,7 @@ export class BankWorkload extends Workload {
     // One of them opens the accounts, the others wait for that.
     if (thread === 0 && made === 0) return this.move(['bank.open'], allAccounts(spec), this.opening());
     if (!this.released) return MEET;
-    if (this.stopped || (spec.endAtUs > 0 && nowUs >= spec.endAtUs)) return DONE;
+    if (this.isOver(spec.endAtUs, nowUs)) return DONE;
     const chance = rng();
     if (chance.below(100) < spec.sumPercent)
       return this.move(['bank.add-up'], allAccounts(spec), { type: 'read' });

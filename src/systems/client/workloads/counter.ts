@@ -2,7 +2,7 @@ import type { WorkloadStatement } from '../../../model/words/workloads.ts';
 import { assert } from '../../../base/assert.ts';
 import type { Rng } from '../../../base/rng.ts';
 import { exponential } from '../../../sim/draw.ts';
-import { keyOf, valueOf } from '../keys.ts';
+import { keyOf, valueOf, VALUES_PER_RUN } from '../keys.ts';
 import type { SingleSpec } from '../operations/single.ts';
 import { DONE, MEET, Workload } from '../workload.ts';
 import type { Move, WorkloadBase, WorkloadPlace } from '../workload.ts';
@@ -47,7 +47,7 @@ export class CounterWorkload extends Workload {
 
   next(thread: number, made: number): Move {
     const { spec } = this;
-    if (made >= planned(spec)) return DONE;
+    if (made >= planned(spec)) return this.continued ? this.countOn(thread, made) : DONE;
     const phased = spec.pauseBetweenUs > 0;
     if (phased && made === spec.keys && !this.released) return MEET;
     const perKey = (phased ? 1 : 2) + (spec.readBack ? 1 : 0);
@@ -66,6 +66,17 @@ export class CounterWorkload extends Workload {
 
   override get patient(): boolean {
     return true;
+  }
+
+  /** Past its plan, a thread puts ever higher values to its keys in turn. */
+  private countOn(thread: number, made: number): Move {
+    const { spec, place } = this;
+    const key = keyOf(place.firstThread + thread, made % spec.keys);
+    return move({
+      op: 'put',
+      key,
+      value: valueOf(key, (place.run + 1) * VALUES_PER_RUN + made, spec.valueBytes),
+    });
   }
 
   protected fresh(place: WorkloadPlace): Workload {

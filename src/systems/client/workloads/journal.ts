@@ -58,7 +58,7 @@ export class JournalWorkload extends Workload {
   next(thread: number, made: number, nowUs: number, rng: () => Rng): Move {
     const { spec, reloaded, ownTables } = this;
     this.reloaded = null;
-    if (this.stopped || (spec.endAtUs > 0 && nowUs >= spec.endAtUs)) return DONE;
+    if (this.isOver(spec.endAtUs, nowUs)) return DONE;
     const chance = rng();
     const table = ownTables[chance.below(Math.max(1, ownTables.length))];
     // A reload that takes longer than `reloadUs` must not keep the thread from writing.

@@ -57,7 +57,7 @@ export class LocksWorkload extends Workload {
   }
 
   next(thread: number, made: number, nowUs: number): Move {
-    if (this.spec.endAtUs > 0 && nowUs >= this.spec.endAtUs) return DONE;
+    if (this.isOver(this.spec.endAtUs, nowUs)) return DONE;
     const { lock, held, free, unsure } = this.belief(thread);
     const key = keyOf(this.place.firstThread, lock);
     if (unsure !== '') return { type: 'op', op: { op: 'get', ...{ key, value: null } } };

@@ -2,7 +2,7 @@ import type { WorkloadStatement } from '../../../model/words/workloads.ts';
 import { assert } from '../../../base/assert.ts';
 import type { Rng } from '../../../base/rng.ts';
 import { exponential } from '../../../sim/draw.ts';
-import { keyOf, valueOf } from '../keys.ts';
+import { keyOf, valueOf, VALUES_PER_RUN } from '../keys.ts';
 import type { SingleSpec } from '../operations/single.ts';
 import { DONE, Workload } from '../workload.ts';
 import type { Move, WorkloadBase, WorkloadPlace } from '../workload.ts';
@@ -21,9 +21,6 @@ export interface MixedSpec extends WorkloadBase {
   readonly deletePercent: number;
   readonly valueBytes: number;
 }
-
-/** Values of a thread are numbered from here in each run of the client process. */
-const VALUES_PER_RUN = 1_000_000_000;
 
 export class MixedWorkload extends Workload {
   readonly total = 0;
@@ -44,7 +41,7 @@ export class MixedWorkload extends Workload {
   next(thread: number, made: number, nowUs: number, rng: () => Rng): Move {
     const { spec, place } = this;
     const own = Math.floor((spec.keys - thread + spec.threads - 1) / spec.threads);
-    if (own <= 0 || (spec.endAtUs > 0 && nowUs >= spec.endAtUs)) return DONE;
+    if (own <= 0 || this.isOver(spec.endAtUs, nowUs)) return DONE;
     const chance = rng();
     const key = keyOf(place.firstThread + thread, chance.below(own));
     const draw = chance.below(100);

@@ -2,7 +2,7 @@ import { AssertionError } from '../../../base/assert.ts';
 import type { Rng } from '../../../base/rng.ts';
 import type { WorkloadStatement } from '../../../model/words/workloads.ts';
 import { exponential } from '../../../sim/draw.ts';
-import { valueOf } from '../keys.ts';
+import { valueOf, VALUES_PER_RUN } from '../keys.ts';
 import type { SingleSpec } from '../operations/single.ts';
 import { DONE, Workload } from '../workload.ts';
 import type { Move, WorkloadBase, WorkloadPlace } from '../workload.ts';
@@ -16,9 +16,6 @@ export interface RangesSpec extends WorkloadBase {
   readonly thinkUs: number;
   readonly valueBytes: number;
 }
-
-/** Values of a thread are numbered from here in each run of the client process. */
-const VALUES_PER_RUN = 1_000_000_000;
 
 export class RangesWorkload extends Workload {
   readonly total = 0;
@@ -37,7 +34,7 @@ export class RangesWorkload extends Workload {
 
   next(thread: number, made: number, nowUs: number, rng: () => Rng): Move {
     const { spec, place } = this;
-    if (spec.endAtUs > 0 && nowUs >= spec.endAtUs) return DONE;
+    if (this.isOver(spec.endAtUs, nowUs)) return DONE;
     let draw = rng().below(this.weight);
     for (const { from, puts, gets } of spec.ranges) {
       if (draw < puts + gets) {

@@ -86,8 +86,8 @@ export class YcsbWorkload extends Workload {
       this.steps[thread] = 'run';
       return this.put(step.write, thread, made);
     }
-    const over = spec.operations > 0 && this.begun >= spec.operations;
-    if (over || (spec.endAtUs > 0 && nowUs >= spec.endAtUs)) return DONE;
+    const over = !this.continued && spec.operations > 0 && this.begun >= spec.operations;
+    if (over || this.isOver(spec.endAtUs, nowUs)) return DONE;
     this.begun++;
     return this.mixed(thread, made, rng());
   }

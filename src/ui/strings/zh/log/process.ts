@@ -12,6 +12,6 @@ export const processLines: LinesFor<ProcessEvent['kind']> = {
   'net.connection-lost': ({ from, to }) => `从 ${from} 到 ${to} 的连接断开`,
   'fault.began': ({ id, words }) => `故障“${id}”开始：${words}`,
   'fault.healed': ({ id, words }) => `故障“${id}”已治愈：${words}`,
-  'command.applied': ({ words }) => `你：${words}`,
-  'command.refused': ({ action, reason }) => `你：无法执行 ${action}：${reason}`,
+  'command.applied': ({ words }) => `命令：${words}`,
+  'command.refused': ({ action, reason }) => `命令：无法执行 ${action}：${reason}`,
 };

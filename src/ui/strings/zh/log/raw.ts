@@ -19,6 +19,7 @@ export const rawLines: LinesFor<RawEvent['kind']> = {
   'client.answered': ({ client, typed, answer }) => `${client}：${typed} → ${answer}`,
   'client.retried': ({ client, request, attempt, error }) =>
     `${client} 重试请求 ${request}，第 ${attempt} 次：${error}`,
+  'workload.resumed': ({ client, workload }) => `${client} 恢复负载“${workload}”`,
   'workload.finished': ({ client, workload, ts }) => `${client} 完成负载“${workload}”，在 ${formatTs(ts)}`,
   'raw.proposed': ({ region, store, value, key, ts, index, term }) =>
     `Region ${region}：store ${store} 提议 ${value === null ? 'delete' : 'put'} ${key}，时间戳 ${formatTs(ts)}，任期 ${term} 的第 ${index} 条`,

@@ -88,6 +88,7 @@ export const actionsZh: WordsFor<ActionSentences> = {
   'do.begin-fault': (id, fault) => `开始故障 ${id}：${fault}`,
   'do.begin-fault-of-kind': (id, kind) => `开始故障 ${id}：${kind}`,
   'do.reroll': (salt) => `从此刻起改用另一组随机数（第 ${salt} 种未来）`,
+  'do.continue-run': '让运行继续下去',
   'do.expect-recovery': '要求集群恢复',
   'do.heal-fault': (id) => `治愈故障 ${id}`,
 

@@ -153,6 +153,8 @@ export const refusalsZh: WordsFor<RefusalSentences & ExpectationSentences> = {
   'no.message-twice': (label) => `${label} 走的是每条消息只送一次的流；只有 raft 消息会来两次`,
 
   'no.endless-load': '有负载永不结束，运行无法静止；请为它设置 endAtUs',
+  'no.continued': '运行已经在继续',
+  'no.recovery-demanded': 'expectRecovery 正在等待负载结束',
   'no.run-left': '运行已结束；请回到之前再改变',
   'no.commands-left': (max) => `一次运行最多 ${max} 条命令`,
   'no.argument': (problem) => problem,

@@ -1,0 +1,39 @@
+import { US_PER_S } from '../../model/time.ts';
+import type { SimTime } from '../../model/time.ts';
+import type { ScenarioCommand, ScenarioDoc } from './document.ts';
+import { LIMITS } from './limits.ts';
+
+/** How long a run with the command `continueRun` lasts. */
+
+/** Time for an election and a lease to run out, and for what waited to catch up. */
+const AFTERMATH_ELECTIONS = 4;
+const AFTERMATH_MIN_US = 8 * US_PER_S;
+
+export function isContinuation(command: { readonly do: string } | undefined): boolean {
+  return command?.do === 'continueRun';
+}
+
+/** Infinity if the run is not continued. */
+export function continuedAt(commands: readonly ScenarioCommand[]): SimTime {
+  return commands.find(isContinuation)?.at ?? Infinity;
+}
+
+/** A run drains before a continuation just as it did without one, so that its past stays the same. */
+export function keepsFromDraining(command: ScenarioCommand): boolean {
+  return command.do !== 'continueRun' || command.script !== undefined;
+}
+
+/** The end of a run that somebody steers, who stops it by leaving. */
+export function openEndOf({ commands, untilUs }: Pick<ScenarioDoc, 'commands' | 'untilUs'>): SimTime {
+  return commands.some(isContinuation) ? LIMITS.untilUs : untilUs;
+}
+
+/** The end of a run that nobody steers: soon after its last command and `moment`. */
+export function batchEndOf({ commands, untilUs, config }: ScenarioDoc, moment: SimTime | null): SimTime {
+  if (!commands.some(isContinuation)) return untilUs;
+  const aftermathUs = Math.max(
+    AFTERMATH_MIN_US,
+    AFTERMATH_ELECTIONS * config.raft.electionTicks * config.raft.tickUs,
+  );
+  return Math.min(LIMITS.untilUs, Math.max(moment ?? 0, commands.at(-1)?.at ?? 0) + aftermathUs);
+}

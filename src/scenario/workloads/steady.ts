@@ -1,0 +1,48 @@
+import { US_PER_MS } from '../../model/time.ts';
+import type { ScenarioDoc } from '../document/document.ts';
+import type { WorkloadSpec } from './index.ts';
+import type { ReadsWorkload } from './reads.ts';
+
+/** The load of a continued run. */
+
+const LIGHT = { id: 'light', threads: 4, startAtUs: 0, endAtUs: 0, thinkUs: 100 * US_PER_MS };
+
+/** The ids of the workloads that go on. A burst of writes, which lasts less than half as long as the longest, was part of the script. */
+export function steadyWorkloadsOf(scenario: ScenarioDoc): string[] {
+  const writers = scenario.workload.filter((spec) => !onlyReads(spec));
+  const longestUs = Math.max(...writers.map(lengthUs));
+  return [
+    ...writers.filter((spec) => 2 * lengthUs(spec) >= longestUs),
+    ...scenario.workload.filter(onlyReads),
+  ].map(({ id }) => id);
+}
+
+function onlyReads(spec: WorkloadSpec): boolean {
+  return (
+    spec.kind === 'reads' ||
+    (spec.kind === 'mixed' && spec.readPercent === 100) ||
+    (spec.kind === 'bank' && spec.sumPercent === 100)
+  );
+}
+
+function lengthUs(spec: WorkloadSpec): number {
+  return 'endAtUs' in spec && spec.endAtUs > 0 ? spec.endAtUs - spec.startAtUs : Infinity;
+}
+
+/** For a document without a load: rows where it has tables, else raw keys in each of its first Regions. Null if it has a load. */
+export function lightLoadOf({ workload, cluster }: ScenarioDoc): Exclude<WorkloadSpec, ReadsWorkload> | null {
+  if (workload.length > 0) return null;
+  if (cluster.tables !== undefined)
+    return {
+      ...LIGHT,
+      kind: 'journal',
+      rows: 100,
+      deletePercent: 10,
+      reloadUs: 500 * US_PER_MS,
+      lockTtlMs: 3_000,
+      asyncCommit: false,
+    };
+  const first = (cluster.splitKeys[0] ?? 'b') >= 'b' ? 'a' : '';
+  const ranges = [first, ...cluster.splitKeys].map((from) => ({ from, puts: 1, gets: 0 }));
+  return { ...LIGHT, kind: 'ranges', ranges, valueBytes: 32 };
+}
