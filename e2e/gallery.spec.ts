@@ -40,7 +40,7 @@ test('below 600 px the cards stand under each other', async ({ page }) => {
 
 test('the timers switch leads to the settings that differ from production', async ({ page }) => {
   await openAt(page, 'first-light', '0.1s');
-  await expect(page.getByRole('button', { name: /^10× fast/, pressed: true })).toBeVisible();
+  await expect(page.getByRole('button', { name: /^Fast/, pressed: true })).toBeVisible();
   await page.getByRole('button', { name: 'Timers', exact: true }).click();
   await inspector(page)
     .getByText(/^All \d+ settings that differ from production$/)

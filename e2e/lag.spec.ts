@@ -2,8 +2,11 @@ import type { Page } from '@playwright/test';
 import { axeOn } from './axe.ts';
 import { act, expect, frameOf, open, openAt, openTool, seek, test } from './helpers.ts';
 
-/** The stage's bottom bar says how far the target is behind. A click on it says why. */
-const askWhy = (page: Page) => page.locator('.stage-target').click();
+/** The stage's bottom bar says how far the target is behind. Its inspector says why. */
+async function askWhy(page: Page): Promise<void> {
+  await page.locator('.stage-target').click();
+  await page.getByRole('toolbar').getByRole('button', { name: 'Inspect' }).click();
+}
 
 test('a dead capture is named as the cause before the lag is large', async ({ page }) => {
   await open(page, '#/mq-consumer?t=5s');

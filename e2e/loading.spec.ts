@@ -38,7 +38,7 @@ for (const call of ['load', 'seek'])
     const sentence = page.locator('[data-caption]');
     await expect(sentence).toHaveText(/^Running .+ up to 7\.0 s\.$/);
     await expect(page.locator('[data-outline]')).toContainText('Zone 1');
-    await expect(page.locator('[data-timers]:visible')).toContainText('10× fast');
+    await expect(page.locator('[data-timers]:visible')).toContainText('Fast');
     await expect(page.locator('[data-result]')).toHaveCount(0);
     await expect(page.locator('#root')).not.toContainText(
       /no changefeed|no Region|sent twice|checks? (hold|held)|s behind/,

@@ -206,7 +206,7 @@ for (const [query, parts] of [
     const marks = { map: replicas(page), tide: view(page, 'tide'), latency: page.locator('.chart-title') };
     for (const [part, mark] of Object.entries(marks))
       await expect(mark.first(), part).toBeVisible({ visible: parts.some((each) => each === part) });
-    await expect(page.getByRole('button', { name: /^10× fast/ })).toBeInViewport({ ratio: 1 });
+    await expect(page.getByRole('button', { name: /^Fast/ })).toBeInViewport({ ratio: 1 });
     await expect(view(page, 'timeline')).toBeInViewport({ ratio: 1 });
     expect(await unreadable(page)).toEqual([]);
   });
@@ -280,7 +280,7 @@ for (const look of ['story', 'instruments'])
     await expect.poll(at).toBe(4_400_000);
     for (const [key, words] of [
       ['ArrowRight', 'needs two votes'],
-      ['ArrowRight', 'None was lost'],
+      ['ArrowRight', 'No write was lost'],
       ['ArrowLeft', 'needs two votes'],
     ] as const) {
       await page.keyboard.press(key);

@@ -16,14 +16,14 @@ test('one click runs the story again on production timers, and another brings it
     /1 to 2 s\s*10 to 20 s/,
   );
 
-  await page.getByRole('button', { name: '10× fast' }).click();
+  await page.getByRole('button', { name: 'Fast' }).click();
   await expect(sentence).toHaveText(/the slowest 1\.3 s/);
   expect(await momentOf(page)).toEqual(fast);
 });
 
 test('a story that stages a race says that it may not happen', async ({ page }) => {
   await open(page, '#/hlc-transfer?t=0.1s');
-  await expect(page.getByRole('button', { name: /^10× fast and \d changes?$/ })).toHaveAttribute(
+  await expect(page.getByRole('button', { name: /^Fast and \d changes?$/ })).toHaveAttribute(
     'aria-pressed',
     'true',
   );
@@ -53,12 +53,12 @@ for (const [screen, address, width] of [
     await page.setViewportSize({ width, height: 800 });
     await page.goto(`./${address}`);
     const timers = page.locator('main [data-timers]:visible');
-    await expect(timers).toHaveText([/^Timers:? ?10× fast/]);
+    await expect(timers).toHaveText([/^Timers:? ?Fast/]);
     await expect(timers).toBeInViewport({ ratio: 1 });
   });
 
 test('a broken rule names its timers', async ({ page }) => {
   await open(page, '#/hlc-transfer?t=1s');
   await page.getByRole('button', { name: 'Now break it' }).click();
-  await expect(page.locator('[data-view="breaking"] [data-timers]')).toContainText('Timers: 10× fast');
+  await expect(page.locator('[data-view="breaking"] [data-timers]')).toContainText('Timers: Fast');
 });

@@ -2,6 +2,7 @@ import process from 'node:process';
 import { setTimeout } from 'node:timers/promises';
 import type { Page } from '@playwright/test';
 import { Rng } from '../src/base/rng.ts';
+import { isDeadEnd } from '../src/model/cause.ts';
 import { CATALOGUE } from '../src/scenario/library/catalogue.ts';
 import { TOOLS } from '../src/scenario/link/viewpoint.ts';
 import { readGolden } from '../tests/goldens.ts';
@@ -73,6 +74,11 @@ const seek: Move = async (page, rng) => {
   const seconds = rng.below(8_000) / 1_000;
   await page.evaluate((at) => window.raftide.seek(at), seconds);
   return `seek ${seconds} s`;
+};
+
+const passTheEnd: Move = async (page) => {
+  await page.evaluate(() => window.raftide.seek(30));
+  return 'seek past the end of most stories';
 };
 
 /** Selects a thing of any kind, and every other time takes one of the actions that it offers. */
@@ -152,6 +158,8 @@ const MOVES = (
     [press(...KEYS), 3],
     [changeStory, 2],
     [seek, 2],
+    [passTheEnd, 2],
+    [click('left', '.story-verbs'), 4],
     [select, 4],
     [resize, 1],
   ] as const
@@ -181,6 +189,24 @@ function fault(): string {
   return shown ? '' : `an empty stage: ${stage.ariaLabel}`;
 }
 
+/** Whether no verb is possible, and nothing on the screen leads on. Playing does, unless the run has ended or waits for a person. */
+async function isTrapped(page: Page): Promise<boolean> {
+  const count = (selector: string) => page.locator(selector).count();
+  if (
+    (await count('[data-verb][aria-disabled=true]')) < 4 ||
+    (await count('[data-way-out], .stage-mend:enabled')) > 0
+  )
+    return false;
+  const { run, at, pdCause, outcome } = await frameOf(page);
+  const hasScript = (await page.evaluate(() => window.raftide.commands())).some(
+    (command) => command.at * 1e6 > at,
+  );
+  return (
+    run !== 'running' ||
+    (!hasScript && [pdCause, ...outcome.service.waits.map(({ cause }) => cause)].some(isDeadEnd))
+  );
+}
+
 test(`a restless visitor meets no error and no empty stage (seed ${SEED})`, async ({ page }) => {
   test.setTimeout(DURATION_MS + 3 * PATIENCE_MS);
   const rng = Rng.fromSeed(SEED);
@@ -198,6 +224,7 @@ test(`a restless visitor meets no error and no empty stage (seed ${SEED})`, asyn
     const message = `after ${done.length} moves:\n${done.slice(since).join('\n')}\n`;
     expect(done.at(-1), message).not.toBe(HANGS);
     await expect.poll(() => page.evaluate(fault), { message, timeout: PATIENCE_MS }).toBe('');
+    await expect.poll(() => isTrapped(page), { message }).toBe(false);
     expect(thrown, message).toEqual([]);
   }
   const counts = ['open', 'Back', 'Forward', 'reload'].map(

@@ -4,7 +4,7 @@ import path from 'node:path';
 import process from 'node:process';
 import { chromium } from '@playwright/test';
 import { measureVerbs, measureVisit } from './bench-page/first-visit.mjs';
-import { measureLink, measureStart } from './bench-page/opening.mjs';
+import { measureLink, measureStart, measureSwitch } from './bench-page/opening.mjs';
 import { measureStories } from './bench-page/playing.mjs';
 import { line } from './bench-page/table.mjs';
 import { browserPath } from '../src/playwright/chromium.mjs';
@@ -25,6 +25,7 @@ import { root } from './sources.mjs';
 const SECTIONS = {
   start: measureStart,
   link: measureLink,
+  switch: measureSwitch,
   visit: measureVisit,
   verbs: measureVerbs,
   story: measureStories('story', 'look=story'),

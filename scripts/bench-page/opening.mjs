@@ -60,3 +60,24 @@ export async function measureLink(newPage) {
   line('the same run, headless', headlessMs, 'ms');
   line(`page / headless, median of ${LINK.pairs} pairs`, ratio, '', { max: LINK.ratioMax });
 }
+
+/** Switches a link's run to production timers and back. @type {import('../bench-page.mjs').Section} */
+export async function measureSwitch(newPage) {
+  for (const at of ['20s', LINK.at]) {
+    const page = await newPage();
+    await page.goto(`/#/${LINK.story}?t=${at}`);
+    const linkMs = await page.evaluate(() => window.raftide.ready.then(() => performance.now()));
+    const switchTo = async (/** @type {RegExp} */ name) => {
+      const from = performance.now();
+      await page.getByRole('button', { name }).dispatchEvent('click');
+      await page.getByRole('button', { name, pressed: true }).waitFor();
+      await page.waitForFunction(() => document.querySelector('[data-result]') !== null, null, {
+        timeout: 0,
+      });
+      return performance.now() - from;
+    };
+    line(`Production, clicked at ${at}`, await switchTo(/^Production/), 'ms');
+    line(`back to Fast / the link to ${at}`, (await switchTo(/fast/i)) / linkMs, '', { max: 0.25 });
+    await page.close();
+  }
+}

@@ -67,10 +67,11 @@ class Client implements EngineClient {
     scenario: ScenarioDoc,
     print: RunPrint | null = null,
     keptKinds: readonly TraceKind[] = [],
+    wantedAt = 0,
   ): Promise<Result<Loaded>> {
     return this.asResult(async () => {
       const loaded = await this.call(async (): Promise<Result<Loaded<FramePacket>>> =>
-        this.remote.load(scenario, print, keptKinds),
+        this.remote.load(scenario, print, keptKinds, wantedAt),
       );
       if (!loaded.ok) return loaded;
       this.scenario = scenario;

@@ -4,8 +4,10 @@ import { ok } from '../base/result.ts';
 import type { TraceFilter } from '../engine/api.ts';
 import { createCore } from '../engine/core.ts';
 import type { EngineCore } from '../engine/core.ts';
+import { click } from '../engine/free-play.ts';
 import { Comparison } from '../engine/outcome/comparison.ts';
 import type { ComparedRun } from '../engine/outcome/comparison.ts';
+import type { ClickMode } from '../model/click.ts';
 import type { Action } from '../model/command.ts';
 import type { RunCondition } from '../model/condition.ts';
 import type { Frame } from '../model/frame.ts';
@@ -16,9 +18,11 @@ import type { ExperimentSpec, ExperimentState, FollowedWrite } from '../model/ex
 import type { RegionId } from '../model/ids.ts';
 import type { SimTime } from '../model/time.ts';
 import type { TraceEvent, TraceKind, TraceRecord } from '../model/trace.ts';
+import { batchEndOf } from '../scenario/document/continuation.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../scenario/document/document.ts';
 import type { RunPrint } from '../scenario/link/run-print.ts';
 import type { Drills } from './drills.ts';
+import { FormerRun } from './former-run.ts';
 import { Latest } from './latest.ts';
 import type { Changed, EngineCalls, Loaded, Met, Moved, Refused, TraceFormat } from './protocol.ts';
 
@@ -39,6 +43,7 @@ export interface Carrier<F, M> {
 /** Serves the page's calls to the engine. It enforces their time budgets, because the engine may not read a clock. */
 export class EngineHost<F, M> implements EngineCalls<F, M> {
   private loaded: EngineCore | null = null;
+  private readonly former = new FormerRun();
   private readonly drills = new Latest<Drills>();
   private readonly experiments = new Latest<ReturnType<EngineCore['experiment']>>();
   private readonly followers = new Latest<ReturnType<EngineCore['followWrite']>>();
@@ -52,15 +57,19 @@ export class EngineHost<F, M> implements EngineCalls<F, M> {
     scenario: ScenarioDoc,
     print: RunPrint | null = null,
     keptKinds: readonly TraceKind[] = [],
+    wantedAt = 0,
   ): Promise<Result<Loaded<F>>> {
-    const built = createCore(scenario, { history: true, keptKinds });
+    const known = print === null ? this.former.take(scenario, wantedAt) : null;
+    const built =
+      known === null ? createCore(scenario, { history: true, keptKinds, isOpenEnded: true }) : ok(known);
     if (!built.ok) return built;
+    this.former.keep(this.loaded, built.value);
     this.compared = print;
     this.loaded = built.value;
     const frame = this.carrier.frame(built.value.frame());
     return ok({
       title: scenario.title,
-      untilUs: scenario.untilUs,
+      untilUs: built.value.doc.untilUs,
       frame,
       commands: built.value.doc.commands,
     });
@@ -101,8 +110,8 @@ export class EngineHost<F, M> implements EngineCalls<F, M> {
     return this.moved();
   }
 
-  async act(action: Action): Promise<Result<Changed<F, M>, Refused>> {
-    const done = this.engine.act(action);
+  async act(action: Action, mode?: ClickMode): Promise<Result<Changed<F, M>, Refused>> {
+    const done = mode === undefined ? this.engine.act(action) : click(this.engine, action, mode);
     return done.ok ? ok(this.changed()) : done;
   }
 
@@ -188,7 +197,7 @@ export class EngineHost<F, M> implements EngineCalls<F, M> {
   huntJob: EngineCalls['huntJob'] = async (job) => (await import('../engine/hunt/job.ts')).doHuntJob(job);
   layoutJob: EngineCalls['layoutJob'] = async (job) =>
     (await import('../engine/layouts/play.ts')).playLayoutJob(job);
-  document: EngineCalls['document'] = async () => this.engine.doc;
+  document: EngineCalls['document'] = async () => this.engine.savedDoc;
   print: EngineCalls['print'] = async (until) => this.engine.print(until);
 
   private get engine(): EngineCore {
@@ -198,15 +207,25 @@ export class EngineHost<F, M> implements EngineCalls<F, M> {
   private async drilling(): Promise<Drills> {
     const { Drills } = await import('./drills.ts');
     const { doc: scenario } = this.engine;
-    return this.drills.get(scenario, [], () => new Drills(scenario, () => this.engine.doc === scenario));
+    return this.drills.get(
+      scenario,
+      [],
+      () =>
+        new Drills(
+          { ...scenario, untilUs: batchEndOf(scenario, this.engine.newest) },
+          () => this.engine.doc === scenario,
+        ),
+    );
   }
 
   private changed(): Changed<F, M> {
-    return { ...this.moved(), commands: this.engine.doc.commands };
+    const { commands, untilUs } = this.engine.doc;
+    return { ...this.moved(), commands, untilUs };
   }
 
   private moved(): Moved<F, M> {
     const { engine } = this;
+    this.former.makeRoomFor(engine);
     return {
       frame: this.carrier.frame(engine.frame()),
       newest: engine.newest,

@@ -2,6 +2,7 @@ import type { Result } from '../base/result.ts';
 import type { TraceFilter, TraceWindow, WrittenFile } from '../engine/index.ts';
 import type { ComparedRun } from '../engine/outcome/comparison.ts';
 import type { HuntAnswer, HuntJob } from '../hunt/index.ts';
+import type { ClickMode } from '../model/click.ts';
 import type { Action } from '../model/command.ts';
 import type { Committed, Followed } from '../model/committed.ts';
 import type { RunCondition } from '../model/condition.ts';
@@ -34,12 +35,13 @@ export type { TraceFilter, TraceWindow, WrittenFile };
 export interface EngineCalls<F = Frame, M = readonly MarkRow[]> {
   /**
    * Builds the cluster and stands at time 0. `print`: of the run that the sender of a link saw; this one is compared with it.
-   * `keptKinds`: see `EngineOptions`.
+   * `keptKinds`: see `EngineOptions`. If this is the run that the last load replaced, it may stand at `wantedAt` or before it.
    */
   load(
     scenario: ScenarioDoc,
     print?: RunPrint | null,
     keptKinds?: readonly TraceKind[],
+    wantedAt?: SimTime,
   ): Promise<Result<Loaded<F>>>;
   /**
    * Runs until simulated time `until` or until about `budgetMs` of the worker's time is spent. `seekable` past
@@ -61,9 +63,9 @@ export interface EngineCalls<F = Frame, M = readonly MarkRow[]> {
   /**
    * Carries out an action at the cursor. In the past this discards what came after (it is a new future); whoever wants
    * to go back to the former one keeps its commands and hands them to `rewrite`.
-   * Impossible: a failure with the reason, and nothing happens.
+   * Impossible: a failure with the reason, and nothing happens. With `click`, it is a visitor's.
    */
-  act(action: Action): Promise<Result<Changed<F, M>, Refused>>;
+  act(action: Action, click?: ClickMode): Promise<Result<Changed<F, M>, Refused>>;
   /**
    * Another list of commands for the same run: what was computed stays up to the first difference. The cursor stays, or
    * stands before that difference when it was behind it. Fails when a command is outside of the run.
@@ -152,6 +154,7 @@ export interface Moved<F = Frame, M = readonly MarkRow[]> {
 
 /** After the commands have changed. */
 export interface Changed<F = Frame, M = readonly MarkRow[]> extends Moved<F, M> {
+  readonly untilUs: SimTime;
   readonly commands: readonly ScenarioCommand[];
 }
 

@@ -22,7 +22,7 @@ const STORY = must(libraryDoc('a-store-dies'), 'the story');
 /** Before the script's store dies, while it is dead, and after it is back. */
 const MOMENTS = partOf(
   Array.from({ length: 20 }, (_, i) => 2_050_000 + i * 437_137),
-  4,
+  7,
 );
 const NUMBERS = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine'];
 
@@ -144,7 +144,7 @@ function recount(
         expect(fates.at(-1)?.event.kind).toBe('process.crashed');
       },
     ],
-    ['None was lost\\.', () => expect(waited(a).filter(({ acked }) => !acked)).toEqual([])],
+    ['No write was lost\\.', () => expect(waited(a).filter(({ acked }) => !acked)).toEqual([])],
     [
       `(?:The lag reached|[Tt]he second cluster fell) ${TIME}(?: behind)?\\.`,
       ([, lag]) => expectFigure(lag, worstLagIn(runs.a, from), 105_000),

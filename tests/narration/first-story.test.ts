@@ -40,7 +40,7 @@ describe('the first story', () => {
     expect(at(4.751).plain).toBe('Store 3 has died. Store 1 needs two votes of three to lead Region 6.');
     expect(at(4.8).plain).toBe('Store 3 has died. Store 1 got two votes of three to lead Region 6.');
     expect(at(6.5).plain).toMatch(
-      /^Store 3 has died\. Six writes waited, the slowest 1\.3 s\. The lag reached 2\.\d s\. None was lost\.$/,
+      /^Store 3 has died\. Six writes waited, the slowest 1\.3 s\. The lag reached 2\.\d s\. No write was lost\.$/,
     );
     expect(at(7.1).plain).toMatch(/^Store 3 is back\. Your turn/);
   });

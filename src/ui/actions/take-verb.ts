@@ -1,3 +1,4 @@
+import { wayBackOf } from '../base/playable.ts';
 import type { Episode } from '../narration/episode.ts';
 import { narrate } from '../narration/narrate.ts';
 import { chosenRegion, verbsOf } from '../narration/verbs.ts';
@@ -26,8 +27,22 @@ function verbIn(state: UiState, id: VerbId): Verb | undefined {
   );
 }
 
-/** Carries a verb out, or says why not. A quick second click ends the slow motion of the first, and acts as soon as that is done. */
+/** Carries a verb out, or says why not. Where the run cannot go on, it goes back first. */
 export async function takeVerb(controller: Controller, id: VerbId): Promise<void> {
+  const { frame } = controller.store.getState();
+  const wayBack = frame && wayBackOf(frame);
+  if (wayBack === null) {
+    await takeHere(controller, id);
+    return;
+  }
+  controller.pause();
+  await controller.seek(wayBack.to);
+  await takeHere(controller, id);
+  controller.toast('info', say.story.verbs.wentBack[wayBack.why](wayBack.to));
+}
+
+/** A quick second click ends the slow motion of the first, and acts as soon as that is done. */
+async function takeHere(controller: Controller, id: VerbId): Promise<void> {
   const { store } = controller;
   const { frame, selection, lastRegion } = store.getState();
   if (frame === null) return;

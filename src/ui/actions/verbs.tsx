@@ -7,7 +7,7 @@ import { refTo, regionOf } from '../base/refs.ts';
 import type { Point } from '../base/geometry.ts';
 import { usePage } from '../state/context.ts';
 import { takeVerb } from './take-verb.ts';
-import { VERBS } from '../narration/verbs.ts';
+import { isDisabled, VERBS } from '../narration/verbs.ts';
 import type { Verb, VerbId } from '../narration/verbs.ts';
 import { say } from '../strings/index.ts';
 import { late } from '../widgets/late.ts';
@@ -88,7 +88,7 @@ export function Verbs({
           className="story-verb"
           data-verb={verb.id}
           data-action={JSON.stringify(verb.action)}
-          aria-disabled={verb.action === null}
+          aria-disabled={isDisabled(verb)}
           title={verb.action === null ? verb.why : undefined}
           onClick={() => take(verb)}
           onPointerEnter={({ pointerType }) => onPreview(pointerType === 'mouse' ? verb.id : null)}

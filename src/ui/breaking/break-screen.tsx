@@ -3,6 +3,7 @@ import { useEffect, useMemo, useState } from 'react';
 import type { ReactNode } from 'react';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
+import { withBatchEnd } from '../state/continuation.ts';
 import { openHunt, showBroken } from '../state/navigate.ts';
 import { ruleAfter, ruleById } from '../state/rules.ts';
 import { HeaderBar } from '../widgets/header-bar.tsx';
@@ -242,7 +243,8 @@ function useBoth(rule: RuleSpec | null): State {
     const compute = async () => {
       const { scenario: open, screen } = page.store.getState();
       // A chapter's reader has changed the run before, and is still owed the damage.
-      const here = isAbout(open, rule) && screen.kind !== 'chapter' ? await page.engine.document() : null;
+      const here =
+        isAbout(open, rule) && screen.kind !== 'chapter' ? withBatchEnd(await page.engine.document()) : null;
       const scenario = here ?? libraryDoc(rule.story);
       if (scenario === null || !isWanted) return;
       const done = await runBoth(page.startSpareEngine, rule, scenario, (share) => {

@@ -35,7 +35,11 @@ export function InCell({ mark, w, h, unit }: { mark: CellMark; w: number; h: num
     textH >= 28 && name !== undefined
       ? [detail, detail.split(' · ')[0] ?? ''].find((each) => fits(each, 5.7))
       : '';
-  const style: CSSProperties & { '--dot': string } = { '--dot': `${dotPx}px`, height: textH - 2 };
+  const style: CSSProperties & { '--dot': string } = {
+    '--dot': `${dotPx}px`,
+    height: textH - 2,
+    marginBottom: h - textH,
+  };
   return (
     <>
       <span className="cause-cell" data-mark={is} data-first={bar?.isFirst || undefined} style={style}>

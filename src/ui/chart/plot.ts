@@ -26,7 +26,10 @@ function gridOf(plot: Plot, colours: Palette): { labels: Shape[]; lines: Shape[]
   const ticks = scale.ticks(box.h / tickPx).map((value) => ({ words: label(value), y: yOf(plot, value) }));
   const lettering = { ...halo, colour: colours.ink2, size: 12, align: 'right' } as const;
   return {
-    labels: ticks.map(({ words, y }) => text(words, box.x - 7, y, lettering)),
+    // A label across a panel's top edge looks cut off.
+    labels: ticks.map(({ words, y }) =>
+      text(words, box.x - 7, hasPanel ? Math.max(y, box.y + 5) : y, lettering),
+    ),
     // A panel's edge is a line already.
     lines: ticks
       .filter(({ y }) => !hasPanel || y > box.y)

@@ -1,6 +1,7 @@
 import { useEffect, useRef, useState } from 'react';
 import { parseDuration } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
+import { openEndOf } from '../../scenario/document/continuation.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { withChanges } from '../../scenario/document/variant.ts';
 import type { Changes } from '../../scenario/document/variant.ts';
@@ -34,7 +35,7 @@ export function useComparison(scenario: ScenarioDoc, firstError: string | null) 
     const to = parseDuration(until);
     const variant = withChanges(scenario, changes);
     if (!variant.ok) return setProgress({ stage: 'failed', error: tell(variant.error) });
-    if (to === null || to < 1 || to > scenario.untilUs)
+    if (to === null || to < 1 || to > openEndOf(scenario))
       return setProgress({ stage: 'failed', error: say.errors.unknownTime(until) });
     setProgress({ stage: 'running', done: 0 });
     const both = compareRuns(page.startSpareEngine, { a: scenario, b: variant.value }, to, (done) => {

@@ -1,6 +1,7 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { tellOutcome } from '../../model/tell-outcome.ts';
 import { formatMoment, US_PER_MS } from '../../model/time.ts';
+import { openEndOf } from '../../scenario/document/continuation.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { Changes } from '../../scenario/document/variant.ts';
 import { formatChanges, NO_CHANGES, parseChanges } from '../../scenario/document/variant.ts';
@@ -44,7 +45,7 @@ function Comparison({ scenario }: { scenario: ScenarioDoc }) {
   const [start] = useState(() => parseChanges(store.getState().compared));
   const [changes, setChanges] = useState<Changes>(start.ok ? start.value : NO_CHANGES);
   const [until, setUntil] = useState(() =>
-    seconds(Math.min(scenario.untilUs, Math.max(store.getState().newest, LEAST_US))),
+    seconds(Math.min(openEndOf(scenario), Math.max(store.getState().newest, LEAST_US))),
   );
   const { progress, run, stop } = useComparison(scenario, start.ok ? null : start.error);
   const isEmpty = formatChanges(changes) === '';

@@ -55,13 +55,19 @@ export function effectWords(experiment: Decided, frame: Frame, circumstances: Ci
     lasting,
     readerWords(experiment, frame),
   ].filter((each) => each !== null);
+  if (hasEndedEarly(experiment, frame)) sentences.push(words.endedTooSoon);
   if (sentences.length > 0) return sentences.join(say.story.space);
   const [retry] = pair.retries;
   if (retry !== undefined) return words.retried(pair.retries.length, retry.withUs, retry.withoutUs);
   // Readers still go without, which the run's trouble tells. So it did make a difference.
   if (experiment.effects.some(isOfReader))
     return pair.with.writes > 0 && pair.with.waited === 0 ? words.unnoticed(null) : '';
+  if (experiment.isCutShort) return words.unsettled;
   return harmlessWords(pair, frame, circumstances);
+}
+
+function hasEndedEarly({ isCutShort, closedAt }: Decided, { run, at }: Frame): boolean {
+  return isCutShort && run !== 'running' && at === closedAt;
 }
 
 /** What it measured is still going on, so its figures are out of date. */
@@ -101,7 +107,8 @@ export function figuresUpToNow(
 }
 
 /** What the run without the commands did, beside an outage that lasts; '' if they did not cause it. */
-export function otherwiseWords(experiment: Decided, isMine: boolean): string {
+export function otherwiseWords(experiment: Decided, frame: Frame, isMine: boolean): string {
+  if (hasEndedEarly(experiment, frame)) return say.story.effects.endedTooSoon;
   const { with: own, without } = experiment.pair;
   const isCause = own.waiting > 0 && isWorse(effectOn(experiment, 'withoutService'));
   return isCause ? say.story.effects.otherwise(isMine, without.withoutServiceUs) : '';
@@ -206,7 +213,6 @@ function harmlessWords(
   { tookUs }: Circumstances,
 ): string {
   const words = say.story.effects;
-  if (a.waiting > 0 && b.waiting > 0) return words.noDifference(a.waiting);
   // A gap need not keep any write waiting: a client that is down sends none.
   if (a.waited + b.waited > 0) return words.chance(a.waitingUs, b.waitingUs);
   if (differences.length > 0) return words.onlyChance;

@@ -2,12 +2,14 @@ import { OBSERVED_US } from '../../model/experiment.ts';
 import type { ExperimentSpec } from '../../model/experiment.ts';
 import type { SimTime } from '../../model/time.ts';
 import { US_PER_S } from '../../model/time.ts';
+import { isContinuation } from '../../scenario/document/continuation.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../../scenario/document/document.ts';
 import { isImported } from '../../scenario/document/imported.ts';
+import { isRepair } from '../../scenario/document/repairs.ts';
 import { isNotIn, tracedFrom } from './script.ts';
 
-/** A script's next command does not cut the answer to a click short. */
-const ANSWER_US = 3 * US_PER_S;
+/** A script's next command does not cut the answer to a click short, and a repair never replaces it. */
+const READ_US = 1.6 * US_PER_S;
 /** A run that does not settle gets its closing sentence after this much simulated time, or this much of the viewer's if that is more. */
 const HORIZON_US = 8 * US_PER_S;
 const HORIZON_VIEWER_US = 24 * US_PER_S;
@@ -24,7 +26,7 @@ export interface Episode {
 }
 
 /**
- * Every episode that the trace tells, in order. Clicks form a group if they follow each other sooner than any answer could come. Only
+ * Every episode that the trace tells, in order. Clicks form a group if they follow each other before the answer is expected. Only
  * the commands decide that, so the reader of a link gets the groups of its sender.
  */
 export function episodesOf(
@@ -38,14 +40,14 @@ export function episodesOf(
   const episodes: Episode[] = [];
   for (const [index, command] of commands.entries()) {
     const { at } = command;
-    if (at < from) continue;
+    if (at < from || isContinuation(command)) continue;
     const isMine = isAdded(command);
     // What an imported cluster's script does is told from the frame.
     if (!isMine && isImported(scenario)) continue;
     const last = episodes.at(-1);
-    const gap = at - (last?.lastAt ?? -Infinity);
-    if (last?.isMine === true && !isMine && gap < ANSWER_US) continue;
-    const joins = last?.isMine === isMine && (isMine ? gap < OBSERVED_US : gap === 0);
+    const answerAt = expectedAnswerAt(last?.commands ?? [], scenario);
+    if (last?.isMine === true && !isMine && (at < answerAt + READ_US || isRepair(command))) continue;
+    const joins = last?.isMine === isMine && (isMine ? at < answerAt : at === last.lastAt);
     const group = (joins ? episodes.pop() : undefined) ?? { spec: { commands: [] }, commands: [], from: at };
     episodes.push({
       spec: { commands: [...group.spec.commands, index], horizonUs },
@@ -58,6 +60,16 @@ export function episodesOf(
   return episodes;
 }
 
+/** About when the run has got over these commands. A stop costs an election timeout, or for a capture its session. */
+export function expectedAnswerAt(commands: readonly ScenarioCommand[], { config }: ScenarioDoc): SimTime {
+  const timeoutUs = (command: ScenarioCommand) => {
+    if (!['kill', 'pause', 'killAz', 'fault'].includes(command.do)) return 0;
+    const isOfStoreOrPd = 'process' in command && /^(store|pd)-/.test(command.process);
+    return isOfStoreOrPd ? 1.5 * config.raft.electionTicks * config.raft.tickUs : config.ticdc.sessionTtlUs;
+  };
+  return Math.max(...commands.map((command) => command.at + timeoutUs(command) + OBSERVED_US));
+}
+
 /** Two more copies of an imported cluster would slow its run down, so only a request that wants an answer gets them. */
 export function hasExperiment(scenario: ScenarioDoc | null, { commands }: Episode): boolean {
   return !isImported(scenario) || commands.some((command) => 'key' in command || command.do === 'batchPut');
@@ -67,7 +79,18 @@ export function hasExperiment(scenario: ScenarioDoc | null, { commands }: Episod
 export function episodeAt(episodes: readonly Episode[], now: SimTime): Episode | null {
   const episode = episodes.findLast(({ from }) => from <= now);
   if (episode === undefined || episode.lastAt <= now) return episode ?? null;
-  const commands = episode.commands.filter(({ at }) => at <= now);
-  const spec = { ...episode.spec, commands: episode.spec.commands.slice(0, commands.length) };
-  return { ...episode, spec, commands, lastAt: commands.at(-1)?.at ?? episode.from };
+  return partOfEpisode(episode, 0, episode.commands.filter(({ at }) => at <= now).length);
+}
+
+/** With only its commands from `start` up to `end`. */
+export function partOfEpisode(episode: Episode, start: number, end: number): Episode {
+  const commands = episode.commands.slice(start, end);
+  const spec = { ...episode.spec, commands: episode.spec.commands.slice(start, end) };
+  return {
+    ...episode,
+    spec,
+    commands,
+    from: commands[0]?.at ?? episode.from,
+    lastAt: commands.at(-1)?.at ?? episode.from,
+  };
 }

@@ -2,6 +2,7 @@ import type { ExperimentState } from '../../model/experiment.ts';
 import type { Frame } from '../../model/frame.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { EventOf, TraceKind } from '../../model/trace.ts';
+import type { FaultStatement } from '../../model/words/faults.ts';
 
 /** What is known about one command. The experiment runs ahead of the playhead, so some of it lies after `now`. */
 export interface Evidence {
@@ -10,6 +11,8 @@ export interface Evidence {
   readonly isMine: boolean;
   /** What the timeline's mark says of it. */
   readonly words: string;
+  /** The fault that it has ended; null for any other command. */
+  readonly healed: FaultStatement | null;
   readonly frame: Frame;
   readonly experiment: ExperimentState | null;
 }

@@ -2,6 +2,7 @@ import type { ExperimentState, FollowedWrite } from '../../model/experiment.ts';
 import type { Frame } from '../../model/frame.ts';
 import type { MarkRow } from '../../model/series.ts';
 import type { SimTime } from '../../model/time.ts';
+import { continuedAt } from '../../scenario/document/continuation.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../../scenario/document/document.ts';
 import { isImported } from '../../scenario/document/imported.ts';
 import { storeZones } from '../base/lookup.ts';
@@ -85,7 +86,7 @@ export function narrate(state: Narrated, frame: Frame | null, now: SimTime): Nar
   }
   const written = writtenCaptions(scenario, marks, now, tracedFrom).at(-1);
   const news = now < tracedFrom ? null : newsOf(frame, marks, now, tracedFrom);
-  const sentence = news ?? written;
+  const sentence = news ?? keptRunning(state, now) ?? written;
   if (sentence !== undefined) return { ...QUIET, ...sentence };
   const opening = say.story.opening(storeZones(frame).length);
   if (followed === null || now < followed.write.at - ANNOUNCED_US) return { ...QUIET, at: 0, words: opening };
@@ -97,6 +98,12 @@ export function narrate(state: Narrated, frame: Frame | null, now: SimTime): Nar
     stepsFrom: followed.write.at,
     followed,
   };
+}
+
+function keptRunning({ commands, scenario }: Narrated, now: SimTime): Sentence | null {
+  const at = continuedAt(commands);
+  const hasLaterCaption = scenario?.beats.some(({ on }) => 'at' in on && on.at >= at) === true;
+  return at <= now && !hasLaterCaption ? { at, words: say.story.keptRunning } : null;
 }
 
 /** The state of the cluster, after the visitor's last click. Until there is any news, the document's first caption stands. */

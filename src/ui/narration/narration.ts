@@ -2,11 +2,11 @@ import { barsAllTables, qualified, verbOf } from '../../model/catalogue.ts';
 import type { Action, ActionKind, ActionOf } from '../../model/command.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
-import { zoneName } from '../base/zone-name.ts';
 import { say, tell } from '../strings/index.ts';
 import { expected, first, hasHappened, ifFound } from './evidence.ts';
 import type { Evidence, Step } from './evidence.ts';
-import { markNames } from './markup.ts';
+import { faultOpening, healOpening } from './fault-openings.ts';
+import { named, zoneLink } from './names.ts';
 import { aftermath, ofDelivery } from './outage-steps.ts';
 import {
   membershipSteps,
@@ -37,11 +37,6 @@ export interface Reply {
 
 const actions = () => say.story.actions;
 const whatFollows = (_: unknown, evidence: Evidence): Step[] => aftermath(evidence);
-
-/** An action's own words name servers by their ids: `capture-b` becomes "capture B", as in every other sentence. */
-function named(words: string): string {
-  return markNames(words.replaceAll(/(?<![\w-])(store-\d+|capture-[a-z])(?![\w#-])/g, say.story.process));
-}
 
 /** For actions whose own words say it well: "chose to keep store 2 free of leaders". */
 const CHOSEN: Narration<unknown> = {
@@ -90,11 +85,6 @@ function stops(how: 'dies' | 'freezes', processes: readonly ProcessId[], evidenc
 function marked(process: ProcessId): string {
   const store = storeIdOf(process);
   return `[[${store === 0 ? `process:${process}` : `store:${store}`}|${say.story.process(process)}]]`;
-}
-
-function zoneLink(zone: string, { frame }: Evidence): string {
-  const row = frame.azs.find(({ id }) => id === zone) ?? { id: zone, name: zone };
-  return `[[az:${zone}|${say.story.inSentence(zoneName(row))}]]`;
 }
 
 function inZone(zone: string, { frame }: Evidence): readonly ProcessId[] {
@@ -236,19 +226,14 @@ const NARRATIONS: { readonly [K in ActionKind]: Narration<ActionOf[K]> } = {
   resignPd: CHOSEN,
 
   fault: {
-    opening(action, evidence) {
-      const zone = cutZoneOf(action);
-      return zone === null
-        ? actions().beganFault(named(evidence.words))
-        : actions().cutOff(zoneLink(zone, evidence));
-    },
+    opening: faultOpening,
     steps(action, evidence) {
       const zone = cutZoneOf(action);
       // Captures in a zone that is cut off lose their spans too, but a second row of steps would not fit.
       return aftermath(evidence, zone === null ? [] : inZone(zone, evidence));
     },
   },
-  heal: { opening: (_, { words }) => actions().endedFault(named(words)), steps: whatFollows },
+  heal: { opening: (_, evidence) => healOpening(evidence), steps: whatFollows },
   reroll: { ...CHOSEN, steps: () => [] },
   expectRecovery: CHOSEN,
   continueRun: CHOSEN,

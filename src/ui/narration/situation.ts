@@ -68,7 +68,9 @@ function clientWords({ what, cause }: Wait, frame: Frame, isRootTold: boolean): 
     what[0] === 'waiter.writes' &&
     cause.chain.length === 0 &&
     (cause.end === 'restart' || cause.end === 'resume');
-  return isStopped ? say.story.situations.noClient(tellOnStage(cause.says, frame)) : null;
+  if (!isStopped) return null;
+  const words = say.story.situations;
+  return isRootTold ? words.sendsNothing : words.noClient(tellOnStage(cause.says, frame));
 }
 
 /** The commonest waits have a sentence of their own. */

@@ -112,13 +112,15 @@ function joined(first: string, second: string): string {
 
 type ToldCommand = ReturnType<typeof tellCommand>;
 
-function tellCommand(command: ScenarioCommand, mark: MarkRow | undefined, known: Omit<Evidence, 'words'>) {
+function tellCommand(
+  command: ScenarioCommand,
+  mark: MarkRow | undefined,
+  known: Omit<Evidence, 'words' | 'healed'>,
+) {
   const says = mark?.says ?? '';
-  const words = withZoneNames(
-    tell(typeof says !== 'string' && says[0] === 'mark.healed' ? says[1] : says),
-    known.frame,
-  );
-  const evidence = { ...known, words };
+  const healed = typeof says !== 'string' && says[0] === 'mark.healed' ? says[1] : null;
+  const words = withZoneNames(tell(healed ?? says), known.frame);
+  const evidence = { ...known, words, healed };
   if (mark?.kind !== 'refused')
     return { command, evidence, refusal: null, ...narrationOf(command, evidence) };
   return { command, evidence, refusal: words, opening: '', steps: [], reply: undefined, doneAt: undefined };
@@ -180,7 +182,7 @@ function sentenceOf(
     const at = closed.closedAt ?? now;
     return waiting === null
       ? then(at, closingWords(told, closed), troublesIn(closed))
-      : then(at, joined(waiting, otherwiseWords(closed, episode.isMine)), PRESENT);
+      : then(at, joined(waiting, otherwiseWords(closed, frame, episode.isMine)), PRESENT);
   }
   if (lasting !== null) return then(evidence.at, lasting, PRESENT);
   const draft = meanwhile(last, recovery !== null);

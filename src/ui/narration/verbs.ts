@@ -1,9 +1,11 @@
 import type { Action } from '../../model/command.ts';
-import type { CaptureRow, Frame, RegionRow } from '../../model/frame.ts';
+import type { CaptureRow, Frame, RegionRow, StoreRow } from '../../model/frame.ts';
 import type { EntityRef } from '../../model/inspection.ts';
 import type { StoreId } from '../../model/ids.ts';
 import { blocksRequests } from '../../model/operator-priority.ts';
 import { rangesTouch } from '../../model/region.ts';
+import { wayBackOf } from '../base/playable.ts';
+import type { WayBack } from '../base/playable.ts';
 import { processOf, refTo, regionOf, storeOf } from '../base/refs.ts';
 import { upstreamRegions } from '../base/lookup.ts';
 import { say } from '../strings/index.ts';
@@ -15,10 +17,15 @@ export const VERBS = ['split', 'merge', 'move', 'kill'] as const;
 /** Where there are readers and no captures, `cut` takes the place of `kill`. */
 export type VerbId = (typeof VERBS)[number] | 'cut';
 
-/** One of the four buttons. It always names its target, or why it has none. */
+/** One of the four buttons. It always names its target, or why it has none. With a `wayBack` it finds one there. */
 export type Verb = { readonly id: VerbId; readonly about: readonly EntityRef[] } & (
-  { readonly action: Action; readonly target: string } | { readonly action: null; readonly why: string }
+  | { readonly action: Action; readonly target: string }
+  | { readonly action: null; readonly why: string; readonly wayBack?: WayBack }
 );
+
+export function isDisabled(verb: Verb): boolean {
+  return verb.action === null && verb.wayBack === undefined;
+}
 
 /**
  * The Region that the verbs work on: the selected one, else the one that was chosen last, else the middle one. After a merge its keys
@@ -53,9 +60,9 @@ export function verbsOf(
   const cannot = (id: VerbId, reason: string): Verb => ({ id, action: null, why: reason, about: [] });
   const last = cutVerb(frame, selection) ?? killVerb(frame, selection);
   const ids = VERBS.map((id) => (id === 'kill' ? last.id : id));
-  if (frame.run !== 'running') return ids.map((id) => cannot(id, why.ended));
-  if (frame.recovery !== null && frame.recovery.way !== 'switchover')
-    return ids.map((id) => cannot(id, why.lost));
+  const wayBack = wayBackOf(frame);
+  if (wayBack !== null)
+    return ids.map((id) => ({ id, action: null, why: why.backAt(wayBack.to), wayBack, about: [] }));
   const obstacleIn = (row: RegionRow) => (willWait ? null : obstacleOf(frame, row));
   const obstacle = region === undefined ? why.noRegion : obstacleIn(region);
   if (region === undefined || obstacle !== null)
@@ -68,14 +75,19 @@ export function verbsOf(
   const neighbourObstacle = neighbour === undefined ? why.noNeighbour : obstacleIn(neighbour);
   const heir = heirOf(frame, region, storeOf(selection), transfer);
   const about = [refTo.region(region.id)];
+  // Unless the visitor has selected it, a Region that cannot be split leaves that verb to the largest that can.
+  const candidates = region.hasTwoKeys || region.id === regionOf(selection) ? [region] : regions;
+  const [halved] = candidates
+    .filter((row) => row.hasTwoKeys && obstacleIn(row) === null)
+    .sort((a, b) => b.keys - a.keys);
   return [
-    region.keys < 2
+    halved === undefined
       ? cannot('split', why.tooFewKeys(region.id))
       : {
           id: 'split',
-          action: { do: 'splitRegion', region: region.id },
-          target: target.split(region.id),
-          about,
+          action: { do: 'splitRegion', region: halved.id },
+          target: target.split(halved.id),
+          about: [refTo.region(halved.id)],
         },
     neighbour === undefined || neighbourObstacle !== null
       ? cannot('merge', neighbourObstacle ?? '')
@@ -103,10 +115,11 @@ function obstacleOf(frame: Frame, { id, leader }: RegionRow): string | null {
   const pd = frame.pd.find((row) => row.cluster === 'upstream' && row.leader);
   if (pd === undefined || frame.processes.some((row) => row.id === pd.process && row.health !== 'up'))
     return why.noPd;
+  if (pd.unheard?.includes(id) === true) return why.unheard(id);
   return pd.operators.some((operator) => blocksRequests(operator, id)) ? why.busy(id) : null;
 }
 
-/** The follower that was clicked, else the one that led before, else the one with the fewest leaders. */
+/** The follower that was clicked, else the one that led before, else the one with the fewest faults and then leaders. */
 function heirOf(
   frame: Frame,
   region: RegionRow,
@@ -115,12 +128,16 @@ function heirOf(
 ): StoreId | undefined {
   const isVoter = (store: StoreId) =>
     frame.peers.some((peer) => peer.region === region.id && peer.store === store && !peer.learner);
+  const faultsOf = ({ process, az }: StoreRow) =>
+    frame.faults.filter(({ says }) =>
+      says.some((each) => each === process || each === az || each === `az:${az}`),
+    ).length;
   const followers = frame.stores
     .filter(
       ({ id, health }) =>
         health === 'up' && id !== region.leader && region.stores.includes(id) && isVoter(id),
     )
-    .sort((a, b) => a.leaders - b.leaders || a.id - b.id)
+    .sort((a, b) => faultsOf(a) - faultsOf(b) || a.leaders - b.leaders || a.id - b.id)
     .map(({ id }) => id);
   const back = transfer?.region === region.id ? transfer.from : null;
   return (
@@ -139,10 +156,10 @@ function cutVerb(frame: Frame, selection: EntityRef | null): Verb | null {
   return { id: 'cut', action, target: zoneInSentence(frame, az), about: [refTo.zone(az)] };
 }
 
-/** The capture that was clicked, else the busiest that is not the owner, else the owner. */
+/** The capture that was clicked, else the busiest that is not the owner. The owner comes before an idle one only if it has spans. */
 function killVerb(frame: Frame, selection: EntityRef | null): Verb {
   const { why, target } = say.story.verbs;
-  const load = ({ owner, spans }: CaptureRow) => (owner ? -1 : spans.length);
+  const load = ({ owner, spans }: CaptureRow) => (owner ? Math.min(1, spans.length) - 0.5 : spans.length);
   const alive = frame.captures.filter(({ health }) => health !== 'down').sort((a, b) => load(b) - load(a));
   const victim = alive.find(({ process }) => process === processOf(selection, frame)) ?? alive[0];
   if (victim === undefined)

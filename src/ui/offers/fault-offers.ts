@@ -10,6 +10,9 @@ import { offer } from './offer.ts';
 import type { Offer } from './offer.ts';
 import { aboutProcess, processWords } from './process-offers.ts';
 
+/** Sinks write in batches, so a smaller delay would not show in the lag. */
+const SLOW_TARGET_US = 500_000;
+
 /** `fault` needs a name of its own for healing: the place it strikes, so that the same one cannot start twice. */
 export function faultOffers(frame: Frame): readonly Offer[] {
   const active = new Set(frame.faults.map((fault) => fault.id));
@@ -51,13 +54,22 @@ export function faultOffers(frame: Frame): readonly Offer[] {
     );
   }
   for (const row of frame.processes) {
-    if (row.kind !== 'store' && row.kind !== 'pd') continue;
+    const isTarget =
+      frame.targets.some(({ process }) => process === row.id) ||
+      (row.kind === 'store' && row.cluster === 'recovery');
+    if (row.kind !== 'store' && row.kind !== 'pd' && !isTarget) continue;
     const about = aboutProcess(frame, row);
     const name = processWords(frame, row.id);
     const given = { process: row.id, ...(row.kind === 'store' && { io: 'all' }) };
     offers.push(
       start(`stall-${row.id}`, 'stall-disk', given, say.offers.stallDisk(name), about),
-      start(`slow-${row.id}`, 'slow-disk', given, say.offers.slowDisk(name), about),
+      start(
+        `slow-${row.id}`,
+        'slow-disk',
+        isTarget ? { process: row.id, addUs: SLOW_TARGET_US } : given,
+        say.offers.slowDisk(name),
+        about,
+      ),
     );
   }
   for (const row of frame.processes)

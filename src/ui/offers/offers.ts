@@ -2,6 +2,7 @@ import { samePlain } from '../../base/same.ts';
 import type { ActionKind } from '../../model/command.ts';
 import type { Frame } from '../../model/frame.ts';
 import type { EntityRef, Inspection } from '../../model/inspection.ts';
+import { takesClicks } from '../base/playable.ts';
 import { messageOf, processOf, refTo, regionOf, storeOf } from '../base/refs.ts';
 import { say, tell } from '../strings/index.ts';
 import { faultOffers } from './fault-offers.ts';
@@ -29,9 +30,9 @@ export function allOffers(frame: Frame): readonly Offer[] {
   ]);
 }
 
-/** A run that has ended takes no action: the offers stay in place, and say so. */
-function unlessEnded({ run }: Frame, offers: readonly Offer[]): readonly Offer[] {
-  return run === 'running' ? offers : offers.map((each) => ({ ...each, impossible: say.offers.why.ended }));
+/** A run that has ended for good takes no action: the offers stay in place, and say so. */
+function unlessEnded(frame: Frame, offers: readonly Offer[]): readonly Offer[] {
+  return takesClicks(frame) ? offers : offers.map((each) => ({ ...each, impossible: say.offers.why.ended }));
 }
 
 /** Offers about one thing; a peer has those of its Region, then those of its store. */

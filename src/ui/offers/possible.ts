@@ -3,11 +3,12 @@ import type { Action } from '../../model/command.ts';
 import type { Frame } from '../../model/frame.ts';
 import type { RegionId } from '../../model/ids.ts';
 import { blocksRequests } from '../../model/operator-priority.ts';
+import { takesClicks } from '../base/playable.ts';
 import { allOffers } from './offers.ts';
 
 /** Whether a suggested action can be done now, as far as a frame tells: an offer that is refused is worse than none. */
 export function isPossible(frame: Frame, action: Action): boolean {
-  if (frame.run !== 'running') return false;
+  if (!takesClicks(frame)) return false;
   if (action.do === 'heal') return frame.faults.some(({ id }) => id === action.id);
   if (action.do === 'fault') return !frame.faults.some(({ id }) => id === action.id);
   if ('region' in action && isBusy(frame, Number(action.region))) return false;

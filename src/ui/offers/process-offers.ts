@@ -110,12 +110,24 @@ export function aboutProcess(frame: Frame, process: ProcessRow): readonly Entity
     refTo.process(process.id),
     ...(store === undefined ? [] : [refTo.store(store.id)]),
     ...(process.kind === 'capture' ? [refTo.capture(process.id)] : []),
+    ...(store?.cluster === 'recovery' ? changefeedsIntoCluster(frame) : []),
   ];
+}
+
+/** The stage shows the second cluster as the target of these. */
+function changefeedsIntoCluster({ changefeeds, targets }: Frame): EntityRef[] {
+  return changefeeds
+    .filter(
+      ({ id, copiesBack }) => copiesBack !== true && targets.every(({ changefeed }) => changefeed !== id),
+    )
+    .map(({ id }) => refTo.changefeed(id));
 }
 
 export function processWords(frame: Frame, id: ProcessId): string {
   const store = frame.stores.find((row) => row.process === id);
-  return store === undefined ? id : say.map.storeName(store.id);
+  if (store === undefined) return id;
+  const name = say.map.storeName(store.id);
+  return store.cluster === 'upstream' ? name : say.offers.ofSecondCluster(name);
 }
 
 function whyNoDrain(process: ProcessId, frame: Frame): string {

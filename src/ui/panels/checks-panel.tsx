@@ -1,6 +1,7 @@
 import { Check, TriangleAlert } from 'lucide-react';
 import type { CheckRow } from '../../model/frame.ts';
 import { formatMoment } from '../../model/time.ts';
+import { actInScript } from '../state/act-alone.ts';
 import { count } from '../strings/format.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { caveatTitle } from '../state/outcome-words.ts';
@@ -71,7 +72,7 @@ export function ChecksPanel() {
               <button
                 type="button"
                 className="btn min-h-[24px]"
-                onClick={() => void controller.act({ do: 'heal', id: fault.id })}
+                onClick={() => void actInScript(controller, { do: 'heal', id: fault.id })}
               >
                 {say.checks.heal}
               </button>

@@ -83,7 +83,7 @@ function Prompt() {
     setBack(0);
     setLine('');
     setProblem('');
-    const done = await controller.act(action.value);
+    const done = await controller.act(action.value, { keeps: 'script', continues: 'if-ended' });
     if (!done.ok) setProblem(tell(done.error));
     controller.refresh();
   };

@@ -84,14 +84,14 @@ function LogRow({ record, count: times, isNow }: LogLine & { isNow: boolean }) {
   );
 }
 
-/** The engine calls every command "You". The page knows which of them are the script's. */
+/** Only the page knows which commands are the script's. */
 function lineOfRecord({ at, event }: TraceRecord, { commands, original }: UiState): string {
   if (event.kind !== 'command.applied' && event.kind !== 'command.refused') return tellEvent(event);
   const isMine = commands
     .filter((command) => command.at === at && command.do === event.action)
     .some(isNotIn(original?.commands ?? commands));
-  if (isMine) return tellEvent(event);
-  return say.log.byScript(
+  if (event.action === 'continueRun') return tellEvent(event);
+  return say.log[isMine ? 'byYou' : 'byScript'](
     event.kind === 'command.applied' ? tell(event.says) : say.timeline.refused(tell(event.reason)),
   );
 }

@@ -29,6 +29,7 @@ export function CaptureHandles({
           name={role === '' ? nameOf(process) : `${nameOf(process)}, ${role}`}
           className="drawing-handle"
           state={health}
+          hasActions
           box={boxOf(index)}
         />
         {health !== 'up' && (

@@ -47,7 +47,7 @@ export function CaptionsForm({ scenario, onDone }: { scenario: ScenarioDoc; onDo
   const [problem, setProblem] = useState('');
 
   const apply = async (): Promise<boolean> => {
-    const beats = beatsOf(lines, scenario.untilUs);
+    const beats = beatsOf(lines, controller.store.getState().untilUs);
     const wrongBeat = typeof beats === 'string' ? beats : '';
     const wrong = title.trim() === '' ? say.author.emptyTitle : wrongBeat;
     setProblem(wrong);

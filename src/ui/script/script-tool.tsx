@@ -1,6 +1,7 @@
 import { Redo2, Undo2 } from 'lucide-react';
 import { withStageNames } from '../../model/log.ts';
 import { formatMoment } from '../../model/time.ts';
+import { isContinuation } from '../../scenario/document/continuation.ts';
 import { asLine } from '../base/server-name.ts';
 import { holdsUntil, isNotIn } from '../narration/script.ts';
 import { openBranch, redo, removeCommand, undo } from '../state/command-edits.ts';
@@ -103,7 +104,8 @@ function CommandList() {
   return (
     <ol aria-label={say.script.commands}>
       {commands.map((command, index) => {
-        const words = asLine(withIds(flags[index]?.words ?? ''));
+        const flag = flags.find((each) => each.command === index);
+        const words = asLine(withIds(flag?.words ?? stepWords(command, commands)));
         return (
           <li key={`${index} ${command.at}`} className={ROW}>
             <button
@@ -112,10 +114,10 @@ function CommandList() {
               onClick={() => void controller.seek(command.at)}
             >
               <span className="num shrink-0 text-2xs text-ink-3">{formatMoment(command.at)}</span>
-              <span className={`min-w-0 break-words ${flags[index]?.pending === true ? 'text-ink-3' : ''}`}>
+              <span className={`min-w-0 break-words ${flag?.pending === true ? 'text-ink-3' : ''}`}>
                 {words}
               </span>
-              {isMine(command) && (
+              {isMine(command) && !isContinuation(command) && (
                 <span className="text-2xs font-semibold text-accent">{say.script.yours}</span>
               )}
             </button>

@@ -4,6 +4,7 @@ import { withStageNames } from '../../model/log.ts';
 import { parseAction } from '../../scenario/actions/parse-action.ts';
 import { statementOf } from '../../model/actions/index.ts';
 import { isPossible } from '../offers/possible.ts';
+import { actInScript } from '../state/act-alone.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { say, tell } from '../strings/index.ts';
 
@@ -18,7 +19,7 @@ export function TryNext({ text }: { text: string }) {
       type="button"
       className="btn max-w-full text-left whitespace-normal"
       title={text}
-      onClick={() => void controller.act(action.value)}
+      onClick={() => void actInScript(controller, action.value)}
     >
       <Lightbulb size={13} className="shrink-0 text-accent" aria-hidden="true" />
       <span className="text-ink-3">{say.timeline.tryNext}</span>

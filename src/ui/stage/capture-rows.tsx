@@ -1,12 +1,15 @@
 import { nameOfSpan } from '../../model/catalogue.ts';
 import type { CaptureRow, CaptureSpanRow } from '../../model/frame.ts';
+import { US_PER_S } from '../../model/time.ts';
+import { rawDelaysUs } from '../../scenario/document/raw-delays.ts';
 import { tellOnStage } from '../base/cause-words.ts';
+import { cutOf } from '../base/cut-zones.ts';
 import { deliveryOf, lagUsOf } from '../base/lookup.ts';
 import { refTo } from '../base/refs.ts';
 import { rect } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
 import { serverName } from '../base/server-name.ts';
-import { showTool } from '../state/tools.ts';
+import { zoneInSentence } from '../base/zone-name.ts';
 import { extentOf } from './scene.ts';
 import { usePage } from '../state/context.ts';
 import { lettersOf } from '../strings/format.ts';
@@ -43,6 +46,8 @@ function Lane({ lane, capture, ...props }: RowProps & { lane: Rect; capture: Cap
   const left = layout.isCompact ? 4 : 12 * layout.unit;
   const nameW = Math.min(lane.x - left, Math.max(66, 82 * layout.unit));
   const tag = rect(left + nameW, lane.y + pad, 0, lane.h - 2 * pad);
+  const zone = zoneInSentence(frame, capture.az);
+  const isCutOff = cutOf(frame.faults, capture.az) !== undefined;
   const canMend = health !== 'up' && frame.recovery === null;
   const remedy = health === 'down' ? 'restart' : 'resume';
   const office = owner ? words.owner : '';
@@ -54,8 +59,10 @@ function Lane({ lane, capture, ...props }: RowProps & { lane: Rect; capture: Cap
         target={ref}
         name={role === '' ? name : `${name}, ${role}`}
         className="stage-capture"
+        hasActions
+        description={zone}
         state={health}
-        isLit={lit.has(ref)}
+        isLit={lit.has(ref) || isCutOff}
         isPreviewed={previewed?.about.includes(ref) === true}
         box={rect(left, lane.y, nameW, lane.h)}
         onChoose={showFeed}
@@ -66,10 +73,17 @@ function Lane({ lane, capture, ...props }: RowProps & { lane: Rect; capture: Cap
           </span>
         )}
       </Spot>
-      {owner && health === 'up' && !layout.isCompact && lane.h >= 16 && (
-        <span aria-hidden="true" className="stage-tag" style={{ left: tag.x, top: tag.y, height: tag.h }}>
-          {words.owner}
-        </span>
+      {health === 'up' && !layout.isCompact && lane.h >= 16 && (
+        <small
+          className="stage-label"
+          data-plain=""
+          data-lit={isCutOff || undefined}
+          style={place({ ...lane, x: tag.x, w: lane.x - tag.x })}
+        >
+          <span className="truncate">
+            {isCutOff ? words.cutOff : [zone, office].filter((part) => part !== '').join(' · ')}
+          </span>
+        </small>
       )}
       {spans.map(({ span, how }, i) => {
         const [from, to] = extentOf(span, props);
@@ -88,6 +102,7 @@ function Lane({ lane, capture, ...props }: RowProps & { lane: Rect; capture: Cap
             target={ref}
             name={`${name}: ${words.span[how](range)}`}
             className="stage-span"
+            hasActions
             state={how}
             onChoose={showFeed}
             isPreviewed={previewed?.about.includes(ref) === true}
@@ -155,9 +170,9 @@ export function spansOf(props: RowProps, capture: CaptureRow) {
 
 /** What the changefeed writes to, and how far behind that is. Tabs choose among several changefeeds. */
 function Target({ box, ...props }: RowProps & { box: Rect }) {
-  const { layout, frame, state, changefeed } = props;
+  const { layout, frame, changefeed } = props;
   const showFeed = useShowFeed(layout);
-  const { controller, store } = usePage();
+  const { store } = usePage();
   const words = say.story.stage;
   const found = frame.changefeeds.find(({ id }) => id === changefeed);
   const server = frame.targets.find((row) => row.changefeed === changefeed);
@@ -181,16 +196,14 @@ function Target({ box, ...props }: RowProps & { box: Rect }) {
         target={ref}
         name={`${name}: ${figure}`}
         className="stage-target"
+        hasActions
         state={server?.health ?? 'up'}
         box={
           layout.isCompact && tabs.length > 0
             ? { ...box, x: 0, w: box.x + box.w - tabsW }
             : { ...box, w: box.w - tabsW }
         }
-        onChoose={() => {
-          showFeed?.();
-          if (state.embed === null) showTool(controller, 'inspector');
-        }}
+        onChoose={showFeed}
       >
         {layout.isCompact ? (
           <>
@@ -229,7 +242,12 @@ function Target({ box, ...props }: RowProps & { box: Rect }) {
 }
 
 /** How far the target is behind, or what a disaster has lost; and what that means. */
-function lagWords({ frame, state, changefeed }: RowProps): readonly [figure: string, meaning: string] {
+function lagWords({
+  frame,
+  state,
+  scenario,
+  changefeed,
+}: RowProps): readonly [figure: string, meaning: string] {
   const words = say.story.stage;
   const { recovery } = frame;
   const delivery = deliveryOf(frame, changefeed);
@@ -245,5 +263,9 @@ function lagWords({ frame, state, changefeed }: RowProps): readonly [figure: str
   }
   if (delivery.cause !== null)
     return [words.behind(lagUs), words.because(tellOnStage(delivery.cause.says, frame))];
-  return delivery.starting ? [words.starting, words.startingMeans] : [words.behind(lagUs), words.behindMeans];
+  if (delivery.starting) return [words.starting, words.startingMeans];
+  const { cachedUs, safeIntervalUs } = rawDelaysUs(scenario);
+  const isMostlyRawKv =
+    Math.min(cachedUs, safeIntervalUs) >= US_PER_S && lagUs > cachedUs + safeIntervalUs / 2;
+  return [words.behind(lagUs), isMostlyRawKv ? words.rawKvAdds(cachedUs, safeIntervalUs) : words.behindMeans];
 }

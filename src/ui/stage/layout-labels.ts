@@ -62,7 +62,7 @@ function single(
     return { zone: line(top), ofLine: () => ({ name, clock: line(top + 2 * lineH, lineH + 2) }), hint: null };
   }
   const hasClock = box.h >= 2 * lineH;
-  const hasHint = isFirst && !isCompact && !isFolded && box.h > 4 * lineH;
+  const hasHint = isFirst && !isCompact && !isFolded && box.h > 3.4 * lineH;
   const top = topFor((hasClock ? 2 : 1) + (hasHint ? 0.8 : 0));
   const name = rect(left + zoneW, top, header.x - left - zoneW - 2, lineH);
   return {

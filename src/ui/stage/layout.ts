@@ -237,8 +237,8 @@ function layoutPresent<S>(room: Room, groups: readonly Group<S>[], parts: Parts)
   const row = (y: number, height: number) =>
     rect(labelW, y, stageW - labelW - px(isCompact ? 0 : 10, 2), height);
 
-  const client = row(0, clientH);
-  const pd = parts.hasPd ? row(clientH, clientH) : null;
+  const client = row(parts.hasPd ? clientH : 0, clientH);
+  const pd = parts.hasPd ? row(0, clientH) : null;
   const header = row(top - px(32, 22), px(32, 22));
   const free = h - (chartH === 0 ? 0 : chartH + 10) - top - footH - gap;
   const leastH = leastZonesHeight(room, groups, parts);
@@ -270,7 +270,7 @@ function layoutPresent<S>(room: Room, groups: readonly Group<S>[], parts: Parts)
 
 function labelWidth({ isCompact, isCrowded, px }: Room, { hasSubject }: Parts): number {
   if (isCompact) return isCrowded || hasSubject ? 96 : 80;
-  return isCrowded ? px(214, 180) : px(176, 166);
+  return isCrowded ? px(214, 180) : px(196, 172);
 }
 
 /** A share of the free height, and no more than the rows of stores can use. */
@@ -379,7 +379,7 @@ export function pdMemberBoxes(
 ): (ProcessRow & { readonly box: Rect })[] {
   if (pd === null) return [];
   const members = processes.filter(({ kind, cluster }) => kind === 'pd' && cluster === 'upstream');
-  const w = Math.min(pd.w / members.length, 190 * unit);
+  const w = Math.min(pd.w / members.length, Math.max(96, 124 * unit));
   return members.map((member, i) => ({ ...member, box: { ...pd, x: pd.x + i * w, w } }));
 }
 

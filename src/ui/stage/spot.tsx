@@ -1,14 +1,17 @@
-import { memo } from 'react';
+import { memo, Suspense, useState } from 'react';
 import type { CSSProperties, KeyboardEvent, ReactNode } from 'react';
 import type { Frame } from '../../model/frame.ts';
 import type { EntityRef } from '../../model/inspection.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { centre } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
+import { late } from '../widgets/late.ts';
 import type { Scene } from './scene.ts';
 import { usePage } from '../state/context.ts';
 import type { UiState } from '../state/store.ts';
 import type { Verb } from '../narration/verbs.ts';
+
+const LikelyActions = late(async () => (await import('./likely-actions.tsx')).LikelyActions);
 
 /** What each row of the stage is given. */
 export interface RowProps extends Scene {
@@ -36,6 +39,8 @@ interface SpotProps {
   readonly isTabStop?: boolean;
   /** No verb works on it, so the first click opens its menu. */
   readonly opensAtOnce?: boolean;
+  /** A click shows its likeliest actions beside it. */
+  readonly hasActions?: boolean;
   readonly onChoose?: (() => void) | undefined;
   readonly children?: ReactNode;
 }
@@ -70,35 +75,47 @@ const SpotButton = memo(function SpotButton({
   isPreviewed = false,
   isTabStop = false,
   opensAtOnce = false,
+  hasActions = false,
   isSelected,
   onChoose,
   children,
 }: Omit<SpotProps, 'box'> & Rect & { isSelected: boolean }) {
   const { controller } = usePage();
+  const [opened, setOpened] = useState<HTMLElement | null>(null);
   return (
-    <button
-      type="button"
-      data-ref={target}
-      data-spot=""
-      data-state={state}
-      data-lit={isLit || undefined}
-      data-previewed={isPreviewed || undefined}
-      className={className}
-      style={place({ x, y, w, h })}
-      tabIndex={isTabStop ? 0 : -1}
-      aria-label={name}
-      title={description}
-      aria-pressed={isSelected}
-      onClick={({ currentTarget }) => {
-        onChoose?.();
-        controller.select(target);
-        if (!isSelected && !opensAtOnce) return;
-        const { x: clientX, y: clientY } = centre(boxOf(currentTarget));
-        currentTarget.dispatchEvent(new MouseEvent('contextmenu', { bubbles: true, clientX, clientY }));
-      }}
-    >
-      {children}
-    </button>
+    <>
+      <button
+        type="button"
+        data-ref={target}
+        data-spot=""
+        data-state={state}
+        data-lit={isLit || undefined}
+        data-previewed={isPreviewed || undefined}
+        className={className}
+        style={place({ x, y, w, h })}
+        tabIndex={isTabStop ? 0 : -1}
+        aria-label={name}
+        title={description}
+        aria-pressed={isSelected}
+        onClick={({ currentTarget, detail }) => {
+          onChoose?.();
+          controller.select(target);
+          // The keyboard, whose clicks have no `detail`, is better served by the menu.
+          const showsActions = hasActions && detail > 0 && opened === null;
+          setOpened(showsActions ? currentTarget : null);
+          if (showsActions || (!isSelected && !opensAtOnce)) return;
+          const { x: clientX, y: clientY } = centre(boxOf(currentTarget));
+          currentTarget.dispatchEvent(new MouseEvent('contextmenu', { bubbles: true, clientX, clientY }));
+        }}
+      >
+        {children}
+      </button>
+      {opened !== null && isSelected && (
+        <Suspense fallback={null}>
+          <LikelyActions target={target} name={name} spot={opened} onClose={() => setOpened(null)} />
+        </Suspense>
+      )}
+    </>
   );
 });
 

@@ -8,6 +8,7 @@ import type { Rect } from '../base/geometry.ts';
 import { regionsById, upstreamRegions } from '../base/lookup.ts';
 import { waitingIn } from '../base/waiting.ts';
 import { zoneName } from '../base/zone-name.ts';
+import { shiftsOf } from './head-labels.ts';
 import type { Column } from './key-axis.ts';
 import { pdMemberBoxes } from './layout.ts';
 import { xOfWrite } from './scene.ts';
@@ -22,9 +23,9 @@ import { shortKey } from '../base/short.ts';
 /** The write that shows its timestamp stays for this much of the viewer's time, in µs. */
 const NAMED_US = 2_400_000;
 
-/** The client with its writes, PD's members where they matter, and the names of the Regions. */
+/** PD's members, the client with its writes, and the names of the Regions. */
 export function TopRows(props: RowProps) {
-  const { layout, frame, axis } = props;
+  const { layout, frame } = props;
   const { client, header, isCompact } = layout;
   const zone = frame.azs.find(({ id }) => id === frame.processes.find(({ kind }) => kind === 'client')?.az);
   const words = say.story.stage;
@@ -42,10 +43,9 @@ export function TopRows(props: RowProps) {
       <div className="stage-label" style={place({ ...header, x: 0, w: header.x })}>
         <AxisName {...props} />
       </div>
-      {axis.columns.map(
-        (column, index) =>
-          !column.isBin && <Head key={column.regions[0]} {...props} column={column} index={index} />,
-      )}
+      {headsOf(props).map((head) => (
+        <Head key={head.region.id} {...props} head={head} />
+      ))}
     </>
   );
 }
@@ -71,36 +71,34 @@ function AxisName({ layout, frame, axis, state: { selection, pinnedLog, openLog 
   return <small className="truncate">{words.keys(upstreamRegions(frame.regions).length)}</small>;
 }
 
-function Head({
-  column,
-  index,
-  layout,
-  frame,
-  axis,
-  chosen,
-  lit,
-  previewed,
-  narrative,
-  isMarked,
-  scenario,
-}: RowProps & { column: Column; index: number }) {
-  const region = regionsById(frame.regions).get(column.regions[0] ?? 0);
-  if (region === undefined) return null;
+/** The Regions that have a column of their own. Where numbers would touch, those that matter most are written. */
+function headsOf({ layout, frame, axis, chosen, lit, narrative, isMarked, scenario }: RowProps) {
+  const heads = axis.columns.flatMap((column, index) => {
+    const region = regionsById(frame.regions).get(column.regions[0] ?? 0);
+    if (column.isBin || region === undefined) return [];
+    const id = scenario.cluster.regions?.[region.id - 1]?.realId ?? region.id;
+    const isNew = isMarked && narrative.highlights.cut?.region === region.id;
+    const isNamed = lit.has(refTo.region(region.id)) || isNew;
+    const isChosen = region.id === chosen?.id;
+    const w = String(id).length * Math.max(7, 9 * layout.unit) + 4;
+    const isRegular = column.w >= w && (axis.columns.length <= 16 || index % 5 === 0 || region.leader === 0);
+    const rank = [isNamed, isChosen, isRegular].indexOf(true);
+    return { column, index, region, id, isNew, isNamed, isChosen, rank, x: column.x + column.w / 2, w };
+  });
+  const wanted = heads.filter(({ rank }) => rank >= 0).sort((a, b) => a.rank - b.rank);
+  const shifts = shiftsOf(wanted);
+  return heads.map((head) => ({ ...head, shift: shifts[wanted.indexOf(head)] ?? null }));
+}
+
+function Head({ head, layout, axis, previewed }: RowProps & { head: ReturnType<typeof headsOf>[number] }) {
+  const { column, index, region, id, isChosen, shift } = head;
   const { header, unit } = layout;
   const ref = refTo.region(region.id);
-  const isNew = isMarked && narrative.highlights.cut?.region === region.id;
-  const isChosen = region.id === chosen?.id;
-  const isLit = lit.has(ref) || isNew || region.leader === 0;
-  const id = scenario.cluster.regions?.[region.id - 1]?.realId ?? region.id;
-  const digitsW = String(id).length * Math.max(7, 9 * unit) + 4;
-  const isRoomy = cellsOf(column).w > Math.max(65, 83 * unit) + digitsW;
-  // Where numbers would touch, only those that matter are written.
-  const isNamed = column.w >= digitsW && (axis.columns.length <= 16 || isLit || isChosen || index % 5 === 0);
   const words = say.story.stage;
   const label = () => {
-    if (isNew && column.w > 3.2 * digitsW) return words.newRegion(region.id);
-    if (isRoomy) return `Region ${id}`;
-    return isNamed && id;
+    if (head.isNew && column.w > 3.2 * head.w) return words.newRegion(region.id);
+    if (cellsOf(column).w > Math.max(65, 83 * unit) + head.w) return `Region ${id}`;
+    return shift === 0 ? id : shift !== null && <span style={{ translate: shift }}>{id}</span>;
   };
   return (
     <>
@@ -114,7 +112,7 @@ function Head({
         className="stage-head"
         box={{ ...header, ...cellsOf(column) }}
         state={isChosen ? 'chosen' : undefined}
-        isLit={isLit}
+        isLit={head.isNamed || region.leader === 0}
         isPreviewed={previewed?.about.includes(ref) === true}
         isTabStop={isChosen}
       >
@@ -225,7 +223,8 @@ function PdRow({ layout, frame, lit }: RowProps) {
             key={id}
             target={refTo.process(id)}
             name={role === '' ? id : `${id}, ${role}`}
-            className="stage-cell"
+            className="stage-cell stage-pd"
+            hasActions
             state={state}
             isLit={lit.has(refTo.process(id))}
             box={rect(box.x + 2, box.y + 2, box.w - 6, box.h - 4)}

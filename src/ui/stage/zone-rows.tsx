@@ -4,6 +4,7 @@ import type { StoreRow } from '../../model/frame.ts';
 import { TS_ZERO } from '../../model/ts.ts';
 import { FAR_US, roundTripUs } from '../../scenario/document/distances.ts';
 import { isImported } from '../../scenario/document/imported.ts';
+import { takesClicks } from '../base/playable.ts';
 import { distanceWords, lettersOf, shortTs } from '../strings/format.ts';
 import { refTo } from '../base/refs.ts';
 import { cutOf } from '../base/cut-zones.ts';
@@ -73,6 +74,7 @@ function Labels({ band, isFirst, ...props }: RowProps & { band: Band; isFirst: b
         target={ref}
         name={cut === undefined ? zoneName(zone) : `${zoneName(zone)}, ${words.cutOff}`}
         className="stage-zone"
+        hasActions
         isLit={lit.has(ref) || cut !== undefined}
         box={labels.zone}
         onChoose={() => store.setState({ openZone: zone.id })}
@@ -139,6 +141,7 @@ function StoreLabel({ row, boxes, ...props }: RowProps & { row: StoreRow; boxes:
         target={ref}
         name={row.health === 'up' ? name : `${name}, ${say.story.stage.health[row.health]}`}
         className="stage-store"
+        hasActions
         isLit={props.lit.has(ref) || row.health !== 'up'}
         box={boxes.name}
       >
@@ -196,7 +199,7 @@ export function Mend({
       className="stage-mend"
       style={{ left: box.x, top: box.y + box.h / 2, height: `min(${box.h}px, 1.9em)` }}
       aria-label={name}
-      disabled={frame.run !== 'running'}
+      disabled={!takesClicks(frame)}
       onClick={() => void actAlone(controller, action)}
     >
       {words}

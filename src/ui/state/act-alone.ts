@@ -2,20 +2,42 @@ import type { Result } from '../../base/result.ts';
 import type { Action } from '../../model/command.ts';
 import { isImported } from '../../scenario/document/imported.ts';
 import type { Refused } from '../../worker/protocol.ts';
+import { isNotIn } from '../narration/script.ts';
+import { say } from '../strings/index.ts';
+import { continuesIn } from './continuation.ts';
 import type { Controller } from './controller.ts';
+import type { UiState } from './store.ts';
 import { isExamining } from './tools.ts';
 
 /**
- * Carries out what a visitor clicked. With the dock closed this ends the story's script, which would spoil the answer, and plays the run.
- * One undo brings the script back. An imported cluster keeps its script, which is the operator's plan.
+ * Carries out what a visitor clicked. With the dock closed this stops the story's script, which would spoil the answer, and plays the
+ * run. One undo brings the script back. An imported cluster keeps its script, which is the operator's plan.
  */
 export async function actAlone(controller: Controller, action: Action): Promise<Result<true, Refused>> {
-  const { scenario, playing } = controller.store.getState();
-  if (isExamining(controller.store.getState())) return controller.act(action);
-  const acted = controller.act(action, isImported(scenario) ? 'added' : 'alone');
-  // Before the engine answers, so that a pause in between counts.
+  const before = controller.store.getState();
+  if (isExamining(before)) return actInScript(controller, action);
+  const acted = controller.act(action, {
+    keeps: isImported(before.scenario) ? 'script' : 'repairs',
+    continues: continuesIn(before),
+  });
+  // Before the engine answers, so that a pause in between counts. A run that has ended can play only afterwards.
+  const hasEnded = controller.atEnd();
   controller.play();
   const done = await acted;
-  if (!done.ok && !playing) controller.pause();
+  if (!done.ok && !before.playing) controller.pause();
+  if (done.ok && hasEnded) controller.play();
+  if (done.ok && before.screen.kind !== 'chapter') tellIfScriptStopped(controller, before);
   return done;
+}
+
+/** Adds a visitor's action to the script, and does not start the run. */
+export function actInScript(controller: Controller, action: Action): Promise<Result<true, Refused>> {
+  return controller.act(action, { keeps: 'script', continues: continuesIn(controller.store.getState()) });
+}
+
+function tellIfScriptStopped(controller: Controller, before: UiState): void {
+  const { commands, cursor, original } = controller.store.getState();
+  const dropped = before.commands.filter(isNotIn(commands));
+  if (dropped.every(isNotIn(original?.commands ?? []))) return;
+  controller.toast('info', say.story.scriptStopped(commands.some(({ at }) => at > cursor)));
 }

@@ -27,7 +27,8 @@ export function undoEpisode(
   const { commands, versions } = controller.store.getState();
   const isOther = isNotIn(group);
   const before = versions.undo.findLast((version) => version.every(isOther));
-  const isNewest = commands.every((command) => command.at <= (group.at(-1)?.at ?? 0));
+  const isAdded = isNotIn(before ?? []);
+  const isNewest = commands.every((command) => command.at <= (group.at(-1)?.at ?? 0) || !isAdded(command));
   return controller.rewrite('edit', before !== undefined && isNewest ? before : commands.filter(isOther));
 }
 

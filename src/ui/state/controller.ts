@@ -1,10 +1,12 @@
 import type { Result } from '../../base/result.ts';
 import { fail } from '../../base/result.ts';
+import type { ClickMode } from '../../model/click.ts';
 import type { Action } from '../../model/command.ts';
 import type { RunCondition } from '../../model/condition.ts';
 import type { EntityRef } from '../../model/inspection.ts';
 import type { StepKind } from '../../model/page-api.ts';
 import type { SimTime } from '../../model/time.ts';
+import { openEndOf } from '../../scenario/document/continuation.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { LinkOrigin, Viewpoint } from '../../scenario/link/viewpoint.ts';
 import { NO_ORIGIN } from '../../scenario/link/viewpoint.ts';
@@ -14,6 +16,7 @@ import { playOn, rateAt, SLOW_MOTION_RATE } from '../narration/pace.ts';
 import { say, tell } from '../strings/index.ts';
 import { kindsToKeep } from '../subjects/for-story.ts';
 import type { Telling } from './authoring.ts';
+import { continuesIn } from './continuation.ts';
 import { PAGE_HOST } from './page-host.ts';
 import type { Host } from './page-host.ts';
 import { focusOf, Picture } from './picture.ts';
@@ -114,9 +117,9 @@ export class Controller {
     this.playOnceThere = viewpoint.play ?? false;
     const session = ++this.session;
     this.questions.begin();
-    this.store.setState({ opening: { scenario, to: Math.min(viewpoint.at ?? 0, scenario.untilUs) } });
+    this.store.setState({ opening: { scenario, to: Math.min(viewpoint.at ?? 0, openEndOf(scenario)) } });
     const loaded = await this.turns.take(() =>
-      this.engine.load(scenario, origin.print, kindsToKeep(scenario)),
+      this.engine.load(scenario, origin.print, kindsToKeep(scenario), viewpoint.at ?? 0),
     );
     if (loaded === null || !loaded.ok) {
       if (session === this.session) this.store.setState({ opening: null });
@@ -349,17 +352,11 @@ export class Controller {
 
   /* ---- acting ------------------------------------------------------------------------------------------ */
 
-  /** Carries out an action at the cursor; a refusal is said in one line and changes nothing. `alone` drops all later commands. */
-  async act(action: Action, how: 'added' | 'alone' = 'added'): Promise<Result<true, Refused>> {
+  /** Carries out an action at the cursor; a refusal is said in one line and changes nothing. With `click`, it is a visitor's. */
+  async act(action: Action, click?: ClickMode): Promise<Result<true, Refused>> {
     this.journey++;
     this.store.setState({ inspectionBefore: this.store.getState().inspection });
-    return this.change('edit', async () => {
-      const done = await this.engine.act(action);
-      if (!done.ok || how === 'added') return done;
-      const { commands, frame } = done.value;
-      const kept = commands.filter(({ at }) => at <= frame.at);
-      return kept.length === commands.length ? done : this.engine.rewrite(kept);
-    });
+    return this.change('edit', () => this.engine.act(action, click));
   }
 
   /** The run with other commands, seen from the same moment. */
@@ -401,7 +398,12 @@ export class Controller {
       this.toast('problem', moved.error);
       return moved;
     }
-    const { commands } = moved.value;
+    const { commands, untilUs } = moved.value;
+    // An earlier refusal may no longer be true.
+    this.store.setState(({ toasts }) => ({
+      untilUs,
+      toasts: toasts.filter(({ tone }) => tone !== 'problem'),
+    }));
     this.picture.take(moved.value, null);
     this.store.setState(({ versions }) => ({
       commands,
@@ -411,7 +413,7 @@ export class Controller {
     return { ok: true, value: true };
   }
 
-  /** The same from text such as `splitRegion region=3`. */
+  /** What a visitor has typed, such as `splitRegion region=3`. */
   async actText(text: string): Promise<Result<true, Refused>> {
     const parser = import('../../scenario/actions/parse-action.ts');
     // In a turn, so that `idle` waits for it. A failure to load must not count as a crash of the engine.
@@ -422,7 +424,7 @@ export class Controller {
       this.toast('problem', action.error);
       return action;
     }
-    return this.act(action.value);
+    return this.act(action.value, { keeps: 'script', continues: continuesIn(this.store.getState()) });
   }
 
   select(ref: EntityRef | null): void {

@@ -1,3 +1,4 @@
+import { withBatchEnd } from './continuation.ts';
 import type { Page } from './page.ts';
 import { withBrokenRule, withHunt } from './screen.ts';
 import type { BuilderStart, HuntRequest, LayoutsRequest } from './screen.ts';
@@ -23,7 +24,7 @@ export function openHunt(store: UiStore, request: HuntRequest): void {
 
 /** Hunts in the open scenario, with all that has been done to it. */
 export async function huntHere({ store, engine }: Pick<Page, 'store' | 'engine'>): Promise<void> {
-  openHunt(store, { scenario: await engine.document() });
+  openHunt(store, { scenario: withBatchEnd(await engine.document()) });
 }
 
 /** Shows a story without `rule` beside the whole one; null returns to the run. */

@@ -75,7 +75,7 @@ class FakeEngine implements EngineCalls {
   }
 
   private changed(): Changed {
-    return { ...this.moved(), commands: this.commands };
+    return { ...this.moved(), commands: this.commands, untilUs: UNTIL_US };
   }
 
   load(scenario: ScenarioDoc) {

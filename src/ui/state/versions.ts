@@ -1,5 +1,6 @@
 import type { SimTime } from '../../model/time.ts';
 import { firstDifference } from '../../scenario/document/commands.ts';
+import { isContinuation } from '../../scenario/document/continuation.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
 
 export type Commands = readonly ScenarioCommand[];
@@ -64,7 +65,11 @@ export function forkOf(branch: Branch, now: Commands): SimTime {
 export function firstOwn(branch: Branch, now: Commands): ScenarioCommand | null {
   const fork = firstDifference(branch.commands, now);
   const known = new Set(now.map((command) => JSON.stringify(command)));
-  return branch.commands.find((command) => command.at >= fork && !known.has(JSON.stringify(command))) ?? null;
+  return (
+    branch.commands.find(
+      (command) => command.at >= fork && !isContinuation(command) && !known.has(JSON.stringify(command)),
+    ) ?? null
+  );
 }
 
 function isSame(a: Commands, b: Commands): boolean {

@@ -15,7 +15,6 @@ import { text } from '../chart/shapes.ts';
 import type { Shape } from '../chart/shapes.ts';
 import { waitingSince } from '../chart/silence.ts';
 import type { Picture } from '../stage/scene.ts';
-import { PLAYHEAD_SHARE } from '../state/chart-window.ts';
 import { brief, tickMs } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 import { addedKey, addedLayers, highestOf } from './added-curves.ts';
@@ -130,18 +129,12 @@ function keyNotes(picture: Picture): Shape[] {
   const dashed = hasTwin
     ? words.dashed(words.ghost(episode.isMine, episode.commands.length, episode.commands[0]?.do === 'kill'))
     : '';
-  // On a phone the key stands inside the plot, left of the playhead.
-  const right = layout.isStacked ? box.x + box.w * PLAYHEAD_SHARE - 6 : box.x + box.w;
-  const y = layout.isStacked ? box.y + 30 : box.y - layout.header.h / 2 + 2;
-  const room = layout.isStacked ? right - box.x - 6 : box.w - TITLE_PX * Math.max(0.8, layout.unit);
-  const wide = hasTwin ? [`${words.dots} · ${dashed}`, dashed] : [words.latencyKey, words.dots];
-  const key = (layout.isStacked ? [dashed] : wide).find((each) => widthOf(picture, each, lettering) < room);
-  if (key === undefined || key === '') return [];
-  return [
-    layout.isStacked
-      ? text(key, box.x + 6, y, { ...lettering, align: 'left', halo: colours.panel })
-      : text(key, right, y, lettering),
-  ];
+  // On a phone it could stand only inside the plot, where it would cover the curve.
+  if (layout.isStacked) return [];
+  const room = box.w - TITLE_PX * Math.max(0.8, layout.unit);
+  const keys = hasTwin ? [`${words.dots} · ${dashed}`, dashed] : [words.latencyKey, words.dots];
+  const key = keys.find((each) => widthOf(picture, each, lettering) < room);
+  return key === undefined ? [] : [text(key, box.x + box.w, box.y - layout.header.h / 2 + 2, lettering)];
 }
 
 /** The age of the oldest write that waits, and below it the median. */

@@ -36,7 +36,8 @@ export function stagePartsOf(
     // Over the whole run, so that the stage does not change its shape when a changefeed is created.
     hasChangefeed: hasChangefeed || only === 'tide',
     captures: drawsCaptures ? 0 : (frame?.captures ?? scenario.cluster.captures).length,
-    hasPd: speaksOfPd(scenario) || (frame !== null && isPdTroubled(frame)),
+    // An embed has little room.
+    hasPd: state.embed === null || speaksOfPd(scenario) || (frame !== null && isPdTroubled(frame)),
     hasSubject,
     hasSwitch,
     readerZones: readersOf(scenario).map(({ az = scenario.cluster.clientAz }) => az),

@@ -1,8 +1,6 @@
 import { lazy, memo, Suspense, useEffect, useRef, useState } from 'react';
 import type { ReactNode } from 'react';
 import type { Frame } from '../../model/frame.ts';
-import { withStageNames } from '../../model/log.ts';
-import { tellCommands } from '../../model/tell-outcome.ts';
 import type { EntityRef } from '../../model/inspection.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { isImported } from '../../scenario/document/imported.ts';
@@ -15,12 +13,11 @@ import { withZoneNames } from '../base/zone-name.ts';
 import { usePage } from '../state/context.ts';
 import type { UiState } from '../state/store.ts';
 import { isChanging } from '../actions/take-verb.ts';
-import { caveatTitle } from '../state/outcome-words.ts';
 import { piecesOf, plainOf } from '../narration/markup.ts';
 import { goToCaption } from '../state/next-caption.ts';
 import { isOver, progressOf } from '../narration/quiet.ts';
 import { holdsUntil } from '../narration/script.ts';
-import { chosenRegion, verbsOf } from '../narration/verbs.ts';
+import { chosenRegion, isDisabled, verbsOf } from '../narration/verbs.ts';
 import type { VerbId } from '../narration/verbs.ts';
 import { say, tell } from '../strings/index.ts';
 import { withRealIds } from '../subjects/imported.ts';
@@ -31,6 +28,7 @@ import { measureLabel } from '../widgets/measure.ts';
 import { RunTimers } from '../widgets/timers-switch.tsx';
 import { Unbroken } from '../widgets/unbroken.tsx';
 import type { Venue } from '../widgets/use-venue.ts';
+import { Caveats } from './caveats.tsx';
 import { ownViewOf, visibleRun } from './parts.ts';
 import { Stage, ViewSwitch } from './stage.tsx';
 import { BackAndNext, Steps } from './steps.tsx';
@@ -95,7 +93,7 @@ export function StoryView({ children = false }: { children?: ReactNode }) {
     >
       <Caption words={words} isWaiting={wait !== null} />
       <div className="story-under">{wait === null ? <Under {...told} /> : <Progress wait={wait} />}</div>
-      {frame !== null && <Caveat frame={frame} />}
+      {frame !== null && <Caveats state={state} frame={frame} isStuck={verbs.every(isDisabled)} />}
       <Harm state={state} />
       {children === false ? (
         <Body state={state}>
@@ -208,23 +206,6 @@ function Board({ scenario, isWaiting }: { scenario: ScenarioDoc; isWaiting: bool
   if (isWaiting) return outline;
   return (
     <Suspense fallback={outline}>{isImported(scenario) ? <ImportedBoard /> : <StreamsBoard />}</Suspense>
-  );
-}
-
-function Caveat({ frame: { caveats, outcome } }: { frame: Frame }) {
-  const caveat = caveats.find(({ kind }) => kind === 'damage') ?? caveats[0];
-  // A request without an answer is told by the marks and by its own sentence.
-  const notCarriedOut = outcome.notCarriedOut.filter(({ why }) => !why[0].startsWith('no.answer-'));
-  const command = tellCommands({ ...outcome, notCarriedOut }).at(-1);
-  return (
-    <>
-      {caveat !== undefined && (
-        <p className="story-caveat">
-          <b>{caveatTitle(caveat)}</b> · {tell(caveat.says)}
-        </p>
-      )}
-      {command !== undefined && <p className="story-caveat">{withStageNames(tell(command))}</p>}
-    </>
   );
 }
 

@@ -1,12 +1,13 @@
 import type { Action } from '../../model/command.ts';
-import { actAlone } from '../state/act-alone.ts';
+import { actAlone, actInScript } from '../state/act-alone.ts';
 import { usePage } from '../state/context.ts';
 
 /** Carries an action out. A statement is answered only as time goes on, so it starts a paused run. */
 export function useAct(): (action: Action) => void {
   const { controller } = usePage();
   return (action) => {
-    if (action.do === 'sql') void controller.act(action).then((done) => done.ok && controller.play());
+    if (action.do === 'sql')
+      void actInScript(controller, action).then((done) => done.ok && controller.play());
     else void actAlone(controller, action);
   };
 }

@@ -2,6 +2,7 @@ import { useRef } from 'react';
 import { formatMoment } from '../../model/time.ts';
 import { sameCommand } from '../../scenario/document/commands.ts';
 import type { Page } from '../state/page.ts';
+import { showAnswer } from '../state/show-answer.ts';
 import type { Flag } from '../state/timeline-flags.ts';
 import { usePage } from '../state/context.ts';
 import { moveCommand, removeCommand } from '../state/command-edits.ts';
@@ -22,7 +23,7 @@ interface FlagProps {
 }
 
 /**
- * A flag as something to hold: a click goes there; a command can be dragged to another moment, moved with the arrow keys,
+ * A flag as something to hold: a click goes there, or to the answer to a visitor's command; a command can be dragged to another moment, moved with the arrow keys,
  * edited with Enter or a double click, and removed with Delete. One flag is a stop of the Tab key; page keys go to others.
  *
  *     resting ──pointer moves 4 px, or an arrow key──▶ moving (a draft) ──released──▶ the command is moved
@@ -66,7 +67,8 @@ export function FlagButton({ flag, x, width, isStop, onFocus, horizonUs, moment 
     },
     pointercancel: cancel,
     click: () => {
-      if (!dragged.current) void controller.seek(flag.at);
+      if (!dragged.current)
+        void (command === null ? controller.seek(flag.at) : showAnswer(controller, command));
     },
     dblclick: () => {
       if (command !== null) edit(command);
@@ -79,8 +81,8 @@ export function FlagButton({ flag, x, width, isStop, onFocus, horizonUs, moment 
         ArrowRight: () => moveBy(step),
         ArrowDown: () => moveBy(-step),
         ArrowUp: () => moveBy(step),
-        PageUp: () => focusFlag(button.current, command - 1),
-        PageDown: () => focusFlag(button.current, command + 1),
+        PageUp: () => focusFlag(button.current, command - 1, command - 2),
+        PageDown: () => focusFlag(button.current, command + 1, command + 2),
         Delete: () => void removeCommand(controller, command),
         Backspace: () => void removeCommand(controller, command),
         Enter: () => edit(command),
@@ -135,7 +137,10 @@ function commitDraft({ store, controller }: Page, button: HTMLElement | null): v
   });
 }
 
-/** Focuses the flag of a command beside `button`, when there is one. */
-function focusFlag(button: HTMLElement | null, command: number): void {
-  button?.parentElement?.querySelector<HTMLElement>(`[data-command="${command}"]`)?.focus();
+/** Focuses the first of these commands that has a flag beside `button`. A continuation has none. */
+function focusFlag(button: HTMLElement | null, ...commands: number[]): void {
+  const flags = commands.map((command) =>
+    button?.parentElement?.querySelector<HTMLElement>(`[data-command="${command}"]`),
+  );
+  flags.find((flag) => flag !== null)?.focus();
 }

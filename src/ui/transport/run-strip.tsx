@@ -3,6 +3,7 @@ import { withStageNames } from '../../model/log.ts';
 import type { MarkRow } from '../../model/series.ts';
 import { formatMoment } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
+import { openEndOf } from '../../scenario/document/continuation.ts';
 import { pastShownUs, windowOf } from '../state/chart-window.ts';
 import { flagsOf } from '../state/timeline-flags.ts';
 import { usePage, useUi } from '../state/context.ts';
@@ -27,7 +28,7 @@ function runOf(state: UiState) {
   const { opening, journey, untilUs, newest, commands, marks } = state;
   if (opening === null) return { untilUs, newest, commands, marks };
   return {
-    untilUs: opening.scenario.untilUs,
+    untilUs: openEndOf(opening.scenario),
     newest: Math.max(opening.to, journey?.to ?? 0),
     commands: opening.scenario.commands,
     marks: NO_MARKS,
@@ -97,6 +98,7 @@ export function RunStrip() {
     momentAt(axis, clientX - (pane.current?.getBoundingClientRect().left ?? 0));
   const size = { w: horizonUs === 0 ? 0 : w, h: STRIP_H };
 
+  const places = flags.flatMap(({ flag }) => flag.command ?? []).sort((a, b) => a - b);
   return (
     <div ref={pane} className="run-strip relative min-w-0" style={{ height: STRIP_H }} data-view="timeline">
       <Layer size={size} paint={paintStill} depends={still} className="absolute inset-0" />
@@ -109,7 +111,7 @@ export function RunStrip() {
             flag={flag}
             x={x}
             width={14}
-            isStop={flag.command === Math.min(stop, commands.length - 1)}
+            isStop={flag.command === (places.findLast((place) => place <= stop) ?? places[0])}
             onFocus={setStop}
             horizonUs={horizonUs}
             moment={momentUnder}

@@ -3,6 +3,7 @@ import { memo, Suspense } from 'react';
 import type { ReactNode } from 'react';
 import { formatMoment } from '../../model/time.ts';
 import { firstTrue } from '../base/first-true.ts';
+import { canContinue } from '../base/playable.ts';
 import { undoEpisode } from '../state/command-edits.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { RATE_MAX } from '../state/rates.ts';
@@ -107,6 +108,16 @@ export function Offers({ state, narrative }: { state: UiState; narrative: Narrat
       {episode?.isMine === true && (
         <button type="button" className="btn" onClick={() => void undoEpisode(controller, episode)}>
           {words.undo}
+        </button>
+      )}
+      {frame !== null && canContinue(frame) && state.screen.kind !== 'chapter' && (
+        <button
+          type="button"
+          className="btn"
+          data-way-out=""
+          onClick={() => void controller.act({ do: 'continueRun' }).then(() => controller.play())}
+        >
+          {words.keepRunning}
         </button>
       )}
       <PaceButton state={state} steps={narrative.steps} />

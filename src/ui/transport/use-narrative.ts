@@ -1,5 +1,5 @@
 import { useMemo } from 'react';
-import { OBSERVED_US } from '../../model/experiment.ts';
+import { expectedAnswerAt } from '../narration/episode.ts';
 import { usePage, useUi } from '../state/context.ts';
 import type { UiState } from '../state/store.ts';
 import { narrate } from '../narration/narrate.ts';
@@ -46,10 +46,15 @@ export function useShown(): UiState {
 
 /** A click that the engine has not answered yet is told as an episode of which nothing else is known. */
 function withClick(state: UiState): Narrated {
-  const { clicked, cursor, episode } = state;
+  const { clicked, cursor, episode, scenario } = state;
   const at = Math.floor(cursor);
   // A second click joins the sentence of the first, or replaces it. The episodes tell which.
-  if (clicked === null || (episode?.isMine === true && at - episode.lastAt < OBSERVED_US)) return state;
+  if (
+    clicked === null ||
+    scenario === null ||
+    (episode?.isMine === true && at < expectedAnswerAt(episode.commands, scenario))
+  )
+    return state;
   const spec = { commands: [state.commands.length], horizonUs: 0 };
   const commands = [{ ...clicked, at }];
   return { ...state, episode: { spec, commands, from: at, lastAt: at, isMine: true }, experiment: null };

@@ -10,7 +10,7 @@ import { Switch } from './switch.tsx';
 
 const TIMERS: readonly Timers[] = ['watchable', 'real'];
 
-/** `Timers: 10× fast and 3 changes`. */
+/** `Timers: Fast and 3 changes`. */
 export function timersWords(scenario: ScenarioDoc): string {
   const { timers, changes } = timersOf(scenario);
   const name = say.timers.names[timers];

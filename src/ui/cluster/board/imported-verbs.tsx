@@ -1,4 +1,5 @@
 import type { Action } from '../../../model/command.ts';
+import { takesClicks } from '../../base/playable.ts';
 import { refTo, storeOf } from '../../base/refs.ts';
 import { zoneInSentence } from '../../base/zone-name.ts';
 import { actAlone } from '../../state/act-alone.ts';
@@ -38,7 +39,7 @@ export function ImportedVerbs() {
     [{ do: service === 'Up' ? 'deleteStore' : 'cancelDeleteStore', store: id }, name],
     [{ do: isDark ? 'restartAz' : 'killAz', az: zone }, zoneInSentence(frame, zone)],
   ];
-  const hasEnded = frame.run !== 'running';
+  const hasEnded = !takesClicks(frame);
   return (
     <fieldset className="story-verbs" aria-label={say.story.verbs.title}>
       {verbs.map(([action, target], place) => (

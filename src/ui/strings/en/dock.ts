@@ -1,4 +1,3 @@
-import { TIMERS_FACTOR } from '../../../model/timers.ts';
 import type { ToolId } from '../../../scenario/link/viewpoint.ts';
 
 /** The dock with its tools, the timers, and the wait for a moment. */
@@ -29,7 +28,7 @@ export const dock = {
   },
   timers: {
     title: 'Timers',
-    names: { watchable: `${TIMERS_FACTOR}× fast`, real: 'Production' },
+    names: { watchable: 'Fast', real: 'Production' },
     changes: (changes: number) => `and ${changes} ${changes === 1 ? 'change' : 'changes'}`,
     label: (name: string) => `Timers: ${name}`,
     about: 'What the timers are',

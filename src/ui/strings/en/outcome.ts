@@ -40,7 +40,7 @@ export const outcome = {
       stalled: (sinceMs: number, isAll: boolean) =>
         `${isAll ? 'Writes' : 'Some writes'} have had no service since ${span(sinceMs)}.`,
       failed: (writes: number) =>
-        `${writes === 1 ? 'One write has' : `${count(writes)} writes have`} failed or timed out.`,
+        `In the whole run, ${writes === 1 ? 'one write has' : `${count(writes)} writes have`} failed or timed out.`,
       readers: (first: string, readers: number, sinceMs: number, hasFailed: boolean) =>
         `${readers === 1 ? `Reader “${first}” has had no answer` : `${sentenceCase(spelled(readers))} readers get no answer, the first`} since ${span(sinceMs)}${hasFailed ? ', and reads have failed' : ''}.`,
       changefeedBehind: (id: string) => `Changefeed ${id} has fallen behind.`,

@@ -47,6 +47,7 @@ export const panels = {
     more: (rows: number) => `The first ${rows} rows are shown.`,
   },
   log: {
+    byYou: (words: string) => `You: ${words}`,
     byScript: (words: string) => `The script: ${words}`,
     matters: 'What matters',
     every: (lines: string) => `All ${lines} lines`,

@@ -88,6 +88,8 @@ export const stage = {
     secondCluster: 'Second cluster',
     firstCluster: 'First cluster',
     behind: (us: number) => `${tenths(us)} behind`,
+    rawKvAdds: (cachedUs: number, safeUs: number) =>
+      `: RawKV adds ${tenths(cachedUs)} of cached timestamps and a safe interval of ${tenths(safeUs)}`,
     behindMeans: ': it has every write up to the checkpoint',
     because: (cause: string) => `, because ${cause}`,
     starting: 'starting',
@@ -170,10 +172,11 @@ export const stage = {
     },
     why: {
       ended: 'run has ended',
-      lost: 'cluster is lost',
+      backAt: (us: number) => `at ${tenths(us)}`,
       noRegion: 'no Region',
       noLeader: (id: number) => `${id} has no leader`,
       noPd: 'PD has no leader',
+      unheard: (id: number) => `PD waits for ${id}`,
       busy: (id: number) => `${id} is busy`,
       tooFewKeys: (id: number) => `too few keys in ${id}`,
       noNeighbour: 'no neighbour',
@@ -181,6 +184,12 @@ export const stage = {
       noFollower: 'no follower is up',
       noCapture: 'none here',
       allDown: 'all are down',
+    },
+    wentBack: {
+      disaster: (us: number) =>
+        `The cluster was lost, so the run went back to ${tenths(us)}, before the disaster.`,
+      violation: (us: number) => `A violation had stopped the run, so it went back to ${tenths(us)}.`,
+      limit: (us: number) => `The run had reached its limit, so it went back to ${tenths(us)}.`,
     },
     cannot: (verb: string, why: string) => `${verb} is not possible now: ${why}.`,
     more: 'More',
@@ -197,6 +206,7 @@ export const stage = {
     next: 'Next',
     undo: 'Undo',
     replay: 'Replay',
+    keepRunning: 'Keep running',
     compareWays: 'Compare the ways to recover',
   },
 } as const;

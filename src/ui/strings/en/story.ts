@@ -32,13 +32,23 @@ export const story = {
     inSentence: (zone: string) => zone.replace(/^Zone /, 'zone '),
     process: (id: string) =>
       id
-        .replace(/^store-/, 'store ')
+        .replace(/^(r-)?store-/, 'store ')
         .replace(/^capture-([a-z])$/, (_, letter: string) => `capture ${letter.toUpperCase()}`),
 
     opening: (zones: number) => `${Some(zones, 'zone')}, one database.`,
     follow: 'Follow [[|one write]] down to the second cluster.',
     back: 'Back to the previous sentence',
     forward: 'Next sentence',
+    keptRunning: 'The run goes on under a steady load. Click a store, or try a button below.',
+    scriptStopped: (hasRepairs: boolean) =>
+      `The rest of the script has stopped${hasRepairs ? ', except for its repairs' : ''}. Undo brings it back.`,
+    waysOut: {
+      stuck: (cause: string) => `No Region can be changed, because ${cause}.`,
+      restart: (name: string) => `Restart ${name}`,
+      resume: (name: string) => `Resume ${name}`,
+      heal: 'End the fault',
+      cancel: 'Cancel the operator',
+    },
     yourTurn: 'Your turn: split a Region, move a leader, kill a capture.',
 
     did: (isMine: boolean, actions: readonly string[]) =>
@@ -49,7 +59,7 @@ export const story = {
       askedToSplit: (id: number) => `asked to split ${region(id)}`,
       split: (id: number) => `split ${region(id)} in two`,
       askedToMerge: (id: number, into: number | null) =>
-        `asked to merge ${region(id)} into ${into ?? 'its neighbour'}`,
+        `asked to merge ${region(id)} into ${into === null ? 'its neighbour' : `[[region:${into}|${into}]]`}`,
       merged: (id: number, into: number) => `merged [[region:${into}|Region ${id} into ${into}]]`,
       askedToMove: (id: number, to: number) => `asked to move the leader of ${region(id)} to ${store(to)}`,
       moved: (id: number, to: number) => `moved the leader of ${region(id)} to ${store(to)}`,
@@ -61,6 +71,13 @@ export const story = {
       cutPower: (zone: string) => `cut the power of ${zone}`,
       restoredPower: (zone: string) => `restored the power of ${zone}`,
       cutOff: (zone: string) => `cut off ${zone}`,
+      cutLink: (a: string, b: string) => `cut the link between ${a} and ${b}`,
+      slowedLink: (a: string, b: string) => `slowed the link between ${a} and ${b}`,
+      slowedDisk: (name: string) => `slowed the disk of ${name}`,
+      stalledDisk: (name: string) => `stalled the disk of ${name}`,
+      reconnected: (zone: string) => `reconnected ${zone}`,
+      repairedLink: (a: string, b: string) => `repaired the link between ${a} and ${b}`,
+      repairedDisk: (name: string) => `repaired the disk of ${name}`,
       beganFault: (what: string) => `began a fault: ${what}`,
       endedFault: (what: string) => `ended the fault “${what}”`,
       createdChangefeed: (id: string) => `created ${changefeed(id)}`,
@@ -96,6 +113,7 @@ export const story = {
       noPd: (hasMembers: boolean, cause: string) =>
         `PD ${hasMembers ? 'has no majority, and ' : ''}hands out no timestamps: ${cause}.`,
       mergeWaits: (root: string) => `A merge waits until every replica has caught up, and ${root}.`,
+      sendsNothing: 'No writes are being sent.',
       noClient: (root: string) => `A client sends no writes: ${root}.`,
       spansStand: 'Its spans stand still until its lease runs out.',
       noLeader: (ids: readonly number[]) =>
@@ -121,7 +139,7 @@ export const story = {
       lagReached: (us: number) => `The lag reached ${tenths(us)}.`,
       stillWaiting: (count: number) => `${sentenceCase(number(count))} had no answer yet.`,
       unanswered: (count: number) => `${sentenceCase(number(count))} failed or timed out.`,
-      noneLost: 'None was lost.',
+      noneLost: 'No write was lost.',
       lost: (count: number) => `${Some(count, 'acknowledged change')} ${count === 1 ? 'is' : 'are'} lost.`,
       otherwise: (isMine: boolean, us: number) =>
         `${isMine ? 'Without your click' : 'Otherwise'}, ${us === 0 ? 'none would have waited' : `service would have been away for ${brief(us)}`}.`,
@@ -137,6 +155,8 @@ export const story = {
         tenths(us) === tenths(withoutUs)
           ? `It made no difference beyond chance: writes waited about ${brief(us)} either way.`
           : `It made no difference beyond chance: writes waited ${brief(us)} with it and ${brief(withoutUs)} without.`,
+      endedTooSoon: 'The run ended too soon to tell the whole cost.',
+      unsettled: 'The run did not settle in time to measure the cost.',
       onlyChance: 'It made no difference beyond chance.',
       relieved: (without: number) =>
         `Writes were answered again; otherwise ${number(without)} would have waited on.`,
@@ -155,8 +175,6 @@ export const story = {
         `${id === null ? 'Writes to those keys' : `Region ${id}’s writes`} now take ${brief(Math.abs(us))} ${us > 0 ? 'longer' : 'less'}${zone === null ? '' : `: the client is in ${zone}`}.`,
       ofReader: (clauses: readonly string[]) => `${sentenceCase(clauses.join('; '))}.`,
       viewsUnharmed: 'No write waited for it, and no view fell behind.',
-      noDifference: (waiting: number) =>
-        `It made no difference: ${some(waiting, 'write')} waited either way.`,
       noWrites: (tookUs: number | null) =>
         tookUs === null
           ? 'No write was there to notice.'

@@ -1,4 +1,3 @@
-import { TIMERS_FACTOR } from '../../../../model/timers.ts';
 import type { dock as english } from '../../en/dock.ts';
 import type { Said } from '../../said.ts';
 
@@ -29,7 +28,7 @@ export const dock: Said<typeof english> = {
   },
   timers: {
     title: '定时器',
-    names: { watchable: `快 ${TIMERS_FACTOR} 倍`, real: '生产环境' },
+    names: { watchable: '快速', real: '生产环境' },
     changes: (changes) => `另改 ${changes} 项`,
     label: (name) => `定时器：${name}`,
     about: '定时器的取值',

@@ -35,7 +35,7 @@ export const outcome: Said<typeof english> = {
       broken: '已有承诺被打破。',
       clientStopped: (sinceMs) => `一个客户端从 ${span(sinceMs)} 起已停止。`,
       stalled: (sinceMs, isAll) => `${isAll ? '写入' : '部分写入'}从 ${span(sinceMs)} 起没有服务。`,
-      failed: (writes) => `已有 ${count(writes)} 次写失败或超时。`,
+      failed: (writes) => `整个运行中已有 ${count(writes)} 次写失败或超时。`,
       readers: (first, readers, sinceMs, hasFailed) =>
         `${readers === 1 ? `读者“${first}”从 ${span(sinceMs)} 起没有得到答复` : `${readers} 个读者得不到答复，最早的从 ${span(sinceMs)} 起`}${hasFailed ? '，并且已有读失败' : ''}。`,
       changefeedBehind: (id) => `changefeed ${id} 已经落后。`,

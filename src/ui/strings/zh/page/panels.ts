@@ -49,6 +49,7 @@ export const panels: Said<typeof english> = {
     more: (rows) => `显示前 ${rows} 行。`,
   },
   log: {
+    byYou: (words) => `你：${words}`,
     byScript: (words) => `脚本：${words}`,
     matters: '要点',
     every: (lines) => `全部 ${lines} 行`,

@@ -90,6 +90,8 @@ export const stage: Said<typeof english> = {
     secondCluster: '第二个集群',
     firstCluster: '第一个集群',
     behind: (us) => `落后 ${tenths(us)}`,
+    rawKvAdds: (cachedUs, safeUs) =>
+      `：RawKV 带来 ${tenths(cachedUs)} 的缓存时间戳和 ${tenths(safeUs)} 的安全间隔`,
     behindMeans: '：它拥有 checkpoint 之前的全部写入',
     because: (cause) => `，因为 ${cause}`,
     starting: '正在启动',
@@ -168,10 +170,11 @@ export const stage: Said<typeof english> = {
     },
     why: {
       ended: '运行已结束',
-      lost: '集群已丢失',
+      backAt: (us) => `回到 ${tenths(us)}`,
       noRegion: '没有 Region',
       noLeader: (id) => `${id} 没有 leader`,
       noPd: 'PD 没有 leader',
+      unheard: (id) => `PD 在等待 ${id}`,
       busy: (id) => `${id} 正忙`,
       tooFewKeys: (id) => `${id} 的键太少`,
       noNeighbour: '没有相邻 Region',
@@ -179,6 +182,11 @@ export const stage: Said<typeof english> = {
       noFollower: '没有可用的 follower',
       noCapture: '这里没有',
       allDown: '全部宕机',
+    },
+    wentBack: {
+      disaster: (us) => `集群已丢失，运行已回到灾难之前的 ${tenths(us)}。`,
+      violation: (us) => `运行因违规而停止，已回到 ${tenths(us)}。`,
+      limit: (us) => `运行已达上限，已回到 ${tenths(us)}。`,
     },
     cannot: (verb, why) => `现在无法${verb}：${why}。`,
     more: '更多',
@@ -194,6 +202,7 @@ export const stage: Said<typeof english> = {
     next: '下一步',
     undo: '撤销',
     replay: '重播',
+    keepRunning: '继续运行',
     compareWays: '比较各种恢复方式',
   },
 };

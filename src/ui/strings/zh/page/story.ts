@@ -17,13 +17,23 @@ export const story: Said<typeof english> = {
     inSentence: (zone) => zone,
     process: (id) =>
       id
-        .replace(/^store-/, 'store ')
+        .replace(/^(r-)?store-/, 'store ')
         .replace(/^capture-([a-z])$/, (_, letter: string) => `capture ${letter.toUpperCase()}`),
 
     opening: (zones) => `${COUNTS[zones] ?? `${zones} `}个可用区，一个数据库。`,
     follow: '跟随[[|一次写入]]，直到第二个集群。',
     back: '回到上一句',
     forward: '下一句',
+    keptRunning: '运行在稳定负载下继续。点击一个 store，或试试下方的按钮。',
+    scriptStopped: (hasRepairs) =>
+      `脚本的其余部分已停止${hasRepairs ? '，但其中的修复仍会执行' : ''}。撤销即可恢复。`,
+    waysOut: {
+      stuck: (cause) => `无法更改任何 Region，因为 ${cause}。`,
+      restart: (name) => `重启 ${name}`,
+      resume: (name) => `恢复 ${name}`,
+      heal: '结束故障',
+      cancel: '取消 operator',
+    },
     yourTurn: '轮到你了：分裂 Region、转移 leader，或杀死 capture。',
 
     did: (isMine, actions) => `${isMine ? '你' : '脚本'}${actions.join('，')}。`,
@@ -32,7 +42,8 @@ export const story: Said<typeof english> = {
     actions: {
       askedToSplit: (id) => `请求分裂 ${region(id)}`,
       split: (id) => `把 ${region(id)} 一分为二`,
-      askedToMerge: (id, into) => `请求把 ${region(id)} 并入${into === null ? '相邻的 Region' : ` ${into}`}`,
+      askedToMerge: (id, into) =>
+        `请求把 ${region(id)} 并入${into === null ? '相邻的 Region' : ` [[region:${into}|${into}]]`}`,
       merged: (id, into) => `把 [[region:${into}|Region ${id} 并入了 ${into}]]`,
       askedToMove: (id, to) => `请求把 ${region(id)} 的 leader 转移到 ${store(to)}`,
       moved: (id, to) => `把 ${region(id)} 的 leader 转移到了 ${store(to)}`,
@@ -44,6 +55,13 @@ export const story: Said<typeof english> = {
       cutPower: (zone) => `切断了${zone} 的电源`,
       restoredPower: (zone) => `恢复了${zone} 的电源`,
       cutOff: (zone) => `隔离了${zone}`,
+      cutLink: (a, b) => `切断了 ${a} 与 ${b} 之间的链路`,
+      slowedLink: (a, b) => `放慢了 ${a} 与 ${b} 之间的链路`,
+      slowedDisk: (name) => `放慢了 ${name} 的磁盘`,
+      stalledDisk: (name) => `卡住了 ${name} 的磁盘`,
+      reconnected: (zone) => `恢复了 ${zone} 的连接`,
+      repairedLink: (a, b) => `修复了 ${a} 与 ${b} 之间的链路`,
+      repairedDisk: (name) => `修复了 ${name} 的磁盘`,
       beganFault: (what) => `注入了故障：${what}`,
       endedFault: (what) => `结束了故障“${what}”`,
       createdChangefeed: (id) => `创建了 ${changefeed(id)}`,
@@ -78,6 +96,7 @@ export const story: Said<typeof english> = {
         `${stuck === all ? '每个 Region 都' : `${all} 个 Region 中有 ${stuck} 个`}失去了多数副本：${cause}。`,
       noPd: (hasMembers, cause) => `PD ${hasMembers ? '没有多数派，' : ''}不再发放时间戳：${cause}。`,
       mergeWaits: (root) => `合并要等每个副本都追上，而 ${root}。`,
+      sendsNothing: '不再有写入发出。',
       noClient: (root) => `有客户端不再发送写入：${root}。`,
       spansStand: '在租约到期之前，它的 span 停滞不前。',
       noLeader: (ids) => `${regions(ids)} 没有 leader，写入必须等待。`,
@@ -101,7 +120,7 @@ export const story: Said<typeof english> = {
       lagReached: (us) => `复制延迟达到 ${tenths(us)}。`,
       stillWaiting: (count) => `其中 ${count} 个当时还没有答复。`,
       unanswered: (count) => `其中 ${count} 个失败或超时。`,
-      noneLost: '没有一个丢失。',
+      noneLost: '没有写入丢失。',
       lost: (count) => `丢失了 ${count} 个已确认的变更。`,
       otherwise: (isMine, us) =>
         `${isMine ? '如果没有你的点击' : '否则'}，${us === 0 ? '不会有写入等待' : `服务会中断 ${brief(us)}`}。`,
@@ -111,6 +130,8 @@ export const story: Said<typeof english> = {
       redirected: (count) => `有 ${count} 个被重定向。`,
       chance: (us, withoutUs) =>
         `区别不超出偶然：有它时写入等了 ${brief(us)}，没有它时等了 ${brief(withoutUs)}。`,
+      endedTooSoon: '运行结束得太早，无法得知全部代价。',
+      unsettled: '运行未能及时稳定，无法测出代价。',
       onlyChance: '区别不超出偶然。',
       relieved: (without) => `写入重新得到答复；否则有 ${without} 个会继续等待。`,
       lagged: (target, us, isUnnoticed, isGrowing) =>
@@ -124,7 +145,6 @@ export const story: Said<typeof english> = {
         `${id === null ? '这些键' : `Region ${id} `}的写入现在${us > 0 ? '慢' : '快'}了 ${brief(Math.abs(us))}${zone === null ? '' : `：客户端在${zone}`}。`,
       ofReader: (clauses) => `${clauses.join('；')}。`,
       viewsUnharmed: '没有写入因此等待，也没有视图落后。',
-      noDifference: (waiting) => `没有区别：无论如何都有 ${waiting} 个写入在等待。`,
       noWrites: (tookUs) => `${tookUs === null ? '' : `用时 ${brief(tookUs)}；`}当时没有写入。`,
       unnoticed: (tookUs) => `${tookUs === null ? '' : `用时 ${brief(tookUs)}，`}写入不受影响。`,
     },

@@ -1,0 +1,107 @@
+import type { Page } from '@playwright/test';
+import { partOf } from '../tests/matrix.ts';
+import { expect, frameOf, freshTest as test, linkOf, momentOf, openAt, pause, seek } from './helpers.ts';
+
+const sentence = (page: Page) => page.locator('[data-caption]');
+
+async function skip(page: Page, seconds: number): Promise<void> {
+  await page.evaluate(() => window.raftide.idle());
+  await pause(page);
+  await seek(page, `${(await frameOf(page)).at + seconds * 1e6}us`);
+  await page.evaluate(() => window.raftide.idle());
+}
+
+for (const [story, verb] of partOf(
+  [
+    ['one-write', 'move'],
+    ['mq-consumer', 'kill'],
+    ['resolved-ts', 'split'],
+    ['ddl-column-first', 'merge'],
+    ['dr-undo', 'split'],
+  ] as const,
+  4,
+))
+  test(`${story} takes ${verb} at its end, and its link says the same in a fresh profile`, async ({
+    page,
+    browser,
+  }) => {
+    await openAt(page, story, '60s');
+    expect((await frameOf(page)).run).toBe('ended');
+    await page.locator(`[data-verb=${verb}]`).click();
+    await expect(page.getByRole('button', { name: 'Undo', exact: true })).toBeVisible();
+    if (story === 'dr-undo') await expect(page.getByText(/went back to 4\.9 s/)).toBeVisible();
+    await skip(page, 6);
+    await expect(sentence(page)).toHaveText(/^You (split|merged|moved|killed) .*\. .*\d m?s/);
+
+    const reader = await browser.newPage();
+    await reader.goto(await linkOf(page));
+    await expect(sentence(reader)).toHaveText((await sentence(page).textContent()) ?? '', {
+      timeout: 60_000,
+    });
+    expect(await momentOf(reader)).toEqual(await momentOf(page));
+    await reader.close();
+
+    await page.getByRole('button', { name: 'Undo', exact: true }).click();
+    await skip(page, 60);
+    expect((await frameOf(page)).run).toBe('ended');
+  });
+
+test('Keep running plays on, and is no change of the visitor’s', async ({ page }) => {
+  await openAt(page, 'hlc-split', '5s');
+  await page.getByRole('button', { name: 'Keep running' }).click();
+  await expect.poll(async () => (await frameOf(page)).at).toBeGreaterThan(5_000_000);
+  await expect(sentence(page)).toHaveText(/^The run goes on/);
+});
+
+for (const width of partOf([390, 1440]))
+  test(`left clicks alone break and repair PD, a store, a zone and the target at ${width} px`, async ({
+    page,
+  }) => {
+    await page.setViewportSize({ width, height: 844 });
+    await openAt(page, 'a-store-dies', '10s');
+    const troubles = async () => {
+      const { processes, faults } = await frameOf(page);
+      return [
+        ...processes.flatMap(({ id, health }) => (health === 'up' ? [] : `${id} ${health}`)),
+        ...faults.map(({ id }) => id),
+      ].join();
+    };
+    for (const [ref, label, trouble] of [
+      ['process:pd-1', 'Kill', 'pd-1 down'],
+      ['process:pd-1', 'Restart', ''],
+      ['store:1', 'Freeze', 'store-1 paused'],
+      ['store:1', 'Resume', ''],
+      ['az:az-2', 'Cut off', 'cut-az-2'],
+      ['az:az-2', 'Reconnect', ''],
+      ['changefeed:cf-1', 'Slow down', 'slow-r-store-101'],
+      ['changefeed:cf-1', 'Speed up', ''],
+    ] as const) {
+      await page.locator(`.stage [data-ref="${ref}"]`).click();
+      await page.getByRole('toolbar').getByRole('button', { name: label }).click();
+      await expect.poll(troubles).toBe(trouble);
+    }
+  });
+
+test('the flag of a click leads back to its own answer', async ({ page }) => {
+  await openAt(page, 'a-store-dies', '10s');
+  await page.locator('[data-verb=kill]').click();
+  await skip(page, 1.6);
+  await page.locator('[data-verb=split]').click();
+  await skip(page, 5);
+  await expect(sentence(page)).toHaveText(/^You killed capture B and split .* behind\.$/);
+  await page.locator('[data-command="3"]').click();
+  await expect(sentence(page)).toHaveText(/^You killed capture B\. .* behind\.$/);
+});
+
+test('Production stops where the last command has shown its cost, and Fast comes back to the same moment', async ({
+  page,
+}) => {
+  await openAt(page, 'a-store-dies', '20s');
+  const fast = await momentOf(page);
+  await page.getByRole('button', { name: 'Production' }).click();
+  await expect(page.locator('.stage-target')).toContainText('RawKV adds 3.0 s', { timeout: 60_000 });
+  expect((await momentOf(page)).at).toBe(100_000_000);
+  await page.getByRole('button', { name: 'Fast' }).click();
+  await expect(page.locator('.stage-target')).toContainText('it has every write');
+  expect(await momentOf(page)).toEqual(fast);
+});

@@ -1,0 +1,42 @@
+import type { ActionOf } from '../../model/command.ts';
+import { say } from '../strings/index.ts';
+import type { Evidence } from './evidence.ts';
+import { named, zoneLink } from './names.ts';
+
+/** The faults that menus offer have verbs of their own, for their beginning and for their end. */
+
+export function faultOpening({ fault, with: given }: ActionOf['fault'], evidence: Evidence): string {
+  const { actions } = say.story;
+  const name = (param: string) => nameOf(String(given[param]), evidence);
+  const isBothWays = given['ways'] !== 'one';
+  if (fault === 'partition-az') return actions.cutOff(zoneLink(String(given['az']), evidence));
+  if (fault === 'cut-link' && isBothWays) return actions.cutLink(name('from'), name('to'));
+  if (fault === 'slow-link' && isBothWays) return actions.slowedLink(name('from'), name('to'));
+  if (fault === 'slow-disk') return actions.slowedDisk(name('process'));
+  if (fault === 'stall-disk') return actions.stalledDisk(name('process'));
+  return actions.beganFault(named(evidence.words));
+}
+
+export function healOpening(evidence: Evidence): string {
+  const { actions } = say.story;
+  const { healed } = evidence;
+  switch (healed?.[0]) {
+    case 'fault.zone-cut-off':
+      return actions.reconnected(zoneLink(healed[1], evidence));
+    case 'fault.link-cut':
+    case 'fault.link-slow':
+      return actions.repairedLink(nameOf(healed[1], evidence), nameOf(healed[2], evidence));
+    case 'fault.disk-slow':
+    case 'fault.disk-stalled':
+      return actions.repairedDisk(nameOf(healed[1], evidence));
+    default:
+      return actions.endedFault(named(evidence.words));
+  }
+}
+
+/** Of a process, or of a zone as `az:az-1`. */
+function nameOf(id: string, evidence: Evidence): string {
+  if (id.startsWith('az:')) return zoneLink(id.slice('az:'.length), evidence);
+  const store = evidence.frame.stores.find(({ process }) => process === id);
+  return store?.cluster === 'recovery' ? say.offers.ofSecondCluster(named(id)) : named(id);
+}

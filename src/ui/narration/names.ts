@@ -1,0 +1,16 @@
+import { zoneName } from '../base/zone-name.ts';
+import { say } from '../strings/index.ts';
+import type { Evidence } from './evidence.ts';
+import { markNames } from './markup.ts';
+
+/** An action's own words name servers by their ids: `capture-b` becomes "capture B", as in every other sentence. */
+export function named(words: string): string {
+  return markNames(
+    words.replaceAll(/(?<![\w-])((?:r-)?store-\d+|capture-[a-z])(?![\w#-])/g, say.story.process),
+  );
+}
+
+export function zoneLink(zone: string, { frame }: Evidence): string {
+  const row = frame.azs.find(({ id }) => id === zone) ?? { id: zone, name: zone };
+  return `[[az:${zone}|${say.story.inSentence(zoneName(row))}]]`;
+}

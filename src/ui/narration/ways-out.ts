@@ -1,0 +1,48 @@
+import { isDeadEnd, needsAction, waitsOf } from '../../model/cause.ts';
+import type { Cause } from '../../model/cause.ts';
+import type { Action } from '../../model/command.ts';
+import type { Frame } from '../../model/frame.ts';
+import { blocksRequests } from '../../model/operator-priority.ts';
+import type { NotCarriedOut } from '../../model/outcome.ts';
+import { say } from '../strings/index.ts';
+
+/** A button that ends a wait. */
+export interface WayOut {
+  readonly action: Action;
+  readonly words: string;
+}
+
+/** The repair of a root cause; none where the wait ends by itself. Of several stopped processes any one will do. */
+export function repairOf(cause: Cause | null): WayOut[] {
+  if (cause === null) return [];
+  const {
+    end,
+    fault,
+    who: [process],
+  } = cause;
+  const words = say.story.waysOut;
+  if ((end === 'restart' || end === 'resume') && process !== undefined)
+    return [{ action: { do: end, process }, words: words[end](say.story.process(process)) }];
+  return needsAction(cause) && fault !== null
+    ? [{ action: { do: 'heal', id: fault }, words: words.heal }]
+    : [];
+}
+
+/** For a command that waits: repair its obstacle, or cancel PD's operator. */
+export function waysOutOf(
+  { cause, command }: NotCarriedOut,
+  commands: readonly Action[],
+  { pd, pdCause }: Frame,
+): WayOut[] {
+  const action = commands[command ?? -1];
+  const region = action !== undefined && 'region' in action ? action.region : 0;
+  const hasOperator =
+    pdCause === null && pd.some(({ operators }) => operators.some((each) => blocksRequests(each, region)));
+  const cancel: WayOut = { action: { do: 'removeOperator', region }, words: say.story.waysOut.cancel };
+  return [...repairOf(cause), ...(hasOperator ? [cancel] : [])];
+}
+
+/** What keeps the cluster from working until somebody acts; null if nothing does. */
+export function deadEndOf({ pdCause, outcome }: Frame): Cause | null {
+  return [pdCause, ...waitsOf(outcome).map(({ cause }) => cause)].find(isDeadEnd) ?? null;
+}

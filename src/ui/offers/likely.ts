@@ -1,0 +1,43 @@
+import type { Action } from '../../model/command.ts';
+import type { Frame } from '../../model/frame.ts';
+import type { EntityRef } from '../../model/inspection.ts';
+import { say } from '../strings/index.ts';
+import { isReady } from './offer.ts';
+import type { ReadyOffer } from './offer.ts';
+import { offersFor } from './offers.ts';
+
+/** In this order, so that a reverse takes the place of what it undoes. */
+const LIKELY = [
+  'kill',
+  'restart',
+  'pause',
+  'resume',
+  'cut',
+  'reconnect',
+  'killAz',
+  'restartAz',
+  'slow',
+  'speedUp',
+  'heal',
+] as const;
+
+/** The few things that people most often do to a process, a zone or a target, and their reverses. Each has a word or two as its `label`. */
+export function likelyOffers(frame: Frame, ref: EntityRef): (ReadyOffer & { readonly label: string })[] {
+  const possible = offersFor(frame, ref)
+    .filter(isReady)
+    .filter(({ impossible }) => impossible === '');
+  const isDown = possible.some(({ action }) => action.do === 'restart');
+  return LIKELY.flatMap((kind) => {
+    const found = possible.find(({ action }) => kindOf(action, frame) === kind);
+    return found === undefined || (isDown && kind === 'slow')
+      ? []
+      : { ...found, label: say.offers.likely[kind] };
+  });
+}
+
+function kindOf(action: Action, { faults }: Frame): string {
+  if (action.do === 'fault') return { 'partition-az': 'cut', 'slow-disk': 'slow' }[action.fault] ?? action.do;
+  if (action.do !== 'heal') return action.do;
+  const fault = faults.find(({ id }) => id === action.id)?.fault ?? '';
+  return { 'partition-az': 'reconnect', 'slow-disk': 'speedUp' }[fault] ?? action.do;
+}

@@ -1,0 +1,18 @@
+/** The number of a Region, which wants to stand centred on `x`. */
+export interface HeadLabel {
+  readonly x: number;
+  readonly w: number;
+  /** The sentence names its Region, so it may move aside by half its width. */
+  readonly isNamed: boolean;
+}
+
+/** How far each label moves sideways so that none overlap; null for one that is left out. Earlier labels have priority. */
+export function shiftsOf(labels: readonly HeadLabel[]): (number | null)[] {
+  const placed: { x: number; w: number }[] = [];
+  return labels.map(({ x, w, isNamed }) => {
+    const isFree = (by: number) => placed.every((other) => Math.abs(x + by - other.x) >= (w + other.w) / 2);
+    const shift = (isNamed ? [0, w / 4, -w / 4, w / 2, -w / 2] : [0]).find(isFree) ?? null;
+    if (shift !== null) placed.push({ x: x + shift, w });
+    return shift;
+  });
+}

@@ -1,0 +1,70 @@
+import { Popover } from 'radix-ui';
+import type { EntityRef } from '../../model/inspection.ts';
+import { refTo } from '../base/refs.ts';
+import { zoneInSentence } from '../base/zone-name.ts';
+import { likelyOffers } from '../offers/likely.ts';
+import { actAlone } from '../state/act-alone.ts';
+import { usePage, useUi } from '../state/context.ts';
+import { showTool } from '../state/tools.ts';
+import { say } from '../strings/index.ts';
+
+interface Props {
+  readonly target: EntityRef;
+  readonly name: string;
+  readonly spot: HTMLElement;
+  readonly onClose: () => void;
+}
+
+/** A row of buttons beside what was clicked. It is no menu: it leaves the focus where it is, and the next click may go to a verb. */
+export function LikelyActions({ target, name, spot, onClose }: Props) {
+  const { controller } = usePage();
+  const { frame, hasDock } = useUi(({ shown, embed }) => ({ frame: shown, hasDock: embed === null }));
+  const offers = frame === null ? [] : likelyOffers(frame, target);
+  // A phone, and a subject's picture, have no other room for it.
+  const zone = frame?.captures.find(({ process }) => refTo.process(process) === target)?.az;
+  if (offers.length === 0 && !hasDock) return null;
+  const closing = (act: () => unknown) => () => {
+    onClose();
+    act();
+  };
+  return (
+    <Popover.Root open onOpenChange={onClose}>
+      <Popover.Anchor virtualRef={{ current: spot }} />
+      <Popover.Portal>
+        <Popover.Content
+          role="toolbar"
+          className="stage-likely"
+          aria-label={say.menu.title(name)}
+          side="top"
+          sideOffset={2}
+          collisionPadding={6}
+          onOpenAutoFocus={(event) => event.preventDefault()}
+          onInteractOutside={(event) => {
+            // A second click on the spot opens its menu.
+            if (event.target instanceof Node && spot.contains(event.target)) event.preventDefault();
+          }}
+        >
+          {frame !== null && zone !== undefined && (
+            <small>{say.story.stage.inZone(zoneInSentence(frame, zone))}</small>
+          )}
+          {offers.map(({ action, label, words }) => (
+            <button
+              key={label}
+              type="button"
+              title={words}
+              onClick={closing(() => actAlone(controller, action))}
+            >
+              {label}
+            </button>
+          ))}
+          {hasDock && (
+            <button type="button" data-quiet="" onClick={closing(() => showTool(controller, 'inspector'))}>
+              {say.menu.inspect}
+            </button>
+          )}
+          <Popover.Arrow width={10} height={5} />
+        </Popover.Content>
+      </Popover.Portal>
+    </Popover.Root>
+  );
+}

@@ -1,0 +1,38 @@
+import type { SimTime } from '../../model/time.ts';
+import type { EngineCalls } from '../../worker/protocol.ts';
+import { episodesOf, hasExperiment, partOfEpisode } from '../narration/episode.ts';
+import type { Episode } from '../narration/episode.ts';
+import type { Controller } from './controller.ts';
+import { isExamining } from './tools.ts';
+
+const BUDGET_MS = 100;
+
+/**
+ * Goes to what one click cost by itself, also where the sentence told it together with others. For any other command, and with the
+ * dock open, it goes to the moment of the command.
+ */
+export async function showAnswer(controller: Controller, place: number): Promise<void> {
+  const state = controller.store.getState();
+  const { original, scenario, commands } = state;
+  const episodes =
+    original === null || scenario === null || isExamining(state)
+      ? []
+      : episodesOf(original, scenario, commands);
+  const group = episodes.find(({ isMine, spec }) => isMine && spec.commands.includes(place));
+  if (group === undefined || !hasExperiment(scenario, group)) {
+    await controller.seek(commands[place]?.at ?? state.cursor);
+    return;
+  }
+  const nth = group.spec.commands.indexOf(place);
+  const episode = partOfEpisode(group, nth, nth + 1);
+  if (!(await controller.seekFound((engine) => closeOf(episode, engine)))) return;
+  controller.store.setState({ heldEpisode: episode, experiment: null });
+  controller.refresh();
+}
+
+async function closeOf({ spec, from }: Episode, engine: EngineCalls): Promise<SimTime | null> {
+  for (;;) {
+    const experiment = await engine.experiment(spec, from, Infinity, BUDGET_MS);
+    if (experiment?.closedAt !== null) return experiment?.closedAt ?? null;
+  }
+}

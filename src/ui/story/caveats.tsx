@@ -1,0 +1,77 @@
+import type { Frame } from '../../model/frame.ts';
+import { withStageNames } from '../../model/log.ts';
+import { tellCommands } from '../../model/tell-outcome.ts';
+import { isImported } from '../../scenario/document/imported.ts';
+import { tellOnStage } from '../base/cause-words.ts';
+import { takesClicks } from '../base/playable.ts';
+import { deadEndOf, repairOf, waysOutOf } from '../narration/ways-out.ts';
+import type { WayOut } from '../narration/ways-out.ts';
+import { actAlone } from '../state/act-alone.ts';
+import { usePage } from '../state/context.ts';
+import { caveatTitle } from '../state/outcome-words.ts';
+import type { UiState } from '../state/store.ts';
+import { say, tell } from '../strings/index.ts';
+
+/** Below the sentence: damage, and a command that is not carried out. With `isStuck`, no verb is possible. */
+export function Caveats({ state, frame, isStuck }: { state: UiState; frame: Frame; isStuck: boolean }) {
+  const caveat = frame.caveats.find(({ kind }) => kind === 'damage') ?? frame.caveats[0];
+  const ofCommand = commandNote(state, frame);
+  // While a script plays, it has its own way out.
+  const needsVisitor =
+    isStuck && !isImported(state.scenario) && state.commands.every(({ at }) => at <= frame.at);
+  const note =
+    needsVisitor && (ofCommand?.ways.length ?? 0) === 0 ? (deadEndNote(frame) ?? ofCommand) : ofCommand;
+  const { controller } = usePage();
+  return (
+    <>
+      {caveat !== undefined && (
+        <p className="story-caveat">
+          <b>{caveatTitle(caveat)}</b> · {tell(caveat.says)}
+        </p>
+      )}
+      {note !== null && (
+        <p className="story-caveat">
+          {note.words}
+          {takesClicks(frame) &&
+            note.ways.map(({ action, words }) => (
+              <button
+                key={words}
+                type="button"
+                className="btn"
+                data-way-out=""
+                onClick={() => void actAlone(controller, action)}
+              >
+                {words}
+              </button>
+            ))}
+        </p>
+      )}
+    </>
+  );
+}
+
+interface Note {
+  readonly words: string;
+  readonly ways: readonly WayOut[];
+}
+
+function commandNote({ episode, commands }: UiState, frame: Frame): Note | null {
+  const newest = episode?.isMine === true ? (episode.spec.commands.at(-1) ?? 0) : 0;
+  // A request without an answer is told by the marks and by its own sentence. A failure is news only until the next click.
+  const notCarriedOut = frame.outcome.notCarriedOut.filter(
+    ({ why, state, command }) =>
+      !why[0].startsWith('no.answer-') && (state === 'waiting' || (command ?? newest) >= newest),
+  );
+  const told = tellCommands({ ...frame.outcome, notCarriedOut }).at(-1);
+  if (told === undefined) return null;
+  const last = notCarriedOut.at(-1);
+  return {
+    words: withStageNames(tell(told)),
+    ways: last?.state === 'waiting' ? waysOutOf(last, commands, frame) : [],
+  };
+}
+
+function deadEndNote(frame: Frame): Note | null {
+  const cause = deadEndOf(frame);
+  return cause && { words: say.story.waysOut.stuck(tellOnStage(cause.says, frame)), ways: repairOf(cause) };
+}

@@ -1,0 +1,123 @@
+import { expect, test } from 'vitest';
+import { must } from '../../src/base/assert.ts';
+import { changed } from '../../src/engine/outcome/testing.ts';
+import { engineAt, storyOf } from '../../src/engine/testing.ts';
+import type { Frame } from '../../src/model/frame.ts';
+import { US_PER_S } from '../../src/model/time.ts';
+import { toldOf } from '../../src/ui/narration/testing.ts';
+import { chosenRegion, verbsOf } from '../../src/ui/narration/verbs.ts';
+import type { VerbId } from '../../src/ui/narration/verbs.ts';
+import { waysOutOf } from '../../src/ui/narration/ways-out.ts';
+import { likelyOffers } from '../../src/ui/offers/likely.ts';
+
+const FIRST = storyOf('a-store-dies', { commands: [] });
+
+function actionOf(frame: Frame, verb: VerbId) {
+  return verbsOf(frame, chosenRegion(frame, null, null), null, undefined).find(({ id }) => id === verb)
+    ?.action;
+}
+
+test.each(['kill process=store-1', 'pause process=capture-b', 'fault id=f fault=slow-disk process=store-3'])(
+  'a run that ends just after “%s” says so',
+  (action) => {
+    const story = { ...FIRST, untilUs: 3 * US_PER_S };
+    const { plain } = toldOf(engineAt(changed(story, [`2.9s ${action}`]), story.untilUs), story);
+    expect(plain).toContain('ended too soon');
+    expect(plain).not.toMatch(/no difference|no write noticed\./i);
+  },
+);
+
+test('clicks that overlap are told together, and the continuation is none of them', () => {
+  const clicks = ['3s continueRun', '3s kill process=capture-b', '4.6s splitRegion region=4'];
+  expect(toldOf(engineAt(changed(FIRST, clicks), 9 * US_PER_S), FIRST).plain).toMatch(
+    /^You killed capture B and split Region 4 in two\. .*second cluster fell [34]\.\d s behind\.$/,
+  );
+});
+
+test('Kill capture takes a capture that has work', () => {
+  const frame = engineAt(storyOf('mq-consumer'), 2 * US_PER_S).frame();
+  const busy = frame.captures.filter(({ spans }) => spans.length > 0);
+  expect([actionOf(frame, 'kill')]).toEqual(busy.map(({ process }) => ({ do: 'kill', process })));
+});
+
+test('no Split that is offered is refused for want of keys', () => {
+  const engine = engineAt(FIRST, 10 * US_PER_S);
+  for (let i = 0; i < 12; i++) {
+    expect(engine.act(must(actionOf(engine.frame(), 'split'), 'a split')).ok).toBe(true);
+    engine.advance(engine.at + 200_000);
+  }
+  expect(engine.frame().regions.filter(({ cluster }) => cluster === 'upstream')).toHaveLength(18);
+});
+
+test.each(['Restart store 3', 'Cancel the operator'])('“%s” ends the wait of a merge', (words) => {
+  const engine = engineAt(
+    changed(FIRST, ['2s kill process=store-3', '5s splitRegion region=4', '6s mergeRegion region=4']),
+    7 * US_PER_S,
+  );
+  const waiting = () => engine.frame().outcome.notCarriedOut.find(({ state }) => state === 'waiting');
+  const ways = waysOutOf(must(waiting(), 'a merge that waits'), engine.doc.commands, engine.frame());
+  expect(
+    engine.act(
+      must(
+        ways.find((way) => way.words === words),
+        words,
+      ).action,
+    ).ok,
+  ).toBe(true);
+  engine.advance(10 * US_PER_S);
+  expect(waiting()).toBeUndefined();
+  expect(actionOf(engine.frame(), 'move')).not.toBeNull();
+});
+
+test.each([
+  ['a-store-dies', 'changefeed:cf-1'],
+  ['mq-consumer', 'process:kafka-1'],
+  ['sql-sink', 'process:mysql-1'],
+  ['storage-sink', 'process:s3'],
+] as const)('slowing the target of %s shows in its lag, and can be reversed', (id, ref) => {
+  const story = storyOf(id, { commands: [] });
+  const engine = engineAt(story, 3 * US_PER_S);
+  const take = (label: string) =>
+    engine.act(
+      must(
+        likelyOffers(engine.frame(), ref).find((each) => each.label === label),
+        label,
+      ).action,
+    ).ok;
+  expect(take('Slow down')).toBe(true);
+  engine.advance(7 * US_PER_S);
+  const { with: own, without } = must(toldOf(engine, story).experiment, 'an experiment').pair;
+  expect(own.lags[0]?.worstUs).toBeGreaterThan((without.lags[0]?.worstUs ?? Infinity) + 400_000);
+  expect([take('Speed up'), engine.frame().faults]).toEqual([true, []]);
+});
+
+test('a killed client is named once', () => {
+  const { plain } = toldOf(engineAt(changed(FIRST, ['2s kill process=client-1']), 4 * US_PER_S), FIRST);
+  expect(plain).toBe('You killed client-1. No writes are being sent.');
+});
+
+test('views that have caught up again are told with their worst age', () => {
+  const story = storyOf('ckpt-slow-view', { commands: [] });
+  const clicks = ['3s continueRun', '3s pause process=mv-s3', '5s resume process=mv-s3'];
+  const { plain } = toldOf(engineAt(changed(story, clicks), 13 * US_PER_S), story);
+  expect(plain).toMatch(/views fell behind: \w+ grew [34]\.\d s old, not [12]\.\d s\./);
+});
+
+test.each([
+  ['partition-az az=az-2', 'cut off zone 2', 'reconnected zone 2'],
+  [
+    'cut-link from=az:az-1 to=az:az-2',
+    'cut the link between zone 1 and zone 2',
+    'repaired the link between zone 1 and zone 2',
+  ],
+  [
+    'slow-disk process=r-store-101',
+    'slowed the disk of store 101 of the second cluster',
+    'repaired the disk of store 101 of the second cluster',
+  ],
+])('the fault %s and its end have verbs of their own', (fault, begun, ended) => {
+  const clicks = [`2s fault id=f fault=${fault}`, '2.5s heal id=f'];
+  expect(toldOf(engineAt(changed(FIRST, clicks), 3 * US_PER_S), FIRST).plain).toContain(
+    `You ${begun} and ${ended}.`,
+  );
+});
