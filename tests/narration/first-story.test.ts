@@ -100,7 +100,7 @@ describe('a visitor who leaves the script', () => {
   it('gets a new comparison for a later click, whose second run has the earlier ones', () => {
     const { plain, experiment } = visit(
       SCENARIO,
-      [10, 'kill process=capture-b'],
+      [10, 'pauseChangefeed changefeed=cf-1'],
       [12, 'transferLeader region=4 store=3'],
     )(16);
     expect(plain).toMatch(/^You moved the leader of Region 4 to store 3\./);
@@ -131,7 +131,7 @@ describe('a visitor who leaves the script', () => {
   it('is told when PD could not finish what was asked', () => {
     const at = visit(
       SCENARIO,
-      [3, 'fault id=f fault=stall-disk process=store-3'],
+      [2, 'fault id=f fault=stall-disk process=store-3'],
       [7, 'transferLeader region=4 store=3'],
     );
     expect(at(15.5).plain).toMatch(

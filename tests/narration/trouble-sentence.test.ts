@@ -13,15 +13,15 @@ function toldAt(seconds: number, script: readonly string[], story = STORY) {
 }
 
 test.each([
-  [['3s kill process=client-1'], 'A client sends no writes: client-1 is down.'],
+  [['3s kill process=client-1'], 'You killed client-1. No writes are being sent.'],
   [
     ['3s fault id=a fault=stall-disk process=store-1', '3s fault id=b fault=stall-disk process=store-2'],
-    'lack a majority of replicas: the disk of store 1 is stalled.',
+    'lack a majority of replicas: the disk of store 2 is stalled.',
   ],
   [['3s pauseChangefeed changefeed=cf-1'], 'While cf-1 is paused'],
   [
     ['3s fault id=f fault=stall-disk process=r-store-101'],
-    'Changefeed cf-1 waits for a repair: the disk of store 101 is stalled.',
+    'store 101 of the second cluster. Changefeed cf-1 waits for a repair.',
   ],
 ])('the script’s next step does not hide trouble: %j', (script, words) => {
   expect(toldAt(12, script)).toEqual(['degraded', expect.stringContaining(words)]);
@@ -57,7 +57,7 @@ const CUT = '6s fault id=cut fault=partition-az az=az-3';
 
 test.each([
   [8, [CUT], 'degraded', /^You cut off zone 3\. Two readers get no answer, the first since \d\.\d s\.$/],
-  [10, [CUT], 'degraded', /No write noticed\. Two readers get no answer/],
+  [10, [CUT], 'degraded', /ended too soon to tell the whole cost\. Two readers get no answer/],
   [9, [CUT, '6s kill process=store-2'], 'degraded', /store 2 is down\. Two readers get no answer/],
   [10, [CUT, '7s heal id=cut'], 'ok', /Reader “\w+” had no answer for \d\.\d s/],
   [

@@ -15,7 +15,7 @@ export const RUN_ACTIONS = {
     },
     says: () => ['do.continue-run'],
     example: 'continueRun',
-    source: 'none, since a real cluster runs until it is stopped',
+    source: 'RaftScope, “state.js”, whose run has no end',
   }),
 };
 
