@@ -3,6 +3,7 @@ import { fail, ok } from '../base/result.ts';
 import type { RunCondition } from '../model/condition.ts';
 import type { Moment, RaftideApi, TimedText } from '../model/page-api.ts';
 import { parseDuration } from '../model/time.ts';
+import { isContinuation } from '../scenario/document/continuation.ts';
 import { say } from '../ui/strings/index.ts';
 import { parseCondition } from '../ui/state/conditions.ts';
 import { editCommand, openBranch, redo, removeCommand, undo } from '../ui/state/command-edits.ts';
@@ -139,9 +140,12 @@ function editingCalls(page: Page, ready: Promise<true>) {
     },
     async edit(index, command) {
       await ready;
-      if (command === null) return withMoment(page, await removeCommand(controller, index));
+      const { commands } = store.getState();
+      const listed = listedOf(commands)[index];
+      const place = listed === undefined ? -1 : commands.indexOf(listed);
+      if (command === null) return withMoment(page, await removeCommand(controller, place));
       const at = readTime(command.at);
-      return at.ok ? withMoment(page, await editCommand(controller, index, at.value, command.action)) : at;
+      return at.ok ? withMoment(page, await editCommand(controller, place, at.value, command.action)) : at;
     },
     async branches() {
       await ready;
@@ -233,9 +237,14 @@ function readTime(at: string | number): Result<number> {
     : { ok: true, value: us };
 }
 
+/** The page adds `continueRun` by itself. A program counts on the places of its own commands, so it does not see that one. */
+function listedOf(commands: Commands): Commands {
+  return commands.filter((command) => !isContinuation(command));
+}
+
 async function timedTexts(commands: Commands): Promise<TimedText[]> {
   const { textOf } = await import('../ui/state/command-text.ts');
-  return commands.map((command) => ({ at: command.at / 1e6, action: textOf(command) }));
+  return listedOf(commands).map((command) => ({ at: command.at / 1e6, action: textOf(command) }));
 }
 
 async function readSpec(spec: string | object): Promise<Result<Opened>> {

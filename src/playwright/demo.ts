@@ -149,6 +149,11 @@ export class Demo {
       typeof action === 'string' ? parseAction(action) : parseActionObject(action),
     );
     await this.raftide.pause();
+    // It is not among the page's commands, and has no outcome to wait for.
+    if (parsed.do === 'continueRun') {
+      valueOf('do', await this.raftide.do(parsed));
+      return this.sentence();
+    }
     return this.act('do', () => this.controls.typeIntoPalette(formatAction(parsed)), options);
   }
 
