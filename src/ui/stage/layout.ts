@@ -17,6 +17,8 @@ export interface Parts {
   readonly hasChangefeed: boolean;
   readonly captures: number;
   readonly hasPd: boolean;
+  /** PD is healthy and no part of the story, so its row goes before the stage scrolls. */
+  readonly isPdOptional?: boolean;
   /** A picture of the story's subject takes the tide's place. */
   readonly hasSubject: boolean;
   /** The zones that have readers. */
@@ -119,6 +121,10 @@ export function layoutStage<S extends Placed>(
   parts: Parts,
 ): StageLayout<S> {
   let layout = layoutParts(cluster, size, isPhone, unit, parts);
+  if (parts.hasPd && parts.isPdOptional === true && layout.height > size.h) {
+    const withoutPd = layoutParts(cluster, size, isPhone, unit, { ...parts, hasPd: false });
+    if (withoutPd.height <= size.h) return withoutPd;
+  }
   for (const fewer of parts.shrinks === true ? fewerParts(parts, isPhone) : [])
     if (layout.height > size.h) layout = layoutParts(cluster, size, isPhone, unit, fewer);
   return layout;

@@ -32,12 +32,14 @@ export function stagePartsOf(
   const drawsCaptures = hasSubject && ['spans', 'sink', 'gate'].includes(subjectFor(scenario).is);
   const hasChangefeed =
     scenario.cluster.changefeeds.length > 0 || commands.some((command) => command.do === 'createChangefeed');
+  const needsPd = speaksOfPd(scenario) || (frame !== null && isPdTroubled(frame));
   return {
     // Over the whole run, so that the stage does not change its shape when a changefeed is created.
     hasChangefeed: hasChangefeed || only === 'tide',
     captures: drawsCaptures ? 0 : (frame?.captures ?? scenario.cluster.captures).length,
     // An embed has little room.
-    hasPd: state.embed === null || speaksOfPd(scenario) || (frame !== null && isPdTroubled(frame)),
+    hasPd: state.embed === null || needsPd,
+    isPdOptional: !needsPd,
     hasSubject,
     hasSwitch,
     readerZones: readersOf(scenario).map(({ az = scenario.cluster.clientAz }) => az),
