@@ -7,6 +7,7 @@ test('SQLite is fetched when a database is inspected, and its answers follow the
   await openAt(page, 'sql-sink', '4s');
   expect(sqlite()).toEqual([]);
   await thing(page, /^mysql-1: /).click();
+  await page.getByRole('toolbar').getByRole('button', { name: 'Inspect' }).click();
   const box = page.locator('[data-view=database]');
   await expect(box.getByRole('cell', { name: '4000' })).toBeVisible();
   expect(sqlite().length).toBeGreaterThan(0);

@@ -321,16 +321,13 @@ test('Inspect opens the inspector under the story', async ({ page }) => {
   await expect(inspector(page)).toHaveCount(0);
 });
 
-test('a finished run offers nothing that it would refuse', async ({ page }) => {
+test('a finished run goes on at a click', async ({ page }) => {
   await open(page, '#/rawkv-case-3-3-transfer?t=0s&look=story');
   await seek(page, '600s');
-  await expect(page.getByRole('button', { name: /^Kill/, disabled: false })).toHaveCount(0);
-  await page
-    .getByRole('button', { name: /^Region \d+, store 1/ })
-    .first()
-    .click({ button: 'right' });
-  await expect(page.getByRole('menuitem', { name: /^Split.*the run has ended/ }).first()).toBeVisible();
-  await expect(page.getByRole('menuitem', { disabled: false })).toHaveText(['Inspect', 'All actions…']);
+  const { at } = await frameOf(page);
+  await page.getByRole('button', { name: /^Kill capture/ }).click();
+  await expect(page.locator('[data-caption]')).toContainText('You killed capture A');
+  await expect.poll(async () => (await frameOf(page)).at).toBeGreaterThan(at);
 });
 
 test('a cut zone is known by the kind of its fault, not by its id', async ({ page }) => {

@@ -20,7 +20,13 @@ export function ledBy(processes: readonly ProcessId[], { frame, experiment }: Ev
 export function electionOf(evidence: Evidence) {
   const known = new Set(evidence.experiment?.before?.leaders.map(([region]) => region));
   const changes = all(evidence, 'raft.role-changed', ({ region }) => known.has(region));
-  const won = changes.find(({ role }) => role === 'leader');
+  // A leader that is handed its place has not waited for a timeout.
+  const transfers = all(evidence, 'raft.transfer-started');
+  const won = changes.find(
+    ({ role, region, store, at }) =>
+      role === 'leader' &&
+      !transfers.some((each) => each.region === region && each.to === store && each.at <= at),
+  );
   if (won === undefined) return null;
   const own = changes.filter(
     ({ region, store, at }) => region === won.region && store === won.store && at <= won.at,
