@@ -121,7 +121,8 @@ export function layoutStage<S extends Placed>(
   parts: Parts,
 ): StageLayout<S> {
   let layout = layoutParts(cluster, size, isPhone, unit, parts);
-  if (parts.hasPd && parts.isPdOptional === true && layout.height > size.h) {
+  // A phone scrolls with ease, and PD must stay within reach there.
+  if (!isPhone && parts.hasPd && parts.isPdOptional === true && layout.height > size.h) {
     const withoutPd = layoutParts(cluster, size, isPhone, unit, { ...parts, hasPd: false });
     if (withoutPd.height <= size.h) return withoutPd;
   }
