@@ -2,6 +2,7 @@ import type { Result } from '../../base/result.ts';
 import { ok } from '../../base/result.ts';
 import type { SystemConfig } from '../../model/config.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
+import { withoutCdc } from '../../scenario/document/baselines.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
 import type { Parts } from '../parts.ts';
@@ -52,16 +53,14 @@ export function overheadScenario({ build, threads, costs }: Setup, seed: number,
   const story = libraryDoc('ycsb-a');
   if (story === null) throw new Error('the story ycsb-a is gone');
   const { config } = story;
-  const off = build === 'off';
-  return {
+  const scenario: ScenarioDoc = {
     ...story,
     id: `ycsb-a ${BUILD_WORDS[build]}`,
     seed,
     beats: [],
-    cluster: off ? { ...story.cluster, captures: [], recovery: null, changefeeds: [] } : story.cluster,
     config: {
       ...config,
-      store: { ...config.store, ...(off ? { stampUs: 0, guardUs: 0, observeEntryUs: 0 } : costs) },
+      store: { ...config.store, ...costs },
       causalTs: { ...config.causalTs, generation: build === 'hlc' ? 'hlc' : 'batch-tso' },
       cdc: { ...config.cdc, rawResolvedTs: build === 'lock-free' ? 'lock-free' : 'memory-lock' },
     },
@@ -71,8 +70,9 @@ export function overheadScenario({ build, threads, costs }: Setup, seed: number,
         : each,
     ),
     untilUs: 20 * US_PER_S,
-    stopWhenDrained: !off,
+    stopWhenDrained: build !== 'off',
   };
+  return build === 'off' ? withoutCdc(scenario) : scenario;
 }
 
 /** A short run without checks. Its quantiles are exact: those of a report are rounded by as much as small costs add. */

@@ -1,6 +1,7 @@
 import type { SimTime } from '../../model/time.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import type { ScenarioDoc } from '../document/document.ts';
+import { designListing, DESIGNS } from './designs.ts';
 
 /**
  * One row for each story: how it is found and presented. None of this enters its document, so a row can change without
@@ -507,10 +508,17 @@ export function groupOf(id: string): GroupId | undefined {
   return rowOf(id)?.topic;
 }
 
+/** The catalogue's order, except that the stories of a design follow the one that opens it. */
+const TOUR: readonly StoryId[] = CATALOGUE.flatMap(({ id }): readonly StoryId[] => {
+  const design = designListing(id);
+  if (design === undefined) return [id];
+  return DESIGNS[design].stories[0] === id ? DESIGNS[design].stories : [];
+});
+
 /** The last story leads back to the first. Null for a document that is not in the library. */
 export function storyAfter(id: string): StoryId | null {
-  const place = CATALOGUE.findIndex((listing) => listing.id === id);
-  return place < 0 ? null : (CATALOGUE[(place + 1) % CATALOGUE.length]?.id ?? null);
+  const place = TOUR.findIndex((each) => each === id);
+  return place < 0 ? null : (TOUR[(place + 1) % TOUR.length] ?? null);
 }
 
 const OF_TOPIC: Partial<Readonly<Record<GroupId, readonly string[]>>> = {

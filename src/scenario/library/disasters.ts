@@ -1,6 +1,7 @@
-import { REDO_DEFAULTS, REDO_STORE } from '../../model/recovery.ts';
+import { REDO_STORE } from '../../model/recovery.ts';
 import type { Precautions } from '../../model/recovery.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
+import { FAST_REDO_LOG, FAST_SYNCPOINTS } from '../document/baselines.ts';
 import { WATCHABLE_CONFIG } from '../document/defaults.ts';
 import type { ClusterSpec, ScenarioCommand } from '../document/document.ts';
 import { DEFAULT_BANK } from '../workloads/bank.ts';
@@ -13,12 +14,7 @@ import { RECOVERY_SITE } from './txn-parts.ts';
 
 /** Two spans on two captures, as two tables would be: a transfer between them arrives in two parts. */
 const CHANGEFEED = { id: 'cf-1', atUs: 0, startKey: '', endKey: '', spans: 1, splitKeys: ['t1_r5'] };
-const EVERY_2_S = { syncpointIntervalUs: 2 * US_PER_S };
-/** Faster than in a real system, as the other clocks of these stories are. */
-const REDO_LOG = {
-  redo: { ...REDO_DEFAULTS, flushUs: 500 * US_PER_MS, metaFlushUs: 100 * US_PER_MS },
-};
-export const POINTS_AND_LOG = { ...EVERY_2_S, ...REDO_LOG };
+export const POINTS_AND_LOG = { ...FAST_SYNCPOINTS, ...FAST_REDO_LOG };
 export const SECOND_CLUSTER = { stores: 1, replicas: 1, az: 'dr' };
 const DISASTER = { at: 5_900 * US_PER_MS, do: 'disaster' } as const;
 /** One of the two writers falls behind first. */
@@ -141,7 +137,7 @@ export const DISASTER_STORIES: readonly Story[] = [
         },
       ],
     },
-    EVERY_2_S,
+    FAST_SYNCPOINTS,
   ),
   disasterStory(
     {
@@ -179,7 +175,7 @@ export const DISASTER_STORIES: readonly Story[] = [
         },
       ],
     },
-    EVERY_2_S,
+    FAST_SYNCPOINTS,
   ),
   disasterStory(
     {
@@ -279,7 +275,7 @@ export const DISASTER_STORIES: readonly Story[] = [
         },
       ],
     },
-    EVERY_2_S,
+    FAST_SYNCPOINTS,
   ),
   disasterStory(
     {
@@ -312,7 +308,7 @@ export const DISASTER_STORIES: readonly Story[] = [
         },
       ],
     },
-    EVERY_2_S,
+    FAST_SYNCPOINTS,
     { ...SECOND_CLUSTER, splitKeys: ['t1_r4'] },
   ),
   disasterStory(
@@ -341,7 +337,7 @@ export const DISASTER_STORIES: readonly Story[] = [
         },
       ],
     },
-    EVERY_2_S,
+    FAST_SYNCPOINTS,
     { ...SECOND_CLUSTER, gcLifeTimeUs: 2 * US_PER_S },
   ),
   disasterStory(

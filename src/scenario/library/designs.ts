@@ -1,0 +1,78 @@
+import type { StoryId } from './catalogue.ts';
+
+/** The five published designs that Raftide implements. Like the catalogue, this file imports no story. */
+
+export interface Design {
+  /** A talk has no address. */
+  readonly source: { readonly name: string; readonly url: string | null };
+  /** In the order of watching. The first one opens it, and sets it beside its baseline (`document/baselines.ts`). */
+  readonly stories: readonly [StoryId, ...StoryId[]];
+}
+
+/** Ids are fixed: programs find a design's card by them. */
+export const DESIGNS = {
+  'rawkv-cdc': {
+    source: { name: 'pingyu/tikv#1', url: 'https://github.com/pingyu/tikv/issues/1' },
+    stories: [
+      'ycsb-a',
+      'rawkv-case-1',
+      'rawkv-case-2-between',
+      'rawkv-case-2-after',
+      'rawkv-case-3-1-split',
+      'rawkv-case-3-2-merge',
+      'rawkv-case-3-3-transfer',
+    ],
+  },
+  ticdc: {
+    source: { name: 'Zixiong Liu’s talk', url: null },
+    stories: [
+      'capture-joins',
+      'resolved-ts',
+      'many-changefeeds',
+      'mq-consumer',
+      'storage-sink',
+      'sql-sink',
+      'owner-switch',
+      'full-hands',
+    ],
+  },
+  undo: {
+    source: { name: 'tiflow#2352', url: 'https://github.com/pingcap/tiflow/issues/2352' },
+    stories: ['dr-undo', 'dr-redo', 'dr-flashback', 'dr-syncpoint', 'dr-nothing', 'dr-gc-too-short'],
+  },
+  'partial-checkpoints': {
+    source: { name: 'risingwave#14041', url: 'https://github.com/risingwavelabs/risingwave/issues/14041' },
+    stories: [
+      'ckpt-global-vs-partial',
+      'ckpt-view-fails',
+      'ckpt-two-databases',
+      'ckpt-backfill',
+      'ckpt-upload-fails',
+      'ckpt-query-epoch',
+      'ckpt-retention',
+      'ckpt-barrier-rpc',
+    ],
+  },
+  'follower-replication': {
+    source: { name: 'tikv/rfcs#98', url: 'https://github.com/tikv/rfcs/pull/98' },
+    stories: [
+      'fr-vs-leader',
+      'fr-three-az-learners',
+      'fr-2-2-1',
+      'fr-agent-crash',
+      'fr-agent-partition',
+      'fr-zone-change',
+      'fr-trouble',
+      'fr-async-fetch',
+    ],
+  },
+} as const satisfies Record<string, Design>;
+
+export type DesignId = keyof typeof DESIGNS;
+
+export const DESIGN_IDS = Object.keys(DESIGNS) as readonly DesignId[];
+
+/** The design that lists a story; undefined for any other document. */
+export function designListing(story: string): DesignId | undefined {
+  return DESIGN_IDS.find((id) => DESIGNS[id].stories.some((each) => each === story));
+}
