@@ -14,6 +14,7 @@ import { JSON_FLAG, PROGRESS_FLAG, STRICT_FLAG } from './flags.ts';
 import { drive } from './drive.ts';
 import type { Io } from './io.ts';
 import { effectsText, exitCodeOf, resultLine } from './outcome-text.ts';
+import { mainFigures } from './main-figures.ts';
 import type { Parts } from './parts.ts';
 import { loadSource, ONE_SCENARIO, SCENARIO_FLAGS } from './source.ts';
 import { table } from './table.ts';
@@ -33,6 +34,7 @@ export const COMPARE: Command = {
         "The first variant: any of --set, --off, --on and --do in one quoted word, such as '--off R-SORT'. An empty word changes nothing.",
     },
     '--b': { value: 'FLAGS', about: 'The second variant, written like the first.' },
+    '--all': { about: 'Print every figure of both reports, not only the main ones.' },
     '--json': JSON_FLAG,
     '--strict': STRICT_FLAG,
     '--progress': PROGRESS_FLAG,
@@ -49,7 +51,7 @@ const VARIANT_FLAGS: FlagSpec = {
   '--do': SCENARIO_FLAGS['--do'],
 };
 
-/** One scenario and seed, two variants, every figure of their reports side by side. */
+/** One scenario and seed, two variants: the verdict, and the figures of their reports side by side. */
 async function compare(args: Args, io: Io, parts: Parts): Promise<Result<number>> {
   const sides: (Variant & { readonly run: ComparedRun })[] = [];
   for (const side of ['a', 'b'] as const) {
@@ -71,7 +73,9 @@ async function compare(args: Args, io: Io, parts: Parts): Promise<Result<number>
   if (!effects.ok) return effects;
   const report = compareReport(a, b, effects.value);
   const isTooSoon = endsTooSoon(a.run.scenario, b.run.scenario, b.report.outcome);
-  await io.out(args.has('--json') ? `${JSON.stringify(report)}\n` : text(report, isTooSoon));
+  await io.out(
+    args.has('--json') ? `${JSON.stringify(report)}\n` : text(report, isTooSoon, args.has('--all')),
+  );
   return ok(exitCodeOf([a.report.outcome, b.report.outcome], args.has('--strict')));
 }
 
@@ -91,24 +95,27 @@ function variantArgs(args: Args, flags: string): Result<Args> {
   });
 }
 
-function text({ a, b, effects, figures }: CompareReport, isTooSoon: boolean): string {
+function text({ a, b, effects, figures }: CompareReport, isTooSoon: boolean, showsAll: boolean): string {
+  const verdict = effectsText(effects, a.report.outcome, b.report.outcome, isTooSoon);
   const head = [
     `${a.report.scenario}, seed ${a.report.seed}, timers: ${timersOfBoth(a.report, b.report)}`,
     `a: ${a.flags === '' ? 'as it is' : a.flags}${violations(a.report)}`,
     `b: ${b.flags === '' ? 'as it is' : b.flags}${violations(b.report)}`,
   ];
-  const rows = figures.map(({ name, a: x, b: y, ratio }) => [
+  const rows = (showsAll ? figures : mainFigures(figures)).map(({ name, a: x, b: y, ratio }) => [
     name,
     number(x),
     number(y),
     ratio === null ? '—' : ratio.toFixed(3),
   ]);
-  const last = [
-    `a: ${resultLine(a.report.outcome)}`,
-    `b: ${resultLine(b.report.outcome)}`,
-    effectsText(effects, a.report.outcome, b.report.outcome, isTooSoon),
+  const results = [`a: ${resultLine(a.report.outcome)}`, `b: ${resultLine(b.report.outcome)}`];
+  const parts = [
+    verdict,
+    head.join('\n'),
+    table([['figure', 'a', 'b', 'b / a'], ...rows], [1, 2, 3]),
+    results.join('\n'),
   ];
-  return `${head.join('\n')}\n\n${table([['figure', 'a', 'b', 'b / a'], ...rows], [1, 2, 3])}\n\n${last.join('\n')}\n`;
+  return `${parts.join('\n\n')}\n`;
 }
 
 function timersOfBoth(a: Report, b: Report): string {

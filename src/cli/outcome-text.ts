@@ -243,9 +243,22 @@ export function effectsText(effects: readonly Effect[], a: Outcome, b: Outcome, 
   );
   if (lines.length > 0) return lines.join('\n');
   if (isTooSoon) return 'too soon to tell: the runs end before the change can show; raise --until';
-  if (a.result !== b.result)
-    return `no difference beyond chance in writes or lag, but a is ${a.result} and b is ${b.result}`;
-  return `no difference beyond chance${a.result === 'ok' ? '' : `: both are ${a.result}`}`;
+  const none = `no difference beyond chance in ${comparedIn(a)}`;
+  if (a.result !== b.result) return `${none}, but a is ${a.result} and b is ${b.result}`;
+  return `${none}${a.result === 'ok' ? '' : `: both are ${a.result}`}`;
+}
+
+function comparedIn({ delivery, reads }: Outcome): string {
+  const has = (wanted: Delivery['kind']) => delivery.some(({ kind }) => kind === wanted);
+  return (
+    [
+      'service',
+      'write latency',
+      ...(reads === undefined ? [] : ['reads']),
+      ...(has('changefeed') ? ['lag'] : []),
+      ...(has('view') ? ['view age', 'restarted views'] : []),
+    ].join(', ') + ' or cross-zone traffic'
+  );
 }
 
 function effectText({ figure, subject, a, b }: Effect): string {
@@ -256,6 +269,10 @@ function effectText({ figure, subject, a, b }: Effect): string {
       return `writes take ${span(b)} on average, not ${span(a)}`;
     case 'lag':
       return `${subject} up to ${span(b)} behind, not ${span(a)}`;
+    case 'crossZoneBytes':
+      return `${grouped(Math.round(b))} bytes between zones for each write, not ${grouped(Math.round(a))}`;
+    case 'viewsRestarted':
+      return `${counted(b, 'view')} of ${subject} restarted, not ${grouped(a)}`;
     case 'lost':
       return `${counted(b, 'acknowledged change')} lost, not ${grouped(a)}`;
     case 'violation':

@@ -13,6 +13,7 @@ import type { ExperimentSpec } from '../model/experiment.ts';
 import type { JournalWindow, RaftMessageRow } from '../model/journal.ts';
 import type { SometimesListener } from '../model/sometimes.ts';
 import type { SpaceTime } from '../model/spacetime.ts';
+import type { Summary } from '../model/summary.ts';
 import type { SimTime } from '../model/time.ts';
 import type { TraceRecord } from '../model/trace.ts';
 import type { RefusalStatement } from '../model/words/refusals.ts';
@@ -25,6 +26,7 @@ import { LIMITS } from '../scenario/document/limits.ts';
 import type { RunPrint } from '../scenario/link/run-print.ts';
 import { hasReaders } from '../scenario/workloads/traits.ts';
 import { AnalysisHistory } from './analysis/analysis-history.ts';
+import { summaryOf } from './analysis/summary.ts';
 import { Experiment } from './experiment/experiment.ts';
 import { committedIn } from './frames/committed.ts';
 import { frameOf } from './frames/frame.ts';
@@ -383,6 +385,10 @@ export class EngineCore implements Omit<
       ...(counter === null ? {} : { census: counter.curve(2 * points) }),
       marks: marks.filter((mark) => mark.at >= from && mark.at <= to),
     };
+  }
+
+  summary(from: SimTime, to: SimTime): Summary {
+    return summaryOf(this.analysisHistory.analysis, this.run.world, from, to);
   }
 
   heat(from: SimTime, to: SimTime, columnsMax: number, bandsMax: number): HeatWindow {

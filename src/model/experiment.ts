@@ -36,6 +36,12 @@ export interface Figures {
   /** When the last write that waited ended; null if none has. */
   readonly waitEndedAt: SimTime | null;
   readonly slowestUs: number | null;
+  /** All traffic between zones, for each answered write; null with too few of them. */
+  readonly crossZoneBytes: number | null;
+  /** Stopped processes and faults, added up over all samples. */
+  readonly impairment: number;
+  /** Of each streaming cluster, the views that were restarted. */
+  readonly restarts: readonly { readonly id: string; readonly views: number }[];
   /** Absent without a `reads` workload. */
   readonly readers?: readonly ReaderFigures[];
 }

@@ -68,6 +68,11 @@ function numbersOf(report: Report): ReadonlyMap<string, number> {
     // Beside their sums in the outcome, and not behind every kind of message.
     if (name === 'outcome') for (const reader of report.reads ?? []) visit(reader, `reads.${reader.id}`);
   }
+  for (const { views, restarts, ...stream } of report.streaming ?? []) {
+    const path = `streaming.${stream.id}`;
+    visit({ ...stream, viewsRestarted: new Set(restarts.flatMap(({ affected }) => affected)).size }, path);
+    for (const { name, lagMs } of views) visit(lagMs, `${path}.views.${name}.lagMs`);
+  }
   for (const check of report.checks) {
     if (check.violations > 0) found.set(`violations.${check.id}`, check.violations);
   }

@@ -199,8 +199,17 @@ export function lengthMs({ fromMs, untilMs }: Gap, atMs: number): number {
 
 /** A difference between two runs that is not chance. Times are in ms, and more is worse. */
 export interface Effect {
-  readonly figure: 'withoutService' | 'latency' | 'lag' | 'lost' | 'violation' | ReaderFigure;
-  /** The changefeed or view of a lag, the check of a violation, the reader, or for the latency of the Regions that were named `region:6` or `regions`. Otherwise null. */
+  /** `crossZoneBytes` is for each answered write. */
+  readonly figure:
+    | 'withoutService'
+    | 'latency'
+    | 'lag'
+    | 'lost'
+    | 'violation'
+    | 'crossZoneBytes'
+    | 'viewsRestarted'
+    | ReaderFigure;
+  /** The changefeed or view of a lag, the check of a violation, the reader, the streaming cluster, or for the latency of the Regions that were named `region:6` or `regions`. Otherwise null. */
   readonly subject: string | null;
   /** Without the action, or in variant a. */
   readonly a: number;

@@ -11,6 +11,8 @@ export type SeriesId =
   | 'cdc-p99'
   | 'resolved-ts-lag'
   | 'checkpoint-lag'
+  | 'data-at-risk'
+  | 'cross-zone-bytes'
   | 'write-qps'
   | 'read-qps';
 
@@ -25,7 +27,7 @@ export interface SeriesWindow {
   readonly bucketUs: number;
   /** Start of each bucket, µs. */
   readonly t: Float64Array;
-  /** Milliseconds (lags and latencies) or operations per second. */
+  /** Milliseconds (lags and latencies), operations per second, or bytes for each write of the last second. */
   readonly values: Readonly<Record<LineId | ReadId, Float64Array>>;
   /** Of an imported cluster: its counts over the whole run, whatever the window. */
   readonly census?: readonly CountPoint[];

@@ -89,6 +89,7 @@ class Client implements EngineClient {
   log: Calls['log'] = (...args) => this.call(async () => this.remote.log(...args));
   trace: Calls['trace'] = (...args) => this.call(async () => this.remote.trace(...args));
   series: Calls['series'] = (...args) => this.call(async () => this.remote.series(...args));
+  summary: Calls['summary'] = (...args) => this.call(async () => this.remote.summary(...args));
   journal: Calls['journal'] = (...args) => this.call(async () => this.remote.journal(...args));
   delivered: Calls['delivered'] = (...args) => this.call(async () => this.remote.delivered(...args));
   experiment: Calls['experiment'] = (...args) => this.call(async () => this.remote.experiment(...args));

@@ -183,6 +183,7 @@ export class EngineHost<F, M> implements EngineCalls<F, M> {
       lines: log.lines.map(({ record, count }) => ({ record: withoutBytes(record, false), count })),
     };
   };
+  summary: EngineCalls['summary'] = async (from, to) => this.engine.summary(from, to);
   series: EngineCalls['series'] = async (from, to, points) => this.engine.series(from, to, points);
   journal: EngineCalls['journal'] = async (from, to) => this.engine.journal(from, to);
   delivered: EngineCalls['delivered'] = async (after, favourite) => this.engine.delivered(after, favourite);

@@ -18,6 +18,7 @@ import type { ProcessId, RegionId } from '../model/ids.ts';
 import type { JournalWindow, RaftMessageRow } from '../model/journal.ts';
 import type { Report } from '../model/report.ts';
 import type { SpaceTime } from '../model/spacetime.ts';
+import type { Summary } from '../model/summary.ts';
 import type { SimTime } from '../model/time.ts';
 import type { TraceKind } from '../model/trace.ts';
 import type { RefusalStatement } from '../model/words/refusals.ts';
@@ -77,6 +78,8 @@ export interface EngineCalls<F = Frame, M = readonly MarkRow[]> {
   log(filter: TraceFilter, isFolded: boolean): Promise<LogWindow>;
   /** Series between two moments with at most `points` buckets. */
   series(from: SimTime, to: SimTime, points: number): Promise<SeriesWindow>;
+  /** What was measured between two moments, in a few figures. */
+  summary(from: SimTime, to: SimTime): Promise<Summary>;
   /** Writes and checkpoints between two moments. */
   journal(from: SimTime, to: SimTime): Promise<JournalWindow>;
   /** Raft messages that ended their way after `after`. A large run gives a sample that has all of `favourite`. */

@@ -19,6 +19,7 @@ import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { hasReaders, readersOf, writesRawKeys, writesRows } from '../../scenario/workloads/traits.ts';
 import type { World } from '../../sim/world.ts';
 import { sampleReaders } from '../reads/index.ts';
+import { crossZoneBytesOf } from '../run/rates.ts';
 import { Beats } from '../run/beats.ts';
 import { isImported } from '../../scenario/document/imported.ts';
 import { paceOf } from '../../scenario/document/pace.ts';
@@ -197,6 +198,9 @@ export class Analysis {
     if (outage !== undefined) this.mark(now, 'outage', ['mark.outage', outage.region, more.length]);
     this.counter?.sample(world, service.outages.gaps, rehearsal);
     this.series.onWaiting(now, service.oldestWaitingUs(now));
+    this.series.onSent(now, { crossZoneBytes: crossZoneBytesOf(world), writes: this.totals.write.count });
+    const atRiskUs = this.losses.atRiskUs(now, checkpointUs);
+    if (atRiskUs >= 0) this.series.onAtRisk(now, atRiskUs);
     if (this.scenario.cluster.captures.length > 0) {
       this.collector.sample(world);
       this.alerts.sample(world, this.collector);
@@ -220,7 +224,7 @@ export class Analysis {
         this.freshness.onAppended(event, at);
         return;
       case 'raft.persisted':
-        this.freshness.onPersisted(event, at, this.totals.targetLag);
+        this.onPersisted(event, at);
         return;
       case 'client.acked':
         this.totals.endedAt = at;
@@ -252,6 +256,13 @@ export class Analysis {
       default:
         this.onNotable(at, event);
     }
+  }
+
+  private onPersisted(event: EventOf<'raft.persisted'>, at: SimTime): void {
+    const ageUs = this.freshness.ageOnPersisted(event, at);
+    if (ageUs < 0) return;
+    this.totals.targetLag.add(ageUs);
+    if (this.forPage) this.series.onReplicated(at, ageUs);
   }
 
   private onReadAcked(event: EventOf<'client.acked'>, at: SimTime): void {

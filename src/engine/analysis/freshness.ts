@@ -1,4 +1,3 @@
-import type { Sketch } from '../../base/sketch.ts';
 import type { ByRegion, RegionRows } from '../../checks/index.ts';
 import type { ZoneId, StoreId } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
@@ -47,12 +46,13 @@ export class Freshness {
   }
 
   /** Adds the age of the newest entry that is now on the disk of another zone. */
-  onPersisted({ region, store, index }: EventOf<'raft.persisted'>, at: SimTime, ages: Sketch): void {
+  /** How old the entry is that has reached a disk in another zone than its leader's; −1 for any other. */
+  ageOnPersisted({ region, store, index }: EventOf<'raft.persisted'>, at: SimTime): number {
     const led = this.led.get(region);
     const zone = this.zones[store - 1];
-    if (led === undefined || zone === undefined || zone === this.zones[led.leader - 1]) return;
+    if (led === undefined || zone === undefined || zone === this.zones[led.leader - 1]) return -1;
     const since = sinceWhen(led, index);
-    if (since >= 0) ages.add(at - since);
+    return since < 0 ? -1 : at - since;
   }
 }
 

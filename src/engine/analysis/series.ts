@@ -1,57 +1,12 @@
-import { Sketch } from '../../base/sketch.ts';
 import type { AgeId, LineId, ReadId, SeriesId, SeriesWindow } from '../../model/series.ts';
 import type { SimTime } from '../../model/time.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { SAMPLE_US } from '../run/rates.ts';
+import { Bucket, bytesPerWrite } from './bucket.ts';
+import type { Sent } from './bucket.ts';
 
 /** Above this, neighbours are merged and buckets are twice as long: a chart has fewer pixels than that. */
 const BUCKETS_MAX = 4_096;
-
-class Bucket {
-  writes = 0;
-  reads = 0;
-  write = new Sketch();
-  prePropose = new Sketch();
-  cdc = new Sketch();
-  /** Largest lag sampled, µs; −1: none. */
-  resolvedLagUs = -1;
-  checkpointLagUs = -1;
-  /** Age of the oldest write that waited at a sample, µs; −1: none did. */
-  waitingUs = -1;
-  /** Largest age of each materialized view, and largest latency of each reader, µs. */
-  peaks: Map<AgeId | ReadId, number> | null = null;
-
-  onPeak(id: AgeId | ReadId, us: number): void {
-    this.peaks ??= new Map();
-    this.peaks.set(id, Math.max(us, this.peaks.get(id) ?? 0));
-  }
-
-  merge(other: Bucket): void {
-    this.writes += other.writes;
-    this.reads += other.reads;
-    this.write.merge(other.write);
-    this.prePropose.merge(other.prePropose);
-    this.cdc.merge(other.cdc);
-    other.peaks?.forEach((us, id) => this.onPeak(id, us));
-    this.waitingUs = Math.max(this.waitingUs, other.waitingUs);
-    this.resolvedLagUs = Math.max(this.resolvedLagUs, other.resolvedLagUs);
-    this.checkpointLagUs = Math.max(this.checkpointLagUs, other.checkpointLagUs);
-  }
-
-  clone(): Bucket {
-    const copy = new Bucket();
-    copy.writes = this.writes;
-    copy.reads = this.reads;
-    copy.write = this.write.clone();
-    copy.prePropose = this.prePropose.clone();
-    copy.cdc = this.cdc.clone();
-    copy.peaks = this.peaks && new Map(this.peaks);
-    copy.waitingUs = this.waitingUs;
-    copy.resolvedLagUs = this.resolvedLagUs;
-    copy.checkpointLagUs = this.checkpointLagUs;
-    return copy;
-  }
-}
 
 /** Measurements in buckets of simulated time. Only the newest bucket ever changes; clones share the others. */
 export class Series {
@@ -86,10 +41,26 @@ export class Series {
     if (checkpointUs > bucket.checkpointLagUs) bucket.checkpointLagUs = checkpointUs;
   }
 
+  onReplicated(at: SimTime, lagUs: number): void {
+    this.at(at).replicaLag.add(lagUs);
+  }
+
+  onAtRisk(at: SimTime, us: number): void {
+    this.at(at).atRiskUs = us;
+  }
+
+  onSent(at: SimTime, sent: Sent): void {
+    this.at(at).sent = sent;
+  }
+
   /** Also makes the bucket exist, so that a run in which nothing is answered has a time axis. */
   onWaiting(at: SimTime, us: number | null): void {
     const bucket = this.at(at);
     bucket.waitingUs = Math.max(bucket.waitingUs, us ?? -1);
+  }
+
+  onLogKept(at: SimTime, stream: string, bytes: number): void {
+    this.at(at).onLogKept(stream, bytes);
   }
 
   onPeak(at: SimTime, id: AgeId | ReadId, us: number): void {
@@ -111,10 +82,17 @@ export class Series {
       const merged =
         step === 1 ? (this.buckets[start] as Bucket) : this.mergedFrom(start, Math.min(end, start + step));
       fill(values, i, merged, bucketUs);
+      values['cross-zone-bytes'][i] = this.crossZoneBytesAt(Math.min(end, start + step) - 1);
       for (const [id, us] of merged.peaks ?? [])
         (values[id] ??= new Float64Array(length).fill(NaN))[i] = ms(us);
     }
     return { bucketUs, t: starts, values };
+  }
+
+  /** The buckets from `from` that were complete at `to`, so that a seek gives the same as a first pass. */
+  between(from: SimTime, to: SimTime): { buckets: readonly Bucket[]; bucketUs: number } {
+    const { bucketUs } = this;
+    return { buckets: this.buckets.slice(Math.ceil(from / bucketUs), Math.floor(to / bucketUs)), bucketUs };
   }
 
   clone(): Series {
@@ -124,6 +102,12 @@ export class Series {
     const last = copy.buckets.pop();
     if (last !== undefined) copy.buckets.push(last.clone());
     return copy;
+  }
+
+  /** A single bucket has too few writes for a steady figure. */
+  private crossZoneBytesAt(index: number): number {
+    const before = index - Math.ceil(US_PER_S / this.bucketUs);
+    return bytesPerWrite(this.buckets[before]?.sent ?? null, this.buckets[index]?.sent ?? null) ?? NaN;
   }
 
   private mergedFrom(start: number, end: number): Bucket {
@@ -160,6 +144,8 @@ const IDS: readonly SeriesId[] = [
   'cdc-p99',
   'resolved-ts-lag',
   'checkpoint-lag',
+  'data-at-risk',
+  'cross-zone-bytes',
   'write-qps',
   'read-qps',
 ];
@@ -179,6 +165,7 @@ function fill(columns: Record<SeriesId, Float64Array>, i: number, bucket: Bucket
   columns['cdc-p99'][i] = ms(bucket.cdc.quantile(99));
   columns['resolved-ts-lag'][i] = ms(bucket.resolvedLagUs < 0 ? null : bucket.resolvedLagUs);
   columns['checkpoint-lag'][i] = ms(bucket.checkpointLagUs < 0 ? null : bucket.checkpointLagUs);
+  columns['data-at-risk'][i] = ms(bucket.atRiskUs < 0 ? null : bucket.atRiskUs);
   columns['write-qps'][i] = (bucket.writes * US_PER_S) / bucketUs;
   columns['read-qps'][i] = (bucket.reads * US_PER_S) / bucketUs;
 }

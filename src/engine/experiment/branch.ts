@@ -26,6 +26,7 @@ export class Branch {
     };
     run.listener = (record) => {
       this.journal.note(record);
+      this.meter.observe(record);
       onRecord(record);
     };
   }

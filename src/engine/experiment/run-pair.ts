@@ -1,4 +1,5 @@
 import type { Pair } from '../../model/experiment.ts';
+import type { Effect } from '../../model/outcome.ts';
 import type { KeyRange } from '../../model/region.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceRecord } from '../../model/trace.ts';
@@ -55,10 +56,13 @@ export class RunPair {
     const figures = { with: this.with.figuresAt(to), without: this.without.figuresAt(to) };
     const writesOf = ({ journal }: Branch) =>
       ranges.length === 0 ? [] : journal.writes.between(this.from + 1, to);
+    // Any click may move traffic a little. Only under follower replication is that what the visitor asks about.
+    const isNews = ({ figure }: Effect) =>
+      figure !== 'crossZoneBytes' || this.with.run.scenario.config.replication.mode !== 'leader';
     return {
       ...figures,
       ...twinsOf(writesOf(this.with), writesOf(this.without), ranges),
-      differences: differencesOf(figures.without, figures.with, this.with.journal.waitsUs),
+      differences: differencesOf(figures.without, figures.with, this.with.journal.waitsUs).filter(isNews),
     };
   }
 }

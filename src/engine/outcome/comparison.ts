@@ -84,6 +84,7 @@ export class Comparison {
     if (pair > 0) run.world.reroll(pair);
     const meter = new Meter(run);
     run.onWrite = (event) => meter.note(event);
+    run.listener = (record) => meter.observe(record);
     for (;;) {
       const next = Math.min(this.until, (Math.floor(run.world.now / SAMPLE_US) + 1) * SAMPLE_US);
       while (run.advance(next, this.itemsMax) >= this.itemsMax) yield;

@@ -15,6 +15,7 @@ const LATENCY_MIN_US = 300;
 const LATENCY_SHARE = 0.1;
 /** Two healthy lags differ by up to one step of the checkpoint, or one barrier. */
 export const LAG_MIN_US = 500_000;
+const TRAFFIC_SHARE = 0.15;
 /** Twins differ by up to 2 ms through jitter alone, so a shift needs this many, of which most move one way. */
 const TWINS_MIN = 6;
 const TWINS_SHARE = 0.8;
@@ -36,7 +37,8 @@ export function differencesOf(a: Figures, b: Figures, waitsUs: number): Effect[]
   const differsInSlowWrites =
     found.length === 0 && differ(a.waitingUs, b.waitingUs, WAITS_MIN * waitsUs, SERVICE_SHARE);
   const readers = readerDifferences(a.readers, b.readers);
-  found.push(...readers.lacks);
+  const differsInService = found.length > 0 || differsInSlowWrites;
+  found.push(...readers.lacks, ...restartDifferences(a, b));
   const lags = b.lags.flatMap(({ id, worstUs }) => {
     const other = a.lags.find((each) => each.id === id);
     return other === undefined ? [] : [{ id, x: other.worstUs, y: worstUs }];
@@ -46,7 +48,25 @@ export function differencesOf(a: Figures, b: Figures, waitsUs: number): Effect[]
   if (differsInSlowWrites) note('latency', null, a.meanUs, b.meanUs, LATENCY_MIN_US, LATENCY_SHARE);
   else if (a.latencyUs !== null && b.latencyUs !== null)
     note('latency', null, a.latencyUs, b.latencyUs, LATENCY_MIN_US, LATENCY_SHARE);
-  return [...found, ...readers.costs];
+  // Heartbeats go on while writes wait, so an outage would read as dearer writes.
+  return [...found, ...(differsInService ? [] : trafficDifferences(a, b)), ...readers.costs];
+}
+
+function restartDifferences(a: Figures, b: Figures): Effect[] {
+  return b.restarts.flatMap(({ id, views }): Effect[] => {
+    const other = a.restarts.find((each) => each.id === id)?.views ?? views;
+    return other === views ? [] : [{ figure: 'viewsRestarted', subject: id, a: other, b: views }];
+  });
+}
+
+/** Traffic that is lower because something is down or cut off is no gain. */
+function trafficDifferences(a: Figures, b: Figures): Effect[] {
+  const [x, y] = [a.crossZoneBytes, b.crossZoneBytes];
+  if (x === null || y === null || !differ(x, y, 0, TRAFFIC_SHARE)) return [];
+  const [cheaper, dearer] = x < y ? [a, b] : [b, a];
+  return cheaper.impairment > dearer.impairment
+    ? []
+    : [{ figure: 'crossZoneBytes', subject: null, a: x, b: y }];
 }
 
 function differ(x: number, y: number, least: number, share: number): boolean {

@@ -1,7 +1,11 @@
 import type { Figures } from '../../model/experiment.ts';
+import type { ViewName } from '../../model/streaming/spec.ts';
 import type { SimTime } from '../../model/time.ts';
+import type { TraceRecord } from '../../model/trace.ts';
 import { hasReaders } from '../../scenario/workloads/traits.ts';
+import { bytesPerWrite } from '../analysis/bucket.ts';
 import { ReadsMeter } from '../reads/index.ts';
+import { crossZoneBytesOf } from '../run/rates.ts';
 import type { Run } from '../run/run.ts';
 import { lagsOf } from './delivery.ts';
 import type { WriteEvent } from './service.ts';
@@ -17,11 +21,22 @@ export class Meter {
   private waitEndedAt: SimTime | null = null;
   private readonly worstLags = new Map<string, number>();
   private readonly reads: ReadsMeter | null;
+  private readonly crossZoneBytesBefore: number;
+  private impairment = 0;
+  private readonly restarted: ReadonlyMap<string, Set<ViewName>>;
 
   constructor(private readonly run: Run) {
     this.withoutServiceBefore = run.watch.service.withoutServiceUs(run.world.now);
     this.waitingBefore = run.watch.service.waitingUs(run.world.now);
     this.reads = hasReaders(run.scenario) ? new ReadsMeter(run) : null;
+    this.crossZoneBytesBefore = crossZoneBytesOf(run.world);
+    this.restarted = new Map(run.scenario.cluster.streaming?.map(({ id }) => [id, new Set()]));
+  }
+
+  /** Call with each of the run's records. */
+  observe({ event }: TraceRecord): void {
+    if (event.kind !== 'stream.restarting') return;
+    for (const view of event.views) this.restarted.get(event.stream)?.add(view);
   }
 
   /** Call with each of the run's write events. */
@@ -59,6 +74,8 @@ export class Meter {
     const waiting = ages.filter((us) => us > patience.waitsUs).length;
     const quick = ended.count - ended.waited;
     const slowestUs = Math.max(ended.slowestUs, ages[0] ?? -1);
+    const stopped = [...run.world.allProcesses()].filter(({ health }) => health !== 'up');
+    this.impairment += stopped.length + run.conductor.faults.length;
     return {
       at: now,
       withoutServiceUs: service.withoutServiceUs(now) - this.withoutServiceBefore,
@@ -72,6 +89,12 @@ export class Meter {
       failed: ended.failed,
       waitEndedAt: this.waitEndedAt,
       slowestUs: slowestUs < 0 ? null : slowestUs,
+      crossZoneBytes: bytesPerWrite(
+        { crossZoneBytes: this.crossZoneBytesBefore, writes: 0 },
+        { crossZoneBytes: crossZoneBytesOf(run.world), writes: ended.count - ended.failed },
+      ),
+      impairment: this.impairment,
+      restarts: [...this.restarted].map(([id, views]) => ({ id, views: views.size })),
       ...(this.reads && { readers: this.reads.sample() }),
     };
   }

@@ -6,7 +6,7 @@ import type { RecoveryReport } from '../../model/report.ts';
 import type { SimTime } from '../../model/time.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import type { TraceEvent } from '../../model/trace.ts';
-import { physicalMs, TS_MAX, TS_ZERO } from '../../model/ts.ts';
+import { maxTs, physicalMs, TS_MAX, TS_ZERO } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
 import { keysNamed } from '../../model/verdict.ts';
 import type { Cause, Caveat } from '../../model/verdict.ts';
@@ -22,6 +22,8 @@ interface Phase {
 export class Losses {
   /** The newest syncpoints that an undo or a flashback can go to. */
   private points: readonly Ts[] = [];
+  /** How far the redo log is complete. */
+  private durable = TS_ZERO;
   private way: RecoveryReport['way'] = null;
   private claimedTs: Ts | null = null;
   /** The first begins with the disaster. */
@@ -44,10 +46,22 @@ export class Losses {
       this.acked.observe(event, this.rewindable === null ? TS_MAX : (this.points[0] ?? TS_ZERO));
     if (kind === 'syncpoint.written' && event.changefeed === this.rewindable)
       this.points = [...this.points, event.primaryTs].slice(-POINTS_IN_REACH);
+    if (kind === 'redo.durable') this.durable = event.resolved;
     if (kind === 'command.applied' && (event.action === 'disaster' || event.action === 'switchover')) {
       this.way = event.action === 'switchover' ? 'switchover' : null;
       this.enter('wait', at);
     } else if (this.phases.length > 0) this.follow(at, event);
+  }
+
+  /**
+   * The age of the newest state that a recovery could reach; −1 after a disaster. Without a syncpoint or a redo log, only the changes
+   * up to the checkpoint are sure to be there.
+   */
+  atRiskUs(now: SimTime, checkpointLagUs: number): number {
+    if (this.phases.length > 0) return -1;
+    const reached = maxTs(this.durable, this.points.at(-1) ?? TS_ZERO);
+    if (reached === TS_ZERO && this.rewindable === null) return checkpointLagUs;
+    return Math.max(0, now - physicalMs(reached) * US_PER_MS);
   }
 
   /** Null before a disaster. `equal`: nothing was found to differ after a recovery. */
@@ -97,6 +111,7 @@ export class Losses {
   clone(basis: Basis): Losses {
     const copy = new Losses(this.acked.clone(basis), this.rewindable);
     copy.points = this.points;
+    copy.durable = this.durable;
     copy.way = this.way;
     copy.claimedTs = this.claimedTs;
     copy.phases = this.phases;

@@ -37,10 +37,13 @@ export function heldBy(view: StoredView, cluster: Cluster): Chain {
       : [];
   if (view.creating || (!joined && view.committed > 0)) return [progressOf(view, meta.version), ...stuck];
   if (stuck.length > 0) return stuck;
+  return (cluster.ageUs(view) ?? world.now) > usualAgeUs(cluster) ? ofInput(view, cluster) : [];
+}
+
+/** The most that a view ages between two commits while nothing holds it. */
+export function usualAgeUs({ meta }: Cluster): number {
   const { barrierIntervalUs, checkpointFrequency } = meta.version.params;
-  const isLate =
-    (cluster.ageUs(view) ?? world.now) > barrierIntervalUs * checkpointFrequency + WATERMARK_US + BARRIER_US;
-  return isLate ? ofInput(view, cluster) : [];
+  return barrierIntervalUs * checkpointFrequency + WATERMARK_US + BARRIER_US;
 }
 
 function firstAway(processes: readonly ProcessId[], { world }: Cluster): Chain {

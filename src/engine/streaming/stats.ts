@@ -11,8 +11,11 @@ import { putChain } from '../../model/words/statement.ts';
 import type { Vocabulary } from '../../model/words/statement.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { World } from '../../sim/world.ts';
+import type { StreamSummary } from '../../model/summary.ts';
+import type { Bucket } from '../analysis/bucket.ts';
 import type { Series } from '../analysis/series.ts';
 import { clustersOf } from './cluster.ts';
+import { usualAgeUs } from './held.ts';
 import { viewRows } from './rows.ts';
 
 const RESTARTS_MAX = 500;
@@ -32,13 +35,17 @@ class ClusterStats {
   readonly views = new Map<ViewName, ViewStats>();
   readonly restarts: StreamReport['restarts'][number][] = [];
   readonly barrierUs = new Sketch();
+  /** As last published, and the most at any time. */
+  logBytes = 0;
   logKeptBytes = 0;
   rowsRepeated = 0;
   private readonly down = new Set<ViewName>();
 
   observe(at: SimTime, event: StreamEvent): void {
-    if (event.kind === 'stream.published') this.logKeptBytes = Math.max(this.logKeptBytes, event.logBytes);
-    else if (event.kind === 'stream.restarting') this.onRestarting(at, event);
+    if (event.kind === 'stream.published') {
+      this.logBytes = event.logBytes;
+      this.logKeptBytes = Math.max(this.logKeptBytes, event.logBytes);
+    } else if (event.kind === 'stream.restarting') this.onRestarting(at, event);
     else if (event.kind === 'stream.injected')
       for (const view of event.views) this.views.get(view)?.injectedAt.set(event.epoch, at);
     else if (event.kind === 'stream.collected') this.onCollected(at, event);
@@ -99,6 +106,7 @@ export class StreamStats {
   sample(world: World, series: Series): void {
     for (const cluster of clustersOf(this.scenario, world)) {
       const { id } = cluster.spec;
+      series.onLogKept(world.now, id, this.clusters.get(id)?.logBytes ?? 0);
       for (const view of cluster.meta.version.views) {
         const ageUs = cluster.ageUs(view);
         const stats = this.clusters.get(id)?.views.get(view.name);
@@ -108,6 +116,27 @@ export class StreamStats {
         series.onPeak(world.now, `age:${id}/${view.name}`, ageUs);
       }
     }
+  }
+
+  /** `measured` is what the series have from `from` to `to`. */
+  summary(world: World, measured: Bucket, from: SimTime, to: SimTime): StreamSummary[] {
+    return clustersOf(this.scenario, world).map((cluster) => {
+      const { id } = cluster.spec;
+      const { views, params } = cluster.meta.version;
+      const restarts = (this.clusters.get(id)?.restarts ?? []).filter(
+        ({ atMs }) => atMs >= from / US_PER_MS && atMs <= to / US_PER_MS,
+      );
+      return {
+        id,
+        scope: params.scope,
+        views: views.flatMap(({ name }) => {
+          const worstUs = measured.peaks?.get(`age:${id}/${name}`);
+          return worstUs === undefined ? [] : { name, worstUs, fellBehind: worstUs > usualAgeUs(cluster) };
+        }),
+        restarted: [...new Set(restarts.flatMap(({ affected }) => affected))],
+        logKeptBytes: measured.logs?.get(id) ?? 0,
+      };
+    });
   }
 
   report(world: World, words: Vocabulary): StreamReport[] {

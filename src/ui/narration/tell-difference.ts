@@ -36,10 +36,12 @@ function clauseOf({ figure, subject, a, b }: Effect): string {
   switch (figure) {
     case 'lag':
     case 'violation':
+    case 'viewsRestarted':
       return words[figure](subject ?? '', b, a);
     case 'withoutService':
     case 'latency':
     case 'lost':
+    case 'crossZoneBytes':
       return words[figure](b, a);
     default:
       return tell(readerClause({ figure, subject, a, b }));

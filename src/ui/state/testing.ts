@@ -30,6 +30,8 @@ export const NO_SERIES: SeriesWindow = {
     'cdc-p99': none,
     'resolved-ts-lag': none,
     'checkpoint-lag': none,
+    'data-at-risk': none,
+    'cross-zone-bytes': none,
     'write-qps': none,
     'read-qps': none,
   },
@@ -147,6 +149,10 @@ class FakeEngine implements EngineCalls {
 
   series() {
     return Promise.resolve(NO_SERIES);
+  }
+
+  summary() {
+    return Promise.reject(new Error('no design is open'));
   }
 
   journal(_from: number, to: number) {

@@ -1,5 +1,5 @@
 import { span, spelled } from '../../../model/words/amounts.ts';
-import { count, sentenceCase } from '../format.ts';
+import { bytes, count, sentenceCase } from '../format.ts';
 
 const checks = (many: number) => `${many} ${many === 1 ? 'check' : 'checks'}`;
 const times = (many: number) => (many === 1 ? 'once' : `${count(many)} times`);
@@ -64,13 +64,17 @@ export const outcome = {
       if (many === 0) return `${check} is no longer violated`;
       return `${check} is violated ${times(many)}${other === 0 ? '' : `, not ${times(other)}`}`;
     },
+    crossZoneBytes: (size: number, other: number) =>
+      `${bytes(size)} cross zones for each write, not ${bytes(other)}`,
+    viewsRestarted: (stream: string, views: number, other: number) =>
+      `${stream} restarts ${count(views)} ${views === 1 ? 'view' : 'views'}, not ${count(other)}`,
     more: (many: number) => `${many} more`,
     list: (clauses: readonly string[]) => clauses.join('; '),
     who: { variant: 'The variant', edit: 'From your edit on, it' },
     /** `pairs` is null where the claim does not rest on repeated runs. */
     verdict: (who: string, isWorse: boolean, pairs: number | null, clauses: string, better: string | null) =>
       `${who} is ${isWorse ? 'worse' : 'better'}${pairs === null ? '' : ` in ${pairs} of ${pairs} pairs of runs`}: ${clauses}${better === null ? '' : ` (but ${better})`}.`,
-    none: 'No difference beyond chance.',
+    none: 'No difference beyond chance in service, latency, lag, restarted views or cross-zone traffic.',
     tooSoon: 'Too soon to tell: the run ends before the change can show. Make it longer.',
     pending: 'Repeating both runs, to rule out chance …',
   },

@@ -1,6 +1,6 @@
 import { span } from '../../../../model/words/amounts.ts';
 import type { outcome as english } from '../../en/outcome.ts';
-import { count } from '../../format.ts';
+import { bytes, count } from '../../format.ts';
 import type { Said } from '../../said.ts';
 
 export const outcome: Said<typeof english> = {
@@ -56,12 +56,15 @@ export const outcome: Said<typeof english> = {
       if (many === 0) return `${check} 不再被违反`;
       return `${check} 被违反 ${count(many)} 次${other === 0 ? '' : `，而不是 ${count(other)} 次`}`;
     },
+    crossZoneBytes: (size, other) => `每次写入的跨可用区流量为 ${bytes(size)}，而不是 ${bytes(other)}`,
+    viewsRestarted: (stream, views, other) =>
+      `${stream} 重启了 ${count(views)} 个视图，而不是 ${count(other)} 个`,
     more: (many) => `另有 ${many} 项`,
     list: (clauses) => clauses.join('；'),
     who: { variant: '变体', edit: '从修改处起，结果' },
     verdict: (who, isWorse, pairs, clauses, better) =>
       `${who}${pairs === null ? '' : `在 ${pairs} 对运行中都`}${isWorse ? '更差' : '更好'}：${clauses}${better === null ? '' : `（但 ${better}）`}。`,
-    none: '没有超出偶然的差别。',
+    none: '服务、延迟、同步滞后、视图重启和跨可用区流量都没有超出偶然的差别。',
     tooSoon: '还无法判断：修改的影响尚未显现，运行就结束了。请延长运行时间。',
     pending: '正在重复两次运行，以排除偶然 …',
   },
