@@ -11,6 +11,7 @@ import { deflateAscii, inflateAscii } from './deflate.ts';
 import type { ScenarioDoc } from '../document/document.ts';
 import { libraryDoc, libraryList } from '../library/index.ts';
 import { LIMITS } from '../document/limits.ts';
+import { reworded } from './former-words.ts';
 import { fragmentOf } from './pasted.ts';
 import type { RunPrint } from './run-print.ts';
 import { formatPrint, parsePrint } from './run-print.ts';
@@ -170,9 +171,11 @@ async function decodeRun(
   }
   const parsed = parseScenario(scenario);
   if (!parsed.ok) return fail(`link: ${parsed.error}`);
-  const story = wordsFrom === 'library' ? libraryDoc(parsed.value.id) : null;
+  const story = libraryDoc(parsed.value.id);
+  const worded = (from: ScenarioDoc) =>
+    wordsFrom === 'library' ? { ...parsed.value, ...words(from) } : reworded(parsed.value, from);
   return ok({
-    scenario: story === null ? parsed.value : { ...parsed.value, ...words(story) },
+    scenario: story === null ? parsed.value : worded(story),
     fp,
     dropped: parsed.droppedSecrets ?? [],
   });
