@@ -194,7 +194,7 @@ test('a standby’s first city is lost, and writes stop until a person switches'
   test.slow();
   await open(page, '#/new');
   await page.getByLabel('Start from…').selectOption('A standby with a redo log');
-  await expect(page.getByRole('listitem', { name: 'City B' })).toContainText('second cluster, three stores');
+  await expect(page.getByRole('listitem', { name: 'City B' })).toContainText('downstream, three stores');
   await click(page, 'kill');
   await page.getByRole('menuitem', { name: 'Lose City A' }).click({ timeout: 60_000 });
   await ran(page);

@@ -62,7 +62,7 @@ test('Servers has the cards of each zone, of the second cluster and of the links
   await expect(
     servers.getByRole('button', { name: /^pd-\d, up/ }).filter({ hasText: /owner capture [AB]/ }),
   ).toHaveCount(1);
-  await expect(servers.getByRole('button', { name: /second cluster/i })).toBeAttached();
+  await expect(servers.getByRole('button', { name: /downstream cluster/i })).toBeAttached();
   const link = servers.getByRole('button', { name: /^link Zone 1 to Zone 2/ });
   await expect(link).toContainText(/messages\/s.*\$[\d.,]+\/month/);
 

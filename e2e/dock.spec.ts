@@ -36,7 +36,7 @@ test('every control of the header has a word, at any width', async ({ page }) =>
 
 test('the mouse alone leads from a stuck checkpoint to the crash behind it', async ({ page }) => {
   await open(page, '#/a-store-dies?t=4.6s');
-  await page.getByRole('button', { name: /^Second cluster: / }).click();
+  await page.getByRole('button', { name: /^Downstream: / }).click();
   await page.getByRole('toolbar').getByRole('button', { name: 'Inspect' }).click();
   const cause = inspector(page).locator('[data-blame]');
   await expect(cause).toContainText('waits for an election: store 3 is down.');

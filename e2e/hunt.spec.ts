@@ -138,7 +138,7 @@ test('a hunt in random scenarios runs races, counts its marks across a stop, and
       .allTextContents();
     const reached = SOMETIMES_IDS.length - missed.length;
     await expect(marks).toContainText(
-      `${judged} of ${count} runs judged to the end, ${reached} of ${SOMETIMES_IDS.length} marks reached`,
+      `${judged} of ${count} runs judged to the end, ${reached} of ${SOMETIMES_IDS.length} coverage points reached`,
     );
     await expect(marks.locator('[data-reached]')).toHaveCount(reached);
     return { count, missed };

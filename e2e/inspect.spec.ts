@@ -91,7 +91,7 @@ test('dropped files add up, a zone dies with one click, and nothing private leav
   await seek(page, '6s');
   expect((await frameOf(page)).regions.filter(({ leader }) => leader === 0).map(({ id }) => id)).toEqual([6]);
   await expect(page.locator('[data-caption]')).toContainText(
-    /1 of \d+ Regions stands still, without a majority/,
+    /1 of \d+ Regions is unavailable, without a majority/,
   );
   const carried = async () => {
     const link = await copiedBy(page, copyLink(page));
@@ -118,7 +118,7 @@ test('the run of a cluster shows what stands still, with the dock closed and ope
   await expect(page).toHaveTitle(/Imported from PD/);
   await pause(page);
   await seek(page, '6s');
-  const count = page.getByRole('region', { name: 'Regions that stand still' }).locator('header b');
+  const count = page.getByRole('region', { name: 'Unavailable Regions' }).locator('header b');
   await expect(count).toHaveText('1');
   await expect(page.getByRole('button', { name: /^Store 3, down/ })).toBeVisible();
   expect((await axeOn(page).include('[data-view=story]').analyze()).violations).toEqual([]);

@@ -260,7 +260,7 @@ test('1 to 4 focus the stage, the tide, the chart and the dock', async ({ page }
   await open(page, '#/a-store-dies?t=3s');
   for (const [key, part] of [
     ['1', page.locator('.stage [data-ref^="region:"]:focus')],
-    ['2', thing(page, /^Second cluster/)],
+    ['2', thing(page, /^Downstream/)],
     ['3', page.locator('.stage').getByRole('slider')],
     ['4', page.getByRole('tab', { name: /^Checks/ })],
   ] as const) {

@@ -160,7 +160,7 @@ test('the page has the outcome of the headless run, and prints one lag', async (
   expect(outcome).toEqual((JSON.parse(printed) as Report).outcome);
 
   const lagMs = outcome.delivery[0]?.lagMs ?? 0;
-  await expect(button(page, `Second cluster: ${tenths(lagMs * 1_000)} behind`)).toBeVisible();
+  await expect(button(page, `Downstream: ${tenths(lagMs * 1_000)} behind`)).toBeVisible();
   const servers = await openTool(page, 'Servers');
   await expect(servers.getByText(age(lagMs), { exact: true }).first()).toBeVisible();
 });
@@ -168,7 +168,7 @@ test('the page has the outcome of the headless run, and prints one lag', async (
 test('before anything has run nothing holds, and the changefeed is starting', async ({ page }) => {
   await open(page, '#/first-light?t=0s&look=story');
   await expect(badge(page)).toHaveText('Nothing has run yet');
-  await expect(button(page, 'Second cluster: starting')).toBeVisible();
+  await expect(button(page, 'Downstream: starting')).toBeVisible();
   await seek(page, '15s');
   const { outcome, checks } = await frameOf(page);
   expect(outcome.safety.judged).toBeLessThan(checks.length);

@@ -16,7 +16,7 @@ async function openDial(page: Page) {
 
 test('who passes writes on is marked, and the links between zones say what they cost', async ({ page }) => {
   await openAt(page, 'fr-vs-leader', '4s');
-  await expect(thing(page, /^Region 1, store 2, (follower, )?relay$/)).toBeAttached();
+  await expect(thing(page, /^Region 1, store 2, (follower, )?agent$/)).toBeAttached();
   await expect(thing(page, /^Region 1, store 5, learner$/)).toBeAttached();
   const shared = await billOf(page);
   expect(shared).toBeGreaterThan(0);

@@ -19,7 +19,7 @@ test('a rule switched off on the page is caught by the check that guards it, and
   );
   const broken = violated.checks.filter((check) => check.violations > 0).map((check) => check.id);
   expect(broken).toContain('checkpoint-soundness');
-  await expect(page.getByRole('tab', { name: 'Checks: Promise broken' })).toBeVisible();
+  await expect(page.getByRole('tab', { name: 'Checks: Guarantee broken' })).toBeVisible();
   await page.getByRole('tab', { name: 'Checks' }).click();
   await expect(page.getByRole('tabpanel')).toContainText(/violated \d+ ×/);
 
@@ -30,5 +30,5 @@ test('a rule switched off on the page is caught by the check that guards it, and
   // Half a minute of the run is computed first.
   await expect.poll(async () => (await frameOf(other)).at, { timeout: 60_000 }).toBe(seen.at);
   expect(await frameOf(other)).toEqual(seen);
-  await expect(other.getByRole('tab', { name: 'Checks: Promise broken' })).toBeVisible();
+  await expect(other.getByRole('tab', { name: 'Checks: Guarantee broken' })).toBeVisible();
 });

@@ -25,7 +25,7 @@ freshTest('a first visit sees a store die, and what that cost', { tag: '@quick' 
   await pause(page);
   await seek(page, '3.01s');
   await expect(caption(page)).toHaveText(
-    'Three zones, one database. Follow one write down to the second cluster.',
+    'Three zones, one database. Follow one write down to the downstream cluster.',
   );
   await expect(page.getByText(/^put “ok…” at ts 2\s564 · \d+$/)).toBeVisible();
   await expect(page.locator('.stage-clock')).toHaveText([/^2\s\d{3} · \d+$/, /·/, /·/]);
@@ -62,7 +62,7 @@ test('each verb is answered with its steps and a measured sentence', { tag: '@qu
     [
       /^Kill capture B/,
       /its lease runs out \+[\d.]+ s/,
-      /^You killed capture B\. No write noticed, but the second cluster fell [\d.]+ s behind\.$/,
+      /^You killed capture B\. No write noticed, but the downstream cluster fell [\d.]+ s behind\.$/,
     ],
   ] as const) {
     await clickAndSeek(page, verb, '13.6s');

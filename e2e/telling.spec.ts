@@ -27,7 +27,7 @@ test('without a rule the page does not say that all is well', async ({ page }) =
   await page.getByRole('button', { name: 'Look around in the broken run' }).click({ timeout: 30_000 });
   await expect(page.locator('[data-view=story]')).toBeVisible();
   await seek(page, '8.5s');
-  await expect(page.locator(caption)).toContainText('A promise is broken.');
+  await expect(page.locator(caption)).toContainText('A guarantee is broken.');
   await expect(page.locator(caption)).not.toContainText('The sum has not changed');
 });
 
@@ -46,7 +46,7 @@ test('what a story is about is drawn large', async ({ page }) => {
 
 for (const [story, at, shown] of [
   ['mq-consumer', '2s', /Partition 0\d+ rows/],
-  ['fr-2-2-1', '1.5s', /Store 3relay.*2 paid copies/],
+  ['fr-2-2-1', '1.5s', /Store 3agent.*2 paid copies/],
 ] as const)
   test(`the story view of ${story} shows what its captions speak of`, async ({ page }) => {
     await openAt(page, story, at);

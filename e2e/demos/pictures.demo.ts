@@ -110,7 +110,7 @@ test.describe('other screens', () => {
   test('Now break it', async ({ page }) => {
     await open(page, '#/ack-before-disk');
     await page.keyboard.press('b');
-    await expect(page.getByText('Promise broken').first()).toBeVisible(SLOWLY);
+    await expect(page.getByText('Guarantee broken').first()).toBeVisible(SLOWLY);
     await keep(page, 'break');
   });
 

@@ -192,7 +192,7 @@ describe('transactions', () => {
     const both = ['append', 'bank'].map((kind) => ({ kind, id: kind, endAtUs: '0.6s' }));
     const words = ['run', 'sql-sink', '--until', '2s', '--set', `workload=${JSON.stringify(both)}`];
     expect((await cli(words, { real: true })).out).toMatch(
-      /changefeed cf-1 dropped \d+ changes.*\ndegraded: .* lost by choice/s,
+      /changefeed cf-1 dropped \d+ changes.*\ndegraded: .* data was lost \(see above\)/s,
     );
   });
 

@@ -10,7 +10,7 @@ import { table } from './table.ts';
 
 const REMEDIES: Readonly<Record<Remedy, string>> = {
   'start-over': 'must start over: no copy is left',
-  switch: 'must switch to the second cluster',
+  switch: 'must switch to the downstream cluster',
   'rebuild-pd': 'must rebuild PD',
   'remove-failed-stores': 'must remove the failed stores',
   'mend-link': 'must mend the link: writes need it',

@@ -3,6 +3,7 @@ import type { Wait } from '../model/cause.ts';
 import type { Delivery, Effect, Gap, Outcome } from '../model/outcome.ts';
 import { isStuck, lengthMs, PAIRS } from '../model/outcome.ts';
 import { readerClause, regionsOf } from '../model/tell-outcome.ts';
+import { isOfDisaster } from '../model/verdict.ts';
 import { counted, grouped, span } from '../model/words/amounts.ts';
 import type { WaitStatement } from '../model/words/causes.ts';
 import { english } from '../model/words/index.ts';
@@ -149,7 +150,7 @@ export function resultLine(outcome: Outcome): string {
       return `NOT ok: ${safety.violated.join(', ')} violated`;
     case 'degraded':
       return withSilence(
-        `degraded: no promise was broken, but ${troublesOf(outcome).join(', and ')}`,
+        `degraded: no guarantee was broken, but ${troublesOf(outcome).join(', and ')}`,
         ', and ',
       );
     case 'unjudged':
@@ -173,6 +174,7 @@ function troublesOf({ service, reads, delivery, damage, lost, atMs }: Outcome): 
     ? `${counted(waiting, 'write')} still ${waiting === 1 ? 'waits' : 'wait'}`
     : `there has been no service for ${span(longestMs)}`;
   const views = delivery.filter((each) => each.kind === 'view' && isStuck(each));
+  const harm = damage.some(isOfDisaster) ? 'lost in the disaster' : lost > 0 ? 'lost' : 'damaged';
   const troubles = [
     stalled && stall,
     failed > 0 && `${counted(failed, 'write')} failed`,
@@ -184,7 +186,7 @@ function troublesOf({ service, reads, delivery, damage, lost, atMs }: Outcome): 
     ...delivery.filter((each) => each.kind === 'changefeed' && isStuck(each)).map(stuckText),
     views.length > 0 && `${counted(views.length, 'view')} ${views.length === 1 ? 'does' : 'do'} not follow`,
     ...delivery.map(({ id, wrong }) => wrong > 0 && `the target of ${id} has ${counted(wrong, 'wrong key')}`),
-    damage.length > 0 && `data was ${lost > 0 ? 'lost' : 'damaged'} by choice (see above)`,
+    damage.length > 0 && `data was ${harm} (see above)`,
   ];
   return troubles.filter((trouble) => trouble !== false);
 }

@@ -21,14 +21,14 @@ describe('run', () => {
         'delivery  cf-1 following, 1.2 s behind, lacks nothing',
         'waiting   Writes to Regions 2 and 5 wait for a repair: the link from client-1 to store-2 is cut.',
         '            ← a request to Region 2 ← the link from client-1 to store-2 is cut (since 5.0 s)',
-        'degraded: no promise was broken, but 4 writes still wait',
+        'degraded: no guarantee was broken, but 4 writes still wait',
       ].join('\n'),
     ]);
   });
 
   test.each([
     [BARE, 0, 'ok: 28 checks held, every write was answered, cf-1 follows'],
-    [[...BARE, '--do', CUT], 1, 'degraded: no promise was broken, but 4 writes still wait'],
+    [[...BARE, '--do', CUT], 1, 'degraded: no guarantee was broken, but 4 writes still wait'],
     [['rawkv-case-1', '--until', '1s'], 1, 'not judged: the run did not come to rest before its end'],
   ])('--strict %j exits with %i', async (words, code, last) => {
     const strict = await real('run', ...words, '--strict');

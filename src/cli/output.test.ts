@@ -129,7 +129,7 @@ test('damage that the user chose is a warning in run and sweep, and no failure',
   const one = await run(['run', ...story]);
   expect(one.code).toBe(0);
   expect(one.out).toContain(`warning: damage from "${skip}": `);
-  expect(one.out).toMatch(/\ndegraded: .* data was lost by choice \(see above\)\n$/);
+  expect(one.out).toMatch(/\ndegraded: .* data was lost \(see above\)\n$/);
   const many = ['sweep', ...story, '--seeds', '1..1', '--jobs', '1'];
   const { code, out } = await run(many);
   expect(code).toBe(0);

@@ -64,3 +64,8 @@ export function someKeys(named: readonly string[], count: number): string {
   const shown = named.slice(0, 5);
   return (count > shown.length ? [...shown, '…'] : shown).join(', ');
 }
+
+/** Whether this damage is what a disaster has cost. */
+export function isOfDisaster([id]: CaveatStatement): boolean {
+  return id === 'damage.disaster' || id === 'damage.unrecovered';
+}

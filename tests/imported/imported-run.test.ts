@@ -75,7 +75,7 @@ test('stopped Regions are counted in the operator’s numbers, also in the past 
   act({ do: 'killAz', az: 'az-2' });
   engine.advance(4 * S);
   expect(counts().stopped).toEqual([{ id: 5, hasMajority: false }]);
-  expect(sentence()).toBe('Zone 2 is down: 7 of 84 Regions stand still, without a majority.');
+  expect(sentence()).toBe('Zone 2 is down: 7 of 84 Regions are unavailable, without a majority.');
   const led = SKETCH.regions.filter(({ leader = 0 }) => leader >= 14 && leader <= 16).length;
   expect(Math.max(...curves().stopped.map(({ value }) => value))).toBe(JOINED * led);
 
@@ -85,7 +85,7 @@ test('stopped Regions are counted in the operator’s numbers, also in the past 
   act({ do: 'restartAz', az: 'az-2' });
   engine.advance(5 * S);
   expect(curves().stopped.at(-1)).toEqual({ at: 5 * S, value: 0 });
-  expect(sentence()).toMatch(`Every Region works again. Up to ${JOINED * led} stood still`);
+  expect(sentence()).toMatch(`Every Region works again. Up to ${JOINED * led} were unavailable`);
   engine.seek(S / 4);
   expect(curves().stopped.map(({ value }) => value)).toEqual([0, 0]);
 });

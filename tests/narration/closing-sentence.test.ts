@@ -146,7 +146,7 @@ function recount(
     ],
     ['No write was lost\\.', () => expect(waited(a).filter(({ acked }) => !acked)).toEqual([])],
     [
-      `(?:The lag reached|[Tt]he second cluster fell) ${TIME}(?: behind)?\\.`,
+      `(?:The lag reached|[Tt]he downstream cluster fell) ${TIME}(?: behind)?\\.`,
       ([, lag]) => expectFigure(lag, worstLagIn(runs.a, from), 105_000),
     ],
     ['(\\w+) (?:was|were) redirected\\.', ([, count]) => expect(countOf(count)).toBe(retried.length)],

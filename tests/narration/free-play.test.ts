@@ -30,7 +30,7 @@ test.each(['kill process=store-1', 'pause process=capture-b', 'fault id=f fault=
 test('clicks that overlap are told together, and the continuation is none of them', () => {
   const clicks = ['3s continueRun', '3s kill process=capture-b', '4.6s splitRegion region=4'];
   expect(toldOf(engineAt(changed(FIRST, clicks), 9 * US_PER_S), FIRST).plain).toMatch(
-    /^You killed capture B and split Region 4 in two\. .*second cluster fell [34]\.\d s behind\.$/,
+    /^You killed capture B and split Region 4 in two\. .*downstream cluster fell [34]\.\d s behind\.$/,
   );
 });
 
@@ -112,8 +112,8 @@ test.each([
   ],
   [
     'slow-disk process=r-store-101',
-    'slowed the disk of store 101 of the second cluster',
-    'repaired the disk of store 101 of the second cluster',
+    'slowed the disk of store 101 of the downstream cluster',
+    'repaired the disk of store 101 of the downstream cluster',
   ],
 ])('the fault %s and its end have verbs of their own', (fault, begun, ended) => {
   const clicks = [`2s fault id=f fault=${fault}`, '2.5s heal id=f'];

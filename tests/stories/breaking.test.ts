@@ -90,7 +90,7 @@ describe('"Now break it"', () => {
       if (rule.given === undefined) expect(found.alsoBroken).toBeNull();
       expectTrue(found);
       for (const words of [english, chinese]) expect(words(found.damage.says)).toMatch(/\[\[\|[^\]]+\]\]/);
-      expect(english(found.damage.says)).not.toContain('a promise is broken');
+      expect(english(found.damage.says)).not.toContain('a guarantee is broken');
     },
     60_000,
   );

@@ -57,7 +57,7 @@ function expectKillToBeTold(engine: Engine, scenario: ScenarioDoc): void {
   const named = /Regions? ([\d, and]+) ha(?:s|ve) no leader/.exec(plain)?.[1]?.match(/\d+/g)?.map(Number);
   expect(named ?? leaderless).toEqual(leaderless);
   expect(plain.includes('It led no Region') ? led(victim.id) : 0).toBe(0);
-  expect(plain.includes('A promise is broken')).toBe(
+  expect(plain.includes('A guarantee is broken')).toBe(
     engine.marks().some((mark) => mark.kind === 'violation' && mark.at >= at),
   );
 }

@@ -26,7 +26,7 @@ const INFO = {
   id: 'downstream-equality',
   title: 'Downstream equality',
   words:
-    'Once writes have stopped and the checkpoint has passed them, the second cluster holds the same keys and values as upstream. Keys whose changes an operator skipped are reported as damage.',
+    'Once writes have stopped and the checkpoint has passed them, the downstream cluster holds the same keys and values as upstream. Keys whose changes an operator skipped are reported as damage.',
   source: 'rfcs: text/0083-rawkv-change-data-capture.md',
   noticeable: true,
   kinds: [...ChangefeedScopes.kinds, 'raw.proposed', 'run.drained', 'backup.began', 'backup.restored'],

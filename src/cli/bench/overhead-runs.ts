@@ -15,9 +15,9 @@ export type Build = (typeof BUILDS)[number];
 
 export const BUILD_WORDS: Readonly<Record<Build, string>> = {
   off: 'capture off',
-  hlc: 'generation A (HLC)',
-  'batch-tso': 'generation B (batch TSO)',
-  'lock-free': 'generation B, lock-free',
+  hlc: 'HLC',
+  'batch-tso': 'batched TSO',
+  'lock-free': 'batched TSO, lock-free',
 };
 
 /** What capture costs a store for each write. */

@@ -79,7 +79,7 @@ export async function benchOverhead(
 }
 
 const WHY =
-  'Why: a write of generation B takes two timestamps and a memory lock in the storage layer, one of generation A or of a lock-free store one\n' +
+  'Why: with batched TSO a write takes two timestamps and a memory lock in the storage layer, with an HLC or in a lock-free store one\n' +
   'timestamp; the observer copies each applied write. These are modelled microseconds (store.stampUs, guardUs, observeEntryUs), beside two disk\n' +
   'writes and a round trip. They count once writes queue for the worker that pays them: timestamps and locks then show before propose, the\n' +
   'observer after it. A store has one storage worker and one apply worker here, where TiKV has pools. Not modelled: that cores, caches and disks\n' +

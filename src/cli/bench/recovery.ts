@@ -96,7 +96,7 @@ export async function benchRecovery(json: boolean, io: Io): Promise<Result<numbe
   const cells = (spread: Spread | null, text: (value: number) => string) =>
     spread === null ? ['—', '—'] : [text(spread.median), text(spread.worst)];
   const lines = [
-    ['setup', 'way', 'RPO s', 'worst', 'RTO s', 'worst', 'lost', 'worst', 'torn', 'worst', 'equal'],
+    ['setup', 'method', 'RPO s', 'worst', 'RTO s', 'worst', 'lost', 'worst', 'torn', 'worst', 'equal'],
     ...rows.map((row) => [
       row.setup,
       row.way,

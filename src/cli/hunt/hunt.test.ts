@@ -37,7 +37,7 @@ test('nothing found exits with 0, and says what was tried', async () => {
   const { code, out } = await cli(words);
   expect(code).toBe(0);
   expect(out).toMatch(
-    /^Nothing found in 1 run .*1 judged to the end, \d+ of \d+ marks reached.*never reached: .*That proves nothing\. .* --from 8\.\n$/s,
+    /^Nothing found in 1 run .*1 judged to the end, \d+ of \d+ coverage points reached.*never reached: .*That proves nothing\. .* --from 8\.\n$/s,
   );
   expect(JSON.parse((await cli([...words, '--json'])).out)).toMatchObject({
     found: null,

@@ -214,7 +214,7 @@ function triedLines({ tried, stopped, next }: HuntReport): readonly string[] {
   const more =
     actions.length > ACTIONS_SHOWN ? `, and ${counted(actions.length - ACTIONS_SHOWN, 'other kind')}` : '';
   return [
-    `${stopped ? 'Stopped. ' : ''}Nothing found in ${counted(runs, 'run')} (${grouped(events)} events): ${judged} judged to the end, ${reached} of ${SOMETIMES_IDS.length} marks reached.`,
+    `${stopped ? 'Stopped. ' : ''}Nothing found in ${counted(runs, 'run')} (${grouped(events)} events): ${judged} judged to the end, ${reached} of ${SOMETIMES_IDS.length} coverage points reached.`,
 
     ...(actions.length > 0 ? [`    commands: ${list(actions.slice(0, ACTIONS_SHOWN))}${more}`] : []),
     ...(never.length > 0 ? [`    never reached: ${never.join(', ')}`] : []),

@@ -42,7 +42,7 @@ describe('two clusters copy to each other', () => {
   // After each, an incremental scan meets what the other direction wrote meanwhile.
   test.each([
     ['tiflow#10925: all upstream captures are killed', restarts('capture-a', 'capture-b')],
-    ['the capture of the second cluster is killed', restarts('r-capture-a')],
+    ['the capture of the downstream cluster is killed', restarts('r-capture-a')],
     [
       'the reversed changefeed is paused',
       ['2s pauseChangefeed changefeed=cf-1-back', '4s resumeChangefeed changefeed=cf-1-back'],
@@ -88,7 +88,7 @@ describe('two clusters copy to each other', () => {
   test.each([
     [[{ id: 'cf-1' }], 'workload[1].cluster: expected upstream, or a changefeed with bdrMode'],
     [[{ ...CHANGEFEED, endKey: 'm' }], 'changefeeds[0].endKey: expected none with bdrMode'],
-    [[CHANGEFEED, { id: 'cf-2' }], 'changefeeds[1].sink: expected the second cluster for the one'],
+    [[CHANGEFEED, { id: 'cf-2' }], 'changefeeds[1].sink: expected the downstream cluster for the one'],
   ])('a document with the changefeeds %j is refused', (changefeeds, line) => {
     expect(() => bdr({ cluster: { changefeeds } })).toThrow(line);
   });

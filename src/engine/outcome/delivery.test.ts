@@ -19,7 +19,7 @@ test('a changefeed without captures is behind, and has the lag of the report', (
     wrong: 0,
   });
   expect(sentencesOf(report.outcome)).toBe(
-    'Every write was answered, but the second cluster is 13.2 s behind and lacks changes of 89 keys.',
+    'Every write was answered, but the downstream cluster is 13.2 s behind and lacks changes of 89 keys.',
   );
   expect(report.notJudged).toMatchObject([{ why: 'check', check: 'downstream-equality' }]);
 });

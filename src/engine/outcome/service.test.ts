@@ -20,7 +20,7 @@ test('a calm run is ok, and only checks that judged are counted', () => {
     report.checks.filter(({ evaluations }) => evaluations > 0).length,
   );
   expect(sentencesOf(report.outcome)).toBe(
-    'All 347 writes were answered, the slowest in 4.3 ms. The second cluster is 1.2 s behind.',
+    'All 347 writes were answered, the slowest in 4.3 ms. The downstream cluster is 1.2 s behind.',
   );
 });
 

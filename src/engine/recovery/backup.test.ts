@@ -67,7 +67,7 @@ test('half a backup, a folder in use and a wrong range are refused', () => {
   expect(run.type('restore storage=s3://b/part', 0.1)).toContain('does not cover');
   expect(run.writesDownstream).toBe(0);
   run.type('createChangefeed changefeed=cf-1', 0);
-  expect(run.type('restore storage=s3://b/busy')).toContain('cf-1 fills the second cluster');
+  expect(run.type('restore storage=s3://b/busy')).toContain('cf-1 fills the downstream cluster');
 });
 
 test('a backup keeps its rate limit, and holds garbage collection for its gcttl', () => {

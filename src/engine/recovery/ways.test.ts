@@ -178,7 +178,7 @@ test('a switchover outlives its captures, and then the first cluster follows the
   const run = new Played(variantOf('dr-switchover', trouble, ['workload[0].endAtUs=9s', 'untilUs=20s']), 3);
   run.until('recovery.served');
   expect(run.type('switchover')).toContain('once a switchover has begun');
-  expect(run.type('put key=a value=1')).toContain('the first cluster is the standby');
+  expect(run.type('put key=a value=1')).toContain('the upstream cluster is the standby');
   expect(run.type('createChangefeed changefeed=cf-2')).toContain('BDR mode');
   // The changefeed of its document must not come back with a capture.
   for (const line of ['kill process=capture-a', 'restart process=capture-a']) run.type(line, 0.1);

@@ -62,7 +62,7 @@ export const DISASTER_ACTIONS = {
   }),
   switchover: action({
     words:
-      'Move the application to the second cluster as planned: stop writes, wait for the checkpoint, reverse the changefeed.',
+      'Move the application to the downstream cluster as planned: stop writes, wait for the checkpoint, reverse the changefeed.',
     params: {},
     says: () => ['do.switchover'],
     example: 'switchover',
@@ -89,7 +89,7 @@ export const DISASTER_ACTIONS = {
     source: 'migration: br/pkg/task/backup_raw.go',
   }),
   restore: action({
-    words: 'Write a backup of raw keys into the second cluster.',
+    words: 'Write a backup of raw keys into the downstream cluster.',
     params: BR,
     says: ({ storage }) => ['do.restore', storage],
     example: 'restore storage=s3://backup/monday',
@@ -108,7 +108,7 @@ export type DisasterActionSentences = {
 
 export const disasterActionWords: WordsFor<DisasterActionSentences> = {
   'do.disaster': 'lose the upstream cluster for good',
-  'do.switchover': 'switch over to the second cluster',
+  'do.switchover': 'switch over to the downstream cluster',
   'do.redo-meta': (storage) => `read how far the redo log in ${storage} reaches`,
   'do.backup': (storage) => `back raw keys up into ${storage}`,
   'do.restore': (storage) => `restore the backup in ${storage}`,

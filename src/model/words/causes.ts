@@ -151,7 +151,7 @@ export const rootWords: WordsFor<CauseSentences> = {
   'cause.lock-abandoned': (key) => `an abandoned transaction has locked “${key}”`,
   'cause.lock-held': (key, process) => `a running transaction of ${process} has locked “${key}”`,
   'cause.read-fails': (failure) => `its reads fail (${failure})`,
-  'cause.switchover': 'the application is switching to the second cluster',
+  'cause.switchover': 'the application is switching to the downstream cluster',
   'cause.old-session': (process) => `the previous session of ${process} has not expired`,
   'cause.joining': (process) => `${process} has no session in etcd yet`,
   'cause.drained': (process) => `${process} is drained and cannot become the owner`,

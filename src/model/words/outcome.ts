@@ -104,7 +104,7 @@ export const outcomeWords: WordsFor<OutcomeSentences> = {
   'delivery.source-removed': (changefeed) => `changefeed ${changefeed} was removed`,
   'delivery.source-unreadable': (changefeed) =>
     `changefeed ${changefeed} was updated to a sink that the views cannot read`,
-  'name.second-cluster': 'the second cluster',
+  'name.second-cluster': 'the downstream cluster',
   'name.changefeed': (id) => `changefeed ${id}`,
   'effect.readGap': (reader, ms, otherMs) =>
     ms === 0

@@ -253,16 +253,17 @@ export const refusalWords: WordsFor<RefusalSentences & ExpectationSentences> = {
   'no.tables': 'this is for tables, and no workload writes any: raw keys have “backup” and “restore”',
   'no.upstream-left': 'the upstream cluster is lost, and this needs it alive',
   'no.switchover-feed':
-    'a switchover needs exactly one changefeed, which runs without an end and carries all keys to the second cluster',
+    'a switchover needs exactly one changefeed, which runs without an end and carries all keys to the downstream cluster',
   'no.switchover-tables':
-    'a switchover is not modelled with cluster.tables: the second cluster runs no schema changes of its own',
-  'no.switchover-raw': 'only the bank can move to the second cluster, and another workload writes raw keys',
-  'no.switchover-readers': 'readers cannot move to the second cluster',
+    'a switchover is not modelled with cluster.tables: the downstream cluster runs no schema changes of its own',
+  'no.switchover-raw':
+    'only the bank can move to the downstream cluster, and another workload writes raw keys',
+  'no.switchover-readers': 'readers cannot move to the downstream cluster',
   'no.reader': (reader, all) =>
     all === '' ? 'this scenario has no reads workload' : `there is no reader ${reader}; there are ${all}`,
   'no.read-policy': 'nothing would change: give replicaRead, stalenessUs or bounded',
   'no.record-key': (key) => `a reader reads records such as t1_r3, and ${JSON.stringify(key)} is a raw key`,
-  'no.after-switchover': 'not possible once a switchover has begun: the first cluster is the standby',
+  'no.after-switchover': 'not possible once a switchover has begun: the upstream cluster is the standby',
   'no.both-directions':
     'after a switchover only the reversed changefeed runs: outside BDR mode two directions would copy each change back and forth',
   'no.in-bdr-mode':
@@ -271,7 +272,7 @@ export const refusalWords: WordsFor<RefusalSentences & ExpectationSentences> = {
   'no.tool-again': (tool) => `${tool} has been superseded: give its command again`,
   'no.raw-range': (key) => `expected a raw key, got the record ${key} of a table`,
   'no.restore-under-feed': (changefeed) =>
-    `${changefeed} fills the second cluster: a restore would put older values over its newer ones`,
+    `${changefeed} fills the downstream cluster: a restore would put older values over its newer ones`,
   'no.backup': 'no backup has finished',
   'no.future-start': 'the start-ts must be smaller than current TSO',
   'no.future-checkpoint':

@@ -64,7 +64,7 @@ const storage: Flag = (value) => {
 };
 
 const secondCluster: Flag = (value) =>
-  writesToTikv(value) ? ok({}) : fail('expected tidb://, the second cluster');
+  writesToTikv(value) ? ok({}) : fail('expected tidb://, the downstream cluster');
 
 /** Keys are hex unless --format says otherwise. */
 const key =

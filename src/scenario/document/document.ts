@@ -169,7 +169,7 @@ export interface StoreSpec {
   readonly az: string;
   /** Its other labels, such as `{"host": "h1"}` or `{"engine": "tiflash"}`. */
   readonly labels?: Labels;
-  /** Whether it holds a learner of every Region and no voter, as a store of columnar replicas (TiFlash) does. */
+  /** Whether it holds a learner of every Region and no voter, as a TiFlash store does. */
   readonly learners?: boolean;
   /** Replaces `config.cdc.rawResolvedTs` for this store. */
   readonly rawResolvedTs?: RawResolvedTs;

@@ -6,7 +6,7 @@ import { writesRawKeys } from '../workloads/traits.ts';
 import type { ScenarioDoc } from './document.ts';
 
 /**
- * Which of RawKV's two delays a document pays (docs/protocols/timestamps.md#who-pays-for-raw-keys). Commands have no say: one that is
+ * Which of RawKV's two delays a document pays (docs/protocols/timestamps.md#extra-lag-of-rawkv). Commands have no say: one that is
  * added to a run must not change its past.
  */
 export function rawDelaysOf(scenario: ScenarioDoc): RawDelays {

@@ -211,11 +211,11 @@ function validateSinkOptions(
   if (changefeed.redo !== undefined && sink.kind !== recoverable && sink.kind !== 'tikv')
     return expected(
       [...path, 'sink'],
-      `${DEFAULT_SINK}, whose tables the redo log is for, or mysql:// in a run without a second cluster`,
+      `${DEFAULT_SINK}, whose tables the redo log is for, or mysql:// in a run without a downstream cluster`,
       changefeed.sink,
     );
   if (changefeed.syncpointIntervalUs !== undefined && sink.kind !== 'tikv')
-    return `${pathText([...path, 'sink'])}: CDC:ErrSinkURIInvalid: syncpoints need tidb://, the second cluster`;
+    return `${pathText([...path, 'sink'])}: CDC:ErrSinkURIInvalid: syncpoints need tidb://, the downstream cluster`;
   if (
     changefeed.syncpointIntervalUs === undefined &&
     (changefeed.syncpointAlign ?? changefeed.syncpointRetentionUs) !== undefined

@@ -50,7 +50,7 @@ function validateBdr({ cluster: { changefeeds }, workload }: ScenarioDoc): strin
     if (writesToTikv(sink) !== (i === at))
       return expected(
         ['cluster', 'changefeeds', i, 'sink'],
-        'the second cluster for the one changefeed with bdrMode, and for no other',
+        'the downstream cluster for the one changefeed with bdrMode, and for no other',
         sink,
       );
   }

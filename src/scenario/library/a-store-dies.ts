@@ -12,7 +12,7 @@ export const aStoreDies = story({
   title: 'A store dies',
   shows:
     'A database in three zones loses one of its stores. See which Regions need new leaders, which writes have to wait, ' +
-    'and how far the second cluster falls behind.',
+    'and how far the downstream cluster falls behind.',
   seed: 4,
   cluster: {
     ...firstLight.cluster,

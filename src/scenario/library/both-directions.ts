@@ -50,7 +50,7 @@ export const bothDirections = story({
     {
       id: 'dies',
       on: { at: at(2.5) },
-      caption: 'The capture of the first cluster dies. The other direction continues.',
+      caption: 'The capture of the upstream cluster dies. The other direction continues.',
     },
     {
       id: 'back',

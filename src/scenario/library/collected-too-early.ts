@@ -7,7 +7,7 @@ export const collectedTooEarly = story({
   title: 'Garbage collection must wait for a paused changefeed',
   shows:
     'Garbage collection removes overwritten versions and delete markers after two seconds, and a changefeed is paused for longer. The owner keeps PD’s GC ' +
-    'safe point below the checkpoint (R-GC-SAFEPOINT), so the scan finds every delete on resuming. Without the rule the markers are gone, and the second ' +
+    'safe point below the checkpoint (R-GC-SAFEPOINT), so the scan finds every delete on resuming. Without the rule the markers are gone, and the downstream ' +
     'cluster keeps deleted keys for ever. With config.ticdc.gcTtlUs set to 2s, the protection expires first, and the changefeed fails with ' +
     'ErrGCTTLExceeded.',
   seed: 21,

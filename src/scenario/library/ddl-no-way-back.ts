@@ -35,7 +35,7 @@ export const noWayBack = story({
       id: 'start',
       on: { at: 0 },
       caption:
-        'The accounts and a journal are replicated to a second cluster, with syncpoints and a redo log.',
+        'The accounts and a journal are replicated to a downstream cluster, with syncpoints and a redo log.',
     },
     {
       id: 'pulled',

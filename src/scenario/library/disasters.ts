@@ -67,7 +67,8 @@ function disasterStory(
 const START = {
   id: 'start',
   on: { at: 0 },
-  caption: 'Money moves between ten accounts. Two captures replicate five accounts each to a second cluster.',
+  caption:
+    'Money moves between ten accounts. Two captures replicate five accounts each to a downstream cluster.',
 } as const;
 
 const POINT = {
@@ -182,7 +183,7 @@ export const DISASTER_STORIES: readonly Story[] = [
       id: 'dr-redo',
       title: 'Redo log: roll forward after a disaster',
       shows:
-        'Upstream is lost, but its redo log survives in a remote object store, with changes that had not reached the second cluster. A tool applies them in ' +
+        'Upstream is lost, but its redo log survives in a remote object store, with changes that had not reached the downstream cluster. A tool applies them in ' +
         'commit order. Only what happened since the log’s last flush is lost, here half a second.',
       commands: [CUT, DISASTER, MENDED, { at: 8 * US_PER_S, do: 'recover', way: 'redo' }],
       beats: [
@@ -220,7 +221,7 @@ export const DISASTER_STORIES: readonly Story[] = [
       id: 'dr-store-outage',
       title: 'The redo log’s object store fails',
       shows:
-        'Each change is written to a redo log in an object store before it goes to the second cluster. While that store is down, nothing is replicated, ' +
+        'Each change is written to a redo log in an object store before it goes to the downstream cluster. While that store is down, nothing is replicated, ' +
         'although both clusters and the captures are healthy. When it is back, replication catches up and nothing is missing.',
       commands: [
         { at: 3 * US_PER_S, do: 'kill', process: REDO_STORE },
@@ -282,7 +283,7 @@ export const DISASTER_STORIES: readonly Story[] = [
       id: 'dr-flashback',
       title: 'Flashback to the last syncpoint',
       shows:
-        'Upstream is lost. The second cluster still has the MVCC versions of the last syncpoint, and FLASHBACK CLUSTER makes them the newest again. It reaches ' +
+        'Upstream is lost. The downstream cluster still has the MVCC versions of the last syncpoint, and FLASHBACK CLUSTER makes them the newest again. It reaches ' +
         'the same state as an undo, without moving any row out of the stores.',
       commands: [CUT, DISASTER, MENDED, { at: 8 * US_PER_S, do: 'recover', way: 'flashback' }],
       beats: [
@@ -316,7 +317,7 @@ export const DISASTER_STORIES: readonly Story[] = [
       id: 'dr-gc-too-short',
       title: 'Garbage collection has passed the syncpoint',
       shows:
-        'The second cluster keeps old versions for two seconds, which is also the syncpoint interval. By default both are ten minutes. While the operators ' +
+        'The downstream cluster keeps old versions for two seconds, which is also the syncpoint interval. By default both are ten minutes. While the operators ' +
         'decide what to do, the last syncpoint’s versions are collected, and neither flashback nor undo can return to it.',
       config: { ...WATCHABLE_CONFIG, pd: { ...WATCHABLE_CONFIG.pd, gcRunIntervalUs: 500 * US_PER_MS } },
       commands: [CUT, DISASTER, MENDED, { at: 8 * US_PER_S, do: 'recover', way: 'flashback' }],
@@ -366,7 +367,7 @@ export const DISASTER_STORIES: readonly Story[] = [
           id: 'serves',
           on: { kind: 'recovery.served', nth: 1 },
           caption:
-            'Money moves again, now in the second cluster. The first one replicates it, and no transaction was lost.',
+            'Money moves again, now in the downstream cluster. The upstream one replicates it, and no transaction was lost.',
         },
       ],
     },
@@ -376,7 +377,7 @@ export const DISASTER_STORIES: readonly Story[] = [
     id: 'br-restore-then-follow',
     title: 'Restore a backup, then start a changefeed',
     shows:
-      'A second cluster is set up while clients write raw keys to the first. A raw backup is not a snapshot: it has every change up to its backup ts, and ' +
+      'A downstream cluster is set up while clients write raw keys upstream. A raw backup is not a snapshot: it has every change up to its backup ts, and ' +
       'some later ones. A changefeed from that timestamp makes the copy equal.',
     seed: 12,
     untilUs: 10 * US_PER_S,
@@ -404,7 +405,7 @@ export const DISASTER_STORIES: readonly Story[] = [
       {
         id: 'start',
         on: { at: 0 },
-        caption: 'Clients put and delete raw keys. The second cluster is empty, and no changefeed runs.',
+        caption: 'Clients put and delete raw keys. The downstream cluster is empty, and no changefeed runs.',
       },
       {
         id: 'saved',
@@ -416,7 +417,7 @@ export const DISASTER_STORIES: readonly Story[] = [
         id: 'restored',
         on: { kind: 'backup.restored', nth: 1 },
         caption:
-          'The backup is restored. The second cluster lacks newer values, and has keys that were deleted since.',
+          'The backup is restored. The downstream cluster lacks newer values, and has keys that were deleted since.',
       },
       {
         id: 'follows',

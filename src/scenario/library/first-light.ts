@@ -7,7 +7,7 @@ export const firstLight = story({
   id: 'first-light',
   title: 'First light: a tour of the whole system',
   shows:
-    'Three zones replicate six Regions while two captures copy every change to a second cluster. The script transfers a leader, splits and merges Regions, ' +
+    'Three zones replicate six Regions while two captures copy every change to a downstream cluster. The script transfers a leader, splits and merges Regions, ' +
     'and kills a capture and a store. The latency chart shows what each step costs.',
   seed: 7,
   cluster: {
@@ -69,7 +69,7 @@ export const firstLight = story({
       id: 'captured',
       on: { kind: 'changefeed.checkpoint', nth: 12 },
       caption:
-        'The tide shows each Region’s resolved ts: no older write can still arrive. The second cluster has everything up to the checkpoint. The gap from there ' +
+        'The tide shows each Region’s resolved ts: no older write can still arrive. The downstream cluster has everything up to the checkpoint. The gap from there ' +
         'to now is what a disaster would lose.',
     },
     {

@@ -34,8 +34,8 @@ export const FOLLOWER_REPLICATION_STORIES: readonly Story[] = [
     id: 'fr-three-az-learners',
     title: 'Follower replication: one copy per zone',
     shows:
-      'Every zone holds a voter and a columnar replica, which is a learner. Normally the leader sends each write to four replicas in other zones, and the ' +
-      'provider bills every byte. Here it sends one copy to each zone, and the voter there relays it. That halves the cross-zone traffic, and delays the ' +
+      'Every zone holds a voter and a TiFlash learner. Normally the leader sends each write to four replicas in other zones, and the ' +
+      'provider bills every byte. Here it sends one copy to each zone, and the voter there, the agent, relays it. That halves the cross-zone traffic, and delays the ' +
       'learners by a fraction of a millisecond.',
     config: BROADCAST,
     cluster: THREE_AND_LEARNERS,
@@ -45,18 +45,18 @@ export const FOLLOWER_REPLICATION_STORIES: readonly Story[] = [
       {
         id: 'start',
         on: { at: 0 },
-        caption: 'Stores 1, 2 and 3 hold voters. Stores 4, 5 and 6 hold learners, like columnar replicas.',
+        caption: 'Stores 1, 2 and 3 hold voters. Stores 4, 5 and 6 hold TiFlash learners.',
       },
       {
         id: 'relayed',
         on: { at: at(1.5) },
         caption:
-          'The leader sends each write once to each other zone. The voter there relays it to the learner, and each replica acknowledges directly to the leader.',
+          'The leader sends each write once to each other zone. The voter there, the agent, relays it to the learner, and each replica acknowledges directly to the leader.',
       },
       {
         id: 'agent',
         on: { at: at(3) },
-        caption: 'A learner never relays. Try what happens when the voter in its zone dies.',
+        caption: 'A learner is never an agent. Try what happens when the voter in its zone dies.',
         tryNext: 'kill process=store-2',
       },
     ],
@@ -82,13 +82,13 @@ export const FOLLOWER_REPLICATION_STORIES: readonly Story[] = [
       {
         id: 'moved',
         on: { kind: 'raft.transfer-started', nth: 1 },
-        caption: 'The leadership moves to zone 3. Now both other zones have a relay.',
+        caption: 'The leadership moves to zone 3. Now both other zones have an agent.',
       },
     ],
   }),
   drill({
     id: 'fr-agent-crash',
-    title: 'The relay replica crashes',
+    title: 'The agent crashes',
     shows:
       'Store 3 relays its zone’s writes to store 4, and crashes. The entries that it had not forwarded are lost, while the leader believes them in flight. ' +
       'Store 4 rejects the next append, so the leader fills the gap within two round trips and serves store 4 directly. No acknowledged write is lost.',
@@ -120,7 +120,7 @@ export const FOLLOWER_REPLICATION_STORIES: readonly Story[] = [
   }),
   drill({
     id: 'fr-agent-partition',
-    title: 'The relay replica is cut off',
+    title: 'The agent is cut off',
     shows:
       'The link between the leader and store 3 silently drops everything. The leader keeps sending store 3 the writes for store 4, which is healthy but gets ' +
       'none. Each heartbeat finds store 4 behind and catches it up, until the leader gives up on store 3. That is the proposed design; with ' +
@@ -153,7 +153,7 @@ export const FOLLOWER_REPLICATION_STORIES: readonly Story[] = [
   }),
   drill({
     id: 'fr-async-fetch',
-    title: 'A relay reads its log from disk',
+    title: 'An agent reads its log from disk',
     shows:
       'Store 5 was down for two seconds and lacks hundreds of entries. The leader asks store 2, in the same zone, to send them. Store 2 has them only on ' +
       'disk, so it must read them first. TiKV drops such reads on a replica that does not lead. With config.replication.logReads=dropped nothing arrives, and ' +
@@ -191,7 +191,7 @@ export const FOLLOWER_REPLICATION_STORIES: readonly Story[] = [
     id: 'fr-zone-change',
     title: 'A replica moves, and a store is mislabelled',
     shows:
-      'A replica moves from zone 2 to zone 3, and the relays adapt. Then an operator mislabels store 6 as being in the leader’s zone. Once the stores have ' +
+      'A replica moves from zone 2 to zone 3, and the agents adapt. Then an operator mislabels store 6 as being in the leader’s zone. Once the stores have ' +
       'refreshed their labels from PD, the leader sends store 6 every write directly. Labels decide who relays, but the bill depends on where a machine ' +
       'really is.',
     config: BROADCAST,
@@ -212,7 +212,7 @@ export const FOLLOWER_REPLICATION_STORIES: readonly Story[] = [
         id: 'moved',
         on: { kind: 'pd.operator-finished', nth: 1 },
         caption:
-          'PD has moved a replica. A remote zone with two replicas uses a relay, and the leader serves a single one directly.',
+          'PD has moved a replica. A remote zone with two replicas uses an agent, and the leader serves a single one directly.',
       },
       {
         id: 'labelled',
@@ -244,7 +244,7 @@ export const FOLLOWER_REPLICATION_STORIES: readonly Story[] = [
         id: 'links',
         on: { at: at(2) },
         caption:
-          'The leader sends each write to each other zone once, and a follower there relays it. Without relays, it sends it twice.',
+          'The leader sends each write to each other zone once, and a follower there relays it. Without agents, it sends it twice.',
       },
       {
         id: 'end',
@@ -255,7 +255,7 @@ export const FOLLOWER_REPLICATION_STORIES: readonly Story[] = [
   }),
   drill({
     id: 'fr-own-ack',
-    title: 'A relay must not acknowledge for others',
+    title: 'An agent must not acknowledge for others',
     shows:
       'Store 3 relays writes to store 4, but their link is cut, and the other followers are unreachable too. A replica may acknowledge only for itself ' +
       '(R-RELAY-OWN-ACK). If store 3 also acknowledged for store 4, the leader would count a majority that does not exist, and the next leader would lack an ' +
@@ -353,7 +353,7 @@ export const FOLLOWER_REPLICATION_STORIES: readonly Story[] = [
     title: 'Follower replication under random faults',
     shows:
       'Five voters and a learner in three zones, with logs so short that a replica that was down needs a snapshot from its neighbour. Sweep it with ' +
-      '--nemesis: relays die, are cut off and get wrong labels, and in the end all replicas must hold the same log and data.',
+      '--nemesis: agents die, are cut off and get wrong labels, and in the end all replicas must hold the same log and data.',
     config: {
       ...BROADCAST,
       raft: { ...BROADCAST.raft, logGcCountLimit: 60 },

@@ -7,7 +7,7 @@ export const fullHands = story({
   id: 'full-hands',
   title: 'A capture dies with unsent rows',
   shows:
-    'The link from capture B to the second cluster is slow, so changes pile up in its sink. The span’s resolved ts advances, but the checkpoint waits for ' +
+    'The link from capture B to the downstream cluster is slow, so changes pile up in its sink. The span’s resolved ts advances, but the checkpoint waits for ' +
     'what is flushed (R-CKPT-AFTER-FLUSH). Then B dies. Capture A must resume from the checkpoint (R-REDISPATCH-FROM-CKPT), because only B had the rows ' +
     'between there and the resolved ts.',
   seed: 11,
@@ -36,7 +36,7 @@ export const fullHands = story({
       id: 'slow',
       on: { kind: 'fault.began', nth: 1 },
       caption:
-        'The link from capture B to the second cluster gets two seconds slower. B keeps receiving rows, but the checkpoint waits until they are acknowledged.',
+        'The link from capture B to the downstream cluster gets two seconds slower. B keeps receiving rows, but the checkpoint waits until they are acknowledged.',
     },
     {
       id: 'dead',

@@ -32,7 +32,7 @@ export const lostLease = story({
       id: 'cut',
       on: { at: 3 * US_PER_S },
       caption:
-        'Capture B loses its link to etcd. It still reads from the stores and writes to the second cluster.',
+        'Capture B loses its link to etcd. It still reads from the stores and writes to the downstream cluster.',
     },
     {
       id: 'lost',

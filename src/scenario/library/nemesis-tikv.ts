@@ -13,7 +13,7 @@ export const nemesisTikv = story({
   title: 'Random faults in TiKV and change capture',
   shows:
     'Raw operations and transactions on four stores. Sweep it with --nemesis: each seed splits, merges, moves, kills, cuts and stalls at ' +
-    'random, and then heals. In the end both clusters must be equal, with no money lost. The second cluster rejects a capture that lost its lease ' +
+    'random, and then heals. In the end both clusters must be equal, with no money lost. The downstream cluster rejects a capture that lost its lease ' +
     '(R-FENCE). TiKV-CDC has no such rule, and would fail on some seeds.',
   cluster: {
     azs: FOUR_ZONES,
@@ -73,7 +73,7 @@ export const nemesisTikv = story({
     {
       id: 'finished',
       on: { kind: 'workload.finished', nth: 1 },
-      caption: 'The load has ended. Whatever was broken, every change must now reach the second cluster.',
+      caption: 'The load has ended. Whatever was broken, every change must now reach the downstream cluster.',
     },
   ],
   untilUs: 60 * US_PER_S,

@@ -8,7 +8,7 @@ export const oneBatchTwice = story({
   title: 'A batch writes the same key twice',
   shows:
     'All pairs of a batch share one timestamp. If a batch names a key twice, the store keeps the later value. The capture receives both, so its sorter must ' +
-    'keep equal timestamps in arrival order (R-STABLE-TIE). An unstable heap swaps them, and the second cluster keeps the wrong value.',
+    'keep equal timestamps in arrival order (R-STABLE-TIE). An unstable heap swaps them, and the downstream cluster keeps the wrong value.',
   cluster: CAPTURED,
   config: BARE_CONFIG,
   workload: [traffic({ thinkUs: 200 * US_PER_MS, endAtUs: 4 * US_PER_S })],

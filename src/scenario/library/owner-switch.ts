@@ -45,7 +45,7 @@ export const ownerSwitch = story({
     {
       id: 'slow',
       on: { at: 4 * US_PER_S },
-      caption: 'The link from capture C to the second cluster gets two seconds slower.',
+      caption: 'The link from capture C to the downstream cluster gets two seconds slower.',
     },
     {
       id: 'move',

@@ -5,7 +5,7 @@ export const rawkvCase1 = matrixCase({
   id: 'rawkv-case-1',
   title: 'RawKV case 1: the pipeline',
   shows:
-    'One store, one capture, and a second cluster of one store. Every key is put twice, and in the end the second cluster must hold the second value of each.',
+    'One store, one capture, and a downstream cluster of one store. Every key is put twice, and in the end the downstream cluster must hold the second value of each.',
   cluster: SINGLE_STORE,
   beats: [
     {

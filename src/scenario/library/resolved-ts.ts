@@ -49,7 +49,7 @@ export const resolvedTs = story({
       id: 'feed',
       on: { at: 3_900 * US_PER_MS },
       caption:
-        'The changefeed sends the rows that are final to the second cluster. When they have arrived, the checkpoint follows.',
+        'The changefeed sends the rows that are final to the downstream cluster. When they have arrived, the checkpoint follows.',
     },
     {
       id: 'held',
@@ -61,7 +61,7 @@ export const resolvedTs = story({
       id: 'waiting',
       on: { at: 7 * US_PER_S },
       caption:
-        'Rows of the other Regions wait in the sorter: sending them would give the second cluster a state that never existed. The lag grows: Region 2 is ' +
+        'Rows of the other Regions wait in the sorter: sending them would give the downstream cluster a state that never existed. The lag grows: Region 2 is ' +
         'holding the changefeed back.',
       tryNext: 'heal id=slow-apply',
     },

@@ -8,8 +8,8 @@ export const ycsbA = story({
   id: 'ycsb-a',
   title: 'YCSB A: half reads, half updates',
   shows:
-    'Sixteen threads read and update 500 records of 1 KB with a Zipfian skew, while a capture copies every update to the second cluster. The report gives ' +
-    'throughput, read and write latency, the time before a write is proposed, and the replication lag.',
+    'Sixteen threads read and update 500 records of 1 KB with a Zipfian skew, while a capture copies every update to the downstream cluster. The table under the chart gives ' +
+    'throughput, p99 latency and CDC latency, beside a run without CDC.',
   cluster: { ...THREE_STORES, splitKeys: ['user3', 'user5', 'user7'], changefeeds: [MATRIX_CHANGEFEED] },
   config: MATRIX_CONFIG,
   workload: [
@@ -39,7 +39,8 @@ export const ycsbA = story({
     {
       id: 'drained',
       on: { kind: 'run.drained', nth: 1 },
-      caption: 'Both clusters hold the same records. The report has the figures.',
+      caption:
+        'Both clusters hold the same records. The table under the chart compares this run with one without CDC.',
     },
   ],
   untilUs: 15 * US_PER_S,

@@ -9,7 +9,7 @@ export const zombieWriter = story({
   shows:
     'Capture A freezes for longer than its lease, with sorted rows in memory. Its span moves to capture B, which writes newer values. Then A resumes and ' +
     'writes its old rows before it learns that its lease has expired. TiKV-CDC has no protection against this, and TiCDC’s owner waits longer before it ' +
-    'reassigns a span. Here the second cluster rejects an outdated fencing token. Switch R-FENCE off to see the damage, or set config.ticdc.fence to ' +
+    'reassigns a span. Here the downstream cluster rejects an outdated fencing token. Switch R-FENCE off to see the damage, or set config.ticdc.fence to ' +
     'leaseWait for the other remedy.',
   seed: 14,
   cluster: { ...CAPTURED, captures: [{ az: 'az-1' }, { az: 'az-2' }] },
@@ -42,7 +42,7 @@ export const zombieWriter = story({
       id: 'awake',
       on: { at: 8_500 * US_PER_MS },
       caption:
-        'Capture A resumes and sends its stale rows. Only the fencing token keeps them out of the second cluster.',
+        'Capture A resumes and sends its stale rows. Only the fencing token keeps them out of the downstream cluster.',
     },
   ],
   untilUs: 14 * US_PER_S,

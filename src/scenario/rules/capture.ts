@@ -11,7 +11,7 @@ const PROGRESS = 'resolved-ts-progress';
 export const CAPTURE_RULES: readonly RuleSpec[] = [
   extraRule(
     'R-FENCE',
-    'A capture that lost its lease cannot write any more; config.ticdc.fence says how: the owner waits one more lease time, or the second cluster refuses an older token.',
+    'A capture that lost its lease cannot write any more; config.ticdc.fence says how: the owner waits one more lease time, or the downstream cluster refuses an older token.',
     [WRITER],
     'tiflow#9440; ticdc#6092',
     'zombie-writer',

@@ -196,6 +196,11 @@ export const REFERENCES: Readonly<Record<TermId, Reference>> = {
   checkpoint: { source: 'TiKV RFC 0083, “RawKV Change Data Capture”', see: ['resolved-ts', 'rpo'] },
   'checkpoint-lag': { source: 'TiKV RFC 0083, “RPO”', see: ['rpo', 'checkpoint'] },
   rpo: { source: 'TiKV RFC 0083', see: ['checkpoint-lag'] },
+  rto: { source: 'tiflow#2352', see: ['rpo', 'undo', 'redo-log'] },
+  syncpoint: { source: 'tiflow: cdc/syncpointstore/mysql_syncpoint_store.go', see: ['undo', 'barrier'] },
+  'redo-log': { source: 'tiflow: cdc/redo/manager.go', see: ['rpo', 'undo'] },
+  undo: { source: 'tiflow#2352', see: ['syncpoint', 'redo-log'] },
+  agent: { source: 'rfcs#98', see: ['follower', 'az'] },
   etcd: { source: 'etcd documentation, “Data model”', see: ['lease', 'owner'] },
   revision: { source: 'etcd documentation, “Data model”', see: ['etcd', 'owner'] },
   invariant: {

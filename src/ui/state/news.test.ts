@@ -48,7 +48,7 @@ describe('news', () => {
     const news = newsBetween({ frame: held, marks: [] }, { frame: broken, marks: [] });
     expect(news).toEqual([
       { weight: 'urgent', words: 'Violated: Leaders are single.' },
-      { weight: 'major', words: 'The run has ended: Promise broken.' },
+      { weight: 'major', words: 'The run has ended: Guarantee broken.' },
     ]);
     expect(words(broken, { ...broken, at: broken.at + 1 })).toEqual([]);
   });

@@ -2,6 +2,7 @@ import { waitsOf } from '../../model/cause.ts';
 import type { Wait } from '../../model/cause.ts';
 import type { Outcome } from '../../model/outcome.ts';
 import { formatMoment } from '../../model/time.ts';
+import { isOfDisaster } from '../../model/verdict.ts';
 import type { Caveat } from '../../model/verdict.ts';
 import { say, tell } from '../strings/index.ts';
 
@@ -21,9 +22,8 @@ export function badgeWait(outcome: Outcome): Wait | undefined {
 }
 
 /** What kind of caveat it is, and which action caused it. */
-export function caveatTitle({ kind, cause }: Caveat): string {
+export function caveatTitle({ kind, cause, says }: Caveat): string {
   if (kind === 'not-judged') return say.header.notJudged;
-  return cause === null
-    ? say.header.damage
-    : `${say.header.damage} · ${formatMoment(cause.at)} · ${tell(cause.says)}`;
+  const damage = isOfDisaster(says) ? say.header.lostInDisaster : say.header.damage;
+  return cause === null ? damage : `${damage} · ${formatMoment(cause.at)} · ${tell(cause.says)}`;
 }

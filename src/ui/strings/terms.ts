@@ -32,6 +32,7 @@ export const TERMS = [
   { id: 'lease', area: 'raft', names: ['lease', 'leases', 'leader lease'], zh: ['租约'] },
   { id: 'read-index', area: 'raft', names: ['read index'] },
   { id: 'hibernate', area: 'raft', names: ['hibernate', 'hibernated', 'hibernates'], zh: ['休眠'] },
+  { id: 'agent', area: 'raft', names: ['agent', 'agents'] },
   { id: 'store', area: 'region', names: ['store', 'stores'] },
   { id: 'region', area: 'region', names: ['Region', 'Regions'] },
   { id: 'peer', area: 'region', names: ['peer', 'peers', 'replica', 'replicas'], zh: ['副本'] },
@@ -90,6 +91,10 @@ export const TERMS = [
   { id: 'checkpoint', area: 'ticdc', names: ['checkpoint', 'checkpoints', 'checkpointTs', 'checkpoint ts'] },
   { id: 'checkpoint-lag', area: 'ticdc', names: ['checkpoint lag', 'resolved ts lag'] },
   { id: 'rpo', area: 'ticdc', names: ['RPO'] },
+  { id: 'rto', area: 'ticdc', names: ['RTO'] },
+  { id: 'syncpoint', area: 'ticdc', names: ['syncpoint', 'syncpoints'] },
+  { id: 'redo-log', area: 'ticdc', names: ['redo log'] },
+  { id: 'undo', area: 'ticdc', names: ['undo'], plain: true },
   { id: 'etcd', area: 'ticdc', names: ['etcd'] },
   { id: 'revision', area: 'ticdc', names: ['revision'] },
   {

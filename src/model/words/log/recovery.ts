@@ -16,7 +16,7 @@ const PHASES: Readonly<Record<RecoveryPhase, (count: number) => string>> = {
   drain: () => 'waits until the checkpoint has passed the last write',
   reverse: () => 'removes the changefeed, to create one in the other direction',
   'restore-files': (files) => `restores ${some(files, 'file')}`,
-  'first-commit': () => 'points the application at the second cluster',
+  'first-commit': () => 'points the application at the downstream cluster',
 };
 
 export const recoveryLines: LinesFor<RecoveryEvent['kind']> = {
@@ -36,9 +36,9 @@ export const recoveryLines: LinesFor<RecoveryEvent['kind']> = {
   'recovery.ended': ({ process, claimedTs }) =>
     `${process} is done: the downstream cluster is what upstream was at ${formatTs(claimedTs)}`,
   'recovery.reversed': ({ changefeed }) =>
-    `Changefeed ${changefeed} will carry changes from the second cluster to the first`,
+    `Changefeed ${changefeed} will carry changes from the downstream cluster to the upstream one`,
   'recovery.served': ({ client }) =>
-    `${client} has committed a transaction in the second cluster: the service is back`,
+    `${client} has committed a transaction in the downstream cluster: the service is back`,
   'backup.began': ({ process, storage, backupTs }) =>
     `${process} backs raw keys up into ${storage}, complete up to ${formatTs(backupTs)}`,
   'backup.ended': ({ process, backupTs, files, keys, bytes }) =>

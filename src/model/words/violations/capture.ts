@@ -199,7 +199,7 @@ export const captureViolations: WordsFor<
   'sink-memory.of-target': (capture, changefeed, used, quota) =>
     `${capture} keeps ${used} bytes for the target of ${changefeed}, with a quota of ${quota}`,
   'downstream-equality.not-restored': (backupTs, key, ts) =>
-    `The backup is said to be complete up to ${formatTs(backupTs)}, but after its restore the second cluster lacks ${key} of ${formatTs(ts)}`,
+    `The backup is said to be complete up to ${formatTs(backupTs)}, but after its restore the downstream cluster lacks ${key} of ${formatTs(ts)}`,
   'store-id.outdated': (region, capture, gone, store) =>
     `After a second of refusals, ${capture} still asks ${gone} for Region ${region}, although store ${store} has that address now.`,
   'no-loop.came-back': (key, copiedTs, ts) =>

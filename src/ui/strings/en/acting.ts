@@ -69,7 +69,7 @@ export const acting = {
     rollingRestart: 'Restart every store, one after the other',
     stallDisk: (name: string) => `Stall the disk of ${name}`,
     targetError: (name: string, error: string) => `Make ${name} answer ${error}`,
-    ofSecondCluster: (store: string) => `${store} of the second cluster`,
+    ofSecondCluster: (store: string) => `${store} of the downstream cluster`,
     likely: {
       kill: 'Kill',
       restart: 'Restart',

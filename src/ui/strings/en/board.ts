@@ -9,7 +9,7 @@ export const board = {
     store: (name: string, states: readonly string[], replicas: number, began: number) =>
       `${[name, ...states].join(', ')}: ${count(replicas)} replicas, ${count(began)} at the start`,
     inRun: (id: number) => `store ${id} in the run`,
-    stopped: 'Regions that stand still',
+    stopped: 'Unavailable Regions',
     moved: 'Replicas moved',
     removed: 'Replicas removed',
     changed: 'Replicas moved or removed',
@@ -23,7 +23,7 @@ export const board = {
     yourClock: 'your clock',
     runClock: 'the run',
     seek: 'Moment of the run',
-    which: 'Which Regions stand still',
+    which: 'Which Regions are unavailable',
     region: (name: string, others: number, hasMajority: boolean) =>
       `${name}${others === 0 ? '' : ` and ${count(others)} joined with it`}: ${hasMajority ? 'waits for a leader' : 'no majority'}`,
     more: (regions: number) => `${count(regions)} more`,

@@ -27,8 +27,8 @@ export const breaking = {
     nothing: 'nothing',
     notHere: 'does not happen here',
     upstreamWrites: (key: string) => `${key} is written`,
-    secondGets: (key: string) => `The second cluster gets ${key}`,
-    saidComplete: 'The checkpoint says that the second cluster is complete',
+    secondGets: (key: string) => `The downstream cluster gets ${key}`,
+    saidComplete: 'The checkpoint says that the downstream cluster is complete',
     upTo: (ts: string) => `up to ${ts}`,
     ruleOff: 'Rule off:',
     again: 'Play both again',
@@ -37,14 +37,14 @@ export const breaking = {
     back: 'Back to the story',
     account: (number: string) => `Account ${number}`,
     together: 'Total',
-    inSecond: 'Second cluster',
+    inSecond: 'Downstream',
     decides: (change: string) => `primary: ${change}`,
     waitsFor: (change: string) => `locked: ${change}`,
     syncpoint: (moment: string) => `syncpoint at ${moment}`,
     redo: (moment: string) => `redo up to ${moment}`,
     unnoticed: 'Nobody has noticed yet:',
     keysWrong: (keys: number, claim: 'at-rest' | 'checkpoint' | 'point') =>
-      `Without the rule, [[|${keys === 1 ? '1 key is' : `${keys} keys are`} wrong]] in the second cluster${
+      `Without the rule, [[|${keys === 1 ? '1 key is' : `${keys} keys are`} wrong]] in the downstream cluster${
         {
           'at-rest': ' for good',
           checkpoint: ', below the checkpoint',
@@ -52,7 +52,7 @@ export const breaking = {
         }[claim]
       }.`,
     tornSum: (sum: string, right: string) =>
-      `Without the rule, the second cluster shows half a transfer: [[|${sum} where there are ${right}]].`,
+      `Without the rule, the downstream cluster shows half a transfer: [[|${sum} where there are ${right}]].`,
     steps: 'Steps',
     put: (text: string, isAcked: boolean) => `put ${text}: ${isAcked ? 'OK' : 'no OK'}`,
     leads: (term: number) => `leads, term ${term}`,
@@ -82,8 +82,8 @@ export const breaking = {
       swapFound: 'the next winner finds',
       firstSum: 'the first reader counts',
       sum: 'a later reader counts',
-      upstreamSum: 'sum in the first cluster',
-      copiedSum: 'sum in the second cluster',
+      upstreamSum: 'sum upstream',
+      copiedSum: 'sum downstream',
       defined: 'rows by its definition',
       published: 'rows published',
       otherRows: 'as many rows, but others',
@@ -111,7 +111,7 @@ export const breaking = {
       'write-availability': 'writes refused',
       'no-loop': 'changes that came back',
     },
-    timesBroken: 'times the promise was broken',
+    timesBroken: 'times the guarantee was broken',
     wait: (seconds: string) => `a wait of ${seconds} s`,
     differ: (keys: number): string => (keys === 1 ? 'key differs' : 'keys differ'),
     claims: {
@@ -119,8 +119,8 @@ export const breaking = {
       checkpoint: 'up to the checkpoint',
       point: 'at the recovery point',
     },
-    here: 'first cluster',
-    there: 'second cluster',
+    here: 'upstream',
+    there: 'downstream',
     statuses: { missing: 'missing', stale: 'wrong', extra: 'extra' },
   },
 } as const;

@@ -33,7 +33,7 @@ export const builder = {
       changefeeds: (count: number) => `[[feeds|${counted(count, 'changefeed')}]] copy the changes`,
       uncopied: 'there is [[feeds|no changefeed]]',
       targets: {
-        tikv: 'a second cluster',
+        tikv: 'a downstream cluster',
         kafka: 'Kafka',
         s3: 'S3',
         mysql: 'MySQL',
@@ -67,7 +67,7 @@ export const builder = {
     cityOf: (zone: string) => `City of ${zone}`,
     replicasIn: (city: string) => `replicas in ${city}`,
     inCities: (replicas: number) => `${replicas}, by city`,
-    secondCluster: (stores: number) => `second cluster, ${counted(stores, 'store')}`,
+    secondCluster: (stores: number) => `downstream, ${counted(stores, 'store')}`,
     clients: 'clients',
     dragCity: 'Drag a city to set its round trip to the clients.',
     dragZone: 'Drag a zone to set its round trip to the clients.',
@@ -109,7 +109,7 @@ export const builder = {
     changefeed: 'changefeed',
     noChangefeeds: 'A changefeed copies every change to another system.',
     changefeedTo: (changefeed: string) => `Changefeed ${changefeed} to`,
-    targets: { tikv: 'Second cluster', kafka: 'Kafka', s3: 'S3', mysql: 'MySQL' },
+    targets: { tikv: 'Downstream', kafka: 'Kafka', s3: 'S3', mysql: 'MySQL' },
     redo: 'redo log',
     syncpoints: 'syncpoints',
     spans: 'spans',
@@ -178,9 +178,9 @@ export const builder = {
       'views-read-it': 'Materialized views read the bank’s rows from this changefeed’s topic.',
       'second-cluster-taken':
         'A run has one downstream database to recover, and another changefeed writes to it.',
-      'needs-second-cluster': 'Syncpoints need a one-way changefeed to the second cluster.',
+      'needs-second-cluster': 'Syncpoints need a one-way changefeed to the downstream cluster.',
       'needs-database':
-        'A redo log needs a one-way changefeed to the second cluster, or to MySQL when there is no second cluster.',
+        'A redo log needs a one-way changefeed to the downstream cluster, or to MySQL when there is no downstream cluster.',
       'whole-tables': 'S3 and MySQL take whole tables, so this changefeed has one span.',
       'readers-need-bank':
         'Readers read a bank’s accounts, and this load has none. Remove the readers first.',

@@ -20,7 +20,7 @@ export const captures = {
     unregistered: 'not registered',
     sorter: 'sorter',
     sink: 'sink',
-    recoveryTitle: 'Second cluster',
+    recoveryTitle: 'Downstream cluster',
     stores: (count: number) => `${count} ${count === 1 ? 'store' : 'stores'}`,
     equal: (equal: string, keys: string) => `${equal} of ${keys} keys equal`,
     messages: (count: string) => `${count} message${count === '1' ? '' : 's'}`,

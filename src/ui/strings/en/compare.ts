@@ -112,7 +112,7 @@ export const compare = {
       opsPerS: 'operations per second',
       readsPerS: 'reads per second',
       writesPerS: 'writes per second',
-      downstream: 'second cluster',
+      downstream: 'downstream cluster',
       compared: 'keys compared',
       missing: 'missing',
       extra: 'extra',

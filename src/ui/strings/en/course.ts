@@ -119,7 +119,7 @@ export const course = {
       resolved: {
         title: 'What is complete?',
         teaser: 'One Region stalls. Who waits?',
-        intro: 'A changefeed copies the writes of three Regions to a second cluster.',
+        intro: 'A changefeed copies the writes of three Regions to a downstream cluster.',
         question: 'Region 2 is about to stall. What happens to a write to Region 1?',
         options: {
           copied: 'It is copied as usual',
@@ -140,7 +140,7 @@ export const course = {
         title: 'A capture dies',
         teaser: 'Where does the next one begin?',
         intro:
-          'Captures divide the keys into spans. Each receives the rows of its span, and sends them to the second cluster.',
+          'Captures divide the keys into spans. Each receives the rows of its span, and sends them to the downstream cluster.',
         question: 'Capture B is about to die with rows unsent. Where will capture A begin?',
         options: {
           checkpoint: 'At the checkpoint',
@@ -176,16 +176,16 @@ export const course = {
         },
         task: 'Drag the flag of the crash to another moment, and watch the sum. Then press Play: it is right once the replay is over.',
         breaks:
-          'In a new run, the bank is copied to a second cluster, and the sink may write a transfer in pieces.',
+          'In a new run, the bank is copied to a downstream cluster, and the sink may write a transfer in pieces.',
       },
       disaster: {
         title: 'The data centre burns',
         teaser: 'What is left?',
-        intro: 'Transfers move money between ten accounts. A changefeed copies them to a second cluster.',
-        question: 'The first cluster is about to be lost. What does the second one hold?',
+        intro: 'Transfers move money between ten accounts. A changefeed copies them to a downstream cluster.',
+        question: 'The upstream cluster is about to be lost. What does the downstream one hold?',
         options: { same: 'Everything', older: 'An older state, with the right sum', wrong: 'A wrong sum' },
         replies: {
-          same: 'Every transfer was safe on two disks, but both were in the first cluster. The copy follows later.',
+          same: 'Every transfer was safe on two disks, but both were in the upstream cluster. The copy follows later.',
           older:
             'That is true of the last syncpoint. Since then each capture wrote at its own pace, and tore transfers.',
         },
@@ -198,15 +198,15 @@ export const course = {
         teaser: 'What does a smaller bill cost?',
         intro:
           'Cloud providers bill every byte between zones. Here each zone holds two replicas of one Region.',
-        question: 'A relay in each zone saves copies, but adds a hop. How much slower is a write?',
+        question: 'An agent in each zone saves copies, but adds a hop. How much slower is a write?',
         options: { none: 'Not at all', hop: 'By that hop', twice: 'Twice as slow' },
         replies: {
           hop: 'The learners do get it a hop later. But they have no vote, so no write waits for them.',
           twice:
             'It is two hops instead of one, but only to the learners. The voters still get it from the leader.',
         },
-        task: 'Kill a relay (click store 2 twice). The leader then sends that zone’s copy straight to the learner.',
-        breaks: 'In a new run, all five replicas vote, and a relay cannot reach the replica behind it.',
+        task: 'Kill an agent (click store 2 twice). The leader then sends that zone’s copy straight to the learner.',
+        breaks: 'In a new run, all five replicas vote, and an agent cannot reach the replica behind it.',
         leadsTo: 'Reads cross zones too. Go on with:',
       },
       views: {
@@ -252,7 +252,7 @@ export const course = {
       disaster: (after: string, before: string, lost: number, torn: number) =>
         `The accounts add up to ${after} instead of ${before}: ${lost} transfers are lost, and ${torn} arrived in part.`,
       zones: (relayed: string, direct: string, percent: number) =>
-        `A write takes ${relayed} with relays and ${direct} without, and the bill is ${percent} % lower.`,
+        `A write takes ${relayed} with agents and ${direct} without, and the bill is ${percent} % lower.`,
       views: (fresh: number, logs: readonly string[]) =>
         `${fresh} of its ${logs.length} inputs are fresh, and they keep ${logs.join(' and ')} of log for the join.`,
     },

@@ -34,7 +34,7 @@ const DAMAGE: readonly Case<string>[] = [
   when(
     ['checkpoint-soundness.lacks'],
     () =>
-      'Without the rule, [[|a change is missing]] in the second cluster, although the checkpoint covers it.',
+      'Without the rule, [[|a change is missing]] in the downstream cluster, although the checkpoint covers it.',
   ),
   when(
     ['point-in-time.differs'],
@@ -51,11 +51,11 @@ const DAMAGE: readonly Case<string>[] = [
   when(
     ['redo-coverage.outrun'],
     () =>
-      'Without the rule, the second cluster is [[|ahead of the redo log]], which could not make it consistent now.',
+      'Without the rule, the downstream cluster is [[|ahead of the redo log]], which could not make it consistent now.',
   ),
   when(
     ['downstream-equality.differs'],
-    () => 'Without the rule, the second cluster ends up [[|with different data]].',
+    () => 'Without the rule, the downstream cluster ends up [[|with different data]].',
   ),
   when(
     ['causality.earlier'],
@@ -138,7 +138,7 @@ const DAMAGE: readonly Case<string>[] = [
   ),
   when(
     ['sink-order.older', 'sink-order.beyond-resolved'],
-    () => 'Without the rule, the second cluster gets changes [[|too early]] or in the wrong order.',
+    () => 'Without the rule, the downstream cluster gets changes [[|too early]] or in the wrong order.',
   ),
   when(
     ['owner-writes.former-owner', 'owner-writes.went-back'],
@@ -162,7 +162,7 @@ const DAMAGE: readonly Case<string>[] = [
   ),
   when(
     ['txn-atomicity.carried-in-part'],
-    () => 'Without the rule, the second cluster shows [[|half a transaction]].',
+    () => 'Without the rule, the downstream cluster shows [[|half a transaction]].',
   ),
   when(
     ['txn-atomicity.half', 'txn-atomicity.never-committed', 'txn-atomicity.told-too-much'],
@@ -221,5 +221,5 @@ const DAMAGE: readonly Case<string>[] = [
 
 /** What went wrong, for somebody who sees it for the first time. `[[|…]]` marks the damage. */
 export function damage(says: ViolationStatement): string {
-  return answerFor(DAMAGE, says) ?? 'Without the rule, [[|a promise is broken]].';
+  return answerFor(DAMAGE, says) ?? 'Without the rule, [[|a guarantee is broken]].';
 }

@@ -60,7 +60,7 @@ export const explain = {
       time: 'Timestamps',
       write: 'Writes and transactions',
       cdc: 'Capturing changes in TiKV',
-      ticdc: 'Captures and the second cluster',
+      ticdc: 'Captures and the downstream cluster',
       run: 'Runs and checks',
     } satisfies Record<Area, string>,
   },

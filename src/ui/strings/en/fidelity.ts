@@ -20,7 +20,7 @@ export const fidelity = {
       ],
       followerReplication: [
         'Follower replication',
-        'A proposal that TiKV never shipped, off unless a story or a person asks for it: one copy of the log per zone, passed on there. Snapshots come from the leader, the agent or the nearest peer. Learners on stores of their own stand for columnar replicas; PD makes none up when such a store is lost.',
+        'A proposal that TiKV never shipped, off unless a story or a person asks for it: one copy of the log per zone, passed on there. Snapshots come from the leader, the agent or the nearest peer. Learners on stores of their own stand for TiFlash; PD makes none up when such a store is lost.',
       ],
       replicaReads: [
         'Follower reads and stale reads',
@@ -74,7 +74,7 @@ export const fidelity = {
       ],
       eventFeed: [
         'Event feed',
-        'The event feeds of the stores have a memory quota, and so have the sorters of a changefeed with a sink URI. Those of one that writes to the second cluster never hold anything up.',
+        'The event feeds of the stores have a memory quota, and so have the sorters of a changefeed with a sink URI. Those of one that writes to the downstream cluster never hold anything up.',
       ],
       cpuTime: [
         'CPU time',
@@ -86,7 +86,7 @@ export const fidelity = {
       ],
       sink: [
         'Sink',
-        'Writes to the second cluster through the same RawKV protocol; batches are limited by entries and bytes.',
+        'Writes to the downstream cluster through the same RawKV protocol; batches are limited by entries and bytes.',
       ],
       sizes: ['Sizes', 'Values are counted in bytes for disk and network, their contents are short.'],
       transactions: [
@@ -100,7 +100,7 @@ export const fidelity = {
       ],
       transactionsDownstream: [
         'Transactions downstream',
-        'Written by one worker per table, in transactions of the second cluster that hold upstream ones whole. A capture that sees a Region’s resolved ts stand still resolves its dead locks upstream; it goes by its own clock for that, not by PD’s.',
+        'Written by one worker per table, in transactions of the downstream cluster that hold upstream ones whole. A capture that sees a Region’s resolved ts stand still resolves its dead locks upstream; it goes by its own clock for that, not by PD’s.',
       ],
       balancing: [
         'Balancing',
@@ -136,7 +136,7 @@ export const fidelity = {
       ],
       bdr: [
         'Replication in both directions',
-        'Source ids and their filter follow TiCDC’s BDR mode, for two clusters and without DDL. The second cluster has one capture. Sinks mark their writes only in this mode. A row that comes back replaces the row there; a real sink may fail on the duplicate key instead.',
+        'Source ids and their filter follow TiCDC’s BDR mode, for two clusters and without DDL. The downstream cluster has one capture. Sinks mark their writes only in this mode. A row that comes back replaces the row there; a real sink may fail on the duplicate key instead.',
       ],
     },
     ignored: {

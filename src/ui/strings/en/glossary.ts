@@ -70,7 +70,7 @@ const meanings: Readonly<Record<TermId, string>> = {
   'tso-window':
     'The bound up to which PD may grant timestamps. It is saved in etcd before it is used; a new leader starts behind it, so that timestamps never go back.',
   'causal-ts':
-    'The timestamp of a raw write: of two writes to a key, the one that happened later has the larger one, whichever store led. Without it a second cluster would keep the older value.',
+    'The timestamp of a raw write: of two writes to a key, the one that happened later has the larger one, whichever store led. Without it a downstream cluster would keep the older value.',
   'causal-provider':
     'The part of a store that stamps raw writes from a batch of timestamps fetched from PD ahead of need.',
   flush:
@@ -93,7 +93,7 @@ const meanings: Readonly<Record<TermId, string>> = {
   'async-commit':
     'A transaction is acknowledged as soon as all its locks are written: the commit ts follows from what is stored in them.',
   ttl: 'A lifetime of a value. It ends by the clock of the store that is asked.',
-  cdc: 'Change data capture: every applied change of a key range as a stream, with promises about what cannot come any more.',
+  cdc: 'Change data capture: every applied change of a key range as a stream, with guarantees about what cannot come any more.',
   endpoint: 'The worker of a store that serves capture: one queue for everything, in order.',
   'observe-id':
     'Names one observation of a Region from its beginning to its end. What an older one still sends is dropped.',
@@ -101,7 +101,7 @@ const meanings: Readonly<Record<TermId, string>> = {
     'What a subscription reads first: everything in the Region newer than where it starts. New changes are sent meanwhile; resolved ts is not, until it is done.',
   initialized: 'The mark in the stream that the scan is complete. From here on resolved ts may be sent.',
   'resolved-ts':
-    'A promise: no change with a timestamp up to it will be seen for the first time any more. A store gives it only after a quorum confirmed that it leads.',
+    'A guarantee: no change with a timestamp up to it will be seen for the first time any more. A store gives it only after a quorum confirmed that it leads.',
   'check-leader':
     'Asks the other stores whether they agree who leads each Region. Without a quorum of them no resolved ts is given.',
   'safe-ts':
@@ -111,7 +111,7 @@ const meanings: Readonly<Record<TermId, string>> = {
   'follower-read':
     'A read of the present at a follower. The follower asks the leader for its commit index, and answers once it has applied that far.',
   capture:
-    'A server that subscribes to changes, sorts them and writes them to the second cluster. It lives in etcd under a lease; after losing it it comes back as another one.',
+    'A server that subscribes to changes, sorts them and writes them to the downstream cluster. It lives in etcd under a lease; after losing it it comes back as another one.',
   owner: 'The capture that was elected to run the changefeeds: it hands out spans and advances checkpoints.',
   changefeed: 'A replication task: which keys, from when, to where.',
   span: 'A changefeed’s share of the keys that one capture carries at a time.',
@@ -126,11 +126,19 @@ const meanings: Readonly<Record<TermId, string>> = {
   frontier:
     'The smallest resolved ts over all keys of a span. A range that nobody is subscribed to holds it where it is.',
   sorter: 'Puts changes in the order of their timestamps and lets them pass up to the resolved ts.',
-  sink: 'Writes changes to the second cluster in batches; changes of one key keep their order.',
+  sink: 'Writes changes to the downstream cluster in batches; changes of one key keep their order.',
   checkpoint:
-    'Everything up to this timestamp is safe on the second cluster. It never goes back and never passes the resolved ts. Of materialized views: their state at a barrier, committed.',
+    'Everything up to this timestamp is safe on the downstream cluster. It never goes back and never passes the resolved ts. Of materialized views: their state at a barrier, committed.',
   'checkpoint-lag': 'How old a checkpoint or a resolved ts is: time by PD minus its milliseconds.',
   rpo: 'Recovery point objective: how much of the newest data would be missing if the upstream cluster were lost now. It is the checkpoint lag.',
+  rto: 'Recovery time objective. Here: the time from a disaster until a client commits a transaction in the downstream cluster.',
+  syncpoint:
+    'A pair of timestamps that a changefeed writes downstream: the downstream cluster at the second equals upstream at the first. Together the pairs are the TSO map.',
+  'redo-log':
+    'A changefeed’s changes, written to an object store before they go downstream. After a disaster, applying it rolls the downstream cluster forward to a consistent state.',
+  undo: 'A recovery method that rolls the downstream cluster back to its last syncpoint, by writing the inverse of its changes since then. It was proposed for TiCDC and never built.',
+  agent:
+    'In follower replication, the replica that receives the leader’s entries for its zone and relays them to the other replicas there.',
   etcd: 'A small replicated store for metadata: leases, elections, revisions. Captures and PD coordinate through it.',
   revision: 'A number that grows with each change in etcd. An election’s revision fences off who led before.',
   invariant:

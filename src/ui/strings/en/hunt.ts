@@ -93,8 +93,8 @@ export const hunt = {
     marks: {
       name: 'How far did the hunt get?',
       note: (judged: number, all: number, reached: number, marks: number) =>
-        `${judged} of ${runs(all)} judged to the end, ${reached} of ${marks} marks reached.`,
-      hint: 'A mark is a rare case or a limit in the code. Its square is filled once a run has reached it.',
+        `${judged} of ${runs(all)} judged to the end, ${reached} of ${marks} coverage points reached.`,
+      hint: 'A coverage point is a rare case or a limit in the code. Its square is filled once a run has reached it.',
       mark: (id: string, count: number) =>
         `${id}: ${count === 0 ? 'not reached' : `reached in ${runs(count)}`}`,
       missed: 'Not reached',

@@ -25,14 +25,14 @@ export const imported = {
       after(
         cause,
         ': ',
-        `[[|${count(stopped)} of ${some(all, 'Region')} ${stopped === 1 ? 'stands' : 'stand'} still]]${lost === 0 ? '' : `, ${lost === stopped ? '' : `${count(lost)} of them `}without a majority`}.`,
+        `[[|${count(stopped)} of ${some(all, 'Region')} ${stopped === 1 ? 'is' : 'are'} unavailable]]${lost === 0 ? '' : `, ${lost === stopped ? '' : `${count(lost)} of them `}without a majority`}.`,
       ),
-    unharmed: (cause: string) => `${cause}, but no Region stands still.`,
+    unharmed: (cause: string) => `${cause}, but every Region is available.`,
     recovered: (cause: string | null, peak: number, us: number) =>
       after(
         cause,
         ', but ',
-        `every Region works again. Up to ${count(peak)} stood still, for ${tenths(us)} of the run.`,
+        `every Region works again. Up to ${count(peak)} ${peak === 1 ? 'was' : 'were'} unavailable, for ${tenths(us)} of the run.`,
       ),
 
     emptying: (who: string, many: number, percent: number, replicas: number) =>
@@ -68,7 +68,7 @@ export const imported = {
     },
     nothingDone: 'PD found nothing to move.',
     planHad: (planned: number) => `The plan had ${count(planned)}.`,
-    noneStopped: 'No Region stood still.',
+    noneStopped: 'No Region was unavailable.',
     stalled: (done: number, planned: number, isRestart: boolean) =>
       `[[|Stalled]] after ${steps(done, planned, isRestart)}.`,
     waits: 'PD is waiting.',

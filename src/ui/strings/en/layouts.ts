@@ -12,7 +12,7 @@ export const layouts = {
     },
     load: 'Load',
     loads: { txn: 'Transactions', raw: 'Raw writes' },
-    marks: { leads: 'where leaders are', follows: 'other replicas', second: 'second cluster' },
+    marks: { leads: 'where leaders are', follows: 'other replicas', second: 'downstream cluster' },
     city: (name: string) => `City ${name}`,
     change: {
       title: 'Change',
@@ -100,9 +100,9 @@ export const layouts = {
       byItself: 'Nothing is lost, and nobody has to act.',
       remedies: {
         'start-over':
-          'Some Regions have no replica left, and there is no second cluster to move to. Only a backup would help.',
+          'Some Regions have no replica left, and there is no downstream cluster to move to. Only a backup would help.',
         switch:
-          'The first cluster is gone. A person must move the application to the second one, which lacks what was still on its way.',
+          'The upstream cluster is gone. A person must move the application to the downstream one, which lacks what was still on its way.',
         'rebuild-pd':
           'PD has lost its majority. A person must rebuild it with pd-recover, and then recover any Region that has lost its own.',
         'remove-failed-stores':

@@ -50,7 +50,7 @@ export const map = {
     link: (a: string, b: string, words: string) => `link ${a} to ${b}, ${words}`,
     capture: (id: string, health: string, owner: boolean, spans: number) =>
       `${id}, ${health}${owner ? ', owner' : ''}, ${spans} ${spans === 1 ? 'span' : 'spans'}`,
-    recovery: 'second cluster',
+    recovery: 'downstream cluster',
   },
   roles: {
     leader: 'leader',
@@ -78,6 +78,6 @@ export const map = {
     'syncing-ts': 'ts sync',
     hibernated: 'asleep',
     transferring: 'transfer',
-    relaying: 'relay',
+    relaying: 'agent',
   },
 } as const;

@@ -8,7 +8,7 @@ const times = (many: number) => (many === 1 ? 'once' : `${count(many)} times`);
 export const outcome = {
   outcome: {
     title: 'How the run has gone',
-    results: { broken: 'Promise broken', degraded: 'Degraded', unjudged: 'Not judged' },
+    results: { broken: 'Guarantee broken', degraded: 'Degraded', unjudged: 'Not judged' },
     ok: (judged: number) => `OK · ${checks(judged)} held`,
     waiting: {
       'waiter.writes': 'Writes wait',
@@ -35,7 +35,7 @@ export const outcome = {
     noDelivery: 'No changefeed or view is running.',
     allJudged: 'Nothing was left out.',
     troubles: {
-      broken: 'A promise has been broken.',
+      broken: 'A guarantee has been broken.',
       clientStopped: (sinceMs: number) => `A client has been stopped since ${span(sinceMs)}.`,
       stalled: (sinceMs: number, isAll: boolean) =>
         `${isAll ? 'Writes' : 'Some writes'} have had no service since ${span(sinceMs)}.`,

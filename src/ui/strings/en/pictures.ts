@@ -91,7 +91,7 @@ export const pictures = {
       against: (title: string, usd: string) => `${title} (otherwise $${usd})`,
       roles: {
         leader: 'leader',
-        relay: 'relay',
+        relay: 'agent',
         follower: 'follower',
         learner: 'learner',
         empty: 'no replica',

@@ -1,10 +1,10 @@
 export const recovery = {
   recovery: {
-    noSecond: 'This run has no second cluster to recover.',
+    noSecond: 'This run has no downstream cluster to recover.',
     openStory: 'Open a story with syncpoints and a redo log',
     working: 'Playing the run without its disaster …',
     ifLost: (moment: string) => `If upstream is lost at ${moment}`,
-    drag: 'Drag the disaster along the run. The lines show how much of the newest data each way loses (RPO).',
+    drag: 'Drag the disaster along the run. The lines show how much of the newest data each recovery method loses (RPO).',
     moment: 'Moment of the disaster',
     watermarks: 'How far the changes have got by then',
     upstream: 'committed upstream',
@@ -24,14 +24,15 @@ export const recovery = {
       switchover: 'Switchover',
     },
     does: {
-      nothing: 'The second cluster stays as the disaster left it. It matches no known moment of upstream.',
-      undo: 'Back to the last syncpoint, by the change log of the second cluster. This command was proposed for TiCDC and never built.',
+      nothing:
+        'The downstream cluster stays as the disaster left it. It matches no known moment of upstream.',
+      undo: 'Back to the last syncpoint, by the change log of the downstream cluster. This command was proposed for TiCDC and never built.',
       flashback: 'Back to the last syncpoint, by the old versions in the stores.',
       redo: 'Forward to the end of the redo log.',
       switchover: 'No disaster: a planned move at this moment, while upstream lives.',
     },
-    sideBySide: 'The ways side by side',
-    way: 'way',
+    sideBySide: 'Recovery methods side by side',
+    way: 'method',
     rpo: 'data lost (RPO)',
     rto: 'downtime (RTO)',
     lost: 'lost',

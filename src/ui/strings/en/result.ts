@@ -12,12 +12,12 @@ export const result = {
     alone: (clause: string) => `${sentenceCase(clause)}.`,
     and: (first: string, second: string) => `${first}, and ${second}`,
     held: (checks: number) => `all ${checks} checks that apply held`,
-    degraded: 'no promise was broken, but the run is degraded',
+    degraded: 'no guarantee was broken, but the run is degraded',
     withCaveat: 'no check was violated, but see the warning above',
     violated: (checks: number) => `${plural(checks, 'check')} ${checks === 1 ? 'was' : 'were'} violated`,
     stamped: (key: string, ts: string) => `the only acknowledged write to ${key} was stamped ${ts}`,
     counter: (holding: number, keys: number, copied: number) =>
-      `${holding} of ${keys} keys hold v + 1, and ${copied} have the same value in the second cluster`,
+      `${holding} of ${keys} keys hold v + 1, and ${copied} have the same value in the downstream cluster`,
     clocks: (key: string, former: string, last: string) =>
       `the last two writes to ${key} were stamped ${former} and then ${last}`,
     sink: (targets: number, rows: string, twice: string) =>

@@ -85,8 +85,8 @@ export const stage = {
       down: (range: string) => `✕ ${range}`,
     },
     changefeeds: 'Changefeeds',
-    secondCluster: 'Second cluster',
-    firstCluster: 'First cluster',
+    secondCluster: 'Downstream',
+    firstCluster: 'Upstream',
     behind: (us: number) => `${tenths(us)} behind`,
     rawKvAdds: (cachedUs: number, safeUs: number) =>
       `: RawKV adds ${tenths(cachedUs)} of cached timestamps and a safe interval of ${tenths(safeUs)}`,
@@ -207,6 +207,6 @@ export const stage = {
     undo: 'Undo',
     replay: 'Replay',
     keepRunning: 'Keep running',
-    compareWays: 'Compare the ways to recover',
+    compareWays: 'Compare recovery methods',
   },
 } as const;

@@ -28,7 +28,7 @@ export const stories = {
       scale: 'At scale',
     },
     about: {
-      first: 'The whole system at work, slow enough to follow a single write into the second cluster.',
+      first: 'The whole system at work, slow enough to follow a single write into the downstream cluster.',
       rawkv:
         'The test plan for RawKV change capture: one store, three stores, and Regions that move meanwhile.',
       regions: 'Elections, leases, splits, merges and repair, with and without failures.',
@@ -36,7 +36,7 @@ export const stories = {
         'What replicas in several zones cost, and how follower replication sends each write once per zone.',
       timestamps: 'Where a write gets its timestamp, and what breaks when a later write gets a smaller one.',
       capture:
-        'From a store’s change log to the second cluster: captures, their owner, and what holds a checkpoint back.',
+        'From a store’s change log to the downstream cluster: captures, their owner, and what holds a checkpoint back.',
       sinks: 'What arrives in Kafka, S3 and MySQL, and what their readers must expect.',
       schemas: 'Tables and columns that come and go, and the barriers that keep rows in order around them.',
       streaming:

@@ -36,7 +36,7 @@ export const story = {
         .replace(/^capture-([a-z])$/, (_, letter: string) => `capture ${letter.toUpperCase()}`),
 
     opening: (zones: number) => `${Some(zones, 'zone')}, one database.`,
-    follow: 'Follow [[|one write]] down to the second cluster.',
+    follow: 'Follow [[|one write]] down to the downstream cluster.',
     back: 'Back to the previous sentence',
     forward: 'Next sentence',
     keptRunning: 'The run goes on under a steady load. Click a store, or try a button below.',
@@ -105,7 +105,7 @@ export const story = {
     failed: (reason: string) => `That failed: ${reason}.`,
     redoReaches: (ts: Ts) => `It reaches ts ${shortTs(ts)}.`,
     copiedKeys: (keys: number, us: number) => `${Some(keys, 'key')} took ${brief(us)}.`,
-    broken: (what: string) => `[[|A promise is broken.]] ${sentenceCase(what)}.`,
+    broken: (what: string) => `[[|A guarantee is broken.]] ${sentenceCase(what)}.`,
 
     situations: {
       noMajority: (stuck: number, all: number, cause: string) =>
@@ -124,12 +124,12 @@ export const story = {
       ways: { undo: 'undo', flashback: 'flashback', redo: 'redo', restore: 'the restore' },
       struck: '[[|The upstream cluster is lost for good.]]',
       lost: (rpoUs: number, transactions: number) =>
-        `[[|The upstream cluster is lost for good.]] The second cluster lacks the last ${brief(rpoUs)}${transactions === 0 ? '' : `: ${some(transactions, 'transaction')}`}.`,
+        `[[|The upstream cluster is lost for good.]] The downstream cluster lacks the last ${brief(rpoUs)}${transactions === 0 ? '' : `: ${some(transactions, 'transaction')}`}.`,
       recovering: (way: string) =>
         `The upstream cluster is lost for good. Recovery by [[|${way}]] is under way.`,
       recovered: (way: string, rtoUs: number, rpoUs: number, transactions: number) =>
         `Recovered by [[|${way}]] after ${brief(rtoUs)}. The last ${brief(rpoUs)} ${transactions === 0 ? 'are' : `and ${some(transactions, 'transaction')} are`} lost.`,
-      switching: '[[|Switching over:]] writes stop until the second cluster has them all.',
+      switching: '[[|Switching over:]] writes stop until the downstream cluster has them all.',
       switched: (rtoUs: number, transactions: number) =>
         `[[|Switched over]] after ${brief(rtoUs)} without writes. ${Some(transactions, 'transaction')} ${transactions === 1 ? 'was' : 'were'} lost.`,
     },
@@ -161,7 +161,7 @@ export const story = {
       relieved: (without: number) =>
         `Writes were answered again; otherwise ${number(without)} would have waited on.`,
       lagged: (target: string | null, us: number, isUnnoticed: boolean, isGrowing: boolean) => {
-        const fell = `${target ?? 'the second cluster'} fell ${tenths(us)} behind${isGrowing ? ', and more' : ''}.`;
+        const fell = `${target ?? 'the downstream cluster'} fell ${tenths(us)} behind${isGrowing ? ', and more' : ''}.`;
         if (isUnnoticed) return `No write noticed, but ${fell}`;
         return target === null ? sentenceCase(fell) : fell;
       },

@@ -78,7 +78,7 @@ export const RULES_ZH: Readonly<Record<string, string>> = {
   'R-KEEP-OBSERVING': '只有最后一个订阅者离开，才停止观察 Region。',
   'R-CONGESTION': '事件流的内存配额用尽时，以 Congested 放弃一个 Region。',
   'R-FENCE':
-    '失去租约的 capture 不能再写；config.ticdc.fence 决定如何做到：owner 多等一个租约时间，或第二个集群拒绝较旧的令牌。',
+    '失去租约的 capture 不能再写；config.ticdc.fence 决定如何做到：owner 多等一个租约时间，或下游集群拒绝较旧的令牌。',
   'R-RANGE-LOCK': '一个 span 的各订阅从不重叠。',
   'R-SAFE-INTERVAL': 'resolved ts 使用之前先减去安全间隔。',
   'R-RESOLVE-STUCK-LOCKS': 'Region 的 resolved ts 停住时，capture 查看其中的锁，并结束事务已经终了的锁。',

@@ -14,7 +14,7 @@ const PHASES: Readonly<Record<RecoveryPhase, (count: number) => string>> = {
   drain: () => '等待 checkpoint 越过最后一次写入',
   reverse: () => '删除 changefeed，以便创建反方向的一个',
   'restore-files': (files) => `恢复 ${files} 个文件`,
-  'first-commit': () => '把应用指向第二个集群',
+  'first-commit': () => '把应用指向下游集群',
 };
 
 export const recoveryLines: LinesFor<RecoveryEvent['kind']> = {
@@ -33,8 +33,8 @@ export const recoveryLines: LinesFor<RecoveryEvent['kind']> = {
   'recovery.failed': ({ process, reason }) => `${process} 失败：${reason}`,
   'recovery.ended': ({ process, claimedTs }) =>
     `${process} 完成：下游集群等于上游在 ${formatTs(claimedTs)} 的样子`,
-  'recovery.reversed': ({ changefeed }) => `Changefeed ${changefeed} 将把变更从第二个集群带到第一个`,
-  'recovery.served': ({ client }) => `${client} 在第二个集群提交了一个事务：服务已恢复`,
+  'recovery.reversed': ({ changefeed }) => `Changefeed ${changefeed} 将把变更从下游集群带到第一个`,
+  'recovery.served': ({ client }) => `${client} 在下游集群提交了一个事务：服务已恢复`,
   'backup.began': ({ process, storage, backupTs }) =>
     `${process} 把 raw 键备份到 ${storage}，完整到 ${formatTs(backupTs)}`,
   'backup.ended': ({ process, backupTs, files, keys, bytes }) =>

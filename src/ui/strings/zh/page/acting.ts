@@ -68,7 +68,7 @@ export const acting: Said<typeof english> = {
     rollingRestart: '逐个重启所有 store',
     stallDisk: (name) => `卡住 ${name} 的磁盘`,
     targetError: (name, error) => `让 ${name} 返回 ${error}`,
-    ofSecondCluster: (store) => `第二个集群的 ${store}`,
+    ofSecondCluster: (store) => `下游集群的 ${store}`,
     likely: {
       kill: '杀掉',
       restart: '重启',

@@ -22,7 +22,7 @@ export const captures: Said<typeof english> = {
     unregistered: '未注册',
     sorter: 'sorter',
     sink: 'sink',
-    recoveryTitle: '第二个集群',
+    recoveryTitle: '下游集群',
     stores: (count) => `${count} 个 store`,
     equal: (equal, keys) => `${keys} 个键中 ${equal} 个相等`,
     messages: (count: string) => `${count} 条消息`,

@@ -113,7 +113,7 @@ export const compare: Said<typeof english> = {
       opsPerS: '每秒操作',
       readsPerS: '每秒读',
       writesPerS: '每秒写',
-      downstream: '第二个集群',
+      downstream: '下游集群',
       compared: '比较的键',
       missing: '缺失',
       extra: '多余',

@@ -106,7 +106,7 @@ export const course: Said<typeof english> = {
       resolved: {
         title: '什么算完整？',
         teaser: '一个 Region 卡住，谁在等？',
-        intro: 'changefeed 把三个 Region 的写入复制到第二个集群。',
+        intro: 'changefeed 把三个 Region 的写入复制到下游集群。',
         question: 'Region 2 即将卡住。对 Region 1 的写入会怎样？',
         options: { copied: '照常被复制', held: '被扣住，暂不复制', unanswered: '得不到答复' },
         replies: {
@@ -119,7 +119,7 @@ export const course: Said<typeof english> = {
       capture: {
         title: 'capture 宕机',
         teaser: '下一个从哪里开始？',
-        intro: '各 capture 把键分成若干 span。每个 capture 接收自己 span 的行，再发往第二个集群。',
+        intro: '各 capture 把键分成若干 span。每个 capture 接收自己 span 的行，再发往下游集群。',
         question: 'capture B 即将带着未发出的行宕机。capture A 会从哪里开始？',
         options: {
           checkpoint: '从 checkpoint',
@@ -150,16 +150,16 @@ export const course: Said<typeof english> = {
           forever: '旧余额确实会覆盖较新的。但重放会继续，把较新的再写一遍。',
         },
         task: '把崩溃拖到别的时刻，观察总额。然后点播放：重放一结束，总额就对了。',
-        breaks: '在新的运行里，银行被复制到第二个集群，而 sink 可以把一笔转账拆开来写。',
+        breaks: '在新的运行里，银行被复制到下游集群，而 sink 可以把一笔转账拆开来写。',
       },
       disaster: {
         title: '数据中心起火',
         teaser: '还剩下什么？',
-        intro: '转账在十个账户之间移动资金。changefeed 把它们复制到第二个集群。',
-        question: '第一个集群即将被毁。第二个集群里有什么？',
+        intro: '转账在十个账户之间移动资金。changefeed 把它们复制到下游集群。',
+        question: '上游集群即将被毁。下游集群里有什么？',
         options: { same: '全部数据', older: '较旧的状态，总额正确', wrong: '错误的总额' },
         replies: {
-          same: '每笔转账都安全地存在两块磁盘上，但两块都在第一个集群里。复制要晚一些。',
+          same: '每笔转账都安全地存在两块磁盘上，但两块都在上游集群里。复制要晚一些。',
           older: '最后一个 syncpoint 确实如此。此后每个 capture 按自己的节奏写，把转账撕成了两半。',
         },
         task: '把灾难拖到别的时刻，观察总额。然后点播放：undo 会回到最后一个 syncpoint。',
@@ -169,14 +169,14 @@ export const course: Said<typeof english> = {
         title: '为可用区付费',
         teaser: '省下账单，代价是什么？',
         intro: '云厂商对可用区之间的每个字节计费。这里每个可用区有同一个 Region 的两个副本。',
-        question: '每个可用区的转发者省下了流量，却多了一跳。写入会慢多少？',
+        question: '每个可用区的 agent 省下了流量，却多了一跳。写入会慢多少？',
         options: { none: '一点不慢', hop: '慢这一跳', twice: '慢一倍' },
         replies: {
           hop: 'learner 确实晚一跳才收到。但它们没有投票权，所以没有写入会等它们。',
           twice: '一跳确实变成了两跳，但只是对 learner 而言。voter 仍然直接从 leader 收到。',
         },
-        task: '杀掉一个转发者（点 store 2 两次）。leader 随后把那个可用区的一份直接发给 learner。',
-        breaks: '在新的运行里，五个副本都有投票权，而一个转发者连不上它后面的副本。',
+        task: '杀掉一个 agent（点 store 2 两次）。leader 随后把那个可用区的一份直接发给 learner。',
+        breaks: '在新的运行里，五个副本都有投票权，而一个 agent 连不上它后面的副本。',
         leadsTo: '读也会跨可用区。接着看：',
       },
       views: {
@@ -212,7 +212,7 @@ export const course: Said<typeof english> = {
       disaster: (after, before, lost, torn) =>
         `账户总额是 ${after}，而不是 ${before}：丢失 ${lost} 笔转账，${torn} 笔只到达一部分。`,
       zones: (relayed, direct, percent) =>
-        `有转发时一次写入用 ${relayed}，没有时用 ${direct}，而账单少了 ${percent} %。`,
+        `有 agent 时一次写入用 ${relayed}，没有时用 ${direct}，而账单少了 ${percent} %。`,
       views: (fresh, logs) =>
         `它的 ${logs.length} 个输入中有 ${fresh} 个是新鲜的，它们为 join 保留了 ${logs.join(' 和 ')} 的日志。`,
     },

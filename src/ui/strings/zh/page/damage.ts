@@ -30,15 +30,15 @@ const DAMAGE: readonly Case<string>[] = [
     (says) =>
       `没有这条规则，[[|store ${says[5]} 与 store ${says[2]} 不一致]]：日志第 ${says[3]} 条各执行了不同的内容。`,
   ),
-  when(['checkpoint-soundness.lacks'], () => '没有这条规则，第二个集群[[|缺少一个变更]]，而它据说已经有了。'),
+  when(['checkpoint-soundness.lacks'], () => '没有这条规则，下游集群[[|缺少一个变更]]，而它据说已经有了。'),
   when(['point-in-time.differs'], () => '没有这条规则，一个 syncpoint 指向[[|上游从未有过的状态]]。'),
   when(['store-id.outdated'], () => '没有这条规则，capture [[|一直请求已离开的 store]]，什么也复制不了。'),
   when(['no-loop.came-back'], () => '没有这条规则，[[|变更回流]]到它被复制出来的集群。'),
   when(
     ['redo-coverage.outrun'],
-    () => '没有这条规则，第二个集群[[|跑到了 redo log 前面]]，此时日志已无法让它恢复一致。',
+    () => '没有这条规则，下游集群[[|跑到了 redo log 前面]]，此时日志已无法让它恢复一致。',
   ),
-  when(['downstream-equality.differs'], () => '没有这条规则，第二个集群最终的[[|数据不同]]。'),
+  when(['downstream-equality.differs'], () => '没有这条规则，下游集群最终的[[|数据不同]]。'),
   when(['causality.earlier'], (says) => `没有这条规则，${says[1]} 的[[|新写入被当作旧的]]：没有人会读到它。`),
   when(['tso-monotonic.granted-again'], (says) => `没有这条规则，${says[1]} 会发放[[|过去的时间戳]]。`),
   when(
@@ -99,7 +99,7 @@ const DAMAGE: readonly Case<string>[] = [
   when(['target-contents.untrue'], (says) => `没有这条规则，${says[4]} 收到了[[|上游从未有过的行]]。`),
   when(
     ['sink-order.older', 'sink-order.beyond-resolved'],
-    () => '没有这条规则，第二个集群收到的变更[[|过早]]，或顺序错误。',
+    () => '没有这条规则，下游集群收到的变更[[|过早]]，或顺序错误。',
   ),
   when(
     ['owner-writes.former-owner', 'owner-writes.went-back'],
@@ -118,7 +118,7 @@ const DAMAGE: readonly Case<string>[] = [
     ['gc-safe-point.collected', 'gc-safe-point.value-gone'],
     () => '没有这条规则，仍然需要的[[|版本被清除]]。',
   ),
-  when(['txn-atomicity.carried-in-part'], () => '没有这条规则，第二个集群只显示[[|半个事务]]。'),
+  when(['txn-atomicity.carried-in-part'], () => '没有这条规则，下游集群只显示[[|半个事务]]。'),
   when(
     ['txn-atomicity.half', 'txn-atomicity.never-committed', 'txn-atomicity.told-too-much'],
     () => '没有这条规则，留下了[[|半个事务]]。',
@@ -168,5 +168,5 @@ const DAMAGE: readonly Case<string>[] = [
 ];
 
 export function damage(says: ViolationStatement): string {
-  return answerFor(DAMAGE, says) ?? '没有这条规则，[[|一个承诺被打破]]。';
+  return answerFor(DAMAGE, says) ?? '没有这条规则，[[|一项保证被打破]]。';
 }

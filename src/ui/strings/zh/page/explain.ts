@@ -59,7 +59,7 @@ export const explain: Said<typeof english> = {
       time: '时间戳',
       write: '写与事务',
       cdc: 'TiKV 中的变更捕获',
-      ticdc: 'capture 与第二个集群',
+      ticdc: 'capture 与下游集群',
       run: '运行与检查',
     },
   },

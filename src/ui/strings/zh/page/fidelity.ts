@@ -21,7 +21,7 @@ export const fidelity: Pick<Strings, 'fidelityNotes'> = {
       ],
       followerReplication: [
         'Follower 复制',
-        'TiKV 从未发布的一个提案，除非故事或人要求，否则关闭：每个可用区一份日志，在那里转发。快照来自 leader、agent 或最近的 peer。独立 store 上的 learner 代表列存副本；这样的 store 丢失时，PD 不会补上。',
+        'TiKV 从未发布的一个提案，除非故事或人要求，否则关闭：每个可用区一份日志，在那里转发。快照来自 leader、agent 或最近的 peer。独立 store 上的 learner 代表 TiFlash；这样的 store 丢失时，PD 不会补上。',
       ],
       replicaReads: [
         'Follower read 与 stale read',
@@ -72,11 +72,11 @@ export const fidelity: Pick<Strings, 'fidelityNotes'> = {
       ],
       eventFeed: [
         '事件流',
-        'store 的事件流有内存配额，带 sink URI 的 changefeed 的 sorter 也有；写入第二个集群的从不阻塞。',
+        'store 的事件流有内存配额，带 sink URI 的 changefeed 的 sorter 也有；写入下游集群的从不阻塞。',
       ],
       cpuTime: ['CPU 时间', '只有轮询、apply 与 capture endpoint 花时间。其余都是瞬时的。'],
       timeScales: ['时间尺度', '故事可以让慢时钟（选举、租约）走得更快以便观看；它会说明。'],
-      sink: ['Sink', '经同样的 RawKV 协议写入第二个集群；批受条目数与字节数限制。'],
+      sink: ['Sink', '经同样的 RawKV 协议写入下游集群；批受条目数与字节数限制。'],
       sizes: ['大小', '值按字节计入磁盘与网络，内容很短。'],
       transactions: [
         '事务',
@@ -88,7 +88,7 @@ export const fidelity: Pick<Strings, 'fidelityNotes'> = {
       ],
       transactionsDownstream: [
         '下游事务',
-        '每张表由一个 worker 写，用第二个集群的事务完整包含上游事务。capture 看到 Region 的 resolved ts 停住时，会解决上游那些主人已死的锁；为此它按自己的时钟，而不是 PD 的。',
+        '每张表由一个 worker 写，用下游集群的事务完整包含上游事务。capture 看到 Region 的 resolved ts 停住时，会解决上游那些主人已死的锁；为此它按自己的时钟，而不是 PD 的。',
       ],
       balancing: [
         '均衡',
@@ -124,7 +124,7 @@ export const fidelity: Pick<Strings, 'fidelityNotes'> = {
       ],
       bdr: [
         '双向复制',
-        'source id 及其过滤遵循 TiCDC 的 BDR 模式，限两个集群，没有 DDL。第二个集群有一个 capture。sink 只在此模式下标记写入。回流的行会替换那里的行；真实的 sink 则可能因主键重复而失败。',
+        'source id 及其过滤遵循 TiCDC 的 BDR 模式，限两个集群，没有 DDL。下游集群有一个 capture。sink 只在此模式下标记写入。回流的行会替换那里的行；真实的 sink 则可能因主键重复而失败。',
       ],
     },
     ignored: {

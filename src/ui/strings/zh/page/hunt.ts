@@ -82,8 +82,8 @@ export const hunt: Said<typeof english> = {
     marks: {
       name: '搜索覆盖了多少？',
       note: (judged, all, reached, marks) =>
-        `${all} 次运行中 ${judged} 次完整判定，${marks} 个标记中到达 ${reached} 个。`,
-      hint: '标记是代码中的一种罕见情况或一个上限。只要有运行到达它，对应的方块就会填满。',
+        `${all} 次运行中 ${judged} 次完整判定，${marks} 个覆盖点中到达 ${reached} 个。`,
+      hint: '覆盖点是代码中的一种罕见情况或一个上限。只要有运行到达它，对应的方块就会填满。',
       mark: (id, count) => `${id}：${count === 0 ? '未到达' : `${count} 次运行到达`}`,
       missed: '未到达',
     },

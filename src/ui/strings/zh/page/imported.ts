@@ -18,11 +18,11 @@ export const imported: Said<typeof english> = {
     away: (who, _, isDown) => `${who} ${isDown ? '已宕机' : '没有响应'}`,
     standStill: (cause, stopped, all, lost) => {
       const majority = lost === stopped ? '，已失去多数派' : `，其中 ${count(lost)} 个失去多数派`;
-      return `${cause === null ? '' : `${cause}：`}[[|${count(all)} 个 Region 中有 ${count(stopped)} 个停止服务]]${lost === 0 ? '' : majority}。`;
+      return `${cause === null ? '' : `${cause}：`}[[|${count(all)} 个 Region 中有 ${count(stopped)} 个不可用]]${lost === 0 ? '' : majority}。`;
     },
-    unharmed: (cause) => `${cause}，但没有 Region 停止服务。`,
+    unharmed: (cause) => `${cause}，但所有 Region 都可用。`,
     recovered: (cause, peak, us) =>
-      `${cause === null ? '' : `${cause}，但`}所有 Region 都已恢复。最多有 ${count(peak)} 个停止服务，按模拟时间持续了 ${tenths(us)}。`,
+      `${cause === null ? '' : `${cause}，但`}所有 Region 都已恢复。最多有 ${count(peak)} 个不可用，按模拟时间持续了 ${tenths(us)}。`,
 
     emptying: (who, _, percent, replicas) =>
       `[[|${who} 正在下线]]：PD 要迁移 ${count(replicas)} 个副本${percent === 0 ? '' : `，进度已超过 ${percent} %`}。`,
@@ -51,7 +51,7 @@ export const imported: Said<typeof english> = {
     },
     nothingDone: 'PD 没有需要迁移的副本。',
     planHad: (planned) => `计划是 ${count(planned)} 个。`,
-    noneStopped: '没有 Region 停止过服务。',
+    noneStopped: '所有 Region 始终可用。',
     stalled: (done, planned, isRestart) => `[[|已停滞]]：${steps(done, planned, isRestart)}。`,
     waits: 'PD 正在等待。',
     unfinished: (us, done, planned, isRestart) =>
@@ -67,7 +67,7 @@ export const board: Said<typeof countsEnglish> = {
     store: (name, states, replicas, began) =>
       `${[name, ...states].join('，')}：${count(replicas)} 个副本，开始时 ${count(began)} 个`,
     inRun: (id) => `模拟中的 store ${id}`,
-    stopped: '停止服务的 Region',
+    stopped: '不可用的 Region',
     moved: '已迁移的副本',
     removed: '已删除的副本',
     changed: '已迁移或删除的副本',
@@ -81,7 +81,7 @@ export const board: Said<typeof countsEnglish> = {
     yourClock: '实际时间',
     runClock: '模拟时间',
     seek: '模拟中的时刻',
-    which: '哪些 Region 停止服务',
+    which: '哪些 Region 不可用',
     region: (name, others, hasMajority) =>
       `${name}${others === 0 ? '' : ` 及与它合并表示的 ${count(others)} 个`}：${hasMajority ? '在等 leader' : '失去多数派'}`,
     more: (regions) => `另有 ${count(regions)} 个`,

@@ -15,7 +15,7 @@ export const layouts: Said<typeof english> = {
     },
     load: '负载',
     loads: { txn: '事务', raw: 'RawKV 写入' },
-    marks: { leads: 'leader 所在', follows: '其他副本', second: '第二个集群' },
+    marks: { leads: 'leader 所在', follows: '其他副本', second: '下游集群' },
     city: (name) => `城市 ${name}`,
     change: {
       title: '更换',
@@ -99,8 +99,8 @@ export const layouts: Said<typeof english> = {
       leaders: (zones, pd) => `结束时 Region 的 leader 在 ${zones}，PD 的 leader 在 ${pd}。`,
       byItself: '没有数据丢失，也不需要人工介入。',
       remedies: {
-        'start-over': '有些 Region 已没有任何副本，也没有第二个集群可以切换。只能靠备份。',
-        switch: '第一个集群没了。需要人工把应用切到第二个集群，而它缺少还在路上的数据。',
+        'start-over': '有些 Region 已没有任何副本，也没有下游集群可以切换。只能靠备份。',
+        switch: '上游集群没了。需要人工把应用切到下游集群，而它缺少还在路上的数据。',
         'rebuild-pd': 'PD 失去了多数派。需要人工用 pd-recover 重建，再恢复失去多数派的 Region。',
         'remove-failed-stores':
           '有些 Region 失去了多数派。需要人工放弃宕机的 store，以及只有它们才有的写入。',

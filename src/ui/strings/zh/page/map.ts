@@ -46,7 +46,7 @@ export const map: Said<typeof english> = {
     process: (id, health) => `${id}，${health}`,
     link: (a, b, words) => `链路 ${a} 到 ${b}，${words}`,
     capture: (id, health, owner, spans) => `${id}，${health}${owner ? '，owner' : ''}，${spans} 个 span`,
-    recovery: '第二个集群',
+    recovery: '下游集群',
   },
   roles: {
     leader: 'leader',
@@ -72,6 +72,6 @@ export const map: Said<typeof english> = {
     'syncing-ts': '同步 ts',
     hibernated: '休眠',
     transferring: '转移',
-    relaying: '转发',
+    relaying: 'agent',
   },
 };

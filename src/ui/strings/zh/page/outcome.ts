@@ -6,7 +6,7 @@ import type { Said } from '../../said.ts';
 export const outcome: Said<typeof english> = {
   outcome: {
     title: '这次运行的结果',
-    results: { broken: '承诺被打破', degraded: '已降级', unjudged: '未判断' },
+    results: { broken: '保证被打破', degraded: '已降级', unjudged: '未判断' },
     ok: (judged) => `正常 · ${judged} 项检查成立`,
     waiting: {
       'waiter.writes': '写入在等待',
@@ -32,7 +32,7 @@ export const outcome: Said<typeof english> = {
     noDelivery: '没有正在运行的 changefeed 或视图。',
     allJudged: '没有遗漏。',
     troubles: {
-      broken: '已有承诺被打破。',
+      broken: '已有保证被打破。',
       clientStopped: (sinceMs) => `一个客户端从 ${span(sinceMs)} 起已停止。`,
       stalled: (sinceMs, isAll) => `${isAll ? '写入' : '部分写入'}从 ${span(sinceMs)} 起没有服务。`,
       failed: (writes) => `整个运行中已有 ${count(writes)} 次写失败或超时。`,

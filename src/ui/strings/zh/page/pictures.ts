@@ -89,7 +89,7 @@ export const pictures: Said<typeof english> = {
       direct: 'leader 发送每一份',
       relayed: '在可用区内转发',
       against: (title, usd) => `${title}（否则为 $${usd}）`,
-      roles: { leader: 'leader', relay: '转发者', follower: 'follower', learner: 'learner', empty: '无副本' },
+      roles: { leader: 'leader', relay: 'agent', follower: 'follower', learner: 'learner', empty: '无副本' },
       paid: (copies) => `${copies} 份计费拷贝`,
       aMonth: '每月',
       move: '把 leader 移到另一个 voter',

@@ -3,11 +3,11 @@ import type { Said } from '../../said.ts';
 
 export const recovery: Said<typeof english> = {
   recovery: {
-    noSecond: '这次运行没有可供恢复的第二个集群。',
+    noSecond: '这次运行没有可供恢复的下游集群。',
     openStory: '打开一个有 syncpoint 与 redo log 的故事',
     working: '正在计算没有灾难的运行……',
     ifLost: (moment) => `如果在 ${moment} 失去上游`,
-    drag: '沿着运行拖动灾难。各条线表示每种方式丢失多少最新的数据（RPO）。',
+    drag: '沿着运行拖动灾难。各条线表示每种恢复方式丢失多少最新的数据（RPO）。',
     moment: '灾难的时刻',
     watermarks: '那时变更走到了哪里',
     upstream: '上游已提交',
@@ -21,13 +21,13 @@ export const recovery: Said<typeof english> = {
     },
     ways: { nothing: '不处理', undo: 'Undo', flashback: 'Flashback', redo: 'Redo', switchover: '计划内切换' },
     does: {
-      nothing: '第二个集群保持灾难留下的样子。那里没有任何东西说明这是哪一刻。',
-      undo: '借助第二个集群自己的变更日志，回到最后一个 syncpoint。这条命令曾为 TiCDC 提出，从未实现。',
+      nothing: '下游集群保持灾难留下的样子。那里没有任何东西说明这是哪一刻。',
+      undo: '借助下游集群自己的变更日志，回到最后一个 syncpoint。这条命令曾为 TiCDC 提出，从未实现。',
       flashback: '借助 store 中的旧版本，回到最后一个 syncpoint。',
       redo: '前进到 redo log 的末尾。',
       switchover: '没有灾难：上游还在时，于这一刻按计划迁移。',
     },
-    sideBySide: '各种方式对比',
+    sideBySide: '各种恢复方式对比',
     way: '方式',
     rpo: '数据丢失（RPO）',
     rto: '停机（RTO）',

@@ -10,12 +10,12 @@ export const result: Said<typeof english> = {
     alone: (clause) => `${clause}。`,
     and: (first, second) => `${first}，${second}`,
     held: (checks) => `适用的 ${checks} 项检查全部成立`,
-    degraded: '没有承诺被打破，但运行已降级',
+    degraded: '没有保证被打破，但运行已降级',
     withCaveat: '没有检查被违反，但请看上方的警告',
     violated: (checks) => `${checks} 项检查被违反`,
     stamped: (key, ts) => `对 ${key} 唯一得到确认的写入，时间戳是 ${ts}`,
     counter: (holding, keys, copied) =>
-      `${keys} 个键中有 ${holding} 个的值是 v + 1，${copied} 个在第二个集群里的值相同`,
+      `${keys} 个键中有 ${holding} 个的值是 v + 1，${copied} 个在下游集群里的值相同`,
     clocks: (key, former, last) => `对 ${key} 的最后两次写入，时间戳先是 ${former}，后是 ${last}`,
     sink: (targets, rows, twice) =>
       `${targets === 1 ? '' : `${targets} 个`}目标收到 ${rows} 行，其中 ${twice} 行重复`,

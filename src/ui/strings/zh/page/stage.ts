@@ -87,8 +87,8 @@ export const stage: Said<typeof english> = {
       down: (range) => `✕ ${range}`,
     },
     changefeeds: 'Changefeed',
-    secondCluster: '第二个集群',
-    firstCluster: '第一个集群',
+    secondCluster: '下游',
+    firstCluster: '上游',
     behind: (us) => `落后 ${tenths(us)}`,
     rawKvAdds: (cachedUs, safeUs) =>
       `：RawKV 带来 ${tenths(cachedUs)} 的缓存时间戳和 ${tenths(safeUs)} 的安全间隔`,

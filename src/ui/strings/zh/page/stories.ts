@@ -37,7 +37,7 @@ export const stories: Said<typeof english> = {
       regions: '分裂、合并、选举、租约与修复：顺利时与不顺利时。',
       zones: '多个可用区中的副本要花多少钱，以及一种每个可用区只发送一次写入的设计。',
       timestamps: '一次写入从哪里得到它的时间，以及较新的写入得到较小的时间戳时会出什么问题。',
-      capture: '从 store 的变更日志到第二个集群：capture、它们的 owner，以及是什么拖住了 checkpoint。',
+      capture: '从 store 的变更日志到下游集群：capture、它们的 owner，以及是什么拖住了 checkpoint。',
       streaming: 'changefeed 之后的物化视图。一个变慢或失败时，还有谁受累？',
       disaster: '永久失去上游：下游还剩什么，怎样回到一个确知的状态。',
       txn: '同样的 Region 上的 Percolator：锁、primary，以及完整到达的变更。',

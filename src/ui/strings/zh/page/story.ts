@@ -21,7 +21,7 @@ export const story: Said<typeof english> = {
         .replace(/^capture-([a-z])$/, (_, letter: string) => `capture ${letter.toUpperCase()}`),
 
     opening: (zones) => `${COUNTS[zones] ?? `${zones} `}个可用区，一个数据库。`,
-    follow: '跟随[[|一次写入]]，直到第二个集群。',
+    follow: '跟随[[|一次写入]]，直到下游集群。',
     back: '回到上一句',
     forward: '下一句',
     keptRunning: '运行在稳定负载下继续。点击一个 store，或试试下方的按钮。',
@@ -89,7 +89,7 @@ export const story: Said<typeof english> = {
     failed: (reason) => `失败了：${reason}。`,
     redoReaches: (ts) => `它到 ts ${shortTs(ts)} 为止。`,
     copiedKeys: (keys, us) => `${keys} 个键用了 ${brief(us)}。`,
-    broken: (what) => `[[|一个承诺被打破。]]${what}。`,
+    broken: (what) => `[[|一项保证被打破。]]${what}。`,
 
     situations: {
       noMajority: (stuck, all, cause) =>
@@ -106,11 +106,11 @@ export const story: Said<typeof english> = {
       ways: { undo: 'undo', flashback: 'flashback', redo: 'redo', restore: '备份' },
       struck: '[[|上游集群永久丢失了。]]',
       lost: (rpoUs, transactions) =>
-        `[[|上游集群永久丢失了。]]第二个集群缺少最后 ${brief(rpoUs)} 的数据${transactions === 0 ? '' : `：${transactions} 个事务`}。`,
+        `[[|上游集群永久丢失了。]]下游集群缺少最后 ${brief(rpoUs)} 的数据${transactions === 0 ? '' : `：${transactions} 个事务`}。`,
       recovering: (way) => `上游集群永久丢失了。正在通过 [[|${way}]] 恢复。`,
       recovered: (way, rtoUs, rpoUs, transactions) =>
         `${brief(rtoUs)} 后通过 [[|${way}]] 恢复。丢失了最后 ${brief(rpoUs)} 的数据${transactions === 0 ? '' : `，共 ${transactions} 个事务`}。`,
-      switching: '[[|正在切换：]]写入暂停，直到第二个集群拥有全部数据。',
+      switching: '[[|正在切换：]]写入暂停，直到下游集群拥有全部数据。',
       switched: (rtoUs, transactions) =>
         `写入暂停 ${brief(rtoUs)} 后[[|切换完成]]。丢失了 ${transactions} 个事务。`,
     },
@@ -135,7 +135,7 @@ export const story: Said<typeof english> = {
       onlyChance: '区别不超出偶然。',
       relieved: (without) => `写入重新得到答复；否则有 ${without} 个会继续等待。`,
       lagged: (target, us, isUnnoticed, isGrowing) =>
-        `${isUnnoticed ? '写入不受影响，但' : ''}${target === null ? '第二个集群' : ` ${target} `}落后了 ${tenths(us)}${isGrowing ? '，而且还在增加' : ''}。`,
+        `${isUnnoticed ? '写入不受影响，但' : ''}${target === null ? '下游集群' : ` ${target} `}落后了 ${tenths(us)}${isGrowing ? '，而且还在增加' : ''}。`,
       caughtUp: (us, withoutUs) => `复制延迟降到 ${tenths(us)}；否则会是 ${tenths(withoutUs)}。`,
       aged: (count, view, us, withoutUs) =>
         `${count} 个视图落后了：${view} 落后 ${tenths(us)}，而不是 ${tenths(withoutUs)}。`,

@@ -21,11 +21,11 @@ export const CAPTURE = {
   'owner-switch': {
     title: '移动途中换 owner',
     shows:
-      '一个 span 从 capture C 移到 B。C 已停，但最后的写还在通往第二个集群的慢线路上。然后 owner 辞任，新 owner 问每个人有什么：C 正在停止，B 已准备，没有谁领导该 span。它必须等 C 完成；立即提升 B 会让 C 的旧写落在其后。',
+      '一个 span 从 capture C 移到 B。C 已停，但最后的写还在通往下游集群的慢线路上。然后 owner 辞任，新 owner 问每个人有什么：C 正在停止，B 已准备，没有谁领导该 span。它必须等 C 完成；立即提升 B 会让 C 的旧写落在其后。',
     beats: {
       start: '三个 capture，每个一个 span；capture A 是 owner。',
       place: PLACED_IN_C,
-      slow: 'capture C 到第二个集群的线路慢了两秒。C 发出的要在途中这么久。',
+      slow: 'capture C 到下游集群的线路慢了两秒。C 发出的要在途中这么久。',
       move: '中间的 span 要移到 capture B。B 准备，C 被要求停止并等待最后的写。',
       resign: 'owner 辞任。继任者询问每个 capture 正在复制什么。',
       landed: 'C 最后的写已落地，它报告了 Stopped：那时才提升了 B。',
@@ -46,7 +46,7 @@ export const CAPTURE = {
   'collected-too-early': {
     title: 'GC 必须等待暂停的 changefeed',
     shows:
-      '旧版本超过两秒就被回收：被更新者替换的，以及删除连同其标记。changefeed 暂停得更久。owner 使 PD 的安全点低于它的 checkpoint（R-GC-SAFEPOINT），所以它继续时扫描找到每个删除。关掉这条规则，标记就没有了，扫描在键被删除之处什么也看不到，第二个集群永远保留它。把 config.ticdc.gcTtlUs 设为 2s：等待在 changefeed 继续之前就结束，它以 ErrGCTTLExceeded 失败。',
+      '旧版本超过两秒就被回收：被更新者替换的，以及删除连同其标记。changefeed 暂停得更久。owner 使 PD 的安全点低于它的 checkpoint（R-GC-SAFEPOINT），所以它继续时扫描找到每个删除。关掉这条规则，标记就没有了，扫描在键被删除之处什么也看不到，下游集群永远保留它。把 config.ticdc.gcTtlUs 设为 2s：等待在 changefeed 继续之前就结束，它以 ErrGCTTLExceeded 失败。',
     beats: {
       start: '四个线程写入和删除四十八个键。',
       collected: '两秒已过：PD 让 store 丢弃此前被替换或删除的，但不超过 changefeed 的进度。',
@@ -73,7 +73,7 @@ export const CAPTURE = {
     beats: {
       start: '两个集群都接受写入，各写五个账户。各有一个 capture 把它们复制给对方。',
       marked: '每份拷贝都带着 source id。store 不把这样的行放进流里，所以没有东西回流。',
-      dies: '第一个集群的 capture 崩溃。另一个方向继续。',
+      dies: '上游集群的 capture 崩溃。另一个方向继续。',
       back: 'capture 回来并追赶。它必须像以前一样标记写入。',
       equal: '写入结束，两个集群持有相同的十个账户。',
     },
@@ -84,7 +84,7 @@ export const CAPTURE = {
       'capture B 连不上 etcd，但别的都连得上。租约在那里和按它自己的时钟都到期：在别人得到它的 span 之前，它必须停下一切。关掉 R-SUICIDE 它就继续，两个 capture 写同样的键。',
     beats: {
       start: '两个 capture，每个一个 span。',
-      cut: 'capture B 失去 etcd。它仍读 store，写第二个集群。',
+      cut: 'capture B 失去 etcd。它仍读 store，写下游集群。',
       lost: '整整一个 TTL 没有人确认它的租约：它放下一切，将以新名字重新开始。',
       gone: 'owner 看到它消失，把 span 交给 capture A。',
     },
@@ -92,10 +92,10 @@ export const CAPTURE = {
   'full-hands': {
     title: 'capture 带着未发出的行宕机',
     shows:
-      '从 capture B 到第二个集群的线路慢，变更堆积在它的 sink 里。其 span 的 resolved ts 上涨，checkpoint 等待已刷写的部分（R-CKPT-AFTER-FLUSH）。随后 B 死去，capture A 必须从 checkpoint 开始（R-REDISPATCH-FROM-CKPT）：它与 resolved ts 之间的内容只在 B 手里。',
+      '从 capture B 到下游集群的线路慢，变更堆积在它的 sink 里。其 span 的 resolved ts 上涨，checkpoint 等待已刷写的部分（R-CKPT-AFTER-FLUSH）。随后 B 死去，capture A 必须从 checkpoint 开始（R-REDISPATCH-FROM-CKPT）：它与 resolved ts 之间的内容只在 B 手里。',
     beats: {
       start: '两个 capture，各有一个 span。',
-      slow: '从 capture B 到第二个集群的线路慢两秒。B 继续接收；checkpoint 停住，直到它的第一批得到答复。',
+      slow: '从 capture B 到下游集群的线路慢两秒。B 继续接收；checkpoint 停住，直到它的第一批得到答复。',
       dead: 'capture B 死去，收到而未送出的一切随之消失。',
       gone: '它的租约已过。capture A 得到该 span，从 checkpoint 订阅：有些变更写两次，没有丢失。',
       drained: '两个集群相等。关掉两条规则之一：B 手里的内容要么承诺得太早，要么永远不会写下。',
@@ -131,7 +131,7 @@ export const CAPTURE = {
   'zombie-writer': {
     title: '用 fencing 挡住僵尸 capture',
     shows:
-      'capture A 停得比租约更久，内存里有排好序的行。它的 span 交给 capture B，后者越过它们。然后 A 醒来，在得知自己已不是谁之前写出手里的内容：旧值盖过新值。TiKV-CDC 没有防止它的规则；TiCDC 的 owner 会多等一段时间才交出 span。这里第二个集群拒绝带较旧令牌者；关掉 R-FENCE 看损害，或设 config.ticdc.fence 为 leaseWait 用另一种办法。',
+      'capture A 停得比租约更久，内存里有排好序的行。它的 span 交给 capture B，后者越过它们。然后 A 醒来，在得知自己已不是谁之前写出手里的内容：旧值盖过新值。TiKV-CDC 没有防止它的规则；TiCDC 的 owner 会多等一段时间才交出 span。这里下游集群拒绝带较旧令牌者；关掉 R-FENCE 看损害，或设 config.ticdc.fence 为 leaseWait 用另一种办法。',
     beats: {
       start: 'capture A 拥有并写该 span；capture B 待命。',
       paused: 'capture A 停住，行已排序而未发送。没有人知道；checkpoint 等待。',
@@ -233,7 +233,7 @@ export const CAPTURE = {
   'one-batch-twice': {
     title: '一批里同一个键写两次',
     shows:
-      '一批中所有键值共用一个时间戳，所以一批里写两次的键在同一时刻有两个值；store 保留后一个。capture 两个都得到，时间戳不说明哪个在先：排序器必须按到来次序放出相等的时间戳（R-STABLE-TIE）。没有它的堆会交换两者，第二个集群就保留错的那个。',
+      '一批中所有键值共用一个时间戳，所以一批里写两次的键在同一时刻有两个值；store 保留后一个。capture 两个都得到，时间戳不说明哪个在先：排序器必须按到来次序放出相等的时间戳（R-STABLE-TIE）。没有它的堆会交换两者，下游集群就保留错的那个。',
     beats: {
       start: '一个 Region，一个 capture 跟随它。',
       once: '三个键的一批：一个请求，日志里一个条目，一个时间戳。',

@@ -1,6 +1,6 @@
 import type { SomeStories } from './words.ts';
 
-const START = '钱在十个账户之间移动。两个 capture 把变更带到第二个集群，各管五个账户。';
+const START = '钱在十个账户之间移动。两个 capture 把变更带到下游集群，各管五个账户。';
 const POINT =
   '一个 syncpoint：在这一刻为止的一切到达之前，changefeed 不让更晚的内容通过。然后它把两个时间戳写进下游的一行。';
 
@@ -45,7 +45,7 @@ export const DISASTERS = {
   'dr-redo': {
     title: 'Redo log：灾难之后向前恢复',
     shows:
-      '失去上游，但没有失去 redo log：它在别处的对象存储里，有第二个集群还没来得及写下的变更。一个工具按提交顺序应用它们。丢失的只是日志上次写下之后发生的，这里是半秒。',
+      '失去上游，但没有失去 redo log：它在别处的对象存储里，有下游集群还没来得及写下的变更。一个工具按提交顺序应用它们。丢失的只是日志上次写下之后发生的，这里是半秒。',
     beats: {
       start: START,
       logged: LOGGED,
@@ -69,7 +69,7 @@ export const DISASTERS = {
   'dr-flashback': {
     title: 'flashback 到最后一个 syncpoint',
     shows:
-      '失去上游。第二个集群的 store 仍有最后一个 syncpoint 的版本，FLASHBACK CLUSTER 让它们重新成为最新版本。它达到与 undo 相同的状态，而没有一行离开 store。',
+      '失去上游。下游集群的 store 仍有最后一个 syncpoint 的版本，FLASHBACK CLUSTER 让它们重新成为最新版本。它达到与 undo 相同的状态，而没有一行离开 store。',
     beats: {
       start: START,
       point: POINT,
@@ -81,7 +81,7 @@ export const DISASTERS = {
   'dr-gc-too-short': {
     title: '垃圾回收越过了 syncpoint',
     shows:
-      '第二个集群把旧版本保留两秒，与 syncpoint 的间隔一样长。默认两者都是十分钟。人们还在决定怎么办时，最后一个 syncpoint 的版本被回收，flashback 与 undo 都回不到那里。',
+      '下游集群把旧版本保留两秒，与 syncpoint 的间隔一样长。默认两者都是十分钟。人们还在决定怎么办时，最后一个 syncpoint 的版本被回收，flashback 与 undo 都回不到那里。',
     beats: {
       start: START,
       point: POINT,
@@ -94,7 +94,7 @@ export const DISASTERS = {
     shows:
       '最后一个 syncpoint 之后有一张表被 TRUNCATE，随后上游丢失。undo 拒绝执行：TRUNCATE 不留下可以取反的行变更。redo log 在行之间记着这个 schema 变更，所以仍能向前恢复。',
     beats: {
-      start: '账户表和流水表被复制到第二个集群，带有 syncpoint 和 redo log。',
+      start: '账户表和流水表被复制到下游集群，带有 syncpoint 和 redo log。',
       pulled:
         '流水表被 TRUNCATE。owner 把这个 schema 变更写入日志；在有 capture 拉取新的空表之前，日志不再前进。',
       lost: '上游集群没了。下游已经执行了 TRUNCATE，而它最后的 syncpoint 比这更早。',
@@ -110,17 +110,17 @@ export const DISASTERS = {
       start: START,
       stops: '应用停止写入。运维人员等待 checkpoint 越过它的最后一个事务。',
       equal: '两个集群相等。运维人员删除 changefeed，并创建反方向的一个。',
-      serves: '钱又开始移动，现在是在第二个集群。第一个集群跟随它，没有事务丢失。',
+      serves: '钱又开始移动，现在是在下游集群。上游集群跟随它，没有事务丢失。',
     },
   },
   'br-restore-then-follow': {
     title: '先恢复备份，再跟随',
     shows:
-      '客户端向第一个集群写 raw 键的同时，建立第二个集群。备份不是快照：它有到 backup ts 为止的每个变更，以及一些更晚的。从这个时间戳开始的 changefeed 让副本变得相等。',
+      '客户端向上游集群写 raw 键的同时，建立下游集群。备份不是快照：它有到 backup ts 为止的每个变更，以及一些更晚的。从这个时间戳开始的 changefeed 让副本变得相等。',
     beats: {
-      start: '客户端写入和删除 raw 键。第二个集群是空的，也没有 changefeed。',
+      start: '客户端写入和删除 raw 键。下游集群是空的，也没有 changefeed。',
       saved: '备份在各自不同的时刻读取了每个 Region。它完整到半秒之前的 backup ts。',
-      restored: '备份已恢复。第二个集群缺少更新的值，还留着此后被删除的键。',
+      restored: '备份已恢复。下游集群缺少更新的值，还留着此后被删除的键。',
       follows: '一个 changefeed 从 backup ts 开始。它带来每个更晚的变更，包括删除。',
       equal: '两个集群的键和值都相同。',
     },
@@ -128,7 +128,7 @@ export const DISASTERS = {
   'dr-store-outage': {
     title: 'redo log 的存储失效',
     shows:
-      '每个变更先写入对象存储中的 redo log，然后才到第二个集群。存储不在时，那里什么也不会到达，尽管两个集群和 capture 都正常。它回来之后，一切随后到达，什么也不缺。',
+      '每个变更先写入对象存储中的 redo log，然后才到下游集群。存储不在时，那里什么也不会到达，尽管两个集群和 capture 都正常。它回来之后，一切随后到达，什么也不缺。',
     beats: {
       start: START,
       logged: LOGGED,

@@ -4,7 +4,7 @@ export const FIRST = {
   'a-store-dies': {
     title: '一个 store 崩溃',
     shows:
-      '一个跨三个可用区的数据库失去了一个 store。看看哪些 Region 需要新 leader，哪些写入必须等待，第二个集群落后多少。',
+      '一个跨三个可用区的数据库失去了一个 store。看看哪些 Region 需要新 leader，哪些写入必须等待，下游集群落后多少。',
     beats: {
       calm: '三个可用区，一个数据库。每个可用区都有每个 Region 的一份副本；填满的副本接受写入。',
       crash: '一个 store 崩溃了。它领导的 Region 在另一个副本赢得选举之前不接受写入。',
@@ -15,7 +15,7 @@ export const FIRST = {
   'first-light': {
     title: '第一缕光：整个系统的导览',
     shows:
-      '三个可用区复制六个 Region，两个 capture 把每个变更复制到第二个集群。跟随一次写从客户端到远端，然后分裂、合并、转移、杀死，看延迟图如何回应。',
+      '三个可用区复制六个 Region，两个 capture 把每个变更复制到下游集群。跟随一次写从客户端到远端，然后分裂、合并、转移、杀死，看延迟图如何回应。',
     beats: {
       welcome:
         '每一列是一个可用区，每张卡片是一个 store，每一格是一个 Region（键空间的一段）的一个副本。小点是一个真实运行的系统的消息，放慢了。',
@@ -23,7 +23,7 @@ export const FIRST = {
       'first-ack':
         '写开始得到答复。每个写从其 store 取得时间戳，送到其他可用区，三块磁盘中有两块写好就算数。',
       captured:
-        '潮水在上涨。Region 的水面是它的 resolved ts：其下不会再有写。changefeed 最远到最低的水面；checkpoint 说明第二个集群已拥有到那里为止的一切，与现在的距离就是灾难会造成的损失。',
+        '潮水在上涨。Region 的水面是它的 resolved ts：其下不会再有写。changefeed 最远到最低的水面；checkpoint 说明下游集群已拥有到那里为止的一切，与现在的距离就是灾难会造成的损失。',
       transfer:
         'Region 2 把 leader 交给 store 3。新 leader 接受写之前先丢弃缓存的时间戳：其中可能有比已确认的写更旧的。',
       split: 'Region 5 在数据中间分裂。带旧 epoch 的请求被拒绝，客户端得知新边界，capture 订阅两半。',
@@ -48,10 +48,10 @@ export const FIRST = {
       stamped: '写先取得时间戳，然后复制、apply。这之间它在途：潮汐上的一个点，时间戳已经过去，行还没有。',
       resolved:
         '所以 Region 不能说自己到现在为止是完整的。它的 resolved ts 说它到了哪里：低于每一个在途的写。这就是它的水面；水面以下不会再有写。',
-      feed: 'changefeed 把已成定局的行送往第二个集群；送到之后，checkpoint 跟上。',
+      feed: 'changefeed 把已成定局的行送往下游集群；送到之后，checkpoint 跟上。',
       held: '现在 store 2 停止 apply Region 2。它的写一直在途，它的水面停住。Region 1 和 3 继续上涨，但 changefeed 的 resolved ts 取自最低的 Region。',
       waiting:
-        '其他 Region 的行在 sorter 中等待：少了缺的那些，第二个集群会得到一个从未存在过的状态。延迟在增长：是 Region 2 拖住了它。',
+        '其他 Region 的行在 sorter 中等待：少了缺的那些，下游集群会得到一个从未存在过的状态。延迟在增长：是 Region 2 拖住了它。',
       healed:
         'store 2 又开始 apply。它的水面上涨，等待的一切按顺序流走。resolved ts：什么是完整的。checkpoint：什么已送达。与现在的距离：灾难会造成的损失。',
     },
@@ -59,18 +59,18 @@ export const FIRST = {
   'ycsb-a': {
     title: 'YCSB A：一半读，一半更新',
     shows:
-      '十六个线程读写 500 条 1 KB 的记录，少数几条远比其他频繁，一个 capture 把每次更新带到第二个集群。报告给出每秒操作数、读写耗时、写在提议前的开销，以及变更到达所需时间。',
+      '十六个线程读写 500 条 1 KB 的记录，少数几条远比其他频繁，一个 capture 把每次更新带到下游集群。图表下方的表格给出吞吐量、p99 延迟和 CDC 延迟，并与没有 CDC 的运行对比。',
     beats: {
       load: '先把每条记录写一次。',
       mix: '现在一半操作是读，一半是更新。五百条中的一条得到每百次操作中的四次：在潮汐上看它的 Region。',
       finished: '最后一个操作得到答复。capture 仍在搬运途中的内容。',
-      drained: '两个集群持有相同的记录。报告里有数字。',
+      drained: '两个集群持有相同的记录。图表下方的表格把这次运行与没有 CDC 的运行作对比。',
     },
   },
   'busy-feed': {
     title: '负载之下启动 changefeed',
     shows:
-      'apply、CDC endpoint 与 sink 都慢，一个 changefeed 在流量中间加入。写与其副本之间的每条规则在这里都需要：关掉一条，看哪个承诺破裂。',
+      'apply、CDC endpoint 与 sink 都慢，一个 changefeed 在流量中间加入。写与其副本之间的每条规则在这里都需要：关掉一条，看哪项保证被打破。',
     beats: {
       start: '四个客户端 put 与 delete。每个写 apply 得慢，所以任何时刻每个 store 上都有在途的。',
       snapshot:

@@ -6,7 +6,7 @@ export const RAWKV = {
   'rawkv-case-1': {
     title: 'RawKV 案例 1：管道',
     shows:
-      '一个 store、一个 capture、一个恢复 store。每个键 put 两次；最后第二个集群必须持有每个键的第二个值。',
+      '一个 store、一个 capture、一个恢复 store。每个键 put 两次；最后下游集群必须持有每个键的第二个值。',
     beats: {
       start: '每个线程对自己的每个键 put v，再 put v + 1。changefeed 从一开始就在。',
       initialized: 'capture 已读完订阅时存在的内容。从此它看到每个刚 apply 的写。',

@@ -4,7 +4,7 @@ export const TXN = {
   'txn-bank': {
     title: 'Percolator 事务：一家银行',
     shows:
-      '六个线程在分布于三个 Region 的十个账户间转账，每次一个事务，其间 Region 分裂、leader 移动。任何人在任何时刻把所有账户相加都得 1000；第二个集群也是。',
+      '六个线程在分布于三个 Region 的十个账户间转账，每次一个事务，其间 Region 分裂、leader 移动。任何人在任何时刻把所有账户相加都得 1000；下游集群也是。',
     beats: {
       start: '十个账户各有 100，是一张表的记录。它们在三个 Region 中，所以多数转账涉及两个 Region。',
       lock: '转账在取得 commit 时间戳之前锁住两个账户。第一个是 primary：它是否提交决定两者。',
@@ -93,7 +93,7 @@ export const TXN = {
       start: '钱在两个 Region 的十个账户间转移。没有人向 PD 要 commit ts：它由锁得出。',
       stalled: 'store 1 的存储层停住。现在到来的锁在内存中而不在日志里；读者仍会撞上它们，resolved ts 等待。',
       healed: '锁继续进入日志，其事务提交，高于读过的每个 ts。',
-      drained: '总和在每一刻都对，这里与第二个集群都是。',
+      drained: '总和在每一刻都对，这里与下游集群都是。',
     },
   },
   'locks-before-feed': {

@@ -6,12 +6,12 @@ export const ZONES = {
   'fr-three-az-learners': {
     title: 'Follower replication：每个可用区一份',
     shows:
-      '每个可用区有一个 voter 和一个列存副本，后者是 learner。leader 本要把每次写入发给其他可用区的四个副本，而云厂商按字节收费。这里它给每个可用区只发一份，由那里的 voter 转发：可用区之间的流量减半，learner 晚零点几毫秒收到。',
+      '每个可用区有一个 voter 和一个 TiFlash learner。leader 本要把每次写入发给其他可用区的四个副本，而云厂商按字节收费。这里它给每个可用区只发一份，由那里的 voter（即 agent）转发：可用区之间的流量减半，learner 晚零点几毫秒收到。',
     beats: {
-      start: 'store 1、2、3 投票。store 4、5、6 持有 learner，列存副本就是这样。',
+      start: 'store 1、2、3 投票。store 4、5、6 持有 TiFlash learner。',
       relayed:
-        'leader 把每次写入只发给其他每个可用区一次。那里的 voter 转发给旁边的 learner，每个副本各自答复 leader。',
-      agent: 'learner 从不转发。试试让它所在可用区的 voter 死去会怎样。',
+        'leader 把每次写入只发给其他每个可用区一次。那里的 voter（即 agent）转发给旁边的 learner，每个副本各自答复 leader。',
+      agent: 'learner 从不担任 agent。试试让它所在可用区的 voter 死去会怎样。',
     },
   },
   'fr-2-2-1': {
@@ -22,11 +22,11 @@ export const ZONES = {
       start: '五个副本：2 + 2 + 1。store 1 领导。',
       relayed:
         '另一个可用区有两个副本时，其中一个收下每次写入并转发。独自在可用区中的副本照旧由 leader 供给。',
-      moved: 'leader 移走了。从可用区 3 看（leader 在那里独自一个），另外两个可用区都有副本可以转发。',
+      moved: 'leader 移走了。从可用区 3 看（leader 在那里独自一个），另外两个可用区都有 agent。',
     },
   },
   'fr-agent-crash': {
-    title: '中继副本崩溃',
+    title: 'Agent 崩溃',
     shows:
       'store 3 把本可用区的写入转发给 store 4，然后崩溃。它手中要给 store 4 的丢失了，而 leader 以为还在途中。下一次写入在那里接不上，leader 由此得知缺口，在两个往返之内补上，并改为直接发给 store 4。已答复的写入一个也不丢。',
     beats: {
@@ -36,7 +36,7 @@ export const ZONES = {
     },
   },
   'fr-agent-partition': {
-    title: '中继副本被切断',
+    title: 'Agent 被切断',
     shows:
       'leader 与 store 3 之间的线路沉默了。没有人报告，所以 leader 仍把 store 4 的写入交给 store 3；store 4 完好，却什么也收不到。每次心跳都发现 store 4 落后并让它追上，直到 leader 认为 store 3 已失联。提案就是如此；用 config.replication.afterMiss=direct，第一次缺口之后 leader 就直接发给 store 4。',
     beats: {
@@ -46,7 +46,7 @@ export const ZONES = {
     },
   },
   'fr-async-fetch': {
-    title: '转发者从磁盘读取日志',
+    title: 'Agent 从磁盘读取日志',
     shows:
       'store 5 离开了两秒，缺少几百次写入。leader 请同一可用区的 store 2 发送它们。但 store 2 已 apply，只在磁盘上保留，得先读出来。TiKV 会丢弃为不领导的副本读出的内容。用 config.replication.logReads=dropped 就什么也不来，下一次心跳时 leader 还是把全部内容跨可用区发送。',
     beats: {
@@ -73,7 +73,7 @@ export const ZONES = {
       '三个 voter 和三个 learner，负载平稳，对比有无 follower replication（config.replication.mode）：同样的写入，答复同样快，可用区之间的字节减半。代价是新鲜度：其他可用区的 learner 远了一跳本地网络。',
     beats: {
       start: '每个可用区有一个 voter 和一个 learner。云厂商对跨可用区的每个字节计费。',
-      links: 'leader 把每次写入向其他每个可用区只发一次，由那里的 follower 转发。没有转发者时要发两次。',
+      links: 'leader 把每次写入向其他每个可用区只发一次，由那里的 follower 转发。没有 agent 时要发两次。',
       end: '吞吐量和延迟不变，跨可用区流量约减半。',
     },
   },
@@ -91,7 +91,7 @@ export const ZONES = {
   'fr-trouble': {
     title: '随机故障下的 follower replication',
     shows:
-      '三个可用区中有五个 voter 和一个 learner，每个可用区只发一份写入；日志很短，离开过的副本需要快照，由邻居发送。专为随机故障而设：用 --nemesis 扫描时，转发写入的 store 会死去、被切断、贴上错误的标签，而结束之后所有副本必须持有相同的日志和相同的数据。',
+      '三个可用区中有五个 voter 和一个 learner，每个可用区只发一份写入；日志很短，离开过的副本需要快照，由邻居发送。专为随机故障而设：用 --nemesis 扫描时，agent 会死去、被切断、贴上错误的标签，而结束之后所有副本必须持有相同的日志和相同的数据。',
     beats: {
       start: 'store 3、4、6 在可用区 2：其中一个收下每次写入并转发。弄坏点什么吧。',
       short: '日志保持得很短。离开几秒的副本将需要一份快照。',
@@ -99,7 +99,7 @@ export const ZONES = {
     },
   },
   'fr-own-ack': {
-    title: '转发者不得替别人确认',
+    title: 'Agent 不得替别人确认',
     shows:
       'store 3 把写入转发给 store 4，但它们之间的线路被切断，其他 follower 也收不到。副本只能为自己确认（R-RELAY-OWN-ACK）。如果 store 3 也替 store 4 答复，leader 就会数出并不存在的多数派，告诉客户端已完成，而下一任 leader 对这次写入一无所知。',
     beats: {

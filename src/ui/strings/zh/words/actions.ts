@@ -48,7 +48,7 @@ export const actionsZh: WordsFor<ActionSentences> = {
   'do.restart-zone': (zone) => `让可用区 ${zone} 重新启动`,
 
   'do.disaster': '永久失去上游集群',
-  'do.switchover': '切换到第二个集群',
+  'do.switchover': '切换到下游集群',
   'do.redo-meta': (storage) => `读取 ${storage} 中的 redo log 到哪里为止`,
   'do.backup': (storage) => `把 raw 键备份到 ${storage}`,
   'do.restore': (storage) => `恢复 ${storage} 中的备份`,

@@ -35,7 +35,7 @@ export const causesZh: WordsFor<CauseSentences> = {
   'cause.lock-abandoned': (key) => `一个被遗弃的事务锁住了“${key}”`,
   'cause.lock-held': (key, process) => `${process} 上进行中的事务锁住了“${key}”`,
   'cause.read-fails': (failure) => `它的读请求失败（${failure}）`,
-  'cause.switchover': '应用正在切换到第二个集群',
+  'cause.switchover': '应用正在切换到下游集群',
   'cause.old-session': (process) => `${process} 的上一个会话还没有过期`,
   'cause.joining': (process) => `${process} 在 etcd 中还没有会话`,
   'cause.drained': (process) => `${process} 已排空，不能成为 owner`,

@@ -232,7 +232,7 @@ export const inspectionZh: typeof inspectionWords = {
   'inspect.label': (id) => LABELS[id],
   'inspect.verbatim': (text) => text,
   'inspect.process': (kind, cluster, health) => {
-    const inside = cluster === 'upstream' ? '上游集群' : '恢复集群';
+    const inside = cluster === 'upstream' ? '上游集群' : '下游集群';
     return `${SERVERS[kind]}，${serverKind(kind).apart === true ? '在 TiKV 集群之外' : inside}，${health}`;
   },
   'inspect.lane': (waiting, held) => `${waiting} 个等待${held === 0 ? '' : `，其中 ${held} 个被故障扣留`}`,

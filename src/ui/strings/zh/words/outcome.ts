@@ -12,7 +12,7 @@ export const outcomeZh: WordsFor<OutcomeSentences> = {
   'delivery.gave-up': (why, error) => `${why}；最后一个错误：${error}`,
   'delivery.source-removed': (changefeed) => `changefeed ${changefeed} 已被删除`,
   'delivery.source-unreadable': (changefeed) => `changefeed ${changefeed} 被改成了视图无法读取的 sink`,
-  'name.second-cluster': '第二个集群',
+  'name.second-cluster': '下游集群',
   'name.changefeed': (id) => `changefeed ${id} `,
   'effect.readGap': (reader, ms, otherMs) =>
     ms === 0

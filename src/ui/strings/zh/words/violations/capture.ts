@@ -49,7 +49,7 @@ export const captureZh: WordsFor<
   'sink-memory.of-target': (capture, changefeed, used, quota) =>
     `${capture} 为 ${changefeed} 的目标保留 ${used} 字节，配额是 ${quota}`,
   'downstream-equality.not-restored': (backupTs, key, ts) =>
-    `备份据说完整到 ${formatTs(backupTs)}，但恢复之后第二个集群缺少 ${formatTs(ts)} 的 ${key}`,
+    `备份据说完整到 ${formatTs(backupTs)}，但恢复之后下游集群缺少 ${formatTs(ts)} 的 ${key}`,
   'store-id.outdated': (region, capture, gone, store) =>
     `${capture} 向 ${gone} 请求 Region ${region} 已有一秒，而那个地址现在属于 store ${store}。`,
   'no-loop.came-back': (key, copiedTs, ts) =>
