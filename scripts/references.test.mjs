@@ -31,6 +31,13 @@ describe('references', () => {
     expect(files.filter((file) => file.endsWith('.md')).flatMap((file) => deadLinks(root, file))).toEqual([]);
   });
 
+  test('to the command line work with the installed package, outside the pages for contributors', () => {
+    const lines = Object.entries(pages)
+      .filter(([file]) => !file.startsWith('docs/internals/'))
+      .flatMap(([file, text]) => text.split('\n').map((line) => `${file}: ${line}`));
+    expect(lines.filter((line) => /npm run (-s )?raftide -- +[a-z-]/.test(line))).toEqual([]);
+  });
+
   test('from docs/protocols/ to stories name stories of the library', () => {
     const stories = [...protocols.matchAll(/^\|.*\| ((?:`[a-z\d-]+`(?:, )?)+) +\|$/gm)].flatMap(
       ([, cell = '']) => cell.replaceAll('`', '').split(', '),
