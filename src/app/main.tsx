@@ -7,6 +7,7 @@ import { samePlain } from '../base/same.ts';
 import { NO_VIEWPOINT } from '../scenario/link/viewpoint.ts';
 import { AppShell } from '../ui/shell/app-shell.tsx';
 import { copyText } from '../ui/base/clipboard.ts';
+import { BaselineTracker } from '../ui/state/baseline.ts';
 import { Controller } from '../ui/state/controller.ts';
 import { storedDockHeight } from '../ui/state/dock-height.ts';
 import { openBuilder, openHunt } from '../ui/state/navigate.ts';
@@ -94,6 +95,9 @@ const page: Page = {
   restart: () => void restart(),
   crashed: (error) => void crashed(error),
 };
+
+const baseline = new BaselineTracker(page);
+store.subscribe(() => baseline.follow());
 
 /** A chapter in which nothing was done is shared as the chapter, not as its run. */
 function chapterFragment(): Result<string> | null {

@@ -13,4 +13,5 @@ export const EXPLANATIONS: {
   'command.applied': ['says'],
   'gc.rows-collected': 'record',
   'quorum.answered': 'record',
+  'raft.agent-changed': 'record',
 };

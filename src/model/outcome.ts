@@ -229,3 +229,6 @@ export function isOfReader(effect: Effect): effect is Effect & { readonly figure
 
 /** A difference is an effect only if it comes in so many pairs of runs, always in the same direction. */
 export const PAIRS = 3;
+
+/** Cross-zone traffic differs if it changes by more than this share. */
+export const TRAFFIC_SHARE = 0.15;

@@ -50,17 +50,29 @@ export class Controls {
     await this.settle();
   }
 
-  async hasVerb(id: string): Promise<boolean> {
-    return (await this.page.locator(`[data-verb="${id}"]`).count()) > 0;
+  verbIds(): Promise<string[]> {
+    return this.page
+      .locator('[data-verb]')
+      .evaluateAll((all: HTMLElement[]) => all.map(({ dataset }) => dataset['verb'] ?? ''));
   }
 
-  async verb(id: string): Promise<Offer> {
-    const element = this.page.locator(`[data-verb="${id}"]`);
-    const { title, action } = await element.evaluate((button: HTMLElement) => ({
-      title: button.title,
+  /** Its button, or else its item in the More menu, which then stays open; null if it has neither. */
+  async verb(step: string, id: string): Promise<Offer | null> {
+    const element = this.page.locator(
+      `[data-verb=${JSON.stringify(id)}], [data-more-verb=${JSON.stringify(id)}]`,
+    );
+    const more = this.page.locator('[data-more]:enabled');
+    if ((await element.count()) === 0 && (await more.count()) > 0) {
+      await this.click(step, more);
+      await this.page.getByRole('menuitem').first().waitFor({ timeout: this.timeoutMs });
+    }
+    if ((await element.count()) === 0) return null;
+    const { why, action } = await element.evaluate((button: HTMLElement) => ({
+      // A verb that goes back first has no action yet, and can be clicked all the same.
+      why: button.ariaDisabled === 'true' ? button.title : '',
       action: button.dataset['action'] ?? 'null',
     }));
-    return { element, words: id, action: JSON.parse(action) as Action | null, impossible: title };
+    return { element, words: id, action: JSON.parse(action) as Action | null, impossible: why };
   }
 
   /** Opens the menu of a thing with a right click. */

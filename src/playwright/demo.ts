@@ -100,12 +100,12 @@ export class Demo {
 
   /** Without a Region, these three take the one that the button names. */
   split({ region, ...options }: ActionOptions & { readonly region?: number } = {}): Promise<string> {
-    return this.verb('split', 'split', refs('region', region), { do: 'splitRegion', region }, options);
+    return this.press('split', 'split', refs('region', region), { do: 'splitRegion', region }, options);
   }
 
   /** Into its right neighbour; the last Region goes into its left one. */
   merge({ region, ...options }: ActionOptions & { readonly region?: number } = {}): Promise<string> {
-    return this.verb('merge', 'merge', refs('region', region), { do: 'mergeRegion', region }, options);
+    return this.press('merge', 'merge', refs('region', region), { do: 'mergeRegion', region }, options);
   }
 
   moveLeader({
@@ -117,18 +117,23 @@ export class Demo {
       region === undefined || store === undefined
         ? [...refs('region', region), ...refs('store', store)]
         : [`peer:${region}@${store}`];
-    return this.verb('moveLeader', 'move', things, { do: 'transferLeader', region, store }, options);
+    return this.press('moveLeader', 'move', things, { do: 'transferLeader', region, store }, options);
   }
 
   /** A capture is named like `capture-a`. */
   killCapture({ capture, ...options }: ActionOptions & { readonly capture?: string } = {}): Promise<string> {
-    return this.verb(
+    return this.press(
       'killCapture',
       'kill',
       refs('capture', capture),
       { do: 'kill', process: capture },
       options,
     );
+  }
+
+  /** Clicks any verb by its id, such as `slow-view` or `roll-back`, after selecting `ref`. A lasting verb undoes itself the second time. */
+  verb(id: string, ref?: EntityRef, options: ActionOptions = {}): Promise<string> {
+    return this.press(`verb ${id}`, id, ref === undefined ? [] : [ref], null, options);
   }
 
   /** Opens the menu of a thing, and clicks the first action that has these words. */
@@ -243,28 +248,36 @@ export class Demo {
     }
   }
 
-  /** Clicks the verb's button. Where that has another target or there is none, the thing's menu has the action. */
-  private async verb(
+  /** Clicks the verb's button, or its item under More. Where that is not what is `wanted`, the thing's menu has the action. */
+  private async press(
     step: string,
     id: string,
     things: readonly EntityRef[],
-    wanted: Readonly<Record<string, unknown>>,
+    wanted: Readonly<Record<string, unknown>> | null,
     options: ActionOptions,
   ): Promise<string> {
     const isWanted = ({ action }: Offer) =>
       action !== null &&
-      Object.entries(wanted).every(
+      Object.entries(wanted ?? {}).every(
         ([name, value]) => value === undefined || Reflect.get(action, name) === value,
       );
     await this.raftide.pause();
     await this.controls.closeMenu();
-    if (await this.controls.hasVerb(id)) {
+    await this.controls.settle();
+    const shown = await this.controls.verbIds();
+    if (shown.length > 0) {
       for (const ref of things) await this.controls.select(step, ref);
       await this.controls.settle();
-      const button = await this.controls.verb(id);
-      if (button.action === null || isWanted(button)) return this.take(step, button, options);
+      const button = await this.controls.verb(step, id);
+      if (button !== null && (button.action === null || isWanted(button)))
+        return this.take(step, button, options);
       // The button has chosen another target, and the menu knows why.
+      await this.controls.closeMenu();
     }
+    if (wanted === null)
+      throw new DemoError(
+        `${step}: this view has ${shown.length === 0 ? 'no verbs' : `the verbs ${shown.join(', ')}`}`,
+      );
     const [ref] = things;
     if (ref === undefined)
       throw new DemoError(`${step}: this view has no button for it, so name the Region or capture`);

@@ -1,4 +1,5 @@
 import { must } from '../../base/assert.ts';
+import type { ActionKind } from '../../model/command.ts';
 import { OBSERVED_US } from '../../model/experiment.ts';
 import type { Before, ExperimentSpec, ExperimentState, Twins } from '../../model/experiment.ts';
 import type { RegionRow } from '../../model/frame.ts';
@@ -6,7 +7,7 @@ import { PAIRS } from '../../model/outcome.ts';
 import type { Effect } from '../../model/outcome.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceKind, TraceRecord } from '../../model/trace.ts';
-import type { ScenarioCommand } from '../../scenario/document/document.ts';
+import type { ScenarioCommand, ScenarioDoc } from '../../scenario/document/document.ts';
 import { mergeTarget } from '../actions/regions.ts';
 import type { Journal } from '../journal/journal.ts';
 import { isCheckpointOverdue } from '../outcome/delivery.ts';
@@ -52,11 +53,15 @@ const STEP_KINDS: ReadonlySet<TraceKind> = new Set<TraceKind>([
   'pd.operator-cancelled',
   'pd.operator-created',
   'pd.operator-finished',
+  'raft.agent-changed',
   'raft.role-changed',
   'raft.snapshot-sent',
   'raft.transfer-started',
+  'recovery.ended',
   'recovery.failed',
+  'recovery.phase',
   'recovery.refused',
+  'recovery.served',
   'redo.meta-read',
   'region.merge-committed',
   'region.merge-prepared',
@@ -64,6 +69,9 @@ const STEP_KINDS: ReadonlySet<TraceKind> = new Set<TraceKind>([
   'region.updated',
   'span.state-changed',
   'stream.answered',
+  'stream.committed',
+  'stream.injected',
+  'stream.passed',
   'stream.restarting',
   'stream.running',
   'ts.led',
@@ -120,9 +128,7 @@ export class Experiment {
     this.from = must(this.commands[0], 'first command').at;
     this.lastAt = must(this.commands.at(-1), 'last command').at;
 
-    const lasts = this.commands.some((command) => command.do === 'fault' || command.do === 'pause');
-    const withoutViewsUs = lasts ? LASTING_US : OBSERVED_US;
-    this.observedUs = scenario.cluster.streaming === undefined ? withoutViewsUs : VIEWS_US;
+    this.observedUs = observedUsOf(this.commands, scenario, spec);
     this.runs = new RunPair(run, origin.journal, spec.commands, this.from, (record) => this.note(record));
   }
 
@@ -289,4 +295,17 @@ export class Experiment {
       runs.with.figuresAt(now).readers?.some(({ gapUs }) => gapUs > 0) === true;
     return !(isBehind || hasStalled || isOlder || hasGap || this.isPending);
   }
+}
+
+/** How long an experiment stays open at least. */
+function observedUsOf(
+  commands: readonly ScenarioCommand[],
+  { cluster, config }: ScenarioDoc,
+  { horizonUs }: ExperimentSpec,
+): number {
+  const has = (...kinds: ActionKind[]) => commands.some((command) => kinds.includes(command.do));
+  if (cluster.streaming !== undefined) return VIEWS_US;
+  // A new capture gets its share when the owner next balances.
+  if (has('addCapture')) return Math.min(horizonUs, config.ticdc.balanceIntervalUs + OBSERVED_US);
+  return has('fault', 'pause') ? LASTING_US : OBSERVED_US;
 }

@@ -1,5 +1,6 @@
 import type { Figures, Twins } from '../../model/experiment.ts';
 import type { Effect } from '../../model/outcome.ts';
+import { TRAFFIC_SHARE } from '../../model/outcome.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import { readerDifferences } from './reader-effects.ts';
 
@@ -15,7 +16,6 @@ const LATENCY_MIN_US = 300;
 const LATENCY_SHARE = 0.1;
 /** Two healthy lags differ by up to one step of the checkpoint, or one barrier. */
 export const LAG_MIN_US = 500_000;
-const TRAFFIC_SHARE = 0.15;
 /** Twins differ by up to 2 ms through jitter alone, so a shift needs this many, of which most move one way. */
 const TWINS_MIN = 6;
 const TWINS_SHARE = 0.8;

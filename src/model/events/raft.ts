@@ -31,6 +31,11 @@ export type RaftEvent =
       other: number;
     }
   /**
+   * Under follower replication, the leader on `store` now sends the entries for `to` through `agent`, or with 0 by itself. It only
+   * explains other records, and is no part of the fingerprint.
+   */
+  | { kind: 'raft.agent-changed'; region: RegionId; store: StoreId; to: StoreId; agent: StoreId }
+  /**
    * Entries entered this peer's log (in memory) at `from`, replacing whatever was there from that index on.
    * `terms[i]` and `digests[i]` belong to index `from + i`. Emitted before any effect of the entries.
    */

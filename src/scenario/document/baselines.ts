@@ -22,13 +22,15 @@ export function withoutCdc(scenario: ScenarioDoc): ScenarioDoc {
   };
 }
 
-export function withoutCaptureFailures(scenario: ScenarioDoc): ScenarioDoc {
-  return { ...scenario, commands: scenario.commands.filter((command) => !isOfCapture(command)) };
+/** Null if no command stops a capture. */
+export function withoutCaptureFailures(scenario: ScenarioDoc): ScenarioDoc | null {
+  const commands = scenario.commands.filter((command) => !isOfCapture(command));
+  return commands.length === scenario.commands.length ? null : { ...scenario, commands };
 }
 
 /** It stops or restarts a capture, which a script may also name by its role. */
 function isOfCapture(command: ScenarioCommand): boolean {
-  return 'process' in command && /^(capture|cdc)-/.test(command.process);
+  return 'process' in command && /^(capture|cdc)-/.test(command.process) && command.do !== 'drainCapture';
 }
 
 export function hasRedoLog({ cluster }: ScenarioDoc): boolean {

@@ -1,4 +1,6 @@
 import type { EntityRef } from '../../model/inspection.ts';
+import { isDisabled, nameOfVerb } from '../narration/verbs.ts';
+import type { Verb } from '../narration/verbs.ts';
 import { offersFor } from '../offers/offers.ts';
 import { describe } from '../state/describe.ts';
 import type { Point } from '../base/geometry.ts';
@@ -8,16 +10,20 @@ import { say } from '../strings/index.ts';
 import { Menu, MenuItem, MenuLabel, MenuSeparator } from '../widgets/menu.tsx';
 import { useRealIds } from '../widgets/use-ids.ts';
 import { takeOffer } from './take-offer.ts';
+import { takeVerb } from './take-verb.ts';
 
 /** What can be done to `target`, at a point of the window. */
 export function ActionsList({
   target,
+  verbs = [],
   at,
   byKeyboard,
   side = 'right',
   onClose,
 }: {
   target: EntityRef;
+  /** They come first. */
+  verbs?: readonly Verb[] | undefined;
   at: Point;
   byKeyboard: boolean;
   side?: 'right' | 'top';
@@ -43,6 +49,21 @@ export function ActionsList({
       className="max-h-[70vh] overflow-y-auto"
       onClose={onClose}
     >
+      {verbs.map((verb) => (
+        <MenuItem
+          key={verb.id}
+          className="menu-item"
+          data-more-verb={verb.id}
+          data-action={JSON.stringify(verb.action)}
+          title={verb.action === null ? verb.why : undefined}
+          disabled={isDisabled(verb)}
+          onSelect={() => void takeVerb(controller, verb.id)}
+        >
+          {nameOfVerb(verb)}
+          <small className="text-2xs text-ink-3">{verb.action === null ? verb.why : verb.target}</small>
+        </MenuItem>
+      ))}
+      {verbs.length > 0 && <MenuSeparator className="mx-2 my-1 h-px bg-hairline" />}
       <MenuLabel className="px-[9px] pt-1 pb-[6px] text-2xs font-semibold text-ink-3">{name}</MenuLabel>
       <MenuItem
         className="menu-item"

@@ -1,10 +1,12 @@
-import { wayBackOf } from '../base/playable.ts';
+import { verbsFor } from '../narration/design-verbs/table.ts';
 import type { Episode } from '../narration/episode.ts';
+import type { Highlights } from '../narration/highlights.ts';
 import { narrate } from '../narration/narrate.ts';
-import { chosenRegion, verbsOf } from '../narration/verbs.ts';
+import { chosenRegion, nameOfVerb, verbsOf } from '../narration/verbs.ts';
 import type { Verb, VerbId } from '../narration/verbs.ts';
 import { say } from '../strings/index.ts';
-import { actAlone } from '../state/act-alone.ts';
+import { actAlone, actInScript } from '../state/act-alone.ts';
+import { shownDesign } from '../state/baseline.ts';
 import type { Controller } from '../state/controller.ts';
 import type { UiState } from '../state/store.ts';
 
@@ -18,20 +20,30 @@ export function isChanging(episode: Episode | null, now: number): boolean {
   return last !== undefined && 'region' in last && now - last.at < UNDER_WAY_US;
 }
 
-function verbIn(state: UiState, id: VerbId): Verb | undefined {
-  const { frame, selection, lastRegion, cursor } = state;
-  if (frame === null) return undefined;
-  const { transfer } = narrate(state, frame, cursor).highlights;
-  return verbsOf(frame, chosenRegion(frame, selection, lastRegion), selection, transfer).find(
-    (verb) => verb.id === id,
-  );
+/** The four buttons, and those of the usual four that a design has moved to the More menu. */
+export function verbsIn(
+  state: UiState,
+  transfer: Highlights['transfer'],
+  willWait = false,
+): { readonly shown: readonly Verb[]; readonly more: readonly Verb[] } {
+  const { scenario, frame, selection, lastRegion } = state;
+  if (scenario === null || frame === null) return { shown: [], more: [] };
+  const region = chosenRegion(frame, selection, lastRegion);
+  const usual = verbsOf(frame, region, selection, transfer, willWait);
+  const shown = verbsFor(shownDesign(state), { scenario, frame, selection, region, usual });
+  return { shown, more: usual.filter((verb) => shown.every(({ id }) => id !== verb.id)) };
 }
 
-/** Carries a verb out, or says why not. Where the run cannot go on, it goes back first. */
+function verbIn(state: UiState, id: VerbId): Verb | undefined {
+  const { shown, more } = verbsIn(state, narrate(state, state.frame, state.cursor).highlights.transfer);
+  return [...shown, ...more].find((verb) => verb.id === id);
+}
+
+/** Carries a verb out, or says why not. Where it is no longer possible, the run goes back first. */
 export async function takeVerb(controller: Controller, id: VerbId): Promise<void> {
-  const { frame } = controller.store.getState();
-  const wayBack = frame && wayBackOf(frame);
-  if (wayBack === null) {
+  const verb = verbIn(controller.store.getState(), id);
+  const wayBack = verb?.action === null ? verb.wayBack : undefined;
+  if (wayBack === undefined) {
     await takeHere(controller, id);
     return;
   }
@@ -60,11 +72,15 @@ async function takeHere(controller: Controller, id: VerbId): Promise<void> {
   if (verb === undefined) return;
   const { action } = verb;
   if (action === null) {
-    controller.toast('info', say.story.verbs.cannot(say.story.verbs.names[id], verb.why));
+    controller.toast('info', say.story.verbs.cannot(nameOfVerb(verb), verb.why));
     return;
   }
   // The sentence names the click at once, however busy the worker is.
   store.setState({ clicked: action });
-  await actAlone(controller, action);
+  // All are queued before the run plays on, so they come at one moment.
+  await Promise.all([
+    actAlone(controller, action),
+    ...(verb.also ?? []).map((each) => actInScript(controller, each)),
+  ]);
   if (store.getState().clicked === action) store.setState({ clicked: null });
 }

@@ -1,61 +1,28 @@
 import { ChevronDown } from 'lucide-react';
 import { memo, Suspense, useRef, useState } from 'react';
-import type { ReactNode } from 'react';
 import type { RegionRow } from '../../model/frame.ts';
 import type { EntityRef } from '../../model/inspection.ts';
 import { refTo, regionOf } from '../base/refs.ts';
 import type { Point } from '../base/geometry.ts';
 import { usePage } from '../state/context.ts';
 import { takeVerb } from './take-verb.ts';
-import { isDisabled, VERBS } from '../narration/verbs.ts';
+import { ICONS } from './verb-icons.tsx';
+import { isDisabled, nameOfVerb, VERBS } from '../narration/verbs.ts';
 import type { Verb, VerbId } from '../narration/verbs.ts';
 import { say } from '../strings/index.ts';
 import { late } from '../widgets/late.ts';
 
 const ActionsList = late(async () => (await import('./actions-list.tsx')).ActionsList);
 
-/** Each verb in a few strokes: a cell, and in magenta what happens to it. */
-const ICONS: Readonly<Record<VerbId, ReactNode>> = {
-  split: (
-    <>
-      <path d="M8 4H2v10h6M16 4h6v10h-6" />
-      <path d="M12 1v16" data-accent="" />
-    </>
-  ),
-  merge: (
-    <>
-      <rect x="2" y="3" width="20" height="12" rx="2" />
-      <path d="m7 6 3 3-3 3m10-6-3 3 3 3" data-accent="" />
-    </>
-  ),
-  move: (
-    <>
-      <rect x="2" y="2" width="12" height="5" rx="1.5" />
-      <rect x="2" y="11" width="12" height="5" rx="1.5" fill="currentColor" />
-      <path d="M20 2v13m-3-3 3 3 3-3" data-accent="" />
-    </>
-  ),
-  kill: (
-    <>
-      <rect x="2" y="3" width="20" height="12" rx="6" />
-      <path d="m9.5 6.5 5 5m0-5-5 5" data-accent="" />
-    </>
-  ),
-  cut: (
-    <>
-      <path d="M2 3h20M2 15h20" />
-      <path d="M1 9h5m3.5 0h5M18 9h5" data-accent="" />
-    </>
-  ),
-};
-
-/** Split, Merge, Move leader and Kill capture, always in their places, and a menu with everything else. */
+/** Four verbs, always in their places, and a menu with everything else. `more` leads that menu. */
 export function Verbs({
   verbs,
+  more,
   chosen,
   onPreview,
 }: {
   verbs: readonly Verb[];
+  more: readonly Verb[];
   chosen: RegionRow | undefined;
   onPreview: (verb: VerbId | null) => void;
 }) {
@@ -99,17 +66,23 @@ export function Verbs({
           <svg viewBox="0 0 24 18" aria-hidden="true">
             {ICONS[verb.id]}
           </svg>
-          <b>{say.story.verbs.names[verb.action?.do === 'heal' ? 'reconnect' : verb.id]}</b>{' '}
+          <b>{nameOfVerb(verb)}</b>{' '}
           <small className="truncate">{verb.action === null ? verb.why : verb.target}</small>
         </button>
       ))}
-      <MoreVerbs target={target} />
+      <MoreVerbs target={target} verbs={more.length === 0 ? undefined : more} />
     </fieldset>
   );
 }
 
 /** The menu of everything that can be done to `target`. */
-export const MoreVerbs = memo(function MoreVerbs({ target }: { target: EntityRef | null }) {
+export const MoreVerbs = memo(function MoreVerbs({
+  target,
+  verbs,
+}: {
+  target: EntityRef | null;
+  verbs?: readonly Verb[] | undefined;
+}) {
   const [menu, setMenu] = useState<{ readonly at: Point; readonly byKeyboard: boolean } | null>(null);
   return (
     <>
@@ -129,7 +102,7 @@ export const MoreVerbs = memo(function MoreVerbs({ target }: { target: EntityRef
       </button>
       {menu !== null && target !== null && (
         <Suspense fallback={null}>
-          <ActionsList {...menu} target={target} side="top" onClose={() => setMenu(null)} />
+          <ActionsList {...menu} target={target} verbs={verbs} side="top" onClose={() => setMenu(null)} />
         </Suspense>
       )}
     </>

@@ -1,4 +1,5 @@
 import type { Frame } from '../../model/frame.ts';
+import type { RecoveryReport } from '../../model/report.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
 import { LIMITS } from '../../scenario/document/limits.ts';
@@ -21,15 +22,21 @@ export function takesClicks(frame: Frame): boolean {
 }
 
 export interface WayBack {
-  readonly why: 'disaster' | 'violation' | 'limit';
+  readonly why: 'disaster' | 'recovery' | 'ended' | 'violation' | 'limit';
   readonly to: SimTime;
+}
+
+function before(at: SimTime, us: number): SimTime {
+  return Math.floor(Math.max(at / 2, at - us));
+}
+
+export function beforeDisaster({ disasterAtMs }: RecoveryReport): WayBack {
+  return { why: 'disaster', to: before(disasterAtMs * US_PER_MS, US_PER_S) };
 }
 
 /** Where a verb goes back to if the run cannot go on; null if it can. */
 export function wayBackOf(frame: Frame): WayBack | null {
-  const before = (at: SimTime, us: number) => Math.floor(Math.max(at / 2, at - us));
-  if (isUpstreamLost(frame))
-    return { why: 'disaster', to: before((frame.recovery?.disasterAtMs ?? 0) * US_PER_MS, US_PER_S) };
+  if (frame.recovery !== null && isUpstreamLost(frame)) return beforeDisaster(frame.recovery);
   if (takesClicks(frame)) return null;
   return frame.run === 'violated'
     ? { why: 'violation', to: before(frame.at, US_PER_S) }

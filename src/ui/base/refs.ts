@@ -12,6 +12,7 @@ export const refTo = {
   changefeed: (id: string): EntityRef => `changefeed:${id}`,
   /** With its database: `bank.journal`. */
   table: (name: string): EntityRef => `table:${name}`,
+  view: (stream: string, name: string): EntityRef => `view:${stream}/${name}`,
   message: (id: number): EntityRef => `message:${id}`,
   zone: (id: string): EntityRef => `az:${id}`,
   link: (a: string, b: string): EntityRef => `link:${a}/${b}`,
@@ -34,6 +35,12 @@ export function processOf(ref: EntityRef | null, frame: Frame | null): ProcessId
   if (store !== null) return frame?.stores.find((row) => row.id === store)?.process ?? null;
   const match = /^(?:process|capture):(.+)$/.exec(ref ?? '');
   return match?.[1] ?? null;
+}
+
+/** The materialized view that a reference names, with its cluster; null for other things, and for a view that is gone. */
+export function viewOf(ref: EntityRef | null, { streams }: Pick<Frame, 'streams'>) {
+  const all = streams.flatMap((stream) => stream.views.map((view) => ({ stream, view })));
+  return all.find(({ stream, view }) => refTo.view(stream.id, view.name) === ref) ?? null;
 }
 
 /** The number of the message that a reference is about: of a batch, each of its rows has the number of all. */

@@ -47,15 +47,16 @@ export function figureNotes(
 /** Beside the line of the present episode: what was done there. */
 export function episodeNotes(picture: Picture, axis: TimeAxis): Shape[] {
   const { colours, layout, state, narrative, unit } = picture;
-  const { latency } = layout;
+  const box = layout.panels[0] ?? layout.latency;
   const { episode } = state;
   if (episode === null || episode.from < axis.window.from || narrative.opening === '' || layout.isStacked)
     return [];
   const lettering = { colour: colours.accent, weight: 600, halo: colours.panel };
   const name = say.story.chart.mark(plainOf(narrative.opening), episode.commands.length);
   const x = xOf(axis, episode.from);
-  const [left, right] = [x - latency.x - 12, latency.x + latency.w - x - 12];
-  const y = latency.y + Math.max(10, 13 * unit);
+  const [left, right] = [x - box.x - 12, box.x + box.w - x - 12];
+  // A panel of views has its cluster's name in the first line.
+  const y = box.y + Math.max(10, 13 * unit) + (layout.chart === 'view-age' ? 16 : 0);
   const width = widthOf(picture, name, lettering);
   if (width < left) return [text(name, x - 7, y, { ...lettering, align: 'right' })];
   // The figures stand right of the playhead.

@@ -4,7 +4,9 @@ import type { Effect } from '../../model/outcome.ts';
 import { isOfReader, isStuck, SECOND_CLUSTER } from '../../model/outcome.ts';
 import { readerClause, tellOpenGaps } from '../../model/tell-outcome.ts';
 import { US_PER_MS } from '../../model/time.ts';
+import type { DesignId } from '../../scenario/library/designs.ts';
 import { say, tell } from '../strings/index.ts';
+import { designEffectWords } from './design-effects.ts';
 import { readsTrouble } from './trouble.ts';
 import type { Topic } from './trouble.ts';
 
@@ -39,10 +41,23 @@ export interface Circumstances {
   /** The client's zone, if the leader has moved into it or out of it. */
   readonly clientZone: string | null;
   readonly isMine: boolean;
+  readonly design: DesignId | null;
 }
 
-/** The closing sentence's second half: the gravest effect, and a retry only after anything that lasts. */
+/** The closing sentence's second half. It leads with the quantity of the document's design. */
 export function effectWords(experiment: Decided, frame: Frame, circumstances: Circumstances): string {
+  const own = designEffectWords(circumstances.design, experiment.effects, experiment.pair, frame);
+  const usual = gravestWords(experiment, frame, circumstances);
+  if (own === null) return usual;
+  // "No difference" would contradict it.
+  const words = say.story.effects;
+  return usual === words.onlyChance || usual === words.viewsUnharmed || usual === ''
+    ? own
+    : `${own}${say.story.space}${usual}`;
+}
+
+/** The gravest effect, and a retry only after anything that lasts. */
+function gravestWords(experiment: Decided, frame: Frame, circumstances: Circumstances): string {
   const words = say.story.effects;
   const { pair } = experiment;
   const lost = effectOn(experiment, 'lost');

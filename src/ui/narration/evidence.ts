@@ -3,6 +3,7 @@ import type { Frame } from '../../model/frame.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { EventOf, TraceKind } from '../../model/trace.ts';
 import type { FaultStatement } from '../../model/words/faults.ts';
+import type { DesignId } from '../../scenario/library/designs.ts';
 
 /** What is known about one command. The experiment runs ahead of the playhead, so some of it lies after `now`. */
 export interface Evidence {
@@ -14,6 +15,7 @@ export interface Evidence {
   /** The fault that it has ended; null for any other command. */
   readonly healed: FaultStatement | null;
   readonly frame: Frame;
+  readonly design: DesignId | null;
   readonly experiment: ExperimentState | null;
 }
 

@@ -6,6 +6,7 @@ import { continuedAt } from '../../scenario/document/continuation.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../../scenario/document/document.ts';
 import { isImported } from '../../scenario/document/imported.ts';
 import { storeZones } from '../base/lookup.ts';
+import { designOf } from '../subjects/design.ts';
 import { say, tell, tellStory } from '../strings/index.ts';
 import { withRealIds, withRealRegions } from '../subjects/imported.ts';
 import { hasExperiment } from './episode.ts';
@@ -64,7 +65,7 @@ export function narrate(state: Narrated, frame: Frame | null, now: SimTime): Nar
   if (frame === null || scenario === null || tracedFrom === null) return { ...QUIET, at: 0, words: '' };
   if (isImported(scenario)) return { ...QUIET, ...ofImported(state, scenario, frame, now) };
   if (episode !== null) {
-    const told = tellEpisode(episode, experiment, { frame, now, marks });
+    const told = tellEpisode(episode, experiment, { frame, now, marks, design: designOf(scenario) });
 
     const isWell =
       troubleOf(frame.outcome) === null &&
@@ -116,7 +117,7 @@ function ofImported(state: Narrated, scenario: ScenarioDoc, frame: Frame, now: S
   const news = tellImported(scenario, frame);
   if (episode !== null && isFresh(episode.lastAt)) {
     const real = { ...frame, outcome: withRealRegions(frame.outcome, scenario) };
-    const { opening, words } = tellEpisode(episode, experiment, { frame: real, now, marks });
+    const { opening, words } = tellEpisode(episode, experiment, { frame: real, now, marks, design: null });
     if (hasExperiment(scenario, episode)) return { at: episode.lastAt, words };
     const done = withRealIds(opening === '' ? words : opening, scenario);
     return { at: episode.lastAt, words: news === null ? done : `${done}${say.story.space}${news.words}` };

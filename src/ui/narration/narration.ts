@@ -1,8 +1,10 @@
-import { barsAllTables, qualified, verbOf } from '../../model/catalogue.ts';
+import { barsAllTables, nameOfSpan, qualified, verbOf } from '../../model/catalogue.ts';
 import type { Action, ActionKind, ActionOf } from '../../model/command.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
 import { say, tell } from '../strings/index.ts';
+import { disasterSteps, recoverySteps, slowViewSteps } from './design-steps.ts';
+import { isSlow } from './design-verbs/views.ts';
 import { expected, first, hasHappened, ifFound } from './evidence.ts';
 import type { Evidence, Step } from './evidence.ts';
 import { faultOpening, healOpening } from './fault-openings.ts';
@@ -208,7 +210,18 @@ const NARRATIONS: { readonly [K in ActionKind]: Narration<ActionOf[K]> } = {
   },
   updateChangefeed: CHOSEN,
   splitSpans: CHOSEN,
-  moveSpan: CHOSEN,
+  moveSpan: {
+    opening: ({ to }, evidence) => {
+      const moved = first(evidence, 'span.state-changed', (event) => event.to === 'Prepare');
+      const table = moved && nameOfSpan(evidence.frame.tables?.catalogue, moved.span);
+      const isDone = hasHappened(
+        first(evidence, 'span.state-changed', (event) => event.to === 'Replicating'),
+        evidence,
+      );
+      return actions()[isDone ? 'movedSpan' : 'askedToMoveSpan'](table ?? null, marked(to));
+    },
+    steps: whatFollows,
+  },
   drainCapture: CHOSEN,
   addCapture: {
     opening: ({ az: zone }, evidence) => actions().addedCapture(zoneLink(zone, evidence)),
@@ -241,23 +254,36 @@ const NARRATIONS: { readonly [K in ActionKind]: Narration<ActionOf[K]> } = {
   delayMessage: CHOSEN,
   duplicateMessage: CHOSEN,
 
-  disaster: { opening: () => actions().destroyedUpstream, steps: () => [] },
+  disaster: { opening: () => actions().destroyedUpstream, steps: disasterSteps },
   switchover: { ...TOOL, steps: () => [] },
-  recover: { ...TOOL, steps: () => [] },
+  recover: { ...TOOL, steps: recoverySteps },
   redoMeta: TOOL,
   backup: TOOL,
   restore: TOOL,
 
   sql: {
     opening: ({ text }) => actions().sent(text),
-    steps: whatFollows,
+    steps: ({ text }, evidence) => [
+      expected(say.story.steps.sent, evidence),
+      expected(
+        say.story.steps.answered,
+        first(evidence, 'stream.answered', (event) => event.text === text),
+      ),
+      ...aftermath(evidence),
+    ],
     reply({ text }, evidence) {
       const answered = first(evidence, 'stream.answered', (event) => event.text === text);
       return answered && { at: answered.at, words: say.story.answer(tell(answered.says)) };
     },
   },
-  slowView: { opening: ({ view, rowUs }) => actions().slowedView(view, rowUs), steps: whatFollows },
-  failActor: CHOSEN,
+  slowView: {
+    opening: (action) => actions()[isSlow(action) ? 'slowedView' : 'spedUpView'](action.view),
+    steps: slowViewSteps,
+  },
+  failActor: {
+    opening: ({ view }) => actions().failedView(view),
+    steps: (_, evidence) => [expected(say.story.steps.actorFails, evidence), ...aftermath(evidence)],
+  },
   failUpload: CHOSEN,
   failCommit: CHOSEN,
 };

@@ -2,6 +2,7 @@ import { isDeadEnd } from '../../model/cause.ts';
 import { processOfCapture } from '../../model/ids.ts';
 import type { ProcessId, RegionId } from '../../model/ids.ts';
 import { say } from '../strings/index.ts';
+import { agentSteps, restartSteps } from './design-steps.ts';
 import { all, expected, first, ifFound } from './evidence.ts';
 import type { Evidence, Step } from './evidence.ts';
 
@@ -56,7 +57,8 @@ export function aftermath(evidence: Evidence, stopped: readonly ProcessId[] = []
     ...ifFound(steps.leadsPd(pd?.pd ?? ''), pd),
     ...ifFound(steps.owns(say.story.process(owner?.process ?? '')), owner),
     ...(lostLeaders ? [] : ofDelivery(takeoverSteps(evidence, lostSpans.length), evidence)),
-    ...ifFound(steps.viewsRestart(restart?.views.length ?? 0), restart),
+    ...agentSteps(evidence),
+    ...restartSteps(evidence),
     ...(restart === undefined || areViewsBlocked
       ? []
       : [expected(steps.viewsRun, first(evidence, 'stream.running'))]),

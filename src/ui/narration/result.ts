@@ -1,43 +1,75 @@
 import type { Frame } from '../../model/frame.ts';
 import { tellLackOfReads, tellOutcome } from '../../model/tell-outcome.ts';
-import { US_PER_MS } from '../../model/time.ts';
 import type { TraceRecord } from '../../model/trace.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { count, unbrokenTs, usd } from '../strings/format.ts';
-import { say, tell } from '../strings/index.ts';
+import { designListing } from '../../scenario/library/designs.ts';
+import { RULES } from '../../scenario/rules/index.ts';
+import { count, unbrokenTs } from '../strings/format.ts';
+import { say, tell, tellCheck } from '../strings/index.ts';
 import { subjectFor } from '../subjects/for-story.ts';
 import { withRealRegions } from '../subjects/imported.ts';
 import { CLIENT_KINDS } from '../subjects/kinds.ts';
 import { pictureOf } from '../subjects/picture.ts';
 import type { Picture } from '../subjects/picture.ts';
+import type { Compared, Measured } from '../subjects/sides.ts';
 import { recordsFor, recordsOf } from '../subjects/subject.ts';
 import type { Ask } from '../subjects/subject.ts';
+import { designResult } from './design-result.ts';
 
-/** What a story has come to at this frame, with the subject's own figure where it has one. */
-export async function resultOf(scenario: ScenarioDoc, frame: Frame, ask: Ask): Promise<string> {
+/** What a story has come to over its whole run: a design's result beside its baseline, the worst lag, and the subject's own figure. */
+export async function resultOf(
+  { scenario, frame, summary }: Measured,
+  compared: Compared | null,
+  ask: Ask,
+): Promise<string> {
+  const ofDesign = compared && designResult(compared);
+  const isLagTold = ofDesign !== null && compared?.design === 'ticdc';
+  const { lag } = summary;
+  const peak =
+    lag?.hasPeak === true && !isLagTold ? say.result.lagPeak(lag.worstUs, lag.recoveredInUs) : null;
+  const sentences = [ofDesign, peak, await outcomeWords(scenario, frame, ask, ofDesign !== null)];
+  return sentences.filter((each) => each !== null).join(say.story.space);
+}
+
+/** After a design's result, a run that is ok needs no more than its verdict. */
+async function outcomeWords(
+  scenario: ScenarioDoc,
+  frame: Frame,
+  ask: Ask,
+  isBrief: boolean,
+): Promise<string> {
   const words = say.result;
   const subject = subjectFor(scenario);
   const isCounter = scenario.workload.some(({ kind }) => kind === 'counter');
   const own = isCounter
     ? ofCounter(await recordsOf(ask, frame.at, CLIENT_KINDS, null), frame)
     : ofPicture(pictureOf(subject, frame, await recordsFor(subject, frame.at, ask)), frame);
-  const verdict = verdictOn(frame);
+  const verdict = verdictOn(scenario, frame);
+  if (own === null && isBrief && frame.outcome.result === 'ok') return words.alone(verdict);
   if (own !== null && frame.outcome.result === 'ok')
     return [...tellLackOfReads(frame.outcome).map(tell), words.sentence(own, verdict)].join(say.story.space);
   // The subject's figure alone could hide that writes wait, or that a changefeed stands still. Damage, and what was not judged,
   // stand above the stage already.
   const told = tellOutcome(withRealRegions(frame.outcome, scenario))
     .filter(([id]) => id !== 'outcome.damage' && id !== 'outcome.not-judged')
+    .filter(([id]) => id !== 'outcome.back' || !isBrief)
     .filter(([id]) => id !== 'outcome.lost' || subject.is !== 'accounts' || frame.recovery === null);
   return [...(own === null ? [] : [words.alone(own)]), ...told.map(tell), words.alone(verdict)].join(
     say.story.space,
   );
 }
 
-function verdictOn({ outcome: { result, safety } }: Frame): string {
+function verdictOn(scenario: ScenarioDoc, { outcome: { result, safety }, checks }: Frame): string {
   const words = say.result;
   if (result === 'broken') return words.violated(safety.violated.length);
-  if (result === 'ok') return words.held(safety.judged);
+  // A story that shows a rule is about the check that guards it.
+  const guard =
+    designListing(scenario.id) === undefined
+      ? RULES.find(({ story }) => story === scenario.id)?.guards[0]
+      : undefined;
+  const check = checks.find(({ id }) => id === guard);
+  const named = check === undefined ? null : tellCheck(check.id, check.title);
+  if (result === 'ok') return words.held(safety.judged, named);
   return result === 'degraded' ? words.degraded : words.withCaveat;
 }
 
@@ -88,18 +120,10 @@ function ofPicture(picture: Picture, frame: Frame): string | null {
         ? words.and(ddl, words.tableRows(rows('downstream'), rows('upstream')))
         : ddl;
     }
-    case 'relay':
-      return words.relay(picture.copies.filter(({ isPaid }) => isPaid).length, usd(picture.usdPerMonth));
     case 'accounts': {
       const sum = words.sum(count(picture.sum), picture.right === null ? null : count(picture.right));
       const { recovery } = frame;
       return recovery === null ? sum : words.and(words.lost(recovery.lostTxns, recovery.tornTxns), sum);
-    }
-    case 'views': {
-      const ages = frame.outcome.delivery.flatMap(({ kind, starting, lagMs }) =>
-        kind === 'view' && !starting && lagMs !== null ? [lagMs * US_PER_MS] : [],
-      );
-      return ages.length === 0 ? null : words.views(ages.length, Math.min(...ages), Math.max(...ages));
     }
     case 'log': {
       const up = picture.rows.filter(({ role }) => role !== 'down');

@@ -6,6 +6,7 @@ import type { WaitStatement } from '../../model/words/causes.ts';
 import { tellOnStage } from '../base/cause-words.ts';
 import { upstreamRegions } from '../base/lookup.ts';
 import { say } from '../strings/index.ts';
+import { heldBackWords } from './design-effects.ts';
 import { markNames } from './markup.ts';
 import { readsTrouble } from './trouble.ts';
 
@@ -30,7 +31,8 @@ export function pdTrouble(frame: Frame): string | null {
 /** What waits, why and until what; null if nothing does. `told` is the action that the sentence has just named. */
 export function presentTrouble(frame: Frame, told?: Action): string | null {
   const waits = waitsOf(frame.outcome);
-  return waits.length === 0 ? null : (lastingTrouble(frame, told) ?? gravest(waits, frame, told));
+  if (waits.length === 0) return null;
+  return lastingTrouble(frame, told) ?? gravest(waits, frame, told);
 }
 
 /** A wait that the told action has caused comes first, and needs no second mention of its root. */
@@ -39,6 +41,7 @@ function gravest(waits: readonly Wait[], frame: Frame, told: Action | undefined)
   const wait = own ?? waits[0];
   if (wait === undefined) return null;
   return (
+    (wait.cause.says[0] === 'cause.view-slow' ? heldBackWords(told, frame) : null) ??
     clientWords(wait, frame, own !== undefined) ??
     commonWords(wait, frame, own !== undefined) ??
     markNames(tellOnStage(own === undefined ? tellWait(wait) : tellEnd(wait), frame))

@@ -1,4 +1,5 @@
 import { must } from '../../base/assert.ts';
+import { samePlain } from '../../base/same.ts';
 import { isDeadEnd } from '../../model/cause.ts';
 import type { ActionKind } from '../../model/command.ts';
 import type { ExperimentState } from '../../model/experiment.ts';
@@ -6,9 +7,11 @@ import type { Frame } from '../../model/frame.ts';
 import type { MarkRow } from '../../model/series.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
+import type { DesignId } from '../../scenario/library/designs.ts';
 import { regionsById } from '../base/lookup.ts';
 import { withZoneNames, zoneName } from '../base/zone-name.ts';
 import { say, tell } from '../strings/index.ts';
+import { nodeNumberOf } from './design-verbs/views.ts';
 import type { Decided } from './effect.ts';
 import { effectWords, isDecided, isOutlived, isView, isWorse, otherwiseWords, troublesIn } from './effect.ts';
 import type { Episode } from './episode.ts';
@@ -60,6 +63,7 @@ export interface Moment {
   readonly frame: Frame;
   readonly now: SimTime;
   readonly marks: readonly MarkRow[];
+  readonly design: DesignId | null;
 }
 
 /** One sentence about an episode: what was done, then what is happening, or once the experiment has closed, what it caused. */
@@ -135,11 +139,30 @@ function openingOf({ isMine }: Episode, told: readonly ToldCommand[]): string {
     if (command.do === 'kill') return say.story.hasDied(name);
     if (command.do === 'restart') return say.story.isBack(name);
   }
+  const everywhere = inEveryCluster(done);
+  if (everywhere !== null) return say.story.did(isMine, [everywhere]);
   const actions =
     done.length > ACTIONS_MAX
       ? [say.story.actions.several(done.length, done.at(-1)?.opening ?? '')]
       : done.map(({ opening }) => opening);
   return actions.length === 0 ? '' : say.story.did(isMine, actions);
+}
+
+/** One verb kills or restarts the same compute node in all streaming clusters. */
+function inEveryCluster(done: readonly ToldCommand[]): string | null {
+  const signals = done.map(({ command }) =>
+    command.do === 'kill' || command.do === 'restart'
+      ? { did: command.do, node: nodeNumberOf(command.process) }
+      : null,
+  );
+  const [signal] = signals;
+  if (signal?.node === undefined || done.length < 2 || done.length !== done[0]?.evidence.frame.streams.length)
+    return null;
+  if (!signals.every((each) => samePlain(each, signal))) return null;
+  const { actions } = say.story;
+  return actions[signal.did === 'kill' ? 'killed' : 'restarted'](
+    actions.nodeEverywhere(signal.node, done.length),
+  );
 }
 
 function sentenceOf(
@@ -191,7 +214,9 @@ function sentenceOf(
 
 function isCostly(closed: Decided | null, frame: Frame): boolean {
   return (closed?.effects ?? []).some(
-    (each) => isWorse(each) && (each.figure === 'withoutService' || isView(frame, each)),
+    (each) =>
+      isWorse(each) &&
+      (each.figure === 'withoutService' || each.figure === 'viewsRestarted' || isView(frame, each)),
   );
 }
 
@@ -210,12 +235,17 @@ function isOfDisaster({ isMine, commands }: Episode): boolean {
 /** What the commands caused, once their experiment has closed. */
 function closingWords(told: readonly ToldCommand[], experiment: Decided): string {
   const last = must(told.at(-1), 'a command of an episode');
-  const { at, frame, now, isMine } = last.evidence;
+  const { at, frame, now, isMine, design } = last.evidence;
   if (experiment.isPending && experiment.effects.length + experiment.pair.retries.length === 0)
     return say.story.unfinished((experiment.closedAt ?? now) - at);
   const alone = told.length === 1;
   const tookUs = alone && last.doneAt !== undefined ? last.doneAt - at : null;
-  return effectWords(experiment, frame, { tookUs, isMine, clientZone: alone ? clientZoneOf(last) : null });
+  return effectWords(experiment, frame, {
+    tookUs,
+    isMine,
+    design,
+    clientZone: alone ? clientZoneOf(last) : null,
+  });
 }
 
 /** What is happening while the experiment is still open. */

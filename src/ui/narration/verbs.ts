@@ -14,14 +14,42 @@ import { cutOf, cutting } from '../base/cut-zones.ts';
 import { zoneInSentence } from '../base/zone-name.ts';
 
 export const VERBS = ['split', 'merge', 'move', 'kill'] as const;
-/** Where there are readers and no captures, `cut` takes the place of `kill`. */
-export type VerbId = (typeof VERBS)[number] | 'cut';
+/** Where there are readers and no captures, `cut` takes the place of `kill`. The others are those of `design-verbs/`. */
+export type VerbId =
+  | (typeof VERBS)[number]
+  | 'cut'
+  | ('slow-view' | 'fail-view' | 'kill-node' | 'query')
+  | ('disaster' | 'roll-back' | 'roll-forward' | 'flashback')
+  | ('kill-agent' | 'cut-agent')
+  | ('add-capture' | 'move-span' | 'kill-owner');
 
 /** One of the four buttons. It always names its target, or why it has none. With a `wayBack` it finds one there. */
-export type Verb = { readonly id: VerbId; readonly about: readonly EntityRef[] } & (
-  | { readonly action: Action; readonly target: string }
+export type Verb = {
+  readonly id: VerbId;
+  readonly about: readonly EntityRef[];
+  /** In place of the name that goes with its id, as when a lasting verb has turned into its reverse. */
+  readonly name?: 'reconnect' | 'restore-speed' | 'restart-node' | 'restart-agent' | 'move-table';
+} & (
+  | {
+      readonly action: Action;
+      readonly target: string;
+      /** The same for the other streaming clusters. */
+      readonly also?: readonly Action[];
+    }
   | { readonly action: null; readonly why: string; readonly wayBack?: WayBack }
 );
+
+export function nameOfVerb({ id, name }: Verb): string {
+  return say.story.verbs.names[name ?? id];
+}
+
+export function cannot(id: VerbId, why: string): Verb {
+  return { id, action: null, why, about: [] };
+}
+
+export function goingBack(id: VerbId, wayBack: WayBack): Verb {
+  return { id, action: null, why: say.story.verbs.why.backAt(wayBack.to), wayBack, about: [] };
+}
 
 export function isDisabled(verb: Verb): boolean {
   return verb.action === null && verb.wayBack === undefined;
@@ -57,12 +85,10 @@ export function verbsOf(
   willWait = false,
 ): readonly Verb[] {
   const { why } = say.story.verbs;
-  const cannot = (id: VerbId, reason: string): Verb => ({ id, action: null, why: reason, about: [] });
   const last = cutVerb(frame, selection) ?? killVerb(frame, selection);
   const ids = VERBS.map((id) => (id === 'kill' ? last.id : id));
   const wayBack = wayBackOf(frame);
-  if (wayBack !== null)
-    return ids.map((id) => ({ id, action: null, why: why.backAt(wayBack.to), wayBack, about: [] }));
+  if (wayBack !== null) return ids.map((id) => goingBack(id, wayBack));
   const obstacleIn = (row: RegionRow) => (willWait ? null : obstacleOf(frame, row));
   const obstacle = region === undefined ? why.noRegion : obstacleIn(region);
   if (region === undefined || obstacle !== null)
@@ -153,22 +179,22 @@ function cutVerb(frame: Frame, selection: EntityRef | null): Verb | null {
   if (az === undefined || frame.captures.length > 0 || frame.azs.length < 2) return null;
   const cut = cutOf(frame.faults, az);
   const action: Action = cut === undefined ? cutting(az) : { do: 'heal', id: cut.id };
-  return { id: 'cut', action, target: zoneInSentence(frame, az), about: [refTo.zone(az)] };
+  return {
+    id: 'cut',
+    action,
+    target: zoneInSentence(frame, az),
+    about: [refTo.zone(az)],
+    ...(cut && { name: 'reconnect' }),
+  };
 }
 
 /** The capture that was clicked, else the busiest that is not the owner. The owner comes before an idle one only if it has spans. */
-function killVerb(frame: Frame, selection: EntityRef | null): Verb {
+export function killVerb(frame: Frame, selection: EntityRef | null): Verb {
   const { why, target } = say.story.verbs;
   const load = ({ owner, spans }: CaptureRow) => (owner ? Math.min(1, spans.length) - 0.5 : spans.length);
   const alive = frame.captures.filter(({ health }) => health !== 'down').sort((a, b) => load(b) - load(a));
   const victim = alive.find(({ process }) => process === processOf(selection, frame)) ?? alive[0];
-  if (victim === undefined)
-    return {
-      id: 'kill',
-      action: null,
-      why: frame.captures.length === 0 ? why.noCapture : why.allDown,
-      about: [],
-    };
+  if (victim === undefined) return cannot('kill', frame.captures.length === 0 ? why.noCapture : why.allDown);
   const { process } = victim;
   return {
     id: 'kill',

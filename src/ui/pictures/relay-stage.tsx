@@ -1,9 +1,8 @@
-import { useEffect, useMemo, useState } from 'react';
-import type { Frame } from '../../model/frame.ts';
+import { useMemo } from 'react';
 import { usd } from '../strings/format.ts';
 import { actAlone } from '../state/act-alone.ts';
 import { usePage, useUi } from '../state/context.ts';
-import { followRun, otherReplication } from '../state/twin.ts';
+import { comparedNow } from '../state/baseline.ts';
 import { say } from '../strings/index.ts';
 import { relayAt } from '../subjects/relay.ts';
 import type { RelayPicture as Picture } from '../subjects/relay.ts';
@@ -12,17 +11,19 @@ import { DragHandle } from './drag-handle.tsx';
 import { layoutRelay, RelayPicture } from './relay-picture.tsx';
 import { Sized } from './subject-picture.tsx';
 
-/** After a seek the other run must catch up before it can be compared. */
-const IN_STEP_US = 1_000_000;
-
 /** This run beside the same run with the other way of replication. The leader can be dragged to another voter, and both follow. */
-export function RelayStage({ picture }: { picture: Picture }) {
+export function RelayStage({ picture: alone }: { picture: Picture }) {
   const { controller } = usePage();
   const { isPhone } = useVenue();
   const isRelayed = useUi((state) => state.scenario?.config.replication.mode !== 'leader');
-  const twin = useTwin();
-  const isInStep = useUi(({ shownAt }) => Math.abs((twin?.at ?? -Infinity) - shownAt) < IN_STEP_US);
-  const other = useMemo(() => (twin === null || !isInStep ? null : relayAt(twin)), [twin, isInStep]);
+  const compared = useUi(comparedNow);
+  // Both halves show the same moment, or the saving would depend on the machine.
+  const [picture, other] = useMemo(() => {
+    const baseline = compared?.baseline ?? null;
+    return compared === null || baseline === null
+      ? [alone, null]
+      : [relayAt(compared.own.frame), relayAt(baseline.frame)];
+  }, [compared, alone]);
   const words = say.pictures.relay;
   const [title, otherTitle] = isRelayed ? [words.relayed, words.direct] : [words.direct, words.relayed];
   const stores = picture.zones.flatMap((zone) => zone.stores);
@@ -64,11 +65,4 @@ export function RelayStage({ picture }: { picture: Picture }) {
     </Sized>
   );
   return <div className="subject-pair">{isRelayed ? [beside, own] : [own, beside]}</div>;
-}
-
-function useTwin(): Frame | null {
-  const page = usePage();
-  const [frame, setFrame] = useState<Frame | null>(null);
-  useEffect(() => followRun(page, otherReplication, setFrame), [page]);
-  return frame;
 }

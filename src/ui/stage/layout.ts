@@ -12,6 +12,9 @@ const SUBJECT_LEAST_PX = 190;
 /** A chart below the stage, with the space above it. */
 const CHART_LEAST_PX = 136;
 
+/** The quantity of the main chart. Ids are fixed: they are its `data-chart`. */
+export type ChartId = 'latency' | 'lag' | 'rpo' | 'cross-zone-traffic' | 'view-age';
+
 /** What the stage has to show besides Regions and stores. */
 export interface Parts {
   readonly hasChangefeed: boolean;
@@ -25,6 +28,10 @@ export interface Parts {
   readonly readerZones?: readonly string[];
   /** The tide is that of the safe ts, and the chart is about reads. */
   readonly showsReads?: boolean;
+  /** The chart of a design. Beside a tide it gives way to the lag, which shares the tide's scale. */
+  readonly chart?: ChartId;
+  /** A board takes the place of all rows. */
+  readonly hasBoard?: boolean;
   readonly openZone: string | null;
   /** The story has a subject, so a switch between its picture and the tide needs a row. */
   readonly hasSwitch: boolean;
@@ -90,6 +97,10 @@ export interface StageLayout<S = StoreRow> {
   readonly choice: Rect | null;
   readonly lanes: readonly Rect[];
   readonly target: Rect | null;
+  readonly board: Rect | null;
+  readonly chart: ChartId;
+  /** Of a design's own quantity: the upper plot, and for the age of views also the lower. Otherwise empty. */
+  readonly panels: readonly Rect[];
   readonly latency: Rect;
   readonly timeline: Rect;
   readonly lag: Rect | null;
@@ -120,6 +131,7 @@ export function layoutStage<S extends Placed>(
   unit: number,
   parts: Parts,
 ): StageLayout<S> {
+  if (parts.hasBoard === true) return layoutBoard(size, isPhone, unit, parts);
   let layout = layoutParts(cluster, size, isPhone, unit, parts);
   // A phone scrolls with ease, and PD must stay within reach there.
   if (!isPhone && parts.hasPd && parts.isPdOptional === true && layout.height > size.h) {
@@ -129,6 +141,27 @@ export function layoutStage<S extends Placed>(
   for (const fewer of parts.shrinks === true ? fewerParts(parts, isPhone) : [])
     if (layout.height > size.h) layout = layoutParts(cluster, size, isPhone, unit, fewer);
   return layout;
+}
+
+/** The board has all the room that the chart leaves, and scrolls by itself. On a phone that has little, the chart goes. */
+function layoutBoard<S extends Placed>(
+  size: Size,
+  isPhone: boolean,
+  unit: number,
+  parts: Parts,
+): StageLayout<S> {
+  const isLow = isPhone && size.h < 2 * CHART_LEAST_PX + 40;
+  const bare = {
+    hasChangefeed: false,
+    hasPd: false,
+    hasSubject: false,
+    hasSwitch: false,
+    only: isLow ? 'present' : parts.only,
+  } as const;
+  const layout = layoutParts<S>({ zones: [], stores: [] }, size, isPhone, unit, { ...parts, ...bare });
+  const chartY = layout.hasChart ? (layout.panels[0]?.y ?? 0) - 8 : size.h;
+  const board = isPhone ? rect(0, 0, size.w, chartY) : rect(0, 0, size.w * (1 - CHART_SHARE), layout.height);
+  return { ...layout, hasPresent: false, aboveChart: null, board };
 }
 
 /** First the chart below the stage goes, then the sink's rows, then the tide. The zones and a subject's picture stay. */
@@ -166,17 +199,36 @@ function layoutParts<S extends Placed>(
   const chartH =
     leastChartH === 0
       ? 0
-      : clamp(Math.round(h * 0.25), leastChartH - 10, h - leastHeight(unsized, groups, parts) - 10);
+      : clamp(
+          Math.round(h * (parts.hasBoard === true ? 0.3 : 0.25)),
+          leastChartH - 10,
+          h - leastHeight(unsized, groups, parts) - 10,
+        );
   const room: Room = { ...unsized, h, chartH };
   const present = layoutPresent(room, groups, parts);
   const shown = { hasPresent: only !== 'latency', hasChart: only === null || only === 'latency' };
-  return { unit, height: h, ...shown, ...traits, ...present.rows, ...layoutPast(room, present, parts) };
+  return {
+    unit,
+    height: h,
+    board: null,
+    ...shown,
+    ...traits,
+    ...present.rows,
+    ...layoutPast(room, present, parts),
+  };
 }
 
 function layoutPast(room: Room, present: Present, parts: Parts): ChartLayout {
   if (parts.only === 'latency')
-    return chartBeside({ ...room, stageW: 0 }, { ...present, rows: { ...present.rows, tide: null } }, parts);
-  return room.isStacked || parts.only !== null ? chartBelow(room, parts) : chartBeside(room, present, parts);
+    return chartBeside(
+      { ...room, stageW: 0 },
+      { ...present, rows: { ...present.rows, tide: null } },
+      { ...parts, chart: 'latency' },
+    );
+  const charted: Parts = present.rows.tide === null ? parts : { ...parts, chart: 'latency' };
+  return room.isStacked || parts.only !== null
+    ? chartBelow(room, charted)
+    : chartBeside(room, present, charted);
 }
 
 function hasTide({ hasChangefeed, showsReads = false }: Parts): boolean {
@@ -292,7 +344,10 @@ function zonesHeight(room: Room, groups: readonly Group[], parts: Parts, free: n
   return Math.min(free, count * px(190, 70) + readersH);
 }
 
-type ChartLayout = Pick<StageLayout, 'latency' | 'timeline' | 'lag' | 'aboveChart' | 'belowChart'>;
+type ChartLayout = Pick<
+  StageLayout,
+  'chart' | 'panels' | 'latency' | 'timeline' | 'lag' | 'aboveChart' | 'belowChart'
+>;
 
 function chartBelow({ w, h, chartH }: Room, parts: Parts): ChartLayout {
   const area = rect(46, h - chartH, w - 46, chartH);
@@ -303,7 +358,7 @@ function chartBeside(room: Room, present: Present, parts: Parts): ChartLayout {
   const { w, h, stageW, px } = room;
   const { client, header, tide } = present.rows;
   const x = stageW + px(68, 50);
-  const top = header.y + header.h;
+  const top = parts.hasBoard === true ? header.h - px(6, 2) : header.y + header.h;
   const ownTableH = h >= 440 ? px(112, 84) : 0;
   // Beside a tide the lag has the tide's place and scale, so the checkpoint line draws its curve.
   const [latencyH, trackH, tableH] =
@@ -317,15 +372,35 @@ function chartBeside(room: Room, present: Present, parts: Parts): ChartLayout {
   };
 }
 
-/** The latency, the timeline, and the lag if there is a tide. Without `fixedH` the latency gets a little more than the lag. */
+/**
+ * The latency, the timeline, and the lag if there is a tide; or a design's quantity, the timeline and the latency. Without `fixedH` the
+ * upper plot gets a little more than the lower.
+ */
 function plotsIn(area: Rect, trackH: number, parts: Parts, fixedH: number | null) {
+  const { chart = 'latency' } = parts;
   const plotsH = area.h - trackH;
-  const latencyH = hasTide(parts) ? (fixedH ?? Math.round(plotsH * 0.54)) : plotsH;
+  const share = {
+    latency: hasTide(parts) ? 0.54 : 1,
+    'view-age': 0.5,
+    lag: 0.6,
+    rpo: 0.6,
+    'cross-zone-traffic': 0.6,
+  }[chart];
+  const upperH = (hasTide(parts) ? fixedH : null) ?? Math.round(plotsH * share);
   const row = (offset: number, h: number) => rect(area.x, area.y + offset, area.w, h);
+  const [upper, timeline, lower] = [
+    row(0, upperH),
+    row(upperH, trackH),
+    row(upperH + trackH, plotsH - upperH),
+  ];
+  if (chart === 'latency')
+    return { chart, panels: [], latency: upper, timeline, lag: hasTide(parts) ? lower : null };
   return {
-    latency: row(0, latencyH),
-    timeline: row(latencyH, trackH),
-    lag: hasTide(parts) ? row(latencyH + trackH, plotsH - latencyH) : null,
+    chart,
+    panels: chart === 'view-age' ? [upper, lower] : [upper],
+    latency: lower,
+    timeline,
+    lag: null,
   };
 }
 

@@ -95,7 +95,10 @@ export function Outline({
           {target !== null && <div className="outline-shape" style={place(target)} />}
         </>
       )}
-      {layout.hasChart && (
+      {layout.board !== null && <div className="outline-shape" style={place(layout.board)} />}
+      {layout.hasChart &&
+        layout.panels.map((panel) => <div key={panel.y} className="outline-panel" style={place(panel)} />)}
+      {layout.hasChart && layout.chart !== 'view-age' && (
         <div className="outline-panel" style={place(latency)}>
           {!layout.showsReads && say.story.chart.latency}
         </div>

@@ -472,7 +472,8 @@ export class Controller {
     const patientUntil = this.host.now() + IDLE_WAIT_MS;
     for (;;) {
       const settled = await this.turns.settled();
-      if (settled && !this.advancing && !this.questions.open && !this.story.open) return;
+      const isAsking = this.questions.open || this.story.open || this.store.getState().isComparing;
+      if (settled && !this.advancing && !isAsking) return;
       if (settled && this.store.getState().playing && this.host.now() > patientUntil) return;
       await new Promise((resolve) => setTimeout(resolve, 10));
     }

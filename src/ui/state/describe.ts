@@ -5,6 +5,7 @@ import { tellOnStage } from '../base/cause-words.ts';
 import { bytes, bytesPerS, count, usd } from '../strings/format.ts';
 import { say, tell } from '../strings/index.ts';
 import { regionsById, storesById } from '../base/lookup.ts';
+import { viewOf } from '../base/refs.ts';
 import { zoneName, zoneNameIn } from '../base/zone-name.ts';
 
 /** A thing in words: its accessible name, and lines for the card under the pointer. */
@@ -117,6 +118,10 @@ export function describe(frame: Frame, ref: EntityRef): Description | null {
     }
     case 'changefeed':
       return { name: say.cards.changefeed(id), lines: [] };
+    case 'view': {
+      const found = viewOf(ref, frame);
+      return found && { name: say.streams.view(found.view.name), lines: [found.view.sql] };
+    }
     case 'table':
       return { name: id, lines: [] };
     default:

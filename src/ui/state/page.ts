@@ -16,7 +16,7 @@ import { isToolOpen } from './tools.ts';
 
 export type SpareEngine = Pick<
   EngineCalls,
-  'load' | 'advance' | 'seek' | 'series' | 'report' | 'trace' | 'compare'
+  'load' | 'advance' | 'seek' | 'rewrite' | 'series' | 'summary' | 'report' | 'trace' | 'compare'
 > & {
   close(): void;
 };

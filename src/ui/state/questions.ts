@@ -4,7 +4,7 @@ import type { EngineCalls, TraceFilter } from '../../worker/protocol.ts';
 import { processOf, regionOf } from '../base/refs.ts';
 import { hasPicture, subjectFor } from '../subjects/for-story.ts';
 import { say } from '../strings/index.ts';
-import { pastShownUs } from './chart-window.ts';
+import { seriesWindowOf } from './chart-window.ts';
 import { describe } from './describe.ts';
 import type { UiStore, UiState } from './store.ts';
 import { isToolOpen, narrowedTo } from './tools.ts';
@@ -14,9 +14,6 @@ import { logsThatExplain } from '../subjects/open-log.ts';
 import type { OpenLog } from '../subjects/open-log.ts';
 
 const QUERIES_EVERY_MS = 250;
-const SERIES_POINTS = 200;
-/** Series cover this much, unless the chart shows the whole run. */
-const CHART_WINDOW_US = 60_000_000;
 /** Nobody reads back in a log that scrolls by. */
 const LOG_LINES = { paused: 500, playing: 60 };
 const CONSOLE_LINES = 100;
@@ -104,15 +101,11 @@ export class Questions {
   }
 
   private async query(): Promise<void> {
-    const { phase, opening, newest, selection, cursor, showsWholeRun } = this.store.getState();
+    const { phase, opening, selection } = this.store.getState();
     if (phase !== 'ready' || opening !== null) return;
     const session = this.session;
-    const spanUs = showsWholeRun
-      ? newest
-      : Math.max(CHART_WINDOW_US, 2 * pastShownUs(this.store.getState(), cursor));
-    const from = Math.max(0, Math.min(cursor - spanUs / 2, newest - spanUs));
-    const to = Math.max(from + 1, Math.min(newest, from + spanUs));
-    const series = await this.engine.series(from, to, SERIES_POINTS);
+    const { from, to, points } = seriesWindowOf(this.store.getState());
+    const series = await this.engine.series(from, to, points);
     if (session !== this.session) return;
     this.store.setState({ series });
     if (selection !== null) {

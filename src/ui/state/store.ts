@@ -28,6 +28,7 @@ import type { EmbedView } from './tools.ts';
 import { NO_VERSIONS } from './versions.ts';
 import type { Commands, Versions } from './versions.ts';
 import type { OpenLog } from '../subjects/open-log.ts';
+import type { Compared } from '../subjects/sides.ts';
 
 /** What the key-range heatmap colours its cells by. */
 export type HeatBy = 'writes' | 'lag' | 'leader';
@@ -106,6 +107,11 @@ export interface UiState {
   /** The curves that were added to the chart. */
   readonly seriesOn: readonly LineId[];
   readonly showsWholeRun: boolean;
+  /** The story's ending is shown, and with it the whole run. */
+  readonly showsEnding: boolean;
+  /** A design's run beside its baseline, as last measured; and whether that is being done now. */
+  readonly comparison: Compared | null;
+  readonly isComparing: boolean;
   /** The measurements of the variant that this run is compared with. */
   readonly variant: SeriesWindow | null;
   readonly familiesOff: readonly FlightFamily[];
@@ -254,6 +260,9 @@ export const INITIAL: UiState = {
   series: null,
   seriesOn: [],
   showsWholeRun: false,
+  showsEnding: false,
+  comparison: null,
+  isComparing: false,
   variant: null,
   familiesOff: [],
   tool: null,

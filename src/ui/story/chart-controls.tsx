@@ -7,6 +7,9 @@ import { rect } from '../base/geometry.ts';
 import { brief, tenths } from '../strings/format.ts';
 import { CardButton } from '../widgets/card-button.tsx';
 import { late } from '../widgets/late.ts';
+import { shownDesign } from '../state/baseline.ts';
+import { baselineOf } from '../subjects/design.ts';
+import { DesignTable } from './design-table.tsx';
 import { latenciesIn } from './latency-plot.ts';
 import type { StagePainter } from './painter.ts';
 import { usePage } from '../state/context.ts';
@@ -27,12 +30,14 @@ const STALE_US = 250_000;
 export function ChartControls({ painter, ...props }: RowProps & { painter: StagePainter }) {
   const { controller, store } = usePage();
   const { layout, state, narrative, isMarked, scenario } = props;
-  const { latency, timeline, lag, belowChart } = layout;
+  const { latency, lag, panels, timeline, belowChart, chart } = layout;
   const [isChoosing, setChoosing] = useState(false);
+  const top = panels[0] ?? latency;
   const titleBox = layout.isStacked
-    ? rect(latency.x + 6, latency.y, 0, 24)
-    : rect(latency.x, latency.y - layout.header.h / 2 - 10, 0, 24);
-  const box = { ...latency, h: latency.h + timeline.h + (lag?.h ?? 0) };
+    ? rect(top.x + 6, top.y, 0, 24)
+    : rect(top.x, top.y - layout.header.h / 2 - 10, 0, 24);
+  const bottom = Math.max(...[latency, timeline, lag ?? latency].map(({ y, h }) => y + h));
+  const box = { ...top, h: bottom - top.y };
   const { experiment, cursor } = state;
   const isStale = experiment?.closedAt === null && cursor - experiment.reached > STALE_US;
   const compared = narrative.compares && isMarked && !isStale && !layout.showsReads ? experiment : null;
@@ -66,17 +71,30 @@ export function ChartControls({ painter, ...props }: RowProps & { painter: Stage
           title={say.latency.choose}
           style={{ left: titleBox.x, top: titleBox.y, height: titleBox.h }}
         >
-          {say.story.chart.latency}
+          {chart === 'latency' ? say.story.chart.latency : say.designs.charts[chart].title}
           <ChevronDown size={13} aria-hidden="true" />
         </CardButton>
       )}
       {belowChart !== null && (
         <div className="stage-below" style={place(belowChart)}>
-          {compared === null ? <Legend /> : <Comparison experiment={compared} {...props} />}
+          <Below experiment={compared} {...props} />
         </div>
       )}
     </>
   );
+}
+
+/** A design beside its baseline; else the run with and without a click; else the legend. */
+function Below({ experiment, ...props }: RowProps & { experiment: ExperimentState | null }) {
+  const { state, scenario } = props;
+  const design = shownDesign(state);
+  const hasSides =
+    design !== null &&
+    (design === 'partial-checkpoints' ||
+      baselineOf(design, { ...scenario, commands: state.commands }) !== null);
+  // RawKV CDC has the usual verbs, whose cost has nothing to do with its baseline.
+  if (hasSides && (design !== 'rawkv-cdc' || experiment === null)) return <DesignTable state={state} />;
+  return experiment === null ? <Legend /> : <Comparison experiment={experiment} {...props} />;
 }
 
 type Row = readonly [name: string, withIt: string, withoutIt: string, differs: boolean];

@@ -2,6 +2,7 @@ import { useEffect, useState } from 'react';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
 import { storyAfter } from '../../scenario/library/catalogue.ts';
+import { comparedNow, shownDesign } from '../state/baseline.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { resultOf } from '../narration/result.ts';
 import { stagingOf } from '../narration/staging.ts';
@@ -12,24 +13,43 @@ import './ending.css';
 export function Ending({ scenario }: { scenario: ScenarioDoc }) {
   const page = usePage();
   const hasEnded = useUi(({ shown }) => shown?.run !== 'running');
-  const [result, setResult] = useState('');
+  // A design's result waits for its baseline, which at the end of the run must have got there too.
+  const isReady = useUi((state) => {
+    const { comparison, shown } = state;
+    if (shownDesign(state) === null) return true;
+    const isThere = hasEnded ? comparison?.own.frame.at === shown?.at : comparedNow(state) !== null;
+    return isThere || !state.isComparing;
+  });
+  const [told, setTold] = useState({ words: '', hasEnded: false });
+  const isTold = told.words !== '' && told.hasEnded === hasEnded;
   useEffect(() => {
-    const { frame } = page.store.getState();
+    const state = page.store.getState();
+    const { frame } = state;
     let isWanted = true;
-    if (frame !== null)
-      void resultOf(scenario, frame, (filter) => page.engine.trace(filter)).then(
-        (words) => isWanted && setResult(words),
-        page.crashed,
-      );
+    if (frame !== null && isReady && !isTold)
+      void page.engine
+        .summary(0, frame.at)
+        .then((summary) =>
+          resultOf({ scenario, frame, summary }, comparedNow(state), (filter) => page.engine.trace(filter)),
+        )
+        .then((words) => isWanted && setTold({ words, hasEnded }), page.crashed);
     return () => {
       isWanted = false;
     };
-  }, [page, scenario, hasEnded]);
+  }, [page, scenario, hasEnded, isReady, isTold]);
+  useEffect(() => {
+    const show = (showsEnding: boolean) => {
+      page.store.setState({ showsEnding });
+      page.controller.refresh();
+    };
+    show(true);
+    return () => show(false);
+  }, [page]);
   const next = libraryDoc(storyAfter(scenario.id) ?? '');
   const isFirstVisit = stagingOf(scenario.id).isToldFromTrace;
   return (
     <aside className="story-ending" aria-label={say.result.title}>
-      <p aria-live="polite">{result}</p>
+      <p aria-live="polite">{told.words}</p>
       {isFirstVisit ? (
         <a className="btn btn-ink" href="#/course/1">
           {say.course.begin}

@@ -1,6 +1,7 @@
 import type { Twins } from '../../model/experiment.ts';
 import { latencyOf } from '../../model/journal.ts';
 import type { JournalWindow } from '../../model/journal.ts';
+import { US_PER_MS } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
 import { clamp } from '../base/geometry.ts';
 import { widthOf } from '../base/pen.ts';
@@ -15,9 +16,11 @@ import { text } from '../chart/shapes.ts';
 import type { Shape } from '../chart/shapes.ts';
 import { waitingSince } from '../chart/silence.ts';
 import type { Picture } from '../stage/scene.ts';
+import { comparedNow } from '../state/baseline.ts';
 import { brief, tickMs } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 import { addedKey, addedLayers, highestOf } from './added-curves.ts';
+import { columnOf } from './design-curves.ts';
 import { figureNotes, markLayers } from '../chart/stage-notes.ts';
 
 const TWINS_MAX = 30;
@@ -50,7 +53,12 @@ export function latencyPlot(picture: Picture, axis: TimeAxis, ease: Ease): Plot 
   return {
     ...values,
     hasPanel: true,
-    layers: [...markLayers(picture, axis), ...writeLayers(picture, medianUs), ...added],
+    layers: [
+      ...markLayers(picture, axis),
+      ...writeLayers(picture, medianUs),
+      ...baselineLayers(picture, axis),
+      ...added,
+    ],
     notes: [
       ...keyNotes(picture),
       ...addedKey(picture, 'latency', layout.latency, layout.latency.y + (layout.isStacked ? 43 : 28)),
@@ -78,6 +86,34 @@ function writeLayers(picture: Picture, medianUs: number | null): PlotLayer[] {
     ),
     ...retries.map((each) => retryLabel(picture, each)),
     ...followedLayers(picture),
+  ];
+}
+
+/** Under RawKV CDC, the median of the same writes without CDC. */
+function baselineLayers({ state, colours, now, layout }: Picture, { window }: TimeAxis): PlotLayer[] {
+  const compared = comparedNow(state);
+  const series = compared?.design === 'rawkv-cdc' ? compared.baseline?.series : undefined;
+  if (series === undefined) return [];
+  const samples = columnOf(series, 'write-p50', window.from, now, US_PER_MS);
+  const sample = samples[Math.floor(samples.length * 0.8)];
+  const line: PlotLayer = {
+    is: 'line',
+    samples,
+    bucketUs: series.bucketUs,
+    colour: colours.ink3,
+    width: 2.5,
+  };
+  if (sample === undefined || layout.isStacked) return [line];
+  const lettering = {
+    colour: colours.ink2,
+    size: 12,
+    weight: 600,
+    align: 'right',
+    halo: colours.panel,
+  } as const;
+  return [
+    line,
+    { is: 'label', sample, offset: { x: 0, y: 26 }, words: say.designs.medianWithoutCdc, ...lettering },
   ];
 }
 
@@ -129,6 +165,16 @@ function keyNotes(picture: Picture): Shape[] {
   const dashed = hasTwin
     ? words.dashed(words.ghost(episode.isMine, episode.commands.length, episode.commands[0]?.do === 'kill'))
     : '';
+  // Below a design's quantity, the plot has its name inside.
+  if (layout.chart !== 'latency')
+    return [
+      text(words.latency, box.x + 8, box.y + 11, {
+        colour: colours.ink,
+        size: 12.5,
+        weight: 600,
+        halo: colours.panel,
+      }),
+    ];
   // On a phone it could stand only inside the plot, where it would cover the curve.
   if (layout.isStacked) return [];
   const room = box.w - TITLE_PX * Math.max(0.8, layout.unit);

@@ -24,7 +24,9 @@ import { Surfaces } from '../stage/surfaces.ts';
 import { addedLayers, highestOf } from './added-curves.ts';
 import { episodeNotes } from '../chart/stage-notes.ts';
 import { curvesOf, lagPlot, worstLagIn } from './lag-plot.ts';
+import { designPlot } from './design-plot.ts';
 import { latencyPlot } from './latency-plot.ts';
+import { viewAgePlots } from './view-age-plots.ts';
 
 export type ReadsPart = typeof import('../reads/part.ts');
 
@@ -125,8 +127,11 @@ function depthOfLag(picture: Picture, { from }: TimeWindow): number {
 }
 
 function writePlots(picture: Picture, axis: TimeAxis, depth: Scale, ease: Ease): Plot[] {
-  const { lag } = picture.layout;
-  return [latencyPlot(picture, axis, ease), ...(lag === null ? [] : [lagPlot(picture, axis, lag, depth)])];
+  const { lag, chart } = picture.layout;
+  if (chart === 'view-age') return viewAgePlots(picture, axis, ease);
+  const latency = latencyPlot(picture, axis, ease);
+  if (chart !== 'latency') return [designPlot(picture, axis, chart, ease), latency];
+  return [latency, ...(lag === null ? [] : [lagPlot(picture, axis, lag, depth)])];
 }
 
 function paintChart(picture: Picture, window: TimeWindow, plotsOn: (axis: TimeAxis) => Plot[]): void {

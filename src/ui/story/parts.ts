@@ -2,7 +2,9 @@ import { waitsOf } from '../../model/cause.ts';
 import type { Frame } from '../../model/frame.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { isImported } from '../../scenario/document/imported.ts';
-import type { Parts } from '../stage/layout.ts';
+import type { DesignId } from '../../scenario/library/designs.ts';
+import type { ChartId, Parts } from '../stage/layout.ts';
+import { shownDesign } from '../state/baseline.ts';
 import type { UiState } from '../state/store.ts';
 import { partOfView } from '../state/tools.ts';
 import { hasPicture, speaksOfPd, subjectFor } from '../subjects/for-story.ts';
@@ -13,6 +15,21 @@ export function ownViewOf(scenario: ScenarioDoc): 'board' | 'picture' | 'reads' 
   if (isImported(scenario) || scenario.cluster.streaming !== undefined) return 'board';
   if (hasReaders(scenario)) return 'reads';
   return hasPicture(subjectFor(scenario)) ? 'picture' : null;
+}
+
+const CHARTS: Readonly<Record<DesignId, ChartId>> = {
+  'rawkv-cdc': 'latency',
+  ticdc: 'lag',
+  undo: 'rpo',
+  'partial-checkpoints': 'view-age',
+  'follower-replication': 'cross-zone-traffic',
+};
+
+/** The board of views stands in the stage, beside its chart. Other boards, and this one in a chapter, take the chart's room too. */
+export function hasBoardBesideChart(scenario: ScenarioDoc, state: UiState): boolean {
+  const isShown =
+    ownViewOf(scenario) === 'board' && partOfView(state.embed) === null && !state.showsPlainStage;
+  return isShown && shownDesign(state) === 'partial-checkpoints';
 }
 
 /** What the stage has to show of a run. Before there is a frame, the document alone decides. */
@@ -26,6 +43,7 @@ export function stagePartsOf(
   // On a phone an open tool takes the chart's place.
   const only = partOfView(state.embed) ?? (isPhone && state.tool !== null ? 'present' : null);
   const own = ownViewOf(scenario);
+  const design = shownDesign(state);
   const hasSwitch = (own === 'picture' || own === 'reads') && partOfView(state.embed) === null;
   const hasSubject = hasSwitch && own === 'picture' && !state.showsPlainStage;
   // These pictures draw the captures themselves.
@@ -42,6 +60,8 @@ export function stagePartsOf(
     isPdOptional: !needsPd,
     hasSubject,
     hasSwitch,
+    chart: design === null ? 'latency' : CHARTS[design],
+    hasBoard: hasBoardBesideChart(scenario, state),
     readerZones: readersOf(scenario).map(({ az = scenario.cluster.clientAz }) => az),
     showsReads: hasSwitch && own === 'reads' && !state.showsPlainStage,
     openZone: state.openZone,

@@ -1,4 +1,4 @@
-import { Suspense, use, useCallback, useInsertionEffect, useMemo, useRef, useState } from 'react';
+import { lazy, Suspense, use, useCallback, useInsertionEffect, useMemo, useRef, useState } from 'react';
 import type { Frame, RegionRow } from '../../model/frame.ts';
 import type { EntityRef } from '../../model/inspection.ts';
 import { encodeRawKey } from '../../model/key.ts';
@@ -43,6 +43,10 @@ import './stage.css';
 import { PAGE_HOST } from '../state/page-host.ts';
 
 const StageSubject = late(async () => (await import('../pictures/stage-subject.tsx')).StageSubject);
+
+export const StreamsBoard = lazy(async () => ({
+  default: (await import('../streams/streams-board.tsx')).StreamsBoard,
+}));
 
 const StageMarks = late(async () => (await import('../stage/stage-marks.tsx')).StageMarks);
 const StageDrag = late(async () => (await import('../stage/drag/stage-drag.tsx')).StageDrag);
@@ -211,6 +215,7 @@ function Cluster({
       ref={box}
       role="presentation"
       data-view="map"
+      data-chart={layout.hasChart ? layout.chart : undefined}
       data-compact={layout.isCompact || undefined}
       data-crowded={layout.isCrowded || undefined}
       onKeyDown={moveFocus}
@@ -244,6 +249,13 @@ function Cluster({
           </Suspense>
         </div>
       )}
+      {layout.board !== null && (
+        <div className="stage-board" style={place(layout.board)}>
+          <Suspense fallback={<div className="outline-shape flex-1" />}>
+            <StreamsBoard lit={props.previewed?.about} />
+          </Suspense>
+        </div>
+      )}
       <Layer
         size={{ w: width, h: layout.height }}
         paint={paint}
@@ -252,7 +264,9 @@ function Cluster({
       />
       {layout.hasPresent && <TopRows {...rows} />}
       {layout.hasChart && <ChartControls {...rows} painter={painter} />}
-      <Suspense fallback={null}>{hasOpened && <StageDrag scene={box} layout={layout} />}</Suspense>
+      <Suspense fallback={null}>
+        {hasOpened && layout.board === null && <StageDrag scene={box} layout={layout} />}
+      </Suspense>
       {scene.hasDetail && <HoverCard scene={box} frame={frame} />}
     </div>
   );
@@ -298,6 +312,8 @@ function dependsOn(state: UiState): readonly unknown[] {
     state.seriesOn,
     state.variant,
     state.showsWholeRun,
+    state.showsEnding,
+    state.comparison,
     state.tool,
     state.showsPlainStage,
     state.changefeed,

@@ -12,12 +12,12 @@ import { lettersOf } from '../strings/format.ts';
 import { withZoneNames } from '../base/zone-name.ts';
 import { usePage } from '../state/context.ts';
 import type { UiState } from '../state/store.ts';
-import { isChanging } from '../actions/take-verb.ts';
+import { isChanging, verbsIn } from '../actions/take-verb.ts';
 import { piecesOf, plainOf } from '../narration/markup.ts';
 import { goToCaption } from '../state/next-caption.ts';
 import { isOver, progressOf } from '../narration/quiet.ts';
 import { holdsUntil } from '../narration/script.ts';
-import { chosenRegion, isDisabled, verbsOf } from '../narration/verbs.ts';
+import { chosenRegion, isDisabled } from '../narration/verbs.ts';
 import type { VerbId } from '../narration/verbs.ts';
 import { say, tell } from '../strings/index.ts';
 import { withRealIds } from '../subjects/imported.ts';
@@ -29,8 +29,8 @@ import { RunTimers } from '../widgets/timers-switch.tsx';
 import { Unbroken } from '../widgets/unbroken.tsx';
 import type { Venue } from '../widgets/use-venue.ts';
 import { Caveats } from './caveats.tsx';
-import { ownViewOf, visibleRun } from './parts.ts';
-import { Stage, ViewSwitch } from './stage.tsx';
+import { hasBoardBesideChart, ownViewOf, visibleRun } from './parts.ts';
+import { Stage, StreamsBoard, ViewSwitch } from './stage.tsx';
 import { BackAndNext, Steps } from './steps.tsx';
 import { Offers, Transport } from '../transport/transport.tsx';
 import { useHasOpened } from '../transport/use-has-opened.ts';
@@ -43,10 +43,6 @@ import { Progress, useWait } from './wait.tsx';
 const Ending = late(async () => (await import('./ending.tsx')).Ending);
 const WrongReceipt = late(async () => (await import('./wrong-receipt.tsx')).WrongReceipt);
 const Termed = late(async () => (await import('../glossary/termed.tsx')).Termed);
-
-const StreamsBoard = lazy(async () => ({
-  default: (await import('../streams/streams-board.tsx')).StreamsBoard,
-}));
 
 const ImportedBoard = lazy(async () => ({
   default: (await import('../cluster/board/imported-board.tsx')).ImportedBoard,
@@ -66,16 +62,11 @@ export function StoryView({ children = false }: { children?: ReactNode }) {
   const { selection } = state;
   const { scenario, frame } = visibleRun(state);
   const chosen = frame === null ? undefined : chosenRegion(frame, selection, state.lastRegion);
-  const verbs =
-    frame === null
-      ? []
-      : verbsOf(
-          frame,
-          chosen,
-          selection,
-          narrative.highlights.transfer,
-          isChanging(state.episode, state.cursor),
-        );
+  const { shown: verbs, more } = verbsIn(
+    { ...state, frame },
+    narrative.highlights.transfer,
+    isChanging(state.episode, state.cursor),
+  );
   const words = wait?.words ?? narrative.words;
   const lit = new Set<EntityRef>(piecesOf(words).flatMap(({ refs }) => refs));
   const told = { state, narrative, venue };
@@ -108,7 +99,7 @@ export function StoryView({ children = false }: { children?: ReactNode }) {
         )}
       </Suspense>
       <Foot {...told}>
-        <Verbs verbs={verbs} chosen={chosen} onPreview={preview} />
+        <Verbs verbs={verbs} more={more} chosen={chosen} onPreview={preview} />
       </Foot>
     </main>
   );
@@ -167,7 +158,11 @@ function Body({ state, children }: { state: UiState; children: ReactNode }) {
         </div>
       )}
       <div className="story-body">
-        {isOnBoard ? <Board scenario={scenario} isWaiting={frame === null} /> : children}
+        {isOnBoard && !hasBoardBesideChart(scenario, state) ? (
+          <Board scenario={scenario} isWaiting={frame === null} />
+        ) : (
+          children
+        )}
       </div>
     </>
   );

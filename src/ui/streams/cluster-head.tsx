@@ -36,8 +36,9 @@ export function ClusterHead({
   return (
     <header className="streams-head">
       <h2>
-        <span className="num">{id}</span> {say.streams.scopes[params.scope]}
-        {barrierRpc === 'unary' && say.streams.unary}
+        {say.streams.scopes[params.scope]}
+        {barrierRpc === 'unary' && say.streams.unary} <span>{say.streams.commits[params.scope]}</span>{' '}
+        <span className="num">{id}</span>
       </h2>
       {choice(say.streams.scope, params.scope, SCOPES, alter('scope'))}
       <span className="streams-more">

@@ -1,5 +1,7 @@
 import { useRef } from 'react';
+import type { EntityRef } from '../../model/inspection.ts';
 import type { PipeRow, StreamRow, ViewRow } from '../../model/streaming/rows.ts';
+import { refTo } from '../base/refs.ts';
 import { layoutStreams } from './layout-streams.ts';
 import type { Place } from './layout-streams.ts';
 import { say } from '../strings/index.ts';
@@ -7,21 +9,21 @@ import { useSize } from '../widgets/layer.tsx';
 import { ViewCard } from './view-card.tsx';
 
 /** Between cells, px. The changefeed comes in through a gap of its own on the left. */
-const GAP_X = 76;
+const GAP_X = 72;
 const GAP_Y = 26;
 const FLAGS_MAX = 5;
 /** A narrower card has no room for why it is late. */
-const CARD_MIN = 170;
+const CARD_MIN = 140;
 
 /** The views of a cluster in the direction of the data, with a line around each graph. Without room for pipes they are a list. */
 export function ClusterPicture({
   stream,
   selected,
-  onSelect,
+  lit,
 }: {
   stream: StreamRow;
   selected: ViewRow | undefined;
-  onSelect: (view: string | null) => void;
+  lit: readonly EntityRef[];
 }) {
   const area = useRef<HTMLDivElement>(null);
   const { w, h } = useSize(area);
@@ -50,7 +52,9 @@ export function ClusterPicture({
                 : undefined
             }
           >
-            {box.places.length > 1 && <span className="streams-together">{say.streams.together}</span>}
+            {box.places.length > 1 && stream.params.scope !== 'global' && (
+              <span className="streams-together">{say.streams.together}</span>
+            )}
             {box.places.map(({ view, row, column }) => (
               <ViewCard
                 key={view.name}
@@ -58,7 +62,7 @@ export function ClusterPicture({
                 view={view}
                 area={wide ? `${row - box.row + 1} / ${column - box.column + 1}` : undefined}
                 selected={view === selected}
-                onClick={() => onSelect(view === selected ? null : view.name)}
+                isLit={lit.includes(refTo.view(stream.id, view.name))}
               />
             ))}
           </div>

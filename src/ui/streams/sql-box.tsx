@@ -49,7 +49,6 @@ export function SqlBox({ streams }: { streams: readonly StreamRow[] }) {
         <button type="submit" className="btn">
           {say.streams.run}
         </button>
-        <span>{say.streams.hint}</span>
       </form>
       {error !== null && (
         <p role="alert" className="text-bad">

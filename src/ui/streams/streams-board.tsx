@@ -1,4 +1,6 @@
-import { useState } from 'react';
+import type { EntityRef } from '../../model/inspection.ts';
+import { viewOf } from '../base/refs.ts';
+import { shownDesign } from '../state/baseline.ts';
 import { useUi } from '../state/context.ts';
 import { say } from '../strings/index.ts';
 import { ClusterHead } from './cluster-head.tsx';
@@ -8,14 +10,17 @@ import { ViewDetails } from './view-details.tsx';
 import './streams.css';
 import { WayStrip } from './way-strip.tsx';
 
-/** Every streaming cluster, the view that is selected, and a line for SQL. */
-export function StreamsBoard() {
-  const streams = useUi((state) => state.shown?.streams);
-  const [chosen, choose] = useState<{ readonly stream: string; readonly view: string } | null>(null);
+/** Every streaming cluster, the view that is selected, and a line for SQL. `lit` is what the verb under the pointer works on. */
+export function StreamsBoard({ lit = [] }: { lit?: readonly EntityRef[] | undefined }) {
+  const { streams, selection, hasVerbs } = useUi((state) => ({
+    streams: state.shown?.streams,
+    selection: state.selection,
+    hasVerbs: shownDesign(state) !== null,
+  }));
   if (streams === undefined) return null;
   if (streams.length === 0) return <p className="m-auto text-ink-2">{say.streams.none}</p>;
-  const stream = streams.find(({ id }) => id === chosen?.stream);
-  const view = stream?.views.find(({ name }) => name === chosen?.view);
+  const chosen = viewOf(selection, { streams });
+  const wasAsked = streams.some(({ answer, running }) => answer !== null || running !== '');
   return (
     <div
       className="streams"
@@ -29,16 +34,14 @@ export function StreamsBoard() {
             <ClusterHead stream={row} />
             <ClusterPicture
               stream={row}
-              selected={row === stream ? view : undefined}
-              onSelect={(name) => choose(name === null ? null : { stream: row.id, view: name })}
+              selected={row === chosen?.stream ? chosen.view : undefined}
+              lit={lit}
             />
           </section>
         ))}
       </div>
-      {stream !== undefined && view !== undefined && (
-        <ViewDetails streams={streams} stream={stream} view={view} />
-      )}
-      <SqlBox streams={streams} />
+      {chosen !== null && <ViewDetails streams={streams} {...chosen} hasVerbs={hasVerbs} />}
+      {(wasAsked || !hasVerbs) && <SqlBox streams={streams} />}
     </div>
   );
 }

@@ -1,8 +1,10 @@
-import type { AgeId } from '../../model/series.ts';
 import type { StreamRow, ViewRow } from '../../model/streaming/rows.ts';
-import { US_PER_S } from '../../model/time.ts';
+import { formatDuration } from '../../model/time.ts';
 import { viewChain } from '../base/cause-words.ts';
-import { useUi } from '../state/context.ts';
+import { refTo } from '../base/refs.ts';
+import { nodeNumberOf } from '../narration/design-verbs/views.ts';
+import { usePage } from '../state/context.ts';
+import { tenths } from '../strings/format.ts';
 import { say, tell } from '../strings/index.ts';
 
 /** One view, with one large figure: how old is what a query would read now. */
@@ -11,22 +13,25 @@ export function ViewCard({
   view,
   area,
   selected,
-  onClick,
+  isLit,
 }: {
   stream: StreamRow;
   view: ViewRow;
   area: string | undefined;
   selected: boolean;
-  onClick: () => void;
+  isLit: boolean;
 }) {
-  const { name, process, state, ageUs, cause, committed, ready, logBytes, logFor } = view;
+  const { controller } = usePage();
+  const { name, process, state, ageUs, cause, logBytes, logFor } = view;
+  const ref = refTo.view(stream.id, name);
   // A reader that keeps up is owed some log for a moment of every epoch.
   const owes = stream.views.some((reader) => logFor.includes(reader.name) && reader.cause !== undefined);
-  const calm = owes ? say.streams.log((logBytes / 1_000).toFixed(1), logFor.join(', ')) : '';
+  const calm = owes
+    ? say.streams.log((logBytes / 1_000).toFixed(1), logFor.join(', '))
+    : say.streams.upToDate;
   const chain = cause === undefined ? [] : viewChain(cause);
   // The view that is waited for tells the rest on its own card.
   const waitsForOther = chain[0]?.[0] === 'late.waits' || chain[0]?.[0] === 'late.upstream';
-  const why = waitsForOther ? chain.slice(0, 1) : chain;
   return (
     <button
       type="button"
@@ -35,54 +40,34 @@ export function ViewCard({
       data-state={state}
       data-late={chain.length > 0 || undefined}
       data-holds={(chain.length > 0 && !waitsForOther) || undefined}
+      data-ref={ref}
+      data-previewed={isLit || undefined}
       aria-pressed={selected}
-      onClick={onClick}
+      onClick={() => controller.select(selected ? null : ref)}
     >
       <span className="streams-name">
-        <b title={name}>{name}</b> <small>{process.slice(stream.id.length + 1)}</small>{' '}
-        {committed > 0 && (
-          <small>
-            epoch {committed} · {say.streams.safe(view.safe)}
-          </small>
-        )}
+        <b title={name}>{name}</b> <small>{say.streams.node(nodeNumberOf(process) ?? '')}</small>
       </span>{' '}
       <span className="streams-age">
         {ageUs === null ? (
           <span>{state === 'creating' ? say.streams.creating : say.streams.nothing}</span>
         ) : (
           <span>
-            <strong className="num">{(ageUs / US_PER_S).toFixed(1)}</strong> {say.streams.old}
+            <strong>{tenths(ageUs)}</strong> {say.streams.old}
           </span>
         )}
-        <Past id={`age:${stream.id}/${name}`} />
       </span>{' '}
-      <span className="streams-why">
-        {why[0]?.[0] === 'late.waits' && ready > 0 && say.streams.ready(ready)}
-        {why.length > 0
-          ? tell(why)
-          : calm || (
-              <span aria-hidden="true" className="line-clamp-2 text-ink-3">
-                {view.sql}
-              </span>
-            )}
-      </span>
+      <span className="streams-why">{chain.length > 0 ? briefly(chain) : ageUs !== null && calm}</span>
     </button>
   );
 }
 
-/** All cards have these scales, so that they can be compared. */
-const PAST_US = 12 * US_PER_S;
-const AGE_MAX_MS = 10_000;
-
-function Past({ id }: { id: AgeId }) {
-  const { series, now } = useUi((state) => ({ series: state.series, now: state.shownAt }));
-  const points = Array.from(series?.values[id] ?? []).flatMap((ms, i) => {
-    const x = 1 - (now - (series?.t[i] ?? 0)) / PAST_US;
-    return x < 0 || x > 1 || Number.isNaN(ms) ? [] : [[x, 1 - Math.min(1, ms / AGE_MAX_MS)]];
-  });
-  return (
-    <svg aria-hidden="true" viewBox="0 0 1 1" preserveAspectRatio="none">
-      {points.length > 1 && <path d={`M${points[0]?.[0]} 1L${points.join(' ')}V1z`} />}
-    </svg>
-  );
+/** A card has room for a few words, and the selected view's details have the whole chain. */
+function briefly(chain: ReturnType<typeof viewChain>): string {
+  const [first] = chain;
+  const busy = chain.find((link) => link[0] === 'late.busy');
+  if (first?.[0] === 'late.waits' || first?.[0] === 'late.upstream') return say.streams.waitsFor(first[1]);
+  return busy !== undefined && chain.length === 1
+    ? say.streams.backlog(busy[3], formatDuration(busy[4]))
+    : tell(chain);
 }

@@ -2,23 +2,25 @@ import { statementOf } from '../../model/actions/index.ts';
 import type { Action } from '../../model/command.ts';
 import type { StreamRow, ViewRow } from '../../model/streaming/rows.ts';
 import { DEFAULT_VIEW } from '../../model/streaming/spec.ts';
-import { formatDuration, US_PER_MS } from '../../model/time.ts';
+import { formatDuration } from '../../model/time.ts';
 import { viewChain } from '../base/cause-words.ts';
+import { isSlow, SLOW_US } from '../narration/design-verbs/views.ts';
 import { say, tell } from '../strings/index.ts';
 import { SIGNAL } from './cluster-head.tsx';
 import { useAct } from './use-act.ts';
-
-const SLOW_US = 200 * US_PER_MS;
 
 /** The definition of a view, the whole chain of what holds it, and what can be done to it. */
 export function ViewDetails({
   streams,
   stream,
   view,
+  hasVerbs,
 }: {
   streams: readonly StreamRow[];
   stream: StreamRow;
   view: ViewRow;
+  /** The four verbs offer the commonest actions already. */
+  hasVerbs: boolean;
 }) {
   const act = useAct();
   const { name, process, rowUs, cause, logBytes, logFor } = view;
@@ -28,7 +30,6 @@ export function ViewDetails({
     views.some((other) => other.name === name && other.state !== 'restarting'),
   );
   const where = everywhere ? {} : { stream: stream.id };
-  const isSlow = rowUs > US_PER_MS;
   const signal = { do: SIGNAL[health], process };
   const offer = (words: string, action: Action, possible = health === 'up') => (
     <button type="button" className="btn" disabled={!possible} onClick={() => act(action)}>
@@ -43,19 +44,28 @@ export function ViewDetails({
         {say.streams.rows(view.rows)} · {say.streams.cost(formatDuration(rowUs))}
         {logFor.length > 0 && ` · ${say.streams.log((logBytes / 1_000).toFixed(1), logFor.join(', '))}`}
       </p>
-      {cause !== undefined && <p className="text-accent">{tell(viewChain(cause))}</p>}
+      {cause !== undefined && (
+        <p className="text-accent">
+          {view.ready > 0 && say.streams.ready(view.ready)}
+          {tell(viewChain(cause))}
+        </p>
+      )}
       <div>
-        {offer(say.streams.query, { do: 'sql', text: `SELECT * FROM ${name}`, ...where }, true)}
-        {offer(isSlow ? say.streams.quick : say.streams.slow, {
-          do: 'slowView',
-          view: name,
-          rowUs: isSlow ? DEFAULT_VIEW.rowUs : SLOW_US,
-          ...where,
-        })}
-        {offer(
-          say.streams.failActor,
-          { do: 'failActor', view: name, ...where },
-          health === 'up' && view.state !== 'restarting',
+        {!hasVerbs && (
+          <>
+            {offer(say.streams.query, { do: 'sql', text: `SELECT * FROM ${name}`, ...where }, true)}
+            {offer(isSlow(view) ? say.streams.quick : say.streams.slow, {
+              do: 'slowView',
+              view: name,
+              rowUs: isSlow(view) ? DEFAULT_VIEW.rowUs : SLOW_US,
+              ...where,
+            })}
+            {offer(
+              say.streams.failActor,
+              { do: 'failActor', view: name, ...where },
+              health === 'up' && view.state !== 'restarting',
+            )}
+          </>
         )}
         {offer(say.streams.failUpload, { do: 'failUpload', process })}
         {offer(tell(statementOf(signal)), signal, true)}

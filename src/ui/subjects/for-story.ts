@@ -1,3 +1,4 @@
+import type { ActionKind } from '../../model/command.ts';
 import type { TraceKind } from '../../model/trace.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { rowOf } from '../../scenario/library/catalogue.ts';
@@ -34,9 +35,17 @@ function guessed(scenario: ScenarioDoc): SubjectId {
   if (cluster.streaming !== undefined) return 'views';
   // A hunt draws the mode by chance, so there it says nothing about the run.
   if (config.replication.mode !== 'leader' && !scenario.id.startsWith('drawn-')) return 'relay';
+  if (isAboutCaptures(scenario)) return 'spans';
   if (cluster.tables !== undefined && cluster.changefeeds.length > 0) return 'gate';
   if (cluster.changefeeds.some(({ sink = '' }) => /^(kafka|s3|mysql):/.test(sink))) return 'sink';
   return workload.length > 0 && workload.every(({ kind }) => kind === 'bank') ? 'accounts' : 'cluster';
+}
+
+/** Its script adds captures or moves spans, or it has three captures or more, and no schema changes. */
+function isAboutCaptures({ id, cluster, commands }: ScenarioDoc): boolean {
+  const has = (...kinds: ActionKind[]) => commands.some((command) => kinds.includes(command.do));
+  if (id.startsWith('drawn-') || cluster.changefeeds.length === 0 || has('ddl')) return false;
+  return cluster.captures.length > 2 || has('addCapture', 'moveSpan');
 }
 
 /** The key of the script's first put or get. */

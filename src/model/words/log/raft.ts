@@ -11,6 +11,8 @@ export const raftLines: LinesFor<RaftEvent['kind']> = {
     `Region ${region}: store ${store} votes for peer ${candidate} in term ${term}`,
   'quorum.answered': ({ what, region, asker, store, reason, other }) =>
     `Region ${region}: store ${store} ${reason === null ? 'agrees to' : 'refuses'} the ${ROUNDS[what]} of store ${asker}${reason === null ? '' : `: ${because(reason, other)}`}`,
+  'raft.agent-changed': ({ region, store, to, agent }) =>
+    `Region ${region}: store ${store} now reaches store ${to} ${agent === 0 ? 'directly' : `through store ${agent}`}`,
   'raft.appended': ({ region, store, from, terms }) =>
     `Region ${region}: store ${store} appends ${entries(from, terms.length)} to its log`,
   'raft.persisted': ({ region, store, index }) =>

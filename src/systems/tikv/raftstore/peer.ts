@@ -204,6 +204,8 @@ export class Peer {
   rollbackSinceUs = 0;
   /** Stores of senders that this peer does not know as members: it may have slept through their coming. */
   contacts: Map<PeerId, StoreId> | null = null;
+  /** As a leader, the agent through which it last sent entries to a store. Only the trace needs it. */
+  agents: Map<StoreId, StoreId> | null = null;
   /** Counter of writes and moment (monotonic µs) of the last heartbeat to PD. */
   reportedWrites = 0;
   reportedUs = 0;
@@ -318,6 +320,7 @@ export class Peer {
     copy.rollbackSinceUs = this.rollbackSinceUs;
     copy.ballot = this.ballot;
     copy.mergedInto = this.mergedInto;
+    copy.agents = this.agents && new Map(this.agents);
     copy.contacts = this.contacts && new Map(this.contacts);
     copy.removed = sliced(this.removed);
     copy.lastSnapshotSent = this.lastSnapshotSent;

@@ -92,12 +92,27 @@ export function onPosting(
     message.type === 'MsgSnap' && from !== s.storeId,
     peer.region.id,
   );
+  if (from === s.storeId) traceAgents(s, peer, message, to, ctx);
   if (message.type === 'MsgBroadcast' && head?.type === 'MsgSnap') {
     // Whether or not the neighbour sends it: what does not arrive is tried again.
     peer.noteSnapshot(head.to, { term: head.term, leftUs: ctx.monotonicUs(), delegated: true });
   } else if (message.type === 'MsgBroadcastResp') s.meter.countAction('snapshot-refused');
   else if (message.type === 'MsgSnap' && from !== s.storeId) s.meter.countAction('snapshot');
   else meterAppend(s, peer, message, from, to);
+}
+
+function traceAgents(s: Store, peer: Peer, message: RaftMessage, to: StoreId, ctx: Context): void {
+  const note = (target: StoreId, agent: StoreId) => {
+    if ((peer.agents?.get(target) ?? 0) === agent) return;
+    (peer.agents ??= new Map()).set(target, agent);
+    ctx.trace({ kind: 'raft.agent-changed', region: peer.region.id, store: s.storeId, to: target, agent });
+  };
+  if (message.type === 'MsgApp' && message.entries.length > 0) note(to, 0);
+  if (message.type !== 'MsgBroadcast') return;
+  for (const each of message.responses) {
+    const target = peer.storeOf(each.to);
+    note(target, target === to ? 0 : to);
+  }
 }
 
 function meterAppend(s: Store, peer: Peer, message: RaftMessage, from: StoreId, to: StoreId): void {

@@ -9,6 +9,7 @@ import { charts } from './charts.ts';
 import { compare } from './compare.ts';
 import { course } from './course.ts';
 import { damage } from './damage.ts';
+import { designs } from './designs.ts';
 import { diagrams } from './diagrams.ts';
 import { dock } from './dock.ts';
 import { explain } from './explain.ts';
@@ -47,6 +48,7 @@ export const en = {
   ...compare,
   ...course,
   damage,
+  ...designs,
   ...diagrams,
   ...dock,
   ...explain,

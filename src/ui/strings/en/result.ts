@@ -11,7 +11,8 @@ export const result = {
     sentence: (figures: string, verdict: string) => `${sentenceCase(figures)}; ${verdict}.`,
     alone: (clause: string) => `${sentenceCase(clause)}.`,
     and: (first: string, second: string) => `${first}, and ${second}`,
-    held: (checks: number) => `all ${checks} checks that apply held`,
+    held: (checks: number, guard: string | null) =>
+      `all ${checks} checks that apply held${guard === null ? '' : `, among them “${guard}”`}`,
     degraded: 'no guarantee was broken, but the run is degraded',
     withCaveat: 'no check was violated, but see the warning above',
     violated: (checks: number) => `${plural(checks, 'check')} ${checks === 1 ? 'was' : 'were'} violated`,
@@ -32,12 +33,8 @@ export const result = {
       `the accounts add up to ${sum}${expected === null || expected === sum ? '' : ` instead of ${expected}`}`,
     lost: (lost: number, torn: number) =>
       `${lost === 0 ? 'no transaction' : plural(lost, 'transaction')} ${lost > 1 ? 'are' : 'is'} lost${torn === 0 ? '' : `, ${torn} arrived in part`}`,
-    relay: (copies: number, usd: string) =>
-      `${copies === 1 ? '1 copy of the log crosses' : `${copies} copies of the log cross`} zones, at a rate of $${usd} a month`,
-    views: (views: number, newestUs: number, oldestUs: number) =>
-      tenths(newestUs) === tenths(oldestUs)
-        ? `the ${views} views are ${tenths(oldestUs)} old`
-        : `the ${views} views are between ${tenths(newestUs)} and ${tenths(oldestUs)} old`,
+    lagPeak: (worstUs: number, recoveredInUs: number | null) =>
+      `The lag reached ${tenths(worstUs)}${recoveredInUs === null ? '' : `, and was back after ${tenths(recoveredInUs)}`}.`,
     log: (stores: number, entry: number) =>
       `all ${stores} running replicas know that the log is committed up to entry ${entry}`,
   },

@@ -10,6 +10,8 @@ export const raftLines: LinesFor<RaftEvent['kind']> = {
     `Region ${region}：store ${store} 在任期 ${term} 投票给 peer ${candidate}`,
   'quorum.answered': ({ what, region, asker, store, reason, other }) =>
     `Region ${region}：store ${store} ${reason === null ? '同意' : '拒绝'} store ${asker} 的${ROUNDS[what]}${reason === null ? '' : `：${because(reason, other)}`}`,
+  'raft.agent-changed': ({ region, store, to, agent }) =>
+    `Region ${region}：store ${store} 现在${agent === 0 ? '直接' : `经由 store ${agent} `}发往 store ${to}`,
   'raft.appended': ({ region, store, from, terms }) =>
     `Region ${region}：store ${store} 把${entries(from, terms.length)}追加到日志`,
   'raft.persisted': ({ region, store, index }) =>

@@ -8,6 +8,7 @@ import { charts } from './charts.ts';
 import { compare } from './compare.ts';
 import { course } from './course.ts';
 import { damage } from './damage.ts';
+import { designs } from './designs.ts';
 import { diagrams } from './diagrams.ts';
 import { dock } from './dock.ts';
 import { explain } from './explain.ts';
@@ -39,6 +40,7 @@ export const zh: Strings = {
   ...shell,
   ...map,
   ...captures,
+  ...designs,
   ...diagrams,
   ...dock,
   ...causes,

@@ -9,7 +9,7 @@ export const result: Said<typeof english> = {
     sentence: (figures, verdict) => `${figures}；${verdict}。`,
     alone: (clause) => `${clause}。`,
     and: (first, second) => `${first}，${second}`,
-    held: (checks) => `适用的 ${checks} 项检查全部成立`,
+    held: (checks, guard) => `适用的 ${checks} 项检查全部成立${guard === null ? '' : `，包括“${guard}”`}`,
     degraded: '没有保证被打破，但运行已降级',
     withCaveat: '没有检查被违反，但请看上方的警告',
     violated: (checks) => `${checks} 项检查被违反`,
@@ -25,9 +25,8 @@ export const result: Said<typeof english> = {
     sum: (sum, expected) =>
       `账户总额为 ${sum}${expected === null || expected === sum ? '' : `，而不是 ${expected}`}`,
     lost: (lost, torn) => `丢失 ${lost} 个事务${torn === 0 ? '' : `，${torn} 个只到达一部分`}`,
-    relay: (copies, usd) => `${copies} 份日志拷贝跨可用区，折合每月 $${usd}`,
-    views: (views, newestUs, oldestUs) =>
-      `${views} 个视图的数据年龄在 ${tenths(newestUs)} 到 ${tenths(oldestUs)} 之间`,
+    lagPeak: (worstUs, recoveredInUs) =>
+      `复制延迟达到 ${tenths(worstUs)}${recoveredInUs === null ? '' : `，${tenths(recoveredInUs)} 后恢复`}。`,
     log: (stores, entry) => `${stores} 个运行中的副本都知道日志已提交到第 ${entry} 条`,
   },
 };

@@ -1,0 +1,80 @@
+import { US_PER_MS } from '../../model/time.ts';
+import { say } from '../strings/index.ts';
+import { sidesOf, troubledViews, worstOfOthers } from '../subjects/sides.ts';
+import type { Compared, Side } from '../subjects/sides.ts';
+import { nameOfSide, rpoUsOf } from './design-table.ts';
+
+/** What a design came to beside its baseline, as the first sentences of an ending; null where nothing was measured. */
+export function designResult(compared: Compared): string | null {
+  const sides = sidesOf(compared);
+  const [own, baseline] = sides;
+  if (compared.design === 'partial-checkpoints') return ofViews(sides);
+  if (own === undefined || baseline === undefined) return null;
+  const tell = { 'rawkv-cdc': ofOverhead, ticdc: ofLag, undo: ofRecovery, 'follower-replication': ofTraffic };
+  return tell[compared.design](own, baseline);
+}
+
+/** The overhead is the worse of what p99 gains and throughput loses. CDC cannot make writes faster, so less than none is chance. */
+function ofOverhead({ summary: own }: Side, { summary: baseline }: Side): string | null {
+  if (
+    own.opsPerS === null ||
+    own.writeP99Us === null ||
+    baseline.opsPerS === null ||
+    baseline.writeP99Us === null
+  )
+    return null;
+  const share = Math.max(own.writeP99Us / baseline.writeP99Us - 1, 1 - own.opsPerS / baseline.opsPerS);
+  return say.designs.results.overhead(
+    [Math.round(own.opsPerS), Math.round(baseline.opsPerS)],
+    [own.writeP99Us, baseline.writeP99Us],
+    Math.max(0, Math.round(100 * share)),
+  );
+}
+
+function ofLag({ summary: { lag } }: Side, { summary: baseline }: Side): string | null {
+  if (lag === null || baseline.lag === null) return null;
+  return say.designs.results.lag(lag.worstUs, lag.recoveredInUs, baseline.lag.worstUs);
+}
+
+function ofRecovery(own: Side, baseline: Side): string | null {
+  const words = say.designs.results;
+  const [rpoUs, otherUs] = [rpoUsOf(own), rpoUsOf(baseline)];
+  const { recovery } = own.frame;
+  if (recovery === null || recovery.way === 'switchover' || rpoUs === null || otherUs === null) return null;
+  const [name, otherName] = [nameOfSide(own, 'inSentence'), nameOfSide(baseline, 'inSentence')];
+  const otherRtoMs = baseline.frame.recovery?.rtoMs ?? null;
+  if (recovery.rtoMs === null) return words.unrecovered(otherName, otherUs);
+  return words.recovered(
+    { name, rpoUs, rtoUs: recovery.rtoMs * US_PER_MS },
+    otherRtoMs === null ? null : { name: otherName, rpoUs: otherUs, rtoUs: otherRtoMs * US_PER_MS },
+  );
+}
+
+function ofTraffic(...sides: [Side, Side]): string | null {
+  const bytesOf = (id: Side['id']) => sides.find((side) => side.id === id)?.summary.crossZoneBytes ?? null;
+  const [agents, leader] = [bytesOf('agents'), bytesOf('leader')];
+  return agents === null || leader === null
+    ? null
+    : say.designs.results.traffic(agents, leader, Math.round(100 * (1 - agents / leader)));
+}
+
+function ofViews(sides: readonly Side[]): string | null {
+  const named = sides.map((side) => ({ side, name: nameOfSide(side, 'inSentence') }));
+  const ages = named.flatMap(({ side, name }) => {
+    const us = worstOfOthers(side);
+    return us === null ? [] : { name, us };
+  });
+  const restarts = named.map(({ side, name }) => ({ name, count: side.stream?.restarted.length ?? 0 }));
+  const sentences = [
+    ...(restarts.some(({ count }) => count > 0) ? [say.designs.effects.restarted(restarts)] : []),
+    ...(ages.length > 0
+      ? [
+          say.designs.results.ages(
+            ages,
+            sides.some((side) => troubledViews(side).size > 0),
+          ),
+        ]
+      : []),
+  ];
+  return sentences.length === 0 ? null : sentences.join(say.story.space);
+}

@@ -1,0 +1,100 @@
+import type { ActionOf } from '../../model/command.ts';
+import { say } from '../strings/index.ts';
+import { isSlow } from './design-verbs/views.ts';
+import { all, expected, first, ifFound } from './evidence.ts';
+import type { Evidence, Step } from './evidence.ts';
+
+/** The steps of the designs' own verbs. Those of an outage are in `outage-steps.ts`. */
+
+export function slowViewSteps(action: ActionOf['slowView'], evidence: Evidence): Step[] {
+  const { steps } = say.story;
+  const { view, rowUs } = action;
+  const set = expected(steps.takes(view, rowUs), evidence);
+  const commitOf = (test: (event: { view: string; stream: string; at: number }) => boolean) =>
+    first(evidence, 'stream.committed', test);
+  if (!isSlow(action))
+    return [
+      set,
+      expected(
+        steps.viewCommits,
+        commitOf((event) => event.view === view),
+      ),
+    ];
+  const streams = evidence.frame.streams.filter(({ id }) => id === (action.stream ?? id));
+  const queuedAt = Math.min(...streams.map(({ id }) => queuedSince(view, id, evidence)));
+  if (queuedAt === Infinity) return [set, expected(steps.barriersQueue, undefined)];
+  const outcomes = streams.flatMap(({ id, params }) =>
+    params.scope === 'global'
+      ? expected(steps.globalCommitWaits, { at: queuedAt })
+      : ifFound(
+          steps.othersCommit,
+          commitOf((event) => event.stream === id && event.view !== view && event.at >= queuedAt),
+        ),
+  );
+  const distinct = outcomes.filter(
+    ({ words }, i) => outcomes.findIndex((other) => other.words === words) === i,
+  );
+  return [set, expected(steps.barriersQueue, { at: queuedAt }), ...distinct.sort(byMoment)];
+}
+
+/** When a barrier was sent to the view before it had passed the one before; Infinity if none was. */
+function queuedSince(view: string, stream: string, evidence: Evidence): number {
+  const sent = all(
+    evidence,
+    'stream.injected',
+    (event) => event.stream === stream && event.views.includes(view),
+  );
+  const passed = all(evidence, 'stream.passed', (event) => event.stream === stream && event.view === view);
+  const isPassed = (epoch: number, by: number) =>
+    passed.some((event) => event.epoch >= epoch && event.at <= by);
+  return sent.find(({ at }, i) => i > 0 && !isPassed(sent[i - 1]?.epoch ?? 0, at))?.at ?? Infinity;
+}
+
+function byMoment(a: Step, b: Step): number {
+  return (a.at ?? 0) - (b.at ?? 0);
+}
+
+/** The first restart of each streaming cluster. */
+export function restartSteps(evidence: Evidence): Step[] {
+  const { streams } = evidence.frame;
+  return streams.flatMap(({ id }) => {
+    const restart = first(evidence, 'stream.restarting', ({ stream }) => stream === id);
+    const words = say.story.steps.viewsRestart(restart?.views.length ?? 0);
+    return ifFound(streams.length > 1 ? say.story.steps.inCluster(id, words) : words, restart);
+  });
+}
+
+/** How the leader's way to each replica behind an agent has changed, once for each replica and kind of change. */
+export function agentSteps(evidence: Evidence): Step[] {
+  const { steps } = say.story;
+  const changes = all(evidence, 'raft.agent-changed');
+  return changes
+    .filter(
+      ({ to, agent }, i) => changes.findIndex((other) => other.to === to && other.agent === agent) === i,
+    )
+    .map(({ to, agent, at }) => ({
+      words: agent === 0 ? steps.sendsDirectly(to) : steps.agentFor(agent, to),
+      at,
+    }));
+}
+
+export function disasterSteps(_: unknown, evidence: Evidence): Step[] {
+  const { steps } = say.story;
+  return [expected(steps.upstreamLost, evidence), expected(steps.replicationStops, evidence)];
+}
+
+/** The phases of the tool, and the first commit after them. */
+export function recoverySteps(_: unknown, evidence: Evidence): Step[] {
+  const { steps } = say.story;
+  const names: Readonly<Record<string, string>> = say.recovery.phases;
+  const hasGivenUp =
+    (first(evidence, 'recovery.refused') ?? first(evidence, 'recovery.failed')) !== undefined;
+  return [
+    expected(steps.toolStarts, evidence),
+    ...all(evidence, 'recovery.phase')
+      .filter(({ phase }) => phase !== 'first-commit')
+      .map(({ phase, at }) => ({ words: names[phase] ?? phase, at })),
+    ...(hasGivenUp ? [] : [expected(steps.consistent, first(evidence, 'recovery.ended'))]),
+    ...ifFound(steps.serviceBack, first(evidence, 'recovery.served')),
+  ];
+}

@@ -1,0 +1,107 @@
+import type { DesignId } from '../../scenario/library/designs.ts';
+import { US_PER_MS } from '../../model/time.ts';
+import { brief, bytes, count, tenths } from '../strings/format.ts';
+import { say } from '../strings/index.ts';
+import { troubledViews, worstOfOthers } from '../subjects/sides.ts';
+import type { Side } from '../subjects/sides.ts';
+
+/** One figure of a design, for each of its sides. */
+export interface DesignRow {
+  readonly name: string;
+  readonly cells: readonly string[];
+}
+
+export function nameOfSide({ id, stream }: Side, form: 'short' | 'inSentence'): string {
+  if (id !== null) return say.designs.sides[id][form];
+  return form === 'short' ? (stream?.id ?? '') : say.designs.cluster(stream?.id ?? '');
+}
+
+/** What a disaster has lost once a recovery has begun, and until then what the prepared method would lose. */
+export function rpoUsOf({ frame: { recovery }, summary, id }: Side): number | null {
+  const isKnown = recovery !== null && (recovery.way !== null || id === 'unprepared');
+  return isKnown ? recovery.rpoMs * US_PER_MS : summary.atRiskUs;
+}
+
+/** The three figures under a design's chart. */
+export function rowsOf(design: DesignId, sides: readonly Side[]): DesignRow[] {
+  const words = say.designs.rows;
+  const row = (
+    name: string,
+    figure: (side: Side) => number | null | undefined,
+    format: (value: number) => string,
+  ) => ({
+    name,
+    cells: sides.map((side) => {
+      const value = figure(side);
+      return typeof value === 'number' ? format(value) : '–';
+    }),
+  });
+  const p99 = row(words.writeP99, ({ summary }) => summary.writeP99Us, brief);
+  switch (design) {
+    case 'rawkv-cdc':
+      return [
+        row(
+          words.throughput,
+          ({ summary }) => summary.opsPerS,
+          (perS) => count(Math.round(perS)),
+        ),
+        p99,
+        row(words.cdcP99, ({ summary }) => summary.cdcP99Us, brief),
+      ];
+    case 'ticdc':
+      return [
+        row(words.worstLag, ({ summary }) => summary.lag?.worstUs, tenths),
+        row(words.usualLag, ({ summary }) => summary.lag?.usualUs, tenths),
+        p99,
+      ];
+    case 'follower-replication':
+      return [
+        row(words.crossZone, ({ summary }) => summary.crossZoneBytes, bytes),
+        row(words.replicaLag, ({ summary }) => summary.replicaLagP99Us, brief),
+        p99,
+      ];
+    case 'undo':
+      return [
+        row((sides[0]?.frame.recovery ?? null) === null ? words.atRisk : words.rpo, rpoUsOf, tenths),
+        row(
+          words.rto,
+          ({ frame }) => frame.recovery?.rtoMs,
+          (ms) => tenths(ms * US_PER_MS),
+        ),
+        row(
+          words.lostTxns,
+          ({ frame: { recovery } }) => recovery && recovery.lostTxns + recovery.tornTxns,
+          count,
+        ),
+      ];
+    case 'partial-checkpoints':
+      return [
+        viewsRow(sides),
+        row(
+          sides.some((side) => troubledViews(side).size > 0) ? words.othersAge : words.worstAge,
+          worstOfOthers,
+          tenths,
+        ),
+        row(
+          words.logKept,
+          ({ stream }) => stream?.logKeptBytes,
+          (size) => (size === 0 ? say.story.table.none : bytes(size)),
+        ),
+      ];
+  }
+}
+
+function viewsRow(sides: readonly Side[]): DesignRow {
+  const words = say.designs.rows;
+  const streams = sides.flatMap(({ stream }) => stream ?? []);
+  const hasRestarts = streams.some(({ restarted }) => restarted.length > 0);
+  return {
+    name: hasRestarts ? words.restarted : words.fellBehind,
+    cells: streams.map(({ views, restarted }) =>
+      words.of(
+        hasRestarts ? restarted.length : views.filter(({ fellBehind }) => fellBehind).length,
+        views.length,
+      ),
+    ),
+  };
+}

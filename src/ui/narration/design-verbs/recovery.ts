@@ -1,0 +1,56 @@
+import type { RecoveryReport } from '../../../model/report.ts';
+import type { RecoveryWay } from '../../../model/recovery.ts';
+import { US_PER_MS, US_PER_S } from '../../../model/time.ts';
+import { hasRedoLog } from '../../../scenario/document/baselines.ts';
+import { beforeDisaster } from '../../base/playable.ts';
+import type { WayBack } from '../../base/playable.ts';
+import { say } from '../../strings/index.ts';
+import { cannot, goingBack } from '../verbs.ts';
+import type { Verb } from '../verbs.ts';
+import type { VerbContext } from './context.ts';
+
+const RECOVERIES = [
+  ['roll-back', 'undo'],
+  ['roll-forward', 'redo'],
+  ['flashback', 'flashback'],
+] as const;
+
+export function recoveryVerbs(context: VerbContext): Verb[] {
+  const { recovery } = context.frame;
+  const disaster: Verb =
+    recovery === null
+      ? { id: 'disaster', action: { do: 'disaster' }, target: '', about: [] }
+      : goingBack('disaster', beforeDisaster(recovery));
+  return [disaster, ...RECOVERIES.map(([id, way]) => recoverVerb(id, way, context))];
+}
+
+function recoverVerb(id: Verb['id'], way: RecoveryWay, { scenario, frame }: VerbContext): Verb {
+  const { why } = say.story.verbs;
+  const { recovery } = frame;
+  if (way === 'redo' && !hasRedoLog(scenario)) return cannot(id, why.noRedoLog);
+  if (way !== 'redo' && scenario.cluster.changefeeds.every((each) => each.syncpointIntervalUs === undefined))
+    return cannot(id, why.noSyncpoints);
+  if (recovery === null || recovery.way === 'switchover') return cannot(id, why.noDisaster);
+  const wayBack = wayBackToRecover(recovery, frame.run === 'running');
+  if (wayBack !== null) return goingBack(id, wayBack);
+  return {
+    id,
+    action: { do: 'recover', way },
+    target: way === 'flashback' ? '' : say.story.recovery.ways[way],
+    about: [],
+  };
+}
+
+/** Another method starts where the first one did. Null where one can start now. */
+function wayBackToRecover({ way, disasterAtMs, phases }: RecoveryReport, isRunning: boolean): WayBack | null {
+  const disasterAt = Math.round(disasterAtMs * US_PER_MS);
+  const [first, second] = phases;
+  const hasBegun = way !== null || phases.at(-1)?.name === 'prepare';
+  if (hasBegun || (!isRunning && second !== undefined)) {
+    const waitedUs = first?.name === 'wait' ? Math.round(first.ms * US_PER_MS) : 0;
+    return { why: 'recovery', to: disasterAt + Math.max(0, waitedUs - 1) };
+  }
+  return isRunning
+    ? null
+    : { why: 'ended', to: disasterAt + Math.min(US_PER_S, Math.floor(((first?.ms ?? 0) * US_PER_MS) / 2)) };
+}

@@ -1,0 +1,79 @@
+import type { CaptureRow, Frame } from '../../../model/frame.ts';
+import type { EntityRef } from '../../../model/inspection.ts';
+import { LIMITS } from '../../../scenario/document/limits.ts';
+import { storeZones } from '../../base/lookup.ts';
+import { processOf, refTo } from '../../base/refs.ts';
+import { zoneInSentence } from '../../base/zone-name.ts';
+import { say } from '../../strings/index.ts';
+import { spansAt } from '../../subjects/spans.ts';
+import { cannot, killVerb } from '../verbs.ts';
+import type { Verb } from '../verbs.ts';
+import type { VerbContext } from './context.ts';
+
+export function spanVerbs({ frame, selection }: VerbContext): Verb[] {
+  return [addVerb(frame), moveVerb(frame, selection), killVerb(frame, selection), ownerVerb(frame)];
+}
+
+/** In the zone with the fewest captures. */
+function addVerb(frame: Frame): Verb {
+  const running = (zone: string) =>
+    frame.captures.filter(({ az, health }) => az === zone && health !== 'down').length;
+  const [zone] = storeZones(frame).toSorted((a, b) => running(a.id) - running(b.id));
+  if (zone === undefined || frame.captures.length >= LIMITS.captures)
+    return cannot('add-capture', say.story.verbs.why.captureLimit);
+  return {
+    id: 'add-capture',
+    action: { do: 'addCapture', az: zone.id },
+    target: zoneInSentence(frame, zone.id),
+    about: [refTo.zone(zone.id)],
+  };
+}
+
+/** From the capture with the most spans to the selected one, else to the one with the fewest. */
+function moveVerb(frame: Frame, selection: EntityRef | null): Verb {
+  const { why, target } = say.story.verbs;
+  const { changefeed, columns } = spansAt(frame);
+  const name = frame.tables === null ? {} : ({ name: 'move-table' } as const);
+  const refused = (reason: string) => ({ ...cannot('move-span', reason), ...name });
+  if (ownerOf(frame) === undefined) return refused(why.noOwner);
+  const byLoad = frame.captures
+    .filter(({ health }) => health === 'up')
+    .sort((a, b) => a.spans.length - b.spans.length);
+  const open = byLoad.filter(({ drained }) => !drained);
+  const selected = open.filter(({ process }) => process === processOf(selection, frame));
+  const settled = columns.filter(({ holdings }) =>
+    holdings.every((each) => each === null || each === 'writes'),
+  );
+  const moves = [...selected, ...open].flatMap((to) =>
+    byLoad.toReversed().flatMap((from) => {
+      const column = settled.findLast(({ holdings }) => holdings[frame.captures.indexOf(from)] === 'writes');
+      return from === to || column === undefined ? [] : { to: to.process, column };
+    }),
+  );
+  const [move] = moves;
+  if (move === undefined) return refused(byLoad.length < 2 ? why.oneCapture : why.spansMove);
+  const { to, column } = move;
+  return {
+    id: 'move-span',
+    ...name,
+    action: { do: 'moveSpan', changefeed, key: column.startWords === '−∞' ? '' : column.startWords, to },
+    target: target.to(target.kill(to)),
+    about: [refTo.process(to)],
+  };
+}
+
+function ownerOf({ captures }: Frame): CaptureRow | undefined {
+  return captures.find(({ owner, health }) => owner && health === 'up');
+}
+
+function ownerVerb(frame: Frame): Verb {
+  const { why, target } = say.story.verbs;
+  const process = ownerOf(frame)?.process;
+  if (process === undefined) return cannot('kill-owner', why.noOwner);
+  return {
+    id: 'kill-owner',
+    action: { do: 'kill', process },
+    target: target.kill(process),
+    about: [refTo.process(process)],
+  };
+}

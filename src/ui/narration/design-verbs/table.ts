@@ -1,0 +1,27 @@
+import type { DesignId } from '../../../scenario/library/designs.ts';
+import { wayBackOf } from '../../base/playable.ts';
+import { goingBack } from '../verbs.ts';
+import type { Verb } from '../verbs.ts';
+import { agentVerbs } from './agents.ts';
+import type { VerbContext } from './context.ts';
+import { recoveryVerbs } from './recovery.ts';
+import { spanVerbs } from './spans.ts';
+import { viewVerbs } from './views.ts';
+
+const VERBS_OF: Readonly<Record<DesignId, (context: VerbContext) => readonly Verb[]>> = {
+  'rawkv-cdc': ({ usual }) => usual,
+  ticdc: spanVerbs,
+  undo: recoveryVerbs,
+  'partial-checkpoints': viewVerbs,
+  'follower-replication': agentVerbs,
+};
+
+/** The four buttons of a document. */
+export function verbsFor(design: DesignId | null, context: VerbContext): readonly Verb[] {
+  if (design === null) return context.usual;
+  const verbs = VERBS_OF[design](context);
+  const wayBack = wayBackOf(context.frame);
+  // The verbs of recovery are made for the time after a disaster.
+  if (wayBack === null || (design === 'undo' && wayBack.why === 'disaster')) return verbs;
+  return verbs.map(({ id }) => goingBack(id, wayBack));
+}

@@ -1,0 +1,76 @@
+import type { Action } from '../../../model/command.ts';
+import type { Frame } from '../../../model/frame.ts';
+import type { StreamRow, ViewRow } from '../../../model/streaming/rows.ts';
+import { DEFAULT_VIEW } from '../../../model/streaming/spec.ts';
+import { US_PER_MS } from '../../../model/time.ts';
+import { refTo, viewOf } from '../../base/refs.ts';
+import { say } from '../../strings/index.ts';
+import { cannot } from '../verbs.ts';
+import type { Verb } from '../verbs.ts';
+import type { VerbContext } from './context.ts';
+
+export const SLOW_US = 150 * US_PER_MS;
+
+export function isSlow({ rowUs }: Pick<ViewRow, 'rowUs'>): boolean {
+  return rowUs > US_PER_MS;
+}
+
+/** The number of a compute node; undefined for any other process. */
+export function nodeNumberOf(process: string): string | undefined {
+  return /-compute-(\d+)$/.exec(process)?.[1];
+}
+
+interface Placed {
+  readonly stream: StreamRow;
+  readonly view: ViewRow;
+}
+
+/** They work on the selected view, else on one that is slow, else on the last. Clusters side by side are there to be compared, so all get the same. */
+export function viewVerbs({ frame, selection }: VerbContext): Verb[] {
+  const all = frame.streams.flatMap((stream) => stream.views.map((view) => ({ stream, view })));
+  const chosen = viewOf(selection, frame) ?? all.find(({ view }) => isSlow(view)) ?? all.at(-1);
+  const { why } = say.story.verbs;
+  if (chosen === undefined)
+    return (['slow-view', 'fail-view', 'kill-node', 'query'] as const).map((id) => cannot(id, why.noView));
+  const { name } = chosen.view;
+  const copies = all.filter(({ view }) => view.name === name);
+  const about = copies.map(({ stream }) => refTo.view(stream.id, name));
+  const where = copies.length === frame.streams.length ? {} : { stream: chosen.stream.id };
+  const verb = (id: Verb['id'], action: Action): Verb => ({ id, action, target: name, about });
+  const stopped = copies.find(({ view }) => !isUp(view.process, frame));
+  const obstacle = stopped && why.nodeDown(nodeNumberOf(stopped.view.process) ?? '');
+  const isRestarting = copies.some(({ view }) => view.state === 'restarting');
+  const rowUs = isSlow(chosen.view) ? DEFAULT_VIEW.rowUs : SLOW_US;
+  const slow = verb('slow-view', { do: 'slowView', view: name, rowUs, ...where });
+  return [
+    obstacle === undefined
+      ? { ...slow, ...(isSlow(chosen.view) && { name: 'restore-speed' }) }
+      : cannot('slow-view', obstacle),
+    obstacle === undefined && !isRestarting
+      ? verb('fail-view', { do: 'failActor', view: name, ...where })
+      : cannot('fail-view', obstacle ?? why.restarting(name)),
+    nodeVerb(stopped ?? chosen, copies, frame),
+    verb('query', { do: 'sql', text: `SELECT * FROM ${name}`, ...where }),
+  ];
+}
+
+function isUp(process: string, { processes }: Frame): boolean {
+  return processes.some(({ id, health }) => id === process && health === 'up');
+}
+
+function nodeVerb({ view: { process } }: Placed, copies: readonly Placed[], { processes }: Frame): Verb {
+  const healthOf = (id: string) => processes.find((row) => row.id === id)?.health ?? 'up';
+  const health = healthOf(process);
+  const signal = ({ up: 'kill', down: 'restart', paused: 'resume' } as const)[health];
+  const others = copies
+    .map(({ view }) => view.process)
+    .filter((id) => id !== process && healthOf(id) === health);
+  return {
+    id: 'kill-node',
+    action: { do: signal, process },
+    also: others.map((id) => ({ do: signal, process: id })),
+    target: nodeNumberOf(process) ?? process,
+    about: [],
+    ...(health !== 'up' && { name: 'restart-node' }),
+  };
+}

@@ -1,0 +1,113 @@
+import type { LineId, SeriesWindow } from '../../model/series.ts';
+import type { SimTime } from '../../model/time.ts';
+import { clamp } from '../base/geometry.ts';
+import type { Rect } from '../base/geometry.ts';
+import { widthOf } from '../base/pen.ts';
+import type { PlotLayer, Sample, TimeAxis, ValueAxis } from '../chart/chart.ts';
+import type { Ease } from '../chart/easing.ts';
+import { yOf } from '../chart/plot.ts';
+import { linearScale } from '../chart/scales.ts';
+import { text } from '../chart/shapes.ts';
+import type { Shape } from '../chart/shapes.ts';
+import { figureNotes } from '../chart/stage-notes.ts';
+import { roundUp } from '../chart/ticks.ts';
+import type { Picture } from '../stage/scene.ts';
+
+/** What the plots of all designs share: a curve for each side, with its figure beside the playhead. */
+
+/** The room of the chart's title. */
+const TITLE_PX = 150;
+
+export interface DesignCurve {
+  readonly samples: readonly Sample[];
+  readonly colour: string;
+  /** Null: it has no figure. */
+  readonly figure: { readonly words: string; readonly meaning: string } | null;
+  readonly isFilled: boolean;
+}
+
+/** A column from just before `from` up to `now`, each value at the start of its bucket, where it was sampled. */
+export function columnOf(
+  series: SeriesWindow | null,
+  id: LineId,
+  from: SimTime,
+  now: SimTime,
+  factor: number,
+): Sample[] {
+  if (series === null) return [];
+  return Array.from(series.values[id] ?? []).flatMap((value, i) => {
+    const at = series.t[i] ?? 0;
+    return at < from - series.bucketUs || at > now || Number.isNaN(value)
+      ? []
+      : { at, value: value * factor };
+  });
+}
+
+/** From 0 to a round value above all curves, and at least to `least`. */
+export function valuesOf(
+  { layout, colours }: Picture,
+  box: Rect,
+  curves: readonly DesignCurve[],
+  { least, label }: { readonly least: number; readonly label: (value: number) => string },
+  ease: Ease,
+): ValueAxis {
+  const highest = curves.reduce(
+    (top, { samples }) => samples.reduce((most, { value }) => Math.max(most, value), top),
+    least,
+  );
+  const goal = roundUp(highest * 1.15, [1, 1.5, 2, 3, 4, 6, 8]);
+  const top = ease('design', goal);
+  const ticks = (count: number) =>
+    linearScale(goal)
+      .ticks(count)
+      .filter((value) => value > 0 && value < top);
+  return {
+    box,
+    scale: { ...linearScale(top), ticks },
+    grid: { tickPx: layout.isCompact ? 22 : 38, label, halo: colours.paper },
+  };
+}
+
+export function curveLayers(curves: readonly DesignCurve[]): PlotLayer[] {
+  return curves
+    .toReversed()
+    .flatMap(({ samples, colour, isFilled }): PlotLayer[] => [
+      ...(isFilled ? [{ is: 'area', samples, base: 0, colour, opacity: 0.14 } as const] : []),
+      { is: 'curve', samples, colour, width: 2 },
+      { is: 'dots', samples: samples.slice(-1), radius: 3.5, colour },
+    ]);
+}
+
+/** Each figure stands at the end of its curve, or as near to it as the others allow. */
+export function curveFigures(
+  picture: Picture,
+  axis: TimeAxis,
+  values: ValueAxis,
+  curves: readonly DesignCurve[],
+): Shape[] {
+  const { box } = values;
+  const room = picture.layout.isCompact ? 15 : Math.max(32, 42 * picture.unit);
+  const placed = curves
+    .flatMap(({ samples, figure, colour }) =>
+      figure === null || samples.length === 0
+        ? []
+        : { ...figure, colour, y: yOf(values, samples.at(-1)?.value ?? 0) - 4 },
+    )
+    .sort((a, b) => a.y - b.y)
+    .slice(0, Math.max(1, Math.floor(box.h / room)));
+  let above = -Infinity;
+  return placed.flatMap(({ words, meaning, colour, y }, i) => {
+    const lowest = box.y + box.h - room * (placed.length - i - 0.3);
+    above = clamp(Math.max(y, above + room), box.y + room / 3, Math.max(box.y + room / 3, lowest));
+    return figureNotes(picture, axis, above, words, meaning, colour);
+  });
+}
+
+/** What the quantity means, right of the chart's title, where there is room. */
+export function keyNote(picture: Picture, box: Rect, words: string): Shape[] {
+  const { layout, colours, unit } = picture;
+  const lettering = { colour: colours.ink2, size: 12, align: 'right', halo: colours.paper } as const;
+  if (layout.isStacked || widthOf(picture, words, lettering) > box.w - TITLE_PX * Math.max(0.9, unit))
+    return [];
+  return [text(words, box.x + box.w, box.y - layout.header.h / 2 + 2, lettering)];
+}

@@ -1,0 +1,123 @@
+import type { SeriesWindow } from '../../model/series.ts';
+import type { StreamRow, ViewRow } from '../../model/streaming/rows.ts';
+import { US_PER_MS, US_PER_S } from '../../model/time.ts';
+import type { Rect } from '../base/geometry.ts';
+import type { Plot, TimeAxis } from '../chart/chart.ts';
+import type { Ease } from '../chart/easing.ts';
+import { text } from '../chart/shapes.ts';
+import { markLayers } from '../chart/stage-notes.ts';
+import type { Picture } from '../stage/scene.ts';
+import { comparedNow } from '../state/baseline.ts';
+import { seconds, sentenceCase, tenths } from '../strings/format.ts';
+import { say } from '../strings/index.ts';
+import { columnOf, curveFigures, curveLayers, keyNote, valuesOf } from './design-curves.ts';
+import type { DesignCurve } from './design-curves.ts';
+
+const AGES = { least: 2.5 * US_PER_S, label: seconds };
+const GAP_PX = 4;
+
+interface Cluster {
+  readonly stream: StreamRow;
+  readonly series: SeriesWindow | null;
+  readonly isBaseline: boolean;
+}
+
+/** A panel for each streaming cluster, all on one scale. A single cluster has its baseline below it. */
+export function viewAgePlots(picture: Picture, axis: TimeAxis, ease: Ease): Plot[] {
+  const { frame, state, layout, colours } = picture;
+  const baseline = comparedNow(state)?.baseline;
+  const clusters: Cluster[] = [
+    ...frame.streams.map((stream) => ({ stream, series: state.series, isBaseline: false })),
+    ...(baseline?.frame.streams ?? []).map((stream) => ({
+      stream,
+      series: baseline?.series ?? null,
+      isBaseline: true,
+    })),
+  ];
+  const boxes = boxesOf(layout.panels, Math.max(2, clusters.length));
+  const curves = clusters.map((cluster) => curvesOf(picture, axis, cluster));
+  const differInScope = new Set(clusters.map(({ stream }) => stream.params.scope)).size === clusters.length;
+  return boxes.map((box, i) => {
+    const [cluster, own = []] = [clusters[i], curves[i]];
+    const values = valuesOf(
+      picture,
+      box,
+      curves.flat(),
+      AGES,
+      i === 0 ? ease : (name, goal) => ease(`${name} ${i}`, goal),
+    );
+    const plot = { ...values, hasPanel: true, layers: [...markLayers(picture, axis), ...curveLayers(own)] };
+    if (cluster === undefined) return plot;
+    const { id, params } = cluster.stream;
+    const name = differInScope ? sentenceCase(say.designs.sides[params.scope].short) : id;
+    // On a phone the chart's title stands in the first panel.
+    const x = box.x + (layout.isStacked && i === 0 ? 92 : 8);
+    const title = text(name, x, box.y + 12, {
+      colour: colourOf(picture, cluster),
+      size: 12.5,
+      weight: 600,
+      halo: colours.panel,
+    });
+    const key = i === 0 ? keyNote(picture, box, say.designs.charts['view-age'].key) : [];
+    return { ...plot, notes: [title, ...key, ...curveFigures(picture, axis, values, own)] };
+  });
+}
+
+/** Half of the panels stand above the timeline, and half below it. */
+function boxesOf(halves: readonly Rect[], count: number): Rect[] {
+  return halves.flatMap((half, which) => {
+    const rows = which === 0 ? Math.ceil(count / 2) : Math.floor(count / 2);
+    const h = (half.h - GAP_PX * (rows - 1)) / rows;
+    return Array.from({ length: rows }, (_, row) => ({ ...half, y: half.y + row * (h + GAP_PX), h }));
+  });
+}
+
+function colourOf({ colours }: Picture, { stream, isBaseline }: Cluster): string {
+  if (isBaseline) return colours.ink3;
+  return stream.params.scope === 'global' ? colours.warn : colours.deep;
+}
+
+/** The oldest of the views that no command has slowed or failed; and those that one has, unless all commit together. */
+function curvesOf(picture: Picture, { window }: TimeAxis, cluster: Cluster): DesignCurve[] {
+  const { state, now, colours } = picture;
+  const { stream, series, isBaseline } = cluster;
+  const words = say.designs.charts['view-age'];
+  const isTroubled = ({ name }: ViewRow) =>
+    stream.params.scope !== 'global' &&
+    state.commands.some(
+      (each) => each.at <= now && (each.do === 'slowView' || each.do === 'failActor') && each.view === name,
+    );
+  const curve = (
+    views: readonly ViewRow[],
+    colour: string,
+    meaning: string,
+    isFilled: boolean,
+  ): DesignCurve[] => {
+    const oldest = new Map<number, number>();
+    for (const { name } of views)
+      for (const { at, value } of columnOf(series, `age:${stream.id}/${name}`, window.from, now, US_PER_MS))
+        oldest.set(at, Math.max(value, oldest.get(at) ?? 0));
+    const ages = views.flatMap(({ ageUs }) => ageUs ?? []);
+    if (ages.length === 0) return [];
+    const past = [...oldest].map(([at, value]) => ({ at, value })).sort((a, b) => a.at - b.at);
+    const value = Math.max(...ages);
+    return [
+      { samples: [...past, { at: now, value }], colour, figure: { words: tenths(value), meaning }, isFilled },
+    ];
+  };
+  const [troubled, others] = [
+    stream.views.filter(isTroubled),
+    stream.views.filter((view) => !isTroubled(view)),
+  ];
+  const meaning = troubled.length === 0 ? words.all(others.length) : words.others(others.length);
+  const [only] = troubled;
+  return [
+    ...curve(others, colourOf(picture, cluster), meaning, true),
+    ...curve(
+      troubled,
+      isBaseline ? colours.ink3 : colours.accent,
+      troubled.length === 1 ? (only?.name ?? '') : words.some(troubled.length),
+      false,
+    ),
+  ];
+}

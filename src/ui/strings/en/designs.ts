@@ -1,0 +1,118 @@
+import { spelled } from '../../../model/words/amounts.ts';
+import { brief, bytes, count as grouped, sentenceCase, tenths } from '../format.ts';
+
+interface Counted {
+  readonly name: string;
+  readonly count: number;
+}
+
+interface Recovered {
+  readonly name: string;
+  readonly rpoUs: number;
+  readonly rtoUs: number;
+}
+
+/** The goal of pingyu/tikv#1. */
+export const OVERHEAD_GOAL_PERCENT = 10;
+
+const side = (short: string, inSentence = short) => ({ short, inSentence });
+const views = (count: number) => `${count === 0 ? 'no' : spelled(count)} ${count === 1 ? 'view' : 'views'}`;
+const many = (count: number) => (count === 0 ? 'none' : spelled(count));
+const sentence = (clauses: readonly string[]) => `${sentenceCase(clauses.join('; '))}.`;
+const hold = (name: string) => (name.includes('checkpoints') ? 'hold' : 'holds');
+
+/** The five designs in a run: their charts, tables, effects and results. */
+export const designs = {
+  designs: {
+    sides: {
+      'with-cdc': side('with CDC'),
+      'without-cdc': side('without'),
+      failures: side('this run'),
+      'no-failures': side('none dies'),
+      undo: side('undo'),
+      redo: side('redo log', 'a redo log'),
+      flashback: side('flashback'),
+      unprepared: side('unprepared'),
+      global: side('global', 'a global checkpoint'),
+      database: side('database', 'checkpoints by database'),
+      connected: side('connected', 'checkpoints by connected set'),
+      view: side('partial', 'partial checkpoints'),
+      agents: side('by agents'),
+      leader: side('by leader'),
+    },
+    cluster: (id: string) => `the cluster “${id}”`,
+    charts: {
+      lag: { title: 'Replication lag', key: 'how far the target is behind' },
+      rpo: { title: 'Data at risk (RPO)', key: 'what a disaster would lose' },
+      'cross-zone-traffic': { title: 'Cross-zone traffic', key: 'bytes for each write' },
+      'view-age': {
+        title: 'View age',
+        key: 'how stale a query’s answer is',
+        all: (count: number) => (count === 1 ? 'its view' : `all ${count} views`),
+        others: (count: number) => (count === 1 ? 'the other' : `the other ${count}`),
+        some: (count: number) => `${count} views`,
+      },
+    },
+    medianWithoutCdc: 'grey: the median without CDC',
+    soFar: 'So far',
+    wholeRun: 'Whole run',
+    rows: {
+      throughput: 'Operations a second',
+      writeP99: 'Write latency, p99',
+      cdcP99: 'CDC latency, p99',
+      worstLag: 'Worst lag',
+      usualLag: 'Median lag',
+      crossZone: 'Across zones, a write',
+      replicaLag: 'Replica lag, p99',
+      atRisk: 'Data at risk (RPO)',
+      rpo: 'Data lost (RPO)',
+      rto: 'Downtime (RTO)',
+      lostTxns: 'Transactions lost',
+      restarted: 'Views restarted',
+      fellBehind: 'Views that fell behind',
+      worstAge: 'Worst age',
+      othersAge: 'Worst age of the others',
+      logKept: 'Log kept',
+      of: (some: number, all: number) => `${some} of ${all}`,
+    },
+    effects: {
+      restarted: (counts: readonly Counted[]) =>
+        sentence(
+          counts.map(({ name, count }, i) => `${name} restarted ${i === 0 ? views(count) : many(count)}`),
+        ),
+      heldBack: (counts: readonly Counted[]) =>
+        sentence(
+          counts.map(
+            ({ name, count }, i) =>
+              `${name} ${hold(name)} back ${i === 0 ? views(count).replace(' ', ' other ') : many(count)}`,
+          ),
+        ),
+      lagStayed: (us: number) => `The lag was ${tenths(us)} at most.`,
+      trafficChanged: (before: number, after: number) =>
+        `Cross-zone traffic ${after > before ? 'rose' : 'fell'} from ${bytes(before)} to ${bytes(after)} a write.`,
+      trafficStayed: (size: number) => `Cross-zone traffic stayed at about ${bytes(size)} a write.`,
+      trafficImpaired: (size: number) =>
+        `Cross-zone traffic fell to ${bytes(size)} a write, but only while something is down or cut off.`,
+    },
+    results: {
+      overhead: (opsPerS: readonly [number, number], p99Us: readonly [number, number], percent: number) =>
+        `With CDC, ${grouped(opsPerS[0])} operations a second and a p99 of ${brief(p99Us[0])}; without, ${grouped(opsPerS[1])} and ${brief(p99Us[1])}. ` +
+        `With modelled costs, ${percent === 0 ? 'no overhead shows' : `that is ${percent} % overhead`}; the goal is under ${OVERHEAD_GOAL_PERCENT} %.`,
+      lag: (worstUs: number, recoveredInUs: number | null, baselineUs: number) =>
+        `The lag reached ${tenths(worstUs)}${recoveredInUs === null ? '' : `, and was back after ${tenths(recoveredInUs)}`}; if no capture fails, it reaches ${tenths(baselineUs)}.`,
+      recovered: (own: Recovered, other: Recovered | null) =>
+        sentence([
+          `${own.name} lost the last ${tenths(own.rpoUs)} (RPO), and service was back after ${tenths(own.rtoUs)} (RTO)`,
+          ...(other === null
+            ? []
+            : [`with ${other.name}, ${tenths(other.rpoUs)} and ${tenths(other.rtoUs)}`]),
+        ]),
+      unrecovered: (otherName: string, otherUs: number) =>
+        `Nothing was recovered; ${otherName} would lose the last ${tenths(otherUs)}.`,
+      traffic: (agents: number, leader: number, savedPercent: number) =>
+        `With agents, ${bytes(agents)} cross zones for each write; from the leader alone, ${bytes(leader)}${savedPercent > 0 ? `. That saves ${savedPercent} %` : ''}.`,
+      ages: (ages: readonly { readonly name: string; readonly us: number }[], isOfOthers: boolean) =>
+        `${isOfOthers ? 'The other views' : 'Views'} grew up to ${ages.map(({ name, us }, i) => `${tenths(us)}${i === 0 ? ' old' : ''} with ${name}`).join(ages.length > 2 ? ', ' : ', and ')}.`,
+    },
+  },
+} as const;

@@ -1,0 +1,91 @@
+import { OVERHEAD_GOAL_PERCENT } from '../../en/designs.ts';
+import type { designs as english } from '../../en/designs.ts';
+import { brief, bytes, count as grouped, tenths } from '../../format.ts';
+import type { Said } from '../../said.ts';
+
+const side = (short: string, inSentence = short) => ({ short, inSentence });
+const sentence = (clauses: readonly string[]) => `${clauses.join('；')}。`;
+
+export const designs: Said<typeof english> = {
+  designs: {
+    sides: {
+      'with-cdc': side('有 CDC'),
+      'without-cdc': side('无 CDC'),
+      failures: side('本次运行'),
+      'no-failures': side('无故障'),
+      undo: side('undo'),
+      redo: side('redo 日志'),
+      flashback: side('闪回'),
+      unprepared: side('无准备'),
+      global: side('全局', '全局 checkpoint'),
+      database: side('按库', '按数据库的 checkpoint'),
+      connected: side('按相连', '按相连视图的 checkpoint'),
+      view: side('部分', '部分 checkpoint'),
+      agents: side('经 agent'),
+      leader: side('仅 leader'),
+    },
+    cluster: (id) => `集群“${id}”`,
+    charts: {
+      lag: { title: '复制延迟', key: '目标落后多少' },
+      rpo: { title: '可能丢失的数据（RPO）', key: '灾难会丢失多少' },
+      'cross-zone-traffic': { title: '跨可用区流量', key: '每次写入的字节数' },
+      'view-age': {
+        title: '视图年龄',
+        key: '查询结果有多旧',
+        all: (count) => `全部 ${count} 个`,
+        others: (count) => `其余 ${count} 个`,
+        some: (count) => `${count} 个视图`,
+      },
+    },
+    medianWithoutCdc: '灰线：无 CDC 时的中位数',
+    soFar: '到目前为止',
+    wholeRun: '整个运行',
+    rows: {
+      throughput: '每秒操作数',
+      writeP99: '写入延迟 p99',
+      cdcP99: 'CDC 延迟 p99',
+      worstLag: '最大复制延迟',
+      usualLag: '复制延迟中位数',
+      crossZone: '每次写入的跨区流量',
+      replicaLag: '副本延迟 p99',
+      atRisk: '可能丢失的数据（RPO）',
+      rpo: '丢失的数据（RPO）',
+      rto: '停机时间（RTO）',
+      lostTxns: '丢失的事务',
+      restarted: '重启的视图',
+      fellBehind: '落后的视图',
+      worstAge: '最大年龄',
+      othersAge: '其余视图的最大年龄',
+      logKept: '保留的日志',
+      of: (some, all) => `${some} / ${all}`,
+    },
+    effects: {
+      restarted: (counts) => sentence(counts.map(({ name, count }) => `${name} 重启了 ${count} 个视图`)),
+      heldBack: (counts) => sentence(counts.map(({ name, count }) => `${name} 拖住了 ${count} 个其他视图`)),
+      lagStayed: (us) => `复制延迟最多 ${tenths(us)}。`,
+      trafficChanged: (before, after) =>
+        `每次写入的跨可用区流量从 ${bytes(before)} ${after > before ? '升' : '降'}到 ${bytes(after)}。`,
+      trafficStayed: (size) => `每次写入的跨可用区流量保持在约 ${bytes(size)}。`,
+      trafficImpaired: (size) => `每次写入的跨可用区流量降到 ${bytes(size)}，但只是因为有东西宕机或被切断。`,
+    },
+    results: {
+      overhead: (opsPerS, p99Us, percent) =>
+        `有 CDC 时每秒 ${grouped(opsPerS[0])} 次操作，p99 为 ${brief(p99Us[0])}；没有时为 ${grouped(opsPerS[1])} 次和 ${brief(p99Us[1])}。` +
+        `按建模的开销，${percent === 0 ? '看不出额外代价' : `额外代价为 ${percent} %`}；目标是低于 ${OVERHEAD_GOAL_PERCENT} %。`,
+      lag: (worstUs, recoveredInUs, baselineUs) =>
+        `复制延迟达到 ${tenths(worstUs)}${recoveredInUs === null ? '' : `，${tenths(recoveredInUs)} 后恢复`}；如果没有 capture 故障，最多 ${tenths(baselineUs)}。`,
+      recovered: (own, other) =>
+        sentence([
+          `${own.name} 丢失了最后 ${tenths(own.rpoUs)}（RPO），服务在 ${tenths(own.rtoUs)} 后恢复（RTO）`,
+          ...(other === null
+            ? []
+            : [`用 ${other.name} 则是 ${tenths(other.rpoUs)} 和 ${tenths(other.rtoUs)}`]),
+        ]),
+      unrecovered: (otherName, otherUs) => `没有进行恢复；用 ${otherName} 会丢失最后 ${tenths(otherUs)}。`,
+      traffic: (agents, leader, savedPercent) =>
+        `经 agent 转发时每次写入有 ${bytes(agents)} 跨可用区；仅由 leader 发送时为 ${bytes(leader)}${savedPercent > 0 ? `，节省 ${savedPercent} %` : ''}。`,
+      ages: (ages, isOfOthers) =>
+        `${isOfOthers ? '其余视图' : '视图'}的最大年龄：${ages.map(({ name, us }) => `${name} 为 ${tenths(us)}`).join('，')}。`,
+    },
+  },
+};

@@ -1,0 +1,42 @@
+import { hasPrecautions } from '../../model/recovery.ts';
+import {
+  otherRecovery,
+  otherReplication,
+  otherScope,
+  withoutCaptureFailures,
+  withoutCdc,
+} from '../../scenario/document/baselines.ts';
+import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import { isImported } from '../../scenario/document/imported.ts';
+import type { DesignId } from '../../scenario/library/designs.ts';
+import { writesRows } from '../../scenario/workloads/traits.ts';
+import { subjectFor } from './for-story.ts';
+
+/** The design whose verbs, chart and baseline a document gets, be it a story or somebody's own. The first match applies. */
+export function designOf(scenario: ScenarioDoc | null): DesignId | null {
+  // A hunt draws its features by chance, so they say nothing about the run.
+  if (scenario === null || isImported(scenario) || scenario.id.startsWith('drawn-')) return null;
+  const { cluster, workload, commands } = scenario;
+  if (cluster.streaming !== undefined) return 'partial-checkpoints';
+  const isAboutDisaster =
+    cluster.changefeeds.some(hasPrecautions) || commands.some((each) => each.do === 'disaster');
+  if (isAboutDisaster && workload.some(writesRows)) return 'undo';
+  const { is } = subjectFor(scenario);
+  if (is === 'relay') return 'follower-replication';
+  if (is === 'spans') return 'ticdc';
+  return cluster.changefeeds.length > 0 && workload.some(({ kind }) => kind === 'ycsb') ? 'rawkv-cdc' : null;
+}
+
+const BASELINES: Readonly<Record<DesignId, (scenario: ScenarioDoc) => ScenarioDoc | null>> = {
+  'rawkv-cdc': withoutCdc,
+  ticdc: withoutCaptureFailures,
+  undo: otherRecovery,
+  'partial-checkpoints': otherScope,
+  'follower-replication': otherReplication,
+};
+
+/** The run that a design is compared with; null where none is needed. It goes on for as long as the run itself may. */
+export function baselineOf(design: DesignId, scenario: ScenarioDoc): ScenarioDoc | null {
+  const baseline = BASELINES[design](scenario);
+  return baseline && { ...baseline, stopOnViolation: false, stopWhenDrained: false };
+}

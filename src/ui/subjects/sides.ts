@@ -1,0 +1,98 @@
+import type { Frame } from '../../model/frame.ts';
+import type { SeriesWindow } from '../../model/series.ts';
+import type { StreamSummary, Summary } from '../../model/summary.ts';
+import { hasRedoLog } from '../../scenario/document/baselines.ts';
+import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import type { DesignId } from '../../scenario/library/designs.ts';
+
+/** A run at a moment. */
+export interface Measured {
+  /** With the commands that it has now. */
+  readonly scenario: ScenarioDoc;
+  readonly frame: Frame;
+  readonly summary: Summary;
+}
+
+/** A design's run and its baseline, measured over the same stretch. */
+export interface Compared {
+  readonly design: DesignId;
+  readonly own: Measured;
+  readonly baseline: (Measured & { readonly series: SeriesWindow }) | null;
+}
+
+/** What sets a side apart from the others. Strings have a name for each. */
+export type SideId =
+  | 'with-cdc'
+  | 'without-cdc'
+  | 'failures'
+  | 'no-failures'
+  | 'undo'
+  | 'redo'
+  | 'flashback'
+  | 'unprepared'
+  | 'global'
+  | 'database'
+  | 'connected'
+  | 'view'
+  | 'agents'
+  | 'leader';
+
+/** One column of a design's table. */
+export interface Side extends Measured {
+  /** Null for a streaming cluster that only its id tells from another. */
+  readonly id: SideId | null;
+  readonly stream: StreamSummary | null;
+  readonly isBaseline: boolean;
+}
+
+/** The run first, then its baseline. Each streaming cluster is a side. */
+export function sidesOf({ design, own, baseline }: Compared): Side[] {
+  const runs = [
+    { ...own, isBaseline: false },
+    ...(baseline === null ? [] : [{ ...baseline, isBaseline: true }]),
+  ];
+  if (design !== 'partial-checkpoints')
+    return runs.map((run) => ({ ...run, id: idOf(design, run, run.isBaseline), stream: null }));
+  const sides = runs.flatMap((run) => run.summary.streams.map((stream) => ({ ...run, stream })));
+  const differInScope = new Set(sides.map(({ stream }) => stream.scope)).size === sides.length;
+  return sides.map((side) => ({ ...side, id: differInScope ? side.stream.scope : null }));
+}
+
+function idOf(design: Exclude<DesignId, 'partial-checkpoints'>, run: Measured, isBaseline: boolean): SideId {
+  switch (design) {
+    case 'rawkv-cdc':
+      return isBaseline ? 'without-cdc' : 'with-cdc';
+    case 'ticdc':
+      return isBaseline ? 'no-failures' : 'failures';
+    case 'follower-replication':
+      return run.scenario.config.replication.mode === 'leader' ? 'leader' : 'agents';
+    case 'undo':
+      return methodOf(run);
+  }
+}
+
+/** The recovery method that was used, else the best that is prepared. */
+function methodOf({ scenario, frame }: Measured): SideId {
+  const way = frame.recovery?.way;
+  if (way === 'undo' || way === 'redo' || way === 'flashback') return way;
+  if (hasRedoLog(scenario)) return 'redo';
+  return scenario.cluster.changefeeds.some((each) => each.syncpointIntervalUs !== undefined)
+    ? 'undo'
+    : 'unprepared';
+}
+
+/** The views that commands have slowed or failed up to this moment. "The others" are the rest. */
+export function troubledViews({ scenario, frame }: Measured): ReadonlySet<string> {
+  return new Set(
+    scenario.commands.flatMap((command) =>
+      command.at <= frame.at && (command.do === 'slowView' || command.do === 'failActor') ? command.view : [],
+    ),
+  );
+}
+
+/** The worst age of the views that no command has slowed or failed; null without any. */
+export function worstOfOthers(side: Side): number | null {
+  const troubled = troubledViews(side);
+  const ages = (side.stream?.views ?? []).flatMap(({ name, worstUs }) => (troubled.has(name) ? [] : worstUs));
+  return ages.length === 0 ? null : Math.max(...ages);
+}
