@@ -7,6 +7,7 @@ import { commandsPage } from './commands.ts';
 import { faultsPage } from './faults.ts';
 import { glossaryPage } from './glossary.ts';
 import { keysPage } from './keys.ts';
+import { knownBugsPage } from './known-bugs.ts';
 import { validationPage } from './published.ts';
 import { rulesPage } from './rules.ts';
 import { scenarioPage } from './scenario.ts';
@@ -35,5 +36,6 @@ function generated(file: string, write: () => string | Promise<string>) {
 /** The generated pages, each with its path from the project's root. */
 export const PAGES = [
   ...Object.entries(WRITERS).map(([name, write]) => generated(`docs/reference/${name}.md`, write)),
+  generated('docs/protocols/known-bugs.md', knownBugsPage),
   generated('docs/validation.md', validationPage),
 ];

@@ -1,0 +1,202 @@
+import type { StoryId } from './catalogue.ts';
+
+/** Bugs of the real systems that a story replays. `npm run docs` writes docs/protocols/known-bugs.md from this list. */
+
+export interface KnownBug {
+  /** Its public reports. docs/protocols/README.md#sources explains the short names. */
+  readonly reports: readonly string[];
+  readonly happened: string;
+  readonly stories: readonly StoryId[];
+}
+
+export const KNOWN_BUGS: readonly KnownBug[] = [
+  {
+    reports: ['tikv#12573'],
+    happened: 'A get after two puts returned the first: a new leader wrote before its flush.',
+    stories: ['h2-flush-too-late'],
+  },
+  {
+    reports: ['migration#196'],
+    happened: 'Changes were lost after a transfer: the store flushed as a candidate, before it had won.',
+    stories: ['h3-flush-too-early'],
+  },
+  {
+    reports: ['tikv#12697'],
+    happened: 'A merge had the same effect as a transfer without a flush.',
+    stories: ['h5-merge-without-flush'],
+  },
+  {
+    reports: ['tikv#13520'],
+    happened: 'Writes were stamped before the store had confirmed that it leads.',
+    stories: ['h4a-stamped-before-elected', 'h9-cas-order'],
+  },
+  {
+    reports: ['tikv#12970'],
+    happened: 'Writes failed as soon as PD was down: a store cached only one batch of timestamps.',
+    stories: ['write-without-pd'],
+  },
+  {
+    reports: ['pd#4885'],
+    happened: "PD's timestamps went back after it lost leadership and won it again.",
+    stories: ['pd-failover-and-back'],
+  },
+  {
+    reports: ['pd#9171'],
+    happened: 'A PD member saved a timestamp bound after it had lost leadership.',
+    stories: ['pd-late-save'],
+  },
+  {
+    reports: ['tikv#6460'],
+    happened: 'A peer mistook an earlier, rolled-back merge for the current one, and data was lost.',
+    stories: ['merge-generations'],
+  },
+  {
+    reports: ['tikv#6584'],
+    happened: 'A minority rolled back a merge that was carried out elsewhere.',
+    stories: ['merge-rollback-minority'],
+  },
+  {
+    reports: ['tikv#7027'],
+    happened: 'A crash while a snapshot replaced Regions lost both the old and the new Regions.',
+    stories: ['merge-crash-in-snapshot'],
+  },
+  {
+    reports: ['tikv#5868'],
+    happened: 'After a restart a merging Region took writes and dropped its log.',
+    stories: ['merge-restart'],
+  },
+  {
+    reports: ['tikv#8056'],
+    happened: "The source's leader answered reads by its lease while the target took writes.",
+    stories: ['lease-in-merge'],
+  },
+  {
+    reports: ['tikv#15035'],
+    happened: 'A restarted store voted at once, and the old leader went on answering reads by its lease.',
+    stories: ['forgotten-lease'],
+  },
+  {
+    reports: ['tikv#1682'],
+    happened: 'A read that waited during a split was answered for keys that had moved to the other Region.',
+    stories: ['read-across-split'],
+  },
+  {
+    reports: ['tikv#6340', 'etcd#7332'],
+    happened: 'A new leader answered reads before it knew what was committed.',
+    stories: ['read-before-own-term'],
+  },
+  {
+    reports: ['etcd#20418'],
+    happened: 'A late answer to an old heartbeat confirmed a leader that had been replaced.',
+    stories: ['late-heartbeat'],
+  },
+  {
+    reports: ['tikv#12156'],
+    happened: 'Resolved ts were sent before the incremental scan had ended.',
+    stories: ['rts-before-init'],
+  },
+  {
+    reports: ['tikv#7390'],
+    happened: 'A leader that had lost its quorum kept publishing resolved ts.',
+    stories: ['stale-leader'],
+  },
+  {
+    reports: ['tikv#17248'],
+    happened: 'After an error, a scan still sent changes for its subscription.',
+    stories: ['scan-meets-split'],
+  },
+  {
+    reports: ['tikv#15567'],
+    happened: 'One silent store held the resolved ts of all Regions back, 5 s at a time.',
+    stories: ['silent-store'],
+  },
+  {
+    reports: ['tikv#19768'],
+    happened: 'The resolved ts stalled while writes committed. The issue is open.',
+    stories: ['stuck-quorum'],
+  },
+  {
+    reports: ['tikv#12262'],
+    happened: 'One of two subscribers left early, and the other heard nothing more.',
+    stories: ['two-feeds'],
+  },
+  {
+    reports: ['tikv#7356'],
+    happened: 'Subscribers did not learn that a merged Region was gone.',
+    stories: ['merged-away'],
+  },
+  {
+    reports: ['migration#194'],
+    happened: 'The sorter swapped a put and a delete with one timestamp.',
+    stories: ['one-batch-twice'],
+  },
+  {
+    reports: ['tiflow#6550'],
+    happened: 'After a change of owner two captures wrote one table.',
+    stories: ['owner-switch'],
+  },
+  {
+    reports: ['tiflow#1260'],
+    happened: 'A schema change was lost when the owner died between storing its checkpoint and executing it.',
+    stories: ['ddl-lost-alter'],
+  },
+  {
+    reports: ['tiflow#6927'],
+    happened: 'A new owner executed a TRUNCATE again, over rows that had come after it.',
+    stories: ['ddl-truncated-twice'],
+  },
+  {
+    reports: ['tiflow#10682'],
+    happened: 'A schema change timed out behind an index in TiDB, and was queued again and again.',
+    stories: ['ddl-behind-index'],
+  },
+  {
+    reports: ['tiflow#9582'],
+    happened: 'An error of a schema change failed the changefeed at once, instead of being tried again.',
+    stories: ['target-says-no'],
+  },
+  {
+    reports: ['tiflow#7682'],
+    happened: 'A changefeed that was paused during a schema change lost a table.',
+    stories: ['ddl-paused-midway'],
+  },
+  {
+    reports: ['tiflow#3607'],
+    happened: 'A table that was renamed into the filter was lost.',
+    stories: ['ddl-by-name'],
+  },
+  {
+    reports: ['tiflow#11714'],
+    happened: 'A schema change was dropped because one with a larger version had committed before it.',
+    stories: ['ddl-column-first'],
+  },
+  {
+    reports: ['tiflow#9440'],
+    happened: 'A capture went on writing after its lease had run out.',
+    stories: ['zombie-writer'],
+  },
+  {
+    reports: ['tiflow#12162'],
+    happened: 'A capture kept the id of a store after a new store had taken over its address.',
+    stories: ['address-reused'],
+  },
+  {
+    reports: ['tiflow#10925'],
+    happened: 'After a restart a sink wrote without its source id, and changes looped back to their origin.',
+    stories: ['both-directions'],
+  },
+  {
+    reports: ['tikv#17939'],
+    happened: 'A store whose disk hung kept its leaders, and all their writes hung with it.',
+    stories: ['slow-disk-evicted'],
+  },
+  {
+    reports: ['tikv#10483'],
+    happened: 'Two of three replicas were lost for good: their Regions never had a leader again.',
+    stories: ['majority-lost'],
+  },
+];
+
+export function bugsOf(story: StoryId): readonly KnownBug[] {
+  return KNOWN_BUGS.filter(({ stories }) => stories.includes(story));
+}
