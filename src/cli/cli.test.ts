@@ -6,7 +6,7 @@ import { describe as inWords } from '../model/describe.ts';
 import type { TraceRecord } from '../model/trace.ts';
 import { decodeLink, encodeLink } from '../scenario/link/codec.ts';
 import { LIMITS } from '../scenario/document/limits.ts';
-import { libraryDoc } from '../scenario/library/index.ts';
+import { libraryDoc, libraryList } from '../scenario/library/index.ts';
 import { RULES } from '../scenario/rules/index.ts';
 import { RAFT_BENCHES } from './bench/raft.ts';
 import { printOf } from './print.ts';
@@ -45,6 +45,15 @@ describe('lists', () => {
       { id: 'a-store-dies', title: 'A store dies' },
     ]);
     for (const { title, shows } of list) expect([title, shows]).not.toContain('');
+  });
+
+  test('the library is listed by topic, and searched by words', async () => {
+    expect((await cli(['list'])).out).toMatch(/^First steps\n {2}a-store-dies +A store dies\n/);
+    expect((await cli(['list', 'partial', 'recovery'])).out).toMatch(/^ckpt-view-fails\n/);
+    const [first] = JSON.parse((await cli(['list', 'tikv#12573', '--json'])).out) as object[];
+    expect(first).toEqual(libraryList().find(({ id }) => id === 'h2-flush-too-late'));
+    expect(await cli(['list', 'zzz', '--json'])).toMatchObject({ code: 0, out: '[]\n' });
+    expect((await cli(['list', 'zzz'])).out).toBe('No story has all of these words.\n');
   });
 
   test('the guards of each rule are checks that exist', () => {

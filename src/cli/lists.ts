@@ -1,7 +1,9 @@
 import { checkList, faultList } from '../headless/lists.ts';
 import { ACTIONS } from '../scenario/actions/index.ts';
 import { jsonSchemaText } from '../scenario/document/json-schema.ts';
-import { libraryList } from '../scenario/library/index.ts';
+import { CATALOGUE, GROUP_NAMES, GROUPS } from '../scenario/library/catalogue.ts';
+import { libraryDoc, libraryList } from '../scenario/library/index.ts';
+import { storySearch } from '../scenario/library/search.ts';
 import { RULES } from '../scenario/rules/index.ts';
 import type { RuleSpec } from '../scenario/rules/index.ts';
 import type { Args, HelpText } from './args.ts';
@@ -11,8 +13,19 @@ import type { Io } from './io.ts';
 import { wrap } from './table.ts';
 
 const WIDTH = 100;
+/** How many stories are offered that have only some of the words. */
+const NEAREST = 5;
 
-export const LIST_STORIES = listCommand('list', 'List the stories of the library.', printLibrary);
+export const LIST_STORIES: Command = {
+  ...listCommand('list', 'List the stories of the library by topic, or search them.', printLibrary),
+  details: 'A search prints the best match first, and each story with its description.',
+  usage: ['[WORDS]'],
+  arguments: {
+    '[WORDS]': 'What to search for: terms, the id of a story or a rule, or an issue such as tikv#12573.',
+  },
+  words: [0, Infinity],
+  example: 'list partial recovery',
+};
 export const LIST_RULES = listCommand(
   'rules',
   'List the protocol rules that can be switched on or off.',
@@ -57,13 +70,41 @@ async function print(io: Io, args: Args, json: unknown, entries: readonly string
 }
 
 function printLibrary(args: Args, io: Io): Promise<number> {
-  const stories = libraryList();
+  const query = args.positional.join(' ').trim();
+  if (query === '') return print(io, args, libraryList(), topicLines());
+  const found = storySearch()(query);
+  const full = found
+    .filter(({ isPartial }) => !isPartial)
+    .map(({ story: { id, title, shows } }) => ({ id, title, shows }));
+  if (full.length > 0)
+    return print(
+      io,
+      args,
+      full,
+      full.map(({ id, title, shows }) => entry(id, title, shows)),
+    );
+  const nearest = found.slice(0, NEAREST).map(({ id, story }) => entry(id, story.title, story.shows));
   return print(
     io,
     args,
-    stories,
-    stories.map((story) => entry(story.id, story.title, story.shows)),
+    [],
+    [`No story has all of these words.${nearest.length > 0 ? ' The nearest:' : ''}`, ...nearest],
   );
+}
+
+/** One line for each story, under its topic. */
+function topicLines(): readonly string[] {
+  const column = Math.max(...CATALOGUE.map(({ id }) => id.length)) + 2;
+  return [
+    ...GROUPS.flatMap((topic) => [
+      GROUP_NAMES[topic],
+      ...CATALOGUE.filter(({ group }) => group === topic).map(
+        ({ id }) => `  ${id.padEnd(column)}${libraryDoc(id)?.title ?? ''}`,
+      ),
+      '',
+    ]),
+    '`raftide list WORDS` searches the stories, and describes those that it finds.',
+  ];
 }
 
 function shownBy({ story, given = [] }: RuleSpec): string {

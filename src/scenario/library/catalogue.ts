@@ -1,6 +1,5 @@
 import type { SimTime } from '../../model/time.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import type { ScenarioDoc } from '../document/document.ts';
 import { designListing, DESIGNS } from './designs.ts';
 
 /**
@@ -8,7 +7,7 @@ import { designListing, DESIGNS } from './designs.ts';
  * changing a link. This file imports no story, so the page can read it without loading the library.
  */
 
-/** The topics. The page has the names of topics and levels. */
+/** The topics. */
 export const GROUPS = [
   'first',
   'regions',
@@ -25,6 +24,23 @@ export const GROUPS = [
   'scale',
 ] as const;
 export type GroupId = (typeof GROUPS)[number];
+
+/** In English, for the page and the command line alike. */
+export const GROUP_NAMES: Readonly<Record<GroupId, string>> = {
+  first: 'First steps',
+  regions: 'Regions and Raft',
+  timestamps: 'Timestamps',
+  txn: 'Transactions',
+  capture: 'Change data capture',
+  sinks: 'Sinks',
+  schemas: 'Schema changes',
+  disaster: 'Disaster recovery',
+  zones: 'Across zones',
+  streaming: 'Streaming',
+  rawkv: 'RawKV CDC tests',
+  trouble: 'Under stress',
+  scale: 'At scale',
+};
 
 export const LEVELS = ['beginner', 'intermediate', 'advanced'] as const;
 export type Level = (typeof LEVELS)[number];
@@ -58,8 +74,6 @@ export interface StoryRow {
   readonly topic: GroupId;
   readonly level: Level;
   readonly subject: SubjectId;
-  /** Search terms beyond those of its topic, the most specific first. */
-  readonly keywords?: readonly string[];
   readonly staging?: Staging;
   /** Why its run ends `degraded` on purpose. Every other story ends `ok`. */
   readonly degradedBy?: string;
@@ -78,70 +92,29 @@ const ROWS = {
     topic: 'first',
     level: 'beginner',
     subject: 'cluster',
-    keywords: ['leader election', 'failover'],
     staging: { opensAt: 2 * US_PER_S, isToldFromTrace: true, followsWriteFrom: 2_600 * US_PER_MS },
   },
   'first-light': { topic: 'first', level: 'beginner', subject: 'cluster' },
-  'resolved-ts': { topic: 'first', level: 'beginner', subject: 'tide', keywords: ['watermark'] },
+  'resolved-ts': { topic: 'first', level: 'beginner', subject: 'tide' },
   'ycsb-a': { topic: 'first', level: 'beginner', subject: 'cluster' },
   'busy-feed': { topic: 'first', level: 'beginner', subject: 'tide' },
 
-  'one-write': { topic: 'regions', level: 'beginner', subject: 'log', keywords: ['quorum', 'majority'] },
-  'ack-before-disk': { topic: 'regions', level: 'beginner', subject: 'log', keywords: ['fsync'] },
-  'store-lost': { topic: 'regions', level: 'beginner', subject: 'cluster', keywords: ['failover'] },
-  'store-replaced': { topic: 'regions', level: 'beginner', subject: 'cluster', keywords: ['scale-in'] },
+  'one-write': { topic: 'regions', level: 'beginner', subject: 'log' },
+  'ack-before-disk': { topic: 'regions', level: 'beginner', subject: 'log' },
+  'store-lost': { topic: 'regions', level: 'beginner', subject: 'cluster' },
+  'store-replaced': { topic: 'regions', level: 'beginner', subject: 'cluster' },
   'hot-region': { topic: 'regions', level: 'beginner', subject: 'cluster' },
-  balance: { topic: 'regions', level: 'beginner', subject: 'cluster', keywords: ['scale-out'] },
-  'az-move': { topic: 'regions', level: 'beginner', subject: 'cluster', keywords: ['joint consensus'] },
-  'split-vote': {
-    topic: 'regions',
-    level: 'beginner',
-    subject: 'cluster',
-    keywords: ['election', 'timeout'],
-  },
-  'lonely-candidate': {
-    topic: 'regions',
-    level: 'beginner',
-    subject: 'cluster',
-    keywords: ['leader election'],
-  },
-  'deaf-leader': {
-    topic: 'regions',
-    level: 'beginner',
-    subject: 'cluster',
-    keywords: ['split brain', 'leader election'],
-  },
-  'slow-disk-evicted': { topic: 'regions', level: 'intermediate', subject: 'cluster', keywords: ['fsync'] },
-  'majority-lost': {
-    topic: 'regions',
-    level: 'intermediate',
-    subject: 'cluster',
-    keywords: ['unsafe recovery'],
-  },
-  'incomplete-log': {
-    topic: 'regions',
-    level: 'intermediate',
-    subject: 'log',
-    keywords: ['leader election'],
-  },
-  'vote-before-disk': {
-    topic: 'regions',
-    level: 'intermediate',
-    subject: 'cluster',
-    keywords: ['leader election', 'fsync'],
-  },
-  'deposed-reader': {
-    topic: 'regions',
-    level: 'intermediate',
-    subject: 'cluster',
-    keywords: ['split brain', 'linearizability'],
-  },
-  'read-across-split': {
-    topic: 'regions',
-    level: 'intermediate',
-    subject: 'cluster',
-    keywords: ['linearizability'],
-  },
+  balance: { topic: 'regions', level: 'beginner', subject: 'cluster' },
+  'az-move': { topic: 'regions', level: 'beginner', subject: 'cluster' },
+  'split-vote': { topic: 'regions', level: 'beginner', subject: 'cluster' },
+  'lonely-candidate': { topic: 'regions', level: 'beginner', subject: 'cluster' },
+  'deaf-leader': { topic: 'regions', level: 'beginner', subject: 'cluster' },
+  'slow-disk-evicted': { topic: 'regions', level: 'intermediate', subject: 'cluster' },
+  'majority-lost': { topic: 'regions', level: 'intermediate', subject: 'cluster' },
+  'incomplete-log': { topic: 'regions', level: 'intermediate', subject: 'log' },
+  'vote-before-disk': { topic: 'regions', level: 'intermediate', subject: 'cluster' },
+  'deposed-reader': { topic: 'regions', level: 'intermediate', subject: 'cluster' },
+  'read-across-split': { topic: 'regions', level: 'intermediate', subject: 'cluster' },
   'merge-meets-transfer': { topic: 'regions', level: 'intermediate', subject: 'cluster' },
   'merge-restart': { topic: 'regions', level: 'intermediate', subject: 'cluster' },
   'old-term-entry': {
@@ -150,44 +123,22 @@ const ROWS = {
     subject: 'log',
     degradedBy: 'The puts of the old term time out.',
   },
-  'joint-halves': {
-    topic: 'regions',
-    level: 'advanced',
-    subject: 'log',
-    keywords: ['split brain', 'joint consensus'],
-  },
-  'read-before-own-term': {
-    topic: 'regions',
-    level: 'advanced',
-    subject: 'cluster',
-    keywords: ['linearizability'],
-  },
-  'late-heartbeat': {
-    topic: 'regions',
-    level: 'advanced',
-    subject: 'cluster',
-    keywords: ['linearizability'],
-  },
+  'joint-halves': { topic: 'regions', level: 'advanced', subject: 'log' },
+  'read-before-own-term': { topic: 'regions', level: 'advanced', subject: 'cluster' },
+  'late-heartbeat': { topic: 'regions', level: 'advanced', subject: 'cluster' },
   'forgotten-lease': {
     topic: 'regions',
     level: 'advanced',
     subject: 'cluster',
-    keywords: ['split brain', 'linearizability'],
     degradedBy: 'A put is sent to a store that does not lead, and is refused.',
   },
   'cas-sent-twice': {
     topic: 'regions',
     level: 'advanced',
     subject: 'cluster',
-    keywords: ['linearizability'],
     degradedBy: 'The compare-and-swap ends with an unknown result.',
   },
-  'lease-in-merge': {
-    topic: 'regions',
-    level: 'advanced',
-    subject: 'cluster',
-    keywords: ['linearizability'],
-  },
+  'lease-in-merge': { topic: 'regions', level: 'advanced', subject: 'cluster' },
   'merge-generations': { topic: 'regions', level: 'advanced', subject: 'cluster' },
   'merge-rollback-minority': { topic: 'regions', level: 'advanced', subject: 'cluster' },
   'merge-crash-in-snapshot': { topic: 'regions', level: 'advanced', subject: 'cluster' },
@@ -198,18 +149,8 @@ const ROWS = {
   'hlc-merge': { topic: 'timestamps', level: 'intermediate', subject: 'clocks' },
   'h1-transfer-without-flush': { topic: 'timestamps', level: 'intermediate', subject: 'clocks' },
   'h5-merge-without-flush': { topic: 'timestamps', level: 'intermediate', subject: 'clocks' },
-  'pd-failover-and-back': {
-    topic: 'timestamps',
-    level: 'intermediate',
-    subject: 'clocks',
-    keywords: ['failover'],
-  },
-  'pd-leader-paused': {
-    topic: 'timestamps',
-    level: 'intermediate',
-    subject: 'clocks',
-    keywords: ['split brain'],
-  },
+  'pd-failover-and-back': { topic: 'timestamps', level: 'intermediate', subject: 'clocks' },
+  'pd-leader-paused': { topic: 'timestamps', level: 'intermediate', subject: 'clocks' },
   'h8-lock-after-ts': { topic: 'timestamps', level: 'intermediate', subject: 'tide' },
   'h2-flush-too-late': { topic: 'timestamps', level: 'advanced', subject: 'clocks' },
   'h3-flush-too-early': { topic: 'timestamps', level: 'advanced', subject: 'tide' },
@@ -233,7 +174,7 @@ const ROWS = {
   'h10-failed-flush': { topic: 'timestamps', level: 'advanced', subject: 'clocks' },
   'h11-pd-falls-back': { topic: 'timestamps', level: 'advanced', subject: 'clocks' },
   'h12-clear-after-insert': { topic: 'timestamps', level: 'advanced', subject: 'clocks' },
-  'pd-late-save': { topic: 'timestamps', level: 'advanced', subject: 'clocks', keywords: ['fencing'] },
+  'pd-late-save': { topic: 'timestamps', level: 'advanced', subject: 'clocks' },
 
   'txn-bank': { topic: 'txn', level: 'beginner', subject: 'accounts' },
   'half-committed': {
@@ -260,16 +201,11 @@ const ROWS = {
   'old-observation': { topic: 'txn', level: 'advanced', subject: 'copies' },
 
   'late-feed': { topic: 'capture', level: 'beginner', subject: 'tide' },
-  'capture-joins': { topic: 'capture', level: 'beginner', subject: 'spans', keywords: ['failover'] },
-  'full-hands': { topic: 'capture', level: 'beginner', subject: 'spans', keywords: ['failover'] },
-  'owner-switch': { topic: 'capture', level: 'intermediate', subject: 'spans', keywords: ['failover'] },
-  'lost-lease': { topic: 'capture', level: 'intermediate', subject: 'spans', keywords: ['split brain'] },
-  'zombie-writer': {
-    topic: 'capture',
-    level: 'intermediate',
-    subject: 'spans',
-    keywords: ['split brain', 'fencing'],
-  },
+  'capture-joins': { topic: 'capture', level: 'beginner', subject: 'spans' },
+  'full-hands': { topic: 'capture', level: 'beginner', subject: 'spans' },
+  'owner-switch': { topic: 'capture', level: 'intermediate', subject: 'spans' },
+  'lost-lease': { topic: 'capture', level: 'intermediate', subject: 'spans' },
+  'zombie-writer': { topic: 'capture', level: 'intermediate', subject: 'spans' },
   'span-hot-key': { topic: 'capture', level: 'intermediate', subject: 'spans' },
   'two-feeds': {
     topic: 'capture',
@@ -277,18 +213,13 @@ const ROWS = {
     subject: 'tide',
     degradedBy: 'One changefeed stays paused.',
   },
-  'one-lock-holds-all': { topic: 'capture', level: 'intermediate', subject: 'tide', keywords: ['watermark'] },
-  'stuck-quorum': { topic: 'capture', level: 'intermediate', subject: 'tide', keywords: ['watermark'] },
-  'slow-capture': { topic: 'capture', level: 'intermediate', subject: 'tide', keywords: ['backpressure'] },
+  'one-lock-holds-all': { topic: 'capture', level: 'intermediate', subject: 'tide' },
+  'stuck-quorum': { topic: 'capture', level: 'intermediate', subject: 'tide' },
+  'slow-capture': { topic: 'capture', level: 'intermediate', subject: 'tide' },
   'silent-store': { topic: 'capture', level: 'intermediate', subject: 'tide' },
-  'collected-too-early': { topic: 'capture', level: 'intermediate', subject: 'copies', keywords: ['GC'] },
-  'both-directions': { topic: 'capture', level: 'intermediate', subject: 'accounts', keywords: ['BDR'] },
-  'former-owner': {
-    topic: 'capture',
-    level: 'advanced',
-    subject: 'spans',
-    keywords: ['split brain', 'fencing'],
-  },
+  'collected-too-early': { topic: 'capture', level: 'intermediate', subject: 'copies' },
+  'both-directions': { topic: 'capture', level: 'intermediate', subject: 'accounts' },
+  'former-owner': { topic: 'capture', level: 'advanced', subject: 'spans' },
   'late-status': { topic: 'capture', level: 'advanced', subject: 'spans' },
   'address-reused': { topic: 'capture', level: 'advanced', subject: 'tide' },
   'merged-away': { topic: 'capture', level: 'advanced', subject: 'tide' },
@@ -301,36 +232,21 @@ const ROWS = {
   'stale-leader': { topic: 'capture', level: 'advanced', subject: 'tide' },
   'rts-lock-free': { topic: 'capture', level: 'advanced', subject: 'tide' },
 
-  'mq-consumer': { topic: 'sinks', level: 'beginner', subject: 'sink', keywords: ['watermark'] },
+  'mq-consumer': { topic: 'sinks', level: 'beginner', subject: 'sink' },
   'storage-sink': { topic: 'sinks', level: 'beginner', subject: 'sink' },
   'sql-sink': { topic: 'sinks', level: 'beginner', subject: 'sink' },
   'many-changefeeds': { topic: 'sinks', level: 'beginner', subject: 'sink' },
-  'target-says-no': {
-    topic: 'sinks',
-    level: 'intermediate',
-    subject: 'gate',
-    keywords: ['error', 'read-only'],
-  },
+  'target-says-no': { topic: 'sinks', level: 'intermediate', subject: 'gate' },
   'mq-order-lost': { topic: 'sinks', level: 'intermediate', subject: 'sink' },
-  'slow-sink-backpressure': {
-    topic: 'sinks',
-    level: 'intermediate',
-    subject: 'sink',
-    keywords: ['backpressure'],
-  },
-  'alerts-fire': { topic: 'sinks', level: 'intermediate', subject: 'alerts', keywords: ['Prometheus'] },
+  'slow-sink-backpressure': { topic: 'sinks', level: 'intermediate', subject: 'sink' },
+  'alerts-fire': { topic: 'sinks', level: 'intermediate', subject: 'alerts' },
 
   'ddl-index-stops-checkpoint': { topic: 'schemas', level: 'beginner', subject: 'gate' },
   'ddl-every-kind': { topic: 'schemas', level: 'beginner', subject: 'gate' },
   'ddl-job-lock': { topic: 'schemas', level: 'intermediate', subject: 'gate' },
   'ddl-column-first': { topic: 'schemas', level: 'intermediate', subject: 'gate' },
   'ddl-behind-index': { topic: 'schemas', level: 'intermediate', subject: 'gate' },
-  'ddl-by-name': {
-    topic: 'schemas',
-    level: 'intermediate',
-    subject: 'gate',
-    keywords: ['table filter', 'ErrSyncRenameTableFailed'],
-  },
+  'ddl-by-name': { topic: 'schemas', level: 'intermediate', subject: 'gate' },
   'ddl-no-way-back': {
     topic: 'schemas',
     level: 'intermediate',
@@ -369,21 +285,14 @@ const ROWS = {
     topic: 'disaster',
     level: 'intermediate',
     subject: 'accounts',
-    keywords: ['PITR'],
     degradedBy: 'The disaster loses the newest transactions.',
   },
   'dr-switchover': { topic: 'disaster', level: 'intermediate', subject: 'accounts' },
-  'br-restore-then-follow': {
-    topic: 'disaster',
-    level: 'intermediate',
-    subject: 'copies',
-    keywords: ['PITR'],
-  },
+  'br-restore-then-follow': { topic: 'disaster', level: 'intermediate', subject: 'copies' },
   'dr-gc-too-short': {
     topic: 'disaster',
     level: 'intermediate',
     subject: 'accounts',
-    keywords: ['GC'],
     degradedBy: 'The recovery gives up, since its snapshot has been collected.',
   },
   'dr-store-outage': { topic: 'disaster', level: 'advanced', subject: 'tide' },
@@ -392,48 +301,27 @@ const ROWS = {
   'fr-vs-leader': { topic: 'zones', level: 'beginner', subject: 'relay' },
   'fr-three-az-learners': { topic: 'zones', level: 'beginner', subject: 'relay' },
   'fr-2-2-1': { topic: 'zones', level: 'beginner', subject: 'relay' },
-  'reads-three-ways': {
-    topic: 'zones',
-    level: 'beginner',
-    subject: 'cluster',
-    keywords: ['follower read', 'stale read'],
-  },
-  'reads-zone-cut': {
-    topic: 'zones',
-    level: 'beginner',
-    subject: 'cluster',
-    keywords: ['stale read', 'safe ts'],
-  },
+  'reads-three-ways': { topic: 'zones', level: 'beginner', subject: 'cluster' },
+  'reads-zone-cut': { topic: 'zones', level: 'beginner', subject: 'cluster' },
   'fr-agent-crash': { topic: 'zones', level: 'intermediate', subject: 'relay' },
   'fr-agent-partition': { topic: 'zones', level: 'intermediate', subject: 'relay' },
   'fr-zone-change': { topic: 'zones', level: 'intermediate', subject: 'relay' },
   'fr-trouble': { topic: 'zones', level: 'intermediate', subject: 'relay' },
-  'reads-lock-holds-safe-ts': {
-    topic: 'zones',
-    level: 'intermediate',
-    subject: 'cluster',
-    keywords: ['stale read', 'DataIsNotReady'],
-  },
+  'reads-lock-holds-safe-ts': { topic: 'zones', level: 'intermediate', subject: 'cluster' },
   'reads-too-old': {
     topic: 'zones',
     level: 'intermediate',
     subject: 'cluster',
-    keywords: ['stale read', 'GC'],
     degradedBy: 'its reader asks for a moment below the safe point',
   },
   'fr-async-fetch': { topic: 'zones', level: 'advanced', subject: 'relay' },
   'fr-own-ack': { topic: 'zones', level: 'advanced', subject: 'log' },
   'fr-late-read': { topic: 'zones', level: 'advanced', subject: 'relay' },
-  'reads-follower-waits': {
-    topic: 'zones',
-    level: 'advanced',
-    subject: 'cluster',
-    keywords: ['follower read', 'read index'],
-  },
-  'reads-through-merge': { topic: 'zones', level: 'advanced', subject: 'cluster', keywords: ['safe ts'] },
+  'reads-follower-waits': { topic: 'zones', level: 'advanced', subject: 'cluster' },
+  'reads-through-merge': { topic: 'zones', level: 'advanced', subject: 'cluster' },
 
   'ckpt-whole-way': { topic: 'streaming', level: 'beginner', subject: 'views' },
-  'ckpt-slow-view': { topic: 'streaming', level: 'beginner', subject: 'views', keywords: ['backpressure'] },
+  'ckpt-slow-view': { topic: 'streaming', level: 'beginner', subject: 'views' },
   'ckpt-global-vs-partial': { topic: 'streaming', level: 'beginner', subject: 'views' },
   'ckpt-view-fails': { topic: 'streaming', level: 'intermediate', subject: 'views' },
   'ckpt-two-databases': { topic: 'streaming', level: 'intermediate', subject: 'views' },
@@ -519,35 +407,4 @@ const TOUR: readonly StoryId[] = CATALOGUE.flatMap(({ id }): readonly StoryId[] 
 export function storyAfter(id: string): StoryId | null {
   const place = TOUR.findIndex((each) => each === id);
   return place < 0 ? null : (TOUR[(place + 1) % TOUR.length] ?? null);
-}
-
-const OF_TOPIC: Partial<Readonly<Record<GroupId, readonly string[]>>> = {
-  regions: ['Raft', 'consensus'],
-  timestamps: ['TSO', 'MVCC', 'causality'],
-  txn: ['Percolator', '2PC', 'two-phase commit', 'MVCC', 'snapshot isolation'],
-  capture: ['TiCDC', 'CDC'],
-  sinks: ['TiCDC', 'CDC', 'at least once', 'exactly once'],
-  schemas: ['TiCDC', 'DDL', 'schema change', 'barrier'],
-  disaster: ['RPO', 'RTO', 'DR'],
-  zones: ['follower replication', 'cross-AZ traffic', 'cost'],
-  streaming: ['RisingWave', 'materialized view', 'barrier'],
-  rawkv: ['RawKV', 'TiKV-CDC'],
-  trouble: ['chaos', 'Jepsen', 'nemesis'],
-};
-
-const SINKS: Readonly<Record<string, string>> = { kafka: 'Kafka', s3: 'S3', mysql: 'MySQL' };
-
-/** The names under which people look for what a story shows, the most specific first. */
-export function keywordsOf({ id, cluster, config }: ScenarioDoc): readonly string[] {
-  // A streaming cluster always reads a topic, but its stories are not about that.
-  const changefeeds = cluster.streaming === undefined ? cluster.changefeeds : [];
-  const row = rowOf(id);
-  return [
-    ...new Set([
-      ...changefeeds.flatMap(({ sink = '' }) => SINKS[sink.split(':')[0] ?? ''] ?? []),
-      ...(config.causalTs.generation === 'hlc' ? ['HLC', 'hybrid logical clock'] : []),
-      ...(row?.keywords ?? []),
-      ...((row === undefined ? undefined : OF_TOPIC[row.topic]) ?? []),
-    ]),
-  ];
 }

@@ -68,7 +68,7 @@ import { writeWithoutPd } from './write-without-pd.ts';
 import { STREAMING_STORIES } from './streaming.ts';
 import type { Story } from './story.ts';
 
-/** In the order of `raftide list`. The gallery follows catalogue.ts. */
+/** In the order of `raftide list --json`. Lists for people follow catalogue.ts. */
 const STORIES: readonly Story[] = [
   firstLight,
   aStoreDies,

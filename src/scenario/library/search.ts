@@ -1,0 +1,156 @@
+import type { ScenarioDoc } from '../document/document.ts';
+import { RULES } from '../rules/index.ts';
+import type { RuleSpec } from '../rules/index.ts';
+import { CATALOGUE, GROUP_NAMES } from './catalogue.ts';
+import type { Listing } from './catalogue.ts';
+import { designListing, DESIGNS } from './designs.ts';
+import { libraryDoc } from './index.ts';
+import { keywordsOf, TOPIC_KEYWORDS } from './keywords.ts';
+import { bugsOf } from './known-bugs.ts';
+import { has, hasLike, hasWhole, searchable, wordsOf } from './words.ts';
+import type { Searchable } from './words.ts';
+
+/** The one search for stories, behind the gallery, the palette and `raftide list WORDS`. */
+
+export interface Found extends Listing {
+  readonly story: ScenarioDoc;
+  /** The keyword, report or rule that matched; null where the story's own text or its topic did. */
+  readonly by: string | null;
+  /** No story has all words, and this one has some of them. */
+  readonly isPartial: boolean;
+}
+
+/** What the reader sees in another language. It is searched as well as the English. */
+export interface Translation {
+  story(id: string, text: string): string;
+  rule(rule: RuleSpec): string;
+  /** The names of the story's topic and design. */
+  headings(listing: Listing): readonly string[];
+}
+
+const ENGLISH: Translation = { story: (_, text) => text, rule: ({ words }) => words, headings: () => [] };
+
+interface Text extends Searchable {
+  readonly by: string | null;
+  /** An id or an issue number. Whoever types all of it means this story. */
+  readonly isName: boolean;
+}
+
+interface Entry extends Listing {
+  readonly story: ScenarioDoc;
+  /** From the strongest kind of text to the weakest. */
+  readonly tiers: readonly (readonly Text[])[];
+}
+
+interface Match {
+  readonly entry: Entry;
+  /** The lowest is the best. */
+  readonly rank: number;
+  readonly by: string | null;
+}
+
+/** Nearly every story has these. */
+const FILLERS = new Set(['a', 'an', 'and', 'by', 'for', 'from', 'in', 'is', 'of', 'on', 'the', 'to', 'with']);
+const ISSUE = /[\w-]+#\d+/g;
+const ISSUE_URL = /^\S*github\.com\/[\w-]+\/([\w-]+)\/(?:issues|pull)\/(\d+)\S*$/;
+/** The parts of an issue number or a rule's id mean nothing apart. */
+const ONE_TERM = /^(?:\S+#\d+|r-\S+)$/i;
+
+/**
+ * Reads the library once. The search returns every story that has all words, the best first, or else those that have some. Without
+ * words it returns the catalogue.
+ */
+export function storySearch(translation: Translation = ENGLISH): (query: string) => readonly Found[] {
+  const entries = CATALOGUE.flatMap((listing): Entry[] => {
+    const story = libraryDoc(listing.id);
+    return story === null ? [] : [{ ...listing, story, tiers: tiersOf(listing, story, translation) }];
+  });
+  return (query) => {
+    const typed = query.trim().replace(ISSUE_URL, '$1#$2');
+    const words = ONE_TERM.test(typed) ? [wordsOf(typed).join('')] : wordsOf(typed);
+    const full = entries.flatMap((entry) => matchOf(entry, words) ?? []);
+    const isPartial = full.length === 0;
+    return (isPartial ? partialMatches(entries, words) : full)
+      .toSorted((a, b) => a.rank - b.rank)
+      .map(({ entry: { id, group, level, story }, by }) => ({ id, group, level, story, by, isPartial }));
+  };
+}
+
+function tiersOf(listing: Listing, story: ScenarioDoc, translation: Translation): Entry['tiers'] {
+  const { id, group } = listing;
+  const text = (words: string, by: string | null = null): Text => ({
+    ...searchable(words),
+    by,
+    isName: false,
+  });
+  const name = (words: string, by: string | null = words): Text => ({ ...text(words, by), isName: true });
+  const told = (words: string) =>
+    [...new Set([words, translation.story(id, words)])].map((each) => text(each));
+  const design = designListing(id);
+  const source = design === undefined ? [] : [DESIGNS[design].source.name];
+  const rules = RULES.filter((rule) => rule.story === id);
+  const opensDesign = design !== undefined && DESIGNS[design].stories[0] === id;
+  return [
+    [...told(story.title), name(id, null)],
+    [...keywordsOf(id, story), ...(opensDesign ? source : [])].map((keyword) => text(keyword, keyword)),
+    [GROUP_NAMES[group], ...(TOPIC_KEYWORDS[group] ?? []), ...source, ...translation.headings(listing)].map(
+      (each) => text(each),
+    ),
+    bugsOf(id).flatMap(({ reports, happened }) => [
+      ...reports.map((report) => name(report)),
+      text(happened, reports.join(', ')),
+    ]),
+    rules.flatMap((rule) => [
+      name(rule.id),
+      ...(rule.source.match(ISSUE) ?? []).map((issue) => text(issue, issue)),
+      ...[...new Set([rule.words, translation.rule(rule)])].map((words) => text(words, rule.id)),
+    ]),
+    told(story.shows),
+    [
+      ...story.beats.flatMap(({ caption }) => told(caption)),
+      ...story.rules.off.map((rule) => text(rule, rule)),
+    ],
+  ];
+}
+
+/** Null if a word is missing. */
+function matchOf(entry: Entry, words: readonly string[]): Match | null {
+  if (words.length === 0) return { entry, rank: 0, by: null };
+  const { tiers } = entry;
+  const phrase = words.join('');
+  const named = tiers.flat().find(({ isName, letters }) => isName && letters === phrase);
+  if (named !== undefined) return { entry, rank: -1, by: named.by };
+  const fits = [
+    (text: Text) => hasWhole(text, phrase),
+    (text: Text) => has(text, phrase),
+    (text: Text) => words.every((word) => has(text, word)),
+  ];
+  for (const [tier, texts] of tiers.entries())
+    for (const [step, fit] of fits.entries()) {
+      const text = texts.find(fit);
+      if (text !== undefined) return { entry, rank: tier + step / fits.length, by: text.by };
+    }
+  // Words that stand in different texts, or in another form, come after all of those.
+  const places = words.map((word) => tierWith(entry, word));
+  if (places.includes(-1)) return null;
+  return { entry, rank: places.reduce((sum, tier) => sum + tier, tiers.length), by: null };
+}
+
+/** A word counts for more the fewer stories have it, and the stronger the text that has it. */
+function partialMatches(entries: readonly Entry[], words: readonly string[]): readonly Match[] {
+  const weights = words
+    .filter((word) => !FILLERS.has(word))
+    .map((word) => {
+      const places = entries.map((entry) => tierWith(entry, word));
+      const stories = places.filter((tier) => tier >= 0).length;
+      return places.map((tier) => (tier < 0 ? 0 : 1 / Math.sqrt(stories * (tier + 1))));
+    });
+  return entries
+    .map((entry, i) => ({ entry, rank: -weights.reduce((sum, each) => sum + (each[i] ?? 0), 0), by: null }))
+    .filter(({ rank }) => rank < 0);
+}
+
+/** The strongest tier that has the word or one like it; -1 if none has. */
+function tierWith({ tiers }: Entry, word: string): number {
+  return tiers.findIndex((texts) => texts.some((text) => hasLike(text, word)));
+}

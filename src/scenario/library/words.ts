@@ -1,0 +1,82 @@
+/** How typed words are found in a text: whatever the case, and whether a term is written `ReadIndex`, `read-index` or `read index`. */
+
+export interface Searchable {
+  /** The text in lower case, without spaces and punctuation. */
+  readonly letters: string;
+  /** Where a word begins in `letters`, and where the last one ends. */
+  readonly edges: ReadonlySet<number>;
+}
+
+const NO_LETTER = /[^\p{L}\p{N}]+/u;
+/** Chinese has no spaces, so a word may begin at each character. */
+const INNER_EDGE = /(?<=\p{Ll})(?=\p{Lu})|(?=\p{Script=Han})|(?<=\p{Script=Han})/u;
+/** A shorter word must not run on into the next one, or "API" would find "a pipeline". */
+const RUNS_ON_FROM = 6;
+
+/** "Splitting" loses its doubled letter too. */
+const ENDING = /(?:(?<=([bdgmnpt]))\1)?(?:ing|ed|ions?|e?s|al|ment|cy|ure)$/;
+const SHORTEST_STEM = 4;
+
+/** What other systems and manuals call the same thing. */
+const SYNONYMS: readonly (readonly string[])[] = [
+  ['node', 'store', 'server', 'machine', 'instance'],
+  ['zone', 'az', 'datacenter', 'datacentre', 'dc'],
+  ['region', 'shard', 'sharding'],
+  ['replica', 'peer'],
+  ['transaction', 'txn'],
+  ['timestamp', 'ts'],
+  ['dead', 'dies', 'down', 'crash', 'crashes', 'killed', 'failure', 'outage'],
+  ['lag', 'delay', 'staleness'],
+  ['cross', 'inter'],
+];
+
+export function searchable(text: string): Searchable {
+  const edges = new Set([0]);
+  let letters = '';
+  for (const word of text.split(NO_LETTER).flatMap((each) => each.split(INNER_EDGE))) {
+    letters += word.toLowerCase();
+    edges.add(letters.length);
+  }
+  return { letters, edges };
+}
+
+/** The words of a query. Chinese stays together, but apart from Latin letters beside it. */
+export function wordsOf(query: string): readonly string[] {
+  return query.toLowerCase().match(/\p{Script=Han}+|(?:(?!\p{Script=Han})[\p{L}\p{N}])+/gu) ?? [];
+}
+
+export function hasWhole(text: Searchable, word: string): boolean {
+  return startsOf(text, word).some((start) => text.edges.has(start + word.length));
+}
+
+/** The word must begin a word of the text, or "DR" would find every "address". A plural also finds its singular. */
+export function has(text: Searchable, word: string): boolean {
+  const isPlural = word.length > 3 && word.endsWith('s');
+  return (
+    hasWhole(text, word) ||
+    (isPlural && hasWhole(text, word.slice(0, -1))) ||
+    startsOf(text, word).some((start) => word.length >= RUNS_ON_FROM || isInOneWord(text, start, word.length))
+  );
+}
+
+/** The word, another form of it, or a word that means the same. */
+export function hasLike(text: Searchable, word: string): boolean {
+  const stem = word.replace(ENDING, '');
+  return (
+    has(text, word) ||
+    (stem.length >= SHORTEST_STEM && has(text, stem)) ||
+    (SYNONYMS.find((same) => same.includes(word))?.some((each) => hasWhole(text, each)) ?? false)
+  );
+}
+
+function startsOf({ letters, edges }: Searchable, word: string): readonly number[] {
+  const starts: number[] = [];
+  for (let at = letters.indexOf(word); at >= 0; at = letters.indexOf(word, at + 1))
+    if (edges.has(at)) starts.push(at);
+  return starts;
+}
+
+function isInOneWord({ edges }: Searchable, start: number, length: number): boolean {
+  for (let at = start + 1; at < start + length; at++) if (edges.has(at)) return false;
+  return true;
+}
