@@ -243,7 +243,7 @@ test.describe('by keyboard alone', () => {
 
     // Another story.
     await page.keyboard.press('g');
-    await tabTo(page, page.getByRole('searchbox', { name: 'Find a story' }));
+    await expect(page.getByRole('searchbox', { name: 'Find a story' })).toBeFocused();
     await page.keyboard.type('owner');
     await tabTo(page, dialog(page).getByRole('button', { name: /owner/i }).first());
     await page.keyboard.press('Enter');

@@ -253,6 +253,7 @@ test('stories of the gallery open and play', async ({ page }) => {
   // All of them are played by their captions in the demos; here a few, across the shelves, as a person opens them.
   for (const title of partOf(titles.filter((_, index) => index % 12 === 0))) {
     await page.keyboard.press('g');
+    await page.getByRole('searchbox').fill(title);
     await page
       .getByRole('dialog')
       .getByRole('listitem')

@@ -78,7 +78,8 @@ async function importedLink(): Promise<string> {
 }
 
 async function chooseStory(page: Page, title: string): Promise<void> {
-  await page.getByRole('heading', { level: 1 }).getByRole('button').click();
+  await page.getByRole('banner').getByRole('button', { name: 'Stories' }).click();
+  await page.getByRole('searchbox').fill(title);
   await page.getByRole('dialog').getByText(title, { exact: true }).first().click();
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(title);
 }

@@ -1,5 +1,5 @@
 import { Command } from 'cmdk';
-import { useState } from 'react';
+import { useMemo, useState } from 'react';
 import { ACTIONS, formatAction } from '../../scenario/actions/index.ts';
 import { parseAction } from '../../scenario/actions/parse-action.ts';
 import { TOOLS } from '../../scenario/link/viewpoint.ts';
@@ -8,6 +8,7 @@ import { allOffers, offersFor } from '../offers/offers.ts';
 import type { Offer } from '../offers/offer.ts';
 import { isReady, textToFinish } from '../offers/offer.ts';
 import { refTo } from '../base/refs.ts';
+import { searchInPage } from '../base/story-search.ts';
 import { TOOL_KEYS } from '../base/tool-keys.ts';
 import { resizeDock } from '../state/dock-height.ts';
 import { huntHere, openBuilder, openHunt } from '../state/navigate.ts';
@@ -45,7 +46,11 @@ export function Palette() {
   const typed = parseAction(text.trim());
   // A name alone, such as `scan`, searches the list. With a space behind it, it is that action with its defaults.
   const looksTyped = isActionText(text.trim()) || (typed.ok && text.endsWith(' '));
-  const groups = Object.keys(say.palette.groups) as (keyof typeof say.palette.groups)[];
+  const filter = useFilter(actions, text);
+  // Stories come last: a word in some description must not take Enter away from a command of that name.
+  const groups = (Object.keys(say.palette.groups) as Choice['group'][]).toSorted(
+    (a, b) => Number(a === 'stories') - Number(b === 'stories'),
+  );
 
   return (
     <Command.Dialog
@@ -54,7 +59,7 @@ export function Palette() {
         if (!open) close();
       }}
       label={say.palette.title}
-      filter={rank}
+      filter={filter}
       overlayClassName="fixed inset-0 z-40 bg-black/35"
       contentClassName="fixed top-[12vh] left-1/2 z-50 w-[calc(100vw-24px)] max-w-[620px] -translate-x-1/2 overflow-hidden rounded-2xl border border-line bg-panel shadow-float"
       loop
@@ -120,6 +125,19 @@ export function Palette() {
       </Command.List>
     </Command.Dialog>
   );
+}
+
+/** Stories are ranked by the library's search, and everything else by its words. */
+function useFilter(choices: readonly Choice[], text: string): typeof rank {
+  const [search] = useState(searchInPage);
+  return useMemo(() => {
+    // Enter on a mistyped action must not open a story that has one of its words.
+    const found = search(text).filter(({ isPartial }) => !isPartial);
+    const scores = new Map<string, number>(found.map(({ id }, place) => [id, 1 / (place + 1)]));
+    const stories = choices.filter(({ group }) => group === 'stories');
+    const ofStory = new Map(stories.map((story) => [valueOf(story), scores.get(story.hint) ?? 0]));
+    return (value, sought) => ofStory.get(value) ?? rank(value, sought);
+  }, [choices, search, text]);
 }
 
 /** An action with a parameter, or one that has none. */

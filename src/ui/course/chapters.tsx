@@ -10,25 +10,48 @@ function reopen({ currentTarget }: MouseEvent<HTMLAnchorElement>): void {
   if (currentTarget.hash === location.hash) window.dispatchEvent(new HashChangeEvent('hashchange'));
 }
 
-/** The ten chapters, each with its question, and the way on for whoever has begun. */
-export function Chapters() {
+/** The course in one strip: a number for each chapter, and the way on for whoever has begun. */
+export function CourseStrip() {
+  const finished = finishedChapters();
+  const next = nextChapter();
+  const words = say.course;
+  return (
+    <section aria-labelledby="course-title" className="course-strip">
+      <CourseTitle next={next} />
+      <ol>
+        {CHAPTERS.map(({ id }, index) => {
+          const name = words.chapter(index + 1, CHAPTERS.length, words.chapters[id].title);
+          return (
+            <li key={id}>
+              <a
+                href={`#/course/${index + 1}`}
+                onClick={reopen}
+                title={name}
+                aria-label={finished.has(id) ? `${name}, ${words.done}` : name}
+                aria-current={next === index + 1 ? 'step' : undefined}
+                data-finished={finished.has(id)}
+              >
+                {finished.has(id) ? <Check size={13} aria-hidden="true" /> : index + 1}
+              </a>
+            </li>
+          );
+        })}
+      </ol>
+      <Onward next={next} hasBegun={finished.size > 0} />
+    </section>
+  );
+}
+
+/** The ten chapters as cards, each with its question. */
+export function CourseCards() {
   const finished = finishedChapters();
   const next = nextChapter();
   const words = say.course;
   return (
     <section aria-labelledby="course-title">
       <div className="mb-3 flex flex-wrap items-center justify-between gap-2">
-        <div>
-          <h3 id="course-title" className="text-sm font-semibold">
-            {words.title}
-          </h3>
-          <p className="text-2xs text-ink-2">{next === null ? words.finished : words.about}</p>
-        </div>
-        {next !== null && (
-          <a className="btn btn-ink" href={`#/course/${next}`} onClick={reopen}>
-            {finished.size === 0 ? words.begin : words.resume(next)}
-          </a>
-        )}
+        <CourseTitle next={next} />
+        <Onward next={next} hasBegun={finished.size > 0} />
       </div>
       <ol className="grid grid-cols-1 gap-x-3 gap-y-1 min-[600px]:grid-cols-3 min-[600px]:gap-y-3 min-[940px]:grid-cols-5">
         {CHAPTERS.map(({ id, story }, index) => (
@@ -57,5 +80,26 @@ export function Chapters() {
         ))}
       </ol>
     </section>
+  );
+}
+
+function CourseTitle({ next }: { next: number | null }) {
+  const words = say.course;
+  return (
+    <div>
+      <h3 id="course-title" className="text-[14px] font-semibold">
+        {words.title}
+      </h3>
+      <p className="text-xs text-ink-2">{next === null ? words.finished : words.about}</p>
+    </div>
+  );
+}
+
+function Onward({ next, hasBegun }: { next: number | null; hasBegun: boolean }) {
+  if (next === null) return null;
+  return (
+    <a className="btn btn-ink" href={`#/course/${next}`} onClick={reopen}>
+      {hasBegun ? say.course.resume(next) : say.course.begin}
+    </a>
   );
 }

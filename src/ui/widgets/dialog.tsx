@@ -1,9 +1,13 @@
 import { X } from 'lucide-react';
 import { Dialog } from 'radix-ui';
-import type { ReactNode } from 'react';
+import type { ReactNode, RefObject } from 'react';
 import { say } from '../strings/index.ts';
 
-const WIDTHS = { text: 'max-w-[640px]', wide: 'max-w-[920px]', gallery: 'max-w-[1180px]' } as const;
+const WIDTHS = {
+  text: 'max-w-[640px]',
+  wide: 'max-w-[920px]',
+  gallery: 'sheet-gallery max-w-[1180px]',
+} as const;
 
 /** A sheet over the page, with its title, its own scrolling and a way out. */
 export function Sheet({
@@ -11,6 +15,8 @@ export function Sheet({
   intro,
   wide = false,
   width = wide ? 'wide' : 'text',
+  tools,
+  focus,
   onClose,
   children,
 }: {
@@ -19,6 +25,10 @@ export function Sheet({
   wide?: boolean;
   /** `gallery` uses what a large page has and is nearly the whole of it. */
   width?: 'text' | 'wide' | 'gallery';
+  /** Stands beside the title, and does not scroll away. */
+  tools?: ReactNode;
+  /** What has the focus at first, in place of the sheet itself. */
+  focus?: RefObject<HTMLElement | null>;
   onClose: () => void;
   children: ReactNode;
 }) {
@@ -36,7 +46,8 @@ export function Sheet({
           onOpenAutoFocus={(event) => {
             // The sheet itself, so that no button looks chosen before anybody chose.
             event.preventDefault();
-            if (event.currentTarget instanceof HTMLElement) event.currentTarget.focus();
+            const first = focus?.current ?? event.currentTarget;
+            if (first instanceof HTMLElement) first.focus();
           }}
           className={`fixed top-1/2 left-1/2 z-50 flex max-h-[86vh] w-[calc(100vw-24px)] -translate-x-1/2 -translate-y-1/2 flex-col overflow-hidden rounded-2xl border border-line bg-panel shadow-float outline-none ${WIDTHS[width]}`}
         >
@@ -47,11 +58,12 @@ export function Sheet({
               </Dialog.Title>
               {intro !== undefined && <p className="mt-1 max-w-[620px] text-xs text-ink-2">{intro}</p>}
             </div>
+            {tools}
             <Dialog.Close className="btn btn-ghost px-[6px]" aria-label={say.errors.close}>
               <X size={16} />
             </Dialog.Close>
           </header>
-          <div className="min-h-0 overflow-y-auto px-6 pb-6">{children}</div>
+          <div className="sheet-body min-h-0 overflow-y-auto px-6 pb-6">{children}</div>
         </Dialog.Content>
       </Dialog.Portal>
     </Dialog.Root>

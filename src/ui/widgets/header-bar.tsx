@@ -1,13 +1,16 @@
 import { ChevronDown, Link2, Search } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useState } from 'react';
+import { DESIGN_IDS, DESIGNS } from '../../scenario/library/designs.ts';
 import type { Fitted } from '../base/fitting.ts';
 import { fitting } from '../base/fitting.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { huntHere, openBuilder } from '../state/navigate.ts';
 import { RUN, withHunt } from '../state/screen.ts';
+import { lettersOf } from '../strings/format.ts';
 import { say, tellStory } from '../strings/index.ts';
 import { CardButton } from './card-button.tsx';
+import { DesignSource } from './design-source.tsx';
 import { late } from './late.ts';
 import { Logo } from './logo.tsx';
 import { useWindowSize } from './use-venue.ts';
@@ -15,8 +18,11 @@ import './widgets.css';
 
 const HeaderMenu = late(async () => (await import('./header-menu.tsx')).HeaderMenu);
 
-/** What never moves into Menu: the logo, 140 px of the title, Menu and Copy link. */
-const FIXED_PX = 480;
+/** What never moves into Menu: the logo, Stories, Menu and Copy link. */
+const FIXED_PX = 410;
+/** The least that is kept for the title. */
+const TITLE_PX = 140;
+const LETTER_PX = 7.5;
 
 /** The one header. As the window narrows its controls move into Menu, the least used first. */
 export function HeaderBar({
@@ -42,7 +48,9 @@ export function HeaderBar({
     ready: phase === 'ready' && opening === null,
   }));
   const controls = useControls(hasLink, ready);
-  const shown = fitting(controls, useWindowSize().w - FIXED_PX - ownPx);
+  const freePx = useWindowSize().w - FIXED_PX - ownPx;
+  const shown = fitting(controls, freePx - TITLE_PX);
+  const titlePx = shown.reduce((left, { px }) => left - px, freePx);
   const openGallery = () => page.store.setState({ dialog: 'stories' });
 
   return (
@@ -58,18 +66,18 @@ export function HeaderBar({
         <Logo />
         <span className="text-[16px] tracking-tight max-sm:hidden">{say.app.name}</span>
       </a>
-      <h1>
-        <button
-          type="button"
-          className="btn btn-ghost max-w-full px-2"
-          title={title}
-          onClick={openGallery}
-          aria-haspopup="dialog"
-        >
-          <span className="truncate text-sm font-semibold">{title}</span>
-          <ChevronDown size={14} className="shrink-0 text-ink-3" aria-hidden="true" />
-        </button>
-      </h1>
+      <button type="button" className="btn header-stories" onClick={openGallery} aria-haspopup="dialog">
+        {say.stories.title}
+        <ChevronDown size={14} className="text-ink-3 max-sm:hidden" aria-hidden="true" />
+      </button>
+      <div className="header-title">
+        <h1 title={title}>
+          <span>{title}</span>
+        </h1>
+        {given === undefined && hasLink && (
+          <SourceOfOpenStory roomPx={titlePx - lettersOf(title) * LETTER_PX} />
+        )}
+      </div>
       {children}
       {shown.map(({ id, words, hint, isDisabled, run }) => (
         <button
@@ -109,6 +117,14 @@ export function HeaderBar({
       )}
     </header>
   );
+}
+
+/** A story that opens a design names the design's source, unless that would cut its title short. */
+function SourceOfOpenStory({ roomPx }: { roomPx: number }) {
+  const story = useUi(({ opening, scenario }) => (opening?.scenario ?? scenario)?.id);
+  const design = DESIGN_IDS.find((id) => DESIGNS[id].stories[0] === story);
+  if (design === undefined || roomPx < lettersOf(DESIGNS[design].source.name) * LETTER_PX) return null;
+  return <DesignSource design={design} />;
 }
 
 /** A control that stands in the header or in its Menu. */

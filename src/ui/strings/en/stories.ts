@@ -1,3 +1,5 @@
+import { GROUP_NAMES } from '../../../scenario/library/catalogue.ts';
+
 /** The gallery, and telling a run as a story. */
 export const stories = {
   stories: {
@@ -5,28 +7,60 @@ export const stories = {
     current: 'open',
     search: 'Find a story',
     topics: 'Topic',
-    all: 'All',
+    bugs: 'Real bugs',
+    aboutBugs: 'Each replays a public bug report of TiKV, PD, TiCDC or etcd.',
     found: (count: number) => `${count} ${count === 1 ? 'story' : 'stories'}`,
     none: 'No story has all of these words.',
-    examples: 'Kafka, HLC, 2PC, split brain …',
+    examples: (count: number) => `Search ${count} stories: HLC, RPO, MsgBroadcast, tikv#12573 …`,
+    some: 'No story has all of these words. These have some of them.',
+    bestFirst: 'The best match comes first.',
+    fiveDesigns: 'Five designs',
+    aboutDesigns: 'Each runs beside its alternative. The figures are simulated, on Fast timers.',
+    itsStories: 'Its stories',
+    storiesOf: (design: string) => `Its stories: ${design}`,
+    inOrder: 'Its stories, in the order of watching.',
+    source: (name: string) => name,
+    designs: {
+      'rawkv-cdc': {
+        name: 'RawKV CDC',
+        question: 'What does it cost a writer?',
+        figure: 'Median write latency',
+        own: 'with CDC',
+        baseline: 'without',
+      },
+      ticdc: {
+        name: 'TiCDC event streaming',
+        question: 'What if the owner dies?',
+        figure: 'Worst checkpoint lag',
+        own: 'owner dies',
+        baseline: 'owner lives',
+      },
+      undo: {
+        name: 'Undo recovery',
+        question: 'What does a disaster cost?',
+        figure: 'Data lost (RPO)',
+        own: 'undo',
+        baseline: 'redo log',
+      },
+      'partial-checkpoints': {
+        name: 'Partial checkpoints',
+        question: 'Who waits for a slow view?',
+        figure: 'Worst age of the other views',
+        own: 'partial',
+        baseline: 'global',
+      },
+      'follower-replication': {
+        name: 'Follower replication',
+        question: 'What does it save?',
+        figure: 'Cross-zone bytes for each write',
+        own: 'by agents',
+        baseline: 'by the leader',
+      },
+    },
     levels: { beginner: 'Beginner', intermediate: 'Intermediate', advanced: 'Advanced' },
     duration: (seconds: number) =>
       seconds < 88 ? `${Math.max(5, Math.round(seconds / 5) * 5)} s` : `${Math.round(seconds / 30) / 2} min`,
-    groups: {
-      first: 'First steps',
-      rawkv: 'RawKV matrix',
-      regions: 'Regions and Raft',
-      zones: 'Across zones',
-      timestamps: 'Timestamps',
-      capture: 'Capture',
-      sinks: 'Sinks',
-      schemas: 'Schema changes',
-      streaming: 'Streaming',
-      disaster: 'Disaster recovery',
-      txn: 'Transactions',
-      trouble: 'Under stress',
-      scale: 'At scale',
-    },
+    groups: GROUP_NAMES,
     about: {
       first: 'The whole system at work, slow enough to follow a single write into the downstream cluster.',
       rawkv:

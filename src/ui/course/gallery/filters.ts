@@ -1,0 +1,32 @@
+import { GROUPS } from '../../../scenario/library/catalogue.ts';
+import { DESIGNS } from '../../../scenario/library/designs.ts';
+import type { DesignId } from '../../../scenario/library/designs.ts';
+import { bugsOf } from '../../../scenario/library/known-bugs.ts';
+import type { Found } from '../../../scenario/library/search.ts';
+import { say } from '../../strings/index.ts';
+
+/** A part of the library that the list can show. */
+export interface Filter {
+  readonly name: string;
+  readonly about: string;
+  readonly stories: readonly Found[];
+}
+
+/** The topics, with Real bugs after the first. */
+export function topicFilters(all: readonly Found[]): readonly Filter[] {
+  const topics = GROUPS.map((id): Filter => ({
+    name: say.stories.groups[id],
+    about: say.stories.about[id],
+    stories: all.filter(({ group }) => group === id),
+  }));
+  const stories = all.filter(({ id }) => bugsOf(id).length > 0);
+  return topics.toSpliced(1, 0, { name: say.stories.bugs, about: say.stories.aboutBugs, stories });
+}
+
+export function designFilter(all: readonly Found[], design: DesignId): Filter {
+  return {
+    name: say.stories.designs[design].name,
+    about: say.stories.inOrder,
+    stories: DESIGNS[design].stories.flatMap((story) => all.filter(({ id }) => id === story)),
+  };
+}

@@ -1,0 +1,59 @@
+import { useRef, useState } from 'react';
+import type { DesignId } from '../../../scenario/library/designs.ts';
+import type { Found } from '../../../scenario/library/search.ts';
+import { useUi } from '../../state/context.ts';
+import { say } from '../../strings/index.ts';
+import { CourseCards, CourseStrip } from '../chapters.tsx';
+import { DesignCards } from './design-cards.tsx';
+import { designFilter, topicFilters } from './filters.ts';
+import type { Filter } from './filters.ts';
+import { StoryList } from './story-list.tsx';
+
+/** The gallery while nothing is typed: the five designs, the course, and the library one topic at a time. */
+export function Overview({ all, onOpen }: { all: readonly Found[]; onOpen: (story: string) => void }) {
+  const isCourse = useUi(({ screen }) => screen.kind === 'course');
+  const [topics] = useState(() => topicFilters(all));
+  const [chosen, setChosen] = useState(topics[0]);
+  const library = useRef<HTMLDivElement>(null);
+  const list = useRef<HTMLElement>(null);
+  const chooseTopic = (topic: Filter) => {
+    setChosen(topic);
+    // The topics stay in view down a long list; the next list must begin at its top.
+    const { current } = library;
+    const top = current?.closest('.sheet-body')?.getBoundingClientRect().top ?? 0;
+    if (current !== null && current.getBoundingClientRect().top < top) current.scrollIntoView();
+  };
+  const listDesign = (design: DesignId) => {
+    setChosen(designFilter(all, design));
+    library.current?.scrollIntoView();
+    list.current?.focus({ preventScroll: true });
+  };
+  return (
+    <>
+      {isCourse && <CourseCards />}
+      <DesignCards onOpen={onOpen} onList={listDesign} />
+      {!isCourse && <CourseStrip />}
+      <div ref={library} className="gallery-library">
+        <fieldset aria-label={say.stories.topics}>
+          {topics.map((topic) => (
+            <button
+              key={topic.name}
+              type="button"
+              aria-pressed={topic === chosen}
+              onClick={() => chooseTopic(topic)}
+            >
+              {topic.name} <small className="num">{topic.stories.length}</small>
+            </button>
+          ))}
+        </fieldset>
+        <section ref={list} tabIndex={-1} aria-labelledby="list-title">
+          <div className="gallery-heading">
+            <h3 id="list-title">{chosen?.name}</h3>
+            <p>{chosen?.about}</p>
+          </div>
+          <StoryList stories={chosen?.stories ?? []} onOpen={onOpen} />
+        </section>
+      </div>
+    </>
+  );
+}

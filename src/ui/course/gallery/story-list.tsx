@@ -1,0 +1,49 @@
+import { bugsOf } from '../../../scenario/library/known-bugs.ts';
+import type { Found } from '../../../scenario/library/search.ts';
+import { useUi } from '../../state/context.ts';
+import { say, tellStory } from '../../strings/index.ts';
+import { RECORDINGS, Thumbnail } from './thumbnail.tsx';
+
+/** Stories with their descriptions, one under the other. */
+export function StoryList({
+  stories,
+  onOpen,
+}: {
+  stories: readonly Found[];
+  onOpen: (story: string) => void;
+}) {
+  const open = useUi((state) => state.scenario?.id);
+  return (
+    <ul className="story-list">
+      {stories.map(({ id, level, story, by }) => {
+        const reports = bugsOf(id).flatMap((bug) => bug.reports);
+        const isByReport = reports.some((report) => by?.includes(report));
+        return (
+          <li key={id}>
+            <button
+              type="button"
+              data-story={id}
+              aria-current={id === open}
+              title={id}
+              onClick={() => onOpen(id)}
+            >
+              <Thumbnail id={id} />
+              <span className="story-list-title">
+                <b>{tellStory(id, story.title)}</b>
+                {by !== null && !isByReport && <mark>{by}</mark>}
+                {reports.map((report) => (
+                  <small key={report}>{report}</small>
+                ))}
+              </span>
+              <span className="story-list-shows">{tellStory(id, story.shows)}</span>
+              <span className="story-list-facts">
+                {say.stories.levels[level]} · {say.stories.duration(RECORDINGS[id]?.seconds ?? 0)}
+                {id === open && <b>{say.stories.current}</b>}
+              </span>
+            </button>
+          </li>
+        );
+      })}
+    </ul>
+  );
+}
