@@ -122,14 +122,17 @@ export class Controls {
     const answer = await this.page.evaluate(
       async ({ known, toasts, timeoutMs }) => {
         for (const end = performance.now() + timeoutMs; performance.now() < end;) {
+          // Before the commands: a click that is taken may bring a toast too, which is then no refusal.
+          const toast = [...document.querySelectorAll<HTMLElement>('[data-toast]')].find(
+            ({ dataset }) => !toasts.includes(dataset['toast']),
+          );
           const left = [...known];
           for (const command of await window.raftide.commands()) {
             const i = left.indexOf(JSON.stringify(command));
             if (i < 0) return command.at;
             left.splice(i, 1);
           }
-          for (const toast of document.querySelectorAll<HTMLElement>('[data-toast]'))
-            if (!toasts.includes(toast.dataset['toast'])) return toast.textContent;
+          if (toast !== undefined) return toast.textContent;
           await new Promise(requestAnimationFrame);
         }
         return `the page did not answer within ${timeoutMs / 1_000} s`;
