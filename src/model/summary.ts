@@ -43,6 +43,8 @@ export interface StreamSummary {
   }[];
   /** Each view that was restarted, once. */
   readonly restarted: readonly ViewName[];
+  /** How many of them the first failure restarted. */
+  readonly restartedFirst: number;
   /** The most at any time. */
   readonly logKeptBytes: number;
 }

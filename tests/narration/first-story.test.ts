@@ -169,7 +169,7 @@ describe('a visitor who leaves the script', () => {
     );
     const views = storyOf('ckpt-slow-view');
     expect(visit(views, [1, 'slowView view=rich rowUs=150000'])(views.untilUs / S).plain).toMatch(
-      /^You set the view rich to take 150 ms per row\. View accounts waits while rich on mv-compute-1 has a backlog of rows\.$/,
+      /^You slowed rich\. Checkpoints by database hold back four other views\.$/,
     );
   });
 

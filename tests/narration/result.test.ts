@@ -1,11 +1,10 @@
 import { expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
-import { createEngine } from '../../src/engine/index.ts';
 import { US_PER_S } from '../../src/model/time.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { libraryDoc, libraryList } from '../../src/scenario/library/index.ts';
 import { resultOf } from '../../src/ui/narration/result.ts';
-import { kindsToKeep } from '../../src/ui/subjects/for-story.ts';
+import { measured } from './measured.ts';
 
 const stories = libraryList().map(({ id }) => id);
 
@@ -42,15 +41,33 @@ test.each(['first-light', 'txn-bank'])('the end of %s does not hide that writes 
 });
 
 test.each([
-  ['reads-zone-cut', /Reader “nearest” had no answer for 8\.2 s, from 6\.0 s on\..* held\.$/],
+  [
+    'reads-zone-cut',
+    /Reader “nearest” had no answer for 8\.2 s, from 6\.0 s on\. All \d+ checks that apply held/,
+  ],
   ['reads-too-old', /Reader “far” has had no answer for 3\.0 s\. 59 reads failed\..* degraded\.$/],
 ])('the end of %s does not hide what readers lacked', async (id, words) => {
   expect(await resultAtEnd(must(libraryDoc(id), 'a story'))).toMatch(words);
 });
 
+test('an ending tells the worst lag of the whole run, though it is over', async () => {
+  const commands = [{ at: 2 * US_PER_S, do: 'kill', process: 'capture-b' }] as const;
+  const result = await resultAtEnd({
+    ...must(libraryDoc('first-light'), 'a story'),
+    untilUs: 12 * US_PER_S,
+    commands,
+  });
+  // The session of a capture lasts 3 s.
+  expect(result).toMatch(/^The lag reached [34]\.\d s/);
+});
+
+test('the ending of a scale-out says where the replicas are', async () => {
+  expect(await resultAtEnd(must(libraryDoc('balance'), 'a story'))).toMatch(
+    /^The run ends with 6 Regions, from 1, on 6 stores in 3 zones; a store has \d to \d replicas/,
+  );
+});
+
 function resultAtEnd(scenario: ScenarioDoc): Promise<string> {
-  const built = createEngine(scenario, { history: true, keptKinds: kindsToKeep(scenario) });
-  if (!built.ok) throw new Error(built.error);
-  built.value.advance(scenario.untilUs);
-  return resultOf(scenario, built.value.frame(), (filter) => Promise.resolve(built.value.trace(filter)));
+  const run = measured(scenario);
+  return resultOf(run, null, run.ask);
 }

@@ -21,7 +21,7 @@ test.each([
   [['3s pauseChangefeed changefeed=cf-1'], 'While cf-1 is paused'],
   [
     ['3s fault id=f fault=stall-disk process=r-store-101'],
-    'store 101 of the second cluster. Changefeed cf-1 waits for a repair.',
+    'store 101 of the downstream cluster. Changefeed cf-1 waits for a repair.',
   ],
 ])('the script’s next step does not hide trouble: %j', (script, words) => {
   expect(toldAt(12, script)).toEqual(['degraded', expect.stringContaining(words)]);

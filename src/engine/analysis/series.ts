@@ -106,6 +106,8 @@ export class Series {
 
   /** A single bucket has too few writes for a steady figure. */
   private crossZoneBytesAt(index: number): number {
+    // Heartbeats go on after the last write, and would be shared among ever fewer of them.
+    if (this.buckets[index]?.writes === 0) return NaN;
     const before = index - Math.ceil(US_PER_S / this.bucketUs);
     return bytesPerWrite(this.buckets[before]?.sent ?? null, this.buckets[index]?.sent ?? null) ?? NaN;
   }

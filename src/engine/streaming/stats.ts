@@ -18,6 +18,9 @@ import { clustersOf } from './cluster.ts';
 import { usualAgeUs } from './held.ts';
 import { viewRows } from './rows.ts';
 
+/** Views that checkpoint apart also restart apart, so one failure may leave several records within this time. */
+const ONE_FAILURE_MS = 1_000;
+
 const RESTARTS_MAX = 500;
 
 class ViewStats {
@@ -126,6 +129,8 @@ export class StreamStats {
       const restarts = (this.clusters.get(id)?.restarts ?? []).filter(
         ({ atMs }) => atMs >= from / US_PER_MS && atMs <= to / US_PER_MS,
       );
+      const viewsOf = (some: typeof restarts) => [...new Set(some.flatMap(({ affected }) => affected))];
+      const firstAtMs = restarts[0]?.atMs ?? 0;
       return {
         id,
         scope: params.scope,
@@ -133,7 +138,8 @@ export class StreamStats {
           const worstUs = measured.peaks?.get(`age:${id}/${name}`);
           return worstUs === undefined ? [] : { name, worstUs, fellBehind: worstUs > usualAgeUs(cluster) };
         }),
-        restarted: [...new Set(restarts.flatMap(({ affected }) => affected))],
+        restarted: viewsOf(restarts),
+        restartedFirst: viewsOf(restarts.filter(({ atMs }) => atMs < firstAtMs + ONE_FAILURE_MS)).length,
         logKeptBytes: measured.logs?.get(id) ?? 0,
       };
     });

@@ -1,4 +1,5 @@
 import { REDO_DEFAULTS } from '../../model/recovery.ts';
+import { databaseOf } from '../../model/streaming/spec.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { TIMERS_FACTOR } from '../../model/timers.ts';
 import type { ChangefeedSpec, ScenarioCommand, ScenarioDoc } from './document.ts';
@@ -61,7 +62,10 @@ export function otherRecovery(scenario: ScenarioDoc): ScenarioDoc {
 export function otherScope(scenario: ScenarioDoc): ScenarioDoc | null {
   const [only, other] = scenario.cluster.streaming ?? [];
   if (only === undefined || other !== undefined) return null;
-  const scope = only.scope === 'global' ? 'view' : 'global';
+  const databases = new Set(only.views.map(({ name }) => databaseOf(name)));
+  // The checkpoint of the only database is a global one.
+  const isGlobal = only.scope === 'global' || (only.scope === 'database' && databases.size === 1);
+  const scope = isGlobal ? 'view' : 'global';
   return { ...scenario, cluster: { ...scenario.cluster, streaming: [{ ...only, scope }] } };
 }
 

@@ -51,7 +51,7 @@ export const captureJoins = story({
     {
       id: 'dead',
       on: { kind: 'process.crashed', nth: 1 },
-      caption: 'capture-b dies. Its tables hold the checkpoint until its lease expires.',
+      caption: 'Capture B dies. Its tables hold the checkpoint until its lease expires.',
     },
     {
       id: 'gone',
@@ -67,7 +67,7 @@ export const captureJoins = story({
     {
       id: 'elected',
       on: { kind: 'owner.elected', nth: 2 },
-      caption: 'capture-c is elected. It keeps the tables that it has, and takes the others.',
+      caption: 'Capture C is elected. It keeps the tables that it has, and takes the others.',
     },
   ],
 });

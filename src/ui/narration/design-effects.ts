@@ -14,7 +14,8 @@ export function designEffectWords(
   pair: Pair,
   frame: Frame,
 ): string | null {
-  if (effects.some(({ figure }) => figure === 'viewsRestarted')) return restartWords(pair, frame);
+  if (effects.some(({ figure, a, b }) => figure === 'viewsRestarted' && b > a))
+    return restartWords(pair, frame);
   if (design === 'follower-replication') return trafficWords(effects, pair);
   if (design !== 'ticdc' || effects.some(({ figure }) => figure === 'lag' || figure === 'withoutService'))
     return null;

@@ -43,7 +43,10 @@ function ofRecovery(own: Side, baseline: Side): string | null {
   if (recovery === null || recovery.way === 'switchover' || rpoUs === null || otherUs === null) return null;
   const [name, otherName] = [nameOfSide(own, 'inSentence'), nameOfSide(baseline, 'inSentence')];
   const otherRtoMs = baseline.frame.recovery?.rtoMs ?? null;
-  if (recovery.rtoMs === null) return words.unrecovered(otherName, otherUs);
+  if (recovery.rtoMs === null) {
+    const isUntried = own.id !== 'unprepared' && !own.scenario.commands.some((each) => each.do === 'recover');
+    return words.unrecovered([...(isUntried ? [{ name, us: rpoUs }] : []), { name: otherName, us: otherUs }]);
+  }
   return words.recovered(
     { name, rpoUs, rtoUs: recovery.rtoMs * US_PER_MS },
     otherRtoMs === null ? null : { name: otherName, rpoUs: otherUs, rtoUs: otherRtoMs * US_PER_MS },
@@ -64,17 +67,17 @@ function ofViews(sides: readonly Side[]): string | null {
     const us = worstOfOthers(side);
     return us === null ? [] : { name, us };
   });
-  const restarts = named.map(({ side, name }) => ({ name, count: side.stream?.restarted.length ?? 0 }));
+  const words = say.designs;
+  const restarts = named.map(({ side, name }) => ({ name, count: side.stream?.restartedFirst ?? 0 }));
+  const hasMore = sides.some(({ stream }) => stream?.restarted.length !== stream?.restartedFirst);
+  const counts = new Set(restarts.map(({ count }) => count));
+  const restarted = words.effects.restarted(restarts, hasMore);
+  // Where a failure tells the sides apart, that is the result.
+  if (counts.size > 1) return restarted;
+  const isOfOthers = sides.some((side) => troubledViews(side).size > 0);
   const sentences = [
-    ...(restarts.some(({ count }) => count > 0) ? [say.designs.effects.restarted(restarts)] : []),
-    ...(ages.length > 0
-      ? [
-          say.designs.results.ages(
-            ages,
-            sides.some((side) => troubledViews(side).size > 0),
-          ),
-        ]
-      : []),
+    ...(counts.has(0) ? [] : [restarted]),
+    ...(ages.length > 0 ? [words.results.ages(ages, isOfOthers)] : []),
   ];
   return sentences.length === 0 ? null : sentences.join(say.story.space);
 }

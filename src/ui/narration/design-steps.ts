@@ -67,7 +67,11 @@ export function restartSteps(evidence: Evidence): Step[] {
 /** How the leader's way to each replica behind an agent has changed, once for each replica and kind of change. */
 export function agentSteps(evidence: Evidence): Step[] {
   const { steps } = say.story;
-  const changes = all(evidence, 'raft.agent-changed');
+  const every = all(evidence, 'raft.agent-changed');
+  // A leader tries an agent again that it cannot reach. That is no step if it gives the agent up once more.
+  const changes = every.filter(
+    ({ to, agent }) => agent === 0 || every.findLast((other) => other.to === to)?.agent === agent,
+  );
   return changes
     .filter(
       ({ to, agent }, i) => changes.findIndex((other) => other.to === to && other.agent === agent) === i,

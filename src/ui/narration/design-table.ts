@@ -93,15 +93,18 @@ export function rowsOf(design: DesignId, sides: readonly Side[]): DesignRow[] {
 
 function viewsRow(sides: readonly Side[]): DesignRow {
   const words = say.designs.rows;
-  const streams = sides.flatMap(({ stream }) => stream ?? []);
-  const hasRestarts = streams.some(({ restarted }) => restarted.length > 0);
+  const hasRestarts = sides.some(({ stream }) => (stream?.restarted.length ?? 0) > 0);
   return {
     name: hasRestarts ? words.restarted : words.fellBehind,
-    cells: streams.map(({ views, restarted }) =>
-      words.of(
-        hasRestarts ? restarted.length : views.filter(({ fellBehind }) => fellBehind).length,
-        views.length,
-      ),
-    ),
+    cells: sides.map(({ stream, frame }) => {
+      if (stream === null || stream.views.length === 0) return '–';
+      // The board marks a view as late as soon as it has a cause.
+      const present = frame.streams.find(({ id }) => id === stream.id)?.views ?? [];
+      const behind = stream.views.filter(
+        ({ name, fellBehind }) =>
+          fellBehind || present.some((view) => view.name === name && view.cause !== undefined),
+      );
+      return words.of((hasRestarts ? stream.restarted : behind).length, stream.views.length);
+    }),
   };
 }

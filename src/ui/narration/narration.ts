@@ -227,7 +227,8 @@ const NARRATIONS: { readonly [K in ActionKind]: Narration<ActionOf[K]> } = {
     opening: ({ az: zone }, evidence) => actions().addedCapture(zoneLink(zone, evidence)),
     steps: (_, evidence) => [
       expected(say.story.steps.registers, first(evidence, 'capture.registered')),
-      ...aftermath(evidence),
+      // A lease that runs out meanwhile is that of another capture.
+      ...aftermath(evidence).filter(({ words }) => words !== say.story.steps.leaseRunsOut),
     ],
   },
   ddl: {

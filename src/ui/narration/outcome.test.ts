@@ -61,7 +61,7 @@ const OUTAGE: Effect = { figure: 'withoutService', subject: null, a: 0, b: 9_900
 const FASTER: Effect = { figure: 'latency', subject: null, a: 3.5, b: 2.1 };
 
 test.each<[readonly Effect[], string]>([
-  [[], 'No difference beyond chance.'],
+  [[], 'No difference beyond chance in service, latency, lag, restarted views or cross-zone traffic.'],
   [[OUTAGE], 'The variant is worse in 3 of 3 pairs of runs: 9.9 s without service, not 0 s.'],
   [[FASTER], 'The variant is better in 3 of 3 pairs of runs: writes take 2.1 ms on average, not 3.5 ms.'],
   [

@@ -1,9 +1,12 @@
-import type { Frame } from '../../model/frame.ts';
+import type { Frame, RegionRow } from '../../model/frame.ts';
+import type { StoreId } from '../../model/ids.ts';
 import { tellLackOfReads, tellOutcome } from '../../model/tell-outcome.ts';
 import type { TraceRecord } from '../../model/trace.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import { rowOf } from '../../scenario/library/catalogue.ts';
 import { designListing } from '../../scenario/library/designs.ts';
 import { RULES } from '../../scenario/rules/index.ts';
+import { upstreamRegions } from '../base/lookup.ts';
 import { count, unbrokenTs } from '../strings/format.ts';
 import { say, tell, tellCheck } from '../strings/index.ts';
 import { subjectFor } from '../subjects/for-story.ts';
@@ -23,12 +26,44 @@ export async function resultOf(
   ask: Ask,
 ): Promise<string> {
   const ofDesign = compared && designResult(compared);
-  const isLagTold = ofDesign !== null && compared?.design === 'ticdc';
+  // After a disaster the lag only counts the time since.
+  const isLagTold = frame.recovery !== null || (ofDesign !== null && compared?.design === 'ticdc');
   const { lag } = summary;
   const peak =
     lag?.hasPeak === true && !isLagTold ? say.result.lagPeak(lag.worstUs, lag.recoveredInUs) : null;
-  const sentences = [ofDesign, peak, await outcomeWords(scenario, frame, ask, ofDesign !== null)];
+  const sentences = [
+    ofDesign,
+    placementWords(scenario, frame),
+    peak,
+    await outcomeWords(scenario, frame, ask, ofDesign !== null),
+  ];
   return sentences.filter((each) => each !== null).join(say.story.space);
+}
+
+/** Where a story about Regions has left them; null if it is about something else, or has moved nothing. */
+function placementWords({ id, cluster }: ScenarioDoc, frame: Frame): string | null {
+  const row = rowOf(id);
+  if (row?.topic !== 'regions' || row.subject !== 'cluster') return null;
+  const regions = upstreamRegions(frame.regions);
+  const all = frame.stores.filter((store) => store.cluster === 'upstream');
+  const stores = all.filter(
+    (store) => store.health !== 'down' && regions.some((region) => region.stores.includes(store.id)),
+  );
+  const regionsAtFirst = cluster.splitKeys.length + 1;
+  const hasMoved = regions.some(({ confVer }) => confVer > 1) || all.some(({ evicted }) => evicted);
+  if (stores.length === 0 || (regions.length === regionsAtFirst && !hasMoved)) return null;
+  const rangeOf = (isOn: (region: RegionRow, store: StoreId) => boolean) => {
+    const counts = stores.map((store) => regions.filter((region) => isOn(region, store.id)).length);
+    return [Math.min(...counts), Math.max(...counts)] as const;
+  };
+  return say.result.placement({
+    regions: regions.length,
+    regionsAtFirst,
+    stores: stores.length,
+    zones: new Set(stores.map(({ az }) => az)).size,
+    replicas: rangeOf((region, store) => region.stores.includes(store)),
+    leaders: rangeOf((region, store) => region.leader === store),
+  });
 }
 
 /** After a design's result, a run that is ok needs no more than its verdict. */
@@ -70,7 +105,7 @@ function verdictOn(scenario: ScenarioDoc, { outcome: { result, safety }, checks 
   const check = checks.find(({ id }) => id === guard);
   const named = check === undefined ? null : tellCheck(check.id, check.title);
   if (result === 'ok') return words.held(safety.judged, named);
-  return result === 'degraded' ? words.degraded : words.withCaveat;
+  return result === 'degraded' ? words.degraded(named) : words.withCaveat;
 }
 
 /** A key holds v + 1 if it was put twice, and the read after that returned the second value. */

@@ -93,6 +93,10 @@ export function troubledViews({ scenario, frame }: Measured): ReadonlySet<string
 /** The worst age of the views that no command has slowed or failed; null without any. */
 export function worstOfOthers(side: Side): number | null {
   const troubled = troubledViews(side);
-  const ages = (side.stream?.views ?? []).flatMap(({ name, worstUs }) => (troubled.has(name) ? [] : worstUs));
+  // The summary ends with the last complete bucket, and a view may have grown older since.
+  const present = side.frame.streams.find(({ id }) => id === side.stream?.id)?.views;
+  const ages = (side.stream?.views ?? []).flatMap(({ name, worstUs }) =>
+    troubled.has(name) ? [] : Math.max(worstUs, present?.find((view) => view.name === name)?.ageUs ?? 0),
+  );
   return ages.length === 0 ? null : Math.max(...ages);
 }

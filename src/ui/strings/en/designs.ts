@@ -76,9 +76,13 @@ export const designs = {
       of: (some: number, all: number) => `${some} of ${all}`,
     },
     effects: {
-      restarted: (counts: readonly Counted[]) =>
+      restarted: (counts: readonly Counted[], isFirstOfSeveral = false) =>
         sentence(
-          counts.map(({ name, count }, i) => `${name} restarted ${i === 0 ? views(count) : many(count)}`),
+          counts.map(({ name, count }, i) =>
+            i === 0
+              ? `${isFirstOfSeveral ? 'at the first failure, ' : ''}${name} restarted ${views(count)}`
+              : `${name} restarted ${many(count)}`,
+          ),
         ),
       heldBack: (counts: readonly Counted[]) =>
         sentence(
@@ -87,7 +91,7 @@ export const designs = {
               `${name} ${hold(name)} back ${i === 0 ? views(count).replace(' ', ' other ') : many(count)}`,
           ),
         ),
-      lagStayed: (us: number) => `The lag was ${tenths(us)} at most.`,
+      lagStayed: (us: number) => `That added no lag, which was ${tenths(us)} at most.`,
       trafficChanged: (before: number, after: number) =>
         `Cross-zone traffic ${after > before ? 'rose' : 'fell'} from ${bytes(before)} to ${bytes(after)} a write.`,
       trafficStayed: (size: number) => `Cross-zone traffic stayed at about ${bytes(size)} a write.`,
@@ -97,7 +101,7 @@ export const designs = {
     results: {
       overhead: (opsPerS: readonly [number, number], p99Us: readonly [number, number], percent: number) =>
         `With CDC, ${grouped(opsPerS[0])} operations a second and a p99 of ${brief(p99Us[0])}; without, ${grouped(opsPerS[1])} and ${brief(p99Us[1])}. ` +
-        `With modelled costs, ${percent === 0 ? 'no overhead shows' : `that is ${percent} % overhead`}; the goal is under ${OVERHEAD_GOAL_PERCENT} %.`,
+        `With modelled costs, ${percent === 0 ? 'no overhead shows' : `that is ${percent}\u00a0% overhead`}; the goal is under ${OVERHEAD_GOAL_PERCENT}\u00a0%.`,
       lag: (worstUs: number, recoveredInUs: number | null, baselineUs: number) =>
         `The lag reached ${tenths(worstUs)}${recoveredInUs === null ? '' : `, and was back after ${tenths(recoveredInUs)}`}; if no capture fails, it reaches ${tenths(baselineUs)}.`,
       recovered: (own: Recovered, other: Recovered | null) =>
@@ -107,10 +111,10 @@ export const designs = {
             ? []
             : [`with ${other.name}, ${tenths(other.rpoUs)} and ${tenths(other.rtoUs)}`]),
         ]),
-      unrecovered: (otherName: string, otherUs: number) =>
-        `Nothing was recovered; ${otherName} would lose the last ${tenths(otherUs)}.`,
+      unrecovered: (losses: readonly { readonly name: string; readonly us: number }[]) =>
+        `Nothing was recovered; ${losses.map(({ name, us }, i) => `${name} ${i === 0 ? 'would lose the last ' : ''}${tenths(us)}`).join(', and ')}.`,
       traffic: (agents: number, leader: number, savedPercent: number) =>
-        `With agents, ${bytes(agents)} cross zones for each write; from the leader alone, ${bytes(leader)}${savedPercent > 0 ? `. That saves ${savedPercent} %` : ''}.`,
+        `With agents, ${bytes(agents)} cross zones for each write; from the leader alone, ${bytes(leader)}${savedPercent > 0 ? `. That saves ${savedPercent}\u00a0%` : ''}.`,
       ages: (ages: readonly { readonly name: string; readonly us: number }[], isOfOthers: boolean) =>
         `${isOfOthers ? 'The other views' : 'Views'} grew up to ${ages.map(({ name, us }, i) => `${tenths(us)}${i === 0 ? ' old' : ''} with ${name}`).join(ages.length > 2 ? ', ' : ', and ')}.`,
     },

@@ -79,7 +79,6 @@ export const pictures = {
       },
       idle: 'no span',
       drained: 'drained',
-      add: '+ capture',
       twoWriters: 'two writers',
       move: (range: string) => `Move the span ${range}`,
       to: (capture: string) => `Move it to ${capture}`,

@@ -3,6 +3,21 @@ import { sentenceCase, tenths } from '../format.ts';
 const plural = (count: number | string, word: string) =>
   `${count} ${word}${String(count) === '1' ? '' : 's'}`;
 
+type Range = readonly [least: number, most: number];
+
+const between = ([least, most]: Range, word: string) =>
+  least === most ? plural(most, word) : `${least} to ${most} ${word}s`;
+
+/** Of the running stores that have replicas. */
+interface Placement {
+  readonly regions: number;
+  readonly regionsAtFirst: number;
+  readonly stores: number;
+  readonly zones: number;
+  readonly replicas: Range;
+  readonly leaders: Range;
+}
+
 /** The sentence that ends a story, in clauses. */
 export const result = {
   result: {
@@ -13,7 +28,8 @@ export const result = {
     and: (first: string, second: string) => `${first}, and ${second}`,
     held: (checks: number, guard: string | null) =>
       `all ${checks} checks that apply held${guard === null ? '' : `, among them “${guard}”`}`,
-    degraded: 'no guarantee was broken, but the run is degraded',
+    degraded: (guard: string | null) =>
+      `no guarantee was broken${guard === null ? '' : ` (“${guard}” held)`}, but the run is degraded`,
     withCaveat: 'no check was violated, but see the warning above',
     violated: (checks: number) => `${plural(checks, 'check')} ${checks === 1 ? 'was' : 'were'} violated`,
     stamped: (key: string, ts: string) => `the only acknowledged write to ${key} was stamped ${ts}`,
@@ -33,6 +49,8 @@ export const result = {
       `the accounts add up to ${sum}${expected === null || expected === sum ? '' : ` instead of ${expected}`}`,
     lost: (lost: number, torn: number) =>
       `${lost === 0 ? 'no transaction' : plural(lost, 'transaction')} ${lost > 1 ? 'are' : 'is'} lost${torn === 0 ? '' : `, ${torn} arrived in part`}`,
+    placement: ({ regions, regionsAtFirst, stores, zones, replicas, leaders }: Placement) =>
+      `The run ends with ${plural(regions, 'Region')}${regions === regionsAtFirst ? '' : `, from ${regionsAtFirst},`} on ${plural(stores, 'store')} in ${plural(zones, 'zone')}${regions > 2 ? `; a store has ${between(replicas, 'replica')} and ${between(leaders, 'leader')}` : ''}.`,
     lagPeak: (worstUs: number, recoveredInUs: number | null) =>
       `The lag reached ${tenths(worstUs)}${recoveredInUs === null ? '' : `, and was back after ${tenths(recoveredInUs)}`}.`,
     log: (stores: number, entry: number) =>

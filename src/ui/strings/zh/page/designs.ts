@@ -60,9 +60,11 @@ export const designs: Said<typeof english> = {
       of: (some, all) => `${some} / ${all}`,
     },
     effects: {
-      restarted: (counts) => sentence(counts.map(({ name, count }) => `${name} 重启了 ${count} 个视图`)),
+      restarted: (counts, isFirstOfSeveral = false) =>
+        (isFirstOfSeveral ? '第一次故障时，' : '') +
+        sentence(counts.map(({ name, count }) => `${name} 重启了 ${count} 个视图`)),
       heldBack: (counts) => sentence(counts.map(({ name, count }) => `${name} 拖住了 ${count} 个其他视图`)),
-      lagStayed: (us) => `复制延迟最多 ${tenths(us)}。`,
+      lagStayed: (us) => `复制延迟没有因此增加，最多 ${tenths(us)}。`,
       trafficChanged: (before, after) =>
         `每次写入的跨可用区流量从 ${bytes(before)} ${after > before ? '升' : '降'}到 ${bytes(after)}。`,
       trafficStayed: (size) => `每次写入的跨可用区流量保持在约 ${bytes(size)}。`,
@@ -81,7 +83,8 @@ export const designs: Said<typeof english> = {
             ? []
             : [`用 ${other.name} 则是 ${tenths(other.rpoUs)} 和 ${tenths(other.rtoUs)}`]),
         ]),
-      unrecovered: (otherName, otherUs) => `没有进行恢复；用 ${otherName} 会丢失最后 ${tenths(otherUs)}。`,
+      unrecovered: (losses) =>
+        `没有完成恢复；${losses.map(({ name, us }) => `用 ${name} 会丢失最后 ${tenths(us)}`).join('，')}。`,
       traffic: (agents, leader, savedPercent) =>
         `经 agent 转发时每次写入有 ${bytes(agents)} 跨可用区；仅由 leader 发送时为 ${bytes(leader)}${savedPercent > 0 ? `，节省 ${savedPercent} %` : ''}。`,
       ages: (ages, isOfOthers) =>

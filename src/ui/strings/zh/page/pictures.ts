@@ -79,7 +79,6 @@ export const pictures: Said<typeof english> = {
       },
       idle: '没有 span',
       drained: '已排空',
-      add: '+ capture',
       twoWriters: '两个写入者',
       move: (range) => `移动 span（${range}）`,
       to: (capture) => `移到 ${capture}`,

@@ -10,7 +10,9 @@ export const result: Said<typeof english> = {
     alone: (clause) => `${clause}。`,
     and: (first, second) => `${first}，${second}`,
     held: (checks, guard) => `适用的 ${checks} 项检查全部成立${guard === null ? '' : `，包括“${guard}”`}`,
-    degraded: '没有保证被打破，但运行已降级',
+    degraded: (guard) => `没有保证被打破${guard === null ? '' : `（“${guard}”成立）`}，但运行已降级`,
+    placement: ({ regions, regionsAtFirst, stores, zones, replicas, leaders }) =>
+      `结束时有 ${regions} 个 Region${regions === regionsAtFirst ? '' : `（起初 ${regionsAtFirst} 个）`}，分布在 ${zones} 个可用区的 ${stores} 个 store 上；每个 store 有 ${[...new Set(replicas)].join(' 到 ')} 个副本、${[...new Set(leaders)].join(' 到 ')} 个 leader。`,
     withCaveat: '没有检查被违反，但请看上方的警告',
     violated: (checks) => `${checks} 项检查被违反`,
     stamped: (key, ts) => `对 ${key} 唯一得到确认的写入，时间戳是 ${ts}`,

@@ -12,10 +12,10 @@ export const CAPTURE = {
       second: '第二个 capture 在 etcd 注册。在 owner 下次均衡之前，它还没有表。',
       moves: '三张表开始迁移。每张表先在新 capture 上准备好，旧的才停止，所以 checkpoint 几乎不用等。',
       third: '第三个 capture 加入，将从另外两个各得到一张表。',
-      dead: 'capture-b 死了。在它的租约到期之前，它的表一直拖住 checkpoint。',
+      dead: 'Capture B 死了。在它的租约到期之前，它的表一直拖住 checkpoint。',
       gone: '租约已到期。owner 把这两张表交给其余的 capture，它们从 checkpoint 开始。',
       owner: 'owner 死了。现在没有谁保存 checkpoint，也没有谁迁移表。',
-      elected: 'capture-c 当选。它保留已有的表，并接下其余的。',
+      elected: 'Capture C 当选。它保留已有的表，并接下其余的。',
     },
   },
   'owner-switch': {

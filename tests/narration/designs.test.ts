@@ -1,0 +1,163 @@
+import { readFileSync, writeFileSync } from 'node:fs';
+import { env } from 'node:process';
+import { fileURLToPath } from 'node:url';
+import { describe, expect, test } from 'vitest';
+import { must } from '../../src/base/assert.ts';
+import { click } from '../../src/engine/free-play.ts';
+import { engineAt, storyOf } from '../../src/engine/testing.ts';
+import type { Engine } from '../../src/engine/api.ts';
+import { US_PER_S } from '../../src/model/time.ts';
+import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
+import { DESIGN_IDS, DESIGNS } from '../../src/scenario/library/designs.ts';
+import type { DesignId } from '../../src/scenario/library/designs.ts';
+import { designResult } from '../../src/ui/narration/design-result.ts';
+import { rpoUsOf } from '../../src/ui/narration/design-table.ts';
+import { verbsFor } from '../../src/ui/narration/design-verbs/table.ts';
+import { toldOf } from '../../src/ui/narration/testing.ts';
+import { chosenRegion, verbsOf } from '../../src/ui/narration/verbs.ts';
+import type { Verb, VerbId } from '../../src/ui/narration/verbs.ts';
+import { baselineOf, designOf } from '../../src/ui/subjects/design.ts';
+import { sidesOf, worstOfOthers } from '../../src/ui/subjects/sides.ts';
+import type { Compared, Side } from '../../src/ui/subjects/sides.ts';
+import { measured } from './measured.ts';
+
+/** `UPDATE_GOLDEN=1 npx vitest run tests/narration/designs.test.ts` records the figures of the gallery's cards anew. */
+const FILE = fileURLToPath(new URL('../../src/ui/course/gallery/design-figures.json', import.meta.url));
+
+const openerOf = (design: DesignId) => storyOf(DESIGNS[design].stories[0]);
+
+const ends = new Map<DesignId, Compared>();
+
+function atEnd(design: DesignId): Compared {
+  const known = ends.get(design);
+  if (known !== undefined) return known;
+  const story = openerOf(design);
+  const own = measured(story);
+  const other = baselineOf(design, story);
+  const compared = { design, own, baseline: other && measured(other, own.frame.at) };
+  ends.set(design, compared);
+  return compared;
+}
+
+const FIGURES: Readonly<Record<DesignId, (side: Side) => number | null | undefined>> = {
+  'rawkv-cdc': ({ summary }) => summary.writeP50Us,
+  ticdc: ({ summary }) => summary.lag?.worstUs,
+  undo: rpoUsOf,
+  'partial-checkpoints': worstOfOthers,
+  'follower-replication': ({ summary }) => summary.crossZoneBytes,
+};
+
+function figuresOf(design: DesignId) {
+  const sides = sidesOf(atEnd(design));
+  const figure = (isBaseline: boolean) => {
+    const side = sides.find((each) => (each.isBaseline || each.id === 'global') === isBaseline);
+    return Math.round(must(FIGURES[design](must(side, 'a side')) ?? undefined, 'a figure'));
+  };
+  return { own: figure(false), baseline: figure(true) };
+}
+
+test('the cards of the gallery show what the runs measure', () => {
+  const figures = Object.fromEntries(DESIGN_IDS.map((design) => [design, figuresOf(design)]));
+  if (env['UPDATE_GOLDEN'] === '1') writeFileSync(FILE, `${JSON.stringify(figures, null, 2)}\n`);
+  expect(JSON.parse(readFileSync(FILE, 'utf8')), 'record the figures anew').toEqual(figures);
+});
+
+test.each<[DesignId, RegExp]>([
+  ['rawkv-cdc', /^With CDC, .* without, .*modelled costs.* the goal is under 10\s%\.$/],
+  ['ticdc', /^The lag reached [34]\.\d s, and was back after .* if no capture fails, it reaches 0\.\d s\.$/],
+  ['undo', /^Undo lost the last 1\.\d s \(RPO\).* with a redo log, 0\.\d s and /],
+  ['partial-checkpoints', /9\.\d s old with a global checkpoint, and 2\.\d s with partial checkpoints\.$/],
+  [
+    'follower-replication',
+    /^With agents, 2\.\d kB .* from the leader alone, [45]\.\d kB\. That saves 4\d\s%\.$/,
+  ],
+])('%s ends with its result beside the baseline', (design, words) => {
+  expect(designOf(openerOf(design))).toBe(design);
+  expect(designResult(atEnd(design))).toMatch(words);
+});
+
+test('the ending of two databases counts the first failure, when they were still isolated', () => {
+  const own = measured(storyOf('ckpt-two-databases'));
+  const other = must(baselineOf('partial-checkpoints', own.scenario) ?? undefined, 'a baseline');
+  expect(designResult({ design: 'partial-checkpoints', own, baseline: measured(other) })).toBe(
+    'At the first failure, checkpoints by database restarted two views; a global checkpoint restarted four.',
+  );
+});
+
+test('the ending of follower replication agrees with the bytes that the network counted', () => {
+  const { own, baseline } = atEnd('follower-replication');
+  const sent = (scenario: ScenarioDoc) => engineAt(scenario, own.frame.at).report().traffic.crossAzBytes;
+  const figures = figuresOf('follower-replication');
+  const share = sent(own.scenario) / sent(must(baseline ?? undefined, 'a baseline').scenario);
+  expect(figures.own / figures.baseline).toBeCloseTo(share, 1);
+});
+
+function verbsAt(engine: Engine): readonly Verb[] {
+  const [scenario, frame] = [engine.doc, engine.frame()];
+  const region = chosenRegion(frame, null, null);
+  const usual = verbsOf(frame, region, null, undefined);
+  return verbsFor(designOf(scenario), { scenario, frame, selection: null, region, usual });
+}
+
+/** False if the verb is not possible now. */
+function press(engine: Engine, id: VerbId): boolean {
+  const verb = must(
+    verbsAt(engine).find((each) => each.id === id),
+    `the verb ${id}`,
+  );
+  if (verb.action === null) return false;
+  for (const action of [verb.action, ...(verb.also ?? [])])
+    expect(click(engine, action, { keeps: 'repairs', continues: 'always' })).toEqual({
+      ok: true,
+      value: null,
+    });
+  return true;
+}
+
+const VERBS: Readonly<Record<DesignId, readonly VerbId[]>> = {
+  'rawkv-cdc': ['split', 'merge', 'move', 'kill'],
+  ticdc: ['add-capture', 'move-span', 'kill', 'kill-owner'],
+  undo: ['disaster', 'roll-back', 'roll-forward', 'flashback'],
+  'partial-checkpoints': ['slow-view', 'fail-view', 'kill-node', 'query'],
+  'follower-replication': ['move', 'kill-agent', 'cut-agent', 'split'],
+};
+
+describe.each(DESIGN_IDS)('%s', (design) => {
+  test('has its verbs in a scenario of that kind, too', () => {
+    const mine = { ...openerOf(design), id: 'mine', beats: [] };
+    expect(verbsAt(engineAt(mine, US_PER_S)).map(({ id }) => id)).toEqual(VERBS[design]);
+  });
+
+  test('refuses no verb that it offers, pressed twice and in the wrong order', () => {
+    const engine = engineAt(openerOf(design), 2.5 * US_PER_S);
+    let pressed = 0;
+    for (const id of VERBS[design].toReversed().flatMap((each) => [each, each])) {
+      pressed += Number(press(engine, id));
+      engine.advance(engine.at + 0.3 * US_PER_S);
+    }
+    expect(pressed).toBeGreaterThan(0);
+    expect(engine.frame().outcome.safety.violated).toEqual([]);
+  });
+});
+
+test.each<[DesignId, VerbId, RegExp]>([
+  [
+    'partial-checkpoints',
+    'fail-view',
+    /global checkpoint restarted four views; partial checkpoints restarted one/,
+  ],
+  [
+    'partial-checkpoints',
+    'slow-view',
+    /global checkpoint holds back three other views; partial checkpoints hold back none/,
+  ],
+  ['follower-replication', 'kill-agent', /^You killed store \d\. Cross-zone traffic/],
+  ['follower-replication', 'cut-agent', /Cross-zone traffic/],
+  ['ticdc', 'add-capture', /That added no lag, which was [01]\.\d s at most/],
+])('in %s, the answer to %s leads with the quantity of the chart', (design, id, words) => {
+  const story = openerOf(design);
+  const engine = engineAt(story, 2.5 * US_PER_S);
+  expect(press(engine, id)).toBe(true);
+  engine.advance(engine.at + 9 * US_PER_S);
+  expect(toldOf(engine, story).plain).toMatch(words);
+});
