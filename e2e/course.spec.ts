@@ -88,7 +88,7 @@ for (const [chapter, telling] of [
   [4, /^HLC$/],
   [7, /^sent twice$/],
   [7, /Magenta: applied twice/],
-  [10, /^published together$/],
+  [10, /^all views commit together$/],
 ] as const)
   test(`chapter ${chapter} hides “${telling.source}” until the guess`, async ({ page }) => {
     await enter(page, chapter, 'Predict');

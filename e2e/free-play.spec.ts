@@ -27,7 +27,9 @@ for (const [story, verb] of partOf(
   }) => {
     await openAt(page, story, '60s');
     expect((await frameOf(page)).run).toBe('ended');
-    await page.locator(`[data-verb=${verb}]`).click();
+    // A design's own verbs have moved the usual ones into the menu.
+    if (story === 'dr-undo') await page.getByRole('button', { name: 'More' }).click();
+    await page.locator(`[data-verb=${verb}], [data-more-verb=${verb}]`).click();
     await expect(page.getByRole('button', { name: 'Undo', exact: true })).toBeVisible();
     if (story === 'dr-undo') await expect(page.getByText(/went back to 4\.9 s/)).toBeVisible();
     await skip(page, 6);

@@ -176,7 +176,7 @@ test('show() brings the parts of the stage out from behind a picture or a board,
   for (const [id, part] of [
     ['map', replicas(page).first()],
     ['latency', page.getByRole('button', { name: 'Write latency' })],
-    ['tide', page.locator('.stage')],
+    ['tide', page.locator('.stage-water')],
   ] as const) {
     await show(page, { view: id });
     await expect(part).toBeVisible();

@@ -141,7 +141,7 @@ test('the keyboard reaches the stage in one stop, and moves within it by arrows'
 });
 
 test('a verb that cannot work stays in place and says why', async ({ page }) => {
-  await open(page, '#/ckpt-slow-view?t=2s&look=story');
+  await open(page, '#/rawkv-case-1?t=1s&look=story');
   await expect(button(page, /^Move leader only one replica/)).toBeDisabled();
   await open(page, '#/hot-region?t=2s&look=story');
   await button(page, /^Kill capture none here/).click({ force: true });
@@ -156,7 +156,7 @@ test('the clocks can be switched to HLC, and a new leader then advances its own'
   await expect(caption(page)).toContainText('Your turn');
   expect((await frameOf(page)).at).toBe(10_000_000);
   await clickAndSeek(page, /^Move leader/, '12s');
-  await expect(button(page, /^it advances its clock \+/)).toBeVisible();
+  await expect(button(page, /^it advances its clock/)).toBeVisible();
 });
 
 test('dragging the timeline seeks, and a step seeks to its moment', async ({ page }) => {

@@ -20,10 +20,8 @@ freshTest(
     expect(ofStreaming()).not.toEqual([]);
     await pause(page);
     await seek(page, '10.5s');
-    await expect(card('global', 'rich')).toHaveAccessibleName(
-      /[5-9]\.\d s old .*waits for alike on global-compute-2/,
-    );
-    await expect(card('partial', 'rich')).toHaveAccessibleName(/ [01]\.\d s old$/);
+    await expect(card('global', 'rich')).toHaveAccessibleName(/[5-9]\.\d s old .*waits for alike$/);
+    await expect(card('partial', 'rich')).toHaveAccessibleName(/ [01]\.\d s old up to date$/);
     const shows = page.locator('.story-board-head').getByRole('group').first().getByRole('button');
     await shows.last().click();
     await page.getByRole('button', { name: 'Write latency' }).click();
@@ -33,10 +31,11 @@ freshTest(
 
     await card('global', 'alike').click();
     expect((await axeOn(page).include('.streams').analyze()).violations).toEqual([]);
-    await page.getByRole('button', { name: 'speed it up' }).click();
+    await page.getByRole('button', { name: /^Restore speed/ }).click();
     await seek(page, '12.5s');
-    await expect(card('global', 'rich')).toHaveAccessibleName(/ [01]\.\d s old$/);
+    await expect(card('global', 'rich')).toHaveAccessibleName(/ [01]\.\d s old up to date$/);
 
+    await page.locator('[data-verb=query]').click();
     const line = page.getByRole('textbox', { name: 'SQL statement' });
     await line.fill('SELECT sum(money) levels');
     await line.press('Enter');

@@ -300,6 +300,7 @@ describe('compare', () => {
     const argv = ['compare', 'first-light', '--seed', '5', '--until', '2s', '--a', ''];
     const { code, out, scenarios } = await cli([
       ...argv,
+      '--all',
       '--b',
       "--off R-SORT --do 'at=1s kill process=store-1'",
     ]);
@@ -315,7 +316,7 @@ describe('compare', () => {
       [5, 2_000_000, [], 7],
       [5, 2_000_000, ['R-SORT'], 8],
     ]);
-    expect(out).toMatch(/^first-light, seed 5, timers: production\na: as it is\nb: --off R-SORT/);
+    expect(out).toMatch(/^first-light, seed 5, timers: production\na: as it is\nb: --off R-SORT/m);
     expect(out).toMatch(/^latency\.write\.p50Ms +1\.500 +1\.500 +1\.000$/m);
     expect(out).toMatch(/^downstream\.missing +0 +0 +—$/m);
     const json = await cli([...argv, '--b', '', '--json']);

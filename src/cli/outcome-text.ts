@@ -174,7 +174,8 @@ function troublesOf({ service, reads, delivery, damage, lost, atMs }: Outcome): 
     ? `${counted(waiting, 'write')} still ${waiting === 1 ? 'waits' : 'wait'}`
     : `there has been no service for ${span(longestMs)}`;
   const views = delivery.filter((each) => each.kind === 'view' && isStuck(each));
-  const harm = damage.some(isOfDisaster) ? 'lost in the disaster' : lost > 0 ? 'lost' : 'damaged';
+  const loss = lost > 0 ? 'lost' : 'damaged';
+  const harm = damage.some(isOfDisaster) ? 'lost in the disaster' : loss;
   const troubles = [
     stalled && stall,
     failed > 0 && `${counted(failed, 'write')} failed`,

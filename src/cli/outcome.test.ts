@@ -8,6 +8,7 @@ const BARE = ['first-light', '--set', 'commands=[]', '--until', '15s'];
 const CUT = 'at=5s fault id=f fault=cut-link from=client-1 to=store-2';
 const real = (...argv: string[]) => cli(argv, { real: true });
 const lastLines = (text: string, count = 1) => text.trimEnd().split('\n').slice(-count).join('\n');
+const firstLine = (text: string) => text.split('\n')[0];
 
 describe('run', () => {
   test('ends with safety, service, delivery and the result', async () => {
@@ -57,7 +58,7 @@ describe('compare', () => {
   test('calls an outage worse', async () => {
     const words = ['compare', ...BARE, '--a', '', '--b', `--do '${CUT}'`];
     const { code, out } = await real(...words, '--strict');
-    expect([code, lastLines(out)]).toEqual([
+    expect([code, firstLine(out)]).toEqual([
       1,
       'b is worse in 3 of 3 pairs of runs: 9.9 s without service, not 0 s',
     ]);
@@ -70,15 +71,40 @@ describe('compare', () => {
 
   test('does not call a change harmless that had no time to show', async () => {
     const late = ['--until', '3s', '--a', '', '--b', "--do 'at=3s kill process=store-1'"];
-    expect(lastLines((await real('compare', 'first-light', ...late)).out)).toMatch(/^too soon to tell/);
+    expect(firstLine((await real('compare', 'first-light', ...late)).out)).toMatch(/^too soon to tell/);
   });
 
   test('does not call chance a difference, nor two outages well', async () => {
     const reroll = ['--a', '', '--b', "--do 'at=8s reroll salt=1'"];
-    expect(lastLines((await real('compare', ...BARE, ...reroll)).out)).toBe('no difference beyond chance');
-    expect(lastLines((await real('compare', ...BARE, '--do', CUT, ...reroll)).out)).toBe(
-      'no difference beyond chance: both are degraded',
+    expect(firstLine((await real('compare', ...BARE, ...reroll)).out)).toMatch(
+      /^no difference beyond chance in service, .* cross-zone traffic$/,
     );
+    expect(firstLine((await real('compare', ...BARE, '--do', CUT, ...reroll)).out)).toMatch(
+      /^no difference beyond chance in .*: both are degraded$/,
+    );
+  });
+
+  test.each([
+    [
+      ['fr-vs-leader', '--until', '4s', '--a', '--set config.replication.mode=leader', '--b', ''],
+      /^b is better .* bytes between zones for each write/,
+    ],
+    [
+      [
+        'ckpt-whole-way',
+        '--until',
+        '7s',
+        '--do',
+        'at=3.5s failActor view=rich',
+        '--a',
+        '--set cluster.streaming.scope=global',
+        '--b',
+        '--set cluster.streaming.scope=view',
+      ],
+      /^b is better .*: 1 view of mv restarted, not 4$/,
+    ],
+  ])('names the effect of a design: %j', async (words, verdict) => {
+    expect(firstLine((await real('compare', ...words)).out)).toMatch(verdict);
   });
 });
 

@@ -1,12 +1,8 @@
 import type { Frame } from '../../model/frame.ts';
-import { rect } from '../base/geometry.ts';
-import { storeZones } from '../base/lookup.ts';
-import { zoneInSentence } from '../base/zone-name.ts';
 import { actAlone } from '../state/act-alone.ts';
 import { usePage } from '../state/context.ts';
 import { say } from '../strings/index.ts';
 import type { SpansPicture as Picture } from '../subjects/spans.ts';
-import { Mend } from '../stage/zone-rows.tsx';
 import { CaptureHandles } from './capture-handles.tsx';
 import { DragHandle } from './drag-handle.tsx';
 import { layoutSpans } from '../subjects/layout-spans.ts';
@@ -18,9 +14,6 @@ export function SpansStage({ picture, frame }: { picture: Picture; frame: Frame 
   const { controller } = usePage();
   const { changefeed, captures, columns } = picture;
   const words = say.story.stage;
-  const running = (zone: string) =>
-    frame.captures.filter((row) => row.az === zone && row.health !== 'down').length;
-  const [emptiest] = storeZones(frame).toSorted((a, b) => running(a.id) - running(b.id));
   return (
     <Sized>
       {(sheet) => {
@@ -33,15 +26,6 @@ export function SpansStage({ picture, frame }: { picture: Picture; frame: Frame 
               boxOf={(row) => ({ ...lane(row), x: -4, w: lane(row).x })}
               mendOf={(row) => ({ ...lane(row), x: lane(row).x + 6 })}
             />
-            {frame.tables !== null && emptiest !== undefined && (
-              <Mend
-                frame={frame}
-                words={sheet.w > 40 * sheet.em ? say.pictures.spans.add : '+'}
-                name={say.offers.addCapture(zoneInSentence(frame, emptiest.id))}
-                action={{ do: 'addCapture', az: emptiest.id }}
-                box={rect(0, -0.2 * sheet.em, lane(0).x, Math.max(24, 1.5 * sheet.em))}
-              />
-            )}
             {columns.map(({ span, startWords, endWords, table, holdings }, column) => {
               const from = holdings.indexOf('writes');
               const key = startWords === '−∞' ? '' : startWords;

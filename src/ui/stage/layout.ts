@@ -138,6 +138,9 @@ export function layoutStage<S extends Placed>(
     const withoutPd = layoutParts(cluster, size, isPhone, unit, { ...parts, hasPd: false });
     if (withoutPd.height <= size.h) return withoutPd;
   }
+  // On a phone, what a disaster would lose matters more than the rows of the captures.
+  if (isPhone && parts.chart === 'rpo' && parts.hidesSink !== true && layout.height > size.h)
+    return layoutStage(cluster, size, isPhone, unit, { ...parts, hidesSink: true });
   for (const fewer of parts.shrinks === true ? fewerParts(parts, isPhone) : [])
     if (layout.height > size.h) layout = layoutParts(cluster, size, isPhone, unit, fewer);
   return layout;

@@ -17,8 +17,8 @@ export function shownDesign({ screen, scenario, opening }: UiState): DesignId | 
 }
 
 /** Null while the baseline is catching up. */
-export function comparedNow({ comparison, shownAt, rate }: UiState): Compared | null {
-  const behindUs = Math.abs(shownAt - (comparison?.own.frame.at ?? -Infinity));
+export function comparedNow({ comparison, shown, rate }: UiState): Compared | null {
+  const behindUs = Math.abs((shown?.at ?? 0) - (comparison?.own.frame.at ?? -Infinity));
   return behindUs < IN_STEP_US * Math.max(1, rate) ? comparison : null;
 }
 
@@ -111,7 +111,8 @@ export class BaselineTracker {
     baseline: ScenarioDoc,
     { scenario, commands }: Wanted,
   ): Promise<SpareEngine | null> {
-    const spare = (this.spare ??= { engine: this.page.startSpareEngine(), of: null, commands });
+    this.spare ??= { engine: this.page.startSpareEngine(), of: null, commands };
+    const { spare } = this;
     const { engine } = spare;
     const isKept =
       spare.of === scenario && (spare.commands === commands || (await engine.rewrite(baseline.commands)).ok);

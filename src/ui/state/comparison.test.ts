@@ -43,6 +43,14 @@ class FakeEngine implements SpareEngine {
     return { records: [], matched: 0, oldestKept: 0 };
   }
 
+  rewrite(): never {
+    throw new Error('a comparison rewrites no run');
+  }
+
+  summary(): never {
+    throw new Error('a comparison reads reports');
+  }
+
   async series(): Promise<SeriesWindow> {
     return NO_SERIES;
   }

@@ -50,14 +50,11 @@ export function stagePartsOf(
   const drawsCaptures = hasSubject && ['spans', 'sink', 'gate'].includes(subjectFor(scenario).is);
   const hasChangefeed =
     scenario.cluster.changefeeds.length > 0 || commands.some((command) => command.do === 'createChangefeed');
-  const needsPd = speaksOfPd(scenario) || (frame !== null && isPdTroubled(frame));
   return {
     // Over the whole run, so that the stage does not change its shape when a changefeed is created.
     hasChangefeed: hasChangefeed || only === 'tide',
     captures: drawsCaptures ? 0 : (frame?.captures ?? scenario.cluster.captures).length,
-    // An embed has little room.
-    hasPd: state.embed === null || needsPd,
-    isPdOptional: !needsPd,
+    ...pdPartsOf(scenario, frame, state),
     hasSubject,
     hasSwitch,
     chart: design === null ? 'latency' : CHARTS[design],
@@ -68,6 +65,12 @@ export function stagePartsOf(
     only,
     shrinks: state.embed !== null,
   };
+}
+
+function pdPartsOf(scenario: ScenarioDoc, frame: Frame | null, { embed }: UiState) {
+  const isNeeded = speaksOfPd(scenario) || (frame !== null && isPdTroubled(frame));
+  // An embed has little room.
+  return { hasPd: embed === null || isNeeded, isPdOptional: !isNeeded };
 }
 
 /** A member is stopped, or a Line needs it as its end. */

@@ -27,6 +27,7 @@ import type { Narrative } from '../narration/narrate.ts';
 import type { Verb } from '../narration/verbs.ts';
 import { say, tellStory } from '../strings/index.ts';
 import { subjectFor } from '../subjects/for-story.ts';
+import type { Subject } from '../subjects/subject.ts';
 import { ActionsMenu } from '../actions/actions-menu.tsx';
 import { late } from '../widgets/late.ts';
 import { Layer, useSize } from '../widgets/layer.tsx';
@@ -176,6 +177,26 @@ export function ViewSwitch({
   );
 }
 
+/** The picture of the story's subject, or the board of views. */
+function OwnPicture({ layout, state, frame, previewed, subject }: RowProps & { subject: Subject }) {
+  if (layout.board !== null)
+    return (
+      <div className="stage-board" style={place(layout.board)}>
+        <Suspense fallback={<div className="outline-shape flex-1" />}>
+          <StreamsBoard lit={previewed?.about} />
+        </Suspense>
+      </div>
+    );
+  if (layout.subject === null) return null;
+  return (
+    <div className="stage-subject" style={place(layout.subject)} data-playing={state.playing || undefined}>
+      <Suspense fallback={null}>
+        <StageSubject subject={subject} frame={frame} records={state.subject} />
+      </Suspense>
+    </div>
+  );
+}
+
 function Cluster({
   layout,
   width,
@@ -238,24 +259,7 @@ function Cluster({
       {layout.hasPresent && layout.tide !== null && (
         <div className="stage-water" data-view="tide" style={place(layout.tide)} />
       )}
-      {layout.subject !== null && (
-        <div
-          className="stage-subject"
-          style={place(layout.subject)}
-          data-playing={state.playing || undefined}
-        >
-          <Suspense fallback={null}>
-            <StageSubject subject={subject} frame={frame} records={state.subject} />
-          </Suspense>
-        </div>
-      )}
-      {layout.board !== null && (
-        <div className="stage-board" style={place(layout.board)}>
-          <Suspense fallback={<div className="outline-shape flex-1" />}>
-            <StreamsBoard lit={props.previewed?.about} />
-          </Suspense>
-        </div>
-      )}
+      <OwnPicture {...rows} subject={subject} />
       <Layer
         size={{ w: width, h: layout.height }}
         paint={paint}

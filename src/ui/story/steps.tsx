@@ -110,9 +110,9 @@ export const BackAndNext = memo(function BackAndNext() {
 
 function timeOf(step: Step, steps: readonly Step[], from: number): string {
   const us = (step.at ?? from) - from;
-  if (us === 0) return '';
+  if (us === 0 || steps[steps.indexOf(step) - 1]?.at === step.at) return '';
   const isClose = steps.some(
-    (other) => other !== step && Math.abs((other.at ?? Infinity) - from - us) < CLOSE_US,
+    (other) => other.at !== step.at && Math.abs((other.at ?? Infinity) - from - us) < CLOSE_US,
   );
   return `+${isClose && us >= 100_000 ? `${count(us / 1_000)} ms` : brief(us)}`;
 }

@@ -231,9 +231,14 @@ const Caption = memo(function Caption({ words, isWaiting }: { words: string; isW
   return (
     <p className="story-caption chart-voice" data-caption="" data-length={lengthOf(words)} aria-live="polite">
       <span>
-        <Suspense fallback={withoutTerms}>
-          {hasOpened && !isWaiting ? <Termed pieces={pieces} /> : withoutTerms}
-        </Suspense>
+        {/* A boundary that stayed mounted would keep the former words, hidden, in the sentence's text. */}
+        {hasOpened && !isWaiting ? (
+          <Suspense fallback={withoutTerms}>
+            <Termed pieces={pieces} />
+          </Suspense>
+        ) : (
+          withoutTerms
+        )}
       </span>
     </p>
   );

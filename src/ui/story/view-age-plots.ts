@@ -51,8 +51,7 @@ export function viewAgePlots(picture: Picture, axis: TimeAxis, ease: Ease): Plot
     const { id, params } = cluster.stream;
     const name = differInScope ? sentenceCase(say.designs.sides[params.scope].short) : id;
     // On a phone the chart's title stands in the first panel.
-    const x = box.x + (layout.isStacked && i === 0 ? 92 : 8);
-    const title = text(name, x, box.y + 12, {
+    const title = text(name, box.x + 8, box.y + (layout.isStacked && i === 0 ? 28 : 12), {
       colour: colourOf(picture, cluster),
       size: 12.5,
       weight: 600,

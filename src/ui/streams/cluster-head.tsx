@@ -37,7 +37,8 @@ export function ClusterHead({
     <header className="streams-head">
       <h2>
         {say.streams.scopes[params.scope]}
-        {barrierRpc === 'unary' && say.streams.unary} <span>{say.streams.commits[params.scope]}</span>{' '}
+        {barrierRpc === 'unary' && say.streams.unary}{' '}
+        <span className="streams-commits">{say.streams.commits[params.scope]}</span>{' '}
         <span className="num">{id}</span>
       </h2>
       {choice(say.streams.scope, params.scope, SCOPES, alter('scope'))}

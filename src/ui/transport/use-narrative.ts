@@ -25,6 +25,7 @@ export function useShown(): UiState {
     state.experiment === null,
     state.playing ? null : state.experiment,
     state.playing ? null : state.journal,
+    state.playing ? null : state.comparison,
     state.subject,
     // While the run plays, its records can wait for the next moment.
     state.playing ? state.openLog?.region : state.openLog,

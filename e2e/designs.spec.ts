@@ -1,0 +1,64 @@
+import { openDemo } from '../src/playwright/index.ts';
+import { expect, open, openAt, freshTest as test } from './helpers.ts';
+
+for (const [design, chart, result] of [
+  ['rawkv-cdc', 'latency', /the goal is under 10\s%/],
+  ['ticdc', 'lag', /The lag reached .* if no capture fails/],
+  ['undo', 'rpo', /Undo lost the last .* with a redo log/],
+  ['partial-checkpoints', 'view-age', /with a global checkpoint, and .* with partial checkpoints/],
+  ['follower-replication', 'cross-zone-traffic', /With agents, .* from the leader alone/],
+] as const)
+  test(`two clicks open ${design}, which ends beside its baseline`, async ({ page }) => {
+    await open(page, '#/a-store-dies?t=1s');
+    await page.getByRole('button', { name: 'Stories', exact: true }).click();
+    await page.locator(`li[data-design=${design}] .design-opener`).click();
+    await expect(page.locator(`[data-chart=${chart}]`)).toBeVisible();
+    await expect(page).not.toHaveURL(/a-store-dies/);
+    await page.evaluate(async () => {
+      await window.raftide.idle();
+      await window.raftide.seek('60s');
+      await window.raftide.idle();
+    });
+    await expect(page.locator('.story-ending')).toContainText(result);
+    await expect(page.locator(`table[data-design=${design}] tbody tr`)).toHaveCount(3);
+  });
+
+test('the driver presses the verbs of a design, and the usual ones under More', async ({ page }) => {
+  const demo = await openDemo('ckpt-global-vs-partial', { page, url: './', pace: 0, rate: 8, at: '2.5s' });
+  expect(await demo.verb('fail-view', 'view:partial/rich')).toMatch(
+    /^You failed rich\. .* restarted four views/,
+  );
+  await expect(demo.verb('roll-back')).rejects.toThrow(/^verb roll-back: .*slow-view/);
+
+  await demo.open('dr-undo');
+  await demo.show({ rate: 8 });
+  await demo.seek('3s');
+  expect(await demo.split()).toMatch(/^You split Region/);
+  await demo.verb('disaster', undefined, { wait: false });
+  await demo.play('500ms');
+  expect(await demo.verb('roll-back')).toMatch(/\d\.\d s/);
+  expect((await demo.raftide.frame())?.recovery?.way).toBe('undo');
+});
+
+test('after a recovery, another method starts where that one did', async ({ page }) => {
+  await openAt(page, 'dr-undo', '60s');
+  await page.locator('[data-verb=flashback]').click();
+  await expect(page.getByText(/went back to/)).toBeVisible();
+  const recoveries = async () =>
+    (await page.evaluate(() => window.raftide.commands())).filter(({ action }) =>
+      action.startsWith('recover'),
+    );
+  await expect.poll(recoveries).toMatchObject([{ action: 'recover way=flashback' }]);
+});
+
+test('on a slow machine, every picture has both halves of a comparison', async ({ page }) => {
+  const demo = await openDemo('fr-vs-leader', { page, url: './', pace: 0 });
+  const session = await page.context().newCDPSession(page);
+  await session.send('Emulation.setCPUThrottlingRate', { rate: 4 });
+  for (const at of ['3s', '1s']) {
+    await demo.seek(at);
+    // No retry: the step itself must have waited.
+    expect(await page.locator('main').innerText()).not.toContain('being computed');
+    expect(await page.locator('table[data-design]').count()).toBe(1);
+  }
+});
