@@ -207,6 +207,18 @@ describe('installed from a tarball', { timeout: BUILD_MS }, () => {
     expect(said).toMatch(/^seed \d, at [\d.]+ s: \S+/m);
   });
 
+  test.skipIf(lacksFfmpeg)('one script records the five designs, and each verb gets its sentence', () => {
+    expect(node('talk/designs.js', '--rehearse').split('\n')).toEqual([
+      expect.stringMatching(/^You moved the leader .*\. \S/),
+      expect.stringMatching(/^You killed capture A\. .* s behind\.$/),
+      expect.stringMatching(/^The upstream cluster is lost for good\./),
+      expect.stringMatching(/^Recovered by undo after /),
+      expect.stringMatching(/^You failed \w+\. .* restarted four views; .* restarted one\./),
+      expect.stringMatching(/^You cut the link .*\. Cross-zone traffic /),
+      '',
+    ]);
+  });
+
   test.skipIf(lacksFfmpeg)('the talk tells what each verb cost, and leaves a video that moves', () => {
     expect(node('talk/talk.js', '--rehearse').split('\n')).toEqual([
       expect.stringMatching(/^You split Region 2 in two\. \S/),

@@ -1,6 +1,6 @@
 import { execFileSync } from 'node:child_process';
 import { readFileSync, statSync } from 'node:fs';
-import type { Page } from '@playwright/test';
+import type { Locator, Page } from '@playwright/test';
 import type { DemoOptions } from '../../src/playwright/index.ts';
 import { openDemo } from '../../src/playwright/index.ts';
 import { expect, open, painted, freshTest as test } from '../helpers.ts';
@@ -14,9 +14,9 @@ function start(page: Page, run: string | object, options: DemoOptions) {
 }
 
 /** With a palette, a picture takes a third of the room in the package. */
-async function keep(page: Page, name: string): Promise<void> {
+async function keep(page: Page, name: string, part: Page | Locator = page): Promise<void> {
   await painted(page);
-  const input = await page.screenshot({ animations: 'disabled' });
+  const input = await part.screenshot({ animations: 'disabled' });
   const filter =
     'split[a][b];[a]palettegen=max_colors=128:reserve_transparent=0[p];[b][p]paletteuse=dither=none';
   execFileSync(
@@ -112,6 +112,13 @@ test.describe('other screens', () => {
     await page.keyboard.press('b');
     await expect(page.getByText('Guarantee broken').first()).toBeVisible(SLOWLY);
     await keep(page, 'break');
+  });
+
+  test('the five designs', async ({ page }) => {
+    await open(page, '#/first-light?t=3s');
+    await page.getByRole('button', { name: 'Stories', exact: true }).click();
+    await page.waitForLoadState('networkidle');
+    await keep(page, 'designs', page.locator('.design-cards'));
   });
 
   test('the builder', async ({ page }) => {
