@@ -48,8 +48,9 @@ export function differencesOf(a: Figures, b: Figures, waitsUs: number): Effect[]
   if (differsInSlowWrites) note('latency', null, a.meanUs, b.meanUs, LATENCY_MIN_US, LATENCY_SHARE);
   else if (a.latencyUs !== null && b.latencyUs !== null)
     note('latency', null, a.latencyUs, b.latencyUs, LATENCY_MIN_US, LATENCY_SHARE);
-  // Heartbeats go on while writes wait, so an outage would read as dearer writes.
-  return [...found, ...(differsInService ? [] : trafficDifferences(a, b)), ...readers.costs];
+  // Heartbeats go on while writes wait, so an outage would read as dearer writes. What readers send, or no longer get, is told of them.
+  const isOfReaders = readers.lacks.length > 0 || readers.costs.some(({ figure }) => figure === 'readBytes');
+  return [...found, ...(differsInService || isOfReaders ? [] : trafficDifferences(a, b)), ...readers.costs];
 }
 
 function restartDifferences(a: Figures, b: Figures): Effect[] {
