@@ -38,6 +38,8 @@ const STORIES = GROUPS.map((group) => {
 function namesOf(action: Action): readonly RegExp[] {
   const given: Record<string, unknown> = action.do === 'fault' ? action.with : action;
   return Object.entries(given).flatMap(([name, value]) => {
+    // The sentence names the table or span that moves.
+    if (action.do === 'moveSpan' && name === 'changefeed') return [];
     if (['region', 'store', 'target', 'changefeed', 'view'].includes(name))
       return [new RegExp(`\\b${String(value)}\\b`)];
     if (!['process', 'az', 'from', 'to'].includes(name)) return [];
@@ -46,7 +48,7 @@ function namesOf(action: Action): readonly RegExp[] {
         String(value)
           .replace(/^az:/, '')
           .replace(/^az-(\d)/, '(az-|zone )$1')
-          .replace(/^(store|capture)-/, '$1[- ]'),
+          .replace(/^(?:r-)?(store|capture)-/, '$1[- ]'),
         'i',
       ),
     ];

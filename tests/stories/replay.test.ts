@@ -70,7 +70,8 @@ function expectSuggestionsToBePossible(engine: Engine): void {
     engine.seek(at);
     const { tryNext } = engine.caption();
     const action = parseAction(tryNext);
-    if (!action.ok || !isPossible(engine.frame(), action.value)) continue;
+    // Only an open-ended engine goes on after the end; `free-play.test.ts` clicks there.
+    if (engine.ended || !action.ok || !isPossible(engine.frame(), action.value)) continue;
     expect(engine.act(action.value), `${tryNext} at ${at} µs`).toEqual({ ok: true, value: null });
     engine.rewrite(commands);
   }
