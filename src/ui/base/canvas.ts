@@ -12,7 +12,8 @@ export interface Ruler {
 
 export function roundRect(ctx: Brush, box: Rect, radius: number): void {
   ctx.beginPath();
-  ctx.roundRect(box.x, box.y, box.w, box.h, Math.min(radius, box.w / 2, box.h / 2));
+  // A box with no room left has a negative size, and a negative radius throws.
+  ctx.roundRect(box.x, box.y, box.w, box.h, Math.max(0, Math.min(radius, box.w / 2, box.h / 2)));
 }
 
 /** A rounded rectangle whose 1 px stroke falls on whole pixels. */
