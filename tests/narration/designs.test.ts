@@ -161,3 +161,13 @@ test.each<[DesignId, VerbId, RegExp]>([
   engine.advance(engine.at + 9 * US_PER_S);
   expect(toldOf(engine, story).plain).toMatch(words);
 });
+
+test('the restarts of views on a dead node are no steps of a query', () => {
+  const story = openerOf('partial-checkpoints');
+  const engine = engineAt(story, 2.5 * US_PER_S);
+  for (const id of ['kill-node', 'query'] as const) {
+    expect(press(engine, id)).toBe(true);
+    engine.advance(engine.at + 8.5 * US_PER_S);
+  }
+  expect(toldOf(engine, story).steps.map(({ words }) => words)).toEqual(['sent', 'answered']);
+});

@@ -270,7 +270,8 @@ const NARRATIONS: { readonly [K in ActionKind]: Narration<ActionOf[K]> } = {
         say.story.steps.answered,
         first(evidence, 'stream.answered', (event) => event.text === text),
       ),
-      ...aftermath(evidence),
+      // A query changes nothing, so a restart after it has another cause.
+      ...(/^\s*select\b/i.test(text) ? [] : aftermath(evidence)),
     ],
     reply({ text }, evidence) {
       const answered = first(evidence, 'stream.answered', (event) => event.text === text);
