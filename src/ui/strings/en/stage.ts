@@ -239,6 +239,6 @@ export const stage = {
     undo: 'Undo',
     replay: 'Replay',
     keepRunning: 'Keep running',
-    compareWays: 'Compare recovery methods',
+    compareWays: 'Compare methods',
   },
 } as const;
