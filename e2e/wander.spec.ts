@@ -181,7 +181,8 @@ function fault(): string {
   };
   // On a phone a tool takes the chart's place. Until a message flies, the stage may then have nothing to paint.
   const hasOnlyRows =
-    stage.querySelector('.stage-cell') !== null && stage.querySelector('.chart-title') === null;
+    stage.querySelector('.stage-cell, .streams-card') !== null &&
+    stage.querySelector('.chart-title') === null;
   const shown =
     canvases.length > 0 && !hasOnlyRows
       ? canvases.some(isPainted)
