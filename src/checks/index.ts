@@ -2,6 +2,7 @@ import { assert } from '../base/assert.ts';
 import { Basis } from './basis/basis.ts';
 import type { Check, CheckSpec } from './check.ts';
 import { COMMON_CHECKS } from './common.ts';
+import { TXN_CHECKS } from './txn/index.ts';
 import { safeTsSound } from './txn/safe-ts-sound.ts';
 import { SCHEMA_CHECKS } from './schemas/index.ts';
 import { STREAM_CHECKS } from './streaming/index.ts';
@@ -21,7 +22,7 @@ export type {
   Violation,
 } from './check.ts';
 
-export { COMMON_CHECKS, safeTsSound, SCHEMA_CHECKS, STREAM_CHECKS };
+export { COMMON_CHECKS, safeTsSound, SCHEMA_CHECKS, STREAM_CHECKS, TXN_CHECKS };
 
 /** Every check there is. */
 export const CHECKS: readonly CheckSpec[] = [
@@ -29,6 +30,7 @@ export const CHECKS: readonly CheckSpec[] = [
   ...SCHEMA_CHECKS,
   ...STREAM_CHECKS,
   safeTsSound,
+  ...TXN_CHECKS,
 ];
 
 /** In the order of {@link CHECKS}. Ids must exist. */

@@ -228,7 +228,7 @@ export class TraceBuilder {
     const client = 'client-1';
     const request = this.nextRequest++;
     const times = { startTs: startTs as Ts, commitTs: commitTs as Ts, latencyUs: 1 };
-    return this.add({ kind: 'txn.committed', client, request, ...times, keys });
+    return this.add({ kind: 'txn.committed', client, request, ...times, keys, protocol: 'twoPc' });
   }
 
   /** PD saved this bound, ms. */

@@ -25,6 +25,8 @@ export type AwaitedReply =
     }
   /** The end of another transaction. */
   | { readonly on: 'lock'; readonly key: string; readonly startTs: Ts }
+  /** A pessimistic lock for this transaction. Only the store knows whether the request waits, and for whom. */
+  | { readonly on: 'grant'; readonly startTs: Ts }
   /** A database, broker or object store. `error` ended an earlier try, and `retryAt` is null while a try is under way. */
   | {
       readonly on: 'target';

@@ -36,6 +36,8 @@ export const CAUSE_ENDS = {
   'heal-delay': 'action',
   recovery: 'action',
   change: 'action',
+  /** A named transaction is idle. */
+  commit: 'action',
   unknown: 'unknown',
 } as const;
 

@@ -11,6 +11,7 @@ export type PdConfig = SystemConfig['pd'];
 export type CdcConfig = SystemConfig['cdc'];
 export type TicdcConfig = SystemConfig['ticdc'];
 export type ClientConfig = SystemConfig['client'];
+export type TxnConfig = SystemConfig['txn'];
 export type NetConfig = SystemConfig['net'];
 export type DiskConfig = SystemConfig['disk'];
 

@@ -9,9 +9,12 @@ import type { EventOf, TraceKind } from './trace.ts';
 export const EXPLANATIONS: {
   readonly [K in TraceKind]?: 'record' | readonly Exclude<keyof EventOf<K>, 'kind'>[];
 } = {
+  'cdc.sent': ['oldValue'],
+  'cdc.sent-txn': ['oldValue'],
   'changefeed.checkpoint': ['heldBy'],
   'command.applied': ['says'],
   'gc.rows-collected': 'record',
   'quorum.answered': 'record',
   'raft.agent-changed': 'record',
+  'txn.committed': ['protocol'],
 };

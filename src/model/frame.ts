@@ -21,6 +21,7 @@ import type { TargetKind } from './sink-uri.ts';
 import type { SimTime } from './time.ts';
 import type { SpanState, RaftRole } from './trace.ts';
 import type { Ts } from './ts.ts';
+import type { TransactionsRow } from './txn.ts';
 import type { Caveat } from './verdict.ts';
 import type { FaultStatement } from './words/faults.ts';
 import type { Held } from './words/held.ts';
@@ -64,6 +65,8 @@ export interface Frame {
   readonly workloads: readonly WorkloadRow[];
   /** Null in a document without readers. */
   readonly reads: ReadsRow | null;
+  /** Null in a document without a workload of transactions. */
+  readonly transactions: TransactionsRow | null;
   readonly downstream: DownstreamRow | null;
   /** How the run has gone so far. What the checks know is as of their latest sample. */
   readonly outcome: Outcome;

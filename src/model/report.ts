@@ -6,6 +6,7 @@ import type { RehearsalProgress, RehearsalSpec } from './rehearsal.ts';
 import type { Ts } from './ts.ts';
 import type { StreamReport } from './streaming/rows.ts';
 import type { TimersReport } from './timers.ts';
+import type { TransactionsReport } from './txn.ts';
 import type { Caveat, WhyNotJudged } from './verdict.ts';
 
 /** What `run --json` prints. A figure that a run has no data for is null, never 0. */
@@ -92,6 +93,8 @@ export interface Report {
   readonly streaming: readonly StreamReport[] | null;
   /** One for each `reads` workload; null without any. */
   readonly reads: readonly ReaderReport[] | null;
+  /** Null without any. */
+  readonly transactions: TransactionsReport | null;
   readonly drained: boolean;
   readonly incidents: readonly { readonly atMs: number; readonly words: string }[];
   /** What broke no promise and is yet not well, such as a Region without a working leader. Also each `damage` and `notJudged`. */

@@ -18,6 +18,8 @@ export type RequestEvent =
       /** The first of its user keys. */
       readonly key: string;
     }
+  /** A statement of many calls has got one answered, so it is being served however long it takes. */
+  | { readonly is: 'write-advanced'; readonly request: number }
   /** Only the first end after a beginning counts. A transaction is answered before its thread is free. */
   | { readonly is: 'write-ended'; readonly request: number; readonly how: WriteEnding }
   | { readonly is: 'read-failed'; readonly client: ProcessId };

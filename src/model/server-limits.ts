@@ -58,6 +58,8 @@ export const SERVER_LIMITS = {
   'txn.commit-concurrency': { usual: 128, least: 1 },
   /** The most keys of an async commit. client-go allows 256 keys and 4 KiB of them, which is 215 record keys. */
   'txn.async-keys': { usual: 215, least: 1 },
+  /** Bytes of pessimistic locks that a leader keeps in memory for one Region. Further ones go through Raft. TiKV: `in-memory-peer-size-limit`. */
+  'txn.memory-lock-bytes': { usual: 524_288, least: 1 },
   /** Keys that one log entry of a flashback rewrites. */
   'txn.flashback-batch': { usual: 256, least: 1 },
   /** Entries that an incremental scan reads in one chunk. It gives way to other work between chunks. */

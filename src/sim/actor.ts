@@ -53,6 +53,8 @@ export interface Actor {
   clone(): Actor;
   /** What a new process finds on this one's disk. Called at restart. */
   afterCrash(): Actor;
+  /** Records of what a crash would take with it now. The kernel traces them, since a process that dies cannot. */
+  lostInCrash?(): readonly TraceEvent[];
   /** Random streams that it holds itself, beside those of {@link Context.rng}. A reroll changes them. */
   streams?(): Iterable<Rng>;
 }

@@ -344,10 +344,12 @@ export class World {
     process.health = 'down';
     process.stoppedAt = this.now;
     process.disk.clear();
+    const losses = process.actor.lostInCrash?.() ?? [];
     if (process.durable !== null) process.actor = process.durable.clone();
     for (const lane of process.lanes.values()) lane.clear();
     process.held = [];
     this.trace('', event);
+    for (const loss of losses) this.trace(process.id, loss);
     resetConnections(this, process);
   }
 

@@ -15,6 +15,7 @@ import { OwedTables } from './owed-tables.ts';
 import { PeerLogs } from './peer-log.ts';
 import { RegionRows } from './region-rows.ts';
 import { CAUSAL_TS } from '../../model/settings/causal-ts.ts';
+import { TXN } from '../../model/settings/txn.ts';
 
 /** With the real settings: 20 s, 10 s, 2 s, and one for the way. */
 const WATCHDOG_US = 33 * US_PER_S;
@@ -61,6 +62,8 @@ export class Basis {
   readonly hasPoints: boolean;
   /** The greatest staleness that the document gives a reader; null without readers. */
   stalenessUs: number | null = null;
+  /** How long transactions may wait for each other in a cycle. */
+  deadlockUs = 2 * TXN.lockWaitUs.real;
   /** Stores cache at least as many timestamps as in the stories. */
   hasUsualCache = true;
 
@@ -90,6 +93,7 @@ export class Basis {
     }
     this.stalenessUs = from.stalenessUs;
     this.hasUsualCache = from.hasUsualCache;
+    this.deadlockUs = from.deadlockUs;
     this.keys = from.keys;
     this.rows = from.rows.clone();
     this.writes = from.writes.clone(this.rows);
@@ -103,11 +107,12 @@ export class Basis {
 
   /** For a run with these settings. */
   static of(
-    { ticdc, raft, causalTs }: SystemConfig,
+    { ticdc, raft, causalTs, txn }: SystemConfig,
     hasPoints: boolean,
     changefeeds: readonly PlannedChangefeed[] = [],
     tables?: readonly TableSpec[],
     stalenessUs: number | null = null,
+    longestRoundTripUs = 0,
   ): Basis {
     const { resolveLockLagUs, resolveLockIntervalUs, resolveLockTickUs } = ticdc;
     const watchdogUs = resolveLockLagUs + resolveLockIntervalUs + resolveLockTickUs + US_PER_S;
@@ -118,6 +123,7 @@ export class Basis {
     const basis = new Basis(watchdogUs, hasPoints, changefeeds, raft.electionTicks * raft.tickUs, catalogue);
     basis.hasUsualCache = hasUsualCache;
     basis.stalenessUs = stalenessUs;
+    basis.deadlockUs = 2 * longestRoundTripUs < txn.lockWaitUs ? 2 * txn.lockWaitUs : Infinity;
     return basis;
   }
 

@@ -4,6 +4,7 @@ import type { RegionRows } from './region-rows.ts';
 
 /** What a transaction's command does to one key. */
 export type TxnStep =
+  | EventOf<'txn.lock-proposed'>
   | EventOf<'txn.prewrite-proposed'>
   | EventOf<'txn.commit-proposed'>
   | EventOf<'txn.rollback-proposed'>
@@ -17,6 +18,7 @@ export class EffectiveTxns extends EffectiveProposals<TxnStep> {
 
   protected wanted(event: TraceEvent): TxnStep | null {
     switch (event.kind) {
+      case 'txn.lock-proposed':
       case 'txn.prewrite-proposed':
       case 'txn.commit-proposed':
       case 'txn.rollback-proposed':

@@ -18,7 +18,7 @@ export interface StandingLock {
   readonly ttlMs: number;
 }
 
-/** The locks of one cluster's transactions that stand now, and since when: by user key, the oldest first. */
+/** The prewritten locks of one cluster's transactions that stand now, and since when: by user key, the oldest first. */
 export class StandingLocks {
   private locks = new Map<string, StandingLock>();
 
@@ -26,7 +26,7 @@ export class StandingLocks {
 
   observe(record: TraceRecord, txns: EffectiveTxns): void {
     txns.observe(record, (step, applied) => {
-      if (step.cluster !== this.cluster) return;
+      if (step.cluster !== this.cluster || step.kind === 'txn.lock-proposed') return;
       const { key, startTs } = step;
       if (step.kind === 'txn.heart-beat-proposed') this.onHeartBeat(step);
       else if (step.kind !== 'txn.prewrite-proposed') {

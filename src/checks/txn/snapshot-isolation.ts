@@ -16,15 +16,17 @@ const INFO = {
   id: 'snapshot-isolation',
   title: 'Snapshot isolation',
   words:
-    'A transaction reads, of every key, exactly the newest version committed at or below its start ts. Of two transactions that wrote the same key, the later one began after the earlier one had committed: no update is lost.',
+    'A transaction reads, of every key, exactly the newest version committed at or below its start ts. Of two transactions that wrote the same key, the later one began after the earlier one had committed: no update is lost. For a key under a pessimistic lock, the for-update ts takes the place of the start ts.',
   source: 'Percolator paper, 2.2',
   noticeable: true,
   only: 'transactions',
-  kinds: ['txn.read'],
+  kinds: ['txn.read', 'txn.read-for-update'],
 } as const satisfies CheckInfo;
 
 interface Version {
   readonly startTs: Ts;
+  /** What its transaction had seen of the key: its for-update ts, or else its start ts. */
+  readonly seenTs: Ts;
   readonly ts: Ts;
   readonly value: string | null;
 }
@@ -42,9 +44,14 @@ interface Key {
   /** Largest start ts of a reader that has read the key, and who it was. */
   readonly readTs: Ts;
   readonly reader: string;
+  /** The last transactions that have locked it. */
+  readonly lockers: readonly { readonly startTs: Ts; readonly forUpdateTs: Ts }[];
 }
 
-const NEW_KEY: Key = { versions: [], cut: false, readTs: 0 as Ts, reader: '' };
+/** One that is overtaken by more has lost its lock, and may then commit only if the key is unchanged since its start ts. */
+const LOCKERS_MAX = 8;
+
+const NEW_KEY: Key = { versions: [], cut: false, readTs: 0 as Ts, reader: '', lockers: [] };
 
 class SnapshotIsolation extends CheckBase {
   /** By cluster and key: after a recovery or a switchover clients read the second cluster. */
@@ -66,7 +73,8 @@ class SnapshotIsolation extends CheckBase {
         this.onCommit(step, applied, report);
       }
     });
-    if (record.event.kind === 'txn.read') this.onRead(record.event, record, report);
+    const { event } = record;
+    if (event.kind === 'txn.read' || event.kind === 'txn.read-for-update') this.onRead(event, record, report);
   }
 
   caveats(): readonly Caveat[] {
@@ -94,11 +102,12 @@ class SnapshotIsolation extends CheckBase {
     const { key, startTs, ts, value } = step;
     const name = `${step.cluster} ${key}`;
     const known = this.keys.get(name) ?? NEW_KEY;
+    const seenTs = known.lockers.findLast((each) => each.startTs === startTs)?.forUpdateTs ?? startTs;
     for (const other of known.versions) {
       if (other.startTs === startTs) continue;
       this.evaluations++;
       // Each began before the other had committed, and both wrote the key: the later one has not seen the earlier.
-      if (other.ts <= startTs || ts <= other.startTs) continue;
+      if (other.ts <= seenTs || ts <= other.seenTs) continue;
       const both = [startTs, ts, other.startTs, other.ts] as const;
       const says = ['snapshot-isolation.lost-update', key, ...both] as const;
       report(this.violation(applied, step.region, step.store, says));
@@ -108,7 +117,7 @@ class SnapshotIsolation extends CheckBase {
       const says = ['snapshot-isolation.past-changed', key, ts, known.reader, known.readTs] as const;
       report(this.violation(applied, step.region, step.store, says));
     }
-    const versions = [...known.versions.filter((other) => other.ts !== ts), { startTs, ts, value }];
+    const versions = [...known.versions.filter((other) => other.ts !== ts), { startTs, seenTs, ts, value }];
     versions.sort((a, b) => a.ts - b.ts);
     const replacedUs = (physicalMs(ts) - physicalMs(versions[1]?.ts ?? ts)) * US_PER_MS;
     const isWanted = this.stalenessUs !== null && replacedUs <= this.stalenessUs + READ_LASTS_US;
@@ -116,26 +125,36 @@ class SnapshotIsolation extends CheckBase {
     this.keys.set(name, { ...known, versions: cut ? versions.slice(1) : versions, cut: cut || known.cut });
   }
 
-  private onRead(event: EventOf<'txn.read'>, record: TraceRecord, report: Report): void {
+  private onRead(
+    event: EventOf<'txn.read' | 'txn.read-for-update'>,
+    record: TraceRecord,
+    report: Report,
+  ): void {
+    const readTs = event.kind === 'txn.read' ? event.startTs : event.forUpdateTs;
     event.keys.forEach((key, i) => {
       const name = `${clusterOf(event.client)} ${key}`;
       const known = this.keys.get(name) ?? NEW_KEY;
       let seen: Version | null = null;
-      for (const version of known.versions) if (version.ts <= event.startTs) seen = version;
+      for (const version of known.versions) if (version.ts <= readTs) seen = version;
       if (seen !== null || !known.cut) {
         this.evaluations++;
         const got = event.values[i] ?? null;
         const expected = seen?.value ?? null;
         if (got !== expected) {
-          const read = [event.client, key, event.startTs] as const;
+          const read = [event.client, key, readTs] as const;
           const versions = [brief(got), brief(expected), seen?.ts ?? TS_ZERO] as const;
           const says = ['snapshot-isolation.wrong-version', ...read, ...versions] as const;
           report(this.violation(record, 0, 0, says));
         }
       } else if (isReader(event.client)) this.skipped++;
-      if (event.startTs > known.readTs) {
-        this.keys.set(name, { ...known, readTs: event.startTs, reader: event.client });
-      }
+      const read = readTs > known.readTs ? { ...known, readTs, reader: event.client } : known;
+      if (event.kind === 'txn.read-for-update') {
+        const lockers = [
+          ...known.lockers.slice(1 - LOCKERS_MAX),
+          { startTs: event.startTs, forUpdateTs: readTs },
+        ];
+        this.keys.set(name, { ...read, lockers });
+      } else if (read !== known) this.keys.set(name, read);
     });
   }
 }

@@ -92,7 +92,7 @@ class TxnAtomicity extends CheckBase {
   }
 
   private onStep(step: TxnStep, applied: Applied, report: Report): void {
-    if (step.kind === 'txn.heart-beat-proposed') return;
+    if (step.kind === 'txn.heart-beat-proposed' || step.kind === 'txn.lock-proposed') return;
     if (step.kind === 'txn.rollback-proposed' && this.inFlashback) return;
     const before = this.txnOf(step.cluster, step.startTs);
     if (step.kind === 'txn.prewrite-proposed') {
@@ -129,7 +129,8 @@ class TxnAtomicity extends CheckBase {
     const committed = before.committed.includes(step.key)
       ? before.committed
       : [...before.committed, step.key];
-    this.set({ ...before, committed, commitTs: step.ts });
+    const keys = step.onePc === true ? committed : before.keys;
+    this.set({ ...before, keys, committed, commitTs: step.ts });
     this.byCommit.set(`${nameOf(step.cluster, step.ts)} ${step.key}`, step.startTs);
     if (step.sourceTs > 0) this.judgeCarried(step, applied, report);
   }

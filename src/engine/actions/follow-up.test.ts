@@ -176,6 +176,10 @@ const CASES: Readonly<Record<ActionKind, Case | null>> = {
   failCommit: null,
   read: null,
   setReads: null,
+  txnBegin: null,
+  txnUpdate: null,
+  txnCommit: null,
+  txnRollback: null,
   ddl: traced('ddl op=addColumn table=journal column=fee default=0', 'ddl.done'),
 };
 

@@ -1,5 +1,5 @@
 import type { ActionKind, ActionOf } from '../../model/command.ts';
-import type { ChangefeedId } from '../../model/ids.ts';
+import type { ChangefeedId, ProcessId } from '../../model/ids.ts';
 import type { Schema } from '../../model/schema.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { ActionStatement } from '../../model/actions/index.ts';
@@ -32,6 +32,8 @@ export interface Standing {
   schema: Schema;
   /** The schema changes so far, each with its commit ts once it is done. */
   jobs: readonly (DdlJob | DoneJob)[];
+  /** The named transactions so far. `isEnded`: it has been told to commit or roll back. */
+  txns: ReadonlyMap<string, { readonly process: ProcessId; readonly isEnded: boolean }>;
   /** The orders that have not taken effect. */
   readonly orders: FollowUp;
   /** Null: none is under way. */

@@ -19,6 +19,7 @@ import { REGION_HANDLERS } from './regions.ts';
 import { RUN_HANDLERS } from './run.ts';
 import { SCHEMA_HANDLERS } from './schemas.ts';
 import { STORE_HANDLERS } from './stores.ts';
+import { TXN_HANDLERS } from './txn.ts';
 
 /** What the engine knows of every kind of action. */
 const HANDLERS: Handlers = {
@@ -36,6 +37,7 @@ const HANDLERS: Handlers = {
   ...SCHEMA_HANDLERS,
   ...READ_HANDLERS,
   ...RUN_HANDLERS,
+  ...TXN_HANDLERS,
 };
 
 /** Why `action` cannot be carried out now; null when it can. */

@@ -2,14 +2,14 @@ import type { ProcessId } from '../../model/ids.ts';
 import { frontendOf } from '../../model/streaming/spec.ts';
 import type { TraceEvent } from '../../model/trace.ts';
 import type { Message } from '../../sim/actor.ts';
-import type { ClientDo, ReadOnce, SubmitDdl } from '../../systems/client/msg.ts';
+import type { ClientDo, ClientStatement, ReadOnce, SubmitDdl } from '../../systems/client/msg.ts';
 import { CLIENT } from '../servers/clients.ts';
 import type { Plan } from './plan.ts';
 import { whyDown } from './refusals.ts';
 
 /** Requests that a process answers with a record. `incarnation` is that of the process when it is asked. */
 export const REQUEST_PLANS = {
-  typed: (message: ClientDo | ReadOnce, incarnation: number, client = CLIENT) =>
+  typed: (message: ClientDo | ClientStatement | ReadOnce, incarnation: number, client = CLIENT) =>
     request(
       client,
       message,

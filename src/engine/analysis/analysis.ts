@@ -5,6 +5,7 @@ import {
   safeTsSound,
   SCHEMA_CHECKS,
   STREAM_CHECKS,
+  TXN_CHECKS,
 } from '../../checks/index.ts';
 import type { CheckSpec, Violation } from '../../checks/index.ts';
 import type { ChangefeedId } from '../../model/ids.ts';
@@ -16,11 +17,18 @@ import { US_PER_MS } from '../../model/time.ts';
 import type { EventOf, TraceEvent, TraceRecord } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { hasReaders, readersOf, writesRawKeys, writesRows } from '../../scenario/workloads/traits.ts';
+import {
+  hasReaders,
+  hasTransactions,
+  readersOf,
+  writesRawKeys,
+  writesRows,
+} from '../../scenario/workloads/traits.ts';
 import type { World } from '../../sim/world.ts';
 import { sampleReaders } from '../reads/index.ts';
 import { crossZoneBytesOf } from '../run/rates.ts';
 import { Beats } from '../run/beats.ts';
+import { farthestUs } from '../../scenario/document/distances.ts';
 import { isImported } from '../../scenario/document/imported.ts';
 import { paceOf } from '../../scenario/document/pace.ts';
 import { Alerts } from '../metrics/alerts.ts';
@@ -33,6 +41,7 @@ import { ImportedCounter } from './imported-counter.ts';
 import { Judges } from './judges.ts';
 import { Freshness } from './freshness.ts';
 import { Series } from './series.ts';
+import { TransactionMeter } from './transactions.ts';
 import { Totals } from './totals.ts';
 import type { Watch } from '../run/watch.ts';
 import { lagUs, pdTimeUs } from '../run/watch.ts';
@@ -56,6 +65,7 @@ export class Analysis {
   readonly collector: Collector;
   readonly alerts: Alerts;
   readonly streams: StreamStats | null;
+  readonly transactions: TransactionMeter;
   /** When each open transaction got its start ts, until it has read. */
   private readonly reading: Map<number, SimTime>;
   /** Only of an imported cluster, and only for the page. */
@@ -98,6 +108,7 @@ export class Analysis {
           hasReaders(scenario)
             ? Math.max(...readersOf(scenario).map(({ stalenessUs }) => stalenessUs))
             : null,
+          farthestUs(scenario),
         ),
         checksOf(scenario, checks),
       );
@@ -110,6 +121,7 @@ export class Analysis {
     this.uncarried = new Map(from?.uncarried);
     this.checkpoints = new Map(from?.checkpoints);
     this.reading = new Map(from?.reading);
+    this.transactions = from?.transactions.clone() ?? new TransactionMeter();
     if (from === null) {
       this.streams = scenario.cluster.streaming === undefined ? null : new StreamStats(scenario);
       this.beats = new Beats(scenario.beats);
@@ -154,6 +166,7 @@ export class Analysis {
     if (complete !== null) this.judges.onComplete(complete, record);
     this.collector.observe(event);
     this.streams?.observe(at, event);
+    this.transactions.observe(record, this.judges.basis.txns);
     if (this.forPage) this.heat.observe(event);
     if (this.scenario.cluster.recovery !== null) {
       this.writes.observe(event, (write) => this.onEffective(write, at));
@@ -408,6 +421,7 @@ function checksOf(scenario: ScenarioDoc, ids: readonly string[] | undefined): re
     ...(cluster.tables !== undefined ? SCHEMA_CHECKS : []),
     ...(cluster.streaming !== undefined ? STREAM_CHECKS : []),
     ...(hasReaders(scenario) ? [safeTsSound] : []),
+    ...(hasTransactions(scenario) ? TXN_CHECKS : []),
   ];
 }
 

@@ -78,6 +78,7 @@ export function reportOf(run: Run, analysis: Analysis): Report {
     rehearsal: rehearsalOf(run),
     streaming: streams?.report(world, english) ?? null,
     reads: hasReaders(scenario) ? readerReports(run) : null,
+    transactions: analysis.transactions.report(world.now),
     drained: watch.rest.drained,
     incidents: incidents.map(({ at, event }) => ({ atMs: at / US_PER_MS, words: describe(event) })),
     warnings: [...warningsOf(run, outcome), ...caveatWarnings(caveats, scenario)],

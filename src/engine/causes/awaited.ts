@@ -7,10 +7,13 @@ import { isReader } from '../../model/reads.ts';
 import type { Region } from '../../model/region.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { Ts } from '../../model/ts.ts';
+import { isCommitting } from '../../model/txn.ts';
+import type { LockWaitRow, OpenTxn } from '../../model/txn.ts';
 import { STORAGE_LANE } from '../../systems/tikv/index.ts';
 import { readerActor } from '../reads/readers.ts';
 import { clientActor, clientProcesses } from '../servers/clients.ts';
 import { isStore, storeActor, storeProcess } from '../servers/stores.ts';
+import { waitsAtStores } from '../servers/transactions.ts';
 import { endedBy, finding, heaviest, ifStopOr, lightest, via, WEIGHT_US, work } from './finding.ts';
 import type { Finding, Found } from './finding.ts';
 import { between, ofDisk, ofProcess, ofRefusal, ofWorker } from './obstacles.ts';
@@ -18,15 +21,23 @@ import { ofPd } from './pd.ts';
 import type { Present } from './present.ts';
 import { ofApplying, ofMerge, ofOutdated, ofRequest, ofWriting, regionLeadership } from './region.ts';
 
-/** A transaction waits only for older ones, but the chain is for a person to read. */
+/** The chain of transactions that wait for each other is for a person to read. */
 const LOCKS_MAX = 4;
 
+/** The transactions whose locks have been followed so far. */
+type Holders = readonly Ts[];
+
 /** What keeps `asker` from all that it has asked for. */
-export function ofAwaited(asker: ProcessId, all: readonly AwaitedReply[], at: Present, locks = 0): Found {
+export function ofAwaited(
+  asker: ProcessId,
+  all: readonly AwaitedReply[],
+  at: Present,
+  locks: Holders = [],
+): Found {
   return heaviest(...all.map((each) => ofOne(asker, each, at, locks)));
 }
 
-function ofOne(asker: ProcessId, awaited: AwaitedReply, at: Present, locks: number): Found {
+function ofOne(asker: ProcessId, awaited: AwaitedReply, at: Present, locks: Holders): Found {
   switch (awaited.on) {
     case 'pd':
       return heaviest(ofPd(asker, awaited.member, at), awaited.isBackingOff ? backoff(asker) : null);
@@ -34,11 +45,21 @@ function ofOne(asker: ProcessId, awaited: AwaitedReply, at: Present, locks: numb
       return ofCall(asker, awaited, at);
     case 'lock':
       return ofLock(awaited.key, awaited.startTs, at, locks) ?? backoff(asker);
+    case 'grant':
+      return heaviest(
+        ...lockWaitsOf(at).map(({ startTs, key, holderTs }) =>
+          startTs === awaited.startTs ? ofLock(key, holderTs, at, locks) : null,
+        ),
+      );
     case 'target':
       return ofTarget(asker, awaited, at);
     default:
       return unreachable(awaited);
   }
+}
+
+function lockWaitsOf(at: Present): readonly LockWaitRow[] {
+  return at.once('lock waits', () => waitsAtStores(at.world));
 }
 
 function backoff(asker: ProcessId): Finding {
@@ -99,7 +120,7 @@ function appliedAt(store: ProcessId, region: RegionId, { world }: Present): numb
 }
 
 /** What keeps the transaction of a lock from ending; null if the lock is gone. */
-export function ofLock(key: string, startTs: Ts, at: Present, locks = 0): Found {
+export function ofLock(key: string, startTs: Ts, at: Present, locks: Holders = []): Found {
   const { world } = at;
   for (const process of world.allProcesses()) {
     const led = isStore(process) && process.health !== 'down' ? storeActor(process).ledLock(key) : null;
@@ -124,16 +145,36 @@ function ofWritingKey(key: string, cluster: ClusterName, at: Present): Found {
 }
 
 /** Null if no client runs that transaction any more. Others end one that is stuck once its locks have expired. */
-function ofHolder(key: string, startTs: Ts, since: SimTime, at: Present, locks: number): Found {
+function ofHolder(key: string, startTs: Ts, since: SimTime, at: Present, locks: Holders): Found {
   for (const process of clientProcesses(at.world)) {
     const { id } = process;
-    const awaited = clientActor(process).awaitedByTransaction(startTs);
+    const client = clientActor(process);
+    const awaited = client.awaitedByTransaction(startTs);
     if (awaited === null) continue;
-    const stuck = ofProcess(id, at) ?? (locks < LOCKS_MAX ? ofAwaited(id, awaited, at, locks + 1) : null);
-    const held = finding(['cause.lock-held', key, id], [id], { since, weightUs: WEIGHT_US.work });
-    return heaviest(held, stuck !== null && needsAction(stuck) ? endedBy('lock-ttl', stuck) : stuck);
+    if (locks.includes(startTs)) return finding(['cause.deadlock', key], [id], { end: 'timeout' });
+    const stuck =
+      ofProcess(id, at) ??
+      (locks.length < LOCKS_MAX ? ofAwaited(id, awaited, at, [...locks, startTs]) : null);
+    // Its heartbeats keep the locks of a transaction alive that only waits for another.
+    const expiring =
+      stuck !== null && needsAction(stuck) && stuck.end !== 'commit' ? endedBy('lock-ttl', stuck) : stuck;
+    const txn = client.transactions().find((each) => each.startTs === startTs);
+    return heaviest(expiring?.end === 'commit' ? expiring : null, heldBy(txn, key, id, since), expiring);
   }
   return null;
+}
+
+/** A workload's transaction holds its locks for milliseconds. A named one is a cause in its own right. */
+function heldBy(txn: OpenTxn | undefined, key: string, client: ProcessId, since: SimTime): Finding {
+  const name = txn?.name ?? null;
+  if (txn === undefined || name === null)
+    return finding(['cause.lock-held', key, client], [client], { since, weightUs: WEIGHT_US.work });
+  if (txn.phase === 'idle') return finding(['cause.txn-idle', name, key], [client], { since, end: 'commit' });
+  return finding(
+    isCommitting(txn) ? ['cause.txn-commits', name, txn.keys] : ['cause.txn-holds', name, key],
+    [client],
+    { since },
+  );
 }
 
 function ofTarget(

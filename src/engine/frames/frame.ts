@@ -32,6 +32,7 @@ import { clients } from '../servers/clients.ts';
 import { etcdRow } from '../servers/etcd.ts';
 import { hasDisk, isStore, storeActor } from '../servers/stores.ts';
 import { pdLeader, pdOf, pdRows } from '../servers/pd.ts';
+import { transactionsRow } from '../servers/transactions.ts';
 import { lagUs } from '../run/watch.ts';
 import { usdPerMonth } from '../analysis/bill.ts';
 import { UNJUDGED } from '../analysis/findings.ts';
@@ -40,7 +41,7 @@ import { zonesOf } from '../servers/zones.ts';
 import { streamRows } from '../streaming/index.ts';
 import { markCaptures, markChangefeeds, pdCause, markRegions, markViews } from './late.ts';
 import { waitRows } from './waits.ts';
-import { hasReaders } from '../../scenario/workloads/traits.ts';
+import { hasReaders, hasTransactions } from '../../scenario/workloads/traits.ts';
 
 /** The picture of a run at its moment: plain rows, made from what each server shows of itself. */
 export function frameOf(run: Run): Frame {
@@ -83,6 +84,7 @@ export function frameOf(run: Run): Frame {
         : markViews(streamRows(scenario, world), outcome.delivery),
     workloads: clients(world).flatMap((client) => client.status()),
     reads: hasReaders(scenario) ? readsRow(run, present) : null,
+    transactions: hasTransactions(scenario) ? transactionsRow(world) : null,
     downstream: standing.comparison === null ? null : { ...standing.comparison, drained: watch.rest.drained },
     outcome,
     checks: standing.checks,

@@ -17,6 +17,8 @@ export interface Incident {
   readonly workload?: readonly object[];
   /** As for `--set`, without `config.`. */
   readonly set?: readonly string[];
+  readonly limits?: object;
+  readonly mayBeRefused?: true;
   /** As for `--do`, without `at=`. */
   readonly script: readonly string[];
 }
@@ -25,13 +27,32 @@ export const WRITERS = { kind: 'mixed', id: 'load', threads: 2, keys: 52, thinkU
 export const THREE_PDS = { pd: { az: 'az-1', otherAzs: ['az-2', 'az-3'] }, etcd: null };
 
 /** Runs it to its end. Tests only. */
-export function replay({ seconds, realClocks, cluster = {}, workload = [], set = [], script }: Incident) {
+export function replay(incident: Incident) {
+  const {
+    seconds,
+    realClocks,
+    cluster = {},
+    workload = [],
+    set = [],
+    limits,
+    mayBeRefused,
+    script,
+  } = incident;
   const commands = script
     .map((line) => valueOf(parseTimed(`at=${line}`)))
     .map(({ at, action }) => ({ at, ...action }));
   const config = realClocks === true ? DEFAULT_CONFIG : WATCHABLE_CONFIG;
   const scenario = valueOf(
-    parseScenario({ v: 1, id: 'incident', untilUs: seconds * US_PER_S, cluster, config, workload, commands }),
+    parseScenario({
+      v: 1,
+      id: 'incident',
+      untilUs: seconds * US_PER_S,
+      cluster,
+      config,
+      workload,
+      commands,
+      ...(limits && { limits }),
+    }),
   );
   const engine = engineOf(
     valueOf(
@@ -45,7 +66,8 @@ export function replay({ seconds, realClocks, cluster = {}, workload = [], set =
   const records: TraceRecord[] = [];
   engine.onRecord = (record) => records.push(record);
   engine.advance(scenario.untilUs);
-  if (engine.refusals.length > 0) throw new Error(`refused: ${JSON.stringify(engine.refusals)}`);
+  if (engine.refusals.length > 0 && mayBeRefused !== true)
+    throw new Error(`refused: ${JSON.stringify(engine.refusals)}`);
 
   /** The events of a kind between two seconds, each with its own second as `s`. */
   const all = <K extends TraceKind>(kind: K, from = 0, to = Infinity) =>

@@ -36,6 +36,8 @@ interface OpenWrite {
   readonly awaited: (Keys & { readonly zone: ZoneId }) | null;
   /** When another write to those keys was last answered; `at` if none was. */
   readonly overtakenAt: SimTime;
+  /** Its age when it last advanced; 0 for all but the statements of named transactions. */
+  readonly servedUs: number;
   /** Up to this age it is only slow. After that, its whole wait is a gap. */
   readonly graceUs: number;
 }
@@ -82,6 +84,11 @@ export class ServiceMeter {
       this.end(event.request, event.how, world, tell);
       return;
     }
+    if (event.is === 'write-advanced') {
+      const age = world.now - (this.open.get(event.request)?.at ?? world.now);
+      this.setGrace(event.request, SLOW_US, world.now, age);
+      return;
+    }
     if (!this.counts(world.process(event.client))) return;
     if (event.is === 'read-failed') {
       this.failedReads++;
@@ -94,6 +101,7 @@ export class ServiceMeter {
       key,
       awaited: null,
       overtakenAt: world.now,
+      servedUs: 0,
       graceUs: this.graceOf(SLOW_US),
     });
     tell({ is: 'began', n: this.events++, at: world.now, request, op, key });
@@ -106,6 +114,7 @@ export class ServiceMeter {
         this.setGrace(event.request, 0, world.now);
         return;
       case 'txn.blocked':
+      case 'txn.waits':
         this.setGrace(event.request, LOCKED_US, world.now);
         return;
       case 'process.crashed':
@@ -257,10 +266,14 @@ export class ServiceMeter {
   }
 
   /** A gap that has begun stays one. */
-  private setGrace(request: number, us: number, now: SimTime): void {
+  private setGrace(request: number, us: number, now: SimTime, fromAge = 0): void {
     const write = this.open.get(request);
     if (write !== undefined && now - write.at <= write.graceUs)
-      this.open.set(request, { ...write, graceUs: this.graceOf(us) });
+      this.open.set(request, {
+        ...write,
+        servedUs: Math.max(write.servedUs, fromAge),
+        graceUs: Math.max(write.servedUs, fromAge) + this.graceOf(us),
+      });
   }
 
   /** Whether its writes are the application's. */

@@ -11,6 +11,7 @@ import type { RefusalStatement } from '../../model/words/refusals.ts';
 import { hasReaders, writesRows } from '../../scenario/workloads/traits.ts';
 import type { World } from '../../sim/world.ts';
 import { captureActor, captures } from '../servers/captures.ts';
+import { clientActor, clientProcesses } from '../servers/clients.ts';
 import { objectStoreActor } from '../servers/targets.ts';
 import { startBr, startRecovery } from './start-tool.ts';
 import {
@@ -84,6 +85,7 @@ const BEFORE_SWITCHOVER: ReadonlySet<ActionKind> = new Set<ActionKind>([
   'cas',
   'batchPut',
   'batchDelete',
+  'txnBegin',
   'updateChangefeed',
   'splitSpans',
   'addCapture',
@@ -201,6 +203,8 @@ function whyNotSwitchOver({ scenario, world, standing }: Situation): RefusalStat
   if (scenario.cluster.tables !== undefined) return ['no.switchover-tables'];
   if (!scenario.workload.some(({ kind }) => kind === 'bank')) return ['no.tables'];
   if (hasReaders(scenario)) return ['no.switchover-readers'];
+  if (clientProcesses(world).some((each) => each.health !== 'down' && clientActor(each).hasNamedTxn))
+    return ['no.switchover-txn'];
   if (scenario.workload.some(({ kind }) => kind !== 'bank')) return ['no.switchover-raw'];
   const [id = '', other] = standing.changefeeds;
   const changefeed = infoOfChangefeed(id, world);

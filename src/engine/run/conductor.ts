@@ -53,6 +53,7 @@ export class Conductor implements Standing {
   generations: ReadonlyMap<ChangefeedId, number> = new Map();
   schema: Schema;
   jobs: Standing['jobs'] = [];
+  txns: Standing['txns'] = new Map();
   readonly orders: FollowUp;
   rolling: RollingRestart | null = null;
   lost = false;
@@ -75,6 +76,7 @@ export class Conductor implements Standing {
       this.askedAt = from.askedAt;
       this.generations = from.generations;
       this.jobs = from.jobs;
+      this.txns = from.txns;
       this.discouraged = from.discouraged;
       this.rolling = from.rolling;
       this.lost = from.lost;

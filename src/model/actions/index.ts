@@ -28,6 +28,8 @@ import { RUN_ACTIONS, runActionWords } from './run.ts';
 import type { RunActionSentences } from './run.ts';
 import { streamActionWords, STREAM_ACTIONS } from './streaming.ts';
 import type { StreamActionSentences } from './streaming.ts';
+import { TXN_ACTIONS, txnActionWords } from './txn.ts';
+import type { TxnActionSentences } from './txn.ts';
 
 /** Every kind of action, in the order in which lists show them and a nemesis draws them. */
 export const DECLARATIONS = {
@@ -45,6 +47,7 @@ export const DECLARATIONS = {
   ...SCHEMA_ACTIONS,
   ...READ_ACTIONS,
   ...RUN_ACTIONS,
+  ...TXN_ACTIONS,
 };
 
 export const ACTION_KINDS: readonly ActionKind[] = Object.keys(DECLARATIONS).filter(isActionKind);
@@ -67,6 +70,7 @@ export type ActionSentences = RegionActionSentences &
   SchemaActionSentences &
   ReadActionSentences &
   RunActionSentences &
+  TxnActionSentences &
   DisasterActionSentences;
 
 export type ActionStatement = StatementOf<ActionSentences>;
@@ -86,6 +90,7 @@ export const actionWords: WordsFor<ActionSentences> = {
   ...schemaActionWords,
   ...readActionWords,
   ...runActionWords,
+  ...txnActionWords,
 };
 
 /** What an action does, from what it says itself: a run that carries it out may know more. */

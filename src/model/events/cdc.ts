@@ -30,6 +30,8 @@ export type CdcEvent =
       ts: Ts;
       op: 'put' | 'delete';
       from: 'scan' | 'delta';
+      /** Only of a transaction's row that comes whole, without a prewrite before it. */
+      oldValue?: string | null;
     }
   /** A transaction's lock, or the end of one, was sent to the subscriber. */
   | {
@@ -41,6 +43,8 @@ export type CdcEvent =
       startTs: Ts;
       what: 'prewrite' | 'rollback';
       from: 'scan' | 'delta';
+      /** Null for a rollback too. */
+      oldValue: string | null;
     }
   /** Resolved ts of these subscriptions: `regions[i]` belongs to `requestIds[i]`. */
   | {

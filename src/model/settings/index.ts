@@ -9,6 +9,7 @@ import { READS } from './reads.ts';
 import { REPLICATION } from './replication.ts';
 import { STORE } from './store.ts';
 import { TICDC } from './ticdc.ts';
+import { TXN } from './txn.ts';
 
 /**
  * Every setting, by server. Types, defaults and the shape of documents follow from this list. Times are µs unless a name says
@@ -28,4 +29,5 @@ export const SETTINGS = {
   disk: DISK,
   replication: REPLICATION,
   reads: READS,
+  txn: TXN,
 };

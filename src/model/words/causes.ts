@@ -41,6 +41,11 @@ type RootSentences = {
   'cause.retrying': [process: ProcessId];
   'cause.lock-abandoned': [key: string];
   'cause.lock-held': [key: string, process: ProcessId];
+  'cause.txn-idle': [txn: string, key: string];
+  'cause.txn-holds': [txn: string, key: string];
+  /** `keys`: how many rows it writes. */
+  'cause.txn-commits': [txn: string, keys: number];
+  'cause.deadlock': [key: string];
   'cause.read-fails': [failure: Failure];
   'cause.switchover': [];
   // Change capture recovers, or is at work.
@@ -150,6 +155,11 @@ export const rootWords: WordsFor<CauseSentences> = {
   'cause.retrying': (process) => `${process} is finishing a delayed request`,
   'cause.lock-abandoned': (key) => `an abandoned transaction has locked “${key}”`,
   'cause.lock-held': (key, process) => `a running transaction of ${process} has locked “${key}”`,
+  'cause.txn-idle': (txn, key) => `transaction “${txn}” is open and idle, and has locked “${key}”`,
+  'cause.txn-holds': (txn, key) => `transaction “${txn}” has locked “${key}”`,
+  'cause.txn-commits': (txn, keys) =>
+    `transaction “${txn}” commits ${keys === 1 ? 'one row' : `${keys} rows`}`,
+  'cause.deadlock': (key) => `transactions wait for each other in a cycle, at “${key}”`,
   'cause.read-fails': (failure) => `its reads fail (${failure})`,
   'cause.switchover': 'the application is switching to the downstream cluster',
   'cause.old-session': (process) => `the previous session of ${process} has not expired`,
@@ -219,6 +229,7 @@ export const rootWords: WordsFor<CauseSentences> = {
   'end.heal-delay': 'longer than usual',
   'end.recovery': 'for a recovery',
   'end.change': 'for somebody to act',
+  'end.commit': 'for a commit or rollback',
   'end.unknown': 'for something',
 
   'wait.since': (root, sinceMs, leftMs) =>

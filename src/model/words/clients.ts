@@ -2,6 +2,7 @@ import type { RegionId, StoreId } from '../ids.ts';
 import type { ReadWay } from '../reads.ts';
 import type { Ts } from '../ts.ts';
 import { formatTs, TS_ZERO } from '../ts.ts';
+import type { CommitProtocol } from '../txn.ts';
 import type { NoTimestamp } from './servers.ts';
 import type { StatementOf, WordsFor } from './statement.ts';
 
@@ -16,6 +17,8 @@ export type FailureSentences = {
   'failure.cancelled': [];
   /** Sent later: other calls go first. */
   'failure.held-back': [];
+  /** The application asked for it. */
+  'failure.rolled-back': [];
   /** A name alone, such as `NotLeader`. */
   'failure.error': [name: string];
   /** The name of an error that came for a write which may be committed all the same. */
@@ -63,6 +66,13 @@ export type AnswerSentences = {
   'answer.served': [value: string | null, readTs: Ts, store: StoreId, way: ReadWay];
   'answer.swapped': [ts: Ts];
   'answer.not-swapped': [value: string | null];
+  'answer.txn-begun': [startTs: Ts];
+  'answer.txn-updated': [rows: number];
+  /** `protocol` is null for a transaction that had nothing to write. */
+  'answer.txn-committed': [commitTs: Ts, protocol: CommitProtocol | null];
+  'answer.txn-rolled-back': [];
+  'answer.txn-failed': [error: Failure];
+  'answer.txn-skipped': [txn: string];
   'answer.failed': [error: Failure];
   'answer.unknown': [error: Failure];
   'answer.all-written': [keys: number, regions: number];
@@ -90,6 +100,7 @@ export type PurposeSentences = {
   'bank.add-up': [];
   'bank.read': [accounts: number];
   'bank.move': [amount: number, from: number, to: number];
+  'bank.named': [txn: string];
 };
 
 export type VersionStatement = StatementOf<VersionSentences>;
@@ -113,6 +124,12 @@ export const WAYS: Readonly<Record<ReadWay, string>> = {
   stale: 'by a stale read',
 };
 
+export const PROTOCOLS: Readonly<Record<CommitProtocol, string>> = {
+  onePc: 'one-phase commit',
+  async: 'async commit',
+  twoPc: 'two-phase commit',
+};
+
 export const clientWords: WordsFor<ClientSentences> = {
   'failure.timed-out': 'timed out',
   'failure.connection-lost': 'connection lost',
@@ -121,6 +138,7 @@ export const clientWords: WordsFor<ClientSentences> = {
   'failure.no-timestamp': 'no timestamp',
   'failure.cancelled': 'cancelled',
   'failure.held-back': 'held back',
+  'failure.rolled-back': 'rolled back on request',
   'failure.error': (name) => name,
   'failure.undetermined': (name) => `${name}, but it may be committed`,
 
@@ -167,6 +185,15 @@ export const clientWords: WordsFor<ClientSentences> = {
   'answer.swapped': (ts) => `swapped, version ${ts}`,
   'answer.not-swapped': (value) =>
     `not swapped: it holds ${value === null ? 'nothing' : JSON.stringify(value)}`,
+  'answer.txn-begun': (startTs) => `begun at ${formatTs(startTs)}`,
+  'answer.txn-updated': (rows) => `ok, ${counted(rows, 'row')}`,
+  'answer.txn-committed': (commitTs, protocol) =>
+    protocol === null
+      ? 'ok, nothing to write'
+      : `committed at ${formatTs(commitTs)}, by ${PROTOCOLS[protocol]}`,
+  'answer.txn-rolled-back': 'rolled back',
+  'answer.txn-failed': (error) => `${error}: the transaction is rolled back`,
+  'answer.txn-skipped': (txn) => `skipped: transaction ${txn} has ended`,
   'answer.failed': (error) => error,
   'answer.unknown': (error) => `it may or may not have happened: ${error}`,
   'answer.all-written': (keys, regions) => `ok, ${keys} of ${keys} keys, ${counted(regions, 'Region')}`,
@@ -192,6 +219,7 @@ export const clientWords: WordsFor<ClientSentences> = {
   'bank.add-up': 'add all accounts up',
   'bank.read': (accounts) => `read ${counted(accounts, 'account')}`,
   'bank.move': (amount, from, to) => `move ${amount} from account ${from} to account ${to}`,
+  'bank.named': (txn) => `run the statements of “${txn}”`,
 };
 
 function counted(count: number, what: string): string {

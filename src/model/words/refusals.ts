@@ -67,6 +67,15 @@ export type RefusalSentences = {
   'no.switchover-raw': [];
   'no.switchover-readers': [];
   /** `all` is '' where there is none. */
+  'no.switchover-txn': [];
+  'no.bank': [];
+  'no.txn-client': [process: string, all: string];
+  'no.txn': [txn: string];
+  'no.txn-name': [txn: string];
+  'no.txn-ended': [txn: string];
+  'no.account': [account: number, all: string];
+  'no.txn-transfer': [];
+  'no.txn-same-account': [account: number];
   'no.reader': [reader: string, all: string];
   'no.record-key': [key: string];
   'no.read-policy': [];
@@ -259,6 +268,15 @@ export const refusalWords: WordsFor<RefusalSentences & ExpectationSentences> = {
   'no.switchover-raw':
     'only the bank can move to the downstream cluster, and another workload writes raw keys',
   'no.switchover-readers': 'readers cannot move to the downstream cluster',
+  'no.switchover-txn': 'a named transaction is still open: commit it or roll it back first',
+  'no.bank': 'a named transaction works on accounts, and this scenario has no bank workload',
+  'no.txn-client': (process, all) => `${process} is no client of a bank’s cluster; expected one of ${all}`,
+  'no.txn': (txn) => `transaction ${txn} was never begun: give txnBegin txn=${txn} first`,
+  'no.txn-name': (txn) => `there has been a transaction ${txn} already: choose another name`,
+  'no.txn-ended': (txn) => `transaction ${txn} has been told to commit or roll back already`,
+  'no.account': (account, all) => `there is no account ${account}; the accounts are ${all}`,
+  'no.txn-transfer': 'a transfer takes both to and amount, and no rows',
+  'no.txn-same-account': (account) => `account ${account} cannot pay itself: to must be another account`,
   'no.reader': (reader, all) =>
     all === '' ? 'this scenario has no reads workload' : `there is no reader ${reader}; there are ${all}`,
   'no.read-policy': 'nothing would change: give replicaRead, stalenessUs or bounded',

@@ -2,7 +2,7 @@ import type { SystemConfig } from '../../model/config.ts';
 import { SETTINGS } from '../../model/settings/index.ts';
 import type { Setting } from '../../model/settings/setting.ts';
 import type { Timers, TimersReport } from '../../model/timers.ts';
-import { hasReaders } from '../workloads/traits.ts';
+import { hasPessimisticTxns, hasReaders } from '../workloads/traits.ts';
 import type { ScenarioDoc } from './document.ts';
 import { isImported } from './imported.ts';
 
@@ -28,8 +28,11 @@ export interface TimersInUse {
 
 /** The timers of a scenario are those from which fewer of its settings differ. */
 export function timersOf(scenario: ScenarioDoc): TimersInUse {
-  // A document from before there were readers has none of their settings, whatever its timers.
-  const used = TIMER_SETTINGS.filter(({ group }) => group !== 'reads' || hasReaders(scenario));
+  // A document from before there were readers or pessimistic transactions has none of their settings, whatever its timers.
+  const used = TIMER_SETTINGS.filter(
+    ({ group }) =>
+      (group !== 'reads' || hasReaders(scenario)) && (group !== 'txn' || hasPessimisticTxns(scenario)),
+  );
   const differing = (timers: Timers) =>
     used.filter((setting) => valueIn(scenario.config, setting) !== setting[timers]);
   const timers = differing('watchable').length < differing('real').length ? 'watchable' : 'real';

@@ -3,6 +3,7 @@ import type { ZoneId } from '../../model/ids.ts';
 import { FAILS_AT, WATCHED_UNTIL } from '../../model/layouts.ts';
 import type { FailureRun, LayoutLoad, LayoutRun } from '../../model/layouts.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
+import { TIDB_DEFAULTS } from '../../model/txn.ts';
 import { parseTimed } from '../actions/parse-action.ts';
 import { citiesOf } from '../document/cities.ts';
 import type { ScenarioDoc } from '../document/document.ts';
@@ -144,8 +145,7 @@ function bank(id: string, changes: Partial<BankWorkload>): BankWorkload {
     accounts: ACCOUNTS_EACH,
     thinkUs: THINK_US,
     sumPercent: 0,
-    // The default of a new TiDB cluster.
-    asyncCommit: true,
+    ...TIDB_DEFAULTS,
     ...changes,
   };
 }

@@ -177,6 +177,12 @@ const ROWS = {
   'pd-late-save': { topic: 'timestamps', level: 'advanced', subject: 'clocks' },
 
   'txn-bank': { topic: 'txn', level: 'beginner', subject: 'accounts' },
+  'txn-follow': { topic: 'txn', level: 'beginner', subject: 'tide' },
+  'txn-long-or-large': { topic: 'txn', level: 'beginner', subject: 'tide' },
+  'txn-deadlock': { topic: 'txn', level: 'beginner', subject: 'tide' },
+  'txn-locks-move': { topic: 'txn', level: 'intermediate', subject: 'tide' },
+  'txn-lock-lost': { topic: 'txn', level: 'intermediate', subject: 'tide' },
+  'txn-large-sink': { topic: 'txn', level: 'intermediate', subject: 'sink' },
   'half-committed': {
     topic: 'txn',
     level: 'intermediate',

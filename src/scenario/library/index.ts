@@ -50,6 +50,8 @@ import { lateChangefeed } from './late-feed.ts';
 import { lateLock } from './late-lock.ts';
 import { locksBeforeChangefeed } from './locks-before-feed.ts';
 import { oldObservation } from './old-observation.ts';
+import { txnLargeSink, txnLongOrLarge } from './large-txn.ts';
+import { txnDeadlock, txnFollow, txnLockLost, txnLocksMove } from './pessimistic.ts';
 import { txnBank } from './txn-bank.ts';
 import { stuckLock } from './stuck-lock.ts';
 import { txnLockHoldsResolvedTs } from './txn-lock-holds-resolved-ts.ts';
@@ -123,6 +125,12 @@ const STORIES: readonly Story[] = [
   oneBatchTwice,
   nemesisTikv,
   txnBank,
+  txnFollow,
+  txnLongOrLarge,
+  txnDeadlock,
+  txnLocksMove,
+  txnLockLost,
+  txnLargeSink,
   halfCommitted,
   lateLock,
   txnLockHoldsResolvedTs,

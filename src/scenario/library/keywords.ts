@@ -107,6 +107,26 @@ const OF_STORY: Partial<Readonly<Record<StoryId, readonly string[]>>> = {
   'h11-pd-falls-back': ['TSO fallback', 'monotonic'],
   'pd-late-save': ['fencing'],
 
+  'txn-follow': [
+    'pessimistic lock',
+    'pessimistic transaction',
+    'one-phase commit',
+    '1PC',
+    'for-update ts',
+    'SELECT FOR UPDATE',
+    'old value',
+  ],
+  'txn-long-or-large': [
+    'large transaction',
+    'long transaction',
+    'big transaction',
+    'changefeed lag',
+    'transaction heartbeat',
+  ],
+  'txn-deadlock': ['deadlock detector', 'lock wait', 'lock wait timeout', 'pessimistic lock'],
+  'txn-locks-move': ['in-memory pessimistic lock', 'pipelined locking'],
+  'txn-lock-lost': ['PessimisticLockNotFound', 'in-memory pessimistic lock', 'lost lock'],
+  'txn-large-sink': ['transaction-atomicity', 'split transaction', 'large transaction'],
   'txn-bank': [
     'optimistic transaction',
     'prewrite',

@@ -4,6 +4,7 @@ import type { RuleSpec } from './rule.ts';
 const ATOMICITY = 'txn-atomicity';
 const SNAPSHOT = 'snapshot-isolation';
 const SUM = 'bank-sum';
+const EXCLUSIVE = 'lock-exclusive';
 const RESOLVED = 'resolved-ts-safety';
 
 /** Percolator's rules, and what change data capture needs of transactions. */
@@ -70,5 +71,61 @@ export const TXN_RULES: readonly RuleSpec[] = [
     [ATOMICITY],
     'tiflow: pkg/config/sink.go (transaction-atomicity)',
     'txn-bank',
+  ),
+  rule(
+    'R-CDC-ONE-PC',
+    'A one-phase commit writes no lock, so its commit record is sent as a whole row (COMMITTED).',
+    ['checkpoint-soundness'],
+    'tikv: components/cdc/src/delegate.rs',
+    'txn-follow',
+  ),
+  rule(
+    'R-TXN-LOCK-NEWEST',
+    'A pessimistic lock is refused (WriteConflict) if the key has a version above the for-update ts, and the statement is repeated.',
+    [SNAPSHOT, SUM],
+    'tikv: src/storage/txn/actions/acquire_pessimistic_lock.rs',
+    'txn-follow',
+  ),
+  rule(
+    'R-CDC-OLD-VALUE',
+    'A row’s old value is read at the for-update ts, or just below a one-phase commit, and not at the start ts.',
+    ['old-value'],
+    'tikv: components/cdc/src/delegate.rs',
+    'txn-follow',
+  ),
+  rule(
+    'R-TXN-DEADLOCK',
+    'A waiter that holds locks is reported to the deadlock detector, which fails the request that closes a cycle.',
+    ['deadlock-ends'],
+    'tikv: src/server/lock_manager/deadlock.rs',
+    'txn-deadlock',
+  ),
+  rule(
+    'R-LOCKS-SPLIT',
+    'In a split, pessimistic locks in memory follow their keys to the new Region.',
+    [EXCLUSIVE],
+    'tikv: components/raftstore/src/store/txn_ext.rs',
+    'txn-locks-move',
+  ),
+  rule(
+    'R-LOCKS-TRANSFER',
+    'A leader proposes its pessimistic locks in memory before it hands leadership over.',
+    [EXCLUSIVE],
+    'tikv: components/raftstore/src/store/fsm/peer.rs (propose_locks_before_transfer_leader)',
+    'txn-locks-move',
+  ),
+  rule(
+    'R-LOCKS-MERGE',
+    'The source of a merge proposes its pessimistic locks in memory before PrepareMerge.',
+    [EXCLUSIVE],
+    'tikv: components/raftstore/src/store/peer.rs (propose_locks_before_prepare_merge)',
+    'txn-locks-move',
+  ),
+  rule(
+    'R-TXN-LOST-LOCK',
+    'A prewrite whose pessimistic lock is lost fails (PessimisticLockNotFound) if the key was written since the start ts.',
+    [SNAPSHOT, SUM],
+    'tikv: src/storage/txn/actions/prewrite.rs (amend_pessimistic_lock)',
+    'txn-lock-lost',
   ),
 ];

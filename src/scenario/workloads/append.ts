@@ -35,6 +35,8 @@ export interface AppendWorkload {
    * (TiDB 5.0).
    */
   readonly asyncCommit: boolean;
+  /** Whether a transaction whose keys make one batch in one Region commits with that one request, and writes no lock. */
+  readonly onePc: boolean;
 }
 
 export const DEFAULT_APPEND = {
@@ -48,6 +50,7 @@ export const DEFAULT_APPEND = {
   thinkUs: 20 * US_PER_MS,
   lockTtlMs: 100,
   asyncCommit: false,
+  onePc: false,
 } as const;
 
 export const appendSchema = section({
@@ -64,4 +67,5 @@ export const appendSchema = section({
   thinkUs: or(time(), DEFAULT_APPEND.thinkUs),
   lockTtlMs: or(whole(1, 120_000), DEFAULT_APPEND.lockTtlMs),
   asyncCommit: or(flag, DEFAULT_APPEND.asyncCommit),
+  onePc: or(flag, DEFAULT_APPEND.onePc),
 });

@@ -1,6 +1,8 @@
 import * as v from 'valibot';
 import type { ClusterName } from '../../model/ids.ts';
 import { US_PER_MS } from '../../model/time.ts';
+import { TXN_MODES } from '../../model/txn.ts';
+import type { TxnMode } from '../../model/txn.ts';
 import { flag, name, oneOf, or, percent, section, time, whole } from '../document/schema-parts.ts';
 import { endProblem, threads, valueBytes } from './parts.ts';
 import type { Problem } from './parts.ts';
@@ -32,13 +34,17 @@ export interface BankWorkload {
   readonly thinkUs: number;
   /** The percentage of transactions that add all accounts up instead of moving money. */
   readonly sumPercent: number;
-  /** For how many milliseconds others leave a transaction's locks alone. The default is client-go's. */
+  /** For how many milliseconds others leave an optimistic transaction's locks alone. The default is client-go's. */
   readonly lockTtlMs: number;
   /**
    * Whether a transaction is committed as soon as all its locks are written, without waiting for the commit of its primary key
    * (TiDB 5.0).
    */
   readonly asyncCommit: boolean;
+  /** Whether a transaction whose keys make one batch in one Region commits with that one request, and writes no lock. */
+  readonly onePc: boolean;
+  /** `pessimistic`: a statement locks its rows before the commit, as in TiDB. Only transactions that write do so. */
+  readonly mode: TxnMode;
   /** Whether a transaction renews its locks at half their TTL, as client-go's large transactions do. */
   readonly keepAlive: boolean;
   /** The size to which the note in each account is padded, to make rows larger. */
@@ -55,11 +61,14 @@ export const DEFAULT_BANK = {
   sumPercent: 20,
   lockTtlMs: 3_000,
   asyncCommit: false,
+  onePc: false,
+  mode: 'optimistic',
   keepAlive: false,
   noteBytes: 0,
 } as const;
 
 export const ACCOUNTS_MAX = 1_000;
+const FIRST_ACCOUNT_MAX = 9_000;
 const BALANCE_MAX = 1_000_000_000;
 
 export const bankSchema = section({
@@ -67,7 +76,7 @@ export const bankSchema = section({
   id: name,
   threads: or(threads, DEFAULT_BANK.threads),
   accounts: or(whole(2, ACCOUNTS_MAX), DEFAULT_BANK.accounts),
-  firstAccount: v.exactOptional(whole(0, ACCOUNTS_MAX)),
+  firstAccount: v.exactOptional(whole(0, FIRST_ACCOUNT_MAX)),
   cluster: v.exactOptional(oneOf(['upstream', 'recovery'])),
   balance: or(whole(0, BALANCE_MAX), DEFAULT_BANK.balance),
   startAtUs: or(time(), DEFAULT_BANK.startAtUs),
@@ -76,6 +85,8 @@ export const bankSchema = section({
   sumPercent: or(percent, DEFAULT_BANK.sumPercent),
   lockTtlMs: or(whole(1, 120_000), DEFAULT_BANK.lockTtlMs),
   asyncCommit: or(flag, DEFAULT_BANK.asyncCommit),
+  onePc: or(flag, DEFAULT_BANK.onePc),
+  mode: or(oneOf(TXN_MODES), DEFAULT_BANK.mode),
   keepAlive: or(flag, DEFAULT_BANK.keepAlive),
   noteBytes: or(valueBytes, DEFAULT_BANK.noteBytes),
 });

@@ -1,6 +1,18 @@
 import * as v from 'valibot';
 import { US_PER_MS } from '../../model/time.ts';
-import { filterRules, flag, name, or, percent, section, time, whole } from '../document/schema-parts.ts';
+import { TXN_MODES } from '../../model/txn.ts';
+import type { TxnMode } from '../../model/txn.ts';
+import {
+  filterRules,
+  flag,
+  name,
+  oneOf,
+  or,
+  percent,
+  section,
+  time,
+  whole,
+} from '../document/schema-parts.ts';
 import { threads } from './parts.ts';
 
 /** Transactions that insert, update and delete rows in the tables of `cluster.tables`, and in those created later. */
@@ -25,13 +37,17 @@ export interface JournalWorkload {
   readonly thinkUs: number;
   /** How often it looks for schema changes. Until then it writes by the schema that it has. */
   readonly reloadUs: number;
-  /** For how many milliseconds others leave a transaction's locks alone. */
+  /** For how many milliseconds others leave an optimistic transaction's locks alone. */
   readonly lockTtlMs: number;
   /**
    * Whether a transaction is committed as soon as all its locks are written, without waiting for the commit of its primary key
    * (TiDB 5.0).
    */
   readonly asyncCommit: boolean;
+  /** Whether a transaction whose keys make one batch in one Region commits with that one request, and writes no lock. */
+  readonly onePc: boolean;
+  /** `pessimistic`: a statement locks its rows before the commit, as in TiDB. Only transactions that write do so. */
+  readonly mode: TxnMode;
 }
 
 export const DEFAULT_JOURNAL = {
@@ -44,6 +60,8 @@ export const DEFAULT_JOURNAL = {
   reloadUs: 100 * US_PER_MS,
   lockTtlMs: 500,
   asyncCommit: false,
+  onePc: false,
+  mode: 'optimistic',
 } as const;
 
 export const journalSchema = section({
@@ -59,4 +77,6 @@ export const journalSchema = section({
   reloadUs: or(time(US_PER_MS), DEFAULT_JOURNAL.reloadUs),
   lockTtlMs: or(whole(1, 120_000), DEFAULT_JOURNAL.lockTtlMs),
   asyncCommit: or(flag, DEFAULT_JOURNAL.asyncCommit),
+  onePc: or(flag, DEFAULT_JOURNAL.onePc),
+  mode: or(oneOf(TXN_MODES), DEFAULT_JOURNAL.mode),
 });

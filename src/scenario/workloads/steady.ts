@@ -41,6 +41,8 @@ export function lightLoadOf({ workload, cluster }: ScenarioDoc): Exclude<Workloa
       reloadUs: 500 * US_PER_MS,
       lockTtlMs: 3_000,
       asyncCommit: false,
+      onePc: false,
+      mode: 'optimistic',
     };
   const first = (cluster.splitKeys[0] ?? 'b') >= 'b' ? 'a' : '';
   const ranges = [first, ...cluster.splitKeys].map((from) => ({ from, puts: 1, gets: 0 }));

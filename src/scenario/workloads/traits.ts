@@ -1,3 +1,4 @@
+import type { ScenarioDoc } from '../document/document.ts';
 import type { BankWorkload } from './bank.ts';
 import type { WorkloadSpec } from './index.ts';
 import type { ReadsWorkload } from './reads.ts';
@@ -33,6 +34,21 @@ interface Workloads {
 
 export function readersOf({ workload }: Workloads): ReadsWorkload[] {
   return workload.filter((spec) => spec.kind === 'reads');
+}
+
+export function hasTransactions({ workload }: Workloads): boolean {
+  return !workload.every(writesRawKeys);
+}
+
+/** Some transaction of the document may take a pessimistic lock. */
+export function hasPessimisticTxns({
+  workload,
+  commands,
+}: Pick<ScenarioDoc, 'workload' | 'commands'>): boolean {
+  return (
+    workload.some((spec) => 'mode' in spec && spec.mode === 'pessimistic') ||
+    commands.some((command) => command.do === 'txnBegin')
+  );
 }
 
 export function hasReaders({ workload }: Workloads): boolean {

@@ -1,7 +1,7 @@
 import { must } from '../../base/assert.ts';
 import { Sketch } from '../../base/sketch.ts';
 import type { AwaitedReply } from '../../model/awaited.ts';
-import type { ClientConfig, RuleSet } from '../../model/config.ts';
+import type { ClientConfig, RuleSet, TxnConfig } from '../../model/config.ts';
 import { ruleOn } from '../../model/config.ts';
 import type { WorkloadRow } from '../../model/frame.ts';
 import type { ProcessId } from '../../model/ids.ts';
@@ -10,6 +10,7 @@ import type { KeyRange } from '../../model/region.ts';
 import { US_PER_S } from '../../model/time.ts';
 import type { Ts } from '../../model/ts.ts';
 import { minTs, TS_MAX, TS_ZERO } from '../../model/ts.ts';
+import type { OpenTxn } from '../../model/txn.ts';
 import type { Answer as Answered, Failure } from '../../model/words/clients.ts';
 import type { Actor, Context, Message, Timer } from '../../sim/actor.ts';
 import type { Answer, Call, CallSpec } from '../tikv-client/call.ts';
@@ -17,9 +18,11 @@ import { workOf } from '../tikv-client/txn/send.ts';
 import { awaitedLocks } from '../tikv-client/txn/work.ts';
 import { DdlQueue, transactionOf } from './ddl-queue.ts';
 import type { JobTimer } from './ddl-queue.ts';
-import type { ClientContinue, ClientDo, SubmitDdl } from './msg.ts';
+import type { ClientContinue, ClientDo, ClientStatement, SubmitDdl } from './msg.ts';
 import type { Ending, OperationHost } from './operation.ts';
 import { operationOf } from './operations/index.ts';
+import { namedTxn, scriptOf, skipStatement } from './operations/named-txn.ts';
+import { onStatement } from './operations/txn.ts';
 import type { TxnSpec } from './operations/txn-program.ts';
 import type { ClientOptions, ClientTotals } from './options.ts';
 import { ONE_OFF } from './slot.ts';
@@ -95,6 +98,10 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
     return this.options.config.client;
   }
 
+  get txn(): TxnConfig | undefined {
+    return this.options.config.txn;
+  }
+
   get rules(): RuleSet {
     return this.options.rules;
   }
@@ -113,7 +120,7 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
       failed += workload.failed;
       unknown += workload.unknown;
     }
-    return { issued, acked, failed, unknown, inFlight: this.busy };
+    return { issued, acked, failed, unknown, inFlight: this.slots.busy().length };
   }
 
   /** The number that its next request will have. */
@@ -137,9 +144,28 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
     return [...awaitedLocks(slot.work), ...this.tikv.awaited(slot)];
   }
 
+  /** Those that have a start ts, also idle ones. */
+  transactions(): OpenTxn[] {
+    return this.slots.transactions().flatMap((slot) => {
+      const { startTs, phase, mutations, startedUs } = workOf(slot);
+      const { purpose: says, mode = 'optimistic' } = slot.spec as TxnSpec;
+      const about = { client: this.process, request: slot.request, name: scriptOf(slot)?.name ?? null };
+      return startTs === TS_ZERO
+        ? []
+        : { ...about, startTs, says, mode, phase, keys: mutations.length, since: startedUs };
+    });
+  }
+
+  /** A named transaction is open, or has statements under way. */
+  get hasNamedTxn(): boolean {
+    return this.slots.transactions().some((slot) => scriptOf(slot) !== null);
+  }
+
   /** Null if this client does not run that transaction. */
   awaitedByTransaction(startTs: Ts): AwaitedReply[] | null {
     const slot = this.slots.ofTransaction(startTs);
+    // An idle transaction may have a heartbeat under way, but that does not keep it from ending.
+    if (slot?.isIdle === true) return [];
     return slot === undefined ? null : this.awaited(slot);
   }
 
@@ -178,6 +204,8 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
     if (message.kind === 'client.do') {
       const { spec, typed } = message as ClientDo;
       this.begin(this.slots.takeOneOff(), spec, typed, ctx);
+    } else if (message.kind === 'client.statement') {
+      this.onStatement(message as ClientStatement, ctx);
     } else if (message.kind === 'client.ddl') {
       const { job, sql } = message as SubmitDdl;
       this.ddl.submit(job, sql, ctx);
@@ -311,6 +339,16 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
   }
 
   /* ---- operations ---------------------------------------------------------------------------------- */
+
+  private onStatement({ txn, statement, typed }: ClientStatement, ctx: Context): void {
+    if (statement.type === 'begin') {
+      this.begin(this.slots.takeOneOff(), namedTxn(txn, statement.mode), typed, ctx);
+      return;
+    }
+    const slot = this.slots.transactions().find((each) => scriptOf(each)?.name === txn);
+    if (slot === undefined) skipStatement(txn, typed, this.anotherRequest(), this.process, ctx);
+    else onStatement(slot, { statement, typed }, this, ctx);
+  }
 
   begin(slot: Slot, spec: OpSpec, typed: string, ctx: Context): void {
     slot.busy = true;
@@ -488,8 +526,7 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
     const beforeUs = ctx.monotonicUs() - (this.options.config.pd?.gcLifeTimeUs ?? Infinity) / 2;
     if (beforeUs < 0) return;
     let oldest = TS_MAX;
-    for (const slot of this.slots.busy()) {
-      if (slot.spec.op !== 'txn') continue;
+    for (const slot of this.slots.transactions()) {
       const { startTs, startedUs } = workOf(slot);
       if (startTs !== TS_ZERO && startedUs <= beforeUs) oldest = minTs(oldest, startTs);
     }

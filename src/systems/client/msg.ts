@@ -1,7 +1,9 @@
 import type { DdlJob } from '../../model/catalogue.ts';
 import type { StoreId } from '../../model/ids.ts';
 import type { ReadPolicy } from '../../model/reads.ts';
+import type { TxnMode } from '../../model/txn.ts';
 import type { Message } from '../../sim/actor.ts';
+import type { Statement } from './operations/txn-program.ts';
 import type { OpSpec } from './slot.ts';
 import type { WorkloadSpec } from './workloads/index.ts';
 
@@ -10,6 +12,14 @@ export interface ClientDo extends Message {
   readonly kind: 'client.do';
   readonly spec: OpSpec;
   /** As it was typed: the answer names it. */
+  readonly typed: string;
+}
+
+/** A statement of a named transaction. */
+export interface ClientStatement extends Message {
+  readonly kind: 'client.statement';
+  readonly txn: string;
+  readonly statement: Statement | { readonly type: 'begin'; readonly mode: TxnMode };
   readonly typed: string;
 }
 

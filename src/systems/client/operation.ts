@@ -1,4 +1,4 @@
-import type { ClientConfig, RuleSet } from '../../model/config.ts';
+import type { ClientConfig, RuleSet, TxnConfig } from '../../model/config.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import type { KeyRange } from '../../model/region.ts';
 import type { WriteOp } from '../../model/request.ts';
@@ -18,6 +18,7 @@ export type { Ending };
 export interface OperationHost {
   readonly process: ProcessId;
   readonly client: ClientConfig;
+  readonly txn: TxnConfig | undefined;
   readonly rules: RuleSet;
   /** Sends a call to the Region of its key; several may be under way. */
   call(slot: Slot, spec: CallSpec, ctx: Context): void;

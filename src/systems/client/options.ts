@@ -9,8 +9,8 @@ export interface ClientOptions {
   readonly pd: ProcessId;
   /** All its members, where there are more than `pd`. */
   readonly pdMembers?: readonly ProcessId[];
-  /** Without `pd` it does not hold garbage collection back. */
-  readonly config: Pick<SystemConfig, 'client'> & Partial<Pick<SystemConfig, 'pd'>>;
+  /** Without `pd` it does not hold garbage collection back, and without `txn` it runs no pessimistic transaction. */
+  readonly config: Pick<SystemConfig, 'client'> & Partial<Pick<SystemConfig, 'pd' | 'txn'>>;
   readonly rules: RuleSet;
   readonly workloads: readonly WorkloadSpec[];
   /**

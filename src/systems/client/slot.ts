@@ -27,6 +27,8 @@ export class Slot {
   isDone = false;
 
   busy = false;
+  /** Its operation is open, and waits for nothing but the application's next statement. */
+  isIdle = false;
   /** It tidies up after an operation that has ended. Such a slot is not busy. */
   isBackground = false;
   spec: OpSpec = NOTHING;
@@ -57,6 +59,7 @@ export class Slot {
     copy.dueUs = this.dueUs;
     copy.isDone = this.isDone;
     copy.busy = this.busy;
+    copy.isIdle = this.isIdle;
     copy.isBackground = this.isBackground;
     copy.spec = this.spec;
     copy.work = this.work;

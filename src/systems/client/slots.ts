@@ -17,8 +17,14 @@ export class Slots {
     return this.slots.filter((slot) => slot.owner === owner);
   }
 
+  /** Those that wait for the cluster. */
   busy(): readonly Slot[] {
-    return this.slots.filter((slot) => slot.busy);
+    return this.slots.filter((slot) => slot.busy && !slot.isIdle);
+  }
+
+  /** Those with a transaction, also an idle one. */
+  transactions(): readonly Slot[] {
+    return this.slots.filter((slot) => slot.busy && slot.spec.op === 'txn');
   }
 
   /** The slot that runs a transaction, or tidies up after it. */

@@ -117,6 +117,12 @@ export const CONFIG: SystemConfig = {
   },
   disk: { fsyncUs: 500, fsyncJitterUs: 0, bytesPerS: 200_000_000 },
   reads: { advanceTsIntervalUs: 500_000, pollUs: 200_000, gcNoticeUs: 10_000_000 },
+  txn: {
+    pessimisticLocks: 'memory',
+    managedTtlUs: 2_000_000,
+    lockWaitUs: 100_000,
+    lockWaitTimeoutUs: 5_000_000,
+  },
   replication: {
     mode: 'leader',
     agent: 'first',

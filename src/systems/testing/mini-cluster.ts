@@ -115,6 +115,12 @@ export const TEST_CONFIG: SystemConfig = {
   },
   disk: { fsyncUs: 300, fsyncJitterUs: 300, bytesPerS: 500_000_000 },
   reads: { advanceTsIntervalUs: 500_000, pollUs: 200_000, gcNoticeUs: 10_000_000 },
+  txn: {
+    pessimisticLocks: 'memory',
+    managedTtlUs: 2_000_000,
+    lockWaitUs: 100_000,
+    lockWaitTimeoutUs: 5_000_000,
+  },
   replication: {
     mode: 'leader',
     agent: 'first',
@@ -170,6 +176,8 @@ export function bank(threads: number, accounts: number, endAtUs: number): BankSp
     sumPercent: 20,
     lockTtlMs: 3_000,
     asyncCommit: false,
+    onePc: false,
+    mode: 'optimistic',
     keepAlive: false,
     noteBytes: 0,
   };

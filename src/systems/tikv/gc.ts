@@ -33,7 +33,9 @@ export function pollSafePoint(s: Store, ctx: Context): void {
   const { storeId, engine } = s;
   let oldestLock = TS_MAX;
   engine.scanCf('lock', { startKey: '', endKey: '' }, (_, bytes) => {
-    oldestLock = minTs(oldestLock, decodeLock(bytes).startTs);
+    const { type, startTs } = decodeLock(bytes);
+    // A pessimistic lock needs no record to be resolved. While its transaction lives, the client holds the safe point.
+    if (type !== 'pessimistic') oldestLock = minTs(oldestLock, startTs);
     return true;
   });
   const message: GetGcSafePoint = { kind: 'pd.get-gc-safe-point', bytes: 48, store: storeId, oldestLock };

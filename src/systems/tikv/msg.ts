@@ -102,6 +102,8 @@ export interface PreTransfer extends Message {
   readonly term: number;
   /** Last index of the leader's log. */
   readonly index: number;
+  /** The target answers only once it has applied this entry, which has the leader's pessimistic locks. */
+  readonly mustApply: number;
 }
 
 /** The target has applied up to `applied`, close enough to what was asked. */

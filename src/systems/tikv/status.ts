@@ -110,7 +110,8 @@ function withTxnLocks(
   if (s.engine.locks === 0) return writes;
   const locks: InFlightWrite[] = [];
   s.engine.scanCf('lock', peer.region, (key, value) => {
-    const { startTs: ts } = decodeLock(value);
+    const { type, startTs: ts } = decodeLock(value);
+    if (type === 'pessimistic') return true;
     const sinceUs = Math.max(0, nowUs - physicalMs(ts) * US_PER_MS);
     locks.push({ lock: 'transaction', ts, key: decodeRawKey(key), sinceUs });
     return true;

@@ -2,6 +2,8 @@ import type { Rng } from '../../base/rng.ts';
 import { needsZones } from '../../model/config.ts';
 import type { ProcessId, RegionId, StoreId } from '../../model/ids.ts';
 import type { RoundRow, TimerRow } from '../../model/waits.ts';
+import type { TraceEvent } from '../../model/trace.ts';
+import type { LockRow } from '../../model/txn.ts';
 import { isJoint } from '../../model/region.ts';
 import type { Actor, Context, Message, Misdirected, Timer, Work } from '../../sim/actor.ts';
 import type {
@@ -14,6 +16,7 @@ import type {
 import { CdcEndpoint } from './cdc/endpoint.ts';
 import { storeRounds } from './counts.ts';
 import { onGcSafePoint, pollSafePoint } from './gc.ts';
+import { lockRows } from './lock-rows.ts';
 import { onMisdirected } from './misdirected.ts';
 import type { RegionRaftMessage, TikvMessage } from './msg.ts';
 import type { TsUsers } from './pd-line.ts';
@@ -32,6 +35,7 @@ import {
   wakeRegions,
 } from './raftstore/hibernate.ts';
 import type { Meter } from './raftstore/meter.ts';
+import { lostInCrash } from './raftstore/memory-locks.ts';
 import { tryMemberWishes } from './raftstore/members.ts';
 import { onRaftBatch, onRaftMessage, turnsAway } from './raftstore/messages.ts';
 import { leaveIntake } from './raftstore/snapshot-intake.ts';
@@ -67,6 +71,7 @@ import type { Replica } from './replicas.ts';
 import { holdsUnloggedWrite, sameReplica } from './replicas.ts';
 import { ledLock, storeTimers } from './timers.ts';
 import { TxnService } from './txn/service.ts';
+import type { Waiter, WaiterTimer } from './txn/waiters.ts';
 import type { TsTimeout } from './timestamps.ts';
 import { peerDetail, storeStatus } from './status.ts';
 import type { PeerDetail, StoreStatus } from './status.ts';
@@ -251,6 +256,8 @@ export class StoreActor implements Actor {
         wakeFollower(s, m.region);
         this.txn.reads.on(from, m, ctx);
         return;
+      case 'kv.pessimistic-lock':
+      case 'kv.pessimistic-rollback':
       case 'kv.prewrite':
       case 'kv.commit':
       case 'kv.rollback':
@@ -262,6 +269,13 @@ export class StoreActor implements Actor {
       case 'kv.flashback':
         wakeRegions(s, [m.region]);
         this.txn.onCommand(from, m, ctx);
+        return;
+      case 'kv.detect':
+      case 'kv.detect-clean-up':
+        this.txn.waiters.onDetect(from, m, ctx);
+        return;
+      case 'kv.detect-response':
+        this.txn.waiters.onDetected(from, m, ctx);
         return;
       case 'kv.health':
         ctx.send(from, { kind: 'kv.health-response', bytes: m.bytes });
@@ -310,6 +324,9 @@ export class StoreActor implements Actor {
       case 'pd.create-region':
         onRecoveryOrder(s, m, ctx);
         return;
+      case 'pd.scan-regions-response':
+        this.txn.waiters.onRoute(m, ctx);
+        return;
       case 'pd.get-stores-response':
         onZones(s, m);
         return;
@@ -328,7 +345,7 @@ export class StoreActor implements Actor {
   timer(timer: Timer, ctx: Context): void {
     const { s } = this;
     const { config } = s.options;
-    const t = timer as StoreTimer | RetryFlush | TsTimeout | ScheduledTimer | IntakeTimer;
+    const t = timer as StoreTimer | RetryFlush | TsTimeout | ScheduledTimer | IntakeTimer | WaiterTimer;
     switch (t.kind) {
       case 'poll':
         s.pollScheduled = false;
@@ -346,6 +363,10 @@ export class StoreActor implements Actor {
         return;
       case 'raw.scheduled':
         this.raw.atomic.onScheduled(t, ctx);
+        return;
+      case 'txn.wait-over':
+      case 'txn.wake':
+        this.txn.waiters.onTimer(t, ctx);
         return;
       case 'ts.retry-flush':
         onRetryFlush(s, t, ctx);
@@ -456,6 +477,7 @@ export class StoreActor implements Actor {
         group.raft.reportUnreachable(other.id);
       }
     }
+    this.txn.waiters.onDisconnected(peer);
     this.cdc.onDisconnected(peer, ctx);
     this.replicaReads?.onDisconnected(peer, ctx);
   }
@@ -497,6 +519,10 @@ export class StoreActor implements Actor {
   /** It holds memory quota, a scan thread or a memory lock. A store at rest has given them all back. */
   get holdsResources(): boolean {
     return this.cdc.waitingBytes > 0 || this.cdc.isScanning || [...this.s.locks.all()].length > 0;
+  }
+
+  lostInCrash(): readonly TraceEvent[] {
+    return lostInCrash(this.s);
   }
 
   afterCrash(): StoreActor {
@@ -585,6 +611,15 @@ export class StoreActor implements Actor {
 
   ledLock(key: string): ReturnType<typeof ledLock> {
     return ledLock(this.s, key);
+  }
+
+  lockRows(): LockRow[] {
+    return lockRows(this.s);
+  }
+
+  /** The requests that wait here for a lock. */
+  lockWaiters(): Iterable<Waiter> {
+    return this.txn.waiters.all();
   }
 
   /** Raft detail of one peer, null when the store has none of the Region. */

@@ -2,11 +2,11 @@ import { encodeRawKey } from '../../model/key.ts';
 import { hasQuorum, isVoter, rangeContains } from '../../model/region.ts';
 import type { TimerRow } from '../../model/waits.ts';
 import { LONG_WAIT_US } from '../../model/waits.ts';
+import { lockOf } from './mvcc.ts';
 import { isStarting } from './raftstore/ballots.ts';
 import type { Peer } from './raftstore/peer.ts';
 import { INIT_TERM } from './raftstore/state.ts';
 import type { Store } from './raftstore/state.ts';
-import { decodeLock } from './txn-records.ts';
 import type { Lock } from './txn-records.ts';
 
 /** When a store of a large cluster dies, thousands of timers run. Nobody can follow more than these of one kind on one store. */
@@ -65,9 +65,10 @@ function isLeaseAtRisk(s: Store, peer: Peer, nowUs: number): boolean {
 /** The lock of a transaction on a key, if this store leads the key's Region. */
 export function ledLock(s: Store, key: string): { readonly region: number; readonly lock: Lock } | null {
   const encoded = encodeRawKey(key);
-  const value = s.engine.getCf('lock', encoded);
-  if (value === null) return null;
-  for (const { isLeader, region } of s.peers.values())
-    if (isLeader && rangeContains(region, encoded)) return { region: region.id, lock: decodeLock(value) };
+  const applied = lockOf(s.engine, encoded);
+  for (const { isLeader, region, memoryLocks } of s.peers.values()) {
+    const lock = isLeader ? (memoryLocks?.get(encoded) ?? applied) : null;
+    if (lock !== null && rangeContains(region, encoded)) return { region: region.id, lock };
+  }
   return null;
 }

@@ -19,7 +19,10 @@ export type TxnChange =
       readonly value: string | null;
       readonly commitTs: Ts;
       readonly sourceTs: Ts;
+      readonly onePc?: true;
     }
+  /** A pessimistic lock is taken, or removed without a record. */
+  | { readonly type: 'lock' | 'unlock'; readonly key: string; readonly startTs: Ts }
   | { readonly type: 'rollback'; readonly key: string; readonly startTs: Ts }
   /** The client is alive: the lock of its primary, with a longer time. */
   | { readonly type: 'heart-beat'; readonly key: string; readonly lock: Lock };

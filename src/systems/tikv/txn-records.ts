@@ -15,7 +15,8 @@ export type ColumnFamily = 'default' | 'lock' | 'write';
 /** A value up to this many bytes stands in the lock and in the write record (TiKV, SHORT_VALUE_MAX_LEN = 255). */
 export const SHORT_VALUE_MAX_BYTES = 255;
 
-export type LockType = 'put' | 'delete' | 'lock';
+/** A `pessimistic` lock only keeps other writers out. A prewrite replaces it with one of the others. */
+export type LockType = 'put' | 'delete' | 'lock' | 'pessimistic';
 
 /** Frozen. Keys are encoded, without ts. */
 export interface Lock {
@@ -34,6 +35,13 @@ export interface Lock {
   readonly asyncCommit: boolean;
   /** Id of the cluster that a changefeed has copied it from (txn_source); absent: an application wrote it. */
   readonly source?: number | undefined;
+  /** Of a pessimistic transaction: it has seen every version up to here. */
+  readonly forUpdateTs?: Ts | undefined;
+}
+
+/** Its commit will change the key. Only such a lock stops a reader or a resolved ts, and reaches a capture. */
+export function changesKey({ type }: Lock): boolean {
+  return type === 'put' || type === 'delete';
 }
 
 export type WriteType = 'put' | 'delete' | 'lock' | 'rollback';
@@ -50,11 +58,12 @@ export interface WriteRecord {
   readonly source?: Lock['source'];
 }
 
-const LOCK_CODES: Readonly<Record<LockType, string>> = { put: 'P', delete: 'D', lock: 'L' };
+const LOCK_CODES: Readonly<Record<LockType, string>> = { put: 'P', delete: 'D', lock: 'L', pessimistic: 'S' };
 const WRITE_CODES: Readonly<Record<WriteType, string>> = { put: 'P', delete: 'D', lock: 'L', rollback: 'R' };
 
 const SHORT_VALUE = 'v';
 const MIN_COMMIT_TS = 'c';
+const FOR_UPDATE_TS = 'f';
 const TXN_SOURCE = 's';
 const ASYNC_COMMIT = 'a';
 const OVERLAPPED_ROLLBACK = 'R';
@@ -64,6 +73,7 @@ export function encodeLock(lock: Lock): string {
   let out = LOCK_CODES[lock.type] + text(lock.primary) + varint(lock.startTs) + varint(lock.ttlMs);
   if (lock.shortValue !== null) out += SHORT_VALUE + text(lock.shortValue);
   if (lock.minCommitTs > TS_ZERO) out += MIN_COMMIT_TS + varint(lock.minCommitTs);
+  if (lock.forUpdateTs !== undefined) out += FOR_UPDATE_TS + varint(lock.forUpdateTs);
   if (lock.source !== undefined) out += TXN_SOURCE + varint(lock.source);
   if (lock.asyncCommit) {
     const keys = lock.secondaries ?? [];
@@ -81,10 +91,12 @@ export function decodeLock(bytes: string): Lock {
   let shortValue: string | null = null;
   let minCommitTs = TS_ZERO;
   let source: number | undefined;
+  let forUpdateTs: Ts | undefined;
   let secondaries: string[] | null = null;
   while (!reader.done) {
     const field = reader.char();
     if (field === SHORT_VALUE) shortValue = reader.text();
+    else if (field === FOR_UPDATE_TS) forUpdateTs = reader.varint() as Ts;
     else if (field === MIN_COMMIT_TS) minCommitTs = reader.varint() as Ts;
     else if (field === TXN_SOURCE) source = reader.varint();
     else {
@@ -93,7 +105,18 @@ export function decodeLock(bytes: string): Lock {
     }
   }
   const asyncCommit = secondaries !== null;
-  return { type, primary, startTs, ttlMs, minCommitTs, shortValue, secondaries, asyncCommit, source };
+  return {
+    type,
+    primary,
+    startTs,
+    ttlMs,
+    minCommitTs,
+    shortValue,
+    secondaries,
+    asyncCommit,
+    source,
+    forUpdateTs,
+  };
 }
 
 export function encodeWrite(write: WriteRecord): string {

@@ -26,6 +26,30 @@ export const txnLines: LinesFor<TxnEvent['kind']> = {
     `Region ${region}: store ${store} proposes the rollback of ${key} for transaction ${formatTs(startTs)}`,
   'txn.heart-beat-proposed': ({ region, store, startTs, ttlMs }) =>
     `Region ${region}: store ${store} proposes that the locks of transaction ${formatTs(startTs)} last ${ttlMs} ms from its start`,
+  'txn.statement': ({ client, txn, statement }) =>
+    `${client}: transaction ${txn} runs ${statement.toUpperCase()}`,
+  'txn.read-for-update': ({ client, startTs, forUpdateTs, keys }) =>
+    `${client}: transaction ${formatTs(startTs)} has locked and read ${keys.length === 1 ? (keys[0] ?? '') : `${keys.length} keys`} as of ${formatTs(forUpdateTs)}`,
+  'txn.committing': ({ client, startTs, keys }) =>
+    `${client}: transaction ${formatTs(startTs)} begins to commit ${keys} ${keys === 1 ? 'key' : 'keys'}`,
+  'txn.prewriting': ({ client, startTs }) =>
+    `${client}: transaction ${formatTs(startTs)} sends its prewrites`,
+  'txn.lock-proposed': ({ region, store, key, startTs }) =>
+    `Region ${region}: store ${store} proposes the pessimistic lock of ${key} for transaction ${formatTs(startTs)}`,
+  'txn.locked': ({ region, store, key, startTs, kept }) =>
+    `Region ${region}: store ${store} locks ${key} for transaction ${formatTs(startTs)}, in its ${kept}`,
+  'txn.unlocked': ({ region, store, key, startTs }) =>
+    `Region ${region}: store ${store} removes the pessimistic lock of transaction ${formatTs(startTs)} from ${key}`,
+  'txn.waits': ({ store, key, startTs, holderTs }) =>
+    `Transaction ${formatTs(startTs)} waits on store ${store} for ${key}, which transaction ${formatTs(holderTs)} has locked`,
+  'txn.deadlock': ({ store, cycle }) =>
+    `Store ${store} detects a deadlock of the transactions ${cycle.map(formatTs).join(', ')}; the first fails`,
+  'txn.locks-moved': ({ region, store, why, count }) =>
+    why === 'split'
+      ? `Region ${region}: on store ${store} it takes over ${locks(count)} in memory from the Region that split`
+      : `Region ${region}: store ${store} proposes ${locks(count)} from its memory before the ${why}`,
+  'txn.locks-lost': ({ region, store, count }) =>
+    `Region ${region}: store ${store} loses ${locks(count)} that it had only in memory`,
   'txn.refused': ({ region, store, request, error }) =>
     `Region ${region}: store ${store} refuses request ${request}: ${error}`,
 };
@@ -33,4 +57,8 @@ export const txnLines: LinesFor<TxnEvent['kind']> = {
 /** What became of the transaction of a lock. */
 export function fate(commitTs: Ts): string {
   return commitTs === TS_ZERO ? 'was rolled back' : `committed at ${formatTs(commitTs)}`;
+}
+
+function locks(count: number): string {
+  return count === 1 ? 'a pessimistic lock' : `${count} pessimistic locks`;
 }

@@ -1,4 +1,5 @@
 import type { ClusterName, ProcessId, RegionId, StoreId } from '../../ids.ts';
+import { formatDuration } from '../../time.ts';
 import type { Ts } from '../../ts.ts';
 import { formatTs, TS_ZERO } from '../../ts.ts';
 import { quoted } from '../formats.ts';
@@ -36,6 +37,17 @@ export type TxnViolations = {
   'safe-ts-sound.lacks': [region: RegionId, store: StoreId, safeTs: Ts, key: string, ts: Ts];
 
   'gc-safe-point.read': [reader: ProcessId, key: string, readTs: Ts, safePoint: Ts];
+
+  'lock-exclusive.taken': [store: StoreId, key: string, startTs: Ts, holderTs: Ts];
+  'deadlock-ends.lasts': [startTs: Ts, key: string, holderTs: Ts, transactions: number, us: number];
+  'old-value.wrong': [
+    store: StoreId,
+    key: string,
+    ts: Ts,
+    sent: string | null,
+    right: string | null,
+    rightTs: Ts,
+  ];
 
   'bank-sum.other-sum': [
     client: ProcessId,
@@ -77,6 +89,13 @@ export const txnViolations: WordsFor<TxnViolations> = {
 
   'gc-safe-point.read': (reader, key, readTs, safePoint) =>
     `${reader} read ${key} as of ${formatTs(readTs)}, but versions up to ${formatTs(safePoint)} have been collected`,
+
+  'lock-exclusive.taken': (store, key, startTs, holderTs) =>
+    `store ${store} gives ${key} to transaction ${formatTs(startTs)}, though transaction ${formatTs(holderTs)} has locked it`,
+  'deadlock-ends.lasts': (startTs, key, holderTs, transactions, us) =>
+    `transaction ${formatTs(startTs)} waits for the lock of transaction ${formatTs(holderTs)} on ${key}, in a cycle of ${transactions} that has lasted ${formatDuration(us)}`,
+  'old-value.wrong': (store, key, ts, sent, right, rightTs) =>
+    `store ${store} sends the change of ${key} at ${formatTs(ts)} with the old value ${quoted(sent, 'nothing')}; it was ${quoted(right, 'nothing')} since ${formatTs(rightTs)}`,
 
   'bank-sum.other-sum': (client, startTs, accounts, sum, before, beforeTs, beforeSum) =>
     `${client} as of ${formatTs(startTs)} adds ${accounts} accounts up to ${sum}; ${before} as of ${formatTs(beforeTs)} it was ${beforeSum}`,

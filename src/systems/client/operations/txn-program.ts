@@ -2,6 +2,7 @@ import { encodeJob } from '../../../model/catalogue.ts';
 import type { DdlJob } from '../../../model/catalogue.ts';
 import { encodeRawKey } from '../../../model/key.ts';
 import { ACCOUNTS, decodeRow, encodeRow, isRow } from '../../../model/table-row.ts';
+import { padded } from '../../../model/value.ts';
 import type { Purpose } from '../../../model/words/clients.ts';
 import type { Mutation } from '../../tikv/msg.ts';
 import type { TxnPlan } from '../../tikv-client/txn/host.ts';
@@ -35,7 +36,30 @@ export type Program =
   | {
       readonly type: 'append';
       readonly steps: readonly { readonly key: string; readonly appends: boolean }[];
-    };
+    }
+  | Script;
+
+/** A named transaction, which an application drives statement by statement. */
+export interface Script {
+  readonly type: 'script';
+  readonly name: string;
+  /** Those that have begun. */
+  readonly updates: readonly Update[];
+  /** Statements that wait for their turn, and how they were typed. */
+  readonly queue: readonly { readonly statement: Statement; readonly typed: string }[];
+  /** For how long the application has waited for the statements that are done. */
+  readonly busyUs: number;
+}
+
+export type Statement = Update | { readonly type: 'commit' | 'rollback' };
+
+/** Gives accounts a new note. With `amount`, it moves that from the first to the second, if the first has as much. */
+export interface Update {
+  readonly type: 'update';
+  readonly keys: readonly string[];
+  readonly noteBytes: number;
+  readonly amount?: number;
+}
 
 /** What a step appends: no other step of the run has the same. */
 export function elementOf(request: number, step: number): number {
@@ -87,6 +111,8 @@ export function mutationsOf(
           return added.length === 0 ? [] : [{ op: 'put', key, value }];
         })
         .sort((a, b) => (encodeRawKey(a.key) < encodeRawKey(b.key) ? -1 : 1));
+    case 'script':
+      return updatedRows(program, reads, values);
     case 'transfer': {
       const [from, to] = values.map(balanceOf);
       if (from === null || from === undefined || to === null || to === undefined) return [];
@@ -99,6 +125,29 @@ export function mutationsOf(
       return encodeRawKey(reads[0] ?? '') < encodeRawKey(reads[1] ?? '') ? puts : puts.reverse();
     }
   }
+}
+
+/** An account that has not been opened is deleted, which changes nothing and releases its lock like any other write. */
+function updatedRows(
+  { name, updates }: Script,
+  reads: readonly string[],
+  values: readonly (string | null)[],
+): Mutation[] {
+  const balances = new Map(reads.map((key, i) => [key, balanceOf(values[i] ?? null)]));
+  const notes = new Map<string, string>();
+  for (const { keys, noteBytes, amount } of updates) {
+    const note = padded(name, noteBytes);
+    for (const key of keys) notes.set(key, note);
+    const [payer = '', payee = ''] = keys;
+    const [has = null, gets = null] = [balances.get(payer), balances.get(payee)];
+    if (amount !== undefined && has !== null && gets !== null && has >= amount)
+      balances.set(payer, has - amount).set(payee, gets + amount);
+  }
+  return [...balances].map(([key, balance]) =>
+    balance === null
+      ? { op: 'delete', key, value: null }
+      : { op: 'put', key, value: encodeRow(ACCOUNTS, [balance, notes.get(key) ?? '']) },
+  );
 }
 
 function balanceOf(value: string | null): number | null {

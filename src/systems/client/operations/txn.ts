@@ -1,7 +1,8 @@
 import { unreachable } from '../../../base/assert.ts';
 import { ruleOn } from '../../../model/config.ts';
-import type { ClientConfig } from '../../../model/config.ts';
+import type { ClientConfig, TxnConfig } from '../../../model/config.ts';
 import { readableValue } from '../../../model/table-row.ts';
+import { TS_ZERO } from '../../../model/ts.ts';
 import type { Context } from '../../../sim/actor.ts';
 import type { CallSpec } from '../../tikv-client/call.ts';
 import type { Ending, TxnHost, TxnNews, TxnPlan, TxnWrite } from '../../tikv-client/txn/host.ts';
@@ -10,10 +11,18 @@ import { transaction } from '../../tikv-client/txn/transaction.ts';
 import { waitsForTs } from '../../tikv-client/txn/work.ts';
 import type { OperationHost, OperationKind } from '../operation.ts';
 import type { Slot } from '../slot.ts';
+import {
+  answerStatement,
+  enqueue,
+  renewDeadline,
+  scriptOf,
+  skipStatement,
+  takeStatement,
+} from './named-txn.ts';
 import { mayWrite, mutationsOf } from './txn-program.ts';
-import type { TxnSpec } from './txn-program.ts';
+import type { Statement, TxnSpec } from './txn-program.ts';
 
-/** A transaction of a workload: the client carries it out, this says what it is about and traces it. */
+/** A transaction of a workload, or a named one: the client carries it out, this says what it is about and traces it. */
 export const txn: OperationKind = {
   writeOf: (slot) => (mayWrite(specOf(slot)) ? { op: 'txn', key: specOf(slot).reads[0] ?? '' } : null),
   awaitedKey: (slot) => {
@@ -21,7 +30,13 @@ export const txn: OperationKind = {
     const item = waitsForTs(work) ? undefined : work.items.find(({ state }) => state !== 'done');
     return item?.obstacle?.lock.key ?? item?.key ?? null;
   },
-  begin: (slot, host, ctx) => transaction.begin(slot, new WorkloadTxn(host), ctx),
+  begin: (slot, host, ctx) => {
+    const { request } = slot;
+    const name = scriptOf(slot)?.name;
+    if (name !== undefined)
+      ctx.trace({ kind: 'txn.statement', client: host.process, request, txn: name, statement: 'begin' });
+    transaction.begin(slot, new WorkloadTxn(host), ctx);
+  },
   onTs: (slot, ts, host, ctx) => transaction.onTs(slot, ts, new WorkloadTxn(host), ctx),
   onAnswer: (slot, call, answer, host, ctx) =>
     transaction.onAnswer(slot, call, answer, new WorkloadTxn(host), ctx),
@@ -33,11 +48,26 @@ export const txn: OperationKind = {
   onWake: (slot, host, ctx) => transaction.onWake(slot, new WorkloadTxn(host), ctx),
 };
 
+/** The application sends a named transaction its next statement. */
+export function onStatement(
+  slot: Slot,
+  { statement, typed }: { readonly statement: Statement; readonly typed: string },
+  host: OperationHost,
+  ctx: Context,
+): void {
+  enqueue(slot, statement, typed);
+  if (slot.isIdle && takeStatement(slot, host, ctx)) transaction.resume(slot, new WorkloadTxn(host), ctx);
+}
+
 class WorkloadTxn implements TxnHost {
   constructor(private readonly host: OperationHost) {}
 
   get client(): ClientConfig {
     return this.host.client;
+  }
+
+  get txn(): TxnConfig | undefined {
+    return this.host.txn;
   }
 
   get primaryFirst(): boolean {
@@ -73,35 +103,84 @@ class WorkloadTxn implements TxnHost {
   }
 
   end(slot: Slot, how: Ending, ctx: Context): void {
+    const script = slot.isBackground ? null : scriptOf(slot);
+    if (script !== null) {
+      answerStatement(slot, ['answer.txn-committed', TS_ZERO, null], this.host, ctx);
+      for (const { typed } of script.queue)
+        skipStatement(script.name, typed, slot.request, this.host.process, ctx);
+    }
     this.host.end(slot, how, ctx);
   }
 
   tell(slot: Slot, news: TxnNews, ctx: Context): void {
-    const { process: client } = this.host;
+    const { host } = this;
+    const { process: client } = host;
     const { request } = slot;
+    const { mode, purpose: says } = specOf(slot);
+    const script = scriptOf(slot);
     switch (news.type) {
       case 'begun': {
         const { startTs } = news;
-        ctx.trace({ kind: 'txn.begun', client, request, startTs, says: specOf(slot).purpose });
+        ctx.trace({
+          kind: 'txn.begun',
+          client,
+          request,
+          startTs,
+          says,
+          ...(mode === 'pessimistic' && { mode }),
+        });
         return;
       }
       case 'read': {
-        const { startTs, values: read } = news;
-        const { reads: keys } = specOf(slot);
-        const values = keys.map((key, i) => readableValue(key, read[i] ?? null));
-        ctx.trace({ kind: 'txn.read', client, request, startTs, keys, values });
+        const { startTs, forUpdateTs, keys } = news;
+        const values = keys.map((key, i) => readableValue(key, news.values[i] ?? null));
+        if (forUpdateTs === null) ctx.trace({ kind: 'txn.read', client, request, startTs, keys, values });
+        else ctx.trace({ kind: 'txn.read-for-update', client, request, startTs, forUpdateTs, keys, values });
+        return;
+      }
+      case 'idle': {
+        const rows = script?.updates.at(-1)?.keys.length;
+        answerStatement(
+          slot,
+          rows === undefined ? ['answer.txn-begun', news.startTs] : ['answer.txn-updated', rows],
+          host,
+          ctx,
+        );
+        ctx.report({ is: 'write-ended', request, how: 'acked' });
+        if (takeStatement(slot, host, ctx)) transaction.resume(slot, this, ctx);
+        return;
+      }
+      case 'answered': {
+        const isAdvancing = script !== null && news.progress === 'made';
+        // The deadline bounds the retries of a call, not a lock wait or a long statement.
+        if (isAdvancing || news.progress === 'lock-wait') renewDeadline(slot, ctx);
+        if (isAdvancing) ctx.report({ is: 'write-advanced', request });
+        return;
+      }
+      case 'committing':
+      case 'prewriting': {
+        if (script === null && mode !== 'pessimistic') return;
+        const about = { client, request, startTs: news.startTs };
+        ctx.trace(
+          news.type === 'committing'
+            ? { kind: 'txn.committing', ...about, keys: news.keys }
+            : { kind: 'txn.prewriting', ...about },
+        );
         return;
       }
       case 'committed': {
-        const { startTs, commitTs, keys } = news;
-        const latencyUs = ctx.monotonicUs() - slot.invokedAtUs;
-        ctx.trace({ kind: 'txn.committed', client, request, startTs, commitTs, keys, latencyUs });
+        const { startTs, commitTs, keys, protocol } = news;
+        const latencyUs = ctx.monotonicUs() - slot.invokedAtUs + (script?.busyUs ?? 0);
+        ctx.trace({ kind: 'txn.committed', client, request, startTs, commitTs, keys, latencyUs, protocol });
+        answerStatement(slot, ['answer.txn-committed', commitTs, protocol], host, ctx);
         ctx.report({ is: 'write-ended', request, how: 'acked' });
         return;
       }
       case 'conflict': {
         const { startTs, error, isRetried } = news;
         ctx.trace({ kind: 'txn.aborted', client, request, startTs, error });
+        const isAsked = error[0] === 'failure.rolled-back';
+        answerStatement(slot, isAsked ? ['answer.txn-rolled-back'] : ['answer.txn-failed', error], host, ctx);
         ctx.report({ is: 'write-ended', request, how: 'aborted' });
         const next = isRetried ? txn.writeOf(slot) : null;
         if (next !== null) ctx.report({ is: 'write-began', client, request, ...next });
@@ -109,8 +188,14 @@ class WorkloadTxn implements TxnHost {
       }
       case 'aborted':
       case 'unknown': {
-        const { startTs, error } = news;
-        ctx.trace({ kind: `txn.${news.type}`, client, request, startTs, error });
+        const { startTs, error, type } = news;
+        ctx.trace({ kind: `txn.${type}`, client, request, startTs, error });
+        answerStatement(
+          slot,
+          [type === 'unknown' ? 'answer.unknown' : 'answer.txn-failed', error],
+          host,
+          ctx,
+        );
         return;
       }
       case 'blocked': {

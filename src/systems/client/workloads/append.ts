@@ -18,6 +18,7 @@ export interface AppendSpec extends WorkloadBase {
   readonly thinkUs: number;
   readonly lockTtlMs: number;
   readonly asyncCommit: boolean;
+  readonly onePc: boolean;
 }
 
 /** Lists lie far apart, so that Regions which part them also part their successors. */
@@ -54,6 +55,7 @@ export class AppendWorkload extends Workload {
       program: { type: 'append', steps },
       lockTtlMs: spec.lockTtlMs,
       asyncCommit: spec.asyncCommit,
+      onePc: spec.onePc,
       keepAlive: false,
     };
     return { type: 'op', op };

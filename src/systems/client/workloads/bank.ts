@@ -2,6 +2,7 @@ import { assert } from '../../../base/assert.ts';
 import type { Rng } from '../../../base/rng.ts';
 import { ACCOUNTS } from '../../../model/table-row.ts';
 import { recordKey } from '../../../model/record-key.ts';
+import type { TxnMode } from '../../../model/txn.ts';
 import { padded } from '../../../model/value.ts';
 import type { Purpose } from '../../../model/words/clients.ts';
 import type { WorkloadStatement } from '../../../model/words/workloads.ts';
@@ -27,6 +28,8 @@ export interface BankSpec extends WorkloadBase {
   readonly lockTtlMs: number;
   readonly asyncCommit: boolean;
   readonly keepAlive: boolean;
+  readonly mode: TxnMode;
+  readonly onePc: boolean;
   /** Length of the note in each row: long ones do not fit into locks and write records. */
   readonly noteBytes: number;
 }
@@ -84,9 +87,11 @@ export class BankWorkload extends Workload {
   }
 
   private move(purpose: Purpose, reads: readonly string[], program: Program): Move {
-    const { lockTtlMs, asyncCommit, keepAlive } = this.spec;
-    const op: TxnSpec = { op: 'txn', purpose, reads, program, lockTtlMs, asyncCommit, keepAlive };
-    return { type: 'op', op };
+    const { lockTtlMs, asyncCommit, keepAlive, onePc, mode } = this.spec;
+    const op: TxnSpec = { op: 'txn', purpose, reads, program, lockTtlMs, asyncCommit, keepAlive, onePc };
+    // Two statements, the payer's first. So two transfers can deadlock.
+    const locked: TxnSpec = { ...op, mode, statements: [1, 2] };
+    return { type: 'op', op: mode === 'pessimistic' && program.type === 'transfer' ? locked : op };
   }
 }
 

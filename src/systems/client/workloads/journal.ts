@@ -4,6 +4,7 @@ import { jobKey, recordKey } from '../../../model/record-key.ts';
 import { chosenTables } from '../../../model/table-filter.ts';
 import { ACCOUNTS, encodeRow } from '../../../model/table-row.ts';
 import type { Table } from '../../../model/table-row.ts';
+import type { TxnMode } from '../../../model/txn.ts';
 import type { WorkloadStatement } from '../../../model/words/workloads.ts';
 import { exponential } from '../../../sim/draw.ts';
 import type { TxnWork } from '../../tikv-client/txn/work.ts';
@@ -26,6 +27,8 @@ export interface JournalSpec extends WorkloadBase {
   readonly reloadUs: number;
   readonly lockTtlMs: number;
   readonly asyncCommit: boolean;
+  readonly mode: TxnMode;
+  readonly onePc: boolean;
 }
 
 const AMOUNT_MAX = 100;
@@ -80,6 +83,7 @@ export class JournalWorkload extends Workload {
       purpose: ['journal.write', rows.length, table.name],
       reads,
       program: { type: 'rows', rows },
+      mode: spec.mode,
     });
   }
 
@@ -128,9 +132,9 @@ export class JournalWorkload extends Workload {
     });
   }
 
-  private move(what: Pick<TxnSpec, 'purpose' | 'reads' | 'program'>): Move {
-    const { lockTtlMs, asyncCommit } = this.spec;
-    const op: TxnSpec = { op: 'txn', ...what, lockTtlMs, asyncCommit, keepAlive: false };
+  private move(what: Pick<TxnSpec, 'purpose' | 'reads' | 'program' | 'mode'>): Move {
+    const { lockTtlMs, asyncCommit, onePc } = this.spec;
+    const op: TxnSpec = { op: 'txn', ...what, lockTtlMs, asyncCommit, onePc, keepAlive: false };
     return { type: 'op', op };
   }
 }

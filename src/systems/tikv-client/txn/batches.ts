@@ -5,6 +5,7 @@ import type { KeyRange } from '../../../model/region.ts';
 import { TS_ZERO } from '../../../model/ts.ts';
 import type { Context } from '../../../sim/actor.ts';
 import type { TxnCaller, TxnHost, TxnWrite } from './host.ts';
+import { lockRequest } from './lock-request.ts';
 import { send, workOf } from './send.ts';
 import type { KvBody } from './send.ts';
 import { KEY_BYTES, mutationBytes } from './sizes.ts';
@@ -47,6 +48,7 @@ export function regroup(
   const work = workOf(caller);
   const { writes } = must(work.items[index], 'batch');
   const isInside = ({ key }: TxnWrite) => rangeContains(range, encodeRawKey(key));
+  ctx.sometimes('txn.one-pc-divided', isOnePc(work, writes));
   const queue = [...writes.filter((each) => !isInside(each)), ...work.queue];
   caller.work = withItem({ ...work, queue }, index, { writes: writes.filter(isInside) });
   sendItem(caller, index, host, ctx);
@@ -56,14 +58,24 @@ export function regroup(
 export function sendItem(caller: TxnCaller, index: number, host: TxnHost, ctx: Context): void {
   const work = workOf(caller);
   const item = must(work.items[index], 'item');
-  const body = requestOf(work, item, host.planOf(caller).source);
+  const body =
+    work.phase === 'lock'
+      ? lockRequest(work, item, host, ctx)
+      : requestOf(work, item, host.planOf(caller).source);
   if (body !== null) send(caller, index, item.key, body, host, ctx);
 }
 
-function mayBeginBatch({ phase, items, queue }: TxnWork, host: TxnHost, ctx: Context): boolean {
+/** Whether this batch is sent as a one-phase commit. */
+export function isOnePc({ phase, options, mutations }: TxnWork, writes: readonly TxnWrite[]): boolean {
+  return phase === 'prewrite' && options.onePc && writes.length === mutations.length;
+}
+
+function mayBeginBatch({ phase, items, queue, locks }: TxnWork, host: TxnHost, ctx: Context): boolean {
   if (queue.length === 0) return false;
   // The first batch has the primary, and its commit decides the transaction (R-TXN-PRIMARY-FIRST).
   if (phase === 'commit' && host.primaryFirst) return items.length === 0;
+  // Whoever meets another lock asks the primary, which must be there by then.
+  if (phase === 'lock' && locks === 'none') return items.length === 0;
   return !ctx.reaches('txn.commit-concurrency', items.filter(({ state }) => state !== 'done').length);
 }
 
@@ -78,7 +90,7 @@ function batchLength({ phase, queue }: TxnWork, ctx: Context): number {
 }
 
 function requestOf(work: TxnWork, { key, writes }: Item, source: number | undefined): KvBody | null {
-  const { phase, startTs, commitTs, bypass, mutations, minCommitTs, ttlMs } = work;
+  const { phase, startTs, commitTs, bypass, mutations, minCommitTs, ttlMs, forUpdateTs } = work;
   const keys = writes.map((write) => write.key);
   switch (phase) {
     case 'read':
@@ -97,6 +109,8 @@ function requestOf(work: TxnWork, { key, writes }: Item, source: number | undefi
         asyncCommit,
         secondaries,
         source,
+        forUpdateTs,
+        onePc: isOnePc(work, writes),
       };
     }
     case 'commit':
@@ -109,9 +123,13 @@ function requestOf(work: TxnWork, { key, writes }: Item, source: number | undefi
         sourceTs: writes.map(({ sourceTs = TS_ZERO }) => sourceTs),
       };
     case 'rollback':
+    case 'release':
     case 'cleanup':
-      return { kind: 'kv.rollback', keys, startTs };
+      return { kind: work.locks === 'prewritten' ? 'kv.rollback' : 'kv.pessimistic-rollback', keys, startTs };
     case 'start-ts':
+    case 'idle':
+    case 'lock':
+    case 'for-update-ts':
     case 'min-commit-ts':
     case 'commit-ts':
       return null;

@@ -1,5 +1,6 @@
-import type { ClientConfig } from '../../../model/config.ts';
+import type { ClientConfig, TxnConfig } from '../../../model/config.ts';
 import type { Ts } from '../../../model/ts.ts';
+import type { CommitProtocol, TxnMode } from '../../../model/txn.ts';
 import type { Failure } from '../../../model/words/clients.ts';
 import type { Context } from '../../../sim/actor.ts';
 import type { Mutation } from '../../tikv/msg.ts';
@@ -11,9 +12,16 @@ export type Ending = 'acked' | 'failed' | 'unknown';
 
 /** How a transaction is carried out. Frozen. */
 export interface TxnPlan {
-  /** Read as of its start, before anything is written. */
+  /** Read before anything is written: as of its start, or under a lock if it is pessimistic. */
   readonly reads: readonly string[];
-  /** How long its locks are left alone at least, ms. Its size and its heartbeats lengthen that. */
+  /** Where each statement's keys end in `reads`. Absent: one statement has them all. */
+  readonly statements?: readonly number[];
+  /** Of a transaction that an application drives statement by statement: what follows those. It is never tried again. */
+  readonly ending?: 'open' | 'commit' | 'rollback';
+  /** Absent: optimistic. */
+  readonly mode?: TxnMode | undefined;
+  readonly onePc?: boolean | undefined;
+  /** How long the locks of an optimistic one are left alone at least, ms. Its size and its heartbeats lengthen that. */
   readonly lockTtlMs: number;
   readonly asyncCommit: boolean;
   /** Says at half its TTL that it is alive, as client-go does for large transactions only. */
@@ -30,17 +38,34 @@ export interface TxnCaller extends Caller {
 /** A change, and on a downstream cluster the commit ts that it had upstream. */
 export type TxnWrite = Mutation & { readonly sourceTs?: Ts };
 
+/** What an answer has brought a transaction: a step forward, more waiting for a pessimistic lock, or another obstacle. */
+export type Progress = 'made' | 'lock-wait' | 'none';
+
 /** What its client says of a transaction as it goes on. */
 export type TxnNews =
   | { readonly type: 'begun'; readonly startTs: Ts }
-  | { readonly type: 'read'; readonly startTs: Ts; readonly values: readonly (string | null)[] }
+  /** Under locks if there is a `forUpdateTs`. */
+  | {
+      readonly type: 'read';
+      readonly startTs: Ts;
+      readonly forUpdateTs: Ts | null;
+      readonly keys: readonly string[];
+      readonly values: readonly (string | null)[];
+    }
+  /** Its statements are done, and it is still open. */
+  | { readonly type: 'idle'; readonly startTs: Ts }
+  /** A store has answered something other than a heartbeat. */
+  | { readonly type: 'answered'; readonly progress: Progress }
+  | { readonly type: 'committing'; readonly startTs: Ts; readonly keys: number }
+  | { readonly type: 'prewriting'; readonly startTs: Ts }
   | {
       readonly type: 'committed';
       readonly startTs: Ts;
       readonly commitTs: Ts;
       readonly keys: readonly string[];
+      readonly protocol: CommitProtocol;
     }
-  /** It was rolled back because of another transaction. */
+  /** It was rolled back because of another transaction, or on request. */
   | { readonly type: 'conflict'; readonly startTs: Ts; readonly error: Failure; readonly isRetried: boolean }
   /** It was given up. */
   | { readonly type: 'aborted' | 'unknown'; readonly startTs: Ts; readonly error: Failure }
@@ -50,6 +75,8 @@ export type TxnNews =
 /** What a transaction needs of whoever runs it. */
 export interface TxnHost {
   readonly client: ClientConfig;
+  /** Only a host with pessimistic plans needs it. */
+  readonly txn?: TxnConfig | undefined;
   /** The primary is committed before the others (R-TXN-PRIMARY-FIRST). */
   readonly primaryFirst: boolean;
   planOf(caller: TxnCaller): TxnPlan;

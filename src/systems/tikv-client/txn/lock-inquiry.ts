@@ -48,6 +48,7 @@ export function inquire(lock: LockInfo, callerStartTs: Ts, nowTs: Ts): Step {
     currentTs: nowTs,
     // A primary may still be on its way: only a lock whose time is over is rolled back for lack of one.
     rollbackIfNotExist: isExpired(startTs, lock.ttlMs, nowTs),
+    resolvesPessimistic: lock.isPessimistic === true,
   };
   const inquiry: Inquiry = { phase: 'status', lock, keys: [key], left: 1, locked: 0, commitTs: TS_ZERO };
   return { inquiry, asks: [{ key: primary, body }] };
@@ -101,9 +102,14 @@ function decide(inquiry: Inquiry): Step {
 }
 
 function tell(inquiry: Inquiry, commitTs: Ts, keys: readonly string[]): Step {
-  const { startTs } = inquiry.lock;
+  const { startTs, isPessimistic } = inquiry.lock;
+  // The transaction of a pessimistic lock may prewrite that key yet, and then only its primary decides.
+  const bodyOf = (key: string): KvBody =>
+    isPessimistic
+      ? { kind: 'kv.pessimistic-rollback', startTs, keys: [key] }
+      : { kind: 'kv.resolve-lock', startTs, commitTs, keys: [key] };
   return {
     inquiry: { ...inquiry, phase: 'telling', keys, left: keys.length, commitTs },
-    asks: keys.map((key) => ({ key, body: { kind: 'kv.resolve-lock', startTs, commitTs, keys: [key] } })),
+    asks: keys.map((key) => ({ key, body: bodyOf(key) })),
   };
 }

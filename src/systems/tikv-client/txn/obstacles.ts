@@ -20,7 +20,7 @@ import type { TxnWork } from './work.ts';
  *
  *     KeyIsLocked ─▶ inquiry ─┬─ ended, and its keys were told ─▶ try again
  *                             ├─ alive, pushed above this reader's ts ─▶ pass by
- *                             └─ alive ─▶ sleep ─▶ try again
+ *                             └─ alive ─▶ sleep, unless it asks for a pessimistic lock ─▶ try again
  */
 
 /** What follows: wait for an answer, try the key again, or there is no time left. */
@@ -39,7 +39,9 @@ export function onObstacle(
   host.tell(caller, { type: 'blocked', key: lock.key, lockTs: lock.startTs }, ctx);
   caller.work = withItem(work, index, { state: 'blocked' });
   const { inquiry, asks } = inquire(lock, work.phase === 'read' ? work.startTs : TS_ZERO, nowTs(work, ctx));
-  const keys = locks.filter(({ startTs }) => startTs === lock.startTs).map(({ key }) => key);
+  const keys = locks
+    .filter(({ startTs, isPessimistic }) => startTs === lock.startTs && isPessimistic === lock.isPessimistic)
+    .map(({ key }) => key);
   take(caller, index, { inquiry: { ...inquiry, keys }, asks }, host, ctx);
 }
 
@@ -58,6 +60,8 @@ export function onStatus(
     take(caller, index, step, host, ctx);
     return 'wait';
   }
+  // A request for a pessimistic lock waits at the store.
+  if (work.phase === 'lock') return 'retry';
   // TxnNotFound: the primary is not there yet.
   ctx.sometimes('txn.primary-not-there-yet', status.lock === null);
   if (status.lock === null) return sleepOnLock(caller, index, obstacle.lock, host, ctx);

@@ -14,7 +14,9 @@ const TTL_MAX_MS = 20_000;
 /** `ttl-refreshed-txn-size`. */
 const HEARTBEATS_ABOVE_BYTES = 32 * MIB;
 
-export type CommitOptions = Pick<TxnPlan, 'lockTtlMs' | 'asyncCommit' | 'keepAlive'>;
+export type CommitOptions = Pick<TxnPlan, 'lockTtlMs' | 'asyncCommit' | 'keepAlive'> & {
+  readonly onePc: boolean;
+};
 
 export function mutationBytes({ value }: Mutation): number {
   return KEY_BYTES + sizeOf(value);
@@ -24,9 +26,12 @@ export function totalBytes(mutations: readonly Mutation[]): number {
   return mutations.reduce((sum, each) => sum + mutationBytes(each), 0);
 }
 
-/** A large transaction gets a longer TTL, sends heartbeats unasked, and commits in two phases, since its primary cannot list all its keys. */
+/**
+ * A large transaction gets a longer TTL, sends heartbeats unasked, and commits in two phases, since its primary cannot list all its keys.
+ * One phase takes a single batch, and whether that has a single Region shows only when it is sent.
+ */
 export function commitOptions(
-  plan: CommitOptions,
+  plan: Pick<TxnPlan, keyof CommitOptions>,
   mutations: readonly Mutation[],
   ctx: Pick<Context, 'limit' | 'reaches'>,
 ): CommitOptions {
@@ -35,6 +40,7 @@ export function commitOptions(
   return {
     lockTtlMs: Math.max(plan.lockTtlMs, Math.min(TTL_MAX_MS, Math.floor(bySizeMs))),
     asyncCommit: plan.asyncCommit && !ctx.reaches('txn.async-keys', mutations.length - 1),
+    onePc: plan.onePc === true && totalBytes(mutations.slice(0, -1)) < ctx.limit('txn.batch-bytes'),
     keepAlive: plan.keepAlive || bytes > HEARTBEATS_ABOVE_BYTES,
   };
 }

@@ -1,17 +1,23 @@
+import { must } from '../../../base/assert.ts';
 import { compareStrings } from '../../../base/compare.ts';
 import { encodeRawKey } from '../../../model/key.ts';
 import type { KeyRange } from '../../../model/region.ts';
-import { maxTs } from '../../../model/ts.ts';
+import { US_PER_MS } from '../../../model/time.ts';
+import { maxTs, TS_ZERO } from '../../../model/ts.ts';
 import type { Ts } from '../../../model/ts.ts';
+import type { CommitProtocol } from '../../../model/txn.ts';
 import type { Failure } from '../../../model/words/clients.ts';
 import type { Context } from '../../../sim/actor.ts';
-import type { KeyError, TxnResponse } from '../../tikv/msg.ts';
+import type { KeyError, KvPrewriteResponse, TxnResponse } from '../../tikv/msg.ts';
 import type { Answer, Call } from '../call.ts';
-import { beginPhase, regroup, sendBatches, sendItem } from './batches.ts';
-import type { TxnCaller, TxnHost, TxnWrite } from './host.ts';
+import { beginPhase, isOnePc, regroup, sendBatches, sendItem } from './batches.ts';
+import { armHeartBeat, heartBeat, onHeartBeatEnded } from './heartbeats.ts';
+import type { Progress, TxnCaller, TxnHost, TxnWrite } from './host.ts';
+import { lockWaitLeftUs } from './lock-request.ts';
+import { beginLocking, onForUpdateTs, onLockConflict, onLocked } from './locking.ts';
 import { onObstacle, onSecondary, onStatus, onTold } from './obstacles.ts';
 import type { Next } from './obstacles.ts';
-import { ageMs, send, workOf } from './send.ts';
+import { ageMs, workOf } from './send.ts';
 import { commitOptions } from './sizes.ts';
 import { allDone, FRESH, readItems, withItem } from './work.ts';
 import type { TxnWork } from './work.ts';
@@ -20,7 +26,7 @@ import type { TxnWork } from './work.ts';
 type KvAnswer = Answer & TxnResponse;
 
 /**
- * A transaction of Percolator with optimistic locks, as client-go commits it: reads at its start ts, locks of all
+ * A transaction of Percolator, as client-go commits it: statements that read at its start ts or lock, locks of all
  * keys (prewrite), a commit ts, the primary, and then the others, which nobody waits for in the sense that the
  * transaction is committed by then.
  */
@@ -33,28 +39,48 @@ export const transaction = {
   onTs(caller: TxnCaller, ts: Ts, host: TxnHost, ctx: Context): void {
     const work = workOf(caller);
     if (work.phase === 'start-ts') start(caller, ts, host, ctx);
+    else if (work.phase === 'for-update-ts') onForUpdateTs(caller, ts, host, ctx);
     else if (work.phase === 'min-commit-ts') prewrite(caller, ts, host, ctx);
     else if (work.phase === 'commit-ts') commit(caller, maxTs(ts, work.minCommitTs), host, ctx);
+  },
+
+  /** The plan of an idle transaction has grown. */
+  resume(caller: TxnCaller, host: TxnHost, ctx: Context): void {
+    nextStatement(caller, host, ctx);
   },
 
   onAnswer(caller: TxnCaller, call: Call, answer: Answer, host: TxnHost, ctx: Context): void {
     const response = answer as KvAnswer;
     const index = call.spec.tag;
+    const { phase } = workOf(caller);
+    if (response.kind !== 'kv.txn-heart-beat-response')
+      host.tell(caller, { type: 'answered', progress: progressOf(response, phase) }, ctx);
     switch (response.kind) {
+      case 'kv.pessimistic-lock-response':
+        if (response.keyError !== null) onLockError(caller, call, response.keyError, host, ctx);
+        else if (onLocked(caller, index, response.values, host, ctx)) nextStatement(caller, host, ctx);
+        return;
+      case 'kv.pessimistic-rollback-response':
+        if (phase === 'lock' || phase === 'prewrite') follow(caller, index, onTold(caller, index), host, ctx);
+        else onRolledBack(caller, index, host, ctx);
+        return;
       case 'kv.get-response':
         if (response.keyError !== null) onKeyError(caller, index, response.keyError, host, ctx);
         else onRead(caller, index, response.value, host, ctx);
         return;
       case 'kv.prewrite-response':
         if (response.keyError !== null) onKeyError(caller, index, response.keyError, host, ctx);
-        else onPrewritten(caller, index, response.minCommitTs, host, ctx);
+        else onPrewritten(caller, index, response, host, ctx);
         return;
       case 'kv.commit-response':
         if (response.keyError !== null) onCommitError(caller, index, response.keyError, host, ctx);
         else onCommitted(caller, index, host, ctx);
         return;
       case 'kv.rollback-response':
-        onRolledBack(caller, index, host, ctx);
+        // An attempt at a one-phase commit that got no answer may have arrived after a later one had failed.
+        if (response.keyError?.type === 'Committed' && phase === 'rollback' && workOf(caller).options.onePc)
+          endInOnePhase(caller, response.keyError.commitTs, host, ctx);
+        else onRolledBack(caller, index, host, ctx);
         return;
       case 'kv.check-txn-status-response':
         follow(caller, index, onStatus(caller, index, response, host, ctx), host, ctx);
@@ -93,74 +119,135 @@ export const transaction = {
   },
 };
 
-/* ---- reading ------------------------------------------------------------------------------------------------ */
+function progressOf({ kind, keyError }: KvAnswer, phase: TxnWork['phase']): Progress {
+  if (keyError !== null || kind === 'kv.check-txn-status-response')
+    return phase === 'lock' ? 'lock-wait' : 'none';
+  return 'made';
+}
+
+/* ---- statements --------------------------------------------------------------------------------------------- */
 
 function start(caller: TxnCaller, startTs: Ts, host: TxnHost, ctx: Context): void {
-  const { reads } = host.planOf(caller);
-  const startedUs = ctx.monotonicUs();
-  const values = reads.map(() => null);
-  caller.work = {
-    ...FRESH,
-    phase: 'read',
-    startTs,
-    startedUs,
-    items: readItems(reads),
-    values,
-  } satisfies TxnWork;
+  const work: TxnWork = { ...FRESH, phase: 'idle', startTs, startedUs: ctx.monotonicUs() };
+  if (host.planOf(caller).mode === 'pessimistic') {
+    const lockTtlMs = Math.floor(must(host.txn, 'settings of transactions').managedTtlUs / US_PER_MS);
+    const options = { ...work.options, lockTtlMs, keepAlive: true };
+    caller.work = { ...work, forUpdateTs: startTs, options } satisfies TxnWork;
+  } else caller.work = work;
   host.tell(caller, { type: 'begun', startTs }, ctx);
-  if (reads.length === 0) onAllRead(caller, host, ctx);
-  else reads.forEach((_key, index) => sendItem(caller, index, host, ctx));
+  nextStatement(caller, host, ctx);
+}
+
+function nextStatement(caller: TxnCaller, host: TxnHost, ctx: Context): void {
+  const { reads, statements = [reads.length], ending = 'commit' } = host.planOf(caller);
+  const before = workOf(caller);
+  const end = statements[before.statements];
+  if (end === undefined) {
+    caller.work = { ...before, phase: 'idle', items: [] } satisfies TxnWork;
+    if (ending === 'open') host.tell(caller, { type: 'idle', startTs: before.startTs }, ctx);
+    else if (ending === 'rollback') rollback(caller, ['failure.rolled-back'], false, host, ctx);
+    else beginCommit(caller, host.writesOf(caller, before.values), host, ctx);
+    return;
+  }
+  const keys = reads.slice(before.values.length, end);
+  const values = [...before.values, ...keys.map(() => null)];
+  const work: TxnWork = { ...before, statements: before.statements + 1, values };
+  if (work.forUpdateTs === undefined) {
+    caller.work = { ...work, phase: 'read', items: readItems(keys) } satisfies TxnWork;
+    if (keys.length === 0) onAllRead(caller, host, ctx);
+    else keys.forEach((_key, index) => sendItem(caller, index, host, ctx));
+    return;
+  }
+  caller.work = work;
+  if (keys.length === 0) nextStatement(caller, host, ctx);
+  else beginLocking(caller, keys, host, ctx);
 }
 
 function onRead(caller: TxnCaller, index: number, value: string | null, host: TxnHost, ctx: Context): void {
   const before = workOf(caller);
-  const values = before.values.map((known, i) => (i === index ? value : known));
+  const values = before.values.with(index - before.items.length, value);
   const work = withItem({ ...before, values }, index, { state: 'done', obstacle: null });
   caller.work = work;
   if (allDone(work)) onAllRead(caller, host, ctx);
 }
 
 function onAllRead(caller: TxnCaller, host: TxnHost, ctx: Context): void {
-  const { startTs, values } = workOf(caller);
-  host.tell(caller, { type: 'read', startTs, values }, ctx);
-  const mutations = host.writesOf(caller, values);
-  if (mutations.length === 0) host.end(caller, 'acked', ctx);
-  else beginCommit(caller, mutations, host, ctx);
+  const { startTs, values: all, items } = workOf(caller);
+  const [keys, values] = [items.map(({ key }) => key), all.slice(all.length - items.length)];
+  host.tell(caller, { type: 'read', startTs, forUpdateTs: null, keys, values }, ctx);
+  nextStatement(caller, host, ctx);
 }
 
-/* ---- locking ------------------------------------------------------------------------------------------------ */
+function onLockError(caller: TxnCaller, call: Call, error: KeyError, host: TxnHost, ctx: Context): void {
+  const before = workOf(caller);
+  const work: TxnWork = { ...before, waitsSinceUs: before.waitsSinceUs ?? call.sentAtUs };
+  caller.work = work;
+  if (error.type === 'WriteConflict') onLockConflict(caller, host, ctx);
+  else if (error.type === 'GCTooEarly') giveUp(caller, ['failure.gc-too-early', error.safePoint], host, ctx);
+  else if (error.type !== 'KeyIsLocked') rollback(caller, ['failure.error', error.type], true, host, ctx);
+  else if (lockWaitLeftUs(work, host, ctx) > 0) onObstacle(caller, call.spec.tag, [error.lock], host, ctx);
+  else rollback(caller, ['failure.error', 'LockWaitTimeout'], false, host, ctx);
+}
+
+/* ---- prewriting --------------------------------------------------------------------------------------------- */
 
 function beginCommit(caller: TxnCaller, writes: readonly TxnWrite[], host: TxnHost, ctx: Context): void {
   const before = workOf(caller);
-  const mutations = writes.toSorted((a, b) => compareStrings(encodeRawKey(a.key), encodeRawKey(b.key)));
-  const options = commitOptions(host.planOf(caller), mutations, ctx);
-  const work: TxnWork = { ...before, mutations, options, ttlMs: options.lockTtlMs + ageMs(before, ctx) };
-  if (options.asyncCommit) {
+  host.tell(caller, { type: 'committing', startTs: before.startTs, keys: writes.length }, ctx);
+  if (writes.length === 0) {
+    if (before.locks === 'none') host.end(caller, 'acked', ctx);
+    else beginPhase(caller, 'release', host, ctx);
+    return;
+  }
+  const sorted = writes.toSorted((a, b) => compareStrings(encodeRawKey(a.key), encodeRawKey(b.key)));
+  // The key that a pessimistic transaction has locked first stays its primary.
+  const first = Math.max(
+    0,
+    sorted.findIndex(({ key }) => key === before.mutations[0]?.key),
+  );
+  const mutations = [...sorted.slice(first), ...sorted.slice(0, first)];
+  const bySize = commitOptions(host.planOf(caller), mutations, ctx);
+  const { lockTtlMs, keepAlive } = before.forUpdateTs === undefined ? bySize : before.options;
+  const options = { ...bySize, lockTtlMs, keepAlive };
+  const work: TxnWork = { ...before, mutations, options, ttlMs: lockTtlMs + ageMs(before, ctx) };
+  if (options.asyncCommit || options.onePc) {
     // Its commit ts comes from the stores, and must still be above that of whatever has committed by now.
     caller.work = { ...work, phase: 'min-commit-ts' } satisfies TxnWork;
     host.askTs(caller, ctx);
   } else {
     caller.work = work;
-    prewrite(caller, work.startTs, host, ctx);
+    prewrite(caller, work.forUpdateTs ?? work.startTs, host, ctx);
   }
 }
 
 /** The commit ts will be above `floor`. */
 function prewrite(caller: TxnCaller, floor: Ts, host: TxnHost, ctx: Context): void {
   const work = workOf(caller);
-  const beatUs = ctx.monotonicUs() + beatEveryUs(work);
   const minCommitTs = (maxTs(floor, work.startTs) + 1) as Ts;
-  caller.work = { ...work, minCommitTs, beatUs } satisfies TxnWork;
+  caller.work = { ...work, minCommitTs, locks: 'prewritten' } satisfies TxnWork;
   // Answers that an earlier attempt has lost say nothing of this one.
   caller.undetermined = false;
+  host.tell(caller, { type: 'prewriting', startTs: work.startTs }, ctx);
   beginPhase(caller, 'prewrite', host, ctx);
-  if (work.options.keepAlive) host.sleep(caller, beatEveryUs(work), ctx);
+  if (work.options.keepAlive && work.locks === 'none') armHeartBeat(caller, host, ctx);
 }
 
-function onPrewritten(caller: TxnCaller, index: number, minCommitTs: Ts, host: TxnHost, ctx: Context): void {
+function onPrewritten(
+  caller: TxnCaller,
+  index: number,
+  response: KvPrewriteResponse,
+  host: TxnHost,
+  ctx: Context,
+): void {
   const before = workOf(caller);
   if (before.phase !== 'prewrite') return;
-  const known = { ...before, minCommitTs: maxTs(before.minCommitTs, minCommitTs) };
+  // An attempt at one phase may have got through before a split divided the batch.
+  const { commitTs = before.commitTs } = before.options.onePc ? response : {};
+  if (isOnePc(before, must(before.items[index], 'batch').writes)) {
+    endInOnePhase(caller, commitTs, host, ctx);
+    return;
+  }
+  const known = { ...before, commitTs, minCommitTs: maxTs(before.minCommitTs, response.minCommitTs) };
   const work = withItem(known, index, { state: 'done', obstacle: null });
   caller.work = work;
   if (!allDone(work)) {
@@ -168,9 +255,9 @@ function onPrewritten(caller: TxnCaller, index: number, minCommitTs: Ts, host: T
     return;
   }
   // All locks of an asynchronous commit stand: it is committed, whoever says so first.
-  if (work.options.asyncCommit) {
-    caller.work = { ...work, commitTs: work.minCommitTs } satisfies TxnWork;
-    tellCommitted(caller, host, ctx);
+  if (work.options.asyncCommit || commitTs !== TS_ZERO) {
+    caller.work = { ...work, commitTs: commitTs === TS_ZERO ? work.minCommitTs : commitTs } satisfies TxnWork;
+    tellCommitted(caller, work.options.asyncCommit ? 'async' : 'onePc', host, ctx);
     beginPhase(caller, 'secondaries', host, ctx);
     return;
   }
@@ -178,37 +265,10 @@ function onPrewritten(caller: TxnCaller, index: number, minCommitTs: Ts, host: T
   host.askTs(caller, ctx);
 }
 
-/** A transaction that takes long keeps others from taking it for dead. */
-function heartBeat(caller: TxnCaller, host: TxnHost, ctx: Context): void {
-  const work = workOf(caller);
-  const now = ctx.monotonicUs();
-  const locking = work.phase === 'prewrite' || work.phase === 'commit-ts' || work.phase === 'commit';
-  if (!locking || now < work.beatUs || !work.options.keepAlive) return;
-  caller.work = { ...work, beatUs: now + beatEveryUs(work) } satisfies TxnWork;
-  host.sleep(caller, beatEveryUs(work), ctx);
-  const primary = work.mutations[0]?.key ?? '';
-  if (work.phase === 'prewrite' && work.items[0]?.state !== 'done') return;
-  // One at a time, as in client-go: they would queue at a slow store, ahead of the commit.
-  if (work.isBeating) return;
-  caller.work = { ...workOf(caller), isBeating: true } satisfies TxnWork;
-  ctx.sometimes('txn.lock-ttl-extended');
-  const adviseTtlMs = work.options.lockTtlMs + ageMs(work, ctx);
-  send(
-    caller,
-    0,
-    primary,
-    { kind: 'kv.txn-heart-beat', primary, startTs: work.startTs, adviseTtlMs },
-    host,
-    ctx,
-  );
-}
-
-function onHeartBeatEnded(caller: TxnCaller): void {
-  caller.work = { ...workOf(caller), isBeating: false } satisfies TxnWork;
-}
-
-function beatEveryUs(work: TxnWork): number {
-  return Math.floor((work.options.lockTtlMs * 1_000) / 2);
+function endInOnePhase(caller: TxnCaller, commitTs: Ts, host: TxnHost, ctx: Context): void {
+  caller.work = { ...workOf(caller), commitTs } satisfies TxnWork;
+  tellCommitted(caller, 'onePc', host, ctx);
+  host.end(caller, 'acked', ctx);
 }
 
 /* ---- committing ---------------------------------------------------------------------------------------------- */
@@ -224,7 +284,7 @@ function onCommitted(caller: TxnCaller, index: number, host: TxnHost, ctx: Conte
   const work = withItem(workOf(caller), index, { state: 'done' });
   const isDecided = work.phase === 'commit' && (host.primaryFirst || allDone(work));
   caller.work = isDecided ? ({ ...work, phase: 'secondaries' } satisfies TxnWork) : work;
-  if (isDecided) tellCommitted(caller, host, ctx);
+  if (isDecided) tellCommitted(caller, 'twoPc', host, ctx);
   ctx.sometimes('txn.primary-committed-alone', isDecided && !allDone(work));
   if (allDone(work)) host.end(caller, 'acked', ctx);
   else sendBatches(caller, host, ctx);
@@ -250,13 +310,13 @@ function onCommitError(caller: TxnCaller, index: number, error: KeyError, host: 
   }
   ctx.sometimes('txn.primary-gone-at-commit');
   // TxnLockNotFound: somebody took it for dead and rolled its primary back.
-  rollback(caller, error.type, true, host, ctx);
+  rollback(caller, ['failure.error', error.type], true, host, ctx);
 }
 
-function tellCommitted(caller: TxnCaller, host: TxnHost, ctx: Context): void {
+function tellCommitted(caller: TxnCaller, protocol: CommitProtocol, host: TxnHost, ctx: Context): void {
   const { startTs, commitTs, mutations } = workOf(caller);
   const keys = mutations.map((mutation) => mutation.key);
-  host.tell(caller, { type: 'committed', startTs, commitTs, keys }, ctx);
+  host.tell(caller, { type: 'committed', startTs, commitTs, keys, protocol }, ctx);
 }
 
 /* ---- giving up ------------------------------------------------------------------------------------------------ */
@@ -269,7 +329,7 @@ function onKeyError(caller: TxnCaller, index: number, error: KeyError, host: Txn
     // A writer waits only for older transactions, so waits cannot form a cycle. A younger one would commit above this one's start ts
     // anyway (client-go: txnkv/transaction/prewrite.go).
     if (phase === 'prewrite' && [lock, ...others].some((each) => each.startTs > startTs))
-      rollback(caller, 'WriteConflict', true, host, ctx);
+      rollback(caller, ['failure.error', 'WriteConflict'], true, host, ctx);
     else onObstacle(caller, index, [lock, ...others], host, ctx);
     return;
   }
@@ -278,11 +338,11 @@ function onKeyError(caller: TxnCaller, index: number, error: KeyError, host: Txn
     return;
   }
   // The next attempt reads what the other one wrote; a key that exists already will exist then too.
-  const again = error.type === 'WriteConflict' || error.type === 'AlreadyExist';
-  rollback(caller, error.type, again, host, ctx);
+  const again = ['WriteConflict', 'AlreadyExist', 'PessimisticLockNotFound'].includes(error.type);
+  rollback(caller, ['failure.error', error.type], again, host, ctx);
 }
 
-function rollback(caller: TxnCaller, error: string, again: boolean, host: TxnHost, ctx: Context): void {
+function rollback(caller: TxnCaller, error: Failure, again: boolean, host: TxnHost, ctx: Context): void {
   const work = workOf(caller);
   // Other keys may still wait for a prewrite or a lock's status, and the next attempt would take those answers for its own
   // (client-go: txnkv/transaction/2pc.go, batchExecutor.process cancels the other batches at the first error).
@@ -296,14 +356,16 @@ function onRolledBack(caller: TxnCaller, index: number, host: TxnHost, ctx: Cont
   const work = withItem(workOf(caller), index, { state: 'done' });
   caller.work = work;
   if (!allDone(work)) sendBatches(caller, host, ctx);
+  else if (work.phase === 'release') host.end(caller, 'acked', ctx);
   else if (work.phase === 'cleanup') host.end(caller, 'failed', ctx);
   else abort(caller, host, ctx);
 }
 
 function abort(caller: TxnCaller, host: TxnHost, ctx: Context): void {
   const { startTs, error, again } = workOf(caller);
-  const isRetried = again && ctx.monotonicUs() < caller.deadlineUs;
-  host.tell(caller, { type: 'conflict', startTs, error: ['failure.error', error], isRetried }, ctx);
+  const isRetried =
+    again && host.planOf(caller).ending === undefined && ctx.monotonicUs() < caller.deadlineUs;
+  host.tell(caller, { type: 'conflict', startTs, error, isRetried }, ctx);
   if (!isRetried) {
     host.end(caller, 'failed', ctx);
     return;
@@ -317,16 +379,18 @@ function giveUp(caller: TxnCaller, error: Failure, host: TxnHost, ctx: Context):
   const work = workOf(caller);
   const { phase, startTs } = work;
   caller.work = { ...work, queue: [] } satisfies TxnWork;
-  if (phase === 'secondaries' || phase === 'cleanup') {
+  if (phase === 'secondaries' || phase === 'release' || phase === 'cleanup') {
     host.end(caller, phase === 'cleanup' ? 'failed' : 'acked', ctx);
     return;
   }
-  const doubtful = phase === 'commit' || (phase === 'prewrite' && work.options.asyncCommit);
+  const { asyncCommit, onePc } = work.options;
+  const mayBeOnePc = onePc && work.locks === 'prewritten';
+  const doubtful = phase === 'commit' || (phase === 'prewrite' && asyncCommit) || mayBeOnePc;
   const how = doubtful && caller.undetermined ? 'unknown' : 'failed';
   ctx.sometimes('txn.outcome-unknown', how === 'unknown');
   host.tell(caller, { type: how === 'unknown' ? 'unknown' : 'aborted', startTs, error }, ctx);
   // Its locks would block others and hold the resolved ts until they expire (client-go: txnkv/transaction/2pc.go, cleanup).
-  const mayHoldLocks = work.mutations.length > 0 && phase !== 'min-commit-ts';
+  const mayHoldLocks = work.mutations.length > 0 && (work.locks !== 'none' || work.forUpdateTs !== undefined);
   const cleaner = how === 'failed' && mayHoldLocks ? host.background(caller, ctx) : null;
   if (cleaner !== null) beginPhase(cleaner, 'cleanup', host, ctx);
   host.end(caller, how, ctx);

@@ -1,6 +1,8 @@
 import type { AwaitedReply } from '../../../model/awaited.ts';
 import type { Ts } from '../../../model/ts.ts';
 import { TS_ZERO } from '../../../model/ts.ts';
+import type { TxnPhase } from '../../../model/txn.ts';
+import type { Failure } from '../../../model/words/clients.ts';
 import type { TxnWrite } from './host.ts';
 import type { Inquiry } from './lock-inquiry.ts';
 import type { CommitOptions } from './sizes.ts';
@@ -24,26 +26,29 @@ export interface Item {
  *        │                   │            └────────────┤
  *        └──── rollback ◀────┴── conflict, rolled back ┘
  *
- * An async commit goes from `read` through `min-commit-ts` and `prewrite` to `secondaries`. `cleanup` is the rollback of a transaction
- * that was given up.
+ * An async commit goes from `read` through `min-commit-ts` and `prewrite` to `secondaries`, and a one-phase commit ends with its
+ * `prewrite`. `cleanup` is the rollback of a transaction that was given up.
+ *
+ * A pessimistic statement is `lock` in place of `read`, with `for-update-ts` after a conflict. `release` frees the locks of a transaction
+ * that has nothing to write. One that an application drives is `idle` between its statements.
  */
 export interface TxnWork {
-  readonly phase:
-    | 'start-ts'
-    | 'read'
-    | 'min-commit-ts'
-    | 'prewrite'
-    | 'commit-ts'
-    | 'commit'
-    | 'secondaries'
-    | 'rollback'
-    | 'cleanup';
+  readonly phase: TxnPhase;
   readonly startTs: Ts;
   /** When `startTs` came (monotonic µs): what time it is now follows from both, as in client-go's oracle. */
   readonly startedUs: number;
   readonly items: readonly Item[];
+  /** How many of the plan's statements it has begun. */
+  readonly statements: number;
+  /** Of the keys of those statements. */
   readonly values: readonly (string | null)[];
-  /** In key order; the first is the primary. */
+  /** Only a pessimistic transaction has one. */
+  readonly forUpdateTs: Ts | undefined;
+  /** What it may have left at the stores. */
+  readonly locks: 'none' | 'pessimistic' | 'prewritten';
+  /** Since when its statement has waited for a pessimistic lock (monotonic µs). */
+  readonly waitsSinceUs: number | null;
+  /** The first is the primary. Until it commits, a pessimistic transaction has the keys of its statements here. */
   readonly mutations: readonly TxnWrite[];
   /** Those that are in no batch of this phase yet. */
   readonly queue: readonly TxnWrite[];
@@ -60,8 +65,8 @@ export interface TxnWork {
   readonly beatUs: number;
   /** A heartbeat has no answer yet. */
   readonly isBeating: boolean;
-  /** The name of the error for which it rolls back, and whether the same is tried again. */
-  readonly error: string;
+  /** Why it rolls back, and whether the same is tried again. */
+  readonly error: Failure;
   readonly again: boolean;
 }
 
@@ -70,10 +75,14 @@ export const FRESH: TxnWork = {
   startTs: TS_ZERO,
   startedUs: 0,
   items: [],
+  statements: 0,
   values: [],
+  forUpdateTs: undefined,
+  locks: 'none',
+  waitsSinceUs: null,
   mutations: [],
   queue: [],
-  options: { lockTtlMs: 0, asyncCommit: false, keepAlive: false },
+  options: { lockTtlMs: 0, asyncCommit: false, onePc: false, keepAlive: false },
   ttlMs: 0,
   minCommitTs: TS_ZERO,
   commitTs: TS_ZERO,
@@ -81,12 +90,14 @@ export const FRESH: TxnWork = {
   waits: 0,
   beatUs: 0,
   isBeating: false,
-  error: '',
+  error: ['failure.rolled-back'],
   again: false,
 };
 
 export function waitsForTs({ phase }: TxnWork): boolean {
-  return phase === 'start-ts' || phase === 'min-commit-ts' || phase === 'commit-ts';
+  return (
+    phase === 'start-ts' || phase === 'for-update-ts' || phase === 'min-commit-ts' || phase === 'commit-ts'
+  );
 }
 
 export function readItems(keys: readonly string[]): Item[] {
@@ -104,9 +115,10 @@ export function allDone(work: TxnWork): boolean {
 /** The locks that a caller has run into; none if its work is no transaction. */
 export function awaitedLocks(work: Partial<TxnWork> | null): AwaitedReply[] {
   const items = work?.startTs === undefined ? [] : (work.items ?? []);
-  return items.flatMap(({ state, obstacle }) =>
+  const met = items.flatMap(({ state, obstacle }): AwaitedReply[] =>
     obstacle === null || (state !== 'asleep' && state !== 'blocked')
       ? []
-      : { on: 'lock' as const, key: obstacle.lock.key, startTs: obstacle.lock.startTs },
+      : [{ on: 'lock', key: obstacle.lock.key, startTs: obstacle.lock.startTs }],
   );
+  return work?.phase === 'lock' ? [...met, { on: 'grant', startTs: work.startTs ?? TS_ZERO }] : met;
 }

@@ -129,7 +129,7 @@ export class CdcEndpoint implements RaftstoreObserver {
   }
 
   onApplied(region: RegionId, observeId: number, commands: readonly ObservedCommand[], ctx: Context): void {
-    const deltas = commands.map((command) => deltaOf(this.c.s.engine, command));
+    const deltas = commands.map((command) => deltaOf(this.c.s.engine, command, this.c.rules));
     this.c.enqueue({ kind: 'batch', region, observeId, commands: deltas }, ctx);
   }
 

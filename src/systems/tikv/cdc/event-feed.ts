@@ -3,6 +3,7 @@ import type { Region } from '../../../model/region.ts';
 import type { RegionChange } from '../../../model/trace.ts';
 import type { Ts } from '../../../model/ts.ts';
 import { sizeOf } from '../../../model/value.ts';
+import { readableValue } from '../../../model/table-row.ts';
 import type { Context } from '../../../sim/actor.ts';
 import type { CdcError, CdcEventBatch, CdcResolved, CdcRow, CdcTxnRow, RegionError } from '../msg.ts';
 import type { StreamId } from './channel.ts';
@@ -69,12 +70,19 @@ export function sendTxnRows(
 ): void {
   const { requestId } = downstream;
   const from: 'delta' | 'scan' = source === 'delta' ? 'delta' : 'scan';
-  for (const { phase, key, op, startTs, commitTs } of txns) {
+  for (const { phase, key, op, startTs, commitTs, oldValue: old } of txns) {
+    const oldValue = readableValue(key, old);
     const common = { store: c.s.storeId, region, requestId, key, from };
     if (phase === 'prewrite' || phase === 'rollback') {
-      ctx.trace({ kind: 'cdc.sent-txn', ...common, startTs, what: phase });
+      ctx.trace({ kind: 'cdc.sent-txn', ...common, startTs, what: phase, oldValue });
     } else {
-      ctx.trace({ kind: 'cdc.sent', ...common, ts: commitTs, op });
+      ctx.trace({
+        kind: 'cdc.sent',
+        ...common,
+        ts: commitTs,
+        op,
+        ...(phase === 'committed' && { oldValue }),
+      });
     }
   }
   const message: CdcEventBatch = {

@@ -19,6 +19,8 @@ export interface CdcRules {
   readonly congestion: boolean;
   readonly trackLocks: boolean;
   readonly scanLocks: boolean;
+  readonly onePc: boolean;
+  readonly oldValue: boolean;
 }
 
 export function cdcRules(rules: RuleSet): CdcRules {
@@ -40,5 +42,7 @@ export function cdcRules(rules: RuleSet): CdcRules {
     congestion: on('R-CONGESTION'),
     trackLocks: on('R-TXN-TRACK-LOCKS'),
     scanLocks: on('R-TXN-SCAN-LOCKS'),
+    onePc: on('R-CDC-ONE-PC'),
+    oldValue: on('R-CDC-OLD-VALUE'),
   };
 }

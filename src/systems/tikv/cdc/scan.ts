@@ -13,9 +13,10 @@ import { sizeOf } from '../../../model/value.ts';
 import type { CdcRow, CdcTxnRow } from '../msg.ts';
 import type { KvSnapshot } from '../raftstore/observers.ts';
 import type { Scan } from './delegate.ts';
-import { decodeLock, splitVersion } from '../txn-records.ts';
+import { changesKey, decodeLock, splitVersion } from '../txn-records.ts';
 import type { Lock } from '../txn-records.ts';
-import { committedRow, prewriteRow, valueBefore } from './txn-rows.ts';
+import type { CdcRules } from './rules.ts';
+import { committedRow, oldValueTs, prewriteRow, valueBefore } from './txn-rows.ts';
 
 /** Whether a chunk ends after so many entries and bytes. */
 type IsFull = (entries: number, bytes: number) => boolean;
@@ -100,6 +101,7 @@ export function hasCommits({
 export function scanLocks(
   snapshot: KvSnapshot,
   range: KeyRange,
+  rules: CdcRules,
 ): {
   readonly locks: readonly { readonly key: string; readonly lock: Lock }[];
   readonly rows: readonly CdcTxnRow[];
@@ -108,10 +110,10 @@ export function scanLocks(
   const rows: CdcTxnRow[] = [];
   snapshot.scanCf('lock', range.startKey, range.endKey, (key, bytes) => {
     const lock = decodeLock(bytes);
-    if (lock.type === 'lock') return true;
+    if (!changesKey(lock)) return true;
     locks.push({ key, lock });
     const value = lock.shortValue ?? snapshot.getCf('default', key + encodeTsSuffix(lock.startTs));
-    const old = valueBefore(snapshot, key, lock.startTs);
+    const old = valueBefore(snapshot, key, oldValueTs(lock, rules));
     rows.push(prewriteRow(key, lock, lock.type === 'put' ? value : null, old));
     return true;
   });

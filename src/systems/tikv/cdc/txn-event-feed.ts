@@ -14,7 +14,7 @@ import type { CdcState } from './state.ts';
  */
 export function sendLocks(c: CdcState, scan: Scan, ctx: Context): void {
   const delegate = c.delegates.get(scan.region);
-  const { locks, rows } = scanLocks(scan.snapshot, scan.range);
+  const { locks, rows } = scanLocks(scan.snapshot, scan.range, c.rules);
   if (delegate?.locks.prepared === false) {
     delegate.locks.prepare(c.rules.scanLocks ? locks : [], ctx.monotonicUs());
   }

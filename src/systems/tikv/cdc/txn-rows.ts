@@ -6,8 +6,11 @@ import type { KvSnapshot, ObservedCommand } from '../raftstore/observers.ts';
 import type { CdcTxnRow } from '../msg.ts';
 import type { Modify } from '../txn-changes.ts';
 import { readAt, valueOf } from '../mvcc.ts';
-import { decodeLock, decodeWrite, splitVersion, versionKey } from '../txn-records.ts';
+import { changesKey, decodeLock, decodeWrite, splitVersion, versionKey } from '../txn-records.ts';
 import type { Lock } from '../txn-records.ts';
+import type { CdcRules } from './rules.ts';
+
+type RowRules = Pick<CdcRules, 'onePc' | 'oldValue'>;
 
 /** An applied command as it waits for the endpoint. */
 export type Delta =
@@ -18,9 +21,22 @@ export type Delta =
  * Values are read when the command is applied: by the time a slow endpoint gets to it, they may have been collected, or have left the
  * store with their Region. TiKV takes a snapshot for that (tikv: components/cdc/src/observer.rs).
  */
-export function deltaOf(engine: KvEngine, command: ObservedCommand): Delta {
+export function deltaOf(engine: KvEngine, command: ObservedCommand, rules: RowRules): Delta {
   if (command.type !== 'txn') return command;
-  return { type: 'txn', modifies: command.modifies, rows: rowsOfModifies(engine, command.modifies) };
+  const { modifies, isOnePc } = command;
+  const rows = isOnePc ? rowsOfOnePc(engine, modifies, rules) : rowsOfModifies(engine, modifies, rules);
+  return { type: 'txn', modifies, rows };
+}
+
+/** No prewrite has brought the values, so each commit record becomes a COMMITTED row (tikv: components/cdc/src/delegate.rs). */
+function rowsOfOnePc(engine: KvEngine, modifies: readonly Modify[], rules: RowRules): CdcTxnRow[] {
+  if (!rules.onePc) return [];
+  return modifies.flatMap(({ cf, key, value }) => {
+    if (cf !== 'write' || value === null) return [];
+    const old = (encodedKey: string, commitTs: Ts) =>
+      oldValue(engine, encodedKey, rules.oldValue ? ((commitTs - 1) as Ts) : decodeWrite(value).startTs);
+    return wholeRow(engine, key, value, old) ?? [];
+  });
 }
 
 /**
@@ -29,16 +45,14 @@ export function deltaOf(engine: KvEngine, command: ObservedCommand): Delta {
  *     lock   put ─▶ PREWRITE, with value and old value
  *     write  put ─▶ COMMIT, or ROLLBACK
  */
-function rowsOfModifies(engine: KvEngine, modifies: readonly Modify[]): CdcTxnRow[] {
+function rowsOfModifies(engine: KvEngine, modifies: readonly Modify[], rules: RowRules): CdcTxnRow[] {
   const rows: CdcTxnRow[] = [];
   for (const { cf, key, value } of modifies) {
     if (cf === 'lock' && value !== null) {
       const lock = decodeLock(value);
-      // Guards a read, writes nothing: no commit ts will come of it that anybody could miss.
-      if (lock.type === 'lock') continue;
-      rows.push(
-        prewriteRow(key, lock, longValue(modifies, engine, key, lock), oldValue(engine, key, lock.startTs)),
-      );
+      if (!changesKey(lock)) continue;
+      const old = oldValue(engine, key, oldValueTs(lock, rules));
+      rows.push(prewriteRow(key, lock, longValue(modifies, engine, key, lock), old));
     } else if (cf === 'write' && value !== null) {
       const row = commitRow(key, value);
       if (row !== null) rows.push(row);
@@ -54,9 +68,13 @@ function longValue(modifies: readonly Modify[], engine: KvEngine, key: string, l
   return modifies.find((m) => m.cf === 'default' && m.key === at)?.value ?? engine.getCf('default', at);
 }
 
-/** What the key was before: nobody can commit at or below the lock's start ts any more, so this stays true. */
-function oldValue(engine: KvEngine, key: string, startTs: Ts): string | null {
-  return readAt(engine, key, startTs)?.value ?? null;
+/** Others may have committed between a pessimistic transaction's start and its lock, but nobody since (R-CDC-OLD-VALUE). */
+export function oldValueTs({ startTs, forUpdateTs = startTs }: Lock, rules: RowRules): Ts {
+  return rules.oldValue ? forUpdateTs : startTs;
+}
+
+function oldValue(engine: KvEngine, key: string, ts: Ts): string | null {
+  return readAt(engine, key, ts)?.value ?? null;
 }
 
 export function prewriteRow(key: string, lock: Lock, value: string | null, old: string | null): CdcTxnRow {
@@ -103,16 +121,25 @@ export function valueBefore(snapshot: KvSnapshot, encodedKey: string, ts: Ts): s
 
 /** A version that an incremental scan found: complete in itself. Null for what changes nothing. */
 export function committedRow(snapshot: KvSnapshot, storageKey: string, bytes: string): CdcTxnRow | null {
+  return wholeRow(snapshot, storageKey, bytes, (key, ts) => valueBefore(snapshot, key, (ts - 1) as Ts));
+}
+
+function wholeRow(
+  values: Pick<KvEngine, 'getCf'>,
+  storageKey: string,
+  bytes: string,
+  oldValueOf: (encodedKey: string, commitTs: Ts) => string | null,
+): CdcTxnRow | null {
   const { encodedKey, ts } = splitVersion(storageKey);
   const write = decodeWrite(bytes);
   if (write.type === 'lock' || write.type === 'rollback') return null;
-  const value = write.type === 'put' ? valueOf(snapshot, encodedKey, write) : null;
+  const value = write.type === 'put' ? valueOf(values, encodedKey, write) : null;
   return {
     phase: 'committed',
     key: decodeRawKey(encodedKey),
     op: write.type,
     value,
-    oldValue: valueBefore(snapshot, encodedKey, (ts - 1) as Ts),
+    oldValue: oldValueOf(encodedKey, ts),
     startTs: write.startTs,
     source: write.source,
     commitTs: ts,

@@ -9,13 +9,14 @@ import { applyAdmin, blockedOnSource } from './admin.ts';
 import { commandOf, digestOf } from './command.ts';
 import type { TxnCommand, WriteCommand } from './command.ts';
 import { outdated } from './epoch.ts';
+import { onLocksWritten } from './memory-locks.ts';
 import type { ApplyTask, Peer, Proposal } from './peer.ts';
 import { deliver } from './poll.ts';
 import { dropGuard, failWrite } from './propose.ts';
 import { raiseMaxTs } from './region-max-ts.ts';
 import { serveReads } from './reads.ts';
 import type { ApplyWork, LateObservation, Store } from './state.ts';
-import { answerPreTransfer } from './transfer.ts';
+import { answerPreTransfer, resumeTransfer } from './transfer.ts';
 import type { ObservedCommand } from './observers.ts';
 import { mayRunAhead } from './unpersisted.ts';
 
@@ -50,6 +51,7 @@ export function runApply(s: Store, peer: Peer, tasks: readonly ApplyTask[], ctx:
   s.replicaReads?.onAppliedIndex(peer, ctx);
   serveReads(s, peer, ctx);
   answerPreTransfer(s, peer, ctx);
+  if (peer.transfer?.awaitsLocks === true) resumeTransfer(s, peer, ctx);
   if (peer.awaitedBy !== 0 && peer.mergeState !== null) resumeTarget(s, peer, ctx);
 }
 
@@ -118,7 +120,10 @@ function applyEntries(s: Store, peer: Peer, entries: readonly Entry[], start: nu
       collectAnswers(peer, entry, null, run);
     } else if (command.type === 'txn') {
       applyTxn(s, peer, command);
-      run.observed = pushed(run.observed, { type: 'txn', index: entry.index, modifies: command.modifies });
+      if (peer.memoryLocks !== null) onLocksWritten(s, peer, command, ctx);
+      const { modifies, changes } = command;
+      const isOnePc = changes[0]?.type === 'commit' && changes[0].onePc === true;
+      run.observed = pushed(run.observed, { type: 'txn', index: entry.index, modifies, isOnePc });
       collectAnswers(peer, entry, null, run);
     } else {
       collectAnswers(peer, entry, null, run);

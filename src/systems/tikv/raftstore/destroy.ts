@@ -4,6 +4,7 @@ import type { PeerGone } from '../../../model/words/servers.ts';
 import type { Context } from '../../../sim/actor.ts';
 import type { RegionError } from '../msg.ts';
 import { commandOf } from './command.ts';
+import { loseLocks } from './memory-locks.ts';
 import { failWrite } from './propose.ts';
 import type { Peer } from './peer.ts';
 import { failReads } from './reads.ts';
@@ -37,6 +38,7 @@ export function destroyPeer(s: Store, peer: Peer, reason: PeerGone, ctx: Context
   // A read that fails may make room for another, such as the next scan.
   while (peer.reads.length + peer.confirmed.length > 0) failReads(s, peer, ctx, error);
   ctx.sometimes('raft.merging-peer-removed', why !== 'merged' && peer.mergeState !== null, region);
+  loseLocks(s, peer, ctx);
   s.peers.delete(region);
   s.dirty = s.dirty.filter((id) => id !== region);
   s.mergeWishes.delete(region);

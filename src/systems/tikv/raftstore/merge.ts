@@ -11,6 +11,7 @@ import { commitMergeCommand, prepareMergeCommand, rollbackMergeCommand } from '.
 import type { Command, CommitMergeCommand, PrepareMergeCommand, RollbackMergeCommand } from './command.ts';
 import { destroyPeer } from './destroy.ts';
 import { ANY_PEER, sendGc } from './gc-peers.ts';
+import { proposeLocks } from './memory-locks.ts';
 import { announceRegion } from './metadata.ts';
 import { failOperator, heartbeatPd } from './pd-reports.ts';
 import type { Peer } from './peer.ts';
@@ -105,7 +106,12 @@ function minMatched(peer: Peer): number {
 }
 
 function proposePrepare(s: Store, peer: Peer, target: Region, ctx: Context): boolean {
-  return proposeAdmin(s, peer, prepareMergeCommand(peer.region.epoch, target, minMatched(peer)), ctx);
+  // The source's memory does not outlive the merge, but its log does.
+  if (s.rules.locksMerge && !proposeLocks(s, peer, 'merge', ctx)) return false;
+  if (!proposeAdmin(s, peer, prepareMergeCommand(peer.region.epoch, target, minMatched(peer)), ctx))
+    return false;
+  peer.locksLoggedUntil = peer.raft.lastIndex;
+  return true;
 }
 
 /* ---- S applies PrepareMerge --------------------------------------------------------------------------------------- */

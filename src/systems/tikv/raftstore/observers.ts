@@ -37,7 +37,12 @@ export type ObservedCommand =
       }[];
     }
   /** What a transaction's command changed, column family by column family. */
-  | { readonly type: 'txn'; readonly index: number; readonly modifies: readonly Modify[] }
+  | {
+      readonly type: 'txn';
+      readonly index: number;
+      readonly modifies: readonly Modify[];
+      readonly isOnePc: boolean;
+    }
   /** Split: the Regions that result. Merge commands carry none. */
   | {
       readonly type: 'admin';
@@ -82,8 +87,13 @@ export interface ReplicaObserver {
   onSafePair(region: RegionId, pair: SafePair, ctx: Context): void;
 }
 
-/** Finishes a transaction's command: applied here, or refused. */
+/** The scheduler of transactions, as the raftstore needs it. */
 export interface TxnServer {
+  /** Its command is in this leader's log. */
+  onTaskProposed(task: number, peer: Peer, ctx: Context): void;
+  /** Some command under way is about this encoded key. */
+  isLatched(key: string): boolean;
+  /** Its command is applied here, or refused. */
   onTaskDone(task: number, error: RegionError | null, ctx: Context): void;
 }
 

@@ -6,7 +6,8 @@ import type { RaftRole } from '../../../model/trace.ts';
 import type { Ts } from '../../../model/ts.ts';
 import { TS_ZERO } from '../../../model/ts.ts';
 import type { Entry, MemoryStorage, Message as RaftMessage, RawNode } from '../../../raft/index.ts';
-import type { Caller, RawBatchGet, RawScan, ReceivedWrite, TxnReadMessage } from '../msg.ts';
+import type { Caller, PreTransfer, RawBatchGet, RawScan, ReceivedWrite, TxnReadMessage } from '../msg.ts';
+import type { Lock } from '../txn-records.ts';
 import type { PendingWrite } from './command.ts';
 import type { ZoneBook } from './zones.ts';
 
@@ -24,6 +25,8 @@ export interface TransferWish {
   readonly untilUs: number;
   /** When the target was asked last (monotonic µs), 0 before. */
   readonly askedUs: number;
+  /** The target is ready, and the locks in memory are on their way into the log. */
+  readonly awaitsLocks?: boolean;
 }
 
 /** What is known of one Region's reads. Replaced, never changed. */
@@ -181,7 +184,11 @@ export class Peer {
   /** CDC observes this peer under this id; 0 when nobody does. */
   observeId = 0;
   /** A leader asked this peer whether it is ready to take over. */
-  preTransfer: { readonly store: StoreId; readonly term: number; readonly index: number } | null = null;
+  preTransfer: Pick<PreTransfer, 'store' | 'term' | 'index' | 'mustApply'> | null = null;
+  /** Pessimistic locks by encoded key (`memory-locks.ts`). */
+  memoryLocks: Map<string, Lock> | null = null;
+  /** Until this index is applied, new pessimistic locks go through the log. */
+  locksLoggedUntil = 0;
   /** Proposals that will renew the lease when they commit: (index, time they were proposed). */
   leaseMarks: readonly { readonly index: number; readonly atUs: number }[] = EMPTY;
   /** Own proposals that, once committed, let others serve this range before they are applied here. */
@@ -337,6 +344,8 @@ export class Peer {
     copy.zones = this.zones;
     copy.transfer = this.transfer;
     copy.preTransfer = this.preTransfer;
+    copy.memoryLocks = this.memoryLocks && new Map(this.memoryLocks);
+    copy.locksLoggedUntil = this.locksLoggedUntil;
     copy.asleep = this.asleep;
     copy.missedTicks = this.missedTicks;
     copy.quietTicks = this.quietTicks;

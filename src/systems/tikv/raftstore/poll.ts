@@ -9,6 +9,7 @@ import type { RaftBatch, RegionRaftMessage } from '../msg.ts';
 import { closeBallot, countVote, openBallot } from './ballots.ts';
 import { digestOf } from './command.ts';
 import { wake } from './hibernate.ts';
+import { loseLocks } from './memory-locks.ts';
 import { traceForced } from './metadata.ts';
 import { heartbeatPd } from './pd-reports.ts';
 import type { Peer } from './peer.ts';
@@ -101,6 +102,8 @@ function noticeState(s: Store, peer: Peer, ctx: Context): void {
     role: raft.role,
     lead: raft.lead,
   });
+  // A Region from a split has locks before it has a leader.
+  if (!peer.isLeader && (wasLeader || raft.lead !== 0)) loseLocks(s, peer, ctx);
   if (raft.role === 'candidate') onCampaign(s, peer, ctx);
   if (peer.isLeader && !wasLeader) onBecomeLeader(s, peer, ctx);
   if (!peer.isLeader && wasLeader) {
@@ -113,6 +116,7 @@ function noticeState(s: Store, peer: Peer, ctx: Context): void {
     s.mergeWishes.delete(peer.region.id);
     s.memberWishes.delete(peer.region.id);
     peer.transfer = null;
+    peer.locksLoggedUntil = 0;
     peer.renewal = null;
     peer.reportedPending = EMPTY;
     failReads(s, peer, ctx);

@@ -56,6 +56,7 @@ export function proposeWrites(s: Store, peer: Peer, ctx: Context): void {
   accepted.forEach((write, i) => {
     peer.proposals = pushed(peer.proposals, { index: first + i, term, write });
     traceProposed(s, peer, write, first + i, term, ctx);
+    if (write.task !== undefined) s.txnServer?.onTaskProposed(write.task, peer, ctx);
     if (write.command.type !== 'txn') {
       s.proposedWrites++;
       s.preProposeUs += ctx.monotonicUs() - write.receivedUs;

@@ -4,6 +4,7 @@ import type { Context } from '../../../sim/actor.ts';
 import { observeAdmin } from './observe.ts';
 import { clearUnowned } from './destroy.ts';
 import type { SplitCommand } from './command.ts';
+import { splitLocks } from './memory-locks.ts';
 import { announceRegion, traceBeginning } from './metadata.ts';
 import { heartbeatPd, reportSplit } from './pd-reports.ts';
 import type { Peer } from './peer.ts';
@@ -37,6 +38,7 @@ export function applySplit(s: Store, peer: Peer, command: SplitCommand, index: n
     announceRegion(s, child, 'split-new', index, ctx);
     created.push(child);
   }
+  if (peer.memoryLocks !== null) splitLocks(s, peer, created, ctx);
   if (peer.isLeader) {
     reportSplit(s, [...children, parent], ctx);
     heartbeatPd(s, peer, ctx);

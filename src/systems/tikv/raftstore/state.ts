@@ -111,6 +111,9 @@ export interface StoreRules {
   readonly leaseSuspectEarly: boolean;
   readonly readEpochRecheck: boolean;
   readonly noEarlyVote: boolean;
+  readonly locksSplit: boolean;
+  readonly locksTransfer: boolean;
+  readonly locksMerge: boolean;
 }
 
 /** Raft rules by their name in scenarios. */
@@ -325,6 +328,9 @@ export class Store {
       leaseSuspectEarly: on('R-LEASE-SUSPECT-EARLY'),
       readEpochRecheck: on('R-READ-EPOCH-RECHECK'),
       noEarlyVote: on('R-NO-EARLY-VOTE'),
+      locksSplit: on('R-LOCKS-SPLIT'),
+      locksTransfer: on('R-LOCKS-TRANSFER'),
+      locksMerge: on('R-LOCKS-MERGE'),
     };
   }
 

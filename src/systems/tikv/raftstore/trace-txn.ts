@@ -25,8 +25,10 @@ export function traceTxn(
   };
   for (const change of command.changes) {
     const key = decodeRawKey(change.key);
-    if (change.type === 'rollback') {
-      ctx.trace({ kind: 'txn.rollback-proposed', ...where, key, startTs: change.startTs });
+    if ('startTs' in change) {
+      // The scheduler has traced the end of a pessimistic lock.
+      if (change.type !== 'unlock')
+        ctx.trace({ kind: `txn.${change.type}-proposed`, ...where, key, startTs: change.startTs });
       continue;
     }
     const { lock } = change;
@@ -39,7 +41,8 @@ export function traceTxn(
     const { startTs } = lock;
     if (change.type === 'prewrite') {
       const primary = decodeRawKey(change.lock.primary);
-      const { ttlMs, minCommitTs, type: op, asyncCommit } = change.lock;
+      const { ttlMs, minCommitTs, type, asyncCommit } = change.lock;
+      const op = type === 'pessimistic' ? 'lock' : type;
       ctx.trace({
         kind: 'txn.prewrite-proposed',
         ...where,
@@ -57,7 +60,10 @@ export function traceTxn(
     // A lock that only guards a read changes nothing that anybody could see.
     if (lock.type === 'lock') continue;
     const { commitTs: ts, sourceTs } = change;
-    const mark = lock.source === undefined ? {} : { source: lock.source };
-    ctx.trace({ kind: 'txn.commit-proposed', ...where, key, value, startTs, ts, sourceTs, ...mark });
+    const marks = {
+      ...(lock.source !== undefined && { source: lock.source }),
+      ...(change.onePc && { onePc: change.onePc }),
+    };
+    ctx.trace({ kind: 'txn.commit-proposed', ...where, key, value, startTs, ts, sourceTs, ...marks });
   }
 }

@@ -2,6 +2,7 @@ import type { StoreId } from '../../../model/ids.ts';
 import { peerOnStore, staysVoter } from '../../../model/region.ts';
 import type { Context } from '../../../sim/actor.ts';
 import type { PreTransfer, PreTransferResponse } from '../msg.ts';
+import { proposeLocks } from './memory-locks.ts';
 import { failOperator } from './pd-reports.ts';
 import type { Peer } from './peer.ts';
 import type { Store } from './state.ts';
@@ -13,6 +14,8 @@ import type { Store } from './state.ts';
  *     wish ──▶ pre-transfer ──target has applied nearly all──▶ answer ──checks──▶ raft's transfer
  *       ▲                                                                              │ not possible now
  *       └──────────────────────────────── at the next tick ◀───────────────────────────┘
+ *
+ * A leader with pessimistic locks in its memory proposes them after the answer, and asks again once they are applied.
  */
 
 /** A question without an answer is asked again after this many ticks: it may have been lost. */
@@ -53,7 +56,7 @@ export function tryTransfer(s: Store, peer: Peer, ctx: Context): void {
   const { raft } = s.options.config;
   if (peer.raft.leadTransferee !== 0) return;
   if (wish.askedUs !== 0 && nowUs < wish.askedUs + ASK_AGAIN_TICKS * raft.tickUs) return;
-  peer.transfer = { ...wish, askedUs: nowUs };
+  peer.transfer = { ...wish, askedUs: nowUs, awaitsLocks: false };
   const message: PreTransfer = {
     kind: 'raft.pre-transfer',
     bytes: 56,
@@ -62,6 +65,7 @@ export function tryTransfer(s: Store, peer: Peer, ctx: Context): void {
     peer: target.id,
     term: peer.raft.term,
     index: peer.raft.lastIndex,
+    mustApply: wish.awaitsLocks === true ? peer.locksLoggedUntil : 0,
   };
   ctx.send(s.processOf(target.storeId), message);
 }
@@ -70,7 +74,8 @@ export function tryTransfer(s: Store, peer: Peer, ctx: Context): void {
 export function onPreTransfer(s: Store, message: PreTransfer, ctx: Context): void {
   const peer = s.peers.get(message.region);
   if (peer === undefined || peer.id !== message.peer || !peer.initialized) return;
-  peer.preTransfer = { store: message.store, term: message.term, index: message.index };
+  const { store, term, index, mustApply } = message;
+  peer.preTransfer = { store, term, index, mustApply };
   const behind = message.index - peer.appliedIndex;
   ctx.sometimes('raft.transfer-target-behind', tooFarBehind(s, behind), message.region);
   if (tooFarBehind(s, behind))
@@ -85,7 +90,7 @@ export function answerPreTransfer(s: Store, peer: Peer, ctx: Context): void {
     if (asked.term < peer.raft.term) peer.preTransfer = null;
     return;
   }
-  if (tooFarBehind(s, asked.index - peer.appliedIndex)) return;
+  if (tooFarBehind(s, asked.index - peer.appliedIndex) || peer.appliedIndex < asked.mustApply) return;
   peer.preTransfer = null;
   const answer: PreTransferResponse = {
     kind: 'raft.pre-transfer-response',
@@ -106,9 +111,21 @@ export function onPreTransferResponse(s: Store, message: PreTransferResponse, ct
   const target = peerOnStore(peer.region, wish.toStore);
   if (target === null || target.id !== message.peer || !staysVoter(target)) return;
   if (!readyToLead(s, peer, message.applied)) return;
+  if (s.rules.locksTransfer && peer.memoryLocks !== null) {
+    if (peer.appliedIndex >= peer.locksLoggedUntil) proposeLocks(s, peer, 'transfer', ctx);
+    peer.transfer = { ...wish, awaitsLocks: true };
+    return;
+  }
   peer.transfer = null;
   peer.raft.transferLeader(target.id);
   s.touch(peer, ctx);
+}
+
+/** The leader has applied something while a transfer awaits its locks. */
+export function resumeTransfer(s: Store, peer: Peer, ctx: Context): void {
+  if (peer.transfer === null || peer.appliedIndex < peer.locksLoggedUntil) return;
+  peer.transfer = { ...peer.transfer, askedUs: 0 };
+  tryTransfer(s, peer, ctx);
 }
 
 /**

@@ -13,7 +13,7 @@ import type { Peer, PendingRead } from '../raftstore/peer.ts';
 import { deliver } from '../raftstore/poll.ts';
 import { leaseHolds, serveReads, traceLeaseRead } from '../raftstore/reads.ts';
 import type { Store } from '../raftstore/state.ts';
-import { keyIsLocked } from '../txn/percolator.ts';
+import { keyIsLocked } from '../txn/result.ts';
 import { conflicts } from '../txn/reads.ts';
 import type { TxnReads } from '../txn/reads.ts';
 

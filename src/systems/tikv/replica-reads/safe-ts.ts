@@ -14,7 +14,7 @@ import { LockTracker, trackLocks } from '../resolved-ts/lock-tracker.ts';
 import { Rounds } from '../resolved-ts/rounds.ts';
 import type { Resolved, RoundDue, RoundWaits } from '../resolved-ts/rounds.ts';
 import { PD_TIMEOUT_US } from '../timestamps.ts';
-import { decodeLock } from '../txn-records.ts';
+import { changesKey, decodeLock } from '../txn-records.ts';
 import type { Lock } from '../txn-records.ts';
 import type { ReadProgress } from './read-progress.ts';
 import { decodeRawKey } from '../../../model/key.ts';
@@ -170,7 +170,7 @@ export class SafeTsResolver {
     const standing: { key: string; lock: Lock }[] = [];
     this.s.engine.scanCf('lock', region, (key, bytes) => {
       const lock = decodeLock(bytes);
-      if (lock.type !== 'lock') standing.push({ key, lock });
+      if (changesKey(lock)) standing.push({ key, lock });
       return true;
     });
     const locks = new LockTracker();

@@ -1,7 +1,7 @@
 import type { Ts } from '../../../model/ts.ts';
 import { TS_MAX } from '../../../model/ts.ts';
 import type { Modify } from '../txn-changes.ts';
-import { decodeLock } from '../txn-records.ts';
+import { changesKey, decodeLock } from '../txn-records.ts';
 import type { Lock } from '../txn-records.ts';
 
 /** A transaction's lock that holds a Region's resolved ts down. */
@@ -95,6 +95,6 @@ export function trackLocks(modifies: readonly Modify[], tracker: LockTracker, no
     if (cf !== 'lock') continue;
     const lock = value === null ? null : decodeLock(value);
     if (lock === null) tracker.untrack(key);
-    else if (lock.type !== 'lock') tracker.track(key, lock.startTs, nowUs);
+    else if (changesKey(lock)) tracker.track(key, lock.startTs, nowUs);
   }
 }

@@ -8,8 +8,9 @@ import { readAt } from '../mvcc.ts';
 import type { Modify } from '../txn-changes.ts';
 import { decodeLock, encodeWrite, SHORT_VALUE_MAX_BYTES, splitVersion, versionKey } from '../txn-records.ts';
 import type { KvFlashback, KvFlashbackResponse, KvPrepareFlashback } from './msg.ts';
-import type { Result, TxnRules } from './percolator.ts';
+import type { TxnRules } from './percolator.ts';
 import { Actions } from './percolator.ts';
+import type { Result } from './result.ts';
 
 /**
  * A Region's part of a flashback (TiKV, FlashbackToVersion). History is not cut off: the old values become the newest versions.

@@ -43,6 +43,10 @@ export class Latches {
     return next;
   }
 
+  has(key: string): boolean {
+    return this.queues.has(key);
+  }
+
   get size(): number {
     return this.queues.size;
   }

@@ -37,6 +37,7 @@ export interface LockInfo {
   readonly asyncCommit: boolean;
   /** Of the primary of an asynchronous commit. */
   readonly secondaries: readonly string[];
+  readonly isPessimistic?: true;
 }
 
 /** Errors about keys, with the real names (kvrpcpb.KeyError; TiKV, storage::mvcc). */
@@ -49,8 +50,10 @@ export type KeyError =
       readonly startTs: Ts;
       readonly conflictStartTs: Ts;
       readonly conflictCommitTs: Ts;
-      readonly reason: 'Optimistic' | 'SelfRolledBack';
+      readonly reason: 'Optimistic' | 'SelfRolledBack' | 'PessimisticRetry';
     }
+  | { readonly type: 'Deadlock'; readonly key: string; readonly cycle: readonly Ts[] }
+  | { readonly type: 'PessimisticLockNotFound' | 'PessimisticLockRolledBack'; readonly key: string }
   | { readonly type: 'AlreadyExist'; readonly key: string }
   | { readonly type: 'TxnLockNotFound'; readonly key: string; readonly startTs: Ts }
   | { readonly type: 'TxnNotFound'; readonly primary: string; readonly startTs: Ts }
@@ -132,12 +135,65 @@ export interface KvPrewrite extends KvRequest {
   readonly asyncCommit: boolean;
   /** All keys but the primary, when the primary is among `mutations` of an asynchronous commit. */
   readonly secondaries: readonly string[];
+  /** Of a pessimistic transaction, which has locked every key: the newest ts at which it did. */
+  readonly forUpdateTs?: Ts | undefined;
+  /** `mutations` are all that the transaction writes: commit them at once. */
+  readonly onePc?: boolean;
 }
 
 export interface KvPrewriteResponse extends KvResponse {
   readonly kind: 'kv.prewrite-response';
   /** Of an asynchronous commit: the commit ts is at least this. TS_ZERO otherwise. */
   readonly minCommitTs: Ts;
+  /** The keys are committed at this ts, by this request or an earlier one. */
+  readonly commitTs?: Ts;
+}
+
+/** Locks keys, and reads them as of `forUpdateTs`. */
+export interface KvPessimisticLock extends KvRequest {
+  readonly kind: 'kv.pessimistic-lock';
+  readonly keys: readonly string[];
+  readonly primary: string;
+  readonly startTs: Ts;
+  readonly forUpdateTs: Ts;
+  readonly ttlMs: number;
+  /** The transaction holds no lock yet, so its wait cannot close a cycle. */
+  readonly isFirstLock: boolean;
+  /** How long it may wait at the store, if the store allows that much. */
+  readonly waitUs: number;
+}
+
+export interface KvPessimisticLockResponse extends KvResponse {
+  readonly kind: 'kv.pessimistic-lock-response';
+  readonly values: readonly (string | null)[];
+}
+
+/** Removes a transaction's pessimistic locks from keys, and no other kind of lock. It leaves no record. */
+export interface KvPessimisticRollback extends KvRequest {
+  readonly kind: 'kv.pessimistic-rollback';
+  readonly keys: readonly string[];
+  readonly startTs: Ts;
+}
+
+export interface KvPessimisticRollbackResponse extends KvResponse {
+  readonly kind: 'kv.pessimistic-rollback-response';
+}
+
+/** One transaction waits for another. */
+export interface WaitFor {
+  readonly waiterTs: Ts;
+  readonly holderTs: Ts;
+}
+
+/** A store tells the deadlock detector that a wait has begun, or that it is over. */
+export interface KvDetect extends Message, WaitFor {
+  readonly kind: 'kv.detect' | 'kv.detect-clean-up';
+}
+
+/** Only where the wait closes a cycle, or (null) the store that was told is not the detector. */
+export interface KvDetectResponse extends Message, WaitFor {
+  readonly kind: 'kv.detect-response';
+  readonly cycle: readonly Ts[] | null;
 }
 
 export interface KvCommit extends KvRequest {
@@ -174,14 +230,22 @@ export interface KvCheckTxnStatus extends KvRequest {
   readonly currentTs: Ts;
   /** A transaction of which there is no trace is rolled back. */
   readonly rollbackIfNotExist: boolean;
+  /** The lock that was run into is pessimistic. Its transaction may not have begun to commit, and needs no rollback record. */
+  readonly resolvesPessimistic?: boolean;
 }
 
 export interface KvCheckTxnStatusResponse extends KvResponse {
   readonly kind: 'kv.check-txn-status-response';
-  readonly action: 'NoAction' | 'TTLExpireRollback' | 'LockNotExistRollback' | 'MinCommitTsPushed';
+  readonly action:
+    | 'NoAction'
+    | 'TTLExpireRollback'
+    | 'TTLExpirePessimisticRollback'
+    | 'LockNotExistRollback'
+    | 'LockNotExistDoNothing'
+    | 'MinCommitTsPushed';
   /** It committed at this ts; TS_ZERO otherwise. */
   readonly commitTs: Ts;
-  /** It is rolled back. */
+  /** It is rolled back, or with `resolvesPessimistic` has no claim to its pessimistic locks any more. */
   readonly rolledBack: boolean;
   /** The primary's lock while the transaction is alive (or is an expired asynchronous commit). */
   readonly lock: LockInfo | null;
@@ -253,6 +317,8 @@ export type TxnReadResponse = KvGetResponse | KvScanLockResponse;
 
 /** What does: everything but reads. */
 export type TxnCommandMessage =
+  | KvPessimisticLock
+  | KvPessimisticRollback
   | KvPrewrite
   | KvCommit
   | KvRollback
@@ -265,6 +331,8 @@ export type TxnCommandMessage =
 
 export type TxnResponse =
   | TxnReadResponse
+  | KvPessimisticLockResponse
+  | KvPessimisticRollbackResponse
   | KvPrewriteResponse
   | KvCommitResponse
   | KvRollbackResponse
@@ -274,4 +342,5 @@ export type TxnResponse =
   | KvFlashbackResponse
   | KvTxnHeartBeatResponse;
 
-export type TxnMessage = TxnReadMessage | TxnCommandMessage | TxnResponse | KvHealth;
+export type TxnMessage =
+  TxnReadMessage | TxnCommandMessage | TxnResponse | KvHealth | KvDetect | KvDetectResponse;

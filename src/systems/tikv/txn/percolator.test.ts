@@ -7,9 +7,16 @@ import { KvEngine } from '../engine.ts';
 import { encodeRawKey } from '../../../model/key.ts';
 import { readAt } from '../mvcc.ts';
 import { Actions } from './percolator.ts';
-import type { KeyCommand, ResponseBody } from './percolator.ts';
+import type { KeyCommand } from './percolator.ts';
+import type { ResponseBody } from './result.ts';
 
-const RULES = { conflictCheck: true, rollbackRecord: true, maxTsPush: true };
+const RULES = {
+  conflictCheck: true,
+  rollbackRecord: true,
+  maxTsPush: true,
+  lockNewest: true,
+  lostLock: true,
+};
 const ROUTE = { bytes: 0, request: 1, call: 1, region: 1, epoch: { confVer: 1, version: 1 } };
 const KEY = 't1_r1';
 const ts = (n: number): Ts => n as Ts;
@@ -25,7 +32,11 @@ class Bench {
       if (value === null) this.engine.deleteCf(cf, key);
       else this.engine.putCf(cf, key, value);
     }
-    const delta = deltaOf(this.engine, { type: 'txn', index: 1, modifies });
+    const delta = deltaOf(
+      this.engine,
+      { type: 'txn', index: 1, modifies, isOnePc: false },
+      { onePc: true, oldValue: true },
+    );
     if (delta.type === 'txn')
       for (const { phase, startTs } of delta.rows) if (phase === 'commit') this.captured.push(startTs);
     return body;

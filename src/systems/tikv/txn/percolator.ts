@@ -1,4 +1,4 @@
-import { unreachable } from '../../../base/assert.ts';
+import { assert, unreachable } from '../../../base/assert.ts';
 import { EMPTY } from '../../../base/lists.ts';
 import { encodeRawKey, decodeRawKey } from '../../../model/key.ts';
 import { isExpired, maxTs, TS_MAX, TS_ZERO } from '../../../model/ts.ts';
@@ -11,6 +11,8 @@ import type {
   KvCheckTxnStatus,
   KvCommit,
   KvFlashback,
+  KvPessimisticLock,
+  KvPessimisticRollback,
   KvPrepareFlashback,
   KvPrewrite,
   KvResolveLock,
@@ -19,12 +21,14 @@ import type {
   LockInfo,
   Mutation,
   TxnCommandMessage,
-  TxnResponse,
 } from './msg.ts';
 import { lockOf, outcomeOf, readAt, seekWrite, valueOf } from '../mvcc.ts';
 import type { Commit } from '../mvcc.ts';
 import { encodeLock, encodeWrite, SHORT_VALUE_MAX_BYTES, versionKey } from '../txn-records.ts';
 import type { Lock } from '../txn-records.ts';
+import { acquire } from './pessimistic-lock.ts';
+import { answerOnly, keyIsLocked, lockInfo } from './result.ts';
+import type { KeyLock, ResponseBody, Result } from './result.ts';
 
 /** The rules of Percolator that a scenario may switch off. */
 export interface TxnRules {
@@ -34,25 +38,25 @@ export interface TxnRules {
   readonly rollbackRecord: boolean;
   /** R-TXN-MAX-TS */
   readonly maxTsPush: boolean;
+  /** R-TXN-LOCK-NEWEST */
+  readonly lockNewest: boolean;
+  /** R-TXN-LOST-LOCK */
+  readonly lostLock: boolean;
 }
 
 /** A command that names its keys. */
 export type KeyCommand = Exclude<TxnCommandMessage, KvPrepareFlashback | KvFlashback>;
 
-type Body<R extends TxnResponse> = Omit<R, 'request' | 'call' | 'error' | 'bytes'>;
-export type ResponseBody = {
-  [K in TxnResponse['kind']]: Body<Extract<TxnResponse, { kind: K }>>;
-}[TxnResponse['kind']];
+/** A key that a prewrite may write. */
+interface Admitted extends KeyLock {
+  readonly value: string | null;
+  /** It has the transaction's pessimistic lock. */
+  readonly wasLocked: boolean;
+}
 
-/** What a command came to: what to write, what that means, and the answer once it is applied. */
-export interface Result {
-  readonly modifies: readonly Modify[];
-  readonly changes: readonly TxnChange[];
-  readonly body: ResponseBody;
-  /** The Region enters a flashback with it, or leaves one. */
-  readonly inFlashback?: boolean;
-  /** Locks of an asynchronous commit that readers must see before they are applied. */
-  readonly memoryLocks: readonly { readonly key: string; readonly lock: Lock }[];
+/** The store chooses the commit ts, or its lower bound, and not PD. */
+export function picksCommitTs({ asyncCommit, onePc = false }: KvPrewrite): boolean {
+  return asyncCommit || onePc;
 }
 
 /**
@@ -65,6 +69,8 @@ export interface Result {
  *         │ rollback: a record      │ rollback, TTL over, resolved as rolled back
  *         │ that keeps late         ▼
  *         └──prewrites out────▶ rolled back
+ *
+ * A pessimistic lock may come before the prewrite, which replaces it. A one-phase commit is a prewrite that writes commit records.
  */
 export class Actions {
   private readonly engine: KvEngine;
@@ -72,10 +78,16 @@ export class Actions {
   private readonly safePoint: Ts;
   private modifies: Modify[] = [];
   private changes: TxnChange[] = [];
-  private memoryLocks: { key: string; lock: Lock }[] = [];
+  private memoryLocks: KeyLock[] = [];
+  private isAmended = false;
 
-  /** For one command. Records at or below `safePoint` may have been collected. */
-  constructor(engine: KvEngine, rules: TxnRules, safePoint = TS_ZERO) {
+  /** For one command. Records at or below `safePoint` may have been collected. `inMemory`: the leader's pessimistic locks. */
+  constructor(
+    engine: KvEngine,
+    rules: TxnRules,
+    safePoint = TS_ZERO,
+    private readonly inMemory: ReadonlyMap<string, Lock> | null = null,
+  ) {
     this.engine = engine;
     this.rules = rules;
     this.safePoint = safePoint;
@@ -83,13 +95,20 @@ export class Actions {
 
   /** `maxReadTs` is the largest ts that readers or resolved ts were promised. */
   run(message: KeyCommand, maxReadTs: Ts): Result {
+    if (message.kind === 'kv.pessimistic-lock')
+      return acquire(message, this.engine, (key) => this.lockOf(key), this.rules.lockNewest, this.safePoint);
     const body = this.dispatch(message, maxReadTs);
     // A command that fails for one key changes none.
-    if (body.keyError !== null) return { modifies: [], changes: [], body, memoryLocks: [] };
-    return { modifies: this.modifies, changes: this.changes, body, memoryLocks: this.memoryLocks };
+    if (body.keyError !== null) return answerOnly(body);
+    const { modifies, changes, memoryLocks, isAmended } = this;
+    return { modifies, changes, body, memoryLocks, isAmended };
   }
 
-  private dispatch(message: KeyCommand, maxReadTs: Ts): ResponseBody {
+  private lockOf(key: string): Lock | null {
+    return this.inMemory?.get(key) ?? lockOf(this.engine, key);
+  }
+
+  private dispatch(message: Exclude<KeyCommand, KvPessimisticLock>, maxReadTs: Ts): ResponseBody {
     switch (message.kind) {
       case 'kv.prewrite':
         return this.prewrite(message, maxReadTs);
@@ -97,6 +116,8 @@ export class Actions {
         return { kind: 'kv.commit-response', keyError: this.commit(message) };
       case 'kv.rollback':
         return { kind: 'kv.rollback-response', keyError: this.rollback(message) };
+      case 'kv.pessimistic-rollback':
+        return this.pessimisticRollback(message);
       case 'kv.check-txn-status':
         return this.checkTxnStatus(message);
       case 'kv.check-secondary-locks':
@@ -113,68 +134,104 @@ export class Actions {
   /* ---- prewrite ------------------------------------------------------------------------------------------- */
 
   private prewrite(message: KvPrewrite, maxReadTs: Ts): ResponseBody {
-    let minCommitTs: Ts = TS_ZERO;
-    const answer = (keyError: KeyError | null): ResponseBody => ({
+    const refusal = (keyError: KeyError): ResponseBody => ({
       kind: 'kv.prewrite-response',
       keyError,
-      minCommitTs,
+      minCommitTs: TS_ZERO,
     });
     // The delete that it conflicts with, or its own rollback record, may be gone.
-    if (message.startTs <= this.safePoint) return answer({ type: 'GCTooEarly', safePoint: this.safePoint });
+    if (message.startTs <= this.safePoint) return refusal({ type: 'GCTooEarly', safePoint: this.safePoint });
     const inTheWay: LockInfo[] = [];
+    const admitted: Admitted[] = [];
+    let minCommitTs: Ts = TS_ZERO;
+    let commitTs: Ts | null = null;
     for (const mutation of message.mutations) {
-      const lock = this.prewriteKey(message, mutation, maxReadTs);
-      if ('error' in lock) {
-        if (lock.error.type !== 'KeyIsLocked') return answer(lock.error);
-        inTheWay.push(lock.error.lock);
-      } else if (message.asyncCommit) minCommitTs = maxTs(minCommitTs, lock.minCommitTs);
+      const found = this.admit(message, mutation, maxReadTs);
+      if ('error' in found) {
+        if (found.error.type !== 'KeyIsLocked') return refusal(found.error);
+        inTheWay.push(found.error.lock);
+        continue;
+      }
+      if ('commitTs' in found) commitTs = found.commitTs;
+      if ('key' in found) admitted.push(found);
+      minCommitTs = maxTs(minCommitTs, 'commitTs' in found ? found.commitTs : found.lock.minCommitTs);
     }
     const [lock, ...others] = inTheWay;
-    return answer(lock === undefined ? null : { type: 'KeyIsLocked', lock, others });
+    if (lock !== undefined) return refusal({ type: 'KeyIsLocked', lock, others });
+    if (message.onePc === true) commitTs ??= minCommitTs;
+    for (const each of admitted) this.writeKey(message, each, minCommitTs);
+    return {
+      kind: 'kv.prewrite-response',
+      keyError: null,
+      minCommitTs: message.asyncCommit ? minCommitTs : TS_ZERO,
+      ...(commitTs !== null && { commitTs }),
+    };
   }
 
-  private prewriteKey(
+  /** The lock that a key gets, or what an earlier attempt of the same prewrite has done to it. */
+  private admit(
     message: KvPrewrite,
     mutation: Mutation,
     maxReadTs: Ts,
-  ): { readonly minCommitTs: Ts } | { readonly error: KeyError } {
-    const { startTs } = message;
+  ): Admitted | { readonly lock: Lock } | { readonly commitTs: Ts } | { readonly error: KeyError } {
+    const { startTs, forUpdateTs } = message;
     const key = encodeRawKey(mutation.key);
-    const held = lockOf(this.engine, key);
-    // A second attempt of the same prewrite finds its own lock and changes nothing.
-    if (held?.startTs === startTs) return held;
-    const newest = seekWrite(this.engine, key, TS_MAX);
-    const outcome = outcomeOf(this.engine, key, startTs);
-    // Somebody found all of an asynchronous commit's locks and finished it. A lock that has come since must not make it look failed.
-    if (outcome.type === 'committed') return { minCommitTs: outcome.commitTs };
-    if (held !== null) return { error: keyIsLocked(key, held) };
-    const error = this.conflict(mutation, startTs, newest, outcome.type === 'rolled-back');
-    if (error !== null) return { error };
+    const held = this.lockOf(key);
+    const own = held?.startTs === startTs ? held : null;
+    if (own !== null && own.type !== 'pessimistic') return { lock: own };
+    if (own === null) {
+      const outcome = outcomeOf(this.engine, key, startTs);
+      // It has committed in one phase, or somebody finished its async commit. A lock that has come since must not make it look failed.
+      if (outcome.type === 'committed') return outcome;
+      const newest = seekWrite(this.engine, key, TS_MAX);
+      const isRolledBack = outcome.type === 'rolled-back';
+      if (forUpdateTs !== undefined) {
+        // Its lock is lost. The key's for-update ts went with it, so only a key that is untouched since the start ts is safe.
+        const isOvertaken = this.rules.lostLock && (newest?.commitTs ?? TS_ZERO) >= startTs;
+        if (held !== null || isRolledBack || isOvertaken)
+          return { error: { type: 'PessimisticLockNotFound', key: mutation.key } };
+        this.isAmended = true;
+      } else {
+        const error =
+          held === null ? this.conflict(mutation, startTs, newest, isRolledBack) : keyIsLocked(key, held);
+        if (error !== null) return { error };
+      }
+    }
     if (mutation.op === 'insert' && exists(this.engine, key)) {
       return { error: { type: 'AlreadyExist', key: mutation.key } };
     }
     const short = mutation.value !== null && mutation.value.length <= SHORT_VALUE_MAX_BYTES;
     // The commit ts must be above every timestamp that was read at or promised to subscribers.
-    const pushed = message.asyncCommit && this.rules.maxTsPush ? ((maxReadTs + 1) as Ts) : TS_ZERO;
-    const type = mutation.op === 'insert' ? 'put' : mutation.op;
+    const pushed = picksCommitTs(message) && this.rules.maxTsPush ? ((maxReadTs + 1) as Ts) : TS_ZERO;
     // Only the primary lock lists the others.
     const secondaries = mutation.key === message.primary ? message.secondaries : EMPTY;
     const lock: Lock = {
-      type,
+      type: mutation.op === 'insert' ? 'put' : mutation.op,
       primary: encodeRawKey(message.primary),
       startTs,
-      ttlMs: message.ttlMs,
-      minCommitTs: maxTs(message.minCommitTs, pushed),
+      // Heartbeats and readers may have raised these two in the pessimistic lock.
+      ttlMs: Math.max(message.ttlMs, own?.ttlMs ?? 0),
+      minCommitTs: maxTs(maxTs(message.minCommitTs, pushed), own?.minCommitTs ?? TS_ZERO),
       shortValue: short ? mutation.value : null,
       secondaries: message.asyncCommit ? secondaries.map(encodeRawKey) : null,
       asyncCommit: message.asyncCommit,
       source: message.source,
+      forUpdateTs,
     };
-    if (mutation.value !== null && !short) this.put('default', versionKey(key, startTs), mutation.value);
-    this.put('lock', key, encodeLock(lock));
-    if (message.asyncCommit) this.memoryLocks.push({ key, lock });
-    this.changes.push({ type: 'prewrite', key, lock, value: mutation.value });
-    return lock;
+    return { key, lock, value: mutation.value, wasLocked: own !== null };
+  }
+
+  private writeKey(message: KvPrewrite, { key, lock, value, wasLocked }: Admitted, commitTs: Ts): void {
+    if (value !== null && lock.shortValue === null) this.put('default', versionKey(key, lock.startTs), value);
+    if (picksCommitTs(message)) this.memoryLocks.push({ key, lock });
+    if (message.onePc !== true) {
+      this.put('lock', key, encodeLock(lock));
+      this.changes.push({ type: 'prewrite', key, lock, value });
+      return;
+    }
+    this.writeCommit(key, lock, commitTs, true);
+    if (wasLocked) this.delete('lock', key);
+    this.changes.push({ type: 'commit', key, lock, value, commitTs, sourceTs: TS_ZERO, onePc: true });
   }
 
   private conflict(
@@ -202,8 +259,8 @@ export class Actions {
     for (let i = 0; i < message.keys.length; i++) {
       const userKey = message.keys[i] as string;
       const key = encodeRawKey(userKey);
-      const lock = lockOf(this.engine, key);
-      if (lock === null || lock.startTs !== startTs) {
+      const lock = this.lockOf(key);
+      if (lock === null || lock.startTs !== startTs || lock.type === 'pessimistic') {
         if (outcomeOf(this.engine, key, startTs).type === 'committed') continue;
         // An earlier attempt may have committed it, and that record may be gone.
         if (startTs <= this.safePoint) return { type: 'GCTooEarly', safePoint: this.safePoint };
@@ -219,16 +276,20 @@ export class Actions {
   }
 
   private commitKey(key: string, lock: Lock, commitTs: Ts, sourceTs: Ts): void {
+    this.writeCommit(key, lock, commitTs, lock.asyncCommit);
+    this.delete('lock', key);
+    const value = lock.type === 'put' ? valueOf(this.engine, key, lock) : null;
+    this.changes.push({ type: 'commit', key, lock, value, commitTs, sourceTs });
+  }
+
+  private writeCommit(key: string, lock: Lock, commitTs: Ts, isPicked: boolean): void {
     const { type, startTs, shortValue, source } = lock;
-    // An asynchronous commit ts can be the start ts of a transaction that was rolled back meanwhile, whose record is
+    assert(type !== 'pessimistic', 'a pessimistic lock has nothing to commit');
+    // A commit ts that a store has picked can be the start ts of a transaction that was rolled back meanwhile, whose record is
     // overwritten here (tikv: src/storage/txn/actions/commit.rs, which finds such timestamps in the lock).
-    const overlappedRollback =
-      lock.asyncCommit && outcomeOf(this.engine, key, commitTs).type === 'rolled-back';
+    const overlappedRollback = isPicked && outcomeOf(this.engine, key, commitTs).type === 'rolled-back';
     const record = { type, startTs, shortValue, source, overlappedRollback };
     this.put('write', versionKey(key, commitTs), encodeWrite(record));
-    this.delete('lock', key);
-    const value = type === 'put' ? valueOf(this.engine, key, lock) : null;
-    this.changes.push({ type: 'commit', key, lock, value, commitTs, sourceTs });
   }
 
   /* ---- rollback ------------------------------------------------------------------------------------------- */
@@ -241,8 +302,21 @@ export class Actions {
     return null;
   }
 
+  private pessimisticRollback({ keys, startTs }: KvPessimisticRollback): ResponseBody {
+    for (const key of keys.map(encodeRawKey)) {
+      const lock = this.lockOf(key);
+      if (lock?.type === 'pessimistic' && lock.startTs === startTs) this.unlock(key, startTs);
+    }
+    return { kind: 'kv.pessimistic-rollback-response', keyError: null };
+  }
+
+  private unlock(key: string, startTs: Ts): void {
+    this.delete('lock', key);
+    this.changes.push({ type: 'unlock', key, startTs });
+  }
+
   private rollbackKey(key: string, startTs: Ts): KeyError | null {
-    const lock = lockOf(this.engine, key);
+    const lock = this.lockOf(key);
     if (lock !== null && lock.startTs === startTs) {
       this.dropLock(key, lock);
       this.noteRollback(key, startTs);
@@ -285,12 +359,14 @@ export class Actions {
   private checkTxnStatus(message: KvCheckTxnStatus): ResponseBody {
     const { startTs, primary } = message;
     const key = encodeRawKey(primary);
-    const lock = lockOf(this.engine, key);
+    const lock = this.lockOf(key);
     if (lock !== null && lock.startTs === startTs) return this.checkLock(message, key, lock);
     const outcome = outcomeOf(this.engine, key, startTs);
     if (outcome.type === 'committed') return status({ commitTs: outcome.commitTs });
     if (outcome.type === 'rolled-back') return status({ rolledBack: true });
     if (!message.rollbackIfNotExist) return status({ keyError: { type: 'TxnNotFound', primary, startTs } });
+    if (message.resolvesPessimistic === true)
+      return status({ rolledBack: true, action: 'LockNotExistDoNothing' });
     this.noteRollback(key, startTs);
     return status({ rolledBack: true, action: 'LockNotExistRollback' });
   }
@@ -300,6 +376,10 @@ export class Actions {
     // Its secondaries may all be locked, and then it is committed: only they can tell.
     if (lock.asyncCommit) return status({ lock: lockInfo(key, lock) });
     if (isExpired(lock.startTs, lock.ttlMs, currentTs)) {
+      if (lock.type === 'pessimistic' && message.resolvesPessimistic === true) {
+        this.unlock(key, lock.startTs);
+        return status({ rolledBack: true, action: 'TTLExpirePessimisticRollback' });
+      }
       this.dropLock(key, lock);
       this.noteRollback(key, lock.startTs);
       return status({ rolledBack: true, action: 'TTLExpireRollback' });
@@ -320,8 +400,10 @@ export class Actions {
     let commitTs: Ts = TS_ZERO;
     for (const userKey of message.keys) {
       const key = encodeRawKey(userKey);
-      const lock = lockOf(this.engine, key);
-      if (lock !== null && lock.startTs === startTs) {
+      const lock = this.lockOf(key);
+      // It is not prewritten, and must never be.
+      if (lock?.startTs === startTs && lock.type === 'pessimistic') this.dropLock(key, lock);
+      else if (lock?.startTs === startTs) {
         locked++;
         minCommitTs = maxTs(minCommitTs, lock.minCommitTs);
         continue;
@@ -336,9 +418,10 @@ export class Actions {
   private resolveLock({ keys, startTs, commitTs }: KvResolveLock): KeyError | null {
     for (const userKey of keys) {
       const key = encodeRawKey(userKey);
-      const lock = lockOf(this.engine, key);
+      const lock = this.lockOf(key);
       if (lock === null || lock.startTs !== startTs) continue;
       if (commitTs === TS_ZERO) this.rollbackKey(key, startTs);
+      else if (lock.type === 'pessimistic') this.unlock(key, startTs);
       else this.commitKey(key, lock, commitTs, TS_ZERO);
     }
     return null;
@@ -346,7 +429,7 @@ export class Actions {
 
   private heartBeat({ primary, startTs, adviseTtlMs }: KvTxnHeartBeat): ResponseBody {
     const key = encodeRawKey(primary);
-    const lock = lockOf(this.engine, key);
+    const lock = this.lockOf(key);
     if (lock === null || lock.startTs !== startTs) {
       const keyError: KeyError = { type: 'TxnNotFound', primary, startTs };
       return { kind: 'kv.txn-heart-beat-response', keyError, ttlMs: 0 };
@@ -386,21 +469,4 @@ function status(part: Partial<Status>): Status {
     lock: null,
     ...part,
   };
-}
-
-export function lockInfo(key: string, lock: Lock): LockInfo {
-  const { startTs, ttlMs, minCommitTs, asyncCommit } = lock;
-  return {
-    key: decodeRawKey(key),
-    primary: decodeRawKey(lock.primary),
-    startTs,
-    ttlMs,
-    minCommitTs,
-    asyncCommit,
-    secondaries: (lock.secondaries ?? []).map(decodeRawKey),
-  };
-}
-
-export function keyIsLocked(key: string, lock: Lock): KeyError {
-  return { type: 'KeyIsLocked', lock: lockInfo(key, lock) };
 }

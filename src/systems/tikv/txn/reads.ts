@@ -15,9 +15,9 @@ import { lockOf, readAt } from '../mvcc.ts';
 import type { Peer } from '../raftstore/peer.ts';
 import { leaseHolds, readIndex, traceLeaseRead } from '../raftstore/reads.ts';
 import type { Store } from '../raftstore/state.ts';
-import { decodeLock } from '../txn-records.ts';
+import { changesKey, decodeLock } from '../txn-records.ts';
 import type { Lock } from '../txn-records.ts';
-import { keyIsLocked, lockInfo } from './percolator.ts';
+import { keyIsLocked, lockInfo } from './result.ts';
 import { checkRequest, traceRefused } from './check.ts';
 import type { KeyError, KvGet, KvScanLock, LockInfo, TxnReadMessage, TxnReadResponse } from './msg.ts';
 
@@ -128,7 +128,7 @@ export class TxnReads {
     const locks: LockInfo[] = [];
     s.engine.scanCf('lock', range, (key, bytes) => {
       const lock = decodeLock(bytes);
-      if (lock.startTs <= ts) locks.push(lockInfo(key, lock));
+      if (lock.type !== 'pessimistic' && lock.startTs <= ts) locks.push(lockInfo(key, lock));
       return locks.length < limit;
     });
     answer(from, message, { bytes: ANSWER_BYTES + locks.length * LOCK_BYTES, locks }, ctx);
@@ -148,7 +148,7 @@ export class TxnReads {
 
 /** Whether its transaction may commit at or below the ts of the read (TiKV, Lock::check_ts_conflict). */
 export function conflicts(lock: Lock, ts: Ts): boolean {
-  return lock.type !== 'lock' && lock.startTs <= ts && lock.minCommitTs <= ts;
+  return changesKey(lock) && lock.startTs <= ts && lock.minCommitTs <= ts;
 }
 
 function keysOf(message: TxnReadMessage): readonly string[] {

@@ -4,10 +4,12 @@ import { decodeRawKey, encodeRawKey } from '../../../model/key.ts';
 import { isRecordKey } from '../../../model/record-key.ts';
 import { TS_ZERO } from '../../../model/ts.ts';
 import type { Ts } from '../../../model/ts.ts';
+import { sizeOf } from '../../../model/value.ts';
 import type { Context } from '../../../sim/actor.ts';
 import type { RegionError } from '../msg.ts';
 import type { PendingWrite, StorageWork } from '../raftstore/command.ts';
 import { txnCommand } from '../raftstore/command.ts';
+import { isVersionChanging, keepInMemory } from '../raftstore/memory-locks.ts';
 import type { Peer } from '../raftstore/peer.ts';
 import { leaseHolds, readIndex } from '../raftstore/reads.ts';
 import type { Store } from '../raftstore/state.ts';
@@ -16,12 +18,15 @@ import type { TxnServer } from '../raftstore/observers.ts';
 import { STORAGE_LANE } from '../rawkv/service.ts';
 import { regionTag } from '../../../model/effect.ts';
 import { flashback } from './flashback.ts';
-import { Actions } from './percolator.ts';
-import type { Result, ResponseBody, TxnRules } from './percolator.ts';
+import { Actions, picksCommitTs } from './percolator.ts';
+import type { TxnRules } from './percolator.ts';
 import { checkRequest, isFlashback, traceRefused } from './check.ts';
 import { Latches } from './latches.ts';
 import type { KeyError, TxnCommandMessage } from './msg.ts';
 import { TxnReads } from './reads.ts';
+import type { ResponseBody, Result } from './result.ts';
+import { Waiters } from './waiters.ts';
+import type { Waiter, WaiterHost } from './waiters.ts';
 
 /** A command on its way through the scheduler. Frozen. */
 interface Task {
@@ -30,8 +35,14 @@ interface Task {
   /** Encoded, ascending, each once. */
   readonly keys: readonly string[];
   readonly receivedUs: number;
-  /** What to answer once it is applied. */
-  readonly body: ResponseBody | null;
+  /** Of a request that has waited for a lock before: when its time is over. */
+  readonly waitsUntilUs: number | null;
+  /** What it writes, and what to answer once that is applied. */
+  readonly result: Result | null;
+  /** The leader's term when it ran. */
+  readonly term: number;
+  /** A pipelined lock is answered before it is applied. */
+  readonly isAnswered: boolean;
   /** Keys with a memory lock. */
   readonly memory: readonly string[];
 }
@@ -42,11 +53,14 @@ interface Task {
  *     request ─▶ latches ─▶ leadership (lease or read index) ─▶ Actions ─▶ storage lane ─▶ propose … apply ─▶ observe
  *                   ▲                                             │ nothing to write                        │
  *                   └── release, next in the queue ◀── answer ◀───┴──────────────────────────────────────────┘
+ *
+ * A pessimistic lock may stay in the leader's memory, or be answered once it is proposed. A request for one that is taken joins the waiters.
  */
-export class TxnService implements TxnServer {
+export class TxnService implements TxnServer, WaiterHost {
   private readonly s: Store;
   private readonly rules: TxnRules;
   readonly reads: TxnReads;
+  waiters: Waiters;
   private readonly memoryLocks: boolean;
   private latches = new Latches();
   private readonly tasks = new Map<number, Task>();
@@ -55,11 +69,14 @@ export class TxnService implements TxnServer {
   constructor(store: Store) {
     this.s = store;
     this.reads = new TxnReads(store);
+    this.waiters = new Waiters(store, this);
     const on = (id: string): boolean => ruleOn(store.options.rules, id);
     this.rules = {
       conflictCheck: on('R-TXN-CONFLICT-CHECK'),
       rollbackRecord: on('R-TXN-ROLLBACK-RECORD'),
       maxTsPush: on('R-TXN-MAX-TS'),
+      lockNewest: on('R-TXN-LOCK-NEWEST'),
+      lostLock: on('R-TXN-LOST-LOCK'),
     };
     this.memoryLocks = on('R-TXN-MEMORY-LOCK');
   }
@@ -69,10 +86,16 @@ export class TxnService implements TxnServer {
     copy.latches = this.latches.clone();
     for (const [id, task] of this.tasks) copy.tasks.set(id, task);
     copy.nextTask = this.nextTask;
+    copy.waiters = this.waiters.clone(store, copy);
     return copy;
   }
 
-  onCommand(from: ProcessId, message: TxnCommandMessage, ctx: Context): void {
+  onCommand(
+    from: ProcessId,
+    message: TxnCommandMessage,
+    ctx: Context,
+    waitsUntilUs: number | null = null,
+  ): void {
     const userKeys = keysOf(message);
     const strange = userKeys.find((key) => !isRecordKey(key));
     if (strange !== undefined) {
@@ -88,8 +111,30 @@ export class TxnService implements TxnServer {
     const keys = [...new Set(userKeys.map(encodeRawKey))].sort((a, b) => (a < b ? -1 : 1));
     const id = this.nextTask++;
     const receivedUs = ctx.monotonicUs();
-    this.tasks.set(id, { from, message, keys, receivedUs, body: null, memory: [] });
+    this.tasks.set(id, {
+      from,
+      message,
+      keys,
+      receivedUs,
+      waitsUntilUs,
+      result: null,
+      term: 0,
+      isAnswered: false,
+      memory: [],
+    });
     if (this.latches.acquire(id, keys)) this.begin(id, ctx);
+  }
+
+  runAgain({ from, message, untilUs }: Waiter, ctx: Context): void {
+    this.onCommand(from, message, ctx, untilUs);
+  }
+
+  turnAway({ from, message }: Waiter, error: KeyError, ctx: Context): void {
+    this.refuse(from, message, null, error, ctx);
+  }
+
+  isLatched(key: string): boolean {
+    return this.latches.has(key);
   }
 
   /** The task owns its keys. */
@@ -117,37 +162,41 @@ export class TxnService implements TxnServer {
     const task = this.tasks.get(id);
     if (task === undefined) return;
     const { message } = task;
-    // An asynchronous commit must be above this leader's max ts, which is not known before the flush.
+    // A commit ts that the store picks must be above this leader's max ts, which is not known before the flush.
     if (
       message.kind === 'kv.prewrite' &&
-      message.asyncCommit &&
+      picksCommitTs(message) &&
       s.rules.syncGate &&
       !syncMaxTs(s, peer, ctx)
     ) {
       this.finish(id, { type: 'MaxTimestampNotSynced' }, ctx);
       return;
     }
+    // It reads, so nothing may commit at or below its ts from now on.
+    if (message.kind === 'kv.pessimistic-lock') s.locks.updateMaxTs(message.forUpdateTs);
     const result = isFlashback(message)
       ? flashback(s.engine, peer.region, this.rules, message, ctx)
-      : new Actions(s.engine, this.rules, s.gcSafePoint).run(message, s.locks.maxTs);
-    const body = result.body;
-    ctx.sometimes(
-      'txn.prewrite-after-rollback',
-      body.keyError?.type === 'WriteConflict' && body.keyError.reason === 'SelfRolledBack',
-      peer.region.id,
-    );
-    ctx.sometimes('txn.write-below-safe-point', body.keyError?.type === 'GCTooEarly', peer.region.id);
-    const memory = this.lockInMemory(peer.region.id, result, ctx);
-    this.tasks.set(id, { ...task, body, memory });
-    ctx.sometimes(
-      'txn.command-repeated',
-      body.keyError === null &&
-        result.modifies.length === 0 &&
-        (message.kind === 'kv.prewrite' || message.kind === 'kv.commit'),
-      peer.region.id,
-    );
+      : new Actions(s.engine, this.rules, s.gcSafePoint, peer.memoryLocks).run(message, s.locks.maxTs);
+    const region = peer.region.id;
+    countRarePaths(message, result, region, ctx);
+    const memory = this.lockInMemory(region, result, ctx);
+    this.tasks.set(id, { ...task, result, memory, term: peer.raft.term });
+    for (const change of result.changes) {
+      if (change.type !== 'unlock') continue;
+      const { key, startTs } = change;
+      ctx.trace({ kind: 'txn.unlocked', store: s.storeId, region, key: decodeRawKey(key), startTs });
+    }
     if (result.modifies.length === 0 && result.inFlashback === undefined) {
       this.finish(id, null, ctx);
+      return;
+    }
+    const { acquired } = result;
+    if (
+      acquired &&
+      s.options.config.txn.pessimisticLocks === 'memory' &&
+      keepInMemory(s, peer, acquired, ctx)
+    ) {
+      this.finish(id, null, ctx, 'memory');
       return;
     }
     const { request } = message;
@@ -183,29 +232,73 @@ export class TxnService implements TxnServer {
     });
   }
 
+  /** A lock that apply would refuse is not answered early (tikv: components/raftstore/src/store/peer.rs, CmdEpochChecker). */
+  onTaskProposed(id: number, peer: Peer, ctx: Context): void {
+    const task = this.tasks.get(id);
+    if (task?.result?.acquired === undefined) return;
+    if (this.s.options.config.txn.pessimisticLocks === 'sync' || isVersionChanging(peer)) return;
+    this.tasks.set(id, { ...task, isAnswered: true });
+    this.answer(task, task.result, 'log', ctx);
+  }
+
   /** Applied here, or refused on the way. */
   onTaskDone(id: number, error: RegionError | null, ctx: Context): void {
     this.finish(id, error, ctx);
   }
 
-  private finish(id: number, error: RegionError | null, ctx: Context): void {
+  private finish(id: number, error: RegionError | null, ctx: Context, kept: Kept = 'log'): void {
     const task = this.tasks.get(id);
     if (task === undefined) return;
     this.tasks.delete(id);
     for (const key of task.memory) this.s.locks.unlockTxn(key);
-    const { from, message, body } = task;
-    if (error !== null || body === null) this.refuse(from, message, error, null, ctx);
-    else {
-      if (body.keyError !== null) traceRefused(this.s, message, body.keyError.type, ctx);
-      const { request, call } = message;
-      const response = { bytes: 48, request, call, error: null, ...body };
-      ctx.send(from, response);
+    const result = error === null ? task.result : null;
+    if (!task.isAnswered) {
+      if (result === null) this.refuse(task.from, task.message, error, null, ctx);
+      else this.answer(task, result, kept, ctx);
     }
     // The owners are found before any begins: one that ends at once begins its own successors, which must not begin twice.
     const owners = this.latches
       .release(id, task.keys)
       .filter((next) => this.latches.owns(next, this.tasks.get(next)?.keys ?? []));
+    if (result !== null && this.waiters.size > 0) this.waiters.onReleased(releasedBy(result), ctx);
     for (const next of owners) this.begin(next, ctx);
+  }
+
+  private answer(
+    { from, message, waitsUntilUs, term }: Task,
+    result: Result,
+    kept: Kept,
+    ctx: Context,
+  ): void {
+    const { s } = this;
+    const { body } = result;
+    const { request, call, region } = message;
+    if (message.kind === 'kv.pessimistic-lock') {
+      if (body.keyError?.type === 'KeyIsLocked') {
+        const untilUs =
+          waitsUntilUs ?? ctx.monotonicUs() + Math.min(message.waitUs, s.options.config.txn.lockWaitUs);
+        this.waiters.add({ from, message, lock: body.keyError.lock, untilUs }, ctx);
+        return;
+      }
+      const { startTs, forUpdateTs } = message;
+      // A later leader may have removed a lock before its proposer gets to apply it.
+      const granted = s.peers.get(region)?.raft.term === term ? result.acquired : [];
+      for (const { key } of granted ?? [])
+        ctx.trace({
+          kind: 'txn.locked',
+          store: s.storeId,
+          region,
+          key: decodeRawKey(key),
+          startTs,
+          forUpdateTs,
+          kept,
+        });
+    }
+    if (body.keyError !== null) traceRefused(s, message, body.keyError.type, ctx);
+    const values = body.kind === 'kv.pessimistic-lock-response' ? body.values : [];
+    const bytes = values.reduce((sum, value) => sum + sizeOf(value), 48);
+    const response = { bytes, request, call, error: null, ...body };
+    ctx.send(from, response);
   }
 
   private refuse(
@@ -222,10 +315,37 @@ export class TxnService implements TxnServer {
   }
 }
 
+/** Where a pessimistic lock is kept. */
+type Kept = 'memory' | 'log';
+
+/** The user keys whose locks a command removes. */
+function releasedBy({ modifies }: Result): ReadonlySet<string> {
+  return new Set(
+    modifies.flatMap(({ cf, key, value }) => (cf === 'lock' && value === null ? decodeRawKey(key) : [])),
+  );
+}
+
+function countRarePaths({ kind }: TxnCommandMessage, result: Result, region: RegionId, ctx: Context): void {
+  const { keyError } = result.body;
+  const isLate = keyError?.type === 'WriteConflict' && keyError.reason === 'SelfRolledBack';
+  ctx.sometimes('txn.prewrite-after-rollback', isLate, region);
+  ctx.sometimes('txn.write-below-safe-point', keyError?.type === 'GCTooEarly', region);
+  const isRepeated = keyError === null && result.modifies.length === 0;
+  ctx.sometimes(
+    'txn.command-repeated',
+    isRepeated && (kind === 'kv.prewrite' || kind === 'kv.commit'),
+    region,
+  );
+  ctx.sometimes('txn.lock-lost-and-amended', result.isAmended === true, region);
+  ctx.sometimes('txn.lock-lost-and-overtaken', keyError?.type === 'PessimisticLockNotFound', region);
+}
+
 const NO_TS: Ts = TS_ZERO;
 
 /** The fields of an answer that says only why not. */
 const EMPTY: Readonly<Record<TxnCommandMessage['kind'], ResponseBody>> = {
+  'kv.pessimistic-lock': { kind: 'kv.pessimistic-lock-response', keyError: null, values: [] },
+  'kv.pessimistic-rollback': { kind: 'kv.pessimistic-rollback-response', keyError: null },
   'kv.prewrite': { kind: 'kv.prewrite-response', keyError: null, minCommitTs: NO_TS },
   'kv.prepare-flashback': { kind: 'kv.flashback-response', keyError: null, outcome: 'more' },
   'kv.flashback': { kind: 'kv.flashback-response', keyError: null, outcome: 'more' },

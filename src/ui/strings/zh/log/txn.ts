@@ -25,6 +25,28 @@ export const txnLines: LinesFor<TxnEvent['kind']> = {
     `Region ${region}：store ${store} 提议为事务 ${formatTs(startTs)} 回滚 ${key}`,
   'txn.heart-beat-proposed': ({ region, store, startTs, ttlMs }) =>
     `Region ${region}：store ${store} 提议让事务 ${formatTs(startTs)} 的锁从起点起持续 ${ttlMs} ms`,
+  'txn.statement': ({ client, txn, statement }) => `${client}：事务 ${txn} 执行 ${statement.toUpperCase()}`,
+  'txn.read-for-update': ({ client, startTs, forUpdateTs, keys }) =>
+    `${client}：事务 ${formatTs(startTs)} 已锁住并读到 ${formatTs(forUpdateTs)} 时的 ${keys.length === 1 ? (keys[0] ?? '') : `${keys.length} 个键`}`,
+  'txn.committing': ({ client, startTs, keys }) =>
+    `${client}：事务 ${formatTs(startTs)} 开始提交 ${keys} 个键`,
+  'txn.prewriting': ({ client, startTs }) => `${client}：事务 ${formatTs(startTs)} 发出 prewrite`,
+  'txn.lock-proposed': ({ region, store, key, startTs }) =>
+    `Region ${region}：store ${store} 提议为事务 ${formatTs(startTs)} 给 ${key} 加悲观锁`,
+  'txn.locked': ({ region, store, key, startTs, kept }) =>
+    `Region ${region}：store ${store} 为事务 ${formatTs(startTs)} 锁住 ${key}，锁在${kept === 'memory' ? '内存' : '日志'}里`,
+  'txn.unlocked': ({ region, store, key, startTs }) =>
+    `Region ${region}：store ${store} 移除事务 ${formatTs(startTs)} 在 ${key} 上的悲观锁`,
+  'txn.waits': ({ store, key, startTs, holderTs }) =>
+    `事务 ${formatTs(startTs)} 在 store ${store} 上等待 ${key}，它被事务 ${formatTs(holderTs)} 锁住`,
+  'txn.deadlock': ({ store, cycle }) =>
+    `store ${store} 检测到事务 ${cycle.map(formatTs).join('、')} 死锁；第一个失败`,
+  'txn.locks-moved': ({ region, store, why, count }) =>
+    why === 'split'
+      ? `Region ${region}：在 store ${store} 上从分裂的 Region 接过内存里的 ${count} 个悲观锁`
+      : `Region ${region}：store ${store} 在${why === 'merge' ? '合并' : '转移 leader '}前提议内存里的 ${count} 个悲观锁`,
+  'txn.locks-lost': ({ region, store, count }) =>
+    `Region ${region}：store ${store} 丢失了只在内存里的 ${count} 个悲观锁`,
   'txn.refused': ({ region, store, request, error }) =>
     `Region ${region}：store ${store} 拒绝请求 ${request}：${error}`,
 };

@@ -13,6 +13,83 @@ export const TXN = {
       drained: '所有转账都已搬运，每次在下游一次提交。两个集群的账户相同。',
     },
   },
+  'txn-follow': {
+    title: '一个事务，从 BEGIN 到 MySQL',
+    shows:
+      '一次使用 TiDB 默认设置的转账在两个 leader 的内存里锁住两行，用一轮 Raft 提交。第二个事务等它。第三个只涉及一个 Region，一阶段提交。',
+    beats: {
+      start: '账户是三个 Region 里的行。稍后，“pay”从账户 2 向账户 5 转 7。',
+      locked: '每条 UPDATE 先锁住自己的行。锁只在 leader 的内存里，所以不花一轮 Raft。',
+      waits: '“rent”也要账户 5，于是在 store 上等待。',
+      committed: '两个 prewrite 都已到达多数派，转账即已提交。潮水在各处都越过它之后，MySQL 才会收到。',
+      repeated: '“rent”用更新的时间戳重试了语句，所以它是在“pay”留下的余额上相加。',
+      'one-phase': '“tip”只涉及一个 Region。一条日志就完成提交，没有锁压住潮水。',
+      drained: 'MySQL 有了全部三次转账。',
+    },
+  },
+  'txn-long-or-large': {
+    title: '长事务与大事务',
+    shows:
+      '长事务或大事务会让 changefeed 延迟吗？长事务不会，因为悲观锁不压住 resolved ts。大事务会，从第一个 prewrite 到最后一个 commit。这里 1,000 个批次逐个发送，代表每次并发 128 个批次的 2 GB。',
+    beats: {
+      start: '“long”将锁住一行并一直开着。“large”将改写 1,000 行。',
+      long: '潮水越过“long”的锁：悲观锁只挡住写这一行的人。',
+      locked: '“large”已锁住它所有的行。潮水同样越过它们。',
+      held: '潮水越过长事务。大事务在 Region 2 挡住它，整个 changefeed 都在等。',
+      asked: 'capture 查看这些锁。它们的事务还活着，所以只能等。换一个 capture 也要等。',
+      committed: '“large”已提交。它的最后一个锁消失后，潮水上涨，changefeed 追上。',
+      drained: '“long”开了 12 秒，没有造成延迟。“large”提交用了多久，延迟就持续多久。',
+    },
+  },
+  'txn-deadlock': {
+    title: '两次转账死锁',
+    shows:
+      '两个事务各锁住一个账户，再去要对方的。死锁检测器在第一个 Region 的 leader 上，它让闭合等待环的请求失败。',
+    beats: {
+      start: '“east”将从账户 2 付给账户 5，“west”则相反。',
+      locked: '各自锁住了付款的账户。',
+      waits: '“east”在等账户 5。它自己也持有锁，所以 store 把这次等待报告给死锁检测器。',
+      deadlock: '“west”去要账户 2，这会闭合等待环。它的请求立即失败。',
+      freed: '“west”回滚，“east”得到账户 5。',
+      drained: '“east”已提交。应用需要重新执行“west”。',
+    },
+  },
+  'txn-locks-move': {
+    title: '锁经得起分裂、转移与合并',
+    shows:
+      '一个事务的锁只存在于 leader 的内存里。分裂把它们交给新的 Region。转移 leader 或合并之前，leader 先把它们写入 Raft 日志。',
+    beats: {
+      start: '“holder”将锁住四行。心跳把它的第一个锁（primary）写入日志。其余的留在内存里。',
+      split: 'Region 2 分裂。账户 5 的锁随键进入同一个 store 上的新 Region。',
+      transfer: '别的 store 看不到这份内存。所以 leader 在交接之前先提议账户 9 的锁。',
+      merge: 'Region 2 即将被合并掉，它先提议账户 7 的锁。',
+      waiters: '三个事务来要这三行，都只能等待。',
+      drained: '“holder”提交之后，它们才得到各自的行。',
+    },
+  },
+  'txn-lock-lost': {
+    title: '崩溃丢锁，但不丢钱',
+    shows:
+      '一个 store 带着内存里的两个悲观锁宕机。第一行没有人写，所以它的事务照样提交。第二行被别人写了，那个事务以 PessimisticLockNotFound 失败。',
+    beats: {
+      start: '“lucky”将锁住账户 4，“late”将锁住账户 6。两个锁都只在 store 2 的内存里。',
+      lost: 'store 2 宕机，两个锁都没了。它们的事务并不知道。',
+      overtaken: '新 leader 不知道有锁，于是“other”向账户 6 付了款。',
+      amended: '“lucky”开始以来没有人写过账户 4，所以它没有锁也能提交。',
+      failed: '“late”会覆盖那笔付款。它的 prewrite 以 PessimisticLockNotFound 失败。',
+      drained: '一个事务失败了，没有更新丢失。',
+    },
+  },
+  'txn-large-sink': {
+    title: '大事务：分片写入，还是整体写入',
+    shows:
+      '一个 3 MB 的事务到达两个数据库。默认情况下 sink 把它分成 256 KiB 的片，所以第一个库的读者会看到它的一部分。设置 transaction-atomicity=table 后，第二个库用一个事务收下它。',
+    beats: {
+      start: '两个 changefeed 复制同一张表。“large”将改写 200 行，每行 16 KiB。',
+      committed: '“large”已提交。mysql-1 按 256 KiB 一片收到它，mysql-2 则作为一个事务收到。',
+      drained: '两边的行现在相同。只有 mysql-1 的读者可能看到“large”的一部分。',
+    },
+  },
   'old-observation': {
     title: '早先订阅留下的过期事件',
     shows:

@@ -58,6 +58,13 @@ export const actionsZh: WordsFor<ActionSentences> = {
 
   'do.set-reads': (reader, when, replicas) =>
     `让读者 ${reader} ${replicas === null ? '' : REPLICAS[replicas]}读${when ?? ''}`,
+  'do.txn-begin': (txn, mode, process) =>
+    `${process === null ? '' : `在 ${process} 上`}开始${mode === 'pessimistic' ? '悲观' : '乐观'}事务“${txn}”`,
+  'do.txn-update': (txn, account, rows) =>
+    `在“${txn}”中更新账户 ${rows === 1 ? account : `${account} 到 ${account + rows - 1}`}`,
+  'do.txn-transfer': (txn, amount, from, to) => `在“${txn}”中从账户 ${from} 向账户 ${to} 转 ${amount}`,
+  'do.txn-commit': (txn) => `提交“${txn}”`,
+  'do.txn-rollback': (txn) => `回滚“${txn}”`,
   'do.read': (reader, key, store) =>
     `让读者 ${reader} ${store === null ? '' : `从 store ${store} `}读 ${JSON.stringify(key)}`,
   'as-of.present': '当前的数据',

@@ -34,6 +34,10 @@ export const causesZh: WordsFor<CauseSentences> = {
   'cause.retrying': (process) => `${process} 正在完成被耽搁的请求`,
   'cause.lock-abandoned': (key) => `一个被遗弃的事务锁住了“${key}”`,
   'cause.lock-held': (key, process) => `${process} 上进行中的事务锁住了“${key}”`,
+  'cause.txn-idle': (txn, key) => `事务“${txn}”开着且空闲，并锁住了“${key}”`,
+  'cause.txn-holds': (txn, key) => `事务“${txn}”锁住了“${key}”`,
+  'cause.txn-commits': (txn, keys) => `事务“${txn}”正在提交 ${keys} 行`,
+  'cause.deadlock': (key) => `几个事务在“${key}”处循环等待`,
   'cause.read-fails': (failure) => `它的读请求失败（${failure}）`,
   'cause.switchover': '应用正在切换到下游集群',
   'cause.old-session': (process) => `${process} 的上一个会话还没有过期`,
@@ -102,6 +106,7 @@ export const causesZh: WordsFor<CauseSentences> = {
   'end.heal': '在等待故障修复',
   'end.heal-delay': '比平时等得更久',
   'end.recovery': '在等待灾难恢复',
+  'end.commit': '在等待提交或回滚',
   'end.change': '在等待人工处理',
   'end.unknown': '在等待',
 

@@ -11,6 +11,8 @@ export const WAYS: Readonly<Record<ReadWay, string>> = {
 };
 
 /** What clients are told. */
+export const PROTOCOLS = { onePc: '一阶段提交', async: '异步提交', twoPc: '两阶段提交' } as const;
+
 export const clientsZh: WordsFor<ClientSentences> = {
   'failure.timed-out': '超时',
   'failure.connection-lost': '连接断开',
@@ -19,6 +21,7 @@ export const clientsZh: WordsFor<ClientSentences> = {
   'failure.no-timestamp': '没有时间戳',
   'failure.cancelled': '已取消',
   'failure.held-back': '暂缓发送',
+  'failure.rolled-back': '应要求回滚',
   'failure.error': (name) => name,
   'failure.undetermined': (name) => `${name}，但可能已提交`,
 
@@ -63,6 +66,15 @@ export const clientsZh: WordsFor<ClientSentences> = {
     `${value === null ? '未找到' : JSON.stringify(value)}，时间点 ${formatTs(readTs)}，来自 store ${store}（${WAYS[way]}）`,
   'answer.swapped': (ts) => `已交换，版本 ${ts}`,
   'answer.not-swapped': (value) => `未交换：它的值是 ${value === null ? '空' : JSON.stringify(value)}`,
+  'answer.txn-begun': (startTs) => `在 ${formatTs(startTs)} 开始`,
+  'answer.txn-updated': (rows) => `成功，${rows} 行`,
+  'answer.txn-committed': (commitTs, protocol) =>
+    protocol === null
+      ? '成功，没有要写的内容'
+      : `已在 ${formatTs(commitTs)} 提交，方式是${PROTOCOLS[protocol]}`,
+  'answer.txn-rolled-back': '已回滚',
+  'answer.txn-failed': (error) => `${error}：事务已回滚`,
+  'answer.txn-skipped': (txn) => `已跳过：事务 ${txn} 已经结束`,
   'answer.failed': (error) => error,
   'answer.unknown': (error) => `可能发生也可能没有：${error}`,
   'answer.all-written': (keys, regions) => `成功，${keys} 个键，${regions} 个 Region`,
@@ -87,6 +99,7 @@ export const clientsZh: WordsFor<ClientSentences> = {
   'bank.add-up': '求所有账户的总和',
   'bank.read': (accounts) => `读取 ${accounts} 个账户`,
   'bank.move': (amount, from, to) => `从账户 ${from} 向账户 ${to} 转 ${amount}`,
+  'bank.named': (txn) => `执行“${txn}”的语句`,
 };
 
 function listed(found: readonly string[], more: number): string {

@@ -1,3 +1,4 @@
+import { formatDuration } from '../../../../../model/time.ts';
 import { formatTs, TS_ZERO } from '../../../../../model/ts.ts';
 import { quoted } from '../../../../../model/words/formats.ts';
 import type { WordsFor } from '../../../../../model/words/statement.ts';
@@ -31,6 +32,13 @@ export const txnsZh: WordsFor<TxnViolations> = {
     `Region ${region}：store ${store} 的 safe ts 已到 ${formatTs(safeTs)}，却没有 ${key} 在 ${formatTs(ts)} 的提交`,
   'gc-safe-point.read': (reader, key, readTs, safePoint) =>
     `${reader} 读了 ${key} 在 ${formatTs(readTs)} 的值，但直到 ${formatTs(safePoint)} 的版本已被回收`,
+  'lock-exclusive.taken': (store, key, startTs, holderTs) =>
+    `store ${store} 把 ${key} 给了事务 ${formatTs(startTs)}，而事务 ${formatTs(holderTs)} 已经锁住它`,
+  'deadlock-ends.lasts': (startTs, key, holderTs, transactions, us) =>
+    `事务 ${formatTs(startTs)} 在等事务 ${formatTs(holderTs)} 在 ${key} 上的锁，${transactions} 个事务的等待环已持续 ${formatDuration(us)}`,
+  'old-value.wrong': (store, key, ts, sent, right, rightTs) =>
+    `store ${store} 发送 ${key} 在 ${formatTs(ts)} 的变更时带的旧值是 ${quoted(sent, '空')}；而自 ${formatTs(rightTs)} 起它是 ${quoted(right, '空')}`,
+
   'bank-sum.other-sum': (client, startTs, accounts, sum, before, beforeTs, beforeSum) =>
     `${client} 以 ${formatTs(startTs)} 对 ${accounts} 个账户求和得 ${sum}；${before} 以 ${formatTs(beforeTs)} 得 ${beforeSum}`,
 };

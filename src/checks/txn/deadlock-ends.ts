@@ -1,0 +1,148 @@
+import type { SimTime } from '../../model/time.ts';
+import type { TraceRecord } from '../../model/trace.ts';
+import type { Ts } from '../../model/ts.ts';
+import type { CheckInfo, CheckSpec, RecordFor, Report } from '../check.ts';
+import { CheckBase } from '../check.ts';
+
+const INFO = {
+  id: 'deadlock-ends',
+  title: 'Deadlocks end',
+  words:
+    'Without a fault, no cycle of transactions that wait for each other lasts longer than twice `lockWaitUs`. A cycle of both optimistic and pessimistic ones is exempt: the detector cannot see it, and only a lock’s TTL ends it.',
+  source: 'tikv: src/server/lock_manager/deadlock.rs; client-go: txnkv/transaction/prewrite.go',
+  noticeable: true,
+  only: 'transactions that wait for locks',
+  kinds: [
+    'txn.begun',
+    'txn.waits',
+    'txn.blocked',
+    'txn.committed',
+    'txn.aborted',
+    'txn.unknown',
+    'fault.began',
+    'fault.healed',
+    'process.started',
+    'process.crashed',
+    'process.paused',
+    'process.resumed',
+    'raft.role-changed',
+  ],
+} as const satisfies CheckInfo;
+
+/** A transaction has asked for the same key of the same holder from `since` to `until`. Frozen. */
+interface Wait {
+  readonly key: string;
+  readonly holderTs: Ts;
+  readonly isPessimistic: boolean;
+  readonly since: SimTime;
+  readonly until: SimTime;
+}
+
+/** Read-only transactions have no last record, so the oldest entries make room. */
+const TRACKED_MAX = 1_024;
+
+class DeadlockEnds extends CheckBase {
+  /** The start ts of optimistic transactions, by request. */
+  private optimistic = new Map<number, Ts>();
+  private waitsOf = new Map<Ts, readonly Wait[]>();
+  /** The faults that hold, and the processes that are stopped. */
+  private troubles: readonly string[] = [];
+
+  /** `boundUs` is Infinity where a round trip to the detector may outlast a wait at the store. */
+  constructor(private readonly boundUs: number) {
+    super(INFO);
+  }
+
+  observe(record: RecordFor<typeof INFO>, report: Report): void {
+    const { event } = record;
+    switch (event.kind) {
+      case 'txn.begun':
+        if (event.mode === undefined) bounded(this.optimistic).set(event.request, event.startTs);
+        return;
+      case 'txn.waits':
+        this.onWait(event.startTs, event.key, event.holderTs, true, record, report);
+        return;
+      case 'txn.blocked': {
+        const startTs = this.optimistic.get(event.request);
+        if (startTs !== undefined) this.onWait(startTs, event.key, event.lockTs, false, record, report);
+        return;
+      }
+      case 'txn.committed':
+      case 'txn.aborted':
+      case 'txn.unknown':
+        this.optimistic.delete(event.request);
+        this.waitsOf.delete(event.startTs);
+        return;
+      case 'fault.began':
+      case 'fault.healed':
+        this.onTrouble(`fault ${event.id}`, event.kind === 'fault.began');
+        return;
+      case 'raft.role-changed':
+        this.waitsOf.clear();
+        return;
+      default:
+        this.onTrouble(event.process, event.kind === 'process.crashed' || event.kind === 'process.paused');
+    }
+  }
+
+  clone(): DeadlockEnds {
+    const copy = new DeadlockEnds(this.boundUs);
+    copy.evaluations = this.evaluations;
+    copy.optimistic = new Map(this.optimistic);
+    copy.waitsOf = new Map(this.waitsOf);
+    copy.troubles = this.troubles;
+    return copy;
+  }
+
+  private onTrouble(id: string, holds: boolean): void {
+    this.troubles = [...this.troubles.filter((each) => each !== id), ...(holds ? [id] : [])];
+    this.waitsOf.clear();
+  }
+
+  private onWait(
+    startTs: Ts,
+    key: string,
+    holderTs: Ts,
+    isPessimistic: boolean,
+    record: TraceRecord,
+    report: Report,
+  ): void {
+    if (this.troubles.length > 0 || this.boundUs === Infinity) return;
+    const { at } = record;
+    const all = this.waitsOf.get(startTs) ?? [];
+    const before = all.find((each) => each.key === key && each.holderTs === holderTs);
+    const wait = { key, holderTs, isPessimistic, since: before?.since ?? at, until: at };
+    bounded(this.waitsOf).set(startTs, [...all.filter((each) => each.key !== key), wait]);
+    this.evaluations++;
+    const cycle = this.cycleFrom([wait], startTs);
+    if (cycle === null) return;
+    for (const each of cycle) this.waitsOf.delete(each.holderTs);
+    const says = ['deadlock-ends.lasts', startTs, key, holderTs, cycle.length, overlapOf(cycle)] as const;
+    report(this.violation(record, 0, 0, says));
+  }
+
+  /** Waits that lead from the last of `path` back to `first`, and have all stood together for too long. */
+  private cycleFrom(path: readonly Wait[], first: Ts): readonly Wait[] | null {
+    const last = path.at(-1);
+    if (last === undefined || overlapOf(path) <= this.boundUs) return null;
+    if (last.holderTs === first) return path;
+    for (const next of this.waitsOf.get(last.holderTs) ?? []) {
+      if (path.includes(next) || next.isPessimistic !== last.isPessimistic) continue;
+      const cycle = this.cycleFrom([...path, next], first);
+      if (cycle !== null) return cycle;
+    }
+    return null;
+  }
+}
+
+function overlapOf(waits: readonly Wait[]): number {
+  return Math.min(...waits.map(({ until }) => until)) - Math.max(...waits.map(({ since }) => since));
+}
+
+function bounded<K, V>(map: Map<K, V>): Map<K, V> {
+  const oldest = map.size < TRACKED_MAX ? undefined : map.keys().next().value;
+  if (oldest !== undefined) map.delete(oldest);
+  return map;
+}
+
+export const deadlockEnds: CheckSpec = { ...INFO, create: ({ deadlockUs }) => new DeadlockEnds(deadlockUs) };

@@ -1,0 +1,194 @@
+import type { RegionId, StoreId } from '../../model/ids.ts';
+import { encodeRawKey } from '../../model/key.ts';
+import { rangeContains } from '../../model/region.ts';
+import type { KeyRange } from '../../model/region.ts';
+import type { EventOf, TraceRecord } from '../../model/trace.ts';
+import type { Ts } from '../../model/ts.ts';
+import type { Basis } from '../basis/basis.ts';
+import { RangeMap } from '../basis/range-map.ts';
+import type { ByRegion } from '../basis/region-rows.ts';
+import { storeName } from '../basis/store-name.ts';
+import type { CheckInfo, CheckSpec, RecordFor, Report } from '../check.ts';
+import { CheckBase } from '../check.ts';
+
+const INFO = {
+  id: 'lock-exclusive',
+  title: 'A pessimistic lock keeps other writers out',
+  words:
+    'Nobody else locks or writes a key under a pessimistic lock. Only a lock that was in no committed entry when leadership changed other than by a transfer may be lost.',
+  source: 'tikv: components/raftstore/src/store/txn_ext.rs',
+  noticeable: true,
+  only: 'pessimistic transactions',
+  kinds: [
+    'txn.locked',
+    'txn.unlocked',
+    'txn.lock-proposed',
+    'txn.prewrite-proposed',
+    'txn.commit-proposed',
+    'txn.rollback-proposed',
+    'raft.role-changed',
+    'raft.transfer-started',
+    'region.updated',
+    'process.crashed',
+    'recovery.began',
+  ],
+} as const satisfies CheckInfo;
+
+/** A pessimistic lock, until somebody begins to remove or replace it. Frozen. */
+interface Held {
+  readonly startTs: Ts;
+  /** Who must know of it now. */
+  readonly store: StoreId;
+  readonly region: RegionId;
+  readonly kept: 'memory' | 'proposed' | 'committed';
+  /** The store that its leader has told to take over; 0 for none. */
+  readonly heir: StoreId;
+}
+
+interface Known extends KeyRange {
+  readonly version: number;
+  /** The store that was elected last; 0 before the first election. */
+  readonly leader: StoreId;
+}
+
+type Claim = EventOf<'txn.locked' | 'txn.prewrite-proposed' | 'txn.commit-proposed'>;
+
+class LockExclusive extends CheckBase {
+  /** By user key. Both clusters have the same keys, and only the upstream one is judged. */
+  private held = new Map<string, Held>();
+  /** The newest leader of each key. What a deposed one grants or proposes is no claim. */
+  private leaders = new RangeMap<StoreId>();
+  private readonly regions: ByRegion<Known>;
+
+  constructor(private readonly basis: Basis) {
+    super(INFO, basis.txns);
+    this.regions = basis.rows.byRegion(INFO.id);
+  }
+
+  observe(record: RecordFor<typeof INFO>, report: Report): void {
+    this.basis.txns.observe(record, (step) => {
+      if (step.kind === 'txn.lock-proposed') this.advance(step, 'proposed', 'committed');
+    });
+    const { event } = record;
+    switch (event.kind) {
+      case 'txn.locked':
+        this.onLocked(event, record, report);
+        return;
+      case 'txn.lock-proposed':
+        this.advance(event, 'memory', 'proposed');
+        return;
+      case 'txn.prewrite-proposed':
+      case 'txn.commit-proposed':
+        if (this.held.size === 0) return;
+        this.judge(event, record, report);
+        this.release(event);
+        return;
+      case 'txn.unlocked':
+      case 'txn.rollback-proposed':
+        this.release(event);
+        return;
+      case 'region.updated':
+        if (event.cluster === 'upstream') this.onRegion(event);
+        return;
+      case 'raft.role-changed':
+        if (event.role === 'leader') this.onElected(event);
+        else if (this.regions.get(event.region)?.leader === event.store)
+          this.excuse(
+            ({ store, region, heir }) => store === event.store && region === event.region && heir === 0,
+          );
+        return;
+      case 'raft.transfer-started':
+        for (const [key, lock] of this.held)
+          if (lock.store === event.store && this.isIn(key, event.region))
+            this.held.set(key, { ...lock, heir: event.to });
+        return;
+      case 'process.crashed':
+        this.excuse(({ store }) => `store-${store}` === storeName(event.process));
+        return;
+      case 'recovery.began':
+        this.held.clear();
+        return;
+    }
+  }
+
+  clone(basis: Basis): LockExclusive {
+    const copy = new LockExclusive(basis);
+    copy.evaluations = this.evaluations;
+    copy.held = new Map(this.held);
+    copy.leaders = this.leaders.clone();
+    return copy;
+  }
+
+  private onLocked(event: EventOf<'txn.locked'>, record: TraceRecord, report: Report): void {
+    const { key, startTs, store, region } = event;
+    if (!this.leads(event)) return;
+    this.evaluations++;
+    this.judge(event, record, report);
+    this.held.set(key, {
+      startTs,
+      store,
+      region,
+      kept: event.kept === 'log' ? 'proposed' : 'memory',
+      heir: 0,
+    });
+  }
+
+  private judge(claim: Claim, record: TraceRecord, report: Report): void {
+    const { key, startTs, store, region } = claim;
+    const lock = this.held.get(key);
+    if (lock === undefined || lock.startTs === startTs || !this.leads(claim)) return;
+    this.held.delete(key);
+    report(
+      this.violation(record, region, store, ['lock-exclusive.taken', store, key, startTs, lock.startTs]),
+    );
+  }
+
+  private leads({ key, store }: Claim): boolean {
+    return this.leaders.at(encodeRawKey(key)) === store;
+  }
+
+  private release({ key, startTs }: { readonly key: string; readonly startTs: Ts }): void {
+    if (this.held.get(key)?.startTs === startTs) this.held.delete(key);
+  }
+
+  private advance(
+    { key, startTs }: EventOf<'txn.lock-proposed'>,
+    from: Held['kept'],
+    kept: Held['kept'],
+  ): void {
+    const lock = this.held.get(key);
+    if (lock?.startTs === startTs && lock.kept === from) this.held.set(key, { ...lock, kept });
+  }
+
+  private excuse(isLost: (lock: Held) => boolean): void {
+    for (const [key, lock] of this.held) if (lock.kept !== 'committed' && isLost(lock)) this.held.delete(key);
+  }
+
+  private onRegion({ region, startKey, endKey, version, reason }: EventOf<'region.updated'>): void {
+    const { leader = 0, version: known = -1 } = this.regions.get(region) ?? {};
+    if (version <= known) return;
+    this.regions.set(region, { startKey, endKey, version, leader });
+    if (reason === 'commit-merge') this.leaders.raise(startKey, endKey, leader, () => true);
+  }
+
+  private onElected({ region, store }: EventOf<'raft.role-changed'>): void {
+    const known = this.regions.get(region);
+    if (known === undefined) return;
+    this.regions.set(region, { ...known, leader: store });
+    this.leaders.raise(known.startKey, known.endKey, store, () => true);
+    for (const [key, lock] of this.held) {
+      if (!this.isIn(key, region)) continue;
+      // The first leader of a Region from a split inherits the memory of its own store.
+      const isKept = lock.kept === 'committed' || store === (known.leader === 0 ? lock.store : lock.heir);
+      if (isKept) this.held.set(key, { ...lock, store, region, heir: 0 });
+      else this.held.delete(key);
+    }
+  }
+
+  private isIn(key: string, region: RegionId): boolean {
+    const known = this.regions.get(region);
+    return known !== undefined && rangeContains(known, encodeRawKey(key));
+  }
+}
+
+export const lockExclusive: CheckSpec = { ...INFO, create: (basis) => new LockExclusive(basis) };

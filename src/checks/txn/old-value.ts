@@ -1,0 +1,122 @@
+import type { RegionId } from '../../model/ids.ts';
+import type { EventOf } from '../../model/trace.ts';
+import type { Ts } from '../../model/ts.ts';
+import type { Basis } from '../basis/basis.ts';
+import { brief } from '../basis/brief.ts';
+import type { EffectiveTxns } from '../basis/effective-txns.ts';
+import type { Applied } from '../basis/effective-writes.ts';
+import type { CheckInfo, CheckSpec, RecordFor, Report } from '../check.ts';
+import { CheckBase } from '../check.ts';
+
+const INFO = {
+  id: 'old-value',
+  title: 'Old values',
+  words: 'The old value of a captured row is the version before its commit.',
+  source: 'tikv: components/cdc/src/delegate.rs',
+  noticeable: true,
+  only: 'captured transactions',
+  kinds: ['cdc.sent', 'cdc.sent-txn'],
+} as const satisfies CheckInfo;
+
+interface Version {
+  readonly startTs: Ts;
+  readonly ts: Ts;
+  readonly value: string | null;
+}
+
+/** A row as a store has sent it. */
+type Sent = Pick<EventOf<'cdc.sent-txn'>, 'store' | 'region' | 'key' | 'oldValue'>;
+
+interface Key {
+  /** The newest ones, ascending. */
+  readonly versions: readonly Version[];
+  /** The rows of its prewritten lock, which are judged when that commits. */
+  readonly prewritten: readonly (Sent & { readonly startTs: Ts })[];
+}
+
+/** A scan may send older versions than these, and they are not judged. */
+const VERSIONS_MAX = 8;
+const NEW_KEY: Key = { versions: [], prewritten: [] };
+
+/** Judges the upstream cluster. It leaves out a key's first version, which a restore may have come before. */
+class OldValue extends CheckBase {
+  private keys = new Map<string, Key>();
+  /** Those in which a transaction has done anything upstream. Only grows, and copies share it until then. */
+  private regions: ReadonlySet<RegionId> = new Set();
+
+  constructor(private readonly steps: EffectiveTxns) {
+    super(INFO, steps);
+  }
+
+  observe(record: RecordFor<typeof INFO>, report: Report): void {
+    this.steps.observe(record, (step, applied) => {
+      if (step.cluster !== 'upstream') return;
+      if (!this.regions.has(step.region)) this.regions = new Set(this.regions).add(step.region);
+      if (step.kind === 'txn.commit-proposed') this.onCommit(step, applied, report);
+    });
+    const { event } = record;
+    if (event.kind === 'cdc.sent' && event.oldValue !== undefined && this.regions.has(event.region)) {
+      const { oldValue } = event;
+      this.judge({ ...event, oldValue }, ({ ts }) => ts === event.ts, record, report);
+    } else if (event.kind === 'cdc.sent-txn' && event.what === 'prewrite' && this.regions.has(event.region)) {
+      if (this.judge(event, ({ startTs }) => startTs === event.startTs, record, report)) return;
+      const known = this.keys.get(event.key) ?? NEW_KEY;
+      const others = known.prewritten.filter(
+        ({ oldValue, startTs }) => startTs === event.startTs && oldValue !== event.oldValue,
+      );
+      this.keys.set(event.key, { ...known, prewritten: [...others, event] });
+    }
+  }
+
+  clone({ txns }: Basis): OldValue {
+    const copy = new OldValue(txns);
+    copy.evaluations = this.evaluations;
+    copy.keys = new Map(this.keys);
+    copy.regions = this.regions;
+    return copy;
+  }
+
+  private onCommit(
+    { key, startTs, ts, value }: EventOf<'txn.commit-proposed'>,
+    applied: Applied,
+    report: Report,
+  ): void {
+    const known = this.keys.get(key) ?? NEW_KEY;
+    this.keys.set(key, {
+      versions: [...known.versions.slice(1 - VERSIONS_MAX), { startTs, ts, value }],
+      prewritten: [],
+    });
+    for (const sent of known.prewritten)
+      this.judge(sent, (each) => each.startTs === sent.startTs, applied, report);
+  }
+
+  /** False if the row's own version is not known. */
+  private judge(
+    sent: Sent,
+    isOwn: (version: Version) => boolean,
+    where: Omit<Applied, 'store'>,
+    report: Report,
+  ): boolean {
+    const { store, region, key, oldValue } = sent;
+    const { versions } = this.keys.get(key) ?? NEW_KEY;
+    const at = versions.findIndex(isOwn);
+    const [before, own] = [versions[at - 1], versions[at]];
+    if (before === undefined || own === undefined) return own !== undefined;
+    this.evaluations++;
+    if (before.value !== oldValue) {
+      const says = [
+        'old-value.wrong',
+        store,
+        key,
+        own.ts,
+        brief(oldValue),
+        brief(before.value),
+        before.ts,
+      ] as const;
+      report(this.violation(where, region, store, says));
+    }
+    return true;
+  }
+}
+
+export const oldValue: CheckSpec = { ...INFO, create: ({ txns }) => new OldValue(txns) };

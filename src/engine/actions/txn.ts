@@ -1,0 +1,111 @@
+import { typedText } from '../../model/actions/raw.ts';
+import type { ActionOf } from '../../model/command.ts';
+import type { ProcessId } from '../../model/ids.ts';
+import { isReader } from '../../model/reads.ts';
+import { recordKey } from '../../model/record-key.ts';
+import { ACCOUNTS } from '../../model/table-row.ts';
+import type { RefusalStatement } from '../../model/words/refusals.ts';
+import type { BankWorkload } from '../../scenario/workloads/bank.ts';
+import type { ClientStatement } from '../../systems/client/index.ts';
+import { CLIENT, clientProcesses } from '../servers/clients.ts';
+import type { Handlers, Situation, Stage } from './handler.ts';
+import { ORDER_BYTES } from './orders.ts';
+import { whyDown } from './refusals.ts';
+
+/** Statements of named transactions, as their client takes them. */
+export const TXN_HANDLERS = {
+  txnBegin: {
+    whyNot: ({ txn, process = CLIENT }, at) =>
+      whyNoClient(process, at) ??
+      (at.standing.txns.has(txn) ? ['no.txn-name', txn] : whyDown(process, at.world)),
+    perform: (action, on) => {
+      const { txn, mode = 'pessimistic', process = CLIENT } = action;
+      on.standing.txns = new Map(on.standing.txns).set(txn, { process, isEnded: false });
+      send(action, { type: 'begin', mode }, on);
+    },
+  },
+  txnUpdate: {
+    whyNot: (action, at) => whyNotOpen(action.txn, at) ?? whyNotUpdate(action, at),
+    perform: (action, on) => {
+      const { rowBytes: noteBytes = 0, amount } = action;
+      const keys = accountsOf(action).map((account) => recordKey(ACCOUNTS.id, account));
+      send(action, { type: 'update', keys, noteBytes, ...(amount !== undefined && { amount }) }, on);
+    },
+  },
+  txnCommit: {
+    whyNot: ({ txn }, at) => whyNotOpen(txn, at),
+    perform: (action, on) => end(action, 'commit', on),
+  },
+  txnRollback: {
+    whyNot: ({ txn }, at) => whyNotOpen(txn, at),
+    perform: (action, on) => end(action, 'rollback', on),
+  },
+} satisfies Partial<Handlers>;
+
+function end(action: ActionOf['txnCommit' | 'txnRollback'], type: 'commit' | 'rollback', on: Stage): void {
+  const { txn } = action;
+  on.standing.txns = new Map(on.standing.txns).set(txn, { process: clientOf(txn, on), isEnded: true });
+  send(action, { type }, on);
+}
+
+function send(
+  action: { readonly do: string; readonly txn: string },
+  statement: ClientStatement['statement'],
+  on: Stage,
+): void {
+  const { txn } = action;
+  const client = clientOf(txn, on);
+  const order: ClientStatement = {
+    kind: 'client.statement',
+    bytes: ORDER_BYTES,
+    txn,
+    statement,
+    typed: typedText(action),
+  };
+  on.give(['typed', order, on.world.process(client).incarnation, client]);
+}
+
+function clientOf(txn: string, { standing }: Situation): ProcessId {
+  return standing.txns.get(txn)?.process ?? CLIENT;
+}
+
+function accountsOf({ account, rows = 1, to }: ActionOf['txnUpdate']): number[] {
+  return to === undefined ? Array.from({ length: rows }, (_, i) => account + i) : [account, to];
+}
+
+/** With two directions, each cluster writes only its own accounts. */
+function banksOf(process: ProcessId, { scenario, world }: Situation): BankWorkload[] {
+  return scenario.workload
+    .filter((spec) => spec.kind === 'bank')
+    .filter(({ cluster = 'upstream' }) => cluster === world.process(process).cluster);
+}
+
+function whyNoClient(process: ProcessId, at: Situation): RefusalStatement | null {
+  const clients = clientProcesses(at.world)
+    .map(({ id }) => id)
+    .filter((id) => !isReader(id) && banksOf(id, at).length > 0);
+  if (clients.length === 0) return ['no.bank'];
+  return clients.includes(process) ? null : ['no.txn-client', process, clients.join(', ')];
+}
+
+function whyNotOpen(txn: string, { standing, world }: Situation): RefusalStatement | null {
+  const known = standing.txns.get(txn);
+  if (known === undefined) return ['no.txn', txn];
+  return known.isEnded ? ['no.txn-ended', txn] : whyDown(known.process, world);
+}
+
+function whyNotUpdate(action: ActionOf['txnUpdate'], at: Situation): RefusalStatement | null {
+  const { txn, account, rows, to, amount } = action;
+  if ((to === undefined) !== (amount === undefined) || (to !== undefined && rows !== undefined))
+    return ['no.txn-transfer'];
+  if (to === account) return ['no.txn-same-account', account];
+  const ranges = banksOf(clientOf(txn, at), at).map(
+    ({ firstAccount: first = 0, accounts }) => [first, first + accounts - 1] as const,
+  );
+  const missing = accountsOf(action).find((each) =>
+    ranges.every(([first, last]) => each < first || each > last),
+  );
+  return missing === undefined
+    ? null
+    : ['no.account', missing, ranges.map((range) => range.join('–')).join(', ')];
+}

@@ -1,0 +1,53 @@
+import type { LockWaitRow, TransactionsRow } from '../../model/txn.ts';
+import type { Process } from '../../sim/process.ts';
+import type { World } from '../../sim/world.ts';
+import { clientActor, clientProcesses } from './clients.ts';
+import { isStore, storeActor } from './stores.ts';
+
+/** A stage can show no more, and an overloaded run has thousands. Named transactions are always listed. */
+const LISTED_MAX = 64;
+
+/** The upstream transactions, their locks on every replica, and who waits for whom. */
+export function transactionsRow(world: World): TransactionsRow {
+  const isUpstream = ({ cluster }: Process) => cluster === 'upstream';
+  const clients = clientProcesses(world)
+    .filter((each) => isUpstream(each) && isRunning(each))
+    .map(clientActor);
+  const all = clients.flatMap((client) => client.transactions());
+  const open = [
+    ...all.filter(({ name }) => name !== null),
+    ...all
+      .filter(({ name }) => name === null)
+      .sort((a, b) => a.startTs - b.startTs)
+      .slice(0, LISTED_MAX),
+  ];
+  const met = open.flatMap(({ startTs }) =>
+    clients
+      .flatMap((client) => client.awaitedByTransaction(startTs) ?? [])
+      .flatMap((each) => (each.on === 'lock' ? { startTs, key: each.key, holderTs: each.startTs } : [])),
+  );
+  const stores = [...world.allProcesses()].filter((each) => isStore(each) && isUpstream(each));
+  return {
+    open,
+    locks: stores.flatMap((store) =>
+      storeActor(store)
+        .lockRows()
+        .filter(({ kind }) => isRunning(store) || kind !== 'memory'),
+    ),
+    waits: [
+      ...waitsAtStores(world).filter(({ startTs }) => open.some((txn) => txn.startTs === startTs)),
+      ...met,
+    ],
+  };
+}
+
+export function waitsAtStores(world: World): LockWaitRow[] {
+  return [...world.allProcesses()]
+    .filter((each) => isStore(each) && isRunning(each))
+    .flatMap((store) => [...storeActor(store).lockWaiters()])
+    .map(({ message, lock }) => ({ startTs: message.startTs, key: lock.key, holderTs: lock.startTs }));
+}
+
+function isRunning({ health }: Process): boolean {
+  return health !== 'down';
+}

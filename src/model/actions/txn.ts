@@ -1,0 +1,86 @@
+import type { ProcessId } from '../ids.ts';
+import { TXN_MODES } from '../txn.ts';
+import type { TxnMode } from '../txn.ts';
+import type { WordsFor } from '../words/statement.ts';
+import { action, choiceParam, optional, param, rangeParam } from './declaration.ts';
+
+/** The statements of a named transaction on a bank's accounts. They queue behind each other, and an error skips the rest. */
+
+const TXN = param('name', 'the name of the transaction');
+const SOURCE = 'client-go: txnkv/transaction/txn.go';
+
+export const UPDATE_ROWS_MAX = 1_000;
+/** The last account that a bank can have. */
+const ACCOUNT_MAX = 9_999;
+
+export const TXN_ACTIONS = {
+  txnBegin: action({
+    words: 'Begin a named transaction, with TiDB’s defaults.',
+    params: {
+      txn: TXN,
+      mode: optional(choiceParam(TXN_MODES, 'pessimistic when omitted')),
+      process: optional(param('process', 'the client that runs it; client-1 when omitted')),
+    },
+    says: ({ txn, mode = 'pessimistic', process = null }) => ['do.txn-begin', txn, mode, process],
+    hashedAsTyped: true,
+    example: 'txnBegin txn=a',
+    source: SOURCE,
+  }),
+  txnUpdate: action({
+    words: 'Update accounts in a named transaction: rewrite their notes, or transfer money.',
+    params: {
+      txn: TXN,
+      account: rangeParam('number', 0, ACCOUNT_MAX, 'the first account, or the one that pays'),
+      rows: optional(
+        rangeParam('number', 1, UPDATE_ROWS_MAX, 'how many consecutive accounts; 1 when omitted'),
+      ),
+      rowBytes: optional(rangeParam('number', 0, 262_144, 'pad each note to this length')),
+      to: optional(rangeParam('number', 0, ACCOUNT_MAX, 'the account that is paid')),
+      amount: optional(
+        rangeParam('number', 1, 1_000_000_000, 'how much; nothing moves if the payer has less'),
+      ),
+    },
+    says: ({ txn, account, rows = 1, to, amount }) =>
+      to === undefined || amount === undefined
+        ? ['do.txn-update', txn, account, rows]
+        : ['do.txn-transfer', txn, amount, account, to],
+    hashedAsTyped: true,
+    example: 'txnUpdate txn=a account=3',
+    source: SOURCE,
+  }),
+  txnCommit: action({
+    words: 'Commit a named transaction.',
+    params: { txn: TXN },
+    says: ({ txn }) => ['do.txn-commit', txn],
+    hashedAsTyped: true,
+    example: 'txnCommit txn=a',
+    source: SOURCE,
+  }),
+  txnRollback: action({
+    words: 'Roll a named transaction back.',
+    params: { txn: TXN },
+    says: ({ txn }) => ['do.txn-rollback', txn],
+    hashedAsTyped: true,
+    example: 'txnRollback txn=a',
+    source: SOURCE,
+  }),
+};
+
+export type TxnActionSentences = {
+  'do.txn-begin': [txn: string, mode: TxnMode, process: ProcessId | null];
+  'do.txn-update': [txn: string, account: number, rows: number];
+  'do.txn-transfer': [txn: string, amount: number, from: number, to: number];
+  'do.txn-commit': [txn: string];
+  'do.txn-rollback': [txn: string];
+};
+
+export const txnActionWords: WordsFor<TxnActionSentences> = {
+  'do.txn-begin': (txn, mode, process) =>
+    `begin the ${mode} transaction “${txn}”${process === null ? '' : ` on ${process}`}`,
+  'do.txn-update': (txn, account, rows) =>
+    `update ${rows === 1 ? `account ${account}` : `accounts ${account} to ${account + rows - 1}`} in “${txn}”`,
+  'do.txn-transfer': (txn, amount, from, to) =>
+    `move ${amount} from account ${from} to account ${to} in “${txn}”`,
+  'do.txn-commit': (txn) => `commit “${txn}”`,
+  'do.txn-rollback': (txn) => `roll “${txn}” back`,
+};

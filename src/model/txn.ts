@@ -1,0 +1,116 @@
+import type { ProcessId, RegionId, StoreId } from './ids.ts';
+import type { Quantiles } from './quantiles.ts';
+import type { SimTime } from './time.ts';
+import type { Ts } from './ts.ts';
+import type { Failure, Purpose } from './words/clients.ts';
+
+export const TXN_MODES = ['optimistic', 'pessimistic'] as const;
+export type TxnMode = (typeof TXN_MODES)[number];
+
+/** How a new TiDB runs a transaction. Workloads default to none of these, since saved documents leave their defaults out. */
+export const TIDB_DEFAULTS = { mode: 'pessimistic', asyncCommit: true, onePc: true } as const;
+
+export type CommitProtocol = 'onePc' | 'async' | 'twoPc';
+
+export type AbortReason = 'conflict' | 'deadlock' | 'lockTimeout' | 'lockLost' | 'other';
+
+const ABORT_REASONS: ReadonlyMap<string, AbortReason> = new Map([
+  ['WriteConflict', 'conflict'],
+  ['AlreadyExist', 'conflict'],
+  ['Deadlock', 'deadlock'],
+  ['LockWaitTimeout', 'lockTimeout'],
+  ['PessimisticLockNotFound', 'lockLost'],
+]);
+
+/** Null for a rollback that the application asked for. */
+export function abortReasonOf(error: Failure): AbortReason | null {
+  if (error[0] === 'failure.rolled-back') return null;
+  return (error[0] === 'failure.error' ? ABORT_REASONS.get(error[1]) : undefined) ?? 'other';
+}
+
+/** Counts the attempts of workloads and named transactions that wrote something, or tried to. */
+export interface TransactionsReport {
+  readonly committed: Readonly<Record<CommitProtocol, number>>;
+  readonly aborted: Readonly<Record<AbortReason, number>>;
+  /** From the first wait for a pessimistic lock until it was granted or given up; null without a wait that has ended. */
+  readonly lockWait: Quantiles | null;
+  readonly named: readonly NamedTxnReport[];
+}
+
+export interface NamedTxnReport {
+  readonly id: string;
+  readonly state: 'open' | 'committed' | 'aborted' | 'unknown';
+  readonly protocol: CommitProtocol | null;
+  /** Null also after `txnRollback`. */
+  readonly error: AbortReason | null;
+  /** Null until PD has given it one. */
+  readonly startTs: Ts | null;
+  readonly commitTs: Ts | null;
+  readonly endedAtMs: number | null;
+  /** How long it held the resolved ts: from its first prewritten lock until its last one was gone, or until now. */
+  readonly heldMs: number;
+}
+
+/** A transaction as its client has it. */
+export interface OpenTxn {
+  readonly client: ProcessId;
+  readonly request: number;
+  /** Null for one of a workload. */
+  readonly name: string | null;
+  readonly startTs: Ts;
+  readonly since: SimTime;
+  readonly says: Purpose;
+  readonly mode: TxnMode;
+  readonly phase: TxnPhase;
+  /** How many keys it has locked or asked to, and from its commit on how many it writes. */
+  readonly keys: number;
+}
+
+/** `systems/tikv-client/txn/work.ts` shows how they follow each other. */
+export type TxnPhase =
+  | 'start-ts'
+  | 'idle'
+  | 'read'
+  | 'lock'
+  | 'for-update-ts'
+  | 'release'
+  | 'min-commit-ts'
+  | 'prewrite'
+  | 'commit-ts'
+  | 'commit'
+  | 'secondaries'
+  | 'rollback'
+  | 'cleanup';
+
+/** What one transaction has locked on one replica: a single key, or many keys of one kind from `firstKey` to `lastKey`. */
+export interface LockRow {
+  readonly store: StoreId;
+  readonly region: RegionId;
+  readonly startTs: Ts;
+  /** The first two are pessimistic: only in this leader's memory, or applied from the log. */
+  readonly kind: 'memory' | 'logged' | 'prewritten';
+  /** User keys. */
+  readonly firstKey: string;
+  readonly lastKey: string;
+  readonly count: number;
+  /** The transaction's primary, wherever that is. */
+  readonly primary: string;
+}
+
+export interface LockWaitRow {
+  readonly startTs: Ts;
+  readonly key: string;
+  readonly holderTs: Ts;
+}
+
+/** The transactions of the upstream cluster at one moment. A lock whose transaction is not `open` has lost its client. */
+export interface TransactionsRow {
+  readonly open: readonly OpenTxn[];
+  readonly locks: readonly LockRow[];
+  /** Requests that wait at a store, and clients that have run into a lock. */
+  readonly waits: readonly LockWaitRow[];
+}
+
+export function isCommitting({ phase }: Pick<OpenTxn, 'phase'>): boolean {
+  return ['min-commit-ts', 'prewrite', 'commit-ts', 'commit', 'secondaries'].includes(phase);
+}

@@ -1,0 +1,119 @@
+import { WATCHABLE_CONFIG } from '../document/defaults.ts';
+import { begin, commit, idleBank, intoMysql, load, SCRIPTED, seconds, update } from './pessimistic-parts.ts';
+import { story } from './story.ts';
+
+/** A row of this size fills a batch. */
+const ROW_BYTES = 16_384;
+
+export const txnLongOrLarge = story({
+  id: 'txn-long-or-large',
+  title: 'A long transaction and a large one',
+  shows:
+    'Does a long or a large transaction make a changefeed lag? A long one does not, since pessimistic locks do not hold the resolved ts. ' +
+    'A large one does, from its first prewrite to its last commit. Here 1,000 batches go one at a time, and stand for 2 GB sent 128 at a time.',
+  untilUs: seconds(30),
+  stopWhenDrained: true,
+  rate: 1,
+  config: WATCHABLE_CONFIG,
+  limits: { 'txn.commit-concurrency': 1 },
+  cluster: intoMysql(['t1_r10', 't1_r1010']),
+  workload: [
+    load('west', 0, 8, 14),
+    idleBank('bank', 8, 2),
+    load('east', 1_010, 8, 14),
+    idleBank('archive', 10, 1_000),
+  ],
+  commands: [
+    begin(1, 'long'),
+    update(1, 'long', 9),
+    begin(5, 'large'),
+    { at: seconds(5), do: 'txnUpdate', txn: 'large', account: 10, rows: 1_000, rowBytes: ROW_BYTES },
+    commit(7, 'large'),
+    commit(13, 'long'),
+  ],
+  beats: [
+    {
+      id: 'start',
+      on: { at: 0 },
+      caption: '“long” will lock one row and stay open. “large” will rewrite 1,000 rows.',
+    },
+    {
+      id: 'long',
+      on: { at: seconds(2.5) },
+      caption: 'The tide passes the lock of “long”: a pessimistic lock stops only the writers of its row.',
+    },
+    {
+      id: 'locked',
+      on: { at: seconds(5.2) },
+      caption: '“large” has locked all its rows. The tide passes those too.',
+    },
+    {
+      id: 'held',
+      on: { at: seconds(7.6) },
+      caption:
+        'The tide passes the long transaction. The large one stops it in Region 2, and the whole changefeed waits.',
+    },
+    {
+      id: 'asked',
+      on: { kind: 'puller.locks-scanned', nth: 1 },
+      caption:
+        'The capture checks on those locks. Their transaction is alive, so it can only wait. A new capture would wait too.',
+      tryNext: 'kill process=capture-a',
+    },
+    {
+      id: 'committed',
+      on: { kind: 'txn.committed', nth: 3, process: SCRIPTED },
+      caption:
+        '“large” is committed. Once its last lock is gone, the tide rises and the changefeed catches up.',
+    },
+    {
+      id: 'drained',
+      on: { kind: 'run.drained', nth: 1 },
+      caption:
+        '“long” was open for 12 s and caused no lag. “large” caused lag for as long as it took to commit.',
+    },
+  ],
+});
+
+const FEED = { atUs: 0, startKey: '', endKey: '', spans: 1 };
+
+export const txnLargeSink = story({
+  id: 'txn-large-sink',
+  title: 'A large transaction in pieces, or whole',
+  shows:
+    'One transaction of 3 MB reaches two databases. By default the sink divides it into pieces of 256 KiB, so readers of the first see a part of it. ' +
+    'With transaction-atomicity=table, the second gets it in one transaction.',
+  untilUs: seconds(20),
+  stopWhenDrained: true,
+  config: WATCHABLE_CONFIG,
+  cluster: {
+    ...intoMysql(['t1_r8']),
+    changefeeds: [
+      { id: 'pieces', ...FEED, sink: 'mysql://root@mysql-1:3306/' },
+      { id: 'whole', ...FEED, sink: 'mysql://root@mysql-2:3306/?transaction-atomicity=table' },
+    ],
+  },
+  workload: [load('load', 0, 8, 4), idleBank('archive', 8, 200)],
+  commands: [
+    begin(2, 'large'),
+    { at: seconds(2), do: 'txnUpdate', txn: 'large', account: 8, rows: 200, rowBytes: ROW_BYTES },
+    commit(2, 'large'),
+  ],
+  beats: [
+    {
+      id: 'start',
+      on: { at: 0 },
+      caption: 'Two changefeeds copy the same table. “large” will rewrite 200 rows of 16 KiB.',
+    },
+    {
+      id: 'committed',
+      on: { kind: 'txn.committed', nth: 2, process: SCRIPTED },
+      caption: '“large” is committed. mysql-1 gets it in pieces of 256 KiB, and mysql-2 as one transaction.',
+    },
+    {
+      id: 'drained',
+      on: { kind: 'run.drained', nth: 1 },
+      caption: 'Both have the same rows now. Only the readers of mysql-1 could see a part of “large”.',
+    },
+  ],
+});

@@ -1,0 +1,66 @@
+import { US_PER_MS, US_PER_S } from '../../model/time.ts';
+import { TIDB_DEFAULTS } from '../../model/txn.ts';
+import type { ClusterSpec, ScenarioCommand } from '../document/document.ts';
+import { DEFAULT_BANK } from '../workloads/bank.ts';
+import type { BankWorkload } from '../workloads/bank.ts';
+
+/** What the stories of named transactions share. Their rows are in banks of their own, so that no seed's load gets in their way. */
+
+/** It runs the named transactions, and captions can tell its records from those of the load. */
+export const SCRIPTED = 'client-2';
+
+export const seconds = (s: number): number => Math.round(s * US_PER_S);
+
+export function intoMysql(splitKeys: readonly string[]): Partial<ClusterSpec> {
+  return {
+    splitKeys,
+    clients: 2,
+    captures: [{ az: 'az-2' }],
+    changefeeds: [
+      { id: 'cf-1', atUs: 0, startKey: '', endKey: '', spans: 1, sink: 'mysql://root@mysql-1:3306/' },
+    ],
+  };
+}
+
+/** Transfers with TiDB's defaults. */
+export function load(id: string, firstAccount: number, accounts: number, endS: number): BankWorkload {
+  return {
+    ...{ ...DEFAULT_BANK, ...TIDB_DEFAULTS, kind: 'bank', id, firstAccount, accounts },
+    ...{ threads: 1, sumPercent: 0, thinkUs: 60 * US_PER_MS, endAtUs: seconds(endS) },
+  };
+}
+
+/** It opens its accounts, and leaves them to the script. */
+export function idleBank(id: string, firstAccount: number, accounts: number): BankWorkload {
+  return { ...load(id, firstAccount, accounts, 0), thinkUs: 500 * US_PER_MS, endAtUs: 1 };
+}
+
+/** Accounts 0 to 3 are in Region 1, 4 to 7 in Region 2, and the rest in Region 3 with the load. */
+export function threeRegions(endS: number) {
+  return {
+    cluster: intoMysql(['t1_r4', 't1_r8']),
+    workload: [load('load', 10, 6, endS), idleBank('bank', 0, 10)],
+  };
+}
+
+export function begin(s: number, txn: string): ScenarioCommand {
+  return { at: seconds(s), do: 'txnBegin', txn, process: SCRIPTED };
+}
+
+export function update(s: number, txn: string, account: number): ScenarioCommand {
+  return { at: seconds(s), do: 'txnUpdate', txn, account };
+}
+
+export function transfer(
+  s: number,
+  txn: string,
+  amount: number,
+  account: number,
+  to: number,
+): ScenarioCommand {
+  return { at: seconds(s), do: 'txnUpdate', txn, account, to, amount };
+}
+
+export function commit(s: number, txn: string): ScenarioCommand {
+  return { at: seconds(s), do: 'txnCommit', txn };
+}

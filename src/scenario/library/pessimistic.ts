@@ -1,0 +1,237 @@
+import { WATCHABLE_CONFIG } from '../document/defaults.ts';
+import { begin, commit, SCRIPTED, seconds, threeRegions, transfer, update } from './pessimistic-parts.ts';
+import { story } from './story.ts';
+
+const COMMON = { untilUs: seconds(20), stopWhenDrained: true, config: WATCHABLE_CONFIG };
+
+export const txnFollow = story({
+  id: 'txn-follow',
+  title: 'One transaction, from BEGIN to MySQL',
+  shows:
+    'A transfer with TiDB’s defaults locks two rows in their leaders’ memory, and commits in one round of Raft. A second one waits for it. ' +
+    'A third stays within one Region, and commits in one phase.',
+  ...COMMON,
+  ...threeRegions(5),
+  commands: [
+    begin(2.2, 'pay'),
+    transfer(2.2, 'pay', 7, 2, 5),
+    commit(2.2, 'pay'),
+    begin(2.2015, 'rent'),
+    transfer(2.2015, 'rent', 20, 8, 5),
+    commit(2.2015, 'rent'),
+    begin(4, 'tip'),
+    transfer(4, 'tip', 1, 0, 1),
+    commit(4, 'tip'),
+  ],
+  beats: [
+    {
+      id: 'start',
+      on: { at: 0 },
+      caption: 'Accounts are rows in three Regions. In a moment, “pay” moves 7 from account 2 to account 5.',
+    },
+    {
+      id: 'locked',
+      on: { kind: 'txn.read-for-update', nth: 1, process: SCRIPTED },
+      caption:
+        'Each UPDATE locks its row first. The lock is only in the leader’s memory, so it costs no round of Raft.',
+    },
+    {
+      id: 'waits',
+      on: { kind: 'txn.waits', nth: 1, region: 2 },
+      caption: '“rent” wants account 5 too, and waits for it at the store.',
+    },
+    {
+      id: 'committed',
+      on: { kind: 'txn.committed', nth: 2, process: SCRIPTED },
+      caption:
+        'Both prewrites are on a majority, so the transfer is committed. MySQL gets it once the tide has passed it everywhere.',
+    },
+    {
+      id: 'repeated',
+      on: { kind: 'txn.committed', nth: 3, process: SCRIPTED },
+      caption:
+        '“rent” has repeated its statement with a newer timestamp, so it added to the balance that “pay” left.',
+    },
+    {
+      id: 'one-phase',
+      on: { kind: 'txn.committed', nth: 4, process: SCRIPTED },
+      caption: '“tip” stays within one Region. One log entry commits it, and no lock ever holds the tide.',
+    },
+    {
+      id: 'drained',
+      on: { kind: 'run.drained', nth: 1 },
+      caption: 'MySQL has all three transfers.',
+    },
+  ],
+});
+
+export const txnDeadlock = story({
+  id: 'txn-deadlock',
+  title: 'Two transfers deadlock',
+  shows:
+    'Each of two transactions locks one account, and then wants the other’s. The deadlock detector, on the leader of the first Region, ' +
+    'fails the request that closes the cycle.',
+  ...COMMON,
+  ...threeRegions(4),
+  commands: [
+    begin(1, 'east'),
+    update(1, 'east', 2),
+    begin(1.5, 'west'),
+    update(1.5, 'west', 5),
+    transfer(2, 'east', 10, 2, 5),
+    transfer(2.5, 'west', 30, 5, 2),
+    commit(3.2, 'east'),
+    commit(3.2, 'west'),
+  ],
+  beats: [
+    {
+      id: 'start',
+      on: { at: 0 },
+      caption: '“east” will pay from account 2 to account 5, and “west” the other way.',
+    },
+    {
+      id: 'locked',
+      on: { kind: 'txn.read-for-update', nth: 2, process: SCRIPTED },
+      caption: 'Each has locked the account that pays.',
+    },
+    {
+      id: 'waits',
+      on: { kind: 'txn.waits', nth: 1, region: 2 },
+      caption:
+        '“east” waits for account 5. It holds a lock itself, so the store reports the wait to the deadlock detector.',
+    },
+    {
+      id: 'deadlock',
+      on: { kind: 'txn.deadlock', nth: 1 },
+      caption: '“west” asks for account 2, which would close the cycle. Its request fails at once.',
+    },
+    {
+      id: 'freed',
+      on: { kind: 'txn.aborted', nth: 1, process: SCRIPTED },
+      caption: '“west” rolls back, and “east” gets account 5.',
+    },
+    {
+      id: 'drained',
+      on: { kind: 'run.drained', nth: 1 },
+      caption: '“east” is committed. The application would have to run “west” again.',
+    },
+  ],
+});
+
+const WAITERS = [
+  ['one', 5],
+  ['two', 7],
+  ['three', 9],
+] as const;
+
+export const txnLocksMove = story({
+  id: 'txn-locks-move',
+  title: 'Locks survive a split, a transfer and a merge',
+  shows:
+    'A transaction has locks that exist only in a leader’s memory. A split hands them to the new Region. Before a leader transfer or a merge, ' +
+    'the leader writes them to the Raft log.',
+  ...COMMON,
+  ...threeRegions(7),
+  commands: [
+    begin(1, 'holder'),
+    update(1, 'holder', 0),
+    update(1, 'holder', 5),
+    { at: seconds(1.8), do: 'splitRegion', region: 2, key: 't1_r6' },
+    update(2.6, 'holder', 9),
+    { at: seconds(3.2), do: 'transferLeader', region: 3, store: 1 },
+    update(4, 'holder', 7),
+    { at: seconds(4.6), do: 'mergeRegion', region: 2, target: 3 },
+    ...WAITERS.flatMap(([txn, account]) => [begin(6, txn), update(6, txn, account), commit(6, txn)]),
+    commit(6.6, 'holder'),
+  ],
+  beats: [
+    {
+      id: 'start',
+      on: { at: 0 },
+      caption:
+        '“holder” will lock four rows. Heartbeats write its first lock, the primary, to the log. The others stay in memory.',
+    },
+    {
+      id: 'split',
+      on: { kind: 'txn.locks-moved', nth: 1, region: 4 },
+      caption: 'Region 2 splits. The lock of account 5 follows its key to the new Region, on the same store.',
+    },
+    {
+      id: 'transfer',
+      on: { kind: 'txn.locks-moved', nth: 1, region: 3 },
+      caption:
+        'Another store cannot see this memory. So the leader proposes the lock of account 9 before it hands over.',
+    },
+    {
+      id: 'merge',
+      on: { kind: 'txn.locks-moved', nth: 1, region: 2 },
+      caption: 'Region 2 is about to be merged away, and proposes the lock of account 7 first.',
+    },
+    {
+      id: 'waiters',
+      on: { at: seconds(6.05) },
+      caption: 'Three transactions ask for those three rows, and all of them have to wait.',
+    },
+    {
+      id: 'drained',
+      on: { kind: 'run.drained', nth: 1 },
+      caption: 'They got their rows only when “holder” had committed.',
+    },
+  ],
+});
+
+export const txnLockLost = story({
+  id: 'txn-lock-lost',
+  title: 'A crash loses locks, but no money',
+  shows:
+    'A store dies with two pessimistic locks in its memory. Nobody writes the first row, so its transaction still commits. ' +
+    'Somebody writes the second, and that transaction fails with PessimisticLockNotFound.',
+  ...COMMON,
+  ...threeRegions(7),
+  commands: [
+    begin(1, 'lucky'),
+    transfer(1, 'lucky', 10, 0, 4),
+    begin(1, 'late'),
+    transfer(1, 'late', 10, 2, 6),
+    { at: seconds(1.8), do: 'kill', process: 'store-2' },
+    begin(4.5, 'other'),
+    transfer(4.5, 'other', 5, 7, 6),
+    commit(4.5, 'other'),
+    commit(5.3, 'lucky'),
+    commit(6, 'late'),
+    { at: seconds(6.5), do: 'restart', process: 'store-2' },
+  ],
+  beats: [
+    {
+      id: 'start',
+      on: { at: 0 },
+      caption:
+        '“lucky” will lock account 4, and “late” account 6. Both locks will be only in the memory of store 2.',
+    },
+    {
+      id: 'lost',
+      on: { kind: 'txn.locks-lost', nth: 1 },
+      caption: 'Store 2 dies, and both locks are gone. Their transactions do not know.',
+    },
+    {
+      id: 'overtaken',
+      on: { kind: 'txn.committed', nth: 2, process: SCRIPTED },
+      caption: 'The new leader knows of no lock, so “other” pays into account 6.',
+    },
+    {
+      id: 'amended',
+      on: { kind: 'txn.committed', nth: 3, process: SCRIPTED },
+      caption: 'Nobody has written account 4 since “lucky” began, so it commits without its lock.',
+    },
+    {
+      id: 'failed',
+      on: { kind: 'txn.aborted', nth: 1, process: SCRIPTED },
+      caption: '“late” would overwrite that payment. Its prewrite fails with PessimisticLockNotFound.',
+    },
+    {
+      id: 'drained',
+      on: { kind: 'run.drained', nth: 1 },
+      caption: 'One transaction has failed, and no update is lost.',
+    },
+  ],
+});

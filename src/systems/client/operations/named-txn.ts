@@ -1,0 +1,99 @@
+import { US_PER_S } from '../../../model/time.ts';
+import { TIDB_DEFAULTS } from '../../../model/txn.ts';
+import type { TxnMode } from '../../../model/txn.ts';
+import type { Answer } from '../../../model/words/clients.ts';
+import type { Context } from '../../../sim/actor.ts';
+import type { OperationHost } from '../operation.ts';
+import type { Slot } from '../slot.ts';
+import type { Script, Statement, TxnSpec } from './txn-program.ts';
+
+/**
+ * A named transaction is an operation whose plan grows by one statement at a time:
+ *
+ *     BEGIN ─▶ idle ⇄ UPDATE
+ *               └──▶ COMMIT, ROLLBACK, or an error ─▶ the statements left in its queue are skipped
+ *
+ * Each statement counts as a write of its own, with a deadline of its own.
+ */
+
+/** client-go's, for one that is optimistic. */
+const LOCK_TTL_MS = 3_000;
+
+export function namedTxn(name: string, mode: TxnMode): TxnSpec {
+  return {
+    ...{ op: 'txn', purpose: ['bank.named', name], reads: [], statements: [], ending: 'open' },
+    ...{ ...TIDB_DEFAULTS, mode, lockTtlMs: LOCK_TTL_MS, keepAlive: false },
+    program: { type: 'script', name, updates: [], queue: [], busyUs: 0 },
+  };
+}
+
+/** Null for any other operation. */
+export function scriptOf({ spec }: Slot): Script | null {
+  const { program } = spec as Partial<TxnSpec>;
+  return program?.type === 'script' ? program : null;
+}
+
+function change(slot: Slot, script: Partial<Script>, plan: Partial<TxnSpec> = {}): void {
+  const spec = slot.spec as TxnSpec;
+  slot.spec = { ...spec, ...plan, program: { ...(spec.program as Script), ...script } } as TxnSpec;
+}
+
+export function enqueue(slot: Slot, statement: Statement, typed: string): void {
+  change(slot, { queue: [...(scriptOf(slot)?.queue ?? []), { statement, typed }] });
+}
+
+/** Adds the next statement to the plan. False if there is none, and the transaction is idle. */
+export function takeStatement(slot: Slot, host: OperationHost, ctx: Context): boolean {
+  const { program, reads, statements = [] } = slot.spec as TxnSpec;
+  const {
+    name,
+    updates,
+    queue: [next, ...queue],
+  } = program as Script;
+  slot.isIdle = next === undefined;
+  if (next === undefined) {
+    slot.deadlineUs = Infinity;
+    return false;
+  }
+  const { statement, typed } = next;
+  if (statement.type === 'update') {
+    const known = new Set(reads);
+    const added = statement.keys.filter((key) => !known.has(key));
+    // A transfer is two SQL statements, the payer's first.
+    const isPayerNew = statement.amount !== undefined && added.length === 2;
+    const ends = [...(isPayerNew ? [reads.length + 1] : []), reads.length + added.length];
+    const plan = { reads: [...reads, ...added], statements: [...statements, ...ends] };
+    change(slot, { queue, updates: [...updates, statement] }, plan);
+  } else change(slot, { queue }, { ending: statement.type });
+  slot.typed = typed;
+  slot.invokedAtUs = ctx.monotonicUs();
+  renewDeadline(slot, ctx);
+  const about = { client: host.process, request: slot.request };
+  ctx.trace({ kind: 'txn.statement', ...about, txn: name, statement: statement.type });
+  const key = (statement.type === 'update' ? statement.keys : reads)[0] ?? '';
+  ctx.report({ is: 'write-began', ...about, op: 'txn', key });
+  return true;
+}
+
+export function renewDeadline(slot: Slot, ctx: Context): void {
+  slot.deadlineUs = ctx.monotonicUs() + ctx.limit('client.op-seconds') * US_PER_S;
+}
+
+/** The statement under way is over. Each is answered once. */
+export function answerStatement(slot: Slot, answer: Answer, host: OperationHost, ctx: Context): void {
+  const script = scriptOf(slot);
+  if (script === null || slot.typed === '') return;
+  change(slot, { busyUs: script.busyUs + ctx.monotonicUs() - slot.invokedAtUs });
+  host.tell(slot, answer, ctx);
+  slot.typed = '';
+}
+
+export function skipStatement(
+  txn: string,
+  typed: string,
+  request: number,
+  client: string,
+  ctx: Context,
+): void {
+  ctx.trace({ kind: 'client.answered', client, request, typed, answer: ['answer.txn-skipped', txn] });
+}

@@ -1,0 +1,43 @@
+import type { Context } from '../../../sim/actor.ts';
+import type { TxnCaller, TxnHost } from './host.ts';
+import { ageMs, send, workOf } from './send.ts';
+import type { TxnWork } from './work.ts';
+
+/** A transaction that takes long renews its primary lock, so that others do not take it for dead. */
+
+const DECIDED: readonly TxnWork['phase'][] = ['secondaries', 'release', 'rollback', 'cleanup'];
+
+/** Schedules the next heartbeat. */
+export function armHeartBeat(caller: TxnCaller, host: TxnHost, ctx: Context): void {
+  const work = workOf(caller);
+  const everyUs = Math.floor((work.options.lockTtlMs * 1_000) / 2);
+  caller.work = { ...work, beatUs: ctx.monotonicUs() + everyUs } satisfies TxnWork;
+  host.sleep(caller, everyUs, ctx);
+}
+
+export function heartBeat(caller: TxnCaller, host: TxnHost, ctx: Context): void {
+  const work = workOf(caller);
+  const isDue = work.options.keepAlive && ctx.monotonicUs() >= work.beatUs;
+  if (!isDue || work.locks === 'none' || DECIDED.includes(work.phase)) return;
+  armHeartBeat(caller, host, ctx);
+  const primary = work.mutations[0]?.key ?? '';
+  const isPessimistic = work.forUpdateTs !== undefined;
+  if (!isPessimistic && work.phase === 'prewrite' && work.items[0]?.state !== 'done') return;
+  // One at a time, as in client-go: they would queue at a slow store, ahead of the commit.
+  if (work.isBeating) return;
+  caller.work = { ...workOf(caller), isBeating: true } satisfies TxnWork;
+  ctx.sometimes('txn.lock-ttl-extended');
+  const adviseTtlMs = work.options.lockTtlMs + ageMs(work, ctx);
+  send(
+    caller,
+    0,
+    primary,
+    { kind: 'kv.txn-heart-beat', primary, startTs: work.startTs, adviseTtlMs },
+    host,
+    ctx,
+  );
+}
+
+export function onHeartBeatEnded(caller: TxnCaller): void {
+  caller.work = { ...workOf(caller), isBeating: false } satisfies TxnWork;
+}

@@ -1,0 +1,26 @@
+import { must } from '../../../base/assert.ts';
+import type { Context } from '../../../sim/actor.ts';
+import type { TxnHost } from './host.ts';
+import { ageMs } from './send.ts';
+import type { KvBody } from './send.ts';
+import type { Item, TxnWork } from './work.ts';
+
+/** How long the statement may still wait for locks, µs. */
+export function lockWaitLeftUs({ waitsSinceUs }: TxnWork, host: TxnHost, ctx: Context): number {
+  const nowUs = ctx.monotonicUs();
+  return must(host.txn, 'settings of transactions').lockWaitTimeoutUs - (nowUs - (waitsSinceUs ?? nowUs));
+}
+
+export function lockRequest(work: TxnWork, { writes }: Item, host: TxnHost, ctx: Context): KvBody {
+  return {
+    kind: 'kv.pessimistic-lock',
+    keys: writes.map(({ key }) => key),
+    primary: must(work.mutations[0], 'primary').key,
+    startTs: work.startTs,
+    forUpdateTs: must(work.forUpdateTs, 'for-update ts'),
+    ttlMs: work.options.lockTtlMs + ageMs(work, ctx),
+    isFirstLock: work.locks === 'none',
+    // The answer must come before the call times out, or the client would take the store for unreachable.
+    waitUs: Math.max(0, Math.min(lockWaitLeftUs(work, host, ctx), Math.floor(host.client.rpcTimeoutUs / 2))),
+  };
+}

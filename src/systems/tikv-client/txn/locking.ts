@@ -1,0 +1,63 @@
+import { must } from '../../../base/assert.ts';
+import type { Ts } from '../../../model/ts.ts';
+import type { Context } from '../../../sim/actor.ts';
+import { sendBatches } from './batches.ts';
+import { armHeartBeat } from './heartbeats.ts';
+import type { TxnCaller, TxnHost, TxnWrite } from './host.ts';
+import { workOf } from './send.ts';
+import { allDone, withItem } from './work.ts';
+import type { TxnWork } from './work.ts';
+
+/**
+ * A statement of a pessimistic transaction locks its keys, and gets their values (client-go: txnkv/transaction/pessimistic.go).
+ * It uses the transaction's last ts, as TiDB does for an update by primary key, and takes a fresh one only after a conflict.
+ */
+
+export function beginLocking(caller: TxnCaller, keys: readonly string[], host: TxnHost, ctx: Context): void {
+  const work = workOf(caller);
+  const queue = keys.map((key): TxnWrite => ({ op: 'lock', key, value: null }));
+  const mutations = [...work.mutations, ...queue];
+  caller.work = { ...work, phase: 'lock', items: [], queue, mutations, waitsSinceUs: null } satisfies TxnWork;
+  sendBatches(caller, host, ctx);
+}
+
+/** True when the statement has all its locks. */
+export function onLocked(
+  caller: TxnCaller,
+  index: number,
+  read: readonly (string | null)[],
+  host: TxnHost,
+  ctx: Context,
+): boolean {
+  const before = workOf(caller);
+  const { startTs, forUpdateTs = startTs } = before;
+  const keys = must(before.items[index], 'batch').writes.map(({ key }) => key);
+  const found = new Map(keys.map((key, i) => [key, read[i] ?? null]));
+  const { reads } = host.planOf(caller);
+  const values = before.values.map((known, i) => found.get(reads[i] ?? '') ?? known);
+  const work = withItem({ ...before, values, locks: 'pessimistic' }, index, {
+    state: 'done',
+    obstacle: null,
+  });
+  caller.work = work;
+  host.tell(caller, { type: 'read', startTs, forUpdateTs, keys, values: read }, ctx);
+  if (before.locks === 'none') armHeartBeat(caller, host, ctx);
+  if (allDone(work)) return true;
+  sendBatches(caller, host, ctx);
+  return false;
+}
+
+/** A key has a newer version: the statement is repeated for the keys that it still lacks. */
+export function onLockConflict(caller: TxnCaller, host: TxnHost, ctx: Context): void {
+  const work = workOf(caller);
+  const lacking = work.items.flatMap(({ state, writes }) => (state === 'done' ? [] : writes));
+  host.cancel(caller);
+  const queue = [...lacking, ...work.queue];
+  caller.work = { ...work, phase: 'for-update-ts', items: [], queue, isBeating: false } satisfies TxnWork;
+  host.askTs(caller, ctx);
+}
+
+export function onForUpdateTs(caller: TxnCaller, forUpdateTs: Ts, host: TxnHost, ctx: Context): void {
+  caller.work = { ...workOf(caller), phase: 'lock', forUpdateTs } satisfies TxnWork;
+  sendBatches(caller, host, ctx);
+}

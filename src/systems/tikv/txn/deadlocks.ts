@@ -1,0 +1,88 @@
+import { ruleOn } from '../../../model/config.ts';
+import type { ProcessId, StoreId } from '../../../model/ids.ts';
+import type { Context } from '../../../sim/actor.ts';
+import type { ScanRegions, ScanRegionsResponse } from '../../pd/msg.ts';
+import type { Peer } from '../raftstore/peer.ts';
+import type { Store } from '../raftstore/state.ts';
+import { Detector } from './detector.ts';
+import type { KvDetect, KvDetectResponse, WaitFor } from './msg.ts';
+
+const BYTES = 48;
+
+/**
+ * A wait that has timed out stays with the detector for this many `lockWaitUs`. Its client asks again after two round trips, and two
+ * waiters that took turns at the store would otherwise never be seen together.
+ */
+const REMEMBERED_WAITS = 3;
+
+/** A store's part in deadlock detection: it reports waits to the leader of the first Region, and may be that leader itself. */
+export class Deadlocks {
+  private detector = new Detector();
+  /** The detector as PD has named it, for a store without a replica of the first Region; 0: not known. */
+  private named: StoreId = 0;
+
+  constructor(private readonly s: Store) {}
+
+  clone(store: Store): Deadlocks {
+    return Object.assign(new Deadlocks(store), { detector: this.detector.clone(), named: this.named });
+  }
+
+  /** Returns the answer at once if this store is the detector. */
+  report(kind: KvDetect['kind'], { waiterTs, holderTs }: WaitFor, ctx: Context): KvDetectResponse | null {
+    const { s } = this;
+    if (!ruleOn(s.options.rules, 'R-TXN-DEADLOCK')) return null;
+    const message: KvDetect = { kind, bytes: BYTES, waiterTs, holderTs };
+    const store = this.firstRegion()?.leaderStore ?? this.named;
+    if (store === s.storeId) return this.answer(message, ctx);
+    if (store !== 0) ctx.send(s.processOf(store), message);
+    else if (kind === 'kv.detect') {
+      const ask: ScanRegions = {
+        kind: 'pd.scan-regions',
+        bytes: BYTES,
+        id: 0,
+        startKey: '',
+        endKey: '',
+        limit: 1,
+      };
+      s.sendPd(ask, ctx);
+    }
+    return null;
+  }
+
+  /** True if that makes the detector known, so that the waits can be reported. */
+  onRoute({ routes: [first] }: ScanRegionsResponse): boolean {
+    const wasKnown = this.named !== 0;
+    const leader = first?.region.startKey === '' ? first.leaderStore : 0;
+    this.named = leader === this.s.storeId ? 0 : leader;
+    return !wasKnown && this.named !== 0 && this.firstRegion() === undefined;
+  }
+
+  /** `process` is not the detector, or is gone. */
+  forget(process: ProcessId): void {
+    if (this.named !== 0 && this.s.processOf(this.named) === process) this.named = 0;
+  }
+
+  answer(message: KvDetect, ctx: Context): KvDetectResponse | null {
+    const { s } = this;
+    const { waiterTs, holderTs } = message;
+    if (message.kind === 'kv.detect-clean-up') {
+      this.detector.cleanUp(message);
+      return null;
+    }
+    const response = { kind: 'kv.detect-response', bytes: BYTES, waiterTs, holderTs } as const;
+    if (this.firstRegion()?.isLeader !== true) return { ...response, cycle: null };
+    const nowUs = ctx.monotonicUs();
+    const untilUs = nowUs + REMEMBERED_WAITS * s.options.config.txn.lockWaitUs;
+    const cycle = this.detector.detect(message, nowUs, untilUs);
+    if (cycle === null) return null;
+    ctx.sometimes('txn.deadlock-found');
+    ctx.trace({ kind: 'txn.deadlock', store: s.storeId, cycle });
+    return { ...response, cycle };
+  }
+
+  private firstRegion(): Peer | undefined {
+    for (const peer of this.s.peers.values())
+      if (peer.initialized && peer.region.startKey === '') return peer;
+    return undefined;
+  }
+}

@@ -1,0 +1,138 @@
+import type { ProcessId } from '../../../model/ids.ts';
+import { US_PER_MS } from '../../../model/time.ts';
+import type { Context } from '../../../sim/actor.ts';
+import type { ScanRegionsResponse } from '../../pd/msg.ts';
+import type { Store } from '../raftstore/state.ts';
+import { Deadlocks } from './deadlocks.ts';
+import type { KeyError, KvDetect, KvDetectResponse, KvPessimisticLock, LockInfo, WaitFor } from './msg.ts';
+
+/** `wake-up-delay-duration`. */
+const WAKE_UP_DELAY_US = 20 * US_PER_MS;
+
+/** A request for a pessimistic lock that another transaction has. Frozen. */
+export interface Waiter {
+  readonly from: ProcessId;
+  readonly message: KvPessimisticLock;
+  readonly lock: LockInfo;
+  /** When it is sent back to its client (monotonic µs). */
+  readonly untilUs: number;
+}
+
+export interface WaiterTimer {
+  readonly kind: 'txn.wait-over' | 'txn.wake';
+  readonly waiter: number;
+}
+
+/** The scheduler, as its waiters need it. */
+export interface WaiterHost {
+  runAgain(waiter: Waiter, ctx: Context): void;
+  turnAway(waiter: Waiter, error: KeyError, ctx: Context): void;
+}
+
+/**
+ * Requests that wait for a lock. They hold no latch (tikv: src/storage/lock_manager/lock_waiting_queue.rs).
+ *
+ *     waiting ─┬─ the lock is released ─▶ runs again: the oldest transaction at once, the others 20 ms later
+ *              ├─ it closes a cycle ────▶ Deadlock
+ *              └─ its time is over ─────▶ KeyIsLocked, and the client checks on the holder
+ */
+export class Waiters {
+  private waiting = new Map<number, Waiter>();
+  private lastId = 0;
+  private deadlocks: Deadlocks;
+
+  constructor(
+    private readonly s: Store,
+    private readonly host: WaiterHost,
+  ) {
+    this.deadlocks = new Deadlocks(s);
+  }
+
+  clone(store: Store, host: WaiterHost): Waiters {
+    const copy = new Waiters(store, host);
+    copy.waiting = new Map(this.waiting);
+    copy.lastId = this.lastId;
+    copy.deadlocks = this.deadlocks.clone(store);
+    return copy;
+  }
+
+  /** In the order they came. */
+  all(): Iterable<Waiter> {
+    return this.waiting.values();
+  }
+
+  get size(): number {
+    return this.waiting.size;
+  }
+
+  add(waiter: Waiter, ctx: Context): void {
+    const { message, lock, untilUs } = waiter;
+    const { region, request, startTs } = message;
+    const id = ++this.lastId;
+    this.waiting.set(id, waiter);
+    const about = { store: this.s.storeId, region, request, key: lock.key };
+    ctx.trace({ kind: 'txn.waits', ...about, startTs, holderTs: lock.startTs });
+    const timer: WaiterTimer = { kind: 'txn.wait-over', waiter: id };
+    ctx.setTimer(Math.max(0, untilUs - ctx.monotonicUs()), timer);
+    this.report('kv.detect', waiter, ctx);
+  }
+
+  /** The locks of these user keys are gone. */
+  onReleased(keys: ReadonlySet<string>, ctx: Context): void {
+    const woken = [...this.waiting]
+      .filter(([, { lock }]) => keys.has(lock.key))
+      .sort(([, a], [, b]) => a.message.startTs - b.message.startTs);
+    const taken = new Set<string>();
+    for (const [id, { lock }] of woken) {
+      const timer: WaiterTimer = { kind: 'txn.wake', waiter: id };
+      if (taken.has(lock.key)) ctx.setTimer(WAKE_UP_DELAY_US, timer);
+      else this.onTimer(timer, ctx);
+      taken.add(lock.key);
+    }
+  }
+
+  onTimer({ kind, waiter: id }: WaiterTimer, ctx: Context): void {
+    const waiter = this.waiting.get(id);
+    if (waiter === undefined) return;
+    this.waiting.delete(id);
+    if (kind === 'txn.wait-over') {
+      this.host.turnAway(waiter, { type: 'KeyIsLocked', lock: waiter.lock }, ctx);
+      return;
+    }
+    this.report('kv.detect-clean-up', waiter, ctx);
+    this.host.runAgain(waiter, ctx);
+  }
+
+  onDetect(from: ProcessId, message: KvDetect, ctx: Context): void {
+    const response = this.deadlocks.answer(message, ctx);
+    if (response !== null) ctx.send(from, response);
+  }
+
+  onDetected(from: ProcessId, { cycle, waiterTs, holderTs }: KvDetectResponse, ctx: Context): void {
+    if (cycle === null) {
+      this.deadlocks.forget(from);
+      return;
+    }
+    for (const [id, waiter] of this.waiting) {
+      if (waiter.message.startTs !== waiterTs || waiter.lock.startTs !== holderTs) continue;
+      this.waiting.delete(id);
+      this.host.turnAway(waiter, { type: 'Deadlock', key: waiter.lock.key, cycle }, ctx);
+    }
+  }
+
+  onRoute(response: ScanRegionsResponse, ctx: Context): void {
+    if (!this.deadlocks.onRoute(response)) return;
+    for (const waiter of this.waiting.values()) this.report('kv.detect', waiter, ctx);
+  }
+
+  onDisconnected(peer: ProcessId): void {
+    this.deadlocks.forget(peer);
+  }
+
+  private report(kind: KvDetect['kind'], { message, lock }: Waiter, ctx: Context): void {
+    if (message.isFirstLock) return;
+    const wait: WaitFor = { waiterTs: message.startTs, holderTs: lock.startTs };
+    const response = this.deadlocks.report(kind, wait, ctx);
+    if (response !== null) this.onDetected(ctx.self, response, ctx);
+  }
+}
