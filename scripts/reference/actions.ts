@@ -12,6 +12,7 @@ import { RUN_ACTIONS } from '../../src/model/actions/run.ts';
 import { SCHEMA_ACTIONS } from '../../src/model/actions/schemas.ts';
 import { STORE_ACTIONS } from '../../src/model/actions/stores.ts';
 import { STREAM_ACTIONS } from '../../src/model/actions/streaming.ts';
+import { TXN_ACTIONS } from '../../src/model/actions/txn.ts';
 import type { Param, Params, ValueKind } from '../../src/model/actions/declaration.ts';
 import { code, codes, facts, fenced, linkTo, page, prose, table } from './markdown.ts';
 import { range } from './units.ts';
@@ -29,6 +30,7 @@ const GROUPS: Readonly<Record<string, Readonly<Record<string, Declared>>>> = {
   Stores: STORE_ACTIONS,
   Processes: PROCESS_ACTIONS,
   'Raw keys': RAW_ACTIONS,
+  Transactions: TXN_ACTIONS,
   Reads: READ_ACTIONS,
   Changefeeds: CHANGEFEED_ACTIONS,
   Elections: ELECTION_ACTIONS,

@@ -71,6 +71,9 @@ describe('the list of checks', () => {
       'stream-created-below',
       'stream-answer',
       'safe-ts-sound',
+      'lock-exclusive',
+      'deadlock-ends',
+      'old-value',
     ]);
   });
 
@@ -220,6 +223,10 @@ describe('the list of checks', () => {
       'watermark-order',
       'store-id',
       'no-loop',
+      // See txn/pessimistic-checks.test.ts.
+      'lock-exclusive',
+      'deadlock-ends',
+      'old-value',
       // Nor does anybody demand a recovery; see tests/hunt/hangs.test.ts.
       'not-drained',
       'replicas-differ',

@@ -3,7 +3,8 @@ import type { Quantiles } from '../model/quantiles.ts';
 import type { ReaderReport } from '../model/reads.ts';
 import type { Report } from '../model/report.ts';
 import { outcomeText } from './outcome-text.ts';
-import { grouped, table } from './table.ts';
+import { grouped, milliseconds, seconds, table } from './table.ts';
+import { transactionsText } from './transactions-text.ts';
 import type { StreamReport } from '../model/streaming/rows.ts';
 import { timersText } from '../model/timers.ts';
 
@@ -69,6 +70,7 @@ export function reportText(report: Report): string {
       [1, 2],
     ),
   ];
+  if (report.transactions !== null) sections.push(...transactionsText(report.transactions));
   if (report.reads !== null) sections.push(...readersText(report.reads));
   sections.push(...(report.streaming ?? []).map(streamText));
   if (report.incidents.length > 0) {
@@ -215,14 +217,6 @@ function quantileRow(name: string, quantiles: Quantiles | null): string[] {
   if (quantiles === null) return [name, '—', '—', '—', '—', '—'];
   const { count, p50Ms, p95Ms, p99Ms, maxMs } = quantiles;
   return [name, grouped(count), ...[p50Ms, p95Ms, p99Ms, maxMs].map(milliseconds)];
-}
-
-function milliseconds(ms: number): string {
-  return `${ms.toFixed(ms < 100 ? 2 : 0)} ms`;
-}
-
-function seconds(ms: number): string {
-  return `${(ms / 1_000).toFixed(3)} s`;
 }
 
 const BYTE_UNITS = ['B', 'KiB', 'MiB', 'GiB', 'TiB'];

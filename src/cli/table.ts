@@ -33,3 +33,11 @@ export function wrap(text: string, width: number, indent: number): string {
   lines.push(line);
   return lines.join(`\n${' '.repeat(indent)}`);
 }
+
+export function milliseconds(ms: number): string {
+  return `${ms.toFixed(ms < 100 ? 2 : 0)} ms`;
+}
+
+export function seconds(ms: number): string {
+  return `${(ms / 1_000).toFixed(3)} s`;
+}

@@ -84,6 +84,7 @@ const CASES: readonly Case[] = [
     story: 'async-commit',
     set: [SHORT],
   },
+  { limits: ['txn.memory-lock-bytes'], story: 'txn-deadlock' },
   {
     limits: ['sink.sql-txn-bytes'],
     story: 'capture-joins',

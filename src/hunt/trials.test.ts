@@ -42,6 +42,7 @@ test.each([
     ['stall-lane', 'slow-link', 'cut-link', 'pause', 'kill', 'addStore', 'batchPut', 'moveSpan'],
   ],
   ['ddl-every-kind', ['ddl', 'resignOwner']],
+  ['txn-bank', ['txnBegin', 'txnUpdate', 'txnCommit', 'txnRollback']],
   ['reads-three-ways', ['setReads', 'removePeer']],
 ])('incidents in the cluster of %s are valid, and use what it has', (id, kinds) => {
   const trials = seeds.map((seed) => withOneIncident(story(id), Rng.fromSeed(seed)));

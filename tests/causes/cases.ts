@@ -1,4 +1,5 @@
 import type { Timers } from '../../src/model/timers.ts';
+import { TIDB_DEFAULTS } from '../../src/model/txn.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { parseScenario } from '../../src/scenario/document/parse.ts';
 import { withTimers } from '../../src/scenario/document/with-timers.ts';
@@ -56,6 +57,11 @@ const SETUPS = {
       'client-1': 'store-2',
       'mysql-1': 'az:az-1',
     },
+  },
+  pessimistic: {
+    cluster: { ...ROWS, changefeeds: [{ id: 'cf', sink: 'blackhole://' }] },
+    workload: [{ ...BANK, ...TIDB_DEFAULTS, threads: 4 }],
+    victims: { 'store-1': 'store-2', 'client-1': 'store-2' },
   },
   redo: {
     cluster: {

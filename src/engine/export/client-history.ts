@@ -65,7 +65,9 @@ export class ClientHistory {
         // A transaction that the client tries again is still one operation.
         must(this.open.get(event.request), 'a transaction').operation.ending = null;
         return;
+      // A pessimistic transaction has all its values only when it begins to commit.
       case 'txn.read':
+      case 'txn.committing':
         return this.onRead(event);
       case 'txn.committed':
         return this.end(event.request, { type: 'ok', value: this.open.get(event.request)?.steps });
@@ -151,7 +153,7 @@ export class ClientHistory {
     else this.end(request, { type: 'ok', value: op === 'get' ? [key, value] : undefined });
   }
 
-  private onRead({ request }: EventOf<'txn.read'>): void {
+  private onRead({ request }: EventOf<'txn.read' | 'txn.committing'>): void {
     const open = must(this.open.get(request), 'a transaction');
     const spec = open.slot.spec as TxnSpec;
     const { values } = workOf(open.slot);

@@ -16,6 +16,9 @@ import type { Cell } from '../../model/table-row.ts';
 import { recordKey } from '../../model/record-key.ts';
 import { parseSinkUri } from '../../model/sink-uri.ts';
 import type { Ts } from '../../model/ts.ts';
+import { TIDB_DEFAULTS } from '../../model/txn.ts';
+import { writtenOut } from '../../model/value.ts';
+import { inOrder } from '../../scenario/document/commands.ts';
 import type { Engine } from '../api.ts';
 import { engineOf, storyOf } from '../testing.ts';
 import { everyDdlWithCrashes, tablesInStores } from './testing.ts';
@@ -103,6 +106,38 @@ describe.skipIf(skipped)('MariaDB (skipped without Debian’s mariadb-server)', 
     expect(query('SELECT sum(balance) FROM bank.accounts').stdout).toBe('4000\n');
     expect(rowsOf()).toEqual(simulatedRows(engine));
   });
+
+  test.each(['', '?transaction-atomicity=table'])(
+    'has the rows of upstream after pessimistic, one-phase and large transactions (%s)',
+    (parameters) => {
+      const story = storyOf('sql-sink');
+      const [changefeed] = story.cluster.changefeeds;
+      const sink = `mysql://root@mysql-1:3306/${parameters}`;
+      const txn = 'large';
+      const engine = engineOf(
+        {
+          ...story,
+          cluster: { ...story.cluster, changefeeds: [{ ...must(changefeed, 'changefeed'), sink }] },
+          workload: story.workload.map((spec) =>
+            spec.kind === 'bank' ? { ...spec, ...TIDB_DEFAULTS } : spec,
+          ),
+          commands: inOrder([
+            ...story.commands.filter((command) => command.do !== 'fault'),
+            { at: 2 * S, do: 'txnBegin', txn, mode: 'pessimistic' },
+            { at: 2 * S, do: 'txnUpdate', txn, account: 0, rows: 40, rowBytes: 20_000 },
+            { at: 2 * S, do: 'txnCommit', txn },
+          ]),
+        },
+        false,
+      );
+      engine.advance(30 * S);
+      const { committed, named } = must(engine.report().transactions, 'transactions');
+      expect([engine.drained, committed.onePc > 10, named[0]?.state]).toEqual([true, true, 'committed']);
+      executed(engine.written()[0]?.text ?? '');
+      const upstream = must(tablesUpstream(engine)['bank.accounts'], 'accounts');
+      expect(tablesThere()['bank.accounts']).toEqual(upstream.map((row) => row.map(writtenOut)));
+    },
+  );
 
   test('executes every kind of schema change across crashes of the captures, and has the tables of upstream', () => {
     const engine = everyDdlWithCrashes(['mysql://root@mysql-1:3306/']);

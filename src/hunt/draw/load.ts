@@ -1,6 +1,7 @@
 import type { Rng } from '../../base/rng.ts';
 import { REPLICA_READS } from '../../model/reads.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
+import { TXN_MODES } from '../../model/txn.ts';
 import type { WorkloadSpec } from '../../scenario/document/document.ts';
 import { DEFAULT_APPEND } from '../../scenario/workloads/append.ts';
 import { type BankWorkload, DEFAULT_BANK } from '../../scenario/workloads/bank.ts';
@@ -53,12 +54,18 @@ function readers({ data, target, ending }: Plot, rng: Rng): ReadsWorkload[] {
 const thinkUs = (rng: Rng): number => pick([40, 80, 160], rng) * US_PER_MS;
 
 /** A short time to live lets readers resolve the locks of transactions that are only slow. */
-const locking = (rng: Rng) => ({ lockTtlMs: pick([20, 100, 300, 500], rng), asyncCommit: rng.chance(1, 3) });
+const locking = (rng: Rng) => ({
+  lockTtlMs: pick([20, 100, 300, 500], rng),
+  asyncCommit: rng.chance(1, 3),
+  onePc: rng.fork('one phase').chance(1, 3),
+});
+
+const mode = (rng: Rng) => ({ mode: pick(TXN_MODES, rng.fork('mode')) });
 
 function bank(rng: Rng): BankWorkload {
   return {
     ...{ ...DEFAULT_BANK, kind: 'bank', id: 'bank', threads: rng.between(2, 4), thinkUs: 2 * thinkUs(rng) },
-    ...{ ...locking(rng), accounts: pick([4, 10], rng), sumPercent: pick([5, 20, 50], rng) },
+    ...{ ...locking(rng), ...mode(rng), accounts: pick([4, 10], rng), sumPercent: pick([5, 20, 50], rng) },
     ...{ keepAlive: rng.chance(1, 6), noteBytes: pick([0, 0, 300], rng) },
   };
 }
@@ -78,7 +85,14 @@ function lists(rng: Rng): WorkloadSpec {
 
 function journal(rng: Rng): WorkloadSpec {
   return {
-    ...{ ...DEFAULT_JOURNAL, kind: 'journal', id: 'journal', thinkUs: thinkUs(rng), ...locking(rng) },
+    ...{
+      ...DEFAULT_JOURNAL,
+      kind: 'journal',
+      id: 'journal',
+      thinkUs: thinkUs(rng),
+      ...locking(rng),
+      ...mode(rng),
+    },
     ...{
       rows: pick([4, 12], rng),
       deletePercent: pick([10, 25, 60], rng),

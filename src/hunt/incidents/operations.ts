@@ -2,7 +2,7 @@ import { DDL_OPS } from '../../model/catalogue.ts';
 import type { Action } from '../../model/command.ts';
 import { captureProcess } from '../../model/ids.ts';
 import { REPLICA_READS } from '../../model/reads.ts';
-import { readersOf } from '../../scenario/workloads/traits.ts';
+import { firstBank, readersOf } from '../../scenario/workloads/traits.ts';
 import { octave, pick } from '../chance.ts';
 import type { Place } from './place.ts';
 
@@ -109,7 +109,34 @@ function ofReaders({ scenario, rng }: Place): Operation[] {
   );
 }
 
-const LISTS = [ofRegions, ofStores, ofClients, ofChangefeeds, ofTables, ofTables, ofReaders];
+/** A transaction holds rows through a change of Regions, and another one wants the first of them. */
+function ofTransactions(place: Place): Operation[] {
+  const { scenario, rng } = place;
+  const bank = firstBank(scenario);
+  if (bank === undefined) return [];
+  const own = rng.fork('transactions');
+  const at = own.below(bank.accounts);
+  const account = (bank.firstAccount ?? 0) + at;
+  const [holder, waiter] = ['a', 'b'].map((name) => `${name}-${own.below(1_000_000)}`) as [string, string];
+  const rows = own.between(1, Math.min(40, bank.accounts - at));
+  const holds: Operation = [
+    { do: 'txnBegin', txn: holder },
+    { do: 'txnUpdate', txn: holder, account, rows, rowBytes: pick([0, 9_000], own) },
+  ];
+  const contests: Operation = [
+    { do: 'txnBegin', txn: waiter },
+    { do: 'txnUpdate', txn: waiter, account },
+    { do: 'txnCommit', txn: waiter },
+    { do: pick(['txnCommit', 'txnCommit', 'txnRollback'], own), txn: holder },
+  ];
+  return [[], pick(ofRegions({ ...place, rng: own }), own)].map((change) => [
+    ...holds,
+    ...change,
+    ...contests,
+  ]);
+}
+
+const LISTS = [ofRegions, ofStores, ofClients, ofChangefeeds, ofTables, ofTables, ofReaders, ofTransactions];
 
 /** One of those that the document's cluster has something for. */
 export function drawOperation(place: Place): Operation {

@@ -75,7 +75,7 @@ export const TXN_RULES: readonly RuleSpec[] = [
   rule(
     'R-CDC-ONE-PC',
     'A one-phase commit writes no lock, so its commit record is sent as a whole row (COMMITTED).',
-    ['checkpoint-soundness'],
+    ['target-completeness', 'checkpoint-soundness'],
     'tikv: components/cdc/src/delegate.rs',
     'txn-follow',
   ),

@@ -299,6 +299,21 @@ const WITNESSES: readonly Case<readonly Witness[]>[] = [
       seen('txn.commit-proposed', (event) => event.key === key && event.ts === ts),
     ];
   }),
+  when(['snapshot-isolation.lost-update'], ([, key, startTs, ts, , otherTs]) => [
+    seen('txn.read-for-update', (event) => event.startTs === startTs && event.keys.includes(key)),
+    ...[otherTs, ts].map((each) =>
+      seen('txn.commit-proposed', (event) => event.key === key && event.ts === each),
+    ),
+  ]),
+  when(['lock-exclusive.taken'], ([, , key, startTs, holderTs]) => [
+    seen('txn.locked', (event) => event.key === key && event.startTs === holderTs),
+    seen('txn.locks-lost', () => true),
+    seen('txn.locked', (event) => event.key === key && event.startTs === startTs),
+  ]),
+  when(['deadlock-ends.lasts'], ([, startTs, , holderTs]) =>
+    [holderTs, startTs].map((each) => seen('txn.waits', (event) => event.startTs === each)),
+  ),
+  when(['old-value.wrong'], ([, , key, ts, , , rightTs]) => [...written(key, rightTs), ...written(key, ts)]),
   when(['snapshot-isolation.wrong-version'], ([, reader, key, readTs, , , ts]) => [
     ...written(key, ts),
     seen('txn.read', (event) => event.client === reader && event.startTs === readTs),

@@ -147,6 +147,15 @@ export const REFERENCES: Readonly<Record<TermId, Reference>> = {
   primary: { source: 'Percolator paper (Peng and Dabek, OSDI 2010), §2.2', see: ['percolator'] },
   'start-ts': { source: 'Percolator paper (Peng and Dabek, OSDI 2010), §2.2', see: ['percolator', 'ts'] },
   'async-commit': { source: 'TiKV sig-transaction, “Async Commit”', see: ['percolator', 'primary'] },
+  'one-pc': { source: 'tikv: src/storage/txn/commands/prewrite.rs', see: ['async-commit', 'percolator'] },
+  'pessimistic-lock': {
+    source: 'tikv: src/storage/txn/actions/acquire_pessimistic_lock.rs',
+    see: ['for-update-ts', 'primary'],
+  },
+  'for-update-ts': {
+    source: 'tikv: src/storage/txn/actions/acquire_pessimistic_lock.rs',
+    see: ['pessimistic-lock', 'start-ts'],
+  },
   ttl: { source: 'TiKV RFC 0069, “API V2”', see: ['rawkv', 'clock-skew'] },
   cdc: {
     source: 'TiKV RFC 0083, “RawKV Change Data Capture”',

@@ -16,6 +16,7 @@ import { isFair } from './fairness.ts';
 import { crossesFilter, cureRenames, drawCrossing } from './filters.ts';
 import { undoing } from '../../../scenario/actions/undoing.ts';
 import { putRight, repairsOf } from './healing.ts';
+import { drawNamedTxn } from './named-txns.ts';
 import { drawReadPolicy } from './reads.ts';
 import { drawDdl } from './schemas.ts';
 import { streamTrouble } from './streams.ts';
@@ -25,7 +26,7 @@ import { CRASH, ISOLATE, type Move, type Trouble } from './troubles.ts';
 import { varied } from './varied.ts';
 import type { Branch, Reached, SometimesId } from '../../../model/sometimes.ts';
 import { endingOf } from '../../../scenario/document/ending.ts';
-import { readersOf } from '../../../scenario/workloads/traits.ts';
+import { firstBank, readersOf } from '../../../scenario/workloads/traits.ts';
 
 /** Draws until something possible comes up. */
 const DRAWS_MAX = 6;
@@ -82,13 +83,15 @@ export class Nemesis implements Troublemaker {
   /** How often it has struck at each mark; null outside the time of trouble. */
   private struck: Map<SometimesId, number> | null = null;
   private isLost = false;
+  /** The last statements of its named transactions, until they are given. */
+  private readonly unended: Action[] = [];
 
   /**
    * With `asGiven` it leaves the document's load, settings and filters alone. With `branch` it does so too, and begins there. It
    * strikes at the `rare` marks besides those that it draws.
    */
   constructor(
-    given: ScenarioDoc,
+    private readonly given: ScenarioDoc,
     asGiven = false,
     branch?: Branch,
     private readonly rare: readonly SometimesId[] = [],
@@ -125,6 +128,7 @@ export class Nemesis implements Troublemaker {
         for (const action of streamTrouble(engine.frame(), rng)) engine.act(action);
       });
     this.planSchemaChanges();
+    this.planNamedTxns(rng.fork('named transactions'), branch?.salt ?? 0);
     for (const { id } of readersOf(this.scenario))
       this.repeat(this.lengthUs, (engine) => engine.act(drawReadPolicy(id, rng)));
     this.plan(fromUs, () => {
@@ -154,6 +158,7 @@ export class Nemesis implements Troublemaker {
     this.struck = null;
     putRight(engine);
     cureRenames(engine);
+    for (const action of this.unended.splice(0)) engine.act(action);
     this.ending.act(engine);
   }
 
@@ -313,6 +318,26 @@ export class Nemesis implements Troublemaker {
       for (const action of drawCrossing(engine.doc, this.rng)) engine.act(action);
     });
     this.repeat(this.electionUs, cureRenames);
+  }
+
+  /** In half the seeds with a pessimistic bank. A switchover would be refused while one is open. */
+  private planNamedTxns(rng: Rng, salt: number): void {
+    const bank = firstBank(this.scenario);
+    const isSwitchedOver = endingOf(this.given).some((command) => command.do === 'switchover');
+    if (bank?.mode !== 'pessimistic' || isSwitchedOver || rng.chance(1, 2)) return;
+    for (let left = rng.between(1, 6); left > 0; left--) {
+      const statements = drawNamedTxn(`n${salt}-${left}`, bank, rng);
+      let at = this.swarm.fromUs + rng.below(this.lengthUs);
+      for (const action of statements) {
+        const isLast = action === statements.at(-1);
+        this.plan(at, (engine) => {
+          const { ok } = engine.act(action);
+          if (ok && action === statements[0]) this.unended.push(...statements.slice(-1));
+          if (ok && isLast) this.unended.splice(this.unended.indexOf(action), 1);
+        });
+        at += duration(2 * this.electionUs, 8, rng);
+      }
+    }
   }
 
   /** Plays a trouble with all that goes on meanwhile. False when it was not possible. */

@@ -54,11 +54,20 @@ export function drawLoad(
     }
     const asyncCommit = spec.asyncCommit || rng.chance(1, 4);
     if (asyncCommit) names.push('async commit');
+    const own = rng.fork(`protocol/${spec.id}`);
+    const mode = own.chance(1, 3) ? 'pessimistic' : spec.mode;
+    const onePc = spec.onePc || own.chance(1, 3);
+    names.push(
+      ...(mode === 'pessimistic' ? ['pessimistic locks'] : []),
+      ...(onePc ? ['one-phase commit'] : []),
+    );
     return [
       {
         ...spec,
         threads,
         asyncCommit,
+        mode,
+        onePc,
         // More of them would reach into the accounts of another bank, and fewer would leave readers without theirs.
         accounts:
           banks.length > 1 || hasReaders(scenario)

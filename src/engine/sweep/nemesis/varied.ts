@@ -1,5 +1,7 @@
 import type { Rng } from '../../../base/rng.ts';
 import type { ScenarioDoc } from '../../../scenario/document/document.ts';
+import { hasPessimisticTxns } from '../../../scenario/workloads/traits.ts';
+import { oneOf } from './chance.ts';
 import { drawFilters } from './filters.ts';
 import { drawLoad } from './load.ts';
 import { drawSettings } from './settings.ts';
@@ -14,7 +16,10 @@ export function varied(given: ScenarioDoc, { theme, untilUs, isDownstreamOnly }:
   const { workload, names: ofLoad } = isDownstreamOnly
     ? { workload: given.workload, names: [] }
     : drawLoad(given, untilUs, needs, rng.fork('load'));
-  const { config, names: ofSettings } = drawSettings(given.config, needs, rng.fork('settings'));
+  const { config: drawn, names: ofSettings } = drawSettings(given.config, needs, rng.fork('settings'));
+  const isUsual = hasPessimisticTxns({ ...given, workload }) && drawn.txn.pessimisticLocks === 'memory';
+  const pessimisticLocks = oneOf(['memory', 'memory', 'pipelined', 'sync'] as const, rng.fork('pessimistic locks'));
+  const config = isUsual ? { ...drawn, txn: { ...drawn.txn, pessimisticLocks } } : drawn;
   const changefeeds = drawFilters(given, rng.fork('filters'));
   const isFiltered = changefeeds.some(({ filter }) => filter !== undefined);
   return {

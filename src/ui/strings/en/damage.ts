@@ -149,6 +149,23 @@ const DAMAGE: readonly Case<string>[] = [
     () => 'Without the rule, a read [[|misses a commit]] from before its timestamp.',
   ),
   when(
+    ['snapshot-isolation.lost-update'],
+    (says) =>
+      `Without the rule, [[|an update is lost]]: two transactions write ${says[1]} unaware of each other.`,
+  ),
+  when(
+    ['lock-exclusive.taken'],
+    (says) => `Without the rule, [[|a second transaction gets ${says[2]}]] while the first still holds it.`,
+  ),
+  when(
+    ['deadlock-ends.lasts'],
+    () => 'Without the rule, transactions [[|wait for each other]] until one times out.',
+  ),
+  when(
+    ['old-value.wrong'],
+    (says) => `Without the rule, a change of ${says[2]} is captured with [[|the wrong old value]].`,
+  ),
+  when(
     ['safe-ts-sound.lacks'],
     (says) => `Without the rule, store ${says[2]} would answer for a moment of which it [[|lacks a commit]].`,
   ),

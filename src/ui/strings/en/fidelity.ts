@@ -91,8 +91,8 @@ export const fidelity = {
       sizes: ['Sizes', 'Values are counted in bytes for disk and network, their contents are short.'],
       transactions: [
         'Transactions',
-        'Percolator with optimistic locks and asynchronous commit. A client writes in batches by Region, reads one key a call, and its thread goes on only when its secondaries are committed. ' +
-          'Pessimistic locks, one-phase commit and TiDB itself are not here; a key of the form t1_r42 stands for a record of a table.',
+        'Percolator with optimistic and pessimistic locks, async commit and one-phase commit. A client writes in batches by Region, reads one key a call, and its thread goes on only when its secondaries are committed. ' +
+          'Left out: SQL, indexes, read committed, the saved timestamp of an autocommit statement, the fallback by max commit ts, fair locking and pipelined DML. A key of the form t1_r42 stands for a record of a table.',
       ],
       garbageCollection: [
         'Garbage collection',

@@ -92,6 +92,12 @@ const meanings: Readonly<Record<TermId, string>> = {
     'A transaction reads as of its start ts; its writes are visible from its commit ts on. Both come from PD.',
   'async-commit':
     'A transaction is acknowledged as soon as all its locks are written: the commit ts follows from what is stored in them.',
+  'one-pc':
+    'A transaction whose keys make one batch in one Region commits with that one request. It writes no lock, and takes one round of Raft.',
+  'pessimistic-lock':
+    'A lock that a statement takes before the commit. It stops other writers, but no reader and no resolved ts, and is usually only in the leader’s memory.',
+  'for-update-ts':
+    'The timestamp at which a pessimistic transaction locks and reads a key. If the key has a newer version, the statement is repeated with a fresh one.',
   ttl: 'A lifetime of a value. It ends by the clock of the store that is asked.',
   cdc: 'Change data capture: every applied change of a key range as a stream, with guarantees about what cannot come any more.',
   endpoint: 'The worker of a store that serves capture: one queue for everything, in order.',

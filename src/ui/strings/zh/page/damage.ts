@@ -110,6 +110,16 @@ const DAMAGE: readonly Case<string>[] = [
     () => '没有这条规则，一次读[[|漏掉了]]早于其时间戳的提交。',
   ),
   when(
+    ['snapshot-isolation.lost-update'],
+    (says) => `没有这条规则，[[|一次更新丢失了]]：两个事务互不知情地写了 ${says[1]}。`,
+  ),
+  when(
+    ['lock-exclusive.taken'],
+    (says) => `没有这条规则，第一个事务还持有锁，[[|第二个事务就得到了 ${says[2]}]]。`,
+  ),
+  when(['deadlock-ends.lasts'], () => '没有这条规则，事务[[|互相等待]]，直到其中一个超时。'),
+  when(['old-value.wrong'], (says) => `没有这条规则，${says[2]} 的变更带着[[|错误的旧值]]被捕获。`),
+  when(
     ['safe-ts-sound.lacks'],
     (says) => `没有这条规则，store ${says[2]} 会为一个[[|缺少提交]]的时间点作答。`,
   ),

@@ -80,7 +80,7 @@ export const fidelity: Pick<Strings, 'fidelityNotes'> = {
       sizes: ['大小', '值按字节计入磁盘与网络，内容很短。'],
       transactions: [
         '事务',
-        '乐观锁的 Percolator 与异步提交。客户端按 Region 分批写入，读则每个键一次调用；线程在 secondary 都提交之后才继续。没有悲观锁、一阶段提交与 TiDB 本身；形如 t1_r42 的键代表一张表的一条记录。',
+        'Percolator，带乐观锁与悲观锁、异步提交与一阶段提交。客户端按 Region 分批写入，读则每个键一次调用；线程在 secondary 都提交之后才继续。没有 SQL、索引、读已提交、自动提交语句省下的时间戳、按 max commit ts 的回退、公平锁与 pipelined DML；形如 t1_r42 的键代表一张表的一条记录。',
       ],
       garbageCollection: [
         '垃圾回收',

@@ -69,6 +69,10 @@ const meanings: Readonly<Record<TermId, string>> = {
   primary: '事务中决定命运的那个键：遇到该事务其他锁的人到这里询问。',
   'start-ts': '事务按 start ts 读；其写从 commit ts 起可见。两者都来自 PD。',
   'async-commit': '所有锁写好即可确认事务：commit ts 由锁中所存内容推出。',
+  'one-pc': '所有键在一个 Region 里凑成一个批次的事务，用这一个请求就完成提交。它不写锁，只花一轮 Raft。',
+  'pessimistic-lock':
+    '语句在提交之前加的锁。它挡住其他写者，但不挡读者和 resolved ts，通常只在 leader 的内存里。',
+  'for-update-ts': '悲观事务锁住并读取一个键所用的时间戳。若键有更新的版本，语句换一个新的时间戳重试。',
   ttl: '值的寿命，按被询问的 store 的时钟结束。',
   cdc: 'change data capture：把一段键的每个已 apply 的变更作为流送出，并保证什么不会再来。',
   endpoint: 'store 中服务于捕获的 worker：一切按序走同一个队列。',

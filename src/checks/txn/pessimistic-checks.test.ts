@@ -1,0 +1,119 @@
+import { describe, expect, test } from 'vitest';
+import type { Ts } from '../../model/ts.ts';
+import { judge, TraceBuilder } from '../testing.ts';
+import { deadlockEnds } from './deadlock-ends.ts';
+import { lockExclusive } from './lock-exclusive.ts';
+import { oldValue } from './old-value.ts';
+import { snapshotIsolation } from './snapshot-isolation.ts';
+
+const KEY = 't1_r0';
+const ts = (n: number) => n as Ts;
+const started = () => new TraceBuilder().region(1, 1, 'bootstrap', ['', ''], 1).leader(1, 1, 6);
+
+describe('lock-exclusive', () => {
+  const lock = (trace: TraceBuilder, store: number, startTs: number) =>
+    trace.add({
+      kind: 'txn.locked',
+      store,
+      region: 1,
+      key: KEY,
+      startTs: ts(startTs),
+      forUpdateTs: ts(startTs),
+      kept: 'memory',
+    });
+  const found = (trace: TraceBuilder) => judge(lockExclusive, trace).words.length;
+
+  test('finds a second lock or a prewrite under a lock, and accepts one after its release', () => {
+    expect(found(lock(lock(started(), 1, 10), 1, 20))).toBe(1);
+    expect(found(lock(started(), 1, 10).prewrite(KEY, 20, KEY))).toBe(1);
+    const released = lock(started(), 1, 10).add({
+      kind: 'txn.unlocked',
+      store: 1,
+      region: 1,
+      key: KEY,
+      startTs: ts(10),
+    });
+    expect(found(lock(released, 1, 20))).toBe(0);
+  });
+
+  test('excuses a lock in memory after an election, but not after a transfer', () => {
+    expect(found(lock(lock(started(), 1, 10).leader(1, 2, 7), 2, 20))).toBe(0);
+    const handedOver = lock(started(), 1, 10).add({
+      kind: 'raft.transfer-started',
+      region: 1,
+      store: 1,
+      to: 2,
+    });
+    expect(found(lock(handedOver.follows(1, 1, 7, 2).leader(1, 2, 7), 2, 20))).toBe(1);
+  });
+
+  test('does not excuse a lock in a committed entry', () => {
+    const entry = {
+      store: 1,
+      cluster: 'upstream',
+      region: 1,
+      index: 7,
+      term: 6,
+      version: 1,
+      request: 0,
+    } as const;
+    const logged = lock(started(), 1, 10)
+      .add({ kind: 'txn.lock-proposed', ...entry, key: KEY, startTs: ts(10) })
+      .add({ kind: 'raft.applied', region: 1, store: 1, from: 7, terms: [6], digests: [0] });
+    expect(found(lock(logged.leader(1, 2, 7), 2, 20))).toBe(1);
+  });
+});
+
+describe('deadlock-ends', () => {
+  /** Transactions 10 and 20 ask again every second. */
+  function waiting(rounds: number, holders: readonly [number, number], trace = started()) {
+    for (let round = 0; round < rounds; round++) {
+      [10, 20].forEach((startTs, i) => {
+        const about = { store: 1, region: 1, request: i, key: `t1_r${i}` };
+        trace.add({ kind: 'txn.waits', ...about, startTs: ts(startTs), holderTs: ts(holders[i] ?? 0) });
+      });
+      trace.wait(1_010);
+    }
+    return judge(deadlockEnds, trace).words.length;
+  }
+
+  test('finds a cycle that outlasts two waits, and no chain or shorter cycle', () => {
+    expect([waiting(3, [20, 10]), waiting(2, [20, 10]), waiting(5, [20, 30])]).toEqual([1, 0, 0]);
+  });
+
+  test('does not judge while a process is down', () => {
+    expect(waiting(5, [20, 10], started().add({ kind: 'process.crashed', process: 'store-1' }))).toBe(0);
+  });
+});
+
+test.each([
+  ['v10', 0],
+  ['older', 1],
+])('old-value compares %s with the version before the commit', (old, violations) => {
+  const sent = { store: 1, region: 1, requestId: 1, key: KEY, from: 'delta', oldValue: old } as const;
+  const trace = started()
+    .commitKey(KEY, 10, 20, 'v10')
+    .add({ kind: 'cdc.sent-txn', ...sent, startTs: ts(15), what: 'prewrite' })
+    .commitKey(KEY, 15, 30)
+    .add({ kind: 'cdc.sent', ...sent, ts: ts(30), op: 'put' });
+  expect(judge(oldValue, trace).words).toHaveLength(2 * violations);
+});
+
+test.each([
+  [25, 'v10', 0],
+  [18, null, 1],
+])('snapshot-isolation judges a key that is locked at %i from there on', (forUpdateTs, value, violations) => {
+  const read = {
+    client: 'client-1',
+    request: 1,
+    startTs: ts(15),
+    forUpdateTs: ts(forUpdateTs),
+    keys: [KEY],
+    values: [value],
+  };
+  const trace = started()
+    .commitKey(KEY, 10, 20, 'v10')
+    .add({ kind: 'txn.read-for-update', ...read })
+    .commitKey(KEY, 15, 30);
+  expect(judge(snapshotIsolation, trace).words).toHaveLength(violations);
+});

@@ -1,0 +1,52 @@
+import type { TransactionsReport } from '../model/txn.ts';
+import { PROTOCOLS } from '../model/words/clients.ts';
+import { grouped, milliseconds, seconds, table } from './table.ts';
+
+const REASONS = {
+  conflict: 'write conflict',
+  deadlock: 'deadlock',
+  lockTimeout: 'lock wait timeout',
+  lockLost: 'lost lock',
+  other: 'another error',
+} as const;
+
+/** The sections of `run` about transactions. */
+export function transactionsText({ committed, aborted, lockWait, named }: TransactionsReport): string[] {
+  const counted = <K extends string>(
+    counts: Readonly<Record<K, number>>,
+    names: Readonly<Record<K, string>>,
+  ) =>
+    (Object.keys(names) as K[])
+      .filter((key) => counts[key] > 0)
+      .map((key) => `${grouped(counts[key])} by ${names[key]}`)
+      .join(', ') || 'none';
+  const waits =
+    lockWait === null
+      ? []
+      : [
+          [
+            'lock waits',
+            `${grouped(lockWait.count)}, median ${milliseconds(lockWait.p50Ms)}, longest ${milliseconds(lockWait.maxMs)}`,
+          ],
+        ];
+  const totals = table(
+    [['committed', counted(committed, PROTOCOLS)], ['aborted', counted(aborted, REASONS)], ...waits],
+    [],
+  );
+  const rows = named.map(({ id, state, protocol, error, endedAtMs, heldMs }) => [
+    id,
+    protocol !== null
+      ? `${state} by ${PROTOCOLS[protocol]}`
+      : error !== null
+        ? `${state} by ${REASONS[error]}`
+        : state,
+    endedAtMs === null ? '—' : seconds(endedAtMs),
+    milliseconds(heldMs),
+  ]);
+  return [
+    totals,
+    ...(rows.length === 0
+      ? []
+      : [table([['transaction', 'state', 'ended at', 'held the resolved ts'], ...rows], [2, 3])]),
+  ];
+}

@@ -1,0 +1,27 @@
+import type { Rng } from '../../../base/rng.ts';
+import type { Action } from '../../../model/command.ts';
+import type { BankWorkload } from '../../../scenario/workloads/bank.ts';
+import { oneOf } from './chance.ts';
+
+/** The statements of a named transaction on a bank's accounts: one that holds rows, transfers money, or is large. */
+export function drawNamedTxn(txn: string, { firstAccount = 0, accounts }: BankWorkload, rng: Rng): Action[] {
+  const update = (): Action => {
+    const at = rng.below(accounts);
+    const account = firstAccount + at;
+    if (rng.chance(1, 3))
+      return {
+        do: 'txnUpdate',
+        txn,
+        account,
+        rows: rng.between(1, accounts - at),
+        rowBytes: oneOf([0, 300, 9_000], rng),
+      };
+    const to = firstAccount + ((at + rng.between(1, accounts - 1)) % accounts);
+    return { do: 'txnUpdate', txn, account, ...(rng.chance(1, 2) && { to, amount: rng.between(1, 10) }) };
+  };
+  return [
+    { do: 'txnBegin', txn, ...(rng.chance(1, 5) && { mode: 'optimistic' }) },
+    ...Array.from({ length: rng.between(1, 3) }, update),
+    { do: rng.chance(1, 4) ? 'txnRollback' : 'txnCommit', txn },
+  ];
+}
