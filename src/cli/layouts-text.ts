@@ -24,7 +24,7 @@ export function layoutsText(plan: LayoutsPlan, results: LayoutResults): string {
   const which = first === last ? `seed ${first}` : `seeds ${first} to ${last}`;
   return [
     ...layouts.map((layout, i) => layoutText(layout, plan.dropped[i] ?? [], results)),
-    `${load === 'txn' ? 'bank transfers with async commit' : 'raw puts'}, production timers, ${which}; modelled, not measured (see docs/validation.md)`,
+    `${load === 'txn' ? 'bank transfers with TiDB’s defaults' : 'raw puts'}, production timers, ${which}; modelled, not measured (see docs/validation.md)`,
   ].join('\n\n');
 }
 

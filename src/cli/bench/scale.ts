@@ -3,7 +3,7 @@ import type { Result } from '../../base/result.ts';
 import { ok } from '../../base/result.ts';
 import { US_PER_S } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { regionsBench, tablesBench } from './scenarios.ts';
+import { regionsBench, tablesBench, transactionBench } from './scenarios.ts';
 import type { Io } from '../io.ts';
 import { collectGarbage } from '../memory.ts';
 import type { Parts } from '../parts.ts';
@@ -27,6 +27,13 @@ export const benchRegions = scaleBench(() => [
 export const benchTables = scaleBench(() => [
   ['20 tables', tablesBench(20)],
   ['200 tables', tablesBench(200)],
+]);
+
+/** What the size of a transaction costs, from its locks to its rows in a database. Each row fills a batch. */
+export const benchTransactions = scaleBench(() => [
+  ['no transaction', transactionBench(0)],
+  ['100 rows', transactionBench(100)],
+  ['1,000 rows', transactionBench(1_000)],
 ]);
 
 function scaleBench(cases: () => readonly [Case, ...Case[]]) {

@@ -5,8 +5,9 @@ import { readText } from '../../dump/read/text.ts';
 import { planBy } from '../../headless/inspect.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { DEFAULT_CHANGEFEED, DEFAULT_CONFIG, WATCHABLE_CONFIG } from '../../scenario/document/defaults.ts';
-import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import type { ScenarioCommand, ScenarioDoc } from '../../scenario/document/document.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
+import { begin, commit, idleBank, intoMysql, seconds } from '../../scenario/library/pessimistic-parts.ts';
 import { scenarioOf } from '../../scenario/library/story.ts';
 import { DEFAULT_COUNTER } from '../../scenario/workloads/counter.ts';
 import { DEFAULT_MIXED } from '../../scenario/workloads/mixed.ts';
@@ -142,4 +143,26 @@ export function tablesBench(count: number): ScenarioDoc {
       table: `t${second}`,
     })),
   };
+}
+
+/** One transaction, after the 3 s in which a benchmark lets its cluster settle. It has reached the database by the end. */
+export function transactionBench(rows: number): ScenarioDoc {
+  const update: ScenarioCommand = {
+    at: seconds(3.1),
+    do: 'txnUpdate',
+    txn: 'a',
+    account: 0,
+    rows,
+    rowBytes: 16_384,
+  };
+  return scenarioOf({
+    id: 'bench-transaction',
+    title: `A transaction of ${rows} rows`,
+    shows: '',
+    untilUs: seconds(5),
+    config: WATCHABLE_CONFIG,
+    cluster: intoMysql([]),
+    workload: [idleBank('bank', 0, 1_000)],
+    commands: rows === 0 ? [] : [begin(3.1, 'a'), update, commit(3.1, 'a')],
+  });
 }
