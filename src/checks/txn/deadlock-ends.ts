@@ -8,7 +8,7 @@ const INFO = {
   id: 'deadlock-ends',
   title: 'Deadlocks end',
   words:
-    'Without a fault, no cycle of transactions that wait for each other lasts longer than twice `lockWaitUs`. A cycle of both optimistic and pessimistic ones is exempt: the detector cannot see it, and only a lock’s TTL ends it.',
+    'Without a recent fault, no cycle of transactions that wait for each other lasts longer than twice `lockWaitUs`. A cycle of both optimistic and pessimistic ones is exempt: the detector cannot see it, and only a lock’s TTL ends it.',
   source: 'tikv: src/server/lock_manager/deadlock.rs; client-go: txnkv/transaction/prewrite.go',
   noticeable: true,
   only: 'transactions that wait for locks',
@@ -26,6 +26,7 @@ const INFO = {
     'process.paused',
     'process.resumed',
     'raft.role-changed',
+    'net.dropped',
   ],
 } as const satisfies CheckInfo;
 
@@ -38,6 +39,9 @@ interface Wait {
   readonly until: SimTime;
 }
 
+/** After a fault, the detector's Region or PD may need an election, and that a second round. */
+const RECOVERY_ELECTIONS = 4;
+
 /** Read-only transactions have no last record, so the oldest entries make room. */
 const TRACKED_MAX = 1_024;
 
@@ -47,14 +51,18 @@ class DeadlockEnds extends CheckBase {
   private waitsOf = new Map<Ts, readonly Wait[]>();
   /** The faults that hold, and the processes that are stopped. */
   private troubles: readonly string[] = [];
+  private recoveredAt: SimTime = 0;
 
   /** `boundUs` is Infinity where a round trip to the detector may outlast a wait at the store. */
-  constructor(private readonly boundUs: number) {
+  constructor(
+    private readonly boundUs: number,
+    private readonly electionUs: number,
+  ) {
     super(INFO);
   }
 
   observe(record: RecordFor<typeof INFO>, report: Report): void {
-    const { event } = record;
+    const { at, event } = record;
     switch (event.kind) {
       case 'txn.begun':
         if (event.mode === undefined) bounded(this.optimistic).set(event.request, event.startTs);
@@ -75,26 +83,37 @@ class DeadlockEnds extends CheckBase {
         return;
       case 'fault.began':
       case 'fault.healed':
-        this.onTrouble(`fault ${event.id}`, event.kind === 'fault.began');
+        this.onTrouble(`fault ${event.id}`, event.kind === 'fault.began', at);
         return;
       case 'raft.role-changed':
         this.waitsOf.clear();
         return;
+      // A connection stays stalled for a while after its link is back.
+      case 'net.dropped':
+        this.onTrouble('', false, at);
+        return;
       default:
-        this.onTrouble(event.process, event.kind === 'process.crashed' || event.kind === 'process.paused');
+        this.onTrouble(
+          event.process,
+          event.kind === 'process.crashed' || event.kind === 'process.paused',
+          at,
+        );
     }
   }
 
   clone(): DeadlockEnds {
-    const copy = new DeadlockEnds(this.boundUs);
+    const copy = new DeadlockEnds(this.boundUs, this.electionUs);
     copy.evaluations = this.evaluations;
     copy.optimistic = new Map(this.optimistic);
     copy.waitsOf = new Map(this.waitsOf);
     copy.troubles = this.troubles;
+    copy.recoveredAt = this.recoveredAt;
     return copy;
   }
 
-  private onTrouble(id: string, holds: boolean): void {
+  private onTrouble(id: string, holds: boolean, at: SimTime): void {
+    // Processes also start with the run.
+    if (at > 0) this.recoveredAt = at + RECOVERY_ELECTIONS * this.electionUs;
     this.troubles = [...this.troubles.filter((each) => each !== id), ...(holds ? [id] : [])];
     this.waitsOf.clear();
   }
@@ -107,8 +126,8 @@ class DeadlockEnds extends CheckBase {
     record: TraceRecord,
     report: Report,
   ): void {
-    if (this.troubles.length > 0 || this.boundUs === Infinity) return;
     const { at } = record;
+    if (this.troubles.length > 0 || at < this.recoveredAt || this.boundUs === Infinity) return;
     const all = this.waitsOf.get(startTs) ?? [];
     const before = all.find((each) => each.key === key && each.holderTs === holderTs);
     const wait = { key, holderTs, isPessimistic, since: before?.since ?? at, until: at };
@@ -145,4 +164,7 @@ function bounded<K, V>(map: Map<K, V>): Map<K, V> {
   return map;
 }
 
-export const deadlockEnds: CheckSpec = { ...INFO, create: ({ deadlockUs }) => new DeadlockEnds(deadlockUs) };
+export const deadlockEnds: CheckSpec = {
+  ...INFO,
+  create: ({ deadlockUs, electionUs }) => new DeadlockEnds(deadlockUs, electionUs),
+};

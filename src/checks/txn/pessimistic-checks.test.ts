@@ -81,6 +81,21 @@ describe('deadlock-ends', () => {
     expect([waiting(3, [20, 10]), waiting(2, [20, 10]), waiting(5, [20, 30])]).toEqual([1, 0, 0]);
   });
 
+  test('does not judge while a connection loses its messages', () => {
+    const trace = started();
+    for (let round = 0; round < 3; round++) {
+      waiting(2, [20, 10], trace);
+      trace.add({
+        kind: 'net.dropped',
+        from: 'store-2',
+        to: 'store-1',
+        message: 'kv.detect',
+        reason: ['loss.connection-stalled'],
+      });
+    }
+    expect(judge(deadlockEnds, trace).words).toEqual([]);
+  });
+
   test('does not judge while a process is down', () => {
     expect(waiting(5, [20, 10], started().add({ kind: 'process.crashed', process: 'store-1' }))).toBe(0);
   });
