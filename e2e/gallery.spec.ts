@@ -17,6 +17,8 @@ test('the gallery opens on its search, which gives one ranked list', async ({ pa
   expect(violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html ?? ''}`)).toEqual([]);
   await search.fill('zzz');
   await expect(gallery.getByRole('status')).toHaveText('0 stories');
+  await search.fill('rolling restart');
+  await expect(gallery.getByText(/an action rollingRestart/)).toBeVisible();
   await search.fill('tikv#12573');
   await search.press('Enter');
   await expect(gallery).toHaveCount(0);
@@ -58,6 +60,7 @@ test('on a phone the header has Stories, and the search is in view above the car
   await openAt(page, 'first-light', '0.1s');
   await page.getByRole('banner').getByRole('button', { name: 'Stories' }).click();
   await expect(page.getByRole('searchbox')).toBeInViewport({ ratio: 1 });
+  await expect(page.getByRole('searchbox')).toHaveAttribute('placeholder', /^Search \d+ stories$/);
   const cards = page.locator('[data-design]');
   const [first, second] = [await cards.nth(0).boundingBox(), await cards.nth(1).boundingBox()];
   expect(second?.x).toBe(first?.x);

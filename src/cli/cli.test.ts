@@ -54,6 +54,9 @@ describe('lists', () => {
     expect(first).toEqual(libraryList().find(({ id }) => id === 'h2-flush-too-late'));
     expect(await cli(['list', 'zzz', '--json'])).toMatchObject({ code: 0, out: '[]\n' });
     expect((await cli(['list', 'zzz'])).out).toBe('No story has all of these words.\n');
+    expect((await cli(['list', 'rolling', 'restart'])).out).toMatch(
+      /^The action rollingRestart\n.*\n.*--do 'at=3s rollingRestart'/,
+    );
   });
 
   test('the guards of each rule are checks that exist', () => {

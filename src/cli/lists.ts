@@ -3,7 +3,7 @@ import { ACTIONS } from '../scenario/actions/index.ts';
 import { jsonSchemaText } from '../scenario/document/json-schema.ts';
 import { CATALOGUE, GROUP_NAMES, GROUPS } from '../scenario/library/catalogue.ts';
 import { libraryDoc, libraryList } from '../scenario/library/index.ts';
-import { storySearch } from '../scenario/library/search.ts';
+import { actionNamedBy, storySearch } from '../scenario/library/search.ts';
 import { RULES } from '../scenario/rules/index.ts';
 import type { RuleSpec } from '../scenario/rules/index.ts';
 import type { Args, HelpText } from './args.ts';
@@ -76,20 +76,19 @@ function printLibrary(args: Args, io: Io): Promise<number> {
   const full = found
     .filter(({ isPartial }) => !isPartial)
     .map(({ story: { id, title, shows } }) => ({ id, title, shows }));
-  if (full.length > 0)
-    return print(
-      io,
-      args,
-      full,
-      full.map(({ id, title, shows }) => entry(id, title, shows)),
-    );
   const nearest = found.slice(0, NEAREST).map(({ id, story }) => entry(id, story.title, story.shows));
-  return print(
-    io,
-    args,
-    [],
-    [`No story has all of these words.${nearest.length > 0 ? ' The nearest:' : ''}`, ...nearest],
-  );
+  const stories =
+    full.length > 0
+      ? full.map(({ id, title, shows }) => entry(id, title, shows))
+      : [`No story has all of these words.${nearest.length > 0 ? ' The nearest:' : ''}`, ...nearest];
+  return print(io, args, full, [...actionLines(query), ...stories]);
+}
+
+function actionLines(query: string): readonly string[] {
+  const action = actionNamedBy(query);
+  if (action === undefined) return [];
+  const usage = `Add it to a run with --do 'at=3s ${action.example}'.`;
+  return [entry(`The action ${action.id}`, action.words, usage), ''];
 }
 
 /** One line for each story, under its topic. */

@@ -3,7 +3,7 @@ import { RULES } from '../rules/index.ts';
 import { CATALOGUE } from './catalogue.ts';
 import { DESIGNS } from './designs.ts';
 import { KNOWN_BUGS } from './known-bugs.ts';
-import { storySearch } from './search.ts';
+import { actionNamedBy, storySearch } from './search.ts';
 
 const search = storySearch();
 const found = (query: string) => search(query).map(({ id }) => id);
@@ -100,4 +100,10 @@ test('another form of a word and a synonym are found too', () => {
 test('only if no story has all words, those with some are offered', () => {
   expect(search('kafka zzz')[0]).toMatchObject({ id: 'mq-consumer', isPartial: true });
   expect(search('kafka duplicates').filter(({ isPartial }) => isPartial)).toEqual([]);
+});
+
+test('an operation without a story finds its action', () => {
+  expect(actionNamedBy('rolling restart')?.id).toBe('rollingRestart');
+  expect(actionNamedBy('drain a capture')?.id).toBe('drainCapture');
+  for (const query of ['rolling', 'kill', '']) expect(actionNamedBy(query), query).toBeUndefined();
 });

@@ -1,3 +1,5 @@
+import { ACTIONS } from '../actions/index.ts';
+import type { ActionSpec } from '../actions/index.ts';
 import type { ScenarioDoc } from '../document/document.ts';
 import { RULES } from '../rules/index.ts';
 import type { RuleSpec } from '../rules/index.ts';
@@ -74,6 +76,12 @@ export function storySearch(translation: Translation = ENGLISH): (query: string)
       .toSorted((a, b) => a.rank - b.rank)
       .map(({ entry: { id, group, level, story }, by }) => ({ id, group, level, story, by, isPartial }));
   };
+}
+
+/** The action that several words spell. Some operations, such as a rolling restart, have an action and no story. */
+export function actionNamedBy(query: string): ActionSpec | undefined {
+  const words = wordsOf(query).filter((word) => !FILLERS.has(word));
+  return ACTIONS.find(({ id }) => /[A-Z]/.test(id) && id.toLowerCase() === words.join(''));
 }
 
 function tiersOf(listing: Listing, story: ScenarioDoc, translation: Translation): Entry['tiers'] {

@@ -1,24 +1,31 @@
 import { Search } from 'lucide-react';
 import { useMemo, useRef, useState } from 'react';
 import { CATALOGUE } from '../../../scenario/library/catalogue.ts';
+import { actionNamedBy } from '../../../scenario/library/search.ts';
 import type { Found } from '../../../scenario/library/search.ts';
 import { searchInPage } from '../../base/story-search.ts';
 import { usePage } from '../../state/context.ts';
 import { openBuilder, openLayouts } from '../../state/navigate.ts';
 import { say } from '../../strings/index.ts';
 import { Sheet } from '../../widgets/dialog.tsx';
+import { useSize } from '../../widgets/layer.tsx';
 import { Overview } from './overview.tsx';
 import { StoryList } from './story-list.tsx';
 import './gallery.css';
+
+/** A narrower field would cut its examples off. */
+const EXAMPLES_PX = 460;
 
 /** The gallery: a search field, and under it what it finds, or else the overview. */
 export function StoriesDialog() {
   const page = usePage();
   const field = useRef<HTMLInputElement>(null);
+  const hasExamples = useSize(field).w >= EXAMPLES_PX;
   const body = useRef<HTMLDivElement>(null);
   const [search] = useState(searchInPage);
   const [query, setQuery] = useState('');
   const found = useMemo(() => search(query), [search, query]);
+  const action = actionNamedBy(query);
   const isSearching = query.trim() !== '';
   const close = () => page.store.setState({ dialog: null });
   const open = (story: string) => {
@@ -34,7 +41,7 @@ export function StoriesDialog() {
           ref={field}
           type="search"
           value={query}
-          placeholder={say.stories.examples(CATALOGUE.length)}
+          placeholder={say.stories.placeholder(CATALOGUE.length, hasExamples)}
           onChange={({ target }) => {
             setQuery(target.value);
             body.current?.scrollIntoView();
@@ -73,6 +80,7 @@ export function StoriesDialog() {
             <div className="gallery-heading">
               <h3 id="found-title">{say.stories.found(found.length)}</h3>
               <p>{noteOn(found)}</p>
+              {action !== undefined && <p>{say.stories.action(action.id)}</p>}
             </div>
             <StoryList stories={found} onOpen={open} />
           </section>

@@ -8,11 +8,14 @@ export const stories = {
     search: 'Find a story',
     topics: 'Topic',
     bugs: 'Real bugs',
-    aboutBugs: 'Each replays a public bug report of TiKV, PD, TiCDC or etcd.',
+    aboutBugs: 'Each replays a publicly reported bug of TiKV, PD, TiCDC, TiKV-CDC or etcd.',
     found: (count: number) => `${count} ${count === 1 ? 'story' : 'stories'}`,
     none: 'No story has all of these words.',
-    examples: (count: number) => `Search ${count} stories: HLC, RPO, MsgBroadcast, tikv#12573 …`,
+    placeholder: (count: number, hasExamples: boolean) =>
+      `Search ${count} stories${hasExamples ? ': HLC, RPO, MsgBroadcast, tikv#12573 …' : ''}`,
     some: 'No story has all of these words. These have some of them.',
+    action: (id: string) =>
+      `There is also an action ${id}. To try it in a story, type it into “Find an action”.`,
     bestFirst: 'The best match comes first.',
     fiveDesigns: 'Five designs',
     aboutDesigns: 'Each runs beside its alternative. The figures are simulated, on Fast timers.',
