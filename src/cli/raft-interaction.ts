@@ -13,10 +13,13 @@ export const RAFT_INTERACTION: Command = {
   name: 'raft-interaction',
   summary: 'Run data-driven Raft scripts and compare their output with what they expect.',
   usage: ['<file>…'],
-  arguments: { '<file>': 'A script: directives, each followed by its expected output.' },
+  arguments: {
+    '<file>':
+      'A script: directives, each followed by its expected output. The repository has some in src/raft/testdata.',
+  },
   words: [1, 10_000],
   flags: { '--rewrite': { about: 'Write the actual output into each script where it differs.' } },
-  example: 'raft-interaction src/raft/testdata/append_aba.txt',
+  example: 'raft-interaction script.txt',
   run: raftInteraction,
 };
 

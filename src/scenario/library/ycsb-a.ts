@@ -8,8 +8,8 @@ export const ycsbA = story({
   id: 'ycsb-a',
   title: 'YCSB A: half reads, half updates',
   shows:
-    'Sixteen threads read and update 500 records of 1 KB with a Zipfian skew, while a capture copies every update to the downstream cluster. The table under the chart gives ' +
-    'throughput, p99 latency and CDC latency, beside a run without CDC.',
+    'Sixteen threads read and update 500 records of 1 KB with a Zipfian skew, while a capture copies every update to the downstream cluster. The page measures ' +
+    'throughput and p99 latency beside a run without CDC.',
   cluster: { ...THREE_STORES, splitKeys: ['user3', 'user5', 'user7'], changefeeds: [MATRIX_CHANGEFEED] },
   config: MATRIX_CONFIG,
   workload: [
@@ -39,8 +39,7 @@ export const ycsbA = story({
     {
       id: 'drained',
       on: { kind: 'run.drained', nth: 1 },
-      caption:
-        'Both clusters hold the same records. The table under the chart compares this run with one without CDC.',
+      caption: 'Both clusters hold the same records. What has the copy cost the writers?',
     },
   ],
   untilUs: 15 * US_PER_S,
