@@ -3,6 +3,7 @@ import { must } from '../../src/base/assert.ts';
 import { US_PER_S } from '../../src/model/time.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { libraryDoc, libraryList } from '../../src/scenario/library/index.ts';
+import { RULES } from '../../src/scenario/rules/index.ts';
 import { resultOf } from '../../src/ui/narration/result.ts';
 import { measured } from './measured.ts';
 
@@ -64,6 +65,31 @@ test('an ending tells the worst lag of the whole run, though it is over', async 
 test('the ending of a scale-out says where the replicas are', async () => {
   expect(await resultAtEnd(must(libraryDoc('balance'), 'a story'))).toMatch(
     /^The run ends with 6 Regions, from 1, on 6 stores in 3 zones; a store has \d to \d replicas/,
+  );
+});
+
+test.each([
+  [
+    'deposed-reader',
+    /^The last read of key a returned “new”, the newest acknowledged value\..* Both writes were/,
+  ],
+  ['merge-generations', /^One merge was committed, and one rolled back\./],
+  [
+    'split-vote',
+    /^Region 1 was led by store 1 in term 6, then store \d in term 8; one election had no winner\./,
+  ],
+  ['lonely-candidate', /^Region 1 had only one leader/],
+  ['pd-failover-and-back', /^PD was led by pd-1, then pd-2, then pd-1\./],
+  ['ddl-index-stops-checkpoint', /^The lag was 1\d\.\d s at most.* Both schema changes reached/],
+])('the ending of %s answers its title with what happened', async (id, words) => {
+  expect(await resultAtEnd(must(libraryDoc(id), 'a story'))).toMatch(words);
+});
+
+test('a stale read is not told as the newest value', async () => {
+  const story = must(libraryDoc('read-before-own-term'), 'a story');
+  const off = RULES.filter((rule) => rule.story === story.id).map(({ id }) => id);
+  expect(await resultAtEnd({ ...story, rules: { off } })).toMatch(
+    /^The last read of key a returned “first”\. /,
   );
 });
 

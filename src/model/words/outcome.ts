@@ -123,10 +123,9 @@ export const outcomeWords: WordsFor<OutcomeSentences> = {
   'outcome.no-writes': 'No write was made.',
   'outcome.all-answered': (count, slowestMs) =>
     count === 1
-      ? `The only write was answered in ${span(slowestMs)}.`
-      : `All ${grouped(count)} writes were answered, the slowest in ${span(slowestMs)}.`,
-  'outcome.answered-in-the-end': (count) =>
-    `${count === 1 ? 'The only write was' : `All ${grouped(count)} writes were`} answered in the end.`,
+      ? `${allWrites(count)} answered in ${span(slowestMs)}.`
+      : `${allWrites(count)} answered, the ${count === 2 ? 'slower' : 'slowest'} in ${span(slowestMs)}.`,
+  'outcome.answered-in-the-end': (count) => `${allWrites(count)} answered in the end.`,
   'outcome.failed': (failed, offered) =>
     `${grouped(failed)} of ${counted(offered, 'write')} failed or timed out.`,
   'outcome.silent': (regions, ms) =>
@@ -189,3 +188,8 @@ export const outcomeWords: WordsFor<OutcomeSentences> = {
     `“${says}” was not carried out${isWaiting ? ' yet' : ''}: ${why}.`,
   'outcome.discouraged': (says, why) => `“${says}” would be refused as a new action: ${why}.`,
 };
+
+function allWrites(count: number): string {
+  if (count === 1) return 'The only write was';
+  return count === 2 ? 'Both writes were' : `All ${grouped(count)} writes were`;
+}

@@ -1,6 +1,7 @@
 import type { Frame, RegionRow } from '../../model/frame.ts';
 import type { StoreId } from '../../model/ids.ts';
 import { tellLackOfReads, tellOutcome } from '../../model/tell-outcome.ts';
+import type { LagSummary } from '../../model/summary.ts';
 import type { TraceRecord } from '../../model/trace.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { rowOf } from '../../scenario/library/catalogue.ts';
@@ -17,6 +18,7 @@ import type { Picture } from '../subjects/picture.ts';
 import type { Compared, Measured } from '../subjects/sides.ts';
 import { recordsFor, recordsOf } from '../subjects/subject.ts';
 import type { Ask } from '../subjects/subject.ts';
+import { clusterResult } from './cluster-result.ts';
 import { designResult } from './design-result.ts';
 
 /** What a story has come to over its whole run: a design's result beside its baseline, the worst lag, and the subject's own figure. */
@@ -28,16 +30,25 @@ export async function resultOf(
   const ofDesign = compared && designResult(compared);
   // After a disaster the lag only counts the time since.
   const isLagTold = frame.recovery !== null || (ofDesign !== null && compared?.design === 'ticdc');
-  const { lag } = summary;
-  const peak =
-    lag?.hasPeak === true && !isLagTold ? say.result.lagPeak(lag.worstUs, lag.recoveredInUs) : null;
+  const { read, merges, elections } = await clusterResult(scenario, frame, ask);
   const sentences = [
     ofDesign,
-    placementWords(scenario, frame),
-    peak,
+    read,
+    merges,
+    // Where PD moves replicas or Regions merge, leaders change on the side.
+    (read ?? merges) === null ? (placementWords(scenario, frame) ?? elections) : null,
+    isLagTold ? null : lagWords(scenario, summary.lag),
     await outcomeWords(scenario, frame, ask, ofDesign !== null),
   ];
   return sentences.filter((each) => each !== null).join(say.story.space);
+}
+
+/** A peak is always news. A story about the way of changes also says when there was none, or when the lag was high throughout. */
+function lagWords(scenario: ScenarioDoc, lag: LagSummary | null): string | null {
+  if (lag === null) return null;
+  if (lag.hasPeak) return say.result.lagPeak(lag.worstUs, lag.recoveredInUs);
+  const isAboutLag = ['tide', 'spans', 'sink', 'gate', 'copies'].includes(subjectFor(scenario).is);
+  return isAboutLag ? say.result.lagWithoutPeak(lag.worstUs, lag.usualUs) : null;
 }
 
 /** Where a story about Regions has left them; null if it is about something else, or has moved nothing. */

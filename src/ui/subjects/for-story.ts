@@ -3,7 +3,7 @@ import type { TraceKind } from '../../model/trace.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { rowOf } from '../../scenario/library/catalogue.ts';
 import type { StoryId, SubjectId } from '../../scenario/library/catalogue.ts';
-import { CLIENT_KINDS, kindsFor } from './kinds.ts';
+import { CLIENT_KINDS, kindsFor, MERGE_KINDS } from './kinds.ts';
 import type { Subject } from './subject.ts';
 
 /** Stories about where the load is: leaders show what they are asked. */
@@ -26,8 +26,16 @@ export function hasPicture({ is }: Subject): boolean {
 export function kindsToKeep(scenario: ScenarioDoc): readonly TraceKind[] {
   const subject = subjectFor(scenario);
   const own = subject.is === 'accounts' ? [] : kindsFor(subject);
-  // A counter workload's result compares every read with the last write.
-  return scenario.workload.some(({ kind }) => kind === 'counter') ? [...own, ...CLIENT_KINDS] : own;
+  const isOfRegions = rowOf(scenario.id)?.topic === 'regions';
+  // The result of a counter workload, and of a script that reads, compares reads with the last write.
+  const comparesReads =
+    scenario.workload.some(({ kind }) => kind === 'counter') || (isOfRegions && keyReadIn(scenario) !== null);
+  return [...own, ...(comparesReads ? CLIENT_KINDS : []), ...(isOfRegions ? MERGE_KINDS : [])];
+}
+
+/** The key of the script's last get. */
+export function keyReadIn({ commands }: ScenarioDoc): string | null {
+  return commands.flatMap((command) => (command.do === 'get' ? command.key : [])).at(-1) ?? null;
 }
 
 function guessed(scenario: ScenarioDoc): SubjectId {

@@ -2,6 +2,7 @@ import type { TraceKind } from '../../model/trace.ts';
 import type { Subject } from './subject.ts';
 
 export const CLIENT_KINDS: readonly TraceKind[] = ['client.invoked', 'client.acked'];
+export const MERGE_KINDS = ['region.merge-committed', 'region.merge-rolled-back'] as const;
 const GRANT_KINDS: readonly TraceKind[] = ['tso.granted', 'ts.led', 'ts.flushed'];
 
 const KINDS: Partial<Readonly<Record<Subject['is'], readonly TraceKind[]>>> = {

@@ -1,12 +1,25 @@
+import { spelled } from '../../../model/words/amounts.ts';
 import { sentenceCase, tenths } from '../format.ts';
 
 const plural = (count: number | string, word: string) =>
   `${count} ${word}${String(count) === '1' ? '' : 's'}`;
 
+const every = (count: number) => (count === 2 ? 'both' : `all ${count}`);
+
 type Range = readonly [least: number, most: number];
 
 const between = ([least, most]: Range, word: string) =>
   least === most ? plural(most, word) : `${least} to ${most} ${word}s`;
+
+const merges = (count: number) => `${spelled(count)} ${count === 1 ? 'merge was' : 'merges were'}`;
+
+/** More leaders than these are counted, not named. */
+export const LEADERS_MAX = 4;
+
+interface Win {
+  readonly store: number;
+  readonly term: number;
+}
 
 /** Of the running stores that have replicas. */
 interface Placement {
@@ -23,6 +36,7 @@ export const result = {
   result: {
     title: 'Result',
     next: (title: string) => `Next: ${title}`,
+    nextShort: 'Next',
     sentence: (figures: string, verdict: string) => `${sentenceCase(figures)}; ${verdict}.`,
     alone: (clause: string) => `${sentenceCase(clause)}.`,
     and: (first: string, second: string) => `${first}, and ${second}`,
@@ -40,7 +54,9 @@ export const result = {
     sink: (targets: number, rows: string, twice: string) =>
       `${targets === 1 ? 'the target' : `the ${targets} targets`} received ${rows} rows, ${twice === '0' ? 'none' : twice} of them duplicates`,
     schemaChanges: (arrived: number, all: number) =>
-      `${arrived} of ${all} schema ${all === 1 ? 'change' : 'changes'} reached the target`,
+      all === 1
+        ? `the schema change ${arrived === 1 ? 'reached' : 'did not reach'} the target`
+        : `${arrived === all ? every(all) : `${arrived} of ${all}`} schema changes reached the target`,
     tableRows: (there: string, upstream: string) =>
       `its tables have ${there} rows where upstream has ${upstream}`,
     backwards: (times: string) =>
@@ -52,8 +68,29 @@ export const result = {
     placement: ({ regions, regionsAtFirst, stores, zones, replicas, leaders }: Placement) =>
       `The run ends with ${plural(regions, 'Region')}${regions === regionsAtFirst ? '' : `, from ${regionsAtFirst},`} on ${plural(stores, 'store')} in ${plural(zones, 'zone')}${regions > 2 ? `; a store has ${between(replicas, 'replica')} and ${between(leaders, 'leader')}` : ''}.`,
     lagPeak: (worstUs: number, recoveredInUs: number | null) =>
-      `The lag reached ${tenths(worstUs)}${recoveredInUs === null ? '' : `, and was back after ${tenths(recoveredInUs)}`}.`,
+      `The lag reached ${tenths(worstUs)}${recoveredInUs === null ? '' : `, and was back to normal after ${tenths(recoveredInUs)}`}.`,
     log: (stores: number, entry: number) =>
-      `all ${stores} running replicas know that the log is committed up to entry ${entry}`,
+      `${stores === 1 ? 'the only running replica knows' : `${every(stores)} running replicas know`} that the log is committed up to entry ${entry}`,
+    lagWithoutPeak: (worstUs: number, usualUs: number) =>
+      `The lag was ${tenths(worstUs)} at most${tenths(usualUs) === tenths(worstUs) ? '' : `, with a median of ${tenths(usualUs)}`}.`,
+    read: (key: string, value: string | null, isNewest: boolean) =>
+      `The last read of key ${key} returned ${value === null ? 'nothing' : `“${value}”`}${isNewest ? ', the newest acknowledged value' : ''}.`,
+    merges: (committed: number, rolledBack: number) =>
+      sentenceCase(
+        committed === 0
+          ? `${merges(rolledBack)} rolled back, and none committed.`
+          : `${merges(committed)} committed, and ${rolledBack === 0 ? 'none' : spelled(rolledBack)} rolled back.`,
+      ),
+    leaders: (region: number, wins: readonly Win[], failed: number) => {
+      const led = wins.map(({ store, term }) => `store ${store} in term ${term}`).join(', then ');
+      const only = `Region ${region} had only one leader, ${led}`;
+      const several = `Region ${region} ${wins.length > LEADERS_MAX ? `elected a leader ${wins.length} times` : `was led by ${led}`}`;
+      const unwon = `; ${spelled(failed)} ${failed === 1 ? 'election' : 'elections'} had no winner`;
+      return `${wins.length === 1 ? only : several}${failed === 0 ? '' : unwon}.`;
+    },
+    pdLeaders: (members: readonly string[]) =>
+      members.length > LEADERS_MAX
+        ? `PD elected a leader ${members.length} times.`
+        : `PD was led by ${members.join(', then ')}.`,
   },
 } as const;

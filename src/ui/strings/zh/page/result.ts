@@ -1,4 +1,5 @@
 import { tenths } from '../../format.ts';
+import { LEADERS_MAX } from '../../en/result.ts';
 import type { result as english } from '../../en/result.ts';
 import type { Said } from '../../said.ts';
 
@@ -6,13 +7,14 @@ export const result: Said<typeof english> = {
   result: {
     title: '结果',
     next: (title) => `下一个：${title}`,
+    nextShort: '下一个',
     sentence: (figures, verdict) => `${figures}；${verdict}。`,
     alone: (clause) => `${clause}。`,
     and: (first, second) => `${first}，${second}`,
     held: (checks, guard) => `适用的 ${checks} 项检查全部成立${guard === null ? '' : `，包括“${guard}”`}`,
     degraded: (guard) => `没有保证被打破${guard === null ? '' : `（“${guard}”成立）`}，但运行已降级`,
     placement: ({ regions, regionsAtFirst, stores, zones, replicas, leaders }) =>
-      `结束时有 ${regions} 个 Region${regions === regionsAtFirst ? '' : `（起初 ${regionsAtFirst} 个）`}，分布在 ${zones} 个可用区的 ${stores} 个 store 上；每个 store 有 ${[...new Set(replicas)].join(' 到 ')} 个副本、${[...new Set(leaders)].join(' 到 ')} 个 leader。`,
+      `结束时有 ${regions} 个 Region${regions === regionsAtFirst ? '' : `（起初 ${regionsAtFirst} 个）`}，分布在 ${zones} 个可用区的 ${stores} 个 store 上${regions > 2 ? `；每个 store 有 ${[...new Set(replicas)].join(' 到 ')} 个副本、${[...new Set(leaders)].join(' 到 ')} 个 leader` : ''}。`,
     withCaveat: '没有检查被违反，但请看上方的警告',
     violated: (checks) => `${checks} 项检查被违反`,
     stamped: (key, ts) => `对 ${key} 唯一得到确认的写入，时间戳是 ${ts}`,
@@ -29,6 +31,21 @@ export const result: Said<typeof english> = {
     lost: (lost, torn) => `丢失 ${lost} 个事务${torn === 0 ? '' : `，${torn} 个只到达一部分`}`,
     lagPeak: (worstUs, recoveredInUs) =>
       `复制延迟达到 ${tenths(worstUs)}${recoveredInUs === null ? '' : `，${tenths(recoveredInUs)} 后恢复`}。`,
+    lagWithoutPeak: (worstUs, usualUs) =>
+      `复制延迟最多为 ${tenths(worstUs)}${tenths(usualUs) === tenths(worstUs) ? '' : `，中位数为 ${tenths(usualUs)}`}。`,
+    read: (key, value, isNewest) =>
+      `对 ${key} 的最后一次读${value === null ? '没有读到值' : `返回“${value}”`}${isNewest ? '，即最新得到确认的值' : ''}。`,
+    merges: (committed, rolledBack) => `${committed} 次合并已提交，${rolledBack} 次已回滚。`,
+    leaders: (region, wins, failed) => {
+      const led = wins.map(({ store, term }) => `store ${store}（任期 ${term}）`).join('、');
+      const several =
+        wins.length > LEADERS_MAX ? `选出了 ${wins.length} 次 leader` : `的 leader 依次是 ${led}`;
+      return `Region ${region} ${wins.length === 1 ? `只有过一个 leader：${led}` : several}${failed === 0 ? '' : `；${failed} 次选举无人获胜`}。`;
+    },
+    pdLeaders: (members) =>
+      members.length > LEADERS_MAX
+        ? `PD 选出了 ${members.length} 次 leader。`
+        : `PD 的 leader 依次是 ${members.join('、')}。`,
     log: (stores, entry) => `${stores} 个运行中的副本都知道日志已提交到第 ${entry} 条`,
   },
 };

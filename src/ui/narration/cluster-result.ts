@@ -1,0 +1,93 @@
+import type { Frame } from '../../model/frame.ts';
+import type { TraceKind, TraceRecord } from '../../model/trace.ts';
+import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import { rowOf } from '../../scenario/library/catalogue.ts';
+import { upstreamRegions } from '../base/lookup.ts';
+import { say } from '../strings/index.ts';
+import { keyReadIn } from '../subjects/for-story.ts';
+import { CLIENT_KINDS, MERGE_KINDS } from '../subjects/kinds.ts';
+import { recordsOf } from '../subjects/subject.ts';
+import type { Ask } from '../subjects/subject.ts';
+
+/** What became of the reads, merges and elections that a story about Regions or PD is about. The name of a check does not say that. */
+
+export interface ClusterResult {
+  readonly read: string | null;
+  readonly merges: string | null;
+  readonly elections: string | null;
+}
+
+export async function clusterResult(scenario: ScenarioDoc, frame: Frame, ask: Ask): Promise<ClusterResult> {
+  const records = (kinds: readonly TraceKind[]) => recordsOf(ask, frame.at, kinds, null);
+  const topic = rowOf(scenario.id)?.topic;
+  if (topic !== 'regions') {
+    const elections = topic === 'timestamps' ? pdWords(await records(['pd.elected'])) : null;
+    return { read: null, merges: null, elections };
+  }
+  const key = keyReadIn(scenario);
+  return {
+    read: key === null ? null : readWords(key, await records(CLIENT_KINDS)),
+    merges: mergeWords(await records(MERGE_KINDS)),
+    elections: electionWords(await records(['raft.role-changed']), frame),
+  };
+}
+
+/** The last answer to a read of the key, and whether the last acknowledged put before it wrote that. */
+function readWords(key: string, records: readonly TraceRecord[]): string | null {
+  const sent = new Map<string, string | null>();
+  let written: string | null | undefined;
+  let words: string | null = null;
+  for (const { event } of records) {
+    if ((event.kind !== 'client.invoked' && event.kind !== 'client.acked') || event.key !== key) continue;
+    const request = `${event.client}/${event.request}`;
+    if (event.kind === 'client.invoked') sent.set(request, event.value);
+    else if (event.op === 'get') words = say.result.read(key, unpadded(event.value), event.value === written);
+    else written = event.op === 'put' ? sent.get(request) : undefined;
+  }
+  return words;
+}
+
+/** A workload fills its values up with dots. */
+function unpadded(value: string | null): string | null {
+  return value?.replace(/\.{3,}$/, '…') ?? null;
+}
+
+/** Every replica records a merge, so each counts once, by its Region and its place in that Region's log. */
+function mergeWords(records: readonly TraceRecord[]): string | null {
+  const [committed, rolledBack] = MERGE_KINDS.map(
+    (kind) =>
+      new Set(
+        records.flatMap(({ event }) =>
+          event.kind === kind && 'index' in event ? `${event.region}/${event.index}` : [],
+        ),
+      ).size,
+  );
+  return committed === 0 && rolledBack === 0 ? null : say.result.merges(committed ?? 0, rolledBack ?? 0);
+}
+
+/** Of the Region that has had the most terms. Its first election only starts the run. */
+function electionWords(records: readonly TraceRecord[], { regions }: Frame): string | null {
+  const changes = records.flatMap(({ event }) => (event.kind === 'raft.role-changed' ? event : []));
+  const [most] = upstreamRegions(regions)
+    .map(({ id }) => {
+      const own = changes.filter(({ region }) => region === id);
+      const wins = own.filter(({ role }) => role === 'leader');
+      const [first] = wins;
+      const lastTerm = wins.at(-1)?.term ?? 0;
+      const terms = new Set(own.flatMap(({ role, term }) => (role === 'candidate' ? term : [])));
+      const failed = [...terms].filter(
+        (term) => term > (first?.term ?? Infinity) && !wins.some((win) => win.term === term),
+      );
+      return { id, wins, lastTerm, failed: failed.length };
+    })
+    .sort((a, b) => b.lastTerm - a.lastTerm || a.id - b.id);
+  if (most === undefined || most.wins.length === 0) return null;
+  return say.result.leaders(most.id, most.wins, most.failed);
+}
+
+function pdWords(records: readonly TraceRecord[]): string | null {
+  const leaders = records.flatMap(({ event }) =>
+    event.kind === 'pd.elected' && event.cluster === 'upstream' ? event.pd : [],
+  );
+  return leaders.length < 2 ? null : say.result.pdLeaders(leaders);
+}
