@@ -6,15 +6,17 @@ import { must } from '../../src/base/assert.ts';
 import { click } from '../../src/engine/free-play.ts';
 import { engineAt, storyOf } from '../../src/engine/testing.ts';
 import type { Engine } from '../../src/engine/api.ts';
+import type { Action } from '../../src/model/command.ts';
 import { US_PER_S } from '../../src/model/time.ts';
+import { otherReplication } from '../../src/scenario/document/baselines.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { DESIGN_IDS, DESIGNS } from '../../src/scenario/library/designs.ts';
 import type { DesignId } from '../../src/scenario/library/designs.ts';
 import { designResult } from '../../src/ui/narration/design-result.ts';
-import { rpoUsOf } from '../../src/ui/narration/design-table.ts';
+import { columnsOf, rowsOf, rpoUsOf } from '../../src/ui/narration/design-table.ts';
 import { verbsFor } from '../../src/ui/narration/design-verbs/table.ts';
 import { toldOf } from '../../src/ui/narration/testing.ts';
-import { chosenRegion, verbsOf } from '../../src/ui/narration/verbs.ts';
+import { chosenRegion, nameOfVerb, verbsOf } from '../../src/ui/narration/verbs.ts';
 import type { Verb, VerbId } from '../../src/ui/narration/verbs.ts';
 import { baselineOf, designOf } from '../../src/ui/subjects/design.ts';
 import { sidesOf, worstOfOthers } from '../../src/ui/subjects/sides.ts';
@@ -64,7 +66,10 @@ test('the cards of the gallery show what the runs measure', () => {
 
 test.each<[DesignId, RegExp]>([
   ['rawkv-cdc', /^With CDC, .* without, .*modelled costs.* the goal is under 10\s%\.$/],
-  ['ticdc', /^The lag reached [34]\.\d s, and was back after .* if no capture fails, it reaches 0\.\d s\.$/],
+  [
+    'ticdc',
+    /^The lag reached [34]\.\d s, and was back to normal after .* if no capture fails, it reaches 0\.\d s\.$/,
+  ],
   ['undo', /^Undo lost the last 1\.\d s \(RPO\).* with a redo log, 0\.\d s and /],
   ['partial-checkpoints', /9\.\d s old with a global checkpoint, and 2\.\d s with partial checkpoints\.$/],
   [
@@ -82,6 +87,24 @@ test('the ending of two databases counts the first failure, when they were still
   expect(designResult({ design: 'partial-checkpoints', own, baseline: measured(other) })).toBe(
     'At the first failure, checkpoints by database restarted two views; a global checkpoint restarted four.',
   );
+});
+
+test('a script that tries undo and then the redo log is compared with no second undo', () => {
+  const own = measured(storyOf('ddl-no-way-back'));
+  expect(baselineOf('undo', own.scenario)).toBeNull();
+  expect(designResult({ design: 'undo', own, baseline: null })).toMatch(/^A redo log lost .*\(RTO\)\.$/);
+});
+
+test('the table counts the transactions that undo loses only once it has begun', () => {
+  const lostAt = (seconds: number) => {
+    const own = measured(openerOf('undo'), seconds * US_PER_S);
+    return rowsOf('undo', columnsOf({ design: 'undo', own, baseline: null })).at(-1)?.cells;
+  };
+  expect([lostAt(7), lostAt(9)]).toEqual([['–'], ['22']]);
+});
+
+test('the table of views leads with partial checkpoints', () => {
+  expect(columnsOf(atEnd('partial-checkpoints')).map(({ id }) => id)).toEqual(['view', 'global']);
 });
 
 test('the ending of follower replication agrees with the bytes that the network counted', () => {
@@ -170,4 +193,52 @@ test('the restarts of views on a dead node are no steps of a query', () => {
     engine.advance(engine.at + 8.5 * US_PER_S);
   }
   expect(toldOf(engine, story).steps.map(({ words }) => words)).toEqual(['sent', 'answered']);
+});
+
+test('steps and sentences name a compute node as its button does', () => {
+  const story = openerOf('partial-checkpoints');
+  const engine = engineAt(story, 2.5 * US_PER_S);
+  expect(press(engine, 'kill-node')).toBe(true);
+  engine.advance(engine.at + US_PER_S);
+  expect(toldOf(engine, story).steps[0]?.words).toBe('node 2 dies');
+  engine.advance(engine.at + 6 * US_PER_S);
+  expect(press(engine, 'query')).toBe(true);
+  engine.advance(engine.at + US_PER_S);
+  expect(toldOf(engine, story).plain).toMatch(/node 2 of “global” is down/);
+});
+
+/** What a button says a while after some actions. */
+function buttonAfter(story: ScenarioDoc, id: VerbId, ...actions: Action[]): string {
+  const commands = actions.map((action) => ({ ...action, at: 2 * US_PER_S }));
+  const engine = engineAt({ ...story, commands }, 6 * US_PER_S);
+  const verb = must(
+    verbsAt(engine).find((each) => each.id === id),
+    `the verb ${id}`,
+  );
+  return `${nameOfVerb(verb)}: ${verb.action === null ? verb.why : verb.target}`;
+}
+
+test('a verb calls no store an agent that is none', () => {
+  const story = openerOf('follower-replication');
+  expect(buttonAfter(story, 'kill-agent')).toBe('Kill agent: store 2');
+  expect(buttonAfter(story, 'kill-agent', { do: 'kill', process: 'store-1' })).toBe('Restart store: 1');
+  expect(buttonAfter(otherReplication(story), 'kill-agent')).toBe('Kill agent: no agent');
+});
+
+test.each<[string, Action[]]>([
+  ['one capture', []],
+  ['changefeed paused', [{ do: 'pauseChangefeed', changefeed: 'cf-1' }]],
+  ['no changefeed', [{ do: 'removeChangefeed', changefeed: 'cf-1' }]],
+])('Move table gives the reason “%s”', (why, actions) => {
+  expect(buttonAfter(openerOf('ticdc'), 'move-span', ...actions)).toBe(`Move table: ${why}`);
+});
+
+test('with the only capture dead, no step waits for captures to follow a split', () => {
+  const story = openerOf('rawkv-cdc');
+  const engine = engineAt(story, 2 * US_PER_S);
+  for (const id of ['kill', 'split'] as const) {
+    expect(press(engine, id)).toBe(true);
+    engine.advance(engine.at + 1.5 * US_PER_S);
+  }
+  expect(toldOf(engine, story).steps.at(-1)?.words).toBe('it takes writes');
 });

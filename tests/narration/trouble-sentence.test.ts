@@ -48,7 +48,7 @@ test('no write is said to wait while the client is dead', () => {
 test('views that were behind already are not said to have kept up', () => {
   const story = { ...storyOf('ckpt-whole-way'), commands: [], untilUs: 20 * US_PER_S };
   const [, sentence] = toldAt(18, ['1s pause process=mv-compute-1', '9s reroll salt=1'], story);
-  expect(sentence).toMatch(/waits for the pause to end: mv-compute-1 is paused\.$/);
+  expect(sentence).toMatch(/waits for the pause to end: node 1 of “mv” is paused\.$/);
   expect(sentence).not.toContain('no view');
 });
 

@@ -38,9 +38,11 @@ export function hasRedoLog({ cluster }: ScenarioDoc): boolean {
   return cluster.changefeeds.some(({ redo }) => redo !== undefined);
 }
 
-/** Recovery by a redo log if the document has none, and by undo if it has one. */
-export function otherRecovery(scenario: ScenarioDoc): ScenarioDoc {
+/** Recovery by a redo log if the document has none, and by undo if it has one. Null if its script tries both itself. */
+export function otherRecovery(scenario: ScenarioDoc): ScenarioDoc | null {
   const { cluster, commands } = scenario;
+  const tried = new Set(commands.flatMap((command) => (command.do === 'recover' ? command.way : [])));
+  if (tried.has('undo') && tried.has('redo')) return null;
   const way = hasRedoLog(scenario) ? 'undo' : 'redo';
   const isFast = timersOf(scenario).timers === 'watchable';
   const prepared = ({ redo: _redo, ...changefeed }: ChangefeedSpec, place: number): ChangefeedSpec => {

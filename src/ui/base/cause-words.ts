@@ -3,14 +3,19 @@ import type { Cause } from '../../model/cause.ts';
 import type { Frame } from '../../model/frame.ts';
 import { withStageNames } from '../../model/log.ts';
 import type { Statement } from '../../model/words/index.ts';
-import { tell } from '../strings/index.ts';
+import { say, tell } from '../strings/index.ts';
 import { withZoneNames } from './zone-name.ts';
 
 /** A statement about a cause, with servers and zones named as on the stage. */
 export function tellOnStage(says: Statement, frame: Pick<Frame, 'azs' | 'tables'>): string {
   const table = says[0] === 'via.span' ? nameOfSpan(frame.tables?.catalogue, says[1]) : null;
   const named: Statement = says[0] === 'via.span' && table !== null ? [says[0], table, says[2]] : says;
-  return withZoneNames(withStageNames(tell(named)), frame);
+  return withZoneNames(withNodeNames(withStageNames(tell(named))), frame);
+}
+
+/** A view's card names its compute node by number, so sentences do too. */
+export function withNodeNames(words: string): string {
+  return words.replaceAll(/(?<![\w-])[\w-]+-compute-\d+(?![\w#-])/g, say.story.process);
 }
 
 /** A view's chain within its cluster, and a root that lies outside the views. Any other root would repeat the last link. */

@@ -9,8 +9,10 @@ export function designResult(compared: Compared): string | null {
   const sides = sidesOf(compared);
   const [own, baseline] = sides;
   if (compared.design === 'partial-checkpoints') return ofViews(sides);
-  if (own === undefined || baseline === undefined) return null;
-  const tell = { 'rawkv-cdc': ofOverhead, ticdc: ofLag, undo: ofRecovery, 'follower-replication': ofTraffic };
+  if (own === undefined) return null;
+  if (compared.design === 'undo') return ofRecovery(own, baseline);
+  if (baseline === undefined) return null;
+  const tell = { 'rawkv-cdc': ofOverhead, ticdc: ofLag, 'follower-replication': ofTraffic };
   return tell[compared.design](own, baseline);
 }
 
@@ -36,20 +38,25 @@ function ofLag({ summary: { lag } }: Side, { summary: baseline }: Side): string 
   return say.designs.results.lag(lag.worstUs, lag.recoveredInUs, baseline.lag.worstUs);
 }
 
-function ofRecovery(own: Side, baseline: Side): string | null {
+function ofRecovery(own: Side, baseline: Side | undefined): string | null {
   const words = say.designs.results;
-  const [rpoUs, otherUs] = [rpoUsOf(own), rpoUsOf(baseline)];
   const { recovery } = own.frame;
-  if (recovery === null || recovery.way === 'switchover' || rpoUs === null || otherUs === null) return null;
-  const [name, otherName] = [nameOfSide(own, 'inSentence'), nameOfSide(baseline, 'inSentence')];
-  const otherRtoMs = baseline.frame.recovery?.rtoMs ?? null;
+  if (recovery === null || recovery.way === 'switchover') return null;
+  const [loss, otherLoss] = [own, baseline].map((side) => {
+    const us = side === undefined ? null : rpoUsOf(side);
+    return side === undefined || us === null ? undefined : { name: nameOfSide(side, 'inSentence'), us };
+  });
+  if (loss === undefined) return null;
   if (recovery.rtoMs === null) {
     const isUntried = own.id !== 'unprepared' && !own.scenario.commands.some((each) => each.do === 'recover');
-    return words.unrecovered([...(isUntried ? [{ name, us: rpoUs }] : []), { name: otherName, us: otherUs }]);
+    return otherLoss === undefined ? null : words.unrecovered([...(isUntried ? [loss] : []), otherLoss]);
   }
+  const otherRtoMs = baseline?.frame.recovery?.rtoMs ?? null;
   return words.recovered(
-    { name, rpoUs, rtoUs: recovery.rtoMs * US_PER_MS },
-    otherRtoMs === null ? null : { name: otherName, rpoUs: otherUs, rtoUs: otherRtoMs * US_PER_MS },
+    { name: loss.name, rpoUs: loss.us, rtoUs: recovery.rtoMs * US_PER_MS },
+    otherLoss === undefined || otherRtoMs === null
+      ? null
+      : { name: otherLoss.name, rpoUs: otherLoss.us, rtoUs: otherRtoMs * US_PER_MS },
   );
 }
 

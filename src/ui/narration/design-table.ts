@@ -1,9 +1,10 @@
 import type { DesignId } from '../../scenario/library/designs.ts';
+import type { RecoveryReport } from '../../model/report.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import { brief, bytes, count, tenths } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
-import { troubledViews, worstOfOthers } from '../subjects/sides.ts';
-import type { Side } from '../subjects/sides.ts';
+import { sidesOf, troubledViews, worstOfOthers } from '../subjects/sides.ts';
+import type { Compared, Side } from '../subjects/sides.ts';
 
 /** One figure of a design, for each of its sides. */
 export interface DesignRow {
@@ -17,9 +18,20 @@ export function nameOfSide({ id, stream }: Side, form: 'short' | 'inSentence'): 
 }
 
 /** What a disaster has lost once a recovery has begun, and until then what the prepared method would lose. */
-export function rpoUsOf({ frame: { recovery }, summary, id }: Side): number | null {
-  const isKnown = recovery !== null && (recovery.way !== null || id === 'unprepared');
-  return isKnown ? recovery.rpoMs * US_PER_MS : summary.atRiskUs;
+export function rpoUsOf(side: Side): number | null {
+  const loss = lossOf(side);
+  return loss === null ? side.summary.atRiskUs : loss.rpoMs * US_PER_MS;
+}
+
+/** Until a prepared method begins, the report counts what downstream lacks, which is not what that method will lose. */
+function lossOf({ frame: { recovery }, id }: Side): RecoveryReport | null {
+  return recovery !== null && (recovery.way !== null || id === 'unprepared') ? recovery : null;
+}
+
+/** The table's first column is the one that stands out. A global checkpoint in the same run is the baseline, so it comes after the others. */
+export function columnsOf(compared: Compared): Side[] {
+  const isAlternative = ({ isBaseline, stream }: Side) => isBaseline || stream?.scope === 'global';
+  return sidesOf(compared).toSorted((a, b) => Number(isAlternative(a)) - Number(isAlternative(b)));
 }
 
 /** The three figures under a design's chart. */
@@ -70,7 +82,10 @@ export function rowsOf(design: DesignId, sides: readonly Side[]): DesignRow[] {
         ),
         row(
           words.lostTxns,
-          ({ frame: { recovery } }) => recovery && recovery.lostTxns + recovery.tornTxns,
+          (side) => {
+            const loss = lossOf(side);
+            return loss && loss.lostTxns + loss.tornTxns;
+          },
           count,
         ),
       ];

@@ -1,3 +1,4 @@
+import { withNodeNames } from '../base/cause-words.ts';
 import { zoneName } from '../base/zone-name.ts';
 import { say } from '../strings/index.ts';
 import type { Evidence } from './evidence.ts';
@@ -6,7 +7,10 @@ import { markNames } from './markup.ts';
 /** An action's own words name servers by their ids: `capture-b` becomes "capture B", as in every other sentence. */
 export function named(words: string): string {
   return markNames(
-    words.replaceAll(/(?<![\w-])((?:r-)?store-\d+|capture-[a-z])(?![\w#-])/g, say.story.process),
+    withNodeNames(words).replaceAll(
+      /(?<![\w-])((?:r-)?store-\d+|capture-[a-z])(?![\w#-])/g,
+      say.story.process,
+    ),
   );
 }
 

@@ -4,7 +4,7 @@ import type { ProcessId } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
 import { say, tell } from '../strings/index.ts';
 import { disasterSteps, recoverySteps, slowViewSteps } from './design-steps.ts';
-import { isSlow } from './design-verbs/views.ts';
+import { isSlow, nodeNumberOf } from './design-verbs/views.ts';
 import { expected, first, hasHappened, ifFound } from './evidence.ts';
 import type { Evidence, Step } from './evidence.ts';
 import { faultOpening, healOpening } from './fault-openings.ts';
@@ -80,8 +80,11 @@ function signal(verb: 'killed' | 'froze'): Narration<{ readonly process: Process
 
 function stops(how: 'dies' | 'freezes', processes: readonly ProcessId[], evidence: Evidence): Step[] {
   const [only] = processes.length === 1 ? processes : [];
-  const start = only === undefined ? [] : [expected(say.story.steps[how](say.story.process(only)), evidence)];
-  return [...start, ...aftermath(evidence, processes)];
+  if (only === undefined) return aftermath(evidence, processes);
+  // The sentence names the streaming cluster, or says that the node has stopped in all of them.
+  const node = nodeNumberOf(only);
+  const name = node === undefined ? say.story.process(only) : say.story.node(node);
+  return [expected(say.story.steps[how](name), evidence), ...aftermath(evidence, processes)];
 }
 
 function marked(process: ProcessId): string {

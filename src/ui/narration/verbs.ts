@@ -28,7 +28,7 @@ export type Verb = {
   readonly id: VerbId;
   readonly about: readonly EntityRef[];
   /** In place of the name that goes with its id, as when a lasting verb has turned into its reverse. */
-  readonly name?: 'reconnect' | 'restore-speed' | 'restart-node' | 'restart-agent' | 'move-table';
+  readonly name?: 'reconnect' | 'restore-speed' | 'restart-node' | 'restart-store' | 'move-table';
 } & (
   | {
       readonly action: Action;

@@ -1,15 +1,14 @@
-import { nameOfSide, rowsOf } from '../narration/design-table.ts';
+import { columnsOf, nameOfSide, rowsOf } from '../narration/design-table.ts';
 import { comparedNow } from '../state/baseline.ts';
 import type { UiState } from '../state/store.ts';
 import { say } from '../strings/index.ts';
-import { sidesOf } from '../subjects/sides.ts';
 
 /** A design's figures beside those of its baseline: since the visitor's click, or else of the whole run. */
 export function DesignTable({ state }: { state: UiState }) {
   const compared = comparedNow(state);
   if (compared === null)
     return <p className="chart-voice h-full content-center text-center">{say.waiting.twin}</p>;
-  const sides = sidesOf(compared);
+  const sides = columnsOf(compared);
   const { summary, frame } = compared.own;
   const whole = frame.run === 'running' ? say.designs.soFar : say.designs.wholeRun;
   return (

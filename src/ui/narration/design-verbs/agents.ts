@@ -6,35 +6,58 @@ import { cannot } from '../verbs.ts';
 import type { Verb } from '../verbs.ts';
 import type { VerbContext } from './context.ts';
 
-export function agentVerbs({ frame, region, selection, usual }: VerbContext): Verb[] {
+export function agentVerbs({ scenario, frame, region, selection, usual }: VerbContext): Verb[] {
   const usualVerb = (wanted: Verb['id']) => usual.filter(({ id }) => id === wanted);
-  const agents = region === undefined ? [] : agentsOf(frame, region, storeOf(selection));
-  return [...usualVerb('move'), killVerb(agents), cutVerb(frame, region, agents), ...usualVerb('split')];
+  const hasAgents = region !== undefined && scenario.config.replication.mode !== 'leader';
+  const agents = hasAgents ? agentsOf(frame, region, storeOf(selection)) : [];
+  return [
+    ...usualVerb('move'),
+    restartVerb(frame, region) ?? killVerb(region, agents),
+    cutVerb(frame, region, agents),
+    ...usualVerb('split'),
+  ];
 }
 
-/** The voters that can pass entries on in another zone than the leader's: the selected one first, then those that do. */
+/** The agent of each other zone than the leader's, the selected one first. Where nobody relays just now, the voters that could. */
 function agentsOf({ stores, peers }: Frame, region: RegionRow, selected: StoreId | null): StoreRow[] {
-  const members = stores.filter(({ id }) => region.stores.includes(id));
-  const home = members.find(({ id }) => id === region.leader)?.az;
+  const members = stores.filter(({ id, health }) => region.stores.includes(id) && health !== 'down');
+  const home = stores.find(({ id }) => id === region.leader)?.az;
   const peerOn = ({ id }: StoreRow) => peers.find((peer) => peer.region === region.id && peer.store === id);
-  const rank = (store: StoreRow) =>
-    [store.id === selected, peerOn(store)?.note === 'relaying', true].indexOf(true);
+  const relays = (store: StoreRow) => peerOn(store)?.note === 'relaying';
+  const rank = (store: StoreRow) => [store.id === selected, relays(store), true].indexOf(true);
   return members
     .filter((store) => store.az !== home && peerOn(store)?.learner !== true)
-    .filter((store) => members.some((other) => other !== store && other.az === store.az))
+    .filter((store) => {
+      const neighbours = members.filter((other) => other !== store && other.az === store.az);
+      return neighbours.length > 0 && (relays(store) || !neighbours.some(relays));
+    })
     .sort((a, b) => rank(a) - rank(b) || a.id - b.id);
 }
 
-function killVerb(agents: readonly StoreRow[]): Verb {
-  const down = agents.find(({ health, diskLost }) => health === 'down' && !diskLost);
-  const agent = down ?? agents.find(({ health }) => health !== 'down');
-  if (agent === undefined) return cannot('kill-agent', say.story.verbs.why.noAgent);
+/** A frame does not say what a dead store was, an agent or the leader, so the verb does not either. */
+function restartVerb({ stores }: Frame, region: RegionRow | undefined): Verb | null {
+  const down = stores.find(
+    ({ id, health, diskLost }) => region?.stores.includes(id) === true && health === 'down' && !diskLost,
+  );
+  if (down === undefined) return null;
   return {
     id: 'kill-agent',
-    action: { do: agent === down ? 'restart' : 'kill', process: agent.process },
+    name: 'restart-store',
+    action: { do: 'restart', process: down.process },
+    target: String(down.id),
+    about: [refTo.store(down.id)],
+  };
+}
+
+function killVerb(region: RegionRow | undefined, [agent]: readonly StoreRow[]): Verb {
+  const { why } = say.story.verbs;
+  if (region?.leader === 0) return cannot('kill-agent', why.noLeader(region.id));
+  if (agent === undefined) return cannot('kill-agent', why.noAgent);
+  return {
+    id: 'kill-agent',
+    action: { do: 'kill', process: agent.process },
     target: say.story.process(agent.process),
     about: [refTo.store(agent.id)],
-    ...(agent === down && { name: 'restart-agent' }),
   };
 }
 

@@ -1,7 +1,7 @@
 import type { CaptureRow, Frame } from '../../../model/frame.ts';
 import type { EntityRef } from '../../../model/inspection.ts';
 import { LIMITS } from '../../../scenario/document/limits.ts';
-import { storeZones } from '../../base/lookup.ts';
+import { deliveryOf, storeZones } from '../../base/lookup.ts';
 import { processOf, refTo } from '../../base/refs.ts';
 import { zoneInSentence } from '../../base/zone-name.ts';
 import { say } from '../../strings/index.ts';
@@ -35,10 +35,15 @@ function moveVerb(frame: Frame, selection: EntityRef | null): Verb {
   const { changefeed, columns } = spansAt(frame);
   const name = frame.tables === null ? {} : ({ name: 'move-table' } as const);
   const refused = (reason: string) => ({ ...cannot('move-span', reason), ...name });
+  const state = deliveryOf(frame, changefeed)?.state ?? 'removed';
+  if (state === 'stopped') return refused(why.changefeedPaused);
+  if (state === 'failed') return refused(why.changefeedFailed);
+  if (state !== 'following' && state !== 'behind') return refused(why.noChangefeed);
   if (ownerOf(frame) === undefined) return refused(why.noOwner);
   const byLoad = frame.captures
     .filter(({ health }) => health === 'up')
     .sort((a, b) => a.spans.length - b.spans.length);
+  if (byLoad.length < 2) return refused(why.oneCapture);
   const open = byLoad.filter(({ drained }) => !drained);
   const selected = open.filter(({ process }) => process === processOf(selection, frame));
   const settled = columns.filter(({ holdings }) =>
@@ -51,7 +56,12 @@ function moveVerb(frame: Frame, selection: EntityRef | null): Verb {
     }),
   );
   const [move] = moves;
-  if (move === undefined) return refused(byLoad.length < 2 ? why.oneCapture : why.spansMove);
+  if (move === undefined) {
+    const isAnyRunning = settled.some(({ holdings }) =>
+      byLoad.some((capture) => holdings[frame.captures.indexOf(capture)] === 'writes'),
+    );
+    return refused(isAnyRunning ? why.drained : why.noneRuns);
+  }
   const { to, column } = move;
   return {
     id: 'move-span',

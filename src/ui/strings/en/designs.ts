@@ -103,7 +103,7 @@ export const designs = {
         `With CDC, ${grouped(opsPerS[0])} operations a second and a p99 of ${brief(p99Us[0])}; without, ${grouped(opsPerS[1])} and ${brief(p99Us[1])}. ` +
         `With modelled costs, ${percent === 0 ? 'no overhead shows' : `that is ${percent}\u00a0% overhead`}; the goal is under ${OVERHEAD_GOAL_PERCENT}\u00a0%.`,
       lag: (worstUs: number, recoveredInUs: number | null, baselineUs: number) =>
-        `The lag reached ${tenths(worstUs)}${recoveredInUs === null ? '' : `, and was back after ${tenths(recoveredInUs)}`}; if no capture fails, it reaches ${tenths(baselineUs)}.`,
+        `The lag reached ${tenths(worstUs)}${recoveredInUs === null ? '' : `, and was back to normal after ${tenths(recoveredInUs)}`}; if no capture fails, it reaches ${tenths(baselineUs)}.`,
       recovered: (own: Recovered, other: Recovered | null) =>
         sentence([
           `${own.name} lost the last ${tenths(own.rpoUs)} (RPO), and service was back after ${tenths(own.rtoUs)} (RTO)`,

@@ -20,7 +20,7 @@ function regions(ids: readonly number[]): string {
 }
 /** A marked name at the beginning of a sentence. An id such as `pd-1` keeps its spelling. */
 const leading = (marked: string): string =>
-  marked.replace(/\|(store|capture) /, (_, noun: string) => `|${sentenceCase(noun)} `);
+  marked.replace(/\|(store|capture|node) /, (_, noun: string) => `|${sentenceCase(noun)} `);
 const changefeed = (id: string): string => `[[changefeed:${id}|changefeed ${id}]]`;
 
 /** What the story view says. `[[store:3|Store 3]]` marks what is lit on the stage. */
@@ -33,7 +33,9 @@ export const story = {
     process: (id: string) =>
       id
         .replace(/^(r-)?store-/, 'store ')
-        .replace(/^capture-([a-z])$/, (_, letter: string) => `capture ${letter.toUpperCase()}`),
+        .replace(/^capture-([a-z])$/, (_, letter: string) => `capture ${letter.toUpperCase()}`)
+        .replace(/^(.+)-compute-(\d+)$/, 'node $2 of “$1”'),
+    node: (id: string) => `node ${id}`,
 
     opening: (zones: number) => `${Some(zones, 'zone')}, one database.`,
     follow: 'Follow [[|one write]] down to the downstream cluster.',

@@ -18,7 +18,9 @@ export const story: Said<typeof english> = {
     process: (id) =>
       id
         .replace(/^(r-)?store-/, 'store ')
-        .replace(/^capture-([a-z])$/, (_, letter: string) => `capture ${letter.toUpperCase()}`),
+        .replace(/^capture-([a-z])$/, (_, letter: string) => `capture ${letter.toUpperCase()}`)
+        .replace(/^(.+)-compute-(\d+)$/, '“$1”的节点 $2'),
+    node: (id) => `节点 ${id}`,
 
     opening: (zones) => `${COUNTS[zones] ?? `${zones} `}个可用区，一个数据库。`,
     follow: '跟随[[|一次写入]]，直到下游集群。',
