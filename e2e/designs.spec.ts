@@ -62,3 +62,19 @@ test('on a slow machine, every picture has both halves of a comparison', async (
     expect(await page.locator('table[data-design]').count()).toBe(1);
   }
 });
+
+test('on a phone, an ending stands under its chart, and both boards of views are in view', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await openAt(page, 'dr-undo', '60s');
+  await expect(page.locator('.story-ending')).toContainText('Undo lost');
+  const bottomOf = (selector: string) =>
+    page.locator(selector).evaluate((box) => box.getBoundingClientRect().bottom);
+  await expect.poll(async () => (await bottomOf('.stage')) - (await bottomOf('.story-body'))).toBeLessThan(2);
+  await openAt(page, 'ckpt-global-vs-partial', '60s');
+  await expect(page.locator('.story-ending')).toContainText('partial checkpoints');
+  await expect
+    .poll(() => page.locator('.streams-clusters').evaluate((box) => box.scrollHeight - box.clientHeight))
+    .toBeLessThan(2);
+});

@@ -19,6 +19,8 @@ export interface Latencies {
   /** The usual latency, from which a waiting write climbs; null without any write. */
   readonly medianUs: number | null;
   readonly dotRadius: number;
+  /** In place of grey, where grey stands for a baseline. */
+  readonly dotColour?: string;
   /** Writes that were not acknowledged stand out. */
   readonly showsOutcomes?: boolean;
   /** The run to compare with, and writes that were made in both. */
@@ -48,11 +50,11 @@ export function latencyLayers(latencies: Latencies, colours: Palette): PlotLayer
 }
 
 function dotLayers(
-  { journal, now, dotRadius, showsOutcomes = false }: Latencies,
+  { journal, now, dotRadius, dotColour, showsOutcomes = false }: Latencies,
   colours: Palette,
 ): PlotLayer[] {
   const endsOf = (writes: readonly WriteRow[]) => writes.map((write) => endOf(write, now));
-  const plain = { is: 'dots', radius: dotRadius, colour: colours.ink2, opacity: 0.42 } as const;
+  const plain = { is: 'dots', radius: dotRadius, colour: dotColour ?? colours.ink2, opacity: 0.42 } as const;
   if (!showsOutcomes) {
     const ended = journal.writes.filter(({ until }) => until !== null && until <= now);
     return [{ ...plain, samples: endsOf(ended) }];

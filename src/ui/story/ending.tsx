@@ -7,11 +7,13 @@ import { usePage, useUi } from '../state/context.ts';
 import { resultOf } from '../narration/result.ts';
 import { stagingOf } from '../narration/staging.ts';
 import { say, tellStory } from '../strings/index.ts';
+import { useVenue } from '../widgets/use-venue.ts';
 import './ending.css';
 
 /** A story's result, and what to do next. The figures are those of the moment when it appeared, or of the end of the run. */
 export function Ending({ scenario }: { scenario: ScenarioDoc }) {
   const page = usePage();
+  const { isPhone } = useVenue();
   const hasEnded = useUi(({ shown }) => shown?.run !== 'running');
   // A design's result waits for its baseline, which at the end of the run must have got there too.
   const isReady = useUi((state) => {
@@ -46,6 +48,7 @@ export function Ending({ scenario }: { scenario: ScenarioDoc }) {
     return () => show(false);
   }, [page]);
   const next = libraryDoc(storyAfter(scenario.id) ?? '');
+  const onward = next === null ? '' : say.result.next(tellStory(next.id, next.title));
   const isFirstVisit = stagingOf(scenario.id).isToldFromTrace;
   return (
     <aside className="story-ending" aria-label={say.result.title}>
@@ -56,8 +59,8 @@ export function Ending({ scenario }: { scenario: ScenarioDoc }) {
         </a>
       ) : (
         next !== null && (
-          <button type="button" className="btn" onClick={() => page.openStory(next.id)}>
-            {say.result.next(tellStory(next.id, next.title))}
+          <button type="button" className="btn" aria-label={onward} onClick={() => page.openStory(next.id)}>
+            {isPhone ? say.result.nextShort : onward}
           </button>
         )
       )}

@@ -16,7 +16,7 @@ import { text } from '../chart/shapes.ts';
 import type { Shape } from '../chart/shapes.ts';
 import { waitingSince } from '../chart/silence.ts';
 import type { Picture } from '../stage/scene.ts';
-import { comparedNow } from '../state/baseline.ts';
+import { comparedNow, shownDesign } from '../state/baseline.ts';
 import { brief, tickMs } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 import { addedKey, addedLayers, highestOf } from './added-curves.ts';
@@ -61,6 +61,7 @@ export function latencyPlot(picture: Picture, axis: TimeAxis, ease: Ease): Plot 
     ],
     notes: [
       ...keyNotes(picture),
+      ...baselineNote(picture),
       ...addedKey(picture, 'latency', layout.latency, layout.latency.y + (layout.isStacked ? 43 : 28)),
 
       ...figures(picture, axis, values, medianUs),
@@ -77,13 +78,12 @@ function writeLayers(picture: Picture, medianUs: number | null): PlotLayer[] {
   // Beside a write that waited, a retry is no news.
   const retries = pair === undefined || pair.with.waited > 0 ? [] : pair.retries.slice(0, 1);
   const pairs = [...(pair?.twins.slice(0, TWINS_MAX) ?? []), ...retries];
+  const dotRadius = Math.max(1.5, 2.1 * unit);
+  const tint = shownDesign(state) === 'rawkv-cdc' && { dotColour: colours.water };
   const twin = experiment === null ? null : { journal: experiment.without, pairs };
   return [
     ...bandLayers(picture, journal.keptFrom),
-    ...latencyLayers(
-      { journal, outcome: frame.outcome, now, medianUs, dotRadius: Math.max(1.5, 2.1 * unit), twin },
-      colours,
-    ),
+    ...latencyLayers({ journal, outcome: frame.outcome, now, medianUs, dotRadius, ...tint, twin }, colours),
     ...retries.map((each) => retryLabel(picture, each)),
     ...followedLayers(picture),
   ];
@@ -95,26 +95,21 @@ function baselineLayers({ state, colours, now, layout }: Picture, { window }: Ti
   const series = compared?.design === 'rawkv-cdc' ? compared.baseline?.series : undefined;
   if (series === undefined) return [];
   const samples = columnOf(series, 'write-p50', window.from, now, US_PER_MS);
-  const sample = samples[Math.floor(samples.length * 0.8)];
-  const line: PlotLayer = {
-    is: 'line',
-    samples,
-    bucketUs: series.bucketUs,
-    colour: colours.ink3,
-    width: 2.5,
-  };
-  if (sample === undefined || layout.isStacked) return [line];
-  const lettering = {
-    colour: colours.ink2,
-    size: 12,
-    weight: 600,
-    align: 'right',
-    halo: colours.panel,
-  } as const;
+  const line = { is: 'line', samples, bucketUs: series.bucketUs } as const;
+  const width = layout.isStacked ? 1.5 : 2.5;
   return [
-    line,
-    { is: 'label', sample, offset: { x: 0, y: 26 }, words: say.designs.medianWithoutCdc, ...lettering },
+    // The median runs through the thickest of the dots, so it clears its way.
+    { ...line, colour: colours.panel, width: width + 3 },
+    { ...line, colour: colours.ink3, width },
   ];
+}
+
+/** In a corner, since the dots are all around the curve. */
+function baselineNote({ state, colours, layout }: Picture): Shape[] {
+  if (comparedNow(state)?.design !== 'rawkv-cdc') return [];
+  const { x, y, h } = layout.latency;
+  const lettering = { colour: colours.ink2, size: 12, weight: 600, halo: colours.panel } as const;
+  return [text(say.designs.medianWithoutCdc, x + 8, y + h - (layout.isStacked ? 7 : 12), lettering)];
 }
 
 /** Writes that are no longer kept one by one: a band from their median to their 99th percentile. */
