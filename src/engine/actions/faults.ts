@@ -11,6 +11,7 @@ import { demandRecovery } from '../liveness/index.ts';
 import { zoneIds, zoneOfEndpoint } from '../servers/zones.ts';
 import type { Handlers } from './handler.ts';
 import { whyNoProcess, whyNoZone } from './refusals.ts';
+import { rollBackOpen } from './txn.ts';
 import { isEndless } from '../../scenario/workloads/traits.ts';
 
 /** Faults of the catalogue: the kernel folds the effects of those that are active. */
@@ -59,7 +60,10 @@ export const FAULT_HANDLERS = {
   expectRecovery: {
     whyNot: (_, { scenario, standing }) =>
       standing.isContinued || scenario.workload.some(isEndless) ? ['no.endless-load'] : null,
-    perform: (_, on) => demandRecovery(on),
+    perform: (_, on) => {
+      rollBackOpen(on);
+      demandRecovery(on);
+    },
   },
 } satisfies Partial<Handlers>;
 

@@ -42,6 +42,12 @@ export const TXN_HANDLERS = {
   },
 } satisfies Partial<Handlers>;
 
+/** An open transaction may rightly hold its rows for an hour, so nothing could be demanded of those who wait for them. */
+export function rollBackOpen(on: Stage): void {
+  for (const txn of on.standing.txns.keys())
+    if (whyNotOpen(txn, on) === null) end({ do: 'txnRollback', txn }, 'rollback', on);
+}
+
 function end(action: ActionOf['txnCommit' | 'txnRollback'], type: 'commit' | 'rollback', on: Stage): void {
   const { txn } = action;
   on.standing.txns = new Map(on.standing.txns).set(txn, { process: clientOf(txn, on), isEnded: true });

@@ -301,6 +301,16 @@ test('a one-phase commit whose answer is lost commits once, also if a split divi
   expect(named('a').endedAtMs).toBeGreaterThan(5_000);
 });
 
+test('expectRecovery rolls back a transaction that was left open, and the run recovers', () => {
+  const { all, named } = scripted([...holds(1, 'a', 0), '3s expectRecovery'], {
+    seconds: 12,
+    workload: [{ ...BANK, ...TIDB_DEFAULTS, endAtUs: '2s' }],
+  });
+  expect(all('run.recovered')).toHaveLength(1);
+  expect(named('a').commitTs).toBeNull();
+  expect(named('a').endedAtMs).toBeGreaterThanOrEqual(3_000);
+});
+
 test.each([
   ['txnUpdate txn=b account=1', 'transaction b was never begun'],
   ['txnBegin txn=a', 'there has been a transaction a already'],

@@ -34,7 +34,7 @@ export const FAULT_ACTIONS = {
   }),
   expectRecovery: action({
     words:
-      'Demand that every Region serves and everything catches up. A run that hangs instead violates a check.',
+      'Demand that every Region serves and everything catches up. A run that hangs instead violates a check. Open named transactions are rolled back.',
     params: {},
     says: () => ['do.expect-recovery'],
     example: 'expectRecovery',
