@@ -57,7 +57,7 @@ const UI_ROWS = [
   ['glossary', 'actions', 'causes'],
   ['stage'],
   ['tide', 'chart'],
-  ['pictures', 'reads', 'transport'],
+  ['pictures', 'reads', 'transactions', 'transport'],
   ['panels', 'streams', 'recovery', 'cluster'],
   ['story'],
   ['breaking'],

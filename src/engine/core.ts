@@ -52,6 +52,8 @@ import { startRun } from './run/start.ts';
 import { TraceHistory } from './history/trace-history.ts';
 import type { Describe } from './history/trace-store.ts';
 import { Waiting } from './history/run-until.ts';
+import { LIFE_KINDS } from '../model/txn-lives.ts';
+import { hasTransactions } from '../scenario/workloads/traits.ts';
 
 /** Items that one `step` to the next message or tick may take: more means that there is none. */
 const STEP_ITEMS_MAX = 100_000;
@@ -106,7 +108,11 @@ export class EngineCore implements Omit<
       ? {
           keyframes: new Keyframes(run),
           replayCheck: new ReplayCheck(),
-          trace: new TraceHistory(options.recordsMax, options.keptKinds),
+          trace: new TraceHistory(
+            options.recordsMax,
+            options.keptKinds ?? [],
+            ...(hasTransactions(run.scenario) ? [LIFE_KINDS] : []),
+          ),
           selfTest: new ReplaySelfTest(),
           journal: new Journal(
             waitsUsOf(run.scenario),

@@ -88,6 +88,7 @@ class Client implements EngineClient {
   inspect: Calls['inspect'] = (...args) => this.call(async () => this.remote.inspect(...args));
   log: Calls['log'] = (...args) => this.call(async () => this.remote.log(...args));
   trace: Calls['trace'] = (...args) => this.call(async () => this.remote.trace(...args));
+  transactions: Calls['transactions'] = (...args) => this.call(async () => this.remote.transactions(...args));
   series: Calls['series'] = (...args) => this.call(async () => this.remote.series(...args));
   summary: Calls['summary'] = (...args) => this.call(async () => this.remote.summary(...args));
   journal: Calls['journal'] = (...args) => this.call(async () => this.remote.journal(...args));

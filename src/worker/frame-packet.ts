@@ -70,6 +70,7 @@ export const SINGLE_NAMES = [
   'etcd',
   'downstream',
   'reads',
+  'transactions',
   'recovery',
   'census',
   'rehearsal',

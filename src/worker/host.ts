@@ -25,6 +25,7 @@ import type { Drills } from './drills.ts';
 import { FormerRun } from './former-run.ts';
 import { Latest } from './latest.ts';
 import type { Changed, EngineCalls, Loaded, Met, Moved, Refused, TraceFormat } from './protocol.ts';
+import { LIVES_FILTER, TxnLives } from '../model/txn-lives.ts';
 
 /** Items between two looks at the clock: well below a millisecond of work. */
 const SLICE_ITEMS = 64;
@@ -169,6 +170,9 @@ export class EngineHost<F, M> implements EngineCalls<F, M> {
     const found = this.engine.search(filter, describe);
     return { ...found, records: found.records.map((record) => withoutBytes(record, filter.cells === true)) };
   };
+  private readonly lives = new TxnLives();
+  transactions: EngineCalls['transactions'] = async (now, followed) =>
+    this.lives.upTo(now, this.engine.search({ ...LIVES_FILTER, before: now }, undefined).records, followed);
   log: EngineCalls['log'] = async (filter, isFolded) => {
     const [{ describe }, { everyLine, linesThatMatter }] = await Promise.all([
       readings(),

@@ -25,6 +25,7 @@ import type { RefusalStatement } from '../model/words/refusals.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../scenario/document/document.ts';
 import type { RunPrint } from '../scenario/link/run-print.ts';
 import type { LayoutAnswer, LayoutJob } from '../scenario/layouts/runs.ts';
+import type { TxnLife } from '../model/txn-life.ts';
 
 export type { TraceFilter, TraceWindow, WrittenFile };
 
@@ -74,6 +75,8 @@ export interface EngineCalls<F = Frame, M = readonly MarkRow[]> {
   rewrite(commands: readonly ScenarioCommand[]): Promise<Result<Changed<F, M>, Refused>>;
   inspect(ref: EntityRef): Promise<Inspection | null>;
   trace(filter: TraceFilter): Promise<TraceWindow>;
+  /** The transactions that the stage tells of, up to a moment. `followed` is a name or a start ts. */
+  transactions(now: SimTime, followed: string | null): Promise<readonly TxnLife[]>;
   /** The lines of the page's log: all of them, or folded to what matters. */
   log(filter: TraceFilter, isFolded: boolean): Promise<LogWindow>;
   /** Series between two moments with at most `points` buckets. */

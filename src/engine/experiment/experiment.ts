@@ -76,6 +76,8 @@ const STEP_KINDS: ReadonlySet<TraceKind> = new Set<TraceKind>([
   'stream.running',
   'ts.led',
   'ts.synced',
+  'txn.locks-lost',
+  'txn.locks-moved',
 ]);
 
 /** What an experiment needs of the run that it is about. */

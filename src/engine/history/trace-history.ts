@@ -25,9 +25,9 @@ export class TraceHistory {
 
   constructor(
     private readonly capacity = RECORDS_KEPT_MAX,
-    keptKinds: readonly TraceKind[] = [],
+    ...keptKinds: (readonly TraceKind[])[]
   ) {
-    this.whole = [new KeptKinds(TURNING_POINTS), new KeptKinds(keptKinds)];
+    this.whole = [TURNING_POINTS, ...keptKinds].map((kinds) => new KeptKinds(kinds));
     this.newest = new TraceStore(capacity);
   }
 

@@ -182,7 +182,7 @@ const ROWS = {
   'txn-deadlock': { topic: 'txn', level: 'beginner', subject: 'tide' },
   'txn-locks-move': { topic: 'txn', level: 'intermediate', subject: 'tide' },
   'txn-lock-lost': { topic: 'txn', level: 'intermediate', subject: 'tide' },
-  'txn-large-sink': { topic: 'txn', level: 'intermediate', subject: 'sink' },
+  'txn-large-sink': { topic: 'txn', level: 'intermediate', subject: 'tide' },
   'half-committed': {
     topic: 'txn',
     level: 'intermediate',

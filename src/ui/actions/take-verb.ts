@@ -9,6 +9,7 @@ import { actAlone, actInScript } from '../state/act-alone.ts';
 import { shownDesign } from '../state/baseline.ts';
 import type { Controller } from '../state/controller.ts';
 import type { UiState } from '../state/store.ts';
+import { txnVerbs } from '../narration/txn-verbs.ts';
 
 /** A split, a merge or a transfer is over within this time, unless something is wrong. */
 const UNDER_WAY_US = 200_000;
@@ -20,7 +21,7 @@ export function isChanging(episode: Episode | null, now: number): boolean {
   return last !== undefined && 'region' in last && now - last.at < UNDER_WAY_US;
 }
 
-/** The four buttons, and those of the usual four that a design has moved to the More menu. */
+/** The four buttons, and for the More menu those of the usual four that a design has moved there, and a bank's. */
 export function verbsIn(
   state: UiState,
   transfer: Highlights['transfer'],
@@ -31,7 +32,8 @@ export function verbsIn(
   const region = chosenRegion(frame, selection, lastRegion);
   const usual = verbsOf(frame, region, selection, transfer, willWait);
   const shown = verbsFor(shownDesign(state), { scenario, frame, selection, region, usual });
-  return { shown, more: usual.filter((verb) => shown.every(({ id }) => id !== verb.id)) };
+  const moved = usual.filter((verb) => shown.every(({ id }) => id !== verb.id));
+  return { shown, more: [...moved, ...txnVerbs(scenario, state.commands, frame, region)] };
 }
 
 function verbIn(state: UiState, id: VerbId): Verb | undefined {

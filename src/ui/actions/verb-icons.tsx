@@ -1,8 +1,10 @@
 import type { ReactNode } from 'react';
-import type { VerbId } from '../narration/verbs.ts';
+import type { TxnVerbId, VerbId } from '../narration/verbs.ts';
 
 /** Each verb in a few strokes: a cell, and in magenta what happens to it. */
-export const ICONS: Readonly<Record<VerbId, ReactNode>> = {
+export const ICONS: Readonly<
+  Record<Exclude<VerbId, TxnVerbId>, ReactNode> & Partial<Record<VerbId, ReactNode>>
+> = {
   split: (
     <>
       <path d="M8 4H2v10h6M16 4h6v10h-6" />

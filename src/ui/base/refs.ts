@@ -13,6 +13,9 @@ export const refTo = {
   /** With its database: `bank.journal`. */
   table: (name: string): EntityRef => `table:${name}`,
   view: (stream: string, name: string): EntityRef => `view:${stream}/${name}`,
+  /** By its name, or else its start ts. */
+  txn: ({ name, startTs }: { readonly name: string | null; readonly startTs: number }): EntityRef =>
+    `txn:${name ?? startTs}`,
   message: (id: number): EntityRef => `message:${id}`,
   zone: (id: string): EntityRef => `az:${id}`,
   link: (a: string, b: string): EntityRef => `link:${a}/${b}`,
@@ -35,6 +38,11 @@ export function processOf(ref: EntityRef | null, frame: Frame | null): ProcessId
   if (store !== null) return frame?.stores.find((row) => row.id === store)?.process ?? null;
   const match = /^(?:process|capture):(.+)$/.exec(ref ?? '');
   return match?.[1] ?? null;
+}
+
+/** The name or start ts of the transaction that a reference is about; null for other things. */
+export function txnOf(ref: EntityRef | null): string | null {
+  return /^txn:(.+)$/.exec(ref ?? '')?.[1] ?? null;
 }
 
 /** The materialized view that a reference names, with its cluster; null for other things, and for a view that is gone. */

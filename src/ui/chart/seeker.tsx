@@ -1,9 +1,12 @@
 import { useRef } from 'react';
 import type { PointerEvent } from 'react';
 import type { SimTime } from '../../model/time.ts';
-import type { Rect } from '../base/geometry.ts';
+import type { Point, Rect } from '../base/geometry.ts';
 import type { TimeWindow } from '../state/chart-window.ts';
 import { momentAt } from './time-scale.ts';
+
+/** A pointer that moves less than this has clicked. */
+const DRAG_PX = 4;
 
 interface SeekerProps {
   /** As wide as the time axis. */
@@ -20,16 +23,36 @@ interface SeekerProps {
   readonly onGrab?: () => TimeWindow;
   readonly onSeek: (at: SimTime) => void;
   readonly onRelease?: () => void;
+  /** What a click does in place of its seek, at a point in the coordinates of `box`; undefined where nothing is there. */
+  readonly pickAt?: ((point: Point) => (() => void) | undefined) | undefined;
 }
 
 /** Lies unseen over a chart, so that mouse, finger and keys all move its cursor. */
 export function Seeker(props: SeekerProps) {
-  const { box, label, valueText, at, range, stepUs, leavesFocus = false, onGrab, onSeek, onRelease } = props;
+  const {
+    box,
+    label,
+    valueText,
+    at,
+    range,
+    stepUs,
+    leavesFocus = false,
+    onGrab,
+    onSeek,
+    onRelease,
+    pickAt,
+  } = props;
   const slider = useRef<HTMLInputElement>(null);
   // A seek can move the window. A drag stays in the one where it began, or it would run away.
   const held = useRef<TimeWindow | null>(null);
+  const picked = useRef<{ readonly clientX: number; readonly take: () => void } | null>(null);
+  const pickUnder = ({ currentTarget, clientX, clientY }: PointerEvent) => {
+    const { x, y } = currentTarget.getBoundingClientRect();
+    return pickAt?.({ x: box.x + clientX - x, y: box.y + clientY - y });
+  };
   const drag = ({ currentTarget, clientX }: PointerEvent) => {
-    if (held.current === null) return;
+    if (held.current === null || Math.abs(clientX - (picked.current?.clientX ?? Infinity)) < DRAG_PX) return;
+    picked.current = null;
     const { x, width } = currentTarget.getBoundingClientRect();
     onSeek(momentAt({ box: { ...box, x, w: width }, window: held.current }, clientX));
   };
@@ -41,10 +64,18 @@ export function Seeker(props: SeekerProps) {
       style={{ left: box.x, top: box.y, width: box.w, height: box.h }}
       onPointerDown={(event) => {
         event.currentTarget.setPointerCapture(event.pointerId);
+        const take = pickUnder(event);
+        picked.current = take === undefined ? null : { clientX: event.clientX, take };
         held.current = onGrab?.() ?? range;
         drag(event);
       }}
-      onPointerMove={drag}
+      onPointerMove={(event) => {
+        if (pickAt !== undefined)
+          event.currentTarget.style.cursor =
+            held.current === null && pickUnder(event) !== undefined ? 'pointer' : '';
+        drag(event);
+      }}
+      onPointerUp={() => picked.current?.take()}
       onLostPointerCapture={() => {
         held.current = null;
         onRelease?.();

@@ -20,6 +20,7 @@ import {
   transferSteps,
 } from './region-steps.ts';
 import { storeIdOf } from '../base/server-name.ts';
+import { statementOpening, statementSteps } from './txn-steps.ts';
 
 /** How one kind of action is told. */
 interface Narration<A> {
@@ -57,6 +58,8 @@ const TYPED: Narration<unknown> = {
     return answered && { at: answered.at, words: say.story.answer(tell(answered.answer)) };
   },
 };
+
+const STATEMENT = { opening: statementOpening, steps: statementSteps };
 
 /** A tool of disaster recovery. What a recovery achieves is told from the frame, as one event with its disaster. */
 const TOOL: Narration<unknown> = {
@@ -186,10 +189,10 @@ const NARRATIONS: { readonly [K in ActionKind]: Narration<ActionOf[K]> } = {
   get: TYPED,
   read: TYPED,
   setReads: CHOSEN,
-  txnBegin: TYPED,
-  txnUpdate: TYPED,
-  txnCommit: TYPED,
-  txnRollback: TYPED,
+  txnBegin: STATEMENT,
+  txnUpdate: STATEMENT,
+  txnCommit: STATEMENT,
+  txnRollback: STATEMENT,
   cas: TYPED,
   batchPut: TYPED,
   batchGet: TYPED,

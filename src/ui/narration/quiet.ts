@@ -5,6 +5,7 @@ import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { lettersOf } from '../strings/format.ts';
 import { writtenCaptions } from './narrate.ts';
 import type { Stretch } from './pace.ts';
+import { slowStretchesOf } from './txn-staging.ts';
 
 /** All of these are the viewer's time, in µs. */
 const READ_MIN_US = 3 * US_PER_S;
@@ -65,7 +66,11 @@ export function quietStretchOf(scenario: ScenarioDoc, progress: Progress): Stret
 /** How long a story takes to watch, in µs, given the marks of its whole run. */
 export function watchingUs(scenario: ScenarioDoc, marks: readonly MarkRow[], endAt: SimTime): number {
   const moments = [...marks.map(({ at }) => at), endAt];
-  let viewerUs = 0;
+  // Stretches of slow motion are so short that their time at the story's speed does not count.
+  let viewerUs = slowStretchesOf(scenario.id).reduce(
+    (sum, { from, to, rate }) => sum + (to - from) / rate,
+    0,
+  );
   for (let now = 0; now < endAt;) {
     const progress = progressOf(scenario, marks, now);
     if (isOver(scenario, progress, now)) break;

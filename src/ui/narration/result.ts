@@ -18,6 +18,7 @@ import type { Compared, Measured } from '../subjects/sides.ts';
 import { recordsFor, recordsOf } from '../subjects/subject.ts';
 import type { Ask } from '../subjects/subject.ts';
 import { designResult } from './design-result.ts';
+import { txnResult } from './txn-result.ts';
 
 /** What a story has come to over its whole run: a design's result beside its baseline, the worst lag, and the subject's own figure. */
 export async function resultOf(
@@ -31,11 +32,13 @@ export async function resultOf(
   const { lag } = summary;
   const peak =
     lag?.hasPeak === true && !isLagTold ? say.result.lagPeak(lag.worstUs, lag.recoveredInUs) : null;
+  const ofTxns = await txnResult(scenario.id, frame.at, ask);
   const sentences = [
     ofDesign,
+    ofTxns,
     placementWords(scenario, frame),
     peak,
-    await outcomeWords(scenario, frame, ask, ofDesign !== null),
+    await outcomeWords(scenario, frame, ask, (ofDesign ?? ofTxns) !== null),
   ];
   return sentences.filter((each) => each !== null).join(say.story.space);
 }

@@ -25,6 +25,7 @@ import { cancellationOf } from './region-steps.ts';
 import { lastingTrouble, presentTrouble, recoveryWords } from './situation.ts';
 import { troubleOf, withReadsTrouble } from './trouble.ts';
 import type { Topic } from './trouble.ts';
+import { asOneTransaction, txnNews } from './txn-steps.ts';
 
 /** After a disaster, these are part of it and get no sentence of their own. */
 const OF_A_DISASTER: ReadonlySet<ActionKind> = new Set(['disaster', 'switchover', 'recover', 'restore']);
@@ -84,10 +85,11 @@ export function tellEpisode(
     ({ command, cause }) => command === episode.spec.commands.at(-1) && isDeadEnd(cause),
   );
   const opening = openingOf(episode, told);
-  const draft = sentenceOf(episode, told, opening, moment, isClosed);
+  const lead = joined(opening, txnNews(told.filter(({ refusal }) => refusal === null)));
+  const draft = sentenceOf(episode, told, lead, moment, isClosed);
   return {
     at: draft.at,
-    words: withTrouble(draft, episode.isMine ? draft.words : opening, moment.frame, last.command),
+    words: withTrouble(draft, episode.isMine ? draft.words : lead, moment.frame, last.command),
     opening,
     steps: last.steps.filter((step) => step.at !== null || !(isClosed || isBlocked)),
     highlights: Object.assign({}, ...told.map(({ command, evidence }) => highlightsOf(command, evidence))),
@@ -139,8 +141,8 @@ function openingOf({ isMine }: Episode, told: readonly ToldCommand[]): string {
     if (command.do === 'kill') return say.story.hasDied(name);
     if (command.do === 'restart') return say.story.isBack(name);
   }
-  const everywhere = inEveryCluster(done);
-  if (everywhere !== null) return say.story.did(isMine, [everywhere]);
+  const together = inEveryCluster(done) ?? asOneTransaction(done);
+  if (together !== null) return say.story.did(isMine, [together]);
   const actions =
     done.length > ACTIONS_MAX
       ? [say.story.actions.several(done.length, done.at(-1)?.opening ?? '')]

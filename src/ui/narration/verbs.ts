@@ -14,14 +14,17 @@ import { cutOf, cutting } from '../base/cut-zones.ts';
 import { zoneInSentence } from '../base/zone-name.ts';
 
 export const VERBS = ['split', 'merge', 'move', 'kill'] as const;
-/** Where there are readers and no captures, `cut` takes the place of `kill`. The others are those of `design-verbs/`. */
+/** Where there are readers and no captures, `cut` takes the place of `kill`. `TxnVerbId` are in More, and the others are those of `design-verbs/`. */
 export type VerbId =
+  | TxnVerbId
   | (typeof VERBS)[number]
   | 'cut'
   | ('slow-view' | 'fail-view' | 'kill-node' | 'query')
   | ('disaster' | 'roll-back' | 'roll-forward' | 'flashback')
   | ('kill-agent' | 'cut-agent')
   | ('add-capture' | 'move-span' | 'kill-owner');
+
+export type TxnVerbId = 'hold-row' | 'large-txn';
 
 /** One of the four buttons. It always names its target, or why it has none. With a `wayBack` it finds one there. */
 export type Verb = {
@@ -33,7 +36,7 @@ export type Verb = {
   | {
       readonly action: Action;
       readonly target: string;
-      /** The same for the other streaming clusters. */
+      /** The same for the other streaming clusters, or a transaction's further statements. */
       readonly also?: readonly Action[];
     }
   | { readonly action: null; readonly why: string; readonly wayBack?: WayBack }

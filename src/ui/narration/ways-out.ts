@@ -5,6 +5,8 @@ import type { Frame } from '../../model/frame.ts';
 import { blocksRequests } from '../../model/operator-priority.ts';
 import type { NotCarriedOut } from '../../model/outcome.ts';
 import { say } from '../strings/index.ts';
+import type { ScenarioCommand } from '../../scenario/document/document.ts';
+import { endingsOf } from '../offers/txn-offers.ts';
 
 /** A button that ends a wait. */
 export interface WayOut {
@@ -23,6 +25,7 @@ export function repairOf(cause: Cause | null): WayOut[] {
   const words = say.story.waysOut;
   if ((end === 'restart' || end === 'resume') && process !== undefined)
     return [{ action: { do: end, process }, words: words[end](say.story.process(process)) }];
+  if (end === 'commit' && cause.says[0] === 'cause.txn-idle') return endingsOf(cause.says[1]);
   return needsAction(cause) && fault !== null
     ? [{ action: { do: 'heal', id: fault }, words: words.heal }]
     : [];
@@ -40,6 +43,17 @@ export function waysOutOf(
     pdCause === null && pd.some(({ operators }) => operators.some((each) => blocksRequests(each, region)));
   const cancel: WayOut = { action: { do: 'removeOperator', region }, words: say.story.waysOut.cancel };
   return [...repairOf(cause), ...(hasOperator ? [cancel] : [])];
+}
+
+/** A wait for an idle transaction that the script will not end; null without one. */
+export function idleHolderOf({ outcome, at }: Frame, commands: readonly ScenarioCommand[]): Cause | null {
+  const willEnd = (txn: unknown) =>
+    commands.some(
+      (each) => (each.do === 'txnCommit' || each.do === 'txnRollback') && each.txn === txn && each.at >= at,
+    );
+  return (
+    waitsOf(outcome).find(({ cause }) => cause.end === 'commit' && !willEnd(cause.says[1]))?.cause ?? null
+  );
 }
 
 /** What keeps the cluster from working until somebody acts; null if nothing does. */

@@ -19,9 +19,11 @@ const LIKELY = [
   'slow',
   'speedUp',
   'heal',
+  'txnCommit',
+  'txnRollback',
 ] as const;
 
-/** The few things that people most often do to a process, a zone or a target, and their reverses. Each has a word or two as its `label`. */
+/** The few things that people most often do to a process, a zone, a target or a transaction, and their reverses. Each has a word or two as its `label`. */
 export function likelyOffers(frame: Frame, ref: EntityRef): (ReadyOffer & { readonly label: string })[] {
   const possible = offersFor(frame, ref)
     .filter(isReady)

@@ -15,6 +15,7 @@ import { storeOffers } from './store-offers.ts';
 import { tableOffers } from './table-offers.ts';
 import { zoneOffers } from './zone-offers.ts';
 import { readerOffers } from './reader-offers.ts';
+import { txnOffers } from './txn-offers.ts';
 
 /** Everything that can be done, but to messages. */
 export function allOffers(frame: Frame): readonly Offer[] {
@@ -26,6 +27,7 @@ export function allOffers(frame: Frame): readonly Offer[] {
     ...storeOffers(frame),
     ...faultOffers(frame),
     ...tableOffers(frame),
+    ...txnOffers(frame),
     ...dataOffers(frame),
   ]);
 }

@@ -41,13 +41,23 @@ export function Cell(props: CellProps) {
   const gutter = gutterOf(w);
   const box = rect(x + gutter / 2, line.cellY, w - gutter, line.cellH);
   const ref = refTo.peer(peer.region, peer.store);
-  const mark = state === 'down' ? null : cellMarkOf(frame, peer, words, locks);
+  const taken = props.txns?.taken.get(ref);
+  const mark = state === 'down' ? null : cellMarkOf(frame, peer, words, taken === undefined ? locks : []);
   const previews =
     previewed?.about.some((about) => about === ref || about === refTo.region(region.id)) === true;
   const hasHeat = hottest > 0 && state === 'leads';
   const hasCut = previews && previewed.id === 'split';
-  const plain = state !== 'down' && box.h >= 15 && wordsOf(props, words, box.w);
-  const content = mark === null ? plain : <InCell mark={mark} w={box.w} h={box.h} unit={layout.unit} />;
+  const free = taken === undefined ? box : widestGap(box, taken);
+  const plain = state !== 'down' && box.h >= 15 && wordsOf(props, words, free.w);
+  const inner = mark === null ? plain : <InCell mark={mark} w={free.w} h={box.h} unit={layout.unit} />;
+  const content =
+    taken === undefined ? (
+      inner
+    ) : (
+      <div className="stage-beside" style={{ left: free.x - box.x, width: free.w }}>
+        {inner}
+      </div>
+    );
   return (
     <Spot
       target={ref}
@@ -70,6 +80,16 @@ export function Cell(props: CellProps) {
       )}
     </Spot>
   );
+}
+
+/** The widest part of a cell that no lock covers. */
+function widestGap({ x, w }: Rect, taken: readonly (readonly [number, number])[]): Pick<Rect, 'x' | 'w'> {
+  let [widest, from] = [{ x, w: 0 }, x];
+  for (const [start, end] of [...taken.toSorted((a, b) => a[0] - b[0]), [x + w, x + w] as const]) {
+    if (start - from > widest.w) widest = { x: from, w: start - from };
+    from = Math.max(from, end);
+  }
+  return widest;
 }
 
 function wordsOf(props: CellProps, words: string, w: number): ReactNode {

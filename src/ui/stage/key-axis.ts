@@ -1,7 +1,8 @@
 import type { RegionRow } from '../../model/frame.ts';
 import type { RegionId } from '../../model/ids.ts';
-import { decodeRawKey } from '../../model/key.ts';
-import { parseRecordKey } from '../../model/record-key.ts';
+import { decodeRawKey, encodeRawKey } from '../../model/key.ts';
+import { parseRecordKey, recordKey } from '../../model/record-key.ts';
+import { ACCOUNTS } from '../../model/table-row.ts';
 import { clamp } from '../base/geometry.ts';
 
 /** Narrower columns cannot be clicked, so their Regions share bins. */
@@ -33,6 +34,8 @@ export interface KeyAxis {
   columnOf(region: RegionId): Column | undefined;
   /** Where an encoded key lies; '' is the left end. */
   xOf(key: string): number;
+  /** Where a user key lies. An account has the middle of its share of the Region. */
+  xOfRow(userKey: string): number;
 }
 
 interface Anchor {
@@ -47,11 +50,16 @@ interface Anchor {
  */
 export function keyAxisOf(
   regions: readonly RegionRow[],
-  history: { readonly firstKeys: readonly string[]; readonly splitKeys: readonly string[] },
+  history: {
+    readonly firstKeys: readonly string[];
+    readonly splitKeys: readonly string[];
+    readonly accountsEnd?: number;
+  },
   { x, w }: { readonly x: number; readonly w: number },
   chosen: RegionId,
   opened: RegionId | null = null,
 ): KeyAxis {
+  const { accountsEnd = 0 } = history;
   const first = ['', ...history.firstKeys];
   const anchors: Anchor[] = first.map((key, i) => ({ key, share: i / first.length }));
   for (const key of [...history.splitKeys, ...regions.map(({ startKey }) => startKey)]) {
@@ -63,7 +71,7 @@ export function keyAxisOf(
     const i = lastAtOrBelow(anchors, (anchor) => anchor.key <= key);
     const [low, high] = [anchors[i], anchors[i + 1]];
     const from = low?.share ?? 0;
-    return from + ((high?.share ?? 1) - from) * between(key, low?.key ?? '', high?.key ?? '');
+    return from + ((high?.share ?? 1) - from) * between(key, low?.key ?? '', high?.key ?? '', accountsEnd);
   };
   const shares = regions.map(({ startKey }) => shareOf(startKey));
   const columns =
@@ -72,18 +80,25 @@ export function keyAxisOf(
       : withOpened(columnsOf(regions, shares, x, w), opened, x, w);
   const byRegion = new Map(columns.flatMap((column) => column.regions.map((id) => [id, column] as const)));
   const edges = [...columns.map(({ startKey }) => shareOf(startKey)), 1];
+  const xOf = (key: string): number => {
+    const i = Math.max(
+      0,
+      lastAtOrBelow(columns, ({ startKey }) => startKey <= key),
+    );
+    const [column, from = 0, to = 1] = [columns[i], edges[i], edges[i + 1]];
+    return column === undefined
+      ? x
+      : column.x + column.w * clamp((shareOf(key) - from) / (to - from || 1), 0, 1);
+  };
   return {
     columns,
     columnOf: (region) => byRegion.get(region),
-    xOf(key) {
-      const i = Math.max(
-        0,
-        lastAtOrBelow(columns, ({ startKey }) => startKey <= key),
-      );
-      const [column, from = 0, to = 1] = [columns[i], edges[i], edges[i + 1]];
-      return column === undefined
-        ? x
-        : column.x + column.w * clamp((shareOf(key) - from) / (to - from || 1), 0, 1);
+    xOf,
+    xOfRow(userKey) {
+      const x0 = xOf(encodeRawKey(userKey));
+      const record = accountsEnd === 0 ? null : parseRecordKey(userKey);
+      if (record?.table !== ACCOUNTS.id) return x0;
+      return (x0 + xOf(encodeRawKey(recordKey(record.table, record.handle + 1)))) / 2;
     },
   };
 }
@@ -152,14 +167,14 @@ function binsOf(regions: readonly RegionRow[], x: number, w: number, chosen: Reg
   return columns;
 }
 
-/** How far a key lies from `low` to `high`, 0 … 1. An open end counts as the end of the alphabet. */
-function between(key: string, low: string, high: string): number {
+/** How far a key lies from `low` to `high`, 0 … 1. An open end counts as the end of the alphabet, or of the accounts. */
+function between(key: string, low: string, high: string, accountsEnd: number): number {
   if (key === low) return 0;
   const [k = '', a = '', b = ''] = [key, low, high].map((each) => (each === '' ? '' : decodeRawKey(each)));
   const record = parseRecordKey(k);
   if (record !== null) {
     const from = parseRecordKey(a)?.handle ?? 0;
-    const to = parseRecordKey(b)?.handle;
+    const to = parseRecordKey(b)?.handle ?? (record.table === ACCOUNTS.id ? accountsEnd : undefined);
     const distance = record.handle - from;
     return clamp(distance / (to === undefined || to <= from ? distance + 10 : to - from), 0, 1);
   }

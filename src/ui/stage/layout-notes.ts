@@ -161,9 +161,9 @@ function stripBelow({ header }: StageLayout, line: Line, next: Line | undefined,
 const SWITCH_PX = 150;
 
 /** The gap below the zones, or without one the foot of the last zone. */
-export function spareStrip({ bands, header, readCosts, tide, subject, choice }: StageLayout): Rect {
+export function spareStrip({ bands, header, readCosts, ledger, txnStrip, tide, subject, choice }: StageLayout): Rect {
   const [band, line] = [bands.at(-1)?.box, bands.at(-1)?.lines.at(-1)];
-  const above = readCosts ?? band ?? header;
+  const above = txnStrip ?? ledger ?? readCosts ?? band ?? header;
   const bottom = above.y + above.h;
   const below = tide ?? subject;
   const right = header.x + header.w - (choice === null ? 0 : SWITCH_PX);

@@ -24,6 +24,12 @@ export interface Parts {
   readonly isPdOptional?: boolean;
   /** A picture of the story's subject takes the tide's place. */
   readonly hasSubject: boolean;
+  /** Transactions are what the run is about, so cells are high enough for their locks. */
+  readonly hasLocks?: boolean;
+  /** Balances stand below their keys, above the tide. */
+  readonly hasLedger?: boolean;
+  /** The height of the strip of transactions on a page of 1440 × 900; 0 or absent without one. */
+  readonly txnStripH?: number;
   /** The zones that have readers. */
   readonly readerZones?: readonly string[];
   /** The tide is that of the safe ts, and the chart is about reads. */
@@ -90,6 +96,10 @@ export interface StageLayout<S = StoreRow> {
   readonly showsReads: boolean;
   /** What a read of each reader takes and costs; null where there is no room. */
   readonly readCosts: Rect | null;
+  readonly hasLocks: boolean;
+  /** Both lie below the zones, and are as wide as they. */
+  readonly ledger: Rect | null;
+  readonly txnStrip: Rect | null;
   /** Its top edge is now. */
   readonly tide: Rect | null;
   readonly subject: Rect | null;
@@ -134,7 +144,12 @@ export function layoutStage<S extends Placed>(
   if (parts.hasBoard === true) return layoutBoard(size, isPhone, unit, parts);
   let layout = layoutParts(cluster, size, isPhone, unit, parts);
   // A phone scrolls with ease, and PD must stay within reach there.
-  if (!isPhone && parts.hasPd && parts.isPdOptional === true && layout.height > size.h) {
+  if (
+    !isPhone &&
+    parts.hasPd &&
+    parts.isPdOptional === true &&
+    (layout.height > size.h || isTideSqueezed(layout))
+  ) {
     const withoutPd = layoutParts(cluster, size, isPhone, unit, { ...parts, hasPd: false });
     if (withoutPd.height <= size.h) return withoutPd;
   }
@@ -144,6 +159,10 @@ export function layoutStage<S extends Placed>(
   for (const fewer of parts.shrinks === true ? fewerParts(parts, isPhone) : [])
     if (layout.height > size.h) layout = layoutParts(cluster, size, isPhone, unit, fewer);
   return layout;
+}
+
+function isTideSqueezed({ txnStrip, tide, unit }: StageLayout<unknown>): boolean {
+  return txnStrip !== null && tide !== null && tide.h < 170 * unit;
 }
 
 /** The board has all the room that the chart leaves, and scrolls by itself. On a phone that has little, the chart goes. */
@@ -159,6 +178,8 @@ function layoutBoard<S extends Placed>(
     hasPd: false,
     hasSubject: false,
     hasSwitch: false,
+    hasLedger: false,
+    txnStripH: 0,
     only: isLow ? 'present' : parts.only,
   } as const;
   const layout = layoutParts<S>({ zones: [], stores: [] }, size, isPhone, unit, { ...parts, ...bare });
@@ -255,7 +276,10 @@ function fixedHeights({ px, isStacked }: Pick<Room, 'px' | 'isStacked'>, parts: 
   // The zones share what is left with the tide or the subject's picture, if there is one.
   const isShared = only !== 'map' && (hasTide(parts) || hasSubject);
   const gaps = { switched: px(30, 28), plain: isStacked ? 10 : px(28, 22) };
+  const { hasLedger = false, txnStripH = 0 } = parts;
   return {
+    ledgerH: hasLedger ? px(84, 62) : 0,
+    stripH: txnStripH === 0 ? 0 : px(txnStripH + 8, txnStripH * (isStacked ? 1 : 0.82) + 8),
     clientH: px(28, 22),
     top: px(28, 22) * (parts.hasPd ? 2 : 1) + px(32, 22),
     laneH,
@@ -278,14 +302,17 @@ function leastZonesHeight(
 }
 
 function leastHeight(room: Omit<Room, 'h' | 'chartH'>, groups: readonly Group[], parts: Parts): number {
-  const { top, footH, gap, isShared } = fixedHeights(room, parts);
+  const { top, footH, gap, isShared, ledgerH, stripH } = fixedHeights(room, parts);
   const sharedH = parts.hasSubject ? SUBJECT_LEAST_PX : leastTideHeight(parts);
-  return Math.ceil(top + leastZonesHeight(room, groups, parts) + gap + (isShared ? sharedH : 0) + footH);
+  return Math.ceil(
+    top + leastZonesHeight(room, groups, parts) + ledgerH + stripH + gap + (isShared ? sharedH : 0) + footH,
+  );
 }
 
-/** The safe ts has a second surface, and the line of stale reads. */
-function leastTideHeight({ showsReads = false }: Parts): number {
-  return showsReads ? 2 * TIDE_LEAST_PX : TIDE_LEAST_PX;
+/** The safe ts has a second surface, and the line of stale reads. Locks lie above the surface. */
+function leastTideHeight({ showsReads = false, hasLocks = false }: Parts): number {
+  if (showsReads) return 2 * TIDE_LEAST_PX;
+  return hasLocks ? 1.5 * TIDE_LEAST_PX : TIDE_LEAST_PX;
 }
 
 type Present = ReturnType<typeof layoutPresent<unknown>>;
@@ -293,7 +320,7 @@ type Present = ReturnType<typeof layoutPresent<unknown>>;
 /** The rows on the key axis, and the two heights that a chart beside them lines up with. */
 function layoutPresent<S>(room: Room, groups: readonly Group<S>[], parts: Parts) {
   const { h, stageW, chartH, isCompact, px } = room;
-  const { clientH, top, laneH, targetH, footH, gap, isShared } = fixedHeights(room, parts);
+  const { clientH, top, laneH, targetH, footH, gap, isShared, ledgerH, stripH } = fixedHeights(room, parts);
   const { hasSubject, showsReads = false } = parts;
   const labelW = labelWidth(room, parts);
   const row = (y: number, height: number) =>
@@ -302,13 +329,20 @@ function layoutPresent<S>(room: Room, groups: readonly Group<S>[], parts: Parts)
   const client = row(parts.hasPd ? clientH : 0, clientH);
   const pd = parts.hasPd ? row(0, clientH) : null;
   const header = row(top - px(32, 22), px(32, 22));
-  const free = h - (chartH === 0 ? 0 : chartH + 10) - top - footH - gap;
+  const free = h - (chartH === 0 ? 0 : chartH + 10) - top - footH - gap - ledgerH - stripH;
   const leastH = leastZonesHeight(room, groups, parts);
   const costsH =
     showsReads && !isCompact && parts.only === null && free - leastH > px(260, 220) ? px(76, 62) : 0;
   const zonesH = Math.max(leastH, zonesHeight(room, groups, parts, free - costsH));
-  const bands = bandsOf(room, groups, rect(0, top, stageW, zonesH), px(isShared ? 32 : 48, 22));
-  const below = row(top + zonesH + costsH + gap, free - zonesH - costsH);
+  const bands = bandsOf(
+    room,
+    groups,
+    rect(0, top, stageW, zonesH),
+    px(isShared ? 32 : 48, 22),
+    parts.hasLocks === true ? px(27, 22) : 18,
+  );
+  const ledgerY = top + zonesH + costsH;
+  const below = row(ledgerY + ledgerH + stripH + gap, free - zonesH - costsH);
 
   const lanesY = below.y + below.h + px(10, 4);
   const lanes = Array.from({ length: hasSink(parts) ? parts.captures : 0 }, (_, i) =>
@@ -321,13 +355,16 @@ function layoutPresent<S>(room: Room, groups: readonly Group<S>[], parts: Parts)
     bands,
     showsReads,
     readCosts: costsH === 0 ? null : row(top + zonesH, costsH),
+    hasLocks: parts.hasLocks === true,
+    ledger: ledgerH === 0 ? null : rect(0, ledgerY + 4, stageW, ledgerH - 4),
+    txnStrip: stripH === 0 ? null : rect(0, ledgerY + ledgerH + 8, stageW, stripH - 8),
     tide: isShared && !hasSubject ? below : null,
     subject: hasSubject ? rect(0, below.y, stageW, below.h) : null,
     choice: parts.hasSwitch ? rect(0, below.y - gap, stageW, gap) : null,
     lanes,
     target: hasSink(parts) ? row(lanesY + lanes.length * laneH + px(12, 4), targetH) : null,
   };
-  return { rows, zonesH: zonesH + costsH, footH, gap };
+  return { rows, zonesH: zonesH + costsH + ledgerH + stripH, footH, gap };
 }
 
 function labelWidth({ isCompact, isCrowded, px }: Room, { hasSubject }: Parts): number {
@@ -340,10 +377,18 @@ function zonesHeight(room: Room, groups: readonly Group[], parts: Parts, free: n
   const { isCrowded, px } = room;
   const count = groups.reduce((sum, { lines }) => sum + lines.length, 0);
   if (parts.hasSubject)
-    return Math.min(free * 0.4, free - SUBJECT_LEAST_PX, count * (isCrowded ? px(21, 16) : px(36, 28)) + 8);
+    return Math.min(
+      free * 0.4,
+      free - SUBJECT_LEAST_PX,
+      count * (isCrowded ? px(21, 16) : px(parts.hasLocks === true ? 50 : 36, 28)) + 8,
+    );
   const readersH = groups.reduce((sum, group) => sum + readersHeight(room, group), 0);
   if (hasTide(parts) && parts.only !== 'map')
-    return Math.min(free * 0.61, free - leastTideHeight(parts), count * px(130, 70) + readersH);
+    return Math.min(
+      free * (parts.hasLocks === true ? 0.45 : 0.61),
+      free - leastTideHeight(parts),
+      count * px(130, 70) + readersH,
+    );
   return Math.min(free, count * px(190, 70) + readersH);
 }
 
@@ -429,7 +474,13 @@ function groupsOf<S extends Placed>(
     });
 }
 
-function bandsOf<S>(room: Room, groups: readonly Group<S>[], area: Rect, cellMax: number): Band<S>[] {
+function bandsOf<S>(
+  room: Room,
+  groups: readonly Group<S>[],
+  area: Rect,
+  cellMax: number,
+  cellLeast: number,
+): Band<S>[] {
   const gap = room.px(4, 3);
   const lanes = groups.map((group) => readersHeight(room, group));
   // A zone of one row gets a little more than a row's share, for its name.
@@ -442,7 +493,9 @@ function bandsOf<S>(room: Room, groups: readonly Group<S>[], area: Rect, cellMax
     const box = rect(area.x, y, area.w, storesH + readersH);
     const pad = lines.length > 1 ? Math.min(4, storesH / 20) : 0;
     const h = (storesH - 2 * pad) / lines.length;
-    const cellH = Math.round(clamp(h * (lines.length > 1 ? 0.66 : 0.42), Math.min(h - 2, 18), cellMax));
+    const cellH = Math.round(
+      clamp(h * (lines.length > 1 ? 0.66 : 0.42), Math.min(h - 2, cellLeast), cellMax),
+    );
     y += box.h + gap;
     return {
       zone,

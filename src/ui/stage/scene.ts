@@ -10,6 +10,8 @@ import type { Narrative } from '../narration/narrate.ts';
 import type { KeyAxis } from './key-axis.ts';
 import type { StageLayout } from './layout.ts';
 import type { Lock } from '../causes/cells.ts';
+import type { EntityRef } from '../../model/inspection.ts';
+import type { Cast, DrawnTxn } from '../subjects/transactions.ts';
 
 /** What React has worked out, a few times a second. The canvas adds what moves. */
 export interface Scene {
@@ -22,10 +24,18 @@ export interface Scene {
   readonly lagUs?: number | null;
   /** Locks that hold a safe ts back, and are marked in their cells. */
   readonly readLocks?: readonly Lock[] | undefined;
+  /** Absent in a run without transactions. */
+  readonly txns?: TxnScene | undefined;
   /** The episode is recent enough to be marked. */
   readonly isMarked: boolean;
   /** Cells show their term, commit index and election timer, and the tide its locks and newest writes. */
   readonly hasDetail: boolean;
+}
+
+export interface TxnScene extends Pick<Cast, 'lives' | 'followed' | 'names'> {
+  readonly drawn: readonly DrawnTxn[];
+  /** What their locks cover of each replica's cell, from left to right. */
+  readonly taken: ReadonlyMap<EntityRef, readonly (readonly [number, number])[]>;
 }
 
 /** Everything that a painter of the stage needs for one picture. */
@@ -56,7 +66,7 @@ export function worstLagOf({ state, narrative, isMarked, changefeed, now }: Pict
 }
 
 export function xOfWrite({ key }: { readonly key: string }, axis: KeyAxis): number {
-  return axis.xOf(encodeRawKey(key));
+  return axis.xOfRow(key);
 }
 
 /** Both ends of a span, from the words in which a frame has them. */

@@ -38,7 +38,7 @@ export function TopRows(props: RowProps) {
           <small className="truncate">{words.inZone(say.story.inSentence(zoneName(zone)))}</small>
         )}
       </div>
-      <Pills {...props} />
+      {layout.txnStrip === null && (props.txns?.drawn.length ?? 0) === 0 && <Pills {...props} />}
       <PdRow {...props} />
       <div className="stage-label" style={place({ ...header, x: 0, w: header.x })}>
         <AxisName {...props} />

@@ -11,7 +11,7 @@ import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { LinkOrigin, Viewpoint } from '../../scenario/link/viewpoint.ts';
 import { NO_ORIGIN } from '../../scenario/link/viewpoint.ts';
 import type { Changed, EngineCalls, Moved, Refused } from '../../worker/protocol.ts';
-import { messageOf, processOf, regionOf } from '../base/refs.ts';
+import { messageOf, processOf, refTo, regionOf, txnOf } from '../base/refs.ts';
 import { playOn, rateAt, SLOW_MOTION_RATE } from '../narration/pace.ts';
 import { say, tell } from '../strings/index.ts';
 import { kindsToKeep } from '../subjects/for-story.ts';
@@ -27,6 +27,8 @@ import { StoryTracker } from './story-tracker.ts';
 import { Turns } from './turns.ts';
 import { stepped } from './versions.ts';
 import type { Branch, Commands, Step } from './versions.ts';
+import type { WriteRow } from '../../model/journal.ts';
+import { LIVES_FILTER } from '../../model/txn-lives.ts';
 
 /** Worker time per animation frame: leaves room for painting at 60 Hz. */
 const BUDGET_MS = 10;
@@ -428,9 +430,11 @@ export class Controller {
   }
 
   select(ref: EntityRef | null): void {
+    if (ref === null) this.store.setState({ followedTxn: null });
     if (this.store.getState().selection === ref) return;
-    this.store.setState(({ frame, lastRegion, focus, isFocused }) => ({
+    this.store.setState(({ frame, lastRegion, focus, isFocused, followedTxn }) => ({
       selection: ref,
+      followedTxn: txnOf(ref) ?? followedTxn,
       focus: focusOf(ref, focus),
       isFocused: isFocused || messageOf(ref) === null,
       lastRegion: frame?.regions.find(({ id }) => id === regionOf(ref)) ?? lastRegion,
@@ -438,6 +442,24 @@ export class Controller {
       inspectionBefore: null,
     }));
     this.refresh();
+  }
+
+  /** Selects the transaction that a write of the journal was. Of several attempts, that is the last. */
+  async selectTxnOf({ request, until }: WriteRow): Promise<void> {
+    const before = until ?? Math.floor(this.store.getState().cursor);
+    const { records } = await this.engine.trace({
+      ...LIVES_FILTER,
+      kinds: ['txn.begun'],
+      before,
+      limit: 1_000,
+    });
+    const begun = records.findLast(
+      ({ event }) => event.kind === 'txn.begun' && event.request === request,
+    )?.event;
+    if (begun?.kind === 'txn.begun')
+      this.select(
+        refTo.txn({ name: begun.says[0] === 'bank.named' ? begun.says[1] : null, startTs: begun.startTs }),
+      );
   }
 
   setLogFilter(change: Partial<LogFilter>): void {

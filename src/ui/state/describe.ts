@@ -2,11 +2,13 @@ import type { Frame, LinkRow, PeerRow } from '../../model/frame.ts';
 import type { EntityRef } from '../../model/inspection.ts';
 import { formatDuration } from '../../model/time.ts';
 import { tellOnStage } from '../base/cause-words.ts';
-import { bytes, bytesPerS, count, usd } from '../strings/format.ts';
+import { bytes, bytesPerS, count, shortTs, usd } from '../strings/format.ts';
 import { say, tell } from '../strings/index.ts';
 import { regionsById, storesById } from '../base/lookup.ts';
 import { viewOf } from '../base/refs.ts';
 import { zoneName, zoneNameIn } from '../base/zone-name.ts';
+import { isTxn } from '../../model/txn-life.ts';
+import type { Ts } from '../../model/ts.ts';
 
 /** A thing in words: its accessible name, and lines for the card under the pointer. */
 export interface Description {
@@ -121,6 +123,11 @@ export function describe(frame: Frame, ref: EntityRef): Description | null {
     case 'view': {
       const found = viewOf(ref, frame);
       return found && { name: say.streams.view(found.view.name), lines: [found.view.sql] };
+    }
+    case 'txn': {
+      const open = frame.transactions?.open.find((txn) => isTxn(txn, id));
+      const name = open?.name ?? (/^\d+$/.test(id) ? shortTs(Number(id) as Ts) : id);
+      return { name: say.txn.spoken(name), lines: open === undefined ? [] : [tell(open.says)] };
     }
     case 'table':
       return { name: id, lines: [] };

@@ -3,7 +3,7 @@ import type { SimTime } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { LinkOrigin, Viewpoint } from '../../scenario/link/viewpoint.ts';
 import type { Loaded, Moved } from '../../worker/protocol.ts';
-import { messageOf } from '../base/refs.ts';
+import { messageOf, txnOf } from '../base/refs.ts';
 import { originalOf } from './original.ts';
 import type { Host } from './page-host.ts';
 import { UNTOLD } from './store.ts';
@@ -78,6 +78,7 @@ export class Picture {
       toasts: [],
       original: null,
       ...UNTOLD,
+      followedTxn: txnOf(selection),
       subject: [],
     }));
     void originalOf(scenario, clicks).then((original) => {
@@ -132,7 +133,7 @@ export class Picture {
   }
 }
 
-/** A message comes and goes, so Log and Messages stay with what was selected before it. */
+/** A message comes and goes, and a transaction has no place, so Log and Messages stay with what was selected before. */
 export function focusOf(selection: EntityRef | null, before: EntityRef | null): EntityRef | null {
-  return messageOf(selection) === null ? selection : before;
+  return messageOf(selection) === null && txnOf(selection) === null ? selection : before;
 }

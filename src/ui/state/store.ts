@@ -29,6 +29,7 @@ import { NO_VERSIONS } from './versions.ts';
 import type { Commands, Versions } from './versions.ts';
 import type { OpenLog } from '../subjects/open-log.ts';
 import type { Compared } from '../subjects/sides.ts';
+import type { TxnLife } from '../../model/txn-life.ts';
 
 /** What the key-range heatmap colours its cells by. */
 export type HeatBy = 'writes' | 'lag' | 'leader';
@@ -148,6 +149,9 @@ export interface UiState {
   readonly heldEpisode: Episode | null;
   readonly experiment: ExperimentState | null;
   readonly followed: FollowedWrite | null;
+  /** The name or start ts of the transaction that was selected last. It is followed while other things are selected. */
+  readonly followedTxn: string | null;
+  readonly txnLives: readonly TxnLife[];
   /** A script's caption, shown in place of the page's sentence. */
   readonly ownCaption: string | null;
   /** The verb that was clicked, until the engine has answered. */
@@ -211,6 +215,8 @@ export const UNTOLD = {
   heldEpisode: null,
   experiment: null,
   followed: null,
+  followedTxn: null,
+  txnLives: [],
   ownCaption: null,
   clicked: null,
   journal: null,

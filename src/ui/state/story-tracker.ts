@@ -16,6 +16,7 @@ import { stagingOf } from '../narration/staging.ts';
 import { chosenRegion } from '../narration/verbs.ts';
 import { brokenRuleOf } from './screen.ts';
 import type { UiState, UiStore } from './store.ts';
+import { slowStretchesOf } from '../narration/txn-staging.ts';
 
 /** Dots and arrows start at most this late. */
 const EVERY_MS = 50;
@@ -78,7 +79,7 @@ export class StoryTracker {
         // A long seek passes many episodes, and needs the worker for itself.
         const { journey, opening } = this.store.getState();
         if (journey !== null || opening !== null) return;
-        await Promise.all([this.askExperiment(), this.askStage()]);
+        await Promise.all([this.askExperiment(), this.askStage(), this.askTransactions()]);
         await this.askFollowed();
       }
     } catch (error) {
@@ -173,6 +174,15 @@ export class StoryTracker {
     if (this.store.getState().scenario === scenario) this.store.setState({ journal, delivered });
   }
 
+  private async askTransactions(): Promise<void> {
+    const { scenario, frame, followedTxn } = this.store.getState();
+    if (frame === null || frame.transactions === null || isImported(scenario)) return;
+    const txnLives = await this.engine.transactions(frame.at, followedTxn);
+    const state = this.store.getState();
+    if (state.scenario === scenario && !samePlain(txnLives, state.txnLives))
+      this.store.setState({ txnLives });
+  }
+
   private async askFollowed(): Promise<void> {
     const { scenario, frame, commands, episode, playing } = this.store.getState();
     const from = stagingOf(scenario?.id ?? '').followsWriteFrom;
@@ -223,7 +233,7 @@ function writtenPace(state: UiState, scenario: ScenarioDoc): readonly Stretch[] 
   if (skipped) return [];
   const quiet =
     state.tracedFrom === Infinity ? quietStretchOf(scenario, progressOf(scenario, marks, cursor)) : [];
-  return [...slowMotion, ...quiet];
+  return [...slowMotion, ...(state.tracedFrom === Infinity ? slowStretchesOf(scenario.id) : []), ...quiet];
 }
 
 function isPaced({ rate, reducedMotion, screen }: UiState, scenario: ScenarioDoc): boolean {

@@ -143,6 +143,7 @@ class FakeEngine implements EngineCalls {
   }
 
   log: EngineCalls['log'] = async () => ({ lines: [], matched: 0, isPartial: false });
+  transactions: EngineCalls['transactions'] = async () => [];
   trace() {
     return Promise.resolve({ records: [], matched: 0, oldestKept: 0 });
   }

@@ -4,7 +4,7 @@ import { tellCommands } from '../../model/tell-outcome.ts';
 import { isImported } from '../../scenario/document/imported.ts';
 import { tellOnStage } from '../base/cause-words.ts';
 import { takesClicks } from '../base/playable.ts';
-import { deadEndOf, repairOf, waysOutOf } from '../narration/ways-out.ts';
+import { deadEndOf, idleHolderOf, repairOf, waysOutOf } from '../narration/ways-out.ts';
 import type { WayOut } from '../narration/ways-out.ts';
 import { actAlone } from '../state/act-alone.ts';
 import { usePage } from '../state/context.ts';
@@ -15,7 +15,7 @@ import { say, tell } from '../strings/index.ts';
 /** Below the sentence: damage, and a command that is not carried out. With `isStuck`, no verb is possible. */
 export function Caveats({ state, frame, isStuck }: { state: UiState; frame: Frame; isStuck: boolean }) {
   const caveat = frame.caveats.find(({ kind }) => kind === 'damage') ?? frame.caveats[0];
-  const ofCommand = commandNote(state, frame);
+  const ofCommand = commandNote(state, frame) ?? holderNote(state, frame);
   // While a script plays, it has its own way out.
   const needsVisitor =
     isStuck && !isImported(state.scenario) && state.commands.every(({ at }) => at <= frame.at);
@@ -69,6 +69,11 @@ function commandNote({ episode, commands }: UiState, frame: Frame): Note | null 
     words: withStageNames(tell(told)),
     ways: last?.state === 'waiting' ? waysOutOf(last, commands, frame) : [],
   };
+}
+
+function holderNote({ commands }: UiState, frame: Frame): Note | null {
+  const cause = idleHolderOf(frame, commands);
+  return cause && { words: say.txn.waitsBecause(tellOnStage(cause.says, frame)), ways: repairOf(cause) };
 }
 
 function deadEndNote(frame: Frame): Note | null {

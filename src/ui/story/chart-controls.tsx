@@ -18,6 +18,7 @@ import { say } from '../strings/index.ts';
 import { Seeker } from '../chart/seeker.tsx';
 import { place } from '../stage/spot.tsx';
 import type { RowProps } from '../stage/spot.tsx';
+import type { Point } from '../base/geometry.ts';
 
 const CurvesCard = late(async () => (await import('./curves-card.tsx')).CurvesCard);
 
@@ -27,7 +28,11 @@ const KEY_STEP_US = 400_000;
 const STALE_US = 250_000;
 
 /** What is not painted of the chart: its timeline as a slider, its title, and figures or a legend below it. */
-export function ChartControls({ painter, ...props }: RowProps & { painter: StagePainter }) {
+export function ChartControls({
+  painter,
+  legend,
+  ...props
+}: RowProps & { painter: StagePainter; legend: ReactNode }) {
   const { controller, store } = usePage();
   const { layout, state, narrative, isMarked, scenario } = props;
   const { latency, lag, panels, timeline, belowChart, chart } = layout;
@@ -42,6 +47,12 @@ export function ChartControls({ painter, ...props }: RowProps & { painter: Stage
   const isStale = experiment?.closedAt === null && cursor - experiment.reached > STALE_US;
   const compared = narrative.compares && isMarked && !isStale && !layout.showsReads ? experiment : null;
   const { medianUs } = latenciesIn(state.journal, painter.window.from, state.cursor);
+  const pickAt = (point: Point) => {
+    const write = painter.txnAt(point);
+    return (
+      write && (() => void controller.seek(write.until ?? cursor).then(() => controller.selectTxnOf(write)))
+    );
+  };
   return (
     <>
       <Seeker
@@ -54,6 +65,7 @@ export function ChartControls({ painter, ...props }: RowProps & { painter: Stage
         range={{ from: 0, to: state.untilUs }}
         stepUs={KEY_STEP_US * scenario.rate}
         leavesFocus
+        pickAt={props.txns && pickAt}
         onGrab={() => {
           controller.pause();
           store.setState({ heldWindow: painter.window });
@@ -77,15 +89,19 @@ export function ChartControls({ painter, ...props }: RowProps & { painter: Stage
       )}
       {belowChart !== null && (
         <div className="stage-below" style={place(belowChart)}>
-          <Below experiment={compared} {...props} />
+          <Below experiment={compared} legend={legend} {...props} />
         </div>
       )}
     </>
   );
 }
 
-/** A design beside its baseline; else the run with and without a click; else the legend. */
-function Below({ experiment, ...props }: RowProps & { experiment: ExperimentState | null }) {
+/** A design beside its baseline; else the run with and without a click; else a legend, by default that of messages. */
+function Below({
+  experiment,
+  legend,
+  ...props
+}: RowProps & { experiment: ExperimentState | null; legend: ReactNode }) {
   const { state, scenario } = props;
   const design = shownDesign(state);
   const hasSides =
@@ -94,7 +110,7 @@ function Below({ experiment, ...props }: RowProps & { experiment: ExperimentStat
       baselineOf(design, { ...scenario, commands: state.commands }) !== null);
   // RawKV CDC has the usual verbs, whose cost has nothing to do with its baseline.
   if (hasSides && (design !== 'rawkv-cdc' || experiment === null)) return <DesignTable state={state} />;
-  return experiment === null ? <Legend /> : <Comparison experiment={experiment} {...props} />;
+  return experiment === null ? (legend ?? <Legend />) : <Comparison experiment={experiment} {...props} />;
 }
 
 type Row = readonly [name: string, withIt: string, withoutIt: string, differs: boolean];

@@ -27,10 +27,16 @@ import { curvesOf, lagPlot, worstLagIn } from './lag-plot.ts';
 import { designPlot } from './design-plot.ts';
 import { latencyPlot } from './latency-plot.ts';
 import { viewAgePlots } from './view-age-plots.ts';
+import type { WriteRow } from '../../model/journal.ts';
+import type { Point } from '../base/geometry.ts';
+import { yOf } from '../chart/plot.ts';
+import { xOf } from '../chart/time-scale.ts';
 
 export type ReadsPart = typeof import('../reads/part.ts');
+export type TxnPart = typeof import('../transactions/part.ts');
 
 const USUAL_LAG_US = 1_200_000;
+const REACH_PX = 6;
 
 /** Paints everything that moves on the stage and its chart. Between pictures it remembers only what makes motion smooth. */
 export class StagePainter {
@@ -38,6 +44,12 @@ export class StagePainter {
   window: TimeWindow = { from: 0, to: 1 };
   /** The Raft messages of the last picture. */
   messages = 0;
+  /** The writes that were dots in the last picture, and where the latency plot stood. */
+  private dots: {
+    readonly writes: readonly WriteRow[];
+    readonly plot: Plot;
+    readonly axis: TimeAxis;
+  } | null = null;
   private readonly arrows = new Arrows();
   private readonly surfaces = new Surfaces();
   private readonly easing = new Easing();
@@ -50,6 +62,7 @@ export class StagePainter {
     scene: Scene,
     wallMs: number,
     reads: ReadsPart | null = null,
+    txns: TxnPart | null = null,
   ): void {
     const { frame, cursor: now, playing, reducedMotion } = state;
     if (frame === null) return;
@@ -82,7 +95,7 @@ export class StagePainter {
     if (layout.hasPresent) {
       paintBins(picture);
       shown?.paintSafeTide(picture, depthUs, ease);
-      const followedY = shown === null ? this.paintTide(picture, depthUs, ease) : null;
+      const followedY = shown === null ? this.paintTide(picture, depthUs, ease, txns) : null;
       paintTraffic(picture);
       paintHighlights(picture);
       this.messages = paintMessages(picture, this.arrows.update(picture));
@@ -90,13 +103,31 @@ export class StagePainter {
       if (layout.bands.length > 0) paintFollowed(picture, followedY);
     }
     if (layout.hasChart)
-      paintChart(picture, window, (axis) =>
-        (shown?.readPlots ?? writePlots)(picture, axis, depthScale(depthUs, goalUs), ease),
-      );
+      paintChart(picture, window, (axis) => {
+        const plots = (shown?.readPlots ?? writePlots)(picture, axis, depthScale(depthUs, goalUs), ease);
+        if (txns === null || shown !== null) {
+          this.dots = null;
+          return plots;
+        }
+        const plot = plots.find(({ box }) => box === layout.latency);
+        this.dots = plot === undefined ? null : { writes: state.journal?.writes ?? [], plot, axis };
+        return txns.withTxnLayers(picture, axis, plots);
+      });
+  }
+
+  /** The transaction whose dot is nearest to a point of the stage, if one is within reach. */
+  txnAt({ x, y }: Point): WriteRow | undefined {
+    if (this.dots === null) return undefined;
+    const { writes, plot, axis } = this.dots;
+    const distanceOf = ({ op, at, until }: WriteRow) =>
+      op === 'txn' && until !== null ? Math.hypot(xOf(axis, until) - x, yOf(plot, until - at) - y) : Infinity;
+    return writes
+      .filter((write) => distanceOf(write) <= REACH_PX)
+      .sort((a, b) => distanceOf(a) - distanceOf(b))[0];
   }
 
   /** Returns how deep the followed write has sunk. */
-  private paintTide(picture: Picture, depthUs: number, ease: Ease): number | null {
+  private paintTide(picture: Picture, depthUs: number, ease: Ease, txns: TxnPart | null): number | null {
     const { layout, axis, frame, changefeed, now, narrative } = picture;
     const { tide } = layout;
     if (tide === null) return null;
@@ -108,6 +139,7 @@ export class StagePainter {
       return [{ column, ts, ageUs }];
     });
     paintTide(picture, tide, waters, depthUs);
+    txns?.paintHeld(picture, tide, waters, depthUs);
     return narrative.followed === null
       ? null
       : tide.y + clamp(ageOf(narrative.followed.ts, picture) / depthUs, 0, 1) * tide.h;

@@ -9,6 +9,8 @@ import type { UiState } from '../state/store.ts';
 import { partOfView } from '../state/tools.ts';
 import { hasPicture, speaksOfPd, subjectFor } from '../subjects/for-story.ts';
 import { hasReaders, readersOf } from '../../scenario/workloads/traits.ts';
+import { rowOf } from '../../scenario/library/catalogue.ts';
+import { stripHeightOf, txnStripOf } from '../state/txn-strip.ts';
 
 /** Whether a scenario has a board in the stage's place, a subject's picture or its readers in the tide's, or neither. */
 export function ownViewOf(scenario: ScenarioDoc): 'board' | 'picture' | 'reads' | null {
@@ -44,7 +46,9 @@ export function stagePartsOf(
   const only = partOfView(state.embed) ?? (isPhone && state.tool !== null ? 'present' : null);
   const own = ownViewOf(scenario);
   const design = shownDesign(state);
-  const hasSwitch = (own === 'picture' || own === 'reads') && partOfView(state.embed) === null;
+  const txns = txnPartsOf(scenario, state);
+  const hasSwitch =
+    (own === 'picture' || own === 'reads') && partOfView(state.embed) === null && !txns.hasLedger;
   const hasSubject = hasSwitch && own === 'picture' && !state.showsPlainStage;
   // These pictures draw the captures themselves.
   const drawsCaptures = hasSubject && ['spans', 'sink', 'gate'].includes(subjectFor(scenario).is);
@@ -55,6 +59,7 @@ export function stagePartsOf(
     hasChangefeed: hasChangefeed || only === 'tide',
     captures: drawsCaptures ? 0 : (frame?.captures ?? scenario.cluster.captures).length,
     ...pdPartsOf(scenario, frame, state),
+    ...txns,
     hasSubject,
     hasSwitch,
     chart: design === null ? 'latency' : CHARTS[design],
@@ -64,6 +69,19 @@ export function stagePartsOf(
     openZone: state.openZone,
     only,
     shrinks: state.embed !== null,
+  };
+}
+
+/** Where transactions are the subject, the accounts leave the tide its place. */
+function txnPartsOf(scenario: ScenarioDoc, state: UiState) {
+  const isWhole = partOfView(state.embed) === null;
+  const strip = isWhole && state.opening === null ? txnStripOf(state) : null;
+  const hasLocks = strip !== null || rowOf(scenario.id)?.topic === 'txn';
+  const hasTide = scenario.cluster.changefeeds.length > 0 && !hasReaders(scenario);
+  return {
+    hasLocks,
+    hasLedger: isWhole && hasLocks && hasTide && subjectFor(scenario).is === 'accounts',
+    txnStripH: strip === null ? 0 : stripHeightOf(strip, state),
   };
 }
 

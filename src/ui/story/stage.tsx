@@ -19,7 +19,7 @@ import { ClockSwitch } from '../widgets/clock-switch.tsx';
 import { Switch } from '../widgets/switch.tsx';
 import { RunTimers } from '../widgets/timers-switch.tsx';
 import { StagePainter } from './painter.ts';
-import type { ReadsPart } from './painter.ts';
+import type { ReadsPart, TxnPart } from './painter.ts';
 import type { Scene } from '../stage/scene.ts';
 import { usePage, useUi } from '../state/context.ts';
 import type { UiState } from '../state/store.ts';
@@ -42,6 +42,7 @@ import { ZoneRows } from '../stage/zone-rows.tsx';
 import { ownViewOf, stagePartsOf, visibleRun } from './parts.ts';
 import './stage.css';
 import { PAGE_HOST } from '../state/page-host.ts';
+import { accountsEndOf } from '../subjects/banks.ts';
 
 const StageSubject = late(async () => (await import('../pictures/stage-subject.tsx')).StageSubject);
 
@@ -59,6 +60,15 @@ function useReadsPart({ reads }: Frame): ReadsPart | null {
   if (reads === null) return null;
   fetchedReads ??= import('../reads/part.ts');
   return use(fetchedReads);
+}
+
+let fetchedTxns: Promise<TxnPart> | undefined;
+
+/** Likewise for transactions. */
+function useTxnPart({ transactions }: Frame): TxnPart | null {
+  if (transactions === null) return null;
+  fetchedTxns ??= import('../transactions/part.ts');
+  return use(fetchedTxns);
 }
 
 interface StageProps {
@@ -210,17 +220,25 @@ function Cluster({
   const subject = useMemo(() => subjectFor(scenario), [scenario]);
   const firstKeys = useMemo(() => scenario.cluster.splitKeys.map(encodeRawKey).sort(), [scenario]);
   const reads = useReadsPart(frame);
-  const history = { firstKeys, splitKeys: state.journal?.splitKeys ?? [] };
+  const txnPart = useTxnPart(frame);
+  const history = {
+    firstKeys,
+    splitKeys: state.journal?.splitKeys ?? [],
+    accountsEnd: accountsEndOf(scenario),
+  };
+  const axis = keyAxisOf(
+    upstreamRegions(frame.regions),
+    history,
+    layout.header,
+    chosen?.id ?? 0,
+    state.openLog?.region,
+  );
+  const txns = txnPart?.txnSceneOf(state, frame, layout, axis);
   const changefeed = shownChangefeed(frame, scenario, state.changefeed);
   const scene: Scene = {
     layout,
-    axis: keyAxisOf(
-      upstreamRegions(frame.regions),
-      history,
-      layout.header,
-      chosen?.id ?? 0,
-      state.openLog?.region,
-    ),
+    axis,
+    txns,
     narrative,
     chosen,
     changefeed,
@@ -230,7 +248,7 @@ function Cluster({
     hasDetail: isExamining(state),
   };
   const rows: RowProps = { ...scene, state, frame, scenario, lit: props.lit, previewed: props.previewed };
-  const { painter, paint, box } = usePainter(scene, reads);
+  const { painter, paint, box } = usePainter(scene, reads, txnPart);
   return (
     <div
       ref={box}
@@ -267,7 +285,18 @@ function Cluster({
         className="stage-canvas"
       />
       {layout.hasPresent && <TopRows {...rows} />}
-      {layout.hasChart && <ChartControls {...rows} painter={painter} />}
+      {layout.hasPresent && txnPart !== null && txns !== undefined && (
+        <txnPart.TxnRows {...rows} txns={txns} />
+      )}
+      {layout.hasChart && (
+        <ChartControls
+          {...rows}
+          painter={painter}
+          legend={
+            txnPart !== null && (layout.hasLocks || txns?.drawn.length !== 0) ? <txnPart.LockLegend /> : null
+          }
+        />
+      )}
       <Suspense fallback={null}>
         {hasOpened && layout.board === null && <StageDrag scene={box} layout={layout} />}
       </Suspense>
@@ -325,12 +354,14 @@ function dependsOn(state: UiState): readonly unknown[] {
     state.openZone,
     state.openLog,
     state.heldWindow,
+    state.txnLives,
+    state.followedTxn,
     state.reducedMotion,
   ];
 }
 
 /** One painter for as long as the stage stands. It paints the newest scene that React has committed. */
-function usePainter(scene: Scene, reads: ReadsPart | null) {
+function usePainter(scene: Scene, reads: ReadsPart | null, txns: TxnPart | null) {
   const [painter] = useState(() => new StagePainter());
   const newest = useRef(scene);
   const box = useRef<HTMLDivElement>(null);
@@ -340,13 +371,13 @@ function usePainter(scene: Scene, reads: ReadsPart | null) {
   });
   const paint = useCallback<Paint>(
     (ctx, state, colours) => {
-      painter.paint(ctx, state, colours, newest.current, PAGE_HOST.now(), reads);
+      painter.paint(ctx, state, colours, newest.current, PAGE_HOST.now(), reads, txns);
       // For tests and the page's benchmark, which cannot read a canvas.
       const count = String(painter.messages);
       if (box.current !== null && box.current.dataset['messages'] !== count)
         box.current.dataset['messages'] = count;
     },
-    [painter, reads],
+    [painter, reads, txns],
   );
   return { painter, paint, box };
 }

@@ -4,5 +4,7 @@ export type Said<T> = {
     ? string
     : T[K] extends (...parameters: infer P) => string
       ? (...parameters: P) => string
-      : Said<T[K]>;
+      : T[K] extends (...parameters: infer P) => readonly string[]
+        ? (...parameters: P) => readonly string[]
+        : Said<T[K]>;
 };

@@ -50,7 +50,11 @@ export function paintTide(picture: Picture, box: Rect, waters: readonly Water[],
   paintSinking(picture, waters, yOf, checkpointY ?? box.y + box.h);
   if (picture.hasDetail) for (const water of waters) paintHolders(picture, water, yOf);
   paintCheckpoints(picture, box, yOf, checkpointY);
-  for (const water of stuck) nameStuck(picture, box, water, yOf(water.ageUs));
+  // Where a transaction's locks lie on the surface, they say for how long.
+  const held = picture.txns?.drawn.flatMap(({ holds }) => holds) ?? [];
+  for (const water of stuck)
+    if (!water.column.regions.some((id) => held.includes(id)))
+      nameStuck(picture, box, water, yOf(water.ageUs));
   const first = waters.find(({ ts }) => ts !== TS_ZERO);
   paintNames(picture, box, first === undefined ? null : { ts: first.ts, y: yOf(first.ageUs) }, checkpoint);
   paintLines(picture, box, stuck, yOf, checkpointY);
@@ -69,7 +73,13 @@ function paintLines(
 ): void {
   const { frame, changefeed } = picture;
   const cause = deliveryOf(frame, changefeed)?.cause ?? null;
-  if (cause === null) return;
+  // The locks of a transaction that commits are their own Line: they lie on the surface, with its name.
+  if (
+    cause === null ||
+    (cause.says[0] === 'cause.txn-commits' &&
+      picture.txns?.drawn.some(({ holds }) => holds.length > 0) === true)
+  )
+    return;
   const isHeld = (id: RegionId) => {
     const own = regionsById(frame.regions).get(id)?.cause;
     return own !== undefined && haveSameRoot(own, cause);

@@ -27,6 +27,8 @@ export function useShown(): UiState {
     state.playing ? null : state.journal,
     state.playing ? null : state.comparison,
     state.subject,
+    state.followedTxn,
+    state.playing ? null : state.txnLives,
     // While the run plays, its records can wait for the next moment.
     state.playing ? state.openLog?.region : state.openLog,
     state.selection,

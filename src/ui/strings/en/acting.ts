@@ -82,6 +82,8 @@ export const acting = {
       slow: 'Slow down',
       speedUp: 'Speed up',
       heal: 'Heal',
+      txnCommit: 'Commit',
+      txnRollback: 'Roll back',
     },
     slowDisk: (name: string) => `Slow the disk of ${name}`,
     healed: (fault: string) => `healed: ${fault}`,

@@ -35,6 +35,7 @@ import { stories } from './stories.ts';
 import { story } from './story.ts';
 import { streams } from './streams.ts';
 import { time } from './time.ts';
+import { transactions } from './transactions.ts';
 
 /** The words of the page that the engine does not say itself, one file for each area. */
 export const en = {
@@ -65,6 +66,7 @@ export const en = {
   ...paste,
   ...pictures,
   ...reads,
+  ...transactions,
   ...recovery,
   ...result,
   ...share,

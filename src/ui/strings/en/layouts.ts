@@ -149,6 +149,6 @@ export const layouts = {
     modelled: (failures: number, seeds: number) =>
       `Production timers · ${failures} failures, ${seeds} seeds each · modelled, not measured`,
     leftOut:
-      'Transactions use async commit, as in a new TiDB. Left out: the time that people take, load balancers, the amount of data, and the load on servers.',
+      'Transactions use TiDB’s defaults: pessimistic locks, async commit and one-phase commit. Left out: the time that people take, load balancers, the amount of data, and the load on servers.',
   },
 } as const;

@@ -179,6 +179,8 @@ export const stage = {
       'move-span': 'Move span',
       'move-table': 'Move table',
       'kill-owner': 'Kill owner',
+      'hold-row': 'Hold a row',
+      'large-txn': 'Large transaction',
     },
     target: {
       link: (a: number, b: number) => `${a} ↔ ${b}`,

@@ -70,6 +70,8 @@ export const acting: Said<typeof english> = {
     targetError: (name, error) => `让 ${name} 返回 ${error}`,
     ofSecondCluster: (store) => `下游集群的 ${store}`,
     likely: {
+      txnCommit: '提交',
+      txnRollback: '回滚',
       kill: '杀掉',
       restart: '重启',
       pause: '冻结',

@@ -143,6 +143,6 @@ export const layouts: Said<typeof english> = {
     modelled: (failures, seeds) =>
       `生产环境定时器 · ${failures} 种故障，各 ${seeds} 个种子 · 来自模型，并非实测`,
     leftOut:
-      '事务使用 async commit，与新建的 TiDB 相同。未计入：人工所需的时间、负载均衡器、数据量和服务器的负载。',
+      '事务使用 TiDB 的默认设置：悲观锁、async commit 和一阶段提交。未计入：人工所需的时间、负载均衡器、数据量和服务器的负载。',
   },
 };

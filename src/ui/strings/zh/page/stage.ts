@@ -161,6 +161,8 @@ export const stage: Said<typeof english> = {
       kill: '杀死 capture',
       cut: '切断',
       reconnect: '恢复连接',
+      'hold-row': '锁住一行',
+      'large-txn': '大事务',
       'slow-view': '拖慢视图',
       'restore-speed': '恢复速度',
       'fail-view': '让视图失败',

@@ -1,0 +1,78 @@
+import type { SimTime } from '../../model/time.ts';
+import type { TxnLife } from '../../model/txn-life.ts';
+import { LIVES_FILTER, TxnLives } from '../../model/txn-lives.ts';
+import type { StoryId } from '../../scenario/library/catalogue.ts';
+import { say, tell } from '../strings/index.ts';
+import type { Ask } from '../subjects/subject.ts';
+
+/** A named transaction that has ended. */
+type Ended = TxnLife & { readonly name: string; readonly end: NonNullable<TxnLife['end']> };
+
+type Answer = (lives: readonly Ended[]) => readonly string[];
+
+const words = () => say.txn.result;
+const isCommitted = ({ end }: Ended) => end.is === 'committed';
+const heldUs = ({ hold, end }: Ended) => (hold === null ? 0 : (hold.to ?? end.at) - hold.from);
+const waitedUs = ({ waits }: Ended) => waits.reduce((sum, { from, to }) => sum + (to ?? from) - from, 0);
+
+const ANSWERS: Readonly<Record<string, Answer | undefined>> = {
+  'txn-follow': (lives) =>
+    lives
+      .slice(0, 1)
+      .flatMap(({ name, from, end, copies: [copy] }) =>
+        typeof copy?.doneAt === 'number'
+          ? [words().delivered(name, end.at - from, copy.doneAt - end.at)]
+          : [],
+      ),
+  'txn-long-or-large': (lives) =>
+    lives
+      .filter(isCommitted)
+      .map((life) => words().held(life.name, life.rows, life.end.at - life.from, heldUs(life))),
+  'txn-deadlock': (lives) =>
+    lives.flatMap((life) => {
+      const closing = life.waits.find(({ deadlockAt }) => deadlockAt !== null);
+      if (closing !== undefined) return [words().victim(life.name, life.end.at - closing.from)];
+      return isCommitted(life) ? [words().survivor(life.name, waitedUs(life))] : [];
+    }),
+  'txn-locks-move': ([holder, ...waiters]) =>
+    holder === undefined || waiters.length === 0
+      ? []
+      : [
+          words().kept(
+            holder.name,
+            holder.rows - holder.lost.length,
+            holder.rows,
+            waiters.length,
+            Math.min(...waiters.map(waitedUs)),
+          ),
+        ],
+  'txn-lock-lost': (lives) =>
+    lives
+      .filter(({ lost }) => lost.length > 0)
+      .map(({ name, lost, end }) =>
+        words().lost(name, lost.length, end.is === 'aborted' && end.error !== null ? tell(end.error) : null),
+      ),
+  'txn-large-sink': ([life]) =>
+    (life?.copies ?? []).flatMap(({ database, pieces }) =>
+      life === undefined || database === null
+        ? []
+        : [
+            words().pieces(
+              database,
+              life.rows,
+              pieces.length,
+              (pieces.at(-1)?.at ?? 0) - (pieces[0]?.at ?? 0),
+            ),
+          ],
+    ),
+} satisfies Partial<Record<StoryId, Answer>>;
+
+/** What a story of named transactions answers to its title; null for other stories. */
+export async function txnResult(story: string, now: SimTime, ask: Ask): Promise<string | null> {
+  const answer = ANSWERS[story];
+  if (answer === undefined) return null;
+  const { records } = await ask({ ...LIVES_FILTER, before: now });
+  const lives = new TxnLives().upTo(now, records, null);
+  const sentences = answer(lives.filter((life): life is Ended => life.name !== null && life.end !== null));
+  return sentences.length === 0 ? null : sentences.join(say.story.space);
+}

@@ -1,0 +1,119 @@
+import type { Action, ActionOf } from '../../model/command.ts';
+import { say, tell } from '../strings/index.ts';
+import { all, expected, hasHappened } from './evidence.ts';
+import type { Evidence, Found, Step } from './evidence.ts';
+
+type Statement = ActionOf['txnBegin' | 'txnUpdate' | 'txnCommit' | 'txnRollback'];
+
+/** The actions that change who leads a Region, or which Region a key is in. */
+const MOVES_LOCKS: ReadonlySet<string> = new Set(['splitRegion', 'mergeRegion', 'transferLeader']);
+
+interface Told {
+  readonly command: Action;
+  readonly evidence: Evidence;
+}
+
+export function statementOpening(action: Statement): string {
+  const words = say.txn.did;
+  if (action.do !== 'txnUpdate') return words[action.do](action.txn);
+  const { txn, account, rows = 1, to, amount } = action;
+  return to === undefined || amount === undefined
+    ? words.update(txn, account, rows)
+    : words.transfer(txn, amount, account, to);
+}
+
+/** The answers to the statements that were sent together with this one, up to its own. */
+export function statementSteps(action: Statement, evidence: Evidence): Step[] {
+  const words = say.txn.steps;
+  const answers = answersTo(action.txn, evidence);
+  const own = answerTo(action, evidence);
+  const earlier = (['txnBegin', 'txnUpdate'] as const).flatMap((kind) => {
+    const found = answers.find((answer) => isOf(kind, answer));
+    return found === undefined || kind === action.do || isFailure(found)
+      ? []
+      : [expected(words[kind], found)];
+  });
+  return [
+    ...(action.do === 'txnBegin' ? [] : earlier),
+    expected(own !== undefined && isFailure(own) ? words.failed : words[action.do], own),
+  ];
+}
+
+/** Hold a row and Large transaction are several statements, and one thing to the visitor. */
+export function asOneTransaction(told: readonly Told[]): string | null {
+  const [begin, update, commit, ...rest] = told.map(({ command }) => command);
+  if (begin?.do !== 'txnBegin' || update?.do !== 'txnUpdate' || update.txn !== begin.txn) return null;
+  const { txn, account, rows = 1, rowBytes = 0, to } = update;
+  if (to !== undefined || rest.length > 0) return null;
+  if (commit === undefined) return say.txn.did.hold(txn, account, rows);
+  return commit.do === 'txnCommit' && commit.txn === txn
+    ? say.txn.did.large(txn, rows, rows * rowBytes)
+    : null;
+}
+
+/** What the last command has come to, if it is a statement; otherwise what became of the locks. '' where there is nothing to say. */
+export function txnNews(told: readonly Told[]): string {
+  const [first, last] = [told[0], told.at(-1)];
+  if (first === undefined || last === undefined || last.evidence.frame.transactions === null) return '';
+  const { command, evidence } = last;
+  if (isStatement(command)) return answerWords(command, evidence);
+  return fateOfLocks(
+    first.evidence,
+    told.some((each) => MOVES_LOCKS.has(each.command.do)),
+  );
+}
+
+function isStatement(action: Action): action is Statement {
+  return 'txn' in action;
+}
+
+function answerWords(action: Statement, evidence: Evidence): string {
+  const found = answerTo(action, evidence);
+  if (!hasHappened(found, evidence)) return '';
+  const words = say.txn.answered;
+  // The statements after a failure are only skipped.
+  const { answer, at } = answersTo(action.txn, evidence).find(isFailure) ?? found;
+  const us = at - evidence.at;
+  if (answer[0] === 'answer.txn-committed')
+    return words.committed(us, answer[2] && say.txn.protocols[answer[2]]);
+  if (answer[0] === 'answer.txn-updated') return words.locked(us, answer[1]);
+  if (answer[0] === 'answer.txn-rolled-back') return words.rolledBack(us);
+  return answer[0] === 'answer.txn-failed'
+    ? words.failed(us, tell(answer[1]))
+    : say.story.answer(tell(answer));
+}
+
+/** Only locks in a leader's memory have a fate. Those in the log stay wherever their Region is. */
+function fateOfLocks(evidence: Evidence, isMove: boolean): string {
+  const words = say.txn.fate;
+  const countOf = (found: readonly { readonly at: number; readonly count: number }[]) =>
+    found.reduce((sum, { at, count }) => sum + (at <= evidence.now ? count : 0), 0);
+  const lost = countOf(all(evidence, 'txn.locks-lost'));
+  const moved = (['split', 'transfer', 'merge'] as const).flatMap((why) => {
+    const count = countOf(all(evidence, 'txn.locks-moved', (event) => event.why === why));
+    return count === 0 ? [] : [words[why](count)];
+  });
+  const told = [...moved, ...(lost === 0 ? [] : [words.lost(lost)])];
+  if (told.length > 0 || !isMove || (evidence.experiment?.closedAt ?? Infinity) > evidence.now)
+    return told.join(say.story.space);
+  const { open = [], locks = [] } = evidence.frame.transactions ?? {};
+  const isNamed = (ts: number) =>
+    open.some(({ name, startTs, since }) => name !== null && startTs === ts && since < evidence.at);
+  return locks.some(({ startTs }) => isNamed(startTs)) ? words.kept : '';
+}
+
+function answersTo(txn: string, evidence: Evidence): Found<'client.answered'>[] {
+  return all(evidence, 'client.answered', ({ typed }) => typed.split(' ').includes(`txn=${txn}`));
+}
+
+function answerTo(action: Statement, evidence: Evidence): Found<'client.answered'> | undefined {
+  return answersTo(action.txn, evidence).find((answer) => isOf(action.do, answer));
+}
+
+function isOf(kind: Statement['do'], { typed }: Found<'client.answered'>): boolean {
+  return typed.startsWith(`${kind} `);
+}
+
+function isFailure({ answer: [id] }: Found<'client.answered'>): boolean {
+  return id === 'answer.txn-failed' || id === 'answer.txn-skipped';
+}

@@ -1,0 +1,90 @@
+import type { Action } from '../../model/command.ts';
+import { UPDATE_ROWS_MAX } from '../../model/actions/txn.ts';
+import type { Frame, RegionRow } from '../../model/frame.ts';
+import { encodeRawKey } from '../../model/key.ts';
+import { isReader } from '../../model/reads.ts';
+import { recordKey } from '../../model/record-key.ts';
+import { ACCOUNTS } from '../../model/table-row.ts';
+import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import { wayBackOf } from '../base/playable.ts';
+import { say } from '../strings/index.ts';
+import { banksOf } from '../subjects/banks.ts';
+import type { Bank } from '../subjects/banks.ts';
+import { cannot, goingBack } from './verbs.ts';
+import type { TxnVerbId, Verb } from './verbs.ts';
+
+const IDS: readonly TxnVerbId[] = ['hold-row', 'large-txn'];
+const LARGE_BYTES = 16_384_000;
+const ROW_BYTES_MAX = 262_144;
+
+/** What More offers with a bank: a transaction that locks one row and stays open, and one that rewrites a whole bank. */
+export function txnVerbs(
+  scenario: ScenarioDoc,
+  commands: readonly Action[],
+  frame: Frame,
+  region: RegionRow | undefined,
+): Verb[] {
+  const banks = banksOf(scenario);
+  const [largest] = banks.toSorted((a, b) => b.count - a.count);
+  if (largest === undefined) return [];
+  const wayBack = wayBackOf(frame);
+  if (wayBack !== null) return IDS.map((id) => goingBack(id, wayBack));
+  const client = frame.processes.find(
+    ({ id, kind, cluster, health }) =>
+      kind === 'client' && cluster === 'upstream' && health === 'up' && !isReader(id),
+  );
+  if (client === undefined) return IDS.map((id) => cannot(id, say.txn.why.noClient));
+  const [hold, large] = [freeName('hold', commands), freeName('large', commands)];
+  const account = accountToHold(banks, frame, region) ?? largest.first;
+  const rows = Math.min(UPDATE_ROWS_MAX, largest.count);
+  const rowBytes = Math.min(ROW_BYTES_MAX, Math.floor(LARGE_BYTES / rows));
+  return [
+    {
+      id: 'hold-row',
+      action: { do: 'txnBegin', txn: hold, process: client.id },
+      also: [{ do: 'txnUpdate', txn: hold, account }],
+      target: say.txn.account(account),
+      about: [],
+    },
+    {
+      id: 'large-txn',
+      action: { do: 'txnBegin', txn: large, process: client.id },
+      also: [
+        { do: 'txnUpdate', txn: large, account: largest.first, rows, rowBytes },
+        { do: 'txnCommit', txn: large },
+      ],
+      target: say.txn.size(rows, rows * rowBytes),
+      about: [],
+    },
+  ];
+}
+
+function freeName(stem: string, commands: readonly Action[]): string {
+  const taken = new Set(commands.flatMap((command) => (command.do === 'txnBegin' ? [command.txn] : [])));
+  let name = stem;
+  for (let n = 2; taken.has(name); n++) name = `${stem}-${n}`;
+  return name;
+}
+
+/** One that no named transaction has locked, from the middle of the chosen Region if that has any. */
+function accountToHold(
+  banks: readonly Bank[],
+  { transactions }: Frame,
+  region: RegionRow | undefined,
+): number | undefined {
+  const named = new Set(transactions?.open.flatMap(({ name, startTs }) => (name === null ? [] : [startTs])));
+  const held = (transactions?.locks ?? []).filter(({ startTs }) => named.has(startTs));
+  const taken = new Set(held.flatMap(({ firstKey, lastKey }) => [firstKey, lastKey]));
+  // This runs for every picture, so a large bank gives only a sample.
+  const free = banks
+    .flatMap(({ first, count }) => {
+      const length = Math.min(count, 32);
+      return Array.from({ length }, (_, i) => first + Math.floor((i * count) / length));
+    })
+    .filter((account) => !taken.has(recordKey(ACCOUNTS.id, account)));
+  const inRegion = free.filter((account) => {
+    const key = encodeRawKey(recordKey(ACCOUNTS.id, account));
+    return region !== undefined && key >= region.startKey && (region.endKey === '' || key < region.endKey);
+  });
+  return inRegion[Math.floor(inRegion.length / 2)] ?? free[0];
+}

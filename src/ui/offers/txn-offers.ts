@@ -1,0 +1,27 @@
+import type { Action } from '../../model/command.ts';
+import type { Frame } from '../../model/frame.ts';
+import { isCommitting } from '../../model/txn.ts';
+import { refTo } from '../base/refs.ts';
+import { say } from '../strings/index.ts';
+import { offer } from './offer.ts';
+import type { Offer } from './offer.ts';
+
+/** The two ways to end a named transaction. */
+export function endingsOf(txn: string): { readonly action: Action; readonly words: string }[] {
+  return [
+    { action: { do: 'txnCommit', txn }, words: say.txn.commit(txn) },
+    { action: { do: 'txnRollback', txn }, words: say.txn.rollBack(txn) },
+  ];
+}
+
+export function txnOffers({ transactions }: Frame): readonly Offer[] {
+  return (transactions?.open ?? []).flatMap((txn) => {
+    const isEnding = isCommitting(txn) || txn.phase === 'rollback' || txn.phase === 'cleanup';
+    const about = [refTo.txn(txn), refTo.txn({ ...txn, name: null })];
+    return txn.name === null
+      ? []
+      : endingsOf(txn.name).map(({ action, words }) =>
+          offer('data', action, words, isEnding ? say.txn.why.ending : '', about),
+        );
+  });
+}

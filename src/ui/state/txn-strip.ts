@@ -1,0 +1,52 @@
+import type { Frame } from '../../model/frame.ts';
+import { isTxn } from '../../model/txn-life.ts';
+import type { TxnLife } from '../../model/txn-life.ts';
+import { followedByStory } from '../narration/txn-staging.ts';
+import type { UiState } from './store.ts';
+
+/** A transaction that has been idle for this long is shown to scale. */
+const IDLE_US = 100_000;
+
+/** The steps of one transaction, or a time line of the named ones. */
+export type TxnStrip = { readonly is: 'steps'; readonly txn: string } | { readonly is: 'line' };
+
+/** The visitor's choice, else that of the story for as long as its script holds. */
+export function followedTxnOf({ followedTxn, scenario, cursor, tracedFrom }: UiState): string | null {
+  return (
+    followedTxn ?? (cursor < (tracedFrom ?? Infinity) ? followedByStory(scenario?.id ?? '', cursor) : null)
+  );
+}
+
+/** Null where no transaction is followed or named. */
+export function txnStripOf(state: UiState): TxnStrip | null {
+  const txn = followedTxnOf(state);
+  const life = state.txnLives.find((each) => isTxn(each, txn));
+  if (txn !== null && (life === undefined || !isLong(life, state))) return { is: 'steps', txn };
+  return state.commands.some((command) => command.do === 'txnBegin') ? { is: 'line' } : null;
+}
+
+function isLong({ name, steps, startTs, from }: TxnLife, { frame, cursor }: UiState): boolean {
+  const isIdle =
+    frame?.transactions?.open.some((txn) => txn.startTs === startTs && txn.phase === 'idle') === true;
+  const idle = [
+    ...steps.filter(({ is }) => is === 'idle'),
+    ...(isIdle ? [{ from: steps.at(-1)?.to ?? from, to: cursor }] : []),
+  ];
+  return name !== null && idle.some((step) => step.to - step.from >= IDLE_US);
+}
+
+/** The databases whose pieces the strip shows of a transaction of so many rows. A transfer always arrives whole. */
+export function databasesOf({ targets }: Frame, rows: number): Frame['targets'] {
+  return rows <= 2 ? [] : targets.filter(({ kind }) => kind === 'sql-server').slice(0, 2);
+}
+
+/** The height that a strip asks for, on a page of 1440 × 900. */
+export function stripHeightOf(strip: TxnStrip, { commands, frame, txnLives }: UiState): number {
+  if (strip.is === 'line')
+    return commands.filter((command) => command.do === 'txnBegin').length > 1 ? 152 : 96;
+  const planned = commands.flatMap((each) =>
+    each.do === 'txnUpdate' && each.txn === strip.txn ? [each.rows ?? 1] : [],
+  );
+  const rows = Math.max(txnLives.find((life) => isTxn(life, strip.txn))?.rows ?? 0, ...planned);
+  return 140 + (frame === null ? 0 : 26 * databasesOf(frame, rows).length);
+}

@@ -1,0 +1,188 @@
+import { brief, bytes, count } from '../format.ts';
+
+const counted = (n: number, what: string) => `${count(n)} ${what}${n === 1 ? '' : 's'}`;
+const marked = (txn: string) => `[[txn:${txn}|“${txn}”]]`;
+const accounts = (first: number, rows: number) =>
+  rows === 1 ? `account ${first}` : `accounts ${first} to ${first + rows - 1}`;
+const inMemory = (n: number) => (n === 1 ? 'One lock in memory' : `${count(n)} locks in memory`);
+
+export const transactions = {
+  txn: {
+    spoken: (name: string) => `Transaction ${name}`,
+    quoted: (name: string) => `“${name}”`,
+    account: (account: number | string) => `account ${account}`,
+    rows: (rows: number) => counted(rows, 'row'),
+    size: (rows: number, size: number) => `${counted(rows, 'row')}, ${bytes(size)}`,
+    transfer: (amount: number, from: number, to: number) => `${amount} from ${from} to ${to}`,
+    commit: (txn: string) => `Commit “${txn}”`,
+    rollBack: (txn: string) => `Roll “${txn}” back`,
+    waitsBecause: (cause: string) => `Others wait, because ${cause}.`,
+    why: { ending: 'it is already ending', noClient: 'no client is up' },
+    modes: { optimistic: 'optimistic', pessimistic: 'pessimistic' },
+    protocols: { onePc: 'one-phase commit', async: 'async commit', twoPc: 'two-phase commit' },
+    /** What a pill says after its name. */
+    state: {
+      of: (name: string, state: string) => `${name}: ${state}`,
+      begins: 'begins',
+      reads: 'reads',
+      locks: 'locks',
+      idle: (us: number) => `open for ${brief(us)}, idle`,
+      waits: (row: string) => `waits for ${row}`,
+      deadlock: 'deadlock, fails',
+      commits: 'commits',
+      prewritten: (done: number, rows: number) => `${count(done)} of ${count(rows)} rows prewritten`,
+      committed: 'committed',
+      locksLeft: (locks: number) => `committed, ${counted(locks, 'lock')} left`,
+      rollsBack: 'rolls back',
+      gone: 'its client is gone',
+    },
+    lock: {
+      kinds: {
+        memory: 'pessimistic lock in memory',
+        logged: 'pessimistic lock',
+        prewritten: 'prewritten lock',
+        lost: 'lost lock',
+      },
+      spoken: (kind: string, rows: string, owner: string, store: number, isPrimary: boolean) =>
+        `${kind} of ${owner} on ${rows}, store ${store}${isPrimary ? ', primary' : ''}`,
+      inMemory: (row: string) => `${row}, in memory`,
+      lost: (row: string) => `${row}: lost`,
+      waitsFor: (owner: string) => `waits for ${owner}`,
+      deadlock: 'deadlock',
+    },
+    legend: {
+      title: 'Locks · click one, or a dot, to follow it',
+      hollow: 'pessimistic: stops writers',
+      solid: 'prewritten: also holds the tide',
+      primary: 'primary',
+      short: ['pessimistic', 'prewritten'],
+    },
+    tide: {
+      cannotPass: (owner: string) => `the tide cannot pass ${owner}`,
+      heldFor: (us: number) => `held for ${brief(us)}`,
+      by: (locks: number, owner: string) => `by ${counted(locks, 'prewritten lock')} of ${owner}`,
+      byShort: (owner: string) => `by ${owner}`,
+      passed: (owner: string) => ['The tide has passed', `the lock of ${owner}.`],
+      holds: (owner: string) => `“${owner}” holds`,
+      locksHold: 'locks hold',
+    },
+    ledger: {
+      title: 'Balances',
+      spoken: (account: string, balance: number) => `account ${account}: ${balance}`,
+    },
+    strip: {
+      title: 'Transactions',
+      following: (name: string) => `Following ${name}`,
+      stop: 'Stop following',
+      latest: 'Follow the latest transaction',
+      notYet: 'It has not begun yet.',
+      unknown: 'There is no record of it at this moment.',
+      none: 'No named transaction has begun yet.',
+      startTs: 'start ts',
+      commitTs: 'commit ts',
+      waits: 'The application waits',
+      waited: 'The application waited',
+      toCome: 'Still to come',
+      after: 'Then',
+      ends: { committed: 'committed', aborted: 'rolled back', unknown: 'unknown' },
+      /** Each step's name, and where its time goes. */
+      steps: {
+        earlier: ['earlier tries', 'rolled back'],
+        'start-ts': ['start ts', 'PD'],
+        read: ['read', 'no lock'],
+        lock: ['lock', 'leader'],
+        wait: ['wait', 'for a lock'],
+        idle: ['idle', 'the application'],
+        'fresh-ts': ['fresh ts', 'PD'],
+        prewrite: ['prewrite', 'through Raft'],
+        'commit-primary': ['commit primary', 'through Raft'],
+        rollback: ['roll back', 'locks go'],
+        abandoned: ['no client', 'locks stay'],
+        'one-phase': ['commit at once', 'one round of Raft'],
+        commit: ['commit sent', 'to the leaders'],
+        tide: ['tide passes', 'every Region'],
+        sink: ['sink writes', 'all rows'],
+      },
+      lock: (row: string) => `lock ${row}`,
+      waitFor: (row: string) => `wait for ${row}`,
+      first: (steps: number) => `${steps} steps`,
+      kept: { memory: 'memory', log: 'Raft' },
+      pieces: (pieces: number, seen: number, rows: number) =>
+        seen < rows
+          ? `readers see ${count(seen)} of ${count(rows)} rows`
+          : pieces === 1
+            ? 'whole, in one transaction'
+            : `in ${count(pieces)} pieces`,
+    },
+    line: {
+      now: 'now',
+      heartbeats: 'heartbeats',
+      locks: (rows: number) =>
+        rows === 1
+          ? ['pessimistic lock: only writers of this row wait', 'pessimistic lock', 'lock']
+          : ['pessimistic locks: only writers of these rows wait', 'pessimistic locks', 'locks'],
+      waits: (owner: string, us: number) => [
+        `waits for ${owner}, ${brief(us)}`,
+        `waits ${brief(us)}`,
+        'waits',
+      ],
+      holds: (us: number) => [
+        `prewritten: holds the tide, ${brief(us)}`,
+        `holds the tide, ${brief(us)}`,
+        brief(us),
+      ],
+      delivery: (us: number) => [`to the sink, ${brief(us)}`, 'to the sink', 'sink'],
+      ahead: ['commit', 'tide', 'sink'],
+      lost: 'lock lost',
+    },
+    did: {
+      txnBegin: (txn: string) => `began ${marked(txn)}`,
+      txnCommit: (txn: string) => `asked ${marked(txn)} to commit`,
+      txnRollback: (txn: string) => `asked ${marked(txn)} to roll back`,
+      update: (txn: string, first: number, rows: number) =>
+        `updated ${accounts(first, rows)} in ${marked(txn)}`,
+      transfer: (txn: string, amount: number, from: number, to: number) =>
+        `moved ${amount} from account ${from} to ${to} in ${marked(txn)}`,
+      hold: (txn: string, first: number, rows: number) =>
+        `began ${marked(txn)} on ${accounts(first, rows)}, and left it open`,
+      large: (txn: string, rows: number, size: number) =>
+        `sent ${counted(rows, 'row')}${size === 0 ? '' : `, ${bytes(size)},`} as ${marked(txn)}`,
+    },
+    steps: {
+      txnBegin: 'start ts from PD',
+      txnUpdate: 'locked',
+      txnCommit: 'committed',
+      txnRollback: 'rolled back',
+      failed: 'failed',
+    },
+    answered: {
+      locked: (us: number, rows: number) => `It had its ${rows === 1 ? 'lock' : 'locks'} after ${brief(us)}.`,
+      committed: (us: number, protocol: string | null) =>
+        `It committed after ${brief(us)}${protocol === null ? '' : `, by ${protocol}`}.`,
+      rolledBack: (us: number) => `That took ${brief(us)}.`,
+      failed: (us: number, error: string) => `It failed after ${brief(us)}: ${error}.`,
+    },
+    fate: {
+      split: (n: number) => `${inMemory(n)} went to the new Region.`,
+      transfer: (n: number) => `${inMemory(n)} went through Raft first.`,
+      merge: (n: number) => `${inMemory(n)} went through Raft before the merge.`,
+      lost: (n: number) => `${inMemory(n)} ${n === 1 ? 'is' : 'are'} lost.`,
+      kept: 'No lock was lost.',
+    },
+    result: {
+      delivered: (txn: string, tookUs: number, laterUs: number) =>
+        `“${txn}” committed in ${brief(tookUs)}, and MySQL had it ${brief(laterUs)} later.`,
+      held: (txn: string, rows: number, openUs: number, heldUs: number) =>
+        `“${txn}”, of ${counted(rows, 'row')}, was open for ${brief(openUs)} and ${heldUs === 0 ? 'never held the tide' : `held the tide for ${brief(heldUs)}`}.`,
+      victim: (txn: string, us: number) =>
+        `“${txn}” closed the cycle, and was rolled back within ${brief(us)}.`,
+      survivor: (txn: string, us: number) => `“${txn}” waited ${brief(us)}, and committed.`,
+      kept: (txn: string, kept: number, locks: number, waiters: number, us: number) =>
+        `“${txn}” kept ${kept} of its ${counted(locks, 'lock')}, and ${counted(waiters, 'transaction')} waited at least ${brief(us)} for them.`,
+      lost: (txn: string, locks: number, error: string | null) =>
+        `“${txn}” lost ${counted(locks, 'lock')} and ${error === null ? 'still committed' : `failed with ${error}`}.`,
+      pieces: (database: string, rows: number, pieces: number, us: number) =>
+        `${database} got the ${counted(rows, 'row')} ${pieces === 1 ? 'in one transaction' : `in ${pieces} pieces, over ${brief(us)}`}.`,
+    },
+  },
+};

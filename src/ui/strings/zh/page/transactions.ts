@@ -1,0 +1,163 @@
+import type { transactions as english } from '../../en/transactions.ts';
+import { brief, bytes, count } from '../../format.ts';
+import type { Said } from '../../said.ts';
+
+const marked = (txn: string) => `[[txn:${txn}|“${txn}”]]`;
+const accounts = (first: number, rows: number) =>
+  rows === 1 ? `账户 ${first}` : `账户 ${first} 至 ${first + rows - 1}`;
+
+export const transactions: Said<typeof english> = {
+  txn: {
+    spoken: (name) => `事务 ${name}`,
+    quoted: (name) => `“${name}”`,
+    account: (account) => `账户 ${account}`,
+    rows: (rows) => `${count(rows)} 行`,
+    size: (rows, size) => `${count(rows)} 行，${bytes(size)}`,
+    transfer: (amount, from, to) => `${from} 向 ${to} 转 ${amount}`,
+    commit: (txn) => `提交“${txn}”`,
+    rollBack: (txn) => `回滚“${txn}”`,
+    waitsBecause: (cause) => `其他事务在等待，因为${cause}。`,
+    why: { ending: '它已经在结束', noClient: '没有运行中的客户端' },
+    modes: { optimistic: '乐观事务', pessimistic: '悲观事务' },
+    protocols: { onePc: '一阶段提交', async: '异步提交', twoPc: '两阶段提交' },
+    state: {
+      of: (name, state) => `${name}：${state}`,
+      begins: '正在开始',
+      reads: '正在读',
+      locks: '正在加锁',
+      idle: (us) => `已开启 ${brief(us)}，空闲`,
+      waits: (row) => `等待${row}`,
+      deadlock: '死锁，失败',
+      commits: '正在提交',
+      prewritten: (done, rows) => `已 prewrite ${count(done)} / ${count(rows)} 行`,
+      committed: '已提交',
+      locksLeft: (locks) => `已提交，还剩 ${count(locks)} 个锁`,
+      rollsBack: '正在回滚',
+      gone: '客户端已不在',
+    },
+    lock: {
+      kinds: { memory: '内存中的悲观锁', logged: '悲观锁', prewritten: 'prewrite 锁', lost: '已丢失的锁' },
+      spoken: (kind, rows, owner, store, isPrimary) =>
+        `${owner} 的${kind}：${rows}，store ${store}${isPrimary ? '，primary' : ''}`,
+      inMemory: (row) => `${row}，仅在内存`,
+      lost: (row) => `${row}：已丢失`,
+      waitsFor: (owner) => `等待 ${owner}`,
+      deadlock: '死锁',
+    },
+    legend: {
+      title: '锁 · 点击锁或图上的点即可跟踪',
+      hollow: '悲观锁：挡住写入',
+      solid: 'prewrite 锁：还压住潮水',
+      primary: '主锁',
+      short: ['悲观锁', 'prewrite 锁'],
+    },
+    tide: {
+      cannotPass: (owner) => `潮水越不过 ${owner}`,
+      heldFor: (us) => `已压住 ${brief(us)}`,
+      by: (locks, owner) => `${owner} 的 ${count(locks)} 个 prewrite 锁`,
+      byShort: (owner) => `${owner} 的锁`,
+      passed: (owner) => ['潮水已越过', `${owner} 的锁。`],
+      holds: (owner) => `“${owner}”压住`,
+      locksHold: '锁压住',
+    },
+    ledger: { title: '余额', spoken: (account, balance) => `账户 ${account}：${balance}` },
+    strip: {
+      title: '事务',
+      following: (name) => `跟踪 ${name}`,
+      stop: '停止跟踪',
+      latest: '跟踪最新的事务',
+      notYet: '它还没有开始。',
+      unknown: '此刻没有它的记录。',
+      none: '还没有具名事务开始。',
+      startTs: '开始 ts',
+      commitTs: '提交 ts',
+      waits: '应用在等待',
+      waited: '应用等待了',
+      toCome: '尚未发生',
+      after: '之后',
+      ends: { committed: '已提交', aborted: '已回滚', unknown: '结果未知' },
+      steps: {
+        earlier: ['先前的尝试', '已回滚'],
+        'start-ts': ['开始 ts', 'PD'],
+        read: ['读', '不加锁'],
+        lock: ['加锁', 'leader'],
+        wait: ['等待', '等一个锁'],
+        idle: ['空闲', '应用'],
+        'fresh-ts': ['新的 ts', 'PD'],
+        prewrite: ['prewrite', '经过 Raft'],
+        'commit-primary': ['提交 primary', '经过 Raft'],
+        rollback: ['回滚', '锁消失'],
+        abandoned: ['没有客户端', '锁还在'],
+        'one-phase': ['直接提交', '一轮 Raft'],
+        commit: ['发出提交', '到各 leader'],
+        tide: ['潮水越过', '每个 Region'],
+        sink: ['sink 写入', '所有行'],
+      },
+      lock: (row) => `锁 ${row}`,
+      waitFor: (row) => `等待 ${row}`,
+      first: (steps) => `前 ${steps} 步`,
+      kept: { memory: '内存', log: 'Raft' },
+      pieces: (pieces, seen, rows) =>
+        seen < rows
+          ? `读者看到 ${count(seen)} / ${count(rows)} 行`
+          : pieces === 1
+            ? '整体，一个事务'
+            : `分成 ${count(pieces)} 片`,
+    },
+    line: {
+      now: '现在',
+      heartbeats: '心跳',
+      locks: (rows) => [`悲观锁：只有写${rows === 1 ? '这一行' : '这些行'}的人等待`, '悲观锁', '锁'],
+      waits: (owner, us) => [`等待 ${owner}，${brief(us)}`, `等待 ${brief(us)}`, '等待'],
+      holds: (us) => [`prewrite 锁压住潮水，${brief(us)}`, `压住潮水，${brief(us)}`, brief(us)],
+      delivery: (us) => [`到 sink，${brief(us)}`, '到 sink', 'sink'],
+      ahead: ['提交', '潮水', 'sink'],
+      lost: '锁丢失',
+    },
+    did: {
+      txnBegin: (txn) => `开始了${marked(txn)}`,
+      txnCommit: (txn) => `要求${marked(txn)}提交`,
+      txnRollback: (txn) => `要求${marked(txn)}回滚`,
+      update: (txn, first, rows) => `在${marked(txn)}中更新了${accounts(first, rows)}`,
+      transfer: (txn, amount, from, to) => `在${marked(txn)}中从账户 ${from} 向 ${to} 转了 ${amount}`,
+      hold: (txn, first, rows) => `用${marked(txn)}去锁${accounts(first, rows)}，并让它一直开着`,
+      large: (txn, rows, size) =>
+        `用${marked(txn)}写入 ${count(rows)} 行${size === 0 ? '' : `，共 ${bytes(size)}`}`,
+    },
+    steps: {
+      txnBegin: '从 PD 取得开始 ts',
+      txnUpdate: '已加锁',
+      txnCommit: '已提交',
+      txnRollback: '已回滚',
+      failed: '失败',
+    },
+    answered: {
+      locked: (us) => `它在 ${brief(us)} 后得到锁。`,
+      committed: (us, protocol) =>
+        `它在 ${brief(us)} 后提交${protocol === null ? '' : `，用的是${protocol}`}。`,
+      rolledBack: (us) => `用时 ${brief(us)}。`,
+      failed: (us, error) => `它在 ${brief(us)} 后失败：${error}。`,
+    },
+    fate: {
+      split: (n) => `内存中的 ${count(n)} 个锁随键进入新 Region。`,
+      transfer: (n) => `内存中的 ${count(n)} 个锁先经过了 Raft。`,
+      merge: (n) => `内存中的 ${count(n)} 个锁在合并前经过了 Raft。`,
+      lost: (n) => `内存中的 ${count(n)} 个锁丢失了。`,
+      kept: '没有锁丢失。',
+    },
+    result: {
+      delivered: (txn, tookUs, laterUs) =>
+        `“${txn}”用 ${brief(tookUs)} 提交，MySQL 在 ${brief(laterUs)} 后收到。`,
+      held: (txn, rows, openUs, heldUs) =>
+        `“${txn}”有 ${count(rows)} 行，开启了 ${brief(openUs)}，${heldUs === 0 ? '从未压住潮水' : `压住潮水 ${brief(heldUs)}`}。`,
+      victim: (txn, us) => `“${txn}”闭合了等待环，在 ${brief(us)} 内被回滚。`,
+      survivor: (txn, us) => `“${txn}”等待 ${brief(us)} 后提交。`,
+      kept: (txn, kept, locks, waiters, us) =>
+        `“${txn}”的 ${locks} 个锁保住了 ${kept} 个，${waiters} 个事务为此至少等待了 ${brief(us)}。`,
+      lost: (txn, locks, error) =>
+        `“${txn}”丢了 ${locks} 个锁，${error === null ? '仍然提交了' : `以 ${error} 失败`}。`,
+      pieces: (database, rows, pieces, us) =>
+        `${database} ${pieces === 1 ? '用一个事务' : `在 ${brief(us)} 内分 ${pieces} 片`}收到这 ${count(rows)} 行。`,
+    },
+  },
+};

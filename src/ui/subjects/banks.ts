@@ -1,0 +1,21 @@
+import type { ScenarioDoc } from '../../scenario/document/document.ts';
+
+/** A range of accounts. */
+export interface Bank {
+  readonly first: number;
+  readonly count: number;
+}
+
+/** The banks of the upstream cluster. */
+export function banksOf({ workload }: ScenarioDoc): Bank[] {
+  return workload.flatMap((spec) =>
+    spec.kind === 'bank' && (spec.cluster ?? 'upstream') === 'upstream'
+      ? [{ first: spec.firstAccount ?? 0, count: spec.accounts }]
+      : [],
+  );
+}
+
+/** The number after the last account; 0 without a bank. */
+export function accountsEndOf(scenario: ScenarioDoc): number {
+  return Math.max(0, ...banksOf(scenario).map(({ first, count }) => first + count));
+}

@@ -1,0 +1,116 @@
+import { linkOf } from '../../model/cause.ts';
+import type { Action } from '../../model/command.ts';
+import type { Frame } from '../../model/frame.ts';
+import type { RegionId } from '../../model/ids.ts';
+import type { Ts } from '../../model/ts.ts';
+import { isTxn } from '../../model/txn-life.ts';
+import type { TxnLife } from '../../model/txn-life.ts';
+import type { LockRow, LockWaitRow, OpenTxn } from '../../model/txn.ts';
+import { regionsById } from '../base/lookup.ts';
+import { pdNowMs, tsMs } from '../base/timestamps.ts';
+import { shortTs } from '../strings/format.ts';
+import { say } from '../strings/index.ts';
+
+/** How many colours tell transactions apart. The first is the accent. */
+export const TXN_COLOURS = 4;
+/** Of a workload's transactions, only the oldest that block are drawn. */
+const BLOCKING_MAX = 3;
+/** Outside the stories of transactions, a shorter wait would only flicker. */
+const NOTICED_MS = 300;
+
+/** A transaction on the stage. */
+export interface DrawnTxn {
+  readonly name: string | null;
+  readonly startTs: Ts;
+  readonly colour: number;
+  /** Absent once its client has finished with it, or has died. */
+  readonly open: OpenTxn | undefined;
+  readonly life: TxnLife | undefined;
+  /** On all replicas, and those among them on leaders. */
+  readonly locks: readonly LockRow[];
+  readonly leaderLocks: readonly LockRow[];
+  /** `isDeadlock`: this request closed a cycle, and has failed. */
+  readonly wait: (LockWaitRow & { readonly isDeadlock: boolean }) | undefined;
+  /** The late Regions whose cause leads through one of its locks. */
+  readonly holds: readonly RegionId[];
+}
+
+export interface Cast {
+  readonly lives: readonly TxnLife[];
+  readonly followed: string | null;
+  /** In the order of their colours. */
+  readonly names: readonly string[];
+  /** Even a wait of a millisecond is drawn. */
+  readonly showsAll: boolean;
+}
+
+/** The names that commands have begun, with `main` first. */
+export function txnNamesOf(commands: readonly Action[], main: string | null): string[] {
+  const names = commands.flatMap((command) => (command.do === 'txnBegin' ? [command.txn] : []));
+  return [...new Set([...(main === null ? [] : [main]), ...names])];
+}
+
+export function colourOfTxn(name: string | null, names: readonly string[], nth = 0): number {
+  return (name !== null && names.includes(name) ? names.indexOf(name) : names.length + nth) % TXN_COLOURS;
+}
+
+/** The followed transaction, the named ones, and those that block or are blocked. */
+export function drawnTxns(frame: Frame, { lives, followed, names, showsAll }: Cast): DrawnTxn[] {
+  if (frame.transactions === null) return [];
+  const { open, locks, waits } = frame.transactions;
+  const leads = ({ region, store }: LockRow) => regionsById(frame.regions).get(region)?.leader === store;
+  const holders = holdersOf(frame, locks.filter(leads));
+  const known = [...open, ...lives];
+  const chosen = known
+    .filter((txn) => txn.name !== null || isTxn(txn, followed))
+    .map(({ startTs }) => startTs);
+  const isNoticed = (ts: Ts) =>
+    showsAll || chosen.includes(ts) || pdNowMs(frame, frame.at) - tsMs(ts) >= NOTICED_MS;
+  const blocking = [
+    ...holders.map(({ startTs }) => startTs),
+    ...waits.flatMap(({ startTs, holderTs }) => (isNoticed(holderTs) ? [holderTs, startTs] : [])),
+    ...locks
+      .filter((lock) => leads(lock) && open.every(({ startTs }) => startTs !== lock.startTs))
+      .map(({ startTs }) => startTs)
+      .filter(isNoticed),
+  ].filter((ts) => !chosen.includes(ts));
+  let unnamed = 0;
+  return [...new Set([...chosen, ...[...new Set(blocking)].slice(0, BLOCKING_MAX)])].flatMap((startTs) => {
+    const its = (each: { readonly startTs: Ts }) => each.startTs === startTs;
+    const [txn, life, own] = [open.find(its), lives.find(its), locks.filter(its)];
+    if (txn === undefined && own.length === 0) return [];
+    const name = (txn ?? life)?.name ?? null;
+    return {
+      ...{ name, startTs, open: txn, life, locks: own, leaderLocks: own.filter(leads) },
+      colour: colourOfTxn(name, names, name === null ? unnamed++ : 0),
+      wait: closingWaitOf(life, own) ?? waits.filter(its).map((wait) => ({ ...wait, isDeadlock: false }))[0],
+      holds: holders.filter(its).map(({ region }) => region),
+    };
+  });
+}
+
+function holdersOf({ regions }: Frame, locks: readonly LockRow[]): LockRow[] {
+  return regions.flatMap(({ id, cause }) => {
+    const link = cause === undefined ? undefined : linkOf(cause, 'via.lock');
+    if (link === undefined || link[2] !== id) return [];
+    const prewritten = locks.filter(({ region, kind }) => region === id && kind === 'prewritten');
+    return prewritten.find(({ firstKey, count }) => count > 1 || firstKey === link[1]) ?? [];
+  });
+}
+
+/** The store refuses such a request at once. The cycle is shown until the victim's locks are gone. */
+function closingWaitOf(life: TxnLife | undefined, locks: readonly LockRow[]): DrawnTxn['wait'] {
+  const wait = life?.waits.find(({ deadlockAt }) => deadlockAt !== null);
+  if (life === undefined || wait === undefined || locks.length === 0) return undefined;
+  return { startTs: life.startTs, key: wait.key, holderTs: wait.holderTs, isDeadlock: true };
+}
+
+/** Its name, or else what it does or its start ts. */
+export function titleOfTxn({ name, startTs, says }: Pick<TxnLife, 'name' | 'startTs' | 'says'>): string {
+  if (name !== null) return name;
+  return says?.[0] === 'bank.move' ? say.txn.transfer(says[1], says[2], says[3]) : `ts ${shortTs(startTs)}`;
+}
+
+export function titleOfDrawn({ name, startTs, open, life }: DrawnTxn): string {
+  return titleOfTxn({ name, startTs, says: (open ?? life)?.says ?? null });
+}

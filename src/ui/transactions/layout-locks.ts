@@ -1,0 +1,155 @@
+import type { Frame } from '../../model/frame.ts';
+import { encodeRawKey } from '../../model/key.ts';
+import type { LockRow } from '../../model/txn.ts';
+import { clamp } from '../base/geometry.ts';
+import type { Point } from '../base/geometry.ts';
+import { regionsById, upstreamRegions } from '../base/lookup.ts';
+import { cellsOf } from '../stage/key-axis.ts';
+import type { Column, KeyAxis } from '../stage/key-axis.ts';
+import type { StageLayout } from '../stage/layout.ts';
+import { say } from '../strings/index.ts';
+import type { DrawnTxn } from '../subjects/transactions.ts';
+import { rowName, widthOfWords } from './words.ts';
+
+/** A crash can lose thousands. */
+const LOST_MAX = 4;
+
+type Extent = readonly [from: number, to: number];
+
+/** One lock, or a bar of many, on one replica. */
+export interface LockMark {
+  readonly txn: DrawnTxn;
+  readonly row: Omit<LockRow, 'kind'> & { readonly kind: LockRow['kind'] | 'lost' };
+  readonly isOnLeader: boolean;
+  readonly y: number;
+  readonly radius: number;
+  /** The middle of its padlock. A bar has one only at the primary. */
+  readonly x: number | null;
+  readonly isPrimary: boolean;
+  readonly bar: Extent | null;
+  readonly label: { readonly words: string; readonly x: number; readonly w: number } | null;
+  /** All that it covers of its cell. */
+  readonly extent: Extent;
+}
+
+/** Where a key lies in its Region's cells, `inset` away from their ends. */
+export function xInColumn(key: string, column: Column, axis: KeyAxis, inset: number): number {
+  const { x, w } = cellsOf(column);
+  const margin = Math.min(inset, w / 2);
+  return clamp(x + ((axis.xOfRow(key) - column.x) * w) / column.w, x + margin, x + w - margin);
+}
+
+export function layoutLocks(
+  drawn: readonly DrawnTxn[],
+  frame: Frame,
+  layout: StageLayout,
+  axis: KeyAxis,
+): LockMark[] {
+  const lines = layout.bands.flatMap((band) => band.lines);
+  const marks = drawn.flatMap((txn) =>
+    [...txn.locks, ...lostRowsOf(txn, frame)].flatMap((row): LockMark[] => {
+      const line = lines.find(({ stores }) => stores.some(({ id }) => id === row.store));
+      const column = axis.columnOf(row.region);
+      if (line === undefined || column === undefined) return [];
+      const radius = clamp(line.h / 2 - 1, 6, Math.max(9, 12 * layout.unit));
+      const xOf = (key: string, inset = radius + 4) => xInColumn(key, column, axis, inset);
+      const isPrimary = covers(row, row.primary);
+      const bar = row.count > 1 ? ([xOf(row.firstKey, 8), xOf(row.lastKey, 8)] as const) : null;
+      const x = bar === null || isPrimary ? xOf(bar === null ? row.firstKey : row.primary) : null;
+      const ends = [...(bar ?? []), ...(x === null ? [] : [x - radius, x + radius])];
+      const isOnLeader = regionsById(frame.regions).get(row.region)?.leader === row.store;
+      const extent = [Math.min(...ends), Math.max(...ends)] as const;
+      return [
+        {
+          txn,
+          row,
+          isOnLeader,
+          y: line.cellY + line.cellH / 2,
+          radius,
+          x,
+          isPrimary,
+          bar,
+          label: null,
+          extent,
+        },
+      ];
+    }),
+  );
+  // One after the other, since each label takes room from the next.
+  for (const [i, mark] of marks.entries()) marks[i] = withLabel(mark, marks, layout, axis);
+  return marks;
+}
+
+/** Where the lock of `key` is on its leader; null while that has none. */
+export function pointOfLock(
+  key: string,
+  holder: DrawnTxn,
+  marks: readonly LockMark[],
+  axis: KeyAxis,
+): (Point & { radius: number }) | null {
+  const mark = marks.find(
+    ({ txn, row, isOnLeader }) => txn === holder && isOnLeader && row.kind !== 'lost' && covers(row, key),
+  );
+  const column = axis.columnOf(mark?.row.region ?? 0);
+  return mark === undefined || column === undefined
+    ? null
+    : { x: xInColumn(key, column, axis, mark.radius + 4), y: mark.y, radius: mark.radius };
+}
+
+function covers({ firstKey, lastKey }: LockMark['row'], key: string): boolean {
+  const encoded = encodeRawKey(key);
+  return encodeRawKey(firstKey) <= encoded && encoded <= encodeRawKey(lastKey);
+}
+
+/** What an open transaction believes that it still has. */
+function lostRowsOf({ life, open, locks, startTs }: DrawnTxn, frame: Frame): LockMark['row'][] {
+  const lost =
+    open === undefined ? [] : (life?.lost ?? []).filter(({ at }) => at <= frame.at).slice(0, LOST_MAX);
+  return lost.flatMap(({ key, store }) => {
+    const region =
+      upstreamRegions(frame.regions).findLast(({ startKey }) => startKey <= encodeRawKey(key))?.id ?? 0;
+    const row = {
+      store,
+      region,
+      startTs,
+      kind: 'lost',
+      firstKey: key,
+      lastKey: key,
+      count: 1,
+      primary: '',
+    } as const;
+    return locks.some((lock) => covers(lock, key)) ? [] : [row];
+  });
+}
+
+/** Names the row of a single lock on a leader, on whichever side has room. */
+function withLabel(mark: LockMark, all: readonly LockMark[], { unit }: StageLayout, axis: KeyAxis): LockMark {
+  const {
+    row,
+    bar,
+    isOnLeader,
+    radius,
+    extent: [from, to],
+  } = mark;
+  const column = axis.columnOf(row.region);
+  if (bar !== null || column === undefined || radius < 8 || !(isOnLeader || row.kind === 'lost')) return mark;
+  const { x: left, w: cellW } = cellsOf(column);
+  const others = all.filter((other) => other !== mark && other.y === mark.y).map(({ extent }) => extent);
+  const isFree = (x: number, w: number) =>
+    x >= left + 6 && x + w <= left + cellW - 6 && others.every(([start, end]) => end <= x || start >= x + w);
+  const name = rowName(row.firstKey);
+  const { inMemory, lost } = say.txn.lock;
+  const choices = {
+    memory: [inMemory(name), name],
+    lost: [lost(name), say.txn.line.lost],
+    logged: [name],
+    prewritten: [name],
+  };
+  for (const words of choices[row.kind]) {
+    const w = widthOfWords(words, unit) + 4;
+    const x = [from - w, to].find((each) => isFree(each, w));
+    if (x !== undefined)
+      return { ...mark, label: { words, x, w }, extent: [Math.min(from, x), Math.max(to, x + w)] };
+  }
+  return mark;
+}

@@ -1,0 +1,57 @@
+import type { SimTime } from '../../model/time.ts';
+import { rect } from '../base/geometry.ts';
+import type { Rect } from '../base/geometry.ts';
+import type { KeyAxis } from '../stage/key-axis.ts';
+import type { StageLayout } from '../stage/layout.ts';
+import { say } from '../strings/index.ts';
+import { titleOfDrawn } from '../subjects/transactions.ts';
+import type { DrawnTxn } from '../subjects/transactions.ts';
+import type { LockMark } from './layout-locks.ts';
+import { stateWords, widthOfWords } from './words.ts';
+
+const GAP_PX = 6;
+
+export interface TxnPill {
+  readonly txn: DrawnTxn;
+  readonly box: Rect;
+  readonly words: string;
+  /** With its state, even where the pill has room only for its name. */
+  readonly spoken: string;
+}
+
+/** Each transaction's pill in the client's row, as near to its locks as the others allow. */
+export function layoutPills(
+  drawn: readonly DrawnTxn[],
+  marks: readonly LockMark[],
+  { client, unit }: StageLayout,
+  axis: KeyAxis,
+  now: SimTime,
+): TxnPill[] {
+  const pills = drawn.map((txn) => {
+    const xs = marks.flatMap((mark) =>
+      mark.txn === txn && mark.isOnLeader ? (mark.bar ?? [mark.x ?? 0]) : [],
+    );
+    const lockless = txn.wait === undefined ? client.x : axis.xOfRow(txn.wait.key);
+    const spoken = say.txn.state.of(titleOfDrawn(txn), stateWords(txn, now));
+    return {
+      txn,
+      spoken,
+      words: spoken,
+      middle: xs.length === 0 ? lockless : (Math.min(...xs) + Math.max(...xs)) / 2,
+    };
+  });
+  const widthOf = ({ words }: { words: string }) => widthOfWords(words, unit) + 20;
+  const needed = () => pills.reduce((sum, pill) => sum + widthOf(pill) + GAP_PX, -GAP_PX);
+  for (const pill of pills.toReversed()) if (needed() > client.w) pill.words = titleOfDrawn(pill.txn);
+  const shrink = Math.min(1, client.w / needed());
+  let [left, rest] = [client.x, needed() * shrink];
+  return pills
+    .sort((a, b) => a.middle - b.middle)
+    .map(({ middle, ...pill }) => {
+      const w = widthOf(pill) * shrink;
+      const x = Math.min(Math.max(left, middle - w / 2), client.x + client.w - rest);
+      left = x + w + GAP_PX * shrink;
+      rest -= w + GAP_PX * shrink;
+      return { ...pill, box: rect(x, client.y + 1, w, client.h - 4) };
+    });
+}

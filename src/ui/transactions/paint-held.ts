@@ -1,0 +1,205 @@
+import type { LockRow } from '../../model/txn.ts';
+import { roundRect } from '../base/canvas.ts';
+import { clamp, overlaps, rect } from '../base/geometry.ts';
+import type { Point, Rect } from '../base/geometry.ts';
+import { dot, stroke, widthOf, write } from '../base/pen.ts';
+import type { Lettering } from '../base/pen.ts';
+import type { Picture } from '../stage/scene.ts';
+import { say } from '../strings/index.ts';
+import { titleOfDrawn } from '../subjects/transactions.ts';
+import type { DrawnTxn } from '../subjects/transactions.ts';
+import { ageOf } from '../tide/paint-tide.ts';
+import type { Water } from '../tide/paint-tide.ts';
+import { xInColumn } from './layout-locks.ts';
+import { BODY, inkOf, SHACKLE } from './padlock.ts';
+import { prewrittenIn } from './words.ts';
+
+interface Tide {
+  readonly box: Rect;
+  readonly waters: readonly Water[];
+  readonly yOf: (us: number) => number;
+  readonly radius: number;
+  /** Where something has been drawn, so that words keep clear of it. */
+  readonly taken: Rect[];
+}
+
+interface Lying extends Point {
+  readonly row: LockRow;
+  readonly water: Water;
+}
+
+/** Prewritten locks lie at their start ts, or on the tide if that is higher, with their owner's name. */
+export function paintHeld(picture: Picture, box: Rect, waters: readonly Water[], depthUs: number): void {
+  const drawn = picture.txns?.drawn ?? [];
+  const yOf = (us: number) => box.y + clamp(us / depthUs, 0, 1) * box.h;
+  const tide: Tide = { box, waters, yOf, radius: Math.max(8, 11 * picture.unit), taken: [] };
+  const lying = drawn.map((txn) => ({ txn, locks: lyingOf(picture, txn, tide) }));
+  for (const { txn, locks } of lying) paintLocks(picture, txn, locks, tide);
+  for (const { txn, locks } of lying)
+    for (const lock of locks) if (txn.holds.includes(lock.row.region)) nameHold(picture, txn, lock, tide);
+  for (const { txn, locks } of lying) {
+    if (locks.length === 0) namePassed(picture, txn, tide);
+    else if (txn.holds.length === 0) nameOwner(picture, txn, locks, tide);
+  }
+}
+
+function waterOf({ region }: LockRow, { waters }: Tide): Water | undefined {
+  return waters.find(({ column, ts }) => ts !== 0 && column.regions.includes(region));
+}
+
+function lyingOf(picture: Picture, { leaderLocks, startTs }: DrawnTxn, tide: Tide): Lying[] {
+  return leaderLocks.flatMap((row) => {
+    const water = waterOf(row, tide);
+    if (row.kind !== 'prewritten' || water === undefined) return [];
+    const level = tide.yOf(Math.min(water.ageUs, ageOf(startTs, picture)));
+    const x = xInColumn(row.firstKey, water.column, picture.axis, tide.radius + 4);
+    return [{ row, water, x, y: Math.max(tide.box.y + 2, level - 0.75 * tide.radius) }];
+  });
+}
+
+function paintLocks(picture: Picture, txn: DrawnTxn, locks: readonly Lying[], { radius, taken }: Tide): void {
+  const { ctx, colours, axis } = picture;
+  const colour = inkOf(txn.colour, colours);
+  if (locks.every(({ row }) => row.count === 1))
+    stroke(
+      picture,
+      locks.toSorted((a, b) => a.x - b.x),
+      { colour, width: 1.5 },
+    );
+  for (const { row, water, x, y } of locks) {
+    if (row.count > 1) {
+      const right = xInColumn(row.lastKey, water.column, axis, 8);
+      roundRect(ctx, rect(x, y, Math.max(4, right - x), 0.65 * radius), 3);
+      ctx.fillStyle = colour;
+      ctx.fill();
+    }
+    dot(picture, { x, y }, radius, colours.panel, row.firstKey === row.primary ? colour : undefined);
+    ctx.save();
+    ctx.translate(x, y);
+    ctx.scale(radius / 12, radius / 12);
+    [ctx.fillStyle, ctx.strokeStyle, ctx.lineWidth] = [colour, colour, 1.5];
+    ctx.stroke(new Path2D(SHACKLE + BODY));
+    ctx.fill(new Path2D(BODY));
+    ctx.restore();
+    taken.push(rect(x - radius, y - radius, 2 * radius, 2 * radius));
+  }
+}
+
+/** Writes the first choice that is free at one of the places, on a ground of its own. */
+function writeFree(
+  picture: Picture,
+  tide: Tide,
+  choices: readonly string[],
+  lettering: Lettering,
+  placesFor: (w: number) => readonly Point[],
+): boolean {
+  const { box, taken } = tide;
+  const h = (lettering.size ?? 13) * Math.max(0.85, picture.unit) + 3;
+  for (const words of choices) {
+    const w = widthOf(picture, words, lettering) + 6;
+    const free = placesFor(w)
+      .map(({ x, y }) => rect(clamp(x - w / 2, box.x, box.x + box.w - w), y - h / 2, w, h))
+      .find(
+        (each) =>
+          each.y >= box.y - 14 &&
+          each.y + h <= box.y + box.h &&
+          taken.every((other) => !overlaps(each, other)),
+      );
+    if (free === undefined) continue;
+    taken.push(free);
+    write(picture, words, free.x + w / 2, free.y + h / 2, { ...lettering, align: 'center' });
+    return true;
+  }
+  return false;
+}
+
+/** Above a Region that is late: for how long, and by whose locks. */
+function nameHold(picture: Picture, txn: DrawnTxn, { row, water, x, y }: Lying, tide: Tide): void {
+  const own = txn.leaderLocks.filter(({ region, kind }) => region === row.region && kind === 'prewritten');
+  if (own[0] !== row) return;
+  const { colours, now, unit, layout } = picture;
+  const words = say.txn.tide;
+  const colour = inkOf(txn.colour, colours);
+  const owner = say.txn.quoted(titleOfDrawn(txn));
+  const { column } = water;
+  const middle = column.x + column.w / 2;
+  const lineH = Math.max(15, 22 * unit);
+  const room = y - tide.radius - tide.box.y;
+  const top = tide.box.y + Math.max(0, room / 2 - lineH) + lineH / 2;
+  const within = (at: number) => (w: number) => (w < Math.max(column.w, 150) ? [{ x: middle, y: at }] : []);
+  const held = words.heldFor(
+    txn.life?.hold === undefined || txn.life.hold === null ? water.ageUs : now - txn.life.hold.from,
+  );
+  const small = { colour: colours.ink, size: 13.5, halo: colours.paper };
+  if (room >= 2 * lineH - 6) {
+    const large = { colour, size: layout.isCompact ? 13 : 21, weight: 700, halo: colours.paper };
+    writeFree(picture, tide, [held], large, within(top));
+    if (
+      writeFree(
+        picture,
+        tide,
+        [words.by(prewrittenIn(own), owner), words.byShort(owner)],
+        small,
+        within(top + lineH + 1),
+      )
+    )
+      return;
+  }
+  writeFree(
+    picture,
+    tide,
+    [`${held} ${words.byShort(owner)}`, owner],
+    { ...small, colour, weight: 600 },
+    (w) => besides({ x, y: y - 7 }, w, tide),
+  );
+}
+
+function besides({ x, y }: Point, w: number, { radius }: Tide): Point[] {
+  return [
+    { x: x + radius + w / 2 + 1, y },
+    { x: x - radius - w / 2 - 1, y },
+    { x, y: y - radius - 10 },
+    { x, y: y + radius + 18 },
+  ];
+}
+
+function nameOwner(picture: Picture, txn: DrawnTxn, locks: readonly Lying[], tide: Tide): void {
+  const { colours } = picture;
+  const owner = say.txn.quoted(titleOfDrawn(txn));
+  const xs = locks.map(({ x }) => x);
+  const [left, right, y] = [Math.min(...xs), Math.max(...xs), locks[0]?.y ?? 0];
+  const lettering = { colour: inkOf(txn.colour, colours), weight: 600, halo: colours.paper };
+  writeFree(picture, tide, [say.txn.tide.cannotPass(owner), owner], lettering, (w) => [
+    ...(right - left > w + 2 * tide.radius ? [{ x: (left + right) / 2, y: y + 11 }] : []),
+    ...besides({ x: right, y: y - (locks.some(({ row }) => row.count > 1) ? 8 : 0) }, w, tide),
+  ]);
+}
+
+/** A named transaction's pessimistic lock is older than the tide above it. */
+function namePassed(
+  picture: Picture,
+  { name, colour, startTs, leaderLocks: [lock] }: DrawnTxn,
+  tide: Tide,
+): void {
+  const water = lock === undefined ? undefined : waterOf(lock, tide);
+  if (name === null || water === undefined || water.ts <= startTs) return;
+  const { column } = water;
+  const lettering = {
+    colour: inkOf(colour, picture.colours),
+    weight: 600,
+    align: 'center',
+    halo: picture.colours.paper,
+  } as const;
+  const lines = say.txn.tide.passed(say.txn.quoted(name));
+  const w = Math.max(...lines.map((line) => widthOf(picture, line, lettering)));
+  const y = Math.max(tide.yOf(water.ageUs) + 30, tide.box.y + 0.42 * tide.box.h);
+  const box = rect(column.x + column.w - w - 14, y - 8, w, 34);
+  if (
+    box.x < column.x + 4 ||
+    box.y + box.h > tide.box.y + tide.box.h ||
+    tide.taken.some((other) => overlaps(box, other))
+  )
+    return;
+  tide.taken.push(box);
+  for (const [i, line] of lines.entries()) write(picture, line, box.x + w / 2, y + 17 * i, lettering);
+}

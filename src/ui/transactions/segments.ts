@@ -1,0 +1,102 @@
+import type { SimTime } from '../../model/time.ts';
+import type { TxnLife, TxnStep, TxnStepKind } from '../../model/txn-life.ts';
+import type { OpenTxn, TxnPhase } from '../../model/txn.ts';
+import { say } from '../strings/index.ts';
+import { accountNumber } from '../subjects/accounts.ts';
+
+/** More would not fit, so the oldest are put together. */
+const STEPS_MAX = 7;
+
+type Kind = TxnStepKind | 'one-phase' | 'commit' | 'tide' | 'sink';
+
+/** A step as the strip shows it. */
+export interface Segment {
+  readonly is: Kind;
+  readonly name: string;
+  readonly where: string;
+  /** Null while it is still to come. */
+  readonly from: SimTime | null;
+  /** Null until it has ended. */
+  readonly to: SimTime | null;
+}
+
+const STEP_OF_PHASE: Readonly<Record<TxnPhase, TxnStepKind>> = {
+  'start-ts': 'start-ts',
+  idle: 'idle',
+  read: 'read',
+  lock: 'lock',
+  'for-update-ts': 'lock',
+  release: 'lock',
+  'min-commit-ts': 'fresh-ts',
+  prewrite: 'prewrite',
+  'commit-ts': 'prewrite',
+  commit: 'commit-primary',
+  secondaries: 'prewrite',
+  rollback: 'rollback',
+  cleanup: 'rollback',
+};
+
+function segment(is: Kind, from: SimTime | null, to: SimTime | null): Segment {
+  const [name = '', where = ''] = say.txn.strip.steps[is];
+  return { is, name, where, from, to };
+}
+
+/** What the application waits for: the steps so far, the one under way, and the prewrite if that is still to come. */
+export function segmentsBefore(life: TxnLife, open: OpenTxn | undefined): Segment[] {
+  const { steps, end, waits } = life;
+  const done = steps.map((step) => ofStep(step, life));
+  const extra = done.length - STEPS_MAX;
+  const shown =
+    extra <= 0
+      ? done
+      : [
+          {
+            ...segment('earlier', life.from, steps[extra]?.to ?? null),
+            name: say.txn.strip.first(extra + 1),
+            where: '',
+          },
+          ...done.slice(extra + 1),
+        ];
+  const from = steps.at(-1)?.to ?? life.from;
+  if (end !== null) return end.is === 'unknown' ? [...shown, segment('abandoned', from, null)] : shown;
+  const phase = STEP_OF_PHASE[open?.phase ?? 'start-ts'];
+  const running = waits.at(-1)?.to === null && phase === 'lock' ? 'wait' : phase;
+  const isLast = ['prewrite', 'commit-primary', 'rollback'].includes(running);
+  return [...shown, segment(running, from, null), ...(isLast ? [] : [segment('prewrite', null, null)])];
+}
+
+function ofStep({ is, from, to, locked }: TxnStep, { end }: TxnLife): Segment {
+  const words = say.txn.strip;
+  const isOnePhase = is === 'prewrite' && end?.is === 'committed' && end.protocol === 'onePc';
+  const plain = segment(isOnePhase ? 'one-phase' : is, from, to);
+  if (locked === undefined) return plain;
+  const rows = locked.count === 1 ? accountNumber(locked.key) : say.txn.rows(locked.count);
+  return is === 'wait'
+    ? { ...plain, name: words.waitFor(rows) }
+    : { ...plain, name: words.lock(rows), where: words.kept[locked.kept] };
+}
+
+/** What follows the commit, while the application goes on. */
+export function segmentsAfter(
+  { end, hold, passedAt, copies, rows }: TxnLife,
+  changefeeds: number,
+): Segment[] {
+  if (end !== null && (end.is === 'aborted' || rows === 0)) return [];
+  const done = copies.flatMap(({ doneAt }) => doneAt ?? []);
+  const isOnePhase = end?.is === 'committed' && hold === null;
+  const ends: readonly (readonly [Kind, SimTime | null])[] = [
+    ...(isOnePhase ? [] : [['commit', hold?.to ?? null] as const]),
+    ...(changefeeds === 0
+      ? []
+      : [
+          ['tide', passedAt] as const,
+          ['sink', done.length > 0 && done.length === copies.length ? Math.max(...done) : null] as const,
+        ]),
+  ];
+  let from = end?.is === 'committed' ? end.at : null;
+  return ends.map(([is, at]) => {
+    const own = segment(is, from, from === null || at === null ? null : Math.max(from, at));
+    from = own.to;
+    return own;
+  });
+}

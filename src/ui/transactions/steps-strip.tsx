@@ -1,0 +1,141 @@
+import type { SimTime } from '../../model/time.ts';
+import type { TxnCopy, TxnLife } from '../../model/txn-life.ts';
+import { firstTrue } from '../base/first-true.ts';
+import type { RowProps } from '../stage/spot.tsx';
+import { usePage } from '../state/context.ts';
+import { databasesOf } from '../state/txn-strip.ts';
+import { brief, shortTs } from '../strings/format.ts';
+import { say, tell } from '../strings/index.ts';
+import { segmentsAfter, segmentsBefore } from './segments.ts';
+import type { Segment } from './segments.ts';
+import { TS_ZERO } from '../../model/ts.ts';
+
+/** Its mode and its timestamps. */
+export function Facts({ life: { mode, end, startTs, commitTs } }: { life: TxnLife }) {
+  const words = say.txn;
+  const protocol = end?.is === 'committed' ? end.protocol : null;
+  return (
+    <>
+      <small>
+        {[words.modes[mode], ...(protocol === null ? [] : [words.protocols[protocol]])].join(', ')}
+      </small>
+      <dl>
+        <dt>{words.strip.startTs}</dt>
+        <dd className="num">{shortTs(startTs)}</dd>
+        <dt>{words.strip.commitTs}</dt>
+        <dd className="num">{shortTs(commitTs ?? TS_ZERO)}</dd>
+      </dl>
+    </>
+  );
+}
+
+/** One transaction from its start ts to the sink. Each step that has begun is a button that seeks. */
+export function StepsStrip({
+  life,
+  frame,
+  state: { cursor },
+}: Pick<RowProps, 'frame' | 'state'> & { life: TxnLife }) {
+  const words = say.txn.strip;
+  const { end } = life;
+  const before = segmentsBefore(
+    life,
+    frame.transactions?.open.find(({ startTs }) => startTs === life.startTs),
+  );
+  const after = segmentsAfter(life, frame.changefeeds.length);
+  const last = after.at(-1);
+  const hasEnded = end !== null && end.is !== 'unknown';
+  return (
+    <div className="txn-steps">
+      <div className="txn-group" data-side="before">
+        <p>
+          {hasEnded ? words.waited : words.waits}{' '}
+          <b>{brief(Math.max(0, (hasEnded ? end.at : cursor) - life.from))}</b>
+        </p>
+        <Segments segments={before} now={cursor} />
+      </div>
+      <div className="txn-end" data-end={end?.is}>
+        <span>{words.ends[end?.is ?? 'committed']}</span>
+      </div>
+      <div className="txn-group" data-side="after">
+        {last !== undefined && (
+          <>
+            <p>
+              {end === null || last.to === null ? (
+                words.toCome
+              ) : (
+                <>
+                  {words.after} <b>{brief(last.to - end.at)}</b>
+                </>
+              )}
+            </p>
+            <Segments segments={after} now={cursor} />
+          </>
+        )}
+        {end?.is === 'aborted' && end.error !== null && <small>{tell(end.error)}</small>}
+      </div>
+    </div>
+  );
+}
+
+function Segments({ segments, now }: { segments: readonly Segment[]; now: SimTime }) {
+  const { controller } = usePage();
+  const usOf = ({ from, to }: Segment) => (from === null ? 0 : Math.max(0, (to ?? now) - from));
+  const totalUs = Math.max(
+    1,
+    segments.reduce((sum, each) => sum + usOf(each), 0),
+  );
+  return (
+    <ol>
+      {segments.map((each, i) => {
+        const { is, name, where, from, to } = each;
+        const isToScale = is !== 'commit' && is !== 'tide' && is !== 'sink';
+        return (
+          <li
+            key={`${i} ${is}`}
+            style={{ flexGrow: isToScale && from !== null ? (4 * usOf(each)) / totalUs : 1 }}
+          >
+            <button
+              type="button"
+              data-step={is}
+              data-state={firstTrue({ ahead: from === null, running: to === null }, 'done')}
+              disabled={from === null}
+              onClick={() => {
+                controller.pause();
+                void controller.seek(to ?? from ?? now);
+              }}
+            >
+              <i>{from !== null && brief(usOf(each))}</i> <b>{name}</b> <small>{where}</small>
+            </button>
+          </li>
+        );
+      })}
+    </ol>
+  );
+}
+
+/** For each database, a tile for each of its transactions that carried some of the rows. */
+export function Pieces({ life: { copies, rows }, frame }: Pick<RowProps, 'frame'> & { life: TxnLife }) {
+  return databasesOf(frame, rows).map(({ changefeed, process }) => {
+    const pieces: TxnCopy['pieces'] = copies.find((copy) => copy.changefeed === changefeed)?.pieces ?? [];
+    const seen = Math.min(
+      rows,
+      pieces.reduce((sum, piece) => sum + piece.rows, 0),
+    );
+    return (
+      <div
+        key={changefeed}
+        className="txn-pieces"
+        data-pieces={pieces.length}
+        data-partial={(seen > 0 && seen < rows) || undefined}
+      >
+        <b>{process}</b>
+        <span aria-hidden="true">
+          {pieces.map((piece, i) => (
+            <i key={`${i} ${piece.at}`} style={{ width: `${(100 * piece.rows) / rows}%` }} />
+          ))}
+        </span>
+        <small>{say.txn.strip.pieces(pieces.length, seen, rows)}</small>
+      </div>
+    );
+  });
+}

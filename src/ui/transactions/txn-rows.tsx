@@ -1,0 +1,120 @@
+import { X } from 'lucide-react';
+import { isTxn } from '../../model/txn-life.ts';
+import { rect } from '../base/geometry.ts';
+import type { Rect } from '../base/geometry.ts';
+import { refTo } from '../base/refs.ts';
+import type { TxnScene } from '../stage/scene.ts';
+import { place, Spot } from '../stage/spot.tsx';
+import type { RowProps } from '../stage/spot.tsx';
+import { usePage } from '../state/context.ts';
+import { txnStripOf } from '../state/txn-strip.ts';
+import { say } from '../strings/index.ts';
+import { colourOfTxn, titleOfTxn } from '../subjects/transactions.ts';
+import { LockLegend } from './glyph.tsx';
+import { Ledger } from './ledger.tsx';
+import { LockMarks } from './lock-marks.tsx';
+import { Facts, Pieces, StepsStrip } from './steps-strip.tsx';
+import { TimeLine } from './time-line.tsx';
+import './transactions.css';
+
+/** Where the chart has no room for the legend, it stands at the foot of the strip. */
+const LEGEND_PX = 20;
+
+type Props = RowProps & { readonly txns: TxnScene };
+
+/** All that the stage shows of transactions, but for what is painted on the tide and the chart. */
+export function TxnRows(props: Props) {
+  const { ledger, txnStrip, hasChart } = props.layout;
+  return (
+    <>
+      <LockMarks {...props} />
+      {ledger !== null && <Ledger {...props} box={ledger} />}
+      {txnStrip !== null && <Strip {...props} box={txnStrip} />}
+      {hasChart && <FollowLatest {...props} />}
+    </>
+  );
+}
+
+function Strip({ box, ...props }: Props & { box: Rect }) {
+  const { controller } = usePage();
+  const { state, layout } = props;
+  const strip = txnStripOf(state);
+  const words = say.txn.strip;
+  return (
+    <fieldset className="txn-strip" aria-label={words.title} data-strip={strip?.is} style={place(box)}>
+      {strip?.is === 'steps' ? (
+        <Followed {...props} id={strip.txn} />
+      ) : (
+        <TimeLine {...props} box={{ ...box, h: box.h - (layout.isStacked ? LEGEND_PX : 0) }} />
+      )}
+      {layout.isStacked && <LockLegend isShort />}
+      {state.followedTxn !== null && (
+        <button
+          type="button"
+          className="txn-close"
+          aria-label={words.stop}
+          title={words.stop}
+          onClick={() => controller.select(null)}
+        >
+          <X size={14} aria-hidden="true" />
+        </button>
+      )}
+    </fieldset>
+  );
+}
+
+function Followed({ id, ...props }: Props & { id: string }) {
+  const { txns, layout, state } = props;
+  const words = say.txn.strip;
+  const life = txns.lives.find((each) => isTxn(each, id));
+  const title = life === undefined ? id : titleOfTxn(life);
+  const isPlanned = state.commands.some(
+    (each) => each.do === 'txnBegin' && each.txn === id && each.at >= state.cursor,
+  );
+  const sideW = layout.header.x - 4;
+  return (
+    <div
+      className={`txn-followed txn-${colourOfTxn(life?.name ?? id, txns.names)}`}
+      style={{ gridTemplateColumns: layout.isCompact ? undefined : `${sideW}px minmax(0, 1fr)` }}
+    >
+      <div className="txn-facts">
+        <Spot
+          target={refTo.txn(life ?? { name: id, startTs: 0 })}
+          name={words.following(say.txn.quoted(title))}
+          className="txn-title"
+          hasActions={life?.end === null && life.name !== null}
+          box={rect(0, 0, layout.isCompact ? 150 : sideW - 12, 24)}
+        >
+          {words.following(say.txn.quoted(title))}
+        </Spot>
+        {life !== undefined && <Facts life={life} />}
+      </div>
+      {life === undefined ? (
+        <p className="txn-note">{isPlanned ? words.notYet : words.unknown}</p>
+      ) : (
+        <>
+          <StepsStrip {...props} life={life} />
+          <Pieces {...props} life={life} />
+        </>
+      )}
+    </div>
+  );
+}
+
+/** What a click on a dot of the chart is for the mouse. It shows itself when it has the focus. */
+function FollowLatest({ state: { journal }, layout: { latency } }: Props) {
+  const { controller } = usePage();
+  const latest = journal?.writes.findLast(({ op, outcome }) => op === 'txn' && outcome === 'acked');
+  return (
+    latest !== undefined && (
+      <button
+        type="button"
+        className="btn txn-latest"
+        style={{ left: latency.x + 6, top: latency.y + 28 }}
+        onClick={() => void controller.selectTxnOf(latest)}
+      >
+        {say.txn.strip.latest}
+      </button>
+    )
+  );
+}

@@ -1,0 +1,59 @@
+import { isRowKey, tableOfKey } from '../../model/record-key.ts';
+import { ACCOUNTS } from '../../model/table-row.ts';
+import type { SimTime } from '../../model/time.ts';
+import type { LockRow, TxnPhase } from '../../model/txn.ts';
+import { shortKey } from '../base/short.ts';
+import { lettersOf } from '../strings/format.ts';
+import { say } from '../strings/index.ts';
+import { accountNumber } from '../subjects/accounts.ts';
+import type { DrawnTxn } from '../subjects/transactions.ts';
+
+/** Up to this many rows, a commit is over before a count could be read. */
+const FEW_ROWS = 8;
+
+export function rowName(key: string): string {
+  return isRowKey(key) && tableOfKey(key) === ACCOUNTS.id
+    ? say.txn.account(accountNumber(key))
+    : shortKey(key);
+}
+
+export function prewrittenIn(locks: readonly LockRow[]): number {
+  return locks.reduce((sum, { kind, count }) => sum + (kind === 'prewritten' ? count : 0), 0);
+}
+
+/** About how wide small bold words are. */
+export function widthOfWords(words: string, unit: number): number {
+  return lettersOf(words) * Math.max(6.1, 6.9 * unit);
+}
+
+/** The first of `choices` that fits; '' if none does. */
+export function fitting(choices: readonly string[], room: number, unit: number): string {
+  return choices.find((words) => widthOfWords(words, unit) <= room) ?? '';
+}
+
+/** What a transaction is doing, for its pill. */
+export function stateWords({ open, life, wait, leaderLocks }: DrawnTxn, now: SimTime): string {
+  const words = say.txn.state;
+  if (wait !== undefined) return wait.isDeadlock ? words.deadlock : words.waits(rowName(wait.key));
+  if (open === undefined) {
+    if (leaderLocks.length > 0) return words.gone;
+    return life?.end?.is === 'aborted' ? say.txn.strip.ends.aborted : words.committed;
+  }
+  const [locks, isLarge] = [prewrittenIn(leaderLocks), open.keys > FEW_ROWS];
+  const byPhase: Readonly<Record<TxnPhase, string>> = {
+    'start-ts': words.begins,
+    idle: words.idle(now - open.since),
+    read: words.reads,
+    lock: words.locks,
+    'for-update-ts': words.locks,
+    release: words.locks,
+    'min-commit-ts': words.commits,
+    prewrite: isLarge ? words.prewritten(locks, open.keys) : words.commits,
+    'commit-ts': words.commits,
+    commit: words.commits,
+    secondaries: isLarge ? words.locksLeft(locks) : words.committed,
+    rollback: words.rollsBack,
+    cleanup: words.rollsBack,
+  };
+  return byPhase[open.phase];
+}
