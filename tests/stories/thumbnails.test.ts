@@ -88,7 +88,13 @@ const MOMENTS: Readonly<Record<string, number>> = {
   'store-lost': 3,
   'stuck-lock': 4.6,
   'stuck-quorum': 6,
+  'txn-deadlock': 2.4,
+  'txn-follow': 2.2068,
+  'txn-large-sink': 2.015,
   'txn-lock-holds-resolved-ts': 6.3,
+  'txn-lock-lost': 2.6,
+  'txn-locks-move': 6.3,
+  'txn-long-or-large': 9.7,
   'write-without-pd': 2,
   'zombie-writer': 8.45,
 };

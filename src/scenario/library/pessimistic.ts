@@ -53,6 +53,11 @@ export const txnFollow = story({
         '“rent” has repeated its statement with a newer timestamp, so it added to the balance that “pay” left.',
     },
     {
+      id: 'on-its-way',
+      on: { at: seconds(2.23) },
+      caption: 'The capture has the rows of “pay”. It writes them to MySQL once the tide has passed their commit ts.',
+    },
+    {
       id: 'one-phase',
       on: { kind: 'txn.committed', nth: 4, process: SCRIPTED },
       caption: '“tip” stays within one Region. One log entry commits it, and no lock ever holds the tide.',

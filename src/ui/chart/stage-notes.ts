@@ -6,6 +6,7 @@ import { xOf } from './time-scale.ts';
 import { plainOf } from '../narration/markup.ts';
 import type { Picture } from '../stage/scene.ts';
 import { say } from '../strings/index.ts';
+import { clicksIn } from '../narration/episode.ts';
 
 /** A line for each command and each broken promise so far. The commands of the present episode stand out. */
 export function markLayers({ colours, state, now }: Picture, { window }: TimeAxis): PlotLayer[] {
@@ -52,7 +53,7 @@ export function episodeNotes(picture: Picture, axis: TimeAxis): Shape[] {
   if (episode === null || episode.from < axis.window.from || narrative.opening === '' || layout.isStacked)
     return [];
   const lettering = { colour: colours.accent, weight: 600, halo: colours.panel };
-  const name = say.story.chart.mark(plainOf(narrative.opening), episode.commands.length);
+  const name = say.story.chart.mark(plainOf(narrative.opening), clicksIn(episode));
   const x = xOf(axis, episode.from);
   const [left, right] = [x - box.x - 12, box.x + box.w - x - 12];
   // A panel of views has its cluster's name in the first line.

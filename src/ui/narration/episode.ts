@@ -60,6 +60,23 @@ export function episodesOf(
   return episodes;
 }
 
+/** The commands, click by click. One click sends a transaction's BEGIN together with its further statements. */
+export function byClick<T>(all: readonly T[], commandOf: (each: T) => ScenarioCommand): T[][] {
+  const clicks: T[][] = [];
+  for (const each of all) {
+    const [command, click] = [commandOf(each), clicks.at(-1)];
+    const begin = click?.[0] === undefined ? undefined : commandOf(click[0]);
+    const goesOn = begin?.do === 'txnBegin' && 'txn' in command && command.txn === begin.txn && command.at === begin.at;
+    if (goesOn) click?.push(each);
+    else clicks.push([each]);
+  }
+  return clicks;
+}
+
+export function clicksIn(episode: Episode | null): number {
+  return episode === null ? 1 : byClick(episode.commands, (command) => command).length;
+}
+
 /** About when the run has got over these commands. A stop costs an election timeout, or for a capture its session. */
 export function expectedAnswerAt(commands: readonly ScenarioCommand[], { config }: ScenarioDoc): SimTime {
   const timeoutUs = (command: ScenarioCommand) => {

@@ -66,9 +66,9 @@ export function quietStretchOf(scenario: ScenarioDoc, progress: Progress): Stret
 /** How long a story takes to watch, in µs, given the marks of its whole run. */
 export function watchingUs(scenario: ScenarioDoc, marks: readonly MarkRow[], endAt: SimTime): number {
   const moments = [...marks.map(({ at }) => at), endAt];
-  // Stretches of slow motion are so short that their time at the story's speed does not count.
+  // What slow motion adds to the time at the story's speed.
   let viewerUs = slowStretchesOf(scenario.id).reduce(
-    (sum, { from, to, rate }) => sum + (to - from) / rate,
+    (sum, { from, to, rate }) => sum + (to - from) * (1 / rate - 1 / scenario.rate),
     0,
   );
   for (let now = 0; now < endAt;) {

@@ -14,6 +14,7 @@ import { say, tell } from '../strings/index.ts';
 import { nodeNumberOf } from './design-verbs/views.ts';
 import type { Decided } from './effect.ts';
 import { effectWords, isDecided, isOutlived, isView, isWorse, otherwiseWords, troublesIn } from './effect.ts';
+import { byClick } from './episode.ts';
 import type { Episode } from './episode.ts';
 import { hasHappened } from './evidence.ts';
 import type { Evidence, Step } from './evidence.ts';
@@ -141,12 +142,10 @@ function openingOf({ isMine }: Episode, told: readonly ToldCommand[]): string {
     if (command.do === 'kill') return say.story.hasDied(name);
     if (command.do === 'restart') return say.story.isBack(name);
   }
-  const together = inEveryCluster(done) ?? asOneTransaction(done);
-  if (together !== null) return say.story.did(isMine, [together]);
-  const actions =
-    done.length > ACTIONS_MAX
-      ? [say.story.actions.several(done.length, done.at(-1)?.opening ?? '')]
-      : done.map(({ opening }) => opening);
+  const everywhere = inEveryCluster(done);
+  if (everywhere !== null) return say.story.did(isMine, [everywhere]);
+  const openings = byClick(done, ({ command }) => command).flatMap((click) => asOneTransaction(click) ?? click.map(({ opening }) => opening));
+  const actions = openings.length > ACTIONS_MAX ? [say.story.actions.several(openings.length, openings.at(-1) ?? '')] : openings;
   return actions.length === 0 ? '' : say.story.did(isMine, actions);
 }
 

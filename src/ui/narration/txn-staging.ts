@@ -27,11 +27,12 @@ const STAGINGS: Readonly<Record<string, TxnStaging | undefined>> = {
       [2_205_600, 2_206_200, 3.5],
       [2_206_200, 2_210_000, 6],
       [2_210_000, 2_218_000, 6],
+[2_218_000, 2_230_000, 3],
       [2_400_000, 2_425_000, 2],
       [4_000_000, 4_008_000, 4],
     ],
   },
-  'txn-long-or-large': { main: 'large', slow: [] },
+  'txn-long-or-large': { main: 'large', slow: [[0, 7_000_000, 11], [7_000_000, 11_500_000, 13]] },
   'txn-deadlock': {
     main: 'west',
     slow: [

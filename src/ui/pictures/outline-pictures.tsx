@@ -35,7 +35,7 @@ function columnsBox({ w, em, hasLabels }: Sheet, y: number, h: number): Rect {
 
 function Stores({ picture: { stores }, box }: { picture: ClusterPicture; box: Rect }) {
   const rowH = box.h / stores.length;
-  return stores.map(({ id, health, isTroubled, cells }, row) => {
+  return stores.map(({ id, health, isTroubled, cells, locks = [] }, row) => {
     const band = rect(box.x, box.y + row * rowH, box.w, rowH * 0.88);
     const step = band.w / cells.length;
     const gap = Math.min(6, step * 0.1);
@@ -56,6 +56,13 @@ function Stores({ picture: { stores }, box }: { picture: ClusterPicture; box: Re
                 />
               ),
           )}
+        {locks.map((lock, index) => {
+          const together = locks.filter(({ column }) => column === lock.column);
+          const share = (step - 2 * gap) / together.length;
+          const [w, h] = [lock.isMany ? share * 0.85 : Math.min(share * 0.85, band.h * 0.8), band.h * 0.8];
+          const x = box.x + lock.column * step + gap + (together.indexOf(lock) + 0.5) * share - w / 2;
+          return <rect key={index} className="drawing-lock" data-solid={lock.isSolid || undefined} x={x} y={band.y + band.h * 0.1} width={w} height={h} rx={h / 2} />;
+        })}
       </g>
     );
   });

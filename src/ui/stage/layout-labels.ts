@@ -22,6 +22,7 @@ export function layoutLabels(
   layout: StageLayout<unknown>,
   band: Band<unknown>,
   isFirst: boolean,
+  wantsClock = true,
 ): LabelBoxes {
   const { unit, isCompact, isCrowded, header } = layout;
   const left = isCompact ? 4 : 12 * unit;
@@ -31,7 +32,7 @@ export function layoutLabels(
   const zoneW = Math.min((header.x - left) * share, longest * Math.max(7, 8.6 * unit) + 6);
   const box = { ...band.box, h: band.box.h - band.readersH };
   const centred = rect(left, box.y + (box.h - lineH) / 2, zoneW, lineH);
-  return isCrowded ? listed(layout, centred) : single(layout, { ...band, box }, centred, isFirst);
+  return isCrowded ? listed(layout, centred) : single(layout, { ...band, box }, centred, isFirst, wantsClock);
 }
 
 /** Zones with several stores list them beside their name, each with its clock. */
@@ -51,6 +52,7 @@ function single(
   { box, isFolded }: Band<unknown>,
   centred: Rect,
   isFirst: boolean,
+  wantsClock: boolean,
 ): LabelBoxes {
   const { x: left, w: zoneW, h: lineH } = centred;
   const line = (y: number, h = lineH) => rect(left, y, header.x - left, h);
@@ -61,8 +63,8 @@ function single(
     const name = { ...line(top + lineH), w: header.x - left - 2 };
     return { zone: line(top), ofLine: () => ({ name, clock: line(top + 2 * lineH, lineH + 2) }), hint: null };
   }
-  const hasClock = box.h >= 2 * lineH;
-  const hasHint = isFirst && !isCompact && !isFolded && box.h > 3.4 * lineH;
+  const hasClock = wantsClock && box.h >= 2 * lineH;
+  const hasHint = hasClock && isFirst && !isCompact && !isFolded && box.h > 3.4 * lineH;
   const top = topFor((hasClock ? 2 : 1) + (hasHint ? 0.8 : 0));
   const name = rect(left + zoneW, top, header.x - left - zoneW - 2, lineH);
   return {

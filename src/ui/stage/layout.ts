@@ -151,7 +151,7 @@ export function layoutStage<S extends Placed>(
     (layout.height > size.h || isTideSqueezed(layout))
   ) {
     const withoutPd = layoutParts(cluster, size, isPhone, unit, { ...parts, hasPd: false });
-    if (withoutPd.height <= size.h) return withoutPd;
+    if (withoutPd.height <= size.h || layout.txnStrip !== null) return withoutPd;
   }
   // On a phone, what a disaster would lose matters more than the rows of the captures.
   if (isPhone && parts.chart === 'rpo' && parts.hidesSink !== true && layout.height > size.h)
@@ -278,7 +278,7 @@ function fixedHeights({ px, isStacked }: Pick<Room, 'px' | 'isStacked'>, parts: 
   const gaps = { switched: px(30, 28), plain: isStacked ? 10 : px(28, 22) };
   const { hasLedger = false, txnStripH = 0 } = parts;
   return {
-    ledgerH: hasLedger ? px(84, 62) : 0,
+    ledgerH: hasLedger ? px(txnStripH === 0 ? 84 : 66, 62) : 0,
     stripH: txnStripH === 0 ? 0 : px(txnStripH + 8, txnStripH * (isStacked ? 1 : 0.82) + 8),
     clientH: px(28, 22),
     top: px(28, 22) * (parts.hasPd ? 2 : 1) + px(32, 22),
@@ -367,8 +367,8 @@ function layoutPresent<S>(room: Room, groups: readonly Group<S>[], parts: Parts)
   return { rows, zonesH: zonesH + costsH + ledgerH + stripH, footH, gap };
 }
 
-function labelWidth({ isCompact, isCrowded, px }: Room, { hasSubject }: Parts): number {
-  if (isCompact) return isCrowded || hasSubject ? 96 : 80;
+function labelWidth({ isCompact, isCrowded, px }: Room, { hasSubject, hasLocks = false }: Parts): number {
+  if (isCompact) return isCrowded || hasSubject || hasLocks ? 96 : 80;
   return isCrowded ? px(214, 180) : px(196, 172);
 }
 

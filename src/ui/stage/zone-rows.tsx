@@ -63,7 +63,9 @@ function Labels({ band, isFirst, ...props }: RowProps & { band: Band; isFirst: b
   const { header } = layout;
   const { zone, box, lines, isFolded } = band;
   const words = say.story.stage;
-  const labels = layoutLabels(layout, band, isFirst);
+  // Transactions take their timestamps from PD. A store that is down has its button in the clock's place.
+  const wantsClock = !layout.hasLocks || lines.some(({ stores }) => stores.some(({ health }) => health !== 'up'));
+  const labels = layoutLabels(layout, band, isFirst, wantsClock);
   const cut = cutOf(frame.faults, zone.id);
   const ref = refTo.zone(zone.id);
   const awayUs =

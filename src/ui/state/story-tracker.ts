@@ -5,7 +5,7 @@ import { isImported } from '../../scenario/document/imported.ts';
 import type { EngineCalls } from '../../worker/protocol.ts';
 import { pastShownUs } from './chart-window.ts';
 import { HISTORY_LIVES, lifeOf } from './exchanges.ts';
-import { episodeAt, episodesOf, hasExperiment } from '../narration/episode.ts';
+import { clicksIn, episodeAt, episodesOf, hasExperiment } from '../narration/episode.ts';
 import type { Episode } from '../narration/episode.ts';
 import { narrate } from '../narration/narrate.ts';
 import { slowMotionOf, STEP_US } from '../narration/pace.ts';
@@ -218,7 +218,7 @@ export class StoryTracker {
     // The playhead stops at the next episode for one frame, so that it does not run past its first steps.
     const next = this.episodes.find(({ from }) => from > cursor)?.from;
     const stop = next === undefined ? [] : [{ from: next, to: next, rate }];
-    if (skipped || (episode?.commands.length ?? 1) > 1) return stop;
+    if (skipped || clicksIn(episode) > 1) return stop;
     const { steps, stepsFrom } = narrate(state, frame, episode === null ? (followed?.write.at ?? 0) : cursor);
     const slow = slowMotionOf(stepsFrom, steps, rate);
     if (episode === null || (experiment?.closedAt ?? null) !== null) return [...stop, ...slow];

@@ -43,7 +43,7 @@ export function databasesOf({ targets }: Frame, rows: number): Frame['targets'] 
 /** The height that a strip asks for, on a page of 1440 × 900. */
 export function stripHeightOf(strip: TxnStrip, { commands, frame, txnLives }: UiState): number {
   if (strip.is === 'line')
-    return commands.filter((command) => command.do === 'txnBegin').length > 1 ? 152 : 96;
+    return commands.filter((command) => command.do === 'txnBegin').length > 1 ? 148 : 84;
   const planned = commands.flatMap((each) =>
     each.do === 'txnUpdate' && each.txn === strip.txn ? [each.rows ?? 1] : [],
   );

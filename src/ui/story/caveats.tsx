@@ -73,7 +73,7 @@ function commandNote({ episode, commands }: UiState, frame: Frame): Note | null 
 
 function holderNote({ commands }: UiState, frame: Frame): Note | null {
   const cause = idleHolderOf(frame, commands);
-  return cause && { words: say.txn.waitsBecause(tellOnStage(cause.says, frame)), ways: repairOf(cause) };
+  return cause && { words: say.txn.waitForEnd(String(cause.says[1])), ways: repairOf(cause) };
 }
 
 function deadEndNote(frame: Frame): Note | null {

@@ -19,6 +19,7 @@ import { Seeker } from '../chart/seeker.tsx';
 import { place } from '../stage/spot.tsx';
 import type { RowProps } from '../stage/spot.tsx';
 import type { Point } from '../base/geometry.ts';
+import { clicksIn } from '../narration/episode.ts';
 
 const CurvesCard = late(async () => (await import('./curves-card.tsx')).CurvesCard);
 
@@ -149,7 +150,7 @@ function Comparison({
     rows.push([words.worstLag, time(worstOf(a), tenths), time(worstOf(b), tenths), lag !== undefined]);
   const heads = isOutdated
     ? words.first(a.at - (episode?.from ?? 0))
-    : words.heads(episode?.isMine ?? true, episode?.commands.length ?? 1);
+    : words.heads(episode?.isMine ?? true, clicksIn(episode));
   return (
     <table className="stage-table">
       <thead>

@@ -22,6 +22,7 @@ import { say } from '../strings/index.ts';
 import { addedKey, addedLayers, highestOf } from './added-curves.ts';
 import { columnOf } from './design-curves.ts';
 import { figureNotes, markLayers } from '../chart/stage-notes.ts';
+import { clicksIn } from '../narration/episode.ts';
 
 const TWINS_MAX = 30;
 /** The width of the chart's title. */
@@ -163,7 +164,7 @@ function keyNotes(picture: Picture): Shape[] {
   const lettering = { colour: colours.ink2, size: 12, align: 'right', halo: colours.paper } as const;
   const hasTwin = episode !== null && experiment !== null && narrative.compares && isMarked;
   const dashed = hasTwin
-    ? words.dashed(words.ghost(episode.isMine, episode.commands.length, episode.commands[0]?.do === 'kill'))
+    ? words.dashed(words.ghost(episode.isMine, clicksIn(episode), episode.commands[0]?.do === 'kill'))
     : '';
   // Below a design's quantity, the plot has its name inside.
   if (layout.chart !== 'latency')

@@ -19,7 +19,15 @@ export interface ClusterPicture {
     /** A fault names it or its zone, or PD is emptying it. */
     readonly isTroubled: boolean;
     readonly cells: readonly Cell[];
+    /** Those of named transactions; absent without any. */
+    readonly locks?: readonly OutlinedLock[];
   }[];
+}
+
+export interface OutlinedLock {
+  readonly column: number;
+  readonly isSolid: boolean;
+  readonly isMany: boolean;
 }
 
 export function clusterAt(frame: Frame): ClusterPicture {
@@ -31,8 +39,10 @@ export function clusterAt(frame: Frame): ClusterPicture {
       .slice(0, STORES_MAX)
       .map(({ id, process, az: zone, health, service, evicted }) => {
         const peers = frame.peers.filter(({ store }) => store === id);
+        const locks = locksOn(id, regions, frame);
         return {
           id,
+          ...(locks.length > 0 && { locks }),
           health,
           isTroubled: named.has(process) || named.has(zone) || service !== 'Up' || evicted,
           cells: regions.map((region) =>
@@ -45,6 +55,15 @@ export function clusterAt(frame: Frame): ClusterPicture {
         };
       }),
   };
+}
+
+function locksOn(store: number, regions: readonly RegionRow[], { transactions }: Frame): OutlinedLock[] {
+  const { open = [], locks = [] } = transactions ?? {};
+  return locks.flatMap((lock) => {
+    const column = regions.findIndex(({ id }) => id === lock.region);
+    const isNamed = open.some(({ name, startTs }) => name !== null && startTs === lock.startTs);
+    return lock.store === store && column >= 0 && isNamed ? [{ column, isSolid: lock.kind === 'prewritten', isMany: lock.count > 1 }] : [];
+  });
 }
 
 function cellOf(region: RegionRow, store: number, peer: PeerRow | undefined): Cell {

@@ -1,4 +1,3 @@
-import { linkOf } from '../../model/cause.ts';
 import type { Action } from '../../model/command.ts';
 import type { Frame } from '../../model/frame.ts';
 import type { RegionId } from '../../model/ids.ts';
@@ -15,7 +14,7 @@ import { say } from '../strings/index.ts';
 export const TXN_COLOURS = 4;
 /** Of a workload's transactions, only the oldest that block are drawn. */
 const BLOCKING_MAX = 3;
-/** Outside the stories of transactions, a shorter wait would only flicker. */
+/** Outside the stories of transactions, a younger lock would only flicker. */
 const NOTICED_MS = 300;
 
 /** A transaction on the stage. */
@@ -40,7 +39,7 @@ export interface Cast {
   readonly followed: string | null;
   /** In the order of their colours. */
   readonly names: readonly string[];
-  /** Even a wait of a millisecond is drawn. */
+  /** Even a wait of a millisecond is drawn, and the oldest lock however young it is. */
   readonly showsAll: boolean;
 }
 
@@ -64,15 +63,14 @@ export function drawnTxns(frame: Frame, { lives, followed, names, showsAll }: Ca
   const chosen = known
     .filter((txn) => txn.name !== null || isTxn(txn, followed))
     .map(({ startTs }) => startTs);
-  const isNoticed = (ts: Ts) =>
-    showsAll || chosen.includes(ts) || pdNowMs(frame, frame.at) - tsMs(ts) >= NOTICED_MS;
+  const isOld = (ts: Ts) => pdNowMs(frame, frame.at) - tsMs(ts) >= NOTICED_MS;
+  const isNoticed = (ts: Ts) => showsAll || chosen.includes(ts) || isOld(ts);
+  // The oldest lock is the one that the tide meets first.
+  const owners = locks.filter(leads).map(({ startTs }) => startTs).sort((a, b) => a - b);
   const blocking = [
     ...holders.map(({ startTs }) => startTs),
     ...waits.flatMap(({ startTs, holderTs }) => (isNoticed(holderTs) ? [holderTs, startTs] : [])),
-    ...locks
-      .filter((lock) => leads(lock) && open.every(({ startTs }) => startTs !== lock.startTs))
-      .map(({ startTs }) => startTs)
-      .filter(isNoticed),
+    ...owners.filter((ts, i) => isOld(ts) || (showsAll && i === 0)),
   ].filter((ts) => !chosen.includes(ts));
   let unnamed = 0;
   return [...new Set([...chosen, ...[...new Set(blocking)].slice(0, BLOCKING_MAX)])].flatMap((startTs) => {
@@ -91,7 +89,7 @@ export function drawnTxns(frame: Frame, { lives, followed, names, showsAll }: Ca
 
 function holdersOf({ regions }: Frame, locks: readonly LockRow[]): LockRow[] {
   return regions.flatMap(({ id, cause }) => {
-    const link = cause === undefined ? undefined : linkOf(cause, 'via.lock');
+    const link = cause?.chain.find((each) => each[0] === 'via.lock');
     if (link === undefined || link[2] !== id) return [];
     const prewritten = locks.filter(({ region, kind }) => region === id && kind === 'prewritten');
     return prewritten.find(({ firstKey, count }) => count > 1 || firstKey === link[1]) ?? [];
@@ -108,7 +106,7 @@ function closingWaitOf(life: TxnLife | undefined, locks: readonly LockRow[]): Dr
 /** Its name, or else what it does or its start ts. */
 export function titleOfTxn({ name, startTs, says }: Pick<TxnLife, 'name' | 'startTs' | 'says'>): string {
   if (name !== null) return name;
-  return says?.[0] === 'bank.move' ? say.txn.transfer(says[1], says[2], says[3]) : `ts ${shortTs(startTs)}`;
+  return says?.[0] === 'bank.move' ? say.txn.transfer(says[2], says[3]) : `ts ${shortTs(startTs)}`;
 }
 
 export function titleOfDrawn({ name, startTs, open, life }: DrawnTxn): string {

@@ -8,6 +8,8 @@ import { brief } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 import { colourOfTxn, titleOfTxn } from '../subjects/transactions.ts';
 import { inkOf } from './padlock.ts';
+import type { Rect } from '../base/geometry.ts';
+import { widthOf } from '../base/pen.ts';
 
 /** Shades the time for which prewritten locks held the tide, and marks the followed transaction's dot. */
 export function withTxnLayers(picture: Picture, axis: TimeAxis, plots: readonly Plot[]): Plot[] {
@@ -29,34 +31,39 @@ export function withTxnLayers(picture: Picture, axis: TimeAxis, plots: readonly 
     colour,
     opacity: 0.11,
   }));
+  const ofNamed = bands.filter((_, i) => apart[i]?.life.name !== null);
+  // The words stand at the foot of the latency plot, or without a name where the lag leaves room.
+  const last = apart.at(-1);
+  const noteIn = (box: Rect, words: string, y: number) => {
+    const x = xOf(axis, last?.to ?? 0) - 4;
+    const lettering = { colour: last?.colour ?? '', weight: 600, size: 12, align: 'right', halo: colours.panel } as const;
+    return layout.isCompact || x - widthOf(picture, words, lettering) < box.x ? [] : [text(words, x, y, lettering)];
+  };
+  const name = last?.life.name;
   return plots.map((plot) => {
-    if (plot.box === layout.latency)
-      return { ...plot, layers: [...bands, ...plot.layers, ...followedDot(picture)] };
-    const last = apart.at(-1);
-    if (plot.box !== layout.lag || last === undefined) return plot;
-    const name = last.life.name === null ? say.txn.tide.locksHold : say.txn.tide.holds(titleOfTxn(last.life));
-    const x = xOf(axis, last.to) - 4;
-    const note = text(name, x, plot.box.y + 10, {
-      colour: last.colour,
-      weight: 600,
-      size: 12,
-      align: 'right',
-      halo: colours.panel,
-    });
-    const notes = [...(plot.notes ?? []), ...(layout.isCompact || x < plot.box.x + 80 ? [] : [note])];
-    return { ...plot, layers: [...bands, ...plot.layers], notes };
+    const { box, layers, notes = [] } = plot;
+    if (box === layout.latency) {
+      const own = typeof name === 'string' ? noteIn(box, say.txn.tide.holds(name), box.y + box.h - 12) : [];
+      return { ...plot, layers: [...ofNamed, ...layers, ...followedDot(picture, axis)], notes: [...notes, ...own] };
+    }
+    if (box !== layout.lag) return plot;
+    const own = name === null ? noteIn(box, say.txn.tide.locksHold, box.y + 10) : [];
+    return { ...plot, layers: [...bands, ...layers], notes: [...notes, ...own] };
   });
 }
 
-function followedDot({ txns, colours, now, layout }: Picture): PlotLayer[] {
+function followedDot(picture: Picture, axis: TimeAxis): PlotLayer[] {
+  const { txns, colours, now, layout } = picture;
   const life = txns?.lives.find((each) => isTxn(each, txns.followed));
   if (txns === undefined || life?.end?.is !== 'committed' || life.end.at > now) return [];
   const busyUs = life.steps.reduce((sum, { is, from, to }) => sum + (is === 'idle' ? 0 : to - from), 0);
   const sample = { at: life.end.at, value: busyUs };
   const colour = inkOf(colourOfTxn(life.name, txns.names), colours);
   const dot: PlotLayer = { is: 'dots', samples: [sample], radius: 5, colour, outline: colours.panel };
-  const words = say.txn.state.of(titleOfTxn(life), brief(busyUs));
   const lettering = { colour, weight: 600, align: 'right', halo: colours.panel } as const;
+  const room = xOf(axis, sample.at) - axis.box.x - 10;
+  const full = say.txn.state.of(titleOfTxn(life), brief(busyUs));
+  const words = [full, brief(busyUs)].find((each) => widthOf(picture, each, lettering) < room) ?? '';
   return layout.isCompact
     ? [dot]
     : [dot, { is: 'label', sample, offset: { x: -6, y: 20 }, words, ...lettering }];

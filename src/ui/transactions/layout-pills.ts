@@ -10,6 +10,8 @@ import type { LockMark } from './layout-locks.ts';
 import { stateWords, widthOfWords } from './words.ts';
 
 const GAP_PX = 6;
+/** Pills that would overlap by less than this push each other aside. */
+const OVERLAP_PX = 40;
 
 export interface TxnPill {
   readonly txn: DrawnTxn;
@@ -28,30 +30,29 @@ export function layoutPills(
   now: SimTime,
 ): TxnPill[] {
   const pills = drawn.map((txn) => {
-    const xs = marks.flatMap((mark) =>
-      mark.txn === txn && mark.isOnLeader ? (mark.bar ?? [mark.x ?? 0]) : [],
-    );
+    const xs = marks.flatMap((mark) => (mark.txn === txn && (mark.isOnLeader || mark.row.kind === 'lost') ? (mark.bar ?? [mark.x ?? 0]) : []));
     const lockless = txn.wait === undefined ? client.x : axis.xOfRow(txn.wait.key);
+    const [from, to] = xs.length === 0 ? [lockless, lockless] : [Math.min(...xs), Math.max(...xs)];
     const spoken = say.txn.state.of(titleOfDrawn(txn), stateWords(txn, now));
-    return {
-      txn,
-      spoken,
-      words: spoken,
-      middle: xs.length === 0 ? lockless : (Math.min(...xs) + Math.max(...xs)) / 2,
-    };
+    return { txn, spoken, words: spoken, middle: (from + to) / 2, span: to - from + 24, w: 0 };
   });
-  const widthOf = ({ words }: { words: string }) => widthOfWords(words, unit) + 20;
+  const widthOf = ({ words, w }: { words: string; w: number }) => Math.max(w, widthOfWords(words, unit) + 14);
   const needed = () => pills.reduce((sum, pill) => sum + widthOf(pill) + GAP_PX, -GAP_PX);
-  for (const pill of pills.toReversed()) if (needed() > client.w) pill.words = titleOfDrawn(pill.txn);
+  for (const pill of pills.toSorted((a, b) => b.txn.colour - a.txn.colour)) if (needed() > client.w) pill.words = titleOfDrawn(pill.txn);
+  // Where it gets in no other's way, a pill reaches over all its locks.
+  for (const pill of pills) {
+    const isClear = pills.every((other) => other === pill || Math.abs(other.middle - pill.middle) > (pill.span + widthOf(other)) / 2 - OVERLAP_PX);
+    if (isClear && needed() - widthOf(pill) + pill.span <= client.w) pill.w = pill.span;
+  }
   const shrink = Math.min(1, client.w / needed());
   let [left, rest] = [client.x, needed() * shrink];
   return pills
     .sort((a, b) => a.middle - b.middle)
-    .map(({ middle, ...pill }) => {
-      const w = widthOf(pill) * shrink;
+    .map(({ middle, txn, words, spoken, w: least }) => {
+      const w = widthOf({ words, w: least }) * shrink;
       const x = Math.min(Math.max(left, middle - w / 2), client.x + client.w - rest);
       left = x + w + GAP_PX * shrink;
       rest -= w + GAP_PX * shrink;
-      return { ...pill, box: rect(x, client.y + 1, w, client.h - 4) };
+      return { txn, words, spoken, box: rect(x, client.y + 1, w, client.h - 4) };
     });
 }

@@ -14,6 +14,9 @@ import { layoutPills } from './layout-pills.ts';
 import type { TxnPill } from './layout-pills.ts';
 import { prewrittenIn, rowName, widthOfWords } from './words.ts';
 
+/** A transaction with more locks has a thread only to its primary. */
+const THREADS_MAX = 4;
+
 /** Locks in their cells, their owners in the client's row, and an arrow for each wait. */
 export function LockMarks({ txns: { drawn }, ...props }: RowProps & { txns: TxnScene }) {
   const { layout, axis, frame, state, lit } = props;
@@ -106,9 +109,10 @@ function Lock({ mark: { txn, row, x, y, radius, bar, label, isPrimary, isOnLeade
 
 /** From a pill down to each of its padlocks on a leader. They run straight from `bendY` on. */
 function threadsOf({ txn, box }: TxnPill, marks: readonly LockMark[], bendY: number): string {
-  return marks
-    .flatMap(({ x, y, radius, isOnLeader, txn: owner }) =>
-      owner === txn && isOnLeader && x !== null
+  const own = marks.filter((mark) => mark.txn === txn && mark.isOnLeader);
+  return own
+    .flatMap(({ x, y, radius, isPrimary }) =>
+      x !== null && (isPrimary || own.length <= THREADS_MAX)
         ? `M${clamp(x, box.x + 10, box.x + box.w - 10)} ${box.y + box.h}L${x} ${bendY}V${y - radius}`
         : [],
     )
@@ -134,7 +138,8 @@ function Wait({
   const own = marks.find((mark) => mark.txn === txn && mark.isOnLeader && mark.x !== null);
   const start = own === undefined ? { x: box.x + box.w / 2, y: box.y + box.h } : { x: own.x ?? 0, y: own.y };
   const length = Math.hypot(goal.x - start.x, goal.y - start.y) || 1;
-  const bend = own === undefined ? 0 : clamp(0.22 * length, 26, 56) / length;
+  const isMutual = holder.wait?.holderTs === txn.startTs;
+  const bend = own === undefined ? 0 : (isMutual ? clamp(0.4 * length, 50, 90) : clamp(0.22 * length, 26, 56)) / length;
   const control = {
     x: (start.x + goal.x) / 2 + (goal.y - start.y) * bend,
     y: (start.y + goal.y) / 2 - (goal.x - start.x) * bend,

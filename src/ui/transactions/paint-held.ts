@@ -13,6 +13,8 @@ import type { Water } from '../tide/paint-tide.ts';
 import { xInColumn } from './layout-locks.ts';
 import { BODY, inkOf, SHACKLE } from './padlock.ts';
 import { prewrittenIn } from './words.ts';
+import { lagAt } from '../../model/journal.ts';
+import { curveOf } from '../stage/scene.ts';
 
 interface Tide {
   readonly box: Rect;
@@ -101,7 +103,7 @@ function writeFree(
       .map(({ x, y }) => rect(clamp(x - w / 2, box.x, box.x + box.w - w), y - h / 2, w, h))
       .find(
         (each) =>
-          each.y >= box.y - 14 &&
+          each.y >= box.y - (picture.layout.isStacked ? 8 : 24) &&
           each.y + h <= box.y + box.h &&
           taken.every((other) => !overlaps(each, other)),
       );
@@ -170,7 +172,7 @@ function nameOwner(picture: Picture, txn: DrawnTxn, locks: readonly Lying[], tid
   const [left, right, y] = [Math.min(...xs), Math.max(...xs), locks[0]?.y ?? 0];
   const lettering = { colour: inkOf(txn.colour, colours), weight: 600, halo: colours.paper };
   writeFree(picture, tide, [say.txn.tide.cannotPass(owner), owner], lettering, (w) => [
-    ...(right - left > w + 2 * tide.radius ? [{ x: (left + right) / 2, y: y + 11 }] : []),
+    ...(right - left > w + 2 * tide.radius ? [{ x: (left + right) / 2, y: y - 11 }] : []),
     ...besides({ x: right, y: y - (locks.some(({ row }) => row.count > 1) ? 8 : 0) }, w, tide),
   ]);
 }
@@ -178,21 +180,21 @@ function nameOwner(picture: Picture, txn: DrawnTxn, locks: readonly Lying[], tid
 /** A named transaction's pessimistic lock is older than the tide above it. */
 function namePassed(
   picture: Picture,
-  { name, colour, startTs, leaderLocks: [lock] }: DrawnTxn,
+  { name, startTs, leaderLocks: [lock] }: DrawnTxn,
   tide: Tide,
 ): void {
   const water = lock === undefined ? undefined : waterOf(lock, tide);
   if (name === null || water === undefined || water.ts <= startTs) return;
   const { column } = water;
-  const lettering = {
-    colour: inkOf(colour, picture.colours),
-    weight: 600,
-    align: 'center',
-    halo: picture.colours.paper,
-  } as const;
+  const lettering = { colour: picture.colours.ink, weight: 500, align: 'center' } as const;
   const lines = say.txn.tide.passed(say.txn.quoted(name));
   const w = Math.max(...lines.map((line) => widthOf(picture, line, lettering)));
-  const y = Math.max(tide.yOf(water.ageUs) + 30, tide.box.y + 0.42 * tide.box.h);
+  // The words keep clear of the checkpoint's line, and of the writes above it where they can.
+  const checkpoint = curveOf(picture.state.journal?.lags, picture.changefeed)?.checkpoint ?? null;
+  const surfaceY = tide.yOf(water.ageUs);
+  const lineY = checkpoint === null ? surfaceY : Math.max(surfaceY, tide.yOf(lagAt(checkpoint, picture.now)));
+  const y = tide.box.y + tide.box.h - lineY >= 50 ? lineY + 24 : (surfaceY + lineY) / 2 - 6;
+  if (y < surfaceY + 12) return;
   const box = rect(column.x + column.w - w - 14, y - 8, w, 34);
   if (
     box.x < column.x + 4 ||

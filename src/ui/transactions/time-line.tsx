@@ -47,7 +47,7 @@ export function TimeLine({ box, txns, ...props }: RowProps & { box: Rect; txns: 
   const w = box.w - left - aheadW - 8;
   const spanUs = Math.max(LEAST_SPAN_US, until - from);
   const xOf = (at: SimTime) => left + ((Math.min(at, until) - from) / spanUs) * w;
-  const stepUs = 1e6 * (TICKS_S.find((s) => ((s * 1e6) / spanUs) * w >= 64) ?? 3_600);
+  const stepUs = 1e6 * (TICKS_S.find((s) => ((s * 1e6) / spanUs) * w >= 84) ?? 3_600);
   const first = Math.ceil(from / stepUs);
   const ticks = Array.from(
     { length: Math.max(0, Math.floor(until / stepUs) - first + 1) },
@@ -204,7 +204,7 @@ function Row({
               title={choices[0]}
               style={place(rect(xOf(from), y, Math.max(3, xOf(to) - xOf(from)), barH))}
             >
-              {fitting(choices, xOf(covered?.from ?? to) - xOf(from) - 12, unit)}
+              {fitting(choices, xOf(Math.min(covered?.from ?? to, is === 'locks' ? (life.lost[0]?.at ?? to) : to)) - xOf(from) - 12, unit)}
             </span>
           );
         })}

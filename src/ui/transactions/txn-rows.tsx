@@ -15,6 +15,7 @@ import { Ledger } from './ledger.tsx';
 import { LockMarks } from './lock-marks.tsx';
 import { Facts, Pieces, StepsStrip } from './steps-strip.tsx';
 import { TimeLine } from './time-line.tsx';
+import { sentenceCase } from '../strings/format.ts';
 import './transactions.css';
 
 /** Where the chart has no room for the legend, it stands at the foot of the strip. */
@@ -85,7 +86,7 @@ function Followed({ id, ...props }: Props & { id: string }) {
           hasActions={life?.end === null && life.name !== null}
           box={rect(0, 0, layout.isCompact ? 150 : sideW - 12, 24)}
         >
-          {words.following(say.txn.quoted(title))}
+          {life?.name === null ? sentenceCase(title) : words.following(say.txn.quoted(title))}
         </Spot>
         {life !== undefined && <Facts life={life} />}
       </div>

@@ -13,10 +13,10 @@ export const transactions = {
     account: (account: number | string) => `account ${account}`,
     rows: (rows: number) => counted(rows, 'row'),
     size: (rows: number, size: number) => `${counted(rows, 'row')}, ${bytes(size)}`,
-    transfer: (amount: number, from: number, to: number) => `${amount} from ${from} to ${to}`,
+    transfer: (from: number, to: number) => `transfer ${from}→${to}`,
     commit: (txn: string) => `Commit “${txn}”`,
     rollBack: (txn: string) => `Roll “${txn}” back`,
-    waitsBecause: (cause: string) => `Others wait, because ${cause}.`,
+    waitForEnd: (txn: string) => `Others wait until “${txn}” ends.`,
     why: { ending: 'it is already ending', noClient: 'no client is up' },
     modes: { optimistic: 'optimistic', pessimistic: 'pessimistic' },
     protocols: { onePc: 'one-phase commit', async: 'async commit', twoPc: 'two-phase commit' },
@@ -144,7 +144,7 @@ export const transactions = {
       transfer: (txn: string, amount: number, from: number, to: number) =>
         `moved ${amount} from account ${from} to ${to} in ${marked(txn)}`,
       hold: (txn: string, first: number, rows: number) =>
-        `began ${marked(txn)} on ${accounts(first, rows)}, and left it open`,
+        `opened ${marked(txn)} to lock ${accounts(first, rows)}`,
       large: (txn: string, rows: number, size: number) =>
         `sent ${counted(rows, 'row')}${size === 0 ? '' : `, ${bytes(size)},`} as ${marked(txn)}`,
     },

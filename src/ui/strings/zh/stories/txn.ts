@@ -23,6 +23,7 @@ export const TXN = {
       waits: '“rent”也要账户 5，于是在 store 上等待。',
       committed: '两个 prewrite 都已到达多数派，转账即已提交。潮水在各处都越过它之后，MySQL 才会收到。',
       repeated: '“rent”用更新的时间戳重试了语句，所以它是在“pay”留下的余额上相加。',
+      'on-its-way': 'capture 已有“pay”的两行。潮水越过它们的 commit ts 之后，它才写入 MySQL。',
       'one-phase': '“tip”只涉及一个 Region。一条日志就完成提交，没有锁压住潮水。',
       drained: 'MySQL 有了全部三次转账。',
     },
