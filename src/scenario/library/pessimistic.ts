@@ -55,7 +55,8 @@ export const txnFollow = story({
     {
       id: 'on-its-way',
       on: { at: seconds(2.23) },
-      caption: 'The capture has the rows of “pay”. It writes them to MySQL once the tide has passed their commit ts.',
+      caption:
+        'The capture has the rows of “pay”. It writes them to MySQL once the tide has passed their commit ts.',
     },
     {
       id: 'one-phase',

@@ -66,7 +66,8 @@ export function byClick<T>(all: readonly T[], commandOf: (each: T) => ScenarioCo
   for (const each of all) {
     const [command, click] = [commandOf(each), clicks.at(-1)];
     const begin = click?.[0] === undefined ? undefined : commandOf(click[0]);
-    const goesOn = begin?.do === 'txnBegin' && 'txn' in command && command.txn === begin.txn && command.at === begin.at;
+    const goesOn =
+      begin?.do === 'txnBegin' && 'txn' in command && command.txn === begin.txn && command.at === begin.at;
     if (goesOn) click?.push(each);
     else clicks.push([each]);
   }

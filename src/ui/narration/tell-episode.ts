@@ -144,8 +144,13 @@ function openingOf({ isMine }: Episode, told: readonly ToldCommand[]): string {
   }
   const everywhere = inEveryCluster(done);
   if (everywhere !== null) return say.story.did(isMine, [everywhere]);
-  const openings = byClick(done, ({ command }) => command).flatMap((click) => asOneTransaction(click) ?? click.map(({ opening }) => opening));
-  const actions = openings.length > ACTIONS_MAX ? [say.story.actions.several(openings.length, openings.at(-1) ?? '')] : openings;
+  const openings = byClick(done, ({ command }) => command).flatMap(
+    (click) => asOneTransaction(click) ?? click.map(({ opening }) => opening),
+  );
+  const actions =
+    openings.length > ACTIONS_MAX
+      ? [say.story.actions.several(openings.length, openings.at(-1) ?? '')]
+      : openings;
   return actions.length === 0 ? '' : say.story.did(isMine, actions);
 }
 

@@ -61,7 +61,18 @@ function Stores({ picture: { stores }, box }: { picture: ClusterPicture; box: Re
           const share = (step - 2 * gap) / together.length;
           const [w, h] = [lock.isMany ? share * 0.85 : Math.min(share * 0.85, band.h * 0.8), band.h * 0.8];
           const x = box.x + lock.column * step + gap + (together.indexOf(lock) + 0.5) * share - w / 2;
-          return <rect key={index} className="drawing-lock" data-solid={lock.isSolid || undefined} x={x} y={band.y + band.h * 0.1} width={w} height={h} rx={h / 2} />;
+          return (
+            <rect
+              key={index}
+              className="drawing-lock"
+              data-solid={lock.isSolid || undefined}
+              x={x}
+              y={band.y + band.h * 0.1}
+              width={w}
+              height={h}
+              rx={h / 2}
+            />
+          );
         })}
       </g>
     );

@@ -42,7 +42,15 @@ export function Cell(props: CellProps) {
   const box = rect(x + gutter / 2, line.cellY, w - gutter, line.cellH);
   const ref = refTo.peer(peer.region, peer.store);
   const taken = props.txns?.taken.get(ref);
-  const mark = state === 'down' ? null : cellMarkOf(taken === undefined ? frame : withoutLiveLocks(frame, region), peer, words, taken === undefined ? locks : []);
+  const mark =
+    state === 'down'
+      ? null
+      : cellMarkOf(
+          taken === undefined ? frame : withoutLiveLocks(frame, region),
+          peer,
+          words,
+          taken === undefined ? locks : [],
+        );
   const previews =
     previewed?.about.some((about) => about === ref || about === refTo.region(region.id)) === true;
   const hasHeat = hottest > 0 && state === 'leads';
@@ -85,7 +93,10 @@ export function Cell(props: CellProps) {
 /** Heartbeats renew the locks of a named transaction, so their timer says nothing. */
 function withoutLiveLocks(frame: Frame, { id }: RegionRow): Frame {
   const { open = [], locks = [] } = frame.transactions ?? {};
-  const isLive = locks.some((lock) => lock.region === id && open.some(({ name, startTs }) => name !== null && startTs === lock.startTs));
+  const isLive = locks.some(
+    (lock) =>
+      lock.region === id && open.some(({ name, startTs }) => name !== null && startTs === lock.startTs),
+  );
   return isLive ? { ...frame, timers: frame.timers.filter(({ what }) => what !== 'lock') } : frame;
 }
 

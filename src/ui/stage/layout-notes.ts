@@ -161,7 +161,16 @@ function stripBelow({ header }: StageLayout, line: Line, next: Line | undefined,
 const SWITCH_PX = 150;
 
 /** The gap below the zones, or without one the foot of the last zone. */
-export function spareStrip({ bands, header, readCosts, ledger, txnStrip, tide, subject, choice }: StageLayout): Rect {
+export function spareStrip({
+  bands,
+  header,
+  readCosts,
+  ledger,
+  txnStrip,
+  tide,
+  subject,
+  choice,
+}: StageLayout): Rect {
   const [band, line] = [bands.at(-1)?.box, bands.at(-1)?.lines.at(-1)];
   const above = txnStrip ?? ledger ?? readCosts ?? band ?? header;
   const bottom = above.y + above.h;

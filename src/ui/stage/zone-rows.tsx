@@ -64,7 +64,8 @@ function Labels({ band, isFirst, ...props }: RowProps & { band: Band; isFirst: b
   const { zone, box, lines, isFolded } = band;
   const words = say.story.stage;
   // Transactions take their timestamps from PD. A store that is down has its button in the clock's place.
-  const wantsClock = !layout.hasLocks || lines.some(({ stores }) => stores.some(({ health }) => health !== 'up'));
+  const wantsClock =
+    !layout.hasLocks || lines.some(({ stores }) => stores.some(({ health }) => health !== 'up'));
   const labels = layoutLabels(layout, band, isFirst, wantsClock);
   const cut = cutOf(frame.faults, zone.id);
   const ref = refTo.zone(zone.id);

@@ -2,6 +2,7 @@ import type { SimTime } from '../../model/time.ts';
 import { firstDifference } from '../../scenario/document/commands.ts';
 import { isContinuation } from '../../scenario/document/continuation.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
+import { byClick } from '../narration/episode.ts';
 
 export type Commands = readonly ScenarioCommand[];
 
@@ -45,6 +46,8 @@ export function stepped(versions: Versions, step: Step, former: Branch, now: Com
   ]
     .filter((branch) => !isSame(branch.commands, now))
     .slice(-BRANCHES_MAX);
+  if (step === 'edit' && undo.length > 0 && addsToClick(former.commands, now))
+    return { undo, redo: [], branches };
   switch (step) {
     case 'edit':
     case 'branch':
@@ -54,6 +57,12 @@ export function stepped(versions: Versions, step: Step, former: Branch, now: Com
     case 'redo':
       return { undo: [...undo, former.commands], redo: redo.slice(0, -1), branches };
   }
+}
+
+/** One undo takes back all statements of a click. */
+function addsToClick(former: Commands, now: Commands): boolean {
+  const clicks = (commands: Commands) => byClick(commands, (command) => command).length;
+  return now.length === former.length + 1 && clicks(now) === clicks(former);
 }
 
 /** Where a branch leaves the present run. */

@@ -62,7 +62,9 @@ function locksOn(store: number, regions: readonly RegionRow[], { transactions }:
   return locks.flatMap((lock) => {
     const column = regions.findIndex(({ id }) => id === lock.region);
     const isNamed = open.some(({ name, startTs }) => name !== null && startTs === lock.startTs);
-    return lock.store === store && column >= 0 && isNamed ? [{ column, isSolid: lock.kind === 'prewritten', isMany: lock.count > 1 }] : [];
+    return lock.store === store && column >= 0 && isNamed
+      ? [{ column, isSolid: lock.kind === 'prewritten', isMany: lock.count > 1 }]
+      : [];
   });
 }
 

@@ -66,7 +66,10 @@ export function drawnTxns(frame: Frame, { lives, followed, names, showsAll }: Ca
   const isOld = (ts: Ts) => pdNowMs(frame, frame.at) - tsMs(ts) >= NOTICED_MS;
   const isNoticed = (ts: Ts) => showsAll || chosen.includes(ts) || isOld(ts);
   // The oldest lock is the one that the tide meets first.
-  const owners = locks.filter(leads).map(({ startTs }) => startTs).sort((a, b) => a - b);
+  const owners = locks
+    .filter(leads)
+    .map(({ startTs }) => startTs)
+    .sort((a, b) => a - b);
   const blocking = [
     ...holders.map(({ startTs }) => startTs),
     ...waits.flatMap(({ startTs, holderTs }) => (isNoticed(holderTs) ? [holderTs, startTs] : [])),

@@ -36,15 +36,27 @@ export function withTxnLayers(picture: Picture, axis: TimeAxis, plots: readonly 
   const last = apart.at(-1);
   const noteIn = (box: Rect, words: string, y: number) => {
     const x = xOf(axis, last?.to ?? 0) - 4;
-    const lettering = { colour: last?.colour ?? '', weight: 600, size: 12, align: 'right', halo: colours.panel } as const;
-    return layout.isCompact || x - widthOf(picture, words, lettering) < box.x ? [] : [text(words, x, y, lettering)];
+    const lettering = {
+      colour: last?.colour ?? '',
+      weight: 600,
+      size: 12,
+      align: 'right',
+      halo: colours.panel,
+    } as const;
+    return layout.isCompact || x - widthOf(picture, words, lettering) < box.x
+      ? []
+      : [text(words, x, y, lettering)];
   };
   const name = last?.life.name;
   return plots.map((plot) => {
     const { box, layers, notes = [] } = plot;
     if (box === layout.latency) {
       const own = typeof name === 'string' ? noteIn(box, say.txn.tide.holds(name), box.y + box.h - 12) : [];
-      return { ...plot, layers: [...ofNamed, ...layers, ...followedDot(picture, axis)], notes: [...notes, ...own] };
+      return {
+        ...plot,
+        layers: [...ofNamed, ...layers, ...followedDot(picture, axis)],
+        notes: [...notes, ...own],
+      };
     }
     if (box !== layout.lag) return plot;
     const own = name === null ? noteIn(box, say.txn.tide.locksHold, box.y + 10) : [];

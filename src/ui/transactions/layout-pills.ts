@@ -30,7 +30,9 @@ export function layoutPills(
   now: SimTime,
 ): TxnPill[] {
   const pills = drawn.map((txn) => {
-    const xs = marks.flatMap((mark) => (mark.txn === txn && (mark.isOnLeader || mark.row.kind === 'lost') ? (mark.bar ?? [mark.x ?? 0]) : []));
+    const xs = marks.flatMap((mark) =>
+      mark.txn === txn && (mark.isOnLeader || mark.row.kind === 'lost') ? (mark.bar ?? [mark.x ?? 0]) : [],
+    );
     const lockless = txn.wait === undefined ? client.x : axis.xOfRow(txn.wait.key);
     const [from, to] = xs.length === 0 ? [lockless, lockless] : [Math.min(...xs), Math.max(...xs)];
     const spoken = say.txn.state.of(titleOfDrawn(txn), stateWords(txn, now));
@@ -38,10 +40,15 @@ export function layoutPills(
   });
   const widthOf = ({ words, w }: { words: string; w: number }) => Math.max(w, widthOfWords(words, unit) + 14);
   const needed = () => pills.reduce((sum, pill) => sum + widthOf(pill) + GAP_PX, -GAP_PX);
-  for (const pill of pills.toSorted((a, b) => b.txn.colour - a.txn.colour)) if (needed() > client.w) pill.words = titleOfDrawn(pill.txn);
+  for (const pill of pills.toSorted((a, b) => b.txn.colour - a.txn.colour))
+    if (needed() > client.w) pill.words = titleOfDrawn(pill.txn);
   // Where it gets in no other's way, a pill reaches over all its locks.
   for (const pill of pills) {
-    const isClear = pills.every((other) => other === pill || Math.abs(other.middle - pill.middle) > (pill.span + widthOf(other)) / 2 - OVERLAP_PX);
+    const isClear = pills.every(
+      (other) =>
+        other === pill ||
+        Math.abs(other.middle - pill.middle) > (pill.span + widthOf(other)) / 2 - OVERLAP_PX,
+    );
     if (isClear && needed() - widthOf(pill) + pill.span <= client.w) pill.w = pill.span;
   }
   const shrink = Math.min(1, client.w / needed());

@@ -139,7 +139,8 @@ function Wait({
   const start = own === undefined ? { x: box.x + box.w / 2, y: box.y + box.h } : { x: own.x ?? 0, y: own.y };
   const length = Math.hypot(goal.x - start.x, goal.y - start.y) || 1;
   const isMutual = holder.wait?.holderTs === txn.startTs;
-  const bend = own === undefined ? 0 : (isMutual ? clamp(0.4 * length, 50, 90) : clamp(0.22 * length, 26, 56)) / length;
+  const bend =
+    own === undefined ? 0 : (isMutual ? clamp(0.4 * length, 50, 90) : clamp(0.22 * length, 26, 56)) / length;
   const control = {
     x: (start.x + goal.x) / 2 + (goal.y - start.y) * bend,
     y: (start.y + goal.y) / 2 - (goal.x - start.x) * bend,

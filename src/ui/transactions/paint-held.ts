@@ -178,11 +178,7 @@ function nameOwner(picture: Picture, txn: DrawnTxn, locks: readonly Lying[], tid
 }
 
 /** A named transaction's pessimistic lock is older than the tide above it. */
-function namePassed(
-  picture: Picture,
-  { name, startTs, leaderLocks: [lock] }: DrawnTxn,
-  tide: Tide,
-): void {
+function namePassed(picture: Picture, { name, startTs, leaderLocks: [lock] }: DrawnTxn, tide: Tide): void {
   const water = lock === undefined ? undefined : waterOf(lock, tide);
   if (name === null || water === undefined || water.ts <= startTs) return;
   const { column } = water;

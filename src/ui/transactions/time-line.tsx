@@ -204,7 +204,13 @@ function Row({
               title={choices[0]}
               style={place(rect(xOf(from), y, Math.max(3, xOf(to) - xOf(from)), barH))}
             >
-              {fitting(choices, xOf(Math.min(covered?.from ?? to, is === 'locks' ? (life.lost[0]?.at ?? to) : to)) - xOf(from) - 12, unit)}
+              {fitting(
+                choices,
+                xOf(Math.min(covered?.from ?? to, is === 'locks' ? (life.lost[0]?.at ?? to) : to)) -
+                  xOf(from) -
+                  12,
+                unit,
+              )}
             </span>
           );
         })}

@@ -1,0 +1,188 @@
+import { expect, test } from 'vitest';
+import { must } from '../../src/base/assert.ts';
+import { changed } from '../../src/engine/outcome/testing.ts';
+import { engineAt, storyOf } from '../../src/engine/testing.ts';
+import { US_PER_MS, US_PER_S } from '../../src/model/time.ts';
+import { LIVES_FILTER, TxnLives } from '../../src/model/txn-lives.ts';
+import { writtenCaptions } from '../../src/ui/narration/narrate.ts';
+import { rateAt } from '../../src/ui/narration/pace.ts';
+import { resultOf } from '../../src/ui/narration/result.ts';
+import { toldOf } from '../../src/ui/narration/testing.ts';
+import { slowStretchesOf } from '../../src/ui/narration/txn-staging.ts';
+import { txnVerbs } from '../../src/ui/narration/txn-verbs.ts';
+import { chosenRegion } from '../../src/ui/narration/verbs.ts';
+import { idleHolderOf, repairOf } from '../../src/ui/narration/ways-out.ts';
+import { drawnTxns } from '../../src/ui/subjects/transactions.ts';
+import { segmentsAfter, segmentsBefore } from '../../src/ui/transactions/segments.ts';
+
+type Engine = ReturnType<typeof engineAt>;
+
+const STORIES = [
+  'txn-follow',
+  'txn-long-or-large',
+  'txn-deadlock',
+  'txn-locks-move',
+  'txn-lock-lost',
+  'txn-large-sink',
+];
+
+const ended = new Map<string, Engine>();
+function atEnd(id: string): Engine {
+  const engine = ended.get(id) ?? engineAt(storyOf(id), storyOf(id).untilUs);
+  ended.set(id, engine);
+  engine.advance(engine.doc.untilUs);
+  return engine;
+}
+
+function livesOf(engine: Engine, followed: string | null = null, reader = new TxnLives()) {
+  return reader.upTo(engine.at, engine.trace({ ...LIVES_FILTER, before: engine.at }).records, followed);
+}
+
+function lifeOf(engine: Engine, name: string) {
+  return must(
+    livesOf(engine).find((life) => life.name === name),
+    'a life',
+  );
+}
+
+function drawnAt(id: string, at: number) {
+  const engine = atEnd(id);
+  engine.seek(at);
+  return drawnTxns(engine.frame(), { lives: livesOf(engine), followed: null, names: [], showsAll: false });
+}
+
+test.each(STORIES)('the lives of %s agree with its report', (id) => {
+  const engine = atEnd(id);
+  const named = must(engine.report().transactions, 'transactions').named;
+  expect(named.length).toBeGreaterThan(0);
+  for (const { id: name, state, startTs, commitTs, endedAtMs, heldMs } of named) {
+    const life = lifeOf(engine, name);
+    expect([life.end?.is, life.startTs, life.commitTs]).toEqual([state, startTs, commitTs]);
+    expect(life.steps.reduce((at, { from, to }) => at + to - from, life.from) / US_PER_MS).toBe(endedAtMs);
+    // The report counts from when locks are applied, and a life from when they are proposed.
+    const { from = 0, to = 0 } = life.hold ?? {};
+    expect(Math.abs(((to ?? Infinity) - from) / US_PER_MS - heldMs)).toBeLessThan(10);
+    if (state === 'committed')
+      expect(life.copies.map(({ doneAt }) => doneAt !== null)).toEqual(
+        engine.frame().changefeeds.map(() => true),
+      );
+  }
+});
+
+test.each(STORIES)('each caption of %s stands long enough to be read', (id) => {
+  const engine = atEnd(id);
+  const slow = slowStretchesOf(id);
+  const captions = writtenCaptions(engine.doc, engine.marks(), engine.at, Infinity);
+  const edges = slow.flatMap(({ from, to }) => [from, to]);
+  const hurried = captions.slice(0, -1).flatMap(({ at, words }, i) => {
+    const until = captions[i + 1]?.at ?? at;
+    const moments = [at, ...edges.filter((edge) => edge > at && edge < until), until];
+    const us = moments
+      .slice(0, -1)
+      .reduce(
+        (sum, from, k) => sum + ((moments[k + 1] ?? from) - from) / rateAt(slow, from, engine.doc.rate),
+        0,
+      );
+    return us < 3 * US_PER_S ? [`${us} µs: ${words}`] : [];
+  });
+  expect(hurried).toEqual([]);
+});
+
+test.each([
+  ['txn-follow', /^“pay” committed in [\d.]+ ms, and MySQL had it \d+ ms later\./],
+  [
+    'txn-long-or-large',
+    /“long”.* never held the tide\. “large”, of 1,000 rows.* held the tide for \d\.\d s\./,
+  ],
+  ['txn-deadlock', /“east” waited \d+ ms, and committed\. “west” closed the cycle/],
+  ['txn-locks-move', /“holder” kept 4 of its 4 locks, and 3 transactions waited/],
+  [
+    'txn-lock-lost',
+    /“lucky” lost 1 lock and still committed\. “late” lost 1 lock and failed with PessimisticLockNotFound/,
+  ],
+  ['txn-large-sink', /mysql-1 got the 200 rows in 1\d pieces.* mysql-2 got the 200 rows in one transaction/],
+])('the ending of %s answers its title', async (id, answer) => {
+  const engine = atEnd(id);
+  const [summary, series] = [engine.summary(0, engine.at), engine.series(0, engine.at, 1)];
+  const run = { scenario: engine.doc, frame: engine.frame(), summary, series };
+  expect(await resultOf(run, null, (filter) => Promise.resolve(engine.trace(filter)))).toMatch(answer);
+});
+
+test('the strip has the steps of each protocol', () => {
+  const stepsOf = (name: string) => {
+    const life = lifeOf(atEnd('txn-follow'), name);
+    return [...segmentsBefore(life, undefined), ...segmentsAfter(life, 1)]
+      .map(({ is, to }) => (to === null ? '…' : is))
+      .join(' ');
+  };
+  expect(stepsOf('pay')).toBe('start-ts lock lock fresh-ts prewrite commit tide sink');
+  expect(stepsOf('rent')).toBe('start-ts lock wait fresh-ts prewrite commit tide sink');
+  expect(stepsOf('tip')).toBe('start-ts lock lock fresh-ts one-phase tide sink');
+});
+
+test('the steps of a workload’s transaction add up to its latency', () => {
+  const engine = engineAt(storyOf('txn-bank'), US_PER_S);
+  const { records } = engine.trace({ ...LIVES_FILTER, kinds: ['txn.committed'], before: engine.at });
+  for (const { event } of records.slice(-20)) {
+    if (event.kind !== 'txn.committed' || event.keys.length === 0) continue;
+    const life = livesOf(engine, String(event.startTs)).find(({ startTs }) => startTs === event.startTs);
+    expect(life?.steps.reduce((sum, { from, to }) => sum + to - from, 0)).toBe(event.latencyUs);
+  }
+});
+
+test('lives do not depend on the way to a moment', () => {
+  const engine = engineAt(storyOf('txn-lock-lost'), 0);
+  const reader = new TxnLives();
+  for (const s of [1.5, 2, 4.6, 6.2, 3, 5.5]) {
+    engine.seek(s * US_PER_S);
+    expect(livesOf(engine, null, reader)).toEqual(livesOf(engine));
+  }
+});
+
+test('a deadlock is drawn as a cycle until the victim’s locks are gone', () => {
+  const victim = lifeOf(atEnd('txn-deadlock'), 'west');
+  const drawn = drawnAt('txn-deadlock', must(victim.waits[0]?.deadlockAt, 'a deadlock'));
+  expect(drawn.map(({ wait }) => wait?.holderTs)).toEqual(drawn.map(({ startTs }) => startTs).reverse());
+  expect(drawnAt('txn-deadlock', 2.6 * US_PER_S).map(({ name, wait }) => [name, wait])).toEqual([
+    ['east', undefined],
+  ]);
+});
+
+test('only the large transaction holds a Region, and a dead client’s does too', () => {
+  expect(drawnAt('txn-long-or-large', 9.7 * US_PER_S).map(({ name, holds }) => [name, holds])).toEqual([
+    ['long', []],
+    ['large', [2]],
+  ]);
+  expect(
+    drawnAt('stuck-lock', 3 * US_PER_S).some(({ open, holds }) => open === undefined && holds.length > 0),
+  ).toBe(true);
+});
+
+test('Hold a row makes others wait, and each way out ends that', () => {
+  for (const way of [0, 1]) {
+    const engine = engineAt(storyOf('txn-bank', { commands: [] }), 1.5 * US_PER_S);
+    const frame = engine.frame();
+    const [hold] = txnVerbs(engine.doc, [], frame, chosenRegion(frame, null, null));
+    const actions = hold === undefined || hold.action === null ? [] : [hold.action, ...(hold.also ?? [])];
+    expect(actions.map((action) => engine.act(action).ok)).toEqual([true, true]);
+    engine.advance(2.5 * US_PER_S);
+    const holder = () => idleHolderOf(engine.frame(), engine.doc.commands);
+    expect(engine.act(must(repairOf(holder())[way], 'a way out').action).ok).toBe(true);
+    engine.advance(3 * US_PER_S);
+    expect(holder()).toBeNull();
+  }
+});
+
+test.each([
+  ['splitRegion region=2 key=t1_r5', 'One lock in memory went to the new Region.'],
+  ['transferLeader region=2 store=1', 'One lock in memory went through Raft first.'],
+  ['mergeRegion region=2 target=3', 'One lock in memory went through Raft before the merge.'],
+  ['kill process=store-2', 'One lock in memory is lost.'],
+  ['txnCommit txn=a', 'It committed after'],
+])('the sentence of “%s” says what became of the locks', (click, words) => {
+  const story = changed(storyOf('txn-follow', { commands: [] }), [
+    '1s txnBegin txn=a',
+    '1s txnUpdate txn=a account=0 to=4 amount=1',
+  ]);
+  expect(toldOf(engineAt(changed(story, [`1.5s ${click}`]), 1.7 * US_PER_S), story).plain).toContain(words);
+});
