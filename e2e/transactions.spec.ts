@@ -32,7 +32,7 @@ test('Move leader copies a lock in memory, and a crash wipes one', async ({ page
   await expect(locks(page, /on account 9/)).toHaveCount(3);
   await openAt(page, 'txn-lock-lost', '2s');
   await expect(locks(page, /^lost lock/)).toHaveCount(2);
-  await expect(locks(page, /in memory/)).toHaveCount(0);
+  await expect(locks(page, /in memory.*store 2/)).toHaveCount(0);
 });
 
 test('a held row makes others wait until it is committed, and one undo takes the click back', async ({

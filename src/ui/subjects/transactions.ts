@@ -72,8 +72,9 @@ export function drawnTxns(frame: Frame, { lives, followed, names, showsAll }: Ca
     .sort((a, b) => a - b);
   const blocking = [
     ...holders.map(({ startTs }) => startTs),
+    ...owners.filter(isOld),
     ...waits.flatMap(({ startTs, holderTs }) => (isNoticed(holderTs) ? [holderTs, startTs] : [])),
-    ...owners.filter((ts, i) => isOld(ts) || (showsAll && i === 0)),
+    ...owners.slice(0, Number(showsAll)),
   ].filter((ts) => !chosen.includes(ts));
   let unnamed = 0;
   return [...new Set([...chosen, ...[...new Set(blocking)].slice(0, BLOCKING_MAX)])].flatMap((startTs) => {

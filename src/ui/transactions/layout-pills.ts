@@ -30,9 +30,9 @@ export function layoutPills(
   now: SimTime,
 ): TxnPill[] {
   const pills = drawn.map((txn) => {
-    const xs = marks.flatMap((mark) =>
-      mark.txn === txn && (mark.isOnLeader || mark.row.kind === 'lost') ? (mark.bar ?? [mark.x ?? 0]) : [],
-    );
+    const own = marks.filter((mark) => mark.txn === txn);
+    const leading = own.filter(({ isOnLeader }) => isOnLeader);
+    const xs = (leading.length > 0 ? leading : own).flatMap(({ bar, x }) => bar ?? [x ?? 0]);
     const lockless = txn.wait === undefined ? client.x : axis.xOfRow(txn.wait.key);
     const [from, to] = xs.length === 0 ? [lockless, lockless] : [Math.min(...xs), Math.max(...xs)];
     const spoken = say.txn.state.of(titleOfDrawn(txn), stateWords(txn, now));

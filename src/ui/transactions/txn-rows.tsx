@@ -18,19 +18,25 @@ import { TimeLine } from './time-line.tsx';
 import { sentenceCase } from '../strings/format.ts';
 import './transactions.css';
 
-/** Where the chart has no room for the legend, it stands at the foot of the strip. */
+/** The short legend: at the foot of the strip on a phone, and below the chart in a low window. */
 const LEGEND_PX = 20;
 
 type Props = RowProps & { readonly txns: TxnScene };
 
 /** All that the stage shows of transactions, but for what is painted on the tide and the chart. */
 export function TxnRows(props: Props) {
-  const { ledger, txnStrip, hasChart } = props.layout;
+  const { ledger, txnStrip, hasChart, hasLocks, isStacked, belowChart, lag } = props.layout;
+  const isLow = hasChart && hasLocks && !isStacked && belowChart === null;
   return (
     <>
       <LockMarks {...props} />
       {ledger !== null && <Ledger {...props} box={ledger} />}
       {txnStrip !== null && <Strip {...props} box={txnStrip} />}
+      {isLow && lag !== null && (
+        <div className="stage-below" style={place({ ...lag, y: lag.y + lag.h + 6, h: LEGEND_PX })}>
+          <LockLegend isShort />
+        </div>
+      )}
       {hasChart && <FollowLatest {...props} />}
     </>
   );
