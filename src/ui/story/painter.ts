@@ -138,8 +138,8 @@ export class StagePainter {
       const ageUs = ts === 0 ? 0 : ease(`surface ${column.regions[0]}`, ageOf(ts, picture), 70);
       return [{ column, ts, ageUs }];
     });
-    paintTide(picture, tide, waters, depthUs);
-    txns?.paintHeld(picture, tide, waters, depthUs);
+    const checkpointY = paintTide(picture, tide, waters, depthUs);
+    txns?.paintHeld(picture, tide, waters, depthUs, checkpointY);
     return narrative.followed === null
       ? null
       : tide.y + clamp(ageOf(narrative.followed.ts, picture) / depthUs, 0, 1) * tide.h;

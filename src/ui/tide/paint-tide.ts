@@ -33,8 +33,13 @@ export function ageOf(ts: Ts, { frame, now }: Picture): number {
   return Math.max(0, (pdNowMs(frame, now) - tsMs(ts)) * 1_000);
 }
 
-/** Depth is age: the top edge is now. Each column's surface is its resolved ts, and below the checkpoint everything is copied. */
-export function paintTide(picture: Picture, box: Rect, waters: readonly Water[], depthUs: number): void {
+/** Depth is age: the top edge is now. Each column's surface is its resolved ts, and below the checkpoint everything is copied. Returns where the checkpoint's line is. */
+export function paintTide(
+  picture: Picture,
+  box: Rect,
+  waters: readonly Water[],
+  depthUs: number,
+): number | null {
   const { colours, state, now, changefeed, layout } = picture;
   const yOf = (us: number) => box.y + clamp(us / depthUs, 0, 1) * box.h;
   const own = curveOf(state.journal?.lags, changefeed)?.checkpoint ?? null;
@@ -61,6 +66,7 @@ export function paintTide(picture: Picture, box: Rect, waters: readonly Water[],
   if (picture.narrative.followed !== null && !layout.isCompact && layout.choice === null)
     write(picture, say.story.stage.sinks, box.x + 10, box.y - 10, { colour: colours.ink2, size: 12.5 });
   if (checkpointY !== null) paintWorstLag(picture, box, yOf, checkpointY);
+  return checkpointY;
 }
 
 /** The Lines of the shown changefeed's cause. They start at the surfaces that it holds, or else at the checkpoint. */

@@ -13,13 +13,12 @@ import type { Water } from '../tide/paint-tide.ts';
 import { xInColumn } from './layout-locks.ts';
 import { BODY, inkOf, SHACKLE } from './padlock.ts';
 import { prewrittenIn } from './words.ts';
-import { lagAt } from '../../model/journal.ts';
-import { curveOf } from '../stage/scene.ts';
 
 interface Tide {
   readonly box: Rect;
   readonly waters: readonly Water[];
   readonly yOf: (us: number) => number;
+  readonly checkpointY: number | null;
   readonly radius: number;
   /** Where something has been drawn, so that words keep clear of it. */
   readonly taken: Rect[];
@@ -31,10 +30,16 @@ interface Lying extends Point {
 }
 
 /** Prewritten locks lie at their start ts, or on the tide if that is higher, with their owner's name. */
-export function paintHeld(picture: Picture, box: Rect, waters: readonly Water[], depthUs: number): void {
+export function paintHeld(
+  picture: Picture,
+  box: Rect,
+  waters: readonly Water[],
+  depthUs: number,
+  checkpointY: number | null,
+): void {
   const drawn = picture.txns?.drawn ?? [];
   const yOf = (us: number) => box.y + clamp(us / depthUs, 0, 1) * box.h;
-  const tide: Tide = { box, waters, yOf, radius: Math.max(8, 11 * picture.unit), taken: [] };
+  const tide: Tide = { box, waters, yOf, checkpointY, radius: Math.max(8, 11 * picture.unit), taken: [] };
   const lying = drawn.map((txn) => ({ txn, locks: lyingOf(picture, txn, tide) }));
   for (const { txn, locks } of lying) paintLocks(picture, txn, locks, tide);
   for (const { txn, locks } of lying)
@@ -186,9 +191,8 @@ function namePassed(picture: Picture, { name, startTs, leaderLocks: [lock] }: Dr
   const lines = say.txn.tide.passed(say.txn.quoted(name));
   const w = Math.max(...lines.map((line) => widthOf(picture, line, lettering)));
   // The words keep clear of the checkpoint's line, and of the writes above it where they can.
-  const checkpoint = curveOf(picture.state.journal?.lags, picture.changefeed)?.checkpoint ?? null;
   const surfaceY = tide.yOf(water.ageUs);
-  const lineY = checkpoint === null ? surfaceY : Math.max(surfaceY, tide.yOf(lagAt(checkpoint, picture.now)));
+  const lineY = Math.max(surfaceY, tide.checkpointY ?? 0);
   const y = tide.box.y + tide.box.h - lineY >= 50 ? lineY + 24 : (surfaceY + lineY) / 2 - 6;
   if (y < surfaceY + 12) return;
   const box = rect(column.x + column.w - w - 14, y - 8, w, 34);
