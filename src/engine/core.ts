@@ -24,7 +24,7 @@ import { firstDifference, inOrder } from '../scenario/document/commands.ts';
 import type { Advanced, Caption, Engine, EngineOptions, Refusal, TraceFilter, TraceWindow } from './api.ts';
 import { LIMITS } from '../scenario/document/limits.ts';
 import type { RunPrint } from '../scenario/link/run-print.ts';
-import { hasReaders } from '../scenario/workloads/traits.ts';
+import { hasReaders, hasTransactions } from '../scenario/workloads/traits.ts';
 import { AnalysisHistory } from './analysis/analysis-history.ts';
 import { summaryOf } from './analysis/summary.ts';
 import { Experiment } from './experiment/experiment.ts';
@@ -53,7 +53,6 @@ import { TraceHistory } from './history/trace-history.ts';
 import type { Describe } from './history/trace-store.ts';
 import { Waiting } from './history/run-until.ts';
 import { LIFE_KINDS } from '../model/txn-lives.ts';
-import { hasTransactions } from '../scenario/workloads/traits.ts';
 
 /** Items that one `step` to the next message or tick may take: more means that there is none. */
 const STEP_ITEMS_MAX = 100_000;

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import type { PeerRow, RegionRow } from '../../model/frame.ts';
+import type { Frame, PeerRow, RegionRow } from '../../model/frame.ts';
 import { lettersOf } from '../strings/format.ts';
 import { refTo } from '../base/refs.ts';
 import { rect } from '../base/geometry.ts';

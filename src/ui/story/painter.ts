@@ -35,6 +35,12 @@ import { xOf } from '../chart/time-scale.ts';
 export type ReadsPart = typeof import('../reads/part.ts');
 export type TxnPart = typeof import('../transactions/part.ts');
 
+/** The parts that only some runs need. */
+export interface Fetched {
+  readonly reads: ReadsPart | null;
+  readonly txns: TxnPart | null;
+}
+
 const USUAL_LAG_US = 1_200_000;
 const REACH_PX = 6;
 
@@ -61,8 +67,7 @@ export class StagePainter {
     colours: Palette,
     scene: Scene,
     wallMs: number,
-    reads: ReadsPart | null = null,
-    txns: TxnPart | null = null,
+    { reads, txns }: Fetched = { reads: null, txns: null },
   ): void {
     const { frame, cursor: now, playing, reducedMotion } = state;
     if (frame === null) return;

@@ -221,18 +221,7 @@ function Cluster({
   const firstKeys = useMemo(() => scenario.cluster.splitKeys.map(encodeRawKey).sort(), [scenario]);
   const reads = useReadsPart(frame);
   const txnPart = useTxnPart(frame);
-  const history = {
-    firstKeys,
-    splitKeys: state.journal?.splitKeys ?? [],
-    accountsEnd: accountsEndOf(scenario),
-  };
-  const axis = keyAxisOf(
-    upstreamRegions(frame.regions),
-    history,
-    layout.header,
-    chosen?.id ?? 0,
-    state.openLog?.region,
-  );
+  const axis = axisOf(scenario, frame, firstKeys, layout, props);
   const txns = txnPart?.txnSceneOf(state, frame, layout, axis);
   const changefeed = shownChangefeed(frame, scenario, state.changefeed);
   const scene: Scene = {
@@ -285,24 +274,29 @@ function Cluster({
         className="stage-canvas"
       />
       {layout.hasPresent && <TopRows {...rows} />}
-      {layout.hasPresent && txnPart !== null && txns !== undefined && (
-        <txnPart.TxnRows {...rows} txns={txns} />
-      )}
-      {layout.hasChart && (
-        <ChartControls
-          {...rows}
-          painter={painter}
-          legend={
-            txnPart !== null && (layout.hasLocks || txns?.drawn.length !== 0) ? <txnPart.LockLegend /> : null
-          }
-        />
-      )}
+      {txnPart !== null && <txnPart.TxnRows {...rows} />}
+      {layout.hasChart && <ChartControls {...rows} painter={painter} legend={txnPart?.legendFor(scene)} />}
       <Suspense fallback={null}>
         {hasOpened && layout.board === null && <StageDrag scene={box} layout={layout} />}
       </Suspense>
       {scene.hasDetail && <HoverCard scene={box} frame={frame} />}
     </div>
   );
+}
+
+function axisOf(
+  scenario: ScenarioDoc,
+  { regions }: Frame,
+  firstKeys: readonly string[],
+  { header }: StageLayout,
+  { state, chosen }: Pick<StageProps, 'state' | 'chosen'>,
+) {
+  const history = {
+    firstKeys,
+    splitKeys: state.journal?.splitKeys ?? [],
+    accountsEnd: accountsEndOf(scenario),
+  };
+  return keyAxisOf(upstreamRegions(regions), history, header, chosen?.id ?? 0, state.openLog?.region);
 }
 
 function hasMarks(frame: Frame, { openLog }: UiState): boolean {
@@ -371,7 +365,7 @@ function usePainter(scene: Scene, reads: ReadsPart | null, txns: TxnPart | null)
   });
   const paint = useCallback<Paint>(
     (ctx, state, colours) => {
-      painter.paint(ctx, state, colours, newest.current, PAGE_HOST.now(), reads, txns);
+      painter.paint(ctx, state, colours, newest.current, PAGE_HOST.now(), { reads, txns });
       // For tests and the page's benchmark, which cannot read a canvas.
       const count = String(painter.messages);
       if (box.current !== null && box.current.dataset['messages'] !== count)

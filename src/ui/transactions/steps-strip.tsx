@@ -134,7 +134,7 @@ export function Pieces({ life: { copies, rows }, frame }: Pick<RowProps, 'frame'
             <i key={`${i} ${piece.at}`} style={{ width: `${(100 * piece.rows) / rows}%` }} />
           ))}
         </span>
-        <small>{say.txn.strip.pieces(pieces.length, seen, rows)}</small>
+        <small>{seen < rows ? say.txn.strip.seen(seen, rows) : say.txn.strip.pieces(pieces.length)}</small>
       </div>
     );
   });

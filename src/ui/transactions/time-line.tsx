@@ -47,7 +47,7 @@ export function TimeLine({ box, txns, ...props }: RowProps & { box: Rect; txns: 
   const w = box.w - left - aheadW - 8;
   const spanUs = Math.max(LEAST_SPAN_US, until - from);
   const xOf = (at: SimTime) => left + ((Math.min(at, until) - from) / spanUs) * w;
-  const stepUs = 1e6 * (TICKS_S.find((s) => ((s * 1e6) / spanUs) * w >= 84) ?? 3_600);
+  const stepUs = 1e6 * (TICKS_S.find((step) => ((step * 1e6) / spanUs) * w >= 84) ?? 3_600);
   const first = Math.ceil(from / stepUs);
   const ticks = Array.from(
     { length: Math.max(0, Math.floor(until / stepUs) - first + 1) },
@@ -149,6 +149,17 @@ function endWords({ end }: TxnLife): string[] {
   return [...[...error, say.txn.strip.ends[end.is]].map((words) => `${sign} ${words}`), sign];
 }
 
+/** Waits and losses are drawn over the bar of the locks, so its words must end before them. */
+function clearUntil({ is, from, to }: Phase, { waits, lost }: TxnLife): SimTime {
+  const covers = [
+    ...waits
+      .map((wait) => ({ at: Math.max(from, wait.from), until: wait.to ?? to }))
+      .filter(({ until }) => until > from),
+    ...lost,
+  ];
+  return is === 'locks' ? Math.min(to, ...covers.map(({ at }) => at)) : to;
+}
+
 function Row({
   life,
   box,
@@ -190,27 +201,12 @@ function Row({
         {(isTall || !isCompact) && <small>{say.txn.rows(rows)}</small>}
       </Spot>
       <div aria-hidden="true" className={`txn-phases ${colour}`}>
-        {phases.map(({ is, from, to, words: choices }) => {
-          const covered =
-            is === 'locks'
-              ? phases.find(
-                  (each) => each.is === 'wait' && xOf(each.to) - xOf(each.from) > 8 && each.from > from,
-                )
-              : undefined;
+        {phases.map((phase) => {
+          const { is, from, to, words: choices } = phase;
+          const bar = rect(xOf(from), y, Math.max(3, xOf(to) - xOf(from)), barH);
           return (
-            <span
-              key={`${is} ${from}`}
-              data-phase={is}
-              title={choices[0]}
-              style={place(rect(xOf(from), y, Math.max(3, xOf(to) - xOf(from)), barH))}
-            >
-              {fitting(
-                choices,
-                xOf(Math.min(covered?.from ?? to, is === 'locks' ? (life.lost[0]?.at ?? to) : to)) -
-                  xOf(from) -
-                  12,
-                unit,
-              )}
+            <span key={`${is} ${from}`} data-phase={is} title={choices[0]} style={place(bar)}>
+              {fitting(choices, xOf(clearUntil(phase, life)) - bar.x - 12, unit)}
             </span>
           );
         })}

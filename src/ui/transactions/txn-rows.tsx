@@ -3,7 +3,7 @@ import { isTxn } from '../../model/txn-life.ts';
 import { rect } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
 import { refTo } from '../base/refs.ts';
-import type { TxnScene } from '../stage/scene.ts';
+import type { Scene, TxnScene } from '../stage/scene.ts';
 import { place, Spot } from '../stage/spot.tsx';
 import type { RowProps } from '../stage/spot.tsx';
 import { usePage } from '../state/context.ts';
@@ -24,7 +24,9 @@ const LEGEND_PX = 20;
 type Props = RowProps & { readonly txns: TxnScene };
 
 /** All that the stage shows of transactions, but for what is painted on the tide and the chart. */
-export function TxnRows(props: Props) {
+export function TxnRows({ txns, ...rows }: RowProps) {
+  if (txns === undefined || !rows.layout.hasPresent) return null;
+  const props = { ...rows, txns };
   const { ledger, txnStrip, hasChart, hasLocks, isStacked, belowChart, lag } = props.layout;
   const isLow = hasChart && hasLocks && !isStacked && belowChart === null;
   return (
@@ -40,6 +42,11 @@ export function TxnRows(props: Props) {
       {hasChart && <FollowLatest {...props} />}
     </>
   );
+}
+
+/** Null where no lock is or will be drawn. */
+export function legendFor({ layout, txns }: Scene) {
+  return layout.hasLocks || txns?.drawn.length !== 0 ? <LockLegend /> : null;
 }
 
 function Strip({ box, ...props }: Props & { box: Rect }) {

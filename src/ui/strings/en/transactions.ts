@@ -107,12 +107,8 @@ export const transactions = {
       waitFor: (row: string) => `wait for ${row}`,
       first: (steps: number) => `${steps} steps`,
       kept: { memory: 'memory', log: 'Raft' },
-      pieces: (pieces: number, seen: number, rows: number) =>
-        seen < rows
-          ? `readers see ${count(seen)} of ${count(rows)} rows`
-          : pieces === 1
-            ? 'whole, in one transaction'
-            : `in ${count(pieces)} pieces`,
+      seen: (seen: number, rows: number) => `readers see ${count(seen)} of ${count(rows)} rows`,
+      pieces: (pieces: number) => (pieces === 1 ? 'whole, in one transaction' : `in ${count(pieces)} pieces`),
     },
     line: {
       now: 'now',

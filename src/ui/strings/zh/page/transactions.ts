@@ -97,12 +97,8 @@ export const transactions: Said<typeof english> = {
       waitFor: (row) => `等待 ${row}`,
       first: (steps) => `前 ${steps} 步`,
       kept: { memory: '内存', log: 'Raft' },
-      pieces: (pieces, seen, rows) =>
-        seen < rows
-          ? `读者看到 ${count(seen)} / ${count(rows)} 行`
-          : pieces === 1
-            ? '整体，一个事务'
-            : `分成 ${count(pieces)} 片`,
+      seen: (seen, rows) => `读者看到 ${count(seen)} / ${count(rows)} 行`,
+      pieces: (pieces) => (pieces === 1 ? '整体，一个事务' : `分成 ${count(pieces)} 片`),
     },
     line: {
       now: '现在',
