@@ -5,7 +5,7 @@ import { say } from '../strings/index.ts';
 import { accountNumber } from '../subjects/accounts.ts';
 
 /** More would not fit, so the oldest are put together. */
-const STEPS_MAX = 7;
+const STEPS_MAX = 6;
 
 type Kind = TxnStepKind | 'one-phase' | 'commit' | 'tide' | 'sink';
 
