@@ -96,6 +96,7 @@ class FakeEngine implements HeadlessEngine {
       unanswered: null,
       streaming: null,
       reads: null,
+      transactions: null,
       changefeeds: [],
       warnings: [],
       damage: [],

@@ -14,6 +14,7 @@ import { chosenRegion } from '../../src/ui/narration/verbs.ts';
 import { idleHolderOf, repairOf } from '../../src/ui/narration/ways-out.ts';
 import { drawnTxns } from '../../src/ui/subjects/transactions.ts';
 import { segmentsAfter, segmentsBefore } from '../../src/ui/transactions/segments.ts';
+import { measured } from './measured.ts';
 
 type Engine = ReturnType<typeof engineAt>;
 
@@ -102,10 +103,8 @@ test.each([
   ],
   ['txn-large-sink', /mysql-1 got the 200 rows in 1\d pieces.* mysql-2 got the 200 rows in one transaction/],
 ])('the ending of %s answers its title', async (id, answer) => {
-  const engine = atEnd(id);
-  const [summary, series] = [engine.summary(0, engine.at), engine.series(0, engine.at, 1)];
-  const run = { scenario: engine.doc, frame: engine.frame(), summary, series };
-  expect(await resultOf(run, null, (filter) => Promise.resolve(engine.trace(filter)))).toMatch(answer);
+  const { ask, ...run } = measured(storyOf(id));
+  expect(await resultOf(run, null, ask)).toMatch(answer);
 });
 
 test('the strip has the steps of each protocol', () => {

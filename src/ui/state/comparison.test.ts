@@ -62,6 +62,7 @@ class FakeEngine implements SpareEngine {
       unanswered: null,
       streaming: null,
       reads: null,
+      transactions: null,
       rehearsal: null,
       changefeeds: [],
       warnings: [],
