@@ -20,6 +20,7 @@ import { recordsFor, recordsOf } from '../subjects/subject.ts';
 import type { Ask } from '../subjects/subject.ts';
 import { clusterResult } from './cluster-result.ts';
 import { designResult } from './design-result.ts';
+import { txnResult } from './txn-result.ts';
 
 /** What a story has come to over its whole run: a design's result beside its baseline, the worst lag, and the subject's own figure. */
 export async function resultOf(
@@ -30,15 +31,17 @@ export async function resultOf(
   const ofDesign = compared && designResult(compared);
   // After a disaster the lag only counts the time since.
   const isLagTold = frame.recovery !== null || (ofDesign !== null && compared?.design === 'ticdc');
+  const ofTxns = await txnResult(scenario.id, frame.at, ask);
   const { read, merges, elections } = await clusterResult(scenario, frame, ask);
   const sentences = [
     ofDesign,
+    ofTxns,
     read,
     merges,
     // Where PD moves replicas or Regions merge, leaders change on the side.
     (read ?? merges) === null ? (placementWords(scenario, frame) ?? elections) : null,
     isLagTold ? null : lagWords(scenario, summary.lag),
-    await outcomeWords(scenario, frame, ask, ofDesign !== null),
+    await outcomeWords(scenario, frame, ask, (ofDesign ?? ofTxns) !== null),
   ];
   return sentences.filter((each) => each !== null).join(say.story.space);
 }

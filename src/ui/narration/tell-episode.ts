@@ -14,6 +14,7 @@ import { say, tell } from '../strings/index.ts';
 import { nodeNumberOf } from './design-verbs/views.ts';
 import type { Decided } from './effect.ts';
 import { effectWords, isDecided, isOutlived, isView, isWorse, otherwiseWords, troublesIn } from './effect.ts';
+import { byClick } from './episode.ts';
 import type { Episode } from './episode.ts';
 import { hasHappened } from './evidence.ts';
 import type { Evidence, Step } from './evidence.ts';
@@ -25,6 +26,7 @@ import { cancellationOf } from './region-steps.ts';
 import { lastingTrouble, presentTrouble, recoveryWords } from './situation.ts';
 import { troubleOf, withReadsTrouble } from './trouble.ts';
 import type { Topic } from './trouble.ts';
+import { asOneTransaction, txnNews } from './txn-steps.ts';
 
 /** After a disaster, these are part of it and get no sentence of their own. */
 const OF_A_DISASTER: ReadonlySet<ActionKind> = new Set(['disaster', 'switchover', 'recover', 'restore']);
@@ -84,10 +86,11 @@ export function tellEpisode(
     ({ command, cause }) => command === episode.spec.commands.at(-1) && isDeadEnd(cause),
   );
   const opening = openingOf(episode, told);
-  const draft = sentenceOf(episode, told, opening, moment, isClosed);
+  const lead = joined(opening, txnNews(told.filter(({ refusal }) => refusal === null)));
+  const draft = sentenceOf(episode, told, lead, moment, isClosed);
   return {
     at: draft.at,
-    words: withTrouble(draft, episode.isMine ? draft.words : opening, moment.frame, last.command),
+    words: withTrouble(draft, episode.isMine ? draft.words : lead, moment.frame, last.command),
     opening,
     steps: last.steps.filter((step) => step.at !== null || !(isClosed || isBlocked)),
     highlights: Object.assign({}, ...told.map(({ command, evidence }) => highlightsOf(command, evidence))),
@@ -141,10 +144,13 @@ function openingOf({ isMine }: Episode, told: readonly ToldCommand[]): string {
   }
   const everywhere = inEveryCluster(done);
   if (everywhere !== null) return say.story.did(isMine, [everywhere]);
+  const openings = byClick(done, ({ command }) => command).flatMap(
+    (click) => asOneTransaction(click) ?? click.map(({ opening }) => opening),
+  );
   const actions =
-    done.length > ACTIONS_MAX
-      ? [say.story.actions.several(done.length, done.at(-1)?.opening ?? '')]
-      : done.map(({ opening }) => opening);
+    openings.length > ACTIONS_MAX
+      ? [say.story.actions.several(openings.length, openings.at(-1) ?? '')]
+      : openings;
   return actions.length === 0 ? '' : say.story.did(isMine, actions);
 }
 

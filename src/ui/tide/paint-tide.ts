@@ -33,8 +33,13 @@ export function ageOf(ts: Ts, { frame, now }: Picture): number {
   return Math.max(0, (pdNowMs(frame, now) - tsMs(ts)) * 1_000);
 }
 
-/** Depth is age: the top edge is now. Each column's surface is its resolved ts, and below the checkpoint everything is copied. */
-export function paintTide(picture: Picture, box: Rect, waters: readonly Water[], depthUs: number): void {
+/** Depth is age: the top edge is now. Each column's surface is its resolved ts, and below the checkpoint everything is copied. Returns where the checkpoint's line is. */
+export function paintTide(
+  picture: Picture,
+  box: Rect,
+  waters: readonly Water[],
+  depthUs: number,
+): number | null {
   const { colours, state, now, changefeed, layout } = picture;
   const yOf = (us: number) => box.y + clamp(us / depthUs, 0, 1) * box.h;
   const own = curveOf(state.journal?.lags, changefeed)?.checkpoint ?? null;
@@ -50,13 +55,18 @@ export function paintTide(picture: Picture, box: Rect, waters: readonly Water[],
   paintSinking(picture, waters, yOf, checkpointY ?? box.y + box.h);
   if (picture.hasDetail) for (const water of waters) paintHolders(picture, water, yOf);
   paintCheckpoints(picture, box, yOf, checkpointY);
-  for (const water of stuck) nameStuck(picture, box, water, yOf(water.ageUs));
+  // Where a transaction's locks lie on the surface, they say for how long.
+  const held = picture.txns?.drawn.flatMap(({ holds }) => holds) ?? [];
+  for (const water of stuck)
+    if (!water.column.regions.some((id) => held.includes(id)))
+      nameStuck(picture, box, water, yOf(water.ageUs));
   const first = waters.find(({ ts }) => ts !== TS_ZERO);
   paintNames(picture, box, first === undefined ? null : { ts: first.ts, y: yOf(first.ageUs) }, checkpoint);
   paintLines(picture, box, stuck, yOf, checkpointY);
   if (picture.narrative.followed !== null && !layout.isCompact && layout.choice === null)
     write(picture, say.story.stage.sinks, box.x + 10, box.y - 10, { colour: colours.ink2, size: 12.5 });
   if (checkpointY !== null) paintWorstLag(picture, box, yOf, checkpointY);
+  return checkpointY;
 }
 
 /** The Lines of the shown changefeed's cause. They start at the surfaces that it holds, or else at the checkpoint. */
@@ -69,7 +79,13 @@ function paintLines(
 ): void {
   const { frame, changefeed } = picture;
   const cause = deliveryOf(frame, changefeed)?.cause ?? null;
-  if (cause === null) return;
+  // The locks of a transaction that commits are their own Line: they lie on the surface, with its name.
+  if (
+    cause === null ||
+    (cause.says[0] === 'cause.txn-commits' &&
+      picture.txns?.drawn.some(({ holds }) => holds.length > 0) === true)
+  )
+    return;
   const isHeld = (id: RegionId) => {
     const own = regionsById(frame.regions).get(id)?.cause;
     return own !== undefined && haveSameRoot(own, cause);

@@ -1,0 +1,82 @@
+import { isTxn } from '../../model/txn-life.ts';
+import { LONG_HOLD_US } from '../../model/txn-lives.ts';
+import type { Plot, PlotLayer, TimeAxis } from '../chart/chart.ts';
+import { text } from '../chart/shapes.ts';
+import { xOf } from '../chart/time-scale.ts';
+import type { Picture } from '../stage/scene.ts';
+import { brief } from '../strings/format.ts';
+import { say } from '../strings/index.ts';
+import { colourOfTxn, titleOfTxn } from '../subjects/transactions.ts';
+import { inkOf } from './padlock.ts';
+import type { Rect } from '../base/geometry.ts';
+import { widthOf } from '../base/pen.ts';
+
+/** Shades the time for which prewritten locks held the tide, and marks the followed transaction's dot. */
+export function withTxnLayers(picture: Picture, axis: TimeAxis, plots: readonly Plot[]): Plot[] {
+  const { txns, colours, now, layout } = picture;
+  if (txns === undefined) return [...plots];
+  const holds = txns.lives.flatMap((life) => {
+    const [from, to] = [life.hold?.from ?? now, Math.min(now, life.hold?.to ?? now)];
+    const colour = inkOf(colourOfTxn(life.name, txns.names), colours);
+    return to - from >= LONG_HOLD_US && to > axis.window.from ? [{ life, from, to, colour }] : [];
+  });
+  // A dead client leaves several at once, and their shades would add up.
+  const apart = holds.filter(
+    ({ life, from }, i) => life.name !== null || holds.slice(0, i).every(({ to }) => to <= from),
+  );
+  const bands = apart.map(({ from, to, colour }): PlotLayer => ({
+    is: 'band',
+    from,
+    to,
+    colour,
+    opacity: 0.11,
+  }));
+  const ofNamed = bands.filter((_, i) => apart[i]?.life.name !== null);
+  // The words stand at the foot of the latency plot, or without a name where the lag leaves room.
+  const last = apart.at(-1);
+  const noteIn = (box: Rect, words: string, y: number) => {
+    const x = xOf(axis, last?.to ?? 0) - 4;
+    const lettering = {
+      colour: last?.colour ?? '',
+      weight: 600,
+      size: 12,
+      align: 'right',
+      halo: colours.panel,
+    } as const;
+    return layout.isCompact || x - widthOf(picture, words, lettering) < box.x
+      ? []
+      : [text(words, x, y, lettering)];
+  };
+  const name = last?.life.name;
+  return plots.map((plot) => {
+    const { box, layers, notes = [] } = plot;
+    if (box === layout.latency) {
+      const own = typeof name === 'string' ? noteIn(box, say.txn.tide.holds(name), box.y + box.h - 12) : [];
+      return {
+        ...plot,
+        layers: [...ofNamed, ...layers, ...followedDot(picture, axis)],
+        notes: [...notes, ...own],
+      };
+    }
+    if (box !== layout.lag) return plot;
+    const own = name === null ? noteIn(box, say.txn.tide.locksHold, box.y + 10) : [];
+    return { ...plot, layers: [...bands, ...layers], notes: [...notes, ...own] };
+  });
+}
+
+function followedDot(picture: Picture, axis: TimeAxis): PlotLayer[] {
+  const { txns, colours, now, layout } = picture;
+  const life = txns?.lives.find((each) => isTxn(each, txns.followed));
+  if (txns === undefined || life?.end?.is !== 'committed' || life.end.at > now) return [];
+  const busyUs = life.steps.reduce((sum, { is, from, to }) => sum + (is === 'idle' ? 0 : to - from), 0);
+  const sample = { at: life.end.at, value: busyUs };
+  const colour = inkOf(colourOfTxn(life.name, txns.names), colours);
+  const dot: PlotLayer = { is: 'dots', samples: [sample], radius: 5, colour, outline: colours.panel };
+  const lettering = { colour, weight: 600, align: 'right', halo: colours.panel } as const;
+  const room = xOf(axis, sample.at) - axis.box.x - 10;
+  const full = say.txn.state.of(titleOfTxn(life), brief(busyUs));
+  const words = [full, brief(busyUs)].find((each) => widthOf(picture, each, lettering) < room) ?? '';
+  return layout.isCompact
+    ? [dot]
+    : [dot, { is: 'label', sample, offset: { x: -6, y: 20 }, words, ...lettering }];
+}

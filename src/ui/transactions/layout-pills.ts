@@ -1,0 +1,65 @@
+import type { SimTime } from '../../model/time.ts';
+import { rect } from '../base/geometry.ts';
+import type { Rect } from '../base/geometry.ts';
+import type { KeyAxis } from '../stage/key-axis.ts';
+import type { StageLayout } from '../stage/layout.ts';
+import { say } from '../strings/index.ts';
+import { titleOfDrawn } from '../subjects/transactions.ts';
+import type { DrawnTxn } from '../subjects/transactions.ts';
+import type { LockMark } from './layout-locks.ts';
+import { stateWords, widthOfWords } from './words.ts';
+
+const GAP_PX = 6;
+/** Pills that would overlap by less than this push each other aside. */
+const OVERLAP_PX = 40;
+
+export interface TxnPill {
+  readonly txn: DrawnTxn;
+  readonly box: Rect;
+  readonly words: string;
+  /** With its state, even where the pill has room only for its name. */
+  readonly spoken: string;
+}
+
+/** Each transaction's pill in the client's row, as near to its locks as the others allow. */
+export function layoutPills(
+  drawn: readonly DrawnTxn[],
+  marks: readonly LockMark[],
+  { client, unit }: StageLayout,
+  axis: KeyAxis,
+  now: SimTime,
+): TxnPill[] {
+  const pills = drawn.map((txn) => {
+    const own = marks.filter((mark) => mark.txn === txn);
+    const leading = own.filter(({ isOnLeader }) => isOnLeader);
+    const xs = (leading.length > 0 ? leading : own).flatMap(({ bar, x }) => bar ?? [x ?? 0]);
+    const lockless = txn.wait === undefined ? client.x : axis.xOfRow(txn.wait.key);
+    const [from, to] = xs.length === 0 ? [lockless, lockless] : [Math.min(...xs), Math.max(...xs)];
+    const spoken = say.txn.state.of(titleOfDrawn(txn), stateWords(txn, now));
+    return { txn, spoken, words: spoken, middle: (from + to) / 2, span: to - from + 24, w: 0 };
+  });
+  const widthOf = ({ words, w }: { words: string; w: number }) => Math.max(w, widthOfWords(words, unit) + 14);
+  const needed = () => pills.reduce((sum, pill) => sum + widthOf(pill) + GAP_PX, -GAP_PX);
+  for (const pill of pills.toSorted((a, b) => b.txn.colour - a.txn.colour))
+    if (needed() > client.w) pill.words = titleOfDrawn(pill.txn);
+  // Where it gets in no other's way, a pill reaches over all its locks.
+  for (const pill of pills) {
+    const isClear = pills.every(
+      (other) =>
+        other === pill ||
+        Math.abs(other.middle - pill.middle) > (pill.span + widthOf(other)) / 2 - OVERLAP_PX,
+    );
+    if (isClear && needed() - widthOf(pill) + pill.span <= client.w) pill.w = pill.span;
+  }
+  const shrink = Math.min(1, client.w / needed());
+  let [left, rest] = [client.x, needed() * shrink];
+  return pills
+    .sort((a, b) => a.middle - b.middle)
+    .map(({ middle, txn, words, spoken, w: least }) => {
+      const w = widthOf({ words, w: least }) * shrink;
+      const x = Math.min(Math.max(left, middle - w / 2), client.x + client.w - rest);
+      left = x + w + GAP_PX * shrink;
+      rest -= w + GAP_PX * shrink;
+      return { txn, words, spoken, box: rect(x, client.y + 1, w, client.h - 4) };
+    });
+}

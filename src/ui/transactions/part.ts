@@ -1,0 +1,5 @@
+/** What the stage fetches for a run with transactions. */
+export { withTxnLayers } from './chart-layers.ts';
+export { paintHeld } from './paint-held.ts';
+export { txnSceneOf } from './scene.ts';
+export { legendFor, TxnRows } from './txn-rows.tsx';
