@@ -33,15 +33,11 @@ export function transactionsText({ committed, aborted, lockWait, named }: Transa
     [['committed', counted(committed, PROTOCOLS)], ['aborted', counted(aborted, REASONS)], ...waits],
     [],
   );
-  const rows = named.map(({ id, state, protocol, error, endedAtMs, heldMs }) => [
-    id,
-    protocol !== null
-      ? `${state} by ${PROTOCOLS[protocol]}`
-      : error !== null
-        ? `${state} by ${REASONS[error]}`
-        : state,
-    endedAtMs === null ? '—' : seconds(endedAtMs),
-    milliseconds(heldMs),
+  const rows = named.map((txn) => [
+    txn.id,
+    stateText(txn),
+    txn.endedAtMs === null ? '—' : seconds(txn.endedAtMs),
+    milliseconds(txn.heldMs),
   ]);
   return [
     totals,
@@ -49,4 +45,9 @@ export function transactionsText({ committed, aborted, lockWait, named }: Transa
       ? []
       : [table([['transaction', 'state', 'ended at', 'held the resolved ts'], ...rows], [2, 3])]),
   ];
+}
+
+function stateText({ state, protocol, error }: TransactionsReport['named'][number]): string {
+  if (protocol !== null) return `${state} by ${PROTOCOLS[protocol]}`;
+  return error === null ? state : `${state} by ${REASONS[error]}`;
 }

@@ -9,7 +9,7 @@ import type { BankWorkload } from '../workloads/bank.ts';
 /** It runs the named transactions, and captions can tell its records from those of the load. */
 export const SCRIPTED = 'client-2';
 
-export const seconds = (s: number): number => Math.round(s * US_PER_S);
+export const seconds = (count: number): number => Math.round(count * US_PER_S);
 
 export function intoMysql(splitKeys: readonly string[]): Partial<ClusterSpec> {
   return {
@@ -43,24 +43,24 @@ export function threeRegions(endS: number) {
   };
 }
 
-export function begin(s: number, txn: string): ScenarioCommand {
-  return { at: seconds(s), do: 'txnBegin', txn, process: SCRIPTED };
+export function begin(atS: number, txn: string): ScenarioCommand {
+  return { at: seconds(atS), do: 'txnBegin', txn, process: SCRIPTED };
 }
 
-export function update(s: number, txn: string, account: number): ScenarioCommand {
-  return { at: seconds(s), do: 'txnUpdate', txn, account };
+export function update(atS: number, txn: string, account: number): ScenarioCommand {
+  return { at: seconds(atS), do: 'txnUpdate', txn, account };
 }
 
 export function transfer(
-  s: number,
+  atS: number,
   txn: string,
   amount: number,
   account: number,
   to: number,
 ): ScenarioCommand {
-  return { at: seconds(s), do: 'txnUpdate', txn, account, to, amount };
+  return { at: seconds(atS), do: 'txnUpdate', txn, account, to, amount };
 }
 
-export function commit(s: number, txn: string): ScenarioCommand {
-  return { at: seconds(s), do: 'txnCommit', txn };
+export function commit(atS: number, txn: string): ScenarioCommand {
+  return { at: seconds(atS), do: 'txnCommit', txn };
 }

@@ -128,7 +128,7 @@ export class Nemesis implements Troublemaker {
         for (const action of streamTrouble(engine.frame(), rng)) engine.act(action);
       });
     this.planSchemaChanges();
-    this.planNamedTxns(rng.fork('named transactions'), branch?.salt ?? 0);
+    this.planNamedTxns(rng.fork('named transactions'), branch);
     for (const { id } of readersOf(this.scenario))
       this.repeat(this.lengthUs, (engine) => engine.act(drawReadPolicy(id, rng)));
     this.plan(fromUs, () => {
@@ -321,12 +321,12 @@ export class Nemesis implements Troublemaker {
   }
 
   /** In half the seeds with a pessimistic bank. A switchover would be refused while one is open. */
-  private planNamedTxns(rng: Rng, salt: number): void {
+  private planNamedTxns(rng: Rng, branch?: Branch): void {
     const bank = firstBank(this.scenario);
     const isSwitchedOver = endingOf(this.given).some((command) => command.do === 'switchover');
     if (bank?.mode !== 'pessimistic' || isSwitchedOver || rng.chance(1, 2)) return;
     for (let left = rng.between(1, 6); left > 0; left--) {
-      const statements = drawNamedTxn(`n${salt}-${left}`, bank, rng);
+      const statements = drawNamedTxn(`n${branch?.salt ?? 0}-${left}`, bank, rng);
       let at = this.swarm.fromUs + rng.below(this.lengthUs);
       for (const action of statements) {
         const isLast = action === statements.at(-1);

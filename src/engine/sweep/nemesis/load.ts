@@ -2,6 +2,7 @@ import type { Rng } from '../../../base/rng.ts';
 import { US_PER_MS, US_PER_S } from '../../../model/time.ts';
 import { LIMITS } from '../../../scenario/document/limits.ts';
 import type { ScenarioDoc, WorkloadSpec } from '../../../scenario/document/document.ts';
+import type { BankWorkload } from '../../../scenario/workloads/bank.ts';
 import { hasReaders } from '../../../scenario/workloads/traits.ts';
 import { electionUsOf, oneOf } from './chance.ts';
 import type { Need } from './troubles.ts';
@@ -54,20 +55,13 @@ export function drawLoad(
     }
     const asyncCommit = spec.asyncCommit || rng.chance(1, 4);
     if (asyncCommit) names.push('async commit');
-    const own = rng.fork(`protocol/${spec.id}`);
-    const mode = own.chance(1, 3) ? 'pessimistic' : spec.mode;
-    const onePc = spec.onePc || own.chance(1, 3);
-    names.push(
-      ...(mode === 'pessimistic' ? ['pessimistic locks'] : []),
-      ...(onePc ? ['one-phase commit'] : []),
-    );
+    const protocol = drawProtocol(spec, rng.fork(`protocol/${spec.id}`), names);
     return [
       {
         ...spec,
         threads,
         asyncCommit,
-        mode,
-        onePc,
+        ...protocol,
         // More of them would reach into the accounts of another bank, and fewer would leave readers without theirs.
         accounts:
           banks.length > 1 || hasReaders(scenario)
@@ -134,4 +128,13 @@ function drawOnlyKind(
   // A choice of one takes a draw too, and every later draw of a seed depends on that.
   if (needs.includes('transactions')) return oneOf(['bank'], rng);
   return oneOf(needs.includes('raw keys') ? ['mixed'] : ['bank', 'mixed', null], rng);
+}
+
+/** Adds the names of what it has drawn to `names`. */
+function drawProtocol(bank: BankWorkload, rng: Rng, names: string[]): Pick<BankWorkload, 'mode' | 'onePc'> {
+  const mode = rng.chance(1, 3) ? 'pessimistic' : bank.mode;
+  const onePc = bank.onePc || rng.chance(1, 3);
+  if (mode === 'pessimistic') names.push('pessimistic locks');
+  if (onePc) names.push('one-phase commit');
+  return { mode, onePc };
 }

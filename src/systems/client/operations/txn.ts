@@ -2,7 +2,7 @@ import { unreachable } from '../../../base/assert.ts';
 import { ruleOn } from '../../../model/config.ts';
 import type { ClientConfig, TxnConfig } from '../../../model/config.ts';
 import { readableValue } from '../../../model/table-row.ts';
-import { TS_ZERO } from '../../../model/ts.ts';
+import { type Ts, TS_ZERO } from '../../../model/ts.ts';
 import type { Context } from '../../../sim/actor.ts';
 import type { CallSpec } from '../../tikv-client/call.ts';
 import type { Ending, TxnHost, TxnNews, TxnPlan, TxnWrite } from '../../tikv-client/txn/host.ts';
@@ -112,6 +112,20 @@ class WorkloadTxn implements TxnHost {
     this.host.end(slot, how, ctx);
   }
 
+  /** A named transaction answers its statement and takes the next one, if one is queued. */
+  private finishStatement(slot: Slot, startTs: Ts, ctx: Context): void {
+    const { host } = this;
+    const rows = scriptOf(slot)?.updates.at(-1)?.keys.length;
+    answerStatement(
+      slot,
+      rows === undefined ? ['answer.txn-begun', startTs] : ['answer.txn-updated', rows],
+      host,
+      ctx,
+    );
+    ctx.report({ is: 'write-ended', request: slot.request, how: 'acked' });
+    if (takeStatement(slot, host, ctx)) transaction.resume(slot, this, ctx);
+  }
+
   tell(slot: Slot, news: TxnNews, ctx: Context): void {
     const { host } = this;
     const { process: client } = host;
@@ -138,18 +152,8 @@ class WorkloadTxn implements TxnHost {
         else ctx.trace({ kind: 'txn.read-for-update', client, request, startTs, forUpdateTs, keys, values });
         return;
       }
-      case 'idle': {
-        const rows = script?.updates.at(-1)?.keys.length;
-        answerStatement(
-          slot,
-          rows === undefined ? ['answer.txn-begun', news.startTs] : ['answer.txn-updated', rows],
-          host,
-          ctx,
-        );
-        ctx.report({ is: 'write-ended', request, how: 'acked' });
-        if (takeStatement(slot, host, ctx)) transaction.resume(slot, this, ctx);
-        return;
-      }
+      case 'idle':
+        return this.finishStatement(slot, news.startTs, ctx);
       case 'answered': {
         const isAdvancing = script !== null && news.progress === 'made';
         // The deadline bounds the retries of a call, not a lock wait or a long statement.

@@ -71,8 +71,7 @@ function onReady(s: Store, peer: Peer, ready: Ready, ctx: Context): void {
   if (ready.readStates.length > 0) onReadStates(s, peer, ready.readStates, ctx);
 }
 
-/** Role, term, vote or leader changed: tell the trace, PD and the observers. */
-function noticeState(s: Store, peer: Peer, ctx: Context): void {
+function noticeVote(s: Store, peer: Peer, ctx: Context): void {
   const { raft } = peer;
   const vote = raft.hardState().vote;
   if (vote !== 0 && (vote !== peer.vote || raft.term !== peer.term)) {
@@ -85,6 +84,28 @@ function noticeState(s: Store, peer: Peer, ctx: Context): void {
     });
   }
   peer.vote = vote;
+}
+
+function onStepDown(s: Store, peer: Peer, ctx: Context): void {
+  ctx.sometimes('raft.leader-deposed-with-reads', peer.reads.length > 0, peer.region.id);
+  ctx.sometimes('raft.leader-deposed-with-proposals', peer.proposals.length > 0, peer.region.id);
+  peer.suspects = EMPTY;
+  peer.leaseUntilUs = 0;
+  peer.leaseSuspect = false;
+  peer.leaseMarks = EMPTY;
+  s.mergeWishes.delete(peer.region.id);
+  s.memberWishes.delete(peer.region.id);
+  peer.transfer = null;
+  peer.locksLoggedUntil = 0;
+  peer.renewal = null;
+  peer.reportedPending = EMPTY;
+  failReads(s, peer, ctx);
+}
+
+/** Role, term, vote or leader changed: tell the trace, PD and the observers. */
+function noticeState(s: Store, peer: Peer, ctx: Context): void {
+  const { raft } = peer;
+  noticeVote(s, peer, ctx);
   if (raft.role === peer.role && raft.term === peer.term && raft.lead === peer.lead) return;
   const wasLeader = peer.isLeader;
   const roleChanged = raft.role !== peer.role;
@@ -106,21 +127,7 @@ function noticeState(s: Store, peer: Peer, ctx: Context): void {
   if (!peer.isLeader && (wasLeader || raft.lead !== 0)) loseLocks(s, peer, ctx);
   if (raft.role === 'candidate') onCampaign(s, peer, ctx);
   if (peer.isLeader && !wasLeader) onBecomeLeader(s, peer, ctx);
-  if (!peer.isLeader && wasLeader) {
-    ctx.sometimes('raft.leader-deposed-with-reads', peer.reads.length > 0, peer.region.id);
-    ctx.sometimes('raft.leader-deposed-with-proposals', peer.proposals.length > 0, peer.region.id);
-    peer.suspects = EMPTY;
-    peer.leaseUntilUs = 0;
-    peer.leaseSuspect = false;
-    peer.leaseMarks = EMPTY;
-    s.mergeWishes.delete(peer.region.id);
-    s.memberWishes.delete(peer.region.id);
-    peer.transfer = null;
-    peer.locksLoggedUntil = 0;
-    peer.renewal = null;
-    peer.reportedPending = EMPTY;
-    failReads(s, peer, ctx);
-  }
+  if (!peer.isLeader && wasLeader) onStepDown(s, peer, ctx);
   if (roleChanged || raft.role === 'follower') {
     for (const observer of s.observers)
       observer.onRoleChanged(peer.region.id, raft.role, peer.leaderStore, ctx);

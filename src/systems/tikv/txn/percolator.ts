@@ -200,12 +200,19 @@ export class Actions {
     if (mutation.op === 'insert' && exists(this.engine, key)) {
       return { error: { type: 'AlreadyExist', key: mutation.key } };
     }
+    const lock = this.prewriteLock(message, mutation, own, maxReadTs);
+    return { key, lock, value: mutation.value, wasLocked: own !== null };
+  }
+
+  /** It replaces `own`, the transaction's pessimistic lock, if there is one. */
+  private prewriteLock(message: KvPrewrite, mutation: Mutation, own: Lock | null, maxReadTs: Ts): Lock {
+    const { startTs, forUpdateTs } = message;
     const short = mutation.value !== null && mutation.value.length <= SHORT_VALUE_MAX_BYTES;
     // The commit ts must be above every timestamp that was read at or promised to subscribers.
     const pushed = picksCommitTs(message) && this.rules.maxTsPush ? ((maxReadTs + 1) as Ts) : TS_ZERO;
     // Only the primary lock lists the others.
     const secondaries = mutation.key === message.primary ? message.secondaries : EMPTY;
-    const lock: Lock = {
+    return {
       type: mutation.op === 'insert' ? 'put' : mutation.op,
       primary: encodeRawKey(message.primary),
       startTs,
@@ -218,7 +225,6 @@ export class Actions {
       source: message.source,
       forUpdateTs,
     };
-    return { key, lock, value: mutation.value, wasLocked: own !== null };
   }
 
   private writeKey(message: KvPrewrite, { key, lock, value, wasLocked }: Admitted, commitTs: Ts): void {
