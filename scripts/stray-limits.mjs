@@ -31,6 +31,7 @@ export const EXCEPTIONS = {
   'ticdc/retries.ts BACKOFF_CAP': 'it bounds a wait, as a multiple of a setting',
   'tikv-client/call.ts ATTEMPTS_PER_CALL': 'it spaces ids, and ends no retry',
   'tikv/counts.ts SHOWN_MAX': SHOWN,
+  'tikv/lock-rows.ts SINGLES_MAX': SHOWN,
   'tikv/raftstore/load-split.ts IMBALANCE_MAX_PERCENT': 'it judges a split key',
   'tikv/rawkv/limits.ts ENTRY_BYTES_MAX': REFUSED,
   'tikv/rawkv/limits.ts KEY_BYTES_MAX': REFUSED,

@@ -76,8 +76,8 @@ export const DOZEN_1 = [
     id: 104,
     words: 'a repeated prewrite answers with the min commit ts of the request, not of its lock',
     file: 'src/systems/tikv/txn/percolator.ts',
-    right: '(held?.startTs === startTs) return held;',
-    wrong: '(held?.startTs === startTs) return { minCommitTs: message.minCommitTs };',
+    right: "own.type !== 'pessimistic') return { lock: own };",
+    wrong: "own.type !== 'pessimistic') return { lock: { ...own, minCommitTs: message.minCommitTs } };",
     source: 'tikv/tikv#8657',
     witness: [
       'run',

@@ -79,7 +79,7 @@ export const DOZEN_2 = [
     id: 204,
     words: 'a repeated prewrite takes the commit of its own transaction for a conflict',
     file: 'src/systems/tikv/txn/percolator.ts',
-    right: "if (outcome.type === 'committed') return { minCommitTs: outcome.commitTs };",
+    right: "if (outcome.type === 'committed') return outcome;",
     wrong: '',
     source: 'tikv/tikv#15658',
     witness: [
@@ -99,7 +99,7 @@ export const DOZEN_2 = [
     id: 205,
     words: 'an asynchronous commit whose prewrite got no answer is reported as failed',
     file: 'src/systems/tikv-client/txn/transaction.ts',
-    right: "phase === 'commit' || (phase === 'prewrite' && work.options.asyncCommit);",
+    right: "phase === 'commit' || (phase === 'prewrite' && asyncCommit) || mayBeOnePc;",
     wrong: "phase === 'commit';",
     source: 'pingcap/tidb#20150',
     witness: [
