@@ -92,12 +92,13 @@ class DeadlockEnds extends CheckBase {
       case 'net.dropped':
         this.onTrouble('', false, at);
         return;
-      default:
-        this.onTrouble(
-          event.process,
-          event.kind === 'process.crashed' || event.kind === 'process.paused',
-          at,
-        );
+      case 'process.crashed':
+      case 'process.paused':
+        this.onTrouble(event.process, true, at);
+        return;
+      case 'process.started':
+      case 'process.resumed':
+        this.onTrouble(event.process, false, at);
     }
   }
 
