@@ -182,6 +182,8 @@ const WITNESSES: readonly Case<readonly Witness[]>[] = [
     const [, , request, store, resolved, key, ts] = says;
     return [
       seen('raw.proposed', (event) => event.key === key && event.ts === ts),
+      seen('txn.commit-proposed', (event) => event.key === key && event.ts === ts),
+      seen('cdc.sent', (event) => event.key === key && event.ts === ts),
       seen(
         'cdc.resolved',
         (event) => event.store === store && event.ts === resolved && event.requestIds.includes(request),
@@ -313,7 +315,12 @@ const WITNESSES: readonly Case<readonly Witness[]>[] = [
   when(['deadlock-ends.lasts'], ([, startTs, , holderTs]) =>
     [holderTs, startTs].map((each) => seen('txn.waits', (event) => event.startTs === each)),
   ),
-  when(['old-value.wrong'], ([, , key, ts, , , rightTs]) => [...written(key, rightTs), ...written(key, ts)]),
+  when(['old-value.wrong'], ([, , key, ts, , , rightTs]) => [
+    ...written(key, rightTs),
+    ...written(key, ts),
+    // Both runs send the row, and only the check's report tells of its old value.
+    seen('check.violated', ({ says }) => says[0] === 'old-value.wrong' && says[3] === ts),
+  ]),
   when(['snapshot-isolation.wrong-version'], ([, reader, key, readTs, , , ts]) => [
     ...written(key, ts),
     seen('txn.read', (event) => event.client === reader && event.startTs === readTs),
