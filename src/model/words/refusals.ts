@@ -66,7 +66,6 @@ export type RefusalSentences = {
   'no.switchover-feed': [];
   'no.switchover-raw': [];
   'no.switchover-readers': [];
-  /** `all` is '' where there is none. */
   'no.switchover-txn': [];
   'no.bank': [];
   'no.txn-client': [process: string, all: string];
@@ -76,6 +75,7 @@ export type RefusalSentences = {
   'no.account': [account: number, all: string];
   'no.txn-transfer': [];
   'no.txn-same-account': [account: number];
+  /** `all` is '' where there is none. */
   'no.reader': [reader: string, all: string];
   'no.record-key': [key: string];
   'no.read-policy': [];
