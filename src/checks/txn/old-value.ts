@@ -15,7 +15,7 @@ const INFO = {
   source: 'tikv: components/cdc/src/delegate.rs',
   noticeable: true,
   only: 'captured transactions',
-  kinds: ['cdc.sent', 'cdc.sent-txn'],
+  kinds: ['cdc.sent', 'cdc.sent-txn', 'gc.collected'],
 } as const satisfies CheckInfo;
 
 interface Version {
@@ -43,6 +43,8 @@ class OldValue extends CheckBase {
   private keys = new Map<string, Key>();
   /** Those in which a transaction has done anything upstream. Only grows, and copies share it until then. */
   private regions: ReadonlySet<RegionId> = new Set();
+  /** The version before one at or below this ts may be collected. `gc-safe-point` judges whether a capture needed it. */
+  private collectedTo = 0;
 
   constructor(private readonly steps: EffectiveTxns) {
     super(INFO, steps);
@@ -55,7 +57,9 @@ class OldValue extends CheckBase {
       if (step.kind === 'txn.commit-proposed') this.onCommit(step, applied, report);
     });
     const { event } = record;
-    if (event.kind === 'cdc.sent' && event.oldValue !== undefined && this.regions.has(event.region)) {
+    if (event.kind === 'gc.collected') {
+      if (event.cluster === 'upstream') this.collectedTo = Math.max(this.collectedTo, event.safePoint);
+    } else if (event.kind === 'cdc.sent' && event.oldValue !== undefined && this.regions.has(event.region)) {
       const { oldValue } = event;
       this.judge({ ...event, oldValue }, ({ ts }) => ts === event.ts, record, report);
     } else if (event.kind === 'cdc.sent-txn' && event.what === 'prewrite' && this.regions.has(event.region)) {
@@ -73,6 +77,7 @@ class OldValue extends CheckBase {
     copy.evaluations = this.evaluations;
     copy.keys = new Map(this.keys);
     copy.regions = this.regions;
+    copy.collectedTo = this.collectedTo;
     return copy;
   }
 
@@ -101,7 +106,8 @@ class OldValue extends CheckBase {
     const { versions } = this.keys.get(key) ?? NEW_KEY;
     const at = versions.findIndex(isOwn);
     const [before, own] = [versions[at - 1], versions[at]];
-    if (before === undefined || own === undefined) return own !== undefined;
+    if (own === undefined) return false;
+    if (before === undefined || own.ts <= this.collectedTo) return true;
     this.evaluations++;
     if (before.value !== oldValue) {
       const says = [

@@ -18,7 +18,10 @@ export function varied(given: ScenarioDoc, { theme, untilUs, isDownstreamOnly }:
     : drawLoad(given, untilUs, needs, rng.fork('load'));
   const { config: drawn, names: ofSettings } = drawSettings(given.config, needs, rng.fork('settings'));
   const isUsual = hasPessimisticTxns({ ...given, workload }) && drawn.txn.pessimisticLocks === 'memory';
-  const pessimisticLocks = oneOf(['memory', 'memory', 'pipelined', 'sync'] as const, rng.fork('pessimistic locks'));
+  const pessimisticLocks = oneOf(
+    ['memory', 'memory', 'pipelined', 'sync'] as const,
+    rng.fork('pessimistic locks'),
+  );
   const config = isUsual ? { ...drawn, txn: { ...drawn.txn, pessimisticLocks } } : drawn;
   const changefeeds = drawFilters(given, rng.fork('filters'));
   const isFiltered = changefeeds.some(({ filter }) => filter !== undefined);
