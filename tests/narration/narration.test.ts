@@ -48,6 +48,7 @@ function namesOf(action: Action): readonly RegExp[] {
         String(value)
           .replace(/^az:/, '')
           .replace(/^az-(\d)/, '(az-|zone )$1')
+          .replace(/^(.+)-compute-(\d+)$/, '$&|node $2 of “$1”')
           .replace(/^(?:r-)?(store|capture)-/, '$1[- ]'),
         'i',
       ),
