@@ -38,7 +38,9 @@ test('readers in a zone that is cut off say so, and have no figures, until it is
 
 test('the lock that holds a safe ts is marked in its cell, and named by the inspector', async ({ page }) => {
   await openAt(page, 'reads-lock-holds-safe-ts', '4.8s');
-  await expect(page.locator('.stage [data-ref="peer:2@2"]')).toContainText('t1_r1');
+  await expect(
+    page.getByRole('button', { name: /^prewritten lock of .* on account 1, store 2/ }),
+  ).toBeVisible();
   await page.locator('.stage [data-ref="peer:2@3"]').click();
   await openTool(page, 'Log');
   await expect(inspector(page)).toContainText(/lock of “t1_r1”/);
