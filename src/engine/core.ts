@@ -393,7 +393,7 @@ export class EngineCore implements Omit<
   }
 
   summary(from: SimTime, to: SimTime): Summary {
-    return summaryOf(this.analysisHistory.analysis, this.run.world, from, to);
+    return summaryOf(this.analysisHistory.analysis, this.run, from, to);
   }
 
   heat(from: SimTime, to: SimTime, columnsMax: number, bandsMax: number): HeatWindow {

@@ -20,6 +20,10 @@ export interface Summary {
   /** From a leader's append to the disk of a replica in another zone. */
   readonly replicaLagP99Us: number | null;
   readonly streams: readonly StreamSummary[];
+  /** The alert rules that fired for the first time in the stretch, in that order. */
+  readonly alerts: readonly { readonly alert: string; readonly at: SimTime }[];
+  /** Each reader's median latency. Unlike the rest, it covers the whole run so far. */
+  readonly readers: readonly { readonly id: string; readonly medianUs: number }[];
 }
 
 export interface LagSummary {

@@ -81,6 +81,22 @@ test.each([
   ['lonely-candidate', /^Region 1 had only one leader/],
   ['pd-failover-and-back', /^PD was led by pd-1, then pd-2, then pd-1\./],
   ['ddl-index-stops-checkpoint', /^The lag was 1\d\.\d s at most.* Both schema changes reached/],
+  ['h9-cas-order', /^The lock was taken \d+ times, never while another thread held it\./],
+  ['one-batch-twice', /^One batch wrote “two”, then “three” to key a, and a read returned “three”\./],
+  // Two round trips of 30 ms, and none.
+  [
+    'reads-three-ways',
+    /^The median read took 6\d ms for “leader”, 6\d ms for “nearest” and 0\.\d ms for “stale”\./,
+  ],
+  // Store 1 stalls at 11 s, and the rule's two minutes are 12 s on fast timers.
+  [
+    'alerts-fire',
+    /^Of \d+ alert rules, one fired: tikv_cdc_min_resolved_ts_no_change_for_1m at 2[2-4]\.\d s\./,
+  ],
+  [
+    'ckpt-query-epoch',
+    /^The join read epoch \d+ under “involved-min”, a mix of epochs \d+ and \d+ under “latest”/,
+  ],
 ])('the ending of %s answers its title with what happened', async (id, words) => {
   expect(await resultAtEnd(must(libraryDoc(id), 'a story'))).toMatch(words);
 });
@@ -90,6 +106,13 @@ test('a stale read is not told as the newest value', async () => {
   const off = RULES.filter((rule) => rule.story === story.id).map(({ id }) => id);
   expect(await resultAtEnd({ ...story, rules: { off } })).toMatch(
     /^The last read of key a returned “first”\. /,
+  );
+});
+
+test('a lock with two holders is told as such', async () => {
+  const story = must(libraryDoc('h9-cas-order'), 'a story');
+  expect(await resultAtEnd({ ...story, stopOnViolation: false, rules: { off: ['R-TS-IN-LATCH'] } })).toMatch(
+    /^The lock was taken [\d,]+ times, \d+ times? while another thread held it\./,
   );
 });
 

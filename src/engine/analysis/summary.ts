@@ -1,13 +1,19 @@
 import type { LagSummary, Summary } from '../../model/summary.ts';
-import { US_PER_S } from '../../model/time.ts';
+import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
-import type { World } from '../../sim/world.ts';
 import { LAG_MIN_US } from '../outcome/effects.ts';
+import { readerReports } from '../reads/report.ts';
+import type { Run } from '../run/run.ts';
 import type { Analysis } from './analysis.ts';
 import { Bucket, bytesPerWrite } from './bucket.ts';
 
 /** Read from the series, which cover the whole run, so a moment in the past needs no replay. */
-export function summaryOf({ series, streams }: Analysis, world: World, from: SimTime, to: SimTime): Summary {
+export function summaryOf(
+  { series, streams, alerts }: Analysis,
+  run: Run,
+  from: SimTime,
+  to: SimTime,
+): Summary {
   const { buckets, bucketUs } = series.between(from, to);
   const all = new Bucket();
   for (const bucket of buckets) all.merge(bucket);
@@ -30,7 +36,11 @@ export function summaryOf({ series, streams }: Analysis, world: World, from: Sim
       busy.at(-1)?.sent ?? null,
     ),
     replicaLagP99Us: all.replicaLag.quantile(99),
-    streams: streams?.summary(world, all, from, to) ?? [],
+    streams: streams?.summary(run.world, all, from, to) ?? [],
+    alerts: alerts.fired.flatMap(({ alert, since: at }) => (at >= from && at <= to ? { alert, at } : [])),
+    readers: readerReports(run).flatMap(({ id, latency }) =>
+      latency === null ? [] : { id, medianUs: Math.round(latency.p50Ms * US_PER_MS) },
+    ),
   };
 }
 

@@ -24,6 +24,8 @@ export class Alerts {
   private rows: readonly AlertRow[] = [];
   /** How close each rule is to firing. */
   gauges: readonly AlertGauge[] = [];
+  /** The first firing of each rule that has fired. */
+  fired: readonly AlertRow[] = [];
 
   constructor(private readonly factor: number) {}
 
@@ -53,6 +55,7 @@ export class Alerts {
     copy.scrapes = this.scrapes;
     copy.rows = this.rows;
     copy.gauges = this.gauges;
+    copy.fired = this.fired;
     return copy;
   }
 
@@ -80,5 +83,7 @@ export class Alerts {
     });
     this.since = since;
     this.rows = rows;
+    for (const row of rows)
+      if (this.fired.every(({ alert }) => alert !== row.alert)) this.fired = [...this.fired, row];
   }
 }

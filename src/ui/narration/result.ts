@@ -20,28 +20,26 @@ import { recordsFor, recordsOf } from '../subjects/subject.ts';
 import type { Ask } from '../subjects/subject.ts';
 import { clusterResult } from './cluster-result.ts';
 import { designResult } from './design-result.ts';
+import { storyAnswer } from './story-answers.ts';
 import { txnResult } from './txn-result.ts';
 
 /** What a story has come to over its whole run: a design's result beside its baseline, the worst lag, and the subject's own figure. */
-export async function resultOf(
-  { scenario, frame, summary }: Measured,
-  compared: Compared | null,
-  ask: Ask,
-): Promise<string> {
-  const ofDesign = compared && designResult(compared);
+export async function resultOf(run: Measured, compared: Compared | null, ask: Ask): Promise<string> {
+  const { scenario, frame, summary } = run;
+  const answer = (await storyAnswer(run, ask)) ?? (await txnResult(scenario.id, frame.at, ask));
+  const ofDesign = answer === null && compared !== null ? designResult(compared) : null;
   // After a disaster the lag only counts the time since.
   const isLagTold = frame.recovery !== null || (ofDesign !== null && compared?.design === 'ticdc');
-  const ofTxns = await txnResult(scenario.id, frame.at, ask);
   const { read, merges, elections } = await clusterResult(scenario, frame, ask);
   const sentences = [
+    answer,
     ofDesign,
-    ofTxns,
     read,
     merges,
     // Where PD moves replicas or Regions merge, leaders change on the side.
     (read ?? merges) === null ? (placementWords(scenario, frame) ?? elections) : null,
     isLagTold ? null : lagWords(scenario, summary.lag),
-    await outcomeWords(scenario, frame, ask, (ofDesign ?? ofTxns) !== null),
+    await outcomeWords(scenario, frame, ask, (answer ?? ofDesign) !== null),
   ];
   return sentences.filter((each) => each !== null).join(say.story.space);
 }

@@ -3,7 +3,7 @@ import type { TraceKind } from '../../model/trace.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { rowOf } from '../../scenario/library/catalogue.ts';
 import type { StoryId, SubjectId } from '../../scenario/library/catalogue.ts';
-import { CLIENT_KINDS, kindsFor, MERGE_KINDS } from './kinds.ts';
+import { ANSWER_KINDS, CLIENT_KINDS, kindsFor, MERGE_KINDS } from './kinds.ts';
 import type { Subject } from './subject.ts';
 
 /** Stories about where the load is: leaders show what they are asked. */
@@ -30,7 +30,12 @@ export function kindsToKeep(scenario: ScenarioDoc): readonly TraceKind[] {
   // The result of a counter workload, and of a script that reads, compares reads with the last write.
   const comparesReads =
     scenario.workload.some(({ kind }) => kind === 'counter') || (isOfRegions && keyReadIn(scenario) !== null);
-  return [...own, ...(comparesReads ? CLIENT_KINDS : []), ...(isOfRegions ? MERGE_KINDS : [])];
+  return [
+    ...own,
+    ...(comparesReads ? CLIENT_KINDS : []),
+    ...(isOfRegions ? MERGE_KINDS : []),
+    ...(ANSWER_KINDS[scenario.id] ?? []),
+  ];
 }
 
 /** The key of the script's last get. */

@@ -1,9 +1,17 @@
 import type { TraceKind } from '../../model/trace.ts';
+import type { StoryId } from '../../scenario/library/catalogue.ts';
 import type { Subject } from './subject.ts';
 
 export const CLIENT_KINDS: readonly TraceKind[] = ['client.invoked', 'client.acked'];
 export const MERGE_KINDS = ['region.merge-committed', 'region.merge-rolled-back'] as const;
 const GRANT_KINDS: readonly TraceKind[] = ['tso.granted', 'ts.led', 'ts.flushed'];
+
+/** What the endings of `story-answers.ts` read. */
+export const ANSWER_KINDS: Readonly<Record<string, readonly TraceKind[] | undefined>> = {
+  'h9-cas-order': CLIENT_KINDS,
+  'one-batch-twice': CLIENT_KINDS,
+  'ckpt-query-epoch': ['stream.read'],
+} satisfies Partial<Record<StoryId, readonly TraceKind[]>>;
 
 const KINDS: Partial<Readonly<Record<Subject['is'], readonly TraceKind[]>>> = {
   clocks: [...CLIENT_KINDS, ...GRANT_KINDS],

@@ -1,5 +1,5 @@
 import { spelled } from '../../../model/words/amounts.ts';
-import { sentenceCase, tenths } from '../format.ts';
+import { brief, count as grouped, sentenceCase, tenths } from '../format.ts';
 
 const plural = (count: number | string, word: string) =>
   `${count} ${word}${String(count) === '1' ? '' : 's'}`;
@@ -12,6 +12,9 @@ const between = ([least, most]: Range, word: string) =>
   least === most ? plural(most, word) : `${least} to ${most} ${word}s`;
 
 const merges = (count: number) => `${spelled(count)} ${count === 1 ? 'merge was' : 'merges were'}`;
+
+const listed = (parts: readonly string[]) =>
+  parts.length < 2 ? parts.join('') : `${parts.slice(0, -1).join(', ')} and ${parts.at(-1)}`;
 
 /** More leaders than these are counted, not named. */
 export const LEADERS_MAX = 4;
@@ -88,6 +91,18 @@ export const result = {
       const unwon = `; ${spelled(failed)} ${failed === 1 ? 'election' : 'elections'} had no winner`;
       return `${wins.length === 1 ? only : several}${failed === 0 ? '' : unwon}.`;
     },
+    lock: (taken: number, shared: number) =>
+      `The lock was taken ${plural(grouped(taken), 'time')}, ${shared === 0 ? 'never' : plural(grouped(shared), 'time')} while another thread held it.`,
+    batch: (key: string, values: readonly string[], read: string | null) =>
+      `One batch wrote ${values.map((value) => `“${value}”`).join(', then ')} to key ${key}, and a read returned ${read === null ? 'nothing' : `“${read}”`}.`,
+    readers: (readers: readonly { readonly id: string; readonly medianUs: number }[]) =>
+      `The median read took ${listed(readers.map(({ id, medianUs }) => `${brief(medianUs)} for “${id}”`))}.`,
+    alerts: (fired: readonly { readonly alert: string; readonly at: number }[], rules: number) =>
+      fired.length === 0
+        ? `None of the ${rules} alert rules fired.`
+        : `Of ${rules} alert rules, ${spelled(fired.length)} fired: ${listed(fired.map(({ alert, at }) => `${alert} at ${tenths(at)}`))}.`,
+    joins: (joins: readonly { readonly policy: string; readonly epochs: readonly number[] }[]) =>
+      `The join read ${listed(joins.map(({ policy, epochs }) => `${epochs.length === 1 ? 'epoch' : 'a mix of epochs'} ${epochs.join(' and ')} under “${policy}”`))}.`,
     pdLeaders: (members: readonly string[]) =>
       members.length > LEADERS_MAX
         ? `PD elected a leader ${members.length} times.`

@@ -1,4 +1,4 @@
-import { tenths } from '../../format.ts';
+import { brief, count, tenths } from '../../format.ts';
 import { LEADERS_MAX } from '../../en/result.ts';
 import type { result as english } from '../../en/result.ts';
 import type { Said } from '../../said.ts';
@@ -42,6 +42,18 @@ export const result: Said<typeof english> = {
         wins.length > LEADERS_MAX ? `选出了 ${wins.length} 次 leader` : `的 leader 依次是 ${led}`;
       return `Region ${region} ${wins.length === 1 ? `只有过一个 leader：${led}` : several}${failed === 0 ? '' : `；${failed} 次选举无人获胜`}。`;
     },
+    lock: (taken, shared) =>
+      `锁被取得 ${count(taken)} 次，${shared === 0 ? '从未同时有两个持有者' : `其中 ${count(shared)} 次另一个线程还持有它`}。`,
+    batch: (key, values, read) =>
+      `一个批次向键 ${key} 依次写入${values.map((value) => `“${value}”`).join('、')}，之后的读${read === null ? '没有读到值' : `返回“${read}”`}。`,
+    readers: (readers) =>
+      `读延迟的中位数：${readers.map(({ id, medianUs }) => `“${id}” ${brief(medianUs)}`).join('，')}。`,
+    alerts: (fired, rules) =>
+      fired.length === 0
+        ? `${rules} 条告警规则都没有触发。`
+        : `${rules} 条告警规则中有 ${fired.length} 条触发：${fired.map(({ alert, at }) => `${alert}（${tenths(at)}）`).join('、')}。`,
+    joins: (joins) =>
+      `这个 join ${joins.map(({ policy, epochs }) => `在“${policy}”下读 epoch ${epochs.join(' 与 ')}`).join('，')}。`,
     pdLeaders: (members) =>
       members.length > LEADERS_MAX
         ? `PD 选出了 ${members.length} 次 leader。`
