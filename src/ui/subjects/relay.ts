@@ -27,7 +27,9 @@ export function relayAt(frame: Frame): RelayPicture {
   const all = frame.replication?.copies ?? [];
   const most = Math.max(0, ...all.map(({ bytesPerS }) => bytesPerS));
   const isUp = (store: StoreId) => stores.some(({ id, health }) => id === store && health !== 'down');
-  const copies = all
+  // The rates are those of the last second, but without a leader nothing is sent now.
+  const isLed = upstreamRegions(frame.regions).some(({ leader }) => leader !== 0);
+  const copies = (isLed ? all : [])
     .filter(({ from, to, bytesPerS }) => bytesPerS >= most * SHARE_MIN && isUp(from) && isUp(to))
     .map((copy) => ({ ...copy, isPaid: zoneOf(copy.from) !== zoneOf(copy.to) }));
   const roleOf = (store: StoreId): RelayStore['role'] => {
