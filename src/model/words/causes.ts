@@ -4,7 +4,7 @@ import type { ProcessId, RegionId, StoreId, ZoneId } from '../ids.ts';
 import type { RestartCause } from '../streaming/spec.ts';
 import { US_PER_MS } from '../time.ts';
 import type { SimTime } from '../time.ts';
-import { span } from './amounts.ts';
+import { grouped, span } from './amounts.ts';
 import type { Failure } from './clients.ts';
 import { countOfRegions, regionsNamed } from './outcome.ts';
 import type { DeliveryReason, NamedRegions } from './outcome.ts';
@@ -158,7 +158,7 @@ export const rootWords: WordsFor<CauseSentences> = {
   'cause.txn-idle': (txn, key) => `transaction “${txn}” is open and idle, and has locked “${key}”`,
   'cause.txn-holds': (txn, key) => `transaction “${txn}” has locked “${key}”`,
   'cause.txn-commits': (txn, keys) =>
-    `transaction “${txn}” commits ${keys === 1 ? 'one row' : `${keys} rows`}`,
+    `transaction “${txn}” commits ${keys === 1 ? 'one row' : `${grouped(keys)} rows`}`,
   'cause.deadlock': (key) => `transactions wait for each other in a cycle, at “${key}”`,
   'cause.read-fails': (failure) => `its reads fail (${failure})`,
   'cause.switchover': 'the application is switching to the downstream cluster',

@@ -2,15 +2,25 @@ import { nameOfSpan } from '../../model/catalogue.ts';
 import type { Cause } from '../../model/cause.ts';
 import type { Frame } from '../../model/frame.ts';
 import { withStageNames } from '../../model/log.ts';
+import { parseRecordKey } from '../../model/record-key.ts';
+import { ACCOUNTS } from '../../model/table-row.ts';
 import type { Statement } from '../../model/words/index.ts';
 import { say, tell } from '../strings/index.ts';
 import { withZoneNames } from './zone-name.ts';
 
-/** A statement about a cause, with servers and zones named as on the stage. */
+/** A statement about a cause, with servers, zones and accounts named as on the stage. */
 export function tellOnStage(says: Statement, frame: Pick<Frame, 'azs' | 'tables'>): string {
   const table = says[0] === 'via.span' ? nameOfSpan(frame.tables?.catalogue, says[1]) : null;
   const named: Statement = says[0] === 'via.span' && table !== null ? [says[0], table, says[2]] : says;
-  return withZoneNames(withNodeNames(withStageNames(tell(named))), frame);
+  const words = withNodeNames(withStageNames(tell(named)));
+  return withZoneNames(withAccountNames(words), frame);
+}
+
+function withAccountNames(words: string): string {
+  return words.replaceAll(/“([^“”]+)”/g, (quoted, key: string) => {
+    const record = parseRecordKey(key);
+    return record?.table === ACCOUNTS.id ? say.txn.account(record.handle) : quoted;
+  });
 }
 
 /** A view's card names its compute node by number, so sentences do too. */
