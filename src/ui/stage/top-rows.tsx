@@ -90,7 +90,13 @@ function headsOf({ layout, frame, axis, chosen, lit, narrative, isMarked, scenar
   return heads.map((head) => ({ ...head, shift: shifts[wanted.indexOf(head)] ?? null }));
 }
 
-function Head({ head, layout, axis, previewed }: RowProps & { head: ReturnType<typeof headsOf>[number] }) {
+function Head({
+  head,
+  layout,
+  axis,
+  previewed,
+  txns,
+}: RowProps & { head: ReturnType<typeof headsOf>[number] }) {
   const { column, index, region, id, isChosen, shift } = head;
   const { header, unit } = layout;
   const ref = refTo.region(region.id);
@@ -116,7 +122,11 @@ function Head({ head, layout, axis, previewed }: RowProps & { head: ReturnType<t
         isPreviewed={previewed?.about.includes(ref) === true}
         isTabStop={isChosen}
       >
-        {label()}
+        {txns === undefined || txns.drawn.length === 0 ? (
+          label()
+        ) : (
+          <span className="stage-over-threads">{label()}</span>
+        )}
       </Spot>
       {!layout.isCompact && <Boundary before={axis.columns[index - 1]} after={column} header={header} />}
     </>
