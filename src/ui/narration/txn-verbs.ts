@@ -35,7 +35,7 @@ export function txnVerbs(
   );
   if (client === undefined) return IDS.map((id) => cannot(id, say.txn.why.noClient));
   const [hold, large] = [freeName('hold', commands), freeName('large', commands)];
-  const account = accountToHold(banks, frame, region) ?? largest.first;
+  const account = accountToHold(banks, commands, frame, region) ?? largest.first;
   const rows = Math.min(UPDATE_ROWS_MAX, largest.count);
   const rowBytes = Math.min(ROW_BYTES_MAX, Math.floor(LARGE_BYTES / rows));
   return [
@@ -66,15 +66,21 @@ function freeName(stem: string, commands: readonly Action[]): string {
   return name;
 }
 
-/** One that no named transaction has locked, from the middle of the chosen Region if that has any. */
+/** One that no named transaction has locked or asked for, from the middle of the chosen Region if that has any. */
 function accountToHold(
   banks: readonly Bank[],
+  commands: readonly Action[],
   { transactions }: Frame,
   region: RegionRow | undefined,
 ): number | undefined {
   const named = new Set(transactions?.open.flatMap(({ name, startTs }) => (name === null ? [] : [startTs])));
   const held = (transactions?.locks ?? []).filter(({ startTs }) => named.has(startTs));
   const taken = new Set(held.flatMap(({ firstKey, lastKey }) => [firstKey, lastKey]));
+  const ended = new Set(
+    commands.flatMap((each) => (each.do === 'txnCommit' || each.do === 'txnRollback' ? each.txn : [])),
+  );
+  for (const each of commands)
+    if (each.do === 'txnUpdate' && !ended.has(each.txn)) taken.add(recordKey(ACCOUNTS.id, each.account));
   // This runs for every picture, so a large bank gives only a sample.
   const free = banks
     .flatMap(({ first, count }) => {
