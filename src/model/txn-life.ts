@@ -31,6 +31,14 @@ export interface TxnLife {
   /** When the resolved ts of every span had passed its commit ts. */
   readonly passedAt: SimTime | null;
   readonly copies: readonly TxnCopy[];
+  /** How far each row has come in a run with one changefeed. Empty for a transaction of many rows. */
+  readonly changes: readonly TxnChange[];
+}
+
+/** Its store has sent the capture nothing, the prewrite, or the commit; or the target has it. */
+export interface TxnChange {
+  readonly key: string;
+  readonly reached: 'store' | 'prewrite' | 'commit' | 'target';
 }
 
 /** `earlier` stands for the attempts that failed before this one, and `abandoned` for the time without a client. */

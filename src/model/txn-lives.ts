@@ -4,7 +4,7 @@ import type { EventOf, TraceEvent, TraceKind, TraceRecord } from './trace.ts';
 import { TS_ZERO } from './ts.ts';
 import type { Ts } from './ts.ts';
 import { isTxn } from './txn-life.ts';
-import type { TxnCopy, TxnEnd, TxnLife, TxnStep, TxnStepKind } from './txn-life.ts';
+import type { TxnChange, TxnCopy, TxnEnd, TxnLife, TxnStep, TxnStepKind } from './txn-life.ts';
 
 /** A run with transactions keeps these from its beginning on. */
 export const LIFE_KINDS: readonly TraceKind[] = [
@@ -27,12 +27,14 @@ export const LIFE_KINDS: readonly TraceKind[] = [
   'txn.aborted',
   'txn.unknown',
   'process.crashed',
+  'cdc.sent-txn',
+  'cdc.sent',
   'puller.resolved',
   'sink.wrote',
   'sql.committed',
 ];
 
-/** The search of the trace that `TxnLives` reads. A transaction of 1,000 rows has about 5,000 of these records. */
+/** The search of the trace that `TxnLives` reads. A transaction of 1,000 rows has about 7,000 of these records. */
 export const LIVES_FILTER = {
   limit: Infinity,
   kinds: LIFE_KINDS,
@@ -43,6 +45,7 @@ export const LIVES_FILTER = {
 
 const NAMED_MAX = 8;
 const HOLDERS_MAX = 8;
+const CHANGES_MAX = 4;
 /** Shorter holds are those of every healthy commit. */
 export const LONG_HOLD_US = 300_000;
 
@@ -79,6 +82,7 @@ export class TxnLives {
         const { life } = draft;
         // Once the records no longer reach back to its commit, what was found before stands.
         if ((records[0]?.at ?? 0) <= (life.end?.at ?? 0)) Object.assign(life, deliveryOf(draft, records));
+        if ((records[0]?.at ?? 0) <= life.from) life.changes = changesOf(draft, records);
         return { ...life, rows: draft.keys.size };
       });
   }
@@ -137,7 +141,7 @@ class Reader {
   private add(at: SimTime, client: ProcessId, request: number, name: string | null): Draft {
     const life: Draft['life'] = {
       ...{ name, startTs: TS_ZERO, commitTs: null, says: null, mode: 'pessimistic', from: at, rows: 0 },
-      ...{ steps: [], statements: [], waits: [], heartbeats: [], lost: [], copies: [] },
+      ...{ steps: [], statements: [], waits: [], heartbeats: [], lost: [], copies: [], changes: [] },
       ...{ firstLockAt: null, hold: null, end: null, passedAt: null },
     };
     const sets = { keys: new Set<string>(), prewritten: new Set<string>() };
@@ -360,4 +364,26 @@ function deliveryOf(
       doneAt,
     })),
   };
+}
+
+function changesOf(
+  { life: { from, startTs, commitTs }, keys }: Draft,
+  records: readonly TraceRecord[],
+): TxnChange[] {
+  if (keys.size > CHANGES_MAX) return [];
+  const reached = new Map<string, TxnChange['reached']>([...keys].map((key) => [key, 'store']));
+  const reach = (key: string, isOwn: boolean, place: TxnChange['reached']) => {
+    // A new subscription sends rows again that the target has.
+    if (isOwn && reached.has(key) && reached.get(key) !== 'target') reached.set(key, place);
+  };
+  for (const { at, event } of records) {
+    if (at < from) continue;
+    if (event.kind === 'cdc.sent-txn')
+      reach(event.key, event.startTs === startTs, event.what === 'prewrite' ? 'prewrite' : 'store');
+    if (event.kind === 'cdc.sent') reach(event.key, event.ts === commitTs, 'commit');
+    if (event.kind === 'sink.wrote') reach(event.key, event.ts === commitTs, 'target');
+    if (event.kind === 'sql.committed')
+      for (const [i, key] of event.keys.entries()) reach(key, event.tss[i] === commitTs, 'target');
+  }
+  return [...reached].map(([key, place]) => ({ key, reached: place }));
 }

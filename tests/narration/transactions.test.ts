@@ -157,6 +157,32 @@ test('only the large transaction holds a Region, and a dead client’s does too'
   ).toBe(true);
 });
 
+test('a second Hold a row takes another account, even before the first has its lock', () => {
+  const engine = engineAt(storyOf('txn-bank', { commands: [] }), 1.5 * US_PER_S);
+  const targets = [0, 1, 2].map(() => {
+    const frame = engine.frame();
+    const hold = must(
+      txnVerbs(engine.doc, engine.doc.commands, frame, chosenRegion(frame, null, null))[0],
+      'a verb',
+    );
+    for (const action of hold.action === null ? [] : [hold.action, ...(hold.also ?? [])]) engine.act(action);
+    return hold.action === null ? null : hold.target;
+  });
+  expect(new Set(targets).size).toBe(3);
+});
+
+test('the rows of a transfer reach the capture as prewrites, then as commits, and then the target', () => {
+  const engine = engineAt(storyOf('txn-follow'), 2_203_000);
+  const places = [2_204_000, 2_207_000, 2_212_000, 2_500_000].map((at) => {
+    engine.advance(at);
+    const pay = livesOf(engine).find(({ name }) => name === 'pay');
+    return pay?.changes.map(({ key, reached }) => `${key} ${reached}`);
+  });
+  expect(places).toEqual(
+    ['store', 'prewrite', 'commit', 'target'].map((place) => [`t1_r2 ${place}`, `t1_r5 ${place}`]),
+  );
+});
+
 test('Hold a row makes others wait, and each way out ends that', () => {
   for (const way of [0, 1]) {
     const engine = engineAt(storyOf('txn-bank', { commands: [] }), 1.5 * US_PER_S);

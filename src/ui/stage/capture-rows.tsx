@@ -85,7 +85,8 @@ function Lane({ lane, capture, ...props }: RowProps & { lane: Rect; capture: Cap
           </span>
         </small>
       )}
-      {spans.map(({ span, how }, i) => {
+      {spans.map((own, i) => {
+        const { span, how } = own;
         const [from, to] = extentOf(span, props);
         const range =
           nameOfSpan(frame.tables?.catalogue, span.span) ?? words.range(span.startWords, span.endWords);
@@ -108,7 +109,7 @@ function Lane({ lane, capture, ...props }: RowProps & { lane: Rect; capture: Cap
             isPreviewed={previewed?.about.includes(ref) === true}
             box={rect(from + 2, lane.y + pad, Math.max(6, to - from - 4), lane.h - 2 * pad)}
           >
-            {text}
+            {carriedIn(props, own).length === 0 && text}
           </Spot>
         );
       })}
@@ -166,6 +167,13 @@ export function spansOf(props: RowProps, capture: CaptureRow) {
     ...orphans.map((span) => ({ span, how: 'down' as const })),
     ...former.map((span) => ({ span, how: isTaken(span) ? ('had' as const) : ('down' as const) })),
   ];
+}
+
+/** The followed transaction's rows in a span. They take the place of its words, unless those tell of trouble. */
+export function carriedIn(props: RowProps, { span, how }: ReturnType<typeof spansOf>[number]) {
+  if (props.txns === undefined || how !== 'copies') return [];
+  const [from, to] = extentOf(span, props);
+  return props.txns.carried.filter(({ x }) => x >= from && x < to);
 }
 
 /** What the changefeed writes to, and how far behind that is. Tabs choose among several changefeeds. */
@@ -247,6 +255,7 @@ function lagWords({
   state,
   scenario,
   changefeed,
+  txns,
 }: RowProps): readonly [figure: string, meaning: string] {
   const words = say.story.stage;
   const { recovery } = frame;
@@ -264,6 +273,7 @@ function lagWords({
   if (delivery.cause !== null)
     return [words.behind(lagUs), words.because(tellOnStage(delivery.cause.says, frame))];
   if (delivery.starting) return [words.starting, words.startingMeans];
+  if (typeof txns?.atTarget === 'string') return [words.behind(lagUs), txns.atTarget];
   const { cachedUs, safeIntervalUs } = rawDelaysUs(scenario);
   const isMostlyRawKv =
     Math.min(cachedUs, safeIntervalUs) >= US_PER_S && lagUs > cachedUs + safeIntervalUs / 2;

@@ -36,6 +36,10 @@ export interface TxnScene extends Pick<Cast, 'lives' | 'followed' | 'names'> {
   readonly drawn: readonly DrawnTxn[];
   /** What their locks cover of each replica's cell, from left to right. */
   readonly taken: ReadonlyMap<EntityRef, readonly (readonly [number, number])[]>;
+  /** The followed transaction's rows that are with a capture, from left to right. */
+  readonly carried: readonly { readonly x: number; readonly isCommitted: boolean }[];
+  /** What the target has of the followed transaction; null where that is not told. */
+  readonly atTarget: string | null;
 }
 
 /** Everything that a painter of the stage needs for one picture. */

@@ -1,4 +1,6 @@
 import type { Frame } from '../../model/frame.ts';
+import { isTxn } from '../../model/txn-life.ts';
+import type { TxnLife } from '../../model/txn-life.ts';
 import { refTo } from '../base/refs.ts';
 import { mainTxnOf } from '../narration/txn-staging.ts';
 import type { KeyAxis } from '../stage/key-axis.ts';
@@ -6,8 +8,10 @@ import type { StageLayout } from '../stage/layout.ts';
 import type { TxnScene } from '../stage/scene.ts';
 import type { UiState } from '../state/store.ts';
 import { followedTxnOf } from '../state/txn-strip.ts';
-import { drawnTxns, txnNamesOf } from '../subjects/transactions.ts';
+import { say } from '../strings/index.ts';
+import { drawnTxns, titleOfTxn, txnNamesOf } from '../subjects/transactions.ts';
 import { layoutLocks } from './layout-locks.ts';
+import { rowName } from './words.ts';
 
 export function txnSceneOf(state: UiState, frame: Frame, layout: StageLayout, axis: KeyAxis): TxnScene {
   const names = txnNamesOf(state.commands, mainTxnOf(state.scenario?.id ?? ''));
@@ -25,5 +29,19 @@ export function txnSceneOf(state: UiState, frame: Frame, layout: StageLayout, ax
     const ref = refTo.peer(row.region, row.store);
     taken.set(ref, [...(taken.get(ref) ?? []), extent]);
   }
-  return { drawn, lives, followed, names, taken };
+  const life = lives.find((each) => isTxn(each, followed));
+  const changes =
+    life === undefined || life.end?.is === 'aborted' || frame.changefeeds.length !== 1 ? [] : life.changes;
+  const carried = changes
+    .filter(({ reached }) => reached === 'prewrite' || reached === 'commit')
+    .map(({ key, reached }) => ({ x: axis.xOfRow(key), isCommitted: reached === 'commit' }))
+    .sort((a, b) => a.x - b.x);
+  const atTarget = life === undefined || changes.length === 0 ? null : targetWords(life);
+  return { drawn, lives, followed, names, taken, carried, atTarget };
+}
+
+function targetWords(life: TxnLife): string {
+  const lacking = life.changes.filter(({ reached }) => reached !== 'target');
+  const rows = (lacking.length === 0 ? life.changes : lacking).map(({ key }) => rowName(key));
+  return say.txn.way[lacking.length === 0 ? 'arrived' : 'lacks'](say.txn.quoted(titleOfTxn(life)), rows);
 }

@@ -60,11 +60,11 @@ export function StepsStrip({
         {last !== undefined && (
           <>
             <p>
-              {end === null || last.to === null ? (
+              {end === null || after.every(({ to }) => to === null) ? (
                 words.toCome
               ) : (
                 <>
-                  {words.after} <b>{brief(last.to - end.at)}</b>
+                  {words.after} <b>{brief((last.to ?? cursor) - end.at)}</b>
                 </>
               )}
             </p>
@@ -104,7 +104,8 @@ function Segments({ segments, now }: { segments: readonly Segment[]; now: SimTim
                 void controller.seek(to ?? from ?? now);
               }}
             >
-              <i>{from !== null && brief(usOf(each))}</i> <b>{name}</b> <small>{where}</small>
+              <i>{(to !== null || usOf(each) > 0) && brief(usOf(each))}</i> <b>{name}</b>{' '}
+              <small>{where}</small>
             </button>
           </li>
         );

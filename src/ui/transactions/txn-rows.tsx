@@ -10,6 +10,7 @@ import { usePage } from '../state/context.ts';
 import { txnStripOf } from '../state/txn-strip.ts';
 import { say } from '../strings/index.ts';
 import { colourOfTxn, titleOfTxn } from '../subjects/transactions.ts';
+import { CarriedRows } from './carried-rows.tsx';
 import { LockLegend } from './glyph.tsx';
 import { Ledger } from './ledger.tsx';
 import { LockMarks } from './lock-marks.tsx';
@@ -32,6 +33,7 @@ export function TxnRows({ txns, ...rows }: RowProps) {
   return (
     <>
       <LockMarks {...props} />
+      <CarriedRows {...props} />
       {ledger !== null && <Ledger {...props} box={ledger} />}
       {txnStrip !== null && <Strip {...props} box={txnStrip} />}
       {isLow && lag !== null && (

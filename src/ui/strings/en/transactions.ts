@@ -4,6 +4,11 @@ const counted = (n: number, what: string) => `${count(n)} ${what}${n === 1 ? '' 
 const marked = (txn: string) => `[[txn:${txn}|“${txn}”]]`;
 const accounts = (first: number, rows: number) =>
   rows === 1 ? `account ${first}` : `accounts ${first} to ${first + rows - 1}`;
+const some = (n: number, all: number) => {
+  if (n < all) return `${n} of ${all} rows`;
+  return ['the row', 'both rows'][n - 1] ?? `all ${n} rows`;
+};
+const named = (rows: readonly string[]) => rows.join(rows.length === 2 ? ' and ' : ', ');
 const inMemory = (n: number) => (n === 1 ? 'One lock in memory' : `${count(n)} locks in memory`);
 
 export const transactions = {
@@ -65,6 +70,14 @@ export const transactions = {
       passed: (owner: string) => ['The tide has passed', `the lock of ${owner}.`],
       holds: (owner: string) => `“${owner}” holds`,
       locksHold: 'locks hold',
+    },
+    /** A capture's words are choices, the longest first. */
+    way: {
+      prewritten: (n: number, all: number) => [`has ${some(n, all)}, but no commit yet`, 'no commit yet'],
+      committed: (n: number, all: number) => [`has ${some(n, all)}, committed`, 'committed'],
+      lacks: (owner: string, rows: readonly string[]) =>
+        `: ${named(rows)} ${rows.length === 1 ? 'is' : 'are'} still as before ${owner}`,
+      arrived: (owner: string, rows: readonly string[]) => `: it has what ${owner} wrote to ${named(rows)}`,
     },
     ledger: {
       title: 'Balances',

@@ -60,6 +60,12 @@ export const transactions: Said<typeof english> = {
       holds: (owner) => `“${owner}”压住`,
       locksHold: '锁压住',
     },
+    way: {
+      prewritten: (n, all) => [`已有 ${n} / ${all} 行，但还没有提交`, '还没有提交'],
+      committed: (n, all) => [`已有 ${n} / ${all} 行，已提交`, '已提交'],
+      lacks: (owner, rows) => `：${rows.join('、')} 还是 ${owner} 之前的值`,
+      arrived: (owner, rows) => `：已有 ${owner} 对${rows.join('、')} 的修改`,
+    },
     ledger: { title: '余额', spoken: (account, balance) => `账户 ${account}：${balance}` },
     strip: {
       title: '事务',
