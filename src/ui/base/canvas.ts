@@ -75,6 +75,14 @@ export function textWidth(ctx: Ruler, text: string): number {
   return width;
 }
 
+/** Width of `text` in `font`. Setting a font is slow, so the canvas is asked only for a new text. */
+export function widthIn(ctx: Ruler, font: string, text: string): number {
+  const seen = measures.get(font)?.widths.get(text);
+  if (seen !== undefined) return seen;
+  setFont(ctx, font);
+  return textWidth(ctx, text);
+}
+
 /** Fonts that load late change every width. */
 export function forgetWidths(): void {
   for (const { widths, fits } of measures.values()) {

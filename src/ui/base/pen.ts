@@ -1,5 +1,5 @@
 import type { Palette } from '../theme/palette.ts';
-import { roundRect, setFont, textWidth } from './canvas.ts';
+import { fit, roundRect, setFont, widthIn } from './canvas.ts';
 import type { Brush } from './canvas.ts';
 import type { Point } from './geometry.ts';
 
@@ -28,20 +28,25 @@ export interface Lettering {
   readonly halo?: string;
 }
 
-function chooseFont({ ctx, colours, unit }: Pen, { size = 13, weight = 400, mono = false }: Lettering): void {
+function fontOf({ colours, unit }: Pen, { size = 13, weight = 400, mono = false }: Lettering): string {
   const px = Math.max(11, Math.round(size * unit * 2) / 2);
-  setFont(ctx, `${weight} ${px}px ${mono ? colours.mono : colours.sans}`);
+  return `${weight} ${px}px ${mono ? colours.mono : colours.sans}`;
 }
 
 export function widthOf(pen: Pen, words: string, lettering: Lettering): number {
-  chooseFont(pen, lettering);
-  return textWidth(pen.ctx, words);
+  return widthIn(pen.ctx, fontOf(pen, lettering), words);
+}
+
+/** As much of `words` as fits into `width`, with an ellipsis. */
+export function shortened(pen: Pen, words: string, width: number, lettering: Lettering): string {
+  setFont(pen.ctx, fontOf(pen, lettering));
+  return fit(pen.ctx, words, width);
 }
 
 /** `y` is the middle of the line. */
 export function write(pen: Pen, words: string, x: number, y: number, lettering: Lettering): void {
   const { ctx } = pen;
-  chooseFont(pen, lettering);
+  setFont(ctx, fontOf(pen, lettering));
   ctx.textAlign = lettering.align ?? 'left';
   ctx.textBaseline = 'middle';
   if (lettering.halo !== undefined) {

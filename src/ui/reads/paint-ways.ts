@@ -2,12 +2,11 @@ import type { StoreId } from '../../model/ids.ts';
 import { WAITS_US } from '../../model/journal.ts';
 import type { ReadRow } from '../../model/read-rows.ts';
 import { TS_ZERO } from '../../model/ts.ts';
-import { fit } from '../base/canvas.ts';
 import { cutOf } from '../base/cut-zones.ts';
 import { clamp } from '../base/geometry.ts';
 import type { Point } from '../base/geometry.ts';
 import { regionsById, storesById } from '../base/lookup.ts';
-import { dot, stroke, trace, widthOf, write } from '../base/pen.ts';
+import { dot, shortened, stroke, trace, widthOf, write } from '../base/pen.ts';
 import type { Stroke } from '../base/pen.ts';
 import { cellsOf } from '../stage/key-axis.ts';
 import type { Line } from '../stage/layout.ts';
@@ -194,7 +193,7 @@ class WayPainter {
     const room = x - placed.slot.x;
     const isWhole = widthOf(picture, words, lettering) <= room;
     if (isWhole || room > 100)
-      write(picture, isWhole ? words : fit(picture.ctx, words, room), x, at.y, lettering);
+      write(picture, isWhole ? words : shortened(picture, words, room, lettering), x, at.y, lettering);
   }
 }
 
