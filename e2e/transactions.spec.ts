@@ -12,10 +12,12 @@ async function more(page: Page, verb: string): Promise<void> {
 }
 
 test('a story follows its transaction to the sink, and a click follows another', async ({ page }) => {
-  await openAt(page, 'txn-follow', '2.2062s');
+  await openAt(page, 'txn-follow', '2.2066s');
   await expect(strip(page)).toContainText(/Following “pay”.*async commit.*waited \d\.\d ms/);
   await expect(page.locator('[data-wait]')).toHaveCount(1);
   await expect(strip(page).locator('[data-step=sink]')).toBeDisabled();
+  await expect(page.locator('.txn-carried')).toHaveText('has both rows, but no commit yet');
+  await expect(page.locator('.stage-target')).toContainText('are still as before “pay”');
   expect((await axeOn(page).analyze()).violations).toEqual([]);
   await locks(page, /lock in memory of “rent”/).click();
   await seek(page, '3s');
