@@ -61,7 +61,7 @@ async function readChapter(text: string): Promise<Result<Opened>> {
   const behind = defaultRun();
   if (text === '') return ok({ ...behind, play: false, chapter: 0 });
   const [{ CHAPTERS }, { libraryDoc }] = await Promise.all([
-    import('../ui/course/chapters.ts'),
+    import('../scenario/library/chapters.ts'),
     import('../scenario/library/index.ts'),
   ]);
   const scenario = libraryDoc(CHAPTERS[Number(text) - 1]?.story ?? '');

@@ -4,7 +4,7 @@ import { libraryDoc } from '../../src/scenario/library/index.ts';
 import { RULES } from '../../src/scenario/rules/index.ts';
 import { receiptAt, receiptOf, topicOf } from '../../src/ui/causes/receipt.ts';
 import type { Question } from '../../src/ui/causes/receipt.ts';
-import { CHAPTERS } from '../../src/ui/course/chapters.ts';
+import { CHAPTERS } from '../../src/scenario/library/chapters.ts';
 import { overlapOf } from '../../src/ui/breaking/timeline.ts';
 import { advanceTo, runBoth } from '../../src/ui/breaking/run-both.ts';
 import type { Both } from '../../src/ui/breaking/run-both.ts';

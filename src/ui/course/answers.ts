@@ -14,7 +14,7 @@ import { say } from '../strings/index.ts';
 import { accountsAt } from '../subjects/accounts.ts';
 import { kindsFor } from '../subjects/kinds.ts';
 import { recordsOf } from '../subjects/subject.ts';
-import type { Chapter, ChapterId } from './chapters.ts';
+import type { Chapter, ChapterId } from '../../scenario/library/chapters.ts';
 
 /** What really happens: the option that is right, and a sentence with the run's figures. It is computed for the story's own script. */
 export interface Answer {

@@ -1,7 +1,7 @@
 import { Check } from 'lucide-react';
 import type { MouseEvent } from 'react';
 import { say } from '../strings/index.ts';
-import { CHAPTERS } from './chapters.ts';
+import { CHAPTERS } from '../../scenario/library/chapters.ts';
 import { finishedChapters, nextChapter } from './progress.ts';
 import { Thumbnail } from './gallery/thumbnail.tsx';
 

@@ -3,7 +3,7 @@ import { useEffect, useState } from 'react';
 import { say } from '../strings/index.ts';
 import { answerOf } from './answers.ts';
 import type { Answer } from './answers.ts';
-import type { Chapter } from './chapters.ts';
+import type { Chapter } from '../../scenario/library/chapters.ts';
 import { usePage, useUi } from '../state/context.ts';
 
 /** The question with its options. After the guess the run plays on, and once it has shown the answer, the options are marked. */

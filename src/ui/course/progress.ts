@@ -1,5 +1,5 @@
-import { CHAPTERS } from './chapters.ts';
-import type { ChapterId } from './chapters.ts';
+import { CHAPTERS } from '../../scenario/library/chapters.ts';
+import type { ChapterId } from '../../scenario/library/chapters.ts';
 
 const KEY = 'raftide.course';
 

@@ -13,7 +13,7 @@ import { usePage, useUi } from '../state/context.ts';
 import { brief } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 import type { Replica } from '../subjects/replicas.ts';
-import { stallDisk } from './chapters.ts';
+import { stallDisk } from '../../scenario/library/chapters.ts';
 import { slowWrites, writesAt } from './writes.ts';
 import type { FollowedPut } from './writes.ts';
 import './write-scene.css';

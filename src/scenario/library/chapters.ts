@@ -3,7 +3,7 @@ import type { Frame } from '../../model/frame.ts';
 import type { StoreId } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
 import { US_PER_MS } from '../../model/time.ts';
-import type { StoryId } from '../../scenario/library/catalogue.ts';
+import type { StoryId } from './catalogue.ts';
 
 export type ChapterId =
   'write' | 'leader' | 'split' | 'clock' | 'resolved' | 'capture' | 'sink' | 'disaster' | 'zones' | 'views';
