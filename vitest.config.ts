@@ -5,7 +5,7 @@ import { BUNDLE, bundledEngine } from './scripts/bundled-engine.mjs';
 const QUICK = [
   'src/{app,base,checks,dump,faults,formats,hunt,model,package,raft,scenario,sim,systems,ui,worker}/**/*.test.{ts,tsx}',
   'src/engine/{engine,undetermined}.test.ts',
-  'src/engine/golden/{golden,saved-links}.test.ts',
+  'src/engine/golden/{golden,release,saved-links}.test.ts',
   // These run no cluster, or a small one for a moment.
   'src/engine/analysis/{delta-lists,heat,series,write-tracker}.test.ts',
   'src/engine/history/{kept-records,packed-states,thinning}.test.ts',

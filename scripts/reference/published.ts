@@ -1,6 +1,6 @@
 import { assert } from '../../src/base/assert.ts';
 import { ok } from '../../src/base/result.ts';
-import { DEFAULT_BASE } from '../../src/headless/release.ts';
+import { DEFAULT_BASE } from '../../src/headless/link-base.ts';
 import { sameScenario } from '../../src/scenario/document/sparse.ts';
 import { decodeLink, encodeLink } from '../../src/scenario/link/codec.ts';
 import { documentOf } from '../../src/scenario/published/documents.ts';

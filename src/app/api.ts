@@ -2,6 +2,7 @@ import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
 import type { RunCondition } from '../model/condition.ts';
 import type { Moment, RaftideApi, TimedText } from '../model/page-api.ts';
+import { RELEASE } from '../model/release.ts';
 import { parseDuration } from '../model/time.ts';
 import { isContinuation } from '../scenario/document/continuation.ts';
 import { say } from '../ui/strings/index.ts';
@@ -24,7 +25,7 @@ declare global {
 
 export function createApi(page: Page, ready: Promise<true>, address: AddressBar): RaftideApi {
   const api: RaftideApi = {
-    version: say.app.version,
+    version: RELEASE,
     ready,
     moment: () => ready.then(() => momentOf(page)),
     ...playingCalls(page, ready, address),

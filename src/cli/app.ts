@@ -1,5 +1,5 @@
 import { AssertionError } from '../base/assert.ts';
-import { DEFAULT_BASE } from '../headless/release.ts';
+import { DEFAULT_BASE } from '../headless/link-base.ts';
 import { encodeLink } from '../scenario/link/codec.ts';
 import type { Args } from './args.ts';
 import { asksForHelp } from './args.ts';

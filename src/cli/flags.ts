@@ -1,4 +1,4 @@
-import { DEFAULT_BASE } from '../headless/release.ts';
+import { DEFAULT_BASE } from '../headless/link-base.ts';
 import type { Flag } from './args.ts';
 
 /** Flags that mean the same in several commands. Those that change a scenario are in `source.ts`. */

@@ -1,5 +1,5 @@
 import { describe, expect, expectTypeOf, test } from 'vitest';
-import { RELEASE } from '../headless/release.ts';
+import { RELEASE } from '../model/release.ts';
 import { splitWords } from '../scenario/document/variant.ts';
 import type { Flag } from './args.ts';
 import { asksForHelp } from './args.ts';

@@ -18,7 +18,7 @@ import type { Parts } from './parts.ts';
 import { readJobs, readSeeds } from './seeds.ts';
 import { loadSource } from './source.ts';
 import { must } from '../base/assert.ts';
-import { baseOf } from '../headless/release.ts';
+import { baseOf } from '../headless/link-base.ts';
 
 const STANDARD_SEEDS = '1..3';
 

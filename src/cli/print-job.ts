@@ -1,9 +1,9 @@
 import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
+import { VERSION } from '../model/release.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
 import { libraryDoc } from '../scenario/library/index.ts';
 import { encodeLink } from '../scenario/link/codec.ts';
-import { RELEASE } from '../headless/release.ts';
 import type { Args, FlagSpec } from './args.ts';
 import { flagWords } from './args.ts';
 import type { Io } from './io.ts';
@@ -31,7 +31,7 @@ export const JOB_FLAGS: FlagSpec = {
   },
   '--image': {
     value: 'NAME',
-    about: `With --print kubernetes: the container image (default: raftide:${RELEASE}).`,
+    about: `With --print kubernetes: the container image (default: raftide:${VERSION}).`,
   },
 };
 
@@ -94,7 +94,7 @@ export async function printJob(work: Work, args: Args, io: Io): Promise<Result<n
     ...{ command, words, shards, threads },
     name: `raftide-${digestOf(JSON.stringify([words, shards])).slice(0, 8)}`,
     program: shellLine(io.program ?? ['raftide']),
-    image: args.value('--image') ?? `raftide:${RELEASE}`,
+    image: args.value('--image') ?? `raftide:${VERSION}`,
   };
   const { length } = githubStep(job);
   if (wanted === 'github' && length >= GITHUB_STEP_MAX)

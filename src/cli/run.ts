@@ -1,6 +1,6 @@
 import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
-import { DEFAULT_BASE } from '../headless/release.ts';
+import { DEFAULT_BASE } from '../headless/link-base.ts';
 import { fragmentOf } from '../scenario/link/pasted.ts';
 import type { Args, FlagSpec } from './args.ts';
 import type { Command } from './command.ts';

@@ -1,6 +1,6 @@
 import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
-import { baseOf } from '../headless/release.ts';
+import { baseOf } from '../headless/link-base.ts';
 import { formatMoment } from '../model/time.ts';
 import { openEndOf } from '../scenario/document/continuation.ts';
 import { encodeLink } from '../scenario/link/codec.ts';

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
-import { RELEASE } from '../headless/release.ts';
+import { RELEASE } from '../model/release.ts';
 
 /**
  * The release and a digest of this build, since two commits of one release may play a seed differently. In the bundle this file

@@ -1,6 +1,6 @@
 import type { Result } from '../../base/result.ts';
 import { fail, ok } from '../../base/result.ts';
-import { baseOf } from '../../headless/release.ts';
+import { baseOf } from '../../headless/link-base.ts';
 import type { HuntPlan, HuntState } from '../../hunt/index.ts';
 import { hunt } from '../../hunt/index.ts';
 import { didYouMean } from '../../scenario/nearest.ts';

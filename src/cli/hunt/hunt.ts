@@ -6,7 +6,7 @@ import type { RunCondition } from '../../model/condition.ts';
 import { conditionOf } from '../../model/condition.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import { LIMITS } from '../../scenario/document/limits.ts';
-import { baseOf } from '../../headless/release.ts';
+import { baseOf } from '../../headless/link-base.ts';
 import { type Args, type FlagSpec, flagWords } from '../args.ts';
 import type { Command } from '../command.ts';
 import { BASE_FLAG, JOBS_FLAG, JSON_FLAG, PROGRESS_FLAG } from '../flags.ts';

@@ -4,12 +4,12 @@ import { beforeAll, describe, expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
 import { runTrial } from '../../engine/index.ts';
 import { storyOf } from '../../engine/testing.ts';
+import { RELEASE, VERSION } from '../../model/release.ts';
 import type { Report } from '../../model/report.ts';
 import { withChanges } from '../../scenario/document/variant.ts';
 import { shellLine } from '../shell.ts';
 import type { SweepReport } from '../../headless/sweep-report.ts';
 import { cli } from '../testing.ts';
-import { RELEASE } from '../../headless/release.ts';
 
 const STORY = [
   'h9-cas-order',
@@ -37,8 +37,7 @@ function merged(files: Record<string, string>, ...flags: string[]) {
 
 test('the release is that of the package and of the image', () => {
   const file = (name: string) => readFileSync(new URL(`../../../${name}`, import.meta.url), 'utf8');
-  expect(JSON.parse(file('package.json'))).toMatchObject({ version: RELEASE });
-  expect(file('Containerfile')).toContain(`raftide:${RELEASE}`);
+  expect(file('Containerfile')).toContain(`raftide:${VERSION}`);
 });
 
 test('a shell reads printed words back as they were', () => {

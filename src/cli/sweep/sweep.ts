@@ -5,7 +5,7 @@ import { seedCount, Totals } from '../../headless/sweep-report.ts';
 import type { Sweep } from '../../headless/sweep.ts';
 import { findingsOf, sweepReport, tasksOf } from '../../headless/sweep.ts';
 import { withoutSecretsInText } from '../../model/secrets.ts';
-import { baseOf } from '../../headless/release.ts';
+import { baseOf } from '../../headless/link-base.ts';
 import { type Args, type FlagSpec, flagWords } from '../args.ts';
 import type { Command } from '../command.ts';
 import { BASE_FLAG, CHECKS_FLAG, PROGRESS_FLAG, STRICT_FLAG } from '../flags.ts';

@@ -1,3 +1,4 @@
+import { RELEASE } from '../../model/release.ts';
 import type { Fitted } from '../base/fitting.ts';
 import { toggleFullScreen } from '../base/full-screen.ts';
 import { usePage, useUi } from '../state/context.ts';
@@ -86,6 +87,10 @@ export function HeaderMenu({
           </small>
         </div>
       )}
+      <div>
+        {words.release}
+        <small className="num select-all">{RELEASE}</small>
+      </div>
     </FloatingCard>
   );
 }

@@ -1,6 +1,3 @@
-/** As in package.json. */
-export const RELEASE = '0.1.0';
-
 /** Where `npm start` serves the page. */
 export const DEFAULT_BASE = 'http://localhost:4173/';
 

@@ -1,0 +1,28 @@
+import { createHash } from 'node:crypto';
+import { readdirSync, readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { GOLDEN_DIGEST, isReleaseName, RELEASE, RELEASED, VERSION } from '../../model/release.ts';
+
+const readJson = (file: string): unknown => JSON.parse(readFileSync(new URL(file, import.meta.url), 'utf8'));
+
+/** Of the parsed files, so that a checkout's line endings do not count. */
+function goldenDigest(): string {
+  const hash = createHash('sha256');
+  const files = readdirSync(new URL('.', import.meta.url)).filter((name) => name.endsWith('.json'));
+  for (const file of files.sort()) hash.update(JSON.stringify(readJson(file)));
+  return hash.digest('hex').slice(0, 8);
+}
+
+test('no golden run changes under a released version', () => {
+  const digest = goldenDigest();
+  if (VERSION in RELEASED)
+    expect(digest, `${VERSION} was released with other runs: raise the version (CONTRIBUTING.md)`).toBe(
+      RELEASED[VERSION],
+    );
+  expect(GOLDEN_DIGEST, `set GOLDEN_DIGEST in src/model/release.ts to ${digest}`).toBe(digest);
+});
+
+test('the package has the same version, and a link can name it', () => {
+  expect(readJson('../../../package.json')).toMatchObject({ version: VERSION });
+  expect(isReleaseName(RELEASE)).toBe(true);
+});

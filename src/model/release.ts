@@ -1,0 +1,23 @@
+/** As in package.json. CONTRIBUTING.md says how to make a release. */
+export const VERSION = '0.2.0';
+
+/** The digest of the stories' recorded runs. `engine/golden/release.test.ts` prints the new one when they change. */
+export const GOLDEN_DIGEST = '85d71219';
+
+/** Each released version with the digest that it had. Links rely on these, so an entry never changes. */
+export const RELEASED: Readonly<Record<string, string>> = {
+  '0.2.0': '85d71219',
+};
+
+/** The name of this build in links. Until its version is released its runs may still change, so the digest is added. */
+export const RELEASE = VERSION in RELEASED ? VERSION : `${VERSION}-${GOLDEN_DIGEST}`;
+
+/** A release's name is also a folder's on a site, so nothing else may pass. */
+export function isReleaseName(text: string): boolean {
+  return /^\d{1,4}\.\d{1,4}\.\d{1,4}(-[\da-f]{8})?$/.test(text);
+}
+
+/** The git tag of a release. A build between releases has none. */
+export function tagOf(release: string): string | null {
+  return release.includes('-') ? null : `v${release}`;
+}
