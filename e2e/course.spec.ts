@@ -67,7 +67,9 @@ freshTest('a chapter waits at its question, has a link, and is remembered', asyn
   await open(page, '#/course/9');
   await expect(page.getByRole('group', { name: 'Your guess' })).toBeVisible({ timeout: 60_000 });
   expect((await frameOf(page)).at).toBe(3_000_000);
-  expect(await copiedBy(page, page.getByRole('button', { name: 'Copy link' }))).toMatch(/#\/course\/9$/);
+  expect(await copiedBy(page, page.getByRole('button', { name: 'Copy link' }))).toMatch(
+    /#\/course\/9\?r=[\w.-]+$/,
+  );
   await page.keyboard.press('g');
   await page.getByRole('link', { name: 'Continue with chapter 3' }).click();
   await expect(page.getByRole('heading', { level: 1 })).toContainText('3/10');

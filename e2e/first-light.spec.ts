@@ -202,7 +202,7 @@ test(
 test('a link of a story as it is stays short', async ({ page }) => {
   await openAt(page, 'first-light', '12.5s');
   const link = await copiedBy(page, copyLink(page));
-  expect(link).toMatch(/#\/first-light\?t=12\.5s&look=story&fp=[\w-]{21}$/);
+  expect(link).toMatch(/#\/first-light\?t=12\.5s&look=story&fp=[\w-]{21}&r=[\w.-]+$/);
 });
 
 test('time goes back and forth, and a step is one event', { tag: '@quick' }, async ({ page }) => {

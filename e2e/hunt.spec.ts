@@ -122,7 +122,7 @@ test('a hunt in random scenarios runs races, counts its marks across a stop, and
   await open(page, '#/first-light');
   await button(page, 'Find the failure').click();
   await page.getByLabel('Search in').selectOption('random scenarios');
-  await expect(page).toHaveURL(/#\/hunt$/);
+  await expect(page).toHaveURL(/#\/hunt\?r=[\w.-]+$/);
   await expect(button(page, 'Run 1, based on drawn-race: clean')).toBeVisible(LONG);
   const dots = page.locator('.hunt-dots button');
   const marks = page.getByRole('region', { name: 'How far did the hunt get?' });

@@ -32,7 +32,7 @@ test('a layout of the builder is run beside two presets, and its link opens else
   await expect(sentence(page)).toContainText('Running');
   await expect(cell(page, 2, 'city:a')).toContainText('without writes');
   const link = await copiedBy(page, copyLink(page));
-  expect(link).toMatch(/#\/layouts\?of=v1\.[\w-]+,three-zones,three-cities$/);
+  expect(link).toMatch(/#\/layouts\?of=v1\.[\w-]+,three-zones,three-cities&r=[\w.-]+$/);
   await page.close();
   const other = await (await browser.newContext()).newPage();
   await other.goto(link);
@@ -52,7 +52,9 @@ test('the menu leads there, columns are changed, and a phone shows one failure a
   await page.getByRole('button', { name: 'Change: Three cities, 2-2-1' }).click();
   await page.getByRole('menuitem', { name: 'Remove this column' }).click();
   await page.getByRole('button', { name: 'Raw writes' }).click();
-  await expect(page).toHaveURL(/#\/layouts\?of=three-zones,two-cities-2-2-1,standby-redo&load=raw$/);
+  await expect(page).toHaveURL(
+    /#\/layouts\?of=three-zones,two-cities-2-2-1,standby-redo&load=raw&r=[\w.-]+$/,
+  );
   await page.setViewportSize({ width: 390, height: 844 });
   await expect(page.locator('.layouts-cell')).toHaveCount(3);
   await page.getByRole('button', { name: 'Previous' }).click();

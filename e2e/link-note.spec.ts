@@ -1,3 +1,4 @@
+import { RELEASE } from '../src/model/release.ts';
 import { encodeLink } from '../src/scenario/link/codec.ts';
 import { printSteps } from '../src/scenario/link/run-print.ts';
 import { firstLight } from '../src/scenario/library/first-light.ts';
@@ -39,4 +40,25 @@ test('a link of this page says nothing of the kind, and neither does one of a st
 test('a link says that it is on its way to its moment', async ({ page }) => {
   await page.goto('./#/first-light?t=119s');
   await expect(page.getByRole('progressbar', { name: /^On the way to 119/ })).toBeVisible();
+});
+
+test('every screen tells the reader that its link is of another release', async ({ page }) => {
+  const screens = {
+    'first-light': 'story',
+    'course/2': 'story',
+    layouts: 'layouts',
+    hunt: 'hunt',
+    new: 'builder',
+  };
+  for (const [i, [path, view]] of Object.entries(screens).entries()) {
+    await page.goto(`./#/${path}?r=99.0.${i}`);
+    await expect(page.locator(`[data-view=${view}]`)).toBeVisible();
+    await expect(
+      page.getByText(`made with Raftide 99.0.${i}. In ${RELEASE} the run may differ.`),
+    ).toBeVisible();
+  }
+  await open(page, `#/first-light?r=${RELEASE}`);
+  await expect(page.getByText('made with Raftide')).toHaveCount(0);
+  await page.getByRole('button', { name: 'Menu' }).click();
+  await expect(page.locator('.header-menu')).toContainText(`Release${RELEASE}`);
 });

@@ -19,7 +19,7 @@ noisy('a part that is gone from the server is named, and the run outlives the re
 });
 
 noisy('a script gets one line where a part cannot be fetched', async ({ page }) => {
-  await page.route('**/assets/codec-*', (route) => route.abort());
+  await page.route('**/assets/address-*', (route) => route.abort());
   await open(page, '');
   expect(await page.evaluate(() => window.raftide.link())).toMatchObject({ ok: false });
 });
@@ -37,6 +37,46 @@ test('a worker that ends without a word is noticed, and the run goes on in a new
   await expect(page.getByRole('button', { name: 'Copy link' })).toBeEnabled();
   await seek(page, '3s');
   expect(await momentOf(page)).toEqual(before);
+});
+
+for (const [what, part, hash, shown] of [
+  ['a preset', 'standby.txn', '#/layouts?of=standby', 'without writes'],
+  ['the reader of addresses', 'address', '#/txn-bank?t=0.1s', 'Percolator transactions'],
+] as const)
+  noisy(`when ${what} did not arrive, loading again opens what the address names`, async ({ page }) => {
+    await page.route(`**/assets/${part}-*`, (route) => route.fulfill({ status: 404 }));
+    await open(page, '');
+    await page.goto(`./${hash}`);
+    const again = page.getByRole('button', { name: 'Load the page again' });
+    await expect(again).toBeVisible();
+    await page.unrouteAll();
+    await Promise.all([page.waitForEvent('load'), again.click()]);
+    await expect(page.locator('#root')).toContainText(shown);
+  });
+
+test('when the worker of one’s own layout ends, the layouts go on in a new one', async ({ page }) => {
+  await open(page, '#/layouts?of=one-write');
+  await expect.poll(() => page.workers().length).toBeGreaterThan(1);
+  const layouts = page.locator('[data-view=layouts]');
+  await expect(layouts).toContainText(/\d\sms/, { timeout: 45_000 });
+  await page
+    .workers()
+    .at(-1)
+    ?.evaluate(() => void setTimeout(() => self.close()));
+  await page.getByRole('alertdialog', { name: 'The browser has ended' }).getByRole('button').click();
+  await expect(layouts).toContainText('Running');
+  await expect(layouts).not.toHaveText((await layouts.textContent()) ?? '', { timeout: 45_000 });
+  await expect(page).toHaveURL(/#\/layouts\?of=one-write$/);
+});
+
+test('when the engine’s worker ends, the builder comes back with its edits', async ({ page }) => {
+  const builder = page.locator('[data-view=builder][data-running=false]');
+  await open(page, '#/new');
+  await page.getByRole('button', { name: 'More Regions' }).click();
+  await expect(builder).toContainText('seven Regions', { timeout: 45_000 });
+  await page.workers()[0]?.evaluate(() => void setTimeout(() => self.close()));
+  await page.getByRole('alertdialog', { name: 'The browser has ended' }).getByRole('button').click();
+  await expect(builder).toContainText('seven Regions', { timeout: 45_000 });
 });
 
 test('a run that would take too much memory stops, says so, and leaves the page alive', async ({ page }) => {

@@ -1,12 +1,15 @@
 import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
+import type { LayoutsRequest } from '../scenario/layouts/presets.ts';
+import type { Address } from '../scenario/link/address.ts';
+import { paramOf, releaseIn, routeOf } from '../scenario/link/route.ts';
 import type { LinkOrigin, Viewpoint } from '../scenario/link/viewpoint.ts';
 import { NO_ORIGIN, NO_VIEWPOINT } from '../scenario/link/viewpoint.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
 import { aStoreDies } from '../scenario/library/a-store-dies.ts';
 import { stagingOf } from '../ui/narration/staging.ts';
 import { DRAWN_HUNT, RUN } from '../ui/state/screen.ts';
-import type { HuntRequest, LayoutsRequest, Screen } from '../ui/state/screen.ts';
+import type { HuntRequest, Screen } from '../ui/state/screen.ts';
 import { say } from '../ui/strings/index.ts';
 import { LIMITS } from '../scenario/document/limits.ts';
 
@@ -22,6 +25,8 @@ export interface Opened {
   /** The layouts that are compared in front of this run. */
   readonly layouts?: LayoutsRequest;
 
+  /** The link that named it, from `#` on. */
+  readonly hash?: string;
   /** Parts of the link that were left out. */
   readonly ignored: readonly string[];
   readonly origin: LinkOrigin;
@@ -29,72 +34,63 @@ export interface Opened {
   readonly droppedSecrets?: readonly string[] | undefined;
 }
 
-const LAYOUTS = /^#\/layouts\/?(?:\?|$)/;
-
 /** What an address says to open. An address without a link is the default story. */
-export async function readAddress(href: string): Promise<Result<Opened>> {
-  const hash = href.indexOf('#');
-  const rest = hash < 0 ? '' : href.slice(hash);
-  if (rest === '' || rest === '#' || rest === '#/') return { ok: true, value: defaultRun() };
-  const course = /^#\/course(?:\/([^?]*))?(?:\?|$)/.exec(rest);
-  if (course !== null) return readChapter(course[1] ?? '');
-  if (/^#\/new(?:\?|$)/.test(rest)) return readNew();
-  if (LAYOUTS.test(rest)) return readLayouts(rest);
-  const hunt = /^#\/hunt(?:\/([^?]*))?(?:\?|$)/.exec(rest);
-  if (hunt !== null) return readHunt(hunt[1] ?? '');
+export async function openedAt(href: string): Promise<Result<Opened>> {
+  const hash = href.replace(/^[^#]*/, '');
+  if (['', '#', '#/'].includes(hash)) return ok(defaultRun());
   // Only an address that says something needs the codec and the library.
-  const { decodeLink } = await import('../scenario/link/codec.ts');
-  const link = await decodeLink(rest);
+  const { readAddress, scenarioAt } = await import('../scenario/link/address.ts');
+  const link = await readAddress(hash);
   if (!link.ok) return link;
-  const { doc: scenario, view: viewpoint, ...about } = link.value;
-  return { ok: true, value: { ...about, scenario, viewpoint } };
+  const { address, ...about } = link.value;
+  return ok({ ...(await openedOf(address, scenarioAt(address) ?? aStoreDies)), ...about, hash });
+}
+
+async function openedOf(address: Address, scenario: ScenarioDoc): Promise<Opened> {
+  const behind = { ...defaultRun(), play: false };
+  const standingAt = (at: Viewpoint['at']) => ({ ...fresh(scenario), viewpoint: { ...NO_VIEWPOINT, at } });
+  switch (address.kind) {
+    case 'home':
+      return defaultRun();
+    case 'run':
+      return { ...fresh(scenario), viewpoint: address.viewpoint };
+    case 'course':
+      return { ...behind, chapter: 0 };
+    case 'chapter':
+      return { ...standingAt(stagingOf(scenario.id).opensAt), chapter: address.number };
+    case 'layouts':
+      return { ...behind, layouts: address.request };
+    case 'hunt':
+      return address.rule === null
+        ? { ...behind, hunt: DRAWN_HUNT }
+        : { ...standingAt(0), hunt: { rule: address.rule } };
+    case 'new': {
+      const { newScenario } = await import('../scenario/builder/presets.ts');
+      return {
+        ...fresh(newScenario(say.builder.ownTitle)),
+        viewpoint: { ...NO_VIEWPOINT, at: 0, opens: 'edit' },
+      };
+    }
+  }
 }
 
 /** The screen that an address opens, as far as its text alone tells. It is shown while the rest is read. */
 export function firstScreen(hash: string): Screen {
-  if (/^#\/course\/?(?:\?|$)/.test(hash)) return { kind: 'course' };
-  if (LAYOUTS.test(hash)) return { kind: 'layouts', request: 'address' };
-  return /^#\/new(?:\?|$)|[?&]edit(?:&|$)/.test(hash) ? { kind: 'builder', from: 'address' } : RUN;
+  const route = routeOf(hash);
+  if (route === null) return RUN;
+  const { kind, path, params } = route;
+  if (kind === 'course' && path === '') return { kind };
+  if (kind === 'layouts') return { kind, request: 'address' };
+  return kind === 'new' || paramOf(params, 'edit') !== undefined ? { kind: 'builder', from: 'address' } : RUN;
 }
 
-async function readChapter(text: string): Promise<Result<Opened>> {
-  const behind = defaultRun();
-  if (text === '') return ok({ ...behind, play: false, chapter: 0 });
-  const [{ CHAPTERS }, { libraryDoc }] = await Promise.all([
-    import('../scenario/library/chapters.ts'),
-    import('../scenario/library/index.ts'),
-  ]);
-  const scenario = libraryDoc(CHAPTERS[Number(text) - 1]?.story ?? '');
-  if (scenario === null) return fail(`link: expected a chapter from 1 to ${CHAPTERS.length} after #/course/`);
-  return ok({
-    ...fresh(scenario),
-    viewpoint: { ...NO_VIEWPOINT, at: stagingOf(scenario.id).opensAt },
-    chapter: Number(text),
-  });
-}
-
-async function readNew(): Promise<Result<Opened>> {
-  const { newScenario } = await import('../scenario/builder/presets.ts');
-  return ok({
-    ...fresh(newScenario(say.builder.ownTitle)),
-    viewpoint: { ...NO_VIEWPOINT, at: 0, opens: 'edit' },
-  });
-}
-
-async function readLayouts(fragment: string): Promise<Result<Opened>> {
-  const request = await (await import('../ui/layouts/link.ts')).readLayoutsLink(fragment);
-  return request.ok ? ok({ ...defaultRun(), play: false, layouts: request.value }) : request;
-}
-
-async function readHunt(id: string): Promise<Result<Opened>> {
-  if (id === '') return ok({ ...defaultRun(), play: false, hunt: DRAWN_HUNT });
-  const [{ ruleById }, { libraryDoc }] = await Promise.all([
-    import('../ui/state/rules.ts'),
-    import('../scenario/library/index.ts'),
-  ]);
-  const scenario = libraryDoc(ruleById(id)?.story ?? '');
-  if (scenario === null) return fail('link: expected a rule such as R-VOTE-LOG-CHECK after #/hunt/');
-  return ok({ ...fresh(scenario), viewpoint: { ...NO_VIEWPOINT, at: 0 }, hunt: { rule: id } });
+/** The release that an address names, even if this one cannot read the rest. */
+export async function releaseAt(hash: string): Promise<string | undefined> {
+  const named = releaseIn(routeOf(hash)?.params ?? []);
+  if (named !== undefined) return named;
+  // A payload may name it too.
+  const opened = await openedAt(hash);
+  return opened.ok ? opened.value.origin.release : undefined;
 }
 
 export function defaultRun(): Opened {

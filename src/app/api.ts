@@ -12,10 +12,11 @@ import type { Page } from '../ui/state/page.ts';
 import { forkOf } from '../ui/state/versions.ts';
 import type { Commands } from '../ui/state/versions.ts';
 import type { Refused } from '../worker/protocol.ts';
-import { fresh, readAddress, readDocument, warningOf } from './address.ts';
+import { fresh, openedAt, readDocument, warningOf } from './address.ts';
 import type { Opened } from './address.ts';
 import { checkedApi } from './checked-api.ts';
 import type { AddressBar } from './history.ts';
+import { noteSender } from './sender.ts';
 
 declare global {
   interface Window {
@@ -66,6 +67,7 @@ function playingCalls(page: Page, ready: Promise<true>, address: AddressBar) {
       await ready;
       const read = await readSpec(spec);
       if (!read.ok) return read;
+      void noteSender(store, read.value);
       const loaded = await controller.load(read.value.scenario, read.value.viewpoint, read.value.origin);
       if (!loaded.ok) return loaded;
       store.setState({ banner: warningOf(read.value) });
@@ -255,5 +257,5 @@ async function readSpec(spec: string | object): Promise<Result<Opened>> {
   if (story !== null) return { ok: true, value: fresh(story) };
   if (!spec.includes('#/'))
     return fail(`${say.errors.unknownSpec}, got ${JSON.stringify(spec.slice(0, 60))}`);
-  return readAddress(spec);
+  return openedAt(spec);
 }

@@ -70,12 +70,13 @@ interface Call {
   readonly parameters: readonly unknown[];
 }
 
-/** Answers the page around this one, and tells it where the run stands. */
-export function listenToParent(api: RaftideApi, store: UiStore, parent: Window = window.parent): void {
+/** Answers the page around this one, and tells it where the run stands. A page that forwards to another release must not say PONG. */
+export function listenToParent(api: RaftideApi, store: UiStore, staying: Promise<void>): void {
+  const { parent } = window;
   window.addEventListener('message', (event: MessageEvent<unknown>) => {
     if (event.source !== parent) return;
     const reply = (message: unknown) => parent.postMessage(message, { targetOrigin: '*' });
-    if (event.data === 'PING') reply('PONG');
+    if (event.data === 'PING') void staying.then(() => reply('PONG'));
     else if (asks(event.data)) void answer(api, event.data).then(reply);
   });
   tellMoments(store, parent);

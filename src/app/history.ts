@@ -1,10 +1,17 @@
 import type { Result } from '../base/result.ts';
+import type { Address } from '../scenario/link/address.ts';
 import type { Viewpoint } from '../scenario/link/viewpoint.ts';
 import type { Screen } from '../ui/state/screen.ts';
 import type { UiState, UiStore } from '../ui/state/store.ts';
 
 /** A seek by dragging moves the playhead many times a second, and browsers limit how often the address may change. */
 const SETTLE_MS = 250;
+
+/** What a run's link says of the screen in front of it. */
+const OPENS: Partial<Record<Screen['kind'], Partial<Viewpoint>>> = {
+  builder: { opens: 'edit' },
+  hunt: { opens: 'hunt' },
+};
 
 /** The screens that Back and Forward move between. A broken rule is shown within its run or chapter. */
 function placeOf({ kind }: Screen): Screen['kind'] {
@@ -82,20 +89,27 @@ export class AddressBar {
 
   /** Null where the address stays as it is. */
   private async addressOf({ screen, opening }: UiState): Promise<string | null> {
-    if (screen.kind === 'chapter') return `#/course/${screen.number}`;
-    if (screen.kind === 'hunt' && 'rule' in screen.request) return `#/hunt/${screen.request.rule}`;
-    if (screen.kind === 'hunt' && 'drawn' in screen.request) return '#/hunt';
-    if (screen.kind === 'layouts') {
-      if (screen.request === 'address') return null;
-      const link = await (await import('../ui/layouts/link.ts')).layoutsLink(screen.request);
-      return link.ok ? link.value : null;
-    }
-    if (screen.kind === 'course' || opening !== null) return null;
-    const opens = { builder: 'edit', hunt: 'hunt', run: null, break: null } as const;
-    const screenOf = opens[screen.kind];
-    const link = await this.linkOf(screenOf === null ? {} : { opens: screenOf });
+    const address = await addressOfScreen(screen);
+    if (address === null && (screen.kind === 'layouts' || screen.kind === 'course' || opening !== null))
+      return null;
+    const link = await (address === null ? this.linkOf(OPENS[screen.kind] ?? {}) : fragmentFor(address));
     return link.ok ? link.value : null;
   }
+}
+
+/** The writer is fetched on demand, with the library. */
+export async function fragmentFor(address: Address): Promise<Result<string>> {
+  return (await import('../scenario/link/address.ts')).writeAddress(address);
+}
+
+/** The address of a screen that does not depend on the open run. */
+async function addressOfScreen(screen: Screen): Promise<Address | null> {
+  const { kind } = screen;
+  if (kind === 'chapter') return { kind, number: screen.number };
+  if (kind === 'hunt' && !('scenario' in screen.request))
+    return { kind, rule: 'rule' in screen.request ? screen.request.rule : null };
+  if (kind !== 'layouts' || screen.request === 'address') return null;
+  return { kind, request: screen.request ?? (await import('../scenario/layouts/presets.ts')).USUAL_REQUEST };
 }
 
 /** The layouts and a hunt have their request in the address, and can change it without leaving the screen. */

@@ -4,6 +4,8 @@ import { must } from '../base/assert.ts';
 import { ok } from '../base/result.ts';
 import type { Result } from '../base/result.ts';
 import { samePlain } from '../base/same.ts';
+import { RELEASE } from '../model/release.ts';
+import type { Address } from '../scenario/link/address.ts';
 import { NO_VIEWPOINT } from '../scenario/link/viewpoint.ts';
 import { AppShell } from '../ui/shell/app-shell.tsx';
 import { copyText } from '../ui/base/clipboard.ts';
@@ -11,6 +13,7 @@ import { BaselineTracker } from '../ui/state/baseline.ts';
 import { Controller } from '../ui/state/controller.ts';
 import { storedDockHeight } from '../ui/state/dock-height.ts';
 import { openBuilder, openHunt } from '../ui/state/navigate.ts';
+import { clicksOf } from '../ui/state/original.ts';
 import { applyLanguage, applyTheme, makeLink } from '../ui/state/page.ts';
 import type { Page } from '../ui/state/page.ts';
 import { RUN, withHunt } from '../ui/state/screen.ts';
@@ -28,21 +31,24 @@ import {
   watchSystemTheme,
 } from '../ui/theme/theme.ts';
 import '../ui/theme/tokens.css';
-import { defaultRun, firstScreen, fresh, readAddress, readFile, warningOf } from './address.ts';
+import { defaultRun, firstScreen, fresh, openedAt, readFile, releaseAt, warningOf } from './address.ts';
 import type { Opened } from './address.ts';
 import { createApi } from './api.ts';
 import { watchDrops } from './drops.ts';
 import { embedOptions, listenToParent } from './embed.ts';
 import { startEngine } from './engine.ts';
-import { AddressBar } from './history.ts';
-import { keptRun, reloadWith, troubleOf } from './troubles.ts';
+import { AddressBar, fragmentFor } from './history.ts';
+import { noteSender } from './sender.ts';
+import { Site } from './site.ts';
+import { keptRelease, keptRun, reloadWith, resumed, troubleOf } from './troubles.ts';
 
 const OFFLINE_DELAY_MS = 2_000;
 
 /** Composition root of the page: worker, store, controller, panes and `window.raftide`, each made once. */
 const embedded = embedOptions(location.search);
-// Links lead to the whole page, also from inside another one.
-const base = location.href.replace(embedded === null ? /#.*$/ : /[?#].*$/, '');
+const site = Site.find();
+// Links lead to the whole page, also from inside another one. A site's root forwards them to their release.
+const base = site?.root ?? location.href.replace(embedded === null ? /#.*$/ : /[?#].*$/, '');
 const store = createUiStore();
 const engine = startEngine((error) => void crashed(error));
 const controller = new Controller(engine, store, undefined, (error) => void crashed(error));
@@ -50,6 +56,8 @@ const controller = new Controller(engine, store, undefined, (error) => void cras
 const address = new AddressBar(store, (more) => makeLink(engine, store, '', more));
 const root = createRoot(must(document.getElementById('root'), 'the root element'));
 let isStarted = false;
+/** False while the address names a run that has not been loaded. The store then has the former one. */
+let isAddressLoaded = false;
 
 const page: Page = {
   store,
@@ -60,9 +68,9 @@ const page: Page = {
   openDatabase: async (process) => (await import('./database.ts')).openServer(engine, process),
   openStory: (id) => void openStory(id),
   link: () => makeLink(engine, store, base),
-  async copyLink(fragment) {
-    const given = fragment ?? chapterFragment();
-    const link = given === null ? await page.link() : withBase(given);
+  async copyLink(wanted) {
+    const given = wanted ?? chapterAddress();
+    const link = given === null ? await page.link() : withBase(await fragmentFor(given));
     if (!link.ok) {
       controller.toast('problem', link.error);
       return;
@@ -70,6 +78,9 @@ const page: Page = {
     if (given === null) await address.remember();
     if (await copyText(link.value)) controller.toast('info', say.header.copied);
     else controller.toast('problem', `${say.errors.clipboard} ${link.value}`);
+  },
+  openInNewest() {
+    if (site !== null) window.open(site.newestAddress(), embedded === null ? '_self' : '_blank', 'noopener');
   },
   async openDocument(scenario, viewpoint = NO_VIEWPOINT, play = false) {
     await openAnother({ ...fresh(scenario), viewpoint, play });
@@ -85,7 +96,7 @@ const page: Page = {
     if (!link.ok) return link;
     try {
       const { oneFile } = await import('./one-file/one-file.ts');
-      return { ok: true, value: await oneFile(link.value, document.title) };
+      return { ok: true, value: await oneFile(link.value, document.title, site?.folderOf(RELEASE) ?? './') };
     } catch (error) {
       return { ok: false, error: error instanceof Error ? error.message : String(error) };
     }
@@ -100,10 +111,10 @@ const baseline = new BaselineTracker(page);
 store.subscribe(() => baseline.follow());
 
 /** A chapter in which nothing was done is shared as the chapter, not as its run. */
-function chapterFragment(): Result<string> | null {
+function chapterAddress(): Address | null {
   const { screen, commands, scenario, tool } = store.getState();
   if (screen.kind !== 'chapter' || tool !== null) return null;
-  return samePlain(commands, scenario?.commands) ? ok(`#/course/${screen.number}`) : null;
+  return samePlain(commands, scenario?.commands) ? { kind: 'chapter', number: screen.number } : null;
 }
 
 function withBase(fragment: Result<string>): Result<string> {
@@ -143,7 +154,9 @@ async function open(run: Opened): Promise<void> {
     huntLeft: null,
     ...(chapter === undefined || chapter === 0 ? {} : { dialog: null }),
   });
+  void noteSender(store, run);
   const loaded = await controller.load(scenario, { ...viewpoint, play }, run.origin);
+  isAddressLoaded ||= store.getState().crash === null;
   if (!loaded.ok) {
     // A crash is said by itself.
     if (store.getState().crash === null) store.setState({ banner: tell(loaded.error), screen: RUN });
@@ -169,6 +182,7 @@ function enter({ scenario, viewpoint: { opens }, chapter = 0 }: Opened): void {
 
 /** Opens a run that no address has named. An embed must not add to the history of its host. */
 async function openAnother(run: Opened, fragment: string | null = null): Promise<void> {
+  if (fragment !== null && embedded === null) isAddressLoaded = false;
   const opening = () => {
     store.setState({ banner: '', dialog: null, compared: '' });
     return open(run);
@@ -185,9 +199,18 @@ async function openStory(id: string): Promise<void> {
     await openAnother(fresh(scenario), tool === null ? `#/${id}` : `#/${id}?tool=${tool}`);
 }
 
-async function openAddress(): Promise<void> {
+/** On a site, hands the address over to the release that made it. Resolves only if this page stays. */
+async function forward(): Promise<void> {
+  // If the reader cannot be fetched, opening the address says so.
+  await site?.forward(keptRelease() ?? (await releaseAt(location.hash).catch(() => undefined)));
+}
+
+/** Opens what the address names; after a failure, with the run that was `kept`. */
+async function openAddress(kept: Opened | null = null): Promise<void> {
   const { href } = location;
-  const run = await readAddress(href);
+  isAddressLoaded = kept !== null;
+  const named = await openedAt(href);
+  const run = kept === null ? named : ok(named.ok ? resumed(kept, named.value) : kept);
   // Back was pressed again meanwhile.
   if (href !== location.href) return;
   if (!run.ok) {
@@ -206,26 +229,26 @@ async function openAddress(): Promise<void> {
   await open(run.value);
 }
 
-/** A fresh worker with the run as it last stood, at the newest keyframe before the crash. */
+/** A fresh worker with the screen and the run as they last stood, at the newest keyframe before the crash. */
 async function restart(): Promise<void> {
-  const { scenario, commands, cursor, crash, selection } = store.getState();
-  const reload = () => reloadWith(scenario === null ? null : { ...scenario, commands }, Math.floor(cursor));
+  const state = store.getState();
+  const { commands, cursor, crash, selection } = state;
+  const scenario = isAddressLoaded && state.scenario !== null ? { ...state.scenario, commands } : null;
   // A browser does not fetch a module again that has failed once.
-  if (crash?.trouble === 'unfetched') {
-    reload();
+  if (crash?.trouble === 'unfetched' || !(await engine.restart()).ok) {
+    reloadWith(scenario && { scenario, at: Math.floor(cursor), ...clicksOf(state) });
     return;
   }
-  const loaded = await engine.restart();
-  if (!loaded.ok) {
-    reload();
-    return;
-  }
+  const run = fresh(await engine.document().catch(() => scenario ?? defaultRun().scenario));
+  const viewpoint = {
+    at: crash?.keyframeAt ?? 0,
+    selection,
+    ...clicksOf({ ...state, commands: run.scenario.commands }),
+  };
   store.setState({ crash: null });
-  await open({
-    ...fresh(await engine.document().catch(() => scenario ?? defaultRun().scenario)),
-    // What was selected may be what crashed, and would do so again.
-    viewpoint: { at: crash?.keyframeAt ?? 0, selection: crash?.trouble === 'bug' ? null : selection },
-  });
+  // The screen or the selection may be what crashed, and would do so again.
+  if (crash?.trouble === 'bug') await open({ ...run, viewpoint: { ...viewpoint, selection: null } });
+  else await address.open(() => openAddress(scenario && { ...run, viewpoint }));
 }
 
 async function crashed(error: unknown): Promise<void> {
@@ -236,7 +259,7 @@ async function crashed(error: unknown): Promise<void> {
   const crash = {
     trouble: troubleOf(text),
     error: text,
-    link: scenario === null ? base : `${base}#/${scenario.id}`,
+    link: scenario === null ? base : `${base}#/${scenario.id}?r=${RELEASE}`,
     keyframeAt,
   };
   store.setState({ phase: 'crashed', crash });
@@ -253,8 +276,8 @@ function start(): Promise<true> {
       store.setState({ ...INITIAL, ...initialState() });
       applyTheme(store, store.getState().themeChoice, false);
       await applyLanguage(store, storedLanguage(), false);
-      const kept = await keptRun();
-      await (kept === null ? openAddress() : open(kept));
+      await staying;
+      await openAddress(await keptRun());
     })
     .catch(crashed)
     .then((): true => true);
@@ -277,7 +300,10 @@ store.subscribe(({ scenario, title }, before) => {
   if (scenario !== before.scenario) document.title = say.app.pageTitle(tellStory(scenario?.id, title));
 });
 if (embedded === null) address.follow();
-window.addEventListener('hashchange', () => void (isStarted ? address.open(openAddress) : start()));
+window.addEventListener(
+  'hashchange',
+  () => void (isStarted ? address.open(() => forward().then(() => openAddress())) : start()),
+);
 window.addEventListener('raftide:reset', reset);
 window.addEventListener('unhandledrejection', (event) => {
   if (troubleOf(String(event.reason)) !== 'unfetched') return;
@@ -285,15 +311,17 @@ window.addEventListener('unhandledrejection', (event) => {
   void crashed(event.reason);
 });
 
+const staying = forward();
 const ready = start();
+void site?.newerRelease().then((newerRelease) => store.setState({ newerRelease }));
 // The skeleton in index.html outlines the first story, so it stays until that plays. Anything else draws itself at once.
 const removeSkeleton = () => document.getElementById('skeleton')?.remove();
 if ('firstStory' in document.documentElement.dataset) void ready.then(removeSkeleton);
 else removeSkeleton();
-if (embedded !== null) listenToParent(window.raftide, store);
+if (embedded !== null) listenToParent(window.raftide, store, staying);
 watchDrops(page);
-// Installed, the page opens without a network; while developing, nothing may be kept.
-if (import.meta.env.PROD && embedded === null && 'serviceWorker' in navigator)
+// Installed, the page opens without a network; while developing, nothing may be kept. A site has one service worker, at its root.
+if (import.meta.env.PROD && embedded === null && site?.isKeptPage !== true && 'serviceWorker' in navigator)
   // Its install fetches every file of the build, which must not compete with the first run.
   void ready
     .then(() => new Promise((resolve) => setTimeout(resolve, OFFLINE_DELAY_MS)))

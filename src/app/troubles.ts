@@ -1,9 +1,11 @@
-import type { SimTime } from '../model/time.ts';
-import type { ScenarioDoc } from '../scenario/document/document.ts';
+import { samePlain } from '../base/same.ts';
+import { RELEASE } from '../model/release.ts';
+import { NO_ORIGIN } from '../scenario/link/viewpoint.ts';
+import type { Viewpoint } from '../scenario/link/viewpoint.ts';
 import type { Trouble } from '../ui/state/store.ts';
 import { ENDED, NOT_STARTED } from '../worker/client.ts';
 import type { Opened } from './address.ts';
-import { fresh } from './address.ts';
+import { readDocument } from './address.ts';
 
 /** As Chromium, Firefox, Safari and Vite word it: a failed import has no class of its own. */
 const UNFETCHED = /dynamically imported module|Importing a module script failed|Unable to preload/;
@@ -14,28 +16,49 @@ export function troubleOf(error: string): Trouble {
   return error === ENDED ? 'ended' : 'bug';
 }
 
+/** What is kept across a reload. The page that reads it may be of a later release; 0.1.0 kept only `scenario` and `at`. */
+interface Kept extends Pick<Viewpoint, 'at' | 'clicks'> {
+  readonly scenario: unknown;
+  readonly release?: string;
+}
+
 /** Loads the page anew with the same run. It is not put into a link, since what makes links may be the missing part. */
-export function reloadWith(scenario: ScenarioDoc | null, at: SimTime): void {
+export function reloadWith(run: Omit<Kept, 'release'> | null): void {
   try {
-    if (scenario !== null) sessionStorage.setItem(KEPT, JSON.stringify({ scenario, at }));
+    if (run !== null) sessionStorage.setItem(KEPT, JSON.stringify({ ...run, release: RELEASE }));
   } finally {
     location.reload();
   }
 }
 
+export function keptRelease(): string | undefined {
+  return readKept()?.release;
+}
+
 /** The run from before {@link reloadWith}, once. */
 export async function keptRun(): Promise<Opened | null> {
+  const kept = readKept();
+  if (kept === null) return null;
+  const { scenario, release, ...viewpoint } = kept;
+  const run = await readDocument(scenario);
+  sessionStorage.removeItem(KEPT);
+  const origin = release === undefined ? { ...NO_ORIGIN, mayDiffer: true } : { ...NO_ORIGIN, release };
+  return run.ok ? { ...run.value, viewpoint: { ...viewpoint, selection: null }, origin } : null;
+}
+
+function readKept(): Kept | null {
   try {
-    const kept = JSON.parse(sessionStorage.getItem(KEPT) ?? 'null') as {
-      scenario: unknown;
-      at: SimTime;
-    } | null;
-    if (kept === null) return null;
-    const scenario = (await import('../scenario/document/parse.ts')).parseScenario(kept.scenario);
-    sessionStorage.removeItem(KEPT);
-    return scenario.ok ? { ...fresh(scenario.value), viewpoint: { at: kept.at, selection: null } } : null;
+    return JSON.parse(sessionStorage.getItem(KEPT) ?? 'null') as Kept | null;
   } catch {
     // An embedded page may have no storage.
     return null;
   }
+}
+
+/** The run from before a failure, behind the screen that the address names. */
+export function resumed(kept: Opened, named: Opened): Opened {
+  const run = { ...kept, viewpoint: { ...named.viewpoint, ...kept.viewpoint }, play: false };
+  if ((named.chapter ?? 0) === 0) return { ...named, ...run };
+  // A chapter begins with its story as written, so it would lose the visitor's clicks.
+  return samePlain(kept.scenario.commands, named.scenario.commands) ? named : run;
 }

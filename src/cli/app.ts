@@ -1,6 +1,6 @@
 import { AssertionError } from '../base/assert.ts';
 import { DEFAULT_BASE } from '../headless/link-base.ts';
-import { encodeLink } from '../scenario/link/codec.ts';
+import { runAddress, writeAddress } from '../scenario/link/address.ts';
 import type { Args } from './args.ts';
 import { asksForHelp } from './args.ts';
 import { EXIT_BAD_INPUT, EXIT_FAILED, EXIT_OK, parseCommand } from './command.ts';
@@ -70,7 +70,10 @@ async function bug(error: unknown, name: string, args: Args, io: Io): Promise<nu
   const whose = error instanceof AssertionError ? 'the simulator is wrong here' : 'unexpected failure';
   io.err(`raftide: ${whose} (${name} ${args.positional.join(' ')}): ${what}\n`);
   const source = args.positional[0] === undefined ? null : await loadSource(args.positional[0], args, io);
-  const link = source !== null && source.ok ? await encodeLink(source.value.scenario) : null;
+  const link =
+    source !== null && source.ok
+      ? await writeAddress(runAddress(source.value.scenario, source.value.viewpoint))
+      : null;
   if (link !== null && link.ok) io.err(`reproduce it with: ${DEFAULT_BASE}${link.value}\n`);
   return EXIT_FAILED;
 }

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { RELEASE } from '../model/release.ts';
 import { cli } from './testing.ts';
 
 /** What people bring to the runner: other people's files, pasted links, typed actions. */
@@ -54,9 +55,9 @@ test('a moment behind the end of the run is mentioned', async () => {
 
 test('url adds a look only when asked, and keeps the look of a link', async () => {
   const link = async (...args: string[]) => (await cli(['url', ...args])).out.trim().replace(/^.*#/, '#');
-  expect(await link('first-light')).toBe('#/first-light');
-  expect(await link('first-light', '--look', 'story')).toBe('#/first-light?look=story');
-  expect(await link('#/first-light?look=instruments')).toBe('#/first-light?look=instruments');
+  expect(await link('first-light')).toBe(`#/first-light?r=${RELEASE}`);
+  expect(await link('first-light', '--look', 'story')).toBe(`#/first-light?look=story&r=${RELEASE}`);
+  expect(await link('#/first-light?look=instruments')).toBe(`#/first-light?look=instruments&r=${RELEASE}`);
   const { code, err } = await cli(['url', 'first-light', '--look', 'dark']);
   expect([code, err]).toEqual([2, expect.stringContaining('--look: expected story or instruments')]);
 });

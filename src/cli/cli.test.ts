@@ -3,6 +3,7 @@ import { must } from '../base/assert.ts';
 import { CHECKS } from '../checks/index.ts';
 import { createEngine } from '../engine/index.ts';
 import { describe as inWords } from '../model/describe.ts';
+import { RELEASE } from '../model/release.ts';
 import type { TraceRecord } from '../model/trace.ts';
 import { decodeLink, encodeLink } from '../scenario/link/codec.ts';
 import { LIMITS } from '../scenario/document/limits.ts';
@@ -215,7 +216,7 @@ describe('run', () => {
     const { code, err } = await cli(['run', 'first-light', '--seed', '5'], { script: { throws: true } });
     expect(code).toBe(1);
     expect(err).toContain('the simulator is wrong here');
-    expect(err).toMatch(/reproduce it with: http:\/\/localhost:4173\/#\/first-light\?seed=5\n$/);
+    expect(err).toMatch(/reproduce it with: http:\/\/localhost:4173\/#\/first-light\?seed=5&r=[\w.-]+\n$/);
   });
 });
 
@@ -231,7 +232,7 @@ describe('show and url', () => {
 
   test('a link says the same run', async () => {
     const plain = await cli(['url', 'first-light', '--seed', '3', '--at', '12.5s', '--sel', 'region:3']);
-    expect(plain.out).toBe('http://localhost:4173/#/first-light?seed=3&t=12.5s&sel=region:3\n');
+    expect(plain.out).toBe(`http://localhost:4173/#/first-light?seed=3&t=12.5s&sel=region:3&r=${RELEASE}\n`);
     const edited = await cli([
       'url',
       'first-light',

@@ -1,6 +1,7 @@
 import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
 import { askedFor, refusalLine } from '../headless/commands.ts';
+import { RELEASE } from '../model/release.ts';
 import type { Report } from '../model/report.ts';
 import { formatMoment, US_PER_S } from '../model/time.ts';
 import type { TraceRecord } from '../model/trace.ts';
@@ -80,10 +81,15 @@ export async function drive(
 }
 
 /** Null unless the sender of a link saw another run, or may have. */
-function originNote({ print, mayDiffer }: LinkOrigin, engine: HeadlessEngine): string | null {
+function originNote(
+  { print, mayDiffer, release = RELEASE }: LinkOrigin,
+  engine: HeadlessEngine,
+): string | null {
   const from = print === null ? null : engine.differsFrom(print);
+  // Another release was named when the link was read.
+  const why = release === RELEASE ? 'this link was made with another version of the model: ' : '';
   if (from !== null)
-    return `this link was made with another version of the model: from ${(from / US_PER_S).toFixed(1)} s on, or a little earlier, the run differs from the one its sender saw`;
+    return `${why}from ${(from / US_PER_S).toFixed(1)} s on, or a little earlier, the run differs from the one its sender saw`;
   return mayDiffer
     ? 'this link was made with an earlier version: the run may differ from the one its sender saw'
     : null;

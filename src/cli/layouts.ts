@@ -6,7 +6,14 @@ import { LAYOUT_LOADS, LAYOUTS_MAX } from '../model/layouts.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
 import { droppedSettings } from '../scenario/layouts/dropped.ts';
 import { layoutOf } from '../scenario/layouts/layout.ts';
-import { isPreset, PRESET_IDS, presetLayout, USUAL_PRESETS } from '../scenario/layouts/presets.ts';
+import {
+  isPreset,
+  PRESET_IDS,
+  presetLayout,
+  USUAL_PRESETS,
+  USUAL_REQUEST,
+} from '../scenario/layouts/presets.ts';
+import type { LayoutsRequest } from '../scenario/layouts/presets.ts';
 import { didYouMean } from '../scenario/nearest.ts';
 import type { Args } from './args.ts';
 import type { Command } from './command.ts';
@@ -14,6 +21,7 @@ import { Counter } from './counter.ts';
 import { BASE_FLAG, JOBS_FLAG, JSON_FLAG, PROGRESS_FLAG } from './flags.ts';
 import type { Io } from './io.ts';
 import { layoutsText } from './layouts-text.ts';
+import { readLink } from './link.ts';
 import type { Parts } from './parts.ts';
 import { readJobs, readSeeds } from './seeds.ts';
 import { loadSource } from './source.ts';
@@ -27,7 +35,7 @@ export const LAYOUTS: Command = {
   summary: 'Run up to four layouts against every failure that they can have.',
   usage: ['[layout]…'],
   arguments: {
-    '[layout]': `A preset (${PRESET_IDS.join(', ')}), or a story, file or link whose cluster is taken (default: ${USUAL_PRESETS.join(', ')}).`,
+    '[layout]': `A preset (${PRESET_IDS.join(', ')}), a link of the page's Layouts, or a story, file or link whose cluster is taken (default: ${USUAL_PRESETS.join(', ')}).`,
   },
   words: [0, LAYOUTS_MAX],
   flags: {
@@ -96,7 +104,9 @@ export async function playLayouts(
 
 async function readPlan(args: Args, io: Io): Promise<Result<LayoutsPlan>> {
   if (args.has('--json') && args.has('--runs')) return fail('expected --json or --runs, not both');
-  const load = LAYOUT_LOADS.find((each) => each === (args.value('--load') ?? 'txn'));
+  const request = await readRequest(args, io);
+  if (!request.ok) return request;
+  const load = LAYOUT_LOADS.find((each) => each === (args.value('--load') ?? request.value.load));
   if (load === undefined)
     return fail(`--load: expected txn or raw, got ${JSON.stringify(args.value('--load'))}`);
   const range = readSeeds(args.value('--seeds') ?? STANDARD_SEEDS);
@@ -106,13 +116,12 @@ async function readPlan(args: Args, io: Io): Promise<Result<LayoutsPlan>> {
     return fail(`--seeds: expected at most ${LAYOUT_SEEDS_MAX} seeds, got ${count}`);
   const found: ScenarioDoc[] = [];
   const dropped: string[][] = [];
-  for (const word of args.positional.length > 0 ? args.positional : USUAL_PRESETS) {
-    const scenario = await readDocument(word, args, io);
-    if (!scenario.ok) return scenario;
-    const layout = layoutOf(scenario.value);
-    if (!layout.ok) return fail(`${scenario.value.id} cannot be run: ${layout.error}`);
+  for (const choice of request.value.of) {
+    const scenario = typeof choice === 'string' ? presetLayout(choice) : choice;
+    const layout = layoutOf(scenario);
+    if (!layout.ok) return fail(`${scenario.id} cannot be run: ${layout.error}`);
     found.push(layout.value);
-    dropped.push(droppedSettings(scenario.value, layout.value));
+    dropped.push(droppedSettings(scenario, layout.value));
   }
   const seeds = Array.from({ length: count }, (_, i) => range.value.from + i);
   const plan = {
@@ -128,6 +137,28 @@ async function readPlan(args: Args, io: Io): Promise<Result<LayoutsPlan>> {
   };
   const problem = whyNoFailures(plan);
   return problem === null ? ok(plan) : fail(`--only: ${problem}`);
+}
+
+/** A link of the page's Layouts stands for all of its layouts, and brings its load. */
+async function readRequest(args: Args, io: Io): Promise<Result<LayoutsRequest>> {
+  if (args.positional.length === 0) return ok(USUAL_REQUEST);
+  let { load } = USUAL_REQUEST;
+  const of: LayoutsRequest['of'][number][] = [];
+  for (const word of args.positional) {
+    const link = await readLink(word, io, 'layouts');
+    if (!link.ok) return link;
+    if (link.value?.address.kind === 'layouts') {
+      of.push(...link.value.address.request.of);
+      load = link.value.address.request.load;
+      continue;
+    }
+    const scenario = await readDocument(word, args, io);
+    if (!scenario.ok) return scenario;
+    of.push(scenario.value);
+  }
+  return of.length > LAYOUTS_MAX
+    ? fail(`expected at most ${LAYOUTS_MAX} layouts, got ${of.length}`)
+    : ok({ of, load });
 }
 
 async function readDocument(word: string, args: Args, io: Io): Promise<Result<ScenarioDoc>> {

@@ -3,7 +3,7 @@ import { fail, ok } from '../base/result.ts';
 import { VERSION } from '../model/release.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
 import { libraryDoc } from '../scenario/library/index.ts';
-import { encodeLink } from '../scenario/link/codec.ts';
+import { runAddress, writeAddress } from '../scenario/link/address.ts';
 import type { Args, FlagSpec } from './args.ts';
 import { flagWords } from './args.ts';
 import type { Io } from './io.ts';
@@ -117,7 +117,7 @@ async function scenarioWords(
   // A URI may hold a secret, which a link leaves out.
   const isPlain = typed.every((word) => PLAIN.test(word) && !word.includes('://'));
   if (isPlain && libraryDoc(typed[0] ?? '') !== null) return ok(typed);
-  const link = await encodeLink(scenario);
+  const link = await writeAddress(runAddress(scenario));
   return link.ok
     ? ok([link.value])
     : fail('--print: the scenario is too large for the link that would carry it');

@@ -61,8 +61,7 @@ async function run(args: Args, io: Io, parts: Parts): Promise<Result<number>> {
   if (!checks.ok) return checks;
   const source = await loadRun(args, io, checks.value);
   if (!source.ok) return source;
-  const { scenario, origin, ignored, isTrial } = source.value;
-  if (ignored.length > 0) io.err(`note: the link has parts that cannot be read: ${ignored.join(', ')}\n`);
+  const { scenario, origin, isTrial } = source.value;
   const folder = args.value('--sink-out');
   const unusable = await prepareOut(folder, io);
   if (unusable !== null) return fail(unusable);

@@ -6,9 +6,12 @@ import { checkFaults } from '../headless/commands.ts';
 import type { SimTime } from '../model/time.ts';
 import { parseDuration } from '../model/time.ts';
 import { TIMERS_BY_NAME, TIMERS_NAMES } from '../model/timers.ts';
+import { newScenario } from '../scenario/builder/presets.ts';
+import { clickIndexes } from '../scenario/document/commands.ts';
 import { batchEndOf } from '../scenario/document/continuation.ts';
-import { decodeLink } from '../scenario/link/codec.ts';
-import { fragmentOf } from '../scenario/link/pasted.ts';
+import { originalOf } from '../scenario/library/original.ts';
+import { scenarioAt } from '../scenario/link/address.ts';
+import type { Address, Link } from '../scenario/link/address.ts';
 import type { LinkOrigin, Viewpoint } from '../scenario/link/viewpoint.ts';
 import { NO_ORIGIN, NO_VIEWPOINT } from '../scenario/link/viewpoint.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
@@ -22,6 +25,7 @@ import { momentWithTimers, withTimers } from '../scenario/document/with-timers.t
 import { stagesRace } from '../scenario/rules/index.ts';
 import type { Args, FlagSpec } from './args.ts';
 import type { Io } from './io.ts';
+import { readLink } from './link.ts';
 
 /** The arguments of a command that takes one scenario. */
 export const ONE_SCENARIO = {
@@ -67,14 +71,12 @@ export interface Source {
   readonly viewpoint: Viewpoint;
   /** Says nothing where flags make another run of it. */
   readonly origin: LinkOrigin;
-  /** Parts of a link that were left out. */
-  readonly ignored: readonly string[];
   readonly droppedSecrets?: readonly string[] | undefined;
   /** It is a seed of `--nemesis`. */
   readonly isTrial?: boolean;
 }
 
-const NO_LINK = { viewpoint: NO_VIEWPOINT, origin: NO_ORIGIN, ignored: [] };
+const NO_LINK = { viewpoint: NO_VIEWPOINT, origin: NO_ORIGIN };
 /** Without them a run is the same as far as it goes. */
 const CHANGING_FLAGS = ['--seed', '--set', '--on', '--off', '--do'];
 
@@ -94,7 +96,9 @@ export async function loadSource(word: string, args: Args, io: Io): Promise<Resu
   const faulty = checkFaults(scenario.value);
   if (faulty !== null) return fail(faulty);
   const origin = CHANGING_FLAGS.some((flag) => args.has(flag)) ? NO_ORIGIN : timed.value.origin;
-  return ok({ ...timed.value, scenario: scenario.value, origin });
+  const { viewpoint } = timed.value;
+  const clicks = clickIndexes(scenario.value.commands, originalOf(timed.value.scenario, viewpoint.clicks));
+  return ok({ ...timed.value, scenario: scenario.value, viewpoint: { ...viewpoint, clicks }, origin });
 }
 
 /** The source on the timers of `--timers`. */
@@ -131,19 +135,32 @@ export async function loadRun(args: Args, io: Io, checks?: readonly string[]): P
   const { failure } = trial.value;
   const played = must(trial.value.scenario, 'the document of a trial');
   const scenario = { ...played, stopOnViolation: true };
-  const viewpoint = { ...source.value.viewpoint, at: failure?.at ?? source.value.viewpoint.at };
+  const viewpoint = { ...source.value.viewpoint, at: failure?.at ?? source.value.viewpoint.at, clicks: [] };
   return ok({ ...source.value, scenario, viewpoint, origin: NO_ORIGIN, isTrial: true });
 }
 
-async function linked(text: string): Promise<Result<Source>> {
-  const link = await decodeLink(text);
-  if (!link.ok) return link;
-  const { doc: scenario, view: viewpoint, ...about } = link.value;
-  return ok({ ...about, scenario, viewpoint });
+function linked({ address, origin, droppedSecrets }: Link): Result<Source> {
+  const { kind } = address;
+  if (kind === 'layouts' || kind === 'hunt')
+    return fail(`link: expected one run; this link is for \`raftide ${kind}\``);
+  const scenario = scenarioOf(address);
+  if (scenario === null) return fail('link: expected a run, or a chapter such as #/course/1');
+  return ok({
+    scenario,
+    viewpoint: kind === 'run' ? address.viewpoint : NO_VIEWPOINT,
+    origin,
+    droppedSecrets,
+  });
+}
+
+function scenarioOf(address: Address): ScenarioDoc | null {
+  return address.kind === 'new' ? newScenario('') : scenarioAt(address);
 }
 
 async function find(word: string, io: Io): Promise<Result<Source>> {
-  if (fragmentOf(word) !== null && !word.endsWith('.json')) return linked(word);
+  const link = await readLink(word, io);
+  if (!link.ok) return link;
+  if (link.value !== null) return linked(link.value);
   const story = libraryDoc(word);
   if (story !== null) return ok({ ...NO_LINK, scenario: story });
   const file = await io.readFile(word, LIMITS.fileBytes);

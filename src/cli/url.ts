@@ -3,7 +3,7 @@ import { fail, ok } from '../base/result.ts';
 import { baseOf } from '../headless/link-base.ts';
 import { formatMoment } from '../model/time.ts';
 import { openEndOf } from '../scenario/document/continuation.ts';
-import { encodeLink } from '../scenario/link/codec.ts';
+import { runAddress, writeAddress } from '../scenario/link/address.ts';
 import { isLook, isTool, SELECTION, TOOLS } from '../scenario/link/viewpoint.ts';
 import type { Args } from './args.ts';
 import type { Command } from './command.ts';
@@ -55,16 +55,19 @@ async function url(args: Args, io: Io, parts: Parts): Promise<Result<number>> {
     io.err(
       `note: the run ends at ${formatMoment(scenario.untilUs)}, and the link opens there; --until makes it longer\n`,
     );
-  const link = await encodeLink(
-    scenario,
-    {
-      ...viewpoint,
-      at: moment,
-      selection: selection ?? viewpoint.selection,
-      ...(look === null ? {} : { look }),
-      ...(opened === undefined ? {} : { tool: opened }),
-    },
-    printOf({ ...scenario, untilUs: openEndOf(scenario) }, moment, parts),
+  const link = await writeAddress(
+    runAddress(
+      scenario,
+      {
+        ...viewpoint,
+        at: moment,
+        selection: selection ?? viewpoint.selection,
+        ...(look === null ? {} : { look }),
+        ...(opened === undefined ? {} : { tool: opened }),
+      },
+      printOf({ ...scenario, untilUs: openEndOf(scenario) }, moment, parts),
+    ),
+    { packsOrigin: true },
   );
   if (!link.ok) return link;
   await io.out(`${baseOf(args.value('--base'))}${link.value}\n`);

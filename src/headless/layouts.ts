@@ -9,7 +9,7 @@ import { failuresOf } from '../scenario/layouts/failures.ts';
 import { copiesOf, regionCount } from '../scenario/layouts/layout.ts';
 import { cellScenario, runsOf, WATCH_FROM } from '../scenario/layouts/runs.ts';
 import type { LayoutAnswer, LayoutJob } from '../scenario/layouts/runs.ts';
-import { encodeLink } from '../scenario/link/codec.ts';
+import { runAddress, writeAddress } from '../scenario/link/address.ts';
 import { didYouMean } from '../scenario/nearest.ts';
 
 /** Layouts as they were asked for. */
@@ -134,10 +134,12 @@ export class LayoutResults {
     const steps = cell.runs.flatMap(({ step }) => step ?? []);
     const runs = (this.played.get(layout)?.get(failure.id) ?? []).map(async ({ outcome }, i) => {
       const [seed = 0, run = cell.runs[0]] = [seeds[i], cell.runs[i]];
-      const link = await encodeLink(cellScenario({ layout, load, seed }, failure, run), {
-        at: WATCH_FROM,
-        selection: null,
-      });
+      const link = await writeAddress(
+        runAddress(cellScenario({ layout, load, seed }, failure, run), {
+          at: WATCH_FROM,
+          selection: null,
+        }),
+      );
       return {
         seed,
         link: link.ok ? `${base}${link.value}` : link.error,

@@ -8,7 +8,7 @@ import { US_PER_MS } from '../model/time.ts';
 import { formatTimed } from '../scenario/actions/index.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
 import { timersReport } from '../scenario/document/timers.ts';
-import { encodeLink } from '../scenario/link/codec.ts';
+import { runAddress, writeAddress } from '../scenario/link/address.ts';
 import type { Coverage, FailedSeed, Findings, Seeds, SweepReport, Totals } from './sweep-report.ts';
 import { firstSeed, seedCount } from './sweep-report.ts';
 
@@ -65,7 +65,7 @@ export async function findingsOf(trial: Trial, base: string): Promise<Findings> 
 async function failedSeed(trial: Trial, base: string): Promise<FailedSeed> {
   const failure = must(trial.failure, 'the failure of a trial');
   const scenario = must(trial.scenario, 'the document of a trial that failed');
-  const link = await encodeLink(scenario, { at: failure.at, selection: null }, trial.print);
+  const link = await writeAddress(runAddress(scenario, { at: failure.at, selection: null }, trial.print));
   return {
     seed: trial.seed,
     failure: failure.id,

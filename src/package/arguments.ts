@@ -151,6 +151,8 @@ export const linkViewpoint = v.object({
   clicks: v.exactOptional(PLACES),
 });
 
+export const linkOptions = v.strictObject({ release: v.exactOptional(flag) });
+
 /** Reads an argument, or says in one line what is wrong with it. */
 export function read<T>(name: string, schema: v.GenericSchema<unknown, T>, value: unknown): Result<T> {
   const parsed = v.safeParse(schema, value, { abortEarly: true });

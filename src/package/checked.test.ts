@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { must } from '../base/assert.ts';
 import { engineOf } from '../engine/testing.ts';
+import { RELEASE } from '../model/release.ts';
 import {
   createEngine,
   decodeLink,
@@ -84,4 +85,11 @@ test('what returns a Result never throws', async () => {
   expect(errorOf(await encodeLink(null as never))).toContain('scenario: expected an object');
   expect(errorOf(await encodeLink(STORY, { at: NaN, selection: null }))).toContain('view.at');
   expect(errorOf(await encodeLink(STORY, { at: null, selection: 'a b' }))).toContain('view.selection');
+});
+
+test('encodeLink names the release only when asked', async () => {
+  expect(valueOf(await encodeLink(STORY))).toBe('#/first-light');
+  expect(valueOf(await encodeLink(STORY, undefined, null, { release: true }))).toBe(
+    `#/first-light?r=${RELEASE}`,
+  );
 });

@@ -136,16 +136,22 @@ export function parseAction(source: string): Result<Action> {
   return text.ok ? parseText(text.value) : text;
 }
 
-/** The part of an address from `#` on, without any secret. Fails rather than make a link that would not open. */
+/**
+ * The part of an address from `#` on, without any secret. Fails rather than make a link that would not open. With `release`, the link
+ * names this release, as the page's links do; the sender's commands are then those in `viewpoint.clicks`.
+ */
 export async function encodeLink(
   scenario: ScenarioInput,
   viewpoint: Omit<Viewpoint, 'at'> & { readonly at: Time | null } = NO_VIEWPOINT,
   print: RunPrint | null = null,
+  options: { readonly release?: boolean } = {},
 ): Promise<Result<string>> {
   const parsed = parseScenario(defined(scenario));
   if (!parsed.ok) return parsed;
   const shown = read('view', shape.linkViewpoint, defined(viewpoint));
-  return shown.ok ? await codec.encodeLink(parsed.value, shown.value, print) : shown;
+  if (!shown.ok) return shown;
+  const wanted = read('options', shape.linkOptions, defined(options));
+  return wanted.ok ? await codec.encodeLink(parsed.value, shown.value, print, wanted.value) : wanted;
 }
 
 /** Reads a whole address or the part from `#` on. */

@@ -1,3 +1,4 @@
+import { paramOf, routeOf } from '../scenario/link/route.ts';
 import { TOOLS } from '../scenario/link/viewpoint.ts';
 import { Demo } from './demo.ts';
 import type { Appearance } from './demo.ts';
@@ -29,9 +30,9 @@ export async function openDemo(run: string | object, options: DemoOptions = {}):
   try {
     await demo.open(run);
     if (at !== undefined) await demo.seek(at);
-    const link = typeof run === 'string' ? run : '';
-    const view = TOOLS.find((tool) => new RegExp(`[?&]tool=${tool}\\b`).test(link));
-    const look = /[?&]look=instruments\b/.test(link) ? 'instruments' : 'story';
+    const params = routeOf(typeof run === 'string' ? run : '')?.params ?? [];
+    const view = TOOLS.find((tool) => tool === paramOf(params, 'tool'));
+    const look = paramOf(params, 'look') === 'instruments' ? 'instruments' : 'story';
     await demo.show({
       look,
       ...(view === undefined || appearance.look === 'story' ? {} : { view }),

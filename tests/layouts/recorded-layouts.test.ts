@@ -9,7 +9,6 @@ import { PRESET_IDS, presetLayout, USUAL_PRESETS } from '../../src/scenario/layo
 import type { PresetId } from '../../src/scenario/layouts/presets.ts';
 import { LAYOUT_SEEDS, runsOf } from '../../src/scenario/layouts/runs.ts';
 import type { Column } from '../../src/ui/layouts/columns.ts';
-import { layoutsLink, readLayoutsLink } from '../../src/ui/layouts/link.ts';
 import { cellsOf, sentenceOf } from '../../src/ui/layouts/sentence.ts';
 import { cellWords, shareOf } from '../../src/ui/layouts/words.ts';
 import { plainOf } from '../../src/ui/narration/markup.ts';
@@ -101,16 +100,5 @@ describe('the page', () => {
     expect(stopped.length).toBeGreaterThan(10);
     expect(stopped.map(cellWords).filter(({ head, tone }) => /\d/.test(head) || tone === 'good')).toEqual([]);
     expect(stopped.filter(({ remedy }) => remedy === 'investigate')).toEqual([]);
-  });
-
-  test('keeps its columns in its address', async () => {
-    const mine = { ...presetLayout('standby'), id: 'mine', title: 'Mine, too' };
-    const request = { of: [mine, 'three-zones'], load: 'raw' } as const;
-    const link = await layoutsLink(request);
-    expect(link.ok && (await readLayoutsLink(link.value))).toEqual({ ok: true, value: request });
-    expect(await readLayoutsLink('#/layouts?of=three-zone')).toEqual({
-      ok: false,
-      error: expect.stringContaining('the presets are'),
-    });
   });
 });

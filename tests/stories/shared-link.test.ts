@@ -1,15 +1,17 @@
+import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
 import { engineOf, storyOf } from '../../src/engine/testing.ts';
-import { inOrder } from '../../src/scenario/document/commands.ts';
+import { orThrow } from '../../src/model/arguments.ts';
+import { clickIndexes, inOrder, isAddedTo } from '../../src/scenario/document/commands.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { withTimers } from '../../src/scenario/document/with-timers.ts';
 import { libraryDoc, libraryList } from '../../src/scenario/library/index.ts';
+import { originalOf } from '../../src/scenario/library/original.ts';
 import { decodeLink, encodeLink } from '../../src/scenario/link/codec.ts';
 import { episodesOf } from '../../src/ui/narration/episode.ts';
 import { tracedFrom } from '../../src/ui/narration/script.ts';
 import { toldOf } from '../../src/ui/narration/testing.ts';
-import { clicksOf, originalOf } from '../../src/ui/state/original.ts';
 
 const SCRIPTED = libraryList()
   .map(({ id }) => must(libraryDoc(id), id))
@@ -22,13 +24,13 @@ function clicked(story: ScenarioDoc): ScenarioDoc {
 
 /** What the page of the sender has, and what the page of the reader makes of the link. */
 async function bothSides(opened: ScenarioDoc, sent: ScenarioDoc) {
-  const sender = { scenario: sent, original: await originalOf(opened) };
-  const clicks = clicksOf({ original: sender.original, commands: sent.commands });
-  const link = await encodeLink(sent, { at: null, selection: null, clicks });
+  const sender = { scenario: sent, original: originalOf(opened) };
+  const clicks = clickIndexes(sent.commands, sender.original);
+  const link = await encodeLink(sent, { at: null, selection: null, clicks }, null, { release: true });
   const read = link.ok ? await decodeLink(link.value) : link;
   if (!read.ok) throw new Error(`${sent.id}: ${read.error}`);
   const { doc: scenario, view } = read.value;
-  return { sender, reader: { scenario, original: await originalOf(scenario, view.clicks) } };
+  return { sender, reader: { scenario, original: originalOf(scenario, view.clicks) } };
 }
 
 /** With the run itself, this is all that a sentence is made from. */
@@ -66,6 +68,34 @@ test('a link of somebody’s own scenario says which commands were clicks', asyn
   const { sender, reader } = await bothSides(own, clicked(own));
   expect(tellingOf(reader)).toEqual(tellingOf(sender));
   expect(clicksIn(reader)).toHaveLength(1);
+});
+
+test('a link says itself which commands were clicks, whatever the script is today', async () => {
+  const sent = clicked({ ...storyOf('txn-bank'), commands: [{ at: 1_234, do: 'kill', process: 'store-1' }] });
+  for (const clicks of [[], [1]]) {
+    const link = orThrow(
+      await encodeLink(sent, { at: null, selection: null, clicks }, null, { release: true }),
+    );
+    const { doc, view } = orThrow(await decodeLink(link));
+    const reader = { scenario: doc, original: originalOf(doc, view.clicks) };
+    expect(clicksIn(reader)).toEqual(clicks.map((index) => sent.commands[index]));
+    // Today's captions end where the former script begins.
+    expect(tellingOf(reader).from).toBe(1_234);
+  }
+});
+
+/** Made with 27575bd, each with the actions that its sender clicked. */
+const OLD_LINKS: readonly { name: string; clicked: readonly string[]; link: string }[] = JSON.parse(
+  readFileSync(new URL('../../src/scenario/testdata/links-without-release.json', import.meta.url), 'utf8'),
+);
+
+test.each(OLD_LINKS)('the old link $name opens whole, and only its clicks are the sender’s', async (old) => {
+  const { doc, view, ignored } = orThrow(await decodeLink(old.link));
+  expect(ignored).toEqual([]);
+  for (const scenario of [doc, withTimers(doc, 'real')]) {
+    const added = scenario.commands.filter(isAddedTo(originalOf(scenario, view.clicks)));
+    expect(added.map((command) => command.do)).toEqual(old.clicked);
+  }
 });
 
 test.each([4_600_000, 8_500_000])('a later click does not change the sentence at %i µs', async (at) => {

@@ -1,22 +1,22 @@
 import loader from './loader.js?raw';
 
 /** What was built, as `scripts/offline.mjs` lists it. */
-const LIST = './files.json';
+const LIST = 'files.json';
 
 /**
  * The page with everything that it needs and the run of a link, as one document that opens without a server. SQLite stays out:
- * it is as large as all the rest.
+ * it is as large as all the rest. `folder` has the built files.
  */
-export async function oneFile(link: string, title: string): Promise<Blob> {
-  const names = (await (await get(LIST)).json()) as readonly string[];
+export async function oneFile(link: string, title: string, folder: string): Promise<Blob> {
+  const names = (await (await get(folder + LIST)).json()) as readonly string[];
   const texts = new Map(
     await Promise.all(
       names
         .filter((name) => /\.(js|css)$/.test(name))
-        .map(async (name) => [name.replace('assets/', ''), await (await get(`./${name}`)).text()] as const),
+        .map(async (name) => [name.replace('assets/', ''), await (await get(folder + name)).text()] as const),
     ),
   );
-  const html = await (await get('./index.html')).text();
+  const html = await (await get(`${folder}index.html`)).text();
   const entry = /src="\.\/assets\/([\w.-]+\.js)"/.exec(html)?.[1] ?? '';
   const worker = /["'`](worker-[\w-]+\.js)["'`]/.exec(texts.get(entry) ?? '')?.[1] ?? '';
   const engine = modulesOf(worker, texts);
@@ -38,7 +38,7 @@ export async function oneFile(link: string, title: string): Promise<Blob> {
     '<!doctype html><html lang="en"><head><meta charset="utf-8">',
     '<meta name="viewport" content="width=device-width, initial-scale=1">',
     `<title>${title.replaceAll('&', '&amp;').replaceAll('<', '&lt;')}</title><script>${theme}</script>`,
-    `<style>${await withFonts(styles)}</style></head><body><div id="root"></div>`,
+    `<style>${await withFonts(styles, folder)}</style></head><body><div id="root"></div>`,
     `<script type="text/plain" id="files">${await packed(JSON.stringify(files))}</script>`,
     `<script>${loader}</script></body></html>\n`,
   ];
@@ -75,10 +75,10 @@ function standalone(code: string, worker: string): string {
     .replaceAll(start, 'globalThis.raftideWorker,{');
 }
 
-async function withFonts(styles: string): Promise<string> {
+async function withFonts(styles: string, folder: string): Promise<string> {
   let text = styles;
   for (const [whole, name] of styles.matchAll(/url\(["']?(?:\.\/)?([\w.-]+\.woff2)["']?\)/g)) {
-    const font = await (await get(`./assets/${name}`)).arrayBuffer();
+    const font = await (await get(`${folder}assets/${name}`)).arrayBuffer();
     text = text.replace(whole, `url(data:font/woff2;base64,${base64(new Uint8Array(font))})`);
   }
   return text;

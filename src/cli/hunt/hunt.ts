@@ -10,6 +10,7 @@ import { baseOf } from '../../headless/link-base.ts';
 import { type Args, type FlagSpec, flagWords } from '../args.ts';
 import type { Command } from '../command.ts';
 import { BASE_FLAG, JOBS_FLAG, JSON_FLAG, PROGRESS_FLAG } from '../flags.ts';
+import { readLink } from '../link.ts';
 import { huntReport, huntText } from './report.ts';
 import type { Io } from '../io.ts';
 import type { Parts } from '../parts.ts';
@@ -46,7 +47,7 @@ export const HUNT: Command = {
   usage: ['[scenario]'],
   arguments: {
     '[scenario]':
-      "A story of the library, a JSON file, or a link. Without it the hunt draws its own scenarios, and with --off also starts from the stories of the rule's area.",
+      "A story of the library, a JSON file, or the link of a run or a hunt. Without it the hunt draws its own scenarios, and with --off also starts from the stories of the rule's area.",
   },
   words: [0, 1],
   flags: {
@@ -97,8 +98,8 @@ async function huntCommand(args: Args, io: Io, parts: Parts): Promise<Result<num
   if (wantsJob(args)) {
     const rules = rulesOf(plan.value);
     if (!rules.ok) return rules;
+    const off = plan.value.off.flatMap((rule) => ['--off', rule]);
     const flags = flagWords(args, [
-      '--off',
       '--goal',
       '--seed',
       '--budget',
@@ -109,7 +110,13 @@ async function huntCommand(args: Args, io: Io, parts: Parts): Promise<Result<num
       '--progress',
     ]);
     return printJob(
-      { command: 'hunt', scenario: plan.value.scenario, flags, shardsMax: Infinity, threads: jobs.value },
+      {
+        command: 'hunt',
+        scenario: plan.value.scenario,
+        flags: [...off, ...flags],
+        shardsMax: Infinity,
+        threads: jobs.value,
+      },
       args,
       io,
     );
@@ -166,10 +173,13 @@ async function readPlan(args: Args, io: Io): Promise<Result<HuntPlan>> {
   if (!goal.ok) return goal;
   const shard = readShard(args.value('--shard'));
   if (!shard.ok) return shard;
+  const link = await readLink(args.positional[0] ?? '', io, 'hunt');
+  if (!link.ok) return link;
+  const rule = link.value?.address.kind === 'hunt' ? link.value.address.rule : null;
   const plan = {
     ...search.value,
     seed: search.value.seed * shard.value.of + shard.value.index,
-    off: [...new Set(args.all('--off'))],
+    off: [...new Set([...(rule === null ? [] : [rule]), ...args.all('--off')])],
     goal: goal.value,
     from: from.value,
     futures: args.has('--futures'),
@@ -177,7 +187,7 @@ async function readPlan(args: Args, io: Io): Promise<Result<HuntPlan>> {
     ...(args.has('--cpu') && { budget: Infinity }),
   };
   const [word] = args.positional;
-  if (word === undefined) {
+  if (word === undefined || link.value !== null) {
     const change = Object.keys(CHANGES).find((flag) => args.has(flag));
     return change === undefined ? ok(plan) : fail(`hunt: ${change} changes a scenario, and none is given`);
   }

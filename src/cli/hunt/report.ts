@@ -8,7 +8,7 @@ import { counted } from '../../model/words/amounts.ts';
 import { formatTimed } from '../../scenario/actions/index.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
 import { timersReport } from '../../scenario/document/timers.ts';
-import { encodeLink } from '../../scenario/link/codec.ts';
+import { runAddress, writeAddress } from '../../scenario/link/address.ts';
 import { grouped, table } from '../table.ts';
 import { SOMETIMES_IDS } from '../../model/sometimes.ts';
 
@@ -97,7 +97,7 @@ async function foundOf(
   { scenario, finding, print, noticed }: Failing,
   address: string,
 ): Promise<Found> {
-  const link = await encodeLink(scenario, { at: finding.seenAt, selection: null }, print);
+  const link = await writeAddress(runAddress(scenario, { at: finding.seenAt, selection: null }, print));
   return {
     link: link.ok ? `${address}${link.value}` : link.error,
     check: finding.check,

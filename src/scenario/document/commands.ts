@@ -1,5 +1,5 @@
 import type { SimTime } from '../../model/time.ts';
-import type { ScenarioCommand } from './document.ts';
+import type { ScenarioCommand, ScenarioDoc } from './document.ts';
 
 /** By their moments; those at one moment stay in the order in which they were written. */
 export function inOrder(commands: readonly ScenarioCommand[]): ScenarioCommand[] {
@@ -23,6 +23,28 @@ export function firstDifference(a: readonly ScenarioCommand[], b: readonly Scena
 
 export function sameCommand(a: ScenarioCommand, b: ScenarioCommand): boolean {
   return a === b || canonical(a) === canonical(b);
+}
+
+export function isNotIn(commands: readonly ScenarioCommand[]): (command: ScenarioCommand) => boolean {
+  const byMoment = new Map<SimTime, ScenarioCommand[]>();
+  for (const command of commands) byMoment.set(command.at, [...(byMoment.get(command.at) ?? []), command]);
+  return (command) => !(byMoment.get(command.at) ?? []).some((known) => sameCommand(known, command));
+}
+
+/** The run that a scenario's captions were written for. */
+export interface Original extends ScenarioDoc {
+  /** The commands that no visitor added; by default its own. A link of an earlier release has the script of that time. */
+  readonly script?: readonly ScenarioCommand[];
+}
+
+/** Tells the commands that a visitor added. While the original is unknown, there are none. */
+export function isAddedTo(original: Original | null): (command: ScenarioCommand) => boolean {
+  return original === null ? () => false : isNotIn(original.script ?? original.commands);
+}
+
+export function clickIndexes(commands: readonly ScenarioCommand[], original: Original): number[] {
+  const isAdded = isAddedTo(original);
+  return commands.flatMap((command, index) => (isAdded(command) ? [index] : []));
 }
 
 /** Fields by name, so that the order in which they were written does not count. */

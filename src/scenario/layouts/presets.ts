@@ -1,3 +1,4 @@
+import type { LayoutLoad } from '../../model/layouts.ts';
 import type { PlacementRule } from '../../model/placement/rules.ts';
 import { REDO_DEFAULTS } from '../../model/recovery.ts';
 import { US_PER_MS } from '../../model/time.ts';
@@ -29,6 +30,14 @@ export const USUAL_PRESETS: readonly PresetId[] = [
   'three-cities',
   'standby-redo',
 ];
+
+/** Layouts side by side. Each is a preset, or a document whose cluster is taken. */
+export interface LayoutsRequest {
+  readonly of: readonly (PresetId | ScenarioDoc)[];
+  readonly load: LayoutLoad;
+}
+
+export const USUAL_REQUEST: LayoutsRequest = { of: USUAL_PRESETS, load: 'txn' };
 
 const ROUND_TRIPS_MS: Readonly<Record<string, number>> = { ab: 30, ac: 60, bc: 60 };
 const PD_PRIORITIES: Readonly<Record<string, number>> = { a: 3, b: 2, c: 1 };

@@ -128,10 +128,16 @@ export function cellScenario(
   const scenario = loaded(job, failure.from, Math.max(WATCHED_UNTIL, played.untilMs * US_PER_MS));
   return {
     ...scenario,
-    id: `${job.layout.id}-layout`,
-    title: `${job.layout.title || job.layout.id} · ${failure.id}`,
+    id: withSuffix(job.layout.id, '-layout'),
+    title: withSuffix(job.layout.title || job.layout.id, ` · ${failure.id}`),
     commands,
   };
+}
+
+/** Shortens the name so that the document stays valid. A suffix that names long zones is shortened too. */
+function withSuffix(name: string, suffix: string): string {
+  const room = Math.max(LIMITS.nameChars / 2, LIMITS.nameChars - suffix.length);
+  return `${name.slice(0, room)}${suffix}`.slice(0, LIMITS.nameChars);
 }
 
 export const WATCH_FROM = FAILS_AT - US_PER_S;

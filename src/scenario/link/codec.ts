@@ -1,6 +1,7 @@
 import type { Result } from '../../base/result.ts';
 import { fail, ok } from '../../base/result.ts';
 import { show } from '../../model/arguments.ts';
+import { isReleaseName, RELEASE } from '../../model/release.ts';
 import { withoutSecretsInText } from '../../model/secrets.ts';
 import { parseDuration } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
@@ -12,11 +13,12 @@ import type { ScenarioDoc } from '../document/document.ts';
 import { libraryDoc, libraryList } from '../library/index.ts';
 import { LIMITS } from '../document/limits.ts';
 import { reworded } from './former-words.ts';
-import { fragmentOf } from './pasted.ts';
+import { query, releaseIn, routeOf, splitParams } from './route.ts';
+import type { Param, Route } from './route.ts';
 import type { RunPrint } from './run-print.ts';
 import { formatPrint, parsePrint } from './run-print.ts';
 import type { LinkOrigin, Viewpoint } from './viewpoint.ts';
-import { isLook, isTool, NO_ORIGIN, NO_VIEWPOINT, SELECTION } from './viewpoint.ts';
+import { isLook, isTool, NO_VIEWPOINT, SELECTION } from './viewpoint.ts';
 import { didYouMean } from '../nearest.ts';
 import { parseScenario } from '../document/parse.ts';
 import { dropSecrets } from '../document/secrets.ts';
@@ -24,7 +26,7 @@ import { sameScenario, toSparse } from '../document/sparse.ts';
 import { DOCUMENT_VERSION } from '../document/upgrades.ts';
 
 /**
- * Links. A run and the viewpoint on it are kept apart:
+ * The links of runs. A run and the viewpoint on it are kept apart:
  *
  *     #/first-light?seed=7&t=12.5s&sel=region:3&fp=…   a story of the library, as it is
  *     #/run/v1.<payload>?t=12.5s&sel=region:3          anything else
@@ -45,6 +47,13 @@ export interface DecodedLink {
   readonly droppedSecrets?: readonly string[];
 }
 
+export interface LinkOptions {
+  /** Names this release. Such a link lists all of its sender's clicks, so without `clicks` there are none. */
+  readonly release?: boolean;
+  /** A document's payload carries `clicks` and `r`. Scripts match the output of `raftide url`, which has never ended with them. */
+  readonly packsOrigin?: boolean;
+}
+
 const SUM_HEAD = '{"sum":"';
 const SUM_DIGITS = 8;
 /** No print: too short for one. */
@@ -55,70 +64,102 @@ export async function encodeLink(
   scenario: ScenarioDoc,
   viewpoint: Viewpoint = NO_VIEWPOINT,
   print: RunPrint | null = null,
+  { release = false, packsOrigin = false }: LinkOptions = {},
 ): Promise<Result<string>> {
+  // It comes last, so that a link that is cut short does not claim to list all clicks.
+  const named = release ? [`r=${RELEASE}`] : [];
   const story = libraryDoc(scenario.id);
   const fp = print === null || print.steps === 0 ? '' : formatPrint(print, seededId(scenario));
   if (story !== null && sameScenario({ ...story, seed: scenario.seed }, scenario)) {
     const seed = scenario.seed === story.seed ? [] : [`seed=${scenario.seed}`];
     return ok(
-      `#/${scenario.id}${query([...seed, ...viewpointParams(viewpoint), ...(fp === '' ? [] : [`fp=${fp}`])])}`,
+      `#/${scenario.id}${query([...seed, ...viewpointParams(viewpoint), ...(fp === '' ? [] : [`fp=${fp}`]), ...named])}`,
     );
   }
+  const inside = packsOrigin ? { params: [...clicksParam(viewpoint), ...named].join('&') } : {};
+  const outside = packsOrigin
+    ? viewpointParams({ ...viewpoint, clicks: [] })
+    : [...viewpointParams(viewpoint), ...named];
+  const payload = await encodePayload(scenario, story, { fp, ...inside });
+  if (!payload.ok) return payload;
+  const link = `#/run/v${DOCUMENT_VERSION}.${payload.value}${query(outside)}`;
+  return link.length > LIMITS.linkChars ? fail(tooLarge()) : ok(link);
+}
+
+async function encodePayload(
+  scenario: ScenarioDoc,
+  story: ScenarioDoc | null,
+  origin: { readonly fp: string; readonly params?: string },
+): Promise<Result<string>> {
   const ownWords = story !== null && sameScenario({ ...scenario, ...words(story) }, scenario);
   const body = dropSecrets(
     toSparse(ownWords ? { ...scenario, title: '', shows: '', beats: [] } : scenario),
   ).value;
-  const json = ascii(JSON.stringify({ fp, ...(ownWords ? { words: 'library' } : {}), doc: body }));
+  const json = ascii(JSON.stringify({ ...origin, ...(ownWords ? { words: 'library' } : {}), doc: body }));
   if (json.length + SUM_HEAD.length + SUM_DIGITS + 2 > LIMITS.linkJsonBytes) return fail(tooLarge());
   const packed = await deflateAscii(`${SUM_HEAD}${checksum(json)}",${json.slice(1)}`);
-  if (!packed.ok) return packed;
-  const link = `#/run/v${DOCUMENT_VERSION}.${encodeBase64Url(packed.value)}${query(viewpointParams(viewpoint))}`;
-  return link.length > LIMITS.linkChars ? fail(tooLarge()) : ok(link);
+  return packed.ok ? ok(encodeBase64Url(packed.value)) : packed;
 }
 
-/** Reads a whole address or the part from `#` on. Every failure is one line that says what is wrong. */
+/** Reads the link of a run: a whole address or the part from `#` on. Every failure is one line that says what is wrong. */
 export async function decodeLink(address: string): Promise<Result<DecodedLink>> {
+  const route = readRoute(address);
+  if (!route.ok) return route;
+  if (route.value.kind === 'run') return await decodeRoute(route.value);
+  return fail(`link: expected a run such as #/first-light?seed=7, got ${show(address)}`);
+}
+
+export function readRoute(address: string): Result<Route> {
   if (address.length > LIMITS.linkChars)
     return fail(`link: ${address.length} characters, at most ${LIMITS.linkChars} are read`);
-  const fragment = fragmentOf(address);
-  if (fragment === null)
-    return fail(`link: expected something like #/first-light?seed=7, got ${show(address)}`);
-  const [path = '', ...search] = fragment.split('?');
-  const params = readParams(search.join('?'));
-  if (!params.ok) return params;
-  const { seed, fp, ignored } = params.value;
-  const { value: viewpoint, dropped } = dropSecrets(params.value.viewpoint);
-  if (!path.startsWith('run/')) {
-    const story = libraryDoc(path);
-    if (story === null)
-      return fail(
-        `link: no story ${show(path)}${didYouMean(
-          path,
-          libraryList().map((entry) => entry.id),
-        )}`,
-      );
-    const scenario = { ...story, seed: seed ?? story.seed };
-    return ok({
-      doc: scenario,
-      view: viewpoint,
-      unmodified: true,
-      ...originOf(fp, scenario, ignored),
-      ...secretsField(dropped),
-    });
-  }
-  const run = await decodeRun(path.slice('run/'.length).replaceAll(/ |%20|%E2%80%8B/g, ''));
+  const route = routeOf(address);
+  return route === null
+    ? fail(`link: expected something like #/first-light?seed=7, got ${show(address)}`)
+    : ok(route);
+}
+
+export async function decodeRoute({ path, params: outside }: Route): Promise<Result<DecodedLink>> {
+  const isStory = !path.startsWith('run/');
+  const run = isStory
+    ? findStory(path)
+    : await decodeRun(path.slice('run/'.length).replaceAll(/ |%20|%E2%80%8B/g, ''));
   if (!run.ok) return run;
-  const { scenario } = run.value;
-  const isOther = seed !== null && seed !== scenario.seed;
-  const origin = isOther ? { origin: NO_ORIGIN, ignored } : originOf(run.value.fp, scenario, ignored);
-  const secrets = secretsField([...run.value.dropped, ...dropped]);
-  return ok({
-    doc: isOther ? { ...scenario, seed } : scenario,
-    view: viewpoint,
-    unmodified: false,
-    ...origin,
-    ...secrets,
-  });
+  const given = [...run.value.params, ...outside];
+  const params = readParams(given);
+  if (!params.ok) return params;
+  const doc = { ...run.value.scenario, seed: params.value.seed ?? run.value.scenario.seed };
+  // A payload's print says nothing about another seed.
+  const packedFp = doc.seed === run.value.scenario.seed ? run.value.fp : '';
+  const { origin, ignored } = originOf(isStory ? params.value.fp : packedFp, doc, params.value.ignored);
+  const { value: view, dropped } = dropSecrets(params.value.viewpoint);
+  const link = {
+    doc,
+    view,
+    unmodified: isStory,
+    origin,
+    ignored,
+    ...secretsField([...run.value.dropped, ...dropped]),
+  };
+  const release = releaseIn(given);
+  return ok(
+    release === undefined ? link : { ...link, view: { clicks: [], ...view }, origin: { ...origin, release } },
+  );
+}
+
+/** What the path of a link holds. */
+interface LinkedRun {
+  readonly scenario: ScenarioDoc;
+  readonly fp: string | null;
+  readonly params: readonly Param[];
+  /** The fields that had a secret. */
+  readonly dropped: readonly string[];
+}
+
+function findStory(id: string): Result<LinkedRun> {
+  const scenario = libraryDoc(id);
+  if (scenario !== null) return ok({ scenario, fp: '', params: [], dropped: [] });
+  const ids = libraryList().map((entry) => entry.id);
+  return fail(`link: no story ${show(id)}${didYouMean(id, ids)}`);
 }
 
 function secretsField(dropped: readonly string[]): Pick<DecodedLink, 'droppedSecrets'> {
@@ -143,9 +184,7 @@ function seededId({ id, seed }: ScenarioDoc): string {
   return `${id} ${seed}`;
 }
 
-async function decodeRun(
-  text: string,
-): Promise<Result<{ scenario: ScenarioDoc; fp: string | null; dropped: readonly string[] }>> {
+async function decodeRun(text: string): Promise<Result<LinkedRun>> {
   const match = /^v(\d{1,6})(?:\.(.*))?$/s.exec(text);
   if (match === null)
     return fail(`link: expected #/run/v${DOCUMENT_VERSION}.…, got ${show(`#/run/${text}`)}`);
@@ -165,7 +204,7 @@ async function decodeRun(
   }
   const envelope = openEnvelope(inflated.value);
   if (!envelope.ok) return envelope;
-  const { scenario, words: wordsFrom, fp } = envelope.value;
+  const { scenario, words: wordsFrom, fp, params } = envelope.value;
   if (typeof scenario !== 'object' || scenario === null || !('v' in scenario) || scenario.v !== version) {
     return fail(damaged(`its document is not of version ${version}`));
   }
@@ -177,12 +216,15 @@ async function decodeRun(
   return ok({
     scenario: story === null ? parsed.value : worded(story),
     fp,
+    params,
     dropped: parsed.droppedSecrets ?? [],
   });
 }
 
 /** Checks the sum and takes the JSON apart. */
-function openEnvelope(text: string): Result<{ scenario: unknown; words: unknown; fp: string | null }> {
+function openEnvelope(
+  text: string,
+): Result<{ scenario: unknown; words: unknown } & Pick<LinkedRun, 'fp' | 'params'>> {
   const sumEnd = SUM_HEAD.length + SUM_DIGITS;
   if (!text.startsWith(SUM_HEAD) || text.slice(sumEnd, sumEnd + 2) !== '",')
     return fail(damaged('its checksum is missing'));
@@ -201,6 +243,7 @@ function openEnvelope(text: string): Result<{ scenario: unknown; words: unknown;
     scenario: value.doc,
     words: 'words' in value ? value.words : null,
     fp: 'fp' in value ? printText(value.fp) : null,
+    params: 'params' in value && typeof value.params === 'string' ? splitParams(value.params) : [],
   });
 }
 
@@ -216,14 +259,14 @@ interface Params {
   readonly ignored: readonly string[];
 }
 
-function readParams(search: string): Result<Params> {
+function readParams(params: readonly Param[]): Result<Params> {
   let seed: number | null = null;
   let at: SimTime | null = null;
   let selection: string | null = null;
   let rest: Partial<Viewpoint> = {};
   let fp = '';
   const ignored: string[] = [];
-  for (const [name, value] of splitParams(search)) {
+  for (const [name, value] of params) {
     if (name === 'seed') {
       if (!/^\d{1,16}$/.test(value) || !Number.isSafeInteger(Number(value)))
         return fail(`link: seed: expected a whole number, got ${show(value)}`);
@@ -242,7 +285,7 @@ function readParams(search: string): Result<Params> {
       rest = { ...rest, versus: value };
     } else if (name === 'fp') {
       fp = value;
-    } else {
+    } else if (name !== 'r' || !isReleaseName(value)) {
       const shown = readShown(name, value);
       if (shown === null) ignored.push(name);
       else rest = { ...rest, ...shown };
@@ -261,17 +304,6 @@ function readShown(name: string, value: string): Partial<Viewpoint> | null {
   return null;
 }
 
-/** `a=1&b` as names with their unescaped values. */
-function splitParams(search: string): (readonly [name: string, value: string])[] {
-  return search
-    .split('&')
-    .filter((part) => part !== '')
-    .map((part) => {
-      const [name = '', ...value] = part.split('=');
-      return [name, unescapeParam(value.join('='))];
-    });
-}
-
 function viewpointParams(viewpoint: Viewpoint): string[] {
   return [
     ...(viewpoint.at === null ? [] : [`t=${formatSeconds(viewpoint.at)}`]),
@@ -279,27 +311,18 @@ function viewpointParams(viewpoint: Viewpoint): string[] {
     ...(viewpoint.versus === undefined ? [] : [`vs=${escapeParam(withoutSecretsInText(viewpoint.versus))}`]),
     ...(viewpoint.look === undefined ? [] : [`look=${viewpoint.look}`]),
     ...(viewpoint.tool === undefined ? [] : [`tool=${viewpoint.tool}`]),
-    ...(viewpoint.clicks === undefined || viewpoint.clicks.length === 0
-      ? []
-      : [`clicks=${viewpoint.clicks.join('-')}`]),
+    ...clicksParam(viewpoint),
     ...(viewpoint.opens === undefined ? [] : [viewpoint.opens]),
   ];
 }
 
-function query(params: readonly string[]): string {
-  return params.length === 0 ? '' : `?${params.join('&')}`;
+function clicksParam({ clicks = [] }: Viewpoint): string[] {
+  return clicks.length === 0 ? [] : [`clicks=${clicks.join('-')}`];
 }
 
 /** Punctuation at its end is escaped too: a reader takes that for the end of the sentence around the link. */
 function escapeParam(text: string): string {
   return encodeURIComponent(text).replace(/[).*]$/, (char) => `%${char.charCodeAt(0).toString(16)}`);
-}
-
-/** Mail and chat programs like to escape `:` and `@`; anything malformed is left for the check that follows. */
-function unescapeParam(text: string): string {
-  return text.replaceAll(/%([0-7][0-9A-Fa-f])/g, (_, hex: string) =>
-    String.fromCharCode(Number.parseInt(hex, 16)),
-  );
 }
 
 /** JSON with everything outside ASCII as \u escapes: one byte a character, and nothing to get wrong. */

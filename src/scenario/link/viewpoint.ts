@@ -43,7 +43,7 @@ export interface Viewpoint {
   readonly tool?: ToolId;
   /** The run opens in the builder, or in a hunt. */
   readonly opens?: 'edit' | 'hunt';
-  /** The places of the commands that the sender added. A link of a library story needs none, because its script is known. */
+  /** The indexes of the commands that the sender added. Absent: they are inferred from the story's script. */
   readonly clicks?: readonly number[];
 }
 
@@ -55,6 +55,8 @@ export interface LinkOrigin {
   readonly print: RunPrint | null;
   /** It was made before links had prints; the model has changed for every run since. */
   readonly mayDiffer: boolean;
+  /** The release that made it; absent if it names none. */
+  readonly release?: string;
 }
 
 export const NO_ORIGIN: LinkOrigin = { print: null, mayDiffer: false };

@@ -1,6 +1,5 @@
 import { Check } from 'lucide-react';
 import { useEffect, useEffectEvent, useRef, useState } from 'react';
-import type { ReactNode } from 'react';
 import { must } from '../../base/assert.ts';
 import { samePlain } from '../../base/same.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
@@ -26,7 +25,7 @@ type Part = (typeof PARTS)[number];
 const PARTS_PX = 460;
 
 /** A chapter of the course: the story view, with a panel above it that leads from part to part. */
-export function Chapter({ number, notes }: { number: number; notes: ReactNode }) {
+export function Chapter({ number }: { number: number }) {
   const { controller, store } = usePage();
   const chapter = must(CHAPTERS[number - 1], 'a chapter');
   const [chosen, choose] = useState<Exclude<Part, 'break'>>('watch');
@@ -99,7 +98,6 @@ export function Chapter({ number, notes }: { number: number; notes: ReactNode })
   return (
     <>
       {header}
-      {notes}
       <section
         className="course-panel"
         data-part={part}

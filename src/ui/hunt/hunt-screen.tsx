@@ -6,7 +6,7 @@ import { formatMoment, US_PER_S } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
-import { encodeLink } from '../../scenario/link/codec.ts';
+import { runAddress } from '../../scenario/link/address.ts';
 import { ruleById } from '../state/rules.ts';
 import { RUN, withBrokenRule, withoutHunt } from '../state/screen.ts';
 import { TimersLabel } from '../widgets/timers-switch.tsx';
@@ -45,7 +45,7 @@ export function HuntScreen({ request }: { request: HuntRequest }) {
 
   const rule = ruleById(plan.off[0] ?? '');
   const watch = async (scenario: ScenarioDoc, at: SimTime, breaking: string | null = null) => {
-    const viewpoint = { at: Math.max(0, at - LEAD_US), selection: null };
+    const viewpoint = { at: Math.max(0, at - LEAD_US), selection: null, clicks: [] };
     await page.openDocument(scenario, viewpoint, breaking === null);
     page.store.setState({ huntLeft: request, screen: withBrokenRule(RUN, breaking) });
   };
@@ -185,8 +185,8 @@ function titleOf(plan: HuntPlan): string {
 /** Its link is that of the failing run, once there is one. */
 function HuntHeader({ title, failing }: { title: string; failing: Failing | null }) {
   const page = usePage();
-  const copyLink = async ({ scenario, finding, print }: Failing) =>
-    page.copyLink(await encodeLink(scenario, { at: finding.at, selection: null, look: 'story' }, print));
+  const copyLink = ({ scenario, finding, print }: Failing) =>
+    page.copyLink(runAddress(scenario, { at: finding.at, selection: null, look: 'story' }, print));
   const link = (
     <button
       type="button"

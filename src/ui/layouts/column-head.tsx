@@ -1,10 +1,10 @@
 import { type ReactNode, useState } from 'react';
 import { LAYOUTS_MAX } from '../../model/layouts.ts';
 import { PRESET_IDS } from '../../scenario/layouts/presets.ts';
+import type { LayoutsRequest } from '../../scenario/layouts/presets.ts';
 import { NO_VIEWPOINT } from '../../scenario/link/viewpoint.ts';
 import { loaded } from '../../scenario/layouts/runs.ts';
 import { usePage } from '../state/context.ts';
-import type { LayoutsRequest } from '../state/screen.ts';
 import { say } from '../strings/index.ts';
 import { Menu, MenuItem, MenuSeparator } from '../widgets/menu.tsx';
 import { progressOf } from './columns.ts';

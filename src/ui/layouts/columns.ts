@@ -5,13 +5,12 @@ import type { KnownRuns } from '../../scenario/layouts/cells.ts';
 import { droppedSettings } from '../../scenario/layouts/dropped.ts';
 import { layoutOf } from '../../scenario/layouts/layout.ts';
 import { presetLayout } from '../../scenario/layouts/presets.ts';
-import type { PresetId } from '../../scenario/layouts/presets.ts';
+import type { LayoutsRequest, PresetId } from '../../scenario/layouts/presets.ts';
 import { LAYOUT_SEEDS, runsOf } from '../../scenario/layouts/runs.ts';
 import type { LayoutAnswer, LayoutJob } from '../../scenario/layouts/runs.ts';
 import { usePage } from '../state/context.ts';
 import type { Page } from '../state/page.ts';
 import { Pool, workersFor } from '../state/pool.ts';
-import type { LayoutsRequest } from '../state/screen.ts';
 import { toSparse } from '../../scenario/document/sparse.ts';
 
 /** One layout under one load, and as much of its runs as is known. */

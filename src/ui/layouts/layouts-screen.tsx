@@ -6,10 +6,11 @@ import { cellOf, worstOf } from '../../scenario/layouts/cells.ts';
 import type { Cell } from '../../scenario/layouts/cells.ts';
 import { FAILURE_KINDS, failuresOf, zonesLost } from '../../scenario/layouts/failures.ts';
 import type { FailureKind } from '../../scenario/layouts/failures.ts';
+import type { LayoutsRequest } from '../../scenario/layouts/presets.ts';
+import { USUAL_REQUEST } from '../../scenario/layouts/presets.ts';
 import { LAYOUT_SEEDS } from '../../scenario/layouts/runs.ts';
 import { piecesOf } from '../narration/markup.ts';
 import { usePage } from '../state/context.ts';
-import type { LayoutsRequest } from '../state/screen.ts';
 import { say } from '../strings/index.ts';
 import { HeaderBar } from '../widgets/header-bar.tsx';
 import { Switch } from '../widgets/switch.tsx';
@@ -19,7 +20,6 @@ import { CellDetail } from './cell-detail.tsx';
 import { ColumnHead } from './column-head.tsx';
 import { useColumns } from './columns.ts';
 import type { Column } from './columns.ts';
-import { layoutsLink, USUAL_REQUEST } from './link.ts';
 import { PublishedDialog } from './published-dialog.tsx';
 import { AtRest, REST_ROWS, RestSummary, RestTitle } from './rest-rows.tsx';
 import { sentenceOf } from './sentence.ts';
@@ -58,7 +58,11 @@ export function LayoutsScreen({ request: given }: { request: LayoutsRequest | nu
     />
   );
   const copy = (
-    <button type="button" className="btn btn-ink" onClick={() => void layoutsLink(given).then(page.copyLink)}>
+    <button
+      type="button"
+      className="btn btn-ink"
+      onClick={() => void page.copyLink({ kind: 'layouts', request })}
+    >
       {say.header.copyLink}
     </button>
   );

@@ -2,11 +2,13 @@ import { OBSERVED_US } from '../../model/experiment.ts';
 import type { ExperimentSpec } from '../../model/experiment.ts';
 import type { SimTime } from '../../model/time.ts';
 import { US_PER_S } from '../../model/time.ts';
+import { isAddedTo } from '../../scenario/document/commands.ts';
+import type { Original } from '../../scenario/document/commands.ts';
 import { isContinuation } from '../../scenario/document/continuation.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../../scenario/document/document.ts';
 import { isImported } from '../../scenario/document/imported.ts';
 import { isRepair } from '../../scenario/document/repairs.ts';
-import { isNotIn, tracedFrom } from './script.ts';
+import { tracedFrom } from './script.ts';
 
 /** A script's next command does not cut the answer to a click short, and a repair never replaces it. */
 const READ_US = 1.6 * US_PER_S;
@@ -30,12 +32,12 @@ export interface Episode {
  * the commands decide that, so the reader of a link gets the groups of its sender.
  */
 export function episodesOf(
-  original: ScenarioDoc,
+  original: Original,
   scenario: ScenarioDoc,
   commands: readonly ScenarioCommand[],
 ): readonly Episode[] {
   const from = tracedFrom(original, scenario, commands);
-  const isAdded = isNotIn(original.commands);
+  const isAdded = isAddedTo(original);
   const horizonUs = Math.max(HORIZON_US, HORIZON_VIEWER_US * scenario.rate);
   const episodes: Episode[] = [];
   for (const [index, command] of commands.entries()) {

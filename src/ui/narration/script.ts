@@ -1,6 +1,6 @@
 import { samePlain } from '../../base/same.ts';
 import type { SimTime } from '../../model/time.ts';
-import { sameCommand } from '../../scenario/document/commands.ts';
+import { isNotIn } from '../../scenario/document/commands.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../../scenario/document/document.ts';
 import { stagingOf } from './staging.ts';
 
@@ -32,11 +32,4 @@ export function tracedFrom(
 ): SimTime {
   if (stagingOf(scenario.id).isToldFromTrace || original.beats.length === 0) return -1;
   return holdsUntil(original, scenario, commands);
-}
-
-/** Given a story's script, this tells the commands that the visitor added. */
-export function isNotIn(script: readonly ScenarioCommand[]): (command: ScenarioCommand) => boolean {
-  const byMoment = new Map<SimTime, ScenarioCommand[]>();
-  for (const command of script) byMoment.set(command.at, [...(byMoment.get(command.at) ?? []), command]);
-  return (command) => !(byMoment.get(command.at) ?? []).some((known) => sameCommand(known, command));
 }

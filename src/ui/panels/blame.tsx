@@ -5,6 +5,7 @@ import type { EntityRef } from '../../model/inspection.ts';
 import { withStageNames } from '../../model/log.ts';
 import { formatMoment, US_PER_MS } from '../../model/time.ts';
 import type { ChainLink } from '../../model/words/causes.ts';
+import { isAddedTo } from '../../scenario/document/commands.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
 import { tellOnStage } from '../base/cause-words.ts';
 import { refTo } from '../base/refs.ts';
@@ -12,7 +13,6 @@ import { stepWords } from '../state/command-words.ts';
 import { age } from '../strings/format.ts';
 import { deliveryOf } from '../base/lookup.ts';
 import { usePage, useUi } from '../state/context.ts';
-import { isNotIn } from '../narration/script.ts';
 import { say } from '../strings/index.ts';
 
 /** Why the changefeed lags, in a sentence. Below it, each step leads to its thing, and the last to the action behind it all. */
@@ -43,7 +43,7 @@ function Chain({ frame, cause, from }: { frame: Frame; cause: Cause; from: Entit
     endsAtMs,
   } = cause;
   const command = commandBehind(cause, commands, frame);
-  const isMine = isNotIn(original?.commands ?? []);
+  const isMine = isAddedTo(original);
   const leftMs = endsAtMs === null ? null : Math.max(0, endsAtMs - frame.outcome.atMs);
   return (
     <p className="mt-1 grid grid-cols-[auto_1fr] items-baseline gap-x-2 text-xs text-ink-2">

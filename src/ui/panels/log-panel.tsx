@@ -3,9 +3,9 @@ import type { LogLine } from '../../model/log.ts';
 import { withStageNames } from '../../model/log.ts';
 import { formatMoment } from '../../model/time.ts';
 import type { TraceEvent, TraceRecord } from '../../model/trace.ts';
+import { isAddedTo } from '../../scenario/document/commands.ts';
 import { TRACE_KINDS } from '../../scenario/document/trace-kinds.ts';
 import { asLine } from '../base/server-name.ts';
-import { isNotIn } from '../narration/script.ts';
 import type { UiState } from '../state/store.ts';
 import { count } from '../strings/format.ts';
 import { refTo, stillThere } from '../base/refs.ts';
@@ -89,7 +89,7 @@ function lineOfRecord({ at, event }: TraceRecord, { commands, original }: UiStat
   if (event.kind !== 'command.applied' && event.kind !== 'command.refused') return tellEvent(event);
   const isMine = commands
     .filter((command) => command.at === at && command.do === event.action)
-    .some(isNotIn(original?.commands ?? commands));
+    .some(isAddedTo(original));
   if (event.action === 'continueRun') return tellEvent(event);
   return say.log[isMine ? 'byYou' : 'byScript'](
     event.kind === 'command.applied' ? tell(event.says) : say.timeline.refused(tell(event.reason)),

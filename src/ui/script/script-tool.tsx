@@ -1,9 +1,10 @@
 import { Redo2, Undo2 } from 'lucide-react';
 import { withStageNames } from '../../model/log.ts';
 import { formatMoment } from '../../model/time.ts';
+import { isAddedTo } from '../../scenario/document/commands.ts';
 import { isContinuation } from '../../scenario/document/continuation.ts';
 import { asLine } from '../base/server-name.ts';
-import { holdsUntil, isNotIn } from '../narration/script.ts';
+import { holdsUntil } from '../narration/script.ts';
 import { openBranch, redo, removeCommand, undo } from '../state/command-edits.ts';
 import { branchWords, stepWords } from '../state/command-words.ts';
 import { usePage, useUi } from '../state/context.ts';
@@ -92,7 +93,7 @@ function CommandList() {
     original: state.original,
   }));
   const withIds = useRealIds();
-  const isMine = isNotIn(original?.commands ?? commands);
+  const isMine = isAddedTo(original);
   const flags = flagsOf({
     marks,
     commands,

@@ -1,5 +1,6 @@
 import { useEffect, useRef, useState } from 'react';
 import type { ReactNode } from 'react';
+import { RELEASE } from '../../model/release.ts';
 import { formatMoment, parseDuration } from '../../model/time.ts';
 import { isTool } from '../../scenario/link/viewpoint.ts';
 import type { TraceFormat } from '../../worker/protocol.ts';
@@ -26,7 +27,7 @@ export function ShareDialog() {
   return (
     <Sheet
       title={say.sharing.title}
-      intro={say.sharing.intro}
+      intro={say.sharing.intro(RELEASE)}
       wide
       onClose={() => store.setState({ dialog: null })}
     >
@@ -362,7 +363,7 @@ function DocumentPart() {
 }
 
 /** Nobody types a longer link from a picture. */
-const LINK_SHOWN_MAX = 80;
+const LINK_SHOWN_MAX = 90;
 
 async function sourceOf(page: Page) {
   const { scenario, title, shownAt } = page.store.getState();

@@ -1,7 +1,7 @@
 import { Fragment, lazy, Suspense, useEffect } from 'react';
 import type { ComponentType, ReactNode } from 'react';
 import { Dock } from '../dock/dock.tsx';
-import { brokenRuleOf, RUN } from '../state/screen.ts';
+import { brokenRuleOf, hidesRun, RUN } from '../state/screen.ts';
 import { HeaderBar } from '../widgets/header-bar.tsx';
 import { Announcer } from './announcer.tsx';
 import { Guard } from '../widgets/guard.tsx';
@@ -12,7 +12,7 @@ import type { Page } from '../state/page.ts';
 import type { DialogId } from '../state/store.ts';
 import { say } from '../strings/index.ts';
 import { fetchWhenIdle, late } from '../widgets/late.ts';
-import { Banner, Crash, LinkNote, MemoryNote, Toasts } from './notices.tsx';
+import { Crash, Toasts } from './notices.tsx';
 import { StoryView } from '../story/story-view.tsx';
 
 // Fetched ahead: keys typed right after Ctrl K belong to it.
@@ -88,13 +88,9 @@ function Everything() {
 function CurrentScreen() {
   const page = usePage();
   const screen = useUi((state) => state.screen);
-  const notes = (
-    <>
-      <Banner />
-      <LinkNote />
-      <MemoryNote />
-    </>
-  );
+  const isDown = useUi((state) => state.crash !== null);
+  // These screens have workers of their own, which start again when the screen is mounted.
+  if (isDown && hidesRun(screen)) return <HeaderBar title="" hasLink={false} />;
   const guarded = (content: ReactNode, fallback: ReactNode) => (
     <Guard page={page}>
       <Suspense fallback={fallback}>{content}</Suspense>
@@ -120,7 +116,6 @@ function CurrentScreen() {
   const run = (
     <>
       <HeaderBar />
-      {notes}
       <Guard page={page}>
         <StoryView />
       </Guard>
@@ -128,9 +123,7 @@ function CurrentScreen() {
   );
   return (
     <>
-      {screen.kind === 'chapter'
-        ? guarded(<Chapter key={screen.number} number={screen.number} notes={notes} />, run)
-        : run}
+      {screen.kind === 'chapter' ? guarded(<Chapter key={screen.number} number={screen.number} />, run) : run}
       {rule === null && (
         <Guard page={page}>
           <Dock />

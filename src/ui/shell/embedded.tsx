@@ -8,7 +8,8 @@ import { RunStrip } from '../transport/run-strip.tsx';
 import { ClockSwitch } from '../widgets/clock-switch.tsx';
 import { Guard } from '../widgets/guard.tsx';
 import { Logo } from '../widgets/logo.tsx';
-import { Banner, Crash, LinkNote, Toasts } from './notices.tsx';
+import { Notes } from '../widgets/notes.tsx';
+import { Crash, Toasts } from './notices.tsx';
 import { StoryView } from '../story/story-view.tsx';
 import { RunBadge } from '../widgets/outcome-badge.tsx';
 import './embedded.css';
@@ -22,8 +23,7 @@ export function Embedded({ view }: { view: EmbedView }) {
     <>
       <div className="embedded flex h-full min-h-0 flex-col">
         <EmbedHeader />
-        <Banner />
-        <LinkNote />
+        <Notes hasRun />
         <Guard page={page}>
           <StoryView>
             {tool !== null && (

@@ -1,58 +1,8 @@
 import { Info, TriangleAlert, X } from 'lucide-react';
-import { formatMoment, US_PER_S } from '../../model/time.ts';
+import { formatMoment } from '../../model/time.ts';
 import { copyText } from '../base/clipboard.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { say } from '../strings/index.ts';
-
-const LINE = 'flex shrink-0 items-center gap-3 border-b border-line px-[14px] py-[6px] text-xs';
-
-/** What went wrong on the way in: one line, dismissible, and the page goes on below it. */
-export function Banner() {
-  const { store } = usePage();
-  const banner = useUi((state) => state.banner);
-  if (banner === '') return null;
-  return (
-    <div role="alert" className={`${LINE} bg-warn-soft text-ink`}>
-      <TriangleAlert size={14} className="shrink-0 text-warn" aria-hidden="true" />
-      <span className="min-w-0 flex-1 break-words">{banner}</span>
-      <Close onClick={() => store.setState({ banner: '' })} />
-    </div>
-  );
-}
-
-/** The run is not the one that the sender of its link saw: a better model replays it differently. */
-export function LinkNote() {
-  const { store } = usePage();
-  const note = useUi((state) => state.linkNote);
-  if (note === null) return null;
-  return (
-    <output className={`${LINE} bg-shade text-ink-2`}>
-      <Info size={14} className="shrink-0 text-ink-3" aria-hidden="true" />
-      <span className="min-w-0 flex-1 break-words">
-        {note === 'may-differ' ? say.link.mayDiffer : say.link.differs((note / US_PER_S).toFixed(1))}
-      </span>
-      <Close onClick={() => store.setState({ linkNote: null })} />
-    </output>
-  );
-}
-
-export function MemoryNote() {
-  const isFull = useUi((state) => state.shown?.run === 'full');
-  return isFull && <output className={`${LINE} bg-warn-soft text-ink`}>{say.timeline.full}</output>;
-}
-
-function Close({ onClick }: { readonly onClick: () => void }) {
-  return (
-    <button
-      type="button"
-      className="btn btn-ghost min-h-[22px] px-1"
-      aria-label={say.errors.close}
-      onClick={onClick}
-    >
-      <X size={14} />
-    </button>
-  );
-}
 
 export function Toasts() {
   const { controller } = usePage();

@@ -1,8 +1,8 @@
 import type { Result } from '../../base/result.ts';
 import type { Action } from '../../model/command.ts';
+import { isAddedTo, isNotIn } from '../../scenario/document/commands.ts';
 import { isImported } from '../../scenario/document/imported.ts';
 import type { Refused } from '../../worker/protocol.ts';
-import { isNotIn } from '../narration/script.ts';
 import { say } from '../strings/index.ts';
 import { continuesIn } from './continuation.ts';
 import type { Controller } from './controller.ts';
@@ -38,6 +38,6 @@ export function actInScript(controller: Controller, action: Action): Promise<Res
 function tellIfScriptStopped(controller: Controller, before: UiState): void {
   const { commands, cursor, original } = controller.store.getState();
   const dropped = before.commands.filter(isNotIn(commands));
-  if (dropped.every(isNotIn(original?.commands ?? []))) return;
+  if (dropped.every(isAddedTo(original))) return;
   controller.toast('info', say.story.scriptStopped(commands.some(({ at }) => at > cursor)));
 }

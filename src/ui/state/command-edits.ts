@@ -1,11 +1,10 @@
 import type { Result } from '../../base/result.ts';
 import { fail } from '../../base/result.ts';
 import type { SimTime } from '../../model/time.ts';
-import { inOrder } from '../../scenario/document/commands.ts';
+import { inOrder, isNotIn } from '../../scenario/document/commands.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
 import type { Refused } from '../../worker/protocol.ts';
 import type { Episode } from '../narration/episode.ts';
-import { isNotIn } from '../narration/script.ts';
 import { say } from '../strings/index.ts';
 import type { Controller } from './controller.ts';
 import type { Branch } from './versions.ts';

@@ -1,7 +1,8 @@
+import type { LayoutsRequest } from '../../scenario/layouts/presets.ts';
 import { withBatchEnd } from './continuation.ts';
 import type { Page } from './page.ts';
 import { withBrokenRule, withHunt } from './screen.ts';
-import type { BuilderStart, HuntRequest, LayoutsRequest } from './screen.ts';
+import type { BuilderStart, HuntRequest } from './screen.ts';
 import type { UiStore } from './store.ts';
 
 /** The way back to a hunt, and a chapter's hold on the playhead, belong to the story that is left. */

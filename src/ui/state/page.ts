@@ -1,3 +1,5 @@
+import { clickIndexes } from '../../scenario/document/commands.ts';
+import type { Address } from '../../scenario/link/address.ts';
 import type { Viewpoint } from '../../scenario/link/viewpoint.ts';
 import type { Result } from '../../base/result.ts';
 import { fail } from '../../base/result.ts';
@@ -10,7 +12,7 @@ import type { Language } from '../strings/index.ts';
 import type { ThemeChoice } from '../theme/theme.ts';
 import { resolveTheme, storeChoice } from '../theme/theme.ts';
 import type { Controller } from './controller.ts';
-import { clicksOf } from './original.ts';
+import { fetchOriginal } from './original.ts';
 import type { UiStore } from './store.ts';
 import { isToolOpen } from './tools.ts';
 
@@ -37,8 +39,10 @@ export interface Page {
   openDocument(scenario: ScenarioDoc, viewpoint?: Viewpoint, play?: boolean): Promise<void>;
   /** The link to this run at this moment with this selection. */
   link(): Promise<Result<string>>;
-  /** Copies the link to this run, or to the one that `fragment` encodes. */
-  copyLink(fragment?: Result<string>): Promise<void>;
+  /** Copies the link to this run, or to `address`. */
+  copyLink(address?: Address): Promise<void>;
+  /** Opens the present address in the site's newest release. */
+  openInNewest(): void;
 
   /** A scenario document from a file of the person's; what is wrong with it is said in one line. */
   openFile(file: File): Promise<Result<true>>;
@@ -62,7 +66,6 @@ export function viewpointOf(store: UiStore): Viewpoint {
     selection: crash === null && selection?.startsWith('message:') === true ? null : selection,
     ...(isToolOpen(state, 'variant') && compared !== '' ? { versus: compared } : {}),
     ...(tool === null ? { look: 'story' } : { look: 'instruments', tool }),
-    clicks: clicksOf(state),
   };
 }
 
@@ -74,11 +77,15 @@ export async function makeLink(
 ): Promise<Result<string>> {
   if (store.getState().scenario === null) return fail(say.errors.notReady);
   const viewpoint = { ...viewpointOf(store), ...more };
-  const { encodeLink } = await import('../../scenario/link/codec.ts');
+  const { runAddress, writeAddress } = await import('../../scenario/link/address.ts');
   const scenario = await engine.document();
+  const clicks = clickIndexes(
+    scenario.commands,
+    store.getState().original ?? (await fetchOriginal(scenario)),
+  );
   // A crashed engine has none.
   const print = await engine.print(viewpoint.at ?? store.getState().newest).catch(() => null);
-  const encoded = await encodeLink(scenario, viewpoint, print);
+  const encoded = await writeAddress(runAddress(scenario, { ...viewpoint, clicks }, print));
   return encoded.ok ? { ok: true, value: `${base}${encoded.value}` } : encoded;
 }
 

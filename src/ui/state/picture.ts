@@ -4,7 +4,7 @@ import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { LinkOrigin, Viewpoint } from '../../scenario/link/viewpoint.ts';
 import type { Loaded, Moved } from '../../worker/protocol.ts';
 import { messageOf, txnOf } from '../base/refs.ts';
-import { originalOf } from './original.ts';
+import { fetchOriginal } from './original.ts';
 import type { Host } from './page-host.ts';
 import { UNTOLD } from './store.ts';
 import type { UiStore } from './store.ts';
@@ -38,7 +38,7 @@ export class Picture {
     { selection, clicks }: Pick<Viewpoint, 'selection' | 'clicks'>,
     { mayDiffer }: LinkOrigin,
   ): void {
-    this.store.setState(({ diagram, scenario: before, showsPlainStage, embed }) => ({
+    this.store.setState(({ diagram, scenario: before, showsPlainStage, embed, linkNote, sender }) => ({
       phase: 'ready',
       showsPlainStage: showsPlainStage && (embed !== null || before === null || before.id === scenario.id),
       variant: null,
@@ -73,7 +73,8 @@ export class Picture {
       log: null,
       console: null,
       differsFrom: null,
-      linkNote: mayDiffer ? 'may-differ' : null,
+      // A switch makes another run, but the link that it started from is still of another release.
+      linkNote: mayDiffer || (linkNote !== null && sender !== null) ? 'may-differ' : null,
       // What went wrong in the run before is no longer true.
       toasts: [],
       original: null,
@@ -81,7 +82,7 @@ export class Picture {
       followedTxn: txnOf(selection),
       subject: [],
     }));
-    void originalOf(scenario, clicks).then((original) => {
+    void fetchOriginal(scenario, clicks).then((original) => {
       if (this.store.getState().scenario === scenario) this.store.setState({ original });
     });
   }

@@ -17,7 +17,7 @@ export async function rerun(
   // A second change before the first has arrived is made on top of it.
   const next = { ...(opening?.scenario ?? { ...scenario, commands }), ...change };
   const at = opening?.to ?? Math.floor(cursor);
-  const loaded = await controller.load(next, { at, selection, clicks: clicksOf(state), play: playing });
+  const loaded = await controller.load(next, { at, selection, ...clicksOf(state), play: playing });
   if (loaded.ok) controller.store.setState({ versions, rate });
   else controller.toast('problem', loaded.error);
   return loaded.ok;
@@ -51,6 +51,6 @@ export async function switchTimers(controller: Controller, timers: Timers): Prom
   const at =
     momentWithTimers(open, timers, shown) + (before !== undefined && now >= before.at ? before.us : 0);
   skipped.set(next, { at, us: now - shown });
-  const loaded = await controller.load(next, { at, selection, clicks: clicksOf(state), play: playing });
+  const loaded = await controller.load(next, { at, selection, ...clicksOf(state), play: playing });
   if (!loaded.ok) controller.toast('problem', loaded.error);
 }

@@ -1,6 +1,5 @@
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import type { LayoutLoad } from '../../model/layouts.ts';
-import type { PresetId } from '../../scenario/layouts/presets.ts';
+import type { LayoutsRequest } from '../../scenario/layouts/presets.ts';
 
 /** Where a hunt searches: with one rule off, in one scenario, or in drawn scenarios and races. */
 export type HuntRequest =
@@ -11,12 +10,6 @@ export const DRAWN_HUNT: HuntRequest = { drawn: true };
 
 /** `address`: the scenario of an address, which is still being opened. */
 export type BuilderStart = 'new' | 'open-run' | 'address';
-
-/** Layouts side by side. Each is a preset, or a document whose cluster is taken. */
-export interface LayoutsRequest {
-  readonly of: readonly (PresetId | ScenarioDoc)[];
-  readonly load: LayoutLoad;
-}
 
 /** What fills the page. */
 export type Screen =

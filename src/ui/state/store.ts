@@ -13,6 +13,7 @@ import type { SpaceTime } from '../../model/spacetime.ts';
 import type { RunCondition } from '../../model/condition.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceRecord } from '../../model/trace.ts';
+import type { Original } from '../../scenario/document/commands.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { ToolId } from '../../scenario/link/viewpoint.ts';
 import type { TraceWindow } from '../../worker/protocol.ts';
@@ -132,7 +133,7 @@ export interface UiState {
   /** The stage with its tide stands in place of a subject's picture or a board. */
   readonly showsPlainStage: boolean;
   /** The run that the captions were written for; null until it is known. */
-  readonly original: ScenarioDoc | null;
+  readonly original: Original | null;
   readonly screen: Screen;
   /** The hunt that the open run came from. */
   readonly huntLeft: HuntRequest | null;
@@ -197,6 +198,10 @@ export interface UiState {
   readonly differsFrom: SimTime | null;
   /** What is still to be said of the link's age: that its run may be another one, or from when on it is. Null: nothing, or it was read. */
   readonly linkNote: 'may-differ' | SimTime | null;
+  /** The other release that made the open link, and the same link in that release if the site has it. */
+  readonly sender: { readonly release: string; readonly link: string | null } | null;
+  /** The site's newest release, while this page says that it is an older one. */
+  readonly newerRelease: string | null;
   readonly toasts: readonly Notice[];
   readonly crash: {
     readonly trouble: Trouble;
@@ -302,6 +307,8 @@ export const INITIAL: UiState = {
   banner: '',
   differsFrom: null,
   linkNote: null,
+  sender: null,
+  newerRelease: null,
   toasts: [],
   crash: null,
 };

@@ -1,5 +1,6 @@
 import { samePlain } from '../../base/same.ts';
 import { lagAt } from '../../model/journal.ts';
+import type { Original } from '../../scenario/document/commands.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { isImported } from '../../scenario/document/imported.ts';
 import type { EngineCalls } from '../../worker/protocol.ts';
@@ -89,7 +90,7 @@ export class StoryTracker {
     }
   }
 
-  private regroup(original: ScenarioDoc, scenario: ScenarioDoc): void {
+  private regroup(original: Original, scenario: ScenarioDoc): void {
     const { commands } = this.store.getState();
     this.episodes = episodesOf(original, scenario, commands);
     this.madeFrom = { original, scenario, commands };

@@ -1,5 +1,5 @@
 import { ChevronDown, Link2, Search } from 'lucide-react';
-import type { ReactNode } from 'react';
+import type { ComponentProps, ReactNode } from 'react';
 import { useState } from 'react';
 import { DESIGN_IDS, DESIGNS } from '../../scenario/library/designs.ts';
 import type { Fitted } from '../base/fitting.ts';
@@ -13,6 +13,7 @@ import { CardButton } from './card-button.tsx';
 import { DesignSource } from './design-source.tsx';
 import { late } from './late.ts';
 import { Logo } from './logo.tsx';
+import { Notes } from './notes.tsx';
 import { useWindowSize } from './use-venue.ts';
 import './widgets.css';
 
@@ -24,8 +25,18 @@ const FIXED_PX = 410;
 const TITLE_PX = 140;
 const LETTER_PX = 7.5;
 
-/** The one header. As the window narrows its controls move into Menu, the least used first. */
-export function HeaderBar({
+/** The one header, with the page's notes under it. */
+export function HeaderBar(props: ComponentProps<typeof Bar>) {
+  return (
+    <>
+      <Bar {...props} />
+      <Notes hasRun={props.hasLink ?? true} />
+    </>
+  );
+}
+
+/** As the window narrows its controls move into Menu, the least used first. */
+function Bar({
   title: given,
   hasLink = true,
   ownPx = 0,

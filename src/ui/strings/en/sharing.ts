@@ -4,7 +4,8 @@ export const sharing = {
     embedView: 'What the frame shows',
     views: { story: 'The whole story', map: 'Zones and captures', tide: 'The tide', latency: 'The chart' },
     title: 'Share',
-    intro: 'A link carries the whole run: whoever opens it sees exactly this, to the last message.',
+    intro: (release: string) =>
+      `A link names its release, ${release}, which replays the run exactly. Any other release says that the run may differ.`,
     link: 'Link',
     linkWords: 'This run, at this moment, with this selection.',
     length: (count: number) => `${count} characters`,

@@ -38,7 +38,7 @@ export const shell = {
     rulesOff: (count: number) => `${count} switched off`,
     help: 'Keys and help',
     copyLink: 'Copy link',
-    copied: 'Link copied: it replays exactly this run, at this moment.',
+    copied: 'Link copied: this release of Raftide replays it exactly.',
     theme: {
       system: 'Colours: as the system',
       light: 'Colours: light',
@@ -57,6 +57,12 @@ export const shell = {
     more: (count: number) => `And ${count} more.`,
   },
   link: {
+    otherRelease: (theirs: string, ours: string, seconds: string | null) =>
+      `This link was made with Raftide ${theirs}. In ${ours} the run ${seconds === null ? 'may differ' : `differs from about ${seconds} s on`}.`,
+    toGet: (tag: string | null) =>
+      `For the sender’s run, ${tag === null ? '' : `use the git tag ${tag}, or `}ask for it as an HTML file.`,
+    isOld: (release: string) => `This is Raftide ${release}, an older release that is kept for its links.`,
+    openIn: (release: string) => `Open in ${release}`,
     differs: (seconds: string) =>
       `This link was made with another version of the model: from ${seconds} s on, or a little earlier, the run differs from the one its sender saw.`,
     mayDiffer: 'This link was made with an earlier version: the run may differ from the one its sender saw.',

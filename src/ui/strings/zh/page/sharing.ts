@@ -6,7 +6,8 @@ export const sharing: Said<typeof english> = {
     embedView: '嵌入框显示的内容',
     views: { story: '整个故事', map: '可用区与 capture', tide: '潮汐', latency: '图表' },
     title: '分享',
-    intro: '链接携带整个运行：打开它的人看到的与此完全相同，直到最后一条消息。',
+    intro: (release) =>
+      `链接注明了它的版本 ${release}，该版本会原样重放这次运行。其他版本会提示运行可能不同。`,
     link: '链接',
     linkWords: '这次运行、这一时刻、这个选择。',
     length: (count) => `${count} 个字符`,

@@ -40,7 +40,7 @@ export const shell: Said<typeof english> = {
     rulesOff: (count) => `关掉了 ${count} 条`,
     help: '按键与帮助',
     copyLink: '复制链接',
-    copied: '链接已复制：它会在这一时刻重放完全相同的运行。',
+    copied: '链接已复制：这个版本的 Raftide 会原样重放它。',
     theme: { system: '配色：跟随系统', light: '配色：浅色', dark: '配色：深色', contrast: '配色：高对比度' },
     language: '语言',
   },
@@ -54,6 +54,12 @@ export const shell: Said<typeof english> = {
     more: (count) => `另有 ${count} 条。`,
   },
   link: {
+    otherRelease: (theirs, ours, seconds) =>
+      `这个链接是用 Raftide ${theirs} 生成的。在 ${ours} 中，运行${seconds === null ? '可能' : `从约 ${seconds} s 起`}有所不同。`,
+    toGet: (tag) =>
+      `要看发送者的运行，${tag === null ? '' : `可以从 git 标签 ${tag} 启动 Raftide，或`}请对方将它分享为单个 HTML 文件。`,
+    isOld: (release) => `这是 Raftide ${release}，为已有链接而保留的旧版本。`,
+    openIn: (release) => `在 ${release} 中打开`,
     differs: (seconds) =>
       `这个链接是用另一个版本的模型生成的：从 ${seconds} s（或稍早）起，这次运行与发送者看到的不同。`,
     mayDiffer: '这个链接是用较早的版本生成的：这次运行可能与发送者看到的不同。',

@@ -1,18 +1,17 @@
 import type { Result } from '../../base/result.ts';
 import { fail, ok } from '../../base/result.ts';
 import { LAYOUT_LOADS, LAYOUTS_MAX } from '../../model/layouts.ts';
-import { layoutOf } from '../../scenario/layouts/layout.ts';
-import { isPreset, PRESET_IDS, USUAL_PRESETS } from '../../scenario/layouts/presets.ts';
-import { decodeLink, encodeLink } from '../../scenario/link/codec.ts';
-import type { LayoutsRequest } from '../state/screen.ts';
-
-export const USUAL_REQUEST: LayoutsRequest = { of: USUAL_PRESETS, load: 'txn' };
+import { layoutOf } from '../layouts/layout.ts';
+import { isPreset, PRESET_IDS, USUAL_PRESETS } from '../layouts/presets.ts';
+import type { LayoutsRequest } from '../layouts/presets.ts';
+import { decodeLink, encodeLink } from './codec.ts';
+import { paramOf } from './route.ts';
+import type { Param } from './route.ts';
 
 const RUN = '#/run/';
 
-/** `#/layouts?of=three-zones,v1.PAYLOAD&load=raw`. A document is there as in the link of a run. */
-export async function layoutsLink(request: LayoutsRequest | null): Promise<Result<string>> {
-  if (request === null) return ok('#/layouts');
+/** `of=three-zones,v1.PAYLOAD` and `load=raw`. A document is there as in the link of a run. */
+export async function layoutsParams(request: LayoutsRequest): Promise<Result<string[]>> {
   const parts: string[] = [];
   for (const choice of request.of) {
     const layout = typeof choice === 'string' ? null : layoutOf(choice);
@@ -21,14 +20,13 @@ export async function layoutsLink(request: LayoutsRequest | null): Promise<Resul
     if (!link.ok) return link;
     parts.push(link.value.replace(/^#\/(run\/)?|\?.*$/g, ''));
   }
-  return ok(`#/layouts?of=${parts.join()}${request.load === 'txn' ? '' : `&load=${request.load}`}`);
+  return ok([`of=${parts.join()}`, ...(request.load === 'txn' ? [] : [`load=${request.load}`])]);
 }
 
-export async function readLayoutsLink(fragment: string): Promise<Result<LayoutsRequest>> {
-  const params = new URLSearchParams(/\?(.*)/.exec(fragment)?.[1]);
-  const load = LAYOUT_LOADS.find((each) => each === (params.get('load') ?? 'txn'));
+export async function readLayouts(params: readonly Param[]): Promise<Result<LayoutsRequest>> {
+  const load = LAYOUT_LOADS.find((each) => each === (paramOf(params, 'load') ?? 'txn'));
   if (load === undefined) return fail('link: expected load=txn or load=raw');
-  const words = params.get('of')?.split(',') ?? USUAL_PRESETS;
+  const words = paramOf(params, 'of')?.split(',') ?? USUAL_PRESETS;
   if (words.length > LAYOUTS_MAX)
     return fail(`link: expected at most ${LAYOUTS_MAX} layouts, got ${words.length}`);
   const of: LayoutsRequest['of'][number][] = [];

@@ -1,0 +1,27 @@
+import type { Result } from '../base/result.ts';
+import { ok } from '../base/result.ts';
+import { RELEASE, tagOf } from '../model/release.ts';
+import { readAddress } from '../scenario/link/address.ts';
+import type { Link } from '../scenario/link/address.ts';
+import { routeOf } from '../scenario/link/route.ts';
+import type { Route } from '../scenario/link/route.ts';
+import type { Io } from './io.ts';
+
+/** Reads an argument that is a link, and says what its reader should know. Null if it is no link, or none of this `kind`. */
+export async function readLink(word: string, io: Io, kind?: Route['kind']): Promise<Result<Link | null>> {
+  const route = word.endsWith('.json') ? null : routeOf(word);
+  if (route === null || (kind !== undefined && route.kind !== kind)) return ok(null);
+  const link = await readAddress(word);
+  if (!link.ok) return link;
+  const { origin, ignored } = link.value;
+  if (ignored.length > 0) io.err(`note: the link has parts that cannot be read: ${ignored.join(', ')}\n`);
+  if (origin.release !== undefined && origin.release !== RELEASE)
+    io.err(`note: ${releaseNote(origin.release)}\n`);
+  return link;
+}
+
+function releaseNote(release: string): string {
+  const tag = tagOf(release);
+  const way = tag === null ? 'ask for that build' : `use the git tag ${tag}`;
+  return `this link was made with Raftide ${release}, and in ${RELEASE} the run may differ; for the sender's run, ${way}`;
+}

@@ -1,0 +1,40 @@
+import { samePlain } from '../../base/same.ts';
+import { clickIndexes, isNotIn } from '../document/commands.ts';
+import type { Original } from '../document/commands.ts';
+import type { ScenarioDoc } from '../document/document.ts';
+import { timersOf } from '../document/timers.ts';
+import { withTimers } from '../document/with-timers.ts';
+import { wasInScript } from './former-scripts.ts';
+import { libraryDoc } from './index.ts';
+
+/**
+ * The run that a document's captions were written for: the story of the library where they are its own, else the document without
+ * the commands at the indexes `clicks`. A file, or a link without a release, does not list its clicks, so they are inferred.
+ */
+export function originalOf(scenario: ScenarioDoc, clicks?: readonly number[]): Original {
+  const story = storyOf(scenario);
+  const clicked = new Set(clicks ?? (story === null ? [] : inferredClicks(scenario, story)));
+  const script = scenario.commands.filter((_, index) => !clicked.has(index));
+  if (story === null) return clicked.size === 0 ? scenario : { ...scenario, commands: script };
+  // Undo can bring back steps that a click has dropped.
+  const dropped = story.commands.filter(isNotIn(scenario.commands));
+  return { ...story, script: [...script, ...dropped] };
+}
+
+function inferredClicks({ id, commands }: ScenarioDoc, story: ScenarioDoc): number[] {
+  const former = commands.filter((command) => wasInScript(id, command));
+  return clickIndexes(commands, { ...story, script: [...story.commands, ...former] });
+}
+
+function storyOf(scenario: ScenarioDoc): ScenarioDoc | null {
+  const story = libraryDoc(scenario.id);
+  if (story === null) return null;
+  const hasCaptionsOf = ({ beats }: ScenarioDoc) => samePlain(beats, scenario.beats);
+  const { timers } = timersOf(scenario);
+  if (timers === timersOf(story).timers) return hasCaptionsOf(story) ? story : null;
+  const switched = withTimers(story, timers);
+  // The story keeps its own settings, so its captions give way. Its script is known at both paces.
+  return [story, switched].some(hasCaptionsOf)
+    ? { ...story, commands: [...story.commands, ...switched.commands] }
+    : null;
+}

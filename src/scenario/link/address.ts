@@ -1,0 +1,131 @@
+import type { Result } from '../../base/result.ts';
+import { fail, ok } from '../../base/result.ts';
+import { RELEASE } from '../../model/release.ts';
+import type { ScenarioDoc } from '../document/document.ts';
+import { LIMITS } from '../document/limits.ts';
+import { parseScenario } from '../document/parse.ts';
+import { toSparse } from '../document/sparse.ts';
+import type { LayoutsRequest } from '../layouts/presets.ts';
+import { CHAPTERS } from '../library/chapters.ts';
+import { libraryDoc } from '../library/index.ts';
+import { RULES } from '../rules/index.ts';
+import { decodeRoute, encodeLink, readRoute } from './codec.ts';
+import type { DecodedLink, LinkOptions } from './codec.ts';
+import { layoutsParams, readLayouts } from './layouts.ts';
+import { paramOf, query, releaseIn } from './route.ts';
+import type { Route } from './route.ts';
+import type { RunPrint } from './run-print.ts';
+import { NO_ORIGIN, NO_VIEWPOINT } from './viewpoint.ts';
+import type { Viewpoint } from './viewpoint.ts';
+
+/** The one reader and the one writer of addresses, for the page and the command line (docs/reference/links.md). */
+
+export type Address =
+  | RunAddress
+  | { readonly kind: 'home' | 'course' | 'new' }
+  | { readonly kind: 'chapter'; readonly number: number }
+  | { readonly kind: 'layouts'; readonly request: LayoutsRequest }
+  /** Without a rule, it hunts in random scenarios. */
+  | { readonly kind: 'hunt'; readonly rule: string | null };
+
+interface RunAddress {
+  readonly kind: 'run';
+  readonly scenario: ScenarioDoc;
+  readonly viewpoint: Viewpoint;
+  readonly print: RunPrint | null;
+}
+
+/** An address as it was read. */
+export interface Link extends Pick<DecodedLink, 'origin' | 'ignored' | 'droppedSecrets'> {
+  readonly address: Address;
+}
+
+export function runAddress(
+  scenario: ScenarioDoc,
+  viewpoint: Viewpoint = NO_VIEWPOINT,
+  print: RunPrint | null = null,
+): Address {
+  return { kind: 'run', scenario, viewpoint, print };
+}
+
+/** The part of an address from `#` on, which names this release. Fails rather than make a link that would not open. */
+export async function writeAddress(
+  address: Address,
+  options: Omit<LinkOptions, 'release'> = {},
+): Promise<Result<string>> {
+  if (address.kind === 'run') {
+    const { scenario, viewpoint, print } = address;
+    const parsed = parseScenario(toSparse(scenario));
+    if (!parsed.ok) return fail(`a link to this run would not open: ${parsed.error}`);
+    return encodeLink(scenario, viewpoint, print, { ...options, release: true });
+  }
+  const params = address.kind === 'layouts' ? await layoutsParams(address.request) : ok([]);
+  if (!params.ok) return params;
+  const link = `#/${pathOf(address)}${query([...params.value, `r=${RELEASE}`])}`;
+  if (link.length <= LIMITS.linkChars) return ok(link);
+  return fail(`these layouts do not fit into a link (${LIMITS.linkChars} characters); compare fewer`);
+}
+
+function pathOf(address: Exclude<Address, RunAddress>): string {
+  if (address.kind === 'chapter') return `course/${address.number}`;
+  if (address.kind === 'hunt' && address.rule !== null) return `hunt/${address.rule}`;
+  return address.kind === 'home' ? '' : address.kind;
+}
+
+/** Reads a whole address or the part from `#` on. Every failure is one line that says what is wrong. */
+export async function readAddress(text: string): Promise<Result<Link>> {
+  const route = readRoute(text);
+  if (!route.ok) return route;
+  const link = await readLink(route.value);
+  const release = releaseIn(route.value.params) ?? RELEASE;
+  // A later release may have a story or a field that this one lacks.
+  return link.ok || release === RELEASE
+    ? link
+    : fail(`${link.error}; it was made with Raftide ${release}, and this is ${RELEASE}`);
+}
+
+async function readLink(route: Route): Promise<Result<Link>> {
+  if (route.kind === 'run') {
+    const link = await decodeRoute(route);
+    if (!link.ok) return link;
+    const { doc, view, unmodified: _, ...about } = link.value;
+    return ok({ ...about, address: runAddress(doc, view, about.origin.print) });
+  }
+  const address = await readScreen(route);
+  if (!address.ok) return address;
+  const release = releaseIn(route.params);
+  if (release !== undefined)
+    return ok({ address: address.value, origin: { ...NO_ORIGIN, release }, ignored: [] });
+  const ignored = paramOf(route.params, 'r') === undefined ? [] : ['r'];
+  return ok({ address: address.value, origin: NO_ORIGIN, ignored });
+}
+
+async function readScreen({ kind, path, params }: Route): Promise<Result<Address>> {
+  if (kind === 'course')
+    return path === ''
+      ? ok({ kind })
+      : withStory(
+          { kind: 'chapter', number: Number(path) },
+          `a chapter from 1 to ${CHAPTERS.length} after #/course/`,
+        );
+  if (kind === 'hunt')
+    return path === ''
+      ? ok({ kind, rule: null })
+      : withStory({ kind, rule: path }, 'a rule such as R-VOTE-LOG-CHECK after #/hunt/');
+  if (path !== '') return fail(`link: expected nothing after #/${kind}/`);
+  if (kind !== 'layouts') return ok({ kind: kind === 'new' ? kind : 'home' });
+  const request = await readLayouts(params);
+  return request.ok ? ok({ kind, request: request.value }) : request;
+}
+
+function withStory(address: Address, expected: string): Result<Address> {
+  return scenarioAt(address) === null ? fail(`link: expected ${expected}`) : ok(address);
+}
+
+/** The scenario of a run, or the story of a chapter or of a hunt's rule. Null for any other address. */
+export function scenarioAt(address: Address): ScenarioDoc | null {
+  if (address.kind === 'run') return address.scenario;
+  if (address.kind === 'chapter') return libraryDoc(CHAPTERS[address.number - 1]?.story ?? '');
+  if (address.kind !== 'hunt') return null;
+  return libraryDoc(RULES.find(({ id, guards }) => id === address.rule && guards.length > 0)?.story ?? '');
+}

@@ -1,0 +1,101 @@
+import { Info, TriangleAlert, X } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { RELEASE, tagOf } from '../../model/release.ts';
+import { US_PER_S } from '../../model/time.ts';
+import { usePage, useUi } from '../state/context.ts';
+import { say } from '../strings/index.ts';
+
+const LINE = 'flex shrink-0 items-center gap-3 border-b border-line px-[14px] py-[6px] text-xs';
+const ONWARD = 'cursor-pointer font-medium whitespace-nowrap text-ink underline underline-offset-2';
+
+/** The lines under the header of every screen. */
+export function Notes({ hasRun }: { hasRun: boolean }) {
+  const isFull = useUi((state) => state.shown?.run === 'full');
+  return (
+    <>
+      <Banner />
+      <OldReleaseNote />
+      <LinkNote />
+      {hasRun && isFull && <output className={`${LINE} bg-warn-soft text-ink`}>{say.timeline.full}</output>}
+    </>
+  );
+}
+
+/** What went wrong on the way in: one line, dismissible, and the page goes on below it. */
+function Banner() {
+  const { store } = usePage();
+  const banner = useUi((state) => state.banner);
+  if (banner === '') return null;
+  return (
+    <div role="alert" className={`${LINE} bg-warn-soft text-ink`}>
+      <TriangleAlert size={14} className="shrink-0 text-warn" aria-hidden="true" />
+      <span className="min-w-0 flex-1 break-words">{banner}</span>
+      <Close onClick={() => store.setState({ banner: '' })} />
+    </div>
+  );
+}
+
+function OldReleaseNote() {
+  const page = usePage();
+  const newer = useUi((state) => state.newerRelease);
+  if (newer === null) return null;
+  return (
+    <Note onClose={() => page.store.setState({ newerRelease: null })}>
+      {say.link.isOld(RELEASE)}{' '}
+      <button type="button" className={ONWARD} onClick={() => page.openInNewest()}>
+        {say.link.openIn(newer)}
+      </button>
+    </Note>
+  );
+}
+
+/** The run may not be the one that the sender of its link saw. */
+function LinkNote() {
+  const { store } = usePage();
+  const { note, sender, isEmbedded } = useUi((state) => ({
+    note: state.linkNote,
+    sender: state.sender,
+    isEmbedded: state.embed !== null,
+  }));
+  const close = () => store.setState({ linkNote: null });
+  if (note === null) return null;
+  const from = note === 'may-differ' ? null : (note / US_PER_S).toFixed(1);
+  if (sender === null)
+    return <Note onClose={close}>{from === null ? say.link.mayDiffer : say.link.differs(from)}</Note>;
+  const { release, link } = sender;
+  return (
+    <Note onClose={close}>
+      {say.link.otherRelease(release, RELEASE, from)}{' '}
+      {link === null ? (
+        say.link.toGet(tagOf(release))
+      ) : (
+        <a className={ONWARD} href={link} target={isEmbedded ? '_blank' : undefined}>
+          {say.link.openIn(release)}
+        </a>
+      )}
+    </Note>
+  );
+}
+
+function Note({ onClose, children }: { onClose: () => void; children: ReactNode }) {
+  return (
+    <output className={`${LINE} bg-shade text-ink-2`}>
+      <Info size={14} className="shrink-0 text-ink-3" aria-hidden="true" />
+      <span className="min-w-0 flex-1 break-words">{children}</span>
+      <Close onClick={onClose} />
+    </output>
+  );
+}
+
+function Close({ onClick }: { readonly onClick: () => void }) {
+  return (
+    <button
+      type="button"
+      className="btn btn-ghost min-h-[22px] px-1"
+      aria-label={say.errors.close}
+      onClick={onClick}
+    >
+      <X size={14} />
+    </button>
+  );
+}
