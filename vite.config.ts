@@ -4,6 +4,7 @@ import { defineConfig } from 'vite';
 import type { Plugin } from 'vite';
 import { earlyWorker } from './scripts/early-worker.mjs';
 import { offline } from './scripts/offline.mjs';
+import { RELEASE } from './src/model/release.ts';
 import { jsonSchemaText } from './src/scenario/document/json-schema.ts';
 
 /** A link whose `#` a mail program has escaped asks for a path. It gets the page, which mends the link. */
@@ -25,12 +26,20 @@ const documentSchema: Plugin = {
   },
 };
 
+/** `scripts/site.mjs` reads a built page's release from this. */
+const releaseTag: Plugin = {
+  name: 'raftide-release-tag',
+  transformIndexHtml: () => [
+    { tag: 'meta', attrs: { name: 'generator', content: `Raftide ${RELEASE}` }, injectTo: 'head' },
+  ],
+};
+
 export default defineConfig({
   // Relative, so that dist/ can be served from any path.
   base: './',
   // A missing file is a 404, as on any static host, and not the page.
   appType: 'mpa',
-  plugins: [react(), tailwindcss(), earlyWorker(), offline(), escapedLinks, documentSchema],
+  plugins: [react(), tailwindcss(), earlyWorker(), offline(), escapedLinks, documentSchema, releaseTag],
   build: {
     target: 'es2023',
     sourcemap: true,

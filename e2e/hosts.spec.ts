@@ -1,19 +1,15 @@
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { cpSync, readFile } from 'node:fs';
-import { createServer } from 'node:http';
-import type { AddressInfo } from 'node:net';
+import { cpSync } from 'node:fs';
 import path from 'node:path';
 import process from 'node:process';
 import type { Page } from '@playwright/test';
+import { addToSite } from '../scripts/site.mjs';
+import { fileServer } from './file-server.ts';
+import type { Host } from './file-server.ts';
 import { expect, frameOf, momentOf, open, pause, seek, freshTest as test } from './helpers.ts';
 
 test.use({ serviceWorkers: 'allow' });
-
-interface Host {
-  readonly address: string;
-  readonly stop: () => void;
-}
 
 /** `raftide serve` as the package has it: the runner, with the built page beside it. */
 async function raftideServe(folder: string): Promise<Host> {
@@ -25,30 +21,12 @@ async function raftideServe(folder: string): Promise<Host> {
   return { address, stop: () => server.kill() };
 }
 
-const TYPES: Readonly<Record<string, string>> = {
-  '.css': 'text/css',
-  '.html': 'text/html',
-  '.js': 'text/javascript',
-  '.svg': 'image/svg+xml',
-};
-
-/** Serves the files of `dist/` below a path, and knows nothing of Raftide. */
-async function fileServer(): Promise<Host> {
-  const below = '/tools/raftide/';
-  const server = createServer((request, response) => {
-    const { pathname } = new URL(request.url ?? '/', 'http://localhost');
-    const name = pathname.slice(below.length) || 'index.html';
-    readFile(path.join('dist', name), (error, body) => {
-      if (error !== null || !pathname.startsWith(below)) response.writeHead(404).end();
-      else response.writeHead(200, { 'content-type': TYPES[path.extname(name)] ?? 'text/plain' }).end(body);
-    });
-  }).listen(0, '127.0.0.1');
-  await once(server, 'listening');
-  return {
-    address: `http://127.0.0.1:${(server.address() as AddressInfo).port}${below}`,
-    stop: () => server.close().closeAllConnections(),
-  };
+function site(folder: string): Promise<Host> {
+  addToSite('dist', folder);
+  return fileServer(folder);
 }
+
+const HOSTS = { 'raftide serve': raftideServe, 'a file server': () => fileServer('dist'), 'a site': site };
 
 /** Each step needs a part of the engine that the first story does not. */
 async function expectEveryPartToLoad(page: Page) {
@@ -61,7 +39,7 @@ async function expectEveryPartToLoad(page: Page) {
   expect(answers.filter(({ ok }) => !ok)).toEqual([]);
 }
 
-for (const [name, start] of Object.entries({ 'raftide serve': raftideServe, 'a file server': fileServer }))
+for (const [name, start] of Object.entries(HOSTS))
   test(`from ${name}, the page works offline and saves itself as one file`, async ({
     page,
     context,

@@ -1,6 +1,7 @@
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import process from 'node:process';
+import { buildPage } from './build-page.mjs';
 import { ensureInstalled } from './install.mjs';
 import { runNode } from './run.mjs';
 import { listFiles, root } from './sources.mjs';
@@ -19,14 +20,7 @@ async function pack() {
     if (code !== 0) return code;
   }
   takeTypesAlong();
-  const { build } = await import('vite');
-  await build({
-    root,
-    logLevel: 'warn',
-    build: { outDir: `${OUT}/page`, sourcemap: false, license: { fileName: 'licenses.md' } },
-  });
-  for (const licence of listFiles('src/ui/theme/fonts', /\.txt$/))
-    cpSync(path.join(root, licence), path.join(root, OUT, 'page/font-licenses', path.basename(licence)));
+  await buildPage(path.join(root, OUT, 'page'));
   return 0;
 }
 

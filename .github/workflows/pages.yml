@@ -1,9 +1,9 @@
-# Publishes the page on GitHub Pages. In the repository's settings, the source of Pages must be "GitHub Actions".
+# Publishes a release on GitHub Pages. The branch `site` keeps the built page of every release (docs/guides/publishing.md).
 name: Pages
 
 on:
   push:
-    branches: [main]
+    tags: ['v*']
   workflow_dispatch:
 
 permissions:
@@ -14,16 +14,40 @@ concurrency: pages
 jobs:
   build:
     runs-on: ubuntu-latest
+    permissions:
+      contents: write
     steps:
       - uses: actions/checkout@v5
+        with:
+          fetch-depth: 0
       - uses: actions/setup-node@v5
         with:
           node-version: 22
       - run: npm ci
-      - run: npm run build
+      - run: npx vitest run golden/golden golden/release
+      - name: Check out the site
+        run: |
+          if git rev-parse --verify --quiet origin/site; then
+            git worktree add -B site dist-site origin/site
+          else
+            git worktree add --detach dist-site
+            git -C dist-site switch --orphan site
+          fi
+      - run: npm run site
+      - name: Check that the build is the tag's release
+        run: |
+          test "v$(npm run -s raftide -- --version | cut -d+ -f1)" = "$GITHUB_REF_NAME"
+      - name: Keep the site
+        working-directory: dist-site
+        run: |
+          git config user.name 'github-actions[bot]'
+          git config user.email 'github-actions[bot]@users.noreply.github.com'
+          git add --all
+          git diff --cached --quiet || git commit --message "Publish $GITHUB_REF_NAME"
+          git push origin site
       - uses: actions/upload-pages-artifact@v4
         with:
-          path: dist
+          path: dist-site
 
   deploy:
     needs: build

@@ -1,9 +1,11 @@
 /**
  * Service worker: what was built is kept when the page is first seen, under one version; a newer build replaces it
  * whole. Names carry hashes, so what is kept never goes stale; the document itself is fetched anew when there is a
- * network. The build fills in the two constants.
+ * network. The build fills in the files and the version, and `scripts/site.mjs` the folder.
  */
 const FILES = /* files */ [];
+/** On a site with several releases, the files are in the newest one's folder. */
+const FOLDER = /* folder */ '';
 /** Caches belong to the origin, which may have other copies of Raftide under other paths. */
 const PREFIX = `raftide ${self.registration.scope} `;
 const CACHE = PREFIX + /* version */ 0;
@@ -11,7 +13,9 @@ const CACHE = PREFIX + /* version */ 0;
 const NETWORK_MS = 2_000;
 
 self.addEventListener('install', (event) => {
-  event.waitUntil(caches.open(CACHE).then((cache) => cache.addAll(['./', ...FILES])));
+  event.waitUntil(
+    caches.open(CACHE).then((cache) => cache.addAll(['./', ...FILES.map((name) => FOLDER + name)])),
+  );
   self.skipWaiting();
 });
 
@@ -34,6 +38,8 @@ self.addEventListener('activate', (event) => {
 self.addEventListener('fetch', (event) => {
   const { request } = event;
   if (request.method !== 'GET' || new URL(request.url).origin !== self.location.origin) return;
+  // However slow a kept release's page is, the newest page cannot stand in for it.
+  if (request.mode === 'navigate' && request.url.startsWith(`${self.registration.scope}r/`)) return;
   event.respondWith(request.mode === 'navigate' ? page(request) : kept(request));
 });
 
