@@ -15,7 +15,7 @@ const files = [
   ),
 ];
 const pages = Object.fromEntries(
-  ['README.md', ...listFiles('docs', /\.md$/)].map((file) => [file, readSource(file)]),
+  ['README.md', 'CONTRIBUTING.md', ...listFiles('docs', /\.md$/)].map((file) => [file, readSource(file)]),
 );
 const protocols = listFiles('docs/protocols', /\.md$/).map(readSource).join('');
 const project = projectOf(files, pages);
