@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync } from 'node:fs';
+import { cpSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import type { FrameLocator, Page } from '@playwright/test';
@@ -82,6 +82,12 @@ async function visit(page: Page, link: string): Promise<void> {
   await page.goto(link, { waitUntil: 'commit' });
 }
 
+async function updateWorker(page: Page): Promise<void> {
+  const registration = await page.evaluateHandle(() => navigator.serviceWorker.ready);
+  await registration.evaluate(async (own) => void (await own.update()));
+  await page.waitForFunction((own) => own.waiting !== null, registration);
+}
+
 async function killStore(page: Page, root: string) {
   await open(page, `${root}#/first-light?t=2s`);
   expect(await act(page, 'kill process=store-2')).toBe('');
@@ -160,15 +166,35 @@ test('a tab that is open across a deploy keeps its run, also when it is reloaded
   const sent = await killStore(page, site.root);
   await isControlled(page);
   site.deployNext();
-  const before = await page.evaluate(() => caches.keys());
-  await page.evaluate(async () => void (await (await navigator.serviceWorker.ready).update()));
-  await expect.poll(() => page.evaluate(() => caches.keys())).not.toContain(before[0]);
+  await updateWorker(page);
+  // The site has the tab's files, even if the browser drops its copies.
+  await page.evaluate(async () => Promise.all((await caches.keys()).map((name) => caches.delete(name))));
   await page.getByRole('button', { name: 'Share', exact: true }).click();
   await expect(page.getByRole('dialog')).toContainText(`A link names its release, ${RELEASE},`);
   expect(await momentOf(page)).toEqual(sent.moment);
   await page.reload({ waitUntil: 'commit' });
   await expect(onward(page)).toBeVisible();
   expect(await momentOf(page)).toEqual(sent.moment);
+});
+
+test('where a deploy replaces all files, an open tab keeps its own, and is told after a reload', async ({
+  page,
+  site,
+  nextBuild,
+}) => {
+  const replaceWith = (built: string) => {
+    rmSync(site.folder, { recursive: true });
+    cpSync(built, site.folder, { recursive: true });
+  };
+  replaceWith('dist');
+  await killStore(page, site.root);
+  await isControlled(page);
+  replaceWith(nextBuild);
+  await updateWorker(page);
+  await page.getByRole('button', { name: 'Share', exact: true }).click();
+  await expect(page.getByRole('dialog')).toContainText(`A link names its release, ${RELEASE},`);
+  await page.reload();
+  await expect(note(page)).toContainText(`Raftide ${RELEASE}. In ${NEXT}`);
 });
 
 test('a link chooses only among the listed releases', async ({ page, site }) => {

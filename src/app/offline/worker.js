@@ -1,7 +1,7 @@
 /**
- * Service worker: what was built is kept when the page is first seen, under one version; a newer build replaces it
- * whole. Names carry hashes, so what is kept never goes stale; the document itself is fetched anew when there is a
- * network. The build fills in the files and the version, and `scripts/site.mjs` the folder.
+ * Service worker: what was built is kept when the page is first seen, under one version. A newer build replaces it whole, but only
+ * once all tabs are closed, since an open tab still needs its files. The names in `assets/` carry hashes, so those never go stale; the
+ * rest is fetched anew when there is a network. The build fills in the files and the version, and `scripts/site.mjs` the folder.
  */
 const FILES = /* files */ [];
 /** On a site with several releases, the files are in the newest one's folder. */
@@ -11,12 +11,12 @@ const PREFIX = `raftide ${self.registration.scope} `;
 const CACHE = PREFIX + /* version */ 0;
 /** A network that does not answer within this is no network. */
 const NETWORK_MS = 2_000;
+const ANY_VARIANT = { ignoreSearch: true, ignoreVary: true };
 
 self.addEventListener('install', (event) => {
   event.waitUntil(
     caches.open(CACHE).then((cache) => cache.addAll(['./', ...FILES.map((name) => FOLDER + name)])),
   );
-  self.skipWaiting();
 });
 
 self.addEventListener('activate', (event) => {
@@ -40,23 +40,24 @@ self.addEventListener('fetch', (event) => {
   if (request.method !== 'GET' || new URL(request.url).origin !== self.location.origin) return;
   // However slow a kept release's page is, the newest page cannot stand in for it.
   if (request.mode === 'navigate' && request.url.startsWith(`${self.registration.scope}r/`)) return;
-  event.respondWith(request.mode === 'navigate' ? page(request) : kept(request));
+  event.respondWith(request.mode === 'navigate' ? newest(request, './') : kept(request));
 });
 
-async function page(request) {
+async function newest(request, cachedAs) {
   try {
     return await fetch(request, { signal: AbortSignal.timeout(NETWORK_MS) });
   } catch {
-    return (await caches.match('./')) ?? Response.error();
+    return (await caches.match(cachedAs, ANY_VARIANT)) ?? Response.error();
   }
 }
 
 async function kept(request) {
-  const known = await caches.match(request, { ignoreSearch: true, ignoreVary: true });
-  if (known !== undefined) return known;
+  const known = await caches.match(request, ANY_VARIANT);
+  const isHashed = new URL(request.url).pathname.includes('/assets/');
+  if (known !== undefined) return isHashed ? known : newest(request, request);
   const response = await fetch(request);
   // Of what was built, a first visit leaves out what few people use.
-  if (response.ok && new URL(request.url).pathname.includes('/assets/')) {
+  if (response.ok && isHashed) {
     const cache = await caches.open(CACHE);
     await cache.put(request, response.clone());
   }
