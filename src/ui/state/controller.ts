@@ -135,12 +135,13 @@ export class Controller {
       // The worker gets a head start while the page mounts its panes. The seek below reports a crash.
       this.engine.advance(to, BUDGET_OPENING_MS).catch(() => undefined);
     }
-    this.picture.begin(scenario, loaded.value, viewpoint, origin);
+    const begun = this.picture.begin(scenario, loaded.value, viewpoint, origin);
     // The run that was asked for meanwhile takes this one's place.
     if (session !== this.session) return { ok: true, value: true };
     if (viewpoint.at === null) await this.move(() => this.engine.advance(0, BUDGET_MS), null);
     else await this.seek(to);
     if (session === this.session) this.playIfWished();
+    await begun;
     return { ok: true, value: true };
   }
 

@@ -31,13 +31,13 @@ export class Picture {
     private readonly host: Pick<Host, 'now'>,
   ) {}
 
-  /** A run that has just been built: nothing of the one before it stays. */
-  begin(
+  /** A run that has just been built: nothing of the one before it stays. Resolves when its original is known too. */
+  async begin(
     scenario: ScenarioDoc,
     { title, untilUs, frame, commands }: Loaded,
     { selection, clicks }: Pick<Viewpoint, 'selection' | 'clicks'>,
     { mayDiffer }: LinkOrigin,
-  ): void {
+  ): Promise<void> {
     this.store.setState(({ diagram, scenario: before, showsPlainStage, embed, linkNote, sender }) => ({
       phase: 'ready',
       showsPlainStage: showsPlainStage && (embed !== null || before === null || before.id === scenario.id),
@@ -82,9 +82,8 @@ export class Picture {
       followedTxn: txnOf(selection),
       subject: [],
     }));
-    void fetchOriginal(scenario, clicks).then((original) => {
-      if (this.store.getState().scenario === scenario) this.store.setState({ original });
-    });
+    const original = await fetchOriginal(scenario, clicks);
+    if (this.store.getState().scenario === scenario) this.store.setState({ original });
   }
 
   /** `target` is the wished display moment inside the frame's validity; null: where the frame stands. */
