@@ -25,6 +25,7 @@ const SLOW = [
   'src/raft/{bench,fuzz}.test.ts',
   'src/scenario/{round-trip,link/bad-links}.test.ts',
   'src/systems/testing/etcd-members.test.ts',
+  'src/systems/tikv/{members,rules}.test.ts',
 ];
 
 /** Tests that replace a module of the engine, or reach into its objects. */

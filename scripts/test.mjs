@@ -99,8 +99,7 @@ async function main() {
   const installed = await section('packages', async () => ({ ok: await ensureInstalled() }));
   if (installed) {
     if (!isLong) await staticChecks();
-    // Without its cache, Prettier takes as long as all the type checks, and it finds no bugs.
-    await Promise.all([section('unit', unit), isLong && section('format', format)]);
+    await Promise.all([section('unit', unit), isLong && slowStaticChecks()]);
     const built = await section('build', () =>
       node(['node_modules/vite/bin/vite.js', 'build', '--logLevel', 'warn']),
     );
@@ -123,8 +122,20 @@ async function main() {
 async function staticChecks() {
   await section('lock file', () => node(['scripts/check-lock.mjs']));
   // The compiler's threads repeat much of each other's work, so the projects run side by side with one each.
-  await Promise.all([types('node'), types('engine').then(() => types('app'))]);
-  await section('lint', () => node(['node_modules/oxlint/bin/oxlint', '--type-aware', '--deny-warnings']));
+  await Promise.all([types('node'), types('app').then(() => section('lint', lint))]);
+}
+
+/**
+ * Without its cache, Prettier takes as long as all the type checks, and it finds no bugs. The other projects include the engine's
+ * files, so its own only adds that they need neither the DOM nor Node.
+ */
+async function slowStaticChecks() {
+  await section('format', format);
+  await types('engine');
+}
+
+function lint() {
+  return node(['node_modules/oxlint/bin/oxlint', '--type-aware', '--deny-warnings']);
 }
 
 /** @param {string} project */

@@ -1,4 +1,4 @@
-/** As in package.json. CONTRIBUTING.md says how to make a release. */
+/** As in package.json. The guide for contributors says how to make a release. */
 export const VERSION = '0.2.0';
 
 /** The digest of the stories' recorded runs. `engine/golden/release.test.ts` prints the new one when they change. */
