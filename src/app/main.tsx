@@ -218,10 +218,11 @@ async function openAddress(kept: Opened | null = null): Promise<void> {
     store.setState({ banner: say.errors.badLink(run.error) });
     return;
   }
-  const { viewpoint } = run.value;
+  const { viewpoint, chapter } = run.value;
   store.setState(({ lastTool }) => ({
     banner: '',
-    dialog: null,
+    // The course's list is shown while the address is read, and closing it would leave that screen.
+    dialog: chapter === 0 ? 'stories' : null,
     compared: viewpoint.versus ?? '',
     // An embed shows what its host asked for.
     ...(embedded === null ? withTool(toolOfLink(viewpoint, lastTool)) : {}),
