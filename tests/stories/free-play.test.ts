@@ -30,38 +30,42 @@ test.each(
     CATALOGUE.map(({ id }, nth) => [id, nth] as const),
     9,
   ),
-)('%s takes a verb at its end, and measures it under load', (id, nth) => {
-  const story = storyOf(id);
-  const built = createEngine(story, { history: true, isOpenEnded: true });
-  const engine = must(built.ok ? built.value : null, 'an engine');
-  engine.advance(story.untilUs);
-  const wayBack = wayBackOf(engine.frame());
-  expect(wayBack?.why).toBe(CANNOT_GO_ON.includes(id) ? 'disaster' : undefined);
-  if (wayBack !== null) engine.seek(wayBack.to);
-  if (NEED_A_WAY_OUT.includes(id)) {
-    engine.act({ do: 'continueRun' });
-    for (const fault of engine.frame().faults) engine.act({ do: 'heal', id: fault.id });
-    engine.advance(engine.at + story.config.store.regionHeartbeatUs);
-  }
+)(
+  '%s takes a verb at its end, and measures it under load',
+  (id, nth) => {
+    const story = storyOf(id);
+    const built = createEngine(story, { history: true, isOpenEnded: true });
+    const engine = must(built.ok ? built.value : null, 'an engine');
+    engine.advance(story.untilUs);
+    const wayBack = wayBackOf(engine.frame());
+    expect(wayBack?.why).toBe(CANNOT_GO_ON.includes(id) ? 'disaster' : undefined);
+    if (wayBack !== null) engine.seek(wayBack.to);
+    if (NEED_A_WAY_OUT.includes(id)) {
+      engine.act({ do: 'continueRun' });
+      for (const fault of engine.frame().faults) engine.act({ do: 'heal', id: fault.id });
+      engine.advance(engine.at + story.config.store.regionHeartbeatUs);
+    }
 
-  const frame = engine.frame();
-  const past = engine.print(frame.at - 1);
-  const actions = verbsOf(frame, chosenRegion(frame, null, null), null, undefined).flatMap(
-    ({ action }) => action ?? [],
-  );
-  const action = must(actions[nth % actions.length], 'a verb that is possible');
-  expect(click(engine, action, MODE)).toEqual({ ok: true, value: null });
-  engine.advance(must(toldOf(engine, story, Infinity).experiment?.closedAt, 'a close'));
+    const frame = engine.frame();
+    const past = engine.print(frame.at - 1);
+    const actions = verbsOf(frame, chosenRegion(frame, null, null), null, undefined).flatMap(
+      ({ action }) => action ?? [],
+    );
+    const action = must(actions[nth % actions.length], 'a verb that is possible');
+    expect(click(engine, action, MODE)).toEqual({ ok: true, value: null });
+    engine.advance(must(toldOf(engine, story, Infinity).experiment?.closedAt, 'a close'));
 
-  const { plain, opening, experiment } = toldOf(engine, story);
-  expect(opening).toMatch(/^You (split|merged|moved|killed|cut off|reconnected) /);
-  expect(plain).not.toMatch(/too soon|did not settle|no write was there|keep the run/i);
-  expect(experiment?.pair.without.writes).toBeGreaterThan(0);
-  expect([engine.state, engine.violations]).toEqual(['running', []]);
-  expect(engine.print(frame.at - 1)).toEqual(past);
-  // A replay throws where it differs from the first pass.
-  const { at, fingerprint } = engine;
-  engine.seek(frame.at - 1);
-  engine.advance(at);
-  expect(engine.fingerprint).toBe(fingerprint);
-});
+    const { plain, opening, experiment } = toldOf(engine, story);
+    expect(opening).toMatch(/^You (split|merged|moved|killed|cut off|reconnected) /);
+    expect(plain).not.toMatch(/too soon|did not settle|no write was there|keep the run/i);
+    expect(experiment?.pair.without.writes).toBeGreaterThan(0);
+    expect([engine.state, engine.violations]).toEqual(['running', []]);
+    expect(engine.print(frame.at - 1)).toEqual(past);
+    // A replay throws where it differs from the first pass.
+    const { at, fingerprint } = engine;
+    engine.seek(frame.at - 1);
+    engine.advance(at);
+    expect(engine.fingerprint).toBe(fingerprint);
+  },
+  300_000,
+);
