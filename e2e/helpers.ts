@@ -132,6 +132,8 @@ export async function openTool(page: Page, name: string): Promise<Locator> {
   if ((await tab.count()) === 0) {
     await dock.locator('.dock-tabs [aria-haspopup=menu]').click();
     await page.getByRole('menuitem', { name }).click();
+    // The closed menu leaves the pointer on the stage, where a tooltip would soon appear.
+    await page.mouse.move(0, 0);
   } else if ((await tab.getAttribute('aria-selected')) !== 'true') await tab.click();
   await expect(panel.locator('[data-view]').first()).toBeVisible();
   await page.evaluate(() => window.raftide.idle());
