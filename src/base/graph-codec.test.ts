@@ -1,3 +1,4 @@
+import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { GraphCodec } from './graph-codec.ts';
 import { Packer } from './pack.ts';
@@ -53,6 +54,22 @@ function codecOf(records = new Plain()): GraphCodec {
 }
 
 describe('a state as bytes', () => {
+  test('does not grow with the padding of a value', () => {
+    const { bytes } = codecOf().write([`{"note":"${'large'.padEnd(16_384, '.')}"}`]);
+    expect(bytes.length).toBeLessThan(50);
+  });
+
+  test('has every string back, wherever its dots are', () => {
+    const dots = fc.nat(600).map((count) => '.'.repeat(count));
+    const text = fc.array(fc.oneof(dots, fc.string({ unit: 'binary' }))).map((parts) => parts.join(''));
+    fc.assert(
+      fc.property(fc.array(text), (state) => {
+        const codec = codecOf();
+        expect(codec.read(codec.write(state))).toEqual(state);
+      }),
+    );
+  });
+
   test('comes back with its classes, orders and cycles, and is one of its own', () => {
     const a = new Account('a');
     const b = new Account('b, whose name is longer than words are');

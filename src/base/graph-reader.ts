@@ -22,6 +22,7 @@ import {
   NO_FIELDS,
   NULL,
   OBJECT,
+  PADDED,
   RECORD,
   RECORD_LIST,
   SET,
@@ -142,7 +143,9 @@ export class GraphReader {
         return this.vocabulary.words[from.varint()];
       case LATIN:
       case WIDE:
-        return readLetters(from, from.varint(), tag === WIDE);
+        return this.letters(tag);
+      case PADDED:
+        return this.letters(from.byte()) + '.'.repeat(from.varint()) + this.letters(from.byte());
       case AGAIN:
         return this.shared.get(from.varint());
       case COMMON:
@@ -160,6 +163,10 @@ export class GraphReader {
       default:
         return this.container(tag, was);
     }
+  }
+
+  private letters(tag: number): string {
+    return readLetters(this.from, this.from.varint(), tag === WIDE);
   }
 
   private number(value: number): number {

@@ -24,6 +24,8 @@ export const RECORD_LIST = 19;
 export const EMPTY = 20;
 /** A stream of chance, by its number in a table and the draws since. */
 export const STREAM = 21;
+/** A string that is padded with dots: the text before them, their number, and the text after them. */
+export const PADDED = 22;
 /** Of the first kind of records; the other kinds follow. */
 export const RECORD = 0x20;
 /** A number close to one of the last: their short names follow. */

@@ -32,3 +32,14 @@ export function isWideText(text: string): boolean {
   for (let i = 0; i < text.length; i++) if (text.charCodeAt(i) > 0xff) return true;
   return false;
 }
+
+const SHORTEST_PADDING = '.'.repeat(256);
+
+/** The range of the dots that pad a value to its size; null unless the text has exactly one long run of dots. */
+export function paddingIn(text: string): { readonly from: number; readonly to: number } | null {
+  const from = text.indexOf(SHORTEST_PADDING);
+  if (from < 0) return null;
+  const to = text.lastIndexOf(SHORTEST_PADDING) + SHORTEST_PADDING.length;
+  // Comparing whole strings is several times faster than a regular expression or a loop.
+  return text.slice(from, to) === '.'.repeat(to - from) ? { from, to } : null;
+}
