@@ -1,7 +1,7 @@
 import { Rng } from '../src/base/rng.ts';
 import { badLinks } from '../src/scenario/testing.ts';
 import type { Page } from '@playwright/test';
-import { oneOfEach } from '../tests/matrix.ts';
+import { oneOfEach, partOf } from '../tests/matrix.ts';
 import {
   act,
   endVisit,
@@ -59,7 +59,7 @@ test('a truncated link gets a banner', async ({ page }) => {
 
 test('a tampered link gets a banner, whichever character was changed', async ({ page }) => {
   const { head, payload, tail } = await editedLink(page);
-  for (const share of [0.1, 0.5, 0.9]) {
+  for (const share of partOf([0.1, 0.5, 0.9])) {
     const at = Math.floor(payload.length * share);
     const other = payload[at] === 'A' ? 'B' : 'A';
     await endVisit(page);

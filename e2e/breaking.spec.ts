@@ -1,3 +1,4 @@
+import { partOf } from '../tests/matrix.ts';
 import { axeOn } from './axe.ts';
 import { badLabels } from './labels.ts';
 import { expect, open, openAt, pause, test } from './helpers.ts';
@@ -52,11 +53,14 @@ test('what the person did is kept in both runs, and the next rule follows', asyn
   await expect(page.locator('[data-view=breaking]')).toHaveCount(0);
 });
 
-for (const [name, width, height] of [
-  ['a screen', 1440, 900],
-  ['an embed', 900, 600],
-  ['a phone', 390, 844],
-] as const)
+for (const [name, width, height] of partOf(
+  [
+    ['a screen', 1440, 900],
+    ['an embed', 900, 600],
+    ['a phone', 390, 844],
+  ] as const,
+  2,
+))
   test(`the two runs fit ${name}`, async ({ page }) => {
     await page.emulateMedia({ reducedMotion: 'reduce' });
     await page.setViewportSize({ width, height });
@@ -80,10 +84,10 @@ for (const [name, width, height] of [
     expect(violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html}`)).toEqual([]);
   });
 
-for (const [width, height] of [
-  [1440, 900],
+for (const [width, height] of partOf([
   [390, 844],
-] as const)
+  [1440, 900],
+] as const))
   for (const [story, harm] of [
     ['forgotten-lease', 'a read is stale'],
     ['full-hands', 'keys are wrong'],

@@ -127,7 +127,7 @@ for (const browser of BROWSERS)
 
     inTab('stories have the fingerprints that they have in Node', async ({ tab }) => {
       inTab.setTimeout(BROWSER_STORIES.length * 60_000);
-      for (const { scenario, untilMs, fingerprint, events } of partOf(BROWSER_STORIES, 2)) {
+      for (const { scenario, untilMs, fingerprint, events } of partOf(BROWSER_STORIES)) {
         expect(await tab.evaluate(async (id) => (await window.raftide.load(id)).ok, scenario)).toBe(true);
         expect(await seek(tab, `${untilMs}ms`), scenario).toEqual({ fingerprint, events });
         expect(await trouble(tab), scenario).toBe('');

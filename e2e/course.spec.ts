@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test';
-import { TEST_ALL } from '../tests/matrix.ts';
+import { CHAPTERS } from '../src/scenario/library/chapters.ts';
+import { partOf } from '../tests/matrix.ts';
 import { axeOn } from './axe.ts';
 import { copiedBy, expect, frameOf, freshTest, open, test } from './helpers.ts';
 
@@ -24,19 +25,27 @@ async function expectSound(page: Page): Promise<void> {
   expect(violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html ?? ''}`)).toEqual([]);
 }
 
-for (const [where, size, isRight, chapters] of [
-  ['wide, guessing right', { width: 1440, height: 900 }, true, GUESSES.length],
-  ['on a phone, guessing wrong', { width: 390, height: 844 }, false, TEST_ALL ? GUESSES.length : 2],
+const NUMBERED = [...GUESSES.entries()];
+
+for (const [where, size, isRight, played] of [
+  ['wide, guessing right', { width: 1440, height: 900 }, true, partOf(NUMBERED)],
+  ['on a phone, guessing wrong', { width: 390, height: 844 }, false, partOf(NUMBERED, 10)],
 ] as const)
-  test(`${chapters} chapters are played to their end: ${where}`, async ({ page }) => {
+  test(`chapters are played to their end: ${where}`, async ({ page }) => {
     test.setTimeout(600_000);
     await page.setViewportSize(size);
     // Without slow motion, and without painting sixty pictures a second.
     await page.emulateMedia({ reducedMotion: 'reduce' });
     await open(page, '#/course/1');
+    // Chapters that are left out count as finished, so that the last one ends the course.
+    const leftOut = CHAPTERS.filter((_, i) => played.every(([index]) => index !== i)).map(({ id }) => id);
+    await page.evaluate((ids) => localStorage.setItem('raftide.course', ids), leftOut.join(' '));
+    const heading = page.getByRole('heading', { level: 1 });
+    let shown = 0;
     const parts = page.getByRole('navigation', { name: 'Parts of the chapter' });
-    for (const [index, [right, wrong, reply]] of GUESSES.slice(0, chapters).entries()) {
-      await expect(page.getByRole('heading', { level: 1 })).toContainText(`${index + 1}/10`);
+    for (const [index, [right, wrong, reply]] of played) {
+      if (index !== shown) await open(page, `#/course/${index + 1}`);
+      await expect(heading).toContainText(`${index + 1}/10`);
       await parts.getByRole('button', { name: 'Predict' }).click();
       const guess = page.getByRole('group', { name: 'Your guess' });
       await guess.getByRole('button', { name: isRight ? right : wrong, exact: true }).click();
@@ -57,9 +66,10 @@ for (const [where, size, isRight, chapters] of [
       await press(page, 'Now break a rule');
       await expect(page.locator('[data-caption]')).toContainText('Without the rule', { timeout: 60_000 });
       await page.getByRole('link', { name: index < 9 ? 'Next chapter' : 'Finish the course' }).click();
+      shown = index + 1;
+      if (shown < GUESSES.length) await expect(heading).toContainText(`${shown + 1}/10`);
+      else await expect(page.getByRole('dialog')).toContainText('You have finished all ten chapters.');
     }
-    if (chapters === GUESSES.length)
-      await expect(page.getByRole('dialog')).toContainText('You have finished all ten chapters.');
   });
 
 freshTest('a chapter waits at its question, has a link, and is remembered', async ({ page }) => {

@@ -1,13 +1,14 @@
 import { openDemo } from '../src/playwright/index.ts';
-import { expect, open, openAt, freshTest as test } from './helpers.ts';
+import { partOf } from '../tests/matrix.ts';
+import { expect, freshTest, open, openAt, test } from './helpers.ts';
 
-for (const [design, chart, result] of [
+for (const [design, chart, result] of partOf([
   ['rawkv-cdc', 'latency', /the goal is under 10\s%/],
   ['ticdc', 'lag', /The lag reached .* if no capture fails/],
   ['undo', 'rpo', /Undo lost the last .* with a redo log/],
   ['partial-checkpoints', 'view-age', /with a global checkpoint, and .* with partial checkpoints/],
   ['follower-replication', 'cross-zone-traffic', /With agents, .* from the leader alone/],
-] as const)
+] as const))
   test(`two clicks open ${design}, which ends beside its baseline`, async ({ page }) => {
     await open(page, '#/a-store-dies?t=1s');
     await page.getByRole('button', { name: 'Stories', exact: true }).click();
@@ -23,7 +24,7 @@ for (const [design, chart, result] of [
     await expect(page.locator(`table[data-design=${design}] tbody tr`)).toHaveCount(3);
   });
 
-test('the driver presses the verbs of a design, and the usual ones under More', async ({ page }) => {
+freshTest('the driver presses the verbs of a design, and the usual ones under More', async ({ page }) => {
   const demo = await openDemo('ckpt-global-vs-partial', { page, url: './', pace: 0, rate: 8, at: '2.5s' });
   expect(await demo.verb('fail-view', 'view:partial/rich')).toMatch(
     /^You failed rich\. .* restarted four views/,
@@ -51,7 +52,7 @@ test('after a recovery, another method starts where that one did', async ({ page
   await expect.poll(recoveries).toMatchObject([{ action: 'recover way=flashback' }]);
 });
 
-test('on a slow machine, every picture has both halves of a comparison', async ({ page }) => {
+freshTest('on a slow machine, every picture has both halves of a comparison', async ({ page }) => {
   const demo = await openDemo('fr-vs-leader', { page, url: './', pace: 0 });
   const session = await page.context().newCDPSession(page);
   await session.send('Emulation.setCPUThrottlingRate', { rate: 4 });

@@ -12,7 +12,7 @@ for (const golden of partOf(['txn-bank', 'first-light', 'rawkv-case-3-2-merge'])
     expect(await outcome(page)).toEqual({ fingerprint: golden.fingerprint, events: golden.events });
 
     // On its way through the run the engine compares every replayed record with the recorded one.
-    for (const share of shares(golden.fingerprint)) {
+    for (const share of partOf(shares(golden.fingerprint), 2)) {
       await seek(page, (share * golden.untilMs) / 1_000);
       const there = await momentOf(page);
       await seek(page, golden.untilMs / 1_000);

@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 import { partOf } from '../tests/matrix.ts';
-import { expect, frameOf, freshTest as test, linkOf, momentOf, openAt, pause, seek } from './helpers.ts';
+import { expect, frameOf, linkOf, momentOf, openAt, pause, seek, test } from './helpers.ts';
 
 const sentence = (page: Page) => page.locator('[data-caption]');
 

@@ -5,6 +5,7 @@ import path from 'node:path';
 import process from 'node:process';
 import type { Page } from '@playwright/test';
 import { addToSite } from '../scripts/site.mjs';
+import { partOf } from '../tests/matrix.ts';
 import { fileServer } from './file-server.ts';
 import type { Host } from './file-server.ts';
 import { expect, frameOf, momentOf, open, pause, seek, freshTest as test } from './helpers.ts';
@@ -39,7 +40,7 @@ async function expectEveryPartToLoad(page: Page) {
   expect(answers.filter(({ ok }) => !ok)).toEqual([]);
 }
 
-for (const [name, start] of Object.entries(HOSTS))
+for (const [name, start] of partOf(Object.entries(HOSTS), 2))
   test(`from ${name}, the page works offline and saves itself as one file`, async ({
     page,
     context,

@@ -1,4 +1,5 @@
 import type { Page } from '@playwright/test';
+import { partOf } from '../tests/matrix.ts';
 import { expect, open, freshTest, painted, test as base } from './helpers.ts';
 import { badLabels, watchCanvases } from './labels.ts';
 
@@ -63,7 +64,7 @@ async function fetched(page: Page): Promise<void> {
 
 const settles = expect.configure({ soft: true, timeout: 2_000 });
 
-for (const [index, link] of LINKS.entries())
+for (const [index, link] of partOf([...LINKS.entries()]))
   test(`no label collides or is cut in ${link}`, async ({ page }) => {
     await page.emulateMedia({ colorScheme: index % 2 === 0 ? 'light' : 'dark' });
     await open(page, `#/${link}`);

@@ -1,6 +1,7 @@
 import type { Page } from '@playwright/test';
 import type { Showing } from '../src/model/page-api.ts';
 import { packed } from '../src/scenario/testing.ts';
+import { partOf } from '../tests/matrix.ts';
 import {
   act,
   copiedBy,
@@ -194,13 +195,13 @@ test('show() brings the parts of the stage out from behind a picture or a board,
   }
 });
 
-for (const [query, parts] of [
+for (const [query, parts] of partOf([
   ['&view=story', ['map', 'tide', 'latency']],
   ['', ['map']],
   ['&view=map', ['map']],
   ['&view=tide', ['tide']],
   ['&view=latency', ['latency']],
-] as const)
+] as const))
   test(`?embed=v1${query} shows ${parts.join(', ')}, and names its timers`, async ({ page }) => {
     await embed(page, query);
     await expect(caption(page)).toContainText('Store 3 has died.');
@@ -214,7 +215,7 @@ for (const [query, parts] of [
 
 test('an embed shows any tool alone, whatever its link says of the dock', async ({ page }) => {
   test.slow();
-  for (const [id, , content] of [...TOOL_VIEWS, ['inspector', '', 'inspector']]) {
+  for (const [id, , content] of partOf([...TOOL_VIEWS, ['inspector', '', 'inspector']])) {
     await embed(page, `&view=${id}`, '#/a-store-dies?t=1s&look=instruments');
     await expect(view(page, content), id).toBeInViewport({ ratio: 1 });
     await expect(page.locator('.stage, .dock')).toHaveCount(0);

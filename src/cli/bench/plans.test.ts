@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { partOf } from '../../../tests/matrix.ts';
 import { agreementOf, isInRange, isWithinATenth } from './plans.ts';
 
 /** The plan and the simulated PD share only the fitting of replicas to rules. The seed chooses the kind of change; `bench plans` tries larger clusters. */
@@ -21,12 +22,15 @@ test.each([
   expect(found.tookS).toBeLessThan(2 * found.leastS + 20);
 });
 
-test.each([54, 55, 56, 58])('on sick and unequal stores the bounds of a plan hold (seed %i)', (seed) => {
-  const found = agreementOf(30, seed, true);
-  expect(found).toMatchObject({ state: found.expected, unforeseen: 0 });
-  expect(found.tookS).toBeGreaterThanOrEqual(found.leastS);
-  expect(found.ofMostTraffic ?? 0).toBeLessThanOrEqual(1);
-});
+test.each(partOf([54, 55, 56, 58]))(
+  'on sick and unequal stores the bounds of a plan hold (seed %i)',
+  (seed) => {
+    const found = agreementOf(30, seed, true);
+    expect(found).toMatchObject({ state: found.expected, unforeseen: 0 });
+    expect(found.tookS).toBeGreaterThanOrEqual(found.leastS);
+    expect(found.ofMostTraffic ?? 0).toBeLessThanOrEqual(1);
+  },
+);
 
 test('PD copies no replica while it waits to remove surplus ones', () => {
   expect(agreementOf(200, 78, true)).toMatchObject({
