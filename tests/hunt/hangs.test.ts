@@ -3,11 +3,12 @@ import { must } from '../../src/base/assert.ts';
 import { cli } from '../../src/cli/testing.ts';
 import type { HuntReport } from '../../src/cli/hunt/report.ts';
 import { runTrial, shrink } from '../../src/engine/index.ts';
+import { changed } from '../../src/engine/outcome/testing.ts';
 import { engineAt, engineOf, storyOf } from '../../src/engine/testing.ts';
 import { futureScenario } from '../../src/hunt/index.ts';
 import type { Report } from '../../src/model/report.ts';
 import { US_PER_S } from '../../src/model/time.ts';
-import { WATCHABLE_CONFIG } from '../../src/scenario/document/defaults.ts';
+import { DEFAULT_CONFIG, WATCHABLE_CONFIG } from '../../src/scenario/document/defaults.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { scenarioOf } from '../../src/scenario/library/story.ts';
 import { DEFAULT_MIXED } from '../../src/scenario/workloads/mixed.ts';
@@ -56,6 +57,28 @@ describe('expectRecovery', () => {
     expect(engine.report().checks).toContainEqual(
       expect.objectContaining({ id: 'not-drained', evaluations: 1, violations: 0 }),
     );
+  });
+
+  test('holds after a replica has missed both its removal and the merge of its Region', () => {
+    const scenario = changed(small([], { config: DEFAULT_CONFIG, workload: [], untilUs: 70 * S }), [
+      '2s fault id=a fault=cut-link from=store-2 to=store-1',
+      '2s fault id=b fault=cut-link from=store-2 to=store-3',
+      '8s removePeer region=1 store=2',
+      '25s mergeRegion region=2 target=1',
+      '30s heal id=a',
+      '30s heal id=b',
+      '60s expectRecovery',
+    ]);
+    const engine = engineOf(scenario, false);
+    const destroyed: string[] = [];
+    engine.onRecord = ({ event }) => {
+      if (event.kind === 'region.destroyed' && event.region === 2)
+        destroyed.push(`${event.store} ${event.reason[0]}`);
+    };
+    engine.advance(scenario.untilUs);
+    expect(destroyed.sort()).toEqual(['1 gone.merged', '2 gone.removed-meanwhile', '3 gone.merged']);
+    expect(engine.frame().regions).toHaveLength(1);
+    expect([engine.owesRecovery, engine.violations]).toEqual([false, []]);
   });
 
   test('finds a Region that does not serve although nobody waits for it, also after a seek', () => {

@@ -50,6 +50,12 @@ export function wasRemoved(region: Region, peer: PeerId, itsConfVer: number): bo
   return itsConfVer !== 0 && itsConfVer < region.epoch.confVer && !region.peers.some(({ id }) => id === peer);
 }
 
+/** The sender missed its own removal, and its Region has since been merged away, so no leader is left to remind it. */
+export function fromRemovedSource(s: Store, item: RegionRaftMessage): boolean {
+  const last = s.tombstones.get(item.region)?.last;
+  return last !== undefined && wasRemoved(last, item.fromPeer, item.epoch.confVer);
+}
+
 function hasLeft(s: Store, region: Region): boolean {
   const buried = s.tombstones.get(region.id)?.peer ?? 0;
   return region.peers.some(({ id, storeId }) => storeId === s.storeId && id <= buried);

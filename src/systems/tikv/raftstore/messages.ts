@@ -6,7 +6,7 @@ import { noteRepeatedAnswer } from './answers.ts';
 import { answerCandidate, asksForVote, countVote, noteVote } from './ballots.ts';
 import { destroyPeer, owesMerge } from './destroy.ts';
 import { votesTooEarly } from './early-votes.ts';
-import { fromRemoved, isPastMerge, sendGc } from './gc-peers.ts';
+import { fromRemoved, fromRemovedSource, isPastMerge, sendGc } from './gc-peers.ts';
 import { hearLeader, wake } from './hibernate.ts';
 import { Peer } from './peer.ts';
 import { makePeerStorage } from './peer-storage.ts';
@@ -27,8 +27,7 @@ export function onRaftMessage(s: Store, item: RegionRaftMessage, ctx: Context): 
   const { message } = item;
   const peer = buried(s, item) ? null : receiverOf(s, item, ctx);
   if (peer === null || peer.id !== item.toPeer) {
-    // A request that waits for a split is answered then.
-    if (s.early.get(item.region) !== item) answerCandidate(s, item, 'no-replica', 0, ctx);
+    answerWithoutReplica(s, item, ctx);
     return;
   }
   if (fromRemoved(peer, item)) {
@@ -53,6 +52,13 @@ export function onRaftMessage(s: Store, item: RegionRaftMessage, ctx: Context): 
   // Whoever still leads will campaign for the new Regions, once it has applied the split.
   if (peer.unled.length > 0 && peer.raft.role === 'follower' && peer.raft.lead !== 0) peer.unled = EMPTY;
   s.touch(peer, ctx);
+}
+
+function answerWithoutReplica(s: Store, item: RegionRaftMessage, ctx: Context): void {
+  // A request that waits for a split is answered then.
+  if (s.early.get(item.region) !== item) answerCandidate(s, item, 'no-replica', 0, ctx);
+  if (asksForVote(item.message) && fromRemovedSource(s, item))
+    sendGc(s, item.region, item.fromPeer, item.fromStore, ctx);
 }
 
 /** With readers, the store has a word on each read index before Raft does. */
