@@ -46,14 +46,14 @@ export function fromRemoved(peer: Peer, item: RegionRaftMessage): boolean {
   return peer.initialized && wasRemoved(peer.region, item.fromPeer, item.epoch.confVer);
 }
 
-export function wasRemoved(region: Region, peer: PeerId, itsConfVer: number): boolean {
+function wasRemoved(region: Region, peer: PeerId, itsConfVer: number): boolean {
   return itsConfVer !== 0 && itsConfVer < region.epoch.confVer && !region.peers.some(({ id }) => id === peer);
 }
 
-/** The sender missed its own removal, and its Region has since been merged away, so no leader is left to remind it. */
-export function fromRemovedSource(s: Store, item: RegionRaftMessage): boolean {
-  const last = s.tombstones.get(item.region)?.last;
-  return last !== undefined && wasRemoved(last, item.fromPeer, item.epoch.confVer);
+/** The peer missed its own removal, and its Region has since been merged away, so no leader is left to remind it. */
+export function wasRemovedBeforeMerge(s: Store, region: RegionId, peer: PeerId, itsConfVer: number): boolean {
+  const last = s.tombstones.get(region)?.last;
+  return last !== undefined && wasRemoved(last, peer, itsConfVer);
 }
 
 function hasLeft(s: Store, region: Region): boolean {

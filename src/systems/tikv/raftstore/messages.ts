@@ -6,7 +6,7 @@ import { noteRepeatedAnswer } from './answers.ts';
 import { answerCandidate, asksForVote, countVote, noteVote } from './ballots.ts';
 import { destroyPeer, owesMerge } from './destroy.ts';
 import { votesTooEarly } from './early-votes.ts';
-import { fromRemoved, fromRemovedSource, isPastMerge, sendGc } from './gc-peers.ts';
+import { fromRemoved, isPastMerge, sendGc, wasRemovedBeforeMerge } from './gc-peers.ts';
 import { hearLeader, wake } from './hibernate.ts';
 import { Peer } from './peer.ts';
 import { makePeerStorage } from './peer-storage.ts';
@@ -57,7 +57,7 @@ export function onRaftMessage(s: Store, item: RegionRaftMessage, ctx: Context): 
 function answerWithoutReplica(s: Store, item: RegionRaftMessage, ctx: Context): void {
   // A request that waits for a split is answered then.
   if (s.early.get(item.region) !== item) answerCandidate(s, item, 'no-replica', 0, ctx);
-  if (asksForVote(item.message) && fromRemovedSource(s, item))
+  if (asksForVote(item.message) && wasRemovedBeforeMerge(s, item.region, item.fromPeer, item.epoch.confVer))
     sendGc(s, item.region, item.fromPeer, item.fromStore, ctx);
 }
 

@@ -2,7 +2,7 @@ import type { PdMessage, ValidatePeer, ValidatePeerResponse } from '../../pd/msg
 import type { Context } from '../../../sim/actor.ts';
 import type { CheckStalePeer } from '../msg.ts';
 import { destroyPeer, owesMerge } from './destroy.ts';
-import { ANY_PEER, sendGc, wasRemoved } from './gc-peers.ts';
+import { ANY_PEER, sendGc, wasRemovedBeforeMerge } from './gc-peers.ts';
 import { wake } from './hibernate.ts';
 import type { Peer } from './peer.ts';
 import type { Store } from './state.ts';
@@ -69,8 +69,7 @@ export function onCheckStalePeer(s: Store, message: CheckStalePeer, ctx: Context
   if (peer === undefined) {
     if (tombstone?.merged === true && message.mergedElsewhere) sendGc(s, region, ANY_PEER, store, ctx);
     // It missed its own removal before the merge: no target will ever absorb it.
-    else if (tombstone?.last !== undefined && wasRemoved(tombstone.last, id, message.confVer))
-      sendGc(s, region, id, store, ctx);
+    else if (wasRemovedBeforeMerge(s, region, id, message.confVer)) sendGc(s, region, id, store, ctx);
     // It missed the whole merge, so it does not know which target to wait for.
     else if (tombstone?.target !== undefined) sendGc(s, region, id, store, ctx, tombstone.target);
     return;
