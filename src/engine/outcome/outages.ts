@@ -86,7 +86,8 @@ export class Outages {
     for (const region of regionsOf(world, working).values()) {
       const hasLeader = this.applied.get(region.id) !== undefined;
       const known = this.stops.get(region.id);
-      if (!hasLeader && known === undefined) {
+      // A stopped Region can recover and be merged between two looks, so a known stop is checked again.
+      if (!hasLeader || known !== undefined) {
         isCurrent ??= currentAmong(regionsOf(world));
         if (!isCurrent(region)) continue;
       }

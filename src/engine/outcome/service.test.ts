@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { parseScenario } from '../../scenario/document/parse.ts';
 import { engineOf, storyOf } from '../testing.ts';
 import { ALL_KEYS, Gaps } from './gaps.ts';
 import { bare, changed, played, sentencesOf } from './testing.ts';
@@ -40,6 +41,25 @@ test('writes that get no answer count with their age', () => {
   expect(sentencesOf(report.outcome)).toContain(
     'No write to Region 2 has been answered for 9.9 s, and none to Region 5 for 9.4 s. All four threads wait.',
   );
+});
+
+test('a merged Region has no gap, although a store that is cut off still holds it', () => {
+  // With this seed, Region 2 is last seen stopped, and is merged before the next look.
+  const scenario = parseScenario({
+    ...{ v: 1, id: 'merged', seed: 868_316, untilUs: '40s', cluster: { splitKeys: ['h', 'p'] } },
+    workload: [{ kind: 'mixed', id: 'load', threads: 1, thinkUs: '200ms' }],
+  });
+  if (!scenario.ok) throw new Error(scenario.error);
+  const engine = played(scenario.value, [
+    '2s fault id=a fault=cut-link from=store-2 to=store-3',
+    '2s fault id=b fault=cut-link from=store-2 to=store-1',
+    '8.5s removePeer region=1 store=2',
+    '17s mergeRegion region=2 target=1',
+  ]);
+  expect(engine.frame().regions.map(({ id }) => id)).toEqual([1, 3]);
+  const { result, service } = engine.report().outcome;
+  expect(service.gaps.filter(({ untilMs }) => untilMs === null)).toEqual([]);
+  expect(result).toBe('ok');
 });
 
 test('a gap that is over is told, and leaves the result ok', () => {
