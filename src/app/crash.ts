@@ -1,0 +1,55 @@
+import { RELEASE } from '../model/release.ts';
+import { clicksOf } from '../ui/state/original.ts';
+import type { Page } from '../ui/state/page.ts';
+import type { UiStore } from '../ui/state/store.ts';
+import type { EngineClient } from '../worker/client.ts';
+import { defaultRun, fresh } from './address.ts';
+import type { AddressBar } from './history.ts';
+import type { Opener } from './opener.ts';
+import { reloadWith, troubleOf } from './troubles.ts';
+
+/** Stops the run and shows the first failure, with a link under `base` that reproduces it. */
+export async function showCrash(error: unknown, page: Page, base: string): Promise<void> {
+  const { store, controller } = page;
+  if (store.getState().crash !== null) return;
+  controller.pause();
+  const { scenario, keyframeAt } = store.getState();
+  const text = error instanceof Error ? error.message : String(error);
+  const crash = {
+    trouble: troubleOf(text),
+    error: text,
+    link: scenario === null ? base : `${base}#/${scenario.id}?r=${RELEASE}`,
+    keyframeAt,
+  };
+  store.setState({ phase: 'crashed', crash });
+  // The worker may be gone; what it last knew cannot be asked any more.
+  const link = await page.link().catch(() => null);
+  if (link?.ok === true) store.setState({ crash: { ...crash, link: link.value } });
+}
+
+/** A fresh worker with the screen and the run as they last stood, at the newest keyframe before the crash. */
+export async function restart(
+  engine: EngineClient,
+  store: UiStore,
+  opener: Opener,
+  address: AddressBar,
+): Promise<void> {
+  const state = store.getState();
+  const { commands, cursor, crash, selection } = state;
+  const scenario = opener.isAddressLoaded && state.scenario !== null ? { ...state.scenario, commands } : null;
+  // A browser does not fetch a module again that has failed once.
+  if (crash?.trouble === 'unfetched' || !(await engine.restart()).ok) {
+    reloadWith(scenario && { scenario, at: Math.floor(cursor), ...clicksOf(state) });
+    return;
+  }
+  const run = fresh(await engine.document().catch(() => scenario ?? defaultRun().scenario));
+  const viewpoint = {
+    at: crash?.keyframeAt ?? 0,
+    selection,
+    ...clicksOf({ ...state, commands: run.scenario.commands }),
+  };
+  store.setState({ crash: null });
+  // The screen or the selection may be what crashed, and would do so again.
+  if (crash?.trouble === 'bug') await opener.open({ ...run, viewpoint: { ...viewpoint, selection: null } });
+  else await address.open(() => opener.openAddress(scenario && { ...run, viewpoint }));
+}

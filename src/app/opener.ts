@@ -1,0 +1,116 @@
+import { ok } from '../base/result.ts';
+import type { Controller } from '../ui/state/controller.ts';
+import { openBuilder, openHunt } from '../ui/state/navigate.ts';
+import { RUN, withHunt } from '../ui/state/screen.ts';
+import type { Screen } from '../ui/state/screen.ts';
+import type { UiStore } from '../ui/state/store.ts';
+import { toolOfLink, withTool } from '../ui/state/tools.ts';
+import { say, tell } from '../ui/strings/index.ts';
+import { defaultRun, fresh, openedAt, warningOf } from './address.ts';
+import type { Opened } from './address.ts';
+import type { AddressBar } from './history.ts';
+import { noteSender } from './sender.ts';
+import { resumed } from './troubles.ts';
+
+/** Loads a run into the page and shows its screen, whether it comes from the address, the gallery or a file. */
+export class Opener {
+  /** False while the address names a run that has not been loaded. The store then has the former one. */
+  isAddressLoaded = false;
+
+  constructor(
+    private readonly store: UiStore,
+    private readonly controller: Controller,
+    private readonly address: AddressBar,
+    private readonly isEmbedded: boolean,
+  ) {}
+
+  async open(run: Opened): Promise<void> {
+    const { scenario, viewpoint, chapter } = run;
+    // A link with a moment shows that moment; a story begins to play.
+    const play = viewpoint.at === null || run.play === true;
+    const screen = screenOf(run);
+    this.store.setState({
+      screen,
+      holdAt: null,
+      huntLeft: null,
+      ...(chapter === undefined || chapter === 0 ? {} : { dialog: null }),
+    });
+    void noteSender(this.store, run);
+    const loaded = await this.controller.load(scenario, { ...viewpoint, play }, run.origin);
+    this.isAddressLoaded ||= this.store.getState().crash === null;
+    if (!loaded.ok) {
+      // A crash is said by itself.
+      if (this.store.getState().crash === null)
+        this.store.setState({ banner: tell(loaded.error), screen: RUN });
+      return;
+    }
+    // The visitor may have gone elsewhere while the run was computed.
+    if (this.store.getState().screen === screen && this.store.getState().scenario === scenario)
+      this.enter(run);
+    const warning = warningOf(run);
+    if (warning !== '') this.store.setState({ banner: warning });
+    // The address bar may still show the link with the secret, ready to be passed on.
+    if (run.droppedSecrets !== undefined) {
+      history.replaceState(null, '', '#');
+      await this.address.remember();
+    }
+  }
+
+  /** These screens begin with a run that stands at its moment. A chapter plays it itself, up to its question. */
+  private enter({ scenario, viewpoint: { opens }, chapter = 0 }: Opened): void {
+    if (chapter > 0) this.store.setState({ screen: { kind: 'chapter', number: chapter, brokenRule: null } });
+    else if (opens === 'edit') openBuilder(this.store, 'open-run');
+    else if (opens === 'hunt') openHunt(this.store, { scenario });
+  }
+
+  /** Opens a run that no address has named. An embed must not add to the history of its host. */
+  async openAnother(run: Opened, fragment: string | null = null): Promise<void> {
+    if (fragment !== null && !this.isEmbedded) this.isAddressLoaded = false;
+    const opening = () => {
+      this.store.setState({ banner: '', dialog: null, compared: '' });
+      return this.open(run);
+    };
+    await this.address.open(opening, this.isEmbedded ? null : (fragment ?? location.href));
+    if (fragment === null) await this.address.remember();
+  }
+
+  async openStory(id: string): Promise<void> {
+    const { libraryDoc } = await import('../scenario/library/index.ts');
+    const scenario = libraryDoc(id);
+    const { tool } = this.store.getState();
+    if (scenario !== null)
+      await this.openAnother(fresh(scenario), tool === null ? `#/${id}` : `#/${id}?tool=${tool}`);
+  }
+
+  /** Opens what the address names; after a failure, with the run that was `kept`. */
+  async openAddress(kept: Opened | null = null): Promise<void> {
+    const { href } = location;
+    this.isAddressLoaded = kept !== null;
+    const named = await openedAt(href);
+    const run = kept === null ? named : ok(named.ok ? resumed(kept, named.value) : kept);
+    // Back was pressed again meanwhile.
+    if (href !== location.href) return;
+    if (!run.ok) {
+      await this.open(defaultRun());
+      this.store.setState({ banner: say.errors.badLink(run.error) });
+      return;
+    }
+    const { viewpoint, chapter } = run.value;
+    this.store.setState(({ lastTool }) => ({
+      banner: '',
+      // The course's list is shown while the address is read, and closing it would leave that screen.
+      dialog: chapter === 0 ? 'stories' : null,
+      compared: viewpoint.versus ?? '',
+      // An embed shows what its host asked for.
+      ...(this.isEmbedded ? {} : withTool(toolOfLink(viewpoint, lastTool))),
+    }));
+    await this.open(run.value);
+  }
+}
+
+function screenOf({ hunt, layouts, chapter, viewpoint }: Opened): Screen {
+  if (layouts !== undefined) return { kind: 'layouts', request: layouts };
+  if (hunt !== undefined) return withHunt(RUN, hunt);
+  if (chapter === 0) return { kind: 'course' };
+  return viewpoint.opens === 'edit' ? { kind: 'builder', from: 'address' } : RUN;
+}
