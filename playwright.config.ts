@@ -16,7 +16,8 @@ export default defineConfig({
 
   forbidOnly: process.env['CI'] !== undefined,
   timeout: 90_000,
-  expect: { timeout: 15_000 },
+  // A poll of `frameOf` waits until a click's cost is measured, which can take over 15 s on two busy cores.
+  expect: { timeout: 45_000 },
   reporter: 'list',
   use: {
     baseURL: `http://localhost:${port}/`,
