@@ -142,6 +142,16 @@ describe('the shapes of a chart', () => {
     const labels = shapesOf(tracked, COLOURS).flatMap((shape) => (shape.is === 'text' ? [shape.words] : []));
     expect(labels).toEqual(['2 s', '3 s']);
   });
+
+  test('interrupt the cursor where it would cross a note', () => {
+    const note = (x: number, y: number) => ({ x, y, w: 40, h: 10 });
+    const avoids = [note(180, 30), note(208, 15), note(170, 0), note(180, -30)];
+    const cursor = { at: S, colour: 'red', avoids };
+    expect(drawn({ ...chartOf({ is: 'level', value: 0, colour: '' }), cursor })).toEqual([
+      '200,13 200,27',
+      '200,43 200,50',
+    ]);
+  });
 });
 
 describe('the layers of latency', () => {

@@ -9,8 +9,8 @@ import type { Common, Shape } from './shapes.ts';
 export interface Chart {
   readonly plots: readonly Plot[];
   readonly axis: TimeAxis;
-  /** A line through all plots. */
-  readonly cursor?: Stroke & { readonly at: SimTime };
+  /** A line through all plots. It is interrupted where it would cross a box that it `avoids`. */
+  readonly cursor?: Stroke & { readonly at: SimTime; readonly avoids?: readonly Rect[] };
 }
 
 /** A window of time, spread over the width of a box. The box holds the labels. */

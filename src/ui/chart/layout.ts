@@ -6,6 +6,9 @@ import type { Shape } from './shapes.ts';
 import { knobShape, labelShapes, trackShapes } from './time-axis.ts';
 import { xOf } from './time-scale.ts';
 
+/** The distance that the cursor keeps from what it avoids. */
+const CLEAR_PX = 3;
+
 /** The chart in pixels, from back to front. */
 export function shapesOf({ plots, axis, cursor }: Chart, colours: Palette): Shape[] {
   const { box, filledTo } = axis;
@@ -18,10 +21,27 @@ export function shapesOf({ plots, axis, cursor }: Chart, colours: Palette): Shap
 
   const top = Math.min(...plots.map((plot) => plot.box.y));
   const bottom = Math.max(...plots.map((plot) => plot.box.y + plot.box.h));
-  if (filledTo === undefined) return [...shapes, vertical(x, top, bottom, cursor)];
+  if (filledTo === undefined) return [...shapes, ...cursorShapes(cursor, x, top, bottom)];
   return [
     ...shapes,
-    vertical(x, top, Math.max(bottom, box.y + box.h / 2), cursor),
+    ...cursorShapes(cursor, x, top, Math.max(bottom, box.y + box.h / 2)),
     knobShape(axis, x, cursor.colour, colours),
   ];
+}
+
+function cursorShapes(
+  { avoids = [], ...stroke }: NonNullable<Chart['cursor']>,
+  x: number,
+  top: number,
+  bottom: number,
+): Shape[] {
+  const crossed = avoids
+    .filter((box) => x > box.x - CLEAR_PX && x < box.x + box.w + CLEAR_PX)
+    .sort((a, b) => a.y - b.y);
+  const starts = [top, ...crossed.map(({ y, h }) => Math.max(top, y + h + CLEAR_PX))];
+  return starts.flatMap((from, i) => {
+    const to = Math.min(bottom, (crossed[i]?.y ?? Infinity) - CLEAR_PX);
+    // A stub above a title would look like an accent on a letter.
+    return to - from > 2 * CLEAR_PX ? [vertical(x, from, to, stroke)] : [];
+  });
 }

@@ -30,7 +30,7 @@ interface Circles extends Common {
 }
 
 /** `y` is the middle of the line. */
-interface Text extends Common, Lettering, Point {
+export interface Text extends Common, Lettering, Point {
   readonly is: 'text';
   readonly words: string;
 }

@@ -3,12 +3,12 @@ import type { ReactNode } from 'react';
 import { useState } from 'react';
 import type { ExperimentState, Figures } from '../../model/experiment.ts';
 import { formatMoment } from '../../model/time.ts';
-import { rect } from '../base/geometry.ts';
 import { brief, tenths } from '../strings/format.ts';
 import { CardButton } from '../widgets/card-button.tsx';
 import { late } from '../widgets/late.ts';
 import { shownDesign } from '../state/baseline.ts';
 import { baselineOf } from '../subjects/design.ts';
+import { titleOf } from './chart-notes.ts';
 import { DesignTable } from './design-table.tsx';
 import { latenciesIn } from './latency-plot.ts';
 import type { StagePainter } from './painter.ts';
@@ -36,12 +36,10 @@ export function ChartControls({
 }: RowProps & { painter: StagePainter; legend: ReactNode }) {
   const { controller, store } = usePage();
   const { layout, state, narrative, isMarked, scenario } = props;
-  const { latency, lag, panels, timeline, belowChart, chart } = layout;
+  const { latency, lag, panels, timeline, belowChart } = layout;
   const [isChoosing, setChoosing] = useState(false);
   const top = panels[0] ?? latency;
-  const titleBox = layout.isStacked
-    ? rect(top.x + 6, top.y, 0, 24)
-    : rect(top.x, top.y - layout.header.h / 2 - 10, 0, 24);
+  const { words: title, ...titlePlace } = titleOf(layout);
   const bottom = Math.max(...[latency, timeline, lag ?? latency].map(({ y, h }) => y + h));
   const box = { ...top, h: bottom - top.y };
   const { experiment, cursor } = state;
@@ -82,9 +80,9 @@ export function ChartControls({
           card={(card) => <CurvesCard {...card} />}
           className="chart-title"
           title={say.latency.choose}
-          style={{ left: titleBox.x, top: titleBox.y, height: titleBox.h }}
+          style={titlePlace}
         >
-          {chart === 'latency' ? say.story.chart.latency : say.designs.charts[chart].title}
+          {title}
           <ChevronDown size={13} aria-hidden="true" />
         </CardButton>
       )}

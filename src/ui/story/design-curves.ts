@@ -95,10 +95,11 @@ export function curveFigures(
     )
     .sort((a, b) => a.y - b.y)
     .slice(0, Math.max(1, Math.floor(box.h / room)));
+  const highest = box.y + (values.padding?.top ?? 0) + room / 3;
   let above = -Infinity;
   return placed.flatMap(({ words, meaning, colour, y }, i) => {
     const lowest = box.y + box.h - room * (placed.length - i - 0.3);
-    above = clamp(Math.max(y, above + room), box.y + room / 3, Math.max(box.y + room / 3, lowest));
+    above = clamp(Math.max(y, above + room), highest, Math.max(highest, lowest));
     return figureNotes(picture, axis, above, words, meaning, colour);
   });
 }

@@ -1,10 +1,13 @@
 import { must } from '../../base/assert.ts';
 import type { SeriesId } from '../../model/series.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
+import type { Rect } from '../base/geometry.ts';
 import type { Plot, PlotLayer, TimeAxis } from '../chart/chart.ts';
 import type { Ease } from '../chart/easing.ts';
 import { lagsUntil } from '../chart/lag.ts';
 import { twinStyle } from '../chart/latency.ts';
+import { text } from '../chart/shapes.ts';
+import type { Shape } from '../chart/shapes.ts';
 import { markLayers } from '../chart/stage-notes.ts';
 import { nameOfSide, rpoUsOf } from '../narration/design-table.ts';
 import type { ChartId } from '../stage/layout.ts';
@@ -28,6 +31,9 @@ interface Quantity {
   readonly label: (value: number) => string;
   readonly format: (value: number) => string;
 }
+
+/** On a phone the title and the baseline's name stand inside the panel, above the curves. */
+const TITLE_LINE_PX = 19;
 
 const AGE = { factor: US_PER_MS, least: US_PER_S, label: seconds, format: tenths };
 const QUANTITIES: Readonly<Record<Chart, Quantity>> = {
@@ -69,7 +75,8 @@ export function designPlot(picture: Picture, axis: TimeAxis, chart: Chart, ease:
   };
   const curves = [curve(own, true), ...(baseline === undefined ? [] : [curve(baseline, false)])];
   const box = must(layout.panels[0], 'the panel of a design');
-  const values = valuesOf(picture, box, curves, quantity, ease);
+  const padding = { top: layout.isStacked ? TITLE_LINE_PX : 0, bottom: 0 };
+  const values = { ...valuesOf(picture, box, curves, quantity, ease), padding };
   return {
     ...values,
     hasPanel: true,
@@ -80,9 +87,16 @@ export function designPlot(picture: Picture, axis: TimeAxis, chart: Chart, ease:
     ],
     notes: [
       ...keyNote(picture, box, say.designs.charts[chart].key),
+      ...(layout.isStacked && baseline !== undefined ? [baselineNote(picture, box, baseline)] : []),
       ...curveFigures(picture, axis, values, curves),
     ],
   };
+}
+
+/** A phone has room neither for a name below each figure, nor for the table. */
+function baselineNote({ colours }: Picture, box: Rect, baseline: Side): Shape {
+  const lettering = { colour: colours.ink2, size: 12, align: 'right', halo: colours.panel } as const;
+  return text(say.designs.grey(nameOfSide(baseline, 'inSentence')), box.x + box.w - 8, box.y + 12, lettering);
 }
 
 /** The series are a few pictures old, and end at a disaster. `picture` is null for the baseline. */

@@ -24,6 +24,7 @@ import { Surfaces } from '../stage/surfaces.ts';
 import { addedLayers, highestOf } from './added-curves.ts';
 import { episodeNotes } from '../chart/stage-notes.ts';
 import { curvesOf, lagPlot, worstLagIn } from './lag-plot.ts';
+import { spaceNotes } from './chart-notes.ts';
 import { designPlot } from './design-plot.ts';
 import { latencyPlot } from './latency-plot.ts';
 import { viewAgePlots } from './view-age-plots.ts';
@@ -179,8 +180,8 @@ function paintChart(picture: Picture, window: TimeWindow, plotsOn: (axis: TimeAx
     tickPx: Math.max(52, 60 * unit),
     filledTo: state.newest,
   };
-  const plots = plotsOn(axis);
-  const cursor = { at: now, colour: colours.ink, width: 1.3 };
+  const { plots, boxes } = spaceNotes(picture, layout, plotsOn(axis));
+  const cursor = { at: now, colour: colours.ink, width: 1.3, avoids: boxes };
   paintShapes(picture, shapesOf({ plots, axis, cursor }, colours));
   paintShapes(picture, episodeNotes(picture, axis));
 }

@@ -37,6 +37,7 @@ export const designs: Said<typeof english> = {
         some: (count) => `${count} 个视图`,
       },
     },
+    grey: (baseline) => `灰色：${baseline}`,
     medianWithoutCdc: '灰线：无 CDC 时的中位数',
     soFar: '到目前为止',
     wholeRun: '整个运行',

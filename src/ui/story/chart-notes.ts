@@ -1,0 +1,56 @@
+import { overlaps, rect } from '../base/geometry.ts';
+import type { Rect } from '../base/geometry.ts';
+import { widthOf } from '../base/pen.ts';
+import type { Pen } from '../base/pen.ts';
+import type { Plot } from '../chart/chart.ts';
+import type { Shape, Text } from '../chart/shapes.ts';
+import type { StageLayout } from '../stage/layout.ts';
+import { say } from '../strings/index.ts';
+
+/** Keeps the titles, keys and figures of the stage's chart apart. */
+
+const TITLE_H = 24;
+const CHEVRON_PX = 16;
+const LETTER_H = 10;
+const GAP_PX = 6;
+
+/** The chart's title is a button: above the first plot, or on a phone inside it. */
+export function titleOf({ chart, panels, latency, header, isStacked }: StageLayout) {
+  const { x, y } = panels[0] ?? latency;
+  return {
+    words: chart === 'latency' ? say.story.chart.latency : say.designs.charts[chart].title,
+    left: isStacked ? x + 6 : x,
+    top: isStacked ? y : y - header.h / 2 - 10,
+    height: TITLE_H,
+  };
+}
+
+/**
+ * Figures follow the playhead, which passes the titles early in a run. So a note that would lie on an earlier one moves to the right
+ * of it. `boxes` are where all notes stand then.
+ */
+export function spaceNotes(pen: Pen, layout: StageLayout, plots: readonly Plot[]) {
+  const boxes = layout.showsReads ? [] : [titleBox(pen, layout)];
+  const place = (note: Shape): Shape => {
+    if (note.is !== 'text') return note;
+    const box = boxOf(pen, note);
+    const covered = note.align === 'right' ? undefined : boxes.find((each) => overlaps(each, box));
+    const shift = covered === undefined ? 0 : covered.x + covered.w + GAP_PX - box.x;
+    boxes.push({ ...box, x: box.x + shift });
+    return { ...note, x: note.x + shift };
+  };
+  return { plots: plots.map((plot): Plot => ({ ...plot, notes: plot.notes?.map(place) ?? [] })), boxes };
+}
+
+function titleBox(pen: Pen, layout: StageLayout): Rect {
+  const { words, left, top, height } = titleOf(layout);
+  // The size of `--label` in `story.css`.
+  const lettering = { colour: pen.colours.ink, size: Math.max(12 / pen.unit, 15), weight: 600 };
+  return rect(left, top + (height - LETTER_H) / 2, widthOf(pen, words, lettering) + CHEVRON_PX, LETTER_H);
+}
+
+function boxOf(pen: Pen, note: Text): Rect {
+  const w = widthOf(pen, note.words, note);
+  const before = { left: 0, center: w / 2, right: w }[note.align ?? 'left'];
+  return rect(note.x - before, note.y - LETTER_H / 2, w, LETTER_H);
+}
