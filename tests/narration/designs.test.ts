@@ -185,6 +185,15 @@ test.each<[DesignId, VerbId, RegExp]>([
   expect(toldOf(engine, story).plain).toMatch(words);
 });
 
+test('the lease of a killed owner runs out before the next owner is elected', () => {
+  const story = { ...openerOf('ticdc'), commands: [] };
+  const engine = engineAt(story, 2.5 * US_PER_S);
+  expect(press(engine, 'kill-owner')).toBe(true);
+  engine.advance(engine.at + 9 * US_PER_S);
+  const steps = toldOf(engine, story).steps.map(({ words }) => words);
+  expect(steps.join(', ')).toMatch(/its lease runs out, capture . is the owner/);
+});
+
 test('the restarts of views on a dead node are no steps of a query', () => {
   const story = openerOf('partial-checkpoints');
   const engine = engineAt(story, 2.5 * US_PER_S);

@@ -48,6 +48,7 @@ const STEP_KINDS: ReadonlySet<TraceKind> = new Set<TraceKind>([
   'ddl.pulled',
   'ddl.sent',
   'ddl.finished',
+  'etcd.lease-expired',
   'owner.elected',
   'pd.elected',
   'pd.operator-cancelled',

@@ -56,7 +56,7 @@ export function aftermath(evidence: Evidence, stopped: readonly ProcessId[] = []
     ...electionSteps(evidence, lostLeaders),
     ...ifFound(steps.leadsPd(pd?.pd ?? ''), pd),
     ...ifFound(steps.owns(say.story.process(owner?.process ?? '')), owner),
-    ...(lostLeaders ? [] : ofDelivery(takeoverSteps(evidence, lostSpans.length), evidence)),
+    ...(lostLeaders ? [] : ofDelivery(takeoverSteps(evidence, lostSpans.length, stopped), evidence)),
     ...agentSteps(evidence),
     ...restartSteps(evidence),
     ...(restart === undefined || areViewsBlocked
@@ -102,7 +102,7 @@ function electionSteps(evidence: Evidence, isExpected: boolean): Step[] {
 }
 
 /** Spans go to another capture: because theirs is gone, or because the owner moves them. */
-function takeoverSteps(evidence: Evidence, lost: number): Step[] {
+function takeoverSteps(evidence: Evidence, lost: number, stopped: readonly ProcessId[]): Step[] {
   const { steps } = say.story;
   const moves = all(evidence, 'span.state-changed');
   const prepared = moves.find(({ to }) => to === 'Prepare');
@@ -123,7 +123,10 @@ function takeoverSteps(evidence: Evidence, lost: number): Step[] {
   );
   const heir = heirs.size === 1 ? say.story.process([...heirs][0] ?? '') : null;
   const rows = scans.reduce((sum, scan) => sum + scan.rows, 0);
-  const gone = first(evidence, 'capture.gone');
+  // A new owner reports no loss of its predecessor, so etcd is asked first.
+  const gone =
+    first(evidence, 'etcd.lease-expired', ({ owner }) => stopped.includes(owner)) ??
+    first(evidence, 'capture.gone');
   return [
     ...(lost > 0 ? [expected(steps.leaseRunsOut, gone)] : ifFound(steps.leaseRunsOut, gone)),
     expected(steps.scans(heir, scans.length > 0 ? rows : null), scans.at(-1)),
