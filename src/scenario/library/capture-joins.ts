@@ -62,7 +62,7 @@ export const captureJoins = story({
     {
       id: 'owner',
       on: { kind: 'process.crashed', nth: 2 },
-      caption: 'The owner dies. Nobody stores a checkpoint or moves a table now.',
+      caption: 'The owner dies. Nobody saves a checkpoint or moves a table now.',
     },
     {
       id: 'elected',

@@ -39,7 +39,7 @@ export const truncatedTwice = story({
       id: 'truncated',
       on: { kind: 'ddl.finished', nth: 1 },
       caption:
-        'MySQL has executed TRUNCATE. The owner stores a barrier beyond it before any later row may go out.',
+        'MySQL has executed TRUNCATE. The owner saves a barrier beyond it before any later row may go out.',
     },
     {
       id: 'resigns',

@@ -37,7 +37,7 @@ export const txnBank = story({
       id: 'start',
       on: { at: 0 },
       caption:
-        'Ten accounts hold 100 each, as rows of one table. They span three Regions, so most transfers touch two.',
+        'Ten accounts hold 100 each, as rows of one table. They lie in three Regions, so most transfers touch two.',
     },
     {
       id: 'lock',

@@ -49,6 +49,13 @@ describe('the glossary', () => {
     ]);
   });
 
+  it('passes over a phrase that only contains a term', () => {
+    expect(splitTerms('A split vote, an object store, and a store')).toEqual([
+      { text: 'A split vote, an object store, and a ', term: null },
+      { text: 'store', term: 'store' },
+    ]);
+  });
+
   it('offers a term once over sentences that stand together', () => {
     const seen = new Set<Term['id']>();
     expect(splitTerms('A leader.', seen).some(({ term }) => term === 'leader')).toBe(true);

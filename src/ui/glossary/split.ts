@@ -18,9 +18,11 @@ const quoted = (names: readonly string[]) =>
     .map((name) => name.replaceAll(/[.*+?^${}()|[\]\\]/g, String.raw`\$&`))
     .join('|');
 const SPOKEN = ALL.filter(({ plain }) => plain !== true);
+/** Phrases that contain a term and mean something else. They are found as a whole, and so passed over. */
+const NO_TERMS = ['object store', 'split vote'];
 /** Words in Latin letters stand alone; Chinese has no spaces between them. */
 const FIND = new RegExp(
-  String.raw`(?<![\w-])(?:${quoted(SPOKEN.flatMap(({ names }) => names))})(?![\w-])|${quoted(SPOKEN.flatMap(({ zh = [] }) => zh))}`,
+  String.raw`(?<![\w-])(?:${quoted([...SPOKEN.flatMap(({ names }) => names), ...NO_TERMS])})(?![\w-])|${quoted(SPOKEN.flatMap(({ zh = [] }) => zh))}`,
   'giu',
 );
 

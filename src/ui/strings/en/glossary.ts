@@ -23,7 +23,7 @@ const meanings: Readonly<Record<TermId, string>> = {
   quorum:
     'More than half of the voters. Any two have a member in common, which is why what one has acknowledged cannot be unknown to the next leader.',
   committed:
-    'An entry that can no longer be lost: a majority has it on disk, and it is of the leader’s own term or stands before one that is.',
+    'An entry that can no longer be lost: a majority has it on disk, and it is of the leader’s own term or stands before one that is. Of a transaction: its primary key has its commit record. Of a view’s epoch: its state is durable, and queries read it.',
   applied:
     'The entry has been carried out on this peer’s data. Applying follows committing on each store by itself, so replicas can be at different places.',
   persisted: 'On this peer’s disk. What is not yet there is lost in a crash and must not be acknowledged.',
@@ -32,7 +32,7 @@ const meanings: Readonly<Record<TermId, string>> = {
   match:
     'The last entry of which the leader knows that a follower has it on disk. Commits are the median of these.',
   snapshot:
-    'The state of a Region as a whole, sent to a peer for which the leader no longer has the log entries. The peer drops what it had and starts from it.',
+    'The state of a Region as a whole, sent to a peer for which the leader no longer has the log entries. The peer drops what it had and starts from it. Of a read, scan or backfill: the data as of one moment, whatever is written afterwards.',
   heartbeat:
     'A leader’s message that it is still there; it also tells how far entries are committed. Regions report to PD, and stores and captures to their coordinators, by heartbeats too.',
   'joint-consensus':
@@ -60,7 +60,7 @@ const meanings: Readonly<Record<TermId, string>> = {
   az: 'An availability zone (AZ) or a data centre: stores that fail together. PD spreads the replicas of each Region over zones; traffic between them is slower and costs money.',
   pd: 'Placement driver: knows all stores and Regions, orders replicas and leaders to move, and grants timestamps.',
   operator:
-    'An order of PD to one Region, in steps: add a learner, promote it, transfer the leader, remove a peer, split, merge.',
+    'An order of PD to one Region, in steps: add a learner, promote it, transfer the leader, remove a peer, split, merge. Also the person who runs a cluster.',
   fsync:
     'The moment at which written data is safe from a crash. Entries that arrive meanwhile share the next one.',
   'clock-skew':
@@ -74,7 +74,7 @@ const meanings: Readonly<Record<TermId, string>> = {
   'causal-provider':
     'The part of a store that stamps raw writes from a batch of timestamps fetched from PD ahead of need.',
   flush:
-    'A new leader throws its cached timestamps away and fetches fresh ones before it takes writes: a cached one may be older than what its predecessor acknowledged.',
+    'A new leader throws its cached timestamps away and fetches fresh ones before it takes writes: a cached one may be older than what its predecessor acknowledged. Of a sink or a log: what was buffered is written out. In streaming SQL, FLUSH forces a checkpoint.',
   hlc: 'Hybrid logical clock: milliseconds of a physical clock with a counter. The first design gave every store its own, and moved them forward by what raft entries carry.',
   'region-max-ts':
     'The largest timestamp among the applied writes of a Region, kept on each store in the first design. A new leader moves its clock past it.',
@@ -87,7 +87,8 @@ const meanings: Readonly<Record<TermId, string>> = {
   latch: 'Serializes commands on the same keys inside one store, before they are proposed.',
   percolator:
     'Transactions over many Regions: lock every key (prewrite), then commit the primary, which decides for all, then the others.',
-  primary: 'The key of a transaction whose lock decides its fate: who meets another of its locks asks there.',
+  primary:
+    'The key of a transaction whose lock decides its fate: who meets another of its locks asks there. In a table, the primary key identifies a row.',
   'start-ts':
     'A transaction reads as of its start ts; its writes are visible from its commit ts on. Both come from PD.',
   'async-commit':

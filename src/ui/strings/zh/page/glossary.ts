@@ -20,13 +20,15 @@ const meanings: Readonly<Record<TermId, string>> = {
     '选举前的询问：你会投给我吗？只有多数同意才提高任期，因此被隔离过的 peer 回来时不会打扰正常的 leader。',
   quorum:
     '超过半数的 voter。任意两个多数派至少有一个共同成员，因此已被确认的内容下一任 leader 不可能不知道。',
-  committed: '不会再丢失的条目：多数派已落盘，且属于 leader 自己的任期，或位于这样的条目之前。',
+  committed:
+    '不会再丢失的条目：多数派已落盘，且属于 leader 自己的任期，或位于这样的条目之前。对事务：其 primary 已有提交记录。对视图的 epoch：其状态已持久化，查询可以读到。',
   applied: '条目已在此 peer 的数据上执行。各个 store 各自在提交之后 apply，因此副本进度可以不同。',
   persisted: '已在此 peer 的磁盘上。尚未落盘的会在崩溃时丢失，不得确认。',
   progress:
     'leader 对某个 follower 的了解：确定已有的（match）、接着要发的（next），以及处于 probe、replicate 还是 snapshot 状态。',
   match: 'leader 确知某个 follower 已落盘的最后一条。提交位置就是它们的中位数。',
-  snapshot: 'Region 的整体状态，发给 leader 已没有其所需日志的 peer。该 peer 丢弃原有内容，从快照开始。',
+  snapshot:
+    'Region 的整体状态，发给 leader 已没有其所需日志的 peer。该 peer 丢弃原有内容，从快照开始。对读、扫描或回填：某一时刻的数据，不受之后写入的影响。',
   heartbeat: 'leader 表示自己仍在的消息，也告知提交到何处。Region 向 PD、capture 向其协调者也以心跳报告。',
   'joint-consensus': '安全变更成员的办法：在一段时间内，一切都须旧成员与新成员两边的多数同意。',
   'transfer-leader': 'leader 让选定的 follower 追上，再令其立即竞选。其间写被拒绝。',
@@ -46,7 +48,8 @@ const meanings: Readonly<Record<TermId, string>> = {
     '合并的管理条目：source 以 PrepareMerge 冻结自己；target 以 CommitMerge 接管；RollbackMerge 让 source 恢复。',
   az: '可用区（AZ）或数据中心：会一起失效的 store。PD 把每个 Region 的副本分散到各可用区；区间流量较慢且要付费。',
   pd: 'placement driver：知道全部 store 与 Region，下令移动副本与 leader，并发放时间戳。',
-  operator: 'PD 对一个 Region 的命令，分步执行：加 learner、提升、转移 leader、移除 peer、分裂、合并。',
+  operator:
+    'PD 对一个 Region 的命令，分步执行：加 learner、提升、转移 leader、移除 peer、分裂、合并。也指运维集群的人。',
   fsync: '写入的数据不再怕崩溃的时刻。其间到达的条目共用下一次。',
   'clock-skew': '进程的墙上时钟偏差多少、漂移多快。租约与 TTL 依赖时钟；来自 PD 的时间戳不依赖。',
   ts: '64 位：高 46 位是毫秒，低 18 位是计数。此处显示为 毫秒 · 计数。',
@@ -55,7 +58,8 @@ const meanings: Readonly<Record<TermId, string>> = {
   'causal-ts':
     '原始写的时间戳：对同一键，后发生的写时间戳更大，不论由哪个 store 领导。否则下游集群会留下较旧的值。',
   'causal-provider': 'store 中给原始写盖时间戳的部件，用的是预先从 PD 批量取得的时间戳。',
-  flush: '新 leader 接受写之前丢弃缓存的时间戳并取新的：缓存的可能比前任已确认的更旧。',
+  flush:
+    '新 leader 接受写之前丢弃缓存的时间戳并取新的：缓存的可能比前任已确认的更旧。对 sink 或日志：把缓冲的内容写出。在流式 SQL 中，FLUSH 强制做一次 checkpoint。',
   hlc: '混合逻辑时钟：物理毫秒加计数。最初的设计让每个 store 各有一个，并用 raft 条目携带的时间戳推进。',
   'region-max-ts':
     'Region 已 apply 的写中最大的时间戳；最初的设计在每个 store 上保存它，新 leader 把时钟推到其后。',
@@ -66,7 +70,7 @@ const meanings: Readonly<Record<TermId, string>> = {
     '从写取得时间戳之前到 apply 为止、在 leader 内存中的锁。resolved ts 不得越过它，承诺之下才不会冒出写。',
   latch: '在一个 store 内，让同键命令在提议之前排队。',
   percolator: '跨 Region 的事务：先锁住每个键（prewrite），再提交 primary，由它决定全体，然后是其余。',
-  primary: '事务中决定命运的那个键：遇到该事务其他锁的人到这里询问。',
+  primary: '事务中决定命运的那个键：遇到该事务其他锁的人到这里询问。在表中，主键用于标识一行。',
   'start-ts': '事务按 start ts 读；其写从 commit ts 起可见。两者都来自 PD。',
   'async-commit': '所有锁写好即可确认事务：commit ts 由锁中所存内容推出。',
   'one-pc': '所有键在一个 Region 里凑成一个批次的事务，用这一个请求就完成提交。它不写锁，只花一轮 Raft。',
