@@ -194,7 +194,7 @@ export const STREAMING_STORIES: readonly Story[] = [
         id: 'node',
         on: { at: seconds(5.5) },
         caption:
-          'Now its compute node dies. In the downstream cluster “accounts” continues, and “total” waits. Queries still read the last commit.',
+          'Now its compute node dies. In the second cluster “accounts” continues, and “total” waits. Queries still read the last commit.',
       },
       {
         id: 'back',
@@ -467,7 +467,7 @@ export const STREAMING_STORIES: readonly Story[] = [
           id: 'trips',
           on: { at: seconds(4.5) },
           caption:
-            'A barrier takes one round trip on the stream, and two by calls. The downstream cluster publishes each epoch later.',
+            'A barrier takes one round trip on the stream, and two by calls. The second cluster publishes each epoch later.',
         },
         {
           id: 'fails',

@@ -44,7 +44,7 @@ export const STREAMING = {
     beats: {
       start: '两个集群，同一个 changefeed。一起发布的，也一起重启。',
       actor: 'levels 的 actor 失败了。第一个集群重启全部三个视图，第二个只重启 levels。',
-      node: '现在它的计算节点宕机。下游集群里 accounts 照常运行，total 等待。查询仍能读到上次提交。',
+      node: '现在它的计算节点宕机。第二个集群里 accounts 照常运行，total 等待。查询仍能读到上次提交。',
       back: '节点回来了。退避结束后，meta 在已提交的 epoch 打开视图，它们从那里继续读。',
     },
   },
@@ -117,7 +117,7 @@ export const STREAMING = {
     beats: {
       start: '第一个集群通过流注入和收集 barrier，第二个用两次调用。两者一样新。',
       far: '现在 meta 与计算节点之间的消息单程要 200 ms。',
-      trips: '一个 barrier 在流上需要一次往返，用调用则要两次。下游集群每个 epoch 都发布得更晚。',
+      trips: '一个 barrier 在流上需要一次往返，用调用则要两次。第二个集群每个 epoch 都发布得更晚。',
       fails: '两个集群中 total 的 actor 都失败了。在流上，它的节点立即报告。',
       asked: '用调用时，要等下一次 InjectBarrier 返回错误，meta 才知道。',
     },
