@@ -78,4 +78,7 @@ test('on a phone, an ending stands under its chart, and both boards of views are
   await expect
     .poll(() => page.locator('.streams-clusters').evaluate((box) => box.scrollHeight - box.clientHeight))
     .toBeLessThan(2);
+  await openAt(page, 'ckpt-view-fails', '8s');
+  await expect(page.locator('.streams-answers')).toContainText('1000');
+  await expect(page.locator('.streams-card').last()).toBeInViewport({ ratio: 0.9 });
 });

@@ -67,6 +67,10 @@ function briefly(chain: ReturnType<typeof viewChain>): string {
   const [first] = chain;
   const busy = chain.find((link) => link[0] === 'late.busy');
   if (first?.[0] === 'late.waits' || first?.[0] === 'late.upstream') return say.streams.waitsFor(first[1]);
+  const down = chain.find((link) => link[0] === 'cause.down');
+  const node = down && nodeNumberOf(down[1]);
+  if (node !== undefined) return say.streams.nodeDown(node);
+  if (first?.[0] === 'late.restart' && chain.length === 1) return say.streams.restarting(tenths(first[3]));
   return busy !== undefined && chain.length === 1
     ? say.streams.backlog(busy[3], formatDuration(busy[4]))
     : tell(chain);

@@ -15,6 +15,8 @@ export const streams: Pick<Strings, 'streams'> = {
     node: (node) => `节点 ${node}`,
     upToDate: '已是最新',
     waitsFor: (view) => `在等待 ${view}`,
+    nodeDown: (node) => `节点 ${node} 已宕机`,
+    restarting: (time) => `重启中，已 ${time}`,
     backlog: (rows, each) => `还有 ${rows} 行，每行 ${each}`,
     unary: '，用一次性调用',
     safeEpoch: (epoch) => `安全 epoch ${epoch}，即查询能读的最旧 epoch`,
