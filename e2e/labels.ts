@@ -38,8 +38,8 @@ export async function watchCanvases(page: Page | BrowserContext): Promise<void> 
 }
 
 /**
- * Labels of DOM, SVG and canvas that are cut off or lie on each other, one line for each. The story's title may be shortened to 140 px,
- * and any other text if half of it shows and a tooltip has all of it.
+ * Labels of DOM, SVG and canvas that are cut off, lie on each other or touch a verb's border, one line for each.
+ * The story's title may be shortened to 140 px, and any other text if half of it shows and a tooltip has all of it.
  */
 export function badLabels(page: Page): Promise<string[]> {
   return page.evaluate(() => {
@@ -53,7 +53,9 @@ export function badLabels(page: Page): Promise<string[]> {
     const clip = (box: Box, element: Element): boolean | null => {
       let isCut = false;
       for (let at: Element | null = element; at !== null; at = at.parentElement) {
-        const { overflowX, overflowY, display } = getComputedStyle(at);
+        const { overflowX, overflowY, display, clipPath } = getComputedStyle(at);
+        // A button for the keyboard is hidden like this until it has the focus.
+        if (clipPath === 'inset(50%)') return null;
         const clips = at.matches('canvas') || overflowX !== 'visible' || overflowY !== 'visible';
         if (!clips || display === 'contents') continue;
         const { left, right, top, bottom, width } = at.getBoundingClientRect();
@@ -76,6 +78,8 @@ export function badLabels(page: Page): Promise<string[]> {
       element === null || getComputedStyle(element).position === 'sticky'
         ? element
         : layerOf(element.parentElement);
+    const marginIn = (frame: DOMRect, { left, right, top, bottom }: Box) =>
+      Math.min(left - frame.left, frame.right - right, top - frame.top, frame.bottom - bottom);
     const take = (box: Box, element: Element, source: Node | null = null) => {
       const whole = box.right - box.left;
       const isCut = clip(box, element);
@@ -86,6 +90,8 @@ export function badLabels(page: Page): Promise<string[]> {
           ? element.closest('[title]') !== null && shows > whole / 2
           : shows >= 140;
       if (isCut && !isAllowed) faults.add(`cut off: "${box.words}"`);
+      const verb = element.closest('.story-verb')?.getBoundingClientRect();
+      if (verb !== undefined && marginIn(verb, box) < SLACK) faults.add(`on its border: "${box.words}"`);
       boxes.push({ ...box, source, layer: layerOf(element) });
     };
 

@@ -67,7 +67,9 @@ export function Verbs({
             {ICONS[verb.id]}
           </svg>
           <b>{nameOfVerb(verb)}</b>{' '}
-          <small className="truncate">{verb.action === null ? verb.why : verb.target}</small>
+          <small className="truncate" title={verb.action === null ? undefined : verb.target}>
+            {verb.action === null ? verb.why : verb.target}
+          </small>
         </button>
       ))}
       <MoreVerbs target={target} verbs={more.length === 0 ? undefined : more} />

@@ -18,7 +18,7 @@ const STRIPES_MAX = 7;
 /** The tapes' extent, and the captures' boxes above them. */
 export function layoutSink({ senders, targets }: Picture, { w, em, hasLabels }: Sheet) {
   const isWide = w > 40 * em;
-  const left = !hasLabels ? 0 : (isWide ? 7.2 : 2.4) * em;
+  const left = !hasLabels ? 0 : (isWide ? 7.2 : 3.4) * em;
   const margin = isWide || !hasLabels ? 7 : 5.4;
   const right = targets.length === 1 || hasLabels ? w - margin * em : w;
   const senderW = (w - left + 6) / Math.max(1, senders.length);
@@ -63,9 +63,7 @@ export function SinkPicture({ picture, sheet }: { picture: Picture; sheet: Sheet
         return (
           <g key={`${target.process}/${index}`}>
             <Text x={0} y={isWide ? middle - 0.55 * em : middle} tone="ink" isBold>
-              {tape.partition === null
-                ? words.kinds[target.kind].slice(0, isWide ? undefined : 3)
-                : words.partition(tape.partition, isWide)}
+              {tape.partition === null ? words.kinds[target.kind] : words.partition(tape.partition, isWide)}
             </Text>
             {isWide && (
               <Text x={0} y={middle + 0.65 * em} size={0.85}>

@@ -190,7 +190,7 @@ function Target({ box, ...props }: RowProps & { box: Rect }) {
   const ref = server === undefined ? refTo.changefeed(changefeed ?? '') : refTo.process(server.process);
   const tabs = frame.changefeeds.length > 1 ? frame.changefeeds : [];
   const tabsW = Math.min(
-    box.w / 2,
+    (layout.isCompact ? box.x + box.w : box.w) / 2,
     tabs.reduce((sum, { id }) => sum + 22 + id.length * Math.max(6.5, 7.5 * layout.unit), 0),
   );
   return (
@@ -237,6 +237,7 @@ function Target({ box, ...props }: RowProps & { box: Rect }) {
               key={id}
               type="button"
               className="truncate"
+              title={id}
               aria-pressed={id === changefeed}
               onClick={() => store.setState({ changefeed: id })}
             >
