@@ -20,12 +20,11 @@ export async function actAlone(controller: Controller, action: Action): Promise<
     keeps: isImported(before.scenario) ? 'script' : 'repairs',
     continues: continuesIn(before),
   });
-  // Before the engine answers, so that a pause in between counts. A run that has ended can play only afterwards.
-  const hasEnded = controller.atEnd();
-  controller.play();
+  // A run that has ended can play only once the engine has continued it.
+  if (controller.atEnd()) await controller.playAfter(acted);
+  else controller.play();
   const done = await acted;
   if (!done.ok && !before.playing) controller.pause();
-  if (done.ok && hasEnded) controller.play();
   if (done.ok && before.screen.kind !== 'chapter') tellIfScriptStopped(controller, before);
   return done;
 }

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { actAlone } from './act-alone.ts';
 import { loaded, settle, UNTIL_US } from './testing.ts';
 
 describe('Controller', () => {
@@ -10,6 +11,18 @@ describe('Controller', () => {
     expect(store.getState().playing).toBe(false);
     await controller.load(scenario, { at: null, selection: null, play: true });
     expect(store.getState().playing).toBe(true);
+  });
+
+  it.each([false, true])('a click continues an ended run, unless a pause follows it: %s', async (pauses) => {
+    const { controller, store, engine } = await loaded();
+    engine.end = 5_000;
+    await controller.seek(engine.end);
+    expect(controller.atEnd()).toBe(true);
+    engine.end = UNTIL_US;
+    const acting = actAlone(controller, { do: 'kill', process: 'capture-a' });
+    if (pauses) controller.pause();
+    await acting;
+    expect(store.getState().playing).toBe(!pauses);
   });
 
   it('does not keep a script waiting for ever while a run plays that keeps the engine busy', async () => {

@@ -76,7 +76,7 @@ export class Controller {
   private session = 0;
   /** The last advance spent its budget before it came where it should. */
   private behind = false;
-  /** A run being built, or one that goes back to its beginning, is to play once it is there; a pause takes the wish back. */
+  /** The run is to play once it is built, is back at its beginning, or has taken an action. A pause cancels that. */
   private playOnceThere = false;
   /** Counts wishes to be somewhere: whoever is on a longer way ends it when there is a newer one. */
   private journey = 0;
@@ -271,6 +271,13 @@ export class Controller {
     this.playOnceThere = !playing;
     await this.seek(0);
     this.playIfWished();
+  }
+
+  /** Plays once an action has been carried out, unless the run was paused meanwhile. */
+  async playAfter(acted: Promise<Result<true, Refused>>): Promise<void> {
+    this.playOnceThere = true;
+    if ((await acted).ok) this.playIfWished();
+    else this.playOnceThere = false;
   }
 
   private playIfWished(): void {

@@ -6,8 +6,7 @@ import { usePage } from '../state/context.ts';
 export function useAct(): (action: Action) => void {
   const { controller } = usePage();
   return (action) => {
-    if (action.do === 'sql')
-      void actInScript(controller, action).then((done) => done.ok && controller.play());
+    if (action.do === 'sql') void controller.playAfter(actInScript(controller, action));
     else void actAlone(controller, action);
   };
 }

@@ -115,7 +115,7 @@ export function Offers({ state, narrative }: { state: UiState; narrative: Narrat
           type="button"
           className="btn"
           data-way-out=""
-          onClick={() => void controller.act({ do: 'continueRun' }).then(() => controller.play())}
+          onClick={() => void controller.playAfter(controller.act({ do: 'continueRun' }))}
         >
           {words.keepRunning}
         </button>
