@@ -185,8 +185,26 @@ test.each<[DesignId, VerbId, RegExp]>([
   expect(toldOf(engine, story).plain).toMatch(words);
 });
 
+test('the restarts after a failed view are told at once', () => {
+  const story = openerOf('partial-checkpoints');
+  const engine = engineAt(story, 2.5 * US_PER_S);
+  expect(press(engine, 'fail-view')).toBe(true);
+  engine.advance(engine.at + 0.3 * US_PER_S);
+  expect(toldOf(engine, story).plain).toMatch(/restarted four views; partial checkpoints restarted one/);
+});
+
+test('traffic that rose by a tenth is not said to have stayed', () => {
+  const story = { ...openerOf('follower-replication'), commands: [] };
+  const engine = engineAt(story, 2 * US_PER_S);
+  for (const id of ['split', 'split', 'move'] as const) {
+    expect(press(engine, id)).toBe(true);
+    engine.advance(engine.at + 5 * US_PER_S);
+  }
+  expect(toldOf(engine, story).plain).toMatch(/changed little: (2\.9|3\.\d)\skB a write, against 2\.7\skB/);
+});
+
 test('the lease of a killed owner runs out before the next owner is elected', () => {
-  const story = { ...openerOf('ticdc'), commands: [] };
+  const story = openerOf('ticdc');
   const engine = engineAt(story, 2.5 * US_PER_S);
   expect(press(engine, 'kill-owner')).toBe(true);
   engine.advance(engine.at + 9 * US_PER_S);

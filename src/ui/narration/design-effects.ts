@@ -1,11 +1,14 @@
 import type { Action } from '../../model/command.ts';
-import type { Pair } from '../../model/experiment.ts';
+import type { Figures, Pair } from '../../model/experiment.ts';
 import type { Frame } from '../../model/frame.ts';
 import type { Effect } from '../../model/outcome.ts';
 import { TRAFFIC_SHARE } from '../../model/outcome.ts';
 import type { StreamRow } from '../../model/streaming/rows.ts';
 import type { DesignId } from '../../scenario/library/designs.ts';
 import { say } from '../strings/index.ts';
+
+/** A larger change of traffic shows in the chart, even where it is too small to count as an effect. */
+const STEADY_SHARE = 0.05;
 
 /** What a click did to a design's own quantity, which its sentence leads with; null where there is nothing to say of that. */
 export function designEffectWords(
@@ -32,9 +35,21 @@ function nameOf({ id, params }: StreamRow, { streams }: Frame): string {
 function restartWords(pair: Pair, frame: Frame): string {
   const counts = frame.streams.map((stream) => ({
     name: nameOf(stream, frame),
-    count: pair.with.restarts.find(({ id }) => id === stream.id)?.views ?? 0,
+    count: restartedIn(pair.with, stream.id),
   }));
   return say.designs.effects.restarted(counts);
+}
+
+/** The restarts after a failed actor are known long before its experiment closes; null until every cluster that it hit has had one. */
+export function restartedWords(told: Action, pair: Pair | undefined, frame: Frame): string | null {
+  if (told.do !== 'failActor' || pair === undefined) return null;
+  const hit = frame.streams.filter(({ id }) => id === (told.stream ?? id));
+  const haveRestarted = hit.every(({ id }) => restartedIn(pair.with, id) > restartedIn(pair.without, id));
+  return haveRestarted ? restartWords(pair, frame) : null;
+}
+
+function restartedIn({ restarts }: Figures, stream: string): number {
+  return restarts.find(({ id }) => id === stream)?.views ?? 0;
 }
 
 function trafficWords(effects: readonly Effect[], { with: own, without }: Pair): string | null {
@@ -43,7 +58,9 @@ function trafficWords(effects: readonly Effect[], { with: own, without }: Pair):
   if (effect !== undefined) return words.trafficChanged(effect.a, effect.b);
   const [before, after] = [without.crossZoneBytes, own.crossZoneBytes];
   if (before === null || after === null) return null;
-  if (Math.abs(after - before) <= TRAFFIC_SHARE * Math.min(before, after)) return words.trafficStayed(after);
+  const isWithin = (share: number) => Math.abs(after - before) <= share * Math.min(before, after);
+  if (isWithin(STEADY_SHARE)) return words.trafficStayed(after);
+  if (isWithin(TRAFFIC_SHARE)) return words.trafficNear(before, after);
   return after < before && own.impairment > without.impairment ? words.trafficImpaired(after) : null;
 }
 

@@ -11,6 +11,7 @@ import type { DesignId } from '../../scenario/library/designs.ts';
 import { regionsById } from '../base/lookup.ts';
 import { withZoneNames, zoneName } from '../base/zone-name.ts';
 import { say, tell } from '../strings/index.ts';
+import { restartedWords } from './design-effects.ts';
 import { nodeNumberOf } from './design-verbs/views.ts';
 import type { Decided } from './effect.ts';
 import { effectWords, isDecided, isOutlived, isView, isWorse, otherwiseWords, troublesIn } from './effect.ts';
@@ -272,8 +273,9 @@ function meanwhile(last: ToldCommand, isRecovering: boolean): Draft {
     };
   }
   const trouble = isRecovering ? null : presentTrouble(frame, command);
+  const news = ledNothing(last) ?? restartedWords(command, evidence.experiment?.pair, frame);
   return trouble === null
-    ? { at: evidence.at, words: ledNothing(last) ?? '', tells: [] }
+    ? { at: evidence.at, words: news ?? '', tells: [] }
     : { at: evidence.at, words: trouble, tells: PRESENT };
 }
 

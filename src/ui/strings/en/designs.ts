@@ -96,6 +96,8 @@ export const designs = {
       trafficChanged: (before: number, after: number) =>
         `Cross-zone traffic ${after > before ? 'rose' : 'fell'} from ${bytes(before)} to ${bytes(after)} a write.`,
       trafficStayed: (size: number) => `Cross-zone traffic stayed at about ${bytes(size)} a write.`,
+      trafficNear: (before: number, after: number) =>
+        `Cross-zone traffic changed little: ${bytes(after)} a write, against ${bytes(before)}.`,
       trafficImpaired: (size: number) =>
         `Cross-zone traffic fell to ${bytes(size)} a write, but only while something is down or cut off.`,
     },

@@ -69,6 +69,8 @@ export const designs: Said<typeof english> = {
       trafficChanged: (before, after) =>
         `每次写入的跨可用区流量从 ${bytes(before)} ${after > before ? '升' : '降'}到 ${bytes(after)}。`,
       trafficStayed: (size) => `每次写入的跨可用区流量保持在约 ${bytes(size)}。`,
+      trafficNear: (before, after) =>
+        `每次写入的跨可用区流量变化不大：${bytes(after)}，原为 ${bytes(before)}。`,
       trafficImpaired: (size) => `每次写入的跨可用区流量降到 ${bytes(size)}，但只是因为有东西宕机或被切断。`,
     },
     results: {
