@@ -27,6 +27,8 @@ import { clicksIn } from '../narration/episode.ts';
 const TWINS_MAX = 30;
 /** The width of the chart's title. */
 const TITLE_PX = 128;
+/** From a plot's top edge to the middle of the line below its title. */
+const BELOW_TITLE_PX = 25;
 /** The scale of a chart without writes. */
 const USUAL_LATENCY_US = 3_000;
 const GRID = { tickPx: 46, label: (us: number) => tickMs(us / 1_000) };
@@ -56,7 +58,7 @@ export function latencyPlot(picture: Picture, axis: TimeAxis, ease: Ease): Plot 
     hasPanel: true,
     layers: [
       ...markLayers(picture, axis),
-      ...writeLayers(picture, medianUs),
+      ...writeLayers(picture, values, medianUs),
       ...baselineLayers(picture, axis),
       ...added,
     ],
@@ -70,7 +72,7 @@ export function latencyPlot(picture: Picture, axis: TimeAxis, ease: Ease): Plot 
   };
 }
 
-function writeLayers(picture: Picture, medianUs: number | null): PlotLayer[] {
+function writeLayers(picture: Picture, values: ValueAxis, medianUs: number | null): PlotLayer[] {
   const { state, frame, narrative, colours, now, unit, isMarked } = picture;
   const { journal } = state;
   if (journal === null) return [];
@@ -85,7 +87,7 @@ function writeLayers(picture: Picture, medianUs: number | null): PlotLayer[] {
   return [
     ...bandLayers(picture, journal.keptFrom),
     ...latencyLayers({ journal, outcome: frame.outcome, now, medianUs, dotRadius, ...tint, twin }, colours),
-    ...retries.map((each) => retryLabel(picture, each)),
+    ...retries.map((each) => retryLabel(picture, values, each)),
     ...followedLayers(picture),
   ];
 }
@@ -124,12 +126,14 @@ function bandLayers({ colours, state: { series }, now }: Picture, keptFrom: SimT
   ];
 }
 
-function retryLabel({ colours }: Picture, { at, withUs }: Twins): PlotLayer {
+function retryLabel({ colours, layout }: Picture, values: ValueAxis, { at, withUs }: Twins): PlotLayer {
+  const hasTitleInside = layout.isStacked || layout.chart !== 'latency';
+  const highest = values.box.y + (hasTitleInside ? BELOW_TITLE_PX : 0);
   const lettering = { colour: colours.accent, weight: 600, halo: colours.panel };
   return {
     is: 'label',
     sample: { at, value: withUs },
-    offset: { x: 7, y: -7 },
+    offset: { x: 7, y: Math.max(-7, highest - yOf(values, withUs)) },
     words: brief(withUs),
     ...lettering,
   };
