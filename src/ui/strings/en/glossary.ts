@@ -23,7 +23,7 @@ const meanings: Readonly<Record<TermId, string>> = {
   quorum:
     'More than half of the voters. Any two have a member in common, which is why what one has acknowledged cannot be unknown to the next leader.',
   committed:
-    'An entry that can no longer be lost: a majority has it on disk, and it is of the leader’s own term or stands before one that is. Of a transaction: its primary key has its commit record. Of a view’s epoch: its state is durable, and queries read it.',
+    'An entry that can no longer be lost: a majority has it on disk, and it is of the leader’s own term or stands before one that is. Of a transaction: all its writes take effect, and it can no longer be rolled back. Of a view’s epoch: its state is durable, and queries read it.',
   applied:
     'The entry has been carried out on this peer’s data. Applying follows committing on each store by itself, so replicas can be at different places.',
   persisted: 'On this peer’s disk. What is not yet there is lost in a crash and must not be acknowledged.',

@@ -21,7 +21,7 @@ const meanings: Readonly<Record<TermId, string>> = {
   quorum:
     '超过半数的 voter。任意两个多数派至少有一个共同成员，因此已被确认的内容下一任 leader 不可能不知道。',
   committed:
-    '不会再丢失的条目：多数派已落盘，且属于 leader 自己的任期，或位于这样的条目之前。对事务：其 primary 已有提交记录。对视图的 epoch：其状态已持久化，查询可以读到。',
+    '不会再丢失的条目：多数派已落盘，且属于 leader 自己的任期，或位于这样的条目之前。对事务：其全部写入生效，不能再回滚。对视图的 epoch：其状态已持久化，查询可以读到。',
   applied: '条目已在此 peer 的数据上执行。各个 store 各自在提交之后 apply，因此副本进度可以不同。',
   persisted: '已在此 peer 的磁盘上。尚未落盘的会在崩溃时丢失，不得确认。',
   progress:
