@@ -17,6 +17,11 @@ jobs:
     permissions:
       contents: write
     steps:
+      - name: Check that a tag is being published
+        if: github.ref_type != 'tag'
+        run: |
+          echo "::error::$GITHUB_REF_NAME is a branch; start this workflow on a release's tag, such as v0.2.0"
+          exit 1
       - uses: actions/checkout@v5
         with:
           fetch-depth: 0
@@ -24,6 +29,13 @@ jobs:
         with:
           node-version: 22
       - run: npm ci
+      - name: Check that the build is the tag's release
+        run: |
+          built="v$(npm run -s raftide -- --version | cut -d+ -f1)"
+          if [ "$built" != "$GITHUB_REF_NAME" ]; then
+            echo "::error::the tag is $GITHUB_REF_NAME, but this commit builds $built; see Releases in CONTRIBUTING.md"
+            exit 1
+          fi
       - run: npx vitest run golden/golden golden/release
       - name: Check out the site
         run: |
@@ -34,9 +46,6 @@ jobs:
             git -C dist-site switch --orphan site
           fi
       - run: npm run site
-      - name: Check that the build is the tag's release
-        run: |
-          test "v$(npm run -s raftide -- --version | cut -d+ -f1)" = "$GITHUB_REF_NAME"
       - name: Keep the site
         working-directory: dist-site
         run: |
