@@ -1,11 +1,10 @@
 import { execFileSync, fork, spawnSync } from 'node:child_process';
-import { once } from 'node:events';
 import { existsSync, mkdirSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import process from 'node:process';
 import { median } from 'd3-array';
 import { build } from 'vite';
-import { COLD_LOADS, LOADS } from './bench-loads.mjs';
+import { COLD_LOADS, LOADS, Skipped } from './bench-loads.mjs';
 import { root } from './sources.mjs';
 
 /**
@@ -27,6 +26,7 @@ async function bundle(tree, name) {
     engine: 'src/engine/index.ts',
     parse: either('src/scenario/document/parse.ts', 'src/scenario/parse.ts'),
     docs: either('src/cli/bench/scenarios.ts', 'src/cli/bench-scenarios.ts'),
+    library: 'src/scenario/library/index.ts',
     raft: 'src/raft/bench.ts',
   };
   await build({
@@ -41,22 +41,34 @@ async function bundle(tree, name) {
 
 /** @typedef {import('./bench-loads.mjs').Figures} Figures */
 
+/** @param {import('node:child_process').ChildProcess} runner @param {string} name @returns {Promise<Figures>} */
+function runOnce(runner, name) {
+  return new Promise((resolve, reject) => {
+    const ended = () => reject(new Error(`the process of ${name} ended without an answer`));
+    runner.once('exit', ended);
+    runner.once('message', (/** @type {{ figures: Figures } | { skipped: string }} */ answer) => {
+      runner.off('exit', ended);
+      if ('figures' in answer) resolve(answer.figures);
+      else reject(new Skipped(`${name} ${answer.skipped}`));
+    });
+    runner.send('run', (error) => error === null || ended());
+  });
+}
+
 /** Runs a load so many times in one process for each version. @param {string} load @param {readonly string[]} versions @param {number} count */
 async function runPairs(load, versions, count) {
-  const runners = versions.map((version) =>
-    fork(path.join(root, 'scripts/bench-loads.mjs'), [load, version, ...versions]),
-  );
+  const start = (version = '') =>
+    fork(path.join(root, 'scripts/bench-loads.mjs'), [load, version, ...versions]);
+  const [before, now] = [start(versions[0]), start(versions[1])];
   /** @type {[Figures, Figures][]} */
   const pairs = [];
-  while (pairs.length < count) {
-    const figures = [];
-    for (const runner of runners) {
-      runner.send('run');
-      figures.push((await once(runner, 'message'))[0]);
-    }
-    pairs.push([figures[0], figures[1]]);
+  try {
+    while (pairs.length < count)
+      pairs.push([await runOnce(before, commit), await runOnce(now, 'the working tree')]);
+  } finally {
+    before.kill();
+    now.kill();
   }
-  for (const runner of runners) runner.disconnect();
   return pairs;
 }
 
@@ -99,5 +111,11 @@ rmSync(WORK, { recursive: true, force: true });
 mkdirSync(tree, { recursive: true });
 execFileSync('tar', ['-x', '-C', tree], { input: archive.stdout });
 const versions = /** @type {const} */ ([await bundle(tree, 'before'), await bundle(root, 'now')]);
-for (const load of loads) await compare(load, versions);
+for (const load of loads)
+  await compare(load, versions).catch((error) => {
+    if (error instanceof Skipped)
+      return process.stdout.write(`${load.padEnd(32)}skipped: ${error.message}\n`);
+    process.stderr.write(`${load}: ${error.message}\n`);
+    process.exit(1);
+  });
 process.stdout.write(`CPU time of ${commit} and of the working tree; medians of ${PAIRS} pairs\n`);

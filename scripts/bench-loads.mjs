@@ -7,6 +7,7 @@ import { pathToFileURL } from 'node:url';
 /** @typedef {Record<string, number>} Figures CPU milliseconds by name; a load's only figure has the name '' */
 
 const SEEKS = 12;
+const LINK = { story: 'a-store-dies', untilUs: 60_000_000 };
 
 /** The page computes these once, in a new worker, so each run gets a new process and no warm-up. */
 export const COLD_LOADS = ['link', 'rehearsal'];
@@ -21,12 +22,20 @@ function cpuMs() {
   return (user + system) / 1_000;
 }
 
-/** The document comes from the oldest version that has it, since a newer one may have fields that an older one refuses. @param {string} name */
-async function prepare(name) {
+/** A load that this version cannot run. */
+export class Skipped extends Error {}
+
+/** A document comes from the oldest version that has it, since a newer one may have fields that an older one refuses. @param {string} name */
+async function benchDoc(name) {
   const lists = await Promise.all(versions.map((folder) => part(folder, 'docs')));
-  const written = JSON.stringify(lists.find((list) => name in list)[name]());
-  const doc = (await part(version, 'parse')).parseScenario(JSON.parse(written)).value;
-  return { doc, createEngine: (await part(version, 'engine')).createEngine };
+  return lists.find((list) => name in list)[name]();
+}
+
+/** @param {unknown} written */
+async function prepare(written) {
+  const parsed = (await part(version, 'parse')).parseScenario(JSON.parse(JSON.stringify(written)));
+  if (!parsed.ok) throw new Skipped(`refuses its document: ${parsed.error}`);
+  return { doc: parsed.value, createEngine: (await part(version, 'engine')).createEngine };
 }
 
 /** @param {() => void} work */
@@ -38,13 +47,15 @@ function timed(work) {
 
 /** @param {string} name @returns {Promise<Figures>} */
 async function scenario(name) {
-  const { doc, createEngine } = await prepare(name);
+  const { doc, createEngine } = await prepare(await benchDoc(name));
   return { '': timed(() => createEngine(doc, { history: false }).value.advance(doc.untilUs)) };
 }
 
 /** As in the page's worker, keyframes are sparse until the last five seconds. @returns {Promise<Figures>} */
 async function link() {
-  const { doc, createEngine } = await prepare('linkBench');
+  const story = (await part(versions[0] ?? version, 'library')).libraryDoc(LINK.story);
+  if (story === null) throw new Skipped(`has no story ${LINK.story}`);
+  const { doc, createEngine } = await prepare({ ...story, untilUs: LINK.untilUs });
   const ms = timed(() => {
     const engine = createEngine(doc, { history: true }).value;
     engine.advance(doc.untilUs - 5_000_000, Infinity, true);
@@ -55,7 +66,7 @@ async function link() {
 
 /** Plays with history, then seeks back to evenly spaced moments. @returns {Promise<Figures>} */
 async function rehearsal() {
-  const { doc, createEngine } = await prepare('rehearsalBench');
+  const { doc, createEngine } = await prepare(await benchDoc('rehearsalBench'));
   const engine = createEngine(doc, { history: true }).value;
   const playMs = timed(() => engine.advance(doc.untilUs));
   const seeksMs = timed(() => {
@@ -83,4 +94,13 @@ for (const active of [1_000, 100, 0])
   LOADS[`raft: 1000 groups, ${active} active`] = () =>
     raft('benchMulti', 1_000, active, active === 1_000 ? 40 : 200);
 
-process.on('message', () => void LOADS[load]?.().then((figures) => process.send?.(figures)));
+async function answer() {
+  try {
+    process.send?.({ figures: await LOADS[load]?.() });
+  } catch (error) {
+    if (!(error instanceof Skipped)) throw error;
+    process.send?.({ skipped: error.message });
+  }
+}
+
+process.on('message', () => void answer());

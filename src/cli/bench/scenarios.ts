@@ -24,11 +24,6 @@ export function firstLightBench(): ScenarioDoc {
   return { ...must(libraryDoc('first-light'), 'first-light'), untilUs: 30 * US_PER_S };
 }
 
-/** What a link to 60 s of the first screen's story computes. */
-export function linkBench(): ScenarioDoc {
-  return { ...must(libraryDoc('a-store-dies'), 'a-store-dies'), untilUs: 60 * US_PER_S };
-}
-
 /** The first 12 s of removing one of twelve stores from an imported cluster of 5,000 Regions, which is simulated with 1,000. */
 export function rehearsalBench(): ScenarioDoc {
   const stores = Array.from({ length: 12 }, (_, i) => ({ id: i + 1, labels: { zone: `zone-${i % 3}` } }));
