@@ -22,8 +22,7 @@ export default defineConfig({
   use: {
     baseURL: `http://localhost:${port}/`,
     viewport: { width: 1440, height: 900 },
-    // Every test is recorded, and pictures of each step would cost a sixth of the time. `--trace on` has them.
-    trace: { mode: 'retain-on-failure', screenshots: false, snapshots: false },
+    // Tracing every test is too slow. `--trace on` records a test that is run again.
     screenshot: 'only-on-failure',
     // Only the test of going offline wants one: elsewhere it would answer in the server's place.
     serviceWorkers: 'block',

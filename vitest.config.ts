@@ -1,5 +1,5 @@
 import { defineConfig } from 'vitest/config';
-import { BUNDLE, bundledEngine } from './scripts/bundled-engine.mjs';
+import { BUNDLE, bundledTests } from './scripts/bundled-tests.mjs';
 
 /** The unit tests of `npm test`: each layer by itself, the engine's API, and eleven stories' fingerprints. `npm run test:long` has all others. */
 const QUICK = [
@@ -19,16 +19,18 @@ const QUICK = [
 
 /** Files in those folders that take too long for `npm test`. */
 const SLOW = [
+  'src/base/pack.test.ts',
   'src/dump/{facts,plan/*}.test.ts',
+  'src/dump/read/{cells,texts}.test.ts',
   'src/hunt/draw/draw.test.ts',
   'src/package/layouts.test.ts',
   'src/raft/{bench,fuzz}.test.ts',
   'src/scenario/{round-trip,link/bad-links}.test.ts',
   'src/systems/testing/etcd-members.test.ts',
-  'src/systems/tikv/{members,rules}.test.ts',
+  'src/systems/tikv/{members,nemesis,quiet-regions,rules,unpersisted}.test.ts',
 ];
 
-/** Tests that replace a module of the engine, or reach into its objects. */
+/** Tests that replace a module, or patch a class. */
 const UNBUNDLED = ['src/engine/golden/words.test.ts', 'src/engine/incidents/target-contents.test.ts'];
 
 const common = {
@@ -46,13 +48,13 @@ const COLLECTOR = [
   '--retain-maps-for-n-gc=1000',
 ];
 
-const engine = bundledEngine();
+const plugin = bundledTests();
 
 /** Modules keep no state of a run, so test files share them, and their compiled code too. */
 function bundled(name: string, include: string[], exclude: string[]) {
   const server = { deps: { external: [BUNDLE] } };
   return {
-    plugins: [engine],
+    plugins: [plugin],
     test: { ...common, name, include, exclude, isolate: false, execArgv: COLLECTOR, server },
   };
 }

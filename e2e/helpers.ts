@@ -26,9 +26,8 @@ export function copyLink(page: Page): Locator {
 
 /** Opens a story and holds it at a moment. With a `tool` the dock is open, so an action keeps the script and does not play. */
 export async function openAt(page: Page, story: string, at: string, tool?: ToolId): Promise<void> {
-  await open(page, tool === undefined ? `#/${story}` : `#/${story}?tool=${tool}`);
+  await open(page, tool === undefined ? `#/${story}?t=${at}` : `#/${story}?t=${at}&tool=${tool}`);
   await pause(page);
-  await seek(page, at);
 }
 
 export async function pause(page: Page): Promise<void> {
@@ -54,10 +53,12 @@ export async function painted(page: Page): Promise<void> {
 }
 
 export async function frameOf(page: Page): Promise<WordedFrame> {
-  const frame = await page.evaluate(async () => {
+  // Playwright copies a text several times as fast as an object.
+  const text = await page.evaluate(async () => {
     await window.raftide.idle();
-    return window.raftide.frame();
+    return JSON.stringify(await window.raftide.frame());
   });
+  const frame: WordedFrame | null = JSON.parse(text);
   if (frame === null) throw new Error('nothing stands on the page');
   return frame;
 }

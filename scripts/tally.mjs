@@ -1,4 +1,5 @@
 import { stripVTControlCharacters } from 'node:util';
+import { FULL } from './test-budget.mjs';
 
 /**
  * Counting tests from the reports that the runners write.
@@ -12,17 +13,18 @@ import { stripVTControlCharacters } from 'node:util';
  */
 export function fromVitest(report) {
   const written =
-    /** @type {{ testResults?: { status: string, assertionResults: { status: string }[] }[] } | null} */ (
+    /** @type {{ testResults?: { status: string, assertionResults: { status: string, fullName?: string }[] }[] } | null} */ (
       report
     );
   if (!Array.isArray(written?.testResults)) return null;
   const tally = { passed: 0, failed: 0, skipped: 0 };
   for (const file of written.testResults) {
     let failedHere = 0;
-    for (const { status } of file.assertionResults) {
+    for (const { status, fullName = '' } of file.assertionResults) {
       if (status === 'passed') tally.passed++;
       else if (status === 'failed') failedHere++;
-      else tally.skipped++;
+      // A test that only `TEST_ALL=1` runs must not hide one that lacks its server or browser.
+      else if (!fullName.includes(FULL)) tally.skipped++;
     }
     // A file that could not be loaded has no tests to count, and must not vanish.
     if (file.status === 'failed' && failedHere === 0) failedHere = 1;

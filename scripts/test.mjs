@@ -1,6 +1,7 @@
 import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import process from 'node:process';
+import { budgetLines, FULL } from './test-budget.mjs';
 import { ensureInstalled } from './install.mjs';
 import { runNode } from './run.mjs';
 import { root } from './sources.mjs';
@@ -25,8 +26,9 @@ import {
 
 const MINUTE_MS = 60_000;
 /** Each test has its own timeout. This one only ends a runner that hangs, so it leaves room for a slow machine. */
-const RUNNER_MS = 90 * MINUTE_MS;
+const RUNNER_MS = 150 * MINUTE_MS;
 const isLong = process.argv.includes('--long');
+const isAll = process.env.TEST_ALL === '1';
 const REPORTS = `.reports/${isLong ? 'long' : 'quick'}`;
 
 const E2E_REPORT = `${REPORTS}/e2e.json`;
@@ -98,19 +100,15 @@ async function main() {
 
   const installed = await section('packages', async () => ({ ok: await ensureInstalled() }));
   if (installed) {
-    if (!isLong) await staticChecks();
-    await Promise.all([section('unit', unit), isLong && slowStaticChecks()]);
-    const built = await section('build', () =>
-      node(['node_modules/vite/bin/vite.js', 'build', '--logLevel', 'warn']),
-    );
-    if (built) {
-      if (!isLong) await section('size', () => node(['scripts/size.mjs']));
-      await section('end to end', endToEnd);
-    }
+    // The other steps take one core each, so they run beside the unit tests.
+    const [, isBuilt] = await Promise.all([section('unit', unit), isLong ? slowSteps() : quickSteps()]);
+    if (isBuilt) await section('end to end', endToEnd);
   }
 
   const seconds = ((Date.now() - from) / 1000).toFixed(0);
   process.stdout.write(`\n── slowest files\n${slowestFiles(durations, 10).join('\n')}\n`);
+  if (!isAll)
+    process.stdout.write(`\n── budget\n${budgetLines(isLong ? 'long' : 'quick', durations).join('\n')}\n`);
   process.stdout.write(details.map((line) => `\n${line}`).join(''));
   process.stdout.write(
     `\n${failures.length === 0 ? 'all good' : `FAILED: ${failures.join(', ')}`}, ${seconds} s\n`,
@@ -119,47 +117,71 @@ async function main() {
   return failures.length === 0 ? 0 : 1;
 }
 
-async function staticChecks() {
-  await section('lock file', () => node(['scripts/check-lock.mjs']));
-  // The compiler's threads repeat much of each other's work, so the projects run side by side with one each.
-  await Promise.all([types('node'), types('app').then(() => section('lint', lint))]);
+/** A section that is no test. @param {string} name @param {readonly string[]} args */
+async function step(name, ...args) {
+  const from = Date.now();
+  const ok = await section(name, () => node(args));
+  durations.push({ file: name, ms: Date.now() - from });
+  return ok;
 }
 
-/**
- * Without its cache, Prettier takes as long as all the type checks, and it finds no bugs. The other projects include the engine's
- * files, so its own only adds that they need neither the DOM nor Node.
- */
-async function slowStaticChecks() {
-  await section('format', format);
+/** @returns {Promise<boolean>} whether the page was built */
+async function quickSteps() {
+  await step('lock file', 'scripts/check-lock.mjs');
+  await types('node');
+  await lint();
+  const isBuilt = await build();
+  if (isBuilt) await step('size', 'scripts/size.mjs');
+  return isBuilt;
+}
+
+/** The project `node` has every file. The other two only add that the page needs no Node, and the engine no DOM either. */
+async function slowSteps() {
+  await step(
+    'format',
+    'node_modules/prettier/bin/prettier.cjs',
+    '--check',
+    '--cache',
+    '--log-level',
+    'warn',
+    '.',
+  );
+  await lint('--type-aware');
   await types('engine');
+  await types('app');
+  return build();
 }
 
-function lint() {
-  return node(['node_modules/oxlint/bin/oxlint', '--type-aware', '--deny-warnings']);
+/** @param {readonly string[]} flags */
+function lint(...flags) {
+  return step('lint', 'node_modules/oxlint/bin/oxlint', '--deny-warnings', ...flags);
 }
 
-/** @param {string} project */
+/** The compiler's threads would repeat much of each other's work. @param {string} project */
 function types(project) {
-  return section(`types: ${project}`, () =>
-    node([
-      'node_modules/typescript/bin/tsc',
-      '--noEmit',
-      '--singleThreaded',
-      '-p',
-      `tsconfig.${project}.json`,
-    ]),
+  return step(
+    `types: ${project}`,
+    'node_modules/typescript/bin/tsc',
+    '--singleThreaded',
+    '-p',
+    `tsconfig.${project}.json`,
   );
 }
 
-function format() {
-  return node(['node_modules/prettier/bin/prettier.cjs', '--check', '--cache', '--log-level', 'warn', '.']);
+function build() {
+  return step('build', 'node_modules/vite/bin/vite.js', 'build', '--logLevel', 'warn');
 }
 
 async function unit() {
   const file = `${REPORTS}/unit.json`;
   const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${file}`];
   const tier = `--project=${isLong ? '!quick' : 'quick'}`;
-  const ended = await node(['node_modules/vitest/vitest.mjs', 'run', tier, ...reporters], {}, RUNNER_MS);
+  const names = isAll ? [] : [`--testNamePattern=^(?![^]*${FULL})`];
+  const ended = await node(
+    ['node_modules/vitest/vitest.mjs', 'run', tier, ...names, ...reporters],
+    {},
+    RUNNER_MS,
+  );
   const report = readReport(file);
   for (const failed of failedFiles(report))
     details.push(`${path.relative(root, failed.file)} failed: ${failed.why}`);
@@ -183,7 +205,7 @@ async function endToEnd() {
       'test',
       '--reporter=list,json',
       isLong ? '--grep-invert' : '--grep',
-      '@quick',
+      isLong && !isAll ? `@quick|${FULL}` : '@quick',
     ],
     env,
     RUNNER_MS,

@@ -16,8 +16,10 @@ jobs:
         include:
           - script: test
             node: 20
+            minutes: 20
           - script: test:long
             node: 24
+            minutes: 180
             programs: mariadb-server prometheus firefox-esr webkit2gtk-driver xvfb xauth ffmpeg
     name: npm run ${{ matrix.script }}
     runs-on: ubuntu-latest
@@ -25,7 +27,7 @@ jobs:
     container:
       image: node:${{ matrix.node }}-bookworm
       options: --init --ipc=host
-    timeout-minutes: 60
+    timeout-minutes: ${{ matrix.minutes }}
     steps:
       - uses: actions/checkout@v5
         with:
