@@ -1,7 +1,9 @@
 import type { Palette } from '../theme/palette.ts';
-import { fit, roundRect, setFont, widthIn } from './canvas.ts';
+import { roundRect } from './canvas.ts';
 import type { Brush } from './canvas.ts';
 import type { Point } from './geometry.ts';
+import { cssFont, fit, textWidth } from './text-width.ts';
+import type { Font } from './text-width.ts';
 
 /** What the stage, the tide and the chart paint with. */
 export interface Pen {
@@ -28,25 +30,23 @@ export interface Lettering {
   readonly halo?: string;
 }
 
-function fontOf({ colours, unit }: Pen, { size = 13, weight = 400, mono = false }: Lettering): string {
-  const px = Math.max(11, Math.round(size * unit * 2) / 2);
-  return `${weight} ${px}px ${mono ? colours.mono : colours.sans}`;
+function fontOf({ unit }: Pen, { size = 13, weight = 400, mono = false }: Lettering): Font {
+  return { px: Math.max(11, Math.round(size * unit * 2) / 2), weight, mono };
 }
 
 export function widthOf(pen: Pen, words: string, lettering: Lettering): number {
-  return widthIn(pen.ctx, fontOf(pen, lettering), words);
+  return textWidth(words, fontOf(pen, lettering));
 }
 
 /** As much of `words` as fits into `width`, with an ellipsis. */
 export function shortened(pen: Pen, words: string, width: number, lettering: Lettering): string {
-  setFont(pen.ctx, fontOf(pen, lettering));
-  return fit(pen.ctx, words, width);
+  return fit(words, fontOf(pen, lettering), width);
 }
 
 /** `y` is the middle of the line. */
 export function write(pen: Pen, words: string, x: number, y: number, lettering: Lettering): void {
   const { ctx } = pen;
-  setFont(ctx, fontOf(pen, lettering));
+  ctx.font = cssFont(fontOf(pen, lettering));
   ctx.textAlign = lettering.align ?? 'left';
   ctx.textBaseline = 'middle';
   if (lettering.halo !== undefined) {

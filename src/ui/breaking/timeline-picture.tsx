@@ -1,6 +1,6 @@
 import type { SimTime } from '../../model/time.ts';
 import { short } from '../base/short.ts';
-import { Arrow, Box, Drawing, nameOf, Text } from '../pictures/drawing.tsx';
+import { Arrow, Box, Drawing, nameOf, Text, widthOf } from '../pictures/drawing.tsx';
 import type { Sheet } from '../base/sheet.ts';
 import type { Tone } from '../pictures/drawing.tsx';
 import { say } from '../strings/index.ts';
@@ -230,9 +230,4 @@ function RequestMarks(props: {
       )
     );
   });
-}
-
-/** An estimate: a Chinese character is as wide as it is high. */
-function widthOf(words: string, em: number): number {
-  return (words.length * 0.56 + (words.match(/[\u3000-\uffff]/g)?.length ?? 0) * 0.46) * em;
 }

@@ -1,9 +1,9 @@
-import { lettersOf } from '../strings/format.ts';
+import { textWidth } from '../base/text-width.ts';
 
-/** `builder.css` has these too: a flag without words, and the padding and widest usual letter of one with words. */
+/** `builder.css` has these too: a flag without words, and the padding and font of one with words. */
 const BARE_PX = 24;
 const PADDING_PX = 15;
-const LETTER_PX = 7;
+const FONT = { px: 12, weight: 600 };
 const ROWS = 4;
 
 export interface FlagPlace {
@@ -29,7 +29,7 @@ export function layoutFlags(poles: readonly Pole[], width: number): FlagPlace[] 
     const row = before.filter((other) => x - other.x < BARE_PX).length % ROWS;
     const left = Math.max(takenTo[row] ?? 0, before.findLast((other) => x - other.x >= BARE_PX)?.x ?? 0);
     const right = poles.find((other) => other.x - x >= BARE_PX)?.x ?? width;
-    const wordsPx = PADDING_PX + LETTER_PX * lettersOf(name);
+    const wordsPx = PADDING_PX + textWidth(name, FONT);
     const hasWords = wordsPx <= Math.max(right - x, x - left);
     const px = hasWords ? wordsPx : BARE_PX;
     const opens = x + px <= right ? 'right' : 'left';

@@ -1,6 +1,7 @@
 import { Lock } from 'lucide-react';
 import type { CSSProperties } from 'react';
-import { lettersOf } from '../strings/format.ts';
+import { labelFont, textWidth } from '../base/text-width.ts';
+import type { Font } from '../base/text-width.ts';
 import { Dots } from './dots.tsx';
 import type { Dot } from './dots.tsx';
 
@@ -29,11 +30,11 @@ export function InCell({ mark, w, h, unit }: { mark: CellMark; w: number; h: num
   );
   const hasDots = voters > 0 && dotPx >= 5;
   const room = w - 12 - (hasDots ? voters * (dotPx + 2) + 4 * dots.length : 0) - (is === 'lock' ? 16 : 0);
-  const fits = (words: string, letterPx: number) => lettersOf(words) * letterPx <= room;
-  const name = textH >= 12 ? names.find((each) => fits(each, Math.max(5.9, 6.5 * unit))) : undefined;
+  const fits = (words: string, font: Font) => textWidth(words, font) <= room;
+  const name = textH >= 12 ? names.find((each) => fits(each, labelFont(12.5, unit, 650))) : undefined;
   const below =
     textH >= 28 && name !== undefined
-      ? [detail, detail.split(' · ')[0] ?? ''].find((each) => fits(each, 5.7))
+      ? [detail, detail.split(' · ')[0] ?? ''].find((each) => fits(each, labelFont(11, 1)))
       : '';
   const style: CSSProperties & { '--dot': string } = {
     '--dot': `${dotPx}px`,

@@ -1,5 +1,6 @@
 import { short } from '../base/short.ts';
-import { lettersOf } from '../strings/format.ts';
+import { textWidth } from '../base/text-width.ts';
+import type { Font } from '../base/text-width.ts';
 import { say } from '../strings/index.ts';
 import type { LogPicture, LogRow, Slot } from '../subjects/log.ts';
 import type { Entry, Write } from '../subjects/replicas.ts';
@@ -75,8 +76,9 @@ function EntryBox({ slot: { index, entry, lost }, state, isCommitted, w, h }: Bo
   const shown = entry ?? lost;
   const overwritten = entry === null || lost === null ? undefined : namesOf(lost)[0];
   const names = shown === null ? [words.states.missing] : namesOf(shown);
-  const fitting = (choices: readonly (string | null | undefined)[], letterPx: number) =>
-    choices.find((each) => typeof each === 'string' && lettersOf(each) * letterPx <= w);
+  const fitting = (choices: readonly (string | null | undefined)[], font: Font) =>
+    choices.find((each) => typeof each === 'string' && textWidth(each, font) + 2 <= w);
+  const isWrite = (shown?.write ?? null) !== null;
   const below = state === 'memory' || state === 'lost' ? words.states[state] : null;
   const spoken = words.entry(index, names[0] ?? '', words.states[state], isCommitted);
   return (
@@ -85,8 +87,8 @@ function EntryBox({ slot: { index, entry, lost }, state, isCommitted, w, h }: Bo
         {overwritten === undefined ? spoken : `${spoken}, ${words.overwrote(overwritten)}`}
       </span>
       {h >= 13 && (
-        <b aria-hidden="true" data-write={(shown?.write ?? null) !== null || undefined}>
-          {fitting(names, 7.4)}
+        <b aria-hidden="true" data-write={isWrite || undefined}>
+          {fitting(names, { px: 12, weight: 500, mono: isWrite })}
         </b>
       )}
       {h >= TWO_LINES_PX && shown !== null && (
@@ -95,7 +97,7 @@ function EntryBox({ slot: { index, entry, lost }, state, isCommitted, w, h }: Bo
             overwritten === undefined
               ? [below, shown.beginsTerm ? null : words.term(shown.term)]
               : [overwritten],
-            6.2,
+            { px: 11 },
           )}
         </small>
       )}

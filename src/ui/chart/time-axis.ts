@@ -1,7 +1,8 @@
 import { US_PER_S } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
+import { textWidth } from '../base/text-width.ts';
 import type { Palette } from '../theme/palette.ts';
-import { lettersOf, longSpan } from '../strings/format.ts';
+import { longSpan } from '../strings/format.ts';
 import type { TimeAxis } from './chart.ts';
 import { panel, text, vertical } from './shapes.ts';
 import type { Shape } from './shapes.ts';
@@ -11,7 +12,6 @@ import { xOf } from './time-scale.ts';
 const TICK_PX = 80;
 /** Half the width of a label. */
 const LABEL_PX = 18;
-const LETTER_PX = 7;
 /** A label this close to a track's knob makes way for it. */
 const KNOB_PX = 24;
 
@@ -40,7 +40,7 @@ export function labelShapes(axis: TimeAxis, colours: Palette): Shape[] {
     text(words, x, y, { ...lettering, align: x > box.x + box.w - LABEL_PX / 2 ? 'right' : 'center' }),
   ];
   if (clock === undefined) return ticksOn(axis).flatMap(shapesOf);
-  const nameEnd = box.x + lettersOf(clock.name) * LETTER_PX;
+  const nameEnd = box.x + textWidth(clock.name, { px: lettering.size, weight: 600 }) + 6;
   const clear = ticksOn(axis).filter(({ x }) => x > nameEnd + LABEL_PX && x < box.x + box.w - LABEL_PX);
   return [text(clock.name, box.x, y, { ...lettering, weight: 600 }), ...clear.flatMap(shapesOf)];
 }

@@ -5,13 +5,13 @@ import { TOOLS } from '../../scenario/link/viewpoint.ts';
 import type { ToolId } from '../../scenario/link/viewpoint.ts';
 import { sidewaysStep } from '../base/arrow-keys.ts';
 import { fitting } from '../base/fitting.ts';
+import { textWidth } from '../base/text-width.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { badgeWait, resultWords } from '../state/outcome-words.ts';
 import { showTool, toggleDock } from '../state/tools.ts';
 import { say } from '../strings/index.ts';
 import { late } from '../widgets/late.ts';
 import { useSize } from '../widgets/layer.tsx';
-import { measureLabel } from '../widgets/measure.ts';
 import { lookOf } from '../widgets/outcome-badge.tsx';
 
 const ToolsMenu = late(async () => (await import('./tools-menu.tsx')).ToolsMenu);
@@ -19,10 +19,10 @@ const ToolsMenu = late(async () => (await import('./tools-menu.tsx')).ToolsMenu)
 /** The button that opens and closes the dock, or on a phone lists the other tools. */
 const BUTTON_PX = { wide: 84, phone: 42 };
 const MORE_PX = 50;
-/** These follow `dock.css`. Letters are measured at 11 px. */
+/** These follow `dock.css`. */
 const VERDICT_PX = { wide: 160, phone: 140 };
-const PADDING_PX = { wide: 14, phone: 6 };
-const LETTERS = { wide: 13 / 11, phone: 12 / 11 };
+const PADDING_PX = { wide: 16, phone: 8 };
+const FONTS = { wide: { px: 13, weight: 500 }, phone: { px: 12, weight: 500 } };
 
 /** A tab for each tool that has room. The first is the verdict, and a menu has the rest. */
 export function Tabs({ shown, isPhone }: { shown: ToolId | null; isPhone: boolean }) {
@@ -36,7 +36,7 @@ export function Tabs({ shown, isPhone }: { shown: ToolId | null; isPhone: boolea
   const all = TOOLS.filter((id) => isPhone || id !== 'inspector').map((id, index) => ({
     id,
     // The verdict keeps the room of its longest words, so that no tab moves under the pointer.
-    px: id === 'checks' ? VERDICT_PX[size] : measureLabel(wordsOf(id)) * LETTERS[size] + PADDING_PX[size],
+    px: id === 'checks' ? VERDICT_PX[size] : textWidth(wordsOf(id), FONTS[size]) + PADDING_PX[size],
     rank: id === shown ? 0.5 : index,
   }));
   const room = w - BUTTON_PX[size];

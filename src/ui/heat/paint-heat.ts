@@ -2,11 +2,13 @@ import { scaleLinear } from 'd3-scale';
 import type { HeatWindow } from '../../model/heat.ts';
 import type { MarkRow } from '../../model/series.ts';
 import type { SimTime } from '../../model/time.ts';
+import { cssFont, fit, textWidth } from '../base/text-width.ts';
 import type { HeatBy } from '../state/store.ts';
 import type { Palette } from '../theme/palette.ts';
 import type { Brush } from '../base/canvas.ts';
-import { fit, setFont, textWidth } from '../base/canvas.ts';
 import type { HeatLayout, HeatPlace } from './layout-heat.ts';
+
+const AXIS_FONT = { px: 11, mono: true };
 
 export interface HeatOptions {
   readonly by: HeatBy;
@@ -135,7 +137,7 @@ function paintBoundaries(
 }
 
 function paintKeys(ctx: Brush, heat: HeatWindow, { plot, bandH }: HeatLayout, colours: Palette): void {
-  setFont(ctx, `11px ${colours.mono}`);
+  ctx.font = cssFont(AXIS_FONT);
   ctx.textAlign = 'right';
   ctx.textBaseline = 'middle';
   ctx.fillStyle = colours.ink3;
@@ -143,7 +145,7 @@ function paintKeys(ctx: Brush, heat: HeatWindow, { plot, bandH }: HeatLayout, co
   heat.startWords.forEach((words, band) => {
     const y = plot.y + band * bandH + (band === 0 ? 6 : 0);
     if (y < clear) return;
-    ctx.fillText(fit(ctx, words, plot.x - 18), plot.x - 8, y);
+    ctx.fillText(fit(words, AXIS_FONT, plot.x - 18), plot.x - 8, y);
     clear = y + 14;
   });
   const bottom = plot.y + plot.h;
@@ -162,7 +164,7 @@ function paintTime(ctx: Brush, heat: HeatWindow, layout: HeatLayout, colours: Pa
   for (const seconds of ticks) {
     const words = `${seconds} s`;
     const x = layout.x(seconds * 1e6);
-    if (x + textWidth(ctx, words) / 2 > plot.x + plot.w + 14) continue;
+    if (x + textWidth(words, AXIS_FONT) / 2 > plot.x + plot.w + 14) continue;
     ctx.fillText(words, x, plot.y + plot.h + 8);
   }
 }

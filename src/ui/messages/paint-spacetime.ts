@@ -4,11 +4,13 @@ import type { SpaceTimeMessage } from '../../model/spacetime.ts';
 import type { SimTime } from '../../model/time.ts';
 import { firstTrue } from '../base/first-true.ts';
 import { regionOf } from '../base/refs.ts';
+import { cssFont, textWidth } from '../base/text-width.ts';
+import type { Font } from '../base/text-width.ts';
 import { kindOf } from '../state/exchanges.ts';
 import type { Palette } from '../theme/palette.ts';
 import type { Causality } from './causality.ts';
 import type { Brush } from '../base/canvas.ts';
-import { roundRect, setFont, strokeRound, textWidth } from '../base/canvas.ts';
+import { roundRect, strokeRound } from '../base/canvas.ts';
 import type { Point, Rect } from '../base/geometry.ts';
 import { overlaps, rect } from '../base/geometry.ts';
 import { familyColour } from './families.tsx';
@@ -16,6 +18,13 @@ import type { Arrow, Bar, NoteMark, SpaceTimeLayout } from './layout-spacetime.t
 import { say, tellEvent } from '../strings/index.ts';
 import { BAR_H } from './layout-spacetime.ts';
 import { messageName } from './shown.ts';
+
+const FONTS = {
+  message: { px: 11.5, weight: 600 },
+  role: { px: 11, weight: 500 },
+  note: { px: 11 },
+  axis: { px: 11, mono: true },
+};
 
 export interface SpaceTimeOptions {
   readonly cursor: SimTime;
@@ -54,7 +63,7 @@ export function paintSpaceTime(
       const weight = weights[index];
       if (weight !== undefined && weight.strong === strong) paintArrow(ctx, arrow, weight, colours);
     });
-  setFont(ctx, `600 11.5px ${colours.sans}`);
+  ctx.font = cssFont(FONTS.message);
   layout.arrows.forEach((arrow, index) => {
     const { alpha = 0, accent = false } = weights[index] ?? {};
     if (alpha > 0.5 && (layout.arrows.length <= NAMED_MAX || accent))
@@ -75,10 +84,11 @@ function colourOf({ family, label }: SpaceTimeMessage, colours: Palette): string
 function writeWhereFree(
   ctx: Brush,
   words: string,
+  font: Font,
   places: (w: number) => readonly Point[],
   taken: Rect[],
 ): void {
-  const w = textWidth(ctx, words);
+  const w = textWidth(words, font);
   const box = places(w)
     .map(({ x, y }) => rect(x, y - 6, w + 4, 12))
     .find((each) => !taken.some((other) => overlaps(other, each)));
@@ -95,10 +105,11 @@ function paintBar(ctx: Brush, { role, left, right, y }: Bar, colours: Palette, t
     ctx.fillStyle = colours.ink2;
     roundRect(ctx, rect(left, y - 3, w, 6), 3);
     ctx.fill();
-    setFont(ctx, `11px ${colours.sans}`);
+    ctx.font = cssFont(FONTS.note);
     writeWhereFree(
       ctx,
       say.spacetime.toDisk,
+      FONTS.note,
       (width) => (width > w + 16 ? [] : [{ x: left + (w - width) / 2, y: y + 15 }]),
       taken,
     );
@@ -111,11 +122,14 @@ function paintBar(ctx: Brush, { role, left, right, y }: Bar, colours: Palette, t
   ctx.fill();
   ctx.strokeStyle = leads ? colours.ink : colours.accent;
   strokeRound(ctx, box, 5, 1.3);
-  setFont(ctx, `500 11px ${colours.sans}`);
+  ctx.font = cssFont(FONTS.role);
   ctx.fillStyle = leads ? colours.onInk : colours.accent;
   const name = say.roles[role.name];
-  const words = [say.spacetime.role(name, role.term), name].find((each) => textWidth(ctx, each) + 8 < w);
-  if (words !== undefined) writeWhereFree(ctx, words, (width) => [{ x: left + (w - width) / 2, y }], taken);
+  const words = [say.spacetime.role(name, role.term), name].find(
+    (each) => textWidth(each, FONTS.role) + 8 < w,
+  );
+  if (words !== undefined)
+    writeWhereFree(ctx, words, FONTS.role, (width) => [{ x: left + (w - width) / 2, y }], taken);
   taken.push(box);
 }
 
@@ -132,7 +146,7 @@ function nameArrow(
     [0.5, 0.3, 0.7]
       .map((share) => ({ x: from.x + (to.x - from.x) * share + 12, y: from.y + (to.y - from.y) * share }))
       .filter(({ x }) => x > layout.left && x + w < layout.right + 10);
-  writeWhereFree(ctx, messageName(message), places, taken);
+  writeWhereFree(ctx, messageName(message), FONTS.message, places, taken);
 }
 
 interface Weight {
@@ -216,7 +230,7 @@ function paintCross(ctx: Brush, x: number, y: number): void {
 }
 
 function paintAxis(ctx: Brush, layout: SpaceTimeLayout, colours: Palette): void {
-  setFont(ctx, `11px ${colours.mono}`);
+  ctx.font = cssFont(FONTS.axis);
   ctx.textAlign = 'center';
   ctx.textBaseline = 'middle';
   let clear = -Infinity;
@@ -229,7 +243,7 @@ function paintAxis(ctx: Brush, layout: SpaceTimeLayout, colours: Palette): void 
     ctx.lineTo(Math.round(x) + 0.5, layout.height);
     ctx.stroke();
     const words = `${(at / 1e6).toFixed(digits)} s`;
-    const half = textWidth(ctx, words) / 2;
+    const half = textWidth(words, FONTS.axis) / 2;
     if (x - half < clear || x + half > layout.right + 14) continue;
     ctx.fillStyle = colours.ink3;
     ctx.fillText(words, x, 10);
@@ -279,7 +293,7 @@ function paintNotes(
   colours: Palette,
   taken: Rect[],
 ): void {
-  setFont(ctx, `11px ${colours.sans}`);
+  ctx.font = cssFont(FONTS.note);
   ctx.textAlign = 'left';
   ctx.textBaseline = 'middle';
   for (const mark of layout.notes) paintNote(ctx, mark, options, colours);
@@ -291,7 +305,7 @@ function paintNotes(
       [x + 7, x - 7 - w]
         .filter((left) => left > layout.left && left + w < layout.right + 10)
         .map((left) => ({ x: left, y: y - 9 }));
-    writeWhereFree(ctx, withStageNames(tellEvent(mark.note.event)), places, taken);
+    writeWhereFree(ctx, withStageNames(tellEvent(mark.note.event)), FONTS.note, places, taken);
   }
 }
 

@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react';
 import type { Rect } from '../base/geometry.ts';
 import type { Sheet } from '../base/sheet.ts';
+import { textWidth } from '../base/text-width.ts';
 import { sentenceCase } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 
@@ -82,6 +83,11 @@ export function Text({
       {children}
     </text>
   );
+}
+
+/** The room that a `Text` of this size needs, bold or not. */
+export function widthOf(words: string, px: number): number {
+  return textWidth(words, { px, weight: 650, tabular: true });
 }
 
 /** A line from one point to another that bends up by `rise`, with a head at its end. */

@@ -4,9 +4,9 @@ import { clamp, rect } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
 import { say } from '../strings/index.ts';
 import type { Gate, Lane, GatePicture as Picture } from '../subjects/gate.ts';
-import { Arrow, Box, Drawing, nameOf, Text } from './drawing.tsx';
+import { Arrow, Box, Drawing, nameOf, Text, widthOf } from './drawing.tsx';
 import type { Sheet } from '../base/sheet.ts';
-import { PartitionTapes, TableCard, widthOf } from './gate-target.tsx';
+import { PartitionTapes, TableCard } from './gate-target.tsx';
 
 /** This age is half way down. The scale never changes, and older things lie closer together. */
 const HALF_MS = 2_500;

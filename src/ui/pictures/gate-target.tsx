@@ -1,20 +1,16 @@
 import type { SqlTableRow } from '../../model/frame.ts';
 import { firstTrue } from '../base/first-true.ts';
-import { count, lettersOf } from '../strings/format.ts';
+import { count } from '../strings/format.ts';
 import { rect } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
 import { say } from '../strings/index.ts';
 import { isWrong } from '../subjects/gate-partitions.ts';
 import type { Message, Partitions } from '../subjects/gate-partitions.ts';
-import { Box, Text } from './drawing.tsx';
+import { Box, Text, widthOf } from './drawing.tsx';
 import type { Sheet } from '../base/sheet.ts';
 import type { Tone } from './drawing.tsx';
 
 /** What stands above and below the lanes of `gate-picture.tsx`: a table on one side, and the partitions of a topic. */
-
-export function widthOf(words: string, em: number): number {
-  return 0.58 * em * lettersOf(words);
-}
 
 /** All tables are in one database, so its name is left out where room is short. */
 export function tableName(name: string, room: number, em: number): string {

@@ -1,11 +1,11 @@
 import { firstTrue } from '../base/first-true.ts';
-import { lettersOf, tenths } from '../strings/format.ts';
+import { tenths } from '../strings/format.ts';
 import { rect } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
 import { say } from '../strings/index.ts';
 import { canWrite } from '../subjects/spans.ts';
 import type { SpansPicture as Picture } from '../subjects/spans.ts';
-import { Arrow, Box, Drawing, nameOf, Text } from './drawing.tsx';
+import { Arrow, Box, Drawing, nameOf, Text, widthOf } from './drawing.tsx';
 import type { Sheet } from '../base/sheet.ts';
 import { tableName } from './gate-target.tsx';
 import { layoutSpans } from '../subjects/layout-spans.ts';
@@ -76,7 +76,7 @@ function SpanColumn({ span, column, captures, layout: { lane, cell, target }, em
   const [first = 0, last = first] = [writers[0], writers.at(-1)];
   return (
     <g>
-      {head.w + (table === undefined ? 0 : 14) > 0.58 * em * lettersOf(range) && (
+      {head.w + (table === undefined ? 0 : 14) > widthOf(range, em) && (
         <Text x={middle} y={0.7 * em} align="middle">
           {range}
         </Text>

@@ -5,10 +5,11 @@ import { rect } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
 import { refTo } from '../base/refs.ts';
 import { zoneInSentence } from '../base/zone-name.ts';
+import { labelFont, textWidth } from '../base/text-width.ts';
 import { place, Spot } from '../stage/spot.tsx';
 import type { RowProps } from '../stage/spot.tsx';
 import { usePage } from '../state/context.ts';
-import { brief, bytesPerS, lettersOf, usd } from '../strings/format.ts';
+import { brief, bytesPerS, usd } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 import { layoutReaders } from './layout-readers.ts';
 import type { PlacedReader } from './layout-readers.ts';
@@ -55,8 +56,12 @@ function Pill({ reader, pill, frame, layout, lit }: RowProps & PlacedReader) {
   const { store } = usePage();
   const ref = refTo.process(reader.process);
   const [name, state] = [nameOf(reader, false), stateWords(reader)];
-  const letters = (pill.w - 52 * layout.unit) / Math.max(6, 7 * layout.unit);
-  const isRoomy = letters > lettersOf(name) + Math.max(8, lettersOf(state));
+  const room = pill.w - 52 * layout.unit;
+  const widthOf = (words: string) => textWidth(words, labelFont(14, layout.unit, 600));
+  // The state has a least width, so that the name does not change with every figure.
+  const stateW = Math.max(widthOf('00.0 ms'), widthOf(state));
+  const shownName = nameOf(reader, room < widthOf(name) + stateW);
+  const left = room - widthOf(shownName);
   return (
     <Spot
       target={ref}
@@ -70,9 +75,9 @@ function Pill({ reader, pill, frame, layout, lit }: RowProps & PlacedReader) {
       onChoose={() => store.setState({ reader: reader.id, showsPlainStage: false })}
     >
       <span style={tint(reader)}>
-        <b className="truncate">{nameOf(reader, !isRoomy)}</b>
-        {letters > 18 && <small>{state}</small>}
-        {letters > 12 && <ChevronDown size={13} aria-hidden="true" />}
+        <b className="truncate">{shownName}</b>
+        {left >= stateW && <small>{state}</small>}
+        {left > 0 && <ChevronDown size={13} aria-hidden="true" />}
       </span>
     </Spot>
   );
@@ -128,7 +133,7 @@ function Steps({ read, pxPerUs, unit }: { read: ReadRow; pxPerUs: number; unit: 
   ].filter(({ us }) => us > 0);
   const wordsOf = ({ name, us }: (typeof steps)[number]) =>
     [`${name}, ${brief(us)}`, brief(us)].find(
-      (each) => lettersOf(each) * Math.max(5.8, 6.4 * unit) + 8 < us * pxPerUs,
+      (each) => textWidth(each, labelFont(12.5, unit)) + 8 < us * pxPerUs,
     );
   return (
     <>

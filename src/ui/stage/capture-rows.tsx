@@ -10,9 +10,9 @@ import { rect } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
 import { serverName } from '../base/server-name.ts';
 import { zoneInSentence } from '../base/zone-name.ts';
+import { labelFont, textWidth } from '../base/text-width.ts';
 import { extentOf } from './scene.ts';
 import { usePage } from '../state/context.ts';
-import { lettersOf } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 import { place, Spot } from './spot.tsx';
 import type { RowProps } from './spot.tsx';
@@ -95,7 +95,7 @@ function Lane({ lane, capture, ...props }: RowProps & { lane: Rect; capture: Cap
           range,
         ];
         const text = choices.find(
-          (each) => lettersOf(each) * Math.max(6.2, 7 * layout.unit) + 8 < to - from && lane.h >= 16,
+          (each) => textWidth(each, labelFont(12.5, layout.unit, 600)) + 8 < to - from && lane.h >= 16,
         );
         return (
           <Spot
@@ -191,7 +191,7 @@ function Target({ box, ...props }: RowProps & { box: Rect }) {
   const tabs = frame.changefeeds.length > 1 ? frame.changefeeds : [];
   const tabsW = Math.min(
     (layout.isCompact ? box.x + box.w : box.w) / 2,
-    tabs.reduce((sum, { id }) => sum + 22 + id.length * Math.max(6.5, 7.5 * layout.unit), 0),
+    tabs.reduce((sum, { id }) => sum + 26 + textWidth(id, labelFont(12.5, layout.unit, 600, 12)), 0),
   );
   return (
     <>
@@ -221,7 +221,7 @@ function Target({ box, ...props }: RowProps & { box: Rect }) {
           <span className="truncate" title={`${figure}${meaning}`}>
             <b>{figure}</b>
             {(hasCause ||
-              lettersOf(figure + meaning) * Math.max(6.3, 7.4 * layout.unit) + 30 < box.w - tabsW) &&
+              textWidth(figure + meaning, labelFont(14.5, layout.unit, 600, 12)) + 30 < box.w - tabsW) &&
               meaning}
           </span>
         )}

@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react';
 import type { Frame, PeerRow, RegionRow } from '../../model/frame.ts';
-import { lettersOf } from '../strings/format.ts';
 import { refTo } from '../base/refs.ts';
 import { rect } from '../base/geometry.ts';
+import { labelFont, textWidth } from '../base/text-width.ts';
 import type { Column } from './key-axis.ts';
 import { gutterOf } from './layout.ts';
 import type { Line } from './layout.ts';
@@ -110,6 +110,13 @@ function widestGap({ x, w }: Rect, taken: readonly (readonly [number, number])[]
   return widest;
 }
 
+/** `stage.css` sets the letters of the figures closer together. */
+const FIGURES_NARROWED = 0.92;
+
+function widthOf(words: string, unit: number): number {
+  return textWidth(words, labelFont(13.5, unit, 600));
+}
+
 function wordsOf(props: CellProps, words: string, w: number): ReactNode {
   const { peer, column, layout } = props;
   const threadX = column.cellW === undefined ? lineThrough(props) : null;
@@ -117,7 +124,7 @@ function wordsOf(props: CellProps, words: string, w: number): ReactNode {
   const isPlain = words === say.story.stage.follower;
   if (props.hasDetail && threadX === null && w >= DETAIL_PX)
     return <Detail peer={peer} words={isPlain ? '' : words} room={room} unit={layout.unit} />;
-  const fits = room > lettersOf(words) * Math.max(6.2, 7.2 * layout.unit);
+  const fits = room > widthOf(words, layout.unit) + 4;
   const shift = threadX === null ? 0 : ((threadX > column.w / 2 ? -1 : 1) * (column.w - room - 4)) / 2;
   return fits && (!isPlain || props.isFirst) && <span style={{ left: shift }}>{words}</span>;
 }
@@ -132,7 +139,8 @@ function spokenRole(state: string, words: string): string {
 function Detail({ peer, words, room, unit }: { peer: PeerRow; words: string; room: number; unit: number }) {
   const figures = say.story.stage.detail(peer.term, peer.commit);
   const hasTimer = peer.role !== 'leader' && peer.note !== 'hibernated' && !peer.learner;
-  const needed = (hasTimer ? 14 : 0) + lettersOf(words) * Math.max(5.7, 7 * unit) + figures.length * 6 + 14;
+  const figuresW = textWidth(figures, { ...labelFont(12, unit), mono: true }) * FIGURES_NARROWED;
+  const needed = (hasTimer ? 14 : 0) + widthOf(words, unit) + figuresW + 12;
   return (
     <span className="stage-detail">
       {hasTimer && (

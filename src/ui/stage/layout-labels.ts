@@ -1,7 +1,7 @@
 import { rect } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
 import { zoneName } from '../base/zone-name.ts';
-import { lettersOf } from '../strings/format.ts';
+import { labelFont, textWidth } from '../base/text-width.ts';
 import type { Band, Line, StageLayout } from './layout.ts';
 
 export interface StoreBoxes {
@@ -27,9 +27,10 @@ export function layoutLabels(
   const { unit, isCompact, isCrowded, header } = layout;
   const left = isCompact ? 4 : 12 * unit;
   const lineH = Math.max(14, 20 * unit);
-  const longest = Math.max(...layout.bands.map(({ zone }) => lettersOf(zoneName(zone))));
+  const font = labelFont(15, unit, 600, 12);
+  const longest = Math.max(...layout.bands.map(({ zone }) => textWidth(zoneName(zone), font)));
   const share = isCrowded && !isCompact ? 0.36 : 0.6;
-  const zoneW = Math.min((header.x - left) * share, longest * Math.max(7, 8.6 * unit) + 6);
+  const zoneW = Math.min((header.x - left) * share, longest + 8);
   const box = { ...band.box, h: band.box.h - band.readersH };
   const centred = rect(left, box.y + (box.h - lineH) / 2, zoneW, lineH);
   return isCrowded ? listed(layout, centred) : single(layout, { ...band, box }, centred, isFirst, wantsClock);

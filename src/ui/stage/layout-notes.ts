@@ -1,8 +1,8 @@
 import type { ProcessId } from '../../model/ids.ts';
 import { clamp, overlaps, rect } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
+import { labelFont, textWidth } from '../base/text-width.ts';
 import type { Note } from '../causes/notes.ts';
-import { lettersOf } from '../strings/format.ts';
 import type { KeyAxis } from './key-axis.ts';
 import type { Line, StageLayout } from './layout.ts';
 
@@ -121,7 +121,7 @@ function iconOf(room: Room, note: Note, lane: Lane | undefined): PlacedNote | nu
 /** Takes the free place in a strip that is nearest to `x`. */
 function put({ layout, taken }: Room, note: Note, words: string, strip: Rect, x: number): PlacedNote | null {
   const h = words === '' ? ICON_PX : Math.min(pillHeight(layout), strip.h);
-  const w = words === '' ? ICON_PX : lettersOf(words) * Math.max(6.1, 6.8 * layout.unit) + 32;
+  const w = words === '' ? ICON_PX : textWidth(words, labelFont(12, layout.unit, 600)) + 36;
   if ((words !== '' && h < PILL_LEAST_PX) || w > strip.w) return null;
   const wished = clamp(x - w / 2, strip.x, strip.x + strip.w - w);
   const box = Array.from({ length: Math.floor((strip.w - w) / STEP_PX) + 1 }, (_, i) => strip.x + i * STEP_PX)

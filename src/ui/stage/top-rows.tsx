@@ -1,6 +1,7 @@
 import type { WriteRow } from '../../model/journal.ts';
 import { decodeRawKey, describeBoundary } from '../../model/key.ts';
 import { TS_ZERO } from '../../model/ts.ts';
+import { labelFont, textWidth } from '../base/text-width.ts';
 import { shortTs } from '../strings/format.ts';
 import { refTo, regionOf } from '../base/refs.ts';
 import { clamp, rect } from '../base/geometry.ts';
@@ -80,7 +81,7 @@ function headsOf({ layout, frame, axis, chosen, lit, narrative, isMarked, scenar
     const isNew = isMarked && narrative.highlights.cut?.region === region.id;
     const isNamed = lit.has(refTo.region(region.id)) || isNew;
     const isChosen = region.id === chosen?.id;
-    const w = String(id).length * Math.max(7, 9 * layout.unit) + 4;
+    const w = textWidth(String(id), labelFont(15, layout.unit, 600, 12)) + 3;
     const isRegular = column.w >= w && (axis.columns.length <= 16 || index % 5 === 0 || region.leader === 0);
     const rank = [isNamed, isChosen, isRegular].indexOf(true);
     return { column, index, region, id, isNew, isNamed, isChosen, rank, x: column.x + column.w / 2, w };
@@ -153,13 +154,12 @@ function Boundary({ before, after, header }: { before: Column | undefined; after
 function Pills({ state, layout, axis, narrative, chosen, scenario }: RowProps) {
   const { journal, cursor } = state;
   const { client, isCompact, unit } = layout;
-  const letter = Math.max(6.4, 7.4 * unit);
-  const boxAt = (x: number, letters: number) => {
-    const w = letters * letter + 20;
-    return rect(clamp(x - w / 2, client.x, client.x + client.w - w), client.y + 1, w, client.h - 5);
-  };
+  const widthOf = (label: string) => textWidth(label, labelFont(13, unit, 600)) + 24;
+  const boxAt = (x: number, w: number) =>
+    rect(clamp(x - w / 2, client.x, client.x + client.w - w), client.y + 1, w, client.h - 5);
   const words = say.story.stage;
-  const waitingW = (isCompact ? 7 : 14) * letter + 20;
+  const waitWords = (count: number) => words.wait(count, isCompact, journal?.isSample ?? false);
+  const waitingW = widthOf(waitWords(10));
   const groups: { x: number; count: number }[] = [];
   const waiting = waitingIn(journal);
   const middles = waiting.map((write) => {
@@ -196,12 +196,12 @@ function Pills({ state, layout, axis, narrative, chosen, scenario }: RowProps) {
           isCompact ? '' : shortKey(named.key),
           named.ts === TS_ZERO ? '' : shortTs(named.ts),
         );
-  const box = named === undefined ? null : boxAt(xOfWrite(named, axis), text.length);
+  const box = named === undefined ? null : boxAt(xOfWrite(named, axis), widthOf(text));
   return (
     <>
       {groups.map(({ x, count }) => (
-        <span key={x} className="stage-pill" data-lit="" style={place(boxAt(x, isCompact ? 7 : 14))}>
-          {words.wait(count, isCompact, journal?.isSample ?? false)}
+        <span key={x} className="stage-pill" data-lit="" style={place(boxAt(x, waitingW))}>
+          {waitWords(count)}
         </span>
       ))}
       {box !== null &&

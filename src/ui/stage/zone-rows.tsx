@@ -5,7 +5,8 @@ import { TS_ZERO } from '../../model/ts.ts';
 import { FAR_US, roundTripUs } from '../../scenario/document/distances.ts';
 import { isImported } from '../../scenario/document/imported.ts';
 import { takesClicks } from '../base/playable.ts';
-import { distanceWords, lettersOf, shortTs } from '../strings/format.ts';
+import { labelFont, textWidth } from '../base/text-width.ts';
+import { distanceWords, shortTs } from '../strings/format.ts';
 import { refTo } from '../base/refs.ts';
 import { cutOf } from '../base/cut-zones.ts';
 import { rect } from '../base/geometry.ts';
@@ -148,7 +149,10 @@ function StoreLabel({ row, boxes, ...props }: RowProps & { row: StoreRow; boxes:
         isLit={props.lit.has(ref) || row.health !== 'up'}
         box={boxes.name}
       >
-        {boxes.name.h >= 11 && (boxes.name.w > lettersOf(name) * 5.6 ? name : name.split(' ').at(-1))}
+        {boxes.name.h >= 11 &&
+          (boxes.name.w > textWidth(name, labelFont(13.5, props.layout.unit))
+            ? name
+            : name.split(' ').at(-1))}
       </Spot>
       {boxes.clock !== null && <Clock {...props} row={row} box={boxes.clock} />}
     </>

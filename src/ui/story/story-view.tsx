@@ -6,6 +6,7 @@ import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { isImported } from '../../scenario/document/imported.ts';
 import { sidewaysStep } from '../base/arrow-keys.ts';
 import { firstTrue } from '../base/first-true.ts';
+import { labelFont, textWidth } from '../base/text-width.ts';
 import type { Narrative } from '../narration/narrate.ts';
 import { isExamining, partOfView, showTool } from '../state/tools.ts';
 import { lettersOf } from '../strings/format.ts';
@@ -24,7 +25,6 @@ import { withRealIds } from '../subjects/imported.ts';
 import { StepButtons } from '../transport/step-buttons.tsx';
 import { late } from '../widgets/late.ts';
 import { useSize } from '../widgets/layer.tsx';
-import { measureLabel } from '../widgets/measure.ts';
 import { RunTimers } from '../widgets/timers-switch.tsx';
 import { Unbroken } from '../widgets/unbroken.tsx';
 import type { Venue } from '../widgets/use-venue.ts';
@@ -263,7 +263,7 @@ function Faults({ frame, scenario, unit }: { frame: Frame; scenario: ScenarioDoc
           title={faults}
           onClick={() => showTool(controller, 'checks')}
         >
-          {measureLabel(faults) * Math.max(1.06, 1.3 * unit) + 24 <= w
+          {textWidth(faults, labelFont(13.5, unit, 600)) + 26 <= w
             ? faults
             : say.story.stage.faults(frame.faults.length)}
         </button>

@@ -28,8 +28,6 @@ export interface Palette {
   readonly ok: string;
   readonly hatch: string;
   readonly shade: string;
-  readonly sans: string;
-  readonly mono: string;
   readonly chart: string;
 }
 
@@ -65,8 +63,6 @@ export function readPalette(element: Element): Palette {
     ok: value('--ok'),
     hatch: value('--hatch'),
     shade: value('--shade'),
-    sans: "'Inter', system-ui, 'Liberation Sans', sans-serif",
-    mono: "'JetBrains Mono', ui-monospace, 'Liberation Mono', monospace",
     chart: "'Newsreader', Georgia, 'Liberation Serif', serif",
   };
 }

@@ -3,7 +3,7 @@ import { ACCOUNTS } from '../../model/table-row.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { LockRow, TxnPhase } from '../../model/txn.ts';
 import { shortKey } from '../base/short.ts';
-import { lettersOf } from '../strings/format.ts';
+import { labelFont, textWidth } from '../base/text-width.ts';
 import { say } from '../strings/index.ts';
 import { accountNumber } from '../subjects/accounts.ts';
 import type { DrawnTxn } from '../subjects/transactions.ts';
@@ -21,9 +21,9 @@ export function prewrittenIn(locks: readonly LockRow[]): number {
   return locks.reduce((sum, { kind, count }) => sum + (kind === 'prewritten' ? count : 0), 0);
 }
 
-/** About how wide small bold words are. */
+/** The width of bold words of the size `--txn-words`, with a little air on both sides. */
 export function widthOfWords(words: string, unit: number): number {
-  return lettersOf(words) * Math.max(6.1, 6.9 * unit);
+  return textWidth(words, labelFont(12.5, unit, 600)) + 4;
 }
 
 /** The first of `choices` that fits; '' if none does. */

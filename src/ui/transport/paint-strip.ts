@@ -1,14 +1,17 @@
 import type { SimTime } from '../../model/time.ts';
 import type { Brush } from '../base/canvas.ts';
-import { roundRect, setFont, strokeRound } from '../base/canvas.ts';
+import { roundRect, strokeRound } from '../base/canvas.ts';
 import { rect } from '../base/geometry.ts';
 import { markColour } from '../base/mark-colour.ts';
+import { cssFont } from '../base/text-width.ts';
 import type { TimeWindow } from '../state/chart-window.ts';
 import { seconds } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 import type { Palette } from '../theme/palette.ts';
 import { END_W, LABEL_Y, placeOf } from './layout-strip.ts';
 import type { StripAxis, StripFlag } from './layout-strip.ts';
+
+export const FLAG_FONT = { px: 11, weight: 500 };
 
 /** How far a run is, as the strip shows it. */
 export interface StripTimes {
@@ -55,12 +58,12 @@ export function paintFlags(ctx: Brush, axis: StripAxis, flags: readonly StripFla
   const { track, horizonUs } = axis;
   ctx.textBaseline = 'middle';
   ctx.fillStyle = colours.ink3;
-  setFont(ctx, `400 11px ${colours.mono}`);
+  ctx.font = cssFont({ px: 11, mono: true });
   ctx.textAlign = 'right';
   if (flags.every(({ x }) => x < track.x + track.w - END_W))
     ctx.fillText(seconds(horizonUs), track.x + track.w, LABEL_Y);
   ctx.textAlign = 'left';
-  setFont(ctx, `500 11px ${colours.sans}`);
+  ctx.font = cssFont(FLAG_FONT);
   ctx.fillStyle = colours.ink2;
   ctx.fillText(say.dock.run, 0, track.y + track.h / 2);
   ctx.lineWidth = 1.2;

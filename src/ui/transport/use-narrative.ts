@@ -4,6 +4,7 @@ import { usePage, useUi } from '../state/context.ts';
 import type { UiState } from '../state/store.ts';
 import { narrate } from '../narration/narrate.ts';
 import type { Narrated, Narrative } from '../narration/narrate.ts';
+import { useFontLoads } from '../widgets/layer.tsx';
 
 /**
  * The page's state for words and boxes. The journal and the experiment change twenty times a second; while the run plays, they are read
@@ -11,6 +12,7 @@ import type { Narrated, Narrative } from '../narration/narrate.ts';
  */
 export function useShown(): UiState {
   const { store } = usePage();
+  const fontLoads = useFontLoads();
   const changes = useUi((state) => [
     state.shown,
     state.shownAt,
@@ -44,7 +46,7 @@ export function useShown(): UiState {
     state.screen,
     state.reducedMotion,
   ]);
-  return useMemo(() => ({ ...store.getState(), changes }), [store, changes]);
+  return useMemo(() => ({ ...store.getState(), changes, fontLoads }), [store, changes, fontLoads]);
 }
 
 /** A click that the engine has not answered yet is told as an episode of which nothing else is known. */

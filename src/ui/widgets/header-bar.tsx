@@ -4,10 +4,10 @@ import { useState } from 'react';
 import { DESIGN_IDS, DESIGNS } from '../../scenario/library/designs.ts';
 import type { Fitted } from '../base/fitting.ts';
 import { fitting } from '../base/fitting.ts';
+import { textWidth } from '../base/text-width.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { huntHere, openBuilder } from '../state/navigate.ts';
 import { RUN, withHunt } from '../state/screen.ts';
-import { lettersOf } from '../strings/format.ts';
 import { say, tellStory } from '../strings/index.ts';
 import { CardButton } from './card-button.tsx';
 import { DesignSource } from './design-source.tsx';
@@ -23,7 +23,9 @@ const HeaderMenu = late(async () => (await import('./header-menu.tsx')).HeaderMe
 const FIXED_PX = 410;
 /** The least that is kept for the title. */
 const TITLE_PX = 140;
-const LETTER_PX = 7.5;
+const TITLE_FONT = { px: 13, weight: 600 };
+/** The gap before a design's source, and its icon. */
+const SOURCE_PX = 40;
 
 /** The one header, with the page's notes under it. */
 export function HeaderBar(props: ComponentProps<typeof Bar>) {
@@ -86,7 +88,7 @@ function Bar({
           <span>{title}</span>
         </h1>
         {given === undefined && hasLink && (
-          <SourceOfOpenStory roomPx={titlePx - lettersOf(title) * LETTER_PX} />
+          <SourceOfOpenStory roomPx={titlePx - textWidth(title, TITLE_FONT) - SOURCE_PX} />
         )}
       </div>
       {children}
@@ -134,7 +136,7 @@ function Bar({
 function SourceOfOpenStory({ roomPx }: { roomPx: number }) {
   const story = useUi(({ opening, scenario }) => (opening?.scenario ?? scenario)?.id);
   const design = DESIGN_IDS.find((id) => DESIGNS[id].stories[0] === story);
-  if (design === undefined || roomPx < lettersOf(DESIGNS[design].source.name) * LETTER_PX) return null;
+  if (design === undefined || roomPx < textWidth(DESIGNS[design].source.name, TITLE_FONT)) return null;
   return <DesignSource design={design} />;
 }
 

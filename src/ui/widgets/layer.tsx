@@ -1,10 +1,10 @@
-import { useEffect, useLayoutEffect, useRef, useState } from 'react';
+import { useEffect, useLayoutEffect, useRef, useState, useSyncExternalStore } from 'react';
 import type { RefObject } from 'react';
 import { usePage } from '../state/context.ts';
 import type { UiState } from '../state/store.ts';
 import { readPalette } from '../theme/palette.ts';
 import type { Palette } from '../theme/palette.ts';
-import { forgetWidths } from '../base/canvas.ts';
+import { forgetWidths } from '../base/text-width.ts';
 import type { Size } from '../base/geometry.ts';
 
 type Painter = () => void;
@@ -34,7 +34,9 @@ export function coloursFor(theme: string): Palette {
 
 // A canvas does not fetch the fonts it names: ask for them, then paint again with the right widths.
 const FONTS = ["600 12px 'Inter'", "400 11px 'JetBrains Mono'", "italic 500 16px 'Newsreader'"];
+let fontLoads = 0;
 function repaintAll(): void {
+  fontLoads++;
   forgetWidths();
   for (const redraw of everyone) redraw();
 }
@@ -48,8 +50,19 @@ function askForFonts(): void {
   void Promise.allSettled(FONTS.map((font) => document.fonts.load(font))).then(repaintAll);
 }
 
-/** Size of an element in CSS pixels, zero before it is laid out. */
+function onFonts(redraw: Painter): () => void {
+  everyone.add(redraw);
+  return () => everyone.delete(redraw);
+}
+
+/** Renders again when a font has loaded, since texts then have other widths. */
+export function useFontLoads(): number {
+  return useSyncExternalStore(onFonts, () => fontLoads);
+}
+
+/** Size of an element in CSS pixels, zero before it is laid out. What is fitted into it is fitted again when a font loads. */
 export function useSize(ref: RefObject<HTMLElement | null>): Size {
+  useFontLoads();
   const [size, setSize] = useState<Size>({ w: 0, h: 0 });
   const watched = useRef<{ element: HTMLElement; observer: ResizeObserver } | null>(null);
   // After every render: the ref may point at another element than it did when the component mounted.

@@ -1,0 +1,63 @@
+import { lettersOf } from '../strings/format.ts';
+
+/** The one way to learn how wide a text is, on a canvas, in SVG or in HTML. */
+
+export interface Font {
+  readonly px: number;
+  readonly weight?: number;
+  readonly mono?: boolean;
+  /** Every digit counts as the widest, so that a label keeps its room while its figure changes. */
+  readonly tabular?: boolean;
+}
+
+/** The font of a label whose style says `max(least, size × --u)`. */
+export function labelFont(size: number, unit: number, weight = 400, least = 11): Font {
+  return { px: Math.max(least, size * unit), weight, tabular: true };
+}
+
+const SANS = "'Inter', system-ui, 'Liberation Sans', sans-serif";
+const MONO = "'JetBrains Mono', ui-monospace, 'Liberation Mono', monospace";
+
+/** Enough for every label of a large cluster; cleared when full, which costs one slow frame. */
+const KEPT_MAX = 8_000;
+/** Without a browser, as in unit tests, every letter is this wide. */
+const LETTER_EM = 0.55;
+
+/** Measuring is the slowest part of drawing labels. */
+const widths = new Map<string, number>();
+const ruler = typeof document === 'undefined' ? null : document.createElement('canvas').getContext('2d');
+
+/** The font as a canvas takes it. */
+export function cssFont({ px, weight = 400, mono = false }: Font): string {
+  return `${weight} ${px}px ${mono ? MONO : SANS}`;
+}
+
+export function textWidth(text: string, font: Font): number {
+  if (ruler === null) return lettersOf(text) * LETTER_EM * font.px;
+  const measured = font.tabular === true ? text.replaceAll(/\d/g, '4') : text;
+  const key = `${font.px} ${font.weight} ${font.mono} ${measured}`;
+  const known = widths.get(key);
+  if (known !== undefined) return known;
+  if (widths.size >= KEPT_MAX) widths.clear();
+  ruler.font = cssFont(font);
+  const { width } = ruler.measureText(measured);
+  widths.set(key, width);
+  return width;
+}
+
+/** `text`, or as much of it as fits into `width` with an ellipsis; '' when not even that does. */
+export function fit(text: string, font: Font, width: number): string {
+  if (textWidth(text, font) <= width) return text;
+  let longest = '';
+  for (let length = 1; length < text.length; length++) {
+    const cut = `${text.slice(0, length).trimEnd()}…`;
+    if (textWidth(cut, font) > width) break;
+    longest = cut;
+  }
+  return longest;
+}
+
+/** Fonts that load late change every width. */
+export function forgetWidths(): void {
+  widths.clear();
+}
