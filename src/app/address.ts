@@ -16,7 +16,7 @@ import { LIMITS } from '../scenario/document/limits.ts';
 export interface Opened {
   readonly scenario: ScenarioDoc;
   readonly viewpoint: Viewpoint;
-  /** Plays although it opens at a moment. */
+  /** By default a story plays, and a link with a moment does not. */
   readonly play?: boolean;
   /** The chapter of the course that it is; 0: the list of chapters, which hides it. */
   readonly chapter?: number;

@@ -12,11 +12,11 @@ import type { Page } from '../ui/state/page.ts';
 import { forkOf } from '../ui/state/versions.ts';
 import type { Commands } from '../ui/state/versions.ts';
 import type { Refused } from '../worker/protocol.ts';
-import { fresh, openedAt, readDocument, warningOf } from './address.ts';
+import { fresh, openedAt, readDocument } from './address.ts';
 import type { Opened } from './address.ts';
+import { CallOrder } from './call-order.ts';
 import { checkedApi } from './checked-api.ts';
-import type { AddressBar } from './history.ts';
-import { noteSender } from './sender.ts';
+import type { Opener } from './opener.ts';
 
 declare global {
   interface Window {
@@ -24,14 +24,14 @@ declare global {
   }
 }
 
-export function createApi(page: Page, ready: Promise<true>, address: AddressBar): RaftideApi {
+export function createApi(page: Page, ready: Promise<true>, opener: Opener): RaftideApi {
+  const order = new CallOrder(ready, () => page.controller.settled());
   const api: RaftideApi = {
     version: RELEASE,
     ready,
-    moment: () => ready.then(() => momentOf(page)),
-    ...playingCalls(page, ready, address),
-    ...editingCalls(page, ready),
-    ...lookingCalls(page, ready),
+    ...playingCalls(page, order, opener),
+    ...editingCalls(page, order),
+    ...lookingCalls(page, order),
   };
   for (const name of [
     'load',
@@ -55,162 +55,168 @@ export function createApi(page: Page, ready: Promise<true>, address: AddressBar)
 }
 
 /** Opening a run and moving through it. */
-function playingCalls(page: Page, ready: Promise<true>, address: AddressBar) {
+function playingCalls(page: Page, order: CallOrder, opener: Opener) {
   const { controller, store } = page;
   return {
-    async idle() {
-      await ready;
-      await controller.idle();
-      return true;
-    },
-    async load(spec) {
-      await ready;
-      const read = await readSpec(spec);
-      if (!read.ok) return read;
-      void noteSender(store, read.value);
-      const loaded = await controller.load(read.value.scenario, read.value.viewpoint, read.value.origin);
-      if (!loaded.ok) return loaded;
-      store.setState({ banner: warningOf(read.value) });
-      const { title, untilUs } = store.getState();
-      // The caller may reload the page next.
-      await address.written();
-      return { ok: true, value: { title, untilUs } };
-    },
-    async play(rate) {
-      await ready;
-      controller.play(rate);
-      return true;
-    },
-    async pause() {
-      await ready;
-      controller.pause();
-      await controller.idle();
-      return true;
-    },
-    async step(what) {
-      await ready;
-      await controller.step(what);
-      return momentOf(page);
-    },
-    async runUntil(condition) {
-      await ready;
-      const read = parseCondition(condition);
-      if (!read.ok) return read;
-      const met = await controller.runUntil(read.value);
-      return met.ok ? { ok: true, value: { ...momentOf(page), met: met.value } } : met;
-    },
-    async playUntil(goal) {
-      await ready;
-      const read = readGoal(goal);
-      if (!read.ok) return read;
-      const met = await (await import('./presenting.ts')).playUntil(page, read.value);
-      if (!met.ok) return met;
-      const effects = read.value === 'outcome' ? (store.getState().experiment?.effects ?? null) : null;
-      return ok({ ...momentOf(page), met: met.value, ...(effects === null ? {} : { effects }) });
-    },
-    async seek(at) {
-      await ready;
-      const us = readTime(at);
-      if (!us.ok) return us;
-      await controller.seek(us.value);
-      const { crash } = store.getState();
-      return crash === null ? { ok: true, value: momentOf(page) } : fail(crash.error);
-    },
+    idle: () =>
+      order.next(async (release) => {
+        release();
+        await controller.idle();
+        return true as const;
+      }),
+    load: (spec) =>
+      order.next(async (release) => {
+        const read = await readSpec(spec);
+        if (!read.ok) return read;
+        release();
+        const loaded = await opener.openForScript(read.value);
+        return loaded.ok ? ok({ title: loaded.value.title, untilUs: loaded.value.untilUs }) : loaded;
+      }),
+    play: (rate) =>
+      order.next(() => {
+        controller.play(rate);
+        return true as const;
+      }),
+    pause: () =>
+      order.next(async (release) => {
+        release();
+        controller.pause();
+        await controller.idle();
+        return true as const;
+      }),
+    step: (what) =>
+      order.onArrival(async (release) => {
+        release();
+        await controller.step(what);
+        return momentOf(page);
+      }),
+    runUntil: (condition) =>
+      order.onArrival(async (release) => {
+        const read = parseCondition(condition);
+        if (!read.ok) return read;
+        release();
+        const met = await controller.runUntil(read.value);
+        return met.ok ? { ok: true, value: { ...momentOf(page), met: met.value } } : met;
+      }),
+    playUntil: (goal) =>
+      order.onArrival(async (release) => {
+        const read = readGoal(goal);
+        if (!read.ok) return read;
+        const { playUntil } = await import('./presenting.ts');
+        release();
+        const met = await playUntil(page, read.value);
+        if (!met.ok) return met;
+        const effects = read.value === 'outcome' ? (store.getState().experiment?.effects ?? null) : null;
+        return ok({ ...momentOf(page), met: met.value, ...(effects === null ? {} : { effects }) });
+      }),
+    seek: (at) =>
+      order.next(async (release) => {
+        const us = readTime(at);
+        if (!us.ok) return us;
+        release();
+        await controller.seek(us.value);
+        const { crash } = store.getState();
+        return crash === null ? { ok: true, value: momentOf(page) } : fail(crash.error);
+      }),
   } satisfies Partial<RaftideApi>;
 }
 
 /** Acting on the run, and changing what was done to it. */
-function editingCalls(page: Page, ready: Promise<true>) {
+function editingCalls(page: Page, order: CallOrder) {
   const { controller, store } = page;
   return {
-    async do(action) {
-      await ready;
-      const { parseAction, parseActionObject } = await import('../scenario/actions/parse-action.ts');
-      const read = typeof action === 'string' ? parseAction(action) : parseActionObject(action);
-      return read.ok ? withMoment(page, await controller.act(read.value)) : read;
-    },
-    async undo() {
-      await ready;
-      return withMoment(page, await undo(controller));
-    },
-    async redo() {
-      await ready;
-      return withMoment(page, await redo(controller));
-    },
-    async commands() {
-      await ready;
-      return timedTexts(store.getState().commands);
-    },
-    async edit(index, command) {
-      await ready;
-      const { commands } = store.getState();
-      const listed = listedOf(commands)[index];
-      const place = listed === undefined ? -1 : commands.indexOf(listed);
-      if (command === null) return withMoment(page, await removeCommand(controller, place));
-      const at = readTime(command.at);
-      return at.ok ? withMoment(page, await editCommand(controller, place, at.value, command.action)) : at;
-    },
-    async branches() {
-      await ready;
-      const { versions, commands } = store.getState();
-      return Promise.all(
-        versions.branches.map(async (branch) => ({
-          from: forkOf(branch, commands) / 1e6,
-          newest: branch.newest / 1e6,
-          commands: await timedTexts(branch.commands),
-        })),
-      );
-    },
-    async openBranch(index) {
-      await ready;
-      const branch = store.getState().versions.branches[index];
-      return branch === undefined
-        ? fail(say.timeline.noBranch)
-        : withMoment(page, await openBranch(controller, branch));
-    },
+    do: (action) =>
+      order.onArrival(async () => {
+        const { parseAction, parseActionObject } = await import('../scenario/actions/parse-action.ts');
+        const read = typeof action === 'string' ? parseAction(action) : parseActionObject(action);
+        return read.ok ? withMoment(page, await controller.act(read.value)) : read;
+      }),
+    undo: () =>
+      order.onArrival(async (release) => {
+        release();
+        return withMoment(page, await undo(controller));
+      }),
+    redo: () =>
+      order.onArrival(async (release) => {
+        release();
+        return withMoment(page, await redo(controller));
+      }),
+    commands: () => order.onArrival(() => timedTexts(store.getState().commands)),
+    edit: (index, command) =>
+      order.onArrival(async () => {
+        const { commands } = store.getState();
+        const listed = listedOf(commands)[index];
+        const place = listed === undefined ? -1 : commands.indexOf(listed);
+        if (command === null) return withMoment(page, await removeCommand(controller, place));
+        const at = readTime(command.at);
+        return at.ok ? withMoment(page, await editCommand(controller, place, at.value, command.action)) : at;
+      }),
+    branches: () =>
+      order.onArrival(async () => {
+        const { versions, commands } = store.getState();
+        return Promise.all(
+          versions.branches.map(async (branch) => ({
+            from: forkOf(branch, commands) / 1e6,
+            newest: branch.newest / 1e6,
+            commands: await timedTexts(branch.commands),
+          })),
+        );
+      }),
+    openBranch: (index) =>
+      order.onArrival(async () => {
+        const branch = store.getState().versions.branches[index];
+        return branch === undefined
+          ? fail(say.timeline.noBranch)
+          : withMoment(page, await openBranch(controller, branch));
+      }),
   } satisfies Partial<RaftideApi>;
 }
 
 /** What the page shows, and what it knows. */
-function lookingCalls(page: Page, ready: Promise<true>) {
+function lookingCalls(page: Page, order: CallOrder) {
   const { controller, store, engine } = page;
+  /** Scripts poll these reads. So they never hold up a pause, and they answer while a run up to a condition goes on. */
+  const peek = <T>(read: () => T) =>
+    order.next(async (release) => {
+      release();
+      if (store.getState().waiting === null) await controller.settled();
+      return read();
+    });
   return {
-    async show(wanted) {
-      await ready;
-      return (await import('./presenting.ts')).show(page, wanted);
-    },
-    async sentence() {
-      await ready;
-      return (await import('./presenting.ts')).sentence();
-    },
-    async stepClock(ms) {
-      await ready;
-      await (await import('./presenting.ts')).stepClock(page, ms);
-      return momentOf(page);
-    },
-    async inspect(ref) {
-      await ready;
-      const inspection = await engine.inspect(ref);
-      return inspection === null ? null : (await import('./worded.ts')).writtenInspection(inspection);
-    },
-    async select(ref) {
-      await ready;
-      controller.select(ref);
-      await controller.idle();
-      return true;
-    },
-    async report() {
-      await ready;
-      await controller.idle();
-      return engine.report();
-    },
-    async link() {
-      await ready;
-      return page.link();
-    },
+    moment: () => peek(() => momentOf(page)),
+    show: (wanted) => order.onArrival(async () => (await import('./presenting.ts')).show(page, wanted)),
+    sentence: () =>
+      order.next(async (release) => {
+        release();
+        return (await import('./presenting.ts')).sentence();
+      }),
+    stepClock: (ms) =>
+      order.next(async (release) => {
+        const { stepClock } = await import('./presenting.ts');
+        release();
+        await stepClock(page, ms);
+        return momentOf(page);
+      }),
+    inspect: (ref) =>
+      order.onArrival(async () => {
+        const inspection = await engine.inspect(ref);
+        return inspection === null ? null : (await import('./worded.ts')).writtenInspection(inspection);
+      }),
+    select: (ref) =>
+      order.onArrival(async (release) => {
+        release();
+        controller.select(ref);
+        await controller.idle();
+        return true as const;
+      }),
+    report: () =>
+      order.onArrival(async () => {
+        await controller.idle();
+        return engine.report();
+      }),
+    link: () => order.onArrival(() => page.link()),
     async frame() {
-      await ready;
-      const { frame } = store.getState();
+      const frame = await peek(() => store.getState().frame);
       return frame === null ? null : (await import('./worded.ts')).wordedFrame(frame);
     },
   } satisfies Partial<RaftideApi>;

@@ -12,7 +12,7 @@ import { reloadWith, troubleOf } from './troubles.ts';
 export async function showCrash(error: unknown, page: Page, base: string): Promise<void> {
   const { store, controller } = page;
   if (store.getState().crash !== null) return;
-  controller.pause();
+  controller.stop();
   const { scenario, keyframeAt } = store.getState();
   const text = error instanceof Error ? error.message : String(error);
   const crash = {
@@ -21,7 +21,7 @@ export async function showCrash(error: unknown, page: Page, base: string): Promi
     link: scenario === null ? base : `${base}#/${scenario.id}?r=${RELEASE}`,
     keyframeAt,
   };
-  store.setState({ phase: 'crashed', crash });
+  store.setState({ phase: 'crashed', crash, journey: null });
   // The worker may be gone; what it last knew cannot be asked any more.
   const link = await page.link().catch(() => null);
   if (link?.ok === true) store.setState({ crash: { ...crash, link: link.value } });

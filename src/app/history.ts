@@ -28,7 +28,6 @@ export class AddressBar {
   private openings = 0;
   private isTouched = false;
   private timer = 0;
-  private writing = Promise.resolve();
 
   constructor(
     private readonly store: UiStore,
@@ -63,17 +62,8 @@ export class AddressBar {
     }
   }
 
-  remember(): Promise<void> {
-    this.writing = this.write();
-    return this.writing;
-  }
-
-  /** Resolves when the address has the newest change. Making a link takes a moment. */
-  written(): Promise<void> {
-    return this.writing;
-  }
-
-  private async write(): Promise<void> {
+  /** Resolves when the address is written. Making a link takes a moment. */
+  async remember(): Promise<void> {
     const mine = ++this.version;
     this.isTouched = true;
     clearTimeout(this.timer);

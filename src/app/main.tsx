@@ -9,7 +9,7 @@ import type { Address } from '../scenario/link/address.ts';
 import { NO_VIEWPOINT } from '../scenario/link/viewpoint.ts';
 import { AppShell } from '../ui/shell/app-shell.tsx';
 import { copyText } from '../ui/base/clipboard.ts';
-import { BaselineTracker } from '../ui/state/baseline.ts';
+import { PAGE_HOST } from '../ui/state/page-host.ts';
 import { Controller } from '../ui/state/controller.ts';
 import { storedDockHeight } from '../ui/state/dock-height.ts';
 import { applyLanguage, applyTheme, makeLink } from '../ui/state/page.ts';
@@ -32,7 +32,7 @@ import { createApi } from './api.ts';
 import { restart, showCrash } from './crash.ts';
 import { watchDrops } from './drops.ts';
 import { embedOptions, listenToParent } from './embed.ts';
-import { startEngine } from './engine.ts';
+import { startEngine, startSpareEngine } from './engine.ts';
 import { AddressBar, fragmentFor } from './history.ts';
 import { Opener } from './opener.ts';
 import { Site } from './site.ts';
@@ -47,7 +47,13 @@ const site = Site.find();
 const base = site?.root ?? location.href.replace(embedded === null ? /#.*$/ : /[?#].*$/, '');
 const store = createUiStore();
 const engine = startEngine((error) => void crashed(error));
-const controller = new Controller(engine, store, undefined, (error) => void crashed(error));
+const controller = new Controller({
+  engine,
+  store,
+  startSpareEngine,
+  host: PAGE_HOST,
+  crashed: (error) => void crashed(error),
+});
 
 const address = new AddressBar(store, (more) => makeLink(engine, store, '', more));
 const opener = new Opener(store, controller, address, embedded !== null);
@@ -58,7 +64,7 @@ const page: Page = {
   store,
   controller,
   engine,
-  startSpareEngine: () => startEngine(() => undefined),
+  startSpareEngine,
   startJobWorker: () => startEngine(() => undefined),
   openDatabase: async (process) => (await import('./database.ts')).openServer(engine, process),
   openStory: (id) => void opener.openStory(id),
@@ -78,7 +84,7 @@ const page: Page = {
     if (site !== null) window.open(site.newestAddress(), embedded === null ? '_self' : '_blank', 'noopener');
   },
   async openDocument(scenario, viewpoint = NO_VIEWPOINT, play = false) {
-    await opener.openAnother({ ...fresh(scenario), viewpoint, play });
+    await opener.openAnother({ ...fresh(scenario), viewpoint, play: play || viewpoint.at === null });
   },
   async openFile(file) {
     const run = await readFile(file);
@@ -101,9 +107,6 @@ const page: Page = {
   restart: () => void restart(engine, store, opener, address),
   crashed: (error) => void crashed(error),
 };
-
-const baseline = new BaselineTracker(page);
-store.subscribe(() => baseline.follow());
 
 /** A chapter in which nothing was done is shared as the chapter, not as its run. */
 function chapterAddress(): Address | null {
@@ -154,7 +157,7 @@ function start(): Promise<true> {
     })
     .catch(crashed)
     .then((): true => true);
-  window.raftide = createApi(page, opened, address);
+  window.raftide = createApi(page, opened, opener);
   root.render(<AppShell page={page} />);
   return opened;
 }
@@ -162,6 +165,7 @@ function start(): Promise<true> {
 /** Browser tests share one document and its warm worker (`e2e/fixtures.ts`). After this, the next address starts the page again. */
 function reset(): void {
   isStarted = false;
+  controller.run.close();
   flushSync(() => root.render(null));
   Reflect.deleteProperty(window, 'raftide');
   void address.open(() => Promise.resolve(), location.pathname + location.search);

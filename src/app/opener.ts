@@ -1,4 +1,5 @@
 import { ok } from '../base/result.ts';
+import type { Result } from '../base/result.ts';
 import type { Controller } from '../ui/state/controller.ts';
 import { openBuilder, openHunt } from '../ui/state/navigate.ts';
 import { RUN, withHunt } from '../ui/state/screen.ts';
@@ -6,16 +7,19 @@ import type { Screen } from '../ui/state/screen.ts';
 import type { UiStore } from '../ui/state/store.ts';
 import { toolOfLink, withTool } from '../ui/state/tools.ts';
 import { say, tell } from '../ui/strings/index.ts';
+import type { Loaded } from '../worker/protocol.ts';
 import { defaultRun, fresh, openedAt, warningOf } from './address.ts';
 import type { Opened } from './address.ts';
 import type { AddressBar } from './history.ts';
 import { noteSender } from './sender.ts';
 import { resumed } from './troubles.ts';
 
-/** Loads a run into the page and shows its screen, whether it comes from the address, the gallery or a file. */
+/** Loads a run into the page and shows its screen, whether it comes from the address, the gallery, a file or a script. */
 export class Opener {
   /** False while the address names a run that has not been loaded. The store then has the former one. */
   isAddressLoaded = false;
+  /** The run or address that was asked for last. Whatever it has overtaken must not show its screen or its warnings. */
+  private newest: object | null = null;
 
   constructor(
     private readonly store: UiStore,
@@ -24,10 +28,10 @@ export class Opener {
     private readonly isEmbedded: boolean,
   ) {}
 
-  async open(run: Opened): Promise<void> {
+  async open(run: Opened): Promise<Result<Loaded>> {
+    this.newest = run;
     const { scenario, viewpoint, chapter } = run;
-    // A link with a moment shows that moment; a story begins to play.
-    const play = viewpoint.at === null || run.play === true;
+    const play = run.play ?? viewpoint.at === null;
     const screen = screenOf(run);
     this.store.setState({
       screen,
@@ -37,16 +41,16 @@ export class Opener {
     });
     void noteSender(this.store, run);
     const loaded = await this.controller.load(scenario, { ...viewpoint, play }, run.origin);
+    if (this.newest !== run) return loaded;
     this.isAddressLoaded ||= this.store.getState().crash === null;
     if (!loaded.ok) {
       // A crash is said by itself.
       if (this.store.getState().crash === null)
         this.store.setState({ banner: tell(loaded.error), screen: RUN });
-      return;
+      return loaded;
     }
     // The visitor may have gone elsewhere while the run was computed.
-    if (this.store.getState().screen === screen && this.store.getState().scenario === scenario)
-      this.enter(run);
+    if (this.store.getState().screen === screen) this.enter(run);
     const warning = warningOf(run);
     if (warning !== '') this.store.setState({ banner: warning });
     // The address bar may still show the link with the secret, ready to be passed on.
@@ -54,6 +58,7 @@ export class Opener {
       history.replaceState(null, '', '#');
       await this.address.remember();
     }
+    return loaded;
   }
 
   /** These screens begin with a run that stands at its moment. A chapter plays it itself, up to its question. */
@@ -74,6 +79,17 @@ export class Opener {
     if (fragment === null) await this.address.remember();
   }
 
+  /** Opens only the run, paused, whichever screen its link names. A script may load many, so they share one history entry. */
+  async openForScript(run: Opened): Promise<Result<Loaded>> {
+    const loaded = await this.address.open(() => {
+      this.store.setState({ banner: '', dialog: null });
+      return this.open({ ...withoutScreen(run), play: false });
+    });
+    // The caller may reload the page next.
+    if (loaded.ok && !this.isEmbedded) await this.address.remember();
+    return loaded;
+  }
+
   async openStory(id: string): Promise<void> {
     const { libraryDoc } = await import('../scenario/library/index.ts');
     const scenario = libraryDoc(id);
@@ -84,12 +100,14 @@ export class Opener {
 
   /** Opens what the address names; after a failure, with the run that was `kept`. */
   async openAddress(kept: Opened | null = null): Promise<void> {
-    const { href } = location;
+    const wanted = { href: location.href };
+    const { href } = wanted;
+    this.newest = wanted;
     this.isAddressLoaded = kept !== null;
     const named = await openedAt(href);
     const run = kept === null ? named : ok(named.ok ? resumed(kept, named.value) : kept);
-    // Back was pressed again meanwhile.
-    if (href !== location.href) return;
+    // Back was pressed again meanwhile, or a script has loaded a run.
+    if (href !== location.href || this.newest !== wanted) return;
     if (!run.ok) {
       await this.open(defaultRun());
       this.store.setState({ banner: say.errors.badLink(run.error) });
@@ -106,6 +124,11 @@ export class Opener {
     }));
     await this.open(run.value);
   }
+}
+
+function withoutScreen({ chapter: _chapter, hunt: _hunt, layouts: _layouts, ...run }: Opened): Opened {
+  const { opens: _opens, ...viewpoint } = run.viewpoint;
+  return { ...run, viewpoint };
 }
 
 function screenOf({ hunt, layouts, chapter, viewpoint }: Opened): Screen {

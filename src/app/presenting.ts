@@ -43,26 +43,30 @@ export async function playUntil(
   page: Page,
   goal: RunCondition | SimTime | 'outcome',
 ): Promise<Result<string>> {
-  const { store, controller } = page;
+  const { controller } = page;
+  const { store, playback } = controller.run;
   if (typeof goal === 'object') {
     const watch = { condition: goal, met: null as string | null };
-    controller.watch = watch;
+    playback.watch = watch;
     await playWhile(page, () => true);
-    if (controller.watch === watch) controller.watch = null;
+    if (playback.watch === watch) playback.watch = null;
     return watch.met === null ? whyNot(page) : ok(watch.met);
   }
   if (goal === 'outcome' && store.getState().episode === null) return fail('nothing was done to the run yet');
   const end = (state: UiState) => (goal === 'outcome' ? (state.experiment?.closedAt ?? Infinity) : goal);
   const { holdAt, episode } = store.getState();
   if (goal === 'outcome') store.setState({ heldEpisode: episode });
+  let held = holdAt;
   await playWhile(page, (state) => {
     const at = end(state);
     // On a slow machine the playhead could overtake the experiment, and would have to jump back to its close.
-    const known = at < Infinity ? at : (state.experiment?.reached ?? state.cursor);
-    if (state.holdAt !== known) store.setState({ holdAt: known });
+    held = at < Infinity ? at : (state.experiment?.reached ?? state.cursor);
+    if (state.holdAt !== held) store.setState({ holdAt: held });
     return state.cursor < at;
   });
-  store.setState({ holdAt });
+  // A hold outlasts a rebuilt run. Another screen has set its own.
+  if (store.getState().holdAt === held) page.store.setState({ holdAt });
+  if (store.signal.aborted) return fail(say.until.stopped);
   const at = end(store.getState());
   const isThere = store.getState().cursor >= at;
   if (isThere) await controller.seek(at);
@@ -101,11 +105,13 @@ export async function stepClock({ controller }: Page, ms: number | null): Promis
 
 const nextFrame = () => new Promise(requestAnimationFrame);
 
-/** Also ends when anybody else pauses the run. */
-async function playWhile({ store, controller }: Page, goesOn: (state: UiState) => boolean): Promise<void> {
+/** Also ends when anybody else pauses the run, or opens another. */
+async function playWhile({ controller }: Page, goesOn: (state: UiState) => boolean): Promise<void> {
+  const { store } = controller.run;
+  const isOpen = () => !store.signal.aborted && store.getState().opening === null;
   if (goesOn(store.getState())) controller.play();
-  while (store.getState().playing && goesOn(store.getState())) await nextFrame();
-  controller.pause();
+  while (isOpen() && store.getState().playing && goesOn(store.getState())) await nextFrame();
+  if (isOpen() && store.getState().playing) controller.pause();
   await controller.idle();
 }
 

@@ -49,15 +49,17 @@ export async function takeVerb(controller: Controller, id: VerbId): Promise<void
     await takeHere(controller, id);
     return;
   }
+  const { signal } = controller.run.store;
   controller.pause();
   await controller.seek(wayBack.to);
+  if (signal.aborted) return;
   await takeHere(controller, id);
   controller.toast('info', say.story.verbs.wentBack[wayBack.why](wayBack.to));
 }
 
 /** A quick second click ends the slow motion of the first, and acts as soon as that is done. */
 async function takeHere(controller: Controller, id: VerbId): Promise<void> {
-  const { store } = controller;
+  const { store } = controller.run;
   const { frame, selection, lastRegion } = store.getState();
   if (frame === null) return;
   // The middle Region is another one after a split or a merge, but the visitor means this one.
@@ -69,6 +71,7 @@ async function takeHere(controller: Controller, id: VerbId): Promise<void> {
     at += STRIDE_US
   ) {
     await controller.seek(at + STRIDE_US);
+    if (store.signal.aborted) return;
     verb = verbIn(store.getState(), id);
   }
   if (verb === undefined) return;

@@ -238,7 +238,8 @@ function useBoth(rule: RuleSpec | null): State {
   const [state, setState] = useState<State>({ share: 0 });
   useEffect(() => {
     if (rule === null) return undefined;
-    let isWanted = true;
+    const work = new AbortController();
+    const { signal } = work;
     page.controller.pause();
     const compute = async () => {
       const { scenario: open, screen } = page.store.getState();
@@ -246,16 +247,19 @@ function useBoth(rule: RuleSpec | null): State {
       const here =
         isAbout(open, rule) && screen.kind !== 'chapter' ? withBatchEnd(await page.engine.document()) : null;
       const scenario = here ?? libraryDoc(rule.story);
-      if (scenario === null || !isWanted) return;
-      const done = await runBoth(page.startSpareEngine, rule, scenario, (share) => {
-        if (isWanted) setState({ share });
-      });
-      if (isWanted) setState(done.ok ? { both: done.value } : { error: tell(done.error) });
+      if (scenario === null || signal.aborted) return;
+      const done = await runBoth(
+        () => page.startSpareEngine(signal),
+        rule,
+        scenario,
+        (share) => {
+          if (!signal.aborted) setState({ share });
+        },
+      );
+      if (!signal.aborted) setState(done.ok ? { both: done.value } : { error: tell(done.error) });
     };
     void compute();
-    return () => {
-      isWanted = false;
-    };
+    return () => work.abort();
   }, [page, rule]);
   return state;
 }

@@ -223,8 +223,7 @@ function Footer() {
   const whenRun = (act: () => Promise<void> | void) => () => void session.settled().then(act);
   const watch = async () => {
     page.store.setState({ screen: RUN });
-    await page.controller.seek(Math.max(0, (scenario.commands[0]?.at ?? 0) - US_PER_S));
-    page.controller.play();
+    await page.controller.playFrom((scenario.commands[0]?.at ?? 0) - US_PER_S);
   };
   const step = (way: 1 | -1) => {
     const next = beyond(MOMENTS_US, moment, way);

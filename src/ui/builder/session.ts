@@ -175,8 +175,7 @@ export class BuilderSession {
   }
 
   private runAgain(): void {
-    // A pause ends the seek of a run that is no longer wanted.
-    this.page.controller.pause();
+    this.page.controller.stop();
     void this.run();
   }
 

@@ -22,39 +22,37 @@ export function useComparison(scenario: ScenarioDoc, firstError: string | null) 
   const [progress, setProgress] = useState<Progress>(
     firstError === null ? { stage: 'none' } : { stage: 'failed', error: firstError },
   );
-  const stopRun = useRef<(() => void) | null>(null);
-  // Whoever closes the tool ends the work.
-  useEffect(() => () => endWork(stopRun), []);
+  const work = useRef<AbortController>(null);
+  useEffect(() => () => work.current?.abort(), []);
 
   const stop = () => {
-    endWork(stopRun);
+    work.current?.abort();
     setProgress({ stage: 'none' });
   };
   const run = (changes: Changes, until: string) => {
-    endWork(stopRun);
+    work.current?.abort();
+    work.current = new AbortController();
+    const { signal } = work.current;
     const to = parseDuration(until);
     const variant = withChanges(scenario, changes);
     if (!variant.ok) return setProgress({ stage: 'failed', error: tell(variant.error) });
     if (to === null || to < 1 || to > openEndOf(scenario))
       return setProgress({ stage: 'failed', error: say.errors.unknownTime(until) });
     setProgress({ stage: 'running', done: 0 });
-    const both = compareRuns(page.startSpareEngine, { a: scenario, b: variant.value }, to, (done) => {
-      if (stopRun.current === both.stop) setProgress({ stage: 'running', done });
-    });
-    stopRun.current = both.stop;
-    void both.sides.then((sides) => {
-      // Stopped, or begun anew: nobody waits for this one.
-      if (stopRun.current !== both.stop) return;
-      stopRun.current = null;
+    const both = compareRuns(
+      () => page.startSpareEngine(signal),
+      { a: scenario, b: variant.value },
+      to,
+      (done) => {
+        if (!signal.aborted) setProgress({ stage: 'running', done });
+      },
+    );
+    void both.then((sides) => {
+      if (signal.aborted) return;
       setProgress(
         sides.ok ? { stage: 'done', sides: sides.value, to } : { stage: 'failed', error: tell(sides.error) },
       );
     });
   };
   return { progress, run, stop };
-}
-
-function endWork(stopRun: { current: (() => void) | null }): void {
-  stopRun.current?.();
-  stopRun.current = null;
 }

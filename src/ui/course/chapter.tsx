@@ -9,7 +9,7 @@ import { CHAPTERS } from '../../scenario/library/chapters.ts';
 import type { Chapter as ChapterSpec } from '../../scenario/library/chapters.ts';
 import { finishChapter } from './progress.ts';
 import { actAlone } from '../state/act-alone.ts';
-import { moveCommand } from '../state/command-edits.ts';
+import { moveCommand, restoreScript } from '../state/command-edits.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { say, tellStory } from '../strings/index.ts';
 import { BreakScreen } from '../breaking/break-screen.tsx';
@@ -56,16 +56,13 @@ export function Chapter({ number }: { number: number }) {
     const mine = ++wishes.current;
     isGoing.current = true;
     controller.pause();
-    const { scenario, commands } = store.getState();
-    if (scenario !== null && !samePlain(commands, scenario.commands))
-      await controller.rewrite('edit', scenario.commands);
-    const startOf = { watch: 0, predict: chapter.askedAt, do: chapter.taskAt };
-    await controller.seek(startOf[next]);
+    void restoreScript(controller);
+    const startOf = { predict: chapter.askedAt, do: chapter.taskAt };
+    await (next === 'watch' ? controller.playFrom(0) : controller.seek(startOf[next]));
     if (mine !== wishes.current) return;
     isGoing.current = false;
     choose(next);
     setEntered(mine);
-    if (next === 'watch') controller.play();
   };
   const ask = useEffectEvent(() => isGoing.current || void enter('predict'));
   useEffect(() => {
@@ -193,7 +190,9 @@ function Task({ chapter, restart, onward }: TaskProps) {
   const words = say.course;
   const texts = words.chapters[id];
   const show = async () => {
+    const { signal } = controller.run.store;
     if (isChanged) await restart();
+    if (signal.aborted) return;
     if ('act' in task) for (const action of task.act) await actAlone(controller, action);
     else
       await moveCommand(

@@ -83,18 +83,16 @@ function useAnswer(chapter: Chapter): Answer | null {
   const [answer, setAnswer] = useState<Answer | null>(null);
   useEffect(() => {
     if (scenario === null) return undefined;
-    const engine = page.startSpareEngine();
-    let isWanted = true;
+    const work = new AbortController();
+    const { signal } = work;
+    const engine = page.startSpareEngine(signal);
     void answerOf(chapter, scenario, engine)
       .then(
-        (found) => isWanted && setAnswer(found),
-        (error: unknown) => isWanted && page.crashed(error),
+        (found) => signal.aborted || setAnswer(found),
+        (error: unknown) => signal.aborted || page.crashed(error),
       )
       .finally(() => engine.close());
-    return () => {
-      isWanted = false;
-      engine.close();
-    };
+    return () => work.abort();
   }, [page, chapter, scenario]);
   return answer;
 }

@@ -47,7 +47,8 @@ export function HuntScreen({ request }: { request: HuntRequest }) {
   const watch = async (scenario: ScenarioDoc, at: SimTime, breaking: string | null = null) => {
     const viewpoint = { at: Math.max(0, at - LEAD_US), selection: null, clicks: [] };
     await page.openDocument(scenario, viewpoint, breaking === null);
-    page.store.setState({ huntLeft: request, screen: withBrokenRule(RUN, breaking) });
+    if (page.store.getState().scenario === scenario)
+      page.store.setState({ huntLeft: request, screen: withBrokenRule(RUN, breaking) });
   };
   const watchFailure = ({ scenario, finding }: Failing) => {
     const isRules = state.find?.control === 'clean' && finding.says !== null;

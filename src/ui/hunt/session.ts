@@ -45,6 +45,11 @@ function planOf(request: HuntRequest): HuntPlan {
   return { ...plan, budget: DRAWN_BUDGET };
 }
 
+/** A find is reported while the phase is still `hunting`. Its long run is not worth drawing. */
+function shrunkOf({ phase, shrunk }: HuntState): Shrunk | null {
+  return phase === 'hunting' || phase === 'shrinking' ? null : shrunk;
+}
+
 const sessions = new WeakMap<HuntRequest, HuntSession>();
 
 /** A hunt outlives its screen, so that one can watch a run of it and come back. */
@@ -58,6 +63,8 @@ export function sessionFor(page: Page, request: HuntRequest): HuntSession {
 export class HuntSession {
   readonly store;
   private pool: Pool<HuntJob, HuntAnswer> | null = null;
+  /** Owns the worker that draws the damage. */
+  private drawing = new AbortController();
 
   constructor(
     private readonly page: Pick<Page, 'startSpareEngine' | 'startJobWorker'>,
@@ -76,10 +83,12 @@ export class HuntSession {
   resume(): void {
     if (this.pool === null) void this.run(this.store.getState().plan, NO_TRIALS);
     else this.pool.resume();
+    if (this.store.getState().damage === null) void this.draw();
   }
 
   pause(): void {
     this.pool?.pause();
+    this.drawing.abort();
   }
 
   stop(): void {
@@ -95,36 +104,46 @@ export class HuntSession {
     void this.run({ ...this.store.getState().plan, ...change, from: 0 }, NO_TRIALS);
   }
 
+  private async draw(): Promise<void> {
+    const { plan, state } = this.store.getState();
+    const failing = shrunkOf(state);
+    if (failing === null) return;
+    this.drawing.abort();
+    this.drawing = new AbortController();
+    const { signal } = this.drawing;
+    try {
+      const damage = await drawDamage(() => this.page.startSpareEngine(signal), failing, plan.goal);
+      this.store.setState({ damage });
+    } catch (error) {
+      if (!signal.aborted) this.fail(error);
+    }
+  }
+
+  private fail(error: unknown): void {
+    this.pool?.close();
+    this.store.setState({ error: error instanceof Error ? error.message : String(error) });
+  }
+
   private async run(plan: HuntPlan, earlier: TrialsSoFar): Promise<void> {
+    this.drawing.abort();
     this.pool?.close();
     const pool = new Pool(() => {
       const worker = this.page.startJobWorker();
       return { run: (job: HuntJob) => worker.huntJob(job), close: () => worker.close() };
     }, workersFor(navigator.hardwareConcurrency));
     this.pool = pool;
-    const update = (change: Partial<Session>) => {
-      if (this.pool === pool) this.store.setState(change);
-    };
-    const fail = (error: unknown) => {
-      pool.close();
-      update({ error: error instanceof Error ? error.message : String(error) });
-    };
-    let drawn: Shrunk | null = null;
     const onState = (state: HuntState) => {
-      update({ state });
-      // The find is reported while the phase is still `hunting`. Its long run could be drawn last, and replace the shrunk one.
-      const isShrunk = state.phase !== 'hunting' && state.phase !== 'shrinking';
-      if (!isShrunk || state.shrunk === drawn || this.pool !== pool) return;
-      drawn = state.shrunk;
-      if (drawn !== null)
-        drawDamage(this.page.startSpareEngine, drawn, plan.goal).then((damage) => update({ damage }), fail);
+      if (this.pool !== pool) return;
+      const isNew = shrunkOf(state) !== shrunkOf(this.store.getState().state);
+      this.store.setState({ state });
+      if (isNew) void this.draw();
     };
-    update({ plan, earlier, state: startOf(plan), damage: null, error: null });
+    this.store.setState({ plan, earlier, state: startOf(plan), damage: null, error: null });
     try {
       const ended = await hunt(plan, pool.runJobs, onState);
-      if (!ended.ok) fail(tell(ended.error));
+      if (!ended.ok) throw new Error(tell(ended.error));
     } catch (error) {
-      fail(error);
+      if (this.pool === pool) this.fail(error);
     } finally {
       pool.close();
     }

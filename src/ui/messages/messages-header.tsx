@@ -19,11 +19,11 @@ const SPANS_US: readonly number[] = [
 /** Which messages are shown, the way from one to the next, and the axis. */
 export const MessagesHeader = memo(function MessagesHeader() {
   const { controller } = usePage();
-  const diagram = useUi(({ diagram: { spanUs, hidden, axis, piece } }) => ({
+  const diagram = useUi(({ diagram: { spanUs, hidden, axis }, spaceTime }) => ({
     spanUs,
     hidden,
     axis,
-    isCut: piece?.cut === true,
+    isCut: spaceTime?.cut === true,
   }));
   const [isChoosing, setChoosing] = useState(false);
   const words = say.spacetime;

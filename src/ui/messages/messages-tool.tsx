@@ -24,11 +24,14 @@ import { useDiagramInput } from './use-diagram-input.ts';
 
 const depends = (state: UiState) => [state.selection];
 
-type Drawn = Pick<UiState, 'focus' | 'isFocused' | 'shown' | 'shownAt' | 'diagram' | 'familiesOff'>;
+type Drawn = Pick<
+  UiState,
+  'focus' | 'isFocused' | 'shown' | 'shownAt' | 'diagram' | 'spaceTime' | 'familiesOff'
+>;
 
 function layoutOf(state: Drawn, { w, h }: Size): SpaceTimeLayout | null {
-  const { shown: frame, diagram } = state;
-  if (frame === null || diagram.piece === null || w < 200) return null;
+  const { shown: frame, diagram, spaceTime } = state;
+  if (frame === null || spaceTime === null || w < 200) return null;
   const filter = filterOf(state);
   const replicas = frame.peers
     .filter(({ region }) => region === filter.region)
@@ -39,7 +42,7 @@ function layoutOf(state: Drawn, { w, h }: Size): SpaceTimeLayout | null {
         : [{ process: row.process, role: row.health === 'down' ? ('follower' as const) : role, term }];
     });
   return layoutSpaceTime({
-    diagram: diagram.piece,
+    diagram: spaceTime,
     processes: frame.processes,
     filter,
     replicas,
@@ -54,8 +57,8 @@ function layoutOf(state: Drawn, { w, h }: Size): SpaceTimeLayout | null {
 function momentKeeper() {
   let kept: UiState | null = null;
   return (state: UiState) => {
-    const isPast = state.playing && state.shownAt > (state.diagram.piece?.to ?? 0);
-    if (kept === null || !isPast || kept.diagram !== state.diagram) kept = state;
+    const isPast = state.playing && state.shownAt > (state.spaceTime?.to ?? 0);
+    if (kept === null || !isPast || kept.spaceTime !== state.spaceTime) kept = state;
     return { shown: kept.shown, shownAt: kept.shownAt };
   };
 }
@@ -68,14 +71,14 @@ export function MessagesTool() {
   const [momentOf] = useState(momentKeeper);
   const state = useUi((all) => ({
     diagram: all.diagram,
+    spaceTime: all.spaceTime,
     ...momentOf(all),
     focus: all.focus,
     isFocused: all.isFocused,
     selection: all.selection,
     familiesOff: all.familiesOff,
   }));
-  const { diagram, shown: frame, selection } = state;
-  const { piece } = diagram;
+  const { diagram, spaceTime: piece, shown: frame, selection } = state;
   const chosen = messageOf(selection);
   const causality = useMemo(
     () => (piece === null || chosen === null ? null : causalityOf(piece, chosen)),

@@ -4,6 +4,7 @@ import { physicalMs } from '../../model/ts.ts';
 import { age } from '../strings/format.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { say } from '../strings/index.ts';
+import { ok } from '../../base/result.ts';
 
 /** The run is played from so long before the disaster. */
 const RUN_UP_US = 300 * US_PER_MS;
@@ -34,10 +35,9 @@ export function WayDetails({
     redo: `cdc redo apply --storage s3://redo/${logged ?? ''} --sink-uri tidb://`,
   }[way];
   const play = async ({ commands }: Rehearsal): Promise<void> => {
-    if (!(await controller.rewrite('edit', commands)).ok) return;
-
-    await controller.seek(Math.max(0, prospect.at - RUN_UP_US));
-    controller.play();
+    const rewritten = controller.rewrite('edit', () => ok(commands));
+    void controller.seek(prospect.at - RUN_UP_US);
+    await controller.playAfter(rewritten);
   };
   return (
     <div className="mt-3 space-y-2 border-t border-line pt-3" data-details={way}>

@@ -69,7 +69,9 @@ export function RulesTool() {
             cluster={scenario.cluster}
             mode={config.replication.mode}
             onChange={(mode) =>
-              void rerun(controller, { config: { ...config, replication: { ...config.replication, mode } } })
+              void rerun(controller, (open) => ({
+                config: { ...open.config, replication: { ...open.config.replication, mode } },
+              }))
             }
           />
         )}
@@ -81,7 +83,9 @@ export function RulesTool() {
               rule={rule}
               pieces={splitTerms(tellRule(rule), seen)}
               on={holds(switched, rule.id)}
-              onSwitch={(on) => void rerun(controller, { rules: withRule(switched, rule.id, on) })}
+              onSwitch={(on) =>
+                void rerun(controller, (open) => ({ rules: withRule(open.rules, rule.id, on) }))
+              }
             />
           ))}
         </ul>

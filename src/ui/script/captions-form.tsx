@@ -7,6 +7,7 @@ import { saveFile } from '../base/file.ts';
 import type { Anchor } from '../state/authoring.ts';
 import { lastEventOf, momentOf, withCaption } from '../state/authoring.ts';
 import { usePage, useUi } from '../state/context.ts';
+import { retell } from '../state/rerun.ts';
 import { say, tellEvent } from '../strings/index.ts';
 import { Sheet } from '../widgets/dialog.tsx';
 
@@ -52,7 +53,7 @@ export function CaptionsForm({ scenario, onDone }: { scenario: ScenarioDoc; onDo
     const wrong = title.trim() === '' ? say.author.emptyTitle : wrongBeat;
     setProblem(wrong);
     if (wrong !== '' || typeof beats === 'string') return false;
-    const done = await controller.retell({ title: title.trim(), shows: shows.trim(), beats });
+    const done = await retell(page, { title: title.trim(), shows: shows.trim(), beats });
     if (!done.ok) setProblem(done.error);
     return done.ok;
   };

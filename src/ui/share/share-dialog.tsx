@@ -230,6 +230,8 @@ function FilmPart() {
     if (plan === null || pane === null) return;
     const abort = new AbortController();
     cancel.current = abort;
+    const { signal } = controller.run.store;
+    signal.addEventListener('abort', () => abort.abort());
     const before = store.getState().cursor;
     controller.pause();
     setShare(0);
@@ -253,7 +255,7 @@ function FilmPart() {
       controller.toast('problem', say.sharing.failed(error instanceof Error ? error.message : String(error)));
     }
     setShare(null);
-    await controller.seek(before);
+    if (!signal.aborted) await controller.seek(before);
   };
   const field = 'num h-[30px] w-[86px] rounded-md border border-line bg-paper px-2 text-xs';
   return (

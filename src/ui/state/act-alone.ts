@@ -20,11 +20,7 @@ export async function actAlone(controller: Controller, action: Action): Promise<
     keeps: isImported(before.scenario) ? 'script' : 'repairs',
     continues: continuesIn(before),
   });
-  // A run that has ended can play only once the engine has continued it.
-  if (controller.atEnd()) await controller.playAfter(acted);
-  else controller.play();
-  const done = await acted;
-  if (!done.ok && !before.playing) controller.pause();
+  const done = await controller.playAfter(acted);
   if (done.ok && before.screen.kind !== 'chapter') tellIfScriptStopped(controller, before);
   return done;
 }

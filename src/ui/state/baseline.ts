@@ -4,10 +4,14 @@ import type { DesignId } from '../../scenario/library/designs.ts';
 import { baselineOf, designOf } from '../subjects/design.ts';
 import type { Compared } from '../subjects/sides.ts';
 import { markedUntil, seriesWindowOf } from './chart-window.ts';
-import type { Page, SpareEngine } from './page.ts';
+import type { SpareEngine } from './page.ts';
+import type { RunStore } from './run-store.ts';
+import type { RunParts } from './run.ts';
 import type { UiState } from './store.ts';
 
 const BUDGET_MS = 150;
+/** With fewer cores, a long seek needs the processor for itself: the page, its compiler and its collector want some too. */
+const CORES_FOR_BOTH = 4;
 /** While the run plays, its baseline is always a little behind. Beyond this, as after a seek, the two are not compared. */
 const IN_STEP_US = 1_000_000;
 
@@ -27,52 +31,50 @@ type Wanted = Pick<UiState, 'commands' | 'shown'> & {
   readonly design: DesignId;
   readonly scenario: ScenarioDoc;
   readonly from: SimTime;
+  /** The target of a long seek. The baseline goes there too, and is measured when the run has arrived. */
+  readonly headsFor: SimTime | null;
 };
 
 function wantedBy(state: UiState): Wanted | null {
-  const { scenario, commands, shown, episode, cursor, screen, phase } = state;
+  const { scenario, commands, shown, episode, cursor, screen, phase, journey } = state;
   const design = designOf(scenario);
   if (scenario === null || design === null || phase !== 'ready') return null;
   // Only the picture of follower replication needs a baseline in a chapter.
   if (screen.kind === 'chapter' && design !== 'follower-replication') return null;
   // What a disaster costs does not count from a click.
   const isSinceClick = design !== 'undo' && episode?.isMine === true && cursor < markedUntil(state);
-  return { design, scenario, commands, shown, from: isSinceClick ? episode.from : 0 };
+  const from = isSinceClick ? episode.from : 0;
+  return { design, scenario, commands, shown, from, headsFor: journey?.to ?? null };
 }
 
 function isSame(a: Wanted | null, b: Wanted | null): boolean {
   return (
-    a?.scenario === b?.scenario && a?.commands === b?.commands && a?.shown === b?.shown && a?.from === b?.from
+    a?.headsFor === b?.headsFor && a?.commands === b?.commands && a?.shown === b?.shown && a?.from === b?.from
   );
 }
 
 /** Keeps a design's baseline at the moment that the page shows, in a worker of its own, and measures both runs there. */
 export class BaselineTracker {
   private done: Wanted | null = null;
-  private spare: {
-    readonly engine: SpareEngine;
-    of: ScenarioDoc | null;
-    commands: Wanted['commands'];
-  } | null = null;
+  private spare: SpareEngine | null = null;
+  /** The run's commands for which the spare engine has a baseline. */
+  private loadedFor: Wanted['commands'] | null = null;
 
-  constructor(private readonly page: Pick<Page, 'store' | 'engine' | 'startSpareEngine'>) {}
+  constructor(private readonly page: Omit<RunParts, 'store'> & { readonly store: RunStore }) {}
 
   /** Call after every change of the store. */
   follow(): void {
     const { store } = this.page;
     const state = store.getState();
-    if (state.comparison !== null && state.scenario !== this.done?.scenario) {
-      store.setState({ comparison: null });
-      return;
-    }
     if (state.isComparing || !this.isDue(state)) return;
     store.setState({ isComparing: true });
     void this.catchUp().finally(() => store.setState({ isComparing: false }));
   }
 
-  /** A long seek needs the processor for itself. */
   private isDue(state: UiState): boolean {
-    return state.journey === null && state.opening === null && !isSame(wantedBy(state), this.done);
+    const { store, host } = this.page;
+    const mayWork = state.journey === null ? state.opening === null : host.cores() >= CORES_FOR_BOTH;
+    return mayWork && !store.signal.aborted && !isSame(wantedBy(state), this.done);
   }
 
   private async catchUp(): Promise<void> {
@@ -84,18 +86,20 @@ export class BaselineTracker {
       const comparison = wanted && (await this.compare(wanted).catch(() => this.closeSpare()));
       if (comparison === 'behind') continue;
       this.done = wanted;
-      if (store.getState().scenario === wanted?.scenario) store.setState({ comparison });
+      if (wanted?.headsFor === null) store.setState({ comparison });
     }
   }
 
   private async compare(wanted: Wanted): Promise<Compared | 'behind' | null> {
-    const { design, commands, shown: frame, from } = wanted;
-    if (frame === null) return null;
+    const { design, commands, shown: frame, from, headsFor } = wanted;
+    const at = headsFor ?? frame?.at;
+    if (at === undefined) return null;
     const scenario = { ...wanted.scenario, commands };
     const other = baselineOf(design, scenario);
-    const engine = other && (await this.engineWith(other, wanted));
-    const there = engine && (await engine.seek(frame.at, BUDGET_MS)).frame;
-    if (there !== null && there.at < frame.at && there.run === 'running') return 'behind';
+    const engine = other && (await this.engineWith(other, commands));
+    const there = engine && (await engine.seek(at, BUDGET_MS)).frame;
+    if (there !== null && there.at < at && there.run === 'running') return 'behind';
+    if (frame === null || headsFor !== null) return null;
     const own = { scenario, frame, summary: await this.page.engine.summary(from, frame.at) };
     if (other === null || engine === null || there === null) return { design, own, baseline: null };
     const window = seriesWindowOf(this.page.store.getState());
@@ -107,23 +111,19 @@ export class BaselineTracker {
   }
 
   /** A click keeps what was computed before it. Null if the baseline is no valid document. */
-  private async engineWith(
-    baseline: ScenarioDoc,
-    { scenario, commands }: Wanted,
-  ): Promise<SpareEngine | null> {
-    this.spare ??= { engine: this.page.startSpareEngine(), of: null, commands };
-    const { spare } = this;
-    const { engine } = spare;
+  private async engineWith(baseline: ScenarioDoc, commands: Wanted['commands']): Promise<SpareEngine | null> {
+    this.spare ??= this.page.startSpareEngine(this.page.store.signal);
+    const { spare: engine, loadedFor } = this;
     const isKept =
-      spare.of === scenario && (spare.commands === commands || (await engine.rewrite(baseline.commands)).ok);
+      loadedFor === commands || (loadedFor !== null && (await engine.rewrite(baseline.commands)).ok);
     const isThere = isKept || (await engine.load(baseline)).ok;
-    spare.of = isThere ? scenario : null;
-    spare.commands = commands;
+    this.loadedFor = isThere ? commands : null;
     return isThere ? engine : null;
   }
 
   private closeSpare(): null {
-    this.spare?.engine.close();
+    this.spare?.close();
+    this.loadedFor = null;
     this.spare = null;
     return null;
   }

@@ -1,21 +1,21 @@
 import type { Result } from '../../base/result.ts';
-import { fail } from '../../base/result.ts';
+import { fail, ok } from '../../base/result.ts';
+import { samePlain } from '../../base/same.ts';
 import type { SimTime } from '../../model/time.ts';
-import { inOrder, isNotIn } from '../../scenario/document/commands.ts';
+import { inOrder, isNotIn, sameCommand } from '../../scenario/document/commands.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
 import type { Refused } from '../../worker/protocol.ts';
 import type { Episode } from '../narration/episode.ts';
 import { say } from '../strings/index.ts';
 import type { Controller } from './controller.ts';
-import type { Branch } from './versions.ts';
+import type { Branch, Commands } from './versions.ts';
 
 /** What can be done to the commands of a run, each a step that can be taken back. */
 
-export async function undo(controller: Controller): Promise<Result<true, Refused>> {
-  const before = controller.store.getState().versions.undo.at(-1);
-  return before === undefined
-    ? nothing(controller, say.timeline.nothingToUndo)
-    : controller.rewrite('undo', before);
+export function undo(controller: Controller): Promise<Result<true, Refused>> {
+  return controller.rewrite('undo', ({ versions }) =>
+    lastOf(versions.undo, controller, say.timeline.nothingToUndo),
+  );
 }
 
 /** Takes back a group of clicks as one. Where they replaced a story's script, that comes back too. */
@@ -23,27 +23,36 @@ export function undoEpisode(
   controller: Controller,
   { commands: group }: Episode,
 ): Promise<Result<true, Refused>> {
-  const { commands, versions } = controller.store.getState();
   const isOther = isNotIn(group);
-  const before = versions.undo.findLast((version) => version.every(isOther));
-  const isAdded = isNotIn(before ?? []);
-  const isNewest = commands.every((command) => command.at <= (group.at(-1)?.at ?? 0) || !isAdded(command));
-  return controller.rewrite('edit', before !== undefined && isNewest ? before : commands.filter(isOther));
+  return controller.rewrite('edit', ({ commands, versions }) => {
+    if (commands.every(isOther)) return fail(say.timeline.noCommand);
+    const before = versions.undo.findLast((version) => version.every(isOther));
+    const isAdded = isNotIn(before ?? []);
+    const isNewest = commands.every((command) => command.at <= (group.at(-1)?.at ?? 0) || !isAdded(command));
+    return ok(before !== undefined && isNewest ? before : commands.filter(isOther));
+  });
 }
 
-export async function redo(controller: Controller): Promise<Result<true, Refused>> {
-  const after = controller.store.getState().versions.redo.at(-1);
-  return after === undefined
-    ? nothing(controller, say.timeline.nothingToRedo)
-    : controller.rewrite('redo', after);
+export function redo(controller: Controller): Promise<Result<true, Refused>> {
+  return controller.rewrite('redo', ({ versions }) =>
+    lastOf(versions.redo, controller, say.timeline.nothingToRedo),
+  );
+}
+
+/** Takes back all that was done to the scenario. */
+export function restoreScript(controller: Controller): Promise<Result<true, Refused>> {
+  return controller.rewrite('edit', ({ scenario, commands }) =>
+    scenario === null || samePlain(commands, scenario.commands)
+      ? fail(say.timeline.nothingToUndo)
+      : ok(scenario.commands),
+  );
 }
 
 /** Goes to a former future; the present one becomes a branch in its place. */
-export async function openBranch(controller: Controller, branch: Branch): Promise<Result<true, Refused>> {
-  const { branches } = controller.store.getState().versions;
-  return branches.includes(branch)
-    ? controller.rewrite('branch', branch.commands)
-    : fail(say.timeline.noBranch);
+export function openBranch(controller: Controller, branch: Branch): Promise<Result<true, Refused>> {
+  return controller.rewrite('branch', ({ versions }) =>
+    versions.branches.includes(branch) ? ok(branch.commands) : fail(say.timeline.noBranch),
+  );
 }
 
 /** The command does the same at another moment inside the run. */
@@ -54,7 +63,7 @@ export function moveCommand(
 ): Promise<Result<true, Refused>> {
   const { untilUs } = controller.store.getState();
   const moment = Math.round(Math.min(Math.max(0, at), untilUs));
-  return replaceCommand(controller, index, (command) => ({ ...command, at: moment }));
+  return replaceCommand(controller, index, (command) => [{ ...command, at: moment }]);
 }
 
 /** `text` is an action such as `splitRegion region=3`. */
@@ -67,30 +76,33 @@ export async function editCommand(
   const { parseAction } = await import('../../scenario/actions/parse-action.ts');
   const action = parseAction(text);
   if (!action.ok) return action;
-  return replaceCommand(controller, index, () => ({ at, ...action.value }));
+  return replaceCommand(controller, index, () => [{ at, ...action.value }]);
 }
 
-export async function removeCommand(controller: Controller, index: number): Promise<Result<true, Refused>> {
-  const { commands } = controller.store.getState();
-  if (commands[index] === undefined) return fail(say.timeline.noCommand);
-  return controller.rewrite(
-    'edit',
-    commands.filter((_, i) => i !== index),
-  );
+export function removeCommand(controller: Controller, index: number): Promise<Result<true, Refused>> {
+  return replaceCommand(controller, index, () => []);
 }
 
+/** `index` counts in the list that is shown now. Edits that are still queued may move that command, or remove it. */
 async function replaceCommand(
   controller: Controller,
   index: number,
-  change: (command: ScenarioCommand) => ScenarioCommand,
+  replace: (command: ScenarioCommand) => Commands,
 ): Promise<Result<true, Refused>> {
-  const { commands } = controller.store.getState();
-  const command = commands[index];
+  const shown = controller.store.getState().commands;
+  const command = shown[index];
   if (command === undefined) return fail(say.timeline.noCommand);
-  return controller.rewrite('edit', inOrder(commands.with(index, change(command))));
+  return controller.rewrite('edit', ({ commands }) => {
+    const place = commands === shown ? index : commands.findIndex((each) => sameCommand(each, command));
+    return place < 0
+      ? fail(say.timeline.noCommand)
+      : ok(inOrder(commands.toSpliced(place, 1, ...replace(command))));
+  });
 }
 
-function nothing(controller: Controller, words: string): Result<true, Refused> {
-  controller.toast('info', words);
-  return fail(words);
+function lastOf(versions: readonly Commands[], controller: Controller, ifNone: string): Result<Commands> {
+  const last = versions.at(-1);
+  if (last !== undefined) return ok(last);
+  controller.toast('info', ifNone);
+  return fail(ifNone);
 }

@@ -116,7 +116,7 @@ it('runs both to the same moment, past any violation, and ends both engines', as
   const engines = [new FakeEngine(), new FakeEngine()] as const;
   const heard: number[] = [];
   const docs = { a: { ...scenario, stopOnViolation: true }, b: { ...scenario, id: 'other' } };
-  const both = await compareRuns(starting(...engines), docs, 3_500_000, (done) => heard.push(done)).sides;
+  const both = await compareRuns(starting(...engines), docs, 3_500_000, (done) => heard.push(done));
   if (!both.ok) throw new Error(both.error);
   expect([both.value.a.report, both.value.b.report].map((report) => [report.scenario, report.simMs])).toEqual(
     [
@@ -134,15 +134,13 @@ it('runs both to the same moment, past any violation, and ends both engines', as
 it('fails with the reason when a run cannot be built, or when it is stopped', async () => {
   const engines = [new FakeEngine(), new FakeEngine('broken')] as const;
   const scenarios = { a: scenario, b: { ...scenario, id: 'broken' } };
-  const refused = await compareRuns(starting(...engines), scenarios, 1e6, () => undefined).sides;
+  const refused = await compareRuns(starting(...engines), scenarios, 1e6, () => undefined);
   expect(refused).toEqual({ ok: false, error: 'broken cannot be built' });
   expect(engines.every((engine) => engine.closed > 0)).toBe(true);
 
-  const stopped = compareRuns(
-    starting(new FakeEngine(), new FakeEngine()),
-    { a: scenario, b: scenario },
-    9e6,
-    () => stopped.stop(),
+  const closed = new FakeEngine();
+  const stopped = compareRuns(starting(closed, new FakeEngine()), { a: scenario, b: scenario }, 9e6, () =>
+    closed.close(),
   );
-  expect(await stopped.sides).toEqual({ ok: false, error: 'closed' });
+  expect(await stopped).toEqual({ ok: false, error: 'closed' });
 });

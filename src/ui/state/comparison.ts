@@ -29,17 +29,16 @@ const POINTS = 240;
 
 /**
  * Runs two documents up to `to`, each in an engine of its own and at the same time. `progress` hears how much is done,
- * 0 … 1, before both are repeated to rule out chance; `stop` ends both engines, and then the comparison fails.
+ * 0 … 1, before both are repeated to rule out chance. It fails if its engines are closed.
  */
-export function compareRuns(
+export async function compareRuns(
   startEngine: () => SpareEngine,
   scenarios: { readonly a: ScenarioDoc; readonly b: ScenarioDoc },
   to: SimTime,
   progress: (done: number) => void,
-): { readonly sides: Promise<Result<Sides>>; stop(): void } {
+): Promise<Result<Sides>> {
   const engines = [startEngine(), startEngine()] as const;
   const done = [0, 0];
-  const stop = () => engines.forEach((engine) => engine.close());
   const side = async (which: 0 | 1, given: ScenarioDoc): Promise<Result<Side>> => {
     const engine = engines[which];
     // A run that ends at its first violation has no figures to set beside those of one that goes on.
@@ -57,23 +56,17 @@ export function compareRuns(
     const series = must(await engine.series(0, to, POINTS), 'series of a run that has ended');
     return ok({ scenario, series, report });
   };
-  const both = async (): Promise<Result<Sides>> => {
-    try {
-      const [a, b] = await Promise.all([side(0, scenarios.a), side(1, scenarios.b)]);
-      if (!a.ok) return a;
-      if (!b.ok) return b;
-      const effects = must(
-        await effectsBetween(engines[0], [compared(a.value), compared(b.value)]),
-        'effects',
-      );
-      return effects.ok ? ok({ a: a.value, b: b.value, effects: effects.value }) : effects;
-    } catch (error) {
-      return fail(error instanceof Error ? error.message : String(error));
-    } finally {
-      stop();
-    }
-  };
-  return { sides: both(), stop };
+  try {
+    const [a, b] = await Promise.all([side(0, scenarios.a), side(1, scenarios.b)]);
+    if (!a.ok) return a;
+    if (!b.ok) return b;
+    const effects = must(await effectsBetween(engines[0], [compared(a.value), compared(b.value)]), 'effects');
+    return effects.ok ? ok({ a: a.value, b: b.value, effects: effects.value }) : effects;
+  } catch (error) {
+    return fail(error instanceof Error ? error.message : String(error));
+  } finally {
+    for (const engine of engines) engine.close();
+  }
 }
 
 function compared({ scenario, report: { checks, outcome } }: Side) {

@@ -241,6 +241,7 @@ describe('running until something happens', () => {
     const { controller, engine, store } = await loaded();
     engine.metAt = 12_000;
     const met = controller.runUntil({ on: 'violation' });
+    await Promise.resolve();
     expect(store.getState().waiting).toEqual({ on: 'violation' });
     expect(await met).toEqual({ ok: true, value: 'it happened' });
     expect(store.getState()).toMatchObject({ waiting: null, playing: false, cursor: 15_000 });

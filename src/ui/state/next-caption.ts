@@ -15,24 +15,38 @@ function sentenceSince({ store }: Controller): SimTime {
 
 /** Plays until the next sentence has come, and pauses there. It also ends when anybody else pauses the run. */
 export async function playToCaption(controller: Controller, isWanted: () => boolean): Promise<void> {
+  const { signal } = controller.run.store;
   await controller.idle();
-  if (!isWanted()) return;
+  if (signal.aborted || !isWanted()) return;
   const known = sentenceSince(controller);
   controller.play();
-  while (controller.store.getState().playing && sentenceSince(controller) <= known)
+  while (!signal.aborted && controller.store.getState().playing && sentenceSince(controller) <= known)
     await new Promise(requestAnimationFrame);
-  controller.pause();
+  if (!signal.aborted) controller.pause();
 }
 
 /** Jumps to the next sentence, or back to the one before, and pauses there. */
-export async function goToCaption(controller: Controller, by: 1 | -1): Promise<void> {
-  const { store } = controller;
+export function goToCaption(controller: Controller, by: 1 | -1): Promise<void> {
+  controller.pause();
+  return jumpToCaption(controller, by);
+}
+
+/** The same jump, after which a run that was playing plays on. */
+export async function jumpToCaption(controller: Controller, by: 1 | -1): Promise<void> {
+  const { store } = controller.run;
+  store.setState({ isHeld: true });
+  await searchCaption(controller, by);
+  store.setState({ isHeld: false });
+}
+
+async function searchCaption(controller: Controller, by: 1 | -1): Promise<void> {
+  const { store } = controller.run;
   const since = () => sentenceSince(controller);
   const go = async (at: SimTime): Promise<void> => {
+    if (store.signal.aborted) return;
     await controller.seek(at);
     await controller.idle();
   };
-  controller.pause();
   await controller.idle();
   const known = since();
   if (by < 0) {

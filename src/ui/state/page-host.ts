@@ -1,5 +1,6 @@
-/** The page's clock and animation frames; a test gives its own. */
+/** The page's clock, animation frames and cores; a test gives its own. */
 export interface Host {
+  cores(): number;
   now(): number;
   /** The clock moves only in steps, and each waits for the engine. */
   isHeld?(): boolean;
@@ -19,6 +20,7 @@ export function stepPageClock(ms: number | null): void {
 }
 
 export const PAGE_HOST: Host = {
+  cores: () => navigator.hardwareConcurrency,
   now: () => heldMs ?? performance.now() + offsetMs,
   isHeld: () => heldMs !== null,
   requestFrame: (callback) => requestAnimationFrame(callback),

@@ -28,8 +28,8 @@ export interface Page {
   readonly store: UiStore;
   readonly controller: Controller;
   readonly engine: EngineCalls;
-  /** Another engine in a worker of its own, for pictures of other stories and for other runs. Whoever starts it closes it. */
-  startSpareEngine(): SpareEngine;
+  /** Another engine in a worker of its own, for other runs than the open one. It is closed at the latest when `owner` is aborted. */
+  startSpareEngine(owner: AbortSignal): SpareEngine;
   /** A worker for the runs of a hunt or of a layout. Whoever starts it closes it. */
   startJobWorker(): Pick<EngineCalls, 'huntJob' | 'layoutJob'> & { close(): void };
   /** SQLite with the rows of a simulated database: fetched when it is asked for. Whoever opens it closes it. */

@@ -1,14 +1,9 @@
 import type { EntityRef } from '../../model/inspection.ts';
 import type { SimTime } from '../../model/time.ts';
-import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import type { LinkOrigin, Viewpoint } from '../../scenario/link/viewpoint.ts';
-import type { Loaded, Moved } from '../../worker/protocol.ts';
+import type { Moved } from '../../worker/protocol.ts';
 import { messageOf, txnOf } from '../base/refs.ts';
-import { fetchOriginal } from './original.ts';
 import type { Host } from './page-host.ts';
-import { UNTOLD } from './store.ts';
-import type { UiStore } from './store.ts';
-import { NO_VERSIONS } from './versions.ts';
+import type { RunStore } from './run-store.ts';
 
 /** Words and figures of React: quick enough to follow, slow enough to read. */
 const SHOWN_EVERY_MS = 200;
@@ -18,7 +13,7 @@ const RATE_OVER_MS = 1_000;
 /**
  * What the engine answered, put where the page sees it:
  *
- *     loaded ──begin──▶ ┌ store ─────────────────────────────┐
+ *                       ┌ store ─────────────────────────────┐
  *     moved ───take───▶ │ frame, cursor, newest   (canvases) │──show, at most five times a second──▶ shown … (React)
  *                       └────────────────────────────────────┘
  */
@@ -27,64 +22,9 @@ export class Picture {
   private rateSince: { wall: number; at: SimTime } | null = null;
 
   constructor(
-    private readonly store: UiStore,
+    private readonly store: RunStore,
     private readonly host: Pick<Host, 'now'>,
   ) {}
-
-  /** A run that has just been built: nothing of the one before it stays. Resolves when its original is known too. */
-  async begin(
-    scenario: ScenarioDoc,
-    { title, untilUs, frame, commands }: Loaded,
-    { selection, clicks }: Pick<Viewpoint, 'selection' | 'clicks'>,
-    { mayDiffer }: LinkOrigin,
-  ): Promise<void> {
-    this.store.setState(({ diagram, scenario: before, showsPlainStage, embed, linkNote, sender }) => ({
-      phase: 'ready',
-      showsPlainStage: showsPlainStage && (embed !== null || before === null || before.id === scenario.id),
-      variant: null,
-      focus: focusOf(selection, null),
-      crash: null,
-      scenario,
-      title,
-      untilUs,
-      // The frame before time 0 is no state of the run: it has no Region and no changefeed yet.
-      frame: null,
-      shown: null,
-      cursor: frame.at,
-      shownAt: frame.at,
-      newest: frame.at,
-      shownNewest: frame.at,
-      marks: [],
-      commands,
-      versions: NO_VERSIONS,
-      draft: null,
-      editing: null,
-      keyframeAt: 0,
-      caption: '',
-      tryNext: '',
-      rate: scenario.rate,
-      achievedRate: null,
-      selection,
-      inspection: null,
-      inspectionBefore: null,
-      series: null,
-      heat: null,
-      diagram: { ...diagram, piece: null },
-      log: null,
-      console: null,
-      differsFrom: null,
-      // A switch makes another run, but the link that it started from is still of another release.
-      linkNote: mayDiffer || (linkNote !== null && sender !== null) ? 'may-differ' : null,
-      // What went wrong in the run before is no longer true.
-      toasts: [],
-      original: null,
-      ...UNTOLD,
-      followedTxn: txnOf(selection),
-      subject: [],
-    }));
-    const original = await fetchOriginal(scenario, clicks);
-    if (this.store.getState().scenario === scenario) this.store.setState({ original });
-  }
 
   /** `target` is the wished display moment inside the frame's validity; null: where the frame stands. */
   take(moved: Moved, target: SimTime | null): void {

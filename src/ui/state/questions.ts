@@ -6,7 +6,8 @@ import { hasPicture, subjectFor } from '../subjects/for-story.ts';
 import { say } from '../strings/index.ts';
 import { seriesWindowOf } from './chart-window.ts';
 import { describe } from './describe.ts';
-import type { UiStore, UiState } from './store.ts';
+import type { RunStore } from './run-store.ts';
+import type { UiState } from './store.ts';
 import { isToolOpen, narrowedTo } from './tools.ts';
 import { regionsById } from '../base/lookup.ts';
 import { isImported } from '../../scenario/document/imported.ts';
@@ -51,23 +52,16 @@ export class Questions {
   private lastMs = -Infinity;
   private asking = false;
   private again = false;
-  /** Answers about a former run are not wanted any more. */
-  private session = 0;
 
   constructor(
     private readonly engine: EngineCalls,
-    private readonly store: UiStore,
+    private readonly store: RunStore,
     private readonly now: () => number,
     private readonly crashed: (error: unknown) => void,
   ) {}
 
   get open(): boolean {
     return this.asking;
-  }
-
-  /** Another run stands on the page. */
-  begin(): void {
-    this.session++;
   }
 
   refreshSometimes(): void {
@@ -95,7 +89,7 @@ export class Questions {
 
   private queried(): void {
     this.asking = false;
-    if (!this.again) return;
+    if (!this.again || this.store.signal.aborted) return;
     this.again = false;
     this.refresh();
   }
@@ -103,28 +97,27 @@ export class Questions {
   private async query(): Promise<void> {
     const { phase, opening, selection } = this.store.getState();
     if (phase !== 'ready' || opening !== null) return;
-    const session = this.session;
     const { from, to, points } = seriesWindowOf(this.store.getState());
     const series = await this.engine.series(from, to, points);
-    if (session !== this.session) return;
+    if (this.store.signal.aborted) return;
     this.store.setState({ series });
     if (selection !== null) {
       const inspection = (await this.engine.inspect(selection)) ?? this.inspectHere(selection);
       if (this.store.getState().selection === selection) this.store.setState({ inspection });
     }
-    await this.querySubject(session);
-    await this.queryOpenLog(session);
-    await this.queryDiagram(session);
-    await this.queryHeat(session);
+    await this.querySubject();
+    await this.queryOpenLog();
+    await this.queryDiagram();
+    await this.queryHeat();
     if (this.isOpen('console')) {
       const before = this.store.getState().frame?.at ?? 0;
       const query = { ...EVERYTHING, before, limit: CONSOLE_LINES, kinds: CONSOLE_KINDS };
       const answers = await this.engine.trace(query);
-      if (session === this.session) this.store.setState({ console: answers });
+      this.store.setState({ console: answers });
     }
     if (this.isOpen('log')) {
       const log = await this.engine.log(await this.logQuery(), !this.store.getState().logFilter.showsAll);
-      if (session === this.session) this.store.setState({ log });
+      this.store.setState({ log });
     }
   }
 
@@ -133,16 +126,16 @@ export class Questions {
   }
 
   /** Records that the subject of the story is drawn from. */
-  private async querySubject(session: number): Promise<void> {
+  private async querySubject(): Promise<void> {
     const { scenario, shownAt } = this.store.getState();
     const subject = scenario === null ? null : subjectFor(scenario);
     if (subject === null || !hasPicture(subject)) return;
     const { recordsFor } = await import('../subjects/subject.ts');
     const records = await recordsFor(subject, Math.ceil(shownAt), (filter) => this.engine.trace(filter));
-    if (session === this.session) this.store.setState({ subject: records });
+    this.store.setState({ subject: records });
   }
 
-  private async queryOpenLog(session: number): Promise<void> {
+  private async queryOpenLog(): Promise<void> {
     const state = this.store.getState();
     const wanted = logToOpen(state);
     if (wanted === null) {
@@ -155,24 +148,24 @@ export class Questions {
       Math.ceil(state.cursor),
       (filter) => this.engine.trace({ ...filter, limit: OPEN_LOG_RECORDS }),
     );
-    if (session === this.session) this.store.setState({ openLog: { ...wanted, records } });
+    this.store.setState({ openLog: { ...wanted, records } });
   }
 
   /** The piece of the run around the cursor, most of it past. */
-  private async queryDiagram(session: number): Promise<void> {
+  private async queryDiagram(): Promise<void> {
     if (!this.isOpen('messages')) return;
     const { diagram, cursor } = this.store.getState();
     const region = regionOf(narrowedTo(this.store.getState())) ?? 0;
     const from = Math.max(0, Math.floor(cursor - diagram.spanUs * (1 - AHEAD)));
-    const piece = await this.engine.spaceTime(from, from + diagram.spanUs, region);
-    if (session === this.session) this.store.setState((state) => ({ diagram: { ...state.diagram, piece } }));
+    const spaceTime = await this.engine.spaceTime(from, from + diagram.spanUs, region);
+    this.store.setState({ spaceTime });
   }
 
-  private async queryHeat(session: number): Promise<void> {
+  private async queryHeat(): Promise<void> {
     if (!this.isOpen('heat')) return;
     const { newest } = this.store.getState();
     const heat = await this.engine.heat(0, newest, HEAT_COLUMNS, HEAT_BANDS);
-    if (session === this.session) this.store.setState({ heat });
+    this.store.setState({ heat });
   }
 
   /** What the page itself knows of a thing that the engine has no page for, or that is gone. */

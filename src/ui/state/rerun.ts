@@ -1,26 +1,37 @@
+import { fail, ok } from '../../base/result.ts';
+import type { Result } from '../../base/result.ts';
 import { US_PER_S } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { Timers } from '../../model/timers.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { expectedAnswerAt } from '../narration/episode.ts';
+import { say } from '../strings/index.ts';
+import type { Telling } from './authoring.ts';
 import type { Controller } from './controller.ts';
 import { clicksOf } from './original.ts';
+import type { Page } from './page.ts';
 
 /** Builds the open run again with other settings or rules, and goes on from the same moment. All that was done to it stays. */
 export async function rerun(
   controller: Controller,
-  change: Partial<Pick<ScenarioDoc, 'config' | 'rules'>>,
+  change: (open: ScenarioDoc) => Partial<Pick<ScenarioDoc, 'config' | 'rules'>>,
 ): Promise<boolean> {
-  const state = controller.store.getState();
-  const { scenario, commands, cursor, selection, playing, versions, rate, opening } = state;
-  if (scenario === null) return false;
-  // A second change before the first has arrived is made on top of it.
-  const next = { ...(opening?.scenario ?? { ...scenario, commands }), ...change };
-  const at = opening?.to ?? Math.floor(cursor);
-  const loaded = await controller.load(next, { at, selection, ...clicksOf(state), play: playing });
-  if (loaded.ok) controller.store.setState({ versions, rate });
-  else controller.toast('problem', loaded.error);
+  const loaded = await controller.reopen(async (state, at) => {
+    const { scenario, commands, selection, versions, rate } = state;
+    if (scenario === null) return fail(say.errors.notReady);
+    const next = { ...scenario, commands, ...change(scenario) };
+    return ok({ scenario: next, at, selection, ...clicksOf(state), kept: { versions, rate } });
+  });
+  if (!loaded.ok) controller.toast('problem', loaded.error);
   return loaded.ok;
+}
+
+/** The same run with another title and other captions. They are written for all its commands, so none counts as a click any more. */
+export function retell({ controller, engine }: Page, telling: Telling): Promise<Result<unknown>> {
+  return controller.reopen(async ({ selection, versions, rate }, at) => {
+    const next = (await import('./authoring.ts')).retold(await engine.document(), telling);
+    return next.ok ? ok({ scenario: next.value, at, selection, kept: { versions, rate } }) : next;
+  });
 }
 
 /** Long enough for a restarted process to catch up, on fast timers. */
@@ -37,20 +48,20 @@ function quietFrom(scenario: ScenarioDoc, now: SimTime): SimTime {
 
 /** Runs the scenario again on other timers, up to the matching moment. Undo would bring back commands at the former pace, so it starts empty. */
 export async function switchTimers(controller: Controller, timers: Timers): Promise<void> {
-  const { momentWithTimers, withTimers } = await import('../../scenario/document/with-timers.ts');
-  const state = controller.store.getState();
-  const { scenario, commands, cursor, selection, playing, opening } = state;
-  const open = opening?.scenario ?? (scenario === null ? null : { ...scenario, commands });
-  if (open === null) return;
-  const next = withTimers(open, timers);
-  if (next === open) return;
-  const now = opening?.to ?? Math.floor(cursor);
-  const shown = timers === 'real' ? Math.min(now, quietFrom(open, now)) : now;
-  const before =
-    scenario === null || commands.length !== scenario.commands.length ? undefined : skipped.get(scenario);
-  const at =
-    momentWithTimers(open, timers, shown) + (before !== undefined && now >= before.at ? before.us : 0);
-  skipped.set(next, { at, us: now - shown });
-  const loaded = await controller.load(next, { at, selection, ...clicksOf(state), play: playing });
+  const loaded = await controller.reopen(async (state, now) => {
+    const { momentWithTimers, withTimers } = await import('../../scenario/document/with-timers.ts');
+    const { scenario, commands, selection, versions, rate } = state;
+    if (scenario === null) return fail(say.errors.notReady);
+    const open = { ...scenario, commands };
+    const next = withTimers(open, timers);
+    const opening = { scenario: next, selection, ...clicksOf(state) };
+    if (next === open) return ok({ ...opening, at: now, kept: { versions, rate } });
+    const shown = timers === 'real' ? Math.min(now, quietFrom(open, now)) : now;
+    const before = commands.length === scenario.commands.length ? skipped.get(scenario) : undefined;
+    const at =
+      momentWithTimers(open, timers, shown) + (before !== undefined && now >= before.at ? before.us : 0);
+    skipped.set(next, { at, us: now - shown });
+    return ok({ ...opening, at });
+  });
   if (!loaded.ok) controller.toast('problem', loaded.error);
 }

@@ -25,8 +25,9 @@ export async function showAnswer(controller: Controller, place: number): Promise
   }
   const nth = group.spec.commands.indexOf(place);
   const episode = partOfEpisode(group, nth, nth + 1);
+  const { run } = controller;
   if (!(await controller.seekFound((engine) => closeOf(episode, engine)))) return;
-  controller.store.setState({ heldEpisode: episode, experiment: null });
+  run.store.setState({ heldEpisode: episode, experiment: null });
   controller.refresh();
 }
 

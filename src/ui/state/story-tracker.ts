@@ -1,4 +1,5 @@
 import { samePlain } from '../../base/same.ts';
+import type { ExperimentState } from '../../model/experiment.ts';
 import { lagAt } from '../../model/journal.ts';
 import type { Original } from '../../scenario/document/commands.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
@@ -16,7 +17,9 @@ import { tracedFrom } from '../narration/script.ts';
 import { stagingOf } from '../narration/staging.ts';
 import { chosenRegion } from '../narration/verbs.ts';
 import { brokenRuleOf } from './screen.ts';
-import type { UiState, UiStore } from './store.ts';
+import { isMoving } from './playback.ts';
+import type { RunStore } from './run-store.ts';
+import type { UiState } from './store.ts';
 import { slowStretchesOf } from '../narration/txn-staging.ts';
 
 /** Dots and arrows start at most this late. */
@@ -39,13 +42,13 @@ export class StoryTracker {
   private lastMs = -Infinity;
   private episodes: readonly Episode[] = [];
   /** What `episodes` were made from. */
-  private madeFrom: Pick<UiState, 'original' | 'scenario' | 'commands'> | null = null;
+  private madeFrom: UiState['commands'] | null = null;
 
   private hasFollowed = false;
 
   constructor(
     private readonly engine: EngineCalls,
-    private readonly store: UiStore,
+    private readonly store: RunStore,
     private readonly now: () => number,
     private readonly crashed: (error: unknown) => void,
   ) {
@@ -75,7 +78,7 @@ export class StoryTracker {
   private async askWhileWanted(): Promise<void> {
     this.asking = true;
     try {
-      while (this.again && this.store.getState().phase === 'ready') {
+      while (this.again && !this.store.signal.aborted && this.store.getState().phase === 'ready') {
         this.again = false;
         // A long seek passes many episodes, and needs the worker for itself.
         const { journey, opening } = this.store.getState();
@@ -93,7 +96,7 @@ export class StoryTracker {
   private regroup(original: Original, scenario: ScenarioDoc): void {
     const { commands } = this.store.getState();
     this.episodes = episodesOf(original, scenario, commands);
-    this.madeFrom = { original, scenario, commands };
+    this.madeFrom = commands;
     this.hasFollowed = false;
   }
 
@@ -101,10 +104,7 @@ export class StoryTracker {
   private track(): void {
     const { original, scenario, commands, cursor, episode: known } = this.store.getState();
     if (original === null || scenario === null) return;
-    const isNew =
-      this.madeFrom?.original !== original ||
-      this.madeFrom.scenario !== scenario ||
-      this.madeFrom.commands !== commands;
+    const isNew = this.madeFrom !== commands;
     if (isNew) this.regroup(original, scenario);
     const episode = this.stillHeld(isNew) ?? episodeAt(this.episodes, cursor);
     if (!isNew && episode?.spec.commands.join() === known?.spec.commands.join()) {
@@ -134,7 +134,7 @@ export class StoryTracker {
   }
 
   private async askExperiment(): Promise<void> {
-    const { scenario, episode, experiment: known, cursor, rate, playing } = this.store.getState();
+    const { scenario, episode, experiment: known, cursor, rate } = this.store.getState();
     if (episode === null || !hasExperiment(scenario, episode)) return;
     const now = Math.floor(cursor);
     if (
@@ -145,17 +145,28 @@ export class StoryTracker {
       return;
 
     const until = now + Math.max(AHEAD_MIN_US, AHEAD_STEPS * STEP_US * rate);
-    const experiment = await this.engine.experiment(
-      episode.spec,
-      now,
-      until,
-      playing ? BUDGET_PLAYING_MS : BUDGET_PAUSED_MS,
-    );
+    const ask = () => this.engine.experiment(episode.spec, now, until, this.budgetMs());
+    const isBusy = ({ closedAt, reached, effects }: ExperimentState) =>
+      closedAt === null ? reached < until : effects === null;
+    let experiment = await ask();
+    // A paused page draws the first answer and the last, not each portion between them.
+    if (known !== null)
+      while (experiment !== null && isBusy(experiment) && this.isStill()) experiment = await ask();
     if (experiment === null || this.store.getState().episode !== episode) return;
     this.store.setState({ experiment });
     this.setPace();
-    const isBusy = experiment.closedAt === null ? experiment.reached < until : experiment.effects === null;
-    if (isBusy) this.again = true;
+    if (isBusy(experiment)) this.again = true;
+  }
+
+  private budgetMs(): number {
+    return isMoving(this.store.getState()) ? BUDGET_PLAYING_MS : BUDGET_PAUSED_MS;
+  }
+
+  /** Nothing has moved the playhead since the last question, or is about to. */
+  private isStill(): boolean {
+    const state = this.store.getState();
+    const isLeaving = state.journey !== null || state.opening !== null || this.store.signal.aborted;
+    return !this.again && !isLeaving && !isMoving(state);
   }
 
   private async askStage(): Promise<void> {
@@ -172,29 +183,23 @@ export class StoryTracker {
       this.engine.journal(from, now),
       this.engine.delivered(now - HISTORY_LIVES * lifeOf(rate, reducedMotion), region),
     ]);
-    if (this.store.getState().scenario === scenario) this.store.setState({ journal, delivered });
+    this.store.setState({ journal, delivered });
   }
 
   private async askTransactions(): Promise<void> {
     const { scenario, frame, followedTxn } = this.store.getState();
     if (frame === null || frame.transactions === null || isImported(scenario)) return;
     const txnLives = await this.engine.transactions(frame.at, followedTxn);
-    const state = this.store.getState();
-    if (state.scenario === scenario && !samePlain(txnLives, state.txnLives))
-      this.store.setState({ txnLives });
+    if (!samePlain(txnLives, this.store.getState().txnLives)) this.store.setState({ txnLives });
   }
 
   private async askFollowed(): Promise<void> {
-    const { scenario, frame, commands, episode, playing } = this.store.getState();
+    const { scenario, frame, commands, episode } = this.store.getState();
     const from = stagingOf(scenario?.id ?? '').followsWriteFrom;
     if (this.hasFollowed || from === null || frame === null || episode !== null) return;
     const region = chosenRegion(frame, null, null)?.id ?? 0;
-    const followed = await this.engine.followWrite(
-      from,
-      region,
-      playing ? BUDGET_PLAYING_MS : BUDGET_PAUSED_MS,
-    );
-    if (this.store.getState().scenario !== scenario || this.store.getState().commands !== commands) return;
+    const followed = await this.engine.followWrite(from, region, this.budgetMs());
+    if (this.store.getState().commands !== commands) return;
     if (followed === 'pending') {
       this.again = true;
       return;

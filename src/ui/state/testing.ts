@@ -1,3 +1,4 @@
+import { must } from '../../base/assert.ts';
 import { ok } from '../../base/result.ts';
 import { firstDifference, inOrder } from '../../scenario/document/commands.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
@@ -53,6 +54,11 @@ class FakeEngine implements EngineCalls {
   /** As far as one portion of work goes. */
   portion = Infinity;
   differsFrom: number | null = null;
+  isClosed = false;
+
+  close() {
+    this.isClosed = true;
+  }
 
   private frame(): Frame {
     return {
@@ -83,6 +89,7 @@ class FakeEngine implements EngineCalls {
   load(scenario: ScenarioDoc) {
     this.at = 0;
     this.newest = 0;
+    this.commands = scenario.commands;
     return Promise.resolve({
       ok: true as const,
       value: { title: scenario.title, untilUs: UNTIL_US, frame: this.frame(), commands: this.commands },
@@ -93,14 +100,16 @@ class FakeEngine implements EngineCalls {
     this.calls.push(`advance ${until}`);
     this.advancing++;
     this.advancingMost = Math.max(this.advancingMost, this.advancing);
-    await Promise.resolve();
-    this.advancing--;
     this.at = Math.min(
       this.end,
       this.at + this.portion,
       Math.max(this.at, Math.floor(until / EVENT_US) * EVENT_US),
     );
-    return this.moved();
+    // A worker carries calls out in the order in which they were made, and answers later.
+    const moved = this.moved();
+    await Promise.resolve();
+    this.advancing--;
+    return moved;
   }
 
   seek(at: number) {
@@ -251,6 +260,7 @@ class FakeHost implements Host {
   time = 0;
   waiting: (() => void) | null = null;
   requests = 0;
+  cores = () => 2;
 
   now() {
     return this.time;
@@ -285,10 +295,22 @@ export async function loaded() {
   const host = new FakeHost();
   const store = createUiStore();
   const crashes: unknown[] = [];
-  const controller = new Controller(engine, store, host, (error) => crashes.push(error));
-  const scenario = libraryDoc('first-light');
-  if (scenario === null) throw new Error('the default story is missing');
+  const spares: FakeEngine[] = [];
+  const startSpareEngine = (owner: AbortSignal) => {
+    const spare = new FakeEngine();
+    spares.push(spare);
+    owner.addEventListener('abort', () => spare.close());
+    return spare;
+  };
+  const controller = new Controller({
+    engine,
+    store,
+    host,
+    startSpareEngine,
+    crashed: (error) => crashes.push(error),
+  });
+  const scenario: ScenarioDoc = { ...must(libraryDoc('first-light'), 'the default story'), commands: [] };
   await controller.load(scenario, { at: null, selection: null });
   await settle();
-  return { engine, host, store, controller, crashes, scenario };
+  return { engine, host, store, controller, crashes, scenario, spares };
 }

@@ -1,59 +1,80 @@
-/** Who waits longer is told that the engine is at work. */
+/** After this long, the page says that the engine is at work. */
 const LONG_MS = 400;
 
-/** What is asked of the engine besides to go on: one operation after another, each with its turn. */
-export class Turns {
-  private waiting = 0;
-  private chain: Promise<unknown> = Promise.resolve();
-  private timer: ReturnType<typeof setTimeout> | null = null;
-  private isLong = false;
+/** One request's place in the queue. A long request reads it between its portions, to learn whether it should go on. */
+export interface Turn {
+  /** It is only moving the playhead, so a pause may stop it. */
+  isTravelling: boolean;
+  /** It should end where it is. */
+  isStopped: boolean;
+  /** The next request, if that moves the playhead anyway. This one then need not reach its moment. */
+  overtakenBy: Promise<unknown> | null;
+}
 
-  /** `over`: an operation has been answered. `working`: the engine has been busy for a while, or is not any more. */
+/**
+ * The queue of requests to the page's run. Each is carried out whole before the next begins, and reads the state only in its turn.
+ * Only the last one can be interrupted, because any other has a successor that depends on where it ends.
+ */
+export class Turns {
+  private readonly queue: Turn[] = [];
+  private last: Promise<unknown> = Promise.resolve();
+  private timer: ReturnType<typeof setTimeout> | undefined;
+
+  /** `working`: the engine has been busy for a while, or is not any more. */
   constructor(
     private readonly crashed: (error: unknown) => void,
-    private readonly over: () => void,
     private readonly working: (isWorking: boolean) => void,
   ) {}
 
-  /** Somebody waits for a turn or has it. */
-  get taken(): boolean {
-    return this.waiting > 0;
+  /** How many requests wait or are under way. */
+  get length(): number {
+    return this.queue.length;
   }
 
-  /** Runs an operation once those before it are over; null when the engine crashed on it. */
-  take<T>(operation: () => Promise<T>): Promise<T | null> {
-    this.waiting++;
-    this.timer ??= setTimeout(() => this.tell(true), LONG_MS);
-    const run = this.chain.then(operation).then(
-      (value): T | null => value,
-      (error: unknown): T | null => {
-        this.crashed(error);
-        return null;
-      },
-    );
-    this.chain = run.finally(() => {
-      this.waiting--;
-      if (this.waiting === 0) this.rest();
-      this.over();
-    });
-    return run;
+  /** Carries out a request after all earlier ones. Null if it crashed. */
+  async take<T>(
+    request: (turn: Turn) => Promise<T>,
+    { overtakes = false, isTravelling = false } = {},
+  ): Promise<T | null> {
+    const turn: Turn = { isTravelling, isStopped: false, overtakenBy: null };
+    const before = this.queue.at(-1);
+    this.queue.push(turn);
+    if (before === undefined) this.timer = setTimeout(() => this.working(true), LONG_MS);
+    const done = this.last.then(() => this.carryOut(request, turn));
+    this.last = done;
+    // Whoever waits for an overtaken request wants a moment that is shown.
+    const shown = done.then(() => turn.overtakenBy);
+    if (overtakes && before !== undefined) before.overtakenBy = shown;
+    await shown;
+    return done;
   }
 
-  /** Resolves when all that were asked for are over; true when none came meanwhile. */
-  async settled(): Promise<boolean> {
-    const { chain } = this;
-    await chain;
-    return chain === this.chain;
+  stopLastTravel(): void {
+    const last = this.queue.at(-1);
+    if (last?.isTravelling === true) last.isStopped = true;
   }
 
-  private rest(): void {
-    if (this.timer !== null) clearTimeout(this.timer);
-    this.timer = null;
-    if (this.isLong) this.tell(false);
+  stopAll(): void {
+    for (const turn of this.queue) turn.isStopped = true;
   }
 
-  private tell(isLong: boolean): void {
-    this.isLong = isLong;
-    this.working(isLong);
+  /** Resolves when the requests made so far are over. */
+  async settled(): Promise<void> {
+    await this.last;
+  }
+
+  private async carryOut<T>(request: (turn: Turn) => Promise<T>, turn: Turn): Promise<T | null> {
+    try {
+      return await request(turn);
+    } catch (error) {
+      this.crashed(error);
+      return null;
+    } finally {
+      this.queue.shift();
+      if (this.queue.length === 0) {
+        clearTimeout(this.timer);
+        this.working(false);
+      }
+    }
   }
 }

@@ -8,7 +8,7 @@ import type { Step } from '../narration/evidence.ts';
 import { plainOf } from '../narration/markup.ts';
 import { writtenCaptions } from '../narration/narrate.ts';
 import type { Narrative } from '../narration/narrate.ts';
-import { goToCaption } from '../state/next-caption.ts';
+import { jumpToCaption } from '../state/next-caption.ts';
 import { say } from '../strings/index.ts';
 
 const CAPTIONS_MAX = 9;
@@ -76,15 +76,11 @@ export function Steps({ state, narrative }: { state: UiState; narrative: Narrati
 
 /** From sentence to sentence, as the arrow keys do. A run that was playing plays on from there. */
 export const BackAndNext = memo(function BackAndNext() {
-  const { controller, store } = usePage();
+  const { controller } = usePage();
   // A search for the next sentence takes several seeks, so a second click waits for it.
   const going = useRef(Promise.resolve());
   const go = (by: 1 | -1) => {
-    going.current = going.current.then(async () => {
-      const { playing } = store.getState();
-      await goToCaption(controller, by);
-      if (playing) controller.play();
-    });
+    going.current = going.current.then(() => jumpToCaption(controller, by));
   };
   return (
     <span className="story-turn">

@@ -21,7 +21,8 @@ export function useWait(): Wait | null {
     opening: state.opening,
     isStarting: state.phase === 'loading',
     seekTo: state.journey?.to ?? null,
-    working: state.working,
+    // A run up to a condition shows its own progress.
+    working: state.working && state.waiting === null,
   }));
   const isLong = useLasting(seekTo !== null);
   if (opening !== null) {
@@ -67,7 +68,7 @@ export function Progress({ wait: { kind, to } }: { wait: Wait }) {
       <button
         type="button"
         className="btn"
-        onClick={() => (kind === 'opening' ? void controller.playAgain() : controller.pause())}
+        onClick={() => (kind === 'opening' ? void controller.playFrom(0) : controller.stop())}
       >
         {kind === 'opening' ? words.fromStart : words.stop}
       </button>

@@ -4,6 +4,7 @@ import type { MarkRow } from '../../model/series.ts';
 import { formatMoment } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
 import { openEndOf } from '../../scenario/document/continuation.ts';
+import { textWidth } from '../base/text-width.ts';
 import { pastShownUs, windowOf } from '../state/chart-window.ts';
 import { flagsOf } from '../state/timeline-flags.ts';
 import { usePage, useUi } from '../state/context.ts';
@@ -13,13 +14,12 @@ import { say } from '../strings/index.ts';
 import type { Paint } from '../widgets/layer.tsx';
 import { Layer, useSize } from '../widgets/layer.tsx';
 import { useListeners } from '../widgets/listeners.ts';
-import { measureLabel } from '../widgets/measure.ts';
 import { useRealIds } from '../widgets/use-ids.ts';
 import { FlagButton } from './flag-button.tsx';
 import { horizonOf, layoutStripFlags, momentAt, STRIP_H, stripAxis } from './layout-strip.ts';
 import type { StripAxis } from './layout-strip.ts';
 import type { StripTimes } from './paint-strip.ts';
-import { paintFlags, paintTrack } from './paint-strip.ts';
+import { FLAG_FONT, paintFlags, paintTrack } from './paint-strip.ts';
 
 const NO_MARKS: readonly MarkRow[] = [];
 
@@ -83,7 +83,7 @@ export function RunStrip() {
     return layoutStripFlags(
       axis,
       all.map((flag) => ({ ...flag, words: withStageNames(withIds(flag.words)) })),
-      measureLabel,
+      (words) => textWidth(words, FLAG_FONT) + 2,
     );
   }, [axis, marks, commands, draft, withIds]);
   const paintStill = useCallback<Paint>(
@@ -121,7 +121,7 @@ export function RunStrip() {
   );
 }
 
-/** The playhead as a range input. The run pauses while it is held. */
+/** The playhead as a range input. The run waits while it is held. */
 function Slider({ layout, onHold }: { layout: StripAxis; onHold: (horizonUs: SimTime | null) => void }) {
   const { store, controller } = usePage();
   const { at, newest } = useUi((state) => ({
@@ -129,19 +129,14 @@ function Slider({ layout, onHold }: { layout: StripAxis; onHold: (horizonUs: Sim
     newest: state.shownNewest,
   }));
   const input = useRef<HTMLInputElement>(null);
-  const wasPlaying = useRef(false);
+  const hold = (isHeld: boolean) => {
+    onHold(isHeld ? layout.horizonUs : null);
+    store.setState({ isHeld });
+  };
   useListeners(input, {
-    pointercancel: () => onHold(null),
-    pointerdown: () => {
-      onHold(layout.horizonUs);
-      wasPlaying.current = store.getState().playing;
-      controller.pause();
-    },
-    pointerup: () => {
-      onHold(null);
-      if (wasPlaying.current) controller.play();
-      wasPlaying.current = false;
-    },
+    pointerdown: () => hold(true),
+    pointerup: () => hold(false),
+    pointercancel: () => hold(false),
     keydown: (event) => {
       const share = layout.horizonUs / (event.shiftKey ? 10 : 100);
       const actions: Readonly<Record<string, () => unknown>> = {

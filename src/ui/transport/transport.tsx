@@ -132,9 +132,8 @@ function PaceButton({ state, steps }: { state: UiState; steps: Narrative['steps'
   const words = say.story.transport;
   const next = steps.find(({ at }) => at !== null && at > cursor)?.at ?? null;
   const replay = async (at: number) => {
-    await controller.seek(at);
     store.setState({ skipped: false });
-    controller.play();
+    await controller.playFrom(at);
   };
   if (reducedMotion && next !== null)
     return (

@@ -13,7 +13,11 @@ export const ClockSwitch = memo(function ClockSwitch() {
   const words = say.story.clocks;
   if (config === undefined) return null;
   const choose = async (generation: (typeof GENERATIONS)[number]) => {
-    if (await rerun(controller, { config: { ...config, causalTs: { ...config.causalTs, generation } } }))
+    const isSwitched = await rerun(controller, (open) => ({
+      config: { ...open.config, causalTs: { ...open.config.causalTs, generation } },
+    }));
+    // A later click may have switched back.
+    if (isSwitched && controller.store.getState().scenario?.config.causalTs.generation === generation)
       controller.toast('info', words.differs[generation]);
   };
   return (

@@ -1,0 +1,28 @@
+/** Starts the calls of a script in the order in which they were made, even if the script awaits none of them. */
+export class CallOrder {
+  private last: Promise<unknown>;
+
+  /** `settled` resolves when the page has carried out the requests that it has so far. */
+  constructor(
+    ready: Promise<unknown>,
+    private readonly settled: () => Promise<void>,
+  ) {
+    this.last = ready;
+  }
+
+  /**
+   * Later calls wait until this one ends or calls `release`. They start at its next `await`, so a long call releases them just
+   * before it makes its request, and a pause can then interrupt it.
+   */
+  next<T>(call: (release: () => void) => Promise<T> | T): Promise<T> {
+    const before = this.last;
+    return new Promise((resolve) => {
+      this.last = new Promise<void>((release) => resolve(before.then(() => call(release)).finally(release)));
+    });
+  }
+
+  /** The same for a call that depends on the run and its moment, and so also waits for a seek or a load to arrive. */
+  onArrival<T>(call: (release: () => void) => Promise<T> | T): Promise<T> {
+    return this.next((release) => this.settled().then(() => call(release)));
+  }
+}

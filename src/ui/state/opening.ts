@@ -1,0 +1,41 @@
+import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import type { LinkOrigin, Viewpoint } from '../../scenario/link/viewpoint.ts';
+import type { Loaded } from '../../worker/protocol.ts';
+import { txnOf } from '../base/refs.ts';
+import { focusOf } from './picture.ts';
+import { NO_RUN } from './run-state.ts';
+import type { RunState } from './run-state.ts';
+import type { UiState } from './store.ts';
+
+/** A run to open. */
+export interface Opening extends Pick<Viewpoint, 'at' | 'selection' | 'clicks'> {
+  readonly scenario: ScenarioDoc;
+  readonly origin?: LinkOrigin;
+  /** What a rebuilt run takes over from the one that it replaces. */
+  readonly kept?: Pick<RunState, 'versions' | 'rate'>;
+}
+
+/** The page with a run that has just been built. It has no frame yet: before time 0 there is no Region and no changefeed. */
+export function withRun(before: UiState, opening: Opening, { frame, ...loaded }: Loaded): UiState {
+  const { scenario, selection, origin, kept } = opening;
+  const isSameStory = before.scenario === null || before.scenario.id === scenario.id;
+  // A switch makes another run, but the link that it started from is still of another release.
+  const mayDiffer = origin?.mayDiffer === true || (before.linkNote !== null && before.sender !== null);
+  const run: RunState = {
+    ...NO_RUN,
+    ...loaded,
+    scenario,
+    cursor: frame.at,
+    shownAt: frame.at,
+    newest: frame.at,
+    shownNewest: frame.at,
+    rate: scenario.rate,
+    selection,
+    focus: focusOf(selection, null),
+    followedTxn: txnOf(selection),
+    showsPlainStage: before.showsPlainStage && (before.embed !== null || isSameStory),
+    linkNote: mayDiffer ? 'may-differ' : null,
+    ...kept,
+  };
+  return { ...before, ...run, phase: 'ready', crash: null };
+}

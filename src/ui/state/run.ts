@@ -1,0 +1,126 @@
+import type { SimTime } from '../../model/time.ts';
+import type { Moved } from '../../worker/protocol.ts';
+import { BaselineTracker } from './baseline.ts';
+import type { Host } from './page-host.ts';
+import type { Page } from './page.ts';
+import { Picture } from './picture.ts';
+import { Playback } from './playback.ts';
+import { Questions } from './questions.ts';
+import { storeUntil } from './run-store.ts';
+import type { RunStore } from './run-store.ts';
+import type { UiState } from './store.ts';
+import { StoryTracker } from './story-tracker.ts';
+import type { Turn, Turns } from './turns.ts';
+
+/** Worker time for the first portion of a seek, which is all that most seeks need. */
+const BUDGET_SEEK_MS = 30;
+/** Worker time for each further portion. */
+export const BUDGET_TRAVEL_MS = 100;
+
+/** When one of these changes, the page shows something that the engine has not been asked for yet. */
+const ASKED_BY = [
+  'tool',
+  'isFocused',
+  'logFilter',
+  'showsWholeRun',
+  'showsPlainStage',
+  'pinnedLog',
+] as const satisfies readonly (keyof UiState)[];
+
+/** What the page lends to each of its runs. */
+export interface RunParts extends Pick<Page, 'store' | 'engine' | 'startSpareEngine' | 'crashed'> {
+  readonly host: Host;
+}
+
+/** Owns all that works for the open run: its playback, its queries and its baseline's worker. `close` ends them together. */
+export class Run {
+  readonly store: RunStore;
+  readonly picture: Picture;
+  readonly playback: Playback;
+  private readonly lifetime = new AbortController();
+  private readonly questions: Questions;
+  private readonly story: StoryTracker;
+  /** The target of a seek that has not arrived. */
+  private destination: SimTime | null = null;
+
+  constructor(
+    private readonly parts: RunParts,
+    turns: Turns,
+  ) {
+    const { engine, host, crashed } = parts;
+    const store = storeUntil(this.lifetime.signal, parts.store);
+    const picture = new Picture(store, host);
+    const questions = new Questions(engine, store, () => host.now(), crashed);
+    const story = new StoryTracker(engine, store, () => host.now(), crashed);
+    const baseline = new BaselineTracker({ ...parts, store });
+    this.store = store;
+    this.picture = picture;
+    this.questions = questions;
+    this.story = story;
+    this.playback = new Playback({ ...parts, store, turns, picture, questions, story });
+    store.subscribe((state, before) => {
+      const hasPaused = before.playing && !state.playing;
+      if (hasPaused) picture.show(true);
+      if (hasPaused || ASKED_BY.some((field) => state[field] !== before[field])) this.refresh();
+      baseline.follow();
+    });
+  }
+
+  close(): void {
+    this.lifetime.abort();
+  }
+
+  /** Where the playhead is, or would be if the last seek had not been overtaken. */
+  get moment(): SimTime {
+    return this.destination ?? Math.floor(this.store.getState().cursor);
+  }
+
+  get isBusy(): boolean {
+    const isAsking = this.questions.open || this.story.open;
+    return isAsking || this.playback.isAdvancing || this.store.getState().isComparing;
+  }
+
+  /** What is not computed yet is computed in portions, so that the page shows its progress and can be interrupted. */
+  async travel(turn: Turn, at: SimTime): Promise<void> {
+    const { engine } = this.parts;
+    const to = Math.round(Math.min(Math.max(0, at), this.store.getState().untilUs));
+    const isThere = ({ frame }: Moved) => frame.at >= to || frame.run !== 'running';
+    const isOvertaken = () => turn.overtakenBy !== null;
+    this.destination = to;
+    if (isOvertaken()) return;
+    turn.isTravelling = true;
+    let moved = await engine.seek(to, BUDGET_SEEK_MS);
+    const from = moved.frame.at;
+    while (!isThere(moved)) {
+      if (isOvertaken()) return;
+      if (turn.isStopped) break;
+      // The next portion is requested first, so that the worker computes while the page draws.
+      const next = engine.advance(to, BUDGET_TRAVEL_MS);
+      this.store.setState({ journey: { from, to, at: moved.frame.at } });
+      moved = await next;
+    }
+    this.picture.take(moved, null);
+    this.arrive();
+  }
+
+  /** Shows a moment that is only passed, as often as eyes can follow. */
+  pass(moved: Moved): void {
+    this.picture.take(moved, null);
+    this.picture.show(false);
+    this.questions.refreshSometimes();
+  }
+
+  /** Shows all of the frame that was taken last. */
+  arrive(): void {
+    this.destination = null;
+    this.playback.restartClock();
+    this.picture.show(true);
+    this.store.setState({ journey: null, waiting: null, opening: null });
+    this.refresh();
+  }
+
+  refresh(): void {
+    this.story.refresh();
+    this.questions.refresh();
+  }
+}
