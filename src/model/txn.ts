@@ -114,3 +114,6 @@ export interface TransactionsRow {
 export function isCommitting({ phase }: Pick<OpenTxn, 'phase'>): boolean {
   return ['min-commit-ts', 'prewrite', 'commit-ts', 'commit', 'secondaries'].includes(phase);
 }
+
+/** A transaction with fewer locks in a Region is resolved key by key. client-go of 8.5: `resolve-lock-lite-threshold`. */
+export const RESOLVE_LITE_KEYS = 16;

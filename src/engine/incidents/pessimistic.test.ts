@@ -333,3 +333,48 @@ function refusalOf(script: readonly string[], workload: readonly object[] = [IDL
   const { engine } = replay({ seconds: 3, workload, script, mayBeRefused: true });
   return put(must(engine.refusals[0], 'a refusal').reason, english);
 }
+
+describe('the locks of a dead client', () => {
+  const locksAll = (s: number, txn: string, where = '', size = '') => [
+    `${s}s txnBegin txn=${txn} ${where}`,
+    `${s}s txnUpdate txn=${txn} account=0 rows=100 ${size}`,
+  ];
+  const setup = {
+    seconds: 36,
+    realClocks: true,
+    cluster: { clients: 2 },
+    workload: [{ ...IDLE_BANK, accounts: 102 }],
+  } as const;
+  const later = [...locksAll(30, 'b'), '30s txnCommit txn=b'];
+
+  test.each(['memory', 'sync'])('go a Region at a time, and a live transaction keeps its own: %s', (kept) => {
+    const { named, all } = scripted(
+      [
+        ...locksAll(1, 'a', 'process=client-2'),
+        '2s kill process=client-2',
+        ...holds(3, 'live', 101),
+        ...later,
+      ],
+      { ...setup, set: [`txn.pessimisticLocks=${kept}`] },
+    );
+    expect(named('b').state).toBe('committed');
+    // One wait of a second for the primary, and one for the rest.
+    expect(named('b').endedAtMs).toBeCloseTo(32_000, -3);
+    expect(all('txn.unlocked').map(({ startTs }) => startTs)).toEqual(Array(100).fill(named('a').startTs));
+  });
+
+  test('go a Region at a time when they are prewritten', () => {
+    const { named } = scripted(
+      [
+        ...locksAll(1, 'a', 'process=client-2', 'rowBytes=16384'),
+        '2s txnCommit txn=a',
+        '2.15s kill process=client-2',
+        ...later,
+      ],
+      { ...setup, limits: { 'txn.commit-concurrency': 1, 'txn.async-keys': 1 } },
+    );
+    expect(named('a').heldMs).toBeGreaterThan(25_000);
+    expect(named('b').state).toBe('committed');
+    expect(named('b').endedAtMs).toBeLessThan(32_000);
+  });
+});

@@ -1,5 +1,6 @@
 import { isExpired, maxTs, TS_ZERO } from '../../../model/ts.ts';
 import type { Ts } from '../../../model/ts.ts';
+import { RESOLVE_LITE_KEYS } from '../../../model/txn.ts';
 import type { KvCheckSecondaryLocksResponse, KvCheckTxnStatusResponse, LockInfo } from '../../tikv/msg.ts';
 import type { KvBody } from './send.ts';
 
@@ -10,6 +11,8 @@ export interface Inquiry {
   readonly lock: LockInfo;
   /** Keys that will be told how the transaction ended. */
   readonly keys: readonly string[];
+  /** A writer asks. Its next attempt would meet the next lock, so it has the whole Region cleared. */
+  readonly clearsRegion?: boolean;
   /** Answers that are outstanding. */
   readonly left: number;
   /** Of the secondaries that answered: how many are locked. */
@@ -57,7 +60,7 @@ export function inquire(lock: LockInfo, callerStartTs: Ts, nowTs: Ts): Step {
 /** Null: the transaction is alive, or nothing is known of it yet. */
 export function onStatus(inquiry: Inquiry, status: KvCheckTxnStatusResponse, nowTs: Ts): Step | null {
   const { lock: primary, commitTs, rolledBack } = status;
-  if (commitTs > TS_ZERO || rolledBack) return tell(inquiry, commitTs, inquiry.keys);
+  if (commitTs > TS_ZERO || rolledBack) return tellMet(inquiry, commitTs);
   if (primary === null || !primary.asyncCommit || !isExpired(primary.startTs, primary.ttlMs, nowTs))
     return null;
   const { secondaries, startTs, minCommitTs } = primary;
@@ -101,13 +104,28 @@ function decide(inquiry: Inquiry): Step {
   return tell(inquiry, all ? inquiry.commitTs : TS_ZERO, [primary, ...secondaries]);
 }
 
-function tell(inquiry: Inquiry, commitTs: Ts, keys: readonly string[]): Step {
+/** client-go: txnkv/txnlock/lock_resolver.go, resolveLock and resolvePessimisticLock. */
+function tellMet(inquiry: Inquiry, commitTs: Ts): Step {
+  const { lock, keys, clearsRegion = false } = inquiry;
+  // The question has removed a pessimistic primary, and client-go leaves it at that.
+  if (!clearsRegion || (lock.isPessimistic && lock.key === lock.primary))
+    return tell(inquiry, commitTs, keys);
+  const isOneEnough = lock.isPessimistic === true || keys.length >= RESOLVE_LITE_KEYS;
+  return tell(inquiry, commitTs, isOneEnough ? [lock.key] : keys, { wholeRegion: true });
+}
+
+function tell(
+  inquiry: Inquiry,
+  commitTs: Ts,
+  keys: readonly string[],
+  scope: { wholeRegion?: true } = {},
+): Step {
   const { startTs, isPessimistic } = inquiry.lock;
   // The transaction of a pessimistic lock may prewrite that key yet, and then only its primary decides.
   const bodyOf = (key: string): KvBody =>
     isPessimistic
-      ? { kind: 'kv.pessimistic-rollback', startTs, keys: [key] }
-      : { kind: 'kv.resolve-lock', startTs, commitTs, keys: [key] };
+      ? { kind: 'kv.pessimistic-rollback', startTs, keys: [key], ...scope }
+      : { kind: 'kv.resolve-lock', startTs, commitTs, keys: [key], ...scope };
   return {
     inquiry: { ...inquiry, phase: 'telling', keys, left: keys.length, commitTs },
     asks: keys.map((key) => ({ key, body: bodyOf(key) })),

@@ -42,7 +42,13 @@ export function onObstacle(
   const keys = locks
     .filter(({ startTs, isPessimistic }) => startTs === lock.startTs && isPessimistic === lock.isPessimistic)
     .map(({ key }) => key);
-  take(caller, index, { inquiry: { ...inquiry, keys }, asks }, host, ctx);
+  take(
+    caller,
+    index,
+    { inquiry: { ...inquiry, keys, clearsRegion: work.phase !== 'read' }, asks },
+    host,
+    ctx,
+  );
 }
 
 export function onStatus(

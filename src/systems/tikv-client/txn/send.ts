@@ -50,7 +50,7 @@ export function ageMs(work: TxnWork, ctx: Context): number {
   return Math.floor((ctx.monotonicUs() - work.startedUs) / 1_000);
 }
 
-/** PD's time now, from the start ts and what has passed since (client-go asks its oracle in the same way). */
+/** PD's time now, from the start ts and what has passed since. client-go takes the last TSO that it has seen instead. */
 export function nowTs(work: TxnWork, ctx: Context): Ts {
   return composeTs(physicalMs(work.startTs) + ageMs(work, ctx), 0);
 }

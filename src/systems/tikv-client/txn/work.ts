@@ -35,7 +35,7 @@ export interface Item {
 export interface TxnWork {
   readonly phase: TxnPhase;
   readonly startTs: Ts;
-  /** When `startTs` came (monotonic µs): what time it is now follows from both, as in client-go's oracle. */
+  /** When `startTs` came (monotonic µs): what time it is now follows from both. */
   readonly startedUs: number;
   readonly items: readonly Item[];
   /** How many of the plan's statements it has begun. */

@@ -168,8 +168,13 @@ export interface KvPessimisticLockResponse extends KvResponse {
   readonly values: readonly (string | null)[];
 }
 
+interface KvCleanup extends KvRequest {
+  /** It is also meant for the transaction's other locks in this Region. */
+  readonly wholeRegion?: true;
+}
+
 /** Removes a transaction's pessimistic locks from keys, and no other kind of lock. It leaves no record. */
-export interface KvPessimisticRollback extends KvRequest {
+export interface KvPessimisticRollback extends KvCleanup {
   readonly kind: 'kv.pessimistic-rollback';
   readonly keys: readonly string[];
   readonly startTs: Ts;
@@ -268,7 +273,7 @@ export interface KvCheckSecondaryLocksResponse extends KvResponse {
 }
 
 /** Carries a decision over to keys: commit at `commitTs`, or TS_ZERO for rollback. Keys without the lock stay as they are. */
-export interface KvResolveLock extends KvRequest {
+export interface KvResolveLock extends KvCleanup {
   readonly kind: 'kv.resolve-lock';
   readonly startTs: Ts;
   readonly commitTs: Ts;

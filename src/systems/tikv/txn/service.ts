@@ -27,6 +27,7 @@ import { TxnReads } from './reads.ts';
 import type { ResponseBody, Result } from './result.ts';
 import { Waiters } from './waiters.ts';
 import type { Waiter, WaiterHost } from './waiters.ts';
+import { withKeysOfRegion } from './whole-region.ts';
 
 /** A command on its way through the scheduler. Frozen. */
 interface Task {
@@ -108,12 +109,13 @@ export class TxnService implements TxnServer, WaiterHost {
       this.refuse(from, message, checked, null, ctx);
       return;
     }
-    const keys = [...new Set(userKeys.map(encodeRawKey))].sort((a, b) => (a < b ? -1 : 1));
+    const command = withKeysOfRegion(message, checked, this.s.engine);
+    const keys = [...new Set(keysOf(command).map(encodeRawKey))].sort((a, b) => (a < b ? -1 : 1));
     const id = this.nextTask++;
     const receivedUs = ctx.monotonicUs();
     this.tasks.set(id, {
       from,
-      message,
+      message: command,
       keys,
       receivedUs,
       waitsUntilUs,

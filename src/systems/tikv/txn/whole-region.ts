@@ -1,0 +1,27 @@
+import { decodeRawKey } from '../../../model/key.ts';
+import { RESOLVE_LITE_KEYS } from '../../../model/txn.ts';
+import type { KvEngine } from '../engine.ts';
+import type { Peer } from '../raftstore/peer.ts';
+import { decodeLock } from '../txn-records.ts';
+import type { TxnCommandMessage } from './msg.ts';
+
+/**
+ * The read phase of a cleanup for a whole Region: it finds the transaction's locks, whose keys the command then latches like any
+ * others (tikv: src/storage/txn/commands/resolve_lock_readphase.rs, pessimistic_rollback_read_phase.rs).
+ */
+export function withKeysOfRegion(
+  message: TxnCommandMessage,
+  peer: Peer,
+  engine: KvEngine,
+): TxnCommandMessage {
+  if (!('wholeRegion' in message)) return message;
+  const { startTs } = message;
+  const found = [...(peer.memoryLocks ?? [])].flatMap(([key, lock]) => (lock.startTs === startTs ? key : []));
+  engine.scanCf('lock', peer.region, (key, bytes) => {
+    if (decodeLock(bytes).startTs === startTs) found.push(key);
+    return true;
+  });
+  // A real lock carries this count, and the client decides by it.
+  if (message.kind === 'kv.resolve-lock' && found.length < RESOLVE_LITE_KEYS) return message;
+  return { ...message, keys: [...new Set([...message.keys, ...found.sort().map(decodeRawKey)])] };
+}
