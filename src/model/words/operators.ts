@@ -14,7 +14,7 @@ export type OperatorSentences = {
   'operator.replace-down-replica': [region: RegionId, from: StoreId, to: StoreId];
   'operator.remove-offline-replica': [region: RegionId, store: StoreId];
   'operator.replace-offline-replica': [region: RegionId, from: StoreId, to: StoreId];
-  'operator.evict-leader': [region: RegionId, from: StoreId, to: StoreId];
+  'operator.evict-leader': [region: RegionId, from: StoreId];
   'operator.leader-by-rule': [region: RegionId, from: StoreId, to: StoreId];
   'operator.add-missing-replica': [region: RegionId, store: StoreId];
   'operator.remove-extra-replica': [region: RegionId, store: StoreId];
@@ -111,8 +111,7 @@ export const operatorWords: WordsFor<OperatorSentences> = {
     `remove the replica of Region ${region} from store ${store}, which is leaving`,
   'operator.replace-offline-replica': (region, from, to) =>
     `replace the replica of Region ${region} on store ${from}, which is leaving, by one on store ${to}`,
-  'operator.evict-leader': (region, from, to) =>
-    `evict the leader of Region ${region} from store ${from} to store ${to}`,
+  'operator.evict-leader': (region, from) => `evict the leader of Region ${region} from store ${from}`,
   'operator.leader-by-rule': (region, from, to) =>
     `transfer the leader of Region ${region} from store ${from} to store ${to}, as the placement rules ask`,
   'operator.add-missing-replica': (region, store) =>

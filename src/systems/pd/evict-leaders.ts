@@ -5,7 +5,7 @@ import type { Advice, ClusterInfo } from './cluster-info.ts';
 import { canLead } from './cluster-info.ts';
 import type { RegionRow } from './operators.ts';
 
-/** Keeps a store free of leaders: each goes to any other replica that can lead (pd: pkg/schedule/schedulers/evict_leader.go). */
+/** Keeps a store free of leaders: each chooses among the other replicas that can lead (pd: pkg/schedule/schedulers/evict_leader.go). */
 export function evictLeader(store: StoreId, info: ClusterInfo, pick: (count: number) => number): Advice {
   const led = info.regions.filter((row) => row.leaderStore === store);
   if (led.length === 0) return ['rest.no-leaders-left', store];
@@ -22,8 +22,8 @@ export function evictLeader(store: StoreId, info: ClusterInfo, pick: (count: num
   return {
     kind: 'leader',
     region: row.region.id,
-    step: { type: 'transfer-leader', toStore: to },
-    says: ['operator.evict-leader', row.region.id, store, to],
+    step: { type: 'transfer-leader', toStore: to, candidates: all },
+    says: ['operator.evict-leader', row.region.id, store],
   };
 }
 

@@ -90,6 +90,8 @@ export type Step =
   | {
       readonly type: 'transfer-leader';
       readonly toStore: StoreId;
+      /** When given, the leader chooses among these, and `toStore` is only PD's guess. */
+      readonly candidates?: readonly StoreId[];
       /** When given, anybody but this store will do: it is about to lose its vote. */
       readonly awayFrom?: StoreId;
     }

@@ -157,7 +157,7 @@ export function progress(operator: Operator, table: RegionTable<RegionRow>): Pro
   const { region } = row;
   switch (step.type) {
     case 'transfer-leader':
-      if (row.leaderStore === step.toStore) return FINISHED;
+      if ((step.candidates ?? [step.toStore]).includes(row.leaderStore)) return FINISHED;
       if (step.awayFrom !== undefined && row.leaderStore !== 0 && row.leaderStore !== step.awayFrom)
         return FINISHED;
       return unfinished(origin, region);

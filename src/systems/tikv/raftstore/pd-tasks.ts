@@ -10,7 +10,7 @@ import { failOperator, NO_OPERATOR } from './pd-reports.ts';
 import type { Peer } from './peer.ts';
 import { proposeAdmin } from './propose.ts';
 import type { Store } from './state.ts';
-import { wishTransfer } from './transfer.ts';
+import { bestCandidate, wishTransfer } from './transfer.ts';
 
 /** What PD asks of the store, and what the store asks of PD. */
 
@@ -33,7 +33,7 @@ export function onOperatorStep(s: Store, message: OperatorStep, ctx: Context): v
   }
   switch (step.type) {
     case 'transfer-leader':
-      wishTransfer(s, peer, operator, step.toStore, ctx);
+      wishTransfer(s, peer, operator, bestCandidate(peer, step.candidates ?? [], ctx) ?? step.toStore, ctx);
       return;
     case 'split':
       askSplit(s, peer, operator, step.splitKeys, ctx);

@@ -21,6 +21,17 @@ import type { Store } from './state.ts';
 /** A question without an answer is asked again after this many ticks: it may have been lost. */
 const ASK_AGAIN_TICKS = 5;
 
+/**
+ * The store with the highest matched index, drawn among equals (tikv: components/raftstore/src/store/peer.rs, propose_transfer_leader).
+ * PD may not know yet that a store is dead, but its log has fallen behind.
+ */
+export function bestCandidate(peer: Peer, stores: readonly StoreId[], ctx: Context): StoreId | undefined {
+  const others = peer.region.peers.filter(({ id, storeId }) => id !== peer.id && stores.includes(storeId));
+  const least = Math.min(...others.map(({ id }) => lagOf(peer, id)));
+  const best = others.filter(({ id }) => lagOf(peer, id) === least);
+  return best[best.length > 1 ? ctx.rng('transfer').below(best.length) : 0]?.storeId;
+}
+
 export function wishTransfer(s: Store, peer: Peer, operator: number, toStore: StoreId, ctx: Context): void {
   const target = peerOnStore(peer.region, toStore);
   if (target === null || !staysVoter(target)) {

@@ -37,8 +37,7 @@ export const operatorsZh: WordsFor<OperatorSentences & CancelSentences & Recover
     `移除 Region ${region} 在 store ${store} 上的副本，该 store 正在下线`,
   'operator.replace-offline-replica': (region, from, to) =>
     `用 store ${to} 上的副本替换 Region ${region} 在正在下线的 store ${from} 上的副本`,
-  'operator.evict-leader': (region, from, to) =>
-    `驱逐 Region ${region} 的 leader：从 store ${from} 到 store ${to}`,
+  'operator.evict-leader': (region, from) => `把 Region ${region} 的 leader 从 store ${from} 驱逐`,
   'operator.leader-by-rule': (region, from, to) =>
     `按放置规则把 Region ${region} 的 leader 从 store ${from} 转移到 store ${to}`,
   'operator.add-missing-replica': (region, store) => `在 store ${store} 上补齐 Region ${region} 缺少的副本`,

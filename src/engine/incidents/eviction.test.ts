@@ -1,0 +1,13 @@
+import { expect, test } from 'vitest';
+import { replay, WRITERS } from './testing.ts';
+
+test('an eviction hands no leader to a store that has just died (pd#3690)', () => {
+  const { leaders } = replay({
+    seconds: 14,
+    realClocks: true,
+    cluster: { splitKeys: ['f', 'k', 'p', 'u'], regions: Array(5).fill({ voters: [1, 2, 3], leader: 1 }) },
+    workload: [WRITERS],
+    script: ['5s kill process=store-3', '10s evictLeader store=1'],
+  });
+  expect(leaders(10).map(({ store }) => store)).toEqual([2, 2, 2, 2, 2]);
+});
