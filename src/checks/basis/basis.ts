@@ -121,7 +121,7 @@ export class Basis {
       (name) => causalTs[name] >= CAUSAL_TS[name].watchable,
     );
     const basis = new Basis(watchdogUs, hasPoints, changefeeds, raft.electionTicks * raft.tickUs, catalogue);
-    basis.hasUsualCache = hasUsualCache;
+    basis.hasUsualCache = hasUsualCache && (causalTs.cache || causalTs.generation === 'hlc');
     basis.stalenessUs = stalenessUs;
     basis.deadlockUs = 2 * longestRoundTripUs < txn.lockWaitUs ? 2 * txn.lockWaitUs : Infinity;
     return basis;

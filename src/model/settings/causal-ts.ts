@@ -1,5 +1,5 @@
 import { US_PER_MS, US_PER_S } from '../time.ts';
-import { count, oneOf, rhythm } from './setting.ts';
+import { count, flag, oneOf, rhythm } from './setting.ts';
 
 /** How a store gets the timestamps of raw writes. */
 export const CAUSAL_TS = {
@@ -9,6 +9,8 @@ export const CAUSAL_TS = {
    * (rfcs#86, docs/protocols/timestamps.md#hybrid-clocks).
    */
   generation: oneOf(['hlc', 'batch-tso'], 'batch-tso'),
+  /** With `batch-tso`: whether a store caches timestamps. Without a cache each raw write asks PD, which is what the design avoids. */
+  cache: flag(true),
   /** With `hlc`: how often a store takes over the physical part of a timestamp from PD. As proposed in rfcs#86. */
   hlcRefreshUs: rhythm(500 * US_PER_MS),
   /**

@@ -12,11 +12,12 @@ import type { ScenarioDoc } from './document.ts';
 export function rawDelaysOf(scenario: ScenarioDoc): RawDelays {
   const hasRawKeys = usesRawKeys(scenario);
   const { causalTs, cdc, ticdc } = scenario.config;
-  const cachesTimestamps =
+  const wantsCache =
     hasRawKeys ||
-    // Only a cache has a timestamp at hand when the quorum answers.
-    cdc.checkLeader === 'beforeMinTs' ||
     Object.entries(causalTs).some(([name, value]) => isOwn(value, CAUSAL_TS[name as keyof typeof CAUSAL_TS]));
+  // Only a cache has a timestamp at hand when the quorum answers.
+  const cachesTimestamps =
+    causalTs.generation === 'hlc' || (causalTs.cache && (wantsCache || cdc.checkLeader === 'beforeMinTs'));
   if (isOwn(ticdc.safeIntervalUs, TICDC.safeIntervalUs)) return { cachesTimestamps, safeIntervalFor: 'all' };
   return { cachesTimestamps, safeIntervalFor: hasRawKeys ? 'raw' : 'none' };
 }

@@ -58,7 +58,7 @@ function validateBdr({ cluster: { changefeeds }, workload }: ScenarioDoc): strin
 }
 
 function validateConfig(scenario: ScenarioDoc): string | null {
-  const { raft, causalTs, client } = scenario.config;
+  const { raft, causalTs, cdc, client } = scenario.config;
   if (raft.heartbeatTicks >= raft.electionTicks) {
     return expected(
       ['config', 'raft', 'heartbeatTicks'],
@@ -79,6 +79,13 @@ function validateConfig(scenario: ScenarioDoc): string | null {
       ['config', 'causalTs', 'batchMin'],
       `at most batchMax (${causalTs.batchMax})`,
       causalTs.batchMin,
+    );
+  }
+  if (!causalTs.cache && causalTs.generation === 'batch-tso' && cdc.checkLeader === 'beforeMinTs') {
+    return expected(
+      ['config', 'causalTs', 'cache'],
+      'true, since checkLeader=beforeMinTs takes its timestamp from the cache',
+      false,
     );
   }
   if (client.backoffBaseUs > client.backoffCapUs) {

@@ -62,6 +62,7 @@ export const CONFIG: SystemConfig = {
   },
   causalTs: {
     generation: 'batch-tso',
+    cache: true,
     hlcRefreshUs: 500_000,
     flushOn: 'leader-gated',
     renewUs: 100_000,

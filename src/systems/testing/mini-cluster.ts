@@ -60,6 +60,7 @@ export const TEST_CONFIG: SystemConfig = {
   },
   causalTs: {
     generation: 'batch-tso',
+    cache: true,
     hlcRefreshUs: 500_000,
     flushOn: 'leader-gated',
     renewUs: 100_000,

@@ -54,6 +54,8 @@ function onTimestamps(s: Store, users: TsUsers, ready: readonly TsReady[], ctx: 
     if (waiter.type === 'flush') onFlushed(s, done, ctx);
     else if (waiter.type === 'proposal') onProposalBatch(s, waiter.work, waiter.attempts, done.error, ctx);
     else if (waiter.type === 'round') users.cdc.onTimestamp(done.ts, ctx);
+    else if (waiter.type === 'latched-cas')
+      users.raw.atomic.onLatchedBatch(waiter.task, waiter.attempts, done.error, ctx);
     else if (waiter.type === 'cas')
       users.raw.atomic.onBatch(waiter.from, waiter.message, waiter.attempts, done.error, ctx);
     else users.raw.onBatch(waiter.from, waiter.message, waiter.attempts, done.error, ctx);

@@ -1,3 +1,4 @@
+import { ruleOn } from '../../model/config.ts';
 import type { RuleSet, SystemConfig } from '../../model/config.ts';
 import type { ProcessId, RegionId, StoreId } from '../../model/ids.ts';
 import type { Ts } from '../../model/ts.ts';
@@ -14,7 +15,7 @@ import type { ProposalWork } from './raftstore/command.ts';
 export type TsWaiter =
   /** A leader that may not stamp before its flush. */
   | { readonly type: 'flush'; readonly region: RegionId; readonly term: number; readonly version: number }
-  /** A round of resolved ts, in a store without a cache. */
+  /** A round of resolved ts, in a store whose cache is empty, or that has none. */
   | { readonly type: 'round' }
   | (WaitingWrite & { readonly attempts: number });
 
@@ -22,6 +23,7 @@ export type TsWaiter =
 type WaitingWrite =
   | { readonly type: 'write'; readonly from: ProcessId; readonly message: ReceivedWrite }
   | { readonly type: 'cas'; readonly from: ProcessId; readonly message: RawCas }
+  | { readonly type: 'latched-cas'; readonly task: number }
   | { readonly type: 'proposal'; readonly work: ProposalWork };
 
 /** A waiter that is done, and how. */
@@ -43,7 +45,7 @@ export const PD_TIMEOUT_US = 2_000_000;
 /**
  * The store's causal timestamp provider and its line to PD: one call under way at a time, renewed in the
  * background, flushed on leadership and merge. In the first generation (`clock` is not null) the timer only
- * refreshes a hybrid clock and nothing is ever flushed. A store without raw keys caches nothing, and asks PD
+ * refreshes a hybrid clock and nothing is ever flushed. A store without raw keys, or with `causalTs.cache` off, caches nothing, and asks PD
  * for each timestamp that it needs.
  */
 export class StoreTimestamps {
@@ -83,9 +85,9 @@ export class StoreTimestamps {
     if (this.caches) this.onRenewTimer(ctx);
   }
 
-  /** A timestamp that PD grants from now on, for a round of resolved ts. */
+  /** A round of resolved ts renews an empty cache as a write does (tikv: components/cdc/src/endpoint.rs, async_get_ts). */
   requestForRound(ctx: Context): void {
-    this.request(true, { type: 'round' }, ctx);
+    this.request(!this.caches, { type: 'round' }, ctx);
   }
 
   onRenewTimer(ctx: Context): void {
@@ -117,9 +119,8 @@ export class StoreTimestamps {
     return [...this.waiters.values()].some(({ type }) => type !== 'flush' && type !== 'round');
   }
 
-  /** The cache lacks the two timestamps of a write. */
-  get isUsedUp(): boolean {
-    return this.clock === null && this.provider.remain < 2;
+  get isEmpty(): boolean {
+    return this.clock === null && this.provider.remain === 0;
   }
 
   getTs(): Ts | null {
@@ -150,7 +151,8 @@ export class StoreTimestamps {
     if (ctx.reaches('ts.write-tries', attempts)) return false;
     ctx.sometimes('ts.write-waits-for-batch');
     this.needCache(ctx);
-    this.request(false, { ...write, attempts: attempts + 1 }, ctx);
+    const count = write.type !== 'proposal' && ruleOn(this.rules, 'R-SECOND-TS') ? 2 : 1;
+    this.request(false, { ...write, attempts: attempts + 1 }, ctx, count);
     return true;
   }
 
@@ -184,15 +186,15 @@ export class StoreTimestamps {
 
   /** A raw write in a cluster of tables, such as one typed by hand, makes the store begin to cache. */
   private needCache(ctx: Context): void {
-    if (this.caches) return;
+    if (this.caches || !this.config.causalTs.cache) return;
     this.provider.caches = true;
     this.onRenewTimer(ctx);
   }
 
-  private request(flush: boolean, waiter: TsWaiter, ctx: Context): void {
+  private request(flush: boolean, waiter: TsWaiter, ctx: Context, count = 1): void {
     const id = this.nextWaiter++;
     this.waiters.set(id, waiter);
-    this.send(this.provider.requestRenew(flush, id), ctx);
+    this.send(this.provider.requestRenew(flush, id, count), ctx);
   }
 
   private finish(outcome: RenewOutcome, store: StoreId, ctx: Context): readonly TsReady[] {
@@ -204,7 +206,9 @@ export class StoreTimestamps {
     for (const ended of outcome.ended) {
       const waiter = this.waiters.get(ended.waiter);
       this.waiters.delete(ended.waiter);
-      if (waiter !== undefined) done.push({ waiter, ts: ended.ts, error: ended.error });
+      // A round is served first, or a steady stream of writes could starve it.
+      const ts = ended.ts ?? (waiter?.type === 'round' && ended.error === null ? this.getTs() : null);
+      if (waiter !== undefined) done.push({ waiter, ts, error: ended.error });
     }
     return done;
   }

@@ -47,6 +47,8 @@ export type BatchConfig = Pick<CausalTsConfig, 'renewUs' | 'allocAheadUs' | 'bat
 
 interface Request {
   readonly waiter: number | null;
+  /** How many timestamps its waiter takes. */
+  readonly count: number;
   readonly flush: boolean;
 }
 
@@ -83,7 +85,7 @@ export class BatchTsoProvider {
   private issued: Ts = TS_ZERO;
   /** How many renews' worth of use is kept cached, and how many batches the list holds. */
   readonly cacheMultiplier: number;
-  /** While false, a call asks for one timestamp for each waiter, so that nothing is left over. */
+  /** While false, a call asks only for what its waiters take, so that nothing is left over. */
   caches = true;
   /** One call answers at most this many queued requests. The store sets it when it starts. */
   mergeMax = Infinity;
@@ -111,11 +113,11 @@ export class BatchTsoProvider {
    * call to send to PD, or null when one is under way: then the request waits for the next one. `waiter`
    * comes back in `ended`; leave it out for the background renew every `renewUs`.
    */
-  requestRenew(needFlush: boolean, waiter: number | null = null): TsoCall | null {
+  requestRenew(needFlush: boolean, waiter: number | null = null, count = 1): TsoCall | null {
     this.list.finishClear();
     const repeated =
       waiter === null && this.queue.some((each) => each.waiter === null && each.flush === needFlush);
-    if (!repeated) this.queue.push({ waiter, flush: needFlush });
+    if (!repeated) this.queue.push({ waiter, count, flush: needFlush });
     return this.call === null ? this.nextCall() : null;
   }
 
@@ -187,7 +189,7 @@ export class BatchTsoProvider {
 
   /** `clamp(usage × M − (flush ? 0 : remain), min, max)`. */
   private renewSize(flush: boolean): number {
-    if (!this.caches) return this.calling.length;
+    if (!this.caches) return this.calling.reduce((sum, { count }) => sum + count, 0);
     const wanted = this.pops * this.cacheMultiplier - (flush ? 0 : this.list.remain);
     return Math.max(this.config.batchMin, Math.min(wanted, this.config.batchMax));
   }

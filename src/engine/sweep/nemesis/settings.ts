@@ -42,6 +42,7 @@ function variationsOf({ client, cdc }: SystemConfig): Readonly<Record<string, Ch
       cdc: { minTsIntervalUs: [2, 4].map((times) => Math.ceil(cdc.minTsIntervalUs / times)) },
     },
     hibernation: { raft: { hibernate: [true] } },
+    'no timestamp cache': cdc.checkLeader === 'beforeMinTs' ? {} : { causalTs: { cache: [true, false] } },
   };
 }
 

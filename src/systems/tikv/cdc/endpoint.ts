@@ -216,8 +216,9 @@ export class CdcEndpoint implements RaftstoreObserver {
     }
     const { timestamps } = this.c.s;
     this.rounds.dueUs = ctx.monotonicUs();
-    if (timestamps.caches)
-      this.onTimestamp(this.c.delegates.size === 0 ? null : timestamps.getCandidate(), ctx);
+    const isIdle = this.c.delegates.size === 0;
+    if (timestamps.caches && (isIdle || !timestamps.isEmpty))
+      this.onTimestamp(isIdle ? null : timestamps.getCandidate(), ctx);
     // TiKV asks whether or not anything is subscribed. That also tells the store when PD has another leader.
     else timestamps.requestForRound(ctx);
   }

@@ -24,6 +24,8 @@ interface Task {
   readonly early: Stamp | null;
   readonly previous: string | null;
   readonly dataTs: Ts;
+  /** How often it has waited for timestamps while holding its latch. */
+  readonly attempts?: number;
 }
 
 /** A thread of the scheduler pool takes an atomic command. */
@@ -83,11 +85,11 @@ export class AtomicCommands {
       this.refuse(from, message, { type: 'ServerIsBusy', reason: ['busy.clock-not-set'] }, ctx);
       return;
     }
-    if (timestamps.isUsedUp && timestamps.waitForBatch({ type: 'cas', from, message }, attempts, ctx)) return;
     let early: Stamp | null = null;
     if (!this.s.rules.tsInLatch) {
       early = this.raw.takeStamp(peer, message.request, message.key, ctx);
       if (early === null) {
+        if (timestamps.waitForBatch({ type: 'cas', from, message }, attempts, ctx)) return;
         this.refuse(from, message, { type: 'TsoBatchUsedUp', reason: ['busy.timestamps-used-up'] }, ctx);
         return;
       }
@@ -103,6 +105,13 @@ export class AtomicCommands {
   onBatch(from: ProcessId, message: RawCas, attempts: number, error: BusyReason | null, ctx: Context): void {
     if (error === null) this.onCas(from, message, ctx, attempts);
     else this.refuse(from, message, { type: 'TsoBatchUsedUp', reason: error }, ctx);
+  }
+
+  /** The same for a command that holds its latch. It compares again, since a plain write takes no latch. */
+  onLatchedBatch(id: number, attempts: number, error: BusyReason | null, ctx: Context): void {
+    this.state.tasks.set(id, { ...this.task(id), attempts });
+    if (error === null) this.run(id, ctx);
+    else this.fail(id, { type: 'TsoBatchUsedUp', reason: error }, ctx);
   }
 
   onScheduled({ task }: ScheduledTimer, ctx: Context): void {
@@ -140,6 +149,7 @@ export class AtomicCommands {
     }
     const stamp = early ?? this.raw.takeStamp(peer, message.request, message.key, ctx);
     if (stamp === null) {
+      if (this.s.timestamps.waitForBatch({ type: 'latched-cas', task: id }, task.attempts ?? 0, ctx)) return;
       this.fail(id, { type: 'TsoBatchUsedUp', reason: ['busy.timestamps-used-up'] }, ctx);
       return;
     }
