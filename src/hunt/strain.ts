@@ -5,6 +5,7 @@ import type { Setting } from '../model/settings/setting.ts';
 import { US_PER_MS } from '../model/time.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
 import { validate } from '../scenario/document/validate.ts';
+import { withHistoryKept } from './draw/settings.ts';
 
 type Groups<T> = Record<string, Readonly<Record<string, T>>>;
 
@@ -42,6 +43,6 @@ export function strained(scenario: ScenarioDoc, rng: Rng): ScenarioDoc {
       config[group] = { ...config[group], [name]: value };
     }
   }
-  const changed = { ...scenario, config: config as SystemConfig };
+  const changed = withHistoryKept({ ...scenario, config: config as SystemConfig });
   return validate(changed) === null ? changed : scenario;
 }

@@ -5,6 +5,8 @@ import { WATCHABLE_CONFIG } from '../../scenario/document/defaults.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
 import { withHistoryKept } from './settings.ts';
+import { Rng } from '../../base/rng.ts';
+import { strained } from '../strain.ts';
 
 type Changefeed = ScenarioDoc['cluster']['changefeeds'][number];
 
@@ -29,3 +31,17 @@ test.each([{ atUs: 3 * US_PER_S }, { after: 'workload' }] as const)(
     expect(lifeTimeWith(creation)).toBe(WATCHABLE_CONFIG.pd.gcLifeTimeUs);
   },
 );
+
+test('no strain lets garbage collection pass a changefeed that is created late', () => {
+  const story = must(libraryDoc('first-light'), 'the story');
+  const lifeTimes = (atUs: number) => {
+    const changefeeds = story.cluster.changefeeds.map((each) => ({ ...each, atUs }));
+    const scenario = { ...story, cluster: { ...story.cluster, changefeeds } };
+    return Array.from(
+      { length: 20 },
+      (_, seed) => strained(scenario, Rng.fromSeed(seed)).config.pd.gcLifeTimeUs,
+    );
+  };
+  expect(Math.min(...lifeTimes(0))).toBeLessThan(3 * US_PER_S);
+  expect(Math.min(...lifeTimes(3 * US_PER_S))).toBe(WATCHABLE_CONFIG.pd.gcLifeTimeUs);
+});
