@@ -127,7 +127,15 @@ function ofOwner(id: ChangefeedId, owner: ProcessId, at: Present): Found {
     .toSorted((a, b) => a.checkpoint - b.checkpoint)
     .flatMap(({ span, holders, checkpoint }) => {
       if (holders.length === 0) return via(['via.span', span, null], starting);
-      const inside = (process: ProcessId) => ofSpan(span, process, id, checkpoint === oldest, at);
+      const replicates = (process: ProcessId) =>
+        at.world.process(process).health === 'up' &&
+        captureWaits(process, id, at).spans.some(
+          (each) => each.span === span && each.state === 'Replicating',
+        );
+      // While one capture still replicates a span, only the move waits for the other to prepare.
+      const writer = holders.length > 1 ? holders.map(processOfCapture).find(replicates) : undefined;
+      const inside = (process: ProcessId) =>
+        process === (writer ?? process) ? ofSpan(span, process, id, checkpoint === oldest, at) : null;
       return holders.map((holder) =>
         via(['via.span', span, processOfCapture(holder)], ofReporting(holder, owner, id, at, inside)),
       );
@@ -143,6 +151,15 @@ function ofOwner(id: ChangefeedId, owner: ProcessId, at: Present): Found {
     via(['via.redo'], ofAwaited(owner, redo, at)),
     via(['via.syncpoint'], ofAwaited(owner, syncpoint, at)),
     ofCatchingUp(id, owner, waits, at),
+  );
+}
+
+/** What keeps a capture from being ready for the spans that move to it. */
+export function ofPreparing(id: ChangefeedId, process: ProcessId, at: Present): Found {
+  if (at.world.process(process).health !== 'up') return null;
+  const moving = captureWaits(process, id, at).spans.filter(({ state }) => state !== 'Replicating');
+  return heaviest(
+    ...moving.map(({ span }) => via(['via.span', span, process], ofSpan(span, process, id, true, at))),
   );
 }
 

@@ -5,7 +5,7 @@ import type { Region } from '../../model/region.ts';
 import type { SimTime } from '../../model/time.ts';
 import { physicalMs } from '../../model/ts.ts';
 import { STORAGE_LANE } from '../../systems/tikv/index.ts';
-import type { RoundWaits } from '../../systems/tikv/index.ts';
+import type { RoundWaits, Subscriber } from '../../systems/tikv/index.ts';
 import { storeActor, storeProcess } from '../servers/stores.ts';
 import { ofLock } from './awaited.ts';
 import { endedBy, finding, heaviest, ifStopOr, via, work } from './finding.ts';
@@ -66,7 +66,9 @@ function ofRange(
   const found = regions.map(({ region }) => {
     const store = subscription?.store ?? null;
     const request = ofRequest(capture, store, region, at, (leader) =>
-      leader === store ? ofResolvedTs(leader, region, at) : ofQuota(leader, region, at),
+      leader === subscription?.store
+        ? ofResolvedTs(leader, region, at, { capture, requestId: subscription.requestId })
+        : ofQuota(leader, region, at),
     );
     // A former leader ends its subscriptions in the same worker that serves them.
     const ending =
@@ -87,10 +89,10 @@ function ofQuota(leader: ProcessId, { id }: Region, { world }: Present): Found {
   return isFull ? finding(['cause.congested', leader], [leader]) : null;
 }
 
-/** What keeps a leader from publishing a newer resolved ts to its captures. */
-export function ofResolvedTs(leader: ProcessId, region: Region, at: Present): Found {
+/** What keeps a leader from publishing a newer resolved ts to one subscriber, or to any. */
+export function ofResolvedTs(leader: ProcessId, region: Region, at: Present, to?: Subscriber): Found {
   const { id } = region;
-  const waits = storeActor(at.world.process(leader)).resolverWaits(id, at.world.now);
+  const waits = storeActor(at.world.process(leader)).resolverWaits(id, at.world.now, to);
   if (waits === null) return null;
   const scan = (since: SimTime) =>
     heaviest(

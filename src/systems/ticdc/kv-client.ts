@@ -213,9 +213,9 @@ export class KvClient {
       retry.type === 'range' ? retry : retry.task,
     );
     return [
-      ...[...this.byRequest.values()].map(({ lock, process, resolved, sinceUs }) => ({
+      ...[...this.byRequest.values()].map(({ lock, process, requestId, resolved, sinceUs }) => ({
         range: lock,
-        subscription: { store: process, region: lock.region, resolved, since: sinceUs },
+        subscription: { store: process, requestId, region: lock.region, resolved, since: sinceUs },
       })),
       ...[...this.waiting, ...this.scans.values(), ...retried].map(({ range }) => ({
         range,

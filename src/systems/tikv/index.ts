@@ -6,4 +6,4 @@ export { STORAGE_LANE } from './rawkv/service.ts';
 export { termsOfWritesAfter } from './replicas.ts';
 export type { Replica } from './replicas.ts';
 export type { RoundWaits } from './resolved-ts/rounds.ts';
-export type { ReplicaWaits } from './waits.ts';
+export type { ReplicaWaits, Subscriber } from './waits.ts';

@@ -76,7 +76,7 @@ import type { TsTimeout } from './timestamps.ts';
 import { peerDetail, storeStatus } from './status.ts';
 import type { PeerDetail, StoreStatus } from './status.ts';
 import { replicaWaits, resolverWaits } from './waits.ts';
-import type { ReplicaWaits, ResolverWaits } from './waits.ts';
+import type { ReplicaWaits, ResolverWaits, Subscriber } from './waits.ts';
 
 type Incoming = TikvMessage | PdMessage | Misdirected;
 
@@ -600,9 +600,9 @@ export class StoreActor implements Actor {
     return peer === undefined ? null : replicaWaits(this.s, peer, nowUs);
   }
 
-  resolverWaits(region: RegionId, nowUs: number): ResolverWaits | null {
+  resolverWaits(region: RegionId, nowUs: number, to?: Subscriber): ResolverWaits | null {
     const peer = this.s.peers.get(region);
-    return peer === undefined ? null : resolverWaits(this.s, this.cdc, peer, nowUs);
+    return peer === undefined ? null : resolverWaits(this.s, this.cdc, peer, nowUs, to);
   }
 
   turnsAway(item: RegionRaftMessage): boolean {

@@ -32,6 +32,11 @@ export interface ResolverWaits extends RoundWaits {
   readonly isCongested: boolean;
 }
 
+export interface Subscriber {
+  readonly capture: ProcessId;
+  readonly requestId: number;
+}
+
 export function replicaWaits(s: Store, peer: Peer, nowUs: number): ReplicaWaits {
   const isApplying = peer.raft.committed > peer.appliedIndex;
   return {
@@ -44,11 +49,25 @@ export function replicaWaits(s: Store, peer: Peer, nowUs: number): ReplicaWaits 
   };
 }
 
-export function resolverWaits(s: Store, cdc: CdcEndpoint, peer: Peer, nowUs: number): ResolverWaits {
+/** A scan holds only its own subscription. Without `to`, it counts where every subscription scans. */
+export function resolverWaits(
+  s: Store,
+  cdc: CdcEndpoint,
+  peer: Peer,
+  nowUs: number,
+  to?: Subscriber,
+): ResolverWaits {
   const { id } = peer.region;
-  const subscriptions = cdc.subscriptions(id);
+  const subscriptions = cdc
+    .subscriptions(id)
+    .filter(
+      ({ connection, requestId }) =>
+        to === undefined || (connection === to.capture && requestId === to.requestId),
+    );
   return {
-    scanSince: subscriptions.find(({ state }) => state !== 'normal')?.sinceUs ?? null,
+    scanSince: subscriptions.some(({ state }) => state === 'normal')
+      ? null
+      : (subscriptions[0]?.sinceUs ?? null),
     isQuotaFull: cdc.waitingBytes > FULL_SHARE * s.options.config.cdc.sinkMemoryQuotaBytes,
     isCongested: subscriptions.some(({ stream }) => cdc.backlog(id, stream).messages > 0),
     write: s.lockFree ? (unappliedWrites(peer).next().value ?? null) : s.locks.oldest(),
