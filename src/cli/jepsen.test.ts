@@ -188,6 +188,13 @@ describe('transactions', () => {
     expect((await cli(['run', ...words], { files, real: true })).out).toMatch(/NOT ok: .*snapshot-isolation/);
   });
 
+  test('a history that a violation cuts short says so', async () => {
+    const words = ['trace', ...LISTS, '--format', 'jepsen', '--set', 'stopOnViolation=true'];
+    const cut = await cli([...words, '--off', 'R-TXN-CONFLICT-CHECK'], { files, real: true });
+    expect(cut.err).toMatch(/^the history is cut short at .* first violation/);
+    expect((await cli(words, { files, real: true })).err).toBe('');
+  });
+
   test('a sink for tables owes no lists', async () => {
     const both = ['append', 'bank'].map((kind) => ({ kind, id: kind, endAtUs: '0.6s' }));
     const words = ['run', 'sql-sink', '--until', '2s', '--set', `workload=${JSON.stringify(both)}`];

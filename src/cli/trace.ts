@@ -90,6 +90,12 @@ async function traceCommand(args: Args, io: Io, parts: Parts): Promise<Result<nu
   return report.ok ? ok(report.value.ok ? 0 : 1) : report;
 }
 
+const CUT_SHORT = {
+  violation:
+    'the run stopped at its first violation, which no client may have seen yet; to go on, name only checks that hold, such as --checks election-safety',
+  memory: 'the run reached its memory budget',
+};
+
 async function clientHistory(
   scenario: ScenarioDoc,
   how: DriveOptions,
@@ -107,6 +113,9 @@ async function clientHistory(
   });
   if (!report.ok) return report;
   await writeLines(lines(), io);
+  const { stoppedBy, simMs } = report.value;
+  if (stoppedBy !== null)
+    io.err(`the history is cut short at ${formatMoment(simMs * 1_000)}: ${CUT_SHORT[stoppedBy]}\n`);
   return ok(report.value.ok ? 0 : 1);
 }
 

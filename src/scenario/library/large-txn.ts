@@ -4,30 +4,32 @@ import { story } from './story.ts';
 
 /** A row of this size fills a batch. */
 const ROW_BYTES = 16_384;
+const THINK_US = 120_000;
 
 export const txnLongOrLarge = story({
   id: 'txn-long-or-large',
   title: 'A long transaction and a large one',
   shows:
     'Does a long or a large transaction make a changefeed lag? A long one does not, since pessimistic locks do not hold the resolved ts. ' +
-    'A large one does, from its first prewrite to its last commit. Here 1,000 batches go one at a time, and stand for 2 GB sent 128 at a time.',
+    'A large one holds it from its first prewrite to its last commit, and only then can the sink write its rows. That takes almost no time here, and can take minutes in reality. ' +
+    'Here 250 batches go one at a time, between zones that are 7 ms apart.',
   untilUs: seconds(30),
   stopWhenDrained: true,
   rate: 1,
-  config: WATCHABLE_CONFIG,
+  config: { ...WATCHABLE_CONFIG, net: { ...WATCHABLE_CONFIG.net, crossAzUs: 3_500 } },
   limits: { 'txn.commit-concurrency': 1 },
-  cluster: intoMysql(['t1_r10', 't1_r1010']),
+  cluster: intoMysql(['t1_r10', 't1_r260']),
   workload: [
-    load('west', 0, 8, 14),
+    { ...load('west', 0, 8, 14), thinkUs: THINK_US },
     idleBank('bank', 8, 2),
-    load('east', 1_010, 8, 14),
-    idleBank('archive', 10, 1_000),
+    { ...load('east', 260, 8, 14), thinkUs: THINK_US },
+    idleBank('archive', 10, 250),
   ],
   commands: [
     begin(1, 'long'),
     update(1, 'long', 9),
     begin(5, 'large'),
-    { at: seconds(5), do: 'txnUpdate', txn: 'large', account: 10, rows: 1_000, rowBytes: ROW_BYTES },
+    { at: seconds(5), do: 'txnUpdate', txn: 'large', account: 10, rows: 250, rowBytes: ROW_BYTES },
     commit(7, 'large'),
     commit(13, 'long'),
   ],
@@ -35,7 +37,7 @@ export const txnLongOrLarge = story({
     {
       id: 'start',
       on: { at: 0 },
-      caption: '“long” will lock one row and stay open. “large” will rewrite 1,000 rows.',
+      caption: '“long” will lock one row and stay open. “large” will rewrite 250 rows.',
     },
     {
       id: 'long',
@@ -70,7 +72,7 @@ export const txnLongOrLarge = story({
       id: 'drained',
       on: { kind: 'run.drained', nth: 1 },
       caption:
-        '“long” was open for 12 s and caused no lag. “large” caused lag for as long as it took to commit.',
+        '“long” was open for 12 s and caused no lag. “large” caused lag until it had committed and the sink had written its rows.',
     },
   ],
 });
@@ -81,7 +83,7 @@ export const txnLargeSink = story({
   id: 'txn-large-sink',
   title: 'A large transaction in pieces, or whole',
   shows:
-    'One transaction of 3 MB reaches two databases. By default the sink divides it into pieces of 256 KiB, so readers of the first see a part of it. ' +
+    'One transaction of 3 MB reaches two databases. By default the sink divides it into pieces of 256 KiB, so readers of the first see a part of it. TiCDC does that to cut lag and memory, since pieces are written side by side; here rows cost the database no time, so that gain does not show. ' +
     'With transaction-atomicity=table, the second gets it in one transaction.',
   untilUs: seconds(20),
   stopWhenDrained: true,

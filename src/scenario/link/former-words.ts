@@ -40,6 +40,8 @@ export const FORMER_WORDS: Readonly<Record<string, readonly string[]>> = {
   'dr-gc-too-short': ['854aed11', '100e930c'],
   'dr-switchover': ['100e930c', '1b2cd112'],
   'br-restore-then-follow': ['55bc7c9a', '4cc3509d', '14e597f3'],
+  'txn-large-sink': ['cb6fe7c3'],
+  'ckpt-backfill': ['5e5a2a98'],
   'ckpt-view-fails': ['df8ed179'],
   'ckpt-barrier-rpc': ['0c952712'],
 };

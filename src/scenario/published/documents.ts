@@ -56,9 +56,16 @@ export const CHANGEFEED: Setup = {
 };
 
 /** Threads that hardly pause, so that some hold locks at the moment of the fault. */
+const BUSY_BANK = { ...BANK, threads: 8, accounts: 60, thinkUs: '1ms', startAtUs: '9.7s' };
+
 export const BUSY_CLIENT: Setup = {
   ...CHANGEFEED,
-  workload: [{ ...BANK, threads: 8, accounts: 60, thinkUs: '1ms', startAtUs: '9.7s' }],
+  workload: [BUSY_BANK],
+};
+
+export const BUSY_PESSIMISTIC_CLIENT: Setup = {
+  ...CHANGEFEED,
+  workload: [{ ...BUSY_BANK, mode: 'pessimistic', onePc: true }],
 };
 
 export const DISTANT_READER: Setup = {

@@ -1,5 +1,6 @@
 import {
   BUSY_CLIENT,
+  BUSY_PESSIMISTIC_CLIENT,
   CHANGEFEED,
   DISTANT_READER,
   FOLLOWER_REPLICATION,
@@ -224,6 +225,20 @@ const ROWS = {
     setup: BUSY_CLIENT,
     faults: ['kill process=client-1'],
     seconds: 30,
+  },
+  'stuck-pessimistic-locks': {
+    title: 'The same client with TiDB’s default transactions',
+    sources: [['tiflow#10855', 'https://github.com/pingcap/tiflow/pull/10855']],
+    release: '8.1',
+    kind: 'measurement',
+    published: 'lag of 6 to 15 s; the kind of transaction is not named',
+    figure: 'lag',
+    range: [6, 15],
+    differs:
+      'Harsher here whenever a prewrite is left behind: the locks of a pessimistic transaction live for 20 s.',
+    setup: BUSY_PESSIMISTIC_CLIENT,
+    faults: ['kill process=client-1'],
+    seconds: 60,
   },
   'store-disk-hangs': {
     title: 'A store’s disk hangs',

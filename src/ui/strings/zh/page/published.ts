@@ -25,6 +25,11 @@ const ROWS: Readonly<Record<PublishedId, RowWords>> = {
   },
   'stuck-locks': { title: '客户端停止并留下锁', published: '滚动重启期间延迟为 6 到 15 s' },
   'store-disk-hangs': { title: '一个 store 的磁盘卡住', published: '测试允许 5 分钟；13 分钟是缺陷，已修复' },
+  'stuck-pessimistic-locks': {
+    title: '同一客户端，改用 TiDB 默认的事务模式',
+    published: '同步延迟 6 到 15 s，未说明事务类型',
+    differs: '只要遗留了 prewrite，这里就更严重：悲观事务的锁 TTL 为 20 s。',
+  },
   'pd-killed': {
     title: 'PD 的 leader 被杀死',
     published: '7 s 后恢复',

@@ -31,15 +31,15 @@ export const TXN = {
   'txn-long-or-large': {
     title: '长事务与大事务',
     shows:
-      '长事务或大事务会让 changefeed 延迟吗？长事务不会，因为悲观锁不压住 resolved ts。大事务会，从第一个 prewrite 到最后一个 commit。这里 1,000 个批次逐个发送，代表每次并发 128 个批次的 2 GB。',
+      '长事务或大事务会让 changefeed 延迟吗？长事务不会，因为悲观锁不压住 resolved ts。大事务从第一个 prewrite 到最后一个 commit 一直压住它，之后 sink 才能开始写入这些行；这一步在这里几乎不耗时，实际中可能要几分钟。这里 250 个批次逐个发送，可用区之间往返 7 ms。',
     beats: {
-      start: '“long”将锁住一行并一直开着。“large”将改写 1,000 行。',
+      start: '“long”将锁住一行并一直开着。“large”将改写 250 行。',
       long: '潮水越过“long”的锁：悲观锁只挡住写这一行的人。',
       locked: '“large”已锁住它所有的行。潮水同样越过它们。',
       held: '潮水越过长事务。大事务在 Region 2 挡住它，整个 changefeed 都在等。',
       asked: 'capture 查看这些锁。它们的事务还活着，所以只能等。换一个 capture 也要等。',
       committed: '“large”已提交。它的最后一个锁消失后，潮水上涨，changefeed 追上。',
-      drained: '“long”开了 12 秒，没有造成延迟。“large”提交用了多久，延迟就持续多久。',
+      drained: '“long”开了 12 秒，没有造成延迟。“large”造成的延迟一直持续到它提交完毕、sink 写完它的行。',
     },
   },
   'txn-deadlock': {
@@ -84,7 +84,7 @@ export const TXN = {
   'txn-large-sink': {
     title: '大事务：分片写入，还是整体写入',
     shows:
-      '一个 3 MB 的事务到达两个数据库。默认情况下 sink 把它分成 256 KiB 的片，所以第一个库的读者会看到它的一部分。设置 transaction-atomicity=table 后，第二个库用一个事务收下它。',
+      '一个 3 MB 的事务到达两个数据库。默认情况下 sink 把它分成 256 KiB 的片，所以第一个库的读者会看到它的一部分。TiCDC 拆分事务是为了并行写入，以降低延迟和内存占用；这里写入行不耗时，所以看不到这项收益。设置 transaction-atomicity=table 后，第二个库用一个事务收下它。',
     beats: {
       start: '两个 changefeed 复制同一张表。“large”将改写 200 行，每行 16 KiB。',
       committed: '“large”已提交。mysql-1 按 256 KiB 一片收到它，mysql-2 则作为一个事务收到。',
