@@ -154,8 +154,8 @@ function streamText(stream: StreamReport): string {
     ),
     `barriers by ${barrierRpc === 'unary' ? 'unary calls' : 'stream'}: collected after p50 ${time(barrierMs?.p50)}, p99 ${time(barrierMs?.p99)}${open}`,
     ...restarts.map(
-      ({ atMs, cause, tookMs, affected }) =>
-        `restart at ${seconds(atMs)} (${cause}) ${tookMs === null ? 'is not over' : `took ${seconds(tookMs)}`}: ${affected.join(', ')}`,
+      ({ atMs, cause, tookMs, affected, waiting }) =>
+        `restart at ${seconds(atMs)} (${cause}) ${tookMs === null ? 'is not over' : `took ${seconds(tookMs)}`}: ${(tookMs === null ? waiting : affected).join(', ')}`,
     ),
   ].join('\n');
 }

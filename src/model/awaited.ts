@@ -41,6 +41,7 @@ export interface AwaitedRange {
   /** Null while the range has to be subscribed again. */
   readonly subscription: {
     readonly store: ProcessId;
+    readonly requestId: number;
     /** It may have been split or merged away since. */
     readonly region: RegionId;
     readonly resolved: Ts;

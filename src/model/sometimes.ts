@@ -174,6 +174,7 @@ const PLACES = [
   // Streaming.
   'stream.barrier-waits-for-merge',
   'stream.log-lost',
+  'stream.node-rejoined',
   'stream.object-store-restarted',
   'stream.query-read',
   'stream.restart-by-actor',
@@ -188,6 +189,7 @@ const PLACES = [
   'stream.table-held-back',
   'stream.view-created',
   'stream.view-dropped',
+  'stream.view-moved',
 ] as const;
 
 /** A "sometimes" mark: something that a thorough search should see at least once. Each limit has one, for when it is reached. */

@@ -77,7 +77,7 @@ export function pingPaused(world: World, paused: Process): void {
 
 /** `from` breaks the connection, unless `paused` resumes within the keepalive timeout after `since`. */
 export function ping(world: World, from: Process, paused: Process, since: SimTime): void {
-  if ([from, paused].some(({ kind }) => serverKind(kind).plainTcp === true)) return;
+  if ([from, paused].some(({ kind }) => serverKind(kind).noKeepalive === true)) return;
   const direction = world.direction(from, paused);
   if (direction.pinging) return;
   direction.pinging = true;

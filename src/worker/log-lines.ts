@@ -53,6 +53,7 @@ const NOTABLE: readonly TraceKind[] = [
   'backup.restored',
   'stream.created',
   'stream.dropped',
+  'stream.moved',
   'stream.restarting',
   'stream.running',
   'stream.log-lost',

@@ -84,7 +84,7 @@ const SETUPS = {
     cluster: {
       ...ROWS,
       changefeeds: [{ id: 'cf', sink: TOPIC }],
-      streaming: [{ id: 'mv', changefeed: 'cf', computeNodes: 2, views: VIEWS }],
+      streaming: [{ id: 'mv', changefeed: 'cf', computeNodes: 2, nodeTimeoutUs: '5s', views: VIEWS }],
     },
     workload: [BANK],
     victims: {

@@ -4,6 +4,8 @@ import { partOf } from '../matrix.ts';
 import { fault, harmsOf, SETUP_IDS, stop } from './cases.ts';
 import { wrongIn } from './judge.ts';
 import { framesOf } from './play.ts';
+import type { Wait } from '../../src/model/cause.ts';
+import type { Harm, SetupId } from './cases.ts';
 
 const CASES = SETUP_IDS.flatMap((setup) => harmsOf(setup).map((harm) => ({ setup, harm })));
 
@@ -71,5 +73,54 @@ describe('with two harms', () => {
   ] as const)('one that matters is named: %s, case %#', (setup, first, second) => {
     const harms = [first, second];
     expect(wrongIn(framesOf(setup, 'watchable', harms), 'watchable', harms)).toEqual([]);
+  });
+});
+
+describe('with a request during the harm', () => {
+  /** The causes of each kind of waiter, some seconds after the request. */
+  function waitsAfter(setup: SetupId, harm: Harm, request: string) {
+    return framesOf(setup, 'watchable', [harm], [request])
+      .filter(({ outcome: { atMs } }) => atMs > 8_000 && atMs < 8_900)
+      .flatMap(({ outcome }) => waitsOf(outcome));
+  }
+  const rootsOf = (waits: readonly Wait[], waiter: string) => [
+    ...new Set(waits.filter(({ what }) => what.join().includes(waiter)).map(({ cause }) => cause.who.join())),
+  ];
+  const SLOW = {
+    action: 'slowView view=rich rowUs=2s',
+    repair: 'slowView view=rich rowUs=50us',
+    victims: ['mv-compute-2'],
+  };
+
+  test.each([
+    ['FLUSH', stop('pause', 'mv-meta')],
+    ['FLUSH', stop('kill', 'mv-compute-2')],
+    ['FLUSH', SLOW],
+    ['DROP MATERIALIZED VIEW rich', fault('stall-disk process=mv-meta')],
+    ['SELECT * FROM rich', stop('pause', 'mv-s3')],
+  ])('a statement names what holds it: %s, case %#', (text, harm) => {
+    expect(rootsOf(waitsAfter('views', harm, `sql text="${text}"`), 'waiter.command')).toEqual(harm.victims);
+  });
+
+  test('an idle new view names what holds its upstream', () => {
+    const waits = waitsAfter(
+      'views',
+      SLOW,
+      'sql text="CREATE MATERIALIZED VIEW poor AS SELECT id FROM accounts"',
+    );
+    expect(rootsOf(waits, 'poor')).toEqual(SLOW.victims);
+    expect(Math.max(...waits.map(({ cause }) => cause.sinceMs))).toBeLessThan(5_100);
+  });
+
+  test('a stalled scan holds the move that needs it, and not the changefeed', () => {
+    const waits = waitsAfter(
+      'tables',
+      fault('stall-lane process=store-1 lane=scan'),
+      'moveSpan changefeed=cf key=t1_r0 to=capture-b',
+    );
+    expect([rootsOf(waits, 'waiter.command'), rootsOf(waits, 'waiter.changefeed')]).toEqual([
+      ['store-1'],
+      [],
+    ]);
   });
 });

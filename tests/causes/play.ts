@@ -13,11 +13,17 @@ export const SCHEDULES = {
   real: { harmAt: 12_030, repairAt: 57_030, step: 730, calm: 5_000, endAt: 240_000 },
 } as const satisfies Record<Timers, unknown>;
 
-/** The frames of a run in which these harms are done and repaired, until nothing has waited for a while. */
-export function framesOf(setup: SetupId, timers: Timers, harms: readonly Harm[]): Frame[] {
+/** The frames of a run in which these harms are done and repaired, until nothing has waited for a while. `asked` comes a second after the harm. */
+export function framesOf(
+  setup: SetupId,
+  timers: Timers,
+  harms: readonly Harm[],
+  asked: readonly string[] = [],
+): Frame[] {
   const { harmAt, repairAt, step, calm, endAt } = SCHEDULES[timers];
   const script = [
     ...harms.map(({ action }) => `${harmAt}ms ${action}`),
+    ...asked.map((action) => `${harmAt + 1_000}ms ${action}`),
     ...harms.map(({ repair }) => `${repairAt}ms ${repair}`),
   ];
   const engine = engineOf(changed(scenarioOf(setup, timers), script), false);

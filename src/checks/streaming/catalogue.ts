@@ -20,7 +20,13 @@ export interface KnownView extends Tree {
   readonly committed: Epoch;
 }
 
-export const CATALOGUE = ['stream.defined', 'stream.created', 'stream.dropped', 'stream.committed'] as const;
+export const CATALOGUE = [
+  'stream.defined',
+  'stream.created',
+  'stream.dropped',
+  'stream.moved',
+  'stream.committed',
+] as const;
 
 export function keyOf(stream: string, view: ViewName): string {
   return `${stream}/${view}`;
@@ -53,6 +59,7 @@ export class Catalogue {
     }
     if (known === undefined) return;
     if (event.kind === 'stream.dropped') this.views.delete(key);
+    if (event.kind === 'stream.moved') this.views.set(key, { ...known, process: event.to });
     if (event.kind === 'stream.created') this.views.set(key, { ...known, creating: false });
     if (event.kind === 'stream.committed') this.views.set(key, { ...known, committed: event.epoch });
   }

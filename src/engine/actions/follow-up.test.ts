@@ -173,6 +173,7 @@ const CASES: Readonly<Record<ActionKind, Case | null>> = {
   slowView: null,
   failActor: null,
   failUpload: null,
+  unregisterNode: null,
   failCommit: null,
   read: null,
   setReads: null,

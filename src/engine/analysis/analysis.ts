@@ -407,6 +407,7 @@ const MARK_OF: Readonly<Partial<Record<string, MarkRow['kind']>>> = {
   pause: 'fault',
   failActor: 'fault',
   failUpload: 'fault',
+  unregisterNode: 'fault',
   failCommit: 'fault',
   restart: 'heal',
   resume: 'heal',

@@ -8,7 +8,7 @@ import { pdLeader } from '../servers/pd.ts';
 import { storeProcess } from '../servers/stores.ts';
 import { ofServer } from './awaited.ts';
 import { ofItsEtcd, ownership } from './captures.ts';
-import { ofChangefeed } from './changefeed.ts';
+import { ofChangefeed, ofPreparing } from './changefeed.ts';
 import { slowRequests } from './clients.ts';
 import { heaviest, via } from './finding.ts';
 import type { Found } from './finding.ts';
@@ -16,6 +16,7 @@ import { between, ofProcess, ofWorker } from './obstacles.ts';
 import { ofPdItself } from './pd.ts';
 import type { Present } from './present.ts';
 import { ofApplying, ofRequest, ofWriting } from './region.ts';
+import { ofStatement } from './statement.ts';
 
 /** What keeps an order from being carried out. */
 export function ofOrder(order: Order, at: Present): Found {
@@ -38,7 +39,11 @@ export function ofOrder(order: Order, at: Present): Found {
     case 'remove':
       return ofOwner(order[1], null, at);
     case 'move':
-      return heaviest(ofOwner(order[1], order[3], at), ofChangefeed(order[1], at));
+      return heaviest(
+        ofOwner(order[1], order[3], at),
+        ofPreparing(order[1], order[3], at),
+        ofChangefeed(order[1], at),
+      );
     case 'drain':
       return ofOwner('', order[1], at);
     case 'typed':
@@ -46,7 +51,7 @@ export function ofOrder(order: Order, at: Present): Found {
     case 'ddl':
       return ofClient(CLIENT, at);
     case 'sql':
-      return ofProcess(order[1], at);
+      return ofStatement(order[1], at);
     default:
       return unreachable(order);
   }

@@ -1,3 +1,4 @@
+import { needsAction } from '../../model/cause.ts';
 import type { Cause } from '../../model/cause.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { DeliveryReason } from '../../model/words/outcome.ts';
@@ -6,9 +7,9 @@ import type { ViewPosition } from '../streaming/index.ts';
 import { ofServer } from './awaited.ts';
 import { ownership } from './captures.ts';
 import { ofChangefeed } from './changefeed.ts';
-import { causeOf, finding, heaviest, via, work } from './finding.ts';
+import { causeOf, endedBy, finding, heaviest, isStop, via, work } from './finding.ts';
 import type { Found } from './finding.ts';
-import { between, ofDisk, ofProcess } from './obstacles.ts';
+import { between, ofDisk, ofLink, ofProcess } from './obstacles.ts';
 import type { Present } from './present.ts';
 
 /** Why a view is late; null if it is not. `engine/streaming/` follows its barriers from view to view, and this goes on from the last link. */
@@ -16,10 +17,27 @@ export function viewCause(view: ViewPosition, at: Present): Cause | null {
   const chain = view.heldBy();
   const last = chain.at(-1);
   if (last === undefined) return null;
-  const found = ofLastLink(last, view, at);
+  const found = untilMoved(ofLastLink(last, view, at), view, at);
   const links = last[0] === 'late.down' || last[0] === 'late.paused' ? chain.slice(0, -1) : chain;
-  const cause = causeOf(found, at.world.now - (view.ageUs ?? 0));
+  const cause = causeOf(found, view.ageUs === null ? view.definedAt : at.world.now - view.ageUs);
   return { ...cause, chain: [...links, ...cause.chain] };
+}
+
+/** What keeps a view from its next commit, also before it is late. */
+export function ofView(view: ViewPosition, at: Present): Found {
+  return untilMoved(ofLastLink(view.heldBy().at(-1) ?? ['late.next'], view, at), view, at);
+}
+
+/** Meta drops a node that it does not hear, and moves its views if it can reach another. */
+function untilMoved(found: Found, { servers: { meta }, nodes, expiries }: ViewPosition, at: Present): Found {
+  const silent = found?.who.find(
+    (id) => nodes.includes(id) && isStop(ofProcess(id, at) ?? ofLink(id, meta, at)),
+  );
+  if (found === null || silent === undefined || !needsAction(found) || ofProcess(meta, at) !== null)
+    return found;
+  const members = expiries();
+  const hasHeir = [...members.keys()].some((node) => !isStop(between(meta, node, at)));
+  return hasHeir ? endedBy('timeout', found, members.get(silent) ?? null) : found;
 }
 
 /** Nothing will reach the view until somebody changes it or its changefeed. */

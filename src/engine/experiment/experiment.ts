@@ -74,6 +74,7 @@ const STEP_KINDS: ReadonlySet<TraceKind> = new Set<TraceKind>([
   'stream.injected',
   'stream.passed',
   'stream.restarting',
+  'stream.moved',
   'stream.running',
   'ts.led',
   'ts.synced',

@@ -3,7 +3,7 @@ import type { Result } from '../../base/result.ts';
 import type { ActionKind, ActionOf } from '../../model/command.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import { noSuchView } from '../../model/streaming/plan.ts';
-import { frontendOf, metaOf } from '../../model/streaming/spec.ts';
+import { frontendOf, metaOf, nodesOf } from '../../model/streaming/spec.ts';
 import { parseSql, parseViewName } from '../../model/streaming/sql.ts';
 import type { RefusalStatement } from '../../model/words/refusals.ts';
 import { sized } from '../../systems/streaming/msg.ts';
@@ -14,8 +14,11 @@ import { whyDown, whyNoProcess } from '../actions/refusals.ts';
 import { clustersOf } from './cluster.ts';
 import type { Cluster } from './cluster.ts';
 
-/** A message for one process, or why there is none. */
-type Order = Result<readonly [ProcessId, Parameters<typeof sized>[0]], RefusalStatement>;
+/** A message, or a change that needs none. */
+type Effect = Parameters<typeof sized>[0] | (() => void);
+
+/** What is done to one process, or why it cannot be. */
+type Order = Result<readonly [ProcessId, Effect], RefusalStatement>;
 
 /** It is carried out everywhere or nowhere, so that clusters side by side stay comparable. */
 function handler<K extends ActionKind>(
@@ -37,7 +40,8 @@ function handler<K extends ActionKind>(
 }
 
 /** A statement waits for its answer. The others take effect as they arrive. */
-function send(process: ProcessId, body: Parameters<typeof sized>[0], { world, give }: Stage): void {
+function send(process: ProcessId, body: Effect, { world, give }: Stage): void {
+  if (typeof body === 'function') return body();
   const message = sized(body);
   if (body.kind === 'stream.sql')
     give(['sql', process, message, body.text, world.process(process).incarnation]);
@@ -78,7 +82,7 @@ export const STREAM_HANDLERS = {
   }),
   slowView: handler<'slowView'>((action, at) =>
     toView(action, at, (view, cluster) =>
-      ok([cluster.processOf(view), { kind: 'stream.slow', view: view.id, rowUs: action.rowUs }]),
+      ok([cluster.processOf(view), () => cluster.setCost(view, action.rowUs)]),
     ),
   ),
   failActor: handler<'failActor'>((action, at) =>
@@ -94,6 +98,18 @@ export const STREAM_HANDLERS = {
     if (missing !== null || world.process(process).kind !== 'stream-compute')
       return [fail(missing ?? ['no.compute-node', process])];
     return [ok([process, { kind: 'stream.fail-upload' }])];
+  }),
+  unregisterNode: handler<'unregisterNode'>(({ process }, { scenario, world }) => {
+    const cluster = clustersOf(scenario, world).find(({ spec }) => nodesOf(spec).includes(process));
+    if (cluster === undefined) return [fail(whyNoProcess(process, world) ?? ['no.compute-node', process])];
+    const { spec, meta } = cluster;
+    const node = nodesOf(spec).indexOf(process) + 1;
+    if (!meta.heardUs.has(node)) return [fail(whyDown(metaOf(spec.id), world) ?? ['no.registered', process])];
+    return [
+      meta.heardUs.size > 1
+        ? ok([metaOf(spec.id), { kind: 'stream.unregister', node }])
+        : fail(['no.last-node', process]),
+    ];
   }),
   failCommit: handler<'failCommit'>(({ stream }, at) =>
     inClusters(stream, at, ({ spec }) => ok([metaOf(spec.id), { kind: 'stream.fail-commit' }])),

@@ -83,6 +83,19 @@ export class Cluster {
     throw new AssertionError(`${id} is no compute node`);
   }
 
+  setCost(view: StoredView, rowUs: number): void {
+    for (let node = 1; node <= this.spec.computeNodes; node++)
+      this.nodeOf({ ...view, node }).setCost(view.id, rowUs);
+  }
+
+  /** Each registered compute node, with the time at which meta drops it unless it is heard again. */
+  expiries(): ReadonlyMap<ProcessId, SimTime> {
+    const { id, nodeTimeoutUs } = this.spec;
+    return new Map(
+      [...this.meta.heardUs].map(([node, heardUs]) => [nodeOf(id, node), heardUs + nodeTimeoutUs]),
+    );
+  }
+
   actorOf(view: StoredView): StreamActor | undefined {
     if (this.world.process(this.processOf(view)).health === 'down') return undefined;
     return this.nodeOf(view).actors.get(this.meta.job(view).actor);

@@ -1,6 +1,7 @@
 import type { ChangefeedId, ProcessId } from '../../model/ids.ts';
 import { suitsViews, parseSinkUri } from '../../model/sink-uri.ts';
-import { frontendOf, metaOf, storageOf } from '../../model/streaming/spec.ts';
+import { frontendOf, metaOf, nodesOf, storageOf } from '../../model/streaming/spec.ts';
+import type { SimTime } from '../../model/time.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { ViewHeld } from '../../model/words/streaming.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
@@ -22,11 +23,14 @@ export interface ViewPosition {
   readonly visibleTs: Ts;
   /** Null while a query can read nothing. */
   readonly ageUs: number | null;
+  readonly definedAt: SimTime;
   /** The time from one checkpoint to the next. */
   readonly stepUs: number;
   readonly isTruncated: boolean;
   readonly process: ProcessId;
   readonly servers: Readonly<Record<'meta' | 'frontend' | 'storage' | 'broker', ProcessId>>;
+  readonly nodes: readonly ProcessId[];
+  readonly expiries: Cluster['expiries'];
   /** What it waits for inside its cluster, outermost first; empty while it is on time. */
   readonly heldBy: () => readonly ViewHeld[];
   /** Where the rows of its graph, and of the views that it reads, travel. */
@@ -49,6 +53,7 @@ export function viewPositions(
       canReadSource,
       visibleTs: cluster.visibleTs(view),
       ageUs: cluster.ageUs(view),
+      definedAt: view.definedUs,
       stepUs: params.barrierIntervalUs * params.checkpointFrequency,
       isTruncated: view.lost.length > 0,
       process: cluster.processOf(view),
@@ -58,6 +63,8 @@ export function viewPositions(
         storage: storageOf(id),
         broker: cluster.meta.env.broker,
       },
+      nodes: nodesOf(cluster.spec),
+      expiries: () => cluster.expiries(),
       heldBy: () => heldBy(view, cluster),
       channels: () => channelsOf(view, cluster),
     }));

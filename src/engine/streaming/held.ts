@@ -5,7 +5,14 @@ import type { ViewHeld } from '../../model/words/streaming.ts';
 import { laggardOf, mergingInto } from '../../systems/streaming/meta/barriers.ts';
 import type { Pending } from '../../systems/streaming/meta/state.ts';
 import { whoRestarts } from '../../systems/streaming/scope.ts';
-import { progressOf, upstreamsOf, upToTsOf, viewOf } from '../../systems/streaming/version.ts';
+import {
+  epochsBehind,
+  isOverloaded,
+  progressOf,
+  upstreamsOf,
+  upToTsOf,
+  viewOf,
+} from '../../systems/streaming/version.ts';
 import type { StoredView } from '../../systems/streaming/version.ts';
 import type { Cluster } from './cluster.ts';
 
@@ -35,7 +42,10 @@ export function heldBy(view: StoredView, cluster: Cluster): Chain {
     oldest !== undefined && world.now - oldest.injectedUs > BARRIER_US
       ? ofBarrier(view, oldest, cluster)
       : [];
-  if (view.creating || (!joined && view.committed > 0)) return [progressOf(view, meta.version), ...stuck];
+  if (view.creating || (!joined && view.committed > 0)) {
+    const upstream = stuck.length === 0 && hasReadItsInput(view, cluster) ? ofUpstream(view, cluster) : [];
+    return upstream.length > 0 ? upstream : [progressOf(view, meta.version), ...stuck];
+  }
   if (stuck.length > 0) return stuck;
   return (cluster.ageUs(view) ?? world.now) > usualAgeUs(cluster) ? ofInput(view, cluster) : [];
 }
@@ -109,16 +119,32 @@ function ofActor(view: StoredView, cluster: Cluster): Chain {
   return actor?.state.storage.isBusy === true ? ofStorage(view, cluster) : [['late.network', process]];
 }
 
+/** A view that catches up has nothing left to do but to join its graph. */
+function hasReadItsInput(view: StoredView, { meta, spec }: Cluster): boolean {
+  return (
+    view.snapshotRows === null &&
+    !isOverloaded(view) &&
+    epochsBehind(view, meta.version) <= spec.mergeLagEpochs
+  );
+}
+
+function ofUpstream(view: StoredView, cluster: Cluster): Chain {
+  const { version } = cluster.meta;
+  for (const { name } of upstreamsOf(view, version).sort((a, b) => upToTsOf(a) - upToTsOf(b))) {
+    const chain = heldBy(viewOf(version, name), cluster);
+    if (chain.length > 0) return [['late.upstream', name], ...chain];
+  }
+  return [];
+}
+
 /** Its barriers pass, and bring nothing new. */
 function ofInput(view: StoredView, cluster: Cluster): Chain {
   const { meta, world, spec } = cluster;
   if (cluster.visibleTs(view) < upToTsOf(view)) return [['late.network', frontendOf(spec.id)]];
   const merging = mergingInto(meta, meta.graphs.find((graph) => graph.includes(view)) ?? []);
   if (merging !== undefined) return [['late.merge', merging.name], ...ofActor(merging, cluster)];
-  for (const { name } of upstreamsOf(view, meta.version).sort((a, b) => upToTsOf(a) - upToTsOf(b))) {
-    const chain = heldBy(viewOf(meta.version, name), cluster);
-    if (chain.length > 0) return [['late.upstream', name], ...chain];
-  }
+  const upstream = ofUpstream(view, cluster);
+  if (upstream.length > 0) return upstream;
   const actor = cluster.actorOf(view);
   const laggard = actor?.held === true ? laggardOf(view, meta.version) : undefined;
   if (laggard !== undefined)

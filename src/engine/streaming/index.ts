@@ -1,5 +1,5 @@
 export { STREAM_HANDLERS } from './actions.ts';
-export { addStreams } from './cluster.ts';
+export { addStreams, clustersOf } from './cluster.ts';
 export { streamRows } from './rows.ts';
 export { StreamStats } from './stats.ts';
 export { viewPositions, type ViewPosition } from './delivery.ts';

@@ -40,6 +40,7 @@ export function viewRows(cluster: Cluster): ViewRow[] {
     name: view.name,
     sql: view.sql,
     process: cluster.processOf(view),
+    ...(view.movedFrom !== undefined && { movedFrom: view.movedFrom }),
     rowUs: cluster.nodeOf(view).rowUsOf(view),
     graph: graphs.find((graph) => graph.includes(view))?.[0]?.name ?? view.name,
     state: stateOf(view, cluster),

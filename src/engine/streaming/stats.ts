@@ -2,6 +2,7 @@ import { copyOf } from '../../base/copy.ts';
 import { Sketch } from '../../base/sketch.ts';
 import type { StreamEvent } from '../../model/events/streaming.ts';
 import type { StreamReport } from '../../model/streaming/rows.ts';
+import { metaOf } from '../../model/streaming/spec.ts';
 import type { Epoch, ViewName } from '../../model/streaming/spec.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
@@ -15,6 +16,7 @@ import type { StreamSummary } from '../../model/summary.ts';
 import type { Bucket } from '../analysis/bucket.ts';
 import type { Series } from '../analysis/series.ts';
 import { clustersOf } from './cluster.ts';
+import type { Cluster } from './cluster.ts';
 import { usualAgeUs } from './held.ts';
 import { viewRows } from './rows.ts';
 
@@ -66,15 +68,18 @@ class ClusterStats {
   /** Further attempts belong to the restart that is under way. */
   private onRestarting(at: SimTime, { cause, views }: EventOf<'stream.restarting'>): void {
     if (views.some((view) => !this.down.has(view)) && this.restarts.length < RESTARTS_MAX)
-      this.restarts.push({ cause, atMs: at / US_PER_MS, tookMs: null, affected: views });
+      this.restarts.push({ cause, atMs: at / US_PER_MS, tookMs: null, affected: views, waiting: views });
     for (const view of views) this.down.add(view);
   }
 
   private onBack(at: SimTime, views: readonly ViewName[]): void {
     for (const view of views) this.down.delete(view);
-    for (const [i, restart] of this.restarts.entries())
-      if (restart.tookMs === null && !restart.affected.some((view) => this.down.has(view)))
-        this.restarts[i] = { ...restart, tookMs: Math.round(at - restart.atMs * US_PER_MS) / US_PER_MS };
+    for (const [i, restart] of this.restarts.entries()) {
+      if (restart.tookMs !== null) continue;
+      const waiting = restart.waiting.filter((view) => this.down.has(view));
+      const tookMs = waiting.length > 0 ? null : Math.round(at - restart.atMs * US_PER_MS) / US_PER_MS;
+      this.restarts[i] = { ...restart, waiting, tookMs };
+    }
   }
 
   private onWork(event: StreamEvent, view: ViewStats): void {
@@ -92,6 +97,19 @@ class ClusterStats {
       view.marks = view.marks.filter(({ epoch }) => epoch > committed);
     }
   }
+}
+
+/** The trace does not tell of a barrier that a DROP completes or a restart discards, so meta is asked. */
+function openBarriersOf({ meta, spec, world }: Cluster): StreamReport['openBarriers'] {
+  const open = [...meta.jobs.values()].flatMap(({ pending }) =>
+    pending.filter(({ collected }) => !collected),
+  );
+  if (open.length === 0 || world.process(metaOf(spec.id)).health === 'down') return null;
+  const oldestUs = open.reduce((us, { injectedUs }) => Math.min(us, injectedUs), world.now);
+  return {
+    count: new Set(open.map(({ epoch }) => epoch)).size,
+    oldestMs: (world.now - oldestUs) / US_PER_MS,
+  };
 }
 
 /** What is measured of the streaming clusters over a whole run. */
@@ -151,10 +169,11 @@ export class StreamStats {
       const { views, restarts, barrierUs, logKeptBytes, rowsRepeated } =
         this.clusters.get(id) ?? new ClusterStats();
       const ms = (sketch: Sketch, percent: number) => (sketch.quantile(percent) ?? 0) / US_PER_MS;
-      const rows = viewRows(cluster).map(({ name, state, committed, safe, heldBy }) => {
+      const rows = viewRows(cluster).map(({ name, process, state, committed, safe, heldBy }) => {
         const { age, changefeedLag } = views.get(name) ?? new ViewStats();
         return {
           name,
+          process,
           state,
           committedEpoch: committed === 0 ? null : committed,
           safeEpoch: safe === 0 ? null : safe,
@@ -163,16 +182,12 @@ export class StreamStats {
           heldBy: heldBy.length === 0 ? null : putChain(heldBy, words),
         };
       });
-      const open = new Map(rows.flatMap(({ name }) => [...(views.get(name)?.injectedAt ?? [])]));
       return {
         id,
         scope: cluster.meta.version.params.scope,
         barrierRpc,
         barrierMs: barrierUs.count === 0 ? null : { p50: ms(barrierUs, 50), p99: ms(barrierUs, 99) },
-        openBarriers:
-          open.size === 0
-            ? null
-            : { count: open.size, oldestMs: (world.now - Math.min(...open.values())) / US_PER_MS },
+        openBarriers: openBarriersOf(cluster),
         views: rows,
         restarts: [...restarts],
         logKeptBytes,

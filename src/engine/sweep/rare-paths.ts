@@ -65,6 +65,7 @@ function streamPaths({ id, scope }: StreamingSpec): readonly Path[] {
     ...causes.map((name) => path(`restart (${name})`, 'stream.restarting', ({ cause }) => cause === name)),
     path('part of a snapshot committed', 'stream.backfilled', ({ done, total }) => done > 0 && done < total),
     path('view created', 'stream.created'),
+    path('view moved', 'stream.moved'),
     path('view dropped', 'stream.dropped'),
     path('query read', 'stream.read'),
     scope === 'view'

@@ -139,5 +139,6 @@ function drawStreaming(rng: Rng): StreamingSpec {
     },
     ...{ retentionUs: pick([3, 60], rng) * US_PER_S, timeTravelUs: pick([2, 10], rng) * US_PER_S },
     commitUs: pick([20, 60], rng) * US_PER_MS,
+    nodeTimeoutUs: pick([2, 60], rng) * US_PER_S,
   });
 }

@@ -40,6 +40,14 @@ export const STREAM_ACTIONS = {
     example: 'failUpload process=mv-compute-2',
     source: CHECKPOINTS,
   }),
+  unregisterNode: action({
+    words:
+      'Drop a compute node without waiting for its timeout, like `risectl meta unregister-workers`. Its views move to the other nodes.',
+    params: { process: param('process', 'the compute node') },
+    says: ({ process }) => ['do.unregister-node', process],
+    example: 'unregisterNode process=mv-compute-2',
+    source: CHECKPOINTS,
+  }),
   failCommit: action({
     words: 'Make the next commit of a streaming cluster fail.',
     params: { stream },
@@ -53,6 +61,7 @@ export type StreamActionSentences = {
   'do.sql': [text: string];
   'do.slow-view': [view: string, rowUs: number];
   'do.fail-actor': [view: string];
+  'do.unregister-node': [process: string];
   'do.fail-upload': [process: string];
   'do.fail-commit': [];
 };
@@ -61,6 +70,7 @@ export const streamActionWords: WordsFor<StreamActionSentences> = {
   'do.sql': (text) => `run ${text}`,
   'do.slow-view': (name, rowUs) => `set ${name} to ${formatDuration(rowUs)} per row`,
   'do.fail-actor': (name) => `fail the actor of ${name}`,
+  'do.unregister-node': (process) => `unregister ${process}`,
   'do.fail-upload': (process) => `fail the next upload of ${process}`,
   'do.fail-commit': 'fail the next commit',
 };

@@ -30,6 +30,8 @@ export type StreamEvent =
   | ({ kind: 'stream.joined'; epoch: Epoch } & OfView)
   | ({ kind: 'stream.created' } & OfView)
   | ({ kind: 'stream.dropped' } & OfView)
+  /** Meta has dropped its compute node, and committed another. */
+  | ({ kind: 'stream.moved'; from: ProcessId; to: ProcessId } & OfView)
   /** Epoch 0 saves the progress through a snapshot. `held`: tables that are to stop reading the changefeed. */
   | ({ kind: 'stream.injected'; epoch: Epoch; checkpoint: boolean; held: readonly ViewName[] } & OfViews)
   | ({ kind: 'stream.took'; actor: number; input: number; rows: number } & OfView)

@@ -36,6 +36,8 @@ export interface ViewRow {
   readonly name: ViewName;
   readonly sql: string;
   readonly process: ProcessId;
+  /** The number of the dropped node that it was on before. */
+  readonly movedFrom?: number;
   readonly rowUs: number;
   /** Views of one graph are published together. */
   readonly graph: string;
@@ -82,10 +84,11 @@ export interface StreamReport {
   readonly barrierRpc: BarrierRpc;
   /** From the injection of a barrier until meta has collected it. */
   readonly barrierMs: { readonly p50: number; readonly p99: number } | null;
-  /** Barriers that were injected and are not collected yet, which `barrierMs` leaves out; null without one. */
+  /** Barriers that meta still awaits, which `barrierMs` leaves out; null without one. */
   readonly openBarriers: { readonly count: number; readonly oldestMs: number } | null;
   readonly views: readonly {
     readonly name: ViewName;
+    readonly process: ProcessId;
     readonly state: ViewRow['state'];
     readonly committedEpoch: Epoch | null;
     readonly safeEpoch: Epoch | null;
@@ -102,6 +105,8 @@ export interface StreamReport {
     /** Until all of them ran again; null while one does not. */
     readonly tookMs: number | null;
     readonly affected: readonly ViewName[];
+    /** Those of them that are not back. */
+    readonly waiting: readonly ViewName[];
   }[];
   /** The most at any time. */
   readonly logKeptBytes: number;

@@ -84,6 +84,8 @@ export interface StreamingSpec extends SystemParams {
   readonly changefeed: ChangefeedId;
   /** How many compute nodes run its views. */
   readonly computeNodes: number;
+  /** After this long without a heartbeat, meta drops a compute node and moves its views. RisingWave: `max_heartbeat_interval_secs`. */
+  readonly nodeTimeoutUs: number;
   /**
    * How its meta node injects and collects barriers. `stream`: over one long-lived stream to each node. `unary`: by two calls
    * for each barrier.
@@ -115,6 +117,7 @@ export const DEFAULT_STREAMING = {
   inFlightBarriers: 10_000,
   maxLagEpochs: 0,
   computeNodes: 2,
+  nodeTimeoutUs: 60 * US_PER_S,
   barrierRpc: 'stream',
   channelRows: 2_048,
   logBufferEpochs: 4,
@@ -124,6 +127,9 @@ export const DEFAULT_STREAMING = {
   storeUs: 30 * US_PER_MS,
   commitUs: 20 * US_PER_MS,
 } as const;
+
+/** How often a compute node sends meta a heartbeat. RisingWave: `heartbeat_interval_ms`. */
+export const NODE_HEARTBEAT_US = US_PER_S;
 
 export const DEFAULT_VIEW = { node: 1, rowUs: 50 } as const;
 

@@ -74,6 +74,8 @@ type ViewHolds = {
 export type StreamRefusals = {
   'no.streaming': [];
   'no.stream': [stream: string, all: string];
+  'no.last-node': [process: string];
+  'no.registered': [process: string];
   'no.compute-node': [process: string];
   'no.actor': [view: string];
 };
@@ -164,6 +166,8 @@ export const streamWords: WordsFor<StreamSentences> = {
     `${view} is ${epochs} epochs behind and will never catch up at this rate: a second of changes takes it ${formatDuration(workUs)}`,
   'no.streaming': 'this scenario has no streaming cluster',
   'no.stream': (stream, all) => `there is no streaming cluster ${stream}; there are ${all}`,
+  'no.last-node': (process) => `${process} is the last compute node, so its views have nowhere to go`,
+  'no.registered': (process) => `${process} is not registered with meta`,
   'no.compute-node': (process) => `${process} is no compute node`,
   'no.actor': (view) => `${view} has no running actor`,
 };

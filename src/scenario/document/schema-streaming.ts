@@ -2,6 +2,7 @@ import {
   BARRIER_RPCS,
   DEFAULT_STREAMING as DEFAULTS,
   DEFAULT_VIEW,
+  NODE_HEARTBEAT_US,
   SCOPES,
   STREAM_LIMITS as MAX,
 } from '../../model/streaming/spec.ts';
@@ -30,6 +31,7 @@ const cluster = section({
   inFlightBarriers: or(count, DEFAULTS.inFlightBarriers),
   maxLagEpochs: or(whole(0, MAX.count), DEFAULTS.maxLagEpochs),
   computeNodes: or(whole(1, MAX.nodes), DEFAULTS.computeNodes),
+  nodeTimeoutUs: or(time(2 * NODE_HEARTBEAT_US), DEFAULTS.nodeTimeoutUs),
   barrierRpc: or(oneOf(BARRIER_RPCS), DEFAULTS.barrierRpc),
   channelRows: or(count, DEFAULTS.channelRows),
   logBufferEpochs: or(count, DEFAULTS.logBufferEpochs),

@@ -250,7 +250,7 @@ export const STREAMING_STORIES: readonly Story[] = [
     title: 'Backfilling a new view',
     shows:
       'A view is created while the others run. It backfills from a snapshot and then from the log, with its own checkpoints, so it holds no other view back. ' +
-      'At first it is too slow ever to catch up, and reports that. Once it is faster, it joins its database.',
+      'At first it is too slow ever to catch up, and reports that. Once it is faster, it joins its database. RisingWave 3.0 differs: there, a view that is slow to read the log holds its upstream back.',
     untilUs: seconds(25),
     commands: [
       sql(2.5, `CREATE MATERIALIZED VIEW alike WITH (node = 2, row_cost = '130ms') AS ${alike.sql}`),
@@ -489,6 +489,7 @@ export const STREAMING_STORIES: readonly Story[] = [
         scope,
         channelRows: 4,
         retentionUs: seconds(3),
+        nodeTimeoutUs: seconds(2),
         timeTravelUs: seconds(2),
         commitUs: 60 * US_PER_MS,
       }),

@@ -103,8 +103,7 @@ export type ToNode =
   | { kind: 'stream.open'; opening: Opening }
   | { kind: 'stream.close'; actor: ActorId }
   | { kind: 'stream.fail-actor'; actor: ActorId }
-  | { kind: 'stream.fail-upload' }
-  | { kind: 'stream.slow'; view: number; rowUs: number };
+  | { kind: 'stream.fail-upload' };
 
 export type ToMeta =
   | { kind: 'stream.opened'; actor: ActorId }
@@ -112,6 +111,8 @@ export type ToMeta =
   | { kind: 'stream.inject-barrier-response'; barrier: number; actors: readonly ActorId[] }
   | { kind: 'stream.barrier-complete-response'; reports: readonly Collected[] }
   | { kind: 'stream.failed'; actors: readonly ActorId[]; cause: RestartCause; culprit: string }
+  | { kind: 'stream.heartbeat'; node: number }
+  | { kind: 'stream.unregister'; node: number }
   | { kind: 'stream.subscribe' }
   | { kind: 'stream.statement'; id: number; statement: SystemStatement }
   | { kind: 'stream.fail-commit' };

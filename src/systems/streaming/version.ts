@@ -18,6 +18,9 @@ export interface StoredView extends Definition {
   /** A name can be used again. */
   readonly id: number;
   readonly creating: boolean;
+  readonly definedUs: number;
+  /** The dropped node that it was on before. */
+  readonly movedFrom?: number;
   /** Rows of its snapshot, until it has committed all of them. */
   readonly snapshotRows: number | null;
   readonly committed: Epoch;
@@ -48,6 +51,7 @@ export function storedView(definition: Definition, id: number): StoredView {
     ...definition,
     id,
     creating: false,
+    definedUs: 0,
     snapshotRows: null,
     committed: 0,
     history: [],

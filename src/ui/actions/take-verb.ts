@@ -5,7 +5,7 @@ import { narrate } from '../narration/narrate.ts';
 import { chosenRegion, nameOfVerb, verbsOf } from '../narration/verbs.ts';
 import type { Verb, VerbId } from '../narration/verbs.ts';
 import { say } from '../strings/index.ts';
-import { actAlone, actInScript } from '../state/act-alone.ts';
+import { actTogether } from '../state/act-alone.ts';
 import { shownDesign } from '../state/baseline.ts';
 import type { Controller } from '../state/controller.ts';
 import type { UiState } from '../state/store.ts';
@@ -82,10 +82,6 @@ async function takeHere(controller: Controller, id: VerbId): Promise<void> {
   }
   // The sentence names the click at once, however busy the worker is.
   store.setState({ clicked: action });
-  // All are queued before the run plays on, so they come at one moment.
-  await Promise.all([
-    actAlone(controller, action),
-    ...(verb.also ?? []).map((each) => actInScript(controller, each)),
-  ]);
+  await actTogether(controller, action, verb.also);
   if (store.getState().clicked === action) store.setState({ clicked: null });
 }

@@ -1,6 +1,6 @@
 import type { ActionOf } from '../../model/command.ts';
 import { say } from '../strings/index.ts';
-import { isSlow } from './design-verbs/views.ts';
+import { isSlow, nodeNumberOf } from './design-verbs/views.ts';
 import { all, expected, first, ifFound } from './evidence.ts';
 import type { Evidence, Step } from './evidence.ts';
 
@@ -62,6 +62,20 @@ export function restartSteps(evidence: Evidence): Step[] {
     const words = say.story.steps.viewsRestart(restart?.views.length ?? 0);
     return ifFound(streams.length > 1 ? say.story.steps.inCluster(id, words) : words, restart);
   });
+}
+
+/** Where the views of a dropped node go. */
+export function movesFrom(process: string, evidence: Evidence): Step[] {
+  return all(evidence, 'stream.moved', ({ from }) => from === process).map(({ view, to, at }) => ({
+    words: say.story.steps.viewMoves(view, nodeNumberOf(to) ?? to),
+    at,
+  }));
+}
+
+export function unregisterSteps({ process }: ActionOf['unregisterNode'], evidence: Evidence): Step[] {
+  const moves = movesFrom(process, evidence);
+  const back = first(evidence, 'stream.running', ({ at }) => at >= (moves[0]?.at ?? Infinity));
+  return [...moves, ...ifFound(say.story.steps.viewsRun, back)];
 }
 
 /** How the leader's way to each replica behind an agent has changed, once for each replica and kind of change. */

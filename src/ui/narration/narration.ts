@@ -3,7 +3,7 @@ import type { Action, ActionKind, ActionOf } from '../../model/command.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
 import { say, tell } from '../strings/index.ts';
-import { disasterSteps, recoverySteps, slowViewSteps } from './design-steps.ts';
+import { disasterSteps, recoverySteps, slowViewSteps, unregisterSteps } from './design-steps.ts';
 import { isSlow, nodeNumberOf } from './design-verbs/views.ts';
 import { expected, first, hasHappened, ifFound } from './evidence.ts';
 import type { Evidence, Step } from './evidence.ts';
@@ -297,6 +297,10 @@ const NARRATIONS: { readonly [K in ActionKind]: Narration<ActionOf[K]> } = {
     steps: (_, evidence) => [expected(say.story.steps.actorFails, evidence), ...aftermath(evidence)],
   },
   failUpload: CHOSEN,
+  unregisterNode: {
+    opening: ({ process }) => actions().unregistered(marked(process)),
+    steps: unregisterSteps,
+  },
   failCommit: CHOSEN,
 };
 

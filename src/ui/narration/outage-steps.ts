@@ -2,7 +2,7 @@ import { isDeadEnd } from '../../model/cause.ts';
 import { processOfCapture } from '../../model/ids.ts';
 import type { ProcessId, RegionId } from '../../model/ids.ts';
 import { say } from '../strings/index.ts';
-import { agentSteps, restartSteps } from './design-steps.ts';
+import { agentSteps, movesFrom, restartSteps } from './design-steps.ts';
 import { all, expected, first, ifFound } from './evidence.ts';
 import type { Evidence, Step } from './evidence.ts';
 
@@ -59,6 +59,7 @@ export function aftermath(evidence: Evidence, stopped: readonly ProcessId[] = []
     ...(lostLeaders ? [] : ofDelivery(takeoverSteps(evidence, lostSpans.length, stopped), evidence)),
     ...agentSteps(evidence),
     ...restartSteps(evidence),
+    ...stopped.flatMap((process) => movesFrom(process, evidence)),
     ...(restart === undefined || areViewsBlocked
       ? []
       : [expected(steps.viewsRun, first(evidence, 'stream.running'))]),

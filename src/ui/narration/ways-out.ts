@@ -7,10 +7,13 @@ import type { NotCarriedOut } from '../../model/outcome.ts';
 import { say } from '../strings/index.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
 import { endingsOf } from '../offers/txn-offers.ts';
+import { moveOf } from './design-verbs/views.ts';
 
 /** A button that ends a wait. */
 export interface WayOut {
   readonly action: Action;
+  /** The same for the clusters that stand beside this one. */
+  readonly also?: readonly Action[];
   readonly words: string;
 }
 
@@ -59,4 +62,20 @@ export function idleHolderOf({ outcome, at }: Frame, commands: readonly Scenario
 /** What keeps the cluster from working until somebody acts; null if nothing does. */
 export function deadEndOf({ pdCause, outcome }: Frame): Cause | null {
   return [pdCause, ...waitsOf(outcome).map(({ cause }) => cause)].find(isDeadEnd) ?? null;
+}
+
+/** The compute nodes that meta is about to drop, in clusters side by side the same of each; null if no view waits for that. */
+export function silentNodeOf({ streams }: Frame): { node: string; way: WayOut } | null {
+  const all = streams.flatMap(({ views }) => views.flatMap((view) => moveOf(view) ?? []));
+  const [first] = all;
+  if (first === undefined) return null;
+  const { node, process } = first;
+  const twins = new Set(
+    all.flatMap((each) => (each.node === node && each.process !== process ? each.process : [])),
+  );
+  const unregister = (id: string): Action => ({ do: 'unregisterNode', process: id });
+  return {
+    node,
+    way: { action: unregister(process), also: [...twins].map(unregister), words: say.streams.moveNow },
+  };
 }

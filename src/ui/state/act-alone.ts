@@ -25,6 +25,15 @@ export async function actAlone(controller: Controller, action: Action): Promise<
   return done;
 }
 
+/** One click with several actions. All are queued before the run plays on, so they come at one moment. */
+export async function actTogether(
+  controller: Controller,
+  action: Action,
+  also: readonly Action[] = [],
+): Promise<void> {
+  await Promise.all([actAlone(controller, action), ...also.map((each) => actInScript(controller, each))]);
+}
+
 /** Adds a visitor's action to the script, and does not start the run. */
 export function actInScript(controller: Controller, action: Action): Promise<Result<true, Refused>> {
   return controller.act(action, { keeps: 'script', continues: continuesIn(controller.store.getState()) });

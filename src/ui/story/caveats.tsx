@@ -4,9 +4,9 @@ import { tellCommands } from '../../model/tell-outcome.ts';
 import { isImported } from '../../scenario/document/imported.ts';
 import { tellOnStage } from '../base/cause-words.ts';
 import { takesClicks } from '../base/playable.ts';
-import { deadEndOf, idleHolderOf, repairOf, waysOutOf } from '../narration/ways-out.ts';
+import { deadEndOf, idleHolderOf, repairOf, silentNodeOf, waysOutOf } from '../narration/ways-out.ts';
 import type { WayOut } from '../narration/ways-out.ts';
-import { actAlone } from '../state/act-alone.ts';
+import { actTogether } from '../state/act-alone.ts';
 import { usePage } from '../state/context.ts';
 import { caveatTitle } from '../state/outcome-words.ts';
 import type { UiState } from '../state/store.ts';
@@ -15,7 +15,7 @@ import { say, tell } from '../strings/index.ts';
 /** Below the sentence: damage, and a command that is not carried out. With `isStuck`, no verb is possible. */
 export function Caveats({ state, frame, isStuck }: { state: UiState; frame: Frame; isStuck: boolean }) {
   const caveat = frame.caveats.find(({ kind }) => kind === 'damage') ?? frame.caveats[0];
-  const ofCommand = commandNote(state, frame) ?? holderNote(state, frame);
+  const ofCommand = commandNote(state, frame) ?? holderNote(state, frame) ?? nodeNote(frame);
   // While a script plays, it has its own way out.
   const needsVisitor =
     isStuck && !isImported(state.scenario) && state.commands.every(({ at }) => at <= frame.at);
@@ -33,13 +33,13 @@ export function Caveats({ state, frame, isStuck }: { state: UiState; frame: Fram
         <p className="story-caveat">
           {note.words}
           {takesClicks(frame) &&
-            note.ways.map(({ action, words }) => (
+            note.ways.map(({ action, also, words }) => (
               <button
                 key={words}
                 type="button"
                 className="btn"
                 data-way-out=""
-                onClick={() => void actAlone(controller, action)}
+                onClick={() => void actTogether(controller, action, also)}
               >
                 {words}
               </button>
@@ -74,6 +74,11 @@ function commandNote({ episode, commands }: UiState, frame: Frame): Note | null 
 function holderNote({ commands }: UiState, frame: Frame): Note | null {
   const cause = idleHolderOf(frame, commands);
   return cause && { words: say.txn.waitForEnd(String(cause.says[1])), ways: repairOf(cause) };
+}
+
+function nodeNote(frame: Frame): Note | null {
+  const silent = silentNodeOf(frame);
+  return silent && { words: say.streams.dropsNode(silent.node), ways: [silent.way] };
 }
 
 function deadEndNote(frame: Frame): Note | null {

@@ -2,8 +2,8 @@ import type { StreamRow, ViewRow } from '../../model/streaming/rows.ts';
 import { formatDuration } from '../../model/time.ts';
 import { viewChain } from '../base/cause-words.ts';
 import { refTo } from '../base/refs.ts';
-import { nodeNumberOf } from '../narration/design-verbs/views.ts';
-import { usePage } from '../state/context.ts';
+import { moveOf, nodeNumberOf } from '../narration/design-verbs/views.ts';
+import { usePage, useUi } from '../state/context.ts';
 import { tenths } from '../strings/format.ts';
 import { say, tell } from '../strings/index.ts';
 
@@ -22,7 +22,8 @@ export function ViewCard({
   isLit: boolean;
 }) {
   const { controller } = usePage();
-  const { name, process, state, ageUs, cause, logBytes, logFor } = view;
+  const { name, process, state, ageUs, cause, logBytes, logFor, movedFrom } = view;
+  const move = moveOf(view);
   const ref = refTo.view(stream.id, name);
   // A reader that keeps up is owed some log for a moment of every epoch.
   const owes = stream.views.some((reader) => logFor.includes(reader.name) && reader.cause !== undefined);
@@ -31,6 +32,7 @@ export function ViewCard({
   const chain = cause === undefined ? [] : viewChain(cause);
   // The view that is waited for tells the rest on its own card.
   const waitsForOther = chain[0]?.[0] === 'late.waits' || chain[0]?.[0] === 'late.upstream';
+  const why = chain.length > 0 ? briefly(chain) : ageUs !== null && calm;
   return (
     <button
       type="button"
@@ -45,7 +47,8 @@ export function ViewCard({
       onClick={() => controller.select(selected ? null : ref)}
     >
       <span className="streams-name">
-        <b title={name}>{name}</b> <small>{say.streams.node(nodeNumberOf(process) ?? '')}</small>
+        <b title={name}>{name}</b>{' '}
+        <small>{say.streams.node([movedFrom ?? [], nodeNumberOf(process)].flat().join(' → '))}</small>
       </span>{' '}
       <span className="streams-age">
         {ageUs === null ? (
@@ -56,9 +59,14 @@ export function ViewCard({
           </span>
         )}
       </span>{' '}
-      <span className="streams-why">{chain.length > 0 ? briefly(chain) : ageUs !== null && calm}</span>
+      <span className="streams-why">{move === null ? why : <Countdown {...move} />}</span>
     </button>
   );
+}
+
+function Countdown({ node, endsAtMs }: { node: string; endsAtMs: number }) {
+  const leftS = useUi(({ shownAt }) => Math.ceil(endsAtMs / 1e3 - shownAt / 1e6));
+  return say.streams.leavesIn(node, Math.max(0, leftS));
 }
 
 /** A card has room for a few words, and the selected view's details have the whole chain. */

@@ -80,6 +80,7 @@ function clusterTrouble(
       one<Action>([
         { do: 'failUpload', process },
         { do: 'failCommit', stream },
+        { do: 'unregisterNode', process },
       ]),
     ],
     () => [{ do: one(['kill', 'kill', 'pause'] as const), process: from }],

@@ -13,6 +13,7 @@ export const streamLines: LinesFor<StreamEvent['kind']> = {
     `${stream}: the next barrier of ${views.join(', ')} waits until ${view} has epoch ${epoch}`,
   'stream.joined': ({ stream, view, epoch }) => `${stream}: ${view} joins its graph at epoch ${epoch}`,
   'stream.created': ({ stream, view }) => `${stream}: ${view} has caught up and can be read`,
+  'stream.moved': ({ stream, view, from, to }) => `${stream}: ${view} moves from ${from} to ${to}`,
   'stream.dropped': ({ stream, view }) => `${stream}: ${view} is dropped`,
   'stream.injected': ({ stream, views, epoch, checkpoint, held }) =>
     `${stream}: meta injects ${checkpoint ? 'checkpoint barrier' : 'barrier'} ${epoch} for ${views.join(', ')}${held.length > 0 ? `, and holds ${held.join(', ')}` : ''}`,

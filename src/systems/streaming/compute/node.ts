@@ -1,5 +1,5 @@
 import type { ProcessId } from '../../../model/ids.ts';
-import { metaOf } from '../../../model/streaming/spec.ts';
+import { metaOf, NODE_HEARTBEAT_US, nodesOf } from '../../../model/streaming/spec.ts';
 import type { RestartCause } from '../../../model/streaming/spec.ts';
 import { US_PER_MS } from '../../../model/time.ts';
 import type { Actor, Context, Message, Timer } from '../../../sim/actor.ts';
@@ -15,11 +15,12 @@ import type { ChunkTimer, Post } from './stream-actor.ts';
 
 const POLL_US = 100 * US_PER_MS;
 const POLL = { kind: 'stream.poll' } as const;
+const BEAT = { kind: 'stream.beat' } as const;
 
 /** A compute node: it runs the actors that meta has opened on it, and keeps nothing on disk. */
 export class ComputeNode extends StreamServer implements Actor {
   readonly actors = new Map<ActorId, StreamActor>();
-  /** By id of a view that was slowed. That is in the nature of its work, so it outlasts a crash. */
+  /** By id of a view that was slowed. That is in the nature of its work, so it outlasts a crash and a move. */
   private costs = new Map<number, number>();
   /** Null where meta keeps a stream open to this node. */
   private readonly calls =
@@ -30,6 +31,13 @@ export class ComputeNode extends StreamServer implements Actor {
 
   start(ctx: Context): void {
     ctx.setTimer(POLL_US / 2, POLL);
+    this.beat(ctx);
+  }
+
+  /** A view's cost is no state of the system, so every node knows it without a message. */
+  setCost(view: number, rowUs: number): void {
+    this.costs.set(view, rowUs);
+    for (const actor of this.actors.values()) actor.rowUs = this.rowUsOf(actor.opening.view);
   }
 
   rowUsOf(view: Opening['view']): number {
@@ -70,10 +78,6 @@ export class ComputeNode extends StreamServer implements Actor {
       case 'stream.fail-upload':
         this.uploadFails = true;
         break;
-      case 'stream.slow':
-        this.costs.set(message.view, message.rowUs);
-        for (const actor of this.actors.values()) actor.rowUs = this.rowUsOf(actor.opening.view);
-        break;
       default:
         this.actors.get(message.actor)?.receive(from, message);
     }
@@ -81,8 +85,9 @@ export class ComputeNode extends StreamServer implements Actor {
   }
 
   timer(fired: Timer, ctx: Context): void {
-    const timer = fired as ChunkTimer | StorageTimer | typeof POLL;
-    if (timer.kind === 'stream.poll') {
+    const timer = fired as ChunkTimer | StorageTimer | typeof POLL | typeof BEAT;
+    if (timer.kind === 'stream.beat') this.beat(ctx);
+    else if (timer.kind === 'stream.poll') {
       for (const { reader } of this.actors.values()) reader?.poll(ctx);
       ctx.setTimer(POLL_US, POLL);
     } else if (timer.kind === 'stream.chunk') {
@@ -104,6 +109,12 @@ export class ComputeNode extends StreamServer implements Actor {
     const fresh = new ComputeNode(this.env);
     fresh.costs = new Map(this.costs);
     return fresh;
+  }
+
+  private beat(ctx: Context): void {
+    const { spec } = this.env;
+    ctx.send(metaOf(spec.id), sized({ kind: 'stream.heartbeat', node: nodesOf(spec).indexOf(ctx.self) + 1 }));
+    ctx.setTimer(NODE_HEARTBEAT_US, BEAT);
   }
 
   private onStorageTimer(timer: StorageTimer, ctx: Context): void {

@@ -1,7 +1,7 @@
 import type { ProcessId } from '../../../model/ids.ts';
 import type { SqlAnswer } from '../../../model/streaming/rows.ts';
-import { metaOf } from '../../../model/streaming/spec.ts';
-import type { Epoch } from '../../../model/streaming/spec.ts';
+import { databaseOf, DEFAULT_DATABASE, metaOf } from '../../../model/streaming/spec.ts';
+import type { Epoch, ViewName } from '../../../model/streaming/spec.ts';
 import { parseSql } from '../../../model/streaming/sql.ts';
 import type { Select } from '../../../model/streaming/sql.ts';
 import { US_PER_MS, US_PER_S } from '../../../model/time.ts';
@@ -104,6 +104,19 @@ export class FrontendActor extends StreamServer implements Actor {
     return new FrontendActor(this.env);
   }
 
+  /** FLUSH waits only for the session's database (risingwave: src/frontend/src/handler/flush.rs), and a monotone query for what it reads. */
+  awaitedViews(): ViewName[] {
+    const { running, version, session } = this;
+    if (running === null || version === null) return [];
+    const before = (epoch: Epoch) =>
+      version.views.flatMap(({ name, creating, committed }) => (!creating && committed < epoch ? name : []));
+    if (running.flush !== null)
+      return before(running.flush).filter((name) => databaseOf(name) === DEFAULT_DATABASE);
+    const parsed = parseSql(running.text);
+    const read = parsed.ok && parsed.value.is === 'select' ? parsed.value.select.from : [];
+    return before(session.seen).filter((name) => read.some(({ view }) => view === name));
+  }
+
   private proceed(ctx: Context): void {
     while ((this.running ??= this.next(ctx)) !== null) {
       const { text } = this.running;
@@ -153,9 +166,7 @@ export class FrontendActor extends StreamServer implements Actor {
       ctx.send(metaOf(this.env.spec.id), sized({ kind: 'stream.statement', id: running.id, statement }));
     running.atMeta = true;
     const { flush } = running;
-    return flush !== null && version.views.every(({ creating, committed }) => creating || committed >= flush)
-      ? said(true, ['sql.flushed', flush])
-      : null;
+    return flush !== null && this.awaitedViews().length === 0 ? said(true, ['sql.flushed', flush]) : null;
   }
 
   private select(select: Select, running: Running, version: Version, ctx: Context): Outcome | null {

@@ -20,6 +20,8 @@ import { cutCheckpoint, truncated } from './commit.ts';
 import type { Commit } from './commit.ts';
 import { bringUp, restart } from './lifecycle.ts';
 import type { WAKE } from './lifecycle.ts';
+import { admitNodes, dropNode, hasViewsToMove, onExpiry, onHeartbeat, withViewsMoved } from './nodes.ts';
+import type { Expiry } from './nodes.ts';
 import { publish, traceDefined } from './publish.ts';
 import { MetaState, namesOf } from './state.ts';
 
@@ -79,6 +81,12 @@ export class MetaActor extends StreamServer implements Actor {
         restart(state, namesOf(failed), message.cause, message.culprit, ctx);
         break;
       }
+      case 'stream.heartbeat':
+        if (this.serving) onHeartbeat(state, message.node, ctx);
+        break;
+      case 'stream.unregister':
+        if (state.heardUs.size > 1) dropNode(state, message.node, ctx);
+        break;
       case 'stream.statement':
         this.execute(message.id, message.statement, ctx);
         break;
@@ -95,8 +103,9 @@ export class MetaActor extends StreamServer implements Actor {
   }
 
   timer(fired: Timer, ctx: Context): void {
-    const timer = fired as Tick | typeof COMMIT | typeof WAKE;
+    const timer = fired as Tick | Expiry | typeof COMMIT | typeof WAKE;
     if (timer.kind === 'stream.commit') this.writeCommit(ctx);
+    else if (timer.kind === 'stream.expiry') onExpiry(this.state, timer, ctx);
     else if (timer.kind === 'stream.tick' && timer.round === this.round) this.tick(false, ctx);
     this.proceed(ctx);
   }
@@ -134,6 +143,7 @@ export class MetaActor extends StreamServer implements Actor {
     const { state } = this;
     state.nextActor = this.term++ * ACTORS_PER_TERM + 1;
     this.serving = true;
+    admitNodes(state, ctx);
     this.configure(ctx);
     if (this.term > 1) this.restartAll('meta', ctx);
     else for (const view of state.version.views) traceDefined(state.stream, view, ctx);
@@ -184,9 +194,10 @@ export class MetaActor extends StreamServer implements Actor {
 
   private beginCommit(ctx: Context): void {
     const { state, env } = this;
-    const next = this.nextStatement(ctx) ?? cutCheckpoint(state);
+    const move = hasViewsToMove(state) ? { version: state.version, shares: [], answer: null } : null;
+    const next = this.nextStatement(ctx) ?? cutCheckpoint(state) ?? move;
     if (next === null) return;
-    const version = { ...truncated(next.version, env), id: state.version.id + 1 };
+    const version = { ...withViewsMoved(truncated(next.version, env), state), id: state.version.id + 1 };
     state.commit = { ...next, version, sinceUs: ctx.monotonicUs() };
     ctx.trace({ kind: 'stream.committing', stream: state.stream, version: version.id });
     ctx.setTimer(env.spec.commitUs, COMMIT);
@@ -194,7 +205,7 @@ export class MetaActor extends StreamServer implements Actor {
 
   private nextStatement(ctx: Context): Omit<Commit, 'sinceUs'> | null {
     for (let next = this.statements.shift(); next !== undefined; next = this.statements.shift()) {
-      const changed = applyDdl(next.ddl, this.state.version, this.env.spec.computeNodes);
+      const changed = applyDdl(next.ddl, this.state.version, this.env.spec.computeNodes, ctx.monotonicUs());
       if (changed.ok)
         return {
           version: changed.value.version,

@@ -11,7 +11,7 @@ import { completed } from './barriers.ts';
 import { namesOf } from './state.ts';
 import type { MetaState, Pending } from './state.ts';
 
-/** One write of meta's disk: at most one checkpoint of each graph, or one statement. */
+/** One write of meta's disk: at most one checkpoint of each graph, or one statement. It also moves the views of dropped nodes. */
 export interface Commit {
   readonly version: Version;
   readonly shares: readonly (Pending & { readonly name: ViewName })[];

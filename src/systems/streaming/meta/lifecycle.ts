@@ -96,6 +96,8 @@ export function bringUp(meta: MetaState, ctx: Context): void {
 }
 
 function mayOpen(meta: MetaState, view: StoredView, ctx: Context): boolean {
+  const isMoving = meta.commit?.version.views.some(({ id, node }) => id === view.id && node !== view.node);
+  if (isMoving === true || !meta.heardUs.has(view.node)) return false;
   const committing = meta.commit?.shares.some(({ name }) => name === view.name) === true;
   return (
     ctx.monotonicUs() >= meta.job(view).opensAtUs && !(committing && ruleOn(meta.env.rules, 'R-STREAM-DRAIN'))

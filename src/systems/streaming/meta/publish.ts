@@ -40,6 +40,14 @@ export function publish(meta: MetaState, { version, shares }: Commit, ctx: Conte
       continue;
     }
     const about = { stream, view: view.name };
+    ctx.sometimes('stream.view-moved', former.node !== view.node);
+    if (former.node !== view.node)
+      ctx.trace({
+        kind: 'stream.moved',
+        ...about,
+        from: nodeOf(stream, former.node),
+        to: nodeOf(stream, view.node),
+      });
     ctx.sometimes('stream.view-created', former.creating && !view.creating);
     if (former.creating && !view.creating) ctx.trace({ kind: 'stream.created', ...about });
     if (former.logFrom < view.logFrom) ctx.trace({ kind: 'stream.truncated', ...about, epoch: view.logFrom });

@@ -48,6 +48,8 @@ export class Job {
 
 export class MetaState {
   readonly jobs = new Map<ViewName, Job>();
+  /** The compute nodes of the cluster by number, each with the time of its last heartbeat. */
+  readonly heardUs = new Map<number, number>();
   /** Of the last tick, and of the last one that asked for a checkpoint. All graphs take their epochs from this one line. */
   epoch: Epoch;
   checkpointEpoch: Epoch = 0;

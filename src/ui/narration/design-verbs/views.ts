@@ -1,7 +1,7 @@
 import type { Action } from '../../../model/command.ts';
 import type { Frame } from '../../../model/frame.ts';
 import type { StreamRow, ViewRow } from '../../../model/streaming/rows.ts';
-import { DEFAULT_VIEW } from '../../../model/streaming/spec.ts';
+import { DEFAULT_VIEW, nodeOf } from '../../../model/streaming/spec.ts';
 import { US_PER_MS } from '../../../model/time.ts';
 import { refTo, viewOf } from '../../base/refs.ts';
 import { say } from '../../strings/index.ts';
@@ -18,6 +18,12 @@ export function isSlow({ rowUs }: Pick<ViewRow, 'rowUs'>): boolean {
 /** The number of a compute node; undefined for any other process. */
 export function nodeNumberOf(process: string): string | undefined {
   return /-compute-(\d+)$/.exec(process)?.[1];
+}
+
+/** When a view will leave its own, silent node; null if it does not wait for that. */
+export function moveOf({ cause, process }: ViewRow) {
+  if (cause?.end !== 'timeout' || cause.endsAtMs === null || !cause.who.includes(process)) return null;
+  return { process, node: nodeNumberOf(process) ?? '', endsAtMs: cause.endsAtMs };
 }
 
 interface Placed {
@@ -58,13 +64,17 @@ function isUp(process: string, { processes }: Frame): boolean {
   return processes.some(({ id, health }) => id === process && health === 'up');
 }
 
-function nodeVerb({ view: { process } }: Placed, copies: readonly Placed[], { processes }: Frame): Verb {
+function nodeVerb(placed: Placed, copies: readonly Placed[], { processes }: Frame): Verb {
   const healthOf = (id: string) => processes.find((row) => row.id === id)?.health ?? 'up';
+  // A node that its views have left can still be restarted.
+  const nodeFor = ({ stream, view: { process: own, movedFrom } }: Placed) => {
+    const former = movedFrom === undefined ? own : nodeOf(stream.id, movedFrom);
+    return healthOf(own) === 'up' && healthOf(former) !== 'up' ? former : own;
+  };
+  const process = nodeFor(placed);
   const health = healthOf(process);
   const signal = ({ up: 'kill', down: 'restart', paused: 'resume' } as const)[health];
-  const others = copies
-    .map(({ view }) => view.process)
-    .filter((id) => id !== process && healthOf(id) === health);
+  const others = copies.map(nodeFor).filter((id) => id !== process && healthOf(id) === health);
   return {
     id: 'kill-node',
     action: { do: signal, process },

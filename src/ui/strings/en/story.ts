@@ -90,6 +90,7 @@ export const story = {
       addedCapture: (zone: string) => `added a capture in ${zone}`,
       slowedView: (view: string) => `slowed [[|${view}]]`,
       spedUpView: (view: string) => `restored the speed of [[|${view}]]`,
+      unregistered: (name: string) => `unregistered ${name}`,
       failedView: (view: string) => `failed [[|${view}]]`,
       nodeEverywhere: (node: string, clusters: number) =>
         `[[|node ${node}]] in ${clusters === 2 ? 'both' : 'all'} clusters`,
@@ -230,6 +231,7 @@ export const story = {
       ddlSent: 'the checkpoint reaches it',
       ddlDone: 'the target has it',
       registers: 'it registers',
+      viewMoves: (view: string, node: string) => `${view} moves to node ${node}`,
       viewsRestart: (count: number) => `${some(count, 'view')} ${count === 1 ? 'restarts' : 'restart'}`,
       sent: 'sent',
       viewCommits: 'it commits',

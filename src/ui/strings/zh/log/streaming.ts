@@ -13,6 +13,7 @@ export const streamLinesZh: LinesFor<StreamEvent['kind']> = {
     `${stream}：${views.join(', ')} 的下一个 barrier 等待 ${view} 到达 epoch ${epoch}`,
   'stream.joined': ({ stream, view, epoch }) => `${stream}：${view} 在 epoch ${epoch} 并入所属的图`,
   'stream.created': ({ stream, view }) => `${stream}：${view} 已追上，可以读取`,
+  'stream.moved': ({ stream, view, from, to }) => `${stream}：${view} 从 ${from} 迁移到 ${to}`,
   'stream.dropped': ({ stream, view }) => `${stream}：${view} 已删除`,
   'stream.injected': ({ stream, views, epoch, checkpoint, held }) =>
     `${stream}：meta 为 ${views.join(', ')} 注入 ${checkpoint ? 'checkpoint barrier' : 'barrier'} ${epoch}${held.length > 0 ? `，并暂停 ${held.join(', ')}` : ''}`,

@@ -108,6 +108,7 @@ export const actionsZh: WordsFor<ActionSentences> = {
   'do.sql': (text) => `执行 ${text}`,
   'do.slow-view': (name, rowUs) => `让 ${name} 每行耗时 ${formatDuration(rowUs)}`,
   'do.fail-actor': (name) => `让 ${name} 的 actor 失败`,
+  'do.unregister-node': (process) => `注销 ${process}`,
   'do.fail-upload': (process) => `让 ${process} 的下一次上传失败`,
   'do.fail-commit': '让下一次提交失败',
 };

@@ -76,6 +76,8 @@ export const streamingZh: WordsFor<StreamSentences & StreamViolations> = {
     `${view} 落后 ${epochs} 个 epoch，照此速度永远追不上：一秒的变更要花 ${formatDuration(workUs)}`,
   'no.streaming': '此场景没有流处理集群',
   'no.stream': (stream, all) => `没有流处理集群 ${stream}；现有 ${all}`,
+  'no.last-node': (process) => `${process} 是最后一个计算节点，其视图无处可迁`,
+  'no.registered': (process) => `${process} 未在 meta 注册`,
   'no.compute-node': (process) => `${process} 不是计算节点`,
   'no.actor': (view) => `${view} 没有运行中的 actor`,
   'stream-content.differs': (stream, view, epoch, rows, expected) =>
