@@ -19,7 +19,8 @@ export function viewCause(view: ViewPosition, at: Present): Cause | null {
   if (last === undefined) return null;
   const found = untilMoved(ofLastLink(last, view, at), view, at);
   const links = last[0] === 'late.down' || last[0] === 'late.paused' ? chain.slice(0, -1) : chain;
-  const cause = causeOf(found, view.ageUs === null ? view.definedAt : at.world.now - view.ageUs);
+  const definedAt = at.run.watch.positions.viewsDefinedAt.get(view.path) ?? 0;
+  const cause = causeOf(found, view.ageUs === null ? definedAt : at.world.now - view.ageUs);
   return { ...cause, chain: [...links, ...cause.chain] };
 }
 

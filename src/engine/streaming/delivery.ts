@@ -1,7 +1,6 @@
 import type { ChangefeedId, ProcessId } from '../../model/ids.ts';
 import { suitsViews, parseSinkUri } from '../../model/sink-uri.ts';
 import { frontendOf, metaOf, nodesOf, storageOf } from '../../model/streaming/spec.ts';
-import type { SimTime } from '../../model/time.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { ViewHeld } from '../../model/words/streaming.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
@@ -23,7 +22,6 @@ export interface ViewPosition {
   readonly visibleTs: Ts;
   /** Null while a query can read nothing. */
   readonly ageUs: number | null;
-  readonly definedAt: SimTime;
   /** The time from one checkpoint to the next. */
   readonly stepUs: number;
   readonly isTruncated: boolean;
@@ -53,7 +51,6 @@ export function viewPositions(
       canReadSource,
       visibleTs: cluster.visibleTs(view),
       ageUs: cluster.ageUs(view),
-      definedAt: view.definedUs,
       stepUs: params.barrierIntervalUs * params.checkpointFrequency,
       isTruncated: view.lost.length > 0,
       process: cluster.processOf(view),

@@ -18,7 +18,6 @@ export interface StoredView extends Definition {
   /** A name can be used again. */
   readonly id: number;
   readonly creating: boolean;
-  readonly definedUs: number;
   /** The dropped node that it was on before. */
   readonly movedFrom?: number;
   /** Rows of its snapshot, until it has committed all of them. */
@@ -51,7 +50,6 @@ export function storedView(definition: Definition, id: number): StoredView {
     ...definition,
     id,
     creating: false,
-    definedUs: 0,
     snapshotRows: null,
     committed: 0,
     history: [],

@@ -205,7 +205,7 @@ export class MetaActor extends StreamServer implements Actor {
 
   private nextStatement(ctx: Context): Omit<Commit, 'sinceUs'> | null {
     for (let next = this.statements.shift(); next !== undefined; next = this.statements.shift()) {
-      const changed = applyDdl(next.ddl, this.state.version, this.env.spec.computeNodes, ctx.monotonicUs());
+      const changed = applyDdl(next.ddl, this.state.version, this.env.spec.computeNodes);
       if (changed.ok)
         return {
           version: changed.value.version,

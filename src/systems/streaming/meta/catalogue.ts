@@ -11,14 +11,14 @@ export type Ddl = Extract<SystemStatement, { is: 'create' | 'drop' | 'alter' }>;
 type Changed = Result<{ readonly version: Version; readonly says: SqlOutcome }, SqlError>;
 
 /** What a statement makes of a version, in a cluster of so many compute nodes. */
-export function applyDdl(ddl: Ddl, version: Version, nodes: number, nowUs: number): Changed {
-  if (ddl.is === 'create') return create(ddl.view, version, nodes, nowUs);
+export function applyDdl(ddl: Ddl, version: Version, nodes: number): Changed {
+  if (ddl.is === 'create') return create(ddl.view, version, nodes);
   if (ddl.is === 'drop') return drop(ddl.view, ddl.cascade, version);
   return ok({ version: { ...version, params: { ...version.params, ...ddl.params } }, says: ['sql.done'] });
 }
 
 /** Its snapshot is what its upstream views have committed now; its cursors pin their logs from there. */
-function create(spec: ViewSpec, version: Version, nodes: number, nowUs: number): Changed {
+function create(spec: ViewSpec, version: Version, nodes: number): Changed {
   const defined = define(spec, version.views, nodes);
   if (!defined.ok) return defined;
   const upstreams = upstreamsOf(defined.value, version);
@@ -27,7 +27,6 @@ function create(spec: ViewSpec, version: Version, nodes: number, nowUs: number):
   const view = {
     ...storedView(defined.value, version.nextViewId),
     creating: true,
-    definedUs: nowUs,
     snapshotRows: isTable(defined.value)
       ? null
       : upstreams.reduce((sum, { history }) => sum + (history.at(-1)?.rows ?? 0), 0),
