@@ -4,9 +4,10 @@ import { US_PER_S } from '../model/time.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
 import { atRestOf, rangeOf } from '../scenario/layouts/cells.ts';
 import type { Cell } from '../scenario/layouts/cells.ts';
-import { copiesOf } from '../scenario/layouts/layout.ts';
+import { copiesOf, ownTimersOf } from '../scenario/layouts/layout.ts';
 import { STALENESS_US } from '../scenario/layouts/runs.ts';
 import { table } from './table.ts';
+import { counted } from '../model/words/amounts.ts';
 
 const REMEDIES: Readonly<Record<Remedy, string>> = {
   'start-over': 'must start over: no copy is left',
@@ -21,10 +22,13 @@ const REMEDIES: Readonly<Record<Remedy, string>> = {
 export function layoutsText(plan: LayoutsPlan, results: LayoutResults): string {
   const { layouts, load, seeds } = plan;
   const [first, last] = [seeds[0], seeds.at(-1)];
+  const own = new Set(layouts.flatMap(ownTimersOf)).size;
+  const timers =
+    own === 0 ? 'production timers' : `production timers with ${counted(own, 'change')} (see above)`;
   const which = first === last ? `seed ${first}` : `seeds ${first} to ${last}`;
   return [
     ...layouts.map((layout, i) => layoutText(layout, plan.dropped[i] ?? [], results)),
-    `${load === 'txn' ? 'bank transfers with TiDB’s defaults' : 'raw puts'}, production timers, ${which}; modelled, not measured (see docs/validation.md)`,
+    `${load === 'txn' ? 'bank transfers with TiDB’s defaults' : 'raw puts'}, ${timers}, ${which}; modelled, not measured (see docs/validation.md)`,
   ].join('\n\n');
 }
 
@@ -39,6 +43,7 @@ function layoutText(layout: ScenarioDoc, dropped: readonly string[], results: La
   const head = ['failure', 'from', 'without writes', 'lost', 'then a write', 'Regions stopped', 'notes'];
   return [
     `${layout.id}: ${copiesOf(layout)} copies; for each write ${bytes(rest.crossZoneBytesPerWrite)} between zones, ${bytes(rest.crossCityBytesPerWrite)} between cities`,
+    ...(ownTimersOf(layout).length > 0 ? [`its own timers: ${ownTimersOf(layout).join(', ')}`] : []),
     ...(dropped.length > 0 ? [`warning: a layout does not use ${dropped.join(', ')}`] : []),
     ...(rest.violated.length > 0 ? [`NOT ok at rest: ${rest.violated.join(', ')}`] : []),
     `a write        ${each(rest.writeMs, (ms) => ms)}`,

@@ -10,6 +10,8 @@ import type { ChangefeedSpec, ClusterSpec, RegionSpec, ScenarioDoc } from '../do
 import { LIMITS } from '../document/limits.ts';
 import type { SystemConfig } from '../../model/config.ts';
 import { withTimers } from '../document/with-timers.ts';
+import { TIMER_SETTINGS, valueIn } from '../document/timers.ts';
+import { formatDuration } from '../../model/time.ts';
 
 /** Regions of a layout, unless a pasted cluster has more ways of placing them. Each has a thread of its own. */
 const REGIONS = 6;
@@ -122,4 +124,21 @@ function regionsToKeep({ regions = [], stores }: ClusterSpec): RegionSpec[] {
       mib: 0,
       keys: 0,
     }));
+}
+
+/** The timers in which a layout differs from production's, as in `--set`. */
+export function ownTimersOf({ config }: ScenarioDoc): string[] {
+  const periods = TIMER_SETTINGS.filter(
+    (setting) => setting.kind.type === 'time' && valueIn(config, setting) !== setting.real,
+  );
+  const ticks = (['heartbeatTicks', 'electionTicks'] as const).filter(
+    (name) => config.raft[name] !== DEFAULT_CONFIG.raft[name],
+  );
+  return [
+    ...periods.map(
+      (setting) =>
+        `config.${setting.group}.${setting.name}=${formatDuration(Number(valueIn(config, setting)))}`,
+    ),
+    ...ticks.map((name) => `config.raft.${name}=${config.raft[name]}`),
+  ];
 }

@@ -11,7 +11,7 @@ import { progressOf } from './columns.ts';
 import type { Column } from './columns.ts';
 import { LayoutMap } from './layout-map.tsx';
 import { titleOf } from './words.ts';
-import { wasPasted } from '../../scenario/layouts/layout.ts';
+import { ownTimersOf, wasPasted } from '../../scenario/layouts/layout.ts';
 import { PlacesDialog } from './places-dialog.tsx';
 
 /** How long the run is that the builder gets. */
@@ -38,6 +38,9 @@ export function ColumnHead({ column, lost, children, ...props }: HeadProps) {
       <LayoutMap layout={column.layout} {...(lost && { lost })} />
       {children}
       {column.problem !== null && <p role="alert">{words.cannotRun(column.problem)}</p>}
+      {ownTimersOf(column.layout).length > 0 && (
+        <p role="note">{words.ownTimers(ownTimersOf(column.layout).join(', '))}</p>
+      )}
       {column.dropped.length > 0 && <p role="note">{words.dropped(column.dropped.join(', '))}</p>}
       {column.preset === null && done < all && (
         <progress

@@ -25,6 +25,7 @@ import { AtRest, REST_ROWS, RestSummary, RestTitle } from './rest-rows.tsx';
 import { sentenceOf } from './sentence.ts';
 import { placeOf, titleOf } from './words.ts';
 import './layouts.css';
+import { ownTimersOf } from '../../scenario/layouts/layout.ts';
 
 /** Below this width one failure is shown at a time. */
 const TABLE_PX = 900;
@@ -86,7 +87,11 @@ export function LayoutsScreen({ request: given }: { request: LayoutsRequest | nu
           {!isWide && loads}
           <span>{words.key}</span>
           <span>
-            {words.modelled(failures, LAYOUT_SEEDS.length)}
+            {words.modelled(
+              failures,
+              LAYOUT_SEEDS.length,
+              columns.some(({ layout }) => ownTimersOf(layout).length > 0),
+            )}
             {' · '}
             <button type="button" className="layouts-published" onClick={() => showPublished(true)}>
               {say.published.title}

@@ -30,6 +30,7 @@ export const layouts = {
       roundTrip: (a: string, b: string) => `Round trip between ${a} and ${b}, in ms`,
     },
     cannotRun: (why: string) => `This layout cannot be run: ${why}.`,
+    ownTimers: (settings: string) => `Its own timers: ${settings}.`,
     dropped: (paths: string) => `Not used here: ${paths}.`,
     progress: (done: number, all: number) => `${done} of ${all} runs`,
     notRun: 'not run yet',
@@ -146,8 +147,8 @@ export const layouts = {
       none: 'None of these layouts can be run.',
     },
     key: 'Each curve is the time of a write in the slowest Region, over 70 s; hatched: some Region takes no writes. Click a cell to watch its runs.',
-    modelled: (failures: number, seeds: number) =>
-      `Production timers · ${failures} failures, ${seeds} seeds each · modelled, not measured`,
+    modelled: (failures: number, seeds: number, hasOwnTimers: boolean) =>
+      `Production timers${hasOwnTimers ? ', except as noted' : ''} · ${failures} failures, ${seeds} seeds each · modelled, not measured`,
     leftOut:
       'Transactions use TiDB’s defaults: pessimistic locks, async commit and one-phase commit. Left out: the time that people take, load balancers, the amount of data, and the load on servers.',
   },

@@ -32,6 +32,7 @@ export const layouts: Said<typeof english> = {
       roundTrip: (a, b) => `${a} 与 ${b} 之间的往返时间（ms）`,
     },
     cannotRun: (why) => `这个方案无法运行：${why}。`,
+    ownTimers: (settings) => `它自己的定时器：${settings}。`,
     dropped: (paths) => `这里不使用：${paths}。`,
     progress: (done, all) => `已运行 ${done}/${all} 次`,
     notRun: '尚未运行',
@@ -140,8 +141,8 @@ export const layouts: Said<typeof english> = {
       none: '这些方案都无法运行。',
     },
     key: '每条曲线是 70 s 内最慢的 Region 的写入耗时；斜线表示有 Region 无法写入。点击单元格可以观看它的运行。',
-    modelled: (failures, seeds) =>
-      `生产环境定时器 · ${failures} 种故障，各 ${seeds} 个种子 · 来自模型，并非实测`,
+    modelled: (failures, seeds, hasOwnTimers) =>
+      `生产环境定时器${hasOwnTimers ? '（注明的除外）' : ''} · ${failures} 种故障，各 ${seeds} 个种子 · 来自模型，并非实测`,
     leftOut:
       '事务使用 TiDB 的默认设置：悲观锁、async commit 和一阶段提交。未计入：人工所需的时间、负载均衡器、数据量和服务器的负载。',
   },
