@@ -108,6 +108,8 @@ export interface ProcessRow {
   readonly cluster: ClusterName;
   readonly az: ZoneId;
   readonly health: ProcessHealth;
+  /** It is down, and the engine would refuse to restart it. */
+  readonly isGone?: true;
   /** Wall clock minus true time, µs. */
   readonly clockOffsetUs: number;
 }
@@ -136,6 +138,8 @@ export interface StoreRow {
   readonly peers: number;
   /** The largest timestamp this store has issued (or would issue next); TS_ZERO before the first. */
   readonly clockTs: Ts;
+  /** Its cache is empty, and PD gives it no more. */
+  readonly isOutOfTimestamps?: true;
   /** Timestamps left in the causal provider's cache. */
   readonly tsCached: number;
   /** The store's own rating of its disk, from 1 (healthy) to 100 (slow). */
@@ -187,6 +191,8 @@ export interface RegionRow {
   /** Store that leads it, 0 when none does. */
   readonly leader: StoreId;
   readonly stores: readonly StoreId[];
+  /** How many of them have no vote. Absent: none. */
+  readonly learners?: number;
   /** Largest timestamp applied by the leader. */
   readonly maxTs: Ts;
   /** Last resolved ts the leader's store published for it; TS_ZERO when nobody captures it. */

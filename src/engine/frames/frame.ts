@@ -18,7 +18,7 @@ import { initialTables } from '../../model/catalogue.ts';
 import type { RegionId, StoreId } from '../../model/ids.ts';
 import { describeBoundary, encodeRawKey } from '../../model/key.ts';
 import type { KeyRange, Region } from '../../model/region.ts';
-import { rangesOverlap } from '../../model/region.ts';
+import { isVoter, rangesOverlap } from '../../model/region.ts';
 import { RegionTable } from '../../model/region-table.ts';
 import { minTs, TS_ZERO } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
@@ -42,6 +42,7 @@ import { streamRows } from '../streaming/index.ts';
 import { markCaptures, markChangefeeds, pdCause, markRegions, markViews } from './late.ts';
 import { waitRows } from './waits.ts';
 import { hasReaders, hasTransactions } from '../../scenario/workloads/traits.ts';
+import { impossible } from '../actions/index.ts';
 
 /** The picture of a run at its moment: plain rows, made from what each server shows of itself. */
 export function frameOf(run: Run): Frame {
@@ -65,7 +66,7 @@ export function frameOf(run: Run): Frame {
     fingerprint: world.fingerprint.hex(),
     run: run.state,
     azs: zonesOf(scenario, world),
-    processes: processRows(world),
+    processes: processRows(run),
     stores: stores.map((shown) => storeRow(shown, world)),
     peers: allPeerRows(stores, regions),
     regions:
@@ -283,6 +284,7 @@ function regionRow(
     version: region.epoch.version,
     leader,
     stores: region.peers.map((peer) => peer.storeId),
+    ...(!region.peers.every(isVoter) && { learners: region.peers.filter((peer) => !isVoter(peer)).length }),
     maxTs: led.maxTs,
     resolvedTs: isLed ? led.resolvedTs : TS_ZERO,
     checkpointTs: checkpointOver(region, changefeeds, run),
@@ -336,11 +338,22 @@ function encodedRange(startKey: string, endKey: string): KeyRange {
 
 /* ---- the other servers ------------------------------------------------------------------------------------ */
 
-function processRows(world: World): ProcessRow[] {
+function processRows({ world, scenario, conductor }: Run): ProcessRow[] {
   const rows: ProcessRow[] = [];
   for (const process of world.allProcesses()) {
     const { id, kind, cluster, zone, health } = process;
-    rows.push({ id, kind, cluster, az: zone, health, clockOffsetUs: world.wallOffsetUs(process) });
+    const isGone =
+      health === 'down' &&
+      impossible({ do: 'restart', process: id }, conductor.situation(scenario, world)) !== null;
+    rows.push({
+      id,
+      kind,
+      cluster,
+      az: zone,
+      health,
+      clockOffsetUs: world.wallOffsetUs(process),
+      ...(isGone && { isGone }),
+    });
   }
   return rows;
 }

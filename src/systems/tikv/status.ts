@@ -74,6 +74,7 @@ export function storeStatus(s: Store, cdc: CdcEndpoint, nowUs: number): StoreSta
       leaders,
       peers: s.peers.size,
       clockTs: clock?.now ?? provider.nextTs ?? provider.lastTs,
+      ...(provider.isExhausted && { isOutOfTimestamps: true }),
       tsCached: provider.remain,
       slowScore: s.slowScore.now,
       preProposeUs: s.proposedWrites === 0 ? null : Math.round(s.preProposeUs / s.proposedWrites),

@@ -16,6 +16,8 @@ export interface ReplicaWaits {
   readonly pd: ProcessId;
   /** It cannot stamp a write before PD answers. */
   readonly lacksTimestamps: boolean;
+  /** Its cache is empty and PD has failed it, so it refuses raw writes. */
+  readonly isOutOfTimestamps: boolean;
   /** Null for a leader, and while it hibernates. */
   readonly electionLeftUs: number | null;
   /** The Region that it is being merged into, or that it is about to absorb; else 0. */
@@ -42,6 +44,7 @@ export function replicaWaits(s: Store, peer: Peer, nowUs: number): ReplicaWaits 
   return {
     pd: s.pd.current,
     lacksTimestamps: s.timestamps.hasWaitingWrite || (peer.isLeader && !peer.sync.synced),
+    isOutOfTimestamps: s.timestamps.provider.isExhausted,
     electionLeftUs: peer.isLeader || peer.asleep ? null : electionLeftUs(s, peer, nowUs),
     mergesWith: peer.mergeState?.target.id ?? peer.waitsFor,
     isApplying,

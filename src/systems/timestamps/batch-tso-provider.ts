@@ -83,6 +83,7 @@ export class BatchTsoProvider {
   private lastCallId = 0;
   private pops = 0;
   private issued: Ts = TS_ZERO;
+  private hasFailed = false;
   /** How many renews' worth of use is kept cached, and how many batches the list holds. */
   readonly cacheMultiplier: number;
   /** While false, a call asks only for what its waiters take, so that nothing is left over. */
@@ -148,6 +149,11 @@ export class BatchTsoProvider {
     return this.list.remain;
   }
 
+  /** Nothing is cached, and the last call brought nothing. */
+  get isExhausted(): boolean {
+    return this.hasFailed && this.list.remain === 0;
+  }
+
   /** Batches in the cache. */
   get batches(): number {
     return this.list.length;
@@ -182,6 +188,7 @@ export class BatchTsoProvider {
     copy.lastCallId = this.lastCallId;
     copy.pops = this.pops;
     copy.issued = this.issued;
+    copy.hasFailed = this.hasFailed;
     copy.caches = this.caches;
     copy.mergeMax = this.mergeMax;
     return copy;
@@ -215,6 +222,7 @@ export class BatchTsoProvider {
       const why: BusyReason | null = usedUp ? ['busy.timestamps-used-up'] : refusal;
       ended.push({ waiter: request.waiter, flush: request.flush, ts, error: why });
     }
+    this.hasFailed = error !== null;
     this.call = null;
     this.calling = [];
     return { ended, flush, firstTs, error, next: this.nextCall() };

@@ -17,7 +17,8 @@ export function processOffers(frame: Frame): readonly Offer[] {
     const name = processWords(frame, id);
     const to = (kind: 'kill' | 'restart' | 'pause' | 'resume', refusal: string) =>
       offer('processes', { do: kind, process: id }, say.offers[kind](name), refusal, about);
-    const lost = isLost(frame, id) ? why.diskLost : '';
+    const gone = row.isGone === true ? why.gone : '';
+    const lost = isLost(frame, id) ? why.diskLost : gone;
     return [
       to('kill', health === 'down' ? why.alreadyDown : ''),
       to('restart', health !== 'down' ? why.running : lost),

@@ -13,6 +13,7 @@ export function zoneOffers(frame: Frame): readonly Offer[] {
     const down = own.filter((process) => process.health === 'down').length;
     const about = [refTo.zone(id)];
     const { killAz: killZone, restartAz: restartZone, why } = say.offers;
+    const gone = own.filter(({ isGone }) => isGone).length === down ? why.gone : '';
     return [
       offer(
         'processes',
@@ -25,7 +26,7 @@ export function zoneOffers(frame: Frame): readonly Offer[] {
         'processes',
         { do: 'restartAz', az: id },
         restartZone(name),
-        down === 0 ? why.nothingDown : '',
+        down === 0 ? why.nothingDown : gone,
         about,
       ),
     ];
