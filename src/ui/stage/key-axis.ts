@@ -4,6 +4,7 @@ import { decodeRawKey, encodeRawKey } from '../../model/key.ts';
 import { parseRecordKey, recordKey } from '../../model/record-key.ts';
 import { ACCOUNTS } from '../../model/table-row.ts';
 import { clamp } from '../base/geometry.ts';
+import { lastAtOrBelow } from '../../base/bisect.ts';
 
 /** Narrower columns cannot be clicked, so their Regions share bins. */
 const COLUMN_MIN = 9;
@@ -178,25 +179,21 @@ function between(key: string, low: string, high: string, accountsEnd: number): n
     const distance = record.handle - from;
     return clamp(distance / (to === undefined || to <= from ? distance + 10 : to - from), 0, 1);
   }
+  // An open end has the prefix of the other one, as `user` before `user3`.
+  const [first, second] = a === '' || b === '' ? [/^\D*(?=\d)/.exec(a + b)?.[0] ?? '', k] : [a, b];
   let shared = 0;
-  while (shared < a.length && a[shared] === b[shared]) shared++;
-  const [from, to] = [a === '' ? 0 : valueOf(a, shared), b === '' ? 1 : valueOf(b, shared)];
-  return to > from ? clamp((valueOf(k, shared) - from) / (to - from), 0, 1) : 0.5;
+  while (shared < first.length && first[shared] === second[shared]) shared++;
+  const alphabet = /\d/.test(k.charAt(shared)) ? DIGITS : LETTERS;
+  const value = (text: string) => valueOf(text, shared, alphabet);
+  const [from, to] = [a === '' ? 0 : value(a), b === '' ? 1 : value(b)];
+  return to > from ? clamp((value(k) - from) / (to - from), 0, 1) : 0.5;
 }
 
-/** Three letters as a fraction in base 26. Other characters count as the nearest letter. */
-function valueOf(key: string, from: number): number {
-  const digit = (i: number) => clamp((key.codePointAt(from + i) ?? 0) - 97, 0, 25);
-  return (digit(0) + (digit(1) + digit(2) / 26) / 26) / 26;
-}
+const LETTERS = { first: 97, base: 26 };
+const DIGITS = { first: 48, base: 10 };
 
-/** The last index for which `holds` is true, of a list in which the true ones come first; −1 if there is none. */
-function lastAtOrBelow<T>(list: readonly T[], holds: (each: T) => boolean): number {
-  let [low, high] = [0, list.length];
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if (holds(list[middle] as T)) low = middle + 1;
-    else high = middle;
-  }
-  return low - 1;
+/** Three characters as a fraction. One outside the alphabet counts as the nearest in it. */
+function valueOf(key: string, from: number, { first, base }: typeof LETTERS): number {
+  const digit = (i: number) => clamp((key.codePointAt(from + i) ?? 0) - first, 0, base - 1);
+  return (digit(0) + (digit(1) + digit(2) / base) / base) / base;
 }
