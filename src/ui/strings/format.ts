@@ -49,9 +49,9 @@ export function longSpan(us: number): string {
   return `${Math.floor(all / per)} ${large}${all % per === 0 ? '' : ` ${all % per} ${small}`}`;
 }
 
-/** Seconds with one decimal. Rounding twice keeps a lag of 1.25 s, give or take a microsecond, from flickering between two figures. */
+/** Seconds with one decimal. Rounding to milliseconds first keeps a lag of 1.25 s, give or take a microsecond, from flickering between two figures. */
 export function tenths(us: number): string {
-  return `${(Math.round(Math.round(us / 10_000) / 10) / 10).toFixed(1)} s`;
+  return `${(Math.round(Math.round(us / 1_000) / 100) / 10).toFixed(1)} s`;
 }
 
 /** `940 B/s`, `12.4 kB/s`, `3.1 MB/s`. */
