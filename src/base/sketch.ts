@@ -12,6 +12,12 @@ export class Sketch {
   count = 0;
   /** Exact; 0 while empty. */
   max = 0;
+  private sum = 0;
+
+  /** Exact; null while empty. */
+  get mean(): number | null {
+    return this.count === 0 ? null : this.sum / this.count;
+  }
 
   /** `value` is a whole number ≥ 0; a negative one counts as 0. */
   add(value: number): void {
@@ -19,12 +25,14 @@ export class Sketch {
     const bin = binOf(v);
     this.bins.set(bin, (this.bins.get(bin) ?? 0) + 1);
     this.count++;
+    this.sum += v;
     if (v > this.max) this.max = v;
   }
 
   merge(other: Sketch): void {
     for (const [bin, count] of other.bins) this.bins.set(bin, (this.bins.get(bin) ?? 0) + count);
     this.count += other.count;
+    this.sum += other.sum;
     if (other.max > this.max) this.max = other.max;
   }
 
@@ -44,6 +52,7 @@ export class Sketch {
     const copy = new Sketch();
     copy.bins = new Map(this.bins);
     copy.count = this.count;
+    copy.sum = this.sum;
     copy.max = this.max;
     return copy;
   }

@@ -18,6 +18,7 @@ import { mainFigures } from './main-figures.ts';
 import type { Parts } from './parts.ts';
 import { loadSource, ONE_SCENARIO, SCENARIO_FLAGS } from './source.ts';
 import { table } from './table.ts';
+import type { FigureValues } from '../model/figure-table.ts';
 
 export const COMPARE: Command = {
   name: 'compare',
@@ -69,12 +70,13 @@ async function compare(args: Args, io: Io, parts: Parts): Promise<Result<number>
   }
   const [a, b] = sides;
   if (a === undefined || b === undefined) return fail('compare: two variants are needed');
-  const effects = parts.effectsBetween(a.run, b.run);
+  const measured: FigureValues[] = [];
+  const effects = parts.effectsBetween(a.run, b.run, (figures) => measured.push(...figures));
   if (!effects.ok) return effects;
   const report = compareReport(a, b, effects.value);
   const isTooSoon = endsTooSoon(a.run.scenario, b.run.scenario, b.report.outcome);
   await io.out(
-    args.has('--json') ? `${JSON.stringify(report)}\n` : text(report, isTooSoon, args.has('--all')),
+    args.has('--json') ? `${JSON.stringify(report)}\n` : text(report, isTooSoon, args.has('--all'), measured),
   );
   return ok(exitCodeOf([a.report.outcome, b.report.outcome], args.has('--strict')));
 }
@@ -95,14 +97,19 @@ function variantArgs(args: Args, flags: string): Result<Args> {
   });
 }
 
-function text({ a, b, effects, figures }: CompareReport, isTooSoon: boolean, showsAll: boolean): string {
+function text(
+  { a, b, effects, figures }: CompareReport,
+  isTooSoon: boolean,
+  showsAll: boolean,
+  measured: readonly FigureValues[],
+): string {
   const verdict = effectsText(effects, a.report.outcome, b.report.outcome, isTooSoon);
   const head = [
     `${a.report.scenario}, seed ${a.report.seed}, timers: ${timersOfBoth(a.report, b.report)}`,
     `a: ${a.flags === '' ? 'as it is' : a.flags}${violations(a.report)}`,
     `b: ${b.flags === '' ? 'as it is' : b.flags}${violations(b.report)}`,
   ];
-  const rows = (showsAll ? figures : mainFigures(figures)).map(({ name, a: x, b: y, ratio }) => [
+  const rows = (showsAll ? figures : mainFigures(figures, measured)).map(({ name, a: x, b: y, ratio }) => [
     name,
     number(x),
     number(y),

@@ -1,14 +1,19 @@
 import type { Figure } from '../model/figures.ts';
+import type { FigureId, FigureValues } from '../model/figure-table.ts';
+import { figureOf } from '../model/figures.ts';
 
-/** The figures that `compare` prints without `--all`: their paths in the report, and their names. `$1` is the id in the path. */
-const MAIN: readonly (readonly [path: RegExp, name: string])[] = [
+/**
+ * The figures that `compare` prints without `--all`: their paths in the report, and their names. `$1` is the id in the path.
+ * A report's latencies leave out writes that wait, and its lag is sampled, so those come from the table of figures.
+ */
+const MAIN: readonly (readonly [path: RegExp, name: string, figure?: FigureId])[] = [
   [/^throughput\.opsPerS$/, 'operations per second'],
-  [/^latency\.write\.p50Ms$/, 'write latency p50, ms'],
-  [/^latency\.write\.p99Ms$/, 'write latency p99, ms'],
+  [/^latency\.write\.p50Ms$/, 'write latency p50, ms', 'writeP50Ms'],
+  [/^latency\.write\.p99Ms$/, 'write latency p99, ms', 'writeP99Ms'],
   [/^latency\.read\.p99Ms$/, 'read latency p99, ms'],
   [/^outcome\.service\.withoutServiceMs$/, 'without service, ms'],
   [/^outcome\.service\.failed$/, 'failed writes'],
-  [/^latency\.checkpointLag\.maxMs$/, 'worst checkpoint lag, ms'],
+  [/^latency\.checkpointLag\.maxMs$/, 'worst checkpoint lag, ms', 'worstLagMs'],
   [/^latency\.cdc\.p99Ms$/, 'CDC latency p99, ms'],
   [/^traffic\.crossAzBytes$/, 'cross-zone bytes'],
   [/^recovery\.rpoMs$/, 'RPO, ms'],
@@ -19,10 +24,12 @@ const MAIN: readonly (readonly [path: RegExp, name: string])[] = [
   [/^violations\.(.+)$/, 'violations of $1'],
 ];
 
-export function mainFigures(figures: readonly Figure[]): Figure[] {
-  return MAIN.flatMap(([path, name]) =>
-    figures.flatMap((figure) =>
+export function mainFigures(figures: readonly Figure[], [a, b]: readonly FigureValues[]): Figure[] {
+  return MAIN.flatMap(([path, name, id]) => {
+    if (id !== undefined && a !== undefined && b !== undefined)
+      return (a[id] ?? b[id]) === null ? [] : figureOf(name, a[id], b[id]);
+    return figures.flatMap((figure) =>
       path.test(figure.name) ? { ...figure, name: figure.name.replace(path, name) } : [],
-    ),
-  );
+    );
+  });
 }

@@ -1,7 +1,7 @@
 import { haveSameRoot, tellWait, waitsOf } from '../model/cause.ts';
 import type { Wait } from '../model/cause.ts';
 import type { Delivery, Effect, Gap, Outcome } from '../model/outcome.ts';
-import { isStuck, lengthMs, PAIRS } from '../model/outcome.ts';
+import { isLockWait, isOfFirstPair, isStuck, lengthMs, PAIRS } from '../model/outcome.ts';
 import { readerClause, regionsOf } from '../model/tell-outcome.ts';
 import { isOfDisaster } from '../model/verdict.ts';
 import { counted, grouped, span } from '../model/words/amounts.ts';
@@ -79,9 +79,14 @@ function serviceLines({ service, atMs }: Outcome): string[] {
   const whose = otherZone === undefined && zone !== null ? `,${from(zone)}` : '';
   return [
     counts,
-    `no service for ${span(withoutServiceMs)} of ${span(atMs)}${whose}: ${list.join(', ')}`,
+    `${lackIn(gaps)} for ${span(withoutServiceMs)} of ${span(atMs)}${whose}: ${list.join(', ')}`,
     ...slowness,
   ];
+}
+
+function lackIn(gaps: readonly Gap[]): string {
+  if (gaps.every(isLockWait)) return 'waits for locks';
+  return gaps.some(isLockWait) ? 'no service, or waits for locks,' : 'no service';
 }
 
 function readsLines({ reads }: Outcome): string[] {
@@ -108,11 +113,25 @@ function silenceOf({ reads }: Outcome): string | null {
 }
 
 function gapText(gap: Gap, whose: string): string {
-  const { regions, fromMs, untilMs, cause } = gap;
-  const keys = regions.length === 0 ? 'all keys' : regionsNamed(regionsOf([gap]));
+  const { fromMs, untilMs, cause } = gap;
   const when =
     untilMs === null ? `since ${moment(fromMs)}` : `at ${moment(fromMs)} for ${span(untilMs - fromMs)}`;
-  return `${cause === 'client' ? 'a stopped client' : keys}${whose} ${when}`;
+  return `${cause === 'client' ? 'a stopped client' : keysOf(gap)}${whose} ${when}`;
+}
+
+function keysOf(gap: Gap): string {
+  if (gap.lockedKey !== undefined) return `row ${gap.lockedKey}`;
+  return gap.regions.length === 0 ? 'all keys' : regionsNamed(regionsOf([gap]));
+}
+
+/** The oldest gap that is open at the end. One that is younger than an election timeout does not change the result. */
+function outageOf({ service, atMs }: Outcome): string | null {
+  const gap = service.gaps.find(({ untilMs }) => untilMs === null);
+  if (gap === undefined || service.stalled) return null;
+  const length = span(lengthMs(gap, atMs));
+  return isLockWait(gap)
+    ? `the run ends while a write has waited ${length} for ${keysOf(gap)}`
+    : `the run ends in an outage: no service for ${keysOf(gap)} in its last ${length}`;
 }
 
 function harmParts({ wrong, wrongTables, lost }: Delivery): string[] {
@@ -142,9 +161,8 @@ function deliveryLine(each: Delivery): string {
 
 export function resultLine(outcome: Outcome): string {
   const { result, safety, notJudged } = outcome;
-  const silence = silenceOf(outcome);
-  const withSilence = (line: string, joint: string) =>
-    silence === null ? line : `${line}${joint}${silence}`;
+  const silence = [outageOf(outcome), silenceOf(outcome)].filter((each) => each !== null).join(', and ');
+  const withSilence = (line: string, joint: string) => (silence === '' ? line : `${line}${joint}${silence}`);
   switch (result) {
     case 'broken':
       return `NOT ok: ${safety.violated.join(', ')} violated`;
@@ -198,9 +216,11 @@ function stuckText({ id, state, lagMs, sinceMs }: Delivery): string {
   return `${id} ${state === 'failed' ? 'has failed' : 'is stopped'}`;
 }
 
-function writesText({ offered, answered, waiting }: Outcome['service']): string {
+function writesText({ offered, answered, waiting, gaps }: Outcome['service']): string {
   if (offered === 0) return 'no write was made';
   if (answered === 0) return 'no write has been answered yet';
+  if (waiting > 0 && gaps.some(({ untilMs }) => untilMs === null))
+    return `${counted(waiting, 'write')} still ${waiting === 1 ? 'waits' : 'wait'}`;
   return waiting === 0
     ? 'every write was answered'
     : `every write was answered but ${grouped(waiting)} still under way`;
@@ -232,13 +252,13 @@ function namesOfKinds(some: readonly Delivery[]): string[] {
   });
 }
 
-/** How `compare` ends: a line for what is better in b, and then one for what is worse. */
+/** How `compare` ends: a line for what is better in b, and then one for what is worse. With more failed writes, b is not called better. */
 export function effectsText(effects: readonly Effect[], a: Outcome, b: Outcome, isTooSoon: boolean): string {
-  const isCertain = ({ figure }: Effect) => figure === 'violation' || figure === 'lost';
-  const lines = (['better', 'worse'] as const).flatMap((way) =>
+  const failsMore = effects.some((each) => each.figure === 'failedWrites' && each.b > each.a);
+  const lines = (failsMore ? ['worse', 'ahead on other figures'] : ['better', 'worse']).flatMap((way) =>
     [false, true].flatMap((certain) => {
       const some = effects.filter(
-        (each) => each.b > each.a === (way === 'worse') && isCertain(each) === certain,
+        (each) => each.b > each.a === (way === 'worse') && isOfFirstPair(each) === certain,
       );
       const pairs = certain ? '' : ` in ${PAIRS} of ${PAIRS} pairs of runs`;
       return some.length === 0 ? [] : [`b is ${way}${pairs}: ${some.map(effectText).join('; ')}`];
@@ -268,6 +288,8 @@ function effectText({ figure, subject, a, b }: Effect): string {
   switch (figure) {
     case 'withoutService':
       return `${span(b)} without service, not ${span(a)}`;
+    case 'failedWrites':
+      return `${counted(b, 'write')} failed, not ${grouped(a)}`;
     case 'latency':
       return `writes take ${span(b)} on average, not ${span(a)}`;
     case 'lag':

@@ -7,6 +7,7 @@ import type { TraceRecord } from '../model/trace.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
 import type { Thread } from './pool.ts';
 import type { AnswerOf, Task } from './tasks.ts';
+import type { FigureValues } from '../model/figure-table.ts';
 
 /** The engine as the headless runner uses it. */
 export type HeadlessEngine = Pick<
@@ -41,7 +42,11 @@ export interface Parts {
     scenario: ScenarioDoc,
     options: { readonly history: boolean; readonly checks?: readonly string[] | undefined },
   ): Result<HeadlessEngine>;
-  effectsBetween(a: ComparedRun, b: ComparedRun): Result<readonly Effect[]>;
+  effectsBetween(
+    a: ComparedRun,
+    b: ComparedRun,
+    onFigures?: (figures: readonly FigureValues[]) => void,
+  ): Result<readonly Effect[]>;
   readonly checks: readonly CheckEntry[];
   runScriptText(
     name: string,

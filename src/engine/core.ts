@@ -26,7 +26,6 @@ import { LIMITS } from '../scenario/document/limits.ts';
 import type { RunPrint } from '../scenario/link/run-print.ts';
 import { hasReaders, hasTransactions } from '../scenario/workloads/traits.ts';
 import { AnalysisHistory } from './analysis/analysis-history.ts';
-import { summaryOf } from './analysis/summary.ts';
 import { Experiment } from './experiment/experiment.ts';
 import { committedIn } from './frames/committed.ts';
 import { frameOf } from './frames/frame.ts';
@@ -53,6 +52,8 @@ import { TraceHistory } from './history/trace-history.ts';
 import type { Describe } from './history/trace-store.ts';
 import { Waiting } from './history/run-until.ts';
 import { LIFE_KINDS } from '../model/txn-lives.ts';
+import { Meter } from './figures/meter.ts';
+import { summaryOf } from './figures/summary.ts';
 
 /** Items that one `step` to the next message or tick may take: more means that there is none. */
 const STEP_ITEMS_MAX = 100_000;
@@ -115,6 +116,7 @@ export class EngineCore implements Omit<
           selfTest: new ReplaySelfTest(),
           journal: new Journal(
             waitsUsOf(run.scenario),
+            new Meter(run),
             hasReaders(run.scenario) ? new ReadHistory(run.scenario) : null,
           ),
           delivered: new Delivered(),
@@ -393,7 +395,8 @@ export class EngineCore implements Omit<
   }
 
   summary(from: SimTime, to: SimTime): Summary {
-    return summaryOf(this.analysisHistory.analysis, this.run, from, to);
+    const { analysis } = this.analysisHistory;
+    return summaryOf({ run: this.run, meter: this.past.journal.meter, analysis }, from, to);
   }
 
   heat(from: SimTime, to: SimTime, columnsMax: number, bandsMax: number): HeatWindow {
@@ -411,8 +414,8 @@ export class EngineCore implements Omit<
     );
   }
 
-  journal(from: SimTime, to: SimTime): JournalWindow {
-    return this.past.journal.window(from, to);
+  journal(from: SimTime, to: SimTime, shownFrom = from): JournalWindow {
+    return this.past.journal.window(this.run, from, to, shownFrom);
   }
 
   delivered(after: SimTime, favourite: RegionId): readonly RaftMessageRow[] {
@@ -594,7 +597,7 @@ export class EngineCore implements Omit<
     };
     if (history !== null) {
       run.world.onDelivered = (batch, isDropped) => history.delivered.note(batch, isDropped, run.world);
-      run.onWrite = (event) => history.journal.writes.noteWrite(event);
+      history.journal.follow(run);
     }
     run.onSampled = () => {
       this.prints.note(run.world.now, run.world.fingerprint);

@@ -65,13 +65,15 @@ export function linkOf<K extends ChainLink[0]>({ chain }: Pick<Cause, 'chain'>, 
 export interface Wait {
   readonly what: WaiterStatement;
   readonly cause: Cause;
+  /** Writes that fail at once, while their store waits. */
+  readonly refused?: true;
 }
 
 /** Everything that waits, what the application feels first. */
 export function waitsOf({ service, reads, delivery, notCarriedOut }: Outcome): Wait[] {
   const wait = (what: WaiterStatement, cause: Cause | null) => (cause === null ? [] : [{ what, cause }]);
   return [
-    ...service.waits.flatMap(({ regions, cause }) => wait(['waiter.writes', regions], cause)),
+    ...service.waits.map(({ regions, ...rest }): Wait => ({ what: ['waiter.writes', regions], ...rest })),
     ...(reads?.waits ?? []).flatMap(({ reader, cause }) => wait(['waiter.reader', reader], cause)),
     ...delivery.flatMap(({ kind, id, cause }) => wait([`waiter.${kind}`, id], cause)),
     ...notCarriedOut.flatMap(({ says, cause }) => wait(['waiter.command', says], cause)),
@@ -79,7 +81,8 @@ export function waitsOf({ service, reads, delivery, notCarriedOut }: Outcome): W
 }
 
 /** Who waits, why, and until what, as one sentence. It has no duration, so it does not change with every frame. */
-export function tellWait({ what, cause }: Wait): WaitStatement {
+export function tellWait({ what, cause, refused }: Wait): WaitStatement {
+  if (refused === true && what[0] === 'waiter.writes') return ['wait.refused', what[1], cause.says];
   if (cause.end === 'step') return ['wait.while', what, cause.says];
   return ['wait.because', what, cause.says, [`end.${cause.end}`]];
 }

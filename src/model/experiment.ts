@@ -5,6 +5,7 @@ import type { Effect } from './outcome.ts';
 import type { SimTime } from './time.ts';
 import type { TraceRecord } from './trace.ts';
 import type { Ts } from './ts.ts';
+import type { FigureValues } from './figure-table.ts';
 
 /** An experiment stays open at least this long: a write needs about a second to get under the checkpoint. */
 export const OBSERVED_US = 1_400_000;
@@ -18,27 +19,13 @@ export interface ExperimentSpec {
 }
 
 /** What one of two runs did from their first difference up to `at`. */
-export interface Figures {
+export interface Figures extends FigureValues {
   readonly at: SimTime;
-  readonly withoutServiceUs: number;
-  /** The mean of the writes that did not wait; null with too few of them. */
-  readonly latencyUs: number | null;
-  /** For how long some write waited, with or without a gap, and the mean of all writes. */
-  readonly waitingUs: number;
-  readonly meanUs: number;
   /** Of each changefeed and view, by its id in the outcome: the present lag, which is 0 once it has ended, and the worst. */
   readonly lags: readonly { readonly id: string; readonly us: number; readonly worstUs: number }[];
-  readonly writes: number;
-  /** Writes that took longer than distance explains, and those of them that are still under way. */
-  readonly waited: number;
-  readonly waiting: number;
-  readonly failed: number;
-  /** When the last write that waited ended; null if none has. */
+  /** When the last write that waited was answered; null if none has been. */
   readonly waitEndedAt: SimTime | null;
-  readonly slowestUs: number | null;
-  /** All traffic between zones, for each answered write; null with too few of them. */
-  readonly crossZoneBytes: number | null;
-  /** Stopped processes and faults, added up over all samples. */
+  /** For how long processes were stopped and faults lasted, added up. */
   readonly impairment: number;
   /** Of each streaming cluster, the views that were restarted. */
   readonly restarts: readonly { readonly id: string; readonly views: number }[];
@@ -87,20 +74,26 @@ export interface Before {
 export interface ExperimentState {
   /** Both runs are computed up to here, usually ahead of the playhead. */
   readonly reached: SimTime;
+  /** The run with the commands ends there. */
+  readonly hasEnded: boolean;
   /** When the run had settled, or the horizon or its end had come; null while that is still ahead of `reached`. */
   readonly closedAt: SimTime | null;
   /** It has closed before the run had settled, so its figures are not the whole cost. */
   readonly isCutShort: boolean;
-  /** An operator that the commands gave to PD, or a rolling restart, is still under way at `reached`. */
+  /** An operator that the commands gave to PD, or a rolling restart, is still under way at `reached`, or was at the close. */
   readonly isPending: boolean;
   /** When the lag was back beside the other run's, after it had been greater; null if it is not, or never was. */
   readonly caughtUpAt: SimTime | null;
   /** Null until the last command is reached. */
   readonly before: Before | null;
-  /** Protocol events of the run with the commands, from the first of them up to `reached`. */
+  /** Protocol events of the run with the commands, from the first of them up to `reached` or the close. */
   readonly records: readonly TraceRecord[];
+  /** The numbers of those records whose like also happens without the commands. */
+  readonly anyway: readonly TraceRecord['n'][];
   /** Up to the moment that was asked for, at most to the close. */
   readonly pair: Pair;
+  /** The same beyond the close, as far as both runs have been followed. */
+  readonly latest: Pick<Pair, 'with' | 'without'>;
   /** What the commands caused, the gravest first; `a` is the run without them. Null until it has closed and other pairs of runs agree. */
   readonly effects: readonly Effect[] | null;
   readonly without: JournalWindow;

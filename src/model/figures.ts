@@ -47,11 +47,11 @@ export function figuresOf(a: Report, b: Report): readonly Figure[] {
   const left = numbersOf(a);
   const right = numbersOf(b);
   const names = [...left.keys(), ...[...right.keys()].filter((name) => !left.has(name))];
-  return names.map((name) => {
-    const x = left.get(name) ?? null;
-    const y = right.get(name) ?? null;
-    return { name, a: x, b: y, ratio: x === null || y === null || x === 0 ? null : y / x };
-  });
+  return names.map((name) => figureOf(name, left.get(name) ?? null, right.get(name) ?? null));
+}
+
+export function figureOf(name: string, a: number | null, b: number | null): Figure {
+  return { name, a, b, ratio: a === null || b === null || a === 0 ? null : b / a };
 }
 
 function numbersOf(report: Report): ReadonlyMap<string, number> {

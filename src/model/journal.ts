@@ -2,6 +2,7 @@ import type { ChangefeedId, ProcessId, RegionId } from './ids.ts';
 import type { SimTime } from './time.ts';
 import type { Ts } from './ts.ts';
 import type { ReaderHistory } from './read-rows.ts';
+import type { FigureValues } from './figure-table.ts';
 
 /** Within one city, a write that takes longer than this has had to wait for something. */
 export const WAITS_US = 50_000;
@@ -18,12 +19,18 @@ export interface WriteRow {
   /** When it ended; null while it is under way. */
   readonly until: SimTime | null;
   readonly outcome: 'acked' | 'failed' | 'unknown' | null;
+  /** It has `failed` only by a conflict or a rollback, which is an answer. */
+  readonly isAborted?: true;
   readonly retries: number;
 }
 
 /** How long the write took, or has taken by `now`. */
 export function latencyOf({ at, until }: WriteRow, now: SimTime): number {
   return Math.min(until ?? now, now) - at;
+}
+
+export function hasFailed({ outcome, isAborted }: WriteRow): boolean {
+  return (outcome === 'failed' && isAborted !== true) || outcome === 'unknown';
 }
 
 export interface LagPoint {
@@ -38,7 +45,7 @@ export interface LagPoint {
 export interface LagCurve {
   readonly changefeed: ChangefeedId;
   readonly points: readonly LagPoint[];
-  /** The newest checkpoint; null once the changefeed is gone. */
+  /** The newest checkpoint, with TS_ZERO before the first; null once the changefeed is gone. */
   readonly checkpoint: Checkpoint | null;
 }
 
@@ -74,6 +81,8 @@ export interface JournalWindow {
   readonly isSample: boolean;
   /** Writes that were requested before this moment are no longer kept. */
   readonly keptFrom: SimTime;
+  /** Of the stretch that the chart shows. */
+  readonly figures: Pick<FigureValues, 'writeP50Ms' | 'failedWrites'>;
   /** The slowest write that ended in each quarter of a second, sampled or not. */
   readonly slowest: readonly LagPoint[];
   readonly lags: readonly LagCurve[];

@@ -43,7 +43,7 @@ export interface NotCarriedOut {
   /** `waiting` is listed as soon as something on its path has stopped, else after 2 s, and at the end of the run. */
   readonly state: 'waiting' | 'failed';
   readonly why: CancelStatement;
-  /** Null once it has failed, and while it is on time. */
+  /** Null while it is on time. Once it has failed: what stopped it and is still there, else null. */
   readonly cause: Cause | null;
 }
 
@@ -67,12 +67,12 @@ export interface Service {
   readonly offered: number;
   /** An abort by a conflict is an answer too. */
   readonly answered: number;
-  /** Given up, or with an unknown result. */
+  /** Refused, given up, timed out behind a lock, or with an unknown result. */
   readonly failed: number;
   readonly waiting: number;
   /** Null while no write waits. */
   readonly oldestWaitingMs: number | null;
-  /** Of all that were offered. A write that waits counts with its age. */
+  /** A write that waits counts with its age, and one that failed only if it had waited. */
   readonly latency: Quantiles | null;
   /** Writes that took longer than distance explains, but were answered without a gap. */
   readonly slow: number;
@@ -80,8 +80,12 @@ export interface Service {
   readonly withoutServiceMs: number;
   /** The open ones and the newest closed ones, by their beginnings. */
   readonly gaps: readonly Gap[];
-  /** Why writes wait now. `regions` share the cause; it is empty for a wait that concerns all keys. */
-  readonly waits: readonly { readonly regions: readonly RegionId[]; readonly cause: Cause }[];
+  /** Why writes wait now. `regions` share the cause; it is empty for a wait that concerns all keys. `refused`: they fail instead. */
+  readonly waits: readonly {
+    readonly regions: readonly RegionId[];
+    readonly cause: Cause;
+    readonly refused?: true;
+  }[];
   /** A gap has been open for longer than an election timeout. */
   readonly stalled: boolean;
   /** Acknowledged writes that a disaster or an unsafe recovery has lost. */
@@ -137,17 +141,20 @@ export interface Gap {
   /** Null while it lasts. */
   readonly untilMs: number | null;
   readonly cause: GapCause;
+  /** Only where the wait was for the lock on this row. Its Region served other rows meanwhile. */
+  readonly lockedKey?: string;
 }
 
 /**
  * - `silence`: a write waited, and no other one to these keys was answered after the first tenth of that time.
  * - `wait`: a write waited while others were answered, or it was answered in the end.
  * - `no-majority`, `no-leader`: the Regions were stopped, whether or not anybody wrote to them.
+ * - `refused`: a write failed for lack of timestamps, and the Region's leader has got none since.
  * - `client`: a client with work to do was down or paused.
  * - `disaster`, `switchover`: until the application was served downstream.
  */
 export type GapCause =
-  'silence' | 'wait' | 'no-majority' | 'no-leader' | 'client' | 'disaster' | 'switchover';
+  'silence' | 'wait' | 'no-majority' | 'no-leader' | 'refused' | 'client' | 'disaster' | 'switchover';
 
 /** What a changefeed or a materialized view has delivered. */
 export interface Delivery {
@@ -192,6 +199,10 @@ export function furthestBehind(delivery: readonly Delivery[], kind: Delivery['ki
   return lagging.toSorted((a, b) => (b.lagMs ?? 0) - (a.lagMs ?? 0))[0] ?? null;
 }
 
+export function isLockWait({ lockedKey }: Gap): boolean {
+  return lockedKey !== undefined;
+}
+
 /** How long a gap lasted, or has lasted by `atMs`. */
 export function lengthMs({ fromMs, untilMs }: Gap, atMs: number): number {
   return (untilMs ?? atMs) - fromMs;
@@ -202,6 +213,7 @@ export interface Effect {
   /** `crossZoneBytes` is for each answered write. */
   readonly figure:
     | 'withoutService'
+    | 'failedWrites'
     | 'latency'
     | 'lag'
     | 'lost'
@@ -225,6 +237,11 @@ export type ReaderFigure = (typeof READER_FIGURES)[number];
 
 export function isOfReader(effect: Effect): effect is Effect & { readonly figure: ReaderFigure } {
   return READER_FIGURES.some((figure) => figure === effect.figure);
+}
+
+/** It is that of the first pair of runs, whatever the others show. */
+export function isOfFirstPair({ figure }: Effect): boolean {
+  return figure === 'violation' || figure === 'lost' || figure === 'failedWrites';
 }
 
 /** A difference is an effect only if it comes in so many pairs of runs, always in the same direction. */

@@ -1,24 +1,15 @@
 import type { Scope, ViewName } from './streaming/spec.ts';
 import type { SimTime } from './time.ts';
+import type { FigureValues } from './figure-table.ts';
 
-/** What was measured over a stretch of a run. Endings and the table of a design print it. A figure without data is null. */
+/** What was measured over a stretch of a run. Endings and the table of a design print it. */
 export interface Summary {
   readonly from: SimTime;
   readonly to: SimTime;
-  /** Answered reads and writes, from the first answer to the last. */
-  readonly opsPerS: number | null;
-  readonly writeP50Us: number | null;
-  readonly writeP99Us: number | null;
-  /** From a write upstream until the downstream cluster has it. */
-  readonly cdcP99Us: number | null;
-  /** Of the changefeed that was furthest behind. */
-  readonly lag: LagSummary | null;
-  /** The age of the newest state that a recovery could reach, at the end of the stretch or at a disaster. */
-  readonly atRiskUs: number | null;
-  /** All traffic between zones while writes were answered, for each of them. */
-  readonly crossZoneBytes: number | null;
-  /** From a leader's append to the disk of a replica in another zone. */
-  readonly replicaLagP99Us: number | null;
+  /** With several streaming clusters, those of views are the first one's. */
+  readonly figures: FigureValues;
+  /** Null unless the worst lag stands out from the usual one. */
+  readonly lagPeak: LagPeak | null;
   readonly streams: readonly StreamSummary[];
   /** The alert rules that fired for the first time in the stretch, in that order. */
   readonly alerts: readonly { readonly alert: string; readonly at: SimTime }[];
@@ -26,13 +17,8 @@ export interface Summary {
   readonly readers: readonly { readonly id: string; readonly medianUs: number }[];
 }
 
-export interface LagSummary {
-  /** The median. */
-  readonly usualUs: number;
-  readonly worstUs: number;
-  /** The worst lag stands out from the usual one. */
-  readonly hasPeak: boolean;
-  /** How long the lag stayed above the usual one around that peak; null without a peak, and while it lasts. */
+export interface LagPeak {
+  /** How long the lag stayed above the usual one; null while it does. */
   readonly recoveredInUs: number | null;
 }
 
@@ -44,11 +30,12 @@ export interface StreamSummary {
     readonly name: ViewName;
     readonly worstUs: number;
     readonly fellBehind: boolean;
+    /** A command has slowed or failed it. */
+    readonly isTroubled: boolean;
   }[];
   /** Each view that was restarted, once. */
   readonly restarted: readonly ViewName[];
   /** How many of them the first failure restarted. */
   readonly restartedFirst: number;
-  /** The most at any time. */
-  readonly logKeptBytes: number;
+  readonly figures: FigureValues;
 }

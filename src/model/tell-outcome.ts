@@ -1,5 +1,5 @@
 import type { Delivery, Effect, Gap, Outcome, ReaderFigure } from './outcome.ts';
-import { furthestBehind, isStuck, lengthMs, SECOND_CLUSTER } from './outcome.ts';
+import { furthestBehind, isLockWait, isStuck, lengthMs, SECOND_CLUSTER } from './outcome.ts';
 import { isLostUpstream } from './verdict.ts';
 import type { DeliveryName, NamedRegions, OutcomeStatement, ReaderClause } from './words/outcome.ts';
 
@@ -84,14 +84,15 @@ export function readerClause({
 export function tellOpenGaps(outcome: Outcome): OutcomeStatement[] {
   const { service, atMs } = outcome;
   const open = service.gaps.filter(({ untilMs }) => untilMs === null);
-  const withCause = (...causes: Gap['cause'][]) => open.filter(({ cause }) => causes.includes(cause));
+  const withCause = (...causes: Gap['cause'][]) =>
+    open.filter((gap) => !isLockWait(gap) && causes.includes(gap.cause));
   const [down] = withCause('disaster', 'switchover');
   if (down !== undefined) return [['outcome.down', lengthMs(down, atMs)]];
   const [client] = withCause('client');
   if (client !== undefined) return [['outcome.client-stopped', lengthMs(client, atMs)]];
-  if (open.length === 0) return [];
+  if (open.every(isLockWait)) return tellLockWait(open, atMs);
 
-  const stopped = withCause('silence', 'no-majority', 'no-leader');
+  const stopped = withCause('silence', 'no-majority', 'no-leader', 'refused');
   const allWait = service.threads > 0 && service.waiting + service.blockedThreads >= service.threads;
   if (stopped.length === 0) return [waitingOf(outcome)];
   const where = tellStopped(stopped, atMs);
@@ -124,10 +125,21 @@ function waitingOf({ service }: Outcome): OutcomeStatement {
 function tellClosedGaps({ service: { gaps }, atMs }: Outcome): OutcomeStatement[] {
   const moved = gaps.findLast(({ cause }) => cause === 'disaster' || cause === 'switchover');
   if (moved !== undefined) return [['outcome.back', lengthMs(moved, atMs)]];
-  if (gaps.length === 0) return [];
+  const outages = gaps.filter((gap) => !isLockWait(gap));
+  if (outages.length === 0) return tellLockWait(gaps, atMs);
   // A short wait elsewhere must not be told with the length of the longest.
-  const longest = longestMs(gaps, atMs);
-  return [['outcome.gap-over', regionsOf(gaps.filter((gap) => 2 * lengthMs(gap, atMs) >= longest)), longest]];
+  const longest = longestMs(outages, atMs);
+  const regions = regionsOf(outages.filter((gap) => 2 * lengthMs(gap, atMs) >= longest));
+  const longer = gaps.filter((gap) => lengthMs(gap, atMs) > longest);
+  return [['outcome.gap-over', regions, longest], ...tellLockWait(longer, atMs)];
+}
+
+/** The longest of some waits for locks. */
+function tellLockWait(gaps: readonly Gap[], atMs: number): OutcomeStatement[] {
+  const [gap] = gaps.toSorted((a, b) => lengthMs(b, atMs) - lengthMs(a, atMs));
+  return gap?.lockedKey === undefined
+    ? []
+    : [['outcome.locked', gap.lockedKey, lengthMs(gap, atMs), gap.untilMs !== null]];
 }
 
 /** Empty if any of the gaps has all keys. */

@@ -126,11 +126,15 @@ export class EngineHost<F, M> implements EngineCalls<F, M> {
     now: SimTime,
     until: SimTime,
     budgetMs: number,
+    followsUs = 0,
   ): Promise<ExperimentState | null> {
     const { engine } = this;
     if (spec.commands.some((index) => engine.doc.commands[index] === undefined)) return null;
     const experiment = this.experiments.get(engine.doc, spec, () => engine.experiment(spec));
-    within(budgetMs, () => experiment.advance(until, SLICE_ITEMS));
+    within(
+      budgetMs,
+      () => experiment.follow(now, followsUs, SLICE_ITEMS) && experiment.advance(until, SLICE_ITEMS),
+    );
     return experiment.view(now);
   }
 
@@ -189,7 +193,7 @@ export class EngineHost<F, M> implements EngineCalls<F, M> {
   };
   summary: EngineCalls['summary'] = async (from, to) => this.engine.summary(from, to);
   series: EngineCalls['series'] = async (from, to, points) => this.engine.series(from, to, points);
-  journal: EngineCalls['journal'] = async (from, to) => this.engine.journal(from, to);
+  journal: EngineCalls['journal'] = async (...args) => this.engine.journal(...args);
   delivered: EngineCalls['delivered'] = async (after, favourite) => this.engine.delivered(after, favourite);
   heat: EngineCalls['heat'] = async (from, to, columnsMax, bandsMax) =>
     this.engine.heat(from, to, columnsMax, bandsMax);

@@ -83,19 +83,20 @@ export interface EngineCalls<F = Frame, M = readonly MarkRow[]> {
   series(from: SimTime, to: SimTime, points: number): Promise<SeriesWindow>;
   /** What was measured between two moments, in a few figures. */
   summary(from: SimTime, to: SimTime): Promise<Summary>;
-  /** Writes and checkpoints between two moments. */
-  journal(from: SimTime, to: SimTime): Promise<JournalWindow>;
+  /** Writes and checkpoints between two moments, with figures that count from `shownFrom`. */
+  journal(from: SimTime, to: SimTime, shownFrom?: SimTime): Promise<JournalWindow>;
   /** Raft messages that ended their way after `after`. A large run gives a sample that has all of `favourite`. */
   delivered(after: SimTime, favourite: RegionId): Promise<readonly RaftMessageRow[]>;
   /**
    * Runs the experiment towards `until` for about `budgetMs`, and gives its figures at `now`. Asking again with the same `spec` goes on
-   * from there. Null if the run has no such commands any more.
+   * from there. After its close it is followed for `followsUs` more. Null if the run has no such commands any more.
    */
   experiment(
     spec: ExperimentSpec,
     now: SimTime,
     until: SimTime,
     budgetMs: number,
+    followsUs?: number,
   ): Promise<ExperimentState | null>;
   /** Follows the first put to a Region from a moment on, for about `budgetMs`. Ask again while the answer is `pending`. */
   followWrite(from: SimTime, region: RegionId, budgetMs: number): Promise<FollowedWrite | null | 'pending'>;

@@ -6,7 +6,6 @@ import { US_PER_MS, US_PER_S } from '../../src/model/time.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { withTimers } from '../../src/scenario/document/with-timers.ts';
 import { tellOnStage } from '../../src/ui/base/cause-words.ts';
-import { figuresUpToNow } from '../../src/ui/narration/effect.ts';
 import { toldOf } from '../../src/ui/narration/testing.ts';
 import { resultWords } from '../../src/ui/state/outcome-words.ts';
 import { spansAt } from '../../src/ui/subjects/spans.ts';
@@ -67,9 +66,9 @@ test('a capture whose lease ran out long ago is not blamed', () => {
 
 test('without captures nothing is promised, and the worst lag is the present one', () => {
   expect(momentOf(FIRST, 4, KILL_B, KILL_A).steps).toEqual(['capture A dies']);
-  const { engine, frame, told, lagMs } = momentOf(FIRST, 14, KILL_B, KILL_A);
+  const { engine, told, lagMs } = momentOf(FIRST, 14, KILL_B, KILL_A);
   expect(told.plain).toMatch(/waits for a restart: capture A and capture B are down\.$/);
-  const { figures } = figuresUpToNow(must(told.experiment, 'an experiment'), frame);
+  const figures = must(toldOf(engine, FIRST, 0, Infinity).experiment, 'an experiment').latest.with;
   expect(figures.lags[0]?.worstUs).toBeCloseTo((lagMs ?? 0) * US_PER_MS);
   expect(JSON.stringify(engine.inspect('changefeed:cf-1')?.facts)).not.toContain('no owner');
 });

@@ -1,6 +1,3 @@
-import { readFileSync, writeFileSync } from 'node:fs';
-import { env } from 'node:process';
-import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
 import { click } from '../../src/engine/free-play.ts';
@@ -13,18 +10,14 @@ import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { DESIGN_IDS, DESIGNS } from '../../src/scenario/library/designs.ts';
 import type { DesignId } from '../../src/scenario/library/designs.ts';
 import { designResult } from '../../src/ui/narration/design-result.ts';
-import { columnsOf, rowsOf, rpoUsOf } from '../../src/ui/narration/design-table.ts';
+import { columnsOf, rowsOf } from '../../src/ui/narration/design-table.ts';
 import { verbsFor } from '../../src/ui/narration/design-verbs/table.ts';
 import { toldOf } from '../../src/ui/narration/testing.ts';
 import { chosenRegion, nameOfVerb, verbsOf } from '../../src/ui/narration/verbs.ts';
 import type { Verb, VerbId } from '../../src/ui/narration/verbs.ts';
 import { baselineOf, designOf } from '../../src/ui/subjects/design.ts';
-import { sidesOf, worstOfOthers } from '../../src/ui/subjects/sides.ts';
-import type { Compared, Side } from '../../src/ui/subjects/sides.ts';
-import { measured } from './measured.ts';
-
-/** `UPDATE_GOLDEN=1 npx vitest run tests/narration/designs.test.ts` records the figures of the gallery's cards anew. */
-const FILE = fileURLToPath(new URL('../../src/ui/course/gallery/design-figures.json', import.meta.url));
+import type { Compared } from '../../src/ui/subjects/sides.ts';
+import { measured } from '../measured.ts';
 
 const openerOf = (design: DesignId) => storyOf(DESIGNS[design].stories[0]);
 
@@ -41,34 +34,14 @@ function atEnd(design: DesignId): Compared {
   return compared;
 }
 
-const FIGURES: Readonly<Record<DesignId, (side: Side) => number | null | undefined>> = {
-  'rawkv-cdc': ({ summary }) => summary.writeP50Us,
-  ticdc: ({ summary }) => summary.lag?.worstUs,
-  undo: rpoUsOf,
-  'partial-checkpoints': worstOfOthers,
-  'follower-replication': ({ summary }) => summary.crossZoneBytes,
-};
-
-function figuresOf(design: DesignId) {
-  const sides = sidesOf(atEnd(design));
-  const figure = (isBaseline: boolean) => {
-    const side = sides.find((each) => (each.isBaseline || each.id === 'global') === isBaseline);
-    return Math.round(must(FIGURES[design](must(side, 'a side')) ?? undefined, 'a figure'));
-  };
-  return { own: figure(false), baseline: figure(true) };
-}
-
-test('the cards of the gallery show what the runs measure', () => {
-  const figures = Object.fromEntries(DESIGN_IDS.map((design) => [design, figuresOf(design)]));
-  if (env['UPDATE_GOLDEN'] === '1') writeFileSync(FILE, `${JSON.stringify(figures, null, 2)}\n`);
-  expect(JSON.parse(readFileSync(FILE, 'utf8')), 'record the figures anew').toEqual(figures);
-});
-
 test.each<[DesignId, RegExp]>([
-  ['rawkv-cdc', /^With CDC, .* without, .*modelled costs.* the goal is under 10\s%\.$/],
+  [
+    'rawkv-cdc',
+    /^With CDC, .* without, .* meets the goal of under 10\s%\. .*CPU costs are assumed.* 16\.5\s%/,
+  ],
   [
     'ticdc',
-    /^The lag reached [34]\.\d s, and was back to normal after .* if no capture fails, it reaches 0\.\d s\.$/,
+    /^The lag reached [34]\.\d s, and was back to normal after .* if no capture fails, it reaches [01]\.\d s\.$/,
   ],
   ['undo', /^Undo lost the last 1\.\d s \(RPO\).* with a redo log, 0\.\d s and /],
   ['partial-checkpoints', /9\.\d s old with a global checkpoint, and 2\.\d s with partial checkpoints\.$/],
@@ -92,15 +65,20 @@ test('the ending of two databases counts the first failure, when they were still
 test('a script that tries undo and then the redo log is compared with no second undo', () => {
   const own = measured(storyOf('ddl-no-way-back'));
   expect(baselineOf('undo', own.scenario)).toBeNull();
-  expect(designResult({ design: 'undo', own, baseline: null })).toMatch(/^A redo log lost .*\(RTO\)\.$/);
+  expect(designResult({ design: 'undo', own, baseline: null })).toMatch(
+    /^A redo log lost .*\(RTO\)\. Of the RTO, [^;]*$/,
+  );
 });
 
-test('the table counts the transactions that undo loses only once it has begun', () => {
+test('the table calls data lost only once undo has begun', () => {
   const lostAt = (seconds: number) => {
     const own = measured(openerOf('undo'), seconds * US_PER_S);
-    return rowsOf('undo', columnsOf({ design: 'undo', own, baseline: null })).at(-1)?.cells;
+    return rowsOf('undo', columnsOf({ design: 'undo', own, baseline: null }))[0];
   };
-  expect([lostAt(7), lostAt(9)]).toEqual([['–'], ['22']]);
+  expect([lostAt(7), lostAt(9)]).toEqual([
+    { name: 'Would lose (RPO)', cells: ['1.9 s'] },
+    { name: 'Data lost (RPO)', cells: ['1.9 s'] },
+  ]);
 });
 
 test('the table of views leads with partial checkpoints', () => {
@@ -110,9 +88,10 @@ test('the table of views leads with partial checkpoints', () => {
 test('the ending of follower replication agrees with the bytes that the network counted', () => {
   const { own, baseline } = atEnd('follower-replication');
   const sent = (scenario: ScenarioDoc) => engineAt(scenario, own.frame.at).report().traffic.crossAzBytes;
-  const figures = figuresOf('follower-replication');
   const share = sent(own.scenario) / sent(must(baseline ?? undefined, 'a baseline').scenario);
-  expect(figures.own / figures.baseline).toBeCloseTo(share, 1);
+  expect(
+    Number(own.summary.figures.crossZoneBytes) / Number(baseline?.summary.figures.crossZoneBytes),
+  ).toBeCloseTo(share, 1);
 });
 
 function verbsAt(engine: Engine): readonly Verb[] {

@@ -5,7 +5,7 @@ import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { libraryDoc, libraryList } from '../../src/scenario/library/index.ts';
 import { RULES } from '../../src/scenario/rules/index.ts';
 import { resultOf } from '../../src/ui/narration/result.ts';
-import { measured } from './measured.ts';
+import { measured } from '../measured.ts';
 
 const stories = libraryList().map(({ id }) => id);
 

@@ -14,7 +14,7 @@ import { chosenRegion } from '../../src/ui/narration/verbs.ts';
 import { idleHolderOf, repairOf } from '../../src/ui/narration/ways-out.ts';
 import { drawnTxns } from '../../src/ui/subjects/transactions.ts';
 import { segmentsAfter, segmentsBefore } from '../../src/ui/transactions/segments.ts';
-import { measured } from './measured.ts';
+import { measured } from '../measured.ts';
 
 type Engine = ReturnType<typeof engineAt>;
 

@@ -83,8 +83,9 @@ const WHY =
   'timestamp; the observer copies each applied write. These are modelled microseconds (store.stampUs, guardUs, observeEntryUs), beside two disk\n' +
   'writes and a round trip. They count once writes queue for the worker that pays them: timestamps and locks then show before propose, the\n' +
   'observer after it. A store has one storage worker and one apply worker here, where TiKV has pools. Not modelled: that cores, caches and disks\n' +
-  'are shared with the endpoint, which is most of what the real measurements see. "Capture off" pays for neither timestamps nor capture. The\n' +
-  'sweeps are short runs without checks, each against capture off with as many threads; their p99 varies by a few percent between seeds.';
+  'are shared with the endpoint, which is most of what the real measurements see. "Capture off" pays for neither timestamps nor capture,\n' +
+  'and never waits for PD: a hybrid clock stands in for a TiKV without timestamps.\n' +
+  'The sweeps are short runs without checks, each against capture off with as many threads; their p99 varies by a few percent between seeds.';
 
 function figuresTable(title: string, rows: readonly (readonly [string, Compared])[]): string {
   const head = [title, 'operations/s', 'write p50', 'write p99', 'before propose p50', 'p99'];

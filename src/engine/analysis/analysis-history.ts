@@ -68,9 +68,10 @@ export class AnalysisHistory implements Witness {
     return this.findings.newsOf(record.n);
   }
 
-  sample({ world, watch }: Run): void {
+  sample(run: Run): void {
+    const { world } = run;
     if (world.now <= this.now.sampledAt) return;
-    this.now.sample(world, watch);
+    this.now.sample(run);
     this.noteStanding(world.now);
   }
 
@@ -139,8 +140,8 @@ export class AnalysisHistory implements Witness {
         if (record.n === analysis.length && record.n < length) analysis.observe(record, complete);
         return findings.newsOf(record.n);
       },
-      sample: ({ world, watch }) => {
-        if (world.now > analysis.sampledAt && world.now <= run.sampledAt) analysis.sample(world, watch);
+      sample: ({ world }) => {
+        if (world.now > analysis.sampledAt && world.now <= run.sampledAt) analysis.sample(replay);
       },
       standing: () => findings.standing(length),
     };

@@ -24,7 +24,6 @@ import {
   writesRawKeys,
   writesRows,
 } from '../../scenario/workloads/traits.ts';
-import type { World } from '../../sim/world.ts';
 import { sampleReaders } from '../reads/index.ts';
 import { crossZoneBytesOf } from '../run/rates.ts';
 import { Beats } from '../run/beats.ts';
@@ -43,11 +42,13 @@ import { Freshness } from './freshness.ts';
 import { Series } from './series.ts';
 import { TransactionMeter } from './transactions.ts';
 import { Totals } from './totals.ts';
-import type { Watch } from '../run/watch.ts';
 import { lagUs, pdTimeUs } from '../run/watch.ts';
 import type { EffectiveWrite } from './write-tracker.ts';
 import { WriteTracker } from './write-tracker.ts';
 import type { ReadsSampled } from '../reads/index.ts';
+import { Observations } from '../figures/observations.ts';
+import { changefeedLags } from '../outcome/delivery.ts';
+import type { Run } from '../run/run.ts';
 
 /** Marks and incidents kept: more do not fit on any timeline; what comes after is in the trace. Commands are always incidents. */
 const MARKS_MAX = 2_000;
@@ -62,6 +63,8 @@ export class Analysis {
   readonly series: Series;
   readonly heat: Heat;
   readonly totals: Totals;
+  /** Only for the page: answered operations, and the latencies of change capture and of replication. */
+  readonly observations: Readonly<Record<'answers' | 'carried' | 'replicated', Observations>>;
   readonly collector: Collector;
   readonly alerts: Alerts;
   readonly streams: StreamStats | null;
@@ -118,6 +121,13 @@ export class Analysis {
       scenario.cluster.stores.map(({ az: zone }) => zone),
       basis.rows,
     );
+    const copy = (name: keyof Analysis['observations']) =>
+      from?.observations[name].clone() ?? new Observations();
+    this.observations = {
+      answers: copy('answers'),
+      carried: copy('carried'),
+      replicated: copy('replicated'),
+    };
     this.uncarried = new Map(from?.uncarried);
     this.checkpoints = new Map(from?.checkpoints);
     this.reading = new Map(from?.reading);
@@ -198,7 +208,9 @@ export class Analysis {
   }
 
   /** Called on a rhythm of simulated time. */
-  sample(world: World, { lags, patience, rehearsal, service }: Watch): void {
+  sample(run: Run): void {
+    const { world, watch } = run;
+    const { lags, patience, rehearsal, service } = watch;
     const { resolvedUs, checkpointUs } = lags;
     const { now } = world;
     this.sampledAt = now;
@@ -222,8 +234,8 @@ export class Analysis {
       const pdNowUs = pdTimeUs(world);
       this.heat.sample(now, (ts) => Math.max(0, lagUs(pdNowUs, ts)) / US_PER_MS);
     }
+    for (const { ageUs } of changefeedLags(run).values()) this.series.onLags(now, resolvedUs, ageUs);
     if (checkpointUs < 0) return;
-    this.series.onLags(now, resolvedUs, checkpointUs);
     if (resolvedUs >= 0) this.totals.resolvedLag.add(resolvedUs);
     this.totals.checkpointLag.add(checkpointUs);
   }
@@ -240,12 +252,12 @@ export class Analysis {
         this.onPersisted(event, at);
         return;
       case 'client.acked':
-        this.totals.endedAt = at;
+        this.onAnswer(at);
         if (event.op === 'get') this.onReadAcked(event, at);
         else this.onWriteAcked(event, at);
         return;
       case 'txn.committed':
-        this.totals.endedAt = at;
+        this.onAnswer(at);
         this.onWriteAcked(event, at);
         return;
       case 'txn.begun':
@@ -275,7 +287,12 @@ export class Analysis {
     const ageUs = this.freshness.ageOnPersisted(event, at);
     if (ageUs < 0) return;
     this.totals.targetLag.add(ageUs);
-    if (this.forPage) this.series.onReplicated(at, ageUs);
+    if (this.forPage) this.observations.replicated.add(at, ageUs);
+  }
+
+  private onAnswer(at: SimTime): void {
+    this.totals.endedAt = at;
+    if (this.forPage) this.observations.answers.add(at);
   }
 
   private onReadAcked(event: EventOf<'client.acked'>, at: SimTime): void {
@@ -287,7 +304,7 @@ export class Analysis {
   /** A reader's latency is in its own tally. */
   private onTxnRead({ client, request, keys }: EventOf<'txn.read'>, at: SimTime): void {
     if (isReader(client)) {
-      this.totals.endedAt = at;
+      this.onAnswer(at);
       this.totals.gets++;
       this.series.onReadAcked(at);
     } else if (keys.length > 0) this.totals.read.add(at - (this.reading.get(request) ?? at));
@@ -314,6 +331,7 @@ export class Analysis {
     this.uncarried.delete(write.sourceTs);
     this.series.onCarried(at, at - since);
     this.totals.cdc.add(at - since);
+    if (this.forPage) this.observations.carried.add(at, at - since);
   }
 
   /** What every changefeed has passed was carried, or replaced by a newer version of its key. */

@@ -1,14 +1,12 @@
 import { Sketch } from '../../base/sketch.ts';
 import type { AgeId, ReadId } from '../../model/series.ts';
+import { WRITES_MIN } from '../../model/figure-table.ts';
 
 /** Totals since the run began. */
 export interface Sent {
   readonly crossZoneBytes: number;
   readonly writes: number;
 }
-
-/** With fewer, heartbeats would make up most of the figure. */
-const WRITES_MIN = 6;
 
 /** Bytes between zones for each write that was answered between two totals; null with too few writes. */
 export function bytesPerWrite(before: Sent | null, after: Sent | null): number | null {
@@ -23,7 +21,6 @@ export class Bucket {
   write = new Sketch();
   prePropose = new Sketch();
   cdc = new Sketch();
-  replicaLag = new Sketch();
   /** Largest lag sampled, µs; −1: none. */
   resolvedLagUs = -1;
   checkpointLagUs = -1;
@@ -34,13 +31,6 @@ export class Bucket {
   sent: Sent | null = null;
   /** Largest age of each materialized view, and largest latency of each reader, µs. */
   peaks: Map<AgeId | ReadId, number> | null = null;
-  /** The largest log that each streaming cluster kept, in bytes. */
-  logs: Map<string, number> | null = null;
-
-  onLogKept(stream: string, bytes: number): void {
-    this.logs ??= new Map();
-    this.logs.set(stream, Math.max(bytes, this.logs.get(stream) ?? 0));
-  }
 
   onPeak(id: AgeId | ReadId, us: number): void {
     this.peaks ??= new Map();
@@ -54,9 +44,7 @@ export class Bucket {
     this.write.merge(other.write);
     this.prePropose.merge(other.prePropose);
     this.cdc.merge(other.cdc);
-    this.replicaLag.merge(other.replicaLag);
     other.peaks?.forEach((us, id) => this.onPeak(id, us));
-    other.logs?.forEach((bytes, stream) => this.onLogKept(stream, bytes));
     this.waitingUs = Math.max(this.waitingUs, other.waitingUs);
     this.resolvedLagUs = Math.max(this.resolvedLagUs, other.resolvedLagUs);
     this.checkpointLagUs = Math.max(this.checkpointLagUs, other.checkpointLagUs);

@@ -41,10 +41,6 @@ export class Series {
     if (checkpointUs > bucket.checkpointLagUs) bucket.checkpointLagUs = checkpointUs;
   }
 
-  onReplicated(at: SimTime, lagUs: number): void {
-    this.at(at).replicaLag.add(lagUs);
-  }
-
   onAtRisk(at: SimTime, us: number): void {
     this.at(at).atRiskUs = us;
   }
@@ -57,10 +53,6 @@ export class Series {
   onWaiting(at: SimTime, us: number | null): void {
     const bucket = this.at(at);
     bucket.waitingUs = Math.max(bucket.waitingUs, us ?? -1);
-  }
-
-  onLogKept(at: SimTime, stream: string, bytes: number): void {
-    this.at(at).onLogKept(stream, bytes);
   }
 
   onPeak(at: SimTime, id: AgeId | ReadId, us: number): void {
@@ -87,12 +79,6 @@ export class Series {
         (values[id] ??= new Float64Array(length).fill(NaN))[i] = ms(us);
     }
     return { bucketUs, t: starts, values };
-  }
-
-  /** The buckets from `from` that were complete at `to`, so that a seek gives the same as a first pass. */
-  between(from: SimTime, to: SimTime): { buckets: readonly Bucket[]; bucketUs: number } {
-    const { bucketUs } = this;
-    return { buckets: this.buckets.slice(Math.ceil(from / bucketUs), Math.floor(to / bucketUs)), bucketUs };
   }
 
   clone(): Series {

@@ -13,7 +13,7 @@ import type { Finding, Found } from './finding.ts';
 import { ofProcess } from './obstacles.ts';
 import { ofPd } from './pd.ts';
 import type { Present } from './present.ts';
-import { ofWriting, regionLeadership } from './region.ts';
+import { ofWriting, regionLeadership, waitsAt } from './region.ts';
 
 /** Only the oldest requests decide what is said, and an overloaded client has thousands. */
 const REQUESTS_MAX = 32;
@@ -24,19 +24,21 @@ export function writeWaits(at: Present): Service['waits'] {
   const { moving } = service;
   if (moving !== null) return [{ regions: [], cause: causeOf(ofMoving(moving.cause, at), moving.from) }];
   const clients = clientProcesses(at.world).filter((process) => service.counts(process));
-  const waits = new Map<string, { regions: Set<RegionId>; cause: Cause }>();
-  for (const [region, cause] of [
+  const waits = new Map<string, { regions: Set<RegionId>; cause: Cause; refused: boolean }>();
+  for (const [region, cause, refused = false] of [
+    ...refusingRegions(at),
     ...stoppedRegions(at),
     ...clients.flatMap((client) => lateWrites(client, at)),
   ]) {
-    const key = `${cause.says.join()} ${cause.end} ${region === null} ${linkOf(cause, 'via.lock') === undefined}`;
-    const wait = waits.get(key) ?? { regions: new Set(), cause };
+    const key = `${cause.says.join()} ${cause.end} ${refused} ${region === null} ${linkOf(cause, 'via.lock') === undefined}`;
+    const wait = waits.get(key) ?? { regions: new Set(), cause, refused };
     waits.set(key, wait);
     if (region !== null) wait.regions.add(region);
   }
-  return [...waits.values()].map(({ regions, cause }) => ({
+  return [...waits.values()].map(({ regions, cause, refused }) => ({
     regions: [...regions].sort((a, b) => a - b),
     cause,
+    ...(refused && { refused }),
   }));
 }
 
@@ -47,7 +49,20 @@ function ofMoving(why: GapCause, { run, world }: Present): Finding {
   });
 }
 
-type Waiting = readonly [region: RegionId | null, cause: Cause];
+type Waiting = readonly [region: RegionId | null, cause: Cause, refused?: boolean];
+
+function refusingRegions(at: Present): Waiting[] {
+  return at.run.watch.service.refusals.flatMap(({ key, cluster, from }): Waiting[] => {
+    const region = at.regions(cluster).find(key)?.region;
+    const leader = region === undefined ? null : regionLeadership(region, at).leader;
+    if (region === undefined || leader === null) return [];
+    const waits = waitsAt(leader, region.id, at);
+    // The list of refusals is only as new as its last sample.
+    if (waits?.isOutOfTimestamps !== true) return [];
+    const found = ofPd(leader, waits.pd, at) ?? finding(['cause.finding-pd', leader], [leader]);
+    return [[region.id, causeOf(found, from), true]];
+  });
+}
 
 function stoppedRegions(at: Present): Waiting[] {
   const { service } = at.run.watch;

@@ -1,32 +1,32 @@
-import type { Figures } from '../../model/experiment.ts';
+import type { Figures, ReaderFigures } from '../../model/experiment.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceRecord } from '../../model/trace.ts';
 import type { Journal } from '../journal/journal.ts';
-import { Meter } from '../outcome/meter.ts';
 import type { Run } from '../run/run.ts';
+import { ReadsMeter } from '../reads/index.ts';
+import { hasReaders } from '../../scenario/workloads/traits.ts';
 
 /** A copy of a run that goes its own way. Nobody judges it; only its journal and its figures are kept. */
 export class Branch {
   readonly journal: Journal;
-  private readonly meter: Meter;
-  private readonly samples: [Figures, ...Figures[]];
+  private readonly from: SimTime;
+  private readonly reads: ReadsMeter | null;
+  /** Readers are measured only at samples. */
+  private readonly readers: { readonly at: SimTime; readonly figures: readonly ReaderFigures[] }[] = [];
 
   /** `journal` is the one of the run that was copied. */
   constructor(
     readonly run: Run,
     journal: Journal,
-    onRecord: (record: TraceRecord) => void = () => undefined,
+    onRecord: (record: TraceRecord) => void,
   ) {
     this.journal = journal.branch(run);
-    this.meter = new Meter(run);
-    this.samples = [this.meter.baseline()];
-    run.onWrite = (event) => {
-      this.journal.writes.noteWrite(event);
-      this.meter.note(event);
-    };
+    this.journal.follow(run);
+    this.from = run.world.now;
+    this.reads = hasReaders(run.scenario) ? new ReadsMeter(run) : null;
+    this.sample();
     run.listener = (record) => {
       this.journal.note(record);
-      this.meter.observe(record);
       onRecord(record);
     };
   }
@@ -37,11 +37,17 @@ export class Branch {
   }
 
   sample(): void {
-    this.samples.push(this.meter.sample());
+    this.journal.meter.sample(this.run);
+    if (this.reads !== null) this.readers.push({ at: this.run.world.now, figures: this.reads.sample() });
   }
 
-  /** As last sampled by a moment. */
+  /** From where it was copied up to a moment that it has passed. */
   figuresAt(at: SimTime): Figures {
-    return this.samples.findLast((figures) => figures.at <= at) ?? this.samples[0];
+    const { run, from } = this;
+    const readers = this.readers.findLast((sample) => sample.at <= at)?.figures;
+    return {
+      ...this.journal.meter.figures(run, from, Math.min(at, run.world.now)),
+      ...(readers && { readers }),
+    };
   }
 }

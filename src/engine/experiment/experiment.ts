@@ -16,6 +16,12 @@ import type { Harm } from '../outcome/effects.ts';
 import type { Run } from '../run/run.ts';
 import { frameOf } from '../frames/frame.ts';
 import { RunPair } from './run-pair.ts';
+import { needsAction } from '../../model/cause.ts';
+import { writesRawKeys } from '../../scenario/workloads/traits.ts';
+import { isStop } from '../causes/finding.ts';
+import { ofPdItself } from '../causes/pd.ts';
+import { Present } from '../causes/present.ts';
+import { Anyway } from './anyway.ts';
 
 /** Both runs stop this often to be compared. */
 const SAMPLE_US = 100_000;
@@ -101,6 +107,7 @@ export class Experiment {
   private readonly from: SimTime;
   private readonly lastAt: SimTime;
   private readonly records: TraceRecord[] = [];
+  private readonly anyway = new Anyway();
   private readonly counts = new Map<TraceKind, number>();
   /** PD's operators that the commands created, and that have not ended. */
   private readonly operators = new Set<number>();
@@ -112,6 +119,7 @@ export class Experiment {
 
   private closedAt: SimTime | null = null;
   private isCutShort = false;
+  private wasPending = false;
   private wasBehind = false;
   private caughtUpAt: SimTime | null = null;
   /** From the close on: the pairs that have reached it, their twins, and the differences that all of them have. */
@@ -133,7 +141,11 @@ export class Experiment {
     this.lastAt = must(this.commands.at(-1), 'last command').at;
 
     this.observedUs = observedUsOf(this.commands, scenario, spec);
-    this.runs = new RunPair(run, origin.journal, spec.commands, this.from, (record) => this.note(record));
+    this.runs = new RunPair(run, origin.journal, spec.commands, this.from, (record, side) => {
+      if (this.closedAt !== null) return;
+      if (side === 'with') this.note(record);
+      else this.anyway.note(record);
+    });
   }
 
   /** Runs at most about `itemsMax` items in each copy towards `until`; true once both are there, or the effects are known. */
@@ -149,27 +161,42 @@ export class Experiment {
     const isSettled = isCalm && reached - lastAt >= this.observedUs && !this.isReliefPending;
     if (!isSettled && !runs.hasEnded && reached - lastAt < this.spec.horizonUs) return reached >= until;
     const { twins, differences } = runs.upTo(reached, this.ranges);
+    this.wasPending = this.isPending;
     this.closedAt = reached;
     this.isCutShort = !isCalm || (reached - lastAt < this.observedUs && !runs.with.run.atRest);
     this.agreed = { pairs: 1, twins, differences };
     return this.isDecided;
   }
 
+  /** Takes the first pair on to the playhead, if that is less than `followsUs` beyond the close; true once nothing is left to do. */
+  follow(now: SimTime, followsUs: number, itemsMax: number): boolean {
+    const { runs } = this;
+    const { closedAt } = this;
+    if (closedAt === null || now >= closedAt + followsUs || runs.reached >= now || runs.hasEnded) return true;
+    runs.advance(this.nextSampleAfter(runs.reached), itemsMax);
+    return false;
+  }
+
   view(now: SimTime): ExperimentState {
     const { closedAt, caughtUpAt, before, records, runs, from, ranges } = this;
     const { reached } = runs;
-    const to = Math.max(from, Math.min(now, reached));
+    const latest = Math.max(from, Math.min(now, reached));
+    const to = Math.min(latest, closedAt ?? Infinity);
+    const pair = runs.upTo(to, ranges);
     return {
       reached,
+      hasEnded: runs.hasEnded,
       closedAt,
       isCutShort: this.isCutShort,
-      isPending: this.isPending,
+      isPending: closedAt === null ? this.isPending : this.wasPending,
       caughtUpAt,
       before,
       records: [...records],
-      pair: runs.upTo(to, ranges),
+      anyway: records.flatMap((record) => (this.anyway.has(record) ? record.n : [])),
+      pair,
+      latest: latest === to ? pair : runs.upTo(latest, []),
       effects: this.effectsUpTo(to),
-      without: runs.without.journal.window(from, to),
+      without: runs.without.journal.window(runs.without.run, from, to),
     };
   }
 
@@ -216,7 +243,7 @@ export class Experiment {
     if (agreed === null || !this.isDecided) return null;
     const [region, other] = ranges;
     const subject = region === undefined || other !== undefined ? 'regions' : `region:${region.id}`;
-    const shift = shiftOf(subject, agreed.twins, this.runs.upTo(this.runs.reached, ranges).twins);
+    const shift = shiftOf(subject, agreed.twins, this.runs.upTo(this.closedAt ?? to, ranges).twins);
     const differences = agreed.differences.filter(({ figure }) => figure !== 'latency' || shift.length === 0);
     return [...harmOf(origin.harmAt(this.from - 1), origin.harmAt(to)), ...differences, ...shift];
   }
@@ -232,7 +259,7 @@ export class Experiment {
     const differs = (figure: Effect['figure'], subject: string | null) =>
       differences.some((each) => each.figure === figure && each.subject === subject);
     // The further pairs elect sooner or later than this one, so a difference at the threshold would not come again.
-    const isClear = differs('withoutService', null) && without.withoutServiceUs >= 2 * own.withoutServiceUs;
+    const isClear = differs('withoutService', null) && without.withoutServiceMs >= 2 * own.withoutServiceMs;
     if (runs.without.run.watch.service.isWaiting(runs.reached) && !isClear) return true;
     if (without.readers?.some(({ id, gapUs }) => gapUs > 0 && !differs('readGap', id)) === true) return true;
     return without.lags.some(
@@ -297,8 +324,17 @@ export class Experiment {
     const hasGap =
       watch.service.isWaiting(now) ||
       runs.with.figuresAt(now).readers?.some(({ gapUs }) => gapUs > 0) === true;
-    return !(isBehind || hasStalled || isOlder || hasGap || this.isPending);
+    const isHidden = livesOnCachedTimestamps(runs.with.run) && !livesOnCachedTimestamps(runs.without.run);
+    return !(isBehind || hasStalled || isOlder || hasGap || isHidden || this.isPending);
   }
+}
+
+/** PD is lost until somebody acts, and stores stamp writes only for as long as their caches last. */
+function livesOnCachedTimestamps(run: Run): boolean {
+  const { config, workload } = run.scenario;
+  if (config.causalTs.generation === 'hlc' || !workload.some(writesRawKeys)) return false;
+  const lost = ofPdItself(new Present(run));
+  return lost !== null && isStop(lost) && needsAction(lost);
 }
 
 /** How long an experiment stays open at least. */

@@ -21,7 +21,7 @@ export class RunPair {
     journal: Journal,
     commands: readonly number[],
     private readonly from: SimTime,
-    onRecord?: (record: TraceRecord) => void,
+    onRecord?: (record: TraceRecord, side: 'with' | 'without') => void,
   ) {
     const { scenario } = run;
     const ghost = run.clone();
@@ -31,8 +31,8 @@ export class RunPair {
       stopWhenDrained: false,
       commands: scenario.commands.filter((_, index) => !commands.includes(index)),
     };
-    this.with = new Branch(run, journal, onRecord);
-    this.without = new Branch(ghost, journal);
+    this.with = new Branch(run, journal, (record) => onRecord?.(record, 'with'));
+    this.without = new Branch(ghost, journal, (record) => onRecord?.(record, 'without'));
     this.reached = from - 1;
   }
 

@@ -3,6 +3,7 @@ import type { WriteRow } from '../../model/journal.ts';
 import { encodeRawKey } from '../../model/key.ts';
 import type { KeyRange } from '../../model/region.ts';
 import { rangeContains } from '../../model/region.ts';
+import { hasFailed } from '../../model/journal.ts';
 
 const TWINS_MAX = 400;
 
@@ -20,6 +21,7 @@ export function twinsOf(
   for (const write of writes) {
     const twin = byName.get(nameOf(write));
     if (write.until === null || twin === undefined || twin.until === null || twin.retries > 0) continue;
+    if (hasFailed(write) || hasFailed(twin)) continue;
     const both = { at: write.until, withUs: write.until - write.at, withoutUs: twin.until - twin.at };
     (write.retries > 0 ? retries : twins).push(both);
   }

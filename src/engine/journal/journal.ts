@@ -1,12 +1,13 @@
-import { latencyOf } from '../../model/journal.ts';
+import { hasFailed, latencyOf } from '../../model/journal.ts';
 import type { CopyRow, JournalWindow, LagPoint, WriteRow } from '../../model/journal.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceRecord } from '../../model/trace.ts';
 import type { Run } from '../run/run.ts';
-import { CheckpointLog } from './checkpoint-log.ts';
 import { WriteLog } from './write-log.ts';
 import type { Place } from './write-log.ts';
 import type { ReadHistory } from '../reads/history.ts';
+import { Meter } from '../figures/meter.ts';
+import { measure } from '../../model/figure-table.ts';
 
 /** More dots than this merge into a band anyway. */
 const WRITES_SHOWN = 500;
@@ -28,16 +29,25 @@ export class Journal {
 
   constructor(
     readonly waitsUs: number,
+    readonly meter: Meter,
     /** Null without readers, and in a branch. */
     readonly reads: ReadHistory | null = null,
     readonly writes = new WriteLog(),
-    readonly checkpoints = new CheckpointLog(),
   ) {}
+
+  /** Takes the run's writes and steps. Whoever listens to its records passes the new ones to `note`. */
+  follow(run: Run): void {
+    run.onStep = () => this.meter.onStep(run);
+    run.onWrite = (event) => {
+      this.writes.noteWrite(event);
+      this.meter.writes.note(event);
+    };
+  }
 
   note(record: TraceRecord): void {
     const { n, at, by, event } = record;
     this.writes.note(record);
-    this.checkpoints.note(record);
+    this.meter.note(record);
     if (event.kind === 'region.split-proposed') this.splits.push({ n, at, key: event.splitKey });
     if (event.kind !== 'sink.wrote') return;
     this.copies.push({ n, at, process: by, key: event.key });
@@ -48,7 +58,7 @@ export class Journal {
   truncate(run: Run): void {
     const length = run.world.traceLength;
     this.writes.truncate(placeOf(run));
-    this.checkpoints.truncate(length);
+    this.meter.truncate(run);
     this.reads?.truncate(run.sampledAt);
     this.copies = this.copies.filter(({ n }) => n < length);
     this.splits = this.splits.filter(({ n }) => n < length);
@@ -56,15 +66,14 @@ export class Journal {
 
   /** The journal for a copy of the run at an earlier place: it knows what was under way then. */
   branch(run: Run): Journal {
-    return new Journal(
-      this.waitsUs,
-      null,
-      this.writes.branch(placeOf(run)),
-      this.checkpoints.branch(run.world.traceLength),
-    );
+    return new Journal(this.waitsUs, new Meter(run, this.meter), null, this.writes.branch(placeOf(run)));
   }
 
-  window(from: SimTime, to: SimTime): JournalWindow {
+  /** The figures count from `shownFrom`. */
+  window(run: Run, from: SimTime, to: SimTime, shownFrom = from): JournalWindow {
+    const { writeP50Ms, failedWrites } = measure(
+      this.meter.stretch(run, shownFrom, Math.min(to, run.world.now)),
+    );
     const writes = this.writes.between(from, to);
     const copied = this.copies.findLastIndex(({ at }) => at <= to) + 1;
     return {
@@ -72,8 +81,9 @@ export class Journal {
       waitsUs: this.waitsUs,
       ...sampleOf(writes, to, this.waitsUs),
       keptFrom: this.writes.keptFrom,
-      slowest: slowestOf(writes),
-      lags: this.checkpoints.between(from, to),
+      figures: { writeP50Ms, failedWrites },
+      slowest: slowestOf(writes.filter((write) => !hasFailed(write) || latencyOf(write, to) > this.waitsUs)),
+      lags: this.meter.curves(from, to),
       copies: this.copies.slice(Math.max(0, copied - COPIES_SHOWN), copied),
       splitKeys: this.splits.flatMap(({ at, key }) => (at <= to ? [key] : [])),
       ...(this.reads && { readers: this.reads.between(from, to) }),

@@ -3,6 +3,7 @@ import type { SimTime } from '../../model/time.ts';
 import type { TraceRecord } from '../../model/trace.ts';
 import { TS_ZERO } from '../../model/ts.ts';
 import type { WriteEvent } from '../outcome/service.ts';
+import type { WriteEnding } from '../../model/request.ts';
 
 /** About 3 MB. The chart shows older writes as a band, from the series. */
 const KEPT_MAX = 20_000;
@@ -10,7 +11,8 @@ const KEPT_MAX = 20_000;
 type Mutable<T> = { -readonly [K in keyof T]: T[K] };
 
 /** Each change remembers its record or its write event, so that a new future can take it back. */
-interface Entry extends Mutable<Omit<WriteRow, 'retries'>> {
+interface Entry extends Mutable<Omit<WriteRow, 'retries' | 'outcome' | 'isAborted'>> {
+  outcome: WriteEnding | null;
   readonly first: WriteEvent['n'];
   last: WriteEvent['n'];
   stamp: Mark | null;
@@ -44,7 +46,7 @@ export class WriteLog {
     if (event.n < this.events) return;
     this.events = event.n + 1;
     if (event.is === 'began') this.begin(event);
-    else this.end(event);
+    else if (event.is === 'ended') this.end(event);
   }
 
   note({ n, at, event }: TraceRecord): void {
@@ -96,6 +98,7 @@ export class WriteLog {
       if (at > to) break;
       if (until !== null && until < from) continue;
       const isOver = until !== null && until <= to;
+      const ending = isOver ? outcome : null;
       rows.push({
         request,
         at,
@@ -103,7 +106,7 @@ export class WriteLog {
         key,
         ts: stamp !== null && stamp.at <= to ? ts : TS_ZERO,
         until: isOver ? until : null,
-        outcome: isOver ? outcome : null,
+        ...(ending === 'aborted' ? { outcome: 'failed', isAborted: true } : { outcome: ending }),
         retries: retries.length === 0 ? 0 : retries.filter((retry) => retry.at <= to).length,
       });
     }
@@ -136,7 +139,7 @@ export class WriteLog {
     const entry = this.open.get(request);
     if (entry === undefined) return;
     entry.until = at;
-    entry.outcome = how === 'aborted' ? 'failed' : how;
+    entry.outcome = how;
     entry.last = n;
     this.open.delete(request);
   }

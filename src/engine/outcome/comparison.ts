@@ -8,12 +8,15 @@ import type { SimTime } from '../../model/time.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { partingOf } from '../../scenario/document/parting.ts';
-import { SAMPLE_US } from '../run/rates.ts';
 import type { Run } from '../run/run.ts';
 import { startRun } from '../run/start.ts';
-import { differencesOf, harmOf, repeatedIn } from './effects.ts';
+import { differencesOf, harmOf, repeatedIn, withFailures } from './effects.ts';
 import type { Harm } from './effects.ts';
-import { Meter } from './meter.ts';
+import { measure } from '../../model/figure-table.ts';
+import type { FigureValues } from '../../model/figure-table.ts';
+import { hasReaders } from '../../scenario/workloads/traits.ts';
+import { Meter } from '../figures/meter.ts';
+import { ReadsMeter } from '../reads/index.ts';
 
 /** A scenario, with what its run came to: a report and a frame both have that. */
 export interface ComparedRun {
@@ -26,6 +29,8 @@ export interface ComparedRun {
 export class Comparison {
   /** Null until it is done. */
   effects: readonly Effect[] | null = null;
+  /** Of the first pair, from the start to the end. */
+  readonly figures: FigureValues[] = [];
   private readonly work: Generator<void, readonly Effect[]>;
   private itemsMax = Infinity;
 
@@ -55,7 +60,7 @@ export class Comparison {
   advance(itemsMax: number): boolean {
     this.itemsMax = itemsMax;
     const step = this.effects === null ? this.work.next() : null;
-    if (step?.done === true) this.effects = [...this.harm, ...step.value];
+    if (step?.done === true) this.effects = [...this.harm, ...withFailures(step.value, this.figures)];
     return this.effects !== null;
   }
 
@@ -63,6 +68,7 @@ export class Comparison {
     const [a, b] = this.runs;
     const from = partingOf(a.scenario, b.scenario);
     if (from > this.until) return [];
+    const shared = from > 0 ? attach(new Meter(a), a) : null;
     if (from > 0) {
       while (a.advance(from - 1, this.itemsMax) >= this.itemsMax) yield;
     }
@@ -71,8 +77,8 @@ export class Comparison {
     for (let pair = 0; pair < PAIRS && (pair === 0 || left.length > 0); pair++) {
       const other = Object.assign((from > 0 ? a : b).clone(), { scenario: b.scenario });
       const differences = differencesOf(
-        yield* this.measure(a.clone(), pair),
-        yield* this.measure(other, pair),
+        yield* this.measure(a.clone(), pair, shared),
+        yield* this.measure(other, pair, shared),
         waitsUs,
       );
       left = pair === 0 ? differences : repeatedIn(left, differences);
@@ -80,25 +86,38 @@ export class Comparison {
     return left;
   }
 
-  private *measure(run: Run, pair: number): Generator<void, Figures> {
+  /** `shared` has recorded what both runs have in common. */
+  private *measure(run: Run, pair: number, shared: Meter | null): Generator<void, Figures> {
     if (pair > 0) run.world.reroll(pair);
-    const meter = new Meter(run);
-    run.onWrite = (event) => meter.note(event);
-    run.listener = (record) => meter.observe(record);
-    for (;;) {
-      const next = Math.min(this.until, (Math.floor(run.world.now / SAMPLE_US) + 1) * SAMPLE_US);
-      while (run.advance(next, this.itemsMax) >= this.itemsMax) yield;
-      const figures = meter.sample();
-      if (run.state !== 'running') return figures;
-      yield;
-    }
+    const from = run.world.now;
+    shared?.truncate(run);
+    const meter = attach(shared ?? new Meter(run), run);
+    meter.sample(run);
+    const reads = hasReaders(run.scenario) ? new ReadsMeter(run) : null;
+    run.onSampled = () => void reads?.sample();
+    while (run.advance(this.until, this.itemsMax) >= this.itemsMax) yield;
+    const { now } = run.world;
+    if (pair === 0) this.figures.push(measure(meter.stretch(run, 0, now)));
+    return { ...meter.figures(run, from, now), ...(reads && { readers: reads.sample() }) };
   }
 }
 
-/** The same without giving way. */
-export function effectsBetween(a: ComparedRun, b: ComparedRun): Result<readonly Effect[]> {
+function attach(meter: Meter, run: Run): Meter {
+  run.onWrite = (event) => meter.writes.note(event);
+  run.onStep = () => meter.onStep(run);
+  run.listener = (record) => meter.note(record);
+  return meter;
+}
+
+/** The same without giving way. `onFigures` gets those of both runs, unless their documents do not differ. */
+export function effectsBetween(
+  a: ComparedRun,
+  b: ComparedRun,
+  onFigures?: (figures: readonly FigureValues[]) => void,
+): Result<readonly Effect[]> {
   const comparison = Comparison.of(a, b);
   if (!comparison.ok) return comparison;
   while (!comparison.value.advance(Infinity));
+  onFigures?.(comparison.value.figures);
   return ok(comparison.value.effects ?? []);
 }

@@ -7,7 +7,7 @@ import { SECOND_CLUSTER } from '../../model/outcome.ts';
 import { DEFAULT_SINK, parseSinkUri, serverOf } from '../../model/sink-uri.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import type { Ts } from '../../model/ts.ts';
-import { minTs, TS_MAX, TS_ZERO } from '../../model/ts.ts';
+import { minTs, physicalMs, TS_MAX, TS_ZERO } from '../../model/ts.ts';
 import { isLostUpstream } from '../../model/verdict.ts';
 import type { Caveat } from '../../model/verdict.ts';
 import type { DeliveryReason } from '../../model/words/outcome.ts';
@@ -20,6 +20,7 @@ import { infoOfChangefeed } from '../servers/changefeeds.ts';
 import { viewPositions } from '../streaming/index.ts';
 import type { ViewPosition } from '../streaming/index.ts';
 import { isInError, usualStepUs } from './positions.ts';
+import type { Reached } from '../figures/age-log.ts';
 
 /** A checkpoint that is so much later than usual has stalled. */
 const OVERDUE_US = 500_000;
@@ -53,15 +54,18 @@ export function deliveryOf(run: Run, { arrivals, caveats }: Compared, at = new P
   return [...changefeeds, ...viewsOf(run).map((view) => viewDelivery(run, view, at))];
 }
 
-/** The lag of everything that has one, in µs, by its id. It needs no checks, so copies of a run have it too. */
-export function lagsOf(run: Run): Map<string, number> {
-  const lags = new Map<string, number>();
+/** Of every changefeed that has not ended. It needs no checks, so copies of a run have it too. */
+export function changefeedLags(run: Run): Map<ChangefeedId, Reached> {
+  const lags = new Map<ChangefeedId, Reached>();
   for (const id of run.conductor.askedAt.keys()) {
-    const us = changefeedLagUs(run, id);
-    if (us !== null) lags.set(id, us);
+    const ageUs = changefeedLagUs(run, id);
+    if (ageUs !== null) lags.set(id, { ts: run.watch.positions.checkpointOf(id), ageUs });
   }
-  for (const view of viewsOf(run)) lags.set(view.id, viewLagUs(run, view));
   return lags;
+}
+
+export function viewLags(run: Run): Map<string, Reached> {
+  return new Map(viewsOf(run).map((view) => [view.id, { ts: view.visibleTs, ageUs: viewLagUs(run, view) }]));
 }
 
 /** Null once it has ended. Where PD's clock cannot tell, the time for which its checkpoint has stood is the least that it can be. */
@@ -69,7 +73,7 @@ export function changefeedLagUs(run: Run, id: ChangefeedId, overtakenTs: Ts = TS
   if (endOf(run, id) !== null) return null;
   const { world, watch, conductor } = run;
   const position = watch.positions.changefeeds.get(id);
-  if (position === undefined || position.checkpoint === TS_ZERO) {
+  if (position === undefined || physicalMs(position.checkpoint) === 0) {
     // The first checkpoint is the start ts (tiflow: cdc/owner/owner.go).
     const startTs = infoOfChangefeed(id, world)?.startTs;
     const ageUs = world.now - (conductor.askedAt.get(id) ?? 0);

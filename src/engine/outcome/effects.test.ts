@@ -24,7 +24,7 @@ describe('a click', () => {
   test('is not blamed for chance during an election', () => {
     const salts = [1, 2, 3, 4].map((salt) => click('first-light', `55.9s reroll salt=${salt}`));
     expect(salts.map(({ effects }) => effects)).toEqual([[], [], [], []]);
-    expect(salts.some(({ pair }) => pair.with.waited !== pair.without.waited)).toBe(true);
+    expect(salts.some(({ pair }) => pair.with.waitedWrites !== pair.without.waitedWrites)).toBe(true);
   });
 
   test('costs latency although no write waits', () => {

@@ -3,6 +3,7 @@ import type { Effect } from '../../model/outcome.ts';
 import { TRAFFIC_SHARE } from '../../model/outcome.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import { readerDifferences } from './reader-effects.ts';
+import type { FigureValues } from '../../model/figure-table.ts';
 
 /**
  * The one comparison of two runs. Two runs of one seed part after any action, so their figures differ by chance too. A difference is
@@ -22,35 +23,61 @@ const TWINS_SHARE = 0.8;
 
 /** What differs by more than its threshold, the gravest first. */
 export function differencesOf(a: Figures, b: Figures, waitsUs: number): Effect[] {
-  const found: Effect[] = [];
-  const note = (
-    figure: Effect['figure'],
-    subject: string | null,
-    x: number,
-    y: number,
-    leastUs: number,
-    share = 0,
-  ) => {
-    if (differ(x, y, leastUs, share)) found.push({ figure, subject, a: x / US_PER_MS, b: y / US_PER_MS });
-  };
-  note('withoutService', null, a.withoutServiceUs, b.withoutServiceUs, WAITS_MIN * waitsUs, SERVICE_SHARE);
+  const waitsMs = (WAITS_MIN * waitsUs) / US_PER_MS;
+  const service = [
+    ...differing('withoutService', a.withoutServiceMs, b.withoutServiceMs, waitsMs, SERVICE_SHARE),
+    ...differing('failedWrites', a.failedWrites, b.failedWrites, 0, SERVICE_SHARE),
+  ];
   const differsInSlowWrites =
-    found.length === 0 && differ(a.waitingUs, b.waitingUs, WAITS_MIN * waitsUs, SERVICE_SHARE);
+    service.length === 0 && differ(a.waitingMs, b.waitingMs, waitsMs, SERVICE_SHARE);
+  const differsInService = service.length > 0 || differsInSlowWrites;
   const readers = readerDifferences(a.readers, b.readers);
-  const differsInService = found.length > 0 || differsInSlowWrites;
-  found.push(...readers.lacks, ...restartDifferences(a, b));
-  const lags = b.lags.flatMap(({ id, worstUs }) => {
-    const other = a.lags.find((each) => each.id === id);
-    return other === undefined ? [] : [{ id, x: other.worstUs, y: worstUs }];
-  });
-  for (const { id, x, y } of lags.sort((one, next) => Math.abs(next.y - next.x) - Math.abs(one.y - one.x)))
-    note('lag', id, x, y, LAG_MIN_US);
-  if (differsInSlowWrites) note('latency', null, a.meanUs, b.meanUs, LATENCY_MIN_US, LATENCY_SHARE);
-  else if (a.latencyUs !== null && b.latencyUs !== null)
-    note('latency', null, a.latencyUs, b.latencyUs, LATENCY_MIN_US, LATENCY_SHARE);
+  const found = [
+    ...service,
+    ...readers.lacks,
+    ...restartDifferences(a, b),
+    ...lagDifferences(a, b),
+    ...latencyDifferences(a, b, differsInSlowWrites ? 'meanWriteMs' : 'quickWriteMs'),
+  ];
   // Heartbeats go on while writes wait, so an outage would read as dearer writes. What readers send, or no longer get, is told of them.
   const isOfReaders = readers.lacks.length > 0 || readers.costs.some(({ figure }) => figure === 'readBytes');
   return [...found, ...(differsInService || isOfReaders ? [] : trafficDifferences(a, b)), ...readers.costs];
+}
+
+function differing(
+  figure: Effect['figure'],
+  a: number | null,
+  b: number | null,
+  least: number,
+  share: number,
+): Effect[] {
+  return a !== null && b !== null && differ(a, b, least, share) ? [{ figure, subject: null, a, b }] : [];
+}
+
+function lagDifferences(a: Figures, b: Figures): Effect[] {
+  return b.lags
+    .flatMap(({ id, worstUs }): Effect[] => {
+      const otherUs = a.lags.find((each) => each.id === id)?.worstUs ?? worstUs;
+      return differ(otherUs, worstUs, LAG_MIN_US, 0)
+        ? [{ figure: 'lag', subject: id, a: otherUs / US_PER_MS, b: worstUs / US_PER_MS }]
+        : [];
+    })
+    .sort((one, next) => Math.abs(next.b - next.a) - Math.abs(one.b - one.a));
+}
+
+/** Writes that are faster because the others have failed are no gain. */
+function latencyDifferences(a: Figures, b: Figures, mean: 'meanWriteMs' | 'quickWriteMs'): Effect[] {
+  return differing('latency', a[mean], b[mean], LATENCY_MIN_US / US_PER_MS, LATENCY_SHARE).filter(
+    (effect) => (effect.b - effect.a) * (b.failedWrites - a.failedWrites) >= 0,
+  );
+}
+
+/** Beside any effect, the failed writes of the first pair are told, so that a run with more of them is never just better. */
+export function withFailures(effects: readonly Effect[], [a, b]: readonly FigureValues[]): Effect[] {
+  const failures = differing('failedWrites', a?.failedWrites ?? null, b?.failedWrites ?? null, 0, 0);
+  return effects.length === 0
+    ? []
+    : [...effects.filter(({ figure }) => figure !== 'failedWrites'), ...failures];
 }
 
 function restartDifferences(a: Figures, b: Figures): Effect[] {

@@ -12,6 +12,7 @@ export interface Interval extends Keys {
   readonly from: SimTime;
   readonly until: SimTime | null;
   readonly cause: GapCause;
+  readonly lockedKey?: string;
 }
 
 export interface Keys extends KeyRange {
@@ -112,6 +113,7 @@ export function gapCauseOf(
 function areAlike(a: Interval, b: Interval): boolean {
   return (
     a.zone === b.zone &&
+    a.lockedKey === b.lockedKey &&
     (a.cause === b.cause || (isOfWrite(a) && isOfWrite(b))) &&
     (a.regions.length === 0) === (b.regions.length === 0) &&
     rangesOverlap(a, b)
@@ -122,7 +124,7 @@ function isOfWrite({ cause }: Interval): boolean {
   return cause === 'silence' || cause === 'wait';
 }
 
-function gapOf({ startKey, endKey, regions, zone, from, until, cause }: Interval): Gap {
+function gapOf({ startKey, endKey, regions, zone, from, until, cause, lockedKey }: Interval): Gap {
   return {
     startKey: startKey === '' ? '' : describeBoundary(startKey, 'start'),
     endKey: endKey === '' ? '' : describeBoundary(endKey, 'end'),
@@ -131,5 +133,6 @@ function gapOf({ startKey, endKey, regions, zone, from, until, cause }: Interval
     fromMs: from / US_PER_MS,
     untilMs: until === null ? null : until / US_PER_MS,
     cause,
+    ...(lockedKey !== undefined && { lockedKey }),
   };
 }

@@ -27,6 +27,8 @@ interface Stop {
   /** Null while it may only be handing its leadership over, or be between two writes. */
   readonly cause: 'no-majority' | 'no-leader' | null;
   readonly isOutage: boolean;
+  /** It has been seen only once, with a leader and a majority: it may just have had a write under way. */
+  readonly isDoubtful: boolean;
 }
 
 /** Looks in one election timeout while all is well. A Region without a leader is looked at with every sample. */
@@ -122,12 +124,14 @@ export class Outages {
   private stopOf(region: Region, hasLeader: boolean, known: Stop | undefined, world: World): Stop {
     const { now } = world;
     const { electionUs } = this;
-    const since = known?.since ?? now;
+    const hasMajority = hasQuorum(region, (peer) => runs(peer, world));
+    const isAble = hasLeader && hasMajority;
+    const since = known === undefined || (known.isDoubtful && !isAble) ? now : known.since;
     const isWhole = region.peers.filter(isVoter).every((peer) => runs(peer, world));
     // Followers miss a dead leader within two election timeouts.
     const isOutage = known?.isOutage === true || now - since >= (isWhole ? electionUs : 2 * electionUs);
-    const stop = { region, since, hasLeader, isOutage };
-    if (!hasQuorum(region, (peer) => runs(peer, world))) return { ...stop, cause: 'no-majority' };
+    const stop = { region, since, hasLeader, isOutage, isDoubtful: known === undefined && isAble };
+    if (!hasMajority) return { ...stop, cause: 'no-majority' };
     const isFirstElection = isWhole && now <= electionUs;
     const isLeaderless = !hasLeader && known?.hasLeader === false && !isFirstElection;
     const isCertain = isLeaderless || isOutage || (known?.cause ?? null) !== null;

@@ -62,16 +62,19 @@ function notCarriedOut({ conductor, scenario, world, state, watch }: Run, presen
     .unfinished(conductor.situation(scenario, world))
     .flatMap(({ at, order, ...each }) => {
       const ageUs = world.now - at;
+      const mayHaveCause = each.state === 'waiting' || each.why[0] === 'cancel.timed-out';
       const found =
-        each.state === 'waiting' && ageUs > silentAfterUs(watch.patience.waitsUs)
-          ? ofOrder(order, present)
-          : null;
-      const isLate = isStop(found) || (ageUs > LATE_US && !AT_WORK.includes(each.why[0]));
+        mayHaveCause && ageUs > silentAfterUs(watch.patience.waitsUs) ? ofOrder(order, present) : null;
+      // A transfer of leadership copies nothing, so it has no reason to take long.
+      const isTransfer = order[0] === 'operator' && order[2].type === 'transfer-leader';
+      const isLate = isStop(found) || (ageUs > LATE_US && (isTransfer || !AT_WORK.includes(each.why[0])));
+      const hasCause =
+        each.state === 'waiting' ? isLate : isStop(found) && (found?.since ?? Infinity) <= at + LATE_US;
       if (each.state === 'waiting' && state === 'running' && !isLate) return [];
       return {
         ...each,
         atMs: at / US_PER_MS,
-        cause: each.state === 'waiting' && isLate ? causeOf(found, at) : null,
+        cause: hasCause ? causeOf(found, at) : null,
       };
     });
 }

@@ -19,10 +19,13 @@ import type { Interval, Keys } from './gaps.ts';
 import { ALL_KEYS, gapCauseOf, Gaps } from './gaps.ts';
 import type { Patience } from './patience.ts';
 import { Outages } from './outages.ts';
+import { isOver, withRefusal } from './refusals.ts';
+import type { Refusal } from './refusals.ts';
 
-/** A write has begun or ended. `n` numbers these events, as the trace does its records. */
+/** A write has begun, was retried for the first time, or has ended. `n` numbers these events, as the trace does its records. */
 export type WriteEvent = { readonly n: number; readonly at: SimTime; readonly request: number } & (
   | { readonly is: 'began'; readonly op: WriteOp; readonly key: string }
+  | { readonly is: 'retried' }
   | { readonly is: 'ended'; readonly how: WriteEnding; readonly tookUs: number }
 );
 
@@ -40,6 +43,9 @@ interface OpenWrite {
   readonly servedUs: number;
   /** Up to this age it is only slow. After that, its whole wait is a gap. */
   readonly graceUs: number;
+  readonly isRetried: boolean;
+  /** The row whose lock it met last, and when it met it first and last. */
+  readonly lock: { readonly key: string; readonly from: SimTime; readonly to: SimTime } | null;
 }
 
 /** Only the oldest writes decide what is said, and an overloaded run has thousands. */
@@ -48,6 +54,7 @@ const WATCHED_MAX = 16;
 /** A write that no server has turned down is only slow for this long, and behind a lock for as long as the lock may live. */
 const SLOW_US = US_PER_S;
 const LOCKED_US = 3 * US_PER_S;
+const LOCK_SEEN_US = US_PER_S;
 
 /** Counts every write that clients offer, and the times in which they had no service. */
 export class ServiceMeter {
@@ -55,6 +62,8 @@ export class ServiceMeter {
   /** How many {@link WriteEvent}s there have been. */
   events = 0;
   readerStops: readonly ReaderStop[] = [];
+  /** The Regions that refuse writes now. Replaced, never changed. */
+  refusals: readonly Refusal[] = [];
   private answered = 0;
   private slow = 0;
   private failed = 0;
@@ -103,6 +112,8 @@ export class ServiceMeter {
       overtakenAt: world.now,
       servedUs: 0,
       graceUs: this.graceOf(SLOW_US),
+      isRetried: false,
+      lock: null,
     });
     tell({ is: 'began', n: this.events++, at: world.now, request, op, key });
   }
@@ -112,10 +123,16 @@ export class ServiceMeter {
     switch (event.kind) {
       case 'client.retried':
         this.setGrace(event.request, 0, world.now);
+        this.onRetried(event.request, world.now, tell);
+        return;
+      case 'client.failed':
+      case 'client.unknown':
+        if (event.error[0] === 'failure.no-timestamps') this.onRefused(event, world);
         return;
       case 'txn.blocked':
       case 'txn.waits':
         this.setGrace(event.request, LOCKED_US, world.now);
+        this.onLocked(event.request, event.key, world.now);
         return;
       case 'process.crashed':
       case 'process.paused':
@@ -147,6 +164,7 @@ export class ServiceMeter {
   sample(world: World): void {
     const { now } = world;
     if (this.upstream === 'serving') for (const gap of this.outages.sample(world)) this.gaps.close(gap, now);
+    this.endRefusals((refusal) => isOver(refusal, world), now);
     if (this.hasSlowWrite(now)) this.locateSlowWrites(world);
     const since = this.openSince(now);
     if (since < now) this.gaps.cover(since, now);
@@ -207,6 +225,7 @@ export class ServiceMeter {
     const open = [
       ...this.standstills.values(),
       ...this.outages.gaps,
+      ...this.refusals,
       ...unserved.map((write) => gapOf(write, world)),
     ];
     const clients = clientProcesses(world).filter((process) => this.counts(process));
@@ -228,6 +247,7 @@ export class ServiceMeter {
     const copy = new ServiceMeter(this.patience, this.isServedByDatabase, this.outages.clone());
     copy.events = this.events;
     copy.answered = this.answered;
+    copy.refusals = this.refusals;
     copy.slow = this.slow;
     copy.readerStops = this.readerStops;
     copy.waits = this.waits.clone();
@@ -248,7 +268,7 @@ export class ServiceMeter {
   /** When the oldest open gap began; `now` without one. */
   private openSince(now: SimTime): SimTime {
     let since = this.oldestUnservedAt(now);
-    for (const { from } of [...this.standstills.values(), ...this.outages.gaps])
+    for (const { from } of [...this.standstills.values(), ...this.outages.gaps, ...this.refusals])
       since = Math.min(since, from);
     return since;
   }
@@ -296,7 +316,8 @@ export class ServiceMeter {
     const tookUs = now - write.at;
     const isAnswered = how === 'acked' || how === 'aborted';
     this.open.delete(request);
-    this.ended.add(tookUs);
+    // A write that fails at once is not a fast write.
+    if (isAnswered || tookUs > this.patience.waitsUs) this.ended.add(tookUs);
     if (isAnswered) this.answered++;
     else this.failed++;
     if (tookUs > this.patience.waitsUs) {
@@ -306,6 +327,37 @@ export class ServiceMeter {
     }
     if (isAnswered && this.hasSlowWrite(now)) this.noteOvertaken(write, world);
     tell({ is: 'ended', n: this.events++, at: now, request, how, tookUs });
+  }
+
+  private onRetried(request: number, at: SimTime, tell: WriteListener): void {
+    const write = this.open.get(request);
+    if (write === undefined || write.isRetried) return;
+    this.open.set(request, { ...write, isRetried: true });
+    tell({ is: 'retried', n: this.events++, at, request });
+  }
+
+  private onLocked(request: number, key: string, now: SimTime): void {
+    const write = this.open.get(request);
+    if (write !== undefined)
+      this.open.set(request, { ...write, lock: { key, from: write.lock?.from ?? now, to: now } });
+  }
+
+  private onRefused({ client, key }: { client: ProcessId; key: string }, world: World): void {
+    const process = world.process(client);
+    if (this.counts(process))
+      this.refusals = withRefusal(this.refusals, encodeRawKey(key), process.cluster, world);
+  }
+
+  private endRefusals(isEnded: (refusal: Refusal) => boolean, now: SimTime): void {
+    const ended = this.refusals.filter(isEnded);
+    if (ended.length > 0) this.refusals = this.refusals.filter((refusal) => !ended.includes(refusal));
+    for (const gap of ended) this.gaps.close(gap, now);
+  }
+
+  /** Nobody uses the upstream Regions any more. */
+  private abandonRegions(now: SimTime): void {
+    for (const gap of this.outages.abandon()) this.gaps.close(gap, now);
+    this.endRefusals(({ cluster }) => cluster === 'upstream', now);
   }
 
   private noteOvertaken(answered: OpenWrite, world: World): void {
@@ -347,14 +399,14 @@ export class ServiceMeter {
     this.standstills.set('', { ...ALL_KEYS, zone: null, from, until: null, cause });
     if (cause === 'switchover') return;
     this.upstream = 'lost';
-    for (const gap of this.outages.abandon()) this.gaps.close(gap, now);
+    this.abandonRegions(now);
   }
 
   /** The application starts anew downstream, and gives up what it had sent upstream. */
   private leaveUpstream(world: World, tell: WriteListener): void {
     this.upstream = 'left';
     this.giveUp(({ client }) => !this.counts(world.process(client)), world, tell);
-    for (const gap of this.outages.abandon()) this.gaps.close(gap, world.now);
+    this.abandonRegions(world.now);
     for (const process of clientProcesses(world))
       if (!this.counts(process)) this.endStandstill(process.id, world.now);
   }
@@ -372,11 +424,15 @@ export class ServiceMeter {
   }
 }
 
-function gapOf({ client, at, key, awaited, overtakenAt }: OpenWrite, world: World): Interval {
+function gapOf({ client, at, key, awaited, overtakenAt, lock }: OpenWrite, world: World): Interval {
   const process = world.process(client);
   const keys = awaited ?? keysAt(encodeRawKey(key), process, world);
+  // A waiter meets its lock again after each backoff or wake-up, so it was last seen there up to that long ago.
+  const isLocked =
+    lock !== null && 2 * (Math.min(world.now, lock.to + LOCK_SEEN_US) - lock.from) > world.now - at;
   return {
     ...keys,
+    ...(isLocked && { lockedKey: lock.key }),
     zone: process.zone,
     from: at,
     until: null,

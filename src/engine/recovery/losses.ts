@@ -12,6 +12,8 @@ import { keysNamed } from '../../model/verdict.ts';
 import type { Cause, Caveat } from '../../model/verdict.ts';
 import type { ToolError } from '../../model/words/tools.ts';
 import type { AckedWrites } from './acked-writes.ts';
+import type { Age } from '../../model/figure-table.ts';
+import { AgeLog, ageOf } from '../figures/age-log.ts';
 
 interface Phase {
   readonly name: string;
@@ -24,6 +26,8 @@ export class Losses {
   private points: readonly Ts[] = [];
   /** How far the redo log is complete. */
   private durable = TS_ZERO;
+  /** The newer of both, step by step. Before the first, everything since the start is at risk. */
+  private reachable = new AgeLog();
   private way: RecoveryReport['way'] = null;
   private claimedTs: Ts | null = null;
   /** The first begins with the disaster. */
@@ -37,7 +41,9 @@ export class Losses {
   constructor(
     readonly acked: AckedWrites,
     private readonly rewindable: ChangefeedId | null,
-  ) {}
+  ) {
+    this.noteReachable(0);
+  }
 
   observe(at: SimTime, event: TraceEvent): void {
     const { kind } = event;
@@ -47,6 +53,7 @@ export class Losses {
     if (kind === 'syncpoint.written' && event.changefeed === this.rewindable)
       this.points = [...this.points, event.primaryTs].slice(-POINTS_IN_REACH);
     if (kind === 'redo.durable') this.durable = event.resolved;
+    if (kind === 'syncpoint.written' || kind === 'redo.durable') this.noteReachable(at);
     if (kind === 'command.applied' && (event.action === 'disaster' || event.action === 'switchover')) {
       this.way = event.action === 'switchover' ? 'switchover' : null;
       this.enter('wait', at);
@@ -59,9 +66,19 @@ export class Losses {
    */
   atRiskUs(now: SimTime, checkpointLagUs: number): number {
     if (this.phases.length > 0) return -1;
-    const reached = maxTs(this.durable, this.points.at(-1) ?? TS_ZERO);
-    if (reached === TS_ZERO && this.rewindable === null) return checkpointLagUs;
-    return Math.max(0, now - physicalMs(reached) * US_PER_MS);
+    if (this.durable === TS_ZERO && this.rewindable === null) return checkpointLagUs;
+    return this.reachable.ageAt(now) ?? -1;
+  }
+
+  /** The same over a stretch, with syncpoints or a redo log. After a disaster without any recovery point, it has no present value. */
+  atRisk(from: SimTime, to: SimTime): Age {
+    const { reachable } = this;
+    const disasterAt = this.phases[0]?.at ?? Infinity;
+    const age = ageOf([reachable], from, Math.min(to, disasterAt));
+    if (to < disasterAt) return age;
+    // A point that was on its way may land after the disaster.
+    const us = reachable.startedAt <= to ? reachable.ageAt(to) : null;
+    return { ...age, presentUs: us === null ? null : Math.max(0, us - (to - disasterAt)) };
   }
 
   /** Null before a disaster. `equal`: nothing was found to differ after a recovery. */
@@ -112,6 +129,7 @@ export class Losses {
     const copy = new Losses(this.acked.clone(basis), this.rewindable);
     copy.points = this.points;
     copy.durable = this.durable;
+    copy.reachable = this.reachable.upTo(Infinity);
     copy.way = this.way;
     copy.claimedTs = this.claimedTs;
     copy.phases = this.phases;
@@ -119,6 +137,11 @@ export class Losses {
     copy.servedAt = this.servedAt;
     copy.gaveUp = this.gaveUp;
     return copy;
+  }
+
+  private noteReachable(at: SimTime): void {
+    const ts = maxTs(this.durable, this.points.at(-1) ?? TS_ZERO);
+    this.reachable.note(at, { ts, ageUs: Math.max(0, at - physicalMs(ts) * US_PER_MS) });
   }
 
   private follow(at: SimTime, event: TraceEvent): void {

@@ -54,6 +54,8 @@ export class Run {
   listener: ((record: TraceRecord) => void) | null = null;
   /** Told after each sample; not part of the state. */
   onSampled: (() => void) | null = null;
+  /** Told after each item, command and sample; not part of the state. */
+  onStep: (() => void) | null = null;
   /** Told when a write begins or ends; not part of the state. */
   onWrite: WriteListener | null = null;
   /** Its caller will add commands, so it does not drain yet. Not part of the state. */
@@ -73,7 +75,10 @@ export class Run {
     this.conductor = conductor;
     world.onRecord = (record) => this.onRecord(record);
     world.onRequest = (event) => watch.service.onRequest(event, world, this.tell);
-    world.onHandled = () => this.mindMemory();
+    world.onHandled = () => {
+      this.mindMemory();
+      this.onStep?.();
+    };
   }
 
   /** Moment of the newest sample, 0 before the first. */
@@ -128,6 +133,7 @@ export class Run {
     const { conductor, watch } = this;
     conductor.performNext(this.scenario, this.world, watch.progress);
     if (conductor.isContinued && watch.rest.drained) watch.rest = { ...watch.rest, drained: false };
+    this.onStep?.();
   }
 
   get parts(): RunParts {
@@ -180,6 +186,7 @@ export class Run {
     this.nextSampleAt += SAMPLE_US;
     this.witness?.sample(this);
     this.onSampled?.();
+    this.onStep?.();
   }
 
   private onRecord(record: TraceRecord): void {

@@ -9,7 +9,7 @@ import { isTable, upstreamsOf } from '../../systems/streaming/version.ts';
 import type { StoredView } from '../../systems/streaming/version.ts';
 import type { Cluster } from './cluster.ts';
 import { clustersOf } from './cluster.ts';
-import { heldBy } from './held.ts';
+import { heldBy, usualAgeUs } from './held.ts';
 
 /** What the outcome needs to know of a view. */
 export interface ViewPosition {
@@ -45,7 +45,7 @@ export function viewPositions(
     const { views, params } = cluster.meta.version;
     const canReadSource = canRead(cluster, sinks.get(changefeed) ?? '');
     return views.map((view) => ({
-      id: all.length > 1 ? `${id}/${view.name}` : view.name,
+      id: viewId(id, view.name, all.length),
       path: `${id}/${view.name}`,
       changefeed,
       canReadSource,
@@ -88,4 +88,28 @@ function canRead({ meta: { env } }: Cluster, sink: string): boolean {
     parsed.value.server === env.broker &&
     parsed.value.topic === env.topic
   );
+}
+
+/** Each streaming cluster with its views, which have their ids in the outcome. */
+export function streamOutlines(scenario: ScenarioDoc, world: World) {
+  return clustersOf(scenario, world).map((cluster, _, all) => {
+    const { id } = cluster.spec;
+    const { views, params } = cluster.meta.version;
+    return {
+      id,
+      scope: params.scope,
+      usualAgeUs: usualAgeUs(cluster),
+      views: views.map(({ name }) => ({ name, id: viewId(id, name, all.length) })),
+    };
+  });
+}
+
+/** A number that changes when a frontend gets another version of its views. */
+export function visibleVersions(scenario: ScenarioDoc, world: World): number {
+  if (scenario.cluster.streaming === undefined) return 0;
+  return clustersOf(scenario, world).reduce((sum, { frontend }) => sum + (frontend.version?.id ?? -1), 0);
+}
+
+function viewId(stream: string, view: string, streams: number): string {
+  return streams > 1 ? `${stream}/${view}` : view;
 }

@@ -12,16 +12,10 @@ import { putChain } from '../../model/words/statement.ts';
 import type { Vocabulary } from '../../model/words/statement.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { World } from '../../sim/world.ts';
-import type { StreamSummary } from '../../model/summary.ts';
-import type { Bucket } from '../analysis/bucket.ts';
 import type { Series } from '../analysis/series.ts';
 import { clustersOf } from './cluster.ts';
 import type { Cluster } from './cluster.ts';
-import { usualAgeUs } from './held.ts';
 import { viewRows } from './rows.ts';
-
-/** Views that checkpoint apart also restart apart, so one failure may leave several records within this time. */
-const ONE_FAILURE_MS = 1_000;
 
 const RESTARTS_MAX = 500;
 
@@ -40,15 +34,13 @@ class ClusterStats {
   readonly views = new Map<ViewName, ViewStats>();
   readonly restarts: StreamReport['restarts'][number][] = [];
   readonly barrierUs = new Sketch();
-  /** As last published, and the most at any time. */
-  logBytes = 0;
+  /** The most at any time. */
   logKeptBytes = 0;
   rowsRepeated = 0;
   private readonly down = new Set<ViewName>();
 
   observe(at: SimTime, event: StreamEvent): void {
     if (event.kind === 'stream.published') {
-      this.logBytes = event.logBytes;
       this.logKeptBytes = Math.max(this.logKeptBytes, event.logBytes);
     } else if (event.kind === 'stream.restarting') this.onRestarting(at, event);
     else if (event.kind === 'stream.injected')
@@ -127,7 +119,6 @@ export class StreamStats {
   sample(world: World, series: Series): void {
     for (const cluster of clustersOf(this.scenario, world)) {
       const { id } = cluster.spec;
-      series.onLogKept(world.now, id, this.clusters.get(id)?.logBytes ?? 0);
       for (const view of cluster.meta.version.views) {
         const ageUs = cluster.ageUs(view);
         const stats = this.clusters.get(id)?.views.get(view.name);
@@ -137,30 +128,6 @@ export class StreamStats {
         series.onPeak(world.now, `age:${id}/${view.name}`, ageUs);
       }
     }
-  }
-
-  /** `measured` is what the series have from `from` to `to`. */
-  summary(world: World, measured: Bucket, from: SimTime, to: SimTime): StreamSummary[] {
-    return clustersOf(this.scenario, world).map((cluster) => {
-      const { id } = cluster.spec;
-      const { views, params } = cluster.meta.version;
-      const restarts = (this.clusters.get(id)?.restarts ?? []).filter(
-        ({ atMs }) => atMs >= from / US_PER_MS && atMs <= to / US_PER_MS,
-      );
-      const viewsOf = (some: typeof restarts) => [...new Set(some.flatMap(({ affected }) => affected))];
-      const firstAtMs = restarts[0]?.atMs ?? 0;
-      return {
-        id,
-        scope: params.scope,
-        views: views.flatMap(({ name }) => {
-          const worstUs = measured.peaks?.get(`age:${id}/${name}`);
-          return worstUs === undefined ? [] : { name, worstUs, fellBehind: worstUs > usualAgeUs(cluster) };
-        }),
-        restarted: viewsOf(restarts),
-        restartedFirst: viewsOf(restarts.filter(({ atMs }) => atMs < firstAtMs + ONE_FAILURE_MS)).length,
-        logKeptBytes: measured.logs?.get(id) ?? 0,
-      };
-    });
   }
 
   report(world: World, words: Vocabulary): StreamReport[] {

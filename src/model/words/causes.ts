@@ -115,6 +115,7 @@ type WaitSentences = {
   'wait.while': [what: WaiterStatement, root: CauseStatement];
   /** After a sentence that has named the root. */
   'wait.for': [what: WaiterStatement, end: readonly [keyof EndSentences]];
+  'wait.refused': [regions: NamedRegions, root: CauseStatement];
   'wait.since': [root: CauseStatement, sinceMs: number, timerLeftMs: number | null];
   'wait.because': [what: WaiterStatement, root: CauseStatement, end: readonly [keyof EndSentences]];
 };
@@ -235,6 +236,8 @@ export const rootWords: WordsFor<CauseSentences> = {
   'wait.since': (root, sinceMs, leftMs) =>
     `${root} (since ${span(sinceMs)}${leftMs === null ? '' : `; the timer runs out in ${span(leftMs)}`})`,
   'wait.while': (what, root) => `${what} while ${root}.`,
+  'wait.refused': (regions, root) =>
+    `Writes to ${regionsNamed(regions)} fail for lack of timestamps: ${root}.`,
   'wait.for': (what, end) => `${what} ${end}.`,
   'wait.because': (what, root, end) => `${what} ${end}: ${root}.`,
 };

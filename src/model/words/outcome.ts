@@ -45,6 +45,7 @@ type SummarySentences = {
   'outcome.silent-twice': [first: NamedRegions, ms: number, second: NamedRegions, otherMs: number];
   'outcome.gap-open': [regions: NamedRegions, ms: number];
   'outcome.gap-over': [regions: NamedRegions, ms: number];
+  'outcome.locked': [key: string, ms: number, isOver: boolean];
   'outcome.client-stopped': [ms: number];
   'outcome.down': [ms: number];
   'outcome.back': [ms: number];
@@ -140,6 +141,8 @@ export const outcomeWords: WordsFor<OutcomeSentences> = {
     countOfRegions(regions) === 0
       ? `Writes had no service for up to ${span(ms)}.`
       : `${regionsNamed(regions)} had no service for up to ${span(ms)}.`,
+  'outcome.locked': (key, ms, isOver) =>
+    `A write ${isOver ? 'waited' : 'has waited'} ${span(ms)} for the lock on “${key}”.`,
   'outcome.client-stopped': (ms) => `A client has been stopped for ${span(ms)}, and sends nothing.`,
   'outcome.down': (ms) => `There has been no service for ${span(ms)}.`,
   'outcome.back': (ms) => `Service was back after ${span(ms)}.`,

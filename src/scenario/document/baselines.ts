@@ -13,14 +13,25 @@ export const FAST_REDO_LOG = {
   redo: { ...REDO_DEFAULTS, flushUs: 500 * US_PER_MS, metaFlushUs: 100 * US_PER_MS },
 };
 
+/** Every raw write has a timestamp here. A hybrid clock never waits for PD, so it stands in for a TiKV without timestamps. */
 export function withoutCdc(scenario: ScenarioDoc): ScenarioDoc {
   const { cluster, config } = scenario;
   return {
     ...scenario,
     cluster: { ...cluster, captures: [], recovery: null, changefeeds: [] },
-    config: { ...config, store: { ...config.store, stampUs: 0, guardUs: 0, observeEntryUs: 0 } },
+    config: {
+      ...config,
+      store: { ...config.store, stampUs: 0, guardUs: 0, observeEntryUs: 0 },
+      causalTs: { ...config.causalTs, generation: 'hlc' },
+    },
     commands: scenario.commands.filter((command) => !isOfCapture(command) && !('changefeed' in command)),
   };
+}
+
+/** Each raw write asks PD for its timestamp, which is what the design avoids. */
+export function withoutTimestampCache(scenario: ScenarioDoc): ScenarioDoc {
+  const { config } = scenario;
+  return { ...scenario, config: { ...config, causalTs: { ...config.causalTs, cache: false } } };
 }
 
 /** Null if no command stops a capture. */
@@ -47,7 +58,9 @@ export function otherRecovery(scenario: ScenarioDoc): ScenarioDoc | null {
   const isFast = timersOf(scenario).timers === 'watchable';
   const prepared = ({ redo: _redo, ...changefeed }: ChangefeedSpec, place: number): ChangefeedSpec => {
     if (place > 0) return changefeed;
-    if (way === 'redo') return { ...changefeed, redo: isFast ? FAST_REDO_LOG.redo : REDO_DEFAULTS };
+    // Syncpoints hold the sink back, and a redo log needs none.
+    const { syncpointIntervalUs: _interval, ...plain } = changefeed;
+    if (way === 'redo') return { ...plain, redo: isFast ? FAST_REDO_LOG.redo : REDO_DEFAULTS };
     const syncpointIntervalUs = FAST_SYNCPOINTS.syncpointIntervalUs * (isFast ? 1 : TIMERS_FACTOR);
     return { syncpointIntervalUs, ...changefeed };
   };

@@ -12,7 +12,7 @@ import { withZoneNames } from './zone-name.ts';
 export function tellOnStage(says: Statement, frame: Pick<Frame, 'azs' | 'tables'>): string {
   const table = says[0] === 'via.span' ? nameOfSpan(frame.tables?.catalogue, says[1]) : null;
   const named: Statement = says[0] === 'via.span' && table !== null ? [says[0], table, says[2]] : says;
-  const words = withNodeNames(withStageNames(tell(named)));
+  const words = withStageNames(withNodeNames(tell(named)));
   return withZoneNames(withAccountNames(words), frame);
 }
 
@@ -23,9 +23,9 @@ function withAccountNames(words: string): string {
   });
 }
 
-/** A view's card names its compute node by number, so sentences do too. */
+/** A view's card names its compute node by number, and the stage draws the downstream cluster as one bar. Sentences follow both. */
 export function withNodeNames(words: string): string {
-  return words.replaceAll(/(?<![\w-])[\w-]+-compute-\d+(?![\w#-])/g, say.story.process);
+  return words.replaceAll(/(?<![\w-])(?:[\w-]+-compute|r-store)-\d+(?![\w#-])/g, say.story.process);
 }
 
 /** A view's chain within its cluster, and a root that lies outside the views. Any other root would repeat the last link. */

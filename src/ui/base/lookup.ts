@@ -3,6 +3,7 @@ import type { RegionId, StoreId } from '../../model/ids.ts';
 import { encodeRawKey } from '../../model/key.ts';
 import type { Delivery } from '../../model/outcome.ts';
 import { US_PER_MS } from '../../model/time.ts';
+import type { RecoveryReport } from '../../model/report.ts';
 
 /** Rows by what names them, made once per table: a table that has not changed between two frames is the same list. */
 function memo<T extends object, R>(make: (table: T) => R): (table: T) => R {
@@ -80,4 +81,20 @@ export function rangeOfSpan({
     startKey: startWords === '−∞' ? '' : encodeRawKey(startWords),
     endKey: endWords === '+∞' ? '' : encodeRawKey(endWords),
   };
+}
+
+/** How many replicas of a Region vote; null if it is gone. */
+export function votersOf({ regions }: Frame, id: RegionId): number | null {
+  const region = regionsById(regions).get(id);
+  return region === undefined ? null : region.stores.length - (region.learners ?? 0);
+}
+
+/** It has no checkpoint yet, and nothing keeps it from one. */
+export function isStarting(delivery: Delivery | undefined): boolean {
+  return delivery?.starting === true && delivery.cause === null;
+}
+
+/** Until a recovery has begun, its report counts what downstream lacks. The method may lose more, or less. */
+export function lossWord({ way }: RecoveryReport): 'missing' | 'lost' {
+  return way === null ? 'missing' : 'lost';
 }

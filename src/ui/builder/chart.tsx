@@ -4,7 +4,7 @@ import { rect } from '../base/geometry.ts';
 import type { Size } from '../base/geometry.ts';
 import { ChartSvg } from '../chart/chart-svg.tsx';
 import type { Plot, PlotLayer, Sample, TimeAxis } from '../chart/chart.ts';
-import { lagCurvesOf, lagsUntil } from '../chart/lag.ts';
+import { lagsUntil } from '../chart/lag.ts';
 import { latencyLayers, twinStyle } from '../chart/latency.ts';
 import { logScale } from '../chart/scales.ts';
 import type { Scale } from '../chart/scales.ts';
@@ -71,8 +71,8 @@ function layersOf(run: DrawnRun, former: DrawnRun | null, colours: Palette): Plo
   ];
 }
 
-function lagsOf({ journal, outcome }: DrawnRun): Sample[][] {
-  return lagCurvesOf(journal.lags, outcome).map((curve) => lagsUntil(curve, journal.to));
+function lagsOf({ journal }: DrawnRun): Sample[][] {
+  return journal.lags.map((curve) => lagsUntil(curve, journal.to));
 }
 
 /** One scale for latencies and lags of both runs. */

@@ -170,6 +170,7 @@ describe('the layers of latency', () => {
     waitsUs: 50_000,
     isSample: false,
     keptFrom: 0,
+    figures: { writeP50Ms: null, failedWrites: 0 },
     slowest: [],
     lags: [],
     copies: [],
@@ -184,10 +185,10 @@ describe('the layers of latency', () => {
       layer.is === 'dots' ? layer.samples.map(({ at, value }) => [layer.colour, at, value]) : [],
     );
 
-  test('have a dot where each write ended, and let one that waits climb to now', () => {
+  test('have a dot where each write ended, hollow if it failed, and let one that waits climb to now', () => {
     expect(dotsOf(false)).toEqual([
       ['ink2', 3_000, 3_000],
-      ['ink2', 14_000, 4_000],
+      ['panel', 14_000, 4_000],
       ['accent', S, 980_000],
     ]);
   });

@@ -1,5 +1,5 @@
 import type { Twins } from '../../model/experiment.ts';
-import { latencyOf } from '../../model/journal.ts';
+import { hasFailed, latencyOf } from '../../model/journal.ts';
 import type { JournalWindow, WriteRow } from '../../model/journal.ts';
 import type { Outcome } from '../../model/outcome.ts';
 import type { SimTime } from '../../model/time.ts';
@@ -21,7 +21,7 @@ export interface Latencies {
   readonly dotRadius: number;
   /** In place of grey, where grey stands for a baseline. */
   readonly dotColour?: string;
-  /** Writes that were not acknowledged stand out. */
+  /** Besides failed writes, those that were aborted or are under way stand out. */
   readonly showsOutcomes?: boolean;
   /** The run to compare with, and writes that were made in both. */
   readonly twin: { readonly journal: JournalWindow; readonly pairs: readonly Twins[] } | null;
@@ -57,7 +57,11 @@ function dotLayers(
   const plain = { is: 'dots', radius: dotRadius, colour: dotColour ?? colours.ink2, opacity: 0.42 } as const;
   if (!showsOutcomes) {
     const ended = journal.writes.filter(({ until }) => until !== null && until <= now);
-    return [{ ...plain, samples: endsOf(ended) }];
+    const failed = { ...plain, colour: colours.panel, outline: colours.accent, opacity: 0.9 };
+    return [
+      { ...plain, samples: endsOf(ended.filter((write) => !hasFailed(write))) },
+      { ...failed, samples: endsOf(ended.filter(hasFailed)), data: { 'data-outcome': 'failed' } },
+    ];
   }
   const marked = { ...plain, radius: 1.5 * dotRadius, colour: colours.accent, opacity: 0.9 };
   return OUTCOMES.map((outcome) => ({

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import type { JournalWindow, LagCurve } from '../../model/journal.ts';
-import type { Delivery, Gap } from '../../model/outcome.ts';
+import type { Gap } from '../../model/outcome.ts';
 import { outcomeWith } from '../../model/testing.ts';
-import { TS_MAX } from '../../model/ts.ts';
+import { TS_MAX, TS_ZERO } from '../../model/ts.ts';
 import { rect } from '../base/geometry.ts';
 import type { Palette } from '../theme/palette.ts';
-import { lagCurvesOf, lagsUntil } from './lag.ts';
+import { lagsUntil } from './lag.ts';
 import { latencyLayers } from './latency.ts';
 import { plotShapes } from './plot.ts';
 import { linearScale } from './scales.ts';
@@ -53,7 +53,14 @@ test('a shade has the height of its plot, and ends at the edges of the window', 
 test('the oldest waiting write rises to the playhead, also where the journal has none', () => {
   const journal: JournalWindow = {
     ...{ to: 5 * S, waitsUs: 50_000, isSample: true, keptFrom: 0 },
-    ...{ writes: [], slowest: [], lags: [], copies: [], splitKeys: [] },
+    ...{
+      writes: [],
+      figures: { writeP50Ms: null, failedWrites: 0 },
+      slowest: [],
+      lags: [],
+      copies: [],
+      splitKeys: [],
+    },
   };
   const outcome = outcomeWith({ atMs: 5_000 }, { oldestWaitingMs: 2_000, gaps: [gap(3_000, null)] });
   const layers = latencyLayers(
@@ -71,11 +78,8 @@ test('a write that is merely on its way does not wait', () => {
 test('a lag rises up to the playhead while its checkpoint stands still, and before there is one', () => {
   const checkpoint = { at: S, ts: TS_MAX, ageUs: S, periodUs: 200_000 };
   const stuck: LagCurve = { changefeed: 'cf-1', points: [{ at: S, us: 1.2 * S }], checkpoint };
-  const starting: Delivery = {
-    ...{ id: 'cf-2', kind: 'changefeed', state: 'behind', lagMs: 6_000, starting: true, lacking: null },
-    ...{ wrong: 0, lost: 0, target: null, sinceMs: null, why: null, cause: null, restarts: 0 },
-  };
-  const curves = lagCurvesOf([stuck], outcomeWith({ atMs: 8_000, delivery: [starting] }));
+  const start = { at: 2 * S, ts: TS_ZERO, ageUs: 0, periodUs: 0 };
+  const curves = [stuck, { changefeed: 'cf-2', points: [], checkpoint: start }];
   expect(curves.map((curve) => lagsUntil(curve, 8 * S).at(-1))).toEqual([
     { at: 8 * S, value: 8 * S },
     { at: 8 * S, value: 6 * S },

@@ -3,6 +3,7 @@ import type { SimTime } from '../../model/time.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import { say } from '../strings/index.ts';
 import type { PlotLayer } from './chart.ts';
+import { isLockWait } from '../../model/outcome.ts';
 
 export const GAP_OPACITY = 0.16;
 
@@ -33,7 +34,11 @@ export function gapLayers({ service }: Outcome, now: SimTime, colour: string): P
   return silencesOf(service.gaps, now).map(({ from, to, state }) => ({
     is: 'band',
     ...{ from, to, colour, opacity: GAP_OPACITY },
-    title: say.outcome.gap,
+    title: service.gaps.every(
+      (gap) => isLockWait(gap) || gap.fromMs * US_PER_MS < from || gap.fromMs * US_PER_MS > to,
+    )
+      ? say.outcome.lockWait
+      : say.outcome.gap,
     data: { 'data-gap': state },
   }));
 }

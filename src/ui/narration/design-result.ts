@@ -1,8 +1,9 @@
-import { US_PER_MS } from '../../model/time.ts';
 import { say } from '../strings/index.ts';
-import { sidesOf, troubledViews, worstOfOthers } from '../subjects/sides.ts';
+import { hasTroubledView, sidesOf } from '../subjects/sides.ts';
 import type { Compared, Side } from '../subjects/sides.ts';
-import { nameOfSide, rpoUsOf } from './design-table.ts';
+import { nameOfSide } from './design-table.ts';
+import { usOf } from './figure-words.ts';
+import { OVERHEAD_GOAL_PERCENT } from '../strings/en/designs.ts';
 
 /** What a design came to beside its baseline, as the first sentences of an ending; null where nothing was measured. */
 export function designResult(compared: Compared): string | null {
@@ -16,26 +17,26 @@ export function designResult(compared: Compared): string | null {
   return tell[compared.design](own, baseline);
 }
 
-/** The overhead is the worse of what p99 gains and throughput loses. CDC cannot make writes faster, so less than none is chance. */
-function ofOverhead({ summary: own }: Side, { summary: baseline }: Side): string | null {
-  if (
-    own.opsPerS === null ||
-    own.writeP99Us === null ||
-    baseline.opsPerS === null ||
-    baseline.writeP99Us === null
-  )
-    return null;
-  const share = Math.max(own.writeP99Us / baseline.writeP99Us - 1, 1 - own.opsPerS / baseline.opsPerS);
-  return say.designs.results.overhead(
-    [Math.round(own.opsPerS), Math.round(baseline.opsPerS)],
-    [own.writeP99Us, baseline.writeP99Us],
-    Math.max(0, Math.round(100 * share)),
+/** A percentage would be chance: between seeds, p99 moves by more than the modelled costs add. */
+function ofOverhead({ figures: own }: Side, { figures: baseline }: Side): string | null {
+  const words = say.designs.results;
+  if (own.failedWrites > baseline.failedWrites)
+    return words.failures(own.failedWrites, baseline.failedWrites);
+  if (own.writeP99Ms === null || baseline.writeP99Ms === null) return null;
+  const share = Math.max(
+    own.writeP99Ms / baseline.writeP99Ms - 1,
+    1 - (own.opsPerS ?? 0) / (baseline.opsPerS ?? 1),
   );
+  return words.overhead(usOf(own.writeP99Ms), usOf(baseline.writeP99Ms), 100 * share < OVERHEAD_GOAL_PERCENT);
 }
 
-function ofLag({ summary: { lag } }: Side, { summary: baseline }: Side): string | null {
-  if (lag === null || baseline.lag === null) return null;
-  return say.designs.results.lag(lag.worstUs, lag.recoveredInUs, baseline.lag.worstUs);
+function ofLag({ figures: own, summary }: Side, { figures: baseline }: Side): string | null {
+  if (own.worstLagMs === null || baseline.worstLagMs === null) return null;
+  return say.designs.results.lag(
+    usOf(own.worstLagMs),
+    summary.lagPeak?.recoveredInUs ?? null,
+    usOf(baseline.worstLagMs),
+  );
 }
 
 function ofRecovery(own: Side, baseline: Side | undefined): string | null {
@@ -43,25 +44,34 @@ function ofRecovery(own: Side, baseline: Side | undefined): string | null {
   const { recovery } = own.frame;
   if (recovery === null || recovery.way === 'switchover') return null;
   const [loss, otherLoss] = [own, baseline].map((side) => {
-    const us = side === undefined ? null : rpoUsOf(side);
-    return side === undefined || us === null ? undefined : { name: nameOfSide(side, 'inSentence'), us };
+    const ms = side?.figures.atRiskMs ?? null;
+    return side === undefined || ms === null
+      ? undefined
+      : { name: nameOfSide(side, 'inSentence'), us: usOf(ms) };
   });
   if (loss === undefined) return null;
   if (recovery.rtoMs === null) {
     const isUntried = own.id !== 'unprepared' && !own.scenario.commands.some((each) => each.do === 'recover');
     return otherLoss === undefined ? null : words.unrecovered([...(isUntried ? [loss] : []), otherLoss]);
   }
-  const otherRtoMs = baseline?.frame.recovery?.rtoMs ?? null;
-  return words.recovered(
-    { name: loss.name, rpoUs: loss.us, rtoUs: recovery.rtoMs * US_PER_MS },
+  const otherRtoMs = baseline?.figures.rtoMs ?? null;
+  const recovered = words.recovered(
+    { name: loss.name, rpoUs: loss.us, rtoUs: usOf(recovery.rtoMs) },
     otherLoss === undefined || otherRtoMs === null
       ? null
-      : { name: otherLoss.name, rpoUs: otherLoss.us, rtoUs: otherRtoMs * US_PER_MS },
+      : { name: otherLoss.name, rpoUs: otherLoss.us, rtoUs: usOf(otherRtoMs) },
   );
+  const waitedMs = recovery.phases.reduce((sum, { name, ms }) => (name === 'wait' ? sum + ms : sum), 0);
+  const [median = null, otherMedian = null] = [own, baseline].map((side) => side?.figures.medianAtRiskMs);
+  return [
+    recovered,
+    ...(waitedMs > 0 ? [words.waited(usOf(waitedMs))] : []),
+    ...(median === null || otherMedian === null ? [] : [words.medianAtRisk(usOf(median), usOf(otherMedian))]),
+  ].join(say.story.space);
 }
 
 function ofTraffic(...sides: [Side, Side]): string | null {
-  const bytesOf = (id: Side['id']) => sides.find((side) => side.id === id)?.summary.crossZoneBytes ?? null;
+  const bytesOf = (id: Side['id']) => sides.find((side) => side.id === id)?.figures.crossZoneBytes ?? null;
   const [agents, leader] = [bytesOf('agents'), bytesOf('leader')];
   return agents === null || leader === null
     ? null
@@ -71,8 +81,8 @@ function ofTraffic(...sides: [Side, Side]): string | null {
 function ofViews(sides: readonly Side[]): string | null {
   const named = sides.map((side) => ({ side, name: nameOfSide(side, 'inSentence') }));
   const ages = named.flatMap(({ side, name }) => {
-    const us = worstOfOthers(side);
-    return us === null ? [] : { name, us };
+    const ms = side.figures.othersAgeMs;
+    return ms === null ? [] : { name, us: usOf(ms) };
   });
   const words = say.designs;
   const restarts = named.map(({ side, name }) => ({ name, count: side.stream?.restartedFirst ?? 0 }));
@@ -81,7 +91,7 @@ function ofViews(sides: readonly Side[]): string | null {
   const restarted = words.effects.restarted(restarts, hasMore);
   // Where a failure tells the sides apart, that is the result.
   if (counts.size > 1) return restarted;
-  const isOfOthers = sides.some((side) => troubledViews(side).size > 0);
+  const isOfOthers = hasTroubledView(sides);
   const sentences = [
     ...(counts.has(0) ? [] : [restarted]),
     ...(ages.length > 0 ? [words.results.ages(ages, isOfOthers)] : []),

@@ -9,6 +9,7 @@ import { say, tell } from '../strings/index.ts';
 import { designEffectWords } from './design-effects.ts';
 import { readsTrouble } from './trouble.ts';
 import type { Topic } from './trouble.ts';
+import { usOf } from './figure-words.ts';
 
 /** Puts what the engine found a click to have caused into words. */
 
@@ -73,12 +74,22 @@ function gravestWords(experiment: Decided, frame: Frame, circumstances: Circumst
   if (hasEndedEarly(experiment, frame)) sentences.push(words.endedTooSoon);
   if (sentences.length > 0) return sentences.join(say.story.space);
   const [retry] = pair.retries;
-  if (retry !== undefined) return words.retried(pair.retries.length, retry.withUs, retry.withoutUs);
+  if (retry !== undefined) return words.retried(pair.with.retriedWrites, retry.withUs, retry.withoutUs);
   // Readers still go without, which the run's trouble tells. So it did make a difference.
-  if (experiment.effects.some(isOfReader))
-    return pair.with.writes > 0 && pair.with.waited === 0 ? words.unnoticed(null) : '';
+  if (experiment.effects.some(isOfReader)) return isUnnoticed(pair, frame) ? words.unnoticed(null) : '';
   if (experiment.isCutShort) return words.unsettled;
   return harmlessWords(pair, frame, circumstances);
+}
+
+/** No write has waited, failed or been retried because of the commands, and none has gone without service since. */
+function isUnnoticed({ with: a, without: b }: Pair, { outcome }: Frame): boolean {
+  const hasSuffered = outcome.service.gaps.some(({ untilMs }) => untilMs === null || usOf(untilMs) > a.at);
+  return (
+    a.writes > 0 &&
+    a.waitedWrites + a.failedWrites === 0 &&
+    a.retriedWrites <= b.retriedWrites &&
+    !hasSuffered
+  );
 }
 
 function hasEndedEarly({ isCutShort, closedAt }: Decided, { run, at }: Frame): boolean {
@@ -98,44 +109,22 @@ export function isOutlived({ isCutShort, isPending, pair }: Decided, { outcome }
   );
 }
 
-/**
- * The figures of the run with the commands come from samples, and end at the close. A wait that has gone on since is the worst so far.
- * Once that is over, the figures of an experiment that was cut short are `isOutdated`.
- */
-export function figuresUpToNow(
-  { pair, isCutShort, closedAt }: ExperimentState,
-  { outcome, at }: Frame,
-): { figures: Figures; isOutdated: boolean } {
-  const { slowestUs, lags } = pair.with;
-  const waitingUs = (outcome.service.oldestWaitingMs ?? 0) * US_PER_MS;
-  const presentUs = (id: string) => (outcome.delivery.find((each) => each.id === id)?.lagMs ?? 0) * US_PER_MS;
-  const isGrowing =
-    waitingUs > (slowestUs ?? Infinity) || lags.some(({ id, worstUs }) => presentUs(id) > worstUs);
-  return {
-    figures: {
-      ...pair.with,
-      slowestUs: slowestUs === null ? null : Math.max(slowestUs, waitingUs),
-      lags: lags.map((lag) => ({ ...lag, worstUs: Math.max(lag.worstUs, presentUs(lag.id)) })),
-    },
-    isOutdated: isCutShort && at > (closedAt ?? Infinity) && !isGrowing,
-  };
-}
-
 /** What the run without the commands did, beside an outage that lasts; '' if they did not cause it. */
 export function otherwiseWords(experiment: Decided, frame: Frame, isMine: boolean): string {
   if (hasEndedEarly(experiment, frame)) return say.story.effects.endedTooSoon;
   const { with: own, without } = experiment.pair;
-  const isCause = own.waiting > 0 && isWorse(effectOn(experiment, 'withoutService'));
-  return isCause ? say.story.effects.otherwise(isMine, without.withoutServiceUs) : '';
+  const isCause = own.waitingWrites > 0 && isWorse(effectOn(experiment, 'withoutService'));
+  return isCause ? say.story.effects.otherwise(isMine, usOf(without.withoutServiceMs)) : '';
 }
 
 /** The kinds of trouble that {@link effectWords} tells. A wait that was over at the close is none. */
 export function troublesIn(experiment: Decided): Topic[] {
-  const { waited, waiting, failed } = experiment.pair.with;
+  const { waitedWrites: waited, waitingWrites: waiting, failedWrites: failed } = experiment.pair.with;
   const service = effectOn(experiment, 'withoutService');
   const isLagging = experiment.effects.some((each) => each.figure === 'lag' && isWorse(each));
   const topics: Topic[] = [];
-  if (isWorse(service) && (waited === 0 || waiting + failed > 0)) topics.push('service');
+  if (isWorse(service ?? effectOn(experiment, 'failedWrites')) && (waited === 0 || waiting + failed > 0))
+    topics.push('service');
   if (service === undefined && isLagging) topics.push('delivery');
   if (isWorse(effectOn(experiment, 'lost'))) topics.push('data');
   return topics;
@@ -143,28 +132,36 @@ export function troublesIn(experiment: Decided): Topic[] {
 
 function serviceWords(experiment: Decided, frame: Frame, { isMine }: Circumstances): string | null {
   const effect = effectOn(experiment, 'withoutService');
-  if (effect === undefined) return null;
   const words = say.story.effects;
   const { with: a, without: b } = experiment.pair;
+  const failed = a.failedWrites > 0 ? [words.failed(a.failedWrites, b.failedWrites)] : [];
+  if (effect === undefined)
+    return effectOn(experiment, 'failedWrites') === undefined
+      ? null
+      : words.failed(a.failedWrites, b.failedWrites);
   if (!isWorse(effect))
-    return b.waiting > 0 && a.waiting === 0
-      ? words.relieved(b.waiting)
-      : words.withoutService(a.withoutServiceUs, b.withoutServiceUs);
+    return b.waitingWrites > 0 && a.waitingWrites === 0
+      ? words.relieved(b.waitingWrites)
+      : words.withoutService(usOf(a.withoutServiceMs), usOf(b.withoutServiceMs));
 
   const isOver =
-    a.waiting === 0 && (a.waited > 0 || frame.outcome.service.gaps.every(({ untilMs }) => untilMs !== null));
+    a.waitingWrites === 0 &&
+    (a.waitedWrites > 0 || frame.outcome.service.gaps.every(({ untilMs }) => untilMs !== null));
   const [lasting] = isOver ? [] : tellOpenGaps(frame.outcome);
   if (lasting !== undefined)
-    return [tell(lasting), words.otherwise(isMine, b.withoutServiceUs)].join(say.story.space);
-  if (a.waited === 0) return words.withoutService(a.withoutServiceUs, b.withoutServiceUs);
+    return [tell(lasting), words.otherwise(isMine, usOf(b.withoutServiceMs))].join(say.story.space);
+  if (a.waitedWrites === 0)
+    return [...failed, words.withoutService(usOf(a.withoutServiceMs), usOf(b.withoutServiceMs))].join(
+      say.story.space,
+    );
 
   const lag = experiment.effects.find(
     (each) => each.figure === 'lag' && isWorse(each) && !isView(frame, each),
   );
-  const sentences = [words.waited(a.waited, a.slowestUs ?? 0, b.waited)];
+  const sentences = [words.waited(a.waitedWrites, usOf(a.slowestWriteMs ?? 0), b.waitedWrites)];
   if (lag !== undefined) sentences.push(words.lagReached(lag.b * US_PER_MS));
-  if (a.waiting > 0) sentences.push(words.stillWaiting(a.waiting));
-  else if (a.failed > 0) sentences.push(words.unanswered(a.failed));
+  if (a.waitingWrites > 0) sentences.push(words.stillWaiting(a.waitingWrites));
+  else if (a.failedWrites > 0) sentences.push(...failed);
   else if (effectOn(experiment, 'lost') === undefined) sentences.push(words.noneLost);
   return sentences.join(say.story.space);
 }
@@ -193,16 +190,10 @@ function lagWords({ effects, pair }: Decided, frame: Frame): string | null {
   const [worstUs, withoutUs] = [effect.b * US_PER_MS, effect.a * US_PER_MS];
   if (!isWorse(effect)) return words.caughtUp(presentUs(pair.with), presentUs(pair.without));
   if (isView(frame, effect)) return words.aged(aged.length, effect.subject ?? '', worstUs, withoutUs);
-  const { writes, waited } = pair.with;
-  const isUnnoticed =
-    writes > 0 &&
-    waited === 0 &&
-    pair.retries.length === 0 &&
-    !effects.some(({ figure }) => figure === 'latency');
   return words.lagged(
     targetOf(frame, effect.subject),
     worstUs,
-    isUnnoticed,
+    isUnnoticed(pair, frame) && !effects.some(({ figure }) => figure === 'latency'),
     presentUs(pair.with) >= worstUs - 1,
   );
 }
@@ -212,28 +203,29 @@ function latencyWords(experiment: Decided, frame: Frame, { clientZone }: Circums
   if (effect === undefined) return null;
   const words = say.story.effects;
   const { subject, a, b } = effect;
-  const { length } = experiment.pair.retries;
+  const { retriedWrites } = experiment.pair.with;
   // A Region that was merged away has no name any more.
   const region = frame.regions.find(({ id }) => subject === `region:${id}`)?.id ?? null;
   const first =
     subject === null
       ? words.averaged(b * US_PER_MS, a * US_PER_MS)
       : words.shifted(region, (b - a) * US_PER_MS, clientZone);
-  return length === 0 ? first : [first, words.redirected(length)].join(say.story.space);
+  return experiment.pair.retries.length === 0
+    ? first
+    : [first, words.redirected(retriedWrites)].join(say.story.space);
 }
 
-function harmlessWords(
-  { with: a, without: b, differences }: Pair,
-  frame: Frame,
-  { tookUs }: Circumstances,
-): string {
+function harmlessWords(pair: Pair, frame: Frame, { tookUs }: Circumstances): string {
   const words = say.story.effects;
+  const { with: a, without: b, differences } = pair;
   // A gap need not keep any write waiting: a client that is down sends none.
-  if (a.waited + b.waited > 0) return words.chance(a.waitingUs, b.waitingUs);
+  if (a.waitedWrites + b.waitedWrites > 0) return words.chance(usOf(a.waitingMs), usOf(b.waitingMs));
   if (differences.length > 0) return words.onlyChance;
   const views = frame.outcome.delivery.filter(({ kind }) => kind === 'view');
   if (views.length > 0 && !views.some(isStuck)) return words.viewsUnharmed;
-  return a.writes === 0 ? words.noWrites(tookUs) : words.unnoticed(tookUs);
+  if (a.writes === 0) return words.noWrites(tookUs);
+  if (a.retriedWrites > b.retriedWrites) return words.triedAgain(a.retriedWrites);
+  return isUnnoticed(pair, frame) ? words.unnoticed(tookUs) : '';
 }
 
 export function isView({ outcome }: Frame, { subject }: Effect): boolean {

@@ -9,6 +9,7 @@ import type { ScenarioCommand, ScenarioDoc } from '../../scenario/document/docum
 import { isImported } from '../../scenario/document/imported.ts';
 import { isRepair } from '../../scenario/document/repairs.ts';
 import { tracedFrom } from './script.ts';
+import { nodeNumberOf } from './design-verbs/views.ts';
 
 /** A script's next command does not cut the answer to a click short, and a repair never replaces it. */
 const READ_US = 1.6 * US_PER_S;
@@ -62,18 +63,24 @@ export function episodesOf(
   return episodes;
 }
 
-/** The commands, click by click. One click sends a transaction's BEGIN together with its further statements. */
+/** The commands, click by click. One click sends a transaction's BEGIN together with its further statements, and a verb for views goes to every cluster. */
 export function byClick<T>(all: readonly T[], commandOf: (each: T) => ScenarioCommand): T[][] {
   const clicks: T[][] = [];
   for (const each of all) {
     const [command, click] = [commandOf(each), clicks.at(-1)];
     const begin = click?.[0] === undefined ? undefined : commandOf(click[0]);
     const goesOn =
-      begin?.do === 'txnBegin' && 'txn' in command && command.txn === begin.txn && command.at === begin.at;
+      begin?.at === command.at &&
+      (begin.do === 'txnBegin' ? 'txn' in command && command.txn === begin.txn : isSameNode(begin, command));
     if (goesOn) click?.push(each);
     else clicks.push([each]);
   }
   return clicks;
+}
+
+function isSameNode(a: ScenarioCommand, b: ScenarioCommand): boolean {
+  const [first, second] = [a, b].map((each) => ('process' in each ? nodeNumberOf(each.process) : undefined));
+  return a.do === b.do && first !== undefined && first === second;
 }
 
 export function clicksIn(episode: Episode | null): number {

@@ -1,7 +1,7 @@
 import type { ExperimentState } from '../../model/experiment.ts';
 import type { Frame } from '../../model/frame.ts';
 import type { SimTime } from '../../model/time.ts';
-import type { EventOf, TraceKind } from '../../model/trace.ts';
+import type { EventOf, TraceKind, TraceRecord } from '../../model/trace.ts';
 import type { FaultStatement } from '../../model/words/faults.ts';
 import type { DesignId } from '../../scenario/library/designs.ts';
 
@@ -62,4 +62,17 @@ export function expected(words: string, found: { readonly at: SimTime | null } |
 /** A step that is shown only if it is found. */
 export function ifFound(words: string, found: { readonly at: SimTime | null } | undefined): Step[] {
   return (found?.at ?? null) === null ? [] : [expected(words, found)];
+}
+
+/** Without the events that also happen without the command. */
+export function caused(evidence: Evidence): Evidence {
+  return only(evidence, ({ n }) => evidence.experiment?.anyway.includes(n) !== true);
+}
+
+export function only(evidence: Evidence, test: (record: TraceRecord) => boolean): Evidence {
+  const { experiment } = evidence;
+  return {
+    ...evidence,
+    experiment: experiment && { ...experiment, records: experiment.records.filter(test) },
+  };
 }

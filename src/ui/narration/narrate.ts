@@ -5,7 +5,7 @@ import type { SimTime } from '../../model/time.ts';
 import { continuedAt } from '../../scenario/document/continuation.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../../scenario/document/document.ts';
 import { isImported } from '../../scenario/document/imported.ts';
-import { storeZones } from '../base/lookup.ts';
+import { storeZones, votersOf } from '../base/lookup.ts';
 import { designOf } from '../subjects/design.ts';
 import { say, tell, tellStory } from '../strings/index.ts';
 import { withRealIds, withRealRegions } from '../subjects/imported.ts';
@@ -163,7 +163,7 @@ function newsOf(frame: Frame, marks: readonly MarkRow[], now: SimTime, from: Sim
 
 function stepsOfWrite(followed: FollowedWrite, frame: Frame): readonly Step[] {
   const { steps } = say.story;
-  const replicas = frame.regions.find(({ id }) => id === followed.region)?.stores.length ?? 1;
+  const replicas = votersOf(frame, followed.region) ?? 1;
   return [
     { words: steps.stamped, at: followed.stampedAt },
     { words: steps.onDisks(Math.floor(replicas / 2) + 1, replicas), at: followed.committedAt },

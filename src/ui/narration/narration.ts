@@ -21,6 +21,7 @@ import {
 } from './region-steps.ts';
 import { storeIdOf } from '../base/server-name.ts';
 import { statementOpening, statementSteps } from './txn-steps.ts';
+import { joinSteps, moveOf, moveSteps } from './span-steps.ts';
 
 /** How one kind of action is told. */
 interface Narration<A> {
@@ -221,25 +222,20 @@ const NARRATIONS: { readonly [K in ActionKind]: Narration<ActionOf[K]> } = {
   updateChangefeed: CHOSEN,
   splitSpans: CHOSEN,
   moveSpan: {
-    opening: ({ to }, evidence) => {
-      const moved = first(evidence, 'span.state-changed', (event) => event.to === 'Prepare');
-      const table = moved && nameOfSpan(evidence.frame.tables?.catalogue, moved.span);
-      const isDone = hasHappened(
-        first(evidence, 'span.state-changed', (event) => event.to === 'Replicating'),
-        evidence,
+    opening(action, evidence) {
+      const { began, done } = moveOf(action, evidence);
+      const table = began && nameOfSpan(evidence.frame.tables?.catalogue, began.span);
+      return actions()[hasHappened(done, evidence) ? 'movedSpan' : 'askedToMoveSpan'](
+        table ?? null,
+        marked(action.to),
       );
-      return actions()[isDone ? 'movedSpan' : 'askedToMoveSpan'](table ?? null, marked(to));
     },
-    steps: whatFollows,
+    steps: moveSteps,
   },
   drainCapture: CHOSEN,
   addCapture: {
     opening: ({ az: zone }, evidence) => actions().addedCapture(zoneLink(zone, evidence)),
-    steps: (_, evidence) => [
-      expected(say.story.steps.registers, first(evidence, 'capture.registered')),
-      // A lease that runs out meanwhile is that of another capture.
-      ...aftermath(evidence).filter(({ words }) => words !== say.story.steps.leaseRunsOut),
-    ],
+    steps: joinSteps,
   },
   ddl: {
     opening: ({ op, table, to }) =>
@@ -285,7 +281,13 @@ const NARRATIONS: { readonly [K in ActionKind]: Narration<ActionOf[K]> } = {
     ],
     reply({ text }, evidence) {
       const answered = first(evidence, 'stream.answered', (event) => event.text === text);
-      return answered && { at: answered.at, words: say.story.answer(tell(answered.says)) };
+      if (answered === undefined) return undefined;
+      const words = tell(answered.says);
+      const isOneOfMany = evidence.frame.streams.length > 1;
+      return {
+        at: answered.at,
+        words: isOneOfMany ? say.story.answerOf(answered.stream, words) : say.story.answer(words),
+      };
     },
   },
   slowView: {

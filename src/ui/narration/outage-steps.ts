@@ -3,7 +3,7 @@ import { processOfCapture } from '../../model/ids.ts';
 import type { ProcessId, RegionId } from '../../model/ids.ts';
 import { say } from '../strings/index.ts';
 import { agentSteps, movesFrom, restartSteps } from './design-steps.ts';
-import { all, expected, first, ifFound } from './evidence.ts';
+import { all, caused, expected, first, ifFound } from './evidence.ts';
 import type { Evidence, Step } from './evidence.ts';
 
 /** More do not fit into their row. */
@@ -41,7 +41,8 @@ export function electionOf(evidence: Evidence) {
  * How the cluster gets over whatever was done to it. `stopped` are the processes that the command stopped: their successors are
  * expected, so those steps show before they happen.
  */
-export function aftermath(evidence: Evidence, stopped: readonly ProcessId[] = []): Step[] {
+export function aftermath(known: Evidence, stopped: readonly ProcessId[] = []): Step[] {
+  const evidence = caused(known);
   const { steps } = say.story;
   const { experiment } = evidence;
   const lostLeaders = ledBy(stopped, evidence).length > 0;
@@ -86,7 +87,9 @@ function electionSteps(evidence: Evidence, isExpected: boolean): Step[] {
   if (election === null && !(isExpected && canElect)) return [];
   const { steps } = say.story;
   const figures = evidence.experiment?.pair.with;
-  const hasWaited = figures !== undefined && figures.waited > 0;
+  const hasWaited = figures !== undefined && figures.waitedWrites > 0;
+  // A new leader needs timestamps, and a client needs routes.
+  const lacksPd = isDeadEnd(evidence.frame.pdCause);
   return [
     expected(
       steps.timesOut(election?.won.store ?? null),
@@ -96,14 +99,14 @@ function electionSteps(evidence: Evidence, isExpected: boolean): Step[] {
       ? []
       : [expected(steps.asksForVotes, election?.asks)]),
     expected(steps.leads, election?.won),
-    ...(hasWaited && !isBlocked
-      ? [expected(steps.writesGoOn, { at: figures.waiting === 0 ? figures.waitEndedAt : null })]
+    ...(hasWaited && !isBlocked && !lacksPd
+      ? [expected(steps.writesGoOn, { at: figures.waitingWrites === 0 ? figures.waitEndedAt : null })]
       : []),
   ];
 }
 
 /** Spans go to another capture: because theirs is gone, or because the owner moves them. */
-function takeoverSteps(evidence: Evidence, lost: number, stopped: readonly ProcessId[]): Step[] {
+export function takeoverSteps(evidence: Evidence, lost: number, stopped: readonly ProcessId[]): Step[] {
   const { steps } = say.story;
   const moves = all(evidence, 'span.state-changed');
   const prepared = moves.find(({ to }) => to === 'Prepare');
@@ -127,7 +130,11 @@ function takeoverSteps(evidence: Evidence, lost: number, stopped: readonly Proce
   // A new owner reports no loss of its predecessor, so etcd is asked first.
   const gone =
     first(evidence, 'etcd.lease-expired', ({ owner }) => stopped.includes(owner)) ??
-    first(evidence, 'capture.gone');
+    first(
+      evidence,
+      'capture.gone',
+      ({ capture }) => stopped.length === 0 || stopped.includes(processOfCapture(capture)),
+    );
   return [
     ...(lost > 0 ? [expected(steps.leaseRunsOut, gone)] : ifFound(steps.leaseRunsOut, gone)),
     expected(steps.scans(heir, scans.length > 0 ? rows : null), scans.at(-1)),

@@ -7,6 +7,7 @@ import { isImported } from '../../scenario/document/imported.ts';
 import { tellOnStage } from '../base/cause-words.ts';
 import { say, tell, tellCheck } from '../strings/index.ts';
 import { withRealIds, withRealRegions } from '../subjects/imported.ts';
+import { isLockWait } from '../../model/outcome.ts';
 
 /** A scenario with what its run came to. A frame and a report both have the last two. */
 export interface JudgedRun {
@@ -28,9 +29,10 @@ export interface OutcomePart {
 export function partsOf(run: JudgedRun): readonly OutcomePart[] {
   const { scenario, outcome } = run;
   const words = say.outcome;
-  const { withoutServiceMs } = outcome.service;
+  const { withoutServiceMs, gaps } = outcome.service;
   const service = tellService(withRealRegions(outcome, scenario)).map(tell);
-  if (withoutServiceMs > 0) service.push(words.withoutService(withoutServiceMs, outcome.atMs));
+  if (withoutServiceMs > 0 && !gaps.every(isLockWait))
+    service.push(words.withoutService(withoutServiceMs, outcome.atMs));
   const delivery = [
     ...tellDelivery(outcome).map(tell),
     ...outcome.damage.map((says) => tell(['outcome.damage', says])),

@@ -1,7 +1,7 @@
 import type { Frame, RegionRow } from '../../model/frame.ts';
 import type { StoreId } from '../../model/ids.ts';
 import { tellLackOfReads, tellOutcome } from '../../model/tell-outcome.ts';
-import type { LagSummary } from '../../model/summary.ts';
+import type { Summary } from '../../model/summary.ts';
 import type { TraceRecord } from '../../model/trace.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { rowOf } from '../../scenario/library/catalogue.ts';
@@ -22,6 +22,7 @@ import { clusterResult } from './cluster-result.ts';
 import { designResult } from './design-result.ts';
 import { storyAnswer } from './story-answers.ts';
 import { txnResult } from './txn-result.ts';
+import { usOf } from './figure-words.ts';
 
 /** What a story has come to over its whole run: a design's result beside its baseline, the worst lag, and the subject's own figure. */
 export async function resultOf(run: Measured, compared: Compared | null, ask: Ask): Promise<string> {
@@ -38,18 +39,21 @@ export async function resultOf(run: Measured, compared: Compared | null, ask: As
     merges,
     // Where PD moves replicas or Regions merge, leaders change on the side.
     (read ?? merges) === null ? (placementWords(scenario, frame) ?? elections) : null,
-    isLagTold ? null : lagWords(scenario, summary.lag),
+    isLagTold ? null : lagWords(scenario, summary),
     await outcomeWords(scenario, frame, ask, (answer ?? ofDesign) !== null),
   ];
   return sentences.filter((each) => each !== null).join(say.story.space);
 }
 
 /** A peak is always news. A story about the way of changes also says when there was none, or when the lag was high throughout. */
-function lagWords(scenario: ScenarioDoc, lag: LagSummary | null): string | null {
-  if (lag === null) return null;
-  if (lag.hasPeak) return say.result.lagPeak(lag.worstUs, lag.recoveredInUs);
+function lagWords(
+  scenario: ScenarioDoc,
+  { figures: { worstLagMs, medianLagMs }, lagPeak }: Summary,
+): string | null {
+  if (worstLagMs === null || medianLagMs === null) return null;
+  if (lagPeak !== null) return say.result.lagPeak(usOf(worstLagMs), lagPeak.recoveredInUs);
   const isAboutLag = ['tide', 'spans', 'sink', 'gate', 'copies'].includes(subjectFor(scenario).is);
-  return isAboutLag ? say.result.lagWithoutPeak(lag.worstUs, lag.usualUs) : null;
+  return isAboutLag ? say.result.lagWithoutPeak(usOf(worstLagMs), usOf(medianLagMs)) : null;
 }
 
 /** Where a story about Regions has left them; null if it is about something else, or has moved nothing. */

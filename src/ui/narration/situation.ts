@@ -37,6 +37,9 @@ export function presentTrouble(frame: Frame, told?: Action): string | null {
 
 /** A wait that the told action has caused comes first, and needs no second mention of its root. */
 function gravest(waits: readonly Wait[], frame: Frame, told: Action | undefined): string | null {
+  // Writes that fail are worse than anything that only waits.
+  const refusal = waits.find(({ refused }) => refused);
+  if (refusal !== undefined) return markNames(tellOnStage(tellWait(refusal), frame));
   const own = told && waits.find(({ cause }) => isRootOf(told, cause));
   const wait = own ?? waits[0];
   if (wait === undefined) return null;

@@ -1,5 +1,5 @@
 import type { Effect } from '../../model/outcome.ts';
-import { PAIRS } from '../../model/outcome.ts';
+import { isOfFirstPair, PAIRS } from '../../model/outcome.ts';
 import { readerClause } from '../../model/tell-outcome.ts';
 import { say, tell } from '../strings/index.ts';
 
@@ -16,8 +16,7 @@ export function tellDifference(
   if (effects.length === 0) return isTooSoon ? words.tooSoon : words.none;
   const worse = effects.filter(({ a, b }) => b > a);
   const better = effects.filter(({ a, b }) => b < a);
-  // Violations and lost data are those of the first pair alone.
-  const isRepeated = effects.every(({ figure }) => figure !== 'violation' && figure !== 'lost');
+  const isRepeated = !effects.some(isOfFirstPair);
   const pairs = isRepeated && who === 'variant' ? PAIRS : null;
   return worse.length === 0
     ? words.verdict(words.who[who], false, pairs, listOf(better), null)
@@ -39,6 +38,7 @@ function clauseOf({ figure, subject, a, b }: Effect): string {
     case 'viewsRestarted':
       return words[figure](subject ?? '', b, a);
     case 'withoutService':
+    case 'failedWrites':
     case 'latency':
     case 'lost':
     case 'crossZoneBytes':

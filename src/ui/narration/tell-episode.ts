@@ -8,7 +8,7 @@ import type { MarkRow } from '../../model/series.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
 import type { DesignId } from '../../scenario/library/designs.ts';
-import { regionsById } from '../base/lookup.ts';
+import { votersOf } from '../base/lookup.ts';
 import { withZoneNames, zoneName } from '../base/zone-name.ts';
 import { say, tell } from '../strings/index.ts';
 import { restartedWords } from './design-effects.ts';
@@ -28,6 +28,8 @@ import { lastingTrouble, presentTrouble, recoveryWords } from './situation.ts';
 import { troubleOf, withReadsTrouble } from './trouble.ts';
 import type { Topic } from './trouble.ts';
 import { asOneTransaction, txnNews } from './txn-steps.ts';
+import { tellOnStage } from '../base/cause-words.ts';
+import { spanNews } from './span-steps.ts';
 
 /** After a disaster, these are part of it and get no sentence of their own. */
 const OF_A_DISASTER: ReadonlySet<ActionKind> = new Set(['disaster', 'switchover', 'recover', 'restore']);
@@ -87,7 +89,9 @@ export function tellEpisode(
     ({ command, cause }) => command === episode.spec.commands.at(-1) && isDeadEnd(cause),
   );
   const opening = openingOf(episode, told);
-  const lead = joined(opening, txnNews(told.filter(({ refusal }) => refusal === null)));
+  const news =
+    spanNews(last.command, last.evidence) ?? txnNews(told.filter(({ refusal }) => refusal === null));
+  const lead = joined(opening, news);
   const draft = sentenceOf(episode, told, lead, moment, isClosed);
   return {
     at: draft.at,
@@ -143,10 +147,8 @@ function openingOf({ isMine }: Episode, told: readonly ToldCommand[]): string {
     if (command.do === 'kill') return say.story.hasDied(name);
     if (command.do === 'restart') return say.story.isBack(name);
   }
-  const everywhere = inEveryCluster(done);
-  if (everywhere !== null) return say.story.did(isMine, [everywhere]);
   const openings = byClick(done, ({ command }) => command).flatMap(
-    (click) => asOneTransaction(click) ?? click.map(({ opening }) => opening),
+    (click) => inEveryCluster(click) ?? asOneTransaction(click) ?? click.map(({ opening }) => opening),
   );
   const actions =
     openings.length > ACTIONS_MAX
@@ -202,7 +204,8 @@ function sentenceOf(
   if (recovery !== null && isOfDisaster(episode) && !isFailure)
     return { at: recoveredAt(frame), words: recovery, tells: PRESENT };
   const cancelled = cancellationOf(evidence);
-  if (hasHappened(cancelled, evidence)) return then(cancelled.at, say.story.gaveUp(tell(cancelled.reason)));
+  if (hasHappened(cancelled, evidence))
+    return then(cancelled.at, say.story.gaveUp(tell(cancelled.reason), obstacleOf(episode, frame)));
   const lasting = recovery === null ? lastingTrouble(frame, last.command) : null;
   const closed = isClosed && isDecided(evidence.experiment) ? evidence.experiment : null;
   if (hasHappened(reply, evidence) && !isCostly(closed, frame)) return then(reply.at, reply.words);
@@ -217,6 +220,12 @@ function sentenceOf(
   if (lasting !== null) return then(evidence.at, lasting, PRESENT);
   const draft = meanwhile(last, recovery !== null);
   return { ...draft, words: joined(opening, draft.words) };
+}
+
+function obstacleOf({ spec }: Episode, frame: Frame): string | null {
+  const cause =
+    frame.outcome.notCarriedOut.find(({ command }) => command === spec.commands.at(-1))?.cause ?? null;
+  return cause && tellOnStage(cause.says, frame);
 }
 
 function isCostly(closed: Decided | null, frame: Frame): boolean {
@@ -261,7 +270,7 @@ function meanwhile(last: ToldCommand, isRecovering: boolean): Draft {
   const { frame, now } = evidence;
   const election = 'region' in command ? null : electionOf(evidence);
   // The Region may have been merged away since.
-  const voters = election && regionsById(frame.regions).get(election.won.region)?.stores.length;
+  const voters = election && votersOf(frame, election.won.region);
   if (election !== null && election.from <= now && typeof voters === 'number') {
     const { region, store, at } = election.won;
     return {

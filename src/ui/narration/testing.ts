@@ -17,6 +17,7 @@ interface Run {
   marks(): readonly MarkRow[];
   experiment(spec: ExperimentSpec): {
     advance(until: SimTime, itemsMax: number): boolean;
+    follow(now: SimTime, followsUs: number, itemsMax: number): boolean;
     view(now: SimTime): ExperimentState;
   };
 }
@@ -26,12 +27,14 @@ export function toldOf(
   run: Run,
   original: ScenarioDoc,
   aheadUs = 400_000,
+  followsUs = 0,
 ): Narrative & { readonly plain: string; readonly experiment: ExperimentState | null } {
   const { doc: scenario, at: now } = run;
   const { commands } = scenario;
   const episode = episodeAt(episodesOf(original, scenario, commands), now);
   const copies = episode === null ? null : run.experiment(episode.spec);
   while (copies?.advance(now + aheadUs, 10_000) === false);
+  while (copies?.follow(now, followsUs, 10_000) === false);
   const experiment = copies?.view(now) ?? null;
   const state = {
     scenario,

@@ -53,6 +53,7 @@ function stallWords({ service: { stalled, gaps, blockedThreads } }: Outcome): st
   const oldest = gaps.find(({ untilMs }) => untilMs === null);
   if (!stalled || oldest === undefined)
     return blockedThreads > 0 ? tell(['outcome.blocked', blockedThreads]) : null;
+  if (oldest.lockedKey !== undefined) return words.locked(oldest.lockedKey, oldest.fromMs);
   return oldest.cause === 'client'
     ? words.clientStopped(oldest.fromMs)
     : words.stalled(oldest.fromMs, oldest.regions.length === 0);

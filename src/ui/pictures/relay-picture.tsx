@@ -1,5 +1,5 @@
 import { firstTrue } from '../base/first-true.ts';
-import { bytesPerS, usd } from '../strings/format.ts';
+import { usd } from '../strings/format.ts';
 import { clamp, rect } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
 import { zoneName } from '../base/zone-name.ts';
@@ -114,11 +114,8 @@ export function RelayPicture({
           </tspan>
         )}
       </Text>
-      <Text x={w} y={h - 1.9 * em} align="end" tone="accent" isBold>
+      <Text x={w} y={h - 1.2 * em} align="end" tone="accent" isBold>
         {words.paid(paid.length)}
-      </Text>
-      <Text x={w} y={h - 0.7 * em} align="end" size={0.85}>
-        {bytesPerS(paid.reduce((sum, copy) => sum + copy.bytesPerS, 0))}
       </Text>
     </Drawing>
   );

@@ -4,7 +4,7 @@ import { US_PER_S } from '../../model/time.ts';
 import { rawDelaysUs } from '../../scenario/document/raw-delays.ts';
 import { tellOnStage } from '../base/cause-words.ts';
 import { cutOf } from '../base/cut-zones.ts';
-import { deliveryOf, lagUsOf } from '../base/lookup.ts';
+import { deliveryOf, isStarting, lagUsOf, lossWord } from '../base/lookup.ts';
 import { refTo } from '../base/refs.ts';
 import { rect } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
@@ -264,7 +264,10 @@ function lagWords({
   const lagUs = lagUsOf(frame, changefeed);
   if (delivery === undefined || lagUs === null) {
     if (recovery !== null)
-      return [words.lost(recovery.rpoMs * 1_000), words.lostMeans(recovery.lostTxns, recovery.tornTxns)];
+      return [
+        words[lossWord(recovery)](recovery.rpoMs * 1_000),
+        words.lostMeans(recovery.lostTxns, recovery.tornTxns),
+      ];
     if (delivery !== undefined)
       return [delivery.state === 'finished' ? words.finished : words.noChangefeed, ''];
     // At the very first moment nobody has asked for the document's changefeeds yet.
@@ -273,7 +276,7 @@ function lagWords({
   }
   if (delivery.cause !== null)
     return [words.behind(lagUs), words.because(tellOnStage(delivery.cause.says, frame))];
-  if (delivery.starting) return [words.starting, words.startingMeans];
+  if (isStarting(delivery)) return [words.starting, words.startingMeans];
   if (typeof txns?.atTarget === 'string') return [words.behind(lagUs), txns.atTarget];
   const { cachedUs, safeIntervalUs } = rawDelaysUs(scenario);
   const isMostlyRawKv =

@@ -163,6 +163,12 @@ function StoreLabel({ row, boxes, ...props }: RowProps & { row: StoreRow; boxes:
 function Clock({ row, box, ...props }: RowProps & { row: StoreRow; box: Rect }) {
   const { layout, narrative, isMarked } = props;
   const words = say.story.stage;
+  if (row.health === 'up' && row.isOutOfTimestamps === true)
+    return (
+      <span className="stage-clock" data-lit="" data-words="" style={place(box)}>
+        {words.noTimestamps}
+      </span>
+    );
   if (row.health === 'up') {
     const stamp = row.clockTs === TS_ZERO ? '' : shortTs(row.clockTs);
     const isLit = isMarked && narrative.highlights.transfer?.to === row.id;

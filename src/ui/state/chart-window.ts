@@ -23,7 +23,7 @@ type Known = Pick<
   'scenario' | 'episode' | 'experiment' | 'showsWholeRun' | 'showsEnding' | 'screen' | 'frame'
 >;
 
-function usualUs({ scenario, screen }: Known): number {
+export function usualUs({ scenario, screen }: Known): number {
   const usual = clamp(VIEWER_US * (scenario?.rate ?? 1), US_PER_S, 30 * US_PER_S);
   const design = screen.kind === 'chapter' ? null : designOf(scenario);
   return design === null || design === 'rawkv-cdc' ? usual : Math.max(usual, Math.min(4 * usual, DESIGN_US));

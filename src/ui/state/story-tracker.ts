@@ -5,7 +5,7 @@ import type { Original } from '../../scenario/document/commands.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { isImported } from '../../scenario/document/imported.ts';
 import type { EngineCalls } from '../../worker/protocol.ts';
-import { pastShownUs } from './chart-window.ts';
+import { pastShownUs, usualUs } from './chart-window.ts';
 import { HISTORY_LIVES, lifeOf } from './exchanges.ts';
 import { clicksIn, episodeAt, episodesOf, hasExperiment } from '../narration/episode.ts';
 import type { Episode } from '../narration/episode.ts';
@@ -137,17 +137,20 @@ export class StoryTracker {
     const { scenario, episode, experiment: known, cursor, rate } = this.store.getState();
     if (episode === null || !hasExperiment(scenario, episode)) return;
     const now = Math.floor(cursor);
-    if (
-      known !== null &&
-      known.without.to === Math.min(now, known.closedAt ?? Infinity) &&
-      known.effects !== null
-    )
-      return;
+    // The table under the chart ends at the playhead, for as long as the episode is marked.
+    const followsUs = usualUs(this.store.getState());
+    const isBehind = ({ closedAt, reached, hasEnded, latest }: ExperimentState) =>
+      now < (closedAt ?? Infinity) + followsUs &&
+      latest.with.at !== (hasEnded ? Math.min(now, reached) : now);
+    const isThere = known?.without.to === Math.min(now, known?.closedAt ?? Infinity);
+    if (known !== null && isThere && known.effects !== null && !isBehind(known)) return;
 
     const until = now + Math.max(AHEAD_MIN_US, AHEAD_STEPS * STEP_US * rate);
-    const ask = () => this.engine.experiment(episode.spec, now, until, this.budgetMs());
-    const isBusy = ({ closedAt, reached, effects }: ExperimentState) =>
-      closedAt === null ? reached < until : effects === null;
+    const ask = () => this.engine.experiment(episode.spec, now, until, this.budgetMs(), followsUs);
+    const isBusy = (state: ExperimentState) =>
+      state.closedAt === null
+        ? state.reached < until
+        : state.effects === null || (state.reached < now && isBehind(state));
     let experiment = await ask();
     // A paused page draws the first answer and the last, not each portion between them.
     if (known !== null)
@@ -180,7 +183,7 @@ export class StoryTracker {
     const from = now - Math.max(pastShownUs(state, now) * 1.5, Math.min(TIDE_MAX_US, Math.max(0, ...lags)));
     const region = chosenRegion(frame, selection, lastRegion)?.id ?? 0;
     const [journal, delivered] = await Promise.all([
-      this.engine.journal(from, now),
+      this.engine.journal(from, now, now - pastShownUs(state, now)),
       this.engine.delivered(now - HISTORY_LIVES * lifeOf(rate, reducedMotion), region),
     ]);
     this.store.setState({ journal, delivered });

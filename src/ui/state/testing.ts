@@ -171,6 +171,7 @@ class FakeEngine implements EngineCalls {
       writes: [],
       isSample: false,
       keptFrom: 0,
+      figures: { writeP50Ms: null, failedWrites: 0 },
       slowest: [],
       waitsUs: 0,
       lags: [],

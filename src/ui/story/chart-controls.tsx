@@ -1,9 +1,8 @@
 import { ChevronDown } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useState } from 'react';
-import type { ExperimentState, Figures } from '../../model/experiment.ts';
+import type { ExperimentState } from '../../model/experiment.ts';
 import { formatMoment } from '../../model/time.ts';
-import { brief, tenths } from '../strings/format.ts';
 import { CardButton } from '../widgets/card-button.tsx';
 import { late } from '../widgets/late.ts';
 import { shownDesign } from '../state/baseline.ts';
@@ -13,13 +12,13 @@ import { DesignTable } from './design-table.tsx';
 import { latenciesIn } from './latency-plot.ts';
 import type { StagePainter } from './painter.ts';
 import { usePage } from '../state/context.ts';
-import { effectOn, figuresUpToNow } from '../narration/effect.ts';
 import { say } from '../strings/index.ts';
 import { Seeker } from '../chart/seeker.tsx';
 import { place } from '../stage/spot.tsx';
 import type { RowProps } from '../stage/spot.tsx';
 import type { Point } from '../base/geometry.ts';
 import { clicksIn } from '../narration/episode.ts';
+import { clickRows } from '../narration/click-table.ts';
 
 const CurvesCard = late(async () => (await import('./curves-card.tsx')).CurvesCard);
 
@@ -27,6 +26,8 @@ const CurvesCard = late(async () => (await import('./curves-card.tsx')).CurvesCa
 const KEY_STEP_US = 400_000;
 /** After a seek the two runs must catch up. Figures that are older than this would contradict the chart. */
 const STALE_US = 250_000;
+/** A closed experiment that falls this far behind the playhead says which stretch it covers. */
+const OUTDATED_US = 1_000_000;
 
 /** What is not painted of the chart: its timeline as a slider, its title, and figures or a legend below it. */
 export function ChartControls({
@@ -112,43 +113,17 @@ function Below({
   return experiment === null ? (legend ?? <Legend />) : <Comparison experiment={experiment} {...props} />;
 }
 
-type Row = readonly [name: string, withIt: string, withoutIt: string, differs: boolean];
-
-/** Three figures of both runs, since the click. One is lit only once its difference has been confirmed. */
 function Comparison({
   experiment,
   changefeed,
-  frame,
-  state: { episode },
+  state: { episode, cursor },
 }: RowProps & { experiment: ExperimentState }) {
   const words = say.story.table;
-  const { without: b, retries } = experiment.pair;
-  const { figures: a, isOutdated } = figuresUpToNow(experiment, frame);
-  const time = (us: number | null | undefined, format = brief) => (typeof us === 'number' ? format(us) : '–');
-  const many = (count: number) => (count === 0 ? words.none : String(count));
-  const hasWaits = a.waited + b.waited > 0;
-  const costsService = effectOn(experiment, 'withoutService') !== undefined;
-  const latency = effectOn(experiment, 'latency');
-  const rows: Row[] = [
-    latency === undefined || hasWaits
-      ? [
-          words.slowest,
-          time(a.slowestUs),
-          time(b.slowestUs),
-          costsService || (!hasWaits && retries.length > 0),
-        ]
-      : [words.mean, `${latency.b.toFixed(2)} ms`, `${latency.a.toFixed(2)} ms`, true],
-    hasWaits
-      ? [words.waited, many(a.waited), many(b.waited), costsService]
-      : [words.retried, many(retries.length), words.none, retries.length > 0],
-  ];
-  const lag = effectOn(experiment, 'lag', changefeed) ?? effectOn(experiment, 'lag');
-  const worstOf = ({ lags }: Figures) => lags.find(({ id }) => id === (lag?.subject ?? changefeed))?.worstUs;
-  if (worstOf(a) !== undefined)
-    rows.push([words.worstLag, time(worstOf(a), tenths), time(worstOf(b), tenths), lag !== undefined]);
-  const heads = isOutdated
-    ? words.first(a.at - (episode?.from ?? 0))
-    : words.heads(episode?.isMine ?? true, clicksIn(episode));
+  const { at } = experiment.latest.with;
+  const heads =
+    cursor - at > OUTDATED_US
+      ? words.first(at - (episode?.from ?? 0))
+      : words.heads(episode?.isMine ?? true, clicksIn(episode));
   return (
     <table className="stage-table">
       <thead>
@@ -159,10 +134,10 @@ function Comparison({
         </tr>
       </thead>
       <tbody>
-        {rows.map(([name, withIt, withoutIt, differs]) => (
+        {clickRows(experiment, changefeed).map(({ name, cells: [withIt, withoutIt], isLit }) => (
           <tr key={name}>
             <th scope="row">{name}</th>
-            <td data-lit={differs || undefined}>{withIt}</td>
+            <td data-lit={isLit || undefined}>{withIt}</td>
             <td>{withoutIt}</td>
           </tr>
         ))}

@@ -20,6 +20,8 @@ const TITLE_PX = 150;
 
 export interface DesignCurve {
   readonly samples: readonly Sample[];
+  /** Samples that are further apart are not joined. */
+  readonly gapUs?: number;
   readonly colour: string;
   /** Null: it has no figure. */
   readonly figure: { readonly words: string; readonly meaning: string } | null;
@@ -71,11 +73,20 @@ export function valuesOf(
 export function curveLayers(curves: readonly DesignCurve[]): PlotLayer[] {
   return curves
     .toReversed()
-    .flatMap(({ samples, colour, isFilled }): PlotLayer[] => [
-      ...(isFilled ? [{ is: 'area', samples, base: 0, colour, opacity: 0.14 } as const] : []),
-      { is: 'curve', samples, colour, width: 2 },
+    .flatMap(({ samples, gapUs = Infinity, colour, isFilled }): PlotLayer[] => [
+      ...piecesOf(samples, gapUs).flatMap((piece): PlotLayer[] => [
+        ...(isFilled ? [{ is: 'area', samples: piece, base: 0, colour, opacity: 0.14 } as const] : []),
+        { is: 'curve', samples: piece, colour, width: 2 },
+      ]),
       { is: 'dots', samples: samples.slice(-1), radius: 3.5, colour },
     ]);
+}
+
+function piecesOf(samples: readonly Sample[], gapUs: number): Sample[][] {
+  const starts = samples.flatMap(({ at }, i) =>
+    i === 0 || at - (samples[i - 1]?.at ?? at) > gapUs ? i : [],
+  );
+  return starts.map((start, i) => samples.slice(start, starts[i + 1]));
 }
 
 /** Each figure stands at the end of its curve, or as near to it as the others allow. */

@@ -9,7 +9,7 @@ import { twinStyle } from '../chart/latency.ts';
 import { text } from '../chart/shapes.ts';
 import type { Shape } from '../chart/shapes.ts';
 import { markLayers } from '../chart/stage-notes.ts';
-import { nameOfSide, rpoUsOf } from '../narration/design-table.ts';
+import { nameOfSide } from '../narration/design-table.ts';
 import type { ChartId } from '../stage/layout.ts';
 import { curveOf } from '../stage/scene.ts';
 import type { Picture } from '../stage/scene.ts';
@@ -20,6 +20,7 @@ import { sidesOf } from '../subjects/sides.ts';
 import type { Side } from '../subjects/sides.ts';
 import { columnOf, curveFigures, curveLayers, keyNote, valuesOf } from './design-curves.ts';
 import type { DesignCurve } from './design-curves.ts';
+import type { FigureId } from '../../model/figure-table.ts';
 
 type Chart = Exclude<ChartId, 'latency' | 'view-age'>;
 
@@ -27,6 +28,8 @@ interface Quantity {
   readonly column: SeriesId;
   /** From the column's unit to that of `format`. */
   readonly factor: number;
+  /** The figure of its present value. Without one, the newest sample stands for it. */
+  readonly present?: FigureId;
   readonly least: number;
   readonly label: (value: number) => string;
   readonly format: (value: number) => string;
@@ -35,10 +38,13 @@ interface Quantity {
 /** On a phone the title and the baseline's name stand inside the panel, above the curves. */
 const TITLE_LINE_PX = 19;
 
+/** Bytes for each write are measured over a second, and say nothing once no write was answered for that long. */
+const GAP_US = US_PER_S;
+
 const AGE = { factor: US_PER_MS, least: US_PER_S, label: seconds, format: tenths };
 const QUANTITIES: Readonly<Record<Chart, Quantity>> = {
-  lag: { column: 'checkpoint-lag', ...AGE },
-  rpo: { column: 'data-at-risk', ...AGE },
+  lag: { column: 'checkpoint-lag', present: 'lagMs', ...AGE },
+  rpo: { column: 'data-at-risk', present: 'atRiskMs', ...AGE },
   'cross-zone-traffic': {
     column: 'cross-zone-bytes',
     factor: 1,
@@ -57,17 +63,21 @@ export function designPlot(picture: Picture, axis: TimeAxis, chart: Chart, ease:
   const curve = (side: Side | undefined, isOwn: boolean): DesignCurve => {
     const series = isOwn ? state.series : (compared?.baseline?.series ?? null);
     const measured = columnOf(series, quantity.column, axis.window.from, now, quantity.factor);
-    const present = presentOf(chart, side, isOwn ? picture : null);
+    const figure = quantity.present === undefined ? null : (side?.figures[quantity.present] ?? null);
+    const present = figure === null ? null : figure * quantity.factor;
     // What a disaster has cost stays, also once the moment of the disaster has left the chart.
     const before =
       measured.length === 0 && present !== null ? [{ at: axis.window.from, value: present }] : measured;
-    const kept =
-      chart === 'rpo' && present !== null ? [{ at: before.at(-1)?.at ?? now, value: present }] : [];
+    const isOver = present !== null && side?.frame.recovery !== null;
+    const kept = isOver ? [{ at: before.at(-1)?.at ?? now, value: present }] : [];
     const samples = present === null ? measured : [...before, ...kept, { at: now, value: present }];
-    const value = samples.at(-1)?.value;
+    const gapUs = chart === 'cross-zone-traffic' ? Math.max(GAP_US, 2 * (series?.bucketUs ?? 0)) : Infinity;
+    const newest = samples.findLast(({ at }) => now - at <= gapUs)?.value;
+    const value = side === undefined || quantity.present === undefined ? newest : (present ?? undefined);
     const meaning = side === undefined || baseline === undefined ? '' : nameOfSide(side, 'short');
     return {
       samples,
+      gapUs,
       colour: isOwn ? colours.deep : colours.ink3,
       figure: value === undefined ? null : { words: quantity.format(value), meaning },
       isFilled: isOwn,
@@ -97,12 +107,6 @@ export function designPlot(picture: Picture, axis: TimeAxis, chart: Chart, ease:
 function baselineNote({ colours }: Picture, box: Rect, baseline: Side): Shape {
   const lettering = { colour: colours.ink2, size: 12, align: 'right', halo: colours.panel } as const;
   return text(say.designs.grey(nameOfSide(baseline, 'inSentence')), box.x + box.w - 8, box.y + 12, lettering);
-}
-
-/** The series are a few pictures old, and end at a disaster. `picture` is null for the baseline. */
-function presentOf(chart: Chart, side: Side | undefined, picture: Picture | null): number | null {
-  if (chart === 'lag') return picture?.lagUs ?? null;
-  return chart === 'rpo' && side !== undefined && side.frame.recovery !== null ? rpoUsOf(side) : null;
 }
 
 function withoutClick(

@@ -3,9 +3,9 @@ import type { LagCurve } from '../../model/journal.ts';
 import type { SimTime } from '../../model/time.ts';
 import { clamp } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
-import { deliveryOf, lagUsOf } from '../base/lookup.ts';
+import { deliveryOf, isStarting, lagUsOf, lossWord } from '../base/lookup.ts';
 import type { Plot, PlotLayer, Sample, TimeAxis, ValueAxis } from '../chart/chart.ts';
-import { lagCurvesOf, lagsUntil } from '../chart/lag.ts';
+import { lagsUntil } from '../chart/lag.ts';
 import { twinStyle } from '../chart/latency.ts';
 import { yOf } from '../chart/plot.ts';
 import type { Scale } from '../chart/scales.ts';
@@ -20,8 +20,8 @@ import { say } from '../strings/index.ts';
 import { addedKey, addedLayers } from './added-curves.ts';
 import { figureNotes, markLayers } from '../chart/stage-notes.ts';
 
-export function curvesOf({ state, frame }: Picture): LagCurve[] {
-  return lagCurvesOf(state.journal?.lags ?? [], frame.outcome);
+export function curvesOf({ state }: Picture): readonly LagCurve[] {
+  return state.journal?.lags ?? [];
 }
 
 export function worstLagIn(curve: LagCurve | undefined, from: SimTime, now: SimTime): number {
@@ -126,8 +126,7 @@ function figures(picture: Picture, axis: TimeAxis, values: ValueAxis, curve: Lag
   if (us !== null && curve !== undefined && curve.checkpoint !== null) {
     // The dot ends the curve, which joins the peaks. The figure is the lag of this moment.
     const end = { x: xOf(axis, now), y: yOf(values, lagAt(curve.checkpoint, now)) };
-    const meaning =
-      deliveryOf(frame, changefeed)?.starting === true ? say.story.stage.starting : words.behind;
+    const meaning = isStarting(deliveryOf(frame, changefeed)) ? say.story.stage.starting : words.behind;
     return [
       { is: 'circles', points: [end], radius: 4, colour: colours.deep },
       ...figureNotes(picture, axis, within(end.y), tenths(us), meaning, colours.deep),
@@ -135,5 +134,12 @@ function figures(picture: Picture, axis: TimeAxis, values: ValueAxis, curve: Lag
   }
   if (frame.recovery === null) return [];
   const lost = brief(frame.recovery.rpoMs * 1_000);
-  return figureNotes(picture, axis, within(box.y + box.h / 2), lost, words.lost, colours.accent);
+  return figureNotes(
+    picture,
+    axis,
+    within(box.y + box.h / 2),
+    lost,
+    words[lossWord(frame.recovery)],
+    colours.accent,
+  );
 }

@@ -23,6 +23,7 @@ import { addedKey, addedLayers, highestOf } from './added-curves.ts';
 import { columnOf } from './design-curves.ts';
 import { figureNotes, markLayers } from '../chart/stage-notes.ts';
 import { clicksIn } from '../narration/episode.ts';
+import { figureWords, usOf } from '../narration/figure-words.ts';
 
 const TWINS_MAX = 30;
 /** The width of the chart's title. */
@@ -35,12 +36,11 @@ const GRID = { tickPx: 46, label: (us: number) => tickMs(us / 1_000) };
 
 /** The median of the writes in a window, and the slowest of them, answered or not. */
 export function latenciesIn(journal: JournalWindow | null, from: SimTime, now: SimTime) {
-  const shown = (journal?.writes ?? []).filter(({ until }) => (until ?? now) >= from);
-  const sorted = shown.flatMap(({ at, until }) => (until === null ? [] : [until - at])).sort((a, b) => a - b);
+  const medianMs = journal?.figures.writeP50Ms ?? null;
   const waiting = waitingIn(journal).map((each) => latencyOf(each, now));
   const slowest = (journal?.slowest ?? []).flatMap(({ at, us }) => (at >= from ? [us] : []));
   return {
-    medianUs: sorted[Math.floor(sorted.length / 2)] ?? null,
+    medianUs: medianMs === null ? null : usOf(medianMs),
     slowestUs: Math.max(0, ...slowest, ...waiting),
   };
 }
@@ -51,14 +51,16 @@ export function latencyPlot(picture: Picture, axis: TimeAxis, ease: Ease): Plot 
   const { medianUs, slowestUs } = latenciesIn(state.journal, axis.window.from, now);
   const added = addedLayers(picture, 'latency', axis.window.from);
   const topUs = Math.max(slowestUs, highestOf(added), now - (waitingSince(frame.outcome) ?? now));
-  const scale = latencyScale(Math.max(100, medianUs ?? USUAL_LATENCY_US), topUs, ease);
+  // In an outage the median is that of writes which wait, and no base for a scale.
+  const usualUs = medianUs !== null && medianUs <= (state.journal?.waitsUs ?? 0) ? medianUs : null;
+  const scale = latencyScale(Math.max(100, usualUs ?? USUAL_LATENCY_US), topUs, ease);
   const values = { box: layout.latency, scale, grid: GRID };
   return {
     ...values,
     hasPanel: true,
     layers: [
       ...markLayers(picture, axis),
-      ...writeLayers(picture, values, medianUs),
+      ...writeLayers(picture, values, usualUs),
       ...baselineLayers(picture, axis),
       ...added,
     ],
@@ -79,7 +81,7 @@ function writeLayers(picture: Picture, values: ValueAxis, medianUs: number | nul
   const experiment = narrative.compares ? state.experiment : null;
   const pair = isMarked ? experiment?.pair : undefined;
   // Beside a write that waited, a retry is no news.
-  const retries = pair === undefined || pair.with.waited > 0 ? [] : pair.retries.slice(0, 1);
+  const retries = pair === undefined || pair.with.waitedWrites > 0 ? [] : pair.retries.slice(0, 1);
   const pairs = [...(pair?.twins.slice(0, TWINS_MAX) ?? []), ...retries];
   const dotRadius = Math.max(1.5, 2.1 * unit);
   const tint = shownDesign(state) === 'rawkv-cdc' && { dotColour: colours.water };
@@ -183,7 +185,7 @@ function keyNotes(picture: Picture): Shape[] {
   return key === undefined ? [] : [text(key, box.x + box.w, box.y - layout.header.h / 2 + 2, lettering)];
 }
 
-/** The age of the oldest write that waits, and below it the median. */
+/** The age of the oldest write that waits, or else how many have failed, and below it the median. */
 function figures(picture: Picture, axis: TimeAxis, values: ValueAxis, medianUs: number | null): Shape[] {
   const {
     state: { journal },
@@ -202,6 +204,10 @@ function figures(picture: Picture, axis: TimeAxis, values: ValueAxis, medianUs: 
     const us = now - since;
     risingY = clamp(yOf(values, us), box.y + room / 3, box.y + box.h - 1.7 * room);
     notes.push(...figureNotes(picture, axis, risingY, brief(us), words.rising, colours.accent));
+  } else if (journal !== null && journal.figures.failedWrites > 0) {
+    risingY = box.y + room / 3;
+    const failed = figureWords('failedWrites', journal.figures.failedWrites);
+    notes.push(...figureNotes(picture, axis, risingY, failed, words.failed, colours.accent));
   }
   if (medianUs !== null) {
     const y = clamp(Math.max(yOf(values, medianUs), risingY + room), box.y + 12, box.y + box.h - room * 0.65);

@@ -5,12 +5,14 @@ import {
   otherScope,
   withoutCaptureFailures,
   withoutCdc,
+  withoutTimestampCache,
 } from '../../scenario/document/baselines.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { isImported } from '../../scenario/document/imported.ts';
 import type { DesignId } from '../../scenario/library/designs.ts';
 import { writesRows } from '../../scenario/workloads/traits.ts';
 import { subjectFor } from './for-story.ts';
+import type { FigureId } from '../../model/figure-table.ts';
 
 /** The design whose verbs, chart and baseline a document gets, be it a story or somebody's own. The first match applies. */
 export function designOf(scenario: ScenarioDoc | null): DesignId | null {
@@ -39,4 +41,18 @@ const BASELINES: Readonly<Record<DesignId, (scenario: ScenarioDoc) => ScenarioDo
 export function baselineOf(design: DesignId, scenario: ScenarioDoc): ScenarioDoc | null {
   const baseline = BASELINES[design](scenario);
   return baseline && { ...baseline, stopOnViolation: false, stopWhenDrained: false };
+}
+
+/** The figure on each design's card. */
+export const HEADLINES: Readonly<Record<DesignId, FigureId>> = {
+  'rawkv-cdc': 'writeP50Ms',
+  ticdc: 'worstLagMs',
+  undo: 'medianAtRiskMs',
+  'partial-checkpoints': 'othersAgeMs',
+  'follower-replication': 'crossZoneBytes',
+};
+
+/** What a card sets its design against. Beside no CDC at all, RawKV CDC would differ only by assumed costs. */
+export function alternativeOf(design: DesignId, scenario: ScenarioDoc): ScenarioDoc | null {
+  return design === 'rawkv-cdc' ? withoutTimestampCache(scenario) : baselineOf(design, scenario);
 }

@@ -4,6 +4,7 @@ import type { StreamSummary, Summary } from '../../model/summary.ts';
 import { hasRedoLog } from '../../scenario/document/baselines.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { DesignId } from '../../scenario/library/designs.ts';
+import type { FigureValues } from '../../model/figure-table.ts';
 
 /** A run at a moment. */
 export interface Measured {
@@ -42,6 +43,7 @@ export interface Side extends Measured {
   /** Null for a streaming cluster that only its id tells from another. */
   readonly id: SideId | null;
   readonly stream: StreamSummary | null;
+  readonly figures: FigureValues;
   readonly isBaseline: boolean;
 }
 
@@ -52,8 +54,15 @@ export function sidesOf({ design, own, baseline }: Compared): Side[] {
     ...(baseline === null ? [] : [{ ...baseline, isBaseline: true }]),
   ];
   if (design !== 'partial-checkpoints')
-    return runs.map((run) => ({ ...run, id: idOf(design, run, run.isBaseline), stream: null }));
-  const sides = runs.flatMap((run) => run.summary.streams.map((stream) => ({ ...run, stream })));
+    return runs.map((run) => ({
+      ...run,
+      id: idOf(design, run, run.isBaseline),
+      stream: null,
+      figures: run.summary.figures,
+    }));
+  const sides = runs.flatMap((run) =>
+    run.summary.streams.map((stream) => ({ ...run, stream, figures: stream.figures })),
+  );
   const differInScope = new Set(sides.map(({ stream }) => stream.scope)).size === sides.length;
   return sides.map((side) => ({ ...side, id: differInScope ? side.stream.scope : null }));
 }
@@ -81,22 +90,7 @@ function methodOf({ scenario, frame }: Measured): SideId {
     : 'unprepared';
 }
 
-/** The views that commands have slowed or failed up to this moment. "The others" are the rest. */
-export function troubledViews({ scenario, frame }: Measured): ReadonlySet<string> {
-  return new Set(
-    scenario.commands.flatMap((command) =>
-      command.at <= frame.at && (command.do === 'slowView' || command.do === 'failActor') ? command.view : [],
-    ),
-  );
-}
-
-/** The worst age of the views that no command has slowed or failed; null without any. */
-export function worstOfOthers(side: Side): number | null {
-  const troubled = troubledViews(side);
-  // The summary ends with the last complete bucket, and a view may have grown older since.
-  const present = side.frame.streams.find(({ id }) => id === side.stream?.id)?.views;
-  const ages = (side.stream?.views ?? []).flatMap(({ name, worstUs }) =>
-    troubled.has(name) ? [] : Math.max(worstUs, present?.find((view) => view.name === name)?.ageUs ?? 0),
-  );
-  return ages.length === 0 ? null : Math.max(...ages);
+/** Whether a command has slowed or failed a view, which makes the rest "the others". */
+export function hasTroubledView(sides: readonly Side[]): boolean {
+  return sides.some(({ stream }) => stream?.views.some(({ isTroubled }) => isTroubled) === true);
 }

@@ -43,7 +43,7 @@ export function paintTide(
   const { colours, state, now, changefeed, layout } = picture;
   const yOf = (us: number) => box.y + clamp(us / depthUs, 0, 1) * box.h;
   const own = curveOf(state.journal?.lags, changefeed)?.checkpoint ?? null;
-  const checkpoint = own === null ? null : { ts: own.ts, y: yOf(lagAt(own, now)) };
+  const checkpoint = own === null || own.ts === TS_ZERO ? null : { ts: own.ts, y: yOf(lagAt(own, now)) };
   const checkpointY = checkpoint?.y ?? null;
   const regions = regionsById(picture.frame.regions);
   const stuck = waters.filter(
@@ -126,7 +126,7 @@ function paintCheckpoints(
   const colour = picture.colours.deep;
   const right = box.x + box.w;
   for (const other of state.journal?.lags ?? [])
-    if (other.changefeed !== changefeed && other.checkpoint !== null)
+    if (other.changefeed !== changefeed && other.checkpoint !== null && other.checkpoint.ts !== TS_ZERO)
       level(picture, box.x, right, yOf(lagAt(other.checkpoint, now)), { colour, width: 0.7 });
   if (ownY === null) return;
   level(picture, box.x, right, ownY, { colour, width: 2 });

@@ -21,6 +21,7 @@ import {
 } from './named-txn.ts';
 import { mayWrite, mutationsOf } from './txn-program.ts';
 import type { Statement, TxnSpec } from './txn-program.ts';
+import { abortReasonOf } from '../../../model/txn.ts';
 
 /** A transaction of a workload, or a named one: the client carries it out, this says what it is about and traces it. */
 export const txn: OperationKind = {
@@ -185,7 +186,9 @@ class WorkloadTxn implements TxnHost {
         ctx.trace({ kind: 'txn.aborted', client, request, startTs, error });
         const isAsked = error[0] === 'failure.rolled-back';
         answerStatement(slot, isAsked ? ['answer.txn-rolled-back'] : ['answer.txn-failed', error], host, ctx);
-        ctx.report({ is: 'write-ended', request, how: 'aborted' });
+        // An application retries after a conflict or a deadlock. After a lock timeout it has waited in vain.
+        const how = abortReasonOf(error) === 'lockTimeout' ? 'failed' : 'aborted';
+        ctx.report({ is: 'write-ended', request, how });
         const next = isRetried ? txn.writeOf(slot) : null;
         if (next !== null) ctx.report({ is: 'write-began', client, request, ...next });
         return;

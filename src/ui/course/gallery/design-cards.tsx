@@ -1,25 +1,17 @@
 import { ChevronRight } from 'lucide-react';
 import { DESIGN_IDS, DESIGNS } from '../../../scenario/library/designs.ts';
 import type { DesignId } from '../../../scenario/library/designs.ts';
-import { brief, bytes, tenths } from '../../strings/format.ts';
 import { say } from '../../strings/index.ts';
 import { DesignSource } from '../../widgets/design-source.tsx';
 import recorded from './design-figures.json?raw';
 import { Thumbnail } from './thumbnail.tsx';
+import { figureWords } from '../../narration/figure-words.ts';
+import { HEADLINES } from '../../subjects/design.ts';
 
 const SIDES = ['own', 'baseline'] as const;
 
-/** Each design's result and its baseline's: bytes for follower replication, and microseconds for the others. */
+/** Each design's headline figure and its alternative's. */
 const FIGURES = JSON.parse(recorded) as Record<DesignId, Record<(typeof SIDES)[number], number>>;
-
-/** Both figures of a card have one unit, so that they compare at a glance. */
-const FORMATS: Readonly<Record<DesignId, (value: number) => string>> = {
-  'rawkv-cdc': brief,
-  ticdc: tenths,
-  undo: tenths,
-  'partial-checkpoints': tenths,
-  'follower-replication': bytes,
-};
 
 interface Handlers {
   readonly onOpen: (story: string) => void;
@@ -61,7 +53,7 @@ function Card({ design, onOpen, onList }: Handlers & { design: DesignId }) {
               <span key={side} data-side={side}>
                 <span>{words[side]}</span>
                 <i style={{ width: `${(100 * figures[side]) / largest}%` }} />
-                <b>{FORMATS[design](figures[side])}</b>
+                <b>{figureWords(HEADLINES[design], figures[side])}</b>
               </span>
             ))}
           </span>

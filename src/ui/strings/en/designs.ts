@@ -58,17 +58,16 @@ export const designs = {
     soFar: 'So far',
     wholeRun: 'Whole run',
     rows: {
-      throughput: 'Operations a second',
       writeP99: 'Write latency, p99',
       cdcP99: 'CDC latency, p99',
       worstLag: 'Worst lag',
       usualLag: 'Median lag',
       crossZone: 'Across zones, a write',
-      replicaLag: 'Replica lag, p99',
+      replicaLag: 'Median replica lag',
       atRisk: 'Data at risk (RPO)',
       rpo: 'Data lost (RPO)',
       rto: 'Downtime (RTO)',
-      lostTxns: 'Transactions lost',
+      wouldLose: 'Would lose (RPO)',
       restarted: 'Views restarted',
       fellBehind: 'Views that fell behind',
       worstAge: 'Worst age',
@@ -102,9 +101,15 @@ export const designs = {
         `Cross-zone traffic fell to ${bytes(size)} a write, but only while something is down or cut off.`,
     },
     results: {
-      overhead: (opsPerS: readonly [number, number], p99Us: readonly [number, number], percent: number) =>
-        `With CDC, ${grouped(opsPerS[0])} operations a second and a p99 of ${brief(p99Us[0])}; without, ${grouped(opsPerS[1])} and ${brief(p99Us[1])}. ` +
-        `With modelled costs, ${percent === 0 ? 'no overhead shows' : `that is ${percent}\u00a0% overhead`}; the goal is under ${OVERHEAD_GOAL_PERCENT}\u00a0%.`,
+      overhead: (p99Us: number, withoutUs: number, isWithin: boolean) =>
+        `With CDC, the write p99 is ${brief(p99Us)}; without, ${brief(withoutUs)}. That ${isWithin ? 'meets' : 'misses'} the goal of under ${OVERHEAD_GOAL_PERCENT}\u00a0%. ` +
+        'Waits for PD follow from the protocol, CPU costs are assumed, and a hybrid clock stands in for no timestamps. ' +
+        'The real prototype’s p99 rose by 16.5\u00a0%, later by under 3\u00a0%.',
+      failures: (count: number, without: number) =>
+        `With CDC, ${grouped(count)} ${count === 1 ? 'write' : 'writes'} failed; without, ${without === 0 ? 'none' : grouped(without)}.`,
+      waited: (us: number) => `Of the RTO, ${tenths(us)} was waiting for the command to recover.`,
+      medianAtRisk: (us: number, otherUs: number) =>
+        `The loss depends on the moment: the median at risk was ${tenths(us)} against ${tenths(otherUs)}.`,
       lag: (worstUs: number, recoveredInUs: number | null, baselineUs: number) =>
         `The lag reached ${tenths(worstUs)}${recoveredInUs === null ? '' : `, and was back to normal after ${tenths(recoveredInUs)}`}; if no capture fails, it reaches ${tenths(baselineUs)}.`,
       recovered: (own: Recovered, other: Recovered | null) =>

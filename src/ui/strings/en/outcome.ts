@@ -39,6 +39,8 @@ export const outcome = {
       clientStopped: (sinceMs: number) => `A client has been stopped since ${span(sinceMs)}.`,
       stalled: (sinceMs: number, isAll: boolean) =>
         `${isAll ? 'Writes' : 'Some writes'} have had no service since ${span(sinceMs)}.`,
+      locked: (key: string, sinceMs: number) =>
+        `A write has waited for the lock on “${key}” since ${span(sinceMs)}.`,
       failed: (writes: number) =>
         `In the whole run, ${writes === 1 ? 'one write has' : `${count(writes)} writes have`} failed or timed out.`,
       readers: (first: string, readers: number, sinceMs: number, hasFailed: boolean) =>
@@ -52,9 +54,12 @@ export const outcome = {
     notAtRest: 'Not at rest: this can still change.',
     toChecks: 'Show the checks',
     gap: 'no service',
+    lockWait: 'a wait for a lock',
   },
   difference: {
     withoutService: (ms: number, otherMs: number) => `${span(ms)} without service, not ${span(otherMs)}`,
+    failedWrites: (failed: number, other: number) =>
+      `${count(failed)} ${failed === 1 ? 'write fails' : 'writes fail'}, not ${count(other)}`,
     latency: (ms: number, otherMs: number) => `writes take ${span(ms)} on average, not ${span(otherMs)}`,
     lag: (id: string, ms: number, otherMs: number) =>
       `${id} is up to ${span(ms)} behind, not ${span(otherMs)}`,

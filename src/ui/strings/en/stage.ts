@@ -97,6 +97,8 @@ export const stage = {
     finished: 'finished',
     noChangefeed: 'no changefeed',
     lost: (us: number) => `${brief(us)} lost`,
+    missing: (us: number) => `${brief(us)} missing`,
+    noTimestamps: 'no ts left',
     lostMeans: (lost: number, torn: number) =>
       `: ${lost} transaction${lost === 1 ? '' : 's'} missing${torn === 0 ? '' : `, ${torn} incomplete`}`,
   },
@@ -110,6 +112,8 @@ export const stage = {
     rising: 'and rising',
     behind: 'behind',
     lost: 'lost',
+    missing: 'missing',
+    failed: 'failed',
     now: 'now',
     noWrites: 'no writes',
     thisWrite: (us: number) => `this write: ${brief(us)}`,
@@ -134,6 +138,7 @@ export const stage = {
     slowest: 'Slowest write',
     waited: 'Writes that waited',
     retried: 'Writes retried',
+    failed: 'Writes that failed',
     worstLag: 'Worst lag',
     none: 'none',
   },
@@ -238,6 +243,7 @@ export const stage = {
     at: (rate: number) => {
       if (rate >= 1) return rate === 1 ? 'real time' : `${Math.round(rate * 10) / 10}× speed`;
       const parts = Number((1 / rate).toPrecision(2));
+      if (!Number.isInteger(parts)) return `${Number(rate.toPrecision(2))}× speed`;
       return `${FRACTIONS[parts] ?? `1/${parts}`} speed`;
     },
     skip: 'Skip',

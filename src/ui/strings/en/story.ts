@@ -20,7 +20,7 @@ function regions(ids: readonly number[]): string {
 }
 /** A marked name at the beginning of a sentence. An id such as `pd-1` keeps its spelling. */
 const leading = (marked: string): string =>
-  marked.replace(/\|(store|capture|node) /, (_, noun: string) => `|${sentenceCase(noun)} `);
+  marked.replace(/\|(store|capture|node|the|downstream) /, (_, noun: string) => `|${sentenceCase(noun)} `);
 const changefeed = (id: string): string => `[[changefeed:${id}|changefeed ${id}]]`;
 
 /** What the story view says. `[[store:3|Store 3]]` marks what is lit on the stage. */
@@ -32,7 +32,9 @@ export const story = {
     inSentence: (zone: string) => zone.replace(/^Zone /, 'zone '),
     process: (id: string) =>
       id
-        .replace(/^(r-)?store-/, 'store ')
+        .replace(/^r-store-101$/, 'the downstream store')
+        .replace(/^r-store-/, 'downstream store ')
+        .replace(/^store-/, 'store ')
         .replace(/^capture-([a-z])$/, (_, letter: string) => `capture ${letter.toUpperCase()}`)
         .replace(/^(.+)-compute-(\d+)$/, 'node $2 of “$1”'),
     node: (id: string) => `node ${id}`,
@@ -88,10 +90,10 @@ export const story = {
       removedChangefeed: (id: string) => `removed ${changefeed(id)}`,
       ranDdl: (verb: string, table: string) => `ran [[|${verb}]] on ${table}`,
       addedCapture: (zone: string) => `added a capture in ${zone}`,
-      slowedView: (view: string) => `slowed [[|${view}]]`,
-      spedUpView: (view: string) => `restored the speed of [[|${view}]]`,
+      slowedView: (view: string) => `slowed the view [[|${view}]]`,
+      spedUpView: (view: string) => `restored the speed of the view [[|${view}]]`,
       unregistered: (name: string) => `unregistered ${name}`,
-      failedView: (view: string) => `failed [[|${view}]]`,
+      failedView: (view: string) => `failed the view [[|${view}]]`,
       nodeEverywhere: (node: string, clusters: number) =>
         `[[|node ${node}]] in ${clusters === 2 ? 'both' : 'all'} clusters`,
       askedToMoveSpan: (table: string | null, to: string) => `asked to move ${table ?? 'a span'} to ${to}`,
@@ -108,7 +110,10 @@ export const story = {
     unfinished: (us: number) => `That was not finished after ${tenths(us)}.`,
     ledNothing: 'It led no Region.',
     refused: (reason: string) => `The last action was refused: ${reason}.`,
-    gaveUp: (reason: string) => `PD gave up: ${reason}.`,
+    gaveUp: (reason: string, cause: string | null) =>
+      `PD gave up: ${reason}${cause === null ? '' : `, because ${cause}`}.`,
+    movedOn: (to: string) => `The owner has since moved it to ${to}.`,
+    answerOf: (stream: string, words: string) => `The answer of “${stream}”: ${words}.`,
     answer: (words: string) => `The answer: ${words}.`,
     failed: (reason: string) => `That failed: ${reason}.`,
     redoReaches: (ts: Ts) => `It reaches ts ${shortTs(ts)}.`,
@@ -146,7 +151,9 @@ export const story = {
         `${Some(count, 'write')} waited${without === 0 ? '' : ` instead of ${number(without)}`}, ${count === 1 ? 'for' : 'the slowest'} ${brief(slowestUs)}.`,
       lagReached: (us: number) => `The lag reached ${tenths(us)}.`,
       stillWaiting: (count: number) => `${sentenceCase(number(count))} had no answer yet.`,
-      unanswered: (count: number) => `${sentenceCase(number(count))} failed or timed out.`,
+      failed: (count: number, without: number) =>
+        `${Some(count, 'write')} failed or timed out${without === 0 ? '' : `, not ${number(without)}`}.`,
+      triedAgain: (count: number) => `${Some(count, 'write')} tried again.`,
       noneLost: 'No write was lost.',
       lost: (count: number) => `${Some(count, 'acknowledged change')} ${count === 1 ? 'is' : 'are'} lost.`,
       otherwise: (isMine: boolean, us: number) =>
@@ -178,7 +185,7 @@ export const story = {
       aged: (count: number, view: string, us: number, withoutUs: number) =>
         `${Some(count, 'view')} fell behind: ${view} grew ${tenths(us)} old, not ${tenths(withoutUs)}.`,
       retried: (count: number, us: number, withoutUs: number) =>
-        `${Some(count, 'write')} tried again${count === 1 ? ':' : ', the slowest in'} ${brief(us)}, not ${brief(withoutUs)}.`,
+        `${Some(count, 'write')} tried again${count === 1 ? ':' : '; one of them took'} ${brief(us)}, not ${brief(withoutUs)}.`,
       shifted: (id: number | null, us: number, zone: string | null) =>
         `${id === null ? 'Writes to those keys' : `Region ${id}’s writes`} now take ${brief(Math.abs(us))} ${us > 0 ? 'longer' : 'less'}${zone === null ? '' : `: the client is in ${zone}`}.`,
       ofReader: (clauses: readonly string[]) => `${sentenceCase(clauses.join('; '))}.`,

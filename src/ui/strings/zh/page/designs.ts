@@ -42,17 +42,16 @@ export const designs: Said<typeof english> = {
     soFar: '到目前为止',
     wholeRun: '整个运行',
     rows: {
-      throughput: '每秒操作数',
       writeP99: '写入延迟 p99',
       cdcP99: 'CDC 延迟 p99',
       worstLag: '最大复制延迟',
       usualLag: '复制延迟中位数',
       crossZone: '每次写入的跨区流量',
-      replicaLag: '副本延迟 p99',
+      replicaLag: '副本延迟中位数',
       atRisk: '可能丢失的数据（RPO）',
       rpo: '丢失的数据（RPO）',
       rto: '停机时间（RTO）',
-      lostTxns: '丢失的事务',
+      wouldLose: '将丢失（RPO）',
       restarted: '重启的视图',
       fellBehind: '落后的视图',
       worstAge: '最大年龄',
@@ -74,9 +73,14 @@ export const designs: Said<typeof english> = {
       trafficImpaired: (size) => `每次写入的跨可用区流量降到 ${bytes(size)}，但只是因为有东西宕机或被切断。`,
     },
     results: {
-      overhead: (opsPerS, p99Us, percent) =>
-        `有 CDC 时每秒 ${grouped(opsPerS[0])} 次操作，p99 为 ${brief(p99Us[0])}；没有时为 ${grouped(opsPerS[1])} 次和 ${brief(p99Us[1])}。` +
-        `按建模的开销，${percent === 0 ? '看不出额外代价' : `额外代价为 ${percent} %`}；目标是低于 ${OVERHEAD_GOAL_PERCENT} %。`,
+      overhead: (p99Us, withoutUs, isWithin) =>
+        `有 CDC 时写入 p99 为 ${brief(p99Us)}；没有时为 ${brief(withoutUs)}，${isWithin ? '达到' : '未达到'}低于 ${OVERHEAD_GOAL_PERCENT} % 的目标。` +
+        '等待 PD 由协议决定，CPU 开销是假设值，没有时间戳的 TiKV 用混合时钟代替。真实原型的 p99 上升了 16.5 %，后来低于 3 %。',
+      failures: (count, without) =>
+        `有 CDC 时 ${grouped(count)} 次写入失败；没有时为 ${grouped(without)} 次。`,
+      waited: (us) => `RTO 中有 ${tenths(us)} 在等待恢复命令。`,
+      medianAtRisk: (us, otherUs) =>
+        `损失取决于时刻：可能丢失的数据中位数为 ${tenths(us)} 对 ${tenths(otherUs)}。`,
       lag: (worstUs, recoveredInUs, baselineUs) =>
         `复制延迟达到 ${tenths(worstUs)}${recoveredInUs === null ? '' : `，${tenths(recoveredInUs)} 后恢复`}；如果没有 capture 故障，最多 ${tenths(baselineUs)}。`,
       recovered: (own, other) =>

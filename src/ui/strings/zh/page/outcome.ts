@@ -35,6 +35,7 @@ export const outcome: Said<typeof english> = {
       broken: '已有保证被打破。',
       clientStopped: (sinceMs) => `一个客户端从 ${span(sinceMs)} 起已停止。`,
       stalled: (sinceMs, isAll) => `${isAll ? '写入' : '部分写入'}从 ${span(sinceMs)} 起没有服务。`,
+      locked: (key, sinceMs) => `有写入从 ${span(sinceMs)} 起等待“${key}”上的锁。`,
       failed: (writes) => `整个运行中已有 ${count(writes)} 次写失败或超时。`,
       readers: (first, readers, sinceMs, hasFailed) =>
         `${readers === 1 ? `读者“${first}”从 ${span(sinceMs)} 起没有得到答复` : `${readers} 个读者得不到答复，最早的从 ${span(sinceMs)} 起`}${hasFailed ? '，并且已有读失败' : ''}。`,
@@ -46,9 +47,11 @@ export const outcome: Said<typeof english> = {
     notAtRest: '尚未静止：结果还可能改变。',
     toChecks: '查看各项检查',
     gap: '没有服务',
+    lockWait: '等待锁',
   },
   difference: {
     withoutService: (ms, otherMs) => `${span(ms)} 没有服务，而不是 ${span(otherMs)}`,
+    failedWrites: (failed, other) => `${count(failed)} 次写入失败，而不是 ${count(other)} 次`,
     latency: (ms, otherMs) => `写入平均耗时 ${span(ms)}，而不是 ${span(otherMs)}`,
     lag: (id, ms, otherMs) => `${id} 最多落后 ${span(ms)}，而不是 ${span(otherMs)}`,
     lost: (lost, other) => `丢失 ${count(lost)} 个已确认的变更，而不是 ${count(other)} 个`,

@@ -99,6 +99,8 @@ export const stage: Said<typeof english> = {
     finished: '已完成',
     noChangefeed: '没有 changefeed',
     lost: (us) => `丢失 ${brief(us)}`,
+    missing: (us) => `缺少 ${brief(us)}`,
+    noTimestamps: '时间戳用尽',
     lostMeans: (lost, torn) => `：缺少 ${lost} 个事务${torn === 0 ? '' : `，${torn} 个不完整`}`,
   },
   chart: {
@@ -111,6 +113,8 @@ export const stage: Said<typeof english> = {
     rising: '仍在增加',
     behind: '落后',
     lost: '丢失',
+    missing: '缺少',
+    failed: '失败',
     now: '现在',
     noWrites: '没有写入',
     thisWrite: (us) => `这次写入：${brief(us)}`,
@@ -133,6 +137,7 @@ export const stage: Said<typeof english> = {
     slowest: '最慢的写入',
     waited: '等待过的写入',
     retried: '重试过的写入',
+    failed: '失败的写入',
     worstLag: '最大复制延迟',
     none: '无',
   },
@@ -234,7 +239,9 @@ export const stage: Said<typeof english> = {
     speed: '速度',
     at: (rate) => {
       if (rate === 1) return '实时';
-      return rate > 1 ? `${Math.round(rate * 10) / 10} 倍速` : `1/${Number((1 / rate).toPrecision(2))} 速度`;
+      if (rate > 1) return `${Math.round(rate * 10) / 10} 倍速`;
+      const parts = Number((1 / rate).toPrecision(2));
+      return Number.isInteger(parts) ? `1/${parts} 速度` : `${Number(rate.toPrecision(2))} 倍速`;
     },
     skip: '跳过',
     next: '下一步',

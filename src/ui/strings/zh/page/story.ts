@@ -17,7 +17,9 @@ export const story: Said<typeof english> = {
     inSentence: (zone) => zone,
     process: (id) =>
       id
-        .replace(/^(r-)?store-/, 'store ')
+        .replace(/^r-store-101$/, '下游 store')
+        .replace(/^r-store-/, '下游 store ')
+        .replace(/^store-/, 'store ')
         .replace(/^capture-([a-z])$/, (_, letter: string) => `capture ${letter.toUpperCase()}`)
         .replace(/^(.+)-compute-(\d+)$/, '“$1”的节点 $2'),
     node: (id) => `节点 ${id}`,
@@ -72,10 +74,10 @@ export const story: Said<typeof english> = {
       removedChangefeed: (id) => `删除了 ${changefeed(id)}`,
       ranDdl: (verb, table) => `对 ${table} 执行了 [[|${verb}]]`,
       addedCapture: (zone) => `在${zone}增加了一个 capture`,
-      slowedView: (view) => `拖慢了 [[|${view}]]`,
-      spedUpView: (view) => `恢复了 [[|${view}]] 的速度`,
+      slowedView: (view) => `拖慢了视图 [[|${view}]]`,
+      spedUpView: (view) => `恢复了视图 [[|${view}]] 的速度`,
       unregistered: (name) => `注销了 ${name}`,
-      failedView: (view) => `让 [[|${view}]] 失败`,
+      failedView: (view) => `让视图 [[|${view}]] 失败`,
       nodeEverywhere: (node) => `各集群的[[|节点 ${node}]]`,
       askedToMoveSpan: (table, to) => `请求把 ${table ?? '一个 span'} 移到 ${to}`,
       movedSpan: (table, to) => `把 ${table ?? '一个 span'} 移到了 ${to}`,
@@ -91,7 +93,9 @@ export const story: Said<typeof english> = {
     unfinished: (us) => `${tenths(us)} 之后仍未完成。`,
     ledNothing: '它不是任何 Region 的 leader。',
     refused: (reason) => `上一个操作被拒绝：${reason}。`,
-    gaveUp: (reason) => `PD 放弃了：${reason}。`,
+    gaveUp: (reason, cause) => `PD 放弃了：${reason}${cause === null ? '' : `，因为${cause}`}。`,
+    movedOn: (to) => `owner 随后把它移到了 ${to}。`,
+    answerOf: (stream, words) => `“${stream}”的答复：${words}。`,
     answer: (words) => `答复：${words}。`,
     failed: (reason) => `失败了：${reason}。`,
     redoReaches: (ts) => `它到 ts ${shortTs(ts)} 为止。`,
@@ -126,7 +130,9 @@ export const story: Said<typeof english> = {
         `${count} 个写入等待过${without === 0 ? '' : `（否则是 ${without} 个）`}，最久 ${brief(slowestUs)}。`,
       lagReached: (us) => `复制延迟达到 ${tenths(us)}。`,
       stillWaiting: (count) => `其中 ${count} 个当时还没有答复。`,
-      unanswered: (count) => `其中 ${count} 个失败或超时。`,
+      failed: (count, without) =>
+        `${count} 个写入失败或超时${without === 0 ? '' : `（否则是 ${without} 个）`}。`,
+      triedAgain: (count) => `${count} 个写入重试了。`,
       noneLost: '没有写入丢失。',
       lost: (count) => `丢失了 ${count} 个已确认的变更。`,
       otherwise: (isMine, us) =>
@@ -147,7 +153,7 @@ export const story: Said<typeof english> = {
       aged: (count, view, us, withoutUs) =>
         `${count} 个视图落后了：${view} 落后 ${tenths(us)}，而不是 ${tenths(withoutUs)}。`,
       retried: (count, us, withoutUs) =>
-        `${count} 个写入重试了：最慢 ${brief(us)}，而不是 ${brief(withoutUs)}。`,
+        `${count} 个写入重试了：${count === 1 ? '' : '其中一个'}耗时 ${brief(us)}，而不是 ${brief(withoutUs)}。`,
       shifted: (id, us, zone) =>
         `${id === null ? '这些键' : `Region ${id} `}的写入现在${us > 0 ? '慢' : '快'}了 ${brief(Math.abs(us))}${zone === null ? '' : `：客户端在${zone}`}。`,
       ofReader: (clauses) => `${clauses.join('；')}。`,

@@ -113,6 +113,7 @@ export const causesZh: WordsFor<CauseSentences> = {
   'wait.since': (root, sinceMs, leftMs) =>
     `${root}（自 ${span(sinceMs)} 起${leftMs === null ? '' : `；计时器还剩 ${span(leftMs)}`}）`,
   'wait.while': (what, root) => `${what}暂时在等待：${root}。`,
+  'wait.refused': (regions, root) => `${regionsNamedZh(regions)} 的写入因取不到时间戳而失败：${root}。`,
   'wait.for': (what, end) => `${what}${end}。`,
   'wait.because': (what, root, end) => `${what}${end}：${root}。`,
 };

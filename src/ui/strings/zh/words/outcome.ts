@@ -39,6 +39,7 @@ export const outcomeZh: WordsFor<OutcomeSentences> = {
     `${regionsNamedZh(first)} 已有 ${span(ms)} 没有任何写得到答复，${regionsNamedZh(second)} 已有 ${span(otherMs)}。`,
   'outcome.gap-open': (regions, ms) =>
     `${countOfRegions(regions) === 0 ? '写入' : `${regionsNamedZh(regions)} `}已中断最长 ${span(ms)}。`,
+  'outcome.locked': (key, ms, isOver) => `有写入${isOver ? '曾' : '已'}等待“${key}”上的锁 ${span(ms)}。`,
   'outcome.gap-over': (regions, ms) =>
     `${countOfRegions(regions) === 0 ? '写入' : `${regionsNamedZh(regions)} `}曾中断最长 ${span(ms)}。`,
   'outcome.client-stopped': (ms) => `一个客户端已停止 ${span(ms)}，不再发送请求。`,

@@ -1,0 +1,45 @@
+import { US_PER_S } from '../../model/time.ts';
+import type { TraceEvent, TraceRecord } from '../../model/trace.ts';
+
+/** Two runs part after any action, so the same timeout falls a little sooner or later in each. */
+const APART_MAX_US = US_PER_S;
+
+/** The recoveries of the run without the commands. What happens there too is none of their doing. */
+export class Anyway {
+  private readonly moments = new Map<string, number[]>();
+
+  note({ at, event }: TraceRecord): void {
+    const key = keyOf(event);
+    if (key !== null) this.moments.set(key, [...(this.moments.get(key) ?? []), at]);
+  }
+
+  has({ at, event }: TraceRecord): boolean {
+    return (
+      this.moments.get(keyOf(event) ?? '')?.some((other) => Math.abs(other - at) <= APART_MAX_US) === true
+    );
+  }
+}
+
+/** Who wins an election is chance, so it is no part of the key. */
+function keyOf(event: TraceEvent): string | null {
+  const key = (...parts: readonly (string | number | null)[]) => [event.kind, ...parts].join();
+  switch (event.kind) {
+    case 'raft.role-changed':
+      return event.role === 'leader' ? key(event.region) : null;
+    case 'raft.agent-changed':
+      return key(event.region, event.to, event.agent);
+    case 'pd.elected':
+      return key(event.cluster);
+    case 'etcd.lease-expired':
+      return key(event.owner);
+    case 'capture.gone':
+    case 'owner.elected':
+      return key(event.capture);
+    case 'span.state-changed':
+      return key(event.changefeed, event.span, event.to, event.primary, event.secondary);
+    case 'stream.restarting':
+      return key(event.stream, event.cause, ...event.views);
+    default:
+      return null;
+  }
+}

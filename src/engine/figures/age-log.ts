@@ -1,0 +1,115 @@
+import { lastAtOrBelow } from '../../base/bisect.ts';
+import type { Age } from '../../model/figure-table.ts';
+import type { Checkpoint, LagCurve, LagPoint } from '../../model/journal.ts';
+import { US_PER_MS } from '../../model/time.ts';
+import type { SimTime } from '../../model/time.ts';
+import { TS_ZERO } from '../../model/ts.ts';
+import { SAMPLE_US } from '../run/rates.ts';
+
+/** How far something has come, and how old that is. `ts` is TS_ZERO before its first step. */
+export type Reached = Pick<Checkpoint, 'ts' | 'ageUs'>;
+
+interface Step {
+  readonly at: SimTime;
+  /** Null for the end. */
+  readonly checkpoint: Checkpoint | null;
+}
+
+/** A longer stretch is sampled less often. */
+const SAMPLES_MAX = 4_096;
+
+/** Every step of a checkpoint, a view or a recovery point. Between steps its age grows with the time, so it is known at any moment. */
+export class AgeLog {
+  constructor(private steps: Step[] = []) {}
+
+  /** Nothing is noted where the age has only grown. A jump of PD's clock is a step too. */
+  note(at: SimTime, reached: Reached | null): void {
+    const { steps } = this;
+    const last = steps.at(-1)?.checkpoint ?? null;
+    if (reached === null) {
+      if (last !== null) steps.push({ at, checkpoint: null });
+      return;
+    }
+    const { ts, ageUs } = reached;
+    if (ts === last?.ts && Math.abs(ageUs - grownTo(at, last)) < US_PER_MS) return;
+    // The shorter of the last two gaps, because a stall says nothing about the usual rhythm.
+    const periodUs =
+      last === null || last.ts === TS_ZERO || last.ts === ts
+        ? 0
+        : Math.min(at - last.at, last.at - (steps.at(-2)?.at ?? -Infinity));
+    steps.push({ at, checkpoint: { at, ts, ageUs, periodUs } });
+  }
+
+  /** When it took its first step; Infinity if it has not. */
+  get startedAt(): SimTime {
+    return (
+      this.steps.find(({ checkpoint }) => checkpoint !== null && checkpoint.ts !== TS_ZERO)?.at ?? Infinity
+    );
+  }
+
+  /** Null before it exists, and after its end. */
+  ageAt(at: SimTime): number | null {
+    const checkpoint = this.steps[this.indexAt(at)]?.checkpoint ?? null;
+    return checkpoint && grownTo(at, checkpoint);
+  }
+
+  worst(from: SimTime, to: SimTime): number | null {
+    if (from > to) return null;
+    const peaks = this.curve(from, to)?.points.filter(({ at }) => at > from) ?? [];
+    return greatest([this.ageAt(to), ...peaks.map(({ us }) => us)]);
+  }
+
+  /** It also has the last point before `from`, so that it enters a chart from the side. Null if it did not exist yet. */
+  curve(from: SimTime, to: SimTime): Omit<LagCurve, 'changefeed'> | null {
+    const { steps } = this;
+    const end = this.indexAt(to);
+    if (end < 0) return null;
+    const points: LagPoint[] = [];
+    for (let i = end; i >= 0 && (points.at(-1)?.at ?? Infinity) >= from; i--) {
+      const { at, checkpoint } = steps[i] as Step;
+      const aged = steps[i - 1]?.checkpoint ?? checkpoint;
+      if (aged !== null) points.push({ at, us: grownTo(at, aged) });
+    }
+    return { points: points.reverse(), checkpoint: steps[end]?.checkpoint ?? null };
+  }
+
+  /** A log of its own with the steps up to a moment. */
+  upTo(at: SimTime): AgeLog {
+    return new AgeLog(this.steps.slice(0, this.indexAt(at) + 1));
+  }
+
+  private indexAt(at: SimTime): number {
+    return lastAtOrBelow(this.steps, (step) => step.at <= at);
+  }
+}
+
+/** Of whichever is oldest at each moment. */
+export function ageOf(logs: readonly AgeLog[], from: SimTime, to: SimTime): Age {
+  const sorted = samplesOf(logs, from, to)
+    .map(({ us }) => us)
+    .sort((a, b) => a - b);
+  return {
+    presentUs: greatest(logs.map((log) => log.ageAt(to))),
+    worstUs: greatest(logs.map((log) => log.worst(from, to))),
+    medianUs: sorted[Math.floor(sorted.length / 2)] ?? null,
+  };
+}
+
+/** At the moments at which a run is sampled. */
+export function samplesOf(logs: readonly AgeLog[], from: SimTime, to: SimTime): LagPoint[] {
+  const everyUs = Math.max(SAMPLE_US, Math.ceil((to - from) / SAMPLES_MAX));
+  const samples: LagPoint[] = [];
+  for (let at = (Math.floor(from / everyUs) + 1) * everyUs; at <= to; at += everyUs) {
+    const us = greatest(logs.map((log) => log.ageAt(at)));
+    if (us !== null) samples.push({ at, us });
+  }
+  return samples;
+}
+
+export function greatest(values: readonly (number | null)[]): number | null {
+  return values.reduce((most, each) => (each === null ? most : Math.max(each, most ?? each)), null);
+}
+
+function grownTo(now: SimTime, { at, ageUs }: Checkpoint): number {
+  return ageUs + now - at;
+}

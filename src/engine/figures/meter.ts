@@ -1,0 +1,202 @@
+import { lastAtOrBelow } from '../../base/bisect.ts';
+import type { Figures } from '../../model/experiment.ts';
+import { measure } from '../../model/figure-table.ts';
+import type { Stretch } from '../../model/figure-table.ts';
+import type { LagCurve } from '../../model/journal.ts';
+import type { ViewName } from '../../model/streaming/spec.ts';
+import type { SimTime } from '../../model/time.ts';
+import type { EventOf, TraceRecord } from '../../model/trace.ts';
+import { changefeedLags, viewLags } from '../outcome/delivery.ts';
+import { crossZoneBytesOf } from '../run/rates.ts';
+import type { Run } from '../run/run.ts';
+import { visibleVersions } from '../streaming/index.ts';
+import { AgeLog, ageOf } from './age-log.ts';
+import type { Reached } from './age-log.ts';
+import { WriteTally } from './write-tally.ts';
+
+/** Since the run began. */
+interface Totals {
+  readonly at: SimTime;
+  readonly withoutServiceUs: number;
+  readonly waitingUs: number;
+  readonly crossZoneBytes: number;
+  readonly impairment: number;
+}
+
+type KeptKind = 'capture.session-lost' | 'stream.restarting' | 'stream.published';
+type Kept<K extends KeptKind = KeptKind> = EventOf<K> & { readonly at: SimTime };
+
+/** Records a run, so that any stretch of it can be measured later. It needs no checks, so copies of a run have one too. */
+export class Meter {
+  readonly writes: WriteTally;
+  /** By their ids in the outcome. */
+  changefeeds = new Map<string, AgeLog>();
+  views = new Map<string, AgeLog>();
+  private totals: Totals[] = [];
+  private events: Kept[] = [];
+  private progress: number;
+  private sampledAt: SimTime;
+  private versions = 0;
+  /** What the records of the step at hand may have changed. */
+  private changed: 'nothing' | 'lags' | 'anything' = 'nothing';
+
+  /** `earlier` is the meter of the run that this one was copied from. */
+  constructor(run: Run, earlier?: Meter) {
+    this.writes = new WriteTally(run.watch.patience.waitsUs);
+    this.progress = progressOf(run);
+    this.sampledAt = run.sampledAt;
+    if (earlier !== undefined) this.keepLags(earlier, run.world.now);
+    this.sample(run);
+  }
+
+  /** Call once with each of the run's records. */
+  note({ at, event }: TraceRecord): void {
+    switch (event.kind) {
+      case 'capture.session-lost':
+      case 'stream.restarting':
+      case 'stream.published':
+        this.events.push({ ...event, at });
+        return;
+      case 'changefeed.checkpoint':
+      case 'changefeed.state-changed':
+        if (this.changed === 'nothing') this.changed = 'lags';
+        return;
+      // Stretches begin at commands.
+      case 'command.applied':
+        this.changed = 'anything';
+        return;
+      default:
+    }
+  }
+
+  /** Call after each item, command and sample. Those of a replay are ignored. */
+  onStep(run: Run): void {
+    const progress = progressOf(run);
+    if (progress <= this.progress) return;
+    if (this.changed === 'anything' || run.sampledAt > this.sampledAt) this.sample(run);
+    // No record tells when a frontend gets a new version of its views.
+    else if (this.changed === 'lags' || visibleVersions(run.scenario, run.world) !== this.versions)
+      this.noteLags(run);
+    this.progress = progress;
+    this.sampledAt = run.sampledAt;
+    this.changed = 'nothing';
+  }
+
+  sample(run: Run): void {
+    this.totals.push(totalsOf(run, this.totals.at(-1)));
+    this.noteLags(run);
+  }
+
+  /** Forgets everything beyond the moment of a run. */
+  truncate(run: Run): void {
+    const { now } = run.world;
+    this.writes.truncate(run);
+    this.keepLags(this, now);
+    this.totals = this.totals.filter(({ at }) => at <= now);
+    this.events = this.events.filter(({ at }) => at <= now);
+    this.progress = progressOf(run);
+    this.sampledAt = run.sampledAt;
+    this.noteLags(run);
+  }
+
+  /** `run` stands at `to` or later. If later, time without service and traffic are as last sampled by `to`. */
+  stretch(run: Run, from: SimTime, to: SimTime): Stretch {
+    const { writes, firstAnswerAt, lastAnswerAt } = this.writes.between(run, from, to);
+    const before = this.totalsAt(from);
+    const after = run.world.now === to ? totalsOf(run) : this.totalsAt(to);
+    // Heartbeats go on after the last write, and would be shared among ever fewer of them.
+    const next = this.totals[lastAtOrBelow(this.totals, ({ at }) => at < lastAnswerAt) + 1];
+    const sent = next !== undefined && next.at <= to ? next : after;
+    const hasCaptures = run.scenario.cluster.captures.length > 0;
+    return {
+      writes,
+      withoutServiceUs: after.withoutServiceUs - before.withoutServiceUs,
+      waitingUs: after.waitingUs - before.waitingUs,
+      crossZoneBytes: sent.crossZoneBytes - this.totalsAt(firstAnswerAt).crossZoneBytes,
+      lag: ageOf([...this.changefeeds.values()], from, to),
+      sessionsLost: hasCaptures ? this.eventsOf('capture.session-lost', from, to).length : null,
+      views: null,
+      observed: null,
+    };
+  }
+
+  /** What two runs are compared by. */
+  figures(run: Run, from: SimTime, to: SimTime): Figures {
+    return {
+      ...measure(this.stretch(run, from, to)),
+      at: to,
+      lags: [...this.changefeeds, ...this.views].flatMap(([id, log]) => {
+        const worstUs = log.worst(from, to);
+        return worstUs === null ? [] : { id, us: log.ageAt(to) ?? 0, worstUs };
+      }),
+      waitEndedAt: this.writes.waitEndedAt(from, to),
+      impairment: this.totalsAt(to).impairment - this.totalsAt(from).impairment,
+      restarts: (run.scenario.cluster.streaming ?? []).map(({ id }) => ({
+        id,
+        views: this.restarted(id, from, to).length,
+      })),
+    };
+  }
+
+  curves(from: SimTime, to: SimTime): LagCurve[] {
+    return [...this.changefeeds].flatMap(([changefeed, log]) => {
+      const curve = log.curve(from, to);
+      return curve === null ? [] : { changefeed, ...curve };
+    });
+  }
+
+  /** Each view of a streaming cluster that was restarted, once. */
+  restarted(id: string, from: SimTime, to: SimTime): ViewName[] {
+    const restarts = this.eventsOf('stream.restarting', from, to).filter(({ stream }) => stream === id);
+    return [...new Set(restarts.flatMap(({ views }) => views))];
+  }
+
+  eventsOf<K extends KeptKind>(kind: K, from: SimTime, to: SimTime): Kept<K>[] {
+    return this.events.filter(
+      (event) => event.kind === kind && event.at >= from && event.at <= to,
+    ) as Kept<K>[];
+  }
+
+  private totalsAt(moment: SimTime): Totals {
+    return this.totals[
+      Math.max(
+        0,
+        lastAtOrBelow(this.totals, ({ at }) => at <= moment),
+      )
+    ] as Totals;
+  }
+
+  private keepLags({ changefeeds, views }: Meter, at: SimTime): void {
+    const upTo = (logs: Map<string, AgeLog>) => new Map([...logs].map(([id, log]) => [id, log.upTo(at)]));
+    this.changefeeds = upTo(changefeeds);
+    this.views = upTo(views);
+  }
+
+  private noteLags(run: Run): void {
+    const note = (logs: Map<string, AgeLog>, present: ReadonlyMap<string, Reached>) => {
+      for (const id of present.keys()) if (!logs.has(id)) logs.set(id, new AgeLog());
+      for (const [id, log] of logs) log.note(run.world.now, present.get(id) ?? null);
+    };
+    note(this.changefeeds, changefeedLags(run));
+    note(this.views, viewLags(run));
+    this.versions = visibleVersions(run.scenario, run.world);
+  }
+}
+
+/** It grows with every item, record and sample. */
+function progressOf({ world, sampledAt }: Run): number {
+  return world.handled + world.traceLength + sampledAt;
+}
+
+function totalsOf({ world, watch: { service }, conductor }: Run, before?: Totals): Totals {
+  const { now } = world;
+  const stopped = [...world.allProcesses()].filter(({ health }) => health !== 'up');
+  const impaired = stopped.length + conductor.faults.length;
+  return {
+    at: now,
+    withoutServiceUs: service.withoutServiceUs(now),
+    waitingUs: service.waitingUs(now),
+    crossZoneBytes: crossZoneBytesOf(world),
+    impairment: before === undefined ? 0 : before.impairment + impaired * (now - before.at),
+  };
+}

@@ -1,0 +1,82 @@
+import { Sketch } from '../../base/sketch.ts';
+import type { SimTime } from '../../model/time.ts';
+
+const BLOCK = 1_024;
+/** About 4 MB. An older block keeps only its sketch, and counts wholly in a stretch that holds its last moment. */
+const EXACT_BLOCKS = 256;
+
+interface Values {
+  readonly moments: SimTime[];
+  readonly values: number[];
+}
+
+interface Block extends Values {
+  readonly from: SimTime;
+  readonly to: SimTime;
+  readonly sketch: Sketch;
+}
+
+/** The observations of a stretch, and the moments of the first and the last; without any, `from` is greater than `to`. */
+export interface Observed {
+  readonly sketch: Sketch;
+  readonly from: SimTime;
+  readonly to: SimTime;
+}
+
+/** Whole numbers in the order of their moments. A stretch is summed up from full blocks, which clones share, and value by value at its ends. */
+export class Observations {
+  private blocks: readonly Block[] = [];
+  private newest: Values = { moments: [], values: [] };
+
+  add(at: SimTime, value = 0): void {
+    const { moments, values } = this.newest;
+    moments.push(at);
+    values.push(value);
+    if (values.length < BLOCK) return;
+    const sketch = new Sketch();
+    for (const each of values) sketch.add(each);
+    this.blocks = [...this.blocks, { moments, values, from: moments[0] ?? at, to: at, sketch }].map(
+      (block, i, all) =>
+        i === all.length - 1 - EXACT_BLOCKS ? { ...block, moments: [], values: [] } : block,
+    );
+    this.newest = { moments: [], values: [] };
+  }
+
+  /** Both ends are included. */
+  between(from: SimTime, to: SimTime): Observed {
+    const found = { sketch: new Sketch(), from: Infinity, to: -Infinity };
+    const addEach = ({ moments, values }: Values) =>
+      moments.forEach((at, i) => {
+        if (at < from || at > to) return;
+        found.sketch.add(values[i] ?? 0);
+        found.from = Math.min(found.from, at);
+        found.to = at;
+      });
+    for (const block of this.blocks) {
+      if (block.to < from || block.from > to) continue;
+      if (block.to > to || (block.from < from && block.values.length > 0)) addEach(block);
+      else {
+        found.sketch.merge(block.sketch);
+        found.from = Math.min(found.from, block.from);
+        found.to = block.to;
+      }
+    }
+    addEach(this.newest);
+    return found;
+  }
+
+  /** Forgets what came after a moment. */
+  truncate(at: SimTime): void {
+    const { moments, values } = this.blocks.find(({ to }) => to > at) ?? this.newest;
+    const length = moments.findLastIndex((each) => each <= at) + 1;
+    this.blocks = this.blocks.filter(({ to }) => to <= at);
+    this.newest = { moments: moments.slice(0, length), values: values.slice(0, length) };
+  }
+
+  clone(): Observations {
+    const copy = new Observations();
+    copy.blocks = this.blocks;
+    copy.newest = { moments: this.newest.moments.slice(), values: this.newest.values.slice() };
+    return copy;
+  }
+}

@@ -1,0 +1,103 @@
+import { measure } from '../../model/figure-table.ts';
+import type { Age, Stretch } from '../../model/figure-table.ts';
+import { hasPrecautions } from '../../model/recovery.ts';
+import type { LagPeak, StreamSummary, Summary } from '../../model/summary.ts';
+import { US_PER_MS, US_PER_S } from '../../model/time.ts';
+import type { SimTime } from '../../model/time.ts';
+import type { Analysis } from '../analysis/analysis.ts';
+import { LAG_MIN_US } from '../outcome/effects.ts';
+import { readerReports } from '../reads/report.ts';
+import type { Run } from '../run/run.ts';
+import { streamOutlines } from '../streaming/index.ts';
+import { greatest, samplesOf } from './age-log.ts';
+import type { Meter } from './meter.ts';
+
+/** Views that checkpoint apart also restart apart, so one failure may leave several records within this time. */
+const ONE_FAILURE_US = US_PER_S;
+
+/** A run at its cursor, with what was recorded of all of it. So a moment in the past needs no replay. */
+interface Recorded {
+  readonly run: Run;
+  readonly meter: Meter;
+  readonly analysis: Analysis;
+}
+
+export function summaryOf(recorded: Recorded, from: SimTime, until: SimTime): Summary {
+  const { run, meter, analysis } = recorded;
+  const to = Math.min(until, run.world.now);
+  const plain = meter.stretch(run, from, to);
+  const stretch = { ...plain, observed: observedIn(recorded, plain.lag, from, to) };
+  const streams = streamsOf(recorded, stretch, from, to);
+  return {
+    from,
+    to,
+    figures: streams[0]?.figures ?? measure(stretch),
+    lagPeak: peakOf(meter, stretch.lag, from, to),
+    streams,
+    alerts: analysis.alerts.fired.flatMap(({ alert, since: at }) =>
+      at >= from && at <= to ? { alert, at } : [],
+    ),
+    readers: readerReports(run).flatMap(({ id, latency }) =>
+      latency === null ? [] : { id, medianUs: Math.round(latency.p50Ms * US_PER_MS) },
+    ),
+  };
+}
+
+function observedIn({ run, analysis }: Recorded, lag: Age, from: SimTime, to: SimTime): Stretch['observed'] {
+  const { answers, carried, replicated } = analysis.observations;
+  const answered = answers.between(from, to);
+  const recovery = run.witness?.standing(run).recovery ?? null;
+  const isPrepared = run.scenario.cluster.changefeeds.some(hasPrecautions);
+  return {
+    operations: {
+      count: answered.sketch.count,
+      from: Math.max(from, analysis.totals.beganAt),
+      to: answered.to,
+    },
+    cdc: carried.between(from, to).sketch,
+    replicaLag: replicated.between(from, to).sketch,
+    atRisk: isPrepared ? analysis.losses.atRisk(from, to) : lag,
+    // Until a prepared method begins, the report counts what downstream lacks, which is not what that method will lose.
+    loss: isPrepared && recovery?.way === null ? null : recovery,
+  };
+}
+
+function streamsOf({ run, meter }: Recorded, stretch: Stretch, from: SimTime, to: SimTime): StreamSummary[] {
+  const troubled = run.scenario.commands.flatMap((command) =>
+    command.at <= to && (command.do === 'slowView' || command.do === 'failActor') ? command.view : [],
+  );
+  return streamOutlines(run.scenario, run.world).map(({ id, scope, usualAgeUs, views: all }) => {
+    const views = all.flatMap(({ name, id: view }) => {
+      const log = meter.views.get(view);
+      // Until a query can read a view, no answer is stale.
+      const worstUs = log?.worst(Math.max(from, log.startedAt), to) ?? null;
+      return worstUs === null
+        ? []
+        : { name, worstUs, fellBehind: worstUs > usualAgeUs, isTroubled: troubled.includes(name) };
+    });
+    const isOwn = ({ stream }: { stream: string }) => stream === id;
+    const versions = meter.eventsOf('stream.published', 0, to).filter(isOwn);
+    const current = versions.filter((_, i) => (versions[i + 1]?.at ?? Infinity) > from);
+    const failedAt = meter.eventsOf('stream.restarting', from, to).find(isOwn)?.at ?? from;
+    const othersWorstUs = greatest(views.map(({ worstUs, isTroubled }) => (isTroubled ? null : worstUs)));
+    const logBytes = greatest(current.map((version) => version.logBytes)) ?? 0;
+    return {
+      id,
+      scope,
+      views,
+      restarted: meter.restarted(id, from, to),
+      restartedFirst: meter.restarted(id, from, Math.min(to, failedAt + ONE_FAILURE_US - 1)).length,
+      figures: measure({ ...stretch, views: { othersWorstUs, logBytes } }),
+    };
+  });
+}
+
+function peakOf(meter: Meter, { medianUs, worstUs }: Age, from: SimTime, to: SimTime): LagPeak | null {
+  // A healthy lag is a sawtooth, whose teeth reach up to twice its median.
+  if (medianUs === null || worstUs === null || worstUs <= 2 * medianUs + LAG_MIN_US) return null;
+  const samples = samplesOf([...meter.changefeeds.values()], from, to);
+  const peak = samples.reduce((a, b) => (b.us > a.us ? b : a));
+  const beganAt = samples.findLast(({ at, us }) => at < peak.at && us <= medianUs)?.at ?? from;
+  const end = samples.find(({ at, us }) => at > peak.at && us <= medianUs + LAG_MIN_US);
+  return { recoveredInUs: end === undefined ? null : end.at - beganAt };
+}

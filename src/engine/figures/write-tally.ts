@@ -1,0 +1,80 @@
+import type { Stretch } from '../../model/figure-table.ts';
+import type { SimTime } from '../../model/time.ts';
+import type { WriteEvent } from '../outcome/service.ts';
+import type { Run } from '../run/run.ts';
+import { Observations } from './observations.ts';
+
+/** A write that took longer than distance explains. `n` numbers the event of its end. */
+interface Wait {
+  readonly n: WriteEvent['n'];
+  readonly from: SimTime;
+  readonly to: SimTime;
+  readonly isAnswered: boolean;
+}
+
+/** How and when each write ended. */
+export class WriteTally {
+  private readonly quick = new Observations();
+  private readonly failed = new Observations();
+  private readonly retried = new Observations();
+  private waits: Wait[] = [];
+  private events = 0;
+
+  constructor(private readonly waitsUs: number) {}
+
+  /** A replay tells events again. */
+  note(event: WriteEvent): void {
+    const { n, at } = event;
+    if (n < this.events) return;
+    this.events = n + 1;
+    if (event.is === 'retried') this.retried.add(at);
+    if (event.is !== 'ended') return;
+    const { how, tookUs } = event;
+    const isAnswered = how === 'acked' || how === 'aborted';
+    if (!isAnswered) this.failed.add(at);
+    if (tookUs > this.waitsUs) this.waits.push({ n, from: at - tookUs, to: at, isAnswered });
+    else if (isAnswered) this.quick.add(at, tookUs);
+  }
+
+  /** `run` stands at `to` or later. Also returns when the first and the last write were answered. */
+  between(run: Run, from: SimTime, to: SimTime) {
+    const quick = this.quick.between(from, to);
+    const ended = this.waits.filter((wait) => wait.to >= from && wait.to <= to);
+    const late = ended.filter(({ isAnswered }) => isAnswered);
+    const waiting = this.agesAt(to, run);
+    const latency = quick.sketch.clone();
+    for (const us of [...ended.map((wait) => wait.to - wait.from), ...waiting]) latency.add(us);
+    const writes: Stretch['writes'] = {
+      quick: quick.sketch,
+      latency,
+      answered: quick.sketch.count + late.length,
+      failed: this.failed.between(from, to).sketch.count,
+      waiting: waiting.length,
+      retried: this.retried.between(from, to).sketch.count,
+    };
+    return {
+      writes,
+      firstAnswerAt: Math.min(quick.from, late[0]?.to ?? to),
+      lastAnswerAt: Math.max(quick.to, late.at(-1)?.to ?? from),
+    };
+  }
+
+  /** When the last write that had waited was answered; null if none was. */
+  waitEndedAt(from: SimTime, to: SimTime): SimTime | null {
+    return this.waits.findLast((wait) => wait.isAnswered && wait.to >= from && wait.to <= to)?.to ?? null;
+  }
+
+  truncate({ world: { now }, watch }: Run): void {
+    this.events = watch.service.events;
+    for (const each of [this.quick, this.failed, this.retried]) each.truncate(now);
+    this.waits = this.waits.filter(({ n }) => n < this.events);
+  }
+
+  /** A write that waited at that moment has ended since, or is still open in the run. */
+  private agesAt(at: SimTime, { watch: { service } }: Run): number[] {
+    const endedSince = this.waits.filter(({ n, to }) => to > at && n < service.events);
+    return [...endedSince.map(({ from }) => at - from), ...service.ages(at)].filter(
+      (us) => us > this.waitsUs,
+    );
+  }
+}

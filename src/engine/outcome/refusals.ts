@@ -1,0 +1,49 @@
+import type { ClusterName } from '../../model/ids.ts';
+import { rangeContains } from '../../model/region.ts';
+import type { World } from '../../sim/world.ts';
+import { regionAt } from '../servers/pd.ts';
+import { storeActor, storeProcess } from '../servers/stores.ts';
+import type { Interval } from './gaps.ts';
+
+/** A Region turns writes down at once, so no write waits there. `key` is the encoded key of the first that it refused. */
+export interface Refusal extends Interval {
+  readonly key: string;
+  readonly cluster: ClusterName;
+}
+
+export function withRefusal(
+  all: readonly Refusal[],
+  key: string,
+  cluster: ClusterName,
+  world: World,
+): readonly Refusal[] {
+  const region = all.some((each) => rangeContains(each, key)) ? null : regionAt(key, cluster, world);
+  if (region === null) return all;
+  const { id, startKey, endKey } = region;
+  return [
+    ...all,
+    {
+      key,
+      cluster,
+      startKey,
+      endKey,
+      regions: [id],
+      zone: null,
+      from: world.now,
+      until: null,
+      cause: 'refused',
+    },
+  ];
+}
+
+/** A running leader has timestamps again, so a sparse load does not prolong the gap. */
+export function isOver({ key, cluster }: Refusal, world: World): boolean {
+  const region = regionAt(key, cluster, world);
+  if (region === null) return true;
+  return region.peers.some(({ storeId }) => {
+    const process = world.process(storeProcess(storeId));
+    const store = storeActor(process);
+    const isLeader = process.health === 'up' && store.replica(region.id)?.isLeader === true;
+    return isLeader && store.waits(region.id, world.now)?.isOutOfTimestamps === false;
+  });
+}

@@ -1,0 +1,62 @@
+import type { ExperimentState, Figures } from '../../model/experiment.ts';
+import type { FigureId } from '../../model/figure-table.ts';
+import { tenths } from '../strings/format.ts';
+import { say } from '../strings/index.ts';
+import { effectOn } from './effect.ts';
+import { figureWords } from './figure-words.ts';
+
+export interface ClickRow {
+  readonly name: string;
+  readonly cells: readonly [withIt: string, withoutIt: string];
+  /** Its difference has been confirmed. */
+  readonly isLit: boolean;
+}
+
+/** Three figures of the runs with and without a click, from the click to the playhead. */
+export function clickRows(experiment: ExperimentState, changefeed: string | null): ClickRow[] {
+  return [...writeRows(experiment), ...lagRows(experiment, changefeed)];
+}
+
+function writeRows(experiment: ExperimentState): ClickRow[] {
+  const words = say.story.table;
+  const { with: a, without: b } = experiment.latest;
+  const service = effectOn(experiment, 'withoutService') ?? effectOn(experiment, 'failedWrites');
+  const hasWaits = a.waitedWrites + b.waitedWrites > 0;
+  const hasFailures = a.failedWrites + b.failedWrites > 0;
+  const isRetryNews = !hasWaits && a.retriedWrites > b.retriedWrites;
+  const direction = service === undefined ? Number(isRetryNews) : Math.sign(service.b - service.a);
+  const row = (name: string, id: FigureId): ClickRow => {
+    const cells = [figureWords(id, a[id]), figureWords(id, b[id])] as const;
+    return { name, cells, isLit: cells[0] !== cells[1] && ((a[id] ?? 0) - (b[id] ?? 0)) * direction > 0 };
+  };
+  const slowest = row(words.slowest, 'slowestWriteMs');
+  if (hasFailures)
+    return [{ ...slowest, isLit: slowest.isLit && hasWaits }, row(words.failed, 'failedWrites')];
+  if (hasWaits) return [slowest, row(words.waited, 'waitedWrites')];
+  const latency = effectOn(experiment, 'latency');
+  return [
+    latency === undefined
+      ? slowest
+      : {
+          name: words.mean,
+          cells: [`${latency.b.toFixed(2)} ms`, `${latency.a.toFixed(2)} ms`],
+          isLit: true,
+        },
+    row(words.retried, 'retriedWrites'),
+  ];
+}
+
+function lagRows(experiment: ExperimentState, changefeed: string | null): ClickRow[] {
+  const effect = effectOn(experiment, 'lag', changefeed) ?? effectOn(experiment, 'lag');
+  const worstOf = ({ lags }: Figures) =>
+    lags.find(({ id }) => id === (effect?.subject ?? changefeed))?.worstUs;
+  const [a, b] = [worstOf(experiment.latest.with), worstOf(experiment.latest.without)];
+  if (a === undefined) return [];
+  return [
+    {
+      name: say.story.table.worstLag,
+      cells: [tenths(a), b === undefined ? '–' : tenths(b)],
+      isLit: effect !== undefined,
+    },
+  ];
+}

@@ -1,0 +1,31 @@
+import { FIGURES } from '../../model/figure-table.ts';
+import type { FigureId } from '../../model/figure-table.ts';
+import { US_PER_MS } from '../../model/time.ts';
+import { brief, bytes, count, tenths } from '../strings/format.ts';
+import { say } from '../strings/index.ts';
+
+/** Ages are written in seconds whatever their size, so that two of them compare at a glance. */
+const AGES: ReadonlySet<FigureId> = new Set<FigureId>([
+  'lagMs',
+  'medianLagMs',
+  'worstLagMs',
+  'atRiskMs',
+  'medianAtRiskMs',
+  'rpoMs',
+  'rtoMs',
+  'othersAgeMs',
+]);
+
+/** A figure as tables and cards print it. */
+export function figureWords(id: FigureId, value: number | null): string {
+  if (value === null) return '–';
+  const { unit } = FIGURES[id];
+  if (unit === 'ms') return (AGES.has(id) ? tenths : brief)(usOf(value));
+  if (value === 0) return say.story.table.none;
+  return unit === 'bytes' ? bytes(value) : count(Math.round(value));
+}
+
+/** Figures are in milliseconds, and sentences take microseconds. */
+export function usOf(ms: number): number {
+  return Math.round(ms * US_PER_MS);
+}

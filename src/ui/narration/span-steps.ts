@@ -1,0 +1,62 @@
+import type { Action, ActionOf } from '../../model/command.ts';
+import { processOfCapture } from '../../model/ids.ts';
+import { say } from '../strings/index.ts';
+import { expected, first, hasHappened, only } from './evidence.ts';
+import type { Evidence, Found, Step } from './evidence.ts';
+import { ofDelivery, takeoverSteps } from './outage-steps.ts';
+
+/** The owner moves spans for several reasons at once. These are the moves that a command asked for. */
+
+/** When its span began to move, and when the target had it. The spans of a lost capture come from `Absent`. */
+export function moveOf({ to: target }: ActionOf['moveSpan'], evidence: Evidence) {
+  const isTarget = (capture: string | null) => capture !== null && processOfCapture(capture) === target;
+  const began = first(
+    evidence,
+    'span.state-changed',
+    ({ from, to, secondary }) => from === 'Replicating' && to === 'Prepare' && isTarget(secondary),
+  );
+  const done = first(
+    evidence,
+    'span.state-changed',
+    ({ span, to, primary }) => span === began?.span && to === 'Replicating' && isTarget(primary),
+  );
+  return { began, done };
+}
+
+export function moveSteps(action: ActionOf['moveSpan'], evidence: Evidence): Step[] {
+  const { began, done } = moveOf(action, evidence);
+  if (began === undefined) return [];
+  return stepsOf(
+    evidence,
+    ({ span, at }) => span === began.span && at >= began.at && at <= (done?.at ?? Infinity),
+  );
+}
+
+export function joinSteps(_: unknown, evidence: Evidence): Step[] {
+  const registered = first(evidence, 'capture.registered');
+  return [
+    expected(say.story.steps.registers, registered),
+    ...stepsOf(evidence, ({ primary, secondary }) => (secondary ?? primary) === registered?.capture),
+  ];
+}
+
+/** The balancer may take a moved span away again; null unless it has. */
+export function spanNews(action: Action, evidence: Evidence): string | null {
+  if (action.do !== 'moveSpan') return null;
+  const { done } = moveOf(action, evidence);
+  if (!hasHappened(done, evidence) || evidence.frame.at < done.at) return null;
+  const holders = evidence.frame.captures.filter(({ spans }) =>
+    spans.some(({ changefeed, span }) => changefeed === done.changefeed && span === done.span),
+  );
+  const [holder] = holders;
+  return holder === undefined || holders.some(({ process }) => process === action.to)
+    ? null
+    : say.story.movedOn(say.story.process(holder.process));
+}
+
+function stepsOf(evidence: Evidence, isOwn: (change: Found<'span.state-changed'>) => boolean): Step[] {
+  const own = only(evidence, ({ at, event }) =>
+    event.kind === 'span.state-changed' ? isOwn({ ...event, at }) : event.kind === 'cdc.initialized',
+  );
+  return ofDelivery(takeoverSteps(own, 0, []), evidence);
+}

@@ -1,0 +1,137 @@
+import { readFileSync, writeFileSync } from 'node:fs';
+import { env } from 'node:process';
+import { expect, test } from 'vitest';
+import { must } from '../../src/base/assert.ts';
+import { changed } from '../../src/engine/outcome/testing.ts';
+import { storyOf } from '../../src/engine/testing.ts';
+import { US_PER_S } from '../../src/model/time.ts';
+import { otherRecovery, withoutCdc } from '../../src/scenario/document/baselines.ts';
+import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
+import { DESIGN_IDS, DESIGNS } from '../../src/scenario/library/designs.ts';
+import type { DesignId } from '../../src/scenario/library/designs.ts';
+import { columnsOf } from '../../src/ui/narration/design-table.ts';
+import { alternativeOf, HEADLINES } from '../../src/ui/subjects/design.ts';
+import { measured } from '../measured.ts';
+
+/** `UPDATE_GOLDEN=1 npx vitest run tests/figures/cards.test.ts -t gallery` records the figures of the cards again. */
+const FILE = new URL('../../src/ui/course/gallery/design-figures.json', import.meta.url);
+
+type Headline = Record<'own' | 'baseline', number>;
+
+const recorded = () => JSON.parse(readFileSync(FILE, 'utf8')) as Record<DesignId, Headline>;
+const openerOf = (design: DesignId) => storyOf(DESIGNS[design].stories[0]);
+
+function headlineOf(design: DesignId, story = openerOf(design)): Headline {
+  const run = measured(story, story.untilUs, { checks: [] });
+  const other = alternativeOf(design, story);
+  const sides = columnsOf({
+    design,
+    own: run,
+    baseline: other && measured(other, run.frame.at, { checks: [] }),
+  });
+  const figure = (column: number) =>
+    Number(must(sides[column]?.figures[HEADLINES[design]], 'a figure').toFixed(3));
+  return { own: figure(0), baseline: figure(1) };
+}
+
+test.each(DESIGN_IDS)('the card of %s in the gallery shows what its runs measure', (design) => {
+  const figures = { ...recorded(), [design]: headlineOf(design) };
+  if (env['UPDATE_GOLDEN'] === '1') writeFileSync(FILE, `${JSON.stringify(figures, null, 2)}\n`);
+  expect(recorded(), 'record the figures again').toEqual(figures);
+});
+
+type Range = readonly [least: number, most: number];
+type Change = (story: ScenarioDoc) => ScenarioDoc;
+
+/** What each design depends on, and by how much that must move the figure of each side. */
+test.each<[DesignId, string, Change, Range, Range]>([
+  [
+    'rawkv-cdc',
+    'PD answers 5 ms later, which only a write that asks it waits for',
+    (story) => ({
+      ...changed(
+        story,
+        [1, 2, 3].map((n) => `0s fault id=f${n} fault=slow-link from=pd-1 to=store-${n} addUs=5ms`),
+      ),
+      untilUs: 3 * US_PER_S,
+    }),
+    [-0.3, 0.3],
+    [5, 20],
+  ],
+  [
+    'ticdc',
+    'a lease lasts 2 s longer',
+    ({ config, ...story }) => ({
+      ...story,
+      config: {
+        ...config,
+        ticdc: { ...config.ticdc, sessionTtlUs: config.ticdc.sessionTtlUs + 2 * US_PER_S },
+      },
+    }),
+    [1_300, 2_700],
+    [-300, 300],
+  ],
+  [
+    'undo',
+    'syncpoints come every 4 s, not every 2 s',
+    ({ cluster, ...story }) => ({
+      ...story,
+      cluster: {
+        ...cluster,
+        changefeeds: cluster.changefeeds.map((each) => ({ ...each, syncpointIntervalUs: 4 * US_PER_S })),
+      },
+    }),
+    [300, 1_300],
+    [0, 0],
+  ],
+  [
+    'partial-checkpoints',
+    'the slow view keeps up',
+    (story) => ({
+      ...story,
+      commands: story.commands.map((each) => (each.do === 'slowView' ? { ...each, rowUs: 1_000 } : each)),
+    }),
+    [-300, 300],
+    [-7_800, -6_800],
+  ],
+  [
+    'follower-replication',
+    'each zone has one replica, so the leader sends two copies of 1.2 kB fewer',
+    ({ cluster, ...story }) => ({
+      ...story,
+      cluster: { ...cluster, stores: cluster.stores.filter(({ learners }) => learners !== true) },
+    }),
+    [-300, 0],
+    [-2_700, -2_200],
+  ],
+])('the headline of %s moves when %s', (design, _, change, ...ranges) => {
+  const [before, after] = [recorded()[design], headlineOf(design, change(openerOf(design)))];
+  for (const [side, [least, most]] of [
+    ['own', ranges[0]],
+    ['baseline', ranges[1]],
+  ] as const) {
+    expect(after[side] - before[side], side).toBeGreaterThanOrEqual(least);
+    expect(after[side] - before[side], side).toBeLessThanOrEqual(most);
+  }
+});
+
+test.each(DESIGN_IDS)(
+  'on five seeds, the two sides of %s differ by more than either scatters @full',
+  { timeout: 240_000 },
+  (design) => {
+    const runs = [1, 2, 3, 4, 5].map((seed) => headlineOf(design, { ...openerOf(design), seed }));
+    const scatter = (side: keyof Headline) =>
+      Math.max(...runs.map((run) => run[side])) - Math.min(...runs.map((run) => run[side]));
+    const least = Math.min(...runs.map(({ own, baseline }) => Math.abs(own - baseline)));
+    expect(least).toBeGreaterThan(Math.max(scatter('own'), scatter('baseline')));
+  },
+);
+
+test('without CDC no write waits for PD, and a redo log is measured without syncpoints', () => {
+  const story = changed(openerOf('rawkv-cdc'), ['1s kill process=pd-1']);
+  expect(measured(withoutCdc(story), 6 * US_PER_S).summary.figures).toMatchObject({
+    failedWrites: 0,
+    waitedWrites: 0,
+  });
+  expect(otherRecovery(openerOf('undo'))?.cluster.changefeeds[0]).not.toHaveProperty('syncpointIntervalUs');
+});

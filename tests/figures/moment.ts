@@ -1,0 +1,88 @@
+import fc from 'fast-check';
+import { must } from '../../src/base/assert.ts';
+import { createCore } from '../../src/engine/core.ts';
+import type { EngineCore } from '../../src/engine/core.ts';
+import { click } from '../../src/engine/free-play.ts';
+import { storyOf } from '../../src/engine/testing.ts';
+import type { Action } from '../../src/model/command.ts';
+import { US_PER_MS } from '../../src/model/time.ts';
+import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
+import { withTimers } from '../../src/scenario/document/with-timers.ts';
+import { refTo } from '../../src/ui/base/refs.ts';
+import { verbsFor } from '../../src/ui/narration/design-verbs/table.ts';
+import { chosenRegion, verbsOf } from '../../src/ui/narration/verbs.ts';
+import { likelyOffers } from '../../src/ui/offers/likely.ts';
+import { designOf } from '../../src/ui/subjects/design.ts';
+
+/** The first screen, the five designs, and stories with other loads and clusters. None moves a clock. */
+const STORIES = [
+  ...['a-store-dies', 'a-store-dies', 'a-store-dies', 'a-store-dies'],
+  ...['ycsb-a', 'capture-joins', 'dr-undo', 'ckpt-global-vs-partial', 'fr-vs-leader'],
+  ...[
+    'az-move',
+    'stale-leader',
+    'hlc-transfer',
+    'merge-meets-transfer',
+    'ddl-lost-alter',
+    'txn-bank',
+    'rts-lock-free',
+  ],
+];
+
+const PLAN = fc.record({
+  id: fc.constantFrom(...STORIES),
+  isOnProductionTimers: fc.constantFrom(false, false, false, true),
+  clicks: fc.array(
+    fc.record({ afterMs: fc.integer({ min: 200, max: 4_000 }), isVerb: fc.boolean(), which: fc.nat() }),
+    { minLength: 1, maxLength: 3 },
+  ),
+  lookAfterMs: fc.integer({ min: 300, max: 8_000 }),
+});
+
+export function engineOf(story: ScenarioDoc): EngineCore {
+  const built = createCore(story, { history: true, isOpenEnded: true, checks: [] });
+  if (!built.ok) throw new Error(built.error);
+  return built.value;
+}
+
+/** A story some time after one to three offered clicks. `refused` has what was offered on the way, but cannot be done. */
+export function drawMoment(seed: number) {
+  const { id, isOnProductionTimers, clicks, lookAfterMs } = must(
+    fc.sample(PLAN, { seed, numRuns: 1, unbiased: true })[0],
+    'a plan',
+  );
+  const story = isOnProductionTimers ? withTimers(storyOf(id), 'real') : storyOf(id);
+  const engine = engineOf(story);
+  const wait = (ms: number) =>
+    engine.advance(engine.at + ms * US_PER_MS * (isOnProductionTimers ? 2 : 1), Infinity, true);
+  const refused: Action[] = [];
+  for (const { afterMs, isVerb, which } of clicks) {
+    wait(afterMs);
+    const [verbs, likely] = [verbClicks(engine), likelyClicks(engine)];
+    refused.push(...[...verbs, ...likely].flat().filter((action) => engine.impossible(action) !== null));
+    const offered = isVerb && verbs.length > 0 ? verbs : likely;
+    for (const action of offered[which % offered.length] ?? [])
+      click(engine, action, { keeps: 'repairs', continues: 'always' });
+  }
+  wait(lookAfterMs);
+  return { story, engine, refused };
+}
+
+function verbClicks(engine: EngineCore): Action[][] {
+  const [scenario, frame] = [engine.doc, engine.frame()];
+  const region = chosenRegion(frame, null, null);
+  const usual = verbsOf(frame, region, null, undefined);
+  return verbsFor(designOf(scenario), { scenario, frame, selection: null, region, usual }).flatMap(
+    ({ action, also = [] }) => (action === null ? [] : [[action, ...also]]),
+  );
+}
+
+function likelyClicks(engine: EngineCore): Action[][] {
+  const frame = engine.frame();
+  const servers = frame.processes.filter(
+    ({ kind }) => kind === 'store' || kind === 'pd' || kind === 'capture',
+  );
+  return [...servers.map(({ id }) => refTo.process(id)), ...frame.azs.map(({ id }) => refTo.zone(id))]
+    .flatMap((ref) => likelyOffers(frame, ref))
+    .map(({ action }) => [action]);
+}
