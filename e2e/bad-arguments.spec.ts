@@ -1,7 +1,7 @@
 import { expect, freshTest, openAt } from './helpers.ts';
 
 freshTest(
-  'a bad argument is answered with one line, in a call and in a message, and the run goes on @quick',
+  'a bad argument is answered with one line, in a call and in a message, and the run goes on',
   async ({ page }) => {
     await openAt(page, 'first-light', '1s');
     const called = await page.evaluate(async () => {

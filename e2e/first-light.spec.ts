@@ -166,38 +166,34 @@ async function advanceUntil(
   }
 }
 
-test(
-  'a copied link opened elsewhere shows the same moment of the same run',
-  { tag: '@quick' },
-  async ({ page, context }) => {
-    await openAt(page, 'first-light', '3s', 'log');
-    await until(page, 'a leader', (frame) => leaderOf(frame, REGION) !== 0);
-    await thing(page, leaderName(REGION)).click();
-    await choose(page, thing(page, leaderName(REGION)), `Split Region ${REGION} in the middle`);
-    await seek(page, '4.2s');
-    await choose(page, thing(page, CAPTURE_UP), `Kill ${CAPTURE}`);
-    await seek(page, '6.123456s');
+test('a copied link opened elsewhere shows the same moment of the same run', async ({ page, context }) => {
+  await openAt(page, 'first-light', '3s', 'log');
+  await until(page, 'a leader', (frame) => leaderOf(frame, REGION) !== 0);
+  await thing(page, leaderName(REGION)).click();
+  await choose(page, thing(page, leaderName(REGION)), `Split Region ${REGION} in the middle`);
+  await seek(page, '4.2s');
+  await choose(page, thing(page, CAPTURE_UP), `Kill ${CAPTURE}`);
+  await seek(page, '6.123456s');
 
-    const link = await copiedBy(page, copyLink(page));
-    expect(link).toContain('#/run/v1.');
-    const here = await momentOf(page);
-    expect(here.at).toBeLessThanOrEqual(6_123_456);
+  const link = await copiedBy(page, copyLink(page));
+  expect(link).toContain('#/run/v1.');
+  const here = await momentOf(page);
+  expect(here.at).toBeLessThanOrEqual(6_123_456);
 
-    const other = await context.newPage();
-    await open(other, link);
-    expect(await momentOf(other)).toEqual(here);
-    expect(await frameOf(other)).toEqual(await frameOf(page));
-    await expect(thing(other, CAPTURE_DOWN)).toBeVisible();
-    await expect(
-      other.locator('.stage').getByRole('button', { name: new RegExp(`^Region ${REGION}, `), pressed: true }),
-    ).toBeVisible();
-    await expectTold(other, `split Region ${REGION} in the middle of its data`);
+  const other = await context.newPage();
+  await open(other, link);
+  expect(await momentOf(other)).toEqual(here);
+  expect(await frameOf(other)).toEqual(await frameOf(page));
+  await expect(thing(other, CAPTURE_DOWN)).toBeVisible();
+  await expect(
+    other.locator('.stage').getByRole('button', { name: new RegExp(`^Region ${REGION}, `), pressed: true }),
+  ).toBeVisible();
+  await expectTold(other, `split Region ${REGION} in the middle of its data`);
 
-    // And it goes on in the same way.
-    for (const each of [page, other]) await seek(each, '9s');
-    expect(await momentOf(other)).toEqual(await momentOf(page));
-  },
-);
+  // And it goes on in the same way.
+  for (const each of [page, other]) await seek(each, '9s');
+  expect(await momentOf(other)).toEqual(await momentOf(page));
+});
 
 test('a link of a story as it is stays short', async ({ page }) => {
   await openAt(page, 'first-light', '12.5s');
@@ -205,7 +201,7 @@ test('a link of a story as it is stays short', async ({ page }) => {
   expect(link).toMatch(/#\/first-light\?t=12\.5s&look=story&fp=[\w-]{21}&r=[\w.-]+$/);
 });
 
-test('time goes back and forth, and a step is one event', { tag: '@quick' }, async ({ page }) => {
+test('time goes back and forth, and a step is one event', async ({ page }) => {
   await openAt(page, 'first-light', '5s', 'log');
   const five = await momentOf(page);
   await page.getByRole('button', { name: 'Next event' }).click();

@@ -126,7 +126,7 @@ describe('installed from a tarball', { timeout: BUILD_MS }, () => {
 
   beforeAll(() => install(folder, tarball()), BUILD_MS);
 
-  test('it has the same files as an install from a git URL', () => {
+  test('it has the same files as an install from a git URL @full', () => {
     const other = path.join(scratch, 'from-git');
     install(other, gitUrl());
     expect(installedFiles(other)).toEqual(installedFiles(folder));
@@ -167,7 +167,10 @@ describe('installed from a tarball', { timeout: BUILD_MS }, () => {
     expect(pages.flatMap((page) => deadLinks(installed, page))).toEqual([]);
   });
 
-  test.each(['README.md', 'docs/tutorial.md'])('the commands of %s print what it shows', async (page) => {
+  test.each([
+    ['README.md', ''],
+    ['docs/tutorial.md', '@full'],
+  ])('the commands of %s print what it shows %s', async (page) => {
     const steps = stepsOf(readSource(page));
     expect(steps.length).toBeGreaterThan(3);
     for (const step of steps) {
@@ -207,19 +210,22 @@ describe('installed from a tarball', { timeout: BUILD_MS }, () => {
     expect(said).toMatch(/^seed \d, at [\d.]+ s: \S+/m);
   });
 
-  test.skipIf(lacksFfmpeg)('one script records the five designs, and each verb gets its sentence', () => {
-    expect(node('talk/designs.js', '--rehearse').split('\n')).toEqual([
-      expect.stringMatching(/^You moved the leader .*\. \S/),
-      expect.stringMatching(/^You killed capture A\. .* s behind\.$/),
-      expect.stringMatching(/^The upstream cluster is lost for good\./),
-      expect.stringMatching(/^Recovered by undo after /),
-      expect.stringMatching(/^You failed \w+\. .* restarted four views; .* restarted one\./),
-      expect.stringMatching(/^You cut the link .*\. Cross-zone traffic /),
-      '',
-    ]);
-  });
+  test.skipIf(lacksFfmpeg)(
+    'one script records the five designs, and each verb gets its sentence @full',
+    () => {
+      expect(node('talk/designs.js', '--rehearse').split('\n')).toEqual([
+        expect.stringMatching(/^You moved the leader .*\. \S/),
+        expect.stringMatching(/^You killed capture A\. .* s behind\.$/),
+        expect.stringMatching(/^The upstream cluster is lost for good\./),
+        expect.stringMatching(/^Recovered by undo after /),
+        expect.stringMatching(/^You failed \w+\. .* restarted four views; .* restarted one\./),
+        expect.stringMatching(/^You cut the link .*\. Cross-zone traffic /),
+        '',
+      ]);
+    },
+  );
 
-  test.skipIf(lacksFfmpeg)('the talk tells what each verb cost, and leaves a video that moves', () => {
+  test.skipIf(lacksFfmpeg)('the talk tells what each verb cost, and leaves a video that moves @full', () => {
     expect(node('talk/talk.js', '--rehearse').split('\n')).toEqual([
       expect.stringMatching(/^You split Region 2 in two\. \S/),
       expect.stringMatching(/^You merged Region 4 into 5\. \S/),
@@ -258,7 +264,7 @@ describe('installed from a tarball', { timeout: BUILD_MS }, () => {
     expect(frames.match(/^0,/gm)?.length).toBeGreaterThanOrEqual(9);
   });
 
-  test('the article steers its two runs, and quotes each', async () => {
+  test('the article steers its two runs, and quotes each @full', async () => {
     const browser = await chromium.launch({
       args: ['--disable-gpu'],
       ...(executablePath === undefined ? {} : { executablePath }),

@@ -16,7 +16,7 @@ const BUDGET_S = {
 function partOf(file) {
   if (file.startsWith('e2e/')) return 'browser';
   if (!file.includes('.test.')) return 'static checks, build';
-  return /(pack|start)\.test\.mjs$|mariadb|prometheus|slurm|kubernetes/.test(file)
+  return /(pack|start)\.test\.mjs$|mariadb|alerts\.test|sweep\/schedulers/.test(file)
     ? 'package, outside programs'
     : 'unit tests';
 }

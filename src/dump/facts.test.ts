@@ -228,7 +228,7 @@ describe.each(CASES)('%s', (_, text, ...answers) => {
     for (const answer of answers) expect(answerTo(text)).toContain(answer);
   });
 
-  test('cut at any line, either half gets words, and none about all Regions from some', () => {
+  test('cut at any line, either half gets words, and none about all Regions from some @full', () => {
     const lines = text.split('\n');
     const count = (part: string): number => part.split('"start_key"').length;
     const wrong = lines

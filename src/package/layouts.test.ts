@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { layouts } from './index.ts';
 
-test('layouts are run, and each run has a link', async () => {
+test('layouts are run, and each run has a link @full', async () => {
   const report = await layouts(['three-zones'], { seeds: { from: 1, to: 1 }, load: 'raw', only: ['city:a'] });
   const failure = {
     id: 'city:a',

@@ -265,7 +265,7 @@ test.each(ACTIONS.map((each) => [each.id, each.example]))(
 describe('damaged links', () => {
   const ALPHABET = 'ABCXYZabcxyz0189-_=+/%?&#.:~ \u00e9';
 
-  test('never throw, and never read as another run', async () => {
+  test('never throw, and never read as another run @full', async () => {
     const edited = {
       ...(libraryDoc('first-light') as ScenarioDoc),
       commands: [{ at: 5_000_000, do: 'kill' as const, process: 'store-1' }],

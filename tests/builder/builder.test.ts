@@ -112,7 +112,7 @@ function editsOf(scenario: ScenarioDoc): readonly (readonly Edit[])[] {
 }
 
 test(
-  'any sequence of edits gives documents that open from a link and run',
+  'any sequence of edits gives documents that open from a link and run @full',
   { timeout: 300_000 },
   async () => {
     const stories = libraryList()

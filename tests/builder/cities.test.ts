@@ -107,7 +107,7 @@ test('a city is removed once the others can hold all replicas', () => {
   expect(left.cluster.pd.priorities).toEqual([3, 3, 2, 2]);
 });
 
-test('after any edits of the places, the steppers still count all replicas', () => {
+test('after any edits of the places, the steppers still count all replicas @full', () => {
   const editsOf = (scenario: ScenarioDoc): readonly Edit[] => {
     const cities = ownCities(scenario).map(({ id }) => id);
     return [

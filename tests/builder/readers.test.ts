@@ -27,7 +27,7 @@ function edited(start: ScenarioDoc, ...edits: readonly Edit[]): ScenarioDoc {
   return edits.reduce((scenario, edit) => made(scenario, edit).after, start);
 }
 
-test('a far reader is slow until it reads the past nearby, or moves to the leaders', () => {
+test('a far reader is slow until it reads the past nearby, or moves to the leaders @full', () => {
   const medianMs = (scenario: ScenarioDoc) =>
     must(engineAt(scenario, 6 * US_PER_S).report().reads?.[0]?.latency, 'a read').p50Ms;
   const far = edited(cities, { do: 'leaders', zone: 'az-1' }, ADD);

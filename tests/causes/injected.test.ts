@@ -15,7 +15,7 @@ describe.each([
 ] as const)('on %s timers', (timers, nth) => {
   const samples = { known: 0, unknown: 0 };
 
-  test.each(SETUP_IDS)('nothing is late in a healthy run: %s', (setup) => {
+  test.each(partOf(SETUP_IDS))('nothing is late in a healthy run: %s', (setup) => {
     const frames = framesOf(setup, timers, []);
     expect(frames.flatMap(({ outcome }) => waitsOf(outcome))).toEqual([]);
     expect(

@@ -234,7 +234,7 @@ describe('the futures of a hang', () => {
     expect(from(S - 1)).toEqual([DEMAND]);
   });
 
-  test('fail from the command that caused it, and not from the demand to recover', async () => {
+  test('fail from the command that caused it, and not from the demand to recover @full', async () => {
     const files = { 'lost.json': JSON.stringify(small(LOST_MAJORITY, { workload: [] })) };
     const { out } = await cli(['hunt', 'lost.json', '--budget', '1', '--futures', '--json'], { files });
     expect((JSON.parse(out) as HuntReport).futures?.inevitable).toEqual({

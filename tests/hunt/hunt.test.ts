@@ -143,7 +143,7 @@ describe('a hunt for a rule', () => {
     });
   });
 
-  test('goes on to the harm where only an internal invariant broke', async () => {
+  test('goes on to the harm where only an internal invariant broke @full', async () => {
     // It stops before the harm is shrunk, which takes long.
     const stop = { aborted: false };
     const onState = ({ harm }: HuntState) => void (stop.aborted = Boolean(harm?.find));
@@ -200,7 +200,7 @@ describe('a hunt that finds nothing', () => {
   });
 });
 
-test('races recover, and reach states of a replica that take several events in one place', () => {
+test('races recover, and reach states of a replica that take several events in one place @full', () => {
   const played = Array.from({ length: 200 }, (_, seed) => {
     const scenario = { ...drawRace(Rng.fromSeed(seed)), seed };
     const answer = doHuntJob({ scenario, goal: { on: 'violation' }, nemesis: false, control: null });

@@ -33,7 +33,7 @@ function columnOf(preset: PresetId, load: LayoutLoad = 'txn'): Column {
 const EVERY = TEST_ALL ? 5 : 15;
 
 describe.each(PRESET_IDS)('the recorded runs of %s; `npm run layouts:record` writes them anew', (preset) => {
-  test.each(LAYOUT_LOADS)('are complete and true: %s', (load) => {
+  test.each(LAYOUT_LOADS)('are complete and true: %s @full', (load) => {
     const { layout, known } = columnOf(preset, load);
     const runs = runsOf(layout);
     expect(Object.entries(known).map(([id, all]) => [id, all?.length])).toEqual(

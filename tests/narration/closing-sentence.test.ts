@@ -193,7 +193,7 @@ function recount(
 }
 
 describe.each(VERBS)('the closing sentence of %s', (id) => {
-  it('has the figures of the two traces, whenever it is clicked', () => {
+  it('has the figures of the two traces, whenever it is clicked @full', () => {
     const built = createEngine(STORY, { history: true });
     if (!built.ok) throw new Error(built.error);
     const engine = built.value;

@@ -85,7 +85,7 @@ test('the table of views leads with partial checkpoints', () => {
   expect(columnsOf(atEnd('partial-checkpoints')).map(({ id }) => id)).toEqual(['view', 'global']);
 });
 
-test('the ending of follower replication agrees with the bytes that the network counted', () => {
+test('the ending of follower replication agrees with the bytes that the network counted @full', () => {
   const { own, baseline } = atEnd('follower-replication');
   const sent = (scenario: ScenarioDoc) => engineAt(scenario, own.frame.at).report().traffic.crossAzBytes;
   const share = sent(own.scenario) / sent(must(baseline ?? undefined, 'a baseline').scenario);

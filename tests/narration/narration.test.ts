@@ -8,7 +8,7 @@ import { refTo } from '../../src/ui/base/refs.ts';
 import { isReady } from '../../src/ui/offers/offer.ts';
 import { allOffers, offersFor } from '../../src/ui/offers/offers.ts';
 import { toldOf } from '../../src/ui/narration/testing.ts';
-import { TEST_ALL } from '../matrix.ts';
+import { partOf, TEST_ALL } from '../matrix.ts';
 
 const CLICK_US = 1_300_000;
 /** A hundred Regions offer 2,600 actions that differ only in their target: of such a story, a few of each kind are taken. */
@@ -56,7 +56,7 @@ function namesOf(action: Action): readonly RegExp[] {
   });
 }
 
-test.each(STORIES)(
+test.each(partOf(STORIES, 5))(
   'every action that is offered in a story of “%s” gets a sentence that names it',
   (_, story) => {
     const built = createEngine({ ...story, stopOnViolation: false }, { history: true });

@@ -16,7 +16,7 @@ function record(id: string, figures: number[]): void {
   writeFileSync(FILE, `{\n${lines.join(',\n')}\n}\n`);
 }
 
-test.each(PUBLISHED_IDS)('%s agrees with its source, unless the row says why not', (id) => {
+test.each(PUBLISHED_IDS)('%s agrees with its source, unless the row says why not @full', (id) => {
   const row = PUBLISHED[id];
   const scenario = documentOf(id, row.title, row);
   const figureOf = (seed: number) => measure({ ...scenario, seed }, row.figure);

@@ -12,7 +12,7 @@ import { damage as english } from '../../src/ui/strings/en/damage.ts';
 import { damage as chinese } from '../../src/ui/strings/zh/page/damage.ts';
 import { EngineHost } from '../../src/worker/host.ts';
 import { kindsFor } from '../../src/ui/subjects/kinds.ts';
-import { oneOfEach } from '../matrix.ts';
+import { oneOfEach, partOf } from '../matrix.ts';
 
 const startEngine = () =>
   Object.assign(new EngineHost({ frame: (frame) => frame, marks: (marks) => marks }), {
@@ -73,7 +73,7 @@ async function bothOf(id: string): Promise<Both> {
 }
 
 describe('"Now break it"', () => {
-  test.each(sampled.map((rule) => [rule.id, rule] as const))(
+  test.each(partOf(sampled).map((rule) => [rule.id, rule] as const))(
     '%s: two receipts that differ, and operations in which both runs differ',
     async (id, rule) => {
       const found = await bothOf(id);

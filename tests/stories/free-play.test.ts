@@ -28,7 +28,7 @@ const MODE = { keeps: 'repairs', continues: 'always' } as const;
 test.each(
   partOf(
     CATALOGUE.map(({ id }, nth) => [id, nth] as const),
-    12,
+    48,
   ),
 )(
   '%s takes a verb at its end, and measures it under load',

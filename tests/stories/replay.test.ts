@@ -17,7 +17,7 @@ import { partOf } from '../matrix.ts';
 const GOLDEN_US = GOLDEN_MS * US_PER_MS;
 const TOO_LARGE_TO_ACT_IN = ['large', 'huge'];
 
-const stories = new Set([...THOROUGH, ...partOf(CATALOGUE, 12).map(({ id }) => id)]);
+const stories = new Set([...partOf([...THOROUGH]), ...partOf(CATALOGUE, 24).map(({ id }) => id)]);
 
 test.each([...stories])('%s is the same after undone actions and random seeks', (id) => {
   const scenario = storyOf(id);

@@ -13,7 +13,7 @@ test('the smaller the scope, the fewer views grow old, restart and repeat work; 
     expect(row.rowsRepeated).toBeLessThan(rows[i]?.rowsRepeated ?? 0);
 }, 60_000);
 
-test('the terms of one interval predict the ages at others', () => {
+test('the terms of one interval predict the ages at others @full', () => {
   const rows = predictAges({ createEngine }, 30);
   expect(rows).toHaveLength(12);
   for (const { offPercent } of rows) expect(Math.abs(offPercent)).toBeLessThan(5);

@@ -5,7 +5,7 @@ import { extremeScenario, heldBy, SEARCH_BUDGET } from './memory.ts';
 
 // What `raftide bench memory` found. A run stops behind the item that passed the budget, and the code that it compiled is on the heap too.
 test.each(partOf([27, 24, 61, 48, 67, 2, 69, 10, 66, 44]))(
-  'the extreme document %i holds no more than it counts, and stays within its budget',
+  'the extreme document %i holds no more than it counts, and stays within its budget @full',
   (seed) => {
     const { counted, real } = heldBy(extremeScenario(seed));
     expect(real).toBeLessThan(1.25 * counted);

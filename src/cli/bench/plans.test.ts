@@ -14,7 +14,7 @@ test.each([
   [20, 15],
   [50, 25],
   [10, 8],
-])('the rehearsal of %i Regions (seed %i) does what its plan says', (regions, seed) => {
+])('the rehearsal of %i Regions (seed %i) does what its plan says @full', (regions, seed) => {
   const found = agreementOf(regions, seed);
   expect(found).toMatchObject({ state: 'done', unforeseen: 0 });
   expect(isWithinATenth(found) || isInRange(found), JSON.stringify(found)).toBe(true);
@@ -23,7 +23,7 @@ test.each([
 });
 
 test.each(partOf([54, 55, 56, 58]))(
-  'on sick and unequal stores the bounds of a plan hold (seed %i)',
+  'on sick and unequal stores the bounds of a plan hold (seed %i) @full',
   (seed) => {
     const found = agreementOf(30, seed, true);
     expect(found).toMatchObject({ state: found.expected, unforeseen: 0 });

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { createEngine } from '../../engine/index.ts';
 import { measureZones } from './zones.ts';
 
-test('a table in the store costs no messages and is never behind; one in each peer is, after a split', () => {
+test('a table in the store costs no messages and is never behind; one in each peer is, after a split @full', () => {
   const inStore = measureZones('store', 8, { createEngine });
   expect(inStore).toMatchObject({ ok: true, value: { messages: 0, afterSplitS: 0, afterMergeS: 0 } });
   const inPeer = measureZones('peer', 8, { createEngine });

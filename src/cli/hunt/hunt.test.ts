@@ -166,7 +166,7 @@ test.each(['slurm', 'kubernetes', 'github'])('prints a job for %s', async (sched
 });
 
 test.each([['hunt'], ['sweep', '--seeds', '0..9']])(
-  '%s prints no job that GitHub would refuse',
+  '%s prints no job that GitHub would refuse @full',
   async (command, ...more) => {
     const rng = Rng.fromSeed(1);
     const commands = Array.from({ length: 900 }, () => ({

@@ -102,7 +102,7 @@ test.each([
 );
 
 test.skipIf(noNamespaces || lacks('slurmctld', 'slurmd', 'sbatch', 'munged', 'ip'))(
-  'Slurm runs the printed array, and its shards add up to the whole sweep (skipped without Debian’s Slurm, or namespaces)',
+  'Slurm runs the printed array, and its shards add up to the whole sweep (skipped without Debian’s Slurm, or namespaces) @full',
   async () => {
     const job = saved((await raftide(...SWEEP, '--shards', '3', '--print', 'slurm').ended).out);
     const ran = await isolated('slurm.sh', job.run);
@@ -124,7 +124,7 @@ test.skipIf(
   noNamespaces ||
     lacks('etcd', 'etcdctl', 'kube-apiserver', 'kube-controller-manager', 'kubectl', 'openssl', 'ip'),
 )(
-  'Kubernetes makes a pod for each shard, and does not retry one that found a failure (skipped without its servers, or namespaces)',
+  'Kubernetes makes a pod for each shard, and does not retry one that found a failure (skipped without its servers, or namespaces) @full',
   async () => {
     const job = saved((await cli([...SWEEP, '--shards', '3', '--print', 'kubernetes'])).out);
     const ran = await isolated('kubernetes.sh', job.run);

@@ -169,7 +169,7 @@ describe('the text of a change', () => {
   ])('%s', (text, expected) => expect(read(text)).toBe(expected));
 });
 
-test('a rehearsal of any size fits into a run, and carries no name, address or label of the cluster', () => {
+test('a rehearsal of any size fits into a run, and carries no name, address or label of the cluster @full', () => {
   const sketch = cluster(2, 20_000);
   const rule = {
     group_id: 'pd',

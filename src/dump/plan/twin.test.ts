@@ -90,7 +90,7 @@ function roomOf({ capacity, free, each, held }: Store): number {
 const SEEDS = Array.from({ length: 120 }, (_, seed) => seed);
 const BY_ZONE = config({ 'isolation-level': 'zone' });
 
-test('a restart is unsafe for just the Regions that some store’s absence stops', () => {
+test('a restart is unsafe for just the Regions that some store’s absence stops @full', () => {
   const verdicts = SEEDS.map((seed) => {
     const cluster = draw(seed);
     const { stores, regions } = cluster;
@@ -109,7 +109,7 @@ test('a restart is unsafe for just the Regions that some store’s absence stops
   expect(new Set(verdicts)).toEqual(new Set(['broken', 'risk', 'fine']));
 });
 
-test('a scale-in agrees about what stops and what fits, and is no calmer than the facts', () => {
+test('a scale-in agrees about what stops and what fits, and is no calmer than the facts @full', () => {
   const verdicts = SEEDS.map((seed) => {
     const cluster = draw(seed);
     const { stores, regions, removed } = cluster;

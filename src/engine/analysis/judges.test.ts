@@ -16,7 +16,7 @@ test.each([
   ['zombie-writer', ['R-FENCE']],
   ['rawkv-case-3-2-merge', []],
 ])(
-  'a check that is shown what it reads finds in %s without %j what it finds when shown everything',
+  'a check that is shown what it reads finds in %s without %j what it finds when shown everything @full',
   (id, off) => {
     const engine = engineOf(storyOf(id, { rules: { off } }), false);
     const records: TraceRecord[] = [];

@@ -18,7 +18,7 @@ const STORIES = {
   'mq-consumer': 1,
 };
 
-test('every kind of message and of process can be inspected', () => {
+test('every kind of message and of process can be inspected @full', () => {
   const labels = new Set<string>();
   const kinds = new Set<string>();
   for (const [story, events] of Object.entries(STORIES)) {

@@ -1,6 +1,7 @@
 import { expect, test, vi } from 'vitest';
 import { readGolden } from '../../../tests/goldens.ts';
 import { engineOf, storyOf } from '../testing.ts';
+import { partOf } from '../../../tests/matrix.ts';
 
 let words = 0;
 
@@ -11,7 +12,7 @@ vi.mock(import('../../model/words/statement.ts'), async (original) => {
 });
 
 /** Stories with refusals, violations, faults, transactions and a changefeed between them. */
-test.each(['first-light', 'txn-bank', 'owner-switch', 'nemesis-tikv', 'rawkv-case-3-1-split'])(
+test.each(partOf(['first-light', 'txn-bank', 'owner-switch', 'nemesis-tikv', 'rawkv-case-3-1-split']))(
   '%s has the same fingerprint in other words',
   (id) => {
     const golden = readGolden(id);

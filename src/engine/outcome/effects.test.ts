@@ -21,7 +21,7 @@ function click(story: string, line: string) {
 }
 
 describe('a click', () => {
-  test('is not blamed for chance during an election', () => {
+  test('is not blamed for chance during an election @full', () => {
     const salts = [1, 2, 3, 4].map((salt) => click('first-light', `55.9s reroll salt=${salt}`));
     expect(salts.map(({ effects }) => effects)).toEqual([[], [], [], []]);
     expect(salts.some(({ pair }) => pair.with.waitedWrites !== pair.without.waitedWrites)).toBe(true);
@@ -73,7 +73,7 @@ describe('two variants', () => {
     expect(between(cut, calm)).toMatchObject([{ figure: 'withoutService', b: 0 }]);
   });
 
-  test('the same scenario, and another seed, make no difference', () => {
+  test('the same scenario, and another seed, make no difference @full', () => {
     expect([between(calm, calm), between(calm, { ...calm, seed: 99 })]).toEqual([[], []]);
   });
 

@@ -92,7 +92,7 @@ test('syncpoints and the redo log are for the second cluster, with the limits of
   expect(refusal('dr-nothing', 'syncpointAlign=resolved')).toThrow('expected syncpointIntervalUs');
 });
 
-test('two seeds of trouble over syncpoints, the redo log and its store drain', () => {
+test('two seeds of trouble over syncpoints, the redo log and its store drain @full', () => {
   for (const seed of [1, 2])
     expect(
       runTrial({ ...variantOf('dr-store-outage', []), seed, untilUs: 24 * S }, { nemesis: true }),

@@ -108,7 +108,7 @@ describe.skipIf(skipped)('MariaDB (skipped without Debian’s mariadb-server)', 
   });
 
   test.each(['', '?transaction-atomicity=table'])(
-    'has the rows of upstream after pessimistic, one-phase and large transactions (%s)',
+    'has the rows of upstream after pessimistic, one-phase and large transactions (%s) @full',
     (parameters) => {
       const story = storyOf('sql-sink');
       const [changefeed] = story.cluster.changefeeds;

@@ -153,7 +153,7 @@ test('a join that outgrows memory fails its actor, until it is dropped', () => {
   expect(run.to(5.5).late).toEqual([]);
 });
 
-test('every scope catches up after random trouble', () => {
+test('every scope catches up after random trouble @full', () => {
   for (let seed = 0; seed < drawsOf(25); seed++)
     expect(runTrial(storyOf('nemesis-streaming', { seed }), { nemesis: true }), `seed ${seed}`).toMatchObject(
       { ok: true, value: { failure: null } },

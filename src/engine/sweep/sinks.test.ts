@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { drawsOf } from '../../../tests/matrix.ts';
+import { drawsOf, partOf } from '../../../tests/matrix.ts';
 import { storyOf } from '../testing.ts';
 import { runTrial } from './trial.ts';
 
@@ -7,7 +7,7 @@ const S = 1_000_000;
 const STORIES = ['sql-sink', 'mq-consumer', 'storage-sink', 'slow-sink-backpressure', 'many-changefeeds'];
 
 /** Stores, captures, Regions and what changefeeds write to fail at random; then everything heals. */
-test.each(STORIES)(
+test.each(partOf(STORIES, 5))(
   '%s catches up with every target after trouble',
   (story) => {
     for (let seed = 1; seed <= drawsOf(4); seed++) {

@@ -23,7 +23,7 @@ function trialOf(scenario: ScenarioDoc, nemesis: boolean) {
 }
 
 describe('a trial under the nemesis', () => {
-  test('does many different things, breaks nothing, and comes to rest', () => {
+  test('does many different things, breaks nothing, and comes to rest @full', () => {
     const trial = trialOf(scenarioOf(3, []), true);
     expect(trial.failure).toBeNull();
     expect(trial.commands).toBeGreaterThan(5);
@@ -31,7 +31,7 @@ describe('a trial under the nemesis', () => {
     expect(trialOf(scenarioOf(4, []), true).fingerprint).not.toBe(trial.fingerprint);
   });
 
-  test('may be judged by some checks alone, and is the same run', () => {
+  test('may be judged by some checks alone, and is the same run @full', () => {
     const all = trialOf(scenarioOf(3, []), true);
     const some = runTrial(scenarioOf(3, ['R-SORT']), { nemesis: true, checks: ['election-safety'] });
     expect(some).toMatchObject({ ok: true, value: { failure: null } });

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { DEFAULT_CONFIG, WATCHABLE_CONFIG } from '../../scenario/document/defaults.ts';
 import { loseZone } from './zone-loss.ts';
 
-test.each([0, 1, 2])('any zone may die: seed %i', (seed) => {
+test.each([0, 1, 2])('any zone may die: seed %i @full', (seed) => {
   for (const [config, withinMs] of [
     [DEFAULT_CONFIG, 30_000],
     [WATCHABLE_CONFIG, 5_000],

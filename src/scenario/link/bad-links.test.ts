@@ -8,7 +8,7 @@ const COUNT = drawsOf(10_000);
 const HELD_BYTES_MAX = 256 * 1024 * 1024;
 
 test(
-  'thousands of bad links: each is a run or one line, in little memory',
+  'thousands of bad links: each is a run or one line, in little memory @full',
   { timeout: 120_000 },
   async () => {
     for (const link of await wholeLinks()) expect((await decodeLink(link)).ok, link).toBe(true);

@@ -5,6 +5,7 @@ import type { ProcessId } from '../../model/ids.ts';
 import type { EtcdCompare, EtcdEvent, EtcdKeyValue } from '../etcd/msg.ts';
 import type { EtcdGroup, Told } from './etcd-group.ts';
 import { ELECTION_US, etcdGroup, MEMBERS, TICK_US } from './etcd-group.ts';
+import { partOf } from '../../../tests/matrix.ts';
 
 /** What the keys are after each revision, by the events alone: the plain twin that answers are held against. */
 class Twin {
@@ -82,52 +83,54 @@ function judge({ users }: EtcdGroup): Twin {
 const TIMEOUT_US = 10 * TICK_US + 2 * ELECTION_US + 4 * TICK_US;
 
 describe('three members of etcd', () => {
-  test.each(Array.from({ length: 16 }, (_, i) => i))(
-    'are one plain store under crashes, cuts, loss and slow disks (seed %i)',
-    (seed) => {
-      const group = etcdGroup(seed);
-      const { world, users } = group;
-      const rng = Rng.fromSeed(seed).fork('trouble');
-      const one = (): ProcessId => must(MEMBERS[rng.below(MEMBERS.length)], 'member');
-      group.run(200_000);
-      for (let step = 0; step < 60; step++) {
-        world.external(() => {
-          const target = one();
-          const down = world.process(target).health === 'down';
-          const dice = rng.below(9);
-          if (dice < 3) {
-            if (down) world.restart(target);
-            else world.kill(target);
-          } else if (dice === 3) {
-            world.beginFault('cut', [{ type: 'link-cut', from: target, to: one() }]);
-          } else if (dice === 4) {
-            const user = `user-${1 + rng.below(3)}`;
-            world.beginFault('far', [{ type: 'link-cut', from: target, to: user }]);
-          } else if (dice === 5) {
-            world.beginFault('loss', [{ type: 'link-lossy', from: target, to: one(), lossPpm: 200_000 }]);
-          } else if (dice === 6) {
-            world.beginFault('disk', [{ type: 'disk-stalled', process: target }]);
-          } else if (dice === 7 && !down) {
-            world.beginFault('disk', [{ type: 'disk-slow', process: target, addUs: 20_000 }]);
-          } else {
-            for (const fault of ['cut', 'far', 'loss', 'disk']) world.healFault(fault);
-          }
-        });
-        group.run(rng.between(20_000, 400_000));
-      }
+  test.each(
+    partOf(
+      Array.from({ length: 16 }, (_, i) => i),
+      8,
+    ),
+  )('are one plain store under crashes, cuts, loss and slow disks (seed %i)', (seed) => {
+    const group = etcdGroup(seed);
+    const { world, users } = group;
+    const rng = Rng.fromSeed(seed).fork('trouble');
+    const one = (): ProcessId => must(MEMBERS[rng.below(MEMBERS.length)], 'member');
+    group.run(200_000);
+    for (let step = 0; step < 60; step++) {
       world.external(() => {
-        for (const fault of ['cut', 'far', 'loss', 'disk']) world.healFault(fault);
-        for (const member of MEMBERS) if (world.process(member).health === 'down') world.restart(member);
+        const target = one();
+        const down = world.process(target).health === 'down';
+        const dice = rng.below(9);
+        if (dice < 3) {
+          if (down) world.restart(target);
+          else world.kill(target);
+        } else if (dice === 3) {
+          world.beginFault('cut', [{ type: 'link-cut', from: target, to: one() }]);
+        } else if (dice === 4) {
+          const user = `user-${1 + rng.below(3)}`;
+          world.beginFault('far', [{ type: 'link-cut', from: target, to: user }]);
+        } else if (dice === 5) {
+          world.beginFault('loss', [{ type: 'link-lossy', from: target, to: one(), lossPpm: 200_000 }]);
+        } else if (dice === 6) {
+          world.beginFault('disk', [{ type: 'disk-stalled', process: target }]);
+        } else if (dice === 7 && !down) {
+          world.beginFault('disk', [{ type: 'disk-slow', process: target, addUs: 20_000 }]);
+        } else {
+          for (const fault of ['cut', 'far', 'loss', 'disk']) world.healFault(fault);
+        }
       });
-      group.run(5_000_000);
-      const answered = users.map((user) => user.told.length);
-      group.run(1_000_000);
-      users.forEach((user, i) => expect(user.told.length).toBeGreaterThan((answered[i] ?? 0) + 20));
-      for (const user of users) user.asks = false;
-      group.run(3_000_000);
-      expect(judge(group).revision).toBeGreaterThan(100);
-    },
-  );
+      group.run(rng.between(20_000, 400_000));
+    }
+    world.external(() => {
+      for (const fault of ['cut', 'far', 'loss', 'disk']) world.healFault(fault);
+      for (const member of MEMBERS) if (world.process(member).health === 'down') world.restart(member);
+    });
+    group.run(5_000_000);
+    const answered = users.map((user) => user.told.length);
+    group.run(1_000_000);
+    users.forEach((user, i) => expect(user.told.length).toBeGreaterThan((answered[i] ?? 0) + 20));
+    for (const user of users) user.asks = false;
+    group.run(3_000_000);
+    expect(judge(group).revision).toBeGreaterThan(100);
+  });
 
   test('leave nobody without a word when the leader dies with what it was just told', () => {
     for (let seed = 0; seed < 12; seed++) {

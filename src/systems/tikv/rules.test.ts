@@ -38,19 +38,19 @@ function violatedOnSome(off: string): string[] {
 }
 
 describe('a rule that is switched off', () => {
-  it('none: nothing is violated', () => {
+  it('none: nothing is violated @full', () => {
     expect(SEEDS.flatMap((seed) => violated([], seed))).toEqual([]);
   });
 
-  it('R-FLUSH-LEADER: a new leader stamps with timestamps older than its predecessor’s (H1)', () => {
+  it('R-FLUSH-LEADER: a new leader stamps with timestamps older than its predecessor’s (H1) @full', () => {
     expect(violatedOnSome('R-FLUSH-LEADER')).toContain('causality');
   });
 
-  it('R-SYNC-GATE: writes slip in between election and flush (H2)', () => {
+  it('R-SYNC-GATE: writes slip in between election and flush (H2) @full', () => {
     expect(violatedOnSome('R-SYNC-GATE')).toContain('causality');
   });
 
-  it('R-FLUSH-MERGE: the target stamps a merged range with older timestamps (H5)', () => {
+  it('R-FLUSH-MERGE: the target stamps a merged range with older timestamps (H5) @full', () => {
     expect(violatedOnSome('R-FLUSH-MERGE')).toContain('causality');
   });
 });
