@@ -72,8 +72,8 @@ function verbClicks(engine: EngineCore): Action[][] {
   const [scenario, frame] = [engine.doc, engine.frame()];
   const region = chosenRegion(frame, null, null);
   const usual = verbsOf(frame, region, null, undefined);
-  return verbsFor(designOf(scenario), { scenario, frame, selection: null, region, usual }).flatMap(
-    ({ action, also = [] }) => (action === null ? [] : [[action, ...also]]),
+  return verbsFor(designOf(scenario), { scenario, frame, selection: null, region, usual }).flatMap((verb) =>
+    verb.action === null ? [] : [[verb.action, ...(verb.also ?? [])]],
   );
 }
 

@@ -70,7 +70,7 @@ export function recountWorstLagUs(
   let [worstUs, reachedUs] = [0, 0];
   for (const { at, event } of records) {
     const isEnd = event.kind === 'command.applied' && event.action === 'disaster';
-    if (at >= from) worstUs = Math.max(worstUs, at - reachedUs);
+    if (at > from || (isEnd && at === from)) worstUs = Math.max(worstUs, at - reachedUs);
     if (isEnd) return worstUs;
     if (event.kind === 'changefeed.checkpoint' && event.changefeed === id)
       reachedUs = 1_000 * physicalMs(event.checkpoint);

@@ -9,20 +9,19 @@ import { hasReaders } from '../../scenario/workloads/traits.ts';
 /** A copy of a run that goes its own way. Nobody judges it; only its journal and its figures are kept. */
 export class Branch {
   readonly journal: Journal;
-  private readonly from: SimTime;
   private readonly reads: ReadsMeter | null;
   /** Readers are measured only at samples. */
   private readonly readers: { readonly at: SimTime; readonly figures: readonly ReaderFigures[] }[] = [];
 
-  /** `journal` is the one of the run that was copied. */
+  /** `journal` is the one of the run that was copied, and figures count from `from`. */
   constructor(
     readonly run: Run,
     journal: Journal,
+    private readonly from: SimTime,
     onRecord: (record: TraceRecord) => void,
   ) {
     this.journal = journal.branch(run);
     this.journal.follow(run);
-    this.from = run.world.now;
     this.reads = hasReaders(run.scenario) ? new ReadsMeter(run) : null;
     this.sample();
     run.listener = (record) => {
@@ -41,7 +40,7 @@ export class Branch {
     if (this.reads !== null) this.readers.push({ at: this.run.world.now, figures: this.reads.sample() });
   }
 
-  /** From where it was copied up to a moment that it has passed. */
+  /** Up to a moment that it has passed. */
   figuresAt(at: SimTime): Figures {
     const { run, from } = this;
     const readers = this.readers.findLast((sample) => sample.at <= at)?.figures;

@@ -25,7 +25,7 @@ export class WriteFollower {
     private readonly from: SimTime,
     private readonly region: RegionId,
   ) {
-    this.branch = new Branch(run, journal, (record) => this.note(record));
+    this.branch = new Branch(run, journal, from, (record) => this.note(record));
   }
 
   /** Runs at most `itemsMax` items; true once there is nothing more to find out. */

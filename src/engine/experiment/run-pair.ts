@@ -31,8 +31,8 @@ export class RunPair {
       stopWhenDrained: false,
       commands: scenario.commands.filter((_, index) => !commands.includes(index)),
     };
-    this.with = new Branch(run, journal, (record) => onRecord?.(record, 'with'));
-    this.without = new Branch(ghost, journal, (record) => onRecord?.(record, 'without'));
+    this.with = new Branch(run, journal, from, (record) => onRecord?.(record, 'with'));
+    this.without = new Branch(ghost, journal, from, (record) => onRecord?.(record, 'without'));
     this.reached = from - 1;
   }
 

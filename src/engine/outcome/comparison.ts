@@ -89,7 +89,7 @@ export class Comparison {
   /** `shared` has recorded what both runs have in common. */
   private *measure(run: Run, pair: number, shared: Meter | null): Generator<void, Figures> {
     if (pair > 0) run.world.reroll(pair);
-    const from = run.world.now;
+    const from = shared === null ? 0 : run.world.now + 1;
     shared?.truncate(run);
     const meter = attach(shared ?? new Meter(run), run);
     meter.sample(run);
