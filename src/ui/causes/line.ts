@@ -2,7 +2,7 @@ import type { Cause } from '../../model/cause.ts';
 import type { Frame } from '../../model/frame.ts';
 import type { ProcessId, RegionId, StoreId } from '../../model/ids.ts';
 import { withStageNames } from '../../model/log.ts';
-import { tellOnStage } from '../base/cause-words.ts';
+import { tellOnStage, withNodeNames } from '../base/cause-words.ts';
 import { regionsById } from '../base/lookup.ts';
 import { shortKey } from '../base/short.ts';
 import { brief } from '../strings/format.ts';
@@ -20,7 +20,10 @@ export interface Hold {
 
 export function holdOf(frame: Frame, cause: Cause): Hold {
   const { says, who } = cause;
-  const names = [tellOnStage(says, frame), ...(who.length === 0 ? [] : [withStageNames(who.join(', '))])];
+  const names = [
+    tellOnStage(says, frame),
+    ...(who.length === 0 ? [] : [withStageNames(withNodeNames(who.join(', ')))]),
+  ];
   return { names, ends: who, lock: lockOf(frame, cause) };
 }
 

@@ -18,7 +18,9 @@ export function indexesIn({ indexes }: LogPicture, width: number, slotPx = SLOT_
 
 /** `a=1`. A workload's long key is known by its first letters. */
 export function writeWords({ key, value }: Write): string {
-  return `${key.length > 6 ? key.slice(0, 2) : key}=${value === null ? '∅' : short(value)}`;
+  const shown = value === null ? '∅' : short(value);
+  // A workload's value begins with its key.
+  return shown.startsWith(`${key}=`) ? shown : `${key.length > 6 ? key.slice(0, 2) : key}=${shown}`;
 }
 
 interface EntriesProps {

@@ -95,7 +95,7 @@ function stoppedOf(frame: Frame): Note[] {
 }
 
 export function endName(end: string, frame: Frame): string {
-  return withStageNames(withZoneNames(end, frame));
+  return end.startsWith('r-store-') ? say.story.process(end) : withStageNames(withZoneNames(end, frame));
 }
 
 /** Delays of one disk or link add up, and other faults that say the same are one. */

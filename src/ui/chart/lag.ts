@@ -18,3 +18,11 @@ export function lagsUntil({ points, checkpoint }: LagCurve, end: SimTime): Sampl
       : Array.from({ length: RISE_STEPS + 1 }, (_, i) => due + (end - due) * (i / RISE_STEPS) ** 2);
   return [...peaks, ...moments.map((at) => ({ at, value: lagAt(checkpoint, at) }))];
 }
+
+/** The part of a curve from a moment on, where it begins on the line between its neighbours. */
+export function cutAt(from: SimTime, samples: readonly Sample[]): Sample[] {
+  const rest = samples.filter(({ at }) => at >= from);
+  const [a, b] = [samples.findLast(({ at }) => at < from), rest[0]];
+  if (a === undefined || b === undefined) return rest;
+  return [{ at: from, value: a.value + ((b.value - a.value) * (from - a.at)) / (b.at - a.at) }, ...rest];
+}

@@ -47,14 +47,16 @@ export function aftermath(known: Evidence, stopped: readonly ProcessId[] = []): 
   const { experiment } = evidence;
   const lostLeaders = ledBy(stopped, evidence).length > 0;
   const lostSpans = (experiment?.before?.spans ?? []).filter(({ process }) => stopped.includes(process));
-  const pd = first(evidence, 'pd.elected', ({ cluster }) => cluster === 'upstream');
+  // An earlier click of the same episode may have cost a leader. The stop of a capture cannot.
+  const mayElect = stopped.length === 0 || stopped.some((process) => !process.startsWith('capture-'));
+  const pd = first(evidence, 'pd.elected', ({ cluster }) => mayElect && cluster === 'upstream');
   const owner = first(evidence, 'owner.elected');
   const restart = first(evidence, 'stream.restarting');
   const areViewsBlocked = evidence.frame.outcome.delivery.some(
     ({ kind, cause }) => kind === 'view' && isDeadEnd(cause),
   );
   const found = [
-    ...electionSteps(evidence, lostLeaders),
+    ...(mayElect ? electionSteps(evidence, lostLeaders) : []),
     ...ifFound(steps.leadsPd(pd?.pd ?? ''), pd),
     ...ifFound(steps.owns(say.story.process(owner?.process ?? '')), owner),
     ...(lostLeaders ? [] : ofDelivery(takeoverSteps(evidence, lostSpans.length, stopped), evidence)),

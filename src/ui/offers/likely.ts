@@ -28,7 +28,9 @@ export function likelyOffers(frame: Frame, ref: EntityRef): (ReadyOffer & { read
   const possible = offersFor(frame, ref)
     .filter(isReady)
     .filter(({ impossible }) => impossible === '');
-  const isDown = possible.some(({ action }) => action.do === 'restart');
+  const isDown =
+    possible.every(({ action }) => action.do !== 'kill') ||
+    possible.some(({ action }) => action.do === 'restart');
   return LIKELY.flatMap((kind) => {
     const found = possible.find(({ action }) => kindOf(action, frame) === kind);
     return found === undefined || (isDown && kind === 'slow')

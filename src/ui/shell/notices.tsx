@@ -10,7 +10,7 @@ export function Toasts() {
   return (
     <output
       aria-live="polite"
-      className="pointer-events-none fixed bottom-[126px] max-[700px]:bottom-[160px] left-1/2 z-50 flex w-[min(560px,calc(100vw-24px))] -translate-x-1/2 flex-col items-center gap-2"
+      className="pointer-events-none fixed bottom-[126px] max-[700px]:top-1 max-[700px]:bottom-auto left-1/2 z-50 flex w-[min(560px,calc(100vw-24px))] -translate-x-1/2 flex-col items-center gap-2"
     >
       {toasts.map((toast) => (
         <div

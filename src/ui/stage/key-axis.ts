@@ -179,6 +179,10 @@ function between(key: string, low: string, high: string, accountsEnd: number): n
     const distance = record.handle - from;
     return clamp(distance / (to === undefined || to <= from ? distance + 10 : to - from), 0, 1);
   }
+  return betweenWords(k, a, b);
+}
+
+function betweenWords(k: string, a: string, b: string): number {
   // An open end has the prefix of the other one, as `user` before `user3`.
   const [first, second] = a === '' || b === '' ? [/^\D*(?=\d)/.exec(a + b)?.[0] ?? '', k] : [a, b];
   let shared = 0;

@@ -11,7 +11,6 @@ import type { RowProps } from './spot.tsx';
 const WORDS_PX = 170;
 /** The button that restarts a capture. */
 const MEND_PX = 90;
-const STRIP_PX = 20;
 
 /** The lanes of the captures: those below the tide, or those of the picture of spans. */
 export function noteLanesOf(props: RowProps): Lane[] {
@@ -23,9 +22,7 @@ export function noteLanesOf(props: RowProps): Lane[] {
     const { process } = capture;
     const { x, y, w, h } = lane(row);
     const whole = rect(subject.x + x + MEND_PX, subject.y + y, w - MEND_PX - 8, h);
-    if (h >= 2.4 * STRIP_PX)
-      return { process, strip: { ...whole, y: whole.y + h - STRIP_PX + 2, h: STRIP_PX }, taken: [] };
-    // A lower lane has no room below the words of its spans.
+    // Cells fill the height of their lane.
     return { process, strip: whole, taken: spansOf(props, capture).length > 0 ? [whole] : [] };
   });
 }

@@ -11,6 +11,7 @@ import { noteLanesOf } from './note-lanes.ts';
 import { OpenLog } from './open-log.tsx';
 import { place } from './spot.tsx';
 import type { RowProps } from './spot.tsx';
+import { cutOf } from '../base/cut-zones.ts';
 
 const ICONS = {
   stall: Pause,
@@ -22,6 +23,8 @@ const ICONS = {
   leaves: LogOut,
 };
 const KEY_PX = 270;
+/** The room of the button that reconnects a zone. */
+const RECONNECT_PX = { w: 160, h: 22 };
 
 /** The marks that do not stand in a cell: an open log, faults, and the timers of processes that have no cell. */
 export function StageMarks(props: RowProps) {
@@ -34,7 +37,10 @@ export function StageMarks(props: RowProps) {
   const key =
     isOpen && spare.h >= 14 && spare.w > 2 * KEY_PX ? [{ ...spare, x: layout.header.x + 2, w: KEY_PX }] : [];
   const nameOf = (end: ProcessId) => withIds(endName(end, frame));
-  const placed = layoutNotes(notesOf(frame), layout, axis, nameOf, key, noteLanesOf(props));
+  const buttons = layout.bands.flatMap(({ zone, box }) =>
+    cutOf(frame.faults, zone.id) === undefined ? [] : { x: layout.header.x, y: box.y - 2, ...RECONNECT_PX },
+  );
+  const placed = layoutNotes(notesOf(frame), layout, axis, nameOf, [...key, ...buttons], noteLanesOf(props));
   return (
     <>
       {isOpen && <OpenLog {...props} openLog={openLog} column={column} />}

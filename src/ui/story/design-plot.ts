@@ -1,5 +1,5 @@
 import { must } from '../../base/assert.ts';
-import type { SeriesId } from '../../model/series.ts';
+import type { SeriesId, SeriesWindow } from '../../model/series.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import type { Rect } from '../base/geometry.ts';
 import type { Plot, PlotLayer, TimeAxis } from '../chart/chart.ts';
@@ -21,6 +21,7 @@ import type { Side } from '../subjects/sides.ts';
 import { columnOf, curveFigures, curveLayers, keyNote, valuesOf } from './design-curves.ts';
 import type { DesignCurve } from './design-curves.ts';
 import type { FigureId } from '../../model/figure-table.ts';
+import type { SimTime } from '../../model/time.ts';
 
 type Chart = Exclude<ChartId, 'latency' | 'view-age'>;
 
@@ -62,24 +63,13 @@ export function designPlot(picture: Picture, axis: TimeAxis, chart: Chart, ease:
   const [own, baseline] = compared === null ? [] : sidesOf(compared);
   const curve = (side: Side | undefined, isOwn: boolean): DesignCurve => {
     const series = isOwn ? state.series : (compared?.baseline?.series ?? null);
-    const measured = columnOf(series, quantity.column, axis.window.from, now, quantity.factor);
-    const figure = quantity.present === undefined ? null : (side?.figures[quantity.present] ?? null);
-    const present = figure === null ? null : figure * quantity.factor;
-    // What a disaster has cost stays, also once the moment of the disaster has left the chart.
-    const before =
-      measured.length === 0 && present !== null ? [{ at: axis.window.from, value: present }] : measured;
-    const isOver = present !== null && side?.frame.recovery !== null;
-    const kept = isOver ? [{ at: before.at(-1)?.at ?? now, value: present }] : [];
-    const samples = present === null ? measured : [...before, ...kept, { at: now, value: present }];
-    const gapUs = chart === 'cross-zone-traffic' ? Math.max(GAP_US, 2 * (series?.bucketUs ?? 0)) : Infinity;
-    const newest = samples.findLast(({ at }) => now - at <= gapUs)?.value;
-    const value = side === undefined || quantity.present === undefined ? newest : (present ?? undefined);
+    const { samples, gapUs, value } = lineOf(quantity, series, side, axis.window.from, now);
     const meaning = side === undefined || baseline === undefined ? '' : nameOfSide(side, 'short');
     return {
       samples,
       gapUs,
       colour: isOwn ? colours.deep : colours.ink3,
-      figure: value === undefined ? null : { words: quantity.format(value), meaning },
+      figure: value === null ? null : { words: quantity.format(value), meaning },
       isFilled: isOwn,
     };
   };
@@ -101,6 +91,31 @@ export function designPlot(picture: Picture, axis: TimeAxis, chart: Chart, ease:
       ...curveFigures(picture, axis, values, curves),
     ],
   };
+}
+
+/** A side's samples up to the playhead, and the value that stands at their end. */
+function lineOf(
+  quantity: Quantity,
+  series: SeriesWindow | null,
+  side: Side | undefined,
+  from: SimTime,
+  now: SimTime,
+) {
+  const measured = columnOf(series, quantity.column, from, now, quantity.factor);
+  if (quantity.present === undefined || side === undefined) {
+    const gapUs = Math.max(GAP_US, 2 * (series?.bucketUs ?? 0));
+    return {
+      samples: measured,
+      gapUs,
+      value: measured.findLast(({ at }) => now - at <= gapUs)?.value ?? null,
+    };
+  }
+  const figure = side.figures[quantity.present];
+  if (figure === null) return { samples: measured, gapUs: Infinity, value: null };
+  const value = figure * quantity.factor;
+  // What a disaster has cost stays, also once the moment of the disaster has left the chart.
+  const kept = side.frame.recovery === null ? [] : [{ at: measured.at(-1)?.at ?? from, value }];
+  return { samples: [...measured, ...kept, { at: now, value }], gapUs: Infinity, value };
 }
 
 /** A phone has room neither for a name below each figure, nor for the table. */

@@ -2,6 +2,7 @@ import { columnsOf, nameOfSide, rowsOf } from '../narration/design-table.ts';
 import { comparedNow } from '../state/baseline.ts';
 import type { UiState } from '../state/store.ts';
 import { say } from '../strings/index.ts';
+import { clicksIn } from '../narration/episode.ts';
 
 /** A design's figures beside those of its baseline: since the visitor's click, or else of the whole run. */
 export function DesignTable({ state }: { state: UiState }) {
@@ -15,7 +16,9 @@ export function DesignTable({ state }: { state: UiState }) {
     <table className="stage-table" data-design={compared.design}>
       <thead>
         <tr>
-          <th scope="col">{summary.from === 0 ? whole : say.story.table.heads(true, 1)}</th>
+          <th scope="col">
+            {summary.from === 0 ? whole : say.story.table.heads(true, clicksIn(state.episode))}
+          </th>
           {sides.map((side) => (
             <th key={nameOfSide(side, 'short')} scope="col">
               {nameOfSide(side, 'short')}

@@ -5,7 +5,7 @@ import { clamp } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
 import { deliveryOf, isStarting, lagUsOf, lossWord } from '../base/lookup.ts';
 import type { Plot, PlotLayer, Sample, TimeAxis, ValueAxis } from '../chart/chart.ts';
-import { lagsUntil } from '../chart/lag.ts';
+import { cutAt, lagsUntil } from '../chart/lag.ts';
 import { twinStyle } from '../chart/latency.ts';
 import { yOf } from '../chart/plot.ts';
 import type { Scale } from '../chart/scales.ts';
@@ -19,6 +19,9 @@ import { brief, seconds, tenths } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 import { addedKey, addedLayers } from './added-curves.ts';
 import { figureNotes, markLayers } from '../chart/stage-notes.ts';
+
+/** Steps of the checkpoint up to this share of the lag would only make the dot tremble. */
+const SMALL_TEETH = 0.2;
 
 export function curvesOf({ state }: Picture): readonly LagCurve[] {
   return state.journal?.lags ?? [];
@@ -87,10 +90,7 @@ function twinLayers(picture: Picture, axis: TimeAxis, own: readonly Sample[]): P
   const { without } = experiment;
   const curve = curveOf(without.lags, changefeed);
   if (curve === undefined) return [];
-  const samples = lagsUntil(curve, without.to).map(({ at, value }) => ({
-    at: Math.max(episode.from, at),
-    value,
-  }));
+  const samples = cutAt(episode.from, lagsUntil(curve, without.to));
   const dashed: PlotLayer = { is: 'curve', samples, ...twinStyle(colours), opacity: 0.55 };
   if (!isWorse(effectOn(experiment, 'lag', changefeed))) return [dashed];
   // The other run may end up to a pixel before the playhead.
@@ -124,8 +124,12 @@ function figures(picture: Picture, axis: TimeAxis, values: ValueAxis, curve: Lag
   const within = (y: number) => clamp(y - 4, box.y + 12, box.y + box.h - Math.max(12, 28 * unit));
   const us = picture.lagUs ?? lagUsOf(frame, changefeed);
   if (us !== null && curve !== undefined && curve.checkpoint !== null) {
-    // The dot ends the curve, which joins the peaks. The figure is the lag of this moment.
-    const end = { x: xOf(axis, now), y: yOf(values, lagAt(curve.checkpoint, now)) };
+    // The curve joins the peaks, and the figure is the lag of this moment. Under large teeth the dot leaves the curve for it.
+    const peakUs = lagAt(curve.checkpoint, now);
+    const end = {
+      x: xOf(axis, now),
+      y: yOf(values, curve.checkpoint.periodUs > SMALL_TEETH * peakUs ? us : peakUs),
+    };
     const meaning = isStarting(deliveryOf(frame, changefeed)) ? say.story.stage.starting : words.behind;
     return [
       { is: 'circles', points: [end], radius: 4, colour: colours.deep },

@@ -108,7 +108,8 @@ function curvesOf(picture: Picture, { window }: TimeAxis, cluster: Cluster): Des
     stream.views.filter(isTroubled),
     stream.views.filter((view) => !isTroubled(view)),
   ];
-  const meaning = troubled.length === 0 ? words.all(others.length) : words.others(others.length);
+  const whole = stream.params.scope === 'global' || others.length === 1 ? words.all : words.oldest;
+  const meaning = troubled.length === 0 ? whole(others.length) : words.others(others.length);
   const [only] = troubled;
   return [
     ...curve(others, colourOf(picture, cluster), meaning, true),

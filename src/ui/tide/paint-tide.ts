@@ -17,6 +17,7 @@ import { curveOf, extentOf, worstLagOf, xOfWrite } from '../stage/scene.ts';
 import type { Picture } from '../stage/scene.ts';
 import { paintLine } from './paint-line.ts';
 import { holdOf } from '../causes/line.ts';
+import type { Checkpoint, LagCurve } from '../../model/journal.ts';
 
 const WAVE_PX = 46;
 /** More Lines than this would hide the stage, and mostly end at the same thing. */
@@ -33,6 +34,11 @@ export function ageOf(ts: Ts, { frame, now }: Picture): number {
   return Math.max(0, (pdNowMs(frame, now) - tsMs(ts)) * 1_000);
 }
 
+/** Null before the first, when the tide has no line yet. */
+function checkpointOf(curve: LagCurve | undefined): Checkpoint | null {
+  return curve === undefined || curve.checkpoint?.ts === TS_ZERO ? null : curve.checkpoint;
+}
+
 /** Depth is age: the top edge is now. Each column's surface is its resolved ts, and below the checkpoint everything is copied. Returns where the checkpoint's line is. */
 export function paintTide(
   picture: Picture,
@@ -42,8 +48,8 @@ export function paintTide(
 ): number | null {
   const { colours, state, now, changefeed, layout } = picture;
   const yOf = (us: number) => box.y + clamp(us / depthUs, 0, 1) * box.h;
-  const own = curveOf(state.journal?.lags, changefeed)?.checkpoint ?? null;
-  const checkpoint = own === null || own.ts === TS_ZERO ? null : { ts: own.ts, y: yOf(lagAt(own, now)) };
+  const own = checkpointOf(curveOf(state.journal?.lags, changefeed));
+  const checkpoint = own === null ? null : { ts: own.ts, y: yOf(lagAt(own, now)) };
   const checkpointY = checkpoint?.y ?? null;
   const regions = regionsById(picture.frame.regions);
   const stuck = waters.filter(

@@ -20,6 +20,7 @@ import { horizonOf, layoutStripFlags, momentAt, STRIP_H, stripAxis } from './lay
 import type { StripAxis } from './layout-strip.ts';
 import type { StripTimes } from './paint-strip.ts';
 import { FLAG_FONT, paintFlags, paintTrack } from './paint-strip.ts';
+import { withNodeNames } from '../base/cause-words.ts';
 
 const NO_MARKS: readonly MarkRow[] = [];
 
@@ -82,7 +83,7 @@ export function RunStrip() {
     });
     return layoutStripFlags(
       axis,
-      all.map((flag) => ({ ...flag, words: withStageNames(withIds(flag.words)) })),
+      all.map((flag) => ({ ...flag, words: withStageNames(withNodeNames(withIds(flag.words))) })),
       (words) => textWidth(words, FLAG_FONT) + 2,
     );
   }, [axis, marks, commands, draft, withIds]);

@@ -49,6 +49,7 @@ export const designs = {
         title: 'View age',
         key: 'how stale a query’s answer is',
         all: (count: number) => (count === 1 ? 'its view' : `all ${count} views`),
+        oldest: (count: number) => `oldest of ${count}`,
         others: (count: number) => (count === 1 ? 'the other' : `the other ${count}`),
         some: (count: number) => `${count} views`,
       },

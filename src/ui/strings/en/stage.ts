@@ -97,7 +97,7 @@ export const stage = {
     finished: 'finished',
     noChangefeed: 'no changefeed',
     lost: (us: number) => `${brief(us)} lost`,
-    missing: (us: number) => `${brief(us)} missing`,
+    missing: (us: number) => `lacks ${brief(us)}`,
     noTimestamps: 'no ts left',
     lostMeans: (lost: number, torn: number) =>
       `: ${lost} transaction${lost === 1 ? '' : 's'} missing${torn === 0 ? '' : `, ${torn} incomplete`}`,

@@ -33,6 +33,7 @@ export const designs: Said<typeof english> = {
         title: '视图年龄',
         key: '查询结果有多旧',
         all: (count) => `全部 ${count} 个`,
+        oldest: (count) => `${count} 个中最旧`,
         others: (count) => `其余 ${count} 个`,
         some: (count) => `${count} 个视图`,
       },
