@@ -9,7 +9,7 @@ export const ycsbA = story({
   title: 'YCSB A: half reads, half updates',
   shows:
     'Sixteen threads read and update 500 records of 1 KB with a Zipfian skew, while a capture copies every update to the downstream cluster. The page measures ' +
-    'throughput and p99 latency beside a run without CDC.',
+    'p99 latency and cross-zone traffic beside a run without CDC.',
   cluster: { ...THREE_STORES, splitKeys: ['user3', 'user5', 'user7'], changefeeds: [MATRIX_CHANGEFEED] },
   config: MATRIX_CONFIG,
   workload: [

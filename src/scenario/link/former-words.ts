@@ -10,7 +10,7 @@ export const FORMER_WORDS: Readonly<Record<string, readonly string[]>> = {
   'a-store-dies': ['34eed001'],
   'resolved-ts': ['41110b23', '8e3837bf'],
   'rawkv-case-1': ['3ef2dfef'],
-  'ycsb-a': ['08e0a99e', '717e4ca1', '9a02d709', '082855c6'],
+  'ycsb-a': ['08e0a99e', '717e4ca1', '9a02d709', '082855c6', '6e582dbb'],
   'capture-joins': ['a0c9903e', '8afd26c2'],
   'owner-switch': ['21142b06'],
   'lost-lease': ['48eb3604'],
