@@ -59,7 +59,7 @@ const DIALOGS: readonly (readonly [title: string, open: (page: Page) => Promise<
 test.describe.configure({ timeout: 300_000 });
 test.beforeEach(({ page }) => page.emulateMedia({ reducedMotion: 'reduce' }));
 
-test('neither the stage nor a tool has an accessibility fault', async ({ page }) => {
+test('neither the stage nor a tool has an accessibility fault @full', async ({ page }) => {
   await openAt(page, 'first-light', '20s');
   expect.soft(await faults(page)).toEqual([]);
 
@@ -77,7 +77,7 @@ test('neither the stage nor a tool has an accessibility fault', async ({ page })
   }
 });
 
-test('no dialog, menu or popover has an accessibility fault', async ({ page }) => {
+test('no dialog, menu or popover has an accessibility fault @full', async ({ page }) => {
   await openAt(page, 'first-light', '20s', 'messages');
   for (const [title, show] of DIALOGS) {
     await show(page);

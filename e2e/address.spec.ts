@@ -22,7 +22,7 @@ async function split(page: Page): Promise<void> {
   await pause(page);
 }
 
-test('the reader of a link made after a click reads the sentence of its sender', async ({
+test('the reader of a link made after a click reads the sentence of its sender @full', async ({
   page,
   context,
 }) => {
@@ -61,7 +61,7 @@ test('a story that nobody has touched keeps its short address', async ({ page })
   await expect(page).toHaveURL(/#\/first-light$/);
 });
 
-test('Back leaves the builder for its story, Forward returns with the edits, and a reload keeps both', async ({
+test('Back leaves the builder for its story, Forward returns with the edits, and a reload keeps both @full', async ({
   page,
 }) => {
   await open(page, '#/hlc-transfer?t=1s');
@@ -88,7 +88,7 @@ test('Back leaves the builder for its story, Forward returns with the edits, and
   await expect.poll(() => regionsOf(page)).toBe(regions + 1);
 });
 
-test('a hunt and another story are one step of Back each', async ({ page }) => {
+test('a hunt and another story are one step of Back each @full', async ({ page }) => {
   await open(page, '#/a-store-dies?t=9s');
   await split(page);
   await expect(page).toHaveURL(/#\/run\//);

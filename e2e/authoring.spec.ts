@@ -3,7 +3,7 @@ import { axeOn } from './axe.ts';
 import { act, copiedBy, expect, momentOf, open, openAt, openTool, seek, test } from './helpers.ts';
 import { tabTo } from './keys.ts';
 
-test('what was done is told with captions, shared, and told again by whoever opens the link', async ({
+test('what was done is told with captions, shared, and told again by whoever opens the link @full', async ({
   page,
 }) => {
   await openAt(page, 'first-light', '2s');

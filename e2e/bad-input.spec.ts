@@ -51,7 +51,7 @@ test('a story that is nearly right is named', async ({ page }) => {
   await expectBanner(page, /first-light/);
 });
 
-test('a truncated link gets a banner', async ({ page }) => {
+test('a truncated link gets a banner @full', async ({ page }) => {
   const { head, payload } = await editedLink(page);
   await open(page, head + payload.slice(0, Math.floor(payload.length / 2)));
   await expectBanner(page, /link/);
@@ -68,7 +68,9 @@ test('a tampered link gets a banner, whichever character was changed', async ({ 
   }
 });
 
-test('a link from a newer Raftide, an empty one and an oversized one get a banner', async ({ page }) => {
+test('a link from a newer Raftide, an empty one and an oversized one get a banner @full', async ({
+  page,
+}) => {
   for (const bad of ['#/run/v99.AAAA', '#/run/v1.', '#/run/', `#/run/v1.${'A'.repeat(300_000)}`]) {
     await endVisit(page);
     await open(page, bad);
@@ -132,7 +134,7 @@ test('a bad document or moment given to a script is a failure, not a throw', asy
   await expect(page.getByRole('heading', { level: 1 })).toContainText('First light');
 });
 
-test('bad links one after another, of every kind, never blank the page', async ({ page }) => {
+test('bad links one after another, of every kind, never blank the page @full', async ({ page }) => {
   test.setTimeout(300_000);
   await open(page);
   // As long as an address bar holds; the longest are a matter of the decoder alone.

@@ -61,7 +61,7 @@ for (const [name, width, height] of partOf(
   ] as const,
   2,
 ))
-  test(`the two runs fit ${name}`, async ({ page }) => {
+  test(`the two runs fit ${name} @full`, async ({ page }) => {
     await page.emulateMedia({ reducedMotion: 'reduce' });
     await page.setViewportSize({ width, height });
     await open(page, '#/old-term-entry');
@@ -93,7 +93,7 @@ for (const [width, height] of partOf([
     ['full-hands', 'keys are wrong'],
     ['ckpt-whole-way', 'rows that TiKV never had'],
   ] as const)
-    test(`no text leaves its half in ${story} at ${width} px`, async ({ page }) => {
+    test(`no text leaves its half in ${story} at ${width} px @full`, async ({ page }) => {
       await page.emulateMedia({ reducedMotion: 'reduce' });
       await page.setViewportSize({ width, height });
       await open(page, `#/${story}`);

@@ -103,29 +103,32 @@ for (const browser of BROWSERS)
       },
     );
 
-    inTab('the tools of the dock open under the stage, and a reload keeps the last', async ({ tab }) => {
-      inTab.slow();
-      await seek(tab, '4.76s');
-      await tab.click('Tools');
-      await expect.poll(() => dock(tab)).toEqual({ tool: 'Log', isFilled: true, coversStory: false });
-      for (const tool of partOf(
-        TOOLS.filter((id) => id !== 'inspector'),
-        2,
-      )) {
-        await tab.evaluate(async (view) => (await window.raftide.show({ view: view as ToolId })).ok, tool);
-        const opened = { tool: words.dock.tools[tool], isFilled: true, coversStory: false };
-        await expect.poll(() => dock(tab)).toEqual(opened);
-        expect(await trouble(tab), tool).toBe('');
-      }
-      await tab.click('Messages');
-      await expect.poll(() => tab.evaluate(() => location.hash)).toContain('tool=messages');
-      await visit(tab, await tab.evaluate(() => location.href));
-      await expect.poll(() => dock(tab)).toEqual({ tool: 'Messages', isFilled: true, coversStory: false });
-      await expect.poll(() => caption(tab)).toContain('Store 3 has died');
-      expect(await trouble(tab)).toBe('');
-    });
+    inTab(
+      'the tools of the dock open under the stage, and a reload keeps the last @full',
+      async ({ tab }) => {
+        inTab.slow();
+        await seek(tab, '4.76s');
+        await tab.click('Tools');
+        await expect.poll(() => dock(tab)).toEqual({ tool: 'Log', isFilled: true, coversStory: false });
+        for (const tool of partOf(
+          TOOLS.filter((id) => id !== 'inspector'),
+          2,
+        )) {
+          await tab.evaluate(async (view) => (await window.raftide.show({ view: view as ToolId })).ok, tool);
+          const opened = { tool: words.dock.tools[tool], isFilled: true, coversStory: false };
+          await expect.poll(() => dock(tab)).toEqual(opened);
+          expect(await trouble(tab), tool).toBe('');
+        }
+        await tab.click('Messages');
+        await expect.poll(() => tab.evaluate(() => location.hash)).toContain('tool=messages');
+        await visit(tab, await tab.evaluate(() => location.href));
+        await expect.poll(() => dock(tab)).toEqual({ tool: 'Messages', isFilled: true, coversStory: false });
+        await expect.poll(() => caption(tab)).toContain('Store 3 has died');
+        expect(await trouble(tab)).toBe('');
+      },
+    );
 
-    inTab('stories have the fingerprints that they have in Node', async ({ tab }) => {
+    inTab('stories have the fingerprints that they have in Node @full', async ({ tab }) => {
       inTab.setTimeout(BROWSER_STORIES.length * 60_000);
       for (const { scenario, untilMs, fingerprint, events } of partOf(BROWSER_STORIES)) {
         expect(await tab.evaluate(async (id) => (await window.raftide.load(id)).ok, scenario)).toBe(true);

@@ -23,7 +23,7 @@ async function boxOf(locator: ReturnType<Page['locator']>) {
   return box;
 }
 
-test('five zones with one far away, a bank and Kafka are built with the mouse, and the link runs the same headless', async ({
+test('five zones with one far away, a bank and Kafka are built with the mouse, and the link runs the same headless @full', async ({
   page,
 }) => {
   test.slow();
@@ -141,7 +141,9 @@ test('on a phone a cluster grows from nothing, with the chart in sight', async (
   await expect(page.getByRole('textbox')).toHaveValue(/"title": "Two sites"[^]*"roundTripUs": 25000/);
 });
 
-test('a reader is added, set, moved and removed with the mouse, and brings its bank', async ({ page }) => {
+test('a reader is added, set, moved and removed with the mouse, and brings its bank @full', async ({
+  page,
+}) => {
   await open(page, '#/new');
   const far = page.getByRole('slider', { name: 'Round trip from the clients to Zone 3' });
   await far.fill('6');
@@ -190,7 +192,7 @@ test('cities are built with the mouse, with their replicas and leaders', async (
   expect((await axeOn(page).analyze()).violations).toEqual([]);
 });
 
-test('a standby’s first city is lost, and writes stop until a person switches', async ({ page }) => {
+test('a standby’s first city is lost, and writes stop until a person switches @full', async ({ page }) => {
   test.slow();
   await open(page, '#/new');
   await page.getByLabel('Start from…').selectOption('A standby with a redo log');

@@ -36,7 +36,7 @@ async function closeDialog(page: Page): Promise<void> {
 test.describe('by keyboard alone', () => {
   test.setTimeout(240_000);
 
-  test('time: play, rates, steps, seeking, running until something, undo, redo, a former future', async ({
+  test('time: play, rates, steps, seeking, running until something, undo, redo, a former future @full', async ({
     page,
   }) => {
     await open(page, '#/first-light?tool=script');
@@ -98,7 +98,7 @@ test.describe('by keyboard alone', () => {
       .toContain('put key=g value=hello');
   });
 
-  test('acting: split, merge, transfer, kill and restart, pause and resume, a cut zone and its healing', async ({
+  test('acting: split, merge, transfer, kill and restart, pause and resume, a cut zone and its healing @full', async ({
     page,
   }) => {
     await openAt(page, 'first-light', '3s', 'log');
@@ -146,7 +146,7 @@ test.describe('by keyboard alone', () => {
     await forward('no fault', (frame) => frame.faults.length === 0);
   });
 
-  test('the page: tools, narrowing, language, colours, dialogs, the glossary', async ({ page }) => {
+  test('the page: tools, narrowing, language, colours, dialogs, the glossary @full', async ({ page }) => {
     await openAt(page, 'first-light', '6.2s');
     // From tab to tab.
     const tab = (name: string) => page.getByRole('tab', { name: new RegExp(`^${name}`) });
@@ -273,7 +273,7 @@ test.describe('with reduced motion', () => {
   freshTest.use({ contextOptions: { reducedMotion: 'reduce' } });
   test.setTimeout(240_000);
 
-  freshTest('nothing moves and nothing is lost', async ({ page, browser, baseURL }) => {
+  freshTest('nothing moves and nothing is lost @full', async ({ page, browser, baseURL }) => {
     await openAt(page, 'first-light', '6.3s');
     // A quiet stretch with messages under way.
     await page.evaluate(async () => {

@@ -1,7 +1,7 @@
 import { axeOn } from './axe.ts';
 import { expect, linkOf, open, openAt, openTool, test } from './helpers.ts';
 
-test('a run is compared with itself without a rule: verdicts, one time axis, differences first, by keys alone', async ({
+test('a run is compared with itself without a rule: verdicts, one time axis, differences first, by keys alone @full', async ({
   page,
 }) => {
   await openAt(page, 'rawkv-case-3-3-transfer', '0.5s');

@@ -31,7 +31,7 @@ for (const [where, size, isRight, played] of [
   ['wide, guessing right', { width: 1440, height: 900 }, true, partOf(NUMBERED)],
   ['on a phone, guessing wrong', { width: 390, height: 844 }, false, partOf(NUMBERED, 10)],
 ] as const)
-  test(`chapters are played to their end: ${where}`, async ({ page }) => {
+  test(`chapters are played to their end: ${where} @full`, async ({ page }) => {
     test.setTimeout(600_000);
     await page.setViewportSize(size);
     // Without slow motion, and without painting sixty pictures a second.
@@ -72,7 +72,7 @@ for (const [where, size, isRight, played] of [
     }
   });
 
-freshTest('a chapter waits at its question, has a link, and is remembered', async ({ page }) => {
+freshTest('a chapter waits at its question, has a link, and is remembered @full', async ({ page }) => {
   await page.addInitScript(() => localStorage.setItem('raftide.course', 'write leader'));
   await open(page, '#/course/9');
   await expect(page.getByRole('group', { name: 'Your guess' })).toBeVisible({ timeout: 60_000 });
@@ -102,7 +102,7 @@ for (const [chapter, telling] of [
   [7, /Magenta: applied twice/],
   [10, /^all views commit together$/],
 ] as const)
-  test(`chapter ${chapter} hides “${telling.source}” until the guess`, async ({ page }) => {
+  test(`chapter ${chapter} hides “${telling.source}” until the guess @full`, async ({ page }) => {
     await enter(page, chapter, 'Predict');
     const options = page.getByRole('group', { name: 'Your guess' }).getByRole('button');
     await expect(options.first()).toBeVisible();

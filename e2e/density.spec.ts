@@ -25,7 +25,7 @@ test('a selection narrows Log and Messages to it, and a chip shows everything ag
   await expect.poll(() => lanes.count()).toBeGreaterThan(narrowed);
 });
 
-test('the more Regions a cluster has, the less is said of each, and each can still be chosen', async ({
+test('the more Regions a cluster has, the less is said of each, and each can still be chosen @full', async ({
   page,
 }) => {
   const stage = page.getByRole('region', { name: /^Stores and Regions of/ });

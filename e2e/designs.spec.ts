@@ -24,22 +24,25 @@ for (const [design, chart, result] of partOf([
     await expect(page.locator(`table[data-design=${design}] tbody tr`)).toHaveCount(3);
   });
 
-freshTest('the driver presses the verbs of a design, and the usual ones under More', async ({ page }) => {
-  const demo = await openDemo('ckpt-global-vs-partial', { page, url: './', pace: 0, rate: 8, at: '2.5s' });
-  expect(await demo.verb('fail-view', 'view:partial/rich')).toMatch(
-    /^You failed rich\. .* restarted four views/,
-  );
-  await expect(demo.verb('roll-back')).rejects.toThrow(/^verb roll-back: .*slow-view/);
+freshTest(
+  'the driver presses the verbs of a design, and the usual ones under More @full',
+  async ({ page }) => {
+    const demo = await openDemo('ckpt-global-vs-partial', { page, url: './', pace: 0, rate: 8, at: '2.5s' });
+    expect(await demo.verb('fail-view', 'view:partial/rich')).toMatch(
+      /^You failed rich\. .* restarted four views/,
+    );
+    await expect(demo.verb('roll-back')).rejects.toThrow(/^verb roll-back: .*slow-view/);
 
-  await demo.open('dr-undo');
-  await demo.show({ rate: 8 });
-  await demo.seek('3s');
-  expect(await demo.split()).toMatch(/^You split Region/);
-  await demo.verb('disaster', undefined, { wait: false });
-  await demo.play('500ms');
-  expect(await demo.verb('roll-back')).toMatch(/\d\.\d s/);
-  expect((await demo.raftide.frame())?.recovery?.way).toBe('undo');
-});
+    await demo.open('dr-undo');
+    await demo.show({ rate: 8 });
+    await demo.seek('3s');
+    expect(await demo.split()).toMatch(/^You split Region/);
+    await demo.verb('disaster', undefined, { wait: false });
+    await demo.play('500ms');
+    expect(await demo.verb('roll-back')).toMatch(/\d\.\d s/);
+    expect((await demo.raftide.frame())?.recovery?.way).toBe('undo');
+  },
+);
 
 test('after a recovery, another method starts where that one did', async ({ page }) => {
   await openAt(page, 'dr-undo', '60s');
@@ -52,7 +55,7 @@ test('after a recovery, another method starts where that one did', async ({ page
   await expect.poll(recoveries).toMatchObject([{ action: 'recover way=flashback' }]);
 });
 
-freshTest('on a slow machine, every picture has both halves of a comparison', async ({ page }) => {
+freshTest('on a slow machine, every picture has both halves of a comparison @full', async ({ page }) => {
   const demo = await openDemo('fr-vs-leader', { page, url: './', pace: 0 });
   const session = await page.context().newCDPSession(page);
   await session.send('Emulation.setCPUThrottlingRate', { rate: 4 });
@@ -64,7 +67,7 @@ freshTest('on a slow machine, every picture has both halves of a comparison', as
   }
 });
 
-test('on a phone, an ending stands under its chart, and both boards of views are in view', async ({
+test('on a phone, an ending stands under its chart, and both boards of views are in view @full', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 390, height: 844 });

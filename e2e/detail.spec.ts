@@ -111,7 +111,7 @@ test('a variant’s curves are drawn into the chart, until it is removed', async
   await expect.poll(async () => (await chartOf(page)) === plain).toBe(true);
 });
 
-test('the tide stands beside a subject’s picture, and the stage beside the board of views', async ({
+test('the tide stands beside a subject’s picture, and the stage beside the board of views @full', async ({
   page,
 }) => {
   const shows = page.getByRole('group', { name: 'What the stage shows' });
@@ -132,7 +132,9 @@ test('the tide stands beside a subject’s picture, and the stage beside the boa
   }
 });
 
-test('the first tab is the verdict with the number of alerts, and Checks lists them', async ({ page }) => {
+test('the first tab is the verdict with the number of alerts, and Checks lists them @full', async ({
+  page,
+}) => {
   await openAt(page, 'alerts-fire', '1s');
   const verdict = page.getByRole('tab').first();
   await expect(verdict).toHaveAccessibleName(/^Checks: OK · \d+ checks held$/);

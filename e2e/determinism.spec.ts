@@ -5,7 +5,9 @@ import { expect, momentOf, open, openAt, pause, seek, test } from './helpers.ts'
 import { BROWSER_STORIES } from './stories.ts';
 
 for (const golden of partOf(['txn-bank', 'first-light', 'rawkv-case-3-2-merge']).map(readGolden)) {
-  test(`${golden.scenario} is in Chromium what it is in Node, after any seeks too`, async ({ page }) => {
+  test(`${golden.scenario} is in Chromium what it is in Node, after any seeks too @full`, async ({
+    page,
+  }) => {
     await open(page);
     await load(page, golden.scenario);
     await seek(page, golden.untilMs / 1_000);

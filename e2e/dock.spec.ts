@@ -5,7 +5,7 @@ for (const [width, height] of partOf([
   [1280, 720],
   [1440, 900],
 ] as const))
-  test(`at ${width} × ${height} no tool covers or cuts the sentence, the stage, the chart or Play`, async ({
+  test(`at ${width} × ${height} no tool covers or cuts the sentence, the stage, the chart or Play @full`, async ({
     page,
   }) => {
     await page.setViewportSize({ width, height });

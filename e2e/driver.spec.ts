@@ -42,7 +42,7 @@ test('the driver clicks the verbs under a visible pointer, and stops at exact mo
   expect(await page.evaluate(() => localStorage.getItem('raftide.theme'))).toBeNull();
 });
 
-test('with the dock open the driver uses the same verbs, menus and palette, and the script stays', async ({
+test('with the dock open the driver uses the same verbs, menus and palette, and the script stays @full', async ({
   page,
 }) => {
   const demo = await openDemo('#/first-light?t=2s&look=instruments', { ...QUICKLY, page });
@@ -70,7 +70,7 @@ test('with the dock open the driver uses the same verbs, menus and palette, and 
   await expect(inspector(page)).toContainText('Store 2');
 });
 
-test('a mistake in a demo is one line, and the demo can go on', async ({ page }) => {
+test('a mistake in a demo is one line, and the demo can go on @full', async ({ page }) => {
   const demo = await openDemo('first-light', { ...QUICKLY, page, at: '2s' });
   const mistakes: [() => Promise<unknown>, RegExp][] = [
     [
@@ -107,7 +107,7 @@ test('a mistake in a demo is one line, and the demo can go on', async ({ page })
   await expect(hasty.waitForSentence('never')).rejects.toThrow('not within 0.3 s');
 });
 
-test("an action is answered with its own sentence, though the script's next command comes first", async ({
+test("an action is answered with its own sentence, though the script's next command comes first @full", async ({
   page,
 }) => {
   const demo = await openDemo('first-light', { ...QUICKLY, page, at: '4.9s' });
@@ -140,7 +140,7 @@ test("the driver opens one's own document with any tool", async ({ page }) => {
   }
 });
 
-test('two simulated seconds at rate 1 are two seconds of video, however slow the machine is', async ({
+test('two simulated seconds at rate 1 are two seconds of video, however slow the machine is @full', async ({
   page,
 }, info) => {
   test.skip(

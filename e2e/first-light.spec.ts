@@ -106,7 +106,7 @@ async function mergeByMenu(page: Page, into: number, half: number): Promise<void
   await choose(page, thing(page, leaderName(half)), words);
 }
 
-test('the same by keyboard alone', async ({ page }) => {
+test('the same by keyboard alone @full', async ({ page }) => {
   await open(page);
   await page.keyboard.press('p');
   await page.keyboard.press('Space');
@@ -241,7 +241,7 @@ freshTest('paused, the page asks for no animation frames', async ({ page }) => {
   await expect.poll(quietFor, { timeout: 30_000 }).toBeGreaterThan(QUIET_MS);
 });
 
-test('stories of the gallery open and play', async ({ page }) => {
+test('stories of the gallery open and play @full', async ({ page }) => {
   await open(page);
   await pause(page);
   const titles = libraryList().map(({ title }) => title);

@@ -21,7 +21,7 @@ for (const [story, verb] of partOf(
   ] as const,
   4,
 ))
-  test(`${story} takes ${verb} at its end, and its link says the same in a fresh profile`, async ({
+  test(`${story} takes ${verb} at its end, and its link says the same in a fresh profile @full`, async ({
     page,
     browser,
   }) => {
@@ -84,7 +84,7 @@ for (const width of partOf([390, 1440]))
     }
   });
 
-test('the flag of a click leads back to its own answer', async ({ page }) => {
+test('the flag of a click leads back to its own answer @full', async ({ page }) => {
   await openAt(page, 'a-store-dies', '10s');
   await page.locator('[data-verb=kill]').click();
   await skip(page, 1.6);
@@ -95,7 +95,7 @@ test('the flag of a click leads back to its own answer', async ({ page }) => {
   await expect(sentence(page)).toHaveText(/^You killed capture B\. .* behind\.$/);
 });
 
-test('Production stops where the last command has shown its cost, and Fast comes back to the same moment', async ({
+test('Production stops where the last command has shown its cost, and Fast comes back to the same moment @full', async ({
   page,
 }) => {
   await openAt(page, 'a-store-dies', '20s');

@@ -44,7 +44,7 @@ test('the list shows one topic, the real bugs or the stories of a design', async
   await expect(rows.first()).toBeInViewport();
 });
 
-test('two clicks open each design, and the header names its source', async ({ page }) => {
+test('two clicks open each design, and the header names its source @full', async ({ page }) => {
   await page.setViewportSize({ width: 1440, height: 900 });
   await openAt(page, 'first-light', '0.1s');
   for (const design of DESIGN_IDS) {

@@ -41,7 +41,7 @@ async function expectEveryPartToLoad(page: Page) {
 }
 
 for (const [name, start] of partOf(Object.entries(HOSTS), 2))
-  test(`from ${name}, the page works offline and saves itself as one file`, async ({
+  test(`from ${name}, the page works offline and saves itself as one file @full`, async ({
     page,
     context,
   }, info) => {

@@ -35,7 +35,7 @@ function reportOf(...flags: string[]): HuntReport {
   return JSON.parse(spawnSync(process.execPath, args, { encoding: 'utf8' }).stdout) as HuntReport;
 }
 
-test('a hunt finds the same failure with one worker and with three, and its runs can be watched', async ({
+test('a hunt finds the same failure with one worker and with three, and its runs can be watched @full', async ({
   page,
   context,
 }) => {
@@ -73,7 +73,9 @@ test('a hunt finds the same failure with one worker and with three, and its runs
   expect(await other.evaluate(async () => (await window.raftide.report()).ok)).toBe(false);
 });
 
-test('a find that nobody would notice is followed by its harm, which can be watched', async ({ page }) => {
+test('a find that nobody would notice is followed by its harm, which can be watched @full', async ({
+  page,
+}) => {
   test.setTimeout(300_000);
   await page.goto('./#/hunt/R-FLUSH-LEADER');
   await expect(screen(page)).toContainText('only an internal invariant broke', LONG);
@@ -115,7 +117,7 @@ test('a hunt in the open scenario can be stopped, says that it proves nothing, a
   await expect.poll(() => page.workers().length).toBe(1);
 });
 
-test('a hunt in random scenarios runs races, counts its marks across a stop, and keeps its place', async ({
+test('a hunt in random scenarios runs races, counts its marks across a stop, and keeps its place @full', async ({
   page,
 }) => {
   test.setTimeout(240_000);
@@ -160,7 +162,9 @@ test('a hunt in random scenarios runs races, counts its marks across a stop, and
   expect(await screen(page).evaluate((main) => main.scrollWidth - main.clientWidth)).toBe(0);
 });
 
-test('in random scenarios the page finds what the command finds with the same seed', async ({ page }) => {
+test('in random scenarios the page finds what the command finds with the same seed @full', async ({
+  page,
+}) => {
   test.setTimeout(240_000);
   const { found } = reportOf('--goal', 'lag write 5s', '--seed', '2');
   await page.goto('./#/hunt');

@@ -28,7 +28,7 @@ const LOOKS = partOf(
   2,
 );
 
-test('all text can be read, at every size', async ({ page }) => {
+test('all text can be read, at every size @full', async ({ page }) => {
   test.slow();
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await openAt(page, 'first-light', '21s');
@@ -54,7 +54,7 @@ test('all text can be read, at every size', async ({ page }) => {
   }
 });
 
-test('all Chinese can be read, at every size', async ({ page }) => {
+test('all Chinese can be read, at every size @full', async ({ page }) => {
   test.slow();
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await openAt(page, 'first-light', '21s');
@@ -94,7 +94,7 @@ const DIALOGS = [
   ['What is modelled', 'What is modelled, simplified, left out'],
 ] as const;
 
-test('on a narrow page the palette opens every dialog, and none is wider than it', async ({ page }) => {
+test('on a narrow page the palette opens every dialog, and none is wider than it @full', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await openAt(page, 'first-light', '5s');
   for (const [words, title] of DIALOGS) {
@@ -125,7 +125,7 @@ test('on a narrow page no tool is wider than it', async ({ page }) => {
   }
 });
 
-test('whatever happens, the stage keeps its things inside it', async ({ page }) => {
+test('whatever happens, the stage keeps its things inside it @full', async ({ page }) => {
   await openAt(page, 'first-light', '0s');
   const stage = await page.getByRole('region', { name: /^Stores and Regions of/ }).boundingBox();
   if (stage === null) throw new Error('there is no stage');

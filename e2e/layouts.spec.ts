@@ -23,7 +23,7 @@ test('the presets are there without a run, and a cell is watched with its figure
   await expect(sentence(page)).toContainText('Only Three cities');
 });
 
-test('a layout of the builder is run beside two presets, and its link opens elsewhere', async ({
+test('a layout of the builder is run beside two presets, and its link opens elsewhere @full', async ({
   page,
   browser,
 }) => {

@@ -20,7 +20,9 @@ test('a link that another model was made with says so in one line, until it is c
   await expect(note).toHaveCount(0);
 });
 
-test('a link of this page says nothing of the kind, and neither does one of a story', async ({ page }) => {
+test('a link of this page says nothing of the kind, and neither does one of a story @full', async ({
+  page,
+}) => {
   await open(page, '#/first-light');
   const link = await page.evaluate(async () => {
     await window.raftide.seek('3s');
@@ -42,7 +44,7 @@ test('a link says that it is on its way to its moment', async ({ page }) => {
   await expect(page.getByRole('progressbar', { name: /^On the way to 119/ })).toBeVisible();
 });
 
-test('every screen tells the reader that its link is of another release', async ({ page }) => {
+test('every screen tells the reader that its link is of another release @full', async ({ page }) => {
   const screens = {
     'first-light': 'story',
     'course/2': 'story',

@@ -32,7 +32,7 @@ async function slowWorker(page: Page, names: readonly string[]): Promise<void> {
 const release = (page: Page) => page.evaluate(() => window.release());
 
 for (const call of ['load', 'seek'])
-  test(`while ${call} takes long, the page shows the document and claims nothing`, async ({ page }) => {
+  test(`while ${call} takes long, the page shows the document and claims nothing @full`, async ({ page }) => {
     await slowWorker(page, [call]);
     await page.goto('./#/mq-consumer?t=7s&tool=checks');
     const sentence = page.locator('[data-caption]');

@@ -272,7 +272,7 @@ test('1 to 4 focus the stage, the tide, the chart and the dock', async ({ page }
 });
 
 for (const look of ['story', 'instruments'])
-  test(`the arrows go by sentence, A and D by time (look=${look})`, async ({ page }) => {
+  test(`the arrows go by sentence, A and D by time (look=${look}) @full`, async ({ page }) => {
     await open(page, `#/a-store-dies?t=4.4s&look=${look}`);
     const at = async () => (await momentOf(page)).at;
     const stepUs = 10 * Number(await view(page, 'timeline').getByRole('slider').getAttribute('max'));
@@ -294,7 +294,7 @@ for (const [width, close] of [
   [1440, (page: Page) => page.getByRole('button', { name: 'Tools', exact: true })],
   [390, (page: Page) => page.getByRole('tab', { name: 'Log' })],
 ] as const)
-  test(`a pointer opens the dock and closes it at ${width} px`, async ({ page }) => {
+  test(`a pointer opens the dock and closes it at ${width} px @full`, async ({ page }) => {
     await page.setViewportSize({ width, height: 844 });
     await open(page, '');
     await openTool(page, 'Log');
@@ -304,7 +304,7 @@ for (const [width, close] of [
     await expectTool(page, null);
   });
 
-test('the cluster is drawn after a streaming story, and a reload keeps the tool', async ({ page }) => {
+test('the cluster is drawn after a streaming story, and a reload keeps the tool @full', async ({ page }) => {
   await open(page, '#/first-light?tool=checks');
   await chooseStory(page, 'One slow view holds back all others');
   await chooseStory(page, 'A store dies');

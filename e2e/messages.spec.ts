@@ -38,7 +38,9 @@ async function catchRaftMessage(page: Page): Promise<number> {
 
 const actions = (page: Page) => inspector(page).getByRole('button', { name: 'Actions' });
 
-test('a message is chosen by keys alone and dropped from its menu; the link replays it', async ({ page }) => {
+test('a message is chosen by keys alone and dropped from its menu; the link replays it @full', async ({
+  page,
+}) => {
   const message = await catchRaftMessage(page);
   await expect(inspector(page)).toContainText(/store \d → store \d/i);
   await tabTo(page, actions(page));

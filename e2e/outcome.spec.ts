@@ -44,7 +44,7 @@ function hasShade(page: Page): Promise<boolean> {
   });
 }
 
-test('the builder counts the writes that wait, and says what an edit changed', async ({ page }) => {
+test('the builder counts the writes that wait, and says what an edit changed @full', async ({ page }) => {
   await open(page, '#/new');
   await ran(page);
   await expect(badge(page)).toHaveText(/^OK · \d+ checks held$/);
@@ -106,7 +106,7 @@ test('the builder keeps no dots of former runs', async ({ page }) => {
 });
 
 freshTest(
-  'the verdict and the chart say that writes have no service, and Checks opens by keyboard',
+  'the verdict and the chart say that writes have no service, and Checks opens by keyboard @full',
   async ({ page }) => {
     await open(page, '#/first-light?t=3s&look=story');
     const painted = await watchPaintedWords(page);
@@ -175,7 +175,7 @@ test('before anything has run nothing holds, and the changefeed is starting', as
   await expect(badge(page)).toHaveText(`OK · ${outcome.safety.judged} checks held`);
 });
 
-freshTest('a comparison leads with the time without service', async ({ page }) => {
+freshTest('a comparison leads with the time without service @full', async ({ page }) => {
   const variant = encodeURIComponent(`--do 'at=3s fault id=f fault=cut-link from=client-1 to=store-2'`);
   await page.goto(`./#/first-light?t=2s&vs=${variant}`);
   const tool = page.getByRole('tabpanel', { name: 'Variant' });

@@ -119,7 +119,7 @@ test('terms, votes, the lease and what the leader knows of each follower are in 
   await expect(panel.locator('dd').filter({ hasText: 'lease left' })).toContainText(/\d/);
 });
 
-test('a replica that moves shows its snapshot in flight and then both halves of the joint state', async ({
+test('a replica that moves shows its snapshot in flight and then both halves of the joint state @full', async ({
   page,
 }) => {
   test.slow();
@@ -145,7 +145,7 @@ const FIELDS: readonly [type: string, fields: readonly string[]][] = [
   ['MsgHeartbeatResp', ['confirms reads']],
 ];
 
-test('a raft message tells every field in words', async ({ page }) => {
+test('a raft message tells every field in words @full', async ({ page }) => {
   test.slow();
   await openAt(page, 'az-move', '2s', 'inspector');
   const open = new Map(FIELDS);

@@ -19,7 +19,7 @@ test('a reader is changed with the mouse, and its bill follows', async ({ page }
   await expect(bill).toContainText('$0.');
 });
 
-test('readers in a zone that is cut off say so, and have no figures, until it is reconnected', async ({
+test('readers in a zone that is cut off say so, and have no figures, until it is reconnected @full', async ({
   page,
 }) => {
   await openAt(page, 'reads-three-ways', '6s');

@@ -24,7 +24,7 @@ test('a disaster is dragged along the run, the ways are compared, and one is pla
     .toMatchObject({ way: 'undo', disasterAtMs: 5_000, rpoMs: 3_000 });
 });
 
-test('the console takes the command line of the real tool', async ({ page }) => {
+test('the console takes the command line of the real tool @full', async ({ page }) => {
   await openAt(page, 'dr-redo', '6.5s');
   await openTool(page, 'Console');
   const line = page.getByRole('textbox', { name: 'Operation to send' });

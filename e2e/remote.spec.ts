@@ -10,7 +10,7 @@ async function present(page: Page, story: string, at: string): Promise<void> {
   await expect(page.locator('[data-talk]')).toBeVisible();
 }
 
-test('in full screen PageDown plays to the next sentence and PageUp goes back, wherever the focus is', async ({
+test('in full screen PageDown plays to the next sentence and PageUp goes back, wherever the focus is @full', async ({
   page,
 }) => {
   await present(page, 'h1-transfer-without-flush', '2.9s');

@@ -14,7 +14,9 @@ async function openDial(page: Page) {
   return { dial: rules.getByLabel('Writes to other zones'), effect: rules.getByRole('status') };
 }
 
-test('who passes writes on is marked, and the links between zones say what they cost', async ({ page }) => {
+test('who passes writes on is marked, and the links between zones say what they cost @full', async ({
+  page,
+}) => {
   await openAt(page, 'fr-vs-leader', '4s');
   await expect(thing(page, /^Region 1, store 2, (follower, )?agent$/)).toBeAttached();
   await expect(thing(page, /^Region 1, store 5, learner$/)).toBeAttached();
@@ -53,7 +55,7 @@ test('the rules say what another way between zones saves', async ({ page }) => {
   await expect(effect).toContainText('0 % less between zones here: no zone would get a write twice.');
 });
 
-test('the inspector says from whom each replica gets its entries, and why', async ({ page }) => {
+test('the inspector says from whom each replica gets its entries, and why @full', async ({ page }) => {
   await openAt(page, 'fr-2-2-1', '3s', 'inspector');
   await thing(page, leaderName(1, 1)).click();
   const panel = inspector(page);

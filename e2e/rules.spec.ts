@@ -1,6 +1,6 @@
 import { expect, frameOf, linkOf, open, openAt, openTool, test, until } from './helpers.ts';
 
-test('a rule switched off on the page is caught by the check that guards it, and the link carries it', async ({
+test('a rule switched off on the page is caught by the check that guards it, and the link carries it @full', async ({
   page,
   context,
 }) => {

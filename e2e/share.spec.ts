@@ -70,7 +70,7 @@ test('the trace is saved for other tools', async ({ page }) => {
   }
 });
 
-test('a stretch of the run is saved as a WebM film', async ({ page }) => {
+test('a stretch of the run is saved as a WebM film @full', async ({ page }) => {
   await openAt(page, 'first-light', '3s');
   const { fingerprint } = await momentOf(page);
   await openTool(page, 'Heatmap');

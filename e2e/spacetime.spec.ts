@@ -27,7 +27,7 @@ test('the space-time diagram shows by keyboard what caused a message, and goes t
   expect((await momentOf(page)).fingerprint).toBe(fingerprint);
 });
 
-test('the diagram folds quiet time, shows more or less, hides a process and shows it again', async ({
+test('the diagram folds quiet time, shows more or less, hides a process and shows it again @full', async ({
   page,
 }) => {
   await openAt(page, 'first-light', '6.2s');

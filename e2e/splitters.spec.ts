@@ -5,7 +5,7 @@ const heightOf = async (page: Page, part: string): Promise<number> =>
   (await page.locator(part).boundingBox())?.height ?? 0;
 const splitter = (page: Page) => page.getByRole('separator', { name: 'Height of the tools' });
 
-test('the dock is resized by pointer and by keys, within bounds, and stays so after a reload', async ({
+test('the dock is resized by pointer and by keys, within bounds, and stays so after a reload @full', async ({
   page,
 }) => {
   await openAt(page, 'first-light', '3s', 'log');

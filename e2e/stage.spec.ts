@@ -36,7 +36,7 @@ for (const [name, width, height, letters] of partOf([
     },
   );
 
-freshTest('a vote plays in slow motion, and then time goes on as before', async ({ page }) => {
+freshTest('a vote plays in slow motion, and then time goes on as before @full', async ({ page }) => {
   await open(page, '');
   await pause(page);
   await seek(page, '4.65s');

@@ -38,7 +38,7 @@ async function watchCopies(page: Page): Promise<(selector: string) => Promise<st
     );
 }
 
-test('a picture of the story has its sentence and steps, but no verbs', async ({ page }) => {
+test('a picture of the story has its sentence and steps, but no verbs @full', async ({ page }) => {
   await open(page, '#/a-store-dies?t=10s&look=story');
   await page.getByRole('button', { name: /^Split/ }).click();
   await page.evaluate(() => window.raftide.idle());
@@ -66,7 +66,9 @@ test('a picture of the story has its sentence and steps, but no verbs', async ({
   expect(written).not.toContain('Kill capture');
 });
 
-test('each picture of a film tells its own moment, also when the engine answers late', async ({ page }) => {
+test('each picture of a film tells its own moment, also when the engine answers late @full', async ({
+  page,
+}) => {
   await page.addInitScript(() => {
     const post = Reflect.get(Worker.prototype, 'postMessage');
     Worker.prototype.postMessage = function (this: Worker, ...message: unknown[]) {

@@ -22,7 +22,7 @@ async function expectSound(page: Page): Promise<void> {
   expect(violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html ?? ''}`)).toEqual([]);
 }
 
-test('the sink counts what the consumer counts, also after the crash is dragged', async ({ page }) => {
+test('the sink counts what the consumer counts, also after the crash is dragged @full', async ({ page }) => {
   await openStory(page, 'mq-consumer', '9s');
   const twice = async () => (await frameOf(page)).targets[0]?.reader?.repeated;
   const before = await twice();
@@ -55,7 +55,7 @@ test('a span is dragged to another capture, which takes it over', async ({ page 
   await until(page, 'one capture has both spans', (frame) => holders(frame) === 1, 4, 0.5);
 });
 
-test('both ways of replication follow when the leader is moved by keyboard', async ({ page }) => {
+test('both ways of replication follow when the leader is moved by keyboard @full', async ({ page }) => {
   await openStory(page, 'fr-2-2-1', '2s');
   const maps = page.getByRole('figure', { name: /paid cop/ });
   const copies = () => maps.evaluateAll((all) => all.map((map) => map.ariaLabel?.split(' ')[0]).join());
@@ -69,7 +69,9 @@ test('both ways of replication follow when the leader is moved by keyboard', asy
   await expect.poll(copies).toBe('4,2');
 });
 
-test('a story skips its quiet stretch, steps back and on, and ends with its result', async ({ page }) => {
+test('a story skips its quiet stretch, steps back and on, and ends with its result @full', async ({
+  page,
+}) => {
   await open(page, '#/hlc-transfer?look=story');
   // At its own speed the first write would come after 30 s. Its sentence is brief, so every frame is looked at.
   await page.waitForFunction(

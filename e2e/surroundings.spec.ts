@@ -2,21 +2,24 @@ import { test as noisy } from '@playwright/test';
 import { act, expect, momentOf, open, openAt, seek, freshTest as test } from './helpers.ts';
 
 // The browser prints each request that fails.
-noisy('a part that is gone from the server is named, and the run outlives the reload', async ({ page }) => {
-  await openAt(page, 'first-light', '2s');
-  expect(await act(page, 'kill process=store-2')).toBe('');
-  await seek(page, '2.5s');
-  const before = await momentOf(page);
-  await page.route('**/assets/**', (route) => route.fulfill({ status: 404 }));
-  await page.getByRole('button', { name: 'Share', exact: true }).click();
-  await expect(page.getByRole('alertdialog', { name: 'A part of the page did not arrive' })).toBeVisible();
-  await page.unrouteAll();
-  await Promise.all([
-    page.waitForEvent('load'),
-    page.getByRole('button', { name: 'Load the page again' }).click(),
-  ]);
-  await expect.poll(() => momentOf(page)).toEqual(before);
-});
+noisy(
+  'a part that is gone from the server is named, and the run outlives the reload @full',
+  async ({ page }) => {
+    await openAt(page, 'first-light', '2s');
+    expect(await act(page, 'kill process=store-2')).toBe('');
+    await seek(page, '2.5s');
+    const before = await momentOf(page);
+    await page.route('**/assets/**', (route) => route.fulfill({ status: 404 }));
+    await page.getByRole('button', { name: 'Share', exact: true }).click();
+    await expect(page.getByRole('alertdialog', { name: 'A part of the page did not arrive' })).toBeVisible();
+    await page.unrouteAll();
+    await Promise.all([
+      page.waitForEvent('load'),
+      page.getByRole('button', { name: 'Load the page again' }).click(),
+    ]);
+    await expect.poll(() => momentOf(page)).toEqual(before);
+  },
+);
 
 noisy('a script gets one line where a part cannot be fetched', async ({ page }) => {
   await page.route('**/assets/address-*', (route) => route.abort());
@@ -43,7 +46,7 @@ for (const [what, part, hash, shown] of [
   ['a preset', 'standby.txn', '#/layouts?of=standby', 'without writes'],
   ['the reader of addresses', 'address', '#/txn-bank?t=0.1s', 'Percolator transactions'],
 ] as const)
-  noisy(`when ${what} did not arrive, loading again opens what the address names`, async ({ page }) => {
+  noisy(`when ${what} did not arrive, loading again opens what the address names @full`, async ({ page }) => {
     await page.route(`**/assets/${part}-*`, (route) => route.fulfill({ status: 404 }));
     await open(page, '');
     await page.goto(`./${hash}`);
@@ -54,7 +57,7 @@ for (const [what, part, hash, shown] of [
     await expect(page.locator('#root')).toContainText(shown);
   });
 
-test('when the worker of one’s own layout ends, the layouts go on in a new one', async ({ page }) => {
+test('when the worker of one’s own layout ends, the layouts go on in a new one @full', async ({ page }) => {
   await open(page, '#/layouts?of=one-write');
   await expect.poll(() => page.workers().length).toBeGreaterThan(1);
   const layouts = page.locator('[data-view=layouts]');
@@ -69,7 +72,7 @@ test('when the worker of one’s own layout ends, the layouts go on in a new one
   await expect(page).toHaveURL(/#\/layouts\?of=one-write$/);
 });
 
-test('when the engine’s worker ends, the builder comes back with its edits', async ({ page }) => {
+test('when the engine’s worker ends, the builder comes back with its edits @full', async ({ page }) => {
   const builder = page.locator('[data-view=builder][data-running=false]');
   await open(page, '#/new');
   await page.getByRole('button', { name: 'More Regions' }).click();

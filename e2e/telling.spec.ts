@@ -2,7 +2,7 @@ import { act, expect, openAt, openTool, seek, test } from './helpers.ts';
 
 const caption = '[data-caption]';
 
-test('a story’s captions fall silent once the run is another one, and the page tells what happens instead', async ({
+test('a story’s captions fall silent once the run is another one, and the page tells what happens instead @full', async ({
   page,
 }) => {
   await openAt(page, 'first-light', '9s');
@@ -48,7 +48,7 @@ for (const [story, at, shown] of [
   ['mq-consumer', '2s', /Partition 0\d+ rows/],
   ['fr-2-2-1', '1.5s', /Store 3agent.*2 paid copies/],
 ] as const)
-  test(`the story view of ${story} shows what its captions speak of`, async ({ page }) => {
+  test(`the story view of ${story} shows what its captions speak of @full`, async ({ page }) => {
     await openAt(page, story, at);
     await expect(page.locator('.stage-subject')).toContainText(shown);
     expect(await act(page, 'fault id=f fault=stall-disk process=store-2')).toBe('');

@@ -205,7 +205,7 @@ test('steps: one event, one message, one tick, the selection’s next event', as
   expect(after.traceLength).toBeGreaterThan(before.traceLength);
 });
 
-test('flags, branches and Run until fit the page', async ({ page }, info) => {
+test('flags, branches and Run until fit the page @full', async ({ page }, info) => {
   await openAt(page, 'first-light', '9s', 'script');
   await act(page, 'kill process=store-1');
   await seek(page, '14s');
@@ -238,7 +238,7 @@ test('flags, branches and Run until fit the page', async ({ page }, info) => {
 });
 
 freshTest(
-  'a crashed engine is restarted at its newest keyframe: the same run, the same moment',
+  'a crashed engine is restarted at its newest keyframe: the same run, the same moment @full',
   async ({ page }) => {
     await page.addInitScript(() => {
       const { Worker: Real } = window;

@@ -49,7 +49,7 @@ for (const [screen, address, width] of [
   ['an embedded tide', '?embed=v1&view=tide#/a-store-dies?t=1s', 900],
   ['an embedded tool', '?embed=v1&view=spacetime#/a-store-dies?t=1s', 900],
 ] as const)
-  test(`${screen} names its timers, once`, async ({ page }) => {
+  test(`${screen} names its timers, once @full`, async ({ page }) => {
     await page.setViewportSize({ width, height: 800 });
     await page.goto(`./${address}`);
     const timers = page.locator('main [data-timers]:visible');

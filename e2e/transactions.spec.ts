@@ -37,7 +37,7 @@ test('Move leader copies a lock in memory, and a crash wipes one', async ({ page
   await expect(locks(page, /in memory.*store 2/)).toHaveCount(0);
 });
 
-test('a held row makes others wait until it is committed, and one undo takes the click back', async ({
+test('a held row makes others wait until it is committed, and one undo takes the click back @full', async ({
   page,
 }) => {
   await openAt(page, 'txn-bank', '1.5s');
