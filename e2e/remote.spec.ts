@@ -26,6 +26,8 @@ test('in full screen PageDown plays to the next sentence and PageUp goes back, w
   const second = await sentence(page);
   expect(second).not.toBe(first);
 
+  // The transport hides while the pointer rests.
+  await page.mouse.move(400, 300);
   await page.getByRole('combobox', { name: 'Speed' }).focus();
   await page.keyboard.press('PageUp');
   await expect(page.locator('[data-caption]')).toHaveText(first);
