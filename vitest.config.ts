@@ -19,15 +19,18 @@ const QUICK = [
 
 /** Files in those folders that take too long for `npm test`. */
 const SLOW = [
-  'src/base/pack.test.ts',
+  'src/base/{graph-codec,pack}.test.ts',
   'src/dump/{facts,plan/*}.test.ts',
   'src/dump/read/{cells,texts}.test.ts',
   'src/hunt/draw/draw.test.ts',
   'src/package/layouts.test.ts',
   'src/raft/{bench,fuzz}.test.ts',
   'src/scenario/{round-trip,link/bad-links}.test.ts',
-  'src/systems/testing/etcd-members.test.ts',
-  'src/systems/tikv/{members,nemesis,quiet-regions,rules,unpersisted}.test.ts',
+  'src/systems/client/workloads/ycsb.test.ts',
+  'src/systems/testing/{captures-on-kernel,etcd-members,schedulers}.test.ts',
+  'src/systems/tikv/{hibernate,members,nemesis,quiet-regions,rules,unpersisted}.test.ts',
+  'src/ui/state/overlap.test.ts',
+  'src/worker/worker.test.ts',
 ];
 
 /** Tests that replace a module, or patch a class. */
