@@ -3,7 +3,7 @@ import { partOf } from '../tests/matrix.ts';
 import { expect, freshTest, open, openAt, test } from './helpers.ts';
 
 for (const [design, chart, result] of partOf([
-  ['rawkv-cdc', 'latency', /the goal is under 10\s%/],
+  ['rawkv-cdc', 'latency', /meets the goal of under 10\s%/],
   ['ticdc', 'lag', /The lag reached .* if no capture fails/],
   ['undo', 'rpo', /Undo lost the last .* with a redo log/],
   ['partial-checkpoints', 'view-age', /with a global checkpoint, and .* with partial checkpoints/],
@@ -84,4 +84,15 @@ test('on a phone, an ending stands under its chart, and both boards of views are
   await openAt(page, 'ckpt-view-fails', '8s');
   await expect(page.locator('.streams-answers')).toContainText('1000');
   await expect(page.locator('.streams-card').last()).toBeInViewport({ ratio: 0.9 });
+});
+
+test('the board counts down to the move of a dead node’s views, and a click moves them at once', async ({
+  page,
+}) => {
+  await openAt(page, 'ckpt-global-vs-partial', '2.5s');
+  await page.locator('[data-verb=kill-node]').click();
+  await expect(page.getByText(/node 2 is silent: moves in \d+\ss/)).toHaveCount(4);
+  await page.getByRole('button', { name: 'Move its views now' }).click();
+  await expect(page.getByText(/is silent/)).toHaveCount(0);
+  await expect(page.locator('.streams-name small', { hasText: /node 1|→ 1/ })).toHaveCount(8);
 });

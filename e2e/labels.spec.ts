@@ -82,6 +82,29 @@ for (const [index, link] of partOf([...LINKS.entries()]))
     }
   });
 
+const CLICKED = ['a-store-dies', 'ycsb-a', 'capture-joins', 'ckpt-global-vs-partial', 'fr-vs-leader'];
+
+for (const [index, story] of [...CLICKED, ...CLICKED].entries())
+  test(`no label collides or is cut after clicks in ${story} (${index}) @full`, async ({ page }) => {
+    await page.setViewportSize({ width: 1440, height: 900 });
+    await open(page, `#/${story}?t=2s`);
+    const verbs = page.locator('[data-verb]:not([aria-disabled=true])');
+    for (const click of [1, 2]) {
+      await verbs.nth((index * click + click) % (await verbs.count())).click();
+      await page.evaluate(
+        async (seconds) => {
+          await window.raftide.pause();
+          await window.raftide.seek(seconds);
+          await window.raftide.idle();
+        },
+        2 + 0.7 * click,
+      );
+    }
+    await fetched(page);
+    await expect(page.locator('[data-toast]')).toHaveCount(0, { timeout: 10_000 });
+    await settles.poll(() => badLabels(page)).toEqual([]);
+  });
+
 freshTest('a label that is cut or covered is found', async ({ page }) => {
   await watchCanvases(page);
   await open(page, '#/a-store-dies?t=4.6s');

@@ -18,7 +18,7 @@ import { columnShareOf, momentAt, xOf } from './time-scale.ts';
 
 const S = 1_000_000;
 const AXIS: TimeAxis = { box: rect(100, 50, 400, 20), window: { from: 0, to: 4 * S } };
-const COLOURS = { ink: 'ink', ink2: 'ink2', ink3: 'ink3', accent: 'accent' } as Palette;
+const COLOURS = { ink: 'ink', ink2: 'ink2', ink3: 'ink3', accent: 'accent', panel: 'panel' } as Palette;
 const flat = (...moments: readonly number[]) => moments.map((at) => ({ at, value: 1 }));
 
 describe('ticks', () => {
