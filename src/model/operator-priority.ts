@@ -40,5 +40,6 @@ export function priorityOf([name]: OperatorStatement): Priority {
 
 /** Whether PD would refuse a person's request for the Region because of this operator. */
 export function blocksRequests(operator: OperatorStatement, region: RegionId): boolean {
-  return operator[1] === region && priorityOf(operator) === urgent;
+  const isTarget = operator[0] === 'do.merge-region' && operator[2] === region;
+  return (operator[1] === region || isTarget) && priorityOf(operator) === urgent;
 }

@@ -14,7 +14,9 @@ import { drawMoment } from './moment.ts';
 import { read, recordsOf, recountWorstLagUs, recountWrites } from './recount.ts';
 
 /** `MOMENTS=500 npx vitest run tests/figures/moments.test.ts` draws more. */
-const SEEDS = Array.from({ length: Number(env['MOMENTS'] ?? 30) }, (_, i) => i + 1);
+const DRAWN = Array.from({ length: Number(env['MOMENTS'] ?? 30) }, (_, i) => i + 1);
+/** With those that once failed: verbs for the target of a merge, and for views whose zone has no power. */
+const SEEDS = [...new Set([...DRAWN, 31, 65])];
 const NUMBERS = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven'];
 
 type Moment = ReturnType<typeof drawMoment>;

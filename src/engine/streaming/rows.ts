@@ -44,6 +44,7 @@ export function viewRows(cluster: Cluster): ViewRow[] {
     rowUs: cluster.nodeOf(view).rowUsOf(view),
     graph: graphs.find((graph) => graph.includes(view))?.[0]?.name ?? view.name,
     state: stateOf(view, cluster),
+    ...(cluster.actorOf(view) === undefined && { lacksActor: true }),
     committed: view.committed,
     safe: safeEpochOf(view),
     ready: cluster.meta.job(view).pending.filter(({ collected }) => collected).length,

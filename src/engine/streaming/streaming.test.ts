@@ -170,7 +170,7 @@ test('the scope changes by a restart, and a view that is behind catches up befor
 });
 
 test.each([
-  ['pause process=mv-compute-2', /^restarting for .* ← mv-compute-2 is paused$/],
+  ['pause process=mv-compute-2', /^waits for levels on mv-compute-2, .* ← mv-compute-2 is paused$/],
   ['kill process=mv-meta', /^mv-meta is down$/],
   ['kill process=mv-s3', /an upload of mv-compute-\d failed ← mv-s3 is down$/],
   ['fault id=f fault=stall-disk process=mv-meta', /^waits for a commit of mv-meta/],

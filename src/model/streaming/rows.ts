@@ -42,6 +42,8 @@ export interface ViewRow {
   /** Views of one graph are published together. */
   readonly graph: string;
   readonly state: 'running' | 'restarting' | 'creating' | 'catching-up' | 'truncated';
+  /** No actor runs it, whatever meta believes. */
+  readonly lacksActor?: true;
   readonly committed: Epoch;
   /** The oldest epoch that a query can read. */
   readonly safe: Epoch;

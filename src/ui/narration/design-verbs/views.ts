@@ -1,7 +1,7 @@
 import type { Action } from '../../../model/command.ts';
 import type { Frame } from '../../../model/frame.ts';
 import type { StreamRow, ViewRow } from '../../../model/streaming/rows.ts';
-import { DEFAULT_VIEW, nodeOf } from '../../../model/streaming/spec.ts';
+import { DEFAULT_VIEW, frontendOf, nodeOf } from '../../../model/streaming/spec.ts';
 import { US_PER_MS } from '../../../model/time.ts';
 import { refTo, viewOf } from '../../base/refs.ts';
 import { say } from '../../strings/index.ts';
@@ -45,7 +45,7 @@ export function viewVerbs({ frame, selection }: VerbContext): Verb[] {
   const verb = (id: Verb['id'], action: Action): Verb => ({ id, action, target: name, about });
   const stopped = copies.find(({ view }) => !isUp(view.process, frame));
   const obstacle = stopped && why.nodeDown(nodeNumberOf(stopped.view.process) ?? '');
-  const isRestarting = copies.some(({ view }) => view.state === 'restarting');
+  const isRestarting = copies.some(({ view }) => view.state === 'restarting' || view.lacksActor === true);
   const rowUs = isSlow(chosen.view) ? DEFAULT_VIEW.rowUs : SLOW_US;
   const slow = verb('slow-view', { do: 'slowView', view: name, rowUs, ...where });
   return [
@@ -56,7 +56,9 @@ export function viewVerbs({ frame, selection }: VerbContext): Verb[] {
       ? verb('fail-view', { do: 'failActor', view: name, ...where })
       : cannot('fail-view', obstacle ?? why.restarting(name)),
     nodeVerb(stopped ?? chosen, copies, frame),
-    verb('query', { do: 'sql', text: `SELECT * FROM ${name}`, ...where }),
+    copies.every(({ stream }) => isUp(frontendOf(stream.id), frame))
+      ? verb('query', { do: 'sql', text: `SELECT * FROM ${name}`, ...where })
+      : cannot('query', why.noFrontend),
   ];
 }
 

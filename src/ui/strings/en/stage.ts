@@ -210,6 +210,7 @@ export const stage = {
       noFollower: 'no follower is up',
       noCapture: 'none here',
       allDown: 'all are down',
+      noFrontend: 'frontend is away',
       noView: 'no view',
       noRedoLog: 'no redo log',
       noSyncpoints: 'no syncpoints',

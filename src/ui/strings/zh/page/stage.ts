@@ -208,6 +208,7 @@ export const stage: Said<typeof english> = {
       noFollower: '没有可用的 follower',
       noCapture: '这里没有',
       allDown: '全部宕机',
+      noFrontend: '前端不在',
       noView: '没有视图',
       noRedoLog: '没有 redo 日志',
       noSyncpoints: '没有 syncpoint',
