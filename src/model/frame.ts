@@ -261,7 +261,7 @@ export interface PdRow {
   /** Upper bound of the durable window, ms of PD's clock. */
   readonly savedMs: number;
   readonly operators: readonly OperatorStatement[];
-  /** Regions whose leader has not reported to this member yet, so that it takes no order for them. Only of the member that serves. */
+  /** Regions whose leader has not reported to this member yet, or has stopped, so that it takes no order for them. Only of the member that serves. */
   readonly unheard?: readonly RegionId[];
 }
 

@@ -15,8 +15,8 @@ import { read, recordsOf, recountWorstLagUs, recountWrites } from './recount.ts'
 
 /** `MOMENTS=500 npx vitest run tests/figures/moments.test.ts` draws more. */
 const DRAWN = Array.from({ length: Number(env['MOMENTS'] ?? 30) }, (_, i) => i + 1);
-/** With those that once failed: verbs for the target of a merge, and for views whose zone has no power. */
-const SEEDS = [...new Set([...DRAWN, 31, 65])];
+/** With those that once failed: verbs that were refused, and the steps of a cancelled transfer. */
+const SEEDS = [...new Set([...DRAWN, 31, 65, 201, 228])];
 const NUMBERS = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven'];
 
 type Moment = ReturnType<typeof drawMoment>;
@@ -124,6 +124,8 @@ function wrongWords(
   const recent = recountWrites(records, at - 100 * US_PER_MS, at, waitsUs);
   const { gaps } = frame.outcome.service;
   const firstAt = doc.commands[0]?.at ?? Infinity;
+  // A write's gap begins with the write, and a transaction may have been backing off behind a lock by then.
+  const underWayUs = doc.workload.some(writesRows) ? 4 * waitsUs : waitsUs;
   return [
     failed > 0 && /no write noticed/i.test(plain) && 'failed writes are called unnoticed',
     recent.failed > 0 &&
@@ -132,9 +134,9 @@ function wrongWords(
       'writes are refused, and the sentence does not say so',
     failed > 0 && gaps.length === 0 && 'failed writes left no gap',
     of !== undefined && of !== NUMBERS[voters] && `Region ${region} has ${voters} voters`,
-    gaps.some(({ fromMs, zone }) => fromMs * US_PER_MS < firstAt - (zone === null ? 0 : waitsUs)) &&
+    gaps.some(({ fromMs, zone }) => fromMs * US_PER_MS < firstAt - (zone === null ? 0 : underWayUs)) &&
       'a gap precedes its fault',
-    /store 101(?! of the downstream)/.test(plain) && 'a store is named that is drawn nowhere',
+    plain.includes('store 101') && 'a store is named that is drawn nowhere',
   ].filter((each) => each !== false);
 }
 

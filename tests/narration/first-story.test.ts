@@ -169,7 +169,7 @@ describe('a visitor who leaves the script', () => {
     );
     const views = storyOf('ckpt-slow-view');
     expect(visit(views, [1, 'slowView view=rich rowUs=150000'])(views.untilUs / S).plain).toMatch(
-      /^You slowed rich\. Checkpoints by database hold back four other views\.$/,
+      /^You slowed the view rich\. Checkpoints by database hold back four other views\.$/,
     );
   });
 

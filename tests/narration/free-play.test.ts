@@ -112,8 +112,8 @@ test.each([
   ],
   [
     'slow-disk process=r-store-101',
-    'slowed the disk of store 101 of the downstream cluster',
-    'repaired the disk of store 101 of the downstream cluster',
+    'slowed the disk of the downstream store',
+    'repaired the disk of the downstream store',
   ],
 ])('the fault %s and its end have verbs of their own', (fault, begun, ended) => {
   const clicks = [`2s fault id=f fault=${fault}`, '2.5s heal id=f'];

@@ -80,7 +80,10 @@ test.each([
   ],
   ['lonely-candidate', /^Region 1 had only one leader/],
   ['pd-failover-and-back', /^PD was led by pd-1, then pd-2, then pd-1\./],
-  ['ddl-index-stops-checkpoint', /^The lag was 1\d\.\d s at most.* Both schema changes reached/],
+  [
+    'ddl-index-stops-checkpoint',
+    /^The lag reached 15\.\d s, and was back to normal after 1[56]\.\d s\. Both schema changes reached/,
+  ],
   ['h9-cas-order', /^The lock was taken \d+ times, never while another thread held it\./],
   ['one-batch-twice', /^One batch wrote “two”, then “three” to key a, and a read returned “three”\./],
   // Two round trips of 30 ms, and none.

@@ -91,10 +91,7 @@ test.each(STORIES)('each caption of %s stands long enough to be read', (id) => {
 
 test.each([
   ['txn-follow', /^“pay” committed in [\d.]+ ms, and MySQL had it \d+ ms later\./],
-  [
-    'txn-long-or-large',
-    /“long”.* never held the tide\. “large”, of 1,000 rows.* held the tide for \d\.\d s\./,
-  ],
+  ['txn-long-or-large', /“long”.* never held the tide\. “large”, of 250 rows.* held the tide for \d\.\d s\./],
   ['txn-deadlock', /“east” waited \d+ ms, and committed\. “west” closed the cycle/],
   ['txn-locks-move', /“holder” kept 4 of its 4 locks, and 3 transactions waited/],
   [

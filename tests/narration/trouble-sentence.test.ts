@@ -21,7 +21,7 @@ test.each([
   [['3s pauseChangefeed changefeed=cf-1'], 'While cf-1 is paused'],
   [
     ['3s fault id=f fault=stall-disk process=r-store-101'],
-    'store 101 of the downstream cluster. Changefeed cf-1 waits for a repair.',
+    'the downstream store. Changefeed cf-1 waits for a repair.',
   ],
 ])('the script’s next step does not hide trouble: %j', (script, words) => {
   expect(toldAt(12, script)).toEqual(['degraded', expect.stringContaining(words)]);
@@ -48,7 +48,7 @@ test('no write is said to wait while the client is dead', () => {
 test('views that were behind already are not said to have kept up', () => {
   const story = { ...storyOf('ckpt-whole-way'), commands: [], untilUs: 20 * US_PER_S };
   const [, sentence] = toldAt(18, ['1s pause process=mv-compute-1', '9s reroll salt=1'], story);
-  expect(sentence).toMatch(/waits for the pause to end: node 1 of “mv” is paused\.$/);
+  expect(sentence).toMatch(/waits for a timeout: node 1 of “mv” is paused\.$/);
   expect(sentence).not.toContain('no view');
 });
 

@@ -97,7 +97,10 @@ function peakOf(meter: Meter, { medianUs, worstUs }: Age, from: SimTime, to: Sim
   if (medianUs === null || worstUs === null || worstUs <= 2 * medianUs + LAG_MIN_US) return null;
   const samples = samplesOf([...meter.changefeeds.values()], from, to);
   const peak = samples.reduce((a, b) => (b.us > a.us ? b : a));
-  const beganAt = samples.findLast(({ at, us }) => at < peak.at && us <= medianUs)?.at ?? from;
+  // It began with the last step before it, since a long stall raises the median too.
+  const beganAt =
+    samples.findLast(({ at, us }, i) => at < peak.at && us <= Math.min(medianUs, samples[i - 1]?.us ?? us))
+      ?.at ?? from;
   const end = samples.find(({ at, us }) => at > peak.at && us <= medianUs + LAG_MIN_US);
   return { recoveredInUs: end === undefined ? null : end.at - beganAt };
 }

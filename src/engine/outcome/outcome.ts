@@ -69,7 +69,9 @@ function notCarriedOut({ conductor, scenario, world, state, watch }: Run, presen
       const isTransfer = order[0] === 'operator' && order[2].type === 'transfer-leader';
       const isLate = isStop(found) || (ageUs > LATE_US && (isTransfer || !AT_WORK.includes(each.why[0])));
       const hasCause =
-        each.state === 'waiting' ? isLate : isStop(found) && (found?.since ?? Infinity) <= at + LATE_US;
+        each.state === 'waiting'
+          ? isLate && (found !== null || !isTransfer)
+          : isStop(found) && (found?.since ?? Infinity) <= at + LATE_US;
       if (each.state === 'waiting' && state === 'running' && !isLate) return [];
       return {
         ...each,

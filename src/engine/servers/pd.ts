@@ -18,6 +18,7 @@ import { R_GC_SAFEPOINT, serviceOf, StatusTap } from '../../systems/ticdc/index.
 import type { Builder } from './builder.ts';
 import { ETCD, membersOf, pdProcesses, RECOVERY_PD, UPSTREAM_PD } from './members.ts';
 import { firstRecoveryRegion } from './stores.ts';
+import { storeProcess } from './stores.ts';
 
 /** Region ids that are left to the downstream cluster. */
 const RECOVERY_REGION_IDS = 50_000;
@@ -146,7 +147,14 @@ export function pdRows(world: World): PdRow[] {
       const pd = pdOf(world, id);
       const row = pd.status();
       if (world.process(id).health === 'down') return { ...row, leader: false, operators: [] };
-      const unheard = row.leader ? pd.state.regions().filter(({ leaderStore }) => leaderStore === 0) : [];
+      const unheard = row.leader
+        ? pd.state
+            .regions()
+            .filter(
+              ({ leaderStore }) =>
+                leaderStore === 0 || world.process(storeProcess(leaderStore)).health !== 'up',
+            )
+        : [];
       return unheard.length === 0 ? row : { ...row, unheard: unheard.map(({ region }) => region.id) };
     });
 }

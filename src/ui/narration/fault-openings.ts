@@ -37,6 +37,5 @@ export function healOpening(evidence: Evidence): string {
 /** Of a process, or of a zone as `az:az-1`. */
 function nameOf(id: string, evidence: Evidence): string {
   if (id.startsWith('az:')) return zoneLink(id.slice('az:'.length), evidence);
-  const store = evidence.frame.stores.find(({ process }) => process === id);
-  return store?.cluster === 'recovery' ? say.offers.ofSecondCluster(named(id)) : named(id);
+  return named(id);
 }

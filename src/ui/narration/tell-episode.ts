@@ -88,6 +88,7 @@ export function tellEpisode(
   const isBlocked = moment.frame.outcome.notCarriedOut.some(
     ({ command, cause }) => command === episode.spec.commands.at(-1) && isDeadEnd(cause),
   );
+  const isCancelled = cancellationOf(last.evidence) !== undefined;
   const opening = openingOf(episode, told);
   const news =
     spanNews(last.command, last.evidence) ?? txnNews(told.filter(({ refusal }) => refusal === null));
@@ -97,7 +98,7 @@ export function tellEpisode(
     at: draft.at,
     words: withTrouble(draft, episode.isMine ? draft.words : lead, moment.frame, last.command),
     opening,
-    steps: last.steps.filter((step) => step.at !== null || !(isClosed || isBlocked)),
+    steps: last.steps.filter((step) => step.at !== null || !(isClosed || isBlocked || isCancelled)),
     highlights: Object.assign({}, ...told.map(({ command, evidence }) => highlightsOf(command, evidence))),
     isClosed,
   };
