@@ -6,6 +6,7 @@ import { spansOf } from './capture-rows.tsx';
 import type { Lane } from './layout-notes.ts';
 import { extentOf } from './scene.ts';
 import type { RowProps } from './spot.tsx';
+import { spansAt } from '../subjects/spans.ts';
 
 /** A span's words stand in its middle, and are at most this wide. */
 const WORDS_PX = 170;
@@ -17,13 +18,16 @@ export function noteLanesOf(props: RowProps): Lane[] {
   const { layout, frame, scenario } = props;
   const { subject } = layout;
   if (subject === null || subjectFor(scenario).is !== 'spans') return belowTide(props);
-  const { lane } = layoutSpans(frame.captures.length, 1, sheetOf(subject, true));
+  const { columns } = spansAt(frame);
+  const { lane, cell } = layoutSpans(frame.captures.length, columns.length, sheetOf(subject, true));
   return frame.captures.map((capture, row) => {
     const { process } = capture;
     const { x, y, w, h } = lane(row);
     const whole = rect(subject.x + x + MEND_PX, subject.y + y, w - MEND_PX - 8, h);
-    // Cells fill the height of their lane.
-    return { process, strip: whole, taken: spansOf(props, capture).length > 0 ? [whole] : [] };
+    const taken = columns.flatMap(({ holdings }, column) =>
+      holdings[row] === null ? [] : { ...whole, x: subject.x + cell(row, column).x, w: cell(row, column).w },
+    );
+    return { process, strip: whole, taken };
   });
 }
 
