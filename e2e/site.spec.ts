@@ -193,6 +193,9 @@ test('where a deploy replaces all files, an open tab keeps its own, and is told 
   await updateWorker(page);
   await page.getByRole('button', { name: 'Share', exact: true }).click();
   await expect(page.getByRole('dialog')).toContainText(`A link names its release, ${RELEASE},`);
+  expect(await page.evaluate(async () => (await navigator.serviceWorker.ready).waiting?.state)).toBe(
+    'installed',
+  );
   await page.reload();
   await expect(note(page)).toContainText(`Raftide ${RELEASE}. In ${NEXT}`);
 });

@@ -86,3 +86,12 @@ test('a layout names the timers that are not production’s', () => {
     /^config\.raft\.tickUs=100/,
   );
 });
+
+test('a transfer by the script is not told as an election after a click', () => {
+  const story = changed(storyOf('a-store-dies', { commands: [] }), ['2.3s transferLeader region=4 store=2']);
+  const engine = engineOf(changed(story, ['2s kill process=capture-b']));
+  engine.advance(2.5 * US_PER_S);
+  expect(toldOf(engine, story).plain).toBe(
+    'You killed capture B. Its spans stand still until its lease runs out.',
+  );
+});
