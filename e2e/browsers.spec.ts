@@ -138,7 +138,7 @@ for (const browser of BROWSERS)
     });
   });
 
-test('the page does without what an iPhone or a page over plain http lacks', async ({ page }) => {
+test('the page does without what an iPhone or a page over plain http lacks @full', async ({ page }) => {
   await page.addInitScript(() => {
     for (const name of ['requestIdleCallback', 'cancelIdleCallback']) Reflect.deleteProperty(window, name);
     for (const name of ['clipboard', 'serviceWorker']) Reflect.deleteProperty(Navigator.prototype, name);

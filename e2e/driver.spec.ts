@@ -130,7 +130,7 @@ test("an action is answered with its own sentence, though the script's next comm
   expect(await demo.do('pauseChangefeed changefeed=cf-1')).toMatch(/^You paused /);
 });
 
-test("the driver opens one's own document with any tool", async ({ page }) => {
+test("the driver opens one's own document with any tool @full", async ({ page }) => {
   const demo = await openDemo({ v: 1, id: 'mine' }, { ...QUICKLY, page, look: 'instruments' });
   await expect(page.getByRole('tabpanel')).toBeVisible();
   for (const view of TOOLS) {

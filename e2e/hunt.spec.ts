@@ -89,7 +89,7 @@ test('a find that nobody would notice is followed by its harm, which can be watc
   await expect(harm).toContainText('Yes. In another run');
 });
 
-test('a hunt for the harm that is stopped does not say that it found none', async ({ page }) => {
+test('a hunt for the harm that is stopped does not say that it found none @full', async ({ page }) => {
   test.setTimeout(240_000);
   await page.goto('./#/hunt/R-PREVOTE');
   const harm = page.getByRole('region', { name: 'Can it do harm?' });

@@ -48,7 +48,7 @@ test('each of ten questions is answered from a pasted text, and answers lead to 
   await expect(page).toHaveURL(/#\/ckpt-slow-view(\?|$)/);
 });
 
-test('a change is planned from menus, and its rehearsal runs to its end', async ({ page }) => {
+test('a change is planned from menus, and its rehearsal runs to its end @full', async ({ page }) => {
   await open(page, '');
   await press(page, 'Your cluster');
   await press(page, 'Try an example');
@@ -109,7 +109,9 @@ test('dropped files add up, a zone dies with one click, and nothing private leav
   expect(sent.filter((request) => !/^GET (assets\/[\w.-]+|favicon\.svg)$/.test(request))).toEqual([]);
 });
 
-test('the run of a cluster shows what stands still, with the dock closed and open', async ({ page }) => {
+test('the run of a cluster shows what stands still, with the dock closed and open @full', async ({
+  page,
+}) => {
   await open(page, '');
   await press(page, 'Your cluster');
   await paste(page, storeText(EXAMPLE) + regionText(EXAMPLE));

@@ -68,7 +68,7 @@ async function fetched(page: Page): Promise<void> {
 
 const settles = expect.configure({ soft: true, timeout: 2_000 });
 
-for (const [index, link] of partOf([...LINKS.entries()]))
+for (const [index, link] of partOf([...LINKS.entries()], 6))
   test(`no label collides or is cut in ${link}`, async ({ page }) => {
     await page.emulateMedia({ colorScheme: index % 2 === 0 ? 'light' : 'dark' });
     await open(page, `#/${link}`);

@@ -43,7 +43,7 @@ test('a layout of the builder is run beside two presets, and its link opens else
   await other.context().close();
 });
 
-test('the menu leads there, columns are changed, and a phone shows one failure at a time', async ({
+test('the menu leads there, columns are changed, and a phone shows one failure at a time @full', async ({
   page,
 }) => {
   await open(page);
@@ -62,7 +62,7 @@ test('the menu leads there, columns are changed, and a phone shows one failure a
   expect(await page.locator('.layouts').evaluate((main) => main.scrollWidth - main.clientWidth)).toBe(0);
 });
 
-test('a pasted cluster is asked for its cities', async ({ page }) => {
+test('a pasted cluster is asked for its cities @full', async ({ page }) => {
   await open(page, '');
   await page.getByRole('button', { name: 'Your cluster' }).click();
   await page.getByRole('button', { name: 'Try an example' }).click();
@@ -78,7 +78,7 @@ test('a pasted cluster is asked for its cities', async ({ page }) => {
   });
 });
 
-test('the footer leads to published results, whose runs can be watched', async ({ page }) => {
+test('the footer leads to published results, whose runs can be watched @full', async ({ page }) => {
   await page.goto('#/layouts');
   await page.getByRole('button', { name: 'Published beside simulated' }).click();
   await page.getByRole('button', { name: 'Watch: A store is killed' }).click();

@@ -192,7 +192,7 @@ freshTest('a comparison leads with the time without service @full', async ({ pag
   await expect.poll(painted).toContain('dashed: the variant');
 });
 
-test('on a phone every screen of a run has one badge, in sight', async ({ page }) => {
+test('on a phone every screen of a run has one badge, in sight @full', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   for (const hash of ['#/first-light?t=2s&look=story', '#/first-light?t=2s&look=instruments', '#/course/2']) {
     await page.goto('about:blank');

@@ -29,7 +29,7 @@ test('pictures of the story and of the open tool are saved, as PNG and as SVG', 
 });
 
 freshTest(
-  'an SVG has shapes and text of its own, and a control character spoils no picture',
+  'an SVG has shapes and text of its own, and a control character spoils no picture @full',
   async ({ page }) => {
     await open(page);
     await page.evaluate(() =>

@@ -127,7 +127,10 @@ test('a link shows its sender’s run after a deploy, and leads to the newest re
   expect(scopes).toEqual([site.root]);
 });
 
-test('an embed shows its sender’s run, and only that release answers its host', async ({ page, site }) => {
+test('an embed shows its sender’s run, and only that release answers its host @full', async ({
+  page,
+  site,
+}) => {
   const sent = await killStore(page, site.root);
   site.deployNext();
   await page.goto(`${site.root}releases.json`);
@@ -162,7 +165,10 @@ test('a link of layouts shows its sender’s figures', async ({ page, site }) =>
   await expect(note(page)).toContainText(`In ${NEXT} the run may differ`);
 });
 
-test('a tab that is open across a deploy keeps its run, also when it is reloaded', async ({ page, site }) => {
+test('a tab that is open across a deploy keeps its run, also when it is reloaded @full', async ({
+  page,
+  site,
+}) => {
   const sent = await killStore(page, site.root);
   await isControlled(page);
   site.deployNext();
@@ -200,7 +206,7 @@ test('where a deploy replaces all files, an open tab keeps its own, and is told 
   await expect(note(page)).toContainText(`Raftide ${RELEASE}. In ${NEXT}`);
 });
 
-test('a link chooses only among the listed releases', async ({ page, site }) => {
+test('a link chooses only among the listed releases @full', async ({ page, site }) => {
   site.deployNext();
   await open(page, `${site.root}#/first-light?t=0.1s&r=98.7.6`);
   await expect(note(page)).toContainText(/Raftide 98\.7\.6\. In 99\.0\.0 .* git tag v98\.7\.6/);

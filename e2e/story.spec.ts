@@ -41,7 +41,7 @@ freshTest('a first visit sees a store die, and what that cost', { tag: '@quick' 
   await expect(caption(page)).toContainText('two votes of three');
 });
 
-test('each verb is answered with its steps and a measured sentence', async ({ page }) => {
+test('each verb is answered with its steps and a measured sentence @full', async ({ page }) => {
   await openFirst(page, '10s');
   for (const [verb, steps, sentence] of [
     [

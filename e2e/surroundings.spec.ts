@@ -27,7 +27,9 @@ noisy('a script gets one line where a part cannot be fetched', async ({ page }) 
   expect(await page.evaluate(() => window.raftide.link())).toMatchObject({ ok: false });
 });
 
-test('a worker that ends without a word is noticed, and the run goes on in a new one', async ({ page }) => {
+test('a worker that ends without a word is noticed, and the run goes on in a new one @full', async ({
+  page,
+}) => {
   await openAt(page, 'first-light', '2s');
   expect(await act(page, 'kill process=store-2')).toBe('');
   await seek(page, '3s');

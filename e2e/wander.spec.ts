@@ -208,7 +208,7 @@ async function isTrapped(page: Page): Promise<boolean> {
   );
 }
 
-test(`a restless visitor meets no error and no empty stage (seed ${SEED})`, async ({ page }) => {
+test(`a restless visitor meets no error and no empty stage @full (seed ${SEED})`, async ({ page }) => {
   test.setTimeout(DURATION_MS + 3 * PATIENCE_MS);
   const rng = Rng.fromSeed(SEED);
   const done: string[] = [];

@@ -3,12 +3,12 @@ export const FULL = '@full';
 
 /** The seconds that each part of a tier may take, summed over its workers, on two cores of 2 GHz. */
 const BUDGET_S = {
-  quick: { 'static checks, build': 110, 'unit tests': 130, browser: 40 },
+  quick: { 'static checks, build': 90, 'unit tests': 150, browser: 40 },
   long: {
     'static checks, build': 280,
-    'unit tests': 1_200,
-    'package, outside programs': 170,
-    browser: 1_000,
+    'unit tests': 1_400,
+    'package, outside programs': 100,
+    browser: 1_150,
   },
 };
 

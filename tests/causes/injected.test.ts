@@ -24,7 +24,7 @@ describe.each([
     expect(frames.at(-1)?.outcome.service.answered).toBeGreaterThan(50);
   });
 
-  test.each(partOf(CASES, nth).map(({ setup, harm }) => [setup, harm.action, harm] as const))(
+  test.each(partOf(CASES, 2 * nth).map(({ setup, harm }) => [setup, harm.action, harm] as const))(
     'the cause is the harm or its recovery: %s, %s',
     (setup, _, harm) => {
       const frames = framesOf(setup, timers, [harm]);

@@ -49,7 +49,7 @@ test.each<[DesignId, RegExp]>([
     'follower-replication',
     /^With agents, 2\.\d kB .* from the leader alone, [45]\.\d kB\. That saves 4\d\s%\.$/,
   ],
-])('%s ends with its result beside the baseline', (design, words) => {
+])('%s ends with its result beside the baseline @full', (design, words) => {
   expect(designOf(openerOf(design))).toBe(design);
   expect(designResult(atEnd(design))).toMatch(words);
 });
@@ -156,7 +156,7 @@ test.each<[DesignId, VerbId, RegExp]>([
   ['follower-replication', 'kill-agent', /^You killed store \d\. Cross-zone traffic/],
   ['follower-replication', 'cut-agent', /Cross-zone traffic/],
   ['ticdc', 'add-capture', /That added no lag, which was [01]\.\d s at most/],
-])('in %s, the answer to %s leads with the quantity of the chart', (design, id, words) => {
+])('in %s, the answer to %s leads with the quantity of the chart @full', (design, id, words) => {
   const story = openerOf(design);
   const engine = engineAt(story, 2.5 * US_PER_S);
   expect(press(engine, id)).toBe(true);

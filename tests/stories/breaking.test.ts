@@ -73,7 +73,7 @@ async function bothOf(id: string): Promise<Both> {
 }
 
 describe('"Now break it"', () => {
-  test.each(partOf(sampled).map((rule) => [rule.id, rule] as const))(
+  test.each(partOf(sampled, 6).map((rule) => [rule.id, rule] as const))(
     '%s: two receipts that differ, and operations in which both runs differ',
     async (id, rule) => {
       const found = await bothOf(id);

@@ -83,7 +83,7 @@ test.each<[ChapterId, string, (scenario: ScenarioDoc) => ScenarioDoc]>([
   ['disaster', 'same', withCommands(() => [])],
   ['views', 'nothing', withCommands(() => [])],
   ['views', 'stale', withStreams],
-])('the answer of chapter %s follows a changed run to “%s”', async (id, right, change) => {
+])('the answer of chapter %s follows a changed run to “%s” @full', async (id, right, change) => {
   const answer = await answerOf(chapterOf(id), change(storyOf(id)), newEngine());
   expect(answer.right, answer.words).toBe(right);
 });

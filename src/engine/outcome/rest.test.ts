@@ -158,7 +158,7 @@ describe('what a run did not get to is not judged', () => {
   });
 });
 
-test('in any mix of actions the counts add up, nothing is written after draining, and a frame has the outcome of the report', () => {
+test('in any mix of actions the counts add up, nothing is written after draining, and a frame has the outcome of the report @full', () => {
   const stories = fc.constantFrom(
     'rawkv-case-1',
     'txn-bank',
