@@ -9,7 +9,7 @@ for (const [name, width, height, letters] of partOf([
   ['4K', 3840, 2160, 130],
 ] as const))
   freshTest(
-    `in a talk at ${name} the last row reads along, and arrows go from sentence to sentence`,
+    `in a talk at ${name} the last row reads along, and arrows go from sentence to sentence @full`,
     async ({ page }) => {
       await page.setViewportSize({ width, height });
       await open(page, '');

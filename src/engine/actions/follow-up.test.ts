@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { drawsOf } from '../../../tests/matrix.ts';
+import { TEST_ALL } from '../../../tests/matrix.ts';
 import { ACTION_KINDS } from '../../model/actions/index.ts';
 import type { Action, ActionKind } from '../../model/command.ts';
 import type { EventOf, TraceKind } from '../../model/trace.ts';
@@ -246,6 +246,6 @@ test.each(ACTION_KINDS.flatMap((kind) => (CASES[kind] === null ? [] : [[kind, CA
       expect(isNamed, warnings.join('\n')).toBe(!(happened({ engine, has }) ?? !isNamed));
       expect(warnings.some((each) => /was not carried out|recovery/.test(each)) || !isNamed).toBe(true);
     });
-    fc.assert(property, { numRuns: drawsOf(6), endOnFailure: true });
+    fc.assert(property, { numRuns: TEST_ALL ? 6 : 1, endOnFailure: true });
   },
 );
