@@ -28,6 +28,15 @@ test('a checkpoint that is still at the start is as old as the run, in the bar, 
   expect(engine.journal(0, engine.at).lags[0]?.points[0]).toEqual({ at: 0, us: 0 });
 });
 
+test('the wait for the first checkpoint is no peak of the lag', () => {
+  const engine = engineOf(storyOf('ckpt-global-vs-partial'));
+  engine.advance(12 * US_PER_S);
+  expect(engine.summary(0, engine.at)).toMatchObject({
+    lagPeak: null,
+    figures: { worstLagMs: expect.closeTo(1_400, -2) },
+  });
+});
+
 test('an outage does not begin before the kill', () => {
   const { frame } = momentOf('a-store-dies', 13, '11.53s kill process=store-2');
   const starts = frame.outcome.service.gaps.flatMap(({ fromMs }) => (fromMs > 11_000 ? fromMs : []));

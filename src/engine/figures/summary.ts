@@ -97,6 +97,8 @@ function peakOf(meter: Meter, { medianUs, worstUs }: Age, from: SimTime, to: Sim
   if (medianUs === null || worstUs === null || worstUs <= 2 * medianUs + LAG_MIN_US) return null;
   const samples = samplesOf([...meter.changefeeds.values()], from, to);
   const peak = samples.reduce((a, b) => (b.us > a.us ? b : a));
+  // The wait for the first checkpoint is how every run begins.
+  if (peak.us === peak.at) return null;
   // It began with the last step before it, since a long stall raises the median too.
   const beganAt =
     samples.findLast(({ at, us }, i) => at < peak.at && us <= Math.min(medianUs, samples[i - 1]?.us ?? us))
