@@ -29,7 +29,7 @@ freshTest(
   async ({ page }) => {
     const demo = await openDemo('ckpt-global-vs-partial', { page, url: './', pace: 0, rate: 8, at: '2.5s' });
     expect(await demo.verb('fail-view', 'view:partial/rich')).toMatch(
-      /^You failed rich\. .* restarted four views/,
+      /^You failed the view rich\. .* restarted four views/,
     );
     await expect(demo.verb('roll-back')).rejects.toThrow(/^verb roll-back: .*slow-view/);
 

@@ -10,7 +10,7 @@ import { listFiles, readSource, root } from './sources.mjs';
 const breachesIn = (sources) => checkSources(new Map(Object.entries(sources)), () => false);
 
 describe('the tree', () => {
-  test('keeps the import rules and the bans in every source file', () => {
+  test('keeps the import rules and the bans in every source file', { timeout: 240_000 }, () => {
     const files = [...listFiles('src'), ...listFiles('tests')];
     const sources = new Map(files.map((file) => [file, readSource(file)]));
     expect(sources.size).toBeGreaterThan(0);

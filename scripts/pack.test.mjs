@@ -218,7 +218,7 @@ describe('installed from a tarball', { timeout: BUILD_MS }, () => {
         expect.stringMatching(/^You killed capture A\. .* s behind\.$/),
         expect.stringMatching(/^The upstream cluster is lost for good\./),
         expect.stringMatching(/^Recovered by undo after /),
-        expect.stringMatching(/^You failed \w+\. .* restarted four views; .* restarted one\./),
+        expect.stringMatching(/^You failed the view \w+\. .* restarted four views; .* restarted one\./),
         expect.stringMatching(/^You cut the link .*\. Cross-zone traffic /),
         '',
       ]);

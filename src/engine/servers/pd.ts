@@ -17,8 +17,7 @@ import type { Known, PdOptions } from '../../systems/pd/index.ts';
 import { R_GC_SAFEPOINT, serviceOf, StatusTap } from '../../systems/ticdc/index.ts';
 import type { Builder } from './builder.ts';
 import { ETCD, membersOf, pdProcesses, RECOVERY_PD, UPSTREAM_PD } from './members.ts';
-import { firstRecoveryRegion } from './stores.ts';
-import { storeProcess } from './stores.ts';
+import { firstRecoveryRegion, storeProcess } from './stores.ts';
 
 /** Region ids that are left to the downstream cluster. */
 const RECOVERY_REGION_IDS = 50_000;
