@@ -160,7 +160,7 @@ function recount(
     ],
     ['No write noticed(?:, but|\\.)', expectUnnoticed],
     [
-      `(\\w+) writes? tried again(?::|, the slowest in) ${TIME}, not ${TIME}\\.`,
+      `(\\w+) writes? tried again(?::|; one of them took) ${TIME}, not ${TIME}\\.`,
       ([, count, us, withoutUs]) => {
         const slowest = must(retried[0], 'a retried write');
         expect(countOf(count)).toBe(retried.length);

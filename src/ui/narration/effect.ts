@@ -74,7 +74,7 @@ function gravestWords(experiment: Decided, frame: Frame, circumstances: Circumst
   if (hasEndedEarly(experiment, frame)) sentences.push(words.endedTooSoon);
   if (sentences.length > 0) return sentences.join(say.story.space);
   const [retry] = pair.retries;
-  if (retry !== undefined) return words.retried(pair.with.retriedWrites, retry.withUs, retry.withoutUs);
+  if (retry !== undefined) return words.retried(retriedBy(pair), retry.withUs, retry.withoutUs);
   // Readers still go without, which the run's trouble tells. So it did make a difference.
   if (experiment.effects.some(isOfReader)) return isUnnoticed(pair, frame) ? words.unnoticed(null) : '';
   if (experiment.isCutShort) return words.unsettled;
@@ -90,6 +90,11 @@ function isUnnoticed({ with: a, without: b }: Pair, { outcome }: Frame): boolean
     a.retriedWrites <= b.retriedWrites &&
     !hasSuffered
   );
+}
+
+/** Where writes are retried without the commands too, only those whose twin was not are their doing. */
+function retriedBy({ with: a, without: b, retries }: Pair): number {
+  return b.retriedWrites === 0 ? a.retriedWrites : retries.length;
 }
 
 function hasEndedEarly({ isCutShort, closedAt }: Decided, { run, at }: Frame): boolean {
@@ -203,7 +208,6 @@ function latencyWords(experiment: Decided, frame: Frame, { clientZone }: Circums
   if (effect === undefined) return null;
   const words = say.story.effects;
   const { subject, a, b } = effect;
-  const { retriedWrites } = experiment.pair.with;
   // A Region that was merged away has no name any more.
   const region = frame.regions.find(({ id }) => subject === `region:${id}`)?.id ?? null;
   const first =
@@ -212,7 +216,7 @@ function latencyWords(experiment: Decided, frame: Frame, { clientZone }: Circums
       : words.shifted(region, (b - a) * US_PER_MS, clientZone);
   return experiment.pair.retries.length === 0
     ? first
-    : [first, words.redirected(retriedWrites)].join(say.story.space);
+    : [first, words.redirected(retriedBy(experiment.pair))].join(say.story.space);
 }
 
 function harmlessWords(pair: Pair, frame: Frame, { tookUs }: Circumstances): string {
@@ -224,7 +228,7 @@ function harmlessWords(pair: Pair, frame: Frame, { tookUs }: Circumstances): str
   const views = frame.outcome.delivery.filter(({ kind }) => kind === 'view');
   if (views.length > 0 && !views.some(isStuck)) return words.viewsUnharmed;
   if (a.writes === 0) return words.noWrites(tookUs);
-  if (a.retriedWrites > b.retriedWrites) return words.triedAgain(a.retriedWrites);
+  if (retriedBy(pair) > 0) return words.triedAgain(retriedBy(pair));
   return isUnnoticed(pair, frame) ? words.unnoticed(tookUs) : '';
 }
 
