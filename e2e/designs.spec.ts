@@ -91,8 +91,8 @@ test('the board counts down to the move of a dead node’s views, and a click mo
 }) => {
   await openAt(page, 'ckpt-global-vs-partial', '2.5s');
   await page.locator('[data-verb=kill-node]').click();
-  await expect(page.getByText(/node 2 is silent: moves in \d+\ss/)).toHaveCount(4);
+  await expect(page.getByText(/leaves node 2 in \d+\ss/)).toHaveCount(4);
   await page.getByRole('button', { name: 'Move its views now' }).click();
-  await expect(page.getByText(/is silent/)).toHaveCount(0);
+  await expect(page.getByText(/leaves node/)).toHaveCount(0);
   await expect(page.locator('.streams-name small', { hasText: /node 1|→ 1/ })).toHaveCount(8);
 });

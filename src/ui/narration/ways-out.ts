@@ -64,12 +64,21 @@ export function deadEndOf({ pdCause, outcome }: Frame): Cause | null {
   return [pdCause, ...waitsOf(outcome).map(({ cause }) => cause)].find(isDeadEnd) ?? null;
 }
 
-/** The compute nodes that meta is about to drop, in clusters side by side the same of each; null if no view waits for that. */
-export function silentNodeOf({ streams }: Frame): { node: string; way: WayOut } | null {
+/** The compute nodes that meta is about to drop, in clusters side by side the same of each; null if no view waits for that, or the script will bring them back. */
+export function silentNodeOf(
+  { streams, at }: Frame,
+  commands: readonly ScenarioCommand[],
+): { node: string; way: WayOut } | null {
   const all = streams.flatMap(({ views }) => views.flatMap((view) => moveOf(view) ?? []));
   const [first] = all;
   if (first === undefined) return null;
   const { node, process } = first;
+  if (
+    commands.some(
+      (each) => (each.do === 'restart' || each.do === 'resume') && each.process === process && each.at > at,
+    )
+  )
+    return null;
   const twins = new Set(
     all.flatMap((each) => (each.node === node && each.process !== process ? each.process : [])),
   );

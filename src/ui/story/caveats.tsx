@@ -15,7 +15,7 @@ import { say, tell } from '../strings/index.ts';
 /** Below the sentence: damage, and a command that is not carried out. With `isStuck`, no verb is possible. */
 export function Caveats({ state, frame, isStuck }: { state: UiState; frame: Frame; isStuck: boolean }) {
   const caveat = frame.caveats.find(({ kind }) => kind === 'damage') ?? frame.caveats[0];
-  const ofCommand = commandNote(state, frame) ?? holderNote(state, frame) ?? nodeNote(frame);
+  const ofCommand = commandNote(state, frame) ?? holderNote(state, frame) ?? nodeNote(state, frame);
   // While a script plays, it has its own way out.
   const needsVisitor =
     isStuck && !isImported(state.scenario) && state.commands.every(({ at }) => at <= frame.at);
@@ -76,8 +76,8 @@ function holderNote({ commands }: UiState, frame: Frame): Note | null {
   return cause && { words: say.txn.waitForEnd(String(cause.says[1])), ways: repairOf(cause) };
 }
 
-function nodeNote(frame: Frame): Note | null {
-  const silent = silentNodeOf(frame);
+function nodeNote({ commands }: UiState, frame: Frame): Note | null {
+  const silent = silentNodeOf(frame, commands);
   return silent && { words: say.streams.dropsNode(silent.node), ways: [silent.way] };
 }
 

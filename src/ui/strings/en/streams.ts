@@ -19,7 +19,7 @@ export const streams = {
     node: (node: string) => `node ${node}`,
     upToDate: 'up to date',
     waitsFor: (view: string) => `waits for ${view}`,
-    leavesIn: (node: string, seconds: number) => `node ${node} is silent: moves in ${seconds} s`,
+    leavesIn: (node: string, seconds: number) => `leaves node ${node} in ${seconds} s`,
     dropsNode: (node: string) => `Meta will drop node ${node} when its heartbeat times out.`,
     moveNow: 'Move its views now',
     nodeDown: (node: string) => `node ${node} is down`,
