@@ -181,7 +181,7 @@ describe('installed from a tarball', { timeout: BUILD_MS }, () => {
     }
   });
 
-  test('the examples and the programs in the docs compile strictly @full', () => {
+  test('the examples and the programs in the docs compile strictly', () => {
     for (const tool of ['playwright-core', '@types/node']) {
       const link = path.join(folder, 'node_modules', tool);
       mkdirSync(path.dirname(link), { recursive: true });
