@@ -249,3 +249,12 @@ test('with the only capture dead, no step waits for captures to follow a split',
   }
   expect(toldOf(engine, story).steps.at(-1)?.words).toBe('it takes writes');
 });
+
+test('the goal for overhead is not called met while writes hang', () => {
+  const commands = ['store-1', 'store-2'].map((process) => ({ at: US_PER_S, do: 'kill', process }) as const);
+  const story = { ...openerOf('rawkv-cdc'), commands };
+  const other = must(baselineOf('rawkv-cdc', story), 'a baseline');
+  const [own, baseline] = [measured(story, 2 * US_PER_S), measured(other, 2 * US_PER_S)];
+  expect(own.summary.figures.waitingWrites).toBeGreaterThan(0);
+  expect(designResult({ design: 'rawkv-cdc', own, baseline })).toBeNull();
+});

@@ -22,6 +22,8 @@ function ofOverhead({ figures: own }: Side, { figures: baseline }: Side): string
   const words = say.designs.results;
   if (own.failedWrites > baseline.failedWrites)
     return words.failures(own.failedWrites, baseline.failedWrites);
+  // Stuck threads send nothing more, so p99 would meet the goal in the middle of an outage.
+  if (own.waitingWrites + baseline.waitingWrites > 0) return null;
   if (own.writeP99Ms === null || baseline.writeP99Ms === null) return null;
   const share = Math.max(
     own.writeP99Ms / baseline.writeP99Ms - 1,
