@@ -64,7 +64,7 @@ export function deadEndOf({ pdCause, outcome }: Frame): Cause | null {
   return [pdCause, ...waitsOf(outcome).map(({ cause }) => cause)].find(isDeadEnd) ?? null;
 }
 
-/** The compute nodes that meta is about to drop, in clusters side by side the same of each; null if no view waits for that, or the script will bring them back. */
+/** The compute node that meta is about to drop, with its twin in each other cluster. Null if no view waits for that, or the script restarts it. */
 export function silentNodeOf(
   { streams, at }: Frame,
   commands: readonly ScenarioCommand[],

@@ -107,7 +107,7 @@ function decide(inquiry: Inquiry): Step {
 /** client-go: txnkv/txnlock/lock_resolver.go, resolveLock and resolvePessimisticLock. */
 function tellMet(inquiry: Inquiry, commitTs: Ts): Step {
   const { lock, keys, clearsRegion = false } = inquiry;
-  // The question has removed a pessimistic primary, and client-go leaves it at that.
+  // The status check has removed a pessimistic primary, and client-go leaves it at that.
   if (!clearsRegion || (lock.isPessimistic && lock.key === lock.primary))
     return tell(inquiry, commitTs, keys);
   const isOneEnough = lock.isPessimistic === true || keys.length >= RESOLVE_LITE_KEYS;
