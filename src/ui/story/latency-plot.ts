@@ -206,7 +206,9 @@ function figures(picture: Picture, axis: TimeAxis, values: ValueAxis, medianUs: 
     notes.push(...figureNotes(picture, axis, risingY, brief(us), words.rising, colours.accent));
   } else if (journal !== null && journal.figures.failedWrites > 0) {
     risingY = box.y + room / 3;
-    const failed = figureWords('failedWrites', journal.figures.failedWrites);
+    const count = figureWords('failedWrites', journal.figures.failedWrites);
+    // A compact chart leaves out the line below a figure, and a count has no unit to explain it.
+    const failed = picture.layout.isCompact ? `${count} ${words.failed}` : count;
     notes.push(...figureNotes(picture, axis, risingY, failed, words.failed, colours.accent));
   }
   if (medianUs !== null) {
