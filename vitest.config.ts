@@ -13,7 +13,7 @@ const QUICK = [
   'src/engine/sweep/nemesis/{ending,fairness}.test.ts',
   'src/cli/{brought,exhibit,help,import-pd,inspect,pictures,report,secrets,typed}.test.ts',
   'tests/package/*.test.ts',
-  'scripts/{import-rules,limits-and-marks,planted,references,site,tools}.test.mjs',
+  'scripts/{limits-and-marks,planted,references,site,tools}.test.mjs',
   'scripts/reference/*.test.ts',
 ];
 
@@ -28,7 +28,7 @@ const SLOW = [
   'src/scenario/{round-trip,link/bad-links}.test.ts',
   'src/systems/client/workloads/ycsb.test.ts',
   'src/systems/testing/{captures-on-kernel,etcd-members,schedulers}.test.ts',
-  'src/systems/tikv/{hibernate,members,nemesis,quiet-regions,rules,unpersisted}.test.ts',
+  'src/systems/tikv/{hibernate,members,nemesis,quiet-regions,rules,store,unpersisted}.test.ts',
   'src/ui/state/overlap.test.ts',
   'src/worker/worker.test.ts',
 ];
