@@ -130,7 +130,10 @@ export async function openTool(page: Page, name: string): Promise<Locator> {
   const panel = dock.getByRole('tabpanel', { name });
   await expect(dock.getByRole('tab').first()).toBeVisible();
   const tab = dock.getByRole('tab', { name: new RegExp(`^${name}`) });
-  if ((await tab.count()) === 0) {
+  // It has a tab only where there is something to recover.
+  if (name === 'Recovery' && (await tab.count()) === 0)
+    await page.evaluate(() => window.raftide.show({ view: 'recovery' }));
+  else if ((await tab.count()) === 0) {
     await dock.locator('.dock-tabs [aria-haspopup=menu]').click();
     await page.getByRole('menuitem', { name }).click();
     // The closed menu leaves the pointer on the stage, where a tooltip would soon appear.
@@ -203,4 +206,11 @@ export function act(page: Page, action: string): Promise<string> {
     await window.raftide.idle();
     return done.ok ? '' : done.error;
   }, action);
+}
+
+/** By how many pixels the story or its stage scrolls. */
+export function scrollOf(page: Page): Promise<number> {
+  return page
+    .locator('.story, .story-body, .streams')
+    .evaluateAll((all) => Math.max(...all.map((each) => each.scrollHeight - each.clientHeight)));
 }

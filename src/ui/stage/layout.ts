@@ -8,7 +8,9 @@ const STORES_MAX = 12;
 /** The chart's share of the width, beside the stage. `story.css` has the same figure. */
 const CHART_SHARE = 0.32;
 const TIDE_LEAST_PX = 46;
-const SUBJECT_LEAST_PX = 190;
+const SUBJECT_LEAST_PX = { usual: 190, tight: 104 };
+/** A head and three rows, with the space above them. */
+const TABLE_LEAST_PX = 76;
 /** A chart below the stage, with the space above it. */
 const CHART_LEAST_PX = 136;
 
@@ -43,6 +45,10 @@ export interface Parts {
   readonly hasSwitch: boolean;
   /** In a low place it leaves parts out before it scrolls, as in an embed. */
   readonly shrinks?: boolean;
+  /** A table of results stands below the chart, however few rows the captures have. */
+  readonly hasTable?: boolean;
+  /** Rows and pictures are as low as they can be. */
+  readonly isTight?: boolean;
   /** Without the rows of the captures and the target. */
   readonly hidesSink?: boolean;
   /** One part alone, as in an embed; `present` is all but the chart. Null: everything. */
@@ -144,14 +150,14 @@ export function layoutStage<S extends Placed>(
   if (parts.hasBoard === true) return layoutBoard(size, isPhone, unit, parts);
   let layout = layoutParts(cluster, size, isPhone, unit, parts);
   // A phone scrolls with ease, and PD must stay within reach there.
-  if (
-    !isPhone &&
-    parts.hasPd &&
-    parts.isPdOptional === true &&
-    (layout.height > size.h || isTideSqueezed(layout))
-  ) {
-    const withoutPd = layoutParts(cluster, size, isPhone, unit, { ...parts, hasPd: false });
-    if (withoutPd.height <= size.h || layout.txnStrip !== null) return withoutPd;
+  if (!isPhone && (layout.height > size.h || isTideSqueezed(layout))) {
+    const hasPd = parts.hasPd && parts.isPdOptional !== true;
+    const smaller = [{ hasPd }, { hasPd, isTight: true }].map((less) =>
+      layoutParts(cluster, size, isPhone, unit, { ...parts, ...less }),
+    );
+    const fitting =
+      smaller.find(({ height }) => height <= size.h) ?? (layout.txnStrip === null ? undefined : smaller[0]);
+    if (fitting !== undefined) return fitting;
   }
   // On a phone, what a disaster would lose matters more than the rows of the captures.
   if (isPhone && parts.chart === 'rpo' && parts.hidesSink !== true && layout.height > size.h)
@@ -271,12 +277,16 @@ function readersHeight({ px }: Pick<Room, 'px'>, { hasReaders }: Group): number 
 /** The heights of the rows that do not grow with the stage. */
 function fixedHeights({ px, isStacked }: Pick<Room, 'px' | 'isStacked'>, parts: Parts) {
   const { hasSubject, hasSwitch, captures, only } = parts;
-  const laneH = Math.max(17, Math.min(px(30, 23), px(100, 68) / Math.max(1, captures)));
+  const laneH =
+    parts.isTight === true ? 17 : Math.max(17, Math.min(px(30, 23), px(100, 68) / Math.max(1, captures)));
   const targetH = px(32, 24);
   // The zones share what is left with the tide or the subject's picture, if there is one.
   const isShared = only !== 'map' && (hasTide(parts) || hasSubject);
   const gaps = { switched: px(30, 28), plain: isStacked ? 10 : px(28, 22) };
   const { hasLedger = false, txnStripH = 0 } = parts;
+  const sinkH = hasSink(parts) ? px(10, 4) + captures * laneH + px(12, 4) + targetH : 0;
+  // Beside a tide, the table has only the height of the rows below that.
+  const tableH = parts.hasTable === true && isShared && !hasSubject && !isStacked ? TABLE_LEAST_PX : 0;
   return {
     ledgerH: hasLedger ? px(txnStripH === 0 ? 84 : 66, 62) : 0,
     stripH: txnStripH === 0 ? 0 : px(txnStripH + 8, txnStripH * (isStacked ? 1 : 0.82) + 8),
@@ -285,7 +295,8 @@ function fixedHeights({ px, isStacked }: Pick<Room, 'px' | 'isStacked'>, parts: 
     laneH,
     targetH,
     isShared,
-    footH: hasSink(parts) ? px(10, 4) + captures * laneH + px(12, 4) + targetH : 0,
+    footH: Math.max(sinkH, tableH),
+    spareH: Math.max(0, tableH - sinkH),
     gap: hasSwitch ? gaps.switched : Number(isShared) * gaps.plain,
   };
 }
@@ -294,16 +305,18 @@ function fixedHeights({ px, isStacked }: Pick<Room, 'px' | 'isStacked'>, parts: 
 function leastZonesHeight(
   room: Pick<Room, 'isCrowded' | 'px'>,
   groups: readonly Group[],
-  { hasSubject }: Parts,
+  { hasSubject, isTight = false }: Parts,
 ): number {
-  const loneH = hasSubject ? 22 : 31;
+  const loneH = hasSubject || isTight ? 22 : 31;
   const storesH = ({ lines }: Group) => (room.isCrowded ? Math.max(1.4, lines.length) * 14 + 7 : loneH + 3);
   return groups.reduce((sum, group) => sum + storesH(group) + readersHeight(room, group), 0);
 }
 
 function leastHeight(room: Omit<Room, 'h' | 'chartH'>, groups: readonly Group[], parts: Parts): number {
   const { top, footH, gap, isShared, ledgerH, stripH } = fixedHeights(room, parts);
-  const sharedH = parts.hasSubject ? SUBJECT_LEAST_PX : leastTideHeight(parts);
+  const sharedH = parts.hasSubject
+    ? SUBJECT_LEAST_PX[parts.isTight === true ? 'tight' : 'usual']
+    : leastTideHeight(parts);
   return Math.ceil(
     top + leastZonesHeight(room, groups, parts) + ledgerH + stripH + gap + (isShared ? sharedH : 0) + footH,
   );
@@ -320,7 +333,10 @@ type Present = ReturnType<typeof layoutPresent<unknown>>;
 /** The rows on the key axis, and the two heights that a chart beside them lines up with. */
 function layoutPresent<S>(room: Room, groups: readonly Group<S>[], parts: Parts) {
   const { h, stageW, chartH, isCompact, px } = room;
-  const { clientH, top, laneH, targetH, footH, gap, isShared, ledgerH, stripH } = fixedHeights(room, parts);
+  const { clientH, top, laneH, targetH, footH, spareH, gap, isShared, ledgerH, stripH } = fixedHeights(
+    room,
+    parts,
+  );
   const { hasSubject, showsReads = false } = parts;
   const labelW = labelWidth(room, parts);
   const row = (y: number, height: number) =>
@@ -344,7 +360,7 @@ function layoutPresent<S>(room: Room, groups: readonly Group<S>[], parts: Parts)
   const ledgerY = top + zonesH + costsH;
   const below = row(ledgerY + ledgerH + stripH + gap, free - zonesH - costsH);
 
-  const lanesY = below.y + below.h + px(10, 4);
+  const lanesY = below.y + below.h + px(10, 4) + spareH / 2;
   const lanes = Array.from({ length: hasSink(parts) ? parts.captures : 0 }, (_, i) =>
     row(lanesY + i * laneH, laneH),
   );
@@ -362,7 +378,7 @@ function layoutPresent<S>(room: Room, groups: readonly Group<S>[], parts: Parts)
     subject: hasSubject ? rect(0, below.y, stageW, below.h) : null,
     choice: parts.hasSwitch ? rect(0, below.y - gap, stageW, gap) : null,
     lanes,
-    target: hasSink(parts) ? row(lanesY + lanes.length * laneH + px(12, 4), targetH) : null,
+    target: hasSink(parts) ? row(lanesY + lanes.length * laneH + px(12, 4) + spareH / 2, targetH) : null,
   };
   return { rows, zonesH: zonesH + costsH + ledgerH + stripH, footH, gap };
 }
@@ -379,7 +395,7 @@ function zonesHeight(room: Room, groups: readonly Group[], parts: Parts, free: n
   if (parts.hasSubject)
     return Math.min(
       free * 0.4,
-      free - SUBJECT_LEAST_PX,
+      free - SUBJECT_LEAST_PX.usual,
       count * (isCrowded ? px(21, 16) : px(parts.hasLocks === true ? 50 : 36, 28)) + 8,
     );
   const readersH = groups.reduce((sum, group) => sum + readersHeight(room, group), 0);
@@ -407,7 +423,7 @@ function chartBeside(room: Room, present: Present, parts: Parts): ChartLayout {
   const { client, header, tide } = present.rows;
   const x = stageW + px(68, 50);
   const top = parts.hasBoard === true ? header.h - px(6, 2) : header.y + header.h;
-  const ownTableH = h >= 440 ? px(112, 84) : 0;
+  const ownTableH = h >= (parts.hasTable === true ? 260 : 440) ? px(112, TABLE_LEAST_PX) : 0;
   // Beside a tide the lag has the tide's place and scale, so the checkpoint line draws its curve.
   const [latencyH, trackH, tableH] =
     tide === null ? [null, px(28, 22), ownTableH] : [present.zonesH, present.gap, present.footH];
@@ -416,7 +432,7 @@ function chartBeside(room: Room, present: Present, parts: Parts): ChartLayout {
   return {
     ...plotsIn(rect(x, top, w - x, h - top - tableH), trackH, parts, latencyH),
     aboveChart: above,
-    belowChart: tableH >= 76 ? table : null,
+    belowChart: tableH >= TABLE_LEAST_PX ? table : null,
   };
 }
 

@@ -63,6 +63,7 @@ export function stagePartsOf(
     hasSubject,
     hasSwitch,
     chart: design === null ? 'latency' : CHARTS[design],
+    hasTable: design !== null && only === null,
     hasBoard: hasBoardBesideChart(scenario, state),
     readerZones: readersOf(scenario).map(({ az = scenario.cluster.clientAz }) => az),
     showsReads: hasSwitch && own === 'reads' && !state.showsPlainStage,
