@@ -61,3 +61,10 @@ test('url adds a look only when asked, and keeps the look of a link', async () =
   const { code, err } = await cli(['url', 'first-light', '--look', 'dark']);
   expect([code, err]).toEqual([2, expect.stringContaining('--look: expected story or instruments')]);
 });
+
+test('a link can open at the very start', async () => {
+  expect(await cli(['url', 'resolved-ts', '--at', '0s'])).toMatchObject({
+    code: 0,
+    out: expect.stringContaining('t=0'),
+  });
+});

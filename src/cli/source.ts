@@ -203,11 +203,11 @@ function override({ scenario: start, viewpoint }: Source, args: Args): Result<Sc
 }
 
 /** A moment given by a flag such as `--until 60s`; null when it is absent. */
-export function readMoment(flag: string, args: Args): Result<SimTime | null> {
+export function readMoment(flag: string, args: Args, least = 1): Result<SimTime | null> {
   const text = args.value(flag);
   if (text === null) return ok(null);
   const at = parseDuration(text);
-  if (at === null || at < 1 || at > LIMITS.untilUs)
+  if (at === null || at < least || at > LIMITS.untilUs)
     return fail(`${flag}: expected a duration such as 60s, at most 1h, got ${JSON.stringify(text)}`);
   return ok(at);
 }

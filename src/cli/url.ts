@@ -33,7 +33,7 @@ export const URL_COMMAND: Command = {
 async function url(args: Args, io: Io, parts: Parts): Promise<Result<number>> {
   const source = await loadRun(args, io);
   if (!source.ok) return source;
-  const at = readMoment('--at', args);
+  const at = readMoment('--at', args, 0);
   if (!at.ok) return at;
   const selection = args.value('--sel');
   if (selection !== null && !SELECTION.test(selection)) {

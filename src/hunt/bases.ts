@@ -12,6 +12,7 @@ import { SCHEMA_RULES } from '../scenario/rules/schemas.ts';
 import { STREAM_RULES } from '../scenario/rules/streaming.ts';
 import { TIMESTAMP_RULES } from '../scenario/rules/timestamps.ts';
 import { TXN_RULES } from '../scenario/rules/txn.ts';
+import { ruleById } from '../ui/state/rules.ts';
 import { type Plot, PLOTS, plotsFor } from './draw/plots.ts';
 import { kindOf } from './job.ts';
 import { canApply } from './features.ts';
@@ -126,4 +127,16 @@ function copies(scenario: ScenarioDoc, { commands }: ScenarioDoc): boolean {
     0,
   );
   return matched === kinds.length && scenario.commands.length <= kinds.length + ADDED_MAX;
+}
+
+/** The story that is known to fail without a hunt's one rule, and that {@link basesFor} leaves out; null if there is none. */
+export function storyLeftOut({
+  off,
+  scenario,
+}: {
+  readonly off: readonly string[];
+  readonly scenario: unknown;
+}): string | null {
+  const story = off.length === 1 && scenario === null ? (ruleById(off[0] ?? '')?.story ?? '') : '';
+  return story === '' ? null : story;
 }

@@ -184,3 +184,9 @@ test.each([['hunt'], ['sweep', '--seeds', '0..9']])(
     expect((await print('slurm')).code).toBe(0);
   },
 );
+
+test('a rule that is not found leads to its known failure, which is no find', async () => {
+  const { code, out } = await cli(['hunt', '--off', 'R-RELAY-TERM', '--budget', '1']);
+  expect(code).toBe(0);
+  expect(out).toMatch(/fr-late-read, is known to fail.*\nraftide exhibit R-RELAY-TERM --seeds 0\.\.0\n$/);
+});

@@ -1,4 +1,5 @@
 import { CHECKS } from '../../checks/index.ts';
+import { storyLeftOut } from '../../hunt/bases.ts';
 import type { Branching, Counts, Failing, Find, Futures, HuntPlan, HuntState } from '../../hunt/index.ts';
 import { FUTURES_PER_MOMENT, GOAL_MET, marksNotReached } from '../../hunt/index.ts';
 import { formatMoment, US_PER_MS } from '../../model/time.ts';
@@ -140,7 +141,7 @@ export function huntText(report: HuntReport): string {
     `Trial ${trial} also fails with ${rules}, so this is a known hole or a bug of Raftide: ${check}: ${words}`,
     `    ${link}`,
   ]);
-  if (found === null) return [...asides, ...triedLines(report)].join('\n');
+  if (found === null) return [...asides, ...triedLines(report), ...knownLines(report)].join('\n');
   return [
     ...asides,
     ...stepLines(`Found in trial ${found.trial}, which starts from ${found.base}.`, found),
@@ -154,6 +155,15 @@ export function huntText(report: HuntReport): string {
     ...(harm === null ? [] : ['', ...harmLines(harm, stopped)]),
     ...(futures === null ? [] : ['', curvesText(futures)]),
   ].join('\n');
+}
+
+function knownLines(report: HuntReport): readonly string[] {
+  const story = storyLeftOut(report);
+  if (story === null) return [];
+  return [
+    `The rule’s own story, ${story}, is known to fail. The hunt leaves it out; this shows it:`,
+    `raftide exhibit ${report.off.join()} --seeds 0..0`,
+  ];
 }
 
 function stepLines(lead: string, { commands, commandsBeforeShrinking: before }: Found): readonly string[] {

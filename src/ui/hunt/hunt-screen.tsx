@@ -1,5 +1,6 @@
 import { useEffect, useMemo } from 'react';
 import { useStore } from 'zustand';
+import { storyLeftOut } from '../../hunt/bases.ts';
 import { FUTURES_PER_MOMENT } from '../../hunt/index.ts';
 import type { Failing, HuntPlan } from '../../hunt/index.ts';
 import { formatMoment, US_PER_S } from '../../model/time.ts';
@@ -55,6 +56,9 @@ export function HuntScreen({ request }: { request: HuntRequest }) {
     return watch(scenario, scenario.commands[0]?.at ?? finding.at, isRules ? (rule?.id ?? null) : null);
   };
   const failing: Failing | null = state.shrunk ?? state.unrelated[0] ?? null;
+  const known = knownFailureOf(shown);
+  const sentence =
+    known === null ? sentenceOf(shown) : say.hunt.sentence.both(sentenceOf(shown), say.hunt.known);
   const timed = failing?.scenario ?? plan.scenario ?? libraryDoc(rule?.story ?? '');
   return (
     <>
@@ -66,13 +70,7 @@ export function HuntScreen({ request }: { request: HuntRequest }) {
         data-phase={state.phase}
         aria-label={say.header.hunt}
       >
-        <p className="story-caption chart-voice" data-caption="" aria-live="polite">
-          <span>
-            {piecesOf(sentenceOf(shown)).map(({ words, marked }) =>
-              marked ? <mark key={words}>{words}</mark> : words,
-            )}
-          </span>
-        </p>
+        <Sentence words={sentence} />
         <div className="hunt-cards">
           <DotsCard
             dots={dots}
@@ -111,19 +109,41 @@ export function HuntScreen({ request }: { request: HuntRequest }) {
             >
               {isWorking ? say.hunt.stop : say.hunt.huntOn}
             </button>
-            <button
-              type="button"
-              className="btn btn-ink"
-              disabled={failing === null}
-              onClick={() => failing !== null && void watchFailure(failing)}
-            >
-              {say.hunt.watch}
-            </button>
+            {known === null ? (
+              <button
+                type="button"
+                className="btn btn-ink"
+                disabled={failing === null}
+                onClick={() => failing !== null && void watchFailure(failing)}
+              >
+                {say.hunt.watch}
+              </button>
+            ) : (
+              <button type="button" className="btn btn-ink" onClick={() => void watch(known, 0, plan.off[0])}>
+                {say.hunt.watchKnown}
+              </button>
+            )}
           </span>
         </footer>
       </main>
     </>
   );
+}
+
+function Sentence({ words: all }: { words: string }) {
+  return (
+    <p className="story-caption chart-voice" data-caption="" aria-live="polite">
+      <span>
+        {piecesOf(all).map(({ words, marked }) => (marked ? <mark key={words}>{words}</mark> : words))}
+      </span>
+    </p>
+  );
+}
+
+/** The story of the rule, once a hunt has ended without any find. */
+function knownFailureOf({ plan, state, earlier }: Session): ScenarioDoc | null {
+  const hasFound = state.find !== null || earlier.dots.some(({ outcome }) => outcome === 'failed');
+  return state.phase !== 'done' || hasFound ? null : libraryDoc(storyLeftOut(plan) ?? '');
 }
 
 function sentenceOf({ plan, state, earlier, error }: Session): string {

@@ -9,6 +9,8 @@ export const hunt = {
     huntDrawn: 'Hunt for a failure in random scenarios',
     stop: 'Stop',
     huntOn: 'Hunt on',
+    watchKnown: 'Watch its story fail',
+    known: 'The rule’s own story, which the hunt leaves out, is known to fail.',
     watch: 'Watch it fail',
     sentence: {
       hunting: 'Trying random faults [[|until a run fails]].',

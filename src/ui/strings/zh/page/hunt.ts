@@ -7,6 +7,8 @@ export const hunt: Said<typeof english> = {
     huntDrawn: '在随机场景中寻找故障',
     stop: '停止',
     huntOn: '继续寻找',
+    watchKnown: '观看它的故事出错',
+    known: '已知这条规则自己的故事会出错，搜索没有使用它。',
     watch: '观看它出错',
     sentence: {
       hunting: '正在尝试随机故障，[[|直到某次运行出错]]。',
