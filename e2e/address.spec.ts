@@ -1,5 +1,15 @@
 import type { Page } from '@playwright/test';
-import { copiedBy, expect, open, openTool, painted, pause, seek, freshTest as test } from './helpers.ts';
+import {
+  copiedBy,
+  expect,
+  freshTest as test,
+  open,
+  openMenu,
+  openTool,
+  painted,
+  pause,
+  seek,
+} from './helpers.ts';
 
 const commandsOf = (page: Page) =>
   page.evaluate(async () => (await window.raftide.commands()).map(({ action }) => action.split(' ')[0]));
@@ -92,7 +102,7 @@ test('a hunt and another story are one step of Back each @full', async ({ page }
   await open(page, '#/a-store-dies?t=9s');
   await split(page);
   await expect(page).toHaveURL(/#\/run\//);
-  await page.getByRole('button', { name: 'Find the failure' }).click();
+  await (await openMenu(page)).getByRole('button', { name: 'Find the failure' }).click();
   await expect(page).toHaveURL(/[?&]hunt\b/);
   await expect(page.locator('[data-view="hunt"]')).toBeVisible();
   await page.goBack();

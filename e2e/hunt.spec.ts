@@ -4,7 +4,7 @@ import type { HuntReport } from '../src/cli/hunt/report.ts';
 import { SOMETIMES_IDS } from '../src/model/sometimes.ts';
 import { decodeLink } from '../src/scenario/link/codec.ts';
 import { axeOn } from './axe.ts';
-import { expect, open, openTool, seek, freshTest as test } from './helpers.ts';
+import { expect, freshTest as test, open, openMenu, openTool, seek } from './helpers.ts';
 
 const RULE = 'R-VOTE-LOG-CHECK';
 const LONG = { timeout: 150_000 };
@@ -104,7 +104,7 @@ test('a hunt in the open scenario can be stopped, says that it proves nothing, a
 }) => {
   test.setTimeout(240_000);
   await open(page, '#/resolved-ts');
-  await button(page, 'Find the failure').click();
+  await (await openMenu(page)).getByRole('button', { name: 'Find the failure' }).click();
   await expect(page.locator('.hunt-dots button').first()).toBeVisible(LONG);
   await button(page, 'Stop').click();
   await expect(page.locator('[data-caption]')).toContainText('That proves nothing.');
@@ -122,7 +122,7 @@ test('a hunt in random scenarios runs races, counts its marks across a stop, and
 }) => {
   test.setTimeout(240_000);
   await open(page, '#/first-light');
-  await button(page, 'Find the failure').click();
+  await (await openMenu(page)).getByRole('button', { name: 'Find the failure' }).click();
   await page.getByLabel('Search in').selectOption('random scenarios');
   await expect(page).toHaveURL(/#\/hunt\?r=[\w.-]+$/);
   await expect(button(page, 'Run 1, based on drawn-race: clean')).toBeVisible(LONG);
@@ -177,4 +177,14 @@ test('in random scenarios the page finds what the command finds with the same se
     return decoded.value.doc;
   };
   expect(await documentOf(await linkOfFind(page))).toEqual(await documentOf(found?.link));
+});
+
+test('a hunt without a find leads to the known failure of its rule, and back', async ({ page }) => {
+  await page.goto('./#/hunt/R-RELAY-TERM');
+  await button(page, 'Stop').click();
+  await expect(page.locator('[data-caption]')).toContainText('is known to fail');
+  await button(page, 'Watch its story fail').click();
+  await expect(page.locator('[data-side=broken]')).toBeVisible();
+  await button(page, 'Back to the hunt').click();
+  await expect(button(page, 'Watch its story fail')).toBeVisible();
 });

@@ -19,6 +19,7 @@ const SHOTS = '.reports/shots';
 const SIZES = [
   { width: 1440, height: 900 },
   { width: 1280, height: 720 },
+  { width: 1366, height: 650 },
   { width: 390, height: 844 },
 ] as const;
 
@@ -91,7 +92,7 @@ const DIALOGS = [
   ['The picture and the keys', 'The picture and the keys'],
   ['Glossary', 'Glossary'],
   ['Share and save', 'Share'],
-  ['What is modelled', 'What is modelled, simplified, left out'],
+  ['What is modelled', 'About Raftide'],
 ] as const;
 
 test('on a narrow page the palette opens every dialog, and none is wider than it @full', async ({ page }) => {

@@ -77,7 +77,8 @@ const page: Page = {
       return;
     }
     if (given === null) await address.remember();
-    if (await copyText(link.value)) controller.toast('info', say.header.copied);
+    if (await copyText(link.value))
+      controller.toast('info', isLocal(link.value) ? say.header.copiedLocal : say.header.copied);
     else controller.toast('problem', `${say.errors.clipboard} ${link.value}`);
   },
   openInNewest() {
@@ -113,6 +114,11 @@ function chapterAddress(): Address | null {
   const { screen, commands, scenario, tool } = store.getState();
   if (screen.kind !== 'chapter' || tool !== null) return null;
   return samePlain(commands, scenario?.commands) ? { kind: 'chapter', number: screen.number } : null;
+}
+
+function isLocal(link: string): boolean {
+  const { protocol, hostname } = new URL(link);
+  return protocol === 'file:' || /^((.+\.)?localhost|127(\.\d+){3}|0\.0\.0\.0|\[::1\])$/.test(hostname);
 }
 
 function withBase(fragment: Result<string>): Result<string> {

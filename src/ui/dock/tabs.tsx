@@ -1,6 +1,7 @@
 import type { KeyboardEvent } from 'react';
 import { ChevronDown, ChevronUp } from 'lucide-react';
 import { Suspense, useRef, useState } from 'react';
+import { hasPrecautions } from '../../model/recovery.ts';
 import { TOOLS } from '../../scenario/link/viewpoint.ts';
 import type { ToolId } from '../../scenario/link/viewpoint.ts';
 import { sidewaysStep } from '../base/arrow-keys.ts';
@@ -8,6 +9,7 @@ import { fitting } from '../base/fitting.ts';
 import { textWidth } from '../base/text-width.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { badgeWait, resultWords } from '../state/outcome-words.ts';
+import type { UiState } from '../state/store.ts';
 import { showTool, toggleDock } from '../state/tools.ts';
 import { say } from '../strings/index.ts';
 import { late } from '../widgets/late.ts';
@@ -30,10 +32,13 @@ export function Tabs({ shown, isPhone }: { shown: ToolId | null; isPhone: boolea
   const row = useRef<HTMLDivElement>(null);
   const [menu, setMenu] = useState<{ byKeyboard: boolean } | null>(null);
   const verdict = useVerdict();
+  const hasRecovery = useUi(isAboutRecovery);
   const { w } = useSize(row);
   const size = isPhone ? 'phone' : 'wide';
   const wordsOf = (id: ToolId) => (id === 'checks' && verdict !== null ? verdict.words : say.dock.tools[id]);
-  const all = TOOLS.filter((id) => isPhone || id !== 'inspector').map((id, index) => ({
+  const all = TOOLS.filter((id) =>
+    id === 'recovery' ? hasRecovery || id === shown : isPhone || id !== 'inspector',
+  ).map((id, index) => ({
     id,
     // The verdict keeps the room of its longest words, so that no tab moves under the pointer.
     px: id === 'checks' ? VERDICT_PX[size] : textWidth(wordsOf(id), FONTS[size]) + PADDING_PX[size],
@@ -116,6 +121,13 @@ export function Tabs({ shown, isPhone }: { shown: ToolId | null; isPhone: boolea
         </span>
       )}
     </div>
+  );
+}
+
+function isAboutRecovery({ scenario, commands }: UiState): boolean {
+  return (
+    scenario?.cluster.changefeeds.some(hasPrecautions) === true ||
+    commands.some((each) => each.do === 'disaster' || each.do === 'switchover')
   );
 }
 

@@ -11,7 +11,10 @@ export function FidelityDialog() {
     { title: say.fidelity.ignored, kind: 'ignored' },
   ] as const;
   return (
-    <Sheet title={say.fidelity.title} wide onClose={() => store.setState({ dialog: null })}>
+    <Sheet title={say.fidelity.about} wide onClose={() => store.setState({ dialog: null })}>
+      <p className="max-w-[52em] text-sm">{say.fidelity.is}</p>
+      <p className="mt-2 max-w-[52em] text-sm text-ink-2">{say.fidelity.isNot}</p>
+      <p className="mt-5 mb-2 text-sm font-semibold">{say.fidelity.title}</p>
       <div className="grid grid-cols-1 gap-6 md:grid-cols-3">
         {columns.map(({ title, kind }) => (
           <section key={kind}>

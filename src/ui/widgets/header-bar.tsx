@@ -20,7 +20,7 @@ import './widgets.css';
 const HeaderMenu = late(async () => (await import('./header-menu.tsx')).HeaderMenu);
 
 /** What never moves into Menu: the logo, Stories, Menu and Copy link. */
-const FIXED_PX = 410;
+const FIXED_PX = 505;
 /** The least that is kept for the title. */
 const TITLE_PX = 140;
 const TITLE_FONT = { px: 13, weight: 600 };
@@ -62,7 +62,10 @@ function Bar({
   }));
   const controls = useControls(hasLink, ready);
   const freePx = useWindowSize().w - FIXED_PX - ownPx;
-  const shown = fitting(controls, freePx - TITLE_PX);
+  const shown = fitting(
+    controls.filter(({ staysInMenu }) => staysInMenu !== true),
+    freePx - TITLE_PX,
+  );
   const titlePx = shown.reduce((left, { px }) => left - px, freePx);
   const openGallery = () => page.store.setState({ dialog: 'stories' });
 
@@ -77,7 +80,10 @@ function Bar({
         }}
       >
         <Logo />
-        <span className="text-[16px] tracking-tight max-sm:hidden">{say.app.name}</span>
+        <span className="header-name max-sm:hidden">
+          {say.app.name}
+          <small>{say.app.tagline}</small>
+        </span>
       </a>
       <button type="button" className="btn header-stories" onClick={openGallery} aria-haspopup="dialog">
         {say.stories.title}
@@ -146,6 +152,7 @@ export interface HeaderControl extends Fitted {
   readonly words: string;
   readonly hint?: string;
   readonly isDisabled?: boolean;
+  readonly staysInMenu?: boolean;
   readonly run: () => void;
 }
 
@@ -153,6 +160,7 @@ function useControls(hasRun: boolean, ready: boolean): readonly HeaderControl[] 
   const page = usePage();
   const { store } = page;
   const huntLeft = useUi((state) => state.huntLeft);
+  const hasRuleOff = useUi(({ scenario }) => (scenario?.rules.off.length ?? 0) > 0);
   const words = say.header;
   if (!hasRun) return [];
   const isDisabled = !ready;
@@ -178,7 +186,8 @@ function useControls(hasRun: boolean, ready: boolean): readonly HeaderControl[] 
       isDisabled,
       run: () => openBuilder(store, 'open-run'),
     },
-    { id: 'hunt', px: 132, isDisabled, ...hunt },
+    // With every rule on, a hunt is bound to find nothing, so it stays in Menu.
+    { id: 'hunt', staysInMenu: huntLeft === null && !hasRuleOff, px: 132, isDisabled, ...hunt },
     {
       id: 'inspect',
       words: words.inspect,

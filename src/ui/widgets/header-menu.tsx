@@ -38,6 +38,12 @@ export function HeaderMenu({
       hint: 'H',
       run: () => store.setState({ dialog: 'glossary' }),
     },
+    {
+      id: 'about',
+      words: words.about,
+      hint: say.app.tagline,
+      run: () => store.setState({ dialog: 'fidelity' }),
+    },
   ];
   return (
     <FloatingCard {...place} label={words.menu} side="bottom" align="end" className="header-menu">

@@ -42,6 +42,10 @@ export const explain = {
   },
   fidelity: {
     title: 'What is modelled, simplified, left out',
+    about: 'About Raftide',
+    is: 'Raftide is a deterministic simulator of TiKV and TiCDC: Raft groups across zones, timestamps, transactions, change capture and disaster recovery. Watch a protocol, break it, and send the run as a link.',
+    isNot:
+      'It is a model that runs in your browser, with none of the real systems’ code. Every time and size on the page is simulated from assumed costs, so compare runs with each other, and do not size a cluster by them.',
     modelled: 'Modelled',
     simplified: 'Simplified',
     ignored: 'Left out',

@@ -2,6 +2,7 @@
 export const shell = {
   app: {
     name: 'Raftide',
+    tagline: 'A TiKV and TiCDC simulator',
     pageTitle: (story: string) => `${story} · Raftide`,
     home: 'Raftide, all stories',
     loading: 'Building the cluster …',
@@ -38,6 +39,9 @@ export const shell = {
     rulesOff: (count: number) => `${count} switched off`,
     help: 'Keys and help',
     copyLink: 'Copy link',
+    about: 'About',
+    copiedLocal:
+      'Link copied, but its address works only on this computer. To send the run, use Share, and save it as one HTML file.',
     copied: 'Link copied: this release of Raftide replays it exactly.',
     theme: {
       system: 'Colours: as the system',

@@ -41,6 +41,10 @@ export const explain: Said<typeof english> = {
   },
   fidelity: {
     title: '模拟了什么、简化了什么、没有什么',
+    about: '关于 Raftide',
+    is: 'Raftide 是 TiKV 与 TiCDC 的确定性模拟器，涵盖跨可用区的 Raft、时间戳、事务、变更同步和容灾。你可以观察协议、破坏它，再把整个过程作为链接发给别人。',
+    isNot:
+      '它是在浏览器中运行的模型，不含真实系统的代码。页面上的时间和大小都按假设的开销模拟得出，适合相互对比，不能用于容量规划。',
     modelled: '已模拟',
     simplified: '有简化',
     ignored: '未包含',

@@ -4,6 +4,7 @@ import type { Said } from '../../said.ts';
 export const shell: Said<typeof english> = {
   app: {
     name: 'Raftide',
+    tagline: 'TiKV 与 TiCDC 模拟器',
     pageTitle: (story) => `${story} · Raftide`,
     home: 'Raftide，全部故事',
     loading: '正在搭建集群 …',
@@ -40,6 +41,8 @@ export const shell: Said<typeof english> = {
     rulesOff: (count) => `关掉了 ${count} 条`,
     help: '按键与帮助',
     copyLink: '复制链接',
+    about: '关于',
+    copiedLocal: '链接已复制，但这个地址只能在本机打开。要发给别人，请在“分享”中保存为一个 HTML 文件。',
     copied: '链接已复制：这个版本的 Raftide 会原样重放它。',
     theme: { system: '配色：跟随系统', light: '配色：浅色', dark: '配色：深色', contrast: '配色：高对比度' },
     language: '语言',
