@@ -9,8 +9,8 @@ import type { Frame, RunState } from '../model/frame.ts';
 import type { MarkRow, SeriesWindow } from '../model/series.ts';
 import type { HeatWindow } from '../model/heat.ts';
 import type { ProcessId, RegionId } from '../model/ids.ts';
-import type { ExperimentSpec } from '../model/experiment.ts';
-import type { JournalWindow, RaftMessageRow } from '../model/journal.ts';
+import type { ExperimentSpec, OwnWrite } from '../model/experiment.ts';
+import type { JournalWindow, MessageName, RaftMessageContent, RaftMessageRow } from '../model/journal.ts';
 import type { SometimesListener } from '../model/sometimes.ts';
 import type { SpaceTime } from '../model/spacetime.ts';
 import type { Summary } from '../model/summary.ts';
@@ -27,6 +27,7 @@ import type { RunPrint } from '../scenario/link/run-print.ts';
 import { hasReaders, hasTransactions } from '../scenario/workloads/traits.ts';
 import { AnalysisHistory } from './analysis/analysis-history.ts';
 import { Experiment } from './experiment/experiment.ts';
+import { CommandFollower } from './experiment/follow-command.ts';
 import { committedIn } from './frames/committed.ts';
 import { frameOf } from './frames/frame.ts';
 import { WriteFollower } from './experiment/follow-write.ts';
@@ -435,6 +436,14 @@ export class EngineCore implements Omit<
   followWrite(from: SimTime, region: RegionId): WriteFollower {
     // The follower covers new ground in slices, so that the run itself does not wait for it.
     return new WriteFollower(this.copyAt(Math.min(from, this.newestAt)), this.past.journal, from, region);
+  }
+
+  followCommand(write: OwnWrite['write']): CommandFollower {
+    return new CommandFollower(this.copyAt(write.at - 1), write);
+  }
+
+  raftMessage(name: MessageName): RaftMessageContent | null {
+    return this.past.delivered.contentOf(name, this.run.world);
   }
 
   spaceTime(from: SimTime, to: SimTime, region: RegionId = 0): SpaceTime {

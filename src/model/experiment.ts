@@ -97,6 +97,8 @@ export interface ExperimentState {
   /** What the commands caused, the gravest first; `a` is the run without them. Null until it has closed and other pairs of runs agree. */
   readonly effects: readonly Effect[] | null;
   readonly without: JournalWindow;
+  /** Only if the commands drop or delay a Raft message: of the last such one. */
+  readonly message?: MessageFate;
 }
 
 /** One raw write on its way from the client into the changefeed's checkpoint. Steps that it has not taken are null. */
@@ -111,4 +113,40 @@ export interface FollowedWrite {
   readonly resolvedAt: SimTime | null;
   readonly copiedAt: SimTime | null;
   readonly checkpointedAt: SimTime | null;
+}
+
+/** The steps of a write from one of its timestamps on. */
+export type WriteAttempt = Omit<FollowedWrite, 'write'>;
+
+/** What has become of a `put` or `delete` command, as far as a copy of the run has come. */
+export interface OwnWrite {
+  readonly write: Pick<WriteRow, 'at' | 'op' | 'key'>;
+  /** A write gets another timestamp if its leader fails before the answer. */
+  readonly attempts: readonly WriteAttempt[];
+  readonly failedAt: SimTime | null;
+  /** When it took its last step, or was no longer followed; null until then. */
+  readonly endedAt: SimTime | null;
+  readonly reached: SimTime;
+}
+
+/** What Raft did about a message that was dropped or delayed. */
+export interface MessageFate {
+  readonly at: SimTime;
+  readonly label: string;
+  readonly from: ProcessId;
+  readonly to: ProcessId;
+  /** When the receiver rejected a later append, because of the gap in its log. */
+  readonly rejectedAt: SimTime | null;
+  /**
+   * - `arrived`: it was only late.
+   * - `resent`: another message brought its entries.
+   * - `superseded`: a later message said the same, or more.
+   * - `won`: its candidate won that election anyway.
+   * - `elected`: it took another election, which `by` won.
+   */
+  readonly end: {
+    readonly how: 'arrived' | 'resent' | 'superseded' | 'won' | 'elected';
+    readonly at: SimTime;
+    readonly by: ProcessId;
+  } | null;
 }

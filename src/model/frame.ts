@@ -1,5 +1,6 @@
 import type { Catalogue } from './catalogue.ts';
 import type { Cause } from './cause.ts';
+import type { PdSchedulerName } from './config.ts';
 import type { ImportedCounts } from './imported-counts.ts';
 import type {
   ZoneId,
@@ -263,6 +264,8 @@ export interface PdRow {
   readonly operators: readonly OperatorStatement[];
   /** Regions whose leader has not reported to this member yet, or has stopped, so that it takes no order for them. Only of the member that serves. */
   readonly unheard?: readonly RegionId[];
+  /** The schedulers and checkers that are on. Only of the upstream member that serves. */
+  readonly schedulers?: readonly PdSchedulerName[];
 }
 
 export interface EtcdRow {

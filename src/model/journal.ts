@@ -108,3 +108,17 @@ export interface RaftMessageRow {
   /** As in a frame's flights. */
   readonly refused?: true;
 }
+
+/** What a Raft message carries. The fields are those of etcd's `raftpb.Message`. */
+export interface RaftMessageContent {
+  readonly term: number;
+  readonly index: number;
+  readonly entries: number;
+  readonly commit: number;
+  readonly reject: boolean;
+  /** The other messages of its batch, which share its fate. */
+  readonly others: number;
+}
+
+/** One message of a batch. */
+export type MessageName = Pick<RaftMessageRow, 'seq' | 'region' | 'label'>;

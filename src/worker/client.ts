@@ -94,6 +94,9 @@ class Client implements EngineClient {
   journal: Calls['journal'] = (...args) => this.call(async () => this.remote.journal(...args));
   delivered: Calls['delivered'] = (...args) => this.call(async () => this.remote.delivered(...args));
   experiment: Calls['experiment'] = (...args) => this.call(async () => this.remote.experiment(...args));
+  followCommand: Calls['followCommand'] = (...args) =>
+    this.call(async () => this.remote.followCommand(...args));
+  raftMessage: Calls['raftMessage'] = (...args) => this.call(async () => this.remote.raftMessage(...args));
   followWrite: Calls['followWrite'] = (...args) => this.call(async () => this.remote.followWrite(...args));
   compare: Calls['compare'] = (...args) => this.call(async () => this.remote.compare(...args));
   heat: Calls['heat'] = (...args) => this.call(async () => this.remote.heat(...args));

@@ -14,7 +14,7 @@ import type { Frame } from '../model/frame.ts';
 import { withStageNames } from '../model/log.ts';
 import type { Effect } from '../model/outcome.ts';
 import type { MarkRow } from '../model/series.ts';
-import type { ExperimentSpec, ExperimentState, FollowedWrite } from '../model/experiment.ts';
+import type { ExperimentSpec, ExperimentState, FollowedWrite, OwnWrite } from '../model/experiment.ts';
 import type { RegionId } from '../model/ids.ts';
 import type { SimTime } from '../model/time.ts';
 import type { TraceEvent, TraceKind, TraceRecord } from '../model/trace.ts';
@@ -47,6 +47,7 @@ export class EngineHost<F, M> implements EngineCalls<F, M> {
   private readonly former = new FormerRun();
   private readonly drills = new Latest<Drills>();
   private readonly experiments = new Latest<ReturnType<EngineCore['experiment']>>();
+  private readonly ownWrites = new Latest<ReturnType<EngineCore['followCommand']>>();
   private readonly followers = new Latest<ReturnType<EngineCore['followWrite']>>();
   private readonly comparisons = new Latest<Result<Comparison>>();
   /** The fingerprints that came with a link, to which this run is compared. */
@@ -159,6 +160,13 @@ export class EngineHost<F, M> implements EngineCalls<F, M> {
     return within(budgetMs, () => follower.advance(SLICE_ITEMS)) ? follower.followed : 'pending';
   }
 
+  async followCommand(write: OwnWrite['write'], until: SimTime, budgetMs: number): Promise<OwnWrite> {
+    const { engine } = this;
+    const follower = this.ownWrites.get(engine.doc, write, () => engine.followCommand(write));
+    within(budgetMs, () => follower.advance(until, SLICE_ITEMS));
+    return follower.followed;
+  }
+
   async exportTrace(format: TraceFormat): Promise<Result<string>> {
     const { doc: scenario, newest } = this.engine;
     const { jsonl, perfetto, record, shiviz } = await import('../engine/export/index.ts');
@@ -194,6 +202,7 @@ export class EngineHost<F, M> implements EngineCalls<F, M> {
   summary: EngineCalls['summary'] = async (from, to) => this.engine.summary(from, to);
   series: EngineCalls['series'] = async (from, to, points) => this.engine.series(from, to, points);
   journal: EngineCalls['journal'] = async (...args) => this.engine.journal(...args);
+  raftMessage: EngineCalls['raftMessage'] = async (name) => this.engine.raftMessage(name);
   delivered: EngineCalls['delivered'] = async (after, favourite) => this.engine.delivered(after, favourite);
   heat: EngineCalls['heat'] = async (from, to, columnsMax, bandsMax) =>
     this.engine.heat(from, to, columnsMax, bandsMax);

@@ -13,9 +13,9 @@ import type { LogWindow } from '../model/log.ts';
 import type { Effect } from '../model/outcome.ts';
 import type { MarkRow, SeriesWindow } from '../model/series.ts';
 import type { HeatWindow } from '../model/heat.ts';
-import type { ExperimentSpec, ExperimentState, FollowedWrite } from '../model/experiment.ts';
+import type { ExperimentSpec, ExperimentState, FollowedWrite, OwnWrite } from '../model/experiment.ts';
 import type { ProcessId, RegionId } from '../model/ids.ts';
-import type { JournalWindow, RaftMessageRow } from '../model/journal.ts';
+import type { JournalWindow, MessageName, RaftMessageContent, RaftMessageRow } from '../model/journal.ts';
 import type { Report } from '../model/report.ts';
 import type { SpaceTime } from '../model/spacetime.ts';
 import type { Summary } from '../model/summary.ts';
@@ -100,6 +100,10 @@ export interface EngineCalls<F = Frame, M = readonly MarkRow[]> {
   ): Promise<ExperimentState | null>;
   /** Follows the first put to a Region from a moment on, for about `budgetMs`. Ask again while the answer is `pending`. */
   followWrite(from: SimTime, region: RegionId, budgetMs: number): Promise<FollowedWrite | null | 'pending'>;
+  /** Follows the write of a command towards `until`, for about `budgetMs`. Asking again goes on from there. */
+  followCommand(write: OwnWrite['write'], until: SimTime, budgetMs: number): Promise<OwnWrite>;
+  /** Of a message that is in flight, or among those that `delivered` gives; otherwise null. */
+  raftMessage(name: MessageName): Promise<RaftMessageContent | null>;
   /** What differs between two runs beyond chance, whatever is loaded. It works for about `budgetMs`: ask again while the answer is `pending`. */
   compare(a: ComparedRun, b: ComparedRun, budgetMs: number): Promise<Result<readonly Effect[]> | 'pending'>;
   /** Key space × time between two moments, in at most so many cells. */

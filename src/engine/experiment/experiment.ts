@@ -15,6 +15,7 @@ import { harmOf, LAG_MIN_US, repeatedIn, shiftOf } from '../outcome/effects.ts';
 import type { Harm } from '../outcome/effects.ts';
 import type { Run } from '../run/run.ts';
 import { frameOf } from '../frames/frame.ts';
+import { FateWatcher } from './message-fate.ts';
 import { RunPair } from './run-pair.ts';
 import { needsAction } from '../../model/cause.ts';
 import { writesRawKeys } from '../../scenario/workloads/traits.ts';
@@ -129,6 +130,7 @@ export class Experiment {
     readonly differences: readonly Effect[];
   } | null = null;
   private repeat: RunPair | null = null;
+  private watcher: FateWatcher | null = null;
 
   constructor(
     private readonly origin: Origin,
@@ -143,8 +145,11 @@ export class Experiment {
     this.observedUs = observedUsOf(this.commands, scenario, spec);
     this.runs = new RunPair(run, origin.journal, spec.commands, this.from, (record, side) => {
       if (this.closedAt !== null) return;
-      if (side === 'with') this.note(record);
-      else this.anyway.note(record);
+      if (side === 'without') this.anyway.note(record);
+      else {
+        this.watchMessage(record);
+        this.note(record);
+      }
     });
   }
 
@@ -158,7 +163,11 @@ export class Experiment {
 
     const { reached } = runs;
     const isCalm = this.compare() && reached - (this.caughtUpAt ?? -Infinity) >= CONFIRMED_US;
-    const isSettled = isCalm && reached - lastAt >= this.observedUs && !this.isReliefPending;
+    const isSettled =
+      isCalm &&
+      reached - lastAt >= this.observedUs &&
+      !this.isReliefPending &&
+      this.watcher?.fate.end !== null;
     if (!isSettled && !runs.hasEnded && reached - lastAt < this.spec.horizonUs) return reached >= until;
     const { twins, differences } = runs.upTo(reached, this.ranges);
     this.wasPending = this.isPending;
@@ -197,6 +206,7 @@ export class Experiment {
       latest: latest === to ? pair : runs.upTo(latest, []),
       effects: this.effectsUpTo(to),
       without: runs.without.journal.window(runs.without.run, from, to),
+      ...(this.watcher && { message: this.watcher.fate }),
     };
   }
 
@@ -281,6 +291,18 @@ export class Experiment {
       return [command.region, command.target ?? mergeTarget(command.region, world)?.id];
     });
     this.ranges.push(...regions.filter(({ id }) => named.includes(id)));
+  }
+
+  private watchMessage(record: TraceRecord): void {
+    this.watcher?.onRecord(record);
+    if (record.event.kind !== 'command.applied') return;
+    const command = this.commands.findLast(({ at }) => at === record.at);
+    if (command?.do !== 'dropMessage' && command?.do !== 'delayMessage') return;
+    const { world } = this.runs.with.run;
+    this.watcher = FateWatcher.of(command.message, world);
+    world.onDelivered = (delivery, isDropped) => {
+      if (!isDropped) this.watcher?.onDelivered(delivery, world.now);
+    };
   }
 
   private note(record: TraceRecord): void {

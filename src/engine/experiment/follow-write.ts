@@ -5,19 +5,18 @@ import type { TraceRecord } from '../../model/trace.ts';
 import type { Journal } from '../journal/journal.ts';
 import type { Run } from '../run/run.ts';
 import { Branch } from './branch.ts';
+import { firstChangefeedOf, WriteSteps } from './write-steps.ts';
 
 /** A write that is not under the checkpoint by then is no example of the usual way. */
 const FOLLOWED_US = 4_000_000;
-
-type Steps = { -readonly [K in Exclude<keyof FollowedWrite, 'write'>]: FollowedWrite[K] };
 
 /** Runs a copy ahead, and follows the first put that is requested after `from` and reaches a Region. */
 export class WriteFollower {
   private readonly branch: Branch;
   private readonly puts = new Map<number, string>();
   private request = 0;
-  private index = Infinity;
-  private steps: Steps | null = null;
+
+  private steps: WriteSteps | null = null;
 
   constructor(
     run: Run,
@@ -31,7 +30,8 @@ export class WriteFollower {
   /** Runs at most `itemsMax` items; true once there is nothing more to find out. */
   advance(itemsMax: number): boolean {
     return (
-      (this.steps?.checkpointedAt ?? null) !== null || this.branch.advance(this.from + FOLLOWED_US, itemsMax)
+      (this.steps?.found.checkpointedAt ?? null) !== null ||
+      this.branch.advance(this.from + FOLLOWED_US, itemsMax)
     );
   }
 
@@ -39,12 +39,12 @@ export class WriteFollower {
   get followed(): FollowedWrite | null {
     const writes = this.branch.journal.writes.between(this.from, Infinity);
     const write = writes.find(({ request }) => request === this.request);
-    return write === undefined || this.steps === null ? null : { write, ...this.steps };
+    return write === undefined || this.steps === null ? null : { write, ...this.steps.found };
   }
 
   private note(record: TraceRecord): void {
     if (this.steps === null) this.choose(record);
-    else this.follow(this.steps, record);
+    else this.steps.note(record);
   }
 
   /** Waits for the first put that gets its timestamp in the Region. */
@@ -53,38 +53,11 @@ export class WriteFollower {
     if (event.kind === 'client.invoked' && event.op === 'put') this.puts.set(event.request, event.key);
     if (event.kind !== 'raw.stamped' || event.region !== this.region || !this.puts.has(event.request)) return;
     this.request = event.request;
-    const { region, store, ts } = event;
-    const later = {
-      committedAt: null,
-      answeredAt: null,
-      resolvedAt: null,
-      copiedAt: null,
-      checkpointedAt: null,
-    };
-    this.steps = { region, store, ts, stampedAt: at, ...later };
-  }
-
-  private follow(steps: Steps, { at, event }: TraceRecord): void {
-    switch (event.kind) {
-      case 'raw.proposed':
-        if (event.request === this.request) this.index = event.index;
-        return;
-      case 'raft.committed':
-        if (event.region === steps.region && event.index >= this.index) steps.committedAt ??= at;
-        return;
-      case 'client.acked':
-        if (event.request === this.request) steps.answeredAt = at;
-        return;
-      case 'cdc.resolved':
-        if (event.regions.includes(steps.region) && event.ts >= steps.ts) steps.resolvedAt ??= at;
-        return;
-      case 'sink.wrote':
-        if (event.ts === steps.ts && event.key === this.puts.get(this.request)) steps.copiedAt ??= at;
-        return;
-      case 'changefeed.checkpoint':
-        if (event.checkpoint >= steps.ts) steps.checkpointedAt ??= at;
-        return;
-      default:
-    }
+    this.steps = new WriteSteps(
+      event,
+      at,
+      this.puts.get(event.request) ?? '',
+      firstChangefeedOf(this.branch.run),
+    );
   }
 }

@@ -1,6 +1,6 @@
 import { EMPTY, pushed } from '../../base/lists.ts';
 import type { RegionId } from '../../model/ids.ts';
-import type { RaftMessageRow } from '../../model/journal.ts';
+import type { MessageName, RaftMessageContent, RaftMessageRow } from '../../model/journal.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { Delivery } from '../../sim/item.ts';
 import type { World } from '../../sim/world.ts';
@@ -33,6 +33,26 @@ export class Delivered {
 
   clear(): void {
     this.count = 0;
+  }
+
+  /** What a message in flight, or one of these, carries; null if it is neither. */
+  contentOf({ seq, region, label }: MessageName, world: World): RaftMessageContent | null {
+    const delivery =
+      world.flight(seq) ?? this.batches.find((each, slot) => slot < this.count && each.seq === seq);
+    const items = delivery?.message.kind === 'raft.batch' ? (delivery.message as RaftBatch).items : [];
+    const message = items.find(
+      (item) => item.region === region && raftLabel(item.message) === label,
+    )?.message;
+    if (message === undefined) return null;
+    const { term, index, entries, commit, reject, snapshot } = message;
+    return {
+      term,
+      index: snapshot?.index ?? index,
+      entries: entries.length,
+      commit,
+      reject,
+      others: items.length - 1,
+    };
   }
 
   /** Messages that came to their end after `after`, oldest first. Those of `favourite` are never crowded out by other Regions. */

@@ -154,7 +154,11 @@ export function pdRows(world: World): PdRow[] {
                 leaderStore === 0 || world.process(storeProcess(leaderStore)).health !== 'up',
             )
         : [];
-      return unheard.length === 0 ? row : { ...row, unheard: unheard.map(({ region }) => region.id) };
+      return {
+        ...row,
+        ...(unheard.length > 0 && { unheard: unheard.map(({ region }) => region.id) }),
+        ...(row.leader && id !== RECOVERY_PD && { schedulers: pd.state.schedulers() }),
+      };
     });
 }
 

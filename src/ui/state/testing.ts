@@ -1,5 +1,6 @@
 import { must } from '../../base/assert.ts';
 import { ok } from '../../base/result.ts';
+import type { OwnWrite } from '../../model/experiment.ts';
 import { firstDifference, inOrder } from '../../scenario/document/commands.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
@@ -185,6 +186,14 @@ class FakeEngine implements EngineCalls {
   }
 
   experiment() {
+    return Promise.resolve(null);
+  }
+
+  followCommand(write: OwnWrite['write']) {
+    return Promise.resolve({ write, attempts: [], failedAt: null, endedAt: write.at, reached: write.at });
+  }
+
+  raftMessage() {
     return Promise.resolve(null);
   }
 

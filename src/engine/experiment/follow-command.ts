@@ -1,0 +1,66 @@
+import type { OwnWrite } from '../../model/experiment.ts';
+import { US_PER_S, type SimTime } from '../../model/time.ts';
+import type { TraceRecord } from '../../model/trace.ts';
+import type { Run } from '../run/run.ts';
+import { CLIENT } from '../servers/clients.ts';
+import { firstChangefeedOf, WriteSteps } from './write-steps.ts';
+
+/** A write may wait for a restart that never comes. */
+const FOLLOWED_US = 120 * US_PER_S;
+
+/** Runs a copy ahead, and follows the write of a `put` or `delete` command through whatever happens to it. */
+export class CommandFollower {
+  private request: number | null = null;
+  private readonly attempts: WriteSteps[] = [];
+  private failedAt: SimTime | null = null;
+  private endedAt: SimTime | null = null;
+
+  /** `run` stands before the command. */
+  constructor(
+    private readonly run: Run,
+    private readonly write: OwnWrite['write'],
+  ) {
+    run.listener = (record) => this.note(record);
+  }
+
+  /** Runs at most `itemsMax` items towards `until`; true once it is there, or has nothing more to find out. */
+  advance(until: SimTime, itemsMax: number): boolean {
+    const { run } = this;
+    if (this.endedAt !== null || run.world.now >= until) return true;
+    const end = this.write.at + FOLLOWED_US;
+    const isThere = run.advance(Math.min(until, end), itemsMax) < itemsMax;
+    if (run.state !== 'running' || run.world.now >= end) this.endedAt ??= run.world.now;
+    return isThere;
+  }
+
+  get followed(): OwnWrite {
+    const { write, failedAt, endedAt } = this;
+    return {
+      write,
+      attempts: this.attempts.map(({ found }) => ({ ...found })),
+      failedAt,
+      endedAt,
+      reached: this.run.world.now,
+    };
+  }
+
+  private note(record: TraceRecord): void {
+    if (record.at < this.write.at || this.endedAt !== null) return;
+    this.noteRequest(record);
+    const attempt = this.attempts.at(-1);
+    attempt?.note(record);
+    const { answeredAt = null, checkpointedAt = null } = attempt?.found ?? {};
+    const isDone = answeredAt !== null && (checkpointedAt !== null || this.run.conductor.askedAt.size === 0);
+    if (isDone || this.failedAt !== null) this.endedAt = record.at;
+  }
+
+  private noteRequest({ at, event }: TraceRecord): void {
+    const { op, key } = this.write;
+    if (event.kind === 'client.invoked' && event.client === CLIENT && event.op === op && event.key === key)
+      this.request ??= event.request;
+    if (!('request' in event) || event.request !== this.request) return;
+    if (event.kind === 'raw.stamped')
+      this.attempts.push(new WriteSteps(event, at, key, firstChangefeedOf(this.run)));
+    if (event.kind === 'client.failed' || event.kind === 'client.unknown') this.failedAt = at;
+  }
+}

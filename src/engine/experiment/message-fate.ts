@@ -1,0 +1,104 @@
+import type { MessageFate } from '../../model/experiment.ts';
+import type { ProcessId } from '../../model/ids.ts';
+import type { Message as RaftMessage } from '../../raft/index.ts';
+import type { Delivery } from '../../sim/item.ts';
+import type { SimTime } from '../../model/time.ts';
+import type { TraceRecord } from '../../model/trace.ts';
+import type { World } from '../../sim/world.ts';
+import type { RegionRaftMessage } from '../../systems/tikv/msg.ts';
+import { raftBatchOf } from '../frames/inspect-message.ts';
+import { raftLabel } from '../servers/flights.ts';
+import { storeActor, storeProcess } from '../servers/stores.ts';
+
+type Ending = NonNullable<MessageFate['end']>['how'];
+
+/** Watches the Raft traffic after one message was dropped or delayed, until something has made up for it. */
+export class FateWatcher {
+  fate: MessageFate;
+  /** A further round of an election has begun. */
+  private isRepeated = false;
+
+  /** Null unless that message is in flight, and is Raft's. Of a batch, the part that matters most is watched. */
+  static of(seq: number, world: World): FateWatcher | null {
+    const flight = world.flight(seq);
+    const items = (flight && raftBatchOf(flight.message)?.items) ?? [];
+    const item =
+      items.find(({ message }) => isOfElection(message)) ??
+      items.find(({ message }) => message.entries.length > 0) ??
+      items[0];
+    return flight === null || item === undefined ? null : new FateWatcher(flight, item, world);
+  }
+
+  private constructor(
+    private readonly flight: Delivery,
+    private readonly item: RegionRaftMessage,
+    world: World,
+  ) {
+    this.fate = {
+      at: world.now,
+      label: raftLabel(item.message),
+      from: flight.from,
+      to: flight.to,
+      rejectedAt: null,
+      end: null,
+    };
+    const { candidate } = this;
+    if (candidate !== null && storeActor(world.process(candidate)).replica(item.region)?.isLeader === true)
+      this.end('won', world.now, candidate);
+  }
+
+  onRecord({ at, event }: TraceRecord): void {
+    if (event.kind !== 'raft.role-changed' || event.role !== 'leader' || event.region !== this.item.region)
+      return;
+    const winner = storeProcess(event.store);
+    this.end(winner === this.candidate && !this.isRepeated ? 'won' : 'elected', at, winner);
+  }
+
+  onDelivered({ seq, from, to, sentAt, message: batch }: Delivery, at: SimTime): void {
+    const { flight, item } = this;
+    if (seq === flight.seq) this.end('arrived', at, from);
+    if (this.fate.end !== null || seq < flight.seq) return;
+    for (const { region, message } of raftBatchOf(batch)?.items ?? []) {
+      if (region !== item.region) continue;
+      if (
+        sentAt > this.fate.at &&
+        `${message.type}Resp`.startsWith(item.message.type) &&
+        from === this.candidate
+      )
+        this.isRepeated = true;
+      if (message.type === 'MsgAppResp' && message.reject && from === flight.to)
+        this.fate = { ...this.fate, rejectedAt: this.fate.rejectedAt ?? at };
+      const how = to === flight.to ? replacing(item.message, message, from === flight.from) : null;
+      if (how !== null) this.end(how, at, from);
+    }
+  }
+
+  private get candidate(): ProcessId | null {
+    const { message } = this.item;
+    if (!isOfElection(message)) return null;
+    return message.type.endsWith('Resp') ? this.flight.to : this.flight.from;
+  }
+
+  private end(how: Ending, at: SimTime, by: ProcessId): void {
+    if (this.fate.end === null) this.fate = { ...this.fate, end: { how, at, by } };
+  }
+}
+
+function isOfElection({ type }: RaftMessage): boolean {
+  return type.includes('Vote');
+}
+
+/** How a later message to the same replica makes up for a lost one; null if it does not. */
+function replacing(lost: RaftMessage, later: RaftMessage, hasSameSender: boolean): Ending | null {
+  if (isOfElection(lost)) return null;
+  const [first] = lost.entries;
+  if (first !== undefined && (lost.type === 'MsgApp' || lost.type === 'MsgBroadcast'))
+    return later.type === 'MsgSnap' || later.entries.some(({ index }) => index === first.index)
+      ? 'resent'
+      : null;
+  // An append without entries only tells the commit index, as a heartbeat does.
+  const isFromLeader = ({ type }: RaftMessage) => ['MsgApp', 'MsgBroadcast', 'MsgHeartbeat'].includes(type);
+  return hasSameSender && (later.type === lost.type || (isFromLeader(lost) && isFromLeader(later)))
+    ? 'superseded'
+    : null;
+}

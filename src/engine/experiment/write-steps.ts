@@ -1,0 +1,71 @@
+import type { WriteAttempt } from '../../model/experiment.ts';
+import type { ChangefeedId } from '../../model/ids.ts';
+import type { SimTime } from '../../model/time.ts';
+import type { EventOf, TraceEvent, TraceRecord } from '../../model/trace.ts';
+import type { Run } from '../run/run.ts';
+
+type Steps = { -readonly [K in keyof WriteAttempt]: WriteAttempt[K] };
+
+/** Finds in the trace when a stamped write was committed, answered, resolved, copied and checkpointed. */
+export class WriteSteps {
+  readonly found: Steps;
+  private readonly request: number;
+  private entry: { readonly index: number; readonly term: number } | null = null;
+
+  constructor(
+    { request, region, store, ts }: EventOf<'raw.stamped'>,
+    stampedAt: SimTime,
+    private readonly key: string,
+    private readonly changefeed: ChangefeedId | undefined,
+  ) {
+    this.request = request;
+    this.found = {
+      region,
+      store,
+      ts,
+      stampedAt,
+      committedAt: null,
+      answeredAt: null,
+      resolvedAt: null,
+      copiedAt: null,
+      checkpointedAt: null,
+    };
+  }
+
+  note({ at, event }: TraceRecord): void {
+    if (this.found.committedAt !== null) this.noteDelivery(at, event);
+    const { found, entry, request } = this;
+    if (event.kind === 'raw.proposed' && event.request === request && event.store === found.store)
+      this.entry = event;
+    // Another term's entry may take its place in the log.
+    if (
+      event.kind === 'raft.committed' &&
+      event.region === found.region &&
+      event.term === entry?.term &&
+      event.index >= entry.index
+    )
+      found.committedAt ??= at;
+    if (event.kind === 'client.acked' && event.request === request) {
+      found.committedAt ??= at;
+      found.answeredAt = at;
+    }
+  }
+
+  private noteDelivery(at: SimTime, event: TraceEvent): void {
+    const { found } = this;
+    if (event.kind === 'cdc.resolved' && event.regions.includes(found.region) && event.ts >= found.ts)
+      found.resolvedAt ??= at;
+    if (!('changefeed' in event) || event.changefeed !== this.changefeed) return;
+    if (event.kind === 'sink.wrote' && event.ts === found.ts && event.key === this.key) {
+      // After a merge, another Region has resolved it.
+      found.resolvedAt ??= at;
+      found.copiedAt ??= at;
+    }
+    if (event.kind === 'changefeed.checkpoint' && event.checkpoint >= found.ts) found.checkpointedAt ??= at;
+  }
+}
+
+/** The changefeed that the stage shows by default. */
+export function firstChangefeedOf({ conductor }: Run): ChangefeedId | undefined {
+  return [...conductor.askedAt.keys()][0];
+}
