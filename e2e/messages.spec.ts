@@ -15,7 +15,7 @@ import { chooseByKeys, tabTo } from './keys.ts';
 
 /** Steps until raft messages are on their way and selects the first with the keys; gives its number. */
 async function catchRaftMessage(page: Page): Promise<number> {
-  await openAt(page, 'first-light', '1.5s');
+  await openAt(page, 'first-light', '1.5s', 'messages');
   for (let i = 0; i < 200; i++) {
     const frame = await frameOf(page);
     if (frame.flights.some((row) => row.family === 'raft' && !row.doomed && row.dueAt > frame.at)) break;

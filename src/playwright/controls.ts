@@ -50,6 +50,14 @@ export class Controls {
     await this.settle();
   }
 
+  messages(): Promise<{ readonly ref: EntityRef; readonly name: string }[]> {
+    return this.page
+      .locator('[data-spot][data-ref^="message:"]')
+      .evaluateAll((all: HTMLElement[]) =>
+        all.map(({ dataset, ariaLabel }) => ({ ref: dataset['ref'] ?? '', name: ariaLabel ?? '' })),
+      );
+  }
+
   verbIds(): Promise<string[]> {
     return this.page
       .locator('[data-verb]')

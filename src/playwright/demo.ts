@@ -132,8 +132,29 @@ export class Demo {
   }
 
   /** Clicks any verb by its id, such as `slow-view` or `roll-back`, after selecting `ref`. A lasting verb undoes itself the second time. */
-  verb(id: string, ref?: EntityRef, options: ActionOptions = {}): Promise<string> {
-    return this.press(`verb ${id}`, id, ref === undefined ? [] : [ref], null, options);
+  verb(id: string, options?: ActionOptions): Promise<string>;
+  verb(id: string, ref: EntityRef | undefined, options?: ActionOptions): Promise<string>;
+  async verb(
+    id: string,
+    second: EntityRef | ActionOptions = {},
+    options: ActionOptions = {},
+  ): Promise<string> {
+    if (typeof id !== 'string')
+      throw new DemoError(`verb: expected an id such as "split", got ${JSON.stringify(id)}`);
+    const step = `verb ${id}`;
+    if (typeof second === 'string') return this.press(step, id, [second], null, options);
+    if (typeof second !== 'object')
+      throw new DemoError(
+        `${step}: expected a reference such as "region:3", or options, got ${JSON.stringify(second)}`,
+      );
+    return this.press(step, id, [], null, { ...second, ...options });
+  }
+
+  /** The Raft messages that the paused stage draws. Each `ref` can be given to `select` and `choose`. */
+  async messages(): Promise<{ readonly ref: EntityRef; readonly name: string }[]> {
+    await this.raftide.pause();
+    await this.controls.settle();
+    return this.controls.messages();
   }
 
   /** Opens the menu of a thing, and clicks the first action that has these words. */

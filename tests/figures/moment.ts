@@ -5,13 +5,16 @@ import type { EngineCore } from '../../src/engine/core.ts';
 import { click } from '../../src/engine/free-play.ts';
 import { storyOf } from '../../src/engine/testing.ts';
 import type { Action } from '../../src/model/command.ts';
-import { US_PER_MS } from '../../src/model/time.ts';
+import { US_PER_MS, US_PER_S } from '../../src/model/time.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { withTimers } from '../../src/scenario/document/with-timers.ts';
+import { wayBackOf } from '../../src/ui/base/playable.ts';
 import { refTo } from '../../src/ui/base/refs.ts';
+import { clientVerb } from '../../src/ui/narration/client-verb.ts';
 import { verbsFor } from '../../src/ui/narration/design-verbs/table.ts';
 import { chosenRegion, verbsOf } from '../../src/ui/narration/verbs.ts';
 import { likelyOffers } from '../../src/ui/offers/likely.ts';
+import { balanceOffers } from '../../src/ui/offers/store-offers.ts';
 import { designOf } from '../../src/ui/subjects/design.ts';
 
 /** The first screen, the five designs, and stories with other loads and clusters. None moves a clock. */
@@ -37,6 +40,7 @@ const PLAN = fc.record({
     { minLength: 1, maxLength: 3 },
   ),
   lookAfterMs: fc.integer({ min: 300, max: 8_000 }),
+  touch: fc.constantFrom(null, null, null, 'write', 'write', 'drop', 'delay', 'balance'),
 });
 
 export function engineOf(story: ScenarioDoc): EngineCore {
@@ -46,11 +50,14 @@ export function engineOf(story: ScenarioDoc): EngineCore {
 }
 
 /** A story some time after one to three offered clicks. `refused` has what was offered on the way, but cannot be done. */
-export function drawMoment(seed: number) {
-  const { id, isOnProductionTimers, clicks, lookAfterMs } = must(
-    fc.sample(PLAN, { seed, numRuns: 1, unbiased: true })[0],
-    'a plan',
-  );
+export function drawMoment(seed: number, mayTouch = true) {
+  const {
+    id,
+    isOnProductionTimers,
+    clicks,
+    lookAfterMs,
+    touch: drawn,
+  } = must(fc.sample(PLAN, { seed, numRuns: 1, unbiased: true })[0], 'a plan');
   const story = isOnProductionTimers ? withTimers(storyOf(id), 'real') : storyOf(id);
   const engine = engineOf(story);
   const wait = (ms: number) =>
@@ -64,8 +71,34 @@ export function drawMoment(seed: number) {
     for (const action of offered[which % offered.length] ?? [])
       click(engine, action, { keeps: 'repairs', continues: 'always' });
   }
+  const touch = mayTouch ? drawn : null;
+  if (touch !== null) wait(lookAfterMs % 700);
+  for (const action of touchOf(touch, engine)) {
+    if (engine.impossible(action) !== null) refused.push(action);
+    click(engine, action, { keeps: 'repairs', continues: 'always' });
+  }
   wait(lookAfterMs);
   return { story, engine, refused };
+}
+
+/** A click on the client, on PD, or on the newest arrow, for which the run goes back. */
+function touchOf(touch: string | null, engine: EngineCore): readonly Action[] {
+  const [scenario, frame] = [engine.doc, engine.frame()];
+  if (touch === null || wayBackOf(frame) !== null) return [];
+  if (touch === 'balance') return balanceOffers(frame).flatMap(({ action, also = [] }) => [action, ...also]);
+  if (touch === 'write') {
+    const verb = clientVerb(scenario, scenario.commands, frame, chosenRegion(frame, null, null));
+    return verb.action === null ? [] : [verb.action, ...(verb.also ?? [])];
+  }
+  const since = scenario.commands.findLast(({ at }) => at <= frame.at)?.at ?? 0;
+  const row = engine.delivered(since, 0).findLast(({ doomed, sentAt }) => !doomed && sentAt > since);
+  if (row === undefined) return [];
+  engine.seek(row.sentAt);
+  return [
+    touch === 'drop'
+      ? { do: 'dropMessage', message: row.seq }
+      : { do: 'delayMessage', message: row.seq, byUs: 2 * US_PER_S },
+  ];
 }
 
 function verbClicks(engine: EngineCore): Action[][] {

@@ -15,8 +15,9 @@ import { read, recordsOf, recountWorstLagUs, recountWrites } from './recount.ts'
 
 /** `MOMENTS=500 npx vitest run tests/figures/moments.test.ts` draws more. */
 const DRAWN = Array.from({ length: Number(env['MOMENTS'] ?? 30) }, (_, i) => i + 1);
-/** With those that once failed: verbs that were refused, and the steps of a cancelled transfer. */
-const SEEDS = [...new Set([...DRAWN, 31, 65, 201, 228])];
+/** Verbs that were refused, and the steps of a cancelled transfer. */
+const ONCE_FAILED = [31, 65, 201, 228];
+const SEEDS = [...new Set([...DRAWN, ...ONCE_FAILED])];
 const NUMBERS = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven'];
 
 type Moment = ReturnType<typeof drawMoment>;
@@ -140,6 +141,19 @@ function wrongWords(
   ].filter((each) => each !== false);
 }
 
+/** The steps of the visitor's write that the trace can tell by its key alone. */
+function wrongWay({ engine }: Moment, { steps, followed }: Told, records: readonly TraceRecord[]): string[] {
+  if (followed === null) return [];
+  const own = records.filter(({ event }) => 'key' in event && event.key === followed.write.key);
+  const answer = own.find(({ event }) => event.kind === 'client.acked');
+  const ts = answer !== undefined && 'ts' in answer.event ? answer.event.ts : followed.ts;
+  const copy = own.find(({ event }) => event.kind === 'sink.wrote' && event.ts === ts);
+  return Object.entries({ answered: answer?.at, copied: copy?.at }).flatMap(([name, right]) => {
+    const shown = steps.find(({ words, at }) => words === name && (at ?? Infinity) <= engine.at)?.at;
+    return shown === right ? [] : `${name} at ${shown}, but the trace has ${right}`;
+  });
+}
+
 /** Plays on without a click. */
 function brokenPromises({ engine }: Moment, { steps }: Told): string[] {
   if (!steps.some(({ words, at }) => at === null && /the writes go on|it leads|it takes writes/.test(words)))
@@ -156,7 +170,7 @@ function brokenPromises({ engine }: Moment, { steps }: Told): string[] {
 }
 
 test.each(SEEDS)('what the page prints at random moment %i agrees with the trace', (seed) => {
-  const moment = drawMoment(seed);
+  const moment = drawMoment(seed, !ONCE_FAILED.includes(seed));
   const { engine, story, refused } = moment;
   const [told, frame] = [toldOf(engine, story, 0, Infinity), engine.frame()];
   const records = recordsOf(engine.doc, engine.at);
@@ -166,6 +180,7 @@ test.each(SEEDS)('what the page prints at random moment %i agrees with the trace
       ...refused.map((action) => `offered, but refused: ${JSON.stringify(action)}`),
       ...wrongTables(moment, told, frame, records),
       ...wrongWords(moment, told, frame, records),
+      ...wrongWay(moment, told, records),
       ...brokenPromises(moment, told),
     ],
     where,

@@ -6,7 +6,8 @@ import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 
 /** Counts figures from the plain records of a replay. It shares no code with the engine's table, and must not. */
 
-const KINDS = /^(client\.|txn\.(committed|aborted)|changefeed\.(checkpoint|state-changed)|command\.applied)/;
+const KINDS =
+  /^(client\.|sink\.wrote|txn\.(committed|aborted)|changefeed\.(checkpoint|state-changed)|command\.applied)/;
 
 export function recordsOf(scenario: ScenarioDoc, until: SimTime): TraceRecord[] {
   const built = createEngine({ ...scenario, stopWhenDrained: false }, { history: false, checks: [] });

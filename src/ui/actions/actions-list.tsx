@@ -1,21 +1,24 @@
 import type { EntityRef } from '../../model/inspection.ts';
+import { messageOf } from '../base/refs.ts';
+import { CLIENT_REF } from '../narration/client-verb.ts';
 import { isDisabled, nameOfVerb } from '../narration/verbs.ts';
 import type { Verb } from '../narration/verbs.ts';
 import { offersFor } from '../offers/offers.ts';
 import { describe } from '../state/describe.ts';
 import type { Point } from '../base/geometry.ts';
 import { usePage } from '../state/context.ts';
+import { frameWithMessage, returnToFlight } from '../state/messages.ts';
 import { showTool } from '../state/tools.ts';
 import { say } from '../strings/index.ts';
 import { Menu, MenuItem, MenuLabel, MenuSeparator } from '../widgets/menu.tsx';
 import { useRealIds } from '../widgets/use-ids.ts';
 import { takeOffer } from './take-offer.ts';
-import { takeVerb } from './take-verb.ts';
+import { clientVerbsIn, takeVerb } from './take-verb.ts';
 
 /** What can be done to `target`, at a point of the window. */
 export function ActionsList({
   target,
-  verbs = [],
+  verbs: given,
   at,
   byKeyboard,
   side = 'right',
@@ -31,7 +34,8 @@ export function ActionsList({
 }) {
   const page = usePage();
   const { store, controller } = page;
-  const { frame } = store.getState();
+  const frame = frameWithMessage(store.getState(), target);
+  const verbs = given ?? (target === CLIENT_REF ? clientVerbsIn(store.getState()) : []);
   const named = useRealIds();
   if (frame === null) return null;
   const offers = offersFor(frame, target);
@@ -68,6 +72,7 @@ export function ActionsList({
       <MenuItem
         className="menu-item"
         onSelect={() => {
+          returnToFlight(controller, messageOf(target));
           controller.select(target);
           showTool(controller, 'inspector');
         }}

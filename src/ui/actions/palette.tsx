@@ -4,6 +4,7 @@ import { ACTIONS, formatAction } from '../../scenario/actions/index.ts';
 import { parseAction } from '../../scenario/actions/parse-action.ts';
 import { TOOLS } from '../../scenario/link/viewpoint.ts';
 import { libraryList } from '../../scenario/library/index.ts';
+import { isDisabled, nameOfVerb } from '../narration/verbs.ts';
 import { allOffers, offersFor } from '../offers/offers.ts';
 import type { Offer } from '../offers/offer.ts';
 import { isReady, textToFinish } from '../offers/offer.ts';
@@ -14,13 +15,14 @@ import { resizeDock } from '../state/dock-height.ts';
 import { huntHere, openBuilder, openHunt } from '../state/navigate.ts';
 import { DRAWN_HUNT } from '../state/screen.ts';
 import { usePage } from '../state/context.ts';
-import { actAlone } from '../state/act-alone.ts';
 import { selectMessage } from '../state/messages.ts';
 import type { Page } from '../state/page.ts';
 import { showTool, toggleDock } from '../state/tools.ts';
 import { THEME_CHOICES } from '../theme/theme.ts';
 import { LANGUAGES, say, tellStory } from '../strings/index.ts';
 import { rank } from './palette-rank.ts';
+import { takeOffer } from './take-offer.ts';
+import { clientVerbsIn, takeVerb } from './take-verb.ts';
 
 interface Choice {
   readonly words: string;
@@ -29,6 +31,9 @@ interface Choice {
   readonly group: keyof typeof say.palette.groups;
   readonly run: () => void;
 }
+
+/** The value of the row that runs the typed text. It is then the only row, so Enter runs what is highlighted. */
+const TYPED = 'typed';
 
 /** What is searched ({@link rank}); no two actions have the same. */
 function valueOf({ group, words, hint }: Choice): string {
@@ -45,7 +50,7 @@ export function Palette() {
   const [actions] = useState(() => makeEntries(page, close, setText));
   const typed = parseAction(text.trim());
   // A name alone, such as `scan`, searches the list. With a space behind it, it is that action with its defaults.
-  const looksTyped = isActionText(text.trim()) || (typed.ok && text.endsWith(' '));
+  const looksTyped = /^[a-zA-Z]+ +[a-zA-Z]+=/.test(text.trim()) || (typed.ok && text.endsWith(' '));
   const filter = useFilter(actions, text);
   // Stories come last: a word in some description must not take Enter away from a command of that name.
   const groups = (Object.keys(say.palette.groups) as Choice['group'][]).toSorted(
@@ -69,18 +74,11 @@ export function Palette() {
         onValueChange={setText}
         placeholder={say.palette.placeholder}
         className="h-[48px] w-full border-b border-line bg-transparent px-4 text-[15px] text-ellipsis outline-none placeholder:text-ink-3"
-        onKeyDown={(event) => {
-          if (event.key !== 'Enter' || !looksTyped) return;
-          event.preventDefault();
-          close();
-          void controller.actText(text.trim());
-        }}
       />
       <Command.List className="max-h-[52vh] overflow-y-auto p-[6px]">
         {looksTyped ? (
           <Command.Item
-            forceMount
-            value={text}
+            value={TYPED}
             className="menu-item"
             onSelect={() => {
               close();
@@ -93,7 +91,7 @@ export function Palette() {
         ) : (
           <Command.Empty className="px-3 py-4 text-xs text-ink-3">{say.palette.none}</Command.Empty>
         )}
-        {groups.map((group) => {
+        {(looksTyped ? [] : groups).map((group) => {
           const own = actions.filter((action) => action.group === group);
           if (own.length === 0) return null;
           return (
@@ -136,16 +134,8 @@ function useFilter(choices: readonly Choice[], text: string): typeof rank {
     const scores = new Map<string, number>(found.map(({ id }, place) => [id, 1 / (place + 1)]));
     const stories = choices.filter(({ group }) => group === 'stories');
     const ofStory = new Map(stories.map((story) => [valueOf(story), scores.get(story.hint) ?? 0]));
-    return (value, sought) => ofStory.get(value) ?? rank(value, sought);
+    return (value, sought) => (value === TYPED ? 1 : (ofStory.get(value) ?? rank(value, sought)));
   }, [choices, search, text]);
-}
-
-/** An action with a parameter, or one that has none. */
-function isActionText(text: string): boolean {
-  return (
-    /^[a-zA-Z]+ +[a-zA-Z]+=/.test(text) ||
-    ACTIONS.some(({ id, params }) => params.length === 0 && text.startsWith(id))
-  );
 }
 
 /** Everything that can be done at this moment, the selection's own actions first. */
@@ -162,7 +152,7 @@ function makeEntries(page: Page, close: () => void, setText: (text: string) => v
       run: () => {
         if (isReady(offer)) {
           close();
-          void actAlone(controller, offer.action);
+          takeOffer(page, offer);
         } else setText(textToFinish(offer));
       },
     });
@@ -180,6 +170,15 @@ function makeEntries(page: Page, close: () => void, setText: (text: string) => v
   const others = frame === null ? [] : allOffers(frame).filter((offer) => !own.includes(offer));
   return [
     ...own.map(fromOffer('selection')),
+    ...clientVerbsIn(store.getState()).map((verb) => ({
+      ...plain(
+        'data',
+        nameOfVerb(verb),
+        verb.action === null ? '' : formatAction(verb.action),
+        () => void takeVerb(controller, verb.id),
+      ),
+      impossible: verb.action === null && isDisabled(verb) ? verb.why : '',
+    })),
     plain('time', say.timeline.play, 'Space', () => controller.play()),
     plain('time', say.timeline.pause, 'Space', () => controller.pause()),
     plain('time', say.timeline.stepEvent, '.', () => void controller.step('event')),
@@ -190,6 +189,10 @@ function makeEntries(page: Page, close: () => void, setText: (text: string) => v
     plain('time', say.timeline.stepBack, ',', () => void controller.stepBack()),
     plain('time', say.timeline.toNewest, 'End', () => void controller.seek(store.getState().newest)),
     ...others.map((offer) => fromOffer(offer.group)(offer)),
+    // No menu has these, and nothing need be typed after their names.
+    ...ACTIONS.filter(
+      ({ id, params }) => params.length === 0 && others.every(({ action }) => action.do !== id),
+    ).map(({ id }) => plain('processes', say.palette.run(id), id, () => void controller.actText(id))),
     ...TOOLS.map((id) =>
       plain('go', say.palette.show(say.dock.tools[id]), TOOL_KEYS[id] ?? '', () => showTool(controller, id)),
     ),

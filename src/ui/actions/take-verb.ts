@@ -1,3 +1,6 @@
+import { isImported } from '../../scenario/document/imported.ts';
+import { refTo } from '../base/refs.ts';
+import { clientVerb } from '../narration/client-verb.ts';
 import { verbsFor } from '../narration/design-verbs/table.ts';
 import type { Episode } from '../narration/episode.ts';
 import type { Highlights } from '../narration/highlights.ts';
@@ -33,7 +36,21 @@ export function verbsIn(
   const usual = verbsOf(frame, region, selection, transfer, willWait);
   const shown = verbsFor(shownDesign(state), { scenario, frame, selection, region, usual });
   const moved = usual.filter((verb) => shown.every(({ id }) => id !== verb.id));
-  return { shown, more: [...moved, ...txnVerbs(scenario, state.commands, frame, region)] };
+  return {
+    shown,
+    more: [...moved, ...txnVerbs(scenario, state.commands, frame, region), ...clientVerbsIn(state)],
+  };
+}
+
+export function clientVerbsIn({
+  scenario,
+  commands,
+  frame,
+  selection,
+  lastRegion,
+}: UiState): readonly Verb[] {
+  if (scenario === null || frame === null || isImported(scenario)) return [];
+  return [clientVerb(scenario, commands, frame, chosenRegion(frame, selection, lastRegion))];
 }
 
 function verbIn(state: UiState, id: VerbId): Verb | undefined {
@@ -82,6 +99,8 @@ async function takeHere(controller: Controller, id: VerbId): Promise<void> {
   }
   // The sentence names the click at once, however busy the worker is.
   store.setState({ clicked: action });
+  if (id === 'transfer' && action.do === 'txnBegin')
+    controller.select(refTo.txn({ name: action.txn, startTs: 0 }));
   await actTogether(controller, action, verb.also);
   if (store.getState().clicked === action) store.setState({ clicked: null });
 }

@@ -1,9 +1,9 @@
 import type { ReactNode } from 'react';
-import type { TxnVerbId, VerbId } from '../narration/verbs.ts';
+import type { MoreVerbId, VerbId } from '../narration/verbs.ts';
 
 /** Each verb in a few strokes: a cell, and in magenta what happens to it. */
 export const ICONS: Readonly<
-  Record<Exclude<VerbId, TxnVerbId>, ReactNode> & Partial<Record<VerbId, ReactNode>>
+  Record<Exclude<VerbId, MoreVerbId>, ReactNode> & Partial<Record<VerbId, ReactNode>>
 > = {
   split: (
     <>

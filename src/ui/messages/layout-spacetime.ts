@@ -109,6 +109,10 @@ export function layoutSpaceTime(input: SpaceTimeInput): SpaceTimeLayout {
   const rows = laneOrder(input.processes).filter(
     ({ id }) => !filter.hidden.includes(id) && (!isNarrowed || involved.has(id)),
   );
+  // Where the lanes must be scrolled, the stores come first.
+  const isStore = ({ kind, cluster }: ProcessRow) => Number(kind === 'store' && cluster === 'upstream');
+  if (TOP + LANE_MIN * (rows.findLastIndex(isStore) + 1) > input.height)
+    rows.sort((a, b) => isStore(b) - isStore(a));
   const pitch = clamp((input.height - TOP - 2) / Math.max(1, rows.length), LANE_MIN, LANE_MAX);
   const lanes = rows.map((row, index): Lane => ({ row, y: TOP + pitch * (index + 0.5) }));
   const yOf = new Map(lanes.map(({ row, y }) => [row.id, y]));

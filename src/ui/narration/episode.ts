@@ -10,6 +10,7 @@ import { isImported } from '../../scenario/document/imported.ts';
 import { isRepair } from '../../scenario/document/repairs.ts';
 import { tracedFrom } from './script.ts';
 import { nodeNumberOf } from './design-verbs/views.ts';
+import { letsPdBalance } from './spare-store.ts';
 
 /** A script's next command does not cut the answer to a click short, and a repair never replaces it. */
 const READ_US = 1.6 * US_PER_S;
@@ -71,7 +72,9 @@ export function byClick<T>(all: readonly T[], commandOf: (each: T) => ScenarioCo
     const begin = click?.[0] === undefined ? undefined : commandOf(click[0]);
     const goesOn =
       begin?.at === command.at &&
-      (begin.do === 'txnBegin' ? 'txn' in command && command.txn === begin.txn : isSameNode(begin, command));
+      (begin.do === 'txnBegin'
+        ? 'txn' in command && command.txn === begin.txn
+        : isSameNode(begin, command) || letsPdBalance([begin, command]));
     if (goesOn) click?.push(each);
     else clicks.push([each]);
   }

@@ -1,4 +1,4 @@
-import type { ExperimentState } from '../../model/experiment.ts';
+import type { ExperimentState, OwnWrite } from '../../model/experiment.ts';
 import type { Frame } from '../../model/frame.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { EventOf, TraceKind, TraceRecord } from '../../model/trace.ts';
@@ -17,6 +17,7 @@ export interface Evidence {
   readonly frame: Frame;
   readonly design: DesignId | null;
   readonly experiment: ExperimentState | null;
+  readonly ownWrite?: OwnWrite | null | undefined;
 }
 
 export type Found<K extends TraceKind> = EventOf<K> & { readonly at: SimTime };
@@ -25,6 +26,8 @@ export type Found<K extends TraceKind> = EventOf<K> & { readonly at: SimTime };
 export interface Step {
   readonly words: string;
   readonly at: SimTime | null;
+  /** It names what keeps the next step from happening. */
+  readonly isObstacle?: boolean;
 }
 
 /** The events of a kind that followed the command, in order. */

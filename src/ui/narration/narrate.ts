@@ -1,11 +1,11 @@
-import type { ExperimentState, FollowedWrite } from '../../model/experiment.ts';
+import type { ExperimentState, FollowedWrite, OwnWrite } from '../../model/experiment.ts';
 import type { Frame } from '../../model/frame.ts';
 import type { MarkRow } from '../../model/series.ts';
 import type { SimTime } from '../../model/time.ts';
 import { continuedAt } from '../../scenario/document/continuation.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../../scenario/document/document.ts';
 import { isImported } from '../../scenario/document/imported.ts';
-import { storeZones, votersOf } from '../base/lookup.ts';
+import { storeZones } from '../base/lookup.ts';
 import { designOf } from '../subjects/design.ts';
 import { say, tell, tellStory } from '../strings/index.ts';
 import { withRealIds, withRealRegions } from '../subjects/imported.ts';
@@ -20,6 +20,7 @@ import { tellEpisode } from './tell-episode.ts';
 import type { Sentence } from './tell-episode.ts';
 import { tellImported } from './tell-imported.ts';
 import { troubleOf, withReadsTrouble } from './trouble.ts';
+import { followOwnWrite, stepsOfWrite, type DrawnWrite } from './write-steps.ts';
 
 /** The sentence that announces the followed write comes this long before it. */
 const ANNOUNCED_US = 300_000;
@@ -36,7 +37,7 @@ export interface Narrative extends Sentence {
   readonly highlights: Highlights;
   /** The experiment is worth showing: its second run as dashes, its figures as a table. */
   readonly compares: boolean;
-  readonly followed: FollowedWrite | null;
+  readonly followed: DrawnWrite | null;
 }
 
 /** What the page knows of a run when it tells it. */
@@ -48,6 +49,7 @@ export interface Narrated {
   readonly episode: Episode | null;
   readonly experiment: ExperimentState | null;
   readonly followed: FollowedWrite | null;
+  readonly ownWrite?: OwnWrite | null;
 }
 
 const QUIET = {
@@ -65,7 +67,13 @@ export function narrate(state: Narrated, frame: Frame | null, now: SimTime): Nar
   if (frame === null || scenario === null || tracedFrom === null) return { ...QUIET, at: 0, words: '' };
   if (isImported(scenario)) return { ...QUIET, ...ofImported(state, scenario, frame, now) };
   if (episode !== null) {
-    const told = tellEpisode(episode, experiment, { frame, now, marks, design: designOf(scenario) });
+    const told = tellEpisode(episode, experiment, {
+      frame,
+      now,
+      marks,
+      design: designOf(scenario),
+      ownWrite: state.ownWrite,
+    });
 
     const isWell =
       troubleOf(frame.outcome) === null &&
@@ -83,7 +91,13 @@ export function narrate(state: Narrated, frame: Frame | null, now: SimTime): Nar
         at: episode.lastAt,
         words: `${told.opening}${say.story.space}${say.story.yourTurn}`,
       };
-    return { ...told, stepsFrom: episode.lastAt, compares: frame.recovery === null, followed: null };
+    return {
+      ...told,
+      stepsFrom: episode.lastAt,
+      compares: frame.recovery === null,
+      followed: null,
+      ...followOwnWrite(state.ownWrite, episode, frame, now),
+    };
   }
   const written = writtenCaptions(scenario, marks, now, tracedFrom).at(-1);
   const news = now < tracedFrom ? null : newsOf(frame, marks, now, tracedFrom);
@@ -159,17 +173,4 @@ function newsOf(frame: Frame, marks: readonly MarkRow[], now: SimTime, from: Sim
     troubleOf(frame.outcome)?.words ??
     null;
   return words === null ? null : { at: Math.max(0, from), words: withReadsTrouble(words, frame.outcome) };
-}
-
-function stepsOfWrite(followed: FollowedWrite, frame: Frame): readonly Step[] {
-  const { steps } = say.story;
-  const replicas = votersOf(frame, followed.region) ?? 1;
-  return [
-    { words: steps.stamped, at: followed.stampedAt },
-    { words: steps.onDisks(Math.floor(replicas / 2) + 1, replicas), at: followed.committedAt },
-    { words: steps.answered, at: followed.answeredAt },
-    { words: steps.underTide, at: followed.resolvedAt },
-    { words: steps.copied, at: followed.copiedAt },
-    { words: steps.underCheckpoint, at: followed.checkpointedAt },
-  ];
 }

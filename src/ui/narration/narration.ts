@@ -8,6 +8,7 @@ import { isSlow, nodeNumberOf } from './design-verbs/views.ts';
 import { expected, first, hasHappened, ifFound } from './evidence.ts';
 import type { Evidence, Step } from './evidence.ts';
 import { faultOpening, healOpening } from './fault-openings.ts';
+import { messageOpening, messageSteps } from './message-steps.ts';
 import { named, zoneLink } from './names.ts';
 import { aftermath, ofDelivery } from './outage-steps.ts';
 import {
@@ -22,6 +23,7 @@ import {
 import { storeIdOf } from '../base/server-name.ts';
 import { statementOpening, statementSteps } from './txn-steps.ts';
 import { joinSteps, moveOf, moveSteps } from './span-steps.ts';
+import { writeReply } from './write-steps.ts';
 
 /** How one kind of action is told. */
 interface Narration<A> {
@@ -58,6 +60,16 @@ const TYPED: Narration<unknown> = {
     const answered = first(evidence, 'client.answered');
     return answered && { at: answered.at, words: say.story.answer(tell(answered.answer)) };
   },
+};
+
+const WRITE: Narration<unknown> = {
+  ...TYPED,
+  reply: (action, evidence) => writeReply(evidence) ?? TYPED.reply?.(action, evidence),
+};
+
+const TAMPERING: Narration<ActionOf['dropMessage' | 'delayMessage']> = {
+  opening: (action, evidence) => messageOpening(action, evidence) ?? CHOSEN.opening(action, evidence),
+  steps: messageSteps,
 };
 
 const STATEMENT = { opening: statementOpening, steps: statementSteps };
@@ -162,7 +174,10 @@ const NARRATIONS: { readonly [K in ActionKind]: Narration<ActionOf[K]> } = {
   cancelDeleteStore: { opening: askedPd, steps: whatFollows },
   evictLeader: { opening: askedPd, steps: whatFollows },
   removeFailedStores: { opening: askedPd, steps: whatFollows },
-  addStore: CHOSEN,
+  addStore: {
+    opening: ({ az: zone }, evidence) => say.balance.added(zoneLink(zone, evidence)),
+    steps: whatFollows,
+  },
   rollingRestart: CHOSEN,
   loseDisk: {
     opening: ({ store }) => actions().lostDisk(store),
@@ -188,8 +203,8 @@ const NARRATIONS: { readonly [K in ActionKind]: Narration<ActionOf[K]> } = {
     steps: whatFollows,
   },
 
-  put: TYPED,
-  delete: TYPED,
+  put: WRITE,
+  delete: WRITE,
   get: TYPED,
   read: TYPED,
   setReads: CHOSEN,
@@ -257,8 +272,8 @@ const NARRATIONS: { readonly [K in ActionKind]: Narration<ActionOf[K]> } = {
   reroll: { ...CHOSEN, steps: () => [] },
   expectRecovery: CHOSEN,
   continueRun: CHOSEN,
-  dropMessage: CHOSEN,
-  delayMessage: CHOSEN,
+  dropMessage: TAMPERING,
+  delayMessage: TAMPERING,
   duplicateMessage: CHOSEN,
 
   disaster: { opening: () => actions().destroyedUpstream, steps: disasterSteps },

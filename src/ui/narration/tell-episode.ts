@@ -2,7 +2,7 @@ import { must } from '../../base/assert.ts';
 import { samePlain } from '../../base/same.ts';
 import { isDeadEnd } from '../../model/cause.ts';
 import type { ActionKind } from '../../model/command.ts';
-import type { ExperimentState } from '../../model/experiment.ts';
+import type { ExperimentState, OwnWrite } from '../../model/experiment.ts';
 import type { Frame } from '../../model/frame.ts';
 import type { MarkRow } from '../../model/series.ts';
 import type { SimTime } from '../../model/time.ts';
@@ -21,10 +21,12 @@ import { hasHappened } from './evidence.ts';
 import type { Evidence, Step } from './evidence.ts';
 import { highlightsOf } from './highlights.ts';
 import type { Highlights } from './highlights.ts';
+import { messageNews } from './message-steps.ts';
 import { narrationOf } from './narration.ts';
 import { electionOf, ledBy } from './outage-steps.ts';
 import { cancellationOf } from './region-steps.ts';
 import { lastingTrouble, presentTrouble, recoveryWords } from './situation.ts';
+import { letsPdBalance, storeNews } from './spare-store.ts';
 import { troubleOf, withReadsTrouble } from './trouble.ts';
 import type { Topic } from './trouble.ts';
 import { asOneTransaction, txnNews } from './txn-steps.ts';
@@ -69,6 +71,7 @@ export interface Moment {
   readonly now: SimTime;
   readonly marks: readonly MarkRow[];
   readonly design: DesignId | null;
+  readonly ownWrite?: OwnWrite | null | undefined;
 }
 
 /** One sentence about an episode: what was done, then what is happening, or once the experiment has closed, what it caused. */
@@ -90,8 +93,7 @@ export function tellEpisode(
   );
   const isCancelled = cancellationOf(last.evidence) !== undefined;
   const opening = openingOf(episode, told);
-  const news =
-    spanNews(last.command, last.evidence) ?? txnNews(told.filter(({ refusal }) => refusal === null));
+  const news = newsOf(told, last);
   const lead = joined(opening, news);
   const draft = sentenceOf(episode, told, lead, moment, isClosed);
   return {
@@ -102,6 +104,20 @@ export function tellEpisode(
     highlights: Object.assign({}, ...told.map(({ command, evidence }) => highlightsOf(command, evidence))),
     isClosed,
   };
+}
+
+/** What has become of the thing that was acted on, whatever that has cost. */
+function newsOf(told: readonly ToldCommand[], { command, evidence }: ToldCommand): string {
+  const done = told.filter(({ refusal }) => refusal === null);
+  return (
+    spanNews(command, evidence) ??
+    messageNews(evidence) ??
+    storeNews(
+      done.map((each) => each.command),
+      evidence.frame,
+    ) ??
+    txnNews(done)
+  );
 }
 
 /** Trouble stays the news, whatever is done later. It follows `lead`, unless the draft has told it. */
@@ -148,8 +164,10 @@ function openingOf({ isMine }: Episode, told: readonly ToldCommand[]): string {
     if (command.do === 'kill') return say.story.hasDied(name);
     if (command.do === 'restart') return say.story.isBack(name);
   }
-  const openings = byClick(done, ({ command }) => command).flatMap(
-    (click) => inEveryCluster(click) ?? asOneTransaction(click) ?? click.map(({ opening }) => opening),
+  const openings = byClick(done, ({ command }) => command).flatMap((click) =>
+    letsPdBalance(click.map(({ command }) => command))
+      ? say.balance.did
+      : (inEveryCluster(click) ?? asOneTransaction(click) ?? click.map(({ opening }) => opening)),
   );
   const actions =
     openings.length > ACTIONS_MAX
@@ -269,7 +287,7 @@ function closingWords(told: readonly ToldCommand[], experiment: Decided): string
 function meanwhile(last: ToldCommand, isRecovering: boolean): Draft {
   const { command, evidence } = last;
   const { frame, now } = evidence;
-  const election = 'region' in command ? null : electionOf(evidence);
+  const election = 'region' in command || 'message' in command ? null : electionOf(evidence);
   // The Region may have been merged away since.
   const voters = election && votersOf(frame, election.won.region);
   if (election !== null && election.from <= now && typeof voters === 'number') {

@@ -1,4 +1,4 @@
-import type { ExperimentSpec, ExperimentState } from '../../model/experiment.ts';
+import type { ExperimentSpec, ExperimentState, OwnWrite } from '../../model/experiment.ts';
 import type { Frame } from '../../model/frame.ts';
 import type { MarkRow } from '../../model/series.ts';
 import type { SimTime } from '../../model/time.ts';
@@ -8,6 +8,7 @@ import { plainOf } from './markup.ts';
 import { narrate } from './narrate.ts';
 import type { Narrative } from './narrate.ts';
 import { tracedFrom } from './script.ts';
+import { ownWriteAt } from './write-steps.ts';
 
 /** The part of an engine that a narrator needs. */
 interface Run {
@@ -15,6 +16,10 @@ interface Run {
   readonly at: SimTime;
   frame(): Frame;
   marks(): readonly MarkRow[];
+  followCommand?(write: OwnWrite['write']): {
+    advance(until: SimTime, itemsMax: number): boolean;
+    readonly followed: OwnWrite;
+  };
   experiment(spec: ExperimentSpec): {
     advance(until: SimTime, itemsMax: number): boolean;
     follow(now: SimTime, followsUs: number, itemsMax: number): boolean;
@@ -31,7 +36,11 @@ export function toldOf(
 ): Narrative & { readonly plain: string; readonly experiment: ExperimentState | null } {
   const { doc: scenario, at: now } = run;
   const { commands } = scenario;
-  const episode = episodeAt(episodesOf(original, scenario, commands), now);
+  const episodes = episodesOf(original, scenario, commands);
+  const episode = episodeAt(episodes, now);
+  const write = ownWriteAt(episodes, now);
+  const follower = write && run.followCommand?.(write);
+  while (follower?.advance(now + aheadUs, 10_000) === false);
   const copies = episode === null ? null : run.experiment(episode.spec);
   while (copies?.advance(now + aheadUs, 10_000) === false);
   while (copies?.follow(now, followsUs, 10_000) === false);
@@ -44,6 +53,7 @@ export function toldOf(
     episode,
     experiment,
     followed: null,
+    ownWrite: follower?.followed ?? null,
   };
   const narrative = narrate(state, run.frame(), now);
   return { ...narrative, plain: plainOf(narrative.words), experiment };

@@ -39,12 +39,14 @@ export function statementSteps(action: Statement, evidence: Evidence): Step[] {
   ];
 }
 
-/** Hold a row and Large transaction are several statements, and one thing to the visitor. */
+/** Make a transfer, Hold a row and Large transaction are several statements, and one thing to the visitor. */
 export function asOneTransaction(told: readonly Told[]): string | null {
   const [begin, update, commit, ...rest] = told.map(({ command }) => command);
   if (begin?.do !== 'txnBegin' || update?.do !== 'txnUpdate' || update.txn !== begin.txn) return null;
   const { txn, account, rows = 1, rowBytes = 0, to } = update;
-  if (to !== undefined || rest.length > 0) return null;
+  if (rest.length > 0) return null;
+  if (to !== undefined)
+    return commit?.do === 'txnCommit' && commit.txn === txn ? statementOpening(update) : null;
   if (commit === undefined) return say.txn.did.hold(txn, account, rows);
   return commit.do === 'txnCommit' && commit.txn === txn
     ? say.txn.did.large(txn, rows, rows * rowBytes)

@@ -59,7 +59,7 @@ export function txnVerbs(
   ];
 }
 
-function freeName(stem: string, commands: readonly Action[]): string {
+export function freeName(stem: string, commands: readonly Action[]): string {
   const taken = new Set(commands.flatMap((command) => (command.do === 'txnBegin' ? [command.txn] : [])));
   let name = stem;
   for (let n = 2; taken.has(name); n++) name = `${stem}-${n}`;

@@ -14,9 +14,9 @@ import { cutOf, cutting } from '../base/cut-zones.ts';
 import { zoneInSentence } from '../base/zone-name.ts';
 
 export const VERBS = ['split', 'merge', 'move', 'kill'] as const;
-/** Where there are readers and no captures, `cut` takes the place of `kill`. `TxnVerbId` are in More, and the others are those of `design-verbs/`. */
+/** Where there are readers and no captures, `cut` takes the place of `kill`. `MoreVerbId` are in More, and the others are those of `design-verbs/`. */
 export type VerbId =
-  | TxnVerbId
+  | MoreVerbId
   | (typeof VERBS)[number]
   | 'cut'
   | ('slow-view' | 'fail-view' | 'kill-node' | 'query')
@@ -25,6 +25,7 @@ export type VerbId =
   | ('add-capture' | 'move-span' | 'kill-owner');
 
 export type TxnVerbId = 'hold-row' | 'large-txn';
+export type MoreVerbId = TxnVerbId | 'write-key' | 'transfer';
 
 /** One of the four buttons. It always names its target, or why it has none. With a `wayBack` it finds one there. */
 export type Verb = {

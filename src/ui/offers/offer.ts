@@ -14,6 +14,8 @@ interface Common {
 /** A click carries it out. */
 export interface ReadyOffer extends Common {
   readonly action: Action;
+  /** Further actions of the same click. */
+  readonly also?: readonly Action[];
   readonly asks: null;
 }
 

@@ -1,9 +1,9 @@
+import type { Action } from '../../model/command.ts';
 import type { Frame, StoreRow } from '../../model/frame.ts';
 import { refTo } from '../base/refs.ts';
 import { zoneInSentence } from '../base/zone-name.ts';
 import { say } from '../strings/index.ts';
-import { offer } from './offer.ts';
-import type { Offer } from './offer.ts';
+import { offer, type Offer, type ReadyOffer } from './offer.ts';
 
 /** What operators do with whole stores: take one out of service, add one, keep one free of leaders. */
 export function storeOffers(frame: Frame): readonly Offer[] {
@@ -12,12 +12,40 @@ export function storeOffers(frame: Frame): readonly Offer[] {
   const all = stores.map(({ process }) => refTo.process(process));
   return [
     ...stores.flatMap(offersOf),
+    ...balanceOffers(frame),
     ...(stores.length === 0 ? [] : [offer('processes', { do: 'rollingRestart' }, rollingRestart, '', all)]),
     ...frame.azs.map(({ id }) =>
       offer('processes', { do: 'addStore', az: id }, addStore(zoneInSentence(frame, id)), '', [
         refTo.zone(id),
       ]),
     ),
+  ];
+}
+
+/** What fills a new store, and replaces a dead one. */
+const BALANCERS = ['balance-leader', 'balance-region', 'rule-checker'] as const;
+
+/** One offer that switches on what is off of those; none if all are on, or no PD serves. */
+export function balanceOffers({ pd }: Frame): readonly ReadyOffer[] {
+  const members = pd.filter(({ cluster }) => cluster === 'upstream');
+  const on = members.find(({ leader }) => leader)?.schedulers ?? BALANCERS;
+  const [action, ...also] = BALANCERS.filter((name) => !on.includes(name)).map((name): Action => ({
+    do: 'pdScheduler',
+    name,
+    state: 'on',
+  }));
+  if (action === undefined) return [];
+  return [
+    {
+      ...offer(
+        'processes',
+        action,
+        say.balance.offer,
+        '',
+        members.map(({ process }) => refTo.process(process)),
+      ),
+      also,
+    },
   ];
 }
 

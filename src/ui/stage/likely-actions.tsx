@@ -1,7 +1,10 @@
 import { Popover } from 'radix-ui';
 import type { EntityRef } from '../../model/inspection.ts';
+import { clientVerbsIn, takeVerb } from '../actions/take-verb.ts';
 import { refTo } from '../base/refs.ts';
 import { zoneInSentence } from '../base/zone-name.ts';
+import { CLIENT_REF } from '../narration/client-verb.ts';
+import { isDisabled, nameOfVerb } from '../narration/verbs.ts';
 import { likelyOffers } from '../offers/likely.ts';
 import { actAlone } from '../state/act-alone.ts';
 import { usePage, useUi } from '../state/context.ts';
@@ -17,9 +20,11 @@ interface Props {
 
 /** A row of buttons beside what was clicked. It is no menu: it leaves the focus where it is, and the next click may go to a verb. */
 export function LikelyActions({ target, name, spot, onClose }: Props) {
-  const { controller } = usePage();
+  const { controller, store } = usePage();
   const { frame, hasDock } = useUi(({ shown, embed }) => ({ frame: shown, hasDock: embed === null }));
   const offers = frame === null ? [] : likelyOffers(frame, target);
+  const verbs =
+    target === CLIENT_REF ? clientVerbsIn(store.getState()).filter((verb) => !isDisabled(verb)) : [];
   // A phone, and a subject's picture, have no other room for it.
   const zone = frame?.captures.find(({ process }) => refTo.process(process) === target)?.az;
   if (offers.length === 0 && !hasDock) return null;
@@ -47,6 +52,11 @@ export function LikelyActions({ target, name, spot, onClose }: Props) {
           {frame !== null && zone !== undefined && (
             <small>{say.story.stage.inZone(zoneInSentence(frame, zone))}</small>
           )}
+          {verbs.map((verb) => (
+            <button key={verb.id} type="button" onClick={closing(() => takeVerb(controller, verb.id))}>
+              {nameOfVerb(verb)}
+            </button>
+          ))}
           {offers.map(({ action, label, words }) => (
             <button
               key={label}

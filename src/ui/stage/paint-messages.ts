@@ -15,8 +15,17 @@ const QUIET_ABOVE = 12;
 const ARROWS_MAX = 60;
 const TAIL_POINTS = 10;
 
-/** Paints Raft messages between the cells of their Region, and returns how many it painted. */
-export function paintMessages(picture: Picture, arrows: readonly Arrow[]): number {
+export interface PaintedArrow {
+  readonly arrow: Arrow;
+  /** Its route, from 0 to 1, and how far along that its head is. */
+  readonly at: (share: number) => Point;
+  readonly progress: number;
+  readonly columnW: number;
+  readonly isNamed: boolean;
+}
+
+/** Paints Raft messages between the cells of their Region, and returns them. */
+export function paintMessages(picture: Picture, arrows: readonly Arrow[]): PaintedArrow[] {
   const { layout, axis, chosen, frame } = picture;
   const lines = new Map<ProcessId, Line>();
   for (const line of layout.bands.flatMap((band) => band.lines))
@@ -26,7 +35,7 @@ export function paintMessages(picture: Picture, arrows: readonly Arrow[]): numbe
   // Marks matter more than the heartbeats and the names that would cross them.
   const marked = new Set([...frame.timers, ...frame.rounds].map(({ region }) => region));
   const hasMarks = frame.faults.length + marked.size > 0;
-  let count = 0;
+  const painted: PaintedArrow[] = [];
   // Left to right, so that a name stays with one column while its message flies.
   const placed = arrows.flatMap((arrow) => {
     const column = axis.columnOf(arrow.region);
@@ -38,7 +47,7 @@ export function paintMessages(picture: Picture, arrows: readonly Arrow[]): numbe
     const isChosen = arrow.region === chosen?.id;
     if (isRoutine(arrow) && (marked.has(arrow.region) || (!isChosen && axis.columns.length > QUIET_ABOVE)))
       continue;
-    if (!isChosen && count >= ARROWS_MAX) continue;
+    if (!isChosen && painted.length >= ARROWS_MAX) continue;
     const route = routeOf(picture, cellsOf(column), from, to, isReply(arrow.label));
     const progress = progressOf(picture, arrow, route.least);
     const name = nameOf(arrow);
@@ -49,9 +58,9 @@ export function paintMessages(picture: Picture, arrows: readonly Arrow[]): numbe
     faded(picture, Math.min(1, 2 - arrow.progress), () =>
       paintArrow(picture, arrow, route.at, progress, isNamed ? name : ''),
     );
-    count++;
+    painted.push({ arrow, at: route.at, progress, columnW: column.w, isNamed });
   }
-  return count;
+  return painted;
 }
 
 function isRoutine({ label, refused }: Arrow): boolean {

@@ -2,6 +2,7 @@ import type { WriteRow } from '../../model/journal.ts';
 import { decodeRawKey, describeBoundary } from '../../model/key.ts';
 import { TS_ZERO } from '../../model/ts.ts';
 import { labelFont, textWidth } from '../base/text-width.ts';
+import { CLIENT_REF } from '../narration/client-verb.ts';
 import { shortTs } from '../strings/format.ts';
 import { refTo, regionOf } from '../base/refs.ts';
 import { clamp, rect } from '../base/geometry.ts';
@@ -33,12 +34,18 @@ export function TopRows(props: RowProps) {
 
   return (
     <>
-      <div className="stage-label" style={place({ ...client, x: 0, w: client.x })}>
+      <Spot
+        target={CLIENT_REF}
+        name={words.client}
+        className="stage-label stage-client"
+        hasActions
+        box={{ ...client, x: 0, w: client.x - 4 }}
+      >
         <b>{words.client}</b>
         {zone !== undefined && !isCompact && (
           <small className="truncate">{words.inZone(say.story.inSentence(zoneName(zone)))}</small>
         )}
-      </div>
+      </Spot>
       {layout.txnStrip === null && (props.txns?.drawn.length ?? 0) === 0 && <Pills {...props} />}
       <PdRow {...props} />
       <div className="stage-label" style={place({ ...header, x: 0, w: header.x })}>

@@ -6,6 +6,7 @@ import type { Refused } from '../../worker/protocol.ts';
 import { say } from '../strings/index.ts';
 import { continuesIn } from './continuation.ts';
 import type { Controller } from './controller.ts';
+import { returnToFlight } from './messages.ts';
 import type { UiState } from './store.ts';
 import { isExamining } from './tools.ts';
 
@@ -15,6 +16,7 @@ import { isExamining } from './tools.ts';
  */
 export async function actAlone(controller: Controller, action: Action): Promise<Result<true, Refused>> {
   const before = controller.store.getState();
+  if ('message' in action) returnToFlight(controller, action.message);
   if (isExamining(before)) return actInScript(controller, action);
   const acted = controller.act(action, {
     keeps: isImported(before.scenario) ? 'script' : 'repairs',

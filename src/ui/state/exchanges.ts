@@ -1,4 +1,4 @@
-import type { ProcessId, RegionId } from '../../model/ids.ts';
+import type { RegionId } from '../../model/ids.ts';
 import type { RaftMessageRow } from '../../model/journal.ts';
 import type { SimTime } from '../../model/time.ts';
 
@@ -14,14 +14,7 @@ const TOGETHER_US = 300;
 export type MessageKind = 'vote' | 'append' | 'heartbeat';
 
 /** A message that the engine sent, as it is drawn now. */
-export interface Arrow {
-  readonly seq: number;
-  readonly region: RegionId;
-  readonly from: ProcessId;
-  readonly to: ProcessId;
-  readonly label: string;
-  readonly doomed: boolean;
-  readonly refused?: true;
+export interface Arrow extends RaftMessageRow {
   /** 0 … 1 on its way. Above 1 it has landed, and fades until 2. */
   readonly progress: number;
 }

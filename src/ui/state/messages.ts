@@ -1,9 +1,55 @@
 import type { FlightFamily, Frame } from '../../model/frame.ts';
 import type { EntityRef } from '../../model/inspection.ts';
-import { refTo } from '../base/refs.ts';
+import type { RaftMessageRow } from '../../model/journal.ts';
+import type { Point, Rect } from '../base/geometry.ts';
+import { flightOf, messageOf, refTo } from '../base/refs.ts';
 import { say } from '../strings/index.ts';
 import type { Controller } from './controller.ts';
+import type { UiState } from './store.ts';
 import { showTool } from './tools.ts';
+
+/** An arrow of the paused stage. `box` lies between two rows of cells, and `path` is what else of it takes a click. */
+export interface ArrowSpot {
+  readonly key: string;
+  readonly message: RaftMessageRow;
+  readonly box: Rect;
+  readonly path: readonly Point[];
+}
+
+/** The stage draws a message for longer than it flies. This is the frame as if that one were still on its way. */
+export function frameWithMessage({ frame, arrows }: UiState, ref: EntityRef): Frame | null {
+  const drawn = arrows.find(({ message }) => message.seq === messageOf(ref))?.message;
+  if (frame === null || drawn === undefined || flightOf(ref, frame) !== null) return frame;
+  return {
+    ...frame,
+    flights: [
+      ...frame.flights,
+      { ...drawn, id: drawn.seq, family: 'raft', shape: 'request', count: 1, bytes: 0 },
+    ],
+  };
+}
+
+/** If a drawn message has arrived, queues a seek to when it was on its way. A click that came during its flight is kept. */
+export function returnToFlight(controller: Controller, seq: number | null): void {
+  const { arrows, cursor, commands } = controller.store.getState();
+  const drawn = arrows.find(({ message }) => message.seq === seq)?.message;
+  if (drawn !== undefined && drawn.dueAt <= cursor)
+    void controller.seek(Math.max(drawn.sentAt, commands.findLast(({ at }) => at < drawn.dueAt)?.at ?? 0));
+}
+
+export function openArrow(controller: Controller, { key, message }: ArrowSpot): void {
+  controller.select(refTo.message(message.seq));
+  controller.store.setState({ openArrow: key });
+}
+
+/** Opens the card of the next arrow of the stage, or of the one before; false if it draws none. */
+export function openArrowBeside(controller: Controller, by: 1 | -1): boolean {
+  const { arrows, openArrow: open } = controller.store.getState();
+  const at = arrows.findIndex(({ key }) => key === open);
+  const next = arrows.at(at < 0 ? Math.min(0, by) : (at + by) % arrows.length);
+  if (next !== undefined) openArrow(controller, next);
+  return next !== undefined;
+}
 
 /** The message in flight beside the selected one, in the order in which they arrive; null when none is drawn. */
 export function messageBeside(
@@ -22,16 +68,19 @@ export function messageBeside(
   return row === undefined ? null : refTo.message(row.id);
 }
 
-/** Stops time and selects the next message in flight, or the one before. */
-export function selectMessage(controller: Controller, by: 1 | -1): EntityRef | null {
+/** Pauses, and selects the next message or the one before: an arrow of the stage, or with the dock open any message in flight. */
+export async function selectMessage(controller: Controller, by: 1 | -1): Promise<void> {
+  const { playing, tool } = controller.store.getState();
   controller.pause();
+  // The arrows are known once the paused stage is painted.
+  if (playing && tool === null) await controller.idle().then(() => new Promise(requestAnimationFrame));
+  if (tool === null && openArrowBeside(controller, by)) return;
   const { frame, selection, familiesOff } = controller.store.getState();
   const found = frame === null ? null : messageBeside(frame, selection, by, familiesOff);
   if (found === null) {
     controller.toast('info', say.map.noMessages);
-    return null;
+    return;
   }
   controller.select(found);
   showTool(controller, 'messages');
-  return found;
 }

@@ -3,7 +3,7 @@ import type { Frame, RegionRow } from '../../model/frame.ts';
 import type { EntityRef, Inspection } from '../../model/inspection.ts';
 import type { LogWindow } from '../../model/log.ts';
 import type { MarkRow, SeriesWindow } from '../../model/series.ts';
-import type { ExperimentState, FollowedWrite } from '../../model/experiment.ts';
+import type { ExperimentState, FollowedWrite, OwnWrite } from '../../model/experiment.ts';
 import type { JournalWindow, RaftMessageRow } from '../../model/journal.ts';
 import type { HeatWindow } from '../../model/heat.ts';
 import type { RegionId } from '../../model/ids.ts';
@@ -14,6 +14,7 @@ import type { TraceRecord } from '../../model/trace.ts';
 import type { Original } from '../../scenario/document/commands.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { TraceWindow } from '../../worker/protocol.ts';
+import type { ArrowSpot } from './messages.ts';
 import type { Draft } from './timeline-flags.ts';
 import type { TimeWindow } from './chart-window.ts';
 import type { Episode } from '../narration/episode.ts';
@@ -101,6 +102,8 @@ export interface RunState {
   readonly heldEpisode: Episode | null;
   readonly experiment: ExperimentState | null;
   readonly followed: FollowedWrite | null;
+  /** The visitor's newest write. */
+  readonly ownWrite: OwnWrite | null;
   /** The name or start ts of the transaction that was selected last. It is followed while other things are selected. */
   readonly followedTxn: string | null;
   readonly txnLives: readonly TxnLife[];
@@ -110,6 +113,9 @@ export interface RunState {
   readonly clicked: Action | null;
   readonly journal: JournalWindow | null;
   readonly delivered: readonly RaftMessageRow[];
+  /** The arrows of the paused stage, and the key of the one whose card is open. */
+  readonly arrows: readonly ArrowSpot[];
+  readonly openArrow: string | null;
   /** Where the run plays slower or faster than `rate`, and whether the visitor has skipped that for this episode. */
   readonly pace: readonly Stretch[];
   readonly skipped: boolean;
@@ -175,12 +181,15 @@ export const NO_RUN: RunState = {
   heldEpisode: null,
   experiment: null,
   followed: null,
+  ownWrite: null,
   followedTxn: null,
   txnLives: [],
   ownCaption: null,
   clicked: null,
   journal: null,
   delivered: [],
+  arrows: [],
+  openArrow: null,
   pace: [],
   skipped: false,
   lastRegion: null,

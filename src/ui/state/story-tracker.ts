@@ -1,10 +1,12 @@
 import { samePlain } from '../../base/same.ts';
-import type { ExperimentState } from '../../model/experiment.ts';
+import type { ExperimentState, OwnWrite } from '../../model/experiment.ts';
 import { lagAt } from '../../model/journal.ts';
+import type { SimTime } from '../../model/time.ts';
 import type { Original } from '../../scenario/document/commands.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { isImported } from '../../scenario/document/imported.ts';
 import type { EngineCalls } from '../../worker/protocol.ts';
+import { ownWriteAt } from '../narration/write-steps.ts';
 import { pastShownUs, usualUs } from './chart-window.ts';
 import { HISTORY_LIVES, lifeOf } from './exchanges.ts';
 import { clicksIn, episodeAt, episodesOf, hasExperiment } from '../narration/episode.ts';
@@ -45,6 +47,8 @@ export class StoryTracker {
   private madeFrom: UiState['commands'] | null = null;
 
   private hasFollowed = false;
+  /** `ownWrite` is of the present commands. */
+  private isWriteKnown = false;
 
   constructor(
     private readonly engine: EngineCalls,
@@ -83,6 +87,8 @@ export class StoryTracker {
         // A long seek passes many episodes, and needs the worker for itself.
         const { journey, opening } = this.store.getState();
         if (journey !== null || opening !== null) return;
+        // First, because the answer about the experiment lets the playhead go on.
+        await this.askOwnWrite();
         await Promise.all([this.askExperiment(), this.askStage(), this.askTransactions()]);
         await this.askFollowed();
       }
@@ -98,6 +104,7 @@ export class StoryTracker {
     this.episodes = episodesOf(original, scenario, commands);
     this.madeFrom = commands;
     this.hasFollowed = false;
+    this.isWriteKnown = false;
   }
 
   /** Finds the episode at the playhead. */
@@ -145,7 +152,7 @@ export class StoryTracker {
     const isThere = known?.without.to === Math.min(now, known?.closedAt ?? Infinity);
     if (known !== null && isThere && known.effects !== null && !isBehind(known)) return;
 
-    const until = now + Math.max(AHEAD_MIN_US, AHEAD_STEPS * STEP_US * rate);
+    const until = aheadOf(now, rate);
     const ask = () => this.engine.experiment(episode.spec, now, until, this.budgetMs(), followsUs);
     const isBusy = (state: ExperimentState) =>
       state.closedAt === null
@@ -196,6 +203,24 @@ export class StoryTracker {
     if (!samePlain(txnLives, this.store.getState().txnLives)) this.store.setState({ txnLives });
   }
 
+  private async askOwnWrite(): Promise<void> {
+    const { scenario, commands, cursor, rate, ownWrite: known } = this.store.getState();
+    const write = isImported(scenario) ? null : ownWriteAt(this.episodes, cursor);
+    if (write === null) {
+      if (known !== null) this.store.setState({ ownWrite: null });
+      return;
+    }
+    const until = aheadOf(cursor, rate);
+    const isThere = ({ endedAt, reached }: OwnWrite) => endedAt !== null || reached >= until;
+    if (this.isWriteKnown && known !== null && samePlain(known.write, write) && isThere(known)) return;
+    const ownWrite = await this.engine.followCommand(write, until, this.budgetMs());
+    if (this.store.getState().commands !== commands) return;
+    this.isWriteKnown = true;
+    this.store.setState({ ownWrite });
+    this.setPace();
+    if (!isThere(ownWrite)) this.again = true;
+  }
+
   private async askFollowed(): Promise<void> {
     const { scenario, frame, commands, episode } = this.store.getState();
     const from = stagingOf(scenario?.id ?? '').followsWriteFrom;
@@ -227,13 +252,18 @@ export class StoryTracker {
     // The playhead stops at the next episode for one frame, so that it does not run past its first steps.
     const next = this.episodes.find(({ from }) => from > cursor)?.from;
     const stop = next === undefined ? [] : [{ from: next, to: next, rate }];
-    if (skipped || clicksIn(episode) > 1) return stop;
-    const { steps, stepsFrom } = narrate(state, frame, episode === null ? (followed?.write.at ?? 0) : cursor);
-    const slow = slowMotionOf(stepsFrom, steps, rate);
+    if (skipped) return stop;
+    const told = narrate(state, frame, episode === null ? (followed?.write.at ?? 0) : cursor);
+    if (clicksIn(episode) > 1 && told.followed === null) return stop;
+    const slow = slowMotionOf(told.stepsFrom, told.steps, rate);
     if (episode === null || (experiment?.closedAt ?? null) !== null) return [...stop, ...slow];
     const known = Math.max(episode.lastAt, (experiment?.reached ?? 0) - STEP_US * rate);
     return [...stop, ...slow, { from: known, to: Number.MAX_SAFE_INTEGER, rate: 0 }];
   }
+}
+
+function aheadOf(now: SimTime, rate: number): SimTime {
+  return Math.floor(now + Math.max(AHEAD_MIN_US, AHEAD_STEPS * STEP_US * rate));
 }
 
 /** The pace that needs no episode: a scene's slow motion, and fast-forward between a story's written captions. */

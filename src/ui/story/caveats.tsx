@@ -1,11 +1,14 @@
 import type { Frame } from '../../model/frame.ts';
 import { withStageNames } from '../../model/log.ts';
 import { tellCommands } from '../../model/tell-outcome.ts';
+import { isAddedTo } from '../../scenario/document/commands.ts';
 import { isImported } from '../../scenario/document/imported.ts';
 import { tellOnStage } from '../base/cause-words.ts';
 import { takesClicks } from '../base/playable.ts';
+import { idleStoreOf } from '../narration/spare-store.ts';
 import { deadEndOf, idleHolderOf, repairOf, silentNodeOf, waysOutOf } from '../narration/ways-out.ts';
 import type { WayOut } from '../narration/ways-out.ts';
+import { balanceOffers } from '../offers/store-offers.ts';
 import { actTogether } from '../state/act-alone.ts';
 import { usePage } from '../state/context.ts';
 import { caveatTitle } from '../state/outcome-words.ts';
@@ -15,7 +18,11 @@ import { say, tell } from '../strings/index.ts';
 /** Below the sentence: damage, and a command that is not carried out. With `isStuck`, no verb is possible. */
 export function Caveats({ state, frame, isStuck }: { state: UiState; frame: Frame; isStuck: boolean }) {
   const caveat = frame.caveats.find(({ kind }) => kind === 'damage') ?? frame.caveats[0];
-  const ofCommand = commandNote(state, frame) ?? holderNote(state, frame) ?? nodeNote(state, frame);
+  const ofCommand =
+    commandNote(state, frame) ??
+    holderNote(state, frame) ??
+    nodeNote(state, frame) ??
+    storeNote(state, frame);
   // While a script plays, it has its own way out.
   const needsVisitor =
     isStuck && !isImported(state.scenario) && state.commands.every(({ at }) => at <= frame.at);
@@ -79,6 +86,15 @@ function holderNote({ commands }: UiState, frame: Frame): Note | null {
 function nodeNote({ commands }: UiState, frame: Frame): Note | null {
   const silent = silentNodeOf(frame, commands);
   return silent && { words: say.streams.dropsNode(silent.node), ways: [silent.way] };
+}
+
+function storeNote({ commands, original }: UiState, frame: Frame): Note | null {
+  const store = idleStoreOf(frame);
+  if (store === null) return null;
+  const isMine = commands
+    .filter(isAddedTo(original))
+    .some((each) => each.do === 'addStore' && each.at <= frame.at);
+  return isMine ? { words: say.balance.note(store), ways: balanceOffers(frame) } : null;
 }
 
 function deadEndNote(frame: Frame): Note | null {

@@ -8,7 +8,7 @@ import { pastShownUs, windowOf } from '../state/chart-window.ts';
 import type { TimeWindow } from '../state/chart-window.ts';
 import { Arrows } from '../stage/arrows.ts';
 import { paintBins, paintHighlights } from '../stage/paint-cluster.ts';
-import { paintMessages } from '../stage/paint-messages.ts';
+import { paintMessages, type PaintedArrow } from '../stage/paint-messages.ts';
 import { ageOf, paintTide } from '../tide/paint-tide.ts';
 import { paintFollowed, paintTraffic } from '../stage/paint-writes.ts';
 import type { Plot, TimeAxis } from '../chart/chart.ts';
@@ -50,7 +50,7 @@ export class StagePainter {
   /** The time that the chart showed last. */
   window: TimeWindow = { from: 0, to: 1 };
   /** The Raft messages of the last picture. */
-  messages = 0;
+  messages: readonly PaintedArrow[] = [];
   /** The writes that were dots in the last picture, and where the latency plot stood. */
   private dots: {
     readonly writes: readonly WriteRow[];
@@ -98,6 +98,7 @@ export class StagePainter {
     const goalUs = (shown?.depthOfReads ?? depthOfLag)(picture, window);
     const depthUs = ease('depth', goalUs);
 
+    this.messages = [];
     if (layout.hasPresent) {
       paintBins(picture);
       shown?.paintSafeTide(picture, depthUs, ease);

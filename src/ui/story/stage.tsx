@@ -1,4 +1,5 @@
 import { lazy, Suspense, use, useCallback, useInsertionEffect, useMemo, useRef, useState } from 'react';
+import { samePlain } from '../../base/same.ts';
 import type { Frame, RegionRow } from '../../model/frame.ts';
 import type { EntityRef } from '../../model/inspection.ts';
 import { encodeRawKey } from '../../model/key.ts';
@@ -7,7 +8,9 @@ import type { Size } from '../base/geometry.ts';
 import { refTo } from '../base/refs.ts';
 import { lagUsOf, upstreamRegions } from '../base/lookup.ts';
 import { statesOf, timersOfProcesses } from '../causes/standing.ts';
+import { ArrowSpots } from '../stage/arrow-spots.tsx';
 import { HoverCard } from '../stage/hover-card.tsx';
+import { layoutArrows } from '../stage/layout-arrows.ts';
 import type { StageLayout } from '../stage/layout.ts';
 import { Outline } from '../stage/outline.tsx';
 import { markedUntil } from '../state/chart-window.ts';
@@ -258,6 +261,7 @@ function Cluster({
       {layout.hasPresent && (
         <>
           <ZoneRows {...rows} />
+          <ArrowSpots />
           <CaptureRows {...rows} />
           {reads !== null && <reads.ReaderRows {...rows} />}
           <Suspense fallback={null}>{hasMarks(frame, state) && <StageMarks {...rows} />}</Suspense>
@@ -335,6 +339,7 @@ function dependsOn(state: UiState): readonly unknown[] {
     rate,
     playing,
     selection,
+    state.ownWrite,
     state.series,
     state.seriesOn,
     state.variant,
@@ -356,6 +361,7 @@ function dependsOn(state: UiState): readonly unknown[] {
 
 /** One painter for as long as the stage stands. It paints the newest scene that React has committed. */
 function usePainter(scene: Scene, reads: ReadsPart | null, txns: TxnPart | null) {
+  const { store } = usePage();
   const [painter] = useState(() => new StagePainter());
   const newest = useRef(scene);
   const box = useRef<HTMLDivElement>(null);
@@ -366,12 +372,14 @@ function usePainter(scene: Scene, reads: ReadsPart | null, txns: TxnPart | null)
   const paint = useCallback<Paint>(
     (ctx, state, colours) => {
       painter.paint(ctx, state, colours, newest.current, PAGE_HOST.now(), { reads, txns });
+      const arrows = state.playing ? [] : layoutArrows(painter.messages, newest.current.layout);
+      if (!samePlain(arrows, state.arrows)) store.setState({ arrows });
       // For tests and the page's benchmark, which cannot read a canvas.
-      const count = String(painter.messages);
+      const count = String(painter.messages.length);
       if (box.current !== null && box.current.dataset['messages'] !== count)
         box.current.dataset['messages'] = count;
     },
-    [painter, reads, txns],
+    [painter, reads, txns, store],
   );
   return { painter, paint, box };
 }

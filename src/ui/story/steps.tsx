@@ -46,7 +46,7 @@ export function Steps({ state, narrative }: { state: UiState; narrative: Narrati
     );
   }
   const isDone = ({ at }: Step) => at !== null && at <= cursor;
-  const newest = steps.findLastIndex(isDone);
+  const newest = steps.findLastIndex((step) => isDone(step) || step.isObstacle === true);
   const isOver = steps.every(isDone) && cursor > (state.experiment?.closedAt ?? Infinity);
   const current = steps[Math.max(0, newest)];
   const labelOf = (step: Step) => (
@@ -60,7 +60,10 @@ export function Steps({ state, narrative }: { state: UiState; narrative: Narrati
         <button
           key={`${index} ${step.words}`}
           type="button"
-          data-state={firstTrue({ ahead: !isDone(step), current: index === newest && !isOver }, 'done')}
+          data-state={firstTrue(
+            { ahead: !isDone(step) && index !== newest, current: index === newest && !isOver },
+            'done',
+          )}
           aria-current={index === newest ? 'step' : undefined}
           disabled={step.at === null}
           onClick={() => go(step.at ?? 0)}

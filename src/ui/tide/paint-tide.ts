@@ -69,7 +69,13 @@ export function paintTide(
   const first = waters.find(({ ts }) => ts !== TS_ZERO);
   paintNames(picture, box, first === undefined ? null : { ts: first.ts, y: yOf(first.ageUs) }, checkpoint);
   paintLines(picture, box, stuck, yOf, checkpointY);
-  if (picture.narrative.followed !== null && !layout.isCompact && layout.choice === null)
+  // A fault or a countdown stands in the same strip.
+  if (
+    picture.narrative.followed !== null &&
+    state.episode === null &&
+    !layout.isCompact &&
+    layout.choice === null
+  )
     write(picture, say.story.stage.sinks, box.x + 10, box.y - 10, { colour: colours.ink2, size: 12.5 });
   if (checkpointY !== null) paintWorstLag(picture, box, yOf, checkpointY);
   return checkpointY;

@@ -22,6 +22,7 @@ export function useShown(): UiState {
     state.tracedFrom,
     state.episode,
     state.followed,
+    state.playing ? null : state.ownWrite,
     state.clicked,
     state.ownCaption,
     state.experiment === null,

@@ -35,6 +35,7 @@ import { stories } from './stories.ts';
 import { story } from './story.ts';
 import { streams } from './streams.ts';
 import { time } from './time.ts';
+import { touch } from './touch.ts';
 import { transactions } from './transactions.ts';
 
 /** The words of the page that the engine does not say itself, one file for each area. */
@@ -76,6 +77,7 @@ export const en = {
   ...story,
   ...streams,
   ...time,
+  ...touch,
 } as const;
 
 export type Strings = Said<typeof en>;

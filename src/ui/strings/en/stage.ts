@@ -185,6 +185,8 @@ export const stage = {
       'move-table': 'Move table',
       'kill-owner': 'Kill owner',
       'hold-row': 'Hold a row',
+      'write-key': 'Write a key',
+      transfer: 'Make a transfer',
       'large-txn': 'Large transaction',
     },
     target: {

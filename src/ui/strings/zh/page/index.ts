@@ -34,6 +34,7 @@ import { time } from './time.ts';
 import { streams } from './streams.ts';
 import { reads } from './reads.ts';
 import { layouts } from './layouts.ts';
+import { touch } from './touch.ts';
 import { transactions } from './transactions.ts';
 
 /** 页面的简体中文。Terms that the field says in English (Region, leader, resolved ts …) stay as they are. */
@@ -47,6 +48,7 @@ export const zh: Strings = {
   ...causes,
   ...charts,
   ...time,
+  ...touch,
   ...outcome,
   ...panels,
   ...stories,

@@ -167,6 +167,8 @@ export const stage: Said<typeof english> = {
       cut: '切断',
       reconnect: '恢复连接',
       'hold-row': '锁住一行',
+      'write-key': '写入一个 key',
+      transfer: '发起一笔转账',
       'large-txn': '大事务',
       'slow-view': '拖慢视图',
       'restore-speed': '恢复速度',

@@ -1,0 +1,67 @@
+import type { Action } from '../../model/command.ts';
+import type { Frame, RegionRow } from '../../model/frame.ts';
+import { decodeRawKey, encodeRawKey } from '../../model/key.ts';
+import { rangeContains } from '../../model/region.ts';
+import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import { wayBackOf } from '../base/playable.ts';
+import { refTo } from '../base/refs.ts';
+import { say } from '../strings/index.ts';
+import { banksOf } from '../subjects/banks.ts';
+import { freeName } from './txn-verbs.ts';
+import { cannot, goingBack, type Verb } from './verbs.ts';
+
+/** The client that sends typed operations. */
+export const CLIENT_REF = refTo.process('client-1');
+
+const KEYS = [
+  'apple',
+  'cherry',
+  'fig',
+  'grape',
+  'kiwi',
+  'mulberry',
+  'pear',
+  'raisin',
+  'tomato',
+  'walnut',
+  'yuzu',
+];
+const AMOUNT = 5;
+
+/** What the client offers: a key in the chosen Region, or in a bank a transfer between its first and its last account. */
+export function clientVerb(
+  scenario: ScenarioDoc,
+  commands: readonly Action[],
+  frame: Frame,
+  region: RegionRow | undefined,
+): Verb {
+  const [bank] = banksOf(scenario);
+  const id = bank === undefined ? 'write-key' : 'transfer';
+  const wayBack = wayBackOf(frame);
+  if (wayBack !== null) return goingBack(id, wayBack);
+  if (!frame.processes.some((each) => refTo.process(each.id) === CLIENT_REF && each.health === 'up'))
+    return cannot(id, say.txn.why.noClient);
+  if (bank === undefined) {
+    const key = keyIn(region);
+    const value = `v${commands.filter((each) => each.do === 'put' && each.key === key).length + 1}`;
+    return { id, action: { do: 'put', key, value }, target: key, about: [] };
+  }
+  const txn = freeName('mine', commands);
+  const [account, to] = [bank.first, bank.first + bank.count - 1];
+  return {
+    id,
+    action: { do: 'txnBegin', txn },
+    also: [
+      { do: 'txnUpdate', txn, account, to, amount: AMOUNT },
+      { do: 'txnCommit', txn },
+    ],
+    target: `${account} → ${to}`,
+    about: [],
+  };
+}
+
+function keyIn(region: RegionRow | undefined): string {
+  const start = decodeRawKey(region?.startKey ?? '');
+  const keys = [...KEYS, `${start}-mine`];
+  return keys.find((key) => region !== undefined && rangeContains(region, encodeRawKey(key))) ?? 'apple';
+}

@@ -1,0 +1,43 @@
+import type { ActionOf } from '../../model/command.ts';
+import type { MessageFate } from '../../model/experiment.ts';
+import { say } from '../strings/index.ts';
+import { expected, ifFound, type Evidence, type Step } from './evidence.ts';
+import { markNames } from './markup.ts';
+import { aftermath } from './outage-steps.ts';
+
+type Tampering = ActionOf['dropMessage' | 'delayMessage'];
+
+/** Null for a message that is not Raft's. */
+export function messageOpening(action: Tampering, evidence: Evidence): string | null {
+  const fate = fateOf(evidence);
+  if (fate === null) return null;
+  const name = markNames(
+    say.arrow.name(fate.label, say.story.process(fate.from), say.story.process(fate.to)),
+  );
+  return action.do === 'dropMessage' ? say.arrow.dropped(name) : say.arrow.delayed(name, action.byUs);
+}
+
+export function messageSteps(action: Tampering, evidence: Evidence): Step[] {
+  const fate = fateOf(evidence);
+  if (fate === null) return aftermath(evidence);
+  const { steps } = say.arrow;
+  return [
+    expected(action.do === 'dropMessage' ? steps.dropped : steps.delayed, evidence),
+    ...ifFound(steps.rejects(say.story.process(fate.to)), { at: fate.rejectedAt }),
+    ...(fate.end === null ? [] : [expected(steps[fate.end.how], fate.end)]),
+  ];
+}
+
+/** What Raft has done about it by now; null after any other action. */
+export function messageNews(evidence: Evidence): string | null {
+  const fate = fateOf(evidence);
+  if (fate === null) return null;
+  const { end, at } = fate;
+  if (end !== null && end.at <= evidence.now)
+    return say.arrow.ends[end.how](say.story.process(end.by), end.at - at);
+  return evidence.now >= (evidence.experiment?.closedAt ?? Infinity) ? say.arrow.open : '';
+}
+
+function fateOf({ at, experiment }: Evidence): MessageFate | null {
+  return experiment?.message?.at === at ? experiment.message : null;
+}

@@ -1,0 +1,34 @@
+import type { Action } from '../../model/command.ts';
+import type { Frame, StoreRow } from '../../model/frame.ts';
+import type { StoreId } from '../../model/ids.ts';
+import { say } from '../strings/index.ts';
+
+/** The newest store, if it has no replica and PD will not balance any to it. */
+export function idleStoreOf(frame: Frame): StoreId | null {
+  const store = newestStoreOf(frame);
+  const isOff = frame.pd.some(({ schedulers }) => schedulers?.includes('balance-region') === false);
+  return isOff && store?.peers === 0 && store.health === 'up' ? store.id : null;
+}
+
+/** What has become of an added store; null after any other action. */
+export function storeNews(actions: readonly Action[], frame: Frame): string | null {
+  const store = newestStoreOf(frame);
+  const isAdded = actions.at(-1)?.do === 'addStore';
+  if (store === undefined || !(isAdded || letsPdBalance(actions.slice(-2)))) return null;
+  return isAdded && idleStoreOf(frame) !== null
+    ? say.balance.isOff
+    : say.balance.replicas(store.id, store.peers);
+}
+
+export function letsPdBalance(actions: readonly Action[]): boolean {
+  return (
+    actions.length > 1 &&
+    actions.every(
+      (each) => each.do === 'pdScheduler' && each.state === 'on' && /^(balance|rule)-/.test(each.name),
+    )
+  );
+}
+
+function newestStoreOf({ stores }: Frame): StoreRow | undefined {
+  return stores.findLast(({ cluster }) => cluster === 'upstream');
+}

@@ -1,0 +1,131 @@
+import { linkOf, type Cause } from '../../model/cause.ts';
+import type { OwnWrite, WriteAttempt } from '../../model/experiment.ts';
+import type { Frame, RegionRow } from '../../model/frame.ts';
+import { processOfCapture } from '../../model/ids.ts';
+import { encodeRawKey } from '../../model/key.ts';
+import { rangeContains } from '../../model/region.ts';
+import type { SimTime } from '../../model/time.ts';
+import { TS_ZERO } from '../../model/ts.ts';
+import { tellOnStage } from '../base/cause-words.ts';
+import { upstreamRegions, votersOf } from '../base/lookup.ts';
+import { say } from '../strings/index.ts';
+import type { Episode } from './episode.ts';
+import type { Evidence, Step } from './evidence.ts';
+
+/** What the stage draws of a followed write. Before it has a timestamp, `stampedAt` is Infinity. */
+export interface DrawnWrite extends WriteAttempt {
+  readonly write: OwnWrite['write'];
+}
+
+const UNSTAMPED = {
+  store: 0,
+  ts: TS_ZERO,
+  stampedAt: Infinity,
+  committedAt: null,
+  answeredAt: null,
+  resolvedAt: null,
+  copiedAt: null,
+  checkpointedAt: null,
+};
+
+export function stepsOfWrite(attempt: WriteAttempt, frame: Frame): Step[] {
+  const { steps } = say.story;
+  const replicas = votersOf(frame, attempt.region) ?? 1;
+  return [
+    { words: steps.stamped, at: attempt.stampedAt === Infinity ? null : attempt.stampedAt },
+    { words: steps.onDisks(Math.floor(replicas / 2) + 1, replicas), at: attempt.committedAt },
+    { words: steps.answered, at: attempt.answeredAt },
+    { words: steps.underTide, at: attempt.resolvedAt },
+    { words: steps.copied, at: attempt.copiedAt },
+    { words: steps.underCheckpoint, at: attempt.checkpointedAt },
+  ];
+}
+
+/** The visitor's newest `put` or `delete` up to a moment. */
+export function ownWriteAt(episodes: readonly Episode[], now: SimTime): OwnWrite['write'] | null {
+  const writes = episodes
+    .flatMap(({ isMine, commands }) => (isMine ? commands : []))
+    .flatMap((each) =>
+      each.do === 'put' || each.do === 'delete' ? { at: each.at, op: each.do, key: each.key } : [],
+    );
+  return writes.findLast(({ at }) => at <= now) ?? null;
+}
+
+/** The visitor's write keeps the steps and the drawing through whatever is done while it is under way. Null once it has given way. */
+export function followOwnWrite(
+  own: OwnWrite | null | undefined,
+  episode: Episode,
+  frame: Frame,
+  now: SimTime,
+) {
+  if (own === null || own === undefined || own.write.at > now || (own.endedAt ?? Infinity) < episode.lastAt)
+    return null;
+  const { write, attempts, failedAt } = own;
+  const region = upstreamRegions(frame.regions).find((each) => rangeContains(each, encodeRawKey(write.key)));
+  const nth = Math.max(
+    0,
+    attempts.findLastIndex(({ stampedAt }) => stampedAt <= now),
+  );
+  const followed: DrawnWrite = { write, ...(attempts[nth] ?? UNSTAMPED), region: region?.id ?? 0 };
+  const all = stepsOfWrite(followed, frame).slice(0, isCopied(followed, frame) ? undefined : 3);
+  const steps = nth === 0 ? all : all.with(0, { words: say.ownWrite.stampedAgain, at: followed.stampedAt });
+  const done = steps.filter(({ at }) => at !== null && at <= now);
+  const told = { followed, stepsFrom: write.at };
+  if (failedAt !== null && failedAt <= now)
+    return { ...told, steps: [...done, { words: say.ownWrite.failed, at: failedAt }] };
+  const cause = done.length < steps.length ? obstacleOf(followed, region, frame, now) : null;
+  if (cause === null) return { ...told, steps };
+  return {
+    ...told,
+    steps: [
+      ...done,
+      { words: say.ownWrite.waits(tellOnStage(cause.says, frame)), at: null, isObstacle: true },
+    ],
+  };
+}
+
+/** The answer to the followed write, with its timestamp as the stage prints it, and its arrival downstream. */
+export function writeReply({ ownWrite, at, now }: Evidence) {
+  const attempt = ownWrite?.write.at === at ? ownWrite.attempts.at(-1) : undefined;
+  if (attempt === undefined || attempt.answeredAt === null) return undefined;
+  const { ts, answeredAt, copiedAt } = attempt;
+  const copied = copiedAt !== null && copiedAt <= now ? [say.ownWrite.copied(copiedAt - at)] : [];
+  return { at: answeredAt, words: [say.ownWrite.answered(ts), ...copied].join(say.story.space) };
+}
+
+/** A changefeed of tables, or of another range, passes a raw key by. */
+function isCopied({ copiedAt, checkpointedAt }: DrawnWrite, { outcome, transactions }: Frame): boolean {
+  return (
+    copiedAt !== null || (checkpointedAt === null && transactions === null && outcome.delivery.length > 0)
+  );
+}
+
+function obstacleOf(
+  { write, answeredAt, copiedAt }: DrawnWrite,
+  region: RegionRow | undefined,
+  frame: Frame,
+  now: SimTime,
+): Cause | null {
+  const { service, delivery } = frame.outcome;
+  if ((answeredAt ?? Infinity) > now)
+    return (
+      service.waits.find(({ regions }) => regions.length === 0 || regions.includes(region?.id ?? 0))?.cause ??
+      null
+    );
+  const cause = delivery[0]?.cause ?? null;
+  // The checkpoint waits for every span, but the copy only for its own.
+  const held = cause === null || (copiedAt ?? Infinity) <= now ? undefined : linkOf(cause, 'via.span');
+  const span = spanOf(write.key, frame);
+  if (held === undefined || span === undefined) return cause;
+  const isOwn =
+    held[1] === span.span ||
+    (span.primary !== null && cause?.who.includes(processOfCapture(span.primary)) === true);
+  return isOwn ? cause : null;
+}
+
+function spanOf(key: string, { changefeeds }: Frame) {
+  return changefeeds[0]?.spans.find(
+    ({ startWords, endWords }) =>
+      (startWords === '−∞' || startWords <= key) && (endWords === '+∞' || key < endWords),
+  );
+}

@@ -1,0 +1,87 @@
+import { ChevronRight } from 'lucide-react';
+import { Popover } from 'radix-ui';
+import { useEffect, useState } from 'react';
+import type { RaftMessageContent } from '../../model/journal.ts';
+import { US_PER_MS } from '../../model/time.ts';
+import { refTo } from '../base/refs.ts';
+import { offersTo } from '../offers/offers.ts';
+import { actAlone } from '../state/act-alone.ts';
+import { usePage } from '../state/context.ts';
+import { frameWithMessage, openArrowBeside, returnToFlight, type ArrowSpot } from '../state/messages.ts';
+import { showTool } from '../state/tools.ts';
+import { tickMs } from '../strings/format.ts';
+import { say } from '../strings/index.ts';
+import { place } from './spot.tsx';
+
+/** What a Raft message says, and what can be done to it. */
+export function ArrowCard({ spot: { key, box, message }, name }: { spot: ArrowSpot; name: string }) {
+  const page = usePage();
+  const { controller, store } = page;
+  const [content, setContent] = useState<RaftMessageContent | null>(null);
+  useEffect(() => void page.engine.raftMessage(message).then(setContent, page.crashed), [page, message]);
+
+  const ref = refTo.message(message.seq);
+  const frame = frameWithMessage(store.getState(), ref);
+  const offers =
+    frame === null ? [] : [...offersTo(frame, ref, 'dropMessage'), ...offersTo(frame, ref, 'delayMessage')];
+  const close = () => store.getState().openArrow === key && store.setState({ openArrow: null });
+  const words = say.arrow;
+  return (
+    <Popover.Root open onOpenChange={close}>
+      <Popover.Anchor className="pointer-events-none" style={place(box)} />
+      <Popover.Portal>
+        <Popover.Content
+          role="toolbar"
+          className="stage-likely stage-arrow-card"
+          aria-label={name}
+          side="top"
+          collisionPadding={6}
+          onFocusOutside={(event) => event.preventDefault()}
+        >
+          <small>{name}</small>
+          <p aria-live="polite">{content && words.content(message.label, content)}</p>
+          {message.doomed && <small>{words.doomed}</small>}
+          {content !== null && content.others > 0 && <small>{words.batch(content.others)}</small>}
+          {offers
+            .filter(({ impossible }) => impossible === '')
+            .map(({ action, words: title }) => (
+              <button
+                key={title}
+                type="button"
+                onClick={() => {
+                  controller.select(null);
+                  void actAlone(controller, action);
+                }}
+              >
+                {action.do === 'delayMessage' ? words.delay(tickMs(action.byUs / US_PER_MS)) : words.drop}
+              </button>
+            ))}
+          {store.getState().embed === null && (
+            <button
+              type="button"
+              data-quiet=""
+              onClick={() => {
+                close();
+                returnToFlight(controller, message.seq);
+                showTool(controller, 'inspector');
+              }}
+            >
+              {say.menu.inspect}
+            </button>
+          )}
+          {/* Between close rows, arrows lie on each other. */}
+          <button
+            type="button"
+            data-quiet=""
+            aria-label={say.palette.nextMessage}
+            title="]"
+            onClick={() => openArrowBeside(controller, 1)}
+          >
+            <ChevronRight size={15} aria-hidden="true" />
+          </button>
+          <Popover.Arrow width={10} height={5} />
+        </Popover.Content>
+      </Popover.Portal>
+    </Popover.Root>
+  );
+}

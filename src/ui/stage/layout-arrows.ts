@@ -1,0 +1,44 @@
+import { clamp, rect } from '../base/geometry.ts';
+import type { ArrowSpot } from '../state/messages.ts';
+import type { StageLayout } from './layout.ts';
+import type { PaintedArrow } from './paint-messages.ts';
+
+/** In a narrower column, an arrow that bows around a cell comes too near its centre. */
+const ROOMY_PX = 70;
+const NAME_PX = 56;
+
+/** Where painted arrows take clicks. The centres of the cells stay free. */
+export function layoutArrows(
+  painted: readonly PaintedArrow[],
+  { bands, isCrowded }: StageLayout,
+): ArrowSpot[] {
+  const lines = bands.flatMap((band) => band.lines);
+  const gaps = lines.slice(1).map(({ cellY }, i) => {
+    const top = (lines[i]?.cellY ?? 0) + (lines[i]?.cellH ?? 0);
+    return { y: (top + cellY) / 2, h: Math.max(8, cellY - top) };
+  });
+  const spots = painted.flatMap(
+    ({ arrow: { progress: _age, ...message }, at, progress, columnW, isNamed }) => {
+      const [start, head, end] = [at(0), at(progress), at(1)];
+      const shareAt = (y: number) => (y - start.y) / (end.y - start.y);
+      const [gap] = gaps.toSorted((a, b) => Math.abs(a.y - head.y) - Math.abs(b.y - head.y));
+      if (gap === undefined) return [];
+      const { x } = at(clamp(shareAt(gap.y) || 0, 0, 1));
+      const w = clamp(0.34 * columnW, 10, 28);
+      const isAside = !isCrowded && columnW > ROOMY_PX && Math.abs(end.y - start.y) > gap.h + 4;
+      const tail = isAside ? [0, 0.25, 0.5, 0.75, 1].map((share) => at(share * progress)) : [];
+      return {
+        key: `${message.seq} ${message.region}`,
+        message,
+        box: rect(x - w / 2, gap.y - gap.h / 2, w, gap.h),
+        path: isNamed
+          ? [
+              { x, y: gap.y },
+              { x: x + NAME_PX, y: gap.y },
+            ]
+          : tail,
+      };
+    },
+  );
+  return spots.filter(({ key }, i) => spots.findIndex((each) => each.key === key) === i);
+}

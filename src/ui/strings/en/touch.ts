@@ -1,0 +1,95 @@
+import type { RaftMessageContent } from '../../../model/journal.ts';
+import type { Ts } from '../../../model/ts.ts';
+import { brief, shortTs } from '../format.ts';
+
+const entriesOf = ({ index, entries }: RaftMessageContent) =>
+  entries === 1 ? `entry ${index + 1}` : `entries ${index + 1} to ${index + entries}`;
+
+const append = (message: RaftMessageContent) =>
+  message.entries === 0
+    ? `No new entries. My log is committed up to entry ${message.commit}.`
+    : `Add ${entriesOf(message)} to your log. It is committed up to entry ${message.commit}.`;
+
+const NOUNS: Readonly<Record<string, string>> = {
+  vote: 'vote request',
+  'vote reply': 'vote',
+  'pre-vote': 'pre-vote request',
+  'pre-vote reply': 'pre-vote',
+  'campaign now': 'order to campaign',
+  MsgTransferLeader: 'transfer message',
+};
+
+/** In the sender's voice. */
+const CONTENTS: Readonly<Record<string, (message: RaftMessageContent) => string>> = {
+  append,
+  broadcast: (message) => `${append(message)} Pass this on in your zone.`,
+  'broadcast reply': () => 'I cannot serve some replicas of my zone. Send to them yourself.',
+  'append reply': (message) =>
+    message.reject
+      ? `My log does not match yours at entry ${message.index}. Go further back.`
+      : `My log matches yours up to entry ${message.index}.`,
+  'pre-vote': (message) =>
+    `Would you vote for me in term ${message.term}? My log ends at entry ${message.index}.`,
+  'pre-vote reply': (message) =>
+    message.reject ? 'I would not vote for you.' : `I would vote for you in term ${message.term}.`,
+  vote: (message) => `Vote for me in term ${message.term}. My log ends at entry ${message.index}.`,
+  'vote reply': (message) =>
+    message.reject ? 'You do not get my vote.' : `You have my vote in term ${message.term}.`,
+  heartbeat: (message) => `I still lead term ${message.term}. You may commit up to entry ${message.commit}.`,
+  'heartbeat reply': (message) => `I still follow you in term ${message.term}.`,
+  snapshot: (message) => `Here is the whole Region, as of entry ${message.index}.`,
+  'campaign now': () => 'Start an election now, without waiting for your timer.',
+  'read index': () => 'Which entry must I apply before I serve this read?',
+  'read index reply': (message) => `Apply entry ${message.index}, and then serve the read.`,
+  MsgTransferLeader: () => 'Let us prepare a transfer of leadership.',
+};
+
+/** A touched message, the visitor's own write, and an added store. */
+export const touch = {
+  arrow: {
+    name: (label: string, from: string, to: string) => `${NOUNS[label] ?? label} from ${from} to ${to}`,
+    content: (label: string, message: RaftMessageContent) =>
+      `“${CONTENTS[label]?.(message) ?? `I am in term ${message.term}.`}”`,
+    batch: (others: number) => `It travels in one batch with ${others} more, and they share its fate.`,
+    doomed: 'It does not arrive.',
+    drop: 'Drop',
+    delay: (time: string) => `Delay ${time}`,
+    dropped: (name: string) => `dropped the ${name}`,
+    delayed: (name: string, us: number) => `delayed the ${name} by ${brief(us)}`,
+    open: 'Nothing has made up for it yet.',
+    ends: {
+      arrived: (_by: string, us: number) => `It arrived after ${brief(us)}.`,
+      resent: (by: string, us: number) => `After ${brief(us)}, ${by} had sent its entries again.`,
+      superseded: (_by: string, us: number) => `The next message made up for it after ${brief(us)}.`,
+      won: (by: string, _us: number) => `The other votes were enough for ${by}.`,
+      elected: (by: string, us: number) => `It took another election, which ${by} won after ${brief(us)}.`,
+    },
+    steps: {
+      dropped: 'dropped',
+      delayed: 'delayed',
+      rejects: (store: string) => `${store} reports the gap`,
+      arrived: 'it arrives',
+      resent: 'sent again',
+      superseded: 'the next one arrives',
+      won: 'the election is won',
+      elected: 'another election is won',
+    },
+  },
+  ownWrite: {
+    answered: (ts: Ts) => `The answer: ok, at ts ${shortTs(ts)}.`,
+    copied: (us: number) => `It was copied after ${brief(us)}.`,
+    stampedAgain: 'stamped again',
+    waits: (cause: string) => `it waits: ${cause}`,
+    failed: 'it fails',
+  },
+  balance: {
+    offer: 'Let PD balance',
+
+    added: (zone: string) => `added a store in ${zone}`,
+    isOff: 'It stays empty, since PD’s scheduling is off.',
+    note: (store: number) => `A real PD would move replicas to store ${store}.`,
+    did: 'let PD balance',
+    replicas: (store: number, count: number) =>
+      `[[store:${store}|Store ${store}]] has ${count === 0 ? 'no replica yet' : `${count} replica${count === 1 ? '' : 's'}`}.`,
+  },
+} as const;
