@@ -12,7 +12,6 @@ import { SCHEMA_RULES } from '../scenario/rules/schemas.ts';
 import { STREAM_RULES } from '../scenario/rules/streaming.ts';
 import { TIMESTAMP_RULES } from '../scenario/rules/timestamps.ts';
 import { TXN_RULES } from '../scenario/rules/txn.ts';
-import { ruleById } from '../ui/state/rules.ts';
 import { type Plot, PLOTS, plotsFor } from './draw/plots.ts';
 import { kindOf } from './job.ts';
 import { canApply } from './features.ts';
@@ -137,6 +136,7 @@ export function storyLeftOut({
   readonly off: readonly string[];
   readonly scenario: unknown;
 }): string | null {
-  const story = off.length === 1 && scenario === null ? (ruleById(off[0] ?? '')?.story ?? '') : '';
+  const story =
+    off.length === 1 && scenario === null ? (RULES.find(({ id }) => id === off[0])?.story ?? '') : '';
   return story === '' ? null : story;
 }

@@ -7,9 +7,8 @@ import type { SimTime } from '../../model/time.ts';
 import type { TraceKind, TraceRecord } from '../../model/trace.ts';
 import type { Statement } from '../../model/words/index.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { setPaths } from '../../scenario/document/set.ts';
-import { withRule } from '../../scenario/rules/index.ts';
 import type { RuleSpec } from '../../scenario/rules/index.ts';
+import { withAndWithout } from '../../scenario/rules/with-and-without.ts';
 import type { EngineCalls, TraceFilter } from '../../worker/protocol.ts';
 import type { JudgedRun } from '../narration/outcome-parts.ts';
 import type { Receipt } from '../causes/receipt-data.ts';
@@ -83,26 +82,6 @@ export function kindsToBreak(scenario: ScenarioDoc): readonly TraceKind[] {
   ];
 }
 
-/** The document with the rule and without it; the rule's settings, and the commands that provoke its harm, come with both. */
-export function scenariosOf(
-  rule: RuleSpec,
-  scenario: ScenarioDoc,
-): Result<{ readonly safe: ScenarioDoc; readonly broken: ScenarioDoc }> {
-  const set = rule.given === undefined ? ok(scenario) : setPaths(scenario, rule.given);
-  if (!set.ok) return set;
-  const { commands } = set.value;
-  const added = (rule.provoke ?? []).filter(
-    (wanted) => !commands.some((each) => each.at === wanted.at && each.do === wanted.do),
-  );
-  const side = (on: boolean): ScenarioDoc => ({
-    ...set.value,
-    rules: withRule(set.value.rules, rule.id, on),
-    commands: added.length === 0 ? commands : [...commands, ...added].sort((a, b) => a.at - b.at),
-    stopOnViolation: false,
-  });
-  return ok({ safe: side(true), broken: side(false) });
-}
-
 /** Null: without the rule nothing broke, either. `progress` hears shares of 1. */
 export async function runBoth(
   startEngine: () => RunEngine,
@@ -110,7 +89,7 @@ export async function runBoth(
   scenario: ScenarioDoc,
   progress: (share: number) => void = () => undefined,
 ): Promise<Result<Both | null>> {
-  const scenarios = scenariosOf(rule, scenario);
+  const scenarios = withAndWithout(rule, scenario);
   if (!scenarios.ok) return scenarios;
   const engines = [startEngine(), startEngine()] as const;
   const [without, with_] = engines;
@@ -160,7 +139,7 @@ async function compared(
     return { from: Math.floor(Math.max(0, first - (to - first) * 0.15 - 50_000)), to };
   };
 
-  const cause = causeOf(subjectFor(broken), damage, question, before);
+  const cause = causeOf(subjectFor(broken), damage, question, before, rule.id);
   let played = leadUp(cause.is === 'picture' ? cause.at : damage.at);
   let drawn: Pair<Drawn> = [{ is: 'steps' }, { is: 'steps' }];
   if (cause.is === 'picture') {

@@ -1,0 +1,25 @@
+import { ok, type Result } from '../../base/result.ts';
+import type { ScenarioDoc } from '../document/document.ts';
+import { setPaths } from '../document/set.ts';
+import { withRule } from './index.ts';
+import type { RuleSpec } from './rule.ts';
+
+/** The document with the rule and without it; the rule's settings, and the commands that provoke its harm, come with both. */
+export function withAndWithout(
+  rule: RuleSpec,
+  scenario: ScenarioDoc,
+): Result<{ readonly safe: ScenarioDoc; readonly broken: ScenarioDoc }> {
+  const set = rule.given === undefined ? ok(scenario) : setPaths(scenario, rule.given);
+  if (!set.ok) return set;
+  const { commands } = set.value;
+  const added = (rule.provoke ?? []).filter(
+    (wanted) => !commands.some((each) => each.at === wanted.at && each.do === wanted.do),
+  );
+  const side = (on: boolean): ScenarioDoc => ({
+    ...set.value,
+    rules: withRule(set.value.rules, rule.id, on),
+    commands: added.length === 0 ? commands : [...commands, ...added].sort((a, b) => a.at - b.at),
+    stopOnViolation: false,
+  });
+  return ok({ safe: side(true), broken: side(false) });
+}
