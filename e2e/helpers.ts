@@ -211,6 +211,6 @@ export function act(page: Page, action: string): Promise<string> {
 /** By how many pixels the story or its stage scrolls. */
 export function scrollOf(page: Page): Promise<number> {
   return page
-    .locator('.story, .story-body, .streams')
+    .locator('.story, .story-body, .streams, .streams-clusters')
     .evaluateAll((all) => Math.max(...all.map((each) => each.scrollHeight - each.clientHeight)));
 }

@@ -6,6 +6,11 @@ import { traced } from './trace.mjs';
 
 const STORIES = [
   { id: 'first-light', from: '3s', frameMs: 8 },
+  // The pictures of the designs' mechanisms: the sorter, two histories, epochs and a max ts.
+  { id: 'three-streams', from: '3s', frameMs: 8 },
+  { id: 'dr-syncpoint', from: '4s', frameMs: 8 },
+  { id: 'ckpt-query-epoch', from: '3s', frameMs: 8 },
+  { id: 'hlc-split', from: '2.5s', frameMs: 8 },
   { id: 'large', from: '0.8s', frameMs: 8 },
   { id: 'huge', from: '0.8s', frameMs: 16 },
 ].filter(({ id }) => (process.env.BENCH_STORIES ?? id).split(',').includes(id));

@@ -1,6 +1,7 @@
 import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
 import type { LayoutsRequest } from '../scenario/layouts/presets.ts';
+import { stepAt, type PathPlace } from '../scenario/library/paths.ts';
 import type { Address } from '../scenario/link/address.ts';
 import { paramOf, releaseIn, routeOf } from '../scenario/link/route.ts';
 import type { LinkOrigin, Viewpoint } from '../scenario/link/viewpoint.ts';
@@ -20,6 +21,8 @@ export interface Opened {
   readonly play?: boolean;
   /** The chapter of the course that it is; 0: the list of chapters, which hides it. */
   readonly chapter?: number;
+  /** The step of a design's path that it is. */
+  readonly path?: PathPlace;
   /** The hunt that starts in front of this run. */
   readonly hunt?: HuntRequest;
   /** The layouts that are compared in front of this run. */
@@ -58,6 +61,15 @@ async function openedOf(address: Address, scenario: ScenarioDoc): Promise<Opened
       return { ...behind, chapter: 0 };
     case 'chapter':
       return { ...standingAt(stagingOf(scenario.id).opensAt), chapter: address.number };
+    case 'path': {
+      const step = stepAt(address);
+      const from = step !== undefined && 'story' in step ? (step.from ?? 0) : null;
+      return {
+        ...standingAt(from ?? 0),
+        play: from !== null,
+        path: { design: address.design, step: address.step },
+      };
+    }
     case 'layouts':
       return { ...behind, layouts: address.request };
     case 'hunt':

@@ -96,6 +96,7 @@ export async function fragmentFor(address: Address): Promise<Result<string>> {
 async function addressOfScreen(screen: Screen): Promise<Address | null> {
   const { kind } = screen;
   if (kind === 'chapter') return { kind, number: screen.number };
+  if (kind === 'path') return { kind, design: screen.design, step: screen.step };
   if (kind === 'hunt' && !('scenario' in screen.request))
     return { kind, rule: 'rule' in screen.request ? screen.request.rule : null };
   if (kind !== 'layouts' || screen.request === 'address') return null;

@@ -14,10 +14,10 @@ import { Controller } from '../ui/state/controller.ts';
 import { storedDockHeight } from '../ui/state/dock-height.ts';
 import { applyLanguage, applyTheme, makeLink } from '../ui/state/page.ts';
 import type { Page } from '../ui/state/page.ts';
+import { untouchedStep } from '../ui/state/path.ts';
 import { createUiStore, INITIAL } from '../ui/state/store.ts';
 import type { UiState } from '../ui/state/store.ts';
-import type { EmbedView } from '../ui/state/tools.ts';
-import { partOfView, toolOfView, withTool } from '../ui/state/tools.ts';
+import { stageViewOf, type EmbedView, toolOfView, withTool } from '../ui/state/tools.ts';
 import { say, storedLanguage, tellStory } from '../ui/strings/index.ts';
 import {
   prefersReducedMotion,
@@ -68,7 +68,13 @@ const page: Page = {
   startJobWorker: () => startEngine(() => undefined),
   openDatabase: async (process) => (await import('./database.ts')).openServer(engine, process),
   openStory: (id) => void opener.openStory(id),
-  link: () => makeLink(engine, store, base),
+  openStep: (place) => void opener.openStep(place),
+  async link() {
+    const step = untouchedStep(store.getState());
+    return step === null
+      ? makeLink(engine, store, base)
+      : withBase(await fragmentFor({ kind: 'path', ...step }));
+  },
   async copyLink(wanted) {
     const given = wanted ?? chapterAddress();
     const link = given === null ? await page.link() : withBase(await fragmentFor(given));
@@ -137,7 +143,7 @@ function initialState(): Partial<UiState> {
 }
 
 function embedState(view: EmbedView): Partial<UiState> {
-  return { embed: view, showsPlainStage: partOfView(view) !== null, ...withTool(toolOfView(view)) };
+  return { embed: view, stageView: stageViewOf(view), ...withTool(toolOfView(view)) };
 }
 
 /** On a site, hands the address over to the release that made it. Resolves only if this page stays. */

@@ -1,11 +1,13 @@
 import { ok } from '../base/result.ts';
 import type { Result } from '../base/result.ts';
+import { stepHref, type PathPlace } from '../scenario/library/paths.ts';
 import type { Controller } from '../ui/state/controller.ts';
 import { openBuilder, openHunt } from '../ui/state/navigate.ts';
+import { endOfStep, pathScreen } from '../ui/state/path.ts';
 import { RUN, withHunt } from '../ui/state/screen.ts';
 import type { Screen } from '../ui/state/screen.ts';
 import type { UiStore } from '../ui/state/store.ts';
-import { toolOfLink, withTool } from '../ui/state/tools.ts';
+import { firstViewOf, toolOfLink, withTool } from '../ui/state/tools.ts';
 import { say, tell } from '../ui/strings/index.ts';
 import type { Loaded } from '../worker/protocol.ts';
 import { defaultRun, fresh, openedAt, warningOf } from './address.ts';
@@ -35,9 +37,11 @@ export class Opener {
     const screen = screenOf(run);
     this.store.setState({
       screen,
-      holdAt: null,
+      holdAt: endOfStep(screen),
       huntLeft: null,
-      ...(chapter === undefined || chapter === 0 ? {} : { dialog: null }),
+      ...((chapter ?? 0) > 0 || screen.kind === 'path'
+        ? { dialog: null, stageView: firstViewOf(scenario) }
+        : {}),
     });
     void noteSender(this.store, run);
     const loaded = await this.controller.load(scenario, { ...viewpoint, play }, run.origin);
@@ -79,7 +83,7 @@ export class Opener {
     if (fragment === null) await this.address.remember();
   }
 
-  /** Opens only the run, paused, whichever screen its link names. A script may load many, so they share one history entry. */
+  /** Opens only the run or a design's step, paused, whichever other screen its link names. A script may load many, so they share one history entry. */
   async openForScript(run: Opened): Promise<Result<Loaded>> {
     const loaded = await this.address.open(() => {
       this.store.setState({ banner: '', dialog: null });
@@ -96,6 +100,15 @@ export class Opener {
     const { tool } = this.store.getState();
     if (scenario !== null)
       await this.openAnother(fresh(scenario), tool === null ? `#/${id}` : `#/${id}?tool=${tool}`);
+  }
+
+  /** The same step again adds nothing to the history. */
+  async openStep(place: PathPlace): Promise<void> {
+    const href = stepHref(place);
+    const run = await openedAt(href);
+    if (!run.ok) return;
+    if (location.hash.startsWith(href)) await this.address.open(() => this.open(run.value));
+    else await this.openAnother(run.value, href);
   }
 
   /** Opens what the address names; after a failure, with the run that was `kept`. */
@@ -131,7 +144,8 @@ function withoutScreen({ chapter: _chapter, hunt: _hunt, layouts: _layouts, ...r
   return { ...run, viewpoint };
 }
 
-function screenOf({ hunt, layouts, chapter, viewpoint }: Opened): Screen {
+function screenOf({ hunt, layouts, chapter, path, scenario, viewpoint }: Opened): Screen {
+  if (path !== undefined) return pathScreen(path, scenario);
   if (layouts !== undefined) return { kind: 'layouts', request: layouts };
   if (hunt !== undefined) return withHunt(RUN, hunt);
   if (chapter === 0) return { kind: 'course' };

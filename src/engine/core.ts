@@ -8,10 +8,11 @@ import type { RunCondition } from '../model/condition.ts';
 import type { Frame, RunState } from '../model/frame.ts';
 import type { MarkRow, SeriesWindow } from '../model/series.ts';
 import type { HeatWindow } from '../model/heat.ts';
-import type { ProcessId, RegionId } from '../model/ids.ts';
+import type { ChangefeedId, ProcessId, RegionId } from '../model/ids.ts';
 import type { ExperimentSpec, OwnWrite } from '../model/experiment.ts';
 import type { JournalWindow, MessageName, RaftMessageContent, RaftMessageRow } from '../model/journal.ts';
 import type { SometimesListener } from '../model/sometimes.ts';
+import type { SorterView } from '../model/sorter-view.ts';
 import type { SpaceTime } from '../model/spacetime.ts';
 import type { Summary } from '../model/summary.ts';
 import type { SimTime } from '../model/time.ts';
@@ -31,6 +32,7 @@ import { CommandFollower } from './experiment/follow-command.ts';
 import { committedIn } from './frames/committed.ts';
 import { frameOf } from './frames/frame.ts';
 import { WriteFollower } from './experiment/follow-write.ts';
+import { SORTER_FILTER, sorterViewOf } from './frames/sorter.ts';
 import { spaceTimeOf } from './frames/spacetime.ts';
 import { Delivered } from './journal/delivered.ts';
 import { Journal } from './journal/journal.ts';
@@ -440,6 +442,15 @@ export class EngineCore implements Omit<
 
   followCommand(write: OwnWrite['write']): CommandFollower {
     return new CommandFollower(this.copyAt(write.at - 1), write);
+  }
+
+  sorter(changefeed: ChangefeedId, key: string): SorterView {
+    return sorterViewOf(
+      this.run,
+      changefeed,
+      key,
+      this.search({ ...SORTER_FILTER, before: this.at }, undefined),
+    );
   }
 
   raftMessage(name: MessageName): RaftMessageContent | null {

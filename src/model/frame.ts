@@ -13,11 +13,13 @@ import type {
   StoreId,
 } from './ids.ts';
 import type { Outcome } from './outcome.ts';
+import type { UndoMode } from './recovery.ts';
 import type { PeerRole } from './region.ts';
 import type { RehearsalProgress } from './rehearsal.ts';
 import type { RecoveryReport } from './report.ts';
 import type { Schema } from './schema.ts';
 import type { ProcessKind } from './servers.ts';
+import type { ReadableChange } from './short-sql.ts';
 import type { TargetKind } from './sink-uri.ts';
 import type { SimTime } from './time.ts';
 import type { SpanState, RaftRole } from './trace.ts';
@@ -79,6 +81,8 @@ export interface Frame {
   readonly alertGauges: readonly AlertGauge[];
   /** What a disaster has cost so far; null without one. */
   readonly recovery: RecoveryReport | null;
+  /** Null until an undo has found its syncpoint. */
+  readonly undo: UndoRow | null;
   /** Null in a document that rehearses no plan. */
   readonly rehearsal: RehearsalProgress | null;
   /** Null unless the document was made of a real cluster. */
@@ -141,6 +145,8 @@ export interface StoreRow {
   readonly clockTs: Ts;
   /** Its cache is empty, and PD gives it no more. */
   readonly isOutOfTimestamps?: true;
+  /** Only of a hybrid clock: its last jump past a timestamp of another store. */
+  readonly lifted?: { readonly from: Ts; readonly to: Ts };
   /** Timestamps left in the causal provider's cache. */
   readonly tsCached: number;
   /** The store's own rating of its disk, from 1 (healthy) to 100 (slow). */
@@ -170,6 +176,9 @@ export interface PeerRow {
   readonly votesGranted: number;
   readonly votesRejected: number;
   readonly votesNeeded: number;
+  /** Only with hybrid clocks: the largest timestamp of its Region that it knows, and where that came from. */
+  readonly maxTs?: Ts;
+  readonly maxTsFrom?: MaxTsOrigin;
   /** A special state, if any. `relaying`: it forwards its leader's entries to other replicas in its zone. */
   readonly note: '' | 'snapshot' | 'merging' | 'syncing-ts' | 'hibernated' | 'transferring' | 'relaying';
   /**
@@ -502,3 +511,22 @@ export interface ReplicationRow {
   /** The bill for all traffic between zones. */
   readonly usdPerMonth: number;
 }
+
+/** How far an undo has come. */
+export interface UndoRow {
+  readonly mode: UndoMode;
+  readonly phase: 'reads' | 'writes' | 'over';
+  /** When that phase began; of the last one, when the writing did. */
+  readonly since: SimTime;
+  readonly total: number;
+  /** The transactions around the one that it is writing, each with its first rows. `ts` is of the first commit that it takes back. */
+  readonly inverses: readonly {
+    readonly number: number;
+    readonly state: 'next' | 'running' | 'done';
+    readonly ts: Ts;
+    readonly rows: readonly ReadableChange[];
+    readonly count: number;
+  }[];
+}
+
+export type MaxTsOrigin = 'log' | 'snapshot' | 'split' | 'merge';

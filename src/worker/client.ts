@@ -97,6 +97,7 @@ class Client implements EngineClient {
   followCommand: Calls['followCommand'] = (...args) =>
     this.call(async () => this.remote.followCommand(...args));
   raftMessage: Calls['raftMessage'] = (...args) => this.call(async () => this.remote.raftMessage(...args));
+  sorter: Calls['sorter'] = (...args) => this.call(async () => this.remote.sorter(...args));
   followWrite: Calls['followWrite'] = (...args) => this.call(async () => this.remote.followWrite(...args));
   compare: Calls['compare'] = (...args) => this.call(async () => this.remote.compare(...args));
   heat: Calls['heat'] = (...args) => this.call(async () => this.remote.heat(...args));

@@ -62,12 +62,14 @@ function peersPacket(before: readonly PeerRow[] | undefined, rows: readonly Peer
   if (from === null && before !== undefined) return null;
   const changed = freshOf(from, rows);
   const fresh = new Float64Array(changed.length * PEER_COLUMNS);
-  const owns = new Map<number, PeerRow['own']>();
+  const extras = new Map<number, Partial<PeerRow>>();
   changed.forEach((row, index) => {
     writePeer(row, fresh, index * PEER_COLUMNS);
-    if (row.own !== undefined) owns.set(index, row.own);
+    const { own, maxTs, maxTsFrom = 'log' } = row;
+    if ((own ?? maxTs) !== undefined)
+      extras.set(index, { ...(own && { own }), ...(maxTs !== undefined && { maxTs, maxTsFrom }) });
   });
-  return { from: from ?? new Int32Array(0), fresh, owns };
+  return { from: from ?? new Int32Array(0), fresh, extras };
 }
 
 function peerKey({ store, region }: PeerRow): Key {

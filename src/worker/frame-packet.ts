@@ -72,6 +72,7 @@ export const SINGLE_NAMES = [
   'reads',
   'transactions',
   'recovery',
+  'undo',
   'census',
   'rehearsal',
   'replication',
@@ -90,7 +91,7 @@ export interface PeersPacket {
   readonly from: Int32Array;
   readonly fresh: Float64Array;
   /** Of the few changed rows that have one, by their place among the changed. */
-  readonly owns: ReadonlyMap<number, PeerRow['own']>;
+  readonly extras: ReadonlyMap<number, Pick<PeerRow, 'own' | 'maxTs' | 'maxTsFrom'>>;
 }
 
 /** Null: those that were sent last. */

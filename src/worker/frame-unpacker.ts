@@ -48,8 +48,8 @@ function peersOf(before: readonly PeerRow[] | undefined, packet: PeersPacket | n
   if (packet === null) return must(before, 'former rows');
   return merge(before ?? [], packet.from, (index) => {
     const row = readPeer(packet.fresh, index * PEER_COLUMNS);
-    const own = packet.owns.get(index);
-    return own === undefined ? row : { ...row, own };
+    const extra = packet.extras.get(index);
+    return extra === undefined ? row : { ...row, ...extra };
   });
 }
 

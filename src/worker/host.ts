@@ -203,6 +203,7 @@ export class EngineHost<F, M> implements EngineCalls<F, M> {
   series: EngineCalls['series'] = async (from, to, points) => this.engine.series(from, to, points);
   journal: EngineCalls['journal'] = async (...args) => this.engine.journal(...args);
   raftMessage: EngineCalls['raftMessage'] = async (name) => this.engine.raftMessage(name);
+  sorter: EngineCalls['sorter'] = async (...args) => this.engine.sorter(...args);
   delivered: EngineCalls['delivered'] = async (after, favourite) => this.engine.delivered(after, favourite);
   heat: EngineCalls['heat'] = async (from, to, columnsMax, bandsMax) =>
     this.engine.heat(from, to, columnsMax, bandsMax);

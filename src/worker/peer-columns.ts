@@ -78,6 +78,7 @@ export function samePeer(a: PeerRow, b: PeerRow): boolean {
     a.role === b.role &&
     a.member === b.member &&
     a.note === b.note &&
+    a.maxTs === b.maxTs &&
     a.learner === b.learner &&
     samePlain(a.own, b.own) &&
     NUMBERS.every((name) => a[name] === b[name])

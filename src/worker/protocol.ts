@@ -14,9 +14,10 @@ import type { Effect } from '../model/outcome.ts';
 import type { MarkRow, SeriesWindow } from '../model/series.ts';
 import type { HeatWindow } from '../model/heat.ts';
 import type { ExperimentSpec, ExperimentState, FollowedWrite, OwnWrite } from '../model/experiment.ts';
-import type { ProcessId, RegionId } from '../model/ids.ts';
+import type { ChangefeedId, ProcessId, RegionId } from '../model/ids.ts';
 import type { JournalWindow, MessageName, RaftMessageContent, RaftMessageRow } from '../model/journal.ts';
 import type { Report } from '../model/report.ts';
+import type { SorterView } from '../model/sorter-view.ts';
 import type { SpaceTime } from '../model/spacetime.ts';
 import type { Summary } from '../model/summary.ts';
 import type { SimTime } from '../model/time.ts';
@@ -102,6 +103,8 @@ export interface EngineCalls<F = Frame, M = readonly MarkRow[]> {
   followWrite(from: SimTime, region: RegionId, budgetMs: number): Promise<FollowedWrite | null | 'pending'>;
   /** Follows the write of a command towards `until`, for about `budgetMs`. Asking again goes on from there. */
   followCommand(write: OwnWrite['write'], until: SimTime, budgetMs: number): Promise<OwnWrite>;
+  /** Of the span that has a user key, at the cursor. */
+  sorter(changefeed: ChangefeedId, key: string): Promise<SorterView>;
   /** Of a message that is in flight, or among those that `delivered` gives; otherwise null. */
   raftMessage(name: MessageName): Promise<RaftMessageContent | null>;
   /** What differs between two runs beyond chance, whatever is loaded. It works for about `budgetMs`: ask again while the answer is `pending`. */

@@ -16,6 +16,7 @@ import { chosenRegion, verbsOf } from '../../src/ui/narration/verbs.ts';
 import { likelyOffers } from '../../src/ui/offers/likely.ts';
 import { balanceOffers } from '../../src/ui/offers/store-offers.ts';
 import { designOf } from '../../src/ui/subjects/design.ts';
+import { kindsToKeep } from '../../src/ui/subjects/for-story.ts';
 
 /** The first screen, the five designs, and stories with other loads and clusters. None moves a clock. */
 const STORIES = [
@@ -44,7 +45,12 @@ const PLAN = fc.record({
 });
 
 export function engineOf(story: ScenarioDoc): EngineCore {
-  const built = createCore(story, { history: true, isOpenEnded: true, checks: [] });
+  const built = createCore(story, {
+    history: true,
+    isOpenEnded: true,
+    checks: [],
+    keptKinds: kindsToKeep(story),
+  });
   if (!built.ok) throw new Error(built.error);
   return built.value;
 }
@@ -101,7 +107,7 @@ function touchOf(touch: string | null, engine: EngineCore): readonly Action[] {
   ];
 }
 
-function verbClicks(engine: EngineCore): Action[][] {
+export function verbClicks(engine: EngineCore): Action[][] {
   const [scenario, frame] = [engine.doc, engine.frame()];
   const region = chosenRegion(frame, null, null);
   const usual = verbsOf(frame, region, null, undefined);

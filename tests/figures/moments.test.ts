@@ -11,6 +11,7 @@ import { episodeAt, episodesOf } from '../../src/ui/narration/episode.ts';
 import { toldOf } from '../../src/ui/narration/testing.ts';
 import { designOf } from '../../src/ui/subjects/design.ts';
 import { drawMoment } from './moment.ts';
+import { wrongPictures } from './pictures.ts';
 import { read, recordsOf, recountWorstLagUs, recountWrites } from './recount.ts';
 
 /** `MOMENTS=500 npx vitest run tests/figures/moments.test.ts` draws more. */
@@ -169,7 +170,7 @@ function brokenPromises({ engine }: Moment, { steps }: Told): string[] {
   return seen.length > 0 ? [] : [`never came: ${steps.at(-1)?.words}`];
 }
 
-test.each(SEEDS)('what the page prints at random moment %i agrees with the trace', (seed) => {
+test.each(SEEDS)('what the page prints at random moment %i agrees with the trace', async (seed) => {
   const moment = drawMoment(seed, !ONCE_FAILED.includes(seed));
   const { engine, story, refused } = moment;
   const [told, frame] = [toldOf(engine, story, 0, Infinity), engine.frame()];
@@ -181,6 +182,7 @@ test.each(SEEDS)('what the page prints at random moment %i agrees with the trace
       ...wrongTables(moment, told, frame, records),
       ...wrongWords(moment, told, frame, records),
       ...wrongWay(moment, told, records),
+      ...(await wrongPictures(engine, records)),
       ...brokenPromises(moment, told),
     ],
     where,

@@ -7,7 +7,7 @@ import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 /** Counts figures from the plain records of a replay. It shares no code with the engine's table, and must not. */
 
 const KINDS =
-  /^(client\.|sink\.wrote|txn\.(committed|aborted)|changefeed\.(checkpoint|state-changed)|command\.applied)/;
+  /^(client\.|sink\.wrote|txn\.(commit|aborted)|raw\.proposed|changefeed\.(checkpoint|state-changed)|command\.applied|syncpoint\.written|puller\.resolved|stream\.(committed|passed|read)|ts\.led)/;
 
 export function recordsOf(scenario: ScenarioDoc, until: SimTime): TraceRecord[] {
   const built = createEngine({ ...scenario, stopWhenDrained: false }, { history: false, checks: [] });
@@ -30,7 +30,8 @@ export function recountWrites(records: readonly TraceRecord[], from: SimTime, to
   const all = new Map<number, Write>();
   for (const { at, event } of records) {
     if (event.kind === 'client.invoked' && event.op !== 'get') all.set(event.request, { at });
-    const write = 'request' in event ? all.get(Number(event.request)) : undefined;
+    const write =
+      event.kind.startsWith('client.') && 'request' in event ? all.get(Number(event.request)) : undefined;
     if (write === undefined) continue;
     if (event.kind === 'client.retried') write.retriedAt ??= at;
     if (/acked|failed|unknown/.test(event.kind))

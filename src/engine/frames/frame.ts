@@ -43,6 +43,7 @@ import { markCaptures, markChangefeeds, pdCause, markRegions, markViews } from '
 import { waitRows } from './waits.ts';
 import { hasReaders, hasTransactions } from '../../scenario/workloads/traits.ts';
 import { impossible } from '../actions/index.ts';
+import { undoRowOf } from '../recovery/index.ts';
 
 /** The picture of a run at its moment: plain rows, made from what each server shows of itself. */
 export function frameOf(run: Run): Frame {
@@ -53,6 +54,7 @@ export function frameOf(run: Run): Frame {
   const regions = regionRows(stores, changefeeds, run);
   const sent = watch.rates.replication();
   const present = new Present(run);
+
   const { outcome, caveats } = outcomeOf(run, standing, present);
   const waiting = new Map(
     outcome.delivery.flatMap(({ id, kind, cause }) =>
@@ -94,6 +96,7 @@ export function frameOf(run: Run): Frame {
     alerts: standing.alerts,
     alertGauges: standing.alertGauges,
     recovery: standing.recovery,
+    undo: undoRowOf(world),
     rehearsal: progressOf(watch.rehearsal),
     census: standing.counts,
     faults: conductor.faults,

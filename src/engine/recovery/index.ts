@@ -11,5 +11,6 @@ export {
   startReversedChangefeed,
   startSecondClient,
   toolsOf,
+  undoRowOf,
   undoSqlOf,
 } from './tools.ts';

@@ -1,3 +1,4 @@
+import type { UndoRow } from '../../model/frame.ts';
 import type { ZoneId, ClusterName, ProcessId } from '../../model/ids.ts';
 import { captureConfig } from '../../scenario/document/capture-config.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
@@ -103,4 +104,10 @@ export function zoneOf(cluster: ClusterName, scenario: ScenarioDoc): ZoneId {
   return cluster === 'upstream'
     ? scenario.cluster.pd.az
     : (scenario.cluster.recovery?.az ?? scenario.cluster.clientAz);
+}
+
+/** Of the newest tool, if that is an undo. */
+export function undoRowOf(world: World): UndoRow | null {
+  const newest = toolsOf(world).at(-1);
+  return newest?.tool instanceof Undo ? newest.tool.progress(newest.working) : null;
 }

@@ -14,6 +14,7 @@ import {
 import type { StoredView } from '../../systems/streaming/version.ts';
 import { clustersOf, processesOf } from './cluster.ts';
 import type { Cluster } from './cluster.ts';
+import { epochCellsOf } from './epochs.ts';
 import { heldBy } from './held.ts';
 import { rowPathOf } from './row-path.ts';
 
@@ -54,6 +55,7 @@ export function viewRows(cluster: Cluster): ViewRow[] {
     logBytes: logBytesOf(view),
     logFor: namesOf(readersOf(view, version).filter((reader) => cursorOn(view, reader) < view.committed)),
     inputs: pipesOf(view, cluster),
+    epochs: epochCellsOf(view, cluster),
   }));
 }
 

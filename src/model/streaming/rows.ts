@@ -59,6 +59,16 @@ export interface ViewRow {
   readonly logBytes: number;
   readonly logFor: readonly ViewName[];
   readonly inputs: readonly PipeRow[];
+  /** At most eight, oldest first. Views that get the same barriers have the same ones, as far as their own leave room. */
+  readonly epochs: readonly EpochCell[];
+}
+
+export interface EpochCell {
+  readonly epoch: Epoch;
+  /** `logged`: committed, and kept for a reader. `ready`: finished, but not committed. `waits`: its barrier is queued in front of the view. */
+  readonly state: 'committed' | 'logged' | 'ready' | 'waits' | 'none';
+  /** Epochs between the one before and this one are left out. */
+  readonly followsGap: boolean;
 }
 
 /** What waits in front of an actor. */
@@ -77,6 +87,8 @@ export interface SqlAnswer {
   readonly columns: readonly string[];
   /** The first ones. */
   readonly rows: readonly Row[];
+  /** Only of a query: the epoch at which it read each view. */
+  readonly read?: readonly (readonly [ViewName, Epoch])[];
 }
 
 /** A streaming cluster in a report. */

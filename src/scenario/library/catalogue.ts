@@ -56,6 +56,7 @@ export type SubjectId =
   | 'spans'
   | 'alerts'
   | 'accounts'
+  | 'histories'
   | 'log'
   | 'copies'
   | 'views';
@@ -75,6 +76,8 @@ export interface StoryRow {
   readonly level: Level;
   readonly subject: SubjectId;
   readonly staging?: Staging;
+  /** The sorter stands in the tide's place from the start. */
+  readonly opensSorter?: true;
   /** Why its run ends `degraded` on purpose. Every other story ends `ok`. */
   readonly degradedBy?: string;
   /**
@@ -240,6 +243,7 @@ const ROWS = {
 
   'mq-consumer': { topic: 'sinks', level: 'beginner', subject: 'sink' },
   'storage-sink': { topic: 'sinks', level: 'beginner', subject: 'sink' },
+  'three-streams': { topic: 'sinks', level: 'beginner', subject: 'tide', opensSorter: true },
   'sql-sink': { topic: 'sinks', level: 'beginner', subject: 'sink' },
   'many-changefeeds': { topic: 'sinks', level: 'beginner', subject: 'sink' },
   'target-says-no': { topic: 'sinks', level: 'intermediate', subject: 'gate' },
@@ -272,25 +276,25 @@ const ROWS = {
   'dr-syncpoint': {
     topic: 'disaster',
     level: 'beginner',
-    subject: 'accounts',
+    subject: 'histories',
     degradedBy: 'Nobody recovers from the disaster.',
   },
   'dr-undo': {
     topic: 'disaster',
     level: 'beginner',
-    subject: 'accounts',
+    subject: 'histories',
     degradedBy: 'The disaster loses the newest transactions.',
   },
   'dr-redo': {
     topic: 'disaster',
     level: 'beginner',
-    subject: 'accounts',
+    subject: 'histories',
     degradedBy: 'The disaster loses the newest transactions.',
   },
   'dr-flashback': {
     topic: 'disaster',
     level: 'intermediate',
-    subject: 'accounts',
+    subject: 'histories',
     degradedBy: 'The disaster loses the newest transactions.',
   },
   'dr-switchover': { topic: 'disaster', level: 'intermediate', subject: 'accounts' },
@@ -298,11 +302,11 @@ const ROWS = {
   'dr-gc-too-short': {
     topic: 'disaster',
     level: 'intermediate',
-    subject: 'accounts',
+    subject: 'histories',
     degradedBy: 'The recovery gives up, since its snapshot has been collected.',
   },
   'dr-store-outage': { topic: 'disaster', level: 'advanced', subject: 'tide' },
-  'dr-syncpoint-race': { topic: 'disaster', level: 'advanced', subject: 'spans' },
+  'dr-syncpoint-race': { topic: 'disaster', level: 'advanced', subject: 'histories' },
 
   'fr-vs-leader': { topic: 'zones', level: 'beginner', subject: 'relay' },
   'fr-three-az-learners': { topic: 'zones', level: 'beginner', subject: 'relay' },
@@ -353,19 +357,19 @@ const ROWS = {
   'rawkv-case-3-1-split': {
     topic: 'rawkv',
     level: 'intermediate',
-    subject: 'cluster',
+    subject: 'copies',
     onFastTimers: TWENTY_MINUTES,
   },
   'rawkv-case-3-2-merge': {
     topic: 'rawkv',
     level: 'intermediate',
-    subject: 'cluster',
+    subject: 'copies',
     onFastTimers: TWENTY_MINUTES,
   },
   'rawkv-case-3-3-transfer': {
     topic: 'rawkv',
     level: 'intermediate',
-    subject: 'clocks',
+    subject: 'copies',
     onFastTimers: TWENTY_MINUTES,
   },
 

@@ -15,6 +15,9 @@ export const DESIGNS = {
     source: { name: 'pingyu/tikv#1', url: 'https://github.com/pingyu/tikv/issues/1' },
     stories: [
       'ycsb-a',
+      'hlc-transfer',
+      'hlc-split',
+      'hlc-merge',
       'rawkv-case-1',
       'rawkv-case-2-between',
       'rawkv-case-2-after',
@@ -28,6 +31,7 @@ export const DESIGNS = {
     stories: [
       'capture-joins',
       'resolved-ts',
+      'three-streams',
       'many-changefeeds',
       'mq-consumer',
       'storage-sink',
@@ -38,12 +42,21 @@ export const DESIGNS = {
   },
   undo: {
     source: { name: 'tiflow#2352', url: 'https://github.com/pingcap/tiflow/issues/2352' },
-    stories: ['dr-undo', 'dr-redo', 'dr-flashback', 'dr-syncpoint', 'dr-nothing', 'dr-gc-too-short'],
+    stories: [
+      'dr-undo',
+      'dr-redo',
+      'dr-flashback',
+      'dr-syncpoint',
+      'dr-nothing',
+      'dr-gc-too-short',
+      'dr-syncpoint-race',
+    ],
   },
   'partial-checkpoints': {
     source: { name: 'risingwave#14041', url: 'https://github.com/risingwavelabs/risingwave/issues/14041' },
     stories: [
       'ckpt-global-vs-partial',
+      'ckpt-slow-view',
       'ckpt-view-fails',
       'ckpt-two-databases',
       'ckpt-backfill',
@@ -64,6 +77,7 @@ export const DESIGNS = {
       'fr-zone-change',
       'fr-trouble',
       'fr-async-fetch',
+      'fr-own-ack',
     ],
   },
 } as const satisfies Record<string, Design>;

@@ -6,6 +6,7 @@ import { noWayBack } from './ddl-no-way-back.ts';
 import { h9CasOrder } from './h9-cas-order.ts';
 import { h8LockAfterTs } from './h8-lock-after-ts.ts';
 import { SCHEMA_STORIES } from './schema-stories.ts';
+import { threeStreams } from './three-streams.ts';
 import { TIMESTAMP_STORIES } from './timestamps.ts';
 import { mqConsumer } from './mq-consumer.ts';
 import { mqOrderLost } from './mq-order-lost.ts';
@@ -107,6 +108,7 @@ const STORIES: readonly Story[] = [
   mqOrderLost,
   storageSink,
   sqlSink,
+  threeStreams,
   targetSaysNo,
   ...SCHEMA_STORIES,
   noWayBack,

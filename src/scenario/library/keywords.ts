@@ -196,6 +196,7 @@ const OF_STORY: Partial<Readonly<Record<StoryId, readonly string[]>>> = {
     'duplicate removal',
   ],
   'storage-sink': ['cloud storage', 'CSV', 'data lake'],
+  'three-streams': ['sorter', 'watermark', 'commit order', 'transaction assembly', 'puller'],
   'sql-sink': [
     'safe mode',
     'mounter',

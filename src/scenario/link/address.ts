@@ -7,7 +7,10 @@ import { parseScenario } from '../document/parse.ts';
 import { toSparse } from '../document/sparse.ts';
 import type { LayoutsRequest } from '../layouts/presets.ts';
 import { CHAPTERS } from '../library/chapters.ts';
+import { DESIGN_IDS } from '../library/designs.ts';
 import { libraryDoc } from '../library/index.ts';
+import { stepRun } from '../library/path-runs.ts';
+import { PATH_STEPS, stepHref, type PathPlace } from '../library/paths.ts';
 import { RULES } from '../rules/index.ts';
 import { decodeRoute, encodeLink, readRoute } from './codec.ts';
 import type { DecodedLink, LinkOptions } from './codec.ts';
@@ -24,6 +27,7 @@ export type Address =
   | RunAddress
   | { readonly kind: 'home' | 'course' | 'new' }
   | { readonly kind: 'chapter'; readonly number: number }
+  | ({ readonly kind: 'path' } & PathPlace)
   | { readonly kind: 'layouts'; readonly request: LayoutsRequest }
   /** Without a rule, it hunts in random scenarios. */
   | { readonly kind: 'hunt'; readonly rule: string | null };
@@ -68,6 +72,7 @@ export async function writeAddress(
 
 function pathOf(address: Exclude<Address, RunAddress>): string {
   if (address.kind === 'chapter') return `course/${address.number}`;
+  if (address.kind === 'path') return stepHref(address).slice(2);
   if (address.kind === 'hunt' && address.rule !== null) return `hunt/${address.rule}`;
   return address.kind === 'home' ? '' : address.kind;
 }
@@ -112,20 +117,33 @@ async function readScreen({ kind, path, params }: Route): Promise<Result<Address
     return path === ''
       ? ok({ kind, rule: null })
       : withStory({ kind, rule: path }, 'a rule such as R-VOTE-LOG-CHECK after #/hunt/');
+  if (kind === 'design') return readStep(path);
   if (path !== '') return fail(`link: expected nothing after #/${kind}/`);
   if (kind !== 'layouts') return ok({ kind: kind === 'new' ? kind : 'home' });
   const request = await readLayouts(params);
   return request.ok ? ok({ kind, request: request.value }) : request;
 }
 
+function readStep(path: string): Result<Address> {
+  const [id, ...rest] = path.split('/');
+  const design = DESIGN_IDS.find((each) => each === id);
+  if (design === undefined) return fail(`link: expected one of ${DESIGN_IDS.join(', ')} after #/design/`);
+  const step = rest.length === 0 ? 1 : Number(rest.join('/'));
+  return withStory(
+    { kind: 'path', design, step },
+    `a step from 1 to ${PATH_STEPS} after #/design/${design}/`,
+  );
+}
+
 function withStory(address: Address, expected: string): Result<Address> {
   return scenarioAt(address) === null ? fail(`link: expected ${expected}`) : ok(address);
 }
 
-/** The scenario of a run, or the story of a chapter or of a hunt's rule. Null for any other address. */
+/** The scenario of a run or of a design's step, or the story of a chapter or of a hunt's rule. Null for any other address. */
 export function scenarioAt(address: Address): ScenarioDoc | null {
   if (address.kind === 'run') return address.scenario;
   if (address.kind === 'chapter') return libraryDoc(CHAPTERS[address.number - 1]?.story ?? '');
+  if (address.kind === 'path') return stepRun(address);
   if (address.kind !== 'hunt') return null;
   return libraryDoc(RULES.find(({ id, guards }) => id === address.rule && guards.length > 0)?.story ?? '');
 }

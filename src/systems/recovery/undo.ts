@@ -1,9 +1,12 @@
 import { nameOfJob } from '../../model/catalogue.ts';
 import type { DoneJob } from '../../model/catalogue.ts';
+import type { UndoRow } from '../../model/frame.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import { isRecordKey, isSyncpointKey } from '../../model/record-key.ts';
 import type { SyncpointPair, UndoMode } from '../../model/recovery.ts';
-import type { Table } from '../../model/table-row.ts';
+import { readableValue, type Table } from '../../model/table-row.ts';
+import type { SimTime } from '../../model/time.ts';
+import { TS_ZERO } from '../../model/ts.ts';
 import type { ToolError } from '../../model/words/tools.ts';
 import type { Context, Message } from '../../sim/actor.ts';
 import type { ScanRegionsResponse } from '../pd/msg.ts';
@@ -26,10 +29,15 @@ export interface UndoOptions extends RewindOptions {
   readonly mode: UndoMode;
 }
 
+/** What the page shows of its transactions, and of the rows of each. */
+const SHOWN = { txns: 4, rows: 10 };
+
 interface UndoState extends RewindState {
   readonly txns: readonly (readonly Inverse[])[];
   /** How many of them were begun. */
   readonly begun: number;
+  /** When it began to read, and then to write; null before. */
+  readonly since: SimTime | null;
 }
 
 /**
@@ -47,12 +55,44 @@ export class Undo extends Rewind<UndoOptions, UndoState> {
   private resolver = new LockResolver();
 
   constructor(options: UndoOptions) {
-    super('undo', options, { ...REWIND_START, txns: [], begun: 0 }, null);
+    super('undo', options, { ...REWIND_START, txns: [], begun: 0, since: null }, null);
   }
 
   /** What it writes; '' until it has read the changes. */
   get sql(): string {
     return sqlOfInverses(this.state.txns, { initial: this.options.tables, jobs: this.state.jobs });
+  }
+
+  /** Null until it has found its syncpoint. */
+  progress(isWorking: boolean): UndoRow | null {
+    const { txns, begun, since } = this.state;
+    if (since === null) return null;
+    const first = Math.max(0, Math.min(begun - 2, txns.length - SHOWN.txns));
+    const inverses = txns.slice(first, first + SHOWN.txns).map((rows, i): UndoRow['inverses'][number] => {
+      const number = first + i + 1;
+      const open = number === begun && isWorking ? 'running' : 'next';
+      return {
+        number,
+        state: number < begun ? 'done' : open,
+        ts: rows[0]?.ts ?? TS_ZERO,
+        count: rows.length,
+        rows: rows
+          .slice(0, SHOWN.rows)
+          .map(({ key, value, oldValue }) => ({
+            key,
+            value: readableValue(key, value),
+            oldValue: readableValue(key, oldValue),
+          })),
+      };
+    });
+    const phase = begun === 0 ? 'reads' : 'writes';
+    return {
+      mode: this.options.mode,
+      phase: isWorking ? phase : 'over',
+      since,
+      total: txns.length,
+      inverses,
+    };
   }
 
   override disconnected(peer: ProcessId, ctx: Context): void {
@@ -88,6 +128,7 @@ export class Undo extends Rewind<UndoOptions, UndoState> {
       return;
     }
     this.enter('read-changes', 0, context);
+    this.update({ since: context.ctx.monotonicUs() });
     this.kvClient = new KvClient(this.name, this.name, this.options.span, this.state.pair.secondaryTs);
     this.kvClient.start(context);
     // A capture that died in a commit has left locks, and these hold the resolved ts.
@@ -136,7 +177,7 @@ export class Undo extends Rewind<UndoOptions, UndoState> {
       if (isRecordKey(row.key) && !isSyncpointKey(row.key)) changes.push(row);
     const txns = inversesOf(changes, mode, context.ctx.limit('recovery.undo-batch'));
     context.ctx.sometimes('limit.recovery.undo-batch', mode !== 'reverse' && txns.length > 1);
-    this.update({ txns });
+    this.update({ txns, since: context.ctx.monotonicUs() });
     this.enter('write-back', this.state.txns.flat().length, context);
     this.writeNext(context);
   }

@@ -1,6 +1,7 @@
 import { unreachable } from '../../base/assert.ts';
 import { ruleOn } from '../../model/config.ts';
 import type { ChangefeedId, ProcessId } from '../../model/ids.ts';
+import { rangeContains } from '../../model/region.ts';
 import type { Actor, Context, Message, Timer, Work } from '../../sim/actor.ts';
 import { EtcdMembers } from '../etcd/msg.ts';
 import type { EtcdResponse, EtcdWatchEvents } from '../etcd/msg.ts';
@@ -23,6 +24,7 @@ import { Processor } from './processor.ts';
 import { Session } from './session.ts';
 import { captureRow } from './status.ts';
 import type { CaptureWaits } from './waits.ts';
+import type { Table } from './table.ts';
 
 export const R_SUICIDE = 'R-SUICIDE';
 
@@ -279,6 +281,13 @@ export class CaptureActor implements Actor {
 
   get isDrained(): boolean {
     return this.drained;
+  }
+
+  /** Its pipeline for a user key, if it has one. */
+  tableAt(changefeed: ChangefeedId, key: string): Table | undefined {
+    return [...this.processor.tables()].find(
+      (table) => table.changefeed === changefeed && rangeContains(table.span, key),
+    );
   }
 
   status(): CaptureStatus {

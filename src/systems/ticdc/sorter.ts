@@ -1,4 +1,5 @@
 import { TimedHeap } from '../../base/heap.ts';
+import { EMPTY } from '../../base/lists.ts';
 import { ruleOn, type RuleSet } from '../../model/config.ts';
 import { TS_ZERO, type Ts } from '../../model/ts.ts';
 import type { CdcRow } from '../tikv/msg.ts';
@@ -19,6 +20,8 @@ export class Sorter {
   private arrivals = 0;
   private kept = 0;
   private gate = TS_ZERO;
+  /** Only without R-SORT-GATE: rows that have left, and are still above the gate. The page marks them. */
+  early: readonly CdcRow[] = EMPTY;
 
   get depth(): number {
     return this.heap.size;
@@ -34,6 +37,13 @@ export class Sorter {
     return this.gate;
   }
 
+  /** In no order. */
+  get rows(): CdcRow[] {
+    const rows: CdcRow[] = [];
+    this.heap.forEach((row) => rows.push(row));
+    return rows;
+  }
+
   push(row: CdcRow, rules: RuleSet): void {
     const arrival = ++this.arrivals;
     this.kept += rowBytes(row);
@@ -47,6 +57,7 @@ export class Sorter {
   /** The puller's resolved ts; a smaller one changes nothing. */
   raiseGate(ts: Ts): void {
     if (ts > this.gate) this.gate = ts;
+    if (this.early.length > 0) this.early = this.early.filter((row) => row.ts > this.gate);
   }
 
   /** The next row that may leave, null when there is none. */
@@ -62,6 +73,7 @@ export class Sorter {
     const row = this.peek(rules);
     if (row === null) return null;
     this.kept -= rowBytes(row);
+    if (row.ts > this.gate) this.early = [...this.early, row];
     return this.heap.pop();
   }
 
@@ -71,6 +83,7 @@ export class Sorter {
     copy.arrivals = this.arrivals;
     copy.kept = this.kept;
     copy.gate = this.gate;
+    copy.early = this.early;
     return copy;
   }
 }

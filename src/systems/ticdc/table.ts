@@ -8,7 +8,7 @@ import type { TableFilter } from '../../model/table-filter.ts';
 import { maxTs, minTs, TS_MAX, TS_ZERO, type Ts } from '../../model/ts.ts';
 import type { Held } from '../../model/words/held.ts';
 import type { Message } from '../../sim/actor.ts';
-import type { CdcEventBatch } from '../tikv/msg.ts';
+import type { CdcEventBatch, CdcRow } from '../tikv/msg.ts';
 import type { CaptureContext } from './capture-context.ts';
 import { mount } from './ddl/mounter.ts';
 import { KvClient } from './kv-client.ts';
@@ -109,6 +109,15 @@ export class Table {
 
   get sorterDepth(): number {
     return this.sorter.depth + (this.logged?.depth ?? 0);
+  }
+
+  /** What the sorters hold, for the page. */
+  get sorted(): { readonly rows: readonly CdcRow[]; readonly early: readonly CdcRow[] } {
+    return { rows: [...this.sorter.rows, ...(this.logged?.rows ?? [])], early: this.outlet.early };
+  }
+
+  get sinkUri(): string {
+    return this.goal.sink;
   }
 
   get sinkInFlight(): number {

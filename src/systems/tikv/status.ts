@@ -75,6 +75,7 @@ export function storeStatus(s: Store, cdc: CdcEndpoint, nowUs: number): StoreSta
       peers: s.peers.size,
       clockTs: clock?.now ?? provider.nextTs ?? provider.lastTs,
       ...(provider.isExhausted && { isOutOfTimestamps: true }),
+      ...(clock?.lifted && { lifted: clock.lifted }),
       tsCached: provider.remain,
       slowScore: s.slowScore.now,
       preProposeUs: s.proposedWrites === 0 ? null : Math.round(s.preProposeUs / s.proposedWrites),
@@ -143,6 +144,7 @@ function peerStatus(s: Store, peer: Peer, nowUs: number): PeerRow {
     votesRejected: votes.filter((vote) => !vote.granted).length,
     votesNeeded: campaigning ? peer.region.peers.filter(isVoter).length : 0,
     note: noteOf(s, peer, nowUs),
+    ...(s.timestamps.clock !== null && { maxTs: peer.maxTs, maxTsFrom: peer.maxTsFrom }),
   };
 }
 

@@ -1,5 +1,4 @@
-import type { Ts } from '../../model/ts.ts';
-import { TS_ZERO, composeTs, physicalMs } from '../../model/ts.ts';
+import { maxTs, type Ts, TS_ZERO, composeTs, physicalMs } from '../../model/ts.ts';
 
 /**
  * The hybrid logical clock of one store (docs/protocols/timestamps.md#hybrid-clocks): one number, counted up for every timestamp
@@ -16,6 +15,8 @@ import { TS_ZERO, composeTs, physicalMs } from '../../model/ts.ts';
 export class HybridClock {
   private clock: Ts = TS_ZERO;
   private refreshed = false;
+  /** The last `advance` that moved its physical part, for the page. */
+  lifted: { readonly from: Ts; readonly to: Ts } | null = null;
 
   /** What `next` would return; TS_ZERO before it has heard of any timestamp. */
   get now(): Ts {
@@ -36,19 +37,21 @@ export class HybridClock {
   }
 
   advance(to: Ts): void {
+    if (physicalMs(to) > physicalMs(this.clock)) this.lifted = { from: this.clock, to };
     if (to > this.clock) this.clock = to;
   }
 
   /** A TSO came from PD: its physical part counts, 1 ms at least. */
   refresh(tso: Ts): void {
     this.refreshed = true;
-    this.advance(composeTs(Math.max(1, physicalMs(tso)), 0));
+    this.clock = maxTs(this.clock, composeTs(Math.max(1, physicalMs(tso)), 0));
   }
 
   clone(): HybridClock {
     const copy = new HybridClock();
     copy.clock = this.clock;
     copy.refreshed = this.refreshed;
+    copy.lifted = this.lifted;
     return copy;
   }
 }

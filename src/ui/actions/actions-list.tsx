@@ -8,30 +8,26 @@ import { describe } from '../state/describe.ts';
 import type { Point } from '../base/geometry.ts';
 import { usePage } from '../state/context.ts';
 import { frameWithMessage, returnToFlight } from '../state/messages.ts';
-import { showTool } from '../state/tools.ts';
+import { showTool, showView } from '../state/tools.ts';
 import { say } from '../strings/index.ts';
+import { hasSorter } from '../subjects/sorter-key.ts';
 import { Menu, MenuItem, MenuLabel, MenuSeparator } from '../widgets/menu.tsx';
 import { useRealIds } from '../widgets/use-ids.ts';
 import { takeOffer } from './take-offer.ts';
 import { clientVerbsIn, takeVerb } from './take-verb.ts';
 
-/** What can be done to `target`, at a point of the window. */
-export function ActionsList({
-  target,
-  verbs: given,
-  at,
-  byKeyboard,
-  side = 'right',
-  onClose,
-}: {
-  target: EntityRef;
+interface Props {
+  readonly target: EntityRef;
   /** They come first. */
-  verbs?: readonly Verb[] | undefined;
-  at: Point;
-  byKeyboard: boolean;
-  side?: 'right' | 'top';
-  onClose: () => void;
-}) {
+  readonly verbs?: readonly Verb[] | undefined;
+  readonly at: Point;
+  readonly byKeyboard: boolean;
+  readonly side?: 'right' | 'top';
+  readonly onClose: () => void;
+}
+
+/** What can be done to `target`, at a point of the window. */
+export function ActionsList({ target, verbs: given, at, byKeyboard, side = 'right', onClose }: Props) {
   const page = usePage();
   const { store, controller } = page;
   const frame = frameWithMessage(store.getState(), target);
@@ -79,6 +75,17 @@ export function ActionsList({
       >
         {say.menu.inspect}
       </MenuItem>
+      {hasSorter(frame, target) && (
+        <MenuItem
+          className="menu-item"
+          onSelect={() => {
+            controller.select(target);
+            showView(controller, 'sorter');
+          }}
+        >
+          {say.sorter.open}
+        </MenuItem>
+      )}
       {store.getState().embed === null && (
         <MenuItem
           className="menu-item"

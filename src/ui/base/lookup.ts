@@ -4,6 +4,7 @@ import { encodeRawKey } from '../../model/key.ts';
 import type { Delivery } from '../../model/outcome.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import type { RecoveryReport } from '../../model/report.ts';
+import type { ScenarioDoc } from '../../scenario/document/document.ts';
 
 /** Rows by what names them, made once per table: a table that has not changed between two frames is the same list. */
 function memo<T extends object, R>(make: (table: T) => R): (table: T) => R {
@@ -97,4 +98,16 @@ export function isStarting(delivery: Delivery | undefined): boolean {
 /** Until a recovery has begun, its report counts what downstream lacks. The method may lose more, or less. */
 export function lossWord({ way }: RecoveryReport): 'missing' | 'lost' {
   return way === null ? 'missing' : 'lost';
+}
+
+/** The chosen changefeed if it still exists, else the first. */
+export function shownChangefeed(
+  { changefeeds }: Frame,
+  scenario: ScenarioDoc,
+  chosen: string | null,
+): string | null {
+  return (
+    (changefeeds.find(({ id }) => id === chosen) ?? changefeeds[0] ?? scenario.cluster.changefeeds[0])?.id ??
+    null
+  );
 }

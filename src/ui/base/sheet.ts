@@ -10,5 +10,5 @@ export interface Sheet extends Size {
 }
 
 export function sheetOf({ w, h }: Size, hasLabels: boolean): Sheet {
-  return { w, h, hasLabels, em: hasLabels ? clamp(Math.min(w / 35, h / 21), 10.5, 22) : w / 30 };
+  return { w, h, hasLabels, em: hasLabels ? clamp(Math.min(w / 35, h / 21), 11, 22) : w / 30 };
 }

@@ -52,6 +52,7 @@ export function BreakScreen({ rule: id, story: other, header, onward }: BreakPro
   const both = 'both' in state ? state.both : null;
   const { share, again } = usePlayed(both);
   const open = useUi((all) => all.scenario);
+  const isStep = useUi(({ screen }) => screen.kind === 'path');
   const venue = useVenue();
   if (rule === null) return null;
   const story = isAbout(open, rule) ? open : libraryDoc(rule.story);
@@ -89,17 +90,25 @@ export function BreakScreen({ rule: id, story: other, header, onward }: BreakPro
             {story !== null && <TimersLabel scenario={story} />}
           </p>
           <span className="story-offers">
-            <button type="button" className="btn" onClick={leave} title="Esc">
-              {say.breaking.back}
-            </button>
+            {!isStep && (
+              <button type="button" className="btn" onClick={leave} title="Esc">
+                {say.breaking.back}
+              </button>
+            )}
             <button type="button" className="btn" disabled={both === null} onClick={again}>
               {say.breaking.again}
             </button>
             {onward ?? (
               <>
-                <button type="button" className="btn" onClick={() => openHunt(page.store, { rule: rule.id })}>
-                  {say.header.hunt}
-                </button>
+                {!isStep && (
+                  <button
+                    type="button"
+                    className="btn"
+                    onClick={() => openHunt(page.store, { rule: rule.id })}
+                  >
+                    {say.header.hunt}
+                  </button>
+                )}
                 <button
                   type="button"
                   className="btn"
@@ -108,13 +117,15 @@ export function BreakScreen({ rule: id, story: other, header, onward }: BreakPro
                 >
                   {say.breaking.lookAround}
                 </button>
-                <button
-                  type="button"
-                  className="btn btn-ink"
-                  onClick={() => showBroken(page.store, ruleAfter(rule).id)}
-                >
-                  {say.breaking.next}
-                </button>
+                {!isStep && (
+                  <button
+                    type="button"
+                    className="btn btn-ink"
+                    onClick={() => showBroken(page.store, ruleAfter(rule).id)}
+                  >
+                    {say.breaking.next}
+                  </button>
+                )}
               </>
             )}
           </span>
@@ -245,7 +256,7 @@ function useBoth(rule: RuleSpec | null): State {
       const { scenario: open, screen } = page.store.getState();
       // A chapter's reader has changed the run before, and is still owed the damage.
       const here =
-        isAbout(open, rule) && screen.kind !== 'chapter' ? withBatchEnd(await page.engine.document()) : null;
+        isAbout(open, rule) && screen.kind === 'break' ? withBatchEnd(await page.engine.document()) : null;
       const scenario = here ?? libraryDoc(rule.story);
       if (scenario === null || signal.aborted) return;
       const done = await runBoth(

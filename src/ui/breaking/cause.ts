@@ -26,11 +26,14 @@ export function causeOf(
   damage: Damage,
   question: Question,
   before: readonly Damage[],
+  rule = '',
 ): Cause {
   for (const { at, says } of before)
     if (says[0] === 'state-machine-safety.other-command')
       return { is: 'picture', subject: { is: 'log', region: says[1], line: says[3] }, at };
   const picture = (subject: Subject): Cause => ({ is: 'picture', subject, at: damage.at });
+  // A syncpoint that is wrong when it is written has rows that cross it.
+  if (story.is === 'histories' && rule === 'R-SYNCPOINT-KEEP') return picture(story);
   if (question.is === 'rows') return { is: 'lost-rows' };
   if (isOfProgress(damage.says)) return { is: 'line' };
   if (question.is === 'sum') return picture({ is: 'accounts' });

@@ -1,9 +1,9 @@
 import type { ChangefeedId } from '../../model/ids.ts';
+import { balanceOf } from '../../model/short-sql.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
 import { TS_MAX, TS_ZERO } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
-import { balanceOf } from '../subjects/accounts.ts';
 import { compared } from './receipt-data.ts';
 import type { KeyRow, RowsReceipt, ValueReceipt } from './receipt-data.ts';
 

@@ -1,19 +1,17 @@
-import { Check } from 'lucide-react';
 import { useEffect, useEffectEvent, useRef, useState } from 'react';
 import { must } from '../../base/assert.ts';
 import { samePlain } from '../../base/same.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
 import { brokenRuleOf, withBrokenRule } from '../state/screen.ts';
-import { useWindowSize } from '../widgets/use-venue.ts';
 import { CHAPTERS } from '../../scenario/library/chapters.ts';
 import type { Chapter as ChapterSpec } from '../../scenario/library/chapters.ts';
+import { Parts, PartsHeader, useRoomInHeader } from './parts-header.tsx';
 import { finishChapter } from './progress.ts';
 import { actAlone } from '../state/act-alone.ts';
 import { moveCommand, restoreScript } from '../state/command-edits.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { say, tellStory } from '../strings/index.ts';
 import { BreakScreen } from '../breaking/break-screen.tsx';
-import { HeaderBar } from '../widgets/header-bar.tsx';
 import { StoryView } from '../story/story-view.tsx';
 import { Predict } from './predict.tsx';
 import { WriteScene } from './write-scene.tsx';
@@ -21,8 +19,6 @@ import './course.css';
 
 const PARTS = ['watch', 'predict', 'do', 'break'] as const;
 type Part = (typeof PARTS)[number];
-/** The width of the four parts in the header. */
-const PARTS_PX = 460;
 
 /** A chapter of the course: the story view, with a panel above it that leads from part to part. */
 export function Chapter({ number }: { number: number }) {
@@ -144,28 +140,19 @@ function ChapterHeader({
   part: Part;
   onEnter: (part: Part) => void;
 }) {
-  const isWide = useWindowSize().w >= 2 * PARTS_PX;
+  const isWide = useRoomInHeader();
   const words = say.course;
   const parts = (
-    <nav aria-label={words.parts} className="course-parts">
-      {PARTS.map((each, index) => (
-        <button
-          key={each}
-          type="button"
-          aria-current={each === part ? 'step' : undefined}
-          onClick={() => onEnter(each)}
-        >
-          <b aria-hidden="true">{index < PARTS.indexOf(part) ? <Check /> : index + 1}</b>
-          <span>{words.names[each]}</span>
-        </button>
-      ))}
-    </nav>
+    <Parts
+      label={words.parts}
+      names={PARTS.map((each) => words.names[each])}
+      current={PARTS.indexOf(part)}
+      onEnter={(index) => onEnter(PARTS[index] ?? 'watch')}
+    />
   );
   return (
     <>
-      <HeaderBar title={title} ownPx={PARTS_PX}>
-        {isWide && parts}
-      </HeaderBar>
+      <PartsHeader title={title}>{parts}</PartsHeader>
       {!isWide && (
         <div className="flex shrink-0 justify-center border-b border-line bg-panel py-[2px]">{parts}</div>
       )}

@@ -1,3 +1,4 @@
+import type { UndoRow } from '../../model/frame.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { Step } from './evidence.ts';
 
@@ -33,4 +34,24 @@ export function rateAt(stretches: readonly Stretch[], at: SimTime, rate: number)
 export function playOn(stretches: readonly Stretch[], at: SimTime, viewerUs: number, rate: number): SimTime {
   const edges = stretches.flatMap(({ from, to }) => [from, to]).filter((edge) => edge > at);
   return Math.min(at + viewerUs * rateAt(stretches, at, rate), ...edges);
+}
+
+/** About what one transaction of an undo takes inside a downstream cluster. */
+const INVERSE_US = 4_300;
+const INVERSES_VIEWER_US = 8_000_000;
+/** Reading waits for one resolved ts. */
+const READING = { us: 1_200_000, rate: 0.1 };
+
+/** Each inverse of an undo is a step. The playhead slows down before them, so as not to leap into them. A tool that is stuck is not waited for. */
+export function undoPace(undo: UndoRow | null = null): Stretch[] {
+  if (undo === null || undo.phase === 'over') return [];
+  const { phase, since: from, total } = undo;
+  if (phase === 'reads') return [{ from, to: from + READING.us, rate: READING.rate }];
+  return [
+    {
+      from,
+      to: from + 2 * total * INVERSE_US,
+      rate: INVERSE_US / Math.min(STEP_US, INVERSES_VIEWER_US / total),
+    },
+  ];
 }

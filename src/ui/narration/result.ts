@@ -10,6 +10,7 @@ import { RULES } from '../../scenario/rules/index.ts';
 import { upstreamRegions } from '../base/lookup.ts';
 import { count, unbrokenTs } from '../strings/format.ts';
 import { say, tell, tellCheck } from '../strings/index.ts';
+import { counterAt } from '../subjects/copies.ts';
 import { subjectFor } from '../subjects/for-story.ts';
 import { withRealRegions } from '../subjects/imported.ts';
 import { CLIENT_KINDS } from '../subjects/kinds.ts';
@@ -90,7 +91,8 @@ async function outcomeWords(
   isBrief: boolean,
 ): Promise<string> {
   const words = say.result;
-  const subject = subjectFor(scenario);
+  // The result of two histories is that of their accounts.
+  const subject = subjectFor(scenario, true);
   const isCounter = scenario.workload.some(({ kind }) => kind === 'counter');
   const own = isCounter
     ? ofCounter(await recordsOf(ask, frame.at, CLIENT_KINDS, null), frame)
@@ -124,17 +126,9 @@ function verdictOn(scenario: ScenarioDoc, { outcome: { result, safety }, checks 
   return result === 'degraded' ? words.degraded(named) : words.withCaveat;
 }
 
-/** A key holds v + 1 if it was put twice, and the read after that returned the second value. */
-function ofCounter(records: readonly TraceRecord[], { downstream }: Frame): string {
-  const puts = new Map<string, (string | null)[]>();
-  const reads = new Map<string, string | null>();
-  for (const { event } of records) {
-    if (event.kind === 'client.invoked' && event.op === 'put')
-      puts.set(event.key, [...(puts.get(event.key) ?? []), event.value]);
-    if (event.kind === 'client.acked' && event.op === 'get') reads.set(event.key, event.value);
-  }
-  const holding = [...puts].filter(([key, values]) => values.length > 1 && reads.get(key) === values.at(-1));
-  return say.result.counter(holding.length, puts.size, downstream?.equal ?? 0);
+function ofCounter(records: readonly TraceRecord[], { downstream, at }: Frame): string {
+  const { holding, keys } = counterAt(records, at);
+  return say.result.counter(holding, keys, downstream?.equal ?? 0);
 }
 
 /** Null where the subject has no figure of its own. */

@@ -1,12 +1,14 @@
 import type { Ts } from '../../model/ts.ts';
 import { LOGICAL_PER_TICK, physicalMs, TS_ZERO } from '../../model/ts.ts';
 import { firstTrue } from '../base/first-true.ts';
+import { storeIdOf } from '../base/server-name.ts';
 import { age, shortTs } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 import type { Clock, ClocksPicture as Picture } from '../subjects/clocks.ts';
-import { Arrow, Box, Drawing, nameOf, Text } from './drawing.tsx';
+import { Arrow, Box, Drawing, firstFitting, nameOf, Text } from './drawing.tsx';
 import type { Sheet } from '../base/sheet.ts';
 import { short } from '../base/short.ts';
+import { layoutTag, MaxTsTag } from './max-ts-tag.tsx';
 import { statusOf } from './status.ts';
 
 /** A dial's hand goes round once in this time. */
@@ -22,7 +24,9 @@ export function ClocksPicture({ picture, sheet }: { picture: Picture; sheet: She
   const underKey = hasLabels ? 3.9 : 0.8;
   const axisY = h - (key === null ? 0.5 : underKey) * em;
   const rowH = (axisY - top - (key === null ? 0 : 3.6 * em)) / clocks.length;
-  const x = scaleOf(picture, left + 2.2 * em, w - (hasLabels ? 9.2 : 2.4) * em);
+  // A tag lies left of its timestamp, which may be the smallest of all.
+  const needsRoom = clocks.some(({ tag }) => tag !== undefined && tag.ts < pastTs) && w > 36 * em;
+  const x = scaleOf(picture, left + (needsRoom ? 11 : 2.2) * em, w - (hasLabels ? 9.2 : 2.4) * em);
   const edge = pastTs === TS_ZERO ? left : x(pastTs);
 
   return (
@@ -83,7 +87,7 @@ function Versions({ picture: { key, versions, read }, sheet: { w, h, em }, x, ax
             </Text>
             {(index === versions.length - 1 ||
               Math.abs(x(version.ts) - x(last?.ts ?? TS_ZERO)) > 4.4 * em) && (
-              <Text x={0} y={axisY + 0.9 * em} align="middle" size={0.85}>
+              <Text x={0} y={axisY + 0.9 * em} align="middle" size={Math.max(0.85, 11 / em)}>
                 {shortTs(version.ts)}
               </Text>
             )}
@@ -132,7 +136,12 @@ function ClockName({ clock, em, y, rowH }: { clock: Clock; em: number; y: number
         {!hasTwoLines && health !== 'up' && ' ✕'}
       </Text>
       {hasTwoLines && (
-        <Text x={0} y={y + 0.6 * em} size={0.85} tone={health === 'up' ? 'quiet' : 'accent'}>
+        <Text
+          x={0}
+          y={y + 0.6 * em}
+          size={Math.max(0.85, 11 / em)}
+          tone={health === 'up' ? 'quiet' : 'accent'}
+        >
           {role}
         </Text>
       )}
@@ -140,44 +149,71 @@ function ClockName({ clock, em, y, rowH }: { clock: Clock; em: number; y: number
   );
 }
 
-function ClockRow({ clock, sheet: { em }, x, y, rowH, pastTs }: RowProps) {
+function ClockRow({ clock, sheet, x, y, rowH, pastTs }: RowProps) {
   const { health, leads, ts, isBehind, jumpedFrom, boundTs } = clock;
-  const words = say.pictures.clocks;
+  const { em } = sheet;
   const radius = Math.min(rowH * 0.42, (leads ? 1.45 : 1.1) * em);
   const tone = firstTrue({ accent: isBehind, water: jumpedFrom !== null, ink: leads }, 'quiet');
 
-  const isShown = ts !== TS_ZERO && health !== 'down';
+  if (ts === TS_ZERO || health === 'down') return <ClockName {...{ clock, em, y, rowH }} />;
+  const tag = sheet.hasLabels ? layoutTag(clock, x, y, rowH, sheet) : null;
+  // A clock that has just passed its max ts must not cover the tag's tip.
+  const dialX = tag !== null && ts > tag.ts ? Math.max(x(ts), tag.x + tag.w + radius + 2) : x(ts);
   return (
     <g>
       <ClockName {...{ clock, em, y, rowH }} />
-      {isShown && boundTs !== null && boundTs > ts && (
+      {boundTs !== null && boundTs > ts && (
         <Box x={x(ts)} y={y + 0.55 * radius} w={x(boundTs) - x(ts)} h={0.4 * radius} tone="shallow" />
       )}
-      {isShown && jumpedFrom !== null && x(ts) - x(jumpedFrom) > 3 * radius && (
-        <>
-          <Dial x={x(jumpedFrom)} y={y} r={0.75 * radius} ts={jumpedFrom} tone="quiet" />
-          <Arrow from={[x(jumpedFrom) + radius, y]} to={[x(ts) - radius - 3, y]} tone="water" />
-          <Text x={x(jumpedFrom) + radius + 4} y={y - 0.8 * em} tone="water" size={0.9} isBold>
-            {words.jumped}
-          </Text>
-        </>
+      {tag !== null && <MaxTsTag tag={tag} leads={leads} em={em} />}
+      {jumpedFrom !== null && (
+        <Jump
+          {...{ clock, y, radius, em }}
+          from={x(jumpedFrom)}
+          to={tag !== null && tag.ts > jumpedFrom ? tag.x : dialX - radius}
+        />
       )}
-      {isShown && (
-        <g transform={`translate(${x(ts)} 0)`} className="drawing-moves">
-          <Dial x={0} y={y} r={radius} ts={ts} tone={tone} />
-          <Text
-            x={radius + 0.4 * em}
-            y={boundTs === null ? y : y - 0.3 * em}
-            tone={tone}
-            isBold={leads || isBehind}
-          >
-            {shortTs(ts)}
-            {isBehind &&
-              pastTs - ts > LOGICAL_PER_TICK &&
-              words.behind(age(physicalMs(pastTs) - physicalMs(ts)))}
-          </Text>
-        </g>
-      )}
+      <g transform={`translate(${dialX} 0)`} className="drawing-moves">
+        <Dial x={0} y={y} r={radius} ts={ts} tone={tone} />
+        <Text
+          x={radius + 0.4 * em}
+          y={boundTs === null ? y : y - 0.3 * em}
+          tone={tone}
+          isBold={leads || isBehind}
+        >
+          {readingOf(clock, pastTs, sheet.w > 45 * em)}
+        </Text>
+      </g>
+    </g>
+  );
+}
+
+function readingOf({ ts, tag, leads, isBehind }: Clock, pastTs: Ts, isWide: boolean): string {
+  if (isBehind && pastTs - ts > LOGICAL_PER_TICK)
+    return shortTs(ts) + say.pictures.clocks.behind(age(physicalMs(pastTs) - physicalMs(ts)));
+  return tag?.ts === ts - 1 && leads && isWide ? `${shortTs(ts)} = ${say.maxTs.plusOne}` : shortTs(ts);
+}
+
+/** Where a clock stood before it jumped, and an arrow from there. */
+function Jump({
+  clock,
+  from,
+  to,
+  y,
+  radius,
+  em,
+}: { clock: Clock } & Record<'from' | 'to' | 'y' | 'radius' | 'em', number>) {
+  const { jumpedFrom, jumpMs, process } = clock;
+  if (to - from < 2 * radius) return null;
+  const choices =
+    jumpMs === undefined ? [say.pictures.clocks.jumped] : [say.maxTs.jumped(age(jumpMs)), `+${age(jumpMs)}`];
+  return (
+    <g data-jump={storeIdOf(process)}>
+      <Dial x={from} y={y} r={0.75 * radius} ts={jumpedFrom ?? TS_ZERO} tone="quiet" />
+      <Arrow from={[from + radius, y]} to={[to - 3, y]} tone="water" />
+      <Text x={from + radius + 4} y={y - 0.8 * em} tone="water" size={Math.max(0.9, 11 / em)} isBold>
+        {firstFitting(choices, Math.max(11, 0.9 * em), to - from - radius - 8)}
+      </Text>
     </g>
   );
 }
@@ -194,8 +230,8 @@ function Dial({ x, y, r, ts, tone }: { x: number; y: number; r: number; ts: Ts; 
 /** Keeps the order of all timestamps. A gap grows with the logarithm of its time, so that one logical tick shows beside seconds. */
 function scaleOf({ clocks, versions, pastTs }: Picture, from: number, to: number): (ts: Ts) => number {
   const written = new Set(versions.map(({ ts }) => ts));
-  const marks = clocks.flatMap(({ ts, jumpedFrom, boundTs, health }) =>
-    health === 'down' ? [] : [ts, jumpedFrom ?? TS_ZERO, boundTs ?? TS_ZERO],
+  const marks = clocks.flatMap(({ ts, jumpedFrom, boundTs, health, tag }) =>
+    health === 'down' ? [] : [ts, jumpedFrom ?? TS_ZERO, boundTs ?? TS_ZERO, tag?.ts ?? TS_ZERO],
   );
   const points = [...new Set([...marks, ...written, pastTs])]
     .filter((ts) => ts !== TS_ZERO)

@@ -1,6 +1,6 @@
-import type { DownstreamRow } from '../../model/frame.ts';
 import { count } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
+import type { PictureOf } from '../subjects/picture.ts';
 import { Arrow, Box, Drawing, Text } from './drawing.tsx';
 import type { Sheet } from '../base/sheet.ts';
 import type { Tone } from './drawing.tsx';
@@ -9,14 +9,28 @@ import type { Tone } from './drawing.tsx';
 const SQUARES_MAX = 120;
 
 /** A square for each key upstream, and beside them the same keys in the second cluster: equal, older, missing or extra. */
-export function CopiesPicture({ keys, sheet }: { keys: DownstreamRow | null; sheet: Sheet }) {
+export function CopiesPicture({
+  picture: { keys, counter },
+  sheet,
+}: {
+  picture: PictureOf<'copies'>;
+  sheet: Sheet;
+}) {
   const { w, h, em, hasLabels } = sheet;
   const words = say.pictures.copies;
   const { keys: all = 0, equal = 0, stale = 0, missing = 0, extra = 0 } = keys ?? {};
   const each = Math.ceil((all + extra) / SQUARES_MAX) || 1;
   const squares = (many: number, tone: Tone) => Array.from({ length: Math.ceil(many / each) }, () => tone);
+  // A counter that has seen fewer keys than there are has only the newest records of a large run.
   const sides = [
-    { name: words.upstream, figure: words.keys(count(all)), tones: squares(all, 'ink') },
+    {
+      name: words.upstream,
+      figure:
+        counter !== undefined && counter.keys >= all && counter.holding > 0
+          ? say.maxTs.holding(counter.holding, counter.keys)
+          : words.keys(count(all)),
+      tones: squares(all, 'ink'),
+    },
     {
       name: say.story.stage.secondCluster,
       figure: keys === null ? say.lane.notCompared : words.compared(equal, stale, missing, extra),

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
-import type { Rect } from '../base/geometry.ts';
+import type { Point, Rect } from '../base/geometry.ts';
 import type { Sheet } from '../base/sheet.ts';
-import { textWidth } from '../base/text-width.ts';
+import { fit, textWidth } from '../base/text-width.ts';
 import { sentenceCase } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 
@@ -9,11 +9,30 @@ import { say } from '../strings/index.ts';
 
 /** `ink` leads, `water` is data, `accent` is the thing to look at, `pale` its cause, `dead` is down. */
 export type Tone =
-  'ink' | 'plain' | 'quiet' | 'water' | 'shallow' | 'accent' | 'pale' | 'hollow' | 'dead' | 'band';
+  | 'ink'
+  | 'plain'
+  | 'quiet'
+  | 'water'
+  | 'shallow'
+  | 'accent'
+  | 'pale'
+  | 'hollow'
+  | 'dead'
+  | 'band'
+  | 'deep'
+  | 'card';
 
-export function Drawing({ sheet, name, children }: { sheet: Sheet; name: string; children: ReactNode }) {
+export function Drawing({
+  sheet,
+  name,
+  children,
+  ...data
+}: { sheet: Sheet; name: string; children: ReactNode } & Record<
+  `data-${string}`,
+  string | number | undefined
+>) {
   return (
-    <figure className="drawing" aria-label={name} data-labels={sheet.hasLabels}>
+    <figure className="drawing" aria-label={name} data-labels={sheet.hasLabels} {...data}>
       {/* A new size is a new drawing: its parts must not glide in from where they stood in the old one. */}
       <svg
         key={`${sheet.w} ${sheet.h}`}
@@ -53,7 +72,7 @@ interface TextProps {
   readonly y: number;
   readonly align?: 'start' | 'middle' | 'end';
   /** `on`: on a dark box. */
-  readonly tone?: 'ink' | 'quiet' | 'water' | 'accent' | 'on';
+  readonly tone?: 'ink' | 'quiet' | 'water' | 'accent' | 'on' | 'ok';
   readonly size?: number;
   readonly isBold?: boolean;
   /** It stays in a thumbnail. */
@@ -83,6 +102,29 @@ export function Text({
       {children}
     </text>
   );
+}
+
+/** A statement in a fixed-width font, with its numbers in bold. What has no room is cut. */
+export function Statement({ x, y, w, px, text }: Point & { w: number; px: number; text: string }) {
+  const shown = fit(text, { px, mono: true }, w);
+  return (
+    <text {...{ x, y }} className="num" fontSize={px} data-tone="ink">
+      {shown.split(/(?<== )(-?\d+)/).map((part, index) =>
+        index % 2 === 0 ? (
+          part
+        ) : (
+          <tspan key={index} fontWeight={700}>
+            {part}
+          </tspan>
+        ),
+      )}
+    </text>
+  );
+}
+
+/** The first of `choices` that has room; '' if none has. */
+export function firstFitting(choices: readonly string[], px: number, room: number): string {
+  return choices.find((each) => widthOf(each, px) <= room) ?? '';
 }
 
 /** The room that a `Text` of this size needs, bold or not. */

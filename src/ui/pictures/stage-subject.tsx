@@ -5,6 +5,7 @@ import { pictureOf } from '../subjects/picture.ts';
 import type { Subject } from '../subjects/subject.ts';
 import { CaptureHandles } from './capture-handles.tsx';
 import { GateStage } from './gate-stage.tsx';
+import { HistoriesPicture } from './histories-picture.tsx';
 import { RelayStage } from './relay-stage.tsx';
 import { layoutSink, SinkPicture } from './sink-picture.tsx';
 import { SpansStage } from './spans-stage.tsx';
@@ -17,7 +18,10 @@ export function StageSubject({
   subject,
   frame,
   records,
+  left,
 }: {
+  /** Where the key axis begins. */
+  left: number;
   subject: Subject;
   frame: Frame;
   records: readonly TraceRecord[];
@@ -27,6 +31,8 @@ export function StageSubject({
     () => (subject.is === 'accounts' ? receiptAt(frame, records) : null),
     [subject, frame, records],
   );
+  if (picture.is === 'histories')
+    return <Sized>{(sheet) => <HistoriesPicture picture={picture} sheet={sheet} left={left} />}</Sized>;
   return (
     <>
       {receipt !== null && <ReceiptMark receipt={receipt} />}

@@ -9,6 +9,7 @@ import { CopiesPicture } from './copies-picture.tsx';
 import { sheetOf } from '../base/sheet.ts';
 import type { Sheet } from '../base/sheet.ts';
 import { GatePicture } from './gate-picture.tsx';
+import { HistoriesPicture } from './histories-picture.tsx';
 import { LogPicture } from './log-picture.tsx';
 import { ClusterOutline, TideOutline, ViewsOutline } from './outline-pictures.tsx';
 import { RelayPicture } from './relay-picture.tsx';
@@ -57,7 +58,9 @@ function drawn(picture: Picture, sheet: Sheet): ReactNode {
     case 'alerts':
       return <AlertsPicture gauges={picture.gauges} sheet={sheet} />;
     case 'copies':
-      return <CopiesPicture keys={picture.keys} sheet={sheet} />;
+      return <CopiesPicture picture={picture} sheet={sheet} />;
+    case 'histories':
+      return <HistoriesPicture picture={picture} sheet={sheet} />;
     case 'cluster':
       return <ClusterOutline picture={picture} sheet={sheet} />;
     case 'tide':

@@ -72,7 +72,7 @@ function Pill({ reader, pill, frame, layout, lit }: RowProps & PlacedReader) {
       isLit={lit.has(ref)}
       box={pill}
       opensAtOnce
-      onChoose={() => store.setState({ reader: reader.id, showsPlainStage: false })}
+      onChoose={() => store.setState({ reader: reader.id, stageView: 'own' })}
     >
       <span style={tint(reader)}>
         <b className="truncate">{shownName}</b>

@@ -21,6 +21,7 @@ const Palette = late(async () => (await import('../actions/palette.tsx')).Palett
 
 const BreakScreen = late(async () => (await import('../breaking/break-screen.tsx')).BreakScreen);
 const Chapter = lazy(async () => ({ default: (await import('../course/chapter.tsx')).Chapter }));
+const Path = lazy(async () => ({ default: (await import('../course/path.tsx')).Path }));
 const HuntScreen = lazy(async () => ({ default: (await import('../hunt/hunt-screen.tsx')).HuntScreen }));
 const LayoutsScreen = lazy(async () => ({
   default: (await import('../layouts/layouts-screen.tsx')).LayoutsScreen,
@@ -123,7 +124,9 @@ function CurrentScreen() {
   );
   return (
     <>
-      {screen.kind === 'chapter' ? guarded(<Chapter key={screen.number} number={screen.number} />, run) : run}
+      {screen.kind === 'chapter' && guarded(<Chapter key={screen.number} number={screen.number} />, run)}
+      {screen.kind === 'path' && guarded(<Path screen={screen} />, run)}
+      {screen.kind === 'run' && run}
       {rule === null && (
         <Guard page={page}>
           <Dock />

@@ -1,3 +1,4 @@
+import { lazy } from 'react';
 import { Dock } from '../dock/dock.tsx';
 import { Tool } from '../dock/tool.tsx';
 import { usePage, useUi } from '../state/context.ts';
@@ -14,10 +15,13 @@ import { StoryView } from '../story/story-view.tsx';
 import { RunBadge } from '../widgets/outcome-badge.tsx';
 import './embedded.css';
 
+const Path = lazy(async () => ({ default: (await import('../course/path.tsx')).Path }));
+
 /** The story, or one part of it or one tool, inside another page. */
 export function Embedded({ view }: { view: EmbedView }) {
   const page = usePage();
   const tool = toolOfView(view);
+  const screen = useUi((state) => state.screen);
   const isDocked = useUi((state) => hasDock(state) && state.tool !== null);
   return (
     <>
@@ -25,13 +29,17 @@ export function Embedded({ view }: { view: EmbedView }) {
         <EmbedHeader />
         <Notes hasRun />
         <Guard page={page}>
-          <StoryView>
-            {tool !== null && (
-              <div className="embedded-tool">
-                <Tool id={tool} />
-              </div>
-            )}
-          </StoryView>
+          {screen.kind === 'path' && view === 'story' ? (
+            <Path screen={screen} />
+          ) : (
+            <StoryView>
+              {tool !== null && (
+                <div className="embedded-tool">
+                  <Tool id={tool} />
+                </div>
+              )}
+            </StoryView>
+          )}
           {isDocked ? (
             <Dock />
           ) : (

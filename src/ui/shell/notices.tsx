@@ -3,6 +3,7 @@ import { formatMoment } from '../../model/time.ts';
 import { copyText } from '../base/clipboard.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { say } from '../strings/index.ts';
+import { PathLink } from '../widgets/path-link.tsx';
 
 export function Toasts() {
   const { controller } = usePage();
@@ -24,6 +25,7 @@ export function Toasts() {
             <Info size={14} className="shrink-0 text-ink-3" aria-hidden="true" />
           )}
           <span className="min-w-0 break-words">{toast.text}</span>
+          {toast.leadsTo !== undefined && <PathLink design={toast.leadsTo} className="btn shrink-0" />}
           <button
             type="button"
             className="btn btn-ghost min-h-[22px] px-1"

@@ -129,7 +129,7 @@ function Lane({ lane, capture, ...props }: RowProps & { lane: Rect; capture: Cap
 /** Where the tide shows a safe ts, a click on a capture or its target shows the changefeed's instead. */
 function useShowFeed({ showsReads }: RowProps['layout']): (() => void) | undefined {
   const { store } = usePage();
-  return showsReads ? () => store.setState({ showsPlainStage: true }) : undefined;
+  return showsReads ? () => store.setState({ stageView: 'plain' }) : undefined;
 }
 
 /** The spans of the shown changefeed that a capture has or has just lost, each with what it is doing. */

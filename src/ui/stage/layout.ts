@@ -13,6 +13,8 @@ const SUBJECT_LEAST_PX = { usual: 190, tight: 104 };
 const TABLE_LEAST_PX = 76;
 /** A chart below the stage, with the space above it. */
 const CHART_LEAST_PX = 136;
+/** Two clusters of four views, with their chart. */
+const PHONE_BOARD_PX = 530;
 
 /** The quantity of the main chart. Ids are fixed: they are its `data-chart`. */
 export type ChartId = 'latency' | 'lag' | 'rpo' | 'cross-zone-traffic' | 'view-age';
@@ -47,6 +49,8 @@ export interface Parts {
   readonly shrinks?: boolean;
   /** A table of results stands below the chart, however few rows the captures have. */
   readonly hasTable?: boolean;
+  /** The upstream cluster is lost, and its servers fold into the row of the switch. */
+  readonly isLost?: boolean;
   /** Rows and pictures are as low as they can be. */
   readonly isTight?: boolean;
   /** Without the rows of the captures and the target. */
@@ -111,6 +115,8 @@ export interface StageLayout<S = StoreRow> {
   readonly subject: Rect | null;
   /** The switch between the subject's picture and the tide. */
   readonly choice: Rect | null;
+  /** The row of the lost servers, which stands for all rows above the picture. */
+  readonly lost: Rect | null;
   readonly lanes: readonly Rect[];
   readonly target: Rect | null;
   readonly board: Rect | null;
@@ -188,7 +194,15 @@ function layoutBoard<S extends Placed>(
     txnStripH: 0,
     only: isLow ? 'present' : parts.only,
   } as const;
-  const layout = layoutParts<S>({ zones: [], stores: [] }, size, isPhone, unit, { ...parts, ...bare });
+  // On a phone the chart scrolls before the board does.
+  const h =
+    isPhone && !isLow && parts.only === null && parts.shrinks !== true
+      ? Math.max(size.h, PHONE_BOARD_PX)
+      : size.h;
+  const layout = layoutParts<S>({ zones: [], stores: [] }, { ...size, h }, isPhone, unit, {
+    ...parts,
+    ...bare,
+  });
   const chartY = layout.hasChart ? (layout.panels[0]?.y ?? 0) - 8 : size.h;
   const board = isPhone ? rect(0, 0, size.w, chartY) : rect(0, 0, size.w * (1 - CHART_SHARE), layout.height);
   return { ...layout, hasPresent: false, aboveChart: null, board };
@@ -211,7 +225,8 @@ function layoutParts<S extends Placed>(
 ): StageLayout<S> {
   const { w } = size;
   const { only } = parts;
-  const groups = only === 'tide' ? [] : groupsOf(cluster.zones, cluster.stores, parts);
+  const groups =
+    only === 'tide' || parts.isLost === true ? [] : groupsOf(cluster.zones, cluster.stores, parts);
   const isStacked = isPhone && only !== 'latency';
   const stageW = isPhone || only !== null ? w : w * (1 - CHART_SHARE);
   const traits = {
@@ -236,11 +251,15 @@ function layoutParts<S extends Placed>(
         );
   const room: Room = { ...unsized, h, chartH };
   const present = layoutPresent(room, groups, parts);
-  const shown = { hasPresent: only !== 'latency', hasChart: only === null || only === 'latency' };
+  const shown = {
+    hasPresent: only !== 'latency' && parts.isLost !== true,
+    hasChart: only === null || only === 'latency',
+  };
   return {
     unit,
     height: h,
     board: null,
+    lost: parts.isLost === true ? present.rows.choice : null,
     ...shown,
     ...traits,
     ...present.rows,
@@ -291,7 +310,7 @@ function fixedHeights({ px, isStacked }: Pick<Room, 'px' | 'isStacked'>, parts: 
     ledgerH: hasLedger ? px(txnStripH === 0 ? 84 : 66, 62) : 0,
     stripH: txnStripH === 0 ? 0 : px(txnStripH + 8, txnStripH * (isStacked ? 1 : 0.82) + 8),
     clientH: px(28, 22),
-    top: px(28, 22) * (parts.hasPd ? 2 : 1) + px(32, 22),
+    top: parts.isLost === true ? -2 : px(28, 22) * (parts.hasPd ? 2 : 1) + px(32, 22),
     laneH,
     targetH,
     isShared,
@@ -376,6 +395,7 @@ function layoutPresent<S>(room: Room, groups: readonly Group<S>[], parts: Parts)
     txnStrip: stripH === 0 ? null : rect(0, ledgerY + ledgerH + 8, stageW, stripH - 8),
     tide: isShared && !hasSubject ? below : null,
     subject: hasSubject ? rect(0, below.y, stageW, below.h) : null,
+
     choice: parts.hasSwitch ? rect(0, below.y - gap, stageW, gap) : null,
     lanes,
     target: hasSink(parts) ? row(lanesY + lanes.length * laneH + px(12, 4) + spareH / 2, targetH) : null,
@@ -422,7 +442,7 @@ function chartBeside(room: Room, present: Present, parts: Parts): ChartLayout {
   const { w, h, stageW, px } = room;
   const { client, header, tide } = present.rows;
   const x = stageW + px(68, 50);
-  const top = parts.hasBoard === true ? header.h - px(6, 2) : header.y + header.h;
+  const top = parts.hasBoard === true ? header.h - px(6, 2) : Math.max(header.y, client.h) + header.h;
   const ownTableH = h >= (parts.hasTable === true ? 260 : 440) ? px(112, TABLE_LEAST_PX) : 0;
   // Beside a tide the lag has the tide's place and scale, so the checkpoint line draws its curve.
   const [latencyH, trackH, tableH] =

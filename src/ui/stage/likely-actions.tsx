@@ -8,8 +8,9 @@ import { isDisabled, nameOfVerb } from '../narration/verbs.ts';
 import { likelyOffers } from '../offers/likely.ts';
 import { actAlone } from '../state/act-alone.ts';
 import { usePage, useUi } from '../state/context.ts';
-import { showTool } from '../state/tools.ts';
+import { showTool, showView } from '../state/tools.ts';
 import { say } from '../strings/index.ts';
+import { hasSorter } from '../subjects/sorter-key.ts';
 
 interface Props {
   readonly target: EntityRef;
@@ -67,6 +68,11 @@ export function LikelyActions({ target, name, spot, onClose }: Props) {
               {label}
             </button>
           ))}
+          {frame !== null && hasSorter(frame, target) && store.getState().stageView !== 'sorter' && (
+            <button type="button" data-quiet="" onClick={closing(() => showView(controller, 'sorter'))}>
+              {say.sorter.name}
+            </button>
+          )}
           {hasDock && (
             <button type="button" data-quiet="" onClick={closing(() => showTool(controller, 'inspector'))}>
               {say.menu.inspect}

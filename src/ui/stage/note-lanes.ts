@@ -17,7 +17,8 @@ const MEND_PX = 90;
 export function noteLanesOf(props: RowProps): Lane[] {
   const { layout, frame, scenario } = props;
   const { subject } = layout;
-  if (subject === null || subjectFor(scenario).is !== 'spans') return belowTide(props);
+  if (subject === null || props.state.stageView === 'sorter' || subjectFor(scenario).is !== 'spans')
+    return belowTide(props);
   const { columns } = spansAt(frame);
   const { lane, cell } = layoutSpans(frame.captures.length, columns.length, sheetOf(subject, true));
   return frame.captures.map((capture, row) => {

@@ -10,6 +10,7 @@ import type { SimTime } from '../../model/time.ts';
 import { LIVES_FILTER } from '../../model/txn-lives.ts';
 import { openEndOf } from '../../scenario/document/continuation.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import type { DesignId } from '../../scenario/library/designs.ts';
 import type { LinkOrigin, Viewpoint } from '../../scenario/link/viewpoint.ts';
 import { NO_ORIGIN } from '../../scenario/link/viewpoint.ts';
 import type { Changed, EngineCalls, Loaded, Refused } from '../../worker/protocol.ts';
@@ -367,10 +368,10 @@ export class Controller {
     this.refresh();
   }
 
-  toast(tone: 'info' | 'problem', text: Refused): void {
+  toast(tone: 'info' | 'problem', text: Refused, leadsTo?: DesignId): void {
     const id = this.nextToast++;
     this.store.setState((state) => ({
-      toasts: [...state.toasts.slice(1 - TOASTS_MAX), { id, tone, text: tell(text) }],
+      toasts: [...state.toasts.slice(1 - TOASTS_MAX), { id, tone, text: tell(text), leadsTo }],
     }));
     setTimeout(() => this.dismiss(id), tone === 'info' ? TOAST_MS : PROBLEM_MS);
   }

@@ -6,6 +6,7 @@ import { focusOf } from './picture.ts';
 import { NO_RUN } from './run-state.ts';
 import type { RunState } from './run-state.ts';
 import type { UiState } from './store.ts';
+import { firstViewOf } from './tools.ts';
 
 /** A run to open. */
 export interface Opening extends Pick<Viewpoint, 'at' | 'selection' | 'clicks'> {
@@ -18,7 +19,7 @@ export interface Opening extends Pick<Viewpoint, 'at' | 'selection' | 'clicks'> 
 /** The page with a run that has just been built. It has no frame yet: before time 0 there is no Region and no changefeed. */
 export function withRun(before: UiState, opening: Opening, { frame, ...loaded }: Loaded): UiState {
   const { scenario, selection, origin, kept } = opening;
-  const isSameStory = before.scenario === null || before.scenario.id === scenario.id;
+  const keepsView = (before.embed ?? 'story') !== 'story' || before.scenario?.id === scenario.id;
   // A switch makes another run, but the link that it started from is still of another release.
   const mayDiffer = origin?.mayDiffer === true || (before.linkNote !== null && before.sender !== null);
   const run: RunState = {
@@ -33,9 +34,11 @@ export function withRun(before: UiState, opening: Opening, { frame, ...loaded }:
     selection,
     focus: focusOf(selection, null),
     followedTxn: txnOf(selection),
-    showsPlainStage: before.showsPlainStage && (before.embed !== null || isSameStory),
+    stageView: keepsView ? before.stageView : firstViewOf(scenario),
     linkNote: mayDiffer ? 'may-differ' : null,
     ...kept,
   };
-  return { ...before, ...run, phase: 'ready', crash: null };
+  // A step's end is a moment of its own run, and means nothing on other timers.
+  const isRebuiltStep = before.screen.kind === 'path' && opening.origin === undefined;
+  return { ...before, ...run, ...(isRebuiltStep && { holdAt: null }), phase: 'ready', crash: null };
 }

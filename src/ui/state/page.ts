@@ -1,4 +1,5 @@
 import { clickIndexes } from '../../scenario/document/commands.ts';
+import type { PathPlace } from '../../scenario/library/paths.ts';
 import type { Address } from '../../scenario/link/address.ts';
 import type { Viewpoint } from '../../scenario/link/viewpoint.ts';
 import type { Result } from '../../base/result.ts';
@@ -34,6 +35,7 @@ export interface Page {
   startJobWorker(): Pick<EngineCalls, 'huntJob' | 'layoutJob'> & { close(): void };
   /** SQLite with the rows of a simulated database: fetched when it is asked for. Whoever opens it closes it. */
   openDatabase(process: ProcessId): Promise<Database>;
+  openStep(place: PathPlace): void;
   openStory(id: string): void;
   /** Plays from the start, or stands at the moment of `viewpoint` unless `play` is set. */
   openDocument(scenario: ScenarioDoc, viewpoint?: Viewpoint, play?: boolean): Promise<void>;

@@ -7,12 +7,14 @@ import type { EngineCalls, TraceFilter } from '../../worker/protocol.ts';
 import { messageOf, processOf, regionOf } from '../base/refs.ts';
 import { hasPicture, subjectFor } from '../subjects/for-story.ts';
 import { say } from '../strings/index.ts';
+import { sorterKeyOf } from '../subjects/sorter-key.ts';
 import { seriesWindowOf } from './chart-window.ts';
 import { describe } from './describe.ts';
 import type { RunStore } from './run-store.ts';
+import { isGuessing } from './screen.ts';
 import type { UiState } from './store.ts';
 import { isToolOpen, narrowedTo } from './tools.ts';
-import { regionsById } from '../base/lookup.ts';
+import { regionsById, shownChangefeed } from '../base/lookup.ts';
 import { isImported } from '../../scenario/document/imported.ts';
 import { logsThatExplain } from '../subjects/open-log.ts';
 import type { OpenLog } from '../subjects/open-log.ts';
@@ -112,6 +114,7 @@ export class Questions {
       const inspection = (await this.engine.inspect(selection)) ?? this.inspectHere(selection);
       if (this.store.getState().selection === selection) this.store.setState({ inspection });
     }
+    await this.querySorter();
     await this.querySubject();
     await this.queryOpenLog();
     await this.queryDiagram();
@@ -135,11 +138,27 @@ export class Questions {
   /** Records that the subject of the story is drawn from. */
   private async querySubject(): Promise<void> {
     const { scenario, shownAt } = this.store.getState();
-    const subject = scenario === null ? null : subjectFor(scenario);
+    const subject = scenario === null ? null : subjectFor(scenario, isGuessing(this.store.getState()));
     if (subject === null || !hasPicture(subject)) return;
     const { recordsFor } = await import('../subjects/subject.ts');
     const records = await recordsFor(subject, Math.ceil(shownAt), (filter) => this.engine.trace(filter));
     this.store.setState({ subject: records });
+  }
+
+  private async querySorter(): Promise<void> {
+    const {
+      scenario,
+      frame,
+      stageView,
+      changefeed: chosen,
+      selection,
+      sorter: known,
+    } = this.store.getState();
+    if (stageView !== 'sorter' || scenario === null || frame === null) return;
+    const changefeed = shownChangefeed(frame, scenario, chosen) ?? '';
+    this.store.setState({
+      sorter: await this.engine.sorter(changefeed, sorterKeyOf(frame, changefeed, selection, known?.key)),
+    });
   }
 
   private async queryOpenLog(): Promise<void> {

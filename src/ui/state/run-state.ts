@@ -7,18 +7,21 @@ import type { ExperimentState, FollowedWrite, OwnWrite } from '../../model/exper
 import type { JournalWindow, RaftMessageRow } from '../../model/journal.ts';
 import type { HeatWindow } from '../../model/heat.ts';
 import type { RegionId } from '../../model/ids.ts';
+import type { SorterView } from '../../model/sorter-view.ts';
 import type { SpaceTime } from '../../model/spacetime.ts';
 import type { RunCondition } from '../../model/condition.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceRecord } from '../../model/trace.ts';
 import type { Original } from '../../scenario/document/commands.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import type { DesignId } from '../../scenario/library/designs.ts';
 import type { TraceWindow } from '../../worker/protocol.ts';
 import type { ArrowSpot } from './messages.ts';
 import type { Draft } from './timeline-flags.ts';
 import type { TimeWindow } from './chart-window.ts';
 import type { Episode } from '../narration/episode.ts';
 import type { Stretch } from '../narration/pace.ts';
+import type { StageView } from './tools.ts';
 import { NO_VERSIONS } from './versions.ts';
 import type { Commands, Versions } from './versions.ts';
 import type { OpenLog } from '../subjects/open-log.ts';
@@ -29,6 +32,8 @@ export interface Notice {
   readonly id: number;
   readonly tone: 'info' | 'problem';
   readonly text: string;
+  /** A link to How it works follows the text. */
+  readonly leadsTo?: DesignId | undefined;
 }
 
 /**
@@ -85,8 +90,9 @@ export interface RunState {
   readonly log: LogWindow | null;
   /** What the console was answered. */
   readonly console: TraceWindow | null;
-  /** The stage with its tide stands in place of a subject's picture or a board. */
-  readonly showsPlainStage: boolean;
+  readonly stageView: StageView;
+  /** Null until it is open and has been asked for. */
+  readonly sorter: SorterView | null;
   /** The run that the captions were written for; null until it is known. */
   readonly original: Original | null;
   /** What the subject of the story is drawn from. */
@@ -171,7 +177,8 @@ export const NO_RUN: RunState = {
   spaceTime: null,
   log: null,
   console: null,
-  showsPlainStage: false,
+  stageView: 'own',
+  sorter: null,
   original: null,
   subject: [],
   openLog: null,

@@ -3,6 +3,7 @@ import type { Moved } from '../../worker/protocol.ts';
 import { BaselineTracker } from './baseline.ts';
 import type { Host } from './page-host.ts';
 import type { Page } from './page.ts';
+import { mindHold } from './path.ts';
 import { Picture } from './picture.ts';
 import { Playback } from './playback.ts';
 import { Questions } from './questions.ts';
@@ -23,7 +24,8 @@ const ASKED_BY = [
   'isFocused',
   'logFilter',
   'showsWholeRun',
-  'showsPlainStage',
+  'stageView',
+  'changefeed',
   'pinnedLog',
 ] as const satisfies readonly (keyof UiState)[];
 
@@ -63,6 +65,7 @@ export class Run {
       if (hasPaused) picture.show(true);
       if (hasPaused || ASKED_BY.some((field) => state[field] !== before[field])) this.refresh();
       baseline.follow();
+      mindHold(store);
     });
   }
 

@@ -1,5 +1,6 @@
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { LayoutsRequest } from '../../scenario/layouts/presets.ts';
+import type { PathPlace } from '../../scenario/library/paths.ts';
 
 /** Where a hunt searches: with one rule off, in one scenario, or in drawn scenarios and races. */
 export type HuntRequest =
@@ -20,6 +21,8 @@ export type Screen =
   | { readonly kind: 'break'; readonly rule: string }
   /** A chapter of the course, from 1. Its last part breaks a rule. */
   | { readonly kind: 'chapter'; readonly number: number; readonly brokenRule: string | null }
+  /** A step of How it works. `run` is its run before anybody has touched it. */
+  | (PathPlace & { readonly kind: 'path'; readonly run: ScenarioDoc; readonly brokenRule: string | null })
   | { readonly kind: 'builder'; readonly from: BuilderStart }
   /** Without a request it shows the usual presets; `address`: the request is still being read. */
   | { readonly kind: 'layouts'; readonly request: LayoutsRequest | 'address' | null }
@@ -29,13 +32,13 @@ export type Screen =
 export const RUN: Screen = { kind: 'run' };
 
 export function brokenRuleOf(screen: Screen): string | null {
-  if (screen.kind === 'chapter') return screen.brokenRule;
+  if ('brokenRule' in screen) return screen.brokenRule;
   return screen.kind === 'break' ? screen.rule : null;
 }
 
-/** Breaks `rule`, or with null mends the broken one. A chapter stays open either way. */
+/** Breaks `rule`, or with null mends the broken one. A chapter or a step stays open either way. */
 export function withBrokenRule(screen: Screen, rule: string | null): Screen {
-  if (screen.kind === 'chapter') return { ...screen, brokenRule: rule };
+  if ('brokenRule' in screen) return { ...screen, brokenRule: rule };
   if (rule !== null) return { kind: 'break', rule };
   return screen.kind === 'break' ? RUN : screen;
 }
@@ -55,4 +58,15 @@ export function hidesRun({ kind }: Screen): boolean {
 
 export function withoutBrokenRule(screen: Screen): Screen {
   return brokenRuleOf(screen) === null ? screen : withBrokenRule(screen, null);
+}
+
+/** A chapter has not shown its answer yet. */
+export function isGuessing({
+  screen,
+  holdAt,
+}: {
+  readonly screen: Screen;
+  readonly holdAt: number | null;
+}): boolean {
+  return screen.kind === 'chapter' && holdAt !== null;
 }

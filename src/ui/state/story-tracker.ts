@@ -12,12 +12,13 @@ import { HISTORY_LIVES, lifeOf } from './exchanges.ts';
 import { clicksIn, episodeAt, episodesOf, hasExperiment } from '../narration/episode.ts';
 import type { Episode } from '../narration/episode.ts';
 import { narrate } from '../narration/narrate.ts';
-import { slowMotionOf, STEP_US } from '../narration/pace.ts';
+import { slowMotionOf, STEP_US, undoPace } from '../narration/pace.ts';
 import type { Stretch } from '../narration/pace.ts';
 import { progressOf, quietStretchOf } from '../narration/quiet.ts';
 import { tracedFrom } from '../narration/script.ts';
 import { stagingOf } from '../narration/staging.ts';
 import { chosenRegion } from '../narration/verbs.ts';
+import { endOfStep } from './path.ts';
 import { brokenRuleOf } from './screen.ts';
 import { isMoving } from './playback.ts';
 import type { RunStore } from './run-store.ts';
@@ -59,7 +60,10 @@ export class StoryTracker {
     // At once, not with the next answer: the playhead must wait at a click until its steps are known.
     store.subscribe((state, before) => {
       if (state.original !== before.original || state.commands !== before.commands) this.refresh();
-      else if (state.cursor !== before.cursor) this.track();
+      else if (state.frame?.undo?.phase !== before.frame?.undo?.phase) {
+        this.track();
+        this.setPace();
+      } else if (state.cursor !== before.cursor) this.track();
       else if (PACED.some((field) => state[field] !== before[field])) this.setPace();
     });
   }
@@ -182,7 +186,7 @@ export class StoryTracker {
   private async askStage(): Promise<void> {
     const state = this.store.getState();
     const { scenario, frame, cursor, rate, reducedMotion, selection, lastRegion } = state;
-    if (scenario === null || frame === null || (isImported(scenario) && !state.showsPlainStage)) return;
+    if (scenario === null || frame === null || (isImported(scenario) && state.stageView === 'own')) return;
     const now = Math.floor(cursor);
     const lags = (state.journal?.lags ?? []).map(({ checkpoint }) =>
       checkpoint === null ? 0 : lagAt(checkpoint, now),
@@ -253,9 +257,10 @@ export class StoryTracker {
     const next = this.episodes.find(({ from }) => from > cursor)?.from;
     const stop = next === undefined ? [] : [{ from: next, to: next, rate }];
     if (skipped) return stop;
+    const undo = undoPace(frame?.undo);
     const told = narrate(state, frame, episode === null ? (followed?.write.at ?? 0) : cursor);
-    if (clicksIn(episode) > 1 && told.followed === null) return stop;
-    const slow = slowMotionOf(told.stepsFrom, told.steps, rate);
+    if (clicksIn(episode) > 1 && told.followed === null) return [...stop, ...undo];
+    const slow = [...slowMotionOf(told.stepsFrom, told.steps, rate), ...undo];
     if (episode === null || (experiment?.closedAt ?? null) !== null) return [...stop, ...slow];
     const known = Math.max(episode.lastAt, (experiment?.reached ?? 0) - STEP_US * rate);
     return [...stop, ...slow, { from: known, to: Number.MAX_SAFE_INTEGER, rate: 0 }];
@@ -270,9 +275,17 @@ function aheadOf(now: SimTime, rate: number): SimTime {
 function writtenPace(state: UiState, scenario: ScenarioDoc): readonly Stretch[] {
   const { skipped, slowMotion, marks, cursor } = state;
   if (skipped) return [];
+  // A step of a path has chosen its stretch, all of which is worth watching.
   const quiet =
-    state.tracedFrom === Infinity ? quietStretchOf(scenario, progressOf(scenario, marks, cursor)) : [];
-  return [...slowMotion, ...(state.tracedFrom === Infinity ? slowStretchesOf(scenario.id) : []), ...quiet];
+    state.tracedFrom === Infinity && cursor >= (endOfStep(state.screen) ?? 0)
+      ? quietStretchOf(scenario, progressOf(scenario, marks, cursor))
+      : [];
+  return [
+    ...slowMotion,
+    ...(state.tracedFrom === Infinity ? slowStretchesOf(scenario.id) : []),
+    ...quiet,
+    ...undoPace(state.frame?.undo),
+  ];
 }
 
 function isPaced({ rate, reducedMotion, screen }: UiState, scenario: ScenarioDoc): boolean {

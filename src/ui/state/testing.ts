@@ -193,6 +193,10 @@ class FakeEngine implements EngineCalls {
     return Promise.resolve({ write, attempts: [], failedAt: null, endedAt: write.at, reached: write.at });
   }
 
+  sorter(): Promise<never> {
+    return Promise.reject(new Error('this engine has no captures'));
+  }
+
   raftMessage() {
     return Promise.resolve(null);
   }

@@ -14,10 +14,14 @@ import { usePage } from '../state/context.ts';
 import { caveatTitle } from '../state/outcome-words.ts';
 import type { UiState } from '../state/store.ts';
 import { say, tell } from '../strings/index.ts';
+import { foldsUpstream } from './parts.ts';
 
 /** Below the sentence: damage, and a command that is not carried out. With `isStuck`, no verb is possible. */
 export function Caveats({ state, frame, isStuck }: { state: UiState; frame: Frame; isStuck: boolean }) {
-  const caveat = frame.caveats.find(({ kind }) => kind === 'damage') ?? frame.caveats[0];
+  // Two histories and the target's bar say what a disaster has cost.
+  const isDrawn = state.scenario !== null && foldsUpstream(state.scenario, frame, state);
+  const caveats = frame.caveats.filter(({ id }) => id !== 'disaster' || !isDrawn);
+  const caveat = caveats.find(({ kind }) => kind === 'damage') ?? caveats[0];
   const ofCommand =
     commandNote(state, frame) ??
     holderNote(state, frame) ??

@@ -7,6 +7,7 @@ import { usePage, useUi } from '../state/context.ts';
 import { resultOf } from '../narration/result.ts';
 import { stagingOf } from '../narration/staging.ts';
 import { say, tellStory } from '../strings/index.ts';
+import { PathLink } from '../widgets/path-link.tsx';
 import { useVenue } from '../widgets/use-venue.ts';
 import './ending.css';
 
@@ -47,12 +48,18 @@ export function Ending({ scenario }: { scenario: ScenarioDoc }) {
     show(true);
     return () => show(false);
   }, [page]);
-  const next = libraryDoc(storyAfter(scenario.id) ?? '');
+  const isStep = useUi(({ screen }) => screen.kind === 'path');
+  const next = isStep ? null : libraryDoc(storyAfter(scenario.id) ?? '');
   const onward = next === null ? '' : say.result.next(tellStory(next.id, next.title));
   const isFirstVisit = stagingOf(scenario.id).isToldFromTrace;
   return (
     <aside className="story-ending" aria-label={say.result.title}>
       <p aria-live="polite">{told.words}</p>
+      {isFirstVisit && (
+        <PathLink design="ticdc" className="btn">
+          {say.paths.fromEnding}
+        </PathLink>
+      )}
       {isFirstVisit ? (
         <a className="btn btn-ink" href="#/course/1">
           {say.course.begin}

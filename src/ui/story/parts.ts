@@ -1,12 +1,14 @@
 import { waitsOf } from '../../model/cause.ts';
+import type { Action } from '../../model/command.ts';
 import type { Frame } from '../../model/frame.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { isImported } from '../../scenario/document/imported.ts';
 import type { DesignId } from '../../scenario/library/designs.ts';
 import type { ChartId, Parts } from '../stage/layout.ts';
 import { shownDesign } from '../state/baseline.ts';
+import { isGuessing } from '../state/screen.ts';
 import type { UiState } from '../state/store.ts';
-import { partOfView } from '../state/tools.ts';
+import { firstViewOf, partOfView } from '../state/tools.ts';
 import { hasPicture, speaksOfPd, subjectFor } from '../subjects/for-story.ts';
 import { hasReaders, readersOf } from '../../scenario/workloads/traits.ts';
 import { rowOf } from '../../scenario/library/catalogue.ts';
@@ -30,7 +32,7 @@ const CHARTS: Readonly<Record<DesignId, ChartId>> = {
 /** The board of views stands in the stage, beside its chart. Other boards, and this one in a chapter, take the chart's room too. */
 export function hasBoardBesideChart(scenario: ScenarioDoc, state: UiState): boolean {
   const isShown =
-    ownViewOf(scenario) === 'board' && partOfView(state.embed) === null && !state.showsPlainStage;
+    ownViewOf(scenario) === 'board' && partOfView(state.embed) === null && state.stageView === 'own';
   return isShown && shownDesign(state) === 'partial-checkpoints';
 }
 
@@ -47,35 +49,61 @@ export function stagePartsOf(
   const own = ownViewOf(scenario);
   const design = shownDesign(state);
   const txns = txnPartsOf(scenario, state);
-  const hasSwitch =
-    (own === 'picture' || own === 'reads') && partOfView(state.embed) === null && !txns.hasLedger;
-  const hasSubject = hasSwitch && own === 'picture' && !state.showsPlainStage;
-  // These pictures draw the captures themselves.
-  const drawsCaptures = hasSubject && ['spans', 'sink', 'gate'].includes(subjectFor(scenario).is);
-  const hasChangefeed =
-    scenario.cluster.changefeeds.length > 0 || commands.some((command) => command.do === 'createChangefeed');
+  const hasChangefeed = hasChangefeedIn(scenario, commands);
+  const picture = picturePartsOf(scenario, frame, state, txns.hasLedger);
   return {
     // Over the whole run, so that the stage does not change its shape when a changefeed is created.
     hasChangefeed: hasChangefeed || only === 'tide',
-    captures: drawsCaptures ? 0 : (frame?.captures ?? scenario.cluster.captures).length,
+
     ...pdPartsOf(scenario, frame, state),
     ...txns,
-    hasSubject,
-    hasSwitch,
+    ...picture,
     chart: design === null ? 'latency' : CHARTS[design],
     hasTable: design !== null && only === null,
     hasBoard: hasBoardBesideChart(scenario, state),
     readerZones: readersOf(scenario).map(({ az = scenario.cluster.clientAz }) => az),
-    showsReads: hasSwitch && own === 'reads' && !state.showsPlainStage,
+    showsReads: picture.hasSwitch && own === 'reads' && state.stageView === 'own',
     openZone: state.openZone,
     only,
     shrinks: state.embed !== null,
   };
 }
 
+export function hasChangefeedIn({ cluster }: ScenarioDoc, commands: readonly Action[]): boolean {
+  return cluster.changefeeds.length > 0 || commands.some((command) => command.do === 'createChangefeed');
+}
+
+export function showsSorter(scenario: ScenarioDoc, { stageView, commands }: UiState): boolean {
+  return stageView === 'sorter' && hasChangefeedIn(scenario, commands);
+}
+
+/** After a disaster, two histories take the room of the dead servers. */
+export function foldsUpstream(scenario: ScenarioDoc, frame: Frame | null, state: UiState): boolean {
+  const isLost =
+    frame?.recovery !== undefined && frame.recovery !== null && frame.recovery.way !== 'switchover';
+  return isLost && state.stageView === 'own' && subjectFor(scenario, isGuessing(state)).is === 'histories';
+}
+
+/** The picture in the tide's place, and the rows that it takes over. */
+function picturePartsOf(scenario: ScenarioDoc, frame: Frame | null, state: UiState, hasLedger: boolean) {
+  const own = ownViewOf(scenario);
+  const captures = (frame?.captures ?? scenario.cluster.captures).length;
+  // A board has its switch above the stage, and the sorter's label stands for a capture that is alone.
+  if (showsSorter(scenario, state))
+    return { hasSwitch: own !== 'board', hasSubject: true, captures: captures > 1 ? captures : 0 };
+  const hasChoice =
+    own === null ? firstViewOf(scenario) === 'sorter' || state.sorter !== null : own !== 'board';
+  const hasSwitch = hasChoice && partOfView(state.embed) === null && !hasLedger;
+  const hasSubject = hasSwitch && own === 'picture' && state.stageView === 'own';
+  const isLost = hasSubject && foldsUpstream(scenario, frame, state);
+  // These pictures draw the captures themselves.
+  const drawsCaptures = hasSubject && ['spans', 'sink', 'gate'].includes(subjectFor(scenario).is);
+  return { hasSwitch, hasSubject, isLost, captures: drawsCaptures || isLost ? 0 : captures };
+}
+
 /** Where transactions are the subject, the accounts leave the tide its place. */
 function txnPartsOf(scenario: ScenarioDoc, state: UiState) {
-  const isWhole = partOfView(state.embed) === null;
+  const isWhole = partOfView(state.embed) === null && !showsSorter(scenario, state);
   const strip = isWhole && state.opening === null ? txnStripOf(state) : null;
   const hasLocks = strip !== null || rowOf(scenario.id)?.topic === 'txn';
   const hasTide = scenario.cluster.changefeeds.length > 0 && !hasReaders(scenario);

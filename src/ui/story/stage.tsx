@@ -6,20 +6,21 @@ import { encodeRawKey } from '../../model/key.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { Size } from '../base/geometry.ts';
 import { refTo } from '../base/refs.ts';
-import { lagUsOf, upstreamRegions } from '../base/lookup.ts';
+import { lagUsOf, shownChangefeed, upstreamRegions } from '../base/lookup.ts';
 import { statesOf, timersOfProcesses } from '../causes/standing.ts';
 import { ArrowSpots } from '../stage/arrow-spots.tsx';
 import { HoverCard } from '../stage/hover-card.tsx';
 import { layoutArrows } from '../stage/layout-arrows.ts';
 import type { StageLayout } from '../stage/layout.ts';
+import { LostServers } from '../stage/lost-servers.tsx';
 import { Outline } from '../stage/outline.tsx';
 import { markedUntil } from '../state/chart-window.ts';
 import { keyAxisOf } from '../stage/key-axis.ts';
 import { layoutStage } from '../stage/layout.ts';
+import { isGuessing } from '../state/screen.ts';
 import { isExamining } from '../state/tools.ts';
 import { useHasOpened } from '../transport/use-has-opened.ts';
 import { ClockSwitch } from '../widgets/clock-switch.tsx';
-import { Switch } from '../widgets/switch.tsx';
 import { RunTimers } from '../widgets/timers-switch.tsx';
 import { StagePainter } from './painter.ts';
 import type { ReadsPart, TxnPart } from './painter.ts';
@@ -30,7 +31,6 @@ import type { Narrative } from '../narration/narrate.ts';
 import type { Verb } from '../narration/verbs.ts';
 import { say, tellStory } from '../strings/index.ts';
 import { subjectFor } from '../subjects/for-story.ts';
-import type { Subject } from '../subjects/subject.ts';
 import { ActionsMenu } from '../actions/actions-menu.tsx';
 import { late } from '../widgets/late.ts';
 import { Layer, useSize } from '../widgets/layer.tsx';
@@ -42,7 +42,8 @@ import { moveFocus, place } from '../stage/spot.tsx';
 import type { RowProps } from '../stage/spot.tsx';
 import { TopRows } from '../stage/top-rows.tsx';
 import { ZoneRows } from '../stage/zone-rows.tsx';
-import { ownViewOf, stagePartsOf, visibleRun } from './parts.ts';
+import { showsSorter, stagePartsOf, visibleRun } from './parts.ts';
+import { ViewSwitch } from './view-switch.tsx';
 import './stage.css';
 import { PAGE_HOST } from '../state/page-host.ts';
 import { accountsEndOf } from '../subjects/banks.ts';
@@ -53,6 +54,7 @@ export const StreamsBoard = lazy(async () => ({
   default: (await import('../streams/streams-board.tsx')).StreamsBoard,
 }));
 
+const SorterStage = late(async () => (await import('../pictures/sorter-stage.tsx')).SorterStage);
 const StageMarks = late(async () => (await import('../stage/stage-marks.tsx')).StageMarks);
 const StageDrag = late(async () => (await import('../stage/drag/stage-drag.tsx')).StageDrag);
 
@@ -111,7 +113,7 @@ export function Stage(props: StageProps) {
           ) : (
             <Outline layout={layouts.outline} scenario={scenario} />
           )}
-          <Switches layout={layouts.outline} own={ownViewOf(scenario) === 'reads' ? 'reads' : 'picture'} />
+          <Switches layout={layouts.outline} scenario={scenario} />
         </section>
       )}
     </ActionsMenu>
@@ -141,11 +143,11 @@ function layoutsOf(
 
 /** They stay while the run is built again, and so keep the focus. */
 function Switches({
-  layout: { aboveChart, choice, target },
-  own,
+  layout: { aboveChart, choice },
+  scenario,
 }: {
   layout: StageLayout<unknown>;
-  own: 'picture' | 'reads';
+  scenario: ScenarioDoc;
 }) {
   const isEmbedded = useUi(({ embed }) => embed !== null);
   return (
@@ -158,40 +160,18 @@ function Switches({
       )}
       {choice !== null && (
         <div className="stage-choice" style={place(choice)}>
-          <ViewSwitch own={own} hasTide={target !== null} />
+          <ViewSwitch scenario={scenario} />
         </div>
       )}
     </div>
   );
 }
 
-/** A subject's picture, a board or the reads, or the plain stage with its tide. */
-export function ViewSwitch({
-  own,
-  hasTide = false,
-}: {
-  own: 'picture' | 'board' | 'reads';
-  hasTide?: boolean;
-}) {
-  const { store } = usePage();
-  const isPlain = useUi((state) => state.showsPlainStage);
-  const words = say.story.stage;
-  const plain = hasTide ? words.tide : words.plain;
-  return (
-    <Switch
-      label={words.shows}
-      chosen={isPlain ? 'plain' : 'own'}
-      onChoose={(id) => store.setState({ showsPlainStage: id === 'plain' })}
-      choices={[
-        { id: 'own', words: words[own] },
-        { id: 'plain', words: own === 'reads' ? words.writes : plain },
-      ]}
-    />
-  );
-}
-
 /** The picture of the story's subject, or the board of views. */
-function OwnPicture({ layout, state, frame, previewed, subject }: RowProps & { subject: Subject }) {
+function OwnPicture(rows: RowProps) {
+  const { layout, state, frame, scenario, previewed } = rows;
+  const isAsked = useUi(isGuessing);
+  const subject = useMemo(() => subjectFor(scenario, isAsked), [scenario, isAsked]);
   if (layout.board !== null)
     return (
       <div className="stage-board" style={place(layout.board)}>
@@ -204,7 +184,11 @@ function OwnPicture({ layout, state, frame, previewed, subject }: RowProps & { s
   return (
     <div className="stage-subject" style={place(layout.subject)} data-playing={state.playing || undefined}>
       <Suspense fallback={null}>
-        <StageSubject subject={subject} frame={frame} records={state.subject} />
+        {showsSorter(scenario, state) ? (
+          <SorterStage {...rows} />
+        ) : (
+          <StageSubject subject={subject} frame={frame} records={state.subject} left={layout.header.x} />
+        )}
       </Suspense>
     </div>
   );
@@ -220,7 +204,7 @@ function Cluster({
   const { controller } = usePage();
   const { state, narrative, chosen } = props;
   const hasOpened = useHasOpened();
-  const subject = useMemo(() => subjectFor(scenario), [scenario]);
+
   const firstKeys = useMemo(() => scenario.cluster.splitKeys.map(encodeRawKey).sort(), [scenario]);
   const reads = useReadsPart(frame);
   const txnPart = useTxnPart(frame);
@@ -270,7 +254,8 @@ function Cluster({
       {layout.hasPresent && layout.tide !== null && (
         <div className="stage-water" data-view="tide" style={place(layout.tide)} />
       )}
-      <OwnPicture {...rows} subject={subject} />
+      {layout.lost !== null && <LostServers {...rows} box={layout.lost} />}
+      <OwnPicture {...rows} />
       <Layer
         size={{ w: width, h: layout.height }}
         paint={paint}
@@ -278,7 +263,7 @@ function Cluster({
         className="stage-canvas"
       />
       {layout.hasPresent && <TopRows {...rows} />}
-      {txnPart !== null && <txnPart.TxnRows {...rows} />}
+      {txnPart !== null && layout.lost === null && <txnPart.TxnRows {...rows} />}
       {layout.hasChart && <ChartControls {...rows} painter={painter} legend={txnPart?.legendFor(scene)} />}
       <Suspense fallback={null}>
         {hasOpened && layout.board === null && <StageDrag scene={box} layout={layout} />}
@@ -314,18 +299,6 @@ function hasMarks(frame: Frame, { openLog }: UiState): boolean {
   );
 }
 
-/** The chosen one if it still exists, else the first. */
-function shownChangefeed(
-  { changefeeds }: Frame,
-  scenario: ScenarioDoc,
-  chosen: string | null,
-): string | null {
-  return (
-    (changefeeds.find(({ id }) => id === chosen) ?? changefeeds[0] ?? scenario.cluster.changefeeds[0])?.id ??
-    null
-  );
-}
-
 function dependsOn(state: UiState): readonly unknown[] {
   const { frame, cursor, journal, delivered, experiment, followed, pace, rate, playing, selection } = state;
   return [
@@ -347,7 +320,7 @@ function dependsOn(state: UiState): readonly unknown[] {
     state.showsEnding,
     state.comparison,
     state.tool,
-    state.showsPlainStage,
+    state.stageView,
     state.changefeed,
     state.reader,
     state.openZone,

@@ -8,6 +8,7 @@ import { sidewaysStep } from '../base/arrow-keys.ts';
 import { firstTrue } from '../base/first-true.ts';
 import { labelFont, textWidth } from '../base/text-width.ts';
 import type { Narrative } from '../narration/narrate.ts';
+import { endOfStep } from '../state/path.ts';
 import { isExamining, partOfView, showTool } from '../state/tools.ts';
 import { lettersOf } from '../strings/format.ts';
 import { withZoneNames } from '../base/zone-name.ts';
@@ -30,18 +31,20 @@ import { Unbroken } from '../widgets/unbroken.tsx';
 import type { Venue } from '../widgets/use-venue.ts';
 import { Caveats } from './caveats.tsx';
 import { hasBoardBesideChart, ownViewOf, visibleRun } from './parts.ts';
-import { Stage, StreamsBoard, ViewSwitch } from './stage.tsx';
+import { Stage, StreamsBoard } from './stage.tsx';
 import { BackAndNext, Steps } from './steps.tsx';
 import { Offers, Transport } from '../transport/transport.tsx';
 import { useHasOpened } from '../transport/use-has-opened.ts';
 import { useNarrative, useShown } from '../transport/use-narrative.ts';
 import { unitStyle, useDockPx, useVenue } from '../widgets/use-venue.ts';
 import { Verbs } from '../actions/verbs.tsx';
+import { ViewSwitch } from './view-switch.tsx';
 import './story.css';
 import { Progress, useWait } from './wait.tsx';
 
 const Ending = late(async () => (await import('./ending.tsx')).Ending);
 const WrongReceipt = late(async () => (await import('./wrong-receipt.tsx')).WrongReceipt);
+const EpochLegend = late(async () => (await import('../streams/epoch-cells.tsx')).EpochLegend);
 const Termed = late(async () => (await import('../glossary/termed.tsx')).Termed);
 
 const ImportedBoard = lazy(async () => ({
@@ -141,7 +144,7 @@ function hasBoard(state: UiState): boolean {
 }
 
 function showsBoard(state: UiState): boolean {
-  return hasBoard(state) && !state.showsPlainStage;
+  return hasBoard(state) && state.stageView === 'own';
 }
 
 /** The stage, which is `children`, or the board that stands in its place. */
@@ -151,9 +154,14 @@ function Body({ state, children }: { state: UiState; children: ReactNode }) {
   const isOnBoard = scenario !== null && showsBoard(state);
   return (
     <>
-      {hasBoard(state) && (
+      {scenario !== null && hasBoard(state) && (
         <div className="story-board-head">
-          <ViewSwitch own="board" />
+          <ViewSwitch scenario={scenario} />
+          {isOnBoard && !isImported(scenario) && (
+            <Suspense fallback={null}>
+              <EpochLegend />
+            </Suspense>
+          )}
           {isOnBoard && <RunTimers />}
         </div>
       )}
@@ -204,11 +212,12 @@ function Board({ scenario, isWaiting }: { scenario: ScenarioDoc; isWaiting: bool
   );
 }
 
-/** An embed and an open tool have no room for a receipt. */
+/** An embed, a path and an open tool have no room for a receipt. */
 function Harm({ state }: { state: UiState }) {
   const failed =
     state.frame?.checks.filter(({ noticeable, violations }) => noticeable && violations > 0) ?? [];
-  if (failed.length === 0 || state.embed !== null || isExamining(state)) return null;
+  if (failed.length === 0 || state.screen.kind === 'path' || state.embed !== null || isExamining(state))
+    return null;
   return (
     <Suspense fallback={null}>
       <WrongReceipt failed={failed.map(({ id }) => id).join()} />
@@ -281,6 +290,7 @@ function hasEnded(state: UiState): boolean {
     isExamining(state) ||
     embed !== null ||
     screen.kind === 'chapter' ||
+    endOfStep(screen) !== null ||
     journey !== null ||
     holdsUntil(original, scenario, commands) < Infinity
   )

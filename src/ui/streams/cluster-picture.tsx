@@ -2,6 +2,7 @@ import { useRef } from 'react';
 import type { EntityRef } from '../../model/inspection.ts';
 import type { PipeRow, StreamRow, ViewRow } from '../../model/streaming/rows.ts';
 import { refTo } from '../base/refs.ts';
+import { QueryLine } from './epoch-cells.tsx';
 import { layoutStreams } from './layout-streams.ts';
 import type { Place } from './layout-streams.ts';
 import { say } from '../strings/index.ts';
@@ -14,6 +15,8 @@ const GAP_Y = 26;
 const FLAGS_MAX = 5;
 /** A narrower card has no room for why it is late. */
 const CARD_MIN = 140;
+/** From this height on, a card stacks its epochs. */
+const TALL_PX = 200;
 
 /** The views of a cluster in the direction of the data, with a line around each graph. Without room for pipes they are a list. */
 export function ClusterPicture({
@@ -33,6 +36,7 @@ export function ClusterPicture({
   const rows = Math.max(1, ...places.map(({ row }) => row + 1));
   const step = { x: w / columns, y: (h + GAP_Y) / rows };
   const wide = step.x >= CARD_MIN + GAP_X;
+  const isTall = wide && step.y - GAP_Y >= TALL_PX;
   const grid = {
     gridTemplateColumns: `repeat(${columns}, minmax(0, 1fr))`,
     gap: `${GAP_Y}px ${GAP_X}px`,
@@ -62,6 +66,7 @@ export function ClusterPicture({
                 view={view}
                 area={wide ? `${row - box.row + 1} / ${column - box.column + 1}` : undefined}
                 selected={view === selected}
+                isTall={isTall}
                 isLit={lit.includes(refTo.view(stream.id, view.name))}
               />
             ))}
@@ -85,6 +90,7 @@ export function ClusterPicture({
                 />
               )),
           )}
+          {isTall && <QueryLine area={area} />}
         </svg>
       )}
     </div>

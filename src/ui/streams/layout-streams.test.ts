@@ -15,6 +15,7 @@ const CALM = {
   ageUs: 0,
   heldBy: [],
   logBytes: 0,
+  epochs: [],
   logFor: [],
 } as const;
 

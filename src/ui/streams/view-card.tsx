@@ -6,6 +6,10 @@ import { moveOf, nodeNumberOf } from '../narration/design-verbs/views.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { tenths } from '../strings/format.ts';
 import { say, tell } from '../strings/index.ts';
+import { EpochCells } from './epoch-cells.tsx';
+
+/** In a larger cluster, only the selected card has its epochs. */
+const CARDS_WITH_EPOCHS = 6;
 
 /** One view, with one large figure: how old is what a query would read now. */
 export function ViewCard({
@@ -14,7 +18,9 @@ export function ViewCard({
   area,
   selected,
   isLit,
+  isTall,
 }: {
+  isTall: boolean;
   stream: StreamRow;
   view: ViewRow;
   area: string | undefined;
@@ -60,6 +66,9 @@ export function ViewCard({
         )}
       </span>{' '}
       <span className="streams-why">{move === null ? why : <Countdown {...move} />}</span>
+      {(selected || stream.views.length <= CARDS_WITH_EPOCHS) && (
+        <EpochCells stream={stream} view={view} isStacked={isTall} />
+      )}
     </button>
   );
 }

@@ -1,4 +1,5 @@
 import type { ClusterName } from '../../model/ids.ts';
+import { balanceOf } from '../../model/short-sql.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceEvent, TraceRecord } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
@@ -127,12 +128,6 @@ function leavesUpstream({ event }: TraceRecord): boolean {
 }
 
 const sumOf = (balances: readonly number[]): number => balances.reduce((all, each) => all + each, 0);
-
-/** `balance=103 note=…`: how rows of the bank are written in the trace. */
-export function balanceOf(value: string | null): number | null {
-  const found = /^balance=(-?\d+)/.exec(value ?? '');
-  return found === null ? null : Number(found[1]);
-}
 
 /** `t1_r0` is account 0. */
 export function accountNumber(key: string): string {

@@ -1,9 +1,8 @@
-import type { Frame, ProcessHealth } from '../../model/frame.ts';
-import type { ProcessId, StoreId } from '../../model/ids.ts';
+import type { Frame, MaxTsOrigin, PeerRow, ProcessHealth } from '../../model/frame.ts';
+import type { ProcessId, RegionId, StoreId } from '../../model/ids.ts';
 import { encodeRawKey } from '../../model/key.ts';
 import type { TraceRecord } from '../../model/trace.ts';
-import type { Ts } from '../../model/ts.ts';
-import { composeTs, LOGICAL_PER_TICK, maxTs, TS_ZERO } from '../../model/ts.ts';
+import { physicalMs, type Ts, composeTs, LOGICAL_PER_TICK, maxTs, TS_ZERO } from '../../model/ts.ts';
 import { upstreamRegions } from '../base/lookup.ts';
 import { keyAt } from './key.ts';
 
@@ -26,6 +25,14 @@ export interface Clock {
   readonly isBehind: boolean;
   /** Where it stood before it last jumped ahead, on becoming leader or after a merge. */
   readonly jumpedFrom: Ts | null;
+  /** Only of a hybrid clock: how far that jump was, and what its replica of the key's Region knows. */
+  readonly jumpMs?: number;
+  readonly tag?: {
+    readonly store: StoreId;
+    readonly region: RegionId;
+    readonly ts: Ts;
+    readonly from: MaxTsOrigin;
+  };
   /** For PD: the saved bound below which it may grant timestamps. */
   readonly boundTs: Ts | null;
 }
@@ -48,7 +55,8 @@ export function clocksAt(frame: Frame, records: readonly TraceRecord[], key: str
   const { granted, jumps } = grantsIn(records, frame);
   const pastTs = key === null ? granted : written.reduce((most, { ts }) => maxTs(most, ts), TS_ZERO);
   const encoded = encodeRawKey(key ?? '');
-  const leader = upstreamRegions(frame.regions).findLast(({ startKey }) => startKey <= encoded)?.leader;
+  const region = upstreamRegions(frame.regions).findLast(({ startKey }) => startKey <= encoded);
+  const leader = region?.leader;
   const members = frame.pd.filter(({ cluster }) => cluster === 'upstream');
   const pd = members
     .filter(() => key === null || members.length > 1)
@@ -64,7 +72,7 @@ export function clocksAt(frame: Frame, records: readonly TraceRecord[], key: str
   const stores = frame.stores
     .filter(({ cluster }) => cluster === 'upstream')
     .slice(0, STORES_MAX)
-    .map(({ id, process, health, clockTs }) => ({
+    .map(({ id, process, health, clockTs, lifted }) => ({
       process,
       health,
       leads: key !== null && id === leader,
@@ -72,6 +80,12 @@ export function clocksAt(frame: Frame, records: readonly TraceRecord[], key: str
       isBehind: key !== null && clockTs < pastTs - (id === leader ? 0 : CACHED_MAX),
       jumpedFrom: jumps.get(id) ?? null,
       boundTs: null,
+      ...(lifted &&
+        lifted.to - lifted.from > JUMP_MIN && {
+          jumpedFrom: lifted.from,
+          jumpMs: physicalMs(lifted.to) - physicalMs(lifted.from),
+        }),
+      ...tagOf(frame.peers.find((peer) => key !== null && peer.store === id && peer.region === region?.id)),
     }));
   const read = story?.reads.at(-1);
   return {
@@ -83,7 +97,12 @@ export function clocksAt(frame: Frame, records: readonly TraceRecord[], key: str
   };
 }
 
-/** PD's largest grant, and for each store the place from which its clock last jumped. */
+function tagOf(peer: PeerRow | undefined): Pick<Clock, 'tag'> {
+  if (peer?.maxTs === undefined) return {};
+  return { tag: { store: peer.store, region: peer.region, ts: peer.maxTs, from: peer.maxTsFrom ?? 'log' } };
+}
+
+/** PD's largest grant, and for each store with a cache the place from which that last jumped. */
 function grantsIn(records: readonly TraceRecord[], frame: Frame): { granted: Ts; jumps: Map<StoreId, Ts> } {
   // A cache is used oldest first, so after a gap in its grants a store still stands before that gap until it flushes.
   const grants = new Map<ProcessId, { readonly newest: Ts; readonly oldest: Ts; readonly gapEnd: Ts }>();
@@ -104,11 +123,9 @@ function grantsIn(records: readonly TraceRecord[], frame: Frame): { granted: Ts;
           oldest: last - known.gapEnd > JUMP_MIN ? last : known.oldest,
         });
     }
-    if (event.kind !== 'ts.led' && event.kind !== 'ts.flushed') continue;
+    if (event.kind !== 'ts.flushed') continue;
     const known = grants.get(frame.stores.find(({ id }) => id === event.store)?.process ?? '');
-    if (known === undefined) continue;
-    const [from, to] = event.kind === 'ts.led' ? [known.newest, event.clock] : [known.oldest, event.ts];
-    if (to - from > JUMP_MIN) jumps.set(event.store, from);
+    if (known !== undefined && event.ts - known.oldest > JUMP_MIN) jumps.set(event.store, known.oldest);
   }
   return { granted, jumps };
 }

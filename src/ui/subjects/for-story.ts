@@ -3,18 +3,42 @@ import type { TraceKind } from '../../model/trace.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { rowOf } from '../../scenario/library/catalogue.ts';
 import type { StoryId, SubjectId } from '../../scenario/library/catalogue.ts';
+import type { HistoriesSubject } from './histories.ts';
 import { ANSWER_KINDS, CLIENT_KINDS, kindsFor, MERGE_KINDS } from './kinds.ts';
 import type { Subject } from './subject.ts';
 
 /** Stories about where the load is: leaders show what they are asked. */
 const HEATED: ReadonlySet<string> = new Set<StoryId>(['balance', 'hot-region', 'ycsb-a']);
 
-/** What a document is about: what the library says of its story, or else what its contents suggest. */
-export function subjectFor(scenario: ScenarioDoc): Subject {
+/** What a document is about: what the library says of its story, or else what its contents suggest. Two histories would give a chapter's answer away. */
+export function subjectFor(scenario: ScenarioDoc, hidesAnswer = false): Subject {
   const is = rowOf(scenario.id)?.subject ?? guessed(scenario);
   if (is === 'log') return { is, region: 1, line: null };
   if (is === 'clocks') return { is, key: keyOf(scenario) };
-  return { is };
+  if (is === 'copies') return { is, isCounted: scenario.workload.some(({ kind }) => kind === 'counter') };
+  if (is !== 'histories' && is !== 'accounts') return { is };
+  return (
+    (hidesAnswer || rowOf(scenario.id)?.subject === 'accounts' ? null : historiesOf(scenario)) ?? {
+      is: 'accounts',
+    }
+  );
+}
+
+/** Null without syncpoints. */
+function historiesOf({ cluster, workload }: ScenarioDoc): HistoriesSubject | null {
+  const intervalUs = cluster.changefeeds.find(
+    (each) => each.syncpointIntervalUs !== undefined,
+  )?.syncpointIntervalUs;
+  if (intervalUs === undefined) return null;
+  const [bank, other] = workload.filter((spec) => spec.kind === 'bank');
+  return {
+    is: 'histories',
+    intervalUs,
+    bank:
+      bank === undefined || other !== undefined
+        ? null
+        : { accounts: bank.accounts, sum: bank.accounts * bank.balance },
+  };
 }
 
 /** The stage draws the cluster, the tide and a log itself, and views have a board of their own. */

@@ -4,7 +4,7 @@ import type { Subject } from './subject.ts';
 
 export const CLIENT_KINDS: readonly TraceKind[] = ['client.invoked', 'client.acked'];
 export const MERGE_KINDS = ['region.merge-committed', 'region.merge-rolled-back'] as const;
-const GRANT_KINDS: readonly TraceKind[] = ['tso.granted', 'ts.led', 'ts.flushed'];
+const GRANT_KINDS: readonly TraceKind[] = ['tso.granted', 'ts.flushed'];
 
 /** What the endings of `story-answers.ts` read. */
 export const ANSWER_KINDS: Readonly<Record<string, readonly TraceKind[] | undefined>> = {
@@ -38,6 +38,14 @@ const KINDS: Partial<Readonly<Record<Subject['is'], readonly TraceKind[]>>> = {
     'redo.durable',
     'check.violated',
   ],
+  histories: [
+    'txn.commit-proposed',
+    'syncpoint.written',
+    'recovery.began',
+    'recovery.ended',
+    'recovery.refused',
+    'recovery.failed',
+  ],
   log: [
     'raft.appended',
     'raft.persisted',
@@ -57,5 +65,6 @@ const KINDS: Partial<Readonly<Record<Subject['is'], readonly TraceKind[]>>> = {
 
 /** The records that a subject's picture needs besides the frame. */
 export function kindsFor(subject: Subject): readonly TraceKind[] {
+  if (subject.is === 'copies') return subject.isCounted ? CLIENT_KINDS : [];
   return subject.is === 'clocks' && subject.key === null ? GRANT_KINDS : (KINDS[subject.is] ?? []);
 }

@@ -2,7 +2,9 @@ import type { Frame } from '../../model/frame.ts';
 import type { TraceRecord } from '../../model/trace.ts';
 import { accountsAt, pointsAt } from './accounts.ts';
 import { clocksAt } from './clocks.ts';
+import { counterAt } from './copies.ts';
 import { gateAt } from './gate.ts';
+import { historiesAt } from './histories.ts';
 import { logAt } from './log.ts';
 import { clusterAt, tideAt, viewsAt } from './outlines.ts';
 import { relayAt } from './relay.ts';
@@ -39,7 +41,13 @@ export function pictureOf(subject: Subject, frame: Frame, records: readonly Trac
     case 'alerts':
       return { is: subject.is, gauges: frame.alertGauges };
     case 'copies':
-      return { is: subject.is, keys: frame.downstream };
+      return {
+        is: subject.is,
+        keys: frame.downstream,
+        ...(subject.isCounted && { counter: counterAt(records, at) }),
+      };
+    case 'histories':
+      return { is: subject.is, ...historiesAt(subject, frame, records) };
     case 'cluster':
       return { is: subject.is, ...clusterAt(frame) };
     case 'tide':

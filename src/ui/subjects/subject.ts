@@ -3,11 +3,15 @@ import type { SimTime } from '../../model/time.ts';
 import type { TraceKind, TraceRecord } from '../../model/trace.ts';
 import type { SubjectId } from '../../scenario/library/catalogue.ts';
 import type { TraceFilter, TraceWindow } from '../../worker/protocol.ts';
+import type { HistoriesSubject } from './histories.ts';
 import { kindsFor } from './kinds.ts';
 
 /** A subject, with what its picture must be told. */
 export type Subject =
-  | { readonly is: Exclude<SubjectId, 'clocks' | 'log'> }
+  | { readonly is: Exclude<SubjectId, 'clocks' | 'log' | 'histories' | 'copies'> }
+  | HistoriesSubject
+  /** `isCounted`: every key is put twice, and must end with its second value. */
+  | { readonly is: 'copies'; readonly isCounted: boolean }
   /** `key`: the one whose versions are shown; null: any. */
   | { readonly is: 'clocks'; readonly key: string | null }
   /** `line`: the entry that matters. */
@@ -19,9 +23,22 @@ const RECORDS = 8_000;
 export type Ask = (filter: TraceFilter) => Promise<TraceWindow>;
 
 export function recordsFor(subject: Subject, before: SimTime, ask: Ask): Promise<readonly TraceRecord[]> {
+  if (subject.is === 'histories') return apart(ask, before, kindsFor(subject));
   // The gate shows which messages of a topic have a new column.
   const asking: Ask = subject.is === 'gate' ? (filter) => ask({ ...filter, cells: true }) : ask;
   return recordsOf(asking, before, kindsFor(subject), subject.is === 'log' ? subject.region : null);
+}
+
+/** The first kind is asked for by itself, so that it does not crowd out the rare ones. */
+async function apart(
+  ask: Ask,
+  before: SimTime,
+  kinds: readonly TraceKind[],
+): Promise<readonly TraceRecord[]> {
+  const both = await Promise.all(
+    [kinds.slice(0, 1), kinds.slice(1)].map((some) => recordsOf(ask, before, some, null)),
+  );
+  return both.flat().sort((a, b) => a.n - b.n);
 }
 
 /** Records of these kinds, of one Region if it is named, in order. */

@@ -1,6 +1,7 @@
 import { useMemo } from 'react';
 import { expectedAnswerAt } from '../narration/episode.ts';
 import { usePage, useUi } from '../state/context.ts';
+import { isGuessing } from '../state/screen.ts';
 import type { UiState } from '../state/store.ts';
 import { narrate } from '../narration/narrate.ts';
 import type { Narrated, Narrative } from '../narration/narrate.ts';
@@ -40,11 +41,12 @@ export function useShown(): UiState {
     state.openZone,
     state.tool,
     state.opening,
-    state.showsPlainStage,
+    state.stageView,
     state.showsWholeRun,
     state.rate,
     state.skipped,
     state.screen,
+    isGuessing(state),
     state.reducedMotion,
   ]);
   return useMemo(() => ({ ...store.getState(), changes, fontLoads }), [store, changes, fontLoads]);

@@ -18,7 +18,7 @@ export const ClockSwitch = memo(function ClockSwitch() {
     }));
     // A later click may have switched back.
     if (isSwitched && controller.store.getState().scenario?.config.causalTs.generation === generation)
-      controller.toast('info', words.differs[generation]);
+      controller.toast('info', words.differs[generation], 'rawkv-cdc');
   };
   return (
     <span className="stage-clocks">

@@ -1,7 +1,7 @@
 import { ChevronDown, Link2, Search } from 'lucide-react';
 import type { ComponentProps, ReactNode } from 'react';
 import { useState } from 'react';
-import { DESIGN_IDS, DESIGNS } from '../../scenario/library/designs.ts';
+import { DESIGN_IDS, designListing, DESIGNS, type DesignId } from '../../scenario/library/designs.ts';
 import type { Fitted } from '../base/fitting.ts';
 import { fitting } from '../base/fitting.ts';
 import { textWidth } from '../base/text-width.ts';
@@ -98,11 +98,12 @@ function Bar({
         )}
       </div>
       {children}
-      {shown.map(({ id, words, hint, isDisabled, run }) => (
+      {shown.map(({ id, words, hint, isDisabled, design, run }) => (
         <button
           key={id}
           type="button"
           className={id === 'find' ? 'header-find' : 'btn btn-ghost'}
+          data-path-open={design}
           title={hint}
           disabled={isDisabled}
           onClick={run}
@@ -153,6 +154,8 @@ export interface HeaderControl extends Fitted {
   readonly hint?: string;
   readonly isDisabled?: boolean;
   readonly staysInMenu?: boolean;
+  /** The design whose path it opens. */
+  readonly design?: DesignId;
   readonly run: () => void;
 }
 
@@ -160,6 +163,9 @@ function useControls(hasRun: boolean, ready: boolean): readonly HeaderControl[] 
   const page = usePage();
   const { store } = page;
   const huntLeft = useUi((state) => state.huntLeft);
+  const design = useUi(({ screen, scenario }) =>
+    screen.kind === 'run' ? designListing(scenario?.id ?? '') : undefined,
+  );
   const hasRuleOff = useUi(({ scenario }) => (scenario?.rules.off.length ?? 0) > 0);
   const words = say.header;
   if (!hasRun) return [];
@@ -169,6 +175,18 @@ function useControls(hasRun: boolean, ready: boolean): readonly HeaderControl[] 
       ? { words: say.header.hunt, hint: words.huntHere, rank: 4, run: () => void huntHere(page) }
       : { words: words.backToHunt, rank: 0, run: () => store.setState({ screen: withHunt(RUN, huntLeft) }) };
   return [
+    ...(design === undefined
+      ? []
+      : [
+          {
+            id: 'path',
+            words: say.paths.title,
+            design,
+            px: 112,
+            rank: 0.5,
+            run: () => page.openStep({ design, step: 1 }),
+          },
+        ]),
     {
       id: 'find',
       words: words.find,

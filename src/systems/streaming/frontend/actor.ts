@@ -200,6 +200,7 @@ export class FrontendActor extends StreamServer implements Actor {
       says: ['sql.rows', rows, why],
       columns: plan.columns.map(({ name }) => name),
       rows: firstRows(result.value, ROWS_KEPT),
+      read: plan.inputs.map((view, i) => [view, epochs[i] ?? 0]),
     };
   }
 }

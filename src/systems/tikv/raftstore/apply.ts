@@ -162,7 +162,7 @@ function applyTxn(s: Store, peer: Peer, command: TxnCommand): void {
   }
   if (command.inFlashback !== undefined) peer.region = { ...peer.region, inFlashback: command.inFlashback };
   peer.writesApplied += command.changes.length;
-  if (command.ts > peer.maxTs) peer.maxTs = command.ts;
+  raiseMaxTs(peer, command.ts);
 }
 
 /** Finds the proposal of this entry; earlier ones are stale. */

@@ -1,5 +1,6 @@
 import { EMPTY, sliced } from '../../../base/lists.ts';
 import { regionTag } from '../../../model/effect.ts';
+import type { MaxTsOrigin } from '../../../model/frame.ts';
 import type { PeerId, ProcessId, RegionId, StoreId } from '../../../model/ids.ts';
 import type { Peer as RegionPeer, Region } from '../../../model/region.ts';
 import type { RaftRole } from '../../../model/trace.ts';
@@ -163,6 +164,7 @@ export class Peer {
   bytes = 0;
   /** Largest timestamp applied here. */
   maxTs: Ts = TS_ZERO;
+  maxTsFrom: MaxTsOrigin = 'log';
   writesApplied = 0;
   /** Size of the log as applied here, and how often its collection was put off (`log-gc.ts`). */
   logBytes = 0;
@@ -298,6 +300,7 @@ export class Peer {
     copy.keys = this.keys;
     copy.bytes = this.bytes;
     copy.maxTs = this.maxTs;
+    copy.maxTsFrom = this.maxTsFrom;
     copy.dirty = this.dirty;
     copy.role = this.role;
     copy.term = this.term;

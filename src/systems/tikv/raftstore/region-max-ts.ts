@@ -1,3 +1,4 @@
+import type { MaxTsOrigin } from '../../../model/frame.ts';
 import type { Ts } from '../../../model/ts.ts';
 import type { Context } from '../../../sim/actor.ts';
 import type { Entry } from '../../../raft/index.ts';
@@ -23,8 +24,10 @@ import type { Store } from './state.ts';
  * The generation that shipped keeps the number too, for the page, and needs none of this.
  */
 
-export function raiseMaxTs(peer: Peer, ts: Ts): void {
-  if (ts > peer.maxTs) peer.maxTs = ts;
+export function raiseMaxTs(peer: Peer, ts: Ts, from: MaxTsOrigin = 'log'): void {
+  if (ts <= peer.maxTs) return;
+  peer.maxTs = ts;
+  peer.maxTsFrom = from;
 }
 
 /**
@@ -42,15 +45,15 @@ export function maxTsFromLog(s: Store, peer: Peer, entries: readonly Entry[]): v
 /** Without the rule, the store's own clock stands in for what it has not seen. */
 export function maxTsFromSnapshot(s: Store, peer: Peer, sent: Ts): void {
   const { clock } = s.timestamps;
-  raiseMaxTs(peer, clock === null || s.rules.rmtSnap ? sent : clock.now);
+  raiseMaxTs(peer, clock === null || s.rules.rmtSnap ? sent : clock.now, 'snapshot');
 }
 
 export function maxTsAfterSplit(s: Store, parent: Peer, child: Peer): void {
-  if (s.timestamps.clock === null || s.rules.rmtSplit) raiseMaxTs(child, parent.maxTs);
+  if (s.timestamps.clock === null || s.rules.rmtSplit) raiseMaxTs(child, parent.maxTs, 'split');
 }
 
 export function maxTsAfterMerge(s: Store, target: Peer, source: Peer): void {
-  if (s.timestamps.clock === null || s.rules.rmtMerge) raiseMaxTs(target, source.maxTs);
+  if (s.timestamps.clock === null || s.rules.rmtMerge) raiseMaxTs(target, source.maxTs, 'merge');
 }
 
 /** The peer was elected, or absorbed a Region as leader: from now on it stamps above everything its Region holds. */

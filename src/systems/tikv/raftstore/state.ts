@@ -476,6 +476,7 @@ export class Store {
       peer.keys = old.keys;
       peer.bytes = old.bytes;
       peer.maxTs = old.maxTs;
+      peer.maxTsFrom = old.maxTsFrom;
       peer.term = term;
       peer.vote = vote;
       next.peers.set(id, peer);

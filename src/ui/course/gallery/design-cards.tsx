@@ -3,6 +3,7 @@ import { DESIGN_IDS, DESIGNS } from '../../../scenario/library/designs.ts';
 import type { DesignId } from '../../../scenario/library/designs.ts';
 import { say } from '../../strings/index.ts';
 import { DesignSource } from '../../widgets/design-source.tsx';
+import { PathLink } from '../../widgets/path-link.tsx';
 import recorded from './design-figures.json?raw';
 import { Thumbnail } from './thumbnail.tsx';
 import { figureWords } from '../../narration/figure-words.ts';
@@ -59,6 +60,10 @@ function Card({ design, onOpen, onList }: Handlers & { design: DesignId }) {
           </span>
         </span>
       </button>
+      <PathLink design={design} className="btn btn-ink design-path">
+        {say.paths.title}
+        <small>{say.paths.length}</small>
+      </PathLink>
       <div className="design-foot">
         <DesignSource design={design} />
         <button type="button" aria-label={say.stories.storiesOf(words.name)} onClick={() => onList(design)}>

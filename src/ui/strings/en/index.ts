@@ -20,6 +20,7 @@ import { hunt } from './hunt.ts';
 import { imported } from './imported.ts';
 import { layouts } from './layouts.ts';
 import { map } from './map.ts';
+import { mechanisms } from './mechanisms.ts';
 import { outcome } from './outcome.ts';
 import { panels } from './panels.ts';
 import { paste } from './paste.ts';
@@ -62,6 +63,7 @@ export const en = {
   ...layouts,
   ...published,
   ...map,
+  ...mechanisms,
   ...outcome,
   ...panels,
   ...paste,

@@ -4,6 +4,7 @@ import type { Catalogues } from '../index.ts';
 import { CHECKS_ZH } from './checks.ts';
 import { RULES_ZH } from './rules.ts';
 import { STORIES_ZH } from './stories/index.ts';
+import { PATH_CAPTIONS_ZH } from './stories/paths.ts';
 
 export { chineseLines } from './log/index.ts';
 export { engineZh } from './words/index.ts';
@@ -17,6 +18,8 @@ export const cataloguesZh: Catalogues = {
     const zh = STORIES_ZH[id];
     if (text === scenario.title) return zh.title;
     if (text === scenario.shows) return zh.shows;
-    return zh.beats[scenario.beats.find(({ caption }) => caption === text)?.id ?? ''];
+    return (
+      zh.beats[scenario.beats.find(({ caption }) => caption === text)?.id ?? ''] ?? PATH_CAPTIONS_ZH.get(text)
+    );
   },
 };

@@ -16,6 +16,7 @@ import { fidelity } from './fidelity.ts';
 import { glossary } from './glossary.ts';
 import { hunt } from './hunt.ts';
 import { board, imported } from './imported.ts';
+import { mechanisms } from './mechanisms.ts';
 import { paste } from './paste.ts';
 import { map } from './map.ts';
 import { outcome } from './outcome.ts';
@@ -41,6 +42,7 @@ import { transactions } from './transactions.ts';
 export const zh: Strings = {
   ...shell,
   ...map,
+  ...mechanisms,
   ...captures,
   ...designs,
   ...diagrams,

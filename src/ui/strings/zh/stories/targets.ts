@@ -36,6 +36,17 @@ export const TARGETS = {
       drained: '什么都没有丢失，但读者还是退回过旧版本：洋红色方块是同一个账户的变更。',
     },
   },
+  'three-streams': {
+    title: '三条流，一个顺序',
+    shows:
+      'capture 从三个 Region 的数据流中还原出完整的事务。sorter 把每一行留到最小的 resolved ts 越过它为止，所以一个 Region 迟到，所有数据都要等。',
+    beats: {
+      start: '一笔转账修改两行。每个 Region 各自发送自己的行和 resolved ts。',
+      leave: '水位线越过一笔转账时，它的所有行都已到齐，于是一起变成 SQL 发往下游。',
+      late: 'Region 2 迟到了，有些转账只到了一半。它们在水位线上方等待。',
+      healed: '链路恢复了。水位线追了上来，转账按提交顺序离开 sorter。',
+    },
+  },
   'sql-sink': {
     title: 'MySQL sink：重放期间总额出错',
     shows:

@@ -1,0 +1,52 @@
+import type { EpochCell } from '../../model/streaming/rows.ts';
+import { databaseOf, type Epoch } from '../../model/streaming/spec.ts';
+import { US_PER_MS } from '../../model/time.ts';
+import { cursorOn, readersOf, isTable, type StoredView } from '../../systems/streaming/version.ts';
+import type { Cluster } from './cluster.ts';
+
+const CELLS_MAX = 8;
+
+/** The epochs of a view's card: those that it and its neighbours have committed, those of the last query, and then the newest. */
+export function epochCellsOf(view: StoredView, cluster: Cluster): EpochCell[] {
+  const { meta, frontend } = cluster;
+  const { views, params } = meta.version;
+  const peers = views.filter(
+    ({ name }) => params.scope !== 'database' || databaseOf(name) === databaseOf(view.name),
+  );
+  const pinnedBy = ({ name, committed }: StoredView) => [
+    committed,
+    ...(frontend.answer?.read ?? []).flatMap(([read, epoch]) => (read === name ? epoch : [])),
+  ];
+  const pinned = [view, ...peers].flatMap(pinnedBy).filter((epoch) => epoch > 0);
+  const known = peers.flatMap((each) =>
+    [...each.history, ...meta.job(each).pending].map(({ epoch }) => epoch),
+  );
+  const all = [...new Set([...known, ...pinned])].filter((epoch) => epoch > 0).sort((a, b) => a - b);
+  const shown = [...new Set([...pinned, ...all.toReversed()])].slice(0, CELLS_MAX).sort((a, b) => a - b);
+  return shown.map((epoch, i) => {
+    const before = shown[i - 1] ?? epoch;
+    // No view keeps every old epoch, so a long step is a gap too.
+    const isFar = (epoch - before) * US_PER_MS > 1.5 * params.barrierIntervalUs * params.checkpointFrequency;
+    return {
+      epoch,
+      state: stateOf(epoch, view, cluster),
+      followsGap: isFar || all.indexOf(epoch) - all.indexOf(before) > 1,
+    };
+  });
+}
+
+function stateOf(epoch: Epoch, view: StoredView, cluster: Cluster): EpochCell['state'] {
+  const { meta } = cluster;
+  if (epoch <= view.committed) {
+    const isOwed = readersOf(view, meta.version).some((reader) => cursorOn(view, reader) < epoch);
+    return epoch > view.logFrom && isOwed ? 'logged' : 'committed';
+  }
+  const { restart, pending } = meta.job(view);
+  const actor = cluster.actorOf(view);
+  if (restart !== null || actor === undefined) return 'none';
+  if (pending.some((each) => each.epoch >= epoch && each.collected)) return 'ready';
+  const queued = isTable(view)
+    ? actor.barriers
+    : actor.inputs.flatMap(({ items }) => items.filter((item) => item.is === 'barrier'));
+  return queued.some((barrier) => barrier.epoch === epoch) ? 'waits' : 'none';
+}

@@ -1,0 +1,58 @@
+import { US_PER_MS, US_PER_S } from '../../model/time.ts';
+import { WATCHABLE_CONFIG } from '../document/defaults.ts';
+import { bankInto, TRANSFERS } from './queue-parts.ts';
+import { story } from './story.ts';
+
+export const threeStreams = story({
+  id: 'three-streams',
+  title: 'Three streams, one order',
+  shows:
+    'A capture restores whole transactions from the streams of three Regions. Its sorter holds each row until the lowest resolved ts has passed it, so one late Region delays all of them.',
+  seed: 5,
+  untilUs: 12 * US_PER_S,
+  stopWhenDrained: true,
+  // Its path switches a rule off, and the first violation tears nothing yet.
+  stopOnViolation: false,
+  rate: 0.2,
+  cluster: {
+    ...bankInto('mysql://root@mysql-1:3306/?transaction-atomicity=table'),
+    splitKeys: ['t1_r3', 't1_r7'],
+    captures: [{ az: 'az-1' }],
+  },
+  config: WATCHABLE_CONFIG,
+  workload: [{ ...TRANSFERS, threads: 1, endAtUs: 8 * US_PER_S, thinkUs: 150 * US_PER_MS, sumPercent: 0 }],
+  commands: [
+    {
+      at: 3 * US_PER_S,
+      do: 'fault',
+      id: 'slow',
+      fault: 'slow-link',
+      with: { from: 'store-2', to: 'capture-a', ways: 'one', addUs: 600 * US_PER_MS },
+    },
+    { at: 6 * US_PER_S, do: 'heal', id: 'slow' },
+  ],
+  beats: [
+    {
+      id: 'start',
+      on: { at: 0 },
+      caption: 'A transfer changes two rows. Each Region sends its own rows, and its own resolved ts.',
+    },
+    {
+      id: 'leave',
+      on: { at: 2_200 * US_PER_MS },
+      caption:
+        'Once the watermark has passed a transfer, all of its rows are here. They leave together, as SQL.',
+    },
+    {
+      id: 'late',
+      on: { at: 3_600 * US_PER_MS },
+      caption: 'Region 2 is late, so some transfers are only half here. They wait above the watermark.',
+    },
+    {
+      id: 'healed',
+      on: { at: 6_000 * US_PER_MS },
+      caption:
+        'The link is fast again. The watermark catches up, and the transfers leave the sorter in commit order.',
+    },
+  ],
+});

@@ -1,0 +1,307 @@
+import { TS_ZERO } from '../../model/ts.ts';
+import { firstTrue } from '../base/first-true.ts';
+import { clamp } from '../base/geometry.ts';
+import type { Sheet } from '../base/sheet.ts';
+import { shortTs } from '../strings/format.ts';
+import { say } from '../strings/index.ts';
+import { crosses, type Histories } from '../subjects/histories.ts';
+import { Box, Drawing, firstFitting, Text, widthOf } from './drawing.tsx';
+import { layoutHistories, type HistoriesLayout } from './layout-histories.ts';
+import { RecoveryCards } from './recovery-cards.tsx';
+
+interface Props {
+  readonly picture: Histories;
+  readonly layout: HistoriesLayout;
+}
+
+/** Upstream's transactions above downstream's commits, joined row by row. The syncpoint is a line that no thread crosses. */
+export function HistoriesPicture({
+  picture,
+  sheet,
+  left = 0,
+}: {
+  picture: Histories;
+  sheet: Sheet;
+  left?: number;
+}) {
+  const layout = layoutHistories(picture, sheet, left);
+  const { band, lineX, em, tool } = layout;
+  const { torn, missing } = picture.counts;
+  const pair = picture.pairs.at(-1);
+  const props = { picture, layout };
+  return (
+    <Drawing
+      sheet={{ ...sheet, em }}
+      name={say.histories.described(torn, missing)}
+      data-picture="histories"
+      data-primary-ts={pair?.primaryTs}
+      data-secondary-ts={pair?.secondaryTs}
+      data-torn={torn}
+      data-missing={missing}
+    >
+      <Box {...band} tone="band" round={8} />
+      <rect className="drawing-past" x={band.x} y={band.y} width={lineX - band.x} height={band.h} rx={4} />
+      {pair !== undefined && (
+        <path className="drawing-line" d={`M${lineX} ${band.y - 3}v${band.h + 6}`} data-tone="deep" />
+      )}
+      <NextSyncpoint {...props} />
+      {layout.txns.map((txn) => (
+        <Txn key={txn.ts} txn={txn} {...props} />
+      ))}
+      {tool !== null && <RecoveryCards {...props} box={tool} />}
+      {layout.commits.map((commit) => (
+        <Commit key={commit.ts} commit={commit} {...props} />
+      ))}
+      {sheet.hasLabels && (
+        <>
+          <Stamps {...props} />
+          <Counts {...props} />
+        </>
+      )}
+      {layout.left > 0 && <Labels {...props} />}
+    </Drawing>
+  );
+}
+
+function thread(x0: number, y0: number, x1: number, y1: number): string {
+  const middle = (y0 + y1) / 2;
+  return `M${x0} ${y0}C${x0} ${middle} ${x1} ${middle} ${x1} ${y1}`;
+}
+
+function Txn({
+  txn: { ts, state, arrivals, x, w },
+  picture,
+  layout,
+}: Props & { txn: HistoriesLayout['txns'][number] }) {
+  const { txnY, boxH, commitY, commits, band } = layout;
+  return arrivals.map((at, row) => {
+    const isCrossing = crosses(ts, at, picture.pairs.at(-1));
+    const isWrong = state === 'torn' || isCrossing;
+    const commit =
+      commits.find((each) => each.ts === at) ??
+      (isCrossing ? { x: band.x + 4, w: 0, isUndone: false } : undefined);
+    const isUndone = commit?.isUndone === true;
+    // Threads fan out over their commit, in the order of their transactions.
+    const endX = commit && commit.x + clamp((x - commit.x) / 6, -0.4 * commit.w, 0.4 * commit.w);
+    return (
+      <g key={row} data-edge={isWrong ? 'accent' : undefined}>
+        {endX !== undefined && arrivals.indexOf(at) === row && (
+          <path
+            d={thread(x, txnY + arrivals.length * (boxH + 2) - 1, endX, commitY)}
+            data-tone={firstTrue({ quiet: isUndone, accent: isWrong }, 'water')}
+            data-dashed={isUndone || undefined}
+            opacity={isUndone ? 0.5 : 1}
+          />
+        )}
+        <Box
+          x={x - w / 2}
+          y={txnY + row * (boxH + 2)}
+          w={w}
+          h={boxH}
+          tone={firstTrue({ hollow: at === null || state === 'missing', accent: isWrong }, 'ink')}
+        />
+      </g>
+    );
+  });
+}
+
+function Commit({
+  commit,
+  picture,
+  layout: { commitY: y, commitH: h, em },
+}: Props & { commit: HistoriesLayout['commits'][number] }) {
+  const { ts, x, w, sum, rows, isUndone, isLater } = commit;
+  const words = say.histories;
+  const isNow = isLater && picture.commits.after.findLast((each) => !each.isUndone)?.ts === ts;
+  const isFilled = isNow || picture.commits.before.at(-1)?.ts === ts;
+  const isWrong = sum !== null && sum !== picture.rightSum;
+  const hasNote = isLater && h >= 2.5 * em;
+  const notes = { undone: words.undone, now: words.now, ts: shortTs(ts) };
+  const size = isLater && w > 4 * em ? 1.25 : 1;
+  return (
+    <g data-dashed={isUndone || undefined}>
+      <Box
+        x={x - w / 2}
+        {...{ y, w, h }}
+        tone={firstTrue({ hollow: isUndone, card: !isFilled, accent: isWrong }, 'deep')}
+      />
+      <g data-struck={isUndone || undefined}>
+        <Text
+          x={x}
+          y={y + h / 2 - (hasNote ? 0.55 * em : 0)}
+          align="middle"
+          size={size}
+          isBold
+          tone={firstTrue({ quiet: isUndone, on: isFilled, accent: isWrong }, 'ink')}
+        >
+          {firstFitting(sum === null ? [words.rows(rows), String(rows)] : [String(sum)], size * em, w)}
+        </Text>
+      </g>
+      {hasNote && (
+        <Text x={x} y={y + h / 2 + 0.7 * em} align="middle" tone={isFilled ? 'on' : 'quiet'}>
+          {firstFitting([notes[firstTrue({ undone: isUndone, now: isNow }, 'ts')]], em, w + 4)}
+        </Text>
+      )}
+    </g>
+  );
+}
+
+/** Until its pair is written, it has a place only upstream, and downstream lies beyond every commit. */
+function NextSyncpoint({
+  picture: { dueTs },
+  layout: { txns, commits, band, lineX, txnY, boxH, commitY, em },
+}: Props) {
+  const first = txns.find(({ ts }) => ts > (dueTs ?? Infinity));
+  if (first === undefined) return null;
+  const x = first.x - 0.66 * first.w;
+  const endX = Math.max(x, lineX, ...commits.map((commit) => commit.x + commit.step / 2));
+  const bottom = band.y + band.h;
+  return (
+    <>
+      <path
+        d={`M${x} ${band.y}V${txnY + 2 * boxH + 4}${thread(x, txnY + 2 * boxH + 4, endX, commitY)}V${bottom}`}
+        data-tone="deep"
+        data-dashed=""
+      />
+      {endX > lineX + 8 * em && (
+        <Text x={endX} y={bottom + em} align="end" tone="water">
+          {say.histories.due}
+        </Text>
+      )}
+    </>
+  );
+}
+
+/** The syncpoint's two timestamps at the ends of its line, and what is folded. */
+function Stamps({ picture: { pairs, crossing, txns, commits }, layout }: Props) {
+  const { band, lineX, em, isNarrow, txnY, boxH, commitY, commitH } = layout;
+  const words = say.histories;
+  const pair = pairs.at(-1);
+  const [above, below] = [band.y - 0.95 * em, band.y + band.h + 0.95 * em];
+  const w = widthOf(shortTs(pair?.secondaryTs ?? TS_ZERO), em) + 1.4 * em;
+  const ends =
+    pair === undefined
+      ? []
+      : [
+          { y: above, ts: pair.primaryTs, name: words.syncpoint },
+          { y: below, ts: pair.secondaryTs, name: crossing > 0 ? '' : words.equal },
+        ];
+  return (
+    <>
+      {pair === undefined && (
+        <Text x={band.x} y={below} tone="water" isBold>
+          {words.none}
+        </Text>
+      )}
+      {ends.map(({ y, ts, name }) => (
+        <g key={y}>
+          <rect
+            x={lineX - w / 2}
+            y={y - 0.75 * em}
+            width={w}
+            height={1.5 * em}
+            rx={0.75 * em}
+            data-tone="deep"
+          />
+          <Text x={lineX} y={y} align="middle" tone="on" isBold>
+            {shortTs(ts)}
+          </Text>
+          {!isNarrow && (
+            <Text x={lineX - w / 2 - 0.6 * em} y={y} align="end" tone="water" isBold={y === above}>
+              {name}
+            </Text>
+          )}
+        </g>
+      ))}
+      {crossing > 0 && (
+        <Text x={lineX + w / 2 + 0.6 * em} y={below} tone="accent" isBold>
+          {words.cross(crossing)}
+        </Text>
+      )}
+      {txns.hidden > 0 && (
+        <Text x={lineX + 0.6 * em} y={txnY + boxH}>
+          + {txns.hidden}
+        </Text>
+      )}
+      {commits.hidden > 0 && (
+        <Text x={lineX + 0.6 * em} y={commitY + commitH / 2}>
+          + {commits.hidden}
+        </Text>
+      )}
+    </>
+  );
+}
+
+const GLYPHS = { whole: ['ink', 'ink'], torn: ['hollow', 'accent'], missing: ['hollow', 'hollow'] } as const;
+
+/** The legend, which also counts. */
+function Counts({ picture: { counts, isLost }, layout: { band, em, isNarrow } }: Props) {
+  const y = band.y - 0.95 * em;
+  const entries = (['missing', 'torn', 'whole'] as const).slice(0, isNarrow ? 2 : 3).map((state) => {
+    const name = say.histories.counts[state === 'missing' && !isLost ? 'coming' : state];
+    return { state, name, w: widthOf(`${Math.max(10, counts[state])} ${name}`, em) + 2.2 * em };
+  });
+  return entries.map(({ state, name }, i) => {
+    const x = entries.slice(0, i + 1).reduce((from, { w }) => from - w, band.x + band.w + em);
+    const isLit = state === 'torn' && counts.torn > 0;
+    return (
+      <g key={state} data-edge={state === 'torn' ? 'accent' : undefined}>
+        {GLYPHS[state].map((tone, row) => (
+          <Box key={row} x={x} y={y + (row - 1) * 0.62 * em} w={0.7 * em} h={0.52 * em} tone={tone} />
+        ))}
+        <Text x={x + 1.2 * em} y={y} tone={isLit ? 'accent' : 'quiet'} isBold={isLit}>
+          {counts[state]} {name}
+        </Text>
+      </g>
+    );
+  });
+}
+
+/** The names of both rows, and between them the TSO map, with as many of its rows as have room. */
+function Labels({ picture: { pairs, rightSum }, layout: { band, left, em } }: Props) {
+  const words = say.histories;
+  const isTall = band.h > 9.5 * em;
+  const shown = pairs.slice(band.h > 5.4 * em ? -2 : -1);
+  const [x, w, h] = [0.9 * em, left - 1.6 * em, (2 + 1.5 * shown.length) * em];
+  const y = band.y + (band.h - h) / 2;
+  const nameH = (isTall ? 2.4 : 1) * em;
+  const names = [
+    { y: Math.min(band.y + 0.9 * em, y - nameH), name: words.upstream, about: words.txns },
+    {
+      y: Math.max(band.y + band.h - nameH - 0.4 * em, y + h + em),
+      name: words.downstream,
+      about: rightSum === null ? words.sizes : words.sums,
+    },
+  ];
+  return (
+    <>
+      {names.map((row) => (
+        <g key={row.name}>
+          <Text x={x} y={row.y} tone="ink" size={1.1} isBold>
+            {row.name}
+          </Text>
+          {isTall && (
+            <Text x={x} y={row.y + 1.35 * em}>
+              {row.about}
+            </Text>
+          )}
+        </g>
+      ))}
+      <Box x={x / 2} {...{ y, w, h }} tone="card" round={8} />
+      <Text x={x} y={y + em} tone="water" isBold>
+        {words.map}
+      </Text>
+      {shown.map(({ primaryTs, secondaryTs }, i) => {
+        const [rowY, tone] = [y + (2.45 + 1.5 * i) * em, i === shown.length - 1 ? 'on' : 'quiet'] as const;
+        return (
+          <g key={primaryTs}>
+            {tone === 'on' && <Box x={x / 2 + 3} y={rowY - 0.72 * em} w={w - 6} h={1.44 * em} tone="deep" />}
+            <Text x={(x + w) / 2} y={rowY} align="middle" tone={tone} isBold={tone === 'on'}>
+              {shortTs(primaryTs)} ↔ {shortTs(secondaryTs)}
+            </Text>
+          </g>
+        );
+      })}
+    </>
+  );
+}

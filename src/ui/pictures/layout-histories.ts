@@ -1,0 +1,63 @@
+import { clamp, rect } from '../base/geometry.ts';
+import type { Sheet } from '../base/sheet.ts';
+import type { Histories } from '../subjects/histories.ts';
+import { widthOf } from './drawing.tsx';
+
+export type HistoriesLayout = ReturnType<typeof layoutHistories>;
+
+/** Below this width there is no column of labels, and no TSO map. */
+const WIDE_PX = 640;
+
+/** Two rows in a band that the syncpoint divides, and after a disaster the tool's cards below it. `axisX` is where the stage's key axis begins. */
+export function layoutHistories(
+  { txns, commits, pairs, isLost }: Histories,
+  { w, h, hasLabels }: Sheet,
+  axisX: number,
+) {
+  const em = hasLabels ? clamp(Math.min(w / 72, h / (isLost ? 28 : 13)), 11, 20) : w / 30;
+  const left = w >= WIDE_PX ? axisX : 0;
+  const isNarrow = w - left < 44 * em;
+  const hasTool = hasLabels && isLost && h >= 18 * em;
+  const margin = hasLabels ? 1.9 * em : 0;
+  const upperH = hasTool ? clamp(h - 13.7 * em, 10.5 * em, 23 * em) : Math.min(h, 24 * em);
+  const top = hasLabels ? margin + (isLost ? 4 : 0) : 0;
+  const band = rect(left, top, w - left - (left === 0 ? 0 : 0.7 * em), upperH - top - margin);
+  const share = isNarrow ? 0.17 : 0.265;
+  const lineX = band.x + (pairs.length === 0 ? 0 : share * band.w);
+  const [pad, right] = [0.55 * em, band.x + band.w];
+  const spread = <T>(all: readonly T[], from: number, to: number, slots: number) =>
+    all.map((item, i) => ({ item, x: from + ((i + 0.5) * (to - from)) / slots, step: (to - from) / slots }));
+  const before = <T>(all: readonly T[], slots: number) =>
+    spread(all.slice(-slots).toReversed(), lineX - pad / 2, band.x + pad / 2, slots);
+  const foldW = (hidden: number) => (hidden > 0 && hasLabels ? widthOf(`+ ${hidden}`, em) + pad : 0);
+
+  const boxH = clamp(band.h / 11, 0.6 * em, 1.1 * em);
+  const commitH = clamp(band.h / 4, 1.7 * em, 3.3 * em);
+  const commitY = band.y + band.h - pad - commitH;
+  return {
+    em,
+    left,
+    isNarrow,
+    band,
+    lineX,
+    boxH,
+    commitY,
+    commitH,
+    txnY: band.y + pad,
+    txns: [
+      ...before(txns.before, isNarrow ? 2 : 5),
+      ...spread(txns.after, lineX + pad + foldW(txns.hidden), right - pad, Math.max(16, txns.after.length)),
+    ].map(({ item, x, step }) => ({ ...item, x, w: Math.min(1.35 * em, 0.76 * Math.abs(step)) })),
+    commits: [
+      ...before(commits.before, isNarrow ? 1 : 4),
+      ...spread(commits.after, lineX + pad + foldW(commits.hidden), right - pad, 4),
+    ].map(({ item, x, step }) => ({
+      ...item,
+      x,
+      step,
+      isLater: step > 0,
+      w: step > 0 ? 0.76 * step : -step - 4,
+    })),
+    tool: hasTool ? rect(band.x, upperH + 0.5 * em, band.w, h - upperH - 0.5 * em) : null,
+  };
+}

@@ -1,0 +1,102 @@
+import { groups } from 'd3-array';
+import { encodeRawKey } from '../../model/key.ts';
+import { rangesOverlap } from '../../model/region.ts';
+import type { SorterRow, SorterView } from '../../model/sorter-view.ts';
+import { clamp, rect, type Rect, type Size } from '../base/geometry.ts';
+import { shortKey } from '../base/short.ts';
+import type { KeyAxis } from '../stage/key-axis.ts';
+import { gutterOf } from '../stage/layout.ts';
+import { say } from '../strings/index.ts';
+import { firstFitting, widthOf } from './drawing.tsx';
+
+export type SorterLayout = ReturnType<typeof layoutSorter>;
+
+/** Lines stack up from the watermark, which stays in place, and what has left lies below it. Columns are those of the stage. */
+export function layoutSorter(view: SorterView, { w, h }: Size, axis: KeyAxis, { x: left, w: axisW }: Rect) {
+  const em = clamp(Math.min(w / 72, h / 16), 11, 20);
+  const isNarrow = axisW < 40 * em;
+  // A narrow picture has one commit's statements below each other.
+  const sentH = (isNarrow ? 3.2 : 1.75) * em;
+  const sentLines = isNarrow || h < 21 * em ? 1 : 2;
+  const sentY = h - sentLines * (sentH + 3);
+  const floorY = sentY - 0.9 * em;
+  const markY = floorY - 1.6 * em;
+  const slots = Math.max(1, Math.floor((markY - 6) / (1.85 * em + Math.max(0, markY - 12 * em) / 12)));
+  const pitch = (markY - 6) / slots;
+  const lines = view.lines.slice(0, view.linesTotal > slots ? Math.max(1, slots - 1) : slots);
+
+  const lowest = Math.min(...view.streams.map(({ resolved }) => resolved));
+  const columns = axis.columns.flatMap((column, i) => {
+    const range = { startKey: column.startKey, endKey: axis.columns[i + 1]?.startKey ?? '' };
+    const [stream] = view.streams
+      .filter((each) => rangesOverlap(each, range))
+      .sort((a, b) => Number(b.isScanning) - Number(a.isScanning) || a.resolved - b.resolved);
+    if (stream === undefined) return [];
+    const { resolved, isScanning } = stream;
+    const covered = Math.min(slots, view.lines.filter(({ ts }) => ts <= resolved).length);
+    const level = resolved <= view.watermark || isScanning ? markY : markY - 3 - covered * pitch;
+    const gutter = gutterOf(column.w) / 2;
+    return {
+      region: column.regions[0] ?? 0,
+      x: column.x + gutter,
+      w: column.w - 2 * gutter,
+      resolved,
+      isScanning,
+      level,
+      isLowest: resolved === lowest,
+    };
+  });
+  return {
+    em,
+    isNarrow,
+    left,
+    axisW,
+    markY,
+    floorY,
+    columns,
+    chipH: Math.min(1.9 * em, pitch - 4),
+    lines: lines.map((line, i) => ({
+      ...line,
+      y: markY - 3 - (i + 0.5) * pitch,
+      chips: chipsOf(line.rows, axis, em),
+    })),
+    newer: { count: view.linesTotal - lines.length, y: markY - 3 - (lines.length + 0.5) * pitch },
+    sent: Array.from({ length: sentLines }, (_, i) =>
+      rect(isNarrow ? 1 : left + 2, sentY + i * (sentH + 3), isNarrow ? w - 3 : axisW - 4, sentH),
+    ),
+  };
+}
+
+/** The rows of a line share their column. Where they would crowd it, those of one state are counted. */
+function chipsOf(rows: readonly SorterRow[], axis: KeyAxis, em: number) {
+  const columnOf = ({ key }: SorterRow) =>
+    axis.columns.findLast(({ startKey }) => startKey <= encodeRawKey(key));
+  return groups(rows, columnOf).flatMap(([column, own]) => {
+    if (column === undefined) return [];
+    const shown =
+      column.w / own.length >= 7 * em
+        ? own
+        : groups(own, ({ state }) => state).map(([, alike]) =>
+            alike.reduce((a, b) => ({ ...a, count: a.count + b.count, amount: null })),
+          );
+    const room = (column.w - gutterOf(column.w)) / shown.length;
+    return shown.map((row, i) => {
+      const label = firstFitting(labelsOf(row), em, room - em);
+      return {
+        ...row,
+        label,
+        x: column.x + ((i + 0.5) * column.w) / shown.length,
+        w: Math.max(3, Math.min(room - 4, widthOf(label, em) + 1.6 * em)),
+      };
+    });
+  });
+}
+
+/** From the longest to the shortest. */
+function labelsOf({ key, count, amount, state }: SorterRow): string[] {
+  const name = count > 1 ? say.sorter.rows(count) : shortKey(key);
+  const change = amount === null ? '' : `${amount < 0 ? '−' : '+'}${Math.abs(amount)}`;
+  return [[name, change, say.sorter.states[state]], [name, change], [count > 1 ? String(count) : change]].map(
+    (parts) => parts.filter((part) => part !== '').join('\u2002'),
+  );
+}

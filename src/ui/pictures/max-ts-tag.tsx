@@ -1,0 +1,70 @@
+import { TS_ZERO, type Ts } from '../../model/ts.ts';
+import { firstTrue } from '../base/first-true.ts';
+import { rect } from '../base/geometry.ts';
+import type { Sheet } from '../base/sheet.ts';
+import { shortTs } from '../strings/format.ts';
+import { say } from '../strings/index.ts';
+import { Text, widthOf } from './drawing.tsx';
+import type { Clock } from '../subjects/clocks.ts';
+
+type Tag = NonNullable<ReturnType<typeof layoutTag>>;
+
+/** The width of the stores' names, in em. */
+const NAMES_EM = 5.6;
+
+/** A tag points at its timestamp from the left. One without a timestamp stands at the left edge. */
+export function layoutTag(
+  { tag, ts: clockTs }: Clock,
+  x: (ts: Ts) => number,
+  y: number,
+  rowH: number,
+  { w: sheetW, em }: Sheet,
+) {
+  if (tag === undefined) return null;
+  const words = say.maxTs;
+  const px = Math.max(11, 0.8 * em);
+  const name = tag.ts === TS_ZERO ? words.none : words.tag(shortTs(tag.ts));
+  const origin = `Region ${tag.region}, ${words.from[tag.from]}`;
+  // A clock that is behind its tag has its dial and its reading in the same row.
+  const left = clockTs < tag.ts ? x(clockTs) + 12 * em : NAMES_EM * em + 3;
+  const full = rowH > 2.9 * px ? [name, origin] : [`${name} · ${origin}`];
+  const choices = tag.ts === TS_ZERO ? [[name]] : [...(sheetW > 480 ? [full] : []), [name], [words.tag('')]];
+  const widthOfAll = (all: readonly string[]) => Math.max(...all.map((line) => widthOf(line, px))) + 1.7 * px;
+  const lines = choices.find((each) => tag.ts === TS_ZERO || widthOfAll(each) <= x(tag.ts) - left) ?? [''];
+  const [w, h] = [widthOfAll(lines), Math.min(rowH - 2, (0.6 + 1.2 * lines.length) * px)];
+  return { ...tag, lines, px, ...rect(tag.ts === TS_ZERO ? left : x(tag.ts) - w, y - h / 2, w, h) };
+}
+
+/** The largest timestamp that a replica knows of its Region, and where it came from. */
+export function MaxTsTag({
+  tag: { store, ts, lines, px, x, y, w, h },
+  leads,
+  em,
+}: {
+  tag: Tag;
+  leads: boolean;
+  em: number;
+}) {
+  const body = x + w - 0.8 * px;
+  return (
+    <g data-max-ts={ts} data-store={store}>
+      <polygon
+        className="drawing-tag"
+        data-leads={leads || undefined}
+        points={`${x},${y} ${body},${y} ${x + w},${y + h / 2} ${body},${y + h} ${x},${y + h}`}
+      />
+      {lines.map((line, i) => (
+        <Text
+          key={line}
+          x={x + 0.6 * px}
+          y={y + h / 2 + (i - (lines.length - 1) / 2) * 1.2 * px}
+          size={px / em}
+          isBold={i === 0}
+          tone={firstTrue({ accent: ts === TS_ZERO, on: leads }, 'water')}
+        >
+          {line}
+        </Text>
+      ))}
+    </g>
+  );
+}

@@ -1,0 +1,249 @@
+import type { UndoRow } from '../../model/frame.ts';
+import { balanceOf, shortSql } from '../../model/short-sql.ts';
+import { firstTrue } from '../base/first-true.ts';
+import { clamp, type Point, type Rect } from '../base/geometry.ts';
+import { say, tell } from '../strings/index.ts';
+import { accountNumber } from '../subjects/accounts.ts';
+import type { Histories } from '../subjects/histories.ts';
+import { Arrow, Box, Statement, Text, widthOf } from './drawing.tsx';
+import type { HistoriesLayout } from './layout-histories.ts';
+
+interface Props {
+  readonly picture: Histories;
+  readonly layout: HistoriesLayout;
+  readonly box: Rect;
+}
+
+type Inverse = UndoRow['inverses'][number];
+
+const ROWS_MAX = 5;
+
+/** Below two histories: the sum, and what the tool does about it. Undo has a card for each of its transactions, and the present one as SQL. */
+export function RecoveryCards(props: Props) {
+  const {
+    picture: { way, undo, refusal },
+    layout: { em, left, lineX, isNarrow },
+    box,
+  } = props;
+  const words = say.histories;
+  const x = isNarrow ? box.x + 1 : lineX + 0.55 * em;
+  const area = { ...box, x, w: box.x + box.w - x - 1 };
+  const notes = { waits: words.waits, reads: words.reads, none: '' };
+  const note =
+    refusal === null
+      ? notes[firstTrue({ waits: way === null, reads: undo?.phase === 'reads' }, 'none')]
+      : say.story.failed(tell(refusal));
+  return (
+    <>
+      {way !== null &&
+        left > 0 &&
+        words.ways[way].map((line, i) => (
+          <Text
+            key={line}
+            x={0.9 * em}
+            y={box.y + (1.2 + 1.35 * i) * em}
+            tone={i === 0 ? 'ink' : 'quiet'}
+            size={i === 0 ? 1.1 : 1}
+            isBold={i === 0}
+          >
+            {line}
+          </Text>
+        ))}
+      {!isNarrow && lineX > box.x && <Sum {...props} />}
+      {note === '' ? (
+        <WayBack {...props} />
+      ) : (
+        <foreignObject x={area.x} y={area.y} width={area.w} height={area.h}>
+          <p className="drawing-note" data-refused={refusal !== null || undefined}>
+            {note}
+          </p>
+        </foreignObject>
+      )}
+      {note === '' && undo !== null && <Cards {...props} box={area} undo={undo} />}
+    </>
+  );
+}
+
+function Sum({ picture: { sum, rightSum }, layout: { em, lineX }, box: { x, y, h } }: Props) {
+  if (sum === null || rightSum === null) return null;
+  const words = say.histories;
+  const size = Math.min(4.6, h / em - 4, (lineX - x - 2 * em) / widthOf(String(rightSum), em));
+  return (
+    <>
+      <Text x={x + em} y={y + 1.2 * em} size={1.1}>
+        {words.sum}
+      </Text>
+      <Text
+        x={x + em}
+        y={y + (2 + 0.55 * size) * em}
+        size={size}
+        tone={sum === rightSum ? 'water' : 'accent'}
+        isBold
+      >
+        {sum}
+      </Text>
+      <Text x={x + em} y={y + (2.8 + 1.1 * size) * em} size={1.1}>
+        {sum === rightSum ? words.isRight : words.shouldBe(rightSum)}
+      </Text>
+    </>
+  );
+}
+
+/** An arrow from each commit that is taken back to the one before, or one from the last to the syncpoint. */
+function WayBack({ picture: { way, undo }, layout: { commits, commitY, commitH, band, lineX, em } }: Props) {
+  const later = commits.filter(({ isLater }) => isLater);
+  const last = later.at(-1);
+  if (last === undefined || way === 'redo') return null;
+  if (way !== 'reverse') {
+    const y = band.y + band.h + 0.95 * em;
+    return (
+      <Arrow
+        from={[last.x + last.w / 2, y]}
+        to={[lineX + 3.8 * em, y]}
+        tone={last.isUndone ? 'ink' : 'accent'}
+      />
+    );
+  }
+  const y = commitY + commitH / 2;
+  return later.map(({ ts, x, w, step }) => {
+    const state = undo?.inverses.find((each) => each.ts === ts)?.state ?? 'next';
+    return (
+      state !== 'next' && (
+        <Arrow
+          key={ts}
+          from={[x - w / 2 - 3, y]}
+          to={[Math.max(lineX, x - step + w / 2) + 4, y]}
+          tone={state === 'done' ? 'ink' : 'accent'}
+        />
+      )
+    );
+  });
+}
+
+function Cards({ undo: { mode, inverses }, layout, box }: Props & { undo: UndoRow }) {
+  const { em, commits, band } = layout;
+  const perLine = mode === 'reverse' ? 1 : columnsIn(box.w / inverses.length, em);
+  const needed = Math.max(...inverses.map(({ count }) => Math.ceil(count / perLine)));
+  const lines = clamp(Math.min(needed, Math.floor((box.h / em - 5.6) / 1.5)), 1, ROWS_MAX);
+  const sqlY = box.y + (3.3 + 1.5 * lines) * em;
+  const present = inverses.findLast(({ state }) => state !== 'next');
+  return (
+    <>
+      {inverses.map((inverse, i) => {
+        const step = box.w / inverses.length;
+        const own = mode === 'reverse' ? commits.find(({ ts }) => ts === inverse.ts) : undefined;
+        const [x, w] = own === undefined ? [box.x + box.w - (i + 0.5) * step, step] : [own.x, own.step];
+        const top = band.y + band.h + (own === undefined ? 0.95 : -0.6) * em;
+        const gap = inverses.length === 1 ? 0 : 0.06 * w;
+        return (
+          <g
+            key={inverse.number}
+            data-inverse={inverse.state}
+            data-edge={inverse.state === 'running' ? 'accent' : undefined}
+          >
+            <path
+              d={`M${x} ${top}V${inverse === present ? sqlY : box.y}`}
+              data-tone={inverse.state === 'running' ? 'accent' : 'plain'}
+            />
+            <Card inverse={inverse} x={x - (w - gap) / 2} y={box.y} w={w - gap} lines={lines} em={em} />
+          </g>
+        );
+      })}
+      {present !== undefined && (
+        <Sql inverse={present} box={{ ...box, y: sqlY, h: box.y + box.h - sqlY }} layout={layout} />
+      )}
+    </>
+  );
+}
+
+/** As many of its statements as have room. */
+function Sql({
+  inverse: { rows, count, state },
+  box: { x, y, w, h },
+  layout: { em, isNarrow },
+}: Omit<Props, 'picture'> & { inverse: Inverse }) {
+  const shown = rows.slice(0, clamp(Math.floor((h / em - 0.7) / 1.5), 1, ROWS_MAX));
+  const more = count === shown.length || isNarrow ? '' : say.sorter.more(count - shown.length);
+  const yOf = (line: number) => y + (1.05 + 1.5 * line) * em;
+  return (
+    <>
+      <Box
+        {...{ x, y, w }}
+        h={(0.6 + 1.5 * shown.length) * em}
+        tone={state === 'running' ? 'pale' : 'card'}
+      />
+      {shown.map((row, i) => (
+        <Statement
+          key={row.key}
+          x={x + 0.8 * em}
+          y={yOf(i)}
+          w={w - 1.6 * em - widthOf(more, em)}
+          px={em}
+          text={shortSql(row) ?? row.key}
+        />
+      ))}
+      <Text x={x + w - 0.8 * em} y={yOf(shown.length - 1)} align="end">
+        {more}
+      </Text>
+    </>
+  );
+}
+
+function columnsIn(w: number, em: number): number {
+  return Math.max(1, Math.floor(w / (11.5 * em)));
+}
+
+function Card({
+  inverse: { number, state, rows, count },
+  x,
+  y,
+  w,
+  lines,
+  em,
+}: Point & { inverse: Inverse; w: number; lines: number; em: number }) {
+  const words = say.histories;
+  const columns = columnsIn(w, em);
+  const room = Math.min(rows.length, columns * lines);
+  const shown = rows.slice(0, count > room && room === columns * lines ? room - 1 : room);
+  const used = Math.ceil((shown.length + Number(count > shown.length)) / columns);
+  const hasIds = w > 8.6 * em;
+  const pad = (hasIds ? 0.7 : 0.3) * em;
+  const cell = (i: number) => ({
+    x: x + ((i % columns) * w) / columns + pad,
+    y: y + (3 + 1.5 * Math.floor(i / columns)) * em,
+  });
+  const tone = state === 'running' ? 'accent' : 'ink';
+  const valueOf = (value: string | null = null) => balanceOf(value) ?? (value === null ? '∅' : '…');
+  return (
+    <>
+      <Box {...{ x, y, w }} h={(2.6 + 1.5 * used) * em} tone="card" round={8} />
+      <Text x={x + pad} y={y + 1.2 * em} tone={tone} isBold>
+        {hasIds ? words.card(number) : number}
+      </Text>
+      <Text
+        x={x + w - pad}
+        y={y + 1.2 * em}
+        align="end"
+        tone={firstTrue({ ok: state === 'done', accent: state === 'running' }, 'quiet')}
+      >
+        {words.states[state]}
+      </Text>
+      {shown.map(({ key, value, oldValue }, i) => (
+        <g key={key}>
+          {hasIds && <Text {...cell(i)}>id {accountNumber(key)}</Text>}
+          <Text
+            x={cell(i).x + Math.min(w / columns - 2 * pad, columns > 1 ? 8 * em : Infinity)}
+            y={cell(i).y}
+            align="end"
+            tone={tone}
+          >
+            {valueOf(oldValue)}
+            {hasIds ? ' → ' : '→'}
+            <tspan fontWeight={700}>{valueOf(value)}</tspan>
+          </Text>
+        </g>
+      ))}
+      {count > shown.length && <Text {...cell(shown.length)}>{say.sorter.more(count - shown.length)}</Text>}
+    </>
+  );
+}

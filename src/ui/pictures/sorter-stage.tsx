@@ -1,0 +1,284 @@
+import type { TargetRow } from '../../model/frame.ts';
+import type { SentLine, SorterView } from '../../model/sorter-view.ts';
+import type { Ts } from '../../model/ts.ts';
+import { rect, type Rect } from '../base/geometry.ts';
+import { fit } from '../base/text-width.ts';
+import type { RowProps } from '../stage/spot.tsx';
+import { useUi } from '../state/context.ts';
+import { count, shortTs, withoutPadding } from '../strings/format.ts';
+import { say, tell } from '../strings/index.ts';
+import { CaptureHandles } from './capture-handles.tsx';
+import { Arrow, Box, Drawing, firstFitting, Statement, Text } from './drawing.tsx';
+import { layoutSorter, type SorterLayout } from './layout-sorter.ts';
+import { Sized } from './subject-picture.tsx';
+
+interface Props {
+  readonly view: SorterView;
+  readonly layout: SorterLayout;
+}
+
+/** The tide from inside one capture: each Region's water, and the commits that sink through the watermark and leave. */
+export function SorterStage({ axis, layout: stage, frame, changefeed }: RowProps) {
+  const view = useUi(({ sorter }) => sorter);
+  if (view === null) return null;
+  const balances = frame.targets.find((target) => target.changefeed === changefeed)?.balances ?? null;
+  return (
+    <Sized>
+      {(sheet) => {
+        const layout = layoutSorter(view, sheet, axis, stage.header);
+        const { em, left, axisW, markY, floorY, newer } = layout;
+        const props = { view, layout };
+        return (
+          <>
+            <Drawing
+              sheet={{ ...sheet, em }}
+              name={say.sorter.described(view.depth, shortTs(view.watermark))}
+              data-picture="sorter"
+              data-watermark={view.watermark}
+              data-depth={view.depth}
+            >
+              <Labels {...props} balances={balances} />
+              {view.process === null ? (
+                <>
+                  <Box x={left + 2} y={2} w={axisW - 4} h={floorY - 2} tone="dead" />
+                  <Text x={left + axisW / 2} y={floorY + 1.4 * em} align="middle" tone="accent" isBold>
+                    {say.sorter.nobody}
+                  </Text>
+                </>
+              ) : (
+                <>
+                  {layout.columns.map((column) => (
+                    <Stream key={column.region} column={column} {...props} />
+                  ))}
+                  <path className="drawing-line" d={`M${left - 2} ${markY}h${axisW}`} data-tone="deep" />
+                  <Lines {...props} />
+                  {newer.count > 0 && newer.y > 0 && (
+                    <Text x={left + axisW / 2} y={newer.y} align="middle" tone="ink">
+                      {say.sorter.newer(newer.count)}
+                    </Text>
+                  )}
+                </>
+              )}
+            </Drawing>
+            {frame.captures.length === 1 && (
+              <CaptureHandles
+                frame={frame}
+                boxOf={() => rect(2, 0, left - (layout.isNarrow ? 4 : 6) * em, 3.4 * em)}
+                mendOf={() => rect(left + em, em, 0, 24)}
+              />
+            )}
+          </>
+        );
+      }}
+    </Sized>
+  );
+}
+
+function Labels({
+  view,
+  layout: { em, left, markY, sent, isNarrow },
+  balances,
+}: Props & { balances: TargetRow['balances'] }) {
+  const words = say.sorter;
+  const x = isNarrow ? 4 : 0.9 * em;
+  const isTall = markY > 8.6 * em && !isNarrow;
+  const sentY = (sent[0]?.y ?? 0) + (sent.length > 1 ? 0.9 : -0.1) * em;
+  return (
+    <>
+      <Text x={x} y={em} tone="ink" size={1.1} isBold>
+        {words.name}
+      </Text>
+      {view.process !== null && !isNarrow && (
+        <Text x={x} y={2.35 * em}>
+          {words.inside(say.story.process(view.process))}
+        </Text>
+      )}
+      {isTall ? (
+        <>
+          <Text x={x} y={4.9 * em} tone="ink" size={2.2} isBold>
+            {count(view.depth)}
+          </Text>
+          <Text x={x} y={6.8 * em}>
+            {words.wait(view.depth)}
+          </Text>
+        </>
+      ) : (
+        markY > 5 * em && (
+          <Text x={x} y={(isNarrow ? 2.35 : 3.7) * em} tone="ink">
+            {words.rows(view.depth)}
+          </Text>
+        )
+      )}
+      <Text x={x} y={markY + (isNarrow ? 0.6 * em : 0)} tone="water" isBold>
+        {words.watermark}
+      </Text>
+      {!isNarrow && (
+        <>
+          <Text x={left - 0.6 * em} y={markY + 0.2 * em} align="end" tone="water" isBold>
+            {shortTs(view.watermark)}
+          </Text>
+          {sent.length > 1 && (
+            <Text x={x} y={markY + 1.3 * em}>
+              {words.complete}
+            </Text>
+          )}
+          <Text x={x} y={sentY} tone="ink" isBold>
+            {view.isSql ? words.sentAsSql : words.sent}
+          </Text>
+          {balances !== null && (
+            <Text x={x} y={sentY + 1.35 * em} tone={balances.sum === balances.expected ? 'quiet' : 'accent'}>
+              {words.sum} <tspan fontWeight={700}>{balances.sum}</tspan>
+            </Text>
+          )}
+        </>
+      )}
+    </>
+  );
+}
+
+function Stream({
+  column,
+  layout: { em, markY, floorY, columns },
+}: Props & { column: SorterLayout['columns'][number] }) {
+  const { region, x, w, level, resolved, isScanning, isLowest } = column;
+  const words = say.sorter;
+  const ts = shortTs(resolved);
+  const waves = Math.max(1, Math.round(w / 22));
+  const surface = `M${x} ${level}q${w / waves / 2} -3 ${w / waves} 0${`t${w / waves} 0`.repeat(waves - 1)}`;
+  const choices = [...(isLowest && columns.length > 1 ? [words.lowest(ts)] : []), words.resolved(ts), ts];
+  return (
+    <g data-stream={region} data-resolved={resolved}>
+      <Box x={x} y={2} w={w} h={markY - 2} tone="band" />
+      <rect className="drawing-tide" x={x} y={markY} width={w} height={floorY - markY} />
+      {level < markY && (
+        <>
+          <path className="drawing-water" d={`${surface}V${markY}H${x}z`} />
+          <path d={surface} data-tone="water" />
+        </>
+      )}
+      <Text x={x + w / 2} y={(markY + floorY) / 2 + 1} align="middle" tone="ink" isBold={isLowest}>
+        {firstFitting(isScanning ? [words.scanning] : choices, em, w - 4)}
+      </Text>
+      {w > 2 * em && (
+        <Arrow from={[x + w / 2, floorY + 1]} to={[x + w / 2, floorY + 0.9 * em - 2]} tone="water" />
+      )}
+    </g>
+  );
+}
+
+/** A commit keeps its element when it leaves, so it glides down through the watermark. */
+function Lines({ view: { sent, held }, layout }: Props) {
+  const { em, left, isNarrow, chipH } = layout;
+  const [first] = layout.sent;
+  const stamp = (ts: Ts) => (
+    <Text x={left - 0.6 * em} y={0} align="end">
+      {isNarrow ? shortTs(ts).split(' · ')[0] : shortTs(ts)}
+    </Text>
+  );
+  const gone = layout.sent.slice(held === null ? 0 : 1).flatMap((box, i) => {
+    const line = sent[i];
+    if (line === undefined) return [];
+    const key = layout.lines.some(({ ts }) => ts === line.ts) ? `early ${line.ts}` : line.ts;
+    return {
+      key,
+      y: box.y + box.h / 2,
+      body: (
+        <>
+          {!isNarrow && stamp(line.ts)}
+          <Sent line={line} box={{ ...box, y: -box.h / 2 }} layout={layout} />
+        </>
+      ),
+    };
+  });
+  const waiting = layout.lines.map(({ ts, y, chips, isTxn }) => {
+    const isHalf = chips.some(({ state }) => state === 'coming');
+    const body = (
+      <>
+        {stamp(ts)}
+        {isTxn && (
+          <path
+            d={`M${chips[0]?.x ?? 0} 0H${chips.at(-1)?.x ?? 0}`}
+            data-tone={isHalf ? 'accent' : 'ink'}
+            data-dashed={isHalf || undefined}
+          />
+        )}
+        {chips.map(({ key, state, x, w, label }) => (
+          <g
+            key={key}
+            data-change={state}
+            data-ts={ts}
+            data-dashed={state === 'coming' || undefined}
+            data-edge={state === 'coming' ? 'accent' : undefined}
+          >
+            <Box x={x - w / 2} y={-chipH / 2} w={w} h={chipH} tone={TONES[state]} />
+            <Text
+              x={x}
+              y={0}
+              align="middle"
+              tone={state === 'coming' ? 'accent' : 'on'}
+              isBold={state !== 'coming'}
+            >
+              {label}
+            </Text>
+          </g>
+        ))}
+      </>
+    );
+    return { key: ts, y, body };
+  });
+  return (
+    <>
+      {[...gone.toReversed(), ...waiting].map(({ key, y, body }) => (
+        <g key={key} className="drawing-moves" transform={`translate(0 ${y})`}>
+          {body}
+        </g>
+      ))}
+      {held !== null && first !== undefined && (
+        <>
+          <Box {...first} tone="pale" />
+          <Text x={first.x + 0.7 * em} y={first.y + first.h / 2} tone="accent">
+            {fit(say.sorter.held(held.rows, tell(held.by)), { px: em, tabular: true }, first.w - 1.4 * em)}
+          </Text>
+        </>
+      )}
+    </>
+  );
+}
+
+const TONES = { waiting: 'ink', coming: 'hollow', early: 'accent' } as const;
+
+function Sent({
+  line: { rows, count: all },
+  box,
+  layout: { em, isNarrow },
+}: {
+  line: SentLine;
+  box: Rect;
+  layout: SorterLayout;
+}) {
+  const px = Math.max(11, 0.9 * em);
+  const w = (isNarrow || all === 1 ? box.w : box.w / 2) - 0.8 * em;
+  return (
+    <g data-edge={rows.some(({ text }) => text === null) ? 'accent' : undefined}>
+      <Box {...box} tone="card" />
+      {rows.map(({ key, text }, i) => {
+        const at = isNarrow
+          ? { x: box.x + 0.7 * em, y: (i - (rows.length - 1) / 2) * 1.4 * em }
+          : { x: box.x + 0.7 * em + (i * box.w) / 2, y: 0 };
+        if (i > 0 && all > rows.length)
+          return (
+            <Text key={key} {...at}>
+              {say.sorter.more(all - 1)}
+            </Text>
+          );
+        return text === null ? (
+          <Text key={key} {...at} tone="accent" isBold>
+            {say.sorter.missing(key)}
+          </Text>
+        ) : (
+          <Statement key={key} {...at} {...{ w, px }} text={withoutPadding(text)} />
+        );
+      })}
+    </g>
+  );
+}

@@ -1,0 +1,47 @@
+import { rect, type Rect } from '../base/geometry.ts';
+import { refTo } from '../base/refs.ts';
+import { storeIdOf } from '../base/server-name.ts';
+import { labelFont, textWidth } from '../base/text-width.ts';
+import { say } from '../strings/index.ts';
+import { CaptureRows } from './capture-rows.tsx';
+import { place, Spot, type RowProps } from './spot.tsx';
+
+/** The room of the switch at the row's end. */
+const SWITCH_PX = 190;
+
+/** After a disaster: the upstream servers in one row, and the target. */
+export function LostServers({ box, ...props }: RowProps & { box: Rect }) {
+  const { frame, layout } = props;
+  const servers = frame.processes.filter(
+    ({ kind, cluster }) => cluster === 'upstream' && ['pd', 'store', 'capture'].includes(kind),
+  );
+  const left = layout.isCompact ? 110 : layout.header.x;
+  const right = box.w - SWITCH_PX * Math.max(0.85, layout.unit);
+  const w = (right - left - 4) / servers.length;
+  return (
+    <>
+      <div className="stage-band" style={place({ ...box, w: right })} />
+      <div className="stage-label stage-lost" style={place({ ...box, w: left })}>
+        <b>{say.histories.lost}</b>
+      </div>
+      {servers.map(({ id, kind }, i) => {
+        const name = say.story.process(id);
+        return (
+          <Spot
+            key={id}
+            target={kind === 'store' ? refTo.store(storeIdOf(id)) : refTo.process(id)}
+            name={`${name}, ${say.story.stage.health.down}`}
+            className="stage-cell"
+            state="down"
+            hasActions
+            isTabStop={i === 0}
+            box={rect(left + i * w, box.y + 3, w - 4, box.h - 6)}
+          >
+            {textWidth(name, labelFont(13.5, layout.unit)) + 10 < w && name}
+          </Spot>
+        );
+      })}
+      <CaptureRows {...props} />
+    </>
+  );
+}

@@ -1,0 +1,32 @@
+import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import { firstTrue } from '../base/first-true.ts';
+import { usePage, useUi } from '../state/context.ts';
+import type { StageView } from '../state/tools.ts';
+import { say } from '../strings/index.ts';
+import { Switch, type Choice } from '../widgets/switch.tsx';
+import { hasChangefeedIn, ownViewOf } from './parts.ts';
+
+/** What the stage shows: a story's own picture, board or reads, a capture's sorter, or the tide. */
+export function ViewSwitch({ scenario }: { scenario: ScenarioDoc }) {
+  const { store } = usePage();
+  const { view, hasTide } = useUi(({ stageView, commands }) => ({
+    view: stageView,
+    hasTide: hasChangefeedIn(scenario, commands),
+  }));
+  const own = ownViewOf(scenario);
+  const words = say.story.stage;
+  const plain = firstTrue({ writes: own === 'reads', tide: hasTide && own !== 'board' }, 'plain');
+  const choices: Choice<StageView>[] = [
+    ...(own === null ? [] : [{ id: 'own', words: words[own] } as const]),
+    ...(hasTide ? [{ id: 'sorter', words: say.sorter.name } as const] : []),
+    { id: 'plain', words: words[plain] },
+  ];
+  return (
+    <Switch
+      label={words.shows}
+      chosen={choices.some(({ id }) => id === view) ? view : 'plain'}
+      onChoose={(stageView) => store.setState({ stageView })}
+      choices={choices}
+    />
+  );
+}

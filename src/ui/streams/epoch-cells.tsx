@@ -1,0 +1,81 @@
+import { Fragment, useEffect, useRef, type RefObject } from 'react';
+import type { StreamRow, ViewRow } from '../../model/streaming/rows.ts';
+import { US_PER_MS } from '../../model/time.ts';
+import { say } from '../strings/index.ts';
+import './epochs.css';
+
+/** A view's epochs: stacked with their states in a tall card, and otherwise a strip that numbers them by barrier. */
+export function EpochCells({
+  stream,
+  view,
+  isStacked,
+}: {
+  stream: StreamRow;
+  view: ViewRow;
+  isStacked: boolean;
+}) {
+  const read = stream.answer?.read?.find(([name]) => name === view.name)?.[1];
+  const words = say.epochs.states;
+  return (
+    <span className="epochs" data-stacked={isStacked || undefined} aria-hidden="true">
+      {view.epochs.map(({ epoch, state, followsGap }) => (
+        <Fragment key={epoch}>
+          {followsGap && <span>…</span>}
+          <span
+            className="epoch"
+            data-epoch={epoch}
+            data-state={state}
+            data-read={epoch === read || undefined}
+            title={`${epoch} ${words[state]}`}
+          >
+            <b>
+              {isStacked ? epoch : Math.round((epoch * US_PER_MS) / stream.params.barrierIntervalUs) % 100}
+            </b>
+            {isStacked && <span>{words[state]}</span>}
+          </span>
+        </Fragment>
+      ))}
+    </span>
+  );
+}
+
+export function EpochLegend() {
+  return (
+    <span className="epoch-legend">
+      <b>{say.epochs.name}</b>
+      {(['committed', 'logged', 'ready', 'waits'] as const).map((state) => (
+        <span key={state}>
+          <i className="epoch" data-state={state} />
+          {say.epochs.states[state]}
+        </span>
+      ))}
+    </span>
+  );
+}
+
+/** Joins the cells that the last query has read. It slants where their epochs differ. The cards' grid places them, so they are measured. */
+export function QueryLine({ area }: { area: RefObject<HTMLElement | null> }) {
+  const line = useRef<SVGGElement>(null);
+  useEffect(() => {
+    const origin = area.current?.getBoundingClientRect();
+    const [a, b] = [...(area.current?.querySelectorAll('[data-read]') ?? [])]
+      .map((cell) => cell.getBoundingClientRect())
+      .sort((one, other) => one.x - other.x);
+    const isShown = origin !== undefined && a !== undefined && b !== undefined && a.right < b.x;
+    line.current?.setAttribute('display', isShown ? 'inline' : 'none');
+    if (!isShown) return;
+    const [dx, dy] = [(b.x - a.right) / 2, (b.y - a.y) / 2];
+    line.current?.setAttribute(
+      'transform',
+      `translate(${a.right + dx - origin.x} ${a.y + a.height / 2 + dy - origin.y})`,
+    );
+    line.current?.firstElementChild?.setAttribute('d', `M${3 - dx} ${-dy}L${dx - 3} ${dy}`);
+  });
+  return (
+    <g ref={line} className="epoch-query" display="none">
+      <path />
+      <rect x={-23} y={-9} width={46} height={18} rx={9} />
+      <text>{say.epochs.query}</text>
+    </g>
+  );
+}

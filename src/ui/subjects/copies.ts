@@ -1,0 +1,19 @@
+import type { SimTime } from '../../model/time.ts';
+import type { TraceRecord } from '../../model/trace.ts';
+
+/** A key holds v + 1 if it was put twice, and the read after that returned the second value. */
+export function counterAt(
+  records: readonly TraceRecord[],
+  now: SimTime,
+): { readonly holding: number; readonly keys: number } {
+  const puts = new Map<string, (string | null)[]>();
+  const reads = new Map<string, string | null>();
+  for (const { at, event } of records) {
+    if (at > now) break;
+    if (event.kind === 'client.invoked' && event.op === 'put')
+      puts.set(event.key, [...(puts.get(event.key) ?? []), event.value]);
+    if (event.kind === 'client.acked' && event.op === 'get') reads.set(event.key, event.value);
+  }
+  const holding = [...puts].filter(([key, values]) => values.length > 1 && reads.get(key) === values.at(-1));
+  return { holding: holding.length, keys: puts.size };
+}

@@ -1,0 +1,38 @@
+import type { Frame } from '../../model/frame.ts';
+import type { EntityRef } from '../../model/inspection.ts';
+import { rangeContains, rangesOverlap } from '../../model/region.ts';
+import { regionsById } from '../base/lookup.ts';
+import { processOf, regionOf } from '../base/refs.ts';
+
+/** A user key of the span whose sorter is shown: that of the selected capture or Region, else the `shown` one, else the slowest. */
+export function sorterKeyOf(
+  frame: Frame,
+  changefeed: string,
+  selection: EntityRef | null,
+  shown: string | undefined,
+): string {
+  const rangeOf = ({ startWords, endWords }: { startWords: string; endWords: string }) => ({
+    startKey: startWords === '−∞' ? '' : startWords,
+    endKey: endWords === '+∞' ? '' : endWords,
+  });
+  const spans = frame.captures
+    .flatMap(({ process, spans: own }) => own.map((span) => ({ ...span, ...rangeOf(span), process })))
+    .filter((span) => span.changefeed === changefeed)
+    .sort((a, b) => a.resolvedTs - b.resolvedTs);
+  const region = regionsById(frame.regions).get(regionOf(selection) ?? 0);
+  const chosen = spans.filter((span) =>
+    region === undefined
+      ? span.process === processOf(selection, frame)
+      : rangesOverlap(span, rangeOf(region)),
+  );
+  // The owner still knows the span of a dead capture.
+  const known = frame.changefeeds.find(({ id }) => id === changefeed)?.spans.map(rangeOf) ?? [];
+  const wanted = chosen.length > 0 ? chosen : known;
+  if (shown !== undefined && (wanted.length === 0 || wanted.some((span) => rangeContains(span, shown))))
+    return shown;
+  return (chosen[0] ?? spans[0] ?? known[0])?.startKey ?? '';
+}
+
+export function hasSorter({ captures, changefeeds }: Frame, ref: EntityRef): boolean {
+  return changefeeds.length > 0 && captures.some(({ process }) => process === processOf(ref, null));
+}
