@@ -6,6 +6,7 @@ import { traced } from './trace.mjs';
 
 const STORIES = [
   { id: 'first-light', from: '3s', frameMs: 8 },
+  { id: 'a-store-dies', from: '3s', frameMs: 8 },
   // The pictures of the designs' mechanisms: the sorter, two histories, epochs and a max ts.
   { id: 'three-streams', from: '3s', frameMs: 8 },
   { id: 'dr-syncpoint', from: '4s', frameMs: 8 },

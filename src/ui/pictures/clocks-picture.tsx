@@ -181,17 +181,17 @@ function ClockRow({ clock, sheet, x, y, rowH, pastTs }: RowProps) {
           tone={tone}
           isBold={leads || isBehind}
         >
-          {readingOf(clock, pastTs, sheet.w > 45 * em)}
+          {readingOf(clock, pastTs, sheet.w - dialX > 14 * em)}
         </Text>
       </g>
     </g>
   );
 }
 
-function readingOf({ ts, tag, leads, isBehind }: Clock, pastTs: Ts, isWide: boolean): string {
+function readingOf({ ts, tag, leads, isBehind }: Clock, pastTs: Ts, hasRoom: boolean): string {
   if (isBehind && pastTs - ts > LOGICAL_PER_TICK)
     return shortTs(ts) + say.pictures.clocks.behind(age(physicalMs(pastTs) - physicalMs(ts)));
-  return tag?.ts === ts - 1 && leads && isWide ? `${shortTs(ts)} = ${say.maxTs.plusOne}` : shortTs(ts);
+  return tag?.ts === ts - 1 && leads && hasRoom ? `${shortTs(ts)} = ${say.maxTs.plusOne}` : shortTs(ts);
 }
 
 /** Where a clock stood before it jumped, and an arrow from there. */

@@ -90,7 +90,12 @@ export function ClusterPicture({
                 />
               )),
           )}
-          {isTall && <QueryLine area={area} />}
+          {isTall && (stream.answer?.read?.length ?? 0) > 1 && (
+            <QueryLine
+              key={JSON.stringify([step, stream.answer?.read, stream.views.map(({ epochs }) => epochs)])}
+              area={area}
+            />
+          )}
         </svg>
       )}
     </div>

@@ -53,7 +53,7 @@ export function EpochLegend() {
   );
 }
 
-/** Joins the cells that the last query has read. It slants where their epochs differ. The cards' grid places them, so they are measured. */
+/** Joins the cells that the last query has read. It slants where their epochs differ. The cards' grid places them, so they are measured once: give it a `key` that changes when they move. */
 export function QueryLine({ area }: { area: RefObject<HTMLElement | null> }) {
   const line = useRef<SVGGElement>(null);
   useEffect(() => {
@@ -70,7 +70,7 @@ export function QueryLine({ area }: { area: RefObject<HTMLElement | null> }) {
       `translate(${a.right + dx - origin.x} ${a.y + a.height / 2 + dy - origin.y})`,
     );
     line.current?.firstElementChild?.setAttribute('d', `M${3 - dx} ${-dy}L${dx - 3} ${dy}`);
-  });
+  }, [area]);
   return (
     <g ref={line} className="epoch-query" display="none">
       <path />
