@@ -4,14 +4,14 @@ import process from 'node:process';
 import { runnerImport } from 'vite';
 import { root } from './sources.mjs';
 
-/** `npm run docs`: writes the generated pages of docs/reference/, the known bugs, and a table of docs/validation.md. Vite loads the generator, since Node 20 cannot run TypeScript. */
+/** `npm run docs`: writes the generated pages of docs/reference/, the known bugs, a table of docs/validation.md, and the page's meanings of settings. Vite loads the generator, since Node 20 cannot run TypeScript. */
 
 /** @type {{ module: typeof import('./reference/pages.ts') }} */
 const { module } = await runnerImport(path.join(root, 'scripts/reference/pages.ts'), { root });
 
 try {
   for (const { file, text } of module.PAGES) writeFileSync(path.join(root, file), await text());
-  process.stdout.write(`wrote ${module.PAGES.length} pages into docs/\n`);
+  process.stdout.write(`wrote ${module.PAGES.length} files\n`);
 } catch (error) {
   process.stderr.write(`${error instanceof Error ? error.message : String(error)}\n`);
   process.exitCode = 1;

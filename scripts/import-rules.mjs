@@ -57,7 +57,7 @@ const UI_ROWS = [
   ['glossary', 'actions', 'causes'],
   ['stage'],
   ['tide', 'chart'],
-  ['pictures', 'reads', 'transactions', 'transport'],
+  ['pictures', 'reads', 'transactions', 'transport', 'trade-off'],
   ['panels', 'streams', 'recovery', 'cluster'],
   ['story'],
   ['breaking'],

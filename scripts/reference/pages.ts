@@ -8,6 +8,7 @@ import { faultsPage } from './faults.ts';
 import { glossaryPage } from './glossary.ts';
 import { keysPage } from './keys.ts';
 import { knownBugsPage } from './known-bugs.ts';
+import { meaningsJson } from './meanings.ts';
 import { validationPage } from './published.ts';
 import { rulesPage } from './rules.ts';
 import { scenarioPage } from './scenario.ts';
@@ -38,4 +39,5 @@ export const PAGES = [
   ...Object.entries(WRITERS).map(([name, write]) => generated(`docs/reference/${name}.md`, write)),
   generated('docs/protocols/known-bugs.md', knownBugsPage),
   generated('docs/validation.md', validationPage),
+  generated('src/scenario/trade-off/meanings.json', meaningsJson),
 ];

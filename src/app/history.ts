@@ -19,7 +19,7 @@ function placeOf({ kind }: Screen): Screen['kind'] {
 }
 
 /**
- * Keeps the address in step with the page, so that a reload keeps the run. Another story, the builder, the layouts and a hunt each get a history
+ * Keeps the address in step with the page, so that a reload keeps the run. Another story, the builder, the layouts, a hunt and a trade-off each get a history
  * entry; everything else replaces the present one. A story that nobody has touched keeps its short address, and starts again.
  */
 export class AddressBar {
@@ -42,8 +42,9 @@ export class AddressBar {
       if (place !== left && place !== 'course' && !(left === 'course' && place === 'run')) {
         if (left !== 'hunt') history.pushState(null, '', location.href);
         void this.remember();
-      } else if (isEdited(state, before) || hasOtherRequest(state.screen, before.screen))
-        void this.remember();
+      } else if (before.tradeOff === null && state.tradeOff !== null)
+        history.pushState(null, '', location.href);
+      else if (isEdited(state, before) || hasOtherRequest(state.screen, before.screen)) void this.remember();
       else if (this.isTouched && hasMoved(state, before)) this.rememberSoon();
     });
   }
@@ -114,6 +115,7 @@ function isEdited(state: UiState, before: UiState): boolean {
     before.opening !== null ||
     state.commands !== before.commands ||
     state.tool !== before.tool ||
+    state.tradeOff?.runner !== before.tradeOff?.runner ||
     state.compared !== before.compared
   );
 }

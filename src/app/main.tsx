@@ -18,6 +18,7 @@ import { untouchedStep } from '../ui/state/path.ts';
 import { createUiStore, INITIAL } from '../ui/state/store.ts';
 import type { UiState } from '../ui/state/store.ts';
 import { stageViewOf, type EmbedView, toolOfView, withTool } from '../ui/state/tools.ts';
+import { leaveTradeOff, openTradeOff } from '../ui/state/trade-off.ts';
 import { say, storedLanguage, tellStory } from '../ui/strings/index.ts';
 import {
   prefersReducedMotion,
@@ -56,7 +57,9 @@ const controller = new Controller({
 });
 
 const address = new AddressBar(store, (more) => makeLink(engine, store, '', more));
-const opener = new Opener(store, controller, address, embedded !== null);
+const opener = new Opener(store, controller, address, embedded !== null, (viewpoint) =>
+  openTradeOff(page, viewpoint),
+);
 const root = createRoot(must(document.getElementById('root'), 'the root element'));
 let isStarted = false;
 
@@ -178,6 +181,7 @@ function start(): Promise<true> {
 function reset(): void {
   isStarted = false;
   controller.run.close();
+  leaveTradeOff(store);
   flushSync(() => root.render(null));
   Reflect.deleteProperty(window, 'raftide');
   void address.open(() => Promise.resolve(), location.pathname + location.search);

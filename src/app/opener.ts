@@ -1,6 +1,7 @@
 import { ok } from '../base/result.ts';
 import type { Result } from '../base/result.ts';
 import { stepHref, type PathPlace } from '../scenario/library/paths.ts';
+import type { Viewpoint } from '../scenario/link/viewpoint.ts';
 import type { Controller } from '../ui/state/controller.ts';
 import { openBuilder, openHunt } from '../ui/state/navigate.ts';
 import { endOfStep, pathScreen } from '../ui/state/path.ts';
@@ -28,17 +29,19 @@ export class Opener {
     private readonly controller: Controller,
     private readonly address: AddressBar,
     private readonly isEmbedded: boolean,
+    private readonly vary: (viewpoint: Viewpoint) => Promise<void>,
   ) {}
 
   async open(run: Opened): Promise<Result<Loaded>> {
     this.newest = run;
     const { scenario, viewpoint, chapter } = run;
-    const play = run.play ?? viewpoint.at === null;
+    const play = run.play ?? (viewpoint.at === null && viewpoint.vary === undefined);
     const screen = screenOf(run);
     this.store.setState({
       screen,
       holdAt: endOfStep(screen),
       huntLeft: null,
+      tradeOff: null,
       ...((chapter ?? 0) > 0 || screen.kind === 'path'
         ? { dialog: null, stageView: firstViewOf(scenario) }
         : {}),
@@ -57,6 +60,7 @@ export class Opener {
     if (this.store.getState().screen === screen) this.enter(run);
     const warning = warningOf(run);
     if (warning !== '') this.store.setState({ banner: warning });
+    if (viewpoint.vary !== undefined) await this.vary(viewpoint);
     // The address bar may still show the link with the secret, ready to be passed on.
     if (run.droppedSecrets !== undefined) {
       history.replaceState(null, '', '#');

@@ -18,6 +18,7 @@ import { SWEEP } from './sweep/sweep.ts';
 import { TRACE } from './trace.ts';
 import { URL_COMMAND } from './url.ts';
 import { LAYOUTS } from './layouts.ts';
+import { VARY } from './vary.ts';
 
 /** In the order of the help. */
 export const COMMANDS: readonly Command[] = [
@@ -35,6 +36,7 @@ export const COMMANDS: readonly Command[] = [
   OPEN,
   RAFT_INTERACTION,
   COMPARE,
+  VARY,
   SWEEP,
   HUNT,
   EXHIBIT,

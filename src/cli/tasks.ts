@@ -1,10 +1,12 @@
 import { cpuUsage } from 'node:process';
 import type { Result } from '../base/result.ts';
+import { playPoint } from '../engine/figures/play-point.ts';
 import type { Shown, Trial } from '../engine/index.ts';
 import { doHuntJob, exhibitRun, playLayoutJob } from '../engine/index.ts';
 import type { SweepTask } from '../headless/sweep.ts';
 import { doSweep } from '../headless/sweep.ts';
 import type { HuntAnswer, HuntJob } from '../hunt/index.ts';
+import type { PointAnswer } from '../model/trade-off.ts';
 import type { FuzzReport, RuleId } from '../raft/fuzz.ts';
 import { fuzz } from '../raft/fuzz.ts';
 import { benchRaft } from './bench/raft.ts';
@@ -39,6 +41,12 @@ export interface LayoutTask {
   readonly job: LayoutJob;
 }
 
+/** One run of a trade-off. */
+export interface PointTask {
+  readonly kind: 'point';
+  readonly scenario: ScenarioDoc;
+}
+
 /** One row of the benchmark of the consensus core. */
 export interface RaftBenchTask {
   readonly kind: 'raft-bench';
@@ -53,7 +61,7 @@ export type SweepAnswer = Result<Trial>;
 export type ExhibitAnswer = Result<Shown>;
 
 /** A piece of long work that another thread can do: plain data there and back. */
-export type Task = FuzzTask | SweepTask | ExhibitTask | HuntTask | LayoutTask | RaftBenchTask;
+export type Task = FuzzTask | SweepTask | ExhibitTask | HuntTask | LayoutTask | PointTask | RaftBenchTask;
 export type AnswerOf<T extends Task> = T extends FuzzTask
   ? FuzzReport
   : T extends RaftBenchTask
@@ -64,7 +72,9 @@ export type AnswerOf<T extends Task> = T extends FuzzTask
         ? HuntAnswer
         : T extends LayoutTask
           ? LayoutAnswer
-          : SweepAnswer;
+          : T extends PointTask
+            ? PointAnswer
+            : SweepAnswer;
 
 /** Does one task on this thread. */
 export function doTask<T extends Task>(task: T): AnswerOf<T>;
@@ -80,6 +90,8 @@ export function doTask(task: Task): AnswerOf<Task> {
       return doHuntJob(task.job);
     case 'layout':
       return playLayoutJob(task.job);
+    case 'point':
+      return playPoint(task.scenario);
     case 'sweep':
       return doSweep(task);
   }

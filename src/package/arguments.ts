@@ -78,6 +78,14 @@ export const compareOptions = v.strictObject({
   b: variant,
 });
 
+export const varyOptions = v.strictObject({
+  ...overrides,
+  seed: v.optional(seed),
+  over: texts,
+  against: v.optional(variant),
+  base: v.optional(anyText),
+});
+
 export const sweepOptions = v.strictObject({
   ...overrides,
   seeds: v.pipe(

@@ -2,6 +2,7 @@ import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
 import { readText } from '../dump/read/text.ts';
 import { createEngine } from '../engine/engine.ts';
+import { playPoint } from '../engine/figures/play-point.ts';
 import { effectsBetween, playLayoutJob } from '../engine/index.ts';
 import type { ComparedRun } from '../engine/index.ts';
 import { askedFor, checkFaults, refusalLine } from '../headless/commands.ts';
@@ -11,6 +12,7 @@ import { baseOf } from '../headless/link-base.ts';
 import type { Seeds, Shard, SweepReport } from '../headless/sweep-report.ts';
 import { Totals } from '../headless/sweep-report.ts';
 import { doSweep, findingsOf, sweepReport, tasksOf } from '../headless/sweep.ts';
+import { checkedPlan, englishReport } from '../headless/vary.ts';
 import type { CompareReport, Variant } from '../model/figures.ts';
 import { compareReport } from '../model/figures.ts';
 import { RELEASE } from '../model/release.ts';
@@ -18,6 +20,7 @@ import type { SimTime } from '../model/time.ts';
 import type { TimersName } from '../model/timers.ts';
 import { TIMERS_BY_NAME } from '../model/timers.ts';
 import { formatTimed } from '../scenario/actions/index.ts';
+import { clickIndexes } from '../scenario/document/commands.ts';
 import { batchEndOf } from '../scenario/document/continuation.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
 import { parseScenario } from '../scenario/document/parse.ts';
@@ -26,7 +29,9 @@ import { formatChanges, parseChanges, withChanges } from '../scenario/document/v
 import { withTimers as onTimers } from '../scenario/document/with-timers.ts';
 import { droppedSettings } from '../scenario/layouts/dropped.ts';
 import { libraryDoc, libraryList } from '../scenario/library/index.ts';
+import { originalOf } from '../scenario/library/original.ts';
 import { didYouMean } from '../scenario/nearest.ts';
+import type { VaryReport } from '../scenario/trade-off/report.ts';
 import * as shape from './arguments.ts';
 import { defined, read } from './arguments.ts';
 import type { Time } from './arguments.ts';
@@ -54,6 +59,16 @@ export interface CompareOptions extends Overrides {
   /** What each side changes on top of the overrides: `{ off: ['R-SORT'] }`, or the same as flags. */
   readonly a: Partial<Changes> | string;
   readonly b: Partial<Changes> | string;
+}
+
+export interface VaryOptions extends Overrides {
+  readonly seed?: number;
+  /** Lists such as `workload.threads=1,2,4`, which move together; by default the story's dial. */
+  readonly over?: readonly string[];
+  /** The alternative, written like `b` of {@link compare}. */
+  readonly against?: Partial<Changes> | string;
+  /** The address that the links of points begin with. */
+  readonly base?: string;
 }
 
 export interface SweepOptions extends Overrides {
@@ -104,6 +119,24 @@ export function compare(scenario: Scenario, options: CompareOptions): Result<Com
   if (!b.ok) return fail(`b: ${b.error}`);
   const effects = effectsBetween(a.value.run, b.value.run);
   return effects.ok ? ok(compareReport(a.value, b.value, effects.value)) : effects;
+}
+
+/** Runs a scenario once for each value of a setting, beside its alternative. */
+export async function vary(scenario: Scenario, options: VaryOptions = {}): Promise<Result<VaryReport>> {
+  const given = read('options', shape.varyOptions, defined(options));
+  if (!given.ok) return given;
+  const { over, against, until, seed, timers, base = null } = given.value;
+  const found = timers === undefined ? find(scenario) : withTimers(scenario, timers);
+  if (!found.ok) return found;
+  const changed = overridden({ ...found.value, seed: seed ?? found.value.seed }, given.value);
+  if (!changed.ok) return changed;
+  const clicks = clickIndexes(changed.value.commands, originalOf(found.value));
+  const plan = checkedPlan(changed.value, clicks, {
+    over,
+    until,
+    against: typeof against === 'object' ? formatChanges(against) : against,
+  });
+  return plan.ok ? ok(await englishReport(plan.value, plan.value.runs.map(playPoint), base)) : plan;
 }
 
 /** Runs a scenario with many seeds. Each failure comes with a link that replays it. */

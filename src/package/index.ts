@@ -3,6 +3,7 @@ export type { Violation } from '../checks/index.ts';
 export type { EngineOptions, Refusal, WrittenFile } from '../engine/api.ts';
 export type { InspectReport } from '../headless/inspect.ts';
 export type { FailureReport, LayoutReport, LayoutsReport } from '../headless/layouts.ts';
+export type { VaryPoint, VaryReport } from '../scenario/trade-off/report.ts';
 export { checkList, faultList, type CheckEntry, type FaultEntry } from '../headless/lists.ts';
 export type { FailedSeed, SweepReport } from '../headless/sweep-report.ts';
 export type { Action } from '../model/command.ts';
@@ -52,6 +53,8 @@ export {
   type CompareOptions,
   type InspectOptions,
   type LayoutsOptions,
+  vary,
+  type VaryOptions,
   type Scenario,
   type SweepOptions,
 } from './commands.ts';

@@ -58,6 +58,31 @@ export class Controls {
       );
   }
 
+  /** The names of a trade-off's points. Its chart is fetched when it is first shown. */
+  async points(step: string): Promise<string[]> {
+    await this.settle();
+    if ((await this.page.locator('[data-trade-off]').count()) > 0)
+      await this.page.locator('[data-view=trade-off]').waitFor({ timeout: this.timeoutMs });
+    const names = await this.page
+      .locator('[data-point]')
+      .evaluateAll((all: HTMLElement[]) => all.map(({ dataset }) => dataset['point'] ?? ''));
+    if (names.length === 0)
+      throw new DemoError(
+        `${step}: no trade-off is shown; call vary, and after a click name a setting with --over`,
+      );
+    return [...new Set(names)].reverse();
+  }
+
+  async clickPoint(name: string): Promise<void> {
+    const names = await this.points('point');
+    if (!names.includes(name))
+      throw new DemoError(`point: there is no ${name}; there are ${names.join(', ')}`);
+    const mark = this.page.locator(`[data-point=${JSON.stringify(name)}]`).first();
+    // Where lines meet, the dot with the focus is on top.
+    await mark.focus();
+    await this.click('point', mark);
+  }
+
   verbIds(): Promise<string[]> {
     return this.page
       .locator('[data-verb]')

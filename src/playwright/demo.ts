@@ -1,13 +1,19 @@
 import type { Page } from 'playwright-core';
+import { must } from '../base/assert.ts';
 import type { Action } from '../model/command.ts';
 import type { Condition } from '../model/condition.ts';
 import type { EntityRef } from '../model/inspection.ts';
 import type { Showing } from '../model/page-api.ts';
 import { formatMoment } from '../model/time.ts';
+import type { PointLine } from '../model/trade-off.ts';
 import { formatAction } from '../scenario/actions/index.ts';
 import { parseAction, parseActionObject } from '../scenario/actions/parse-action.ts';
 import { libraryList } from '../scenario/library/index.ts';
+import { readAddress, runAddress, scenarioAt, writeAddress } from '../scenario/link/address.ts';
+import { NO_VIEWPOINT } from '../scenario/link/viewpoint.ts';
 import { didYouMean } from '../scenario/nearest.ts';
+import { nameOfPoint, planVary } from '../scenario/trade-off/plan.ts';
+import { parseVary } from '../scenario/trade-off/request.ts';
 import { type Clock, REAL_TIME } from './clock.ts';
 import { Controls } from './controls.ts';
 import type { Offer } from './controls.ts';
@@ -188,6 +194,27 @@ export class Demo {
     return this.controls.select('select', ref);
   }
 
+  /* ---- trade-offs: each answers with the page's sentence -- */
+
+  /** Shows the story's dial, or a trade-off by flags of `raftide vary`, and waits for all its points. */
+  async vary(flags = ''): Promise<string> {
+    if (typeof flags !== 'string')
+      throw new DemoError(
+        `vary: expected flags such as "--over workload.threads=1,2,4", got ${JSON.stringify(flags)}`,
+      );
+    await this.raftide.pause();
+    await this.open(await tradeOffLink(valueOf('vary', await this.raftide.link()), flags));
+    await this.controls.points('vary');
+    return this.readSentence();
+  }
+
+  /** Clicks a point, such as `'5ms'`, which opens its run on the stage. */
+  async point(value: string | number, line: PointLine = 'own'): Promise<string> {
+    await this.caption(null);
+    await this.controls.clickPoint(nameOfPoint({ line, value: String(value) }));
+    return this.readSentence();
+  }
+
   /* ---- time ------------------------------------------------------------------------------------------------- */
 
   /** Jumps to a moment of the run, such as `'12.5s'`. */
@@ -356,10 +383,25 @@ export class Demo {
     return valueOf(step, done).met;
   }
 
+  private async readSentence(): Promise<string> {
+    const sentence = await this.sentence();
+    await this.read(sentence);
+    return sentence;
+  }
+
   private async read(words: string): Promise<void> {
     await this.controls.settle();
     await this.clock.wait((READING_MS.first + READING_MS.perLetter * words.length) * this.pace);
   }
+}
+
+/** The page would only warn of bad flags, so they are checked here. */
+async function tradeOffLink(link: string, vary: string): Promise<string> {
+  const { address } = valueOf('vary', await readAddress(link));
+  const scenario = must(scenarioAt(address), 'the run of a link');
+  const { point: _point, ...viewpoint } = address.kind === 'run' ? address.viewpoint : NO_VIEWPOINT;
+  valueOf('vary', planVary(scenario, viewpoint.clicks ?? [], valueOf('vary', parseVary(vary))));
+  return valueOf('vary', await writeAddress(runAddress(scenario, { ...viewpoint, vary })));
 }
 
 const refs = (kind: string, id: number | string | undefined) => (id === undefined ? [] : [`${kind}:${id}`]);

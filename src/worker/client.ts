@@ -111,6 +111,8 @@ class Client implements EngineClient {
     this.call(async (): ReturnType<Calls['huntJob']> => this.remote.huntJob(job));
   layoutJob: Calls['layoutJob'] = (job) =>
     this.call(async (): ReturnType<Calls['layoutJob']> => this.remote.layoutJob(job));
+  pointJob: Calls['pointJob'] = (scenario) =>
+    this.call(async (): ReturnType<Calls['pointJob']> => this.remote.pointJob(scenario));
   print: Calls['print'] = (...args) => this.call(async () => this.remote.print(...args));
 
   exportTrace(format: TraceFormat): Promise<Result<string>> {

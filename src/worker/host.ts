@@ -216,6 +216,8 @@ export class EngineHost<F, M> implements EngineCalls<F, M> {
   huntJob: EngineCalls['huntJob'] = async (job) => (await import('../engine/hunt/job.ts')).doHuntJob(job);
   layoutJob: EngineCalls['layoutJob'] = async (job) =>
     (await import('../engine/layouts/play.ts')).playLayoutJob(job);
+  pointJob: EngineCalls['pointJob'] = async (scenario) =>
+    (await import('../engine/figures/play-point.ts')).playPoint(scenario);
   document: EngineCalls['document'] = async () => this.engine.savedDoc;
   print: EngineCalls['print'] = async (until) => this.engine.print(until);
 

@@ -22,6 +22,7 @@ import type { SpaceTime } from '../model/spacetime.ts';
 import type { Summary } from '../model/summary.ts';
 import type { SimTime } from '../model/time.ts';
 import type { TraceKind } from '../model/trace.ts';
+import type { PointAnswer } from '../model/trade-off.ts';
 import type { RefusalStatement } from '../model/words/refusals.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../scenario/document/document.ts';
 import type { RunPrint } from '../scenario/link/run-print.ts';
@@ -122,6 +123,8 @@ export interface EngineCalls<F = Frame, M = readonly MarkRow[]> {
   huntJob(job: HuntJob): Promise<HuntAnswer>;
   /** One run of a layout, likewise. */
   layoutJob(job: LayoutJob): Promise<LayoutAnswer>;
+  /** One run of a trade-off. */
+  pointJob(scenario: ScenarioDoc): Promise<PointAnswer>;
   /** What changefeeds have written to queues, object stores and databases up to the cursor, as files. */
   written(): Promise<readonly WrittenFile[]>;
   /** What an SQL database has executed since; null where there is none at the cursor. */

@@ -1,5 +1,6 @@
-import { readFileSync, writeFileSync } from 'node:fs';
-import { env } from 'node:process';
+import { playPoint } from '../../src/engine/figures/play-point.ts';
+import type { Recording } from '../../src/ui/subjects/recorded.ts';
+import { expectRecorded, readRecording } from './recording.ts';
 import { expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
 import { changed } from '../../src/engine/outcome/testing.ts';
@@ -9,35 +10,26 @@ import { otherRecovery, withoutCdc } from '../../src/scenario/document/baselines
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { DESIGN_IDS, DESIGNS } from '../../src/scenario/library/designs.ts';
 import type { DesignId } from '../../src/scenario/library/designs.ts';
-import { columnsOf } from '../../src/ui/narration/design-table.ts';
-import { alternativeOf, HEADLINES } from '../../src/ui/subjects/design.ts';
+import { alternativeOf, HEADLINES } from '../../src/scenario/library/design-of.ts';
 import { measured } from '../measured.ts';
 
-/** `UPDATE_GOLDEN=1 npx vitest run tests/figures/cards.test.ts -t gallery` records the figures of the cards again. */
-const FILE = new URL('../../src/ui/course/gallery/design-figures.json', import.meta.url);
-
-type Headline = Record<'own' | 'baseline', number>;
-
-const recorded = () => JSON.parse(readFileSync(FILE, 'utf8')) as Record<DesignId, Headline>;
+type Headline = Recording['cards'][DesignId];
+const recorded = () => readRecording().cards;
 const openerOf = (design: DesignId) => storyOf(DESIGNS[design].stories[0]);
 
 function headlineOf(design: DesignId, story = openerOf(design)): Headline {
-  const run = measured(story, story.untilUs, { checks: [] });
   const other = alternativeOf(design, story);
-  const sides = columnsOf({
-    design,
-    own: run,
-    baseline: other && measured(other, run.frame.at, { checks: [] }),
-  });
-  const figure = (column: number) =>
-    Number(must(sides[column]?.figures[HEADLINES[design]], 'a figure').toFixed(3));
+  // Without another run, the story has both clusters, the global one first.
+  const sides =
+    other === null
+      ? playPoint(story).toReversed()
+      : [story, { ...other, stopWhenDrained: story.stopWhenDrained }].flatMap(playPoint);
+  const figure = (side: number) => must(sides[side]?.figures[HEADLINES[design]], 'a figure');
   return { own: figure(0), baseline: figure(1) };
 }
 
 test.each(DESIGN_IDS)('the card of %s in the gallery shows what its runs measure', (design) => {
-  const figures = { ...recorded(), [design]: headlineOf(design) };
-  if (env['UPDATE_GOLDEN'] === '1') writeFileSync(FILE, `${JSON.stringify(figures, null, 2)}\n`);
-  expect(recorded(), 'record the figures again').toEqual(figures);
+  expectRecorded('cards', design, headlineOf(design));
 });
 
 type Range = readonly [least: number, most: number];

@@ -15,7 +15,7 @@ import { verbsFor } from '../../src/ui/narration/design-verbs/table.ts';
 import { chosenRegion, verbsOf } from '../../src/ui/narration/verbs.ts';
 import { likelyOffers } from '../../src/ui/offers/likely.ts';
 import { balanceOffers } from '../../src/ui/offers/store-offers.ts';
-import { designOf } from '../../src/ui/subjects/design.ts';
+import { designOf } from '../../src/scenario/library/design-of.ts';
 import { kindsToKeep } from '../../src/ui/subjects/for-story.ts';
 
 /** The first screen, the five designs, and stories with other loads and clusters. None moves a clock. */

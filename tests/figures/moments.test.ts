@@ -9,7 +9,7 @@ import { clickRows } from '../../src/ui/narration/click-table.ts';
 import { columnsOf, rowsOf } from '../../src/ui/narration/design-table.ts';
 import { episodeAt, episodesOf } from '../../src/ui/narration/episode.ts';
 import { toldOf } from '../../src/ui/narration/testing.ts';
-import { designOf } from '../../src/ui/subjects/design.ts';
+import { designOf } from '../../src/scenario/library/design-of.ts';
 import { drawMoment } from './moment.ts';
 import { wrongPictures } from './pictures.ts';
 import { read, recordsOf, recountWorstLagUs, recountWrites } from './recount.ts';

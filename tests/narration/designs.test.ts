@@ -15,7 +15,7 @@ import { verbsFor } from '../../src/ui/narration/design-verbs/table.ts';
 import { toldOf } from '../../src/ui/narration/testing.ts';
 import { chosenRegion, nameOfVerb, verbsOf } from '../../src/ui/narration/verbs.ts';
 import type { Verb, VerbId } from '../../src/ui/narration/verbs.ts';
-import { baselineOf, designOf } from '../../src/ui/subjects/design.ts';
+import { baselineOf, designOf } from '../../src/scenario/library/design-of.ts';
 import type { Compared } from '../../src/ui/subjects/sides.ts';
 import { measured } from '../measured.ts';
 

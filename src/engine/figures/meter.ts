@@ -200,3 +200,11 @@ function totalsOf({ world, watch: { service }, conductor }: Run, before?: Totals
     impairment: before === undefined ? 0 : before.impairment + impaired * (now - before.at),
   };
 }
+
+/** For a run that nothing else listens to. */
+export function attach(meter: Meter, run: Run): Meter {
+  run.onWrite = (event) => meter.writes.note(event);
+  run.onStep = () => meter.onStep(run);
+  run.listener = (record) => meter.note(record);
+  return meter;
+}

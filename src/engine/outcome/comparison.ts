@@ -15,7 +15,7 @@ import type { Harm } from './effects.ts';
 import { measure } from '../../model/figure-table.ts';
 import type { FigureValues } from '../../model/figure-table.ts';
 import { hasReaders } from '../../scenario/workloads/traits.ts';
-import { Meter } from '../figures/meter.ts';
+import { attach, Meter } from '../figures/meter.ts';
 import { ReadsMeter } from '../reads/index.ts';
 
 /** A scenario, with what its run came to: a report and a frame both have that. */
@@ -100,13 +100,6 @@ export class Comparison {
     if (pair === 0) this.figures.push(measure(meter.stretch(run, 0, now)));
     return { ...meter.figures(run, from, now), ...(reads && { readers: reads.sample() }) };
   }
-}
-
-function attach(meter: Meter, run: Run): Meter {
-  run.onWrite = (event) => meter.writes.note(event);
-  run.onStep = () => meter.onStep(run);
-  run.listener = (record) => meter.note(record);
-  return meter;
 }
 
 /** The same without giving way. `onFigures` gets those of both runs, unless their documents do not differ. */

@@ -74,7 +74,7 @@ type SummarySentences = {
   'outcome.not-judged': [says: CaveatStatement];
   'outcome.not-carried-out': [
     says: ActionStatement,
-    why: CancelStatement | CauseStatement,
+    why: CancelStatement | CauseStatement | RefusalStatement,
     isWaiting: boolean,
   ];
   'outcome.discouraged': [says: ActionStatement, why: RefusalStatement];

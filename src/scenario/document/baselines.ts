@@ -41,7 +41,7 @@ export function withoutCaptureFailures(scenario: ScenarioDoc): ScenarioDoc | nul
 }
 
 /** It stops or restarts a capture, which a script may also name by its role. */
-function isOfCapture(command: ScenarioCommand): boolean {
+export function isOfCapture(command: ScenarioCommand): boolean {
   return 'process' in command && /^(capture|cdc)-/.test(command.process) && command.do !== 'drainCapture';
 }
 

@@ -31,9 +31,15 @@ export function openEndOf({ commands, untilUs }: Pick<ScenarioDoc, 'commands' | 
 /** The end of a run that nobody steers: soon after its last command and `moment`. */
 export function batchEndOf({ commands, untilUs, config }: ScenarioDoc, moment: SimTime | null): SimTime {
   if (!commands.some(isContinuation)) return untilUs;
-  const aftermathUs = Math.max(
-    AFTERMATH_MIN_US,
-    AFTERMATH_ELECTIONS * config.raft.electionTicks * config.raft.tickUs,
-  );
-  return Math.min(LIMITS.untilUs, Math.max(moment ?? 0, commands.at(-1)?.at ?? 0) + aftermathUs);
+
+  return Math.min(LIMITS.untilUs, Math.max(moment ?? 0, commands.at(-1)?.at ?? 0) + aftermathUs(config));
+}
+
+/** The moment that a link to a continued run needs, to end headless at its `untilUs`. Null for any other run. */
+export function momentForEnd({ commands, untilUs, config }: ScenarioDoc): SimTime | null {
+  return commands.some(isContinuation) ? Math.max(0, untilUs - aftermathUs(config)) : null;
+}
+
+function aftermathUs({ raft }: ScenarioDoc['config']): number {
+  return Math.max(AFTERMATH_MIN_US, AFTERMATH_ELECTIONS * raft.electionTicks * raft.tickUs);
 }

@@ -77,10 +77,10 @@ export function parseChanges(text: string): Result<Changes> {
 
 /** Inverse of {@link parseChanges}. */
 export function formatChanges(changes: Changes): string {
-  return KINDS.flatMap((kind) => changes[kind].map((value) => `--${kind} ${quoted(value)}`)).join(' ');
+  return KINDS.flatMap((kind) => changes[kind].map((value) => `--${kind} ${shellWord(value)}`)).join(' ');
 }
 
-function quoted(value: string): string {
+export function shellWord(value: string): string {
   if (value !== '' && !/[\s"']/.test(value)) return value;
   // A word may change its quotes in the middle, as in a shell.
   return value

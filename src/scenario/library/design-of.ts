@@ -1,4 +1,5 @@
 import { hasPrecautions } from '../../model/recovery.ts';
+import type { PlottedId } from '../../model/trade-off.ts';
 import {
   otherRecovery,
   otherReplication,
@@ -6,13 +7,12 @@ import {
   withoutCaptureFailures,
   withoutCdc,
   withoutTimestampCache,
-} from '../../scenario/document/baselines.ts';
-import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { isImported } from '../../scenario/document/imported.ts';
-import type { DesignId } from '../../scenario/library/designs.ts';
-import { writesRows } from '../../scenario/workloads/traits.ts';
-import { subjectFor } from './for-story.ts';
-import type { FigureId } from '../../model/figure-table.ts';
+} from '../document/baselines.ts';
+import type { ScenarioDoc } from '../document/document.ts';
+import { isImported } from '../document/imported.ts';
+import type { DesignId } from './designs.ts';
+import { writesRows } from '../workloads/traits.ts';
+import { subjectIdOf } from './subject-of.ts';
 
 /** The design whose verbs, chart and baseline a document gets, be it a story or somebody's own. The first match applies. */
 export function designOf(scenario: ScenarioDoc | null): DesignId | null {
@@ -23,7 +23,7 @@ export function designOf(scenario: ScenarioDoc | null): DesignId | null {
   const isAboutDisaster =
     cluster.changefeeds.some(hasPrecautions) || commands.some((each) => each.do === 'disaster');
   if (isAboutDisaster && workload.some(writesRows)) return 'undo';
-  const { is } = subjectFor(scenario);
+  const is = subjectIdOf(scenario);
   if (is === 'relay') return 'follower-replication';
   if (is === 'spans') return 'ticdc';
   return cluster.changefeeds.length > 0 && workload.some(({ kind }) => kind === 'ycsb') ? 'rawkv-cdc' : null;
@@ -44,7 +44,7 @@ export function baselineOf(design: DesignId, scenario: ScenarioDoc): ScenarioDoc
 }
 
 /** The figure on each design's card. */
-export const HEADLINES: Readonly<Record<DesignId, FigureId>> = {
+export const HEADLINES: Readonly<Record<DesignId, PlottedId>> = {
   'rawkv-cdc': 'writeP50Ms',
   ticdc: 'worstLagMs',
   undo: 'medianAtRiskMs',

@@ -298,6 +298,7 @@ function readParams(params: readonly Param[]): Result<Params> {
 function readShown(name: string, value: string): Partial<Viewpoint> | null {
   if (name === 'look' && isLook(value)) return { look: value };
   if (name === 'tool' && isTool(value)) return { tool: value };
+  if (name === 'vary' || name === 'point') return { [name]: withoutSecretsInText(value) };
   if (name === 'edit' || name === 'hunt') return { opens: name };
   if (name === 'clicks' && /^\d{1,6}(-\d{1,6})*$/.test(value))
     return { clicks: value.split('-').map(Number) };
@@ -311,9 +312,17 @@ function viewpointParams(viewpoint: Viewpoint): string[] {
     ...(viewpoint.versus === undefined ? [] : [`vs=${escapeParam(withoutSecretsInText(viewpoint.versus))}`]),
     ...(viewpoint.look === undefined ? [] : [`look=${viewpoint.look}`]),
     ...(viewpoint.tool === undefined ? [] : [`tool=${viewpoint.tool}`]),
+    ...varyParams(viewpoint),
     ...clicksParam(viewpoint),
     ...(viewpoint.opens === undefined ? [] : [viewpoint.opens]),
   ];
+}
+
+function varyParams({ vary, point }: Viewpoint): string[] {
+  if (vary === undefined) return [];
+  const param = (name: string, text: string) =>
+    text === '' ? name : `${name}=${escapeParam(withoutSecretsInText(text)).replace('%3A', ':')}`;
+  return [param('vary', vary), ...(point === undefined ? [] : [param('point', point)])];
 }
 
 function clicksParam({ clicks = [] }: Viewpoint): string[] {

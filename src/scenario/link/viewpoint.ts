@@ -38,6 +38,10 @@ export interface Viewpoint {
   readonly selection: EntityRef | null;
   /** What another run of this does differently that it is compared with (`--off R-SORT`); absent: nothing is compared. */
   readonly versus?: string;
+  /** The chart shows a trade-off: flags of `raftide vary`, or '' for the story's dial. */
+  readonly vary?: string;
+  /** Its point on the stage, such as `own:5ms`. */
+  readonly point?: string;
   /** Absent: the dock is closed, unless `tool` or `versus` opens it. */
   readonly look?: Look;
   readonly tool?: ToolId;

@@ -11,7 +11,10 @@ const ANCHORS = { left: 'start', center: 'middle', right: 'end' } as const;
 
 /** Draws as SVG, for a chart that changes a few times a second at most. All paint is in attributes, so an exported picture keeps it. */
 export function ChartSvg({ chart, size }: { chart: Chart; size: Size }) {
-  const shapes = shapesOf(chart, useColours());
+  return <ShapesSvg shapes={shapesOf(chart, useColours())} size={size} />;
+}
+
+export function ShapesSvg({ shapes, size }: { shapes: readonly Shape[]; size: Size }) {
   return (
     <svg aria-hidden="true" width={size.w} height={size.h} overflow="visible" className="absolute">
       {size.w > 0 && <Shapes shapes={shapes} />}

@@ -23,6 +23,8 @@ export interface TimeAxis {
   readonly clock?: { readonly name: string; readonly speedup: number };
   /** The axis is a track with the cursor as its knob, and is filled up to this moment. */
   readonly filledTo?: SimTime;
+  /** A button covers so much of the right end of the track. */
+  readonly coveredPx?: number;
 }
 
 export interface Plot extends ValueAxis {

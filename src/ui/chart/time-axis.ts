@@ -47,7 +47,7 @@ export function labelShapes(axis: TimeAxis, colours: Palette): Shape[] {
 
 /** A track with the labels on it. */
 export function trackShapes(axis: TimeAxis, filledTo: SimTime, knobX: number, colours: Palette): Shape[] {
-  const { box } = axis;
+  const { box, coveredPx = 0 } = axis;
   const track = { ...box, y: box.y + box.h * 0.16, h: box.h * 0.68 };
   const filled = panel({ ...track, w: Math.max(0, xOf(axis, filledTo) - box.x) }, 0, colours.line);
   const lettering = { colour: colours.ink2, size: 11.5, mono: true, align: 'center' } as const;
@@ -55,7 +55,8 @@ export function trackShapes(axis: TimeAxis, filledTo: SimTime, knobX: number, co
     panel(track, track.h, colours.shade, [filled]),
     ...ticksOn(axis)
       .filter(
-        ({ x }) => x > box.x + LABEL_PX && x < box.x + box.w - LABEL_PX && Math.abs(x - knobX) > KNOB_PX,
+        ({ x }) =>
+          x > box.x + LABEL_PX && x < box.x + box.w - coveredPx - LABEL_PX && Math.abs(x - knobX) > KNOB_PX,
       )
       .map(({ x, words }) => text(words, x, box.y + box.h / 2, lettering)),
   ];

@@ -43,6 +43,11 @@ export function Path({ screen }: { screen: Extract<Screen, { kind: 'path' }> }) 
             {words.again}
           </button>
         )}
+        {following === undefined && (
+          <a className="btn" data-path-vary="" href={`#/${screen.run.id}?vary`}>
+            {isInHeader ? say.tradeOff.fromPath : say.tradeOff.name}
+          </a>
+        )}
         <button type="button" className="btn btn-ink" data-path-next="" onClick={() => page.openStep(next)}>
           {isInHeader ? onward : words.next}
         </button>

@@ -6,7 +6,7 @@ import { continuedAt } from '../../scenario/document/continuation.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../../scenario/document/document.ts';
 import { isImported } from '../../scenario/document/imported.ts';
 import { storeZones } from '../base/lookup.ts';
-import { designOf } from '../subjects/design.ts';
+import { designOf } from '../../scenario/library/design-of.ts';
 import { say, tell, tellStory } from '../strings/index.ts';
 import { withRealIds, withRealRegions } from '../subjects/imported.ts';
 import { hasExperiment } from './episode.ts';

@@ -1,7 +1,7 @@
 import type { SimTime } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { DesignId } from '../../scenario/library/designs.ts';
-import { baselineOf, designOf } from '../subjects/design.ts';
+import { baselineOf, designOf } from '../../scenario/library/design-of.ts';
 import type { Compared } from '../subjects/sides.ts';
 import { markedUntil, seriesWindowOf } from './chart-window.ts';
 import type { SpareEngine } from './page.ts';
@@ -39,8 +39,9 @@ function wantedBy(state: UiState): Wanted | null {
   const { scenario, commands, shown, episode, cursor, screen, phase, journey } = state;
   const design = designOf(scenario);
   if (scenario === null || design === null || phase !== 'ready') return null;
-  // Only the picture of follower replication needs a baseline in a chapter.
-  if (screen.kind === 'chapter' && design !== 'follower-replication') return null;
+  // Only the picture of follower replication needs a baseline in a chapter or a trade-off.
+  if ((screen.kind === 'chapter' || state.tradeOff !== null) && design !== 'follower-replication')
+    return null;
   // What a disaster costs does not count from a click.
   const isSinceClick = design !== 'undo' && episode?.isMine === true && cursor < markedUntil(state);
   const from = isSinceClick ? episode.from : 0;

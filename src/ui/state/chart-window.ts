@@ -1,7 +1,7 @@
 import type { SimTime } from '../../model/time.ts';
 import { US_PER_S } from '../../model/time.ts';
 import { clamp } from '../base/geometry.ts';
-import { designOf } from '../subjects/design.ts';
+import { designOf } from '../../scenario/library/design-of.ts';
 import type { UiState } from './store.ts';
 
 /** The chart shows what this much of the viewer's time has played, at the story's own speed. */

@@ -28,6 +28,7 @@ import { RATE_MAX, stepRate } from './rates.ts';
 import { BUDGET_TRAVEL_MS, Run } from './run.ts';
 import type { RunParts } from './run.ts';
 import type { DiagramState, LogFilter, UiState, UiStore } from './store.ts';
+import { isVarying } from './trade-off.ts';
 import { Turns } from './turns.ts';
 import type { Turn } from './turns.ts';
 import { stepped } from './versions.ts';
@@ -391,7 +392,8 @@ export class Controller {
     const patientUntil = host.now() + IDLE_WAIT_MS;
     for (;;) {
       while (this.turns.length > 0) await this.turns.settled();
-      if (!this.run.isBusy || (isMoving(this.store.getState()) && host.now() > patientUntil)) return;
+      const isBusy = this.run.isBusy || isVarying(this.store.getState());
+      if (!isBusy || (isMoving(this.store.getState()) && host.now() > patientUntil)) return;
       await new Promise((resolve) => setTimeout(resolve, 10));
     }
   }

@@ -31,8 +31,8 @@ export interface Page {
   readonly engine: EngineCalls;
   /** Another engine in a worker of its own, for other runs than the open one. It is closed at the latest when `owner` is aborted. */
   startSpareEngine(owner: AbortSignal): SpareEngine;
-  /** A worker for the runs of a hunt or of a layout. Whoever starts it closes it. */
-  startJobWorker(): Pick<EngineCalls, 'huntJob' | 'layoutJob'> & { close(): void };
+  /** A worker for the runs of a hunt, a layout or a trade-off. Whoever starts it closes it. */
+  startJobWorker(): Pick<EngineCalls, 'huntJob' | 'layoutJob' | 'pointJob'> & { close(): void };
   /** SQLite with the rows of a simulated database: fetched when it is asked for. Whoever opens it closes it. */
   openDatabase(process: ProcessId): Promise<Database>;
   openStep(place: PathPlace): void;
@@ -80,14 +80,17 @@ export async function makeLink(
   if (store.getState().scenario === null) return fail(say.errors.notReady);
   const viewpoint = { ...viewpointOf(store), ...more };
   const { runAddress, writeAddress } = await import('../../scenario/link/address.ts');
-  const scenario = await engine.document();
+  const runner = store.getState().tradeOff?.runner;
+  const scenario = runner?.scenario ?? (await engine.document());
   const clicks = clickIndexes(
     scenario.commands,
     store.getState().original ?? (await fetchOriginal(scenario)),
   );
-  // A crashed engine has none.
-  const print = await engine.print(viewpoint.at ?? store.getState().newest).catch(() => null);
-  const encoded = await writeAddress(runAddress(scenario, { ...viewpoint, clicks }, print));
+  // A crashed engine has none, and in a trade-off it is that of another run.
+  const print = runner ? null : await engine.print(viewpoint.at ?? store.getState().newest).catch(() => null);
+  const encoded = await writeAddress(
+    runAddress(scenario, { ...viewpoint, clicks, ...runner?.viewpoint }, print),
+  );
   return encoded.ok ? { ok: true, value: `${base}${encoded.value}` } : encoded;
 }
 

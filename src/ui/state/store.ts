@@ -14,6 +14,7 @@ import type { HuntRequest, Screen } from './screen.ts';
 import type { EmbedView } from './tools.ts';
 import { NO_RUN } from './run-state.ts';
 import type { RunState } from './run-state.ts';
+import type { TradeOff } from './trade-off.ts';
 
 /** What the key-range heatmap colours its cells by. */
 export type HeatBy = 'writes' | 'lag' | 'leader';
@@ -60,6 +61,7 @@ export interface UiState extends RunState {
   /** The height that the dock was dragged to. */
   readonly dockPx: number | null;
   readonly screen: Screen;
+  readonly tradeOff: TradeOff | null;
   /** The hunt that the open run came from. */
   readonly huntLeft: HuntRequest | null;
   /** Where playing stops, as at the question of a chapter. */
@@ -113,6 +115,7 @@ export const INITIAL: UiState = {
   lastTool: 'log',
   dockPx: null,
   screen: RUN,
+  tradeOff: null,
   huntLeft: null,
   holdAt: null,
   slowMotion: [],

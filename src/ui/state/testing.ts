@@ -240,6 +240,10 @@ class FakeEngine implements EngineCalls {
     return Promise.resolve(null);
   }
 
+  pointJob() {
+    return Promise.reject(new Error('not asked for'));
+  }
+
   layoutJob() {
     return Promise.reject(new Error('not asked for'));
   }

@@ -6,7 +6,8 @@ import { formatMoment } from '../../model/time.ts';
 import { CardButton } from '../widgets/card-button.tsx';
 import { late } from '../widgets/late.ts';
 import { shownDesign } from '../state/baseline.ts';
-import { baselineOf } from '../subjects/design.ts';
+import { baselineOf } from '../../scenario/library/design-of.ts';
+import { AxisSwitch } from './axis-switch.tsx';
 import { titleOf } from './chart-notes.ts';
 import { DesignTable } from './design-table.tsx';
 import { latenciesIn } from './latency-plot.ts';
@@ -19,6 +20,7 @@ import type { RowProps } from '../stage/spot.tsx';
 import type { Point } from '../base/geometry.ts';
 import { clicksIn } from '../narration/episode.ts';
 import { clickRows } from '../narration/click-table.ts';
+import { AXIS_SWITCH_PX, hasSwitchOnTimeline } from './parts.ts';
 
 const CurvesCard = late(async () => (await import('./curves-card.tsx')).CurvesCard);
 
@@ -86,6 +88,14 @@ export function ChartControls({
           {title}
           <ChevronDown size={13} aria-hidden="true" />
         </CardButton>
+      )}
+      {hasSwitchOnTimeline(layout, state) && (
+        <div
+          className="stage-choice"
+          style={place({ ...timeline, x: timeline.x + timeline.w - AXIS_SWITCH_PX, w: AXIS_SWITCH_PX })}
+        >
+          <AxisSwitch isTradeOff={false} />
+        </div>
       )}
       {belowChart !== null && (
         <div className="stage-below" style={place(belowChart)}>

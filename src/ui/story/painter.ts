@@ -27,6 +27,7 @@ import { curvesOf, lagPlot, worstLagIn } from './lag-plot.ts';
 import { spaceNotes } from './chart-notes.ts';
 import { designPlot } from './design-plot.ts';
 import { latencyPlot } from './latency-plot.ts';
+import { AXIS_SWITCH_PX, hasSwitchOnTimeline } from './parts.ts';
 import { viewAgePlots } from './view-age-plots.ts';
 import type { WriteRow } from '../../model/journal.ts';
 import type { Point } from '../base/geometry.ts';
@@ -180,6 +181,7 @@ function paintChart(picture: Picture, window: TimeWindow, plotsOn: (axis: TimeAx
     window,
     tickPx: Math.max(52, 60 * unit),
     filledTo: state.newest,
+    coveredPx: hasSwitchOnTimeline(layout, state) ? AXIS_SWITCH_PX : 0,
   };
   const { plots, boxes } = spaceNotes(picture, layout, plotsOn(axis));
   const cursor = { at: now, colour: colours.ink, width: 1.3, avoids: boxes };

@@ -4,11 +4,12 @@ import type { Frame } from '../../model/frame.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { isImported } from '../../scenario/document/imported.ts';
 import type { DesignId } from '../../scenario/library/designs.ts';
-import type { ChartId, Parts } from '../stage/layout.ts';
+import type { ChartId, Parts, StageLayout } from '../stage/layout.ts';
 import { shownDesign } from '../state/baseline.ts';
 import { isGuessing } from '../state/screen.ts';
 import type { UiState } from '../state/store.ts';
 import { firstViewOf, partOfView } from '../state/tools.ts';
+import { offersTradeOff } from '../state/trade-off.ts';
 import { hasPicture, speaksOfPd, subjectFor } from '../subjects/for-story.ts';
 import { hasReaders, readersOf } from '../../scenario/workloads/traits.ts';
 import { rowOf } from '../../scenario/library/catalogue.ts';
@@ -44,8 +45,9 @@ export function stagePartsOf(
   isPhone: boolean,
 ): Parts {
   const commands = frame === null ? scenario.commands : state.commands;
-  // On a phone an open tool takes the chart's place.
-  const only = partOfView(state.embed) ?? (isPhone && state.tool !== null ? 'present' : null);
+  // On a phone an open tool or a trade-off takes the chart's place.
+  const only =
+    partOfView(state.embed) ?? (isPhone && (state.tool ?? state.tradeOff) !== null ? 'present' : null);
   const own = ownViewOf(scenario);
   const design = shownDesign(state);
   const txns = txnPartsOf(scenario, state);
@@ -138,4 +140,10 @@ export function visibleRun({ opening, scenario, frame }: UiState): {
   frame: Frame | null;
 } {
   return opening === null ? { scenario, frame } : { scenario: opening.scenario, frame: null };
+}
+
+export const AXIS_SWITCH_PX = 70;
+
+export function hasSwitchOnTimeline({ isStacked }: StageLayout, state: UiState): boolean {
+  return isStacked && offersTradeOff(state);
 }

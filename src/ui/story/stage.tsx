@@ -4,7 +4,7 @@ import type { Frame, RegionRow } from '../../model/frame.ts';
 import type { EntityRef } from '../../model/inspection.ts';
 import { encodeRawKey } from '../../model/key.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import type { Size } from '../base/geometry.ts';
+import { rect, type Size } from '../base/geometry.ts';
 import { refTo } from '../base/refs.ts';
 import { lagUsOf, shownChangefeed, upstreamRegions } from '../base/lookup.ts';
 import { statesOf, timersOfProcesses } from '../causes/standing.ts';
@@ -54,9 +54,15 @@ export const StreamsBoard = lazy(async () => ({
   default: (await import('../streams/streams-board.tsx')).StreamsBoard,
 }));
 
+const TradeOffChart = lazy(async () => ({
+  default: (await import('../trade-off/trade-off-chart.tsx')).TradeOffChart,
+}));
 const SorterStage = late(async () => (await import('../pictures/sorter-stage.tsx')).SorterStage);
 const StageMarks = late(async () => (await import('../stage/stage-marks.tsx')).StageMarks);
 const StageDrag = late(async () => (await import('../stage/drag/stage-drag.tsx')).StageDrag);
+
+/** On a phone a trade-off stands above the stage. */
+const PHONE_TRADE_OFF_PX = 400;
 
 let fetchedReads: Promise<ReadsPart> | undefined;
 
@@ -96,6 +102,8 @@ export function Stage(props: StageProps) {
   const size = useSize(area);
   const { state, venue } = props;
   const { scenario, frame } = visibleRun(state);
+  const { tradeOff } = state;
+  const abovePx = tradeOff !== null && venue.isPhone && state.embed !== 'latency' ? PHONE_TRADE_OFF_PX : 0;
   const layouts = scenario === null || size.w === 0 ? null : layoutsOf(scenario, frame, state, size, venue);
   return (
     <ActionsMenu>
@@ -103,7 +111,7 @@ export function Stage(props: StageProps) {
       {layouts !== null && scenario !== null && (
         <section
           className="stage"
-          style={{ height: layouts.outline.height }}
+          style={{ height: layouts.outline.height, marginTop: abovePx }}
           aria-label={say.story.map(tellStory(scenario.id, scenario.title))}
         >
           {layouts.live !== null && frame !== null ? (
@@ -114,6 +122,19 @@ export function Stage(props: StageProps) {
             <Outline layout={layouts.outline} scenario={scenario} />
           )}
           <Switches layout={layouts.outline} scenario={scenario} />
+          <Suspense fallback={null}>
+            {tradeOff?.runner && (
+              <TradeOffChart
+                tradeOff={tradeOff}
+                runner={tradeOff.runner}
+                box={
+                  abovePx > 0
+                    ? rect(46, -abovePx, size.w - 46, abovePx - 12)
+                    : { ...layouts.outline.timeline, y: 0, h: size.h }
+                }
+              />
+            )}
+          </Suspense>
         </section>
       )}
     </ActionsMenu>
@@ -129,15 +150,19 @@ function layoutsOf(
   { isPhone, unit }: Venue,
 ) {
   const parts = stagePartsOf(scenario, frame, state, isPhone);
+  const withoutChart = state.tradeOff && { hasChart: false, aboveChart: null };
   if (frame === null) {
     const stores = scenario.cluster.stores.map(({ az }, i) => ({ az, id: i + 1 }));
     return {
       live: null,
-      outline: layoutStage({ zones: scenario.cluster.azs, stores }, size, isPhone, unit, parts),
+      outline: {
+        ...layoutStage({ zones: scenario.cluster.azs, stores }, size, isPhone, unit, parts),
+        ...withoutChart,
+      },
     };
   }
   const stores = frame.stores.filter(({ cluster }) => cluster === 'upstream');
-  const live = layoutStage({ zones: frame.azs, stores }, size, isPhone, unit, parts);
+  const live = { ...layoutStage({ zones: frame.azs, stores }, size, isPhone, unit, parts), ...withoutChart };
   return { live, outline: live };
 }
 
@@ -319,6 +344,7 @@ function dependsOn(state: UiState): readonly unknown[] {
     state.showsWholeRun,
     state.showsEnding,
     state.comparison,
+    state.tradeOff === null,
     state.tool,
     state.stageView,
     state.changefeed,

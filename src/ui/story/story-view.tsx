@@ -10,6 +10,7 @@ import { labelFont, textWidth } from '../base/text-width.ts';
 import type { Narrative } from '../narration/narrate.ts';
 import { endOfStep } from '../state/path.ts';
 import { isExamining, partOfView, showTool } from '../state/tools.ts';
+import { offersTradeOff } from '../state/trade-off.ts';
 import { lettersOf } from '../strings/format.ts';
 import { withZoneNames } from '../base/zone-name.ts';
 import { usePage } from '../state/context.ts';
@@ -29,6 +30,7 @@ import { useSize } from '../widgets/layer.tsx';
 import { RunTimers } from '../widgets/timers-switch.tsx';
 import { Unbroken } from '../widgets/unbroken.tsx';
 import type { Venue } from '../widgets/use-venue.ts';
+import { AxisSwitch } from './axis-switch.tsx';
 import { Caveats } from './caveats.tsx';
 import { hasBoardBesideChart, ownViewOf, visibleRun } from './parts.ts';
 import { Stage, StreamsBoard } from './stage.tsx';
@@ -45,6 +47,9 @@ import { Progress, useWait } from './wait.tsx';
 const Ending = late(async () => (await import('./ending.tsx')).Ending);
 const WrongReceipt = late(async () => (await import('./wrong-receipt.tsx')).WrongReceipt);
 const EpochLegend = late(async () => (await import('../streams/epoch-cells.tsx')).EpochLegend);
+const TradeOffNote = lazy(async () => ({
+  default: (await import('../trade-off/trade-off-chart.tsx')).TradeOffNote,
+}));
 const Termed = late(async () => (await import('../glossary/termed.tsx')).Termed);
 
 const ImportedBoard = lazy(async () => ({
@@ -70,7 +75,7 @@ export function StoryView({ children = false }: { children?: ReactNode }) {
     narrative.highlights.transfer,
     isChanging(state.episode, state.cursor),
   );
-  const words = wait?.words ?? narrative.words;
+  const words = state.tradeOff?.sentence ?? (wait ?? narrative).words;
   const lit = new Set<EntityRef>(piecesOf(words).flatMap(({ refs }) => refs));
   const told = { state, narrative, venue };
 
@@ -82,11 +87,15 @@ export function StoryView({ children = false }: { children?: ReactNode }) {
       data-talk={venue.isTalk || undefined}
       data-still={venue.isStill || undefined}
       data-waiting={wait?.kind}
+      data-trade-off={state.tradeOff && ''}
       aria-busy={wait !== null}
       aria-label={say.story.screen}
     >
       <Caption words={words} isWaiting={wait !== null} />
-      <div className="story-under">{wait === null ? <Under {...told} /> : <Progress wait={wait} />}</div>
+      <div className="story-under">
+        <Under {...told} wait={wait} />
+        {hasAxisSwitch(told) && <AxisSwitch isTradeOff={state.tradeOff !== null} />}
+      </div>
       {frame !== null && <Caveats state={state} frame={frame} isStuck={verbs.every(isDisabled)} />}
       <Harm state={state} />
       {children === false ? (
@@ -119,10 +128,21 @@ function hasOffersAbove({ state, venue }: Told): boolean {
   return isExamining(state) || venue.isPhone;
 }
 
+/** On a phone the steps need their row, so the way in is on the timeline. */
+function hasAxisSwitch({ state, venue }: Told): boolean {
+  return offersTradeOff(state) && (!venue.isPhone || state.tradeOff !== null);
+}
+
 /** The line under the sentence. */
-function Under(told: Told) {
-  const { state, narrative, venue } = told;
-  const { scenario, frame } = state;
+function Under({ state, narrative, venue, wait }: Told & { wait: ReturnType<typeof useWait> }) {
+  const { scenario, frame, tradeOff } = state;
+  if (tradeOff !== null)
+    return (
+      <Suspense fallback={null}>
+        <TradeOffNote tradeOff={tradeOff} />
+      </Suspense>
+    );
+  if (wait !== null) return <Progress wait={wait} />;
   if (frame === null) return null;
   return (
     <>
@@ -133,7 +153,7 @@ function Under(told: Told) {
       ) : (
         <span className="flex-1" />
       )}
-      {hasOffersAbove(told) && <Offers state={state} narrative={narrative} />}
+      {hasOffersAbove({ state, narrative, venue }) && <Offers state={state} narrative={narrative} />}
     </>
   );
 }
@@ -292,6 +312,7 @@ function hasEnded(state: UiState): boolean {
     screen.kind === 'chapter' ||
     endOfStep(screen) !== null ||
     journey !== null ||
+    state.tradeOff !== null ||
     holdsUntil(original, scenario, commands) < Infinity
   )
     return false;

@@ -1,8 +1,8 @@
-import type { ActionKind } from '../../model/command.ts';
 import type { TraceKind } from '../../model/trace.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { rowOf } from '../../scenario/library/catalogue.ts';
-import type { StoryId, SubjectId } from '../../scenario/library/catalogue.ts';
+import type { StoryId } from '../../scenario/library/catalogue.ts';
+import { subjectIdOf } from '../../scenario/library/subject-of.ts';
 import type { HistoriesSubject } from './histories.ts';
 import { ANSWER_KINDS, CLIENT_KINDS, kindsFor, MERGE_KINDS } from './kinds.ts';
 import type { Subject } from './subject.ts';
@@ -10,9 +10,9 @@ import type { Subject } from './subject.ts';
 /** Stories about where the load is: leaders show what they are asked. */
 const HEATED: ReadonlySet<string> = new Set<StoryId>(['balance', 'hot-region', 'ycsb-a']);
 
-/** What a document is about: what the library says of its story, or else what its contents suggest. Two histories would give a chapter's answer away. */
+/** What a document is about. Two histories would give a chapter's answer away. */
 export function subjectFor(scenario: ScenarioDoc, hidesAnswer = false): Subject {
-  const is = rowOf(scenario.id)?.subject ?? guessed(scenario);
+  const is = subjectIdOf(scenario);
   if (is === 'log') return { is, region: 1, line: null };
   if (is === 'clocks') return { is, key: keyOf(scenario) };
   if (is === 'copies') return { is, isCounted: scenario.workload.some(({ kind }) => kind === 'counter') };
@@ -65,24 +65,6 @@ export function kindsToKeep(scenario: ScenarioDoc): readonly TraceKind[] {
 /** The key of the script's last get. */
 export function keyReadIn({ commands }: ScenarioDoc): string | null {
   return commands.flatMap((command) => (command.do === 'get' ? command.key : [])).at(-1) ?? null;
-}
-
-function guessed(scenario: ScenarioDoc): SubjectId {
-  const { workload, cluster, config } = scenario;
-  if (cluster.streaming !== undefined) return 'views';
-  // A hunt draws the mode by chance, so there it says nothing about the run.
-  if (config.replication.mode !== 'leader' && !scenario.id.startsWith('drawn-')) return 'relay';
-  if (isAboutCaptures(scenario)) return 'spans';
-  if (cluster.tables !== undefined && cluster.changefeeds.length > 0) return 'gate';
-  if (cluster.changefeeds.some(({ sink = '' }) => /^(kafka|s3|mysql):/.test(sink))) return 'sink';
-  return workload.length > 0 && workload.every(({ kind }) => kind === 'bank') ? 'accounts' : 'cluster';
-}
-
-/** Its script adds captures or moves spans, or it has three captures or more, and no schema changes. */
-function isAboutCaptures({ id, cluster, commands }: ScenarioDoc): boolean {
-  const has = (...kinds: ActionKind[]) => commands.some((command) => kinds.includes(command.do));
-  if (id.startsWith('drawn-') || cluster.changefeeds.length === 0 || has('ddl')) return false;
-  return cluster.captures.length > 2 || has('addCapture', 'moveSpan');
 }
 
 /** The key of the script's first put or get. */

@@ -56,7 +56,7 @@ export function sidesOf({ design, own, baseline }: Compared): Side[] {
   if (design !== 'partial-checkpoints')
     return runs.map((run) => ({
       ...run,
-      id: idOf(design, run, run.isBaseline),
+      id: sideIdOf(design, run.scenario, run.frame.recovery?.way, run.isBaseline),
       stream: null,
       figures: run.summary.figures,
     }));
@@ -67,22 +67,27 @@ export function sidesOf({ design, own, baseline }: Compared): Side[] {
   return sides.map((side) => ({ ...side, id: differInScope ? side.stream.scope : null }));
 }
 
-function idOf(design: Exclude<DesignId, 'partial-checkpoints'>, run: Measured, isBaseline: boolean): SideId {
+/** `way` is how the run recovers. */
+export function sideIdOf(
+  design: Exclude<DesignId, 'partial-checkpoints'>,
+  scenario: ScenarioDoc,
+  way: string | null | undefined,
+  isBaseline: boolean,
+): SideId {
   switch (design) {
     case 'rawkv-cdc':
       return isBaseline ? 'without-cdc' : 'with-cdc';
     case 'ticdc':
       return isBaseline ? 'no-failures' : 'failures';
     case 'follower-replication':
-      return run.scenario.config.replication.mode === 'leader' ? 'leader' : 'agents';
+      return scenario.config.replication.mode === 'leader' ? 'leader' : 'agents';
     case 'undo':
-      return methodOf(run);
+      return methodOf(scenario, way);
   }
 }
 
 /** The recovery method that was used, else the best that is prepared. */
-function methodOf({ scenario, frame }: Measured): SideId {
-  const way = frame.recovery?.way;
+function methodOf(scenario: ScenarioDoc, way: string | null | undefined): SideId {
   if (way === 'undo' || way === 'redo' || way === 'flashback') return way;
   if (hasRedoLog(scenario)) return 'redo';
   return scenario.cluster.changefeeds.some((each) => each.syncpointIntervalUs !== undefined)

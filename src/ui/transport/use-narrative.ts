@@ -30,7 +30,7 @@ export function useShown(): UiState {
     state.playing ? null : state.experiment,
     state.playing ? null : state.journal,
     state.playing ? null : state.comparison,
-    state.subject,
+    state.playing ? null : state.subject,
     state.followedTxn,
     state.playing ? null : state.txnLives,
     // While the run plays, its records can wait for the next moment.
@@ -42,6 +42,7 @@ export function useShown(): UiState {
     state.tool,
     state.opening,
     state.stageView,
+    state.tradeOff,
     state.showsWholeRun,
     state.rate,
     state.skipped,

@@ -2,17 +2,15 @@ import { ChevronRight } from 'lucide-react';
 import { DESIGN_IDS, DESIGNS } from '../../../scenario/library/designs.ts';
 import type { DesignId } from '../../../scenario/library/designs.ts';
 import { say } from '../../strings/index.ts';
+import { RECORDING } from '../../subjects/recorded.ts';
 import { DesignSource } from '../../widgets/design-source.tsx';
 import { PathLink } from '../../widgets/path-link.tsx';
-import recorded from './design-figures.json?raw';
+
 import { Thumbnail } from './thumbnail.tsx';
 import { figureWords } from '../../narration/figure-words.ts';
-import { HEADLINES } from '../../subjects/design.ts';
+import { HEADLINES } from '../../../scenario/library/design-of.ts';
 
 const SIDES = ['own', 'baseline'] as const;
-
-/** Each design's headline figure and its alternative's. */
-const FIGURES = JSON.parse(recorded) as Record<DesignId, Record<(typeof SIDES)[number], number>>;
 
 interface Handlers {
   readonly onOpen: (story: string) => void;
@@ -39,7 +37,7 @@ export function DesignCards(handlers: Handlers) {
 function Card({ design, onOpen, onList }: Handlers & { design: DesignId }) {
   const words = say.stories.designs[design];
   const [story] = DESIGNS[design].stories;
-  const figures = FIGURES[design];
+  const figures = RECORDING.cards[design];
   const largest = Math.max(figures.own, figures.baseline);
   return (
     <li data-design={design}>

@@ -21,6 +21,7 @@ import { imported } from './imported.ts';
 import { layouts } from './layouts.ts';
 import { map } from './map.ts';
 import { mechanisms } from './mechanisms.ts';
+import { tradeOff } from './trade-off.ts';
 import { outcome } from './outcome.ts';
 import { panels } from './panels.ts';
 import { paste } from './paste.ts';
@@ -64,6 +65,7 @@ export const en = {
   ...published,
   ...map,
   ...mechanisms,
+  ...tradeOff,
   ...outcome,
   ...panels,
   ...paste,

@@ -17,6 +17,7 @@ import { glossary } from './glossary.ts';
 import { hunt } from './hunt.ts';
 import { board, imported } from './imported.ts';
 import { mechanisms } from './mechanisms.ts';
+import { tradeOff } from './trade-off.ts';
 import { paste } from './paste.ts';
 import { map } from './map.ts';
 import { outcome } from './outcome.ts';
@@ -43,6 +44,7 @@ export const zh: Strings = {
   ...shell,
   ...map,
   ...mechanisms,
+  ...tradeOff,
   ...captures,
   ...designs,
   ...diagrams,

@@ -1,0 +1,158 @@
+import { execFileSync } from 'node:child_process';
+import { readFile } from 'node:fs/promises';
+import type { Page } from '@playwright/test';
+import { must } from '../src/base/assert.ts';
+
+import { varyCsv, type VaryReport } from '../src/scenario/trade-off/report.ts';
+import { openDemo } from '../src/playwright/index.ts';
+import { decodeLink } from '../src/scenario/link/codec.ts';
+import { DIAL_IDS } from '../src/scenario/trade-off/dials.ts';
+import {
+  expect,
+  freshTest,
+  linkOf,
+  momentOf,
+  open,
+  openAt,
+  painted,
+  scrollOf,
+  seek,
+  test,
+} from './helpers.ts';
+
+const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
+const sentence = (page: Page) => page.locator('[data-caption]');
+const chart = (page: Page) => page.locator('[data-view=trade-off]');
+
+async function openRun(page: Page) {
+  const link = await decodeLink(await linkOf(page));
+  return must(link.ok ? link.value.doc : null, 'a run');
+}
+
+/** Shares of the slider's width. The button stays down. */
+async function drag(page: Page, shares: readonly number[]): Promise<void> {
+  const { x, y, width, height } = must(await chart(page).getByRole('slider').boundingBox(), 'a slider');
+  for (const [i, share] of shares.entries()) {
+    await page.mouse.move(x + share * width, y + height / 2);
+    if (i === 0) await page.mouse.down();
+  }
+}
+
+test('one click shows a dial, the sentence follows a drag, and Back restores the original', async ({
+  page,
+}) => {
+  await openAt(page, 'a-store-dies', '4.5s');
+  await button(page, 'Trade-off').click();
+  await expect(sentence(page)).toContainText('timeout of 1 s, a store’s death stops service for 1.4 s');
+  await drag(page, [0.5, 0.1, 0.7]);
+  await expect(sentence(page)).toContainText('timeout of 2 s');
+  await page.mouse.up();
+  await page.keyboard.press('ArrowRight');
+  await button(page, 'Over time').click();
+  expect((await openRun(page)).config.raft.tickUs).toBe(500_000);
+  expect((await momentOf(page)).at).toBe(4_500_000);
+  await page.goBack();
+  await expect.poll(async () => (await openRun(page)).config.raft.tickUs).toBe(100_000);
+});
+
+test('after Kill capture the card proposes the lease, and a link restores the curve', async ({ page }) => {
+  test.slow();
+  await openAt(page, 'a-store-dies', '3s');
+  await page.locator('[data-verb=kill]').click();
+  await button(page, 'Trade-off').click();
+  await expect(page.getByRole('combobox', { name: 'Vary' })).toHaveValue('config.ticdc.sessionTtlUs');
+  await page.getByLabel('Values').fill('3s, 3s');
+  await expect(page.getByRole('alert')).toContainText('3s is given twice');
+  await page.getByLabel('Values').fill('3s, 20s');
+  await button(page, 'Run').click();
+  await painted(page);
+  await expect(sentence(page)).toContainText(/lag is 3\.\d.s with your click and 1\.\d.s without/);
+  await page.locator('[data-point="own:20s"][data-status=unfinished]').first().click();
+  await open(page, new URL(await linkOf(page)).hash);
+  await expect(sentence(page)).toContainText(/at 20.s, the run ended before it had recovered.*capture B/, {
+    timeout: 60_000,
+  });
+  await page.locator('[data-verb=split]').click();
+  await expect(chart(page)).toHaveCount(0);
+});
+
+test('dragging to and fro, then leaving in mid-computation, leaves the last run and no worker', async ({
+  page,
+}) => {
+  await openAt(page, 'first-light', '1s');
+  await button(page, 'Trade-off').click();
+  await page.getByRole('combobox', { name: 'Vary' }).fill('value size');
+  await page.keyboard.press('Enter');
+  await page.getByLabel('Values').fill('100,200,300,400');
+  await button(page, 'Run').click();
+  await expect.poll(() => page.workers().length).toBeGreaterThan(1);
+  for (const to of [0.9, 0.1, 0.9, 0.6]) {
+    await drag(page, [0.4, to]);
+    await page.mouse.up();
+  }
+  await expect(page.locator('[data-status=waiting]').first()).toBeVisible();
+  await button(page, 'Over time').click();
+  expect((await openRun(page)).workload[0]).toMatchObject({ valueBytes: 300 });
+  await expect.poll(() => page.workers().length).toBe(1);
+});
+
+test('a bad link opens its run with a warning', async ({ page }) => {
+  await open(page, '#/one-write?t=1s&vary=--over%20nothing%3D1,2');
+  await expect(page.getByText('trade-off was left out: --over nothing=1')).toBeVisible();
+  expect((await momentOf(page)).at).toBe(1e6);
+});
+
+freshTest(
+  'a demo varies and clicks, and the saved points are those of the command @full',
+  async ({ page }) => {
+    test.slow();
+    const demo = await openDemo('fr-vs-leader', { page, url: './', pace: 0 });
+    await expect(demo.point(1)).rejects.toThrow('no trade-off is shown');
+    expect(await demo.vary()).toContain('2 replicas per zone');
+    expect(await demo.point(1, 'baseline')).toContain('agents save nothing');
+    await expect(demo.vary('--over seed=1')).rejects.toThrow('expected 2 to 12 values');
+    const flags = '--over workload.valueBytes=100,1000 --until 1s';
+    await demo.vary(flags);
+    await demo.point('100');
+    const command = ['scripts/raftide.mjs', 'vary', 'fr-vs-leader', ...flags.split(' '), '--json'];
+    const expected = JSON.parse(execFileSync(process.execPath, command, { encoding: 'utf8' })) as VaryReport;
+    await seek(page, 1);
+    expect((await momentOf(page)).fingerprint).toBe(expected.points[0]?.fingerprint);
+    await page.locator('.chart-title').click();
+    const [saved] = await Promise.all([page.waitForEvent('download'), button(page, 'Save CSV').click()]);
+    const withoutLinks = (csv: string) => csv.replaceAll(/http.*/g, '');
+    expect(withoutLinks(await readFile(await saved.path(), 'utf8'))).toBe(withoutLinks(varyCsv(expected)));
+  },
+);
+
+freshTest('the last step of a path leads to its dial, in an embed too @full', async ({ page }) => {
+  await page.goto('./?embed=v1&view=story#/design/follower-replication/5');
+  await page.locator('[data-path-vary]').click();
+  await expect(page.locator('[data-point]')).toHaveCount(20);
+});
+
+for (const language of ['en', 'zh'])
+  freshTest(`one click shows each dial whole, at three sizes (${language}) @full`, async ({ page }) => {
+    test.slow();
+    await page.addInitScript((id) => localStorage.setItem('raftide.language', id), language);
+    await page.goto('./');
+    await page.waitForFunction(() => 'raftide' in window);
+    for (const story of DIAL_IDS) {
+      await page.evaluate((id) => window.raftide.load(id), story);
+      await page.locator('[data-axis-switch] [aria-pressed=false]').click();
+      await expect(chart(page).getByRole('slider')).toBeAttached();
+      expect(await page.locator('[data-status=waiting]').count(), story).toBe(0);
+      for (const [width, height] of [
+        [1440, 900],
+        [1366, 650],
+        [390, 844],
+      ] as const) {
+        await page.setViewportSize({ width, height });
+        await painted(page);
+        await expect
+          .soft(chart(page).getByRole('table'), `${story} at ${width}`)
+          .toBeInViewport({ ratio: 0.98 });
+        if (width > 390) expect.soft(await scrollOf(page), `${story} at ${width}`).toBeLessThanOrEqual(1);
+      }
+    }
+  });

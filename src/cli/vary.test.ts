@@ -1,0 +1,96 @@
+import { expect, test } from 'vitest';
+import { orThrow } from '../model/arguments.ts';
+import { figuresBy } from '../model/trade-off.ts';
+import { vary } from '../package/commands.ts';
+import { splitWords } from '../scenario/document/variant.ts';
+import { DIAL_IDS } from '../scenario/trade-off/dials.ts';
+import { nameOfPoint } from '../scenario/trade-off/plan.ts';
+import type { VaryReport } from '../scenario/trade-off/report.ts';
+import { cli } from './testing.ts';
+
+const run = (line: string) => cli(orThrow(splitWords(line)), { real: true });
+const pointsOf = async (line: string) =>
+  (JSON.parse((await run(`vary ${line} --json`)).out) as VaryReport).points;
+const SMALL = 'fr-vs-leader --until 1s --over workload.valueBytes=100,1000';
+
+test('the command and the package give the same points, by value and then by line', async () => {
+  const points = await pointsOf(SMALL);
+  expect(points.map(nameOfPoint)).toEqual(['own:100', 'baseline:100', 'own:1000', 'baseline:1000']);
+  expect(
+    orThrow(await vary('fr-vs-leader', { until: '1s', over: ['workload.valueBytes=100,1000'] })).points,
+  ).toEqual(points);
+  const [head, first] = (await run(`vary ${SMALL} --csv`)).out.split('\n');
+  expect(head).toMatch(/^value,line,status,opsPerS,.*,logKeptBytes,why,link$/);
+  expect(first).toContain(`,,${points[0]?.figures.crossZoneBytes},`);
+});
+
+test.each([
+  SMALL,
+  "one-write --do 'at=1s continueRun' --until 20s --over config.raft.electionTicks=10,30",
+  ...DIAL_IDS.map((id) => `${id} @full`),
+])('each link replays to its fingerprint: %s', { timeout: 240_000 }, async (line) => {
+  for (const { link, fingerprint } of await pointsOf(line.replace(' @full', '')))
+    expect(JSON.parse((await run(`run ${link} --json`)).out)).toMatchObject({ fingerprint });
+});
+
+test('a recovery that found no syncpoint has no figures', async () => {
+  const [fine, , none] = await pointsOf('dr-undo --over cluster.changefeeds.0.syncpointIntervalUs=2s,5s');
+  expect(fine).toMatchObject({ status: 'ok', why: null, figures: { rpoMs: 5_900 - 4_000 } });
+  expect(none).toMatchObject({
+    status: 'unjudged',
+    why: expect.stringContaining('syncpoint'),
+    figures: figuresBy(() => null),
+  });
+});
+
+test('a run that ends in an outage has only lower bounds, and the run without the command is beside it', async () => {
+  const [, , stuck, without] = await pointsOf(
+    "a-store-dies --until 3.7s --do 'at=1s kill process=store-1' --over config.raft.electionTicks=10,200",
+  );
+  expect(stuck).toMatchObject({
+    status: 'unfinished',
+    why: expect.stringContaining('store'),
+    figures: { writeP99Ms: null },
+  });
+  expect(stuck?.figures.withoutServiceMs).toBeGreaterThan(2_000);
+  expect(without).toMatchObject({ line: 'baseline', status: 'ok', figures: { withoutServiceMs: 0 } });
+});
+
+test('a broken point exits with 1, and a flat line is called so', async () => {
+  const { code, out } = await run(
+    "vary ack-before-disk --over config.ticdc.sessionTtlUs=3s,5s --against '--off R-ACK-AFTER-PERSIST'",
+  );
+  expect(out).toMatch(/3s +baseline +— +— +broken +A guarantee is broken: /);
+  expect(out).toContain('made no difference');
+  expect(code).toBe(1);
+});
+
+test('a default that does not apply says so', async () => {
+  const points = await pointsOf('sql-sink --until 0.1s --over config.ticdc.safeIntervalUs=2s,3s');
+  expect(points.map(({ why }) => why?.includes('is a default') ?? false)).toEqual([false, true]);
+});
+
+test('a formula stays text in CSV', async () => {
+  expect((await run('vary one-write --until 0.1s --over title==1+1,b --csv')).out).toContain("\n'=1+1,own,");
+});
+
+test.each([
+  ['one-write', 'one-write has no dial'],
+  ['ycsb-a --timers production', 'no dial with other timers'],
+  ['ycsb-a --over workload.thread=1,2', 'did you mean'],
+  ['ycsb-a --over workload.threads=1,many', 'workload.threads=many'],
+  ['ycsb-a --over workload.threads=1', 'expected 2 to 12 values, got 1'],
+  ['ycsb-a --over seed=1,2,3,4,5,6,7,8,9,10,11,12,13', 'got 13'],
+  ['ycsb-a --over config.ticdc.sessionTtlUs=1s,1000ms', '1000ms is the same as 1s'],
+  ['ycsb-a --over workload.threads=1,2 --over seed=1,2,3', '--over seed: expected 2 values'],
+  ['ycsb-a --figures worstLag,rpoMs', 'no figure "worstLag"'],
+  ["ycsb-a --against '--off R-NONE'", '--against: --off R-NONE'],
+  ['ycsb-a --json --csv', 'not both'],
+])('vary %s is refused in one line', async (line, error) => {
+  const { code, err, out } = await run(`vary ${line}`);
+  expect({ code, out, lines: err.trimEnd().split('\n') }).toEqual({
+    code: 2,
+    out: '',
+    lines: [expect.stringContaining(error)],
+  });
+});

@@ -1,0 +1,157 @@
+import { must } from '../base/assert.ts';
+import { fail, ok, type Result } from '../base/result.ts';
+import { printable } from '../base/text.ts';
+import { checkedPlan, englishReport } from '../headless/vary.ts';
+import { isFlat, PLOTTED_IDS, type PlottedId, type PointAnswer } from '../model/trade-off.ts';
+import { formatSeconds } from '../scenario/actions/index.ts';
+import { timersOf } from '../scenario/document/timers.ts';
+import { designOf } from '../scenario/library/design-of.ts';
+import type { DesignId } from '../scenario/library/designs.ts';
+import { DIAL_IDS, ETCD_PAUSE_US, type DialId } from '../scenario/trade-off/dials.ts';
+import type { VaryPlan } from '../scenario/trade-off/plan.ts';
+import { varyCsv, type VaryPoint, type VaryReport } from '../scenario/trade-off/report.ts';
+import { parseVary } from '../scenario/trade-off/request.ts';
+import type { Args } from './args.ts';
+import { EXIT_FAILED, EXIT_OK, type Command } from './command.ts';
+import { Counter } from './counter.ts';
+import { BASE_FLAG, JOBS_FLAG, JSON_FLAG, PROGRESS_FLAG } from './flags.ts';
+import type { Io } from './io.ts';
+import type { Parts } from './parts.ts';
+import { readJobs } from './seeds.ts';
+import { loadSource, ONE_SCENARIO, SCENARIO_FLAGS } from './source.ts';
+import { table } from './table.ts';
+
+export const VARY: Command = {
+  name: 'vary',
+  summary: 'Run a scenario once for each value of a setting, beside its alternative.',
+  details: `Each point is a whole run on one seed. Without --over it runs the story's dial; ${DIAL_IDS.join(', ')} have one. It exits with 1 if a point is broken, or none was judged.`,
+  ...ONE_SCENARIO,
+  usage: ['<scenario> [--over PATH=V1,V2,…] [--against FLAGS]'],
+  flags: {
+    ...SCENARIO_FLAGS,
+    '--over': {
+      value: 'PATH=V1,V2,…',
+      repeats: true,
+      about: 'Give a field, named as for --set, 2 to 12 values. Several lists move together.',
+    },
+    '--against': {
+      value: 'FLAGS',
+      about:
+        "The alternative, written like --b of compare (default: the design's baseline, else the run without added commands).",
+    },
+    '--figures': { value: 'A,B', about: `Show two of ${PLOTTED_IDS.join(', ')}.` },
+    '--json': JSON_FLAG,
+    '--csv': { about: 'Print all figures as CSV.' },
+    '--jobs': JOBS_FLAG,
+    '--base': BASE_FLAG,
+    '--strict': { about: 'Exit with 1 if any point is not ok.' },
+    '--progress': PROGRESS_FLAG,
+  },
+  example: 'vary fr-vs-leader --until 2s --over workload.valueBytes=100,1000',
+  run: vary,
+};
+
+async function vary(args: Args, io: Io, parts: Parts): Promise<Result<number>> {
+  if (args.has('--json') && args.has('--csv')) return fail('expected --json or --csv, not both');
+  const plan = await readPlan(args, io);
+  if (!plan.ok) return plan;
+  const jobs = readJobs(args.value('--jobs'), parts.cpus);
+  if (!jobs.ok) return jobs;
+
+  const { runs } = plan.value;
+  const answers: PointAnswer[] = [];
+  const counter = new Counter(io, io.errIsTerminal || args.has('--progress'), runs.length, 'runs');
+  await parts.runTasks(
+    runs.map((scenario) => ({ kind: 'point', scenario }) as const),
+    jobs.value,
+    (answer) => {
+      answers.push(answer);
+      counter.show(answers.length, answers.filter(([first]) => first?.status !== 'ok').length);
+      return true;
+    },
+  );
+  counter.clear();
+
+  const report = await englishReport(plan.value, answers, args.value('--base'));
+  if (args.has('--csv')) await io.out(varyCsv(report));
+  else await io.out(`${args.has('--json') ? JSON.stringify(report) : text(plan.value, report)}\n`);
+  const fails = ({ status }: VaryPoint) => status === 'broken' || (args.has('--strict') && status !== 'ok');
+  return ok(
+    report.points.some(fails) || report.points.every(({ status }) => status === 'unjudged')
+      ? EXIT_FAILED
+      : EXIT_OK,
+  );
+}
+
+/** A link of the page's Trade-off brings its flags. */
+async function readPlan(args: Args, io: Io): Promise<Result<VaryPlan>> {
+  const source = await loadSource(args.positional[0] ?? '', args, io);
+  if (!source.ok) return source;
+  const { scenario, viewpoint } = source.value;
+  const linked = parseVary(viewpoint.vary ?? '');
+  if (!linked.ok) return fail(`link: vary: ${linked.error}`);
+  return checkedPlan(scenario, viewpoint.clicks ?? [], {
+    over: args.has('--over') ? args.all('--over') : linked.value.over,
+    against: args.value('--against') ?? linked.value.against,
+    figures: args.value('--figures') ?? linked.value.figures,
+    until: args.has('--until') ? scenario.untilUs : linked.value.until,
+  });
+}
+
+const BASELINES: Readonly<Record<DesignId, string>> = {
+  'rawkv-cdc': 'no CDC',
+  ticdc: 'no capture dies',
+  undo: 'the other of undo and a redo log',
+  'partial-checkpoints': 'the other kind of checkpoint',
+  'follower-replication': 'the other replication mode',
+};
+
+function baselineText({ against, request, dial, runs }: VaryPlan): string | undefined {
+  const design = designOf(runs[0] ?? null);
+  const ofDials: Partial<Record<DialId, string>> = {
+    'ycsb-a': 'each write asks PD',
+    'capture-joins': `no capture dies, but etcd pauses for ${formatSeconds(ETCD_PAUSE_US)}`,
+  };
+  switch (against) {
+    case 'flags':
+      return request.against;
+    case 'dial':
+      return dial === null ? undefined : ofDials[dial];
+    case 'design':
+      return design === null ? undefined : BASELINES[design];
+    case 'scopes':
+      return 'the cluster with a global checkpoint';
+    case 'clicks':
+      return 'without the added commands';
+    case null:
+      return undefined;
+  }
+}
+
+function text(plan: VaryPlan, { points }: VaryReport): string {
+  const first = must(plan.runs[0], 'a run');
+  const baseline = baselineText(plan);
+  const cell = ({ figures, status }: VaryPoint, id: PlottedId) => {
+    const value = figures[id];
+    return value === null
+      ? '—'
+      : `${status === 'unfinished' ? '≥ ' : ''}${value.toFixed(value < 100 && !Number.isInteger(value) ? 2 : 0)}`;
+  };
+  const rows = points.map((point) => [
+    printable(point.value),
+    point.line,
+    ...plan.figures.map((id) => cell(point, id)),
+    point.status,
+    point.why ?? '',
+  ]);
+  const own = points.filter(({ line }) => line === 'own');
+  return [
+    `${plan.scenario}, seed ${first.seed}, timers: ${timersOf(first).timers === 'real' ? 'production' : 'fast'}`,
+    `value: ${plan.dial === 'fr-vs-leader' ? 'replicas in each zone' : plan.over.join(', with ')}`,
+    ...(baseline === undefined ? [] : [`baseline: ${baseline}`]),
+    '',
+    table([['value', 'line', ...plan.figures, 'status'], ...rows], [2, 3]),
+    '',
+    `each point is one run on one seed${isFlat(own, plan.figures) ? '; on the line own, the value made no difference beyond chance to these two figures' : ''}`,
+  ].join('\n');
+}

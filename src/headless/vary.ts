@@ -1,0 +1,36 @@
+import { fail, type Result } from '../base/result.ts';
+import { english } from '../model/words/index.ts';
+import { pointWords } from '../model/words/point.ts';
+import { put } from '../model/words/statement.ts';
+import type { ScenarioDoc } from '../scenario/document/document.ts';
+import { planVary, type VaryPlan } from '../scenario/trade-off/plan.ts';
+import { varyReport, type PointAnswers, type VaryReport } from '../scenario/trade-off/report.ts';
+import type { VaryRequest } from '../scenario/trade-off/request.ts';
+import { checkFaults } from './commands.ts';
+import { baseOf } from './link-base.ts';
+
+/** Only here are the kinds of faults known, whose parameters may have been varied. */
+export function checkedPlan(
+  scenario: ScenarioDoc,
+  clicks: readonly number[],
+  request: VaryRequest,
+): Result<VaryPlan> {
+  const plan = planVary(scenario, clicks, request);
+  if (!plan.ok) return plan;
+  for (const { run, value, line } of plan.value.points) {
+    const faulty = checkFaults(run);
+    if (faulty !== null)
+      return fail(`${line === 'own' ? `--over ${plan.value.over[0]}=${value}` : '--against'}: ${faulty}`);
+  }
+  return plan;
+}
+
+export function englishReport(
+  plan: VaryPlan,
+  answers: PointAnswers,
+  base: string | null,
+): Promise<VaryReport> {
+  return varyReport(plan, answers, baseOf(base), (why) =>
+    'is' in why ? pointWords[why.is](why.about) : put(why, english),
+  );
+}

@@ -1,0 +1,89 @@
+import type { FigureId } from './figure-table.ts';
+import type { WaitStatement } from './words/causes.ts';
+import type { OutcomeStatement } from './words/outcome.ts';
+import type { PointNote } from './words/point.ts';
+
+/**
+ * The figures that a trade-off plots. Each point is one seed, so two values count as different only beyond a `share` of the greater
+ * and the `least` amount. `grows`: a longer run could only raise it, so an unfinished run gives a lower bound.
+ */
+export const PLOTTED = {
+  opsPerS: { share: 0.1, least: 1, grows: false },
+  writeP50Ms: { share: 0.1, least: 0.3, grows: false },
+  writeP99Ms: { share: 0.25, least: 2, grows: false },
+  // An election timeout is drawn from one to two times its setting.
+  withoutServiceMs: { share: 0.5, least: 100, grows: true },
+  medianLagMs: { share: 0.1, least: 150, grows: false },
+  worstLagMs: { share: 0.1, least: 500, grows: true },
+  sessionsLost: { share: 0, least: 0, grows: true },
+  medianAtRiskMs: { share: 0.1, least: 150, grows: false },
+  rpoMs: { share: 0.1, least: 500, grows: false },
+  rtoMs: { share: 0.1, least: 500, grows: false },
+  crossZoneBytes: { share: 0.1, least: 100, grows: false },
+  replicaLagP50Ms: { share: 0.1, least: 0.15, grows: false },
+  othersAgeMs: { share: 0.1, least: 500, grows: true },
+  logKeptBytes: { share: 0.25, least: 500, grows: true },
+} as const satisfies Partial<Record<FigureId, object>>;
+
+export type PlottedId = keyof typeof PLOTTED;
+
+export const PLOTTED_IDS = Object.keys(PLOTTED) as readonly PlottedId[];
+
+/** The figures above and below the slider. */
+export type FigurePair = readonly [PlottedId, PlottedId];
+
+export type PointFigures = Readonly<Record<PlottedId, number | null>>;
+
+export type PointLine = 'own' | 'baseline' | 'hlc';
+
+/** The first that applies (docs/guides/trade-offs.md#bad-points). */
+export type PointStatus = 'broken' | 'unjudged' | 'unfinished' | 'degraded' | 'ok';
+
+export type PointReason = OutcomeStatement | WaitStatement | PointNote;
+
+export interface PointResult {
+  readonly status: PointStatus;
+  readonly why: readonly PointReason[];
+  readonly figures: PointFigures;
+  /** Null if the run did not get to its end. */
+  readonly fingerprint: string | null;
+}
+
+/** The result of a run, or one for each of its streaming clusters. */
+export type PointAnswer = readonly PointResult[];
+
+export function figuresBy(valueOf: (id: PlottedId) => number | null): PointFigures {
+  return Object.fromEntries(PLOTTED_IDS.map((id) => [id, valueOf(id)])) as PointFigures;
+}
+
+export function crashedPoint(error: unknown): PointAnswer {
+  const [message = ''] = (error instanceof Error ? error.message : String(error)).split('\n');
+  return [
+    {
+      status: 'unjudged',
+      why: [{ is: 'crashed', about: message }],
+      figures: figuresBy(() => null),
+      fingerprint: null,
+    },
+  ];
+}
+
+export function isBeyondChance(id: PlottedId, a: number, b: number): boolean {
+  const { share, least } = PLOTTED[id];
+  return Math.abs(a - b) > Math.max(least, share * Math.max(a, b));
+}
+
+/** Every run is fine, and neither figure moves beyond chance. */
+export function isFlat(
+  results: readonly Pick<PointResult, 'status' | 'figures'>[],
+  ids: readonly PlottedId[],
+): boolean {
+  const moves = (id: PlottedId) => {
+    const values = results.flatMap(({ figures }) => figures[id] ?? []);
+    return (
+      values.length > 0 &&
+      (values.length < results.length || isBeyondChance(id, Math.min(...values), Math.max(...values)))
+    );
+  };
+  return results.every(({ status }) => status === 'ok') && !ids.some(moves);
+}

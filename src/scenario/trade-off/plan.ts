@@ -1,0 +1,244 @@
+import { must } from '../../base/assert.ts';
+import { fail, ok, type Result } from '../../base/result.ts';
+import { samePlain } from '../../base/same.ts';
+import { withoutSecretsInText } from '../../model/secrets.ts';
+import type { SimTime } from '../../model/time.ts';
+import type { FigurePair, PointLine } from '../../model/trade-off.ts';
+import { isOfCapture } from '../document/baselines.ts';
+import { inOrder, isNotIn } from '../document/commands.ts';
+import { batchEndOf, isContinuation } from '../document/continuation.ts';
+import type { ScenarioCommand, ScenarioDoc } from '../document/document.ts';
+import { setPaths } from '../document/set.ts';
+import { parseChanges, withChanges } from '../document/variant.ts';
+import { baselineOf, designOf } from '../library/design-of.ts';
+import { DESIGNS } from '../library/designs.ts';
+import { libraryDoc } from '../library/index.ts';
+import { dialOf, DIALS, type Dial, type DialId } from './dials.ts';
+import { readFigures, readLists, type ValueList, type VaryRequest } from './request.ts';
+
+/** The runs of a trade-off, all of them checked. */
+export interface VaryPlan {
+  readonly scenario: string;
+  readonly request: VaryRequest;
+  readonly dial: DialId | null;
+  readonly over: readonly string[];
+  readonly values: readonly string[];
+  readonly figures: FigurePair;
+  /** What the line `baseline` is. With `scopes`, it is another streaming cluster of the same run. */
+  readonly against: 'flags' | 'dial' | 'design' | 'scopes' | 'clicks' | null;
+  /** By value, then by line. */
+  readonly points: readonly PlannedPoint[];
+  /** Each once. Points share a run where the value does not apply to their line. */
+  readonly runs: readonly ScenarioDoc[];
+}
+
+export interface PlannedPoint {
+  readonly value: string;
+  readonly line: PointLine;
+  /** One of the plan's `runs`. */
+  readonly run: ScenarioDoc;
+  /** The index of its streaming cluster; 0 without any. */
+  readonly stream: number;
+  /** The indexes of the visitor's commands in its run. */
+  readonly clicks: readonly number[];
+}
+
+/** The scenario with each value. */
+interface Varied {
+  readonly over: readonly string[];
+  readonly values: readonly string[];
+  readonly runs: readonly ScenarioDoc[];
+}
+
+/** Fails with one line that names the culprit. `clicks` are the indexes of the visitor's commands. */
+export function planVary(
+  scenario: ScenarioDoc,
+  clicks: readonly number[],
+  request: VaryRequest,
+): Result<VaryPlan> {
+  const plan = planOf(scenario, clicks, request);
+  return plan.ok ? plan : fail(withoutSecretsInText(plan.error));
+}
+
+function planOf(scenario: ScenarioDoc, clicks: readonly number[], request: VaryRequest): Result<VaryPlan> {
+  const id = request.over.length === 0 ? dialOf(scenario) : null;
+  const dial: Dial | null = id && DIALS[id];
+  const figures =
+    request.figures === undefined
+      ? ok(dial?.figures ?? usualFigures(scenario))
+      : readFigures(request.figures);
+  if (!figures.ok) return figures;
+  const varied = dial === null ? overLists(scenario, request.over) : overDial(scenario, dial);
+  if (!varied.ok) return varied;
+  const { over, values } = varied.value;
+  const against = againstOf(scenario, clicks, request, dial);
+  const runs: ScenarioDoc[] = [];
+  const points: PlannedPoint[] = [];
+  for (const [i, each] of varied.value.runs.entries()) {
+    const own = { ...each, untilUs: request.until ?? batchEndOf(each, null) };
+    const isClick = clickTest(scenario, clicks, own);
+    const others =
+      against === 'flags' ? withFlags(own, request.against ?? '') : ok(othersOf(against, own, dial, isClick));
+    if (!others.ok) return others;
+    for (const [line, made] of Object.entries({ own, ...others.value }) as [
+      PointLine,
+      ScenarioDoc | null | undefined,
+    ][]) {
+      if (!made) continue;
+      const run = runs.find((known) => samePlain(known, made)) ?? made;
+      if (!runs.includes(run)) runs.push(run);
+      points.push({
+        value: values[i] ?? '',
+        line,
+        run,
+        stream: streamOf(run, against === 'scopes' && line === 'baseline'),
+        clicks: run.commands.flatMap((command, index) => (isClick(command) ? index : [])),
+      });
+    }
+  }
+  return ok({
+    scenario: scenario.id,
+    request,
+    dial: id,
+    over,
+    values,
+    figures: figures.value,
+    against,
+    points,
+    runs,
+  });
+}
+
+function overLists(scenario: ScenarioDoc, over: readonly string[]): Result<Varied> {
+  const lists = readLists(over);
+  if (!lists.ok) return lists;
+  const [first] = lists.value;
+  if (first !== undefined) return withValues(scenario, lists.value, first.values);
+  const why = Object.hasOwn(DIALS, scenario.id) ? ' with other timers, stores or commands' : '';
+  return fail(
+    `${scenario.id} has no dial${why}; expected --over with a path and values, such as workload.threads=1,2,4`,
+  );
+}
+
+/** Commands that were added keep their moments, and are not counted in the dial's paths. */
+function overDial(scenario: ScenarioDoc, { over, values, textsOf, prepare }: Dial): Result<Varied> {
+  const { commands } = must(libraryDoc(scenario.id), 'the story of a dial');
+  const added = scenario.commands.filter(isNotIn(commands));
+  const lists = over.map((path, i) => ({
+    path,
+    values: values.map((value) => textsOf?.(value)[i] ?? value),
+  }));
+  const varied = withValues(prepare({ ...scenario, commands }), lists, values);
+  if (!varied.ok) return varied;
+  return ok({
+    ...varied.value,
+    runs: varied.value.runs.map((run) => ({ ...run, commands: inOrder([...run.commands, ...added]) })),
+  });
+}
+
+function withValues(
+  scenario: ScenarioDoc,
+  lists: readonly ValueList[],
+  values: readonly string[],
+): Result<Varied> {
+  const over = lists.map(({ path }) => path);
+  const runs: ScenarioDoc[] = [];
+  for (const [i, value] of values.entries()) {
+    const assignments = lists.map((list) => `${list.path}=${list.values[i]}`);
+    const run = setPaths(scenario, assignments);
+    if (!run.ok) return fail(`--over ${assignments[0]}: ${run.error}`);
+    const earlier = values.slice(0, i).find((other, j) => other === value || samePlain(runs[j], run.value));
+    if (earlier !== undefined)
+      return fail(
+        `--over ${over[0]}: ${value} ${earlier === value ? 'is given twice' : `is the same as ${earlier}`}; expected different values`,
+      );
+    runs.push(run.value);
+  }
+  return ok({ over, values, runs });
+}
+
+/** A click stays one when one of its fields is varied. */
+function clickTest({ commands }: ScenarioDoc, clicks: readonly number[], own: ScenarioDoc) {
+  const clicked = commands.filter((_, i) => clicks.includes(i));
+  const changed = clicked.some(isNotIn(own.commands)) ? own.commands.filter(isNotIn(commands)) : [];
+  const isScript = isNotIn([...clicked, ...changed]);
+  return (command: ScenarioCommand) => !isScript(command);
+}
+
+function againstOf(
+  scenario: ScenarioDoc,
+  clicks: readonly number[],
+  request: VaryRequest,
+  dial: Dial | null,
+): VaryPlan['against'] {
+  if (request.against !== undefined) return 'flags';
+  if (dial?.alternatives !== undefined) return 'dial';
+  if (streamOf(scenario, true) !== streamOf(scenario, false)) return 'scopes';
+  if (designBaseline(scenario) !== null) return 'design';
+  return clicks.some((index) => !isContinuation(scenario.commands[index])) ? 'clicks' : null;
+}
+
+function othersOf(
+  against: Exclude<VaryPlan['against'], 'flags'>,
+  own: ScenarioDoc,
+  dial: Dial | null,
+  isClick: (command: ScenarioCommand) => boolean,
+) {
+  switch (against) {
+    case 'dial':
+      return { baseline: dial?.alternatives?.baseline?.(own), hlc: dial?.alternatives?.hlc?.(own) };
+    case 'design':
+      return { baseline: designBaseline(own) };
+    case 'scopes':
+      return { baseline: own };
+    // The load goes on just as long.
+    case 'clicks':
+      return {
+        baseline: { ...own, commands: own.commands.filter((each) => isContinuation(each) || !isClick(each)) },
+      };
+    case null:
+      return {};
+  }
+}
+
+function withFlags(own: ScenarioDoc, flags: string): Result<{ baseline: ScenarioDoc }> {
+  const changes = parseChanges(flags);
+  const baseline = changes.ok ? withChanges(own, changes.value) : changes;
+  return baseline.ok ? ok({ baseline: baseline.value }) : fail(`--against: ${baseline.error}`);
+}
+
+/** Here it is a whole run of its own, so it ends by the same rules. */
+function designBaseline(own: ScenarioDoc): ScenarioDoc | null {
+  const design = designOf(own);
+  const baseline = design && baselineOf(design, own);
+  return (
+    baseline && { ...baseline, stopOnViolation: own.stopOnViolation, stopWhenDrained: own.stopWhenDrained }
+  );
+}
+
+function streamOf({ cluster: { streaming = [] } }: ScenarioDoc, isGlobal: boolean): number {
+  return Math.max(
+    0,
+    streaming.findIndex(({ scope }) => (scope === 'global') === isGlobal),
+  );
+}
+
+/** What a design is about, else what the last failure puts at stake. */
+export function usualFigures(scenario: ScenarioDoc): FigurePair {
+  const design = designOf(scenario);
+  const failure = scenario.commands.findLast((each) => ['kill', 'pause', 'fault'].includes(each.do));
+  const second = scenario.cluster.changefeeds.length > 0 ? 'medianLagMs' : 'crossZoneBytes';
+  if (design === 'ticdc' || (failure !== undefined && isOfCapture(failure)))
+    return ['worstLagMs', 'writeP50Ms'];
+  if (design !== null) return DIALS[DESIGNS[design].stories[0]].figures;
+  return [failure === undefined ? 'writeP50Ms' : 'withoutServiceMs', second];
+}
+
+/** As in a link: `own:5ms`. */
+export function nameOfPoint({ line, value }: Pick<PlannedPoint, 'line' | 'value'>): string {
+  return `${line}:${value}`;
+}
+
+export function lengthOfRuns({ runs }: VaryPlan): SimTime {
+  return Math.max(...runs.map(({ untilUs }) => untilUs));
+}

@@ -1,0 +1,104 @@
+import { must } from '../../base/assert.ts';
+import {
+  PLOTTED_IDS,
+  type PointAnswer,
+  type PointLine,
+  type PointReason,
+  type PointResult,
+} from '../../model/trade-off.ts';
+import { momentForEnd } from '../document/continuation.ts';
+import { rawDelaysOf } from '../document/raw-delays.ts';
+import { runAddress, writeAddress } from '../link/address.ts';
+import { NO_VIEWPOINT } from '../link/viewpoint.ts';
+import type { PlannedPoint, VaryPlan } from './plan.ts';
+
+/** What `raftide vary --json` prints (docs/guides/trade-offs.md). */
+export interface VaryReport {
+  readonly v: 1;
+  readonly scenario: string;
+  readonly over: readonly string[];
+  readonly points: readonly VaryPoint[];
+}
+
+export interface VaryPoint extends Omit<PointResult, 'why'> {
+  readonly value: string;
+  readonly line: PointLine;
+  readonly why: string | null;
+  /** Null for a document that is too large for a link. */
+  readonly link: string | null;
+}
+
+/** One for each of a plan's runs; null until it has finished. */
+export type PointAnswers = readonly (PointAnswer | null)[];
+
+export function resultOfPoint(
+  plan: VaryPlan,
+  answers: PointAnswers,
+  point: PlannedPoint,
+): PointResult | null {
+  const answer = answers[plan.runs.indexOf(point.run)];
+  const result = answer?.[point.stream] ?? answer?.[0] ?? null;
+  return result !== null && skipsDefault(plan, point)
+    ? { ...result, why: [...result.why, { is: 'defaultDelay', about: point.value }] }
+    : result;
+}
+
+/** Without raw keys, RawKV's delays apply only to values of the document's own, which puts a dent in the curve. */
+function skipsDefault({ points }: VaryPlan, { run, line }: PlannedPoint): boolean {
+  const own = rawDelaysOf(run);
+  const others = points.filter((other) => other.line === line).map((other) => rawDelaysOf(other.run));
+  return (
+    own.safeIntervalFor === 'none' &&
+    others.some(
+      (other) => other.safeIntervalFor === 'all' || (other.cachesTimestamps && !own.cachesTimestamps),
+    )
+  );
+}
+
+/** Links begin with `base`. */
+export async function varyReport(
+  plan: VaryPlan,
+  answers: PointAnswers,
+  base: string,
+  inWords: (why: PointReason) => string,
+): Promise<VaryReport> {
+  const points = plan.points.map(async (point): Promise<VaryPoint> => {
+    const { value, line, run, clicks } = point;
+    const { status, why, figures, fingerprint } = must(
+      resultOfPoint(plan, answers, point),
+      'the result of a point',
+    );
+    const link = await writeAddress(runAddress(run, { ...NO_VIEWPOINT, at: momentForEnd(run), clicks }));
+    return {
+      value,
+      line,
+      status,
+      why: why.map(inWords).join(' ') || null,
+      figures,
+      fingerprint,
+      link: link.ok ? `${base}${link.value}` : null,
+    };
+  });
+  return { v: 1, scenario: plan.scenario, over: plan.over, points: await Promise.all(points) };
+}
+
+export function varyCsv({ points }: VaryReport): string {
+  const rows = points.map(({ value, line, status, figures, why, link }) => [
+    value,
+    line,
+    status,
+    ...PLOTTED_IDS.map((id) => figures[id]),
+    why,
+    link,
+  ]);
+  return [['value', 'line', 'status', ...PLOTTED_IDS, 'why', 'link'], ...rows]
+    .map((row) => `${row.map(csvCell).join(',')}\n`)
+    .join('');
+}
+
+/** An apostrophe keeps a spreadsheet from taking text for a formula. */
+function csvCell(cell: string | number | null): string {
+  const plain = String(cell ?? '');
+  const text = /^[=+\-@\t\r]/.test(plain) && Number.isNaN(Number(plain)) ? `'${plain}` : plain;
+  return /[",;\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
+}

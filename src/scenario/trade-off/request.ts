@@ -1,0 +1,103 @@
+import { fail, ok, type Result } from '../../base/result.ts';
+import { parseDuration, type SimTime } from '../../model/time.ts';
+import { PLOTTED, PLOTTED_IDS, type FigurePair, type PlottedId } from '../../model/trade-off.ts';
+import { formatSeconds } from '../actions/index.ts';
+import { LIMITS } from '../document/limits.ts';
+import { shellWord, splitWords } from '../document/variant.ts';
+import { didYouMean } from '../nearest.ts';
+
+/** What to vary, in the words of `raftide vary`. */
+export interface VaryRequest {
+  /** Lists such as `workload.threads=1,2,4`, which move together. Without any, it is the story's dial. */
+  readonly over: readonly string[];
+  readonly against?: string | undefined;
+  readonly figures?: string | undefined;
+  readonly until?: SimTime | undefined;
+}
+
+export interface ValueList {
+  readonly path: string;
+  readonly values: readonly string[];
+}
+
+const VALUES_MAX = 12;
+
+/** Reads the flags of a link's `vary`. */
+export function parseVary(text: string): Result<VaryRequest> {
+  const words = splitWords(text);
+  if (!words.ok) return words;
+  let request: VaryRequest = { over: [] };
+  for (let i = 0; i < words.value.length; i += 2) {
+    const [flag = '', value] = words.value.slice(i);
+    if (!/^--(over|against|figures|until)$/.test(flag))
+      return fail(`expected --over, --against, --figures or --until, got ${JSON.stringify(flag)}`);
+    if (value === undefined) return fail(`${flag}: its value is missing`);
+    if (flag === '--over') request = { ...request, over: [...request.over, value] };
+    else if (flag === '--until') {
+      const until = parseDuration(value) ?? 0;
+      if (until < 1 || until > LIMITS.untilUs)
+        return fail(`--until: expected a duration such as 60s, at most 1h, got ${JSON.stringify(value)}`);
+      request = { ...request, until };
+    } else request = { ...request, [flag.slice(2)]: value };
+  }
+  return ok(request);
+}
+
+export function formatVary({ over, against, figures, until }: VaryRequest): string {
+  const flag = (name: string, value?: string) => (value === undefined ? [] : [`${name} ${shellWord(value)}`]);
+  return [
+    ...over.flatMap((list) => flag('--over', list)),
+    ...flag('--against', against),
+    ...flag('--figures', figures),
+    ...(until === undefined ? [] : flag('--until', formatSeconds(until))),
+  ].join(' ');
+}
+
+export function readLists(over: readonly string[]): Result<readonly ValueList[]> {
+  const lists: ValueList[] = [];
+  for (const text of over) {
+    const path = text.slice(0, Math.max(0, text.indexOf('='))).trim();
+    if (path === '')
+      return fail(
+        `--over: expected a path and values such as workload.threads=1,2,4, got ${JSON.stringify(text)}`,
+      );
+    const values = splitValues(text.slice(text.indexOf('=') + 1));
+    const [first = { path, values }] = lists;
+    if (values.length < 2 || values.length > VALUES_MAX)
+      return fail(`--over ${path}: expected 2 to ${VALUES_MAX} values, got ${values.length}`);
+    if (values.includes('')) return fail(`--over ${path}: value ${values.indexOf('') + 1} is empty`);
+    if (values.length !== first.values.length)
+      return fail(
+        `--over ${path}: expected ${first.values.length} values, as for ${first.path}, got ${values.length}`,
+      );
+    if (lists.some((list) => list.path === path)) return fail(`--over ${path}: this path is given twice`);
+    lists.push({ path, values });
+  }
+  return ok(lists);
+}
+
+/** A comma inside JSON belongs to its value. */
+function splitValues(text: string): string[] {
+  const values = [''];
+  let depth = 0;
+  for (const [token] of text.matchAll(/"(?:\\.|[^"\\])*"|./gs)) {
+    if ('[{'.includes(token)) depth++;
+    if (']}'.includes(token)) depth--;
+    if (token === ',' && depth === 0) values.push('');
+    else values[values.length - 1] += token;
+  }
+  return values.map((value) => value.trim());
+}
+
+export function readFigures(text: string): Result<FigurePair> {
+  const names = text.split(',').map((name) => name.trim());
+  const unknown = names.find((name) => !Object.hasOwn(PLOTTED, name));
+  if (unknown !== undefined)
+    return fail(
+      `--figures: no figure ${JSON.stringify(unknown)}${didYouMean(unknown, PLOTTED_IDS) || `; there are ${PLOTTED_IDS.join(', ')}`}`,
+    );
+  const [upper, lower, third] = names as PlottedId[];
+  return upper !== undefined && lower !== undefined && third === undefined
+    ? ok([upper, lower])
+    : fail(`--figures: expected two, such as writeP50Ms,worstLagMs, got ${names.length}`);
+}

@@ -1,0 +1,158 @@
+import { samePlain } from '../../base/same.ts';
+import { withStageNames } from '../../model/log.ts';
+import {
+  isBeyondChance,
+  isFlat,
+  type PlottedId,
+  type PointLine,
+  type PointReason,
+  type PointResult,
+  type PointStatus,
+} from '../../model/trade-off.ts';
+import { designOf } from '../../scenario/library/design-of.ts';
+import { DIALS, type Dial } from '../../scenario/trade-off/dials.ts';
+import type { PlannedPoint, VaryPlan } from '../../scenario/trade-off/plan.ts';
+import { resultOfPoint, type PointAnswers } from '../../scenario/trade-off/report.ts';
+import { say, tell } from '../strings/index.ts';
+import { sideIdOf } from '../subjects/sides.ts';
+import { figureWords } from './figure-words.ts';
+import type { Contrast } from '../strings/en/trade-off.ts';
+
+/** A trade-off as far as it is computed. */
+export interface Curves {
+  readonly plan: VaryPlan;
+  readonly answers: PointAnswers;
+  readonly chosen: PlannedPoint;
+}
+
+export interface ShownPoint {
+  readonly point: PlannedPoint;
+  readonly result: PointResult | null;
+}
+
+export function shownPoints({ plan, answers }: Curves): ShownPoint[] {
+  return plan.points.map((point) => ({ point, result: resultOfPoint(plan, answers, point) }));
+}
+
+/** One for each line. */
+export function chosenPoints(curves: Curves): ShownPoint[] {
+  return shownPoints(curves).filter(({ point }) => point.value === curves.chosen.value);
+}
+
+/** '' for a field that only has its path. */
+export function nameOfField(path: string): string {
+  const names: Readonly<Record<string, string>> = say.tradeOff.fields;
+  return names[path.replaceAll(/\.\d+|\[\d+\]/g, '')] ?? '';
+}
+
+export function nameOfSetting({ dial, over: [path = ''] }: VaryPlan): string {
+  return dial ? say.tradeOff.dials[dial].setting : nameOfField(path) || path.replace(/^config\./, '');
+}
+
+export function valueWords({ dial: id, values }: VaryPlan, value: string): string {
+  const dial: Dial | null = id && DIALS[id];
+  const label = dial?.labels?.[values.indexOf(value)] ?? value;
+  return label.length > 24
+    ? `#${values.indexOf(value) + 1}`
+    : label.replace(/^([\d.]+)(us|ms|s)$/, '$1\u00a0$2').replace('\u00a0us', '\u00a0µs');
+}
+
+/** '' for a line that is alone. */
+export function nameOfLine({ against, dial, points }: VaryPlan, { line, run, stream }: PlannedPoint): string {
+  const { lines } = say.tradeOff;
+  const design = designOf(points[0]?.run ?? null);
+  if (points.every((point) => point.line === 'own')) return '';
+  if (line === 'hlc') return 'HLC';
+  if (against === 'dial') return lines[dial === 'ycsb-a' ? 'timestamps' : 'lease'][line];
+  if (against === 'clicks') return lines.clicks[line];
+  if (against === 'flags' || design === null) return lines.flags[line];
+  const way = run.commands.findLast((each) => each.do === 'recover')?.way;
+  const side =
+    design === 'partial-checkpoints'
+      ? run.cluster.streaming?.[stream]?.scope
+      : sideIdOf(design, run, way, line === 'baseline');
+  return say.designs.sides[side ?? 'view'].short;
+}
+
+/** A count of nothing is a figure like any other here. */
+export function amountWords(id: PlottedId, value: number | null): string {
+  return value === 0 ? '0' : figureWords(id, value);
+}
+
+export function pointFigureWords(id: PlottedId, result: PointResult | null): string {
+  if (result === null) return '…';
+  const value = result.figures[id];
+  return `${result.status === 'unfinished' && value !== null ? '≥\u00a0' : ''}${amountWords(id, value)}`;
+}
+
+export function tellReason(reason: PointReason): string {
+  return 'is' in reason ? say.tradeOff.notes[reason.is](reason.about) : withStageNames(tell(reason));
+}
+
+export function tellStatus({ status, why }: PointResult): string {
+  return [say.tradeOff.statuses[status], ...why.map(tellReason)].join(' ').trim();
+}
+
+/** States figures, never an optimum or a cause: each point is one seed. A bad point is compared with nothing. */
+export function tellTradeOff(curves: Curves): string {
+  const { plan, chosen } = curves;
+  const words = say.tradeOff;
+  const all = chosenPoints(curves);
+  const value = `[[|${valueWords(plan, chosen.value).replaceAll('[', '(').replaceAll(']', ')')}]]`;
+  const opening = plan.dial
+    ? words.dials[plan.dial].opening(value)
+    : words.opening(nameOfSetting(plan), value);
+  const result = all.find(({ point }) => point === chosen)?.result ?? null;
+  if (result === null) return words.running(opening);
+  if (result.status !== 'ok')
+    return words.bad(opening, words.endings[result.status], result.why.slice(0, 2).map(tellReason).join(' '));
+
+  const fine = all.filter((each) => each.result?.status === 'ok');
+  const [upper, lower] = plan.figures.map((id) => contrastOf(plan, id, fine));
+  const isDial = plan.against !== 'flags' && fine.length === all.length;
+  if (plan.dial && upper && lower && isDial && samePlain(plan.figures, DIALS[plan.dial].figures))
+    return words.dials[plan.dial].says(opening, upper, lower);
+  return words.says(opening, [upper ?? [], lower ?? []].flat());
+}
+
+function contrastOf(plan: VaryPlan, id: PlottedId, points: readonly ShownPoint[]): Contrast | null {
+  const [own, other] = points.flatMap(({ point, result }) => {
+    const value = result?.figures[id] ?? null;
+    return value === null ? [] : { value, words: amountWords(id, value), line: nameOfLine(plan, point) };
+  });
+  if (own === undefined) return null;
+  const gap = other !== undefined && isBeyondChance(id, own.value, other.value) ? own.value - other.value : 0;
+  return {
+    name: say.tradeOff.figures[id],
+    own: own.words,
+    other: other?.words ?? '',
+    ownLine: own.line,
+    otherLine: other?.line ?? '',
+    sign: Math.sign(gap),
+  };
+}
+
+/** The line under the sentence. */
+export function noteOnTradeOff(curves: Curves): { words: string; warns?: PointStatus } {
+  const { plan, answers, chosen } = curves;
+  const words = say.tradeOff;
+  if (answers.includes(null))
+    return { words: words.progress(answers.filter((each) => each !== null).length, answers.length) };
+  const all = shownPoints(curves);
+  for (const status of ['broken', 'unjudged', 'unfinished', 'degraded'] as const) {
+    const values = all.flatMap(({ point, result }) =>
+      result?.status === status ? valueWords(plan, point.value) : [],
+    );
+    if (values.length > 0)
+      return { words: words.badAt([...new Set(values)], words.endings[status]), warns: status };
+  }
+  const [reason] = all.flatMap(({ result }) => result?.why ?? []);
+  if (reason !== undefined) return { words: tellReason(reason) };
+  const isLineFlat = (line: PointLine) =>
+    isFlat(
+      all.flatMap(({ point, result }) => (point.line === line ? (result ?? []) : [])),
+      plan.figures,
+    );
+  if (isLineFlat('own') && isLineFlat('baseline')) return { words: words.flat };
+  return { words: words.hint(chosen.run.seed) };
+}

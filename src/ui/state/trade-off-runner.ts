@@ -1,0 +1,195 @@
+import { must } from '../../base/assert.ts';
+import { ok, type Result } from '../../base/result.ts';
+import { samePlain } from '../../base/same.ts';
+import { crashedPoint, type PointAnswer } from '../../model/trade-off.ts';
+import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import { toSparse } from '../../scenario/document/sparse.ts';
+import { libraryDoc } from '../../scenario/library/index.ts';
+import type { Viewpoint } from '../../scenario/link/viewpoint.ts';
+import { dialOf, DIALS } from '../../scenario/trade-off/dials.ts';
+import { nameOfPoint, planVary, type PlannedPoint, type VaryPlan } from '../../scenario/trade-off/plan.ts';
+import { formatVary, parseVary, type VaryRequest } from '../../scenario/trade-off/request.ts';
+import { tellTradeOff } from '../narration/trade-off.ts';
+import { say } from '../strings/index.ts';
+import { RECORDING } from '../subjects/recorded.ts';
+import { clicksOf } from './original.ts';
+import { Pool, workersFor, type JobWorker } from './pool.ts';
+import type { UiState } from './store.ts';
+import { leaveTradeOff, offersTradeOff, type TradeOff, type TradeOffParts } from './trade-off.ts';
+import { NO_VERSIONS } from './versions.ts';
+
+/** Computes the points of a trade-off and puts one on the stage, from the click on Trade-off until the visitor leaves. */
+export class TradeOffRunner {
+  /** The run that is varied, and the visitor's commands in it. */
+  readonly scenario: ScenarioDoc;
+  readonly clicks: readonly number[];
+  private readonly recorded: VaryPlan | null;
+  /** The point of the recorded dial that was open before. */
+  private readonly resumed: PlannedPoint | undefined;
+  private readonly staged = new WeakSet<ScenarioDoc>();
+  private pool: Pool<ScenarioDoc, PointAnswer> | null = null;
+
+  constructor(
+    private readonly parts: TradeOffParts,
+    open: ScenarioDoc,
+  ) {
+    const story = libraryDoc(open.id);
+    const plan = story && planVary(story, [], { over: [] });
+    this.recorded = plan?.ok === true ? plan.value : null;
+    this.resumed = this.recorded?.points.find(({ run }) => isSameRun(run, open));
+    this.scenario = (this.resumed && story) ?? open;
+    this.clicks = this.resumed === undefined ? (clicksOf(parts.store.getState()).clicks ?? []) : [];
+  }
+
+  /** A link's bad flags leave its run open, with a warning. */
+  async begin(flags: string, point: string | undefined): Promise<void> {
+    const { store } = this.parts;
+    store.setState({
+      tradeOff: { runner: this, plan: null, answers: [], chosen: null, sentence: say.tradeOff.choose },
+    });
+    const stop = store.subscribe((state, before) => {
+      if (this.state === null) {
+        stop();
+        this.pool?.close();
+      } else if (this.isLeft(state, before)) leaveTradeOff(store);
+      else if (state.language !== before.language) this.update({});
+    });
+    if (store.getState().playing || !offersTradeOff(store.getState())) return leaveTradeOff(store);
+    if (flags === '' && !this.hasDial) return;
+
+    const request = parseVary(flags);
+    const plan = request.ok ? this.plan(request.value) : request;
+    if (!plan.ok) return store.setState({ tradeOff: null, banner: say.tradeOff.badLink(plan.error) });
+    const named = plan.value.points.find((each) => nameOfPoint(each) === point);
+    if (point !== undefined && named === undefined) store.setState({ banner: say.errors.ignored('point') });
+    await this.run(plan.value, named);
+  }
+
+  /** After a click, the visitor wants to know about that click. */
+  get hasDial(): boolean {
+    return this.clicks.length === 0 && dialOf(this.scenario) !== null;
+  }
+
+  /** What a link needs beside `scenario`. */
+  get viewpoint(): Partial<Viewpoint> {
+    const { plan, chosen } = this.state ?? {};
+    return {
+      clicks: this.clicks,
+      vary: plan ? formatVary(plan.request) : '',
+      ...(chosen && { point: nameOfPoint(chosen) }),
+    };
+  }
+
+  plan(request: VaryRequest): Result<VaryPlan> {
+    return planVary(this.scenario, this.clicks, request);
+  }
+
+  /** Computes the runs that are not known yet, those of the chosen value first. */
+  run(plan: VaryPlan, chosen = this.firstPointOf(plan)): Promise<void> {
+    let answers = plan.runs.map((run) => this.answerTo(run));
+    const first = plan.points.flatMap(({ value, run }) => (value === chosen.value ? run : []));
+    const jobs = [...new Set([...first, ...plan.runs])].filter(
+      (run) => answers[plan.runs.indexOf(run)] === null,
+    );
+    const pool = new Pool(() => this.startWorker(), workersFor(navigator.hardwareConcurrency));
+    this.pool?.close();
+    this.pool = pool;
+    this.update({ plan, answers, chosen });
+    void pool
+      .runJobs(jobs, (answer, index) => {
+        answers = answers.map((known, i) => (plan.runs[i] === jobs[index] ? answer : known));
+        if (this.pool === pool) this.update({ answers });
+        return true;
+      })
+      .finally(() => pool.close());
+    return this.stage(chosen);
+  }
+
+  /** The sentence and the table follow the slider at once. */
+  choose(chosen: PlannedPoint): void {
+    this.update({ chosen });
+  }
+
+  /** Opens a point's run at the same moment. */
+  async stage(point: PlannedPoint): Promise<void> {
+    const { controller } = this.parts;
+    const { run: scenario, clicks } = point;
+    const dial = this.state?.plan?.dial;
+    const usualAt = dial ? DIALS[dial].showsAt : Math.floor(scenario.untilUs / 2);
+    this.choose(point);
+    this.staged.add(scenario);
+    const loaded = await controller.reopen(async ({ selection, rate, commands, versions }, now) => {
+      // At either end of a run there is nothing to see.
+      const at = now > 0 && now < scenario.untilUs ? now : usualAt;
+      return ok({
+        scenario,
+        at,
+        selection,
+        clicks,
+        kept: { rate, versions: samePlain(commands, scenario.commands) ? versions : NO_VERSIONS },
+      });
+    });
+    if (!loaded.ok) controller.toast('problem', loaded.error);
+  }
+
+  /** Null once the visitor has left. */
+  private get state(): TradeOff | null {
+    const { tradeOff } = this.parts.store.getState();
+    return tradeOff?.runner === this ? tradeOff : null;
+  }
+
+  private update(change: Partial<TradeOff>): void {
+    if (this.state === null) return;
+    const next = { ...this.state, ...change };
+    const { plan, answers, chosen } = next;
+    const sentence = plan && chosen ? tellTradeOff({ plan, answers, chosen }) : say.tradeOff.choose;
+    this.parts.store.setState({ tradeOff: { ...next, sentence } });
+  }
+
+  /** By Play, a verb, another screen, or a run that is none of the points. */
+  private isLeft({ playing, screen, scenario, commands }: UiState, before: UiState): boolean {
+    if (playing || screen.kind !== 'run' || scenario === null) return true;
+    return scenario === before.scenario ? commands !== before.commands : !this.staged.has(scenario);
+  }
+
+  /** The same as before, else the one with the run's own value. */
+  private firstPointOf({ points, dial, over }: VaryPlan): PlannedPoint {
+    const before = this.state?.chosen ?? this.resumed;
+    const isSameSetting = samePlain(over, (this.state?.plan ?? this.recorded)?.over);
+    const same = points.find(
+      (each) => isSameSetting && before !== undefined && nameOfPoint(each) === nameOfPoint(before),
+    );
+    const own = points.find(({ run, value }) =>
+      dial ? value === DIALS[dial].opensOn : isSameRun(run, { ...this.scenario, untilUs: run.untilUs }),
+    );
+    return must(same ?? own ?? points[0], 'a point');
+  }
+
+  private answerTo(run: ScenarioDoc): PointAnswer | null {
+    const { recorded, state } = this;
+    const indexIn = (plan?: VaryPlan | null) => plan?.runs.findIndex((each) => isSameRun(each, run)) ?? -1;
+    const ofDial = recorded?.dial && RECORDING.dials[recorded.dial].answers[indexIn(recorded)];
+    return ofDial ?? state?.answers[indexIn(state.plan)] ?? null;
+  }
+
+  /** A worker that the browser has ended costs one point, and is replaced. */
+  private startWorker(): JobWorker<ScenarioDoc, PointAnswer> {
+    let worker: ReturnType<TradeOffParts['startJobWorker']> | null = null;
+    const close = () => {
+      worker?.close();
+      worker = null;
+    };
+    const run = (scenario: ScenarioDoc) => {
+      worker ??= this.parts.startJobWorker();
+      return worker.pointJob(scenario).catch((error: unknown) => {
+        close();
+        return crashedPoint(error);
+      });
+    };
+    return { run, close };
+  }
+}
+
+function isSameRun(a: ScenarioDoc, b: ScenarioDoc): boolean {
+  return samePlain(toSparse(a), toSparse(b));
+}

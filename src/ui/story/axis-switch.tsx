@@ -1,0 +1,25 @@
+import { usePage } from '../state/context.ts';
+import { leaveTradeOff, openTradeOff } from '../state/trade-off.ts';
+import { say } from '../strings/index.ts';
+import { Switch } from '../widgets/switch.tsx';
+
+/** The chart shows this run over time, or many runs over a setting. */
+export function AxisSwitch({ isTradeOff }: { isTradeOff: boolean }) {
+  const page = usePage();
+  const words = say.tradeOff;
+  return (
+    <span className="story-axis" data-axis-switch="">
+      <Switch
+        label={words.axis}
+        chosen={isTradeOff ? 'setting' : 'time'}
+        onChoose={(id) =>
+          id === 'time' ? leaveTradeOff(page.store) : void openTradeOff(page).catch(page.crashed)
+        }
+        choices={[
+          { id: 'time', words: words.overTime },
+          { id: 'setting', words: words.name },
+        ]}
+      />
+    </span>
+  );
+}

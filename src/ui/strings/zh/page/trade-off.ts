@@ -1,0 +1,133 @@
+import type { Contrast, tradeOff as english } from '../../en/trade-off.ts';
+import type { Said } from '../../said.ts';
+
+function clause({ name, own, other, ownLine, otherLine, sign }: Contrast): string {
+  if (other === '') return `${name}为 ${own}${ownLine && `（${ownLine}）`}`;
+  return sign === 0
+    ? `两者的${name}都约为 ${own}`
+    : `${name}分别为 ${own}（${ownLine}）和 ${other}（${otherLine}）`;
+}
+
+export const tradeOff: Said<typeof english> = {
+  tradeOff: {
+    axis: '图表的横轴',
+    overTime: '按时间',
+    name: '权衡',
+    fromPath: '何时划算？',
+    choose: '选择要调整的参数。每个取值都会完整运行一次。',
+    chooseTitle: '选择参数',
+    by: '·',
+    hint: (seed) => `每个点是一次完整运行（种子 ${seed}），当前显示的是带圈的点。拖动滑块，或点击任意一点。`,
+    flat: '该参数在这里没有影响：两项指标的变化都在随机波动范围内。',
+    progress: (done, all) => `已完成 ${done} / ${all} 次运行。`,
+    longer: '运行时长加倍',
+    notMeasured: '这些运行没有该指标',
+    badLink: (error) => `已忽略链接中的权衡参数：${error}`,
+    head: (isFast) => `单个种子，${isFast ? '快速' : '生产'}定时器`,
+    opening: (setting, value) => `${setting} 为 ${value} 时`,
+    running: (opening) => `正在计算 ${opening}的结果……`,
+    bad: (opening, ending, why) => `${opening}，运行${ending}。${why}`,
+    badAt: (values, ending) => `取值为 ${values.join('、')} 时，有运行${ending}。点击标记查看原因。`,
+    says: (opening, figures) => `${opening}，${figures.map(clause).join('；') || '两项指标都没有数据'}。`,
+    endings: {
+      broken: '未通过检查',
+      unjudged: '没有结论',
+      unfinished: '到结束时仍未恢复',
+      degraded: '出现降级',
+    },
+    statuses: { broken: '保证被破坏', unjudged: '无法判定', unfinished: '未恢复', degraded: '降级', ok: '' },
+    notes: {
+      violated: (checks) => `保证被破坏：${checks}。`,
+      crashed: (error) => `运行未能完成：${error}。`,
+      defaultDelay: (value) => `${value} 是默认值；没有 RawKV 数据时，RawKV 的默认延迟不生效。`,
+    },
+    lines: {
+      timestamps: { own: '缓存', baseline: '请求 PD' },
+      lease: { own: 'B 宕机', baseline: 'etcd 卡顿' },
+      clicks: { own: '有你的操作', baseline: '无操作' },
+      flags: { own: '本次运行', baseline: '对照' },
+    },
+    figures: {
+      opsPerS: '每秒操作数',
+      writeP50Ms: '写入延迟中位数',
+      writeP99Ms: '写入延迟 p99',
+      withoutServiceMs: '服务中断时长',
+      medianLagMs: '同步延迟中位数',
+      worstLagMs: '最大同步延迟',
+      sessionsLost: '会话丢失次数',
+      medianAtRiskMs: '可能丢失的数据（中位数）',
+      rpoMs: '丢失的数据（RPO）',
+      rtoMs: '停机时间（RTO）',
+      crossZoneBytes: '每次写入的跨区流量',
+      replicaLagP50Ms: '副本延迟中位数',
+      othersAgeMs: '其余视图的最大延迟',
+      logKeptBytes: '保留的日志',
+    },
+    fields: {
+      'config.ticdc.sessionTtlUs': 'Capture 租约',
+      'config.raft.electionTicks': '选举超时（tick 数）',
+      'config.raft.heartbeatTicks': '心跳间隔（tick 数）',
+      'config.cdc.minTsIntervalUs': 'resolved ts 推进间隔',
+      'config.net.crossAzUs': '跨可用区网络延迟',
+      'config.client.rpcTimeoutUs': '客户端超时',
+      'workload.threads': '并发线程数',
+      'workload.valueBytes': 'value 大小（字节）',
+      'cluster.changefeeds.syncpointIntervalUs': 'Syncpoint 间隔',
+      'commands.rowUs': '慢视图的每行耗时',
+    },
+    card: {
+      vary: '参数',
+      search: '搜索：租约、disk、线程……',
+      nothing: '没有匹配的参数。多数参数只有英文说明。',
+      inProduction: (value) => `生产环境默认值：${value}。`,
+      values: '取值',
+      above: '上图',
+      below: '下图',
+      run: '运行',
+      cost: (runs, length) => `共 ${runs} 次，每次最长 ${length}，种子相同`,
+      csv: '保存 CSV',
+    },
+    dials: {
+      'ycsb-a': {
+        setting: '到 PD 的往返时间',
+        opening: (value) => `到 PD 往返 ${value} 时`,
+        says: (opening, write, lag) =>
+          `${opening}，${write.sign === 0 ? `无论是否缓存时间戳，写入都约需 ${write.own}` : `缓存时间戳的写入需 ${write.own}，不缓存需 ${write.other}`}。` +
+          (lag.sign > 0
+            ? `代价是同步延迟从 ${lag.other} 增至 ${lag.own}。`
+            : `同步延迟分别为 ${lag.own} 和 ${lag.other}。`),
+      },
+      'capture-joins': {
+        setting: 'Capture 租约',
+        opening: (value) => `租约为 ${value} 时`,
+        says: (opening, lag, sessions) =>
+          `${opening}，Capture 宕机使同步延迟达到 ${lag.own}；etcd 短暂卡顿${sessions.sign === 0 ? '不会让' : `会让 ${sessions.other} 个`}健康的 Capture 丢失会话。`,
+      },
+      'dr-undo': {
+        setting: 'Syncpoint 间隔',
+        opening: (value) => `Syncpoint 间隔为 ${value} 时`,
+        says: (opening, risk, lag) =>
+          `${opening}，undo 可能丢失 ${risk.own} 的数据，redo log 为 ${risk.other}。${lag.sign < 0 ? `换来的是同步延迟从 ${lag.other} 降至 ${lag.own}` : `同步延迟也没有明显优势：${lag.own} 对 ${lag.other}`}。`,
+      },
+      'ckpt-global-vs-partial': {
+        setting: '每行耗时',
+        opening: (value) => `一个视图每行耗时 ${value} 时`,
+        says: (opening, age, log) =>
+          `${opening}，部分 checkpoint ${age.sign < 0 ? `把其余视图的延迟从 ${age.other} 降至 ${age.own}` : `没有收益：${age.own} 对 ${age.other}`}。代价是 ${log.own} 日志。`,
+      },
+      'fr-vs-leader': {
+        setting: '每个可用区的副本数',
+        opening: (value) => `每个可用区有 ${value} 个副本时`,
+        says: (opening, traffic, lag) =>
+          `${opening}，${traffic.sign < 0 ? `agent 把每次写入的跨区流量从 ${traffic.other} 降至 ${traffic.own}` : `agent 省不下流量，每次写入仍需 ${traffic.own}`}。` +
+          (lag.sign > 0 ? `代价是副本延迟从 ${lag.other} 增至 ${lag.own}。` : `副本延迟为 ${lag.own}。`),
+      },
+      'a-store-dies': {
+        setting: '选举超时',
+        opening: (value) => `选举超时为 ${value} 时`,
+        says: (opening, outage, traffic) =>
+          `${opening}，store 宕机使服务中断 ${outage.own}。算上心跳，每次写入产生 ${traffic.own} 跨区流量。`,
+      },
+    },
+  },
+};

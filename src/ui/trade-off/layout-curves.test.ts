@@ -1,0 +1,53 @@
+import { expect, test } from 'vitest';
+import { must } from '../../base/assert.ts';
+import { orThrow } from '../../model/arguments.ts';
+import { libraryDoc } from '../../scenario/library/index.ts';
+import type { DialId } from '../../scenario/trade-off/dials.ts';
+import { nameOfPoint, planVary } from '../../scenario/trade-off/plan.ts';
+import { rect } from '../base/geometry.ts';
+import { runsOf } from '../chart/samples.ts';
+import { plainOf } from '../narration/markup.ts';
+import { noteOnTradeOff, tellTradeOff, type Curves } from '../narration/trade-off.ts';
+import { RECORDING } from '../subjects/recorded.ts';
+import type { Palette } from '../theme/palette.ts';
+import { layoutCurves } from './layout-curves.ts';
+
+function curvesOf(id: DialId, name: string): Curves {
+  const plan = orThrow(planVary(must(libraryDoc(id), 'a story'), [], { over: [] }));
+  return {
+    plan,
+    answers: RECORDING.dials[id].answers,
+    chosen: must(
+      plan.points.find((each) => nameOfPoint(each) === name),
+      'a point',
+    ),
+  };
+}
+
+test.each([
+  ['fr-vs-leader', 'own:1', /1 replica per zone, agents save nothing/],
+  ['fr-vs-leader', 'baseline:3', /from 7.4.kB to 2.8.kB\. The price/],
+  ['ckpt-global-vs-partial', 'own:20ms', /gain nothing/],
+  ['capture-joins', 'own:1s', /3 of the healthy captures/],
+] as const)('%s at %s tells a gain only where there is one', (id, name, words) => {
+  expect(plainOf(tellTradeOff(curvesOf(id, name)))).toMatch(words);
+});
+
+test.each(['broken', 'unjudged', 'unfinished', 'degraded'] as const)(
+  'a point that is %s is on no line, and is not told as a result',
+  (status) => {
+    const fine = curvesOf('a-store-dies', 'own:100ms');
+    const curves = {
+      ...fine,
+      answers: fine.answers.with(2, fine.answers[2]?.map((each) => ({ ...each, status })) ?? null),
+    };
+    const { layers } = layoutCurves(curves, 'withoutServiceMs', rect(0, 0, 300, 200), 0, {} as Palette);
+    const joined = layers.flatMap((layer) => (layer.is === 'curve' ? runsOf(layer.samples, Infinity) : []));
+    expect(joined.map((run) => run.map(({ at }) => at))).toEqual([
+      [0, 1],
+      [3, 4],
+    ]);
+    expect(tellTradeOff(curves)).not.toContain('stops service');
+    expect(noteOnTradeOff(curves).warns).toBe(status);
+  },
+);

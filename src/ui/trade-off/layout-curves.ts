@@ -1,0 +1,198 @@
+import { FIGURES } from '../../model/figure-table.ts';
+import type { PlottedId, PointLine } from '../../model/trade-off.ts';
+import { clamp, overlaps, rect, type Point, type Rect } from '../base/geometry.ts';
+import { textWidth } from '../base/text-width.ts';
+import type { Plot, PlotLayer, Sample, TimeAxis } from '../chart/chart.ts';
+import { plotShapes, yOf } from '../chart/plot.ts';
+import { linearScale, logScale, type Scale } from '../chart/scales.ts';
+import { text, vertical, type Shape } from '../chart/shapes.ts';
+import { roundUp } from '../chart/ticks.ts';
+import { xOf } from '../chart/time-scale.ts';
+import {
+  amountWords,
+  nameOfLine,
+  pointFigureWords,
+  shownPoints,
+  type Curves,
+  type ShownPoint,
+} from '../narration/trade-off.ts';
+import { tickMs } from '../strings/format.ts';
+import { say } from '../strings/index.ts';
+import type { Palette } from '../theme/palette.ts';
+
+/** A point in one plot. */
+export interface PointMark extends ShownPoint, Point {
+  /** Null for one that has no place on the scale, and stands above it. */
+  readonly value: number | null;
+}
+
+const LINES = ['own', 'baseline', 'hlc'] as const;
+const ROW_PX = 17;
+const LABEL_PX = 18;
+
+/** One figure over the values of a setting. The chart's axis counts the values, so they are evenly spaced. */
+export function layoutCurves(curves: Curves, id: PlottedId, box: Rect, titlePx: number, colours: Palette) {
+  const { plan, chosen } = curves;
+  const axis: TimeAxis = { box, window: { from: -0.5, to: plan.values.length - 0.5 } };
+  const all = shownPoints(curves).map((each) => ({
+    ...each,
+    at: plan.values.indexOf(each.point.value),
+    value: placeOf(each, id),
+  }));
+  const rows = LINES.filter((line) => all.some(({ point, value }) => point.line === line && value === null));
+  const values = all.flatMap(({ value }) => value ?? []);
+  // NaN interrupts a curve.
+  const samplesOf = (line: PointLine): Sample[] =>
+    all.flatMap(({ point, result, at, value }) =>
+      point.line === line ? { at, value: (result?.status === 'ok' ? value : null) ?? Number.NaN } : [],
+    );
+  const plot: Plot = {
+    box,
+    hasPanel: true,
+    scale: scaleFor(values, FIGURES[id].unit === 'count'),
+    padding: { top: titlePx + 10 + rows.length * ROW_PX, bottom: 12 },
+    ...(values.length > 0 && { grid: { tickPx: 36, label: (value: number) => tickWords(id, value) } }),
+    layers: [
+      ...between(samplesOf('own'), samplesOf('baseline'), colours),
+      ...LINES.toReversed().map((line): PlotLayer => ({
+        is: 'curve',
+        samples: samplesOf(line),
+        colour: colourOfLine(line, colours),
+        width: line === 'own' ? 2.5 : 1.8,
+      })),
+    ],
+  };
+  const marks = all.map((each): PointMark => ({
+    ...each,
+    x: xOf(axis, each.at),
+    y:
+      each.value === null
+        ? box.y + titlePx + 12 + rows.indexOf(each.point.line) * ROW_PX
+        : yOf(plot, each.value),
+  }));
+  const x = xOf(axis, plan.values.indexOf(chosen.value));
+  const area = { ...box, y: box.y + titlePx, h: box.h - titlePx };
+  const isEmpty = values.length === 0 && all.some(({ result }) => result?.status === 'ok');
+  const shapes = [
+    ...plotShapes(plot, axis, colours),
+    vertical(x, area.y, box.y + box.h, { colour: colours.ink, width: 1.3 }),
+    ...(isEmpty
+      ? [
+          text(say.tradeOff.notMeasured, box.x + box.w / 2, area.y + area.h * 0.7, {
+            colour: colours.ink2,
+            size: 13,
+            align: 'center',
+            halo: colours.panel,
+          }),
+        ]
+      : labelsOf(curves, id, marks, area, colours)),
+  ];
+  return { marks, shapes, layers: plot.layers };
+}
+
+export function colourOfLine(line: PointLine, { deep, ink3, s4 }: Palette): string {
+  return { own: deep, baseline: ink3, hlc: s4 }[line];
+}
+
+/** A lower bound could stand below the finished runs, and would look like the best of them. */
+function placeOf({ result }: ShownPoint, id: PlottedId): number | null {
+  return result === null || result.status === 'unfinished' ? null : result.figures[id];
+}
+
+/** From zero, or logarithmic beyond a factor of ten. */
+function scaleFor(values: readonly number[], isCount: boolean): Scale {
+  const [least, most] = [Math.min(...values), Math.max(0, ...values)];
+  if (least === 0 || most <= 10 * least) {
+    const top = most * 1.2 || 1;
+    const scale = linearScale(top);
+    return isCount ? { ...scale, ticks: (count) => scale.ticks(Math.min(count, top)) } : scale;
+  }
+  const [low, high] = [least / 1.8, most * 1.15];
+  const ticks = (steps: readonly number[], from = low): number[] => {
+    const tick = roundUp(from, steps);
+    return tick > high ? [] : [tick, ...ticks(steps, tick * 1.01)];
+  };
+  return {
+    ...logScale(low, high),
+    ticks: (count) => ticks(ticks([1, 2, 5]).length <= count + 2 ? [1, 2, 5] : [1]),
+  };
+}
+
+function tickWords(id: PlottedId, value: number): string {
+  // `500 ms` would not fit beside the plot.
+  if (value >= 100 && FIGURES[id].unit === 'ms') return `${value / 1_000} s`;
+  return value > 0 && FIGURES[id].unit === 'ms'
+    ? tickMs(Number(value.toPrecision(6)))
+    : amountWords(id, value).replace(/\.0(?=\s)/, '');
+}
+
+/** Shades the difference, wherever both lines join two points. */
+function between(own: readonly Sample[], other: readonly Sample[], colours: Palette): PlotLayer[] {
+  return own.flatMap(({ at }) => {
+    const [samples = [], base = []] = [own, other].map((line) =>
+      line.filter((each) => (each.at === at || each.at === at + 1) && !Number.isNaN(each.value)),
+    );
+    return samples.length + base.length === 4
+      ? { is: 'area', samples, base, colour: colours.deep, opacity: 0.08 }
+      : [];
+  });
+}
+
+/** Each figure of the chosen value takes the nearest place that is free of curves, marks and other labels. */
+function labelsOf(
+  { plan, chosen }: Curves,
+  id: PlottedId,
+  marks: readonly PointMark[],
+  area: Rect,
+  colours: Palette,
+): Shape[] {
+  const taken: Rect[] = [];
+  const ink = marks.flatMap((mark, i) =>
+    traceOf(
+      mark,
+      marks.slice(i + 1).find(({ point }) => point.line === mark.point.line),
+    ),
+  );
+  return marks.flatMap(({ point, result, x, y }) => {
+    if (point.value !== chosen.value || result === null) return [];
+    const figure = result.figures[id] === null ? '' : pointFigureWords(id, result);
+    const name = say.tradeOff.statuses[result.status] || (figure && nameOfLine(plan, point));
+    const size = area.h > 190 && point.line !== 'hlc' ? 19 : 14;
+    const figureW = textWidth(figure, { px: size, weight: 700 }) + 5;
+    const w = figureW + textWidth(name, { px: 12, weight: 400 });
+    const costOf = (place: Rect) =>
+      Math.abs(place.y + place.h / 2 - y) +
+      20 * ink.filter((spot) => overlaps(place, spot)).length +
+      1_000 *
+        (taken.filter((other) => overlaps(place, other)).length +
+          Number(place.x < area.x || place.x + w > area.x + area.w));
+    const places = [x + 12, x - 12 - w].flatMap((left) =>
+      [1, -1, 0, 2.1, -2.1, 3.2, -3.2].map((step) =>
+        rect(
+          left,
+          clamp(y + step * LABEL_PX - LABEL_PX / 2, area.y, area.y + area.h - LABEL_PX),
+          w,
+          LABEL_PX,
+        ),
+      ),
+    );
+    const place = places.reduce((best, each) => (costOf(each) < costOf(best) - 0.01 ? each : best));
+    const lettering = {
+      colour: result.status === 'ok' ? colourOfLine(point.line, colours) : colours.warn,
+      halo: colours.panel,
+    };
+    taken.push(place);
+    return [
+      text(figure, place.x, place.y + LABEL_PX / 2, { ...lettering, size, weight: 700 }),
+      text(name, place.x + figureW, place.y + LABEL_PX / 2 + (size - 12) / 3, { ...lettering, size: 12 }),
+    ];
+  });
+}
+
+/** Spots along the curve from one mark to the next. */
+function traceOf(from: PointMark, next: PointMark | undefined): Rect[] {
+  const to = next?.result?.status === 'ok' && from.result?.status === 'ok' ? next : from;
+  return [0, 0.2, 0.4, 0.6, 0.8].map((share) =>
+    rect(from.x + (to.x - from.x) * share - 4, from.y + (to.y - from.y) * share - 4, 8, 8),
+  );
+}

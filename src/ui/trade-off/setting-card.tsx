@@ -1,0 +1,189 @@
+import { Command } from 'cmdk';
+import { useMemo, useState } from 'react';
+import { US_PER_S } from '../../model/time.ts';
+import { PLOTTED_IDS } from '../../model/trade-off.ts';
+import { batchEndOf, isContinuation } from '../../scenario/document/continuation.ts';
+import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import {
+  fieldsOf,
+  fieldText,
+  likelyField,
+  proposedValues,
+  searchFields,
+  type Field,
+} from '../../scenario/trade-off/fields.ts';
+import { lengthOfRuns, usualFigures } from '../../scenario/trade-off/plan.ts';
+import { varyCsv, varyReport } from '../../scenario/trade-off/report.ts';
+import type { VaryRequest } from '../../scenario/trade-off/request.ts';
+import { saveFile } from '../base/file.ts';
+import { PHONE_PX } from '../base/geometry.ts';
+import { nameOfField, nameOfSetting, tellReason, valueWords } from '../narration/trade-off.ts';
+import { usePage } from '../state/context.ts';
+import type { TradeOffRunner } from '../state/trade-off-runner.ts';
+import type { TradeOff } from '../state/trade-off.ts';
+import { seconds } from '../strings/format.ts';
+import { say } from '../strings/index.ts';
+import type { CardPlace } from '../widgets/card-button.tsx';
+import { FloatingCard } from '../widgets/floating-card.tsx';
+
+/** Long stories go on quietly for minutes, which would only make the visitor wait. */
+const AFTER_SCRIPT_US = 15 * US_PER_S;
+
+function requestFor(scenario: ScenarioDoc, field: Field): VaryRequest {
+  const until = Math.ceil((scenario.commands.at(-1)?.at ?? 0) / US_PER_S) * US_PER_S + AFTER_SCRIPT_US;
+  const isLong =
+    !scenario.stopWhenDrained &&
+    until < batchEndOf(scenario, null) &&
+    !scenario.commands.some(isContinuation);
+  return { over: [`${field.path}=${proposedValues(scenario, field).join(', ')}`], ...(isLong && { until }) };
+}
+
+/** What to vary, over which values, and which figures to plot. */
+export function SettingCard({
+  tradeOff,
+  runner,
+  ...place
+}: CardPlace & { tradeOff: TradeOff; runner: TradeOffRunner }) {
+  const { scenario } = runner;
+  const words = say.tradeOff.card;
+  const fields = useMemo(() => fieldsOf(scenario), [scenario]);
+  const [request, setRequest] = useState(
+    () => tradeOff.plan?.request ?? requestFor(scenario, likelyField(scenario, fields)),
+  );
+  const plan = useMemo(() => runner.plan(request), [runner, request]);
+  const [, path = '', values = ''] = /^(.*?)=(.*)$/s.exec(request.over[0] ?? '') ?? [];
+  const dial = plan.ok && plan.value.dial !== null ? plan.value : null;
+  const figures = request.figures?.split(',') ?? dial?.figures ?? usualFigures(scenario);
+  return (
+    <FloatingCard
+      {...place}
+      label={say.tradeOff.chooseTitle}
+      side={window.innerWidth > PHONE_PX ? 'left' : 'bottom'}
+      align="start"
+      className="setting-card"
+    >
+      <form
+        onSubmit={(event) => {
+          event.preventDefault();
+          if (!plan.ok) return;
+          void runner.run(plan.value);
+          place.onClose();
+        }}
+      >
+        <span>{words.vary}</span>
+        <FieldSearch
+          fields={fields}
+          shown={dial ? nameOfSetting(dial) : path}
+          onChoose={(field) =>
+            setRequest({ ...requestFor(scenario, field), figures: request.figures, against: request.against })
+          }
+        />
+        <label>
+          {words.values}
+          <input
+            className="field num"
+            spellCheck={false}
+            disabled={dial !== null}
+            value={dial?.values.map((value) => valueWords(dial, value)).join(', ') ?? values}
+            onChange={({ target }) =>
+              setRequest({
+                ...request,
+                over: request.over.with(0, `${path}=${target.value.replaceAll('，', ',')}`),
+              })
+            }
+          />
+        </label>
+        {[words.above, words.below].map((name, i) => (
+          <label key={name}>
+            {name}
+            <select
+              className="field"
+              value={figures[i]}
+              onChange={({ target }) =>
+                setRequest({ ...request, figures: [...figures].with(i, target.value).join() })
+              }
+            >
+              {PLOTTED_IDS.map((id) => (
+                <option key={id} value={id}>
+                  {say.tradeOff.figures[id]}
+                </option>
+              ))}
+            </select>
+          </label>
+        ))}
+        {!plan.ok && <p role="alert">{plan.error}</p>}
+        <footer>
+          <button type="submit" className="btn btn-ink" disabled={!plan.ok}>
+            {words.run}
+          </button>
+          <small>{plan.ok && words.cost(plan.value.runs.length, seconds(lengthOfRuns(plan.value)))}</small>
+          <SaveCsv {...tradeOff} />
+        </footer>
+      </form>
+    </FloatingCard>
+  );
+}
+
+function SaveCsv({ plan, answers }: TradeOff) {
+  const page = usePage();
+  if (plan === null) return null;
+  const save = async () => {
+    const link = await page.link();
+    const report = await varyReport(plan, answers, link.ok ? link.value.replace(/#.*/, '') : '', tellReason);
+    saveFile('trade-off.csv', varyCsv(report), 'text/csv');
+  };
+  return (
+    <button type="button" className="btn" disabled={answers.includes(null)} onClick={() => void save()}>
+      {say.tradeOff.card.csv}
+    </button>
+  );
+}
+
+/** It shows the chosen field, until a click or a key begins a search. */
+function FieldSearch({
+  fields,
+  shown,
+  onChoose,
+}: {
+  fields: readonly Field[];
+  shown: string;
+  onChoose: (field: Field) => void;
+}) {
+  const [query, setQuery] = useState<string | null>(null);
+  const words = say.tradeOff.card;
+  const chosen = fields.find(({ path }) => path === shown);
+  return (
+    <Command shouldFilter={false} label={words.vary}>
+      <Command.Input
+        className="field num"
+        placeholder={words.search}
+        value={query ?? shown}
+        onValueChange={setQuery}
+        onClick={() => setQuery(query ?? '')}
+        onBlur={() => setQuery(null)}
+      />
+      <Command.List hidden={query === null} onMouseDown={(event) => event.preventDefault()}>
+        <Command.Empty>{words.nothing}</Command.Empty>
+        {query !== null &&
+          searchFields(fields, query, nameOfField).map((field) => (
+            <Command.Item
+              key={field.path}
+              value={field.path}
+              onSelect={() => {
+                setQuery(null);
+                onChoose(field);
+              }}
+            >
+              <b>{nameOfField(field.path) || field.path}</b>
+              <small>{field.meaning}</small>
+            </Command.Item>
+          ))}
+      </Command.List>
+      {chosen && (
+        <small>
+          {chosen.meaning} {chosen.setting && words.inProduction(fieldText(shown, chosen.setting.real))}
+        </small>
+      )}
+    </Command>
+  );
+}

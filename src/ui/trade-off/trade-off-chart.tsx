@@ -1,0 +1,245 @@
+import { ChevronDown, ChevronLeft, ChevronRight } from 'lucide-react';
+import { useEffect, useRef, useState, type CSSProperties } from 'react';
+import type { PlottedId, PointStatus } from '../../model/trade-off.ts';
+import { LIMITS } from '../../scenario/document/limits.ts';
+import { timersOf } from '../../scenario/document/timers.ts';
+import { lengthOfRuns, nameOfPoint } from '../../scenario/trade-off/plan.ts';
+import { rect, type Rect } from '../base/geometry.ts';
+import { textWidth } from '../base/text-width.ts';
+import { ShapesSvg } from '../chart/chart-svg.tsx';
+import { useColours } from '../chart/use-colours.ts';
+import {
+  chosenPoints,
+  nameOfLine,
+  nameOfSetting,
+  noteOnTradeOff,
+  pointFigureWords,
+  tellStatus,
+  valueWords,
+  type Curves,
+} from '../narration/trade-off.ts';
+import { place } from '../stage/spot.tsx';
+import type { TradeOffRunner } from '../state/trade-off-runner.ts';
+import type { TradeOff } from '../state/trade-off.ts';
+import { say } from '../strings/index.ts';
+import { CardButton } from '../widgets/card-button.tsx';
+import { colourOfLine, layoutCurves } from './layout-curves.ts';
+import { SettingCard } from './setting-card.tsx';
+import './trade-off.css';
+
+interface Shown {
+  readonly curves: Curves;
+  readonly runner: TradeOffRunner;
+}
+
+const TITLE_PX = 28;
+const SLIDER_PX = 30;
+const TABLE_PX = 76;
+const INNER_TITLE_PX = 24;
+
+/** Two figures over the values of a setting, with the slider between them. */
+export function TradeOffChart({
+  tradeOff,
+  runner,
+  box,
+}: {
+  tradeOff: TradeOff;
+  runner: TradeOffRunner;
+  box: Rect;
+}) {
+  const { plan, answers, chosen } = tradeOff;
+  const [isChoosing, setChoosing] = useState<boolean | null>(null);
+  const words = say.tradeOff;
+  const tableH = box.h >= 330 ? TABLE_PX : 0;
+  const plotsH = box.h - TITLE_PX - SLIDER_PX - tableH;
+  const upper = rect(0, TITLE_PX, box.w, Math.round(plotsH * 0.56));
+  const slider = rect(0, upper.y + upper.h, box.w, SLIDER_PX);
+  const lower = rect(0, slider.y + slider.h, box.w, plotsH - upper.h);
+  const shown = plan && chosen && { curves: { plan, answers, chosen }, runner };
+  return (
+    <section className="trade-off" style={place(box)} aria-label={words.name} data-view="trade-off">
+      <CardButton
+        open={isChoosing ?? plan === null}
+        setOpen={setChoosing}
+        card={(card) => <SettingCard {...card} tradeOff={tradeOff} runner={runner} />}
+        className="chart-title"
+      >
+        {plan === null ? (
+          words.chooseTitle
+        ) : (
+          <span>
+            {words.figures[plan.figures[0]]} <i>{words.by}</i> <b>{nameOfSetting(plan)}</b>
+          </span>
+        )}
+        <ChevronDown size={13} aria-hidden="true" />
+      </CardButton>
+      {shown === null ? (
+        [upper, lower].map((each) => <div key={each.y} className="outline-shape" style={place(each)} />)
+      ) : (
+        <>
+          <Figure {...shown} id={shown.curves.plan.figures[0]} box={upper} titlePx={0} />
+          <Figure {...shown} id={shown.curves.plan.figures[1]} box={lower} titlePx={INNER_TITLE_PX} />
+          <b className="trade-off-lower" style={{ top: lower.y }}>
+            {words.figures[shown.curves.plan.figures[1]]}
+          </b>
+          <Slider {...shown} box={slider} />
+          {tableH > 0 && (
+            <div className="stage-below" style={place(rect(0, box.h - tableH + 4, box.w, tableH - 4))}>
+              <Table {...shown} />
+            </div>
+          )}
+        </>
+      )}
+    </section>
+  );
+}
+
+const GLYPHS: Partial<Record<PointStatus, string>> = {
+  broken: 'M-5-5 5 5M5-5-5 5',
+  unjudged: 'M-3.5-3a3.5 3.5 0 1 1 5 3Q0 1 0 2.5M0 6v.1',
+  unfinished: 'M0-6 6 5H-6z',
+};
+
+function Figure({ curves, runner, id, box, titlePx }: Shown & { id: PlottedId; box: Rect; titlePx: number }) {
+  const colours = useColours();
+  const { plan, chosen } = curves;
+  const { marks, shapes } = layoutCurves(curves, id, box, titlePx, colours);
+  return (
+    <>
+      <ShapesSvg shapes={shapes} size={{ w: box.w, h: box.y + box.h }} />
+      {marks.toReversed().map(({ point, result, value, x, y }) => {
+        const name = [
+          valueWords(plan, point.value),
+          nameOfLine(plan, point),
+          pointFigureWords(id, result),
+          result && tellStatus(result),
+        ]
+          .filter(Boolean)
+          .join(' · ');
+        const glyph = (result && GLYPHS[result.status]) ?? (value === null ? 'M-2 0h4' : null);
+        return (
+          // The keyboard has the slider and the heads of the table.
+          <button
+            key={nameOfPoint(point)}
+            type="button"
+            tabIndex={-1}
+            className="trade-off-mark"
+            style={{ left: x, top: y, color: colourOfLine(point.line, colours) }}
+            title={name}
+            aria-label={name}
+            aria-pressed={point === chosen}
+            data-point={nameOfPoint(point)}
+            data-status={result?.status ?? 'waiting'}
+            onClick={() => void runner.stage(point)}
+          >
+            <svg viewBox="-10 -10 20 20" aria-hidden="true">
+              {point === chosen && <circle r={9} className="trade-off-ring" />}
+              {glyph === null ? <circle r={point.line === 'hlc' ? 6 : 3.2} /> : <path d={glyph} />}
+            </svg>
+          </button>
+        );
+      })}
+    </>
+  );
+}
+
+function Slider({ curves: { plan, chosen }, runner, box }: Shown & { box: Rect }) {
+  const input = useRef<HTMLInputElement>(null);
+  const index = plan.values.indexOf(chosen.value);
+  const stepPx = box.w / plan.values.length;
+  const labels = plan.values.map((value) => valueWords(plan, value));
+  const every = Math.ceil(
+    Math.max(...labels.map((label) => textWidth(label, { px: 11.5, weight: 400 }) + 8)) / stepPx,
+  );
+  const pointAt = (step: number) => {
+    const points = plan.points.filter(({ value }) => value === plan.values[step]);
+    return points.find(({ line }) => line === chosen.line) ?? points[0] ?? chosen;
+  };
+  // React's onChange fires during a drag. The browser's own event waits for the release.
+  useEffect(() => {
+    const element = input.current;
+    const onRelease = () => void runner.stage(pointAt(Number(element?.value)));
+    element?.addEventListener('change', onRelease);
+    return () => element?.removeEventListener('change', onRelease);
+  });
+  return (
+    <div className="trade-off-slider" style={{ ...place(box), '--step': `${stepPx}px` } as CSSProperties}>
+      {labels.map((label, i) => (
+        <span key={plan.values[i]} aria-hidden="true">
+          {i === index ? (
+            <b>
+              {stepPx > 56 && <ChevronLeft size={11} />}
+              {label}
+              {stepPx > 56 && <ChevronRight size={11} />}
+            </b>
+          ) : (
+            (i - index) % every === 0 && label
+          )}
+        </span>
+      ))}
+      <input
+        ref={input}
+        type="range"
+        min={0}
+        max={labels.length - 1}
+        value={index}
+        aria-label={nameOfSetting(plan)}
+        aria-valuetext={labels[index]}
+        onChange={({ target }) => runner.choose(pointAt(Number(target.value)))}
+      />
+    </div>
+  );
+}
+
+function Table({ curves, runner }: Shown) {
+  const { plan, chosen } = curves;
+  const columns = chosenPoints(curves);
+  return (
+    <table className="stage-table">
+      <thead>
+        <tr>
+          <th scope="col">{say.tradeOff.head(timersOf(chosen.run).timers !== 'real')}</th>
+          {columns.map(({ point }) => (
+            <th key={point.line} scope="col">
+              <button type="button" aria-pressed={point === chosen} onClick={() => void runner.stage(point)}>
+                {nameOfLine(plan, point) || valueWords(plan, point.value)}
+              </button>
+            </th>
+          ))}
+        </tr>
+      </thead>
+      <tbody>
+        {[...new Set(plan.figures)].map((id) => (
+          <tr key={id}>
+            <th scope="row">{say.tradeOff.figures[id]}</th>
+            {columns.map(({ point, result }) => (
+              <td key={point.line} data-status={result?.status}>
+                {pointFigureWords(id, result)}
+              </td>
+            ))}
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  );
+}
+
+/** Below the sentence: how to read the chart, how far it is, or which of its points are bad. */
+export function TradeOffNote({ tradeOff: { plan, answers, chosen, runner } }: { tradeOff: TradeOff }) {
+  if (plan === null || chosen === null || runner === null) return null;
+  const { words, warns } = noteOnTradeOff({ plan, answers, chosen });
+  const runLonger = () => {
+    const longer = runner.plan({ ...plan.request, until: Math.min(LIMITS.untilUs, 2 * lengthOfRuns(plan)) });
+    if (longer.ok) void runner.run(longer.value);
+  };
+  return (
+    <p className="trade-off-note" data-status={warns}>
+      {words}
+      {answers.some((each) => each?.[0]?.status === 'unfinished') && warns !== undefined && (
+        <button type="button" className="btn" onClick={runLonger}>
+          {say.tradeOff.longer}
+        </button>
+      )}
+    </p>
+  );
+}
