@@ -14,7 +14,8 @@ export const PLOTTED = {
   // An election timeout is drawn from one to two times its setting.
   withoutServiceMs: { share: 0.5, least: 100, grows: true },
   medianLagMs: { share: 0.1, least: 150, grows: false },
-  worstLagMs: { share: 0.1, least: 500, grows: true },
+  // Random back-offs move a long lag by a fifth.
+  worstLagMs: { share: 0.2, least: 500, grows: true },
   sessionsLost: { share: 0, least: 0, grows: true },
   medianAtRiskMs: { share: 0.1, least: 150, grows: false },
   rpoMs: { share: 0.1, least: 500, grows: false },
