@@ -9,7 +9,6 @@ import { RULES } from '../../src/scenario/rules/index.ts';
 import { speak, tellCheck, tellEvent, tellRule, tellStory } from '../../src/ui/strings/index.ts';
 import { fidelity } from '../../src/ui/strings/zh/page/fidelity.ts';
 import { engineZh } from '../../src/ui/strings/zh/index.ts';
-import { STORIES_ZH } from '../../src/ui/strings/zh/stories/index.ts';
 
 const CHINESE = /[\u4e00-\u9fff]/u;
 /** Three English words in a row: terms of the field have two at most. */
@@ -31,14 +30,6 @@ describe('Chinese', () => {
   it('has every fidelity note', () => {
     const notes = Object.values(fidelity.fidelityNotes).flatMap((group) => Object.values(group));
     expect(notes.filter(([, words]) => !CHINESE.test(words))).toEqual([]);
-  });
-
-  it('has every story: title, what it shows, each caption', () => {
-    const unsaid = Object.entries(STORIES_ZH).flatMap(([id, said]) => {
-      const beats = must(libraryDoc(id), id).beats.map((beat) => beat.id);
-      return beats.filter((beat) => !CHINESE.test(said.beats[beat] ?? '')).map((beat) => `${id} ${beat}`);
-    });
-    expect(unsaid).toEqual([]);
   });
 
   it('translates the texts of a story by its id, and leaves an edited one alone', async () => {

@@ -1,140 +1,148 @@
 import type { SomeStories } from './words.ts';
 
-const START = '钱在十个账户之间移动。两个 capture 把变更带到下游集群，各管五个账户。';
-const POINT =
-  '一个 syncpoint：在这一刻为止的一切到达之前，changefeed 不让更晚的内容通过。然后它把两个时间戳写进下游的一行。';
-
-const LOGGED =
-  '对象存储中的 redo log 有到某一刻为止的每个变更，那里的一个小文件写明这一刻。到这一刻为止的变更可以发往下游，更晚的不行。';
+const START = '10 个账户互相转账，2 个 capture 各把 5 个账户同步到下游集群。';
+const POINT = '到达 syncpoint：changefeed 暂缓后续变更，等之前的全部写完，再把上下游的时间戳记录到下游。';
+const LOST = '上游集群已损毁。下游可以回到最后一个 syncpoint 对应的一致状态。';
+const LOGGED = 'meta 文件记录了 redo log 已完整写到哪个时间戳，只有此前的变更才能发往下游。';
 
 export const DISASTERS = {
   'dr-nothing': {
-    title: '毫无准备的灾难',
+    english: 'd333ef8c',
+    title: '没有容灾准备的灾难',
     shows:
-      '上游集群永久失去。下游有客户端被告知已提交的大部分事务，但没有最新的，有些只有一半；那里也没有任何东西说明它完整到哪一刻。',
+      '上游集群永久丢失。下游有大部分已确认的事务，但缺少最新的，还有一些只同步了一半，也没有记录表明数据在哪个时刻是一致的。',
     beats: {
       start: START,
-      lost: '上游集群没了，连同它的磁盘与 capture。changefeed 还没写下的内容丢失。',
-      left: '一个 capture 落后于另一个，所以有些转账被撕裂：两个账户只变了一个。下游没有任何东西说明是哪些。',
+      lost: '上游集群连同磁盘和 capture 全部损毁，尚未同步的数据丢失。',
+      left: '两个 capture 进度不同，部分转账只更新了一个账户，而下游无法分辨是哪些。',
     },
   },
   'dr-syncpoint': {
+    english: 'dd7fbcc6',
     title: 'Syncpoint：下游的一致性快照',
     shows:
-      '每两秒，changefeed 扣住最新的事务，直到更早的全部到达，然后在下游写下一对时间戳：在第二个时刻，这个集群恰好等于上游在第一个时刻的样子。灾难之后，只有这些对是确知的。',
+      'changefeed 每 2 秒暂缓较新的事务，等之前的全部写完，再向下游写入一对时间戳。上下游在这两个时间戳的快照完全一致。灾难发生后，只有这些状态能确定是一致的。',
     beats: {
       start: START,
       point: POINT,
-      lost: '上游集群没了。最后一对说明下游可以回到哪里。',
-      try: '最后一对之后的事务只有一部分在。把它们收回，就知道自己有什么。',
+      lost: LOST,
+      try: '最后一个 syncpoint 之后的事务只同步了一部分。回滚这些事务，下游即可恢复到一致状态。',
     },
   },
   'dr-undo': {
-    title: 'Undo：回到最后一个 syncpoint',
+    english: '3efec9f9',
+    title: 'Undo：回滚到最后一个 syncpoint',
     shows:
-      '失去上游，一个工具把下游集群带回它最后的 syncpoint。它读取该集群自己此后的变更，连同每次变更之前的值，再把旧值写回。这曾为 TiCDC 提出（tiflow#2352），从未实现。',
+      '上游丢失后，恢复工具读取下游自最后一个 syncpoint 以来的变更，并写回旧值。这是 TiCDC 的一项提案（tiflow#2352），最终没有实现。',
     beats: {
       start: START,
       point: POINT,
-      lost: '上游集群没了。最后一个 syncpoint 之后的事务，下游有一些，缺另一些。',
-      reads: '工具找到了最后一对。它像 capture 一样订阅下游集群此后的变更。',
-      writes: '工具把每个账户重置为它在 syncpoint 时的余额。',
-      done: '完成：每个账户都是它在 syncpoint 那一刻在上游的样子。在那之后提交的事务丢失了。',
+      lost: '上游集群已损毁。最后一个 syncpoint 之后的事务，下游只有一部分。',
+      reads: '恢复工具找到最后一个 syncpoint，像 capture 一样订阅下游此后的变更。',
+      writes: '恢复工具把各账户重置为 syncpoint 时的余额。',
+      done: '各账户都已恢复为上游在 syncpoint 时的余额，之后提交的事务丢失。',
     },
   },
   'dr-redo': {
-    title: 'Redo log：灾难之后向前恢复',
+    english: 'aabf7aa7',
+    title: 'Redo log：灾难后前滚',
     shows:
-      '失去上游，但没有失去 redo log：它在别处的对象存储里，有下游集群还没来得及写下的变更。一个工具按提交顺序应用它们。丢失的只是日志上次写下之后发生的，这里是半秒。',
+      '上游丢失，但异地对象存储中的 redo log 还在，其中有尚未同步到下游的变更。恢复工具按提交顺序重放，只丢失最后一次刷盘之后的数据，这里是半秒。',
     beats: {
       start: START,
       logged: LOGGED,
-      lost: '上游集群没了。下游没有任何日志所缺的变更，所以不必后退：路在前方。',
-      reads: '工具读到了日志到哪里为止，以及从哪里起下游可能缺少内容。它读取其间的文件。',
-      writes: '它按提交顺序把每一行照原样写下，不管那里有什么。有些行早已到达；再写一次不改变什么。',
-      done: '完成：每个账户都是它在日志所说那一刻在上游的样子。',
+      lost: '上游集群已损毁。下游已有的变更都在 redo log 中，因此可以前滚恢复。',
+      reads: '恢复工具从 meta 文件读取 checkpoint 和 resolved ts，再读取两者之间的日志文件。',
+      writes: '恢复工具按提交顺序覆盖写入每一行，已同步过的行重写一遍也没有影响。',
+      done: '各账户都已恢复为上游在 redo log 的 resolved ts 时的余额。',
     },
   },
   'dr-syncpoint-race': {
-    title: 'owner 在 syncpoint 之后立即死去',
+    english: 'ac5f3601',
+    title: 'owner 刚写完 syncpoint 就宕机',
     shows:
-      'owner 写下一个 syncpoint，放行更晚的行，还没保存更晚的 checkpoint 就死了。下一个 owner 再次来到同一个点，而在它的时间戳上两个集群已不相等。第一行必须保留。',
+      'owner 写入 syncpoint 并放行后续变更，还没保存新的 checkpoint 就宕机了。新 owner 会再次到达同一个 syncpoint，但此时下游已有更新的数据，必须保留第一次的记录。',
     beats: {
       start: START,
       point: POINT,
-      dies: 'owner 死了。它已抬起 barrier，所以另一个 capture 写下更晚的行。但 etcd 中的 checkpoint 仍停在 syncpoint。',
-      again: '新 owner 来到同一个 syncpoint。它自己的时间戳对应的状态含有更晚的行，所以已有的那一行保留。',
+      dies: 'owner 宕机。barrier 已解除，另一个 capture 在写后续变更，但 etcd 中的 checkpoint 还停在 syncpoint。',
+      again: '新 owner 到达同一个 syncpoint。重新取下游时间戳会包含后续变更，因此保留原记录。',
     },
   },
   'dr-flashback': {
-    title: 'flashback 到最后一个 syncpoint',
+    english: '69071799',
+    title: 'Flashback 到最后一个 syncpoint',
     shows:
-      '失去上游。下游集群的 store 仍有最后一个 syncpoint 的版本，FLASHBACK CLUSTER 让它们重新成为最新版本。它达到与 undo 相同的状态，而没有一行离开 store。',
+      '上游丢失后，下游仍保留着最后一个 syncpoint 的 MVCC 版本，FLASHBACK CLUSTER 可将其恢复为最新版本。结果与 undo 相同，但数据无需离开 store。',
     beats: {
       start: START,
       point: POINT,
-      lost: '上游集群没了。最后一对说明下游可以回到哪里。',
-      closes: '垃圾回收还没有越过 syncpoint。每个 Region 现在拒绝读写，它的 store 把旧值写成新版本。',
-      done: 'store 已让 syncpoint 的版本重新成为最新。一个客户端读取了所有账户并提交：服务已恢复。',
+      lost: LOST,
+      closes: 'GC 尚未越过 syncpoint。各 Region 暂停读写，由 store 把旧值重写为新版本。',
+      done: '数据已回到 syncpoint。客户端成功读取所有账户并提交，服务恢复。',
     },
   },
   'dr-gc-too-short': {
-    title: '垃圾回收越过了 syncpoint',
+    english: 'bd8c81d4',
+    title: 'GC 已越过 syncpoint',
     shows:
-      '下游集群把旧版本保留两秒，与 syncpoint 的间隔一样长。默认两者都是十分钟。人们还在决定怎么办时，最后一个 syncpoint 的版本被回收，flashback 与 undo 都回不到那里。',
+      '下游的旧版本保留 2 秒，与 syncpoint 间隔相同（默认都是 10 分钟）。运维人员还在决策，最后一个 syncpoint 的版本就被清理了，flashback 和 undo 都无法恢复。',
     beats: {
       start: START,
       point: POINT,
-      lost: '上游集群没了。下游的垃圾回收仍在继续：没有什么让它停在最后一个 syncpoint。',
-      refused: 'flashback 被拒绝：快照早于 GC safe point。数据没有被改动，撕裂的转账依然撕裂。',
+      lost: '上游集群已损毁。下游的 GC 不会停在最后一个 syncpoint，仍在继续推进。',
+      refused: '快照早于 GC safe point，flashback 被拒绝。数据没有改动，不完整的转账也无法修复。',
     },
   },
   'ddl-no-way-back': {
-    title: '越过 TRUNCATE 就回不去了',
+    english: '68a0f730',
+    title: 'TRUNCATE 无法 undo',
     shows:
-      '最后一个 syncpoint 之后有一张表被 TRUNCATE，随后上游丢失。undo 拒绝执行：TRUNCATE 不留下可以取反的行变更。redo log 在行之间记着这个 schema 变更，所以仍能向前恢复。',
+      '最后一个 syncpoint 之后执行了 TRUNCATE，随后上游丢失。TRUNCATE 不产生可反向执行的行变更，undo 只能拒绝。redo log 同时记录了 DDL 和数据，仍可前滚恢复。',
     beats: {
-      start: '账户表和流水表被复制到下游集群，带有 syncpoint 和 redo log。',
-      pulled:
-        '流水表被 TRUNCATE。owner 把这个 schema 变更写入日志；在有 capture 拉取新的空表之前，日志不再前进。',
-      lost: '上游集群没了。下游已经执行了 TRUNCATE，而它最后的 syncpoint 比这更早。',
-      refused: 'undo 拒绝执行，什么也没写。TRUNCATE 没有删除任何行，所以没有可以取反的变更。',
-      done: 'redo 重新执行了 TRUNCATE，并写入之后的行。两张表都等于上游在日志的 resolved ts 时的样子。',
+      start: '账户表和流水表同步到下游集群，已开启 syncpoint 和 redo log。',
+      pulled: '流水表被 TRUNCATE。owner 把 DDL 写入 redo log，等 capture 开始拉取新表后日志才继续推进。',
+      lost: '上游集群已损毁。下游已执行 TRUNCATE，而最后一个 syncpoint 在此之前。',
+      refused: 'undo 拒绝执行，没有改动数据。TRUNCATE 不逐行删除，也就没有可撤销的变更。',
+      done: 'redo 重放了 TRUNCATE 和后续数据，两张表都恢复到上游在 redo log 的 resolved ts 时的状态。',
     },
   },
   'dr-switchover': {
-    title: '计划内切换',
+    english: 'ca8e93dd',
+    title: '计划内主备切换',
     shows:
-      '两个集群都正常时运维人员的演练：停止写入，等待 checkpoint，反转 changefeed，再迁移应用。什么也不丢。代价是服务暂停片刻。',
+      '两个集群都正常时的切换演练：停写、等待 checkpoint 追平、建立反向同步、切换应用。不丢数据，代价是短暂停服。',
     beats: {
       start: START,
-      stops: '应用停止写入。运维人员等待 checkpoint 越过它的最后一个事务。',
-      equal: '两个集群相等。运维人员删除 changefeed，并创建反方向的一个。',
-      serves: '钱又开始移动，现在是在下游集群。上游集群跟随它，没有事务丢失。',
+      stops: '应用停止写入，等待 checkpoint 越过最后一个事务。',
+      equal: '上下游已一致。删除原 changefeed，创建反向的 changefeed。',
+      serves: '业务在原下游集群恢复，并同步回原上游，没有丢失事务。',
     },
   },
   'br-restore-then-follow': {
-    title: '先恢复备份，再跟随',
+    english: '65848e73',
+    title: '先恢复备份，再增量同步',
     shows:
-      '客户端向上游集群写 raw 键的同时，建立下游集群。备份不是快照：它有到 backup ts 为止的每个变更，以及一些更晚的。从这个时间戳开始的 changefeed 让副本变得相等。',
+      '在上游持续写入 RawKV 时搭建下游集群。RawKV 备份不是快照，除 backup ts 之前的全部变更外，还包含部分之后的变更。从该时间戳启动 changefeed，即可使上下游一致。',
     beats: {
-      start: '客户端写入和删除 raw 键。下游集群是空的，也没有 changefeed。',
-      saved: '备份在各自不同的时刻读取了每个 Region。它完整到半秒之前的 backup ts。',
-      restored: '备份已恢复。下游集群缺少更新的值，还留着此后被删除的键。',
-      follows: '一个 changefeed 从 backup ts 开始。它带来每个更晚的变更，包括删除。',
-      equal: '两个集群的键和值都相同。',
+      start: '客户端写入和删除 RawKV 数据。下游集群为空，还没有 changefeed。',
+      saved: '各 Region 的备份时刻不同，只保证 backup ts（半秒前）之前的数据完整。',
+      restored: '备份恢复完成。下游缺少较新的值，还留有此后已被删除的 key。',
+      follows: 'changefeed 从 backup ts 启动，同步之后的所有变更，包括删除。',
+      equal: '上下游的数据完全一致。',
     },
   },
   'dr-store-outage': {
-    title: 'redo log 的存储失效',
+    english: '11da419f',
+    title: 'redo log 的对象存储故障',
     shows:
-      '每个变更先写入对象存储中的 redo log，然后才到下游集群。存储不在时，那里什么也不会到达，尽管两个集群和 capture 都正常。它回来之后，一切随后到达，什么也不缺。',
+      '变更先写入对象存储中的 redo log，再发往下游。对象存储不可用时，即使上下游和 capture 都正常，同步也会停止。恢复后会追上进度，不丢数据。',
     beats: {
       start: START,
       logged: LOGGED,
-      away: '对象存储失效。不在日志里的内容不得发往下游：checkpoint 停住，而上游的钱继续移动。',
-      back: '存储回来了。capture 保留着没能写下的内容，现在写下。',
-      equal: '两个集群的内容又相同了。',
+      away: '对象存储故障。变更必须先写 redo log，因此上游继续写入，checkpoint 却停止推进。',
+      back: '对象存储恢复，capture 写出之前缓存的数据。',
+      equal: '上下游恢复一致。',
     },
   },
 } satisfies SomeStories;

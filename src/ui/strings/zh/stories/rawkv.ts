@@ -1,66 +1,71 @@
 import type { SomeStories } from './words.ts';
 
-const COMPARED = '两个集群逐键比对：每个键都必须是 v + 1。';
+const COMPARED = '逐个 key 比对上下游，每个值都必须是 v + 1。';
 
 export const RAWKV = {
   'rawkv-case-1': {
-    title: 'RawKV 案例 1：管道',
-    shows:
-      '一个 store、一个 capture、一个恢复 store。每个键 put 两次；最后下游集群必须持有每个键的第二个值。',
+    english: '68bb23a9',
+    title: 'RawKV 用例 1：基本同步',
+    shows: '上下游各 1 个 store，由 1 个 capture 同步。每个 key 写入两次，下游最终必须都是第二次的值。',
     beats: {
-      start: '每个线程对自己的每个键 put v，再 put v + 1。changefeed 从一开始就在。',
-      initialized: 'capture 已读完订阅时存在的内容。从此它看到每个刚 apply 的写。',
-      finished: '所有 put 都已答复。运行继续，直到 checkpoint 越过这一刻。',
-      drained: '两个集群逐键比对：它们必须相等。',
+      start: '各线程对自己的每个 key 先写 v，再写 v + 1。changefeed 已提前创建。',
+      initialized: 'capture 已扫描完存量数据，此后每次写入 apply 时都会收到变更。',
+      finished: '所有写入均已成功，等待 checkpoint 推进到这一时刻。',
+      drained: '逐个 key 比对上下游，两者必须一致。',
     },
   },
   'rawkv-case-2-between': {
-    title: 'RawKV 案例 2：changefeed 在两次 put 之间',
-    shows: '每个键有了第一个值、还没有第二个值时创建 changefeed：v 由增量扫描找到，v + 1 作为变更到来。',
+    english: 'f5f028eb',
+    title: 'RawKV 用例 2：两次写入之间创建 changefeed',
+    shows: '在第一轮写入之后、第二轮之前创建 changefeed。v 由增量扫描获得，v + 1 则作为实时变更到达。',
     beats: {
-      start: '每个线程对自己的每个键 put v。还没有人捕获。',
-      created: '所有键都是 v。现在 changefeed 启动并扫描已有内容，线程即将 put v + 1。',
-      initialized: '扫描结束。从现在起才可以发布 resolved ts。',
+      start: '各线程向自己的每个 key 写入 v，此时还没有 changefeed。',
+      created: '所有 key 的值都是 v。changefeed 启动并开始扫描，随后各线程写入 v + 1。',
+      initialized: '扫描完成后，store 才能发布 resolved ts。',
       drained: COMPARED,
     },
   },
   'rawkv-case-2-after': {
-    title: 'RawKV 案例 2：changefeed 在两次 put 之后',
-    shows: '每个键都已是 v + 1 时创建 changefeed。不会再有变更：增量扫描必须找到一切，且是最新版本。',
+    english: '6876de33',
+    title: 'RawKV 用例 2：写入之后创建 changefeed',
+    shows:
+      '所有 key 都已是 v + 1 时才创建 changefeed。之后没有新变更，因此增量扫描必须读到每个 key 的最新版本。',
     beats: {
-      start: '每个线程 put v，再 put v + 1。还没有人捕获。',
-      created: '写全部结束。changefeed 启动，只能从扫描得知。',
+      start: '各线程先写 v，再写 v + 1，此时还没有 changefeed。',
+      created: '写入全部完成。changefeed 启动，数据只能来自扫描。',
       drained: COMPARED,
     },
   },
   'rawkv-case-3-1-split': {
-    title: 'RawKV 案例 3.1：负载下的分裂',
-    shows: '每个键 put 两次，同时 Region 一再分裂。每次分裂结束旧 Region 的订阅；两半之间不能掉落任何东西。',
+    english: '9ab527d4',
+    title: 'RawKV 用例 3.1：写入期间分裂',
+    shows: '每个 key 写入两次，期间 Region 反复分裂。每次分裂都会中断原有订阅，但不能因此丢失变更。',
     beats: {
-      start: '三个 store 上的一个 Region。它即将被切成许多。',
-      'first-split': '第一次分裂。带旧 epoch 的写被拒绝，capture 必须从同一时间戳起订阅两半。',
+      start: '3 个 store 上目前只有一个 Region，即将多次分裂。',
+      'first-split': '第一次分裂。store 拒绝带旧 epoch 的写入，capture 必须从同一时间戳重新订阅两个 Region。',
       drained: COMPARED,
     },
   },
   'rawkv-case-3-2-merge': {
-    title: 'RawKV 案例 3.2：负载下的合并',
-    shows:
-      '每个键 put 两次，同时相邻 Region 被合并，又被分裂，总有可合并的。接管的 leader 不得重用旧时间戳。',
+    english: '4c312d76',
+    title: 'RawKV 用例 3.2：写入期间合并',
+    shows: '每个 key 写入两次，期间相邻 Region 反复合并、再分裂。合并后的 leader 不得使用过时的时间戳。',
     beats: {
-      start: '三个 store 上许多小 Region。它们即将合并。',
-      prepared: 'source 停止接受写，并告诉邻居它的日志到哪里。',
-      committed: '邻居吞下了它。其 leader flush 时间戳：source 可能用更新的时间戳写过。',
+      start: '3 个 store 上有许多小 Region，即将开始合并。',
+      prepared: '源 Region 停止写入，并把日志的末尾位置告知目标 Region。',
+      committed: '目标 Region 已接管这段范围。源 Region 可能用过更大的时间戳，因此 leader 要刷新时间戳缓存。',
       drained: COMPARED,
     },
   },
   'rawkv-case-3-3-transfer': {
-    title: 'RawKV 案例 3.3：负载下的 leader 转移',
+    english: '84a1e51e',
+    title: 'RawKV 用例 3.3：写入期间迁移 leader',
     shows:
-      '每个键 put 两次，同时 leader 从一个 store 移到另一个。新 leader 给每个写的时间戳必须晚于前任确认过的一切。',
+      '每个 key 写入两次，期间 leader 不断迁移。新 leader 分配的时间戳必须大于旧 leader 已确认的所有写入。',
     beats: {
-      start: '三个 store 上几个 Region。它们的 leader 即将一个接一个移动。',
-      'first-transfer': '旧 leader 让选定的 follower 立即竞选。其间写被拒绝并重试。',
-      synced: '新 leader 有了新的一批时间戳，打开闸门。没有这一步，一个键的第二次 put 可能得到更旧的时间戳。',
+      start: '3 个 store 上有若干 Region，leader 即将依次迁移。',
+      'first-transfer': '旧 leader 通知目标 follower 立即发起选举。期间写入会被拒绝，由客户端重试。',
+      synced: '新 leader 获取新时间戳后才接受写入，否则同一个 key 后写的值可能时间戳更小。',
       drained: COMPARED,
     },
   },

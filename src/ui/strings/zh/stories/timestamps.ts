@@ -1,250 +1,268 @@
 import type { SomeStories } from './words.ts';
 
-const CACHED =
-  'Region 1 止于 m，由 store 1 领导。半秒之后 store 2 失去到 PD 的线路，它缓存的时间戳逐渐变旧。';
-const FIRST_WRITE = 'a 的第一次写得到确认，时间戳来自 store 1 的缓存。';
-const APART =
-  '混合逻辑时钟（HLC）：每个 store 有自己的时钟。半秒之后 store 2 失去到 PD 的线路，它的时钟停住。';
+const CACHED = 'Region 1 的 leader 在 store 1 上。store 2 即将与 PD 断连，缓存的时间戳会逐渐过时。';
+const FIRST_WRITE = 'store 1 为 key a 的第一次写入分配时间戳，并返回成功。';
+const APART = '每个 store 都有自己的混合逻辑时钟（HLC）。store 2 即将与 PD 断连，时钟会停止推进。';
 
 export const TIMESTAMPS = {
   'h1-transfer-without-flush': {
-    title: '新 leader 必须刷新缓存的时间戳',
+    english: '8088bf0d',
+    title: '新 leader 必须刷新时间戳缓存',
     shows:
-      'store 2 接管 Region 1，而它缓存的时间戳比 store 1 用过的更旧。它必须先丢弃（R-FLUSH-LEADER）；否则 a 的第二次写得到更小的时间戳，读仍找到第一次的。',
+      'store 2 接任 Region 1 的 leader 时，缓存的时间戳比 store 1 用过的更小，必须先丢弃（R-FLUSH-LEADER）。否则 key a 第二次写入的时间戳反而更小，读到的仍是第一次的值。',
     beats: {
       'beat-1': CACHED,
       'beat-2': FIRST_WRITE,
-      'beat-3': 'Region 1 的 leader 交给 store 2。',
-      'beat-4': '读得到答复：它必须看到第二次写。',
+      'beat-3': 'Region 1 的 leader 迁移到 store 2。',
+      'beat-4': '读请求已返回，结果必须是第二次写入的值。',
     },
   },
   'h2-flush-too-late': {
-    title: '写在 flush 之前溜进来',
+    english: 'fee6c9eb',
+    title: '写入抢在缓存刷新之前',
     shows:
-      'store 2 领导 Region 1，已向 PD 要新时间戳，但线路很慢。到达之前它必须拒绝写（R-SYNC-GATE）。没有闸门，或用 config.causalTs.flushOn=leader（没有人等 flush），其间到来的写会从旧缓存打时间戳。',
+      'store 2 成为 Region 1 的 leader，正通过慢链路向 PD 获取时间戳，拿到之前必须拒绝写入（R-SYNC-GATE）。关闭该规则或设置 config.causalTs.flushOn=leader 后，期间的写入会用到旧缓存。',
     beats: {
       'beat-1': CACHED,
       'beat-2': FIRST_WRITE,
-      'beat-3': 'store 2 领导，但缓存不可信：MaxTimestampNotSynced。客户端重试。',
-      'beat-4': '新时间戳到了；闸门打开。',
+      'beat-3': 'store 2 已是 leader，但缓存尚未刷新，因此返回 MaxTimestampNotSynced，客户端重试。',
+      'beat-4': '新时间戳已到达，store 2 开始接受写入。',
     },
   },
   'h3-flush-too-early': {
-    title: '赢得选举之前的 flush',
+    english: '299f88e7',
+    title: '当选之前就刷新缓存',
     shows:
-      'store 2 竞选 Region 1，但投票请求很慢。store 1 仍在领导，并用 resolved ts 承诺不会再有更旧的。竞选时做的 flush 比该承诺更旧：必须在选举之后做。设 config.causalTs.flushOn=candidate 看 TiKV 6.1 的做法；那时只有 capture 的安全间隔（R-SAFE-INTERVAL）救得了该行，因为它从承诺的三秒之前再向 store 2 要。',
+      'store 2 竞选 Region 1 的 leader，但投票请求很慢，期间 store 1 仍在发布 resolved ts。竞选时获取的时间戳会比它更小，所以必须当选后再刷新。设置 config.causalTs.flushOn=candidate 可重现 TiKV 6.1 的行为，此时只能靠 capture 回退 3 秒重新订阅（R-SAFE-INTERVAL）来避免丢数据。',
     beats: {
-      'beat-1': '三个 Region，每个 store 领导一个，一个 capture 跟随它们。',
-      'beat-2': 'store 2 被要求竞选。它发给别人的要 600 ms。',
-      'beat-3':
-        'store 1 又来领导 Region 3 并为它 flush：它的时间戳是新的，下一个 resolved ts 也是，对 Region 1 亦然。',
-      'beat-4': 'store 2 当选。它的第一次写必须晚于 store 1 承诺过的一切；capture 很晚才向 store 2 要它。',
+      'beat-1': '3 个 store 各有一个 Region 的 leader，一个 capture 订阅全部 Region。',
+      'beat-2': 'store 2 收到竞选指令，其消息需要 600 ms 才能送达。',
+      'beat-3': 'store 1 又成为 Region 3 的 leader 并刷新缓存，Region 1 的下一个 resolved ts 也随之变大。',
+      'beat-4':
+        'store 2 当选。首次写入的时间戳必须大于 store 1 发布过的 resolved ts，而 capture 稍后才会来订阅。',
     },
   },
   'h4a-stamped-before-elected': {
-    title: '由 follower 打时间戳，由 leader 提议',
+    english: '29864906',
+    title: '当选前分配时间戳，当选后才 propose',
     shows:
-      '客户端在 store 2 领导之前向它发写。必须拒绝（R-SYNC-GATE）：TiKV 6.3 的存储层不问谁领导就从旧缓存打时间戳，store 当选后 raftstore 就接受了它。',
+      'store 2 成为 leader 之前收到写请求，必须拒绝（R-SYNC-GATE）。在 TiKV 6.3 中，存储层不检查 leader 身份就从旧缓存分配时间戳，raftstore 又在当选后接受了该请求。',
     beats: {
       'beat-1': CACHED,
       'beat-2': FIRST_WRITE,
-      'beat-3': 'a 的第二次写到 store 2，它还不领导，存储 worker 正忙。',
-      'beat-4': '现在 store 2 当选。它之前打的时间戳不得算数。',
+      'beat-3': 'key a 的第二次写入到达 store 2。该节点还不是 leader，且存储线程繁忙。',
+      'beat-4': 'store 2 当选，但不得 propose 当选前已分配时间戳的写入。',
     },
   },
   'h4b-stamped-then-deposed': {
-    title: '在一任打时间戳，在另一任提议',
+    english: '857b1faf',
+    title: '分配时间戳与 propose 跨了任期',
     shows:
-      '写在 store 1 打了时间戳，提议之前卡住。leader 交给 store 2 又回来，而 store 2 承诺过不会有更旧的写。旧写必须拒绝（R-TERM-CHECK）：没有客户端会发觉，但 resolved ts 被破坏。',
+      '写入在 store 1 上获得时间戳，propose 之前被阻塞。leader 迁到 store 2，发布 resolved ts 后又迁回。这次写入必须被拒绝（R-TERM-CHECK），否则虽然客户端无感知，数据却会落在 resolved ts 之下。',
     beats: {
-      'beat-1': '三个 store，一个 capture 跟随两个 Region。',
-      'beat-2': 'a 的写在 store 1 打了时间戳并等待：存储 worker 正忙。',
-      'beat-3': 'store 2 接管，用 resolved ts 承诺不会有更旧的。',
-      'beat-4': '两个任期之后 store 1 又领导，旧写醒来。',
+      'beat-1': '3 个 store，一个 capture 订阅两个 Region。',
+      'beat-2': 'store 1 为 key a 的写入分配了时间戳，但存储线程繁忙，请求只能排队。',
+      'beat-3': 'store 2 接任并发布 resolved ts，此后不得再有更早的写入。',
+      'beat-4': '两个任期之后 leader 回到 store 1，之前的写入继续执行。',
     },
   },
   'h5-merge-without-flush': {
-    title: '合并带来时间戳更新的数据',
+    english: '2eb97904',
+    title: '合并带来时间戳更大的数据',
     shows:
-      '由 store 1 领导的 Region 1 并入由 store 2 领导的 Region 2，后者缓存的时间戳更旧。store 2 没有成为任何 Region 的 leader，所以合并本身必须让它 flush（R-FLUSH-MERGE）。',
+      'Region 1（leader 在 store 1）并入 Region 2（leader 在 store 2），而 store 2 缓存的时间戳更小。合并不涉及 leader 切换，所以合并本身必须触发刷新（R-FLUSH-MERGE）。',
     beats: {
       'beat-1': CACHED,
       'beat-2': FIRST_WRITE,
-      'beat-3': 'Region 1 不再接受写；邻居将接管它的键。',
-      'beat-4': 'store 2 现在领导 store 1 打过时间戳的键：它必须 flush。',
+      'beat-3': 'Region 1 停止写入，key 范围将由相邻 Region 接管。',
+      'beat-4': 'store 2 接管了 store 1 写过的 key，因此必须刷新时间戳缓存。',
     },
   },
   'h6-merge-on-one-store': {
-    title: '同一 store 领导的两个 Region 的合并',
+    english: '7ab77a6c',
+    title: '合并 leader 在同一 store 的两个 Region',
     shows:
-      '前一个故事的对照：Region 1 的 leader 先移到 store 2，它为此 flush。于是合并自己不需要 flush，关掉 R-FLUSH-MERGE 也无害。',
+      '这是“合并时不刷新缓存”的对照实验。Region 1 的 leader 先迁到 store 2，此时已刷新过缓存，因此即使关闭 R-FLUSH-MERGE 也不会出错。',
     beats: {
       'beat-1': CACHED,
-      'beat-2': 'store 2 来领导 Region 1，为此丢弃缓存。',
-      'beat-3': '两个 Region 同一 leader：此后没有别人在这里打过时间戳。',
+      'beat-2': 'store 2 成为 Region 1 的 leader，并刷新时间戳缓存。',
+      'beat-3': '两个 Region 的 leader 在同一 store 上，刷新之后没有其他节点写过这些 key。',
     },
   },
   'hlc-transfer': {
-    title: '混合逻辑时钟（HLC）：leader 转移',
+    english: '504b12a0',
+    title: '混合逻辑时钟（HLC）：leader 迁移',
     shows:
-      '使用混合逻辑时钟（HLC）时，时钟落后很多的 store 2 来领导 Region 1。它必须把时钟提到该 Region 最大时间戳之上（R-RMT-LEADER），每个副本都为此记着它。',
+      'store 2 成为 Region 1 的 leader 时，混合逻辑时钟落后很多，必须先推进到该 Region 的最大时间戳之后（R-RMT-LEADER）。为此，每个副本都会记录这个值。',
     beats: {
       'beat-1': APART,
       'beat-2': FIRST_WRITE,
-      'beat-3': 'store 2 领导：它知道该 Region 的最大时间戳，把时钟设到其上。',
+      'beat-3': 'store 2 成为 leader，把时钟推进到该 Region 的最大时间戳之后。',
     },
   },
   'hlc-split': {
+    english: '4d5c26e4',
     title: '混合逻辑时钟（HLC）：分裂',
     shows:
-      'Region 1 分裂，时钟落后的 store 2 在新的一半写入任何东西之前来领导它。这一半必须继承整体的最大时间戳（R-RMT-SPLIT）。',
+      'Region 1 分裂，新 Region 还没有写入，时钟落后的 store 2 就成了 leader。因此新 Region 必须继承原 Region 的最大时间戳（R-RMT-SPLIT）。',
     beats: {
       'beat-1': APART,
       'beat-2': FIRST_WRITE,
-      'beat-3': 'Region 3 分裂出来。它的日志是新的，不含之前写的任何东西。',
-      'beat-4': 'store 2 要来领导它。',
+      'beat-3': '分裂出 Region 3。其日志是全新的，不包含之前的写入。',
+      'beat-4': 'Region 3 的 leader 迁移到 store 2。',
     },
   },
   'hlc-merge': {
+    english: 'c271365c',
     title: '混合逻辑时钟（HLC）：合并',
     shows:
-      '由 store 1 领导的 Region 1 并入由时钟落后的 store 2 领导的 Region 2。吸收者必须取两个最大值中较大者，并把时钟提到其上（R-RMT-MERGE）。',
+      'Region 1（leader 在 store 1）并入 Region 2（leader 在时钟落后的 store 2）。合并后的 leader 必须取两者中较大的时间戳，并据此推进时钟（R-RMT-MERGE）。',
     beats: {
-      'beat-1':
-        '混合逻辑时钟（HLC）：每个 store 有自己的时钟。PD 告诉 store 2 的晚到一秒半，它的时钟也就晚一秒半。',
+      'beat-1': '每个 store 都有自己的混合逻辑时钟（HLC）。PD 到 store 2 的消息延迟 1.5 秒，因此其时钟落后。',
       'beat-2': FIRST_WRITE,
-      'beat-3': 'store 2 现在领导的键，是 store 1 用更快的时钟打过时间戳的。',
+      'beat-3': 'store 2 接管了这些 key，而 store 1 写入时所用的时钟更快。',
     },
   },
   'h7-snapshot-without-max-ts': {
-    title: '混合逻辑时钟（HLC）：snapshot',
+    english: 'be378aae',
+    title: '混合逻辑时钟（HLC）：快照',
     shows:
-      'store 4 由快照得到 Region 1 的副本，从未逐个看到写。它来领导时时钟落后；快照必须告诉它最大时间戳（R-RMT-SNAP）。它自己的时钟不能代替。',
+      'store 4 通过快照获得 Region 1 的副本，没有经历过各次写入，成为 leader 时时钟又落后。因此快照必须携带该 Region 的最大时间戳（R-RMT-SNAP）。',
     beats: {
-      'beat-1': '四个有各自时钟的 store。半秒之后 store 4 失去到 PD 的线路，时钟停住。',
+      'beat-1': '4 个 store 各有自己的时钟。store 4 即将与 PD 断连，时钟会停止推进。',
       'beat-2': FIRST_WRITE,
-      'beat-3': 'store 4 有 Region 1 的数据，但没见过它的任何一条日志。',
-      'beat-4': '现在它要来领导。',
+      'beat-3': 'store 4 通过快照获得 Region 1 的数据，没有对应的日志。',
+      'beat-4': 'leader 迁移到 store 4。',
     },
   },
   'hlc-resolved-ts': {
+    english: '121b5aa0',
     title: '混合逻辑时钟（HLC）：resolved ts',
     shows:
-      'store 2 接管 Region 1 时，它的时钟落后于 store 1 已发布的 resolved ts。Region 的最大时间戳只涵盖写入，所以 resolved ts 也必须传到新 leader（R-HLC-RESOLVED），否则 changefeed 会漏掉它的下一次写入。',
+      'store 2 接任 Region 1 的 leader 时，时钟落后于 store 1 已发布的 resolved ts。Region 的最大时间戳只涵盖写入，所以 resolved ts 也必须传给新 leader（R-HLC-RESOLVED），否则 changefeed 会漏掉下一次写入。',
     beats: {
-      start: '每个 store 有自己的混合逻辑时钟（HLC）。时钟由 PD 校准，而 store 2 即将失去到 PD 的连接。',
-      written: 'store 1 为键 a 的写入打上时间戳。之后没有别的写入，但 resolved ts 不断上升。',
-      transfer: 'store 2 接管。此时 resolved ts 已比 Region 的最后一次写入高出数秒。',
-      again:
-        'store 2 为下一次写入打上时间戳。capture 从自己的 resolved ts 重新订阅，所以只能得到高于它的写入。',
+      start: '每个 store 都有自己的混合逻辑时钟（HLC），由 PD 校准。store 2 即将与 PD 断连。',
+      written: 'store 1 写入 key a。之后没有新写入，但 resolved ts 持续推进。',
+      transfer: 'store 2 接任。resolved ts 已比最后一次写入晚了几秒。',
+      again: 'store 2 为下一次写入分配时间戳。capture 从 resolved ts 重新订阅，只会收到时间戳更大的写入。',
     },
   },
   'hlc-unapplied': {
-    title: '混合逻辑时钟（HLC）：尚未 apply 的条目',
+    english: 'd19302d7',
+    title: '混合逻辑时钟（HLC）：尚未 apply 的日志',
     shows:
-      'store 1 崩溃时，store 2 与 3 的日志里有 a 的一次写，但还没 apply。不论谁当选，都必须计入日志中的内容，不只是已 apply 的（R-RMT-APPENDED）。',
+      'store 1 宕机时，key a 的写入已在 store 2 和 3 的日志中，但还没有 apply。新 leader 必须把这些日志的时间戳也计算在内（R-RMT-APPENDED）。',
     beats: {
-      'beat-1': '三个有各自时钟的 store。半秒之后 store 2 与 3 失去到 PD 的线路。',
+      'beat-1': '3 个 store 各有自己的时钟。store 2 和 3 即将与 PD 断连。',
       'beat-2': FIRST_WRITE,
-      'beat-3': 'store 1 消失。其他 store 日志里有那次写；它们的 apply worker 停住。',
-      'beat-4': '其中一个没有 apply 就当选了。',
+      'beat-3': 'store 1 宕机。其余节点的日志中有这次写入，但 apply 线程卡住了。',
+      'beat-4': '其中一个节点还没 apply 这次写入就当选了。',
     },
   },
   'h10-failed-flush': {
+    english: '9bdc6bb2',
     title: '刷新失败也必须清空缓存',
     shows:
-      'store 2 来领导 Region 1 时连不上 PD，flush 失败。缓存仍必须全部丢弃（R-CLEAR-ON-FAILED-FLUSH）：它所有 Region 的写都失败，直到 PD 回来。以可用性换取次序。',
+      'store 2 成为 Region 1 的 leader 时连不上 PD，刷新失败，但仍须清空缓存（R-CLEAR-ON-FAILED-FLUSH）。连接恢复前，该节点所有 Region 的写入都会失败，即牺牲可用性来保证顺序。',
     beats: {
-      'beat-1': 'store 2 领导 Region 2，缓存了一秒多的时间戳。',
-      'beat-2': 'store 2 还要领导 Region 1，而它到 PD 的线路被切断。',
-      'beat-3': 'flush 失败。缓存被丢弃，Region 2 的写也找不到时间戳。',
-      'beat-4': '线路恢复。',
+      'beat-1': 'Region 2 的 leader 在 store 2 上，缓存的时间戳够用 1 秒以上。',
+      'beat-2': 'store 2 即将接任 Region 1 的 leader，此时与 PD 的链路断开。',
+      'beat-3': '刷新失败，store 2 清空缓存，Region 2 的写入也拿不到时间戳了。',
+      'beat-4': '链路已恢复。',
     },
   },
   'h11-pd-falls-back': {
-    title: 'PD 的时间戳回退',
+    english: '30fa37b7',
+    title: 'PD 时间戳回退',
     shows:
-      'PD 换了 leader 又换回来，正在此时 store 2 来领导 Region 1。它照规矩 flush，但这只能与 PD 一样可靠：若 pd-1 没读另一成员保存的上界就发放（关掉 R-TSO-SYNC-FIRST），新的一批比 store 1 用过的更旧。store 只有在自己上一批更新时才能发觉 PD 后退；store 2 没有，因为它连不上另一成员。store 1 发觉了，不再得到时间戳。',
+      'store 2 接任 Region 1 时，PD leader 恰好切走又切回。如果 pd-1 不先读取已保存的上限就分配时间戳（关闭 R-TSO-SYNC-FIRST），刷新得到的时间戳会比 store 1 用过的更小。只有拿过更大时间戳的 store 才能发现回退：store 2 发现不了，store 1 则会拒收。',
     beats: {
-      start: 'PD 有三个成员，一个 leader。store 1 领导 Region 1。',
-      apart: 'pd-2 领导 PD。store 2 连不上它：它的时间戳逐渐变旧。',
-      written: 'a 的第一次写得到 pd-2 发放的时间戳。',
-      back: 'pd-1 再次领导，内存里落后两秒。在读到并抬高保存的上界之前，它什么也不能发放。',
-      flushed: 'store 2 领导 Region 1 并已 flush。它现在打的时间戳必须高于 a 的第一次写。',
+      start: 'PD 有 3 个成员。Region 1 的 leader 在 store 1 上。',
+      apart: 'pd-2 成为 PD leader。store 2 连不上 pd-2，缓存的时间戳逐渐过时。',
+      written: 'key a 第一次写入的时间戳来自 pd-2。',
+      back: 'pd-1 再次当选，内存中的时间戳还是 2 秒前的。必须先读取并提高已保存的上限，才能分配时间戳。',
+      flushed: 'store 2 接任 Region 1 并刷新了缓存，新时间戳必须大于 key a 的第一次写入。',
     },
   },
   'h12-clear-after-insert': {
-    title: '刷新必须原子地替换缓存',
+    english: 'da243357',
+    title: '刷新缓存必须是原子操作',
     shows:
-      'store 2 做 flush，但一个缺陷先放入新的一批，片刻之后才丢弃旧的。其间的写会从旧的打时间戳；丢弃与放入必须是一步（R-CLEAR-INSERT-ATOMIC）。',
+      'store 2 刷新缓存时，如果先放入新时间戳、稍后才丢弃旧的，期间的写入就会用到旧时间戳。丢弃和放入必须一步完成（R-CLEAR-INSERT-ATOMIC）。',
     beats: {
       'beat-1': CACHED,
       'beat-2': FIRST_WRITE,
-      'beat-3': 'store 2 已 flush 并接受写。时间戳必须来自新的一批。',
+      'beat-3': 'store 2 刷新后开始接受写入，时间戳必须来自新获取的一批。',
     },
   },
   'pd-failover-and-back': {
-    title: 'PD 换 leader，再换回来',
+    english: 'c3b23774',
+    title: 'PD leader 切走又切回',
     shows:
-      'PD 有三个成员。leader 辞任，另一个发放时间戳两秒，然后第一个再次当选。它必须忘掉内存中的内容（R-TSO-CLEAR），且只有读取并提高另一个保存的上限之后才可发放（R-TSO-SYNC-FIRST）。',
+      'PD 有 3 个成员。leader 主动退位，由另一成员授时 2 秒后再次当选。此时必须清除旧状态（R-TSO-CLEAR），并先读取、提高已保存的上限再授时（R-TSO-SYNC-FIRST）。',
     beats: {
-      'beat-1': 'PD 三个成员，一个 leader：它在 etcd 持有租约，并在那里保存可以发放到哪里。',
-      'beat-2': 'pd-1 交出 leader。',
-      'beat-3': '另一个成员当选。它从 pd-1 可能发放过的一切之上开始。',
-      'beat-4': 'pd-1 又领导。它记得的是两秒前的。',
+      'beat-1': 'PD 有 3 个成员。leader 持有 etcd 租约，并把可分配时间戳的上限保存在 etcd 中。',
+      'beat-2': 'pd-1 主动退位。',
+      'beat-3': '另一成员当选，从 pd-1 保存的上限之后开始授时。',
+      'beat-4': 'pd-1 再次当选，内存中的时间戳还是 2 秒前的。',
     },
   },
   'pd-leader-paused': {
-    title: 'PD leader 暂停到租约过期之后',
+    english: '5d7d347c',
+    title: 'PD leader 卡顿超过租约',
     shows:
-      'PD 的 leader 停得比租约更久，另一个成员当选。它继续时首先看到睡着时到来的请求；答复之前必须看自己的租约（R-TSO-POSTCHECK）。',
+      'PD leader 卡顿期间租约过期，另一成员当选。旧 leader 恢复后，必须先检查租约，才能响应积压的请求（R-TSO-POSTCHECK）。',
     beats: {
-      'beat-1': 'PD 三个成员；pd-1 领导。',
-      'beat-2': 'pd-1 停住。请求堆积，租约到期。',
-      'beat-3': '另一个成员当选；store 在调用等够之后找到它。',
-      'beat-4': 'pd-1 继续，一时以为自己仍在领导。',
+      'beat-1': 'PD 有 3 个成员，leader 是 pd-1。',
+      'beat-2': 'pd-1 卡住，请求积压，租约过期。',
+      'beat-3': '另一成员当选。各 store 在请求超时后找到新 leader。',
+      'beat-4': 'pd-1 恢复，一时还以为自己是 leader。',
     },
   },
   'pd-late-save': {
-    title: '前任 PD leader 迟到的保存',
+    english: '1e21907b',
+    title: '旧 PD leader 的写入延迟到达',
     shows:
-      'PD leader 到 etcd 的线路极慢，保存的上限还在途中租约就到期了。它到达时另一个成员在领导，并保存了更高的。必须拒绝该保存，因为 leader key 不再属于发送者（R-TSO-SAVE-GUARDED）。',
+      'PD leader 到 etcd 的链路很慢，保存时间戳上限的途中租约就过期了。请求到达时，新 leader 已保存了更大的上限。发送方已不持有 leader key，etcd 必须拒绝（R-TSO-SAVE-GUARDED）。',
     beats: {
-      'beat-1': 'PD 三个成员。这里时间戳窗口是一秒，所以每秒保存一次。',
-      'beat-2': 'pd-1 发给 etcd 的现在要三秒半，包括它的保活。',
-      'beat-3': '它的租约到期，另一个成员领导。pd-1 发出的上限还在途中。',
+      'beat-1': 'PD 有 3 个成员。这里的时间戳窗口为 1 秒，leader 每秒保存一次上限。',
+      'beat-2': 'pd-1 发往 etcd 的消息（包括续租请求）现在需要 3.5 秒。',
+      'beat-3': 'pd-1 的租约过期，另一成员当选。pd-1 发出的上限还在途中。',
     },
   },
   'h8-lock-after-ts': {
-    title: 'memory lock 挡住 resolved ts',
+    english: '98911c0b',
+    title: '内存锁阻止 resolved ts 推进',
     shows:
-      'store 1 的存储层停住一秒，在写打了时间戳之后、提议之前。它们的 key guard 把 resolved ts 压在其下。关掉 R-LOCK-BEFORE-TS，锁来得太晚；关掉 R-SECOND-TS，写的时间戳就是自己锁的：两者都落在已承诺的 resolved ts 之下。',
+      'store 1 的存储层卡顿 1 秒，部分写入已有时间戳但尚未 propose，内存锁保证 resolved ts 不会越过这些写入。关闭 R-LOCK-BEFORE-TS 会导致加锁过晚，关闭 R-SECOND-TS 会让写入与锁共用时间戳，两者都会使写入落在已发布的 resolved ts 之下。',
     beats: {
-      calm: 'put 取第一个时间戳并以它取 memory lock，再为数据取第二个时间戳。然后才提议。',
-      stalled: '打时间戳与提议之间的 worker 停住。现在到来的写有时间戳，却不在日志任何地方。',
-      healed: '写继续，在打时间戳一秒之后。resolved ts 在最小的锁处等了它们。',
-      drained: '一切都到了。现在打破它，再看一次。',
+      calm: 'put 先用一个时间戳加内存锁，再为数据获取第二个时间戳，然后才 propose。',
+      stalled: '存储线程卡住。新的写入已有时间戳，但还没写入日志。',
+      healed: '1 秒后写入继续执行。期间 resolved ts 一直停在最早的锁处。',
+      drained: '所有写入均已同步。可以关闭规则再看一遍。',
     },
   },
   'h9-cas-order': {
-    title: 'Compare-and-swap：一把锁，两个持有者',
+    english: '46819ac8',
+    title: 'CAS：一把锁，两个持有者',
     shows:
-      '八个线程用 cas 争一把锁，store 的调度器很忙：一次交换要等 0.3 ms 才有线程。它在键的 latch 之内取时间戳，所以时间戳跟随生效次序。关掉 R-TS-IN-LATCH：先打了时间戳、在去 latch 途中被超过的交换以更小的时间戳成功，它的值从未被看到，第二个线程拿到锁。',
+      '8 个线程用 compare-and-swap 争抢一把锁，每次操作要在繁忙的调度器中等待 0.3 ms。时间戳在 latch 内分配，因此与生效顺序一致。关闭 R-TS-IN-LATCH 后，后拿到 latch 的操作可能以更小的时间戳成功，写入的值无人可见，另一个线程也会拿到锁。',
     beats: {
-      start: '锁是一个键。谁把 “free” 换成自己的名字就持有它；换回去就交出。',
-      first: '其他人都看到不是 “free” 的名字并重试。latch 让一个键同一时刻只有一个交换读、比较、写。',
-      finished: '每个持有者都从前一个拿到锁。现在打破它，找那个没人读到其值的交换。',
+      start: '锁就是一个 key。线程把 “free” 换成自己的名字即为加锁，换回去即为解锁。',
+      first: '其他线程发现锁被占用后重试。latch 保证同一时刻只有一个 CAS 在读取、比较和写入。',
+      finished: '每次加锁都发生在上一次解锁之后。关闭规则后，找找哪次 CAS 写入的值从未被读到。',
     },
   },
   'write-without-pd': {
-    title: 'PD 短暂中断时写入照常',
+    english: '587254b9',
+    title: 'PD 短暂不可用时写入不受影响',
     shows:
-      '在许多写的中间，PD 消失不到半秒。每个 store 缓存了一秒的时间戳，分几批，所以没有人察觉。没有 R-BATCH-LIST，它只有一次续期带来的：立即用完，写失败：TsoBatchUsedUp。',
+      '高负载下 PD 宕机不到半秒。每个 store 缓存了多批时间戳，够用 1 秒，因此客户端无感知。关闭 R-BATCH-LIST 后只保留最后一批，很快用完，写入报 TsoBatchUsedUp。',
     beats: {
-      start: '三个 store 上的两个 Region；PD 成批发放时间戳。',
-      busy: '十六个线程写。批随使用变大：一秒所需的保持在缓存中。',
-      gone: 'PD 消失。store 用手里的继续写。',
-      back: '缓存空之前 PD 回来了。',
+      start: '3 个 store，2 个 Region，PD 按批分配时间戳。',
+      busy: '16 个线程并发写入。每批预取的时间戳随负载增加，直到各 store 的缓存足够使用 1 秒。',
+      gone: 'PD 宕机，各 store 用缓存的时间戳继续写入。',
+      back: '缓存用完之前，PD 已恢复。',
     },
   },
 } satisfies SomeStories;

@@ -2,13 +2,14 @@ import type { SomeStories } from './words.ts';
 
 export const TROUBLE = {
   'nemesis-tikv': {
-    title: 'TiKV 与变更捕获中的随机故障',
+    english: 'd00b064e',
+    title: 'TiKV 与 CDC 的随机故障测试',
     shows:
-      '四个 store 上的原始读写与事务，为随机的麻烦而设：用 --nemesis 扫种子，每个种子分裂、合并、移动、杀死、切断、卡住不同的东西，然后治愈，最后两个集群必须相等，一分钱也不能少。下游集群会拒绝已失去租约的 capture（R-FENCE）。TiKV-CDC 没有这条规则，会在其中一些种子上出错。',
+      '在 4 个 store 上运行 RawKV 操作和事务。用 sweep --nemesis 运行时，每个种子都会随机注入分裂、合并、迁移、宕机、断网和卡顿，再全部恢复。最终上下游必须一致，总额不变。下游会拒绝租约失效的 capture（R-FENCE）；TiKV-CDC 没有这条规则，在某些种子下会出错。',
     beats: {
-      calm: '四个线程 put、get、delete，三个线程转账。还没有出错：弄坏点什么，再治愈它。',
-      flowing: '一百个操作得到答复。分裂一个 Region，或把副本移到第四个 store。',
-      finished: '负载结束。不论弄坏过什么，每个变更现在都必须到达远端。',
+      calm: '4 个线程读写和删除 key，3 个线程转账。目前一切正常，可以注入故障再恢复。',
+      flowing: '已完成 100 次操作。试试分裂 Region，或把副本迁到第 4 个 store。',
+      finished: '负载结束。无论发生过什么故障，所有变更都必须同步到下游。',
     },
   },
 } satisfies SomeStories;

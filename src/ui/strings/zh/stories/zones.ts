@@ -1,112 +1,118 @@
 import type { SomeStories } from './words.ts';
 
-const STORE_3 = 'store 3 收下可用区 2 的写入，再转发给 store 4。';
-
 export const ZONES = {
   'fr-three-az-learners': {
-    title: 'Follower replication：每个可用区一份',
+    english: 'e8093f7',
+    title: 'Follower Replication：每个可用区只发一份',
     shows:
-      '每个可用区有一个 voter 和一个 TiFlash learner。leader 本要把每次写入发给其他可用区的四个副本，而云厂商按字节收费。这里它给每个可用区只发一份，由那里的 voter（即 agent）转发：可用区之间的流量减半，learner 晚零点几毫秒收到。',
+      '每个可用区有一个 voter 和一个 TiFlash learner。通常 leader 要向其他可用区的 4 个副本分别发送日志，这些流量都要计费。这里每个可用区只发一份，由当地的 voter（即 agent）转发。跨区流量减半，learner 的延迟增加不到 1 毫秒。',
     beats: {
-      start: 'store 1、2、3 投票。store 4、5、6 持有 TiFlash learner。',
+      start: 'store 1、2、3 上是 voter，store 4、5、6 上是 TiFlash learner。',
       relayed:
-        'leader 把每次写入只发给其他每个可用区一次。那里的 voter（即 agent）转发给旁边的 learner，每个副本各自答复 leader。',
-      agent: 'learner 从不担任 agent。试试让它所在可用区的 voter 死去会怎样。',
+        'leader 向其他每个可用区只发一份日志，由当地的 voter（agent）转发给 learner，各副本直接向 leader 确认。',
+      agent: 'learner 不能担任 agent。试试同区的 voter 宕机后会怎样。',
     },
   },
   'fr-2-2-1': {
-    title: '三个可用区中的五个 voter',
+    english: '62a6870b',
+    title: '三可用区五副本',
     shows:
-      '可用区 1 和 2 各有两个 voter，可用区 3 有一个。leader 在可用区 1 时，一次写入跨可用区两次而不是三次。多数派是 leader、它的邻居和其他可用区最先答复的副本，所以提交不变慢。leader 在可用区 3 时，两份顶替四份。',
+      '可用区 1、2 各有 2 个 voter，可用区 3 有 1 个。leader 在可用区 1 时，跨区发送从 3 份减为 2 份；同区 2 个副本加上最快的远端副本即构成多数派，提交延迟不变。leader 在可用区 3 时，则从 4 份减为 2 份。',
     beats: {
-      start: '五个副本：2 + 2 + 1。store 1 领导。',
-      relayed:
-        '另一个可用区有两个副本时，其中一个收下每次写入并转发。独自在可用区中的副本照旧由 leader 供给。',
-      moved: 'leader 移走了。从可用区 3 看（leader 在那里独自一个），另外两个可用区都有 agent。',
+      start: '5 个副本按 2 + 2 + 1 分布，leader 在 store 1 上。',
+      relayed: '有 2 个副本的远端可用区由其中一个转发，只有 1 个副本的则由 leader 直接发送。',
+      moved: 'leader 迁到可用区 3，另外两个可用区都有了 agent。',
     },
   },
   'fr-agent-crash': {
-    title: 'Agent 崩溃',
+    english: '6cf98189',
+    title: 'agent 宕机',
     shows:
-      'store 3 把本可用区的写入转发给 store 4，然后崩溃。它手中要给 store 4 的丢失了，而 leader 以为还在途中。下一次写入在那里接不上，leader 由此得知缺口，在两个往返之内补上，并改为直接发给 store 4。已答复的写入一个也不丢。',
+      '负责向 store 4 转发的 store 3 宕机，未转发的日志丢失，leader 却以为还在途中。store 4 拒绝下一次追加后，leader 在两个往返内补齐缺口，并改为直接发送。已确认的写入不会丢失。',
     beats: {
-      start: STORE_3,
-      crashed: 'store 3 消失，连同它要给 store 4 的。连接断开，leader 立即知道，从此自己供给 store 4。',
-      back: 'store 3 回来了。追上之后，又由一份供给整个可用区。',
+      start: 'store 3 接收发往可用区 2 的日志，并转发给 store 4。',
+      crashed: 'store 3 宕机，未转发的日志随之丢失。leader 立即发现连接断开，改为直接发给 store 4。',
+      back: 'store 3 恢复。追上进度后，该可用区又只需一份日志。',
     },
   },
   'fr-agent-partition': {
-    title: 'Agent 被切断',
+    english: 'f7a65eef',
+    title: 'agent 被网络隔离',
     shows:
-      'leader 与 store 3 之间的线路沉默了。没有人报告，所以 leader 仍把 store 4 的写入交给 store 3；store 4 完好，却什么也收不到。每次心跳都发现 store 4 落后并让它追上，直到 leader 认为 store 3 已失联。提案就是如此；用 config.replication.afterMiss=direct，第一次缺口之后 leader 就直接发给 store 4。',
+      'leader 与 store 3 之间的链路静默丢包。leader 仍让 store 3 转发，正常的 store 4 因此收不到日志，只能靠每次心跳补齐，直到 leader 放弃 store 3。这是提案中的设计；设置 config.replication.afterMiss=direct 后，首次出现缺口就改为直接发送。',
     beats: {
-      start: STORE_3,
-      cut: 'store 1 与 3 之间不通。store 4 仍听得到 store 1，但它的写入本应来自 store 3：它一直落后到下一次心跳。',
-      healed: '线路恢复，整个可用区又共用一份。',
+      start: 'store 3 接收发往可用区 2 的日志，并转发给 store 4。',
+      cut: 'store 1 与 3 之间的链路断开。store 4 与 leader 连接正常，但日志要经 store 3 转发，每次都要等心跳才能补齐。',
+      healed: '链路恢复，该可用区又只需一份日志。',
     },
   },
   'fr-async-fetch': {
-    title: 'Agent 从磁盘读取日志',
+    english: 'ddafd687',
+    title: 'agent 从磁盘读取日志',
     shows:
-      'store 5 离开了两秒，缺少几百次写入。leader 请同一可用区的 store 2 发送它们。但 store 2 已 apply，只在磁盘上保留，得先读出来。TiKV 会丢弃为不领导的副本读出的内容。用 config.replication.logReads=dropped 就什么也不来，下一次心跳时 leader 还是把全部内容跨可用区发送。',
+      'store 5 宕机 2 秒，落后数百条日志。leader 让同区的 store 2 补发，而这些日志需要先从磁盘读出。TiKV 会丢弃非 leader 副本的这类读取结果。设置 config.replication.logReads=dropped 后补发不会成功，下次心跳时 leader 只能全部跨区重发。',
     beats: {
-      start: 'store 2 把本可用区的写入转发给持有 learner 的 store 5。',
-      away: 'store 5 离开了，日志继续增长。',
-      back: 'store 5 回来了。只要它有邻居，缺少的就来自那里而不是 leader：没有内容第二次跨可用区。',
+      start: 'store 2 把日志转发给同区 store 5 上的 learner。',
+      away: 'store 5 宕机，日志持续增长。',
+      back: 'store 5 恢复，从同区副本获取缺失的日志，无需再次跨区传输。',
     },
   },
   'fr-zone-change': {
-    title: '副本换了可用区，然后只换了标签',
+    english: '5d16d3be',
+    title: '副本迁移与 label 配置错误',
     shows:
-      '一个副本从可用区 2 移到可用区 3，供给两个可用区的那一份各自找到新路。然后有人把 store 6 的标签设成 leader 所在的可用区。store 只是隔一段时间向 PD 询问标签。此后 leader 把每次写入直接发给 store 6：标签决定谁转发，账单只看机器在哪里。',
+      '副本从可用区 2 迁到可用区 3，agent 随之调整。随后 store 6 被误标为与 leader 同区，各 store 从 PD 更新 label 后，leader 改为直接向其发送。由谁转发取决于 label，流量费用却取决于机器的实际位置。',
     beats: {
-      start: '可用区 1 和 2 各有两个副本，可用区 3 有一个。store 6 是空的。',
-      moved:
-        'PD 移动了一个副本。另一个可用区现在有两个副本的，由其中一个转发写入；只有一个的，由 leader 供给。',
+      start: '可用区 1、2 各有 2 个副本，可用区 3 有 1 个。store 6 是空节点。',
+      moved: 'PD 迁移了一个副本。有 2 个副本的远端可用区使用 agent，只有 1 个的由 leader 直接发送。',
       labelled:
-        'PD 得知 store 6 在可用区 1。一秒之内各 store 向 PD 询问标签。此后可用区 1 的 leader 把 store 6 当作邻居，自己跨可用区把每次写入发给它。',
+        'store 6 被标为可用区 1，各 store 在 1 秒内得知。该区的 leader 将其视为同区节点而直接发送，实际却是跨区流量。',
     },
   },
   'fr-vs-leader': {
-    title: 'Follower replication 让跨可用区账单减半',
+    english: '2af4c9f3',
+    title: 'Follower Replication 让跨区流量费减半',
     shows:
-      '三个 voter 和三个 learner，负载平稳，对比有无 follower replication（config.replication.mode）：同样的写入，答复同样快，可用区之间的字节减半。代价是新鲜度：其他可用区的 learner 远了一跳本地网络。',
+      '3 个 voter 和 3 个 learner 承受稳定负载，对比是否开启 Follower Replication（config.replication.mode）。写入延迟不变，跨区流量减半，代价是远端 learner 多一跳区内延迟。',
     beats: {
-      start: '每个可用区有一个 voter 和一个 learner。云厂商对跨可用区的每个字节计费。',
-      links: 'leader 把每次写入向其他每个可用区只发一次，由那里的 follower 转发。没有 agent 时要发两次。',
-      end: '吞吐量和延迟不变，跨可用区流量约减半。',
+      start: '每个可用区有一个 voter 和一个 learner。跨可用区的流量按量计费。',
+      links: 'leader 向其他每个可用区只发一份日志，由当地的 follower 转发。没有 agent 时要发两份。',
+      end: '吞吐和延迟不变，跨区流量约减少一半。',
     },
   },
   'fr-late-read': {
-    title: '为已下台的 leader 转发',
+    english: 'b944e0f0',
+    title: '为已退位的 leader 转发',
     shows:
-      'store 5 离开了一会儿。store 1 请它的邻居 store 2 发送它缺少的内容，而 store 2 要从磁盘读取，需要四秒。这期间 store 1 死去，store 3 当选。store 2 以 store 1 之名要转发的内容此时已作废（R-RELAY-TERM）。若照样发出，store 5 就会跟随一个无人选出的 leader，还可能替换掉新 leader 所依赖的条目。',
+      'store 5 恢复后，leader（store 1）让 store 2 补发日志，读盘需要 4 秒。期间 store 1 宕机、store 3 当选，该请求随之作废（R-RELAY-TERM）。若仍然发送，store 5 会跟随旧 leader，可能覆盖新 leader 依赖的日志。',
     beats: {
-      start: 'store 2 把本可用区的写入转发给持有 learner 的 store 5。',
-      back: 'store 5 回来了。leader 请它的邻居发送它缺少的内容，邻居开始读取。',
-      dead: 'store 1 死了。store 2 仍在应它的请求读取，本要以 store 1 的名义发送。',
-      read: '四秒过去，读取结束了。如果提出请求的 leader 这期间已被取代，就什么也不发。',
+      start: 'store 2 把日志转发给同区 store 5 上的 learner。',
+      back: 'store 5 恢复。leader 让 store 2 补发日志，store 2 开始读盘。',
+      dead: 'store 1 宕机，store 2 仍在读取要代发的日志。',
+      read: '4 秒后读取完成，但 leader 已经更换，store 2 不再发送。',
     },
   },
   'fr-trouble': {
-    title: '随机故障下的 follower replication',
+    english: '24273148',
+    title: 'Follower Replication 的随机故障测试',
     shows:
-      '三个可用区中有五个 voter 和一个 learner，每个可用区只发一份写入；日志很短，离开过的副本需要快照，由邻居发送。专为随机故障而设：用 --nemesis 扫描时，agent 会死去、被切断、贴上错误的标签，而结束之后所有副本必须持有相同的日志和相同的数据。',
+      '3 个可用区共 5 个 voter 和 1 个 learner。日志保留得很少，宕机过的副本需要从同区获取快照。用 sweep --nemesis 运行时，agent 会宕机、被隔离或被标错 label，最终所有副本的日志和数据必须一致。',
     beats: {
-      start: 'store 3、4、6 在可用区 2：其中一个收下每次写入并转发。弄坏点什么吧。',
-      short: '日志保持得很短。离开几秒的副本将需要一份快照。',
-      over: '负载结束了。一切修复之后，一个 Region 的所有副本会有相同的日志和相同的数据。',
+      start: 'store 3、4、6 位于可用区 2，由其中一个接收并转发日志。可以注入故障试试。',
+      short: '日志保留得很少，副本宕机几秒就需要快照。',
+      over: '负载结束。故障全部恢复后，同一 Region 各副本的日志和数据将达到一致。',
     },
   },
   'fr-own-ack': {
-    title: 'Agent 不得替别人确认',
+    english: 'a0029591',
+    title: 'agent 不得代替其他副本确认',
     shows:
-      'store 3 把写入转发给 store 4，但它们之间的线路被切断，其他 follower 也收不到。副本只能为自己确认（R-RELAY-OWN-ACK）。如果 store 3 也替 store 4 答复，leader 就会数出并不存在的多数派，告诉客户端已完成，而下一任 leader 对这次写入一无所知。',
+      'store 3 负责向 store 4 转发，但两者断连，其他 follower 也不可达。副本只能为自己确认（R-RELAY-OWN-ACK）。若 store 3 代为确认，leader 会误以为达到多数派，下一任 leader 就会缺少已确认的写入。',
     beats: {
-      start: '五个副本。store 3 把写入转发给 store 4。',
-      cut: '从现在起 store 1 写的内容只有 store 3 收到。',
-      dark: 'store 1 和 3 断电。五个中有两个有新值，所以没有告诉任何人它是安全的。',
-      asked: '其余三个是多数派。已答复的必须还在。',
+      start: '共 5 个副本，store 3 向 store 4 转发日志。',
+      cut: '从现在起，store 1 的日志只能到达 store 3。',
+      dark: 'store 1 和 3 断电。新值只在 2 个副本上，从未返回成功。',
+      asked: '其余 3 个副本构成多数派，所有已确认的写入都必须还在。',
     },
   },
 } satisfies SomeStories;
