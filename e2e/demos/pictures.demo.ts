@@ -1,8 +1,10 @@
 import { execFileSync } from 'node:child_process';
 import { readFileSync, statSync } from 'node:fs';
 import type { Locator, Page } from '@playwright/test';
+import { must } from '../../src/base/assert.ts';
 import type { DemoOptions } from '../../src/playwright/index.ts';
 import { openDemo } from '../../src/playwright/index.ts';
+import { DIAL_IDS } from '../../src/scenario/trade-off/dials.ts';
 import { expect, open, painted, freshTest as test } from '../helpers.ts';
 
 /** `npm run pictures`: everything in `docs/pictures/`. */
@@ -14,7 +16,7 @@ function start(page: Page, run: string | object, options: DemoOptions) {
 }
 
 /** With a palette, a picture takes a third of the room in the package. */
-async function keep(page: Page, name: string, part: Page | Locator = page): Promise<void> {
+async function keep(page: Page, name: string, part: Pick<Locator, 'screenshot'> = page): Promise<void> {
   await painted(page);
   const input = await part.screenshot({ animations: 'disabled' });
   const filter =
@@ -96,6 +98,35 @@ test('an election', async ({ page }) => {
   await start(page, 'a-store-dies', { at: '4.5s' });
   await keep(page, 'election');
 });
+
+for (const [design, step, at] of [
+  ['rawkv-cdc', 2, '3.8s'],
+  ['ticdc', 2, '5.35s'],
+  ['undo', 3, '7.21s'],
+  ['partial-checkpoints', 2, '7.7s'],
+  ['follower-replication', 1, '2.5s'],
+] as const)
+  test(`how ${design} works`, async ({ page }) => {
+    const demo = await start(page, `#/design/${design}/${step}`, { size: { ...size, height: 820 } });
+    await demo.seek(at);
+    await keep(page, design);
+  });
+
+for (const story of DIAL_IDS.filter((id) => id !== 'a-store-dies'))
+  test(`the dial of ${story}`, async ({ page }) => {
+    const demo = await start(page, story, { size: { width: 1366, height: 760 } });
+    await demo.vary();
+    if (story === 'ycsb-a') await keep(page, 'trade-off');
+    // The labels of the scale stand left of the chart's box.
+    const { x, y, width, height } = must(
+      await page.locator('[data-view=trade-off]').boundingBox(),
+      'a chart',
+    );
+    await keep(page, `dial-${story}`, {
+      screenshot: () =>
+        page.screenshot({ clip: { x: x - 50, y: y - 6, width: width + 62, height: height + 12 } }),
+    });
+  });
 
 test('the dock', async ({ page }) => {
   await start(page, 'a-store-dies', { at: '4.973s', view: 'messages', size: { ...size, height: 900 } });
