@@ -143,3 +143,11 @@ test.each(
     }
   },
 );
+
+test('the loss and the downtime are reported as soon as a recovery has ended', () => {
+  const engine = engineOf(storyOf('dr-undo'));
+  engine.advance(8.206 * US_PER_S, Infinity, true);
+  expect(engine.frame().recovery).toMatchObject({ lostTxns: 22, tornTxns: 0, rtoMs: null });
+  engine.advance(8.212 * US_PER_S, Infinity, true);
+  expect(engine.frame().recovery?.rtoMs).toBeCloseTo(2_312, -1);
+});

@@ -24,6 +24,12 @@ const BYTES_PER_RECORD = 1;
 /** The one that has read nothing, the two newest, and one on the way, which with fewer would never stay there. */
 const COPIES_MIN = 4;
 const COPIES_MAX = 400;
+/** These change the standing at once. The page shows them in slow motion, where the next sample is seconds away. */
+const TURNING_POINTS: ReadonlySet<TraceEvent['kind']> = new Set([
+  'run.drained',
+  'recovery.ended',
+  'recovery.served',
+]);
 
 /**
  * Judges and measures each record of a run once, however often the run goes back: the replay check proves that a replay is the
@@ -63,7 +69,7 @@ export class AnalysisHistory implements Witness {
     if (record.n === this.now.length) {
       const violations = this.now.observe(record, complete);
       if (violations.length > 0) this.findings.noteViolations(record.n, violations);
-      if (violations.length > 0 || record.event.kind === 'run.drained') this.noteStanding(record.at);
+      if (violations.length > 0 || TURNING_POINTS.has(record.event.kind)) this.noteStanding(record.at);
     }
     return this.findings.newsOf(record.n);
   }
