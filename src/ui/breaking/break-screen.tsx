@@ -7,13 +7,13 @@ import { withBatchEnd } from '../state/continuation.ts';
 import { openHunt, showBroken } from '../state/navigate.ts';
 import { ruleAfter, ruleById } from '../state/rules.ts';
 import { HeaderBar } from '../widgets/header-bar.tsx';
+import { Sentence } from '../widgets/sentence.tsx';
 import { TimersLabel } from '../widgets/timers-switch.tsx';
 import { runBoth } from './run-both.ts';
 import type { Both, Drawn } from './run-both.ts';
 import type { RuleSpec } from '../../scenario/rules/index.ts';
 import type { SimTime } from '../../model/time.ts';
 import { usePage, useUi } from '../state/context.ts';
-import { piecesOf } from '../narration/markup.ts';
 import { say, tell, tellRule, tellStory } from '../strings/index.ts';
 import { unitStyle, useVenue } from '../widgets/use-venue.ts';
 import { Sized, SubjectPicture } from '../pictures/subject-picture.tsx';
@@ -73,13 +73,7 @@ export function BreakScreen({ rule: id, story: other, header, onward }: BreakPro
         data-view="breaking"
         aria-label={say.breaking.screen}
       >
-        <p className="story-caption chart-voice" data-caption="" aria-live="polite">
-          <span>
-            {piecesOf(captionOf(state, story)).map((piece, index) =>
-              piece.marked ? <mark key={index}>{piece.words}</mark> : piece.words,
-            )}
-          </span>
-        </p>
+        <Sentence words={captionOf(state, story)} />
         {'share' in state && (
           <progress value={state.share} aria-label={say.breaking.working} className="breaking-progress" />
         )}

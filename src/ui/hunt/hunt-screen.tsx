@@ -15,9 +15,9 @@ import { allTrials, isDrawn, sessionFor } from './session.ts';
 import type { HuntSession, Session } from './session.ts';
 import { usePage } from '../state/context.ts';
 import type { HuntRequest } from '../state/screen.ts';
-import { piecesOf } from '../narration/markup.ts';
 import { say, tellRule, tellStory } from '../strings/index.ts';
 import { HeaderBar } from '../widgets/header-bar.tsx';
+import { Sentence } from '../widgets/sentence.tsx';
 import { unitStyle, useVenue } from '../widgets/use-venue.ts';
 import { DamageCard, DotsCard, ShrinkCard } from './cards.tsx';
 import { FuturesChart } from './futures-chart.tsx';
@@ -127,16 +127,6 @@ export function HuntScreen({ request }: { request: HuntRequest }) {
         </footer>
       </main>
     </>
-  );
-}
-
-function Sentence({ words: all }: { words: string }) {
-  return (
-    <p className="story-caption chart-voice" data-caption="" aria-live="polite">
-      <span>
-        {piecesOf(all).map(({ words, marked }) => (marked ? <mark key={words}>{words}</mark> : words))}
-      </span>
-    </p>
   );
 }
 

@@ -5,18 +5,16 @@ import type { EntityRef } from '../../model/inspection.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { isImported } from '../../scenario/document/imported.ts';
 import { sidewaysStep } from '../base/arrow-keys.ts';
-import { firstTrue } from '../base/first-true.ts';
 import { labelFont, textWidth } from '../base/text-width.ts';
 import type { Narrative } from '../narration/narrate.ts';
 import { endOfStep } from '../state/path.ts';
 import { isExamining, partOfView, showTool } from '../state/tools.ts';
 import { offersTradeOff } from '../state/trade-off.ts';
-import { lettersOf } from '../strings/format.ts';
 import { withZoneNames } from '../base/zone-name.ts';
 import { usePage } from '../state/context.ts';
 import type { UiState } from '../state/store.ts';
 import { isChanging, verbsIn } from '../actions/take-verb.ts';
-import { piecesOf, plainOf } from '../narration/markup.ts';
+import { piecesOf } from '../narration/markup.ts';
 import { goToCaption } from '../state/next-caption.ts';
 import { isOver, progressOf } from '../narration/quiet.ts';
 import { holdsUntil } from '../narration/script.ts';
@@ -27,6 +25,7 @@ import { withRealIds } from '../subjects/imported.ts';
 import { StepButtons } from '../transport/step-buttons.tsx';
 import { late } from '../widgets/late.ts';
 import { useSize } from '../widgets/layer.tsx';
+import { Sentence } from '../widgets/sentence.tsx';
 import { RunTimers } from '../widgets/timers-switch.tsx';
 import { Unbroken } from '../widgets/unbroken.tsx';
 import type { Venue } from '../widgets/use-venue.ts';
@@ -258,18 +257,16 @@ const Caption = memo(function Caption({ words, isWaiting }: { words: string; isW
     ),
   );
   return (
-    <p className="story-caption chart-voice" data-caption="" data-length={lengthOf(words)} aria-live="polite">
-      <span>
-        {/* A boundary that stayed mounted would keep the former words, hidden, in the sentence's text. */}
-        {hasOpened && !isWaiting ? (
-          <Suspense fallback={withoutTerms}>
-            <Termed pieces={pieces} />
-          </Suspense>
-        ) : (
-          withoutTerms
-        )}
-      </span>
-    </p>
+    <Sentence words={words}>
+      {/* A boundary that stayed mounted would keep the former words, hidden, in the sentence's text. */}
+      {hasOpened && !isWaiting ? (
+        <Suspense fallback={withoutTerms}>
+          <Termed pieces={pieces} />
+        </Suspense>
+      ) : (
+        withoutTerms
+      )}
+    </Sentence>
   );
 });
 
@@ -341,10 +338,4 @@ function useCaptionKeys(): void {
     window.addEventListener('keydown', press, { capture: true });
     return () => window.removeEventListener('keydown', press, { capture: true });
   }, [controller]);
-}
-
-/** Long sentences are set smaller, so that they keep their place. */
-function lengthOf(words: string): 'short' | 'middling' | 'long' | 'longest' {
-  const length = lettersOf(plainOf(words));
-  return firstTrue({ longest: length > 210, long: length > 108, middling: length > 84 }, 'short');
 }
