@@ -262,7 +262,8 @@ function Labels({ picture: { pairs, rightSum }, layout: { band, left, em } }: Pr
   const words = say.histories;
   const isTall = band.h > 9.5 * em;
   const shown = pairs.slice(band.h > 5.4 * em ? -2 : -1);
-  const [x, w, h] = [0.9 * em, left - 1.6 * em, (2 + 1.5 * shown.length) * em];
+  const heads = band.h > 12 * em && shown.length > 0 ? 1.3 : 0;
+  const [x, w, h] = [0.9 * em, left - 1.6 * em, (2 + heads + 1.5 * shown.length) * em];
   const y = band.y + (band.h - h) / 2;
   const nameH = (isTall ? 2.4 : 1) * em;
   const names = [
@@ -291,8 +292,19 @@ function Labels({ picture: { pairs, rightSum }, layout: { band, left, em } }: Pr
       <Text x={x} y={y + em} tone="water" isBold>
         {words.map}
       </Text>
+      {heads > 0 && (
+        <>
+          <Text x={x} y={y + 2.3 * em}>
+            {words.upstream.toLowerCase()}
+          </Text>
+          <Text x={w} y={y + 2.3 * em} align="end">
+            {words.downstream.toLowerCase()}
+          </Text>
+        </>
+      )}
       {shown.map(({ primaryTs, secondaryTs }, i) => {
-        const [rowY, tone] = [y + (2.45 + 1.5 * i) * em, i === shown.length - 1 ? 'on' : 'quiet'] as const;
+        const rowY = y + (2.45 + heads + 1.5 * i) * em;
+        const tone = i === shown.length - 1 ? 'on' : 'quiet';
         return (
           <g key={primaryTs}>
             {tone === 'on' && <Box x={x / 2 + 3} y={rowY - 0.72 * em} w={w - 6} h={1.44 * em} tone="deep" />}

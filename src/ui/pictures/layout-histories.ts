@@ -19,7 +19,7 @@ export function layoutHistories(
   const isNarrow = w - left < 44 * em;
   const hasTool = hasLabels && isLost && h >= 18 * em;
   const margin = hasLabels ? 1.9 * em : 0;
-  const upperH = hasTool ? clamp(h - 13.7 * em, 10.5 * em, 23 * em) : Math.min(h, 24 * em);
+  const upperH = hasTool ? clamp(h - 13.7 * em, 10.5 * em, 23 * em) : Math.min(h, 34 * em);
   const top = hasLabels ? margin + (isLost ? 4 : 0) : 0;
   const band = rect(left, top, w - left - (left === 0 ? 0 : 0.7 * em), upperH - top - margin);
   const share = isNarrow ? 0.17 : 0.265;

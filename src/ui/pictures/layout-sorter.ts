@@ -23,7 +23,10 @@ export function layoutSorter(view: SorterView, { w, h }: Size, axis: KeyAxis, { 
   const markY = floorY - 1.6 * em;
   const slots = Math.max(1, Math.floor((markY - 6) / (1.85 * em + Math.max(0, markY - 12 * em) / 12)));
   const pitch = (markY - 6) / slots;
-  const lines = view.lines.slice(0, view.linesTotal > slots ? Math.max(1, slots - 1) : slots);
+  const yOf = (slot: number) => markY - 3 - (slot + 0.5) * pitch;
+  const lines = view.lines
+    .slice(0, view.linesTotal > slots ? Math.max(1, slots - 1) : slots)
+    .map((line, i) => ({ ...line, y: yOf(i), chips: chipsOf(line.rows, axis, em) }));
 
   const lowest = Math.min(...view.streams.map(({ resolved }) => resolved));
   const columns = axis.columns.flatMap((column, i) => {
@@ -36,10 +39,13 @@ export function layoutSorter(view: SorterView, { w, h }: Size, axis: KeyAxis, { 
     const covered = Math.min(slots, view.lines.filter(({ ts }) => ts <= resolved).length);
     const level = resolved <= view.watermark || isScanning ? markY : markY - 3 - covered * pitch;
     const gutter = gutterOf(column.w) / 2;
+    const [x, right] = [column.x + gutter, column.x + column.w - gutter];
     return {
       region: column.regions[0] ?? 0,
-      x: column.x + gutter,
-      w: column.w - 2 * gutter,
+      x,
+      w: right - x,
+      /** The room for a label just below the surface. */
+      surface: level + em < markY ? roomBeside(lines[covered - 1]?.chips ?? [], x, right) : null,
       resolved,
       isScanning,
       level,
@@ -55,16 +61,22 @@ export function layoutSorter(view: SorterView, { w, h }: Size, axis: KeyAxis, { 
     floorY,
     columns,
     chipH: Math.min(1.9 * em, pitch - 4),
-    lines: lines.map((line, i) => ({
-      ...line,
-      y: markY - 3 - (i + 0.5) * pitch,
-      chips: chipsOf(line.rows, axis, em),
-    })),
-    newer: { count: view.linesTotal - lines.length, y: markY - 3 - (lines.length + 0.5) * pitch },
+    lines,
+    newer: { count: view.linesTotal - lines.length, y: yOf(lines.length) },
+    /** Of the heading of the timestamps; null while a line stands there. */
+    headingY: lines.length < slots && !isNarrow ? yOf(slots - 1) : null,
     sent: Array.from({ length: sentLines }, (_, i) =>
       rect(isNarrow ? 1 : left + 2, sentY + i * (sentH + 3), isNarrow ? w - 3 : axisW - 4, sentH),
     ),
   };
+}
+
+/** The wider end of a column that the rows of a line, and the tie between them, leave free. */
+function roomBeside(chips: readonly { x: number; w: number }[], left: number, right: number) {
+  const before = Math.min(right, ...chips.map(({ x, w }) => x - w / 2)) - left;
+  const after = right - Math.max(left, ...chips.map(({ x, w }) => x + w / 2));
+  const w = Math.max(before, after);
+  return { w, isLeft: before >= after - 1 || w === right - left };
 }
 
 /** The rows of a line share their column. Where they would crowd it, those of one state are counted. */

@@ -76,7 +76,7 @@ export function SorterStage({ axis, layout: stage, frame, changefeed }: RowProps
 
 function Labels({
   view,
-  layout: { em, left, markY, sent, isNarrow },
+  layout: { em, left, markY, headingY, sent, isNarrow },
   balances,
 }: Props & { balances: TargetRow['balances'] }) {
   const words = say.sorter;
@@ -109,6 +109,11 @@ function Labels({
           </Text>
         )
       )}
+      {headingY !== null && (
+        <Text x={left - 0.6 * em} y={headingY} align="end">
+          commit ts
+        </Text>
+      )}
       <Text x={x} y={markY + (isNarrow ? 0.6 * em : 0)} tone="water" isBold>
         {words.watermark}
       </Text>
@@ -140,12 +145,13 @@ function Stream({
   column,
   layout: { em, markY, floorY, columns },
 }: Props & { column: SorterLayout['columns'][number] }) {
-  const { region, x, w, level, resolved, isScanning, isLowest } = column;
+  const { region, x, w, surface: room, level, resolved, isScanning, isLowest } = column;
   const words = say.sorter;
   const ts = shortTs(resolved);
   const waves = Math.max(1, Math.round(w / 22));
   const surface = `M${x} ${level}q${w / waves / 2} -3 ${w / waves} 0${`t${w / waves} 0`.repeat(waves - 1)}`;
   const choices = [...(isLowest && columns.length > 1 ? [words.lowest(ts)] : []), words.resolved(ts), ts];
+  const atSurface = firstFitting(choices, em, (room?.w ?? 0) - em);
   return (
     <g data-stream={region} data-resolved={resolved}>
       <Box x={x} y={2} w={w} h={markY - 2} tone="band" />
@@ -156,9 +162,20 @@ function Stream({
           <path d={surface} data-tone="water" />
         </>
       )}
-      <Text x={x + w / 2} y={(markY + floorY) / 2 + 1} align="middle" tone="ink" isBold={isLowest}>
-        {firstFitting(isScanning ? [words.scanning] : choices, em, w - 4)}
-      </Text>
+      {room === null || atSurface === '' ? (
+        <Text x={x + w / 2} y={(markY + floorY) / 2 + 1} align="middle" tone="ink" isBold={isLowest}>
+          {firstFitting(isScanning ? [words.scanning] : choices, em, w - 4)}
+        </Text>
+      ) : (
+        <Text
+          x={room.isLeft ? x + 0.5 * em : x + w - 0.5 * em}
+          y={level + em}
+          align={room.isLeft ? 'start' : 'end'}
+          tone="water"
+        >
+          {atSurface}
+        </Text>
+      )}
       {w > 2 * em && (
         <Arrow from={[x + w / 2, floorY + 1]} to={[x + w / 2, floorY + 0.9 * em - 2]} tone="water" />
       )}

@@ -93,8 +93,10 @@ function picturePartsOf(scenario: ScenarioDoc, frame: Frame | null, state: UiSta
   // A board has its switch above the stage, and the sorter's label stands for a capture that is alone.
   if (showsSorter(scenario, state))
     return { hasSwitch: own !== 'board', hasSubject: true, captures: captures > 1 ? captures : 0 };
-  const hasChoice =
-    own === null ? firstViewOf(scenario) === 'sorter' || state.sorter !== null : own !== 'board';
+  const hasOpenedSorter =
+    (firstViewOf(scenario) === 'sorter' || state.sorter !== null) &&
+    hasChangefeedIn(scenario, state.commands);
+  const hasChoice = own === null ? hasOpenedSorter : own !== 'board';
   const hasSwitch = hasChoice && partOfView(state.embed) === null && !hasLedger;
   const hasSubject = hasSwitch && own === 'picture' && state.stageView === 'own';
   const isLost = hasSubject && foldsUpstream(scenario, frame, state);

@@ -9,7 +9,7 @@ const DAMAGE: readonly Case<string>[] = [
   when(
     ['linearizability.read'],
     (says) =>
-      `Without the rule, [[|a newer write is lost]]: a read of ${says[1]} still finds ${value(says[3])}.`,
+      `Without the rule, [[|a newer write is lost]]: a read of key ${says[1]} still finds ${value(says[3])}.`,
   ),
   when(
     ['read-your-writes.older'],

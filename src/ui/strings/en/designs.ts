@@ -51,6 +51,7 @@ export const designs = {
         all: (count: number) => (count === 1 ? 'its view' : `all ${count} views`),
         oldest: (count: number) => `oldest of ${count}`,
         others: (count: number) => (count === 1 ? 'the other' : `the other ${count}`),
+        oldestOther: 'oldest other',
         some: (count: number) => `${count} views`,
       },
     },

@@ -35,6 +35,7 @@ export const designs: Said<typeof english> = {
         all: (count) => `全部 ${count} 个`,
         oldest: (count) => `${count} 个中最旧`,
         others: (count) => `其余 ${count} 个`,
+        oldestOther: '其余的最大值',
         some: (count) => `${count} 个视图`,
       },
     },
