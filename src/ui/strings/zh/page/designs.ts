@@ -12,28 +12,28 @@ export const designs: Said<typeof english> = {
       'with-cdc': side('有 CDC'),
       'without-cdc': side('无 CDC'),
       failures: side('本次运行'),
-      'no-failures': side('无故障'),
+      'no-failures': side('无故障', '没有 capture 宕机'),
       undo: side('undo'),
-      redo: side('redo 日志'),
+      redo: side('redo log'),
       flashback: side('闪回'),
       unprepared: side('无准备'),
       global: side('全局', '全局 checkpoint'),
-      database: side('按库', '按数据库的 checkpoint'),
-      connected: side('按相连', '按相连视图的 checkpoint'),
+      database: side('按库', '按库划分的 checkpoint'),
+      connected: side('按依赖', '按依赖分组的 checkpoint'),
       view: side('部分', '部分 checkpoint'),
       agents: side('经 agent'),
       leader: side('仅 leader'),
     },
     cluster: (id) => `集群“${id}”`,
     charts: {
-      lag: { title: '复制延迟', key: '目标落后多少' },
-      rpo: { title: '可能丢失的数据（RPO）', key: '灾难会丢失多少' },
+      lag: { title: '同步延迟', key: '下游落后多久' },
+      rpo: { title: '可能丢失的数据（RPO）', key: '此刻灾难的损失' },
       'cross-zone-traffic': { title: '跨可用区流量', key: '每次写入的字节数' },
       'view-age': {
-        title: '视图年龄',
-        key: '查询结果有多旧',
+        title: '视图延迟',
+        key: '查询结果的滞后',
         all: (count) => `全部 ${count} 个`,
-        oldest: (count) => `${count} 个中最旧`,
+        oldest: (count) => `${count} 个中最慢`,
         others: (count) => `其余 ${count} 个`,
         oldestOther: '其余的最大值',
         some: (count) => `${count} 个视图`,
@@ -42,12 +42,12 @@ export const designs: Said<typeof english> = {
     grey: (baseline) => `灰色：${baseline}`,
     medianWithoutCdc: '灰线：无 CDC 时的中位数',
     soFar: '到目前为止',
-    wholeRun: '整个运行',
+    wholeRun: '全程',
     rows: {
       writeP99: '写入延迟 p99',
       cdcP99: 'CDC 延迟 p99',
-      worstLag: '最大复制延迟',
-      usualLag: '复制延迟中位数',
+      worstLag: '最大同步延迟',
+      usualLag: '同步延迟中位数',
       crossZone: '每次写入的跨区流量',
       replicaLag: '副本延迟中位数',
       atRisk: '可能丢失的数据（RPO）',
@@ -56,8 +56,8 @@ export const designs: Said<typeof english> = {
       wouldLose: '将丢失（RPO）',
       restarted: '重启的视图',
       fellBehind: '落后的视图',
-      worstAge: '最大年龄',
-      othersAge: '其余视图的最大年龄',
+      worstAge: '最大延迟',
+      othersAge: '其余视图的最大延迟',
       logKept: '保留的日志',
       of: (some, all) => `${some} / ${all}`,
     },
@@ -65,39 +65,40 @@ export const designs: Said<typeof english> = {
       restarted: (counts, isFirstOfSeveral = false) =>
         (isFirstOfSeveral ? '第一次故障时，' : '') +
         sentence(counts.map(({ name, count }) => `${name} 重启了 ${count} 个视图`)),
-      heldBack: (counts) => sentence(counts.map(({ name, count }) => `${name} 拖住了 ${count} 个其他视图`)),
-      lagStayed: (us) => `复制延迟没有因此增加，最多 ${tenths(us)}。`,
+      heldBack: (counts) => sentence(counts.map(({ name, count }) => `${name} 拖慢了其余 ${count} 个视图`)),
+      lagStayed: (us) => `同步延迟没有因此增加，最多 ${tenths(us)}。`,
       trafficChanged: (before, after) =>
         `每次写入的跨可用区流量从 ${bytes(before)} ${after > before ? '升' : '降'}到 ${bytes(after)}。`,
       trafficStayed: (size) => `每次写入的跨可用区流量保持在约 ${bytes(size)}。`,
       trafficNear: (before, after) =>
         `每次写入的跨可用区流量变化不大：${bytes(after)}，原为 ${bytes(before)}。`,
-      trafficImpaired: (size) => `每次写入的跨可用区流量降到 ${bytes(size)}，但只是因为有东西宕机或被切断。`,
+      trafficImpaired: (size) =>
+        `每次写入的跨可用区流量降到 ${bytes(size)}，但这只是节点宕机或网络隔离期间的现象。`,
     },
     results: {
       overhead: (p99Us, withoutUs, isWithin) =>
-        `有 CDC 时写入 p99 为 ${brief(p99Us)}；没有时为 ${brief(withoutUs)}，${isWithin ? '达到' : '未达到'}低于 ${OVERHEAD_GOAL_PERCENT} % 的目标。` +
-        '等待 PD 由协议决定，CPU 开销是假设值，没有时间戳的 TiKV 用混合时钟代替。真实原型的 p99 上升了 16.5 %，后来低于 3 %。',
+        `开启 CDC 时写入 p99 为 ${brief(p99Us)}，关闭时为 ${brief(withoutUs)}，${isWithin ? '达到' : '未达到'}开销低于 ${OVERHEAD_GOAL_PERCENT} % 的目标。` +
+        '等待 PD 的耗时由协议决定，CPU 开销是假设值，对照组用混合时钟代替无时间戳的写入。真实原型的 p99 上升了 16.5 %，后来降到 3 % 以内。',
       failures: (count, without) =>
-        `有 CDC 时 ${grouped(count)} 次写入失败；没有时为 ${grouped(without)} 次。`,
+        `开启 CDC 时有 ${grouped(count)} 次写入失败，关闭时为 ${grouped(without)} 次。`,
       waited: (us) => `RTO 中有 ${tenths(us)} 在等待恢复命令。`,
       medianAtRisk: (us, otherUs) =>
-        `损失取决于时刻：可能丢失的数据中位数为 ${tenths(us)} 对 ${tenths(otherUs)}。`,
+        `损失取决于灾难发生的时刻：可能丢失的数据中位数分别为 ${tenths(us)} 和 ${tenths(otherUs)}。`,
       lag: (worstUs, recoveredInUs, baselineUs) =>
-        `复制延迟达到 ${tenths(worstUs)}${recoveredInUs === null ? '' : `，${tenths(recoveredInUs)} 后恢复`}；如果没有 capture 故障，最多 ${tenths(baselineUs)}。`,
+        `同步延迟达到 ${tenths(worstUs)}${recoveredInUs === null ? '' : `，${tenths(recoveredInUs)} 后恢复`}；如果没有 capture 故障，最多 ${tenths(baselineUs)}。`,
       recovered: (own, other) =>
         sentence([
-          `${own.name} 丢失了最后 ${tenths(own.rpoUs)}（RPO），服务在 ${tenths(own.rtoUs)} 后恢复（RTO）`,
+          `${own.name} 丢失了最后 ${tenths(own.rpoUs)} 的数据（RPO），服务在 ${tenths(own.rtoUs)} 后恢复（RTO）`,
           ...(other === null
             ? []
             : [`用 ${other.name} 则是 ${tenths(other.rpoUs)} 和 ${tenths(other.rtoUs)}`]),
         ]),
       unrecovered: (losses) =>
-        `没有完成恢复；${losses.map(({ name, us }) => `用 ${name} 会丢失最后 ${tenths(us)}`).join('，')}。`,
+        `没有完成恢复；${losses.map(({ name, us }) => `用 ${name} 会丢失最后 ${tenths(us)} 的数据`).join('，')}。`,
       traffic: (agents, leader, savedPercent) =>
-        `经 agent 转发时每次写入有 ${bytes(agents)} 跨可用区；仅由 leader 发送时为 ${bytes(leader)}${savedPercent > 0 ? `，节省 ${savedPercent} %` : ''}。`,
+        `经 agent 转发时，每次写入的跨可用区流量为 ${bytes(agents)}，全由 leader 发送时为 ${bytes(leader)}${savedPercent > 0 ? `，节省了 ${savedPercent} %` : ''}。`,
       ages: (ages, isOfOthers) =>
-        `${isOfOthers ? '其余视图' : '视图'}的最大年龄：${ages.map(({ name, us }) => `${name} 为 ${tenths(us)}`).join('，')}。`,
+        `${isOfOthers ? '其余视图' : '视图'}的最大延迟：${ages.map(({ name, us }) => `${name} 为 ${tenths(us)}`).join('，')}。`,
     },
   },
 };

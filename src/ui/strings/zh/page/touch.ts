@@ -25,7 +25,7 @@ const NOUNS: Readonly<Record<string, string>> = {
 const CONTENTS: Readonly<Record<string, (message: RaftMessageContent) => string>> = {
   append,
   broadcast: (message) => `${append(message)}请转发给同可用区的副本。`,
-  'broadcast reply': () => '本可用区有些副本我无法转发，请直接发给它们。',
+  'broadcast reply': () => '本可用区有些副本我无法转发，请直接发送。',
   'append reply': (message) =>
     message.reject
       ? `我的日志在 ${message.index} 处与你不一致，请从更早处发送。`
@@ -39,8 +39,8 @@ const CONTENTS: Readonly<Record<string, (message: RaftMessageContent) => string>
   'heartbeat reply': (message) => `任期 ${message.term} 我仍是你的 follower。`,
   snapshot: (message) => `这是整个 Region 截至日志 ${message.index} 的数据。`,
   'campaign now': () => '不必等超时，立即发起选举。',
-  'read index': () => '处理这次读之前，我要应用到哪条日志？',
-  'read index reply': (message) => `应用到日志 ${message.index} 后即可处理这次读。`,
+  'read index': () => '处理这个读请求前，我要 apply 到哪条日志？',
+  'read index reply': (message) => `apply 到日志 ${message.index} 后即可处理读请求。`,
   MsgTransferLeader: () => '准备迁移 leader。',
 };
 
@@ -48,17 +48,17 @@ export const touch: Said<typeof english> = {
   arrow: {
     name: (label, from, to) => `${from} 发给 ${to} 的${NOUNS[label] ?? ` ${label}`}`,
     content: (label, message) => `“${CONTENTS[label]?.(message) ?? `我处于任期 ${message.term}。`}”`,
-    batch: (others) => `同一批还有 ${others} 条消息，它们会一起被丢弃或延迟。`,
-    doomed: '它不会送达。',
+    batch: (others) => `同一批还有 ${others} 条消息，会一起被丢弃或延迟。`,
+    doomed: '这条消息不会送达。',
     drop: '丢弃',
     delay: (time) => `延迟 ${time}`,
     dropped: (name) => `丢弃了 ${name}`,
     delayed: (name, us) => `把 ${name}延迟了 ${brief(us)}`,
-    open: '目前还没有消息补上它。',
+    open: '目前还没有重发。',
     ends: {
-      arrived: (_by, us) => `它在 ${brief(us)} 后送达。`,
+      arrived: (_by, us) => `消息在 ${brief(us)} 后送达。`,
       resent: (by, us) => `${brief(us)} 后，${by} 重发了这些日志。`,
-      superseded: (_by, us) => `${brief(us)} 后，下一条消息补上了它。`,
+      superseded: (_by, us) => `${brief(us)} 后，后续消息补齐了内容。`,
       won: (by) => `其余选票已足够让 ${by} 当选。`,
       elected: (by, us) => `于是重新选举，${by} 在 ${brief(us)} 后当选。`,
     },
@@ -74,7 +74,7 @@ export const touch: Said<typeof english> = {
     },
   },
   ownWrite: {
-    answered: (ts) => `答复：成功，时间戳为 ${shortTs(ts)}。`,
+    answered: (ts) => `写入成功，时间戳为 ${shortTs(ts)}。`,
     copied: (us) => `${brief(us)} 后同步到下游。`,
     stampedAgain: '重新获得时间戳',
     waits: (cause) => `等待中：${cause}`,
@@ -84,7 +84,7 @@ export const touch: Said<typeof english> = {
     offer: '开启 PD 调度',
 
     added: (zone) => `在${zone}增加了一个 store`,
-    isOff: 'PD 的调度没有开启，所以它一直是空的。',
+    isOff: 'PD 调度未开启，新 store 上不会有副本。',
     note: (store) => `真实的 PD 会把副本调度到 store ${store}。`,
     did: '开启了 PD 调度',
     replicas: (store, count) =>

@@ -21,7 +21,7 @@ export const tradeOff: Said<typeof english> = {
     flat: '该参数在这里没有影响：两项指标的变化都在随机波动范围内。',
     progress: (done, all) => `已完成 ${done} / ${all} 次运行。`,
     longer: '运行时长加倍',
-    notMeasured: '这些运行没有该指标',
+    notMeasured: '这些运行未测量该指标',
     badLink: (error) => `已忽略链接中的权衡参数：${error}`,
     head: (isFast) => `单个种子，${isFast ? '快速' : '生产'}定时器`,
     opening: (setting, value) => `${setting} 为 ${value} 时`,
@@ -35,9 +35,9 @@ export const tradeOff: Said<typeof english> = {
       unfinished: '到结束时仍未恢复',
       degraded: '出现降级',
     },
-    statuses: { broken: '保证被破坏', unjudged: '无法判定', unfinished: '未恢复', degraded: '降级', ok: '' },
+    statuses: { broken: '违反保证', unjudged: '无法判定', unfinished: '未恢复', degraded: '降级', ok: '' },
     notes: {
-      violated: (checks) => `保证被破坏：${checks}。`,
+      violated: (checks) => `违反保证：${checks}。`,
       crashed: (error) => `运行未能完成：${error}。`,
       defaultDelay: (value) => `${value} 是默认值；没有 RawKV 数据时，RawKV 的默认延迟不生效。`,
     },
@@ -64,7 +64,7 @@ export const tradeOff: Said<typeof english> = {
       logKeptBytes: '保留的日志',
     },
     fields: {
-      'config.ticdc.sessionTtlUs': 'Capture 租约',
+      'config.ticdc.sessionTtlUs': 'capture 租约',
       'config.raft.electionTicks': '选举超时（tick 数）',
       'config.raft.heartbeatTicks': '心跳间隔（tick 数）',
       'config.cdc.minTsIntervalUs': 'resolved ts 推进间隔',
@@ -98,10 +98,10 @@ export const tradeOff: Said<typeof english> = {
             : `同步延迟分别为 ${lag.own} 和 ${lag.other}。`),
       },
       'capture-joins': {
-        setting: 'Capture 租约',
+        setting: 'capture 租约',
         opening: (value) => `租约为 ${value} 时`,
         says: (opening, lag, sessions) =>
-          `${opening}，Capture 宕机使同步延迟达到 ${lag.own}；etcd 短暂卡顿${sessions.sign === 0 ? '不会让' : `会让 ${sessions.other} 个`}健康的 Capture 丢失会话。`,
+          `${opening}，capture 宕机使同步延迟达到 ${lag.own}；etcd 短暂卡顿${sessions.sign === 0 ? '不会让' : `会让 ${sessions.other} 个`}健康的 capture 丢失会话。`,
       },
       'dr-undo': {
         setting: 'Syncpoint 间隔',
