@@ -4,7 +4,7 @@
  *
  *     ['held.memory-lock', 'k7', 4, 2, 1200]
  *         ├─ English ─▶ memory lock of key "k7" in Region 4 on store 2, in flight for 1.20 ms
- *         └─ 中文 ─────▶ store 2 上 Region 4 中键 "k7" 的 memory lock，已在途 1.20 ms
+ *         └─ 中文 ─────▶ store 2 上 Region 4 中 key "k7" 的内存锁，已持有 1.20 ms
  *
  * `M` lists the sentences of an area with their parameters: numbers, strings, null, other statements, and lists of these.
  */

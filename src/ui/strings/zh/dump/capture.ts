@@ -42,7 +42,7 @@ export const captureZh: typeof captureWords = {
     `changefeed \`${id}\` 本应在 ${utc(untilMs)} 之前恢复推进：它需要的版本可能已被回收。`,
   'gc.ttl': '这里按默认的 `gc-ttl` 24 小时计算。过期后只能重新创建。',
   'gc.tidb': (ms) => `只有 TiDB 自己（\`gc_worker\`）挡着 GC，位置在 ${utc(ms)}。`,
-  'gc.life-time': '这是正常的。若它远早于 `tidb_gc_life_time`，请查找长事务。',
+  'gc.life-time': '这通常是正常的。若落后时长远超 `tidb_gc_life_time`，请查找长事务。',
   'gc.holder': (service, ms) => `\`${service}\` 把 GC 挡在 ${utc(ms)}。`,
   'gc.later': (service, ms) =>
     `\`${service}\` 比它晚${ms === 0 ? '不到 1 ms' : ` ${span(ms)}`}，没有挡住 GC。`,

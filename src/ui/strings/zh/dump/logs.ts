@@ -32,7 +32,7 @@ export const logsZh: typeof logWords = {
     `${regions(ids)} 的增量扫描已用时 ${span(ms)} 且仍在进行。结束之前 checkpoint 不会推进。`,
   'wait.table': (id, ms) => `表 ${id} 从 TiKV 到达时已落后 ${span(ms)}。`,
   'wait.scans': (count) => `${num(count)} 个订阅的增量扫描尚未完成。`,
-  'wait.ddl': (ms) => `TiCDC 只知道 ${span(ms)} 之前的 schema 变更，所有表都在等待。`,
+  'wait.ddl': (ms) => `TiCDC 只知道 ${span(ms)} 之前的 DDL，所有表都在等待。`,
   'wait.ddl-why':
     '存放 DDL 任务的某个 Region 的 resolved ts 不推进，或仍在扫描。含 `slow region` 的日志行会指出它。',
   'wait.barrier': (isSyncpoint, ms) =>

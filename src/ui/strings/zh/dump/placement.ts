@@ -44,7 +44,7 @@ export const placementZh: typeof placementWords = {
   'dr.mode': (primary, dr) => `DR auto-sync 已开启：写入需要 ${primary} 和 ${dr} 各有一个 voter 确认。`,
   'dr.waits': (ms) => `若失去一个站点的 voter，写入会等待 ${span(ms)}（\`wait-store-timeout\`）。`,
   'dr.sites': 'DR auto-sync 已开启。要知道站点和超时，请粘贴 `pd-ctl config show replication-mode`。',
-  'dr.behind': (state) => `DR auto-sync 处于 \`${state}\` 而非 \`sync\`：灾备站点可能缺少已确认的写入。`,
+  'dr.behind': (state) => `DR auto-sync 处于 \`${state}\` 而非 \`sync\`：容灾站点可能缺少已确认的写入。`,
   'dr.zone': (zone, ms) => `若 ${zone} 宕机，写入至少等待 ${span(ms)}。`,
   'dr.stores': (ids, ms) => `若失去 store ${some(ids)}，写入至少等待 ${span(ms)}。`,
   'dr.then':

@@ -139,11 +139,12 @@ export const planZh: typeof planWords = {
   'plan.passing': '副本是逐个增删的，其间某个 Region 会短暂地有一半 voter 位于该可用区。',
   'plan.less-isolated': '变更之后 voter 的隔离性比现在差。',
 
-  'plan.restart-stops': (ids, vital) => `重启会使 ${regions(ids)}停止服务：它们离不开 store ${some(vital)}。`,
+  'plan.restart-stops': (ids, vital) =>
+    `重启会使 ${regions(ids)}停止服务：其多数派依赖 store ${some(vital)}。`,
   'plan.restart-stopped': (ids) => `${regions(ids)}现在就没有 leader 或多数派，重启不能解决这个问题。`,
   'plan.restart-waits': (ids) => `重启期间，${regions(ids)}的写入要等落后的副本追上。请先等它追上。`,
   'plan.restart-safe': '任何一个 store 停机时，每个 Region 都仍有多数派。',
-  'plan.restart-moves': (leaders) => `没有副本需要迁移。${num(leaders)} 个 leader 各至少转移一次。`,
+  'plan.restart-moves': (leaders) => `没有副本需要迁移。${num(leaders)} 个 leader 各至少迁移一次。`,
   'plan.restart-too-long': (ms) =>
     `store 的停机时间超过 \`max-store-down-time\`（${span(ms)}），PD 会开始替换它的副本。`,
   'plan.restart-time': (count, ms) =>

@@ -21,11 +21,11 @@ export const schedulingZh: typeof schedulingWords = {
   'leaders.by-count': (difference, tolerance) =>
     `差值为 ${num(difference)}，超过 ${num(tolerance)} 时 PD 才行动。`,
   'leaders.by-size': (difference, tolerance) =>
-    `此 PD 比较的是 leader 的数据量。差值为 ${size(difference)}，超过 ${size(tolerance)} 时才行动。`,
+    `此 PD 比较的是 leader 的数据量。差值为 ${size(difference)}，超过 ${size(tolerance)} 时才会调度。`,
   'leaders.weights': '各数值先除以该 store 的 `leader_weight`。',
   'leaders.young': (id, ms) => `store ${id} 在 ${span(ms)} 前才启动：PD 会自行均衡。`,
   'leaders.kept-away': (id) =>
-    `若持续如此，说明有什么阻止 leader 进入 store ${id}。先在 \`scheduler show\` 中查找 \`evict-leader-scheduler\`，再查放置规则和 \`reject-leader\`。`,
+    `若持续如此，说明有配置阻止 leader 迁入 store ${id}。先在 \`scheduler show\` 中查找 \`evict-leader-scheduler\`，再查放置规则和 \`reject-leader\`。`,
   'leaders.data': (id, mib, all) =>
     `store ${id} 的 leader 占 ${size(all)} 中的 ${size(mib)}，集中在少数大 Region。迁移 leader 无济于事：需要分裂。`,
   'hot.store': (id, of, rate, all) =>
@@ -34,7 +34,7 @@ export const schedulingZh: typeof schedulingWords = {
     `其上的 ${regions(ids)} 是热点。迁走一部分即可均衡，这由 \`balance-hot-region-scheduler\` 负责。`,
   'hot.one': (region, id, of, rate, all) =>
     `仅 Region ${region} 就占 store ${id} ${flow(of)}的 ${share(rate, all)}：${bytes(rate)}/s。`,
-  'hot.split': '迁移它只是转移负载。分裂有用，除非负载集中在单个键上。',
+  'hot.split': '迁移只会把负载转到别处。分裂才有效，除非负载集中在单个 key 上。',
   'hot.no-limit': 'PD 不调度热点 Region：`hot-region-schedule-limit` 为 0。',
   'operator.none': 'PD 没有进行中的 operator。',
   'operator.timeout': (name, ids, step) => `${regions(ids)} 的 \`${name}\` 超时，停在步骤 \`${step}\`。`,

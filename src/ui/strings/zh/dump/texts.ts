@@ -69,7 +69,7 @@ export const textsZh: typeof textWords = {
   'run.too-many-stores': (count, max) => `最多模拟 ${max} 个 store，实有 ${count} 个。`,
   'run.invalid': (why) => `无法模拟此集群：${why}`,
   'run.renumbered': (pairs) =>
-    `${pairs === '' ? '' : `store 重新编号：${pairs}。`}Region 按键序从 1 编号。检查器会显示真实 id。`,
+    `${pairs === '' ? '' : `store 重新编号：${pairs}。`}Region 按 key 顺序从 1 编号。检查器会显示真实 id。`,
   'run.renamed': (pairs) => `可用区改名：${pairs}。`,
   'run.one-zone': (count, max) => `地图最多画 ${max} 个可用区，而不是 ${count} 个：所有 store 放在同一个里。`,
   'run.left-out': (tombstones) => `未包含：${tombstones} 个 Tombstone。`,

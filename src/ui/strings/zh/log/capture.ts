@@ -6,8 +6,8 @@ import { fate } from './txn.ts';
 export const captureLines: LinesFor<CaptureEvent['kind']> = {
   'etcd.lease-expired': ({ owner }) => `${owner} 的租约到期`,
   'capture.registered': ({ process, capture }) => `${process} 注册为 capture ${capture}`,
-  'capture.session-lost': ({ process, capture }) => `${process} 失去会话，capture ${capture} 停止`,
-  'capture.gone': ({ capture }) => `Capture ${capture} 已消失`,
+  'capture.session-lost': ({ process, capture }) => `${process} 会话丢失，capture ${capture} 停止`,
+  'capture.gone': ({ capture }) => `Capture ${capture} 已退出`,
   'owner.elected': ({ process, capture }) => `${process} 当选 owner，即 capture ${capture}`,
   'span.state-changed': ({ changefeed, span, from, to, primary, secondary }) =>
     `Changefeed ${changefeed}：span ${span} 从 ${from} 变为 ${to}` +
@@ -15,25 +15,25 @@ export const captureLines: LinesFor<CaptureEvent['kind']> = {
   'span.table-state': ({ changefeed, capture, span, state, checkpoint }) =>
     `Changefeed ${changefeed}：在 ${capture} 上 span ${span} 是 ${state}，checkpoint ${formatTs(checkpoint)}`,
   'puller.locks-scanned': ({ region, capture, locks, ts }) =>
-    `Region ${region}：它的 resolved ts 停住了；${capture} 找到 ${locks} 个锁，其事务开始于 ${formatTs(ts)} 或更早`,
+    `Region ${region}：resolved ts 停滞，${capture} 扫描到 ${locks} 个 start ts 不晚于 ${formatTs(ts)} 的锁`,
   'puller.lock-resolved': ({ capture, key, lockTs, commitTs }) =>
-    `${capture} 清除 ${key} 的锁：事务 ${formatTs(lockTs)} ${fate(commitTs)}`,
+    `${capture} 清理 ${key} 的锁：事务 ${formatTs(lockTs)} ${fate(commitTs)}`,
   'puller.resolved': ({ changefeed, capture, span, ts }) =>
-    `Changefeed ${changefeed}：${capture} 拥有 span ${span} 到 ${formatTs(ts)} 为止的全部变更`,
+    `Changefeed ${changefeed}：${capture} 已收到 span ${span} 截至 ${formatTs(ts)} 的全部变更`,
   'sink.sent': ({ capture, span, rows }) => `${capture} 把 ${span} 的 ${rows} 行发往下游`,
   'sink.memory': ({ capture, changefeed, used, quota }) =>
-    `${capture} 为 ${changefeed} 的目标保留 ${used} 字节，上限 ${quota}`,
+    `${capture} 为 ${changefeed} 的下游缓存 ${used} 字节，上限 ${quota}`,
   'sink.wrote': ({ changefeed, capture, key, ts }) =>
     `Changefeed ${changefeed}：${capture} 已把 ${formatTs(ts)} 的 ${key} 写到下游`,
   'sink.flushed': ({ changefeed, capture, span, ts }) =>
-    `Changefeed ${changefeed}：${capture} 已把 span ${span} 到 ${formatTs(ts)} 为止的全部写到下游`,
+    `Changefeed ${changefeed}：${capture} 已把 span ${span} 截至 ${formatTs(ts)} 的变更全部写到下游`,
   'changefeed.checkpoint': ({ changefeed, checkpoint, heldBy }) =>
-    `Changefeed ${changefeed}：到 ${formatTs(checkpoint)} 为止的一切都已到达下游${heldBy === '' ? '' : `；被拖住于 ${heldBy}`}`,
+    `Changefeed ${changefeed}：截至 ${formatTs(checkpoint)} 的变更均已同步${heldBy === '' ? '' : `；受阻于 ${heldBy}`}`,
   'changefeed.overwritten': ({ changefeed, checkpoint }) =>
-    `Changefeed ${changefeed}：运维人员把它的 checkpoint 设为 ${formatTs(checkpoint)}`,
+    `Changefeed ${changefeed}：运维人员把 checkpoint 设为 ${formatTs(checkpoint)}`,
   'changefeed.writes-to': ({ changefeed, sink }) => `Changefeed ${changefeed} 写入 ${sink}`,
   'changefeed.persisted': ({ changefeed, checkpoint, process }) =>
     `Changefeed ${changefeed}：etcd 保存其 checkpoint ${formatTs(checkpoint)}，由 ${process} 写入`,
   'changefeed.state-changed': ({ changefeed, state, reason }) =>
-    `Changefeed ${changefeed} 现在是 ${state}${reason === '' ? '' : `：${reason}`}`,
+    `Changefeed ${changefeed} 状态变为 ${state}${reason === '' ? '' : `：${reason}`}`,
 };

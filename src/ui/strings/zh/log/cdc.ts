@@ -8,9 +8,9 @@ export const cdcLines: LinesFor<CdcEvent['kind']> = {
   'cdc.subscribed': (event) =>
     `Region ${event.region}：${event.capture} 在 store ${event.store} 订阅 ${keysOf(event)}，从 ${formatTs(event.checkpointTs)} 起`,
   'cdc.snapshot-taken': ({ region, store, requestId, index }) =>
-    `Region ${region}：store ${store} 在第 ${index} 条处为请求 ${requestId} 的增量扫描取快照`,
+    `Region ${region}：store ${store} 在第 ${index} 条处为请求 ${requestId} 的增量扫描获取快照`,
   'cdc.initialized': ({ region, store, requestId, rows }) =>
-    `Region ${region}：store ${store} 为请求 ${requestId} 扫描了 ${rows} 行；从此开始推流`,
+    `Region ${region}：store ${store} 为请求 ${requestId} 扫描了 ${rows} 行，开始推送实时变更`,
   'cdc.sent': ({ region, store, op, key, ts, from }) =>
     `Region ${region}：store ${store} 发送 ${formatTs(ts)} 对 ${key} 的 ${op}${scanned(from)}`,
   'cdc.sent-txn': ({ region, store, what, key, startTs, from }) =>
@@ -18,7 +18,7 @@ export const cdcLines: LinesFor<CdcEvent['kind']> = {
   'cdc.resolved': ({ store, ts, regions }) =>
     `Store ${store} 为 ${listed(regions)} 发布 resolved ts ${formatTs(ts)}`,
   'cdc.unsubscribed': ({ region, store, requestId }) =>
-    `Region ${region}：请求 ${requestId} 在 store ${store} 上不再订阅`,
+    `Region ${region}：请求 ${requestId} 在 store ${store} 上取消订阅`,
   'cdc.sink-memory': ({ store, used, quota }) =>
     `Store ${store}：${bytesOf(quota, '字节')} 配额中有 ${bytesOf(used, '字节')} 等待发送给 capture`,
   'cdc.error': ({ region, store, requestId, error }) =>

@@ -3,17 +3,17 @@ import { formatTs } from '../../../../model/ts.ts';
 import type { LinesFor } from '../../../../model/words/log/lines.ts';
 
 export const ddlLines: LinesFor<DdlEvent['kind']> = {
-  'ddl.submitted': ({ version, sql }) => `第 ${version} 个 schema 变更已提交执行：${sql}`,
+  'ddl.submitted': ({ version, sql }) => `第 ${version} 条 DDL 已提交执行：${sql}`,
   'ddl.done': ({ verb, table, ts }) => `${table} 上的 ${verb} 于 ${formatTs(ts)} 在上游完成`,
   'ddl.followed': ({ changefeed, filter }) =>
-    `Changefeed ${changefeed} 跟随其各表的 schema 变更${filter === undefined ? '' : `：${filter.join(', ')}`}`,
+    `Changefeed ${changefeed} 同步各表的 DDL${filter === undefined ? '' : `：${filter.join(', ')}`}`,
   'ddl.pulled': ({ changefeed, verb, table, ts, global }) =>
-    `Changefeed ${changefeed}：${table} 上的 ${verb} 把${global ? '所有表' : '该表'}挡在 ${formatTs(ts)}`,
+    `Changefeed ${changefeed}：${table} 上的 ${verb} 使${global ? '所有表' : '该表'}暂停在 ${formatTs(ts)}`,
   'ddl.sent': ({ changefeed, process, verb, table }) =>
-    `Changefeed ${changefeed}：checkpoint 已到达 ${table} 上的 ${verb}，${process} 把它发往下游`,
+    `Changefeed ${changefeed}：checkpoint 已到达 ${table} 上的 ${verb}，${process} 将其发往下游`,
   'ddl.postponed': ({ changefeed, process, verb, table }) =>
     `Changefeed ${changefeed}：TiDB 正在为 ${table} 建索引，${process} 暂不发送该表的 ${verb}`,
-  'ddl.queued': ({ process, verb, table }) => `${process} 把 ${table} 上的 ${verb} 排在一个索引之后`,
+  'ddl.queued': ({ process, verb, table }) => `${process} 把 ${table} 上的 ${verb} 排在加索引之后`,
   'ddl.failed': ({ changefeed, verb, table, error }) =>
     `Changefeed ${changefeed} 将再次发送 ${table} 上的 ${verb}：${error}`,
   'ddl.applied': ({ changefeed, process, verb, table, error }) =>

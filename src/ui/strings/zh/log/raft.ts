@@ -23,19 +23,19 @@ export const raftLines: LinesFor<RaftEvent['kind']> = {
   'raft.snapshot-sent': ({ region, store, to, bytes, index }) =>
     `Region ${region}：store ${store} 向 store ${to} 发送 ${bytesOf(bytes, '字节')} 的快照，到第 ${index} 条为止`,
   'raft.snapshot-applied': ({ region, store, index }) =>
-    `Region ${region}：store ${store} apply 到第 ${index} 条为止的快照；它的日志从其后开始`,
+    `Region ${region}：store ${store} apply 到第 ${index} 条为止的快照，日志从下一条开始`,
   'raft.log-compacted': ({ region, store, index }) =>
     `Region ${region}：store ${store} 压缩到第 ${index} 条为止的日志`,
   'raft.recovered': ({ region, store, term, last, applied }) =>
     `Region ${region}：store ${store} 从磁盘恢复，任期 ${term}，日志到第 ${last} 条，已 apply 到第 ${applied} 条`,
   'raft.forced': ({ region, store, committed, terms }) =>
-    `Region ${region}：store ${store} 被强制成为 leader；只保留它到第 ${committed + terms.length} 条为止的日志`,
+    `Region ${region}：store ${store} 被强制成为 leader；只保留其第 ${committed + terms.length} 条及之前的日志`,
   'raft.transfer-deferred': ({ region, store, behind }) =>
-    `Region ${region}：store ${store} 还不能当 leader：它还有 ${behind} 条日志要 apply`,
+    `Region ${region}：store ${store} 暂时不能成为 leader，还有 ${behind} 条日志要 apply`,
   'raft.transfer-started': ({ region, store, to }) =>
-    `Region ${region}：store ${store} 开始把 leader 转移给 store ${to}`,
+    `Region ${region}：store ${store} 开始把 leader 迁移到 store ${to}`,
   'raft.lease-read': ({ region, store, term }) =>
-    `Region ${region}：store ${store} 凭任期 ${term} 的租约答复一次读`,
+    `Region ${region}：store ${store} 凭任期 ${term} 的租约处理读请求`,
 };
 
 function becomes({ role, term, lead }: EventOf<'raft.role-changed'>): string {
@@ -45,9 +45,9 @@ function becomes({ role, term, lead }: EventOf<'raft.role-changed'>): string {
     case 'candidate':
       return `在任期 ${term} 请求投票`;
     case 'pre-candidate':
-      return `请求 pre-vote：任期 ${term} 之后的选举它能否获胜？`;
+      return `在任期 ${term} 发起 pre-vote，试探能否赢得下一轮选举`;
     case 'follower':
-      return lead === 0 ? `在任期 ${term} 是没有 leader 的 follower` : `在任期 ${term} 跟随 peer ${lead}`;
+      return lead === 0 ? `在任期 ${term} 成为 follower，leader 未知` : `在任期 ${term} 跟随 peer ${lead}`;
     default:
       return unreachable(role);
   }
@@ -67,12 +67,12 @@ const ROUNDS = {
 
 function because(reason: NonNullable<EventOf<'quorum.answered'>['reason']>, other: number): string {
   return {
-    log: `它自己的日志（到第 ${other} 条）更新`,
-    voted: `它已投票给 store ${other}`,
-    'hears-leader': `它仍能收到 leader（store ${other}）的消息`,
-    'vote-ban': '它刚刚重启',
-    term: `它在任期 ${other} 不跟随该 store`,
+    log: `本地日志（到第 ${other} 条）更新`,
+    voted: `已投票给 store ${other}`,
+    'hears-leader': `仍能收到 leader（store ${other}）的消息`,
+    'vote-ban': '刚刚重启',
+    term: `在任期 ${other} 不认可该 store 为 leader`,
     epoch: '双方的 epoch 不同',
-    'no-replica': '它没有这个副本',
+    'no-replica': '没有该副本',
   }[reason];
 }

@@ -8,29 +8,27 @@ import type { LinesFor } from '../../../../model/words/log/lines.ts';
 export const rawLines: LinesFor<RawEvent['kind']> = {
   'client.invoked': (event) => `${event.client} 开始 ${operation(event)}`,
   'client.scan-began': ({ client, from, to, limit, reverse }) =>
-    `${client} 开始${reverse ? '反向' : ''}扫描，从 ${boundary(from, 'start')} 到 ${boundary(to, 'end')}，最多 ${limit} 个键`,
+    `${client} 开始${reverse ? '反向' : ''}扫描，从 ${boundary(from, 'start')} 到 ${boundary(to, 'end')}，最多 ${limit} 个 key`,
   'client.scanned': ({ client, regionCount, keys, latencyUs }) =>
-    `${client}：对 ${regionCount} 个 Region 的扫描返回 ${keys.length} 个键，用时 ${formatDuration(latencyUs)}`,
+    `${client}：对 ${regionCount} 个 Region 的扫描返回 ${keys.length} 个 key，用时 ${formatDuration(latencyUs)}`,
   'client.scan-failed': ({ client, error }) => `${client}：扫描失败：${error}`,
   'client.acked': (event) => `${event.client}：${outcome(event)}，用时 ${formatDuration(event.latencyUs)}`,
   'client.failed': ({ client, op, key, error }) => `${client}：${key} 的 ${op} 失败：${error}`,
-  'client.unknown': ({ client, op, key, error }) =>
-    `${client}：${key} 的 ${op} 没有答复，可能发生也可能没有：${error}`,
+  'client.unknown': ({ client, op, key, error }) => `${client}：${key} 的 ${op} 没有响应，结果未知：${error}`,
   'client.answered': ({ client, typed, answer }) => `${client}：${typed} → ${answer}`,
   'client.retried': ({ client, request, attempt, error }) =>
     `${client} 重试请求 ${request}，第 ${attempt} 次：${error}`,
   'workload.resumed': ({ client, workload }) => `${client} 恢复负载“${workload}”`,
-  'workload.finished': ({ client, workload, ts }) => `${client} 完成负载“${workload}”，在 ${formatTs(ts)}`,
+  'workload.finished': ({ client, workload, ts }) => `${client} 在 ${formatTs(ts)} 完成负载“${workload}”`,
   'raw.proposed': ({ region, store, value, key, ts, index, term }) =>
     `Region ${region}：store ${store} 提议 ${value === null ? 'delete' : 'put'} ${key}，时间戳 ${formatTs(ts)}，任期 ${term} 的第 ${index} 条`,
   'raw.locked': ({ region, store, ts }) =>
-    `Region ${region}：store ${store} 上一个进行中的写把 resolved ts 压在 ${formatTs(ts)} 之下`,
+    `Region ${region}：store ${store} 上有未完成的写入，resolved ts 必须小于 ${formatTs(ts)}`,
   'raw.stamped': ({ region, store, request, ts }) =>
-    `Region ${region}：store ${store} 给请求 ${request} 的写盖上时间戳 ${formatTs(ts)}`,
+    `Region ${region}：store ${store} 给请求 ${request} 的写入分配时间戳 ${formatTs(ts)}`,
   'raw.unlocked': ({ region, store, ts }) =>
-    `Region ${region}：store ${store} 释放 ${formatTs(ts)} 的写的 memory lock`,
-  'raw.expired': ({ store, key, ts }) =>
-    `Store ${store} 视 ${key} 为不存在：它在 ${formatTs(ts)} 的版本已过期`,
+    `Region ${region}：store ${store} 释放 ${formatTs(ts)} 的写入持有的内存锁`,
+  'raw.expired': ({ store, key, ts }) => `Store ${store} 视 ${key} 为不存在：${formatTs(ts)} 的版本已过期`,
   'raw.refused': ({ region, store, request, error }) =>
     `Region ${region}：store ${store} 拒绝请求 ${request}：${error}`,
 };
@@ -46,6 +44,6 @@ function operation({ op, key, value, expected }: EventOf<'client.invoked'>): str
 function outcome({ op, key, value, ts }: EventOf<'client.acked'>): string {
   const read = shortValue(value, NOTHING);
   if (op === 'get') return `读到 ${key} = ${read}`;
-  if (op === 'cas' && ts === 0) return `${key} 的 cas 没有写入，它发现 ${read}`;
+  if (op === 'cas' && ts === 0) return `${key} 的 cas 没有写入，当前值为 ${read}`;
   return `${key} 的 ${op} 得到确认`;
 }

@@ -5,40 +5,40 @@ import type { LinesFor } from '../../../../model/words/log/lines.ts';
 
 const PHASES: Readonly<Record<RecoveryPhase, (count: number) => string>> = {
   'read-changes': () => '读取此后写到下游的内容',
-  'write-back': (rows) => `要写回 ${rows} 行`,
+  'write-back': (rows) => `写回 ${rows} 行`,
   'read-log': (files) => `读取 redo log 的 ${files} 个文件`,
-  'apply-log': (rows) => `要写 ${rows} 行`,
+  'apply-log': (rows) => `写入 ${rows} 行`,
   'lock-regions': () => '禁止每个 Region 的读写',
   rewrite: (regions) => `让 store 重写 ${regions} 个 Region`,
   'stop-writes': () => '让应用停止写入',
   drain: () => '等待 checkpoint 越过最后一次写入',
-  reverse: () => '删除 changefeed，以便创建反方向的一个',
+  reverse: () => '删除 changefeed，以便建立反向同步',
   'restore-files': (files) => `恢复 ${files} 个文件`,
-  'first-commit': () => '把应用指向下游集群',
+  'first-commit': () => '把应用切换到下游集群',
 };
 
 export const recoveryLines: LinesFor<RecoveryEvent['kind']> = {
   'syncpoint.written': ({ changefeed, primaryTs, secondaryTs }) =>
-    `Changefeed ${changefeed}：下游在 ${formatTs(secondaryTs)} 等于上游在 ${formatTs(primaryTs)}，下游有一行记下这一对`,
+    `Changefeed ${changefeed}：下游在 ${formatTs(secondaryTs)} 与上游在 ${formatTs(primaryTs)} 一致，这对时间戳已记录到下游`,
   'syncpoint.repeated': ({ changefeed, primaryTs, ignoredTs }) =>
-    `Changefeed ${changefeed}：${formatTs(primaryTs)} 的 syncpoint 已有一行；${formatTs(ignoredTs)} 被忽略`,
+    `Changefeed ${changefeed}：${formatTs(primaryTs)} 的 syncpoint 已有记录，${formatTs(ignoredTs)} 被忽略`,
   'redo.durable': ({ changefeed, checkpoint, resolved }) =>
-    `Changefeed ${changefeed}：它的 redo log 到 ${formatTs(resolved)} 为止；${formatTs(checkpoint)} 之后的内容仍然需要`,
+    `Changefeed ${changefeed}：redo log 已写到 ${formatTs(resolved)}，${formatTs(checkpoint)} 之后的内容仍需保留`,
   'redo.meta-read': ({ checkpoint, resolved }) =>
-    `redo log 写明 checkpoint-ts:${checkpoint}, resolved-ts:${resolved}`,
+    `redo log 记录了 checkpoint-ts:${checkpoint}, resolved-ts:${resolved}`,
   'recovery.began': ({ process, way, claimedTs }) =>
-    `${process} 开始把下游集群带到上游在 ${formatTs(claimedTs)} 的样子（${way}）`,
+    `${process} 开始把下游集群恢复到上游在 ${formatTs(claimedTs)} 的状态（${way}）`,
   'recovery.phase': ({ process, phase, keys }) => `${process} ${PHASES[phase](keys)}`,
-  'recovery.refused': ({ process, reason }) => `${process} 什么也不改：${reason}`,
+  'recovery.refused': ({ process, reason }) => `${process} 拒绝执行，未改动数据：${reason}`,
   'recovery.failed': ({ process, reason }) => `${process} 失败：${reason}`,
   'recovery.ended': ({ process, claimedTs }) =>
-    `${process} 完成：下游集群等于上游在 ${formatTs(claimedTs)} 的样子`,
-  'recovery.reversed': ({ changefeed }) => `Changefeed ${changefeed} 将把变更从下游集群带到第一个`,
+    `${process} 完成：下游集群与上游在 ${formatTs(claimedTs)} 的状态一致`,
+  'recovery.reversed': ({ changefeed }) => `Changefeed ${changefeed} 将把变更从下游集群同步回原上游`,
   'recovery.served': ({ client }) => `${client} 在下游集群提交了一个事务：服务已恢复`,
   'backup.began': ({ process, storage, backupTs }) =>
-    `${process} 把 raw 键备份到 ${storage}，完整到 ${formatTs(backupTs)}`,
+    `${process} 把 RawKV 数据备份到 ${storage}，保证 ${formatTs(backupTs)} 之前的数据完整`,
   'backup.ended': ({ process, backupTs, files, keys, bytes }) =>
     `${process} 完成备份：[backup-total-regions=${files}] [backup-ts=${backupTs}] [total-kv=${keys}] [total-kv-size=${bytes}B]`,
   'backup.restored': ({ process, backupTs, keys }) =>
-    `${process} 恢复了 ${keys} 个键：到 ${formatTs(backupTs)} 为止的每个变更，以及一些更晚的`,
+    `${process} 恢复了 ${keys} 个 key：包含截至 ${formatTs(backupTs)} 的全部变更和部分更晚的变更`,
 };

@@ -2,8 +2,8 @@ import type { RunEvent } from '../../../../model/events/run.ts';
 import type { LinesFor } from '../../../../model/words/log/lines.ts';
 
 export const runLines: LinesFor<RunEvent['kind']> = {
-  'run.drained': () => '所有写都已完成并复制：两个集群现在必须相等',
-  'run.recovered': () => '每个 Region 都能服务，一切都已追上',
+  'run.drained': () => '所有写入均已完成并同步，上下游此时必须一致',
+  'run.recovered': () => '所有 Region 均可服务，进度已全部追平',
   'run.stuck': ({ words }) => `不再有任何进展：${words}`,
-  'check.violated': ({ check, words }) => `检查 ${check} 被违反：${words}`,
+  'check.violated': ({ check, words }) => `检查 ${check} 未通过：${words}`,
 };

@@ -12,7 +12,7 @@ export const streamLinesZh: LinesFor<StreamEvent['kind']> = {
   'stream.merging': ({ stream, view, views, epoch }) =>
     `${stream}：${views.join(', ')} 的下一个 barrier 等待 ${view} 到达 epoch ${epoch}`,
   'stream.joined': ({ stream, view, epoch }) => `${stream}：${view} 在 epoch ${epoch} 并入所属的图`,
-  'stream.created': ({ stream, view }) => `${stream}：${view} 已追上，可以读取`,
+  'stream.created': ({ stream, view }) => `${stream}：${view} 已追平，可以读取`,
   'stream.moved': ({ stream, view, from, to }) => `${stream}：${view} 从 ${from} 迁移到 ${to}`,
   'stream.dropped': ({ stream, view }) => `${stream}：${view} 已删除`,
   'stream.injected': ({ stream, views, epoch, checkpoint, held }) =>
@@ -22,7 +22,7 @@ export const streamLinesZh: LinesFor<StreamEvent['kind']> = {
     `${stream}：${view} 的输入 ${input} 送达 barrier ${epoch}`,
   'stream.passed': ({ stream, view, epoch }) => `${stream}：${view} 通过 barrier ${epoch}`,
   'stream.inject-answered': ({ stream, views, epoch }) =>
-    `${stream}：${views.join(', ')} 的 InjectBarrier ${epoch} 已应答；meta 调用 BarrierComplete`,
+    `${stream}：${views.join(', ')} 的 InjectBarrier ${epoch} 已响应；meta 调用 BarrierComplete`,
   'stream.collected': ({ stream, views, epoch }) =>
     `${stream}：meta 已从 ${views.join(', ')} 收齐 barrier ${epoch}`,
   'stream.committing': ({ stream, version }) => `${stream}：meta 开始提交版本 ${version}`,
@@ -43,5 +43,5 @@ export const streamLinesZh: LinesFor<StreamEvent['kind']> = {
   'stream.read': ({ stream, views, epochs }) =>
     `${stream}：查询在 epoch ${epochs.join(', ')} 读取 ${views.join(', ')}`,
   'stream.answered': ({ stream, text, ok, words, shown }) =>
-    `${stream}：${text} ${ok ? '答复' : '失败'}：${words}${shown === '' ? '' : `：${shown}`}`,
+    `${stream}：${text} ${ok ? '返回' : '失败'}：${words}${shown === '' ? '' : `：${shown}`}`,
 };

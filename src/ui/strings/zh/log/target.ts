@@ -10,7 +10,7 @@ export const targetLines: LinesFor<TargetEvent['kind']> = {
   'sql.committed': ({ process, changefeed, statements, keys }) =>
     `${process} 提交了 ${changefeed} 的 ${statements} 条语句，含 ${keys.length} 个变更`,
   'target.refused': ({ process, changefeed, write, error }) =>
-    `${process} 拒绝了 ${changefeed} 的${{ rows: '行', 'schema-changes': '一个 schema 变更', metadata: '元数据' }[write]}：${error}`,
+    `${process} 拒绝了 ${changefeed} 的${{ rows: '行', 'schema-changes': ' DDL', metadata: '元数据' }[write]}：${error}`,
   'storage.deleted': ({ process, path }) => `${process} 删除 ${path}`,
   'storage.put': ({ process, path, bytes, keys }) =>
     `${process} 保存了 ${path}：${bytes} 字节${keys.length === 0 ? '' : `，${keys.length} 个变更`}`,

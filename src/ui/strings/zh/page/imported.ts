@@ -27,7 +27,7 @@ export const imported: Said<typeof english> = {
     emptying: (who, _, percent, replicas) =>
       `[[|${who} 正在下线]]：PD 要迁移 ${count(replicas)} 个副本${percent === 0 ? '' : `，进度已超过 ${percent} %`}。`,
     emptied: (who, _, replicas, us) =>
-      `[[|${who} 已清空]]，时在模拟的 ${tenths(us)}（不是实际时间）：PD 迁移了 ${count(replicas)} 个副本。`,
+      `[[|${who} 已清空]]（模拟时间 ${tenths(us)}，并非实际耗时）：PD 迁移了 ${count(replicas)} 个副本。`,
     notEmptied: (who, left, all) =>
       `模拟结束时，${who} 的 [[|${count(all)} 个副本还剩 ${count(left)} 个]]。要看完整过程，请规划这项变更。`,
     stalledEmptying: (who, left) => `[[|已停滞]]：${who} 上还有 ${count(left)} 个副本。`,
@@ -86,7 +86,7 @@ export const board: Said<typeof countsEnglish> = {
       `${name}${others === 0 ? '' : ` 及与它合并表示的 ${count(others)} 个`}：${hasMajority ? '在等 leader' : '失去多数派'}`,
     more: (regions) => `另有 ${count(regions)} 个`,
     verbs: {
-      kill: '杀掉',
+      kill: '终止',
       restart: '重启',
       resume: '恢复',
       deleteStore: '下线',

@@ -2,7 +2,7 @@ import type { Strings } from '../../en/index.ts';
 
 export const paste: Pick<Strings, 'paste'> = {
   paste: {
-    intro: '粘贴你手头的内容，得到其中的答案。任何内容都不会离开此浏览器。',
+    intro: '粘贴集群的诊断输出即可得到分析结果。所有内容只在浏览器本地处理。',
     box: 'pd-ctl、tiup、SQL 或 cdc cli 的输出，拓扑文件或日志行',
     hint: '粘贴或拖入 pd-ctl（store、region、config show …）、tiup cluster display 或 cdc cli 的输出，TIKV_STORE_STATUS 和 TIKV_REGION_PEERS，topology.yaml 或 TidbCluster，或 TiCDC、PD、TiKV 的日志行。顺序不限，可带提示符。',
     hintMore: '继续粘贴：多份文本会合并分析。',
@@ -16,10 +16,10 @@ export const paste: Pick<Strings, 'paste'> = {
     zoneLabel: '可用区标签',
     price: '每 GB 美元',
     states: { broken: '故障', risk: '有风险', note: '提示', fine: '正常', unknown: '未知' },
-    whatIf: '看它发生',
+    whatIf: '模拟演示',
     run: '运行此集群',
     simulation: '在模拟中',
-    keepNames: '保留真实的可用区名称和键（链接中也保留）',
+    keepNames: '保留真实的可用区名称和 key（链接中也保留）',
     stories: '类似的故事：',
     regions: (count) => `${count} 个 Region`,
     stores: (count) => `${count} 个 store`,
@@ -32,7 +32,7 @@ export const paste: Pick<Strings, 'paste'> = {
       addIn: (zone) => `${zone} 中的一个 store`,
       addOne: '一个 store',
       addZone: '一个可用区',
-      replicas: '副本数改为…',
+      replicas: '设置副本数…',
       restart: '重启所有 store',
       steps: '变更的步骤',
       submit: '计算',
@@ -59,7 +59,7 @@ export const paste: Pick<Strings, 'paste'> = {
       pair: 'store',
       stop: '停止服务的 Region',
     },
-    shelf: '我看到 …',
+    shelf: '常见现象 …',
     paste: '粘贴其输出：',
     symptoms: {
       unresolved: 'resolved ts 不推进',

@@ -19,10 +19,10 @@ export const actionsZh: WordsFor<ActionSentences> = {
   'do.split-region-in-the-middle': (region) => `从数据中间分裂 Region ${region}`,
   'do.merge-region': (region, target) => `把 Region ${region} 并入 Region ${target}`,
   'do.merge-region-into-neighbour': (region) => `把 Region ${region} 并入相邻的 Region`,
-  'do.transfer-leader': (region, store) => `把 Region ${region} 的 leader 转移到 store ${store}`,
+  'do.transfer-leader': (region, store) => `把 Region ${region} 的 leader 迁移到 store ${store}`,
   'do.add-replica': (region, store) => `在 store ${store} 上为 Region ${region} 增加副本`,
   'do.remove-replica': (region, store) => `移除 Region ${region} 在 store ${store} 上的副本`,
-  'do.move-replica': (region, from, to) => `把 Region ${region} 的副本从 store ${from} 移到 store ${to}`,
+  'do.move-replica': (region, from, to) => `把 Region ${region} 的副本从 store ${from} 迁移到 store ${to}`,
 
   'do.remove-operator': (region) => `移除 PD 对 Region ${region} 的 operator`,
   'do.label-store': (store, zone) => `把 store ${store} 的标签设为 ${zone}`,
@@ -30,34 +30,34 @@ export const actionsZh: WordsFor<ActionSentences> = {
 
   'do.set-pd-option': (name, value) => `把 PD 的 ${name} 设为 ${value}`,
 
-  'do.delete-store': (store) => `让 store ${store} 下线`,
-  'do.cancel-delete-store': (store) => `让 store ${store} 继续服务`,
+  'do.delete-store': (store) => `下线 store ${store}`,
+  'do.cancel-delete-store': (store) => `取消下线 store ${store}`,
   'do.add-store': (zone) => `在可用区 ${zone} 增加一个 store`,
-  'do.evict-leaders': (store) => `不让 store ${store} 有 leader`,
+  'do.evict-leaders': (store) => `驱逐 store ${store} 上的 leader`,
   'do.add-store-at': (store) => `在 store ${store} 的地址上增加一个 store`,
-  'do.let-lead': (store) => `让 store ${store} 重新领导`,
-  'do.rolling-restart': '逐个重启所有 store',
+  'do.let-lead': (store) => `停止驱逐 store ${store} 上的 leader`,
+  'do.rolling-restart': '滚动重启所有 store',
   'do.remove-failed-stores': (stores) => `放弃 store ${stores}，视为永久丢失`,
-  'do.lose-disk': (store) => `丢失 store ${store} 的磁盘`,
+  'do.lose-disk': (store) => `损毁 store ${store} 的磁盘`,
 
-  'do.kill': (process) => `杀死 ${process}`,
+  'do.kill': (process) => `终止 ${process}`,
   'do.restart': (process) => `重启 ${process}`,
   'do.pause': (process) => `暂停 ${process}`,
   'do.resume': (process) => `恢复 ${process}`,
-  'do.kill-zone': (zone) => `让可用区 ${zone} 整个宕机`,
+  'do.kill-zone': (zone) => `让可用区 ${zone} 整体宕机`,
   'do.restart-zone': (zone) => `让可用区 ${zone} 重新启动`,
 
-  'do.disaster': '永久失去上游集群',
+  'do.disaster': '永久摧毁上游集群',
   'do.switchover': '切换到下游集群',
-  'do.redo-meta': (storage) => `读取 ${storage} 中的 redo log 到哪里为止`,
-  'do.backup': (storage) => `把 raw 键备份到 ${storage}`,
+  'do.redo-meta': (storage) => `读取 ${storage} 中的 redo log 的进度`,
+  'do.backup': (storage) => `把 RawKV 数据备份到 ${storage}`,
   'do.restore': (storage) => `恢复 ${storage} 中的备份`,
   'do.recover': (way) => `恢复下游集群（${way}）`,
 
   'do.typed': (text) => text,
 
   'do.set-reads': (reader, when, replicas) =>
-    `让读者 ${reader} ${replicas === null ? '' : REPLICAS[replicas]}读${when ?? ''}`,
+    `让读客户端 ${reader} ${replicas === null ? '' : REPLICAS[replicas]}读${when ?? ''}`,
   'do.txn-begin': (txn, mode, process) =>
     `${process === null ? '' : `在 ${process} 上`}开始${mode === 'pessimistic' ? '悲观' : '乐观'}事务“${txn}”`,
   'do.txn-update': (txn, account, rows) =>
@@ -66,12 +66,12 @@ export const actionsZh: WordsFor<ActionSentences> = {
   'do.txn-commit': (txn) => `提交“${txn}”`,
   'do.txn-rollback': (txn) => `回滚“${txn}”`,
   'do.read': (reader, key, store) =>
-    `让读者 ${reader} ${store === null ? '' : `从 store ${store} `}读 ${JSON.stringify(key)}`,
+    `让读客户端 ${reader} ${store === null ? '' : `从 store ${store} `}读 ${JSON.stringify(key)}`,
   'as-of.present': '当前的数据',
   'as-of.past': (us) => ` ${staleness(us)} 之前的数据`,
   'as-of.within': (us) => `至多 ${staleness(us)} 之前的数据`,
-  'as-of.bounded': '陈旧度有界的数据',
-  'as-of.exact': '陈旧度固定的数据',
+  'as-of.bounded': '延迟有界的数据',
+  'as-of.exact': '延迟固定的数据',
 
   'do.create-changefeed': (changefeed) => `创建 changefeed ${changefeed}`,
   'do.pause-changefeed': (changefeed) => `暂停 changefeed ${changefeed}`,
@@ -81,26 +81,26 @@ export const actionsZh: WordsFor<ActionSentences> = {
   'do.split-spans': (changefeed) => `重新划分 ${changefeed} 的 span`,
   'do.move-span': (changefeed, key, to) =>
     key === ''
-      ? `把 ${changefeed} 的第一个 span 移到 ${to}`
-      : `把 ${changefeed} 中包含 ${JSON.stringify(key)} 的 span 移到 ${to}`,
+      ? `把 ${changefeed} 的第一个 span 迁移到 ${to}`
+      : `把 ${changefeed} 中包含 ${JSON.stringify(key)} 的 span 迁移到 ${to}`,
   'do.add-capture': (zone) => `在可用区 ${zone} 增加一个 capture`,
   'do.add-named-capture': (process, zone) => `在可用区 ${zone} 增加 ${process}`,
   'do.ddl': (verb, table) => `在 ${table} 上执行 ${verb}`,
   'do.drain-capture': (process) => `把所有 span 从 ${process} 移走`,
 
-  'do.resign-owner': '让 capture 的 owner 辞任',
-  'do.resign-pd-leader': '让 PD leader 辞任',
+  'do.resign-owner': '让 capture 的 owner 退位',
+  'do.resign-pd-leader': '让 PD leader 退位',
   'do.resign-pd-member': (leader) => `让 ${leader} 辞去 PD leader`,
 
-  'do.begin-fault': (id, fault) => `开始故障 ${id}：${fault}`,
-  'do.begin-fault-of-kind': (id, kind) => `开始故障 ${id}：${kind}`,
-  'do.reroll': (salt) => `从此刻起改用另一组随机数（第 ${salt} 种未来）`,
+  'do.begin-fault': (id, fault) => `注入故障 ${id}：${fault}`,
+  'do.begin-fault-of-kind': (id, kind) => `注入故障 ${id}：${kind}`,
+  'do.reroll': (salt) => `从此刻起改用另一组随机数（第 ${salt} 个分支）`,
   'do.continue-run': '让运行继续下去',
   'do.expect-recovery': '要求集群恢复',
-  'do.heal-fault': (id) => `治愈故障 ${id}`,
+  'do.heal-fault': (id) => `解除故障 ${id}`,
 
   'do.drop-message': (message) => `丢弃${message}`,
-  'do.delay-message': (message, byUs) => `把${message}推迟 ${formatDuration(byUs)}`,
+  'do.delay-message': (message, byUs) => `把${message}延迟 ${formatDuration(byUs)}`,
   'do.duplicate-message': (message, laterUs) =>
     `把${message}再送一次${laterUs === 0 ? '' : `，晚 ${formatDuration(laterUs)}`}`,
   'message.number': (message) => `消息 ${message} `,

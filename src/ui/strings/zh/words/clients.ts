@@ -6,8 +6,8 @@ import type { ReadWay } from '../../../../model/reads.ts';
 export const WAYS: Readonly<Record<ReadWay, string>> = {
   lease: 'leader 凭租约读',
   readIndex: 'leader 经 read index 读',
-  follower: 'follower 读',
-  stale: '过期读',
+  follower: 'Follower Read',
+  stale: 'Stale Read',
 };
 
 /** What clients are told. */
@@ -17,7 +17,7 @@ export const clientsZh: WordsFor<ClientSentences> = {
   'failure.timed-out': '超时',
   'failure.connection-lost': '连接断开',
   'failure.no-route': '没有路由',
-  'failure.no-replica': '没有副本能够答复',
+  'failure.no-replica': '没有副本能够响应',
   'failure.no-timestamp': '没有时间戳',
   'failure.cancelled': '已取消',
   'failure.held-back': '暂缓发送',
@@ -27,12 +27,12 @@ export const clientsZh: WordsFor<ClientSentences> = {
 
   'failure.not-leader': (region, leader) =>
     leader === 0
-      ? `NotLeader：这个 store 不知道 Region ${region} 有 leader`
+      ? `NotLeader：该 store 不知道 Region ${region} 有 leader`
       : `NotLeader：Region ${region} 的 leader 在 store ${leader}`,
   'failure.epoch-not-match': (regions) => `EpochNotMatch：${regions.join('，')}`,
   'region.at-version': (region, version) => `Region ${region} 的版本是 ${version}`,
-  'failure.region-not-found': (region) => `RegionNotFound：这个 store 没有 Region ${region} 的 peer`,
-  'failure.key-not-in-region': (region) => `KeyNotInRegion：Region ${region} 不包含这个键`,
+  'failure.region-not-found': (region) => `RegionNotFound：该 store 没有 Region ${region} 的 peer`,
+  'failure.key-not-in-region': (region) => `KeyNotInRegion：Region ${region} 不包含这个 key`,
   'failure.no-timestamps': (reason) => `Fail to get ts（取不到时间戳）：${reason}`,
   'failure.server-is-busy': (reason) => `ServerIsBusy：${reason}`,
   'failure.merging': (region) => `ProposalInMergingMode：Region ${region} 正在合并`,
@@ -45,14 +45,14 @@ export const clientsZh: WordsFor<ClientSentences> = {
   'failure.read-index-not-ready': 'ReadIndexNotReady：Region 正在合并',
   'failure.data-is-not-ready': (safeTs) =>
     `DataIsNotReady：${safeTs === TS_ZERO ? '还没有 safe ts' : `safe ts 只到 ${formatTs(safeTs)}`}`,
-  'failure.safe-point-unknown': 'PD 超时：时间戳可能已低于 GC 安全点',
+  'failure.safe-point-unknown': 'PD 超时：时间戳可能已低于 GC safe point',
   'failure.no-such-store': (store) => `StoreNotMatch：没有 store ${store}`,
   'failure.key-too-large': (bytes, max) =>
-    `KeyTooLarge：键有 ${bytes} 字节，上限是 ${max}（storage.max-key-size）`,
+    `KeyTooLarge：key 有 ${bytes} 字节，上限是 ${max}（storage.max-key-size）`,
   'failure.invalid-key-mode': (command, key) =>
-    `InvalidKeyMode：storage API V2 中的 ${command} 只接受 RawKV 的键，而 ${JSON.stringify(key)} 是表的键`,
+    `InvalidKeyMode：storage API V2 中的 ${command} 只接受 RawKV 的 key，而 ${JSON.stringify(key)} 是表的 key`,
   'failure.entry-too-large': (bytes, max) =>
-    `RaftEntryTooLarge：条目至少 ${bytes} 字节，上限是 ${max}（raftstore.raft-entry-max-size）`,
+    `RaftEntryTooLarge：日志条目至少 ${bytes} 字节，上限是 ${max}（raftstore.raft-entry-max-size）`,
   'failure.scan-too-long': (limit, max) => `MaxScanLimitExceeded：${limit}，上限是 ${max}`,
 
   'busy.timestamps-used-up': 'TsoBatchUsedUp',
@@ -65,7 +65,7 @@ export const clientsZh: WordsFor<ClientSentences> = {
   'answer.served': (value, readTs, store, way) =>
     `${value === null ? '未找到' : JSON.stringify(value)}，时间点 ${formatTs(readTs)}，来自 store ${store}（${WAYS[way]}）`,
   'answer.swapped': (ts) => `已交换，版本 ${ts}`,
-  'answer.not-swapped': (value) => `未交换：它的值是 ${value === null ? '空' : JSON.stringify(value)}`,
+  'answer.not-swapped': (value) => `未交换：当前值是 ${value === null ? '空' : JSON.stringify(value)}`,
   'answer.txn-begun': (startTs) => `在 ${formatTs(startTs)} 开始`,
   'answer.txn-updated': (rows) => `成功，${rows} 行`,
   'answer.txn-committed': (commitTs, protocol) =>
@@ -76,14 +76,13 @@ export const clientsZh: WordsFor<ClientSentences> = {
   'answer.txn-failed': (error) => `${error}：事务已回滚`,
   'answer.txn-skipped': (txn) => `已跳过：事务 ${txn} 已经结束`,
   'answer.failed': (error) => error,
-  'answer.unknown': (error) => `可能发生也可能没有：${error}`,
-  'answer.all-written': (keys, regions) => `成功，${keys} 个键，${regions} 个 Region`,
+  'answer.unknown': (error) => `结果未知：${error}`,
+  'answer.all-written': (keys, regions) => `成功，${keys} 个 key，${regions} 个 Region`,
   'answer.all-read': (found, more) => listed(found, more),
-  'answer.some-failed': (done, keys, error) => `${keys} 个键中的 ${done} 个；其余失败：${error}`,
-  'answer.some-unknown': (done, keys, error) =>
-    `${keys} 个键中的 ${done} 个；其余可能发生也可能没有：${error}`,
+  'answer.some-failed': (done, keys, error) => `${keys} 个 key 中的 ${done} 个；其余失败：${error}`,
+  'answer.some-unknown': (done, keys, error) => `${keys} 个 key 中的 ${done} 个；其余结果未知：${error}`,
   'answer.scanned': (keys, regions, found, more) =>
-    `${keys} 个键，${regions} 个 Region${found.length === 0 ? '' : `：${listed(found, more)}`}`,
+    `${keys} 个 key，${regions} 个 Region${found.length === 0 ? '' : `：${listed(found, more)}`}`,
   'row.version': (key, value, ts) =>
     `${key}：${value === null ? '未找到' : `${JSON.stringify(value)}，版本 ${ts}`}`,
   'row.pair': (key, value) => `${key}：${JSON.stringify(value)}`,

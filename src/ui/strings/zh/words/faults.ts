@@ -6,12 +6,12 @@ import type { WordsFor } from '../../../../model/words/statement.ts';
 const WRITES = { all: '写入', rows: '行的写入', 'schema-changes': '表结构变更', metadata: '元数据的写入' };
 
 export const faultsZh: WordsFor<FaultSentences> = {
-  'fault.zone-cut-off': (zone) => `可用区 ${zone} 与其他可用区切断`,
-  'fault.link-cut': (from, to, ways) => `${link(from, to, ways)} 之间什么也过不去`,
-  'fault.link-slow': (from, to, ways, addUs) => `${link(from, to, ways)} 慢了 ${formatDuration(addUs)}`,
+  'fault.zone-cut-off': (zone) => `可用区 ${zone} 被网络隔离`,
+  'fault.link-cut': (from, to, ways) => `${link(from, to, ways)} 链路中断`,
+  'fault.link-slow': (from, to, ways, addUs) => `${link(from, to, ways)} 延迟增加 ${formatDuration(addUs)}`,
   'fault.link-lossy': (from, to, ways, lossPpm) => `${link(from, to, ways)} 每百万条消息重置 ${lossPpm} 次`,
   'fault.disk-slow': (process, addUs, io) =>
-    `${process} 的每次${io === 'all' ? '写盘' : ' fsync '}多用 ${formatDuration(addUs)}`,
+    `${process} 的每次${io === 'all' ? '写盘' : ' fsync '}耗时增加 ${formatDuration(addUs)}`,
   'fault.target-error': (process, error, on, percent, aboveBytes) =>
     `${process} 对${aboveBytes === 0 ? '' : `超过 ${aboveBytes} 字节的`}${WRITES[on]}${percent === 100 ? '' : `中的 ${percent}% `}返回错误“${error}”`,
   'fault.disk-lies': (process) => `${process} 的磁盘确认了尚未写入的数据`,
@@ -22,7 +22,7 @@ export const faultsZh: WordsFor<FaultSentences> = {
     return `${process} 的时钟${error}${driftPpm === 0 ? '' : `，并以 ${driftPpm} ppm 漂移`}`;
   },
   'fault.worker-stalled': (process, lane, region) =>
-    `${process} 的 ${lane} worker ${region === 0 ? '' : `对 Region ${region} `}停住`,
+    `${process} 的 ${lane} worker ${region === 0 ? '' : `对 Region ${region} `}卡住`,
 };
 
 function link(from: string, to: string, ways: Ways): string {

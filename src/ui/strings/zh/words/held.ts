@@ -13,12 +13,12 @@ export const heldZh: WordsFor<HeldSentences> = {
   'held.no-timestamp': (stillUs) => `没有来自 PD 的时间戳${unchanged(stillUs)}`,
   'held.index-not-applied': (index, applied) => `下一个需要日志 ${index}；目前只应用到 ${applied}`,
   'held.no-word-from-leader': '没有收到 leader 发来的更新值',
-  'held.merge-source': '这个 Region 正在被合并',
-  'held.no-quorum': (stillUs) => `CheckLeader：没有多数派同意这个 store 是 leader${unchanged(stillUs)}`,
+  'held.merge-source': '该 Region 正在被合并',
+  'held.no-quorum': (stillUs) => `CheckLeader：没有多数派同意该 store 是 leader${unchanged(stillUs)}`,
   'held.memory-lock': (key, region, store, sinceUs) =>
-    `store ${store} 上 Region ${region} 中键 "${key}" 的 memory lock，已在途 ${formatDuration(sinceUs)}`,
+    `store ${store} 上 Region ${region} 中 key "${key}" 的内存锁，已持有 ${formatDuration(sinceUs)}`,
   'held.unapplied-write': (key, region, store, sinceUs) =>
-    `store ${store} 上 Region ${region} 中键 "${key}" 的写，${formatDuration(sinceUs)} 后仍未 apply`,
+    `store ${store} 上 Region ${region} 中 key "${key}" 的写入，${formatDuration(sinceUs)} 后仍未 apply`,
   'held.transaction-lock': (startTs, key, sinceUs) =>
     `"${key}" 上 start ts 为 ${formatTs(startTs)} 的事务锁，已持续 ${formatDuration(sinceUs)}`,
   'held.feed-congested': (messages, capture, stillUs) =>
@@ -27,23 +27,24 @@ export const heldZh: WordsFor<HeldSentences> = {
     `endpoint：该 Region 有 ${tasks} 个任务在等待${unchanged(stillUs)}`,
 
   'held.no-owner': '这个 changefeed 没有 owner，checkpoint 不会推进',
-  'held.changefeed-stands-still': (state) => `changefeed 处于 ${state} 状态：它的 capture 不复制任何东西`,
+  'held.changefeed-stands-still': (state) => `changefeed 处于 ${state} 状态，同步已停止`,
   'held.captures-have-not-reported': 'owner 等待每个 capture 报告',
   'held.no-span': '还不知道任何 span',
   'held.span': (span) => `span ${span}`,
   'held.on-no-capture': '不在任何 capture 上',
   'held.capture': (capture) => capture,
-  'held.capture-gone': (capture) => `${capture} 已消失；它的写可能还在途中`,
+  'held.capture-gone': (capture) => `${capture} 已退出，其写入可能还在途中`,
   'held.capture-silent': (capture, sinceUs) => `${capture} 已 ${formatDuration(sinceUs)} 没有报告`,
   'held.table-preparing': '准备中',
   'held.table-prepared': '已准备好，尚未提升',
-  'held.table-stopping': (rows) => `正在停止，还有 ${rows} 行在去下游的途中`,
+  'held.table-stopping': (rows) => `正在停止，还有 ${rows} 行正在发往下游`,
   'held.table-without-sink': (state) => `状态为 ${state}`,
   'held.rows-not-acknowledged': (rows) => `sink：${rows} 行下游尚未确认`,
   'held.redo': (durableTs) => `redo log 只到 ${formatTs(durableTs)}：更晚的内容不得发往下游`,
-  'held.syncpoint': (primaryTs) => `${formatTs(primaryTs)} 的 syncpoint：在它之前，更晚的内容不得发往下游`,
+  'held.syncpoint': (primaryTs) =>
+    `${formatTs(primaryTs)} 的 syncpoint：记录完成之前，更晚的内容不得发往下游`,
   'held.ddl-jobs': (resolvedTs) =>
-    `DDL job 表只 resolved 到 ${formatTs(resolvedTs)}：任何表都不能越过尚未得知的 schema 变更`,
+    `DDL job 表只 resolved 到 ${formatTs(resolvedTs)}：任何表都不能越过尚未得知的 DDL`,
   'held.ddl-waits': (verb, table, ts) =>
     `${table} 上的 ${verb}：owner 正在保存位于 ${formatTs(ts)} 的 barrier`,
   'held.ddl-redo': (verb, table) => `${table} 上的 ${verb}：要等它写入 redo log，且日志的 checkpoint 到达它`,
@@ -57,7 +58,7 @@ export const heldZh: WordsFor<HeldSentences> = {
   'held.oldest-region': (region, process) => `${process} 上的 Region ${region} 的 resolved ts 最旧`,
   'held.region-not-initialized': (region, process) => `${process} 上的 Region ${region} 尚未初始化`,
   'held.subscribed': (agoUs) => `${formatDuration(agoUs)} 前订阅`,
-  'held.region-waits-for-range': (region) => `Region ${region} 等待它的范围`,
+  'held.region-waits-for-range': (region) => `Region ${region} 等待 key 范围释放`,
   'held.asks-pd-for-regions': '正在向 PD 询问 Region',
   'held.subscribes-again': '某个 Region 即将重新订阅',
   'held.region-without-leader': (region) => `Region ${region} 没有 leader`,

@@ -2,8 +2,8 @@ import type { MarkSentences } from '../../../../model/words/marks.ts';
 import type { WordsFor } from '../../../../model/words/statement.ts';
 
 export const marksZh: WordsFor<MarkSentences> = {
-  'mark.healed': (fault) => `已治愈：${fault}`,
+  'mark.healed': (fault) => `已解除：${fault}`,
   'mark.outage': (region, more) =>
     `Region ${region}${more > 0 ? ` 及另外 ${more} 个` : ' '}没有正常工作的 leader`,
-  'mark.drained': '所有写都已复制',
+  'mark.drained': '所有写入均已同步',
 };

@@ -16,27 +16,27 @@ export const outcomeZh: WordsFor<OutcomeSentences> = {
   'name.changefeed': (id) => `changefeed ${id} `,
   'effect.readGap': (reader, ms, otherMs) =>
     ms === 0
-      ? `读者“${reader}”免去了 ${span(otherMs)} 得不到答复的时间`
-      : `读者“${reader}”有 ${span(ms)} 没有得到答复${otherMs === 0 ? '' : `，而不是 ${span(otherMs)}`}`,
+      ? `读客户端“${reader}”避免了 ${span(otherMs)} 的中断`
+      : `读客户端“${reader}”有 ${span(ms)} 没有得到响应${otherMs === 0 ? '' : `，而不是 ${span(otherMs)}`}`,
   'effect.failedReads': (reader, count, other) =>
-    `读者“${reader}”有 ${grouped(count)} 次读失败，而不是 ${grouped(other)} 次`,
+    `读客户端“${reader}”有 ${grouped(count)} 次读失败，而不是 ${grouped(other)} 次`,
   'effect.missedReads': (reader, count, other) =>
-    `读者“${reader}”${count > other ? '少' : '多'}得到 ${grouped(count + other)} 次答复`,
+    `读客户端“${reader}”${count > other ? '少' : '多'}得到 ${grouped(count + other)} 次响应`,
   'effect.readLatency': (reader, ms, otherMs) =>
-    `读者“${reader}”的读平均耗时 ${span(ms)}，而不是 ${span(otherMs)}`,
+    `读客户端“${reader}”的读请求平均耗时 ${span(ms)}，而不是 ${span(otherMs)}`,
   'effect.readBytes': (reader, bytes, other) =>
-    `读者“${reader}”每次读跨可用区传输 ${kilobytes(bytes)}，而不是 ${kilobytes(other)}`,
+    `读客户端“${reader}”每次读跨可用区传输 ${kilobytes(bytes)}，而不是 ${kilobytes(other)}`,
 
   'outcome.nothing-yet': '还没有开始运行。',
   'outcome.no-writes': '没有发生写入。',
   'outcome.all-answered': (count, slowestMs) =>
-    `${grouped(count)} 次写全部得到答复，最慢的用了 ${span(slowestMs)}。`,
-  'outcome.answered-in-the-end': (count) => `${grouped(count)} 次写最终都得到了答复。`,
-  'outcome.failed': (failed, offered) => `${grouped(offered)} 次写中有 ${grouped(failed)} 次失败或超时。`,
+    `${grouped(count)} 次写入全部返回，最慢的用了 ${span(slowestMs)}。`,
+  'outcome.answered-in-the-end': (count) => `${grouped(count)} 次写入最终都已返回。`,
+  'outcome.failed': (failed, offered) => `${grouped(offered)} 次写入中有 ${grouped(failed)} 次失败或超时。`,
   'outcome.silent': (regions, ms) =>
-    `${countOfRegions(regions) === 0 ? '' : `${regionsNamedZh(regions)} `}已有 ${span(ms)} 没有任何写得到答复。`,
+    `${countOfRegions(regions) === 0 ? '' : `${regionsNamedZh(regions)} `}已有 ${span(ms)} 没有写入返回。`,
   'outcome.silent-twice': (first, ms, second, otherMs) =>
-    `${regionsNamedZh(first)} 已有 ${span(ms)} 没有任何写得到答复，${regionsNamedZh(second)} 已有 ${span(otherMs)}。`,
+    `${regionsNamedZh(first)} 已有 ${span(ms)} 没有写入返回，${regionsNamedZh(second)} 已有 ${span(otherMs)}。`,
   'outcome.gap-open': (regions, ms) =>
     `${countOfRegions(regions) === 0 ? '写入' : `${regionsNamedZh(regions)} `}已中断最长 ${span(ms)}。`,
   'outcome.locked': (key, ms, isOver) => `有写入${isOver ? '曾' : '已'}等待“${key}”上的锁 ${span(ms)}。`,
@@ -45,38 +45,38 @@ export const outcomeZh: WordsFor<OutcomeSentences> = {
   'outcome.client-stopped': (ms) => `一个客户端已停止 ${span(ms)}，不再发送请求。`,
   'outcome.down': (ms) => `服务已中断 ${span(ms)}。`,
   'outcome.back': (ms) => `服务在 ${span(ms)} 后恢复。`,
-  'outcome.waiting': (count, oldestMs) => `${grouped(count)} 次写在等待，最久的已等了 ${span(oldestMs)}。`,
+  'outcome.waiting': (count, oldestMs) => `${grouped(count)} 次写入在等待，最久的已等了 ${span(oldestMs)}。`,
   'outcome.all-threads-wait': (threads) => `全部 ${threads} 个线程都在等待。`,
   'outcome.blocked': (threads) => `${threads} 个线程卡在读取或事务的收尾中。`,
   'outcome.reads-failed': (count) => `${grouped(count)} 次读失败。`,
-  'outcome.reads-stuck': (count) => `${grouped(count)} 次读得不到答复。`,
+  'outcome.reads-stuck': (count) => `${grouped(count)} 个读请求没有响应。`,
   'outcome.reads-answered': (count) =>
-    count === 0 ? '没有任何读得到答复。' : `${grouped(count)} 次读得到了答复。`,
+    count === 0 ? '没有读请求返回。' : `${grouped(count)} 个读请求已返回。`,
   'outcome.readers-silent': (first, readers, ms) =>
-    `${readers === 1 ? `读者“${first}”已有` : `${readers} 个读者已有最长`} ${span(ms)} 没有得到答复。`,
+    `${readers === 1 ? `读客户端“${first}”已有` : `${readers} 个读客户端已有最长`} ${span(ms)} 没有得到响应。`,
   'outcome.read-gap': (reader, fromMs, ms) =>
-    `读者“${reader}”从 ${span(fromMs)} 起曾有 ${span(ms)} 没有得到答复。`,
+    `读客户端“${reader}”从 ${span(fromMs)} 起曾有 ${span(ms)} 没有得到响应。`,
   'outcome.lost': (count, isTransactions) =>
-    `丢失了 ${grouped(count)} ${isTransactions ? '个已确认的事务' : '次已确认的写'}。`,
+    `丢失了 ${grouped(count)} ${isTransactions ? '个已确认的事务' : '次已确认的写入'}。`,
 
   'outcome.starting': (name) => `${name}还没有收到任何变更。`,
   'outcome.follows': (name, lagMs) => `${name}落后 ${span(lagMs)}。`,
   'outcome.has-all': (name) => `${name}已有全部变更。`,
   'outcome.behind': (name, lagMs, lacking, isOnlyTrouble) =>
-    `${isOnlyTrouble ? '每次写都得到了答复，但' : ''}${name}落后 ${span(lagMs)}${lacking > 0 ? `，缺少 ${grouped(lacking)} 个键的变更` : ''}。`,
+    `${isOnlyTrouble ? '写入均已返回，但' : ''}${name}落后 ${span(lagMs)}${lacking > 0 ? `，缺少 ${grouped(lacking)} 个 key 的变更` : ''}。`,
   'outcome.in-error': (id, sinceMs, restarts, why) =>
     `changefeed ${id} 从 ${span(sinceMs)} 起一直出错${restarts > 0 ? `，已重启 ${restarts} 次` : ''}：${why}。`,
   'outcome.stopped': (id, sinceMs, lagMs) =>
     `changefeed ${id} 从 ${span(sinceMs)} 起暂停，落后 ${span(lagMs)}。`,
   'outcome.has-failed': (id, sinceMs, why) => `changefeed ${id} 在 ${span(sinceMs)} 失败：${why}。`,
   'outcome.more-stuck': (count) => `另有 ${count} 个 changefeed 也没有跟上。`,
-  'outcome.wrong': (name, keys) => `${name}此时应当已有的键中，有 ${grouped(keys)} 个是错的。`,
+  'outcome.wrong': (name, keys) => `${name}此时应当已有的 key 中，有 ${grouped(keys)} 个是错的。`,
   'outcome.views-follow': (count, oldestMs) => `${count} 个视图最多落后 ${span(oldestMs)}。`,
   'outcome.views-old': (count, oldestMs, changefeedsFollow) =>
     `${changefeedsFollow ? 'changefeed 跟得上，但 ' : ''}${count} 个视图已落后 ${span(oldestMs)}。`,
   'outcome.views-stopped': (count, why) => `${count} 个视图已停止：${why}。`,
   'outcome.damage': (says) => `损坏：${says}。`,
-  'outcome.not-judged': (says) => `未判断：${says}。`,
+  'outcome.not-judged': (says) => `未判定：${says}。`,
   'outcome.not-carried-out': (says, why, isWaiting) =>
     `“${says}”${isWaiting ? '尚未' : '没有'}执行：${why}。`,
   'outcome.discouraged': (says, why) => `“${says}”如果是新操作会被拒绝：${why}。`,

@@ -9,24 +9,24 @@ export const restsZh: WordsFor<RestSentences> = {
   'rest.schedule-limit': (setting, limit) => `正在进行的 operator 已达 ${setting} 的上限 ${limit}`,
   'rest.nothing-wrong': '一切正常',
   'rest.not-prepared': (heard, all) =>
-    `PD 刚刚开始，只知道 ${all} 个 Region 中 ${heard} 个的 leader：它等待其余的`,
+    `PD 刚启动，只收到 ${all} 个 Region 中 ${heard} 个的 leader 信息，正在等待其余 Region`,
 
   'rest.one-store': '可选的 store 不足两个',
   'rest.leaders-even': (most, count, least, others, tolerance) =>
-    `store ${most} 领导 ${count} 个 Region，store ${least} 领导 ${others} 个：相差超过 ${tolerance} 时 PD 才转移 leader`,
+    `store ${most} 有 ${count} 个 leader，store ${least} 有 ${others} 个：相差超过 ${tolerance} 时 PD 才迁移 leader`,
   'rest.sizes-even': (most, size, least, others, tolerance) =>
     `store ${most} 有 ${size} MiB，store ${least} 有 ${others} MiB：相差超过 ${tolerance} MiB 时 PD 才移动副本`,
   'rest.scores-even': (most, score, least, others) =>
     `store ${most} 的 region score 为 ${score}，store ${least} 为 ${others}：相差太小，PD 不移动副本`,
   'rest.nothing-to-move': (from) => `store ${from} 上没有 Region 能移到更空的 store`,
   'rest.no-hot-region': '没有热点 Region',
-  'rest.hot-even': '任何转移都不会让两个 store 的负载更接近',
+  'rest.hot-even': '任何迁移都不会让两个 store 的负载更接近',
 
   'rest.no-leader': (region) => `Region ${region} 没有 leader：PD 只能变更有 leader 的 Region`,
-  'rest.joint-state': (region) => `Region ${region} 处于联合状态`,
+  'rest.joint-state': (region) => `Region ${region} 处于 Joint Consensus 状态`,
   'rest.learner-behind': (region, store) => `Region ${region} 在 store ${store} 上的 learner 落后`,
   'rest.store-limit': (region, store) => `Region ${region} 在等 store ${store}：它的 store limit 已用完`,
-  'rest.store-silent': (region, store) => `Region ${region} 在等 store ${store}：它隔离得最好，但已失联`,
+  'rest.store-silent': (region, store) => `Region ${region} 在等 store ${store}：其隔离级别最高，但已失联`,
   'rest.spare-replica': (region, store) =>
     `Region ${region} 有副本失联或落后，因此保留 store ${store} 上多余的副本`,
   'rest.cannot-lead': (region, store) =>
@@ -37,7 +37,7 @@ export const restsZh: WordsFor<RestSentences> = {
   'rest.pd-started': (leftUs) => `PD 启动后的 split-merge-interval 内不合并：还剩 ${formatDuration(leftUs)}`,
   'rest.split-lately': (region, leftUs) =>
     `Region ${region} 不久前分裂过：split-merge-interval 还剩 ${formatDuration(leftUs)}`,
-  'rest.too-large': (region, size, keys) => `Region ${region} 不小：${size} MiB，${keys} 个键`,
+  'rest.too-large': (region, size, keys) => `Region ${region} 不小：${size} MiB，${keys} 个 key`,
   'rest.unhealthy': (region) => `Region ${region} 有副本宕机或落后`,
   'rest.replicas': (region, replicas, wanted) =>
     `Region ${region} 应有 ${wanted} 个副本，现有 ${replicas} 个`,
@@ -45,7 +45,7 @@ export const restsZh: WordsFor<RestSentences> = {
   'rest.other-rules': (region) => `Region ${region} 位于放置规则的另一个范围`,
   'rest.learner': (region) => `Region ${region} 有 learner，而模拟的 PD 只合并 voter`,
   'rest.hot': (region) => `Region ${region} 是热点`,
-  'rest.no-neighbour': '它没有相邻的 Region',
+  'rest.no-neighbour': '没有相邻的 Region',
   'rest.neighbour': (why) => `相邻的 Region 都不能接收它：${why}`,
   'rest.other-table': (region) => `Region ${region} 起于另一张表，而 enable-cross-table-merge 已关闭`,
   'rest.offline-peer': (region, store) => `Region ${region} 有副本在正在下线的 store ${store} 上`,
@@ -53,8 +53,8 @@ export const restsZh: WordsFor<RestSentences> = {
   'rest.split-again': (region, size) =>
     `与 Region ${region} 合并后有 ${size} MiB，会再次分裂，并留下又要合并的一部分`,
 
-  'rest.no-leaders-left': (store) => `store ${store} 已不领导任何 Region`,
-  'rest.no-heir': (region) => `Region ${region} 没有其他副本能领导`,
+  'rest.no-leaders-left': (store) => `store ${store} 上已没有 leader`,
+  'rest.no-heir': (region) => `Region ${region} 没有其他副本能成为 leader`,
   'rest.no-slow-store': '没有慢的 store',
   'rest.several-slow-stores': '慢的 store 不止一个：PD 只从唯一慢的 store 驱逐 leader',
 };

@@ -40,7 +40,7 @@ export const streamingZh: WordsFor<StreamSentences & StreamViolations> = {
   'sql.vacuumed': '查询读取期间该 epoch 已被删除',
   'sql.commit-failed': '提交失败，没有任何改动',
   'sql.no-meta': '与 meta 的连接中断；语句可能生效，也可能没有',
-  'sql.timeout': (us) => `${formatDuration(us)} 内没有答复；改动仍可能生效`,
+  'sql.timeout': (us) => `${formatDuration(us)} 内没有响应；改动仍可能生效`,
   'sql.done': '完成',
   'sql.creating': (view) => `正在后台创建 ${view}`,
   'sql.dropped': (views) => `已删除 ${views}`,
@@ -104,7 +104,7 @@ export const streamingZh: WordsFor<StreamSentences & StreamViolations> = {
     `${stream}：${culprit} 的故障不在 ${view} 的范围内，它却重启了`,
   'stream-isolation.stalled': (stream, view, other, us) =>
     `${stream}：${other} 重启期间，meta 让 ${view} 等了 ${formatDuration(us)}`,
-  'stream-answer.differs': (stream, text) => `${stream}：${text} 的答案不是其视图在所称 epoch 提交的内容`,
+  'stream-answer.differs': (stream, text) => `${stream}：${text} 的结果不是其视图在所称 epoch 提交的内容`,
   'stream-answer.two-epochs': (stream, text, first, second) =>
     `${stream}：${text} 把 epoch ${first} 与 epoch ${second} 连接在一起`,
   'stream-answer.went-back': (stream, text, epoch, before) =>

@@ -5,7 +5,7 @@ import type { EpochRules, RegionViolations } from '../../../../../model/words/vi
 export const regionsZh: WordsFor<RegionViolations & EpochRules> = {
   'range-partition.two-ranges': (region, version, keys, store, otherKeys, other) =>
     `版本 ${version} 的 Region ${region} 在 store ${store} 上是 ${keys}，在 store ${other} 上却是 ${otherKeys}`,
-  'range-partition.gap': (cluster, keys) => `${nameOf(cluster)}集群没有 Region 包含键 ${keys}`,
+  'range-partition.gap': (cluster, keys) => `${nameOf(cluster)}集群没有 Region 包含 key ${keys}`,
   'range-partition.overlap': (cluster, region, keys, other, otherKeys) =>
     `${nameOf(cluster)}集群的 Region ${region} ${keys} 与 Region ${other} ${otherKeys} 重叠`,
   'range-partition.overlap-on-store': (store, region, keys, other, otherKeys) =>
@@ -21,18 +21,18 @@ export const regionsZh: WordsFor<RegionViolations & EpochRules> = {
   'epoch.rollback': '回滚使 version 加一',
   'epoch.commit-merge': (version) => `CommitMerge 使 version 成为 ${version}，比两者中较高的大一`,
   'epoch.restart': '重启不改变 epoch',
-  'epoch.never-falls': 'epoch 从不降低',
-  'epoch.same-everywhere': (other) => `另一个 store 在同一条目之后是 ${other}`,
+  'epoch.never-falls': 'epoch 不得减小',
+  'epoch.same-everywhere': (other) => `另一个 store 在同一条日志之后的 epoch 是 ${other}`,
 
   'split-keys.no-user-key': (region, store, bytes) =>
-    `store ${store} 上的 Region ${region}：${bytes} 字节的边界不是完整的用户键`,
+    `store ${store} 上的 Region ${region}：${bytes} 字节的边界不是完整的用户 key`,
 
   'merge-completeness.late-write': (region, key, store, entry, prepared) =>
-    `Region ${region}：经 store ${store} 对键 ${key} 的写在第 ${entry} 条生效，晚于第 ${prepared} 条的 PrepareMerge`,
+    `Region ${region}：经 store ${store} 对 key ${key} 的写入在第 ${entry} 条生效，晚于第 ${prepared} 条的 PrepareMerge`,
   'merge-completeness.source-gone': (store, region, source, entry) =>
-    `store ${store}：Region ${region} 吸收了到第 ${entry} 条为止的 Region ${source}，但那里 Region ${source} 的 peer 之前已消失`,
+    `store ${store}：Region ${region} 合并了 Region ${source}（截至第 ${entry} 条日志），但该 store 上 Region ${source} 的 peer 此前已销毁`,
   'merge-completeness.source-behind': (store, region, source, entry, applied) =>
-    `store ${store}：Region ${region} 吸收了到第 ${entry} 条为止的 Region ${source}，但那里 Region ${source} 的 peer 只 apply 到第 ${applied} 条`,
+    `store ${store}：Region ${region} 合并了 Region ${source}（截至第 ${entry} 条日志），但该 store 上 Region ${source} 的 peer 只 apply 到第 ${applied} 条`,
 
   'merge-rollback.both': (region, entry, committed, rolledBack) =>
     `Region ${region}：在第 ${entry} 条准备的合并在 store ${committed} 上提交，在 store ${rolledBack} 上回滚`,

@@ -4,19 +4,19 @@ import type { SchemaViolations } from '../../../../../model/words/violations/sch
 
 export const schemasZh: WordsFor<SchemaViolations> = {
   'ddl-order.row-early': (changefeed, key, ts, verb, table, jobTs) =>
-    `Changefeed ${changefeed} 在更早的 ${table} 上的 ${verb}（${formatTs(jobTs)}）到达之前，就写入了 ${formatTs(ts)} 的 ${key}`,
+    `Changefeed ${changefeed} 在 ${table} 上更早的 ${verb}（${formatTs(jobTs)}）到达之前，就写入了 ${formatTs(ts)} 的 ${key}`,
   'ddl-order.row-late': (changefeed, key, ts, verb, table, jobTs) =>
-    `Changefeed ${changefeed} 直到更晚的 ${table} 上的 ${verb}（${formatTs(jobTs)}）之后，才写入 ${formatTs(ts)} 的 ${key}`,
+    `Changefeed ${changefeed} 直到 ${table} 上更晚的 ${verb}（${formatTs(jobTs)}）之后，才写入 ${formatTs(ts)} 的 ${key}`,
   'ddl-once.again': (changefeed, verb, table, jobTs, server, rowTs) =>
-    `Changefeed ${changefeed} 把 ${table} 上的 ${verb}（${formatTs(jobTs)}）再次发给 ${server}，而那里已有直到 ${formatTs(rowTs)} 的行`,
+    `Changefeed ${changefeed} 把 ${table} 上的 ${verb}（${formatTs(jobTs)}）再次发给 ${server}，而下游数据已同步到 ${formatTs(rowTs)}`,
   'ddl-once.piled-up': (changefeed, verb, table, jobTs, server, copies) =>
-    `Changefeed ${changefeed} 把 ${table} 上的 ${verb}（${formatTs(jobTs)}）在 ${server} 的一个索引之后排了 ${copies} 次，每一次都会被执行`,
+    `Changefeed ${changefeed} 把 ${table} 上的 ${verb}（${formatTs(jobTs)}）在 ${server} 的加索引任务之后排队了 ${copies} 次，每一次都会被执行`,
   'ddl-complete.lost': (changefeed, checkpoint, verb, table, jobTs) =>
-    `Changefeed ${changefeed} 的 checkpoint 已是 ${formatTs(checkpoint)}，但 ${table} 上的 ${verb}（${formatTs(jobTs)}）从未到达目标`,
+    `Changefeed ${changefeed} 的 checkpoint 已是 ${formatTs(checkpoint)}，但 ${table} 上的 ${verb}（${formatTs(jobTs)}）从未到达下游`,
   'tables-covered.checkpoint': (changefeed, ts, table, id) =>
-    `Changefeed ${changefeed} 的 checkpoint 已是 ${formatTs(ts)}，但没有 span 把 ${table}（表 ${id}）写到那里`,
+    `Changefeed ${changefeed} 的 checkpoint 已是 ${formatTs(ts)}，但没有 span 把 ${table}（表 ${id}）同步到该位置`,
   'tables-covered.unchosen': (changefeed, table, ts) =>
-    `Changefeed ${changefeed} 发出了 ${table} 在 ${formatTs(ts)} 的变更，尽管它的过滤规则排除了这张表`,
+    `Changefeed ${changefeed} 发出了 ${table} 在 ${formatTs(ts)} 的变更，但过滤规则排除了这张表`,
   'tables-covered.redo': (changefeed, ts, table, id) =>
-    `${changefeed} 的 redo log 声称已到 ${formatTs(ts)}，但没有 span 把 ${table}（表 ${id}）拉取到那里`,
+    `${changefeed} 的 redo log 声称已到 ${formatTs(ts)}，但没有 span 把 ${table}（表 ${id}）拉取到该位置`,
 };

@@ -11,13 +11,13 @@ export const targetsZh: WordsFor<TargetSentences> = {
   'target-contents.lacks': (changefeed, server, changes, checkpoint, key, culprit) =>
     `${server} 缺少 changefeed ${changefeed} 在 checkpoint ${formatTs(checkpoint)} 之前应写入的 ${changes} 个变更，例如 ${key} 的一个变更${culprit}`,
   'target-contents.differs': (changefeed, server, wrong, rows, balances, upstream, key, culprit) =>
-    `Changefeed ${changefeed} 写入 ${server} 的 ${rows} 行中有 ${wrong} 行与上游不同：那里的余额合计 ${balances}，上游合计 ${upstream}。其中一行是 ${key}${culprit}`,
+    `Changefeed ${changefeed} 写入 ${server} 的 ${rows} 行中有 ${wrong} 行与上游不同：下游余额合计 ${balances}，上游合计 ${upstream}。其中一行是 ${key}${culprit}`,
   'mistake.value': '上游没有这样的变更',
   'mistake.type': (type) => `上游的变更类型是 ${type}`,
-  'mistake.old-value': '它的旧值不是上游此前的那一行',
+  'mistake.old-value': '旧值与上游变更前的数据不符',
   'culprit.none': '：不是迟到或覆盖的写入造成的',
-  'culprit.truncated': '：它写入之后被一条 TRUNCATE 清除了',
+  'culprit.truncated': '：写入后被 TRUNCATE 清除',
   'culprit.former-writer': (process, at) =>
-    `：来自 ${process} 的语句在 ${formatMoment(at)} 到达，那时另一个 capture 已经接手`,
+    `：来自 ${process} 的语句在 ${formatMoment(at)} 到达，那时另一个 capture 已经接管`,
   'culprit.overwritten': (process, path, at) => `：${process} 在 ${formatMoment(at)} 覆盖了 ${path}`,
 };
