@@ -3,7 +3,8 @@ import type { GroupId, StoryId } from './catalogue.ts';
 
 /**
  * The names under which people look for a story: the terms of the designs' sources, and of the real tools and their manuals. A term
- * belongs here only if the story shows it. Case, spaces and hyphens do not matter to the search.
+ * belongs here only if the story shows it. Case, spaces and hyphens do not matter to the search. Their Chinese names are in
+ * `ui/strings/zh/keywords.ts`.
  */
 
 const OF_STORY: Partial<Readonly<Record<StoryId, readonly string[]>>> = {
@@ -231,7 +232,7 @@ const OF_STORY: Partial<Readonly<Record<StoryId, readonly string[]>>> = {
     'consistent state',
   ],
   'dr-redo': ['cdc redo apply', 'consistent replication', 'eventual consistency'],
-  'dr-flashback': ['PITR', 'point-in-time recovery'],
+  'dr-flashback': ['flashback', 'PITR', 'point-in-time recovery'],
   'dr-switchover': ['failback', 'primary and secondary', 'standby'],
   'br-restore-then-follow': ['PITR', 'BR', 'TiKV-BR', 'RawKV backup', 'data migration'],
   'dr-gc-too-short': ['GC', 'tidb_gc_life_time', 'safe point'],

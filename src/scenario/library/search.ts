@@ -28,6 +28,8 @@ export interface Translation {
   rule(rule: RuleSpec): string;
   /** The names of the story's topic and design. */
   headings(listing: Listing): readonly string[];
+  /** Other names of a keyword. They count as much as the keyword. */
+  keyword?(keyword: string): readonly string[];
 }
 
 const ENGLISH: Translation = { story: (_, text) => text, rule: ({ words }) => words, headings: () => [] };
@@ -94,16 +96,23 @@ function tiersOf(listing: Listing, story: ScenarioDoc, translation: Translation)
   const name = (words: string, by: string | null = words): Text => ({ ...text(words, by), isName: true });
   const told = (words: string) =>
     [...new Set([words, translation.story(id, words)])].map((each) => text(each));
+  const withNames = (keywords: readonly string[]) =>
+    keywords.flatMap((keyword) => [keyword, ...(translation.keyword?.(keyword) ?? [])]);
   const design = designListing(id);
   const source = design === undefined ? [] : [DESIGNS[design].source.name];
   const rules = RULES.filter((rule) => rule.story === id);
   const opensDesign = design !== undefined && DESIGNS[design].stories[0] === id;
   return [
     [...told(story.title), name(id, null)],
-    [...keywordsOf(id, story), ...(opensDesign ? source : [])].map((keyword) => text(keyword, keyword)),
-    [GROUP_NAMES[group], ...(TOPIC_KEYWORDS[group] ?? []), ...source, ...translation.headings(listing)].map(
-      (each) => text(each),
+    [...withNames(keywordsOf(id, story)), ...(opensDesign ? source : [])].map((keyword) =>
+      text(keyword, keyword),
     ),
+    [
+      GROUP_NAMES[group],
+      ...withNames(TOPIC_KEYWORDS[group] ?? []),
+      ...source,
+      ...translation.headings(listing),
+    ].map((each) => text(each)),
     bugsOf(id).flatMap(({ reports, happened }) => [
       ...reports.map((report) => name(report)),
       text(happened, reports.join(', ')),

@@ -28,10 +28,11 @@ export const say: Strings = { ...en };
 let vocabulary: Vocabulary = english;
 let lines: LinesFor<TraceKind> = englishLines;
 
-/** A translation of the fixed texts whose English stands beside the code: of rules, checks and stories, by their ids. */
+/** A translation of the fixed texts whose English stands beside the code: of rules, checks and stories by their ids, and of keywords. */
 export interface Catalogues {
   readonly rules: Readonly<Record<string, string>>;
   readonly checks: Readonly<Record<string, string>>;
+  readonly keywords: Readonly<Record<string, readonly string[]>>;
   story(id: string, text: string): string | undefined;
 }
 
@@ -67,6 +68,11 @@ export function tellRule({ id, words }: { readonly id: string; readonly words: s
 /** The title, the summary or a caption of the story `id`. A text that is not the library's, such as an edited one, stays as it is. */
 export function tellStory(id: string | undefined, text: string): string {
   return catalogues?.story(id ?? '', text) ?? text;
+}
+
+/** What else a keyword of the stories' search is called in the language of the page. */
+export function keywordNames(keyword: string): readonly string[] {
+  return catalogues?.keywords[keyword] ?? [];
 }
 
 /** Exchanges the words; the caller draws everything anew. A language other than English is loaded when first spoken. */

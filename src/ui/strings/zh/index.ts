@@ -2,6 +2,7 @@ import { isStoryId } from '../../../scenario/library/catalogue.ts';
 import { libraryDoc } from '../../../scenario/library/index.ts';
 import type { Catalogues } from '../index.ts';
 import { CHECKS_ZH } from './checks.ts';
+import { KEYWORDS_ZH } from './keywords.ts';
 import { RULES_ZH } from './rules.ts';
 import { STORIES_ZH } from './stories/index.ts';
 import { PATH_CAPTIONS_ZH } from './stories/paths.ts';
@@ -12,6 +13,7 @@ export { engineZh } from './words/index.ts';
 export const cataloguesZh: Catalogues = {
   rules: RULES_ZH,
   checks: CHECKS_ZH,
+  keywords: KEYWORDS_ZH,
   story(id, text) {
     const scenario = libraryDoc(id);
     if (scenario === null || !isStoryId(id)) return undefined;
