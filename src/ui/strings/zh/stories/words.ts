@@ -1,7 +1,7 @@
 import type { StoryId } from '../../../../scenario/library/catalogue.ts';
 
 export interface StoryWords {
-  /** 所译英文（标题、简介和字幕）的哈希。英文改动后，`tests/narration/chinese.test.ts` 会给出新值。 */
+  /** 所译英文（标题、简介和字幕）的哈希。英文改动后，`index.test.ts` 会给出新值。 */
   readonly english: string;
   readonly title: string;
   /** 它展示什么，不含关于慢时钟的那句。 */
