@@ -10,7 +10,7 @@ const COMMON = {
 const NOT_DRAINED = {
   ...COMMON,
   id: 'not-drained',
-  title: 'A healed cluster recovers',
+  title: 'The cluster recovers once faults end',
   words:
     'After expectRecovery every Region serves, every request ends, and every changefeed and view catches up.',
   noticeable: true,
@@ -19,7 +19,7 @@ const NOT_DRAINED = {
 const REPLICAS_DIFFER = {
   ...COMMON,
   id: 'replicas-differ',
-  title: 'Replicas become equal',
+  title: 'Replicas converge',
   words: 'After expectRecovery all replicas of a Region come to hold the same log and data.',
   noticeable: false,
 } as const satisfies CheckInfo;

@@ -11,7 +11,7 @@ import type { EffectiveTxns } from '../basis/effective-txns.ts';
 
 const INFO = {
   id: 'gc-safe-point',
-  title: 'What is still needed is not collected',
+  title: 'GC keeps versions that are still needed',
   words:
     'No changefeed whose checkpoint is below the safe point of garbage collection subscribes from below it: versions that its incremental scan must find may be gone. No store collects the value that a row has at the safe point. No stale read is answered below a safe point up to which a store has collected.',
   source: 'rfcs: text/0083-rawkv-change-data-capture.md; tiflow: pkg/txnutil/gc/gc_manager.go',

@@ -5,7 +5,7 @@ import type { EffectiveWrites } from '../basis/effective-writes.ts';
 
 const INFO = {
   id: 'no-loop',
-  title: 'No change comes back',
+  title: 'No change is replicated back to its source',
   words:
     'Where two clusters copy to each other, what a changefeed has written is never carried back to where it came from.',
   source: 'tiflow#7630; tiflow#10925',

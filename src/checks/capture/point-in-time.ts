@@ -18,7 +18,7 @@ import type { OwedTables } from '../basis/owed-tables.ts';
 
 const INFO = {
   id: 'point-in-time',
-  title: 'Equal at a point in time',
+  title: 'Downstream matches upstream at a point in time',
   words:
     'At each syncpoint, and after a recovery, the tables of the downstream cluster are exactly what they were upstream at the moment that is named: every transaction up to it, and nothing later. No later write changes that.',
   source: 'tiflow: cdc/syncpointstore/mysql_syncpoint_store.go',

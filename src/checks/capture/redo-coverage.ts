@@ -12,7 +12,7 @@ import type { OwedTables } from '../basis/owed-tables.ts';
 
 const INFO = {
   id: 'redo-coverage',
-  title: 'The redo log covers the downstream',
+  title: 'The redo log covers every downstream change',
   words:
     'No change downstream is later than the resolved ts of the redo log. Each change between its checkpoint and its resolved ts is in a file, and no such file is deleted. A schema change is sent only when the checkpoint of the log has reached it.',
   source: 'tiflow#5587; tiflow: cdc/redo/meta_manager.go',

@@ -17,7 +17,7 @@ import { storeName } from '../basis/store-name.ts';
 
 const INFO = {
   id: 'resolved-ts-progress',
-  title: 'Resolved timestamps move on',
+  title: 'The resolved ts keeps advancing',
   words:
     'While a Region’s leader stays, commits writes and gets enough timestamps, no write is in flight for long, no lock of a transaction stands in it, no fault is active and no Region of its store needs a silent store for its majority, the resolved ts of every subscription rises at least every 4.5 seconds; a lock whose time is over does not stand for longer than captures need to notice it, if the Region of its primary has a leader; and a subscription of a Region that is gone is ended.',
   source: 'rfcs: text/0083-rawkv-change-data-capture.md; tikv#15567',

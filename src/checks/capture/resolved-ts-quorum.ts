@@ -7,7 +7,7 @@ import { CheckBase } from '../check.ts';
 
 const INFO = {
   id: 'resolved-ts-quorum',
-  title: 'Resolved timestamps of real leaders',
+  title: 'Only a confirmed leader publishes a resolved ts',
   words:
     'A store publishes a resolved ts only if, after PD had granted that timestamp, a majority of the Region’s stores still saw it as the leader, in the same term and at the same epoch.',
   source: 'tikv: components/resolved_ts/src/advance.rs; tikv#7390',

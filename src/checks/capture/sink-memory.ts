@@ -3,7 +3,7 @@ import { CheckBase } from '../check.ts';
 
 const INFO = {
   id: 'sink-memory',
-  title: 'Memory of the event feeds',
+  title: 'Buffered changes stay within the memory quota',
   words:
     'What a store keeps for slow captures, and a capture for a slow target, stays within its memory quota, but for one message or transaction and the small ones that end subscriptions.',
   source:

@@ -5,7 +5,7 @@ import { CheckBase } from '../check.ts';
 
 const INFO = {
   id: 'sink-order',
-  title: 'Order of the sink',
+  title: 'The sink writes each key in order',
   words:
     'A capture writes the changes of a key in the order of their timestamps, and none before the resolved ts of its span has passed it.',
   source: 'rfcs: text/0083-rawkv-change-data-capture.md; migration#147',

@@ -14,7 +14,7 @@ import type { ByRegion } from '../basis/region-rows.ts';
 
 const INFO = {
   id: 'snapshot-cut',
-  title: 'Snapshot and stream meet',
+  title: 'No gap or overlap between scan and stream',
   words:
     'What a subscription gets from the stream is exactly what was applied behind its snapshot: each change once, in the order of the log, none of an earlier observation, and all up to a resolved ts before that is published.',
   source: 'tikv: components/cdc/src/initializer.rs',

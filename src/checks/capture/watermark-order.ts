@@ -7,7 +7,7 @@ import type { CheckInfo, CheckSpec, RecordFor, Report } from '../check.ts';
 
 const INFO = {
   id: 'watermark-order',
-  title: 'Order of the watermarks',
+  title: 'Watermarks stay in order and never go back',
   words:
     'No checkpoint is ahead of its resolved ts. The resolved ts, the redo log and the syncpoints of a changefeed never go back, also when its owner changes.',
   source: 'tiflow#7884; tiflow#8601',

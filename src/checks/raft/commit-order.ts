@@ -8,7 +8,7 @@ import type { ByPeer } from '../basis/region-rows.ts';
 
 const INFO = {
   id: 'commit-order',
-  title: 'Commit and apply only go forward',
+  title: 'Commit and apply indexes never go back',
   words:
     'On each peer the commit index never falls, and an entry is applied once, in order, after it was committed. A follower has it on disk by then; a leader may apply what a majority has on disk.',
   source: 'Raft paper, figure 2',

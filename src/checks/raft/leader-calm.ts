@@ -9,7 +9,7 @@ import { storeName } from '../basis/store-name.ts';
 
 const INFO = {
   id: 'leader-calm',
-  title: 'Leadership is quiet',
+  title: 'Leadership is stable',
   words:
     'A peer that nobody answers does not run its term up, and a leader that was replaced does not go on for longer than it took to replace it.',
   source: 'Raft thesis, 6.2 and 9.6',

@@ -7,7 +7,7 @@ import type { ByRegion } from '../basis/region-rows.ts';
 
 const INFO = {
   id: 'lease-disjoint',
-  title: 'A lease ends before somebody else begins',
+  title: 'No lease read after a leader is replaced',
   words:
     'No leader answers a read by its lease once any store has applied an entry of a later term of the Region, or has merged the Region into its neighbour.',
   source: 'Raft thesis, 6.4.1; tikv#8056',

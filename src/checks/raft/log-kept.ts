@@ -3,7 +3,7 @@ import { CheckBase } from '../check.ts';
 
 const INFO = {
   id: 'log-kept',
-  title: 'A store finds its log as it left it',
+  title: 'A store’s log keeps committed entries',
   words:
     'No process finds that its own log lacks or contradicts what is committed. A real one panics then, and again at each start, while the others go on.',
   source: 'raft-rs: src/raft_log.rs (commit_to)',

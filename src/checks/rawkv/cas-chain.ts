@@ -9,7 +9,7 @@ import type { KeyTable } from '../basis/key-table.ts';
 
 const INFO = {
   id: 'cas-chain',
-  title: 'Compare-and-swaps form a chain',
+  title: 'Each compare-and-swap sees the previous one',
   words:
     'Of a key that is written by compare-and-swap alone, each swap expected the value that the one before it wrote, in the order of effects and of timestamps alike.',
   source: 'tikv: src/storage/txn/commands/compare_and_swap.rs; tikv#13550',

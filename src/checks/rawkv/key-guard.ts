@@ -7,7 +7,7 @@ import { CheckBase } from '../check.ts';
 
 const INFO = {
   id: 'key-guard',
-  title: 'A memory lock stands below every write in flight',
+  title: 'A memory lock protects every write in flight',
   words:
     'When a write gets its timestamp, its store holds a memory lock for it with a smaller one, and keeps it until the write was applied or refused. On a lock-free store the write enters the log in the same step instead.',
   source: 'rfcs: text/0083-rawkv-change-data-capture.md',

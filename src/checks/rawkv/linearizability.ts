@@ -16,7 +16,7 @@ import { ABSENT, answer, begin, believe, cancel, loseAttempt, START } from './re
 
 const INFO = {
   id: 'linearizability',
-  title: 'Each key behaves like one register',
+  title: 'Each key is linearizable',
   words:
     'Gets, puts, deletes and compare-and-swaps of a key can be put in one order that respects real time and explains every answer. ' +
     'An attempt without an answer may have happened at any later time, or never, so a put that the client sent again may take effect twice, or more often. ' +

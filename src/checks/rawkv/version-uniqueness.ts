@@ -8,7 +8,7 @@ import type { KeyTable } from '../basis/key-table.ts';
 
 const INFO = {
   id: 'version-uniqueness',
-  title: 'A key and a timestamp name one version',
+  title: 'No two writes to a key share a timestamp',
   words:
     'No two proposals that took effect write the same key at the same timestamp. Looked at are the last eight versions of each key.',
   source: 'rfcs: text/0069-api-v2.md',

@@ -7,7 +7,7 @@ import { CheckBase } from '../check.ts';
 
 const INFO = {
   id: 'epoch-arithmetic',
-  title: 'Epochs rise by the rules',
+  title: 'Region epochs increase correctly',
   words:
     'A split raises the version by the number of new Regions, a change of peers the confVer, a merge both as it must; and one log entry gives one epoch on every store.',
   source: 'tikv: components/raftstore/src/store/fsm/apply.rs',

@@ -8,7 +8,7 @@ import type { ByPeer } from '../basis/region-rows.ts';
 
 const INFO = {
   id: 'merge-completeness',
-  title: 'A merge takes everything along',
+  title: 'A merge loses no writes',
   words:
     'When a Region absorbs its neighbour, the neighbour’s peer on that store has applied all that was written before its PrepareMerge, and nothing is written to it afterwards.',
   source: 'tikv#6460',

@@ -5,7 +5,7 @@ import { CheckBase } from '../check.ts';
 
 const INFO = {
   id: 'merge-rollback',
-  title: 'A merge is committed or rolled back',
+  title: 'A merge is never both committed and rolled back',
   words:
     'No store takes a merge back that another has carried out, and none carries out one that was taken back.',
   source: 'tikv#6584',

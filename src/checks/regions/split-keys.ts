@@ -4,7 +4,7 @@ import { CheckBase } from '../check.ts';
 
 const INFO = {
   id: 'split-keys',
-  title: 'A key is never cut in two',
+  title: 'All versions of a key are in one Region',
   words: 'Regions meet at whole user keys: all versions of a key are in one Region.',
   source: 'tikv: components/raftstore/src/coprocessor/split_observer.rs',
   noticeable: false,

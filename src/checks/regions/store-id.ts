@@ -9,7 +9,7 @@ import type { ByRegion } from '../basis/region-rows.ts';
 
 const INFO = {
   id: 'store-id',
-  title: 'Captures forget a store that is gone',
+  title: 'Captures stop using a removed store’s id',
   words:
     'A capture that finds another store at an address stops asking for the former one within a second, once the Region has a leader that could report to PD and no fault is active.',
   source: 'tiflow#12162',

@@ -9,7 +9,7 @@ import type { WatchedChangefeed, Say } from './schema-check.ts';
 
 const INFO = {
   id: 'ddl-once',
-  title: 'No schema change is repeated over later rows, or piles up',
+  title: 'No schema change reruns after later rows, or piles up',
   words:
     'A schema change may reach the target twice, but not after a later row of its table was written there. Nor do copies of it pile up behind an index.',
   source: 'tiflow#6927; tiflow#10682',

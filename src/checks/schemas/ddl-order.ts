@@ -9,7 +9,7 @@ import type { WatchedChangefeed, Say } from './schema-check.ts';
 
 const INFO = {
   id: 'ddl-order',
-  title: 'A schema change keeps its place among the rows',
+  title: 'Schema changes and rows arrive in order',
   words:
     'A schema change reaches the target after all rows of its table up to its commit ts, and before the first later one.',
   source: 'tiflow: cdc/owner/ddl_manager.go',

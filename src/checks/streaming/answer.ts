@@ -71,7 +71,7 @@ class Answers {
 
 export const streamAnswer = streamCheck(KINDS, Answers, {
   id: 'stream-answer',
-  title: 'An answer is one cut',
+  title: 'A query reads a consistent snapshot',
   words:
     'A query answers what its views held at the epoch that it names. That is one epoch unless the session asks for the latest of each view, and a monotone session never goes back.',
   source: CHECKPOINTS,

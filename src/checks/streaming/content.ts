@@ -47,7 +47,7 @@ function tablesOf(
 
 export const streamContent = streamCheck(CATALOGUE, Content, {
   id: 'stream-content',
-  title: 'A view equals its definition',
+  title: 'A view matches its defining query',
   words:
     'What a view commits is its definition over the tables of TiKV, as of the position in the changefeed that it commits with it. A restart neither loses nor repeats a change.',
   source: CHECKPOINTS,

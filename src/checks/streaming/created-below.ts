@@ -26,7 +26,7 @@ class CreatedBelow {
 
 export const streamCreatedBelow = streamCheck(KINDS, CreatedBelow, {
   id: 'stream-created-below',
-  title: 'A new view reads what is committed',
+  title: 'A new view reads only committed epochs',
   words:
     'Until it joins its graph, a view being created works only on epochs that its upstream views have committed.',
   source: PARTIAL,

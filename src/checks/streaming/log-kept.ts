@@ -23,7 +23,7 @@ class LogKept {
 
 export const streamLogKept = streamCheck(KINDS, LogKept, {
   id: 'stream-log-kept',
-  title: 'A log outlasts its readers',
+  title: 'A view’s log is kept while it is needed',
   words: 'The log of a view keeps every epoch that a reader in the same database has not committed.',
   source: PARTIAL,
   noticeable: false,

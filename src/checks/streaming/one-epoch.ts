@@ -27,7 +27,7 @@ class OneEpoch {
 
 export const streamOneEpoch = streamCheck(KINDS, OneEpoch, {
   id: 'stream-one-epoch',
-  title: 'A view restarts from one epoch',
+  title: 'A view restores all its state from one epoch',
   words:
     'An actor finds all its state tables, and its position in the changefeed, at the committed epoch of its view.',
   source: CHECKPOINTS,

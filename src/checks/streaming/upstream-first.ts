@@ -24,7 +24,7 @@ class UpstreamFirst {
 
 export const streamUpstreamFirst = streamCheck(CATALOGUE, UpstreamFirst, {
   id: 'stream-upstream-first',
-  title: 'Upstream commits first',
+  title: 'Upstream views commit first',
   words: 'No view has committed a higher epoch than a view of its database that it reads.',
   source: PARTIAL,
   noticeable: false,

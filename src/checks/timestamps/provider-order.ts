@@ -8,7 +8,7 @@ import { CheckBase } from '../check.ts';
 
 const INFO = {
   id: 'provider-order',
-  title: 'A store’s timestamps rise',
+  title: 'A store’s timestamps increase',
   words:
     'A store hands out timestamps in ascending order, after a flush only from the batch the flush fetched, and after a failed flush none that it had cached before.',
   source: 'tikv: components/causal_ts/src/tso.rs',

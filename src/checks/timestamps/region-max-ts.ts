@@ -13,7 +13,7 @@ import { isRecordKey } from '../../model/record-key.ts';
 
 const INFO = {
   id: 'region-max-ts',
-  title: 'A leader’s clock is above its Region',
+  title: 'A leader’s clock is ahead of its Region’s writes',
   words:
     'Where stores have clocks of their own, whoever comes to lead a Region has its clock above every write that took effect in it.',
   source: 'rfcs#86, first draft',

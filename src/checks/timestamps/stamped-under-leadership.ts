@@ -10,7 +10,7 @@ import type { ByPeer } from '../basis/region-rows.ts';
 
 const INFO = {
   id: 'stamped-under-leadership',
-  title: 'Stamped by a valid leader',
+  title: 'Writes get their timestamps from a valid leader',
   words:
     'A write enters the log only if the store that stamped it led the Region then with timestamps synced for that term, and has led it ever since.',
   source: 'tikv#13520',

@@ -5,7 +5,7 @@ import { CheckBase } from '../check.ts';
 
 const INFO = {
   id: 'tso-single-issuer',
-  title: 'One member grants timestamps',
+  title: 'One PD member allocates timestamps at a time',
   words:
     'Once a newly elected PD member has granted timestamps, no member elected before it grants any more.',
   source: 'pd: pkg/tso/tso.go',

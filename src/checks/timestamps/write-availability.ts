@@ -6,7 +6,7 @@ import { CheckBase } from '../check.ts';
 
 const INFO = {
   id: 'write-availability',
-  title: 'Writes go on without PD',
+  title: 'Writes continue through a short PD outage',
   words:
     'In the first quarter of a second without PD, while nothing else fails and leaders stay, no store that stamped writes before refuses one for lack of timestamps, unless it has gone on stamping for 150 ms.',
   source: 'tikv#12970',

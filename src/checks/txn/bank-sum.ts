@@ -8,7 +8,7 @@ import { CheckBase } from '../check.ts';
 
 const INFO = {
   id: 'bank-sum',
-  title: 'The sum of all accounts',
+  title: 'The total balance never changes',
   words:
     'Moving money between accounts changes none of it: whoever adds all accounts up, as of any moment, gets the same sum.',
   source: 'jepsen: jepsen/src/jepsen/tests/bank.clj',

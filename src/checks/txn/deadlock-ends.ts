@@ -6,7 +6,7 @@ import { CheckBase } from '../check.ts';
 
 const INFO = {
   id: 'deadlock-ends',
-  title: 'Deadlocks end',
+  title: 'Deadlocks are resolved',
   words:
     'Without a recent fault, no cycle of transactions that wait for each other lasts longer than twice `lockWaitUs`. A cycle of both optimistic and pessimistic ones is exempt: the detector cannot see it, and only a lock’s TTL ends it.',
   source: 'tikv: src/server/lock_manager/deadlock.rs; client-go: txnkv/transaction/prewrite.go',

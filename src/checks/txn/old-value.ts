@@ -10,7 +10,7 @@ import { CheckBase } from '../check.ts';
 
 const INFO = {
   id: 'old-value',
-  title: 'Old values',
+  title: 'Old values are correct',
   words: 'The old value of a captured row is the version before its commit.',
   source: 'tikv: components/cdc/src/delegate.rs',
   noticeable: true,

@@ -12,7 +12,7 @@ import type { Applied } from '../basis/effective-writes.ts';
 
 const INFO = {
   id: 'safe-ts-sound',
-  title: 'Nothing is missing below a safe ts',
+  title: 'A replica has every commit up to its safe ts',
   words:
     'A replica with a safe ts has applied every commit at or below it that ever takes effect in its range, whether or not anybody reads there.',
   source: 'tikv: components/raftstore/src/store/util.rs (RegionReadProgress)',

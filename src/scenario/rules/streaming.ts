@@ -7,14 +7,14 @@ const PARTIAL = 'risingwave#14041';
 export const STREAM_RULES: readonly RuleSpec[] = [
   rule(
     'R-STREAM-WATERMARK',
-    'A table takes a row from the topic only when a watermark of every partition covers it.',
+    'A table consumes a row from the topic only after the watermark of every partition has reached it.',
     ['stream-content'],
     'tiflow: cdc/owner/ddl_sink.go',
     'ckpt-whole-way',
   ),
   rule(
     'R-STREAM-ALIGN',
-    'A join takes nothing from an input that has delivered a barrier, until the other input has too.',
+    'Once a barrier arrives on one input, a join stops reading that input until the barrier arrives on the other.',
     ['stream-alignment'],
     CHECKPOINTS,
     'ckpt-slow-view',
@@ -28,21 +28,21 @@ export const STREAM_RULES: readonly RuleSpec[] = [
   ),
   rule(
     'R-STREAM-DRAIN',
-    'Meta lets a running commit end before it opens the views in it again.',
+    'Meta waits for a commit in progress to finish before it restarts the views in that commit.',
     ['stream-epoch-order'],
     'risingwave: src/meta/src/barrier/worker.rs',
     'ckpt-view-fails',
   ),
   rule(
     'R-STREAM-UPSTREAM-FIRST',
-    'A view that reads a log of its database gets a barrier only when its upstream views have committed that epoch.',
+    'A view that reads the log of another view in its database gets a barrier only after its upstream views have committed that epoch.',
     ['stream-upstream-first', 'stream-created-below'],
     PARTIAL,
     'ckpt-query-epoch',
   ),
   rule(
     'R-STREAM-PIN-LOG',
-    'Meta keeps the log of a view until every reader in its database has committed it.',
+    'Meta keeps a view’s log until every view in the same database that reads it has committed that part.',
     ['stream-log-kept'],
     PARTIAL,
     'ckpt-backfill',
