@@ -4,61 +4,61 @@ export const fidelity = {
     modelled: {
       releases: [
         'Releases',
-        'TiKV and PD 8.5, the classic TiCDC 8.5, and TiKV-CDC for raw keys. Newer ways are not here: the new architecture of TiCDC with its write leases, GC barriers, PD as separate services, partitioned raft-kv.',
+        'TiKV and PD 8.5, the classic architecture of TiCDC 8.5, and TiKV-CDC for raw keys. Newer features are not modelled: the new architecture of TiCDC with its write leases, GC barriers, PD microservices, and partitioned raft-kv.',
       ],
       raft: [
         'Raft, one group per Region',
-        'Elections with pre-vote and check-quorum, replication with progress and flow control, snapshots, leader transfer; answers only after the disk has it.',
+        'Elections with pre-vote and check-quorum, replication with progress tracking and flow control, snapshots, and leader transfer. A peer responds only after it has written to disk.',
       ],
       regions: [
         'Regions',
-        'Epochs checked when proposed and when applied, splits, merges with prepare, commit and rollback, heartbeats and operators of PD, clients with stale routes.',
+        'Epoch checks at propose and at apply time, splits, merges with prepare, commit and rollback, PD heartbeats and operators, and clients with stale Region caches.',
       ],
       replicaChanges: [
         'Replica changes',
-        'Adding, removing and moving a replica: learner first, joint consensus, leave, and a transfer before a leader goes. Idle Regions hibernate where a story asks for it.',
+        'Adding, removing and moving a replica: add a learner, enter joint consensus, then leave it. A leader transfers leadership before it is removed. Idle Regions hibernate in stories that turn this on.',
       ],
       followerReplication: [
         'Follower replication',
-        'A proposal that TiKV never shipped, off unless a story or a person asks for it: one copy of the log per zone, passed on there. Snapshots come from the leader, the agent or the nearest peer. Learners on stores of their own stand for TiFlash; PD makes none up when such a store is lost.',
+        'A proposal that TiKV never shipped, off unless you or a story turn it on. The leader sends one copy of the log to each zone, where an agent relays it. Snapshots come from the leader, the agent or the nearest peer. Learners on dedicated stores represent TiFlash; PD does not replace them when such a store is lost.',
       ],
       replicaReads: [
         'Follower reads and stale reads',
-        'Readers in any zone choose a replica as with tidb_replica_read. Follower reads by read index, with the leader’s check of memory locks; stale and bounded reads by each replica’s safe ts, with DataIsNotReady and the client’s fallback. Other clients, and all reads of raw keys, ask the leader.',
+        'Readers in any zone choose a replica as with tidb_replica_read. Follower reads use a read index, and the leader checks memory locks. Stale reads, exact or bounded, use each replica’s safe ts, with DataIsNotReady and the client’s fallback. Other clients, and all reads of raw keys, go to the leader.',
       ],
       timestamps: [
         'Timestamps',
-        'TSO with its durable window, the causal provider with batches, renewal and flush, the lock before the timestamp, the sync gate of a new leader.',
+        'The TSO with its durable window, and the causal timestamp provider with batching, renewal and flush. A write takes its memory lock before its timestamp, and a new leader rejects writes until its timestamps are synced.',
       ],
       rawKv: [
         'RawKV, API V2',
-        'Memcomparable keys with the timestamp suffix, the deleted flag, put, get and delete through the log, compare-and-swap under latches, batches by Region, scans in both directions, TTL by the clocks of the stores. No range deletes, no atomic batches; costs of stamping and locking are modelled.',
+        'Memcomparable keys with a timestamp suffix, the delete flag, put, get and delete through the log, compare-and-swap under latches, batches per Region, forward and reverse scans, and TTL by each store’s clock. The cost of assigning timestamps and of locking is modelled. No range deletes or atomic batches.',
       ],
       changeCapture: [
         'Change capture',
-        'Observation, incremental scan, INITIALIZED, resolved ts with the leadership check by quorum, errors on split, merge and leader change. A scan reads the whole Region: the real one skips old files of tables, so lags after a transfer come out too long for those.',
+        'Observing changes, the incremental scan, INITIALIZED, the resolved ts with its quorum check of the leader, and errors on split, merge and leader change. A scan reads the whole Region, while real TiKV skips old files of table data, so for tables the lag after a leader transfer is overestimated.',
       ],
       failures: [
         'Failures',
-        'Crash and restart from what was durable, pause, cut and slow and lossy links, slow and stalled disks, clocks that are off or drift.',
+        'Crashes with a restart from durable state, process pauses, links that are cut, slow or lossy, slow or stalled disks, and clock offset and drift.',
       ],
       hlc: [
         'Timestamps of the first design',
-        'Where a story asks for it, each store has a hybrid clock, and Region-Max-TS orders writes when leadership moves. A published resolved ts is not part of that maximum. Raftide closes this hole with a rule of its own, R-HLC-RESOLVED: stores pass the resolved ts on with their Raft messages, and keep it across a crash at no cost.',
+        'In stories that turn it on, each store has a hybrid logical clock, and Region-Max-TS keeps writes in order across leader changes. That maximum does not include a published resolved ts. Raftide closes this gap with a rule of its own, R-HLC-RESOLVED: stores include the resolved ts in their Raft messages, and keep it across a crash at no simulated cost.',
       ],
     },
     simplified: {
       captureCluster: [
         'Capture cluster',
-        'A mixture: rows, sink and timings of TiKV-CDC, scheduling and transactions of the classic TiCDC. Not the new architecture of TiCDC. Leases, owner election, spans with two-phase scheduling, puller, sorter with its gate, sink workers with key affinity, checkpoints, taking over from a dead capture.',
+        'A hybrid: rows, sink and timings follow TiKV-CDC, while scheduling and transactions follow the classic TiCDC, not its new architecture. It has leases, owner election, two-phase scheduling of spans, a puller, a sorter that waits for the resolved ts, sink workers with key affinity, checkpoints, and failover when a capture crashes.',
       ],
       targets: [
         'Queues, object storage, SQL databases',
-        'Messages, files and statements are those of the real sinks: Canal-JSON, Open Protocol, CSV, with watermarks, index and schema; INSERT, UPDATE, DELETE and REPLACE in transactions. The queue is one broker without replicas, the object store and the database one server each. A schema change is one transaction, without TiDB’s intermediate states and its metadata lock. No Avro, no large-message handling.',
+        'Messages, files and statements match those of the real sinks: Canal-JSON, Open Protocol and CSV, with watermarks, index files and schema files; INSERT, UPDATE, DELETE and REPLACE in transactions. The queue is one broker without replicas, and the object store and the database are one server each. A schema change is one transaction, without TiDB’s intermediate states or metadata lock. No Avro or large-message handling.',
       ],
       pdAndEtcd: [
         'PD and etcd',
-        'Each member of PD has a member of etcd inside, replicated by the same Raft core as Regions. They elect a leader, and PD saves everything there under the guard of its lease. Clients talk to one member of etcd at a time, and it keeps its whole log. In older stories, and where a document says so, etcd is one server of its own, so that each can fail alone.',
+        'Each PD member embeds an etcd member, replicated by the same Raft core as Regions. The members elect a leader, and PD saves all its state in etcd, guarded by its lease. A client talks to one etcd member at a time, and etcd never compacts its log. In older stories, and in documents that ask for it, etcd is a single separate server, so that PD and etcd can fail independently.',
       ],
       rocksdb: [
         'RocksDB',
@@ -66,15 +66,15 @@ export const fidelity = {
       ],
       network: [
         'Network',
-        'Ordered connections with latency, jitter and bandwidth. No gRPC or HTTP/2 flow control, no TLS; loss shows as a broken connection. By hand one message can be dropped, delayed or repeated: a raft message may be missing alone or come twice, any other breaks its connection.',
+        'Ordered connections with latency, jitter and bandwidth. No gRPC or HTTP/2 flow control, and no TLS. Packet loss appears as a broken connection. You can drop, delay or duplicate a single message: a Raft message can be lost on its own or arrive twice, while losing any other message breaks its connection.',
       ],
       diskWrites: [
         'Disk writes',
-        'One batch of Raft log per store and fsync; apply writes without waiting for a disk of its own, unless a fault has io=all.',
+        'Each store writes one batch of Raft log entries per fsync. Applying entries does not wait for the disk, unless a fault has io=all.',
       ],
       eventFeed: [
         'Event feed',
-        'The event feeds of the stores have a memory quota, and so have the sorters of a changefeed with a sink URI. Those of one that writes to the downstream cluster never hold anything up.',
+        'The stores’ event feeds have a memory quota, as do the sorters of a changefeed with a sink URI. The sorters of a changefeed that writes to the downstream cluster never apply backpressure.',
       ],
       cpuTime: [
         'CPU time',
@@ -82,61 +82,63 @@ export const fidelity = {
       ],
       timeScales: [
         'Time scales',
-        'A story may run slow clocks (elections, leases) faster so that it can be watched; it says so.',
+        'A story may shorten slow timers, such as election timeouts and leases, to be easier to watch. It says so when it does.',
       ],
       sink: [
         'Sink',
-        'Writes to the downstream cluster through the same RawKV protocol; batches are limited by entries and bytes.',
+        'Writes to the downstream cluster through the same RawKV protocol as clients. Batches are limited by entry count and by size.',
       ],
-      sizes: ['Sizes', 'Values are counted in bytes for disk and network, their contents are short.'],
+      sizes: [
+        'Sizes',
+        'A value counts at its full size in bytes for disk and network, but its actual content is short.',
+      ],
       transactions: [
         'Transactions',
-        'Percolator with optimistic and pessimistic locks, async commit and one-phase commit. A client writes in batches by Region, reads one key a call, and its thread goes on only when its secondaries are committed. ' +
-          'Left out: SQL, indexes, read committed, the saved timestamp of an autocommit statement, the fallback by max commit ts, fair locking and pipelined DML. A key of the form t1_r42 stands for a record of a table.',
+        'Percolator with optimistic and pessimistic locks, async commit and one-phase commit. A client batches its writes by Region, reads one key per call, and starts its next transaction only after its secondaries are committed. Left out: SQL, indexes, read committed, the timestamp that an autocommit statement avoids fetching, the max commit ts fallback, fair locking and pipelined DML. A key such as t1_r42 represents a row of a table.',
       ],
       garbageCollection: [
         'Garbage collection',
-        'The worker that moves the safe point runs within PD’s leader. It keeps the life time of versions, the safe points of services and their TTL, and waits for old locks, which the real one resolves. A store drops all that it may as soon as it hears of a new safe point, not when a compaction comes by. A client holds the safe point below its running transactions. If it cannot reach PD, they fail with error 9006; the store notices that, where the real client does. Ten minutes, unless a story asks for less.',
+        'The worker that advances the GC safe point runs in the PD leader. It respects the GC life time and the service safe points with their TTLs. It waits for old locks, whereas the real worker resolves them. A store removes old versions as soon as it learns of a new safe point, not during compaction. A client keeps the safe point below its running transactions. If it cannot reach PD, they fail with error 9006, which the store detects here and the client in the real system. The life time is ten minutes, unless a story shortens it.',
       ],
       transactionsDownstream: [
         'Transactions downstream',
-        'Written by one worker per table, in transactions of the downstream cluster that hold upstream ones whole. A capture that sees a Region’s resolved ts stand still resolves its dead locks upstream; it goes by its own clock for that, not by PD’s.',
+        'One worker per table writes them, and a downstream transaction always contains whole upstream transactions. When a Region’s resolved ts is stuck, the capture resolves its abandoned locks upstream. It times this by its own clock, not by PD’s.',
       ],
       balancing: [
         'Balancing',
-        'PD’s schedulers (balance-leader, balance-region, hot-region, evict-slow-store) and checkers (placement rules, merge, joint state) have the real tolerances and limits, and are off unless a story or a person switches them on. There are no witnesses, and Regions with learners are not merged.',
+        'PD’s schedulers (balance-leader, balance-region, hot-region, evict-slow-store) and checkers (placement rules, merge, joint state) use the real tolerances and limits, and are off unless you or a story turn them on. There are no witnesses, and Regions with learners are not merged.',
       ],
       yourOwnCluster: [
         'Your own cluster',
-        'Replicas, leaders, sizes, disks, region weights, store limits, placement rules and the shares of the load are those of the dump. The data itself, the rate of requests, changefeeds and leader weights are not. A full disk gets no replicas, but refuses no write. Lagging replicas catch up at once. Above a thousand Regions, neighbours are joined, and counts are those of the joined ones.',
+        'Replicas, leaders, sizes, disks, region weights, store limits, placement rules and the distribution of load come from the dump. The data itself, the request rate, changefeeds and leader weights do not. A full disk gets no new replicas, but still accepts writes. Lagging replicas catch up at once. Above a thousand Regions, adjacent ones are combined, and counts refer to the combined Regions.',
       ],
       storeChanges: [
-        'Stores that come and go',
-        'A store leaves as with pd-ctl store delete and joins with a new id, as with tiup scale-out. A Tombstone runs on until a new store gets its address. That store refuses a capture that asks for the old id; real TiCDC fails earlier, when it asks PD about that id. Unsafe recovery works in rounds of reports, as in PD, but needs fewer: a forced leader demotes the lost voters without being told.',
+        'Adding and removing stores',
+        'A store is removed as with pd-ctl store delete, and added with a new id as with tiup scale-out. A Tombstone store keeps running until a new store takes its address. The new store rejects a capture that asks for the old id; real TiCDC fails earlier, when it looks up that id in PD. Unsafe recovery works in rounds of reports, as in PD, but needs fewer rounds: a forced leader demotes the lost voters on its own.',
       ],
       streaming: [
         'Streaming',
-        'After RisingWave, which has checkpoints per database; the other scopes and most query policies are its past or proposals. A view is one actor that stays on its compute node. Logs carry only committed changes, tables wait for watermarks, and storage has no compactor and no cache.',
+        'Modelled on RisingWave, which checkpoints per database. The other checkpoint scopes and most query policies are its earlier designs or proposals. A view is one actor that stays on its compute node. Logs carry only committed changes, tables wait for watermarks, and storage has no compactor or cache.',
       ],
       disasterRecovery: [
         'Disaster recovery',
-        'Syncpoints, the redo log and flashback follow TiCDC and TiKV. Undo follows a proposal that never shipped. In most stories two spans stand for two tables. Stories write a syncpoint every 2 s; TiCDC allows no less than 30 s. A flashback goes only to one of the eight newest syncpoints. Recovery times are those of ten accounts.',
+        'Syncpoints, the redo log and flashback follow TiCDC and TiKV. Undo follows a proposal that never shipped. In most stories, two spans represent two tables. Stories write a syncpoint every 2 s, whereas TiCDC’s minimum is 30 s. A flashback can go back only to one of the eight latest syncpoints. Recovery times are for a data set of ten accounts.',
       ],
       backupAndRestore: [
         'Backup and restore',
-        'Raw keys only, with the safe interval, the service safe point, the rate limit and the checksum of TiKV-BR. The tool reads and writes the keys itself. With the real one, stores write and ingest SST files.',
+        'Raw keys only, with the safe interval, the service safe point, the rate limit and the checksum of TiKV-BR. Here the tool reads and writes the keys itself, whereas with real TiKV-BR the stores write and ingest SST files.',
       ],
       captureLease: [
-        'The end of a capture’s lease',
-        'With raw keys the owner hands the spans on at once, as in TiKV-CDC. With tables alone it first waits for half the lease, and at least 5 s, as in TiCDC. The setting ticdc.captureRemoveTtlUs overrides both.',
+        'When a capture’s lease expires',
+        'With raw keys, the owner reassigns the spans immediately, as in TiKV-CDC. With only tables, it first waits for half the lease, and at least 5 s, as in TiCDC. The setting ticdc.captureRemoveTtlUs overrides both.',
       ],
       followerReads: [
         'Reads across zones',
-        'A read is one call for each key, and takes no CPU time. A store counts as slow only after a timeout. A stale read stays stale while the leader is unreachable; in 8.5 no retry does. After a snapshot, a split or a merge, a replica waits for a newer safe ts, and a leader scans its locks in no time. A follower keeps its waiting reads through an election. No closest-adaptive, no reads by load, and no schema lease, which would stop a TiDB that is cut off.',
+        'A read makes one call per key, and takes no CPU time. A store counts as slow only after a timeout. While the leader is unreachable, a stale read is retried as a stale read; in 8.5 retries never are. After a snapshot, a split or a merge, a replica waits for a newer safe ts. A leader scans its locks instantly. A follower keeps its pending reads through an election. Left out: closest-adaptive, load-based replica reads, and the schema lease, which would stop a partitioned TiDB.',
       ],
       bdr: [
-        'Replication in both directions',
-        'Source ids and their filter follow TiCDC’s BDR mode, for two clusters and without DDL. The downstream cluster has one capture. Sinks mark their writes only in this mode. A row that comes back replaces the row there; a real sink may fail on the duplicate key instead.',
+        'Bidirectional replication',
+        'Source ids and their filter follow TiCDC’s BDR mode, for two clusters and without DDL. The downstream cluster has one capture. Sinks mark their writes only in this mode. A row that is replicated back to its source overwrites the row there; a real sink may fail with a duplicate key error instead.',
       ],
     },
     ignored: {

@@ -3,167 +3,175 @@ import type { TermId } from '../terms.ts';
 /** What each term means. */
 const meanings: Readonly<Record<TermId, string>> = {
   leader:
-    'The one peer of a Raft group that takes proposals in a term. It appends them to its log, replicates them, and counts an entry as committed when a majority has it on disk. There is at most one leader in each term.',
+    'The one peer of a Raft group that accepts proposals in a term. It appends them to its log and replicates them. An entry is committed once a majority has it on disk. Each term has at most one leader.',
   follower:
-    'A peer that accepts what the leader of its term sends, answers votes, and starts an election when it hears nothing for its election timeout.',
+    'A peer that replicates the leader’s log and votes in elections. It starts an election if it hears nothing from the leader for an election timeout.',
   candidate:
-    'A peer that has raised its term and asks the others for votes. It becomes leader with a majority, or follower when another one leads that term or a newer one.',
+    'A peer that has incremented its term and is asking the others for votes. It becomes leader if a majority votes for it, or follower if it finds a leader of the same or a newer term.',
   learner:
-    'A peer that receives the log but does not count towards majorities. A new replica starts as one, so that it does not slow commits down while it catches up.',
-  voter: 'A peer whose acknowledgement counts for commits and whose vote counts in elections.',
-  role: 'What a peer is at this moment: leader, follower, candidate, pre-candidate or learner.',
-  term: 'Raft’s logical clock: a number that grows with each election. Messages of an older term are ignored or answered with the newer one, so a deposed leader learns that its time is over.',
+    'A peer that receives the log but does not count towards a majority. A new replica starts as a learner, so that it does not slow down commits while it catches up.',
+  voter: 'A peer that counts towards the majority, both for commits and in elections.',
+  role: 'A peer’s current Raft state: leader, follower, candidate, pre-candidate or learner.',
+  term: 'Raft’s logical clock: a number that increases with each election. A message from an older term is ignored or answered with the newer term, which tells an old leader that it has been replaced.',
   election:
-    'How a Raft group gets a leader: a peer raises the term, votes for itself and asks the others; a majority makes it leader.',
+    'How a Raft group chooses a leader. A peer increments its term, votes for itself and asks the others for their votes. With a majority, it becomes leader.',
   'election-timeout':
-    'How long a follower waits without hearing from a leader before it starts an election. It is drawn at random from [10, 20) ticks, so that rarely two start at once.',
-  vote: 'A peer gives one in each term, only to a candidate whose log is at least as recent as its own, and writes it to disk before it answers.',
+    'How long a follower waits without hearing from a leader before it starts an election. It is drawn at random from [10, 20) ticks, so that two peers rarely start at once.',
+  vote: 'A peer votes at most once per term, and only for a candidate whose log is at least as up to date as its own. It writes the vote to disk before it responds.',
   'pre-vote':
-    'A question before an election: would you vote for me? The term is raised only when a majority says yes, so a peer that was cut off does not disturb a working leader when it returns.',
+    'A trial round before an election. A peer increments its term only if a majority would vote for it, so a peer that rejoins after a network partition does not disrupt a healthy leader.',
   quorum:
-    'More than half of the voters. Any two have a member in common, which is why what one has acknowledged cannot be unknown to the next leader.',
+    'More than half of the voters. Any two quorums share a member, so the next leader always has every entry that a quorum has committed.',
   committed:
-    'An entry that can no longer be lost: a majority has it on disk, and it is of the leader’s own term or stands before one that is. Of a transaction: all its writes take effect, and it can no longer be rolled back. Of a view’s epoch: its state is durable, and queries read it.',
+    'A log entry is committed when it can no longer be lost: a majority has it on disk, and it is from the leader’s own term or precedes such an entry. For a transaction: all its writes take effect, and it can no longer be rolled back. For a view’s epoch: its state is durable, and queries can read it.',
   applied:
-    'The entry has been carried out on this peer’s data. Applying follows committing on each store by itself, so replicas can be at different places.',
-  persisted: 'On this peer’s disk. What is not yet there is lost in a crash and must not be acknowledged.',
+    'The log entry has been executed on this peer’s data. Each store applies committed entries at its own pace, so replicas can be at different positions.',
+  persisted:
+    'Written to this peer’s disk. Anything that is not yet persisted is lost in a crash, and must not be acknowledged.',
   progress:
-    'What a leader knows of a follower: what it surely has (match), what to send next, and whether it is being probed, replicated to in a stream, or sent a snapshot.',
+    'What a leader tracks for each follower: the last entry known to be replicated (match), the next entry to send, and whether the follower is being probed, receiving a stream of entries, or receiving a snapshot.',
   match:
-    'The last entry of which the leader knows that a follower has it on disk. Commits are the median of these.',
+    'The index of the last entry that the leader knows a follower has on disk. The commit index is the median of the voters’ match indexes.',
   snapshot:
-    'The state of a Region as a whole, sent to a peer for which the leader no longer has the log entries. The peer drops what it had and starts from it. Of a read, scan or backfill: the data as of one moment, whatever is written afterwards.',
+    'A full copy of a Region, sent to a peer when the leader no longer has the log entries that the peer needs. It replaces the peer’s data. For a read, scan or backfill: the data as of one moment, unaffected by later writes.',
   heartbeat:
-    'A leader’s message that it is still there; it also tells how far entries are committed. Regions report to PD, and stores and captures to their coordinators, by heartbeats too.',
+    'A periodic message in which a leader tells its followers that it is alive, along with the commit index. Regions also report to PD by heartbeat, as do stores and captures to their coordinators.',
   'joint-consensus':
-    'How the members of a group change safely: for a while both the old and the new set of voters must agree to everything.',
+    'Raft’s way to change a group’s members safely. During the change, every decision needs a majority of both the old and the new voters.',
   'transfer-leader':
-    'The leader lets a chosen follower catch up and tells it to start an election at once. Writes are refused in between.',
+    'The leader brings a chosen follower up to date, then tells it to start an election immediately. Writes are rejected during the transfer.',
   lease:
-    'A time for which its holder may rely on nobody having taken its place. A leader answers reads by it without asking the others; captures and the leader of PD hold theirs in etcd. It is as safe as the clocks are.',
+    'A period during which the holder can assume that it has not been replaced. A leader with a lease serves reads without contacting its followers. Captures and the PD leader hold their leases in etcd. A lease is only as reliable as the clocks.',
   'read-index':
-    'A read without a lease: the leader notes what is committed, confirms by a round of heartbeats that it still leads, and answers when that much is applied.',
+    'A way to read without a lease. The leader records its commit index, confirms with a round of heartbeats that it is still the leader, and responds once it has applied the log up to that index.',
   hibernate:
-    'An idle Region stops its ticks and heartbeats until something wakes it: many idle Regions then cost nothing.',
-  store: 'A TiKV server. It holds one peer of many Regions, their raft logs and their data.',
+    'An idle Region stops its ticks and heartbeats until something wakes it, so that large numbers of idle Regions add no overhead.',
+  store:
+    'A TiKV server. It holds replicas of many Regions, at most one of each, with their Raft logs and data.',
   region:
-    'A contiguous range of keys, replicated by a Raft group of its own. Regions split and merge as data and load ask for it.',
-  peer: 'One replica of a Region, on one store. It has an id of its own: a replica that was removed and comes back is another peer.',
+    'A contiguous range of keys, replicated by its own Raft group. Regions split and merge as data size and load change.',
+  peer: 'One replica of a Region, on one store. Each peer has its own id, so a replica that is removed and added again is a new peer.',
   epoch:
-    'Two numbers of a Region: confVer grows when its peers change, version when its range does. A request with an old one is refused, and the client learns the new borders. Of a materialized view: the time between two barriers.',
+    'A Region’s two version numbers: confVer increases when its peers change, and version when its key range changes. A request with a stale epoch is rejected, and the client learns the new range. For a materialized view: the interval between two barriers.',
   split:
-    'A Region is cut in two at a key by an entry of its log. Both parts live on the same stores, and the version of their epochs grows.',
+    'A Raft log entry divides a Region in two at a given key. Both new Regions stay on the same stores, and their epoch version increases.',
   merge:
-    'A Region is swallowed by its neighbour: it stops taking writes (prepare), the neighbour waits on each store until the local peer has everything, then takes over the range (commit), or the whole is called off (rollback).',
+    'A source Region is merged into an adjacent target Region. The source stops accepting writes (prepare). On each store, the target waits for the source’s peer to catch up, then takes over its range (commit). A merge can also be cancelled (rollback).',
   'prepare-merge':
-    'The admin entries of a merge: the source freezes itself with PrepareMerge; the target takes it over with CommitMerge; RollbackMerge gives the source its life back.',
-  az: 'An availability zone (AZ) or a data centre: stores that fail together. PD spreads the replicas of each Region over zones; traffic between them is slower and costs money.',
-  pd: 'Placement driver: knows all stores and Regions, orders replicas and leaders to move, and grants timestamps.',
+    'The admin log entries of a merge. PrepareMerge stops writes to the source Region, CommitMerge makes the target take it over, and RollbackMerge returns the source to service.',
+  az: 'An availability zone (AZ) or a data centre: a group of stores that can fail together. PD spreads the replicas of each Region across zones. Traffic between zones is slower and costs money.',
+  pd: 'Placement Driver. It tracks all stores and Regions, schedules replicas and leaders, and allocates timestamps.',
   operator:
-    'An order of PD to one Region, in steps: add a learner, promote it, transfer the leader, remove a peer, split, merge. Also the person who runs a cluster.',
+    'A scheduling task that PD runs on one Region, in steps such as add a learner, promote it, transfer the leader, remove a peer, split or merge. Also the person who runs a cluster.',
   fsync:
-    'The moment at which written data is safe from a crash. Entries that arrive meanwhile share the next one.',
+    'The call that makes written data survive a crash. Entries that arrive during one fsync are batched into the next.',
   'clock-skew':
     'How far a process’s wall clock is off, and how fast it drifts. Leases and TTLs depend on clocks; timestamps from PD do not.',
-  ts: '64 bits: milliseconds in the upper 46, a counter in the lower 18. Shown here as milliseconds · counter.',
-  tso: 'Timestamp oracle: the leader of PD grants timestamps that grow over the whole cluster, 262,144 for each millisecond at most.',
+  ts: 'A 64-bit number: milliseconds in the upper 46 bits, and a counter in the lower 18. Shown here as milliseconds · counter.',
+  tso: 'Timestamp oracle. The PD leader allocates timestamps that increase across the whole cluster, at most 262,144 per millisecond.',
   'tso-window':
-    'The bound up to which PD may grant timestamps. It is saved in etcd before it is used; a new leader starts behind it, so that timestamps never go back.',
+    'The upper bound on the timestamps that PD may allocate. PD saves it in etcd before using it, and a new leader starts above it, so that timestamps never go back.',
   'causal-ts':
-    'The timestamp of a raw write: of two writes to a key, the one that happened later has the larger one, whichever store led. Without it a downstream cluster would keep the older value.',
+    'The timestamp of a RawKV write. Of two writes to a key, the later one has the larger timestamp, even if the leader changed in between. Otherwise a downstream cluster would keep the older value.',
   'causal-provider':
-    'The part of a store that stamps raw writes from a batch of timestamps fetched from PD ahead of need.',
+    'The component of a store that assigns timestamps to RawKV writes, from batches that it prefetches from PD.',
   flush:
-    'A new leader throws its cached timestamps away and fetches fresh ones before it takes writes: a cached one may be older than what its predecessor acknowledged. Of a sink or a log: what was buffered is written out. In streaming SQL, FLUSH forces a checkpoint.',
-  hlc: 'Hybrid logical clock: milliseconds of a physical clock with a counter. The first design gave every store its own, and moved them forward by what raft entries carry.',
+    'A new leader discards its cached timestamps and fetches new ones before it accepts writes, because a cached one may be older than a write that the previous leader acknowledged. For a sink or a log: writing out buffered data. In streaming SQL, FLUSH forces a checkpoint.',
+  hlc: 'Hybrid logical clock: physical milliseconds plus a counter. In the first design each store had its own, advanced by the timestamps in Raft entries.',
   'region-max-ts':
-    'The largest timestamp among the applied writes of a Region, kept on each store in the first design. A new leader moves its clock past it.',
+    'The largest timestamp among the applied writes of a Region, kept on each store in the first design. A new leader advances its clock past it.',
   'safe-point':
-    'Versions older than this may be thrown away. A changefeed keeps it behind its checkpoint, so that it can read again what it has not delivered.',
+    'Garbage collection may remove versions that were overwritten or deleted before this timestamp. A changefeed keeps it below its checkpoint, so that it can reread changes that it has not yet delivered.',
   rawkv:
-    'TiKV’s interface for single keys without transactions. With API V2 each version carries a timestamp, which is what makes capturing it possible.',
+    'TiKV’s non-transactional key-value API. With API V2, each version has a timestamp, which makes change data capture possible.',
   'memory-lock':
-    'A lock in the leader’s memory from before a write gets its timestamp until it is applied. The resolved ts may not pass it, so that no write appears below what was promised.',
+    'A lock in the leader’s memory, held from before a write gets its timestamp until the write is applied. The resolved ts cannot pass it, so no write appears below a published resolved ts.',
   latch: 'Serializes commands on the same keys inside one store, before they are proposed.',
   percolator:
-    'Transactions over many Regions: lock every key (prewrite), then commit the primary, which decides for all, then the others.',
+    'The protocol for transactions across Regions. It locks every key (prewrite), commits the primary key, which decides the outcome, and then commits the other keys.',
   primary:
-    'The key of a transaction whose lock decides its fate: who meets another of its locks asks there. In a table, the primary key identifies a row.',
+    'The key whose lock decides whether a transaction commits. A request that runs into one of the transaction’s other locks checks its status there. In a table, the primary key identifies a row.',
   'start-ts':
     'A transaction reads as of its start ts; its writes are visible from its commit ts on. Both come from PD.',
   'async-commit':
-    'A transaction is acknowledged as soon as all its locks are written: the commit ts follows from what is stored in them.',
+    'A transaction is acknowledged as soon as all its locks are written. Its commit ts is computed from the timestamps stored in those locks.',
   'one-pc':
-    'A transaction whose keys make one batch in one Region commits with that one request. It writes no lock, and takes one round of Raft.',
+    'A transaction whose keys fit in one batch for one Region commits in a single request. It writes no lock, and takes one round of Raft.',
   'pessimistic-lock':
-    'A lock that a statement takes before the commit. It stops other writers, but no reader and no resolved ts, and is usually only in the leader’s memory.',
+    'A lock that a statement takes before the commit. It blocks other writers, but not reads or the resolved ts, and is usually kept only in the leader’s memory.',
   'for-update-ts':
-    'The timestamp at which a pessimistic transaction locks and reads a key. If the key has a newer version, the statement is repeated with a fresh one.',
-  ttl: 'A lifetime of a value. It ends by the clock of the store that is asked.',
-  cdc: 'Change data capture: every applied change of a key range as a stream, with guarantees about what cannot come any more.',
-  endpoint: 'The worker of a store that serves capture: one queue for everything, in order.',
+    'The timestamp at which a pessimistic transaction locks and reads a key. If the key has a newer version, the statement is retried with a new timestamp.',
+  ttl: 'Time to live: how long a value lasts. Expiry is judged by the clock of the store that serves the request.',
+  cdc: 'Change data capture: a stream of every change applied to a key range, with resolved timestamps that say how far the stream is complete.',
+  endpoint:
+    'The worker in a store that serves CDC subscriptions. It processes all events in order, from a single queue.',
   'observe-id':
-    'Names one observation of a Region from its beginning to its end. What an older one still sends is dropped.',
+    'Identifies one period during which a store observes a Region’s changes. Events that carry an older id are dropped.',
   'incremental-scan':
-    'What a subscription reads first: everything in the Region newer than where it starts. New changes are sent meanwhile; resolved ts is not, until it is done.',
-  initialized: 'The mark in the stream that the scan is complete. From here on resolved ts may be sent.',
+    'The first step of a subscription: reading everything in the Region that is newer than the subscription’s start. New changes are sent during the scan, but no resolved ts is sent until it finishes.',
+  initialized:
+    'The event that marks the end of the incremental scan. Only after it can a resolved ts be sent.',
   'resolved-ts':
-    'A guarantee: no change with a timestamp up to it will be seen for the first time any more. A store gives it only after a quorum confirmed that it leads.',
+    'A guarantee that every change up to this timestamp has been sent: no new one will follow. A store publishes it only after a quorum has confirmed that it is still the leader.',
   'check-leader':
-    'Asks the other stores whether they agree who leads each Region. Without a quorum of them no resolved ts is given.',
+    'A request that asks the other stores to confirm the leader of each Region. No resolved ts is published without a quorum of confirmations.',
   'safe-ts':
-    'The resolved ts of one replica: it has applied every commit up to this timestamp, so it can answer reads up to there alone.',
+    'The resolved ts of one replica. The replica has applied every commit up to this timestamp, so it can serve reads up to it without contacting the leader.',
   'stale-read':
-    'A read as of a moment in the past. A replica whose safe ts has reached that moment answers alone; any other says DataIsNotReady, and the client asks the leader.',
+    'A read at a timestamp in the past. Any replica whose safe ts has reached that timestamp serves it locally. Other replicas return DataIsNotReady, and the client retries on the leader.',
   'follower-read':
-    'A read of the present at a follower. The follower asks the leader for its commit index, and answers once it has applied that far.',
+    'A read of the latest data from a follower. The follower asks the leader for its commit index, and responds once it has applied the log up to that index.',
   capture:
-    'A server that subscribes to changes, sorts them and writes them to the downstream cluster. It lives in etcd under a lease; after losing it it comes back as another one.',
-  owner: 'The capture that was elected to run the changefeeds: it hands out spans and advances checkpoints.',
-  changefeed: 'A replication task: which keys, from when, to where.',
-  span: 'A changefeed’s share of the keys that one capture carries at a time.',
+    'A server that subscribes to changes, sorts them and writes them to the downstream cluster. It registers in etcd with a lease. If the lease expires, it rejoins with a new id.',
+  owner:
+    'The capture that is elected to manage the changefeeds. It assigns spans to captures and advances checkpoints.',
+  changefeed:
+    'A replication task. It defines which keys to replicate, from which timestamp, and to which target.',
+  span: 'A key range of a changefeed, replicated by one capture at a time.',
   'replication-set':
-    'What the owner knows of a span: Absent, Prepare, Commit, Replicating or Removing, and which capture is primary. Two phases see to it that never two captures write it.',
+    'The owner’s record of a span: its state (Absent, Prepare, Commit, Replicating or Removing), and which capture is its primary. Two-phase scheduling ensures that two captures never write the span at once.',
   mounter:
-    'The part of a capture that turns a row’s bytes into cells, by the schema that its table had just before the row’s commit ts.',
+    'The component of a capture that decodes a row’s bytes into columns, using the table’s schema as of just before the row’s commit ts.',
   'schema-change':
-    'A statement that changes a table’s definition, such as ADD COLUMN or TRUNCATE. Upstream commits it as a row of the job table, and the target must get it between the same rows.',
+    'A statement (DDL) that changes a table’s definition, such as ADD COLUMN or TRUNCATE. Upstream commits it as a row of the DDL job table. The target must receive it in the same order relative to the table’s rows.',
   puller:
-    'The part of a capture that subscribes to the Regions of a span and follows them when they split, merge or move.',
+    'The component of a capture that subscribes to the Regions of a span, and resubscribes when they split, merge or move.',
   frontier:
-    'The smallest resolved ts over all keys of a span. A range that nobody is subscribed to holds it where it is.',
-  sorter: 'Puts changes in the order of their timestamps and lets them pass up to the resolved ts.',
-  sink: 'Writes changes to the downstream cluster in batches; changes of one key keep their order.',
+    'The minimum resolved ts over all keys of a span. It cannot advance while any part of the span has no subscription.',
+  sorter: 'Sorts changes by timestamp, and outputs those at or below the resolved ts.',
+  sink: 'Writes changes to the downstream cluster in batches, keeping the changes to each key in order.',
   checkpoint:
-    'Everything up to this timestamp is safe on the downstream cluster. It never goes back and never passes the resolved ts. Of materialized views: their state at a barrier, committed.',
-  'checkpoint-lag': 'How old a checkpoint or a resolved ts is: time by PD minus its milliseconds.',
-  rpo: 'Recovery point objective: how much of the newest data would be missing if the upstream cluster were lost now. It is the checkpoint lag.',
+    'Every change up to this timestamp has been written to the downstream cluster. It never goes back and never passes the resolved ts. For materialized views: their committed state at a barrier.',
+  'checkpoint-lag':
+    'How far a checkpoint or a resolved ts is behind: PD’s current time minus the timestamp’s physical time.',
+  rpo: 'Recovery point objective: how much recent data would be missing if the upstream cluster were lost now. It equals the checkpoint lag.',
   rto: 'Recovery time objective. Here: the time from a disaster until a client commits a transaction in the downstream cluster.',
   syncpoint:
-    'A pair of timestamps that a changefeed writes downstream: the downstream cluster at the second equals upstream at the first. Together the pairs are the TSO map.',
+    'A pair of timestamps, one upstream and one downstream, at which the two clusters hold the same data. A changefeed writes these pairs downstream, where they form the TSO map.',
   'redo-log':
     'A changefeed’s changes, written to an object store before they go downstream. After a disaster, applying it rolls the downstream cluster forward to a consistent state.',
   undo: 'A recovery method that rolls the downstream cluster back to its last syncpoint, by writing the inverse of its changes since then. It was proposed for TiCDC and never built.',
   agent:
     'In follower replication, the replica that receives the leader’s entries for its zone and relays them to the other replicas there.',
-  etcd: 'A small replicated store for metadata: leases, elections, revisions. Captures and PD coordinate through it.',
-  revision: 'A number that grows with each change in etcd. An election’s revision fences off who led before.',
+  etcd: 'A small replicated key-value store for metadata, with leases, elections and revisions. Captures and PD coordinate through it.',
+  revision:
+    'A number that increases with every change in etcd. The revision of an election is used to fence off earlier leaders.',
   invariant:
-    'Something that must be true at every moment. A check folds over everything that happens and names the first event that broke it.',
+    'A property that must hold at all times. A check reads every event of the run, and reports the first one that violates it.',
   liveness:
-    'That something good happens in the end. Here: when nothing moves for long, the check names what holds it up.',
+    'The property that the system eventually makes progress. If nothing advances for a long time, the check reports what is blocking it.',
   history:
-    'Operations appear to happen at one instant between their call and their answer. Judged from what clients saw, not from how it was done.',
+    'Each operation appears to take effect at one instant between its request and its response. The check uses only what clients observed, not the servers’ internal state.',
   fingerprint:
-    'A hash over everything that has happened in a run. The same run gives the same one in Node and in every browser.',
+    'A hash of every event in a run. The same run has the same fingerprint in Node and in every browser.',
   keyframe:
-    'A copy of the whole simulated state. Going back restores the newest one before the moment and replays from there, comparing every record.',
+    'A copy of the whole simulated state. To go back in time, Raftide restores the latest keyframe before that moment and replays from there, comparing every record.',
   'materialized-view':
-    'The stored result of a query, which a streaming database keeps up to date change by change.',
+    'The stored result of a query, which a streaming database updates incrementally with each change.',
   barrier:
-    'In a changefeed: a timestamp that no row may pass yet, such as that of a schema change. In materialized views: a marker that travels with the rows and ends an epoch. When all views of a graph have passed it, their state can be committed.',
+    'In a changefeed: a timestamp that rows may not pass yet, such as that of a pending schema change. In materialized views: a marker that flows with the rows and ends an epoch. Once it has passed through all views of a graph, their state can be committed.',
   'partial-checkpoint':
-    'A commit of some materialized views without the others. Each view has its own committed epoch, so a slow one holds fewer back.',
+    'A commit of some materialized views without the others. Each view has its own committed epoch, so a slow view delays fewer of the others.',
 };
 
 export const glossary = { meanings };
