@@ -239,7 +239,7 @@ describe('placement rules', () => {
     );
     expect(run.layoutAt(9)).toEqual(['1* 2 3 4 5 6 7L 9L']);
     expect(told(run.engine.impossible({ do: 'addPeer', region: 1, store: 10 }))).toMatch(
-      /takes only learners/,
+      /can hold only learners/,
     );
     expect(told(run.engine.impossible({ do: 'addStore', az: 'az-1', labels: 'zone=x' }))).toMatch(
       /^expected labels/,

@@ -105,13 +105,13 @@ describe('schema changes', () => {
 
   test.each([
     ['op=addColumn table=journal', 'addColumn needs the parameter column'],
-    ['op=addColumn table=journal column=note', 'bank.journal has a column note already'],
+    ['op=addColumn table=journal column=note', 'bank.journal already has a column note'],
     ['op=addIndex table=journal column=fee', 'has no column fee'],
-    ['op=truncateTable table=journal to=x', 'truncateTable takes no parameter to'],
+    ['op=truncateTable table=journal to=x', 'truncateTable does not take the parameter to'],
     ['op=dropTable table=ledger', 'the tables are bank.accounts, bank.journal'],
-    ['op=renameTable table=journal to=accounts', 'bank.accounts exists already'],
-    ['op=truncateTable table=accounts', 'the bank needs bank.accounts'],
-    ['op=dropColumn table=accounts column=balance', 'the bank needs bank.accounts'],
+    ['op=renameTable table=journal to=accounts', 'bank.accounts already exists'],
+    ['op=truncateTable table=accounts', 'needs the table bank.accounts'],
+    ['op=dropColumn table=accounts column=balance', 'needs the table bank.accounts'],
   ])('ddl %s is refused', (text, reason) => {
     const action = parseAction(`ddl ${text}`);
     if (!action.ok) throw new Error(action.error);

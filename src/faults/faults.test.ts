@@ -80,12 +80,12 @@ test.each([
   [
     'slow-disk',
     { process: 'store-1', addUs: '-2s' },
-    'fault slow-disk: addUs: expected whole µs or a duration such as 300ms, at most an hour, got "-2s"',
+    'fault slow-disk: addUs: expected a whole number of µs or a duration such as 300ms, at most an hour, got "-2s"',
   ],
   [
     'slow-disk',
     { process: 'store-1', addUs: 1.5 },
-    'fault slow-disk: addUs: expected whole µs or a duration such as 300ms, at most an hour, got 1.5',
+    'fault slow-disk: addUs: expected a whole number of µs or a duration such as 300ms, at most an hour, got 1.5',
   ],
   [
     'stall-lane',

@@ -28,9 +28,7 @@ test('a stopped changefeed gets another sink and goes on there from its checkpoi
   expect(told(engine.impossible(update))).toBe('cf-1 is not stopped');
   expect(engine.act(typed('pauseChangefeed changefeed=cf-1')).ok).toBe(true);
   engine.advance(4 * S);
-  expect(told(engine.impossible(typed('updateChangefeed changefeed=cf-1')))).toBe(
-    'nothing to change is named',
-  );
+  expect(told(engine.impossible(typed('updateChangefeed changefeed=cf-1')))).toBe('specify what to change');
   expect(told(engine.impossible(typed('updateChangefeed changefeed=cf-1 sink=mysql://kafka-1/')))).toBe(
     'kafka-1 is a message queue',
   );
@@ -72,5 +70,5 @@ test('a changefeed ends when everything up to its target ts has arrived, and not
 test('whole tables are not divided', () => {
   const engine = engineOf(storyOf('sql-sink'), false);
   engine.advance(2 * S);
-  expect(told(engine.impossible(typed('splitSpans changefeed=cf-1')))).toContain('takes whole tables');
+  expect(told(engine.impossible(typed('splitSpans changefeed=cf-1')))).toContain('needs whole tables');
 });

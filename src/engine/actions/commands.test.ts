@@ -90,8 +90,8 @@ test('an impossible action is refused with the reason, and nothing happens', () 
     [{ do: 'mergeRegion', region: 6 }, /last one/],
     [{ do: 'mergeRegion', region: 1, target: 77 }, /no Region 77/],
     [{ do: 'transferLeader', region: 1, store: 9 }, /no peer on store 9/],
-    [{ do: 'transferLeader', region: 1, store: 1 }, /leads Region 1 already/],
-    [{ do: 'addPeer', region: 1, store: 2 }, /has a peer on store 2 already/],
+    [{ do: 'transferLeader', region: 1, store: 1 }, /leader of Region 1 is already on store 1/],
+    [{ do: 'addPeer', region: 1, store: 2 }, /already has a peer on store 2/],
     [{ do: 'addPeer', region: 1, store: 9 }, /no store 9/],
     [{ do: 'removePeer', region: 99, store: 1 }, /no Region 99/],
     [{ do: 'movePeer', region: 1, from: 9, to: 2 }, /no peer on store 9/],
@@ -115,7 +115,7 @@ test('an impossible action is refused with the reason, and nothing happens', () 
   expect(engine.doc.commands).toBe(before.commands);
   expect(engine.act({ do: 'kill', process: 'pd-1' }).ok).toBe(true);
   expect(told(engine.impossible({ do: 'splitRegion', region: 1 }))).toMatch(/PD has no leader/);
-  expect(told(engine.impossible({ do: 'kill', process: 'pd-1' }))).toMatch(/down already/);
+  expect(told(engine.impossible({ do: 'kill', process: 'pd-1' }))).toMatch(/already down/);
 });
 
 test('an impossible command of a document is traced as refused and listed', () => {

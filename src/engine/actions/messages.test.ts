@@ -88,7 +88,7 @@ test('what has arrived, was lost already or cannot come twice is refused with th
   const answer = firstFlight(engine, isAnswer);
   const message = flightSeq(answer.id);
   expect(told(engine.impossible({ do: 'duplicateMessage', message }))).toBe(
-    `${answer.label} travels on a stream that delivers each message once; only raft messages can come twice`,
+    `${answer.label} travels on a stream that delivers each message once; only Raft messages can be duplicated`,
   );
   engine.act({ do: 'dropMessage', message });
   expect(told(engine.impossible({ do: 'delayMessage', message, byUs: 1 }))).toBe(

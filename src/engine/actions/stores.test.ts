@@ -35,10 +35,10 @@ describe('a store that leaves', () => {
   it('is refused while too few would be left for the replicas, and says what to do', () => {
     const engine = engineAt(STORY, 2 * S);
     expect(why(engine, { do: 'deleteStore', store: 2 })).toBe(
-      'without store 2 there would be 2 stores for 3 replicas: add one first',
+      'removing store 2 would leave 2 stores for 3 replicas: add a store first',
     );
     expect(why(engine, { do: 'deleteStore', store: 9 })).toMatch(/no store 9/);
-    expect(why(engine, { do: 'cancelDeleteStore', store: 2 })).toBe('store 2 is not leaving');
+    expect(why(engine, { do: 'cancelDeleteStore', store: 2 })).toBe('store 2 is not being removed');
   });
 
   it('is emptied onto a new one, and then gone for good; the run replays from its link', () => {
@@ -51,8 +51,8 @@ describe('a store that leaves', () => {
     expect([placed(engine, 2), placed(engine, 4)]).toEqual([0, 4]);
     expect(store(engine, 2)?.service).toBe('Tombstone');
     expect(engine.violations).toEqual([]);
-    expect(why(engine, { do: 'cancelDeleteStore', store: 2 })).toBe('store 2 is Tombstone already');
-    expect(why(engine, { do: 'addPeer', region: 1, store: 2 })).toMatch(/gone for good$/);
+    expect(why(engine, { do: 'cancelDeleteStore', store: 2 })).toBe('store 2 is already Tombstone');
+    expect(why(engine, { do: 'addPeer', region: 1, store: 2 })).toMatch(/removed permanently$/);
     const replayed = engineOf(engine.doc, false);
     replayed.advance(8 * S);
     expect(replayed.fingerprint).toBe(engine.fingerprint);
@@ -88,7 +88,9 @@ describe('leaders', () => {
   it('leave a store that is to be kept free of them, and may come back afterwards', () => {
     const [engine] = after(3, [1, { do: 'evictLeader', store: 1 }]);
     expect(store(engine, 1)).toMatchObject({ leaders: 0, evicted: true });
-    expect(why(engine, { do: 'evictLeader', store: 1 })).toBe('store 1 is kept free of leaders already');
+    expect(why(engine, { do: 'evictLeader', store: 1 })).toBe(
+      'leaders are already being evicted from store 1',
+    );
     expect(engine.act({ do: 'evictLeader', store: 1, state: 'off' }).ok).toBe(true);
     expect(engine.act({ do: 'transferLeader', region: 1, store: 1 }).ok).toBe(true);
     engine.advance(4 * S);
@@ -192,7 +194,7 @@ describe('two of three replicas that are lost for good', () => {
     const [engine, events] = after(5, ...LOST);
     expect(leaderless(engine)).toBe(4);
     expect(why(engine, { do: 'removeFailedStores', stores: '1' })).toBe(
-      'PD still hears of store 1: it has not failed',
+      'PD still receives heartbeats from store 1: it has not failed',
     );
     expect(why(engine, { do: 'removeFailedStores', stores: 'two' })).toMatch(/^there is no store 0/);
     expect(engine.act({ do: 'removeFailedStores', stores: '2,3' }).ok).toBe(true);

@@ -15,7 +15,7 @@ test('a zone goes down and comes up as a whole, clients excepted; what changes n
   expect(engine.act({ do: 'killAz', az: 'az-1' })).toMatchObject({ ok: true });
   expect(health()).toContain('store down');
   expect(health().filter((each) => each.endsWith(' up'))).toEqual(['client up']);
-  expect(told(engine.impossible({ do: 'killAz', az: 'az-1' }))).toBe('no process runs in zone az-1');
+  expect(told(engine.impossible({ do: 'killAz', az: 'az-1' }))).toBe('no process is running in zone az-1');
   engine.advance(4_000_000);
   expect(engine.act({ do: 'restartAz', az: 'az-1' })).toMatchObject({ ok: true });
   engine.advance(6_000_000);

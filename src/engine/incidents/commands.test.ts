@@ -97,7 +97,7 @@ describe('an order outlasts its owner', () => {
   test('a paused changefeed has no span to move', () => {
     const { engine } = play(`10s ${PAUSE}`);
     const refusal = engine.impossible({ do: 'moveSpan', changefeed: 'cf-1', key: 't1_r0', to: 'capture-b' });
-    expect(told(refusal)).toBe('cf-1 has no spans in the state stopped');
+    expect(told(refusal)).toBe('cf-1 has no spans while it is stopped');
   });
 });
 

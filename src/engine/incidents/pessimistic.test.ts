@@ -312,11 +312,11 @@ test('expectRecovery rolls back a transaction that was left open, and the run re
 });
 
 test.each([
-  ['txnUpdate txn=b account=1', 'transaction b was never begun'],
-  ['txnBegin txn=a', 'there has been a transaction a already'],
-  ['txnBegin txn=b process=store-1', 'store-1 is no client'],
+  ['txnUpdate txn=b account=1', 'transaction b has not begun'],
+  ['txnBegin txn=a', 'the transaction name a has already been used'],
+  ['txnBegin txn=b process=store-1', 'store-1 is not a client'],
   ['txnUpdate txn=a account=8 rows=3', 'there is no account 10; the accounts are 0–9'],
-  ['txnUpdate txn=a account=1 to=2', 'both to and amount'],
+  ['txnUpdate txn=a account=1 to=2', '“to” and “amount”'],
   ['txnUpdate txn=a account=1 to=1 amount=5', 'cannot pay itself'],
 ])('%s is refused', (line, words) => {
   expect(refusalOf(['1s txnBegin txn=a', `2s ${line}`])).toContain(words);

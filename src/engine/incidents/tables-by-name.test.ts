@@ -312,10 +312,14 @@ describe('mistakes', () => {
   test.each([
     ['ddl-by-name', 'ddl op=renameTable table=journal,drafts to=x', 'one new name for each table'],
     ['ddl-by-name', 'ddl op=dropTable table=journal,drafts', 'dropTable takes one table'],
-    ['ddl-by-name', 'ddl op=renameTable table=journal,drafts to=x,x', 'bank.x exists already'],
+    ['ddl-by-name', 'ddl op=renameTable table=journal,drafts to=x,x', 'bank.x already exists'],
     ['ddl-by-name', 'createChangefeed changefeed=x filter=bank.*,', 'expected a rule database.table'],
-    ['ddl-no-way-back', 'updateChangefeed changefeed=cf-1 filter=bank.accounts', 'cf-1 keeps its filter'],
-    [FIRST_LIGHT.id, 'createChangefeed changefeed=x filter=bank.*', 'only a scenario with cluster.tables'],
+    [
+      'ddl-no-way-back',
+      'updateChangefeed changefeed=cf-1 filter=bank.accounts',
+      'the filter of cf-1 cannot be changed',
+    ],
+    [FIRST_LIGHT.id, 'createChangefeed changefeed=x filter=bank.*', 'needs a scenario with cluster.tables'],
   ])('in %s, %s is refused', (story, text, reason) => {
     const engine = engineOf(storyOf(story), false);
     engine.advance(1_000_000);

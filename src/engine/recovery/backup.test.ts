@@ -44,7 +44,7 @@ test('restored alone after a disaster it claims no timestamp, and a batch betwee
     ['z', '2', false],
   ]);
   expect(run.bill).toMatchObject({ way: 'restore', claimedTs: null, equal: null, lostTxns: 0, tornTxns: 1 });
-  expect(run.type('recover way=undo')).toContain('this is for tables');
+  expect(run.type('recover way=undo')).toContain('this applies only to tables');
   expect(run.violated).toEqual([]);
 });
 
@@ -52,7 +52,7 @@ test('half a backup, a folder in use and a wrong range are refused', () => {
   const run = new Played(variantOf(STORY, []), 1);
   expect(run.type('createChangefeed changefeed=cf-1 startTs=backup')).toBe('no backup has finished');
   run.type('backup storage=s3://b/half', 0);
-  expect(run.type('restore storage=s3://b/half')).toContain('one backup or restore at a time');
+  expect(run.type('restore storage=s3://b/half')).toContain('one backup or restore can run at a time');
   run.until('storage.put', 2);
   run.type('kill process=tool-1', 0.1);
   for (const [line, answer] of [
@@ -67,7 +67,7 @@ test('half a backup, a folder in use and a wrong range are refused', () => {
   expect(run.type('restore storage=s3://b/part', 0.1)).toContain('does not cover');
   expect(run.writesDownstream).toBe(0);
   run.type('createChangefeed changefeed=cf-1', 0);
-  expect(run.type('restore storage=s3://b/busy')).toContain('cf-1 fills the downstream cluster');
+  expect(run.type('restore storage=s3://b/busy')).toContain('cf-1 writes to the downstream cluster');
 });
 
 test('a backup keeps its rate limit, and holds garbage collection for its gcttl', () => {

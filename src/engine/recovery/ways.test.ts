@@ -137,8 +137,8 @@ describe('what cannot be done touches no data', () => {
       ['FLASHBACK CLUSTER TO TSO 77', 'expected the secondary_ts of a recent syncpoint'],
       ['cdc redo apply --storage s3://elsewhere --sink-uri tidb://', 'ErrRedoMetaFileNotFound'],
       ['cdc redo meta --storage s3://elsewhere', 'ErrRedoMetaFileNotFound'],
-      ['recover way=redo mode=reverse', 'mode is a parameter of way=undo only'],
-      ['switchover', 'the upstream cluster is lost'],
+      ['recover way=redo mode=reverse', 'mode applies only to way=undo'],
+      ['switchover', 'this needs the upstream cluster'],
       ['disaster', 'lost'],
       ['restart process=store-1', 'store-1'],
     ] as const)
@@ -149,7 +149,7 @@ describe('what cannot be done touches no data', () => {
     run.type('cdc cli undo', 0.01);
     expect(run.type('recover way=flashback')).toContain('tool-4 may');
     run.until('recovery.served');
-    expect(run.type('recover way=redo')).toContain('taken back to a syncpoint');
+    expect(run.type('recover way=redo')).toContain('rolled back to a syncpoint');
   });
 
   test.each([
@@ -157,7 +157,7 @@ describe('what cannot be done touches no data', () => {
     ['dr-gc-too-short', 4, 'snapshot is older than GC safe point'],
   ])('%s, lost after %f s', (id, atS, answer) => {
     const run = new Played(variantOf(id, []), atS);
-    expect(run.type('recover way=undo')).toContain('is not lost');
+    expect(run.type('recover way=undo')).toContain('has not been lost');
     run.type('disaster', 2);
     const before = run.writesDownstream;
     for (const way of ['undo', 'flashback']) expect(run.type(`recover way=${way}`)).toContain(answer);

@@ -206,7 +206,7 @@ test.each([
   ['sql text="SELEKT 1"', 'syntax error at character 1'],
   ['sql text=FLUSH stream=other', 'there is no streaming cluster other; there are mv'],
   ['failActor view=poor', 'there is no view poor; there are accounts'],
-  ['failUpload process=store-1', 'store-1 is no compute node'],
+  ['failUpload process=store-1', 'store-1 is not a compute node'],
 ])('%s is refused', (action, words) => {
   expect(() => Played.of(stream([accounts])).do(action)).toThrow(words);
 });

@@ -168,6 +168,6 @@ export const streamWords: WordsFor<StreamSentences> = {
   'no.stream': (stream, all) => `there is no streaming cluster ${stream}; there are ${all}`,
   'no.last-node': (process) => `${process} is the last compute node, so its views have nowhere to go`,
   'no.registered': (process) => `${process} is not registered with meta`,
-  'no.compute-node': (process) => `${process} is no compute node`,
+  'no.compute-node': (process) => `${process} is not a compute node`,
   'no.actor': (view) => `${view} has no running actor`,
 };

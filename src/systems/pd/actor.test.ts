@@ -307,7 +307,7 @@ describe('PD’s operators', () => {
     b.admin(1, { type: 'merge', target: RIGHT });
     expect(b.ended()).toEqual([
       ['cancelled', 'Regions 1 and 9 are not adjacent'],
-      ['cancelled', 'Region 2 has a learner: only voters are merged'],
+      ['cancelled', 'Region 2 has a learner: only Regions without learners can be merged'],
     ]);
     expect(b.ctx.tracedOf('pd.operator-created')).toEqual([]);
   });

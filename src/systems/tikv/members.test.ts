@@ -264,10 +264,10 @@ describe('the members of a Region', () => {
     c.admin(1, { type: 'move-peer', from: 2, to: 3 });
     c.run(0.1);
     expect(operators(c, 'pd.operator-cancelled')).toEqual([
-      'Region 1 has a peer on store 2 already',
+      'Region 1 already has a peer on store 2',
       'there is no store 9 in the upstream cluster',
       'Region 1 has no peer on store 4',
-      'Region 1 has a peer on store 3 already',
+      'Region 1 already has a peer on store 3',
     ]);
   });
 });

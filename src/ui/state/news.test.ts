@@ -57,9 +57,9 @@ describe('news', () => {
     const done: MarkRow = { at: START.at, kind: 'command', says: 'kill store-1', command: 0 };
     expect(words(START, START, [done])).toEqual(['kill store-1.']);
     expect(words(START, START, [done], [done])).toEqual([]);
-    const refused: MarkRow = { ...done, kind: 'refused', says: 'store-1 is down already' };
+    const refused: MarkRow = { ...done, kind: 'refused', says: 'store-1 is already down' };
     expect(newsBetween({ frame: START, marks: [] }, { frame: START, marks: [refused] })).toEqual([
-      { weight: 'urgent', words: 'store-1 is down already.' },
+      { weight: 'urgent', words: 'store-1 is already down.' },
     ]);
   });
 

@@ -63,7 +63,7 @@ export const time = {
     met: (words: string) => `Stopped here: ${words}`,
     never: 'The run ended before that happened.',
     stopped: 'Stopped before that happened.',
-    badLag: 'A lag is a number of milliseconds from 1.',
+    badLag: 'Enter a lag of at least 1 ms.',
     badWords: 'Which words?',
     unknown: (text: string) =>
       `${JSON.stringify(text)} is not a condition; expected one of leader, leader region=3, violation, caption, lag checkpoint 500ms and log words`,
