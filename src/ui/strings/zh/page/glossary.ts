@@ -3,127 +3,144 @@ import type { TermId } from '../../terms.ts';
 /** 每个术语的含义。 */
 const meanings: Readonly<Record<TermId, string>> = {
   leader:
-    'Raft 组在一个任期内唯一接受提议的 peer。它把提议追加到日志并复制出去，多数派落盘后即算提交。每个任期至多有一个 leader。',
-  follower: '接受本任期 leader 所发内容并参与投票的 peer；在选举超时内听不到任何消息就发起选举。',
+    'Raft 组中负责接收提议的 peer。leader 将提议追加到日志并复制给其他副本，多数派落盘后日志即提交。每个任期最多有一个 leader。',
+  follower: '从 leader 复制日志并参与投票的 peer。如果在选举超时内没有收到 leader 的消息，就会发起选举。',
   candidate:
-    '提高任期并向其他 peer 求票的 peer。得到多数票成为 leader；若已有同一或更新任期的 leader 则成为 follower。',
-  learner: '接收日志但不计入多数派的 peer。新副本先以此身份开始，追赶期间不拖慢提交。',
-  voter: '其确认计入提交、其投票计入选举的 peer。',
-  role: 'peer 此刻的身份：leader、follower、candidate、pre-candidate 或 learner。',
-  term: 'Raft 的逻辑时钟：随每次选举增大的数。旧任期的消息会被忽略或以新任期作答，被取代的 leader 由此得知自己已过时。',
+    '已增加任期、正在请求其他 peer 投票的 peer。获得多数派投票后成为 leader；如果发现同一任期或更新任期的 leader，则转为 follower。',
+  learner: '只接收日志、不计入多数派的 peer。新副本先作为 learner 加入，以免追赶日志时拖慢提交。',
+  voter: '在提交日志和选举时计入多数派的 peer。',
+  role: 'peer 当前的 Raft 角色：leader、follower、candidate、pre-candidate 或 learner。',
+  term: 'Raft 的逻辑时钟，每次选举时递增。peer 会忽略旧任期的消息，或在响应中带上新任期，旧 leader 由此得知自己已被取代。',
   election:
-    'Raft 组产生 leader 的方式：某个 peer 提高任期、投自己一票并向其他 peer 求票；得到多数即成为 leader。',
+    'Raft 组选出 leader 的过程。peer 增加任期，投票给自己并请求其他 peer 投票，获得多数派投票后成为 leader。',
   'election-timeout':
-    'follower 在听不到 leader 多久之后发起选举。从 [10, 20) 个 tick 中随机取值，因此很少有两个同时发起。',
-  vote: '每个 peer 每个任期只投一票，且只投给日志至少与自己一样新的 candidate；先落盘再答复。',
+    'follower 持续这么长时间没有收到 leader 的消息，就会发起选举。该值在 [10, 20) 个 tick 内随机选取，以减少多个 peer 同时发起选举的情况。',
+  vote: '每个 peer 在一个任期内最多投一票，且只投给日志不比自己旧的 candidate。投票结果先落盘，再发送响应。',
   'pre-vote':
-    '选举前的询问：你会投给我吗？只有多数同意才提高任期，因此被隔离过的 peer 回来时不会打扰正常的 leader。',
-  quorum:
-    '超过半数的 voter。任意两个多数派至少有一个共同成员，因此已被确认的内容下一任 leader 不可能不知道。',
+    '正式选举前的预投票。peer 确认多数派会投票给自己后才增加任期，因此从网络隔离中恢复的 peer 不会干扰正常工作的 leader。',
+  quorum: '超过半数的 voter。任意两个多数派至少有一个共同成员，因此下一任 leader 一定包含所有已提交的日志。',
   committed:
-    '不会再丢失的条目：多数派已落盘，且属于 leader 自己的任期，或位于这样的条目之前。对事务：其全部写入生效，不能再回滚。对视图的 epoch：其状态已持久化，查询可以读到。',
-  applied: '条目已在此 peer 的数据上执行。各个 store 各自在提交之后 apply，因此副本进度可以不同。',
-  persisted: '已在此 peer 的磁盘上。尚未落盘的会在崩溃时丢失，不得确认。',
+    'Raft 日志已提交，表示不会再丢失：已在多数派上落盘，且属于 leader 的当前任期，或位于这样的日志之前。事务已提交，表示所有写入生效，不能再回滚。视图的 epoch 已提交，表示其状态已持久化，可供查询。',
+  applied: 'Raft 日志已在该 peer 的数据上执行。各 store 独立 apply 已提交的日志，因此各副本的进度可能不同。',
+  persisted: '已写入该 peer 的磁盘。尚未落盘的数据在宕机时会丢失，因此不得提前确认。',
   progress:
-    'leader 对某个 follower 的了解：确定已有的（match）、接着要发的（next），以及处于 probe、replicate 还是 snapshot 状态。',
-  match: 'leader 确知某个 follower 已落盘的最后一条。提交位置就是它们的中位数。',
+    'leader 为每个 follower 记录的复制进度，包括已确认复制的位置（match）、下一条要发送的日志（next），以及当前处于探测、连续复制还是发送快照的状态。',
+  match: 'leader 确认某个 follower 已落盘的最后一条日志的 index。commit index 取各 voter 的 match 的中位数。',
   snapshot:
-    'Region 的整体状态，发给 leader 已没有其所需日志的 peer。该 peer 丢弃原有内容，从快照开始。对读、扫描或回填：某一时刻的数据，不受之后写入的影响。',
-  heartbeat: 'leader 表示自己仍在的消息，也告知提交到何处。Region 向 PD、capture 向其协调者也以心跳报告。',
-  'joint-consensus': '安全变更成员的办法：在一段时间内，一切都须旧成员与新成员两边的多数同意。',
-  'transfer-leader': 'leader 让选定的 follower 追上，再令其立即竞选。其间写被拒绝。',
+    'Region 的完整数据。peer 所需的日志已被 leader 清理时，leader 会发送快照来替换该 peer 的数据。对读取、扫描和回填而言，快照指某一时刻的数据，不受之后写入的影响。',
+  heartbeat:
+    'leader 定期发给 follower 的消息，用于表明自己仍在运行，并告知 commit index。Region 向 PD、store 和 capture 向各自的调度方上报状态，也通过心跳完成。',
+  'joint-consensus': 'Raft 安全变更成员的方法。变更期间，选举和提交都需要新旧两组 voter 的多数派同时同意。',
+  'transfer-leader': 'leader 先让指定的 follower 追上日志，再通知其立即发起选举。迁移期间会拒绝写入。',
   lease:
-    '持有者可以相信在此期间无人取而代之的时限。leader 凭它答复读而不询问其他副本；capture 与 PD leader 的租约在 etcd 中。其安全性取决于时钟。',
-  'read-index': '没有租约时的读：leader 记下提交位置，用一轮心跳确认自己仍是 leader，待 apply 到该处再答复。',
-  hibernate: '空闲的 Region 停止 tick 与心跳，直到被唤醒：大量空闲 Region 因此没有开销。',
-  store: '一个 TiKV 服务器，持有许多 Region 各一个 peer、它们的 raft 日志与数据。',
-  region: '一段连续的键，由自己的 Raft 组复制。随数据与负载而分裂、合并。',
-  peer: 'Region 在某个 store 上的一个副本，有自己的 id：移除后再来的副本是另一个 peer。',
+    '在租约有效期内，持有者可以认定自己未被取代。持有租约的 leader 无需联系 follower 即可响应读请求。capture 和 PD leader 的租约保存在 etcd 中。租约是否可靠取决于时钟是否准确。',
+  'read-index':
+    '不依赖租约的读取方式。leader 记录当前的 commit index，通过一轮心跳确认自己仍是 leader，待 apply 到该位置后返回结果。',
+  hibernate: '空闲的 Region 停止 tick 和心跳，直到被唤醒，从而避免大量空闲 Region 带来的开销。',
+  store: '一个 TiKV 节点。store 上保存着多个 Region 的副本（每个 Region 最多一个），包括 Raft 日志和数据。',
+  region: '一段连续的 key 范围，由独立的 Raft 组复制。Region 会随数据量和负载的变化而分裂或合并。',
+  peer: 'Region 在某个 store 上的副本。每个 peer 有独立的 ID，副本被移除后再次添加，就是一个新的 peer。',
   epoch:
-    'Region 的两个数：peer 变更时 confVer 增大，范围变更时 version 增大。带旧 epoch 的请求被拒绝，客户端由此得知新边界。对物化视图而言：两个 barrier 之间的时间。',
-  split: '由日志中的一条把 Region 在某个键处切成两半。两半在同样的 store 上，epoch 的 version 增大。',
+    'Region 的两个版本号：成员变更时 confVer 递增，key 范围变化时 version 递增。携带旧 epoch 的请求会被拒绝，客户端随后更新 Region 的范围。在物化视图中，epoch 指两个 barrier 之间的区间。',
+  split:
+    '通过一条 Raft 日志，在指定的 key 处把 Region 一分为二。两个 Region 仍位于原来的 store 上，epoch 的 version 递增。',
   merge:
-    'Region 被邻居吞下：先停止接受写（prepare），邻居在每个 store 上等本地 peer 追上，再接管范围（commit），或整体放弃（rollback）。',
+    '把源 Region 并入相邻的目标 Region。源 Region 先停止写入（prepare）；在每个 store 上，目标 Region 等待源 Region 的 peer 追上日志后接管其范围（commit）。合并也可能被取消（rollback）。',
   'prepare-merge':
-    '合并的管理条目：source 以 PrepareMerge 冻结自己；target 以 CommitMerge 接管；RollbackMerge 让 source 恢复。',
-  az: '可用区（AZ）或数据中心：会一起失效的 store。PD 把每个 Region 的副本分散到各可用区；区间流量较慢且要付费。',
-  pd: 'placement driver：知道全部 store 与 Region，下令移动副本与 leader，并发放时间戳。',
+    '合并所用的管理命令。PrepareMerge 使源 Region 停止写入，CommitMerge 使目标 Region 接管其范围，RollbackMerge 使源 Region 恢复服务。',
+  az: '可用区（AZ）或数据中心，其中的 store 可能同时发生故障。PD 会把每个 Region 的副本分散到不同可用区。跨可用区的流量延迟更高，且会产生费用。',
+  pd: 'Placement Driver，负责管理所有 store 和 Region 的元信息、调度副本和 leader，以及分配时间戳。',
   operator:
-    'PD 对一个 Region 的命令，分步执行：加 learner、提升、转移 leader、移除 peer、分裂、合并。也指运维集群的人。',
-  fsync: '写入的数据不再怕崩溃的时刻。其间到达的条目共用下一次。',
-  'clock-skew': '进程的墙上时钟偏差多少、漂移多快。租约与 TTL 依赖时钟；来自 PD 的时间戳不依赖。',
-  ts: '64 位：高 46 位是毫秒，低 18 位是计数。此处显示为 毫秒 · 计数。',
-  tso: 'timestamp oracle：PD leader 发放在整个集群内递增的时间戳，每毫秒至多 262 144 个。',
-  'tso-window': 'PD 可发放到的上限，使用前先存入 etcd；新 leader 从其后开始，因此时间戳永不倒退。',
+    'PD 针对一个 Region 的调度任务，由添加 learner、提升为 voter、迁移 leader、移除 peer、分裂、合并等步骤组成。该词也指集群的运维人员。',
+  fsync:
+    '将数据落盘的系统调用，完成后即使宕机数据也不会丢失。一次 fsync 期间到达的日志，会在下一次 fsync 中一起落盘。',
+  'clock-skew': '进程的系统时钟与真实时间的偏差及漂移速度。租约和 TTL 依赖时钟，PD 分配的时间戳则不依赖。',
+  ts: '64 位整数，高 46 位是毫秒数，低 18 位是逻辑计数。本页面显示为“毫秒 · 计数”。',
+  tso: 'Timestamp Oracle，即授时服务。PD leader 分配全局递增的时间戳，每毫秒最多 262,144 个。',
+  'tso-window':
+    'PD 可以分配的时间戳上限。PD 先把上限保存到 etcd 再使用，新 leader 从该上限之后开始分配，因此时间戳不会回退。',
   'causal-ts':
-    '原始写的时间戳：对同一键，后发生的写时间戳更大，不论由哪个 store 领导。否则下游集群会留下较旧的值。',
-  'causal-provider': 'store 中给原始写盖时间戳的部件，用的是预先从 PD 批量取得的时间戳。',
+    'RawKV 写入的时间戳。对同一个 key 的两次写入，即使中间切换了 leader，后一次的时间戳也更大，否则下游集群会保留旧值。',
+  'causal-provider': 'store 中为 RawKV 写入分配时间戳的组件，所用的时间戳从 PD 批量预取。',
   flush:
-    '新 leader 接受写之前丢弃缓存的时间戳并取新的：缓存的可能比前任已确认的更旧。对 sink 或日志：把缓冲的内容写出。在流式 SQL 中，FLUSH 强制做一次 checkpoint。',
-  hlc: '混合逻辑时钟：物理毫秒加计数。最初的设计让每个 store 各有一个，并用 raft 条目携带的时间戳推进。',
+    '新 leader 在接受写入前丢弃缓存的时间戳并重新获取，因为缓存的时间戳可能小于上一任 leader 已确认的写入的时间戳。对 sink 和日志而言，flush 指写出缓冲的数据。在流式 SQL 中，FLUSH 会强制执行一次 checkpoint。',
+  hlc: '混合逻辑时钟，由物理时间的毫秒数和逻辑计数组成。在最初的设计中，每个 store 各有一个 HLC，并根据 Raft 日志携带的时间戳推进。',
   'region-max-ts':
-    'Region 已 apply 的写中最大的时间戳；最初的设计在每个 store 上保存它，新 leader 把时钟推到其后。',
+    'Region 内已 apply 的写入的最大时间戳。在最初的设计中，每个 store 都记录该值，新 leader 会把时钟推进到该值之后。',
   'safe-point':
-    '比它更旧的版本可被清除。changefeed 让它保持在自己的 checkpoint 之后，以便重读尚未送达的内容。',
-  rawkv: 'TiKV 不带事务的单键接口。在 API V2 中每个版本带时间戳，因而可以被捕获。',
+    '在此时间戳之前已被覆盖或删除的版本，可以被 GC 清理。changefeed 会使 GC safe point 小于自己的 checkpoint，以便重新读取尚未同步的变更。',
+  rawkv: 'TiKV 的非事务键值接口。在 API V2 中，每个版本都带有时间戳，因此可以捕获其数据变更。',
   'memory-lock':
-    '从写取得时间戳之前到 apply 为止、在 leader 内存中的锁。resolved ts 不得越过它，承诺之下才不会冒出写。',
-  latch: '在一个 store 内，让同键命令在提议之前排队。',
-  percolator: '跨 Region 的事务：先锁住每个键（prewrite），再提交 primary，由它决定全体，然后是其余。',
-  primary: '事务中决定命运的那个键：遇到该事务其他锁的人到这里询问。在表中，主键用于标识一行。',
-  'start-ts': '事务按 start ts 读；其写从 commit ts 起可见。两者都来自 PD。',
-  'async-commit': '所有锁写好即可确认事务：commit ts 由锁中所存内容推出。',
-  'one-pc': '所有键在一个 Region 里凑成一个批次的事务，用这一个请求就完成提交。它不写锁，只花一轮 Raft。',
+    'leader 内存中的锁，在写入获取时间戳之前加锁，apply 之后释放。resolved ts 不能越过内存锁，因此已发布的 resolved ts 之前不会再出现新的写入。',
+  latch: 'store 内部的互斥机制，使操作相同 key 的命令在发起提议之前串行执行。',
+  percolator:
+    '跨 Region 的事务协议。先锁定所有 key（prewrite），再提交决定事务结果的 primary key，最后提交其余的 key。',
+  primary:
+    '决定事务是否提交的 key。请求遇到该事务的其他锁时，会通过 primary key 查询事务状态。在表中，primary key 指唯一标识一行的主键。',
+  'start-ts': '事务读取 start ts 时刻的快照，其写入从 commit ts 起可见。这两个时间戳都来自 PD。',
+  'async-commit': '事务的所有锁写入成功后，即可向客户端返回成功。commit ts 根据锁中记录的时间戳计算得出。',
+  'one-pc':
+    '如果事务的所有 key 位于同一个 Region 且能放入一个批次，只需一个请求即可提交。一阶段提交不写锁，只经过一轮 Raft 复制。',
   'pessimistic-lock':
-    '语句在提交之前加的锁。它挡住其他写者，但不挡读者和 resolved ts，通常只在 leader 的内存里。',
-  'for-update-ts': '悲观事务锁住并读取一个键所用的时间戳。若键有更新的版本，语句换一个新的时间戳重试。',
-  ttl: '值的寿命，按被询问的 store 的时钟结束。',
-  cdc: 'change data capture：把一段键的每个已 apply 的变更作为流送出，并保证什么不会再来。',
-  endpoint: 'store 中服务于捕获的 worker：一切按序走同一个队列。',
-  'observe-id': '标识对一个 Region 从头到尾的一次观察。旧的仍发出的内容会被丢弃。',
-  'incremental-scan': '订阅首先读取的：Region 中比起点更新的一切。其间新变更照发；完成之前不发 resolved ts。',
-  initialized: '流中表示扫描完成的标记。从此可以发送 resolved ts。',
-  'resolved-ts': '一项保证：时间戳不超过它的变更不会再首次出现。store 须由多数派确认自己是 leader 才能给出。',
-  'check-leader': '询问其他 store 是否同意各 Region 由谁领导。没有多数派同意就不给出 resolved ts。',
-  'safe-ts': '单个副本的 resolved ts：它已应用此时间戳及之前的所有提交，因此可以独自应答到此为止的读。',
+    '语句在事务提交之前加的锁。悲观锁会阻塞其他写入，但不阻塞读请求和 resolved ts，通常只保存在 leader 的内存中。',
+  'for-update-ts':
+    '悲观事务加锁并读取 key 时使用的时间戳。如果该 key 存在更新的版本，语句会使用新的时间戳重试。',
+  ttl: '数据的存活时间。是否过期，以处理请求的 store 的时钟为准。',
+  cdc: '变更数据捕获。以数据流的形式输出一段 key 范围内所有已 apply 的变更，并通过 resolved ts 表明哪个时间点之前的变更已全部发出。',
+  endpoint: 'store 中处理 CDC 订阅的 worker，所有事件在同一个队列中按顺序处理。',
+  'observe-id': 'store 每次开始监听一个 Region 的变更时使用的标识。带有旧 ID 的事件会被丢弃。',
+  'incremental-scan':
+    '订阅建立后的第一步，读取 Region 中晚于订阅起点的所有数据。扫描期间新的变更照常发送，但扫描完成后才会发送 resolved ts。',
+  initialized: '表示增量扫描已完成的事件。此后才可以发送 resolved ts。',
+  'resolved-ts':
+    '表示该时间戳及之前的变更已全部发出，不会再有新的变更，即水位图中的水位。store 经多数派确认自己仍是 leader 后，才会发布 resolved ts。',
+  'check-leader': '请其他 store 确认各 Region 的 leader 的请求。未得到多数派确认时，不会发布 resolved ts。',
+  'safe-ts':
+    '单个副本的 resolved ts。该时间戳及之前的提交都已在此副本上 apply，因此副本无需联系 leader，即可处理不晚于该时间戳的读请求。',
   'stale-read':
-    '读取过去某一时刻的数据。safe ts 已到达该时刻的副本独自应答；其他副本返回 DataIsNotReady，客户端再去问 leader。',
+    '读取过去某一时刻的数据。safe ts 已达到该时刻的副本可以直接返回结果；否则返回 DataIsNotReady，客户端改向 leader 重试。',
   'follower-read':
-    '在 follower 上读取当前数据。follower 先向 leader 询问 commit index，应用到那里之后再应答。',
-  capture: '订阅变更、排序并写入下游集群的服务器。它凭 etcd 中的租约存在；失去后以另一个身份回来。',
-  owner: '当选负责 changefeed 的 capture：分派 span 并推进 checkpoint。',
-  changefeed: '一个复制任务：哪些键、从何时起、到哪里去。',
-  span: 'changefeed 中由一个 capture 承担的一段键。',
+    '从 follower 读取最新数据。follower 先向 leader 获取 commit index，待 apply 到该位置后返回结果。',
+  capture:
+    '负责订阅变更、排序并写入下游集群的节点。capture 通过租约注册到 etcd，租约过期后会使用新的 ID 重新加入集群。',
+  owner: '通过选举产生、负责管理 changefeed 的 capture。owner 把 span 分配给各 capture，并推进 checkpoint。',
+  changefeed: '即同步任务，定义了同步哪些 key、从哪个时间戳开始，以及同步到哪里。',
+  span: 'changefeed 中的一段 key 范围，同一时刻只由一个 capture 负责同步。',
   'replication-set':
-    'owner 对一个 span 的了解：Absent、Prepare、Commit、Replicating 或 Removing，以及谁是 primary。两阶段保证不会有两个 capture 同时写它。',
-  mounter: 'capture 中把一行的字节还原成各列的部件，所用的是该行 commit ts 之前那一刻的表结构。',
+    'owner 为每个 span 记录的调度信息，包括状态（Absent、Prepare、Commit、Replicating 或 Removing）和当前负责的 capture。两阶段调度保证不会有两个 capture 同时写入同一个 span。',
+  mounter: 'capture 中把行数据解码为各列的组件，使用的是该行 commit ts 之前最新的表结构。',
   'schema-change':
-    '改变表定义的语句，如 ADD COLUMN 或 TRUNCATE。上游把它提交为 DDL job 表中的一行，目标必须在同样的两行之间得到它。',
-  puller: 'capture 中订阅 span 所含 Region、并在其分裂、合并、迁移时跟随的部件。',
-  frontier: '一个 span 全部键中最小的 resolved ts。无人订阅的范围会把它停住。',
-  sorter: '按时间戳排序变更，放行到 resolved ts 为止。',
-  sink: '把变更成批写入下游集群；同一键的变更保持次序。',
+    '修改表定义的 DDL 语句，如 ADD COLUMN、TRUNCATE。上游将其作为 DDL job 表中的一行提交。同步到下游时，DDL 与行变更的先后顺序必须与上游一致。',
+  puller: 'capture 中负责订阅 span 内各 Region 的组件，在 Region 分裂、合并或迁移后会重新订阅。',
+  frontier: 'span 内所有 key 范围的 resolved ts 的最小值。只要有一段范围没有被订阅，frontier 就无法推进。',
+  sorter: '按时间戳对变更排序，并输出不晚于 resolved ts 的变更。',
+  sink: '把变更批量写入下游集群，并保证同一个 key 的变更按顺序写入。',
   checkpoint:
-    '到这个时间戳为止的一切都已安全到达下游集群。它从不倒退，也从不超过 resolved ts。对物化视图而言：在某个 barrier 处提交的状态。',
-  'checkpoint-lag': 'checkpoint 或 resolved ts 有多旧：PD 的时间减去它的毫秒。',
-  rpo: 'recovery point objective：上游集群此刻丢失会缺多少最新数据，即 checkpoint 延迟。',
-  rto: 'recovery time objective。这里指从灾难发生到客户端在下游集群提交事务的时间。',
+    '该时间戳及之前的变更都已写入下游集群。checkpoint 不会回退，也不会超过 resolved ts。在物化视图中，checkpoint 指视图在某个 barrier 处提交的状态。',
+  'checkpoint-lag':
+    'checkpoint 或 resolved ts 落后的时长，即 PD 的当前时间减去该时间戳的物理时间。checkpoint 的延迟也称同步延迟。',
+  rpo: '恢复点目标，指上游集群此刻发生灾难时，会丢失最近多长时间的数据。其值等于同步延迟。',
+  rto: '恢复时间目标。这里指从灾难发生，到客户端在下游集群成功提交事务所需的时间。',
   syncpoint:
-    'changefeed 写到下游的一对时间戳：下游集群在后一个时间戳的状态等于上游在前一个的状态。这些时间戳对合起来就是 TSO map。',
-  'redo-log': 'changefeed 的变更在发往下游之前先写入对象存储。灾难之后应用它，可把下游集群前滚到一致的状态。',
-  undo: '一种恢复方式：写入此后各变更的逆操作，把下游集群回滚到最后一个 syncpoint。它曾为 TiCDC 提出，从未实现。',
-  agent: 'follower replication 中，替所在可用区接收 leader 的日志条目，再转发给区内其他副本的那个副本。',
-  etcd: '存放元数据的小型复制存储：租约、选举、修订。capture 与 PD 通过它协调。',
-  revision: 'etcd 中随每次变更增大的数。选举的修订号把以前的领导者隔在外面。',
-  invariant: '每一刻都必须成立的事。检查对发生的一切逐条判断，并指出最先打破它的事件。',
-  liveness: '好事终会发生。此处：长时间没有进展时，检查会说明被什么拖住。',
-  history: '操作看上去在调用与答复之间的某一瞬间发生。只凭客户端所见来判断，不看如何实现。',
-  fingerprint: '对一次运行中发生的一切求的散列。同一次运行在 Node 与每个浏览器中都得到同一个值。',
-  keyframe: '整个模拟状态的副本。回到过去即恢复该时刻之前最新的一份并重放，逐条比对。',
-  'materialized-view': '查询的存储结果，由流处理数据库逐个变更地保持最新。',
+    '一个上游时间戳和一个下游时间戳，两个集群在各自时间戳上的快照一致。changefeed 把这些对应关系写入下游，构成 TSO map。',
+  'redo-log':
+    'changefeed 在写入下游之前，先保存到对象存储的变更日志。灾难发生后，应用 redo log 可以把下游集群前滚到一致状态。',
+  undo: '一种容灾恢复方式：对最后一个 syncpoint 之后的变更执行逆操作，把下游集群回滚到该 syncpoint。这是 TiCDC 的一项提案，并未实现。',
+  agent: '在 Follower Replication 中，代表所在可用区接收 leader 的 Raft 日志，再转发给区内其他副本的副本。',
+  etcd: '保存元数据的小型多副本键值存储，提供租约、选举和 revision。capture 和 PD 都通过 etcd 进行协调。',
+  revision: 'etcd 的版本号，每次修改都会递增。选举时的 revision 可用于拒绝旧 leader 的请求。',
+  invariant: '任何时刻都必须成立的性质。检查会逐条校验运行中的所有事件，并报告第一个违反该性质的事件。',
+  liveness: '系统最终总能取得进展的性质。如果长时间没有进展，检查会报告阻塞的原因。',
+  history:
+    '每个操作看起来都在请求和响应之间的某一瞬间生效。检查只依据客户端观察到的结果，不依赖服务端的内部状态。',
+  fingerprint: '一次运行中所有事件的哈希值。同一次运行在 Node 和各种浏览器中的指纹都相同。',
+  keyframe:
+    '模拟器全部状态的一份拷贝。回退到某一时刻时，Raftide 会恢复此前最近的关键帧并开始重放，同时逐条比对记录。',
+  'materialized-view': '保存下来的查询结果，由流式数据库根据每条变更增量更新。',
   barrier:
-    '在 changefeed 中：任何行暂时都不得越过的时间戳，例如 schema 变更的时间戳。在物化视图中：随行一起流动、结束一个 epoch 的标记。图中所有视图都通过它之后，它们的状态即可提交。',
-  'partial-checkpoint': '只提交部分物化视图。每个视图有自己已提交的 epoch，慢视图拖累的就更少。',
+    '在 changefeed 中，指行变更暂时不能越过的时间戳，例如待执行 DDL 的时间戳。在物化视图中，指随数据流动、标志一个 epoch 结束的消息；barrier 流经图中的所有视图后，即可提交这些视图的状态。',
+  'partial-checkpoint':
+    '只提交一部分物化视图的 checkpoint。每个视图有各自已提交的 epoch，因此较慢的视图对其他视图的影响更小。',
 };
 
 export const glossary = { meanings };
