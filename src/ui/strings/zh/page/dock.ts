@@ -53,7 +53,7 @@ export const dock: Said<typeof english> = {
     all: (settings) => `与生产环境不同的全部 ${settings} 项设置`,
   },
   waiting: {
-    opening: (title, moment) => `正在把[[|${title}]]运行到 ${moment}。`,
+    opening: (title, moment) => `正在运行[[|${title}]]，直到 ${moment}。`,
     starting: (title) => `正在启动[[|${title}]]。`,
     seeking: (moment) => `正在运行到 ${moment}。`,
     of: (moment) => `/ ${moment}`,

@@ -8,7 +8,7 @@ export const hunt: Said<typeof english> = {
     stop: '停止',
     huntOn: '继续搜索',
     watchKnown: '观看对应的反例',
-    known: '这条规则对应的故事已知会出错，搜索时未使用。',
+    known: '本次搜索未使用该规则的演示故事，而该故事能稳定复现故障。',
     watch: '观看出错过程',
     sentence: {
       hunting: '正在尝试随机故障，[[|直到某次运行出错]]。',

@@ -44,7 +44,7 @@ export const outcome: Said<typeof english> = {
       views: (views) => `${count(views)} 个视图已经落后。`,
     },
     atRest: '已静止：没有未完成的请求或变更。',
-    notAtRest: '尚未静止：结果还可能改变。',
+    notAtRest: '集群尚未稳定，结果仍可能变化。',
     toChecks: '查看各项检查',
     gap: '服务中断',
     lockWait: '等待锁',

@@ -8,7 +8,7 @@ export const recovery: Said<typeof english> = {
     working: '正在计算未发生灾难时的运行……',
     ifLost: (moment) => `如果上游在 ${moment} 丢失`,
     drag: '沿时间轴拖动灾难标记。曲线表示各恢复方式会丢失多少最新数据（RPO）。',
-    moment: '灾难的时刻',
+    moment: '灾难发生时间',
     watermarks: '当时的同步进度',
     upstream: '上游已提交',
     marks: {
