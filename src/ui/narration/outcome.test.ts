@@ -49,7 +49,7 @@ test('readers have a part of their own, with the gap that is open and a longer o
     'Reader “near” has had no answer for 2.0 s. Reader “far” had no answer for 3.0 s, from 1.0 s on. Two reads failed.',
   );
   await speak('zh');
-  expect(parts(outcome)[2]).toMatch(/^读客户端“near”已有 2.0 s 没有得到响应。/);
+  expect(parts(outcome)[2]).toMatch(/^读客户端“near”未收到响应，已持续 2.0 s。/);
 });
 
 test('before anything has run, no part says that something holds', () => {

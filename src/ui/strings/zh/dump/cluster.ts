@@ -14,30 +14,30 @@ const held = (replicas: number | null, mib: number | null, leaders: number | nul
 export const clusterZh: typeof clusterWords = {
   'all.healthy': (count) =>
     `每个 Region 都有 leader 和足够的 voter，没有副本失联或落后（已检查 ${num(count)} 个）。`,
-  'all.holes': (ids) => `PD 不知道紧邻 ${regions(ids)} 的键属于哪个 Region。`,
-  'region.no-majority': (ids) => `${regions(ids)} 失去了多数 voter：读写停止。`,
-  'region.no-leader': (ids) => `${regions(ids)} 没有 PD 已知的 leader。`,
+  'all.holes': (ids) => `${regions(ids)} 附近的 key 范围存在空洞，PD 中没有对应的 Region。`,
+  'region.no-majority': (ids) => `${regions(ids)} 的 voter 已不足多数派，无法读写。`,
+  'region.no-leader': (ids) => `${regions(ids)} 在 PD 中没有 leader 记录。`,
   'region.few-voters': (ids, wanted) => `${regions(ids)} 的 voter 少于 ${wanted} 个。`,
   'region.down': (ids, on) => `${regions(ids)} 有副本失联，位于 store ${some(on)}。`,
   'region.pending': (ids, on) => `${regions(ids)} 有副本落后，位于 store ${some(on)}。`,
-  'region.waits': (ids) => `${regions(ids)} 要算上落后的副本才有多数派，写入需要等它追上。`,
+  'region.waits': (ids) => `${regions(ids)} 须计入落后的副本才能构成多数派，写入需等待该副本追上。`,
   'all.halted': '`halt-scheduling` 为 true，PD 不做任何修复和均衡。',
   'region.answers': (id, living, voters, leader) =>
     `Region ${id} 可用：${voters} 个 voter 中 ${living} 个存活，leader 在 store ${leader}。`,
   'region.recover':
-    '请恢复 voter 所在的 store。只有在它们永久丢失时才用 `unsafe remove-failed-stores`，这可能丢失写入。',
+    '请恢复 voter 所在的 store。仅当这些 store 确实无法恢复时才使用 `unsafe remove-failed-stores`，该操作可能丢失已写入的数据。',
   'region.check': (what, found) => `\`region check ${what}\` 找到 ${num(found)} 个 Region。`,
   'region.check-late': '副本失联 10 分钟后 leader 才会上报。没有 leader 的 Region 不会上报。',
   'store.up': (count) => `所有 store 均为 Up（已检查 ${count} 个）。`,
   'store.state': (id, state, replicas, leaders) =>
-    `store ${id} 处于 ${state}。${(replicas ?? leaders) === null ? '' : `PD 记录其上有 ${held(replicas, null, leaders)}。`}`,
-  'store.no-heartbeat': 'PD 没有显示它的心跳，而其他 store 都有。',
+    `store ${id} 处于 ${state}。${(replicas ?? leaders) === null ? '' : `据 PD 统计，该 store 上有 ${held(replicas, null, leaders)}。`}`,
+  'store.no-heartbeat': 'PD 中没有该 store 的心跳记录，而其他 store 都有。',
   'store.silent': (ms) => `已失联 ${span(ms)}。`,
   'store.replaced': (ms) =>
     `store 失联 ${span(ms)}（\`max-store-down-time\`）后，若有其他 store 可接收，PD 会补上其副本。`,
   'store.being-replaced': '若有其他 store 可接收，PD 现在就会补上其副本。',
   'store.full': (id, freeMib, mib, ratio) =>
-    `store ${id} 被视为已满，不再接收副本：${size(mib)} 中剩余 ${size(freeMib)}（\`low-space-ratio\` ${ratio}）。`,
+    `store ${id} 已被判定为空间不足，不再接收副本：${size(mib)} 中剩余 ${size(freeMib)}（\`low-space-ratio\` ${ratio}）。`,
   'offline.no-leader': (id, ids) =>
     `store ${id} 停在 Offline，因为 ${regions(ids)} 没有 leader。PD 只能通过 leader 迁移副本。`,
   'offline.few-stores': (id, up, wanted) =>
@@ -47,15 +47,15 @@ export const clusterZh: typeof clusterWords = {
   'offline.no-limit': (id) => `store ${id} 停在 Offline：\`replica-schedule-limit\` 为 0。`,
   'offline.switched-off': (id, name, value) => `store ${id} 停在 Offline：\`${name}\` 为 ${value}。`,
   'offline.empty': (id) =>
-    `store ${id} 处于 Offline，副本数为 0。若一直如此，\`region store ${id}\` 可显示原因。`,
+    `store ${id} 处于 Offline，副本数为 0。若状态长时间不变，可用 \`region store ${id}\` 排查原因。`,
   'offline.uncounted': (id) =>
-    `store ${id} 处于 Offline。文本没有给出它还剩多少副本：请粘贴完整的 \`pd-ctl store\`。`,
+    `store ${id} 处于 Offline。文本中没有剩余副本数，请粘贴完整的 \`pd-ctl store\`。`,
   'offline.left': (id, replicas, mib, leaders) =>
-    `store ${id} 正在清空：还剩 ${held(replicas, mib, leaders)}。`,
+    `store ${id} 正在迁出数据，还剩 ${held(replicas, mib, leaders)}。`,
   'offline.keep-running': '变为 Tombstone 之前请勿关闭。',
   'offline.target': (region, store) => `Region ${region} 可以迁往 store ${store}。`,
-  'offline.sending': (count) => `它正在发送 ${count} 个快照。`,
-  'offline.again': '十分钟后再粘贴一次该 store：由差值可得剩余时间。',
+  'offline.sending': (count) => `该 store 正在发送 ${count} 个快照。`,
+  'offline.again': '10 分钟后再粘贴一次该 store 的输出，即可根据差值估算剩余时间。',
   'offline.rate': (moved, ms, leftMs) =>
     `${span(ms)} 内迁出了 ${num(moved)} 个副本。照此速度还需 ${span(leftMs)}。`,
   'offline.still': (ms) => `${span(ms)} 内副本数没有下降。请在 PD 日志中查找 \`operator timeout\`。`,
@@ -66,9 +66,9 @@ export const clusterZh: typeof clusterWords = {
   'all.pairs': (a, b, most, least) =>
     `若两个 store 宕机，${least === most ? '' : `${num(least)} 到 `}${num(most)} 个 Region 停止服务。最坏的组合是 ${a} 和 ${b}。`,
   'loss.zone': (zone, stop) => `若 ${zone} 宕机，至少 ${num(stop)} 个 Region 停止服务。`,
-  'loss.fragile': (ids, on) => `${regions(ids)} 没有多余的 voter：store ${some(on)} 中再宕机一个即受影响。`,
+  'loss.fragile': (ids, on) => `${regions(ids)} 已没有冗余的 voter。请保持 store ${some(on)} 运行。`,
   'loss.lagging': (ids, on) =>
-    `在落后的副本追上之前，${regions(ids)} 不能再少任何 voter。请保持 store ${some(on)} 运行。`,
+    `在落后的副本追上之前，${regions(ids)} 没有冗余的 voter。请保持 store ${some(on)} 运行。`,
   'loss.waits': (ids) => `但届时 ${regions(ids)} 的写入要等落后的副本追上。`,
   'loss.besides': (count) => `不含现已失去多数派的 ${num(count)} 个 Region。`,
   'loss.zone-bounds': (zone, least, most, all) =>
@@ -81,13 +81,13 @@ export const clusterZh: typeof clusterWords = {
     `每分钟写入 ${bytes(written)}，复制产生 ${bytes(crossing)} 跨可用区流量。`,
   'traffic.price': (usd, perGb) => `按每 GB $${perGb} 计，30 天花费 ${dollars(usd)}。`,
   'traffic.from': (zone, count) => `${zone} 发出 ${bytes(count)}。`,
-  'traffic.logical': '这是逻辑字节数：Raft 会增加一些，压缩会减少一些。不含读取和客户端流量。',
-  'traffic.no-writes': '文本中没有写入量，因此无法说明跨可用区流量。',
+  'traffic.logical': '以上为逻辑字节数，实际流量会因 Raft 开销而增加、因压缩而减少。不含读取和客户端流量。',
+  'traffic.no-writes': '文本中没有写入量，无法估算跨可用区流量。',
   'slow.stalled': (id, ms, entries) =>
     `store ${id} 处理 ${entries} 条日志却停顿了 ${span(ms)}：磁盘或 CPU 卡住了。`,
   'slow.busy': (id, ms, entries) => `store ${id} 处理一批 ${num(entries)} 条日志用了 ${span(ms)}：可能过载。`,
-  'slow.look': (ms) => `请查看 ${utc(ms)} 之前片刻的磁盘延迟。`,
-  'slow.everybody': '由它担任 leader 的 Region 都在等待，涉及其中任何一个的请求也是如此。',
+  'slow.look': (ms) => `请查看 ${utc(ms)} 前一小段时间的磁盘延迟。`,
+  'slow.everybody': 'leader 在该 store 上的 Region 都会被阻塞，访问这些 Region 的请求也随之等待。',
   'slow.score': (id, score, leaders) =>
     `store ${id} 的 slow score 为 ${score}${leaders === null ? '' : `，有 ${num(leaders)} 个 leader`}。`,
   'slow.evicts': '`evict-slow-store-scheduler` 只在分数达到 100 且仅有一个慢 store 时才驱逐 leader。',

@@ -29,7 +29,8 @@ export const planZh: typeof planWords = {
     'replicas：placement rules 中没有覆盖全部 key 的 `pd/default`，`max-replicas` 不起作用；请改为粘贴修改后的规则',
   'plan.needs-all': '计划需要全部 store 和全部 Region：请粘贴 `pd-ctl store` 和 `pd-ctl region`。',
 
-  'plan.refused': (ids) => `PD 会拒绝：对 store ${some(ids)} 执行 \`store delete\` 会失败，它们继续服务。`,
+  'plan.refused': (ids) =>
+    `PD 会拒绝：对 store ${some(ids)} 执行 \`store delete\` 会失败，相应 store 仍会继续提供服务。`,
   'plan.too-few': (left, replicas) =>
     `届时只剩 ${num(left)} 个 store，而 \`max-replicas\` 为 ${replicas}。请先添加 store。`,
   'plan.all-evicted': '其余所有 store 都在驱逐 leader。',
@@ -38,17 +39,17 @@ export const planZh: typeof planWords = {
   'plan.no-limit': '`replica-schedule-limit` 为 0，PD 不会修复任何副本。',
   'plan.switched-off': (name, value) => `\`${name}\` 为 ${value}，PD 不会做这项修复。`,
   'plan.halted': '`halt-scheduling` 为 true，PD 不会把副本均衡到新 store。',
-  'plan.reserved': (ids) => `label \`specialUse\` 使 store ${some(ids)} 不接收副本。`,
+  'plan.reserved': (ids) => `store ${some(ids)} 带有 \`specialUse\` 标签，不接收副本。`,
   'plan.few-stores': (up, replicas, isConstrained) =>
     `某条规则要求 ${replicas} 个副本，各占一个 store，而届时${isConstrained ? '带有所需 label 且' : ''}处于 Up 的只有 ${num(up)} 个。`,
   'plan.full': (ids) => `store ${some(ids)} 没有剩余空间。`,
   'plan.isolation-level': (level, replicas) =>
     `\`isolation-level\` 为 ${level} 时，${replicas} 个副本各需一个单独的 ${level}，而届时数量不够。`,
-  'plan.no-majority': (region) => `Region ${region} 没有多数派来同意变更。`,
+  'plan.no-majority': (region) => `Region ${region} 已失去多数派，无法执行成员变更。`,
   'plan.no-leader': (region) => `Region ${region} 没有 leader，而 PD 只能通过 leader 迁移副本。`,
   'plan.silent-replica': (region, ids) =>
-    `Region ${region} 在 store ${some(ids)} 上的副本没有响应，PD 会一直等它。`,
-  'plan.no-store-fits': (region) => `规则允许 Region ${region} 使用的 store 已被它的其他副本占用。`,
+    `Region ${region} 在 store ${some(ids)} 上的副本没有响应，PD 会等待该副本恢复。`,
+  'plan.no-store-fits': (region) => `符合规则的 store 上都已有 Region ${region} 的其他副本。`,
 
   'plan.order': (steps) =>
     `各步骤算作一次变更，顺序为：先 ${steps
@@ -56,9 +57,9 @@ export const planZh: typeof planWords = {
       .map((step) => `\`${step}\``)
       .join('、')}，最后才是 \`remove\`。`,
   'plan.limit-first':
-    '`store delete` 会解除该 store 的 `remove-peer` 限制，之后再执行 `store limit all` 会把它重新设上。',
+    '`store delete` 会解除该 store 的 `remove-peer` 限制，之后再执行 `store limit all` 会使该限制重新生效。',
   'plan.moves-open': (fewest, most) =>
-    `迁移多少副本取决于它们在磁盘上的大小：${num(fewest)} 到 ${num(most)} 个。`,
+    `需迁移的副本数取决于副本实际占用的磁盘空间，范围为 ${num(fewest)} 到 ${num(most)} 个。`,
   'plan.moves': (replicas, mib, varies) =>
     replicas === 0
       ? '没有副本需要迁移。'
@@ -78,26 +79,26 @@ export const planZh: typeof planWords = {
   'plan.no-balancing': (isListed) =>
     `PD 不会把副本均衡到新 store：${isListed ? '`region-schedule-limit` 为 0' : '`balance-region-scheduler` 未运行'}。`,
 
-  'plan.stay-empty': (ids) => `新的 store ${some(ids)} 得不到任何副本。`,
+  'plan.stay-empty': (ids) => `新的 store ${some(ids)} 不会分配到任何副本。`,
   'plan.lack-label': (key, op, values) =>
-    `placement rule 要求${demanded(key, op, values)}；请在 \`add\` 中以 \`${key}=VALUE\` 给出 label。`,
-  'plan.no-rule': '没有 placement rule 允许带这些 label 的 store。',
+    `放置规则要求${demanded(key, op, values)}；请在 \`add\` 中以 \`${key}=VALUE\` 给出 label。`,
+  'plan.no-rule': '带这些 label 的 store 不符合任何放置规则。',
   'plan.no-gain': '在不降低隔离性的前提下，可迁移的 store 之间 score 的差距都在 PD 的容忍范围内。',
   'plan.unsettled': (ids) =>
-    `store ${some(ids)} 的剩余空间太少，PD 只按剩余空间均衡它们。实际迁移可能远多于这里的计数，也可能一直不停。`,
+    `store ${some(ids)} 的剩余空间太少，PD 只按剩余空间进行均衡。实际迁移量可能远超此处的估算，且可能一直无法收敛。`,
   'plan.awaits': (ids) => `PD 必须等待处于 Disconnected 的 store ${some(ids)}。`,
 
-  'plan.no-disks': (ids) => `副本是否放得下：文本中缺少 store ${some(ids)} 的磁盘大小。`,
-  'plan.room-assumed': '其余数字假设放得下。请粘贴 `pd-ctl store`。',
+  'plan.no-disks': (ids) => `文本中缺少 store ${some(ids)} 的磁盘容量，无法判断空间是否足够。`,
+  'plan.room-assumed': '其余数据均按空间足够估算。请粘贴 `pd-ctl store`。',
   'plan.no-used': (ids) =>
-    `结果取决于副本占多少磁盘，而文本中缺少 store ${some(ids)} 的 \`used_size\`。请粘贴 \`pd-ctl store\`。`,
-  'plan.may-fill': (ids) => `如果磁盘上的文件都属于 store 自己，store ${some(ids)} 将没有剩余空间。`,
+    `结果取决于副本占用的磁盘空间，而文本中缺少 store ${some(ids)} 的 \`used_size\`。请粘贴 \`pd-ctl store\`。`,
+  'plan.may-fill': (ids) => `如果磁盘上的文件都属于 store 本身，store ${some(ids)} 将没有剩余空间。`,
   'plan.fits': (id, before, after, isBound) =>
-    `放得下。增长的磁盘中最满的在 store ${id}，${grows(before, after, isBound)}。`,
+    `空间足够。用量增加的 store 中，store ${id} 的磁盘使用率最高，${grows(before, after, isBound)}。`,
   'plan.fullest': (id, before, after, isBound) =>
-    `增长的磁盘中最满的在 store ${id}，${grows(before, after, isBound)}。`,
+    `用量增加的 store 中，store ${id} 的磁盘使用率最高，${grows(before, after, isBound)}。`,
   'plan.fills': (id, before, after, isBound) =>
-    `store ${id} 会被写满：磁盘${grows(before, after, isBound)}。`,
+    `store ${id} 会被写满：磁盘使用率${grows(before, after, isBound)}。`,
   'plan.fill-too': (ids) => `store ${some(ids)} 也是如此。`,
   'plan.few-replicas': (count) => `副本少于 ${count} 个且剩余空间超过 8 GiB 时，PD 不认为 store 已满。`,
   'plan.low-space': (ratio) =>
@@ -111,14 +112,14 @@ export const planZh: typeof planWords = {
     `取决于 store ${id} 的 \`remove-peer\` 限制：每分钟 ${num(perMinute)} 个${isDown ? '，Down 的 store 上每个副本按五分之一计' : ''}。`,
   'plan.lift-by-delete': (id) => `\`store delete\` 会解除该限制；在计划中加上 \`remove ${id}\` 可以试算。`,
   'plan.lift-again': (id) =>
-    `\`store delete\` 曾解除该限制，\`store limit all\` 又会把它设上。可用 \`store limit ${id} N remove-peer\` 调高。`,
+    `\`store delete\` 曾解除该限制，\`store limit all\` 会使其重新生效。可用 \`store limit ${id} N remove-peer\` 调高。`,
   'plan.schedule-limit': (count) => `取决于 \`replica-schedule-limit\`：同时最多 ${num(count)} 次迁移。`,
   'plan.snapshot-rate': (mib) =>
     `取决于 TiKV 的 snapshot 速率：默认每个 store 每秒 ${size(mib)}（\`snap-io-max-bytes-per-sec\`）。`,
 
-  'plan.receivers': (ids) => `接收方同样受此限制，这里是 store ${some(ids)}，因此调高 store limit 没有用。`,
+  'plan.receivers': (ids) => `接收方（store ${some(ids)}）同样受此限制，因此调高 store limit 无法提速。`,
   'plan.maybe-snapshots': (ms) =>
-    `如果数据压缩率低，则改由 snapshot 速率决定，至少需要 ${span(ms)}。\`pd-ctl store\` 中的 \`used_size\` 可以说明。`,
+    `如果数据压缩率低，则改由 snapshot 速率决定，至少需要 ${span(ms)}。可根据 \`pd-ctl store\` 中的 \`used_size\` 确认。`,
   'plan.time-open': (ms) =>
     `耗时取决于 snapshot 的大小；不压缩时需要 ${span(ms)}。请粘贴带有 \`used_size\` 的 \`pd-ctl store\`。`,
 
@@ -131,25 +132,26 @@ export const planZh: typeof planWords = {
     '每个 snapshot 都由该 Region 的 leader 发出。PD 统计的是压缩前的大小，实际传输可能更少。',
 
   'plan.zones-safe': '无论变更之前、期间还是之后，任何一个可用区故障都不会使 Region 停止服务。',
-  'plan.zones-as-today': '变更不会使可用区故障的后果更严重，但这种故障现在就可能造成损害。',
+  'plan.zones-as-today': '变更不会加重可用区故障的影响，但即使在当前状态下，可用区故障也可能影响服务。',
   'plan.zone-open': (zone, before) =>
-    `如果 ${zone} 故障：现在有 ${num(before)} 个 Region 停止服务。变更期间和之后的情况取决于副本是否放得下。`,
+    `如果 ${zone} 故障，当前会有 ${num(before)} 个 Region 停止服务。变更期间和之后的情况取决于磁盘空间是否足够。`,
   'plan.zone': (zone, before, meanwhile, after) =>
-    `如果 ${zone} 故障：现在有 ${num(before)} 个 Region 停止服务，变更期间最多 ${num(meanwhile)} 个，变更之后 ${num(after)} 个。`,
+    `如果 ${zone} 故障，当前会有 ${num(before)} 个 Region 停止服务，变更期间最多 ${num(meanwhile)} 个，变更之后 ${num(after)} 个。`,
   'plan.passing': '副本是逐个增删的，其间某个 Region 会短暂地有一半 voter 位于该可用区。',
   'plan.less-isolated': '变更之后 voter 的隔离性比现在差。',
 
   'plan.restart-stops': (ids, vital) =>
     `重启会使 ${regions(ids)}停止服务：其多数派依赖 store ${some(vital)}。`,
   'plan.restart-stopped': (ids) => `${regions(ids)}现在就没有 leader 或多数派，重启不能解决这个问题。`,
-  'plan.restart-waits': (ids) => `重启期间，${regions(ids)}的写入要等落后的副本追上。请先等它追上。`,
+  'plan.restart-waits': (ids) =>
+    `重启期间，${regions(ids)}的写入要等落后的副本追上。建议待副本追上后再重启。`,
   'plan.restart-safe': '任何一个 store 停机时，每个 Region 都仍有多数派。',
   'plan.restart-moves': (leaders) => `没有副本需要迁移。${num(leaders)} 个 leader 各至少迁移一次。`,
   'plan.restart-too-long': (ms) =>
-    `store 的停机时间超过 \`max-store-down-time\`（${span(ms)}），PD 会开始替换它的副本。`,
+    `store 的停机时间超过 \`max-store-down-time\`（${span(ms)}），PD 会开始在其他 store 上补副本。`,
   'plan.restart-time': (count, ms) =>
     `取决于重启本身：${num(count)} 个 store，各自在 leader 迁出后停机 ${span(ms)}。`,
-  'plan.restart-assumed': '可以用 `restart 90s` 给出实际时长。',
+  'plan.restart-assumed': '可以用 `restart 90s` 指定实际时长。',
   'plan.restart-zone': (zone, store, stop) =>
     `最坏情况：store ${store} 重启时 ${zone} 故障，${num(stop)} 个 Region 停止服务，直到该 store 恢复。`,
 
@@ -158,21 +160,21 @@ export const planZh: typeof planWords = {
   'plan.default-rule': (count) =>
     `只有一条 ${count} 个 voter 的规则，TiFlash 保持现有的 learner；请粘贴 \`config placement-rules show\`。`,
   'plan.default-isolation': (label) => `副本按 label \`${label}\` 分散；请粘贴 \`config show\`。`,
-  'plan.default-size': (count, mib) => `${num(count)} 个没有大小的 Region 各按 ${size(mib)} 计。`,
-  'plan.default-used': '磁盘上的文件都算作 store 自己的；请粘贴带有 `used_size` 的 `pd-ctl store`。',
-  'plan.default-disks': '所有磁盘都一样，均衡只看大小；请粘贴 `pd-ctl store`。',
+  'plan.default-size': (count, mib) => `${num(count)} 个大小未知的 Region 各按 ${size(mib)} 计。`,
+  'plan.default-used': '磁盘上的文件全部计为 store 的数据；请粘贴带有 `used_size` 的 `pd-ctl store`。',
+  'plan.default-disks': '所有磁盘规格相同，仅按数据量均衡；请粘贴 `pd-ctl store`。',
   'plan.default-weights': '所有 `region_weight` 都是 1；请粘贴 `pd-ctl store`。',
   'plan.disconnected': (ids) => `处于 Disconnected 的 store ${some(ids)} 会恢复。`,
   'plan.catch-up': '落后的副本会追上。',
 
   'story.rehearsal': (replicas, speedup) =>
-    `你计划的变更${replicas === 0 ? '' : `：PD 需要迁移 ${num(replicas)} 个副本`}。${speedup === 1 ? '这里的时钟就是你的时钟。' : `这里的一秒相当于你的集群中的 ${span(speedup * 1_000)}。`}`,
+    `你计划的变更${replicas === 0 ? '' : `：PD 需要迁移 ${num(replicas)} 个副本`}。${speedup === 1 ? '模拟时间与实际时间一致。' : `模拟中的 1 秒相当于实际集群中的 ${span(speedup * 1_000)}。`}`,
   'run.clock': (speedup) =>
     speedup === 1
-      ? 'store limit 和 snapshot 按实际速率运行，模拟的时钟就是你的时钟。'
-      : `store limit 和 snapshot 加快 ${num(speedup)} 倍：模拟中的一秒相当于你的集群中的 ${span(speedup * 1_000)}。`,
-  'run.only-plan': 'PD 只做计划中计入的事：不合并，只在新增 store 后均衡副本。',
+      ? 'store limit 和 snapshot 按实际速率运行，模拟时间与实际时间一致。'
+      : `store limit 和 snapshot 加快 ${num(speedup)} 倍：模拟中的 1 秒相当于实际集群中的 ${span(speedup * 1_000)}。`,
+  'run.only-plan': 'PD 只执行计划内的调度：不合并 Region，仅在新增 store 后均衡副本。',
   'run.no-disks': '文本没有给出每个 store 的容量，因此模拟中的磁盘不会写满。',
   'run.no-used-size': (ids) =>
-    `文本没有给出 store ${some(ids)} 的 \`used_size\`。模拟中每个副本最多占用 PD 所计的大小，因此你的磁盘可能更早或更晚写满。`,
+    `文本没有给出 store ${some(ids)} 的 \`used_size\`。模拟中每个副本最多占用 PD 统计的大小，因此实际磁盘可能更早或更晚写满。`,
 };

@@ -45,7 +45,7 @@ export const actionsZh: WordsFor<ActionSentences> = {
   'do.pause': (process) => `暂停 ${process}`,
   'do.resume': (process) => `恢复 ${process}`,
   'do.kill-zone': (zone) => `让可用区 ${zone} 整体宕机`,
-  'do.restart-zone': (zone) => `让可用区 ${zone} 重新启动`,
+  'do.restart-zone': (zone) => `重启可用区 ${zone}`,
 
   'do.disaster': '永久摧毁上游集群',
   'do.switchover': '切换到下游集群',
@@ -95,14 +95,14 @@ export const actionsZh: WordsFor<ActionSentences> = {
   'do.begin-fault': (id, fault) => `注入故障 ${id}：${fault}`,
   'do.begin-fault-of-kind': (id, kind) => `注入故障 ${id}：${kind}`,
   'do.reroll': (salt) => `从此刻起改用另一组随机数（第 ${salt} 个分支）`,
-  'do.continue-run': '让运行继续下去',
+  'do.continue-run': '继续运行',
   'do.expect-recovery': '要求集群恢复',
   'do.heal-fault': (id) => `解除故障 ${id}`,
 
   'do.drop-message': (message) => `丢弃${message}`,
   'do.delay-message': (message, byUs) => `把${message}延迟 ${formatDuration(byUs)}`,
   'do.duplicate-message': (message, laterUs) =>
-    `把${message}再送一次${laterUs === 0 ? '' : `，晚 ${formatDuration(laterUs)}`}`,
+    `把${message}重复发送一次${laterUs === 0 ? '' : `，晚 ${formatDuration(laterUs)}`}`,
   'message.number': (message) => `消息 ${message} `,
   'message.on-its-way': (label, from, to) => `从 ${from} 到 ${to} 的消息 ${label} `,
   'do.sql': (text) => `执行 ${text}`,

@@ -18,16 +18,16 @@ export const clientsZh: WordsFor<ClientSentences> = {
   'failure.connection-lost': '连接断开',
   'failure.no-route': '没有路由',
   'failure.no-replica': '没有副本能够响应',
-  'failure.no-timestamp': '没有时间戳',
+  'failure.no-timestamp': '未获取到时间戳',
   'failure.cancelled': '已取消',
   'failure.held-back': '暂缓发送',
-  'failure.rolled-back': '应要求回滚',
+  'failure.rolled-back': '已按请求回滚',
   'failure.error': (name) => name,
   'failure.undetermined': (name) => `${name}，但可能已提交`,
 
   'failure.not-leader': (region, leader) =>
     leader === 0
-      ? `NotLeader：该 store 不知道 Region ${region} 有 leader`
+      ? `NotLeader：该 store 上没有 Region ${region} 的 leader 信息`
       : `NotLeader：Region ${region} 的 leader 在 store ${leader}`,
   'failure.epoch-not-match': (regions) => `EpochNotMatch：${regions.join('，')}`,
   'region.at-version': (region, version) => `Region ${region} 的版本是 ${version}`,
@@ -36,7 +36,7 @@ export const clientsZh: WordsFor<ClientSentences> = {
   'failure.no-timestamps': (reason) => `Fail to get ts（取不到时间戳）：${reason}`,
   'failure.server-is-busy': (reason) => `ServerIsBusy：${reason}`,
   'failure.merging': (region) => `ProposalInMergingMode：Region ${region} 正在合并`,
-  'failure.fenced': (scope) => `Fenced：之后的写入者已接管 ${scope}`,
+  'failure.fenced': (scope) => `Fenced：新的写入方已接管 ${scope}`,
   'failure.stale-command': 'StaleCommand：apply 之前 leader 已变更',
   'failure.proposal-dropped': 'ProposalDropped：leader 正在移交',
   'failure.max-ts-not-synced': 'MaxTimestampNotSynced：新 leader 尚未刷新时间戳',
@@ -57,7 +57,7 @@ export const clientsZh: WordsFor<ClientSentences> = {
 
   'busy.timestamps-used-up': 'TsoBatchUsedUp',
   'busy.no-timestamps': (why) => `TsoBatchUsedUp：${why}`,
-  'busy.clock-not-set': '时钟还没有设好',
+  'busy.clock-not-set': '时钟尚未初始化',
 
   'answer.written': (ts) => `成功，版本 ${ts}`,
   'answer.read': (value, ts) => `${JSON.stringify(value)}，版本 ${ts}`,
@@ -69,9 +69,7 @@ export const clientsZh: WordsFor<ClientSentences> = {
   'answer.txn-begun': (startTs) => `在 ${formatTs(startTs)} 开始`,
   'answer.txn-updated': (rows) => `成功，${rows} 行`,
   'answer.txn-committed': (commitTs, protocol) =>
-    protocol === null
-      ? '成功，没有要写的内容'
-      : `已在 ${formatTs(commitTs)} 提交，方式是${PROTOCOLS[protocol]}`,
+    protocol === null ? '成功，无需写入' : `已在 ${formatTs(commitTs)} 提交（${PROTOCOLS[protocol]}）`,
   'answer.txn-rolled-back': '已回滚',
   'answer.txn-failed': (error) => `${error}：事务已回滚`,
   'answer.txn-skipped': (txn) => `已跳过：事务 ${txn} 已经结束`,
@@ -79,8 +77,8 @@ export const clientsZh: WordsFor<ClientSentences> = {
   'answer.unknown': (error) => `结果未知：${error}`,
   'answer.all-written': (keys, regions) => `成功，${keys} 个 key，${regions} 个 Region`,
   'answer.all-read': (found, more) => listed(found, more),
-  'answer.some-failed': (done, keys, error) => `${keys} 个 key 中的 ${done} 个；其余失败：${error}`,
-  'answer.some-unknown': (done, keys, error) => `${keys} 个 key 中的 ${done} 个；其余结果未知：${error}`,
+  'answer.some-failed': (done, keys, error) => `${keys} 个 key 中已完成 ${done} 个；其余失败：${error}`,
+  'answer.some-unknown': (done, keys, error) => `${keys} 个 key 中已完成 ${done} 个；其余结果未知：${error}`,
   'answer.scanned': (keys, regions, found, more) =>
     `${keys} 个 key，${regions} 个 Region${found.length === 0 ? '' : `：${listed(found, more)}`}`,
   'row.version': (key, value, ts) =>
@@ -89,7 +87,7 @@ export const clientsZh: WordsFor<ClientSentences> = {
   'row.key': (key) => key,
 
   'append.steps': (reads, appends) => `对列表读取 ${reads} 次、追加 ${appends} 次`,
-  'probe.region': '检查一个 Region 是否能服务',
+  'probe.region': '检查 Region 是否可用',
   'bank.probe': '读取所有账户，并原样写回一个',
   'ddl.job': (verb, table) => `完成 ${table} 上的 ${verb}`,
   'ddl.reload': '重新加载 schema',

@@ -6,15 +6,15 @@ import type { WordsFor } from '../../../../model/words/statement.ts';
 /** What holds a resolved ts or a checkpoint back. */
 export const heldZh: WordsFor<HeldSentences> = {
   'held.no-leader': '没有 leader',
-  'held.waits-for-snapshot': (sinceUs) => `等待快照已 ${formatDuration(sinceUs)}`,
+  'held.waits-for-snapshot': (sinceUs) => `已等待快照 ${formatDuration(sinceUs)}`,
   'held.scan-queued': (scansAhead, sinceUs) =>
-    `增量扫描排在另外 ${scansAhead} 个之后，已 ${formatDuration(sinceUs)}`,
+    `增量扫描已排队 ${formatDuration(sinceUs)}，前面还有 ${scansAhead} 个任务`,
   'held.scan-running': (sinceUs) => `增量扫描已进行 ${formatDuration(sinceUs)}`,
-  'held.no-timestamp': (stillUs) => `没有来自 PD 的时间戳${unchanged(stillUs)}`,
-  'held.index-not-applied': (index, applied) => `下一个需要日志 ${index}；目前只应用到 ${applied}`,
+  'held.no-timestamp': (stillUs) => `未能从 PD 获取时间戳${unchanged(stillUs)}`,
+  'held.index-not-applied': (index, applied) => `继续推进需先应用日志 ${index}，目前只应用到 ${applied}`,
   'held.no-word-from-leader': '没有收到 leader 发来的更新值',
   'held.merge-source': '该 Region 正在被合并',
-  'held.no-quorum': (stillUs) => `CheckLeader：没有多数派同意该 store 是 leader${unchanged(stillUs)}`,
+  'held.no-quorum': (stillUs) => `CheckLeader：该 store 的 leader 身份未得到多数派确认${unchanged(stillUs)}`,
   'held.memory-lock': (key, region, store, sinceUs) =>
     `store ${store} 上 Region ${region} 中 key "${key}" 的内存锁，已持有 ${formatDuration(sinceUs)}`,
   'held.unapplied-write': (key, region, store, sinceUs) =>
@@ -28,13 +28,13 @@ export const heldZh: WordsFor<HeldSentences> = {
 
   'held.no-owner': '这个 changefeed 没有 owner，checkpoint 不会推进',
   'held.changefeed-stands-still': (state) => `changefeed 处于 ${state} 状态，同步已停止`,
-  'held.captures-have-not-reported': 'owner 等待每个 capture 报告',
-  'held.no-span': '还不知道任何 span',
+  'held.captures-have-not-reported': 'owner 正在等待所有 capture 上报',
+  'held.no-span': '尚无 span 信息',
   'held.span': (span) => `span ${span}`,
-  'held.on-no-capture': '不在任何 capture 上',
+  'held.on-no-capture': '未分配到任何 capture',
   'held.capture': (capture) => capture,
   'held.capture-gone': (capture) => `${capture} 已退出，其写入可能还在途中`,
-  'held.capture-silent': (capture, sinceUs) => `${capture} 已 ${formatDuration(sinceUs)} 没有报告`,
+  'held.capture-silent': (capture, sinceUs) => `${capture} 已 ${formatDuration(sinceUs)} 没有上报`,
   'held.table-preparing': '准备中',
   'held.table-prepared': '已准备好，尚未提升',
   'held.table-stopping': (rows) => `正在停止，还有 ${rows} 行正在发往下游`,
@@ -44,10 +44,11 @@ export const heldZh: WordsFor<HeldSentences> = {
   'held.syncpoint': (primaryTs) =>
     `${formatTs(primaryTs)} 的 syncpoint：记录完成之前，更晚的内容不得发往下游`,
   'held.ddl-jobs': (resolvedTs) =>
-    `DDL job 表只 resolved 到 ${formatTs(resolvedTs)}：任何表都不能越过尚未得知的 DDL`,
+    `DDL job 表的 resolved ts 只推进到 ${formatTs(resolvedTs)}：之后可能还有未知的 DDL，所有表都不能越过该位置`,
   'held.ddl-waits': (verb, table, ts) =>
     `${table} 上的 ${verb}：owner 正在保存位于 ${formatTs(ts)} 的 barrier`,
-  'held.ddl-redo': (verb, table) => `${table} 上的 ${verb}：要等它写入 redo log，且日志的 checkpoint 到达它`,
+  'held.ddl-redo': (verb, table) =>
+    `${table} 上的 ${verb}：需等待该 DDL 写入 redo log，且 redo log 的 checkpoint 推进到该位置`,
   'held.ddl-running': (verb, table, sinceUs) =>
     `${table} 上的 ${verb}，已在下游执行 ${formatDuration(sinceUs)}`,
   'held.ddl-index': (verb, table, sinceUs) =>
@@ -59,7 +60,7 @@ export const heldZh: WordsFor<HeldSentences> = {
   'held.region-not-initialized': (region, process) => `${process} 上的 Region ${region} 尚未初始化`,
   'held.subscribed': (agoUs) => `${formatDuration(agoUs)} 前订阅`,
   'held.region-waits-for-range': (region) => `Region ${region} 等待 key 范围释放`,
-  'held.asks-pd-for-regions': '正在向 PD 询问 Region',
+  'held.asks-pd-for-regions': '正在向 PD 查询 Region',
   'held.subscribes-again': '某个 Region 即将重新订阅',
   'held.region-without-leader': (region) => `Region ${region} 没有 leader`,
 };

@@ -11,7 +11,7 @@ export const regionsNamedZh = (regions: NamedRegions) =>
 export const outcomeZh: WordsFor<OutcomeSentences> = {
   'delivery.gave-up': (why, error) => `${why}；最后一个错误：${error}`,
   'delivery.source-removed': (changefeed) => `changefeed ${changefeed} 已被删除`,
-  'delivery.source-unreadable': (changefeed) => `changefeed ${changefeed} 被改成了视图无法读取的 sink`,
+  'delivery.source-unreadable': (changefeed) => `changefeed ${changefeed} 的 sink 已更改，视图无法读取`,
   'name.second-cluster': '下游集群',
   'name.changefeed': (id) => `changefeed ${id} `,
   'effect.readGap': (reader, ms, otherMs) =>
@@ -30,7 +30,7 @@ export const outcomeZh: WordsFor<OutcomeSentences> = {
   'outcome.nothing-yet': '还没有开始运行。',
   'outcome.no-writes': '没有发生写入。',
   'outcome.all-answered': (count, slowestMs) =>
-    `${grouped(count)} 次写入全部返回，最慢的用了 ${span(slowestMs)}。`,
+    `${grouped(count)} 次写入全部返回，最长耗时 ${span(slowestMs)}。`,
   'outcome.answered-in-the-end': (count) => `${grouped(count)} 次写入最终都已返回。`,
   'outcome.failed': (failed, offered) => `${grouped(offered)} 次写入中有 ${grouped(failed)} 次失败或超时。`,
   'outcome.silent': (regions, ms) =>
@@ -38,22 +38,22 @@ export const outcomeZh: WordsFor<OutcomeSentences> = {
   'outcome.silent-twice': (first, ms, second, otherMs) =>
     `${regionsNamedZh(first)} 已有 ${span(ms)} 没有写入返回，${regionsNamedZh(second)} 已有 ${span(otherMs)}。`,
   'outcome.gap-open': (regions, ms) =>
-    `${countOfRegions(regions) === 0 ? '写入' : `${regionsNamedZh(regions)} `}已中断最长 ${span(ms)}。`,
+    `${countOfRegions(regions) === 0 ? '写入' : `${regionsNamedZh(regions)} `}服务仍未恢复，最长已中断 ${span(ms)}。`,
   'outcome.locked': (key, ms, isOver) => `有写入${isOver ? '曾' : '已'}等待“${key}”上的锁 ${span(ms)}。`,
   'outcome.gap-over': (regions, ms) =>
-    `${countOfRegions(regions) === 0 ? '写入' : `${regionsNamedZh(regions)} `}曾中断最长 ${span(ms)}。`,
+    `${countOfRegions(regions) === 0 ? '写入' : `${regionsNamedZh(regions)} `}服务曾中断，最长 ${span(ms)}。`,
   'outcome.client-stopped': (ms) => `一个客户端已停止 ${span(ms)}，不再发送请求。`,
   'outcome.down': (ms) => `服务已中断 ${span(ms)}。`,
   'outcome.back': (ms) => `服务在 ${span(ms)} 后恢复。`,
-  'outcome.waiting': (count, oldestMs) => `${grouped(count)} 次写入在等待，最久的已等了 ${span(oldestMs)}。`,
+  'outcome.waiting': (count, oldestMs) => `${grouped(count)} 次写入在等待，最长已等待 ${span(oldestMs)}。`,
   'outcome.all-threads-wait': (threads) => `全部 ${threads} 个线程都在等待。`,
-  'outcome.blocked': (threads) => `${threads} 个线程卡在读取或事务的收尾中。`,
+  'outcome.blocked': (threads) => `${threads} 个线程阻塞在读取或事务结束阶段。`,
   'outcome.reads-failed': (count) => `${grouped(count)} 次读失败。`,
   'outcome.reads-stuck': (count) => `${grouped(count)} 个读请求没有响应。`,
   'outcome.reads-answered': (count) =>
     count === 0 ? '没有读请求返回。' : `${grouped(count)} 个读请求已返回。`,
   'outcome.readers-silent': (first, readers, ms) =>
-    `${readers === 1 ? `读客户端“${first}”已有` : `${readers} 个读客户端已有最长`} ${span(ms)} 没有得到响应。`,
+    `${readers === 1 ? `读客户端“${first}”未收到响应，已持续` : `${readers} 个读客户端未收到响应，最长已持续`} ${span(ms)}。`,
   'outcome.read-gap': (reader, fromMs, ms) =>
     `读客户端“${reader}”从 ${span(fromMs)} 起曾有 ${span(ms)} 没有得到响应。`,
   'outcome.lost': (count, isTransactions) =>
@@ -61,7 +61,7 @@ export const outcomeZh: WordsFor<OutcomeSentences> = {
 
   'outcome.starting': (name) => `${name}还没有收到任何变更。`,
   'outcome.follows': (name, lagMs) => `${name}落后 ${span(lagMs)}。`,
-  'outcome.has-all': (name) => `${name}已有全部变更。`,
+  'outcome.has-all': (name) => `${name}已同步全部变更。`,
   'outcome.behind': (name, lagMs, lacking, isOnlyTrouble) =>
     `${isOnlyTrouble ? '写入均已返回，但' : ''}${name}落后 ${span(lagMs)}${lacking > 0 ? `，缺少 ${grouped(lacking)} 个 key 的变更` : ''}。`,
   'outcome.in-error': (id, sinceMs, restarts, why) =>
@@ -69,15 +69,15 @@ export const outcomeZh: WordsFor<OutcomeSentences> = {
   'outcome.stopped': (id, sinceMs, lagMs) =>
     `changefeed ${id} 从 ${span(sinceMs)} 起暂停，落后 ${span(lagMs)}。`,
   'outcome.has-failed': (id, sinceMs, why) => `changefeed ${id} 在 ${span(sinceMs)} 失败：${why}。`,
-  'outcome.more-stuck': (count) => `另有 ${count} 个 changefeed 也没有跟上。`,
-  'outcome.wrong': (name, keys) => `${name}此时应当已有的 key 中，有 ${grouped(keys)} 个是错的。`,
+  'outcome.more-stuck': (count) => `另有 ${count} 个 changefeed 也未正常同步。`,
+  'outcome.wrong': (name, keys) => `${name}本应已同步的 key 中，有 ${grouped(keys)} 个数据不正确。`,
   'outcome.views-follow': (count, oldestMs) => `${count} 个视图最多落后 ${span(oldestMs)}。`,
   'outcome.views-old': (count, oldestMs, changefeedsFollow) =>
-    `${changefeedsFollow ? 'changefeed 跟得上，但 ' : ''}${count} 个视图已落后 ${span(oldestMs)}。`,
+    `${changefeedsFollow ? 'changefeed 同步正常，但 ' : ''}${count} 个视图已落后 ${span(oldestMs)}。`,
   'outcome.views-stopped': (count, why) => `${count} 个视图已停止：${why}。`,
   'outcome.damage': (says) => `损坏：${says}。`,
   'outcome.not-judged': (says) => `未判定：${says}。`,
   'outcome.not-carried-out': (says, why, isWaiting) =>
     `“${says}”${isWaiting ? '尚未' : '没有'}执行：${why}。`,
-  'outcome.discouraged': (says, why) => `“${says}”如果是新操作会被拒绝：${why}。`,
+  'outcome.discouraged': (says, why) => `“${says}”若作为新操作执行，将被拒绝：${why}。`,
 };

@@ -16,9 +16,9 @@ export const serversZh: WordsFor<ServerSentences> = {
   'gone.no-member': '已不再是成员',
   'gone.removed-meanwhile': '在此期间已被移除',
   'gone.removed-says-pd': 'PD 确认已被移除',
-  'gone.replaced': '被更新的 peer 取代',
-  'gone.given-up': 'unsafe recovery 认定它已过时',
-  'gone.range-taken': '范围属于更新的 Region',
+  'gone.replaced': '已被较新的 peer 取代',
+  'gone.given-up': '已被 unsafe recovery 判定为过时副本',
+  'gone.range-taken': 'key 范围已归属较新的 Region',
 
   'pd.resigned': '主动退位',
   'pd.lease-expired': '租约到期',
@@ -46,11 +46,11 @@ export const serversZh: WordsFor<ServerSentences> = {
   'feed.target-reached': (targetTs) => `已同步到 ${formatTs(targetTs)}`,
   'feed.replicated-twice': (span, capture, other) =>
     `${span} 同时由 ${capture ?? '无 capture'} 和 ${other} 同步`,
-  'feed.sink-failed': (capture, error) => `${capture} 上的 sink 放弃了：${error}`,
+  'feed.sink-failed': (capture, error) => `${capture} 上的 sink 已停止重试：${error}`,
   'feed.ddl-failed': (verb, table, error) => `${table} 上的 ${verb} 在下游失败：${error}`,
   'feed.watermark-failed': (error) => `下游拒绝了 watermark：${error}`,
   'feed.renamed-in': (from, to, ts) =>
-    `ErrSyncRenameTableFailed：${from} 在 ${formatTs(ts)} 被改名为 ${to}，而过滤规则只包含新名字；请加入旧名字后恢复`,
+    `ErrSyncRenameTableFailed：${from} 在 ${formatTs(ts)} 被改名为 ${to}，而过滤规则只包含新表名；请加入旧表名后恢复同步`,
   'feed.renamed-twice': (table, ts) =>
     `ErrHandleDDLFailed：${formatTs(ts)} 的语句把 ${table} 改名了两次（ErrSnapshotTableNotFound）；请用多条语句交换表名`,
   'feed.start-collected': (startTs, safePoint) =>
@@ -58,5 +58,5 @@ export const serversZh: WordsFor<ServerSentences> = {
   'feed.checkpoint-collected': (checkpoint, safePoint) =>
     `ErrSnapshotLostByGC：checkpoint ${formatTs(checkpoint)} 不高于 GC safe point ${formatTs(safePoint)}`,
   'feed.checkpoint-too-old': (gcTtlUs) =>
-    `ErrGCTTLExceeded：checkpoint 比 GC TTL ${formatDuration(gcTtlUs)} 更旧`,
+    `ErrGCTTLExceeded：checkpoint 的落后时长已超过 GC TTL（${formatDuration(gcTtlUs)}）`,
 };

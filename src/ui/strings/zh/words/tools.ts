@@ -3,18 +3,18 @@ import type { WordsFor } from '../../../../model/words/statement.ts';
 import type { ToolSentences } from '../../../../model/words/tools.ts';
 
 export const toolsZh: WordsFor<ToolSentences> = {
-  'tool.no-syncpoint': '下游没有写下任何 syncpoint',
+  'tool.no-syncpoint': '下游尚未写入任何 syncpoint',
   'tool.not-a-syncpoint': (tso, newest) =>
-    `应为最近某个 syncpoint 的 secondary_ts，例如 ${newest}，得到的是 ${tso}`,
+    `应为最近某个 syncpoint 的 secondary_ts，例如 ${newest}，实际为 ${tso}`,
   'tool.future': '不能 flashback 到未来的时间',
   'tool.collected': (wanted, safePoint) =>
     `${formatTs(wanted)} 的快照早于 GC safe point ${formatTs(safePoint)}`,
   'tool.no-inverse': (verb, table, ts, primaryTs) =>
     `${formatTs(primaryTs)} 的 syncpoint 之后执行过 ${table} 上的 ${verb}（${formatTs(ts)}），而 DDL 不产生可反向执行的行变更`,
   'tool.job-under-way': (verb, table, tso) =>
-    `${formatTs(tso)} 有 DDL job 正在进行，不能 flashback：写下那个 syncpoint 时，${table} 上的 ${verb} 正在执行`,
+    `${formatTs(tso)} 有 DDL job 正在进行，不能 flashback：写入该 syncpoint 时，${table} 上的 ${verb} 正在执行`,
   'tool.drill-ddl': (ts) =>
-    `日志中有 ${formatTs(ts)} 的 DDL，执行之后 changefeed 就无法写入更早的行：请等 checkpoint 越过它再演练`,
+    `日志中有 ${formatTs(ts)} 的 DDL，执行之后 changefeed 就无法写入更早的行：请等 checkpoint 越过该 DDL 后再演练`,
   'tool.sql-error': (error) => `数据库返回错误 ${error}`,
   'tool.no-redo-log': (storage) => `ErrRedoMetaFileNotFound：${storage} 中没有 redo log 的 meta 文件`,
   'tool.no-store': '对象存储没有响应',
