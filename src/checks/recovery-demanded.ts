@@ -20,7 +20,7 @@ const REPLICAS_DIFFER = {
   ...COMMON,
   id: 'replicas-differ',
   title: 'Replicas converge',
-  words: 'After expectRecovery all replicas of a Region come to hold the same log and data.',
+  words: 'After expectRecovery, all replicas of a Region end up with the same log and data.',
   noticeable: false,
 } as const satisfies CheckInfo;
 

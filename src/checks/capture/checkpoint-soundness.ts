@@ -18,7 +18,7 @@ const INFO = {
   id: 'checkpoint-soundness',
   title: 'Checkpoint soundness',
   words:
-    'When a changefeed publishes a checkpoint, the downstream cluster shows every upstream change up to it, or a later one of the same key. A change that an incremental scan skipped, because a newer one had replaced it, is owed no more; the newer one is.',
+    'When a changefeed publishes a checkpoint, the downstream cluster has every upstream change up to it, or a later change of the same key. If an incremental scan skipped a change because a newer one had replaced it, only the newer one is required.',
   source: 'rfcs: text/0083-rawkv-change-data-capture.md; tikv: components/cdc/src/initializer.rs',
   noticeable: true,
   kinds: [...ChangefeedScopes.kinds, 'cdc.sent'],

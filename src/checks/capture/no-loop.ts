@@ -7,7 +7,7 @@ const INFO = {
   id: 'no-loop',
   title: 'No change is replicated back to its source',
   words:
-    'Where two clusters copy to each other, what a changefeed has written is never carried back to where it came from.',
+    'When two clusters replicate to each other, a change that a changefeed has written is never replicated back to the cluster it came from.',
   source: 'tiflow#7630; tiflow#10925',
   noticeable: true,
   only: 'changefeeds in both directions',

@@ -20,7 +20,7 @@ const INFO = {
   id: 'point-in-time',
   title: 'Downstream matches upstream at a point in time',
   words:
-    'At each syncpoint, and after a recovery, the tables of the downstream cluster are exactly what they were upstream at the moment that is named: every transaction up to it, and nothing later. No later write changes that.',
+    'At each syncpoint, and after a recovery, the downstream tables are exactly the upstream tables as of the reported timestamp: they contain every transaction up to it, and none after it. Later writes do not change that snapshot.',
   source: 'tiflow: cdc/syncpointstore/mysql_syncpoint_store.go',
   noticeable: true,
   only: 'syncpoints or a recovery',

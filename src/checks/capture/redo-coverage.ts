@@ -14,7 +14,7 @@ const INFO = {
   id: 'redo-coverage',
   title: 'The redo log covers every downstream change',
   words:
-    'No change downstream is later than the resolved ts of the redo log. Each change between its checkpoint and its resolved ts is in a file, and no such file is deleted. A schema change is sent only when the checkpoint of the log has reached it.',
+    'No change is written downstream beyond the redo log’s resolved ts. Every change between the log’s checkpoint and its resolved ts is in a redo file, and no such file is deleted. A schema change is sent only once the log’s checkpoint has reached it.',
   source: 'tiflow#5587; tiflow: cdc/redo/meta_manager.go',
   noticeable: false,
   only: 'a redo log',

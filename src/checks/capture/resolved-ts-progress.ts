@@ -19,7 +19,7 @@ const INFO = {
   id: 'resolved-ts-progress',
   title: 'The resolved ts keeps advancing',
   words:
-    'While a Region’s leader stays, commits writes and gets enough timestamps, no write is in flight for long, no lock of a transaction stands in it, no fault is active and no Region of its store needs a silent store for its majority, the resolved ts of every subscription rises at least every 4.5 seconds; a lock whose time is over does not stand for longer than captures need to notice it, if the Region of its primary has a leader; and a subscription of a Region that is gone is ended.',
+    'The resolved ts of every subscription to a healthy Region advances at least every 4.5 seconds. Healthy means that no fault is active, the Region keeps its leader and commits writes, PD supplies timestamps, no write on its store or transaction lock in the Region is pending for more than a second, and no Region of that store needs an unresponsive store for its majority. An expired lock is resolved within the time that captures need to notice it, provided that the Region of its primary key has a leader. A subscription to a Region that has left the store is closed.',
   source: 'rfcs: text/0083-rawkv-change-data-capture.md; tikv#15567',
   noticeable: false,
   kinds: [

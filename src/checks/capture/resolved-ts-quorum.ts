@@ -9,7 +9,7 @@ const INFO = {
   id: 'resolved-ts-quorum',
   title: 'Only a confirmed leader publishes a resolved ts',
   words:
-    'A store publishes a resolved ts only if, after PD had granted that timestamp, a majority of the Region’s stores still saw it as the leader, in the same term and at the same epoch.',
+    'A store publishes a resolved ts only if, after PD allocated that timestamp, a majority of the Region’s stores confirmed it as leader, in the same term and at the same epoch.',
   source: 'tikv: components/resolved_ts/src/advance.rs; tikv#7390',
   noticeable: false,
   kinds: [

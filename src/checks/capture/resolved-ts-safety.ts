@@ -17,7 +17,7 @@ const INFO = {
   id: 'resolved-ts-safety',
   title: 'Resolved timestamp safety',
   words:
-    'After a store published a resolved ts for a range, no write with that or a smaller timestamp takes effect there or is sent for the first time. Each subscription’s resolved ts only grows, and begins after its scan.',
+    'After a store has published a resolved ts for a range, no write at or below that timestamp takes effect in the range or is sent for the first time. A subscription gets no resolved ts before its incremental scan has finished, and its resolved ts only increases.',
   source: 'rfcs: text/0083-rawkv-change-data-capture.md; tikv#12156',
   noticeable: false,
   kinds: [

@@ -9,7 +9,7 @@ const INFO = {
   id: 'single-writer',
   title: 'One writer per span',
   words:
-    'Once a write of the capture that took a span over has taken effect on the downstream cluster, no write of a former holder does any more.',
+    'After a span has moved to another capture and that capture’s first write has taken effect downstream, no write from a previous capture of the span takes effect.',
   source: 'tiflow#6550; tiflow#9440',
   noticeable: false,
   kinds: ['sink.sent', 'span.table-state'],

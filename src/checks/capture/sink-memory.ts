@@ -5,7 +5,7 @@ const INFO = {
   id: 'sink-memory',
   title: 'Buffered changes stay within the memory quota',
   words:
-    'What a store keeps for slow captures, and a capture for a slow target, stays within its memory quota, but for one message or transaction and the small ones that end subscriptions.',
+    'The changes that a store buffers for slow captures, or a capture for a slow target, stay within its memory quota. The quota may be exceeded by one message or transaction, and by the small error messages that close subscriptions.',
   source:
     'tikv: components/cdc/src/channel.rs; tikv#10135; tiflow: pkg/config/server_config.go (DefaultChangefeedMemoryQuota)',
   noticeable: false,

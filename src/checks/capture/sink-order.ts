@@ -7,7 +7,7 @@ const INFO = {
   id: 'sink-order',
   title: 'The sink writes each key in order',
   words:
-    'A capture writes the changes of a key in the order of their timestamps, and none before the resolved ts of its span has passed it.',
+    'A capture writes the changes of a key in timestamp order, and writes no change before the resolved ts of its span has passed it.',
   source: 'rfcs: text/0083-rawkv-change-data-capture.md; migration#147',
   noticeable: true,
   kinds: ['span.table-state', 'puller.resolved', 'sink.wrote'],

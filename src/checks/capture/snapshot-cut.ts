@@ -16,7 +16,7 @@ const INFO = {
   id: 'snapshot-cut',
   title: 'No gap or overlap between scan and stream',
   words:
-    'What a subscription gets from the stream is exactly what was applied behind its snapshot: each change once, in the order of the log, none of an earlier observation, and all up to a resolved ts before that is published.',
+    'A subscription’s stream carries exactly the changes applied after the snapshot of its incremental scan: each once, in log order, and none left over from an earlier subscription. All changes up to a resolved ts are sent before that resolved ts is published.',
   source: 'tikv: components/cdc/src/initializer.rs',
   noticeable: false,
   kinds: [

@@ -31,7 +31,7 @@ const INFO = {
   id: 'target-completeness',
   title: 'Queues, files and databases get every change',
   words:
-    'When a changefeed that writes to a queue, to object storage or to an SQL database publishes a checkpoint, every change up to it has arrived there, or a later one of the same key that an incremental scan sent in its place.',
+    'When a changefeed publishes a checkpoint, every change up to it has reached its queue, object storage or SQL database. A later change of the same key counts instead if an incremental scan sent it in place of the earlier one.',
   source: 'tiflow: cdc/owner/ddl_sink.go (EmitCheckpointTs)',
   noticeable: true,
   only: 'changefeeds that write to a queue, to object storage or to an SQL database',

@@ -10,7 +10,7 @@ const INFO = {
   id: 'commit-order',
   title: 'Commit and apply indexes never go back',
   words:
-    'On each peer the commit index never falls, and an entry is applied once, in order, after it was committed. A follower has it on disk by then; a leader may apply what a majority has on disk.',
+    'On each peer the commit index never decreases, and entries are applied once, in order, and only after they are committed. A follower applies only entries that are on its own disk; a leader may apply any entry that a majority has on disk.',
   source: 'Raft paper, figure 2',
   noticeable: false,
   kinds: [

@@ -6,7 +6,7 @@ import { CheckBase } from '../check.ts';
 const INFO = {
   id: 'election-safety',
   title: 'Election safety',
-  words: 'A Region has at most one leader in a term, and every peer of that term follows that one.',
+  words: 'A Region has at most one leader in a term, and all followers in that term follow the same leader.',
   source: 'Raft paper, 5.2',
   noticeable: false,
   kinds: ['raft.role-changed', 'raft.forced'],

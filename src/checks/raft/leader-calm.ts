@@ -11,7 +11,7 @@ const INFO = {
   id: 'leader-calm',
   title: 'Leadership is stable',
   words:
-    'A peer that nobody answers does not run its term up, and a leader that was replaced does not go on for longer than it took to replace it.',
+    'An isolated peer does not keep raising its term: it starts at most three elections in a row in which no other peer votes. A replaced leader steps down within eight election timeouts, or within eight times as long as it took to replace it, whichever is longer. Time during which it is down or paused does not count.',
   source: 'Raft thesis, 6.2 and 9.6',
   noticeable: false,
   kinds: [

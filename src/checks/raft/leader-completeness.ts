@@ -11,7 +11,7 @@ const INFO = {
   id: 'leader-completeness',
   title: 'Leader completeness',
   words:
-    'What was committed in a term is in the log of every leader of a later term, and no two peers commit different entries at one index.',
+    'An entry committed in one term is in the log of every leader of a later term, and no two peers commit different entries at the same index.',
   source: 'Raft paper, 5.4',
   noticeable: false,
   kinds: [...PeerLogs.kinds, 'raft.role-changed', 'raft.committed', 'raft.forced'],

@@ -5,7 +5,7 @@ const INFO = {
   id: 'log-kept',
   title: 'A store’s log keeps committed entries',
   words:
-    'No process finds that its own log lacks or contradicts what is committed. A real one panics then, and again at each start, while the others go on.',
+    'No process finds that its own log lacks or contradicts a committed entry. A real process would panic at that point, and again at every restart, while the others keep running.',
   source: 'raft-rs: src/raft_log.rs (commit_to)',
   noticeable: false,
   kinds: ['raft.committed', 'process.crashed'],

@@ -12,7 +12,7 @@ const INFO = {
   id: 'log-matching',
   title: 'Log matching',
   words:
-    'Two logs of a Region that hold an entry with the same index and term hold the same command there, and are the same before it. No log on disk has a gap.',
+    'If two logs of a Region have an entry with the same index and term, that entry holds the same command in both, and all earlier entries are identical. No log on disk has a gap.',
   source: 'Raft paper, 5.3',
   noticeable: false,
   kinds: [...PeerLogs.kinds, 'raft.forced'],

@@ -11,7 +11,7 @@ const INFO = {
   id: 'cas-chain',
   title: 'Each compare-and-swap sees the previous one',
   words:
-    'Of a key that is written by compare-and-swap alone, each swap expected the value that the one before it wrote, in the order of effects and of timestamps alike.',
+    'If a key is written only by compare-and-swap, each successful swap expected the value that the previous one wrote. The swaps take effect in the order of their timestamps.',
   source: 'tikv: src/storage/txn/commands/compare_and_swap.rs; tikv#13550',
   noticeable: true,
   only: 'compare-and-swap',

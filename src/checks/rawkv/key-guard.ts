@@ -9,7 +9,7 @@ const INFO = {
   id: 'key-guard',
   title: 'A memory lock protects every write in flight',
   words:
-    'When a write gets its timestamp, its store holds a memory lock for it with a smaller one, and keeps it until the write was applied or refused. On a lock-free store the write enters the log in the same step instead.',
+    'When a write gets its timestamp, its store already holds a memory lock for it with a smaller timestamp, and keeps the lock until the write is applied or rejected. A lock-free store must instead append the write to the log in the same step in which it assigns the timestamp.',
   source: 'rfcs: text/0083-rawkv-change-data-capture.md',
   noticeable: false,
   kinds: [

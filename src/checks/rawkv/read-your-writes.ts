@@ -14,7 +14,7 @@ const INFO = {
   id: 'read-your-writes',
   title: 'Reads see acknowledged writes',
   words:
-    'A read that began after a write of its key was acknowledged returns that write or one with a larger timestamp; nothing, if the time of the version it met is over.',
+    'A read that starts after a write to its key was acknowledged returns that write or one with a larger timestamp. If the TTL of that version has expired, it returns nothing.',
   source: 'Raft thesis, 6.4; tikv#12573',
   noticeable: true,
   kinds: [...AckedVersions.kinds, 'raw.proposed', 'raw.expired'],

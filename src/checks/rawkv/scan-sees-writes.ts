@@ -14,7 +14,7 @@ const INFO = {
   id: 'scan-sees-writes',
   title: 'A scan sees acknowledged writes',
   words:
-    'A scan returns keys of its range in order and each once, with a value that the key held at some moment of the scan, and leaves out none that was there all the time.',
+    'A scan returns only keys in its range, in order and without duplicates. Each value is one that the key had at some moment during the scan, and no key that existed throughout the scan is missing.',
   source: 'client-go: rawkv/rawkv.go (each Region answers for its own moment)',
   noticeable: true,
   only: 'scans',

@@ -10,7 +10,7 @@ const INFO = {
   id: 'version-uniqueness',
   title: 'No two writes to a key share a timestamp',
   words:
-    'No two proposals that took effect write the same key at the same timestamp. Looked at are the last eight versions of each key.',
+    'No two proposals that took effect write the same key at the same timestamp. Only the last eight versions of each key are compared.',
   source: 'rfcs: text/0069-api-v2.md',
   noticeable: false,
   kinds: [],

@@ -9,7 +9,7 @@ const INFO = {
   id: 'epoch-arithmetic',
   title: 'Region epochs increase correctly',
   words:
-    'A split raises the version by the number of new Regions, a change of peers the confVer, a merge both as it must; and one log entry gives one epoch on every store.',
+    'A split increases a Region’s version, and a membership change increases its confVer. PrepareMerge adds 1 to both, a rollback adds 1 to the version, and CommitMerge sets the version to the larger of the two Regions’ versions plus 1. The same log entry results in the same epoch on every store.',
   source: 'tikv: components/raftstore/src/store/fsm/apply.rs',
   noticeable: false,
   kinds: ['region.merge-committed', 'region.updated', 'region.destroyed', 'raft.forced'],

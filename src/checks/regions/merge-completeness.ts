@@ -10,7 +10,7 @@ const INFO = {
   id: 'merge-completeness',
   title: 'A merge loses no writes',
   words:
-    'When a Region absorbs its neighbour, the neighbour’s peer on that store has applied all that was written before its PrepareMerge, and nothing is written to it afterwards.',
+    'When a store commits a merge, its peer of the source Region has applied every write before the PrepareMerge entry. Nothing is written to the source Region afterwards.',
   source: 'tikv#6460',
   noticeable: false,
   only: 'merges',

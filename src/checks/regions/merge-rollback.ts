@@ -7,7 +7,7 @@ const INFO = {
   id: 'merge-rollback',
   title: 'A merge is never both committed and rolled back',
   words:
-    'No store takes a merge back that another has carried out, and none carries out one that was taken back.',
+    'If one store commits a merge, no store rolls it back. If one store rolls a merge back, no store commits it.',
   source: 'tikv#6584',
   noticeable: false,
   only: 'merges',

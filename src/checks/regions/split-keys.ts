@@ -5,7 +5,7 @@ import { CheckBase } from '../check.ts';
 const INFO = {
   id: 'split-keys',
   title: 'All versions of a key are in one Region',
-  words: 'Regions meet at whole user keys: all versions of a key are in one Region.',
+  words: 'Region boundaries fall between user keys, never between two versions of the same key.',
   source: 'tikv: components/raftstore/src/coprocessor/split_observer.rs',
   noticeable: false,
   only: 'splits',

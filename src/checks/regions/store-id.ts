@@ -11,7 +11,7 @@ const INFO = {
   id: 'store-id',
   title: 'Captures stop using a removed store’s id',
   words:
-    'A capture that finds another store at an address stops asking for the former one within a second, once the Region has a leader that could report to PD and no fault is active.',
+    'When a capture finds that an address now belongs to a new store, it stops using the old store’s id within a second. This is checked only while no fault is active and the Region has a leader that has been able to report to PD.',
   source: 'tiflow#12162',
   noticeable: false,
   only: 'a new store at an old address',

@@ -34,7 +34,7 @@ export const streamAlignment = streamCheck(KINDS, Alignment, {
   id: 'stream-alignment',
   title: 'Joins align barriers',
   words:
-    'A join passes a barrier only when both inputs have delivered it, and until then takes no row that stands behind it.',
+    'A join forwards a barrier only after both inputs have delivered it. Until then, it processes no row that follows the barrier.',
   source: CHECKPOINTS,
   noticeable: false,
   only: 'a materialized view with a join',

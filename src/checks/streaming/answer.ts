@@ -73,7 +73,7 @@ export const streamAnswer = streamCheck(KINDS, Answers, {
   id: 'stream-answer',
   title: 'A query reads a consistent snapshot',
   words:
-    'A query answers what its views held at the epoch that it names. That is one epoch unless the session asks for the latest of each view, and a monotone session never goes back.',
+    'A query’s result matches the contents of its views at the epoch that it reports. All its views are read at the same epoch, unless the session asks for the latest epoch of each. A monotone session never reads an older epoch than before.',
   source: CHECKPOINTS,
   noticeable: true,
   only: 'a query of a streaming cluster',

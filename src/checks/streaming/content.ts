@@ -49,7 +49,7 @@ export const streamContent = streamCheck(CATALOGUE, Content, {
   id: 'stream-content',
   title: 'A view matches its defining query',
   words:
-    'What a view commits is its definition over the tables of TiKV, as of the position in the changefeed that it commits with it. A restart neither loses nor repeats a change.',
+    'The rows that a view commits equal the result of its defining query over the TiKV tables, as of the changefeed position that is committed with them. A restart neither loses nor repeats a change.',
   source: CHECKPOINTS,
   noticeable: true,
 });

@@ -28,7 +28,7 @@ export const streamCreatedBelow = streamCheck(KINDS, CreatedBelow, {
   id: 'stream-created-below',
   title: 'A new view reads only committed epochs',
   words:
-    'Until it joins its graph, a view being created works only on epochs that its upstream views have committed.',
+    'Until a new view joins the streaming graph, it processes only epochs that its upstream views have committed.',
   source: PARTIAL,
   noticeable: false,
   only: 'a materialized view that is created during the run',

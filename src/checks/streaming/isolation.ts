@@ -153,7 +153,7 @@ export const streamIsolation = streamCheck(KINDS, Isolation, {
   id: 'stream-isolation',
   title: 'A failure stays in its scope',
   words:
-    'With isolation on, a failure restarts only the views in its scope. Meanwhile meta goes on to inject and to commit the barriers of the other tables.',
+    'With isolation on, a failure restarts only the views in its scope. Meanwhile, the meta node keeps injecting and committing barriers for the other views.',
   source: 'risingwave#19173',
   noticeable: false,
   only: 'a restart of some materialized views',

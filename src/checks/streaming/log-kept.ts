@@ -24,7 +24,8 @@ class LogKept {
 export const streamLogKept = streamCheck(KINDS, LogKept, {
   id: 'stream-log-kept',
   title: 'A view’s log is kept while it is needed',
-  words: 'The log of a view keeps every epoch that a reader in the same database has not committed.',
+  words:
+    'A view’s log keeps each epoch until every view in the same database that reads it has committed that epoch.',
   source: PARTIAL,
   noticeable: false,
 });

@@ -29,7 +29,7 @@ export const streamOneEpoch = streamCheck(KINDS, OneEpoch, {
   id: 'stream-one-epoch',
   title: 'A view restores all its state from one epoch',
   words:
-    'An actor finds all its state tables, and its position in the changefeed, at the committed epoch of its view.',
+    'An actor restores all its state tables, and its position in the changefeed, from the committed epoch of its view.',
   source: CHECKPOINTS,
   noticeable: false,
 });

@@ -25,7 +25,7 @@ class UpstreamFirst {
 export const streamUpstreamFirst = streamCheck(CATALOGUE, UpstreamFirst, {
   id: 'stream-upstream-first',
   title: 'Upstream views commit first',
-  words: 'No view has committed a higher epoch than a view of its database that it reads.',
+  words: 'A view never commits a higher epoch than any view in the same database that it reads from.',
   source: PARTIAL,
   noticeable: false,
 });

@@ -27,7 +27,7 @@ const INFO = {
   id: 'target-contents',
   title: 'Queues, files and databases hold what upstream wrote',
   words:
-    'Read back from their bytes, messages and files hold every change up to the checkpoint, each with the type, value and old value that it had upstream, under the schema of its commit ts. A database that executes the statements has upstream’s rows once the checkpoint has passed them.',
+    'Decoded from their bytes, the messages and files contain every change up to the checkpoint, with the same type, value and old value as upstream, and with the schema that was in effect at its commit ts. A database that executes the statements has the same rows as upstream once the checkpoint has passed them.',
   source: 'tiflow: cmd/kafka-consumer, cmd/storage-consumer; ticdc#1882',
   noticeable: true,
   only: 'changefeeds that write to a queue, to object storage or to an SQL database',

@@ -12,7 +12,7 @@ const INFO = {
   id: 'causality',
   title: 'Per-key causality',
   words:
-    'A write of a key that began after another write of that key was acknowledged gets a larger timestamp.',
+    'If a write to a key starts after another write to that key was acknowledged, it gets a larger timestamp.',
   source: 'rfcs: text/0069-api-v2.md',
   noticeable: true,
   kinds: ['client.invoked', 'client.acked', 'client.failed'],

@@ -15,7 +15,7 @@ const INFO = {
   id: 'region-max-ts',
   title: 'A leader’s clock is ahead of its Region’s writes',
   words:
-    'Where stores have clocks of their own, whoever comes to lead a Region has its clock above every write that took effect in it.',
+    'With hybrid logical clocks, the clock of a Region’s new leader is ahead of the timestamp of every write that has taken effect in that Region.',
   source: 'rfcs#86, first draft',
   noticeable: false,
   only: 'stores with hybrid clocks',

@@ -12,7 +12,7 @@ const INFO = {
   id: 'stamped-under-leadership',
   title: 'Writes get their timestamps from a valid leader',
   words:
-    'A write enters the log only if the store that stamped it led the Region then with timestamps synced for that term, and has led it ever since.',
+    'A write enters the log only if its store was the Region’s leader when it assigned the timestamp, had synced its timestamps for that term, and no other store can have been leader since.',
   source: 'tikv#13520',
   noticeable: false,
   kinds: [

@@ -9,7 +9,7 @@ const INFO = {
   id: 'tso-monotonic',
   title: 'TSO never goes back',
   words:
-    'PD grants no timestamp twice, and none that is smaller than one it granted before, whichever member answers.',
+    'PD never allocates the same timestamp twice, or one smaller than an earlier one, whichever PD member answers.',
   source: 'Percolator paper, 2.3; pd: pkg/tso/tso.go',
   noticeable: true,
   kinds: ['tso.granted'],

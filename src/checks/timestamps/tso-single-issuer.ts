@@ -6,8 +6,7 @@ import { CheckBase } from '../check.ts';
 const INFO = {
   id: 'tso-single-issuer',
   title: 'One PD member allocates timestamps at a time',
-  words:
-    'Once a newly elected PD member has granted timestamps, no member elected before it grants any more.',
+  words: 'Once a newly elected PD leader has allocated a timestamp, no earlier leader allocates another.',
   source: 'pd: pkg/tso/tso.go',
   noticeable: false,
   kinds: ['pd.elected', 'tso.granted'],

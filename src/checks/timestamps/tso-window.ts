@@ -8,7 +8,7 @@ const INFO = {
   id: 'tso-window',
   title: 'TSO stays inside its durable window',
   words:
-    'Every timestamp granted lies below the bound that is durable at that moment, and the bound never goes down.',
+    'Every timestamp that PD allocates is below the upper bound that it has persisted by then, and that bound never decreases.',
   source: 'pd: pkg/tso/tso.go; pd#9171',
   noticeable: false,
   kinds: ['tso.window-saved', 'tso.granted'],

@@ -8,7 +8,7 @@ const INFO = {
   id: 'write-availability',
   title: 'Writes continue through a short PD outage',
   words:
-    'In the first quarter of a second without PD, while nothing else fails and leaders stay, no store that stamped writes before refuses one for lack of timestamps, unless it has gone on stamping for 150 ms.',
+    'During the first 250 ms of a PD outage, a store that has been taking writes does not reject one for lack of timestamps, unless its cache has already lasted for 150 ms of the outage. This is checked only with a cache of at least the usual size, if nothing else fails, and if the store has not just become a leader or flushed its cache.',
   source: 'tikv#12970',
   noticeable: true,
   only: 'PD away',

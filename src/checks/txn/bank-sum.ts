@@ -10,7 +10,7 @@ const INFO = {
   id: 'bank-sum',
   title: 'The total balance never changes',
   words:
-    'Moving money between accounts changes none of it: whoever adds all accounts up, as of any moment, gets the same sum.',
+    'Transfers only move money between accounts, so the sum of all balances is the same in every snapshot.',
   source: 'jepsen: jepsen/src/jepsen/tests/bank.clj',
   noticeable: true,
   only: 'transactions of the bank',

@@ -8,7 +8,7 @@ const INFO = {
   id: 'deadlock-ends',
   title: 'Deadlocks are resolved',
   words:
-    'Without a recent fault, no cycle of transactions that wait for each other lasts longer than twice `lockWaitUs`. A cycle of both optimistic and pessimistic ones is exempt: the detector cannot see it, and only a lock’s TTL ends it.',
+    'Unless there was a recent fault, no cycle of transactions waiting for each other lasts longer than twice `lockWaitUs`. A cycle that has both optimistic and pessimistic transactions is exempt: the deadlock detector cannot see it, so it ends only when a lock’s TTL expires.',
   source: 'tikv: src/server/lock_manager/deadlock.rs; client-go: txnkv/transaction/prewrite.go',
   noticeable: true,
   only: 'transactions that wait for locks',

@@ -15,7 +15,7 @@ const INFO = {
   id: 'lock-exclusive',
   title: 'A pessimistic lock keeps other writers out',
   words:
-    'Nobody else locks or writes a key under a pessimistic lock. Only a lock that was in no committed entry when leadership changed other than by a transfer may be lost.',
+    'While a transaction holds a pessimistic lock on a key, no other transaction locks or writes that key. A lock may be lost only if it was not yet in a committed Raft entry when the leader changed, and the change was not a leader transfer.',
   source: 'tikv: components/raftstore/src/store/txn_ext.rs',
   noticeable: true,
   only: 'pessimistic transactions',

@@ -11,7 +11,8 @@ import { CheckBase } from '../check.ts';
 const INFO = {
   id: 'old-value',
   title: 'Old values are correct',
-  words: 'The old value of a captured row is the version before its commit.',
+  words:
+    'The old value in a captured row change is the version of that row just before the change was committed.',
   source: 'tikv: components/cdc/src/delegate.rs',
   noticeable: true,
   only: 'captured transactions',

@@ -17,7 +17,7 @@ const INFO = {
   id: 'txn-atomicity',
   title: 'Transaction atomicity',
   words:
-    'All keys of a transaction are committed at one commit ts, or none is. A transaction that its client was told is committed stays so, and one that it was told has failed never commits. On the downstream cluster each commit carries upstream transactions whole.',
+    'All keys of a transaction are committed at the same commit ts, or none is. A transaction reported to its client as committed stays committed, and one reported as failed never commits. Each commit on the downstream cluster contains only whole upstream transactions.',
   source: 'Percolator paper, 2.2; tiflow: pkg/config/sink.go (transaction-atomicity)',
   noticeable: true,
   only: 'transactions',
