@@ -66,7 +66,7 @@ export function storeActions(store: StoreId, run: Run): OfferedAction[] {
       : offer(`take store ${store} out of service`, { do: 'deleteStore', store }, run),
     standing?.evicted === true
       ? offer(`let store ${store} lead again`, { do: 'evictLeader', store, state: 'off' }, run)
-      : offer(`keep store ${store} free of leaders`, { do: 'evictLeader', store }, run),
+      : offer(`evict leaders from store ${store}`, { do: 'evictLeader', store }, run),
     offer(`lose the disk of store ${store}`, { do: 'loseDisk', store }, run),
   ];
 }

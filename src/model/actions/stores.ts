@@ -44,7 +44,7 @@ export const STORE_ACTIONS = {
   }),
   evictLeader: action({
     words:
-      'Keep a store free of leaders (pd-ctl scheduler add evict-leader-scheduler), or let it lead again.',
+      'Evict all leaders from a store (pd-ctl scheduler add evict-leader-scheduler), or let it lead again.',
     params: {
       store: STORE,
       state: optional(choiceParam(['on', 'off'], 'on, or off to let it lead again; on when omitted')),
@@ -99,7 +99,7 @@ export const storeActionWords: WordsFor<StoreActionSentences> = {
   'do.add-store': (zone) => `add a store in zone ${zone}`,
   'do.add-store-at': (store) => `add a store at the address of store ${store}`,
   'do.let-lead': (store) => `let store ${store} lead again`,
-  'do.evict-leaders': (store) => `keep store ${store} free of leaders`,
+  'do.evict-leaders': (store) => `evict leaders from store ${store}`,
   'do.rolling-restart': 'restart every store, one after the other',
   'do.remove-failed-stores': (stores) => `give the stores ${stores} up as lost for good`,
   'do.lose-disk': (store) => `lose the disk of store ${store}`,

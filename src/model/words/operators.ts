@@ -153,7 +153,7 @@ export const cancelWords: WordsFor<CancelSentences> = {
   'cancel.timed-out': 'timed out',
   'cancel.scheduling-halted': 'PD allows no split during an unsafe recovery',
   'cancel.no-peer-id': 'no peer id is available yet',
-  'cancel.no-heir': 'nobody could lead afterwards',
+  'cancel.no-heir': 'no replica could be leader after the change',
   'cancel.region-gone': (region) => `Region ${region} is gone`,
   'cancel.region-changed': (region) => `Region ${region} changed meanwhile`,
   'cancel.peer-replaced': 'another peer took its place',

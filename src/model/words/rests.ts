@@ -88,7 +88,7 @@ export const restWords: WordsFor<RestSentences> = {
   'rest.spare-replica': (region, store) =>
     `Region ${region} keeps its extra replica on store ${store} while another is silent or behind`,
   'rest.cannot-lead': (region, store) =>
-    `store ${store} should lead Region ${region}, but is disconnected, behind or kept free of leaders`,
+    `store ${store} should lead Region ${region}, but is disconnected or behind, or its leaders are being evicted`,
   'rest.no-store': (region) => `no store can take a replica of Region ${region}`,
   'rest.low-space': (region, store) => `Region ${region} needs store ${store}, which is low on space`,
 

@@ -44,7 +44,7 @@ export interface Reply {
 const actions = () => say.story.actions;
 const whatFollows = (_: unknown, evidence: Evidence): Step[] => aftermath(evidence);
 
-/** For actions whose own words say it well: "chose to keep store 2 free of leaders". */
+/** For actions whose own words say it well: "chose to restart every store, one after the other". */
 const CHOSEN: Narration<unknown> = {
   opening: (_, { words }) => actions().chose(named(words)),
   steps: whatFollows,

@@ -5,7 +5,7 @@ import { zoneInSentence } from '../base/zone-name.ts';
 import { say } from '../strings/index.ts';
 import { offer, type Offer, type ReadyOffer } from './offer.ts';
 
-/** What operators do with whole stores: take one out of service, add one, keep one free of leaders. */
+/** What operators do with whole stores: take one out of service, add one, evict the leaders from one. */
 export function storeOffers(frame: Frame): readonly Offer[] {
   const stores = frame.stores.filter(({ cluster }) => cluster === 'upstream');
   const { rollingRestart, addStore } = say.offers;

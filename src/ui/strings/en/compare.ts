@@ -3,7 +3,7 @@ export const compare = {
   compare: {
     open: 'Compare with another run …',
     intro:
-      'The same arrivals twice: this run as it is, and a variant that you choose. A difference counts only if it comes again when both are repeated.',
+      'Two runs get the same requests: this run as it is, and a variant that you choose. A difference counts only if it shows again when both are repeated.',
     sides: { a: 'this run', b: 'variant' },
     what: 'What the variant does differently',
     kinds: {

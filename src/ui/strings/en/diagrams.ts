@@ -32,7 +32,7 @@ export const diagrams = {
     took: (words: string) => `${words} on the way`,
     dropped: 'lost in flight',
     message: (label: string, from: string, to: string) => `${label}, ${from} → ${to}`,
-    work: { timer: 'timer', disk: 'written to disk', work: 'worked off', other: '' },
+    work: { timer: 'timer', disk: 'written to disk', work: 'processed', other: '' },
   },
   heat: {
     label: 'Key range × time: each Region over the whole run',

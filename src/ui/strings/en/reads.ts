@@ -68,7 +68,7 @@ export const reads = {
       none: 'no safe ts',
       noReplica: 'no replica here',
       collected: 'below the GC safe point',
-      under: 'under water: answered here',
+      under: 'below safe ts: read here',
       above: 'above the safe ts',
       left: 'of stale reads are left',
     },

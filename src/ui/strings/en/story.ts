@@ -213,7 +213,7 @@ export const story = {
       takesWrites: 'it takes writes',
       capturesFollow: 'captures follow it',
       frozen: (id: number) => `Region ${id} is frozen`,
-      seamCloses: 'the seam closes',
+      seamCloses: 'ranges joined',
       campaignNow: '“campaign now”',
       asksForVotes: 'it asks for votes',
       leads: 'it leads',

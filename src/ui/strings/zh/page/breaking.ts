@@ -57,7 +57,7 @@ export const breaking: Said<typeof english> = {
     cutFrom: (stores) => `与 ${stores} 断开`,
     dots: '每个 key 的最后一次写入，越早越靠下。',
     lostDots: (keys) => `○ ${keys} 个与上游不同`,
-    noLostDots: '● 应同步的均已同步',
+    noLostDots: '● 没有遗漏的变更',
     saidUpTo: '声称已同步',
     resumes: '从这里继续同步',
     checkpointThen: '当时的 checkpoint',

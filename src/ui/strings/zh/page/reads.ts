@@ -65,7 +65,7 @@ export const reads: Said<typeof english> = {
       none: '没有 safe ts',
       noReplica: '这里没有副本',
       collected: '低于 GC safe point',
-      under: '低于水位：本地读取',
+      under: '≤ safe ts：本地读',
       above: '高于 safe ts',
       left: '后历史读也会中断',
     },

@@ -56,7 +56,7 @@ export const time: Said<typeof english> = {
     met: (words) => `停在这里：${words}`,
     never: '运行已结束，条件未满足。',
     stopped: '已停止，条件未满足。',
-    badLag: '请输入不小于 1 的毫秒数。',
+    badLag: '请输入不小于 1 毫秒的延迟。',
     badWords: '请输入关键词。',
     unknown: (text) =>
       `${JSON.stringify(text)} 不是有效的条件；可用 leader、leader region=3、violation、caption、lag checkpoint 500ms 与 log 关键词`,
