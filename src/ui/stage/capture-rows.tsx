@@ -34,6 +34,13 @@ export function CaptureRows(props: RowProps) {
   );
 }
 
+/** Where both do not fit, who the owner is matters more than its zone. */
+function zoneAndOffice(zone: string, office: string, room: number, unit: number): string {
+  if (office === '') return zone;
+  const both = `${zone} · ${office}`;
+  return textWidth(both, labelFont(13.5, unit)) <= room ? both : office;
+}
+
 function Lane({ lane, capture, ...props }: RowProps & { lane: Rect; capture: CaptureRow }) {
   const { layout, frame, lit, previewed } = props;
   const { process, health, owner } = capture;
@@ -81,7 +88,7 @@ function Lane({ lane, capture, ...props }: RowProps & { lane: Rect; capture: Cap
           style={place({ ...lane, x: tag.x, w: lane.x - tag.x })}
         >
           <span className="truncate">
-            {isCutOff ? words.cutOff : [zone, office].filter((part) => part !== '').join(' · ')}
+            {isCutOff ? words.cutOff : zoneAndOffice(zone, office, lane.x - tag.x, layout.unit)}
           </span>
         </small>
       )}

@@ -29,7 +29,9 @@ export function layoutLabels(
   const lineH = Math.max(14, 20 * unit);
   const font = labelFont(15, unit, 600, 12);
   const longest = Math.max(...layout.bands.map(({ zone }) => textWidth(zoneName(zone), font)));
-  const share = isCrowded && !isCompact ? 0.36 : 0.6;
+  // On a phone a store has only its number, which leaves more room for the zone.
+  const [onPhone, otherwise] = isCrowded ? [0.6, 0.36] : [0.75, 0.6];
+  const share = isCompact ? onPhone : otherwise;
   const zoneW = Math.min((header.x - left) * share, longest + 8);
   const box = { ...band.box, h: band.box.h - band.readersH };
   const centred = rect(left, box.y + (box.h - lineH) / 2, zoneW, lineH);

@@ -31,7 +31,7 @@ export const DISASTERS = {
   },
   'dr-undo': {
     english: '3efec9f9',
-    title: 'Undo：回滚到最后一个 syncpoint',
+    title: 'Undo：回滚到 syncpoint',
     shows:
       '上游丢失后，恢复工具读取下游自最后一个 syncpoint 以来的变更，并写回旧值。这是 TiCDC 的一项提案（tiflow#2352），最终没有实现。',
     beats: {

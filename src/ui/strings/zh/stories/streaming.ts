@@ -29,7 +29,7 @@ export const STREAMING = {
   },
   'ckpt-global-vs-partial': {
     english: 'a66770b6',
-    title: '全局 checkpoint 与部分 checkpoint',
+    title: '全局与部分 checkpoint',
     shows:
       '两个流处理集群消费同一个 topic，视图也相同，一个统一提交，另一个按视图单独提交。同一个视图变慢时，部分 checkpoint 能让其他视图不受影响，代价是要保留日志。',
     beats: {

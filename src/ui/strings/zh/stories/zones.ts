@@ -71,7 +71,7 @@ export const ZONES = {
   },
   'fr-vs-leader': {
     english: '2af4c9f3',
-    title: 'Follower Replication 让跨区流量费减半',
+    title: '区内转发让流量费减半',
     shows:
       '3 个 voter 和 3 个 learner 承受稳定负载，对比是否开启 Follower Replication（config.replication.mode）。写入延迟不变，跨区流量减半，代价是远端 learner 多一跳区内延迟。',
     beats: {
