@@ -104,12 +104,13 @@ export function Text({
   );
 }
 
-/** A statement in a fixed-width font, with its numbers in bold. What has no room is cut. */
+/** A statement in a fixed-width font, with its numbers in bold. Without room it loses spaces first, and then its end. */
 export function Statement({ x, y, w, px, text }: Point & { w: number; px: number; text: string }) {
-  const shown = fit(text, { px, mono: true }, w);
+  const font = { px, mono: true };
+  const shown = textWidth(text, font) <= w ? text : fit(text.replaceAll(' = ', '='), font, w);
   return (
     <text {...{ x, y }} className="num" fontSize={px} data-tone="ink">
-      {shown.split(/(?<== )(-?\d+)/).map((part, index) =>
+      {shown.split(/(?<== ?)(-?\d+)/).map((part, index) =>
         index % 2 === 0 ? (
           part
         ) : (
