@@ -7,6 +7,7 @@ export const GOLDEN_DIGEST = '0bad1cf8';
 /** Each released version with the digest that it had. Links rely on these, so an entry never changes. */
 export const RELEASED: Readonly<Record<string, string>> = {
   '0.2.0': '85d71219',
+  '0.3.0': '0bad1cf8',
 };
 
 /** The name of this build in links. Until its version is released its runs may still change, so the digest is added. */
