@@ -6,7 +6,7 @@ import { BUGS } from './planted/bugs.mjs';
 import { buildWith } from './planted/build.mjs';
 
 /**
- * `npm run planted -- [BUG…] [--cpu SECONDS] [--seed N]`: plants each bug in a build of its own and runs `hunt --cpu` there, which is
+ * `npm run planted -- [BUG…] [--cpu SECONDS | --budget EVENTS] [--seed N]`: plants each bug in a build of its own and runs `hunt` there, which is
  * told nothing about the bug. A find counts if its link is clean without the bug. Exits with 1 if a bug is not found.
  */
 
@@ -16,11 +16,12 @@ function take(flag, standard) {
   const at = args.indexOf(flag);
   return at < 0 ? standard : (args.splice(at, 2)[1] ?? '');
 }
-const [cpu, seed] = [take('--cpu', '120'), take('--seed', '0')];
+const limit = args.includes('--budget') ? '--budget' : '--cpu';
+const [amount, seed] = [take(limit, '120'), take('--seed', '0')];
 const ids = BUGS.map(({ id }) => String(id));
-if (!/^[1-9]\d{0,8}$/.test(cpu) || !/^\d{1,9}$/.test(seed) || args.some((arg) => !ids.includes(arg))) {
+if (!/^[1-9]\d{0,8}$/.test(amount) || !/^\d{1,9}$/.test(seed) || args.some((arg) => !ids.includes(arg))) {
   process.stderr.write(
-    `planted: expected [--cpu SECONDS], [--seed N] and any of the bugs ${ids.join(', ')}\n`,
+    `planted: expected [--cpu SECONDS | --budget EVENTS], [--seed N] and any of the bugs ${ids.join(', ')}\n`,
   );
   process.exit(2);
 }
@@ -37,7 +38,7 @@ try {
   let count = 0;
   for (const bug of bugs) {
     const planted = await buildWith(bug, path.join(folder, String(bug.id)));
-    const { code, out, err } = planted('hunt', '--cpu', cpu, '--seed', seed, '--json');
+    const { code, out, err } = planted('hunt', limit, amount, '--seed', seed, '--json');
     if (code !== 0 && code !== 1) throw new Error(`bug ${bug.id}: ${err}`);
     const { found } = JSON.parse(out);
     const isOther = found !== null && sound('open', found.link).code === 1;
@@ -49,7 +50,8 @@ try {
       bug.words,
     );
   }
-  process.stdout.write(`${count} of ${bugs.length} found within ${cpu} s of CPU time each\n`);
+  const unit = limit === '--cpu' ? 's of CPU time' : 'events';
+  process.stdout.write(`${count} of ${bugs.length} found within ${amount} ${unit} each\n`);
   process.exitCode = count === bugs.length ? 0 : 1;
 } finally {
   rmSync(folder, { recursive: true, force: true });
