@@ -109,10 +109,7 @@ function curvesOf(picture: Picture, { window }: TimeAxis, cluster: Cluster): Des
     stream.views.filter((view) => !isTroubled(view)),
   ];
   const whole = stream.params.scope === 'global' || others.length === 1 ? words.all : words.oldest;
-  // A view that reads the slow one falls behind with it, so the figure need not be that of all the others.
-  const areAlike = new Set(others.map(({ ageUs }) => tenths(ageUs ?? 0))).size <= 1;
-  const rest = areAlike ? words.others(others.length) : words.oldestOther;
-  const meaning = troubled.length === 0 ? whole(others.length) : rest;
+  const meaning = troubled.length === 0 ? whole(others.length) : words.others(others.length);
   const [only] = troubled;
   return [
     ...curve(others, colourOf(picture, cluster), meaning, true),
