@@ -18,7 +18,8 @@ import { untouchedStep } from '../ui/state/path.ts';
 import { createUiStore, INITIAL } from '../ui/state/store.ts';
 import type { UiState } from '../ui/state/store.ts';
 import { stageViewOf, type EmbedView, toolOfView, withTool } from '../ui/state/tools.ts';
-import { leaveTradeOff, openTradeOff } from '../ui/state/trade-off.ts';
+import { openTradeOff } from '../ui/state/open-trade-off.ts';
+import { leaveTradeOff } from '../ui/state/trade-off.ts';
 import { say, storedLanguage, tellStory } from '../ui/strings/index.ts';
 import {
   prefersReducedMotion,

@@ -76,13 +76,11 @@ export class Undo extends Rewind<UndoOptions, UndoState> {
         state: number < begun ? 'done' : open,
         ts: rows[0]?.ts ?? TS_ZERO,
         count: rows.length,
-        rows: rows
-          .slice(0, SHOWN.rows)
-          .map(({ key, value, oldValue }) => ({
-            key,
-            value: readableValue(key, value),
-            oldValue: readableValue(key, oldValue),
-          })),
+        rows: rows.slice(0, SHOWN.rows).map(({ key, value, oldValue }) => ({
+          key,
+          value: readableValue(key, value),
+          oldValue: readableValue(key, oldValue),
+        })),
       };
     });
     const phase = begun === 0 ? 'reads' : 'writes';

@@ -1,16 +1,14 @@
 import { isImported } from '../../scenario/document/imported.ts';
-import type { Viewpoint } from '../../scenario/link/viewpoint.ts';
 import type { PlannedPoint, VaryPlan } from '../../scenario/trade-off/plan.ts';
 import type { PointAnswers } from '../../scenario/trade-off/report.ts';
 import type { Page } from './page.ts';
-import { PAUSED } from './playback.ts';
 import type { UiState, UiStore } from './store.ts';
-import type { TradeOffRunner as Runner } from './trade-off-runner.ts';
+import type { TradeOffRunner } from './trade-off-runner.ts';
 
 /** The chart shows a setting in place of time. The open run is then one of its points. */
 export interface TradeOff {
   /** Null until its code is fetched. */
-  readonly runner: Runner | null;
+  readonly runner: TradeOffRunner | null;
   /** Null until there is something to vary. */
   readonly plan: VaryPlan | null;
   readonly answers: PointAnswers;
@@ -20,19 +18,6 @@ export interface TradeOff {
 }
 
 export type TradeOffParts = Pick<Page, 'store' | 'controller' | 'engine' | 'startJobWorker'>;
-
-/** Resolves when its first point is on the stage. */
-export async function openTradeOff(
-  parts: TradeOffParts,
-  { vary = '', point }: Pick<Viewpoint, 'vary' | 'point'> = {},
-): Promise<void> {
-  const { store, controller, engine } = parts;
-  const asked: TradeOff = { runner: null, plan: null, answers: [], chosen: null, sentence: '' };
-  store.setState({ ...PAUSED, tradeOff: asked });
-  const [{ TradeOffRunner }] = await Promise.all([import('./trade-off-runner.ts'), controller.settled()]);
-  const scenario = await engine.document();
-  if (store.getState().tradeOff === asked) await new TradeOffRunner(parts, scenario).begin(vary, point);
-}
 
 /** The run on the stage stays. */
 export function leaveTradeOff(store: UiStore): void {

@@ -1,5 +1,6 @@
 import { usePage } from '../state/context.ts';
-import { leaveTradeOff, openTradeOff } from '../state/trade-off.ts';
+import { openTradeOff } from '../state/open-trade-off.ts';
+import { leaveTradeOff } from '../state/trade-off.ts';
 import { say } from '../strings/index.ts';
 import { Switch } from '../widgets/switch.tsx';
 

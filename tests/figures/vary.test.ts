@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import { orThrow } from '../model/arguments.ts';
-import { figuresBy } from '../model/trade-off.ts';
-import { vary } from '../package/commands.ts';
-import { splitWords } from '../scenario/document/variant.ts';
-import { DIAL_IDS } from '../scenario/trade-off/dials.ts';
-import { nameOfPoint } from '../scenario/trade-off/plan.ts';
-import type { VaryReport } from '../scenario/trade-off/report.ts';
-import { cli } from './testing.ts';
+import { orThrow } from '../../src/model/arguments.ts';
+import { figuresBy } from '../../src/model/trade-off.ts';
+import { vary } from '../../src/package/commands.ts';
+import { splitWords } from '../../src/scenario/document/variant.ts';
+import { DIAL_IDS } from '../../src/scenario/trade-off/dials.ts';
+import { nameOfPoint } from '../../src/scenario/trade-off/plan.ts';
+import type { VaryReport } from '../../src/scenario/trade-off/report.ts';
+import { cli } from '../../src/cli/testing.ts';
 
 const run = (line: string) => cli(orThrow(splitWords(line)), { real: true });
 const pointsOf = async (line: string) =>
