@@ -40,13 +40,11 @@ test.each<[DesignId, string, Change, Range, Range]>([
   [
     'rawkv-cdc',
     'PD answers 5 ms later, which only a write that asks it waits for',
-    (story) => ({
-      ...changed(
+    (story) =>
+      changed(
         story,
         [1, 2, 3].map((n) => `0s fault id=f${n} fault=slow-link from=pd-1 to=store-${n} addUs=5ms`),
       ),
-      untilUs: 3 * US_PER_S,
-    }),
     [-0.3, 0.3],
     [5, 20],
   ],

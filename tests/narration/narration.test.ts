@@ -40,6 +40,9 @@ function namesOf(action: Action): readonly RegExp[] {
   return Object.entries(given).flatMap(([name, value]) => {
     // The sentence names the table or span that moves.
     if (action.do === 'moveSpan' && name === 'changefeed') return [];
+    // The downstream cluster's only store is drawn nowhere, so its number would name nothing.
+    if (value === 'r-store-101' || (name === 'store' && value === 101))
+      return [/downstream store|store[- ]101/];
     if (['region', 'store', 'target', 'changefeed', 'view'].includes(name))
       return [new RegExp(`\\b${String(value)}\\b`)];
     if (!['process', 'az', 'from', 'to'].includes(name)) return [];

@@ -43,11 +43,19 @@ function expectTrue({ damage: { says }, broken: { receipt, cause }, safe }: Both
     // This check counts changes, of which a key may lack several.
     else if (says[0] === 'checkpoint-soundness.lacks')
       expect(receipt.differing).toBeLessThanOrEqual(says[6] + 1);
+    expect(receipt.rows).toHaveLength(Math.min(3, receipt.differing));
+    if (cause.is === 'picture') {
+      const crossing = [safe.cause, cause].map((each) => {
+        const last = each.is === 'picture' ? each.pictures.at(-1) : undefined;
+        return last?.is === 'histories' ? last.crossing > 0 : null;
+      });
+      expect(crossing, 'rows cross the syncpoint').toEqual([false, true]);
+      return;
+    }
     const tides = [safe.cause, cause].map((each) => (each.is === 'lost-rows' ? each.rows : null));
     const lost = tides.map((tide) => tide?.dots.filter(({ state }) => state === 'lost').length);
     expect(lost).toEqual([0, receipt.differing]);
     expect(tides[0]?.range).toEqual(tides[1]?.range);
-    expect(receipt.rows).toHaveLength(Math.min(3, receipt.differing));
     return;
   }
   const values = [receipt.told.value, receipt.found.value];
