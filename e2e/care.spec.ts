@@ -148,11 +148,11 @@ test.describe('by keyboard alone', () => {
 
   test('the page: tools, narrowing, language, colours, dialogs, the glossary @full', async ({ page }) => {
     await openAt(page, 'first-light', '6.2s');
-    // From tab to tab.
+    // From tab to tab. This story has nothing to recover.
     const tab = (name: string) => page.getByRole('tab', { name: new RegExp(`^${name}`) });
     await page.keyboard.press('4');
     await expect(tab('Checks')).toBeFocused();
-    for (const name of [...TOOL_NAMES.slice(1), 'Checks']) {
+    for (const name of [...TOOL_NAMES.slice(1).filter((each) => each !== 'Recovery'), 'Checks']) {
       await page.keyboard.press('ArrowRight');
       await expect(tab(name)).toHaveAttribute('aria-selected', 'true');
       await expect(tab(name)).toBeFocused();

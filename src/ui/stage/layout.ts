@@ -14,7 +14,7 @@ const TABLE_LEAST_PX = 76;
 /** A chart below the stage, with the space above it. */
 const CHART_LEAST_PX = 136;
 /** Two clusters of four views, with their chart. */
-const PHONE_BOARD_PX = 530;
+const PHONE_BOARD_PX = 600;
 
 /** The quantity of the main chart. Ids are fixed: they are its `data-chart`. */
 export type ChartId = 'latency' | 'lag' | 'rpo' | 'cross-zone-traffic' | 'view-age';
