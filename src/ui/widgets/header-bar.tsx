@@ -62,11 +62,15 @@ function Bar({
   }));
   const controls = useControls(hasLink, ready);
   const freePx = useWindowSize().w - FIXED_PX - ownPx;
-  const shown = fitting(
-    controls.filter(({ staysInMenu }) => staysInMenu !== true),
-    freePx - TITLE_PX,
+  const opened = useOpenedDesign();
+  const { shown, source } = withSource(
+    fitting(
+      controls.filter(({ staysInMenu }) => staysInMenu !== true),
+      freePx - TITLE_PX,
+    ),
+    given === undefined && hasLink ? opened : undefined,
+    freePx - textWidth(title, TITLE_FONT),
   );
-  const titlePx = shown.reduce((left, { px }) => left - px, freePx);
   const openGallery = () => page.store.setState({ dialog: 'stories' });
 
   return (
@@ -93,9 +97,7 @@ function Bar({
         <h1 title={title}>
           <span>{title}</span>
         </h1>
-        {given === undefined && hasLink && (
-          <SourceOfOpenStory roomPx={titlePx - textWidth(title, TITLE_FONT) - SOURCE_PX} />
-        )}
+        {source !== undefined && <DesignSource design={source} />}
       </div>
       {children}
       {shown.map(({ id, words, hint, isDisabled, design, run }) => (
@@ -139,12 +141,20 @@ function Bar({
   );
 }
 
-/** A story that opens a design names the design's source, unless that would cut its title short. */
-function SourceOfOpenStory({ roomPx }: { roomPx: number }) {
+/** The design whose first story is open. */
+function useOpenedDesign(): DesignId | undefined {
   const story = useUi(({ opening, scenario }) => (opening?.scenario ?? scenario)?.id);
-  const design = DESIGN_IDS.find((id) => DESIGNS[id].stories[0] === story);
-  if (design === undefined || roomPx < textWidth(DESIGNS[design].source.name, TITLE_FONT)) return null;
-  return <DesignSource design={design} />;
+  return DESIGN_IDS.find((id) => DESIGNS[id].stories[0] === story);
+}
+
+/** A design's source follows the title, unless that would cut the title short. The search for an action gives way to it. */
+function withSource(controls: readonly HeaderControl[], design: DesignId | undefined, roomPx: number) {
+  const sourcePx =
+    design === undefined ? Infinity : SOURCE_PX + textWidth(DESIGNS[design].source.name, TITLE_FONT);
+  const shown = [controls, controls.filter(({ id }) => id !== 'find')].find(
+    (each) => each.reduce((sum, { px }) => sum + px, sourcePx) <= roomPx,
+  );
+  return shown === undefined ? { shown: controls } : { shown, source: design };
 }
 
 /** A control that stands in the header or in its Menu. */
