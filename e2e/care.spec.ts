@@ -326,6 +326,8 @@ test.describe('with reduced motion', () => {
       of
         .getByRole('region', { name: /^Stores and Regions of/ })
         .getByRole('button')
+        // Moving arrows are slowed down, so they are those of earlier messages.
+        .and(of.locator(':not(.stage-arrow)'))
         .evaluateAll((buttons) =>
           buttons.map((button) => button.getAttribute('aria-label') ?? button.textContent),
         );
