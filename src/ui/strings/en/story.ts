@@ -157,7 +157,7 @@ export const story = {
       noneLost: 'No write was lost.',
       lost: (count: number) => `${Some(count, 'acknowledged change')} ${count === 1 ? 'is' : 'are'} lost.`,
       otherwise: (isMine: boolean, us: number) =>
-        `${isMine ? 'Without your click' : 'Otherwise'}, ${us === 0 ? 'none would have waited' : `service would have been away for ${brief(us)}`}.`,
+        `${isMine ? 'Without your click' : 'Otherwise'}, ${us === 0 ? 'none would have waited' : `service would have been down for ${brief(us)}`}.`,
       withoutService: (us: number, withoutUs: number) =>
         withoutUs === 0
           ? `There was no service for ${brief(us)}.`
@@ -174,9 +174,9 @@ export const story = {
       unsettled: 'The run did not settle in time to measure the cost.',
       onlyChance: 'It made no difference beyond chance to writes or lag.',
       relieved: (without: number) =>
-        `Writes were answered again; otherwise ${number(without)} would have waited on.`,
+        `Writes were answered again; otherwise ${number(without)} would have kept waiting.`,
       lagged: (target: string | null, us: number, isUnnoticed: boolean, isGrowing: boolean) => {
-        const fell = `${target ?? 'the downstream cluster'} fell ${tenths(us)} behind${isGrowing ? ', and more' : ''}.`;
+        const fell = `${target ?? 'the downstream cluster'} fell ${tenths(us)} behind${isGrowing ? ', and counting' : ''}.`;
         if (isUnnoticed) return `No write noticed, but ${fell}`;
         return target === null ? sentenceCase(fell) : fell;
       },
@@ -192,8 +192,8 @@ export const story = {
       viewsUnharmed: 'No write waited for it, and no view fell behind.',
       noWrites: (tookUs: number | null) =>
         tookUs === null
-          ? 'No write was there to notice.'
-          : `It took ${brief(tookUs)}; no write was there to notice.`,
+          ? 'There were no writes at the time.'
+          : `It took ${brief(tookUs)}; there were no writes at the time.`,
       unnoticed: (tookUs: number | null) =>
         tookUs === null ? 'No write noticed.' : `It took ${brief(tookUs)}, and no write noticed.`,
     },

@@ -65,18 +65,15 @@ export const stage: Said<typeof english> = {
     away: (roundTrip) => `到客户端的往返时延为 ${roundTrip}。`,
     reconnect: '已隔离 · 重新连接',
     resolvedTs: 'Resolved ts',
-    resolvedMeans: '水位以下不再有写入',
+    resolvedMeans: '水位下不再有新写入',
     checkpoint: 'Checkpoint',
     checkpointMeans: '此前均已同步',
     sinks: '每个点是一次写入，越早越靠下。',
     hereNow: '当前位置',
-    stuck: (us) => `停滞 ${tenths(us)}`,
+    stuck: (us) => `停在 ${tenths(us)} 前`,
     lagReached: (us) => `同步延迟曾达 ${tenths(us)}`,
     owner: 'owner',
-    range: (from, to) => {
-      if (from === '−∞') return to === '+∞' ? '全部键' : `(−∞,${to})`;
-      return to === '+∞' ? `[${from},+∞)` : `[${from},${to})`;
-    },
+    range: (from, to) => `${from === '−∞' ? '(' : '['}${from},${to})`,
     span: {
       copies: (range) => `同步 ${range}`,
       waits: (range) => `等待 ${range}`,
