@@ -51,3 +51,22 @@ test.each(['broken', 'unjudged', 'unfinished', 'degraded'] as const)(
     expect(noteOnTradeOff(curves).warns).toBe(status);
   },
 );
+
+test.each([100, 105, 110, 120, 140])('no label lies on a flat curve in a plot of %i px', (height) => {
+  const box = rect(0, 0, 324, height);
+  const { marks, shapes } = layoutCurves(
+    curvesOf('dr-undo', 'own:2s'),
+    'medianLagMs',
+    box,
+    24,
+    {} as Palette,
+  );
+  const curve = must(
+    marks.find(({ point }) => point.line === 'baseline'),
+    'a mark',
+  );
+  const [y = curve.y] = shapes.flatMap((each) =>
+    each.is === 'text' && each.words === 'redo log' ? each.y : [],
+  );
+  expect(Math.abs(y - curve.y)).toBeGreaterThan(7);
+});

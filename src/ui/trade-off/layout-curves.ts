@@ -1,6 +1,6 @@
 import { FIGURES } from '../../model/figure-table.ts';
 import type { PlottedId, PointLine } from '../../model/trade-off.ts';
-import { clamp, overlaps, rect, type Point, type Rect } from '../base/geometry.ts';
+import { centre, clamp, overlaps, rect, type Point, type Rect } from '../base/geometry.ts';
 import { textWidth } from '../base/text-width.ts';
 import type { Plot, PlotLayer, Sample, TimeAxis } from '../chart/chart.ts';
 import { plotShapes, yOf } from '../chart/plot.ts';
@@ -162,7 +162,7 @@ function labelsOf(
     const w = figureW + textWidth(name, { px: 12, weight: 400 });
     const costOf = (place: Rect) =>
       Math.abs(place.y + place.h / 2 - y) +
-      20 * ink.filter((spot) => overlaps(place, spot)).length +
+      ink.reduce((sum, spot) => sum + costOfCovering(place, spot), 0) +
       1_000 *
         (taken.filter((other) => overlaps(place, other)).length +
           Number(place.x < area.x || place.x + w > area.x + area.w));
@@ -187,6 +187,12 @@ function labelsOf(
       text(name, place.x + figureW, place.y + LABEL_PX / 2 + (size - 12) / 3, { ...lettering, size: 12 }),
     ];
   });
+}
+
+/** A low plot may have no free place. A label then grazes a curve rather than lie on it. */
+function costOfCovering(place: Rect, spot: Rect): number {
+  if (!overlaps(place, spot)) return 0;
+  return Math.abs(centre(place).y - centre(spot).y) < LABEL_PX / 2 ? 40 : 20;
 }
 
 /** Spots along the curve from one mark to the next. */
