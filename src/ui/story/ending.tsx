@@ -6,6 +6,7 @@ import { comparedNow, shownDesign } from '../state/baseline.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { resultOf } from '../narration/result.ts';
 import { stagingOf } from '../narration/staging.ts';
+import { firstSentence } from '../strings/format.ts';
 import { say, tellStory } from '../strings/index.ts';
 import { PathLink } from '../widgets/path-link.tsx';
 import { useVenue } from '../widgets/use-venue.ts';
@@ -52,9 +53,13 @@ export function Ending({ scenario }: { scenario: ScenarioDoc }) {
   const next = isStep ? null : libraryDoc(storyAfter(scenario.id) ?? '');
   const onward = next === null ? '' : say.result.next(tellStory(next.id, next.title));
   const isFirstVisit = stagingOf(scenario.id).isToldFromTrace;
+  const lead = firstSentence(told.words);
   return (
     <aside className="story-ending" aria-label={say.result.title}>
-      <p aria-live="polite">{told.words}</p>
+      <p aria-live="polite">
+        <strong>{lead}</strong>
+        {told.words.slice(lead.length)}
+      </p>
       {isFirstVisit && (
         <PathLink design="ticdc" className="btn">
           {say.paths.fromEnding}

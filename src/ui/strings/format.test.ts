@@ -7,6 +7,7 @@ import {
   count,
   decimal,
   fingerprint,
+  firstSentence,
   ms,
   offset,
   sentenceCase,
@@ -15,6 +16,14 @@ import {
 } from './format.ts';
 
 describe('format', () => {
+  it.each([
+    ['The lag reached 4.2 s. cf-1 follows. All held.', 'The lag reached 4.2 s.'],
+    ['同步延迟达到 4.2 s。检查全部通过。', '同步延迟达到 4.2 s。'],
+    ['It took 0.5 s.', 'It took 0.5 s.'],
+  ])('finds the first sentence of “%s”', (text, first) => {
+    expect(firstSentence(text)).toBe(first);
+  });
+
   it('groups digits without asking the locale', () => {
     expect([decimal(-1_234.56, 1), decimal(0.5, 3), decimal(22_784, 0)]).toEqual([
       '-1,234.6',

@@ -111,6 +111,11 @@ export function lettersOf(text: string): number {
   return text.length + (text.match(/[\u3000-\u9fff\uff00-\uffef]/g)?.length ?? 0);
 }
 
+/** A text up to its first full stop, English or Chinese. */
+export function firstSentence(text: string): string {
+  return /^.*?(\.(?= )|。)/.exec(text)?.[0] ?? text;
+}
+
 /** First letter large: words of the engine that begin a line of their own. */
 export function sentenceCase(words: string): string {
   return words.charAt(0).toUpperCase() + words.slice(1);
