@@ -159,6 +159,9 @@ function StoreLabel({ row, boxes, ...props }: RowProps & { row: StoreRow; boxes:
   );
 }
 
+/** `19 698 · 101` in the smallest font, and a gap after the store's name. With less room, a clock loses its spaces. */
+const SPACED_CLOCK_PX = 74;
+
 /** The timestamp that a store would hand out next; or that it is down, with the way to bring it back. */
 function Clock({ row, box, ...props }: RowProps & { row: StoreRow; box: Rect }) {
   const { layout, narrative, isMarked } = props;
@@ -172,9 +175,10 @@ function Clock({ row, box, ...props }: RowProps & { row: StoreRow; box: Rect }) 
   if (row.health === 'up') {
     const stamp = row.clockTs === TS_ZERO ? '' : shortTs(row.clockTs);
     const isLit = isMarked && narrative.highlights.transfer?.to === row.id;
+    const isTight = layout.isCompact || box.w < SPACED_CLOCK_PX;
     return (
       <span className="stage-clock num" data-lit={isLit || undefined} style={place(box)}>
-        {layout.isCompact ? stamp.replace(' · ', '·').replace('\u2009', '') : stamp}
+        {isTight ? stamp.replace(' · ', '·').replace('\u2009', '') : stamp}
       </span>
     );
   }
