@@ -5,10 +5,10 @@ import { storeIdOf } from '../base/server-name.ts';
 import { age, shortTs } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 import type { Clock, ClocksPicture as Picture } from '../subjects/clocks.ts';
-import { Arrow, Box, Drawing, firstFitting, nameOf, Text } from './drawing.tsx';
+import { Arrow, Box, Drawing, firstFitting, nameOf, Text, widthOf } from './drawing.tsx';
 import type { Sheet } from '../base/sheet.ts';
 import { short } from '../base/short.ts';
-import { layoutTag, MaxTsTag } from './max-ts-tag.tsx';
+import { isInView, layoutTag, MaxTsTag } from './max-ts-tag.tsx';
 import { statusOf } from './status.ts';
 
 /** A dial's hand goes round once in this time. */
@@ -25,8 +25,9 @@ export function ClocksPicture({ picture, sheet }: { picture: Picture; sheet: She
   const axisY = h - (key === null ? 0.5 : underKey) * em;
   const rowH = (axisY - top - (key === null ? 0 : 3.6 * em)) / clocks.length;
   // A tag lies left of its timestamp, which may be the smallest of all.
-  const needsRoom = clocks.some(({ tag }) => tag !== undefined && tag.ts < pastTs) && w > 36 * em;
-  const x = scaleOf(picture, left + (needsRoom ? 11 : 2.2) * em, w - (hasLabels ? 9.2 : 2.4) * em);
+  const needsRoom = clocks.some(({ tag }) => tag !== undefined && tag.ts < pastTs) && hasLabels;
+  const tagEm = w > 36 * em ? 11 : 6;
+  const x = scaleOf(picture, left + (needsRoom ? tagEm : 2.2) * em, w - (hasLabels ? 9.2 : 2.4) * em);
   const edge = pastTs === TS_ZERO ? left : x(pastTs);
 
   return (
@@ -159,13 +160,15 @@ function ClockRow({ clock, sheet, x, y, rowH, pastTs }: RowProps) {
   const tag = sheet.hasLabels ? layoutTag(clock, x, y, rowH, sheet) : null;
   // A clock that has just passed its max ts must not cover the tag's tip.
   const dialX = tag !== null && ts > tag.ts ? Math.max(x(ts), tag.x + tag.w + radius + 2) : x(ts);
+  const reading = readingOf(clock, pastTs, sheet.w - dialX > 14 * em);
+  const readingEnd = dialX + radius + 0.4 * em + widthOf(reading, em);
   return (
     <g>
       <ClockName {...{ clock, em, y, rowH }} />
       {boundTs !== null && boundTs > ts && (
         <Box x={x(ts)} y={y + 0.55 * radius} w={x(boundTs) - x(ts)} h={0.4 * radius} tone="shallow" />
       )}
-      {tag !== null && <MaxTsTag tag={tag} leads={leads} em={em} />}
+      {isInView(tag, ts, readingEnd) && <MaxTsTag tag={tag} leads={leads} em={em} />}
       {jumpedFrom !== null && (
         <Jump
           {...{ clock, y, radius, em }}
@@ -181,7 +184,7 @@ function ClockRow({ clock, sheet, x, y, rowH, pastTs }: RowProps) {
           tone={tone}
           isBold={leads || isBehind}
         >
-          {readingOf(clock, pastTs, sheet.w - dialX > 14 * em)}
+          {reading}
         </Text>
       </g>
     </g>

@@ -35,6 +35,11 @@ export function layoutTag(
   return { ...tag, lines, px, ...rect(tag.ts === TS_ZERO ? left : x(tag.ts) - w, y - h / 2, w, h) };
 }
 
+/** In a narrow row, the reading of a clock that is behind reaches its tag, and matters more. */
+export function isInView(tag: Tag | null, clockTs: Ts, readingEnd: number): tag is Tag {
+  return tag !== null && (clockTs >= tag.ts || readingEnd <= tag.x);
+}
+
 /** The largest timestamp that a replica knows of its Region, and where it came from. */
 export function MaxTsTag({
   tag: { store, ts, lines, px, x, y, w, h },
