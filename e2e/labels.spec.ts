@@ -1,7 +1,6 @@
-import type { Page } from '@playwright/test';
 import { partOf } from '../tests/matrix.ts';
 import { expect, open, freshTest, painted, test as base } from './helpers.ts';
-import { badLabels, watchCanvases } from './labels.ts';
+import { badLabels, expectWholeLabels, fetched, watchCanvases } from './labels.ts';
 
 /** A story of every subject at a busy moment, and the dock with the two tools that paint. */
 const LINKS = [
@@ -56,18 +55,6 @@ const test = base.extend({
   ],
 });
 
-/** Marks and pictures are fetched when they are first needed. Playwright's `networkidle` comes only once for a document. */
-async function fetched(page: Page): Promise<void> {
-  await page.evaluate(async () => {
-    do {
-      performance.clearResourceTimings();
-      await new Promise((resolve) => setTimeout(resolve, 500));
-    } while (performance.getEntriesByType('resource').length > 0);
-  });
-}
-
-const settles = expect.configure({ soft: true, timeout: 2_000 });
-
 for (const [index, link] of partOf([...LINKS.entries()], 6))
   test(`no label collides or is cut in ${link}`, async ({ page }) => {
     await page.emulateMedia({ colorScheme: index % 2 === 0 ? 'light' : 'dark' });
@@ -75,10 +62,7 @@ for (const [index, link] of partOf([...LINKS.entries()], 6))
     await fetched(page);
     for (const [width, height] of SIZES) {
       await page.setViewportSize({ width, height });
-      await painted(page);
-      await painted(page);
-      // A story's ending arrives by itself, and the stage takes a frame to make room for it.
-      await settles.poll(() => badLabels(page), `${width} × ${height}`).toEqual([]);
+      await expectWholeLabels(page, `${width} × ${height}`);
     }
   });
 
@@ -102,7 +86,7 @@ for (const [index, story] of [...CLICKED, ...CLICKED].entries())
     }
     await fetched(page);
     await expect(page.locator('[data-toast]')).toHaveCount(0, { timeout: 10_000 });
-    await settles.poll(() => badLabels(page)).toEqual([]);
+    await expectWholeLabels(page, story);
   });
 
 freshTest('a label that is cut or covered is found', async ({ page }) => {

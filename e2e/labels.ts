@@ -1,4 +1,12 @@
 import type { BrowserContext, Page } from '@playwright/test';
+import { expect, painted } from './helpers.ts';
+
+/** A desk, a laptop under its browser's bars, and a phone. */
+export const SCREENS = [
+  { width: 1440, height: 900 },
+  { width: 1366, height: 650 },
+  { width: 390, height: 844 },
+] as const;
 
 interface Box {
   words: string;
@@ -35,6 +43,24 @@ export async function watchCanvases(page: Page | BrowserContext): Promise<void> 
       fillText.call(this, words, x, y);
     };
   });
+}
+
+/** Marks and pictures are fetched when they are first needed. Playwright's `networkidle` comes only once for a document. */
+export async function fetched(page: Page): Promise<void> {
+  await page.evaluate(async () => {
+    do {
+      performance.clearResourceTimings();
+      await new Promise((resolve) => setTimeout(resolve, 500));
+    } while (performance.getEntriesByType('resource').length > 0);
+  });
+}
+
+/** It polls, because a story's ending arrives by itself, and the stage takes a frame to make room for it. */
+export async function expectWholeLabels(page: Page, where: string): Promise<void> {
+  await painted(page);
+  await painted(page);
+  const settles = expect.configure({ soft: true, timeout: 2_000 });
+  await settles.poll(() => badLabels(page), where).toEqual([]);
 }
 
 /**

@@ -3,19 +3,8 @@ import { must } from '../src/base/assert.ts';
 import { openDemo } from '../src/playwright/index.ts';
 import { DESIGN_IDS } from '../src/scenario/library/designs.ts';
 import { PATH_STEPS, stepAt, stepHref } from '../src/scenario/library/paths.ts';
-import {
-  expect,
-  frameOf,
-  freshTest,
-  linkOf,
-  open,
-  openAt,
-  painted,
-  pause,
-  scrollOf,
-  seek,
-  test,
-} from './helpers.ts';
+import { expect, frameOf, freshTest, linkOf, open, openAt, pause, scrollOf, seek, test } from './helpers.ts';
+import { expectWholeLabels, fetched, SCREENS, watchCanvases } from './labels.ts';
 
 const panel = (page: Page) => page.locator('[data-path]');
 const moment = (page: Page) => page.evaluate(() => window.raftide.moment());
@@ -70,6 +59,18 @@ freshTest('a demo opens a step, and undo shows each of its inverses in turn', as
   }
 });
 
+test('on a phone, a max ts tag keeps its name, and covers no clock’s reading @full', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto('./#/design/rawkv-cdc/1');
+  const broken = page.locator('[data-side=broken]');
+  await expect(broken.locator('[data-max-ts]')).toHaveCount(3);
+  await page.setViewportSize({ width: 390, height: 844 });
+  await expect(broken.locator('[data-max-ts]')).toHaveCount(2);
+  await expect(broken.getByText(/3\.0.s behind/)).toBeVisible();
+  await page.goto('./#/design/rawkv-cdc/3');
+  await expect(broken.locator('[data-max-ts]')).toHaveText([/max ts/, /max ts/, /max ts/]);
+});
+
 freshTest('a step can be embedded @full', async ({ page }) => {
   await page.goto('./?embed=v1&view=story#/design/rawkv-cdc/2');
   await expect(page.locator('[data-max-ts]')).toHaveCount(3);
@@ -92,25 +93,31 @@ test('Next and verbs out of turn leave the last step that was asked for @full', 
 
 for (const design of DESIGN_IDS)
   for (const language of ['en', 'zh'])
-    freshTest(`every step of ${design} fits a laptop and a phone (${language}) @full`, async ({ page }) => {
+    freshTest(`every step of ${design} is whole at three sizes (${language}) @full`, async ({ page }) => {
       test.slow();
       await page.addInitScript((id) => localStorage.setItem('raftide.language', id), language);
+      await watchCanvases(page);
       for (let step = 1; step <= PATH_STEPS; step++) {
         const spec = must(stepAt({ design, step }), 'a step');
-        await page.setViewportSize({ width: 1366, height: 650 });
+        // With reduced motion, the two runs of a rule are drawn at their end at once.
+        await page.emulateMedia({ reducedMotion: 'rule' in spec ? 'reduce' : 'no-preference' });
         await page.goto(`./${stepHref({ design, step })}`);
         await expect(panel(page)).toHaveAttribute('data-path-step', String(step));
-        await expect(page.locator('[data-side=broken], [data-verb]').first()).toBeVisible({
-          timeout: 45_000,
-        });
+        await expect(
+          page.locator('rule' in spec ? '[data-side=broken]' : '[data-verb]').first(),
+        ).toBeVisible();
         await pause(page);
         if ('story' in spec) await seek(page, (spec.to ?? 25e6) / 1e6);
-        await painted(page);
-        expect.soft(await scrollOf(page), `step ${step}`).toBeLessThanOrEqual(1);
-        await page.setViewportSize({ width: 390, height: 844 });
-        await painted(page);
-        expect
-          .soft(await page.evaluate(() => document.documentElement.scrollWidth), `step ${step}`)
-          .toBe(390);
+        if (step === PATH_STEPS) await expect(page.locator('.story-ending strong')).not.toBeEmpty();
+        await fetched(page);
+        for (const size of SCREENS) {
+          const where = `step ${step} at ${size.width}`;
+          await page.setViewportSize(size);
+          await expectWholeLabels(page, where);
+          if (size.width > 390) expect.soft(await scrollOf(page), where).toBeLessThanOrEqual(1);
+          expect
+            .soft(await page.evaluate(() => document.documentElement.scrollWidth), where)
+            .toBe(size.width);
+        }
       }
     });

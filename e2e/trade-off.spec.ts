@@ -19,6 +19,7 @@ import {
   seek,
   test,
 } from './helpers.ts';
+import { expectWholeLabels, SCREENS, watchCanvases } from './labels.ts';
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 const sentence = (page: Page) => page.locator('[data-caption]');
@@ -135,6 +136,7 @@ for (const language of ['en', 'zh'])
   freshTest(`one click shows each dial whole, at three sizes (${language}) @full`, async ({ page }) => {
     test.slow();
     await page.addInitScript((id) => localStorage.setItem('raftide.language', id), language);
+    await watchCanvases(page);
     await page.goto('./');
     await page.waitForFunction(() => 'raftide' in window);
     for (const story of DIAL_IDS) {
@@ -142,13 +144,9 @@ for (const language of ['en', 'zh'])
       await page.locator('[data-axis-switch] [aria-pressed=false]').click();
       await expect(chart(page).getByRole('slider')).toBeAttached();
       expect(await page.locator('[data-status=waiting]').count(), story).toBe(0);
-      for (const [width, height] of [
-        [1440, 900],
-        [1366, 650],
-        [390, 844],
-      ] as const) {
+      for (const { width, height } of SCREENS) {
         await page.setViewportSize({ width, height });
-        await painted(page);
+        await expectWholeLabels(page, `${story} at ${width}`);
         await expect
           .soft(chart(page).getByRole('table'), `${story} at ${width}`)
           .toBeInViewport({ ratio: 0.98 });

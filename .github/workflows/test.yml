@@ -20,7 +20,7 @@ jobs:
           - script: test:long
             node: 24
             minutes: 180
-            programs: mariadb-server prometheus firefox-esr webkit2gtk-driver xvfb xauth ffmpeg
+            programs: mariadb-server prometheus firefox-esr webkit2gtk-driver xvfb xauth ffmpeg fonts-noto-cjk
     name: npm run ${{ matrix.script }}
     runs-on: ubuntu-latest
     # Debian packages every browser and server that the tests need. Node 20 is the oldest that we support, and 24 is faster.
