@@ -93,7 +93,7 @@ test('a story skips its quiet stretch, steps back and on, and ends with its resu
   const result = page.getByRole('complementary', { name: 'Result' });
   await expect(result).toContainText(/were stamped 2\s998\s·\s0 and then 2\s998\s·\s1; all \d+ checks/);
   await result.getByRole('button', { name: /^Next: / }).click();
-  await expect(page.getByRole('heading', { level: 1 })).toContainText('short PD outage');
+  await expect(page.getByRole('heading', { level: 1 })).toContainText('(HLC): a split');
   await page.goto('./#/a-store-dies?t=10s&look=story');
   await expect(page.getByRole('link', { name: 'Begin the course' })).toBeVisible();
 });
