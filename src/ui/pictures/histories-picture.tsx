@@ -148,7 +148,7 @@ function Commit({
 
 /** Until its pair is written, it has a place only upstream, and downstream lies beyond every commit. */
 function NextSyncpoint({
-  picture: { dueTs },
+  picture: { dueTs, crossing },
   layout: { txns, commits, band, lineX, txnY, boxH, commitY, em },
 }: Props) {
   const first = txns.find(({ ts }) => ts > (dueTs ?? Infinity));
@@ -156,6 +156,8 @@ function NextSyncpoint({
   const x = first.x - 0.66 * first.w;
   const endX = Math.max(x, lineX, ...commits.map((commit) => commit.x + commit.step / 2));
   const bottom = band.y + band.h;
+  // Its name shares a line with the last syncpoint's timestamp and the count of crossing rows.
+  const roomPx = 8 * em + (crossing > 0 ? widthOf(say.histories.cross(crossing), em) : 0);
   return (
     <>
       <path
@@ -163,7 +165,7 @@ function NextSyncpoint({
         data-tone="deep"
         data-dashed=""
       />
-      {endX > lineX + 8 * em && (
+      {endX > lineX + roomPx && (
         <Text x={endX} y={bottom + em} align="end" tone="water">
           {say.histories.due}
         </Text>
