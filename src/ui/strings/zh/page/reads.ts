@@ -35,7 +35,7 @@ export const reads: Said<typeof english> = {
       change: (reader, name) => `读客户端 ${reader}：${name}`,
       otherMoment: '读其他时刻的数据 …',
       once: '读取 key …',
-      already: '已是这种读客户端式',
+      already: '已是这种读取方式',
     },
     way: {
       get: '读取',
