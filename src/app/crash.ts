@@ -21,7 +21,7 @@ export async function showCrash(error: unknown, page: Page, base: string): Promi
     link: scenario === null ? base : `${base}#/${scenario.id}?r=${RELEASE}`,
     keyframeAt,
   };
-  store.setState({ phase: 'crashed', crash, journey: null });
+  store.setState({ phase: 'crashed', crash, pendingSeek: null });
   // The worker may be gone; what it last knew cannot be asked any more.
   const link = await page.link().catch(() => null);
   if (link?.ok === true) store.setState({ crash: { ...crash, link: link.value } });

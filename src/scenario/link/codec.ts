@@ -56,8 +56,8 @@ export interface LinkOptions {
 
 const SUM_HEAD = '{"sum":"';
 const SUM_DIGITS = 8;
-/** No print: too short for one. */
-const SPOILT = '?';
+/** Stands in for an `fp` that is not text. It is too short to be read as a run's print. */
+const INVALID_PRINT = '?';
 
 /** The part of an address from `#` on, without any secret. Fails when the run does not fit into a link. */
 export async function encodeLink(
@@ -166,7 +166,7 @@ function secretsField(dropped: readonly string[]): Pick<DecodedLink, 'droppedSec
   return dropped.length === 0 ? {} : { droppedSecrets: dropped };
 }
 
-/** `fp`: as the link has it; null: it is older than prints, and of an edited run. */
+/** Reads the link’s print `fp`. It is null in the link of an edited run that was made before links had prints. */
 function originOf(
   fp: string | null,
   scenario: ScenarioDoc,
@@ -248,7 +248,7 @@ function openEnvelope(
 }
 
 function printText(fp: unknown): string {
-  return typeof fp === 'string' ? fp : SPOILT;
+  return typeof fp === 'string' ? fp : INVALID_PRINT;
 }
 
 interface Params {

@@ -34,7 +34,7 @@ type State = { readonly share: number } | { readonly both: Both | null } | { rea
 
 interface BreakProps {
   readonly rule: string;
-  /** A chapter has its own header, and its own way on in place of the next rule. */
+  /** `header` replaces the page's header, and `onward` the buttons that lead elsewhere. A chapter gives both. */
   readonly header?: ReactNode;
   readonly onward?: ReactNode;
   /** A story to break in place of the rule's own. */
@@ -237,7 +237,7 @@ function isAbout(scenario: ScenarioDoc | null, rule: RuleSpec): boolean {
   return scenario !== null && (scenario.id === rule.story || scenario.rules.off.includes(rule.id));
 }
 
-/** Computes both runs: of what stands on the page where that is about the rule, with all that was done to it. */
+/** Computes the runs with and without the rule. They start from the open run, clicks included, if it is about that rule; else from the rule's story. */
 function useBoth(rule: RuleSpec | null): State {
   const page = usePage();
   const [state, setState] = useState<State>({ share: 0 });
@@ -248,7 +248,7 @@ function useBoth(rule: RuleSpec | null): State {
     page.controller.pause();
     const compute = async () => {
       const { scenario: open, screen } = page.store.getState();
-      // A chapter's reader has changed the run before, and is still owed the damage.
+      // A chapter uses the unchanged story, because the reader's task may have removed the harm.
       const here =
         isAbout(open, rule) && screen.kind === 'break' ? withBatchEnd(await page.engine.document()) : null;
       const scenario = here ?? libraryDoc(rule.story);
@@ -269,10 +269,10 @@ function useBoth(rule: RuleSpec | null): State {
   return state;
 }
 
-/** Both runs in step, from a little before they part to the damage; at once where nothing may move. */
+/** Plays both runs together, from just before they diverge up to the harm. With reduced motion it jumps to the end. */
 function usePlayed(both: Both | null): { share: number; again: () => void } {
   const reduced = useUi((state) => state.reducedMotion);
-  const [from, setFrom] = useState(0);
+  const [replays, setReplays] = useState(0);
   const [part, setPart] = useState(0);
   useEffect(() => {
     if (both === null || reduced) return undefined;
@@ -283,10 +283,10 @@ function usePlayed(both: Both | null): { share: number; again: () => void } {
       if (next === 1) clearInterval(timer);
     }, 50);
     return () => clearInterval(timer);
-  }, [both, from, reduced]);
+  }, [both, replays, reduced]);
   const again = () => {
     setPart(0);
-    setFrom((count) => count + 1);
+    setReplays((count) => count + 1);
   };
   return { share: reduced ? 1 : part, again };
 }

@@ -146,7 +146,7 @@ function Commit({
   );
 }
 
-/** Until its pair is written, it has a place only upstream, and downstream lies beyond every commit. */
+/** The syncpoint that is due. It has no downstream timestamp yet, so its line ends to the right of all downstream commits. */
 function NextSyncpoint({
   picture: { dueTs, crossing },
   layout: { txns, commits, band, lineX, txnY, boxH, commitY, em },

@@ -8,7 +8,7 @@ import type { Ease } from '../chart/easing.ts';
 import { gutterOf } from '../stage/layout.ts';
 import { arrowhead } from '../stage/paint-writes.ts';
 import { xOfWrite } from '../stage/scene.ts';
-import type { Picture } from '../stage/scene.ts';
+import type { PaintContext } from '../stage/scene.ts';
 import { tenths } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 import { paintLine } from '../tide/paint-line.ts';
@@ -27,22 +27,22 @@ interface Levels extends SafeWater {
 }
 
 /** The light water is the leaders' resolved ts, and the dark water the safe ts of one reader's zone. A stale read under dark water is answered there. */
-export function paintSafeTide(picture: Picture, depthUs: number, ease: Ease): void {
-  const { layout, frame, state, axis, colours, now } = picture;
+export function paintSafeTide(context: PaintContext, depthUs: number, ease: Ease): void {
+  const { layout, frame, state, axis, colours, now } = context;
   const box = layout.tide;
   const reader = shownReader(readersAt(frame, state.journal, now), state.reader);
   if (box === null || reader === undefined) return;
   const yOf = (us: number) => box.y + clamp(us / depthUs, 0, 1) * box.h;
   const waters = safeWaters(frame, axis.columns, reader.az).map((water): Levels => {
     const surface = (name: string, ts: Ts) =>
-      ts === TS_ZERO ? null : yOf(ease(`${name} ${water.column.regions[0]}`, ageOf(ts, picture), 70));
+      ts === TS_ZERO ? null : yOf(ease(`${name} ${water.column.regions[0]}`, ageOf(ts, context), 70));
     const safeY = surface('safe', water.replica?.ts ?? TS_ZERO);
     return { ...water, resolvedY: surface('resolved', water.resolvedTs), safeY };
   });
-  level(picture, box.x, box.x + box.w, box.y, { colour: colours.line });
-  for (const water of waters) paintColumn(picture, box, water);
-  paintUnvouched(picture, waters, yOf);
-  if (reader.gcSafePoint !== TS_ZERO) paintCollected(picture, box, yOf(ageOf(reader.gcSafePoint, picture)));
+  level(context, box.x, box.x + box.w, box.y, { colour: colours.line });
+  for (const water of waters) paintColumn(context, box, water);
+  paintUnvouched(context, waters, yOf);
+  if (reader.gcSafePoint !== TS_ZERO) paintCollected(context, box, yOf(ageOf(reader.gcSafePoint, context)));
   const stuck = waters
     .flatMap((water) => {
       const hold = water.replica && !water.column.isBin ? holdOfSafeTs(frame, water.replica) : null;
@@ -54,144 +54,144 @@ export function paintSafeTide(picture: Picture, depthUs: number, ease: Ease): vo
     ({ hold }, i) => stuck.findIndex((other) => other.hold.names[0] === hold.names[0]) === i,
   );
   for (const [i, start] of causes.slice(0, LINES_MAX).entries())
-    paintLine(picture, box, [start], start.hold, i);
+    paintLine(context, box, [start], start.hold, i);
   const askedUs = askedAgeUs(reader);
-  if (askedUs !== null) paintStaleReads(picture, box, reader, waters, yOf(askedUs), askedUs);
-  paintNames(picture, box, reader, waters, askedUs === null ? null : yOf(askedUs));
+  if (askedUs !== null) paintStaleReads(context, box, reader, waters, yOf(askedUs), askedUs);
+  paintNames(context, box, reader, waters, askedUs === null ? null : yOf(askedUs));
 }
 
 function paintColumn(
-  picture: Picture,
+  context: PaintContext,
   box: Rect,
   { column, resolvedTs, replica, resolvedY, safeY }: Levels,
 ): void {
-  const { ctx, colours } = picture;
+  const { ctx, colours } = context;
   const gutter = column.isBin ? 0 : gutterOf(column.w);
   const [left, right, bottom] = [column.x + gutter / 2, column.x + column.w - gutter / 2, box.y + box.h];
-  paintWater(picture, box, { column, ts: resolvedTs, ageUs: 0 }, resolvedY ?? bottom, null, false);
+  paintWater(context, box, { column, ts: resolvedTs, ageUs: 0 }, resolvedY ?? bottom, null, false);
   if (safeY === null) {
     const words = say.reads.tide;
-    writeIn(picture, column, replica === undefined ? words.noReplica : words.none, box.y + box.h / 2, {
+    writeIn(context, column, replica === undefined ? words.noReplica : words.none, box.y + box.h / 2, {
       colour: colours.ink2,
     });
     return;
   }
   ctx.fillStyle = colours.water;
-  faded(picture, 0.36, () => ctx.fillRect(left, safeY, right - left, bottom - safeY));
+  faded(context, 0.36, () => ctx.fillRect(left, safeY, right - left, bottom - safeY));
   const isStuck = (replica?.cause ?? null) !== null;
-  level(picture, left, right, safeY, { colour: isStuck ? colours.accent : colours.deep, width: 2.2 });
+  level(context, left, right, safeY, { colour: isStuck ? colours.accent : colours.deep, width: 2.2 });
 }
 
 /** The sea floor: below the GC safe point, at `y`, old versions may be gone. */
-function paintCollected(picture: Picture, box: Rect, y: number): void {
-  const { ctx, colours } = picture;
+function paintCollected(context: PaintContext, box: Rect, y: number): void {
+  const { ctx, colours } = context;
   const floor = { ...box, y, h: box.y + box.h - y };
   if (floor.h < 1) return;
   ctx.fillStyle = colours.paper;
-  faded(picture, 0.8, () => ctx.fillRect(floor.x, floor.y, floor.w, floor.h));
+  faded(context, 0.8, () => ctx.fillRect(floor.x, floor.y, floor.w, floor.h));
   hatch(ctx, floor, 0, colours.hatch);
-  level(picture, box.x, box.x + box.w, y, { colour: colours.ink2, width: 1.3 });
+  level(context, box.x, box.x + box.w, y, { colour: colours.ink2, width: 1.3 });
   const lettering = { colour: colours.ink2, weight: 600, align: 'right', halo: colours.paper } as const;
-  if (floor.h >= 20) write(picture, say.reads.tide.collected, box.x + box.w - 24, y + 11, lettering);
+  if (floor.h >= 20) write(context, say.reads.tide.collected, box.x + box.w - 24, y + 11, lettering);
 }
 
 /** The writes that a stuck safe ts does not cover. */
-function paintUnvouched(picture: Picture, waters: readonly Levels[], yOf: (us: number) => number): void {
-  const { state, axis, colours, unit } = picture;
+function paintUnvouched(context: PaintContext, waters: readonly Levels[], yOf: (us: number) => number): void {
+  const { state, axis, colours, unit } = context;
   for (const each of state.journal?.writes ?? []) {
     const x = xOfWrite(each, axis);
     const water = waters.findLast(({ column }) => column.x <= x);
     if (each.outcome !== 'acked' || !water?.replica?.cause || each.ts <= water.replica.ts) continue;
     const { column, safeY } = water;
-    const y = yOf(ageOf(each.ts, picture));
+    const y = yOf(ageOf(each.ts, context));
     if (safeY === null || y > safeY - 3) continue;
     const inset = Math.min(column.w / 2, 6);
     const at = { x: clamp(x, column.x + inset, column.x + column.w - inset), y };
-    dot(picture, at, Math.max(1.8, 2.4 * unit), null, colours.deep);
+    dot(context, at, Math.max(1.8, 2.4 * unit), null, colours.deep);
   }
 }
 
 /** The moment that the reader asks for, with its newest reads: filled where a replica answered alone. */
 function paintStaleReads(
-  picture: Picture,
+  context: PaintContext,
   box: Rect,
   reader: Reader,
   waters: readonly Levels[],
   y: number,
   askedUs: number,
 ): void {
-  const { colours, axis, unit } = picture;
+  const { colours, axis, unit } = context;
   const colour = colours[reader.colour];
   const words = say.reads.tide;
-  level(picture, box.x, box.x + box.w, y, { colour, width: 2, dashes: [7, 5] });
-  const reads = reader.recent.filter((read) => read.isOfPast && isLatest(read, picture.now));
+  level(context, box.x, box.x + box.w, y, { colour, width: 2, dashes: [7, 5] });
+  const reads = reader.recent.filter((read) => read.isOfPast && isLatest(read, context.now));
   for (const read of reads) {
     const at = { x: clamp(xOfWrite(read, axis) + 8, box.x + 6, box.x + box.w - 6), y };
-    if (read.trouble !== null) dot(picture, at, 4, colours.bad, colours.panel);
-    else if (read.way === 'stale') dot(picture, at, 4, colour, colours.panel);
-    else dot(picture, at, 4, colours.panel, colours.accent);
+    if (read.trouble !== null) dot(context, at, 4, colours.bad, colours.panel);
+    else if (read.way === 'stale') dot(context, at, 4, colour, colours.panel);
+    else dot(context, at, 4, colours.panel, colours.accent);
   }
-  const replica = oldestInZone(picture.frame, reader);
+  const replica = oldestInZone(context.frame, reader);
   const water = waters.find(({ column }) => column.regions.includes(replica?.region ?? 0));
   if (replica === undefined || water === undefined || water.safeY === null || reader.state === 'early')
     return;
   const { column, safeY } = water;
   const lettering = { weight: 600, size: 13 };
-  const leftUs = askedUs - ageOf(replica.ts, picture);
+  const leftUs = askedUs - ageOf(replica.ts, context);
   const wordsY = y - Math.max(12, 16 * unit);
-  if (leftUs <= 0) writeIn(picture, column, words.above, wordsY, { ...lettering, colour: colours.accent });
+  if (leftUs <= 0) writeIn(context, column, words.above, wordsY, { ...lettering, colour: colours.accent });
   else if (replica.cause !== null && !reader.bounded)
-    paintTimeLeft(picture, column.x + 14, safeY, y, leftUs, column.w - 30);
+    paintTimeLeft(context, column.x + 14, safeY, y, leftUs, column.w - 30);
   else if (reads.at(-1)?.way === 'stale' && wordsY - safeY > 9)
-    writeIn(picture, column, words.under, wordsY, { ...lettering, colour: colours.deep });
+    writeIn(context, column, words.under, wordsY, { ...lettering, colour: colours.deep });
 }
 
 /** The safe ts stands still and the line of stale reads rises towards it. */
 function paintTimeLeft(
-  picture: Picture,
+  context: PaintContext,
   x: number,
   top: number,
   bottom: number,
   leftUs: number,
   room: number,
 ): void {
-  const { ink: colour } = picture.colours;
+  const { ink: colour } = context.colours;
   const h = bottom - top;
   if (h >= 20) {
-    upright(picture, x, top + 4, bottom - 4, { colour, width: 1.3 });
-    arrowhead(picture, x, top + 2, 3, colour, -1);
-    arrowhead(picture, x, bottom - 2, 3, colour);
+    upright(context, x, top + 4, bottom - 4, { colour, width: 1.3 });
+    arrowhead(context, x, top + 2, 3, colour, -1);
+    arrowhead(context, x, bottom - 2, 3, colour);
   }
   const y = h >= 20 ? top + h / 2 : top - 12;
   const large = { colour, size: 17, weight: 700 };
   const figure = tenths(leftUs);
-  const figureW = widthOf(picture, figure, large);
+  const figureW = widthOf(context, figure, large);
   const { left } = say.reads.tide;
-  write(picture, figure, x + 9, y, large);
-  if (figureW + 6 + widthOf(picture, left, { colour }) < room)
-    write(picture, left, x + 15 + figureW, y + 1, { colour });
+  write(context, figure, x + 9, y, large);
+  if (figureW + 6 + widthOf(context, left, { colour }) < room)
+    write(context, left, x + 15 + figureW, y + 1, { colour });
 }
 
 function writeIn(
-  picture: Picture,
+  context: PaintContext,
   { x, w }: Pick<Rect, 'x' | 'w'>,
   words: string,
   y: number,
   lettering: Lettering,
 ): void {
-  if (widthOf(picture, words, lettering) < w - 8)
-    write(picture, words, x + w / 2, y, { ...lettering, align: 'center' });
+  if (widthOf(context, words, lettering) < w - 8)
+    write(context, words, x + w / 2, y, { ...lettering, align: 'center' });
 }
 
 /** The names stand in the margin in the order of their levels, and keep apart. */
 function paintNames(
-  picture: Picture,
+  context: PaintContext,
   box: Rect,
   reader: Reader,
   waters: readonly Levels[],
   askedY: number | null,
 ): void {
-  const { colours, layout, frame, unit } = picture;
+  const { colours, layout, frame, unit } = context;
   const { isCompact } = layout;
   const words = say.reads.tide;
   const [first] = waters;
@@ -221,14 +221,14 @@ function paintNames(
     const y = clamp(at ?? 0, above + blockH, box.y + box.h - (names.length - i) * blockH + lineH);
     const lettering = { colour, size: isCompact ? 12 : 15, weight: 600 };
     above = y;
-    write(picture, name, left, y, lettering);
-    if (hasMeanings) write(picture, means, left, y + lineH, { colour: colours.ink2, size: 12.5 });
+    write(context, name, left, y, lettering);
+    if (hasMeanings) write(context, means, left, y + lineH, { colour: colours.ink2, size: 12.5 });
     if (at === null || isCompact) continue;
     const leader = [
-      { x: left + widthOf(picture, name, lettering) + 10, y },
+      { x: left + widthOf(context, name, lettering) + 10, y },
       { x: box.x - 22, y },
       { x: box.x - 4, y: at },
     ];
-    faded(picture, 0.55, () => stroke(picture, leader, { colour }));
+    faded(context, 0.55, () => stroke(context, leader, { colour }));
   }
 }

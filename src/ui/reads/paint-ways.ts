@@ -10,7 +10,7 @@ import { dot, shortened, stroke, trace, widthOf, write } from '../base/pen.ts';
 import type { Stroke } from '../base/pen.ts';
 import { cellsOf } from '../stage/key-axis.ts';
 import type { Line } from '../stage/layout.ts';
-import type { Picture } from '../stage/scene.ts';
+import type { PaintContext } from '../stage/scene.ts';
 import { bytes } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 import { ageOf } from '../tide/paint-tide.ts';
@@ -24,13 +24,13 @@ const DASHES = [4, 3];
 const LARGE_BYTES = 4_000;
 
 /** One read of each reader: its request thin, a read index dashed, and its value as a pipe, which is magenta where it is paid for. */
-export function paintWays(picture: Picture): void {
-  const { frame, state, axis, now } = picture;
-  for (const placed of layoutReaders(readersAt(frame, state.journal, now), picture)) {
+export function paintWays(context: PaintContext): void {
+  const { frame, state, axis, now } = context;
+  for (const placed of layoutReaders(readersAt(frame, state.journal, now), context)) {
     const { pill, reader } = placed;
     const nearby = axis.columns.findLast(({ x }) => x <= pill.x + pill.w * 0.75)?.regions ?? [];
     const read = readToDraw(reader, nearby, now, state.journal?.waitsUs ?? WAITS_US);
-    if (read !== undefined) new WayPainter(picture, placed, read).paint();
+    if (read !== undefined) new WayPainter(context, placed, read).paint();
   }
 }
 
@@ -44,14 +44,14 @@ class WayPainter {
   private readonly cellX: number;
 
   constructor(
-    private readonly picture: Picture,
+    private readonly context: PaintContext,
     private readonly placed: PlacedReader,
     private readonly read: ReadRow,
   ) {
     const { pill, reader } = placed;
-    const column = picture.axis.columnOf(read.region);
+    const column = context.axis.columnOf(read.region);
     const cells = column === undefined || read.store === 0 ? pill : cellsOf(column);
-    this.colour = picture.colours[reader.colour];
+    this.colour = context.colours[reader.colour];
     this.pitch = clamp(Math.min(pill.w, cells.w) / 11, 5, 22);
     const inset = 2.2 * this.pitch;
     const within = (x: number, box: { x: number; w: number }) =>
@@ -62,41 +62,41 @@ class WayPainter {
   }
 
   paint(): void {
-    const { read, picture } = this;
+    const { read, context } = this;
     const words = say.reads.way;
     const wasRefused = read.refusedBy !== 0 && (read.refusedBy !== read.store || read.until === null);
     if (wasRefused) this.refusal(read.refusedBy);
     if (read.until === null || read.trouble !== null) {
       if (!wasRefused || read.refusedBy !== read.store) this.unanswered();
       this.label(
-        troubleWords(read, this.placed.reader.id, picture.frame),
+        troubleWords(read, this.placed.reader.id, context.frame),
         wasRefused ? 2 : 1,
-        picture.colours.bad,
+        context.colours.bad,
       );
       return;
     }
     const [request, value] = [this.between(read.store, 1), this.between(read.store, 0)];
     if (request === null || value === null) return;
-    arrow(picture, request[0], request[1], { colour: this.colour });
+    arrow(context, request[0], request[1], { colour: this.colour });
     this.pipe(value[1], value[0]);
     if (read.way === 'follower') this.readIndex();
     const safeTs =
-      picture.frame.reads?.replicas.find((row) => row.region === read.region && row.store === read.store)
+      context.frame.reads?.replicas.find((row) => row.region === read.region && row.store === read.store)
         ?.ts ?? TS_ZERO;
-    if (wasRefused) this.label(words.notReady, 2, picture.colours.bad);
+    if (wasRefused) this.label(words.notReady, 2, context.colours.bad);
     else if (read.way === 'stale' && safeTs !== TS_ZERO)
-      this.label(words.safeUpTo(ageOf(safeTs, picture)), 1, this.colour);
+      this.label(words.safeUpTo(ageOf(safeTs, context)), 1, this.colour);
     else this.label(words.get, 1, this.colour);
   }
 
   private lineOf(store: StoreId): Line | undefined {
-    return this.picture.layout.bands
+    return this.context.layout.bands
       .flatMap(({ lines }) => lines)
       .find(({ stores }) => stores.some(({ id }) => id === store));
   }
 
   private isAway(store: StoreId): boolean {
-    return storesById(this.picture.frame.stores).get(store)?.az !== this.placed.reader.az;
+    return storesById(this.context.frame.stores).get(store)?.az !== this.placed.reader.az;
   }
 
   /** From the pill to a store's cell, edge to edge. */
@@ -114,35 +114,35 @@ class WayPainter {
   private refusal(store: StoreId): void {
     const ends = this.between(store, 2);
     if (ends === null) return;
-    stroke(this.picture, ends, { colour: this.colour, width: 1.4 });
-    cross(this.picture, ends[1]);
+    stroke(this.context, ends, { colour: this.colour, width: 1.4 });
+    cross(this.context, ends[1]);
   }
 
   /** A request that must leave a zone that is cut off ends at its edge. So does one for PD, which has no row here. */
   private unanswered(): void {
-    const { picture, placed, read } = this;
+    const { context, placed, read } = this;
     const style = { colour: this.colour, dashes: DASHES };
     const from = { x: this.pillX - this.pitch, y: placed.pill.y };
     const ends = this.between(read.store, 1) ?? [from, { ...from, y: placed.zone.y }];
-    const isCut = cutOf(picture.frame.faults, placed.reader.az) !== undefined && this.isAway(read.store);
-    if (!isCut) return arrow(picture, ends[0], ends[1], style);
+    const isCut = cutOf(context.frame.faults, placed.reader.az) !== undefined && this.isAway(read.store);
+    if (!isCut) return arrow(context, ends[0], ends[1], style);
     const edge = { x: ends[0].x, y: ends[1].y < ends[0].y ? placed.zone.y : placed.zone.y + placed.zone.h };
-    stroke(picture, [ends[0], edge], { ...style, width: 1.4 });
-    cross(picture, edge);
+    stroke(context, [ends[0], edge], { ...style, width: 1.4 });
+    cross(context, edge);
   }
 
   private readIndex(): void {
-    const { picture, read, colour, cellX, pitch } = this;
+    const { context, read, colour, cellX, pitch } = this;
     const own = this.lineOf(read.store);
-    const leader = this.lineOf(regionsById(picture.frame.regions).get(read.region)?.leader ?? 0);
+    const leader = this.lineOf(regionsById(context.frame.regions).get(read.region)?.leader ?? 0);
     if (own === undefined || leader === undefined || own === leader) return;
     const isUp = leader.cellY < own.cellY;
     const [near, far] = isUp
       ? [own.cellY, leader.cellY + leader.cellH]
       : [own.cellY + own.cellH, leader.cellY];
     const style = { colour, dashes: DASHES };
-    arrow(picture, { x: cellX - pitch, y: near }, { x: cellX - pitch, y: far }, style);
-    arrow(picture, { x: cellX, y: far }, { x: cellX, y: near }, style);
+    arrow(context, { x: cellX - pitch, y: near }, { x: cellX - pitch, y: far }, style);
+    arrow(context, { x: cellX, y: far }, { x: cellX, y: near }, style);
     const room = own.h - own.cellH;
     if (room >= 15)
       this.label(say.reads.way.readIndex, 1, colour, {
@@ -152,8 +152,8 @@ class WayPainter {
   }
 
   private pipe(from: Point, to: Point): void {
-    const { picture, read, pitch, placed } = this;
-    const { ctx, colours, state, now } = picture;
+    const { context, read, pitch, placed } = this;
+    const { ctx, colours, state, now } = context;
     const isPaid = this.isAway(read.store);
     const colour = isPaid ? colours.accent : colours.shallow;
     const width = pitch * (read.bytes >= LARGE_BYTES ? 0.62 : 0.34);
@@ -163,21 +163,21 @@ class WayPainter {
       y: from.y + ((to.y - from.y) * px + (to.x - from.x) * aside) / length,
     });
     const neck = length - 0.5 * width - 5;
-    stroke(picture, [from, along(neck + 1)], { colour, width });
-    trace(picture, [to, along(neck, 0.5 * width + 4), along(neck, -0.5 * width - 4)]);
+    stroke(context, [from, along(neck + 1)], { colour, width });
+    trace(context, [to, along(neck, 0.5 * width + 4), along(neck, -0.5 * width - 4)]);
     ctx.fillStyle = colour;
     ctx.fill();
     const drift = state.reducedMotion ? 0 : (now / 25_000 / (state.scenario?.rate ?? 1)) % 12;
-    if (width >= 6) for (let px = drift; px < neck; px += 12) dot(picture, along(px), 1.4, colours.panel);
+    if (width >= 6) for (let px = drift; px < neck; px += 12) dot(context, along(px), 1.4, colours.panel);
     const lettering = { colour: colours.accent, weight: 600, size: 12.5 };
     const x = this.pillX + 0.5 * width + 5;
     const size = bytes(read.bytes);
     if (
       isPaid &&
       read.bytes >= LARGE_BYTES &&
-      x + widthOf(picture, size, lettering) < placed.slot.x + placed.slot.w + 14
+      x + widthOf(context, size, lettering) < placed.slot.x + placed.slot.w + 14
     )
-      write(picture, size, x, placed.wordsY - 4, lettering);
+      write(context, size, x, placed.wordsY - 4, lettering);
   }
 
   /** Left of a track, as far as the reader's share of the axis has room. */
@@ -187,32 +187,32 @@ class WayPainter {
     colour: string,
     at = { x: this.pillX, y: this.placed.wordsY },
   ): void {
-    const { picture, placed } = this;
+    const { context, placed } = this;
     const lettering = { colour, weight: 600, size: 12.5, align: 'right' } as const;
     const x = at.x - track * this.pitch - 8;
     const room = x - placed.slot.x;
-    const isWhole = widthOf(picture, words, lettering) <= room;
+    const isWhole = widthOf(context, words, lettering) <= room;
     if (isWhole || room > 100)
-      write(picture, isWhole ? words : shortened(picture, words, room, lettering), x, at.y, lettering);
+      write(context, isWhole ? words : shortened(context, words, room, lettering), x, at.y, lettering);
   }
 }
 
-function arrow(picture: Picture, from: Point, to: Point, style: Stroke): void {
+function arrow(context: PaintContext, from: Point, to: Point, style: Stroke): void {
   const angle = Math.atan2(to.y - from.y, to.x - from.x);
   const barb = (turn: number) => ({
     x: to.x - 8 * Math.cos(angle + turn),
     y: to.y - 8 * Math.sin(angle + turn),
   });
-  stroke(picture, [from, to], { ...style, width: 1.4 });
-  stroke(picture, [barb(0.5), to, barb(-0.5)], { colour: style.colour, width: 1.4 });
+  stroke(context, [from, to], { ...style, width: 1.4 });
+  stroke(context, [barb(0.5), to, barb(-0.5)], { colour: style.colour, width: 1.4 });
 }
 
-function cross(picture: Picture, at: Point): void {
-  const { bad: colour, panel } = picture.colours;
-  dot(picture, at, 8, panel, colour);
+function cross(context: PaintContext, at: Point): void {
+  const { bad: colour, panel } = context.colours;
+  dot(context, at, 8, panel, colour);
   for (const side of [-3.5, 3.5])
     stroke(
-      picture,
+      context,
       [
         { x: at.x - 3.5, y: at.y - side },
         { x: at.x + 3.5, y: at.y + side },

@@ -15,7 +15,7 @@ import type { Shape } from '../chart/shapes.ts';
 import { figureNotes, markLayers } from '../chart/stage-notes.ts';
 import { innerTicks, roundUp } from '../chart/ticks.ts';
 import { xOf } from '../chart/time-scale.ts';
-import type { Picture } from '../stage/scene.ts';
+import type { PaintContext } from '../stage/scene.ts';
 import type { TimeWindow } from '../state/chart-window.ts';
 import { brief, seconds, tenths, tickMs } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
@@ -29,20 +29,20 @@ import { quantile } from 'd3-array';
 const STEPS = [1, 1.5, 2, 3, 4, 6, 8];
 
 /** Deep enough for the moment that the shown reader asks for, and for the oldest safe ts in sight. */
-export function depthOfReads({ frame, state, now }: Picture, { from }: TimeWindow): number {
+export function depthOfReads({ frame, state, now }: PaintContext, { from }: TimeWindow): number {
   const reader = shownReader(readersAt(frame, state.journal, now), state.reader);
   const ages = (reader?.history?.safeAges ?? []).flatMap(({ at, us }) => (at >= from && us > 0 ? us : []));
   const askedUs = reader === undefined ? 0 : (askedAgeUs(reader) ?? 0);
   return roundUp(1.15 * Math.max(2.2 * (frame.reads?.roundUs ?? 0), askedUs, ...ages), STEPS);
 }
 
-export function readPlots(picture: Picture, axis: TimeAxis, depth: Scale, ease: Ease): Plot[] {
-  const { frame, state, layout, now } = picture;
+export function readPlots(context: PaintContext, axis: TimeAxis, depth: Scale, ease: Ease): Plot[] {
+  const { frame, state, layout, now } = context;
   const readers = readersAt(frame, state.journal, now);
   const shown = shownReader(readers, state.reader);
   const age =
-    layout.lag === null || shown === undefined ? [] : [agePlot(picture, axis, layout.lag, depth, shown)];
-  return [latencyPlot(picture, axis, readers, ease), ...age];
+    layout.lag === null || shown === undefined ? [] : [agePlot(context, axis, layout.lag, depth, shown)];
+  return [latencyPlot(context, axis, readers, ease), ...age];
 }
 
 /** The history is a tenth of a second behind the frame. */
@@ -55,8 +55,8 @@ function readsOf({ history, ended }: Reader, from: number): ReadRow[] {
 }
 
 /** A dot for each read. Those beyond the scale stand at its top, and a long wait has a red band with its length. */
-function latencyPlot(picture: Picture, axis: TimeAxis, readers: readonly Reader[], ease: Ease): Plot {
-  const { layout, colours, state, unit } = picture;
+function latencyPlot(context: PaintContext, axis: TimeAxis, readers: readonly Reader[], ease: Ease): Plot {
+  const { layout, colours, state, unit } = context;
   const box = layout.latency;
   const silentUs = silentAfterUs(state.journal?.waitsUs ?? WAITS_US);
   const reads = readers.map((reader) => readsOf(reader, axis.window.from));
@@ -92,10 +92,10 @@ function latencyPlot(picture: Picture, axis: TimeAxis, readers: readonly Reader[
     ...values,
     hasPanel: true,
     layers: [
-      ...markLayers(picture, axis),
+      ...markLayers(context, axis),
       ...readers.flatMap((reader, i) =>
         silenceLayers(
-          picture,
+          context,
           axis,
           reader,
           (row) => topUs * (1 - (i + row) * Math.min(0.12, 0.8 / readers.length)),
@@ -109,18 +109,18 @@ function latencyPlot(picture: Picture, axis: TimeAxis, readers: readonly Reader[
         colours.bad,
       ),
     ],
-    notes: [...titleNotes(picture), ...figures(picture, axis, values, readers)],
+    notes: [...titleNotes(context), ...figures(context, axis, values, readers)],
   };
 }
 
 /** Each reader has a strip of its own at the top for its times without an answer. `valueAt` gives its upper edge for 0, and its lower for 1. */
 function silenceLayers(
-  picture: Picture,
+  context: PaintContext,
   axis: TimeAxis,
   reader: Reader,
   valueAt: (row: number) => number,
 ): PlotLayer[] {
-  const { colours, now, layout } = picture;
+  const { colours, now, layout } = context;
   const { silent, failing } = say.reads.state;
   const open =
     isUnanswered(reader) && reader.silentSince !== null ? [{ from: reader.silentSince, to: now }] : [];
@@ -139,7 +139,7 @@ function silenceLayers(
     const what = to === now && reader.state === 'failing' ? failing : silent;
     const name = nameOf(reader, true);
     const words = [`${name}: ${what}, ${tenths(to - since)}`, `${name}: ${what}`, what].find(
-      (each) => widthOf(picture, each, lettering) < xOf(axis, to) - xOf(axis, from) - 4,
+      (each) => widthOf(context, each, lettering) < xOf(axis, to) - xOf(axis, from) - 4,
     );
     const whose: PlotLayer = { is: 'curve', samples: edge(1), colour: colours[reader.colour], width: 1.5 };
     if (words === undefined || layout.latency.h < 120) return [band, whose];
@@ -148,7 +148,7 @@ function silenceLayers(
   });
 }
 
-function titleNotes({ layout: { latency: box, header, isStacked }, colours }: Picture): Shape[] {
+function titleNotes({ layout: { latency: box, header, isStacked }, colours }: PaintContext): Shape[] {
   const words = say.reads.chart;
   const title = { colour: colours.ink, weight: 600, size: 15 };
   if (isStacked)
@@ -161,8 +161,13 @@ function titleNotes({ layout: { latency: box, header, isStacked }, colours }: Pi
 }
 
 /** The longest wait of those without an answer, and below it each other reader's usual latency. They keep apart. */
-function figures(picture: Picture, axis: TimeAxis, values: ValueAxis, readers: readonly Reader[]): Shape[] {
-  const { colours, layout, unit, now } = picture;
+function figures(
+  context: PaintContext,
+  axis: TimeAxis,
+  values: ValueAxis,
+  readers: readonly Reader[],
+): Shape[] {
+  const { colours, layout, unit, now } = context;
   const { box } = values;
   const words = say.reads;
   const unanswered = readers.filter(isUnanswered);
@@ -204,18 +209,18 @@ function figures(picture: Picture, axis: TimeAxis, values: ValueAxis, readers: r
   let above = box.y + 0.4 * room - room;
   return shown.flatMap(({ y, figure, means, colour }, i) => {
     above = clamp(y - 4, above + room, box.y + box.h - (shown.length - i - 0.35) * room);
-    return figureNotes(picture, axis, above, figure, means, colour);
+    return figureNotes(context, axis, above, figure, means, colour);
   });
 }
 
 /** How old the safe ts of the reader's zone is, downwards from now, like the tide. */
-function agePlot(picture: Picture, axis: TimeAxis, box: Rect, scale: Scale, reader: Reader): Plot {
-  const { colours, layout, frame, unit, now } = picture;
+function agePlot(context: PaintContext, axis: TimeAxis, box: Rect, scale: Scale, reader: Reader): Plot {
+  const { colours, layout, frame, unit, now } = context;
   const words = say.reads;
   const label = (us: number) => (us === 0 ? '' : seconds(us));
   const values = { box, scale, grid: { tickPx: layout.isCompact ? 24 : 34, label, halo: colours.paper } };
   const replica = oldestInZone(frame, reader);
-  const ageUs = replica === undefined || replica.ts === TS_ZERO ? NaN : ageOf(replica.ts, picture);
+  const ageUs = replica === undefined || replica.ts === TS_ZERO ? NaN : ageOf(replica.ts, context);
   const past = (reader.history?.safeAges ?? []).flatMap(({ at, us }) =>
     at <= now ? [{ at, value: us }] : [],
   );
@@ -239,7 +244,7 @@ function agePlot(picture: Picture, axis: TimeAxis, box: Rect, scale: Scale, read
     ...values,
     hasPanel: true,
     layers: [
-      ...markLayers(picture, axis),
+      ...markLayers(context, axis),
       ...runsOf(samples, Infinity).map((run): PlotLayer => ({
         is: 'area',
         samples: run,
@@ -259,7 +264,7 @@ function agePlot(picture: Picture, axis: TimeAxis, box: Rect, scale: Scale, read
             } as const,
           ]),
       ...(askedUs !== null && replica?.cause && ageUs < askedUs
-        ? endLayers(picture, axis, ageUs, askedUs)
+        ? endLayers(context, axis, ageUs, askedUs)
         : []),
       ...(Number.isNaN(ageUs)
         ? []
@@ -268,15 +273,15 @@ function agePlot(picture: Picture, axis: TimeAxis, box: Rect, scale: Scale, read
     notes: [
       title,
       ...(Number.isNaN(ageUs)
-        ? figureNotes(picture, axis, figureY, '–', lacks, colours.ink2)
-        : figureNotes(picture, axis, figureY, tenths(ageUs), words.chart.behind, colours.deep)),
+        ? figureNotes(context, axis, figureY, '–', lacks, colours.ink2)
+        : figureNotes(context, axis, figureY, tenths(ageUs), words.chart.behind, colours.deep)),
     ],
   };
 }
 
 /** If the safe ts stays where it is, stale reads end when it is as old as they are. */
 function endLayers(
-  { colours, now, layout }: Picture,
+  { colours, now, layout }: PaintContext,
   { window }: TimeAxis,
   ageUs: number,
   askedUs: number,

@@ -183,7 +183,7 @@ function DropHint() {
 function Dialogs() {
   // Prefetching must not compete with the download of the engine, or with a long seek.
   const busy = useUi(
-    (state) => state.phase === 'loading' || state.opening !== null || state.journey !== null,
+    (state) => state.phase === 'loading' || state.opening !== null || state.pendingSeek !== null,
   );
   useEffect(() => (busy ? undefined : fetchWhenIdle()), [busy]);
   const { dialog, paletteOpen } = useUi((state) => ({

@@ -4,7 +4,7 @@ import type { SimTime } from '../../model/time.ts';
 import { SLOW_MOTION_RATE } from '../narration/pace.ts';
 import { Exchanges, kindOf, lifeOf } from '../state/exchanges.ts';
 import type { Arrow } from '../state/exchanges.ts';
-import type { Picture } from './scene.ts';
+import type { PaintContext } from './scene.ts';
 
 /** Chooses the messages of a picture: slower than life at an ordinary speed, and at their true places in slow motion. */
 export class Arrows {
@@ -15,7 +15,12 @@ export class Arrows {
   /** Votes up to here were seen in slow motion, and are not shown a second time. */
   private votesSeenUntil: SimTime = -1;
 
-  update({ state, frame, now, rate }: Pick<Picture, 'state' | 'frame' | 'now' | 'rate'>): readonly Arrow[] {
+  update({
+    state,
+    frame,
+    now,
+    rate,
+  }: Pick<PaintContext, 'state' | 'frame' | 'now' | 'rate'>): readonly Arrow[] {
     const { delivered, reducedMotion } = state;
     const lifeUs = lifeOf(rate, reducedMotion);
     if (now < this.votesSeenUntil) [this.hasFlown, this.votesSeenUntil] = [false, -1];

@@ -7,11 +7,11 @@ import type { Highlights } from '../narration/highlights.ts';
 import type { Line } from './layout.ts';
 import { arrowhead } from './paint-writes.ts';
 import { faded, upright } from '../base/pen.ts';
-import type { Picture } from './scene.ts';
+import type { PaintContext } from './scene.ts';
 
 /** Regions that are too many for a cell each: a bin is the darker the more of them its row leads, and blue where most hibernate. */
-export function paintBins(picture: Picture): void {
-  const { ctx, colours, layout, axis, frame } = picture;
+export function paintBins(context: PaintContext): void {
+  const { ctx, colours, layout, axis, frame } = context;
   const bins = axis.columns.filter(({ isBin }) => isBin);
   if (bins.length === 0) return;
   const regions = regionsById(frame.regions);
@@ -60,35 +60,35 @@ function tally(
 }
 
 /** The cut of a split, the seam that a merge closed, and the way that a leader went. */
-export function paintHighlights(picture: Picture): void {
-  const { narrative, layout, axis, colours, isMarked } = picture;
+export function paintHighlights(context: PaintContext): void {
+  const { narrative, layout, axis, colours, isMarked } = context;
   if (!isMarked) return;
   const { cut, seam, transfer } = narrative.highlights;
   const lines = layout.bands.flatMap((band) => band.lines);
   const isInside = (key: string) => key !== '' && axis.columns.every(({ startKey }) => startKey !== key);
   if (cut !== undefined && !isInside(cut.key)) {
     const last = layout.tide ?? layout.bands.at(-1)?.box ?? layout.header;
-    upright(picture, axis.xOf(cut.key), layout.header.y + 4, last.y + last.h + 3, {
+    upright(context, axis.xOf(cut.key), layout.header.y + 4, last.y + last.h + 3, {
       colour: colours.accent,
       width: 2,
     });
   }
   for (const key of [seam?.startKey ?? '', seam?.endKey ?? ''].filter(isInside))
     for (const { cellY, cellH } of lines)
-      upright(picture, axis.xOf(key), cellY - 4, cellY + cellH + 4, {
+      upright(context, axis.xOf(key), cellY - 4, cellY + cellH + 4, {
         colour: colours.ink3,
         width: 1.5,
         dashes: [4, 3],
       });
-  if (transfer !== undefined) paintTransfer(picture, transfer, lines);
+  if (transfer !== undefined) paintTransfer(context, transfer, lines);
 }
 
 function paintTransfer(
-  picture: Picture,
+  context: PaintContext,
   transfer: NonNullable<Highlights['transfer']>,
   lines: readonly Line[],
 ): void {
-  const { axis, colours } = picture;
+  const { axis, colours } = context;
   const column = axis.columnOf(transfer.region);
   const [from, to] = [transfer.from, transfer.to].map((store) =>
     lines.find(({ stores }) => stores.some(({ id }) => id === store)),
@@ -98,8 +98,8 @@ function paintTransfer(
   const [y0, y1] =
     direction > 0 ? [from.cellY + from.cellH, to.cellY - 1] : [from.cellY, to.cellY + to.cellH + 1];
   const x = column.x + column.w * 0.86;
-  faded(picture, 0.9, () => {
-    upright(picture, x, y0, y1 - 8 * direction, { colour: colours.accent, width: 2.5 });
-    arrowhead(picture, x, y1, 6, colours.accent, direction);
+  faded(context, 0.9, () => {
+    upright(context, x, y0, y1 - 8 * direction, { colour: colours.accent, width: 2.5 });
+    arrowhead(context, x, y1, 6, colours.accent, direction);
   });
 }

@@ -6,7 +6,7 @@ import { isReply, kindOf } from '../state/exchanges.ts';
 import type { Arrow } from '../state/exchanges.ts';
 import type { Line } from './layout.ts';
 import { faded, level, stroke, trace, widthOf, write } from '../base/pen.ts';
-import type { Picture } from './scene.ts';
+import type { PaintContext } from './scene.ts';
 import { cellsOf } from './key-axis.ts';
 
 /** With more columns than this, only the chosen Region shows its heartbeats. */
@@ -25,8 +25,8 @@ export interface PaintedArrow {
 }
 
 /** Paints Raft messages between the cells of their Region, and returns them. */
-export function paintMessages(picture: Picture, arrows: readonly Arrow[]): PaintedArrow[] {
-  const { layout, axis, chosen, frame } = picture;
+export function paintMessages(context: PaintContext, arrows: readonly Arrow[]): PaintedArrow[] {
+  const { layout, axis, chosen, frame } = context;
   const lines = new Map<ProcessId, Line>();
   for (const line of layout.bands.flatMap((band) => band.lines))
     for (const { process } of line.stores) lines.set(process, line);
@@ -48,15 +48,15 @@ export function paintMessages(picture: Picture, arrows: readonly Arrow[]): Paint
     if (isRoutine(arrow) && (marked.has(arrow.region) || (!isChosen && axis.columns.length > QUIET_ABOVE)))
       continue;
     if (!isChosen && painted.length >= ARROWS_MAX) continue;
-    const route = routeOf(picture, cellsOf(column), from, to, isReply(arrow.label));
-    const progress = progressOf(picture, arrow, route.least);
+    const route = routeOf(context, cellsOf(column), from, to, isReply(arrow.label));
+    const progress = progressOf(context, arrow, route.least);
     const name = nameOf(arrow);
     // One arrow of each kind carries its name, and no column has two names.
     const isFree = !named.has(name) && !named.has(arrow.region) && arrow.progress <= 1;
     const isNamed = isFree && route.hasRoomForName && !hasMarks;
     if (isNamed) named.add(name).add(arrow.region);
-    faded(picture, Math.min(1, 2 - arrow.progress), () =>
-      paintArrow(picture, arrow, route.at, progress, isNamed ? name : ''),
+    faded(context, Math.min(1, 2 - arrow.progress), () =>
+      paintArrow(context, arrow, route.at, progress, isNamed ? name : ''),
     );
     painted.push({ arrow, at: route.at, progress, columnW: column.w, isNamed });
   }
@@ -71,13 +71,13 @@ function nameOf({ label, refused }: Arrow): string {
   return refused === true ? say.causes.refused : say.story.messageName(label);
 }
 
-function progressOf({ state }: Picture, { progress }: Arrow, least: number): number {
+function progressOf({ state }: PaintContext, { progress }: Arrow, least: number): number {
   return state.reducedMotion ? 0.92 : Math.min(1, least + (1 - least) * progress);
 }
 
 /** Neighbours are joined straight. A longer way bows around the cells between, requests on the left and replies on the right. */
 function routeOf(
-  { layout }: Picture,
+  { layout }: PaintContext,
   { x, w }: { x: number; w: number },
   from: Line,
   to: Line,
@@ -102,13 +102,13 @@ function routeOf(
 }
 
 function paintArrow(
-  picture: Picture,
+  context: PaintContext,
   arrow: Arrow,
   at: (share: number) => Point,
   progress: number,
   name: string,
 ): void {
-  const { ctx, colours, layout } = picture;
+  const { ctx, colours, layout } = context;
   const kind = kindOf(arrow.label);
   const colour =
     arrow.refused === true
@@ -122,7 +122,7 @@ function paintArrow(
   fade.addColorStop(0, /^#\w{6}$/.test(colour) ? `${colour}30` : colour);
   fade.addColorStop(1, colour);
   trace(
-    picture,
+    context,
     Array.from({ length: TAIL_POINTS + 1 }, (_, i) => at((progress * i) / TAIL_POINTS)),
   );
   const width = layout.isCrowded ? 1.4 : 2;
@@ -133,14 +133,14 @@ function paintArrow(
   ctx.save();
   ctx.translate(head.x, head.y);
   ctx.rotate(Math.atan2(head.y - behind.y, head.x - behind.x));
-  paintHead(picture, arrow, size, colour);
+  paintHead(context, arrow, size, colour);
   ctx.restore();
   if (arrow.doomed) {
     const { x, y } = at(1);
     const below = y + Math.sign(y - start.y) * 2.2 * size;
     for (const lean of [-1, 1])
       stroke(
-        picture,
+        context,
         [
           { x: x - size * 0.7, y: below - lean * size * 0.7 },
           { x: x + size * 0.7, y: below + lean * size * 0.7 },
@@ -151,28 +151,28 @@ function paintArrow(
   if (arrow.refused === true && !arrow.doomed) {
     // It runs into a bar: it arrives, and is turned away.
     const { x, y } = at(1);
-    level(picture, x - 1.6 * usual, x + 1.6 * usual, y, { colour, width: 3 });
+    level(context, x - 1.6 * usual, x + 1.6 * usual, y, { colour, width: 3 });
   }
   if (name === '') return;
   const lettering = { colour, weight: 600, halo: colours.sea };
-  const fits = head.x + 2 * size + widthOf(picture, name, lettering) < layout.header.x + layout.header.w;
-  write(picture, name, head.x + (fits ? 2 : -2) * size, at(0.5).y, {
+  const fits = head.x + 2 * size + widthOf(context, name, lettering) < layout.header.x + layout.header.w;
+  write(context, name, head.x + (fits ? 2 : -2) * size, at(0.5).y, {
     ...lettering,
     align: fits ? 'left' : 'right',
   });
 }
 
 /** Its tip is at the origin, and it points along x. */
-function paintHead(picture: Picture, { label }: Arrow, size: number, colour: string): void {
-  const { ctx, colours } = picture;
+function paintHead(context: PaintContext, { label }: Arrow, size: number, colour: string): void {
+  const { ctx, colours } = context;
   const kind = kindOf(label);
   const wing = (y: number, x = -1.7): Point => ({ x: x * size, y: y * size });
   if (kind === 'heartbeat') {
-    stroke(picture, [wing(-0.9, -1.2), wing(0, 0), wing(0.9, -1.2)], { colour, width: 1.3 });
+    stroke(context, [wing(-0.9, -1.2), wing(0, 0), wing(0.9, -1.2)], { colour, width: 1.3 });
     return;
   }
   trace(
-    picture,
+    context,
     kind === 'vote'
       ? [wing(0, 0), wing(-0.85, -1.1), wing(0, -2.2), wing(0.85, -1.1)]
       : [wing(0, 0), wing(-0.85), wing(0.85)],

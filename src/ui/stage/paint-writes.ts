@@ -5,14 +5,14 @@ import { say } from '../strings/index.ts';
 import { lifeOf } from '../state/exchanges.ts';
 import { dot, faded, trace, upright, write } from '../base/pen.ts';
 import { xOfWrite } from './scene.ts';
-import type { Picture } from './scene.ts';
+import type { PaintContext } from './scene.ts';
 
 /** More falling dots than this would be a curtain. */
 const FALLING_MAX = 14;
 
 /** Writes leave the client, and rows leave the captures for their target. Both take a moment, and are drawn for longer. */
-export function paintTraffic(picture: Picture): void {
-  const { state, layout, axis, colours, frame, now, rate } = picture;
+export function paintTraffic(context: PaintContext): void {
+  const { state, layout, axis, colours, frame, now, rate } = context;
   if (state.journal === null) return;
   const lifeUs = lifeOf(Math.max(rate, 0.05), state.reducedMotion);
   const progressOf = (at: number) => (state.reducedMotion ? 0.9 : (now - at) / lifeUs);
@@ -23,8 +23,8 @@ export function paintTraffic(picture: Picture): void {
   for (const each of state.journal.writes.slice(-FALLING_MAX).filter(isFalling)) {
     const x = xOfWrite(each, axis);
     const y = client.y + client.h * (0.25 + 0.75 * progressOf(each.at));
-    faded(picture, 0.4, () => upright(picture, x, client.y + 2, y, thread));
-    dot(picture, { x, y }, 2.8, colours.deep);
+    faded(context, 0.4, () => upright(context, x, client.y + 2, y, thread));
+    dot(context, { x, y }, 2.8, colours.deep);
   }
   if (target === null) return;
   for (const copy of state.journal.copies.filter(isFalling)) {
@@ -33,14 +33,14 @@ export function paintTraffic(picture: Picture): void {
     const x = clamp(xOfWrite(copy, axis), target.x + 6, target.x + target.w - 6);
     const from = lane.y + lane.h - 3;
     const y = from + (target.y - from) * (0.4 + 0.6 * progressOf(copy.at));
-    faded(picture, 0.5, () => upright(picture, x, from, y - 4, thread));
-    arrowhead(picture, x, y, 3.5, colours.water);
+    faded(context, 0.5, () => upright(context, x, from, y - 4, thread));
+    arrowhead(context, x, y, 3.5, colours.water);
   }
 }
 
 /** The followed write's thread down the key axis, as far as it has come. `tideY` is where it has sunk to. */
-export function paintFollowed(picture: Picture, tideY: number | null): void {
-  const { narrative, layout, axis, colours, frame, now } = picture;
+export function paintFollowed(context: PaintContext, tideY: number | null): void {
+  const { narrative, layout, axis, colours, frame, now } = context;
   const { followed } = narrative;
   if (followed === null || now < followed.write.at) return;
   const has = (at: number | null) => at !== null && at <= now;
@@ -60,34 +60,34 @@ export function paintFollowed(picture: Picture, tideY: number | null): void {
   if (has(followed.answeredAt)) reach = tideY ?? reach;
   const solid = { colour: colours.accent, width: 2 };
   // The header's name of the Region stays readable.
-  upright(picture, x, top, Math.min(reach, layout.header.y + 4), solid);
+  upright(context, x, top, Math.min(reach, layout.header.y + 4), solid);
   const below = layout.header.y + layout.header.h - 4;
-  if (reach > below) upright(picture, x, below, reach, solid);
+  if (reach > below) upright(context, x, below, reach, solid);
   const rest = Math.max(reach, below);
   if (has(followed.copiedAt)) {
-    upright(picture, x, rest, bottom, solid);
-    arrowhead(picture, x, bottom, 5.5, colours.accent);
+    upright(context, x, rest, bottom, solid);
+    arrowhead(context, x, bottom, 5.5, colours.accent);
   } else
-    faded(picture, 0.55, () => upright(picture, x, rest, bottom, { ...solid, width: 1.5, dashes: [1.5, 4] }));
+    faded(context, 0.55, () => upright(context, x, rest, bottom, { ...solid, width: 1.5, dashes: [1.5, 4] }));
   for (const line of lines)
     if (has(line === leader ? followed.stampedAt : followed.committedAt))
-      dot(picture, { x, y: middle(line) }, 4.5, colours.accent, colours.panel);
+      dot(context, { x, y: middle(line) }, 4.5, colours.accent, colours.panel);
   if (tideY !== null && has(followed.answeredAt))
-    paintSunk(picture, { x, y: tideY }, has(followed.resolvedAt));
+    paintSunk(context, { x, y: tideY }, has(followed.resolvedAt));
 }
 
 /** The followed write in the tide. It is hollow until the resolved ts has passed it. */
-function paintSunk(picture: Picture, at: Point, isResolved: boolean): void {
-  const { accent, accentSoft, panel } = picture.colours;
-  dot(picture, at, 10, accentSoft);
-  if (isResolved) dot(picture, at, 5, accent, panel);
-  else dot(picture, at, 5, panel, accent);
-  if (!picture.layout.isCompact)
-    write(picture, say.story.stage.hereNow, at.x + 15, at.y + 8, { colour: accent, weight: 600 });
+function paintSunk(context: PaintContext, at: Point, isResolved: boolean): void {
+  const { accent, accentSoft, panel } = context.colours;
+  dot(context, at, 10, accentSoft);
+  if (isResolved) dot(context, at, 5, accent, panel);
+  else dot(context, at, 5, panel, accent);
+  if (!context.layout.isCompact)
+    write(context, say.story.stage.hereNow, at.x + 15, at.y + 8, { colour: accent, weight: 600 });
 }
 
 export function arrowhead(
-  picture: Picture,
+  context: PaintContext,
   x: number,
   y: number,
   size: number,
@@ -95,11 +95,11 @@ export function arrowhead(
   direction = 1,
 ): void {
   const back = y - 1.8 * size * direction;
-  trace(picture, [
+  trace(context, [
     { x, y },
     { x: x - size, y: back },
     { x: x + size, y: back },
   ]);
-  picture.ctx.fillStyle = colour;
-  picture.ctx.fill();
+  context.ctx.fillStyle = colour;
+  context.ctx.fill();
 }

@@ -43,7 +43,7 @@ export interface TxnScene extends Pick<Cast, 'lives' | 'followed' | 'names'> {
 }
 
 /** Everything that a painter of the stage needs for one picture. */
-export interface Picture extends Scene, Pen {
+export interface PaintContext extends Scene, Pen {
   readonly state: UiState;
   readonly frame: Frame;
   readonly now: SimTime;
@@ -59,7 +59,7 @@ export function curveOf(
 }
 
 /** The worst lag of the shown changefeed, while the episode that caused it is marked; else null. */
-export function worstLagOf({ state, narrative, isMarked, changefeed, now }: Picture): number | null {
+export function worstLagOf({ state, narrative, isMarked, changefeed, now }: PaintContext): number | null {
   const { experiment } = state;
   // After a seek back, the experiment knows what is yet to happen.
   const effect =

@@ -36,7 +36,7 @@ type Wanted = Pick<UiState, 'commands' | 'shown'> & {
 };
 
 function wantedBy(state: UiState): Wanted | null {
-  const { scenario, commands, shown, episode, cursor, screen, phase, journey } = state;
+  const { scenario, commands, shown, episode, cursor, screen, phase, pendingSeek } = state;
   const design = designOf(scenario);
   if (scenario === null || design === null || phase !== 'ready') return null;
   // Only the picture of follower replication needs a baseline in a chapter or a trade-off.
@@ -45,7 +45,7 @@ function wantedBy(state: UiState): Wanted | null {
   // What a disaster costs does not count from a click.
   const isSinceClick = design !== 'undo' && episode?.isMine === true && cursor < markedUntil(state);
   const from = isSinceClick ? episode.from : 0;
-  return { design, scenario, commands, shown, from, headsFor: journey?.to ?? null };
+  return { design, scenario, commands, shown, from, headsFor: pendingSeek?.to ?? null };
 }
 
 function isSame(a: Wanted | null, b: Wanted | null): boolean {
@@ -74,7 +74,7 @@ export class BaselineTracker {
 
   private isDue(state: UiState): boolean {
     const { store, host } = this.page;
-    const mayWork = state.journey === null ? state.opening === null : host.cores() >= CORES_FOR_BOTH;
+    const mayWork = state.pendingSeek === null ? state.opening === null : host.cores() >= CORES_FOR_BOTH;
     return mayWork && !store.signal.aborted && !isSame(wantedBy(state), this.done);
   }
 

@@ -206,8 +206,8 @@ describe('a change of mind', () => {
     const { controller, engine, store, scenario } = await loaded();
     engine.portion = S;
     const [progress, drawn] = [new Set<number | undefined>(), new Set<number | undefined>()];
-    store.subscribe(({ journey, frame }) => {
-      progress.add(journey?.at);
+    store.subscribe(({ pendingSeek, frame }) => {
+      progress.add(pendingSeek?.at);
       drawn.add(frame?.at);
     });
     await controller.load(scenario, { at: 4 * S, selection: null });
@@ -215,7 +215,7 @@ describe('a change of mind', () => {
     expect(progress).toEqual(new Set([undefined, 0, 2 * S, 3 * S]));
     // First the run before it, then nothing.
     expect([...drawn]).toEqual([0, undefined, 4 * S]);
-    expect(store.getState().journey).toBeNull();
+    expect(store.getState().pendingSeek).toBeNull();
   });
 
   it('a seek beyond what is computed goes in portions, and a newer wish ends it', async () => {

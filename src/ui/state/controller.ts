@@ -21,7 +21,7 @@ import { continuesIn } from './continuation.ts';
 import { withRun } from './opening.ts';
 import type { Opening } from './opening.ts';
 import { fetchOriginal } from './original.ts';
-import { focusOf } from './picture.ts';
+import { focusOf } from './frame-publisher.ts';
 import { isAtEnd, isMoving, PAUSED } from './playback.ts';
 import { EVERYTHING } from './questions.ts';
 import { RATE_MAX, stepRate } from './rates.ts';
@@ -105,7 +105,7 @@ export class Controller {
     this.store.setState((state) => withRun(state, opening, loaded.value));
     const run = new Run(this.parts, this.turns);
     this.run = run;
-    run.store.setState({ journey: { from: 0, to, at: 0 } });
+    run.store.setState({ pendingSeek: { from: 0, to, at: 0 } });
     await Promise.all([
       run.travel(turn, to),
       fetchOriginal(scenario, clicks).then((original) => run.store.setState({ original })),
@@ -163,7 +163,7 @@ export class Controller {
 
   setRate(rate: number): void {
     const apply = () => {
-      this.run.picture.forgetRate();
+      this.run.publisher.forgetRate();
       this.store.setState({ rate: Math.min(RATE_MAX, Math.max(0.001, rate)), achievedRate: null });
     };
     apply();
@@ -201,7 +201,7 @@ export class Controller {
       return;
     }
     await this.takeStep(async () => {
-      this.run.picture.take(await this.engine.step(what), null);
+      this.run.publisher.take(await this.engine.step(what), null);
       this.run.arrive();
     });
   }
@@ -311,7 +311,7 @@ export class Controller {
     this.keepInspection();
     // An earlier refusal may no longer be true.
     this.store.setState({ untilUs, toasts: toasts.filter(({ tone }) => tone !== 'problem') });
-    this.run.picture.take(changed.value, null);
+    this.run.publisher.take(changed.value, null);
     this.store.setState({
       commands,
       versions: stepped(versions, step, { commands: former, newest }, commands),

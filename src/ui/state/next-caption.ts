@@ -34,9 +34,9 @@ export function goToCaption(controller: Controller, by: 1 | -1): Promise<void> {
 /** The same jump, after which a run that was playing plays on. */
 export async function jumpToCaption(controller: Controller, by: 1 | -1): Promise<void> {
   const { store } = controller.run;
-  store.setState({ isHeld: true });
+  store.setState({ isScrubbing: true });
   await searchCaption(controller, by);
-  store.setState({ isHeld: false });
+  store.setState({ isScrubbing: false });
 }
 
 async function searchCaption(controller: Controller, by: 1 | -1): Promise<void> {

@@ -45,8 +45,9 @@ const REQUESTS = {
 
 /** Branches are left out: they say how far a future was computed, and an overtaken seek computes less. */
 function endOf({ store, engine, crashes, host }: TestPage) {
-  const { scenario, commands, versions, cursor, shownAt, playing, rate, journey, opening } = store.getState();
-  expect({ journey, opening, crashes }).toEqual({ journey: null, opening: null, crashes: [] });
+  const { scenario, commands, versions, cursor, shownAt, playing, rate, pendingSeek, opening } =
+    store.getState();
+  expect({ pendingSeek, opening, crashes }).toEqual({ pendingSeek: null, opening: null, crashes: [] });
   expect([engine.at, shownAt, engine.commands, host.waiting !== null]).toEqual([
     cursor,
     cursor,
@@ -88,11 +89,11 @@ it.each([
     const page = await slowPage();
     const far = page.controller.seek(100 * S);
     await settle();
-    expect(page.store.getState().journey?.to).toBe(100 * S);
+    expect(page.store.getState().pendingSeek?.to).toBe(100 * S);
     page.engine.calls = [];
     await Promise.all([far, interrupt(page)]);
     expect(page.engine.calls).not.toContain(`advance ${100 * S}`);
-    expect(page.store.getState().journey).toBeNull();
+    expect(page.store.getState().pendingSeek).toBeNull();
   },
 );
 
@@ -106,7 +107,7 @@ it('removes the commands that were clicked, wherever an earlier removal has move
 it('a refused rebuild finishes the seek that it has overtaken', async () => {
   const { controller, store } = await slowPage();
   await Promise.all([controller.seek(9 * S), controller.reopen(async () => ({ ok: false, error: 'no' }))]);
-  expect(store.getState()).toMatchObject({ cursor: 9 * S, journey: null });
+  expect(store.getState()).toMatchObject({ cursor: 9 * S, pendingSeek: null });
 });
 
 it('a late answer about a run that was left is dropped', async () => {

@@ -26,7 +26,7 @@ export function untouchedStep({ screen, scenario, commands }: UiState): PathPlac
 }
 
 /** A step pauses once at its end, so Play goes on from there. Whoever changes its run is not held at all. */
-export function mindHold(store: RunStore): void {
+export function pauseAtStepEnd(store: RunStore): void {
   const state = store.getState();
   const { holdAt, screen, opening, cursor, scenario } = state;
   // The screen of the next step is there before its run.

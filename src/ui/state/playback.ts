@@ -2,7 +2,7 @@ import type { RunCondition } from '../../model/condition.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { Moved } from '../../worker/protocol.ts';
 import { playOn, rateAt, SLOW_MOTION_RATE } from '../narration/pace.ts';
-import type { Picture } from './picture.ts';
+import type { FramePublisher } from './frame-publisher.ts';
 import type { Questions } from './questions.ts';
 import type { RunStore } from './run-store.ts';
 import type { RunParts } from './run.ts';
@@ -25,14 +25,14 @@ export function isAtEnd({ frame, cursor, untilUs, newest }: UiState): boolean {
   return frame !== null && (cursor >= untilUs || (frame.run !== 'running' && cursor >= newest));
 }
 
-export function isMoving({ playing, isHeld }: UiState): boolean {
-  return playing && !isHeld;
+export function isMoving({ playing, isScrubbing }: UiState): boolean {
+  return playing && !isScrubbing;
 }
 
 interface Parts extends Pick<RunParts, 'engine' | 'host' | 'crashed'> {
   readonly store: RunStore;
   readonly turns: Turns;
-  readonly picture: Picture;
+  readonly publisher: FramePublisher;
   readonly questions: Questions;
   readonly story: StoryTracker;
 }
@@ -56,7 +56,7 @@ export class Playback {
   /** The time spent paused or on a request is not made up for. */
   restartClock(): void {
     this.lastTick = this.parts.host.now();
-    this.parts.picture.forgetRate();
+    this.parts.publisher.forgetRate();
   }
 
   private start(): void {
@@ -71,7 +71,7 @@ export class Playback {
   }
 
   private readonly onFrame = (): void => {
-    const { store, host, turns, picture, story } = this.parts;
+    const { store, host, turns, publisher, story } = this.parts;
     this.frameRequest = host.requestFrame(this.onFrame);
     const { frame, cursor, rate, pace, untilUs } = store.getState();
     // While the engine works, time adds up: the next answer catches up with it.
@@ -88,7 +88,7 @@ export class Playback {
     const target = Math.min(untilUs, playOn(pace, cursor, elapsed * 1_000, rate));
     if (target < frame.validUntil && target < untilUs) {
       store.setState({ cursor: target });
-      picture.show(false);
+      publisher.show(false);
       story.refreshSometimes();
     } else {
       void this.advanceTo(target, isRecording);
@@ -96,7 +96,7 @@ export class Playback {
   };
 
   private async advanceTo(target: SimTime, isRecording: boolean): Promise<void> {
-    const { engine, store, turns, picture, story, questions, crashed } = this.parts;
+    const { engine, store, turns, publisher, story, questions, crashed } = this.parts;
     this.isAdvancing = true;
     try {
       const { watch } = this;
@@ -110,11 +110,11 @@ export class Playback {
       if (this.frameRequest === null || turns.length > 0) return;
       const met = moved.met ?? null;
       if (watch !== null) watch.met = met;
-      picture.take(moved, met === null ? target : null);
-      picture.measureRate();
+      publisher.take(moved, met === null ? target : null);
+      publisher.measureRate();
       // In slow motion events are rare, and each is what the visitor is waiting for.
       const { pace, rate } = store.getState();
-      picture.show(rateAt(pace, target, rate) < Math.min(rate, SLOW_MOTION_RATE));
+      publisher.show(rateAt(pace, target, rate) < Math.min(rate, SLOW_MOTION_RATE));
       story.refreshSometimes();
       questions.refreshSometimes();
       if (met !== null || isAtEnd(store.getState())) store.setState(PAUSED);

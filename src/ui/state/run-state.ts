@@ -65,9 +65,9 @@ export interface RunState {
   readonly caption: string;
   readonly tryNext: string;
   /** A seek that is still being computed, and how far it has come. The picture stays where it was meanwhile. */
-  readonly journey: { readonly from: SimTime; readonly to: SimTime; readonly at: SimTime } | null;
+  readonly pendingSeek: { readonly from: SimTime; readonly to: SimTime; readonly at: SimTime } | null;
   /** The playhead is being dragged, or moved in several seeks. A run that plays waits until that is over. */
-  readonly isHeld: boolean;
+  readonly isScrubbing: boolean;
   /** Simulated seconds per second of the viewer. */
   readonly rate: number;
   /** What the engine really achieves while playing; null before it is known. */
@@ -95,8 +95,8 @@ export interface RunState {
   readonly sorter: SorterView | null;
   /** The run that the captions were written for; null until it is known. */
   readonly original: Original | null;
-  /** What the subject of the story is drawn from. */
-  readonly subject: readonly TraceRecord[];
+  /** The trace records from which the story's subject is drawn. */
+  readonly subjectRecords: readonly TraceRecord[];
   readonly openLog: OpenLog | null;
   /** The Region whose log the visitor has opened. */
   readonly pinnedLog: RegionId | null;
@@ -137,7 +137,7 @@ export interface RunState {
   readonly heldWindow: TimeWindow | null;
   /** From here on the run is another one than the sender of its link saw, as far as the engine knows; null: it is the same. */
   readonly differsFrom: SimTime | null;
-  /** What is still to be said of the link's age: that its run may be another one, or from when on it is. Null: nothing, or it was read. */
+  /** The warning about a link of another release: its run may differ, or differs from this moment on. Null: none, or it was dismissed. */
   readonly linkNote: 'may-differ' | SimTime | null;
   readonly toasts: readonly Notice[];
 }
@@ -161,8 +161,8 @@ export const NO_RUN: RunState = {
   keyframeAt: 0,
   caption: '',
   tryNext: '',
-  journey: null,
-  isHeld: false,
+  pendingSeek: null,
+  isScrubbing: false,
   rate: 0.2,
   achievedRate: null,
   selection: null,
@@ -180,7 +180,7 @@ export const NO_RUN: RunState = {
   stageView: 'own',
   sorter: null,
   original: null,
-  subject: [],
+  subjectRecords: [],
   openLog: null,
   pinnedLog: null,
   tracedFrom: null,

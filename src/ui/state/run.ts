@@ -3,8 +3,8 @@ import type { Moved } from '../../worker/protocol.ts';
 import { BaselineTracker } from './baseline.ts';
 import type { Host } from './page-host.ts';
 import type { Page } from './page.ts';
-import { mindHold } from './path.ts';
-import { Picture } from './picture.ts';
+import { pauseAtStepEnd } from './path.ts';
+import { FramePublisher } from './frame-publisher.ts';
 import { Playback } from './playback.ts';
 import { Questions } from './questions.ts';
 import { storeUntil } from './run-store.ts';
@@ -19,7 +19,7 @@ const BUDGET_SEEK_MS = 30;
 export const BUDGET_TRAVEL_MS = 100;
 
 /** When one of these changes, the page shows something that the engine has not been asked for yet. */
-const ASKED_BY = [
+const QUERY_INPUTS = [
   'tool',
   'isFocused',
   'logFilter',
@@ -37,7 +37,7 @@ export interface RunParts extends Pick<Page, 'store' | 'engine' | 'startSpareEng
 /** Owns all that works for the open run: its playback, its queries and its baseline's worker. `close` ends them together. */
 export class Run {
   readonly store: RunStore;
-  readonly picture: Picture;
+  readonly publisher: FramePublisher;
   readonly playback: Playback;
   private readonly lifetime = new AbortController();
   private readonly questions: Questions;
@@ -51,21 +51,21 @@ export class Run {
   ) {
     const { engine, host, crashed } = parts;
     const store = storeUntil(this.lifetime.signal, parts.store);
-    const picture = new Picture(store, host);
+    const publisher = new FramePublisher(store, host);
     const questions = new Questions(engine, store, () => host.now(), crashed);
     const story = new StoryTracker(engine, store, () => host.now(), crashed);
     const baseline = new BaselineTracker({ ...parts, store });
     this.store = store;
-    this.picture = picture;
+    this.publisher = publisher;
     this.questions = questions;
     this.story = story;
-    this.playback = new Playback({ ...parts, store, turns, picture, questions, story });
+    this.playback = new Playback({ ...parts, store, turns, publisher, questions, story });
     store.subscribe((state, before) => {
       const hasPaused = before.playing && !state.playing;
-      if (hasPaused) picture.show(true);
-      if (hasPaused || ASKED_BY.some((field) => state[field] !== before[field])) this.refresh();
+      if (hasPaused) publisher.show(true);
+      if (hasPaused || QUERY_INPUTS.some((field) => state[field] !== before[field])) this.refresh();
       baseline.follow();
-      mindHold(store);
+      pauseAtStepEnd(store);
     });
   }
 
@@ -99,17 +99,17 @@ export class Run {
       if (turn.isStopped) break;
       // The next portion is requested first, so that the worker computes while the page draws.
       const next = engine.advance(to, BUDGET_TRAVEL_MS);
-      this.store.setState({ journey: { from, to, at: moved.frame.at } });
+      this.store.setState({ pendingSeek: { from, to, at: moved.frame.at } });
       moved = await next;
     }
-    this.picture.take(moved, null);
+    this.publisher.take(moved, null);
     this.arrive();
   }
 
-  /** Shows a moment that is only passed, as often as eyes can follow. */
+  /** Shows an intermediate frame of a search. React and the queries follow only a few times a second. */
   pass(moved: Moved): void {
-    this.picture.take(moved, null);
-    this.picture.show(false);
+    this.publisher.take(moved, null);
+    this.publisher.show(false);
     this.questions.refreshSometimes();
   }
 
@@ -117,8 +117,8 @@ export class Run {
   arrive(): void {
     this.destination = null;
     this.playback.restartClock();
-    this.picture.show(true);
-    this.store.setState({ journey: null, waiting: null, opening: null });
+    this.publisher.show(true);
+    this.store.setState({ pendingSeek: null, waiting: null, opening: null });
     this.refresh();
   }
 

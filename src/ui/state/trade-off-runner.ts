@@ -24,7 +24,7 @@ export class TradeOffRunner {
   readonly scenario: ScenarioDoc;
   readonly clicks: readonly number[];
   private readonly recorded: VaryPlan | null;
-  /** The point of the recorded dial that was open before. */
+  /** The dial's point whose run is already on the stage when the curve opens. */
   private readonly resumed: PlannedPoint | undefined;
   private readonly staged = new WeakSet<ScenarioDoc>();
   private pool: Pool<ScenarioDoc, PointAnswer> | null = null;
@@ -65,7 +65,7 @@ export class TradeOffRunner {
     await this.run(plan.value, named);
   }
 
-  /** After a click, the visitor wants to know about that click. */
+  /** The story's recorded dial applies only without clicks, since its runs do not contain them. */
   get hasDial(): boolean {
     return this.clicks.length === 0 && dialOf(this.scenario) !== null;
   }

@@ -9,11 +9,11 @@ import { curvesOnOffer } from '../chart/series-style.ts';
 import { measuredIn } from '../chart/series.ts';
 import type { Shape } from '../chart/shapes.ts';
 import { text } from '../chart/shapes.ts';
-import type { Picture } from '../stage/scene.ts';
+import type { PaintContext } from '../stage/scene.ts';
 import { say } from '../strings/index.ts';
 
 /** The curves that were added to one plot. A variant is compared by its 99th percentile, so that is added too. */
-export function addedCurves({ state, colours }: Picture, plot: AddedCurve['plot']): AddedCurve[] {
+export function addedCurves({ state, colours }: PaintContext, plot: AddedCurve['plot']): AddedCurve[] {
   const { series, seriesOn, variant } = state;
   if (seriesOn.length === 0 && variant === null) return [];
   const isOn = (id: LineId) => seriesOn.includes(id) || (variant !== null && id === 'write-p99');
@@ -22,7 +22,7 @@ export function addedCurves({ state, colours }: Picture, plot: AddedCurve['plot'
 
 /** Those curves up to the playhead, and the variant's dashed. The lag plot has the variant's checkpoint lag. */
 export function addedLayers(
-  picture: Picture,
+  context: PaintContext,
   plot: AddedCurve['plot'],
   from: SimTime,
 ): Extract<PlotLayer, { is: 'line' }>[] {
@@ -30,7 +30,7 @@ export function addedLayers(
     state: { series, variant },
     colours,
     now,
-  } = picture;
+  } = context;
   const lineOf = (of: SeriesWindow, id: LineId, stroke: Stroke) => ({
     is: 'line' as const,
     ...stroke,
@@ -39,7 +39,7 @@ export function addedLayers(
       at > from - of.bucketUs && at <= now ? [{ at, value: value * US_PER_MS }] : [],
     ),
   });
-  const curves = addedCurves(picture, plot);
+  const curves = addedCurves(context, plot);
   const own = series === null ? [] : curves.map(({ id, stroke }) => lineOf(series, id, stroke));
   if (variant === null) return own;
   const lag = plot === 'lag' ? [{ id: 'checkpoint-lag', stroke: { colour: colours.deep } } as const] : [];
@@ -60,9 +60,9 @@ export function highestOf(layers: readonly { readonly samples: readonly Sample[]
 }
 
 /** The names of the added curves in their colours, one below the other from `y`, as far as the plot has room. */
-export function addedKey(picture: Picture, plot: AddedCurve['plot'], box: Rect, y: number): Shape[] {
-  const { colours, state } = picture;
-  const names = addedCurves(picture, plot).map(({ name, stroke }) => ({ name, colour: stroke.colour }));
+export function addedKey(context: PaintContext, plot: AddedCurve['plot'], box: Rect, y: number): Shape[] {
+  const { colours, state } = context;
+  const names = addedCurves(context, plot).map(({ name, stroke }) => ({ name, colour: stroke.colour }));
   if (plot === 'latency' && state.variant !== null)
     names.push({ name: say.latency.variant, colour: colours.ink2 });
   return names.flatMap(({ name, colour }, i) =>

@@ -11,7 +11,7 @@ import { text } from '../chart/shapes.ts';
 import type { Shape } from '../chart/shapes.ts';
 import { figureNotes } from '../chart/stage-notes.ts';
 import { roundUp } from '../chart/ticks.ts';
-import type { Picture } from '../stage/scene.ts';
+import type { PaintContext } from '../stage/scene.ts';
 
 /** What the plots of all designs share: a curve for each side, with its figure beside the playhead. */
 
@@ -47,7 +47,7 @@ export function columnOf(
 
 /** From 0 to a round value above all curves, and at least to `least`. */
 export function valuesOf(
-  { layout, colours }: Picture,
+  { layout, colours }: PaintContext,
   box: Rect,
   curves: readonly DesignCurve[],
   { least, label }: { readonly least: number; readonly label: (value: number) => string },
@@ -91,13 +91,13 @@ function piecesOf(samples: readonly Sample[], gapUs: number): Sample[][] {
 
 /** Each figure stands at the end of its curve, or as near to it as the others allow. */
 export function curveFigures(
-  picture: Picture,
+  context: PaintContext,
   axis: TimeAxis,
   values: ValueAxis,
   curves: readonly DesignCurve[],
 ): Shape[] {
   const { box } = values;
-  const room = picture.layout.isCompact ? 15 : Math.max(32, 42 * picture.unit);
+  const room = context.layout.isCompact ? 15 : Math.max(32, 42 * context.unit);
   const placed = curves
     .flatMap(({ samples, figure, colour }) =>
       figure === null || samples.length === 0
@@ -111,15 +111,15 @@ export function curveFigures(
   return placed.flatMap(({ words, meaning, colour, y }, i) => {
     const lowest = box.y + box.h - room * (placed.length - i - 0.3);
     above = clamp(Math.max(y, above + room), highest, Math.max(highest, lowest));
-    return figureNotes(picture, axis, above, words, meaning, colour);
+    return figureNotes(context, axis, above, words, meaning, colour);
   });
 }
 
 /** What the quantity means, right of the chart's title, where there is room. */
-export function keyNote(picture: Picture, box: Rect, words: string): Shape[] {
-  const { layout, colours, unit } = picture;
+export function keyNote(context: PaintContext, box: Rect, words: string): Shape[] {
+  const { layout, colours, unit } = context;
   const lettering = { colour: colours.ink2, size: 12, align: 'right', halo: colours.paper } as const;
-  if (layout.isStacked || widthOf(picture, words, lettering) > box.w - TITLE_PX * Math.max(0.9, unit))
+  if (layout.isStacked || widthOf(context, words, lettering) > box.w - TITLE_PX * Math.max(0.9, unit))
     return [];
   return [text(words, box.x + box.w, box.y - layout.header.h / 2 + 2, lettering)];
 }

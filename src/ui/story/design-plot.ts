@@ -12,7 +12,7 @@ import { markLayers } from '../chart/stage-notes.ts';
 import { nameOfSide } from '../narration/design-table.ts';
 import type { ChartId } from '../stage/layout.ts';
 import { curveOf } from '../stage/scene.ts';
-import type { Picture } from '../stage/scene.ts';
+import type { PaintContext } from '../stage/scene.ts';
 import { comparedNow } from '../state/baseline.ts';
 import { bytes, seconds, tenths } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
@@ -56,8 +56,8 @@ const QUANTITIES: Readonly<Record<Chart, Quantity>> = {
 };
 
 /** A design's quantity in its run, and in grey in its baseline. */
-export function designPlot(picture: Picture, axis: TimeAxis, chart: Chart, ease: Ease): Plot {
-  const { state, colours, layout, now } = picture;
+export function designPlot(context: PaintContext, axis: TimeAxis, chart: Chart, ease: Ease): Plot {
+  const { state, colours, layout, now } = context;
   const quantity = QUANTITIES[chart];
   const compared = comparedNow(state);
   const [own, baseline] = compared === null ? [] : sidesOf(compared);
@@ -76,19 +76,19 @@ export function designPlot(picture: Picture, axis: TimeAxis, chart: Chart, ease:
   const curves = [curve(own, true), ...(baseline === undefined ? [] : [curve(baseline, false)])];
   const box = must(layout.panels[0], 'the panel of a design');
   const padding = { top: layout.isStacked ? TITLE_LINE_PX : 0, bottom: 0 };
-  const values = { ...valuesOf(picture, box, curves, quantity, ease), padding };
+  const values = { ...valuesOf(context, box, curves, quantity, ease), padding };
   return {
     ...values,
     hasPanel: true,
     layers: [
-      ...markLayers(picture, axis),
+      ...markLayers(context, axis),
       ...curveLayers(curves),
-      ...(baseline === undefined ? withoutClick(picture, chart) : []),
+      ...(baseline === undefined ? withoutClick(context, chart) : []),
     ],
     notes: [
-      ...keyNote(picture, box, say.designs.charts[chart].key),
-      ...(layout.isStacked && baseline !== undefined ? [baselineNote(picture, box, baseline)] : []),
-      ...curveFigures(picture, axis, values, curves),
+      ...keyNote(context, box, say.designs.charts[chart].key),
+      ...(layout.isStacked && baseline !== undefined ? [baselineNote(context, box, baseline)] : []),
+      ...curveFigures(context, axis, values, curves),
     ],
   };
 }
@@ -119,13 +119,13 @@ function lineOf(
 }
 
 /** A phone has room neither for a name below each figure, nor for the table. */
-function baselineNote({ colours }: Picture, box: Rect, baseline: Side): Shape {
+function baselineNote({ colours }: PaintContext, box: Rect, baseline: Side): Shape {
   const lettering = { colour: colours.ink2, size: 12, align: 'right', halo: colours.panel } as const;
   return text(say.designs.grey(nameOfSide(baseline, 'inSentence')), box.x + box.w - 8, box.y + 12, lettering);
 }
 
 function withoutClick(
-  { state: { experiment, episode }, narrative, colours, changefeed }: Picture,
+  { state: { experiment, episode }, narrative, colours, changefeed }: PaintContext,
   chart: Chart,
 ): PlotLayer[] {
   if (chart !== 'lag' || !narrative.compares || experiment === null || episode === null) return [];

@@ -14,7 +14,7 @@ import type { Shape } from '../chart/shapes.ts';
 import { xOf } from '../chart/time-scale.ts';
 import { effectOn, isWorse } from '../narration/effect.ts';
 import { curveOf, worstLagOf } from '../stage/scene.ts';
-import type { Picture } from '../stage/scene.ts';
+import type { PaintContext } from '../stage/scene.ts';
 import { brief, seconds, tenths } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 import { addedKey, addedLayers } from './added-curves.ts';
@@ -23,7 +23,7 @@ import { figureNotes, markLayers } from '../chart/stage-notes.ts';
 /** Steps of the checkpoint up to this share of the lag would only make the dot tremble. */
 const SMALL_TEETH = 0.2;
 
-export function curvesOf({ state }: Picture): readonly LagCurve[] {
+export function curvesOf({ state }: PaintContext): readonly LagCurve[] {
   return state.journal?.lags ?? [];
 }
 
@@ -33,14 +33,14 @@ export function worstLagIn(curve: LagCurve | undefined, from: SimTime, now: SimT
 }
 
 /** How far the changefeed is behind, downwards from now, like the tide. */
-export function lagPlot(picture: Picture, axis: TimeAxis, box: Rect, scale: Scale): Plot {
-  const { colours, changefeed, layout, unit } = picture;
+export function lagPlot(context: PaintContext, axis: TimeAxis, box: Rect, scale: Scale): Plot {
+  const { colours, changefeed, layout, unit } = context;
   const words = say.story.chart;
   // On a phone the time axis is too close for a label at the top edge.
   const top = layout.isStacked ? '' : words.now;
   const label = (us: number) => (us === 0 ? top : seconds(us));
   const values = { box, scale, grid: { tickPx: layout.isCompact ? 24 : 34, label, halo: colours.paper } };
-  const curve = curveOf(curvesOf(picture), changefeed);
+  const curve = curveOf(curvesOf(context), changefeed);
   // In a low plot the title takes the half that the curve leaves free.
   const titleAt = axis.window.from + (axis.window.to - axis.window.from) / 8;
   const nearUs = curve?.points.find(({ at }) => at >= titleAt)?.us ?? 0;
@@ -55,36 +55,36 @@ export function lagPlot(picture: Picture, axis: TimeAxis, box: Rect, scale: Scal
     ...values,
     hasPanel: true,
     layers: [
-      ...markLayers(picture, axis),
-      ...(curve === undefined ? [] : curveLayers(picture, axis, values, curve)),
-      ...addedLayers(picture, 'lag', axis.window.from),
+      ...markLayers(context, axis),
+      ...(curve === undefined ? [] : curveLayers(context, axis, values, curve)),
+      ...addedLayers(context, 'lag', axis.window.from),
     ],
     notes: [
       title,
-      ...addedKey(picture, 'lag', box, box.y + (isAtTop ? 23 : 10)),
-      ...figures(picture, axis, values, curve),
+      ...addedKey(context, 'lag', box, box.y + (isAtTop ? 23 : 10)),
+      ...figures(context, axis, values, curve),
     ],
   };
 }
 
-function curveLayers(picture: Picture, axis: TimeAxis, values: ValueAxis, curve: LagCurve): PlotLayer[] {
-  const { colours, now } = picture;
+function curveLayers(context: PaintContext, axis: TimeAxis, values: ValueAxis, curve: LagCurve): PlotLayer[] {
+  const { colours, now } = context;
   const samples = lagsUntil(curve, now);
   if (samples.length === 0) return [];
-  const others = curvesOf(picture).filter((other) => other.changefeed !== curve.changefeed);
+  const others = curvesOf(context).filter((other) => other.changefeed !== curve.changefeed);
   const deep = { is: 'curve', colour: colours.deep } as const;
   return [
     { is: 'area', samples, base: Infinity, colour: colours.waterBottom },
-    ...twinLayers(picture, axis, samples),
+    ...twinLayers(context, axis, samples),
     ...others.map((other) => ({ ...deep, samples: lagsUntil(other, now), width: 0.7 })),
     { ...deep, samples, width: 2 },
-    ...worstLayers(picture, values, samples),
+    ...worstLayers(context, values, samples),
   ];
 }
 
 /** The lag without the click, and the area that the click has added to it. */
-function twinLayers(picture: Picture, axis: TimeAxis, own: readonly Sample[]): PlotLayer[] {
-  const { state, narrative, colours, changefeed } = picture;
+function twinLayers(context: PaintContext, axis: TimeAxis, own: readonly Sample[]): PlotLayer[] {
+  const { state, narrative, colours, changefeed } = context;
   const { experiment, episode } = state;
   if (!narrative.compares || experiment === null || episode === null) return [];
   const { without } = experiment;
@@ -100,9 +100,9 @@ function twinLayers(picture: Picture, axis: TimeAxis, own: readonly Sample[]): P
 }
 
 /** The deepest point, once the curve has risen clear of it. */
-function worstLayers(picture: Picture, values: ValueAxis, samples: readonly Sample[]): PlotLayer[] {
-  const { colours } = picture;
-  const worstUs = worstLagOf(picture);
+function worstLayers(context: PaintContext, values: ValueAxis, samples: readonly Sample[]): PlotLayer[] {
+  const { colours } = context;
+  const worstUs = worstLagOf(context);
   if (worstUs === null) return [];
   const { box } = values;
   const sample = samples.reduce((a, b) => (b.value > a.value ? b : a));
@@ -117,12 +117,17 @@ function worstLayers(picture: Picture, values: ValueAxis, samples: readonly Samp
 }
 
 /** The present lag, or what a disaster has lost. */
-function figures(picture: Picture, axis: TimeAxis, values: ValueAxis, curve: LagCurve | undefined): Shape[] {
-  const { colours, frame, now, unit, changefeed } = picture;
+function figures(
+  context: PaintContext,
+  axis: TimeAxis,
+  values: ValueAxis,
+  curve: LagCurve | undefined,
+): Shape[] {
+  const { colours, frame, now, unit, changefeed } = context;
   const { box } = values;
   const words = say.story.chart;
   const within = (y: number) => clamp(y - 4, box.y + 12, box.y + box.h - Math.max(12, 28 * unit));
-  const us = picture.lagUs ?? lagUsOf(frame, changefeed);
+  const us = context.lagUs ?? lagUsOf(frame, changefeed);
   if (us !== null && curve !== undefined && curve.checkpoint !== null) {
     // The curve joins the peaks, and the figure is the lag of this moment. Under large teeth the dot leaves the curve for it.
     const peakUs = lagAt(curve.checkpoint, now);
@@ -133,13 +138,13 @@ function figures(picture: Picture, axis: TimeAxis, values: ValueAxis, curve: Lag
     const meaning = isStarting(deliveryOf(frame, changefeed)) ? say.story.stage.starting : words.behind;
     return [
       { is: 'circles', points: [end], radius: 4, colour: colours.deep },
-      ...figureNotes(picture, axis, within(end.y), tenths(us), meaning, colours.deep),
+      ...figureNotes(context, axis, within(end.y), tenths(us), meaning, colours.deep),
     ];
   }
   if (frame.recovery === null) return [];
   const lost = brief(frame.recovery.rpoMs * 1_000);
   return figureNotes(
-    picture,
+    context,
     axis,
     within(box.y + box.h / 2),
     lost,

@@ -15,7 +15,7 @@ import { measuredIn } from '../chart/series.ts';
 import { text } from '../chart/shapes.ts';
 import type { Shape } from '../chart/shapes.ts';
 import { waitingSince } from '../chart/silence.ts';
-import type { Picture } from '../stage/scene.ts';
+import type { PaintContext } from '../stage/scene.ts';
 import { comparedNow, shownDesign } from '../state/baseline.ts';
 import { brief, tickMs } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
@@ -46,10 +46,10 @@ export function latenciesIn(journal: JournalWindow | null, from: SimTime, now: S
 }
 
 /** How long writes take, with the click and without it. */
-export function latencyPlot(picture: Picture, axis: TimeAxis, ease: Ease): Plot {
-  const { state, frame, now, layout } = picture;
+export function latencyPlot(context: PaintContext, axis: TimeAxis, ease: Ease): Plot {
+  const { state, frame, now, layout } = context;
   const { medianUs, slowestUs } = latenciesIn(state.journal, axis.window.from, now);
-  const added = addedLayers(picture, 'latency', axis.window.from);
+  const added = addedLayers(context, 'latency', axis.window.from);
   const topUs = Math.max(slowestUs, highestOf(added), now - (waitingSince(frame.outcome) ?? now));
   // In an outage the median is that of writes which wait, and no base for a scale.
   const usualUs = medianUs !== null && medianUs <= (state.journal?.waitsUs ?? 0) ? medianUs : null;
@@ -59,23 +59,23 @@ export function latencyPlot(picture: Picture, axis: TimeAxis, ease: Ease): Plot 
     ...values,
     hasPanel: true,
     layers: [
-      ...markLayers(picture, axis),
-      ...writeLayers(picture, values, usualUs),
-      ...baselineLayers(picture, axis),
+      ...markLayers(context, axis),
+      ...writeLayers(context, values, usualUs),
+      ...baselineLayers(context, axis),
       ...added,
     ],
     notes: [
-      ...keyNotes(picture),
-      ...baselineNote(picture),
-      ...addedKey(picture, 'latency', layout.latency, layout.latency.y + (layout.isStacked ? 43 : 28)),
+      ...keyNotes(context),
+      ...baselineNote(context),
+      ...addedKey(context, 'latency', layout.latency, layout.latency.y + (layout.isStacked ? 43 : 28)),
 
-      ...figures(picture, axis, values, medianUs),
+      ...figures(context, axis, values, medianUs),
     ],
   };
 }
 
-function writeLayers(picture: Picture, values: ValueAxis, medianUs: number | null): PlotLayer[] {
-  const { state, frame, narrative, colours, now, unit, isMarked } = picture;
+function writeLayers(context: PaintContext, values: ValueAxis, medianUs: number | null): PlotLayer[] {
+  const { state, frame, narrative, colours, now, unit, isMarked } = context;
   const { journal } = state;
   if (journal === null) return [];
   const experiment = narrative.compares ? state.experiment : null;
@@ -87,15 +87,15 @@ function writeLayers(picture: Picture, values: ValueAxis, medianUs: number | nul
   const tint = shownDesign(state) === 'rawkv-cdc' && { dotColour: colours.water };
   const twin = experiment === null ? null : { journal: experiment.without, pairs };
   return [
-    ...bandLayers(picture, journal.keptFrom),
+    ...bandLayers(context, journal.keptFrom),
     ...latencyLayers({ journal, outcome: frame.outcome, now, medianUs, dotRadius, ...tint, twin }, colours),
-    ...retries.map((each) => retryLabel(picture, values, each)),
-    ...followedLayers(picture),
+    ...retries.map((each) => retryLabel(context, values, each)),
+    ...followedLayers(context),
   ];
 }
 
 /** Under RawKV CDC, the median of the same writes without CDC. */
-function baselineLayers({ state, colours, now, layout }: Picture, { window }: TimeAxis): PlotLayer[] {
+function baselineLayers({ state, colours, now, layout }: PaintContext, { window }: TimeAxis): PlotLayer[] {
   const compared = comparedNow(state);
   const series = compared?.design === 'rawkv-cdc' ? compared.baseline?.series : undefined;
   if (series === undefined) return [];
@@ -110,7 +110,7 @@ function baselineLayers({ state, colours, now, layout }: Picture, { window }: Ti
 }
 
 /** In a corner, since the dots are all around the curve. */
-function baselineNote({ state, colours, layout }: Picture): Shape[] {
+function baselineNote({ state, colours, layout }: PaintContext): Shape[] {
   if (comparedNow(state)?.design !== 'rawkv-cdc') return [];
   const { x, y, h } = layout.latency;
   const lettering = { colour: colours.ink2, size: 12, weight: 600, halo: colours.panel } as const;
@@ -118,7 +118,7 @@ function baselineNote({ state, colours, layout }: Picture): Shape[] {
 }
 
 /** Writes that are no longer kept one by one: a band from their median to their 99th percentile. */
-function bandLayers({ colours, state: { series }, now }: Picture, keptFrom: SimTime): PlotLayer[] {
+function bandLayers({ colours, state: { series }, now }: PaintContext, keptFrom: SimTime): PlotLayer[] {
   if (series === null || keptFrom === 0) return [];
   const end = Math.min(keptFrom, now) + series.bucketUs / 2;
   const edge = (id: 'write-p50' | 'write-p99') =>
@@ -128,7 +128,7 @@ function bandLayers({ colours, state: { series }, now }: Picture, keptFrom: SimT
   ];
 }
 
-function retryLabel({ colours, layout }: Picture, values: ValueAxis, { at, withUs }: Twins): PlotLayer {
+function retryLabel({ colours, layout }: PaintContext, values: ValueAxis, { at, withUs }: Twins): PlotLayer {
   const hasTitleInside = layout.isStacked || layout.chart !== 'latency';
   const highest = values.box.y + (hasTitleInside ? BELOW_TITLE_PX : 0);
   const lettering = { colour: colours.accent, weight: 600, halo: colours.panel };
@@ -141,7 +141,7 @@ function retryLabel({ colours, layout }: Picture, values: ValueAxis, { at, withU
   };
 }
 
-function followedLayers({ narrative: { followed }, colours, layout, now }: Picture): PlotLayer[] {
+function followedLayers({ narrative: { followed }, colours, layout, now }: PaintContext): PlotLayer[] {
   if (followed === null || followed.answeredAt === null || followed.answeredAt > now) return [];
   const sample = { at: followed.answeredAt, value: followed.answeredAt - followed.write.at };
   const dot: PlotLayer = { is: 'dots', samples: [sample], radius: 5, colour: colours.accent };
@@ -152,14 +152,14 @@ function followedLayers({ narrative: { followed }, colours, layout, now }: Pictu
 }
 
 /** The title itself is a button, which `chart-controls.tsx` places. */
-function keyNotes(picture: Picture): Shape[] {
+function keyNotes(context: PaintContext): Shape[] {
   const {
     state: { episode, experiment },
     narrative,
     isMarked,
     layout,
     colours,
-  } = picture;
+  } = context;
   const box = layout.latency;
   const words = say.story.chart;
   const lettering = { colour: colours.ink2, size: 12, align: 'right', halo: colours.paper } as const;
@@ -181,39 +181,39 @@ function keyNotes(picture: Picture): Shape[] {
   if (layout.isStacked) return [];
   const room = box.w - TITLE_PX * Math.max(0.8, layout.unit);
   const keys = hasTwin ? [`${words.dots} · ${dashed}`, dashed] : [words.latencyKey, words.dots];
-  const key = keys.find((each) => widthOf(picture, each, lettering) < room);
+  const key = keys.find((each) => widthOf(context, each, lettering) < room);
   return key === undefined ? [] : [text(key, box.x + box.w, box.y - layout.header.h / 2 + 2, lettering)];
 }
 
 /** The age of the oldest write that waits, or else how many have failed, and below it the median. */
-function figures(picture: Picture, axis: TimeAxis, values: ValueAxis, medianUs: number | null): Shape[] {
+function figures(context: PaintContext, axis: TimeAxis, values: ValueAxis, medianUs: number | null): Shape[] {
   const {
     state: { journal },
     frame,
     colours,
     now,
     unit,
-  } = picture;
+  } = context;
   const { box } = values;
   const words = say.story.chart;
-  const room = picture.layout.isCompact ? 20 : Math.max(32, 44 * unit);
+  const room = context.layout.isCompact ? 20 : Math.max(32, 44 * unit);
   const since = waitingSince(frame.outcome);
   const notes: Shape[] = [];
   let risingY = -Infinity;
   if (since !== null) {
     const us = now - since;
     risingY = clamp(yOf(values, us), box.y + room / 3, box.y + box.h - 1.7 * room);
-    notes.push(...figureNotes(picture, axis, risingY, brief(us), words.rising, colours.accent));
+    notes.push(...figureNotes(context, axis, risingY, brief(us), words.rising, colours.accent));
   } else if (journal !== null && journal.figures.failedWrites > 0) {
     risingY = box.y + room / 3;
     const count = figureWords('failedWrites', journal.figures.failedWrites);
     // A compact chart leaves out the line below a figure, and a count has no unit to explain it.
-    const failed = picture.layout.isCompact ? `${count} ${words.failed}` : count;
-    notes.push(...figureNotes(picture, axis, risingY, failed, words.failed, colours.accent));
+    const failed = context.layout.isCompact ? `${count} ${words.failed}` : count;
+    notes.push(...figureNotes(context, axis, risingY, failed, words.failed, colours.accent));
   }
   if (medianUs !== null) {
     const y = clamp(Math.max(yOf(values, medianUs), risingY + room), box.y + 12, box.y + box.h - room * 0.65);
-    notes.push(...figureNotes(picture, axis, y, brief(medianUs), words.median, colours.ink));
+    notes.push(...figureNotes(context, axis, y, brief(medianUs), words.median, colours.ink));
   }
   if (notes.length > 0 || journal === null || journal.keptFrom >= now) return notes;
   const lettering = { colour: colours.ink3, align: 'center', halo: colours.panel } as const;

@@ -19,7 +19,7 @@ import { paintShapes } from '../chart/paint.ts';
 import { depthFor, depthScale } from '../chart/scales.ts';
 import type { Scale } from '../chart/scales.ts';
 import { curveOf } from '../stage/scene.ts';
-import type { Picture, Scene } from '../stage/scene.ts';
+import type { PaintContext, Scene } from '../stage/scene.ts';
 import { Surfaces } from '../stage/surfaces.ts';
 import { addedLayers, highestOf } from './added-curves.ts';
 import { episodeNotes } from '../chart/stage-notes.ts';
@@ -78,7 +78,7 @@ export class StagePainter {
       playing && !reducedMotion && this.lastMs !== null ? wallMs - this.lastMs : null,
     );
     this.lastMs = playing ? wallMs : null;
-    const picture: Picture = {
+    const context: PaintContext = {
       ...scene,
       ctx,
       colours,
@@ -96,30 +96,30 @@ export class StagePainter {
     this.window = window;
     const { layout } = scene;
     const shown = layout.showsReads ? reads : null;
-    const goalUs = (shown?.depthOfReads ?? depthOfLag)(picture, window);
+    const goalUs = (shown?.depthOfReads ?? depthOfLag)(context, window);
     const depthUs = ease('depth', goalUs);
 
     this.messages = [];
     if (layout.hasPresent) {
-      paintBins(picture);
-      shown?.paintSafeTide(picture, depthUs, ease);
-      const followedY = shown === null ? this.paintTide(picture, depthUs, ease, txns) : null;
-      paintTraffic(picture);
-      paintHighlights(picture);
-      this.messages = paintMessages(picture, this.arrows.update(picture));
-      reads?.paintWays(picture);
-      if (layout.bands.length > 0) paintFollowed(picture, followedY);
+      paintBins(context);
+      shown?.paintSafeTide(context, depthUs, ease);
+      const followedY = shown === null ? this.paintTide(context, depthUs, ease, txns) : null;
+      paintTraffic(context);
+      paintHighlights(context);
+      this.messages = paintMessages(context, this.arrows.update(context));
+      reads?.paintWays(context);
+      if (layout.bands.length > 0) paintFollowed(context, followedY);
     }
     if (layout.hasChart)
-      paintChart(picture, window, (axis) => {
-        const plots = (shown?.readPlots ?? writePlots)(picture, axis, depthScale(depthUs, goalUs), ease);
+      paintChart(context, window, (axis) => {
+        const plots = (shown?.readPlots ?? writePlots)(context, axis, depthScale(depthUs, goalUs), ease);
         if (txns === null || shown !== null) {
           this.dots = null;
           return plots;
         }
         const plot = plots.find(({ box }) => box === layout.latency);
         this.dots = plot === undefined ? null : { writes: state.journal?.writes ?? [], plot, axis };
-        return txns.withTxnLayers(picture, axis, plots);
+        return txns.withTxnLayers(context, axis, plots);
       });
   }
 
@@ -135,47 +135,47 @@ export class StagePainter {
   }
 
   /** Returns how deep the followed write has sunk. */
-  private paintTide(picture: Picture, depthUs: number, ease: Ease, txns: TxnPart | null): number | null {
-    const { layout, axis, frame, changefeed, now, narrative } = picture;
+  private paintTide(context: PaintContext, depthUs: number, ease: Ease, txns: TxnPart | null): number | null {
+    const { layout, axis, frame, changefeed, now, narrative } = context;
     const { tide } = layout;
     if (tide === null) return null;
     const surfaces = this.surfaces.update(frame, axis.columns, changefeed, now);
     const waters = axis.columns.flatMap((column, i) => {
       const ts = surfaces[i];
       if (ts === undefined) return [];
-      const ageUs = ts === 0 ? 0 : ease(`surface ${column.regions[0]}`, ageOf(ts, picture), 70);
+      const ageUs = ts === 0 ? 0 : ease(`surface ${column.regions[0]}`, ageOf(ts, context), 70);
       return [{ column, ts, ageUs }];
     });
-    const checkpointY = paintTide(picture, tide, waters, depthUs);
-    txns?.paintHeld(picture, tide, waters, depthUs, checkpointY);
+    const checkpointY = paintTide(context, tide, waters, depthUs);
+    txns?.paintHeld(context, tide, waters, depthUs, checkpointY);
     return narrative.followed === null
       ? null
-      : tide.y + clamp(ageOf(narrative.followed.ts, picture) / depthUs, 0, 1) * tide.h;
+      : tide.y + clamp(ageOf(narrative.followed.ts, context) / depthUs, 0, 1) * tide.h;
   }
 }
 
 /** The depth at which the tide shows the worst lag in sight. */
-function depthOfLag(picture: Picture, { from }: TimeWindow): number {
-  const curve = curveOf(curvesOf(picture), picture.changefeed);
+function depthOfLag(context: PaintContext, { from }: TimeWindow): number {
+  const curve = curveOf(curvesOf(context), context.changefeed);
   const worstUs = Math.max(
-    worstLagIn(curve, from, picture.now),
-    highestOf(addedLayers(picture, 'lag', from)),
+    worstLagIn(curve, from, context.now),
+    highestOf(addedLayers(context, 'lag', from)),
   );
   // Until the first checkpoint the tide has the usual depth, or more.
   const hasCheckpoint = worstUs > 0 && curve?.checkpoint?.ts !== TS_ZERO;
   return depthFor(hasCheckpoint ? worstUs : Math.max(worstUs, USUAL_LAG_US));
 }
 
-function writePlots(picture: Picture, axis: TimeAxis, depth: Scale, ease: Ease): Plot[] {
-  const { lag, chart } = picture.layout;
-  if (chart === 'view-age') return viewAgePlots(picture, axis, ease);
-  const latency = latencyPlot(picture, axis, ease);
-  if (chart !== 'latency') return [designPlot(picture, axis, chart, ease), latency];
-  return [latency, ...(lag === null ? [] : [lagPlot(picture, axis, lag, depth)])];
+function writePlots(context: PaintContext, axis: TimeAxis, depth: Scale, ease: Ease): Plot[] {
+  const { lag, chart } = context.layout;
+  if (chart === 'view-age') return viewAgePlots(context, axis, ease);
+  const latency = latencyPlot(context, axis, ease);
+  if (chart !== 'latency') return [designPlot(context, axis, chart, ease), latency];
+  return [latency, ...(lag === null ? [] : [lagPlot(context, axis, lag, depth)])];
 }
 
-function paintChart(picture: Picture, window: TimeWindow, plotsOn: (axis: TimeAxis) => Plot[]): void {
-  const { layout, colours, state, now, unit } = picture;
+function paintChart(context: PaintContext, window: TimeWindow, plotsOn: (axis: TimeAxis) => Plot[]): void {
+  const { layout, colours, state, now, unit } = context;
   const axis: TimeAxis = {
     box: layout.timeline,
     window,
@@ -183,8 +183,8 @@ function paintChart(picture: Picture, window: TimeWindow, plotsOn: (axis: TimeAx
     filledTo: state.newest,
     coveredPx: hasSwitchOnTimeline(layout, state) ? AXIS_SWITCH_PX : 0,
   };
-  const { plots, boxes } = spaceNotes(picture, layout, plotsOn(axis));
+  const { plots, boxes } = spaceNotes(context, layout, plotsOn(axis));
   const cursor = { at: now, colour: colours.ink, width: 1.3, avoids: boxes };
-  paintShapes(picture, shapesOf({ plots, axis, cursor }, colours));
-  paintShapes(picture, episodeNotes(picture, axis));
+  paintShapes(context, shapesOf({ plots, axis, cursor }, colours));
+  paintShapes(context, episodeNotes(context, axis));
 }

@@ -6,7 +6,7 @@ import type { Plot, TimeAxis } from '../chart/chart.ts';
 import type { Ease } from '../chart/easing.ts';
 import { text } from '../chart/shapes.ts';
 import { markLayers } from '../chart/stage-notes.ts';
-import type { Picture } from '../stage/scene.ts';
+import type { PaintContext } from '../stage/scene.ts';
 import { comparedNow } from '../state/baseline.ts';
 import { seconds, sentenceCase, tenths } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
@@ -23,8 +23,8 @@ interface Cluster {
 }
 
 /** A panel for each streaming cluster, all on one scale. A single cluster has its baseline below it. */
-export function viewAgePlots(picture: Picture, axis: TimeAxis, ease: Ease): Plot[] {
-  const { frame, state, layout, colours } = picture;
+export function viewAgePlots(context: PaintContext, axis: TimeAxis, ease: Ease): Plot[] {
+  const { frame, state, layout, colours } = context;
   const baseline = comparedNow(state)?.baseline;
   const clusters: Cluster[] = [
     ...frame.streams.map((stream) => ({ stream, series: state.series, isBaseline: false })),
@@ -35,30 +35,30 @@ export function viewAgePlots(picture: Picture, axis: TimeAxis, ease: Ease): Plot
     })),
   ];
   const boxes = boxesOf(layout.panels, Math.max(2, clusters.length));
-  const curves = clusters.map((cluster) => curvesOf(picture, axis, cluster));
+  const curves = clusters.map((cluster) => curvesOf(context, axis, cluster));
   const differInScope = new Set(clusters.map(({ stream }) => stream.params.scope)).size === clusters.length;
   return boxes.map((box, i) => {
     const [cluster, own = []] = [clusters[i], curves[i]];
     const values = valuesOf(
-      picture,
+      context,
       box,
       curves.flat(),
       AGES,
       i === 0 ? ease : (name, goal) => ease(`${name} ${i}`, goal),
     );
-    const plot = { ...values, hasPanel: true, layers: [...markLayers(picture, axis), ...curveLayers(own)] };
+    const plot = { ...values, hasPanel: true, layers: [...markLayers(context, axis), ...curveLayers(own)] };
     if (cluster === undefined) return plot;
     const { id, params } = cluster.stream;
     const name = differInScope ? sentenceCase(say.designs.sides[params.scope].short) : id;
     // On a phone the chart's title stands in the first panel.
     const title = text(name, box.x + 8, box.y + (layout.isStacked && i === 0 ? 28 : 12), {
-      colour: colourOf(picture, cluster),
+      colour: colourOf(context, cluster),
       size: 12.5,
       weight: 600,
       halo: colours.panel,
     });
-    const key = i === 0 ? keyNote(picture, box, say.designs.charts['view-age'].key) : [];
-    return { ...plot, notes: [title, ...key, ...curveFigures(picture, axis, values, own)] };
+    const key = i === 0 ? keyNote(context, box, say.designs.charts['view-age'].key) : [];
+    return { ...plot, notes: [title, ...key, ...curveFigures(context, axis, values, own)] };
   });
 }
 
@@ -71,14 +71,14 @@ function boxesOf(halves: readonly Rect[], count: number): Rect[] {
   });
 }
 
-function colourOf({ colours }: Picture, { stream, isBaseline }: Cluster): string {
+function colourOf({ colours }: PaintContext, { stream, isBaseline }: Cluster): string {
   if (isBaseline) return colours.ink3;
   return stream.params.scope === 'global' ? colours.warn : colours.deep;
 }
 
 /** The oldest of the views that no command has slowed or failed; and those that one has, unless all commit together. */
-function curvesOf(picture: Picture, { window }: TimeAxis, cluster: Cluster): DesignCurve[] {
-  const { state, now, colours } = picture;
+function curvesOf(context: PaintContext, { window }: TimeAxis, cluster: Cluster): DesignCurve[] {
+  const { state, now, colours } = context;
   const { stream, series, isBaseline } = cluster;
   const words = say.designs.charts['view-age'];
   const isTroubled = ({ name }: ViewRow) =>
@@ -112,7 +112,7 @@ function curvesOf(picture: Picture, { window }: TimeAxis, cluster: Cluster): Des
   const meaning = troubled.length === 0 ? whole(others.length) : words.others(others.length);
   const [only] = troubled;
   return [
-    ...curve(others, colourOf(picture, cluster), meaning, true),
+    ...curve(others, colourOf(context, cluster), meaning, true),
     ...curve(
       troubled,
       isBaseline ? colours.ink3 : colours.accent,

@@ -20,7 +20,7 @@ export function useWait(): Wait | null {
   const { opening, isStarting, seekTo, working } = useUi((state) => ({
     opening: state.opening,
     isStarting: state.phase === 'loading',
-    seekTo: state.journey?.to ?? null,
+    seekTo: state.pendingSeek?.to ?? null,
     // A run up to a condition shows its own progress.
     working: state.working && state.waiting === null,
   }));
@@ -55,7 +55,7 @@ function useLasting(holds: boolean): boolean {
 /** Stands in the place of the steps, so it covers nothing. */
 export function Progress({ wait: { kind, to } }: { wait: Wait }) {
   const { controller } = usePage();
-  const at = useUi((state) => state.journey?.at ?? 0);
+  const at = useUi((state) => state.pendingSeek?.at ?? 0);
   const words = say.waiting;
   if (to === null)
     return <div className="story-progress" data-working={kind === 'seeking' ? '' : undefined} />;

@@ -118,8 +118,8 @@ export function gateAt(frame: Frame, records: readonly TraceRecord[]): GatePictu
   const known = { frame, changefeed, target, catalogue, filter, events, checkpoint, ageOf };
   const lastChange = ({ jobs }: TableLine) => jobs.at(-1)?.ts ?? 0;
   const present = tableLines(catalogue).filter((line) => !isDropped(line) || lastChange(line) >= checkpoint);
-  const busiest = present.toSorted((a, b) => lastChange(b) - lastChange(a)).slice(0, LANES_MAX);
-  const lines = present.filter((line) => busiest.includes(line));
+  const lastChanged = present.toSorted((a, b) => lastChange(b) - lastChange(a)).slice(0, LANES_MAX);
+  const lines = present.filter((line) => lastChanged.includes(line));
   const gates = lines.flatMap(({ jobs }, lane) => jobs.flatMap((job) => gateOf(job, lane, known) ?? []));
   const locks = frame.regions.flatMap(({ cluster, inFlight }) => (cluster === 'upstream' ? inFlight : []));
   const usual = lines.find(({ table }) => table.id !== ACCOUNTS.id)?.table ?? ACCOUNTS;

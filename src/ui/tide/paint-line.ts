@@ -11,7 +11,7 @@ import { cellsOf } from '../stage/key-axis.ts';
 import type { Column } from '../stage/key-axis.ts';
 import { pdMemberBoxes } from '../stage/layout.ts';
 import type { Line } from '../stage/layout.ts';
-import type { Picture } from '../stage/scene.ts';
+import type { PaintContext } from '../stage/scene.ts';
 import { say } from '../strings/index.ts';
 
 interface Start {
@@ -20,40 +20,46 @@ interface Start {
 }
 
 /** The Line: from each stuck surface to the root of its cause, and to the lock on the way. The tag of the `nth` cause keeps clear of the others. */
-export function paintLine(picture: Picture, tide: Rect, starts: readonly Start[], hold: Hold, nth = 0): void {
-  const colour = picture.colours.accent;
+export function paintLine(
+  context: PaintContext,
+  tide: Rect,
+  starts: readonly Start[],
+  hold: Hold,
+  nth = 0,
+): void {
+  const colour = context.colours.accent;
   // A second Line across all zones to PD would only hide them.
-  const isFar = pdMemberBoxes(picture.layout, picture.frame).some(({ id }) => hold.ends.includes(id));
+  const isFar = pdMemberBoxes(context.layout, context.frame).some(({ id }) => hold.ends.includes(id));
   const points = (isFar ? starts.slice(0, 1) : starts).map(({ column, y }) => {
     const cells = cellsOf(column);
     return { x: cells.x + cells.w - Math.min(12, cells.w / 4), y };
   });
-  const lockLine = storeLine(picture, ({ id }) => id === hold.lock?.store);
+  const lockLine = storeLine(context, ({ id }) => id === hold.lock?.store);
   for (const from of points) {
-    for (const path of hold.ends.map((process) => pathTo(process, from.x, picture))) {
+    for (const path of hold.ends.map((process) => pathTo(process, from.x, context))) {
       const end = path.at(-1);
       if (end === undefined) continue;
-      stroke(picture, [from, ...path], { colour, width: 2 });
-      for (const point of [from, end]) dot(picture, point, 3.5, colour);
+      stroke(context, [from, ...path], { colour, width: 2 });
+      for (const point of [from, end]) dot(context, point, 3.5, colour);
     }
     if (lockLine?.stores.some(({ process }) => hold.ends.includes(process)))
-      paintLockLeg(picture, hold, lockLine, from.x);
+      paintLockLeg(context, hold, lockLine, from.x);
   }
   const [first] = points;
   if (first === undefined) return;
   // The tag stands on the Line where there is room. Just above a surface stands its age.
-  const goesDown = hold.ends.every((process) => (pathTo(process, first.x, picture)[0]?.y ?? 0) > first.y);
+  const goesDown = hold.ends.every((process) => (pathTo(process, first.x, context)[0]?.y ?? 0) > first.y);
   const isBelow = (first.y - tide.y <= 42 || goesDown) && tide.y + tide.h - first.y >= 20;
   const y = isBelow
     ? Math.min(tide.y + tide.h - 11, first.y + (goesDown ? 34 : 16))
     : Math.min(tide.y + 12, first.y - 30);
-  tag(picture, hold.names, { x: first.x, y: y + 22 * nth }, tide);
+  tag(context, hold.names, { x: first.x, y: y + 22 * nth }, tide);
 }
 
 /** From the tide at `x` to the place of a process; empty for one that the stage does not show. */
-function pathTo(process: ProcessId, x: number, picture: Picture): Point[] {
-  const { layout, frame, changefeed } = picture;
-  const line = storeLine(picture, (store) => store.process === process);
+function pathTo(process: ProcessId, x: number, context: PaintContext): Point[] {
+  const { layout, frame, changefeed } = context;
+  const line = storeLine(context, (store) => store.process === process);
   if (line !== undefined) return [{ x, y: line.cellY + line.cellH }];
   const lane = layout.lanes[frame.captures.findIndex((capture) => capture.process === process)];
   if (lane !== undefined) return [{ x, y: lane.y + 3 }];
@@ -75,20 +81,20 @@ function pathTo(process: ProcessId, x: number, picture: Picture): Point[] {
   return isTarget && layout.target !== null ? [{ x, y: layout.target.y }] : [];
 }
 
-function storeLine({ layout }: Picture, isMeant: (store: StoreRow) => boolean): Line | undefined {
+function storeLine({ layout }: PaintContext, isMeant: (store: StoreRow) => boolean): Line | undefined {
   return layout.bands.flatMap(({ lines }) => lines).find(({ stores }) => stores.some(isMeant));
 }
 
 /** To the lock of another Region on the same store. It runs below the cells, so that it crosses no words. */
-function paintLockLeg(picture: Picture, { lock }: Hold, line: Line, from: number): void {
-  const column = picture.axis.columnOf(lock?.region ?? 0);
+function paintLockLeg(context: PaintContext, { lock }: Hold, line: Line, from: number): void {
+  const column = context.axis.columnOf(lock?.region ?? 0);
   if (column === undefined || (column.x <= from && from <= column.x + column.w)) return;
   const bottom = line.cellY + line.cellH;
   const y = bottom + Math.min(14, (line.h - line.cellH) / 2);
   const to = column.x + (column.x > from ? 12 : column.w - 12);
-  const colour = picture.colours.accent;
+  const colour = context.colours.accent;
   stroke(
-    picture,
+    context,
     [
       { x: from, y },
       { x: to, y },
@@ -96,19 +102,24 @@ function paintLockLeg(picture: Picture, { lock }: Hold, line: Line, from: number
     ],
     { colour, width: 2 },
   );
-  dot(picture, { x: to, y: bottom }, 3.5, colour);
+  dot(context, { x: to, y: bottom }, 3.5, colour);
   // Faults have their words in this strip too, at its left end and below the lock.
   const between = { x: Math.min(from, to) + 8, w: Math.abs(to - from) - 16 };
-  if (y - bottom >= 11) tag(picture, [say.causes.line.storeLock], { x: (from + to) / 2, y }, between);
+  if (y - bottom >= 11) tag(context, [say.causes.line.storeLock], { x: (from + to) / 2, y }, between);
 }
 
 /** The longest of `names` that fits `within`, on a pill around `at`. */
-function tag(picture: Picture, names: readonly string[], at: Point, within: Pick<Rect, 'x' | 'w'>): void {
-  const { ctx, colours, unit } = picture;
+function tag(
+  context: PaintContext,
+  names: readonly string[],
+  at: Point,
+  within: Pick<Rect, 'x' | 'w'>,
+): void {
+  const { ctx, colours, unit } = context;
   const lettering = { colour: colours.accent, weight: 600, size: 12.5, align: 'center' } as const;
-  const words = names.find((each) => widthOf(picture, each, lettering) + 12 <= within.w);
+  const words = names.find((each) => widthOf(context, each, lettering) + 12 <= within.w);
   if (words === undefined) return;
-  const [w, h] = [Math.min(within.w, widthOf(picture, words, lettering) + 16), Math.max(17, 20 * unit)];
+  const [w, h] = [Math.min(within.w, widthOf(context, words, lettering) + 16), Math.max(17, 20 * unit)];
   const left = Math.max(within.x, Math.min(at.x - w / 2, within.x + within.w - w));
   roundRect(ctx, { x: left, y: at.y - h / 2, w, h }, h);
   ctx.fillStyle = colours.panel;
@@ -116,5 +127,5 @@ function tag(picture: Picture, names: readonly string[], at: Point, within: Pick
   ctx.lineWidth = 1.3;
   ctx.strokeStyle = colours.accent;
   ctx.stroke();
-  write(picture, words, left + w / 2, at.y, lettering);
+  write(context, words, left + w / 2, at.y, lettering);
 }

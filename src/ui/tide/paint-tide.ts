@@ -14,7 +14,7 @@ import type { Column } from '../stage/key-axis.ts';
 import { gutterOf } from '../stage/layout.ts';
 import { dot, faded, level, pill, stroke, trace, widthOf, write } from '../base/pen.ts';
 import { curveOf, extentOf, worstLagOf, xOfWrite } from '../stage/scene.ts';
-import type { Picture } from '../stage/scene.ts';
+import type { PaintContext } from '../stage/scene.ts';
 import { paintLine } from './paint-line.ts';
 import { holdOf } from '../causes/line.ts';
 import type { Checkpoint, LagCurve } from '../../model/journal.ts';
@@ -30,7 +30,7 @@ export interface Water {
   readonly ageUs: number;
 }
 
-export function ageOf(ts: Ts, { frame, now }: Picture): number {
+export function ageOf(ts: Ts, { frame, now }: PaintContext): number {
   return Math.max(0, (pdNowMs(frame, now) - tsMs(ts)) * 1_000);
 }
 
@@ -41,61 +41,61 @@ function checkpointOf(curve: LagCurve | undefined): Checkpoint | null {
 
 /** Depth is age: the top edge is now. Each column's surface is its resolved ts, and below the checkpoint everything is copied. Returns where the checkpoint's line is. */
 export function paintTide(
-  picture: Picture,
+  context: PaintContext,
   box: Rect,
   waters: readonly Water[],
   depthUs: number,
 ): number | null {
-  const { colours, state, now, changefeed, layout } = picture;
+  const { colours, state, now, changefeed, layout } = context;
   const yOf = (us: number) => box.y + clamp(us / depthUs, 0, 1) * box.h;
   const own = checkpointOf(curveOf(state.journal?.lags, changefeed));
   const checkpoint = own === null ? null : { ts: own.ts, y: yOf(lagAt(own, now)) };
   const checkpointY = checkpoint?.y ?? null;
-  const regions = regionsById(picture.frame.regions);
+  const regions = regionsById(context.frame.regions);
   const stuck = waters.filter(
     ({ column, ts }) => ts !== TS_ZERO && column.regions.some((id) => regions.get(id)?.isLate),
   );
-  level(picture, box.x, box.x + box.w, box.y, { colour: colours.line });
+  level(context, box.x, box.x + box.w, box.y, { colour: colours.line });
   for (const water of waters)
-    paintWater(picture, box, water, yOf(water.ageUs), checkpointY, stuck.includes(water));
-  paintSinking(picture, waters, yOf, checkpointY ?? box.y + box.h);
-  if (picture.hasDetail) for (const water of waters) paintHolders(picture, water, yOf);
-  paintCheckpoints(picture, box, yOf, checkpointY);
+    paintWater(context, box, water, yOf(water.ageUs), checkpointY, stuck.includes(water));
+  paintSinking(context, waters, yOf, checkpointY ?? box.y + box.h);
+  if (context.hasDetail) for (const water of waters) paintHolders(context, water, yOf);
+  paintCheckpoints(context, box, yOf, checkpointY);
   // Where a transaction's locks lie on the surface, they say for how long.
-  const held = picture.txns?.drawn.flatMap(({ holds }) => holds) ?? [];
+  const held = context.txns?.drawn.flatMap(({ holds }) => holds) ?? [];
   for (const water of stuck)
     if (!water.column.regions.some((id) => held.includes(id)))
-      nameStuck(picture, box, water, yOf(water.ageUs));
+      nameStuck(context, box, water, yOf(water.ageUs));
   const first = waters.find(({ ts }) => ts !== TS_ZERO);
-  paintNames(picture, box, first === undefined ? null : { ts: first.ts, y: yOf(first.ageUs) }, checkpoint);
-  paintLines(picture, box, stuck, yOf, checkpointY);
+  paintNames(context, box, first === undefined ? null : { ts: first.ts, y: yOf(first.ageUs) }, checkpoint);
+  paintLines(context, box, stuck, yOf, checkpointY);
   // A fault or a countdown stands in the same strip.
   if (
-    picture.narrative.followed !== null &&
+    context.narrative.followed !== null &&
     state.episode === null &&
     !layout.isCompact &&
     layout.choice === null
   )
-    write(picture, say.story.stage.sinks, box.x + 10, box.y - 10, { colour: colours.ink2, size: 12.5 });
-  if (checkpointY !== null) paintWorstLag(picture, box, yOf, checkpointY);
+    write(context, say.story.stage.sinks, box.x + 10, box.y - 10, { colour: colours.ink2, size: 12.5 });
+  if (checkpointY !== null) paintWorstLag(context, box, yOf, checkpointY);
   return checkpointY;
 }
 
 /** The Lines of the shown changefeed's cause. They start at the surfaces that it holds, or else at the checkpoint. */
 function paintLines(
-  picture: Picture,
+  context: PaintContext,
   box: Rect,
   stuck: readonly Water[],
   yOf: (us: number) => number,
   checkpointY: number | null,
 ): void {
-  const { frame, changefeed } = picture;
+  const { frame, changefeed } = context;
   const cause = deliveryOf(frame, changefeed)?.cause ?? null;
   // The locks of a transaction that commits are their own Line: they lie on the surface, with its name.
   if (
     cause === null ||
     (cause.says[0] === 'cause.txn-commits' &&
-      picture.txns?.drawn.some(({ holds }) => holds.length > 0) === true)
+      context.txns?.drawn.some(({ holds }) => holds.length > 0) === true)
   )
     return;
   const isHeld = (id: RegionId) => {
@@ -107,19 +107,19 @@ function paintLines(
     .sort((a, b) => a.ts - b.ts)
     .slice(0, LINES_MAX)
     .map(({ column, ageUs }) => ({ column, y: yOf(ageUs) }));
-  const column = columnOfCause(cause, picture);
+  const column = columnOfCause(cause, context);
   if (starts.length === 0 && column !== undefined) starts.push({ column, y: checkpointY ?? box.y + box.h });
-  paintLine(picture, box, starts, holdOf(frame, cause));
+  paintLine(context, box, starts, holdOf(frame, cause));
 }
 
 /** That of the Region in its chain, or the last one that ends within its span. */
-function columnOfCause(cause: Cause, picture: Picture): Column | undefined {
-  const { frame, changefeed, axis } = picture;
+function columnOfCause(cause: Cause, context: PaintContext): Column | undefined {
+  const { frame, changefeed, axis } = context;
   const id = linkOf(cause, 'via.span')?.[1];
   const span = frame.changefeeds
     .find((each) => each.id === changefeed)
     ?.spans.find((each) => each.span === id);
-  const right = span === undefined ? Infinity : extentOf(span, picture)[1];
+  const right = span === undefined ? Infinity : extentOf(span, context)[1];
   return (
     axis.columnOf(linkOf(cause, 'via.resolved-ts')?.[1] ?? 0) ??
     axis.columns.findLast(({ x, w }) => x + w <= right + 1) ??
@@ -129,42 +129,47 @@ function columnOfCause(cause: Cause, picture: Picture): Column | undefined {
 
 /** A line for each changefeed's checkpoint. That of the shown one, at `ownY`, is bold. */
 function paintCheckpoints(
-  picture: Picture,
+  context: PaintContext,
   box: Rect,
   yOf: (us: number) => number,
   ownY: number | null,
 ): void {
-  const { state, now, changefeed, layout } = picture;
-  const colour = picture.colours.deep;
+  const { state, now, changefeed, layout } = context;
+  const colour = context.colours.deep;
   const right = box.x + box.w;
   for (const other of state.journal?.lags ?? [])
     if (other.changefeed !== changefeed && other.checkpoint !== null && other.checkpoint.ts !== TS_ZERO)
-      level(picture, box.x, right, yOf(lagAt(other.checkpoint, now)), { colour, width: 0.7 });
+      level(context, box.x, right, yOf(lagAt(other.checkpoint, now)), { colour, width: 0.7 });
   if (ownY === null) return;
-  level(picture, box.x, right, ownY, { colour, width: 2 });
+  level(context, box.x, right, ownY, { colour, width: 2 });
   // The pen of the tide gauge: this line draws the lag curve.
   const { lag } = layout;
   if (lag !== null && layout.hasChart && !layout.isStacked)
-    faded(picture, 0.4, () => level(picture, right, lag.x, ownY, { colour }));
+    faded(context, 0.4, () => level(context, right, lag.x, ownY, { colour }));
 }
 
 /** How deep the checkpoint sank in the episode, once it has risen clear of that. */
-function paintWorstLag(picture: Picture, box: Rect, yOf: (us: number) => number, checkpointY: number): void {
-  const worstUs = worstLagOf(picture);
+function paintWorstLag(
+  context: PaintContext,
+  box: Rect,
+  yOf: (us: number) => number,
+  checkpointY: number,
+): void {
+  const worstUs = worstLagOf(context);
   if (worstUs === null || yOf(worstUs) < checkpointY + 12) return;
-  level(picture, box.x, box.x + box.w, yOf(worstUs), { colour: picture.colours.accent, width: 1.6 });
-  pill(picture, say.story.stage.lagReached(worstUs), box.x + box.w - 8, yOf(worstUs));
+  level(context, box.x, box.x + box.w, yOf(worstUs), { colour: context.colours.accent, width: 1.6 });
+  pill(context, say.story.stage.lagReached(worstUs), box.x + box.w - 8, yOf(worstUs));
 }
 
 export function paintWater(
-  picture: Picture,
+  context: PaintContext,
   box: Rect,
   { column, ts }: Water,
   y: number,
   checkpointY: number | null,
   isStuck: boolean,
 ): void {
-  const { ctx, colours, state, now } = picture;
+  const { ctx, colours, state, now } = context;
   const gutter = column.isBin ? 0 : gutterOf(column.w);
   const [left, right, bottom] = [column.x + gutter / 2, column.x + column.w - gutter / 2, box.y + box.h];
   if (ts === TS_ZERO) {
@@ -179,16 +184,16 @@ export function paintWater(
     const x = left + ((right - left) * i) / count;
     return { x, y: y + height * Math.sin(2 * Math.PI * (x / WAVE_PX - phase / 3)) };
   });
-  trace(picture, [...surface, { x: right, y: bottom }, { x: left, y: bottom }]);
+  trace(context, [...surface, { x: right, y: bottom }, { x: left, y: bottom }]);
   ctx.fillStyle = colours.waterTop;
   ctx.fill();
   if (checkpointY !== null) {
     const top = Math.max(y, checkpointY);
     ctx.fillStyle = colours.water;
-    faded(picture, 0.3, () => ctx.fillRect(left, top, right - left, bottom - top));
+    faded(context, 0.3, () => ctx.fillRect(left, top, right - left, bottom - top));
   }
   stroke(
-    picture,
+    context,
     surface,
     isStuck ? { colour: colours.accent, width: 2.4 } : { colour: colours.water, width: 1.8 },
   );
@@ -196,12 +201,12 @@ export function paintWater(
 
 /** A write is hollow until its Region's resolved ts has passed it, and is gone once the checkpoint has. */
 function paintSinking(
-  picture: Picture,
+  context: PaintContext,
   waters: readonly Water[],
   yOf: (us: number) => number,
   floor: number,
 ): void {
-  const { state, axis, colours, layout, frame, now } = picture;
+  const { state, axis, colours, layout, frame, now } = context;
   const nowMs = pdNowMs(frame, now);
   const stampY = yOf(waters.find(({ ts }) => ts !== TS_ZERO)?.ageUs ?? 0) + 13 * layout.unit;
   const radius = Math.max(1.8, (axis.columns.length > 12 ? 1.9 : 2.6) * layout.unit);
@@ -222,51 +227,51 @@ function paintSinking(
     const { column } = water;
     const inset = Math.min(column.w / 2, radius + 3);
     const at = { x: clamp(x, column.x + inset, column.x + column.w - inset), y };
-    if (each.ts > water.ts) dot(picture, at, radius, null, colours.deep);
-    else faded(picture, 0.75, () => dot(picture, at, radius, colours.deep));
+    if (each.ts > water.ts) dot(context, at, radius, null, colours.deep);
+    else faded(context, 0.75, () => dot(context, at, radius, colours.deep));
   }
 }
 
 /** What a Region's resolved ts may not pass: a square for each lock or unapplied write. The dotted line is its newest write, until that is resolved. */
-function paintHolders(picture: Picture, { column, ts }: Water, yOf: (us: number) => number): void {
-  const { ctx, colours, frame, axis } = picture;
+function paintHolders(context: PaintContext, { column, ts }: Water, yOf: (us: number) => number): void {
+  const { ctx, colours, frame, axis } = context;
   const region = column.isBin ? undefined : regionsById(frame.regions).get(column.regions[0] ?? 0);
   if (region === undefined) return;
   const [left, right] = [column.x + 5, column.x + column.w - 5];
   if (known(region.maxTs) && region.maxTs > ts)
-    level(picture, left, right, yOf(ageOf(region.maxTs, picture)), {
+    level(context, left, right, yOf(ageOf(region.maxTs, context)), {
       colour: colours.ink2,
       dashes: [1.5, 3],
     });
   ctx.fillStyle = colours.ink;
   for (const held of region.inFlight)
     if (known(held.ts))
-      ctx.fillRect(clamp(xOfWrite(held, axis), left, right) - 2.5, yOf(ageOf(held.ts, picture)) - 2.5, 5, 5);
+      ctx.fillRect(clamp(xOfWrite(held, axis), left, right) - 2.5, yOf(ageOf(held.ts, context)) - 2.5, 5, 5);
 }
 
-function nameStuck(picture: Picture, box: Rect, { column, ageUs }: Water, y: number): void {
+function nameStuck(context: PaintContext, box: Rect, { column, ageUs }: Water, y: number): void {
   const lettering = {
-    colour: picture.colours.accent,
+    colour: context.colours.accent,
     size: 14,
     weight: 600,
     align: 'center',
   } as const;
   const words = [say.story.stage.stuck(ageUs), brief(ageUs)].find(
-    (each) => widthOf(picture, each, lettering) < column.w - 2,
+    (each) => widthOf(context, each, lettering) < column.w - 2,
   );
   if (words === undefined || y < box.y + 20) return;
   // Writes pile up above a stuck surface, so the words get a ground of their own.
-  const w = widthOf(picture, words, lettering) + 4;
-  picture.ctx.fillStyle = picture.colours.paper;
-  picture.ctx.fillRect(column.x + (column.w - w) / 2, y - 19, w, 16);
-  write(picture, words, column.x + column.w / 2, y - 11, lettering);
+  const w = widthOf(context, words, lettering) + 4;
+  context.ctx.fillStyle = context.colours.paper;
+  context.ctx.fillRect(column.x + (column.w - w) / 2, y - 19, w, 16);
+  write(context, words, column.x + column.w / 2, y - 11, lettering);
 }
 
 type Mark = { readonly ts: Ts; readonly y: number } | null;
 
 /** The names stand in the margin and keep apart; thin lines lead from them to the levels that they name. */
-function paintNames(picture: Picture, box: Rect, resolved: Mark, checkpoint: Mark): void {
-  const { colours, layout } = picture;
+function paintNames(context: PaintContext, box: Rect, resolved: Mark, checkpoint: Mark): void {
+  const { colours, layout } = context;
   const { isCompact, unit } = layout;
   const words = say.story.stage;
   const lineH = Math.max(13, 17 * unit);
@@ -280,17 +285,17 @@ function paintNames(picture: Picture, box: Rect, resolved: Mark, checkpoint: Mar
     [checkpoint, bottom, bottomY, words.checkpoint, words.checkpointMeans, colours.deep],
   ] as const) {
     const lettering = { colour, size: isCompact ? 12 : 15, weight: 600 };
-    write(picture, name, left, y, lettering);
+    write(context, name, left, y, lettering);
     const stamp = shortTs(mark?.ts ?? TS_ZERO);
     if (isCompact && blockH > 2 * lineH)
-      write(picture, stamp.replace(' · ', '·'), left, y + lineH, { colour: colours.ink2, size: 11 });
+      write(context, stamp.replace(' · ', '·'), left, y + lineH, { colour: colours.ink2, size: 11 });
     else if (blockH > 2 * lineH)
-      write(picture, meaning, left, y + lineH, { colour: colours.ink2, size: 12.5 });
+      write(context, meaning, left, y + lineH, { colour: colours.ink2, size: 12.5 });
     if (mark === null || isCompact) continue;
-    const from = left + widthOf(picture, name, lettering) + 10;
-    faded(picture, 0.55, () =>
+    const from = left + widthOf(context, name, lettering) + 10;
+    faded(context, 0.55, () =>
       stroke(
-        picture,
+        context,
         [
           { x: from, y },
           { x: box.x - 22, y },
@@ -301,7 +306,7 @@ function paintNames(picture: Picture, box: Rect, resolved: Mark, checkpoint: Mar
     );
     // A timestamp stands below its line, if the next line or the floor leaves room for it.
     if (floor - mark.y > lineH + 2)
-      write(picture, stamp, box.x + 10, mark.y + 0.7 * lineH, {
+      write(context, stamp, box.x + 10, mark.y + 0.7 * lineH, {
         colour: colours.ink,
         mono: true,
         size: 12.5,

@@ -3,7 +3,7 @@ import { LONG_HOLD_US } from '../../model/txn-lives.ts';
 import type { Plot, PlotLayer, TimeAxis } from '../chart/chart.ts';
 import { text } from '../chart/shapes.ts';
 import { xOf } from '../chart/time-scale.ts';
-import type { Picture } from '../stage/scene.ts';
+import type { PaintContext } from '../stage/scene.ts';
 import { brief } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 import { colourOfTxn, titleOfTxn } from '../subjects/transactions.ts';
@@ -12,8 +12,8 @@ import type { Rect } from '../base/geometry.ts';
 import { widthOf } from '../base/pen.ts';
 
 /** Shades the time for which prewritten locks held the tide, and marks the followed transaction's dot. */
-export function withTxnLayers(picture: Picture, axis: TimeAxis, plots: readonly Plot[]): Plot[] {
-  const { txns, colours, now, layout } = picture;
+export function withTxnLayers(context: PaintContext, axis: TimeAxis, plots: readonly Plot[]): Plot[] {
+  const { txns, colours, now, layout } = context;
   if (txns === undefined) return [...plots];
   const holds = txns.lives.flatMap((life) => {
     const [from, to] = [life.hold?.from ?? now, Math.min(now, life.hold?.to ?? now)];
@@ -43,7 +43,7 @@ export function withTxnLayers(picture: Picture, axis: TimeAxis, plots: readonly 
       align: 'right',
       halo: colours.panel,
     } as const;
-    return layout.isCompact || x - widthOf(picture, words, lettering) < box.x
+    return layout.isCompact || x - widthOf(context, words, lettering) < box.x
       ? []
       : [text(words, x, y, lettering)];
   };
@@ -54,7 +54,7 @@ export function withTxnLayers(picture: Picture, axis: TimeAxis, plots: readonly 
       const own = typeof name === 'string' ? noteIn(box, say.txn.tide.holds(name), box.y + box.h - 12) : [];
       return {
         ...plot,
-        layers: [...ofNamed, ...layers, ...followedDot(picture, axis)],
+        layers: [...ofNamed, ...layers, ...followedDot(context, axis)],
         notes: [...notes, ...own],
       };
     }
@@ -64,8 +64,8 @@ export function withTxnLayers(picture: Picture, axis: TimeAxis, plots: readonly 
   });
 }
 
-function followedDot(picture: Picture, axis: TimeAxis): PlotLayer[] {
-  const { txns, colours, now, layout } = picture;
+function followedDot(context: PaintContext, axis: TimeAxis): PlotLayer[] {
+  const { txns, colours, now, layout } = context;
   const life = txns?.lives.find((each) => isTxn(each, txns.followed));
   if (txns === undefined || life?.end?.is !== 'committed' || life.end.at > now) return [];
   const busyUs = life.steps.reduce((sum, { is, from, to }) => sum + (is === 'idle' ? 0 : to - from), 0);
@@ -75,7 +75,7 @@ function followedDot(picture: Picture, axis: TimeAxis): PlotLayer[] {
   const lettering = { colour, weight: 600, align: 'right', halo: colours.panel } as const;
   const room = xOf(axis, sample.at) - axis.box.x - 10;
   const full = say.txn.state.of(titleOfTxn(life), brief(busyUs));
-  const words = [full, brief(busyUs)].find((each) => widthOf(picture, each, lettering) < room) ?? '';
+  const words = [full, brief(busyUs)].find((each) => widthOf(context, each, lettering) < room) ?? '';
   return layout.isCompact
     ? [dot]
     : [dot, { is: 'label', sample, offset: { x: -6, y: 20 }, words, ...lettering }];

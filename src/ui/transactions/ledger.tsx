@@ -8,7 +8,13 @@ import { accountNumber } from '../subjects/accounts.ts';
 import { pictureOf } from '../subjects/picture.ts';
 
 /** Each account's balance below its key, and their sum. */
-export function Ledger({ box, frame, state: { subject: records }, axis, layout }: RowProps & { box: Rect }) {
+export function Ledger({
+  box,
+  frame,
+  state: { subjectRecords: records },
+  axis,
+  layout,
+}: RowProps & { box: Rect }) {
   const picture = useMemo(() => pictureOf({ is: 'accounts' }, frame, records), [frame, records]);
   if (picture.is !== 'accounts' || picture.accounts.length === 0) return null;
   const { accounts, sum, right, cluster } = picture;

@@ -4,7 +4,7 @@ import { clamp, overlaps, rect } from '../base/geometry.ts';
 import type { Point, Rect } from '../base/geometry.ts';
 import { dot, stroke, widthOf, write } from '../base/pen.ts';
 import type { Lettering } from '../base/pen.ts';
-import type { Picture } from '../stage/scene.ts';
+import type { PaintContext } from '../stage/scene.ts';
 import { say } from '../strings/index.ts';
 import { titleOfDrawn } from '../subjects/transactions.ts';
 import type { DrawnTxn } from '../subjects/transactions.ts';
@@ -31,22 +31,22 @@ interface Lying extends Point {
 
 /** Prewritten locks lie at their start ts, or on the tide if that is higher, with their owner's name. */
 export function paintHeld(
-  picture: Picture,
+  context: PaintContext,
   box: Rect,
   waters: readonly Water[],
   depthUs: number,
   checkpointY: number | null,
 ): void {
-  const drawn = picture.txns?.drawn ?? [];
+  const drawn = context.txns?.drawn ?? [];
   const yOf = (us: number) => box.y + clamp(us / depthUs, 0, 1) * box.h;
-  const tide: Tide = { box, waters, yOf, checkpointY, radius: Math.max(8, 11 * picture.unit), taken: [] };
-  const lying = drawn.map((txn) => ({ txn, locks: lyingOf(picture, txn, tide) }));
-  for (const { txn, locks } of lying) paintLocks(picture, txn, locks, tide);
+  const tide: Tide = { box, waters, yOf, checkpointY, radius: Math.max(8, 11 * context.unit), taken: [] };
+  const lying = drawn.map((txn) => ({ txn, locks: lyingOf(context, txn, tide) }));
+  for (const { txn, locks } of lying) paintLocks(context, txn, locks, tide);
   for (const { txn, locks } of lying)
-    for (const lock of locks) if (txn.holds.includes(lock.row.region)) nameHold(picture, txn, lock, tide);
+    for (const lock of locks) if (txn.holds.includes(lock.row.region)) nameHold(context, txn, lock, tide);
   for (const { txn, locks } of lying) {
-    if (locks.length === 0) namePassed(picture, txn, tide);
-    else if (txn.holds.length === 0) nameOwner(picture, txn, locks, tide);
+    if (locks.length === 0) namePassed(context, txn, tide);
+    else if (txn.holds.length === 0) nameOwner(context, txn, locks, tide);
   }
 }
 
@@ -54,22 +54,27 @@ function waterOf({ region }: LockRow, { waters }: Tide): Water | undefined {
   return waters.find(({ column, ts }) => ts !== 0 && column.regions.includes(region));
 }
 
-function lyingOf(picture: Picture, { leaderLocks, startTs }: DrawnTxn, tide: Tide): Lying[] {
+function lyingOf(context: PaintContext, { leaderLocks, startTs }: DrawnTxn, tide: Tide): Lying[] {
   return leaderLocks.flatMap((row) => {
     const water = waterOf(row, tide);
     if (row.kind !== 'prewritten' || water === undefined) return [];
-    const level = tide.yOf(Math.min(water.ageUs, ageOf(startTs, picture)));
-    const x = xInColumn(row.firstKey, water.column, picture.axis, tide.radius + 4);
+    const level = tide.yOf(Math.min(water.ageUs, ageOf(startTs, context)));
+    const x = xInColumn(row.firstKey, water.column, context.axis, tide.radius + 4);
     return [{ row, water, x, y: Math.max(tide.box.y + 2, level - 0.75 * tide.radius) }];
   });
 }
 
-function paintLocks(picture: Picture, txn: DrawnTxn, locks: readonly Lying[], { radius, taken }: Tide): void {
-  const { ctx, colours, axis } = picture;
+function paintLocks(
+  context: PaintContext,
+  txn: DrawnTxn,
+  locks: readonly Lying[],
+  { radius, taken }: Tide,
+): void {
+  const { ctx, colours, axis } = context;
   const colour = inkOf(txn.colour, colours);
   if (locks.every(({ row }) => row.count === 1))
     stroke(
-      picture,
+      context,
       locks.toSorted((a, b) => a.x - b.x),
       { colour, width: 1.5 },
     );
@@ -80,7 +85,7 @@ function paintLocks(picture: Picture, txn: DrawnTxn, locks: readonly Lying[], { 
       ctx.fillStyle = colour;
       ctx.fill();
     }
-    dot(picture, { x, y }, radius, colours.panel, row.firstKey === row.primary ? colour : undefined);
+    dot(context, { x, y }, radius, colours.panel, row.firstKey === row.primary ? colour : undefined);
     ctx.save();
     ctx.translate(x, y);
     ctx.scale(radius / 12, radius / 12);
@@ -94,37 +99,37 @@ function paintLocks(picture: Picture, txn: DrawnTxn, locks: readonly Lying[], { 
 
 /** Writes the first choice that is free at one of the places, on a ground of its own. */
 function writeFree(
-  picture: Picture,
+  context: PaintContext,
   tide: Tide,
   choices: readonly string[],
   lettering: Lettering,
   placesFor: (w: number) => readonly Point[],
 ): boolean {
   const { box, taken } = tide;
-  const h = (lettering.size ?? 13) * Math.max(0.85, picture.unit) + 3;
+  const h = (lettering.size ?? 13) * Math.max(0.85, context.unit) + 3;
   for (const words of choices) {
-    const w = widthOf(picture, words, lettering) + 6;
+    const w = widthOf(context, words, lettering) + 6;
     const free = placesFor(w)
       .map(({ x, y }) => rect(clamp(x - w / 2, box.x, box.x + box.w - w), y - h / 2, w, h))
       .find(
         (each) =>
-          each.y >= box.y - (picture.layout.isStacked ? 8 : 24) &&
+          each.y >= box.y - (context.layout.isStacked ? 8 : 24) &&
           each.y + h <= box.y + box.h &&
           taken.every((other) => !overlaps(each, other)),
       );
     if (free === undefined) continue;
     taken.push(free);
-    write(picture, words, free.x + w / 2, free.y + h / 2, { ...lettering, align: 'center' });
+    write(context, words, free.x + w / 2, free.y + h / 2, { ...lettering, align: 'center' });
     return true;
   }
   return false;
 }
 
 /** Above a Region that is late: for how long, and by whose locks. */
-function nameHold(picture: Picture, txn: DrawnTxn, { row, water, x, y }: Lying, tide: Tide): void {
+function nameHold(context: PaintContext, txn: DrawnTxn, { row, water, x, y }: Lying, tide: Tide): void {
   const own = txn.leaderLocks.filter(({ region, kind }) => region === row.region && kind === 'prewritten');
   if (own[0] !== row) return;
-  const { colours, now, unit, layout } = picture;
+  const { colours, now, unit, layout } = context;
   const words = say.txn.tide;
   const colour = inkOf(txn.colour, colours);
   const owner = say.txn.quoted(titleOfDrawn(txn));
@@ -140,10 +145,10 @@ function nameHold(picture: Picture, txn: DrawnTxn, { row, water, x, y }: Lying, 
   const small = { colour: colours.ink, size: 13.5, halo: colours.paper };
   if (room >= 2 * lineH - 6) {
     const large = { colour, size: layout.isCompact ? 13 : 21, weight: 700, halo: colours.paper };
-    writeFree(picture, tide, [held], large, within(top));
+    writeFree(context, tide, [held], large, within(top));
     if (
       writeFree(
-        picture,
+        context,
         tide,
         [words.by(prewrittenIn(own), owner), words.byShort(owner)],
         small,
@@ -153,7 +158,7 @@ function nameHold(picture: Picture, txn: DrawnTxn, { row, water, x, y }: Lying, 
       return;
   }
   writeFree(
-    picture,
+    context,
     tide,
     [`${held} ${words.byShort(owner)}`, owner],
     { ...small, colour, weight: 600 },
@@ -170,26 +175,30 @@ function besides({ x, y }: Point, w: number, { radius }: Tide): Point[] {
   ];
 }
 
-function nameOwner(picture: Picture, txn: DrawnTxn, locks: readonly Lying[], tide: Tide): void {
-  const { colours } = picture;
+function nameOwner(context: PaintContext, txn: DrawnTxn, locks: readonly Lying[], tide: Tide): void {
+  const { colours } = context;
   const owner = say.txn.quoted(titleOfDrawn(txn));
   const xs = locks.map(({ x }) => x);
   const [left, right, y] = [Math.min(...xs), Math.max(...xs), locks[0]?.y ?? 0];
   const lettering = { colour: inkOf(txn.colour, colours), weight: 600, halo: colours.paper };
-  writeFree(picture, tide, [say.txn.tide.cannotPass(owner), owner], lettering, (w) => [
+  writeFree(context, tide, [say.txn.tide.cannotPass(owner), owner], lettering, (w) => [
     ...(right - left > w + 2 * tide.radius ? [{ x: (left + right) / 2, y: y - 11 }] : []),
     ...besides({ x: right, y: y - (locks.some(({ row }) => row.count > 1) ? 8 : 0) }, w, tide),
   ]);
 }
 
 /** A named transaction's pessimistic lock is older than the tide above it. */
-function namePassed(picture: Picture, { name, startTs, leaderLocks: [lock] }: DrawnTxn, tide: Tide): void {
+function namePassed(
+  context: PaintContext,
+  { name, startTs, leaderLocks: [lock] }: DrawnTxn,
+  tide: Tide,
+): void {
   const water = lock === undefined ? undefined : waterOf(lock, tide);
   if (name === null || water === undefined || water.ts <= startTs) return;
   const { column } = water;
-  const lettering = { colour: picture.colours.ink, weight: 500, align: 'center' } as const;
+  const lettering = { colour: context.colours.ink, weight: 500, align: 'center' } as const;
   const lines = say.txn.tide.passed(say.txn.quoted(name));
-  const w = Math.max(...lines.map((line) => widthOf(picture, line, lettering)));
+  const w = Math.max(...lines.map((line) => widthOf(context, line, lettering)));
   // The words keep clear of the checkpoint's line, and of the writes above it where they can.
   const surfaceY = tide.yOf(water.ageUs);
   const lineY = Math.max(surfaceY, tide.checkpointY ?? 0);
@@ -203,5 +212,5 @@ function namePassed(picture: Picture, { name, startTs, leaderLocks: [lock] }: Dr
   )
     return;
   tide.taken.push(box);
-  for (const [i, line] of lines.entries()) write(picture, line, box.x + w / 2, y + 17 * i, lettering);
+  for (const [i, line] of lines.entries()) write(context, line, box.x + w / 2, y + 17 * i, lettering);
 }

@@ -26,27 +26,28 @@ const NO_MARKS: readonly MarkRow[] = [];
 
 /** While a run is opened, the strip has its script and the way to its moment. */
 function runOf(state: UiState) {
-  const { opening, journey, untilUs, newest, commands, marks } = state;
+  const { opening, pendingSeek, untilUs, newest, commands, marks } = state;
   if (opening === null) return { untilUs, newest, commands, marks };
   return {
     untilUs: openEndOf(opening.scenario),
-    newest: Math.max(opening.to, journey?.to ?? 0),
+    newest: Math.max(opening.to, pendingSeek?.to ?? 0),
     commands: opening.scenario.commands,
     marks: NO_MARKS,
   };
 }
 
 function timesOf(state: UiState): StripTimes {
-  const { opening, journey, newest, cursor, heldWindow } = state;
-  if (opening !== null) return { newest: journey?.at ?? 0, cursor: opening.to, window: null };
-  if (journey !== null) return { newest: Math.max(newest, journey.at), cursor: journey.to, window: null };
+  const { opening, pendingSeek, newest, cursor, heldWindow } = state;
+  if (opening !== null) return { newest: pendingSeek?.at ?? 0, cursor: opening.to, window: null };
+  if (pendingSeek !== null)
+    return { newest: Math.max(newest, pendingSeek.at), cursor: pendingSeek.to, window: null };
   return { newest, cursor, window: heldWindow ?? windowOf(pastShownUs(state, cursor), cursor) };
 }
 
 const moving = (state: UiState) => [
   state.cursor,
   state.newest,
-  state.journey,
+  state.pendingSeek,
   state.opening,
   state.showsWholeRun,
 ];
@@ -126,13 +127,13 @@ export function RunStrip() {
 function Slider({ layout, onHold }: { layout: StripAxis; onHold: (horizonUs: SimTime | null) => void }) {
   const { store, controller } = usePage();
   const { at, newest } = useUi((state) => ({
-    at: state.journey?.to ?? state.shownAt,
+    at: state.pendingSeek?.to ?? state.shownAt,
     newest: state.shownNewest,
   }));
   const input = useRef<HTMLInputElement>(null);
-  const hold = (isHeld: boolean) => {
-    onHold(isHeld ? layout.horizonUs : null);
-    store.setState({ isHeld });
+  const hold = (isScrubbing: boolean) => {
+    onHold(isScrubbing ? layout.horizonUs : null);
+    store.setState({ isScrubbing });
   };
   useListeners(input, {
     pointerdown: () => hold(true),

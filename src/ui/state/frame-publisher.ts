@@ -17,7 +17,7 @@ const RATE_OVER_MS = 1_000;
  *     moved ───take───▶ │ frame, cursor, newest   (canvases) │──show, at most five times a second──▶ shown … (React)
  *                       └────────────────────────────────────┘
  */
-export class Picture {
+export class FramePublisher {
   private lastShown = -Infinity;
   private rateSince: { wall: number; at: SimTime } | null = null;
 
