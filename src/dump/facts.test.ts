@@ -369,8 +369,8 @@ test.each([1_001, 3_500, 10_000])(
     const sketch = randomSketch(count, count);
     const imported = importedFrom(storeText(sketch), regionText(sketch));
     const { groups } = reduce(imported, 1_000);
-    const reduced = groups.flatMap(({ members, like }) =>
-      members.map((each) => ({ ...each, voters: like.voters, leader: like.leader })),
+    const reduced = groups.flatMap(({ members, representative }) =>
+      members.map((each) => ({ ...each, voters: representative.voters, leader: representative.leader })),
     );
     const stores = idsOf(imported.tikv);
     const shares = (regions: readonly Region[]): number[] => [

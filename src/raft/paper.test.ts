@@ -148,6 +148,22 @@ describe('§5.3 log replication', () => {
   it('committing an entry commits everything before it, also of earlier leaders', () => {
     const cluster = new TestCluster(3);
     cluster.elect(1);
+    cluster.lose = (m) => m.type === 'MsgAppResp';
+    cluster.propose(1, 'a');
+    cluster.propose(1, 'b');
+    cluster.elect(2);
+    expect(cluster.logOf(2)).toEqual(['1:', '1:a', '1:b', '2:']);
+    expect(cluster.applied).toEqual([[], [], []]);
+    cluster.heal();
+    cluster.propose(2, 'c');
+    cluster.tick(2, 2);
+    cluster.settle();
+    expect(cluster.applied.map((list) => list.join(''))).toEqual(['abc', 'abc', 'abc']);
+  });
+
+  it('an uncommitted entry that the next leader lacks is discarded', () => {
+    const cluster = new TestCluster(3);
+    cluster.elect(1);
     cluster.isolate(1);
     cluster.propose(1, 'lost?');
     cluster.heal();

@@ -16,10 +16,10 @@ interface Period {
   readonly filter: TableFilter;
 }
 
-type Wish = Pick<EventOf<'ddl.followed'>, 'startKey' | 'endKey' | 'filter'>;
+type RangeAndFilter = Pick<EventOf<'ddl.followed'>, 'startKey' | 'endKey' | 'filter'>;
 
-/** What an operator has asked of a changefeed. The keys are encoded. */
-interface Terms {
+/** The key range and the filters that an operator has given a changefeed. The keys are encoded. */
+interface Scope {
   readonly startKey: string;
   readonly endKey: string;
   /** Ascending. The newest begins at Infinity until etcd has the status that was written with it. */
@@ -35,15 +35,15 @@ interface Terms {
  * for and by upstream's catalogue, never by what captures subscribe. Its maps are replaced, never changed, so that copies share them.
  */
 export class OwedTables {
-  private terms: ReadonlyMap<ChangefeedId, Terms>;
-  private elsewhere: readonly ChangefeedId[] = [];
+  private scopes: ReadonlyMap<ChangefeedId, Scope>;
+  private withNonTikvSink: readonly ChangefeedId[] = [];
 
   /** `planned`: the changefeeds of the document. */
   constructor(
     private readonly upstream: { readonly catalogue: Catalogue },
-    planned: readonly (Wish & { readonly id: ChangefeedId })[] = [],
+    planned: readonly (RangeAndFilter & { readonly id: ChangefeedId })[] = [],
   ) {
-    this.terms = new Map(planned.map((each) => [each.id, termsOf(each, false)]));
+    this.scopes = new Map(planned.map((each) => [each.id, scopeOf(each, false)]));
   }
 
   /** Call with each event, before any check sees it. */
@@ -53,18 +53,18 @@ export class OwedTables {
         this.onFollowed(event);
         return;
       case 'changefeed.writes-to':
-        this.elsewhere = this.elsewhere.filter((id) => id !== event.changefeed);
-        if (!writesToTikv(event.sink)) this.elsewhere = [...this.elsewhere, event.changefeed];
+        this.withNonTikvSink = this.withNonTikvSink.filter((id) => id !== event.changefeed);
+        if (!writesToTikv(event.sink)) this.withNonTikvSink = [...this.withNonTikvSink, event.changefeed];
         return;
       case 'changefeed.persisted':
       case 'changefeed.overwritten':
         this.onCheckpoint(event);
         return;
       case 'changefeed.state-changed': {
-        const terms = this.terms.get(event.changefeed);
-        if (terms === undefined || event.state !== 'removed') return;
-        this.set(event.changefeed, { ...terms, exists: false });
-        this.elsewhere = this.elsewhere.filter((id) => id !== event.changefeed);
+        const scope = this.scopes.get(event.changefeed);
+        if (scope === undefined || event.state !== 'removed') return;
+        this.set(event.changefeed, { ...scope, exists: false });
+        this.withNonTikvSink = this.withNonTikvSink.filter((id) => id !== event.changefeed);
         return;
       }
       default:
@@ -73,39 +73,39 @@ export class OwedTables {
 
   /** Whether it owes the change of a row that was committed at `ts`. Null for a raw key, and in a document without tables. */
   row(changefeed: ChangefeedId, key: string, ts: number): boolean | null {
-    const terms = this.terms.get(changefeed);
-    const id = terms === undefined ? 0 : tableOfKey(key);
-    if (terms === undefined || id === 0) return null;
+    const scope = this.scopes.get(changefeed);
+    const id = scope === undefined ? 0 : tableOfKey(key);
+    if (scope === undefined || id === 0) return null;
     const at = encodeRawKey(key);
-    if (at < terms.startKey || (terms.endKey !== '' && at >= terms.endKey)) return false;
-    const filter = filterAt(terms, ts);
+    if (at < scope.startKey || (scope.endKey !== '' && at >= scope.endKey)) return false;
+    const filter = filterAt(scope, ts);
     return filter === undefined || filterAccepts(filter, this.nameAt(id, ts));
   }
 
   /** Whether it owes changes of a table, as it is named here, that are committed at `ts`. */
   table(changefeed: ChangefeedId, { id, name }: Table, ts: number): boolean {
-    const terms = this.terms.get(changefeed);
-    return terms !== undefined && overlaps(terms, id) && filterAccepts(filterAt(terms, ts), name);
+    const scope = this.scopes.get(changefeed);
+    return scope !== undefined && overlaps(scope, id) && filterAccepts(filterAt(scope, ts), name);
   }
 
   /** A job at the very checkpoint where the filter was changed is owed only if both filters choose it. */
   job(changefeed: ChangefeedId, job: DoneJob): boolean {
-    const terms = this.terms.get(changefeed);
+    const scope = this.scopes.get(changefeed);
     return (
-      terms !== undefined &&
-      [job.before, job.after].some((table) => table !== null && overlaps(terms, table.id)) &&
-      [job.ts, job.ts + 1].every((ts) => filterAcceptsJob(filterAt(terms, ts), job))
+      scope !== undefined &&
+      [job.before, job.after].some((table) => table !== null && overlaps(scope, table.id)) &&
+      [job.ts, job.ts + 1].every((ts) => filterAcceptsJob(filterAt(scope, ts), job))
     );
   }
 
   /** No filter that it has had chooses this name. Rows can be on their way, or beyond the checkpoint, when a filter is changed. */
   neverChose(changefeed: ChangefeedId, name: string): boolean {
-    return this.terms.get(changefeed)?.filters.every((filter) => !filterAccepts(filter, name)) === true;
+    return this.scopes.get(changefeed)?.filters.every((filter) => !filterAccepts(filter, name)) === true;
   }
 
   /** The checkpoint at which a new filter last took the table of this row in; 0 if none did. */
   takenInAt(changefeed: ChangefeedId, key: string): number {
-    const periods = this.terms.get(changefeed)?.periods ?? [];
+    const periods = this.scopes.get(changefeed)?.periods ?? [];
     const takesIn = ({ fromTs, filter }: Period, i: number) => {
       const name = this.nameAt(tableOfKey(key), fromTs + 1);
       return i > 0 && filterAccepts(filter, name) && !filterAccepts(periods[i - 1]?.filter, name);
@@ -115,18 +115,18 @@ export class OwedTables {
 
   /** The filters leave this row out: that of `changefeed`, or with null those of all that write to the second cluster. */
   leaveOut(changefeed: ChangefeedId | null, key: string, ts: number): boolean {
-    const id = this.terms.size === 0 ? 0 : tableOfKey(key);
+    const id = this.scopes.size === 0 ? 0 : tableOfKey(key);
     if (id === 0) return false;
-    const writers = [...this.terms].filter(([each, { exists }]) =>
-      changefeed === null ? exists && !this.elsewhere.includes(each) : each === changefeed,
+    const writers = [...this.scopes].filter(([each, { exists }]) =>
+      changefeed === null ? exists && !this.withNonTikvSink.includes(each) : each === changefeed,
     );
     const name = this.nameAt(id, ts);
-    return writers.length > 0 && writers.every(([, terms]) => !filterAccepts(filterAt(terms, ts), name));
+    return writers.length > 0 && writers.every(([, scope]) => !filterAccepts(filterAt(scope, ts), name));
   }
 
-  /** As they are now, of the changefeeds that have one. */
+  /** The current filter of each changefeed that has one. */
   get filters(): TablesRow['filters'] {
-    return [...this.terms].flatMap(([changefeed, { filters, exists }]) => {
+    return [...this.scopes].flatMap(([changefeed, { filters, exists }]) => {
       const rules = filters.at(-1);
       return rules === undefined || !exists ? [] : [{ changefeed, rules }];
     });
@@ -134,15 +134,15 @@ export class OwedTables {
 
   /** False in a document without tables. */
   nobodyOwes(key: string, ts: number): boolean {
-    const all = [...this.terms];
+    const all = [...this.scopes];
     return all.length > 0 && all.every(([id, { exists }]) => !exists || this.row(id, key, ts) === false);
   }
 
   hasFilter(changefeed: ChangefeedId): boolean {
-    return this.terms.get(changefeed)?.filters.some((filter) => filter !== undefined) === true;
+    return this.scopes.get(changefeed)?.filters.some((filter) => filter !== undefined) === true;
   }
 
-  /** Their filters have no table in common, of those that there have been so far. */
+  /** Whether the filters of two changefeeds share none of the tables that have existed so far. */
   areApart(a: ChangefeedId, b: ChangefeedId): boolean {
     const { initial, jobs } = this.upstream.catalogue;
     const tables = [...initial, ...jobs.flatMap(({ after }) => after ?? [])];
@@ -160,15 +160,15 @@ export class OwedTables {
 
   clone(upstream: { readonly catalogue: Catalogue }): OwedTables {
     const copy = new OwedTables(upstream);
-    copy.terms = this.terms;
-    copy.elsewhere = this.elsewhere;
+    copy.scopes = this.scopes;
+    copy.withNonTikvSink = this.withNonTikvSink;
     return copy;
   }
 
   private onFollowed(event: EventOf<'ddl.followed'>): void {
     const { changefeed, filter } = event;
-    const known = this.terms.get(changefeed);
-    if (known?.exists !== true) this.set(changefeed, termsOf(event, true));
+    const known = this.scopes.get(changefeed);
+    if (known?.exists !== true) this.set(changefeed, scopeOf(event, true));
     else if (String(filter) !== String(known.filters.at(-1)))
       this.set(changefeed, {
         ...known,
@@ -180,31 +180,31 @@ export class OwedTables {
   /** The newest filter holds from the checkpoint that is stored with it, and from an earlier one that an operator sets. */
   private onCheckpoint(event: EventOf<'changefeed.persisted' | 'changefeed.overwritten'>): void {
     const { kind, changefeed, checkpoint } = event;
-    const terms = this.terms.get(changefeed);
-    const newest = terms?.periods.at(-1);
-    if (terms === undefined || newest === undefined || newest.fromTs <= checkpoint) return;
+    const scope = this.scopes.get(changefeed);
+    const newest = scope?.periods.at(-1);
+    if (scope === undefined || newest === undefined || newest.fromTs <= checkpoint) return;
     if (kind === 'changefeed.persisted' && newest.fromTs !== Infinity) return;
-    const earlier = terms.periods.filter(({ fromTs }) => fromTs < checkpoint);
-    this.set(changefeed, { ...terms, periods: [...earlier, { ...newest, fromTs: checkpoint }] });
+    const earlier = scope.periods.filter(({ fromTs }) => fromTs < checkpoint);
+    this.set(changefeed, { ...scope, periods: [...earlier, { ...newest, fromTs: checkpoint }] });
   }
 
-  private set(changefeed: ChangefeedId, terms: Terms): void {
-    this.terms = new Map(this.terms).set(changefeed, terms);
+  private set(changefeed: ChangefeedId, scope: Scope): void {
+    this.scopes = new Map(this.scopes).set(changefeed, scope);
   }
 }
 
-function termsOf({ startKey, endKey, filter }: Wish, exists: boolean): Terms {
+function scopeOf({ startKey, endKey, filter }: RangeAndFilter, exists: boolean): Scope {
   return {
     ...{ startKey: startKey && encodeRawKey(startKey), endKey: endKey && encodeRawKey(endKey) },
     ...{ periods: [{ fromTs: 0, filter }], filters: [filter], exists },
   };
 }
 
-function filterAt({ periods }: Terms, ts: number): TableFilter {
+function filterAt({ periods }: Scope, ts: number): TableFilter {
   return (periods.findLast(({ fromTs }) => fromTs < ts) ?? periods[0])?.filter;
 }
 
-function overlaps({ startKey, endKey }: Terms, table: number): boolean {
+function overlaps({ startKey, endKey }: Scope, table: number): boolean {
   return (
     startKey < encodeRawKey(recordKey(table + 1, 0)) &&
     (endKey === '' || endKey > encodeRawKey(recordKey(table, 0)))

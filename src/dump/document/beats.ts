@@ -10,7 +10,7 @@ import { hasMajority } from '../voting.ts';
 export function beatsOf(
   imported: ImportedCluster,
   groups: readonly Group[],
-  each: number,
+  groupSize: number,
   words: Words,
   outage?: Outage,
   rehearsal?: ScenarioDoc['rehearsal'],
@@ -18,7 +18,7 @@ export function beatsOf(
   const start = {
     id: 'start',
     on: { at: 0 },
-    caption: startCaption(imported, groups, each, words, rehearsal),
+    caption: startCaption(imported, groups, groupSize, words, rehearsal),
   };
   if (outage === undefined) return [start];
   return [
@@ -30,12 +30,12 @@ export function beatsOf(
 function startCaption(
   imported: ImportedCluster,
   groups: readonly Group[],
-  each: number,
+  groupSize: number,
   words: Words,
   rehearsal: ScenarioDoc['rehearsal'],
 ): string {
   if (rehearsal !== undefined) return words['story.rehearsal'](rehearsal.replicas, rehearsal.speedup);
-  if (each > 1) return words['story.reduced'](each);
+  if (groupSize > 1) return words['story.reduced'](groupSize);
   return imported.isInvented
     ? words['story.invented'](imported.tikv.length, groups.length)
     : words['story.start'];
@@ -49,11 +49,18 @@ function outageCaption(
 ): string {
   // In a run, replicas on living stores answer, and joint changes are over.
   const stopped = groups.filter(
-    ({ like }) =>
-      !hasMajority({ ...like, down: [], outgoing: [] }, imported, (store) => outage.stores.includes(store)),
+    ({ representative }) =>
+      !hasMajority({ ...representative, down: [], outgoing: [] }, imported, (store) =>
+        outage.stores.includes(store),
+      ),
   );
   const [first] = stopped;
   if (first === undefined) return words['story.survives'];
   if (imported.isInvented) return words['story.invented-stop'](stopped.length, groups.length);
-  return words['story.stops'](stopped.length, groups.length, groups.indexOf(first) + 1, first.like.id);
+  return words['story.stops'](
+    stopped.length,
+    groups.length,
+    groups.indexOf(first) + 1,
+    first.representative.id,
+  );
 }

@@ -59,7 +59,7 @@ export function simulationOf(
   const why = whyNoSimulation(imported, voting, stores, plan);
   if (why !== null) return { scenario: null, why };
 
-  const { groups, alone, each } = reduce(imported, LIMITS.regions, outage?.stores);
+  const { groups, alone, groupSize } = reduce(imported, LIMITS.regions, outage?.stores);
   const starts = groups.slice(1).map(({ members }) => members[0].start ?? '');
   const spelled = keepNames ? spelledKeys(starts) : null;
   const splitKeys = spelled ?? numberedKeys(starts);
@@ -122,7 +122,7 @@ export function simulationOf(
     beats: beatsOf(
       imported,
       groups,
-      each,
+      groupSize,
       words,
       outage,
       'rehearsal' in rehearsed ? rehearsed.rehearsal : undefined,
@@ -135,7 +135,7 @@ export function simulationOf(
   const notes = holding<Sentence>([
     imported.isInvented && ['layout.invented', imported.regions.length],
     ...ofPlan,
-    each > 1 && ['run.reduced', imported.regions.length, groups.length, alone, each],
+    groupSize > 1 && ['run.reduced', imported.regions.length, groups.length, alone, groupSize],
     ['run.renumbered', stores.flatMap((id, i) => (id === i + 1 ? [] : `${id} → ${i + 1}`)).join(', ')],
     renamedZones(zones, keepNames),
     spelled === null && ['run.keys-replaced'],
@@ -269,16 +269,18 @@ function regionOf(
   here: (ids: readonly number[]) => number[],
   imported: ImportedCluster,
 ): RegionSpec {
-  const { members, like } = group;
-  const learners = here(like.learners);
+  const { members, representative } = group;
+  const learners = here(representative.learners);
   const pending = here(
-    replicasOf(like).filter((id) => like.pending.includes(id) || silentOf(like, imported).includes(id)),
+    replicasOf(representative).filter(
+      (id) => representative.pending.includes(id) || silentOf(representative, imported).includes(id),
+    ),
   );
   return {
-    voters: here(like.voters),
+    voters: here(representative.voters),
     ...(learners.length > 0 ? { learners } : {}),
     ...(pending.length > 0 ? { pending } : {}),
-    leader: here(like.voters.filter((id) => id === like.leader))[0] ?? 0,
+    leader: here(representative.voters.filter((id) => id === representative.leader))[0] ?? 0,
     mib: groupMib(group),
     keys: sum(members, ({ keys }) => keys),
     realId: members[0].id,

@@ -32,8 +32,8 @@ export function placementOf(
   const runs: { readonly rule: PlacementRule; readonly index: number; readonly from: number; to: number }[] =
     [];
   let open: typeof runs = [];
-  for (const [at, { like }] of groups.entries()) {
-    open = rulesOf(like).map((rule, index) => {
+  for (const [at, { representative }] of groups.entries()) {
+    open = rulesOf(representative).map((rule, index) => {
       const run = open[index]?.rule === rule ? open[index] : undefined;
       if (run !== undefined) return Object.assign(run, { to: at });
       const begun = { rule, index, from: at, to: at };

@@ -9,7 +9,7 @@ import { hasMajority } from '../voting.ts';
 export interface Group {
   readonly members: readonly [Region, ...Region[]];
   /** The member whose replicas and leader it takes. */
-  readonly like: Region;
+  readonly representative: Region;
 }
 
 export const groupMib = ({ members }: Group): number =>
@@ -26,33 +26,37 @@ export function totalsByStore(
   const totals = new Map<number, number>();
   for (const group of groups) {
     const mib = groupMib(group);
-    for (const store of replicasOf(group.like)) add(totals, store, of(mib, store));
+    for (const store of replicasOf(group.representative)) add(totals, store, of(mib, store));
   }
   return totals;
 }
 
 const flowOf = ({ written, read }: Region): number => written + read;
 
-/** At most `limit` groups, in key order. `alone` were kept apart on purpose; the others have up to `each` members. */
+/** At most `limit` groups, in key order. `alone` were kept apart on purpose; the others have up to `groupSize` members. */
 export function reduce(
   imported: ImportedCluster,
   limit: number,
   dying: readonly number[] = [],
-): { groups: Group[]; alone: number; each: number } {
+): { groups: Group[]; alone: number; groupSize: number } {
   const { regions } = imported;
   if (regions.length <= limit)
-    return { groups: regions.map((like) => ({ members: [like], like })), alone: regions.length, each: 1 };
+    return {
+      groups: regions.map((representative) => ({ members: [representative], representative })),
+      alone: regions.length,
+      groupSize: 1,
+    };
   const alone = standingOut(imported, limit, dying);
   // Each Region that stays alone may also cut one group in two.
-  const each = Math.ceil((regions.length - alone.size) / (limit - 2 * alone.size));
+  const groupSize = Math.ceil((regions.length - alone.size) / (limit - 2 * alone.size));
   const runs: [Region, ...Region[]][] = [];
   for (const region of regions) {
     const last = runs.at(-1);
-    if (last === undefined || last.length === each || alone.has(region) || alone.has(last[0]))
+    if (last === undefined || last.length === groupSize || alone.has(region) || alone.has(last[0]))
       runs.push([region]);
     else last.push(region);
   }
-  return { groups: arranged(runs, regions), alone: alone.size, each };
+  return { groups: arranged(runs, regions), alone: alone.size, groupSize };
 }
 
 /** Regions that stop with `dying`, that stand still, that one zone would stop, or that have more flow than a whole group: a twentieth of `limit` of each. */
@@ -109,8 +113,8 @@ function arranged(runs: readonly Group['members'][], all: readonly Region[]): Gr
     // By how much the squares of all debts fall.
     const gain = (member: Region): number =>
       sum(shares(member, ...totals), ([what, share]) => share * (2 * (owed.get(what) ?? 0) - share));
-    const like = highest(members, gain) ?? members[0];
-    for (const [what, share] of shares(like, ...totals)) add(owed, what, -share);
-    return { members, like };
+    const representative = highest(members, gain) ?? members[0];
+    for (const [what, share] of shares(representative, ...totals)) add(owed, what, -share);
+    return { members, representative };
   });
 }

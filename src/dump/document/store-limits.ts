@@ -34,7 +34,7 @@ export function limitsOf(imported: ImportedCluster, groups: readonly Group[], sp
   };
   const joined = totalsByStore(groups, costThere);
   const real = totalsByStore(
-    regions.map((like) => ({ members: [like], like })),
+    regions.map((representative) => ({ members: [representative], representative })),
     costThere,
   );
   const shareOf = (id: number): number =>

@@ -1,6 +1,6 @@
 import { ByteReader, ByteWriter } from '../../base/bytes.ts';
 
-/** So many in a row are written down as what became of the one before. */
+/** The number of lists that are encoded together, each as its difference from the one before. */
 const GROUP = 32;
 
 /**
@@ -20,13 +20,13 @@ export class DeltaLists {
   push(counts: readonly number[]): void {
     this.open.push(counts);
     if (this.open.length < GROUP) return;
-    this.packed.push(written(this.open));
+    this.packed.push(encodeGroup(this.open));
     this.open = [];
   }
 
   at(place: number): readonly number[] {
     const group = this.packed[Math.floor(place / GROUP)];
-    const counts = group === undefined ? this.open[place % GROUP] : read(group)[place % GROUP];
+    const counts = group === undefined ? this.open[place % GROUP] : decodeGroup(group)[place % GROUP];
     return counts ?? [];
   }
 
@@ -34,13 +34,13 @@ export class DeltaLists {
   truncate(count: number): void {
     if (count >= this.count) return;
     const cut = this.packed[Math.floor(count / GROUP)];
-    if (cut !== undefined) this.open = read(cut);
+    if (cut !== undefined) this.open = decodeGroup(cut);
     this.packed.length = Math.min(this.packed.length, Math.floor(count / GROUP));
     this.open.length = count % GROUP;
   }
 }
 
-function written(lists: readonly (readonly number[])[]): Uint8Array {
+function encodeGroup(lists: readonly (readonly number[])[]): Uint8Array {
   const out = new ByteWriter();
   out.varint(lists[0]?.length ?? 0);
   lists.forEach((list, i) => {
@@ -50,7 +50,7 @@ function written(lists: readonly (readonly number[])[]): Uint8Array {
   return out.take();
 }
 
-function read(group: Uint8Array): (readonly number[])[] {
+function decodeGroup(group: Uint8Array): (readonly number[])[] {
   const from = new ByteReader(group);
   const length = from.varint();
   const lists: (readonly number[])[] = [];

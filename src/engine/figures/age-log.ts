@@ -6,7 +6,7 @@ import type { SimTime } from '../../model/time.ts';
 import { TS_ZERO } from '../../model/ts.ts';
 import { SAMPLE_US } from '../run/rates.ts';
 
-/** How far something has come, and how old that is. `ts` is TS_ZERO before its first step. */
+/** The timestamp that a checkpoint, a view or a recovery point has reached, and its age. `ts` is TS_ZERO before its first step. */
 export type Reached = Pick<Checkpoint, 'ts' | 'ageUs'>;
 
 interface Step {
@@ -95,7 +95,7 @@ export function ageOf(logs: readonly AgeLog[], from: SimTime, to: SimTime): Age 
   };
 }
 
-/** At the moments at which a run is sampled. */
+/** The greatest age among the logs at each of the run's sampling times. */
 export function samplesOf(logs: readonly AgeLog[], from: SimTime, to: SimTime): LagPoint[] {
   const everyUs = Math.max(SAMPLE_US, Math.ceil((to - from) / SAMPLES_MAX));
   const samples: LagPoint[] = [];

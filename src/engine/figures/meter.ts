@@ -20,7 +20,8 @@ interface Totals {
   readonly withoutServiceUs: number;
   readonly waitingUs: number;
   readonly crossZoneBytes: number;
-  readonly impairment: number;
+  /** The durations of all faults and of all stops of processes, added up. */
+  readonly faultTimeUs: number;
 }
 
 type KeptKind = 'capture.session-lost' | 'stream.restarting' | 'stream.published';
@@ -61,7 +62,7 @@ export class Meter {
       case 'changefeed.state-changed':
         if (this.changed === 'nothing') this.changed = 'lags';
         return;
-      // Stretches begin at commands.
+      // The cost of a command is measured from its moment, so the totals are sampled there.
       case 'command.applied':
         this.changed = 'anything';
         return;
@@ -104,7 +105,7 @@ export class Meter {
     const { writes, firstAnswerAt, lastAnswerAt } = this.writes.between(run, from, to);
     const before = this.totalsAt(from);
     const after = run.world.now === to ? totalsOf(run) : this.totalsAt(to);
-    // Heartbeats go on after the last write, and would be shared among ever fewer of them.
+    // Traffic counts only until the last answer: the heartbeats after it would inflate the bytes per write.
     const next = this.totals[lastAtOrBelow(this.totals, ({ at }) => at < lastAnswerAt) + 1];
     const sent = next !== undefined && next.at <= to ? next : after;
     const hasCaptures = run.scenario.cluster.captures.length > 0;
@@ -130,7 +131,7 @@ export class Meter {
         return worstUs === null ? [] : { id, us: log.ageAt(to) ?? 0, worstUs };
       }),
       waitEndedAt: this.writes.waitEndedAt(from, to),
-      impairment: this.totalsAt(to).impairment - this.totalsAt(from).impairment,
+      impairment: this.totalsAt(to).faultTimeUs - this.totalsAt(from).faultTimeUs,
       restarts: (run.scenario.cluster.streaming ?? []).map(({ id }) => ({
         id,
         views: this.restarted(id, from, to).length,
@@ -191,13 +192,13 @@ function progressOf({ world, sampledAt }: Run): number {
 function totalsOf({ world, watch: { service }, conductor }: Run, before?: Totals): Totals {
   const { now } = world;
   const stopped = [...world.allProcesses()].filter(({ health }) => health !== 'up');
-  const impaired = stopped.length + conductor.faults.length;
+  const faultCount = stopped.length + conductor.faults.length;
   return {
     at: now,
     withoutServiceUs: service.withoutServiceUs(now),
     waitingUs: service.waitingUs(now),
     crossZoneBytes: crossZoneBytesOf(world),
-    impairment: before === undefined ? 0 : before.impairment + impaired * (now - before.at),
+    faultTimeUs: before === undefined ? 0 : before.faultTimeUs + faultCount * (now - before.at),
   };
 }
 

@@ -99,7 +99,7 @@ function peakOf(meter: Meter, { medianUs, worstUs }: Age, from: SimTime, to: Sim
   const peak = samples.reduce((a, b) => (b.us > a.us ? b : a));
   // The wait for the first checkpoint is how every run begins.
   if (peak.us === peak.at) return null;
-  // It began with the last step before it, since a long stall raises the median too.
+  // The stall began at the checkpoint's last advance before the peak. The median alone cannot tell when: a long stall raises it.
   const beganAt =
     samples.findLast(({ at, us }, i) => at < peak.at && us <= Math.min(medianUs, samples[i - 1]?.us ?? us))
       ?.at ?? from;

@@ -16,7 +16,7 @@ import { storesWithCities } from '../../scenario/document/cities.ts';
 
 /** Recovery stores start here: at most a hundred upstream stores exist (scenario limits). */
 const FIRST_RECOVERY_STORE: StoreId = 101;
-/** Apart from upstream peers, for the reader of a trace. */
+/** Downstream peer ids start far above upstream ones, so that they are easy to tell apart in a trace. */
 export const FIRST_RECOVERY_PEER: PeerId = 100_001;
 
 const MANY_REGIONS = 400;
@@ -74,7 +74,7 @@ export function addStores(
   }
 }
 
-/** Where stores find each other: those of the upstream cluster also the ones that come later. */
+/** The process of each store id. Upstream, the map also covers stores that may be added during the run. */
 function processesOf(cluster: ClusterName, stores: readonly StorePlace[]): ReadonlyMap<StoreId, ProcessId> {
   const ids =
     cluster === 'upstream'

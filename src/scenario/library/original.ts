@@ -33,7 +33,8 @@ function storyOf(scenario: ScenarioDoc): ScenarioDoc | null {
   const { timers } = timersOf(scenario);
   if (timers === timersOf(story).timers) return hasCaptionsOf(story) ? story : null;
   const switched = withTimers(story, timers);
-  // The story keeps its own settings, so its captions give way. Its script is known at both paces.
+  // The original keeps the story's timers, so that its captions are seen not to fit this run.
+  // It lists the script under both timers, so that no step is mistaken for a click.
   return [story, switched].some(hasCaptionsOf)
     ? { ...story, commands: [...story.commands, ...switched.commands] }
     : null;

@@ -36,7 +36,7 @@ export function heartbeatPd(s: Store, peer: Peer, ctx: Context): void {
   s.sendPd(message, ctx);
 }
 
-/** Who has caught up since PD heard of them last: PD may be waiting for it. */
+/** Sends a heartbeat at once when a pending peer has caught up, because an operator of PD may be waiting for that. */
 export function reportCaughtUp(s: Store, peer: Peer, ctx: Context): void {
   if (!peer.isLeader || peer.reportedPending.length === 0) return;
   if (peer.reportedPending.some((id) => !lagging(s, peer, id))) heartbeatPd(s, peer, ctx);
@@ -46,7 +46,7 @@ function pendingPeers(s: Store, peer: Peer): PeerId[] {
   return peer.region.peers.map((p) => p.id).filter((id) => lagging(s, peer, id));
 }
 
-/** Waits for a snapshot; a learner also counts as behind while it lacks more than a new leader might. */
+/** Whether peer `id` needs a snapshot, or is a learner that lacks more entries than a leader transfer allows. */
 export function lagging(s: Store, peer: Peer, id: PeerId): boolean {
   if (id === peer.id) return false;
   const match = peer.raft.matchOf(id);
