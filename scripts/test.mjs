@@ -2,6 +2,7 @@ import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import process from 'node:process';
 import { budgetLines, FULL } from './test-budget.mjs';
+import { NOT_FULL, readShard, rerunCommands } from './test-selection.mjs';
 import { ensureInstalled } from './install.mjs';
 import { runNode } from './run.mjs';
 import { root } from './sources.mjs';
@@ -29,6 +30,15 @@ const MINUTE_MS = 60_000;
 const RUNNER_MS = 150 * MINUTE_MS;
 const isLong = process.argv.includes('--long');
 const isAll = process.env.TEST_ALL === '1';
+const shard = readShard(process.env.TEST_SHARD);
+if ('error' in shard) {
+  process.stderr.write(`${shard.error}\n`);
+  process.exit(2);
+}
+const isSharded = shard.count > 1;
+const shardFlags = isSharded ? [`--shard=${shard.index}/${shard.count}`] : [];
+/** The first shard has the static checks. The others only build the page for their browser tests. */
+const hasStaticChecks = shard.index === 1;
 const REPORTS = `.reports/${isLong ? 'long' : 'quick'}`;
 
 const E2E_REPORT = `${REPORTS}/e2e.json`;
@@ -37,7 +47,7 @@ const E2E_REPORT = `${REPORTS}/e2e.json`;
 const total = { passed: 0, failed: 0, skipped: 0 };
 /** @type {string[]} */
 const failures = [];
-/** What failed and why, repeated at the end of a long log. @type {string[]} */
+/** What failed and why, repeated at the end of a long log. @type {{ file: string, why: string }[]} */
 const details = [];
 /** @type {import('./tally.mjs').Duration[]} */
 const durations = [];
@@ -86,10 +96,10 @@ async function node(args, env = {}, timeoutMs = 8 * MINUTE_MS) {
   return { ok: code === 0 && !timedOut, ...(timedOut ? { words: 'out of time' } : {}) };
 }
 
-/** A runner's tests, with at least one of them passed. @param {Awaited<ReturnType<typeof node>>} ended @param {Tally | null} tally */
+/** A runner's tests, with at least one of them passed. A shard may have none. @param {Awaited<ReturnType<typeof node>>} ended @param {Tally | null} tally */
 const tested = (ended, tally) => ({
   ...ended,
-  ok: ended.ok && tally !== null && tally.failed === 0 && tally.passed > 0,
+  ok: ended.ok && tally !== null && tally.failed === 0 && (isSharded || tally.passed > 0),
   tally,
 });
 
@@ -100,16 +110,19 @@ async function main() {
 
   const installed = await section('packages', async () => ({ ok: await ensureInstalled() }));
   if (installed) {
+    const steps = isLong ? slowSteps : quickSteps;
     // The other steps take one core each, so they run beside the unit tests.
-    const [, isBuilt] = await Promise.all([section('unit', unit), isLong ? slowSteps() : quickSteps()]);
+    const [, isBuilt] = await Promise.all([section('unit', unit), hasStaticChecks ? steps() : build()]);
     if (isBuilt) await section('end to end', endToEnd);
   }
 
   const seconds = ((Date.now() - from) / 1000).toFixed(0);
   process.stdout.write(`\n── slowest files\n${slowestFiles(durations, 10).join('\n')}\n`);
-  if (!isAll)
+  if (!isAll && !isSharded)
     process.stdout.write(`\n── budget\n${budgetLines(isLong ? 'long' : 'quick', durations).join('\n')}\n`);
-  process.stdout.write(details.map((line) => `\n${line}`).join(''));
+  for (const { file, why } of details) process.stdout.write(`\n${file} failed: ${why}`);
+  const files = details.map(({ file }) => file);
+  for (const command of rerunCommands(files, isAll)) process.stdout.write(`\nrun again: ${command}`);
   process.stdout.write(
     `\n${failures.length === 0 ? 'all good' : `FAILED: ${failures.join(', ')}`}, ${seconds} s\n`,
   );
@@ -176,15 +189,16 @@ async function unit() {
   const file = `${REPORTS}/unit.json`;
   const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${file}`];
   const tier = `--project=${isLong ? '!quick' : 'quick'}`;
-  const names = isAll ? [] : [`--testNamePattern=^(?![^]*${FULL})`];
+  const names = isAll ? [] : [`--testNamePattern=${NOT_FULL}`];
+  const part = isSharded ? [...shardFlags, '--passWithNoTests'] : [];
   const ended = await node(
-    ['node_modules/vitest/vitest.mjs', 'run', tier, ...names, ...reporters],
+    ['node_modules/vitest/vitest.mjs', 'run', tier, ...names, ...part, ...reporters],
     {},
     RUNNER_MS,
   );
   const report = readReport(file);
   for (const failed of failedFiles(report))
-    details.push(`${path.relative(root, failed.file)} failed: ${failed.why}`);
+    details.push({ ...failed, file: path.relative(root, failed.file) });
   for (const each of vitestDurations(report))
     durations.push({ ...each, file: path.relative(root, each.file) });
   return tested(ended, fromVitest(report));
@@ -204,6 +218,7 @@ async function endToEnd() {
       'node_modules/@playwright/test/cli.js',
       'test',
       '--reporter=list,json',
+      ...shardFlags,
       isLong ? '--grep-invert' : '--grep',
       isLong && !isAll ? `@quick|${FULL}` : '@quick',
     ],
@@ -211,7 +226,7 @@ async function endToEnd() {
     RUNNER_MS,
   );
   const report = readReport(E2E_REPORT);
-  for (const { file, why } of failedSpecs(report)) details.push(`e2e/${file} failed: ${why}`);
+  for (const { file, why } of failedSpecs(report)) details.push({ file: `e2e/${file}`, why });
   for (const { file, ms } of playwrightDurations(report)) durations.push({ file: `e2e/${file}`, ms });
   return tested(ended, fromPlaywright(report));
 }

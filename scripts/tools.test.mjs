@@ -11,6 +11,7 @@ import {
   slowestFiles,
   vitestDurations,
 } from './tally.mjs';
+import { readShard, rerunCommands } from './test-selection.mjs';
 
 describe('the closing line', () => {
   test('sums what vitest reports, and a file that did not load is a failure', () => {
@@ -109,4 +110,27 @@ test('the slowest files of both runners are listed together, with the tests of a
   const suites = [{ specs: [spec(2_000)], suites: [{ specs: [spec(1_000)] }] }];
   const durations = [...vitestDurations({ testResults }), ...playwrightDurations({ suites })];
   expect(slowestFiles(durations, 2)).toEqual(['    3.0 s  b.spec.ts', '    2.5 s  a.test.ts']);
+});
+
+describe('a part of the tests', () => {
+  test('is all of them, or the shard that TEST_SHARD names', () => {
+    expect(readShard(undefined)).toEqual({ index: 1, count: 1 });
+    expect(readShard('2/4')).toEqual({ index: 2, count: 4 });
+    for (const bad of ['2', '0/4', '5/4', '1/0', '1.5/2', '1/2/3', 'half'])
+      expect(readShard(bad)).toEqual({
+        error: expect.stringContaining(`TEST_SHARD is "${bad}": expected I/N`),
+      });
+  });
+
+  test('that failed is run again by one command for each runner', () => {
+    expect(
+      rerunCommands(['src/a.test.ts', 'e2e/b.spec.ts', 'e2e/b.spec.ts', 'tests/c.test.ts'], true),
+    ).toEqual([
+      'TEST_ALL=1 npm run unit -- src/a.test.ts tests/c.test.ts',
+      'TEST_ALL=1 npm run e2e -- e2e/b.spec.ts',
+    ]);
+    expect(rerunCommands(['e2e/b.spec.ts'], false)).toEqual([
+      'npm run e2e -- e2e/b.spec.ts --grep-invert @full',
+    ]);
+  });
 });
