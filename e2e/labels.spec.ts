@@ -89,7 +89,7 @@ for (const [index, story] of [...CLICKED, ...CLICKED].entries())
     await expectWholeLabels(page, story);
   });
 
-freshTest('a label that is cut or covered is found', async ({ page }) => {
+freshTest('a label that is cut or lies on another is found', async ({ page }) => {
   await watchCanvases(page);
   await open(page, '#/a-store-dies?t=4.6s');
   await page.addStyleTag({
@@ -99,4 +99,23 @@ freshTest('a label that is cut or covered is found', async ({ page }) => {
   const faults = await badLabels(page);
   expect(faults).toContain('cut off: "Region 1"');
   expect(faults.join()).toMatch(/"Write latency" on "dot: a write/);
+});
+
+freshTest('a label under an element, an SVG shape or paint on a canvas is found', async ({ page }) => {
+  await page.setContent(`
+    <style>p { position: relative } p > * { position: absolute; inset: 0; width: 30px; height: 20px; pointer-events: none }</style>
+    <p>first<i style="background: red"></i></p>
+    <p>second<svg><rect width="30" height="20" /></svg></p>
+    <p>third<canvas></canvas></p>
+    <svg><text y="20">fourth</text><circle cx="15" cy="15" r="9" /></svg>
+    <p>tinted<i style="background: red; opacity: 0.2"></i></p>
+    <p>on top<i style="background: red; z-index: -1"></i></p>
+    <p>unpainted<canvas></canvas></p>
+    <script>document.querySelector('canvas').getContext('2d').fillRect(0, 0, 300, 150)</script>`);
+  expect(await badLabels(page)).toEqual([
+    '"first" under i',
+    '"second" under rect',
+    '"third" under canvas',
+    '"fourth" under circle',
+  ]);
 });

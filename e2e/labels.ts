@@ -63,100 +63,174 @@ export async function expectWholeLabels(page: Page, where: string): Promise<void
   await settles.poll(() => badLabels(page), where).toEqual([]);
 }
 
+/** One line of text, trimmed to the part that its ancestors show. */
+interface Label extends Box {
+  element: Element;
+  /** Null for text on a canvas. */
+  source: Node | null;
+  /** The sticky part that it belongs to. Other text may scroll under that part. */
+  layer: Element | null;
+  wholeWidth: number;
+  isCut: boolean;
+}
+
+/** By how many pixels a label may cross an edge or another label. */
+const SLACK = 2.5;
+
 /**
- * Labels of DOM, SVG and canvas that are cut off, lie on each other or touch a verb's border, one line for each.
+ * Labels of DOM, SVG and canvas that are cut off, lie on each other, lie under a shape or touch a verb's border, one line for each.
  * The story's title may be shortened to 140 px, and any other text if half of it shows and a tooltip has all of it.
+ * Text inside the elements that `shortened` selects may end in an ellipsis anywhere. Text on a canvas needs `watchCanvases`.
  */
-export function badLabels(page: Page): Promise<string[]> {
-  return page.evaluate(() => {
-    const SLACK = 2.5;
-    const faults = new Set<string>();
-    const boxes: (Box & { source: Node | null; layer: Element | null })[] = [];
-    const isSeen = (element: Element) =>
-      element.checkVisibility({ opacityProperty: true, visibilityProperty: true });
+export async function badLabels(page: Page, shortened = ':not(*)'): Promise<string[]> {
+  // One script, so that the page cannot paint between measuring and judging.
+  const faults = await page.evaluate<string[]>(`{
+    const labels = (${String(visibleLabels)})(${SLACK});
+    [...(${String(misplaced)})(labels, ${SLACK}, ${JSON.stringify(shortened)}), ...(${String(covered)})(labels)];
+  }`);
+  return [...new Set(faults)];
+}
 
-    /** Trims a box to what its ancestors show. Null if that is nothing; else whether an edge that cannot scroll cuts it. */
-    const clip = (box: Box, element: Element): boolean | null => {
-      let isCut = false;
-      for (let at: Element | null = element; at !== null; at = at.parentElement) {
-        const { overflowX, overflowY, display, clipPath } = getComputedStyle(at);
-        // A button for the keyboard is hidden like this until it has the focus.
-        if (clipPath === 'inset(50%)') return null;
-        const clips = at.matches('canvas') || overflowX !== 'visible' || overflowY !== 'visible';
-        if (!clips || display === 'contents') continue;
-        const { left, right, top, bottom, width } = at.getBoundingClientRect();
-        // Words for screen readers stand in a box of one pixel.
-        if (width <= 2) return null;
-        isCut ||= !/auto|scroll/.test(overflowX) && (box.left < left - SLACK || box.right > right + SLACK);
-        isCut ||= !/auto|scroll/.test(overflowY) && (box.top < top - SLACK || box.bottom > bottom + SLACK);
-        Object.assign(box, {
-          left: Math.max(box.left, left),
-          right: Math.min(box.right, right),
-          top: Math.max(box.top, top),
-          bottom: Math.min(box.bottom, bottom),
-        });
-        if (box.right <= box.left || box.bottom <= box.top) return null;
-      }
-      return isCut || box.left < -SLACK || box.right > innerWidth + SLACK;
-    };
-    /** What scrolls passes under a sticky part, which hides it. */
-    const layerOf = (element: Element | null): Element | null =>
-      element === null || getComputedStyle(element).position === 'sticky'
-        ? element
-        : layerOf(element.parentElement);
-    const marginIn = (frame: DOMRect, { left, right, top, bottom }: Box) =>
-      Math.min(left - frame.left, frame.right - right, top - frame.top, frame.bottom - bottom);
-    const take = (box: Box, element: Element, source: Node | null = null) => {
-      const whole = box.right - box.left;
-      const isCut = clip(box, element);
-      if (isCut === null) return;
-      const shows = box.right - box.left;
-      const isAllowed =
-        element.closest('h1') === null
-          ? element.closest('[title]') !== null && shows > whole / 2
-          : shows >= 140;
-      if (isCut && !isAllowed) faults.add(`cut off: "${box.words}"`);
-      const verb = element.closest('.story-verb')?.getBoundingClientRect();
-      if (verb !== undefined && marginIn(verb, box) < SLACK) faults.add(`on its border: "${box.words}"`);
-      boxes.push({ ...box, source, layer: layerOf(element) });
-    };
+// The functions below run in the page, so they can use nothing else of this file.
 
-    const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
-    for (let node = walker.nextNode(); node !== null; node = walker.nextNode()) {
-      const [words, element] = [(node.textContent ?? '').trim(), node.parentElement];
-      if (
-        words === '' ||
-        element === null ||
-        element.closest('select, script, style, title, textarea') !== null ||
-        !isSeen(element)
-      )
-        continue;
-      const range = document.createRange();
-      const from = (node.textContent ?? '').indexOf(words);
-      range.setStart(node, from);
-      range.setEnd(node, from + words.length);
-      // The letters are lower than their line.
-      for (const { left, right, top, height } of [...range.getClientRects()].filter(({ width }) => width > 1))
-        take({ words, left, right, top: top + 0.19 * height, bottom: top + 0.81 * height }, element, node);
+function visibleLabels(slack: number): Label[] {
+  const labels: Label[] = [];
+  const isSeen = (element: Element) =>
+    element.checkVisibility({ opacityProperty: true, visibilityProperty: true });
+
+  /** Trims a box to what its ancestors show. Null if that is nothing; else whether an edge that cannot scroll cuts it. */
+  const clip = (box: Box, element: Element): boolean | null => {
+    let isCut = false;
+    for (let at: Element | null = element; at !== null; at = at.parentElement) {
+      const { overflowX, overflowY, display, clipPath } = getComputedStyle(at);
+      // A button for the keyboard is hidden like this until it has the focus.
+      if (clipPath === 'inset(50%)') return null;
+      const clips = at.matches('canvas') || overflowX !== 'visible' || overflowY !== 'visible';
+      if (!clips || display === 'contents') continue;
+      const { left, right, top, bottom, width } = at.getBoundingClientRect();
+      // Words for screen readers stand in a box of one pixel.
+      if (width <= 2) return null;
+      isCut ||= !/auto|scroll/.test(overflowX) && (box.left < left - slack || box.right > right + slack);
+      isCut ||= !/auto|scroll/.test(overflowY) && (box.top < top - slack || box.bottom > bottom + slack);
+      Object.assign(box, {
+        left: Math.max(box.left, left),
+        right: Math.min(box.right, right),
+        top: Math.max(box.top, top),
+        bottom: Math.min(box.bottom, bottom),
+      });
+      if (box.right <= box.left || box.bottom <= box.top) return null;
     }
-    for (const canvas of [...document.querySelectorAll<Lettered>('canvas')].filter(isSeen)) {
-      const { x, y, width } = canvas.getBoundingClientRect();
-      const k = width / canvas.width;
-      for (const { words, left, right, top, bottom } of canvas.texts ?? [])
-        take(
-          { words, left: x + left * k, right: x + right * k, top: y + top * k, bottom: y + bottom * k },
-          canvas,
-        );
-    }
-    const overlap = (a: Box, b: Box) =>
-      Math.min(a.right, b.right) - Math.max(a.left, b.left) > SLACK &&
-      Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > SLACK;
-    // A text with an ellipsis has two boxes: the whole, and the part that shows.
-    const canCollide = (a: (typeof boxes)[number], b: typeof a) =>
-      a.layer === b.layer && (a.source === null || a.source !== b.source);
-    for (const [i, a] of boxes.entries())
-      for (const b of boxes.slice(i + 1).filter((other) => canCollide(a, other) && overlap(a, other)))
-        faults.add(`"${a.words}" on "${b.words}"`);
-    return [...faults];
+    return isCut || box.left < -slack || box.right > innerWidth + slack;
+  };
+  const layerOf = (element: Element | null): Element | null =>
+    element === null || getComputedStyle(element).position === 'sticky'
+      ? element
+      : layerOf(element.parentElement);
+  const take = (box: Box, element: Element, source: Node | null = null) => {
+    const wholeWidth = box.right - box.left;
+    const isCut = clip(box, element);
+    if (isCut !== null) labels.push({ ...box, element, source, wholeWidth, isCut, layer: layerOf(element) });
+  };
+
+  const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
+  for (let node = walker.nextNode(); node !== null; node = walker.nextNode()) {
+    const [words, element] = [(node.textContent ?? '').trim(), node.parentElement];
+    if (
+      words === '' ||
+      element === null ||
+      element.closest('select, script, style, title, textarea') !== null ||
+      !isSeen(element)
+    )
+      continue;
+    const range = document.createRange();
+    const from = (node.textContent ?? '').indexOf(words);
+    range.setStart(node, from);
+    range.setEnd(node, from + words.length);
+    // The letters are lower than their line.
+    for (const { left, right, top, height } of [...range.getClientRects()].filter(({ width }) => width > 1))
+      take({ words, left, right, top: top + 0.19 * height, bottom: top + 0.81 * height }, element, node);
+  }
+  for (const canvas of [...document.querySelectorAll<Lettered>('canvas')].filter(isSeen)) {
+    const { x, y, width } = canvas.getBoundingClientRect();
+    const k = width / canvas.width;
+    for (const { words, left, right, top, bottom } of canvas.texts ?? [])
+      take(
+        { words, left: x + left * k, right: x + right * k, top: y + top * k, bottom: y + bottom * k },
+        canvas,
+      );
+  }
+  return labels;
+}
+
+function misplaced(labels: readonly Label[], slack: number, shortened: string): string[] {
+  const faults = document.documentElement.scrollWidth > innerWidth + 1 ? ['the page scrolls sideways'] : [];
+  const hasEllipsis = (element: Element | null): boolean => {
+    if (element === null) return false;
+    const { textOverflow, webkitLineClamp } = getComputedStyle(element);
+    return textOverflow === 'ellipsis' || webkitLineClamp !== 'none' || hasEllipsis(element.parentElement);
+  };
+  const mayBeCut = ({ element, left, right, wholeWidth }: Label) => {
+    if (element.closest(shortened) !== null && hasEllipsis(element)) return true;
+    if (element.closest('h1') !== null) return right - left >= 140;
+    return element.closest('[title]') !== null && right - left > wholeWidth / 2;
+  };
+  const marginIn = (frame: DOMRect, { left, right, top, bottom }: Box) =>
+    Math.min(left - frame.left, frame.right - right, top - frame.top, frame.bottom - bottom);
+  const overlap = (a: Box, b: Box) =>
+    Math.min(a.right, b.right) - Math.max(a.left, b.left) > slack &&
+    Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > slack;
+  // A text with an ellipsis has two boxes: the whole, and the part that shows.
+  const canCollide = (a: Label, b: Label) =>
+    a.layer === b.layer && (a.source === null || a.source !== b.source);
+  for (const [i, label] of labels.entries()) {
+    if (label.isCut && !mayBeCut(label)) faults.push(`cut off: "${label.words}"`);
+    const verb = label.element.closest('.story-verb')?.getBoundingClientRect();
+    if (verb !== undefined && marginIn(verb, label) < slack) faults.push(`on its border: "${label.words}"`);
+    for (const other of labels.slice(i + 1).filter((each) => canCollide(label, each) && overlap(label, each)))
+      faults.push(`"${label.words}" on "${other.words}"`);
+  }
+  return faults;
+}
+
+/** DOM and SVG text of which a tenth or more lies under an opaque element, or under paint on a canvas. */
+function covered(labels: readonly Label[]): string[] {
+  const [SAMPLES, OPAQUE] = [20, 0.6];
+  const alphaOf = (colour: string) =>
+    colour === 'none' ? 0 : Number(/(?:rgba\(.*,|\/) *([\d.]+)\)/.exec(colour)?.[1] ?? 1);
+  const alphaAt = (element: Element, x: number, y: number) => {
+    const { fill, fillOpacity, stroke, strokeOpacity, backgroundColor } = getComputedStyle(element);
+    if (element instanceof SVGGeometryElement)
+      return fill === 'none' ? Number(strokeOpacity) * alphaOf(stroke) : Number(fillOpacity) * alphaOf(fill);
+    if (!(element instanceof HTMLCanvasElement)) return alphaOf(backgroundColor);
+    const box = element.getBoundingClientRect();
+    const k = element.width / box.width;
+    return (
+      (element.getContext('2d')?.getImageData((x - box.x) * k, (y - box.y) * k, 1, 1).data[3] ?? 0) / 255
+    );
+  };
+  /** A sticky part is meant to hide what scrolls under it, so it counts as transparent. */
+  const opacityOver = (text: Element, element: Element | null): number => {
+    if (element === null || element.contains(text)) return 1;
+    const { opacity, position } = getComputedStyle(element);
+    return position === 'sticky' ? 0 : Number(opacity) * opacityOver(text, element.parentElement);
+  };
+  // Hit testing skips the elements that ignore the pointer.
+  const style = document.head.appendChild(document.createElement('style'));
+  style.textContent = '* { pointer-events: visiblePainted !important }';
+  const faults = labels.flatMap(({ words, element, source, left, right, top, bottom }) => {
+    // Hit testing rounds to pixels, so a sliver at the edge of a scrolling pane would seem to lie under its neighbour.
+    if (source === null || Math.min(right - left, bottom - top) <= 4) return [];
+    const covers = Array.from({ length: SAMPLES }, (_, i) => {
+      const x = left + ((i + 0.5) * (right - left)) / SAMPLES;
+      const y = top + ((1 + (i % 3)) * (bottom - top)) / 4;
+      const stack = document.elementsFromPoint(x, y);
+      const above = stack.slice(0, Math.max(0, stack.indexOf(element)));
+      return above.find((each) => opacityOver(element, each) * alphaAt(each, x, y) > OPAQUE) ?? [];
+    }).flat();
+    const [cover] = covers;
+    if (cover === undefined || covers.length < SAMPLES / 10) return [];
+    return `"${words}" under ${[cover.localName, ...cover.classList].join('.')}`;
   });
+  style.remove();
+  return faults;
 }

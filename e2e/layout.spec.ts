@@ -13,9 +13,11 @@ import {
   thing,
   TOOL_NAMES,
 } from './helpers.ts';
-import { unreadable } from './unreadable.ts';
+import { badLabels } from './labels.ts';
 
 const SHOTS = '.reports/shots';
+/** The tools' tables shorten their cells. */
+const DOCK = '.dock';
 const SIZES = [
   { width: 1440, height: 900 },
   { width: 1280, height: 720 },
@@ -37,7 +39,7 @@ test('all text can be read, at every size @full', async ({ page }) => {
     const expectReadable = async (what: string) => {
       const name = `${size.width}-${theme}-${what.toLowerCase()}`;
       if (TEST_ALL) await page.screenshot({ path: `${SHOTS}/${name}.png` });
-      expect.soft(await unreadable(page), name).toEqual([]);
+      expect.soft(await badLabels(page, DOCK), name).toEqual([]);
     };
     await page.emulateMedia({ colorScheme: theme });
     await showStory(page, size, null);
@@ -65,12 +67,12 @@ test('all Chinese can be read, at every size @full', async ({ page }) => {
     await showStory(page, size, 'region:4');
     await expect(page.locator('[data-caption]')).toContainText('分裂');
     if (TEST_ALL) await page.screenshot({ path: `${SHOTS}/${size.width}-zh.png` });
-    expect.soft(await unreadable(page), `${size.width}`).toEqual([]);
+    expect.soft(await badLabels(page, DOCK), `${size.width}`).toEqual([]);
     for (const view of TOOLS) {
       await page.evaluate((id) => window.raftide.show({ view: id }), view);
       await expect(page.locator('.dock-tool [data-view]').first()).toBeVisible();
       await painted(page);
-      expect.soft(await unreadable(page), `${size.width}-${view}`).toEqual([]);
+      expect.soft(await badLabels(page, DOCK), `${size.width}-${view}`).toEqual([]);
     }
   }
 });

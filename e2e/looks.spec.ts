@@ -17,7 +17,7 @@ import {
   test,
   thing,
 } from './helpers.ts';
-import { unreadable } from './unreadable.ts';
+import { badLabels } from './labels.ts';
 
 /** Links, calls, embeds and keys that are published, and so must go on working. Their names are spelled out here for that reason. */
 
@@ -210,7 +210,7 @@ for (const [query, parts] of partOf([
       await expect(mark.first(), part).toBeVisible({ visible: parts.some((each) => each === part) });
     await expect(page.getByRole('button', { name: /^Fast/ })).toBeInViewport({ ratio: 1 });
     await expect(view(page, 'timeline')).toBeInViewport({ ratio: 1 });
-    expect(await unreadable(page)).toEqual([]);
+    expect(await badLabels(page)).toEqual([]);
   });
 
 test('an embed shows any tool alone, whatever its link says of the dock', async ({ page }) => {

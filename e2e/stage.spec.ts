@@ -1,6 +1,6 @@
 import { partOf } from '../tests/matrix.ts';
 import { expect, open, pause, seek, freshTest } from './helpers.ts';
-import { unreadable } from './unreadable.ts';
+import { badLabels } from './labels.ts';
 
 const caption = '[data-caption]';
 
@@ -32,7 +32,7 @@ for (const [name, width, height, letters] of partOf([
       await page.mouse.move(300, 300);
       await page.mouse.move(320, 320);
       await expect(page.locator('.story-play')).toBeVisible();
-      expect(await unreadable(page)).toEqual([]);
+      expect(await badLabels(page)).toEqual([]);
     },
   );
 

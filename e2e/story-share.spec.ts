@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { expect, open, pause, seek, freshTest as test } from './helpers.ts';
-import { unreadable } from './unreadable.ts';
+import { badLabels } from './labels.ts';
 
 const SENTENCE = '[data-caption], .story-steps button';
 
@@ -106,5 +106,5 @@ test('an embedded story fits its frame and answers a verb', async ({ page }) => 
   await page.screenshot({ path: test.info().outputPath('embed.png') });
   for (const verb of [/^Split/, /^Merge/, /^Move leader/, /^Kill capture/, /^HLC/, 'Undo'])
     await expect(page.getByRole('button', { name: verb })).toBeInViewport({ ratio: 1 });
-  expect(await unreadable(page)).toEqual([]);
+  expect(await badLabels(page)).toEqual([]);
 });

@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 import { axeOn } from './axe.ts';
 import { expect, frameOf, freshTest, open, openMenu, pause, seek, test, upstream } from './helpers.ts';
-import { unreadable } from './unreadable.ts';
+import { badLabels } from './labels.ts';
 
 const caption = (page: Page) => page.locator('[data-caption]');
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name });
@@ -202,7 +202,7 @@ for (const [name, width, height] of [
       .getByRole('main')
       .evaluate((main) => [main.scrollWidth - main.clientWidth, main.scrollHeight - main.clientHeight]);
     expect(overflow).toEqual([0, 0]);
-    expect(await unreadable(page)).toEqual([]);
+    expect(await badLabels(page)).toEqual([]);
     const { violations } = await axeOn(page).analyze();
     expect(violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html}`)).toEqual([]);
     // A narrow page has the choice of timestamps only in Menu.

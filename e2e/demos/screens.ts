@@ -1,6 +1,6 @@
 import type { Demo } from '../../src/playwright/index.ts';
 import { expect } from '../helpers.ts';
-import { unreadable } from '../unreadable.ts';
+import { badLabels } from '../labels.ts';
 
 /** A phone, an embed, a screen. */
 const SCREENS = [
@@ -24,6 +24,6 @@ export async function onAllScreens(demo: Demo, name: string): Promise<void> {
         .filter((box) => box.scrollHeight > box.clientHeight)
         .map((box) => `${box.className || 'the page'} scrolls by ${box.scrollHeight - box.clientHeight} px`),
     );
-    expect.soft([...(await unreadable(page)), ...scrolls], `${name} at ${size.width} px`).toEqual([]);
+    expect.soft([...(await badLabels(page, 'body')), ...scrolls], `${name} at ${size.width} px`).toEqual([]);
   }
 }
