@@ -79,5 +79,5 @@ test('what has arrived stays in the inspector with the reason why nothing can be
   await actions(page).click();
   const drop = page.getByRole('menuitem', { name: /^Drop this message/ });
   await expect(drop).toHaveAttribute('aria-disabled', 'true');
-  await expect(drop).toContainText('it is no longer in flight');
+  await expect(drop).toContainText('is not in flight');
 });

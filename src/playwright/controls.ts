@@ -116,6 +116,11 @@ export class Controls {
       .first()
       .waitFor({ timeout: this.timeoutMs })
       .catch(() => Promise.reject(new DemoError(`${step}: ${ref} has no menu in this view`)));
+    // Rows are busy until the engine has judged them.
+    await this.page
+      .locator('[role=menuitem][aria-busy=true]')
+      .first()
+      .waitFor({ state: 'detached', timeout: this.timeoutMs });
     const read = await items.evaluateAll((all: HTMLElement[]) =>
       all.map((item) => ({
         words: item.firstChild?.textContent ?? '',

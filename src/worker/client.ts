@@ -85,6 +85,7 @@ class Client implements EngineClient {
   step: Calls['step'] = (...args) => this.show(async () => this.remote.step(...args));
   act: Calls['act'] = (...args) => this.change(async () => this.remote.act(...args));
   rewrite: Calls['rewrite'] = (...args) => this.change(async () => this.remote.rewrite(...args));
+  impossible: Calls['impossible'] = (...args) => this.call(async () => this.remote.impossible(...args));
   inspect: Calls['inspect'] = (...args) => this.call(async () => this.remote.inspect(...args));
   log: Calls['log'] = (...args) => this.call(async () => this.remote.log(...args));
   trace: Calls['trace'] = (...args) => this.call(async () => this.remote.trace(...args));

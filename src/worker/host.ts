@@ -199,6 +199,8 @@ export class EngineHost<F, M> implements EngineCalls<F, M> {
       lines: log.lines.map(({ record, count }) => ({ record: withoutBytes(record, false), count })),
     };
   };
+  impossible: EngineCalls['impossible'] = async (actions) =>
+    actions.map((action) => this.engine.impossible(action));
   summary: EngineCalls['summary'] = async (from, to) => this.engine.summary(from, to);
   series: EngineCalls['series'] = async (from, to, points) => this.engine.series(from, to, points);
   journal: EngineCalls['journal'] = async (...args) => this.engine.journal(...args);

@@ -75,6 +75,8 @@ export interface EngineCalls<F = Frame, M = readonly MarkRow[]> {
    * stands before that difference when it was behind it. Fails when a command is outside of the run.
    */
   rewrite(commands: readonly ScenarioCommand[]): Promise<Result<Changed<F, M>, Refused>>;
+  /** Why each action would be refused at the cursor; null where it would not. */
+  impossible(actions: readonly Action[]): Promise<readonly (RefusalStatement | null)[]>;
   inspect(ref: EntityRef): Promise<Inspection | null>;
   trace(filter: TraceFilter): Promise<TraceWindow>;
   /** The transactions that the stage tells of, up to a moment. `followed` is a name or a start ts. */

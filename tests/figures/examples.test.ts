@@ -7,8 +7,8 @@ import { layoutOf, ownTimersOf } from '../../src/scenario/layouts/layout.ts';
 import { withTimers } from '../../src/scenario/document/with-timers.ts';
 import { refTo } from '../../src/ui/base/refs.ts';
 import { toldOf } from '../../src/ui/narration/testing.ts';
-import { likelyOffers } from '../../src/ui/offers/likely.ts';
 import { say } from '../../src/ui/strings/index.ts';
+import { quickButtons } from '../offers.ts';
 import { engineOf } from './moment.ts';
 
 /** A story at a moment, with clicks in place of the rest of its script. */
@@ -44,9 +44,9 @@ test('an outage does not begin before the kill', () => {
 });
 
 test('without a syncpoint undo has no figure, and a lost store offers no restart', () => {
-  const { engine, frame } = momentOf('dr-undo', 2, '1.6s disaster');
+  const { engine } = momentOf('dr-undo', 2, '1.6s disaster');
   expect(engine.summary(0, engine.at).figures).toMatchObject({ atRiskMs: null, rpoMs: null });
-  expect(likelyOffers(frame, refTo.store(3)).map(({ action }) => action.do)).not.toContain('restart');
+  expect(quickButtons(engine, refTo.store(3)).map(({ action }) => action.do)).not.toContain('restart');
 });
 
 test('learners have no vote, and a bill does not outlive the writes', () => {

@@ -13,10 +13,10 @@ import { refTo } from '../../src/ui/base/refs.ts';
 import { clientVerb } from '../../src/ui/narration/client-verb.ts';
 import { verbsFor } from '../../src/ui/narration/design-verbs/table.ts';
 import { chosenRegion, verbsOf } from '../../src/ui/narration/verbs.ts';
-import { likelyOffers } from '../../src/ui/offers/likely.ts';
 import { balanceOffers } from '../../src/ui/offers/store-offers.ts';
 import { designOf } from '../../src/scenario/library/design-of.ts';
 import { kindsToKeep } from '../../src/ui/subjects/for-story.ts';
+import { quickButtons } from '../offers.ts';
 
 /** The first screen, the five designs, and stories with other loads and clusters. None moves a clock. */
 const STORIES = [
@@ -72,7 +72,7 @@ export function drawMoment(seed: number, mayTouch = true) {
   for (const { afterMs, isVerb, which } of clicks) {
     wait(afterMs);
     const [verbs, likely] = [verbClicks(engine), likelyClicks(engine)];
-    refused.push(...[...verbs, ...likely].flat().filter((action) => engine.impossible(action) !== null));
+    refused.push(...verbs.flat().filter((action) => engine.impossible(action) !== null));
     const offered = isVerb && verbs.length > 0 ? verbs : likely;
     for (const action of offered[which % offered.length] ?? [])
       click(engine, action, { keeps: 'repairs', continues: 'always' });
@@ -122,6 +122,6 @@ function likelyClicks(engine: EngineCore): Action[][] {
     ({ kind }) => kind === 'store' || kind === 'pd' || kind === 'capture',
   );
   return [...servers.map(({ id }) => refTo.process(id)), ...frame.azs.map(({ id }) => refTo.zone(id))]
-    .flatMap((ref) => likelyOffers(frame, ref))
+    .flatMap((ref) => quickButtons(engine, ref, frame))
     .map(({ action }) => [action]);
 }

@@ -8,7 +8,7 @@ import { toldOf } from '../../src/ui/narration/testing.ts';
 import { chosenRegion, verbsOf } from '../../src/ui/narration/verbs.ts';
 import type { VerbId } from '../../src/ui/narration/verbs.ts';
 import { waysOutOf } from '../../src/ui/narration/ways-out.ts';
-import { likelyOffers } from '../../src/ui/offers/likely.ts';
+import { quickButtons } from '../offers.ts';
 
 const FIRST = storyOf('a-store-dies', { commands: [] });
 
@@ -80,7 +80,7 @@ test.each([
   const take = (label: string) =>
     engine.act(
       must(
-        likelyOffers(engine.frame(), ref).find((each) => each.label === label),
+        quickButtons(engine, ref).find((each) => each.label === label),
         label,
       ).action,
     ).ok;

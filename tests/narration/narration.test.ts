@@ -8,6 +8,7 @@ import { refTo } from '../../src/ui/base/refs.ts';
 import { isReady } from '../../src/ui/offers/offer.ts';
 import { allOffers, offersFor } from '../../src/ui/offers/offers.ts';
 import { toldOf } from '../../src/ui/narration/testing.ts';
+import { judgedBy } from '../offers.ts';
 import { partOf, TEST_ALL } from '../matrix.ts';
 
 const CLICK_US = 1_300_000;
@@ -74,7 +75,7 @@ test.each(partOf(STORIES, 5))(
     const frame = engine.frame();
     const before = toldOf(engine, story, 0).plain;
     const message = offersFor(frame, refTo.message(frame.flights[0]?.id ?? 0));
-    const offers = [...allOffers(frame), ...message]
+    const offers = judgedBy(engine, [...allOffers(frame), ...message])
       .filter(isReady)
       .filter(({ impossible }) => impossible === '');
     expect(offers.length).toBeGreaterThan(10);
@@ -84,8 +85,7 @@ test.each(partOf(STORIES, 5))(
       if (isSampled && taken.filter((kind) => kind === kindOf(action)).length >= OF_A_KIND) continue;
       engine.rewrite(script);
       engine.seek(at);
-      // The engine has the last word on an offer, and its refusal is shown as a notice.
-      if (!engine.act(action).ok) continue;
+      expect(engine.act(action), words).toEqual({ ok: true, value: null });
       engine.advance(at + 10_000);
       const told = [toldOf(engine, story, 0).plain];
       taken.push(kindOf(action));

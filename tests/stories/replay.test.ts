@@ -8,7 +8,6 @@ import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { CATALOGUE } from '../../src/scenario/library/catalogue.ts';
 import { holdsUntil } from '../../src/ui/narration/script.ts';
 import { toldOf } from '../../src/ui/narration/testing.ts';
-import { isPossible } from '../../src/ui/offers/possible.ts';
 import { GOLDEN_MS, readGolden, runDigestOf, THOROUGH } from '../goldens.ts';
 import { partOf } from '../matrix.ts';
 
@@ -71,7 +70,7 @@ function expectSuggestionsToBePossible(engine: Engine): void {
     const { tryNext } = engine.caption();
     const action = parseAction(tryNext);
     // Only an open-ended engine goes on after the end; `free-play.test.ts` clicks there.
-    if (engine.ended || !action.ok || !isPossible(engine.frame(), action.value)) continue;
+    if (engine.ended || !action.ok || engine.impossible(action.value) !== null) continue;
     expect(engine.act(action.value), `${tryNext} at ${at} µs`).toEqual({ ok: true, value: null });
     engine.rewrite(commands);
   }

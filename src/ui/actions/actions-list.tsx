@@ -1,3 +1,4 @@
+import { useState } from 'react';
 import type { EntityRef } from '../../model/inspection.ts';
 import { messageOf } from '../base/refs.ts';
 import { CLIENT_REF } from '../narration/client-verb.ts';
@@ -13,8 +14,12 @@ import { say } from '../strings/index.ts';
 import { hasSorter } from '../subjects/sorter-key.ts';
 import { Menu, MenuItem, MenuLabel, MenuSeparator } from '../widgets/menu.tsx';
 import { useRealIds } from '../widgets/use-ids.ts';
-import { takeOffer } from './take-offer.ts';
+import { OfferItems } from './offer-items.tsx';
 import { clientVerbsIn, takeVerb } from './take-verb.ts';
+
+const GROUPS = ['messages', 'reads', 'regions', 'processes', 'faults', 'data'] as const;
+/** A narrower window may have no room for the menu on either side of the pointer. */
+const BESIDE_MIN_PX = 860;
 
 interface Props {
   readonly target: EntityRef;
@@ -27,26 +32,25 @@ interface Props {
 }
 
 /** What can be done to `target`, at a point of the window. */
-export function ActionsList({ target, verbs: given, at, byKeyboard, side = 'right', onClose }: Props) {
-  const page = usePage();
-  const { store, controller } = page;
-  const frame = frameWithMessage(store.getState(), target);
+export function ActionsList({ target: wanted, verbs: given, at, byKeyboard, side, onClose }: Props) {
+  const { store, controller } = usePage();
+  // The menu keeps its subject while the run plays on.
+  const [target] = useState(wanted);
+  const [frame] = useState(() => frameWithMessage(store.getState(), target));
   const verbs = given ?? (target === CLIENT_REF ? clientVerbsIn(store.getState()) : []);
   const named = useRealIds();
   if (frame === null) return null;
-  const offers = offersFor(frame, target);
-
+  const offers = offersFor(frame, target).toSorted(
+    (a, b) => GROUPS.indexOf(a.group) - GROUPS.indexOf(b.group),
+  );
   const name = named(describe(frame, target)?.name ?? '');
-  const groups = (['messages', 'reads', 'regions', 'processes', 'faults', 'data'] as const)
-    .map((group) => offers.filter((offer) => offer.group === group))
-    .filter((group) => group.length > 0);
   return (
     <Menu
       label={say.menu.title(name)}
       place={{ position: 'fixed', left: at.x, top: at.y }}
       byKeyboard={byKeyboard}
-      side={side}
-      className="max-h-[70vh] overflow-y-auto"
+      side={side ?? (window.innerWidth < BESIDE_MIN_PX ? 'bottom' : 'right')}
+      className="offer-menu"
       onClose={onClose}
     >
       {verbs.map((verb) => (
@@ -94,25 +98,8 @@ export function ActionsList({ target, verbs: given, at, byKeyboard, side = 'righ
           {say.story.verbs.everything}
         </MenuItem>
       )}
-      {groups.map((group) => (
-        <div key={group[0]?.group}>
-          <MenuSeparator className="mx-2 my-1 h-px bg-hairline" />
-          {group.map((offer) => (
-            <MenuItem
-              key={offer.words}
-              className="menu-item"
-              data-action={offer.asks === null ? JSON.stringify(offer.action) : undefined}
-              disabled={offer.impossible !== ''}
-              onSelect={() => takeOffer(page, offer)}
-            >
-              {named(offer.words)}
-              {offer.impossible !== '' && (
-                <span className="text-2xs text-ink-3">{named(offer.impossible)}</span>
-              )}
-            </MenuItem>
-          ))}
-        </div>
-      ))}
+      {offers.length > 0 && <MenuSeparator className="mx-2 my-1 h-px bg-hairline" />}
+      <OfferItems offers={offers} />
     </Menu>
   );
 }

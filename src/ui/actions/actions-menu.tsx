@@ -61,7 +61,7 @@ export function ActionsMenu({
       {children}
       {opened !== null && (
         <Suspense fallback={null}>
-          <ActionsList {...opened} onClose={() => setOpened(null)} />
+          <ActionsList key={opened.target} {...opened} onClose={() => setOpened(null)} />
         </Suspense>
       )}
     </div>

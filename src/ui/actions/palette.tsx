@@ -7,7 +7,7 @@ import { libraryList } from '../../scenario/library/index.ts';
 import { isDisabled, nameOfVerb } from '../narration/verbs.ts';
 import { allOffers, offersFor } from '../offers/offers.ts';
 import type { Offer } from '../offers/offer.ts';
-import { isReady, textToFinish } from '../offers/offer.ts';
+import { isReady, offer as readyOffer, textToFinish } from '../offers/offer.ts';
 import { refTo } from '../base/refs.ts';
 import { searchInPage } from '../base/story-search.ts';
 import { TOOL_KEYS } from '../base/tool-keys.ts';
@@ -20,6 +20,7 @@ import type { Page } from '../state/page.ts';
 import { showTool, toggleDock } from '../state/tools.ts';
 import { THEME_CHOICES } from '../theme/theme.ts';
 import { LANGUAGES, say, tellStory } from '../strings/index.ts';
+import { useJudged } from './judge.ts';
 import { rank } from './palette-rank.ts';
 import { takeOffer } from './take-offer.ts';
 import { clientVerbsIn, takeVerb } from './take-verb.ts';
@@ -29,6 +30,7 @@ interface Choice {
   readonly hint: string;
   readonly impossible: string;
   readonly group: keyof typeof say.palette.groups;
+  readonly offer?: Offer;
   readonly run: () => void;
 }
 
@@ -47,11 +49,12 @@ export function Palette() {
   const [text, setText] = useState(store.getState().paletteText);
   const close = () => store.setState({ paletteOpen: false, paletteText: '' });
   // What is offered is the moment at which the palette was opened: a list that changes under the eyes cannot be read.
-  const [actions] = useState(() => makeEntries(page, close, setText));
+  const [entries] = useState(() => makeEntries(page, close, setText));
+  const actions = useVerdicts(entries);
   const typed = parseAction(text.trim());
   // A name alone, such as `scan`, searches the list. With a space behind it, it is that action with its defaults.
   const looksTyped = /^[a-zA-Z]+ +[a-zA-Z]+=/.test(text.trim()) || (typed.ok && text.endsWith(' '));
-  const filter = useFilter(actions, text);
+  const filter = useFilter(entries, text);
   // Stories come last: a word in some description must not take Enter away from a command of that name.
   const groups = (Object.keys(say.palette.groups) as Choice['group'][]).toSorted(
     (a, b) => Number(a === 'stories') - Number(b === 'stories'),
@@ -102,19 +105,17 @@ export function Palette() {
                   value={valueOf(action)}
                   disabled={action.impossible !== ''}
                   onSelect={action.run}
-                  className={`menu-item ${action.impossible === '' ? '' : 'order-last'}`}
+                  className="menu-item offer-item"
+                  title={action.impossible}
                 >
                   <span className="flex items-baseline gap-3">
                     <span className="min-w-0 flex-1 truncate">{action.words}</span>
-                    {action.impossible !== '' ? (
-                      <span className="shrink-0 truncate text-2xs text-ink-3">{action.impossible}</span>
-                    ) : (
-                      // The words say the same: on a narrow page they have the whole line.
-                      <span className="num shrink-0 truncate text-2xs text-ink-3 max-sm:hidden">
-                        {action.hint}
-                      </span>
-                    )}
+                    {/* The words say the same: on a narrow page they have the whole line. */}
+                    <span className="num shrink-0 truncate text-2xs text-ink-3 max-sm:hidden">
+                      {action.hint}
+                    </span>
                   </span>
+                  <span className="truncate text-2xs leading-[14px]">{action.impossible}</span>
                 </Command.Item>
               ))}
             </Command.Group>
@@ -123,6 +124,13 @@ export function Palette() {
       </Command.List>
     </Command.Dialog>
   );
+}
+
+/** The choices, with the engine's verdict on those that are offers. */
+function useVerdicts(choices: readonly Choice[]): readonly Choice[] {
+  const offers = useMemo(() => choices.flatMap(({ offer }) => offer ?? []), [choices]);
+  const reasons = new Map(useJudged(offers)?.map(({ impossible }, i) => [offers[i], impossible]));
+  return choices.map((choice) => ({ ...choice, impossible: reasons.get(choice.offer) ?? choice.impossible }));
 }
 
 /** Stories are ranked by the library's search, and everything else by its words. */
@@ -138,6 +146,12 @@ function useFilter(choices: readonly Choice[], text: string): typeof rank {
   }, [choices, search, text]);
 }
 
+/** Lets the engine judge a choice whose hint is the text of an action. */
+function withOffer(choice: Choice): Choice {
+  const action = parseAction(choice.hint);
+  return action.ok ? { ...choice, offer: readyOffer('processes', action.value, choice.words, []) } : choice;
+}
+
 /** Everything that can be done at this moment, the selection's own actions first. */
 function makeEntries(page: Page, close: () => void, setText: (text: string) => void): readonly Choice[] {
   const { store, controller } = page;
@@ -148,6 +162,7 @@ function makeEntries(page: Page, close: () => void, setText: (text: string) => v
       words: offer.words,
       hint: formatAction(offer.action),
       impossible: offer.impossible,
+      offer,
       group,
       run: () => {
         if (isReady(offer)) {
@@ -192,7 +207,9 @@ function makeEntries(page: Page, close: () => void, setText: (text: string) => v
     // No menu has these, and nothing need be typed after their names.
     ...ACTIONS.filter(
       ({ id, params }) => params.length === 0 && others.every(({ action }) => action.do !== id),
-    ).map(({ id }) => plain('processes', say.palette.run(id), id, () => void controller.actText(id))),
+    ).map(({ id }) =>
+      withOffer(plain('processes', say.palette.run(id), id, () => void controller.actText(id))),
+    ),
     ...TOOLS.map((id) =>
       plain('go', say.palette.show(say.dock.tools[id]), TOOL_KEYS[id] ?? '', () => showTool(controller, id)),
     ),

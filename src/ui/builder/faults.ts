@@ -41,8 +41,14 @@ export interface Choice {
   readonly edit: Edit;
 }
 
-/** What a chip can do at `at`, where the run stands as `frame` shows it. What is impossible then is left out. */
-export function choicesOf(chip: Chip, scenario: ScenarioDoc, frame: Frame, at: SimTime): readonly Choice[] {
+/** What a chip can do at `at`, where the run stands as `frame` shows it. Of its `judged` offers, the refused ones are left out. */
+export function choicesOf(
+  chip: Chip,
+  judged: readonly ReadyOffer[],
+  scenario: ScenarioDoc,
+  frame: Frame,
+  at: SimTime,
+): readonly Choice[] {
   if (frame.run !== 'running') return [];
   const adding = (action: Action, words: string): Choice => ({
     words,
@@ -51,7 +57,7 @@ export function choicesOf(chip: Chip, scenario: ScenarioDoc, frame: Frame, at: S
   const steps = chip === 'repair' ? stepsOfAPerson(scenario, frame, at) : [];
   return [
     ...(chip === 'kill' ? cityLosses(scenario, frame, at) : []),
-    ...offersOf(chip, frame).map(({ action, words }) => adding(action, words)),
+    ...judged.filter(({ impossible }) => impossible === '').map(({ action, words }) => adding(action, words)),
     ...steps.map((action) => adding(action, stepWords({ at, ...action }, scenario.commands))),
   ];
 }
@@ -92,11 +98,11 @@ function stepsOfAPerson({ cluster, commands }: ScenarioDoc, frame: Frame, at: Si
   ];
 }
 
-function offersOf(chip: Chip, frame: Frame): readonly ReadyOffer[] {
+export function offersOf(chip: Chip, frame: Frame): readonly ReadyOffer[] {
   const rank = ({ action }: ReadyOffer): number => kindsOf(chip).indexOf(kindOf(action));
   return allOffers(frame)
     .filter(isReady)
-    .filter(({ action, impossible }) => impossible === '' && chipOf(action) === chip)
+    .filter(({ action }) => chipOf(action) === chip)
     .sort((a, b) => rank(a) - rank(b));
 }
 

@@ -1,15 +1,17 @@
 import { type ComponentProps, useRef, useState } from 'react';
 import { must } from '../../base/assert.ts';
+import { judge } from '../actions/judge.ts';
 import { clamp } from '../base/geometry.ts';
 import { withZoneNames } from '../base/zone-name.ts';
 import { type SimTime, US_PER_S } from '../../model/time.ts';
-import type { ScenarioCommand } from '../../scenario/document/document.ts';
+import type { ScenarioCommand, ScenarioDoc } from '../../scenario/document/document.ts';
 import { say } from '../strings/index.ts';
-import { type Chip, CHIP_IDS, type Choice, choicesOf } from './faults.ts';
+import { type Chip, CHIP_IDS, type Choice, choicesOf, offersOf } from './faults.ts';
 import { seconds, sentenceCase } from '../strings/format.ts';
 import { momentAt, xOf } from '../chart/time-scale.ts';
 import { stepWords } from '../state/command-words.ts';
 import { usePage } from '../state/context.ts';
+import type { Page } from '../state/page.ts';
 import { useSize } from '../widgets/layer.tsx';
 import { Menu, MenuItem, MenuLabel } from '../widgets/menu.tsx';
 import { TimersSwitch } from '../widgets/timers-switch.tsx';
@@ -28,7 +30,7 @@ type Open =
 
 /** The chart of the run, with its commands as flags, and the chips that are dropped on it to add one. */
 export function Timeline() {
-  const { controller, store } = usePage();
+  const page = usePage();
   const { scenario, moment, session } = useBuilder();
   const plot = useRef<HTMLDivElement>(null);
   const size = useSize(plot);
@@ -54,14 +56,12 @@ export function Timeline() {
   // What can be done is that of the run at that moment, so the stage shows it while the menu is open.
   const offer = async (chip: Chip, at: SimTime) => {
     await session.settled();
-    await controller.seek(at);
-    const { frame } = store.getState();
-    if (frame !== null)
-      setOpen({ is: 'offers', at, offers: choicesOf(chip, session.store.getState().scenario, frame, at) });
+    const offers = await choicesAt(page, chip, session.store.getState().scenario, at);
+    setOpen({ is: 'offers', at, offers });
   };
   const close = () => {
     setOpen(null);
-    if (!session.store.getState().isRunning) void controller.seek(moment);
+    if (!session.store.getState().isRunning) void page.controller.seek(moment);
   };
   const move = (index: number, at: SimTime) => session.edit({ do: 'moveCommand', index, at: snapped(at) });
   // After the last command, with time left to see what follows.
@@ -77,8 +77,8 @@ export function Timeline() {
           handlersOf={(chip) =>
             draggable(
               chip,
-              (at) => void offer(chip, at),
-              () => void offer(chip, usual),
+              (at) => void offer(chip, at).catch(page.crashed),
+              () => void offer(chip, usual).catch(page.crashed),
             )
           }
         />
@@ -127,6 +127,17 @@ export function Timeline() {
       <Change />
     </section>
   );
+}
+
+async function choicesAt(
+  page: Page,
+  chip: Chip,
+  scenario: ScenarioDoc,
+  at: SimTime,
+): Promise<readonly Choice[]> {
+  await page.controller.seek(at);
+  const { frame } = page.store.getState();
+  return frame === null ? [] : choicesOf(chip, await judge(page, offersOf(chip, frame)), scenario, frame, at);
 }
 
 function Chips({ handlersOf }: { handlersOf: (chip: Chip) => ComponentProps<'button'> }) {

@@ -34,16 +34,7 @@ describe('dropsFor', () => {
     ]);
   });
 
-  it('keeps the reason when the store is down, and knows nothing to do with other things', () => {
-    const down = {
-      ...frame,
-      stores: frame.stores.map((row) => (row.id === 3 ? { ...row, health: 'down' as const } : row)),
-    };
-    expect(dropsFor(down, 'peer:2@2')[1]).toEqual({
-      store: 3,
-      offers: [],
-      impossible: 'that store is not up',
-    });
+  it('has no drops for what is not a replica', () => {
     expect(dropsFor(frame, 'store:1')).toEqual([]);
   });
 });

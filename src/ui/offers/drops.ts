@@ -20,14 +20,18 @@ export interface Drop {
 
 /**
  * Where the replica `ref` can be carried: a leader hands leadership to a store that has a replica; to a store without one
- * the replica moves, or another one is added.
+ * the replica moves, or another one is added. `judged` are these offers with the engine's verdicts, once it has answered.
  */
-export function dropsFor(frame: Frame, ref: EntityRef): readonly Drop[] {
+export function dropsFor(
+  frame: Frame,
+  ref: EntityRef,
+  judged: readonly ReadyOffer[] | null = null,
+): readonly Drop[] {
   const from = storeOf(ref);
   const region = frame.regions.find((row) => row.id === regionOf(ref) && row.cluster === 'upstream');
   if (region === undefined || from === null) return [];
   const { id } = region;
-  const all = regionOffers(frame, region).filter(isReady);
+  const all = judged ?? regionOffers(frame, region).filter(isReady);
   return frame.stores
     .filter((row) => row.cluster === region.cluster && row.id !== from)
     .map(({ id: store }) => {

@@ -15,21 +15,13 @@ const SLOW_TARGET_US = 500_000;
 
 /** `fault` needs a name of its own for healing: the place it strikes, so that the same one cannot start twice. */
 export function faultOffers(frame: Frame): readonly Offer[] {
-  const active = new Set(frame.faults.map((fault) => fault.id));
   const start = (
     id: string,
     fault: string,
     given: ActionOf['fault']['with'],
     words: string,
     about: readonly EntityRef[],
-  ) =>
-    offer(
-      'faults',
-      { do: 'fault', id, fault, with: given },
-      words,
-      active.has(id) ? say.offers.why.faultActive : '',
-      about,
-    );
+  ) => offer('faults', { do: 'fault', id, fault, with: given }, words, about);
   const offers: Offer[] = [];
   if (frame.azs.length > 1) {
     for (const { id: zone } of frame.azs)
@@ -97,7 +89,7 @@ export function faultOffers(frame: Frame): readonly Offer[] {
         : zones.includes(a) && zones.includes(b),
     );
     offers.push(
-      offer('faults', { do: 'heal', id: fault.id }, say.offers.heal(tell(fault.says)), '', [
+      offer('faults', { do: 'heal', id: fault.id }, say.offers.heal(tell(fault.says)), [
         ...about,
         ...zones.map((zone) => refTo.zone(zone.id)),
         ...links.map(([a, b]) => refTo.link(a.id, b.id)),

@@ -1,10 +1,8 @@
 import type { Action } from '../../model/command.ts';
 import type { Frame } from '../../model/frame.ts';
-import type { EntityRef } from '../../model/inspection.ts';
 import { say } from '../strings/index.ts';
 import { isReady } from './offer.ts';
-import type { ReadyOffer } from './offer.ts';
-import { offersFor } from './offers.ts';
+import type { Offer, ReadyOffer } from './offer.ts';
 
 /** In this order, so that a reverse takes the place of what it undoes. */
 const LIKELY = [
@@ -24,10 +22,11 @@ const LIKELY = [
 ] as const;
 
 /** The few things that people most often do to a process, a zone, a target or a transaction, and their reverses. Each has a word or two as its `label`. */
-export function likelyOffers(frame: Frame, ref: EntityRef): (ReadyOffer & { readonly label: string })[] {
-  const possible = offersFor(frame, ref)
-    .filter(isReady)
-    .filter(({ impossible }) => impossible === '');
+export function likelyOffers(
+  frame: Frame,
+  judged: readonly Offer[],
+): (ReadyOffer & { readonly label: string })[] {
+  const possible = judged.filter(isReady).filter(({ impossible }) => impossible === '');
   const isDown =
     possible.every(({ action }) => action.do !== 'kill') ||
     possible.some(({ action }) => action.do === 'restart');

@@ -1,7 +1,8 @@
-import type { FlightRow, Frame } from '../../model/frame.ts';
+import type { Frame } from '../../model/frame.ts';
 import type { EntityRef } from '../../model/inspection.ts';
+import { takesClicks } from '../base/playable.ts';
 import { flightOf, messageOf } from '../base/refs.ts';
-import { say } from '../strings/index.ts';
+import { say, tell } from '../strings/index.ts';
 import { askingOffer, offer } from './offer.ts';
 import type { Offer } from './offer.ts';
 
@@ -16,30 +17,27 @@ export function messageOffers(frame: Frame, ref: EntityRef): readonly Offer[] {
   const message = messageOf(ref);
   if (message === null) return [];
   const flight = flightOf(ref, frame);
-  const { why } = say.offers;
-  const doomed = flight?.doomed === true ? why.doomed : '';
-  const gone = flight === null ? why.arrived : doomed;
-  const late = gone || (isSenderDown(frame, flight) ? why.senderDown : '');
-  const twice = gone || (flight?.family === 'raft' ? '' : why.once);
+  // A click on an arrow of the stage may go back in time, where the engine cannot be asked beforehand.
+  const doomed = flight?.doomed === true ? tell(['no.message-arrives', message]) : '';
+  const gone = takesClicks(frame) ? doomed : tell(['no.run-left']);
+  const sender = frame.processes.find(({ id }) => id === flight?.from);
+  const late = gone || (sender?.health === 'down' ? tell(['no.message-sender', sender.id]) : '');
+  const delay = { do: 'delayMessage', message } as const;
   const about = [ref];
   const { dropMessage, delayMessage, delayBy, duplicateMessage, duplicateLater } = say.offers;
   return [
-    offer('messages', { do: 'dropMessage', message }, dropMessage, gone, about),
+    offer('messages', { do: 'dropMessage', message }, dropMessage, about, gone),
     ...DELAYS.map(({ words, byUs }) =>
-      offer('messages', { do: 'delayMessage', message, byUs }, delayMessage(words), late, about),
+      offer('messages', { ...delay, byUs }, delayMessage(words), about, late),
     ),
-    askingOffer('messages', { do: 'delayMessage', message }, 'byUs', delayBy, late, about),
-    offer('messages', { do: 'duplicateMessage', message }, duplicateMessage, twice, about),
+    { ...askingOffer('messages', delay, 'byUs', delayBy, about, { ...delay, byUs: 1 }), impossible: late },
+    offer('messages', { do: 'duplicateMessage', message }, duplicateMessage, about, gone),
     offer(
       'messages',
       { do: 'duplicateMessage', message, byUs: DELAYS[1].byUs },
       duplicateLater(DELAYS[1].words),
-      twice,
       about,
+      gone,
     ),
   ];
-}
-
-function isSenderDown(frame: Frame, flight: FlightRow | null): boolean {
-  return frame.processes.some((process) => process.id === flight?.from && process.health === 'down');
 }

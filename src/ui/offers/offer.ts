@@ -5,7 +5,7 @@ import { formatAction } from '../../scenario/actions/index.ts';
 
 interface Common {
   readonly words: string;
-  /** '' when it can be done now, else why not. */
+  /** Why it cannot be done, or ''. The engine's refusals are added by `withRefusals`. */
   readonly impossible: string;
   readonly about: readonly EntityRef[];
   readonly group: 'messages' | 'reads' | 'regions' | 'processes' | 'faults' | 'data';
@@ -23,20 +23,19 @@ export interface ReadyOffer extends Common {
 export interface AskingOffer extends Common {
   readonly action: Draft;
   readonly asks: 'key' | 'byUs' | 'stalenessUs';
+  /** A complete action, which the engine judges in place of the draft. */
+  readonly example: Action;
 }
 
-/**
- * What a person can do now, worked out from a frame alone, so that menus open at once. The engine has the last
- * word: what it refuses is said with its reason.
- */
+/** An action with its label. Offers are listed from a frame alone, so that menus open at once. */
 export type Offer = ReadyOffer | AskingOffer;
 
 export function offer(
   group: Offer['group'],
   action: Action,
   words: string,
-  impossible: string,
   about: readonly EntityRef[],
+  impossible = '',
 ): ReadyOffer {
   return { group, action, words, impossible, about, asks: null };
 }
@@ -46,10 +45,10 @@ export function askingOffer(
   action: Draft,
   asks: AskingOffer['asks'],
   words: string,
-  impossible: string,
   about: readonly EntityRef[],
+  example: Action,
 ): AskingOffer {
-  return { group, action, words, impossible, about, asks };
+  return { group, action, words, impossible: '', about, asks, example };
 }
 
 export function isReady(each: Offer): each is ReadyOffer {

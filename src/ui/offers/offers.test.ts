@@ -34,18 +34,6 @@ describe('offersFor', () => {
     expect(merges(1)).toEqual(['mergeRegion region=1 target=2']);
   });
 
-  it('keeps what is impossible, with the reason', () => {
-    const offers = offersFor(frame, 'region:1').filter((offer) => textOf(offer).startsWith('transfer'));
-    expect(offers.map((offer) => offer.impossible)).toEqual(['it already leads', '', '']);
-    const stopped = {
-      ...frame,
-      processes: frame.processes.map((process) => ({ ...process, health: 'down' as const })),
-    };
-    const restart = (of: typeof frame) =>
-      offersFor(of, 'store:2').find((offer) => textOf(offer).startsWith('restart'))?.impossible;
-    expect([restart(frame), restart(stopped)]).toEqual(['it is running', '']);
-  });
-
   it('offers to remove a replica, and to move one only where a store has none', () => {
     const commands = (of: typeof frame) => offersFor(of, 'region:2').map((offer) => textOf(offer));
     expect(commands(frame)).toContain('removePeer region=2 store=3');
@@ -65,24 +53,6 @@ describe('offersFor', () => {
     expect(commands).not.toContain('kill process=store-1');
   });
 
-  it('offers to take a zone down while something runs there, and up while something is down', () => {
-    const about = (of: typeof frame) =>
-      offersFor(of, 'az:az-2')
-        .filter((offer) => textOf(offer).endsWith('Az az=az-2'))
-        .map((offer) => [textOf(offer), offer.impossible === '']);
-    expect(about(frame)).toEqual([
-      ['killAz az=az-2', true],
-      ['restartAz az=az-2', false],
-    ]);
-    const down = {
-      ...frame,
-      processes: frame.processes.map((row) =>
-        row.az === 'az-2' ? { ...row, health: 'down' as const } : row,
-      ),
-    };
-    expect(about(down).map(([, possible]) => possible)).toEqual([false, true]);
-  });
-
   it('offers to cut, slow and thin out a link, and to heal what struck it', () => {
     const fault = {
       id: 'cut-az-1-az-2',
@@ -90,18 +60,17 @@ describe('offersFor', () => {
       says: ['fault.link-cut', 'az:az-1', 'az:az-2', 'both'] as const,
       since: 0,
     };
-    const commands = (ref: string) =>
-      offersFor({ ...frame, faults: [fault] }, ref).map((offer) => [textOf(offer), offer.impossible === '']);
+    const commands = (ref: string) => offersFor({ ...frame, faults: [fault] }, ref).map(textOf);
     expect(commands('link:az-1/az-2')).toEqual([
-      ['fault id=cut-az-1-az-2 fault=cut-link from=az:az-1 to=az:az-2', false],
-      ['fault id=slow-az-1-az-2 fault=slow-link from=az:az-1 to=az:az-2', true],
-      ['fault id=lossy-az-1-az-2 fault=lossy-link from=az:az-1 to=az:az-2', true],
-      ['heal id=cut-az-1-az-2', true],
+      'fault id=cut-az-1-az-2 fault=cut-link from=az:az-1 to=az:az-2',
+      'fault id=slow-az-1-az-2 fault=slow-link from=az:az-1 to=az:az-2',
+      'fault id=lossy-az-1-az-2 fault=lossy-link from=az:az-1 to=az:az-2',
+      'heal id=cut-az-1-az-2',
     ]);
     expect(commands('link:az-2/az-3')).toHaveLength(3);
   });
 
-  it('offers to cut a zone, then to heal it, and not to cut it twice', () => {
+  it('offers to cut a zone, and to heal it', () => {
     const fault = {
       id: 'cut-az-2',
       fault: 'partition-az',
@@ -110,17 +79,14 @@ describe('offersFor', () => {
     };
     const offers = offersFor({ ...frame, faults: [fault] }, 'az:az-2');
     const cutting = offers.filter((offer) => offer.group === 'faults');
-    expect(cutting.map((offer) => [textOf(offer), offer.impossible === ''])).toEqual([
-      ['fault id=cut-az-2 fault=partition-az az=az-2', false],
-      ['heal id=cut-az-2', true],
-    ]);
+    expect(cutting.map(textOf)).toEqual(['fault id=cut-az-2 fault=partition-az az=az-2', 'heal id=cut-az-2']);
   });
 });
 
 describe('messages', () => {
   const flight = flightRow({ id: 1_207.25, family: 'raft', from: 'store-1' });
-  const offered = (change: Partial<FlightRow>, ref = 'message:1207.25') =>
-    offersFor({ ...frame, flights: [{ ...flight, ...change }] }, ref);
+  const offered = (change: Partial<FlightRow>) =>
+    offersFor({ ...frame, flights: [{ ...flight, ...change }] }, 'message:1207.25');
 
   it('can be dropped, delayed and repeated by the number of the whole batch', () => {
     const offers = offered({});
@@ -137,20 +103,15 @@ describe('messages', () => {
       expect(parseAction(isReady(offer) ? textOf(offer) : `${textToFinish(offer)}5ms`).ok).toBe(true);
   });
 
-  it('say why not: arrived, lost, on a stream, or its sender gone', () => {
+  it('say why not: lost, or its sender gone', () => {
     const why = (offers: ReturnType<typeof offered>) => [...new Set(offers.map((offer) => offer.impossible))];
-    expect(why(offered({}, 'message:9'))).toEqual(['it is no longer in flight']);
-    expect(why(offered({ doomed: true }))).toEqual(['it will not arrive anyway']);
-    expect(why(offered({ family: 'client' }))).toEqual([
-      '',
-      'its stream delivers each message once; only Raft messages can be duplicated',
-    ]);
+    expect(why(offered({ doomed: true }))).toEqual(['message 1207 will not arrive anyway']);
     const processes = frame.processes.map((row) =>
       row.id === 'store-1' ? { ...row, health: 'down' as const } : row,
     );
     expect(why(offersFor({ ...frame, processes, flights: [flight] }, 'message:1207.25'))).toEqual([
       '',
-      'its sender is down: the connection ends behind it',
+      'store-1 is down: its connection closes right after this message',
     ]);
   });
 });

@@ -1,10 +1,8 @@
-import { samePlain } from '../../base/same.ts';
 import type { ActionKind } from '../../model/command.ts';
 import type { Frame } from '../../model/frame.ts';
-import type { EntityRef, Inspection } from '../../model/inspection.ts';
-import { takesClicks } from '../base/playable.ts';
+import type { EntityRef } from '../../model/inspection.ts';
 import { messageOf, processOf, refTo, regionOf, storeOf } from '../base/refs.ts';
-import { say, tell } from '../strings/index.ts';
+import { say } from '../strings/index.ts';
 import { faultOffers } from './fault-offers.ts';
 import { messageOffers } from './message-offers.ts';
 import { askingOffer, isReady } from './offer.ts';
@@ -19,7 +17,7 @@ import { txnOffers } from './txn-offers.ts';
 
 /** Everything that can be done, but to messages. */
 export function allOffers(frame: Frame): readonly Offer[] {
-  return unlessEnded(frame, [
+  return [
     ...frame.regions.flatMap((region) => regionOffers(frame, region)),
     ...readerOffers(frame),
     ...zoneOffers(frame),
@@ -29,18 +27,13 @@ export function allOffers(frame: Frame): readonly Offer[] {
     ...tableOffers(frame),
     ...txnOffers(frame),
     ...dataOffers(frame),
-  ]);
-}
-
-/** A run that has ended for good takes no action: the offers stay in place, and say so. */
-function unlessEnded(frame: Frame, offers: readonly Offer[]): readonly Offer[] {
-  return takesClicks(frame) ? offers : offers.map((each) => ({ ...each, impossible: say.offers.why.ended }));
+  ];
 }
 
 /** Offers about one thing; a peer has those of its Region, then those of its store. */
 export function offersFor(frame: Frame, ref: EntityRef): readonly Offer[] {
   // Messages are too many to be offered all: only who asks for one is told.
-  if (messageOf(ref) !== null) return unlessEnded(frame, messageOffers(frame, ref));
+  if (messageOf(ref) !== null) return messageOffers(frame, ref);
   const wanted = new Set<EntityRef>([ref]);
   const region = regionOf(ref);
   if (region !== null) wanted.add(refTo.region(region));
@@ -49,19 +42,6 @@ export function offersFor(frame: Frame, ref: EntityRef): readonly Offer[] {
     store !== null ? frame.stores.find((row) => row.id === store)?.process : processOf(ref, frame);
   if (process !== undefined && process !== null) wanted.add(refTo.process(process));
   return allOffers(frame).filter((offer) => offer.about.some((about) => wanted.has(about)));
-}
-
-/**
- * The offers about an inspected thing, those about the thing itself first. Where the engine has judged an action its verdict counts,
- * since it knows more than a frame shows.
- */
-export function inspectorOffers(frame: Frame, { ref, actions }: Inspection): readonly Offer[] {
-  const judged = offersFor(frame, ref).map((each) => {
-    const refusal = actions.find(({ action }) => isReady(each) && samePlain(action, each.action))?.impossible;
-    return refusal === undefined ? each : { ...each, impossible: refusal === null ? '' : tell(refusal) };
-  });
-  const isOwn = ({ about }: Offer): number => Number(about.includes(ref));
-  return unlessEnded(frame, judged).toSorted((a, b) => isOwn(b) - isOwn(a));
 }
 
 /** What is offered about `ref` that does `kind` at a click. */
@@ -81,8 +61,8 @@ export function cutsOf(frame: Frame, link: EntityRef): readonly ReadyOffer[] {
 function dataOffers(frame: Frame): readonly Offer[] {
   if (frame.stores.length === 0) return [];
   return [
-    askingOffer('data', { do: 'put' }, 'key', say.palette.putKey, '', []),
-    askingOffer('data', { do: 'get' }, 'key', say.palette.getKey, '', []),
-    askingOffer('data', { do: 'delete' }, 'key', say.palette.deleteKey, '', []),
+    askingOffer('data', { do: 'put' }, 'key', say.palette.putKey, [], { do: 'put', key: 'a', value: '1' }),
+    askingOffer('data', { do: 'get' }, 'key', say.palette.getKey, [], { do: 'get', key: 'a' }),
+    askingOffer('data', { do: 'delete' }, 'key', say.palette.deleteKey, [], { do: 'delete', key: 'a' }),
   ];
 }

@@ -18,17 +18,10 @@ export function readerOffers(frame: Frame): readonly Offer[] {
   return readers.flatMap((reader) => {
     const { offers: words, names, stale } = say.reads;
     const about = [refTo.process(reader.process)];
-    const down = frame.processes.some(({ id, health }) => id === reader.process && health === 'down');
     const to = (name: string, change: Change) => {
       const already = isSo(reader, change) ? words.already : '';
       const action = { do: 'setReads', reader: reader.id, ...change } as const;
-      return offer(
-        'reads',
-        action,
-        words.change(reader.id, name),
-        down ? say.offers.why.down : already,
-        about,
-      );
+      return offer('reads', action, words.change(reader.id, name), about, already);
     };
     const past = (us: number, isBounded: boolean) =>
       to(stale(us, isBounded), {
@@ -36,14 +29,14 @@ export function readerOffers(frame: Frame): readonly Offer[] {
         stalenessUs: Math.round(us),
         bounded: isBounded ? 'yes' : 'no',
       });
-    const asking = (draft: 'setReads' | 'read', asks: 'stalenessUs' | 'key', name: string) =>
+    const asking = (example: ActionOf['setReads' | 'read'], asks: 'stalenessUs' | 'key', name: string) =>
       askingOffer(
         'reads',
-        { do: draft, reader: reader.id },
+        { do: example.do, reader: reader.id },
         asks,
         words.change(reader.id, name),
-        down ? say.offers.why.down : '',
         about,
+        example,
       );
     return [
       ...REPLICA_READS.filter((way) => way !== 'learner' || hasLearners).map((replicaRead) =>
@@ -52,8 +45,8 @@ export function readerOffers(frame: Frame): readonly Offer[] {
       past(recentUs, false),
       past(pastUs, false),
       past(pastUs, true),
-      asking('setReads', 'stalenessUs', words.otherMoment),
-      asking('read', 'key', words.once),
+      asking({ do: 'setReads', reader: reader.id, stalenessUs: 0 }, 'stalenessUs', words.otherMoment),
+      asking({ do: 'read', reader: reader.id, key: 't1_r0' }, 'key', words.once),
     ];
   });
 }

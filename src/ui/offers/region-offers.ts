@@ -9,16 +9,12 @@ import type { Offer } from './offer.ts';
 
 export function regionOffers(frame: Frame, region: RegionRow): readonly Offer[] {
   if (region.cluster !== 'upstream') return [];
-  const { id, stores, leader } = region;
-  const { why, ...words } = say.offers;
+  const { id, stores } = region;
+  const words = say.offers;
   const about = [refTo.region(id)];
-  const noLeader = leader === 0 ? why.noLeader : '';
-  const toRegion = (action: Action, text: string, refusal = noLeader) =>
-    offer('regions', action, text, refusal, about);
-  const toPeer = (store: StoreId, action: Action, text: string, refusal: string) =>
-    offer('regions', action, text, refusal, [...about, refTo.peer(id, store)]);
-  const whyNotOn = (store: StoreId): string =>
-    noLeader || (frame.stores.some((row) => row.id === store && row.health === 'up') ? '' : why.storeDown);
+  const toRegion = (action: Action, text: string) => offer('regions', action, text, about);
+  const toPeer = (store: StoreId, action: Action, text: string) =>
+    offer('regions', action, text, [...about, refTo.peer(id, store)]);
   const merge = (side: 'left' | 'right', text: typeof words.mergeLeft) => {
     const target = neighbour(frame, region, side);
     return target === null ? [] : [toRegion({ do: 'mergeRegion', region: id, target }, text(id, target))];
@@ -26,24 +22,21 @@ export function regionOffers(frame: Frame, region: RegionRow): readonly Offer[] 
   const free = frame.stores
     .filter((row) => row.cluster === 'upstream' && !stores.includes(row.id))
     .map((row) => row.id);
-  const last = stores.length === 1 ? why.lastPeer : noLeader;
+  const split = { do: 'splitRegion', region: id } as const;
   return [
-    toRegion({ do: 'splitRegion', region: id }, words.splitMiddle(id)),
-    askingOffer('regions', { do: 'splitRegion', region: id }, 'key', words.splitAt(id), noLeader, about),
+    toRegion(split, words.splitMiddle(id)),
+    askingOffer('regions', split, 'key', words.splitAt(id), about, split),
     ...merge('right', words.mergeRight),
     ...merge('left', words.mergeLeft),
-    ...stores.map((store) => {
-      const refusal = store === leader ? why.leads : whyNotOn(store);
-      return toPeer(store, { do: 'transferLeader', region: id, store }, words.transfer(id, store), refusal);
-    }),
-    ...free.map((store) =>
-      toRegion({ do: 'addPeer', region: id, store }, words.addPeer(id, store), whyNotOn(store)),
+    ...stores.map((store) =>
+      toPeer(store, { do: 'transferLeader', region: id, store }, words.transfer(id, store)),
     ),
+    ...free.map((store) => toRegion({ do: 'addPeer', region: id, store }, words.addPeer(id, store))),
     ...stores.flatMap((from) => [
       ...free.map((to) =>
-        toPeer(from, { do: 'movePeer', region: id, from, to }, words.movePeer(id, from, to), whyNotOn(to)),
+        toPeer(from, { do: 'movePeer', region: id, from, to }, words.movePeer(id, from, to)),
       ),
-      toPeer(from, { do: 'removePeer', region: id, store: from }, words.removePeer(id, from), last),
+      toPeer(from, { do: 'removePeer', region: id, store: from }, words.removePeer(id, from)),
     ]),
   ];
 }

@@ -13,11 +13,9 @@ export function storeOffers(frame: Frame): readonly Offer[] {
   return [
     ...stores.flatMap(offersOf),
     ...balanceOffers(frame),
-    ...(stores.length === 0 ? [] : [offer('processes', { do: 'rollingRestart' }, rollingRestart, '', all)]),
+    ...(stores.length === 0 ? [] : [offer('processes', { do: 'rollingRestart' }, rollingRestart, all)]),
     ...frame.azs.map(({ id }) =>
-      offer('processes', { do: 'addStore', az: id }, addStore(zoneInSentence(frame, id)), '', [
-        refTo.zone(id),
-      ]),
+      offer('processes', { do: 'addStore', az: id }, addStore(zoneInSentence(frame, id)), [refTo.zone(id)]),
     ),
   ];
 }
@@ -41,7 +39,6 @@ export function balanceOffers({ pd }: Frame): readonly ReadyOffer[] {
         'processes',
         action,
         say.balance.offer,
-        '',
         members.map(({ process }) => refTo.process(process)),
       ),
       also,
@@ -49,34 +46,24 @@ export function balanceOffers({ pd }: Frame): readonly ReadyOffer[] {
   ];
 }
 
-function offersOf({ id: store, process, az: zone, service, evicted, diskLost }: StoreRow): readonly Offer[] {
-  const { why, ...words } = say.offers;
+function offersOf({ id: store, process, az: zone, service, evicted }: StoreRow): readonly Offer[] {
+  const words = say.offers;
   const about = [refTo.process(process), refTo.store(store)];
-  const gone = service === 'Tombstone' ? why.gone : '';
   const stays =
     service === 'Offline'
-      ? offer('processes', { do: 'cancelDeleteStore', store }, words.cancelDeleteStore(store), '', about)
-      : offer('processes', { do: 'deleteStore', store }, words.deleteStore(store), gone, about);
+      ? offer('processes', { do: 'cancelDeleteStore', store }, words.cancelDeleteStore(store), about)
+      : offer('processes', { do: 'deleteStore', store }, words.deleteStore(store), about);
   const leads = evicted
-    ? offer('processes', { do: 'evictLeader', store, state: 'off' }, words.letLead(store), '', about)
-    : offer('processes', { do: 'evictLeader', store }, words.evictLeader(store), gone, about);
-  const lost = diskLost ? why.diskLost : '';
+    ? offer('processes', { do: 'evictLeader', store, state: 'off' }, words.letLead(store), about)
+    : offer('processes', { do: 'evictLeader', store }, words.evictLeader(store), about);
   const reuse =
-    gone === ''
+    service !== 'Tombstone'
       ? []
-      : [
-          offer(
-            'processes',
-            { do: 'addStore', az: zone, addressOf: store },
-            words.addStoreAt(store),
-            '',
-            about,
-          ),
-        ];
+      : [offer('processes', { do: 'addStore', az: zone, addressOf: store }, words.addStoreAt(store), about)];
   return [
     stays,
     leads,
     ...reuse,
-    offer('processes', { do: 'loseDisk', store }, words.loseDisk(store), lost, about),
+    offer('processes', { do: 'loseDisk', store }, words.loseDisk(store), about),
   ];
 }

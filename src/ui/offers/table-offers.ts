@@ -1,10 +1,9 @@
 import { qualified } from '../../model/catalogue.ts';
 import type { Frame } from '../../model/frame.ts';
 import type { EntityRef } from '../../model/inspection.ts';
-import { planJob } from '../../model/schema.ts';
 import type { DdlRequest } from '../../model/schema.ts';
 import { refTo } from '../base/refs.ts';
-import { say, tell } from '../strings/index.ts';
+import { say } from '../strings/index.ts';
 import { offer } from './offer.ts';
 import type { Offer } from './offer.ts';
 
@@ -12,17 +11,12 @@ const COLUMNS = ['fee', 'tax', 'rate'];
 const TABLES = ['ledger', 'audit', 'archive'];
 
 /** Schema changes of each table, with names that are still free. They follow those that are submitted and not yet done. */
-export function tableOffers({ tables, processes }: Frame): readonly Offer[] {
+export function tableOffers({ tables }: Frame): readonly Offer[] {
   if (tables === null) return [];
   const schema = tables.submitted;
   const words = say.offers.ddl;
-  // The first client stands for the TiDB server that runs schema changes.
-  const client = processes.find(({ kind }) => kind === 'client');
-  const down = client?.health === 'down' ? words.serverDown(client.id) : '';
-  const to = (request: DdlRequest, text: string, about: readonly EntityRef[]) => {
-    const job = planJob(schema, request);
-    return offer('data', { do: 'ddl', ...request }, text, job.ok ? down : tell(job.error), about);
-  };
+  const to = (request: DdlRequest, text: string, about: readonly EntityRef[]) =>
+    offer('data', { do: 'ddl', ...request }, text, about);
   const free = unused(TABLES, (name) => schema.tables.some((table) => table.name === qualified(name)));
   const own = schema.tables.flatMap(({ name, columns, indexes = [] }) => {
     const table = name.slice(qualified('').length);

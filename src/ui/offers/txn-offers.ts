@@ -1,6 +1,5 @@
 import type { Action } from '../../model/command.ts';
 import type { Frame } from '../../model/frame.ts';
-import { isCommitting } from '../../model/txn.ts';
 import { refTo } from '../base/refs.ts';
 import { say } from '../strings/index.ts';
 import { offer } from './offer.ts';
@@ -16,12 +15,9 @@ export function endingsOf(txn: string): { readonly action: Action; readonly word
 
 export function txnOffers({ transactions }: Frame): readonly Offer[] {
   return (transactions?.open ?? []).flatMap((txn) => {
-    const isEnding = isCommitting(txn) || txn.phase === 'rollback' || txn.phase === 'cleanup';
     const about = [refTo.txn(txn), refTo.txn({ ...txn, name: null })];
     return txn.name === null
       ? []
-      : endingsOf(txn.name).map(({ action, words }) =>
-          offer('data', action, words, isEnding ? say.txn.why.ending : '', about),
-        );
+      : endingsOf(txn.name).map(({ action, words }) => offer('data', action, words, about));
   });
 }

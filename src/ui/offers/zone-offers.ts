@@ -12,23 +12,10 @@ export function zoneOffers(frame: Frame): readonly Offer[] {
     const own = frame.processes.filter((process) => process.az === id && process.kind !== 'client');
     const down = own.filter((process) => process.health === 'down').length;
     const about = [refTo.zone(id)];
-    const { killAz: killZone, restartAz: restartZone, why } = say.offers;
-    const gone = own.filter(({ isGone }) => isGone).length === down ? why.gone : '';
+    const { killAz: killZone, restartAz: restartZone } = say.offers;
     return [
-      offer(
-        'processes',
-        { do: 'killAz', az: id },
-        killZone(name, own.length - down),
-        down === own.length ? why.nothingRuns : '',
-        about,
-      ),
-      offer(
-        'processes',
-        { do: 'restartAz', az: id },
-        restartZone(name),
-        down === 0 ? why.nothingDown : gone,
-        about,
-      ),
+      offer('processes', { do: 'killAz', az: id }, killZone(name, own.length - down), about),
+      offer('processes', { do: 'restartAz', az: id }, restartZone(name), about),
     ];
   });
 }

@@ -5,20 +5,20 @@ import { withStageNames } from '../../model/log.ts';
 import { wordedInspection } from '../../model/words/worded-inspection.ts';
 import { asLine } from '../base/server-name.ts';
 import type { Offer } from '../offers/offer.ts';
-import { inspectorOffers } from '../offers/offers.ts';
+import { offersFor } from '../offers/offers.ts';
 import { changesBetween } from '../offers/changes.ts';
 import { refTo } from '../base/refs.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { say, spoken, tell } from '../strings/index.ts';
 import { findTerm } from '../glossary/split.ts';
-import { Menu, MenuItem } from '../widgets/menu.tsx';
+import { Menu } from '../widgets/menu.tsx';
 import { Blame } from './blame.tsx';
 import { LogMatrixTable } from './log-matrix.tsx';
 import { ProgressTable } from './progress-table.tsx';
 import { QueryBox } from './query-box.tsx';
 import { RunSummary } from './run-summary.tsx';
 import { TakeFiles } from './take-files.tsx';
-import { takeOffer } from '../actions/take-offer.ts';
+import { OfferItems } from '../actions/offer-items.tsx';
 import { Term } from '../glossary/term.tsx';
 import { useRealIds } from '../widgets/use-ids.ts';
 
@@ -39,6 +39,7 @@ export function InspectorPanel() {
   }
   const now = wordedInspection(inspection, spoken());
   const was = playing || before?.ref !== selection ? null : wordedInspection(before, spoken());
+  const isOwn = ({ about }: Offer): number => Number(about.includes(selection));
   const target = frame.targets.find(({ process }) => refTo.process(process) === selection);
   const changefeed = frame.changefeeds.find(
     ({ id }) => id === target?.changefeed || refTo.changefeed(id) === selection,
@@ -52,7 +53,7 @@ export function InspectorPanel() {
         <p className="min-w-0 flex-1 text-2xs break-words text-ink-2">
           {withStageNames(withIds(now.subtitle))}
         </p>
-        <Actions offers={inspectorOffers(frame, inspection)} />
+        <Actions offers={offersFor(frame, selection).toSorted((a, b) => isOwn(b) - isOwn(a))} />
         <button
           type="button"
           className="btn btn-ghost min-h-[24px] self-start px-1"
@@ -151,9 +152,8 @@ function isText({ value }: InspectionFact<string>): boolean {
   return value.length > TEXT_MIN;
 }
 
-/** What can be done to the selection now. Impossible actions come last, with the engine's reason. */
+/** What can be done to the selection now. */
 function Actions({ offers }: { offers: readonly Offer[] }) {
-  const page = usePage();
   const [menu, setMenu] = useState<{ byKeyboard: boolean } | null>(null);
   if (offers.length === 0) return null;
   return (
@@ -174,22 +174,10 @@ function Actions({ offers }: { offers: readonly Offer[] }) {
           label={say.inspector.actions}
           place={{ position: 'absolute', inset: 0 }}
           side="top"
-          className="max-h-[60vh] overflow-y-auto"
+          className="offer-menu"
           onClose={() => setMenu(null)}
         >
-          {offers
-            .toSorted((a, b) => Number(a.impossible !== '') - Number(b.impossible !== ''))
-            .map((offer) => (
-              <MenuItem
-                key={offer.words}
-                className="menu-item"
-                disabled={offer.impossible !== ''}
-                onSelect={() => takeOffer(page, offer)}
-              >
-                {offer.words}
-                {offer.impossible !== '' && <span className="text-2xs text-ink-3">{offer.impossible}</span>}
-              </MenuItem>
-            ))}
+          <OfferItems offers={offers} />
         </Menu>
       )}
     </span>

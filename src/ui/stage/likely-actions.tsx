@@ -1,11 +1,14 @@
 import { Popover } from 'radix-ui';
+import { useMemo } from 'react';
 import type { EntityRef } from '../../model/inspection.ts';
+import { useJudged } from '../actions/judge.ts';
 import { clientVerbsIn, takeVerb } from '../actions/take-verb.ts';
 import { refTo } from '../base/refs.ts';
 import { zoneInSentence } from '../base/zone-name.ts';
 import { CLIENT_REF } from '../narration/client-verb.ts';
 import { isDisabled, nameOfVerb } from '../narration/verbs.ts';
 import { likelyOffers } from '../offers/likely.ts';
+import { offersFor } from '../offers/offers.ts';
 import { actAlone } from '../state/act-alone.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { showTool, showView } from '../state/tools.ts';
@@ -23,11 +26,14 @@ interface Props {
 export function LikelyActions({ target, name, spot, onClose }: Props) {
   const { controller, store } = usePage();
   const { frame, hasDock } = useUi(({ shown, embed }) => ({ frame: shown, hasDock: embed === null }));
-  const offers = frame === null ? [] : likelyOffers(frame, target);
+  const judged = useJudged(useMemo(() => (frame === null ? [] : offersFor(frame, target)), [frame, target]));
+  // The verdicts choose the buttons, so the row waits for them.
+  if (frame === null || judged === null) return null;
+  const offers = likelyOffers(frame, judged);
   const verbs =
     target === CLIENT_REF ? clientVerbsIn(store.getState()).filter((verb) => !isDisabled(verb)) : [];
   // A phone, and a subject's picture, have no other room for it.
-  const zone = frame?.captures.find(({ process }) => refTo.process(process) === target)?.az;
+  const zone = frame.captures.find(({ process }) => refTo.process(process) === target)?.az;
   if (offers.length === 0 && !hasDock) return null;
   const closing = (act: () => unknown) => () => {
     onClose();
@@ -50,9 +56,7 @@ export function LikelyActions({ target, name, spot, onClose }: Props) {
             if (event.target instanceof Node && spot.contains(event.target)) event.preventDefault();
           }}
         >
-          {frame !== null && zone !== undefined && (
-            <small>{say.story.stage.inZone(zoneInSentence(frame, zone))}</small>
-          )}
+          {zone !== undefined && <small>{say.story.stage.inZone(zoneInSentence(frame, zone))}</small>}
           {verbs.map((verb) => (
             <button key={verb.id} type="button" onClick={closing(() => takeVerb(controller, verb.id))}>
               {nameOfVerb(verb)}
@@ -68,7 +72,7 @@ export function LikelyActions({ target, name, spot, onClose }: Props) {
               {label}
             </button>
           ))}
-          {frame !== null && hasSorter(frame, target) && store.getState().stageView !== 'sorter' && (
+          {hasSorter(frame, target) && store.getState().stageView !== 'sorter' && (
             <button type="button" data-quiet="" onClick={closing(() => showView(controller, 'sorter'))}>
               {say.sorter.name}
             </button>

@@ -197,6 +197,10 @@ class FakeEngine implements EngineCalls {
     return Promise.reject(new Error('this engine has no captures'));
   }
 
+  impossible(actions: readonly Action[]) {
+    return Promise.resolve(actions.map(() => null));
+  }
+
   raftMessage() {
     return Promise.resolve(null);
   }

@@ -1,14 +1,17 @@
+import { useMemo } from 'react';
 import type { Frame } from '../../../model/frame.ts';
+import type { EntityRef } from '../../../model/inspection.ts';
+import { useJudged } from '../../actions/judge.ts';
 import { dropsFor } from '../../offers/drops.ts';
 import type { Drop } from '../../offers/drops.ts';
 import type { ReadyOffer } from '../../offers/offer.ts';
-import { offersTo } from '../../offers/offers.ts';
+import { cutsOf, offersTo } from '../../offers/offers.ts';
 import { refTo, regionOf } from '../../base/refs.ts';
 import type { Rect } from '../../base/geometry.ts';
 import { zoneInSentence } from '../../base/zone-name.ts';
 import type { StageLayout } from '../layout.ts';
 import type { Grab } from './grab.ts';
-import { endsOf, pullOf, rowOf, strokeOffers } from './grab.ts';
+import { endsOf, linkOf, pullOf, rowOf } from './grab.ts';
 import { say } from '../../strings/index.ts';
 
 /** What is held, where it can go, and what letting go there would do. */
@@ -25,7 +28,8 @@ export function DragOverlay({ grab, frame, layout }: { grab: Grab; frame: Frame;
 type Of<W extends Grab['what']> = { grab: Extract<Grab, { what: W }>; frame: Frame; layout: StageLayout };
 
 function Replica({ grab, frame, layout }: Of<'replica'>) {
-  const drops = dropsFor(frame, grab.ref);
+  const offers = useMemo(() => dropsFor(frame, grab.ref).flatMap((drop) => drop.offers), [frame, grab.ref]);
+  const drops = dropsFor(frame, grab.ref, useJudged(offers));
   const over = drops.find((drop) => drop.store === grab.over);
   const region = regionOf(grab.ref) ?? 0;
   return (
@@ -71,7 +75,6 @@ function wordsOf(drop: Drop): string {
 
 function Stroke({ grab, frame, layout }: Of<'stroke'>) {
   const ends = endsOf(layout, grab.from, grab.at);
-  const actions = strokeOffers(frame, ends);
   return (
     <>
       <svg aria-hidden="true" className="absolute inset-0 size-full">
@@ -98,25 +101,28 @@ function Stroke({ grab, frame, layout }: Of<'stroke'>) {
         ))}
       </svg>
       <output className="absolute" style={{ left: grab.at.x + 12, top: grab.at.y + 12 }}>
-        <Words
-          text={
-            actions.length === 0
-              ? say.drag.strokeHint
-              : actions
-                  .map(({ words, impossible }) => (impossible === '' ? words : `${words}: ${impossible}`))
-                  .join(' · ')
-          }
-        />
+        <CutWords frame={frame} link={linkOf(ends)} />
       </output>
     </>
   );
+}
+
+function CutWords({ frame, link }: { frame: Frame; link: EntityRef | null }) {
+  const offers = useMemo(() => (link === null ? [] : cutsOf(frame, link)), [frame, link]);
+  const cut = useJudged(offers)?.find(({ words }) => words === offers[0]?.words) ?? offers[0];
+  if (cut === undefined) return <Words text={say.drag.strokeHint} />;
+  return <Words text={cut.impossible === '' ? cut.words : offerWords(cut)} />;
 }
 
 function Zone({ grab, frame, layout }: Of<'zone'>) {
   const zone = layout.bands.find((band) => band.zone.id === grab.zone);
   const name = zoneInSentence(frame, grab.zone);
   const pulled = pullOf(grab.pulled);
-  const [offer] = pulled === null ? [] : offersTo(frame, refTo.zone(grab.zone), pulled);
+  const offers = useMemo(
+    () => (pulled === null ? [] : offersTo(frame, refTo.zone(grab.zone), pulled)),
+    [frame, grab.zone, pulled],
+  );
+  const offer = useJudged(offers)?.find(({ action }) => action.do === pulled) ?? offers[0];
   if (zone === undefined) return null;
   const possible = offer !== undefined && offer.impossible === '';
   return (

@@ -1,11 +1,8 @@
-import type { Frame } from '../../../model/frame.ts';
 import type { EntityRef } from '../../../model/inspection.ts';
 import type { ZoneId, StoreId } from '../../../model/ids.ts';
 import type { Point, Rect } from '../../base/geometry.ts';
 import { contains } from '../../base/geometry.ts';
 import { refTo } from '../../base/refs.ts';
-import type { ReadyOffer } from '../../offers/offer.ts';
-import { cutsOf } from '../../offers/offers.ts';
 import type { Band, StageLayout } from '../layout.ts';
 
 /**
@@ -56,6 +53,6 @@ export function endsOf({ bands }: StageLayout, from: Point, to: Point): readonly
   return a === undefined || b === undefined ? null : [a, b];
 }
 
-export function strokeOffers(frame: Frame, ends: readonly [Band, Band] | null): readonly ReadyOffer[] {
-  return ends === null ? [] : cutsOf(frame, refTo.link(ends[0].zone.id, ends[1].zone.id));
+export function linkOf(ends: readonly [Band, Band] | null): EntityRef | null {
+  return ends === null ? null : refTo.link(ends[0].zone.id, ends[1].zone.id);
 }

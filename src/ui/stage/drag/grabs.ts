@@ -3,14 +3,14 @@ import { refTo } from '../../base/refs.ts';
 import { dropsFor } from '../../offers/drops.ts';
 import type { Drop } from '../../offers/drops.ts';
 import type { ReadyOffer } from '../../offers/offer.ts';
-import { offersTo } from '../../offers/offers.ts';
+import { cutsOf, offersTo } from '../../offers/offers.ts';
 import { actAlone } from '../../state/act-alone.ts';
 import type { Page } from '../../state/page.ts';
 import type { Point } from '../../base/geometry.ts';
 import { isExamining } from '../../state/tools.ts';
 import type { StageLayout } from '../layout.ts';
 import type { Grab } from './grab.ts';
-import { endsOf, pullOf, storeAt, strokeOffers } from './grab.ts';
+import { endsOf, linkOf, pullOf, storeAt } from './grab.ts';
 import { say } from '../../strings/index.ts';
 
 const STEPS: Readonly<Record<string, 1 | -1>> = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 };
@@ -42,11 +42,7 @@ export function grabsOn(
     }
   };
   const carryOut = (offers: readonly ReadyOffer[]) => {
-    const possible = offers.filter((offer) => offer.impossible === '');
-    const refused = offers[0];
-    if (possible.length === 0 && refused !== undefined)
-      controller.toast('info', `${refused.words}: ${refused.impossible}`);
-    for (const { action } of possible) void actAlone(controller, action);
+    for (const { action } of offers) void actAlone(controller, action);
   };
   const letGo = (grab: Grab) => {
     hold(null);
@@ -62,9 +58,11 @@ export function grabsOn(
         else carryOut(drop.offers);
         return;
       }
-      case 'stroke':
-        carryOut(strokeOffers(frame, endsOf(layout, grab.from, grab.at)));
+      case 'stroke': {
+        const link = linkOf(endsOf(layout, grab.from, grab.at));
+        if (link !== null) carryOut(cutsOf(frame, link));
         return;
+      }
       case 'zone': {
         const pulled = pullOf(grab.pulled);
         if (pulled !== null) carryOut(offersTo(frame, refTo.zone(grab.zone), pulled));

@@ -22,7 +22,7 @@ export const transactions = {
     commit: (txn: string) => `Commit “${txn}”`,
     rollBack: (txn: string) => `Roll “${txn}” back`,
     waitForEnd: (txn: string) => `Others wait until “${txn}” ends.`,
-    why: { ending: 'it is already ending', noClient: 'no client is up' },
+    why: { noClient: 'no client is up' },
     modes: { optimistic: 'optimistic', pessimistic: 'pessimistic' },
     protocols: { onePc: 'one-phase commit', async: 'async commit', twoPc: 'two-phase commit' },
     /** What a pill says after its name. */

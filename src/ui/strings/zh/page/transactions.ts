@@ -17,7 +17,7 @@ export const transactions: Said<typeof english> = {
     commit: (txn) => `提交“${txn}”`,
     rollBack: (txn) => `回滚“${txn}”`,
     waitForEnd: (txn) => `其他事务要等到“${txn}”结束。`,
-    why: { ending: '事务正在结束', noClient: '没有运行中的客户端' },
+    why: { noClient: '没有运行中的客户端' },
     modes: { optimistic: '乐观事务', pessimistic: '悲观事务' },
     protocols: { onePc: '一阶段提交', async: '异步提交', twoPc: '两阶段提交' },
     state: {

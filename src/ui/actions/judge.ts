@@ -1,0 +1,40 @@
+import { useEffect, useState } from 'react';
+import { samePlain } from '../../base/same.ts';
+import type { Offer } from '../offers/offer.ts';
+import { actionToJudge, withRefusals } from '../offers/refusals.ts';
+import { usePage } from '../state/context.ts';
+import type { Page } from '../state/page.ts';
+
+/** Asks the engine which of the offers it would refuse at its cursor. */
+export async function judge<O extends Offer>(
+  { engine, store }: Page,
+  offers: readonly O[],
+): Promise<readonly O[]> {
+  const answers = await engine.impossible(offers.map(actionToJudge));
+  const { frame, arrows } = store.getState();
+  // A message that has arrived but is still drawn stays on offer: a click goes back to its flight.
+  const refusals = answers.map((why) =>
+    why?.[0] === 'no.message' && arrows.some(({ message }) => message.seq === why[1]) ? null : why,
+  );
+  return frame === null ? offers : withRefusals(frame, offers, refusals);
+}
+
+/**
+ * The offers that the engine judged last; null before its first answer. It is asked again for each frame shown, and for each new
+ * `offers`, so memoize them. The worker answers in order, so a late answer never replaces a newer one.
+ */
+export function useJudged<O extends Offer>(offers: readonly O[]): readonly O[] | null {
+  const page = usePage();
+  const [judged, setJudged] = useState<readonly O[] | null>(null);
+  useEffect(() => {
+    const take = (next: readonly O[]) => setJudged((last) => (samePlain(last, next) ? last : next));
+    const ask = () => {
+      if (page.store.getState().phase === 'ready') judge(page, offers).then(take, page.crashed);
+    };
+    ask();
+    return page.store.subscribe(({ shown }, before) => {
+      if (shown !== before.shown) ask();
+    });
+  }, [page, offers]);
+  return judged;
+}

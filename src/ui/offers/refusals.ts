@@ -1,0 +1,22 @@
+import type { Action } from '../../model/command.ts';
+import type { Frame } from '../../model/frame.ts';
+import type { RefusalStatement } from '../../model/words/refusals.ts';
+import { tellOnStage } from '../base/cause-words.ts';
+import { takesClicks } from '../base/playable.ts';
+import { isReady, type Offer } from './offer.ts';
+
+export function actionToJudge(offer: Offer): Action {
+  return isReady(offer) ? offer.action : offer.example;
+}
+
+/** Gives each offer the engine's refusal of the same index, in the names that the stage uses. */
+export function withRefusals<O extends Offer>(
+  frame: Frame,
+  offers: readonly O[],
+  refusals: readonly (RefusalStatement | null)[],
+): readonly O[] {
+  return offers.map((offer, i) => {
+    const refusal = takesClicks(frame) ? refusals[i] : (['no.run-left'] as const);
+    return refusal ? { ...offer, impossible: tellOnStage(refusal, frame) } : offer;
+  });
+}
