@@ -66,6 +66,42 @@ for (const [index, link] of partOf([...LINKS.entries()], 6))
     }
   });
 
+/** A story of every picture. */
+const ALONE = [
+  'three-streams?t=5.35s',
+  'hlc-transfer?t=3.6s',
+  'mq-consumer?t=7.5s',
+  'dr-nothing?t=7.2s',
+  'dr-syncpoint?t=5.75s',
+  'dr-undo?t=8.5s',
+  'fr-agent-crash?t=4s',
+  'ckpt-view-fails?t=8s',
+  'ckpt-query-epoch?t=7.7s',
+  'ddl-every-kind?t=6s',
+  'capture-joins?t=9s',
+  'rawkv-case-1?t=2s',
+  'resolved-ts?t=7s',
+  'alerts-fire?t=8s',
+  'incomplete-log?t=3.2s',
+];
+
+for (const link of partOf(ALONE, 8))
+  freshTest(`the picture of ${link} can stand alone`, async ({ page }) => {
+    await watchCanvases(page);
+    await page.goto(`./?embed=v1&view=picture#/${link}`);
+    await expect(page.locator('[data-view=map], .streams')).toBeVisible();
+    await fetched(page);
+    await expect(page.locator('[data-chart]')).toHaveCount(0);
+    for (const [width, height] of [
+      [1920, 1080],
+      [1366, 650],
+      [390, 844],
+    ] as const) {
+      await page.setViewportSize({ width, height });
+      await expectWholeLabels(page, `${width} × ${height}`);
+    }
+  });
+
 const CLICKED = ['a-store-dies', 'ycsb-a', 'capture-joins', 'ckpt-global-vs-partial', 'fr-vs-leader'];
 
 for (const [index, story] of [...CLICKED, ...CLICKED].entries())

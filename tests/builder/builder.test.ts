@@ -272,7 +272,7 @@ describe('edits', () => {
   test('an edited story loses its captions and its name, and nothing else', () => {
     const story = must(libraryDoc('a-store-dies'), 'story');
     expect(toSparse(ownCopy(story, 'Mine'))).toEqual(
-      toSparse({ ...story, id: 'my-scenario', title: 'Mine', shows: '', beats: [] }),
+      toSparse({ ...story, id: 'my-scenario', basedOn: story.id, title: 'Mine', shows: '', beats: [] }),
     );
   });
 });

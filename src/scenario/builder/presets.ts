@@ -78,6 +78,7 @@ export function ownCopy(scenario: ScenarioDoc, title: string): ScenarioDoc {
   return {
     ...scenario,
     id: OWN_ID,
+    basedOn: scenario.id,
     title: scenario.title === original.title ? title : scenario.title,
     shows: scenario.shows === original.shows ? '' : scenario.shows,
     beats,

@@ -22,6 +22,8 @@ export interface ScenarioDoc {
   readonly v: 1;
   /** The scenario's name in reports and links. */
   readonly id: string;
+  /** The story of which this is an edited copy. The page draws the copy with that story's picture. */
+  readonly basedOn?: string;
   /** The title that the page shows. */
   readonly title: string;
   /** One or two sentences: what the scenario shows, and what to look at. */

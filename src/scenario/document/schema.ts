@@ -225,6 +225,7 @@ export const SCENARIO_SCHEMA = section({
   $schema: v.exactOptional(text()),
   v: exactly(1),
   id: name,
+  basedOn: v.exactOptional(name),
   title: or(text(LIMITS.nameChars), DEFAULT_RUN.title),
   shows: or(text(), DEFAULT_RUN.shows),
   seed: or(whole(0, Number.MAX_SAFE_INTEGER), DEFAULT_RUN.seed),

@@ -4,6 +4,7 @@ import type { StoreId } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import type { StoryId } from './catalogue.ts';
+import type { Pane, Panes, Spoiler } from './staging.ts';
 
 export type ChapterId =
   'write' | 'leader' | 'split' | 'clock' | 'resolved' | 'capture' | 'sink' | 'disaster' | 'zones' | 'views';
@@ -12,6 +13,8 @@ export type ChapterId =
 export interface Chapter {
   readonly id: ChapterId;
   readonly story: StoryId;
+  /** What it `conceals` appears after the reader's guess. */
+  readonly panes?: Panes;
   /** The story waits for the reader's guess here, and has shown the answer by `answeredAt`. */
   readonly askedAt: SimTime;
   readonly answeredAt: SimTime;
@@ -40,6 +43,7 @@ export const CHAPTERS: readonly Chapter[] = [
   {
     id: 'write',
     story: 'one-write',
+    panes: { hides: ['steps', 'verbs'] },
     ...{ askedAt: ms(2_050), answeredAt: ms(2_130), taskAt: ms(2_500) },
     task: { act: [stallDisk(2), stallDisk(3), { do: 'put', key: 'a', value: '4' }] },
     isDone: ({ outcome }) => (outcome.service.latency?.maxMs ?? 0) >= WAITED_MS,
@@ -63,6 +67,7 @@ export const CHAPTERS: readonly Chapter[] = [
   {
     id: 'clock',
     story: 'hlc-transfer',
+    panes: { conceals: ['clock-switch'] },
     ...{ askedAt: ms(3_040), answeredAt: ms(3_600), taskAt: ms(3_600) },
     task: { move: 'fault', to: ms(2_000) },
     rule: 'R-RMT-LEADER',
@@ -93,6 +98,7 @@ export const CHAPTERS: readonly Chapter[] = [
   {
     id: 'sink',
     story: 'sql-sink',
+    panes: { conceals: ['repeats'] },
     ...{ askedAt: ms(6_490), answeredAt: ms(11_000), taskAt: ms(11_000) },
     task: { move: 'kill', to: ms(3_700) },
     rule: 'R-TXN-SINK-WHOLE',
@@ -100,6 +106,7 @@ export const CHAPTERS: readonly Chapter[] = [
   {
     id: 'disaster',
     story: 'dr-undo',
+    panes: { conceals: ['histories'] },
     ...{ askedAt: ms(5_890), answeredAt: ms(7_000), taskAt: ms(7_000) },
     task: { move: 'disaster', to: ms(4_500) },
     rule: 'R-REDO-FIRST',
@@ -115,8 +122,30 @@ export const CHAPTERS: readonly Chapter[] = [
   {
     id: 'views',
     story: 'ckpt-global-vs-partial',
+    panes: { conceals: ['commits'] },
     ...{ askedAt: ms(2_990), answeredAt: ms(9_000), taskAt: ms(9_000) },
     task: { act: [{ do: 'sql', text: 'ALTER SYSTEM SET scope = view', stream: 'global' }] },
     rule: 'R-STREAM-ALIGN',
   },
 ];
+
+/** How far the reader has come. Predict is `guessing`, and then `guessed`. */
+export type ChapterPhase = 'watching' | 'guessing' | 'guessed' | 'doing';
+
+/** The question takes the sentence's place, and until the reader's own turn no verb invites a click that would change the run. */
+const PHASES: Readonly<Record<ChapterPhase, { hides: readonly Pane[]; conceals?: readonly Spoiler[] }>> = {
+  watching: { hides: ['verbs'], conceals: ['table'] },
+  guessing: { hides: ['verbs', 'sentence'], conceals: ['table', 'steps'] },
+  guessed: { hides: ['verbs', 'sentence'] },
+  doing: { hides: [] },
+};
+
+export function panesOfChapter(number: number, phase: ChapterPhase): Panes {
+  const own = CHAPTERS[number - 1]?.panes ?? {};
+  const { hides, conceals } = PHASES[phase];
+  return {
+    ...own,
+    hides: hides.concat(own.hides ?? []),
+    conceals: conceals?.concat(own.conceals ?? []) ?? [],
+  };
+}

@@ -1,10 +1,36 @@
 import type { ActionKind } from '../../model/command.ts';
-import type { ScenarioDoc } from '../document/document.ts';
+import type { ChangefeedSpec, ScenarioDoc } from '../document/document.ts';
 import { rowOf, type SubjectId } from './catalogue.ts';
+import { writesRows } from '../workloads/traits.ts';
 
 /** What the library says of its story, or else what its contents suggest. */
 export function subjectIdOf(scenario: ScenarioDoc): SubjectId {
-  return rowOf(scenario.id)?.subject ?? guessed(scenario);
+  return declaredSubjectOf(scenario) ?? guessed(scenario);
+}
+
+export function declaredSubjectOf({ id, basedOn = id }: ScenarioDoc): SubjectId | undefined {
+  return rowOf(basedOn)?.subject;
+}
+
+/** An edited story keeps its subject, unless the edit removes what that draws, or gives a plain cluster a picture. */
+export function withSubjectKept(before: ScenarioDoc, after: ScenarioDoc): ScenarioDoc {
+  const is = subjectIdOf(before);
+  const isKept =
+    is === 'cluster' ? guessed(before) === guessed(after) : canDraw(is, after) || !canDraw(is, before);
+  const { basedOn: _basedOn, ...own } = after;
+  return isKept ? after : own;
+}
+
+function canDraw(is: SubjectId, { cluster, workload }: ScenarioDoc): boolean {
+  if (is === 'views') return cluster.streaming !== undefined;
+  if (is === 'accounts' || is === 'histories') return workload.some(writesRows);
+  if (is === 'sink') return cluster.changefeeds.some(hasTarget);
+  if (is === 'copies') return !cluster.changefeeds.every(hasTarget);
+  return (is !== 'spans' && is !== 'gate') || cluster.changefeeds.length > 0;
+}
+
+function hasTarget({ sink = '' }: ChangefeedSpec): boolean {
+  return /^(kafka|s3|mysql):/.test(sink);
 }
 
 function guessed(scenario: ScenarioDoc): SubjectId {
@@ -14,7 +40,7 @@ function guessed(scenario: ScenarioDoc): SubjectId {
   if (config.replication.mode !== 'leader' && !scenario.id.startsWith('drawn-')) return 'relay';
   if (isAboutCaptures(scenario)) return 'spans';
   if (cluster.tables !== undefined && cluster.changefeeds.length > 0) return 'gate';
-  if (cluster.changefeeds.some(({ sink = '' }) => /^(kafka|s3|mysql):/.test(sink))) return 'sink';
+  if (cluster.changefeeds.some(hasTarget)) return 'sink';
   return workload.length > 0 && workload.every(({ kind }) => kind === 'bank') ? 'accounts' : 'cluster';
 }
 

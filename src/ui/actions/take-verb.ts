@@ -30,11 +30,11 @@ export function verbsIn(
   transfer: Highlights['transfer'],
   willWait = false,
 ): { readonly shown: readonly Verb[]; readonly more: readonly Verb[] } {
-  const { scenario, frame, selection, lastRegion } = state;
+  const { scenario, frame, selection, lastRegion, changefeed } = state;
   if (scenario === null || frame === null) return { shown: [], more: [] };
   const region = chosenRegion(frame, selection, lastRegion);
   const usual = verbsOf(frame, region, selection, transfer, willWait);
-  const shown = verbsFor(shownDesign(state), { scenario, frame, selection, region, usual });
+  const shown = verbsFor(shownDesign(state), { scenario, frame, selection, changefeed, region, usual });
   const moved = usual.filter((verb) => shown.every(({ id }) => id !== verb.id));
   return {
     shown,

@@ -101,13 +101,11 @@ export function lossWord({ way }: RecoveryReport): 'missing' | 'lost' {
 }
 
 /** The chosen changefeed if it still exists, else the first. */
-export function shownChangefeed(
-  { changefeeds }: Frame,
-  scenario: ScenarioDoc,
-  chosen: string | null,
-): string | null {
-  return (
-    (changefeeds.find(({ id }) => id === chosen) ?? changefeeds[0] ?? scenario.cluster.changefeeds[0])?.id ??
-    null
-  );
+export function chosenChangefeed({ changefeeds }: Frame, chosen: string | null) {
+  return changefeeds.find(({ id }) => id === chosen) ?? changefeeds[0];
+}
+
+/** Until the first changefeed is created, the document names it. */
+export function shownChangefeed(frame: Frame, scenario: ScenarioDoc, chosen: string | null): string | null {
+  return (chosenChangefeed(frame, chosen) ?? scenario.cluster.changefeeds[0])?.id ?? null;
 }

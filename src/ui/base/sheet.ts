@@ -9,6 +9,9 @@ export interface Sheet extends Size {
   readonly hasLabels: boolean;
 }
 
+/** The largest letters, which a picture has on a full screen. */
+export const EM_MAX = 30;
+
 export function sheetOf({ w, h }: Size, hasLabels: boolean): Sheet {
-  return { w, h, hasLabels, em: hasLabels ? clamp(Math.min(w / 35, h / 21), 11, 22) : w / 30 };
+  return { w, h, hasLabels, em: hasLabels ? clamp(Math.min(w / 35, h / 21), 11, EM_MAX) : w / 30 };
 }

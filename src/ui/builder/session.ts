@@ -18,6 +18,7 @@ import type { Page } from '../state/page.ts';
 import { NO_VERSIONS, UNDO_MAX } from '../state/versions.ts';
 import type { Commands } from '../state/versions.ts';
 import { say } from '../strings/index.ts';
+import { withSubjectKept } from '../../scenario/library/subject-of.ts';
 
 /** A run is shown at least this far: sooner, there is little to compare. */
 const FIRST_MOMENT_US = 10 * US_PER_S;
@@ -103,7 +104,7 @@ export class BuilderSession {
       controller.toast('info', 'line' in next.error ? next.error.line : words.why[next.error.refusal]);
       return;
     }
-    this.replace(next.value);
+    this.replace(withSubjectKept(scenario, next.value));
     this.store.setState({ sideEffect: sideEffectOf(edit, scenario, next.value) });
   }
 

@@ -2,7 +2,7 @@ import { useEffect, useEffectEvent, useRef, useState } from 'react';
 import { must } from '../../base/assert.ts';
 import { samePlain } from '../../base/same.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
-import { brokenRuleOf, withBrokenRule } from '../state/screen.ts';
+import { brokenRuleOf, withBrokenRule, withPhase } from '../state/screen.ts';
 import { CHAPTERS } from '../../scenario/library/chapters.ts';
 import type { Chapter as ChapterSpec } from '../../scenario/library/chapters.ts';
 import { Parts, PartsHeader, useRoomInHeader } from './parts-header.tsx';
@@ -19,13 +19,15 @@ import './course.css';
 
 const PARTS = ['watch', 'predict', 'do', 'break'] as const;
 type Part = (typeof PARTS)[number];
+const FIRST_PHASES = { watch: 'watching', predict: 'guessing', do: 'doing' } as const;
+const PART_OF = { watching: 'watch', guessing: 'predict', guessed: 'predict', doing: 'do' } as const;
 
 /** A chapter of the course: the story view, with a panel above it that leads from part to part. */
 export function Chapter({ number }: { number: number }) {
   const { controller, store } = usePage();
   const chapter = must(CHAPTERS[number - 1], 'a chapter');
-  const [chosen, choose] = useState<Exclude<Part, 'break'>>('watch');
-  const { breaking, isAsked } = useUi((state) => ({
+  const { chosen, breaking, isAsked } = useUi((state) => ({
+    chosen: PART_OF[state.screen.kind === 'chapter' ? state.screen.phase : 'watching'],
     breaking: brokenRuleOf(state.screen),
     isAsked: state.cursor >= chapter.askedAt,
   }));
@@ -57,7 +59,7 @@ export function Chapter({ number }: { number: number }) {
     await (next === 'watch' ? controller.playFrom(0) : controller.seek(startOf[next]));
     if (mine !== wishes.current) return;
     isGoing.current = false;
-    choose(next);
+    store.setState(({ screen }) => ({ screen: withPhase(screen, FIRST_PHASES[next]) }));
     setEntered(mine);
   };
   const ask = useEffectEvent(() => isGoing.current || void enter('predict'));

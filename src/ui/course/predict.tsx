@@ -5,6 +5,7 @@ import { answerOf } from './answers.ts';
 import type { Answer } from './answers.ts';
 import type { Chapter } from '../../scenario/library/chapters.ts';
 import { usePage, useUi } from '../state/context.ts';
+import { withPhase } from '../state/screen.ts';
 
 /** The question with its options. After the guess the run plays on, and once it has shown the answer, the options are marked. */
 export function Predict({ chapter, onward }: { chapter: Chapter; onward: () => void }) {
@@ -31,6 +32,7 @@ export function Predict({ chapter, onward }: { chapter: Chapter; onward: () => v
   const pick = (id: string) => {
     setGuess(id);
     setStage('playing');
+    store.setState(({ screen }) => ({ screen: withPhase(screen, 'guessed') }));
   };
   return (
     <>

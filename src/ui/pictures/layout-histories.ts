@@ -1,5 +1,5 @@
 import { clamp, rect } from '../base/geometry.ts';
-import type { Sheet } from '../base/sheet.ts';
+import { EM_MAX, type Sheet } from '../base/sheet.ts';
 import type { Histories } from '../subjects/histories.ts';
 import { widthOf } from './drawing.tsx';
 
@@ -14,8 +14,9 @@ export function layoutHistories(
   { w, h, hasLabels }: Sheet,
   axisX: number,
 ) {
-  const em = hasLabels ? clamp(Math.min(w / 72, h / (isLost ? 28 : 13)), 11, 20) : w / 30;
   const left = w >= WIDE_PX ? axisX : 0;
+  const columnEm = left === 0 ? Infinity : left / 13.5;
+  const em = hasLabels ? clamp(Math.min(w / 72, h / (isLost ? 28 : 13), columnEm), 11, EM_MAX) : w / 30;
   const isNarrow = w - left < 44 * em;
   const hasTool = hasLabels && isLost && h >= 18 * em;
   const margin = hasLabels ? 1.9 * em : 0;

@@ -8,12 +8,14 @@ import type { KeyAxis } from '../stage/key-axis.ts';
 import { gutterOf } from '../stage/layout.ts';
 import { say } from '../strings/index.ts';
 import { firstFitting, widthOf } from './drawing.tsx';
+import { EM_MAX } from '../base/sheet.ts';
 
 export type SorterLayout = ReturnType<typeof layoutSorter>;
 
 /** Lines stack up from the watermark, which stays in place, and what has left lies below it. Columns are those of the stage. */
 export function layoutSorter(view: SorterView, { w, h }: Size, axis: KeyAxis, { x: left, w: axisW }: Rect) {
-  const em = clamp(Math.min(w / 72, h / 16), 11, 20);
+  // The watermark's name and timestamp must fit into the column of labels.
+  const em = clamp(Math.min(w / 72, h / 16, left / 13.5), 11, EM_MAX);
   const isNarrow = axisW < 40 * em;
   // A narrow picture has one commit's statements below each other.
   const sentH = (isNarrow ? 3.2 : 1.75) * em;

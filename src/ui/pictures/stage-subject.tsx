@@ -1,8 +1,6 @@
 import { useMemo } from 'react';
 import type { Frame } from '../../model/frame.ts';
-import type { TraceRecord } from '../../model/trace.ts';
 import { pictureOf } from '../subjects/picture.ts';
-import type { Subject } from '../subjects/subject.ts';
 import { CaptureHandles } from './capture-handles.tsx';
 import { GateStage } from './gate-stage.tsx';
 import { HistoriesPicture } from './histories-picture.tsx';
@@ -12,27 +10,23 @@ import { SpansStage } from './spans-stage.tsx';
 import { Sized, SubjectPicture } from './subject-picture.tsx';
 import { ReceiptMark } from '../causes/receipt-mark.tsx';
 import { receiptAt } from '../causes/receipt.ts';
+import type { RowProps } from '../stage/spot.tsx';
 
 /** The picture of a story's subject on the stage, with whatever can be dragged in it. */
-export function StageSubject({
-  subject,
-  frame,
-  records,
-  left,
-}: {
-  /** Where the key axis begins. */
-  left: number;
-  subject: Subject;
-  frame: Frame;
-  records: readonly TraceRecord[];
-}) {
-  const picture = useMemo(() => pictureOf(subject, frame, records), [subject, frame, records]);
+export function StageSubject({ subject, changefeed, frame, layout, state }: RowProps) {
+  const records = state.subjectRecords;
+  const picture = useMemo(
+    () => pictureOf(subject, frame, records, changefeed),
+    [subject, frame, records, changefeed],
+  );
   const receipt = useMemo(
     () => (subject.is === 'accounts' ? receiptAt(frame, records) : null),
     [subject, frame, records],
   );
   if (picture.is === 'histories')
-    return <Sized>{(sheet) => <HistoriesPicture picture={picture} sheet={sheet} left={left} />}</Sized>;
+    return (
+      <Sized>{(sheet) => <HistoriesPicture picture={picture} sheet={sheet} left={layout.header.x} />}</Sized>
+    );
   return (
     <>
       {receipt !== null && <ReceiptMark receipt={receipt} />}

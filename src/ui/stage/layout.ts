@@ -55,6 +55,9 @@ export interface Parts {
   readonly isTight?: boolean;
   /** Without the rows of the captures and the target. */
   readonly hidesSink?: boolean;
+  /** Without the client and the zones, and without the Regions' names. Hidden rows have no height. */
+  readonly hidesCluster?: boolean;
+  readonly hidesRegions?: boolean;
   /** One part alone, as in an embed; `present` is all but the chart. Null: everything. */
   readonly only: StagePart | 'present' | null;
 }
@@ -150,9 +153,10 @@ export function layoutStage<S extends Placed>(
   cluster: Cluster<S>,
   size: Size,
   isPhone: boolean,
-  unit: number,
+  pageUnit: number,
   parts: Parts,
 ): StageLayout<S> {
+  const unit = unitOf(size, pageUnit, parts);
   if (parts.hasBoard === true) return layoutBoard(size, isPhone, unit, parts);
   let layout = layoutParts(cluster, size, isPhone, unit, parts);
   // A phone scrolls with ease, and PD must stay within reach there.
@@ -171,6 +175,11 @@ export function layoutStage<S extends Placed>(
   for (const fewer of parts.shrinks === true ? fewerParts(parts, isPhone) : [])
     if (layout.height > size.h) layout = layoutParts(cluster, size, isPhone, unit, fewer);
   return layout;
+}
+
+/** A picture that stands alone takes its scale from its own room. */
+function unitOf({ w, h }: Size, pageUnit: number, { hidesCluster, only }: Parts): number {
+  return hidesCluster === true && only !== null ? Math.max(pageUnit, Math.min(w / 1_000, h / 330)) : pageUnit;
 }
 
 function isTideSqueezed({ txnStrip, tide, unit }: StageLayout<unknown>): boolean {
@@ -226,7 +235,9 @@ function layoutParts<S extends Placed>(
   const { w } = size;
   const { only } = parts;
   const groups =
-    only === 'tide' || parts.isLost === true ? [] : groupsOf(cluster.zones, cluster.stores, parts);
+    only === 'tide' || parts.isLost === true || parts.hidesCluster === true
+      ? []
+      : groupsOf(cluster.zones, cluster.stores, parts);
   const isStacked = isPhone && only !== 'latency';
   const stageW = isPhone || only !== null ? w : w * (1 - CHART_SHARE);
   const traits = {
@@ -309,15 +320,20 @@ function fixedHeights({ px, isStacked }: Pick<Room, 'px' | 'isStacked'>, parts: 
   return {
     ledgerH: hasLedger ? px(txnStripH === 0 ? 84 : 66, 62) : 0,
     stripH: txnStripH === 0 ? 0 : px(txnStripH + 8, txnStripH * (isStacked ? 1 : 0.82) + 8),
-    clientH: px(28, 22),
-    top: parts.isLost === true ? -2 : px(28, 22) * (parts.hasPd ? 2 : 1) + px(32, 22),
+    ...topHeights(px, parts),
     laneH,
     targetH,
     isShared,
     footH: Math.max(sinkH, tableH),
     spareH: Math.max(0, tableH - sinkH),
-    gap: hasSwitch ? gaps.switched : Number(isShared) * gaps.plain,
+    gap: hasSwitch ? gaps.switched : Number(isShared && parts.hidesCluster !== true) * gaps.plain,
   };
+}
+
+function topHeights(px: Room['px'], { hidesCluster, hidesRegions, hasPd, isLost }: Parts) {
+  const clientH = hidesCluster === true ? 0 : px(28, 22);
+  const headerH = hidesRegions === true ? 0 : px(32, 22);
+  return { clientH, headerH, top: isLost === true ? -2 : clientH * (hasPd ? 2 : 1) + headerH };
 }
 
 /** No row gets thinner than its words. */
@@ -352,10 +368,8 @@ type Present = ReturnType<typeof layoutPresent<unknown>>;
 /** The rows on the key axis, and the two heights that a chart beside them lines up with. */
 function layoutPresent<S>(room: Room, groups: readonly Group<S>[], parts: Parts) {
   const { h, stageW, chartH, isCompact, px } = room;
-  const { clientH, top, laneH, targetH, footH, spareH, gap, isShared, ledgerH, stripH } = fixedHeights(
-    room,
-    parts,
-  );
+  const { clientH, headerH, top, laneH, targetH, footH, spareH, gap, isShared, ledgerH, stripH } =
+    fixedHeights(room, parts);
   const { hasSubject, showsReads = false } = parts;
   const labelW = labelWidth(room, parts);
   const row = (y: number, height: number) =>
@@ -363,7 +377,7 @@ function layoutPresent<S>(room: Room, groups: readonly Group<S>[], parts: Parts)
 
   const client = row(parts.hasPd ? clientH : 0, clientH);
   const pd = parts.hasPd ? row(0, clientH) : null;
-  const header = row(top - px(32, 22), px(32, 22));
+  const header = row(top - headerH, headerH);
   const free = h - (chartH === 0 ? 0 : chartH + 10) - top - footH - gap - ledgerH - stripH;
   const leastH = leastZonesHeight(room, groups, parts);
   const costsH =

@@ -1,7 +1,6 @@
 import { rect } from '../base/geometry.ts';
 import { sheetOf } from '../base/sheet.ts';
 import { layoutSpans } from '../subjects/layout-spans.ts';
-import { subjectFor } from '../subjects/for-story.ts';
 import { spansOf } from './capture-rows.tsx';
 import type { Lane } from './layout-notes.ts';
 import { extentOf } from './scene.ts';
@@ -15,11 +14,10 @@ const MEND_PX = 90;
 
 /** The lanes of the captures: those below the tide, or those of the picture of spans. */
 export function noteLanesOf(props: RowProps): Lane[] {
-  const { layout, frame, scenario } = props;
+  const { layout, frame, shown, changefeed } = props;
   const { subject } = layout;
-  if (subject === null || props.state.stageView === 'sorter' || subjectFor(scenario).is !== 'spans')
-    return belowTide(props);
-  const { columns } = spansAt(frame);
+  if (subject === null || shown !== 'picture' || props.subject.is !== 'spans') return belowTide(props);
+  const { columns } = spansAt(frame, changefeed);
   const { lane, cell } = layoutSpans(frame.captures.length, columns.length, sheetOf(subject, true));
   return frame.captures.map((capture, row) => {
     const { process } = capture;

@@ -43,8 +43,9 @@ export function Outline({
     <div data-outline="" data-compact={layout.isCompact || undefined} aria-hidden="true">
       {layout.hasPresent && (
         <>
-          {label(client, words.client)}
+          {client.h > 0 && label(client, words.client)}
           {count === regions &&
+            header.h > 0 &&
             columns.map(({ id, x, w }) => (
               <span
                 key={id}

@@ -12,15 +12,15 @@ import type { StageLayout } from './layout.ts';
 import type { Lock } from '../causes/cells.ts';
 import type { EntityRef } from '../../model/inspection.ts';
 import type { Cast, DrawnTxn } from '../subjects/transactions.ts';
+import type { Composition } from '../state/composition.ts';
 
 /** What React has worked out, a few times a second. The canvas adds what moves. */
-export interface Scene {
+export interface Scene extends Composition {
   readonly layout: StageLayout;
   readonly axis: KeyAxis;
   readonly narrative: Narrative;
   readonly chosen: RegionRow | undefined;
-  readonly changefeed: string | null;
-  /** Of the shown changefeed. The chart prints it too, so that chart and bar agree during play. */
+  /** The lag of the shown changefeed. The chart prints it too, so that chart and bar agree during play. */
   readonly lagUs?: number | null;
   /** Locks that hold a safe ts back, and are marked in their cells. */
   readonly readLocks?: readonly Lock[] | undefined;

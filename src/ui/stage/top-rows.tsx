@@ -27,6 +27,16 @@ const NAMED_US = 2_400_000;
 
 /** PD's members, the client with its writes, and the names of the Regions. */
 export function TopRows(props: RowProps) {
+  return (
+    <>
+      {!props.hidden.has('cluster') && <AboveZones {...props} />}
+      {!props.hidden.has('regions') &&
+        headsOf(props).map((head) => <Head key={head.region.id} {...props} head={head} />)}
+    </>
+  );
+}
+
+function AboveZones(props: RowProps) {
   const { layout, frame } = props;
   const { client, header, isCompact } = layout;
   const zone = frame.azs.find(({ id }) => id === frame.processes.find(({ kind }) => kind === 'client')?.az);
@@ -51,9 +61,6 @@ export function TopRows(props: RowProps) {
       <div className="stage-label" style={place({ ...header, x: 0, w: header.x })}>
         <AxisName {...props} />
       </div>
-      {headsOf(props).map((head) => (
-        <Head key={head.region.id} {...props} head={head} />
-      ))}
     </>
   );
 }

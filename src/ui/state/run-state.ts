@@ -21,7 +21,7 @@ import type { Draft } from './timeline-flags.ts';
 import type { TimeWindow } from './chart-window.ts';
 import type { Episode } from '../narration/episode.ts';
 import type { Stretch } from '../narration/pace.ts';
-import type { StageView } from './tools.ts';
+import type { StageView } from '../../scenario/library/staging.ts';
 import { NO_VERSIONS } from './versions.ts';
 import type { Commands, Versions } from './versions.ts';
 import type { OpenLog } from '../subjects/open-log.ts';

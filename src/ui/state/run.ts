@@ -20,6 +20,7 @@ export const BUDGET_TRAVEL_MS = 100;
 
 /** When one of these changes, the page shows something that the engine has not been asked for yet. */
 const QUERY_INPUTS = [
+  'screen',
   'tool',
   'isFocused',
   'logFilter',

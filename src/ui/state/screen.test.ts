@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { brokenRuleOf, hidesRun, RUN, withBrokenRule, withHunt, withoutHunt } from './screen.ts';
 import type { Screen } from './screen.ts';
 
-const CHAPTER: Screen = { kind: 'chapter', number: 2, brokenRule: null };
+const CHAPTER: Screen = { kind: 'chapter', number: 2, phase: 'doing', brokenRule: null };
 const BUILDER: Screen = { kind: 'builder', from: 'open-run' };
 
 it.each([RUN, CHAPTER])('mending a broken rule returns to the $kind', (screen) => {

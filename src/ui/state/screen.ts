@@ -1,6 +1,7 @@
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { LayoutsRequest } from '../../scenario/layouts/presets.ts';
 import type { PathPlace } from '../../scenario/library/paths.ts';
+import type { ChapterPhase } from '../../scenario/library/chapters.ts';
 
 /** Where a hunt searches: with one rule off, in one scenario, or in drawn scenarios and races. */
 export type HuntRequest =
@@ -20,7 +21,12 @@ export type Screen =
   /** A rule's story with the rule and without it, side by side. */
   | { readonly kind: 'break'; readonly rule: string }
   /** A chapter of the course, from 1. Its last part breaks a rule. */
-  | { readonly kind: 'chapter'; readonly number: number; readonly brokenRule: string | null }
+  | {
+      readonly kind: 'chapter';
+      readonly number: number;
+      readonly phase: ChapterPhase;
+      readonly brokenRule: string | null;
+    }
   /** A step of How it works. `run` is its run before anybody has touched it. */
   | (PathPlace & { readonly kind: 'path'; readonly run: ScenarioDoc; readonly brokenRule: string | null })
   | { readonly kind: 'builder'; readonly from: BuilderStart }
@@ -60,13 +66,6 @@ export function withoutBrokenRule(screen: Screen): Screen {
   return brokenRuleOf(screen) === null ? screen : withBrokenRule(screen, null);
 }
 
-/** A chapter has not shown its answer yet. */
-export function isGuessing({
-  screen,
-  holdAt,
-}: {
-  readonly screen: Screen;
-  readonly holdAt: number | null;
-}): boolean {
-  return screen.kind === 'chapter' && holdAt !== null;
+export function withPhase(screen: Screen, phase: ChapterPhase): Screen {
+  return screen.kind === 'chapter' ? { ...screen, phase } : screen;
 }

@@ -5,7 +5,6 @@ import type { ExperimentState } from '../../model/experiment.ts';
 import { formatMoment } from '../../model/time.ts';
 import { CardButton } from '../widgets/card-button.tsx';
 import { late } from '../widgets/late.ts';
-import { shownDesign } from '../state/baseline.ts';
 import { baselineOf } from '../../scenario/library/design-of.ts';
 import { AxisSwitch } from './axis-switch.tsx';
 import { titleOf } from './chart-notes.ts';
@@ -112,8 +111,7 @@ function Below({
   legend,
   ...props
 }: RowProps & { experiment: ExperimentState | null; legend: ReactNode }) {
-  const { state, scenario } = props;
-  const design = shownDesign(state);
+  const { state, scenario, design } = props;
   const hasSides =
     design !== null &&
     (design === 'partial-checkpoints' ||

@@ -104,11 +104,15 @@ export class StagePainter {
       paintBins(context);
       shown?.paintSafeTide(context, depthUs, ease);
       const followedY = shown === null ? this.paintTide(context, depthUs, ease, txns) : null;
-      paintTraffic(context);
-      paintHighlights(context);
+      if (!scene.hidden.has('cluster')) {
+        paintTraffic(context);
+        paintHighlights(context);
+      }
       this.messages = paintMessages(context, this.arrows.update(context));
       reads?.paintWays(context);
-      if (layout.bands.length > 0) paintFollowed(context, followedY);
+      // The engine follows a write through the first changefeed.
+      const isOfFirst = frame.changefeeds.findIndex(({ id }) => id === scene.changefeed) <= 0;
+      if (layout.bands.length > 0 && isOfFirst) paintFollowed(context, followedY);
     }
     if (layout.hasChart)
       paintChart(context, window, (axis) => {

@@ -1,19 +1,14 @@
-import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { firstTrue } from '../base/first-true.ts';
 import { usePage, useUi } from '../state/context.ts';
-import type { StageView } from '../state/tools.ts';
+import type { StageView } from '../../scenario/library/staging.ts';
 import { say } from '../strings/index.ts';
 import { Switch, type Choice } from '../widgets/switch.tsx';
-import { hasChangefeedIn, ownViewOf } from './parts.ts';
+import type { Composition } from '../state/composition.ts';
 
 /** What the stage shows: a story's own picture, board or reads, a capture's sorter, or the tide. */
-export function ViewSwitch({ scenario }: { scenario: ScenarioDoc }) {
+export function ViewSwitch({ own, hasChangefeed: hasTide }: Composition) {
   const { store } = usePage();
-  const { view, hasTide } = useUi(({ stageView, commands }) => ({
-    view: stageView,
-    hasTide: hasChangefeedIn(scenario, commands),
-  }));
-  const own = ownViewOf(scenario);
+  const view = useUi(({ stageView }) => stageView);
   const words = say.story.stage;
   const plain = firstTrue({ writes: own === 'reads', tide: hasTide && own !== 'board' }, 'plain');
   const choices: Choice<StageView>[] = [

@@ -22,6 +22,7 @@ import { partitionsOf } from './gate-partitions.ts';
 import type { Partitions } from './gate-partitions.ts';
 import { hasId, isDropped, tableLines } from './table-lines.ts';
 import type { TableLine } from './table-lines.ts';
+import { chosenChangefeed } from '../base/lookup.ts';
 
 const LANES_MAX = 4;
 const DOTS_MAX = 80;
@@ -97,9 +98,9 @@ interface Known {
   readonly ageOf: (ts: Ts) => number;
 }
 
-/** The tables of the first changefeed, and the schema changes on their way through it. */
-export function gateAt(frame: Frame, records: readonly TraceRecord[]): GatePicture {
-  const [changefeed] = frame.changefeeds;
+/** The tables of a changefeed, and the schema changes on their way through it. */
+export function gateAt(frame: Frame, records: readonly TraceRecord[], chosen: string | null): GatePicture {
+  const changefeed = chosenChangefeed(frame, chosen);
   const target = frame.targets.find((row) => changefeed === undefined || row.changefeed === changefeed.id);
   const catalogue = frame.tables?.catalogue ?? ACCOUNTS_ONLY;
   const events = records.flatMap(({ at, event }) =>

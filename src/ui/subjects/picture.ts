@@ -16,8 +16,13 @@ import type { Subject } from './subject.ts';
 export type Picture = ReturnType<typeof pictureOf>;
 export type PictureOf<Is extends Picture['is']> = Extract<Picture, { is: Is }>;
 
-/** `records` are those of `kindsFor(subject)`. They may reach beyond the frame. */
-export function pictureOf(subject: Subject, frame: Frame, records: readonly TraceRecord[]) {
+/** `records` are those of `kindsFor(subject)`. They may reach beyond the frame. Without a `changefeed`, the first is drawn. */
+export function pictureOf(
+  subject: Subject,
+  frame: Frame,
+  records: readonly TraceRecord[],
+  changefeed: string | null = null,
+) {
   const { at } = frame;
   switch (subject.is) {
     case 'accounts': {
@@ -31,11 +36,11 @@ export function pictureOf(subject: Subject, frame: Frame, records: readonly Trac
     case 'clocks':
       return { is: subject.is, ...clocksAt(frame, records, subject.key) };
     case 'sink':
-      return { is: subject.is, ...sinkAt(frame, records) };
+      return { is: subject.is, ...sinkAt(frame, records, changefeed) };
     case 'gate':
-      return { is: subject.is, ...gateAt(frame, records) };
+      return { is: subject.is, ...gateAt(frame, records, changefeed) };
     case 'spans':
-      return { is: subject.is, ...spansAt(frame) };
+      return { is: subject.is, ...spansAt(frame, changefeed) };
     case 'relay':
       return { is: subject.is, ...relayAt(frame) };
     case 'alerts':

@@ -48,7 +48,9 @@ export interface SinkPicture {
   readonly targets: readonly SinkTarget[];
 }
 
-export function sinkAt(frame: Frame, records: readonly TraceRecord[]): SinkPicture {
+/** Draws as many targets as fit, with that of the chosen changefeed among them. */
+export function sinkAt(frame: Frame, records: readonly TraceRecord[], chosen: string | null): SinkPicture {
+  const end = Math.max(TAPES_MAX, frame.targets.findIndex(({ changefeed }) => changefeed === chosen) + 1);
   return {
     senders: frame.captures.map(({ process, health, spans, sorterDepth, sinkInFlight }) => ({
       process,
@@ -56,7 +58,7 @@ export function sinkAt(frame: Frame, records: readonly TraceRecord[]): SinkPictu
       sends: health === 'up' && spans.some(({ tableState }) => tableState === 'Replicating'),
       waiting: health === 'down' ? 0 : sorterDepth + sinkInFlight,
     })),
-    targets: frame.targets.slice(0, TAPES_MAX).map((target) => {
+    targets: frame.targets.slice(end - TAPES_MAX, end).map((target) => {
       const { changefeed, process, kind, health, balances, reader, parts } = target;
       const own = records.filter(
         ({ at, event }) => at <= frame.at && 'changefeed' in event && event.changefeed === changefeed,

@@ -4,7 +4,7 @@ import type { ChangefeedId, ProcessId } from '../../model/ids.ts';
 import { encodeRawKey } from '../../model/key.ts';
 import { recordKey, tableOfKey } from '../../model/record-key.ts';
 import { maxTs, physicalMs, TS_ZERO } from '../../model/ts.ts';
-import { deliveryOf } from '../base/lookup.ts';
+import { chosenChangefeed, deliveryOf } from '../base/lookup.ts';
 import { pdNowMs } from '../base/timestamps.ts';
 
 /** `stops`: told to stop, but its last rows are still on their way. `orphan`: the owner still counts on a dead capture. */
@@ -44,27 +44,27 @@ const HOLDINGS: Partial<Record<CaptureSpanRow['tableState'], Holding>> = {
   Stopping: 'stops',
 };
 
-/** Which capture has which span of the first changefeed. Captures are asked too, because between two owners nobody else knows. */
-export function spansAt(frame: Frame): SpansPicture {
-  const [first] = frame.changefeeds;
-  const changefeed = first?.id ?? '';
+/** Which capture has which span of a changefeed. Captures are asked too, because between two owners nobody else knows. */
+export function spansAt(frame: Frame, chosen: string | null = null): SpansPicture {
+  const row = chosenChangefeed(frame, chosen);
+  const changefeed = row?.id ?? '';
   const held = frame.captures.map(({ health, spans }) =>
     health === 'down' ? [] : spans.filter((each) => each.changefeed === changefeed),
   );
-  const spans = new Map([...(first?.spans ?? []), ...held.flat()].map((each) => [each.span, each]));
+  const spans = new Map([...(row?.spans ?? []), ...held.flat()].map((each) => [each.span, each]));
   const catalogue = frame.tables?.catalogue;
   // Without an owner nobody names the tables of a dead capture, but they have not gone away.
   const unheld =
-    catalogue === undefined || first === undefined || first.spans.length > 0
+    catalogue === undefined || row === undefined || row.spans.length > 0
       ? []
-      : tablesAt(catalogue, first.checkpointTs).flatMap(({ id }) =>
+      : tablesAt(catalogue, row.checkpointTs).flatMap(({ id }) =>
           [...spans.values()].some(({ startWords }) => tableOfKey(startWords) === id) ? [] : spanOfTable(id),
         );
   const nowMs = pdNowMs(frame, frame.at);
   const columns = [...spans.values(), ...unheld].map(({ span, startWords, endWords }) => {
-    const known = first?.spans.find((each) => each.span === span);
+    const known = row?.spans.find((each) => each.span === span);
     const own = held.map((list) => list.find((each) => each.span === span));
-    const checkpointTs = maxTs(known?.checkpointTs ?? TS_ZERO, first?.checkpointTs ?? TS_ZERO);
+    const checkpointTs = maxTs(known?.checkpointTs ?? TS_ZERO, row?.checkpointTs ?? TS_ZERO);
     const holdings = frame.captures.map(({ process, health }, index) =>
       health === 'down' && known?.primary?.startsWith(`${process}#`) === true
         ? 'orphan'

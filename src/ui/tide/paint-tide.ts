@@ -263,8 +263,9 @@ function nameStuck(context: PaintContext, box: Rect, { column, ageUs }: Water, y
   // Writes pile up above a stuck surface, so the words get a ground of their own.
   const w = widthOf(context, words, lettering) + 4;
   context.ctx.fillStyle = context.colours.paper;
-  context.ctx.fillRect(column.x + (column.w - w) / 2, y - 19, w, 16);
-  write(context, words, column.x + column.w / 2, y - 11, lettering);
+  const h = 16 * Math.max(1, context.unit);
+  context.ctx.fillRect(column.x + (column.w - w) / 2, y - 3 - h, w, h);
+  write(context, words, column.x + column.w / 2, y - 3 - h / 2, lettering);
 }
 
 type Mark = { readonly ts: Ts; readonly y: number } | null;

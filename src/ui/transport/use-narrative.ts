@@ -1,7 +1,6 @@
 import { useMemo } from 'react';
 import { expectedAnswerAt } from '../narration/episode.ts';
 import { usePage, useUi } from '../state/context.ts';
-import { isGuessing } from '../state/screen.ts';
 import type { UiState } from '../state/store.ts';
 import { narrate } from '../narration/narrate.ts';
 import type { Narrated, Narrative } from '../narration/narrate.ts';
@@ -47,7 +46,6 @@ export function useShown(): UiState {
     state.rate,
     state.skipped,
     state.screen,
-    isGuessing(state),
     state.reducedMotion,
   ]);
   return useMemo(() => ({ ...store.getState(), changes, fontLoads }), [store, changes, fontLoads]);

@@ -69,6 +69,6 @@ export function useVenue(takenPx = 0): Venue {
 }
 
 /** `story.css` sizes everything by `--u`. */
-export function unitStyle({ unit }: Venue): CSSProperties & { '--u': string } {
+export function unitStyle({ unit }: Pick<Venue, 'unit'>): CSSProperties & { '--u': string } {
   return { '--u': `${unit}px` };
 }

@@ -8,6 +8,8 @@ export interface VerbContext {
   readonly scenario: ScenarioDoc;
   readonly frame: Frame;
   readonly selection: EntityRef | null;
+  /** The chosen changefeed; without one, the first. */
+  readonly changefeed?: string | null;
   readonly region: RegionRow | undefined;
   /** Split, Merge, Move leader and Kill capture, as they stand now. */
   readonly usual: readonly Verb[];

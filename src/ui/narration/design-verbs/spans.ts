@@ -10,8 +10,13 @@ import { cannot, killVerb } from '../verbs.ts';
 import type { Verb } from '../verbs.ts';
 import type { VerbContext } from './context.ts';
 
-export function spanVerbs({ frame, selection }: VerbContext): Verb[] {
-  return [addVerb(frame), moveVerb(frame, selection), killVerb(frame, selection), ownerVerb(frame)];
+export function spanVerbs({ frame, selection, changefeed = null }: VerbContext): Verb[] {
+  return [
+    addVerb(frame),
+    moveVerb(frame, selection, changefeed),
+    killVerb(frame, selection),
+    ownerVerb(frame),
+  ];
 }
 
 /** In the zone with the fewest captures. */
@@ -30,9 +35,9 @@ function addVerb(frame: Frame): Verb {
 }
 
 /** From the capture with the most spans to the selected one, else to the one with the fewest. */
-function moveVerb(frame: Frame, selection: EntityRef | null): Verb {
+function moveVerb(frame: Frame, selection: EntityRef | null, chosen: string | null): Verb {
   const { why, target } = say.story.verbs;
-  const { changefeed, columns } = spansAt(frame);
+  const { changefeed, columns } = spansAt(frame, chosen);
   const name = frame.tables === null ? {} : ({ name: 'move-table' } as const);
   const refused = (reason: string) => ({ ...cannot('move-span', reason), ...name });
   const state = deliveryOf(frame, changefeed)?.state ?? 'removed';

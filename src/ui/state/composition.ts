@@ -1,0 +1,129 @@
+import type { Frame } from '../../model/frame.ts';
+import type { ChangefeedId } from '../../model/ids.ts';
+import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import { isImported } from '../../scenario/document/imported.ts';
+import { panesOfChapter } from '../../scenario/library/chapters.ts';
+import type { DesignId } from '../../scenario/library/designs.ts';
+import { stepAt } from '../../scenario/library/paths.ts';
+import { stagingOf } from '../../scenario/library/staging.ts';
+import type { Pane, Panes, Staging } from '../../scenario/library/staging.ts';
+import { hasReaders } from '../../scenario/workloads/traits.ts';
+import { shownChangefeed } from '../base/lookup.ts';
+import { isUpstreamLost } from '../base/playable.ts';
+import { hasTrait, subjectFor } from '../subjects/for-story.ts';
+import type { Subject } from '../subjects/subject.ts';
+import { shownDesign } from './baseline.ts';
+import type { UiState } from './store.ts';
+import { partOfView } from './tools.ts';
+import { txnStripOf, type TxnStrip } from './txn-strip.ts';
+
+/** What the story view shows now. Nothing else chooses a pane, a subject or a changefeed. */
+export interface Composition {
+  readonly staging: Staging;
+  readonly subject: Subject;
+  readonly changefeed: ChangefeedId | null;
+  /** The run has a changefeed at some time, so that the stage keeps its shape when one is created. */
+  readonly hasChangefeed: boolean;
+  /** What the switch offers beside the sorter and the plain stage. A board replaces the stage, and the others its tide. */
+  readonly own: 'board' | 'picture' | 'reads' | null;
+  readonly shown: 'board' | 'picture' | 'reads' | 'sorter' | 'plain';
+  readonly hasSwitch: boolean;
+  readonly hidden: ReadonlySet<Pane>;
+  /** The design whose chart and table are drawn. */
+  readonly design: DesignId | null;
+  readonly txnStrip: TxnStrip | null;
+  readonly hasLocks: boolean;
+  /** Balances stand in a row of their own, and leave the tide its place. */
+  readonly hasLedger: boolean;
+  /** After a disaster, the two histories take the room of the dead servers. */
+  readonly foldsUpstream: boolean;
+}
+
+/** The story's staging, with the panes that the open step or chapter chooses. */
+export function stagingOn(screen: UiState['screen'], scenario: ScenarioDoc): Staging {
+  return { ...stagingOf(scenario), ...panesOf(screen) };
+}
+
+function panesOf(screen: UiState['screen']): Panes | undefined {
+  if (screen.kind === 'chapter') return panesOfChapter(screen.number, screen.phase);
+  return screen.kind === 'path' ? stepAt(screen)?.panes : undefined;
+}
+
+/** Before there is a frame, the document alone decides. */
+export function compose(scenario: ScenarioDoc, frame: Frame | null, state: UiState): Composition {
+  const staging = stagingOn(state.screen, scenario);
+  const subject = subjectFor(scenario, staging.conceals?.includes('histories'));
+  const hasChangefeed =
+    scenario.cluster.changefeeds.length > 0 ||
+    (frame === null ? scenario : state).commands.some((command) => command.do === 'createChangefeed');
+  const isSorter = state.stageView === 'sorter' && hasChangefeed;
+  const isWhole = partOfView(state.embed) === null;
+  const txns = txnsOf(scenario, staging, state, isWhole && !isSorter);
+  const own = isWhole
+    ? ownOf(scenario, subject, txns.hasLedger || !drawsChosen(subject, frame, state))
+    : null;
+  const usual = (state.stageView === 'own' ? own : null) ?? 'plain';
+  const shown = isSorter ? 'sorter' : usual;
+  const hidden = new Set([...(staging.hides ?? []), ...hiddenByEmbed(state, shown, subject)]);
+  const knowsSorter = isWhole && hasChangefeed && !txns.hasLedger && hasSeenSorter(staging, state);
+  return {
+    staging,
+    subject,
+    changefeed: frame && shownChangefeed(frame, scenario, state.changefeed),
+    hasChangefeed,
+    own,
+    shown,
+    hasSwitch: !hidden.has('switch') && [own !== null, isSorter, knowsSorter].includes(true),
+    hidden,
+    design: chartedDesign(state, frame),
+    ...txns,
+    foldsUpstream: shown === 'picture' && showsDisaster(subject, frame),
+  };
+}
+
+function ownOf(scenario: ScenarioDoc, subject: Subject, needsTide: boolean): Composition['own'] {
+  if (isImported(scenario) || scenario.cluster.streaming !== undefined) return 'board';
+  if (hasReaders(scenario)) return 'reads';
+  return hasTrait(subject, 'picture') && !needsTide ? 'picture' : null;
+}
+
+/** A picture of the downstream cluster cannot show a changefeed that writes to another target, nor the reverse. */
+function drawsChosen(subject: Subject, frame: Frame | null, { changefeed }: UiState): boolean {
+  if (frame === null || !frame.changefeeds.some(({ id }) => id === changefeed)) return true;
+  const hasTarget = frame.targets.some((target) => target.changefeed === changefeed);
+  return !hasTrait(subject, hasTarget ? 'downstream' : 'targets');
+}
+
+function hasSeenSorter({ view }: Staging, { sorter }: UiState): boolean {
+  return view === 'sorter' || sorter !== null;
+}
+
+function showsDisaster({ is }: Subject, frame: Frame | null): boolean {
+  return is === 'histories' && frame !== null && isUpstreamLost(frame);
+}
+
+/** TiCDC's chart and table have the worst lag of all changefeeds. With several, the usual chart shows the chosen one. */
+function chartedDesign(state: UiState, frame: Frame | null): DesignId | null {
+  const design = shownDesign(state);
+  return design === 'ticdc' && (frame?.changefeeds.length ?? 0) > 1 ? null : design;
+}
+
+function hiddenByEmbed({ embed }: UiState, shown: Composition['shown'], { is }: Subject): readonly Pane[] {
+  if (embed === null || embed === 'story') return [];
+  if (embed !== 'picture') return ['verbs'];
+  const around: Pane[] = ['verbs', 'chart', 'switch'];
+  if (shown === 'picture') return [...around, 'cluster', 'sink', 'regions'];
+  // The other subjects are drawn in the cluster's own rows.
+  return shown === 'sorter' || (shown === 'plain' && is === 'tide') ? [...around, 'cluster', 'sink'] : around;
+}
+
+function txnsOf(scenario: ScenarioDoc, staging: Staging, state: UiState, hasRoom: boolean) {
+  const txnStrip = hasRoom && state.opening === null ? txnStripOf(state) : null;
+  const hasLocks = txnStrip !== null || staging.showsLocks === true;
+  const hasTide = scenario.cluster.changefeeds.length > 0 && !hasReaders(scenario);
+  return {
+    txnStrip,
+    hasLocks,
+    hasLedger: hasRoom && hasLocks && hasTide && subjectFor(scenario).is === 'accounts',
+  };
+}
