@@ -57,6 +57,7 @@ import { Waiting } from './history/run-until.ts';
 import { LIFE_KINDS } from '../model/txn-lives.ts';
 import { Meter } from './figures/meter.ts';
 import { summaryOf } from './figures/summary.ts';
+import { CaptionFinder } from './experiment/caption-finder.ts';
 
 /** Items that one `step` to the next message or tick may take: more means that there is none. */
 const STEP_ITEMS_MAX = 100_000;
@@ -438,6 +439,10 @@ export class EngineCore implements Omit<
   followWrite(from: SimTime, region: RegionId): WriteFollower {
     // The follower covers new ground in slices, so that the run itself does not wait for it.
     return new WriteFollower(this.copyAt(Math.min(from, this.newestAt)), this.past.journal, from, region);
+  }
+
+  findCaptions(): CaptionFinder {
+    return new CaptionFinder((at) => this.copyAt(at));
   }
 
   followCommand(write: OwnWrite['write']): CommandFollower {

@@ -150,3 +150,11 @@ export interface MessageFate {
     readonly by: ProcessId;
   } | null;
 }
+
+/** When a document's captions come, as far as a copy of its run has found out. */
+export interface CaptionTimes {
+  /** The moment of each of its `beats`; null while its event has not happened. */
+  readonly at: readonly (SimTime | null)[];
+  /** No other caption comes up to this moment. Infinity: all are known. */
+  readonly reached: SimTime;
+}

@@ -97,6 +97,7 @@ class Client implements EngineClient {
   experiment: Calls['experiment'] = (...args) => this.call(async () => this.remote.experiment(...args));
   followCommand: Calls['followCommand'] = (...args) =>
     this.call(async () => this.remote.followCommand(...args));
+  findCaptions: Calls['findCaptions'] = (...args) => this.call(async () => this.remote.findCaptions(...args));
   raftMessage: Calls['raftMessage'] = (...args) => this.call(async () => this.remote.raftMessage(...args));
   sorter: Calls['sorter'] = (...args) => this.call(async () => this.remote.sorter(...args));
   followWrite: Calls['followWrite'] = (...args) => this.call(async () => this.remote.followWrite(...args));

@@ -14,7 +14,13 @@ import type { Frame } from '../model/frame.ts';
 import { withStageNames } from '../model/log.ts';
 import type { Effect } from '../model/outcome.ts';
 import type { MarkRow } from '../model/series.ts';
-import type { ExperimentSpec, ExperimentState, FollowedWrite, OwnWrite } from '../model/experiment.ts';
+import type {
+  CaptionTimes,
+  ExperimentSpec,
+  ExperimentState,
+  FollowedWrite,
+  OwnWrite,
+} from '../model/experiment.ts';
 import type { RegionId } from '../model/ids.ts';
 import type { SimTime } from '../model/time.ts';
 import type { TraceEvent, TraceKind, TraceRecord } from '../model/trace.ts';
@@ -48,6 +54,7 @@ export class EngineHost<F, M> implements EngineCalls<F, M> {
   private readonly drills = new Latest<Drills>();
   private readonly experiments = new Latest<ReturnType<EngineCore['experiment']>>();
   private readonly ownWrites = new Latest<ReturnType<EngineCore['followCommand']>>();
+  private readonly captionFinders = new Latest<ReturnType<EngineCore['findCaptions']>>();
   private readonly followers = new Latest<ReturnType<EngineCore['followWrite']>>();
   private readonly comparisons = new Latest<Result<Comparison>>();
   /** The fingerprints that came with a link, to which this run is compared. */
@@ -165,6 +172,13 @@ export class EngineHost<F, M> implements EngineCalls<F, M> {
     const follower = this.ownWrites.get(engine.doc, write, () => engine.followCommand(write));
     within(budgetMs, () => follower.advance(until, SLICE_ITEMS));
     return follower.followed;
+  }
+
+  async findCaptions(until: SimTime, budgetMs: number): Promise<CaptionTimes> {
+    const { engine } = this;
+    const finder = this.captionFinders.get(engine.doc, [], () => engine.findCaptions());
+    within(budgetMs, () => finder.advance(engine.at, until, SLICE_ITEMS).reached >= until);
+    return finder.advance(engine.at, until, 0);
   }
 
   async exportTrace(format: TraceFormat): Promise<Result<string>> {

@@ -13,7 +13,13 @@ import type { LogWindow } from '../model/log.ts';
 import type { Effect } from '../model/outcome.ts';
 import type { MarkRow, SeriesWindow } from '../model/series.ts';
 import type { HeatWindow } from '../model/heat.ts';
-import type { ExperimentSpec, ExperimentState, FollowedWrite, OwnWrite } from '../model/experiment.ts';
+import type {
+  CaptionTimes,
+  ExperimentSpec,
+  ExperimentState,
+  FollowedWrite,
+  OwnWrite,
+} from '../model/experiment.ts';
 import type { ChangefeedId, ProcessId, RegionId } from '../model/ids.ts';
 import type { JournalWindow, MessageName, RaftMessageContent, RaftMessageRow } from '../model/journal.ts';
 import type { Report } from '../model/report.ts';
@@ -106,6 +112,8 @@ export interface EngineCalls<F = Frame, M = readonly MarkRow[]> {
   followWrite(from: SimTime, region: RegionId, budgetMs: number): Promise<FollowedWrite | null | 'pending'>;
   /** Follows the write of a command towards `until`, for about `budgetMs`. Asking again goes on from there. */
   followCommand(write: OwnWrite['write'], until: SimTime, budgetMs: number): Promise<OwnWrite>;
+  /** Looks for the captions up to `until`, for about `budgetMs`. Asking again goes on from there. */
+  findCaptions(until: SimTime, budgetMs: number): Promise<CaptionTimes>;
   /** Of the span that has a user key, at the cursor. */
   sorter(changefeed: ChangefeedId, key: string): Promise<SorterView>;
   /** Of a message that is in flight, or among those that `delivered` gives; otherwise null. */

@@ -9,6 +9,7 @@ import { english } from '../../src/model/words/index.ts';
 import { put } from '../../src/model/words/statement.ts';
 import { CATALOGUE, rowOf } from '../../src/scenario/library/catalogue.ts';
 import { GOLDEN_MS, readGolden, runDigestOf, writeGolden } from '../goldens.ts';
+import { hurriedCaptions } from './standing.ts';
 
 /** Each story is played once to its end, without history. Add an assertion about every story here, not in another pass. */
 
@@ -27,21 +28,25 @@ const UNKNOWN: Readonly<Record<string, readonly number[]>> = {
   'reads-follower-waits': [7, 7.1],
 };
 
-test.each(CATALOGUE.map(({ id }) => id))('%s has its fingerprints, captions, causes and result', (id) => {
-  const engine = engineOf(storyOf(id), false);
-  const unknown = playWatchingWaits(engine, GOLDEN_US);
-  const early = runDigestOf(engine);
-  expectCaptionsInOrder(engine);
-  unknown.push(...playWatchingWaits(engine, CAUSES_UNTIL_US));
-  engine.advance(engine.doc.untilUs);
+test.each(CATALOGUE.map(({ id }) => id))(
+  '%s has its fingerprints, captions, causes and result',
+  async (id) => {
+    const engine = engineOf(storyOf(id), false);
+    const unknown = playWatchingWaits(engine, GOLDEN_US);
+    const early = runDigestOf(engine);
+    expectCaptionsInOrder(engine);
+    unknown.push(...playWatchingWaits(engine, CAUSES_UNTIL_US));
+    engine.advance(engine.doc.untilUs);
 
-  const golden = { scenario: id, untilMs: GOLDEN_MS, ...early, end: runDigestOf(engine) };
-  if (env['UPDATE_GOLDEN'] === '1') writeGolden(golden);
-  expect.soft(golden).toEqual(readGolden(id));
-  expect.soft(unknown, 'seconds at which a wait shows no cause').toEqual(UNKNOWN[id] ?? []);
-  expectEveryCaptionTold(engine);
-  expectResultOfItsRow(engine);
-});
+    const golden = { scenario: id, untilMs: GOLDEN_MS, ...early, end: runDigestOf(engine) };
+    if (env['UPDATE_GOLDEN'] === '1') writeGolden(golden);
+    expect.soft(golden).toEqual(readGolden(id));
+    expect.soft(unknown, 'seconds at which a wait shows no cause').toEqual(UNKNOWN[id] ?? []);
+    expectEveryCaptionTold(engine);
+    expect.soft(await hurriedCaptions(engine), 'captions that cannot be read').toEqual([]);
+    expectResultOfItsRow(engine);
+  },
+);
 
 /** Returns the seconds at which a wait shows no cause. */
 function playWatchingWaits(engine: Engine, until: number): number[] {

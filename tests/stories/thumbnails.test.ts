@@ -10,7 +10,7 @@ import { libraryDoc, libraryList } from '../../src/scenario/library/index.ts';
 import { readRecordings, writeRecordings } from '../../src/ui/course/gallery/thumbnails.ts';
 import type { Recorded } from '../../src/ui/course/gallery/thumbnails.ts';
 import { writtenCaptions } from '../../src/ui/narration/narrate.ts';
-import { isOver, progressOf, watchingUs } from '../../src/ui/narration/quiet.ts';
+import { isOver, progressOf, watchingUs } from '../../src/ui/narration/reading.ts';
 import { kindsToKeep, subjectFor } from '../../src/ui/subjects/for-story.ts';
 import { pictureOf } from '../../src/ui/subjects/picture.ts';
 import { recordsFor } from '../../src/ui/subjects/subject.ts';

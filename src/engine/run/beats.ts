@@ -63,6 +63,17 @@ export class Beats {
     return this.seen.length;
   }
 
+  get awaitsEvent(): boolean {
+    return this.moments().includes(null);
+  }
+
+  /** When each beat comes; null for one whose event has not happened. */
+  moments(): (SimTime | null)[] {
+    return this.beats.map(({ id, on }) =>
+      'at' in on ? on.at : (this.seen.find(({ beat }) => beat.id === id)?.at ?? null),
+    );
+  }
+
   /** The next beat at a fixed time behind `now`; null when there is none. */
   nextTimed(now: SimTime): HappenedBeat | null {
     return this.timed().find(({ at }) => at > now) ?? null;

@@ -3,7 +3,7 @@ import type { Frame, RegionRow } from '../../model/frame.ts';
 import type { EntityRef, Inspection } from '../../model/inspection.ts';
 import type { LogWindow } from '../../model/log.ts';
 import type { MarkRow, SeriesWindow } from '../../model/series.ts';
-import type { ExperimentState, FollowedWrite, OwnWrite } from '../../model/experiment.ts';
+import type { CaptionTimes, ExperimentState, FollowedWrite, OwnWrite } from '../../model/experiment.ts';
 import type { JournalWindow, RaftMessageRow } from '../../model/journal.ts';
 import type { HeatWindow } from '../../model/heat.ts';
 import type { RegionId } from '../../model/ids.ts';
@@ -102,6 +102,8 @@ export interface RunState {
   readonly pinnedLog: RegionId | null;
   /** From here on the story view tells the run from its trace; null until `original` is known. */
   readonly tracedFrom: SimTime | null;
+  /** When the written captions come; null until the engine has been asked. */
+  readonly captionTimes: CaptionTimes | null;
   /** The commands that the story view's sentence is about, and the run compared with and without them. */
   readonly episode: Episode | null;
   /** The episode that a script waits for. It is told to its end, even if the story's next command comes first. */
@@ -184,6 +186,7 @@ export const NO_RUN: RunState = {
   openLog: null,
   pinnedLog: null,
   tracedFrom: null,
+  captionTimes: null,
   episode: null,
   heldEpisode: null,
   experiment: null,

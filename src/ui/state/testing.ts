@@ -189,6 +189,10 @@ class FakeEngine implements EngineCalls {
     return Promise.resolve(null);
   }
 
+  findCaptions() {
+    return Promise.resolve({ at: [], reached: Infinity });
+  }
+
   followCommand(write: OwnWrite['write']) {
     return Promise.resolve({ write, attempts: [], failedAt: null, endedAt: write.at, reached: write.at });
   }

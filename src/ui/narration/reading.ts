@@ -4,8 +4,9 @@ import type { SimTime } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { lettersOf } from '../strings/format.ts';
 import { writtenCaptions } from './narrate.ts';
-import type { Stretch } from './pace.ts';
-import { slowStretchesOf } from '../../scenario/library/staging.ts';
+import { rateAt, type Stretch } from './pace.ts';
+import type { CaptionTimes } from '../../model/experiment.ts';
+import { plainOf } from './markup.ts';
 
 /** All of these are the viewer's time, in µs. */
 const READ_MIN_US = 3 * US_PER_S;
@@ -15,8 +16,40 @@ const BEFORE_US = 500_000;
 const AFTER_US = 2 * US_PER_S;
 /** What lies between takes at most this long. */
 const QUIET_US = 2.5 * US_PER_S;
-/** A caption that an event brings cannot be foreseen. At this many times the story's speed, the playhead still stops close behind it. */
+/** The next caption may wait for an event, or the run may end by itself. Then it plays at most this many times as fast. */
 const BLIND_SPEED_MAX = 16;
+
+/** The viewer's time that a sentence needs, at about 200 words a minute. */
+export function readingUs(words: string): number {
+  return Math.max(READ_MIN_US, lettersOf(plainOf(words)) * READ_LETTER_US);
+}
+
+/** What the document alone says of its captions' moments. */
+export function writtenTimesOf({ beats }: ScenarioDoc): CaptionTimes {
+  const at = beats.map(({ on }) => ('at' in on ? on.at : null));
+  return { at, reached: at.includes(null) ? -1 : Infinity };
+}
+
+/**
+ * Gives the caption at `now` its reading time, by slowing the stretch up to the next one. No frame goes beyond that caption. Where the
+ * search for captions has got to counts as one, so the playhead is never too fast for a caption that is found later.
+ */
+export function readingPaceOf(
+  scenario: ScenarioDoc,
+  marks: readonly MarkRow[],
+  times: CaptionTimes,
+  now: SimTime,
+  rate: number,
+): Stretch[] {
+  if (times.reached <= now) return [{ from: 0, to: Number.MAX_SAFE_INTEGER, rate: 0 }];
+  const to = Math.min(times.reached, ...times.at.flatMap((at) => (at !== null && at > now ? at : [])));
+  if (to === Infinity) return [];
+  const caption = writtenCaptions(scenario, marks, now, Infinity).at(-1);
+  const stop = { from: to, to, rate };
+  if (caption === undefined) return [stop];
+  const slower = (to - caption.at) / readingUs(caption.words);
+  return [slower < rate ? { from: caption.at, to, rate: slower } : stop];
+}
 
 /** Where a story's own script stands. */
 export interface Progress {
@@ -30,14 +63,13 @@ export interface Progress {
 export function progressOf(scenario: ScenarioDoc, marks: readonly MarkRow[], now: SimTime): Progress {
   const captions = writtenCaptions(scenario, marks, now, Infinity);
   const { at = 0, words = '' } = captions.at(-1) ?? {};
-  const readUs = Math.max(READ_MIN_US, lettersOf(words) * READ_LETTER_US);
   const done = scenario.commands.findLast((command) => command.at <= now)?.at ?? 0;
   const timed = scenario.beats.flatMap(({ on }) => ('at' in on ? [on.at] : []));
   const ahead = [...timed, ...scenario.commands.map((command) => command.at)].filter(
     (moment) => moment > now,
   );
   return {
-    seenAt: Math.max(at + readUs * scenario.rate, done + AFTER_US * scenario.rate),
+    seenAt: Math.max(at + readingUs(words) * scenario.rate, done + AFTER_US * scenario.rate),
     nextAt: ahead.length === 0 ? null : Math.min(...ahead),
     awaitsEvent: captions.length + timed.filter((moment) => moment > now).length < scenario.beats.length,
   };
@@ -65,21 +97,21 @@ export function quietStretchOf(scenario: ScenarioDoc, progress: Progress): Stret
 
 /** How long a story takes to watch, in µs, given the marks of its whole run. */
 export function watchingUs(scenario: ScenarioDoc, marks: readonly MarkRow[], endAt: SimTime): number {
-  const moments = [...marks.map(({ at }) => at), endAt];
-  // What slow motion adds to the time at the story's speed.
-  let viewerUs = slowStretchesOf(scenario.id).reduce(
-    (sum, { from, to, rate }) => sum + (to - from) * (1 / rate - 1 / scenario.rate),
-    0,
-  );
+  const times = {
+    at: writtenCaptions(scenario, marks, endAt, Infinity).map(({ at }) => at),
+    reached: Infinity,
+  };
+  let viewerUs = 0;
   for (let now = 0; now < endAt;) {
     const progress = progressOf(scenario, marks, now);
     if (isOver(scenario, progress, now)) break;
-    const [quiet] = quietStretchOf(scenario, progress);
-    const edges = [...moments, progress.seenAt, progress.nextAt ?? endAt, quiet?.to ?? endAt];
+    const pace = [
+      ...readingPaceOf(scenario, marks, times, now, scenario.rate),
+      ...quietStretchOf(scenario, progress),
+    ];
+    const edges = [endAt, progress.seenAt, progress.nextAt ?? endAt, ...pace.map(({ to }) => to)];
     const next = Math.min(...edges.filter((edge) => edge > now));
-    viewerUs +=
-      (next - now) /
-      (quiet !== undefined && now >= quiet.from && now < quiet.to ? quiet.rate : scenario.rate);
+    viewerUs += (next - now) / rateAt(pace, now, scenario.rate);
     now = next;
   }
   return viewerUs;

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
 import { playOn } from './pace.ts';
-import { isOver, progressOf, quietStretchOf, watchingUs } from './quiet.ts';
+import { isOver, progressOf, quietStretchOf, watchingUs } from './reading.ts';
 
 const S = 1_000_000;
 const scenario = {

@@ -1,0 +1,28 @@
+import { expect, freshTest, open } from './helpers.ts';
+
+const FRAME_MS = 500;
+
+freshTest(
+  'captions that events bring within milliseconds can be read, however long a frame takes',
+  async ({ page }) => {
+    await open(page, '#/dr-redo?t=7.99s');
+    const frames = await page.evaluate(async (ms) => {
+      const { raftide } = window;
+      await raftide.stepClock(0);
+      await raftide.play();
+      const seen: string[] = [];
+      while (new Set(seen).size < 4 && seen.length < 100) {
+        seen.push(document.querySelector('[data-caption]')?.textContent ?? '');
+        await raftide.stepClock(ms);
+      }
+      return seen;
+    }, FRAME_MS);
+    // The first was there before, and the last has only just come.
+    const whole = [...new Set(frames)].slice(1, -1);
+    expect(whole).toHaveLength(2);
+    for (const caption of whole)
+      expect(frames.filter((each) => each === caption).length * FRAME_MS, caption).toBeGreaterThanOrEqual(
+        caption.length * 50,
+      );
+  },
+);
