@@ -70,7 +70,7 @@ test('after Kill capture the card proposes the lease, and a link restores the cu
   await expect(sentence(page)).toContainText(/lag is 3\.\d.s with your click and 1\.\d.s without/);
   await page.locator('[data-point="own:20s"][data-status=unfinished]').first().click();
   await open(page, new URL(await linkOf(page)).hash);
-  await expect(sentence(page)).toContainText(/at 20.s, the run ended before it had recovered.*capture B/, {
+  await expect(sentence(page)).toContainText(/at 20.s, the run ended too early.*capture B/, {
     timeout: 60_000,
   });
   await page.locator('[data-verb=split]').click();
@@ -95,6 +95,16 @@ test('dragging to and fro, then leaving in mid-computation, leaves the last run 
   await button(page, 'Over time').click();
   expect((await openRun(page)).workload[0]).toMatchObject({ valueBytes: 300 });
   await expect.poll(() => page.workers().length).toBe(1);
+});
+
+test('a flat line offers the figure that moves, and the card warns of a doubtful list', async ({ page }) => {
+  await open(page, `#/one-write?vary=${encodeURIComponent('--over config.net.crossAzUs=2ms,1ms')}`);
+  await button(page, 'Show it').click();
+  await expect(page.locator('.chart-title')).toContainText('Median');
+  await expect(page.locator('.trade-off-slider')).toHaveText(/1.ms2.ms/);
+  await page.locator('.chart-title').click();
+  await page.getByLabel('Values').fill('1,2,5ms');
+  await expect(page.getByRole('alert')).toContainText('read as 1us | 2us | 5ms');
 });
 
 test('a bad link opens its run with a warning', async ({ page }) => {

@@ -1,3 +1,4 @@
+import { REDO_DEFAULTS } from '../../src/model/recovery.ts';
 import { SETTINGS } from '../../src/model/settings/index.ts';
 import { jsonSchemaText } from '../../src/scenario/document/json-schema.ts';
 import { declared, meaningOf, propertyOf, shapesOf, variantOf, type Declaration } from './declarations.ts';
@@ -23,7 +24,8 @@ export function meaningsJson(): string {
       propertyOf(propertyOf(document, 'cluster'), part),
     ),
   );
-  return JSON.stringify(Object.fromEntries([...settings, ...workloads, ...parts]));
+  const redo = meaningsIn('changefeeds.redo', REDO_DEFAULTS, declared('src/model/recovery.ts', 'RedoSpec'));
+  return JSON.stringify(Object.fromEntries([...settings, ...workloads, ...parts, ...redo]));
 }
 
 function meaningsIn(prefix: string, fields: object, type: Declaration) {

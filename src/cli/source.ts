@@ -23,6 +23,7 @@ import { timersOf } from '../scenario/document/timers.ts';
 import { withChanges } from '../scenario/document/variant.ts';
 import { momentWithTimers, withTimers } from '../scenario/document/with-timers.ts';
 import { stagesRace } from '../scenario/rules/index.ts';
+import { withPathHint } from '../scenario/trade-off/fields.ts';
 import type { Args, FlagSpec } from './args.ts';
 import type { Io } from './io.ts';
 import { readLink } from './link.ts';
@@ -185,7 +186,7 @@ function override({ scenario: start, viewpoint }: Source, args: Args): Result<Sc
     off: args.all('--off'),
     do: args.all('--do'),
   });
-  if (!changed.ok) return changed;
+  if (!changed.ok) return fail(withPathHint(start, args.all('--set'), changed.error));
   let scenario = changed.value;
   const seed = args.value('--seed');
   if (seed !== null) {

@@ -2,12 +2,20 @@ import { must } from '../base/assert.ts';
 import { fail, ok, type Result } from '../base/result.ts';
 import { printable } from '../base/text.ts';
 import { checkedPlan, englishReport } from '../headless/vary.ts';
-import { isFlat, PLOTTED_IDS, type PlottedId, type PointAnswer } from '../model/trade-off.ts';
+import {
+  flatnessOf,
+  isLowerBound,
+  PLOTTED_IDS,
+  type PlottedId,
+  type PointAnswer,
+} from '../model/trade-off.ts';
+import { flatWords, pointWords } from '../model/words/point.ts';
 import { formatSeconds } from '../scenario/actions/index.ts';
 import { timersOf } from '../scenario/document/timers.ts';
 import { designOf } from '../scenario/library/design-of.ts';
 import type { DesignId } from '../scenario/library/designs.ts';
 import { DIAL_IDS, ETCD_PAUSE_US, type DialId } from '../scenario/trade-off/dials.ts';
+import { notesOn } from '../scenario/trade-off/notes.ts';
 import type { VaryPlan } from '../scenario/trade-off/plan.ts';
 import { varyCsv, type VaryPoint, type VaryReport } from '../scenario/trade-off/report.ts';
 import { parseVary } from '../scenario/trade-off/request.ts';
@@ -32,7 +40,8 @@ export const VARY: Command = {
     '--over': {
       value: 'PATH=V1,V2,…',
       repeats: true,
-      about: 'Give a field, named as for --set, 2 to 12 values. Several lists move together.',
+      about:
+        'Give a field, named as for --set, 2 to 12 values. Further lists move with it, or hold a single value.',
     },
     '--against': {
       value: 'FLAGS',
@@ -58,7 +67,8 @@ async function vary(args: Args, io: Io, parts: Parts): Promise<Result<number>> {
   const jobs = readJobs(args.value('--jobs'), parts.cpus);
   if (!jobs.ok) return jobs;
 
-  const { runs } = plan.value;
+  const { runs, warnings } = plan.value;
+  for (const { is, about } of warnings) io.err(`warning: ${printable(pointWords[is](about))}\n`);
   const answers: PointAnswer[] = [];
   const counter = new Counter(io, io.errIsTerminal || args.has('--progress'), runs.length, 'runs');
   await parts.runTasks(
@@ -128,14 +138,23 @@ function baselineText({ against, request, dial, runs }: VaryPlan): string | unde
   }
 }
 
+const amount = (value: number) => value.toFixed(value < 100 && !Number.isInteger(value) ? 2 : 0);
+
+function flatLines({ figures }: VaryPlan, points: readonly VaryPoint[]): string[] {
+  const own = points.filter(({ line }) => line === 'own');
+  const flat = flatnessOf(own, figures);
+  if (flat === null) return [];
+  const words =
+    'id' in flat ? flatWords[flat.is](flat.id, amount(flat.least), amount(flat.most)) : flatWords[flat.is];
+  return [own.length < points.length ? `line own: ${words}` : words];
+}
+
 function text(plan: VaryPlan, { points }: VaryReport): string {
   const first = must(plan.runs[0], 'a run');
   const baseline = baselineText(plan);
   const cell = ({ figures, status }: VaryPoint, id: PlottedId) => {
     const value = figures[id];
-    return value === null
-      ? '—'
-      : `${status === 'unfinished' ? '≥ ' : ''}${value.toFixed(value < 100 && !Number.isInteger(value) ? 2 : 0)}`;
+    return value === null ? '—' : `${isLowerBound(id, status) ? '≥ ' : ''}${amount(value)}`;
   };
   const rows = points.map((point) => [
     printable(point.value),
@@ -144,7 +163,6 @@ function text(plan: VaryPlan, { points }: VaryReport): string {
     point.status,
     point.why ?? '',
   ]);
-  const own = points.filter(({ line }) => line === 'own');
   return [
     `${plan.scenario}, seed ${first.seed}, timers: ${timersOf(first).timers === 'real' ? 'production' : 'fast'}`,
     `value: ${plan.dial === 'fr-vs-leader' ? 'replicas in each zone' : plan.over.join(', with ')}`,
@@ -152,6 +170,8 @@ function text(plan: VaryPlan, { points }: VaryReport): string {
     '',
     table([['value', 'line', ...plan.figures, 'status'], ...rows], [2, 3]),
     '',
-    `each point is one run on one seed${isFlat(own, plan.figures) ? '; on the line own, the value made no difference beyond chance to these two figures' : ''}`,
+    'each point is one run on one seed',
+    ...flatLines(plan, points),
+    ...notesOn(plan).map(({ is, about }) => pointWords[is](about)),
   ].join('\n');
 }

@@ -34,7 +34,7 @@ export const SYNCPOINT_ALIGNMENTS = ['multiple', 'resolved'] as const;
 export interface Precautions {
   /**
    * The time between syncpoints. At each, the downstream cluster equals upstream, and a row there records the two timestamps
-   * (TiCDC: `sync-point-interval`). Absent: no syncpoints.
+   * (TiCDC: `sync-point-interval`). TiCDC refuses less than 30 s, and its default is 10 min. Absent: no syncpoints.
    */
   readonly syncpointIntervalUs?: number;
   /** The age at which the row of a syncpoint is deleted (TiCDC: `sync-point-retention`). Absent: 24 h, longer than any run. */

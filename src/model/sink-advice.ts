@@ -1,3 +1,4 @@
+import { fail, ok, type Result } from '../base/result.ts';
 import { goBool, goDurationUs, readParameters } from './sink-parameters.ts';
 import type { Parameters } from './sink-parameters.ts';
 import { parseSinkUri } from './sink-uri.ts';
@@ -38,6 +39,26 @@ const READ: Readonly<Record<SinkKind, string>> = {
     'transaction-atomicity worker-count max-txn-row max-multi-update-row max-multi-update-row-size ' +
     'safe-mode batch-dml-enable write-timeout',
 };
+
+/** The URI with one parameter set. Fails for a parameter that would have no effect. */
+export function withSinkParameter(uri: string, name: string, value: string): Result<string> {
+  const spec = parseSinkUri(uri);
+  if (!spec.ok) return spec;
+  const { kind } = spec.value;
+  const names = READ[kind].split(' ').filter(Boolean);
+  if (!names.includes(name))
+    return fail(
+      `there is no parameter ${JSON.stringify(name)}; a ${kind} sink has ${names.join(', ') || 'none'}`,
+    );
+  if (!/^[^&=#]+$/.test(value)) return fail(`${name}: expected one value, got ${JSON.stringify(value)}`);
+  const [, address = '', query = ''] = /^([^?]*)\??(.*)$/s.exec(uri) ?? [];
+  const pairs = query.split('&').filter(Boolean);
+  const index = pairs.findLastIndex((pair) => pair.toLowerCase().startsWith(`${name}=`));
+  pairs[index < 0 ? pairs.length : index] = `${name}=${value}`;
+  const changed = `${address}?${pairs.join('&')}`;
+  const refusal = whyRefused(changed);
+  return refusal === null ? ok(changed) : fail(refusal);
+}
 
 /** Names the parameters that have no effect here, whether real or misspelt; null if there are none. */
 export function ignoredParameters(uri: string): string | null {

@@ -74,17 +74,40 @@ export function isBeyondChance(id: PlottedId, a: number, b: number): boolean {
   return Math.abs(a - b) > Math.max(least, share * Math.max(a, b));
 }
 
-/** Every run is fine, and neither figure moves beyond chance. */
-export function isFlat(
-  results: readonly Pick<PointResult, 'status' | 'figures'>[],
-  ids: readonly PlottedId[],
-): boolean {
-  const moves = (id: PlottedId) => {
-    const values = results.flatMap(({ figures }) => figures[id] ?? []);
-    return (
-      values.length > 0 &&
-      (values.length < results.length || isBeyondChance(id, Math.min(...values), Math.max(...values)))
-    );
-  };
-  return results.every(({ status }) => status === 'ok') && !ids.some(moves);
+export function isLowerBound(id: PlottedId, status: PointStatus): boolean {
+  return status === 'unfinished' && PLOTTED[id].grows;
+}
+
+interface FigureRange {
+  readonly id: PlottedId;
+  readonly least: number;
+  readonly most: number;
+}
+
+/** Why a line shows no effect. The range is that of the figure that moves most: of the two shown if `undecided`, else of all. */
+export type Flatness =
+  { readonly is: 'unmeasured' | 'identical' } | (FigureRange & { readonly is: 'otherFigure' | 'undecided' });
+
+/** Null if a run is not fine, or one of the `shown` figures moves beyond chance. */
+export function flatnessOf(line: readonly Omit<PointResult, 'why'>[], shown: FigurePair): Flatness | null {
+  const ranges = PLOTTED_IDS.flatMap((id) => {
+    const values = line.flatMap(({ figures }) => figures[id] ?? []);
+    return values.length === 0 ? [] : { id, least: Math.min(...values), most: Math.max(...values) };
+  });
+  const moves = ({ id, least, most }: FigureRange) => isBeyondChance(id, least, most);
+  const hasGap = ({ id }: FigureRange) => line.some(({ figures }) => figures[id] === null);
+  const changeOf = ({ least, most }: FigureRange) => (most === least ? 0 : (most - least) / most);
+  ranges.sort((a, b) => changeOf(b) - changeOf(a));
+  const plotted = ranges.filter(({ id }) => shown.includes(id));
+  if (line.some(({ status }) => status !== 'ok') || plotted.some(moves) || plotted.some(hasGap)) return null;
+  const [widest] = plotted;
+  if (widest === undefined) return { is: 'unmeasured' };
+  // The trace does not record every byte, so equal fingerprints alone do not make the figures equal.
+  if (
+    new Set(line.map(({ fingerprint }) => fingerprint)).size === 1 &&
+    ranges.every((each) => changeOf(each) === 0)
+  )
+    return { is: 'identical' };
+  const other = ranges.find(moves);
+  return other === undefined ? { ...widest, is: 'undecided' } : { ...other, is: 'otherFigure' };
 }

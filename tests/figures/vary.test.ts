@@ -61,8 +61,50 @@ test('a broken point exits with 1, and a flat line is called so', async () => {
     "vary ack-before-disk --over config.ticdc.sessionTtlUs=3s,5s --against '--off R-ACK-AFTER-PERSIST'",
   );
   expect(out).toMatch(/3s +baseline +— +— +broken +A guarantee is broken: /);
-  expect(out).toContain('made no difference');
+  expect(out).toContain('line own: These runs are identical');
   expect(code).toBe(1);
+});
+
+test.each([
+  ['sql-sink --over config.ticdc.sinkWorkers=1,4', /These runs are identical/],
+  ['one-write --over config.net.crossAzUs=1ms,2ms', /another figure. \w+P50Ms ranges from/],
+  ['one-write --over seed=1,2 --figures rpoMs,worstLagMs', /Neither figure was measured/],
+  ['one-write --over config.disk.fsyncUs=500us,520us', /withoutServiceMs .*, but one seed cannot/],
+  ['ycsb-a --until 0.1s --over workload.threads=1,2', /targetOpsPerS throttles/],
+])('vary %s says why its line is flat', async (line, words) => {
+  expect((await run(`vary ${line}`)).out).toMatch(words);
+});
+
+test.each([
+  ['dr-redo --over cluster.changefeeds.0.redo.flushUs=2s,60s', 'The recovery point'],
+  ['a-store-dies --until 3s --over config.cdc.minTsIntervalUs=0.2s,60s', 'The checkpoint of cf-1'],
+  ['ckpt-whole-way --until 5s --over cluster.streaming.barrierIntervalUs=1s,60s', 'The checkpoint of'],
+])('a period that is longer than the run is not measured: %s', async (line, subject) => {
+  const [short, long] = (await pointsOf(line)).filter((point) => point.line === 'own');
+  expect(short?.status).toBe('ok');
+  expect(long).toMatchObject({
+    status: 'unfinished',
+    why: expect.stringMatching(`^${subject}.* did not complete one period`),
+    figures: { medianAtRiskMs: null, medianLagMs: null, rpoMs: null, writeP50Ms: expect.any(Number) },
+  });
+});
+
+test('a point whose check gave up stays unjudged, and keeps its figures', async () => {
+  const [few, many] = await pointsOf(
+    'ycsb-a --until 0.7s --over workload.threads=16,200 --over workload.targetOpsPerS=0 --over stopWhenDrained=false --over cluster.changefeeds=[]',
+  );
+  expect(many).toMatchObject({ status: 'unjudged', why: expect.stringContaining('linearizability gave up') });
+  expect(many?.figures.opsPerS).toBeGreaterThan(5 * (few?.figures.opsPerS ?? Infinity));
+});
+
+test.each([
+  ['config.net.crossAzUs=1,2,5ms', '1us | 2us | 5ms'],
+  ['config.net.crossAzUs=0,5ms, 2ms', '0 | 5ms | 2ms'],
+  ['workload.valueBytes=256, 16,384', '256 | 16 | 384'],
+])('the list %s gets a warning', async (list, read) => {
+  const { err, out } = await run(`vary fr-vs-leader --until 10ms --over '${list}' --json`);
+  expect(err).toContain(`read as ${read}.`);
+  expect(JSON.parse(out)).toMatchObject({ warnings: [expect.stringContaining(read)] });
 });
 
 test('a default that does not apply says so', async () => {
@@ -85,6 +127,18 @@ test.each([
   ['ycsb-a --over workload.threads=1,2 --over seed=1,2,3', '--over seed: expected 2 values'],
   ['ycsb-a --figures worstLag,rpoMs', 'no figure "worstLag"'],
   ["ycsb-a --against '--off R-NONE'", '--against: --off R-NONE'],
+  ['ycsb-a --over cdc.min-ts-interval=1s,2s', 'did you mean config.cdc.minTsIntervalUs?'],
+  ['ycsb-a --set seed=2 --set cdc.min-ts-interval=1s', 'did you mean config.cdc.minTsIntervalUs?'],
+  ['ycsb-a --over net.crossAzUs=1ms,2ms', 'did you mean config.net.crossAzUs?'],
+  ['dr-redo --over consistent.flush-interval=1s,2s', 'did you mean cluster.changefeeds.0.redo.flushUs?'],
+  ['sql-sink --over worker-count=1,2', 'did you mean cluster.changefeeds.0.sink.worker-count?'],
+  ['sql-sink --over cluster.changefeeds.sink.workers=1,2', 'no parameter "workers"; a mysql sink has'],
+  ['sql-sink --over cluster.changefeeds.sink.worker-count=0,2', 'must be greater than 0'],
+  ['storage-sink --over cluster.changefeeds.sink.flush-interval=3,4', 'expected a duration'],
+  [
+    'ycsb-a --over config.raft.electionTicks=5,10 --over config.raft.leaderLeaseUs=0.9s',
+    'leaderLeaseUs: expected',
+  ],
   ['ycsb-a --json --csv', 'not both'],
 ])('vary %s is refused in one line', async (line, error) => {
   const { code, err, out } = await run(`vary ${line}`);

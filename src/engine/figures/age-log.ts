@@ -15,6 +15,9 @@ interface Step {
   readonly checkpoint: Checkpoint | null;
 }
 
+/** The steps of starting up: its creation, its start ts, and the first resolved ts. */
+const START_STEPS = 3;
+
 /** A longer stretch is sampled less often. */
 const SAMPLES_MAX = 4_096;
 
@@ -45,6 +48,18 @@ export class AgeLog {
     return (
       this.steps.find(({ checkpoint }) => checkpoint !== null && checkpoint.ts !== TS_ZERO)?.at ?? Infinity
     );
+  }
+
+  /**
+   * Whether it has only started up by `until` or its own end, and has then waited for most of its life. One that stalls after
+   * regular steps has completed a period.
+   */
+  isInFirstPeriod(until: SimTime): boolean {
+    const steps = this.steps.slice(0, this.indexAt(until) + 1);
+    const end = steps.at(-1)?.checkpoint === null ? (steps.pop()?.at ?? until) : until;
+    const [first, last] = [steps[0], steps.at(-1)];
+    if (first === undefined || last === undefined || steps.length > START_STEPS) return false;
+    return end - last.at > last.at - first.at;
   }
 
   /** Null before it exists, and after its end. */

@@ -1,4 +1,7 @@
+import type { Outcome } from '../../model/outcome.ts';
+import { hasPrecautions } from '../../model/recovery.ts';
 import { crashedPoint, type PointAnswer } from '../../model/trade-off.ts';
+import type { PointNote } from '../../model/words/point.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { AnalysisHistory } from '../analysis/analysis-history.ts';
 import { outcomeOf } from '../outcome/outcome.ts';
@@ -27,8 +30,28 @@ function play(run: Run): PointAnswer {
 
   const { outcome } = outcomeOf(run, witness.standing(run));
   const { figures, streams } = summaryOf({ run, meter, analysis: witness.analysis }, 0, run.world.now);
+  const tooShort = whyTooShort(run, meter, witness, outcome);
   return (streams.length > 0 ? streams : [{ figures }]).map((each) => ({
-    ...judgePoint(outcome, run.conductor.refusals, each.figures),
+    ...judgePoint(outcome, run.conductor.refusals, each.figures, tooShort),
     fingerprint: run.world.fingerprint.hex(),
   }));
+}
+
+/** Null unless the recovery point or the checkpoint of a changefeed or view advances more rarely than the run can show. */
+function whyTooShort(
+  { scenario, world: { now } }: Run,
+  meter: Meter,
+  { analysis }: AnalysisHistory,
+  { delivery }: Outcome,
+): PointNote | null {
+  const hadDisaster = scenario.commands.some((each) => each.do === 'disaster' && each.at <= now);
+  const is = hadDisaster ? 'earlyDisaster' : 'shortRun';
+  if (scenario.cluster.changefeeds.some(hasPrecautions) && analysis.losses.isInFirstPeriod(now))
+    return { is, about: '' };
+  const isRunning = (id: string) =>
+    hadDisaster || delivery.some((each) => each.id === id && each.state === 'following');
+  const [about] =
+    [...meter.changefeeds, ...meter.views].find(([id, log]) => isRunning(id) && log.isInFirstPeriod(now)) ??
+    [];
+  return about === undefined ? null : { is, about };
 }

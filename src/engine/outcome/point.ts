@@ -3,24 +3,59 @@ import { tellWait, waitsOf } from '../../model/cause.ts';
 import type { FigureValues } from '../../model/figure-table.ts';
 import type { Outcome } from '../../model/outcome.ts';
 import { tellCommands, tellOutcome } from '../../model/tell-outcome.ts';
-import { figuresBy, PLOTTED, type PointResult, type PointStatus } from '../../model/trade-off.ts';
+import {
+  figuresBy,
+  isLowerBound,
+  PLOTTED,
+  type PlottedId,
+  type PointResult,
+  type PointStatus,
+} from '../../model/trade-off.ts';
 import { isOfDisaster } from '../../model/verdict.ts';
 import type { OutcomeStatement } from '../../model/words/outcome.ts';
+import type { PointNote } from '../../model/words/point.ts';
 import type { Refusal } from '../api.ts';
+
+/** A check that ran out of effort leaves a point unjudged, but makes none of its figures wrong. */
+const OUT_OF_EFFORT: ReadonlySet<string> = new Set(['unjudged.keys', 'unjudged.old-reads']);
+
+/** Until a checkpoint has completed a period, these figures only measure the length of the run. */
+const NEED_A_PERIOD: ReadonlySet<PlottedId> = new Set([
+  'medianLagMs',
+  'worstLagMs',
+  'medianAtRiskMs',
+  'rpoMs',
+  'rtoMs',
+  'othersAgeMs',
+]);
 
 /** A run as a point of a trade-off. It keeps only the figures that its status allows, so that a failure cannot look like a good result. */
 export function judgePoint(
   outcome: Outcome,
   refusals: readonly Refusal[],
   measured: FigureValues,
+  tooShort: PointNote | null,
 ): Omit<PointResult, 'fingerprint'> {
-  const [status, why] = statusOf(outcome, refusals, measured.rtoMs !== null);
-  const figures = figuresBy((id) => {
-    const value = measured[id];
-    const isKept = status === 'ok' || status === 'degraded' || (status === 'unfinished' && PLOTTED[id].grows);
-    return isKept && value !== null ? Math.round(value * 1_000) / 1_000 : null;
-  });
-  return { status, why, figures };
+  const gaveUp = outcome.notJudged.filter(({ says }) => OUT_OF_EFFORT.has(says[0]));
+  const notJudged = outcome.notJudged.filter((each) => !gaveUp.includes(each));
+  const [status, why] = statusOf({ ...outcome, notJudged }, refusals, measured.rtoMs !== null);
+  const isMeasured = status === 'ok' || status === 'degraded';
+  const kept = (isKept: (id: PlottedId) => boolean) =>
+    figuresBy((id) => {
+      const value = measured[id];
+      return isKept(id) && value !== null ? Math.round(value * 1_000) / 1_000 : null;
+    });
+  const isExact = (id: PlottedId) => isMeasured && (tooShort === null || !NEED_A_PERIOD.has(id));
+
+  if (gaveUp[0] !== undefined && (isMeasured || status === 'unfinished'))
+    return { status: 'unjudged', why: [['outcome.not-judged', gaveUp[0].says]], figures: kept(isExact) };
+  if (tooShort !== null && isMeasured)
+    return {
+      status: 'unfinished',
+      why: [tooShort, ...why],
+      figures: kept((id) => isExact(id) || PLOTTED[id].grows),
+    };
+  return { status, why, figures: kept((id) => isMeasured || isLowerBound(id, status)) };
 }
 
 function statusOf(

@@ -81,6 +81,11 @@ export class Losses {
     return { ...age, presentUs: us === null ? null : Math.max(0, us - (to - disasterAt)) };
   }
 
+  /** Whether the recovery point had yet to complete a period at the disaster, or else by `now`. */
+  isInFirstPeriod(now: SimTime): boolean {
+    return this.reachable.isInFirstPeriod(this.phases[0]?.at ?? now);
+  }
+
   /** Null before a disaster. `equal`: nothing was found to differ after a recovery. */
   report(now: SimTime, equal: boolean): RecoveryReport | null {
     const { servedAt, claimedTs, way, phases, ended } = this;

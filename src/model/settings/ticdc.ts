@@ -18,7 +18,7 @@ export const TICDC = {
   sessionResetUs: rhythm(20 * US_PER_S, 2 * US_PER_S),
   /**
    * How long a capture's lease in etcd lasts without renewal. TiCDC: `capture-session-ttl`. The fast value is only about three
-   * times shorter: a lease of 1 s would expire in an ordinary hiccup.
+   * times shorter: a lease of 1 s would expire in an ordinary hiccup. TiCDC replaces a value under 5 s with 10 s.
    */
   sessionTtlUs: rhythm(10 * US_PER_S, 3 * US_PER_S),
   /**

@@ -56,11 +56,11 @@ export interface SystemParams {
   readonly scope: Scope;
   /** Whether a failure restarts only the views of its scope. Otherwise every failure restarts all views. */
   readonly isolation: boolean;
-  /** The time between two barriers. */
+  /** The time between two barriers. RisingWave: `barrier_interval_ms`. */
   readonly barrierIntervalUs: number;
-  /** One in this many barriers is a checkpoint. */
+  /** One in this many barriers is a checkpoint. RisingWave: `checkpoint_frequency`. */
   readonly checkpointFrequency: number;
-  /** Barriers of a graph that may be injected and not yet committed. */
+  /** Barriers of a graph that may be injected and not yet committed. RisingWave: `in_flight_barrier_nums`. */
   readonly inFlightBarriers: number;
   /** A table stops reading the changefeed while a view is this many epochs of changes behind it; 0: never. */
   readonly maxLagEpochs: number;

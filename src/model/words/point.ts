@@ -1,12 +1,43 @@
-/** What a point of a trade-off says beyond its outcome. They are no statements, since that union is as large as TypeScript allows. */
+/** What a trade-off or one of its points says beyond an outcome. They are no statements, since that union is as large as TypeScript allows. */
 export interface PointNote {
   readonly is: keyof typeof pointWords;
   readonly about: string;
 }
+
+/** `id` names a changefeed or a view; '' stands for the recovery point. */
+const progressOf = (id: string) => (id === '' ? 'The recovery point' : `The checkpoint of ${id}`);
 
 export const pointWords = {
   violated: (checks: string): string => `A guarantee is broken: ${checks}.`,
   crashed: (error: string): string => `The run did not finish: ${error}.`,
   defaultDelay: (value: string): string =>
     `${value} is a default, and without raw keys RawKV’s default delays do not apply.`,
+  shortRun: (id: string): string =>
+    `${progressOf(id)} did not complete one period, so its age only measures the length of the run.`,
+  earlyDisaster: (id: string): string =>
+    `${progressOf(id)} did not complete one period before the disaster. Move the disaster later.`,
+  mixedUnits: (values: string): string =>
+    `Only some of the times have a unit. The list was read as ${values}.`,
+  mixedCommas: (values: string): string =>
+    `Every comma separates two values. The list was read as ${values}.`,
+  throttled: (opsPerS: string): string =>
+    `targetOpsPerS throttles all threads together to ${opsPerS} operations a second; 0 lifts the limit.`,
+  rpoMoment: (): string => 'RPO depends on the moment of the disaster; the median data at risk is fairer.',
+  shortSyncpoints: (): string =>
+    'Real TiCDC refuses a syncpoint interval under 30 s, and its default is 10 min.',
+  shortSession: (): string => 'Real TiCDC replaces a lease under 5 s with its default of 10 s.',
+  leaseShortened: (): string =>
+    'Where the leader lease would outlast the election timeout, it is cut to 90 % of it.',
+};
+
+/** For each kind of `Flatness`. */
+export const flatWords = {
+  unmeasured: 'Neither figure was measured in these runs.',
+  identical: 'These runs are identical: the setting never came into play here.',
+  otherFigure: (name: string, least: string, most: string): string =>
+    `The clearest change is in another figure. ${name} ranges from ${least} to ${most}.`,
+  undecided: (name: string, least: string, most: string): string =>
+    least === most
+      ? `${name} stays at ${most}, but one seed cannot rule out a small effect.`
+      : `${name} ranges from ${least} to ${most}, but one seed cannot tell that from chance.`,
 };

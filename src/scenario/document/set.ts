@@ -1,5 +1,8 @@
 import type { Result } from '../../base/result.ts';
 import { fail } from '../../base/result.ts';
+import { withSinkParameter } from '../../model/sink-advice.ts';
+import { DEFAULT_SINK } from '../../model/sink-uri.ts';
+import { parseSize } from '../../model/size.ts';
 import type { ScenarioDoc } from './document.ts';
 import { didYouMean } from '../nearest.ts';
 import { parseEdited } from './parse.ts';
@@ -74,12 +77,32 @@ function assign(root: MutableObject, assignment: string): string | null {
     shape = fields.get(step) ?? entryShape(shape, step);
     if (shape === undefined && !Object.hasOwn(parent, step))
       return unknownPath(root, [...fields.keys()], path, step);
+    if (step === 'sink' && !last)
+      return assignInSink(
+        parent,
+        pathText([...path, step]),
+        steps.slice(i + 1).join('.'),
+        assignment.slice(equals + 1),
+      );
     const current: Mutable = parent[step] ?? emptyOf(shape);
     parent[step] = last ? readValue(assignment.slice(equals + 1), current, step) : current;
     parent = current;
     path.push(step);
   }
   return null;
+}
+
+/** The parameters of a sink's URI are set like fields: `cluster.changefeeds.0.sink.worker-count=4`. */
+function assignInSink(owner: MutableObject, where: string, name: string, text: string): string | null {
+  const uri = typeof owner['sink'] === 'string' ? owner['sink'] : DEFAULT_SINK;
+  const changed = withSinkParameter(uri, name, String(sizeIn(name, text) ?? text.trim()));
+  if (!changed.ok) return `${where}: ${changed.error}`;
+  owner['sink'] = changed.value;
+  return null;
+}
+
+function sizeIn(name: string, text: string): number | null {
+  return /bytes|(file|row)-size$/i.test(name) ? parseSize(text) : null;
 }
 
 function stepsOf(path: string): string[] {
@@ -126,7 +149,7 @@ function readValue(text: string, current: Mutable, name: string): Mutable {
   try {
     return JSON.parse(trimmed) as Mutable;
   } catch {
-    return text;
+    return sizeIn(name, text) ?? text;
   }
 }
 

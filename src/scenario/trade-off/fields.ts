@@ -1,4 +1,5 @@
 import { must } from '../../base/assert.ts';
+import type { Result } from '../../base/result.ts';
 import { SETTINGS } from '../../model/settings/index.ts';
 import type { Setting } from '../../model/settings/setting.ts';
 import { parseDuration, US_PER_MS, US_PER_S } from '../../model/time.ts';
@@ -8,6 +9,7 @@ import { isContinuation } from '../document/continuation.ts';
 import type { ScenarioDoc } from '../document/document.ts';
 import { setPaths } from '../document/set.ts';
 import meanings from './meanings.json' with { type: 'json' };
+import { sinkFields } from './sink-fields.ts';
 
 /** Something that can be varied in a document. */
 export interface Field {
@@ -62,17 +64,23 @@ export function fieldsOf({ config, workload, cluster, commands }: ScenarioDoc): 
 function numbersIn(spec: object, prefix: string, meaningOf: (name: string) => string): Field[] {
   return Object.entries(spec).flatMap(([name, given]: [string, unknown]) => {
     const path = `${prefix}.${name}`;
+    if (name === 'sink' && typeof given === 'string')
+      return sinkFields(given).map(([parameter, value, meaning]) => ({
+        path: `${path}.${parameter}`,
+        value,
+        meaning,
+      }));
     // A fault keeps its durations as they were typed.
     const value = typeof given === 'string' && isTime(path) ? parseDuration(given) : given;
     if (typeof value === 'number' || typeof value === 'boolean')
       return IDS.test(name) ? [] : { path, value, meaning: meaningOf(name) };
     return typeof value === 'object' && value !== null && !Array.isArray(value)
-      ? numbersIn(value, path, () => meaningOf(name))
+      ? numbersIn(value, path, (inner) => meaningOf(`${name}.${inner}`) || meaningOf(name))
       : [];
   });
 }
 
-const isTime = (path: string) => /(Us|\.at)$/.test(path);
+export const isTime = (path: string) => /(Us|\.at|-interval|-timeout)$/.test(path);
 
 /** As `--over` takes it. */
 export function fieldText(path: string, value: unknown): string {
@@ -81,16 +89,40 @@ export function fieldText(path: string, value: unknown): string {
   return value >= US_PER_MS ? `${value / US_PER_MS}ms` : `${value}us`;
 }
 
+/** Like `setPaths`, but a leader lease that would outlast the election timeout is cut to nine tenths of it, as in TiKV's defaults. */
+export function setWithLease(scenario: ScenarioDoc, assignments: readonly string[]): Result<ScenarioDoc> {
+  const withLease = (leaderLeaseUs: number) => {
+    const { config } = scenario;
+    return setPaths(
+      { ...scenario, config: { ...config, raft: { ...config.raft, leaderLeaseUs } } },
+      assignments,
+    );
+  };
+  const plain = setPaths(scenario, assignments);
+  if (plain.ok) return plain;
+  const trial = withLease(1);
+  if (!trial.ok) return trial;
+  const { electionTicks, tickUs } = trial.value.config.raft;
+  return withLease(Math.floor((9 * electionTicks * tickUs) / 10));
+}
+
 /** The present value, and the nearest round ones that the document allows. */
 export function proposedValues(scenario: ScenarioDoc, { path, value, setting }: Field): string[] {
-  const isValid = (each: unknown) => setPaths(scenario, [`${path}=${fieldText(path, each)}`]).ok;
+  const isValid = (each: unknown) => {
+    const run = setWithLease(scenario, [`${path}=${fieldText(path, each)}`]);
+    if (!run.ok || !path.includes('.sink.')) return run.ok;
+    // A sink takes a value beyond its bounds, and uses the bound instead.
+    return fieldsOf(run.value).some((field) => field.path === path && field.value === each);
+  };
   if (typeof value !== 'number')
     return (setting?.kind.type === 'one' ? setting.kind.of : ['false', 'true']).filter(isValid);
   const least = value === 0 && isTime(path) ? 5 * US_PER_MS : value * 1.2;
   const below = ROUND.filter((each) => each < value / 1.2)
     .slice(-PROPOSED_MAX)
     .filter(isValid);
-  const above = ROUND.filter((each) => each > least)
+  // An election takes up to two timeouts, and must end within the run.
+  const most = /raft\.(electionTicks|tickUs)$/.test(path) ? 5 * value : Infinity;
+  const above = ROUND.filter((each) => each > least && each <= most)
     .slice(0, PROPOSED_MAX)
     .filter(isValid);
   const lower = below.slice(-Math.max(2, PROPOSED_MAX - 1 - above.length));
@@ -111,6 +143,26 @@ export function searchFields(
     );
   };
   return fields.filter((field) => rankOf(field) >= 0).sort((a, b) => rankOf(a) - rankOf(b));
+}
+
+/** Adds the right path to an error about a field that was given by its real name, or without the beginning of its path. */
+export function withPathHint(scenario: ScenarioDoc, assignments: readonly string[], error: string): string {
+  const [, before, field] = /^(|.*: )(\S+): there is no such field/s.exec(error) ?? [];
+  if (field === undefined) return error;
+  const typed =
+    assignments.length === 1
+      ? assignments[0]
+      : assignments.find((each) => error.includes(`${each}: ${field}:`));
+  const name = typed?.split('=')[0]?.trim() ?? '';
+  const endsWithName = (text: string) => `.${text}`.endsWith(`.${name.replace(/^config\./, '')}`);
+  const paths = fieldsOf(scenario)
+    .filter(({ path, meaning }) =>
+      [path, ...(meaning.match(/\w[\w.]*[-_.][\w.-]*\w/g) ?? [])].some(endsWithName),
+    )
+    .map(({ path }) => path);
+  return paths.length === 0
+    ? error
+    : `${before}${name}: there is no such field (did you mean ${paths.slice(0, 3).join(' or ')}?)`;
 }
 
 /** The timeout that the last failure waits for, else what the run's design or its load depends on. */

@@ -2,9 +2,11 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
 import { orThrow } from '../../model/arguments.ts';
+import { sqlTargetOf } from '../../model/sink-uri.ts';
 import { NO_CHANGES, withChanges } from '../document/variant.ts';
 import { libraryDoc } from '../library/index.ts';
 import { fieldsOf, proposedValues, searchFields } from './fields.ts';
+import { notesOn } from './notes.ts';
 import { planVary } from './plan.ts';
 import { formatVary, parseVary, readLists } from './request.ts';
 
@@ -51,6 +53,62 @@ test.each([
       .slice(0, 3)
       .map((each) => each.path),
   ).toContain(path);
+});
+
+const planOver = (id: string, ...over: string[]) => orThrow(planVary(story(id), [], { over }));
+
+test.each([
+  ['sql-sink', 'worker-count', 'sink.worker-count'],
+  ['sql-sink', 'max-txn-row', 'sink.max-txn-row'],
+  ['mq-consumer', 'partition-num', 'sink.partition-num'],
+  ['storage-sink', 'flush-interval', 'sink.flush-interval'],
+  ['dr-redo', 'consistent.flush-interval', 'redo.flushUs'],
+  ['ckpt-whole-way', 'barrier_interval_ms', 'barrierIntervalUs'],
+  ['ckpt-whole-way', 'checkpoint_frequency', 'checkpointFrequency'],
+])('in %s, the real name %s leads to values that can be run', (id, name, path) => {
+  const field = must(searchFields(fieldsOf(story(id)), name, () => '')[0], 'a field');
+  expect(field.path).toContain(path);
+  expect(planOver(id, `${field.path}=${proposedValues(story(id), field).join(', ')}`).warnings).toEqual([]);
+});
+
+test('a parameter of a sink is set in its URI, and the others stay', () => {
+  const { runs } = planOver('sql-sink', 'cluster.changefeeds.0.sink.worker-count=1,4');
+  const [before, ...after] = [story('sql-sink'), ...runs].map(({ cluster }) =>
+    sqlTargetOf(cluster.changefeeds[0]?.sink),
+  );
+  expect(after).toEqual([1, 4].map((workers) => ({ ...before, workers })));
+});
+
+test('the leader lease follows a shorter election timeout', () => {
+  const field = must(
+    fieldsOf(story('a-store-dies')).find(({ path }) => path.endsWith('.electionTicks')),
+    'a field',
+  );
+  const plan = planOver(
+    'a-store-dies',
+    `${field.path}=${proposedValues(story('a-store-dies'), field).join()}`,
+  );
+  expect(plan.values).toEqual(['5', '10', '20', '50']);
+  expect(plan.runs.map(({ config }) => config.raft.leaderLeaseUs / 1_000)).toEqual([450, 900, 900, 900]);
+  expect(notesOn(plan)).toMatchObject([{ is: 'leaseShortened' }]);
+});
+
+test('sizes may have units, and only the axis is sorted', () => {
+  const { values, runs } = planOver('one-write', 'config.raft.maxSizePerMsgBytes=128MiB,1KB,2000');
+  expect(runs.map(({ config }) => config.raft.maxSizePerMsgBytes)).toEqual([134_217_728, 1_000, 2_000]);
+  expect(values).toEqual(['1KB', '2000', '128MiB']);
+});
+
+test('values that TiCDC accepts get no caution', () => {
+  expect(
+    notesOn(
+      planOver(
+        'dr-undo',
+        'cluster.changefeeds.syncpointIntervalUs=30s,60s',
+        'config.ticdc.sessionTtlUs=5s,10s',
+      ),
+    ),
+  ).toEqual([]);
 });
 
 test.each(['dr-undo', 'ckpt-global-vs-partial'])(

@@ -2,8 +2,10 @@ import { must } from '../../base/assert.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { samePlain } from '../../base/same.ts';
 import { withoutSecretsInText } from '../../model/secrets.ts';
-import type { SimTime } from '../../model/time.ts';
+import { parseSize } from '../../model/size.ts';
+import { parseDuration, type SimTime } from '../../model/time.ts';
 import type { FigurePair, PointLine } from '../../model/trade-off.ts';
+import type { PointNote } from '../../model/words/point.ts';
 import { isOfCapture } from '../document/baselines.ts';
 import { inOrder, isNotIn } from '../document/commands.ts';
 import { batchEndOf, isContinuation } from '../document/continuation.ts';
@@ -14,6 +16,7 @@ import { baselineOf, designOf } from '../library/design-of.ts';
 import { DESIGNS } from '../library/designs.ts';
 import { libraryDoc } from '../library/index.ts';
 import { dialOf, DIALS, type Dial, type DialId } from './dials.ts';
+import { setWithLease, withPathHint } from './fields.ts';
 import { readFigures, readLists, type ValueList, type VaryRequest } from './request.ts';
 
 /** The runs of a trade-off, all of them checked. */
@@ -22,11 +25,16 @@ export interface VaryPlan {
   readonly request: VaryRequest;
   readonly dial: DialId | null;
   readonly over: readonly string[];
+  /** For the chart's axis: numbers ascend, however they were given. */
   readonly values: readonly string[];
+  /** About lists that may have been misread. */
+  readonly warnings: readonly PointNote[];
+  /** Whether the leader lease of some run had to follow a shorter election timeout. */
+  readonly shortensLease: boolean;
   readonly figures: FigurePair;
   /** What the line `baseline` is. With `scopes`, it is another streaming cluster of the same run. */
   readonly against: 'flags' | 'dial' | 'design' | 'scopes' | 'clicks' | null;
-  /** By value, then by line. */
+  /** By value as given, then by line. */
   readonly points: readonly PlannedPoint[];
   /** Each once. Points share a run where the value does not apply to their line. */
   readonly runs: readonly ScenarioDoc[];
@@ -44,7 +52,7 @@ export interface PlannedPoint {
 }
 
 /** The scenario with each value. */
-interface Varied {
+interface Varied extends Pick<VaryPlan, 'warnings' | 'shortensLease'> {
   readonly over: readonly string[];
   readonly values: readonly string[];
   readonly runs: readonly ScenarioDoc[];
@@ -70,7 +78,7 @@ function planOf(scenario: ScenarioDoc, clicks: readonly number[], request: VaryR
   if (!figures.ok) return figures;
   const varied = dial === null ? overLists(scenario, request.over) : overDial(scenario, dial);
   if (!varied.ok) return varied;
-  const { over, values } = varied.value;
+  const { over, values, warnings, shortensLease } = varied.value;
   const against = againstOf(scenario, clicks, request, dial);
   const runs: ScenarioDoc[] = [];
   const points: PlannedPoint[] = [];
@@ -101,12 +109,23 @@ function planOf(scenario: ScenarioDoc, clicks: readonly number[], request: VaryR
     request,
     dial: id,
     over,
-    values,
+    values: ascending(values),
+    warnings,
+    shortensLease,
     figures: figures.value,
     against,
     points,
     runs,
   });
+}
+
+/** Values that are not all numbers, times or sizes keep their order. */
+function ascending(values: readonly string[]): readonly string[] {
+  const amountOf = (value: string) =>
+    Number(value) || (parseDuration(value) ?? parseSize(value) ?? Number(value));
+  return values.map(amountOf).some(Number.isNaN)
+    ? values
+    : values.toSorted((a, b) => amountOf(a) - amountOf(b));
 }
 
 function overLists(scenario: ScenarioDoc, over: readonly string[]): Result<Varied> {
@@ -143,10 +162,13 @@ function withValues(
 ): Result<Varied> {
   const over = lists.map(({ path }) => path);
   const runs: ScenarioDoc[] = [];
+  let shortensLease = false;
   for (const [i, value] of values.entries()) {
     const assignments = lists.map((list) => `${list.path}=${list.values[i]}`);
-    const run = setPaths(scenario, assignments);
-    if (!run.ok) return fail(`--over ${assignments[0]}: ${run.error}`);
+    const plain = setPaths(scenario, assignments);
+    const run = plain.ok ? plain : setWithLease(scenario, assignments);
+    shortensLease ||= !plain.ok;
+    if (!run.ok) return fail(`--over ${assignments[0]}: ${withPathHint(scenario, assignments, run.error)}`);
     const earlier = values.slice(0, i).find((other, j) => other === value || samePlain(runs[j], run.value));
     if (earlier !== undefined)
       return fail(
@@ -154,7 +176,7 @@ function withValues(
       );
     runs.push(run.value);
   }
-  return ok({ over, values, runs });
+  return ok({ over, values, runs, shortensLease, warnings: lists.flatMap(({ warning }) => warning ?? []) });
 }
 
 /** A click stays one when one of its fields is varied. */

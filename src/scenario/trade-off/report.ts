@@ -18,6 +18,8 @@ export interface VaryReport {
   readonly scenario: string;
   readonly over: readonly string[];
   readonly points: readonly VaryPoint[];
+  /** How a list was read that may have been meant otherwise. Absent if there is none. */
+  readonly warnings?: readonly string[];
 }
 
 export interface VaryPoint extends Omit<PointResult, 'why'> {
@@ -79,7 +81,13 @@ export async function varyReport(
       link: link.ok ? `${base}${link.value}` : null,
     };
   });
-  return { v: 1, scenario: plan.scenario, over: plan.over, points: await Promise.all(points) };
+  return {
+    v: 1,
+    scenario: plan.scenario,
+    over: plan.over,
+    points: await Promise.all(points),
+    ...(plan.warnings.length > 0 && { warnings: plan.warnings.map(inWords) }),
+  };
 }
 
 export function varyCsv({ points }: VaryReport): string {

@@ -1,10 +1,12 @@
 import { fail, ok, type Result } from '../../base/result.ts';
 import { parseDuration, type SimTime } from '../../model/time.ts';
 import { PLOTTED, PLOTTED_IDS, type FigurePair, type PlottedId } from '../../model/trade-off.ts';
+import type { PointNote } from '../../model/words/point.ts';
 import { formatSeconds } from '../actions/index.ts';
 import { LIMITS } from '../document/limits.ts';
 import { shellWord, splitWords } from '../document/variant.ts';
 import { didYouMean } from '../nearest.ts';
+import { fieldText, isTime } from './fields.ts';
 
 /** What to vary, in the words of `raftide vary`. */
 export interface VaryRequest {
@@ -18,6 +20,8 @@ export interface VaryRequest {
 export interface ValueList {
   readonly path: string;
   readonly values: readonly string[];
+  /** Says how the list was read, where it may have been meant otherwise. */
+  readonly warning?: PointNote | undefined;
 }
 
 const VALUES_MAX = 12;
@@ -61,7 +65,10 @@ export function readLists(over: readonly string[]): Result<readonly ValueList[]>
       return fail(
         `--over: expected a path and values such as workload.threads=1,2,4, got ${JSON.stringify(text)}`,
       );
-    const values = splitValues(text.slice(text.indexOf('=') + 1));
+    const typed = splitValues(text.slice(text.indexOf('=') + 1));
+    const given = typed.map((value) => value.trim());
+    // A later list with a single value gives it to every run.
+    const values = given.length === 1 ? (lists[0]?.values.flatMap(() => given) ?? given) : given;
     const [first = { path, values }] = lists;
     if (values.length < 2 || values.length > VALUES_MAX)
       return fail(`--over ${path}: expected 2 to ${VALUES_MAX} values, got ${values.length}`);
@@ -71,9 +78,20 @@ export function readLists(over: readonly string[]): Result<readonly ValueList[]>
         `--over ${path}: expected ${first.values.length} values, as for ${first.path}, got ${values.length}`,
       );
     if (lists.some((list) => list.path === path)) return fail(`--over ${path}: this path is given twice`);
-    lists.push({ path, values });
+    lists.push({ path, values, warning: warningAbout(path, typed) });
   }
   return ok(lists);
+}
+
+/** `1,2,5ms` begins with microseconds, and `256, 16,384` has three values. */
+function warningAbout(path: string, typed: readonly string[]): PointNote | undefined {
+  const lacksUnit = (value: string) => isTime(path) && Number(value) > 0;
+  const about = typed
+    .map((value) => fieldText(path, lacksUnit(value) ? Number(value) : value.trim()))
+    .join(' | ');
+  if (new Set(typed.slice(1).map((value) => /^\s/.test(value))).size > 1) return { is: 'mixedCommas', about };
+  const hasUnit = (value: string) => Number.isNaN(Number(value));
+  return typed.some(lacksUnit) && typed.some(hasUnit) ? { is: 'mixedUnits', about } : undefined;
 }
 
 /** A comma inside JSON belongs to its value. */
@@ -86,7 +104,7 @@ function splitValues(text: string): string[] {
     if (token === ',' && depth === 0) values.push('');
     else values[values.length - 1] += token;
   }
-  return values.map((value) => value.trim());
+  return values;
 }
 
 export function readFigures(text: string): Result<FigurePair> {

@@ -1,18 +1,22 @@
 import { samePlain } from '../../base/same.ts';
 import { withStageNames } from '../../model/log.ts';
 import {
+  flatnessOf,
   isBeyondChance,
-  isFlat,
+  isLowerBound,
   type PlottedId,
-  type PointLine,
   type PointReason,
   type PointResult,
   type PointStatus,
 } from '../../model/trade-off.ts';
+import type { PointNote } from '../../model/words/point.ts';
+import { LIMITS } from '../../scenario/document/limits.ts';
 import { designOf } from '../../scenario/library/design-of.ts';
 import { DIALS, type Dial } from '../../scenario/trade-off/dials.ts';
-import type { PlannedPoint, VaryPlan } from '../../scenario/trade-off/plan.ts';
+import { notesOn } from '../../scenario/trade-off/notes.ts';
+import { lengthOfRuns, type PlannedPoint, type VaryPlan } from '../../scenario/trade-off/plan.ts';
 import { resultOfPoint, type PointAnswers } from '../../scenario/trade-off/report.ts';
+import type { VaryRequest } from '../../scenario/trade-off/request.ts';
 import { say, tell } from '../strings/index.ts';
 import { sideIdOf } from '../subjects/sides.ts';
 import { figureWords } from './figure-words.ts';
@@ -30,8 +34,11 @@ export interface ShownPoint {
   readonly result: PointResult | null;
 }
 
+/** In the order of the axis. */
 export function shownPoints({ plan, answers }: Curves): ShownPoint[] {
-  return plan.points.map((point) => ({ point, result: resultOfPoint(plan, answers, point) }));
+  return plan.values
+    .flatMap((value) => plan.points.filter((point) => point.value === value))
+    .map((point) => ({ point, result: resultOfPoint(plan, answers, point) }));
 }
 
 /** One for each line. */
@@ -46,7 +53,9 @@ export function nameOfField(path: string): string {
 }
 
 export function nameOfSetting({ dial, over: [path = ''] }: VaryPlan): string {
-  return dial ? say.tradeOff.dials[dial].setting : nameOfField(path) || path.replace(/^config\./, '');
+  return dial
+    ? say.tradeOff.dials[dial].setting
+    : nameOfField(path) || path.replace(/^config\.|.*\.sink\./, '');
 }
 
 export function valueWords({ dial: id, values }: VaryPlan, value: string): string {
@@ -82,7 +91,7 @@ export function amountWords(id: PlottedId, value: number | null): string {
 export function pointFigureWords(id: PlottedId, result: PointResult | null): string {
   if (result === null) return '…';
   const value = result.figures[id];
-  return `${result.status === 'unfinished' && value !== null ? '≥\u00a0' : ''}${amountWords(id, value)}`;
+  return `${isLowerBound(id, result.status) && value !== null ? '≥\u00a0' : ''}${amountWords(id, value)}`;
 }
 
 export function tellReason(reason: PointReason): string {
@@ -133,26 +142,79 @@ function contrastOf(plan: VaryPlan, id: PlottedId, points: readonly ShownPoint[]
 }
 
 /** The line under the sentence. */
-export function noteOnTradeOff(curves: Curves): { words: string; warns?: PointStatus } {
+interface Note {
+  readonly words: string;
+  readonly warns?: PointStatus;
+  /** A button beside it, which runs the trade-off with a changed request. */
+  readonly offer?: { readonly label: string; readonly change: Partial<VaryRequest> } | undefined;
+}
+
+export function noteOnTradeOff(curves: Curves): Note {
   const { plan, answers, chosen } = curves;
   const words = say.tradeOff;
   if (answers.includes(null))
     return { words: words.progress(answers.filter((each) => each !== null).length, answers.length) };
   const all = shownPoints(curves);
+  const cautions = [...plan.warnings, ...notesOn(plan)];
+  const has = (kind: PointNote['is']) => cautions.some(({ is }) => is === kind);
+  const offer =
+    has('rpoMoment') && !plan.figures.includes('medianAtRiskMs')
+      ? { label: words.showMedian, change: { figures: 'medianAtRiskMs,rpoMs' } }
+      : undefined;
+  // Either of these cautions explains a flat line by itself.
+  const note =
+    noteOnPoints(plan, all) ?? (has('throttled') || has('rpoMoment') ? null : noteOnFlatness(plan, all));
+  const sentences = [note?.words ?? [], cautions.map(tellReason)].flat();
+  return { ...note, words: sentences.join(' ') || words.hint(chosen.run.seed), offer: note?.offer ?? offer };
+}
+
+function noteOnPoints(plan: VaryPlan, all: readonly ShownPoint[]): Note | null {
+  const words = say.tradeOff;
+  // A longer run has its disaster at the same moment.
+  const needsTime = ({ result }: ShownPoint) =>
+    result?.status === 'unfinished' && !result.why.some((why) => 'is' in why && why.is === 'earlyDisaster');
+  const until = Math.min(LIMITS.untilUs, 2 * lengthOfRuns(plan));
+  const offer = all.some(needsTime) ? { label: words.longer, change: { until } } : undefined;
   for (const status of ['broken', 'unjudged', 'unfinished', 'degraded'] as const) {
     const values = all.flatMap(({ point, result }) =>
       result?.status === status ? valueWords(plan, point.value) : [],
     );
     if (values.length > 0)
-      return { words: words.badAt([...new Set(values)], words.endings[status]), warns: status };
+      return { words: words.badAt([...new Set(values)], words.endings[status]), warns: status, offer };
   }
   const [reason] = all.flatMap(({ result }) => result?.why ?? []);
-  if (reason !== undefined) return { words: tellReason(reason) };
-  const isLineFlat = (line: PointLine) =>
-    isFlat(
-      all.flatMap(({ point, result }) => (point.line === line ? (result ?? []) : [])),
-      plan.figures,
-    );
-  if (isLineFlat('own') && isLineFlat('baseline')) return { words: words.flat };
-  return { words: words.hint(chosen.run.seed) };
+  return reason === undefined ? null : { words: tellReason(reason) };
+}
+
+/** Null if any line shows an effect. Otherwise it speaks of the first line whose runs differ. */
+function noteOnFlatness(plan: VaryPlan, all: readonly ShownPoint[]): Note | null {
+  const words = say.tradeOff;
+  const lines = plan.points
+    .filter(({ value }) => value === plan.values[0])
+    .map((first) => ({
+      name: nameOfLine(plan, first),
+      flat: flatnessOf(
+        all.flatMap(({ point, result }) => (point.line === first.line ? (result ?? []) : [])),
+        plan.figures,
+      ),
+    }));
+  if (lines.some(({ flat }) => flat === null)) return null;
+  for (const { name, flat } of lines) {
+    if (flat === null || !('id' in flat)) continue;
+    const { is, id, least, most } = flat;
+    return {
+      words: words.flat[is](
+        words.onLine(words.figures[id], name),
+        amountWords(id, least),
+        amountWords(id, most),
+      ),
+      offer:
+        is === 'otherFigure'
+          ? { label: words.showFigure, change: { figures: `${id},${plan.figures[0]}` } }
+          : undefined,
+    };
+  }
+  return {
+    words: words.flat[lines.every(({ flat }) => flat?.is === 'unmeasured') ? 'unmeasured' : 'identical'],
+  };
 }

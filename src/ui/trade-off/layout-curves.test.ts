@@ -70,3 +70,27 @@ test.each([100, 105, 110, 120, 140])('no label lies on a flat curve in a plot of
   );
   expect(Math.abs(y - curve.y)).toBeGreaterThan(7);
 });
+
+test('a dial says which of its values TiCDC does not accept', () => {
+  expect(noteOnTradeOff(curvesOf('dr-undo', 'own:2s')).words).toMatch(/refuses .* under 30 s/);
+  expect(noteOnTradeOff(curvesOf('capture-joins', 'own:3s')).words).toMatch(/under 5 s .* 10 s/);
+});
+
+test('RPO points to the median at risk', () => {
+  const curves = curvesOf('dr-undo', 'own:2s');
+  expect(noteOnTradeOff({ ...curves, plan: { ...curves.plan, figures: ['rpoMs', 'rtoMs'] } })).toMatchObject({
+    words: expect.stringContaining('moment of the disaster'),
+    offer: { change: { figures: 'medianAtRiskMs,rpoMs' } },
+  });
+});
+
+test('an outage that nearly doubles is given as a range', () => {
+  const curves = curvesOf('a-store-dies', 'own:100ms');
+  const first = must(curves.answers[0]?.[0], 'a result');
+  const answers = curves.answers.map((_, i) => [
+    { ...first, figures: { ...first.figures, withoutServiceMs: 1_100 + 250 * i } },
+  ]);
+  expect(noteOnTradeOff({ ...curves, answers }).words).toMatch(
+    /from 1.1.s to 2.1.s, but one seed cannot tell/,
+  );
+});

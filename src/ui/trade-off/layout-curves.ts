@@ -1,5 +1,5 @@
 import { FIGURES } from '../../model/figure-table.ts';
-import type { PlottedId, PointLine } from '../../model/trade-off.ts';
+import { isLowerBound, type PlottedId, type PointLine } from '../../model/trade-off.ts';
 import { centre, clamp, overlaps, rect, type Point, type Rect } from '../base/geometry.ts';
 import { textWidth } from '../base/text-width.ts';
 import type { Plot, PlotLayer, Sample, TimeAxis } from '../chart/chart.ts';
@@ -96,7 +96,7 @@ export function colourOfLine(line: PointLine, { deep, ink3, s4 }: Palette): stri
 
 /** A lower bound could stand below the finished runs, and would look like the best of them. */
 function placeOf({ result }: ShownPoint, id: PlottedId): number | null {
-  return result === null || result.status === 'unfinished' ? null : result.figures[id];
+  return result === null || isLowerBound(id, result.status) ? null : result.figures[id];
 }
 
 /** From zero, or logarithmic beyond a factor of ten. */

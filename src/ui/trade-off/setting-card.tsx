@@ -88,7 +88,7 @@ export function SettingCard({
             onChange={({ target }) =>
               setRequest({
                 ...request,
-                over: request.over.with(0, `${path}=${target.value.replaceAll('，', ',')}`),
+                over: request.over.with(0, `${path}=${target.value.replaceAll(/， ?/g, ', ')}`),
               })
             }
           />
@@ -112,6 +112,11 @@ export function SettingCard({
           </label>
         ))}
         {!plan.ok && <p role="alert">{plan.error}</p>}
+        {plan.ok && plan.value.warnings.length > 0 && (
+          <p role="alert" data-warning>
+            {plan.value.warnings.map(tellReason).join(' ')}
+          </p>
+        )}
         <footer>
           <button type="submit" className="btn btn-ink" disabled={!plan.ok}>
             {words.run}

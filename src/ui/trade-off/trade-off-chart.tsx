@@ -1,9 +1,8 @@
 import { ChevronDown, ChevronLeft, ChevronRight } from 'lucide-react';
 import { useEffect, useRef, useState, type CSSProperties } from 'react';
 import type { PlottedId, PointStatus } from '../../model/trade-off.ts';
-import { LIMITS } from '../../scenario/document/limits.ts';
 import { timersOf } from '../../scenario/document/timers.ts';
-import { lengthOfRuns, nameOfPoint } from '../../scenario/trade-off/plan.ts';
+import { nameOfPoint } from '../../scenario/trade-off/plan.ts';
 import { rect, type Rect } from '../base/geometry.ts';
 import { textWidth } from '../base/text-width.ts';
 import { ShapesSvg } from '../chart/chart-svg.tsx';
@@ -227,17 +226,17 @@ function Table({ curves, runner }: Shown) {
 /** Below the sentence: how to read the chart, how far it is, or which of its points are bad. */
 export function TradeOffNote({ tradeOff: { plan, answers, chosen, runner } }: { tradeOff: TradeOff }) {
   if (plan === null || chosen === null || runner === null) return null;
-  const { words, warns } = noteOnTradeOff({ plan, answers, chosen });
-  const runLonger = () => {
-    const longer = runner.plan({ ...plan.request, until: Math.min(LIMITS.untilUs, 2 * lengthOfRuns(plan)) });
-    if (longer.ok) void runner.run(longer.value);
+  const { words, warns, offer } = noteOnTradeOff({ plan, answers, chosen });
+  const accept = () => {
+    const changed = runner.plan({ ...plan.request, ...offer?.change });
+    if (changed.ok) void runner.run(changed.value);
   };
   return (
     <p className="trade-off-note" data-status={warns}>
       {words}
-      {answers.some((each) => each?.[0]?.status === 'unfinished') && warns !== undefined && (
-        <button type="button" className="btn" onClick={runLonger}>
-          {say.tradeOff.longer}
+      {offer !== undefined && (
+        <button type="button" className="btn" onClick={accept}>
+          {offer.label}
         </button>
       )}
     </p>

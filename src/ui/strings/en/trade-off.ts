@@ -1,4 +1,4 @@
-import { pointWords } from '../../../model/words/point.ts';
+import { flatWords, pointWords } from '../../../model/words/point.ts';
 
 /** One figure on two lines. `other` is '' where only one has it. */
 export interface Contrast {
@@ -37,7 +37,10 @@ export const tradeOff = {
     by: 'by',
     hint: (seed: number) =>
       `Each dot is a whole run on seed ${seed}, and the ringed one is on the stage. Drag the slider, or click a dot.`,
-    flat: 'This setting made no difference here: both figures stay within chance.',
+    flat: flatWords,
+    onLine: (figure: string, line: string) => (line === '' ? figure : `${figure} (${line})`),
+    showFigure: 'Show it',
+    showMedian: 'Show the median',
     progress: (done: number, all: number) => `${done} of ${all} runs are done.`,
     longer: 'Run twice as long',
     notMeasured: 'not measured in these runs',
@@ -52,8 +55,8 @@ export const tradeOff = {
       `${opening}, ${figures.map(clause).join('; ') || 'neither figure was measured'}.`,
     endings: {
       broken: 'failed a check',
-      unjudged: 'has no result',
-      unfinished: 'ended before it had recovered',
+      unjudged: 'could not be judged',
+      unfinished: 'ended too early',
       degraded: 'was degraded',
     },
     statuses: {

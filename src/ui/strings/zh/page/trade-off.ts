@@ -8,6 +8,8 @@ function clause({ name, own, other, ownLine, otherLine, sign }: Contrast): strin
     : `${name}分别为 ${own}（${ownLine}）和 ${other}（${otherLine}）`;
 }
 
+const progressOf = (id: string) => (id === '' ? '恢复点' : `${id} 的 checkpoint `);
+
 export const tradeOff: Said<typeof english> = {
   tradeOff: {
     axis: '图表的横轴',
@@ -18,7 +20,18 @@ export const tradeOff: Said<typeof english> = {
     chooseTitle: '选择参数',
     by: '·',
     hint: (seed) => `每个点是一次完整运行（种子 ${seed}），当前显示的是带圈的点。拖动滑块，或点击任意一点。`,
-    flat: '该参数在这里没有影响：两项指标的变化都在随机波动范围内。',
+    flat: {
+      unmeasured: '这些运行没有测到这两项指标。',
+      identical: '这些运行完全相同：该参数在这里没有被用到。',
+      otherFigure: (name, least, most) => `变化最明显的是另一项指标：${name}介于 ${least} 和 ${most} 之间。`,
+      undecided: (name, least, most) =>
+        least === most
+          ? `${name}始终为 ${most}，但单个种子无法排除微小的影响。`
+          : `${name}介于 ${least} 和 ${most} 之间，但单个种子无法判断这是不是随机波动。`,
+    },
+    onLine: (figure, line) => (line === '' ? figure : `${figure}（${line}）`),
+    showFigure: '查看该指标',
+    showMedian: '查看中位数',
     progress: (done, all) => `已完成 ${done} / ${all} 次运行。`,
     longer: '运行时长加倍',
     notMeasured: '这些运行未测量该指标',
@@ -32,14 +45,24 @@ export const tradeOff: Said<typeof english> = {
     endings: {
       broken: '未通过检查',
       unjudged: '没有结论',
-      unfinished: '到结束时仍未恢复',
+      unfinished: '过早结束',
       degraded: '出现降级',
     },
-    statuses: { broken: '违反保证', unjudged: '无法判定', unfinished: '未恢复', degraded: '降级', ok: '' },
+    statuses: { broken: '违反保证', unjudged: '无法判定', unfinished: '未完成', degraded: '降级', ok: '' },
     notes: {
       violated: (checks) => `违反保证：${checks}。`,
       crashed: (error) => `运行未能完成：${error}。`,
       defaultDelay: (value) => `${value} 是默认值；没有 RawKV 数据时，RawKV 的默认延迟不生效。`,
+      shortRun: (id) => `${progressOf(id)}还没走完一个周期，测到的延迟只反映运行时长。`,
+      earlyDisaster: (id) => `灾难发生时，${progressOf(id)}还没走完一个周期。请推迟灾难发生的时间。`,
+      mixedUnits: (values) => `只有部分时间带单位。列表被解析为 ${values}。`,
+      mixedCommas: (values) => `每个逗号都是分隔符。列表被解析为 ${values}。`,
+      throttled: (opsPerS) =>
+        `targetOpsPerS 将所有线程的总速率限制为每秒 ${opsPerS} 次操作；设为 0 则不限速。`,
+      rpoMoment: () => 'RPO 取决于灾难发生的时刻，可能丢失数据的中位数更有代表性。',
+      shortSyncpoints: () => '真实的 TiCDC 不接受小于 30 s 的 Syncpoint 间隔，默认值为 10 分钟。',
+      shortSession: () => '真实的 TiCDC 会把小于 5 s 的租约改为默认值 10 s。',
+      leaseShortened: () => '若 leader 租约不短于选举超时，则将其缩短为后者的 90%。',
     },
     lines: {
       timestamps: { own: '缓存', baseline: '请求 PD' },

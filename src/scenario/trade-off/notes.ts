@@ -1,0 +1,49 @@
+import { US_PER_S } from '../../model/time.ts';
+import type { PointNote } from '../../model/words/point.ts';
+import type { ScenarioDoc } from '../document/document.ts';
+import type { VaryPlan } from './plan.ts';
+
+/** The least that TiCDC accepts (tiflow: pkg/config/replica_config.go, tiflow: pkg/config/server_config.go). */
+const SYNCPOINT_MIN_US = 30 * US_PER_S;
+const SESSION_TTL_MIN_US = 5 * US_PER_S;
+
+const ownRuns = ({ points }: VaryPlan) => points.flatMap(({ line, run }) => (line === 'own' ? run : []));
+
+/** What a reader must know of a trade-off, whatever its runs measure. */
+export function notesOn(plan: VaryPlan): PointNote[] {
+  const runs = ownRuns(plan);
+  const varies = (name: string) => plan.over.some((path) => path.endsWith(name));
+  const hasShortSyncpoints = ({ cluster }: ScenarioDoc) =>
+    cluster.changefeeds.some(({ syncpointIntervalUs = Infinity }) => syncpointIntervalUs < SYNCPOINT_MIN_US);
+  const throttle = throttleOf(plan);
+  const notes: PointNote[] = [];
+  const add = (is: PointNote['is'], about = '') => notes.push({ is, about });
+  if (throttle !== null) add('throttled', String(throttle));
+  if (
+    plan.figures.includes('rpoMs') &&
+    runs.some(({ commands }) => commands.some((each) => each.do === 'disaster'))
+  )
+    add('rpoMoment');
+  if (varies('.syncpointIntervalUs') && runs.some(hasShortSyncpoints)) add('shortSyncpoints');
+  if (varies('.sessionTtlUs') && runs.some(({ config }) => config.ticdc.sessionTtlUs < SESSION_TTL_MIN_US))
+    add('shortSession');
+  if (plan.shortensLease) add('leaseShortened');
+  return notes;
+}
+
+/** The fixed throttle of a workload whose threads are varied; null if there is none. */
+function throttleOf(plan: VaryPlan): number | null {
+  const [first, second] = ownRuns(plan);
+  for (const [i, spec] of first?.workload.entries() ?? []) {
+    const other = second?.workload[i];
+    if (
+      spec.kind === 'ycsb' &&
+      other?.kind === 'ycsb' &&
+      spec.threads !== other.threads &&
+      spec.targetOpsPerS === other.targetOpsPerS &&
+      spec.targetOpsPerS > 0
+    )
+      return spec.targetOpsPerS;
+  }
+  return null;
+}

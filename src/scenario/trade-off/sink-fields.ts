@@ -1,0 +1,52 @@
+import { parseSinkUri } from '../../model/sink-uri.ts';
+
+type SinkField = readonly [name: string, value: number | boolean, meaning: string];
+
+/** The numbers and switches that a sink's URI takes, each with the value in effect. */
+export function sinkFields(uri: string): SinkField[] {
+  const parsed = parseSinkUri(uri);
+  if (!parsed.ok) return [];
+  const sink = parsed.value;
+  switch (sink.kind) {
+    case 'mysql':
+      return [
+        [
+          'worker-count',
+          sink.workers,
+          'Workers that write to the SQL database at once, each on its own connection.',
+        ],
+        ['max-txn-row', sink.txnRowsMax, 'The number of rows at which a worker commits its batch.'],
+        ['max-multi-update-row', sink.multiUpdateRowsMax, 'The most rows in one UPDATE.'],
+        [
+          'max-multi-update-row-size',
+          sink.multiUpdateBytesMax,
+          'Rows of more bytes than this get an UPDATE each.',
+        ],
+        ['safe-mode', sink.safeMode, 'Whether the sink writes only with REPLACE and DELETE.'],
+        ['batch-dml-enable', sink.batch, 'Whether several rows of a transaction become one statement.'],
+        ['write-timeout', sink.writeTimeoutUs, 'How long a worker waits for the SQL database to answer.'],
+      ];
+    case 'kafka':
+      return [
+        ['partition-num', sink.partitions, 'The number of partitions of the Kafka topic.'],
+        ['max-message-bytes', sink.messageBytesMax, 'The size of the largest message to Kafka.'],
+        ['max-batch-size', sink.batchMax, 'The most events in one message of the Open Protocol.'],
+      ];
+    case 's3':
+      return [
+        [
+          'flush-interval',
+          sink.flushIntervalUs,
+          'How often files are written to the object store: 2 s to 10 min.',
+        ],
+        [
+          'file-size',
+          sink.fileBytesMax,
+          'A file is written early once it has this many bytes: 1 to 512 MiB.',
+        ],
+      ];
+    case 'tikv':
+    case 'blackhole':
+      return [];
+  }
+}
