@@ -7,6 +7,7 @@ export const breaking = {
     screen: 'With the rule and without it',
     noRule:
       'This story is not about a single rule. For those that are, look in the gallery under Timestamps, Regions or Capture.',
+    playing: 'The same run plays twice: with the rule, and without it.',
     working: 'Both runs are being computed …',
     held: (seconds: string) =>
       `Nothing broke: with what was done here, the run holds until ${seconds} s without the rule, too.`,

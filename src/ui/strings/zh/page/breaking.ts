@@ -8,6 +8,7 @@ export const breaking: Said<typeof english> = {
     offer: '看看反例',
     screen: '开启与关闭规则',
     noRule: '这个故事不针对某一条规则。这类故事可在故事库的“时间戳”“Region 与 Raft”和“变更数据捕获”中找到。',
+    playing: '同一场景运行两次：一次遵守规则，一次关闭规则。',
     working: '正在计算两次运行……',
     held: (seconds) => `没有出错：在这里所做的操作下，即使没有这条规则，运行到 ${seconds} 秒也保持正确。`,
     failed: (why) => `无法比较两次运行：${why}`,

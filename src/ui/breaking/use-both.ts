@@ -1,0 +1,48 @@
+import { useEffect, useState } from 'react';
+import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import { libraryDoc } from '../../scenario/library/index.ts';
+import { withBatchEnd } from '../state/continuation.ts';
+import { runBoth } from './run-both.ts';
+import type { Both } from './run-both.ts';
+import type { RuleSpec } from '../../scenario/rules/index.ts';
+import { usePage } from '../state/context.ts';
+import { tell } from '../strings/index.ts';
+
+export type BothState =
+  { readonly share: number } | { readonly both: Both | null } | { readonly error: string };
+
+/** The rule's story, or a run without the rule. */
+export function isAbout(scenario: ScenarioDoc | null, rule: RuleSpec): boolean {
+  return scenario !== null && (scenario.id === rule.story || scenario.rules.off.includes(rule.id));
+}
+
+/** Computes the runs with and without the rule. They start from the open run, clicks included, if it is about that rule; else from the rule's story. */
+export function useBoth(rule: RuleSpec | null): BothState {
+  const page = usePage();
+  const [state, setState] = useState<BothState>({ share: 0 });
+  useEffect(() => {
+    if (rule === null) return undefined;
+    const work = new AbortController();
+    const { signal } = work;
+    const compute = async () => {
+      const { scenario: open, screen } = page.store.getState();
+      // A chapter uses the unchanged story, because the reader's task may have removed the harm.
+      const here =
+        isAbout(open, rule) && screen.kind === 'break' ? withBatchEnd(await page.engine.document()) : null;
+      const scenario = here ?? libraryDoc(rule.story);
+      if (scenario === null || signal.aborted) return;
+      const done = await runBoth(
+        () => page.startSpareEngine(signal),
+        rule,
+        scenario,
+        (share) => {
+          if (!signal.aborted) setState({ share });
+        },
+      );
+      if (!signal.aborted) setState(done.ok ? { both: done.value } : { error: tell(done.error) });
+    };
+    void compute();
+    return () => work.abort();
+  }, [page, rule]);
+  return state;
+}
