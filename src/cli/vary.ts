@@ -151,7 +151,7 @@ function flatLines({ figures }: VaryPlan, points: readonly VaryPoint[]): string[
 
 function text(plan: VaryPlan, { points }: VaryReport): string {
   const first = must(plan.runs[0], 'a run');
-  const baseline = baselineText(plan);
+  const baseline = points.some(({ line }) => line === 'baseline') ? baselineText(plan) : undefined;
   const cell = ({ figures, status }: VaryPoint, id: PlottedId) => {
     const value = figures[id];
     return value === null ? '—' : `${isLowerBound(id, status) ? '≥ ' : ''}${amount(value)}`;

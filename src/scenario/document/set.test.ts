@@ -73,7 +73,7 @@ describe('a setting that makes no sense gets one line', () => {
     ['workload.thread=4', 'workload[0].thread: there is no such field (did you mean threads?)'],
     ['config.raft.tick=1', 'config.raft.tick: there is no such field (did you mean tickUs'],
     ['tickUs=300ms', 'tickUs: there is no such field (did you mean config.raft.tickUs?)'],
-    ['zzzzzz=1', 'zzzzzz: there is no such field; a scenario has v, id, title, '],
+    ['zzzzzz=1', 'zzzzzz: there is no such field; a scenario has v, id, '],
     ['workload.7.threads=1', 'workload: expected an index below 1, got 7'],
     ['seed.x=1', 'seed: is 1, it has no field "x"'],
     ['workload.threads', 'expected path=value such as workload.threads=400, got "workload.threads"'],

@@ -119,7 +119,8 @@ function scaleFor(values: readonly number[], isCount: boolean): Scale {
 }
 
 function tickWords(id: PlottedId, value: number): string {
-  // `500 ms` would not fit beside the plot.
+  // Neither `50,000` nor `500 ms` would fit beside the plot.
+  if (value >= 1_000 && FIGURES[id].unit === 'count') return `${value / 1_000}k`;
   if (value >= 100 && FIGURES[id].unit === 'ms') return `${value / 1_000} s`;
   return value > 0 && FIGURES[id].unit === 'ms'
     ? tickMs(Number(value.toPrecision(6)))

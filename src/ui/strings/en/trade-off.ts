@@ -99,6 +99,7 @@ export const tradeOff = {
       'workload.threads': 'the number of threads',
       'workload.valueBytes': 'the value size in bytes',
       'cluster.changefeeds.syncpointIntervalUs': 'the syncpoint interval',
+      'cluster.changefeeds.redo.flushUs': 'the redo log’s flush interval',
       'commands.rowUs': 'the slow view’s time per row',
     },
     card: {

@@ -96,6 +96,7 @@ export const tradeOff: Said<typeof english> = {
       'workload.threads': '并发线程数',
       'workload.valueBytes': 'value 大小（字节）',
       'cluster.changefeeds.syncpointIntervalUs': 'Syncpoint 间隔',
+      'cluster.changefeeds.redo.flushUs': 'redo log 刷新间隔',
       'commands.rowUs': '慢视图的每行耗时',
     },
     card: {
