@@ -281,3 +281,20 @@ test('a scenario carries nothing of the logs', () => {
     must(simulationOf(importedFrom(exampleText(), ...texts)).scenario, 'a scenario');
   expect(scenarioOf(...CASES.map(([, text]) => text))).toEqual(scenarioOf());
 });
+
+test.each([
+  'operator canceled',
+  'operator removed',
+  'replace old operator',
+  'operator expired',
+  'stale operator',
+])('an operator that ends with "%s" was given up, unless another attempt finishes', (ending) => {
+  const operator =
+    'balance-leader {transfer leader: store 4 to 5} (kind:leader, region:42(7, 11), currentStep:0, steps:[0:{transfer leader from store 4 to store 5}])';
+  const line = (message: string, time: string) =>
+    logLine(message, { operator }, time).replace('WARN', 'INFO');
+  const log = line('add operator', '18:00:00') + line(ending, '18:00:02');
+  expect(answerTo(log)).toContain('balance-leader was given up for Region 42');
+  expect(answerTo(log)).not.toContain('under way');
+  expect(answerTo(log + line('operator finish', '18:00:09'))).toContain('has finished for Region 42');
+});

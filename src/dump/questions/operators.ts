@@ -5,15 +5,15 @@ import { dated } from './dated.ts';
 import { fact } from './fact.ts';
 import type { Fact, Maybe } from './fact.ts';
 
-const STATE = { timeout: 'broken', running: 'note', finished: 'fine' } as const;
+const STATE = { timeout: 'broken', 'given-up': 'note', running: 'note', finished: 'fine' } as const;
 
 /** PD's operators, grouped by what they do and the step that they have reached. */
 export function operators(imported: ImportedCluster): Maybe<Fact> {
-  // A log tells of an operator when it begins and again when it ends.
+  // A log tells of an operator when it begins and again when it ends. Of several attempts, the last ending counts.
   const all = bestOfEach(
     imported.operators,
     ({ region, steps }) => `${region} ${steps.join()}`,
-    ({ end }) => Number(end !== 'running'),
+    ({ end, atMs }) => (end === 'running' ? 0 : (atMs ?? 1)),
   );
   const isMerging = (each: Operator): boolean =>
     each.end === 'running' && stepOf(each, -1).startsWith('merge region');

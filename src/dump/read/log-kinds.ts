@@ -40,7 +40,11 @@ const KNOWN = [
   ['scanned', /resolver initialized/],
   ['long-scan', /incremental scan takes too long/, 'regionid'],
   ['safe-point', /update service GC safe point/],
-  ['operator', /^(?:add operator|operator finish|operator timeout)/, 'operator'],
+  [
+    'operator',
+    /^(?:(?:add|replace old|stale) operator|operator (?:finish|timeout|canceled|removed|expired))/,
+    'operator',
+  ],
 ] as const;
 
 export type LogKind = (typeof KNOWN)[number][0];

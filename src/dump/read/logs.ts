@@ -3,7 +3,7 @@ import { unquote } from './json.ts';
 import type { Fields } from './json.ts';
 import { kindOf, mayBeKnown, withUsualNames } from './log-kinds.ts';
 import { readOperator } from './operators.ts';
-import type { Reading } from './reading.ts';
+import type { Operator, Reading } from './reading.ts';
 import { countWarning } from './warnings.ts';
 
 /** Whatever stands before it is grep's or kubectl's. Forums make a link of the file's name. */
@@ -77,9 +77,11 @@ function seen(time: string, into: Reading): number | null {
   return atMs;
 }
 
-function operatorEnd(message: string): 'finished' | 'timeout' | 'running' {
+/** PD gives an operator up when it is cancelled, removed, replaced, expired or stale (pd: pkg/schedule/operator/operator_controller.go). */
+function operatorEnd(message: string): Operator['end'] {
+  if (message.startsWith('add')) return 'running';
   if (message.includes('finish')) return 'finished';
-  return message.includes('timeout') ? 'timeout' : 'running';
+  return message.includes('timeout') ? 'timeout' : 'given-up';
 }
 
 function take(time: string, level: string, message: string, given: readonly Field[], into: Reading): void {
@@ -94,8 +96,9 @@ function take(time: string, level: string, message: string, given: readonly Fiel
   else if (kind === 'operator') {
     const end = operatorEnd(message);
     const takesMs = durationMs(fields['takes']);
+    const hasFailed = end === 'timeout' || end === 'given-up';
     if (!readOperator(fields['operator'] ?? '', into, { end, takesMs, atMs }))
-      countWarning({ level: end === 'timeout' ? 'WARN' : level, message, said, atMs, fields }, into.warnings);
+      countWarning({ level: hasFailed ? 'WARN' : level, message, said, atMs, fields }, into.warnings);
   } else if (kind === 'subscriptions') {
     // Its list of the slowest says of each what a line of its own would.
     const slowest = /resolvedTs\\?":"?(\d+)[^{}]*?tableID: (\d+),/;

@@ -129,7 +129,7 @@ export interface Operator {
   readonly region: number;
   readonly step: number;
   readonly steps: readonly string[];
-  readonly end: 'running' | 'finished' | 'timeout';
+  readonly end: 'running' | 'finished' | 'timeout' | 'given-up';
   readonly takesMs: number | null;
   /** Of its log line. */
   readonly atMs: number | null;

@@ -59,7 +59,8 @@ export function kindOf(row: Fields): RecordKind | null {
   const has = (...names: string[]): boolean => names.some((name) => name in row);
   const hasId = numberOf(row['region_id'] ?? row['store_id'] ?? row['id']) !== null;
   if (hasId && storesIn(row).length > 0) return 'regions';
-  if (has('hot_degree', 'flow_bytes')) return null;
+  // Hot peers and TiCDC's captures have ids and addresses too.
+  if (has('hot_degree', 'flow_bytes', 'is_owner')) return null;
   if (has('region_id') && has('store_id')) return 'peers';
   if (has('region_id')) return has(...OF_REGIONS) ? 'details' : null;
   if (has('store_id', 'id') && has('address', 'addr', ...OF_STORES, ...OF_DISKS))

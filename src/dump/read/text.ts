@@ -241,7 +241,7 @@ class Scanner {
     const isEmpty = Array.isArray(value) && value.length === 0;
     if (!isRead && !isEmpty && reader.gap < 0) {
       if (isElement || this.isCut) this.cutAt(at);
-      else this.refuse(unreadJson(fieldsOf(value), command), at);
+      else this.refuse(unreadJson(value, command), at);
     }
     this.command = '';
     return reader.at;
@@ -325,7 +325,7 @@ class Scanner {
   private refuse(kind: Unread, at: number): void {
     if (!this.unread.has(kind) && !(kind === 'toml' && this.unread.has('inventory')))
       this.unread.set(kind, at);
-    this.inUnread = kind !== 'json' && kind !== 'sql-error';
+    this.inUnread = kind !== 'json' && kind !== 'captures' && kind !== 'sql-error';
   }
 
   private cutAt(at: number, uneven?: Table['uneven']): void {

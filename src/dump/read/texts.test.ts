@@ -353,6 +353,11 @@ test.each([
     'kubectl get tidbcluster',
   ],
   ['{"id": 71, "max_peer_count": 3}\n', 'JSON of an unknown kind', 'pd-ctl store'],
+  ...[
+    '[{"id": "7a-4f", "is-owner": true, "address": "192.0.2.1:8300"}]\n',
+    '[{"id": "7a-4f", "is_owner": true, "address": "192.0.2.1:8300"}]\n',
+    '{"total": 1, "items": [{"id": "7a-4f", "is_owner": true, "address": "192.0.2.1:8300", "cluster_id": "default"}]}\n',
+  ].map((text) => [text, 'a list of TiCDC captures', 'changefeed list']),
   ['kind: Service\nspec:\n  type: ClusterIP\n', 'YAML', 'show-config'],
 ])('%j is refused by its kind, also beside a text that is read', (text, kind, command) => {
   const problemsOf = (whole: string) => importedFrom(whole).readings[0]?.problems;

@@ -1,4 +1,5 @@
-import type { Fields } from './json.ts';
+import { fieldsOf, listOf } from './json.ts';
+import type { Json } from './json.ts';
 
 /** What is pasted and not read, by kind, so that a refusal can say what to paste instead. */
 export type Unread =
@@ -7,6 +8,7 @@ export type Unread =
   | 'sql-error'
   | 'table'
   | 'kubectl'
+  | 'captures'
   | 'json'
   | 'yaml'
   | 'excerpt'
@@ -29,7 +31,11 @@ const LINES: readonly (readonly [Unread, RegExp])[] = [
 export const unreadLine = (words: string): Unread | undefined =>
   LINES.find(([, form]) => form.test(words))?.[0];
 
-export function unreadJson(fields: Fields, command: string): Unread {
+export function unreadJson(value: Json | undefined, command: string): Unread {
+  const fields = fieldsOf(value);
+  // `cdc cli` writes `is-owner` and the API `is_owner`. Version 2 of the API puts its list into `items`.
+  const first = fieldsOf(listOf(fields['items'] ?? value)[0] ?? value);
+  if ('address' in first && ('is-owner' in first || 'is_owner' in first)) return 'captures';
   if ('v' in fields && 'cluster' in fields) return 'scenario';
   return /\b(?:jq|grep)\b/.test(command) ? 'excerpt' : 'json';
 }

@@ -45,6 +45,7 @@ export const inputWords = {
     'run `SELECT * FROM information_schema.TIKV_STORE_STATUS` and copy it with its header',
   ),
   'unread.kubectl': unread('a listing of kubectl', 'run `kubectl get tidbcluster NAME -o yaml` instead'),
+  'unread.captures': unread('a list of TiCDC captures', 'run `cdc cli changefeed list` instead'),
   'unread.json': unread(
     'JSON of an unknown kind',
     'for stores run `pd-ctl store`, for Regions `pd-ctl region`',

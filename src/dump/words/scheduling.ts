@@ -42,6 +42,8 @@ export const schedulingWords = {
   'operator.none': 'PD has no operator under way.',
   'operator.timeout': (name: string, ids: Ids, step: string) =>
     `\`${name}\` timed out for ${regions(ids)}, at the step \`${step}\`.`,
+  'operator.given-up': (name: string, ids: Ids, step: string) =>
+    `\`${name}\` was given up for ${regions(ids)}, at the step \`${step}\`.`,
   'operator.running': (name: string, ids: Ids, step: string) =>
     `\`${name}\` is under way for ${regions(ids)}, at the step \`${step}\`.`,
   'operator.finished': (name: string, ids: Ids, step: string) =>

@@ -45,6 +45,7 @@ export const inputsZh: typeof inputWords = {
     '请执行 `SELECT * FROM information_schema.TIKV_STORE_STATUS` 并连同表头一起复制',
   ),
   'unread.kubectl': unread('这是 kubectl 的列表', '请改用 `kubectl get tidbcluster NAME -o yaml`'),
+  'unread.captures': unread('这是 TiCDC 的 capture 列表', '请改用 `cdc cli changefeed list`'),
   'unread.json': unread('这是无法识别的 JSON', 'store 请用 `pd-ctl store`，Region 请用 `pd-ctl region`'),
   'unread.yaml': unread('这份 YAML 没有列出 PD 或 TiKV 节点', '请改用 `tiup cluster show-config NAME`'),
   'unread.excerpt': unread('这是 jq 或 grep 的输出，缺少所需的字段名或 id', '请去掉过滤后重新执行命令'),

@@ -39,6 +39,7 @@ export const schedulingZh: typeof schedulingWords = {
   'hot.no-limit': 'PD 不调度热点 Region：`hot-region-schedule-limit` 为 0。',
   'operator.none': 'PD 没有进行中的 operator。',
   'operator.timeout': (name, ids, step) => `${regions(ids)} 的 \`${name}\` 超时，停在步骤 \`${step}\`。`,
+  'operator.given-up': (name, ids, step) => `${regions(ids)} 的 \`${name}\` 已被放弃，停在步骤 \`${step}\`。`,
   'operator.running': (name, ids, step) => `${regions(ids)} 的 \`${name}\` 正在进行，处于步骤 \`${step}\`。`,
   'operator.finished': (name, ids, step) => `${regions(ids)} 的 \`${name}\` 已完成，最后一步是 \`${step}\`。`,
   'operator.took': (ms, count) => `${count === 1 ? '' : '最慢的'}耗时 ${span(ms)}。`,
