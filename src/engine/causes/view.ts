@@ -57,6 +57,8 @@ function ofLastLink(last: ViewHeld, view: ViewPosition, at: Present): Found {
       return heaviest(ofServer(last[1], storage, at), orPath(work(['cause.view-checkpoint'], [storage])));
     case 'late.commit':
       return heaviest(ofDisk(meta, at), work(['cause.view-checkpoint'], [meta]));
+    case 'late.commit-backlog':
+      return heaviest(ofDisk(meta, at), finding(['cause.commits-slow', meta], [meta], { end: 'change' }));
     case 'late.network':
       return orPath(between(meta, last[1], at));
     case 'late.busy':

@@ -159,3 +159,26 @@ test('every scope catches up after random trouble @full', () => {
       { ok: true, value: { failure: null } },
     );
 }, 180_000);
+
+test('commits that take longer than the time between checkpoints need a change, and slow ones that keep up do not', () => {
+  const run = Played.of(
+    stream([accounts], { commitUs: 1_300_000 }),
+    stream([accounts], { id: 'cured', commitUs: 1_300_000, checkpointFrequency: 2 }),
+  ).to(20);
+  const ends = new Set<string>();
+  for (let i = 0; i < 10; i++) {
+    const [behind, cured] = run
+      .wait(0.2)
+      .engine.frame()
+      .outcome.delivery.filter(({ kind }) => kind === 'view');
+    expect(behind?.cause).toMatchObject({
+      says: ['cause.commits-slow', 'mv-meta'],
+      who: ['mv-meta'],
+      end: 'change',
+    });
+    if (cured?.cause) ends.add(cured.cause.end);
+  }
+  expect([...ends]).toEqual(['step']);
+  // Of the 22 checkpoints of 22 s, meta can have committed 22 / 1.3.
+  expect(run.view('accounts').why).toMatch(/has [56] of its checkpoints queued/);
+});

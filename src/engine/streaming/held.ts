@@ -79,11 +79,10 @@ function ofStorage(view: StoredView, cluster: Cluster): Chain {
 
 /** The first view on the way of the barrier that has not reported it. */
 function ofBarrier(view: StoredView, barrier: Pending, cluster: Cluster): Chain {
-  const { meta, world, spec } = cluster;
+  const { meta, world } = cluster;
   const open = meta.sharesOf(barrier).filter(({ share }) => !share.collected);
   const holder = (open.find(({ share }) => share.stage === 'injecting') ?? holderAmong(open, cluster))?.view;
-  if (holder === undefined)
-    return [['late.commit', metaOf(spec.id), world.now - (meta.commit?.sinceUs ?? world.now)]];
+  if (holder === undefined) return ofCommit(view, cluster);
   // It may be busy with later rows, but this barrier waits for the upload.
   const uploads =
     cluster.actorOf(holder)?.isUploading === true &&
@@ -92,6 +91,16 @@ function ofBarrier(view: StoredView, barrier: Pending, cluster: Cluster): Chain 
   return holder === view
     ? cause
     : [['late.waits', holder.name, cluster.processOf(holder), world.now - barrier.injectedUs], ...cause];
+}
+
+/** A commit takes one checkpoint of a graph. The disk adds to `commitUs`, so meta also falls behind when that equals the interval. */
+function ofCommit(view: StoredView, { meta, world, spec }: Cluster): Chain {
+  const { barrierIntervalUs, checkpointFrequency } = meta.version.params;
+  const intervalUs = barrierIntervalUs * checkpointFrequency;
+  if (spec.commitUs < intervalUs)
+    return [['late.commit', metaOf(spec.id), world.now - (meta.commit?.sinceUs ?? world.now)]];
+  const queued = meta.job(view).pending.filter(({ checkpoint, collected }) => checkpoint && collected);
+  return [['late.commit-backlog', queued.length, spec.commitUs, intervalUs]];
 }
 
 /** A unary call answers for all actors of a node at once, so meta's list also has those that are done with the barrier. */

@@ -76,6 +76,7 @@ type RootSentences = {
   'cause.view-restarting': [cause: RestartCause, culprit: string];
   'cause.view-backfill': [view: string];
   'cause.view-checkpoint': [];
+  'cause.commits-slow': [meta: ProcessId];
   'cause.view-stopped': [reason: DeliveryReason];
   'cause.unknown': [];
 };
@@ -189,6 +190,7 @@ export const rootWords: WordsFor<CauseSentences> = {
   'cause.view-restarting': (cause, culprit) => `views are restarting (${causeWords(cause, culprit)})`,
   'cause.view-backfill': (view) => `${view} is catching up on earlier changes`,
   'cause.view-checkpoint': 'the next checkpoint is not committed yet',
+  'cause.commits-slow': (meta) => `a commit on ${meta} takes longer than the time between checkpoints`,
   'cause.view-stopped': (reason) => reason,
   'cause.unknown': 'the cause is not known',
 

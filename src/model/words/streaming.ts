@@ -57,6 +57,7 @@ type ViewHolds = {
   'late.storage': [process: string, storage: string];
   'late.network': [process: string];
   'late.commit': [process: string, us: number];
+  'late.commit-backlog': [checkpoints: number, commitUs: number, intervalUs: number];
   'late.merge': [view: string];
   'late.down': [process: string];
   'late.paused': [process: string];
@@ -148,6 +149,8 @@ export const streamWords: WordsFor<StreamSentences> = {
   'late.storage': (process, storage) => `${process} waits for ${storage}`,
   'late.network': (process) => `a message from or to ${process} has not arrived`,
   'late.commit': (process, us) => `waits for a commit of ${process}, for ${formatDuration(us)}`,
+  'late.commit-backlog': (checkpoints, commitUs, intervalUs) =>
+    `has ${checkpoints} of its checkpoints queued: one is due every ${formatDuration(intervalUs)}, and a commit takes ${formatDuration(commitUs)}`,
   'late.merge': (view) => `waits for ${view} to join the graph`,
   'late.down': (process) => `${process} is down`,
   'late.paused': (process) => `${process} is paused`,

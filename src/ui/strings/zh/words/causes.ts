@@ -66,6 +66,7 @@ export const causesZh: WordsFor<CauseSentences> = {
   'cause.view-restarting': (cause, culprit) => `视图正在重启（${causeZh(cause, culprit)}）`,
   'cause.view-backfill': (view) => `${view} 正在追赶较早的变更`,
   'cause.view-checkpoint': '下一个 checkpoint 还没有提交',
+  'cause.commits-slow': (meta) => `${meta} 每次提交的耗时超过了 checkpoint 的间隔`,
   'cause.view-stopped': (reason) => reason,
   'cause.unknown': '原因不明',
 

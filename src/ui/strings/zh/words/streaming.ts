@@ -62,6 +62,8 @@ export const streamingZh: WordsFor<StreamSentences & StreamViolations> = {
   'late.storage': (process, storage) => `${process} 在等待 ${storage}`,
   'late.network': (process) => `${process} 收发的一条消息尚未到达`,
   'late.commit': (process, us) => `等待 ${process} 提交，已等 ${formatDuration(us)}`,
+  'late.commit-backlog': (checkpoints, commitUs, intervalUs) =>
+    `有 ${checkpoints} 个 checkpoint 在排队：每 ${formatDuration(intervalUs)} 产生一个，而每次提交需要 ${formatDuration(commitUs)}`,
   'late.merge': (view) => `等待 ${view} 并入本图`,
   'late.down': (process) => `${process} 已宕机`,
   'late.paused': (process) => `${process} 已暂停`,
