@@ -110,3 +110,22 @@ test('on a phone the note of a drained capture stands in its lane, with its word
   expect(note.y).toBeGreaterThanOrEqual(lane.y);
   expect(note.y + note.height).toBeLessThanOrEqual(lane.y + lane.height);
 });
+
+test('a replica that has applied a merge before its leader has the new Region', async ({ page }) => {
+  await open(page, '#/merged-away?t=2.6s');
+  await expect(cell(page, 2, 3)).toContainText('new Region 2');
+});
+
+test('a story’s failed merge is no longer told once the second attempt has succeeded', async ({ page }) => {
+  await open(page, '#/merge-generations?t=3.94s');
+  await expect(page.locator('[data-caption]')).toContainText('In the second attempt');
+  await expect(page.locator('.story-caveat')).toHaveCount(0);
+});
+
+test('a slow score is shown after a long stall, and not after a short one', async ({ page }) => {
+  await open(page, '#/slow-disk-evicted?t=3.3s');
+  await expect(marks(page).filter({ hasText: 'slow score' })).toHaveCount(1);
+  await open(page, '#/one-write?t=3.3s');
+  await expect(marks(page).filter({ hasText: 'disk stalls' })).toHaveCount(2);
+  await expect(marks(page).filter({ hasText: 'slow score' })).toHaveCount(0);
+});

@@ -3,6 +3,8 @@ import type { TimerRow } from '../../model/waits.ts';
 
 /** Below this share, changes that wait for a capture are part of a healthy run. */
 const QUOTA_SHOWN = 0.5;
+/** The score doubles in each round with a slow write, so a short stall leaves one below this on a disk that works again. */
+const SLOW_SCORE_SHOWN = 10;
 
 export type StoreState = 'leaving' | 'evicted' | 'slow' | 'quota';
 
@@ -11,7 +13,7 @@ export function statesOf({ service, health, evicted, slowScore, cdcQuotaUsed }: 
   const states: StoreState[] = [];
   if (service === 'Offline') states.push('leaving');
   if (evicted) states.push('evicted');
-  if (health === 'up' && slowScore > 1) states.push('slow');
+  if (health === 'up' && slowScore >= SLOW_SCORE_SHOWN) states.push('slow');
   if (cdcQuotaUsed >= QUOTA_SHOWN) states.push('quota');
   return states;
 }

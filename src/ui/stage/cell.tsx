@@ -199,7 +199,11 @@ function otherRoleOf(region: RegionRow, peer: PeerRow, hasJustLed: boolean): Rol
   if (hasJustLed) return role('former', words.ledBefore);
   if (peer.member === 'incoming' || peer.member === 'demoting')
     return role('follows', say.roles[peer.member], true);
-  if (peer.own !== undefined && peer.note === '') return role('follows', say.causes.asBefore(peer.region));
+  if (peer.own !== undefined && peer.note === '') {
+    // A follower may apply a split or merge before its leader does.
+    const isAhead = peer.own.version > region.version;
+    return role('follows', (isAhead ? say.causes.ahead : say.causes.asBefore)(peer.region));
+  }
   const note = noteOf(peer);
   if (note !== null) return role('follows', note, peer.note !== 'hibernated');
   return role('follows', peer.learner ? words.learner : words.follower);

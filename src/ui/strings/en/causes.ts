@@ -3,6 +3,7 @@ export const causes = {
   causes: {
     refused: 'refused',
     asBefore: (region: number) => `old Region ${region}`,
+    ahead: (region: number) => `new Region ${region}`,
     log: {
       of: (region: number, store: number) => `The log of Region ${region} on store ${store}`,
       entry: (index: number, name: string, state: string, isCommitted: boolean) =>

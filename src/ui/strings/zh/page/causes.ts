@@ -4,6 +4,7 @@ export const causes: Pick<Strings, 'causes'> = {
   causes: {
     refused: '被拒绝',
     asBefore: (region) => `旧的 Region ${region}`,
+    ahead: (region) => `新的 Region ${region}`,
     log: {
       of: (region, store) => `Region ${region} 在 store ${store} 上的日志`,
       entry: (index, name, state, isCommitted) =>
