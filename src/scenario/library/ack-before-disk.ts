@@ -37,7 +37,8 @@ export const ackBeforeDisk = drill({
     {
       id: 'elected',
       on: { kind: 'raft.recovered', nth: 2 },
-      caption: 'Stores 2 and 3 restart. They form a majority and elect leaders from what their disks hold.',
+      caption:
+        'Stores 2 and 3 restart. They form a majority, and will elect leaders from what their disks hold.',
     },
     {
       id: 'last',

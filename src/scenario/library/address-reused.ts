@@ -30,7 +30,7 @@ export const addressReused = story({
       id: 'joins',
       on: { at: at(3.5) },
       caption:
-        'Its machine is wiped and rejoins as store 5, with a new id at the old address. Store 4 is removed again.',
+        'Its machine is wiped and rejoins as store 5, with a new id at the old address. It will replace store 4.',
     },
     {
       id: 'leads',

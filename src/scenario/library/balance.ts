@@ -6,8 +6,8 @@ export const balance = drill({
   id: 'balance',
   title: 'Scale-out: PD fills new stores',
   shows:
-    'One Region on three of six stores is split repeatedly. PD moves replicas to the empty stores, and never puts two replicas of a Region into one zone. ' +
-    'With only six Regions its tolerance is reached early: the stores end up uneven, and no leader moves.',
+    'One Region on three of six stores is split repeatedly. PD moves replicas to the empty stores, and never puts two replicas of a Region into one zone. With ' +
+    'only six Regions its tolerance is reached early: the stores end up uneven, and leaders are not balanced.',
   config: {
     ...WATCHABLE_CONFIG,
     store: { ...WATCHABLE_CONFIG.store, regionHeartbeatUs: at(1), storeHeartbeatUs: at(0.5) },
@@ -46,9 +46,9 @@ export const balance = drill({
     },
     {
       id: 'moved',
-      on: { kind: 'region.destroyed', nth: 3 },
+      on: { kind: 'pd.operator-finished', nth: 11 },
       caption:
-        'PD stops once no two stores differ by more than two Regions. It would move leaders only above a difference of ten.',
+        'PD stops: no two stores differ by more than two Regions. Two leaders have moved, but only because their replicas did.',
     },
   ],
 });

@@ -1,4 +1,4 @@
-import { US_PER_MS, US_PER_S } from '../../model/time.ts';
+import { US_PER_S } from '../../model/time.ts';
 import { WATCHABLE_CONFIG } from '../document/defaults.ts';
 import { story } from './story.ts';
 import { bankAndJournal, tablesInto } from './table-parts.ts';
@@ -39,7 +39,7 @@ export const captureJoins = story({
     },
     {
       id: 'moves',
-      on: { at: 3_500 * US_PER_MS },
+      on: { kind: 'span.state-changed', nth: 19 },
       caption:
         'Three tables move. Each is prepared on the new capture before the old one stops, so the checkpoint hardly waits.',
     },

@@ -56,6 +56,11 @@ export const noWayBack = story({
         'Undo refuses and writes nothing. The TRUNCATE deleted no row, so there is no change that it could invert.',
     },
     {
+      id: 'redo',
+      on: { kind: 'recovery.began', nth: 1 },
+      caption: 'A second tool rolls forward from the redo log instead.',
+    },
+    {
       id: 'done',
       on: { kind: 'recovery.ended', nth: 1 },
       caption:

@@ -33,7 +33,7 @@ export const truncatedTwice = story({
       id: 'start',
       on: { at: 0 },
       caption:
-        'capture-a is the owner and executes schema changes. capture-b writes the rows, and its reports become slow.',
+        'capture-a is the owner and executes schema changes. capture-b writes the rows, and its reports will become slow.',
     },
     {
       id: 'truncated',

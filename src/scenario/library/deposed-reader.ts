@@ -6,8 +6,8 @@ export const deposedReader = drill({
   id: 'deposed-reader',
   title: 'A stale read from a deposed leader',
   shows:
-    'Store 1 is cut off from its peers but not from clients. Check-quorum is off, so it still believes that it leads. Its lease has expired, so a read must ' +
-    'be confirmed by a quorum, and the client gets an error. Without R-READ-QUORUM it gets a value that was overwritten three seconds ago.',
+    'Store 1 is cut off from its peers but not from clients. Check-quorum is off, so it still believes that it leads. Its lease has expired, so a read must be ' +
+    'confirmed by a quorum, and the client gets an error. Without R-READ-QUORUM it gets a value that was overwritten two seconds ago.',
   config: { ...WATCHABLE_CONFIG, raft: { ...WATCHABLE_CONFIG.raft, checkQuorum: false } },
   workload: [],
   commands: [

@@ -81,8 +81,8 @@ export const FOLLOWER_REPLICATION_STORIES: readonly Story[] = [
       },
       {
         id: 'moved',
-        on: { kind: 'raft.transfer-started', nth: 1 },
-        caption: 'The leadership moves to zone 3. Now both other zones have an agent.',
+        on: { kind: 'raft.agent-changed', nth: 3 },
+        caption: 'The leader is in zone 3 now, so both other zones have an agent.',
       },
     ],
   }),
@@ -147,7 +147,7 @@ export const FOLLOWER_REPLICATION_STORIES: readonly Story[] = [
       {
         id: 'healed',
         on: { at: at(5.5) },
-        caption: 'The link is back, and one copy serves the zone again.',
+        caption: 'The link is back. Once store 3 has caught up, one copy serves the zone again.',
       },
     ],
   }),
@@ -350,7 +350,7 @@ export const FOLLOWER_REPLICATION_STORIES: readonly Story[] = [
   }),
   drill({
     id: 'fr-trouble',
-    title: 'Follower replication under random faults',
+    title: 'Playground: follower replication',
     shows:
       'Five voters and a learner in three zones, with logs so short that a replica that was down needs a snapshot from its neighbour. Sweep it with ' +
       '--nemesis: agents die, are cut off and get wrong labels, and in the end all replicas must hold the same log and data.',

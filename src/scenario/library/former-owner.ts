@@ -71,12 +71,12 @@ export const formerOwner = story({
     {
       id: 'on',
       on: { at: 6_700_000 },
-      caption: 'The span moves on to capture C. B has stopped and dropped it.',
+      caption: 'The span moves on to capture C. Once C is prepared, B stops and drops it.',
     },
     {
       id: 'ghost',
       on: { at: 8_700_000 },
-      caption: 'Now the former owner’s message reaches B.',
+      caption: 'Now the former owner’s message reaches B. Its owner revision is outdated, so B drops it.',
     },
   ],
   untilUs: 15 * US_PER_S,

@@ -18,6 +18,11 @@ export const h1TransferWithoutFlush = olderCacheStory({
       caption: 'The leadership of Region 1 is transferred to store 2.',
     },
     {
+      id: 'flushed',
+      on: { kind: 'ts.synced', nth: 3 },
+      caption: 'Store 2 has replaced its cached timestamps with fresh ones. Only now does it take writes.',
+    },
+    {
       id: 'beat-4',
       on: { kind: 'client.acked', nth: 3 },
       caption: 'The read is answered. It must return the second write.',

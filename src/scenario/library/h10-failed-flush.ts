@@ -4,8 +4,8 @@ export const h10FailedFlush = timestampStory({
   id: 'h10-failed-flush',
   title: 'A failed flush must still clear the cache',
   shows:
-    'Store 2 becomes leader of Region 1 while it cannot reach PD, so its flush fails. It must discard its cache anyway (R-CLEAR-ON-FAILED-FLUSH). Writes to ' +
-    'all its Regions then fail until PD is back, which trades availability for order.',
+    'Store 2 becomes leader of Region 1 while it cannot reach PD, so its flush fails. It must discard its cache anyway (R-CLEAR-ON-FAILED-FLUSH). Writes to all ' +
+    'its Regions then get no timestamps until PD is back, which trades availability for order.',
   untilUs: ms(8_000),
   commands: [
     cutFromPd(2, ms(2_900)),
@@ -32,6 +32,10 @@ export const h10FailedFlush = timestampStory({
       on: { kind: 'ts.flush-failed', nth: 1 },
       caption: 'The flush fails. Store 2 discards its cache, so writes to Region 2 get no timestamps either.',
     },
-    { id: 'beat-4', on: { kind: 'fault.healed', nth: 1 }, caption: 'The link is back.' },
+    {
+      id: 'beat-4',
+      on: { kind: 'fault.healed', nth: 1 },
+      caption: 'The link is back. Store 2 stamps nothing until it has fresh timestamps.',
+    },
   ],
 });

@@ -60,7 +60,7 @@ export const h11PdFallsBack = timestampStory({
       id: 'back',
       on: { kind: 'pd.elected', nth: 3 },
       caption:
-        'pd-1 leads again, with a timestamp in memory that is two seconds old. It must read and raise the saved bound before it grants any.',
+        'pd-1 leads again. Its last timestamp is seconds old, so it reads and raises the saved bound before it grants any.',
     },
     {
       id: 'flushed',

@@ -24,7 +24,7 @@ export const h12ClearAfterInsert = olderCacheStory({
     {
       id: 'beat-3',
       on: { kind: 'ts.synced', nth: 3 },
-      caption: 'Store 2 has flushed and takes writes. Their timestamps must come from the fresh batch.',
+      caption: 'Store 2 has replaced its whole cache in one step, so every write gets a fresh timestamp.',
     },
   ],
 });

@@ -23,7 +23,7 @@ export const h2FlushTooLate = olderCacheStory({
   beats: [
     {
       id: 'beat-3',
-      on: { kind: 'raw.refused', nth: 1 },
+      on: { kind: 'raw.refused', nth: 1, process: 'store-2' },
       caption:
         'Store 2 leads, but its cache is stale, so it answers MaxTimestampNotSynced. The client retries.',
     },

@@ -52,7 +52,7 @@ export const h3FlushTooEarly = timestampStory({
     },
     {
       id: 'beat-3',
-      on: { kind: 'raft.transfer-started', nth: 1, region: 3 },
+      on: { kind: 'ts.synced', nth: 5 },
       caption:
         'Store 1 becomes leader of Region 3 too, and flushes. Its timestamps are now fresh, and so is its next resolved ts for Region 1.',
     },
@@ -60,7 +60,7 @@ export const h3FlushTooEarly = timestampStory({
       id: 'beat-4',
       on: { kind: 'client.acked', nth: 1 },
       caption:
-        'Store 2 is elected. Its first write must be newer than any resolved ts of store 1. The capture subscribes to store 2 only later.',
+        'Store 2 flushed only after it had won, so its first write is newer than any resolved ts of store 1.',
     },
   ],
 });

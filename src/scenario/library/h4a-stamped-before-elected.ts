@@ -27,14 +27,15 @@ export const h4aStampedBeforeElected = timestampStory({
     ...OLDER_CACHE_BEATS,
     {
       id: 'beat-3',
-      on: { kind: 'command.applied', nth: 4 },
+      on: { kind: 'raw.refused', nth: 1 },
       caption:
-        'A second write of key a reaches store 2, which does not lead yet. Its storage worker is busy.',
+        'A second write of key a reaches store 2, which does not lead yet. It answers NotLeader, and stamps nothing.',
     },
     {
       id: 'beat-4',
       on: { kind: 'raft.role-changed', nth: 4, region: 1, process: 'store-2' },
-      caption: 'Now store 2 is elected. It must not propose anything that it stamped before.',
+      caption:
+        'Now store 2 is elected. It refused the early write, so it proposes nothing with a stale timestamp.',
     },
   ],
 });

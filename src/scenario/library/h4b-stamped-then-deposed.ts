@@ -34,12 +34,17 @@ export const h4bStampedThenDeposed = timestampStory({
     {
       id: 'beat-3',
       on: { kind: 'raft.transfer-started', nth: 1, region: 1 },
-      caption: 'Store 2 takes over and publishes a resolved ts: no older write may follow.',
+      caption: 'Store 2 takes over. Once it publishes a resolved ts, no older write may follow.',
     },
     {
       id: 'beat-4',
-      on: { kind: 'raft.transfer-started', nth: 2, region: 1 },
-      caption: 'Store 1 leads again, two terms later, and the old write resumes.',
+      on: { kind: 'ts.synced', nth: 5 },
+      caption: 'Store 1 leads again, two terms later. The old write still waits.',
+    },
+    {
+      id: 'rejected',
+      on: { kind: 'raw.refused', nth: 1 },
+      caption: 'The old write resumes. Its term is over, so store 1 rejects it with StaleCommand.',
     },
   ],
 });

@@ -21,7 +21,8 @@ export const h5MergeWithoutFlush = olderCacheStory({
     {
       id: 'beat-4',
       on: { kind: 'region.merge-committed', nth: 1 },
-      caption: 'Store 2 now leads keys that store 1 has stamped, so it must flush its cache.',
+      caption:
+        'Store 2 now leads keys that store 1 has stamped, so it flushes its cache before it takes another write.',
     },
   ],
 });

@@ -26,7 +26,7 @@ export const h6MergeOnOneStore = timestampStory({
     },
     {
       id: 'beat-2',
-      on: { kind: 'raft.transfer-started', nth: 1, region: 1 },
+      on: { kind: 'ts.synced', nth: 3 },
       caption: 'Store 2 becomes leader of Region 1, and flushes its cache.',
     },
     {

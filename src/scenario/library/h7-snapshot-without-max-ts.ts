@@ -36,8 +36,9 @@ export const h7SnapshotWithoutMaxTs = timestampStory({
     },
     {
       id: 'beat-4',
-      on: { kind: 'raft.transfer-started', nth: 1, region: 1 },
-      caption: 'Now the leadership is transferred to store 4.',
+      on: { kind: 'ts.led', nth: 3 },
+      caption:
+        'Store 4 leads now. The snapshot carried the Region’s largest timestamp, and the store advances its clock past it.',
     },
   ],
 });

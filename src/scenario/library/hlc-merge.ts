@@ -19,7 +19,7 @@ export const hlcMerge = timestampStory({
       id: 'beat-1',
       on: { at: 0 },
       caption:
-        'Each store has its own hybrid logical clock (HLC). Messages from PD reach store 2 a second and a half late, so its clock lags.',
+        'Each store has its own hybrid logical clock (HLC). Messages from PD will reach store 2 late, so its clock will lag.',
     },
     {
       id: 'beat-2',
@@ -29,7 +29,8 @@ export const hlcMerge = timestampStory({
     {
       id: 'beat-3',
       on: { kind: 'region.merge-committed', nth: 1 },
-      caption: 'Store 2 now leads keys that store 1 stamped with a clock that was ahead of its own.',
+      caption:
+        'Store 2 now leads keys that store 1 has stamped. It advances its clock past the largest timestamp of both Regions.',
     },
   ],
 });

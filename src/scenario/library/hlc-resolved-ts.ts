@@ -41,13 +41,14 @@ export const hlcResolvedTs = timestampStory({
     {
       id: 'transfer',
       on: { at: ms(3_500) },
-      caption: 'Store 2 takes over. The resolved ts is now seconds above the Region’s last write.',
+      caption:
+        'Store 2 takes over. Raft messages have brought it the resolved ts, and its clock has advanced past that.',
     },
     {
       id: 'again',
       on: { kind: 'client.acked', nth: 2 },
       caption:
-        'Store 2 stamps the next write. The capture subscribes again from its resolved ts, so it gets only writes above that.',
+        'Store 2 stamps the next write above the resolved ts. The capture resubscribes from there, so it will get the write.',
     },
   ],
 });

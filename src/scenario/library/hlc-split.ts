@@ -37,5 +37,11 @@ export const hlcSplit = timestampStory({
       on: { kind: 'raft.transfer-started', nth: 1, region: 3 },
       caption: 'Its leadership is transferred to store 2.',
     },
+    {
+      id: 'advanced',
+      on: { at: ms(3_712) },
+      caption:
+        'Region 3 has inherited its parent’s largest timestamp, and store 2 advances its clock past it.',
+    },
   ],
 });

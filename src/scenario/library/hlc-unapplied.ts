@@ -52,7 +52,8 @@ export const hlcUnapplied = timestampStory({
     {
       id: 'beat-4',
       on: { kind: 'ts.led', nth: 3 },
-      caption: 'One of them is elected before it has applied the write.',
+      caption:
+        'Store 2 is elected before it has applied the write. It advances its clock past the timestamps in its log.',
     },
   ],
 });

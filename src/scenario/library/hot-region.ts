@@ -41,7 +41,7 @@ export const hotRegion = drill({
     },
     {
       id: 'spread',
-      on: { kind: 'raft.transfer-started', nth: 1 },
+      on: { kind: 'ts.synced', nth: 3 },
       caption: 'Two stores share the load now.',
     },
   ],

@@ -34,12 +34,17 @@ export const incompleteLog = drill({
       id: 'asks',
       on: { kind: 'raft.voted', nth: 2, region: 1, process: 'store-3' },
       caption:
-        'The delayed message arrives, and store 3 campaigns in a new term. A leader must have every committed entry, but its log lacks the second write.',
+        'The delayed message arrives, and store 3 campaigns in a new term. Its log lacks the second write, so the others refuse their votes.',
+    },
+    {
+      id: 'elected',
+      on: { kind: 'ts.synced', nth: 2 },
+      caption: 'Store 2 wins instead. It hands over to store 3 only once that log is complete.',
     },
     {
       id: 'read',
       on: { kind: 'client.acked', nth: 3 },
-      caption: 'Another store wins the election, and the acknowledged write survives.',
+      caption: 'A read finds the second value: the acknowledged write has survived.',
     },
   ],
 });

@@ -69,6 +69,11 @@ export const txnLongOrLarge = story({
         '“large” is committed. Once its last lock is gone, the tide rises and the changefeed catches up.',
     },
     {
+      id: 'caught-up',
+      on: { at: seconds(11.5) },
+      caption: 'The changefeed has caught up without waiting for “long”.',
+    },
+    {
       id: 'drained',
       on: { kind: 'run.drained', nth: 1 },
       caption:
@@ -107,11 +112,18 @@ export const txnLargeSink = story({
       on: { at: 0 },
       caption: 'Two changefeeds copy the same table. “large” will rewrite 200 rows of 16 KiB.',
     },
+    { id: 'begun', on: { at: seconds(2) }, caption: '“large” locks its rows, and sends its prewrites.' },
     {
       id: 'committed',
       on: { kind: 'txn.committed', nth: 2, process: SCRIPTED },
-      caption: '“large” is committed. mysql-1 gets it in pieces of 256 KiB, and mysql-2 as one transaction.',
+      caption: '“large” is committed. The capture sends it once the tide has passed it.',
     },
+    {
+      id: 'pieces',
+      on: { at: seconds(2.22) },
+      caption: 'mysql-1 gets it in pieces of 256 KiB, and mysql-2 as one transaction.',
+    },
+    { id: 'arrived', on: { at: seconds(2.238) }, caption: 'The last piece has arrived.' },
     {
       id: 'drained',
       on: { kind: 'run.drained', nth: 1 },

@@ -46,8 +46,9 @@ export const lateStatus = story({
     },
     {
       id: 'late',
-      on: { at: 9 * US_PER_S },
-      caption: 'The last checkpoint of the former owner reaches etcd.',
+      on: { at: 9_010 * US_PER_MS },
+      caption:
+        'The last checkpoint of the former owner reaches etcd, which rejects it: A’s owner key is gone.',
     },
   ],
   untilUs: 13 * US_PER_S,

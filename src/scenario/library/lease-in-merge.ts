@@ -42,12 +42,13 @@ export const leaseInMerge = drill({
       id: 'committed',
       on: { kind: 'region.merge-committed', nth: 1 },
       caption:
-        'Region 2 owns the range now. Any read that the old leader served from here on could be stale.',
+        'Region 2 owns the range now. The old leader has dropped its lease, so it serves no stale read.',
     },
     {
       id: 'complete',
       on: { kind: 'region.merge-committed', nth: 3 },
-      caption: 'Store 1 has caught up. It held the reads back, and now redirects them to Region 2.',
+      caption:
+        'Store 1 has caught up. The read that it held back timed out, and found the new value in Region 2.',
     },
   ],
 });

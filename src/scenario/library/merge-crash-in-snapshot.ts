@@ -26,12 +26,13 @@ export const mergeCrashInSnapshot = drill({
     {
       id: 'start',
       on: { at: 0 },
-      caption: 'Region 2 is about to be merged into Region 1. Store 3 is slow to apply.',
+      caption: 'Region 2 is about to be merged into Region 1. Store 3 will be slow to apply.',
     },
     {
       id: 'committed',
       on: { kind: 'region.merge-committed', nth: 2 },
-      caption: 'Stores 1 and 2 have applied the merge. Store 3 has it in its log, and is cut off.',
+      caption:
+        'Stores 1 and 2 have applied the merge. Store 3 has it only in its log, and is about to be cut off.',
     },
     {
       id: 'snapshot',

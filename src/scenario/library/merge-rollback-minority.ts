@@ -43,7 +43,12 @@ export const mergeRollbackMinority = drill({
       id: 'complete',
       on: { kind: 'region.merge-committed', nth: 2 },
       caption:
-        'Store 3 applies the merge too. The leftover replica on store 2 learns that its Region is gone.',
+        'Store 3 applies the merge too. The leftover replica on store 2 still asks for a rollback, and gets no majority.',
+    },
+    {
+      id: 'leftover',
+      on: { kind: 'region.destroyed', nth: 4 },
+      caption: 'The leftover replica learns that its Region is gone, and removes itself.',
     },
   ],
 });

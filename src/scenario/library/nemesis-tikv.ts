@@ -10,7 +10,7 @@ const LOAD_US = 30 * US_PER_S;
 /** Four stores for three replicas: there is always somewhere to move to. Splits, merges and moves are the nemesis's to add. */
 export const nemesisTikv = story({
   id: 'nemesis-tikv',
-  title: 'Random faults in TiKV and change capture',
+  title: 'Playground: TiKV and change capture',
   shows:
     'Raw operations and transactions on four stores. Sweep it with --nemesis: each seed splits, merges, moves, kills, cuts and stalls at ' +
     'random, and then heals. In the end both clusters must be equal, with no money lost. The downstream cluster rejects a capture that lost its lease ' +

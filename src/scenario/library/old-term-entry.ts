@@ -69,8 +69,13 @@ export const oldTermEntry = drill({
     {
       id: 'back',
       on: { kind: 'raft.role-changed', nth: 7, region: 1, process: 'store-1' },
+      caption: 'Store 1 leads again, in a third term, and sends its old entries to store 2.',
+    },
+    {
+      id: 'majority',
+      on: { kind: 'raft.persisted', nth: 15 },
       caption:
-        'Store 1 leads again, in a third term, and sends its old entries to store 2. Two of three stores have them now, but they must not count as committed yet.',
+        'Two of three stores have the first of them now. It is from an earlier term, so it does not count as committed.',
     },
     {
       id: 'gone',

@@ -65,7 +65,7 @@ export const oneWrite = drill({
     {
       id: 'two',
       on: { at: at(3) },
-      caption: 'Two disks stall. Only one has a=4, so the client waits.',
+      caption: 'Two disks stall, and the client writes a=4. Only one disk can take it, so the client waits.',
     },
     {
       id: 'dark',

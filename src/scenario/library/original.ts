@@ -4,6 +4,7 @@ import type { Original } from '../document/commands.ts';
 import type { ScenarioDoc } from '../document/document.ts';
 import { timersOf } from '../document/timers.ts';
 import { withTimers } from '../document/with-timers.ts';
+import { reworded } from '../link/former-words.ts';
 import { wasInScript } from './former-scripts.ts';
 import { libraryDoc } from './index.ts';
 
@@ -12,7 +13,7 @@ import { libraryDoc } from './index.ts';
  * the commands at the indexes `clicks`. A file, or a link without a release, does not list its clicks, so they are inferred.
  */
 export function originalOf(scenario: ScenarioDoc, clicks?: readonly number[]): Original {
-  const story = storyOf(scenario);
+  const story = storyOf(reworded(scenario));
   const clicked = new Set(clicks ?? (story === null ? [] : inferredClicks(scenario, story)));
   const script = scenario.commands.filter((_, index) => !clicked.has(index));
   if (story === null) return clicked.size === 0 ? scenario : { ...scenario, commands: script };

@@ -40,7 +40,8 @@ export const pdFailoverAndBack = timestampStory({
     {
       id: 'beat-4',
       on: { kind: 'pd.elected', nth: 3 },
-      caption: 'pd-1 leads again. The timestamp in its memory is two seconds old.',
+      caption:
+        'pd-1 leads again. It does not go on from its old timestamp: it first reads and raises the saved bound.',
     },
   ],
 });

@@ -46,5 +46,10 @@ export const pdLateSave = timestampStory({
       caption:
         'The lease of pd-1 has expired, and another member leads. The bound that pd-1 sent is still in flight.',
     },
+    {
+      id: 'rejected',
+      on: { at: ms(6_510) },
+      caption: 'The old bound reaches etcd, which rejects it: pd-1 no longer holds the leader key.',
+    },
   ],
 });

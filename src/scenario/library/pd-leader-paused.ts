@@ -34,7 +34,7 @@ export const pdLeaderPaused = timestampStory({
     {
       id: 'beat-4',
       on: { kind: 'process.resumed', nth: 1 },
-      caption: 'pd-1 resumes, and for a moment believes that it still leads.',
+      caption: 'pd-1 resumes and finds its lease expired. It steps down, and grants no timestamp.',
     },
   ],
 });

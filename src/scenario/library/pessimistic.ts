@@ -59,6 +59,12 @@ export const txnFollow = story({
         'The capture has the rows of “pay”. It writes them to MySQL once the tide has passed their commit ts.',
     },
     {
+      id: 'arrived',
+      on: { at: seconds(2.425) },
+      caption: 'The tide has passed, and MySQL has “pay” and “rent”.',
+    },
+    { id: 'tip', on: { at: seconds(4) }, caption: 'A third transfer, “tip”, locks accounts 0 and 1.' },
+    {
       id: 'one-phase',
       on: { kind: 'txn.committed', nth: 4, process: SCRIPTED },
       caption: '“tip” stays within one Region. One log entry commits it, and no lock ever holds the tide.',
@@ -163,10 +169,20 @@ export const txnLocksMove = story({
       caption: 'Region 2 splits. The lock of account 5 follows its key to the new Region, on the same store.',
     },
     {
+      id: 'split-done',
+      on: { kind: 'ts.synced', nth: 4 },
+      caption: 'The new Region has its leader, and still has the lock.',
+    },
+    {
       id: 'transfer',
       on: { kind: 'txn.locks-moved', nth: 1, region: 3 },
       caption:
         'Another store cannot see this memory. So the leader proposes the lock of account 9 before it hands over.',
+    },
+    {
+      id: 'transferred',
+      on: { kind: 'ts.synced', nth: 5 },
+      caption: 'Store 1 leads Region 3 now, and has the lock from the log.',
     },
     {
       id: 'merge',
@@ -174,9 +190,20 @@ export const txnLocksMove = story({
       caption: 'Region 2 is about to be merged away, and proposes the lock of account 7 first.',
     },
     {
+      id: 'merged',
+      on: { kind: 'ts.synced', nth: 6 },
+      caption: 'Region 3 has taken over account 7, with its lock.',
+    },
+    {
       id: 'waiters',
       on: { at: seconds(6.05) },
       caption: 'Three transactions ask for those three rows, and all of them have to wait.',
+    },
+    { id: 'released', on: { at: seconds(6.6) }, caption: '“holder” commits, and releases its locks.' },
+    {
+      id: 'served',
+      on: { kind: 'txn.committed', nth: 5, process: SCRIPTED },
+      caption: 'The three that waited have committed too.',
     },
     {
       id: 'drained',
@@ -224,10 +251,16 @@ export const txnLockLost = story({
       on: { kind: 'txn.committed', nth: 2, process: SCRIPTED },
       caption: 'The new leader knows of no lock, so “other” pays into account 6.',
     },
+    { id: 'lucky', on: { at: seconds(5.3) }, caption: '“lucky” tries to commit.' },
     {
       id: 'amended',
       on: { kind: 'txn.committed', nth: 3, process: SCRIPTED },
       caption: 'Nobody has written account 4 since “lucky” began, so it commits without its lock.',
+    },
+    {
+      id: 'late',
+      on: { at: seconds(6) },
+      caption: '“late” tries to commit, but “other” has paid into its account.',
     },
     {
       id: 'failed',

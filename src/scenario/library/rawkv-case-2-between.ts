@@ -6,7 +6,8 @@ export const rawkvCase2Between = matrixCase({
   id: 'rawkv-case-2-between',
   title: 'RawKV case 2: changefeed between the puts',
   shows:
-    'The changefeed is created after every key has its first value, and before the second. The incremental scan finds v, and v + 1 arrives as a change.',
+    'The changefeed is created after every key has its first value, and before the second. Its capture subscribes during the second round, so v + 1 arrives by ' +
+    'the incremental scan for some keys, and as a change for the rest.',
   cluster: {
     ...SINGLE_STORE,
     changefeeds: [{ ...MATRIX_CHANGEFEED, after: 'first-puts', atUs: 100 * US_PER_MS }],
@@ -21,7 +22,7 @@ export const rawkvCase2Between = matrixCase({
     {
       id: 'created',
       on: { kind: 'cdc.subscribed', nth: 1 },
-      caption: 'All keys hold v. The changefeed starts and scans them, just before the threads put v + 1.',
+      caption: 'The capture subscribes and scans all keys, while the threads are still putting v + 1.',
     },
     {
       id: 'initialized',

@@ -14,8 +14,13 @@ export const rawkvCase31Split = matrixCase({
     {
       id: 'first-split',
       on: { kind: 'region.split-proposed', nth: 1 },
+      caption: 'The first split. The store rejects writes with the old epoch.',
+    },
+    {
+      id: 'ended',
+      on: { kind: 'cdc.error', nth: 1 },
       caption:
-        'The first split. The store rejects writes with the old epoch, and the capture must subscribe to both halves from the same timestamp.',
+        'Another split ends a subscription. The capture subscribes to both halves from the same timestamp.',
     },
     {
       id: 'drained',

@@ -27,7 +27,7 @@ export const readAcrossSplit = drill({
     },
     {
       id: 'left',
-      on: { kind: 'pd.operator-finished', nth: 2 },
+      on: { at: at(6.5) },
       caption: 'The left half has moved away from store 1. A read with the old route has to wait there.',
     },
     {

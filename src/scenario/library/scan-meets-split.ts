@@ -37,7 +37,7 @@ export const scanMeetsSplit = story({
     {
       id: 'again',
       on: { kind: 'cdc.initialized', nth: 1 },
-      caption: 'The capture has subscribed to both halves and scans again.',
+      caption: 'The capture has subscribed to both halves, and the first of the two new scans is complete.',
     },
   ],
   untilUs: 12 * US_PER_S,

@@ -6,8 +6,8 @@ export const splitBehindLeader = story({
   id: 'split-behind-leader',
   title: 'The leader misses its own split',
   shows:
-    'Region 1 is split while its leader cannot apply. The followers apply the split, elect a leader for the new Region and take a write there, while the ' +
-    'old leader still claims the whole range. CheckLeader compares epochs, so no follower confirms the old leader until it has applied the split.',
+    'Region 1 is split while its leader cannot apply. The followers apply the split and elect a leader for the new Region, which could take writes while the old' +
+    ' leader still claims the whole range. CheckLeader compares epochs, so no follower confirms the old leader until it has applied the split.',
   seed: 0,
   cluster: CAPTURED,
   config: BARE_CONFIG,
@@ -46,13 +46,13 @@ export const splitBehindLeader = story({
       id: 'write',
       on: { at: 6 * US_PER_S },
       caption:
-        'A put to the left half goes to the new leader. If store 1 had published a later resolved ts for the whole range, this row would be lost.',
+        'A put to the left half waits at store 1. That store has the old epoch, so no follower confirms it, and it publishes no resolved ts.',
     },
     {
       id: 'healed',
       on: { at: 7_500 * US_PER_MS },
       caption:
-        'Store 1 applies the split; its subscription ends with EpochNotMatch, and the capture subscribes to both halves.',
+        'Store 1 applies the split. The put reaches the new leader, and the capture subscribes to both halves.',
     },
   ],
   untilUs: 10 * US_PER_S,

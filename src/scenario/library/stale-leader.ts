@@ -64,7 +64,7 @@ export const staleLeader = story({
     {
       id: 'healed',
       on: { at: 8_500 * US_PER_MS },
-      caption: 'The links are back. Store 1 learns of the new term, and sends the capture NotLeader.',
+      caption: 'The links are back. Once store 1 learns of the new term, it sends the capture NotLeader.',
     },
   ],
   untilUs: 12 * US_PER_S,

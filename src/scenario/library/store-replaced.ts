@@ -25,7 +25,7 @@ export const storeReplaced = drill({
       id: 'offline',
       on: { kind: 'pd.store-state', nth: 1 },
       caption:
-        'Store 2 is Offline: it still serves while PD moves its replicas to store 4. PD first transfers its leaders to voters that stay.',
+        'Store 2 is Offline. It still serves while PD moves its replicas to store 4, and its leader to a voter that stays.',
     },
     {
       id: 'tombstone',

@@ -234,7 +234,8 @@ export const STREAMING_STORIES: readonly Story[] = [
       {
         id: 'back',
         on: { at: seconds(5.5) },
-        caption: 'The node is back. “bank” resumes from its committed offset in the changefeed.',
+        caption:
+          'The node is back. After a back-off, “bank” resumes from its committed offset in the changefeed.',
       },
       {
         id: 'off',
@@ -496,7 +497,7 @@ export const STREAMING_STORIES: readonly Story[] = [
     ),
     {
       id: 'nemesis-streaming',
-      title: 'Random faults under four checkpoint scopes',
+      title: 'Playground: four checkpoint scopes',
       shows:
         'Four streaming clusters, one for each checkpoint scope, read one changefeed. Sweep it with --nemesis: each seed creates, drops, slows and queries views, and ' +
         'fails actors, uploads, commits, links and processes. Then every view must catch up, unless its log was truncated.',

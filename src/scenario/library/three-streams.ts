@@ -7,7 +7,8 @@ export const threeStreams = story({
   id: 'three-streams',
   title: 'Three streams, one order',
   shows:
-    'A capture restores whole transactions from the streams of three Regions. Its sorter holds each row until the lowest resolved ts has passed it, so one late Region delays all of them.',
+    'A capture restores whole transactions from the streams of three Regions. Its sorter holds each row until the lowest resolved ts has passed it, so one late ' +
+    'Region delays all of them. TiCDC keeps a transaction whole only within one table, and only with transaction-atomicity=table, which is set here.',
   seed: 5,
   untilUs: 12 * US_PER_S,
   stopWhenDrained: true,

@@ -23,8 +23,12 @@ export const voteBeforeDisk = drill({
     {
       id: 'killed',
       on: { kind: 'process.crashed', nth: 1 },
-      caption:
-        'Store 1 fails while the disk of store 3 is stalled. Store 2 campaigns, but gets only its own vote.',
+      caption: 'Store 1 fails while the disk of store 3 is stalled.',
+    },
+    {
+      id: 'asks',
+      on: { kind: 'raft.role-changed', nth: 15 },
+      caption: 'Store 2 campaigns, but gets only its own vote.',
     },
     {
       id: 'forgot',
@@ -35,7 +39,7 @@ export const voteBeforeDisk = drill({
     {
       id: 'back',
       on: { kind: 'raft.recovered', nth: 1 },
-      caption: 'Stores 1 and 3 restart and elect a leader. No other store leads in that term.',
+      caption: 'Stores 1 and 3 restart. They will elect a leader, the only one of its term.',
     },
     { id: 'healed', on: { kind: 'fault.healed', nth: 2 }, caption: 'Store 2 rejoins as a follower.' },
   ],

@@ -211,10 +211,11 @@ async function decodeRun(text: string): Promise<Result<LinkedRun>> {
   const parsed = parseScenario(scenario);
   if (!parsed.ok) return fail(`link: ${parsed.error}`);
   const story = libraryDoc(parsed.value.id);
-  const worded = (from: ScenarioDoc) =>
-    wordsFrom === 'library' ? { ...parsed.value, ...words(from) } : reworded(parsed.value, from);
   return ok({
-    scenario: story === null ? parsed.value : worded(story),
+    scenario:
+      story !== null && wordsFrom === 'library'
+        ? { ...parsed.value, ...words(story) }
+        : reworded(parsed.value),
     fp,
     params,
     dropped: parsed.droppedSecrets ?? [],

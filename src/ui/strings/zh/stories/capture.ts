@@ -34,7 +34,7 @@ export const CAPTURE = {
     },
   },
   'late-status': {
-    english: '2e0feb84',
+    english: '623529dd',
     title: '旧 owner 的 checkpoint 延迟到达',
     shows:
       'owner（capture A）到 etcd 的延迟增加 6 秒，checkpoint 还在途中租约就过期了。capture B 接任并继续推进。延迟的写入是以 owner key 和状态不变为条件的事务（R-OWNER-TXN-GUARD），因此被 etcd 拒绝，否则 checkpoint 会回退。',
@@ -43,7 +43,7 @@ export const CAPTURE = {
       slow: 'A 发往 etcd 的 checkpoint 和续租请求现在都需要 6 秒。',
       expired: '3 秒没有续租，A 的租约过期，etcd 删除相关的 key。',
       elected: 'B 成为 owner，从最新的 checkpoint 接管 span。',
-      late: '旧 owner 最后写的 checkpoint 到达 etcd。',
+      late: '旧 owner 最后写的 checkpoint 到达 etcd。A 的 owner key 已不存在，因此写入被拒绝。',
     },
   },
   'collected-too-early': {
@@ -60,14 +60,14 @@ export const CAPTURE = {
     },
   },
   'address-reused': {
-    english: 'e94a700d',
+    english: '5d60938d',
     title: '新 store 复用旧地址（tiflow#12162）',
     shows:
       'store 1 下线后，同一台机器以 store 5 的身份重新加入。capture 曾连接过该地址，现在必须改用新的 store ID。关闭 R-STORE-ID 后会一直请求 store 1，同步延迟无限增长。',
     beats: {
       start: 'leader 在 store 1 上，向 capture 推送变更。',
       leaves: 'store 1 下线，由 store 4 替代。',
-      joins: '该机器清空数据后以 store 5 加入，地址不变。随后 store 4 下线。',
+      joins: '这台机器清空后作为 store 5 重新加入，ID 是新的，地址不变，随后将替换 store 4。',
       leads: 'store 5 成为 leader。capture 重连原地址，并使用新的 ID。',
     },
   },
@@ -234,7 +234,7 @@ export const CAPTURE = {
     },
   },
   'former-owner': {
-    english: 'c80b69fb',
+    english: 'fcd25f4d',
     title: '旧 owner 的消息延迟到达',
     shows:
       'owner 通知 capture B 接管 span，消息被延迟。期间 owner 退位，新 owner 先后把该 span 分给 B 和 C。旧消息到达时因 owner revision 过期而被丢弃（R-EPOCH-FILTER），否则 B 会从旧 checkpoint 开始重复写入。',
@@ -244,8 +244,8 @@ export const CAPTURE = {
       move: '中间的 span 迁往 capture B。',
       slow: 'capture A 发往 B 的消息需要 4 秒，启动指令也不例外。',
       resign: 'A 退位。C 成为 owner，收集各节点的同步状态后通知 B 启动。',
-      on: '该 span 又迁往 capture C，B 已停止同步。',
-      ghost: '旧 owner 的消息此时才到达 B。',
+      on: '该 span 又迁往 capture C。等 C 准备好，B 就停止同步。',
+      ghost: '旧 owner 的消息此时才到达 B，因 owner revision 过期而被丢弃。',
     },
   },
   'one-batch-twice': {
@@ -261,7 +261,7 @@ export const CAPTURE = {
     },
   },
   'scan-meets-split': {
-    english: 'd76e0558',
+    english: '54c89dc3',
     title: '扫描途中发生分裂',
     shows:
       'changefeed 启动较晚，扫描还没结束 Region 就分裂了。订阅以 EpochNotMatch 中断时，扫描也必须停止。错误之后若还有事件发出，capture 可能把旧扫描当成新扫描。',
@@ -269,7 +269,7 @@ export const CAPTURE = {
       start: '客户端正在写入，还没有 changefeed。',
       subscribed: 'changefeed 发起订阅，开始增量扫描。',
       error: '订阅按日志顺序中断：store 先发出分裂前的变更，再发 EpochNotMatch，之后不再发送。',
-      again: 'capture 订阅分裂后的两个 Region，重新扫描。',
+      again: 'capture 已订阅分裂后的两个 Region，其中一个已重新扫描完毕。',
     },
   },
   'silent-store': {
@@ -300,20 +300,21 @@ export const CAPTURE = {
     },
   },
   'split-behind-leader': {
-    english: '41dff67c',
+    english: '710fec',
     title: 'leader 还没 apply 分裂',
     shows:
-      'Region 1 分裂时 leader 无法 apply。follower 完成分裂，为新 Region 选出 leader 并接受写入，旧 leader 却仍认为整段范围归自己。CheckLeader 会比较 epoch，因此旧 leader 在 apply 分裂之前得不到确认。',
+      'Region 1 分裂时 leader 无法 apply。follower 完成分裂，为新 Region 选出 leader 并可接受写入，旧 leader 却仍认为整段范围归自己。CheckLeader 会比较 epoch，因此旧 leader 在 apply 分裂之前得不到确认。',
     beats: {
       start: '1 个 Region，leader 在 store 1 上，由一个 capture 订阅。',
       stalled: 'store 1 停止 apply，但仍以 leader 身份追加和提交日志，表面上一切正常。',
       split: '分裂已提交。store 2 和 3 上已是两个 Region，store 1 仍是旧的范围和 epoch。',
-      write: '左半部分的写入发往新 leader。如果 store 1 为整段范围发布过更大的 resolved ts，这一行就会丢失。',
-      healed: 'store 1 apply 分裂，订阅以 EpochNotMatch 中断，capture 重新订阅两个 Region。',
+      write:
+        '左半部分的写入卡在 store 1。该节点的 epoch 已过期，得不到 follower 的确认，因此不会发布 resolved ts。',
+      healed: 'store 1 apply 分裂。写入到达新 leader，capture 重新订阅两个 Region。',
     },
   },
   'stale-leader': {
-    english: '2d68a7b',
+    english: 'e8e4c89f',
     title: '旧 leader 不得发布 resolved ts',
     shows:
       'store 1 与其他 store 和客户端隔离，但仍能连接 PD 和 capture。其余节点选出新 leader 并继续写入。store 1 虽能获取新时间戳，发布 resolved ts 前却必须经多数派确认。这里关闭了 Check Quorum，所以不会主动退位。',
@@ -322,7 +323,7 @@ export const CAPTURE = {
       cut: 'store 1 只能连接 PD 和 capture，与客户端及其他 store 均已断开。',
       elected:
         '其余节点收不到心跳，选出新 leader。store 1 仍自认为是 leader，但得不到多数派确认，不会发布 resolved ts。',
-      healed: '网络恢复。store 1 得知新任期，向 capture 返回 NotLeader。',
+      healed: '网络恢复。store 1 得知新任期后，会向 capture 返回 NotLeader。',
     },
   },
 } satisfies SomeStories;

@@ -95,7 +95,7 @@ export const DISASTERS = {
     },
   },
   'ddl-no-way-back': {
-    english: '68a0f730',
+    english: '406b316',
     title: 'TRUNCATE 无法 undo',
     shows:
       '最后一个 syncpoint 之后执行了 TRUNCATE，随后上游丢失。TRUNCATE 不产生可反向执行的行变更，undo 只能拒绝。redo log 同时记录了 DDL 和数据，仍可前滚恢复。',
@@ -104,6 +104,7 @@ export const DISASTERS = {
       pulled: '流水表被 TRUNCATE。owner 把 DDL 写入 redo log，等 capture 开始拉取新表后日志才继续推进。',
       lost: '上游集群已损毁。下游已执行 TRUNCATE，而最后一个 syncpoint 在此之前。',
       refused: 'undo 拒绝执行，没有改动数据。TRUNCATE 不逐行删除，也就没有可撤销的变更。',
+      redo: '另一个工具改用 redo log 前滚。',
       done: 'redo 重放了 TRUNCATE 和后续数据，两张表都恢复到上游在 redo log 的 resolved ts 时的状态。',
     },
   },

@@ -15,12 +15,13 @@ export const RAWKV = {
     },
   },
   'rawkv-case-2-between': {
-    english: 'f5f028eb',
+    english: '341c7a91',
     title: 'RawKV 用例 2：两次写入之间创建 changefeed',
-    shows: '在第一轮写入之后、第二轮之前创建 changefeed。v 由增量扫描获得，v + 1 则作为实时变更到达。',
+    shows:
+      '在第一轮写入之后、第二轮之前创建 changefeed。capture 在第二轮期间才订阅，因此部分 key 的 v + 1 由增量扫描获得，其余的作为实时变更到达。',
     beats: {
       start: '各线程向自己的每个 key 写入 v，此时还没有 changefeed。',
-      created: '所有 key 的值都是 v。changefeed 启动并开始扫描，随后各线程写入 v + 1。',
+      created: 'capture 发起订阅并扫描所有 key，此时各线程仍在写入 v + 1。',
       initialized: '扫描完成后，store 才能发布 resolved ts。',
       drained: COMPARED,
     },
@@ -37,12 +38,13 @@ export const RAWKV = {
     },
   },
   'rawkv-case-3-1-split': {
-    english: '9ab527d4',
+    english: 'c39af6ea',
     title: 'RawKV 用例 3.1：写入期间分裂',
     shows: '每个 key 写入两次，期间 Region 反复分裂。每次分裂都会中断原有订阅，但不能因此丢失变更。',
     beats: {
       start: '3 个 store 上目前只有一个 Region，即将多次分裂。',
-      'first-split': '第一次分裂。store 拒绝带旧 epoch 的写入，capture 必须从同一时间戳重新订阅两个 Region。',
+      'first-split': '第一次分裂。store 拒绝带有旧 epoch 的写入。',
+      ended: '又一次分裂中断了订阅，capture 从同一时间戳重新订阅两个 Region。',
       drained: COMPARED,
     },
   },

@@ -4,14 +4,14 @@ const LATE_ORDER = 'store 1 通知 store 3 接任，但链路很慢，消息被�
 
 export const REGIONS = {
   'store-replaced': {
-    english: '5df5b56',
+    english: 'b5af719b',
     title: '在线替换 store',
     shows:
       '在 store 2 所在的可用区加入新 store，然后下线 store 2。PD 迁走全部副本后才移除旧节点，因此副本数始终不少于 3，写入也不会失败。',
     beats: {
       start: '3 个 store 各存一个副本，此时无法下线任何一个。',
       joined: 'store 4 加入集群，还没有数据。',
-      offline: 'store 2 进入 Offline 状态，但仍提供服务。PD 先迁走 leader，再把副本迁到 store 4。',
+      offline: 'store 2 进入 Offline 状态，但仍在服务。PD 把副本迁往 store 4，把 leader 交给留下的 voter。',
       tombstone: 'store 2 的副本已全部迁走，状态变为 Tombstone，可以关机。',
     },
   },
@@ -52,15 +52,16 @@ export const REGIONS = {
     },
   },
   balance: {
-    english: 'd56ea6f2',
+    english: '9a4b4780',
     title: '扩容：PD 向新 store 均衡数据',
     shows:
-      '6 个 store 中只有 3 个有数据，唯一的 Region 反复分裂。PD 把副本迁往空节点，并保证同一 Region 的副本不在同一可用区。由于只有 6 个 Region，差距很快落入容忍范围，最终分布并不均匀，leader 也不会迁移。',
+      '6 个 store 中只有 3 个有数据，唯一的 Region 反复分裂。PD 把副本迁往空节点，并保证同一 Region 的副本不在同一可用区。由于只有 6 个 Region，差距很快落入容忍范围，最终分布并不均匀，也不会触发 leader 均衡。',
     beats: {
       start: '1 个 Region，3 个副本。store 4、5、6 是新加入的空节点。',
       split: 'Region 分裂后，所有副本仍在原来的 3 个 store 上。',
       moving: '开启均衡调度器。PD 迁移副本时先添加 learner，再通过 Joint Consensus 替换 voter。',
-      moved: '各 store 的 Region 数相差不超过 2 时，PD 停止调度。leader 数相差超过 10 才会迁移 leader。',
+      moved:
+        '各 store 的 Region 数相差不超过 2，PD 停止调度。有两个 leader 换了 store，只是因为所在的副本被迁走。',
     },
   },
   'hot-region': {
@@ -101,7 +102,7 @@ export const REGIONS = {
     },
   },
   'merge-rollback-minority': {
-    english: 'cb6e7e3e',
+    english: 'd145e287',
     title: '回滚合并需要多数派同意',
     shows:
       '只有一个 store apply 了合并。随后，源 Region leader 所在 store 上的目标副本被移除，在该节点看来目标已不存在。但不能仅凭一个 store 的判断回滚合并。',
@@ -109,7 +110,8 @@ export const REGIONS = {
       start: 'Region 2（leader 在 store 2）即将并入 Region 1（leader 在 store 1）。',
       committed: 'store 1 已 apply 合并，store 3 只写入了日志，store 2 与 store 1 之间网络中断。',
       gone: 'store 2 上的目标副本被移除。源 leader 找不到目标，请求回滚，但 store 3 不同意。',
-      complete: 'store 3 也 apply 了合并。store 2 上的残留副本得知所属 Region 已不存在。',
+      complete: 'store 3 也 apply 了合并。store 2 上残留的副本仍在请求回滚，但得不到多数派支持。',
+      leftover: '残留的副本得知 Region 已不存在，随即自行销毁。',
     },
   },
   'merge-restart': {
@@ -125,13 +127,13 @@ export const REGIONS = {
     },
   },
   'merge-crash-in-snapshot': {
-    english: '3e0039f5',
+    english: '4cb81a59',
     title: '接收合并后的快照时宕机',
     shows:
       'store 3 尚未 apply 合并就收到了合并后的快照，并在快照落盘前宕机。此时源副本必须完好，因此保存快照和删除源副本必须原子完成。',
     beats: {
-      start: 'Region 2 即将并入 Region 1。store 3 apply 较慢。',
-      committed: 'store 1 和 2 已 apply 合并。store 3 只写入了日志，随后被网络隔离。',
+      start: 'Region 2 即将并入 Region 1，届时 store 3 的 apply 会很慢。',
+      committed: 'store 1 和 2 已 apply 合并。store 3 只写入了日志，且即将被隔离。',
       snapshot: 'store 3 所需的日志已被清理，leader 改发合并后的快照。此时 store 3 的磁盘卡住。',
       recovered: 'store 3 在快照落盘前宕机。由于源副本完好，重启后可以按日志完成合并。',
     },
@@ -148,15 +150,15 @@ export const REGIONS = {
     },
   },
   'lease-in-merge': {
-    english: '99601d96',
+    english: '3f06ec60',
     title: 'Region 已合并，租约仍有效',
     shows:
       'Region 1 并入 Region 2，但其 leader apply 较慢。一个客户端仍通过租约读旧 Region，另一个已在写合并后的 Region。leader 必须先让租约失效，再通知 follower 合并已提交。',
     beats: {
       start: 'Region 1 的 leader 在 store 1 上，一个客户端持续通过租约读取。',
       prepared: 'store 2 和 3 已知道 Region 1 正在合并。leader 提交了 PrepareMerge，但尚未 apply。',
-      committed: '这段范围已归 Region 2。旧 leader 若继续处理读请求，就可能返回旧数据。',
-      complete: 'store 1 追上进度，把之前挂起的读请求重定向到 Region 2。',
+      committed: '这段范围已归 Region 2。旧 leader 已放弃租约，因此不会返回旧数据。',
+      complete: 'store 1 已追上进度。之前被挂起的读请求在超时后，已从 Region 2 读到新值。',
     },
   },
   'forgotten-lease': {
@@ -208,7 +210,7 @@ export const REGIONS = {
     },
   },
   'old-term-entry': {
-    english: '4305b04a',
+    english: '6292688a',
     title: 'Raft 论文图 8：旧任期的日志',
     shows:
       '用 3 个 store 重现 Raft 论文的图 8。store 1 再次当选，把旧任期的日志复制给 store 2，达到多数派。但 store 3 在同一位置有任期更大的日志，仍可能当选并将其覆盖。因此 leader 只能按副本数提交本任期的日志（R-COMMIT-OWN-TERM）。这里每条消息只带一条日志，且逐条发送。',
@@ -218,7 +220,8 @@ export const REGIONS = {
       alone: 'store 1 放弃迁移，继续担任 leader。与 store 2 断连期间收到 6 次写入，只写进了本地日志。',
       another:
         'store 3 收到延迟的消息，靠 store 2 的选票当选，在 6 次写入的起始位置追加一条日志，还没复制就被隔离。',
-      back: 'store 1 在第三个任期再次当选，把旧日志发给 store 2。虽已达到多数派，仍不能视为已提交。',
+      back: 'store 1 在第三个任期再次当选，把旧日志发给 store 2。',
+      majority: '第一条旧日志已达到多数派，但属于之前的任期，因此不算已提交。',
       gone: '新任期的第一条日志还没到达任何 follower，store 1 就宕机了。',
       overwritten: 'store 3 最后一条日志的任期更大，当选后覆盖了 store 2 的旧日志。这些写入从未返回成功。',
     },
@@ -237,7 +240,7 @@ export const REGIONS = {
     },
   },
   'one-write': {
-    english: '2057752e',
+    english: '755d73b5',
     title: '一次写入，三个副本',
     shows:
       '写入何时才算安全？3 个副本中任意 2 个落盘即可，不必包括 leader（对应 TiKV 的 max-apply-unpersisted-log-limit）。关闭 R-ACK-AFTER-PERSIST 后，只有 1 个副本落盘就会返回成功，断电即丢数据。',
@@ -247,7 +250,7 @@ export const REGIONS = {
       follower: '一个 follower 的磁盘卡住，客户端写入 a=2。',
       freed: '客户端无需等待 store 3。磁盘恢复后，该节点追上进度。',
       leader: 'leader 自己的磁盘卡住，a=3 同样写入成功：任意 2 个副本落盘即可。',
-      two: '两块磁盘卡住。a=4 只有一个副本落盘，客户端只能等待。',
+      two: '两块磁盘卡住，客户端写入 a=4。只有一块磁盘能落盘，客户端只能等待。',
       dark: '断电，内存中的数据丢失。但 a=4 从未向客户端返回成功。',
       again: 'store 2 和 3 恢复并选出 leader，客户端重试 a=4。',
       read: '读到的值是 4，所有返回成功的写入都没有丢失。',
@@ -268,7 +271,7 @@ export const REGIONS = {
     },
   },
   'ack-before-disk': {
-    english: 'fd4cf2e3',
+    english: '26dc4056',
     title: '两块磁盘卡住后断电',
     shows:
       'store 2 和 3 的磁盘卡住，无法确认日志，写入也就无法提交。随后 3 个 store 全部断电，store 1 最后重启。关闭 R-ACK-AFTER-PERSIST 后，follower 会确认未落盘的日志，客户端收到成功，新 leader 却没有这些数据。',
@@ -276,12 +279,12 @@ export const REGIONS = {
       start: '3 个 store，2 个 Region，负载较轻。',
       stalled: '两块磁盘卡住，follower 无法持久化日志，所有写入都在等待。',
       dark: '断电。未落盘的日志丢失，但这些写入都没有返回成功。',
-      elected: 'store 2 和 3 重启并构成多数派，依据磁盘上的日志选出 leader。',
+      elected: 'store 2 和 3 重启，构成多数派，将依据磁盘上的数据选出 leader。',
       last: 'store 1 最后重启，丢弃未提交的日志。',
     },
   },
   'incomplete-log': {
-    english: '87f5107c',
+    english: 'c076df5d',
     title: '日志不完整的 candidate',
     shows:
       'store 1 通知 store 3 接任，消息被延迟。store 1 放弃迁移，并与 store 2 提交了一次写入。store 3 随后发起选举，因日志落后被 store 2 拒绝（R-VOTE-LOG-CHECK），否则新 leader 会缺少已确认的写入。',
@@ -289,8 +292,9 @@ export const REGIONS = {
       start: '1 个 Region，3 个 store，leader 在 store 1 上。',
       order: LATE_ORDER,
       written: 'store 1 放弃迁移，继续担任 leader。一次写入到达 store 1 和 2，满足多数派，提交并返回成功。',
-      asks: '延迟的消息到达，store 3 以新任期发起选举。leader 必须有全部已提交的日志，而该节点缺少第二次写入。',
-      read: '另一个 store 当选，已确认的写入没有丢失。',
+      asks: '延迟的消息到达，store 3 在新任期发起竞选。其日志缺少第二次写入，因此其他节点拒绝投票。',
+      elected: 'store 2 当选，等 store 3 补齐日志后才交出 leader。',
+      read: '读到的是第二个值，已确认的写入没有丢失。',
     },
   },
   'read-before-own-term': {
@@ -333,23 +337,24 @@ export const REGIONS = {
     },
   },
   'vote-before-disk': {
-    english: '5113ae12',
+    english: '415695b1',
     title: '投票必须先落盘再发出',
     shows:
       'store 1 宕机，store 2 向 store 3 请求投票。store 3 的磁盘卡住，连预投票也无法响应，随后断电。关闭 R-VOTE-AFTER-PERSIST 后，store 3 会在同一任期先后投给 store 2 和 store 1，出现两个 leader。',
     beats: {
       start: '3 个 store，2 个 Region，负载较轻。',
-      killed: 'store 1 宕机时，store 3 的磁盘正卡住。store 2 发起选举，只有自己的一票。',
+      killed: 'store 3 的磁盘卡住期间，store 1 宕机。',
+      asks: 'store 2 发起竞选，但只得到自己的一票。',
       forgot: 'store 3 断电时，预投票的响应还在等待落盘，相当于从未投票。store 2 被隔离。',
-      back: 'store 1 和 3 重启并选出 leader，该任期没有其他 leader。',
+      back: 'store 1 和 3 重启，将选出该任期唯一的 leader。',
       healed: 'store 2 以 follower 身份重新加入。',
     },
   },
   'deposed-reader': {
-    english: 'e953da65',
+    english: '4769bebb',
     title: '从旧 leader 读到旧数据',
     shows:
-      'store 1 与其他副本隔离，但客户端仍能访问。由于关闭了 Check Quorum，该节点仍自认为是 leader。租约过期后，读请求须经多数派确认，因此客户端收到错误。关闭 R-READ-QUORUM 后，会读到 3 秒前已被覆盖的值。',
+      'store 1 与其他副本隔离，但客户端仍能访问。由于关闭了 Check Quorum，该节点仍自认为是 leader。租约过期后，读请求须经多数派确认，因此客户端收到错误。关闭 R-READ-QUORUM 后，会读到 2 秒前已被覆盖的值。',
     beats: {
       start: 'key a 所在 Region 的 leader 在 store 1 上。',
       cut: 'store 1 被网络隔离，其余副本将选出新 leader。',

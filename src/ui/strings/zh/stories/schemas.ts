@@ -97,12 +97,12 @@ export const SCHEMAS = {
     },
   },
   'ddl-truncated-twice': {
-    english: '8746bbe2',
+    english: 'f5dfc60a',
     title: '重复执行 TRUNCATE',
     shows:
       'TRUNCATE 之后的数据已写入 MySQL，但 owner 退位时 checkpoint 还停在这条 DDL。新 owner 根据保存的 barrier 得知已经执行过，否则再执行一次会清掉新数据。',
     beats: {
-      start: 'capture-a 是 owner，负责执行 DDL；capture-b 负责写入数据，其进度上报将会变慢。',
+      start: 'capture-a 是 owner，负责执行 DDL。capture-b 写入数据，其进度上报稍后会变慢。',
       truncated: 'MySQL 已执行 TRUNCATE。owner 先保存推进后的 barrier，再放行后续数据。',
       resigns: '新数据已写入 MySQL，checkpoint 仍停在 TRUNCATE。新 owner 读取 barrier，不再重复执行。',
       drained: '流水表只被清空一次，之后的数据完整。',

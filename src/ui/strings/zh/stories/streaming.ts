@@ -53,14 +53,14 @@ export const STREAMING = {
     },
   },
   'ckpt-two-databases': {
-    english: '9ddbb380',
+    english: '3c462ee7',
     title: '数据库之间的故障隔离',
     shows:
       '与 RisingWave 一样，每个数据库有独立的 checkpoint。“bank” 的一个计算节点宕机时，“audit” 不受影响。关闭隔离后，同样的故障会让两者都停止。',
     beats: {
       start: '数据库 “bank” 和 “audit” 消费同一个 changefeed，barrier 和 checkpoint 各自独立。',
       kill: '“levels” 所在的计算节点宕机。“bank” 整体重启，“audit” 照常运行。',
-      back: '节点恢复，“bank” 从已提交的位点继续消费。',
+      back: '节点恢复。退避结束后，“bank” 从已提交的位点继续消费。',
       off: '关闭隔离后同一节点再次宕机。“audit” 虽然没有视图在该节点上，也停止了。',
       again: '节点恢复，两个数据库都追上进度。',
     },
@@ -133,8 +133,8 @@ export const STREAMING = {
     },
   },
   'nemesis-streaming': {
-    english: 'e59a5a66',
-    title: '四种 checkpoint 粒度的随机故障测试',
+    english: '51eb5bba',
+    title: '演练场：四种 checkpoint 粒度',
     shows:
       '4 个流处理集群各用一种 checkpoint 粒度，消费同一个 changefeed。用 sweep --nemesis 运行时，会随机创建、删除、减慢和查询视图，并让 actor、上传、提交、链路和进程出错。除非日志已被清理，所有视图最终都必须追上进度。',
     beats: {

@@ -41,10 +41,10 @@ export const TARGETS = {
     },
   },
   'three-streams': {
-    english: '5a01624',
+    english: '24cde396',
     title: '三路数据流，一个顺序',
     shows:
-      'capture 从 3 个 Region 的数据流中还原完整的事务。每一行都要在 sorter 中等到最小的 resolved ts 越过，因此一个 Region 延迟就会拖慢全部数据。',
+      'capture 从 3 个 Region 的数据流中还原完整的事务。每一行都要在 sorter 中等到最小的 resolved ts 越过，因此一个 Region 延迟就会拖慢全部数据。TiCDC 只保证单表内的事务完整，且须像这里一样设置 transaction-atomicity=table。',
     beats: {
       start: '一笔转账修改两行。每个 Region 各自发送自己的行和 resolved ts。',
       leave: '水位线越过一笔转账时，相关的行都已到齐，一起转成 SQL 发往下游。',

@@ -2,8 +2,8 @@ import type { SomeStories } from './words.ts';
 
 export const TROUBLE = {
   'nemesis-tikv': {
-    english: 'd00b064e',
-    title: 'TiKV 与 CDC 的随机故障测试',
+    english: 'c043ca86',
+    title: '演练场：TiKV 与 CDC',
     shows:
       '在 4 个 store 上运行 RawKV 操作和事务。用 sweep --nemesis 运行时，每个种子都会随机注入分裂、合并、迁移、宕机、断网和卡顿，再全部恢复。最终上下游必须一致，总额不变。下游会拒绝租约失效的 capture（R-FENCE）；TiKV-CDC 没有这条规则，在某些种子下会出错。',
     beats: {

@@ -15,7 +15,7 @@ export const TXN = {
     },
   },
   'txn-follow': {
-    english: '18505169',
+    english: '152aa735',
     title: '一个事务：从 BEGIN 到 MySQL',
     shows:
       '按 TiDB 的默认配置，转账在 leader 内存中锁住两行，经一轮 Raft 即可提交。第二笔转账需要等锁，第三笔只涉及一个 Region，使用一阶段提交。',
@@ -26,12 +26,14 @@ export const TXN = {
       committed: '两个 prewrite 都已写入多数派，转账即告提交。待各 Region 的水位越过后才会同步到 MySQL。',
       repeated: '“rent” 用更新的时间戳重试语句，因此是在 “pay” 的结果上累加。',
       'on-its-way': 'capture 已收到 “pay” 的变更，等水位越过其 commit ts 后写入 MySQL。',
+      arrived: '水位已越过，“pay” 和 “rent” 都已写入 MySQL。',
+      tip: '第三笔转账 “tip” 锁住账户 0 和 1。',
       'one-phase': '“tip” 只涉及一个 Region，一条日志即可提交，不会有锁卡住水位。',
       drained: '3 笔转账都已同步到 MySQL。',
     },
   },
   'txn-long-or-large': {
-    english: '63382376',
+    english: '81bfc7',
     title: '长事务与大事务',
     shows:
       '长事务和大事务，哪个会造成同步延迟？长事务不会，因为悲观锁不阻止 resolved ts 推进。大事务则从第一次 prewrite 到最后一次提交都会卡住 resolved ts，之后 sink 才能写入；这一步在这里几乎不耗时，实际可能需要几分钟。本例中 250 批数据逐批发送，可用区之间延迟 7 ms。',
@@ -42,6 +44,7 @@ export const TXN = {
       held: '长事务不影响水位，大事务却卡住了 Region 2，整个 changefeed 随之等待。',
       asked: 'capture 检查这些锁，发现事务仍在运行，只能等待。换一个 capture 也一样。',
       committed: '“large” 已提交。最后一把锁释放后水位上升，changefeed 追上进度。',
+      'caught-up': 'changefeed 已追上进度，无需等待 “long”。',
       drained: '“long” 持续 12 秒，没有造成延迟。“large” 造成的延迟一直持续到提交完成、sink 写完为止。',
     },
   },
@@ -60,21 +63,26 @@ export const TXN = {
     },
   },
   'txn-locks-move': {
-    english: '7ce9697a',
+    english: '181f10da',
     title: '分裂、迁移和合并时保留锁',
     shows:
       '事务的锁只存在于 leader 内存中。分裂时锁交给新 Region；迁移 leader 或合并之前，leader 会先把锁写入 Raft 日志。',
     beats: {
       start: '“holder” 将锁住 4 行。心跳会把第一把锁（primary）写入日志，其余的只在内存中。',
       split: 'Region 2 分裂，账户 5 的锁随 key 进入同一 store 上的新 Region。',
+      'split-done': '新 Region 选出了 leader，锁仍然在。',
       transfer: '其他 store 看不到内存中的锁，因此 leader 迁移前先 propose 账户 9 的锁。',
+      transferred: 'store 1 成为 Region 3 的 leader，并从日志中得到了这把锁。',
       merge: 'Region 2 即将被合并，先 propose 账户 7 的锁。',
+      merged: 'Region 3 接管了账户 7 和上面的锁。',
       waiters: '另外 3 个事务请求这 3 行，都需要等锁。',
+      released: '“holder” 提交并释放所有的锁。',
+      served: '等锁的 3 个事务也已提交。',
       drained: '直到 “holder” 提交，这些事务才获得锁。',
     },
   },
   'txn-lock-lost': {
-    english: '923388e',
+    english: 'fa5bf4d4',
     title: '宕机丢锁，但不丢更新',
     shows:
       'store 宕机，内存中的两把悲观锁丢失。第一行没有被其他事务修改，仍可提交；第二行已被修改，事务报 PessimisticLockNotFound。',
@@ -82,19 +90,24 @@ export const TXN = {
       start: '“lucky” 将锁住账户 4，“late” 将锁住账户 6。两把锁都只在 store 2 的内存中。',
       lost: 'store 2 宕机，两把锁丢失，事务对此并不知情。',
       overtaken: '新 leader 上没有锁，“other” 成功向账户 6 转账。',
+      lucky: '“lucky” 尝试提交。',
       amended: '“lucky” 开始后账户 4 未被修改，因此丢了锁也能提交。',
+      late: '“late” 尝试提交，但 “other” 已向同一账户转过账。',
       failed: '“late” 会覆盖那笔转账，因此 prewrite 报 PessimisticLockNotFound。',
       drained: '一个事务失败，但没有丢失更新。',
     },
   },
   'txn-large-sink': {
-    english: 'cf828f8b',
+    english: 'bfa6951d',
     title: '大事务：拆分还是整体写入',
     shows:
       '一个 3 MB 的事务同步到两个数据库。sink 默认按 256 KiB 拆分，因此在第一个库中可能查到半个事务。TiCDC 借此并行写入，降低延迟和内存占用；这里数据库写行不耗时，所以看不出收益。第二个库设置了 transaction-atomicity=table，事务整体写入。',
     beats: {
       start: '两个 changefeed 同步同一张表。“large” 将改写 200 行，每行 16 KiB。',
-      committed: '“large” 已提交。写入 mysql-1 时按 256 KiB 拆分，写入 mysql-2 时是一个事务。',
+      begun: '“large” 锁住这些行，并发出 prewrite。',
+      committed: '“large” 已提交，等水位越过后由 capture 发往下游。',
+      pieces: '写入 mysql-1 时按 256 KiB 拆分，写入 mysql-2 时是一个事务。',
+      arrived: '最后一部分也已写入。',
       drained: '两个库的数据已一致。只有在 mysql-1 上曾可能查到不完整的 “large”。',
     },
   },

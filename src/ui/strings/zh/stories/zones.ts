@@ -14,14 +14,14 @@ export const ZONES = {
     },
   },
   'fr-2-2-1': {
-    english: '62a6870b',
+    english: '9d38d3b4',
     title: '三可用区五副本',
     shows:
       '可用区 1、2 各有 2 个 voter，可用区 3 有 1 个。leader 在可用区 1 时，跨区发送从 3 份减为 2 份；同区 2 个副本加上最快的远端副本即构成多数派，提交延迟不变。leader 在可用区 3 时，则从 4 份减为 2 份。',
     beats: {
       start: '5 个副本按 2 + 2 + 1 分布，leader 在 store 1 上。',
       relayed: '有 2 个副本的远端可用区由其中一个转发，只有 1 个副本的则由 leader 直接发送。',
-      moved: 'leader 迁到可用区 3，另外两个可用区都有了 agent。',
+      moved: 'leader 已迁到可用区 3，因此另外两个可用区各有一个 agent。',
     },
   },
   'fr-agent-crash': {
@@ -36,14 +36,14 @@ export const ZONES = {
     },
   },
   'fr-agent-partition': {
-    english: 'f7a65eef',
+    english: '7c6fc6ac',
     title: 'agent 被网络隔离',
     shows:
       'leader 与 store 3 之间的链路静默丢包。leader 仍让 store 3 转发，正常的 store 4 因此收不到日志，只能靠每次心跳补齐，直到 leader 放弃 store 3。这是提案中的设计；设置 config.replication.afterMiss=direct 后，首次出现缺口就改为直接发送。',
     beats: {
       start: 'store 3 接收发往可用区 2 的日志，并转发给 store 4。',
       cut: 'store 1 与 3 之间的链路断开。store 4 与 leader 连接正常，但日志要经 store 3 转发，每次都要等心跳才能补齐。',
-      healed: '链路恢复，该可用区又只需一份日志。',
+      healed: '链路恢复。等 store 3 追上进度，该可用区又只需一份数据。',
     },
   },
   'fr-async-fetch': {
@@ -93,8 +93,8 @@ export const ZONES = {
     },
   },
   'fr-trouble': {
-    english: '24273148',
-    title: 'Follower Replication 的随机故障测试',
+    english: '96b5b2a8',
+    title: '演练场：Follower Replication',
     shows:
       '3 个可用区共 5 个 voter 和 1 个 learner。日志保留得很少，宕机过的副本需要从同区获取快照。用 sweep --nemesis 运行时，agent 会宕机、被隔离或被标错 label，最终所有副本的日志和数据必须一致。',
     beats: {
