@@ -44,9 +44,12 @@ export function setPaths(scenario: ScenarioDoc, assignments: readonly string[]):
 function assign(root: MutableObject, assignment: string): string | null {
   const equals = assignment.indexOf('=');
   const pathSource = assignment.slice(0, Math.max(equals, 0)).trim();
-  if (equals < 0 || pathSource === '')
+  if (pathSource === '')
     return `expected path=value such as workload.threads=400, got ${JSON.stringify(assignment)}`;
-  const steps = stepsOf(pathSource);
+  return assignAt(root, stepsOf(pathSource), assignment.slice(equals + 1));
+}
+
+function assignAt(root: MutableObject, steps: readonly string[], text: string): string | null {
   const path: (string | number)[] = [];
   let parent: Mutable = root;
   let shape: Shape | undefined = SCENARIO_SCHEMA;
@@ -64,7 +67,7 @@ function assign(root: MutableObject, assignment: string): string | null {
       const item: Mutable | undefined = parent[index];
       if (item === undefined)
         return `${pathText(path)}: expected an index below ${parent.length}, got ${step}`;
-      if (last) parent[index] = readValue(assignment.slice(equals + 1), item, step);
+      if (last) parent[index] = readValue(text, item, step);
       else parent = item;
       shape = inner(shape)?.item;
       path.push(index);
@@ -78,14 +81,9 @@ function assign(root: MutableObject, assignment: string): string | null {
     if (shape === undefined && !Object.hasOwn(parent, step))
       return unknownPath(root, [...fields.keys()], path, step);
     if (step === 'sink' && !last)
-      return assignInSink(
-        parent,
-        pathText([...path, step]),
-        steps.slice(i + 1).join('.'),
-        assignment.slice(equals + 1),
-      );
+      return assignInSink(parent, pathText([...path, step]), steps.slice(i + 1).join('.'), text);
     const current: Mutable = parent[step] ?? emptyOf(shape);
-    parent[step] = last ? readValue(assignment.slice(equals + 1), current, step) : current;
+    parent[step] = last ? readValue(text, current, step) : current;
     parent = current;
     path.push(step);
   }
