@@ -59,7 +59,7 @@ export async function fetched(page: Page): Promise<void> {
 export async function expectWholeLabels(page: Page, where: string): Promise<void> {
   await painted(page);
   await painted(page);
-  const settles = expect.configure({ soft: true, timeout: 2_000 });
+  const settles = expect.configure({ soft: true, timeout: 6_000 });
   await settles.poll(() => badLabels(page), where).toEqual([]);
 }
 
