@@ -198,7 +198,7 @@ describe('run', () => {
     );
     expect([code, out]).toEqual([2, '']);
     expect(err).toBe(
-      'raftide: impossible at 1.000 s: mergeRegion region=3 target=6: Region 3 has no leader\n',
+      'raftide: impossible at 1.000 s: mergeRegion region=3 target=6: PD has not heard from a leader of Region 3\n',
     );
   });
 
@@ -208,7 +208,7 @@ describe('run', () => {
     });
     expect([code, err]).toEqual([
       0,
-      "note: the story's step mergeRegion region=3 was not possible: Region 3 has no leader\n",
+      "note: the story's step mergeRegion region=3 was not possible: PD has not heard from a leader of Region 3\n",
     ]);
   });
 

@@ -17,4 +17,5 @@ export const EXPLANATIONS: {
   'quorum.answered': 'record',
   'raft.agent-changed': 'record',
   'txn.committed': ['protocol'],
+  'workload.loaded': 'record',
 };

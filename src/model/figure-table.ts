@@ -60,7 +60,7 @@ const fromUs = (of: Measure<number | null | undefined>) =>
 
 /** Every figure that is shown of a stretch of a run. One that was not measured is null. */
 export const FIGURES = {
-  /** Answered reads and writes, up to the last answer. */
+  /** Answered reads and writes, after YCSB's load and up to the last answer. */
   opsPerS: count(({ observed }) => {
     const { count: answered = 0, from = 0, to = 0 } = observed?.operations ?? {};
     return to > from ? (answered * US_PER_S) / (to - from) : null;

@@ -52,7 +52,7 @@ export interface Report {
   readonly unanswered: Quantiles | null;
   /** Each one's lag at the end; the lags above are of whichever was furthest behind. */
   readonly changefeeds: readonly { readonly id: string; readonly checkpointLagMs: number | null }[];
-  /** Acknowledged operations of clients per second, from the first that began to the last that ended. */
+  /** Acknowledged operations of clients per second, from the first that began, or the end of YCSB's load, to the last that ended. */
   readonly throughput: {
     readonly seconds: number;
     readonly opsPerS: number;

@@ -36,6 +36,8 @@ export interface Work {
  * records. What is durable is what `afterCrash()` keeps.
  */
 export interface Actor {
+  /** Writes that arrive during an fsync share the next one. Without it, each `ctx.write` has its own. */
+  readonly groupCommit?: true;
   /** The process begins to run: first start, or restart after a crash. */
   start(ctx: Context): void;
   receive(from: ProcessId, message: Message, ctx: Context): void;

@@ -26,6 +26,26 @@ test('disk and lanes are mailboxes: in order, one at a time, independent of each
   expect((moments[1] ?? 0) - (moments[0] ?? 0)).toBeGreaterThanOrEqual(300);
 });
 
+test('with group commit, writes that arrive during an fsync share the next one, and a crash loses them together', () => {
+  const world = toyWorld(1);
+  runTo(world, 0);
+  Object.assign(toy(world, 'a'), { groupCommit: true });
+  const write = (...numbers: number[]) =>
+    world.external(() => numbers.forEach((n) => world.write(world.process('a'), numbered(n), 100)));
+  world.external(() => world.beginFault('slow', [{ type: 'disk-slow', process: 'a', addUs: 100 * MS }]));
+  write(1, 2, 3);
+  runTo(world, 150 * MS);
+  expect(toy(world, 'a').durable).toEqual([1]);
+  write(4, 5);
+  runTo(world, 250 * MS);
+  expect(toy(world, 'a').durable).toEqual([1, 2, 3]);
+  world.external(() => world.kill('a'));
+  world.external(() => world.restart('a'));
+  write(6);
+  runTo(world, S);
+  expect(toy(world, 'a').durable).toEqual([1, 2, 3, 6]);
+});
+
 test('a stalled disk completes nothing until it is healed, then goes on in order', () => {
   const world = toyWorld(1);
   runTo(world, 0);

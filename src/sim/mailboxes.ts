@@ -23,7 +23,9 @@ export function serve(world: World, process: Process, lane: string | null): void
     const { fsyncUs, fsyncJitterUs, bytesPerS } = world.config.disk;
     const extra = world.conditions.disk(process.id) ?? 0;
     const tail = exponential(world.stream(process, 'kernel/disk'), fsyncJitterUs);
-    cost = fsyncUs + tail + Math.ceil((first.cost * 1_000_000) / bytesPerS) + extra;
+    if (process.actor.groupCommit) mailbox.batched = mailbox.depth - 1;
+    const bytes = mailbox.batched > 0 ? mailbox.totalCost : first.cost;
+    cost = fsyncUs + tail + Math.ceil((bytes * 1_000_000) / bytesPerS) + extra;
     process.fsyncUs = cost;
   } else if (mailbox.batched > 0) {
     mailbox.batched--;
@@ -41,10 +43,12 @@ export function onDiskDone(world: World, process: Process, item: LocalItem, ctx:
     process.held.push(item);
     return;
   }
-  const work = process.disk.shift();
-  process.disk.busy = false;
+  const { disk } = process;
+  const group = [disk.shift()];
+  for (; disk.batched > 0; disk.batched--) group.push(disk.shift());
+  disk.busy = false;
   serve(world, process, null);
-  process.actor.written(work, ctx);
+  for (const work of group) process.actor.written(work, ctx);
 }
 
 /** A lane is through with what it had in service; while it stands still, that is held, or set aside for its tag. */

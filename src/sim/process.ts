@@ -30,7 +30,7 @@ export class Mailbox {
   private aside: MailboxEntry[] = [];
   /** True while a queue item of the world stands for the work at the head. */
   busy = false;
-  /** How many of the waiting entries share a delay that a slow lane has already taken. */
+  /** How many of the waiting entries share the fsync under way, or a delay that a slow lane has already taken. */
   batched = 0;
 
   /** All that is not handled, set aside or not. */
@@ -41,6 +41,11 @@ export class Mailbox {
   /** Set aside: its tag stands still. */
   get asideDepth(): number {
     return this.aside.length;
+  }
+
+  /** Of all entries in the queue. */
+  get totalCost(): number {
+    return this.queue.slice(this.head).reduce((sum, { cost }) => sum + cost, 0);
   }
 
   push(work: Work, cost: number, tag = ''): void {

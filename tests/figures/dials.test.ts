@@ -30,7 +30,7 @@ const ARITHMETIC: Readonly<Record<DialId, (value: number) => Bounds>> = {
     ['hlc', 'writeP50Ms', 3, 3.5],
     ['baseline', 'writeP50Ms', 3 + roundTrip, 4 + 2 * roundTrip],
     ['own', 'medianLagMs', 1_000, 1_300],
-    ['baseline', 'medianLagMs', 700, 1_000],
+    ['baseline', 'medianLagMs', 400, 750],
   ],
   'capture-joins': (lease) => [
     ['own', 'worstLagMs', (2 / 3) * lease + 1_000, lease + 2_300],

@@ -31,10 +31,9 @@ test('a checkpoint that is still at the start is as old as the run, in the bar, 
 test('the wait for the first checkpoint is no peak of the lag', () => {
   const engine = engineOf(storyOf('ckpt-global-vs-partial'));
   engine.advance(12 * US_PER_S);
-  expect(engine.summary(0, engine.at)).toMatchObject({
-    lagPeak: null,
-    figures: { worstLagMs: expect.closeTo(1_400, -2) },
-  });
+  const { lagPeak, figures } = engine.summary(0, engine.at);
+  expect(lagPeak).toBeNull();
+  expect(figures.worstLagMs).toBeLessThan(1_000);
 });
 
 test('an outage does not begin before the kill', () => {

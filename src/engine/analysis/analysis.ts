@@ -265,6 +265,9 @@ export class Analysis {
         if (this.totals.beganAt < 0) this.totals.beganAt = at;
         if (event.kind === 'txn.begun') this.reading.set(event.request, at);
         return;
+      case 'workload.loaded':
+        this.totals.onLoaded(at);
+        return;
       case 'txn.read':
         this.onTxnRead(event, at);
         return;

@@ -24,6 +24,9 @@ import type { Present } from './present.ts';
 import { ofRequest, ofWriting } from './region.ts';
 import { isRangeLate, ofRanges } from './resolved-ts.ts';
 
+/** The owner adds a span in three steps: prepare, commit and replicate. */
+const SCHEDULING_TICKS = 3;
+
 /** Why a changefeed with this lag waits; null if it is on time, and nothing on its path has stopped. */
 export function changefeedCause(id: ChangefeedId, lagUs: number, at: Present): Cause | null {
   const { world, run } = at;
@@ -38,6 +41,13 @@ export function changefeedCause(id: ChangefeedId, lagUs: number, at: Present): C
   if (!isLate && !at.isDisturbed) return null;
   const found = ofChangefeed(id, at);
   return isLate || isStop(found) ? causeOf(found, position?.movedAt ?? askedAt) : null;
+}
+
+/** Of a changefeed that has waited at its start ts since time 0: whether that is longer than usual, or its path has stopped. */
+export function isStartDelayed(id: ChangefeedId, at: Present): boolean {
+  const { now } = at.world;
+  const usualUs = lateUsOf(id, at) + SCHEDULING_TICKS * at.run.scenario.config.ticdc.ownerTickUs;
+  return now > usualUs || changefeedCause(id, now, at) !== null;
 }
 
 export function lateUsOf(id: ChangefeedId, at: Present): number {

@@ -20,10 +20,16 @@ const START_STEPS = 3;
 
 /** A longer stretch is sampled less often. */
 const SAMPLES_MAX = 4_096;
+/** The first checkpoints stay at the start ts, or at a barrier just above it: at most so far into the run. */
+const START_TS_US = 100 * US_PER_MS;
 
 /** Every step of a checkpoint, a view or a recovery point. Between steps its age grows with the time, so it is known at any moment. */
 export class AgeLog {
-  constructor(private steps: Step[] = []) {}
+  constructor(
+    private steps: Step[] = [],
+    /** When its start was first seen to be late, or held up by a failure. */
+    private delayedAt: SimTime = Infinity,
+  ) {}
 
   /** Nothing is noted where the age has only grown. A jump of PD's clock is a step too. */
   note(at: SimTime, reached: Reached | null): void {
@@ -62,6 +68,24 @@ export class AgeLog {
     return end - last.at > last.at - first.at;
   }
 
+  /** It has existed since the run began, is still at its start ts, and nothing has delayed it so far. */
+  get isStartingOnTime(): boolean {
+    return this.delayedAt === Infinity && this.steps[0]?.at === 0 && !this.steps.some(hasLeftStart);
+  }
+
+  noteDelayedStart(at: SimTime): void {
+    this.delayedAt = at;
+  }
+
+  /** Without the wait with which every run begins. The wait stays if it was delayed, or if no whole period has followed it by `to`. */
+  withoutUsualStart(to: SimTime): AgeLog {
+    const { steps } = this;
+    if (this.delayedAt !== Infinity || steps[0]?.at !== 0) return this;
+    const first = steps.findIndex(hasLeftStart);
+    const next = steps[first + 1];
+    return first >= 0 && next?.checkpoint && next.at <= to ? new AgeLog(steps.slice(first)) : this;
+  }
+
   /** Null before it exists, and after its end. */
   ageAt(at: SimTime): number | null {
     const checkpoint = this.steps[this.indexAt(at)]?.checkpoint ?? null;
@@ -70,8 +94,13 @@ export class AgeLog {
 
   worst(from: SimTime, to: SimTime): number | null {
     if (from > to) return null;
-    const peaks = this.curve(from, to)?.points.filter(({ at }) => at > from) ?? [];
-    return greatest([this.ageAt(to), ...peaks.map(({ us }) => us)]);
+    return greatest([this.ageAt(to), ...this.peaks(from, to)]);
+  }
+
+  /** The median of its ages just before each step. */
+  medianPeak(from: SimTime, to: SimTime): number | null {
+    const peaks = this.peaks(from, to).sort((a, b) => a - b);
+    return peaks[Math.floor(peaks.length / 2)] ?? null;
   }
 
   /** It also has the last point before `from`, so that it enters a chart from the side. Null if it did not exist yet. */
@@ -90,7 +119,14 @@ export class AgeLog {
 
   /** A log of its own with the steps up to a moment. */
   upTo(at: SimTime): AgeLog {
-    return new AgeLog(this.steps.slice(0, this.indexAt(at) + 1));
+    return new AgeLog(
+      this.steps.slice(0, this.indexAt(at) + 1),
+      this.delayedAt <= at ? this.delayedAt : Infinity,
+    );
+  }
+
+  private peaks(from: SimTime, to: SimTime): number[] {
+    return this.curve(from, to)?.points.flatMap(({ at, us }) => (at > from ? us : [])) ?? [];
   }
 
   private indexAt(at: SimTime): number {
@@ -123,6 +159,10 @@ export function samplesOf(logs: readonly AgeLog[], from: SimTime, to: SimTime): 
 
 export function greatest(values: readonly (number | null)[]): number | null {
   return values.reduce((most, each) => (each === null ? most : Math.max(each, most ?? each)), null);
+}
+
+function hasLeftStart({ at, checkpoint }: Step): boolean {
+  return checkpoint !== null && at - checkpoint.ageUs > START_TS_US;
 }
 
 function grownTo(now: SimTime, { at, ageUs }: Checkpoint): number {

@@ -6,6 +6,8 @@ import type { LagCurve } from '../../model/journal.ts';
 import type { ViewName } from '../../model/streaming/spec.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
+import { isStartDelayed } from '../causes/changefeed.ts';
+import { Present } from '../causes/present.ts';
 import { changefeedLags, viewLags } from '../outcome/delivery.ts';
 import { crossZoneBytesOf } from '../run/rates.ts';
 import type { Run } from '../run/run.ts';
@@ -86,6 +88,10 @@ export class Meter {
   sample(run: Run): void {
     this.totals.push(totalsOf(run, this.totals.at(-1)));
     this.noteLags(run);
+    const { now } = run.world;
+    for (const [id, log] of this.changefeeds)
+      if (log.isStartingOnTime && log.ageAt(now) !== null && isStartDelayed(id, new Present(run)))
+        log.noteDelayedStart(now);
   }
 
   /** Forgets everything beyond the moment of a run. */
@@ -114,7 +120,7 @@ export class Meter {
       withoutServiceUs: after.withoutServiceUs - before.withoutServiceUs,
       waitingUs: after.waitingUs - before.waitingUs,
       crossZoneBytes: sent.crossZoneBytes - this.totalsAt(firstAnswerAt).crossZoneBytes,
-      lag: ageOf([...this.changefeeds.values()], from, to),
+      lag: ageOf([...this.measuredLags(from, to).values()], from, to),
       sessionsLost: hasCaptures ? this.eventsOf('capture.session-lost', from, to).length : null,
       views: null,
       observed: null,
@@ -126,7 +132,7 @@ export class Meter {
     return {
       ...measure(this.stretch(run, from, to)),
       at: to,
-      lags: [...this.changefeeds, ...this.views].flatMap(([id, log]) => {
+      lags: [...this.measuredLags(from, to), ...this.views].flatMap(([id, log]) => {
         const worstUs = log.worst(from, to);
         return worstUs === null ? [] : { id, us: log.ageAt(to) ?? 0, worstUs };
       }),
@@ -137,6 +143,12 @@ export class Meter {
         views: this.restarted(id, from, to).length,
       })),
     };
+  }
+
+  /** A stretch from time 0 leaves out the usual start. One from a command keeps it, so that its worst lag never falls. */
+  measuredLags(from: SimTime, to: SimTime): ReadonlyMap<string, AgeLog> {
+    if (from > 0) return this.changefeeds;
+    return new Map([...this.changefeeds].map(([id, log]) => [id, log.withoutUsualStart(to)]));
   }
 
   curves(from: SimTime, to: SimTime): LagCurve[] {

@@ -45,13 +45,16 @@ export function summaryOf(recorded: Recorded, from: SimTime, until: SimTime): Su
 
 function observedIn({ run, analysis }: Recorded, lag: Age, from: SimTime, to: SimTime): Stretch['observed'] {
   const { answers, carried, replicated } = analysis.observations;
-  const answered = answers.between(from, to);
+  const { beganAt, load } = analysis.totals;
+  // The load's last answer may have the very moment at which the mix begins.
+  const countedFrom = Math.max(from, load !== null && load.endedAt < to ? load.endedAt + 1 : beganAt);
+  const answered = answers.between(countedFrom, to);
   const recovery = run.witness?.standing(run).recovery ?? null;
   const isPrepared = run.scenario.cluster.changefeeds.some(hasPrecautions);
   return {
     operations: {
       count: answered.sketch.count,
-      from: Math.max(from, analysis.totals.beganAt),
+      from: countedFrom,
       to: answered.to,
     },
     cdc: carried.between(from, to).sketch,
@@ -93,9 +96,12 @@ function streamsOf({ run, meter }: Recorded, stretch: Stretch, from: SimTime, to
 }
 
 function peakOf(meter: Meter, { medianUs, worstUs }: Age, from: SimTime, to: SimTime): LagPeak | null {
-  // A healthy lag is a sawtooth, whose teeth reach up to twice its median.
-  if (medianUs === null || worstUs === null || worstUs <= 2 * medianUs + LAG_MIN_US) return null;
-  const samples = samplesOf([...meter.changefeeds.values()], from, to);
+  if (medianUs === null || worstUs === null) return null;
+  // A healthy lag is a sawtooth, whose teeth reach up to twice its median. A long stall raises the median, but is only one tooth.
+  const logs = [...meter.measuredLags(from, to).values()];
+  const usualUs = Math.min(medianUs, greatest(logs.map((log) => log.medianPeak(from, to))) ?? Infinity);
+  if (worstUs <= 2 * usualUs + LAG_MIN_US) return null;
+  const samples = samplesOf(logs, from, to);
   const peak = samples.reduce((a, b) => (b.us > a.us ? b : a));
   // The wait for the first checkpoint is how every run begins.
   if (peak.us === peak.at) return null;

@@ -1,6 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { US_PER_S } from '../../model/time.ts';
 import { physicalMs } from '../../model/ts.ts';
+import { withoutTimestampCache } from '../../scenario/document/baselines.ts';
+import { CATALOGUE } from '../../scenario/library/catalogue.ts';
 import { played } from '../outcome/testing.ts';
 import { storyOf } from '../testing.ts';
 import type { Incident } from './testing.ts';
@@ -86,3 +88,12 @@ describe('stores without a cache', () => {
     expect(engine.report().downstream).toMatchObject({ equal: true });
   });
 });
+
+test.each(CATALOGUE.map(({ id }) => id).filter((id) => id.startsWith('rawkv-case-')))(
+  '%s needs no safe interval where each write asks PD @full',
+  (id) => {
+    const engine = played(withoutTimestampCache(storyOf(id)));
+    expect(engine.violations).toEqual([]);
+    expect(engine.report().outcome.result).toBe('ok');
+  },
+);

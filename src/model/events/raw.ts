@@ -81,6 +81,8 @@ export type RawEvent =
   | { kind: 'client.retried'; client: ProcessId; request: number; error: Failure; attempt: number }
   /** Every operation of the workload ended; `ts` is a TSO taken afterwards. */
   | { kind: 'workload.finished'; client: ProcessId; workload: string; ts: Ts }
+  /** YCSB has written each record once, and its mix begins. */
+  | { kind: 'workload.loaded'; client: ProcessId; workload: string }
   /** A continued run has started a finished workload again. */
   | { kind: 'workload.resumed'; client: ProcessId; workload: string }
   /**

@@ -220,7 +220,7 @@ export const refusalWords: WordsFor<RefusalSentences & ExpectationSentences> = {
   'no.merge-into-itself': (region) => `Region ${region} cannot be merged into itself`,
   'no.adjacent-regions': (region, target) => `Regions ${region} and ${target} are not adjacent`,
   'no.learners': (region) => `Region ${region} has a learner: only Regions without learners can be merged`,
-  'no.leader': (region) => `Region ${region} has no leader`,
+  'no.leader': (region) => `PD has not heard from a leader of Region ${region}`,
   'no.leader-running': (region, process, health) => `Region ${region} has no leader: ${process} is ${health}`,
   'no.key-in-region': (key, region, startKey, endKey) =>
     `key ${JSON.stringify(key)} is not inside Region ${region} (${startKey} … ${endKey})`,

@@ -78,7 +78,8 @@ export const restWords: WordsFor<RestSentences> = {
   'rest.no-hot-region': 'no Region is hot',
   'rest.hot-even': 'no transfer would bring the loads of two stores closer to each other',
 
-  'rest.no-leader': (region) => `Region ${region} has no leader: PD can change only Regions that have one`,
+  'rest.no-leader': (region) =>
+    `PD has not heard from a leader of Region ${region}, and can change a Region only through its leader`,
   'rest.joint-state': (region) => `Region ${region} is in a joint state`,
   'rest.learner-behind': (region, store) => `the learner of Region ${region} on store ${store} is behind`,
   'rest.store-limit': (region, store) =>

@@ -28,10 +28,17 @@ export function withoutCdc(scenario: ScenarioDoc): ScenarioDoc {
   };
 }
 
-/** Each raw write asks PD for its timestamp, which is what the design avoids. */
+/** Each raw write asks PD for its timestamp, which is what the design avoids. Only a cache needs the safe interval, so that goes too. */
 export function withoutTimestampCache(scenario: ScenarioDoc): ScenarioDoc {
   const { config } = scenario;
-  return { ...scenario, config: { ...config, causalTs: { ...config.causalTs, cache: false } } };
+  return {
+    ...scenario,
+    config: {
+      ...config,
+      causalTs: { ...config.causalTs, cache: false },
+      ticdc: { ...config.ticdc, safeIntervalUs: 0 },
+    },
+  };
 }
 
 /** Null if no command stops a capture. */

@@ -40,6 +40,7 @@ type Topic = readonly SharedLog<QueueRecord>[];
  *     produce ──▶ disk ──▶ appended to its partition ──▶ answer          fetch ──▶ what lies behind an offset
  */
 export class BrokerActor implements Actor {
+  readonly groupCommit = true;
   private topics = new Map<string, Topic>();
   /** The newest one of each topic; every partition gets it. */
   private watermarks = new Map<string, Ts>();

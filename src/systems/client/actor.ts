@@ -332,6 +332,8 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
     const workload = must(this.workloads[index], 'workload');
     workload.released = true;
     workload.meeting = 0;
+    if (workload.loadsFirst)
+      ctx.trace({ kind: 'workload.loaded', client: this.process, workload: workload.id });
     for (const slot of this.slots.ofWorkload(index)) {
       slot.dueUs = ctx.monotonicUs();
       step(slot, workload, this, ctx);

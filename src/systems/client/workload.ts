@@ -80,6 +80,11 @@ export abstract class Workload {
     return false;
   }
 
+  /** True: until its threads meet, they only load data. */
+  get loadsFirst(): boolean {
+    return false;
+  }
+
   /** Pause after all threads have met. */
   get meetingUs(): number {
     return 0;

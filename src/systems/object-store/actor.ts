@@ -25,6 +25,8 @@ interface Change extends Work {
  * the large providers since 2020.
  */
 export class ObjectStoreActor implements Actor {
+  /** A real one serves puts in parallel, so their times must not add up. */
+  readonly groupCommit = true;
   /** Everything that was ever put; a path knows the place of what is there now. */
   private bodies: SharedLog<string> = SharedLog.empty<string>();
   private places = new Map<string, number>();

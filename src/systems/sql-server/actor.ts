@@ -56,6 +56,7 @@ export interface CommittedTxn {
  * can be brought to the same state.
  */
 export class SqlServerActor implements Actor {
+  readonly groupCommit = true;
   private tables: SqlTables;
   /** Schema changes in the order of their arrival. Each waits for the earlier ones of its table; rows do not. */
   private jobs: readonly Job[] = [];

@@ -20,6 +20,8 @@ export const rawLines: LinesFor<RawEvent['kind']> = {
   'client.retried': ({ client, request, attempt, error }) =>
     `${client} retries request ${request}, attempt ${attempt}: ${error}`,
   'workload.resumed': ({ client, workload }) => `${client} resumes the workload “${workload}”`,
+  'workload.loaded': ({ client, workload }) =>
+    `${client} has loaded the records of the workload “${workload}”`,
   'workload.finished': ({ client, workload, ts }) =>
     `${client} has finished the workload “${workload}” at ${formatTs(ts)}`,
   'raw.proposed': ({ region, store, value, key, ts, index, term }) =>

@@ -69,6 +69,10 @@ export class YcsbWorkload extends Workload {
     return operations === 0 ? 0 : records + operations;
   }
 
+  override get loadsFirst(): boolean {
+    return true;
+  }
+
   get says(): WorkloadStatement {
     const { mix, threads, records, targetOpsPerS } = this.spec;
     return ['workload.ycsb', mix, threads, records, targetOpsPerS];

@@ -228,7 +228,7 @@ export class Store {
   timestamps: StoreTimestamps;
   /** Which member of PD this store talks to. */
   pd: PdMembers;
-  /** It talks to another member than before: that one must hear of this store's Regions. */
+  /** The connection to PD was lost: the next member that answers must hear of this store's Regions. */
   reportToPd = false;
   observers: RaftstoreObserver[] = [];
   /** Who finishes reads and writes that waited for a read index; attached by the actor. */

@@ -19,6 +19,7 @@ export const rawLines: LinesFor<RawEvent['kind']> = {
   'client.retried': ({ client, request, attempt, error }) =>
     `${client} 重试请求 ${request}，第 ${attempt} 次：${error}`,
   'workload.resumed': ({ client, workload }) => `${client} 恢复负载“${workload}”`,
+  'workload.loaded': ({ client, workload }) => `${client} 已写入负载“${workload}”的初始数据`,
   'workload.finished': ({ client, workload, ts }) => `${client} 在 ${formatTs(ts)} 完成负载“${workload}”`,
   'raw.proposed': ({ region, store, value, key, ts, index, term }) =>
     `Region ${region}：store ${store} 提议 ${value === null ? 'delete' : 'put'} ${key}，时间戳 ${formatTs(ts)}，任期 ${term} 的第 ${index} 条`,

@@ -27,7 +27,7 @@ export const refusalsZh: WordsFor<RefusalSentences & ExpectationSentences> = {
   'no.merge-into-itself': (region) => `Region ${region} 不能与自身合并`,
   'no.adjacent-regions': (region, target) => `Region ${region} 与 ${target} 不相邻`,
   'no.learners': (region) => `Region ${region} 带有 learner，不能合并`,
-  'no.leader': (region) => `Region ${region} 没有 leader`,
+  'no.leader': (region) => `PD 尚未收到 Region ${region} 的 leader 心跳`,
   'no.leader-running': (region, process, health) =>
     `Region ${region} 没有 leader：${process} ${HEALTH[health] ?? health}`,
   'no.key-in-region': (key, region, startKey, endKey) =>

@@ -22,7 +22,7 @@ export const restsZh: WordsFor<RestSentences> = {
   'rest.no-hot-region': '没有热点 Region',
   'rest.hot-even': '任何迁移都不会让两个 store 的负载更接近',
 
-  'rest.no-leader': (region) => `Region ${region} 没有 leader：PD 只能变更有 leader 的 Region`,
+  'rest.no-leader': (region) => `PD 尚未收到 Region ${region} 的 leader 心跳，而变更 Region 必须通过 leader`,
   'rest.joint-state': (region) => `Region ${region} 处于 Joint Consensus 状态`,
   'rest.learner-behind': (region, store) => `Region ${region} 在 store ${store} 上的 learner 落后`,
   'rest.store-limit': (region, store) =>

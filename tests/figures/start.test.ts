@@ -1,0 +1,54 @@
+import { describe, expect, test } from 'vitest';
+import { bare, changed, played } from '../../src/engine/outcome/testing.ts';
+import { storyOf } from '../../src/engine/testing.ts';
+import { US_PER_MS, US_PER_S } from '../../src/model/time.ts';
+import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
+import { measured } from '../measured.ts';
+import { recordsOf, recountWorstLagUs } from './recount.ts';
+
+/** No figure measures the start of a run by accident. */
+
+const lightBank = (script: readonly string[], ...set: string[]) =>
+  changed(bare('sql-sink', 5), script, ['workload.threads=1', ...set]);
+const worstLagMs = (scenario: ScenarioDoc) => measured(scenario).summary.figures.worstLagMs ?? NaN;
+
+function tracedMs(scenario: ScenarioDoc, fromS: number): number {
+  const { untilUs } = scenario;
+  return recountWorstLagUs(recordsOf(scenario, untilUs), 'cf-1', fromS * US_PER_S, untilUs) / US_PER_MS;
+}
+
+describe('the worst lag', () => {
+  test.each([
+    ['capture-joins', 1.5, []],
+    ['dr-undo', 1.9, []],
+    ['sql-sink', 1.5, ['0s fault id=f fault=slow-disk process=store-3 addUs=1ms']],
+  ])('of %s leaves out the usual start', (id, startedS, script) => {
+    const scenario = changed(bare(id, 4), script);
+    expect(worstLagMs(scenario)).toBeCloseTo(tracedMs(scenario, startedS), -1);
+  });
+
+  test.each([
+    ['never starts', ['0.1s kill process=mysql-1'], 4_990],
+    ['is delayed a little by a failure', ['1s pause process=etcd-1', '1.5s resume process=etcd-1'], 1_500],
+    ['starts late', ['0s fault id=f fault=slow-disk process=mysql-1 addUs=1s', '1.5s heal id=f'], 2_000],
+  ])('has the wait of a changefeed that %s', (_, script, leastMs) => {
+    expect(worstLagMs(lightBank(script))).toBeGreaterThanOrEqual(leastMs);
+  });
+
+  test('has the wait of a changefeed that is created later', () => {
+    const scenario = lightBank([], 'cluster.changefeeds.0.atUs=2s');
+    expect(worstLagMs(scenario)).toBeGreaterThan(1_000);
+  });
+
+  test('has the wait until a whole period has followed it', () => {
+    // Files are flushed at 3.6 s and 5.6 s.
+    expect(worstLagMs(bare('storage-sink', 4))).toBeGreaterThan(3_500);
+    expect(worstLagMs(bare('storage-sink', 6))).toBeLessThan(2_600);
+  });
+});
+
+test('throughput under a throttle leaves out the load of YCSB, in the figures and in the report', () => {
+  const scenario = changed(storyOf('ycsb-a'), [], ['workload.targetOpsPerS=100', 'cluster.changefeeds=[]']);
+  expect(measured(scenario).summary.figures.opsPerS).toBeCloseTo(100, -1);
+  expect(played(scenario).report().throughput?.opsPerS).toBeCloseTo(100, -1);
+});
