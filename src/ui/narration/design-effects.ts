@@ -70,13 +70,16 @@ export function heldBackWords(told: Action | undefined, frame: Frame): string | 
   const waitsForIt = ({ cause }: StreamRow['views'][number]) =>
     cause?.says[0] === 'cause.view-slow' && cause.says[1] === told.view;
   const streams = frame.streams.filter(({ id }) => id === (told.stream ?? id));
-  const isLate = streams.every(({ views }) =>
-    views.some((view) => view.name === told.view && waitsForIt(view)),
+  // Between two of its epochs, a late graph waits for their commit instead.
+  const lateGraphs = streams.map(
+    ({ views }) => views.find(({ name, cause }) => name === told.view && cause !== undefined)?.graph,
   );
-  if (!isLate) return null;
-  const counts = streams.map((stream) => ({
+  if (lateGraphs.includes(undefined) || !streams.some(({ views }) => views.some(waitsForIt))) return null;
+  const counts = streams.map((stream, i) => ({
     name: nameOf(stream, frame),
-    count: stream.views.filter((view) => view.name !== told.view && waitsForIt(view)).length,
+    count: stream.views.filter(
+      (view) => view.name !== told.view && (waitsForIt(view) || view.graph === lateGraphs[i]),
+    ).length,
   }));
   return say.designs.effects.heldBack(counts);
 }

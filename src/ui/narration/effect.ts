@@ -10,6 +10,7 @@ import { designEffectWords } from './design-effects.ts';
 import { readsTrouble } from './trouble.ts';
 import type { Topic } from './trouble.ts';
 import { usOf } from './figure-words.ts';
+import { brief } from '../strings/format.ts';
 
 /** Puts what the engine found a click to have caused into words. */
 
@@ -74,7 +75,10 @@ function gravestWords(experiment: Decided, frame: Frame, circumstances: Circumst
   if (hasEndedEarly(experiment, frame)) sentences.push(words.endedTooSoon);
   if (sentences.length > 0) return sentences.join(say.story.space);
   const [retry] = pair.retries;
-  if (retry !== undefined) return words.retried(retriedBy(pair), retry.withUs, retry.withoutUs);
+  if (retry !== undefined)
+    return brief(retry.withUs) === brief(retry.withoutUs)
+      ? words.triedAgain(retriedBy(pair))
+      : words.retried(retriedBy(pair), retry.withUs, retry.withoutUs);
   // Readers still go without, which the run's trouble tells. So it did make a difference.
   if (experiment.effects.some(isOfReader)) return isUnnoticed(pair, frame) ? words.unnoticed(null) : '';
   if (experiment.isCutShort) return words.unsettled;

@@ -28,11 +28,26 @@ export function pdTrouble(frame: Frame): string | null {
   );
 }
 
-/** What waits, why and until what; null if nothing does. `told` is the action that the sentence has just named. */
+/** What waits, why and until what; null if nothing does for long enough to be read. `told` is the action that the sentence has just named. */
 export function presentTrouble(frame: Frame, told?: Action): string | null {
   const waits = waitsOf(frame.outcome);
   if (waits.length === 0) return null;
-  return lastingTrouble(frame, told) ?? gravest(waits, frame, told);
+  const lasting = waits.filter(({ cause }) => !isPassing(cause, told));
+  return lastingTrouble(frame, told) ?? gravest(lasting, frame, told) ?? heldBackWords(told, frame);
+}
+
+/** The same for a wait that has outlasted its experiment. By then even an ordinary step is no passing matter. */
+export function overdueTrouble(frame: Frame, told: Action): string | null {
+  return presentTrouble(frame, told) ?? gravest(waitsOf(frame.outcome), frame, told);
+}
+
+/**
+ * The ordinary steps of a recovery, and a client's back-off between them, follow each other within milliseconds. The steps under the
+ * sentence and the stage show them. A slow view lasts, but the one that was just slowed has a sentence of its own.
+ */
+function isPassing({ end, says, fault }: Cause, told: Action | undefined): boolean {
+  if (says[0] === 'cause.view-slow') return told?.do === 'slowView' && told.view === says[1];
+  return says[0] === 'cause.backoff' || (end === 'step' && fault === null);
 }
 
 /** A wait that the told action has caused comes first, and needs no second mention of its root. */
@@ -44,7 +59,6 @@ function gravest(waits: readonly Wait[], frame: Frame, told: Action | undefined)
   const wait = own ?? waits[0];
   if (wait === undefined) return null;
   return (
-    (wait.cause.says[0] === 'cause.view-slow' ? heldBackWords(told, frame) : null) ??
     clientWords(wait, frame, own !== undefined) ??
     commonWords(wait, frame, own !== undefined) ??
     markNames(tellOnStage(own === undefined ? tellWait(wait) : tellEnd(wait), frame))

@@ -11,7 +11,7 @@ import type { DesignId } from '../../scenario/library/designs.ts';
 import { votersOf } from '../base/lookup.ts';
 import { withZoneNames, zoneName } from '../base/zone-name.ts';
 import { say, tell } from '../strings/index.ts';
-import { restartedWords } from './design-effects.ts';
+import { heldBackWords, restartedWords } from './design-effects.ts';
 import { nodeNumberOf } from './design-verbs/views.ts';
 import type { Decided } from './effect.ts';
 import { effectWords, isDecided, isOutlived, isView, isWorse, otherwiseWords, troublesIn } from './effect.ts';
@@ -25,7 +25,7 @@ import { messageNews } from './message-steps.ts';
 import { narrationOf } from './narration.ts';
 import { electionOf, ledBy } from './outage-steps.ts';
 import { cancellationOf } from './region-steps.ts';
-import { lastingTrouble, presentTrouble, recoveryWords } from './situation.ts';
+import { lastingTrouble, overdueTrouble, presentTrouble, recoveryWords } from './situation.ts';
 import { letsPdBalance, storeNews } from './spare-store.ts';
 import { troubleOf, withReadsTrouble } from './trouble.ts';
 import type { Topic } from './trouble.ts';
@@ -229,8 +229,7 @@ function sentenceOf(
   const closed = isClosed && isDecided(evidence.experiment) ? evidence.experiment : null;
   if (hasHappened(reply, evidence) && !isCostly(closed, frame)) return then(reply.at, reply.words);
   if (closed !== null) {
-    const waiting =
-      recovery === null && isOutlived(closed, frame) ? presentTrouble(frame, last.command) : null;
+    const waiting = recovery === null ? stillWaiting(closed, frame, last.command) : null;
     const at = closed.closedAt ?? now;
     return waiting === null
       ? then(at, closingWords(told, closed), troublesIn(closed))
@@ -239,6 +238,11 @@ function sentenceOf(
   if (lasting !== null) return then(evidence.at, lasting, PRESENT);
   const draft = meanwhile(last, recovery !== null);
   return { ...draft, words: joined(opening, draft.words) };
+}
+
+/** What goes on after the experiment has closed, and would outdate its figures at once. */
+function stillWaiting(closed: Decided, frame: Frame, command: ScenarioCommand): string | null {
+  return isOutlived(closed, frame) ? overdueTrouble(frame, command) : heldBackWords(command, frame);
 }
 
 function obstacleOf({ spec }: Episode, frame: Frame): string | null {
@@ -255,10 +259,14 @@ function isCostly(closed: Decided | null, frame: Frame): boolean {
   );
 }
 
-/** The frame has a disaster's figures only from its next sample on. */
+/** The frame has a disaster's figures, and the method of its recovery, only from its next sample on. */
 function recoveryOf(told: readonly ToldCommand[], frame: Frame): string | null {
   const hasStruck = told.some(({ command, refusal }) => command.do === 'disaster' && refusal === null);
-  return recoveryWords(frame) ?? (hasStruck ? say.story.recovery.struck : null);
+  const words = say.story.recovery;
+  const { command, refusal, reply, evidence } = must(told.at(-1), 'a command of an episode');
+  const hasBegun = command.do === 'recover' && refusal === null && !hasHappened(reply, evidence);
+  if (hasBegun && frame.recovery?.way === null) return words.recovering(words.ways[command.way]);
+  return recoveryWords(frame) ?? (hasStruck ? words.struck : null);
 }
 
 function isOfDisaster({ isMine, commands }: Episode): boolean {

@@ -1,0 +1,101 @@
+import { describe, expect, test } from 'vitest';
+import { storyOf } from '../../src/engine/testing.ts';
+import type { Frame } from '../../src/model/frame.ts';
+import type { MarkRow } from '../../src/model/series.ts';
+import { takeVerb, verbsIn } from '../../src/ui/actions/take-verb.ts';
+import { plainOf } from '../../src/ui/narration/markup.ts';
+import { narrate } from '../../src/ui/narration/narrate.ts';
+import { Controller } from '../../src/ui/state/controller.ts';
+import { createUiStore } from '../../src/ui/state/store.ts';
+import { EngineHost } from '../../src/worker/host.ts';
+import { must } from '../../src/base/assert.ts';
+
+/** Frames reach the page unpacked. */
+const WHOLE = { frame: (frame: Frame) => frame, marks: (marks: readonly MarkRow[]) => marks };
+
+const FRAME_MS = 200;
+const LEAST_MS = 2_000;
+const WATCHED_MS = 40_000;
+
+/** The page's controller on a real engine, with a clock that the test steps. */
+async function pageAt(story: string, seconds: number) {
+  let now = 0;
+  let onFrame: (() => void) | null = null;
+  const store = createUiStore();
+  const controller = new Controller({
+    store,
+    engine: new EngineHost(WHOLE),
+    startSpareEngine: () => Object.assign(new EngineHost(WHOLE), { close: () => undefined }),
+    crashed: (error) => expect.soft(error).toBeNull(),
+    host: {
+      cores: () => 2,
+      now: () => now,
+      isHeld: () => true,
+      requestFrame(callback) {
+        onFrame = callback;
+        return 1;
+      },
+      cancelFrame() {
+        onFrame = null;
+      },
+    },
+  });
+  await controller.load(storyOf(story), { at: seconds * 1e6, selection: null });
+  await controller.idle();
+  const frame = async () => {
+    now += FRAME_MS;
+    onFrame?.();
+    await controller.idle();
+  };
+  return { store, controller, frame };
+}
+
+const ACKNOWLEDGEMENT = /^You asked to [^.]+\.$/;
+const NUMBER = /\b(\d[\d.,]*(\s(µs|ms|s)\b)?|one|two|three|four|five|six|seven|eight|nine|ten)/gi;
+const withoutFigures = (words: string) => words.replaceAll(NUMBER, '#');
+
+/** The sentences after a verb, until its result has stood. One that only grows, or whose figures change, still stands. */
+async function sentencesAfter(story: string, seconds: number, place: number) {
+  const { store, controller, frame } = await pageAt(story, seconds);
+  const verb = must(verbsIn(store.getState(), undefined).shown[place], 'a verb');
+  await takeVerb(controller, verb.id);
+  await controller.idle();
+  expect(store.getState().episode?.isMine, `${verb.id} is possible`).toBe(true);
+  const told: { words: string; ms: number }[] = [];
+  let endMs = WATCHED_MS;
+  for (let ms = 0; ms < endMs && store.getState().playing; ms += FRAME_MS) {
+    const state = store.getState();
+    const words = plainOf(narrate(state, state.frame, state.cursor).words);
+    const last = told.at(-1);
+    if (last !== undefined && withoutFigures(words).startsWith(withoutFigures(last.words)))
+      Object.assign(last, { words, ms: last.ms + FRAME_MS });
+    else told.push({ words, ms: FRAME_MS });
+    if (state.cursor >= (state.experiment?.closedAt ?? Infinity)) endMs = Math.min(endMs, ms + 2 * LEAST_MS);
+    await frame();
+  }
+  controller.run.close();
+  return told;
+}
+
+// Each verb is pressed at this second of the story; null where the story does not allow it.
+describe.each([
+  ['a-store-dies', '', [2, 2, 2, 2]],
+  ['ycsb-a', ' @full', [1, 1, 1, 1]],
+  ['capture-joins', ' @full', [4.9, 4.9, 4.9, 4.9]],
+  ['dr-undo', ' @full', [5, 7, null, 7]],
+  ['dr-redo', ' @full', [null, null, 7, null]],
+  ['ckpt-global-vs-partial', ' @full', [2.5, 2.5, 2.5, 2.5]],
+  ['fr-vs-leader', ' @full', [2, 2, 2, 2]],
+])('in %s%s', (story, _tag, moments) => {
+  test.each(moments.flatMap((seconds, place) => (seconds === null ? [] : [[place, seconds] as const])))(
+    'no sentence after verb %i is replaced within 2 s',
+    async (place, seconds) => {
+      const told = await sentencesAfter(story, seconds, place);
+      expect(
+        told.slice(0, -1).filter(({ ms, words }) => ms < LEAST_MS && !ACKNOWLEDGEMENT.test(words)),
+      ).toEqual([]);
+      expect(told.at(-1)?.words).not.toMatch(/\b([\d.]+\s\w+), not \1/);
+    },
+    180_000,
+  );
+});
