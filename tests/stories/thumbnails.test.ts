@@ -62,6 +62,7 @@ const MOMENTS: Readonly<Record<string, number>> = {
   'h8-lock-after-ts': 3.95,
   'half-committed': 3.7,
   'hlc-merge': 3.6,
+  'incomplete-log': 3.3,
   'late-feed': 3.2,
   'late-status': 8,
   'locks-before-feed': 4.5,
