@@ -3,6 +3,7 @@ import { CHAPTERS } from '../src/scenario/library/chapters.ts';
 import { partOf } from '../tests/matrix.ts';
 import { axeOn } from './axe.ts';
 import { copiedBy, expect, frameOf, freshTest, open, test } from './helpers.ts';
+import { expectStop, goButton } from './lessons.ts';
 
 /** For each chapter: the right option, a wrong one, and words from the reply to it. */
 const GUESSES: readonly (readonly [right: string, wrong: string, reply: string])[] = [
@@ -49,10 +50,6 @@ for (const [where, size, isRight, played] of [
       await parts.getByRole('button', { name: 'Predict' }).click();
       const guess = page.getByRole('group', { name: 'Your guess' });
       await guess.getByRole('button', { name: isRight ? right : wrong, exact: true }).click();
-      // A short way to the answer is over before it can be skipped.
-      await page
-        .getByRole('button', { name: 'Skip to the answer' })
-        .evaluateAll((buttons) => buttons.forEach((button) => (button as HTMLElement).click()));
       await expect(page.locator('[data-verdict]')).toContainText(
         isRight ? /^Right\. .*\d/ : new RegExp(`^Not quite\\. .*${reply}.*\\d`),
         { timeout: 60_000 },
@@ -75,7 +72,12 @@ for (const [where, size, isRight, played] of [
 freshTest('a chapter waits at its question, has a link, and is remembered @full', async ({ page }) => {
   await page.addInitScript(() => localStorage.setItem('raftide.course', 'write leader'));
   await open(page, '#/course/9');
-  await expect(page.getByRole('group', { name: 'Your guess' })).toBeVisible({ timeout: 60_000 });
+  await expectStop(page, 1);
+  await page.getByRole('slider').press('End');
+  await press(page, 'To the question');
+  await expect(page.getByRole('group', { name: 'Your guess' })).toBeVisible();
+  await expectStop(page, 1);
+  await page.keyboard.press('ArrowRight');
   expect((await frameOf(page)).at).toBe(3_000_000);
   expect(await copiedBy(page, page.getByRole('button', { name: 'Copy link' }))).toMatch(
     /#\/course\/9\?r=[\w.-]+$/,
@@ -107,9 +109,15 @@ for (const [chapter, telling] of [
     const options = page.getByRole('group', { name: 'Your guess' }).getByRole('button');
     await expect(options.first()).toBeVisible();
     const words = page.locator('main').getByText(telling).first();
+    const explore = page.locator('[data-lesson-explore]');
+    await expectStop(page, 1);
+    await explore.click();
     await expect(words).toBeAttached();
     await expect(words).toBeHidden();
+    await explore.click();
     await options.first().click();
+    await expectStop(page, 1);
+    await explore.click();
     await expect(words).toBeVisible();
   });
 
@@ -142,10 +150,20 @@ test('in chapter 1 a write waits for two stalled disks, and not for one', async 
   await expect(page.getByRole('region', { name: 'Without it' })).toContainText('a=4', { timeout: 60_000 });
 });
 
-test('chapter 1 plays its first write in slow motion', async ({ page }) => {
+test('a chapter waits at its introduction, and its button leads to the question', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
   await open(page, '#/course/1');
-  await page.waitForFunction(() => document.querySelector('.story-time')?.textContent.includes('1/3000'));
+  await expectStop(page, 1);
+  await expect(page.locator('[data-caption]')).toContainText('Follow a write');
+  for (let stop = 2; (await goButton(page).textContent()) !== 'To the question'; stop++) {
+    await goButton(page).click();
+    await expectStop(page, stop);
+  }
   await expect(page.locator('.write-request').first()).toContainText('put a=1');
+  await goButton(page).click();
+  await press(page, 'It is answered as usual');
+  await expect(page.locator('[data-verdict]')).toContainText('Right.');
+  await expect(goButton(page)).toBeFocused();
 });
 
 test('the chapter on zones leads on to the stories of reads', async ({ page }) => {

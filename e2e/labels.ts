@@ -214,9 +214,11 @@ function covered(labels: readonly Label[]): string[] {
     const { opacity, position } = getComputedStyle(element);
     return position === 'sticky' ? 0 : Number(opacity) * opacityOver(text, element.parentElement);
   };
-  // Hit testing skips the elements that ignore the pointer.
+  // Hit testing skips the elements that ignore the pointer, or are inert.
   const style = document.head.appendChild(document.createElement('style'));
   style.textContent = '* { pointer-events: visiblePainted !important }';
+  const inert = [...document.querySelectorAll<HTMLElement>('[inert]')];
+  for (const each of inert) each.inert = false;
   const faults = labels.flatMap(({ words, element, source, left, right, top, bottom }) => {
     // Hit testing rounds to pixels, so a sliver at the edge of a scrolling pane would seem to lie under its neighbour.
     if (source === null || Math.min(right - left, bottom - top) <= 4) return [];
@@ -232,5 +234,6 @@ function covered(labels: readonly Label[]): string[] {
     return `"${words}" under ${[cover.localName, ...cover.classList].join('.')}`;
   });
   style.remove();
+  for (const each of inert) each.inert = true;
   return faults;
 }

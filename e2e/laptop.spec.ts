@@ -39,9 +39,13 @@ for (const [story, ...moments] of partOf([
 for (const number of partOf([6, 1, 2, 3, 4, 5, 7, 8, 9, 10], 10))
   test(`a laptop shows all of chapter ${number}`, async ({ page }) => {
     await open(page, `#/course/${number}`);
-    for (const [index, part] of ['watch', 'predict', 'do'].entries()) {
+    for (const [index, part] of [
+      '[data-stop] .lesson-track',
+      '[data-stop] .course-options',
+      '[data-part=do]',
+    ].entries()) {
       await page.locator('.course-parts button').nth(index).click();
-      await expect(page.locator('.course-panel')).toHaveAttribute('data-part', part);
+      await expect(page.locator(part)).toBeVisible();
       await page.evaluate(() => window.raftide.pause());
       await expectFit(page, false);
     }

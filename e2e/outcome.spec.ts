@@ -197,6 +197,7 @@ test('on a phone every screen of a run has one badge, in sight @full', async ({ 
   for (const hash of ['#/first-light?t=2s&look=story', '#/first-light?t=2s&look=instruments', '#/course/2']) {
     await page.goto('about:blank');
     await open(page, hash);
+    if (hash.includes('course')) await page.locator('[data-lesson-explore]').click();
     await expect(badge(page)).toBeInViewport({ ratio: 1 });
     await expect(button(page, 'Copy link')).toBeInViewport({ ratio: 1 });
   }

@@ -47,7 +47,7 @@ test('a run plays on when its clocks are switched and switched back', async ({ p
 
 test('calls that nobody awaits take effect in their order, from any screen', async ({ page }) => {
   await open(page, '#/course/1');
-  await expect(page.locator('.course-panel')).toBeVisible();
+  await expect(page.locator('[data-lesson]')).toBeVisible();
   const [commands, moment] = await page.evaluate(() => {
     const { raftide } = window;
     void raftide.load({ v: 1, id: 'mine', title: 'My own run' });

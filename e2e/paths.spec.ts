@@ -1,38 +1,34 @@
 import type { Page } from '@playwright/test';
-import { must } from '../src/base/assert.ts';
 import { openDemo } from '../src/playwright/index.ts';
 import { DESIGN_IDS } from '../src/scenario/library/designs.ts';
-import { PATH_STEPS, stepAt, stepHref } from '../src/scenario/library/paths.ts';
-import { expect, frameOf, freshTest, linkOf, open, openAt, pause, scrollOf, seek, test } from './helpers.ts';
-import { expectWholeLabels, fetched, SCREENS, watchCanvases } from './labels.ts';
+import { PATH_STEPS, stepHref } from '../src/scenario/library/paths.ts';
+import { expect, frameOf, freshTest, open, openAt, seek, test } from './helpers.ts';
+import { expectWholeLabels, watchCanvases } from './labels.ts';
+import { PATHS } from '../src/scenario/library/path-runs.ts';
+import { expectStop, goButton } from './lessons.ts';
 
 const panel = (page: Page) => page.locator('[data-path]');
 const moment = (page: Page) => page.evaluate(() => window.raftide.moment());
 
-test('a card leads along its path, where a step pauses at its end, a verb lifts that, and Again restores it', async ({
-  page,
-}) => {
+test('a card leads along its path, and the browser’s Back returns a step', async ({ page }) => {
   await page.goto('./#/course');
   await page.locator('[data-path-open=ticdc]').click();
   await expect(panel(page)).toHaveAttribute('data-path-step', '1');
   await page.locator('[data-path-next]').click();
   await expect(page.locator('[data-picture=sorter]')).toBeVisible();
-  await seek(page, 5.25);
-  await expect.poll(() => moment(page)).toMatchObject({ at: 5_350_000, playing: false });
-  await expect(page.locator('[data-change=coming]')).toHaveCount(3);
-  expect(await linkOf(page)).toContain('#/design/ticdc/2?');
-
-  await page.getByRole('button', { name: 'Again' }).click();
-  await expect.poll(async () => (await moment(page)).at).toBeLessThan(4e6);
-  await pause(page);
-  await seek(page, 5.3);
-  await page.locator('[data-verb=kill]').click();
-  await expect.poll(async () => (await moment(page)).at).toBeGreaterThan(5_400_000);
-  await expect(page.locator('[data-picture=sorter]')).toContainText('no running capture');
-  expect(await linkOf(page)).toContain('#/run/');
-
+  await expectStop(page, 1);
   await page.goBack();
   await expect(panel(page)).toHaveAttribute('data-path-step', '1');
+});
+
+freshTest('a demo walks a lesson across steps, and a verb shows everything', async ({ page }) => {
+  const demo = await openDemo('#/design/rawkv-cdc/3', { page, url: './', pace: 0 });
+  const first = await demo.sentence();
+  expect(await demo.back()).toContain('the read returns v2');
+  expect(await demo.next()).toBe(first);
+  expect(await demo.next()).toContain('one Region');
+  expect(await demo.moveLeader({ wait: false })).toMatch(/^You /);
+  await expect(demo.next()).rejects.toThrow('next: no lesson is shown');
 });
 
 test('the sorter opens from a capture of the first screen', async ({ page }) => {
@@ -48,7 +44,6 @@ test('the sorter opens from a capture of the first screen', async ({ page }) => 
 freshTest('a demo opens a step, and undo shows each of its inverses in turn', async ({ page }) => {
   const demo = await openDemo('#/design/undo/3', { page, url: './', pace: 0 });
   await expect(page.locator('[data-picture=histories]')).toHaveAttribute('data-torn', '10');
-  await expect(page.locator('[data-ref="store:2"]')).toBeVisible();
   for (const [at, done] of [
     ['7.203s', 0],
     ['7.211s', 2],
@@ -56,68 +51,114 @@ freshTest('a demo opens a step, and undo shows each of its inverses in turn', as
   ] as const) {
     await demo.seek(at);
     await expect(page.locator('[data-inverse=done]')).toHaveCount(done);
+    await expect(page.locator('[data-ref="store:2"]')).toBeVisible();
   }
 });
 
 test('on a phone, a max ts tag keeps its name, and covers no clock’s reading @full', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
-  await page.goto('./#/design/rawkv-cdc/1');
+  await page.goto('./#/design/rawkv-cdc/1?t=3.6s');
   const broken = page.locator('[data-side=broken]');
   await expect(broken.locator('[data-max-ts]')).toHaveCount(3);
   await page.setViewportSize({ width: 390, height: 844 });
   await expect(broken.locator('[data-max-ts]')).toHaveCount(2);
   await expect(broken.getByText(/3\.0.s behind/)).toBeVisible();
-  await page.goto('./#/design/rawkv-cdc/3');
+  await page.goto('./#/design/rawkv-cdc/3?t=4.6s');
   await expect(broken.locator('[data-max-ts]')).toHaveText([/max ts/, /max ts/, /max ts/]);
 });
 
 freshTest('a step can be embedded @full', async ({ page }) => {
   await page.goto('./?embed=v1&view=story#/design/rawkv-cdc/2');
-  await expect(page.locator('[data-max-ts]')).toHaveCount(3);
+  await expectStop(page, 1);
   await page.locator('[data-path-next]').click();
-  await expect(page.locator('[data-side=broken]')).toBeVisible();
+  await expect(goButton(page)).toHaveText('Merge the Regions');
 });
 
 test('Next and verbs out of turn leave the last step that was asked for @full', async ({ page }) => {
   await open(page, '#/design/undo/2');
+  await page.locator('[data-lesson-explore]').click();
   await page.locator('[data-verb=disaster]').click();
   await page
     .locator('.course-parts button')
     .evaluateAll((all: HTMLElement[]) => [4, 3, 0, 2].forEach((i) => all[i]?.click()));
   await expect(panel(page)).toHaveAttribute('data-path-step', '3');
-  await expect.poll(() => moment(page), { timeout: 45_000 }).toMatchObject({ at: 7_400_000, playing: false });
-  await expect(page.locator('[data-inverse=done]')).toHaveCount(4);
-  await page.getByRole('button', { name: 'Play', exact: true }).click();
-  await expect.poll(async () => (await moment(page)).at).toBeGreaterThan(7_400_000);
+  await expectStop(page, 1);
+  expect(await moment(page)).toMatchObject({ at: 6_990_000, playing: false });
 });
 
+const [LAPTOP, PHONE] = [
+  { width: 1366, height: 650 },
+  { width: 390, height: 844 },
+];
+/** The bank's right sum, which a sentence may set against the picture's. */
+const RIGHT_SUM = '1000';
+/** Numbers that are not part of a name, such as "store 2" or "v + 1". */
+const FIGURES = /(?<![\w.]|(?:store|region|node|zone|\+)\s)\d+(?:\.\d+)?/gi;
+
+const drawn = (page: Page) => page.locator('.lesson-picture').innerText();
+
+async function expectInView(page: Page, where: string): Promise<void> {
+  for (const part of ['[data-caption] > span', '[data-pointed]', '[data-lesson-go]'])
+    await expect(page.locator(part).first(), `${where}: ${part}`).toBeInViewport({ ratio: 0.9 });
+  await expectWholeLabels(page, where);
+  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(page.viewportSize()?.width);
+}
+
+/** The picture is drawn from the frame, so it judges the figures of the written sentence. */
+async function expectPlain(page: Page, caption: string): Promise<void> {
+  const figures = caption.match(FIGURES) ?? [];
+  const printed = (await drawn(page)).match(/\d+(\.\d+)?/g) ?? [];
+  expect.soft([...printed, RIGHT_SUM], caption).toEqual(expect.arrayContaining(figures));
+  const pointed = (await page.locator('[data-pointed]').allTextContents()).join(' ');
+  for (const figure of caption.split('**')[1]?.match(FIGURES) ?? [])
+    expect.soft(pointed, caption).toContain(figure);
+  const controls = page.locator(':is(a, button, input, select, summary):not(.term, [inert] *):visible');
+  expect.soft(await controls.count(), caption).toBeLessThanOrEqual(16);
+  if ((await page.locator('.streams, [data-side]').count()) > 0) return;
+  const words = (await page.locator('body').innerText()).match(/[A-Za-z][\w’]*/g) ?? [];
+  expect.soft(words.length, caption).toBeLessThanOrEqual(150);
+}
+
 for (const design of DESIGN_IDS)
-  for (const language of ['en', 'zh'])
-    freshTest(`every step of ${design} is whole at three sizes (${language}) @full`, async ({ page }) => {
-      test.slow();
-      await page.addInitScript((id) => localStorage.setItem('raftide.language', id), language);
-      await watchCanvases(page);
-      for (let step = 1; step <= PATH_STEPS; step++) {
-        const spec = must(stepAt({ design, step }), 'a step');
-        // With reduced motion, the two runs of a rule are drawn at their end at once.
-        await page.emulateMedia({ reducedMotion: 'rule' in spec ? 'reduce' : 'no-preference' });
-        await page.goto(`./${stepHref({ design, step })}`);
-        await expect(panel(page)).toHaveAttribute('data-path-step', String(step));
-        await expect(
-          page.locator('rule' in spec ? '[data-side=broken]' : '[data-verb]').first(),
-        ).toBeVisible();
-        await pause(page);
-        if ('story' in spec) await seek(page, (spec.to ?? 25e6) / 1e6);
-        if (step === PATH_STEPS) await expect(page.locator('.story-ending strong')).not.toBeEmpty();
-        await fetched(page);
-        for (const size of SCREENS) {
-          const where = `step ${step} at ${size.width}`;
-          await page.setViewportSize(size);
-          await expectWholeLabels(page, where);
-          if (size.width > 390) expect.soft(await scrollOf(page), where).toBeLessThanOrEqual(1);
-          expect
-            .soft(await page.evaluate(() => document.documentElement.scrollWidth), where)
-            .toBe(size.width);
-        }
-      }
-    });
+  for (const [language, colorScheme] of [
+    ['en', 'light'],
+    ['zh', 'dark'],
+  ] as const)
+    freshTest(
+      `Enter alone walks ${design}, and every stop is whole (${language}) @full`,
+      async ({ page }) => {
+        test.slow();
+        await page.addInitScript((id) => localStorage.setItem('raftide.language', id), language);
+        await page.emulateMedia({ reducedMotion: 'reduce', colorScheme });
+        await watchCanvases(page);
+        await page.goto(`./${stepHref({ design, step: 1 })}`);
+        await goButton(page).focus();
+        const sizes = [LAPTOP, PHONE];
+        for (const [step, { stops }] of PATHS[design].entries())
+          for (const [index, { id, caption }] of stops.entries()) {
+            await expect(panel(page)).toHaveAttribute('data-path-step', String(step + 1));
+            await expectStop(page, index + 1);
+            for (const size of sizes.reverse()) {
+              await page.setViewportSize(size);
+              await expectInView(page, `${id} at ${size.width}`);
+              if (size === LAPTOP && step + 1 < PATH_STEPS) await expectPlain(page, caption);
+            }
+            if (index === 1 && stops.length > 2 && step + 1 < PATH_STEPS) await expectRestored(page);
+            await expect(goButton(page)).toBeFocused();
+            await page.keyboard.press('Enter');
+          }
+        await expect.poll(() => moment(page)).toMatchObject({ playing: true });
+        await page.keyboard.press('Enter');
+        await expect(page.locator('[data-view=trade-off]')).toBeVisible();
+      },
+    );
+
+/** Leaves the second stop, and comes back to the same picture. */
+async function expectRestored(page: Page): Promise<void> {
+  const before = await drawn(page);
+  await page.keyboard.press('ArrowRight');
+  await expectStop(page, 3);
+  await page.keyboard.press('ArrowLeft');
+  await expectStop(page, 2);
+  await expect.poll(() => drawn(page)).toBe(before);
+}

@@ -52,6 +52,7 @@ for (const [screen, address, width] of [
   test(`${screen} names its timers, once @full`, async ({ page }) => {
     await page.setViewportSize({ width, height: 800 });
     await page.goto(`./${address}`);
+    if (screen === 'a chapter') await page.locator('[data-lesson-explore]').click();
     const timers = page.locator('main [data-timers]:visible');
     await expect(timers).toHaveText([/^Timers:? ?Fast/]);
     await expect(timers).toBeInViewport({ ratio: 1 });

@@ -61,6 +61,7 @@ const UI_ROWS = [
   ['panels', 'streams', 'recovery', 'cluster'],
   ['story'],
   ['breaking'],
+  ['lesson'],
   ['messages', 'rules', 'compare', 'script', 'servers', 'heat'],
   ['dock', 'hunt', 'layouts', 'course', 'builder', 'share', 'help'],
   ['shell'],

@@ -99,16 +99,16 @@ test('an election', async ({ page }) => {
   await keep(page, 'election');
 });
 
-for (const [design, step, at] of [
-  ['rawkv-cdc', 2, '3.8s'],
-  ['ticdc', 2, '5.35s'],
-  ['undo', 3, '7.21s'],
-  ['partial-checkpoints', 2, '7.7s'],
-  ['follower-replication', 1, '2.5s'],
+for (const [design, step, stop] of [
+  ['rawkv-cdc', 2, 4],
+  ['ticdc', 2, 5],
+  ['undo', 3, 4],
+  ['partial-checkpoints', 2, 4],
+  ['follower-replication', 2, 2],
 ] as const)
   test(`how ${design} works`, async ({ page }) => {
-    const demo = await start(page, `#/design/${design}/${step}`, { size: { ...size, height: 820 } });
-    await demo.seek(at);
+    const demo = await start(page, `#/design/${design}/${step}`, { size: { ...size, height: 680 } });
+    for (let passed = 1; passed < stop; passed++) await demo.next();
     await keep(page, design);
   });
 

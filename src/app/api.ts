@@ -17,6 +17,7 @@ import type { Opened } from './address.ts';
 import { CallOrder } from './call-order.ts';
 import { checkedApi } from './checked-api.ts';
 import type { Opener } from './opener.ts';
+import { showEverything } from '../ui/state/lesson.ts';
 
 declare global {
   interface Window {
@@ -74,6 +75,7 @@ function playingCalls(page: Page, order: CallOrder, opener: Opener) {
       }),
     play: (rate) =>
       order.next(() => {
+        showEverything(store);
         controller.play(rate);
         return true as const;
       }),
@@ -104,6 +106,7 @@ function playingCalls(page: Page, order: CallOrder, opener: Opener) {
         if (!read.ok) return read;
         const { playUntil } = await import('./presenting.ts');
         release();
+        showEverything(store);
         const met = await playUntil(page, read.value);
         if (!met.ok) return met;
         const effects = read.value === 'outcome' ? (store.getState().experiment?.effects ?? null) : null;
@@ -114,6 +117,7 @@ function playingCalls(page: Page, order: CallOrder, opener: Opener) {
         const us = readTime(at);
         if (!us.ok) return us;
         release();
+        showEverything(store);
         await controller.seek(us.value);
         const { crash } = store.getState();
         return crash === null ? { ok: true, value: momentOf(page) } : fail(crash.error);
@@ -205,6 +209,7 @@ function lookingCalls(page: Page, order: CallOrder) {
     select: (ref) =>
       order.onArrival(async (release) => {
         release();
+        showEverything(store);
         controller.select(ref);
         await controller.idle();
         return true as const;

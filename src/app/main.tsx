@@ -72,7 +72,7 @@ const page: Page = {
   startJobWorker: () => startEngine(() => undefined),
   openDatabase: async (process) => (await import('./database.ts')).openServer(engine, process),
   openStory: (id) => void opener.openStory(id),
-  openStep: (place) => void opener.openStep(place),
+  openStep: (place, stop) => void opener.openStep(place, stop),
   async link() {
     const step = untouchedStep(store.getState());
     return step === null

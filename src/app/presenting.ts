@@ -3,7 +3,7 @@ import { fail, ok } from '../base/result.ts';
 import type { RunCondition } from '../model/condition.ts';
 import type { Showing } from '../model/page-api.ts';
 import type { SimTime } from '../model/time.ts';
-import { LOOKS } from '../scenario/link/viewpoint.ts';
+import { LOOKS, type Look } from '../scenario/link/viewpoint.ts';
 import { applyTheme } from '../ui/state/page.ts';
 import type { Page } from '../ui/state/page.ts';
 import type { UiState } from '../ui/state/store.ts';
@@ -13,11 +13,14 @@ import { showView, toggleDock, VIEWS } from '../ui/state/tools.ts';
 import { say } from '../ui/strings/index.ts';
 import { THEME_CHOICES } from '../ui/theme/theme.ts';
 import { stepPageClock } from '../ui/state/page-host.ts';
+import type { Controller } from '../ui/state/controller.ts';
+import { goToStop } from '../ui/state/lesson-moves.ts';
+import { lessonOf, showEverything } from '../ui/state/lesson.ts';
 
 /** The calls of `window.raftide` that only demos and embedding pages need. They are fetched on first use. */
 
 /** A script's choices are not the visitor's, so none is stored. One bad field changes nothing. */
-export function show({ store, controller }: Page, wanted: Showing): Result<true> {
+export async function show({ store, controller }: Page, wanted: Showing): Promise<Result<true>> {
   const { look, theme, view: pane, caption, rate } = wanted;
   const lists = { look: LOOKS, theme: THEME_CHOICES, view: VIEWS };
   for (const name of ['look', 'theme', 'view'] as const) {
@@ -29,13 +32,30 @@ export function show({ store, controller }: Page, wanted: Showing): Result<true>
   if (rate !== undefined && !(Number.isFinite(rate) && rate > 0))
     return fail(`rate: expected a number above 0, got ${String(rate)}`);
 
-  if (look !== undefined && (look === 'story') !== (store.getState().tool === null)) toggleDock(controller);
+  if (look !== undefined) await showLook(controller, look);
   if (theme !== undefined) applyTheme(store, theme, false);
-  if (pane !== undefined) showView(controller, pane);
+  if (pane !== undefined) {
+    showEverything(store);
+    showView(controller, pane);
+  }
   if (caption !== undefined) store.setState({ ownCaption: caption });
   if (rate !== undefined) controller.setRate(rate);
   controller.refresh();
   return ok(true);
+}
+
+/** A run without captions has no lesson, and stays as it is. */
+async function showLook(controller: Controller, look: Look): Promise<void> {
+  const { store } = controller;
+  const { lesson, scenario, commands, tool } = store.getState();
+  if (look !== 'lesson') {
+    showEverything(store);
+    if ((look === 'story') !== (tool === null)) toggleDock(controller);
+    return;
+  }
+  if (lesson === null && scenario !== null && scenario.beats.length > 0)
+    store.setState({ lesson: lessonOf({ ...scenario, commands }) });
+  await goToStop(controller, lesson?.index ?? 0);
 }
 
 /** Plays in view and stops exactly at the goal, however slow the machine is. Answers with the sentence or the event there. */

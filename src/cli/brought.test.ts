@@ -59,7 +59,7 @@ test('url adds a look only when asked, and keeps the look of a link', async () =
   expect(await link('first-light', '--look', 'story')).toBe(`#/first-light?look=story&r=${RELEASE}`);
   expect(await link('#/first-light?look=instruments')).toBe(`#/first-light?look=instruments&r=${RELEASE}`);
   const { code, err } = await cli(['url', 'first-light', '--look', 'dark']);
-  expect([code, err]).toEqual([2, expect.stringContaining('--look: expected story or instruments')]);
+  expect([code, err]).toEqual([2, expect.stringContaining('--look: expected story, instruments or lesson')]);
 });
 
 test('a link can open at the very start', async () => {

@@ -22,7 +22,11 @@ export const URL_COMMAND: Command = {
     ...ONE_RUN_FLAGS,
     '--at': { value: 'TIME', about: 'Open the page at this simulated time, such as 12.5s.' },
     '--sel': { value: 'KIND:ID', about: 'Open the page with this selected, such as region:3.' },
-    '--look': { value: 'LOOK', about: 'Open the page with its dock closed (story) or open (instruments).' },
+    '--look': {
+      value: 'LOOK',
+      about:
+        'Open the page with its dock closed (story) or open (instruments), or as a lesson that waits at each caption (lesson).',
+    },
     '--tool': { value: 'TOOL', about: 'Open the page with this tool, such as log or messages.' },
     '--base': BASE_FLAG,
   },
@@ -41,7 +45,7 @@ async function url(args: Args, io: Io, parts: Parts): Promise<Result<number>> {
   }
   const look = args.value('--look');
   if (look !== null && !isLook(look))
-    return fail(`--look: expected story or instruments, got ${JSON.stringify(look)}`);
+    return fail(`--look: expected story, instruments or lesson, got ${JSON.stringify(look)}`);
   const tool = args.value('--tool');
   if (tool !== null && !isTool(tool))
     return fail(`--tool: expected one of ${TOOLS.join(', ')}, got ${JSON.stringify(tool)}`);
@@ -49,7 +53,7 @@ async function url(args: Args, io: Io, parts: Parts): Promise<Result<number>> {
     scenario,
     viewpoint: { tool: linked, ...viewpoint },
   } = source.value;
-  const opened = tool ?? (look === 'story' ? undefined : linked);
+  const opened = tool ?? (look === 'story' || look === 'lesson' ? undefined : linked);
   const moment = at.value ?? viewpoint.at;
   if (moment !== null && moment > openEndOf(scenario))
     io.err(

@@ -510,6 +510,28 @@ export interface ReplicationRow {
   readonly copies: readonly { readonly from: StoreId; readonly to: StoreId; readonly bytesPerS: number }[];
   /** The bill for all traffic between zones. */
   readonly usdPerMonth: number;
+  /** Of the first Region. Absent where the leader sends every copy. */
+  readonly relaying?: RelayingRow;
+}
+
+/** Indexes of a log, both included. It is empty if `last` is the smaller. */
+interface EntryRange {
+  readonly first: number;
+  readonly last: number;
+}
+
+export interface RelayingRow {
+  /** The table from which the leader chooses agents. */
+  readonly zones: readonly { readonly zone: string; readonly stores: readonly StoreId[] }[];
+  /** Broadcasts and agents' appends in flight, with the entries that they carry. A broadcast has a range for each neighbour. */
+  readonly messages: readonly (EntryRange & {
+    readonly from: StoreId;
+    readonly to: StoreId;
+    readonly isBroadcast: boolean;
+    readonly ranges: readonly (EntryRange & { readonly store: StoreId })[];
+  })[];
+  /** Entries for which an agent waits on its disk. */
+  readonly reads: readonly (EntryRange & { readonly store: StoreId })[];
 }
 
 /** How far an undo has come. */

@@ -76,7 +76,7 @@ export interface RaftideApi {
 /** What is left out stays as it is. */
 export interface Showing {
   /** `instruments` opens the dock, and `story` closes it. */
-  readonly look?: 'story' | 'instruments';
+  readonly look?: 'story' | 'instruments' | 'lesson';
   readonly theme?: 'system' | 'light' | 'dark' | 'contrast';
   /** A part of the stage, a board, or a tool of the dock. `spacetime` is Messages. */
   readonly view?:

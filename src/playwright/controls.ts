@@ -35,6 +35,26 @@ export class Controls {
     });
   }
 
+  /** A lesson has no verbs, and its picture takes no clicks. */
+  async showEverything(): Promise<void> {
+    if ((await this.page.locator('[data-lesson]').count()) === 0) return;
+    await this.raftide.show({ look: 'story' });
+    await this.settle();
+  }
+
+  /** Presses one of a lesson's two buttons, and waits until it rests with its picture. */
+  async turn(step: 'next' | 'back'): Promise<void> {
+    const button = this.page.locator(step === 'next' ? '[data-lesson-go]' : '[data-lesson-back]');
+    if ((await button.count()) === 0)
+      throw new DemoError(
+        `${step}: no lesson is shown; open a design's step, or call show({ look: 'lesson' })`,
+      );
+    if (await button.isDisabled()) throw new DemoError(`${step}: this is the first stop`);
+    await this.click(step, button);
+    const unfinished = this.page.locator('[data-lesson]:not([data-stop]), [data-lesson] progress');
+    await unfinished.first().waitFor({ state: 'detached', timeout: this.timeoutMs });
+  }
+
   async click(step: string, target: Locator, button: 'left' | 'right' = 'left'): Promise<void> {
     try {
       await this.pointer.click(target, button);

@@ -24,6 +24,7 @@ import type { Recording, VideoOptions } from './recorder.ts';
 import { remoteApi } from './remote.ts';
 import type { RemoteApi } from './remote.ts';
 import type { Launched } from './launch.ts';
+import { paramOf, routeOf } from '../scenario/link/route.ts';
 
 /** How long an audience gets for a sentence. */
 const READING_MS = { first: 800, perLetter: 35 };
@@ -75,6 +76,9 @@ export class Demo {
       );
     }
     valueOf('open', loaded);
+    const route = typeof run === 'string' ? routeOf(run) : null;
+    if (route?.kind === 'design' && paramOf(route.params, 't') === undefined)
+      await this.raftide.show({ look: 'lesson' });
     await this.controls.settle();
   }
 
@@ -159,6 +163,7 @@ export class Demo {
   /** The Raft messages that the paused stage draws. Each `ref` can be given to `select` and `choose`. */
   async messages(): Promise<{ readonly ref: EntityRef; readonly name: string }[]> {
     await this.raftide.pause();
+    await this.controls.showEverything();
     await this.controls.settle();
     return this.controls.messages();
   }
@@ -166,6 +171,7 @@ export class Demo {
   /** Opens the menu of a thing, and clicks the first action that has these words. */
   async choose(ref: EntityRef, words: string | RegExp, options: ActionOptions = {}): Promise<string> {
     await this.raftide.pause();
+    await this.controls.showEverything();
     const offers = (await this.controls.menu('choose', ref)).filter(({ action }) => action !== null);
     const offer = offers.find((each) => contains(each.words, words));
     if (offer !== undefined) return this.take('choose', offer, options);
@@ -181,6 +187,7 @@ export class Demo {
       typeof action === 'string' ? parseAction(action) : parseActionObject(action),
     );
     await this.raftide.pause();
+    await this.controls.showEverything();
     // It is not among the page's commands, and has no outcome to wait for.
     if (parsed.do === 'continueRun') {
       valueOf('do', await this.raftide.do(parsed));
@@ -190,8 +197,25 @@ export class Demo {
   }
 
   /** Clicks a thing, such as `region:3` or `store:1`. */
-  select(ref: EntityRef): Promise<void> {
-    return this.controls.select('select', ref);
+  async select(ref: EntityRef): Promise<void> {
+    await this.controls.showEverything();
+    await this.controls.select('select', ref);
+  }
+
+  /* ---- lessons: each answers with the page's sentence -- */
+
+  /** Presses a lesson's button, and waits at the next stop, which may be the first of the next step. */
+  async next(): Promise<string> {
+    await this.caption(null);
+    await this.controls.turn('next');
+    return this.readSentence();
+  }
+
+  /** Goes to a lesson's previous stop. */
+  async back(): Promise<string> {
+    await this.caption(null);
+    await this.controls.turn('back');
+    return this.readSentence();
   }
 
   /* ---- trade-offs: each answers with the page's sentence -- */
@@ -310,6 +334,7 @@ export class Demo {
         ([name, value]) => value === undefined || Reflect.get(action, name) === value,
       );
     await this.raftide.pause();
+    await this.controls.showEverything();
     await this.controls.closeMenu();
     await this.controls.settle();
     const shown = await this.controls.verbIds();

@@ -34,7 +34,7 @@ export async function openDemo(run: string | object, options: DemoOptions = {}):
     const view = TOOLS.find((tool) => tool === paramOf(params, 'tool'));
     const look = paramOf(params, 'look') === 'instruments' ? 'instruments' : 'story';
     await demo.show({
-      look,
+      ...((look !== 'story' || (await demo.page.locator('[data-lesson]').count()) === 0) && { look }),
       ...(view === undefined || appearance.look === 'story' ? {} : { view }),
       ...appearance,
     });

@@ -44,6 +44,7 @@ import { waitRows } from './waits.ts';
 import { hasReaders, hasTransactions } from '../../scenario/workloads/traits.ts';
 import { impossible } from '../actions/index.ts';
 import { undoRowOf } from '../recovery/index.ts';
+import { relayingRowOf } from './relaying.ts';
 
 /** The picture of a run at its moment: plain rows, made from what each server shows of itself. */
 export function frameOf(run: Run): Frame {
@@ -53,6 +54,7 @@ export function frameOf(run: Run): Frame {
   const changefeeds = changefeedRows(run);
   const regions = regionRows(stores, changefeeds, run);
   const sent = watch.rates.replication();
+  const relayed = scenario.config.replication.mode === 'leader' ? undefined : regions[0];
   const present = new Present(run);
 
   const { outcome, caveats } = outcomeOf(run, standing, present);
@@ -109,7 +111,11 @@ export function frameOf(run: Run): Frame {
     replication:
       sent === null
         ? null
-        : { copies: sent.copies, usdPerMonth: usdPerMonth(sent.acrossZonesPerS, scenario) },
+        : {
+            copies: sent.copies,
+            usdPerMonth: usdPerMonth(sent.acrossZonesPerS, scenario),
+            ...(relayed && { relaying: relayingRowOf(world, relayed) }),
+          },
   };
 }
 

@@ -284,6 +284,10 @@ export interface Beat {
         /** Only events of this process match, such as `store-1`. */
         readonly process?: string;
       };
+  /** What it points at in a lesson, such as `store:2` or `region:3`. The phrase between `**` and `**` in the caption is then highlighted too. */
+  readonly points?: string;
+  /** The label of a lesson's button, which plays on to the next caption. */
+  readonly button?: string;
   /** An action that the page offers as a button, written as text, such as `kill process=store-1`. */
   readonly tryNext?: string;
 }

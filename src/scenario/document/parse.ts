@@ -75,7 +75,16 @@ function fieldNames(): string[] {
         { kind: 'mixed', id: 'b' },
       ],
       churn: [{ do: 'split' }],
-      beats: [{ id: 'a', caption: '', on: { kind: 'run.drained', region: 1, process: 'p' }, tryNext: '' }],
+      beats: [
+        {
+          id: 'a',
+          caption: '',
+          on: { kind: 'run.drained', region: 1, process: 'p' },
+          points: 'store:1',
+          button: '',
+          tryNext: '',
+        },
+      ],
     }),
   );
   return [...names];

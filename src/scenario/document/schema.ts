@@ -35,6 +35,7 @@ import { isTraceKind, TRACE_KINDS } from './trace-kinds.ts';
 import { RULE_IDS } from '../rules/index.ts';
 import { workloadSchema } from '../workloads/index.ts';
 import { streamingSchema } from './schema-streaming.ts';
+import { SELECTION } from '../link/viewpoint.ts';
 
 /** The shape of a sparse document: only what differs from the defaults is written, and this fills in the rest. */
 
@@ -190,6 +191,12 @@ const traceKind = scalar(
   { enum: TRACE_KINDS },
 );
 
+const reference = scalar(
+  'a reference such as store:2 or region:3',
+  (input) => (typeof input === 'string' && SELECTION.test(input) ? input : undefined),
+  { type: 'string', pattern: SELECTION.source },
+);
+
 const beat = section({
   id: name,
   caption: text(),
@@ -202,6 +209,8 @@ const beat = section({
       process: v.exactOptional(name),
     }),
   ]),
+  points: v.exactOptional(reference),
+  button: v.exactOptional(text(LIMITS.nameChars)),
   tryNext: v.exactOptional(text()),
 });
 

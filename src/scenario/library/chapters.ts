@@ -15,6 +15,11 @@ export interface Chapter {
   readonly story: StoryId;
   /** What it `conceals` appears after the reader's guess. */
   readonly panes?: Panes;
+  /** What Watch and Predict hide as well. They have no chart, unless the answer is read from it. */
+  readonly lessonHides?: readonly Pane[];
+  readonly answerNeedsChart?: true;
+  /** Watch begins here, where the picture has something to show. */
+  readonly opensAt: SimTime;
   /** The story waits for the reader's guess here, and has shown the answer by `answeredAt`. */
   readonly askedAt: SimTime;
   readonly answeredAt: SimTime;
@@ -43,6 +48,7 @@ export const CHAPTERS: readonly Chapter[] = [
   {
     id: 'write',
     story: 'one-write',
+    opensAt: ms(200),
     panes: { hides: ['steps', 'verbs'] },
     ...{ askedAt: ms(2_050), answeredAt: ms(2_130), taskAt: ms(2_500) },
     task: { act: [stallDisk(2), stallDisk(3), { do: 'put', key: 'a', value: '4' }] },
@@ -53,6 +59,9 @@ export const CHAPTERS: readonly Chapter[] = [
   {
     id: 'leader',
     story: 'a-store-dies',
+    lessonHides: ['sink'],
+    opensAt: ms(2_000),
+    answerNeedsChart: true,
     ...{ askedAt: ms(3_740), answeredAt: ms(5_600), taskAt: ms(5_600) },
     task: { act: [{ do: 'kill', process: 'store-2' }] },
     rule: 'R-VOTE-LOG-CHECK',
@@ -60,6 +69,7 @@ export const CHAPTERS: readonly Chapter[] = [
   {
     id: 'split',
     story: 'hot-region',
+    opensAt: ms(1_000),
     ...{ askedAt: ms(2_000), answeredAt: ms(2_490), taskAt: ms(3_500) },
     task: { act: [{ do: 'splitRegion', region: 1 }] },
     rule: 'R-READ-EPOCH-RECHECK',
@@ -67,6 +77,8 @@ export const CHAPTERS: readonly Chapter[] = [
   {
     id: 'clock',
     story: 'hlc-transfer',
+    opensAt: ms(450),
+    lessonHides: ['cluster', 'regions'],
     panes: { conceals: ['clock-switch'] },
     ...{ askedAt: ms(3_040), answeredAt: ms(3_600), taskAt: ms(3_600) },
     task: { move: 'fault', to: ms(2_000) },
@@ -75,6 +87,8 @@ export const CHAPTERS: readonly Chapter[] = [
   {
     id: 'resolved',
     story: 'resolved-ts',
+    opensAt: ms(1_500),
+    lessonHides: ['cluster'],
     ...{ askedAt: ms(4_990), answeredAt: ms(7_200), taskAt: ms(7_200) },
     task: {
       act: [
@@ -91,6 +105,8 @@ export const CHAPTERS: readonly Chapter[] = [
   {
     id: 'capture',
     story: 'full-hands',
+    opensAt: ms(1_800),
+    lessonHides: ['cluster', 'regions', 'sink'],
     ...{ askedAt: ms(3_490), answeredAt: ms(7_400), taskAt: ms(1_900) },
     task: { act: [{ do: 'moveSpan', changefeed: 'cf-1', key: '', to: 'capture-b' }] },
     rule: 'R-REDISPATCH-FROM-CKPT',
@@ -98,6 +114,8 @@ export const CHAPTERS: readonly Chapter[] = [
   {
     id: 'sink',
     story: 'sql-sink',
+    opensAt: ms(1_800),
+    lessonHides: ['cluster', 'regions'],
     panes: { conceals: ['repeats'] },
     ...{ askedAt: ms(6_490), answeredAt: ms(11_000), taskAt: ms(11_000) },
     task: { move: 'kill', to: ms(3_700) },
@@ -106,6 +124,8 @@ export const CHAPTERS: readonly Chapter[] = [
   {
     id: 'disaster',
     story: 'dr-undo',
+    opensAt: ms(1_800),
+    lessonHides: ['cluster', 'regions'],
     panes: { conceals: ['histories'] },
     ...{ askedAt: ms(5_890), answeredAt: ms(7_000), taskAt: ms(7_000) },
     task: { move: 'disaster', to: ms(4_500) },
@@ -114,6 +134,8 @@ export const CHAPTERS: readonly Chapter[] = [
   {
     id: 'zones',
     story: 'fr-vs-leader',
+    opensAt: ms(1_500),
+    answerNeedsChart: true,
     ...{ askedAt: ms(3_000), answeredAt: ms(3_500), taskAt: ms(3_500) },
     task: { act: [{ do: 'kill', process: 'store-2' }] },
     rule: 'R-RELAY-OWN-ACK',
@@ -122,6 +144,7 @@ export const CHAPTERS: readonly Chapter[] = [
   {
     id: 'views',
     story: 'ckpt-global-vs-partial',
+    opensAt: ms(2_300),
     panes: { conceals: ['commits'] },
     ...{ askedAt: ms(2_990), answeredAt: ms(9_000), taskAt: ms(9_000) },
     task: { act: [{ do: 'sql', text: 'ALTER SYSTEM SET scope = view', stream: 'global' }] },
@@ -132,11 +155,11 @@ export const CHAPTERS: readonly Chapter[] = [
 /** How far the reader has come. Predict is `guessing`, and then `guessed`. */
 export type ChapterPhase = 'watching' | 'guessing' | 'guessed' | 'doing';
 
-/** The question takes the sentence's place, and until the reader's own turn no verb invites a click that would change the run. */
+/** Until the reader's own turn no verb invites a click that would change the run. */
 const PHASES: Readonly<Record<ChapterPhase, { hides: readonly Pane[]; conceals?: readonly Spoiler[] }>> = {
   watching: { hides: ['verbs'], conceals: ['table'] },
-  guessing: { hides: ['verbs', 'sentence'], conceals: ['table', 'steps'] },
-  guessed: { hides: ['verbs', 'sentence'] },
+  guessing: { hides: ['verbs'], conceals: ['table', 'steps'] },
+  guessed: { hides: ['verbs'] },
   doing: { hides: [] },
 };
 

@@ -1,40 +1,54 @@
 import { must } from '../../base/assert.ts';
-import { US_PER_S } from '../../model/time.ts';
 import type { ScenarioDoc } from '../document/document.ts';
 import { RULES, withRule } from '../rules/index.ts';
 import { withAndWithout } from '../rules/with-and-without.ts';
+import type { DesignId } from './designs.ts';
 import { libraryDoc } from './index.ts';
-import { PATH_CAPTIONS, stepAt, type PathPlace } from './paths.ts';
+import { FOLLOWER_REPLICATION } from './lessons/follower-replication.ts';
+import { PARTIAL_CHECKPOINTS } from './lessons/partial-checkpoints.ts';
+import { RAWKV_CDC } from './lessons/rawkv-cdc.ts';
+import type { PathStep } from './lessons/step.ts';
+import { TICDC } from './lessons/ticdc.ts';
+import { UNDO } from './lessons/undo.ts';
+import { PATH_STEPS, type PathPlace } from './paths.ts';
 
-/** A step's stretch takes at most this much of the viewer's time, before any slow motion. */
-const WATCHED_US = 22 * US_PER_S;
+export const PATHS: Readonly<Record<DesignId, readonly PathStep[]>> = {
+  'rawkv-cdc': RAWKV_CDC,
+  ticdc: TICDC,
+  undo: UNDO,
+  'partial-checkpoints': PARTIAL_CHECKPOINTS,
+  'follower-replication': FOLLOWER_REPLICATION,
+};
 
-/** The run of a step; null if there is no such step. That of a rule's step has the rule off. */
+export function stepAt({ design, step }: PathPlace): PathStep | undefined {
+  return PATHS[design][step - 1];
+}
+
+/** The run of a step, with its stops as captions; null if there is no such step. The last step goes on with its story's own captions. */
 export function stepRun(place: PathPlace): ScenarioDoc | null {
   const step = stepAt(place);
   if (step === undefined) return null;
+  const run = runOf(step);
+  const beats = step.stops.map(({ panes: _panes, pairOf: _pairOf, ...beat }) => beat);
+  return place.step === PATH_STEPS ? run : { ...run, beats };
+}
+
+function runOf(step: PathStep): ScenarioDoc {
   if ('rule' in step) {
     const rule = must(
       RULES.find(({ id }) => id === step.rule),
       'the rule of a step',
     );
     const both = withAndWithout(rule, must(libraryDoc(rule.story), 'the story of a rule'));
-    return both.ok ? both.value.broken : null;
+    return must(both.ok ? both.value.broken : null, 'the run without a rule');
   }
   const story = must(libraryDoc(step.story), 'the story of a step');
-  const { from = 0, to, off, adds, captions = [] } = step;
-  if (to === undefined) return story;
-  const ownFrom = Math.min(...captions.map(({ on }) => ('at' in on ? on.at : Infinity)));
-  const isKept = ({ on }: ScenarioDoc['beats'][number]) =>
-    !('at' in on) || on.at < ownFrom || (on.at > to && off === undefined);
+  const { off, drops, adds = [] } = step;
   return {
     ...story,
-    rate: Math.max(story.rate, Math.ceil((20 * (to - from)) / WATCHED_US) / 20),
     rules: off === undefined ? story.rules : withRule(story.rules, off, false),
-    commands: adds === undefined ? story.commands : [...story.commands, adds],
-    beats: [
-      ...story.beats.filter(isKept),
-      ...captions.map(({ id, on }) => ({ id, on, caption: PATH_CAPTIONS[id] })),
-    ],
+    commands: [...story.commands.filter((command) => command.do !== drops), ...adds].sort(
+      (a, b) => a.at - b.at,
+    ),
   };
 }

@@ -12,7 +12,7 @@ import { libraryDoc } from '../library/index.ts';
 import { stepRun } from '../library/path-runs.ts';
 import { PATH_STEPS, stepHref, type PathPlace } from '../library/paths.ts';
 import { RULES } from '../rules/index.ts';
-import { decodeRoute, encodeLink, readRoute } from './codec.ts';
+import { decodeRoute, encodeLink, readParams, readRoute, viewpointParams } from './codec.ts';
 import type { DecodedLink, LinkOptions } from './codec.ts';
 import { layoutsParams, readLayouts } from './layouts.ts';
 import { paramOf, query, releaseIn } from './route.ts';
@@ -20,6 +20,7 @@ import type { Route } from './route.ts';
 import type { RunPrint } from './run-print.ts';
 import { NO_ORIGIN, NO_VIEWPOINT } from './viewpoint.ts';
 import type { Viewpoint } from './viewpoint.ts';
+import type { SimTime } from '../../model/time.ts';
 
 /** The one reader and the one writer of addresses, for the page and the command line (docs/reference/links.md). */
 
@@ -27,7 +28,7 @@ export type Address =
   | RunAddress
   | { readonly kind: 'home' | 'course' | 'new' }
   | { readonly kind: 'chapter'; readonly number: number }
-  | ({ readonly kind: 'path' } & PathPlace)
+  | ({ readonly kind: 'path'; readonly at?: SimTime } & PathPlace)
   | { readonly kind: 'layouts'; readonly request: LayoutsRequest }
   /** Without a rule, it hunts in random scenarios. */
   | { readonly kind: 'hunt'; readonly rule: string | null };
@@ -63,7 +64,10 @@ export async function writeAddress(
     if (!parsed.ok) return fail(`a link to this run would not open: ${parsed.error}`);
     return encodeLink(scenario, viewpoint, print, { ...options, release: true });
   }
-  const params = address.kind === 'layouts' ? await layoutsParams(address.request) : ok([]);
+  const params =
+    address.kind === 'layouts'
+      ? await layoutsParams(address.request)
+      : ok(viewpointParams({ ...NO_VIEWPOINT, at: (address.kind === 'path' ? address.at : null) ?? null }));
   if (!params.ok) return params;
   const link = `#/${pathOf(address)}${query([...params.value, `r=${RELEASE}`])}`;
   if (link.length <= LIMITS.linkChars) return ok(link);
@@ -117,20 +121,23 @@ async function readScreen({ kind, path, params }: Route): Promise<Result<Address
     return path === ''
       ? ok({ kind, rule: null })
       : withStory({ kind, rule: path }, 'a rule such as R-VOTE-LOG-CHECK after #/hunt/');
-  if (kind === 'design') return readStep(path);
+  if (kind === 'design') return readStep(path, params);
   if (path !== '') return fail(`link: expected nothing after #/${kind}/`);
   if (kind !== 'layouts') return ok({ kind: kind === 'new' ? kind : 'home' });
   const request = await readLayouts(params);
   return request.ok ? ok({ kind, request: request.value }) : request;
 }
 
-function readStep(path: string): Result<Address> {
+function readStep(path: string, params: Route['params']): Result<Address> {
   const [id, ...rest] = path.split('/');
   const design = DESIGN_IDS.find((each) => each === id);
   if (design === undefined) return fail(`link: expected one of ${DESIGN_IDS.join(', ')} after #/design/`);
   const step = rest.length === 0 ? 1 : Number(rest.join('/'));
+  const moment = readParams(params.filter(([name]) => name === 't'));
+  if (!moment.ok) return moment;
+  const { at } = moment.value.viewpoint;
   return withStory(
-    { kind: 'path', design, step },
+    { kind: 'path', design, step, ...(at !== null && { at }) },
     `a step from 1 to ${PATH_STEPS} after #/design/${design}/`,
   );
 }

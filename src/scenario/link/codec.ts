@@ -260,7 +260,7 @@ interface Params {
   readonly ignored: readonly string[];
 }
 
-function readParams(params: readonly Param[]): Result<Params> {
+export function readParams(params: readonly Param[]): Result<Params> {
   let seed: number | null = null;
   let at: SimTime | null = null;
   let selection: string | null = null;
@@ -306,7 +306,7 @@ function readShown(name: string, value: string): Partial<Viewpoint> | null {
   return null;
 }
 
-function viewpointParams(viewpoint: Viewpoint): string[] {
+export function viewpointParams(viewpoint: Viewpoint): string[] {
   return [
     ...(viewpoint.at === null ? [] : [`t=${formatSeconds(viewpoint.at)}`]),
     ...(viewpoint.selection === null ? [] : [`sel=${viewpoint.selection}`]),

@@ -2,8 +2,8 @@ import type { EntityRef } from '../../model/inspection.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { RunPrint } from './run-print.ts';
 
-/** What `look=` says: the dock is closed (`story`) or open (`instruments`). */
-export const LOOKS = ['story', 'instruments'] as const;
+/** What `look=` says: the dock is closed (`story`) or open (`instruments`), or the run waits at each caption (`lesson`). */
+export const LOOKS = ['story', 'instruments', 'lesson'] as const;
 export type Look = (typeof LOOKS)[number];
 
 export function isLook(text: string | null): text is Look {

@@ -7,3 +7,4 @@ export { termsOfWritesAfter } from './replicas.ts';
 export type { Replica } from './replicas.ts';
 export type { RoundWaits } from './resolved-ts/rounds.ts';
 export type { ReplicaWaits, Subscriber } from './waits.ts';
+export type { LogRead } from './raftstore/state.ts';

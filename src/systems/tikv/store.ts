@@ -570,6 +570,12 @@ export class StoreActor implements Actor {
     return this.s.meter;
   }
 
+  /** The table of zones that a Region's peer here goes by. */
+  zoneTable(region: RegionId): ReturnType<Store['zones']['table']> {
+    const { options, zones, peers } = this.s;
+    return (options.config.replication.zonesIn === 'store' ? zones : peers.get(region)?.zones)?.table() ?? [];
+  }
+
   /** Entries of all tables of zones here: the store's own, or one table for each peer. */
   get zonesKept(): number {
     if (this.s.options.config.replication.zonesIn === 'store') return this.s.zones.size;

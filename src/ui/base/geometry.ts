@@ -39,3 +39,7 @@ export function clamp(value: number, low: number, high: number): number {
 
 /** Below this width the chart goes under the stage. `story.css` has the same figure. */
 export const PHONE_PX = 700;
+
+export function grown({ x, y, w, h }: Rect, by: number): Rect {
+  return rect(x - by, y - by, w + 2 * by, h + 2 * by);
+}

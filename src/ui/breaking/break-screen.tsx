@@ -41,7 +41,6 @@ export function BreakScreen({ rule: id, story: other, header, onward }: BreakPro
   const both = 'both' in state ? state.both : null;
   const { share, again } = usePlayed(both);
   const open = useUi((all) => all.scenario);
-  const isStep = useUi(({ screen }) => screen.kind === 'path');
   const venue = useVenue();
   if (rule === null) return null;
   const story = isAbout(open, rule) ? open : libraryDoc(rule.story);
@@ -73,25 +72,17 @@ export function BreakScreen({ rule: id, story: other, header, onward }: BreakPro
             {story !== null && <TimersLabel scenario={story} />}
           </p>
           <span className="story-offers">
-            {!isStep && (
-              <button type="button" className="btn" onClick={leave} title="Esc">
-                {say.breaking.back}
-              </button>
-            )}
+            <button type="button" className="btn" onClick={leave} title="Esc">
+              {say.breaking.back}
+            </button>
             <button type="button" className="btn" disabled={both === null} onClick={again}>
               {say.breaking.again}
             </button>
             {onward ?? (
               <>
-                {!isStep && (
-                  <button
-                    type="button"
-                    className="btn"
-                    onClick={() => openHunt(page.store, { rule: rule.id })}
-                  >
-                    {say.header.hunt}
-                  </button>
-                )}
+                <button type="button" className="btn" onClick={() => openHunt(page.store, { rule: rule.id })}>
+                  {say.header.hunt}
+                </button>
                 <button
                   type="button"
                   className="btn"
@@ -100,15 +91,13 @@ export function BreakScreen({ rule: id, story: other, header, onward }: BreakPro
                 >
                   {say.breaking.lookAround}
                 </button>
-                {!isStep && (
-                  <button
-                    type="button"
-                    className="btn btn-ink"
-                    onClick={() => showBroken(page.store, ruleAfter(rule).id)}
-                  >
-                    {say.breaking.next}
-                  </button>
-                )}
+                <button
+                  type="button"
+                  className="btn btn-ink"
+                  onClick={() => showBroken(page.store, ruleAfter(rule).id)}
+                >
+                  {say.breaking.next}
+                </button>
               </>
             )}
           </span>

@@ -84,7 +84,12 @@ function EntryBox({ slot: { index, entry, lost }, state, isCommitted, w, h }: Bo
   const below = state === 'memory' || state === 'lost' ? words.states[state] : null;
   const spoken = words.entry(index, names[0] ?? '', words.states[state], isCommitted);
   return (
-    <span className="log-entry" data-state={state} data-term={shown === null ? undefined : shown.term % 4}>
+    <span
+      className="log-entry"
+      data-parts={`entry:${shown?.write?.value ?? state}`}
+      data-state={state}
+      data-term={shown === null ? undefined : shown.term % 4}
+    >
       <span className="sr-only">
         {overwritten === undefined ? spoken : `${spoken}, ${words.overwrote(overwritten)}`}
       </span>

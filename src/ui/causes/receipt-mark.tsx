@@ -8,6 +8,7 @@ export function ReceiptMark({ receipt }: { receipt: Receipt }) {
   return (
     <fieldset
       className="receipt"
+      data-parts="run:receipt"
       aria-label={say.receipt[verdictOf(receipt)]}
       data-receipt={receipt.form}
       data-holds={verdictOf(receipt)}

@@ -1,4 +1,4 @@
-import { useEffect, useEffectEvent, useRef, useState } from 'react';
+import { useEffect, useLayoutEffect, useState } from 'react';
 import { must } from '../../base/assert.ts';
 import { samePlain } from '../../base/same.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
@@ -15,58 +15,50 @@ import { BreakScreen } from '../breaking/break-screen.tsx';
 import { StoryView } from '../story/story-view.tsx';
 import { Predict } from './predict.tsx';
 import { WriteScene } from './write-scene.tsx';
+import { LessonView } from '../lesson/lesson-view.tsx';
+import { openChapterLesson } from './chapter-lessons.ts';
 import './course.css';
 
 const PARTS = ['watch', 'predict', 'do', 'break'] as const;
 type Part = (typeof PARTS)[number];
-const FIRST_PHASES = { watch: 'watching', predict: 'guessing', do: 'doing' } as const;
 const PART_OF = { watching: 'watch', guessing: 'predict', guessed: 'predict', doing: 'do' } as const;
 
-/** A chapter of the course: the story view, with a panel above it that leads from part to part. */
+/** A chapter of the course. Watch and Predict are lessons, and Do is the story view under a panel with its task. */
 export function Chapter({ number }: { number: number }) {
   const { controller, store } = usePage();
   const chapter = must(CHAPTERS[number - 1], 'a chapter');
-  const { chosen, breaking, isAsked } = useUi((state) => ({
-    chosen: PART_OF[state.screen.kind === 'chapter' ? state.screen.phase : 'watching'],
-    breaking: brokenRuleOf(state.screen),
-    isAsked: state.cursor >= chapter.askedAt,
+  const { phase, breaking } = useUi(({ screen }) => ({
+    phase: screen.kind === 'chapter' ? screen.phase : 'watching',
+    breaking: brokenRuleOf(screen),
   }));
-  const wishes = useRef(0);
-  const isGoing = useRef(false);
   const [entered, setEntered] = useState(0);
-  const part = breaking !== null ? 'break' : chosen;
-  const hasScene = chapter.id === 'write';
+  const part = breaking !== null ? 'break' : PART_OF[phase];
+  const scene = chapter.id === 'write' && <WriteScene isYours={part === 'do'} />;
   const words = say.course;
-  useEffect(() => {
-    store.setState({ holdAt: chapter.askedAt });
-    controller.play();
+  useLayoutEffect(() => {
+    openChapterLesson(controller, number, 'watching', 'jump');
     return () => store.setState({ holdAt: null });
-  }, [controller, store, chapter]);
+  }, [controller, store, number]);
+  useEffect(() => {
+    if (part === 'break') finishChapter(chapter.id);
+  }, [part, chapter]);
 
   /** Every part begins from the story as it was written, whatever the reader has done to it. */
-  const enter = async (next: Part) => {
+  const enter = async (next: Part, how: 'play' | 'jump' = 'jump') => {
+    setEntered(entered + 1);
+    if (next === 'watch' || next === 'predict') {
+      openChapterLesson(controller, number, next === 'watch' ? 'watching' : 'guessing', how);
+      return;
+    }
     store.setState(({ screen }) => ({
-      screen: withBrokenRule(screen, next === 'break' ? chapter.rule : null),
-      holdAt: next === 'watch' || next === 'predict' ? chapter.askedAt : null,
+      screen: withPhase(withBrokenRule(screen, next === 'break' ? chapter.rule : null), 'doing'),
+      lesson: null,
+      holdAt: null,
     }));
-    if (next === 'break') return;
-    // The reader's last wish counts, and a seek that passes the question is not the story arriving there.
-    const mine = ++wishes.current;
-    isGoing.current = true;
     controller.pause();
     void restoreScript(controller);
-    const startOf = { predict: chapter.askedAt, do: chapter.taskAt };
-    await (next === 'watch' ? controller.playFrom(0) : controller.seek(startOf[next]));
-    if (mine !== wishes.current) return;
-    isGoing.current = false;
-    store.setState(({ screen }) => ({ screen: withPhase(screen, FIRST_PHASES[next]) }));
-    setEntered(mine);
+    await controller.seek(chapter.taskAt);
   };
-  const ask = useEffectEvent(() => isGoing.current || void enter('predict'));
-  useEffect(() => {
-    if (part === 'watch' && isAsked) ask();
-    if (part === 'break') finishChapter(chapter.id);
-  }, [part, isAsked, chapter]);
 
   const title = words.chapter(number, CHAPTERS.length, words.chapters[chapter.id].title);
   const header = <ChapterHeader title={title} part={part} onEnter={(next) => void enter(next)} />;
@@ -93,26 +85,34 @@ export function Chapter({ number }: { number: number }) {
   return (
     <>
       {header}
-      <section
-        className="course-panel"
-        data-part={part}
-        data-scene={hasScene || undefined}
-        aria-label={words.names[part]}
-      >
-        {part === 'predict' && <Predict key={entered} chapter={chapter} onward={() => void enter('do')} />}
-        {part === 'do' && (
-          <Task chapter={chapter} restart={() => enter('do')} onward={() => void enter('break')} />
-        )}
-        {part === 'watch' && (
-          <>
-            <p>{words.chapters[chapter.id].intro}</p>
-            <button type="button" className="btn" onClick={() => void enter('predict')}>
-              {words.toQuestion}
-            </button>
-          </>
-        )}
-      </section>
-      <StoryView>{hasScene && <WriteScene isYours={part === 'do'} />}</StoryView>
+      {part === 'watch' && (
+        <LessonView
+          scene={scene}
+          onward={{ label: words.toQuestion, open: () => void enter('predict', 'play') }}
+        />
+      )}
+      {part === 'predict' && (
+        <Predict
+          key={entered}
+          chapter={chapter}
+          scene={scene}
+          back={() => void enter('watch')}
+          onward={() => void enter('do')}
+        />
+      )}
+      {part === 'do' && (
+        <>
+          <section
+            className="course-panel"
+            data-part={part}
+            data-scene={scene !== false || undefined}
+            aria-label={words.names[part]}
+          >
+            <Task chapter={chapter} restart={() => enter('do')} onward={() => void enter('break')} />
+          </section>
+          <StoryView>{scene}</StoryView>
+        </>
+      )}
     </>
   );
 }

@@ -1,59 +1,69 @@
+import { ChevronRight } from 'lucide-react';
 import { DESIGN_IDS } from '../../scenario/library/designs.ts';
 import { BreakScreen } from '../breaking/break-screen.tsx';
+import { LessonView } from '../lesson/lesson-view.tsx';
 import { usePage, useUi } from '../state/context.ts';
-import { StoryView } from '../story/story-view.tsx';
+import type { Screen } from '../state/screen.ts';
 import { say } from '../strings/index.ts';
 import { Parts, PartsHeader, useRoomInHeader } from './parts-header.tsx';
 import './course.css';
-import type { Screen } from '../state/screen.ts';
 
-/** A step of How it works: the story view or a broken rule, under a panel with the step's line. */
-export function Path({ screen }: { screen: Extract<Screen, { kind: 'path' }> }) {
+/** A step of How it works: a lesson, under the names of the five steps. */
+export function Path({
+  screen: { design, step, brokenRule },
+}: {
+  screen: Extract<Screen, { kind: 'path' }>;
+}) {
   const page = usePage();
-  const isEmbedded = useUi(({ embed }) => embed !== null);
+  const { isEmbedded, story } = useUi(({ embed, lesson }) => ({
+    isEmbedded: embed !== null,
+    story: lesson?.run.id,
+  }));
   const isInHeader = useRoomInHeader() && !isEmbedded;
-  const { design, step, brokenRule } = screen;
   const words = say.paths;
-  const steps: readonly { name: string; line: string; tryIt?: string }[] = Object.values(words.steps[design]);
+  const names = Object.values(words.steps[design]);
   const { name } = say.stories.designs[design];
-  const [own, following] = [steps[step - 1], steps[step]];
+  const following = names[step];
+  const nextDesign = DESIGN_IDS[DESIGN_IDS.indexOf(design) + 1] ?? 'rawkv-cdc';
   const next =
     following === undefined
-      ? { design: DESIGN_IDS[DESIGN_IDS.indexOf(design) + 1] ?? 'rawkv-cdc', step: 1 }
-      : { design, step: step + 1 };
-  const onward = following === undefined ? words.nextDesign : words.nextStep(following.name);
-  const parts = (
-    <Parts
-      label={words.title}
-      names={steps.map((each) => each.name)}
-      current={step - 1}
-      onEnter={(index) => page.openStep({ design, step: index + 1 })}
-    />
+      ? { label: words.nextDesign, open: () => page.openStep({ design: nextDesign, step: 1 }) }
+      : { label: words.nextStep(following), open: () => page.openStep({ design, step: step + 1 }) };
+  const toTradeOff = { label: say.tradeOff.fromPath, open: () => location.assign(`#/${story}?vary`) };
+  const steps = (
+    <div
+      className="course-steps"
+      data-path={design}
+      data-path-step={step}
+      data-row={!isInHeader || undefined}
+    >
+      <Parts
+        label={words.title}
+        names={names}
+        current={step - 1}
+        onEnter={(index) => page.openStep({ design, step: index + 1 })}
+      />
+      <button
+        type="button"
+        className="btn btn-ghost"
+        data-path-next=""
+        aria-label={next.label}
+        title={next.label}
+        onClick={next.open}
+      >
+        <ChevronRight size={15} aria-hidden="true" />
+      </button>
+    </div>
   );
   return (
     <>
-      {!isEmbedded && <PartsHeader title={isInHeader ? words.of(name) : name}>{parts}</PartsHeader>}
-      <section className="course-panel" data-path={design} data-path-step={step} aria-label={words.title}>
-        {!isInHeader && parts}
-        <p>
-          {own?.line} <b>{own?.tryIt}</b>
-        </p>
-        {isInHeader && brokenRule === null && (
-          <button type="button" className="btn" onClick={() => page.openStep(screen)}>
-            {words.again}
-          </button>
-        )}
-        {following === undefined && (
-          <a className="btn" data-path-vary="" href={`#/${screen.run.id}?vary`}>
-            {isInHeader ? say.tradeOff.fromPath : say.tradeOff.name}
-          </a>
-        )}
-        <button type="button" className="btn btn-ink" data-path-next="" onClick={() => page.openStep(next)}>
-          {isInHeader ? onward : words.next}
-        </button>
-      </section>
+      {!isEmbedded && <PartsHeader title={isInHeader ? words.of(name) : name}>{steps}</PartsHeader>}
+      {!isInHeader && steps}
       {brokenRule === null ? (
-        <StoryView />
+        <LessonView
+          onward={following === undefined ? toTradeOff : next}
+          openPrevious={step === 1 ? undefined : () => page.openStep({ design, step: step - 1 }, Infinity)}
+        />
       ) : (
         <BreakScreen key={brokenRule} rule={brokenRule} header={false} />
       )}

@@ -115,6 +115,7 @@ export const REFERENCES: Readonly<Record<TermId, Reference>> = {
   pd: { source: 'PD, “How Does Scheduling Work”', see: ['operator', 'tso'] },
   operator: { source: 'pd: pkg/schedule/operator', see: ['pd', 'joint-consensus'] },
   fsync: { source: 'POSIX, fsync()', see: ['persisted'] },
+  'max-ts': { source: 'pingyu/tikv#1', see: ['hlc', 'leader'] },
   'clock-skew': { source: 'TiKV, “Timestamp Oracle”', see: ['lease', 'tso'] },
   ts: { source: 'pd: pkg/tso/tso.go', see: ['tso', 'causal-ts'] },
   tso: {
@@ -200,6 +201,7 @@ export const REFERENCES: Readonly<Record<TermId, Reference>> = {
   frontier: { source: 'tiflow: cdc/puller/frontier', see: ['resolved-ts', 'puller'] },
   mounter: { source: 'tiflow: cdc/entry/mounter.go', see: ['schema-change', 'sorter'] },
   'schema-change': { source: 'tiflow: cdc/owner/ddl_manager.go', see: ['barrier', 'mounter'] },
+  watermark: { source: 'tiflow: cdc/processor/sourcemanager/sorter', see: ['resolved-ts', 'sorter'] },
   sorter: { source: 'tiflow: cdc/processor/sourcemanager/sorter', see: ['resolved-ts', 'sink'] },
   sink: { source: 'tiflow: cdc/sink', see: ['checkpoint', 'sorter'] },
   checkpoint: { source: 'TiKV RFC 0083, “RawKV Change Data Capture”', see: ['resolved-ts', 'rpo'] },

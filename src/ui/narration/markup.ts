@@ -31,6 +31,11 @@ export function plainOf(text: string): string {
     .join('');
 }
 
+/** Marks the `**phrase**` of a caption that points at something. Any other caption has its names marked. */
+export function markCaption(words: string, points: EntityRef | undefined): string {
+  return points === undefined ? markNames(words) : words.replaceAll(/\*\*([^*\]]+)\*\*/g, `[[${points}|$1]]`);
+}
+
 /** Marks the stores, Regions and captures that a plain text names. Their names are the same in every language of the page. */
 export function markNames(words: string): string {
   return words.replaceAll(

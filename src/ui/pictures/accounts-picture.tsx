@@ -56,7 +56,7 @@ export function AccountsPicture({ picture }: { picture: PictureOf<'accounts'> })
         </div>
       )}
       <span className="subject-sign">=</span>
-      <span className="subject-sum" data-wrong={isWrong || undefined}>
+      <span className="subject-sum" data-parts="accounts:sum" data-wrong={isWrong || undefined}>
         <small>{together}</small>
         <b>{sum}</b>
         <small className="subject-points">

@@ -40,7 +40,7 @@ export function ClocksPicture({ picture, sheet }: { picture: Picture; sheet: She
         </Text>
       )}
       <Text x={edge + 0.6 * em} y={0.9 * em}>
-        {words.unused}
+        {pastTs !== TS_ZERO && words.unused}
       </Text>
       {clocks.map((clock, index) => (
         <ClockRow key={clock.process} {...{ clock, sheet, x, rowH, pastTs }} y={top + (index + 0.5) * rowH} />
@@ -80,6 +80,7 @@ function Versions({ picture: { key, versions, read }, sheet: { w, h, em }, x, ax
             key={`${version.ts}/${label}`}
             transform={`translate(${x(version.ts)} 0)`}
             className="drawing-moves"
+            data-parts={`version:${label}`}
           >
             <path d={`M0 ${pinY}V${axisY}`} data-tone={tone} />
             <Box x={-1.5 * em} y={pinY} w={3 * em} h={1.8 * em} tone={tone} />
@@ -103,13 +104,25 @@ function Versions({ picture: { key, versions, read }, sheet: { w, h, em }, x, ax
           tone={isInverted ? 'accent' : 'water'}
         />
       )}
+      {former === undefined && key !== null && read === null && (
+        <Text x={w} y={h - em} align="end">
+          {words.axis}
+        </Text>
+      )}
       {former !== undefined && (
         <Text x={w} y={h - em} align="end" tone={isInverted ? 'accent' : 'water'} isBold>
           {isInverted ? words.stampedEarlier : words.stampedLater}
         </Text>
       )}
       {read !== null && (
-        <Text x={0} y={h - em} tone={isLost ? 'accent' : 'ink'} size={w > 40 * em ? 1.5 : 1.1} isBold>
+        <Text
+          parts="clocks:read"
+          x={0}
+          y={h - em}
+          tone={isLost ? 'accent' : 'ink'}
+          size={w > 40 * em ? 1.5 : 1.1}
+          isBold
+        >
           {words.read(short(key ?? ''), read.value === null ? say.breaking.nothing : short(read.value))}
         </Text>
       )}
@@ -131,7 +144,7 @@ function ClockName({ clock, em, y, rowH }: { clock: Clock; em: number; y: number
   const role = statusOf(health, leads ? say.pictures.clocks.leader : '');
   const hasTwoLines = role !== '' && rowH > 2.1 * em;
   return (
-    <>
+    <g data-parts="clocks:stores">
       <Text x={0} y={hasTwoLines ? y - 0.5 * em : y} tone={leads ? 'ink' : 'quiet'} isBold={leads}>
         {nameOf(process)}
         {!hasTwoLines && health !== 'up' && ' ✕'}
@@ -146,7 +159,7 @@ function ClockName({ clock, em, y, rowH }: { clock: Clock; em: number; y: number
           {role}
         </Text>
       )}
-    </>
+    </g>
   );
 }
 
@@ -159,7 +172,7 @@ function ClockRow({ clock, sheet, x, y, rowH, pastTs }: RowProps) {
   if (ts === TS_ZERO || health === 'down') return <ClockName {...{ clock, em, y, rowH }} />;
   const tag = sheet.hasLabels ? layoutTag(clock, x, y, rowH, sheet) : null;
   // A clock that has just passed its max ts must not cover the tag's tip.
-  const dialX = tag !== null && ts > tag.ts ? Math.max(x(ts), tag.x + tag.w + radius + 2) : x(ts);
+  const dialX = tag !== null && ts >= tag.ts ? Math.max(x(ts), tag.x + tag.w + radius + 2) : x(ts);
   const reading = readingOf(clock, pastTs, sheet.w - dialX > 14 * em);
   const readingEnd = dialX + radius + 0.4 * em + widthOf(reading, em);
   return (
@@ -176,7 +189,7 @@ function ClockRow({ clock, sheet, x, y, rowH, pastTs }: RowProps) {
           to={tag !== null && tag.ts > jumpedFrom ? tag.x : dialX - radius}
         />
       )}
-      <g transform={`translate(${dialX} 0)`} className="drawing-moves">
+      <g transform={`translate(${dialX} 0)`} className="drawing-moves" data-parts={`clock:${clock.process}`}>
         <Dial x={0} y={y} r={radius} ts={ts} tone={tone} />
         <Text
           x={radius + 0.4 * em}

@@ -16,7 +16,9 @@ export function CopiesPicture({
   picture: PictureOf<'copies'>;
   sheet: Sheet;
 }) {
-  const { w, h, em, hasLabels } = sheet;
+  const { w, h, hasLabels } = sheet;
+  // It has only two lines of text, so they can be larger than in other pictures of this height.
+  const em = Math.max(sheet.em, Math.min(w / 70, h / 12));
   const words = say.pictures.copies;
   const { keys: all = 0, equal = 0, stale = 0, missing = 0, extra = 0 } = keys ?? {};
   const each = Math.ceil((all + extra) / SQUARES_MAX) || 1;
@@ -24,6 +26,7 @@ export function CopiesPicture({
   // A counter that has seen fewer keys than there are has only the newest records of a large run.
   const sides = [
     {
+      part: 'copies:upstream',
       name: words.upstream,
       figure:
         counter !== undefined && counter.keys >= all && counter.holding > 0
@@ -32,6 +35,7 @@ export function CopiesPicture({
       tones: squares(all, 'ink'),
     },
     {
+      part: 'copies:downstream',
       name: say.story.stage.secondCluster,
       figure: keys === null ? say.lane.notCompared : words.compared(equal, stale, missing, extra),
       tones: [
@@ -48,12 +52,12 @@ export function CopiesPicture({
   const columns = Math.ceil(Math.sqrt((most * sideW) / (bottom - top)));
   const step = Math.min(sideW / columns, (bottom - top) / Math.ceil(most / columns));
   return (
-    <Drawing sheet={sheet} name={sides.map(({ name, figure }) => `${name}: ${figure}`).join('; ')}>
-      {sides.map(({ name, figure, tones }, side) => {
+    <Drawing sheet={{ ...sheet, em }} name={sides.map(({ name, figure }) => `${name}: ${figure}`).join('; ')}>
+      {sides.map(({ part, name, figure, tones }, side) => {
         const left = side === 0 ? 0 : w - columns * step;
         return (
           <g key={name}>
-            <Text x={left} y={0.8 * em} tone="ink" size={1.1} isBold>
+            <Text parts={part} x={left} y={0.8 * em} tone="ink" size={1.1} isBold>
               {name}
             </Text>
             <Box x={left} y={top} w={columns * step} h={Math.ceil(most / columns) * step} tone="band" />
@@ -69,8 +73,9 @@ export function CopiesPicture({
               />
             ))}
             <Text
+              parts={`${part}-figure`}
               x={side * w}
-              y={h - 0.8 * em}
+              y={top + Math.ceil(most / columns) * step + 1.1 * em}
               align={side === 0 ? 'start' : 'end'}
               tone={side === 1 && equal < all + extra ? 'accent' : 'ink'}
               isBold

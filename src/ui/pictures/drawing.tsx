@@ -75,6 +75,8 @@ interface TextProps {
   readonly tone?: 'ink' | 'quiet' | 'water' | 'accent' | 'on' | 'ok';
   readonly size?: number;
   readonly isBold?: boolean;
+  /** The references by which a lesson can point at it. */
+  readonly parts?: string;
   /** It stays in a thumbnail. */
   readonly isKept?: boolean;
   readonly children: ReactNode;
@@ -88,6 +90,7 @@ export function Text({
   size = 1,
   isBold,
   isKept,
+  parts,
   children,
 }: TextProps) {
   return (
@@ -97,6 +100,7 @@ export function Text({
       fontSize={`${size}em`}
       fontWeight={isBold === true ? 650 : undefined}
       data-tone={tone}
+      data-parts={parts}
       data-kept={isKept === true || undefined}
     >
       {children}

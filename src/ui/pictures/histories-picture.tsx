@@ -58,6 +58,7 @@ export function HistoriesPicture({
           <Counts {...props} />
         </>
       )}
+      {layout.headingH > 0 && <Headings {...props} />}
       {layout.left > 0 && <Labels {...props} />}
     </Drawing>
   );
@@ -119,7 +120,10 @@ function Commit({
   const notes = { undone: words.undone, now: words.now, ts: shortTs(ts) };
   const size = isLater && w > 4 * em ? 1.25 : 1;
   return (
-    <g data-dashed={isUndone || undefined}>
+    <g
+      data-dashed={isUndone || undefined}
+      data-parts={`histories:commits histories:${firstTrue({ now: isNow, safe: isFilled }, 'earlier')}`}
+    >
       <Box
         x={x - w / 2}
         {...{ y, w, h }}
@@ -164,6 +168,7 @@ function NextSyncpoint({
         d={`M${x} ${band.y}V${txnY + 2 * boxH + 4}${thread(x, txnY + 2 * boxH + 4, endX, commitY)}V${bottom}`}
         data-tone="deep"
         data-dashed=""
+        data-parts="histories:due"
       />
       {endX > lineX + roomPx && (
         <Text x={endX} y={bottom + em} align="end" tone="water">
@@ -198,6 +203,7 @@ function Stamps({ picture: { pairs, crossing, txns, commits }, layout }: Props) 
       {ends.map(({ y, ts, name }) => (
         <g key={y}>
           <rect
+            data-parts="histories:syncpoint"
             x={lineX - w / 2}
             y={y - 0.75 * em}
             width={w}
@@ -216,7 +222,7 @@ function Stamps({ picture: { pairs, crossing, txns, commits }, layout }: Props) 
         </g>
       ))}
       {crossing > 0 && (
-        <Text x={lineX + w / 2 + 0.6 * em} y={below} tone="accent" isBold>
+        <Text parts="histories:crossing" x={lineX + w / 2 + 0.6 * em} y={below} tone="accent" isBold>
           {words.cross(crossing)}
         </Text>
       )}
@@ -257,6 +263,35 @@ function Counts({ picture: { counts, isLost }, layout: { band, em, isNarrow } }:
       </g>
     );
   });
+}
+
+/** What a narrow picture has in place of its labels. After a disaster, the sum stands below the cards. */
+function Headings({ picture: { sum, rightSum }, layout: { band, em, tool } }: Props) {
+  const words = say.histories;
+  const y = tool === null ? band.y + band.h + 3.2 * em : tool.y + tool.h - 2 * em;
+  return (
+    <>
+      <Text x={0} y={0.8 * em} tone="ink" size={1.15}>
+        <tspan fontWeight={650}>{words.upstream}</tspan> · {words.txns}
+      </Text>
+      {tool === null || sum === null ? (
+        <Text x={0} y={y} tone="ink" size={1.15}>
+          <tspan fontWeight={650}>{words.downstream}</tspan> · {rightSum === null ? words.sizes : words.sums}
+        </Text>
+      ) : (
+        <Text
+          x={band.w / 2}
+          y={y}
+          align="middle"
+          tone={sum === rightSum ? 'water' : 'accent'}
+          size={2}
+          isBold
+        >
+          {words.sum} {sum}
+        </Text>
+      )}
+    </>
+  );
 }
 
 /** The names of both rows, and between them the TSO map, with as many of its rows as have room. */

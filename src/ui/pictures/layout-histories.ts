@@ -21,7 +21,9 @@ export function layoutHistories(
   const hasTool = hasLabels && isLost && h >= 18 * em;
   const margin = hasLabels ? 1.9 * em : 0;
   const upperH = hasTool ? clamp(h - 13.7 * em, 10.5 * em, 23 * em) : Math.min(h, 34 * em);
-  const top = hasLabels ? margin + (isLost ? 4 : 0) : 0;
+  // Without a column of labels, a tall picture names its rows above and below.
+  const headingH = hasLabels && left === 0 && h > 40 * em ? 1.7 * em : 0;
+  const top = hasLabels ? headingH + margin + (isLost ? 4 : 0) : 0;
   const band = rect(left, top, w - left - (left === 0 ? 0 : 0.7 * em), upperH - top - margin);
   const share = isNarrow ? 0.17 : 0.265;
   const lineX = band.x + (pairs.length === 0 ? 0 : share * band.w);
@@ -39,6 +41,7 @@ export function layoutHistories(
     em,
     left,
     isNarrow,
+    headingH,
     band,
     lineX,
     boxH,

@@ -9,11 +9,20 @@ import { gutterOf } from '../stage/layout.ts';
 import { say } from '../strings/index.ts';
 import { firstFitting, widthOf } from './drawing.tsx';
 import { EM_MAX } from '../base/sheet.ts';
+import { ACCOUNTS } from '../../model/table-row.ts';
+import { tableOfKey } from '../../model/record-key.ts';
+import { accountNumber } from '../subjects/accounts.ts';
 
 export type SorterLayout = ReturnType<typeof layoutSorter>;
 
 /** Lines stack up from the watermark, which stays in place, and what has left lies below it. Columns are those of the stage. */
-export function layoutSorter(view: SorterView, { w, h }: Size, axis: KeyAxis, { x: left, w: axisW }: Rect) {
+export function layoutSorter(
+  view: SorterView,
+  { w, h }: Size,
+  axis: KeyAxis,
+  { x: left, w: axisW }: Rect,
+  hasStamps: boolean,
+) {
   // The watermark's name and timestamp must fit into the column of labels.
   const em = clamp(Math.min(w / 72, h / 16, left / 13.5), 11, EM_MAX);
   const isNarrow = axisW < 40 * em;
@@ -57,6 +66,7 @@ export function layoutSorter(view: SorterView, { w, h }: Size, axis: KeyAxis, { 
   return {
     em,
     isNarrow,
+    hasStamps,
     left,
     axisW,
     markY,
@@ -99,6 +109,7 @@ function chipsOf(rows: readonly SorterRow[], axis: KeyAxis, em: number) {
       return {
         ...row,
         label,
+        region: column.regions[0],
         x: column.x + ((i + 0.5) * column.w) / shown.length,
         w: Math.max(3, Math.min(room - 4, widthOf(label, em) + 1.6 * em)),
       };
@@ -106,9 +117,14 @@ function chipsOf(rows: readonly SorterRow[], axis: KeyAxis, em: number) {
   });
 }
 
+/** An account goes by its id, as in the SQL below it. */
+export function rowName(key: string): string {
+  return tableOfKey(key) === ACCOUNTS.id ? `id ${accountNumber(key)}` : shortKey(key);
+}
+
 /** From the longest to the shortest. */
 function labelsOf({ key, count, amount, state }: SorterRow): string[] {
-  const name = count > 1 ? say.sorter.rows(count) : shortKey(key);
+  const name = count > 1 ? say.sorter.rows(count) : rowName(key);
   const change = amount === null ? '' : `${amount < 0 ? '−' : '+'}${Math.abs(amount)}`;
   return [[name, change, say.sorter.states[state]], [name, change], [count > 1 ? String(count) : change]].map(
     (parts) => parts.filter((part) => part !== '').join('\u2002'),

@@ -8,18 +8,27 @@ const KEY_PX = 20;
 const ROW_MAX_PX = 92;
 
 /** The Log by itself: a row for each store of a Region. */
-export function LogPicture({ picture, sheet: { w, h, hasLabels } }: { picture: Picture; sheet: Sheet }) {
+export function LogPicture({ picture, sheet }: { picture: Picture; sheet: Sheet }) {
+  const { hasLabels } = sheet;
+  // Entries have one size of letter, so a wide picture is enlarged as a whole.
+  const scale = Math.max(1, Math.min(sheet.w / 700, sheet.em / 12));
+  const [w, h] = [sheet.w / scale, sheet.h / scale];
   const rowH = Math.min(ROW_MAX_PX, (h - (hasLabels ? KEY_PX : 0)) / Math.max(1, picture.rows.length) - 3);
   const pad = Math.round(rowH / 8);
   const nameW = hasLabels ? Math.min(140, Math.max(64, w / 4.5)) : 0;
   const indexes = indexesIn(picture, w - nameW, hasLabels ? undefined : 44);
   const roles = { ...say.roles, down: say.story.stage.health.down };
   return (
-    <figure className="log-picture" data-mark="log">
+    <figure
+      className="log-picture"
+      data-mark="log"
+      style={{ width: w, height: h, scale, transformOrigin: '0 0' }}
+    >
       {picture.rows.map((row) => (
         <div
           key={row.store}
           className="log-store"
+          data-parts={`log:${row.store}`}
           data-role={row.role}
           style={{ height: rowH, paddingBlock: pad }}
         >

@@ -25,19 +25,26 @@ export function layoutTag(
   const px = Math.max(11, 0.8 * em);
   const name = tag.ts === TS_ZERO ? words.none : words.tag(shortTs(tag.ts));
   const origin = `Region ${tag.region}, ${words.from[tag.from]}`;
-  // A clock that is behind its tag has its dial and its reading in the same row.
-  const left = clockTs < tag.ts ? x(clockTs) + 12 * em : NAMES_EM * em + 3;
+  // A clock that is behind its tag has its dial and its reading in the same row. A tall, narrow row has the tag below them.
+  const isBelow = clockTs < tag.ts && sheetW <= 480 && rowH > 7 * em;
+  const left = clockTs < tag.ts && !isBelow ? x(clockTs) + 12 * em : NAMES_EM * em + 3;
   const full = rowH > 2.9 * px ? [name, origin] : [`${name} · ${origin}`];
   const choices = tag.ts === TS_ZERO ? [[name]] : [...(sheetW > 480 ? [full] : []), [name], [words.tag('')]];
   const widthOfAll = (all: readonly string[]) => Math.max(...all.map((line) => widthOf(line, px))) + 1.7 * px;
   const lines = choices.find((each) => tag.ts === TS_ZERO || widthOfAll(each) <= x(tag.ts) - left) ?? [''];
   const [w, h] = [widthOfAll(lines), Math.min(rowH - 2, (0.6 + 1.2 * lines.length) * px)];
-  return { ...tag, lines, px, ...rect(tag.ts === TS_ZERO ? left : x(tag.ts) - w, y - h / 2, w, h) };
+  return {
+    ...tag,
+    lines,
+    px,
+    isBelow,
+    ...rect(tag.ts === TS_ZERO ? left : x(tag.ts) - w, y - h / 2 + (isBelow ? 2.6 * em : 0), w, h),
+  };
 }
 
 /** In a narrow row, the reading of a clock that is behind reaches its tag, and matters more. */
 export function isInView(tag: Tag | null, clockTs: Ts, readingEnd: number): tag is Tag {
-  return tag !== null && (clockTs >= tag.ts || readingEnd <= tag.x);
+  return tag !== null && tag.lines[0] !== '' && (tag.isBelow || clockTs >= tag.ts || readingEnd <= tag.x);
 }
 
 /** The largest timestamp that a replica knows of its Region, and where it came from. */
@@ -52,7 +59,7 @@ export function MaxTsTag({
 }) {
   const body = x + w - 0.8 * px;
   return (
-    <g data-max-ts={ts} data-store={store}>
+    <g data-max-ts={ts} data-store={store} data-parts="clocks:max-ts">
       <polygon
         className="drawing-tag"
         data-leads={leads || undefined}

@@ -145,7 +145,9 @@ function Cards({ undo: { mode, inverses }, layout, box }: Props & { undo: UndoRo
               d={`M${x} ${top}V${inverse === present ? sqlY : box.y}`}
               data-tone={inverse.state === 'running' ? 'accent' : 'plain'}
             />
-            <Card inverse={inverse} x={x - (w - gap) / 2} y={box.y} w={w - gap} lines={lines} em={em} />
+            <g data-parts={`inverse:${inverse.number}`}>
+              <Card inverse={inverse} x={x - (w - gap) / 2} y={box.y} w={w - gap} lines={lines} em={em} />
+            </g>
           </g>
         );
       })}
@@ -160,9 +162,9 @@ function Cards({ undo: { mode, inverses }, layout, box }: Props & { undo: UndoRo
 function Sql({
   inverse: { rows, count, state },
   box: { x, y, w, h },
-  layout: { em, isNarrow },
+  layout: { em, isNarrow, headingH },
 }: Omit<Props, 'picture'> & { inverse: Inverse }) {
-  const shown = rows.slice(0, clamp(Math.floor((h / em - 0.7) / 1.5), 1, ROWS_MAX));
+  const shown = rows.slice(0, clamp(Math.floor(((h - 2 * headingH) / em - 0.7) / 1.5), 1, ROWS_MAX));
   const more = count === shown.length || isNarrow ? '' : say.sorter.more(count - shown.length);
   const yOf = (line: number) => y + (1.05 + 1.5 * line) * em;
   return (

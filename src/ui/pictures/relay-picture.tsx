@@ -1,3 +1,4 @@
+import type { ReactNode } from 'react';
 import { firstTrue } from '../base/first-true.ts';
 import { usd } from '../strings/format.ts';
 import { clamp, rect } from '../base/geometry.ts';
@@ -13,8 +14,8 @@ import { statusOf } from './status.ts';
 const BYTES_PER_EM = 160_000;
 
 /** The leader's zone stands on the left. In the others, whoever relays or votes stands in front. */
-export function layoutRelay({ zones }: Picture, { w, h, em, hasLabels }: Sheet) {
-  const [top, bottom] = hasLabels ? [1.7 * em, h - 3 * em] : [0, h - 2.6 * em];
+export function layoutRelay({ zones }: Picture, { w, h, em, hasLabels }: Sheet, headEm = 1.7) {
+  const [top, bottom] = hasLabels ? [headEm * em, h - 3 * em] : [0, h - 2.6 * em];
   const storeW = Math.min(5.6 * em, w * 0.17);
   const farH = (bottom - top + 4) / Math.max(1, zones.length - 1);
   const stores = new Map<number, Rect>();
@@ -47,16 +48,23 @@ export function RelayPicture({
   sheet,
   title,
   against,
+  headEm,
+  hasBill = true,
+  children,
 }: {
   picture: Picture;
   sheet: Sheet;
   title?: string;
   against?: number;
+  /** The room above the zones. */
+  headEm?: number;
+  hasBill?: boolean;
+  children?: ReactNode;
 }) {
   const { zones, copies, usdPerMonth } = picture;
   const { w, h, em } = sheet;
   const words = say.pictures.relay;
-  const { areas, stores } = layoutRelay(picture, sheet);
+  const { areas, stores } = layoutRelay(picture, sheet, headEm);
   const paid = copies.filter(({ isPaid }) => isPaid);
   const saved =
     against === undefined || against <= usdPerMonth || usdPerMonth === 0 ? 0 : 1 - usdPerMonth / against;
@@ -87,6 +95,7 @@ export function RelayPicture({
               y={area.y + 0.9 * em}
               align={index === 0 ? 'start' : 'end'}
               size={0.85}
+              parts="relay:zones"
             >
               {zoneName(zone)}
             </Text>
@@ -95,7 +104,12 @@ export function RelayPicture({
       })}
       {ribbons.map(({ copy, width, path }) => (
         <g key={`${copy.from}/${copy.to}`} data-tone={copy.isPaid ? 'accent' : 'shallow'}>
-          <path d={path} className="drawing-ribbon" style={{ strokeWidth: width }} />
+          <path
+            d={path}
+            className="drawing-ribbon"
+            data-parts={`ribbon:${copy.from}-${copy.to} ribbons:${copy.isPaid ? 'paid' : 'free'}`}
+            style={{ strokeWidth: width }}
+          />
           {width > 6 && <path d={path} className="drawing-flow" />}
         </g>
       ))}
@@ -104,19 +118,30 @@ export function RelayPicture({
         .map((store) => (
           <Store key={store.id} store={store} box={stores.get(store.id) ?? rect(0, 0, 0, 0)} em={em} />
         ))}
-      <Text x={0} y={h - 1.2 * em} tone="accent" size={2.2} isBold isKept>
-        ${usd(usdPerMonth)}
-        {sheet.hasLabels && (
-          <tspan fontSize="0.45em" fontWeight={500}>
-            {' '}
-            {words.aMonth}
-            {saved > 0.02 && ` · −${Math.round(saved * 100)} %`}
-          </tspan>
-        )}
-      </Text>
-      <Text x={w} y={h - 1.2 * em} align="end" tone="accent" isBold>
+      {hasBill && (
+        <Text x={0} y={h - 1.2 * em} tone="accent" size={2.2} isBold isKept>
+          ${usd(usdPerMonth)}
+          {sheet.hasLabels && (
+            <tspan fontSize="0.45em" fontWeight={500}>
+              {' '}
+              {words.aMonth}
+              {saved > 0.02 && ` · −${Math.round(saved * 100)} %`}
+            </tspan>
+          )}
+        </Text>
+      )}
+      <Text
+        parts="relay:paid"
+        size={hasBill ? 1 : 1.4}
+        x={w}
+        y={h - 1.2 * em}
+        align="end"
+        tone="accent"
+        isBold
+      >
         {words.paid(paid.length)}
       </Text>
+      {children}
     </Drawing>
   );
 }
@@ -141,7 +166,7 @@ function Store({ store: { id, health, role }, box, em }: { store: RelayStore; bo
   const [x, y] = [box.x + box.w / 2, box.y + box.h / 2];
   const hasTwoLines = box.h > 2.1 * em;
   return (
-    <g>
+    <g data-parts={`relay:${id} role:${role}`}>
       <Box
         {...box}
         tone={firstTrue(

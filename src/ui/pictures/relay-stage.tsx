@@ -10,6 +10,9 @@ import { useVenue } from '../widgets/use-venue.ts';
 import { DragHandle } from './drag-handle.tsx';
 import { layoutRelay, RelayPicture } from './relay-picture.tsx';
 import { Sized } from './subject-picture.tsx';
+import type { Frame } from '../../model/frame.ts';
+import type { Panes } from '../../scenario/library/staging.ts';
+import { RelayDetails } from './relay-details.tsx';
 
 /** This run beside the same run with the other way of replication. The leader can be dragged to another voter, and both follow. */
 export function RelayStage({ picture: alone }: { picture: Picture }) {
@@ -65,4 +68,35 @@ export function RelayStage({ picture: alone }: { picture: Picture }) {
     </Sized>
   );
   return <div className="subject-pair">{isRelayed ? [beside, own] : [own, beside]}</div>;
+}
+
+/** A lesson's ribbons count copies instead of dollars. A narrow page has two runs above each other. */
+export function LessonRibbons({
+  picture,
+  frame,
+  ribbons,
+}: {
+  picture: Picture;
+  frame: Frame;
+  ribbons: NonNullable<Panes['ribbons']>;
+}) {
+  const baseline = useUi(comparedNow)?.baseline?.frame;
+  const words = say.pictures.relay;
+  if (ribbons === 'zones' || ribbons === 'messages')
+    return (
+      <Sized>
+        {(sheet) => <RelayDetails picture={picture} frame={frame} sheet={sheet} detail={ribbons} />}
+      </Sized>
+    );
+  const half = (drawn: Picture | undefined, title: string) => (
+    <Sized>
+      {(sheet) => drawn && <RelayPicture picture={drawn} sheet={sheet} title={title} hasBill={false} />}
+    </Sized>
+  );
+  return (
+    <div className="subject-pair max-[700px]:flex-col">
+      {ribbons !== 'own' && half(baseline && relayAt(baseline), words.direct)}
+      {ribbons !== 'direct' && half(picture, ribbons === 'own' ? '' : words.relayed)}
+    </div>
+  );
 }

@@ -62,16 +62,20 @@ export function SinkPicture({ picture, sheet }: { picture: Picture; sheet: Sheet
         const middle = box.y + box.h / 2;
         return (
           <g key={`${target.process}/${index}`}>
-            <Text x={0} y={isWide ? middle - 0.55 * em : middle} tone="ink" isBold>
+            <Text parts="sink:names" x={0} y={isWide ? middle - 0.55 * em : middle} tone="ink" isBold>
               {tape.partition === null ? words.kinds[target.kind] : words.partition(tape.partition, isWide)}
             </Text>
             {isWide && (
-              <Text x={0} y={middle + 0.65 * em} size={0.85}>
+              <Text parts="sink:names" x={0} y={middle + 0.65 * em} size={0.85}>
                 {words.rows(count(tape.rows))}
               </Text>
             )}
             <TapeRow {...{ target, tape, box, sheet, followed }} rise={Math.min(0.8 * em, rowH * 0.12)} />
-            {only === undefined && <Lag target={target} x={right + 0.6 * em} y={middle} />}
+            {only === undefined && (
+              <g data-parts={`sink:lags lag:${target.process}`}>
+                <Lag target={target} x={right + 0.6 * em} y={middle} />
+              </g>
+            )}
           </g>
         );
       })}

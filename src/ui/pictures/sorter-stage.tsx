@@ -9,7 +9,7 @@ import { count, shortTs, withoutPadding } from '../strings/format.ts';
 import { say, tell } from '../strings/index.ts';
 import { CaptureHandles } from './capture-handles.tsx';
 import { Arrow, Box, Drawing, firstFitting, Statement, Text } from './drawing.tsx';
-import { layoutSorter, type SorterLayout } from './layout-sorter.ts';
+import { layoutSorter, rowName, type SorterLayout } from './layout-sorter.ts';
 import { Sized } from './subject-picture.tsx';
 
 interface Props {
@@ -18,14 +18,20 @@ interface Props {
 }
 
 /** The tide from inside one capture: each Region's water, and the commits that sink through the watermark and leave. */
-export function SorterStage({ axis, layout: stage, frame, changefeed }: RowProps) {
+export function SorterStage({ axis, layout: stage, frame, changefeed, staging }: RowProps) {
   const view = useUi(({ sorter }) => sorter);
   if (view === null) return null;
   const balances = frame.targets.find((target) => target.changefeed === changefeed)?.balances ?? null;
   return (
     <Sized>
       {(sheet) => {
-        const layout = layoutSorter(view, sheet, axis, stage.header);
+        const layout = layoutSorter(
+          view,
+          sheet,
+          axis,
+          stage.header,
+          staging.conceals?.includes('timestamps') !== true,
+        );
         const { em, left, axisW, markY, floorY, newer } = layout;
         const props = { view, layout };
         return (
@@ -38,6 +44,7 @@ export function SorterStage({ axis, layout: stage, frame, changefeed }: RowProps
               data-depth={view.depth}
             >
               <Labels {...props} balances={balances} />
+              <Figure {...props} balances={balances} />
               {view.process === null ? (
                 <>
                   <Box x={left + 2} y={2} w={axisW - 4} h={floorY - 2} tone="dead" />
@@ -76,51 +83,34 @@ export function SorterStage({ axis, layout: stage, frame, changefeed }: RowProps
 
 function Labels({
   view,
-  layout: { em, left, markY, headingY, sent, isNarrow },
+  layout: { em, left, markY, headingY, sent, isNarrow, hasStamps },
   balances,
 }: Props & { balances: TargetRow['balances'] }) {
   const words = say.sorter;
   const x = isNarrow ? 4 : 0.9 * em;
-  const isTall = markY > 8.6 * em && !isNarrow;
   const sentY = (sent[0]?.y ?? 0) + (sent.length > 1 ? 0.9 : -0.1) * em;
   return (
     <>
-      <Text x={x} y={em} tone="ink" size={1.1} isBold>
+      <Text parts="sorter:name" x={x} y={em} tone="ink" size={1.1} isBold>
         {words.name}
       </Text>
       {view.process !== null && !isNarrow && (
-        <Text x={x} y={2.35 * em}>
+        <Text parts="sorter:name" x={x} y={2.35 * em}>
           {words.inside(say.story.process(view.process))}
         </Text>
       )}
-      {isTall ? (
-        <>
-          <Text x={x} y={4.9 * em} tone="ink" size={2.2} isBold>
-            {count(view.depth)}
-          </Text>
-          <Text x={x} y={6.8 * em}>
-            {words.wait(view.depth)}
-          </Text>
-        </>
-      ) : (
-        markY > 5 * em && (
-          <Text x={x} y={(isNarrow ? 2.35 : 3.7) * em} tone="ink">
-            {words.rows(view.depth)}
-          </Text>
-        )
-      )}
       {headingY !== null && (
         <Text x={left - 0.6 * em} y={headingY} align="end">
-          commit ts
+          {hasStamps ? 'commit ts' : words.newerUp}
         </Text>
       )}
-      <Text x={x} y={markY + (isNarrow ? 0.6 * em : 0)} tone="water" isBold>
+      <Text parts="sorter:watermark" x={x} y={markY + (isNarrow ? 0.6 * em : 0)} tone="water" isBold>
         {words.watermark}
       </Text>
       {!isNarrow && (
         <>
           <Text x={left - 0.6 * em} y={markY + 0.2 * em} align="end" tone="water" isBold>
-            {shortTs(view.watermark)}
+            {hasStamps && shortTs(view.watermark)}
           </Text>
           {sent.length > 1 && (
             <Text x={x} y={markY + 1.3 * em}>
@@ -141,16 +131,49 @@ function Labels({
   );
 }
 
+/** How many rows wait. A wrong sum in the target matters more. */
+function Figure({
+  view: { depth },
+  layout: { em, markY, isNarrow, hasStamps },
+  balances,
+}: Props & { balances: TargetRow['balances'] }) {
+  const words = say.sorter;
+  const x = isNarrow ? 4 : 0.9 * em;
+  if (markY <= 8.6 * em || (isNarrow && hasStamps))
+    return (
+      markY > 5 * em && (
+        <Text x={x} y={(isNarrow ? 2.35 : 3.7) * em} tone="ink">
+          {words.rows(depth)}
+        </Text>
+      )
+    );
+  const isWrong = balances !== null && balances.sum !== balances.expected && !hasStamps;
+  return (
+    <g data-parts={isWrong ? 'sorter:sum' : undefined}>
+      <Text x={x} y={4.9 * em} tone={isWrong ? 'accent' : 'ink'} size={2.2} isBold>
+        {isWrong ? balances.sum : count(depth)}
+      </Text>
+      <Text x={x} y={6.8 * em}>
+        {isWrong ? say.histories.shouldBe(balances.expected) : words.wait(depth)}
+      </Text>
+    </g>
+  );
+}
+
 function Stream({
   column,
-  layout: { em, markY, floorY, columns },
+  layout: { em, markY, floorY, columns, hasStamps },
 }: Props & { column: SorterLayout['columns'][number] }) {
   const { region, x, w, surface: room, level, resolved, isScanning, isLowest } = column;
   const words = say.sorter;
-  const ts = shortTs(resolved);
+  const ts = hasStamps ? shortTs(resolved) : 'ts';
   const waves = Math.max(1, Math.round(w / 22));
   const surface = `M${x} ${level}q${w / waves / 2} -3 ${w / waves} 0${`t${w / waves} 0`.repeat(waves - 1)}`;
-  const choices = [...(isLowest && columns.length > 1 ? [words.lowest(ts)] : []), words.resolved(ts), ts];
+  const choices = [
+    ...(isLowest && columns.length > 1 ? [words.lowest(ts)] : []),
+    words.resolved(ts),
+    hasStamps ? ts : '',
+  ];
   const atSurface = firstFitting(choices, em, (room?.w ?? 0) - em);
   return (
     <g data-stream={region} data-resolved={resolved}>
@@ -185,13 +208,14 @@ function Stream({
 
 /** A commit keeps its element when it leaves, so it glides down through the watermark. */
 function Lines({ view: { sent, held }, layout }: Props) {
-  const { em, left, isNarrow, chipH } = layout;
+  const { em, left, isNarrow, chipH, hasStamps } = layout;
   const [first] = layout.sent;
-  const stamp = (ts: Ts) => (
-    <Text x={left - 0.6 * em} y={0} align="end">
-      {isNarrow ? shortTs(ts).split(' · ')[0] : shortTs(ts)}
-    </Text>
-  );
+  const stamp = (ts: Ts) =>
+    hasStamps && (
+      <Text x={left - 0.6 * em} y={0} align="end">
+        {isNarrow ? shortTs(ts).split(' · ')[0] : shortTs(ts)}
+      </Text>
+    );
   const gone = layout.sent.slice(held === null ? 0 : 1).flatMap((box, i) => {
     const line = sent[i];
     if (line === undefined) return [];
@@ -207,6 +231,7 @@ function Lines({ view: { sent, held }, layout }: Props) {
       ),
     };
   });
+  const example = layout.lines.find(({ chips }) => new Set(chips.map(({ region }) => region)).size > 1)?.ts;
   const waiting = layout.lines.map(({ ts, y, chips, isTxn }) => {
     const isHalf = chips.some(({ state }) => state === 'coming');
     const body = (
@@ -223,6 +248,7 @@ function Lines({ view: { sent, held }, layout }: Props) {
           <g
             key={key}
             data-change={state}
+            data-parts={`sorter:${state}${ts === example ? ' sorter:transfer' : ''}`}
             data-ts={ts}
             data-dashed={state === 'coming' || undefined}
             data-edge={state === 'coming' ? 'accent' : undefined}
@@ -276,7 +302,7 @@ function Sent({
   const px = Math.max(11, 0.9 * em);
   const w = (isNarrow || all === 1 ? box.w : box.w / 2) - 0.8 * em;
   return (
-    <g data-edge={rows.some(({ text }) => text === null) ? 'accent' : undefined}>
+    <g data-parts="sorter:sent" data-edge={rows.some(({ text }) => text === null) ? 'accent' : undefined}>
       <Box {...box} tone="card" />
       {rows.map(({ key, text }, i) => {
         const at = isNarrow
@@ -290,7 +316,7 @@ function Sent({
           );
         return text === null ? (
           <Text key={key} {...at} tone="accent" isBold>
-            {say.sorter.missing(key)}
+            {say.sorter.missing(rowName(key))}
           </Text>
         ) : (
           <Statement key={key} {...at} {...{ w, px }} text={withoutPadding(text)} />

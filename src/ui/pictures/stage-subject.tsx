@@ -4,7 +4,7 @@ import { pictureOf } from '../subjects/picture.ts';
 import { CaptureHandles } from './capture-handles.tsx';
 import { GateStage } from './gate-stage.tsx';
 import { HistoriesPicture } from './histories-picture.tsx';
-import { RelayStage } from './relay-stage.tsx';
+import { LessonRibbons, RelayStage } from './relay-stage.tsx';
 import { layoutSink, SinkPicture } from './sink-picture.tsx';
 import { SpansStage } from './spans-stage.tsx';
 import { Sized, SubjectPicture } from './subject-picture.tsx';
@@ -13,16 +13,18 @@ import { receiptAt } from '../causes/receipt.ts';
 import type { RowProps } from '../stage/spot.tsx';
 
 /** The picture of a story's subject on the stage, with whatever can be dragged in it. */
-export function StageSubject({ subject, changefeed, frame, layout, state }: RowProps) {
+export function StageSubject({ subject, changefeed, frame, layout, state, staging: { ribbons } }: RowProps) {
   const records = state.subjectRecords;
   const picture = useMemo(
     () => pictureOf(subject, frame, records, changefeed),
     [subject, frame, records, changefeed],
   );
   const receipt = useMemo(
-    () => (subject.is === 'accounts' ? receiptAt(frame, records) : null),
+    () => (subject.is === 'accounts' && subject.isDownstream !== true ? receiptAt(frame, records) : null),
     [subject, frame, records],
   );
+  if (picture.is === 'relay' && ribbons !== undefined)
+    return <LessonRibbons picture={picture} frame={frame} ribbons={ribbons} />;
   if (picture.is === 'histories')
     return (
       <Sized>{(sheet) => <HistoriesPicture picture={picture} sheet={sheet} left={layout.header.x} />}</Sized>

@@ -14,6 +14,7 @@ import { say } from '../strings/index.ts';
 import { fetchWhenIdle, late } from '../widgets/late.ts';
 import { Crash, Toasts } from './notices.tsx';
 import { StoryView } from '../story/story-view.tsx';
+import { framedLesson } from '../state/lesson.ts';
 
 // Fetched ahead: keys typed right after Ctrl K belong to it.
 const Palette = late(async () => (await import('../actions/palette.tsx')).Palette);
@@ -21,6 +22,7 @@ const Palette = late(async () => (await import('../actions/palette.tsx')).Palett
 
 const BreakScreen = late(async () => (await import('../breaking/break-screen.tsx')).BreakScreen);
 const Chapter = lazy(async () => ({ default: (await import('../course/chapter.tsx')).Chapter }));
+const LessonView = lazy(async () => ({ default: (await import('../lesson/lesson-view.tsx')).LessonView }));
 const Path = lazy(async () => ({ default: (await import('../course/path.tsx')).Path }));
 const HuntScreen = lazy(async () => ({ default: (await import('../hunt/hunt-screen.tsx')).HuntScreen }));
 const LayoutsScreen = lazy(async () => ({
@@ -89,6 +91,10 @@ function Everything() {
 function CurrentScreen() {
   const page = usePage();
   const screen = useUi((state) => state.screen);
+  const { hasLesson, isFramed } = useUi((state) => ({
+    hasLesson: state.lesson !== null,
+    isFramed: framedLesson(state) !== null,
+  }));
   const isDown = useUi((state) => state.crash !== null);
   // These screens have workers of their own, which start again when the screen is mounted.
   if (isDown && hidesRun(screen)) return <HeaderBar title="" hasLink={false} />;
@@ -117,17 +123,15 @@ function CurrentScreen() {
   const run = (
     <>
       <HeaderBar />
-      <Guard page={page}>
-        <StoryView />
-      </Guard>
+      {guarded(hasLesson ? <LessonView /> : <StoryView />, null)}
     </>
   );
   return (
     <>
       {screen.kind === 'chapter' && guarded(<Chapter key={screen.number} number={screen.number} />, run)}
-      {screen.kind === 'path' && guarded(<Path screen={screen} />, run)}
+      {screen.kind === 'path' && guarded(<Path screen={screen} />, <HeaderBar />)}
       {screen.kind === 'run' && run}
-      {rule === null && (
+      {rule === null && !isFramed && (
         <Guard page={page}>
           <Dock />
         </Guard>

@@ -13,8 +13,10 @@ import { Notes } from '../widgets/notes.tsx';
 import { Crash, Toasts } from './notices.tsx';
 import { StoryView } from '../story/story-view.tsx';
 import { RunBadge } from '../widgets/outcome-badge.tsx';
+import { framedLesson } from '../state/lesson.ts';
 import './embedded.css';
 
+const LessonView = lazy(async () => ({ default: (await import('../lesson/lesson-view.tsx')).LessonView }));
 const Path = lazy(async () => ({ default: (await import('../course/path.tsx')).Path }));
 
 /** The story, or one part of it or one tool, inside another page. */
@@ -22,15 +24,18 @@ export function Embedded({ view }: { view: EmbedView }) {
   const page = usePage();
   const tool = toolOfView(view);
   const screen = useUi((state) => state.screen);
+  const hasLesson = useUi(({ lesson }) => lesson !== null);
+  const isFramed = useUi((state) => framedLesson(state) !== null);
+  const lesson = screen.kind === 'path' ? <Path screen={screen} /> : <LessonView />;
   const isDocked = useUi((state) => hasDock(state) && state.tool !== null);
   return (
     <>
       <div className="embedded flex h-full min-h-0 flex-col">
-        <EmbedHeader />
+        <EmbedHeader isFramed={isFramed} />
         <Notes hasRun />
         <Guard page={page}>
-          {screen.kind === 'path' && view === 'story' ? (
-            <Path screen={screen} />
+          {hasLesson ? (
+            lesson
           ) : (
             <StoryView>
               {tool !== null && (
@@ -43,7 +48,7 @@ export function Embedded({ view }: { view: EmbedView }) {
           {isDocked ? (
             <Dock />
           ) : (
-            <div className="embedded-strip">
+            <div className="embedded-strip" hidden={isFramed}>
               <RunStrip />
             </div>
           )}
@@ -56,7 +61,7 @@ export function Embedded({ view }: { view: EmbedView }) {
 }
 
 /** An embed has no Menu, so the choice of timestamps stands here. */
-function EmbedHeader() {
+function EmbedHeader({ isFramed }: { isFramed: boolean }) {
   const page = usePage();
   const title = useUi((state) => state.opening?.scenario.title ?? state.title);
   return (
@@ -67,10 +72,10 @@ function EmbedHeader() {
       <h1 className="mr-auto min-w-0 truncate text-sm font-semibold" title={title}>
         {title}
       </h1>
-      <div className="embedded-extra">
+      <div className="embedded-extra" hidden={isFramed}>
         <ClockSwitch />
       </div>
-      <RunBadge inHeader />
+      {!isFramed && <RunBadge inHeader />}
       <button
         type="button"
         className="btn btn-ghost h-7 text-2xs"

@@ -35,7 +35,10 @@ export function installRemote({ store, controller }: Page): () => void {
     const { key, target } = event;
     const by = key === 'PageDown' ? 1 : -1;
     const isPeriod = key === '.' && !(target instanceof Element && target.matches(TAKES_TEXT));
-    const turns = key.startsWith('Page') && (blank.isConnected || !hidesRun(store.getState().screen));
+    const { screen, lesson } = store.getState();
+    // A lesson has these keys itself.
+    const turns =
+      key.startsWith('Page') && (blank.isConnected || !(hidesRun(screen) || lesson?.isOpen === true));
     if (!isFullScreen() || !(isPeriod || turns)) return;
     event.preventDefault();
     event.stopPropagation();

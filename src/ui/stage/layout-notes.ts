@@ -122,7 +122,8 @@ function iconOf(room: Room, note: Note, lane: Lane | undefined): PlacedNote | nu
 function put({ layout, taken }: Room, note: Note, words: string, strip: Rect, x: number): PlacedNote | null {
   const h = words === '' ? ICON_PX : Math.min(pillHeight(layout), strip.h);
   const w = words === '' ? ICON_PX : textWidth(words, labelFont(12, layout.unit, 600)) + 36;
-  if ((words !== '' && h < PILL_LEAST_PX) || w > strip.w || strip.h < 0) return null;
+  if ((words !== '' && h < PILL_LEAST_PX) || w > strip.w || (layout.bands.length === 0 && strip.h < h))
+    return null;
   const wished = clamp(x - w / 2, strip.x, strip.x + strip.w - w);
   const box = Array.from({ length: Math.floor((strip.w - w) / STEP_PX) + 1 }, (_, i) => strip.x + i * STEP_PX)
     .concat(wished)

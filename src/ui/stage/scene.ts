@@ -13,6 +13,7 @@ import type { Lock } from '../causes/cells.ts';
 import type { EntityRef } from '../../model/inspection.ts';
 import type { Cast, DrawnTxn } from '../subjects/transactions.ts';
 import type { Composition } from '../state/composition.ts';
+import type { Rect } from '../base/geometry.ts';
 
 /** What React has worked out, a few times a second. The canvas adds what moves. */
 export interface Scene extends Composition {
@@ -47,6 +48,8 @@ export interface PaintContext extends Scene, Pen {
   readonly state: UiState;
   readonly frame: Frame;
   readonly now: SimTime;
+  /** Painters note here where they have put the parts that a lesson can point at. */
+  readonly parts: [EntityRef, Rect][];
   /** The speed at this moment, slow motion included. */
   readonly rate: number;
 }

@@ -32,7 +32,7 @@ export function StageMarks(props: RowProps) {
   const withIds = useRealIds();
   const { openLog } = state;
   const column = axis.columnOf(openLog?.region ?? 0);
-  const isOpen = openLog !== null && column?.cellW !== undefined;
+  const isOpen = openLog !== null && !props.hidden.has('cluster') && column?.cellW !== undefined;
   const spare = spareStrip(layout);
   const key =
     isOpen && spare.h >= 14 && spare.w > 2 * KEY_PX ? [{ ...spare, x: layout.header.x + 2, w: KEY_PX }] : [];

@@ -27,18 +27,29 @@ const NAMED_US = 2_400_000;
 
 /** PD's members, the client with its writes, and the names of the Regions. */
 export function TopRows(props: RowProps) {
+  const { header } = props.layout;
   return (
     <>
       {!props.hidden.has('cluster') && <AboveZones {...props} />}
+      {(!props.hidden.has('cluster') || isKeyBar(props)) && (
+        <div className="stage-label" style={place({ ...header, x: 0, w: header.x })}>
+          <AxisName {...props} />
+        </div>
+      )}
       {!props.hidden.has('regions') &&
         headsOf(props).map((head) => <Head key={head.region.id} {...props} head={head} />)}
     </>
   );
 }
 
+/** Right above a picture that has another axis, the Regions are drawn as a bar of their own. */
+function isKeyBar({ hidden, shown }: Pick<RowProps, 'hidden' | 'shown'>): boolean {
+  return hidden.has('cluster') && !hidden.has('regions') && shown === 'picture';
+}
+
 function AboveZones(props: RowProps) {
   const { layout, frame } = props;
-  const { client, header, isCompact } = layout;
+  const { client, isCompact } = layout;
   const zone = frame.azs.find(({ id }) => id === frame.processes.find(({ kind }) => kind === 'client')?.az);
   const words = say.story.stage;
 
@@ -58,9 +69,6 @@ function AboveZones(props: RowProps) {
       </Spot>
       {layout.txnStrip === null && (props.txns?.drawn.length ?? 0) === 0 && <Pills {...props} />}
       <PdRow {...props} />
-      <div className="stage-label" style={place({ ...header, x: 0, w: header.x })}>
-        <AxisName {...props} />
-      </div>
     </>
   );
 }
@@ -111,6 +119,8 @@ function Head({
   axis,
   previewed,
   txns,
+  hidden,
+  shown,
 }: RowProps & { head: ReturnType<typeof headsOf>[number] }) {
   const { column, index, region, id, isChosen, shift } = head;
   const { header, unit } = layout;
@@ -130,7 +140,7 @@ function Head({
           describeBoundary(region.startKey, 'start'),
           describeBoundary(region.endKey, 'end'),
         )}
-        className="stage-head"
+        className={isKeyBar({ hidden, shown }) ? 'stage-head stage-key-bar' : 'stage-head'}
         box={{ ...header, ...cellsOf(column) }}
         state={isChosen ? 'chosen' : undefined}
         isLit={head.isNamed || region.leader === 0}
@@ -143,7 +153,9 @@ function Head({
           <span className="stage-over-threads">{label()}</span>
         )}
       </Spot>
-      {!layout.isCompact && <Boundary before={axis.columns[index - 1]} after={column} header={header} />}
+      {!layout.isCompact && !hidden.has('cluster') && (
+        <Boundary before={axis.columns[index - 1]} after={column} header={header} />
+      )}
     </>
   );
 }

@@ -8,6 +8,7 @@ import type { SpareEngine } from './page.ts';
 import type { RunStore } from './run-store.ts';
 import type { RunParts } from './run.ts';
 import type { UiState } from './store.ts';
+import { framedLesson, type Lesson } from './lesson.ts';
 
 const BUDGET_MS = 150;
 /** With fewer cores, a long seek needs the processor for itself: the page, its compiler and its collector want some too. */
@@ -35,6 +36,13 @@ type Wanted = Pick<UiState, 'commands' | 'shown'> & {
   readonly headsFor: SimTime | null;
 };
 
+/** Of a lesson's pictures, only ribbons can show the baseline. */
+function drawsBaseline(lesson: Lesson | null, design: DesignId): boolean {
+  if (lesson === null) return true;
+  const { ribbons = 'both', showsLog = false } = lesson.panes;
+  return design === 'follower-replication' && !showsLog && (ribbons === 'direct' || ribbons === 'both');
+}
+
 function wantedBy(state: UiState): Wanted | null {
   const { scenario, commands, shown, episode, cursor, screen, phase, pendingSeek } = state;
   const design = designOf(scenario);
@@ -42,6 +50,7 @@ function wantedBy(state: UiState): Wanted | null {
   // Only the picture of follower replication needs a baseline in a chapter or a trade-off.
   if ((screen.kind === 'chapter' || state.tradeOff !== null) && design !== 'follower-replication')
     return null;
+  if (!drawsBaseline(framedLesson(state), design)) return null;
   // What a disaster costs does not count from a click.
   const isSinceClick = design !== 'undo' && episode?.isMine === true && cursor < markedUntil(state);
   const from = isSinceClick ? episode.from : 0;

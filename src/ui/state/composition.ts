@@ -4,18 +4,18 @@ import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { isImported } from '../../scenario/document/imported.ts';
 import { panesOfChapter } from '../../scenario/library/chapters.ts';
 import type { DesignId } from '../../scenario/library/designs.ts';
-import { stepAt } from '../../scenario/library/paths.ts';
 import { stagingOf } from '../../scenario/library/staging.ts';
 import type { Pane, Panes, Staging } from '../../scenario/library/staging.ts';
 import { hasReaders } from '../../scenario/workloads/traits.ts';
 import { shownChangefeed } from '../base/lookup.ts';
 import { isUpstreamLost } from '../base/playable.ts';
-import { hasTrait, subjectFor } from '../subjects/for-story.ts';
+import { hasTrait, isPictured, subjectFor } from '../subjects/for-story.ts';
 import type { Subject } from '../subjects/subject.ts';
 import { shownDesign } from './baseline.ts';
 import type { UiState } from './store.ts';
 import { partOfView } from './tools.ts';
 import { txnStripOf, type TxnStrip } from './txn-strip.ts';
+import { framedLesson, stopsOf } from './lesson.ts';
 
 /** What the story view shows now. Nothing else chooses a pane, a subject or a changefeed. */
 export interface Composition {
@@ -39,20 +39,26 @@ export interface Composition {
   readonly foldsUpstream: boolean;
 }
 
-/** The story's staging, with the panes that the open step or chapter chooses. */
-export function stagingOn(screen: UiState['screen'], scenario: ScenarioDoc): Staging {
-  return { ...stagingOf(scenario), ...panesOf(screen) };
+/** The story's staging, with the panes that the open lesson or chapter chooses. */
+export function stagingOn(state: Pick<UiState, 'screen' | 'lesson'>, scenario: ScenarioDoc): Staging {
+  return { ...stagingOf(scenario), ...panesOf(state) };
 }
 
-function panesOf(screen: UiState['screen']): Panes | undefined {
-  if (screen.kind === 'chapter') return panesOfChapter(screen.number, screen.phase);
-  return screen.kind === 'path' ? stepAt(screen)?.panes : undefined;
+function panesOf({ screen, lesson }: Pick<UiState, 'screen' | 'lesson'>): Panes | undefined {
+  if (lesson === null || framedLesson({ lesson }) === null)
+    return screen.kind === 'chapter'
+      ? panesOfChapter(screen.number, screen.phase)
+      : lesson?.panes.view && { view: lesson.panes.view };
+  // What a press reveals is there during its motion.
+  const stops = stopsOf(lesson);
+  const panes = { ...lesson.panes, ...(stops[lesson.move?.to ?? -1] ?? stops[lesson.index])?.panes };
+  return { ...panes, hides: ['switch', ...(panes.hides ?? [])] };
 }
 
 /** Before there is a frame, the document alone decides. */
 export function compose(scenario: ScenarioDoc, frame: Frame | null, state: UiState): Composition {
-  const staging = stagingOn(state.screen, scenario);
-  const subject = subjectFor(scenario, staging.conceals?.includes('histories'));
+  const staging = stagingOn(state, scenario);
+  const subject = subjectFor(scenario, staging);
   const hasChangefeed =
     scenario.cluster.changefeeds.length > 0 ||
     (frame === null ? scenario : state).commands.some((command) => command.do === 'createChangefeed');
@@ -84,7 +90,7 @@ export function compose(scenario: ScenarioDoc, frame: Frame | null, state: UiSta
 function ownOf(scenario: ScenarioDoc, subject: Subject, needsTide: boolean): Composition['own'] {
   if (isImported(scenario) || scenario.cluster.streaming !== undefined) return 'board';
   if (hasReaders(scenario)) return 'reads';
-  return hasTrait(subject, 'picture') && !needsTide ? 'picture' : null;
+  return isPictured(subject) && !needsTide ? 'picture' : null;
 }
 
 /** A picture of the downstream cluster cannot show a changefeed that writes to another target, nor the reverse. */

@@ -7,11 +7,23 @@ import type { UiStore } from './store.ts';
 
 /** The way back to a hunt, and a chapter's hold on the playhead, belong to the story that is left. */
 export function openBuilder(store: UiStore, from: BuilderStart): void {
-  store.setState({ screen: { kind: 'builder', from }, dialog: null, huntLeft: null, holdAt: null });
+  store.setState({
+    screen: { kind: 'builder', from },
+    dialog: null,
+    huntLeft: null,
+    holdAt: null,
+    lesson: null,
+  });
 }
 
 export function openLayouts(store: UiStore, request: LayoutsRequest | null = null): void {
-  store.setState({ screen: { kind: 'layouts', request }, dialog: null, huntLeft: null, holdAt: null });
+  store.setState({
+    screen: { kind: 'layouts', request },
+    dialog: null,
+    huntLeft: null,
+    holdAt: null,
+    lesson: null,
+  });
 }
 
 /** Puts the open scenario beside the two presets that differ most. */

@@ -16,6 +16,7 @@ import type { Controller } from './controller.ts';
 import { fetchOriginal } from './original.ts';
 import type { UiStore } from './store.ts';
 import { isToolOpen } from './tools.ts';
+import { framedLesson } from './lesson.ts';
 
 export type SpareEngine = Pick<
   EngineCalls,
@@ -35,7 +36,7 @@ export interface Page {
   startJobWorker(): Pick<EngineCalls, 'huntJob' | 'layoutJob' | 'pointJob'> & { close(): void };
   /** SQLite with the rows of a simulated database: fetched when it is asked for. Whoever opens it closes it. */
   openDatabase(process: ProcessId): Promise<Database>;
-  openStep(place: PathPlace): void;
+  openStep(place: PathPlace, stop?: number): void;
   openStory(id: string): void;
   /** Plays from the start, or stands at the moment of `viewpoint` unless `play` is set. */
   openDocument(scenario: ScenarioDoc, viewpoint?: Viewpoint, play?: boolean): Promise<void>;
@@ -67,7 +68,9 @@ export function viewpointOf(store: UiStore): Viewpoint {
     at: cursor === 0 ? null : Math.round(cursor),
     selection: crash === null && selection?.startsWith('message:') === true ? null : selection,
     ...(isToolOpen(state, 'variant') && compared !== '' ? { versus: compared } : {}),
-    ...(tool === null ? { look: 'story' } : { look: 'instruments', tool }),
+    ...(tool === null
+      ? { look: framedLesson(state) === null ? 'story' : 'lesson' }
+      : { look: 'instruments', tool }),
   };
 }
 

@@ -3,7 +3,7 @@ import type { Moved } from '../../worker/protocol.ts';
 import { BaselineTracker } from './baseline.ts';
 import type { Host } from './page-host.ts';
 import type { Page } from './page.ts';
-import { pauseAtStepEnd } from './path.ts';
+import { leaveLessonIfMoved } from './lesson.ts';
 import { FramePublisher } from './frame-publisher.ts';
 import { Playback } from './playback.ts';
 import { Questions } from './questions.ts';
@@ -12,6 +12,7 @@ import type { RunStore } from './run-store.ts';
 import type { UiState } from './store.ts';
 import { StoryTracker } from './story-tracker.ts';
 import type { Turn, Turns } from './turns.ts';
+import type { CaptionTimes } from '../../model/experiment.ts';
 
 /** Worker time for the first portion of a seek, which is all that most seeks need. */
 const BUDGET_SEEK_MS = 30;
@@ -21,6 +22,7 @@ export const BUDGET_TRAVEL_MS = 100;
 /** When one of these changes, the page shows something that the engine has not been asked for yet. */
 const QUERY_INPUTS = [
   'screen',
+  'lesson',
   'tool',
   'isFocused',
   'logFilter',
@@ -66,7 +68,7 @@ export class Run {
       if (hasPaused) publisher.show(true);
       if (hasPaused || QUERY_INPUTS.some((field) => state[field] !== before[field])) this.refresh();
       baseline.follow();
-      pauseAtStepEnd(store);
+      leaveLessonIfMoved(store, before);
     });
   }
 
@@ -105,6 +107,14 @@ export class Run {
     }
     this.publisher.take(moved, null);
     this.arrive();
+  }
+
+  /** Null if the engine has crashed. */
+  findCaptions(until: SimTime, budgetMs: number): Promise<CaptionTimes | null> {
+    return this.parts.engine.findCaptions(until, budgetMs).catch((error: unknown) => {
+      this.parts.crashed(error);
+      return null;
+    });
   }
 
   /** Shows an intermediate frame of a search. React and the queries follow only a few times a second. */

@@ -27,8 +27,8 @@ export type Screen =
       readonly phase: ChapterPhase;
       readonly brokenRule: string | null;
     }
-  /** A step of How it works. `run` is its run before anybody has touched it. */
-  | (PathPlace & { readonly kind: 'path'; readonly run: ScenarioDoc; readonly brokenRule: string | null })
+  /** A step of How it works. */
+  | (PathPlace & { readonly kind: 'path'; readonly brokenRule: string | null })
   | { readonly kind: 'builder'; readonly from: BuilderStart }
   /** Without a request it shows the usual presets; `address`: the request is still being read. */
   | { readonly kind: 'layouts'; readonly request: LayoutsRequest | 'address' | null }

@@ -15,6 +15,7 @@ import type { EmbedView } from './tools.ts';
 import { NO_RUN } from './run-state.ts';
 import type { RunState } from './run-state.ts';
 import type { TradeOff } from './trade-off.ts';
+import type { Lesson } from './lesson.ts';
 
 /** What the key-range heatmap colours its cells by. */
 export type HeatBy = 'writes' | 'lag' | 'leader';
@@ -61,6 +62,7 @@ export interface UiState extends RunState {
   /** The height that the dock was dragged to. */
   readonly dockPx: number | null;
   readonly screen: Screen;
+  readonly lesson: Lesson | null;
   readonly tradeOff: TradeOff | null;
   /** The hunt that the open run came from. */
   readonly huntLeft: HuntRequest | null;
@@ -118,6 +120,7 @@ export const INITIAL: UiState = {
   tradeOff: null,
   huntLeft: null,
   holdAt: null,
+  lesson: null,
   slowMotion: [],
   heatBy: 'writes',
   diagram: { spanUs: 10_000, axis: 'time', hidden: [] },

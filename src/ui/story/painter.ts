@@ -1,6 +1,6 @@
 import { TS_ZERO } from '../../model/ts.ts';
 import type { Brush } from '../base/canvas.ts';
-import { clamp } from '../base/geometry.ts';
+import { clamp, grown } from '../base/geometry.ts';
 import type { UiState } from '../state/store.ts';
 import { rateAt } from '../narration/pace.ts';
 import type { Palette } from '../theme/palette.ts';
@@ -52,6 +52,7 @@ export class StagePainter {
   window: TimeWindow = { from: 0, to: 1 };
   /** The Raft messages of the last picture. */
   messages: readonly PaintedArrow[] = [];
+  parts: PaintContext['parts'] = [];
   /** The writes that were dots in the last picture, and where the latency plot stood. */
   private dots: {
     readonly writes: readonly WriteRow[];
@@ -78,7 +79,9 @@ export class StagePainter {
       playing && !reducedMotion && this.lastMs !== null ? wallMs - this.lastMs : null,
     );
     this.lastMs = playing ? wallMs : null;
+    this.parts = partsOf(scene);
     const context: PaintContext = {
+      parts: this.parts,
       ...scene,
       ctx,
       colours,
@@ -156,6 +159,18 @@ export class StagePainter {
       ? null
       : tide.y + clamp(ageOf(narrative.followed.ts, context) / depthUs, 0, 1) * tide.h;
   }
+}
+
+/** Their rings lie inside them, clear of the labels around. */
+function partsOf({
+  layout: { header, bands, tide, hasChart, panels, latency },
+}: Scene): PaintContext['parts'] {
+  const [top, last] = [header.y + header.h, bands.at(-1)?.box];
+  const zones = last === undefined ? null : grown({ ...header, y: top, h: last.y + last.h - top }, 4);
+  const boxes = { regions: header, zones, tide, chart: hasChart ? (panels[0] ?? latency) : null };
+  return Object.entries(boxes).flatMap(([name, box]) =>
+    box === null || box.h === 0 ? [] : [[`stage:${name}`, grown(box, -7)]],
+  );
 }
 
 /** The depth at which the tide shows the worst lag in sight. */

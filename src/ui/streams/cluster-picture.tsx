@@ -16,7 +16,7 @@ const FLAGS_MAX = 5;
 /** A narrower card has no room for why it is late. */
 const CARD_MIN = 140;
 /** From this height on, a card stacks its epochs. */
-const TALL_PX = 200;
+const TALL_EM = 16;
 
 /** The views of a cluster in the direction of the data, with a line around each graph. Without room for pipes they are a list. */
 export function ClusterPicture({
@@ -30,13 +30,15 @@ export function ClusterPicture({
 }) {
   const area = useRef<HTMLDivElement>(null);
   const { w, h } = useSize(area);
+  const ruler = useRef<HTMLDivElement>(null);
+  const em = useSize(ruler);
   const boxes = layoutStreams(stream.views);
   const places = boxes.flatMap((box) => box.places);
   const columns = Math.max(2, ...places.map(({ column }) => column + 1));
   const rows = Math.max(1, ...places.map(({ row }) => row + 1));
   const step = { x: w / columns, y: (h + GAP_Y) / rows };
   const wide = step.x >= CARD_MIN + GAP_X;
-  const isTall = wide && step.y - GAP_Y >= TALL_PX;
+  const isTall = wide && step.y - GAP_Y >= TALL_EM * em.h;
   const grid = {
     gridTemplateColumns: `repeat(${columns}, minmax(0, 1fr))`,
     gap: `${GAP_Y}px ${GAP_X}px`,
@@ -44,6 +46,7 @@ export function ClusterPicture({
   };
   return (
     <div ref={area} className="streams-picture" data-wide={wide || undefined}>
+      <div ref={ruler} className="absolute size-[1em]" />
       <div className="streams-grid" style={wide ? grid : undefined}>
         {boxes.map((box) => (
           <div

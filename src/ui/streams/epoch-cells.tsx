@@ -4,7 +4,7 @@ import { US_PER_MS } from '../../model/time.ts';
 import { say } from '../strings/index.ts';
 import './epochs.css';
 
-/** A view's epochs: stacked with their states in a tall card, and otherwise a strip that numbers them by barrier. */
+/** A view's epochs: stacked with their states in a tall card, and otherwise a strip. They are numbered by barrier. */
 export function EpochCells({
   stream,
   view,
@@ -24,13 +24,12 @@ export function EpochCells({
           <span
             className="epoch"
             data-epoch={epoch}
+            data-parts={`epochs:${view.name} ${state}:${view.name}${epoch === read ? ' epochs:read' : ''}`}
             data-state={state}
             data-read={epoch === read || undefined}
             title={`${epoch} ${words[state]}`}
           >
-            <b>
-              {isStacked ? epoch : Math.round((epoch * US_PER_MS) / stream.params.barrierIntervalUs) % 100}
-            </b>
+            <b>{Math.round((epoch * US_PER_MS) / stream.params.barrierIntervalUs) % 100}</b>
             {isStacked && <span>{words[state]}</span>}
           </span>
         </Fragment>

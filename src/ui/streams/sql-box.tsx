@@ -67,7 +67,9 @@ function Answer({ at, ok, says, columns, rows }: SqlAnswer) {
         <p className="streams-rows num">
           <span>{columns.join(', ')}:</span>
           {rows.map((row, i) => (
-            <b key={i}>{row.map((cell) => cell ?? 'NULL').join(', ')}</b>
+            <b key={i} data-parts="sql:answer">
+              {row.map((cell) => cell ?? 'NULL').join(', ')}
+            </b>
           ))}
           {says[0] === 'sql.rows' && says[1] > rows.length && '…'}
         </p>

@@ -48,6 +48,7 @@ export function ViewCard({
       data-late={chain.length > 0 || undefined}
       data-holds={(chain.length > 0 && !waitsForOther) || undefined}
       data-ref={ref}
+      data-parts={`card:${name}`}
       data-previewed={isLit || undefined}
       aria-pressed={selected}
       onClick={() => controller.select(selected ? null : ref)}

@@ -44,10 +44,11 @@ export const TERMS = [
   { id: 'pd', area: 'region', names: ['PD', 'placement driver'] },
   { id: 'operator', area: 'region', names: ['operator', 'operators'] },
   { id: 'fsync', area: 'region', names: ['fsync'] },
+  { id: 'max-ts', area: 'time', names: ['max ts'] },
   {
     id: 'clock-skew',
     area: 'region',
-    names: ['clock skew', 'clock', 'clocks', 'drift'],
+    names: ['clock skew', 'clock', 'clocks', 'clock drift'],
     zh: ['时钟', '时钟偏移'],
   },
   { id: 'ts', area: 'time', names: ['timestamp', 'timestamps', 'ts'], zh: ['时间戳'] },
@@ -87,6 +88,7 @@ export const TERMS = [
   { id: 'replication-set', area: 'ticdc', names: ['replication set', 'Replicating', 'Preparing'] },
   { id: 'puller', area: 'ticdc', names: ['puller'] },
   { id: 'frontier', area: 'ticdc', names: ['frontier'] },
+  { id: 'watermark', area: 'ticdc', names: ['watermark', 'watermarks'], zh: ['水位'] },
   { id: 'sorter', area: 'ticdc', names: ['sorter'] },
   { id: 'mounter', area: 'ticdc', names: ['mounter'] },
   {

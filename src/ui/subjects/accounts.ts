@@ -66,13 +66,18 @@ function isCommitted({ startTs, primary, asyncCommit }: Lock, { committed }: Led
 }
 
 /** The accounts of the bank as a reader would find them at `at`: a lock counts once its transaction is committed. */
-export function accountsAt(records: readonly TraceRecord[], at: SimTime): AccountsPicture {
+export function accountsAt(
+  records: readonly TraceRecord[],
+  at: SimTime,
+  isDownstream = false,
+): AccountsPicture {
   const ledger: Ledger = { held: new Map(), locks: new Map(), committed: new Map() };
   const { held, locks } = ledger;
   const reads: SumRead[] = [];
-  const cluster = records.some((record) => record.at <= at && leavesUpstream(record))
-    ? 'recovery'
-    : 'upstream';
+  const cluster =
+    isDownstream || records.some((record) => record.at <= at && leavesUpstream(record))
+      ? 'recovery'
+      : 'upstream';
   for (const record of records) {
     const { event } = record;
     if (record.at > at) break;

@@ -28,7 +28,7 @@ export function pictureOf(
     case 'accounts': {
       // Between two records nothing changes, and a reader's answer stands until the next one.
       const upTo = records.findLast((record) => record.at <= at)?.at ?? 0;
-      const { reads, ...accounts } = accountsAt(records, upTo);
+      const { reads, ...accounts } = accountsAt(records, upTo, subject.isDownstream);
       return { is: subject.is, ...accounts, right: reads[0]?.sum ?? null, points: pointsAt(records, upTo) };
     }
     case 'log':

@@ -8,14 +8,16 @@ import { kindsFor } from './kinds.ts';
 
 /** A subject, with what its picture must be told. */
 export type Subject =
-  | { readonly is: Exclude<SubjectId, 'clocks' | 'log' | 'histories' | 'copies'> }
+  | { readonly is: Exclude<SubjectId, 'clocks' | 'log' | 'histories' | 'copies' | 'accounts'> }
+  /** Downstream's accounts are shown after a disaster, or with `isDownstream` throughout. */
+  | { readonly is: 'accounts'; readonly isDownstream?: true }
   | HistoriesSubject
   /** `isCounted`: every key is put twice, and must end with its second value. */
   | { readonly is: 'copies'; readonly isCounted: boolean }
   /** `key`: the one whose versions are shown; null: any. */
   | { readonly is: 'clocks'; readonly key: string | null }
   /** `line`: the entry that matters. */
-  | { readonly is: 'log'; readonly region: RegionId; readonly line: number | null };
+  | { readonly is: 'log'; readonly region: RegionId; readonly line: number | null; readonly isAlone?: true };
 
 /** Each question copies its records from the worker, so there is a limit. */
 const RECORDS = 8_000;

@@ -6,7 +6,7 @@ import { TS_ZERO } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
 import { deliveryOf, regionsById } from '../base/lookup.ts';
 import { brief, shortTs } from '../strings/format.ts';
-import { clamp } from '../base/geometry.ts';
+import { clamp, rect } from '../base/geometry.ts';
 import type { Point, Rect } from '../base/geometry.ts';
 import { known, pdNowMs, tsMs } from '../base/timestamps.ts';
 import { say } from '../strings/index.ts';
@@ -58,6 +58,12 @@ export function paintTide(
   level(context, box.x, box.x + box.w, box.y, { colour: colours.line });
   for (const water of waters)
     paintWater(context, box, water, yOf(water.ageUs), checkpointY, stuck.includes(water));
+  const nearPx = 24 * Math.max(1, context.unit);
+  for (const { column, ageUs } of waters)
+    context.parts.push([
+      `tide:${column.regions[0]}`,
+      rect(column.x, yOf(ageUs) - nearPx, column.w, 1.5 * nearPx),
+    ]);
   paintSinking(context, waters, yOf, checkpointY ?? box.y + box.h);
   if (context.hasDetail) for (const water of waters) paintHolders(context, water, yOf);
   paintCheckpoints(context, box, yOf, checkpointY);
@@ -89,6 +95,8 @@ function paintLines(
   yOf: (us: number) => number,
   checkpointY: number | null,
 ): void {
+  // A Line leads to a server.
+  if (context.hidden.has('cluster')) return;
   const { frame, changefeed } = context;
   const cause = deliveryOf(frame, changefeed)?.cause ?? null;
   // The locks of a transaction that commits are their own Line: they lie on the surface, with its name.
@@ -281,13 +289,24 @@ function paintNames(context: PaintContext, box: Rect, resolved: Mark, checkpoint
   const [checkpointY, bottomY] = [checkpoint?.y ?? Infinity, box.y + box.h];
   const bottom = clamp(checkpointY, top + blockH, box.y + box.h - blockH + lineH);
   const left = isCompact ? 4 : 12 * unit;
-  for (const [mark, y, floor, name, meaning, colour] of [
-    [resolved, top, Math.min(checkpointY, bottomY), words.resolvedTs, words.resolvedMeans, colours.s1],
-    [checkpoint, bottom, bottomY, words.checkpoint, words.checkpointMeans, colours.deep],
+  const stampOf = (mark: Mark) =>
+    context.staging.conceals?.includes('timestamps') === true ? '' : shortTs(mark?.ts ?? TS_ZERO);
+  for (const [part, mark, y, floor, name, meaning, colour] of [
+    [
+      'tide:resolved-ts',
+      resolved,
+      top,
+      Math.min(checkpointY, bottomY),
+      words.resolvedTs,
+      words.resolvedMeans,
+      colours.s1,
+    ],
+    ['tide:checkpoint', checkpoint, bottom, bottomY, words.checkpoint, words.checkpointMeans, colours.deep],
   ] as const) {
     const lettering = { colour, size: isCompact ? 12 : 15, weight: 600 };
     write(context, name, left, y, lettering);
-    const stamp = shortTs(mark?.ts ?? TS_ZERO);
+    context.parts.push([part, rect(left - 2, y - 0.6 * lineH, box.x - left - 8, blockH)]);
+    const stamp = stampOf(mark);
     if (isCompact && blockH > 2 * lineH)
       write(context, stamp.replace(' · ', '·'), left, y + lineH, { colour: colours.ink2, size: 11 });
     else if (blockH > 2 * lineH)

@@ -46,6 +46,7 @@ export function useShown(): UiState {
     state.rate,
     state.skipped,
     state.screen,
+    state.lesson,
     state.reducedMotion,
   ]);
   return useMemo(() => ({ ...store.getState(), changes, fontLoads }), [store, changes, fontLoads]);

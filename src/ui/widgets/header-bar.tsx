@@ -15,6 +15,7 @@ import { late } from './late.ts';
 import { Logo } from './logo.tsx';
 import { Notes } from './notes.tsx';
 import { useWindowSize } from './use-venue.ts';
+import { framedLesson } from '../state/lesson.ts';
 import './widgets.css';
 
 const HeaderMenu = late(async () => (await import('./header-menu.tsx')).HeaderMenu);
@@ -61,11 +62,12 @@ function Bar({
     ready: phase === 'ready' && opening === null,
   }));
   const controls = useControls(hasLink, ready);
+  const isLesson = useUi((state) => framedLesson(state) !== null);
   const freePx = useWindowSize().w - FIXED_PX - ownPx;
   const opened = useOpenedDesign();
   const { shown, source } = withSource(
     fitting(
-      controls.filter(({ staysInMenu }) => staysInMenu !== true),
+      controls.filter(({ staysInMenu }) => staysInMenu !== true && !isLesson),
       freePx - TITLE_PX,
     ),
     given === undefined && hasLink ? opened : undefined,

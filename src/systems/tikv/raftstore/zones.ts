@@ -18,6 +18,15 @@ export class ZoneBook {
     return this.labels.get(store) ?? 0;
   }
 
+  /** The stores of each zone. */
+  table(): { readonly zone: string; readonly stores: StoreId[] }[] {
+    const stores = [...this.labels.keys()].sort((a, b) => a - b);
+    return this.names.map((zone, i) => ({
+      zone,
+      stores: stores.filter((store) => this.zoneOf(store) === i + 1),
+    }));
+  }
+
   /** PD says how a store is labelled. */
   learn(store: StoreId, name: string): void {
     if (!this.names.includes(name)) this.names.push(name);

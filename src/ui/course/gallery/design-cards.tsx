@@ -60,7 +60,6 @@ function Card({ design, onOpen, onList }: Handlers & { design: DesignId }) {
       </button>
       <PathLink design={design} className="btn btn-ink design-path">
         {say.paths.title}
-        <small>{say.paths.length}</small>
       </PathLink>
       <div className="design-foot">
         <DesignSource design={design} />

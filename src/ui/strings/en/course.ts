@@ -11,7 +11,7 @@ export const course = {
     chapter: (number: number, all: number, title: string) => `${number}/${all} ${title}`,
     parts: 'Parts of the chapter',
     names: { watch: 'Watch', predict: 'Predict', do: 'Do', break: 'Break' },
-    toQuestion: 'Skip to the question',
+    toQuestion: 'To the question',
     guess: 'Your guess',
     toAnswer: 'Skip to the answer',
     right: 'Right.',

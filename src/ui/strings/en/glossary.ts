@@ -65,6 +65,8 @@ const meanings: Readonly<Record<TermId, string>> = {
     'A scheduling task that PD runs on one Region, in steps such as add a learner, promote it, transfer the leader, remove a peer, split or merge. Also the person who runs a cluster.',
   fsync:
     'The call that makes written data survive a crash. Entries that arrive during one fsync are batched into the next.',
+  'max-ts':
+    'With hybrid clocks, the largest timestamp written to a Region: a new leader moves its clock past it. For async commit, the largest timestamp at which a store has been read.',
   'clock-skew':
     'How far a process’s wall clock is off, and how fast it drifts. Leases and TTLs depend on clocks; timestamps from PD do not.',
   ts: 'A 64-bit number: milliseconds in the upper 46 bits, and a counter in the lower 18. Shown here as milliseconds · counter.',
@@ -138,6 +140,8 @@ const meanings: Readonly<Record<TermId, string>> = {
     'The component of a capture that subscribes to the Regions of a span, and resubscribes when they split, merge or move.',
   frontier:
     'The minimum resolved ts over all keys of a span. It cannot advance while any part of the span has no subscription.',
+  watermark:
+    'A timestamp up to which a stream is complete. A sorter’s watermark is the lowest resolved ts of its Regions.',
   sorter: 'Sorts changes by timestamp, and outputs those at or below the resolved ts.',
   sink: 'Writes changes to the downstream cluster in batches, keeping the changes to each key in order.',
   checkpoint:

@@ -9,6 +9,7 @@ export const pictures = {
       name: 'Clocks and versions in timestamp order',
       past: 'the key’s past',
       granted: 'already granted',
+      axis: 'timestamp: milliseconds · counter',
       unused: 'unused',
       leader: 'leader',
       jumped: 'jumped ahead',
@@ -96,6 +97,17 @@ export const pictures = {
         empty: 'no replica',
       },
       paid: (copies: number) => some(copies, 'paid copy', 'paid copies'),
+      table: 'The leader’s table of zones',
+      zoneRow: (zone: string, stores: readonly number[], agent: number | null) =>
+        `${zone}: stores ${stores.join(', ')}${agent === null ? '' : ` → agent ${agent}`}`,
+      entries(first: number, last: number): string {
+        if (last < first) return 'no entry';
+        return first === last ? `entry ${first}` : `entries ${first} to ${last}`;
+      },
+      carries: (entries: string) => `carries ${entries}`,
+      passOn: (store: number, entries: string) => `for store ${store}: ${entries}`,
+      fromLog: (store: number) => `from store ${store}’s own log`,
+      reads: (store: number) => `Store ${store} waits for its disk`,
       aMonth: 'a month',
       move: 'Move the leader to another voter',
       to: (store: number) => `Make store ${store} the leader`,

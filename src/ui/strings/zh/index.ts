@@ -5,7 +5,7 @@ import { CHECKS_ZH } from './checks.ts';
 import { KEYWORDS_ZH } from './keywords.ts';
 import { RULES_ZH } from './rules.ts';
 import { STORIES_ZH } from './stories/index.ts';
-import { PATH_CAPTIONS_ZH } from './stories/paths.ts';
+import { LESSONS_ZH } from './lessons/index.ts';
 
 export { chineseLines } from './log/index.ts';
 export { engineZh } from './words/index.ts';
@@ -20,8 +20,6 @@ export const cataloguesZh: Catalogues = {
     const zh = STORIES_ZH[id];
     if (text === scenario.title) return zh.title;
     if (text === scenario.shows) return zh.shows;
-    return (
-      zh.beats[scenario.beats.find(({ caption }) => caption === text)?.id ?? ''] ?? PATH_CAPTIONS_ZH.get(text)
-    );
+    return zh.beats[scenario.beats.find(({ caption }) => caption === text)?.id ?? ''] ?? LESSONS_ZH.get(text);
   },
 };

@@ -13,7 +13,7 @@ export const course: Said<typeof english> = {
     chapter: (number, all, title) => `${number}/${all} ${title}`,
     parts: '本章的各部分',
     names: { watch: '观看', predict: '预测', do: '动手', break: '反例' },
-    toQuestion: '跳到问题',
+    toQuestion: '进入问题',
     guess: '你的猜测',
     toAnswer: '跳到答案',
     right: '答对了。',

@@ -54,6 +54,8 @@ const meanings: Readonly<Record<TermId, string>> = {
     'PD 针对一个 Region 的调度任务，由添加 learner、提升为 voter、迁移 leader、移除 peer、分裂、合并等步骤组成。该词也指集群的运维人员。',
   fsync:
     '将数据落盘的系统调用，完成后即使宕机数据也不会丢失。一次 fsync 期间到达的日志，会在下一次 fsync 中一起落盘。',
+  'max-ts':
+    '使用混合逻辑时钟时，指写入某个 Region 的最大时间戳，新 leader 会把时钟拨到它之后。在异步提交中，指 store 上读请求用过的最大时间戳。',
   'clock-skew': '进程的系统时钟与真实时间的偏差及漂移速度。租约和 TTL 依赖时钟，PD 分配的时间戳则不依赖。',
   ts: '64 位整数，高 46 位是毫秒数，低 18 位是逻辑计数。本页面显示为“毫秒 · 计数”。',
   tso: 'Timestamp Oracle，即授时服务。PD leader 分配全局递增的时间戳，每毫秒最多 262,144 个。',
@@ -113,6 +115,7 @@ const meanings: Readonly<Record<TermId, string>> = {
     '修改表定义的 DDL 语句，如 ADD COLUMN、TRUNCATE。上游将其作为 DDL job 表中的一行提交。同步到下游时，DDL 与行变更的先后顺序必须与上游一致。',
   puller: 'capture 中负责订阅 span 内各 Region 的组件，在 Region 分裂、合并或迁移后会重新订阅。',
   frontier: 'span 内所有 key 范围的 resolved ts 的最小值。只要有一段范围没有被订阅，frontier 就无法推进。',
+  watermark: '表示数据流在该时间戳之前已经完整。sorter 的水位是其各 Region 中最低的 resolved ts。',
   sorter: '按时间戳对变更排序，并输出不晚于 resolved ts 的变更。',
   sink: '把变更批量写入下游集群，并保证同一个 key 的变更按顺序写入。',
   checkpoint:

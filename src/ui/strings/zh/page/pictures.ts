@@ -9,6 +9,7 @@ export const pictures: Said<typeof english> = {
       name: '按时间戳排列的时钟与版本',
       past: '历史版本',
       granted: '已分配',
+      axis: '时间戳：毫秒 · 计数',
       unused: '未使用',
       leader: 'leader',
       jumped: '已前移',
@@ -90,6 +91,17 @@ export const pictures: Said<typeof english> = {
       against: (title, usd) => `${title}（否则为 $${usd}）`,
       roles: { leader: 'leader', relay: 'agent', follower: 'follower', learner: 'learner', empty: '无副本' },
       paid: (copies) => `${copies} 份跨区流量`,
+      table: 'leader 的可用区表',
+      zoneRow: (zone, stores, agent) =>
+        `${zone}：store ${stores.join('、')}${agent === null ? '' : ` → agent ${agent}`}`,
+      entries(first, last) {
+        if (last < first) return '无';
+        return first === last ? `日志 ${first}` : `日志 ${first} 至 ${last}`;
+      },
+      carries: (entries) => `携带：${entries}`,
+      passOn: (store, entries) => `转给 store ${store}：${entries}`,
+      fromLog: (store) => `取自 store ${store} 自己的日志`,
+      reads: (store) => `store ${store} 正在等待磁盘`,
       aMonth: '每月',
       move: '把 leader 迁移到另一个 voter',
       to: (store) => `让 store ${store} 成为 leader`,

@@ -1,0 +1,39 @@
+import type { RegionRow, RelayingRow } from '../../model/frame.ts';
+import type { World } from '../../sim/world.ts';
+import type { LogRead } from '../../systems/tikv/index.ts';
+import type { RaftBatch, RegionRaftMessage } from '../../systems/tikv/msg.ts';
+import { storeActor, storeOf, storeProcess } from '../servers/stores.ts';
+
+/** What the leader and the agents of one Region are doing now. */
+export function relayingRowOf(world: World, { id, leader, stores }: RegionRow): RelayingRow {
+  const idOf = (process: string) => storeActor(world.process(process)).storeId;
+  const messages = world
+    .flights()
+    .flatMap(({ from, to, message }) =>
+      (message.kind === 'raft.batch' ? (message as RaftBatch).items : [])
+        .filter((item) => item.region === id && isRelayed(item, idOf(from)))
+        .map((item) => ({ from: idOf(from), to: idOf(to), ...contentOf(item) })),
+    );
+  const reads = stores.flatMap((store) => {
+    const read = world.process(storeProcess(store)).lanes.get('log-read')?.first()?.work as
+      LogRead | undefined;
+    if (read?.region !== id || read.fetch.relay === undefined) return [];
+    return { store, first: read.fetch.low, last: read.fetch.high - 1 };
+  });
+  return { zones: leader === 0 ? [] : storeOf(world, leader).zoneTable(id), messages, reads };
+}
+
+/** An agent sends its appends in the leader's name. */
+function isRelayed({ message: { type, entries }, fromStore }: RegionRaftMessage, sender: number): boolean {
+  return type === 'MsgBroadcast' || (type === 'MsgApp' && fromStore !== sender && entries.length > 0);
+}
+
+function contentOf({ message: { type, index, entries, responses }, targets = [] }: RegionRaftMessage) {
+  const last = index + entries.length;
+  return {
+    isBroadcast: type === 'MsgBroadcast',
+    first: index + 1,
+    last,
+    ranges: responses.map((head, i) => ({ store: targets[i] ?? 0, first: head.index + 1, last })),
+  };
+}

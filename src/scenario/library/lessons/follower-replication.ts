@@ -1,0 +1,169 @@
+import { at, PICTURE_ALONE, type PathStep } from './step.ts';
+
+export const FOLLOWER_REPLICATION: readonly PathStep[] = [
+  {
+    story: 'fr-three-az-learners',
+    panes: { hides: PICTURE_ALONE, ribbons: 'direct' },
+    stops: [
+      {
+        id: 'leader',
+        on: at(1.5),
+        caption:
+          'TiKV keeps copies of its data on several servers, called stores. **The leader** takes each write, and sends it to all the others.',
+        points: 'role:leader',
+      },
+      {
+        id: 'roles',
+        on: at(1.7),
+        caption:
+          'Followers vote on each write. **Learners** have no vote: they only keep a copy, for example for analytics.',
+        points: 'role:learner',
+      },
+      {
+        id: 'zones',
+        on: at(1.9),
+        caption:
+          'The stores stand in three data centres, or zones. Traffic between zones is billed, and **each write enters each far zone twice**.',
+        points: 'ribbons:paid',
+        button: 'Relay within each zone',
+      },
+      {
+        id: 'agents',
+        on: at(2.2),
+        caption:
+          'Follower replication sends it only once. A follower, **the agent**, passes it on for free. This was proposed for TiKV, and never shipped.',
+        points: 'role:relay',
+        panes: { ribbons: 'both' },
+      },
+    ],
+  },
+  {
+    story: 'fr-async-fetch',
+    panes: { hides: PICTURE_ALONE, ribbons: 'messages' },
+    stops: [
+      {
+        id: 'table',
+        on: at(1.8022),
+        caption:
+          'The leader keeps **a table** of each store’s zone. From it, the leader chooses one agent in each other zone.',
+        points: 'relay:card',
+        button: 'Send a write',
+        panes: { ribbons: 'zones' },
+      },
+      {
+        id: 'broadcast',
+        on: at(1.8027),
+        caption:
+          'A write becomes an entry in every store’s log. **One message** carries the entry, and says which entries each of the agent’s neighbours needs.',
+        points: 'relay:card',
+        button: 'Pass it on',
+      },
+      {
+        id: 'append',
+        on: at(1.8034),
+        caption: 'The agent adds entry 503 to its own log, and builds **an ordinary append** from there.',
+        points: 'relay:card',
+        button: 'Restart store 5',
+      },
+      {
+        id: 'behind',
+        on: at(4.1517),
+        caption:
+          'Store 5 was down for two seconds. The leader only **names the entries** that it lacks, so none crosses zones again.',
+        points: 'relay:card',
+      },
+      {
+        id: 'disk',
+        on: at(4.153),
+        caption:
+          'These old entries have left the agent’s memory. It **reads them from disk** in the background, so that new writes need not wait.',
+        points: 'relay:card',
+      },
+      {
+        id: 'caught-up',
+        on: at(4.1549),
+        caption: 'Then it sends them all, over **the free link** within its zone.',
+        points: 'ribbon:2-5',
+      },
+    ],
+  },
+  {
+    story: 'fr-agent-crash',
+    panes: { hides: PICTURE_ALONE, ribbons: 'own' },
+    stops: [
+      {
+        id: 'five',
+        on: at(2.99),
+        caption:
+          'This is another cluster, with five stores that all vote. Store 4 depends on its agent, **store 3**.',
+        points: 'relay:3',
+        button: 'Kill the agent',
+      },
+      {
+        id: 'direct',
+        on: at(4.2),
+        caption:
+          'The leader still tracks what every store has. So it **sends to store 4 itself**, until the zone has an agent again.',
+        points: 'ribbon:1-4',
+        button: 'Restart store 3',
+      },
+      {
+        id: 'relayed-again',
+        on: at(7),
+        caption: 'Store 3 has caught up, and **relays again**. One paid copy serves its whole zone.',
+        points: 'ribbon:3-4',
+      },
+    ],
+  },
+  {
+    rule: 'R-RELAY-OWN-ACK',
+    panes: { hides: PICTURE_ALONE, showsLog: true },
+    stops: [
+      {
+        id: 'logs',
+        on: at(2.19),
+        caption:
+          'A write is safe once three of these five logs have it. Links have failed, and the leader reaches only its agent, **store 3**.',
+        points: 'log:3',
+        button: 'Write a new value',
+      },
+      {
+        id: 'two-copies',
+        on: at(2.24),
+        caption:
+          'We break a rule: the agent acknowledges for store 4 too. The leader counts three copies and reports success, but there are **only two**.',
+        points: 'entry:new',
+        button: 'Cut their power',
+      },
+      {
+        id: 'new-leader',
+        on: at(4.99),
+        caption:
+          'Stores 1 and 3 are down, with **the only copies**. The other three have elected a leader that never saw the write.',
+        points: 'entry:new',
+        button: 'Read key a',
+      },
+      {
+        id: 'lost',
+        on: at(5.1),
+        caption:
+          '**An acknowledged write is lost.** So each store must acknowledge for itself, directly to the leader.',
+        points: 'run:receipt',
+        pairOf: 'R-RELAY-OWN-ACK',
+      },
+    ],
+  },
+  {
+    story: 'fr-vs-leader',
+    stops: [
+      {
+        id: 'price',
+        on: at(2),
+        caption:
+          'Agents nearly halve **the traffic between zones**. The price is one more hop, so the stores behind them get each write slightly later.',
+        points: 'stage:chart',
+        button: 'Run both',
+      },
+    ],
+  },
+];

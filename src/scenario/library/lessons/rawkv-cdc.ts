@@ -1,0 +1,193 @@
+import { at, PICTURE_ALONE, WITH_REGIONS, type PathStep } from './step.ts';
+
+export const RAWKV_CDC: readonly PathStep[] = [
+  {
+    rule: 'R-RMT-LEADER',
+    panes: { hides: PICTURE_ALONE, conceals: ['max-ts'] },
+    stops: [
+      {
+        id: 'stores',
+        on: at(0.45),
+        caption:
+          'TiKV keeps keys on servers called **stores**. To copy writes to another cluster in order, RawKV CDC gives each write a timestamp.',
+        points: 'clocks:stores',
+        button: 'Cut off store 2',
+      },
+      {
+        id: 'clocks',
+        on: at(2.99),
+        caption:
+          'Each store’s clock is set by PD, the cluster’s time service. Store 2 cannot reach PD, so **its clock** stands still.',
+        points: 'clock:store-2',
+        button: 'Write v1',
+      },
+      {
+        id: 'first-write',
+        on: at(3.04),
+        caption:
+          'One store, the leader, takes all writes of key a. That is store 1, and it has stamped **v1** with its own clock.',
+        points: 'version:v1',
+        button: 'Move the leader',
+      },
+      {
+        id: 'new-leader',
+        on: at(3.29),
+        caption: 'Now store 2 is the leader. Its clock is **3.0 s behind** the timestamp of v1.',
+        points: 'clock:store-2',
+        button: 'Write v2',
+      },
+      {
+        id: 'second-write',
+        on: at(3.49),
+        caption:
+          'A read returns the version with the largest timestamp. But **the newer write** was stamped by store 2’s stopped clock.',
+        points: 'version:v2',
+        button: 'Read key a',
+      },
+      {
+        id: 'lost',
+        on: at(3.6),
+        caption:
+          '**The read returns v1**: the newer write is lost. So the design has a rule: a new leader’s clock jumps forward.',
+        points: 'clocks:read',
+        pairOf: 'R-RMT-LEADER',
+        panes: { conceals: [] },
+      },
+    ],
+  },
+  {
+    story: 'hlc-split',
+    panes: { hides: WITH_REGIONS },
+    stops: [
+      {
+        id: 'regions',
+        on: at(2.99),
+        caption:
+          'How far must it jump? Keys are divided into ranges called Regions, each with its own leader. Key a is in **Region 1**.',
+        points: 'region:1',
+        button: 'Write v1',
+        panes: { conceals: ['max-ts'] },
+      },
+      {
+        id: 'max-ts',
+        on: at(3.09),
+        caption:
+          'Every store remembers the largest timestamp written to the Region: its **max ts**. Store 2 does too, although its clock has stopped.',
+        points: 'clocks:max-ts',
+        button: 'Split the Region',
+      },
+      {
+        id: 'inherited',
+        on: at(3.69),
+        caption:
+          'Key a is now in the new Region 3. That has had no write yet, so it **inherits the max ts**.',
+        points: 'clocks:max-ts',
+        button: 'Move the leader',
+      },
+      {
+        id: 'jump',
+        on: at(3.74),
+        caption: 'Store 2 takes over, and **its clock jumps** past the max ts. It need not ask PD.',
+        points: 'clock:store-2',
+        button: 'Write v2, and read',
+      },
+      {
+        id: 'ordered',
+        on: at(4.4),
+        caption: 'This time v2 is stamped after v1, so **the read returns v2**.',
+        points: 'clocks:read',
+      },
+    ],
+  },
+  {
+    rule: 'R-RMT-MERGE',
+    panes: { hides: WITH_REGIONS },
+    stops: [
+      {
+        id: 'two-regions',
+        on: at(3.04),
+        caption:
+          'Store 1 leads Region 1, and has stamped v1. Store 2, whose clock runs late, leads the neighbour, **Region 2**.',
+        points: 'region:2',
+        button: 'Merge the Regions',
+      },
+      {
+        id: 'merged',
+        on: at(3.44),
+        caption:
+          'They are **one Region** now, so store 2 leads key a. Here we break the rule: the merge forgets the larger max ts.',
+        points: 'region:2',
+        button: 'Write v2',
+      },
+      {
+        id: 'inverted',
+        on: at(3.6),
+        caption: 'Store 2’s clock has not jumped, so **v2** is stamped before v1 again.',
+        points: 'version:v2',
+        button: 'Read key a',
+      },
+      {
+        id: 'lost-again',
+        on: at(4.6),
+        caption:
+          'Without the rule, **the read returns v1**. With it, a merged Region keeps the larger max ts of the two.',
+        points: 'clocks:read',
+        pairOf: 'R-RMT-MERGE',
+      },
+    ],
+  },
+  {
+    story: 'rawkv-case-3-3-transfer',
+    panes: { hides: ['sink', 'chart'] },
+    stops: [
+      {
+        id: 'test',
+        on: at(0.5),
+        caption:
+          'The design’s own test writes a value v to every key, then v + 1, while leaders move among **the stores**.',
+        points: 'stage:zones',
+        button: 'Move the leaders',
+      },
+      {
+        id: 'capture',
+        on: at(1.6),
+        caption:
+          'Each square is a key. A process called a capture copies the writes to the second cluster, **downstream**, in timestamp order.',
+        points: 'copies:downstream',
+      },
+      {
+        id: 'passed',
+        on: { kind: 'run.drained', nth: 1 },
+        caption: '**96 of 96** keys hold v + 1. So no second write got an earlier timestamp than the first.',
+        points: 'copies:upstream-figure',
+      },
+      {
+        id: 'shipped',
+        on: { kind: 'run.drained', nth: 1 },
+        caption:
+          '**The copy is equal** too. RawKV CDC shipped, with a simpler rule that this run uses: a new leader asks PD for fresh timestamps.',
+        points: 'copies:downstream-figure',
+      },
+    ],
+  },
+  {
+    story: 'ycsb-a',
+    stops: [
+      {
+        id: 'tide',
+        on: at(1.6),
+        caption:
+          'The **water** shows up to which timestamp each Region’s writes are all known. The capture copies only what lies below its surface.',
+        points: 'stage:tide',
+      },
+      {
+        id: 'cost',
+        on: at(1.6),
+        caption:
+          'The prototype aimed to slow writes by less than a tenth. Watch **their latency**: the same load also runs without the copy.',
+        points: 'stage:chart',
+        button: 'Run the load',
+      },
+    ],
+  },
+];

@@ -1,0 +1,30 @@
+import { US_PER_S } from '../../../model/time.ts';
+import type { Beat, ScenarioCommand } from '../../document/document.ts';
+import type { StoryId } from '../catalogue.ts';
+import type { Pane, Panes } from '../staging.ts';
+
+/** A caption at which a lesson waits, with what its step shows there. */
+export interface Stop extends Beat {
+  /** They replace fields of the step's panes. */
+  readonly panes?: Panes;
+  /** The runs with and without this rule stand side by side, in the picture's place. */
+  readonly pairOf?: string;
+}
+
+export type PathStep = { readonly panes?: Panes; readonly stops: readonly Stop[] } & (
+  | {
+      readonly story: StoryId;
+      readonly off?: string;
+      readonly adds?: readonly ScenarioCommand[];
+      readonly drops?: ScenarioCommand['do'];
+    }
+  /** The rule's own story, with the rule off. */
+  | { readonly rule: string }
+);
+
+export const PICTURE_ALONE: readonly Pane[] = ['cluster', 'regions', 'sink', 'chart'];
+export const WITH_REGIONS: readonly Pane[] = ['cluster', 'sink', 'chart'];
+
+export function at(seconds: number): Beat['on'] {
+  return { at: Math.round(seconds * US_PER_S) };
+}

@@ -1,0 +1,162 @@
+import { ArrowLeft, Maximize2 } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { markCaption } from '../narration/markup.ts';
+import { compose } from '../state/composition.ts';
+import { usePage, useUi } from '../state/context.ts';
+import { goToStop } from '../state/lesson-moves.ts';
+import { showEverything, stopsOf, type Lesson } from '../state/lesson.ts';
+import { Body } from '../story/body.tsx';
+import { visibleRun } from '../story/parts.ts';
+import { StoryView } from '../story/story-view.tsx';
+import { say, tellStory } from '../strings/index.ts';
+import { useNarrative, useShown } from '../transport/use-narrative.ts';
+import { unitStyle, useVenue, type Venue } from '../widgets/use-venue.ts';
+import { BackButton, GoButton, keepFocus } from './buttons.tsx';
+import { LessonSentence } from './lesson-sentence.tsx';
+import { Pair } from './pair.tsx';
+import { Pointer } from './pointer.tsx';
+import { Track } from './track.tsx';
+import { useTurns, type Neighbours } from './use-turns.ts';
+import './lesson.css';
+
+interface Props extends Neighbours {
+  /** Replaces the stage. */
+  readonly scene?: ReactNode;
+  /** A question has a sentence of its own, and its options in the slider's place. */
+  readonly sentence?: ReactNode;
+  readonly options?: ReactNode;
+}
+
+/** The open lesson: in its own frame, or in the whole story view with the way back to it. */
+export function LessonView(props: Props) {
+  const lesson = useUi((state) => state.lesson);
+  if (lesson === null) return <StoryView />;
+  if (lesson.keepsInstrument) return <InInstrument {...props} lesson={lesson} />;
+  return lesson.isOpen ? (
+    <Frame {...props} lesson={lesson} />
+  ) : (
+    <StoryView aside={<WayBack to={lesson.index} />}>{props.scene}</StoryView>
+  );
+}
+
+const NOTHING_LIT = new Set<never>();
+
+/** One sentence, one picture and one button. */
+function Frame({ lesson, scene = false, sentence, options, ...neighbours }: Props & { lesson: Lesson }) {
+  const { store } = usePage();
+  const ownCaption = useUi((state) => state.ownCaption);
+  const venue = useVenue();
+  const turns = useTurns(lesson, neighbours);
+  return (
+    <main
+      className="story lesson"
+      style={unitStyle(venue)}
+      data-view="story"
+      aria-label={say.lesson.screen}
+      {...attributesOf(lesson)}
+    >
+      {sentence ?? <LessonSentence words={ownCaption ?? wordsOf(lesson)} />}
+      <Picture lesson={lesson} scene={scene} venue={venue} />
+      <footer className="lesson-foot">
+        <button type="button" className="btn" data-lesson-explore="" onClick={() => showEverything(store)}>
+          <Maximize2 aria-hidden="true" />
+          {say.lesson.everything}
+        </button>
+        {options ?? <Track lesson={lesson} />}
+        <BackButton turns={turns} />
+        {neighbours.onward !== null && <GoButton turns={turns} />}
+      </footer>
+      {lesson.move === null && <Pointer at={stopsOf(lesson)[lesson.index]?.points} />}
+    </main>
+  );
+}
+
+function Picture({ lesson, scene, venue }: { lesson: Lesson; scene: ReactNode; venue: Venue }) {
+  const state = useShown();
+  const narrative = useNarrative(state);
+  const { scenario, frame } = visibleRun(state);
+  const composed = scenario && compose(scenario, frame, state);
+  const stops = stopsOf(lesson);
+  const [stop, next] = stops.slice(lesson.index);
+  const showsPair = stop?.pairOf !== undefined && stops[lesson.move?.to ?? -1] === undefined;
+  // The two runs are computed while the stop before them is read.
+  const pairOf = stop?.pairOf ?? next?.pairOf;
+  const stage =
+    scene === false ? (
+      <Body state={state} composed={composed} narrative={narrative} venue={venue} lit={NOTHING_LIT} />
+    ) : (
+      <div className="story-body">{scene}</div>
+    );
+  return (
+    <div className="lesson-picture" data-conceals={composed?.staging.conceals?.join(' ')}>
+      <div inert>
+        {pairOf !== undefined && <Pair key={pairOf} rule={pairOf} isShown={showsPair} />}
+        {!showsPair && stage}
+      </div>
+    </div>
+  );
+}
+
+/** The story view waits at the stops, and after the last one plays as usual. Its button then leads to the trade-off. */
+function InInstrument({ lesson, ...neighbours }: Props & { lesson: Lesson }) {
+  const turns = useTurns(lesson, neighbours);
+  const ownCaption = useUi((state) => state.ownCaption);
+  const isAtStop = lesson.isOpen && lesson.move === null;
+  return (
+    <div className="contents" {...attributesOf(lesson)}>
+      <StoryView
+        sentence={lesson.isOpen ? <LessonSentence words={ownCaption ?? wordsOf(lesson)} /> : undefined}
+        aside={
+          <span className="lesson-aside">
+            {lesson.isOpen && (
+              <button
+                type="button"
+                className="btn btn-ghost"
+                data-path-vary=""
+                onClick={neighbours.onward?.open}
+              >
+                {say.tradeOff.name}
+              </button>
+            )}
+            <BackButton turns={turns} />
+            <GoButton turns={turns} />
+            {isAtStop && <Pointer at={stopsOf(lesson)[lesson.index]?.points} />}
+          </span>
+        }
+      />
+    </div>
+  );
+}
+
+function WayBack({ to }: { to: number }) {
+  const { controller } = usePage();
+  return (
+    <span className="lesson-aside">
+      <button
+        ref={keepFocus}
+        type="button"
+        className="btn btn-ink"
+        data-lesson-explore=""
+        onClick={() => void goToStop(controller, to)}
+      >
+        <ArrowLeft aria-hidden="true" />
+        {say.lesson.backTo}
+      </button>
+    </span>
+  );
+}
+
+function attributesOf(lesson: Lesson) {
+  if (!lesson.isOpen) return {};
+  return {
+    'data-lesson': '',
+    'data-stops': stopsOf(lesson).length,
+    'data-stop': lesson.move === null ? lesson.index + 1 : undefined,
+  };
+}
+
+function wordsOf(lesson: Lesson): string {
+  const { caption = '', points } = stopsOf(lesson)[lesson.index] ?? {};
+  const words = tellStory(lesson.run.id, caption);
+  return points === undefined ? words : markCaption(words, points);
+}

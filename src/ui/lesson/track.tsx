@@ -1,0 +1,64 @@
+import { useEffect, useRef } from 'react';
+import { usePage } from '../state/context.ts';
+import { goToStop, scrubTo } from '../state/lesson-moves.ts';
+import { stopsOf, type Lesson } from '../state/lesson.ts';
+import type { UiState } from '../state/store.ts';
+import { say } from '../strings/index.ts';
+
+/** The lesson's slider. Its stops are evenly spaced, and it settles on the nearest. */
+export function Track({ lesson }: { lesson: Lesson }) {
+  const { controller, store } = usePage();
+  const input = useRef<HTMLInputElement>(null);
+  const isDragged = useRef(false);
+  const stops = stopsOf(lesson);
+  const last = stops.length - 1;
+  // The thumb moves on every frame, so React is left out of it.
+  useEffect(() => {
+    const follow = (state: UiState) => {
+      const slider = input.current;
+      if (slider === null) return;
+      if (!isDragged.current) slider.valueAsNumber = placeOf(state);
+      slider.parentElement?.style.setProperty('--at', `${(100 * slider.valueAsNumber) / Math.max(1, last)}%`);
+    };
+    follow(store.getState());
+    return store.subscribe(follow);
+  }, [store, last]);
+  const settle = () => {
+    if (!isDragged.current) return;
+    const to = Math.round(input.current?.valueAsNumber ?? 0);
+    isDragged.current = false;
+    void goToStop(controller, to);
+  };
+  return (
+    <span className="lesson-track">
+      {stops.map(({ id }, index) => (
+        <i key={id} data-ahead={index > lesson.index || undefined} />
+      ))}
+      <input
+        ref={input}
+        type="range"
+        data-lesson-track=""
+        max={last}
+        step="any"
+        aria-label={say.lesson.stops}
+        aria-valuetext={say.lesson.stop(lesson.index + 1, stops.length)}
+        onPointerDown={() => {
+          isDragged.current = true;
+        }}
+        onPointerUp={settle}
+        onPointerCancel={settle}
+        onInput={({ currentTarget: { valueAsNumber: place } }) => {
+          // A key or a screen reader moves the thumb only a little, and means the next stop.
+          const next = place > lesson.index ? Math.ceil(place) : Math.floor(place);
+          void (isDragged.current ? scrubTo(controller, place) : goToStop(controller, next));
+        }}
+      />
+    </span>
+  );
+}
+
+function placeOf({ lesson, cursor }: UiState): number {
+  if (lesson === null) return 0;
+  const [motion] = lesson.pace;
+  return lesson.index + (motion === undefined ? 0 : (cursor - motion.from) / (motion.to - motion.from));
+}

@@ -1,0 +1,94 @@
+import { useEffect, useEffectEvent } from 'react';
+import { usePage } from '../state/context.ts';
+import { goToStop } from '../state/lesson-moves.ts';
+import { changeLesson, showEverything, stopsOf, type Lesson } from '../state/lesson.ts';
+import { say, tellStory } from '../strings/index.ts';
+
+/** What lies beyond a lesson's ends. Without `onward`, its last button starts it again; with null, there is no way on yet. */
+export interface Neighbours {
+  readonly onward?: { readonly label: string; readonly open: () => void } | null;
+  readonly openPrevious?: (() => void) | undefined;
+}
+
+export type Turns = ReturnType<typeof useTurns>;
+
+/** What a lesson's two buttons do. The arrow keys and a presenter's remote do the same. */
+export function useTurns(shown: Lesson, { onward, openPrevious }: Neighbours) {
+  const { controller, store } = usePage();
+  const leave = (to: number, open: () => void) => {
+    changeLesson(store, { move: { to } });
+    open();
+  };
+  const go = () => {
+    const lesson = store.getState().lesson ?? shown;
+    const { index, move, isOpen, keepsInstrument } = lesson;
+    if (isChanging(lesson, store.getState().opening !== null)) return;
+    if (!isOpen) onward?.open();
+    // A second press arrives at once.
+    else if (move !== null) void goToStop(controller, move.to);
+    else if (index + 1 < stopsOf(lesson).length) void goToStop(controller, index + 1, 'play');
+    else if (keepsInstrument) {
+      showEverything(store);
+      controller.play();
+    } else if (onward === undefined) void goToStop(controller, 0);
+    else if (onward !== null) leave(Infinity, onward.open);
+  };
+  const back = () => {
+    const lesson = store.getState().lesson ?? shown;
+    if (isChanging(lesson, store.getState().opening !== null)) return;
+    const to = lesson.isOpen ? (lesson.move?.to ?? lesson.index) - 1 : lesson.index;
+    if (to >= 0) void goToStop(controller, to);
+    else if (openPrevious !== undefined) leave(-Infinity, openPrevious);
+  };
+  useKeys(shown, go, back);
+  const canGoBack = shown.index > 0 || shown.move !== null || openPrevious !== undefined;
+  return {
+    go,
+    back,
+    canGoBack,
+    isOver: !shown.isOpen,
+    label: labelOf(shown, onward?.label ?? say.lesson.again),
+  };
+}
+
+/** Another lesson or its run is being opened. */
+function isChanging({ move }: Lesson, isOpening: boolean): boolean {
+  return isOpening || !Number.isFinite(move?.to ?? 0);
+}
+
+function labelOf(lesson: Lesson, last: string): string {
+  if (!lesson.isOpen) return last;
+  const [stop, next] = stopsOf(lesson).slice(lesson.index);
+  const button = stop?.button?.trim() ?? '';
+  if (button !== '') return tellStory(lesson.run.id, button);
+  return next === undefined ? last : say.lesson.go;
+}
+
+const KEYS: Readonly<Record<string, 1 | -1>> = {
+  ArrowRight: 1,
+  PageDown: 1,
+  ' ': 1,
+  ArrowLeft: -1,
+  PageUp: -1,
+};
+const HAS_OWN_KEYS =
+  'input:not([data-lesson-track]), textarea, select, [role=dialog], [role=menu], [role=tab], [data-spot]';
+
+function useKeys({ isOpen }: Lesson, go: () => void, back: () => void): void {
+  const press = useEffectEvent((event: KeyboardEvent) => {
+    const { key, target, altKey, ctrlKey, metaKey } = event;
+    const by = KEYS[key];
+    const taken = key === ' ' ? `${HAS_OWN_KEYS}, button` : HAS_OWN_KEYS;
+    if (by === undefined || event.defaultPrevented || altKey || ctrlKey || metaKey) return;
+    if (target instanceof Element && target.closest(taken) !== null) return;
+    event.preventDefault();
+    event.stopImmediatePropagation();
+    (by === 1 ? go : back)();
+  });
+  useEffect(() => {
+    if (!isOpen) return undefined;
+    const listener = (event: KeyboardEvent) => press(event);
+    window.addEventListener('keydown', listener, { capture: true });
+    return () => window.removeEventListener('keydown', listener, { capture: true });
+  }, [isOpen]);
+}

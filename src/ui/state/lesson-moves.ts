@@ -1,0 +1,162 @@
+import { US_PER_S, type SimTime } from '../../model/time.ts';
+import { clamp } from '../base/geometry.ts';
+import { stagingOn } from './composition.ts';
+import type { Controller } from './controller.ts';
+import { changeLesson, isUntouched, showEverything, stopsOf, type Lesson } from './lesson.ts';
+import { withoutBrokenRule } from './screen.ts';
+import type { UiState, UiStore } from './store.ts';
+
+/** The viewer's time from one stop to the next. */
+const MOTION_US = { least: 1.5 * US_PER_S, most: 4 * US_PER_S };
+/** Worker time for one portion of the search for a stop. */
+const SEARCH_MS = 30;
+
+/** Opens the lesson at a stop, or plays to it. A run that was changed is restored first. A later move replaces this one. */
+export async function goToStop(
+  controller: Controller,
+  to: number,
+  how: 'play' | 'jump' = 'jump',
+): Promise<void> {
+  const { store } = controller;
+  const move = { to };
+  const isWanted = () => store.getState().lesson?.move === move;
+  await enter(controller, move);
+  await findStop(controller, to, isWanted);
+  const { lesson, reducedMotion } = store.getState();
+  if (lesson === null || !isWanted()) return;
+  const stops = stopsOf(lesson);
+  const index = clamp(to, 0, stops.length - 1);
+  const at = stops[index]?.at;
+  if (at === undefined) {
+    store.setState({ lesson: null });
+    return;
+  }
+  if (how === 'play' && !reducedMotion) await playTo(controller, at, isWanted);
+  if (!isWanted()) return;
+  controller.pause();
+  await controller.seek(at);
+  // Where the lesson ends early, even the number of its stops depends on their moments.
+  if (lesson.until < Infinity) await findStop(controller, Infinity, isWanted);
+  // The new sentence comes with its finished picture.
+  await controller.idle();
+  if (!isWanted()) return;
+  changeLesson(store, { index, move: null, pace: [] });
+  void findStop(controller, index + 1, () => store.getState().lesson?.move === null);
+}
+
+/** Opens the lesson at the stop of this moment. If there is none, it shows everything there. */
+export async function goToMoment(controller: Controller, at: SimTime): Promise<void> {
+  const { store } = controller;
+  const move = store.getState().lesson?.move;
+  const isWanted = () => store.getState().lesson?.move === move;
+  await search(controller, at, ({ times }) => isWanted() && times.reached < at);
+  const { lesson } = store.getState();
+  if (lesson === null || !isWanted()) return;
+  const stops = stopsOf(lesson);
+  const index = stops.findIndex((stop) => stop.at === at);
+  if (index >= 0) await goToStop(controller, index);
+  else {
+    changeLesson(store, {
+      index: Math.max(
+        0,
+        stops.findLastIndex((stop) => stop.at < at),
+      ),
+    });
+    showEverything(store);
+  }
+}
+
+/** Shows a place on the slider, where stops are the whole numbers. The caller settles on a stop afterwards. */
+export async function scrubTo(controller: Controller, place: number): Promise<void> {
+  const { store } = controller;
+  const move = { to: Math.round(place) };
+  controller.pause();
+  changeLesson(store, { move, pace: [] });
+  await findStop(controller, Math.ceil(place), () => store.getState().lesson?.move === move);
+  const { lesson } = store.getState();
+  if (lesson?.move !== move) return;
+  const [from, to = from] = stopsOf(lesson).slice(Math.floor(place));
+  if (from !== undefined && to !== undefined)
+    await controller.seek(from.at + (place % 1) * (to.at - from.at));
+}
+
+/** Takes back whatever was done or opened under Show everything. */
+async function enter(controller: Controller, move: NonNullable<Lesson['move']>): Promise<void> {
+  const { store } = controller;
+  const { lesson, screen } = store.getState();
+  if (lesson === null) return;
+  controller.pause();
+  store.setState({
+    lesson: { ...lesson, isOpen: true, move, pace: [] },
+    screen: withoutBrokenRule(screen),
+    stageView: stagingOn({ screen, lesson }, lesson.run).view ?? 'own',
+    tool: null,
+    tradeOff: null,
+    selection: null,
+    changefeed: null,
+    pinnedLog: null,
+    followedTxn: null,
+  });
+  await controller.settled();
+  if (store.getState().lesson?.move === move && !isUntouched(lesson.run, store.getState()))
+    await controller.load(lesson.run, { at: stopsOf(lesson)[move.to]?.at ?? 0, selection: null });
+}
+
+/** Looks ahead until the moments of all stops up to this one are known. */
+function findStop(controller: Controller, index: number, isWanted: () => boolean): Promise<void> {
+  return search(
+    controller,
+    Infinity,
+    (lesson) =>
+      isWanted() &&
+      stopsOf(lesson)
+        .slice(0, index + 1)
+        .some(({ isKnown }) => !isKnown),
+  );
+}
+
+async function search(
+  { store, run }: Controller,
+  until: SimTime,
+  goesOn: (lesson: Lesson) => boolean,
+): Promise<void> {
+  const isOwn = ({ isOpen }: Lesson) =>
+    isOpen && !run.store.signal.aborted && store.getState().opening === null;
+  for (
+    let { lesson } = store.getState();
+    lesson !== null && isOwn(lesson) && goesOn(lesson);
+    { lesson } = store.getState()
+  ) {
+    const times = await run.findCaptions(until, SEARCH_MS);
+    if (times === null) return;
+    if (store.getState().lesson?.run === lesson.run && isUntouched(lesson.run, store.getState()))
+      changeLesson(store, { times });
+  }
+}
+
+async function playTo(controller: Controller, to: SimTime, isWanted: () => boolean): Promise<void> {
+  const { store } = controller;
+  const { cursor: from, scenario } = store.getState();
+  if (to <= from || scenario === null) return;
+  const rate = (to - from) / clamp((to - from) / scenario.rate, MOTION_US.least, MOTION_US.most);
+  changeLesson(store, {
+    pace: [
+      { from, to, rate },
+      { from: to, to: Number.MAX_SAFE_INTEGER, rate: 0 },
+    ],
+  });
+  controller.play();
+  await once(store, ({ cursor, playing }) => cursor >= to || !playing || !isWanted());
+}
+
+function once(store: UiStore, isMet: (state: UiState) => boolean): Promise<void> {
+  return new Promise((resolve) => {
+    const check = () => {
+      if (!isMet(store.getState())) return;
+      stop();
+      resolve();
+    };
+    const stop = store.subscribe(check);
+    check();
+  });
+}

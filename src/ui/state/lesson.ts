@@ -1,0 +1,111 @@
+import { samePlain } from '../../base/same.ts';
+import type { CaptionTimes } from '../../model/experiment.ts';
+import type { SimTime } from '../../model/time.ts';
+import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import type { Stop } from '../../scenario/library/lessons/step.ts';
+import type { Panes } from '../../scenario/library/staging.ts';
+import type { Stretch } from '../narration/pace.ts';
+import { writtenTimesOf } from '../narration/reading.ts';
+import type { RunStore } from './run-store.ts';
+import { brokenRuleOf } from './screen.ts';
+import type { UiState } from './store.ts';
+
+/** A run that waits for its reader at each stop. It outlasts any change to the run, so that the reader can come back to it. */
+export interface Lesson {
+  readonly run: ScenarioDoc;
+  /** A stop that waits for an event is one of the run's captions. */
+  readonly stops: readonly Stop[];
+  /** Stops from this moment on are left out. */
+  readonly until: SimTime;
+  readonly times: CaptionTimes;
+  readonly panes: Panes;
+  /** Its sentence and button stand in the whole story view, as in a path's last step. */
+  readonly keepsInstrument: boolean;
+  /** False under Show everything. */
+  readonly isOpen: boolean;
+  /** The stop whose sentence is shown, from 0. */
+  readonly index: number;
+  /** The stop that it is on its way to; null at rest. Each move has an object of its own. */
+  readonly move: { readonly to: number } | null;
+  readonly pace: readonly Stretch[];
+}
+
+/** `at` is the earliest moment at which the stop can come, unless it `isKnown`. */
+export interface TimedStop extends Stop {
+  readonly at: SimTime;
+  readonly isKnown: boolean;
+}
+
+/** A lesson on its way to its first stop. By default the stops are the run's captions. */
+export function lessonOf(
+  run: ScenarioDoc,
+  given: Partial<Pick<Lesson, 'stops' | 'until' | 'panes' | 'keepsInstrument'>> = {},
+): Lesson {
+  const {
+    stops = run.beats,
+    until = Infinity,
+    panes = { hides: ['chart'] },
+    keepsInstrument = false,
+  } = given;
+  return {
+    run,
+    stops,
+    until,
+    times: writtenTimesOf(run),
+    panes,
+    keepsInstrument,
+    isOpen: true,
+    index: 0,
+    move: { to: 0 },
+    pace: [],
+  };
+}
+
+/** The stops in the order of time. One whose event never happens is left out, once that is known. */
+export function stopsOf({ run, stops, until, times }: Lesson): TimedStop[] {
+  let before = 0;
+  return stops
+    .flatMap((stop) => {
+      const known =
+        'at' in stop.on ? stop.on.at : (times.at[run.beats.findIndex(({ id }) => id === stop.id)] ?? null);
+      if (known === null && times.reached === Infinity) return [];
+      before = known ?? Math.max(before, times.reached + 1);
+      return { ...stop, at: before, isKnown: known !== null };
+    })
+    .filter(({ at }) => at < until)
+    .sort((a, b) => a.at - b.at);
+}
+
+/** The lesson whose frame fills the screen; null where the story view does. */
+export function framedLesson({ lesson }: Pick<UiState, 'lesson'>): Lesson | null {
+  return lesson?.isOpen === true && !lesson.keepsInstrument ? lesson : null;
+}
+
+export function changeLesson(store: Pick<RunStore, 'setState'>, change: Partial<Lesson>): void {
+  store.setState(({ lesson }) => ({ lesson: lesson && { ...lesson, ...change } }));
+}
+
+/** A lesson that was playing to its next stop pauses where it is. */
+export function showEverything(store: Pick<RunStore, 'getState' | 'setState'>): void {
+  const { lesson, playing } = store.getState();
+  if (lesson?.isOpen !== true) return;
+  store.setState({
+    lesson: { ...lesson, isOpen: false, move: null, pace: [] },
+    playing: playing && lesson.move === null,
+  });
+}
+
+export function isUntouched(run: ScenarioDoc, { scenario, commands }: UiState): boolean {
+  return scenario === run && samePlain(commands, run.commands);
+}
+
+/** A sentence is true only of its stop, so whoever plays, seeks or acts by other means gets the whole story view. */
+export function leaveLessonIfMoved(store: RunStore, before: UiState): void {
+  const state = store.getState();
+  const { lesson } = state;
+  if (lesson?.isOpen !== true) return;
+  const needsView = state.tool !== null || state.tradeOff !== null || brokenRuleOf(state.screen) !== null;
+  const hasActed = state.opening === null && state.commands !== before.commands;
+  const hasMoved = state.playing || state.cursor !== before.cursor || state.opening !== null;
+  if (needsView || hasActed || (lesson.move === null && hasMoved)) showEverything(store);
+}

@@ -1,0 +1,54 @@
+import { lazy, Suspense } from 'react';
+import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import { isImported } from '../../scenario/document/imported.ts';
+import { late } from '../widgets/late.ts';
+import { RunTimers } from '../widgets/timers-switch.tsx';
+import { visibleRun } from './parts.ts';
+import { Stage, StreamsBoard, type StageProps } from './stage.tsx';
+import { ViewSwitch } from './view-switch.tsx';
+import { type Composition } from '../state/composition.ts';
+
+const EpochLegend = late(async () => (await import('../streams/epoch-cells.tsx')).EpochLegend);
+const ImportedBoard = lazy(async () => ({
+  default: (await import('../cluster/board/imported-board.tsx')).ImportedBoard,
+}));
+
+/** The stage, or the board that stands in its place. */
+export function Body({
+  composed,
+  ...props
+}: Omit<StageProps, 'composed'> & { composed: Composition | null }) {
+  const { scenario, frame } = visibleRun(props.state);
+
+  const isOnBoard = scenario !== null && composed?.shown === 'board';
+  return (
+    <>
+      {composed?.own === 'board' && composed.hasSwitch && (
+        <div className="story-board-head">
+          <ViewSwitch {...composed} />
+          {isOnBoard && !isImported(scenario) && (
+            <Suspense fallback={null}>
+              <EpochLegend />
+            </Suspense>
+          )}
+          {isOnBoard && <RunTimers />}
+        </div>
+      )}
+      <div className="story-body">
+        {isOnBoard && (composed.design === null || composed.hidden.has('chart')) ? (
+          <Board scenario={scenario} isWaiting={frame === null} />
+        ) : (
+          composed && <Stage {...props} composed={composed} />
+        )}
+      </div>
+    </>
+  );
+}
+
+function Board({ scenario, isWaiting }: { scenario: ScenarioDoc; isWaiting: boolean }) {
+  const outline = <div className="outline-shape flex-1" />;
+  if (isWaiting) return outline;
+  return (
+    <Suspense fallback={outline}>{isImported(scenario) ? <ImportedBoard /> : <StreamsBoard />}</Suspense>
+  );
+}

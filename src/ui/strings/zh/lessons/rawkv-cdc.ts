@@ -1,0 +1,55 @@
+export const rawkvCdc = {
+  stores: [
+    'TiKV 把 key 存放在称为 **store** 的服务器上。为了按顺序把写入同步到另一个集群，RawKV CDC 给每次写入打上时间戳。',
+    '断开 store 2 的链路',
+  ],
+  clocks: [
+    '每个 store 的时钟由集群的授时服务 PD 校准。store 2 连不上 PD，所以**它的时钟**停住了。',
+    '写入 v1',
+  ],
+  'first-write': [
+    'key a 的所有写入都由一个 store 处理，即 leader。现在是 store 1，它用自己的时钟给 **v1** 打了时间戳。',
+    '迁移 leader',
+  ],
+  'new-leader': ['现在 store 2 是 leader。它的时钟比 v1 的时间戳**落后 3.0 s**。', '写入 v2'],
+  'second-write': [
+    '读请求返回时间戳最大的版本。但**较新的写入**，时间戳来自 store 2 停住的时钟。',
+    '读取 key a',
+  ],
+  lost: ['**读到的是 v1**：较新的写入丢失了。所以这个设计有一条规则：新 leader 先把时钟向前拨。'],
+  regions: [
+    '要拨多远？key 被划分为若干区间，称为 Region，各有自己的 leader。key a 属于 **Region 1**。',
+    '写入 v1',
+  ],
+  'max-ts': [
+    '每个 store 都记住写入该 Region 的最大时间戳，即 **max ts**。store 2 的时钟虽然停了，也同样记得。',
+    '分裂 Region',
+  ],
+  inherited: ['key a 现在属于新的 Region 3。它还没有任何写入，所以**继承了 max ts**。', '迁移 leader'],
+  jump: ['store 2 接任 leader，**它的时钟跳到** max ts 之后，无需询问 PD。', '写入 v2 并读取'],
+  ordered: ['这一次 v2 的时间戳晚于 v1，所以**读到的是 v2**。'],
+  'two-regions': [
+    'Region 1 的 leader 是 store 1，它已写入 v1。相邻的 **Region 2**，leader 是时钟偏慢的 store 2。',
+    '合并 Region',
+  ],
+  merged: [
+    '它们合并成了**一个 Region**，key a 改由 store 2 负责。这里我们关闭规则：合并时丢掉较大的 max ts。',
+    '写入 v2',
+  ],
+  inverted: ['store 2 的时钟没有被向前拨，所以 **v2** 的时间戳又早于 v1。', '读取 key a'],
+  'lost-again': ['关闭规则时，**读到的是 v1**。遵守规则时，合并后的 Region 保留两者中较大的 max ts。'],
+  test: [
+    '设计自带的测试先给每个 key 写入 v，再写入 v + 1，同时让 leader 在**各 store** 之间迁移。',
+    '迁移各 leader',
+  ],
+  capture: ['每个方块是一个 key。名为 capture 的进程按时间戳顺序把写入同步到第二个集群，即**下游**。'],
+  passed: ['**96 个 key 全部**是 v + 1，说明没有哪个 key 的第二次写入拿到了更早的时间戳。'],
+  shipped: [
+    '**下游也完全一致**。RawKV CDC 已经发布，但改用了本次运行中更简单的规则：新 leader 向 PD 申请新的时间戳。',
+  ],
+  tide: ['**水位**表示每个 Region 的写入在哪个时间戳之前已全部确定。capture 只同步水面以下的写入。'],
+  cost: [
+    '原型的目标是让写入变慢不超过一成。请留意**写入延迟**：同样的负载还会在不同步的情况下运行一次。',
+    '运行负载',
+  ],
+};

@@ -1,0 +1,32 @@
+import { describe, expect, test } from 'vitest';
+import { DESIGN_IDS } from '../../src/scenario/library/designs.ts';
+import { PATHS } from '../../src/scenario/library/path-runs.ts';
+import { LESSONS_ZH } from '../../src/ui/strings/zh/lessons/index.ts';
+
+const numbersIn = (text: string) => new Set(text.match(/\d+(\.\d+)?/g));
+
+describe.each(DESIGN_IDS)('the lessons of %s', (design) => {
+  const stops = PATHS[design].flatMap((step) => step.stops);
+
+  test('have two to six stops, each a short sentence that points at something', () => {
+    const counts = PATHS[design].slice(0, -1).map((step) => step.stops.length);
+    expect(counts.filter((count) => count < 2 || count > 6)).toEqual([]);
+    expect(new Set(stops.map(({ id }) => id)).size).toBe(stops.length);
+    expect(stops.filter(({ caption }) => caption.split(' ').length > 24)).toEqual([]);
+    expect(
+      stops.filter(({ caption, points }) => points === undefined || caption.split('**').length !== 3),
+    ).toEqual([]);
+  });
+
+  test('are translated, with the same figures and one marked phrase', () => {
+    for (const english of stops.flatMap(({ caption, button }) => [caption, button ?? []].flat())) {
+      const chinese = LESSONS_ZH.get(english) ?? english;
+      expect(chinese).toMatch(/\p{Script=Han}/u);
+      expect([english, numbersIn(chinese), chinese.split('**').length]).toEqual([
+        english,
+        numbersIn(english),
+        english.split('**').length,
+      ]);
+    }
+  });
+});
