@@ -2,7 +2,7 @@ import type { Page } from '@playwright/test';
 import { openDemo } from '../src/playwright/index.ts';
 import { DESIGN_IDS } from '../src/scenario/library/designs.ts';
 import { PATH_STEPS, stepHref } from '../src/scenario/library/paths.ts';
-import { expect, frameOf, freshTest, open, openAt, seek, test } from './helpers.ts';
+import { expect, frameOf, freshTest, open, openAt, test } from './helpers.ts';
 import { expectWholeLabels, watchCanvases } from './labels.ts';
 import { PATHS } from '../src/scenario/library/path-runs.ts';
 import { expectStop, goButton } from './lessons.ts';

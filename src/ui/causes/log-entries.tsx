@@ -80,13 +80,13 @@ function EntryBox({ slot: { index, entry, lost }, state, isCommitted, w, h }: Bo
   const names = shown === null ? [words.states.missing] : namesOf(shown);
   const fitting = (choices: readonly (string | null | undefined)[], font: Font) =>
     choices.find((each) => typeof each === 'string' && textWidth(each, font) + 2 <= w);
-  const isWrite = (shown?.write ?? null) !== null;
+  const write = shown?.write;
   const below = state === 'memory' || state === 'lost' ? words.states[state] : null;
   const spoken = words.entry(index, names[0] ?? '', words.states[state], isCommitted);
   return (
     <span
       className="log-entry"
-      data-parts={`entry:${shown?.write?.value ?? state}`}
+      data-parts={`entry:${write ? write.value : state}`}
       data-state={state}
       data-term={shown === null ? undefined : shown.term % 4}
     >
@@ -94,8 +94,8 @@ function EntryBox({ slot: { index, entry, lost }, state, isCommitted, w, h }: Bo
         {overwritten === undefined ? spoken : `${spoken}, ${words.overwrote(overwritten)}`}
       </span>
       {h >= 13 && (
-        <b aria-hidden="true" data-write={isWrite || undefined}>
-          {fitting(names, { px: 12, weight: 500, mono: isWrite })}
+        <b aria-hidden="true" data-write={write ? true : undefined}>
+          {fitting(names, { px: 12, weight: 500, mono: Boolean(write) })}
         </b>
       )}
       {h >= TWO_LINES_PX && shown !== null && (

@@ -42,25 +42,19 @@ export function layoutRelay({ zones }: Picture, { w, h, em, hasLabels }: Sheet, 
 
 const RANKS: readonly RelayStore['role'][] = ['leader', 'relay', 'follower', 'learner', 'empty'];
 
-/** A ribbon for each copy of the log: magenta ones cross zones and are billed. `against` is the bill to compare with. */
-export function RelayPicture({
-  picture,
-  sheet,
-  title,
-  against,
-  headEm,
-  hasBill = true,
-  children,
-}: {
-  picture: Picture;
-  sheet: Sheet;
-  title?: string;
-  against?: number;
+interface Props {
+  readonly picture: Picture;
+  readonly sheet: Sheet;
+  readonly title?: string;
+  readonly against?: number;
   /** The room above the zones. */
-  headEm?: number;
-  hasBill?: boolean;
-  children?: ReactNode;
-}) {
+  readonly headEm?: number;
+  readonly hasBill?: boolean;
+  readonly children?: ReactNode;
+}
+
+/** A ribbon for each copy of the log: magenta ones cross zones and are billed. `against` is the bill to compare with. */
+export function RelayPicture({ picture, sheet, title, against, headEm, hasBill = true, children }: Props) {
   const { zones, copies, usdPerMonth } = picture;
   const { w, h, em } = sheet;
   const words = say.pictures.relay;
