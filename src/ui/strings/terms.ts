@@ -88,7 +88,7 @@ export const TERMS = [
   { id: 'replication-set', area: 'ticdc', names: ['replication set', 'Replicating', 'Preparing'] },
   { id: 'puller', area: 'ticdc', names: ['puller'] },
   { id: 'frontier', area: 'ticdc', names: ['frontier'] },
-  { id: 'watermark', area: 'ticdc', names: ['watermark', 'watermarks'], zh: ['水位'] },
+  { id: 'watermark', area: 'ticdc', names: ['watermark', 'watermarks'] },
   { id: 'sorter', area: 'ticdc', names: ['sorter'] },
   { id: 'mounter', area: 'ticdc', names: ['mounter'] },
   {
