@@ -8,6 +8,10 @@ const ts = (value: number) => value as Ts;
 
 const SENTENCES: readonly (readonly [TraceEvent, string])[] = [
   [
+    { kind: 'capture.registered', process: 'capture-b', capture: 'capture-b#2' },
+    'capture-b#2 registers in etcd',
+  ],
+  [
     { kind: 'raft.role-changed', region: 3, store: 2, peer: 32, term: 5, role: 'leader', lead: 32 },
     'Region 3: store 2 becomes leader in term 5',
   ],

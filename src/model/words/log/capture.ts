@@ -5,10 +5,10 @@ import { fate } from './txn.ts';
 
 export const captureLines: LinesFor<CaptureEvent['kind']> = {
   'etcd.lease-expired': ({ owner }) => `The lease of ${owner} expires`,
-  'capture.registered': ({ process, capture }) => `${process} registers as capture ${capture}`,
-  'capture.session-lost': ({ process, capture }) => `${process} loses its session, capture ${capture} stops`,
-  'capture.gone': ({ capture }) => `Capture ${capture} is gone`,
-  'owner.elected': ({ process, capture }) => `${process} is elected owner, as capture ${capture}`,
+  'capture.registered': ({ capture }) => `${capture} registers in etcd`,
+  'capture.session-lost': ({ capture }) => `${capture} loses its session and stops`,
+  'capture.gone': ({ capture }) => `${capture} is gone`,
+  'owner.elected': ({ capture }) => `${capture} is elected owner`,
   'span.state-changed': ({ changefeed, span, from, to, primary, secondary }) =>
     `Changefeed ${changefeed}: span ${span} goes from ${from} to ${to}` +
     `${primary === null ? '' : `, primary ${primary}`}${secondary === null ? '' : `, secondary ${secondary}`}`,

@@ -5,10 +5,10 @@ import { fate } from './txn.ts';
 
 export const captureLines: LinesFor<CaptureEvent['kind']> = {
   'etcd.lease-expired': ({ owner }) => `${owner} 的租约到期`,
-  'capture.registered': ({ process, capture }) => `${process} 注册为 capture ${capture}`,
-  'capture.session-lost': ({ process, capture }) => `${process} 会话丢失，capture ${capture} 停止`,
-  'capture.gone': ({ capture }) => `Capture ${capture} 已退出`,
-  'owner.elected': ({ process, capture }) => `${process} 当选 owner，即 capture ${capture}`,
+  'capture.registered': ({ capture }) => `${capture} 在 etcd 中注册`,
+  'capture.session-lost': ({ capture }) => `${capture} 会话丢失，停止运行`,
+  'capture.gone': ({ capture }) => `${capture} 已退出`,
+  'owner.elected': ({ capture }) => `${capture} 当选 owner`,
   'span.state-changed': ({ changefeed, span, from, to, primary, secondary }) =>
     `Changefeed ${changefeed}：span ${span} 从 ${from} 变为 ${to}` +
     `${primary === null ? '' : `，primary 是 ${primary}`}${secondary === null ? '' : `，secondary 是 ${secondary}`}`,
