@@ -45,3 +45,10 @@ freshTest(
     await expect(page.getByRole('region', { name: 'SQL' }).getByText('1000', { exact: true })).toHaveCount(2);
   },
 );
+
+freshTest('the board keeps its pipes above the answers to a query', async ({ page }) => {
+  await openAt(page, 'ckpt-global-vs-partial', '2s');
+  await page.locator('[data-verb=query]').click();
+  await expect(page.locator('.streams-answers > div')).toHaveCount(2);
+  await expect(page.locator('.streams-pipes')).toHaveCount(2);
+});
