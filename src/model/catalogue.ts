@@ -105,6 +105,11 @@ export function tablesAfter(tables: readonly Table[], job: DdlJob): readonly Tab
   return after === null ? others : [...others, after].toSorted((a, b) => a.id - b.id);
 }
 
+/** Of every table so far, dropped ones included. */
+export function tableIdsOf({ initial, jobs }: Catalogue): number[] {
+  return [...new Set([...initial, ...jobs.flatMap(({ after }) => after ?? [])].map(({ id }) => id))];
+}
+
 /** With the jobs up to and including `ts`. */
 export function tablesAt({ initial, jobs }: Catalogue, ts: number): readonly Table[] {
   return jobs.filter((job) => job.ts <= ts).reduce(tablesAfter, initial);

@@ -55,12 +55,14 @@ export function keyAxisOf(
     readonly firstKeys: readonly string[];
     readonly splitKeys: readonly string[];
     readonly accountsEnd?: number;
+    /** The ids of the run's tables. Those in one Region share its width. */
+    readonly tables?: readonly number[];
   },
   { x, w }: { readonly x: number; readonly w: number },
   chosen: RegionId,
   opened: RegionId | null = null,
 ): KeyAxis {
-  const { accountsEnd = 0 } = history;
+  const { accountsEnd = 0, tables = [] } = history;
   const first = ['', ...history.firstKeys];
   const anchors: Anchor[] = first.map((key, i) => ({ key, share: i / first.length }));
   for (const key of [...history.splitKeys, ...regions.map(({ startKey }) => startKey)]) {
@@ -72,7 +74,9 @@ export function keyAxisOf(
     const i = lastAtOrBelow(anchors, (anchor) => anchor.key <= key);
     const [low, high] = [anchors[i], anchors[i + 1]];
     const from = low?.share ?? 0;
-    return from + ((high?.share ?? 1) - from) * between(key, low?.key ?? '', high?.key ?? '', accountsEnd);
+    return (
+      from + ((high?.share ?? 1) - from) * between(key, low?.key ?? '', high?.key ?? '', accountsEnd, tables)
+    );
   };
   const shares = regions.map(({ startKey }) => shareOf(startKey));
   const columns =
@@ -169,17 +173,28 @@ function binsOf(regions: readonly RegionRow[], x: number, w: number, chosen: Reg
 }
 
 /** How far a key lies from `low` to `high`, 0 … 1. An open end counts as the end of the alphabet, or of the accounts. */
-function between(key: string, low: string, high: string, accountsEnd: number): number {
+function between(
+  key: string,
+  low: string,
+  high: string,
+  accountsEnd: number,
+  tables: readonly number[],
+): number {
   if (key === low) return 0;
   const [k = '', a = '', b = ''] = [key, low, high].map((each) => (each === '' ? '' : decodeRawKey(each)));
   const record = parseRecordKey(k);
-  if (record !== null) {
-    const from = parseRecordKey(a)?.handle ?? 0;
-    const to = parseRecordKey(b)?.handle ?? (record.table === ACCOUNTS.id ? accountsEnd : undefined);
-    const distance = record.handle - from;
-    return clamp(distance / (to === undefined || to <= from ? distance + 10 : to - from), 0, 1);
-  }
-  return betweenWords(k, a, b);
+  if (record === null) return betweenWords(k, a, b);
+  const [first, last] = [parseRecordKey(a), parseRecordKey(b)];
+  const from = first?.table === record.table ? first.handle : 0;
+  const end = record.table === ACCOUNTS.id ? accountsEnd : 0;
+  const to = last?.table === record.table ? last.handle : end;
+  const distance = record.handle - from;
+  const inTable = clamp(distance / (to <= from ? distance + 10 : to - from), 0, 1);
+  const tablesEnd = last === null ? Infinity : last.table + Math.sign(last.handle);
+  const here = tables.filter((id) => id >= (first?.table ?? 0) && id < tablesEnd);
+  if (here.length === 0) return inTable;
+  const before = here.filter((id) => id < record.table).length;
+  return (before + (here.includes(record.table) ? inTable : 0)) / here.length;
 }
 
 function betweenWords(k: string, a: string, b: string): number {

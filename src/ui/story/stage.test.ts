@@ -37,6 +37,14 @@ describe('the key axis', () => {
     expect(edgesOf(['g', 'p'], ['h', 'k'], ['h', 'k'])).toEqual([100, 460, 520]);
   });
 
+  test('shares a Region’s column among its tables', () => {
+    const keys = ['t3_r0', 't998_r0'];
+    const history = { firstKeys: keys.map(encodeRawKey), splitKeys: [], tables: [1, 3, 4, 5] };
+    const axis = keyAxisOf(regionsAt(keys), history, BOX, 1);
+    const starts = [1, 2, 3, 4, 5, 6].map((id) => Math.round(axis.xOf(encodeRawKey(`t${id}_r0`))));
+    expect(starts).toEqual([100, 340, 340, 420, 500, 580]);
+  });
+
   test('widens the column of an open log, and keeps the others wide enough to click', () => {
     const widthsOf = (count: number) => {
       const keys = Array.from({ length: count - 1 }, (_, i) => `k${String(i).padStart(2, '0')}`);
