@@ -7,6 +7,7 @@ import { rect } from '../base/geometry.ts';
 import type { Palette } from '../theme/palette.ts';
 import type { Chart, PlotLayer, TimeAxis } from './chart.ts';
 import { Easing } from './easing.ts';
+import { lagsUntil } from './lag.ts';
 import { latencyScale } from './latency-scale.ts';
 import { latencyLayers } from './latency.ts';
 import { shapesOf } from './layout.ts';
@@ -79,6 +80,20 @@ describe('scales', () => {
     expect(scale.ticks(5)).toEqual([0, S]);
   });
 
+  test('of latency have two ticks or more when logarithmic, however low the plot', () => {
+    fc.assert(
+      fc.property(
+        fc.integer({ min: 100, max: 50_000 }),
+        fc.nat(5_000),
+        fc.nat(6),
+        (medianUs, times, count) => {
+          const scale = latencyScale(medianUs, (6 + times) * medianUs, new Easing().after(null));
+          expect(scale.ticks(count).length).toBeGreaterThan(1);
+        },
+      ),
+    );
+  });
+
   test('of latency turn logarithmic once a write waits, and get there smoothly', () => {
     const easing = new Easing();
     const calm = latencyScale(3_000, 4_000, easing.after(null));
@@ -93,6 +108,18 @@ describe('scales', () => {
 });
 
 describe('a line', () => {
+  test('of lag joins ordinary peaks, and falls from a stall at once', () => {
+    const points = [
+      [1, 2],
+      [2, 2],
+      [3, 2],
+      [11, 10],
+      [14, 4],
+    ].map(([at = 0, us = 0]) => ({ at, us }));
+    const samples = lagsUntil({ changefeed: 'cf-1', points, checkpoint: null }, 14);
+    expect(samples.map(({ at, value }) => `${at},${value}`).join(' ')).toBe('1,2 2,2 3,2 11,10 11,2 14,4');
+  });
+
   test('breaks after a second without a sample, and at NaN', () => {
     expect(runsOf(flat(0, BREAK_US - 1, 2 * BREAK_US - 1))).toEqual([
       flat(0, BREAK_US - 1),

@@ -11,7 +11,8 @@ export function latencyScale(medianUs: number, slowestUs: number, ease: Ease): S
   const isLog = slowestUs > 5 * medianUs;
   const linearTop = roundUp(Math.max(1.7 * medianUs, isLog ? 0 : 1.25 * slowestUs), [1, 2, 3, 4, 6, 8]);
   const logBottom = 10 ** Math.floor(Math.log10(medianUs / 1.5));
-  const logTop = roundUp(Math.max(2.2 * slowestUs, 30 * medianUs), [1, 3]);
+  // The axis needs two ticks to be read, so it spans more than two decades.
+  const logTop = roundUp(Math.max(2.2 * slowestUs, 30 * medianUs, 200 * logBottom), [1, 3]);
 
   const shownTop = ease('linear top', linearTop);
   const shownSpan = ease('log top', Math.log(logTop)) - Math.log(logBottom);
@@ -24,6 +25,6 @@ export function latencyScale(medianUs: number, slowestUs: number, ease: Ease): S
     },
     // Neither edge has a tick: its label would reach beyond the plot.
     ticks: (count) =>
-      (isLog ? decadeTicks(logBottom, 0.99 * logTop, count - 1) : innerTicks(linearTop, count)).slice(1),
+      isLog ? decadeTicks(10 * logBottom, 0.99 * logTop, count - 1) : innerTicks(linearTop, count).slice(1),
   };
 }

@@ -95,17 +95,18 @@ function twinLayers(context: PaintContext, axis: TimeAxis, own: readonly Sample[
   if (!isWorse(effectOn(experiment, 'lag', changefeed))) return [dashed];
   // The other run may end up to a pixel before the playhead.
   const right = xOf(axis, without.to) + 1;
-  const base = own.filter(({ at }) => at >= episode.from && xOf(axis, at) <= right);
+  const base = cutAt(episode.from, own).filter(({ at }) => xOf(axis, at) <= right);
   return [{ is: 'area', samples, base, colour: colours.accent, opacity: 0.16 }, dashed];
 }
 
-/** The deepest point, once the curve has risen clear of it. */
+/** The deepest point since the click, once the curve has risen clear of it. */
 function worstLayers(context: PaintContext, values: ValueAxis, samples: readonly Sample[]): PlotLayer[] {
-  const { colours } = context;
+  const { colours, state } = context;
   const worstUs = worstLagOf(context);
   if (worstUs === null) return [];
   const { box } = values;
-  const sample = samples.reduce((a, b) => (b.value > a.value ? b : a));
+  const from = state.episode?.from ?? 0;
+  const sample = samples.reduce((a, b) => (a.at <= from || b.value > a.value ? b : a));
   const y = yOf(values, sample.value);
   if (y < yOf(values, samples.at(-1)?.value ?? 0) + 10) return [];
   const offset = { x: -8, y: Math.min(8, box.y + box.h - 8 - y) };
