@@ -207,6 +207,8 @@ export interface RegionRow {
   readonly maxTs: Ts;
   /** Last resolved ts the leader's store published for it; TS_ZERO when nobody captures it. */
   readonly resolvedTs: Ts;
+  /** The highest resolved ts published for its keys. Only where that is above `resolvedTs`, as after a split or without a leader. */
+  readonly publishedTs?: Ts;
   /** Checkpoint of the changefeed covering it; TS_ZERO when none does. */
   readonly checkpointTs: Ts;
   /** The unapplied raw writes and the transaction locks that hold the resolved ts back; oldest first, at most 32. */
@@ -317,6 +319,7 @@ export interface CaptureSpanRow {
   readonly checkpointTs: Ts;
   /** Its resolved ts is late. */
   readonly isLate?: true;
+  readonly isCheckpointLate?: true;
   readonly regionsInitialized: number;
   readonly regions: number;
 }

@@ -113,6 +113,20 @@ test('the report follows a Region’s resolved ts to its root', () => {
   expect(cause?.chain.map(([kind]) => kind)).toEqual(['via.span', 'via.resolved-ts', 'via.majority']);
 });
 
+test('without an owner, a span that is still written has its own lag', () => {
+  const { frame } = momentOf(FIRST, 5, KILL_A);
+  expect(frame.changefeeds[0]?.state).toBe('no owner');
+  const lags = spansAt(frame).columns.map(({ lagUs }) => lagUs ?? Infinity);
+  expect(lags).toHaveLength(2);
+  // The changefeed's checkpoint has stood for the two seconds since the kill.
+  expect(Math.max(...lags)).toBeLessThan(2 * US_PER_S);
+});
+
+test('the tables of a dead owner have no lag, since nobody knows it', () => {
+  const { columns } = spansAt(momentOf(storyOf('capture-joins', { commands: [] }), 3.1, KILL_A).frame);
+  expect(columns.map(({ lagUs }) => lagUs)).toEqual(Array.from({ length: 6 }, () => null));
+});
+
 test('healthy spans are not late on production timers', () => {
   const { columns } = spansAt(momentOf(withTimers(storyOf('owner-switch'), 'real'), 19).frame);
   expect(columns.map(({ lagUs, isLate }) => [(lagUs ?? 0) > 2 * US_PER_S, isLate])).toEqual(

@@ -282,6 +282,11 @@ function regionRow(
   run: Run,
 ): RegionRow {
   const isLed = leader !== 0;
+  const resolvedTs = isLed ? led.resolvedTs : TS_ZERO;
+  const checkpointTs = checkpointOver(region, changefeeds, run);
+  const publishedTs = run.watch.published.of(region.id);
+  // A checkpoint passes the resolved ts only of keys that are no longer captured, such as those of a dropped table.
+  const isCaptured = checkpointTs !== TS_ZERO && checkpointTs <= publishedTs;
   return {
     id: region.id,
     cluster,
@@ -295,8 +300,9 @@ function regionRow(
     stores: region.peers.map((peer) => peer.storeId),
     ...(!region.peers.every(isVoter) && { learners: region.peers.filter((peer) => !isVoter(peer)).length }),
     maxTs: led.maxTs,
-    resolvedTs: isLed ? led.resolvedTs : TS_ZERO,
-    checkpointTs: checkpointOver(region, changefeeds, run),
+    resolvedTs,
+    ...(isCaptured && publishedTs > resolvedTs && { publishedTs }),
+    checkpointTs,
     inFlight: isLed ? led.inFlight : [],
     inFlightTotal: isLed ? led.inFlightTotal : 0,
     heldBy: isLed ? led.heldBy : ['held.no-leader'],

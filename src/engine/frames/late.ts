@@ -69,9 +69,14 @@ export function markCaptures(
   const lateUs = spanLateUs(at.run.scenario);
   return rows.map((row) => ({
     ...row,
-    spans: row.spans.map((span) =>
-      marked(span, waiting.has(span.changefeed) && at.ageUs(span.resolvedTs) > lateUs),
-    ),
+    spans: row.spans.map((span) => {
+      if (!waiting.has(span.changefeed)) return span;
+      const isCheckpointLate = at.ageUs(span.checkpointTs) > lateUsOf(span.changefeed, at);
+      return marked(
+        isCheckpointLate ? { ...span, isCheckpointLate } : span,
+        at.ageUs(span.resolvedTs) > lateUs,
+      );
+    }),
   }));
 }
 

@@ -18,6 +18,7 @@ import { Beats } from './beats.ts';
 import { pdLeader } from '../servers/pd.ts';
 import { Memory } from './memory.ts';
 import { Progress } from './progress.ts';
+import { Published } from './published.ts';
 import { Rates } from './rates.ts';
 import { followRehearsal, type Rehearsal, REHEARSAL_START } from './rehearsal.ts';
 
@@ -39,6 +40,8 @@ export class Watch {
   readonly patience: Patience;
   readonly service: ServiceMeter;
   readonly positions: Positions;
+  /** Empty unless the run is for the page. */
+  readonly published: Published;
   rest: Rest;
   readonly beats: Beats;
   readonly rates: Rates;
@@ -63,6 +66,7 @@ export class Watch {
     this.scenario = scenario;
     this.forPage = forPage;
     this.positions = new Positions(from?.positions);
+    this.published = new Published(from?.published);
     if (from === null) {
       this.progress = new Progress(scenario);
       this.beats = new Beats(scenario.beats);
@@ -100,6 +104,7 @@ export class Watch {
     this.memory.observe(event);
     if (this.rehearsal !== null) this.rehearsal = followRehearsal(this.rehearsal, record, this.scenario);
     this.positions.observe(record);
+    if (this.forPage) this.published.observe(event);
     if (kind === 'changefeed.writes-to') this.sinks.set(event.changefeed, event.sink);
     if (kind === 'changefeed.state-changed' && event.state === 'removed') this.sinks.delete(event.changefeed);
     if (kind === 'txn.blocked') {

@@ -1,6 +1,5 @@
 import type { Frame, PeerRow, RegionRow } from '../../model/frame.ts';
 import type { RegionId, StoreId } from '../../model/ids.ts';
-import { encodeRawKey } from '../../model/key.ts';
 import type { Delivery } from '../../model/outcome.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import type { RecoveryReport } from '../../model/report.ts';
@@ -68,20 +67,6 @@ export function stoppedRegions({ outcome }: Frame): { id: RegionId; hasMajority:
       ? regions.map((id) => ({ id, hasMajority: cause === 'no-leader' }))
       : [],
   );
-}
-
-/** A span's keys, from the words in which a frame has its ends. */
-export function rangeOfSpan({
-  startWords,
-  endWords,
-}: {
-  readonly startWords: string;
-  readonly endWords: string;
-}) {
-  return {
-    startKey: startWords === '−∞' ? '' : encodeRawKey(startWords),
-    endKey: endWords === '+∞' ? '' : encodeRawKey(endWords),
-  };
 }
 
 /** How many replicas of a Region vote; null if it is gone. */

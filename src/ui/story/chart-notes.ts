@@ -1,9 +1,11 @@
-import { overlaps, rect } from '../base/geometry.ts';
+import { grown, overlaps, rect } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
 import { widthOf } from '../base/pen.ts';
 import type { Pen } from '../base/pen.ts';
-import type { Plot } from '../chart/chart.ts';
+import type { Plot, PlotLayer, TimeAxis } from '../chart/chart.ts';
+import { yOf } from '../chart/plot.ts';
 import type { Shape, Text } from '../chart/shapes.ts';
+import { xOf } from '../chart/time-scale.ts';
 import type { StageLayout } from '../stage/layout.ts';
 import { say } from '../strings/index.ts';
 
@@ -40,6 +42,23 @@ export function spaceNotes(pen: Pen, layout: StageLayout, plots: readonly Plot[]
     return { ...note, x: note.x + shift };
   };
   return { plots: plots.map((plot): Plot => ({ ...plot, notes: plot.notes?.map(place) ?? [] })), boxes };
+}
+
+/** A label that would be clipped, or lie on a note, moves to the other side of its point. Without room there, it is left out. */
+export function fitLabels(pen: Pen, plot: Plot, axis: TimeAxis, notes: readonly Rect[]): Plot {
+  const isInside = (x: number) => x >= plot.box.x && x <= plot.box.x + plot.box.w;
+  const fit = (layer: PlotLayer): PlotLayer | [] => {
+    if (layer.is !== 'label') return layer;
+    const [x, y] = [xOf(axis, layer.sample.at), yOf(plot, layer.sample.value) + layer.offset.y];
+    const align = layer.align === 'right' ? 'left' : 'right';
+    const mirrored: typeof layer = { ...layer, align, offset: { ...layer.offset, x: -layer.offset.x } };
+    const fitting = [layer, mirrored].find((label) => {
+      const box = boxOf(pen, { ...label, is: 'text', x: x + label.offset.x, y });
+      return [box.x, box.x + box.w].every(isInside) && !notes.some((note) => overlaps(grown(note, 2), box));
+    });
+    return fitting ?? [];
+  };
+  return { ...plot, layers: plot.layers.flatMap(fit) };
 }
 
 function titleBox(pen: Pen, layout: StageLayout): Rect {

@@ -20,11 +20,11 @@ import { depthFor, depthScale } from '../chart/scales.ts';
 import type { Scale } from '../chart/scales.ts';
 import { curveOf } from '../stage/scene.ts';
 import type { PaintContext, Scene } from '../stage/scene.ts';
-import { Surfaces } from '../stage/surfaces.ts';
+import { surfaceOf } from '../stage/surfaces.ts';
 import { addedLayers, highestOf } from './added-curves.ts';
 import { episodeNotes } from '../chart/stage-notes.ts';
 import { curvesOf, lagPlot, worstLagIn } from './lag-plot.ts';
-import { spaceNotes } from './chart-notes.ts';
+import { fitLabels, spaceNotes } from './chart-notes.ts';
 import { designPlot } from './design-plot.ts';
 import { latencyPlot } from './latency-plot.ts';
 import { AXIS_SWITCH_PX, hasSwitchOnTimeline } from './parts.ts';
@@ -60,7 +60,6 @@ export class StagePainter {
     readonly axis: TimeAxis;
   } | null = null;
   private readonly arrows = new Arrows();
-  private readonly surfaces = new Surfaces();
   private readonly easing = new Easing();
   private lastMs: number | null = null;
 
@@ -143,15 +142,13 @@ export class StagePainter {
 
   /** Returns how deep the followed write has sunk. */
   private paintTide(context: PaintContext, depthUs: number, ease: Ease, txns: TxnPart | null): number | null {
-    const { layout, axis, frame, changefeed, now, narrative } = context;
+    const { layout, axis, frame, narrative } = context;
     const { tide } = layout;
     if (tide === null) return null;
-    const surfaces = this.surfaces.update(frame, axis.columns, changefeed, now);
-    const waters = axis.columns.flatMap((column, i) => {
-      const ts = surfaces[i];
-      if (ts === undefined) return [];
+    const waters = axis.columns.map((column) => {
+      const ts = surfaceOf(frame, column.regions);
       const ageUs = ts === 0 ? 0 : ease(`surface ${column.regions[0]}`, ageOf(ts, context), 70);
-      return [{ column, ts, ageUs }];
+      return { column, ts, ageUs };
     });
     const checkpointY = paintTide(context, tide, waters, depthUs);
     txns?.paintHeld(context, tide, waters, depthUs, checkpointY);
@@ -203,7 +200,8 @@ function paintChart(context: PaintContext, window: TimeWindow, plotsOn: (axis: T
     coveredPx: hasSwitchOnTimeline(layout, state) ? AXIS_SWITCH_PX : 0,
   };
   const { plots, boxes } = spaceNotes(context, layout, plotsOn(axis));
+  const placed = plots.map((plot) => fitLabels(context, plot, axis, boxes));
   const cursor = { at: now, colour: colours.ink, width: 1.3, avoids: boxes };
-  paintShapes(context, shapesOf({ plots, axis, cursor }, colours));
+  paintShapes(context, shapesOf({ plots: placed, axis, cursor }, colours));
   paintShapes(context, episodeNotes(context, axis));
 }

@@ -18,7 +18,7 @@ export interface SpanColumn {
   readonly table?: string;
   /** For each capture, in their order; null where it does not have the span. */
   readonly holdings: readonly (Holding | null)[];
-  /** How far the target is behind in this span. */
+  /** How far the target is behind in this span; null where neither the owner nor a capture knows. */
   readonly lagUs: number | null;
   readonly isLate?: true;
 }
@@ -61,10 +61,15 @@ export function spansAt(frame: Frame, chosen: string | null = null): SpansPictur
           [...spans.values()].some(({ startWords }) => tableOfKey(startWords) === id) ? [] : spanOfTable(id),
         );
   const nowMs = pdNowMs(frame, frame.at);
+  const changefeedWaits = (deliveryOf(frame, changefeed)?.cause ?? null) !== null;
   const columns = [...spans.values(), ...unheld].map(({ span, startWords, endWords }) => {
     const known = row?.spans.find((each) => each.span === span);
     const own = held.map((list) => list.find((each) => each.span === span));
-    const checkpointTs = maxTs(known?.checkpointTs ?? TS_ZERO, row?.checkpointTs ?? TS_ZERO);
+    // Without an owner, the capture that writes a span still knows its checkpoint.
+    const writer = own.find((each) => each?.tableState === 'Replicating');
+    const reported = known ?? writer;
+    const checkpointTs =
+      reported === undefined ? TS_ZERO : maxTs(reported.checkpointTs, row?.checkpointTs ?? TS_ZERO);
     const holdings = frame.captures.map(({ process, health }, index) =>
       health === 'down' && known?.primary?.startsWith(`${process}#`) === true
         ? 'orphan'
@@ -72,9 +77,8 @@ export function spansAt(frame: Frame, chosen: string | null = null): SpansPictur
     );
     const lagUs = checkpointTs === TS_ZERO ? null : Math.round(nowMs - physicalMs(checkpointTs)) * 1_000;
     const table = nameOfSpan(catalogue, span);
-    // Without an owner a span has only its changefeed's checkpoint.
-    const isLate =
-      known === undefined ? (deliveryOf(frame, changefeed)?.cause ?? null) !== null : known.isLate;
+    const isLateWithoutOwner = writer === undefined ? changefeedWaits : writer.isCheckpointLate;
+    const isLate = known === undefined ? isLateWithoutOwner : known.isLate;
     return {
       span,
       startWords,

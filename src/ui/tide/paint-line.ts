@@ -14,6 +14,9 @@ import type { Line } from '../stage/layout.ts';
 import type { PaintContext } from '../stage/scene.ts';
 import { say } from '../strings/index.ts';
 
+/** The strip at the tide's left edge in which its timestamps are written. */
+export const STAMP_PX = 108;
+
 interface Start {
   readonly column: Column;
   readonly y: number;
@@ -53,7 +56,8 @@ export function paintLine(
   const y = isBelow
     ? Math.min(tide.y + tide.h - 11, first.y + (goesDown ? 34 : 16))
     : Math.min(tide.y + 12, first.y - 30);
-  tag(context, hold.names, { x: first.x, y: y + 22 * nth }, tide);
+  const inset = context.layout.isCompact ? 0 : STAMP_PX * Math.max(0.9, context.unit);
+  tag(context, hold.names, { x: first.x, y: y + 22 * nth }, { x: tide.x + inset, w: tide.w - inset });
 }
 
 /** From the tide at `x` to the place of a process; empty for one that the stage does not show. */

@@ -15,7 +15,7 @@ import { gutterOf } from '../stage/layout.ts';
 import { dot, faded, level, pill, stroke, trace, widthOf, write } from '../base/pen.ts';
 import { curveOf, extentOf, worstLagOf, xOfWrite } from '../stage/scene.ts';
 import type { PaintContext } from '../stage/scene.ts';
-import { paintLine } from './paint-line.ts';
+import { paintLine, STAMP_PX } from './paint-line.ts';
 import { holdOf } from '../causes/line.ts';
 import type { Checkpoint, LagCurve } from '../../model/journal.ts';
 
@@ -228,7 +228,7 @@ function paintSinking(
     // The timestamp of the first surface is written here.
     if (
       !layout.isCompact &&
-      x < layout.header.x + 108 * layout.unit &&
+      x < layout.header.x + STAMP_PX * layout.unit &&
       Math.abs(y - stampY) < 11 * layout.unit
     )
       continue;
