@@ -6,6 +6,7 @@ import { click } from '../../src/engine/free-play.ts';
 import { storyOf } from '../../src/engine/testing.ts';
 import type { Action } from '../../src/model/command.ts';
 import { US_PER_MS, US_PER_S } from '../../src/model/time.ts';
+import type { TraceRecord } from '../../src/model/trace.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { withTimers } from '../../src/scenario/document/with-timers.ts';
 import { wayBackOf } from '../../src/ui/base/playable.ts';
@@ -16,25 +17,28 @@ import { chosenRegion, verbsOf } from '../../src/ui/narration/verbs.ts';
 import { balanceOffers } from '../../src/ui/offers/store-offers.ts';
 import { designOf } from '../../src/scenario/library/design-of.ts';
 import { kindsToKeep } from '../../src/ui/subjects/for-story.ts';
+import { isImported } from '../../src/scenario/document/imported.ts';
+import { DESIGN_IDS } from '../../src/scenario/library/designs.ts';
+import { libraryList } from '../../src/scenario/library/index.ts';
+import { stepRun } from '../../src/scenario/library/path-runs.ts';
+import { PATH_STEPS } from '../../src/scenario/library/paths.ts';
+import { readGolden } from '../goldens.ts';
 import { quickButtons } from '../offers.ts';
 
-/** The first screen, the five designs, and stories with other loads and clusters. None moves a clock. */
-const STORIES = [
-  ...['a-store-dies', 'a-store-dies', 'a-store-dies', 'a-store-dies'],
-  ...['ycsb-a', 'capture-joins', 'dr-undo', 'ckpt-global-vs-partial', 'fr-vs-leader'],
-  ...[
-    'az-move',
-    'stale-leader',
-    'hlc-transfer',
-    'merge-meets-transfer',
-    'ddl-lost-alter',
-    'txn-bank',
-    'rts-lock-free',
-  ],
-];
+/** A cheap story has at most this many events in its first ten seconds. */
+const EVENTS_MAX = 33_000;
+
+const CHEAP = libraryList()
+  .map(({ id }) => storyOf(id))
+  .filter((story) => !isImported(story) && readGolden(story.id).events <= EVENTS_MAX);
+const PATHS = DESIGN_IDS.flatMap((design) =>
+  Array.from({ length: PATH_STEPS }, (_, i) => must(stepRun({ design, step: i + 1 }), 'a step')),
+);
+/** The first screen is drawn as often as all the paths. */
+const STORIES = [...CHEAP, ...PATHS, ...PATHS.map(() => storyOf('a-store-dies'))];
 
 const PLAN = fc.record({
-  id: fc.constantFrom(...STORIES),
+  drawnStory: fc.constantFrom(...STORIES),
   isOnProductionTimers: fc.constantFrom(false, false, false, true),
   clicks: fc.array(
     fc.record({ afterMs: fc.integer({ min: 200, max: 4_000 }), isVerb: fc.boolean(), which: fc.nat() }),
@@ -55,16 +59,32 @@ export function engineOf(story: ScenarioDoc): EngineCore {
   return built.value;
 }
 
+/** A side of a design's table, with its records. */
+export function measured(scenario: ScenarioDoc, from: number, to: number) {
+  const engine = engineOf(scenario);
+  const records: TraceRecord[] = [];
+  engine.onRecord = (record) => void records.push(record);
+  engine.advance(to, Infinity, true);
+  return {
+    scenario,
+    records,
+    frame: engine.frame(),
+    summary: engine.summary(from, to),
+    series: engine.series(from, to, 1),
+  };
+}
+
 /** A story some time after one to three offered clicks. `refused` has what was offered on the way, but cannot be done. */
-export function drawMoment(seed: number, mayTouch = true) {
+export function drawMoment(seed: number, mayTouch = true, id?: string) {
   const {
-    id,
+    drawnStory,
     isOnProductionTimers,
     clicks,
     lookAfterMs,
     touch: drawn,
   } = must(fc.sample(PLAN, { seed, numRuns: 1, unbiased: true })[0], 'a plan');
-  const story = isOnProductionTimers ? withTimers(storyOf(id), 'real') : storyOf(id);
+  const plain = id === undefined ? drawnStory : storyOf(id);
+  const story = isOnProductionTimers ? withTimers(plain, 'real') : plain;
   const engine = engineOf(story);
   const wait = (ms: number) =>
     engine.advance(engine.at + ms * US_PER_MS * (isOnProductionTimers ? 2 : 1), Infinity, true);

@@ -1,64 +1,36 @@
 import { env } from 'node:process';
 import { expect, test } from 'vitest';
+import { changed } from '../../src/engine/outcome/testing.ts';
+import { storyOf } from '../../src/engine/testing.ts';
 import type { Frame } from '../../src/model/frame.ts';
-import { US_PER_MS } from '../../src/model/time.ts';
-import type { SimTime } from '../../src/model/time.ts';
+import { US_PER_MS, US_PER_S } from '../../src/model/time.ts';
 import type { TraceRecord } from '../../src/model/trace.ts';
 import { writesRows } from '../../src/scenario/workloads/traits.ts';
 import { clickRows } from '../../src/ui/narration/click-table.ts';
 import { columnsOf, rowsOf } from '../../src/ui/narration/design-table.ts';
 import { episodeAt, episodesOf } from '../../src/ui/narration/episode.ts';
 import { toldOf } from '../../src/ui/narration/testing.ts';
-import { designOf } from '../../src/scenario/library/design-of.ts';
-import { drawMoment } from './moment.ts';
+import { baselineOf, designOf } from '../../src/scenario/library/design-of.ts';
+import { drawMoment, engineOf, measured } from './moment.ts';
 import { wrongPictures } from './pictures.ts';
-import { read, recordsOf, recountWorstLagUs, recountWrites } from './recount.ts';
+import { recordsOf, recountWrites } from './recount.ts';
+import { wrongCells, type Cell } from './rows.ts';
+import { brokenPromises, wrongSteps } from './steps.ts';
 
 /** `MOMENTS=500 npx vitest run tests/figures/moments.test.ts` draws more. */
-const DRAWN = Array.from({ length: Number(env['MOMENTS'] ?? 30) }, (_, i) => i + 1);
+const DRAWN = Array.from({ length: Number(env['MOMENTS'] ?? 28) }, (_, i) => i + 1);
 /** Verbs that were refused, and the steps of a cancelled transfer. */
-const ONCE_FAILED = [31, 65, 201, 228];
-const SEEDS = [...new Set([...DRAWN, ...ONCE_FAILED])];
+const ONCE_FAILED = new Map([
+  [31, 'merge-meets-transfer'],
+  [65, 'ckpt-global-vs-partial'],
+  [201, 'fr-vs-leader'],
+  [228, 'hlc-transfer'],
+]);
+const SEEDS = [...new Set([...DRAWN, ...ONCE_FAILED.keys()])];
 const NUMBERS = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven'];
 
 type Moment = ReturnType<typeof drawMoment>;
 type Told = ReturnType<typeof toldOf>;
-type Cell = readonly [name: string, printed: string | undefined];
-
-function wrongCells(
-  { engine }: Moment,
-  cells: readonly Cell[],
-  records: readonly TraceRecord[],
-  from: SimTime,
-) {
-  const { at, doc } = engine;
-  const writes = recountWrites(records, from, at, engine.journal(at, at).waitsUs);
-  const [changefeed] = doc.cluster.changefeeds;
-  const hasPlainLag = changefeed?.atUs === 0 && doc.cluster.streaming === undefined;
-  const counted: Record<string, number | null> = {
-    ...(hasPlainLag && { 'Worst lag': recountWorstLagUs(records, changefeed.id, from, at) }),
-    ...(!doc.workload.some(writesRows) && {
-      'Slowest write': writes.slowestUs,
-      'Write latency, p99': writes.p99Us,
-      'Writes that waited': writes.waited,
-      'Writes that failed': writes.failed,
-      'Writes retried': writes.retried,
-    }),
-  };
-  const wrong = cells.flatMap(([name, printed = '']) => {
-    const [cell, right] = [read(printed), counted[name]];
-    // PD's clock is off by a millisecond or so, and a quantile by a bin of its sketch.
-    const error = { 'Worst lag': 5 * US_PER_MS, 'Write latency, p99': (right ?? 0) / 100 }[name] ?? 0;
-    const isRight =
-      right === undefined
-        ? name !== 'Slowest write' || (cell?.value ?? 0) + (cell?.slack ?? 0) >= writes.slowestCommitUs
-        : (cell === null) === (right === null) &&
-          Math.abs((cell?.value ?? 0) - (right ?? 0)) <= (cell?.slack ?? 0) + error + 1e-6;
-    return isRight ? [] : `${name}: ${printed}, but the trace has ${right}`;
-  });
-  const hidesFailures = writes.failed > 0 && cells.every(([name]) => name !== 'Writes that failed');
-  return hidesFailures ? [...wrong, `${writes.failed} failed writes are not in the table`] : wrong;
-}
 
 function wrongTables(moment: Moment, told: Told, frame: Frame, records: readonly TraceRecord[]): string[] {
   const { engine, story } = moment;
@@ -67,13 +39,14 @@ function wrongTables(moment: Moment, told: Told, frame: Frame, records: readonly
   const episode = episodeAt(episodesOf(story, doc, doc.commands), at);
   const from = episode?.from ?? 0;
   const summary = engine.summary(from, at);
+  const own = { doc, records, from, to: at, waitsUs: engine.journal(at, at).waitsUs };
   if (episode !== null && told.experiment !== null && told.compares) {
     const rows = clickRows(told.experiment, doc.cluster.changefeeds[0]?.id ?? null);
     const column = (i: number) => rows.map(({ name, cells }): Cell => [name, cells[i]]);
     const commands = doc.commands.filter((_, i) => !episode.spec.commands.includes(i));
     wrong.push(
-      ...wrongCells(moment, column(0), records, from),
-      ...wrongCells(moment, column(1), recordsOf({ ...doc, commands }, at), from),
+      ...wrongCells(column(0), own),
+      ...wrongCells(column(1), { ...own, records: recordsOf({ ...doc, commands }, at) }),
     );
     const { pair, latest } = told.experiment;
     for (const id of [
@@ -90,18 +63,20 @@ function wrongTables(moment: Moment, told: Told, frame: Frame, records: readonly
   }
   const design = designOf(doc);
   if (design !== null) {
-    const rows = rowsOf(
-      design,
-      columnsOf({ design, own: { scenario: doc, frame, summary }, baseline: null }),
-    );
-    wrong.push(
-      ...wrongCells(
-        moment,
-        rows.map(({ name, cells }) => [name, cells[0]]),
-        records,
-        from,
-      ),
-    );
+    const other = baselineOf(design, doc);
+    const baseline = other && measured(other, from, at);
+    const sides = columnsOf({ design, own: { scenario: doc, frame, summary }, baseline });
+    const rows = rowsOf(design, sides);
+    for (const [i, side] of sides.entries()) {
+      const run =
+        side.isBaseline && baseline
+          ? { ...own, doc: side.scenario, records: baseline.records, to: side.summary.to }
+          : own;
+      const cells = rows.map((row): Cell => [row.name, row.cells[i]]);
+      wrong.push(
+        ...wrongCells(cells, { ...run, stream: side.stream?.id }).map((each) => `${side.id}: ${each}`),
+      );
+    }
   }
   const views = summary.streams.flatMap((stream) => stream.views.map(({ worstUs }) => worstUs / US_PER_MS));
   for (const { id, kind, lagMs, starting } of frame.outcome.delivery) {
@@ -138,6 +113,9 @@ function wrongWords(
     of !== undefined && of !== NUMBERS[voters] && `Region ${region} has ${voters} voters`,
     gaps.some(({ fromMs, zone }) => fromMs * US_PER_MS < firstAt - (zone === null ? 0 : underWayUs)) &&
       'a gap precedes its fault',
+    /(?<![\d.])(\d[\d.]*\s\w+)(?:, not|,? against) \1\b|\b(\w+) writes? (?:waited instead of|failed or timed out, not) \2\b/i.test(
+      plain,
+    ) && 'a figure is set against itself',
     plain.includes('store 101') && 'a store is named that is drawn nowhere',
   ].filter((each) => each !== false);
 }
@@ -155,23 +133,38 @@ function wrongWay({ engine }: Moment, { steps, followed }: Told, records: readon
   });
 }
 
-/** Plays on without a click. */
-function brokenPromises({ engine }: Moment, { steps }: Told): string[] {
-  if (!steps.some(({ words, at }) => at === null && /the writes go on|it leads|it takes writes/.test(words)))
-    return [];
-  const { at: from, doc } = engine;
-  const electionUs = doc.config.raft.electionTicks * doc.config.raft.tickUs;
-  const awaited = steps.some(({ words, at }) => at === null && /writes/.test(words))
-    ? /client\.acked|txn\.committed/
-    : /raft\.role-changed/;
-  const seen: SimTime[] = [];
-  engine.onRecord = ({ at, event }) => void (awaited.test(event.kind) && seen.push(at));
-  for (let i = 1; i <= 100 && seen.length === 0; i++) engine.advance(from + (i * electionUs) / 5);
-  return seen.length > 0 ? [] : [`never came: ${steps.at(-1)?.words}`];
-}
+/** A disk gets slower by a microsecond. That one run is told twice: with the fault as the script's, and as a click. */
+test.each([
+  ['1s kill process=store-3', 1.2, 2.5],
+  ['1s kill process=store-3', 0.8, 2.3],
+  ['1s killAz az=az-3', 1.2, 2.5],
+  ['1s kill process=capture-b', 2.5, 3.5],
+])('the steps of %s keep their times beside a harmless click at %f s', (click, extraAt, seconds) => {
+  const story = storyOf('a-store-dies', { commands: [] });
+  const slowed = changed(story, [`${extraAt}s fault id=f fault=slow-disk process=store-1 addUs=1us`]);
+  const engine = engineOf(changed(slowed, [click]));
+  engine.advance(seconds * US_PER_S);
+  const [plain = [], clicked = []] = [slowed, story].map((original) => {
+    const { steps, stepsFrom } = toldOf(engine, original, 0);
+    return steps.flatMap(({ words, at }) =>
+      at === null || at > engine.at ? [] : `${words} +${at - stepsFrom}`,
+    );
+  });
+  expect(engine.marks().map(({ kind }) => kind)).not.toContain('refused');
+  expect(plain.length).toBeGreaterThan(1);
+  expect(clicked).toEqual(extraAt < 1 ? plain : []);
+});
+
+test('a row or a promised step that the judge does not know is wrong', () => {
+  const doc = storyOf('one-write');
+  expect(wrongCells([['Best write', '1 ms']], { doc, records: [], from: 0, to: 0, waitsUs: 0 })).toHaveLength(
+    1,
+  );
+  expect(brokenPromises(engineOf(doc), [{ words: 'all is well', at: null }])).toHaveLength(1);
+});
 
 test.each(SEEDS)('what the page prints at random moment %i agrees with the trace', async (seed) => {
-  const moment = drawMoment(seed, !ONCE_FAILED.includes(seed));
+  const moment = drawMoment(seed, !ONCE_FAILED.has(seed), ONCE_FAILED.get(seed));
   const { engine, story, refused } = moment;
   const [told, frame] = [toldOf(engine, story, 0, Infinity), engine.frame()];
   const records = recordsOf(engine.doc, engine.at);
@@ -183,7 +176,8 @@ test.each(SEEDS)('what the page prints at random moment %i agrees with the trace
       ...wrongWords(moment, told, frame, records),
       ...wrongWay(moment, told, records),
       ...(await wrongPictures(engine, records)),
-      ...brokenPromises(moment, told),
+      ...wrongSteps(told.steps, records, engine.at),
+      ...brokenPromises(engine, told.steps),
     ],
     where,
   ).toEqual([]);

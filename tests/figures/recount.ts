@@ -7,7 +7,7 @@ import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 /** Counts figures from the plain records of a replay. It shares no code with the engine's table, and must not. */
 
 const KINDS =
-  /^(client\.|sink\.wrote|txn\.(commit|aborted)|raw\.proposed|changefeed\.(checkpoint|state-changed)|command\.applied|syncpoint\.written|puller\.resolved|stream\.(committed|passed|read)|ts\.led)/;
+  /^(client\.|sink\.wrote|txn\.(commit|aborted)|raw\.proposed|changefeed\.(checkpoint|state-changed)|command\.applied|syncpoint\.written|puller\.resolved|stream\.(committed|passed|read)|stream\.(restarting|running|published|injected|answered)|raft\.(role-changed|transfer-started)|region\.|cdc\.initialized|etcd\.lease-expired|capture\.|span\.state-changed|(pd|owner)\.elected|recovery\.|ts\.synced|ts\.led)/;
 
 export function recordsOf(scenario: ScenarioDoc, until: SimTime): TraceRecord[] {
   const built = createEngine({ ...scenario, stopWhenDrained: false }, { history: false, checks: [] });
@@ -52,6 +52,7 @@ export function recountWrites(records: readonly TraceRecord[], from: SimTime, to
     retried: writes.filter(({ retriedAt = -1 }) => retriedAt >= from).length,
     waited: latencies.filter((us) => us > waitsUs).length,
     slowestUs: latencies.at(-1) ?? null,
+    meanUs: latencies.length === 0 ? null : latencies.reduce((sum, us) => sum + us) / latencies.length,
     p99Us: latencies[Math.ceil(0.99 * latencies.length) - 1] ?? null,
     slowestCommitUs: Math.max(
       0,
@@ -80,13 +81,13 @@ export function recountWorstLagUs(
   return Math.max(worstUs, to - reachedUs);
 }
 
-/** A printed time in µs, or a count; null for a dash. `slack` is half of its last digit, after a rounding to thousandths. */
+/** A printed time in µs, a size in bytes, or a count; null for a dash. `slack` is half of its last digit, after a rounding to thousandths. */
 export function read(cell: string): { value: number; slack: number } | null {
   if (cell === 'none') return { value: 0, slack: 0 };
   const [, whole, decimals = '', unit = ''] =
-    /^(\d+)(?:\.(\d+))?(µs|ms|s)?$/.exec(cell.replaceAll(/[\s,]/g, '')) ?? [];
+    /^(\d+)(?:\.(\d+))?(µs|ms|s|B|kB|MB)?(?:of\d+)?$/.exec(cell.replaceAll(/[\s,]/g, '')) ?? [];
   if (whole === undefined) return null;
-  const factor = { ms: 1e3, s: 1e6 }[unit] ?? 1;
+  const factor = { ms: 1e3, s: 1e6, kB: 1e3, MB: 1e6 }[unit] ?? 1;
   return {
     value: Number(`${whole}.${decimals}`) * factor,
     slack: unit === '' ? 0 : factor / 2 / 10 ** decimals.length + factor / 2_000,

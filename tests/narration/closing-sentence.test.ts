@@ -3,6 +3,7 @@ import { must } from '../../src/base/assert.ts';
 import { createEngine } from '../../src/engine/index.ts';
 import type { Action } from '../../src/model/command.ts';
 import { encodeRawKey } from '../../src/model/key.ts';
+import { PAIRS } from '../../src/model/outcome.ts';
 import { rangeContains } from '../../src/model/region.ts';
 import type { KeyRange } from '../../src/model/region.ts';
 import type { TraceRecord } from '../../src/model/trace.ts';
@@ -89,14 +90,16 @@ const TIME = '([\\d.]+ m?s)';
 function recount(
   sentence: string,
   action: Action,
-  runs: Record<'a' | 'b', readonly TraceRecord[]>,
+  pairOf: (salt: number) => Record<'a' | 'b', readonly TraceRecord[]>,
   from: number,
   to: number,
   ranges: readonly KeyRange[],
 ): string {
+  const runs = pairOf(0);
   const [a, b] = [writesIn(runs.a, from, to), writesIn(runs.b, from, to)];
   const waited = (writes: readonly Write[]) => writes.filter(({ us }) => us > 50_000);
-  const twinOf = (write: Write) => b.find(({ key, at }) => key === write.key && at === write.at);
+  const twinOf = (write: Write, others = b) =>
+    others.find(({ key, at }) => key === write.key && at === write.at);
   const retried = a
     .filter((write) => write.retried && twinOf(write)?.retried === false)
     .sort((x, y) => y.us - x.us);
@@ -129,7 +132,10 @@ function recount(
     [
       `(\\w+) writes? waited(?: instead of (\\w+))?, (?:for|the slowest) ${TIME}\\.`,
       ([, count, without, slowest]) => {
-        expect([countOf(count), countOf(without)]).toEqual([waited(a).length, waited(b).length]);
+        expect([countOf(count), countOf(without)]).toEqual([
+          waited(a).length,
+          waited(b).length === waited(a).length ? 0 : waited(b).length,
+        ]);
         expectFigure(slowest, Math.max(...a.map(({ us }) => us)));
       },
     ],
@@ -150,14 +156,8 @@ function recount(
       ([, lag]) => expectFigure(lag, worstLagIn(runs.a, from), 105_000),
     ],
     ['(\\w+) (?:was|were) redirected\\.', ([, count]) => expect(countOf(count)).toBe(retried.length)],
-    [
-      `It made no difference beyond chance: writes waited (?:about )?${TIME}(?: either way| with it and ${TIME} without)\\.`,
-      // A Region without a leader counts too, so the gap is at least as long as any wait in it.
-      ([, said = '']) => {
-        const longest = Math.max(...waited(a).map(({ at, us }) => at + us - Math.max(at, from)), 0);
-        expect(Number.parseFloat(said) * (said.endsWith('ms') ? 1e3 : 1e6)).toBeGreaterThan(longest - 55_000);
-      },
-    ],
+    ['It made no difference beyond chance to writes or lag\\.', () => expect(waited(b)).not.toEqual([])],
+    ['(\\w+) writes? tried again\\.', ([, count]) => expect(countOf(count)).toBe(retried.length)],
     ['No write noticed(?:, but|\\.)', expectUnnoticed],
     [
       `(\\w+) writes? tried again(?::|; one of them took) ${TIME}, not ${TIME}\\.`,
@@ -171,14 +171,19 @@ function recount(
     [
       `(?:Region \\d’s writes|Writes to those keys) now take ${TIME} (longer|less)(?:: the client is in zone 1)?\\.`,
       ([, by, way]) => {
-        const own = a.filter(
-          ({ key, acked }) => acked && ranges.some((range) => rangeContains(range, encodeRawKey(key))),
-        );
-        const shifts = own.flatMap((write) => {
-          const twin = twinOf(write);
-          return twin?.acked === true && !twin.retried && !write.retried
-            ? [(write.us - twin.us) * (way === 'longer' ? 1 : -1)]
-            : [];
+        const pairs = Array.from({ length: PAIRS }, (_, salt) => (salt === 0 ? runs : pairOf(salt)));
+        const shifts = pairs.flatMap((pair) => {
+          const others = writesIn(pair.b, from, to);
+          return writesIn(pair.a, from, to)
+            .filter(
+              ({ key, acked }) => acked && ranges.some((range) => rangeContains(range, encodeRawKey(key))),
+            )
+            .flatMap((write) => {
+              const twin = twinOf(write, others);
+              return twin?.acked === true && !twin.retried && !write.retried
+                ? [(write.us - twin.us) * (way === 'longer' ? 1 : -1)]
+                : [];
+            });
         });
         expect(shifts.length).toBeGreaterThan(0);
         expectFigure(by, shifts.reduce((sum, us) => sum + us) / shifts.length);
@@ -217,12 +222,19 @@ describe.each(VERBS)('the closing sentence of %s', (id) => {
       engine.seek(from + 8_100_000);
       const { plain, opening, experiment } = toldOf(engine, STORY);
       const to = must(experiment?.closedAt, 'a close');
-      const runs = { a: traceOf({ ...STORY, commands }, to), b: traceOf({ ...STORY, commands: script }, to) };
+      const pairOf = (salt: number) => {
+        const before = salt === 0 ? script : [...script, { at: from, do: 'reroll', salt } as const];
+        const clicked = [...before, ...commands.slice(-1)];
+        return {
+          a: traceOf({ ...STORY, commands: clicked }, to),
+          b: traceOf({ ...STORY, commands: before }, to),
+        };
+      };
       const effect = plain.slice(plain.indexOf('. ') + 2);
       expect(opening, `${plain} (at ${from} µs)`).toMatch(
         effect.startsWith('A merge waits') ? /^You asked to merge / : /^You (split|merged|moved|killed) /,
       );
-      expect(recount(effect, action, runs, from, to, ranges), `${plain} (at ${from} µs)`).toBe('');
+      expect(recount(effect, action, pairOf, from, to, ranges), `${plain} (at ${from} µs)`).toBe('');
     }
   }, 240_000);
 });

@@ -41,7 +41,7 @@ test.each<[DesignId, RegExp]>([
   ],
   [
     'ticdc',
-    /^The lag reached [34]\.\d s, and was back to normal after .* if no capture fails, it reaches [01]\.\d s\.$/,
+    /^The lag reached [34]\.\d s, and was back to normal after .* with no CDC fault, it reaches [01]\.\d s\.$/,
   ],
   ['undo', /^Undo lost the last 1\.\d s \(RPO\).* with a redo log, 0\.\d s and /],
   ['partial-checkpoints', /9\.\d s old with a global checkpoint, and 2\.\d s with partial checkpoints\.$/],

@@ -253,7 +253,7 @@ export class Experiment {
     if (agreed === null || !this.isDecided) return null;
     const [region, other] = ranges;
     const subject = region === undefined || other !== undefined ? 'regions' : `region:${region.id}`;
-    const shift = shiftOf(subject, agreed.twins, this.runs.upTo(this.closedAt ?? to, ranges).twins);
+    const shift = shiftOf(subject, agreed.twins);
     const differences = agreed.differences.filter(({ figure }) => figure !== 'latency' || shift.length === 0);
     return [...harmOf(origin.harmAt(this.from - 1), origin.harmAt(to)), ...differences, ...shift];
   }

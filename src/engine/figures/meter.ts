@@ -26,7 +26,7 @@ interface Totals {
   readonly faultTimeUs: number;
 }
 
-type KeptKind = 'capture.session-lost' | 'stream.restarting' | 'stream.published';
+type KeptKind = 'capture.session-lost' | 'stream.restarting' | 'stream.running' | 'stream.published';
 type Kept<K extends KeptKind = KeptKind> = EventOf<K> & { readonly at: SimTime };
 
 /** Records a run, so that any stretch of it can be measured later. It needs no checks, so copies of a run have one too. */
@@ -48,7 +48,10 @@ export class Meter {
     this.writes = new WriteTally(run.watch.patience.waitsUs);
     this.progress = progressOf(run);
     this.sampledAt = run.sampledAt;
-    if (earlier !== undefined) this.keepLags(earlier, run.world.now);
+    if (earlier !== undefined) {
+      this.keepLags(earlier, run.world.now);
+      this.events.push(...earlier.events.filter((event) => 'views' in event && event.at <= run.world.now));
+    }
     this.sample(run);
   }
 
@@ -57,6 +60,7 @@ export class Meter {
     switch (event.kind) {
       case 'capture.session-lost':
       case 'stream.restarting':
+      case 'stream.running':
       case 'stream.published':
         this.events.push({ ...event, at });
         return;
@@ -158,10 +162,16 @@ export class Meter {
     });
   }
 
-  /** Each view of a streaming cluster that was restarted, once. */
+  /** Each view of a streaming cluster that was restarted, once. That includes those that were still down at `from`. */
   restarted(id: string, from: SimTime, to: SimTime): ViewName[] {
-    const restarts = this.eventsOf('stream.restarting', from, to).filter(({ stream }) => stream === id);
-    return [...new Set(restarts.flatMap(({ views }) => views))];
+    const views = new Set<ViewName>();
+    for (const event of this.events) {
+      if (!('views' in event) || event.stream !== id || event.at > to) continue;
+      for (const view of event.views)
+        if (event.kind === 'stream.restarting') views.add(view);
+        else if (event.at < from) views.delete(view);
+    }
+    return [...views];
   }
 
   eventsOf<K extends KeptKind>(kind: K, from: SimTime, to: SimTime): Kept<K>[] {

@@ -110,18 +110,14 @@ export function repeatedIn(differences: readonly Effect[], others: readonly Effe
   );
 }
 
-/**
- * A shift in the latency of one Region, which is too small to show in the mean of all writes. The twins of all pairs decide, and the
- * figures are those of the `first` pair if it agrees.
- */
-export function shiftOf(subject: string, twins: readonly Twins[], first: readonly Twins[]): Effect[] {
+/** A shift in the latency of one Region, which is too small to show in the mean of all writes. `twins` are those of all pairs. */
+export function shiftOf(subject: string, twins: readonly Twins[]): Effect[] {
   const [a, b] = meansOf(twins);
   const agrees = (without: number, withIt: number) => Math.sign(withIt - without) === Math.sign(b - a);
   const agreeing = twins.filter(({ withUs, withoutUs }) => agrees(withoutUs, withUs)).length;
   if (twins.length < TWINS_MIN || Math.abs(b - a) < LATENCY_MIN_US || agreeing < TWINS_SHARE * twins.length)
     return [];
-  const shown = agrees(...meansOf(first)) ? meansOf(first) : ([a, b] as const);
-  return [{ figure: 'latency', subject, a: shown[0] / US_PER_MS, b: shown[1] / US_PER_MS }];
+  return [{ figure: 'latency', subject, a: a / US_PER_MS, b: b / US_PER_MS }];
 }
 
 function meansOf(twins: readonly Twins[]): [without: number, withIt: number] {

@@ -34,16 +34,12 @@ function writeRows(experiment: ExperimentState): ClickRow[] {
     return [{ ...slowest, isLit: slowest.isLit && hasWaits }, row(words.failed, 'failedWrites')];
   if (hasWaits) return [slowest, row(words.waited, 'waitedWrites')];
   const latency = effectOn(experiment, 'latency');
-  return [
-    latency === undefined
-      ? slowest
-      : {
-          name: words.mean,
-          cells: [`${latency.b.toFixed(2)} ms`, `${latency.a.toFixed(2)} ms`],
-          isLit: true,
-        },
-    row(words.retried, 'retriedWrites'),
-  ];
+  const retried = row(words.retried, 'retriedWrites');
+  if (latency === undefined || a.meanWriteMs === null || b.meanWriteMs === null) return [slowest, retried];
+  // The effect may be one Region's, and ends at the close. Like every row, this one is of all writes up to the playhead.
+  const cells = [`${a.meanWriteMs.toFixed(2)} ms`, `${b.meanWriteMs.toFixed(2)} ms`] as const;
+  const agrees = (a.meanWriteMs - b.meanWriteMs) * (latency.b - latency.a) > 0;
+  return [{ name: words.mean, cells, isLit: agrees && cells[0] !== cells[1] }, retried];
 }
 
 function lagRows(experiment: ExperimentState, changefeed: string | null): ClickRow[] {

@@ -5,6 +5,7 @@ import type { Effect } from '../../model/outcome.ts';
 import { TRAFFIC_SHARE } from '../../model/outcome.ts';
 import type { StreamRow } from '../../model/streaming/rows.ts';
 import type { DesignId } from '../../scenario/library/designs.ts';
+import { bytes } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 
 /** A larger change of traffic shows in the chart, even where it is too small to count as an effect. */
@@ -59,7 +60,7 @@ function trafficWords(effects: readonly Effect[], { with: own, without }: Pair):
   const [before, after] = [without.crossZoneBytes, own.crossZoneBytes];
   if (before === null || after === null) return null;
   const isWithin = (share: number) => Math.abs(after - before) <= share * Math.min(before, after);
-  if (isWithin(STEADY_SHARE)) return words.trafficStayed(after);
+  if (isWithin(STEADY_SHARE) || bytes(before) === bytes(after)) return words.trafficStayed(after);
   if (isWithin(TRAFFIC_SHARE)) return words.trafficNear(before, after);
   return after < before && own.impairment > without.impairment ? words.trafficImpaired(after) : null;
 }

@@ -22,7 +22,7 @@ export function slowViewSteps(action: ActionOf['slowView'], evidence: Evidence):
     ];
   const streams = evidence.frame.streams.filter(({ id }) => id === (action.stream ?? id));
   const queuedAt = Math.min(...streams.map(({ id }) => queuedSince(view, id, evidence)));
-  if (queuedAt === Infinity) return [set, expected(steps.barriersQueue, undefined)];
+  if (queuedAt === Infinity) return [set];
   const outcomes = streams.flatMap(({ id, params }) =>
     params.scope === 'global'
       ? expected(steps.globalCommitWaits, { at: queuedAt })

@@ -172,6 +172,9 @@ function serviceWords(experiment: Decided, frame: Frame, { isMine }: Circumstanc
   if (a.waitingWrites > 0) sentences.push(words.stillWaiting(a.waitingWrites));
   else if (a.failedWrites > 0) sentences.push(...failed);
   else if (effectOn(experiment, 'lost') === undefined) sentences.push(words.noneLost);
+  const { latest } = experiment;
+  if (latest.with.waitedWrites > a.waitedWrites && latest.without.waitedWrites === b.waitedWrites)
+    sentences.push(words.slowSince);
   return sentences.join(say.story.space);
 }
 
@@ -226,9 +229,7 @@ function latencyWords(experiment: Decided, frame: Frame, { clientZone }: Circums
 function harmlessWords(pair: Pair, frame: Frame, { tookUs }: Circumstances): string {
   const words = say.story.effects;
   const { with: a, without: b, differences } = pair;
-  // A gap need not keep any write waiting: a client that is down sends none.
-  if (a.waitedWrites + b.waitedWrites > 0) return words.chance(usOf(a.waitingMs), usOf(b.waitingMs));
-  if (differences.length > 0) return words.onlyChance;
+  if (a.waitedWrites + b.waitedWrites + differences.length > 0) return words.onlyChance;
   const views = frame.outcome.delivery.filter(({ kind }) => kind === 'view');
   if (views.length > 0 && !views.some(isStuck)) return words.viewsUnharmed;
   if (a.writes === 0) return words.noWrites(tookUs);

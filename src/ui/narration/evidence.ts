@@ -10,6 +10,8 @@ export interface Evidence {
   readonly at: SimTime;
   readonly now: SimTime;
   readonly isMine: boolean;
+  /** If its episode has several clicks, the processes and views that its own click names; else null. */
+  readonly targets: readonly string[] | null;
   /** What the timeline's mark says of it. */
   readonly words: string;
   /** The fault that it has ended; null for any other command. */
@@ -67,7 +69,7 @@ export function ifFound(words: string, found: { readonly at: SimTime | null } | 
   return (found?.at ?? null) === null ? [] : [expected(words, found)];
 }
 
-/** Without the events that also happen without the command. */
+/** Without the events that also happen without the episode. */
 export function caused(evidence: Evidence): Evidence {
   return only(evidence, ({ n }) => evidence.experiment?.anyway.includes(n) !== true);
 }

@@ -10,7 +10,7 @@ import type { Evidence, Step } from './evidence.ts';
 import { faultOpening, healOpening } from './fault-openings.ts';
 import { messageOpening, messageSteps } from './message-steps.ts';
 import { named, zoneLink } from './names.ts';
-import { aftermath, ofDelivery } from './outage-steps.ts';
+import { aftermath } from './outage-steps.ts';
 import {
   membershipSteps,
   mergeOf,
@@ -123,14 +123,9 @@ function ddlSteps({ op }: ActionOf['ddl'], evidence: Evidence): Step[] {
     first(evidence, kind, (event) => event.version === version);
   return [
     expected(steps.jobCommits, its('ddl.done')),
-    ...ofDelivery(
-      [
-        expected(steps.barsTables(barsAllTables(op)), its('ddl.pulled')),
-        expected(steps.ddlSent, its('ddl.sent')),
-        expected(steps.ddlDone, its('ddl.finished')),
-      ],
-      evidence,
-    ),
+    expected(steps.barsTables(barsAllTables(op)), its('ddl.pulled')),
+    expected(steps.ddlSent, its('ddl.sent')),
+    expected(steps.ddlDone, its('ddl.finished')),
   ];
 }
 
@@ -188,8 +183,11 @@ const NARRATIONS: { readonly [K in ActionKind]: Narration<ActionOf[K]> } = {
   pause: signal('froze'),
   restart: {
     opening: ({ process }) => actions().restarted(marked(process)),
-    steps: (_, evidence) => [
-      ...ifFound(say.story.steps.registers, first(evidence, 'capture.registered')),
+    steps: ({ process }, evidence) => [
+      ...ifFound(
+        say.story.steps.registers,
+        first(evidence, 'capture.registered', (event) => event.process === process),
+      ),
       ...aftermath(evidence),
     ],
   },

@@ -3,8 +3,10 @@ import { processOfCapture } from '../../model/ids.ts';
 import type { ProcessId, RegionId } from '../../model/ids.ts';
 import { say } from '../strings/index.ts';
 import { agentSteps, movesFrom, restartSteps } from './design-steps.ts';
-import { all, caused, expected, first, ifFound } from './evidence.ts';
-import type { Evidence, Step } from './evidence.ts';
+import { all, caused, expected, first, ifFound, only } from './evidence.ts';
+import type { Evidence, Found, Step } from './evidence.ts';
+
+type RoleChange = Found<'raft.role-changed'>;
 
 /** More do not fit into their row. */
 const STEPS_MAX = 5;
@@ -17,24 +19,58 @@ export function ledBy(processes: readonly ProcessId[], { frame, experiment }: Ev
   );
 }
 
-/** The first election that was won after the command, with the campaign that led to it. */
-export function electionOf(evidence: Evidence) {
+/** The role changes after the command, without those of a transfer: a leader that is handed its place has not waited for a timeout. */
+function campaignsOf(evidence: Evidence) {
   const known = new Set(evidence.experiment?.before?.leaders.map(([region]) => region));
-  const changes = all(evidence, 'raft.role-changed', ({ region }) => known.has(region));
-  // A leader that is handed its place has not waited for a timeout.
   const transfers = all(evidence, 'raft.transfer-started');
-  const won = changes.find(
-    ({ role, region, store, at }) =>
-      role === 'leader' &&
+  return all(
+    evidence,
+    'raft.role-changed',
+    ({ region, store, at }) =>
+      known.has(region) &&
       !transfers.some((each) => each.region === region && each.to === store && each.at <= at),
   );
+}
+
+/** The first election that was won after the command, and when the winning campaign began. */
+export function electionOf(evidence: Evidence) {
+  const changes = campaignsOf(evidence);
+  const won = changes.find(({ role }) => role === 'leader');
   if (won === undefined) return null;
-  const own = changes.filter(
-    ({ region, store, at }) => region === won.region && store === won.store && at <= won.at,
+  return {
+    won,
+    from: (before(won, 'pre-candidate', changes) ?? before(won, 'candidate', changes) ?? won).at,
+  };
+}
+
+/** When the same peer last took another role. */
+function before(change: RoleChange, role: RoleChange['role'], changes: readonly RoleChange[]) {
+  return changes.findLast(
+    (each) =>
+      each.peer === change.peer &&
+      each.region === change.region &&
+      each.role === role &&
+      each.at <= change.at,
   );
-  const asks = own.findLast(({ role }) => role === 'candidate');
-  const probes = own.findLast(({ role }) => role === 'pre-candidate');
-  return { won, asks, probes, from: (probes ?? asks ?? won).at };
+}
+
+function spansOf(processes: readonly ProcessId[], { experiment }: Evidence) {
+  return (experiment?.before?.spans ?? []).filter(({ process }) => processes.includes(process));
+}
+
+/** The experiment measures all clicks of an episode together. So one of several keeps only the events about what it has stopped. */
+function ofOwnClick(evidence: Evidence, stopped: readonly ProcessId[]): Evidence {
+  const { targets } = evidence;
+  if (targets === null) return evidence;
+  const [regions, spans] = [ledBy(stopped, evidence), spansOf(stopped, evidence)];
+  return only(evidence, ({ event }) => {
+    if (event.kind === 'raft.role-changed') return regions.includes(event.region);
+    if (event.kind === 'span.state-changed')
+      return spans.some(({ changefeed, span }) => changefeed === event.changefeed && span === event.span);
+    if (event.kind === 'stream.restarting') return [...targets, ...stopped].includes(event.culprit);
+    // These do not say whom they replace.
+    return !['pd.elected', 'owner.elected', 'raft.agent-changed'].includes(event.kind);
+  });
 }
 
 /**
@@ -42,66 +78,62 @@ export function electionOf(evidence: Evidence) {
  * expected, so those steps show before they happen.
  */
 export function aftermath(known: Evidence, stopped: readonly ProcessId[] = []): Step[] {
-  const evidence = caused(known);
+  const evidence = ofOwnClick(caused(known), stopped);
   const { steps } = say.story;
-  const { experiment } = evidence;
-  const lostLeaders = ledBy(stopped, evidence).length > 0;
-  const lostSpans = (experiment?.before?.spans ?? []).filter(({ process }) => stopped.includes(process));
-  // An earlier click of the same episode may have cost a leader. The stop of a capture cannot.
+  const lostRegions = ledBy(stopped, evidence);
+  const lostSpans = spansOf(stopped, evidence).length;
+  // The stop of a capture cannot cost a leader.
   const mayElect = stopped.length === 0 || stopped.some((process) => !process.startsWith('capture-'));
   const pd = first(evidence, 'pd.elected', ({ cluster }) => mayElect && cluster === 'upstream');
   const owner = first(evidence, 'owner.elected');
   const restart = first(evidence, 'stream.restarting');
-  const areViewsBlocked = evidence.frame.outcome.delivery.some(
-    ({ kind, cause }) => kind === 'view' && isDeadEnd(cause),
-  );
   const found = [
-    ...(mayElect ? electionSteps(evidence, lostLeaders) : []),
+    ...(mayElect ? electionSteps(evidence, lostRegions) : []),
     ...ifFound(steps.leadsPd(pd?.pd ?? ''), pd),
     ...ifFound(steps.owns(say.story.process(owner?.process ?? '')), owner),
-    ...(lostLeaders ? [] : ofDelivery(takeoverSteps(evidence, lostSpans.length, stopped), evidence)),
+    ...(lostRegions.length > 0 ? [] : takeoverSteps(evidence, lostSpans, stopped)),
     ...agentSteps(evidence),
     ...restartSteps(evidence),
     ...stopped.flatMap((process) => movesFrom(process, evidence)),
-    ...(restart === undefined || areViewsBlocked
+    ...(restart === undefined
       ? []
-      : [expected(steps.viewsRun, first(evidence, 'stream.running'))]),
+      : [
+          expected(
+            steps.viewsRun,
+            first(evidence, 'stream.running', ({ at }) => at >= restart.at),
+          ),
+        ]),
   ].sort((a, b) => (a.at ?? Number.MAX_VALUE) - (b.at ?? Number.MAX_VALUE));
-  const caughtUp = { at: experiment?.caughtUpAt ?? null };
-  const last =
-    lostSpans.length > 0 ? [expected(steps.caughtUp, caughtUp)] : ifFound(steps.caughtUp, caughtUp);
-  return [...found, ...ofDelivery(last, evidence)].slice(0, STEPS_MAX);
+  const caughtUpAt = evidence.experiment?.caughtUpAt ?? 0;
+  const caughtUp = { at: caughtUpAt > evidence.at ? caughtUpAt : null };
+  if (lostSpans > 0) found.push(expected(steps.caughtUp, caughtUp));
+  else if (evidence.targets === null) found.push(...ifFound(steps.caughtUp, caughtUp));
+  return found.slice(0, STEPS_MAX);
 }
 
-/** While a changefeed waits for somebody to act, only the steps that the run has taken are told. */
-export function ofDelivery(steps: Step[], { frame }: Evidence): Step[] {
-  const isBlocked = frame.outcome.delivery.some(
-    ({ kind, cause }) => kind === 'changefeed' && isDeadEnd(cause),
+/** They begin with the first request for votes, which need not be the one that wins. */
+function electionSteps(evidence: Evidence, lost: readonly RegionId[]): Step[] {
+  const won = electionOf(evidence)?.won;
+  if (won === undefined && lost.length === 0) return [];
+  const changes = campaignsOf(evidence).filter(({ region, at }) =>
+    won === undefined ? lost.includes(region) : region === won.region && at <= won.at,
   );
-  return isBlocked ? steps.filter(({ at }) => at !== null) : steps;
-}
-
-function electionSteps(evidence: Evidence, isExpected: boolean): Step[] {
-  const election = electionOf(evidence);
-  const causes = evidence.frame.outcome.service.waits.map(({ cause }) => cause);
-  const isBlocked = causes.some(isDeadEnd);
-  const canElect = !isBlocked || causes.some(({ end }) => end === 'election');
-  if (election === null && !(isExpected && canElect)) return [];
+  const asks = changes.find(({ role }) => role === 'candidate');
+  const probes = asks
+    ? before(asks, 'pre-candidate', changes)
+    : changes.find(({ role }) => role === 'pre-candidate');
+  const began = probes ?? asks ?? won;
   const { steps } = say.story;
   const figures = evidence.experiment?.pair.with;
   const hasWaited = figures !== undefined && figures.waitedWrites > 0;
-  // A new leader needs timestamps, and a client needs routes.
-  const lacksPd = isDeadEnd(evidence.frame.pdCause);
+  // A wait also ends when its write fails. A new leader needs timestamps, and a client needs routes.
+  const { outcome, pdCause } = evidence.frame;
+  const canWrite = ![pdCause, ...outcome.service.waits.map(({ cause }) => cause)].some(isDeadEnd);
   return [
-    expected(
-      steps.timesOut(election?.won.store ?? null),
-      election === null ? undefined : { at: election.from },
-    ),
-    ...(election !== null && election.probes === undefined
-      ? []
-      : [expected(steps.asksForVotes, election?.asks)]),
-    expected(steps.leads, election?.won),
-    ...(hasWaited && !isBlocked && !lacksPd
+    expected(steps.timesOut(began?.store ?? null), began),
+    ...(began === probes ? [expected(steps.asksForVotes, asks)] : []),
+    expected(won && won.store !== began?.store ? steps.elects(won.region, won.store) : steps.leads, won),
+    ...(hasWaited && canWrite
       ? [expected(steps.writesGoOn, { at: figures.waitingWrites === 0 ? figures.waitEndedAt : null })]
       : []),
   ];

@@ -4,7 +4,6 @@ import type { SimTime } from '../../model/time.ts';
 import { say } from '../strings/index.ts';
 import { all, expected, first, ifFound } from './evidence.ts';
 import type { Evidence, Found, Step } from './evidence.ts';
-import { ofDelivery } from './outage-steps.ts';
 
 /** Captures that subscribe again after the same error do so within this time of each other. */
 const BURST_US = 50_000;
@@ -131,5 +130,5 @@ function capturesFollow(
     (event) => event.region === region && event.at >= (after?.at ?? Infinity),
   );
   const last = scans.findLast(({ at }) => at < (scans[0]?.at ?? 0) + BURST_US);
-  return ofDelivery([expected(say.story.steps.capturesFollow, last)], evidence);
+  return [expected(say.story.steps.capturesFollow, last)];
 }

@@ -3,7 +3,7 @@ import { processOfCapture } from '../../model/ids.ts';
 import { say } from '../strings/index.ts';
 import { expected, first, hasHappened, only } from './evidence.ts';
 import type { Evidence, Found, Step } from './evidence.ts';
-import { ofDelivery, takeoverSteps } from './outage-steps.ts';
+import { takeoverSteps } from './outage-steps.ts';
 
 /** The owner moves spans for several reasons at once. These are the moves that a command asked for. */
 
@@ -58,5 +58,5 @@ function stepsOf(evidence: Evidence, isOwn: (change: Found<'span.state-changed'>
   const own = only(evidence, ({ at, event }) =>
     event.kind === 'span.state-changed' ? isOwn({ ...event, at }) : event.kind === 'cdc.initialized',
   );
-  return ofDelivery(takeoverSteps(own, 0, []), evidence);
+  return takeoverSteps(own, 0, []);
 }

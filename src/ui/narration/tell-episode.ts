@@ -1,6 +1,5 @@
 import { must } from '../../base/assert.ts';
 import { samePlain } from '../../base/same.ts';
-import { isDeadEnd } from '../../model/cause.ts';
 import type { ActionKind } from '../../model/command.ts';
 import type { ExperimentState, OwnWrite } from '../../model/experiment.ts';
 import type { Frame } from '../../model/frame.ts';
@@ -32,6 +31,7 @@ import type { Topic } from './trouble.ts';
 import { asOneTransaction, txnNews } from './txn-steps.ts';
 import { tellOnStage } from '../base/cause-words.ts';
 import { spanNews } from './span-steps.ts';
+import { deadEndOf } from './ways-out.ts';
 
 /** After a disaster, these are part of it and get no sentence of their own. */
 const OF_A_DISASTER: ReadonlySet<ActionKind> = new Set(['disaster', 'switchover', 'recover', 'restore']);
@@ -82,15 +82,21 @@ export function tellEpisode(
 ): ToldEpisode {
   const told = episode.commands.map((command, i) => {
     const mark = moment.marks.find((each) => each.command === episode.spec.commands[i]);
-    return tellCommand(command, mark, { ...moment, at: command.at, isMine: episode.isMine, experiment });
+    const targets = targetsOf(command, episode);
+    return tellCommand(command, mark, {
+      ...moment,
+      at: command.at,
+      isMine: episode.isMine,
+      targets,
+      experiment,
+    });
   });
   const last = must(told.at(-1), 'a command of an episode');
   const closedAt = experiment?.closedAt ?? Infinity;
   // The figures are those of the close only once they were asked for at or after it.
   const isClosed = moment.now >= closedAt && isDecided(experiment) && experiment.without.to === closedAt;
-  const isBlocked = moment.frame.outcome.notCarriedOut.some(
-    ({ command, cause }) => command === episode.spec.commands.at(-1) && isDeadEnd(cause),
-  );
+  // Under a dead end no step is promised. Only a recovery needs nothing of the cluster that is stuck.
+  const isBlocked = deadEndOf(moment.frame) !== null && last.command.do !== 'recover';
   const isCancelled = cancellationOf(last.evidence) !== undefined;
   const opening = openingOf(episode, told);
   const news = newsOf(told, last);
@@ -104,6 +110,15 @@ export function tellEpisode(
     highlights: Object.assign({}, ...told.map(({ command, evidence }) => highlightsOf(command, evidence))),
     isClosed,
   };
+}
+
+function targetsOf(command: ScenarioCommand, { isMine, commands }: Episode): string[] | null {
+  const clicks = byClick(commands, (each) => each);
+  if (!isMine || clicks.length === 1) return null;
+  return (clicks.find((click) => click.includes(command)) ?? []).flatMap((each) => [
+    ...('process' in each ? [each.process] : []),
+    ...(each.do === 'failActor' ? [each.view] : []),
+  ]);
 }
 
 /** What has become of the thing that was acted on, whatever that has cost. */

@@ -130,7 +130,10 @@ function contrastOf(plan: VaryPlan, id: PlottedId, points: readonly ShownPoint[]
     return value === null ? [] : { value, words: amountWords(id, value), line: nameOfLine(plan, point) };
   });
   if (own === undefined) return null;
-  const gap = other !== undefined && isBeyondChance(id, own.value, other.value) ? own.value - other.value : 0;
+  const gap =
+    other !== undefined && other.words !== own.words && isBeyondChance(id, own.value, other.value)
+      ? own.value - other.value
+      : 0;
   return {
     name: say.tradeOff.figures[id],
     own: own.words,

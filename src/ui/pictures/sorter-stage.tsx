@@ -92,7 +92,7 @@ function Labels({
   return (
     <>
       <Text parts="sorter:name" x={x} y={em} tone="ink" size={1.1} isBold>
-        {words.name}
+        {isNarrow ? words.name : words.title}
       </Text>
       {view.process !== null && !isNarrow && (
         <Text parts="sorter:name" x={x} y={2.35 * em}>

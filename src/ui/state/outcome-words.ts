@@ -25,5 +25,7 @@ export function badgeWait(outcome: Outcome): Wait | undefined {
 export function caveatTitle({ kind, cause, says }: Caveat): string {
   if (kind === 'not-judged') return say.header.notJudged;
   const damage = isOfDisaster(says) ? say.header.lostInDisaster : say.header.damage;
-  return cause === null ? damage : `${damage} · ${formatMoment(cause.at)} · ${tell(cause.says)}`;
+  return cause === null
+    ? damage
+    : `${damage} · ${say.header.causedAt(formatMoment(cause.at))} · ${tell(cause.says)}`;
 }

@@ -116,8 +116,9 @@ function Below({
     design !== null &&
     (design === 'partial-checkpoints' ||
       baselineOf(design, { ...scenario, commands: state.commands }) !== null);
-  // RawKV CDC has the usual verbs, whose cost has nothing to do with its baseline.
-  if (hasSides && (design !== 'rawkv-cdc' || experiment === null)) return <DesignTable state={state} />;
+  // RawKV CDC has the usual verbs, whose cost has nothing to do with its baseline. But a path's text speaks of the baseline.
+  if (hasSides && (design !== 'rawkv-cdc' || state.screen.kind === 'path' || experiment === null))
+    return <DesignTable state={state} />;
   return experiment === null ? (legend ?? <Legend />) : <Comparison experiment={experiment} {...props} />;
 }
 

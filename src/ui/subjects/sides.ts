@@ -28,6 +28,7 @@ export type SideId =
   | 'failures'
   | 'no-failures'
   | 'undo'
+  | 'undo-alone'
   | 'redo'
   | 'flashback'
   | 'unprepared'
@@ -53,13 +54,12 @@ export function sidesOf({ design, own, baseline }: Compared): Side[] {
     { ...own, isBaseline: false },
     ...(baseline === null ? [] : [{ ...baseline, isBaseline: true }]),
   ];
-  if (design !== 'partial-checkpoints')
-    return runs.map((run) => ({
-      ...run,
-      id: sideIdOf(design, run.scenario, run.frame.recovery?.way, run.isBaseline),
-      stream: null,
-      figures: run.summary.figures,
-    }));
+  if (design !== 'partial-checkpoints') {
+    const ids = runs.map((run) => sideIdOf(design, run.scenario, run.frame.recovery?.way, run.isBaseline));
+    // The baseline also lacks the run's redo log, which may have held the sink back. Only beside redo does that go without saying.
+    if (ids[1] === 'undo' && ids[0] !== 'redo' && hasRedoLog(own.scenario)) ids[1] = 'undo-alone';
+    return runs.map((run, i) => ({ ...run, id: ids[i] ?? null, stream: null, figures: run.summary.figures }));
+  }
   const sides = runs.flatMap((run) =>
     run.summary.streams.map((stream) => ({ ...run, stream, figures: stream.figures })),
   );

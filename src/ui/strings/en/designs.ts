@@ -19,6 +19,9 @@ const side = (short: string, inSentence = short) => ({ short, inSentence });
 const views = (count: number) => `${count === 0 ? 'no' : spelled(count)} ${count === 1 ? 'view' : 'views'}`;
 const many = (count: number) => (count === 0 ? 'none' : spelled(count));
 const sentence = (clauses: readonly string[]) => `${sentenceCase(clauses.join('; '))}.`;
+/** The second of two figures. Two that print alike are not set against each other. */
+const second = (print: (value: number) => string, own: number, other: number) =>
+  print(own) === print(other) ? 'the same' : print(other);
 const hold = (name: string) => (name.includes('checkpoints') ? 'hold' : 'holds');
 
 /** The five designs in a run: their charts, tables, effects and results. */
@@ -28,8 +31,9 @@ export const designs = {
       'with-cdc': side('with CDC'),
       'without-cdc': side('without'),
       failures: side('this run'),
-      'no-failures': side('none dies', 'no capture dies'),
+      'no-failures': side('no CDC fault'),
       undo: side('undo'),
+      'undo-alone': side('undo, no log', 'undo without the redo log'),
       redo: side('redo log', 'a redo log'),
       flashback: side('flashback'),
       unprepared: side('unprepared'),
@@ -103,16 +107,16 @@ export const designs = {
     },
     results: {
       overhead: (p99Us: number, withoutUs: number, isWithin: boolean) =>
-        `With CDC, the write p99 is ${brief(p99Us)}; without, ${brief(withoutUs)}. That ${isWithin ? 'meets' : 'misses'} the goal of under ${OVERHEAD_GOAL_PERCENT}\u00a0%. ` +
+        `With CDC, the write p99 is ${brief(p99Us)}; without, ${second(brief, p99Us, withoutUs)}. That ${isWithin ? 'meets' : 'misses'} the goal of under ${OVERHEAD_GOAL_PERCENT}\u00a0%. ` +
         'Waits for PD follow from the protocol, CPU costs are assumed, and a hybrid clock stands in for no timestamps. ' +
         'The real prototype’s p99 rose by 16.5\u00a0%, later by under 3\u00a0%.',
       failures: (count: number, without: number) =>
         `With CDC, ${grouped(count)} ${count === 1 ? 'write' : 'writes'} failed; without, ${without === 0 ? 'none' : grouped(without)}.`,
       waited: (us: number) => `Of the RTO, ${tenths(us)} was waiting for the command to recover.`,
       medianAtRisk: (us: number, otherUs: number) =>
-        `The loss depends on the moment: the median at risk was ${tenths(us)} against ${tenths(otherUs)}.`,
+        `The loss depends on the moment: the median at risk was ${tenths(us)} ${tenths(us) === tenths(otherUs) ? 'either way' : `against ${tenths(otherUs)}`}.`,
       lag: (worstUs: number, recoveredInUs: number | null, baselineUs: number) =>
-        `The lag reached ${tenths(worstUs)}${recoveredInUs === null ? '' : `, and was back to normal after ${tenths(recoveredInUs)}`}; if no capture fails, it reaches ${tenths(baselineUs)}.`,
+        `The lag reached ${tenths(worstUs)}${recoveredInUs === null ? '' : `, and was back to normal after ${tenths(recoveredInUs)}`}; with no CDC fault, it reaches ${second(tenths, worstUs, baselineUs)}.`,
       recovered: (own: Recovered, other: Recovered | null) =>
         sentence([
           `${own.name} lost the last ${tenths(own.rpoUs)} (RPO), and service was back after ${tenths(own.rtoUs)} (RTO)`,
@@ -123,9 +127,9 @@ export const designs = {
       unrecovered: (losses: readonly { readonly name: string; readonly us: number }[]) =>
         `Nothing was recovered; ${losses.map(({ name, us }, i) => `${name} ${i === 0 ? 'would lose the last ' : ''}${tenths(us)}`).join(', and ')}.`,
       traffic: (agents: number, leader: number, savedPercent: number) =>
-        `With agents, ${bytes(agents)} cross zones for each write; from the leader alone, ${bytes(leader)}${savedPercent > 0 ? `. That saves ${savedPercent}\u00a0%` : ''}.`,
+        `With agents, ${bytes(agents)} cross zones for each write; from the leader alone, ${second(bytes, agents, leader)}${savedPercent > 0 ? `. That saves ${savedPercent}\u00a0%` : ''}.`,
       ages: (ages: readonly { readonly name: string; readonly us: number }[], isOfOthers: boolean) =>
-        `${isOfOthers ? 'The other views' : 'Views'} grew up to ${ages.map(({ name, us }, i) => `${tenths(us)}${i === 0 ? ' old' : ''} with ${name}`).join(ages.length > 2 ? ', ' : ', and ')}.`,
+        `${isOfOthers ? 'The other views' : 'Views'} grew up to ${ages.map(({ name, us }, i) => `${i === 0 ? `${tenths(us)} old` : second(tenths, ages[i - 1]?.us ?? 0, us)} with ${name}`).join(ages.length > 2 ? ', ' : ', and ')}.`,
     },
   },
 } as const;

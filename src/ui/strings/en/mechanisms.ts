@@ -31,10 +31,11 @@ export const mechanisms = {
   sorter: {
     name: 'Sorter',
     open: 'Show its sorter',
+    title: 'A span’s sorter',
     inside: (capture: string) => `in ${capture}`,
     nobody: 'no running capture has this span',
     described: (depth: number, watermark: string) =>
-      `The sorter holds ${rows(depth)}. Its watermark is at ${watermark}.`,
+      `This span’s sorter holds ${rows(depth)}. Its watermark is at ${watermark}.`,
     wait: (count: number): string => (count === 1 ? 'row waits' : 'rows wait'),
     rows,
     newer: (count: number) => `+ ${grouped(count)} newer`,

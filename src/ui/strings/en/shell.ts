@@ -32,6 +32,7 @@ export const shell = {
     newScenario: 'New scenario',
     editScenario: 'Edit this scenario',
     damage: 'Data damaged',
+    causedAt: (moment: string) => `at ${moment}`,
     lostInDisaster: 'Data lost in the disaster',
     notJudged: 'Not fully judged',
     alerts: (count: number) => `${count} ${count === 1 ? 'alert' : 'alerts'}`,

@@ -148,11 +148,11 @@ export const story = {
     },
     effects: {
       waited: (count: number, slowestUs: number, without: number) =>
-        `${Some(count, 'write')} waited${without === 0 ? '' : ` instead of ${number(without)}`}, ${count === 1 ? 'for' : 'the slowest'} ${brief(slowestUs)}.`,
+        `${Some(count, 'write')} waited${without === 0 || without === count ? '' : ` instead of ${number(without)}`}, ${count === 1 ? 'for' : 'the slowest'} ${brief(slowestUs)}.`,
       lagReached: (us: number) => `The lag reached ${tenths(us)}.`,
       stillWaiting: (count: number) => `${sentenceCase(number(count))} had no answer yet.`,
       failed: (count: number, without: number) =>
-        `${Some(count, 'write')} failed or timed out${without === 0 ? '' : `, not ${number(without)}`}.`,
+        `${Some(count, 'write')} failed or timed out${without === 0 || without === count ? '' : `, not ${number(without)}`}.`,
       triedAgain: (count: number) => `${Some(count, 'write')} tried again.`,
       noneLost: 'No write was lost.',
       lost: (count: number) => `${Some(count, 'acknowledged change')} ${count === 1 ? 'is' : 'are'} lost.`,
@@ -166,10 +166,7 @@ export const story = {
         `Writes took ${brief(us)} on average, not ${brief(withoutUs)}.`,
       redirected: (count: number) =>
         `${sentenceCase(number(count))} ${count === 1 ? 'was' : 'were'} redirected.`,
-      chance: (us: number, withoutUs: number) =>
-        tenths(us) === tenths(withoutUs)
-          ? `It made no difference beyond chance: writes waited about ${brief(us)} either way.`
-          : `It made no difference beyond chance: writes waited ${brief(us)} with it and ${brief(withoutUs)} without.`,
+      slowSince: 'Later writes were slow too.',
       endedTooSoon: 'The run ended too soon to tell the whole cost.',
       unsettled: 'The run did not settle in time to measure the cost.',
       onlyChance: 'It made no difference beyond chance to writes or lag.',
@@ -181,7 +178,7 @@ export const story = {
         return target === null ? sentenceCase(fell) : fell;
       },
       caughtUp: (us: number, withoutUs: number) =>
-        `The lag came down to ${tenths(us)}; otherwise it would have been ${tenths(withoutUs)}.`,
+        `The lag came down to ${tenths(us)}${tenths(us) === tenths(withoutUs) ? '' : `; otherwise it would have been ${tenths(withoutUs)}`}.`,
       aged: (count: number, view: string, us: number, withoutUs: number) =>
         `${Some(count, 'view')} fell behind: ${view} grew ${tenths(us)} old, not ${tenths(withoutUs)}.`,
       retried: (count: number, us: number, withoutUs: number) =>

@@ -11,6 +11,9 @@ export interface Contrast {
   readonly sign: number;
 }
 
+const against = ({ own, other }: Contrast) =>
+  own === other ? `${own} either way` : `${own} against ${other}`;
+
 const dial = (
   setting: string,
   opening: (value: string) => string,
@@ -120,9 +123,7 @@ export const tradeOff = {
         (value) => `With PD ${value} away`,
         (opening, write, lag) =>
           `${opening}, a write takes ${write.sign === 0 ? `about ${write.own} with or without cached timestamps` : `${write.own} with cached timestamps and ${write.other} without`}. ` +
-          (lag.sign > 0
-            ? `The price is lag: ${lag.own}, not ${lag.other}.`
-            : `The lag is ${lag.own} against ${lag.other}.`),
+          (lag.sign > 0 ? `The price is lag: ${lag.own}, not ${lag.other}.` : `The lag is ${against(lag)}.`),
       ),
       'capture-joins': dial(
         'a capture’s lease',
@@ -134,13 +135,13 @@ export const tradeOff = {
         'syncpoint interval',
         (value) => `With a syncpoint every ${value}`,
         (opening, risk, lag) =>
-          `${opening}, undo risks ${risk.own} of data and a redo log ${risk.other}. ${lag.sign < 0 ? `In return it lags ${lag.own}, not ${lag.other}` : `Nor does it clearly lag less: ${lag.own} against ${lag.other}`}.`,
+          `${opening}, undo risks ${risk.own} of data and a redo log ${risk.other === risk.own ? 'the same' : risk.other}. ${lag.sign < 0 ? `In return it lags ${lag.own}, not ${lag.other}` : `Nor does it clearly lag less: ${against(lag)}`}.`,
       ),
       'ckpt-global-vs-partial': dial(
         'time per row',
         (value) => `When one view takes ${value} a row`,
         (opening, age, log) =>
-          `${opening}, partial checkpoints ${age.sign < 0 ? `keep the others within ${age.own}, not ${age.other}` : `gain nothing: ${age.own} against ${age.other}`}. The price is ${log.own} of log.`,
+          `${opening}, partial checkpoints ${age.sign < 0 ? `keep the others within ${age.own}, not ${age.other}` : `gain nothing: ${against(age)}`}. The price is ${log.own} of log.`,
       ),
       'fr-vs-leader': dial(
         'replicas per zone',

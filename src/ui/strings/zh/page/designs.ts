@@ -4,6 +4,8 @@ import { brief, bytes, count as grouped, tenths } from '../../format.ts';
 import type { Said } from '../../said.ts';
 
 const side = (short: string, inSentence = short) => ({ short, inSentence });
+const second = (print: (value: number) => string, own: number, other: number) =>
+  print(own) === print(other) ? '也一样' : `为 ${print(other)}`;
 const sentence = (clauses: readonly string[]) => `${clauses.join('；')}。`;
 
 export const designs: Said<typeof english> = {
@@ -12,8 +14,9 @@ export const designs: Said<typeof english> = {
       'with-cdc': side('有 CDC'),
       'without-cdc': side('无 CDC'),
       failures: side('本次运行'),
-      'no-failures': side('无故障', '没有 capture 宕机'),
+      'no-failures': side('无 CDC 故障'),
       undo: side('undo'),
+      'undo-alone': side('仅 undo', 'undo（无 redo log）'),
       redo: side('redo log'),
       flashback: side('闪回'),
       unprepared: side('无准备'),
@@ -76,15 +79,15 @@ export const designs: Said<typeof english> = {
     },
     results: {
       overhead: (p99Us, withoutUs, isWithin) =>
-        `开启 CDC 时写入 p99 为 ${brief(p99Us)}，关闭时为 ${brief(withoutUs)}，${isWithin ? '达到' : '未达到'}开销低于 ${OVERHEAD_GOAL_PERCENT} % 的目标。` +
+        `开启 CDC 时写入 p99 为 ${brief(p99Us)}，关闭时${second(brief, p99Us, withoutUs)}，${isWithin ? '达到' : '未达到'}开销低于 ${OVERHEAD_GOAL_PERCENT} % 的目标。` +
         '等待 PD 的耗时由协议决定，CPU 开销是假设值，对照组用混合时钟代替无时间戳的写入。真实原型的 p99 上升了 16.5 %，后来降到 3 % 以内。',
       failures: (count, without) =>
         `开启 CDC 时有 ${grouped(count)} 次写入失败，关闭时为 ${grouped(without)} 次。`,
       waited: (us) => `RTO 中有 ${tenths(us)} 在等待恢复命令。`,
       medianAtRisk: (us, otherUs) =>
-        `损失取决于灾难发生的时刻：可能丢失的数据中位数分别为 ${tenths(us)} 和 ${tenths(otherUs)}。`,
+        `损失取决于灾难发生的时刻：可能丢失的数据中位数${tenths(us) === tenths(otherUs) ? '均为' : `分别为 ${tenths(us)} 和`} ${tenths(otherUs)}。`,
       lag: (worstUs, recoveredInUs, baselineUs) =>
-        `同步延迟达到 ${tenths(worstUs)}${recoveredInUs === null ? '' : `，${tenths(recoveredInUs)} 后恢复`}；如果没有 capture 故障，最多 ${tenths(baselineUs)}。`,
+        `同步延迟达到 ${tenths(worstUs)}${recoveredInUs === null ? '' : `，${tenths(recoveredInUs)} 后恢复`}；无 CDC 故障时${second(tenths, worstUs, baselineUs)}。`,
       recovered: (own, other) =>
         sentence([
           `${own.name} 丢失了最后 ${tenths(own.rpoUs)} 的数据（RPO），服务在 ${tenths(own.rtoUs)} 后恢复（RTO）`,
@@ -95,9 +98,9 @@ export const designs: Said<typeof english> = {
       unrecovered: (losses) =>
         `没有完成恢复；${losses.map(({ name, us }) => `用 ${name} 会丢失最后 ${tenths(us)} 的数据`).join('，')}。`,
       traffic: (agents, leader, savedPercent) =>
-        `经 agent 转发时，每次写入的跨可用区流量为 ${bytes(agents)}，全由 leader 发送时为 ${bytes(leader)}${savedPercent > 0 ? `，节省了 ${savedPercent} %` : ''}。`,
+        `经 agent 转发时，每次写入的跨可用区流量为 ${bytes(agents)}，全由 leader 发送时${second(bytes, agents, leader)}${savedPercent > 0 ? `，节省了 ${savedPercent} %` : ''}。`,
       ages: (ages, isOfOthers) =>
-        `${isOfOthers ? '其余视图' : '视图'}的最大延迟：${ages.map(({ name, us }) => `${name} 为 ${tenths(us)}`).join('，')}。`,
+        `${isOfOthers ? '其余视图' : '视图'}的最大延迟：${ages.map(({ name, us }, i) => `${name} ${second(tenths, ages[i - 1]?.us ?? NaN, us)}`).join('，')}。`,
     },
   },
 };

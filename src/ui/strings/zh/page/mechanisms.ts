@@ -32,9 +32,10 @@ export const mechanisms: Said<typeof english> = {
   sorter: {
     name: 'Sorter',
     open: '查看 sorter',
+    title: '该 span 的 sorter',
     inside: (capture) => `位于 ${capture}`,
     nobody: '没有运行中的 capture 负责这个 span',
-    described: (depth, watermark) => `sorter 中有 ${rows(depth)}，水位在 ${watermark}。`,
+    described: (depth, watermark) => `该 span 的 sorter 中有 ${rows(depth)}，水位在 ${watermark}。`,
     wait: () => '行在等待',
     rows,
     newer: (count) => `另有 ${grouped(count)} 个`,

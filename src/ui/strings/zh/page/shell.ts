@@ -34,6 +34,7 @@ export const shell: Said<typeof english> = {
     newScenario: '新建场景',
     editScenario: '编辑这个场景',
     damage: '数据受损',
+    causedAt: (moment) => `发生于 ${moment}`,
     lostInDisaster: '灾难中丢失了数据',
     notJudged: '未能全部检查',
     alerts: (count) => `${count} 个告警`,

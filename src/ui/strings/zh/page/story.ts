@@ -127,11 +127,11 @@ export const story: Said<typeof english> = {
     },
     effects: {
       waited: (count, slowestUs, without) =>
-        `${count} 个写入被阻塞${without === 0 ? '' : `（原本为 ${without} 个）`}，最长 ${brief(slowestUs)}。`,
+        `${count} 个写入被阻塞${without === 0 || without === count ? '' : `（原本为 ${without} 个）`}，最长 ${brief(slowestUs)}。`,
       lagReached: (us) => `同步延迟达到 ${tenths(us)}。`,
       stillWaiting: (count) => `其中 ${count} 个当时仍未返回。`,
       failed: (count, without) =>
-        `${count} 个写入失败或超时${without === 0 ? '' : `（原本为 ${without} 个）`}。`,
+        `${count} 个写入失败或超时${without === 0 || without === count ? '' : `（原本为 ${without} 个）`}。`,
       triedAgain: (count) => `${count} 个写入发生重试。`,
       noneLost: '没有写入丢失。',
       lost: (count) => `丢失了 ${count} 个已确认的变更。`,
@@ -141,15 +141,15 @@ export const story: Said<typeof english> = {
         `服务中断了 ${brief(us)}${withoutUs === 0 ? '' : `，原本为 ${brief(withoutUs)}`}。`,
       averaged: (us, withoutUs) => `写入平均用时 ${brief(us)}，原本为 ${brief(withoutUs)}。`,
       redirected: (count) => `有 ${count} 个被重定向。`,
-      chance: (us, withoutUs) =>
-        `差异在随机波动范围内：写入等待了 ${brief(us)}，原本为 ${brief(withoutUs)}。`,
+      slowSince: '此后的写入也很慢。',
       endedTooSoon: '运行结束得太早，无法测出全部影响。',
       unsettled: '运行未能及时稳定，无法测出影响。',
       onlyChance: '对写入和同步延迟的影响在随机波动范围内。',
       relieved: (without) => `写入已恢复，否则有 ${without} 个会继续等待。`,
       lagged: (target, us, isUnnoticed, isGrowing) =>
         `${isUnnoticed ? '写入不受影响，但' : ''}${target === null ? '下游集群' : ` ${target} `}落后了 ${tenths(us)}${isGrowing ? '，而且还在增加' : ''}。`,
-      caughtUp: (us, withoutUs) => `同步延迟降到 ${tenths(us)}；否则会是 ${tenths(withoutUs)}。`,
+      caughtUp: (us, withoutUs) =>
+        `同步延迟降到 ${tenths(us)}${tenths(us) === tenths(withoutUs) ? '' : `；否则会是 ${tenths(withoutUs)}`}。`,
       aged: (count, view, us, withoutUs) =>
         `${count} 个视图出现延迟：${view} 落后 ${tenths(us)}，原本为 ${tenths(withoutUs)}。`,
       retried: (count, us, withoutUs) =>

@@ -1,0 +1,156 @@
+import { afterEach, expect, test } from 'vitest';
+import { must } from '../../src/base/assert.ts';
+import { click } from '../../src/engine/free-play.ts';
+import { changed } from '../../src/engine/outcome/testing.ts';
+import { storyOf } from '../../src/engine/testing.ts';
+import { US_PER_S } from '../../src/model/time.ts';
+import { otherRecovery } from '../../src/scenario/document/baselines.ts';
+import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
+import { baselineOf } from '../../src/scenario/library/design-of.ts';
+import { stepRun } from '../../src/scenario/library/path-runs.ts';
+import { clickRows } from '../../src/ui/narration/click-table.ts';
+import { columnsOf, nameOfSide, rowsOf } from '../../src/ui/narration/design-table.ts';
+import { toldOf } from '../../src/ui/narration/testing.ts';
+import { caveatTitle } from '../../src/ui/state/outcome-words.ts';
+import { say, speak } from '../../src/ui/strings/index.ts';
+import { engineOf, measured, verbClicks } from './moment.ts';
+import { recordsOf } from './recount.ts';
+import { wrongCells } from './rows.ts';
+
+/** Clicks after which a step or a label once said more than had been measured. */
+
+const FIRST = storyOf('a-store-dies');
+
+function runOf(story: ScenarioDoc, seconds: number, ...clicks: string[]) {
+  const engine = engineOf(story);
+  for (const { at, ...action } of changed({ ...story, commands: [] }, clicks).commands) {
+    engine.advance(at, Infinity, true);
+    click(engine, action, { keeps: 'repairs', continues: 'always' });
+  }
+  engine.advance(Math.round(seconds * US_PER_S), Infinity, true);
+  return engine;
+}
+
+/** Those that lie ahead are in brackets. */
+function stepsOf(story: ScenarioDoc, seconds: number, ...clicks: string[]): string {
+  const engine = runOf(story, seconds, ...clicks);
+  return toldOf(engine, story)
+    .steps.map(({ words, at }) => ((at ?? Infinity) <= engine.at ? words : `(${words})`))
+    .join(', ');
+}
+
+afterEach(() => speak('en'));
+
+test('a click does not borrow the steps of an earlier one', () => {
+  expect(stepsOf(FIRST, 3.36, '1.61s kill process=store-3', '2.73s restart process=store-3')).toBe('');
+  expect(stepsOf(FIRST, 6, '2.75s kill process=capture-b', '4.46s pause process=pd-3')).toBe(
+    'pd-3 is paused',
+  );
+  expect(stepsOf(FIRST, 3.2, '2s killAz az=az-1', '2.64s pause process=store-3')).toBe('store 3 is paused');
+});
+
+test('the last of several clicks keeps its own steps', () => {
+  expect(stepsOf(FIRST, 4.5, '1.5s pause process=pd-3', '2s kill process=capture-b')).toMatch(
+    /^capture B dies, its lease runs out, capture A scans/,
+  );
+  expect(stepsOf(FIRST, 3.6, '1.5s kill process=capture-b', '2s kill process=store-3')).toMatch(
+    /^store 3 dies, store \d times out/,
+  );
+});
+
+test('in a split vote a follower has already timed out', () => {
+  expect(stepsOf(storyOf('rts-before-init'), 12.592513, '11702513us killAz az=az-1')).toMatch(
+    /store \d times out, /,
+  );
+});
+
+test('nothing is promised without etcd, or of a stopped view', () => {
+  expect(
+    stepsOf(
+      storyOf('capture-joins'),
+      3.7,
+      '2s killAz az=az-1',
+      '2.3s restart process=pd-1',
+      '3.2s addCapture az=az-1',
+    ),
+  ).toBe('');
+  expect(
+    stepsOf(storyOf('ckpt-retention'), 11.34, '10.69s slowView view=audit.total rowUs=200ms'),
+  ).not.toContain('(');
+});
+
+test('a shift is told as all pairs measured it', () => {
+  const engine = runOf(FIRST, 7, '3.93s transferLeader region=4 store=2');
+  expect(toldOf(engine, FIRST).plain).toMatch(/now take 0\.[345] ms longer/);
+});
+
+test('the mean is of all writes up to the playhead', () => {
+  const engine = runOf(FIRST, 5, '2s transferLeader region=4 store=3');
+  const { experiment, stepsFrom: from } = toldOf(engine, FIRST, 0, Infinity);
+  const { name, cells } = must(clickRows(must(experiment, 'an experiment'), null)[0], 'a row');
+  expect(name).toBe('Mean write');
+  const { doc, at: to } = engine;
+  expect(
+    wrongCells([[name, cells[0]]], { doc, records: recordsOf(doc, to), from, to, waitsUs: Infinity }),
+  ).toEqual([]);
+});
+
+test('slowness that outlasts the experiment is told', () => {
+  const engine = runOf(
+    FIRST,
+    11.28,
+    '2.34s pause process=store-3',
+    '3.63s fault id=f fault=slow-disk process=store-2 io=all',
+  );
+  expect(toldOf(engine, FIRST, 0, Infinity).plain).toContain('Later writes were slow too.');
+});
+
+test('views that were already down count as restarted', () => {
+  const design = 'partial-checkpoints';
+  const engine = runOf(must(stepRun({ design, step: 4 }), 'a step'), 6.65);
+  for (const action of must(
+    verbClicks(engine).find(([first]) => first?.do === 'kill'),
+    'Kill node',
+  ))
+    click(engine, action, { keeps: 'repairs', continues: 'always' });
+  const other = baselineOf(design, engine.doc);
+  const measure = (doc: ScenarioDoc) => measured(doc, engine.at, 7_570_000);
+  const [row] = rowsOf(
+    design,
+    columnsOf({ design, own: measure(engine.doc), baseline: other && measure(other) }),
+  );
+  expect(row).toEqual({ name: 'Views restarted', cells: ['3 of 3', '3 of 3'] });
+});
+
+test('a disaster’s moment does not read as its loss, and a baseline says that it lacks the redo log', () => {
+  const { doc, at } = runOf(storyOf('dr-store-outage'), 6.5, '5.78s disaster', '6.12s recover way=flashback');
+  const [own, baseline] = [measured(doc, 0, at), measured(must(otherRecovery(doc), 'a baseline'), 0, at)];
+  expect(columnsOf({ design: 'undo', own, baseline }).map((side) => nameOfSide(side, 'short'))).toEqual([
+    'flashback',
+    'undo, no log',
+  ]);
+  expect(own.frame.caveats.map(caveatTitle).join()).toMatch(/· at 5\.780\ss/);
+});
+
+test.each(['en', 'zh'] as const)(
+  'figures that print alike are not set against each other: %s',
+  async (language) => {
+    await speak(language);
+    const [{ effects }, { results }] = [say.story, say.designs];
+    const [a, b] = [77_010_000, 77_020_000];
+    for (const words of [
+      effects.waited(77, 1_000, 77),
+      effects.failed(77, 77),
+      effects.caughtUp(a, b),
+      results.overhead(a, b, true),
+      results.lag(a, null, b),
+      results.medianAtRisk(a, b),
+      results.traffic(a, b, 0),
+      results.ages(
+        [a, b].map((us) => ({ name: '', us })),
+        false,
+      ),
+    ])
+      expect(words.match(/77/g), words).toHaveLength(1);
+  },
+);

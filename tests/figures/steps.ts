@@ -1,0 +1,101 @@
+import type { EngineCore } from '../../src/engine/core.ts';
+import type { TraceEvent, TraceKind, TraceRecord } from '../../src/model/trace.ts';
+import type { Step } from '../../src/ui/narration/evidence.ts';
+
+/** Judges the steps under the sentence. A promised one needs a rule or an exemption. */
+
+/** Whether an event is the step. `named` is the number in its words, if they have one. */
+type Rule = (event: TraceEvent, named: string | undefined) => boolean;
+
+const is =
+  (...kinds: TraceKind[]): Rule =>
+  ({ kind }) =>
+    kinds.includes(kind);
+const becomes =
+  (...roles: string[]): Rule =>
+  (event, store) =>
+    event.kind === 'raft.role-changed' &&
+    roles.includes(event.role) &&
+    event.store === Number(store ?? event.store);
+const updates =
+  (reason: string): Rule =>
+  (event, store) =>
+    event.kind === 'region.updated' &&
+    event.reason === reason &&
+    event.store === Number(store ?? event.store);
+
+const RULES: readonly (readonly [RegExp, Rule])[] = [
+  [/^(?:a follower|store (\d+)) times out$/, becomes('pre-candidate', 'candidate')],
+  [/^it asks for votes$/, becomes('candidate')],
+  [/^(?:it leads|the new Region elects|Region \d+ elects store (\d+))$/, becomes('leader')],
+  [/^the writes go on$/, is('client.acked', 'txn.committed', 'txn.aborted')],
+  [/^it (takes writes|takes fresh timestamps|advances its clock)$/, is('ts.synced', 'ts.led')],
+  [/^“campaign now”$/, is('raft.transfer-started')],
+  [/^proposed$/, is('region.split-proposed')],
+  [/^cut(?: on store (\d+))?$/, updates('split-new')],
+  [/^Region \d+ is frozen$/, updates('prepare-merge')],
+  [/^ranges joined$/, is('region.merge-committed')],
+  [/^captures follow it$| scans? .* rows?$/, is('cdc.initialized')],
+  [/^its lease runs out$/, is('etcd.lease-expired', 'capture.gone')],
+  [/ spans? runs? again$/, (event) => event.kind === 'span.state-changed' && event.to === 'Replicating'],
+  [/^it registers$/, is('capture.registered')],
+  [/ leads PD$/, is('pd.elected')],
+  [/ is the owner$/, is('owner.elected')],
+  [/ views? restarts?$/, is('stream.restarting')],
+  [/^running again$/, is('stream.running')],
+  [/^it commits$/, is('stream.committed')],
+  [/^barriers queue in front of it$/, is('stream.injected')],
+  [/^downstream is consistent$/, is('recovery.ended')],
+  [
+    /^(answered|start ts from PD|locked|committed|rolled back)$/,
+    is('client.acked', 'client.answered', 'stream.answered'),
+  ],
+  [/^copied$/, is('sink.wrote')],
+  [/^under the checkpoint$/, is('changefeed.checkpoint')],
+];
+
+const EXEMPTIONS: readonly (readonly [RegExp, reason: string])[] = [
+  [/^caught up$/, 'It compares the lags of two runs, so no record of either marks it.'],
+  [
+    /^(stamped|stamped again|on .*disks?|under the tide)$/,
+    'They lie before “answered” and “copied”, which have rules.',
+  ],
+];
+
+/** The page cannot foresee that PD gives an operator up, or what the script does next. Either releases it from its promises. */
+const releases = is('pd.operator-cancelled', 'command.applied');
+
+function ruleOf({ words }: Step): ((event: TraceEvent) => boolean) | undefined {
+  const found = RULES.find(([pattern]) => pattern.test(words));
+  const named = found?.[0].exec(words)?.[1];
+  return found && ((event) => found[1](event, named));
+}
+
+/** A finished step with a rule has its record at its very moment. */
+export function wrongSteps(steps: readonly Step[], records: readonly TraceRecord[], now: number): string[] {
+  return steps.flatMap((step) => {
+    const rule = ruleOf(step);
+    if (rule === undefined || step.at === null || step.at > now) return [];
+    return records.some(({ at, event }) => at === step.at && rule(event))
+      ? []
+      : `not in the trace at ${step.at}: ${step.words}`;
+  });
+}
+
+/** Plays on without a click. */
+export function brokenPromises(engine: EngineCore, steps: readonly Step[]): string[] {
+  let open = steps.filter(
+    ({ at, words, isObstacle }) =>
+      at === null && isObstacle !== true && !EXEMPTIONS.some(([pattern]) => pattern.test(words)),
+  );
+  const unknown = open.filter((step) => ruleOf(step) === undefined);
+  if (unknown.length > 0)
+    return unknown.map(({ words }) => `the step “${words}” has neither a rule nor an exemption`);
+  const { at: from, doc } = engine;
+  const electionUs = doc.config.raft.electionTicks * doc.config.raft.tickUs;
+  engine.onRecord = ({ event }) => {
+    open = releases(event, undefined) ? [] : open.filter((step) => ruleOf(step)?.(event) === false);
+  };
+  for (let i = 1; i <= 100 && open.length > 0; i++) engine.advance(from + (i * electionUs) / 5);
+  return open.map(({ words }) => `never came: ${words}`);
+}
