@@ -168,6 +168,8 @@ export interface PeerRow {
   readonly lead: PeerId;
   readonly commit: number;
   readonly applied: number;
+  /** It has committed entries to apply, and has applied none for 100 ms. */
+  readonly isApplyLate?: true;
   readonly last: number;
   readonly persisted: number;
   /** Share of the election timeout still left, 0 … 1; 1 for a leader. At 0 the peer campaigns. */

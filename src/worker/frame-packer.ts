@@ -65,9 +65,13 @@ function peersPacket(before: readonly PeerRow[] | undefined, rows: readonly Peer
   const extras = new Map<number, Partial<PeerRow>>();
   changed.forEach((row, index) => {
     writePeer(row, fresh, index * PEER_COLUMNS);
-    const { own, maxTs, maxTsFrom = 'log' } = row;
-    if ((own ?? maxTs) !== undefined)
-      extras.set(index, { ...(own && { own }), ...(maxTs !== undefined && { maxTs, maxTsFrom }) });
+    const { own, isApplyLate, maxTs, maxTsFrom = 'log' } = row;
+    if ((own ?? isApplyLate ?? maxTs) !== undefined)
+      extras.set(index, {
+        ...(own && { own }),
+        ...(isApplyLate && { isApplyLate }),
+        ...(maxTs !== undefined && { maxTs, maxTsFrom }),
+      });
   });
   return { from: from ?? new Int32Array(0), fresh, extras };
 }

@@ -91,7 +91,7 @@ export interface PeersPacket {
   readonly from: Int32Array;
   readonly fresh: Float64Array;
   /** Of the few changed rows that have one, by their place among the changed. */
-  readonly extras: ReadonlyMap<number, Pick<PeerRow, 'own' | 'maxTs' | 'maxTsFrom'>>;
+  readonly extras: ReadonlyMap<number, Pick<PeerRow, 'own' | 'isApplyLate' | 'maxTs' | 'maxTsFrom'>>;
 }
 
 /** Null: those that were sent last. */

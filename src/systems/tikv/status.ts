@@ -6,6 +6,7 @@ import { isVoter } from '../../model/region.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import type { Ts } from '../../model/ts.ts';
 import { maxTs, physicalMs, TS_ZERO } from '../../model/ts.ts';
+import { LONG_WAIT_US } from '../../model/waits.ts';
 import type { Held } from '../../model/words/held.ts';
 import type { Status } from '../../raft/index.ts';
 import { blame } from './cdc/blame.ts';
@@ -126,6 +127,8 @@ function peerStatus(s: Store, peer: Peer, nowUs: number): PeerRow {
   const campaigning = raft.role === 'candidate' || raft.role === 'pre-candidate';
   const votes = campaigning ? raft.status().votes : [];
   const timeout = raft.randomizedElectionTimeout;
+  const isApplyLate =
+    peer.initialized && peer.committed > peer.appliedIndex && nowUs - peer.applyDueUs >= LONG_WAIT_US;
   return {
     region: peer.region.id,
     store: s.storeId,
@@ -144,6 +147,7 @@ function peerStatus(s: Store, peer: Peer, nowUs: number): PeerRow {
     votesRejected: votes.filter((vote) => !vote.granted).length,
     votesNeeded: campaigning ? peer.region.peers.filter(isVoter).length : 0,
     note: noteOf(s, peer, nowUs),
+    ...(isApplyLate && { isApplyLate }),
     ...(s.timestamps.clock !== null && { maxTs: peer.maxTs, maxTsFrom: peer.maxTsFrom }),
   };
 }

@@ -2,7 +2,7 @@ import { short } from '../base/short.ts';
 import { textWidth } from '../base/text-width.ts';
 import type { Font } from '../base/text-width.ts';
 import { say } from '../strings/index.ts';
-import type { LogPicture, LogRow, Slot } from '../subjects/log.ts';
+import { isUnapplied, type LogPicture, type LogRow, type Slot } from '../subjects/log.ts';
 import type { Entry, Write } from '../subjects/replicas.ts';
 import './log.css';
 
@@ -11,9 +11,22 @@ const SLOT_PX = 58;
 /** Lower than this, an entry has one line. */
 const TWO_LINES_PX = 34;
 
+/** How many slots wide an entry is: a name such as CommitMerge is longer than a write. */
+export function slotsOf({ rows }: LogPicture, index: number): number {
+  return rows.some(({ slots }) => slots.some(({ entry }) => entry?.index === index && entry.change))
+    ? 1.7
+    : 1;
+}
+
+export function slotsIn(log: LogPicture, indexes: readonly number[]): number {
+  return indexes.reduce((sum, index) => sum + slotsOf(log, index), 0);
+}
+
 /** The indexes that a log of this width has room for, in order. */
-export function indexesIn({ indexes }: LogPicture, width: number, slotPx = SLOT_PX): number[] {
-  return indexes.slice(0, Math.max(2, Math.floor(width / slotPx))).toSorted((a, b) => a - b);
+export function indexesIn(log: LogPicture, width: number, slotPx = SLOT_PX): number[] {
+  return log.indexes
+    .filter((_, i) => i < 2 || slotsIn(log, log.indexes.slice(0, i + 1)) <= width / slotPx)
+    .toSorted((a, b) => a - b);
 }
 
 /** `a=1`. A workload's long key is known by its first letters. */
@@ -36,19 +49,28 @@ export function LogEntries({ log, row, indexes, w, h }: EntriesProps) {
   const committed = Math.max(...log.rows.map(({ commit }) => commit));
   const slots = indexes.flatMap((index) => row.slots.filter((slot) => slot.index === index));
   const lastCommitted = indexes.findLast((index) => index <= row.commit);
-  const room = { w: w / Math.max(1, indexes.length) - 10, h };
+  const slotW = w / Math.max(1, slotsIn(log, indexes));
   return (
     <ol className="log-entries" aria-label={say.causes.log.of(log.region, row.store)} data-store={row.store}>
       {slots.map((slot, i) => {
         const state = stateOf(slot, row, committed);
+        const width = slotW * slotsOf(log, slot.index);
         return (
           <li
             key={slot.index}
+            style={{ flexBasis: width }}
             data-commit={slot.index === lastCommitted || undefined}
             data-folded={(state !== null && slot.index > (indexes[i - 1] ?? Infinity) + 1) || undefined}
           >
             {state !== null && (
-              <EntryBox slot={slot} state={state} isCommitted={slot.index <= row.commit} {...room} />
+              <EntryBox
+                slot={slot}
+                state={state}
+                isCommitted={slot.index <= row.commit}
+                waits={slot.entry !== null && isUnapplied(row, slot.index)}
+                w={width - 10}
+                h={h}
+              />
             )}
           </li>
         );
@@ -69,11 +91,13 @@ interface BoxProps {
   readonly slot: Slot;
   readonly state: State;
   readonly isCommitted: boolean;
+  /** It waits to be applied. */
+  readonly waits: boolean;
   readonly w: number;
   readonly h: number;
 }
 
-function EntryBox({ slot: { index, entry, lost }, state, isCommitted, w, h }: BoxProps) {
+function EntryBox({ slot: { index, entry, lost }, state, isCommitted, waits, w, h }: BoxProps) {
   const words = say.causes.log;
   const shown = entry ?? lost;
   const overwritten = entry === null || lost === null ? undefined : namesOf(lost)[0];
@@ -82,11 +106,12 @@ function EntryBox({ slot: { index, entry, lost }, state, isCommitted, w, h }: Bo
     choices.find((each) => typeof each === 'string' && textWidth(each, font) + 2 <= w);
   const write = shown?.write;
   const below = state === 'memory' || state === 'lost' ? words.states[state] : null;
-  const spoken = words.entry(index, names[0] ?? '', words.states[state], isCommitted);
+  const spoken = words.entry(index, names[0] ?? '', words.states[state], isCommitted, waits);
   return (
     <span
       className="log-entry"
-      data-parts={`entry:${write ? write.value : state}`}
+      data-parts={`entry:${partOf(shown) ?? state}`}
+      {...marksOf(shown, waits)}
       data-state={state}
       data-term={shown === null ? undefined : shown.term % 4}
     >
@@ -112,20 +137,34 @@ function EntryBox({ slot: { index, entry, lost }, state, isCommitted, w, h }: Bo
   );
 }
 
+function partOf(entry: Entry | null): string | undefined {
+  return entry?.write ? String(entry.write.value) : entry?.change;
+}
+
+function marksOf(entry: Entry | null, waits: boolean) {
+  return { 'data-change': entry?.change, 'data-unapplied': waits || undefined };
+}
+
 /** From the longest to the shortest. */
-function namesOf({ write, beginsTerm, term }: Entry): string[] {
+function namesOf({ write, change, beginsTerm, term }: Entry): readonly string[] {
   const words = say.causes.log;
   if (write !== null) return [writeWords(write), write.value === null ? '∅' : short(write.value)];
+  if (change !== undefined) return words.changes[change];
   return beginsTerm ? [words.termBegins(term), words.term(term), `t${term}`] : [words.admin, '·'];
 }
 
-/** What hollow, filled and the line mean. */
-export function LogKey() {
-  const { states, committed } = say.causes.log;
+/** What hollow, filled, the line and stripes mean. */
+export function LogKey({ hasUnapplied }: { hasUnapplied: boolean }) {
+  const { states, committed, unapplied } = say.causes.log;
   return (
     <span className="log-key" aria-hidden="true">
       <i data-state="disk" /> {states.disk} <i data-state="memory" /> {states.memory} <i data-commit="" />{' '}
       {committed}
+      {hasUnapplied && (
+        <>
+          <i data-striped="" /> {unapplied}
+        </>
+      )}
     </span>
   );
 }

@@ -41,7 +41,7 @@ export function LogPicture({ picture, sheet }: { picture: Picture; sheet: Sheet 
           <LogEntries log={picture} row={row} indexes={indexes} w={w - nameW} h={rowH - 2 * pad} />
         </div>
       ))}
-      {hasLabels && <LogKey />}
+      {hasLabels && <LogKey hasUnapplied={picture.rows.some((row) => row.appliedTo !== undefined)} />}
     </figure>
   );
 }

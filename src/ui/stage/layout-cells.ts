@@ -33,17 +33,23 @@ export function cellsOfLine({ stores }: Line, frame: Frame, axis: KeyAxis): Plac
     if (column === undefined || column.isBin || region === undefined) continue;
     if (cells.has(peer.region) && peer.store !== region.leader) continue;
     const extent = extentOf(own, column, axis);
-    if (region.id === peer.region || column.cellW === undefined)
-      cells.set(peer.region, { peer, column, region, extent });
+    cells.set(peer.region, { peer, column, region, extent });
   }
   return [...cells.values()].sort((a, b) => a.extent.x - b.extent.x);
 }
 
 function extentOf(own: PeerRow['own'], column: Column, axis: KeyAxis): PlacedCell['extent'] {
-  // An open log has the rest of its column.
-  if (own === undefined || column.cellW !== undefined) return cellsOf(column);
+  if (own === undefined) return cellsOf(column);
   const last = axis.columns.at(-1) ?? column;
   const x = axis.xOf(own.startKey);
   const right = own.endKey === '' ? last.x + last.w : axis.xOf(own.endKey);
-  return { x, w: Math.max(LEAST_PX, right - x) };
+  const open = axis.columns.find(
+    (each) => each.cellW !== undefined && x < each.x + each.w - 1 && right > each.x + 1,
+  );
+  if (open === undefined) return { x, w: Math.max(LEAST_PX, right - x) };
+  // An open log has the rest of its column, and no cell may reach across it.
+  if (column.x > open.x) return cellsOf(column);
+  const squeezed = (at: number) =>
+    Math.min(at, open.x + cellsOf(open).w * Math.min(1, (at - open.x) / open.w));
+  return { x: squeezed(x), w: Math.max(LEAST_PX, squeezed(right) - squeezed(x)) };
 }

@@ -2,7 +2,8 @@ import { CircleCheck } from 'lucide-react';
 import { useMemo } from 'react';
 import { formatMoment } from '../../model/time.ts';
 import { rect } from '../base/geometry.ts';
-import { indexesIn, LogEntries, writeWords } from '../causes/log-entries.tsx';
+import { textWidth } from '../base/text-width.ts';
+import { indexesIn, LogEntries, slotsIn, slotsOf, writeWords } from '../causes/log-entries.tsx';
 import { say } from '../strings/index.ts';
 import { logAt } from '../subjects/log.ts';
 import type { LogPicture, LogRow } from '../subjects/log.ts';
@@ -16,11 +17,11 @@ import type { RowProps } from './spot.tsx';
 /** A Region's log, right of its cells. Above each entry stands its index, or that a client was told OK. */
 export function OpenLog({ openLog, column, layout, frame }: RowProps & { openLog: Opened; column: Column }) {
   const { region, records } = openLog;
-  const log = useMemo(() => logAt(records, region, frame.at), [records, region, frame.at]);
+  const log = useMemo(() => logAt(records, region, frame.at, null, frame.peers), [records, region, frame]);
   const cells = cellsOf(column);
   const [x, w] = [cells.x + cells.w + 2, column.w - cells.w - 4];
   const indexes = indexesIn(log, w, Math.min(110, Math.max(58, w / 4)));
-  const slotW = w / Math.max(1, indexes.length);
+  const slotW = w / Math.max(1, slotsIn(log, indexes));
   const words = say.causes.log;
   return (
     <>
@@ -32,7 +33,11 @@ export function OpenLog({ openLog, column, layout, frame }: RowProps & { openLog
             key={index}
             className="log-index"
             title={title}
-            style={place({ ...layout.header, x: x + i * slotW, w: slotW })}
+            style={place({
+              ...layout.header,
+              x: x + slotsIn(log, indexes.slice(0, i)) * slotW,
+              w: slotsOf(log, index) * slotW,
+            })}
           >
             <span className="num">{index}</span>
             {told !== undefined && (
@@ -65,6 +70,21 @@ export function OpenLog({ openLog, column, layout, frame }: RowProps & { openLog
         })}
     </>
   );
+}
+
+const BACKLOG_PX = 14;
+
+/** How many entries each of the `late` replicas has yet to apply, where there is room for that under its log. */
+export function backlogsOf(late: readonly PeerRow[], column: Column, { bands }: RowProps['layout']) {
+  const lines = bands.flatMap((band) => band.lines);
+  return late.flatMap(({ store, commit, applied }) => {
+    const line = lines.find(({ stores }) => stores.length === 1 && stores[0]?.id === store);
+    if (line === undefined) return [];
+    const words = say.causes.log.backlog(commit - applied);
+    const w = textWidth(words, { px: 11, weight: 600 }) + 4;
+    const box = rect(column.x + column.w - w - 8, line.cellY + line.cellH + 2, w, BACKLOG_PX);
+    return box.y + box.h <= line.y + line.h && 3 * w < column.w ? { store, words, box } : [];
+  });
 }
 
 /** A store that has long been silent is in none of the newest records, but the frame knows where its log ends. */

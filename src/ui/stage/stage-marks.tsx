@@ -8,7 +8,7 @@ import { useRealIds } from '../widgets/use-ids.ts';
 import { layoutNotes, spareStrip } from './layout-notes.ts';
 import type { Link, PlacedNote } from './layout-notes.ts';
 import { noteLanesOf } from './note-lanes.ts';
-import { OpenLog } from './open-log.tsx';
+import { backlogsOf, OpenLog } from './open-log.tsx';
 import { place } from './spot.tsx';
 import type { RowProps } from './spot.tsx';
 import { cutOf } from '../base/cut-zones.ts';
@@ -23,6 +23,7 @@ const ICONS = {
   leaves: LogOut,
 };
 const KEY_PX = 270;
+const KEY_WITH_STRIPES_PX = 330;
 /** The room of the button that reconnects a zone. */
 const RECONNECT_PX = { w: 160, h: 22 };
 
@@ -34,20 +35,29 @@ export function StageMarks(props: RowProps) {
   const column = axis.columnOf(openLog?.region ?? 0);
   const isOpen = openLog !== null && !props.hidden.has('cluster') && column?.cellW !== undefined;
   const spare = spareStrip(layout);
+  const late = frame.peers.filter(({ region, isApplyLate }) => isApplyLate && region === openLog?.region);
+  const backlogs = isOpen ? backlogsOf(late, column, layout) : [];
+  const keyW = late.length > 0 ? KEY_WITH_STRIPES_PX : KEY_PX;
   const key =
-    isOpen && spare.h >= 14 && spare.w > 2 * KEY_PX ? [{ ...spare, x: layout.header.x + 2, w: KEY_PX }] : [];
+    isOpen && spare.h >= 14 && spare.w > 2 * KEY_PX ? [{ ...spare, x: layout.header.x + 2, w: keyW }] : [];
   const nameOf = (end: ProcessId) => withIds(endName(end, frame));
   const buttons = layout.bands.flatMap(({ zone, box }) =>
     cutOf(frame.faults, zone.id) === undefined ? [] : { x: layout.header.x, y: box.y - 2, ...RECONNECT_PX },
   );
-  const placed = layoutNotes(notesOf(frame), layout, axis, nameOf, [...key, ...buttons], noteLanesOf(props));
+  const taken = [...key, ...buttons, ...backlogs.map(({ box }) => box)];
+  const placed = layoutNotes(notesOf(frame), layout, axis, nameOf, taken, noteLanesOf(props));
   return (
     <>
       {isOpen && <OpenLog {...props} openLog={openLog} column={column} />}
       {key.map((box) => (
         <div key="key" className="flex" style={place(box)}>
-          <LogKey />
+          <LogKey hasUnapplied={late.length > 0} />
         </div>
+      ))}
+      {backlogs.map(({ store, words, box }) => (
+        <small key={store} className="log-backlog" style={place(box)}>
+          {words}
+        </small>
       ))}
       {placed.map((each) => (
         <Fragment key={`${each.note.id}/${each.words === ''}`}>

@@ -54,6 +54,7 @@ const KINDS: Partial<Readonly<Record<Subject['is'], readonly TraceKind[]>>> = {
     'raft.recovered',
     'raft.snapshot-applied',
     'raft.role-changed',
+    'region.updated',
     'raw.proposed',
     'txn.prewrite-proposed',
     'txn.commit-proposed',

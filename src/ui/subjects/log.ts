@@ -1,3 +1,4 @@
+import type { PeerRow } from '../../model/frame.ts';
 import type { RegionId, StoreId } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceRecord } from '../../model/trace.ts';
@@ -18,6 +19,8 @@ export interface LogRow {
   readonly role: Replica['role'];
   readonly last: number;
   readonly commit: number;
+  /** The last entry that it has applied, only while it is late with the next. */
+  readonly appliedTo?: number;
   /** One for each of the picture's indexes. */
   readonly slots: readonly Slot[];
 }
@@ -31,25 +34,32 @@ export interface LogPicture {
   readonly told: readonly Told[];
 }
 
-/** `line` is the entry that matters. It fixes the indexes, so that two runs show the same ones. */
+/** `line` is the entry that matters. It fixes the indexes, so that two runs show the same ones. `peers` say who applies late. */
 export function logAt(
   records: readonly TraceRecord[],
   region: RegionId,
   at: SimTime,
   line: number | null = null,
+  peers: readonly PeerRow[] = [],
 ): LogPicture {
   const { replicas, told } = replicasAt(records, region, at);
   const all = [...replicas.values()];
   const known = all.flatMap(({ entries, lost }) => [...entries.keys(), ...lost.keys()]);
   const [oldest, newest] = [Math.min(...known), Math.max(0, ...known)];
-  const wanted = line === null ? telling(all, oldest, newest) : around(line);
+  const late = peers.filter((peer) => peer.region === region && peer.isApplyLate);
+  const lateness = new Map(late.map(({ store, applied }) => [store, { appliedTo: applied }]));
+  const wanted = line === null ? withChanges(telling(all, oldest, newest), all, late) : around(line);
   const indexes = [...new Set(wanted)]
     .filter((index) => index >= oldest && (line !== null || index <= newest))
     .slice(0, INDEXES_MAX);
   const rows = [...replicas]
     .sort(([a], [b]) => a - b)
     .map(([store, { role, last, commit, entries, lost }]) => ({
-      ...{ store, role, last, commit },
+      store,
+      role,
+      last,
+      commit,
+      ...lateness.get(store),
       slots: indexes.map((index) => ({
         index,
         entry: entries.get(index) ?? null,
@@ -61,6 +71,21 @@ export function logAt(
 
 function around(index: number): number[] {
   return [0, -1, 1, -2, -3, 2].map((offset) => index + offset);
+}
+
+/** Adds where the slowest store has stopped applying, and the change of the Region that it lacks; or else the newest change. */
+function withChanges(
+  indexes: readonly number[],
+  replicas: readonly Replica[],
+  late: readonly PeerRow[],
+): number[] {
+  const changes = replicas
+    .flatMap(({ entries }) => [...entries.values()].flatMap(({ index, change }) => (change ? index : [])))
+    .sort((a, b) => a - b);
+  const usual = indexes.toSpliced(2, 0, ...changes.slice(-1));
+  if (late.length === 0) return usual;
+  const applied = Math.min(...late.map((peer) => peer.applied));
+  return [changes.find((index) => index > applied) ?? applied + 1, applied, applied + 1, ...usual];
 }
 
 /** The first entry about which the stores differ, with its neighbours, and then the newest ones. */
@@ -79,4 +104,8 @@ function differs(replicas: readonly Replica[], index: number): boolean {
     return [`${entry.term} ${entry.onDiskAt === null} ${lost.get(index)?.write?.key}`];
   });
   return new Set(states).size > 1;
+}
+
+export function isUnapplied({ appliedTo = Infinity, commit }: LogRow, index: number): boolean {
+  return index > appliedTo && index <= commit;
 }

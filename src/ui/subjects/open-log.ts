@@ -1,8 +1,10 @@
 import type { Frame } from '../../model/frame.ts';
 import type { RegionId } from '../../model/ids.ts';
+import { rangeContains } from '../../model/region.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceRecord } from '../../model/trace.ts';
 import type { RoundRow } from '../../model/waits.ts';
+import { regionsById, upstreamRegions } from '../base/lookup.ts';
 
 /** The Region whose cells stand open as its log, and the records that it is drawn from. */
 export interface OpenLog {
@@ -20,4 +22,19 @@ export function logsThatExplain({ rounds }: Frame): RegionId[] {
     .filter((round) => round.ended?.isWon !== true && isAboutLogs(round))
     .sort((a, b) => a.since - b.since)
     .map(({ region }) => region);
+}
+
+/** The Regions in which a running store applies late, leaders first. A Region that was merged away counts as the one that has its keys. */
+export function logsNotApplied({ peers, stores, regions }: Frame): RegionId[] {
+  const running = new Set(
+    stores.flatMap(({ id, cluster, health }) => (cluster === 'upstream' && health === 'up' ? id : [])),
+  );
+  return peers
+    .filter(({ isApplyLate, store }) => isApplyLate && running.has(store))
+    .sort((a, b) => Number(b.role === 'leader') - Number(a.role === 'leader'))
+    .flatMap(({ region, own }) =>
+      own === undefined || regionsById(regions).has(region)
+        ? region
+        : (upstreamRegions(regions).find((heir) => rangeContains(heir, own.startKey))?.id ?? []),
+    );
 }

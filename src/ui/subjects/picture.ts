@@ -32,7 +32,7 @@ export function pictureOf(
       return { is: subject.is, ...accounts, right: reads[0]?.sum ?? null, points: pointsAt(records, upTo) };
     }
     case 'log':
-      return { is: subject.is, ...logAt(records, subject.region, at, subject.line) };
+      return { is: subject.is, ...logAt(records, subject.region, at, subject.line, frame.peers) };
     case 'clocks':
       return { is: subject.is, ...clocksAt(frame, records, subject.key) };
     case 'sink':

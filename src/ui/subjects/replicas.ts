@@ -9,11 +9,16 @@ export interface Write {
   readonly value: string | null;
 }
 
+const CHANGES = ['split', 'prepare-merge', 'commit-merge', 'rollback-merge', 'conf-change'] as const;
+type Change = (typeof CHANGES)[number];
+
 export interface Entry {
   readonly index: number;
   readonly term: number;
   /** The first write that it carries; null for an entry of Raft's or the Region's own. */
   readonly write: Write | null;
+  /** What it does to its Region. The trace says so once any store has applied it. */
+  readonly change?: Change;
   /** The empty entry with which a leader begins its term. */
   readonly beginsTerm: boolean;
   readonly appendedAt: SimTime;
@@ -49,6 +54,7 @@ export function replicasAt(records: readonly TraceRecord[], region: RegionId, at
   );
   // Reversed, so that the first write of a batch stands for its entry.
   const writes = new Map(proposals.toReversed().map((each) => [`${each.index}/${each.term}`, each]));
+  const changes = changesIn(past, region);
   const replicas = new Map<StoreId, Replica>();
   for (const record of past) {
     const { event } = record;
@@ -63,11 +69,24 @@ export function replicasAt(records: readonly TraceRecord[], region: RegionId, at
     ) {
       const replica = replicas.get(event.store) ?? emptyReplica();
       replicas.set(event.store, replica);
-      if (event.kind === 'raft.appended') append(replica, event, record.at, writes);
+      if (event.kind === 'raft.appended') append(replica, event, record.at, writes, changes);
       else note(replica, record);
     }
   }
   return { replicas, told: toldIn(past, proposals) };
+}
+
+/** By index and term. A store reports a change right after the entry that made it. */
+function changesIn(records: readonly TraceRecord[], region: RegionId): Map<string, Change> {
+  const changes = new Map<string, Change>();
+  let term: number | undefined;
+  for (const { event } of records) {
+    if (event.kind === 'raft.applied' && event.region === region) term = event.terms.at(-1);
+    if (event.kind !== 'region.updated' || event.region !== region) continue;
+    const change = CHANGES.find((each) => each === event.reason);
+    if (change !== undefined) changes.set(`${event.index}/${term}`, change);
+  }
+  return changes;
 }
 
 function isProposal(event: TraceEvent): event is Proposal {
@@ -103,14 +122,25 @@ function append(
   { from, terms }: EventOf<'raft.appended'>,
   at: SimTime,
   writes: ReadonlyMap<string, Proposal>,
+  changes: ReadonlyMap<string, Change>,
 ): void {
   truncate(replica, from);
   for (const [offset, term] of terms.entries()) {
     const index = from + offset;
     const proposal = writes.get(`${index}/${term}`);
     const write = proposal === undefined ? null : { key: proposal.key, value: proposal.value };
-    const beginsTerm = write === null && replica.entries.get(index - 1)?.term !== term;
-    replica.entries.set(index, { index, term, write, beginsTerm, appendedAt: at, onDiskAt: null });
+    const change = changes.get(`${index}/${term}`);
+    const beginsTerm =
+      write === null && change === undefined && replica.entries.get(index - 1)?.term !== term;
+    replica.entries.set(index, {
+      index,
+      term,
+      write,
+      beginsTerm,
+      appendedAt: at,
+      onDiskAt: null,
+      ...(change && { change }),
+    });
     // An entry that comes back from the leader was not lost.
     if (replica.lost.get(index)?.term === term) replica.lost.delete(index);
   }

@@ -186,6 +186,7 @@ function collectAnswers(peer: Peer, entry: Entry, error: RegionError | null, run
 
 function finishRun(s: Store, peer: Peer, run: Run, ctx: Context): void {
   if (run.terms.length > 0) {
+    peer.applyDueUs = ctx.monotonicUs();
     ctx.trace({
       kind: 'raft.applied',
       region: peer.region.id,

@@ -132,6 +132,8 @@ export class Peer {
   region: Region;
   readonly storage: MemoryStorage;
   committed = 0;
+  /** Since when its next committed entry has waited to be applied. Only the frame reads it. */
+  applyDueUs = 0;
   writes: readonly PendingWrite[] = EMPTY;
   reads: readonly PendingRead[] = EMPTY;
   /** Regions that a split made here while another store led this one: nobody may have campaigned for them yet. */
@@ -307,6 +309,7 @@ export class Peer {
     copy.lead = this.lead;
     copy.vote = this.vote;
     copy.committed = this.committed;
+    copy.applyDueUs = this.applyDueUs;
     copy.persisted = this.persisted;
     copy.urgentIndex = this.urgentIndex;
     copy.logBytes = this.logBytes;

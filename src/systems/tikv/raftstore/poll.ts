@@ -60,7 +60,10 @@ function onReady(s: Store, peer: Peer, ready: Ready, ctx: Context): void {
     maxTsFromLog(s, peer, ready.entries);
   }
   // A snapshot says by itself, once it is installed, up to where everything is committed. Entries that came with it may go further.
-  if (ready.snapshot !== null) peer.committed = Math.max(peer.committed, ready.snapshot.index);
+  if (ready.snapshot !== null) {
+    peer.committed = Math.max(peer.committed, ready.snapshot.index);
+    peer.applyDueUs = ctx.monotonicUs();
+  }
   noticeCommit(s, peer, ctx);
   ctx.sometimes('raft.snapshot-before-disk', ready.snapshot !== null, peer.region.id);
   for (const message of ready.messages) {
@@ -150,6 +153,7 @@ function traceAppended(s: Store, peer: Peer, ready: Ready, ctx: Context): void {
 function noticeCommit(s: Store, peer: Peer, ctx: Context): void {
   const { raft } = peer;
   if (raft.committed <= peer.committed) return;
+  if (peer.committed <= peer.appliedIndex) peer.applyDueUs = ctx.monotonicUs();
   peer.committed = raft.committed;
   ctx.trace({
     kind: 'raft.committed',

@@ -6,14 +6,23 @@ export const causes = {
     ahead: (region: number) => `new Region ${region}`,
     log: {
       of: (region: number, store: number) => `The log of Region ${region} on store ${store}`,
-      entry: (index: number, name: string, state: string, isCommitted: boolean) =>
-        `Entry ${index}, ${name}: ${state}${isCommitted ? ', committed' : ''}`,
+      entry: (index: number, name: string, state: string, isCommitted: boolean, waits: boolean) =>
+        `Entry ${index}, ${name}: ${state}${isCommitted ? ', committed' : ''}${waits ? ', not applied' : ''}`,
       overwrote: (name: string) => `in place of ${name}`,
       states: { disk: 'on disk', memory: 'in memory', lost: 'lost', missing: 'missing' },
       committed: 'committed',
       term: (term: number) => `term ${term}`,
       termBegins: (term: number) => `term ${term} begins`,
       admin: 'admin',
+      changes: {
+        split: ['Split'],
+        'prepare-merge': ['PrepareMerge', 'Prepare'],
+        'commit-merge': ['CommitMerge', 'Merge'],
+        'rollback-merge': ['RollbackMerge', 'Rollback'],
+        'conf-change': ['ChangePeer', 'Peers'],
+      },
+      unapplied: 'not applied',
+      backlog: (entries: number) => `${entries} ${entries === 1 ? 'entry' : 'entries'} not applied`,
       told: 'told OK',
       toldAt: (write: string, moment: string) => `The client was told OK for ${write} at ${moment}`,
       open: 'Open log',

@@ -7,14 +7,23 @@ export const causes: Pick<Strings, 'causes'> = {
     ahead: (region) => `新的 Region ${region}`,
     log: {
       of: (region, store) => `Region ${region} 在 store ${store} 上的日志`,
-      entry: (index, name, state, isCommitted) =>
-        `日志 ${index}，${name}：${state}${isCommitted ? '，已提交' : ''}`,
+      entry: (index, name, state, isCommitted, waits) =>
+        `日志 ${index}，${name}：${state}${isCommitted ? '，已提交' : ''}${waits ? '，未应用' : ''}`,
       overwrote: (name) => `覆盖了 ${name}`,
       states: { disk: '已落盘', memory: '仅在内存', lost: '已丢失', missing: '缺失' },
       committed: '已提交',
       term: (term) => `任期 ${term}`,
       termBegins: (term) => `任期 ${term} 开始`,
       admin: '管理命令',
+      changes: {
+        split: ['分裂'],
+        'prepare-merge': ['PrepareMerge', '准备合并'],
+        'commit-merge': ['CommitMerge', '合并'],
+        'rollback-merge': ['RollbackMerge', '回滚'],
+        'conf-change': ['成员变更', '成员'],
+      },
+      unapplied: '未应用',
+      backlog: (entries) => `${entries} 条日志未应用`,
       told: '已回复 OK',
       toldAt: (write, moment) => `客户端在 ${moment} 收到了 ${write} 的 OK`,
       open: '展开日志',
