@@ -10,6 +10,8 @@ export interface Filter {
   readonly name: string;
   readonly about: string;
   readonly stories: readonly Found[];
+  /** Only a topic folds variations under their story. */
+  readonly isTopic?: true;
 }
 
 /** The topics, with Real bugs after the first. */
@@ -18,6 +20,7 @@ export function topicFilters(all: readonly Found[]): readonly Filter[] {
     name: say.stories.groups[id],
     about: say.stories.about[id],
     stories: all.filter(({ group }) => group === id),
+    isTopic: true,
   }));
   const stories = all.filter(({ id }) => bugsOf(id).length > 0);
   return topics.toSpliced(1, 0, { name: say.stories.bugs, about: say.stories.aboutBugs, stories });

@@ -8,6 +8,7 @@ import { DesignCards } from './design-cards.tsx';
 import { designFilter, topicFilters } from './filters.ts';
 import type { Filter } from './filters.ts';
 import { StoryList } from './story-list.tsx';
+import { foldVariations } from './variations.ts';
 
 /** The gallery while nothing is typed: the five designs, the course, and the library one topic at a time. */
 export function Overview({ all, onOpen }: { all: readonly Found[]; onOpen: (story: string) => void }) {
@@ -51,7 +52,10 @@ export function Overview({ all, onOpen }: { all: readonly Found[]; onOpen: (stor
             <h3 id="list-title">{chosen?.name}</h3>
             <p>{chosen?.about}</p>
           </div>
-          <StoryList stories={chosen?.stories ?? []} onOpen={onOpen} />
+          <StoryList
+            stories={chosen?.isTopic ? foldVariations(chosen.stories) : (chosen?.stories ?? [])}
+            onOpen={onOpen}
+          />
         </section>
       </div>
     </>

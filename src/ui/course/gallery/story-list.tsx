@@ -9,13 +9,13 @@ export function StoryList({
   stories,
   onOpen,
 }: {
-  stories: readonly Found[];
+  stories: readonly (Found & { readonly variations?: readonly Found[] })[];
   onOpen: (story: string) => void;
 }) {
   const open = useUi((state) => state.scenario?.id);
   return (
     <ul className="story-list">
-      {stories.map(({ id, level, story, by }) => {
+      {stories.map(({ id, level, story, by, variations = [] }) => {
         const reports = bugsOf(id).flatMap((bug) => bug.reports);
         const isByReport = reports.some((report) => by?.includes(report));
         return (
@@ -37,13 +37,34 @@ export function StoryList({
               </span>
               <span className="story-list-shows">{tellStory(id, story.shows)}</span>
               <span className="story-list-facts">
-                {say.stories.levels[level]} · {say.stories.duration(RECORDINGS[id]?.seconds ?? 0)}
+                {factsOf(id, level)}
                 {id === open && <b>{say.stories.current}</b>}
               </span>
             </button>
+            {variations.length > 0 && (
+              <ul className="story-variations" aria-label={say.stories.variations}>
+                {variations.map((each) => (
+                  <li key={each.id}>
+                    <button
+                      type="button"
+                      data-story={each.id}
+                      aria-current={each.id === open}
+                      title={tellStory(each.id, each.story.shows)}
+                      onClick={() => onOpen(each.id)}
+                    >
+                      {tellStory(each.id, each.story.title)} <small>{factsOf(each.id, each.level)}</small>
+                    </button>
+                  </li>
+                ))}
+              </ul>
+            )}
           </li>
         );
       })}
     </ul>
   );
+}
+
+function factsOf(id: string, level: Found['level']): string {
+  return `${say.stories.levels[level]} · ${say.stories.duration(RECORDINGS[id]?.seconds ?? 0)}`;
 }

@@ -6,6 +6,7 @@ export const stories = {
     title: 'Stories',
     current: 'open',
     search: 'Find a story',
+    variations: 'Variations',
     topics: 'Topic',
     bugs: 'Real bugs',
     aboutBugs: 'Each replays a publicly reported bug of TiKV, PD, TiCDC, TiKV-CDC or etcd.',

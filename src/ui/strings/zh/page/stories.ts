@@ -6,6 +6,7 @@ export const stories: Said<typeof english> = {
     title: '故事',
     current: '当前',
     search: '查找故事',
+    variations: '变体',
     topics: '主题',
     bugs: '真实缺陷',
     aboutBugs: '每个故事重现 TiKV、PD、TiCDC、TiKV-CDC 或 etcd 的一个已公开报告的缺陷。',
