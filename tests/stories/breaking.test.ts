@@ -129,6 +129,14 @@ describe('"Now break it"', () => {
     expect(kinds('broken')).toEqual(['client.invoked', 'client.acked']);
   });
 
+  test('a merge that is rolled back by mistake shows in the Log', async () => {
+    const { safe, broken } = await bothOf('R-ROLLBACK-MAJORITY');
+    expect([safe, broken].map(({ cause }) => JSON.stringify(cause).includes('rollback-merge'))).toEqual([
+      false,
+      true,
+    ]);
+  });
+
   test('two leaders of one term are both on the timeline', async () => {
     const { cause } = (await bothOf('R-VOTE-AFTER-PERSIST')).broken;
     const { lanes } = must(cause.is === 'timeline' ? cause.timeline : null, 'the timeline');

@@ -1,6 +1,7 @@
 import type { Result } from '../../base/result.ts';
 import { fail, ok } from '../../base/result.ts';
 import { must } from '../../base/assert.ts';
+import { samePlain } from '../../base/same.ts';
 import type { Frame } from '../../model/frame.ts';
 import { furthestBehind } from '../../model/outcome.ts';
 import type { SimTime } from '../../model/time.ts';
@@ -21,7 +22,7 @@ import { pictureOf } from '../subjects/picture.ts';
 import type { Picture } from '../subjects/picture.ts';
 import { recordsFor } from '../subjects/subject.ts';
 import type { Subject } from '../subjects/subject.ts';
-import { causeOf } from './cause.ts';
+import { causeOf, fallbackSubjects, gistOf } from './cause.ts';
 import { damageOf, fullAt, isSettled, violationsOf } from './damage.ts';
 import type { Damage } from './damage.ts';
 import { LOST_ROWS_KINDS, lostRowsOf } from './lost-rows.ts';
@@ -175,6 +176,8 @@ async function compared(
       { is: 'lost-rows', rows: must(b, 'the broken tide') },
     ];
     played = { from: 0, to: Math.max(right.at, wrong.at) };
+  } else {
+    drawn = (await firstThatDiffers([with_, without], fallbackSubjects(broken, rows), played)) ?? drawn;
   }
   return {
     damage,
@@ -185,6 +188,29 @@ async function compared(
     scenario: broken,
     alsoBroken: damageOf(await recordsIn(with_, damage.at, ['check.violated']), rule.guards),
   };
+}
+
+/** The pictures of the first subject in which the two runs end differently. */
+async function firstThatDiffers(
+  [with_, without]: Pair<RunEngine>,
+  subjects: readonly Subject[],
+  played: Stretch,
+): Promise<Pair<Drawn> | null> {
+  const { to } = played;
+  for (const subject of subjects) {
+    const gistIn = async (engine: RunEngine) =>
+      gistOf(
+        pictureOf(
+          subject,
+          await frameAt(engine, to),
+          await recordsFor(subject, to, (filter) => engine.trace(filter)),
+        ),
+      );
+    const [safe, broken] = await Promise.all([gistIn(with_), gistIn(without)]);
+    if (safe !== null && broken !== null && !samePlain(safe, broken))
+      return Promise.all([picturesOf(with_, subject, played, to), picturesOf(without, subject, played, to)]);
+  }
+  return null;
 }
 
 /** What the slowest changefeed waits for, leg by leg. */
