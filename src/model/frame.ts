@@ -324,6 +324,17 @@ export interface CaptureSpanRow {
   readonly isCheckpointLate?: true;
   readonly regionsInitialized: number;
   readonly regions: number;
+  /** In key order. Absent while there is none, and so during a span's first scan. */
+  readonly gaps?: readonly SubscriptionGap[];
+}
+
+/** Encoded keys whose subscription has ended. They are `scanning` from the capture's next request until the store's scan has arrived. */
+export interface SubscriptionGap {
+  readonly startKey: string;
+  readonly endKey: string;
+  readonly state: 'ended' | 'scanning';
+  /** The store's last error; null if the stream broke. */
+  readonly error: string | null;
 }
 
 export interface ChangefeedRow {

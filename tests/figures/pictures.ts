@@ -11,6 +11,7 @@ import { subjectFor } from '../../src/ui/subjects/for-story.ts';
 import { pictureOf, type Picture } from '../../src/ui/subjects/picture.ts';
 import { sorterKeyOf } from '../../src/ui/subjects/sorter-key.ts';
 import { recordsFor } from '../../src/ui/subjects/subject.ts';
+import { wrongLanes, wrongStripes } from './lanes-and-logs.ts';
 import { recordsOf } from './recount.ts';
 
 /** Recounts what the mechanisms' pictures show from the plain records of a replay. It shares no code with them. */
@@ -27,6 +28,8 @@ export async function wrongPictures(
       wrongSorter(engine.sorter(id, sorterKeyOf(frame, id, null, undefined)), events),
     ),
     ...frame.streams.flatMap((stream) => wrongEpochs(stream, events)),
+    ...wrongLanes(frame, records),
+    ...wrongStripes(frame, records),
     ...wrongTags(frame, events),
     ...wrongHistories(await pictureAt(engine), frame, events),
   ];

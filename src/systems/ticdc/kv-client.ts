@@ -1,6 +1,7 @@
 import { unreachable } from '../../base/assert.ts';
 import type { AwaitedRange } from '../../model/awaited.ts';
 import { ruleOn } from '../../model/config.ts';
+import type { SubscriptionGap } from '../../model/frame.ts';
 import type { ChangefeedId, ProcessId, RegionId } from '../../model/ids.ts';
 import { encodeRawKey, isTableKey } from '../../model/key.ts';
 import { rangeContains, rangesOverlap, type KeyRange } from '../../model/region.ts';
@@ -12,6 +13,7 @@ import type { CdcDeregister, CdcError, CdcEventBatch, CdcRegister } from '../tik
 import { blameOf, type Subscription, type RegionTask } from './subscription.ts';
 import { smallerEnd, SpanFrontier } from './frontier.ts';
 import { setTimer, type CaptureContext, type Env } from './capture-context.ts';
+import { Gaps } from './gaps.ts';
 import { Limiter } from './limiter.ts';
 import { Matcher } from './matcher.ts';
 import type { Span } from './msg.ts';
@@ -61,6 +63,7 @@ export class KvClient {
   private retries = new Map<number, QueuedRetry>();
   private limiters = new Map<RegionId, Limiter>();
   private stores = new StoreCache();
+  private unsubscribed = new Gaps();
 
   constructor(
     private readonly table: string,
@@ -96,6 +99,7 @@ export class KvClient {
     this.scans.clear();
     this.waiting = [];
     this.retries.clear();
+    this.unsubscribed.close(this.range);
   }
 
   /** True when the answer was to a question of this client. */
@@ -143,6 +147,7 @@ export class KvClient {
     }
     if (message.initialized) {
       subscription.initialized = true;
+      this.unsubscribed.close(subscription.lock);
       subscription.risenUs = context.ctx.monotonicUs();
       const early = subscription.matcher.takeEarly();
       context.ctx.sometimes('ticdc.commit-before-its-prewrite', early.length > 0, message.region);
@@ -168,6 +173,7 @@ export class KvClient {
   onDisconnected(process: ProcessId, context: CaptureContext): void {
     const broken = [...this.byRequest.values()].filter((subscription) => subscription.process === process);
     for (const subscription of broken) {
+      this.unsubscribed.open(subscription.lock, null);
       this.release(subscription, context);
       this.retryLater({ type: 'range', range: subscription.lock }, context.env.config.ticdc.retryUs, context);
     }
@@ -224,6 +230,10 @@ export class KvClient {
     ];
   }
 
+  get gaps(): readonly SubscriptionGap[] {
+    return this.unsubscribed.rows(this.subscriptions);
+  }
+
   get regionsInitialized(): number {
     let count = 0;
     for (const subscription of this.byRequest.values()) if (subscription.initialized) count++;
@@ -246,6 +256,7 @@ export class KvClient {
     copy.retries = new Map(this.retries);
     for (const [region, limiter] of this.limiters) copy.limiters.set(region, limiter.clone());
     copy.stores = this.stores.clone();
+    copy.unsubscribed = this.unsubscribed.clone();
     return copy;
   }
 
@@ -337,6 +348,7 @@ export class KvClient {
   }
 
   private onError(subscription: Subscription, error: CdcError, context: CaptureContext): void {
+    this.unsubscribed.open(subscription.lock, error.type);
     this.release(subscription, context);
     const { task } = subscription;
     const divide: Retry = { type: 'range', range: task.range };

@@ -28,6 +28,7 @@ export function captureRow(
 
 function spanRow(table: Table): CaptureSpanRow {
   const { span, client } = table;
+  const { gaps } = client;
   return {
     changefeed: table.changefeed,
     span: span.id,
@@ -38,6 +39,7 @@ function spanRow(table: Table): CaptureSpanRow {
     checkpointTs: table.checkpoint,
     regionsInitialized: client.regionsInitialized,
     regions: client.regions,
+    ...(gaps.length > 0 && { gaps }),
   };
 }
 

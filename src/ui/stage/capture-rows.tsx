@@ -1,3 +1,4 @@
+import { Fragment } from 'react';
 import { nameOfSpan } from '../../model/catalogue.ts';
 import type { CaptureRow, CaptureSpanRow } from '../../model/frame.ts';
 import { US_PER_S } from '../../model/time.ts';
@@ -11,6 +12,7 @@ import type { Rect } from '../base/geometry.ts';
 import { serverName } from '../base/server-name.ts';
 import { zoneInSentence } from '../base/zone-name.ts';
 import { labelFont, textWidth } from '../base/text-width.ts';
+import { gapWords, LaneGaps } from './lane-gaps.tsx';
 import { extentOf } from './scene.ts';
 import { usePage } from '../state/context.ts';
 import { say } from '../strings/index.ts';
@@ -93,7 +95,7 @@ function Lane({ lane, capture, ...props }: RowProps & { lane: Rect; capture: Cap
         </small>
       )}
       {spans.map((own, i) => {
-        const { span, how } = own;
+        const { span, how, gaps } = own;
         const [from, to] = extentOf(span, props);
         const range =
           nameOfSpan(frame.tables?.catalogue, span.span) ?? words.range(span.startWords, span.endWords);
@@ -102,22 +104,29 @@ function Lane({ lane, capture, ...props }: RowProps & { lane: Rect; capture: Cap
           range,
         ];
         const text = choices.find(
-          (each) => textWidth(each, labelFont(12.5, layout.unit, 600)) + 8 < to - from && lane.h >= 16,
+          (each) => textWidth(each, labelFont(12.5, layout.unit, 600)) + 8 < to - from,
         );
+        const box = rect(from + 2, lane.y + pad, Math.max(6, to - from - 4), lane.h - 2 * pad);
+        const hasWords = lane.h >= 16 && carriedIn(props, own).length === 0;
         return (
-          <Spot
-            key={span.span}
-            target={ref}
-            name={`${name}: ${words.span[how](range)}`}
-            className="stage-span"
-            hasActions
-            state={how}
-            onChoose={showFeed}
-            isPreviewed={previewed?.about.includes(ref) === true}
-            box={rect(from + 2, lane.y + pad, Math.max(6, to - from - 4), lane.h - 2 * pad)}
-          >
-            {carriedIn(props, own).length === 0 && text}
-          </Spot>
+          <Fragment key={span.span}>
+            <Spot
+              target={ref}
+              name={`${name}: ${words.span[how](range)}`}
+              description={gaps[0] && gapWords(gaps[0])[0]}
+              className="stage-span"
+              hasActions
+              state={how}
+              onChoose={showFeed}
+              isPreviewed={previewed?.about.includes(ref) === true}
+              box={box}
+            >
+              {hasWords && gaps.length === 0 && text}
+            </Spot>
+            {gaps.length > 0 && (
+              <LaneGaps gaps={gaps} box={box} hasWords={hasWords} axis={props.axis} layout={layout} />
+            )}
+          </Fragment>
         );
       })}
       {canMend && lane.h >= 16 && (
@@ -165,14 +174,20 @@ export function spansOf(props: RowProps, capture: CaptureRow) {
   );
   const stateOf = (span: CaptureSpanRow): keyof typeof say.story.stage.span => {
     if (span.tableState !== 'Replicating') return span.tableState.startsWith('Prepar') ? 'prepares' : 'stops';
-    if (lost.some((each) => each.span === span.span && each.process !== process)) return 'tookOver';
+    // A span with gaps keeps the plain fill, against which they stand out.
+    if (!span.gaps && lost.some((each) => each.span === span.span && each.process !== process))
+      return 'tookOver';
 
     return span.isLate === true ? 'waits' : 'copies';
   };
   return [
-    ...own.map((span) => ({ span, how: health === 'paused' ? ('down' as const) : stateOf(span) })),
-    ...orphans.map((span) => ({ span, how: 'down' as const })),
-    ...former.map((span) => ({ span, how: isTaken(span) ? ('had' as const) : ('down' as const) })),
+    ...own.map((span) =>
+      health === 'paused'
+        ? { span, how: 'down' as const, gaps: [] }
+        : { span, how: stateOf(span), gaps: span.gaps ?? [] },
+    ),
+    ...orphans.map((span) => ({ span, how: 'down' as const, gaps: [] })),
+    ...former.map((span) => ({ span, how: isTaken(span) ? ('had' as const) : ('down' as const), gaps: [] })),
   ];
 }
 

@@ -2,6 +2,7 @@ import { rect } from '../base/geometry.ts';
 import { sheetOf } from '../base/sheet.ts';
 import { layoutSpans } from '../subjects/layout-spans.ts';
 import { spansOf } from './capture-rows.tsx';
+import { piecesOf } from './lane-gaps.tsx';
 import type { Lane } from './layout-notes.ts';
 import { extentOf } from './scene.ts';
 import type { RowProps } from './spot.tsx';
@@ -9,6 +10,7 @@ import { spansAt } from '../subjects/spans.ts';
 
 /** A span's words stand in its middle, and are at most this wide. */
 const WORDS_PX = 170;
+const GAP_WORDS_PX = 240;
 /** The button that restarts a capture. */
 const MEND_PX = 90;
 
@@ -35,9 +37,11 @@ function belowTide(props: RowProps): Lane[] {
   return frame.captures.flatMap((capture, i) => {
     const strip = layout.lanes[i];
     if (strip === undefined) return [];
-    const taken = spansOf(props, capture).map(({ span }) => {
-      const [from, to] = extentOf(span, props);
-      const w = Math.min(to - from, WORDS_PX * Math.max(1, layout.unit));
+    const pieces = spansOf(props, capture).flatMap(({ span, gaps }) =>
+      piecesOf(gaps, extentOf(span, props), props.axis),
+    );
+    const taken = pieces.map(({ from, to, gap }) => {
+      const w = Math.min(to - from, (gap === null ? WORDS_PX : GAP_WORDS_PX) * Math.max(1, layout.unit));
       return rect((from + to - w) / 2, strip.y, w, strip.h);
     });
     if (layout.isCompact && capture.health !== 'up') taken.push({ ...strip, w: MEND_PX });

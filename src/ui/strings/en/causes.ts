@@ -28,6 +28,13 @@ export const causes = {
       open: 'Open log',
       close: 'Close log',
     },
+    subscription: {
+      live: 'subscribed',
+      ended: 'ended',
+      disconnected: 'disconnected',
+      again: 'subscribes again',
+      scanning: ['waits for the incremental scan', 'waits for the scan', 'scan'],
+    },
     count: {
       rounds: {
         'pre-vote': 'pre-vote',

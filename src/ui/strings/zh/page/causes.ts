@@ -29,6 +29,13 @@ export const causes: Pick<Strings, 'causes'> = {
       open: '展开日志',
       close: '收起日志',
     },
+    subscription: {
+      live: '已订阅',
+      ended: '已中断',
+      disconnected: '连接断开',
+      again: '重新订阅',
+      scanning: ['等待增量扫描', '等待扫描', '扫描'],
+    },
     count: {
       rounds: {
         'pre-vote': '预投票',

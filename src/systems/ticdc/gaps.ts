@@ -1,0 +1,52 @@
+import { lastAtOrBelow } from '../../base/bisect.ts';
+import type { SubscriptionGap } from '../../model/frame.ts';
+import { rangesOverlap, type KeyRange } from '../../model/region.ts';
+import { smallerEnd } from './frontier.ts';
+import type { Subscription } from './subscription.ts';
+
+/** The keys of a span that have lost their subscription, and why. Only the frame reads them. */
+export class Gaps {
+  /** In key order, without overlaps. */
+  private list: SubscriptionGap[] = [];
+
+  open({ startKey, endKey }: KeyRange, error: string | null): void {
+    this.replace({ startKey, endKey }, () => [{ startKey, endKey, state: 'ended', error }]);
+  }
+
+  close(range: KeyRange): void {
+    this.replace(range, () => []);
+  }
+
+  rows(subscriptions: Iterable<Subscription>): readonly SubscriptionGap[] {
+    if (this.list.length === 0) return [];
+    const shown = this.clone();
+    for (const { lock, initialized } of subscriptions)
+      shown.replace(lock, (inside) =>
+        initialized ? [] : inside.map((gap) => ({ ...gap, state: 'scanning' })),
+      );
+    return shown.list;
+  }
+
+  clone(): Gaps {
+    const copy = new Gaps();
+    copy.list = this.list.slice();
+    return copy;
+  }
+
+  private replace(range: KeyRange, by: (inside: SubscriptionGap[]) => SubscriptionGap[]): void {
+    const { startKey, endKey } = range;
+    const from = 1 + lastAtOrBelow(this.list, (gap) => gap.endKey !== '' && gap.endKey <= startKey);
+    const to = 1 + lastAtOrBelow(this.list, (gap) => gap.startKey < startKey || rangesOverlap(gap, range));
+    const met = this.list.slice(from, to);
+    const before = met.filter((gap) => gap.startKey < startKey).map((gap) => ({ ...gap, endKey: startKey }));
+    const after = met
+      .filter((gap) => smallerEnd(gap.endKey, endKey) !== gap.endKey)
+      .map((gap) => ({ ...gap, startKey: endKey }));
+    const inside = met.map((gap) => ({
+      ...gap,
+      startKey: gap.startKey > startKey ? gap.startKey : startKey,
+      endKey: smallerEnd(gap.endKey, endKey),
+    }));
+    this.list.splice(from, met.length, ...before, ...by(inside), ...after);
+  }
+}

@@ -1,0 +1,77 @@
+import type { SubscriptionGap } from '../../model/frame.ts';
+import type { Rect } from '../base/geometry.ts';
+import { labelFont, textWidth } from '../base/text-width.ts';
+import { say } from '../strings/index.ts';
+import type { Scene } from './scene.ts';
+import { place } from './spot.tsx';
+
+/** A narrower piece could not be seen. So among bins one gap stands for its neighbours, as one stuck Region does in the tide. */
+const LEAST_PX = 5;
+
+/** A stretch of a span. Without a gap it is subscribed. */
+interface Piece {
+  readonly from: number;
+  to: number;
+  readonly gap: SubscriptionGap | null;
+}
+
+/** Cuts the span between `left` and `right` at its gaps. */
+export function piecesOf(
+  gaps: readonly SubscriptionGap[],
+  [left, right]: readonly [number, number],
+  axis: Scene['axis'],
+): Piece[] {
+  const pieces: Piece[] = [];
+  for (const gap of gaps) {
+    const last = pieces.at(-1);
+    const reached = last?.to ?? left;
+    const from = Math.max(reached, Math.min(axis.xOf(gap.startKey), right - LEAST_PX));
+    const end = gap.endKey === '' ? right : Math.min(right, axis.xOf(gap.endKey));
+    const isApart = from - reached >= LEAST_PX;
+    if (last !== undefined && !isApart && (isAlike(gap, last.gap) || end - reached < LEAST_PX)) {
+      last.to = Math.max(reached, end);
+      continue;
+    }
+    if (isApart) pieces.push({ from: reached, to: from, gap: null });
+    pieces.push({ from, to: Math.max(end, from + LEAST_PX), gap });
+  }
+  const from = pieces.at(-1)?.to ?? left;
+  return from < right ? [...pieces, { from, to: right, gap: null }] : pieces;
+}
+
+function isAlike({ state, error }: SubscriptionGap, other: SubscriptionGap | null): boolean {
+  return state === other?.state && (state === 'scanning' || error === other.error);
+}
+
+/** From the longest to the shortest. */
+export function gapWords(gap: SubscriptionGap | null): readonly string[] {
+  const words = say.causes.subscription;
+  if (gap === null) return [words.live];
+  if (gap.state === 'scanning') return words.scanning;
+  const why = gap.error ?? words.disconnected;
+  return [`✕ ${why} · ${words.again}`, `✕ ${why}`, why, `✕ ${words.ended}`, '✕'];
+}
+
+interface GapsProps extends Pick<Scene, 'axis' | 'layout'> {
+  readonly gaps: readonly SubscriptionGap[];
+  /** The span's own. */
+  readonly box: Rect;
+  readonly hasWords: boolean;
+}
+
+/** Lies over a span, and cuts it where keys have no subscription. Clicks go through to the span. */
+export function LaneGaps({ gaps, box, hasWords, axis, layout }: GapsProps) {
+  const font = labelFont(12.5, layout.unit, 600);
+  return piecesOf(gaps, [box.x, box.x + box.w], axis).map(({ from, to, gap }) => (
+    <span
+      key={from}
+      aria-hidden="true"
+      className="stage-piece"
+      data-subscription={gap?.state}
+      data-parts={`subscription:${gap?.state ?? 'live'}`}
+      style={place({ ...box, x: from, w: to - from })}
+    >
+      {hasWords && gapWords(gap).find((each) => textWidth(each, font) + 6 < to - from)}
+    </span>
+  ));
+}
