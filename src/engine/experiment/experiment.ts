@@ -46,6 +46,7 @@ const STEP_KINDS: ReadonlySet<TraceKind> = new Set<TraceKind>([
   'capture.gone',
   'capture.registered',
   'cdc.initialized',
+  'cdc.subscribed',
   'changefeed.state-changed',
   'client.answered',
   'command.applied',

@@ -28,6 +28,8 @@ export type Found<K extends TraceKind> = EventOf<K> & { readonly at: SimTime };
 export interface Step {
   readonly words: string;
   readonly at: SimTime | null;
+  /** Where it ends a long wait with a short piece of work: when that began. */
+  readonly beganAt?: SimTime;
   /** It names what keeps the next step from happening. */
   readonly isObstacle?: boolean;
 }

@@ -4,6 +4,8 @@ import type { Step } from './evidence.ts';
 
 /** Each step of a protocol gets at least this much of the viewer's time, in µs. */
 export const STEP_US = 900_000;
+/** Likewise for the work that ends a step, such as a scan after a backoff. */
+const WORK_US = 300_000;
 
 /** Below this speed a message between two zones flies long enough to be followed by eye. */
 export const SLOW_MOTION_RATE = 0.01;
@@ -18,11 +20,16 @@ export interface Stretch {
 /** Slow motion between steps that would follow each other too fast at `rate`. */
 export function slowMotionOf(from: SimTime, steps: readonly Step[], rate: number): Stretch[] {
   const moments = [from, ...steps.flatMap(({ at }) => (at === null ? [] : [at]))].sort((a, b) => a - b);
-  return moments.slice(1).flatMap((to, i) => {
-    const start = moments[i] ?? from;
-    const slower = (to - start) / STEP_US;
+  const lasting = (start: SimTime, to: SimTime, viewerUs: number): Stretch[] => {
+    const slower = (to - start) / viewerUs;
     return to > start && slower < rate ? [{ from: start, to, rate: slower }] : [];
-  });
+  };
+  return [
+    ...moments.slice(1).flatMap((to, i) => lasting(moments[i] ?? from, to, STEP_US)),
+    ...steps.flatMap(({ beganAt, at }) =>
+      beganAt === undefined || at === null ? [] : lasting(beganAt, at, WORK_US),
+    ),
+  ];
 }
 
 export function rateAt(stretches: readonly Stretch[], at: SimTime, rate: number): number {

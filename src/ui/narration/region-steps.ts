@@ -130,5 +130,7 @@ function capturesFollow(
     (event) => event.region === region && event.at >= (after?.at ?? Infinity),
   );
   const last = scans.findLast(({ at }) => at < (scans[0]?.at ?? 0) + BURST_US);
-  return [expected(say.story.steps.capturesFollow, last)];
+  const asked = first(evidence, 'cdc.subscribed', ({ requestId }) => requestId === last?.requestId);
+  const step = expected(say.story.steps.capturesFollow, last);
+  return [asked === undefined ? step : { ...step, beganAt: asked.at }];
 }
