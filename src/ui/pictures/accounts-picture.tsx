@@ -1,4 +1,4 @@
-import { Lock } from 'lucide-react';
+import { Ban, Lock } from 'lucide-react';
 import { Fragment } from 'react';
 import { physicalMs } from '../../model/ts.ts';
 import { age } from '../strings/format.ts';
@@ -13,7 +13,7 @@ const FIGURES_MAX = 14;
 
 /** Accounts and their sum; many of them as bars. `right`: the sum that it should be, null where nobody knows. */
 export function AccountsPicture({ picture }: { picture: PictureOf<'accounts'> }) {
-  const { accounts, sum, cluster, right } = picture;
+  const { accounts, sum, cluster, right, rolledBack = [] } = picture;
   const { syncpoint, redo } = picture.points;
   const isWrong = right !== null && sum !== right && accounts.length > 0;
   // Nobody has opened them yet.
@@ -41,6 +41,12 @@ export function AccountsPicture({ picture }: { picture: PictureOf<'accounts'> })
                 <small>{say.breaking.account(accountNumber(key))}</small>
                 <b>{balance}</b>
                 <small className="subject-lock">
+                  {pending === null && rolledBack.includes(key) && (
+                    <mark data-mark="rollback">
+                      <Ban aria-hidden="true" />
+                      {say.breaking.rollbackRecord}
+                    </mark>
+                  )}
                   {pending !== null && (
                     <>
                       <Lock aria-hidden="true" />

@@ -1,5 +1,5 @@
 import { firstTrue } from '../base/first-true.ts';
-import { tenths } from '../strings/format.ts';
+import { count, tenths } from '../strings/format.ts';
 import { rect } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
 import { say } from '../strings/index.ts';
@@ -22,11 +22,15 @@ export function SpansPicture({ picture, sheet }: { picture: Picture; sheet: Shee
   const { lane, target } = layout;
   return (
     <Drawing sheet={sheet} name={words.name}>
-      {captures.map(({ process, health, isOwner, isDrained }, row) => {
+      {captures.map(({ process, health, isOwner, isDrained, rowsPerS }, row) => {
         const box = lane(row);
         const whyIdle = isDrained === true ? words.drained : words.idle;
         const idle = columns.some(({ holdings }) => holdings[row] !== null) ? '' : whyIdle;
-        const role = statusOf(health, isOwner ? say.story.stage.owner : idle);
+        const office = isOwner ? say.story.stage.owner : idle;
+        const role = statusOf(
+          health,
+          rowsPerS === undefined ? office : withLoad(office, rowsPerS, box.x, em),
+        );
         return (
           <g key={process}>
             <Box {...box} tone={health === 'up' ? 'band' : 'dead'} round={8} />
@@ -52,6 +56,14 @@ export function SpansPicture({ picture, sheet }: { picture: Picture; sheet: Shee
       ))}
     </Drawing>
   );
+}
+
+/** Where both do not fit, who the owner is matters more than its load. */
+function withLoad(office: string, rowsPerS: number, room: number, em: number): string {
+  const choices = say.pictures.spans
+    .load(count(rowsPerS))
+    .map((load) => (office === '' ? load : `${office} ${load}`));
+  return choices.find((each) => widthOf(each, 0.85 * em) <= room) ?? office;
 }
 
 interface ColumnProps {
@@ -130,6 +142,11 @@ function SpanColumn({ span, column, captures, layout: { lane, cell, target }, em
             />
           ),
       )}
+      {span.fenced?.map(
+        (rows, row) =>
+          rows > 0 &&
+          holdings[row] === null && <Fenced key={row} rows={rows} box={cell(row, column)} em={em} />,
+      )}
       <Box
         {...rect(head.x, target.y, head.w, target.h)}
         tone={isLate || isShared ? 'pale' : 'shallow'}
@@ -137,6 +154,17 @@ function SpanColumn({ span, column, captures, layout: { lane, cell, target }, em
       />
       <Text x={middle} y={target.y + target.h / 2} align="middle" tone="ink" isBold={isLate} size={0.95}>
         {isShared ? words.twoWriters : lagWords(lagUs, head.w > 7 * em)}
+      </Text>
+    </g>
+  );
+}
+
+function Fenced({ rows, box, em }: { rows: number; box: Rect; em: number }) {
+  return (
+    <g data-mark="fenced">
+      <Box {...box} tone="pale" round={6} />
+      <Text x={box.x + box.w / 2} y={box.y + box.h / 2} align="middle" tone="accent" isBold>
+        {say.pictures.spans.fenced(rows).find((each) => widthOf(each, em) < box.w) ?? '✕'}
       </Text>
     </g>
   );

@@ -31,6 +31,7 @@ const KINDS: Partial<Readonly<Record<Subject['is'], readonly TraceKind[]>>> = {
     'txn.prewrite-proposed',
     'txn.commit-proposed',
     'txn.rollback-proposed',
+    'txn.resolved',
     'txn.read',
     'command.applied',
     'recovery.reversed',
@@ -66,6 +67,7 @@ const KINDS: Partial<Readonly<Record<Subject['is'], readonly TraceKind[]>>> = {
 
 /** The records that a subject's picture needs besides the frame. */
 export function kindsFor(subject: Subject): readonly TraceKind[] {
+  if (subject.is === 'spans') return subject.isFenced ? ['sink.sent', 'raw.refused'] : [];
   if (subject.is === 'copies') return subject.isCounted ? CLIENT_KINDS : [];
   return subject.is === 'clocks' && subject.key === null ? GRANT_KINDS : (KINDS[subject.is] ?? []);
 }

@@ -1,6 +1,6 @@
 import type { Frame } from '../../model/frame.ts';
 import type { TraceRecord } from '../../model/trace.ts';
-import { accountsAt, pointsAt } from './accounts.ts';
+import { accountsAt, pointsAt, rollbackRecordsAt } from './accounts.ts';
 import { clocksAt } from './clocks.ts';
 import { counterAt } from './copies.ts';
 import { gateAt } from './gate.ts';
@@ -29,7 +29,15 @@ export function pictureOf(
       // Between two records nothing changes, and a reader's answer stands until the next one.
       const upTo = records.findLast((record) => record.at <= at)?.at ?? 0;
       const { reads, ...accounts } = accountsAt(records, upTo, subject.isDownstream);
-      return { is: subject.is, ...accounts, right: reads[0]?.sum ?? null, points: pointsAt(records, upTo) };
+      const rolledBack =
+        subject.lacksRollbackRecords || accounts.cluster !== 'upstream' ? [] : rollbackRecordsAt(records, at);
+      return {
+        is: subject.is,
+        ...accounts,
+        ...(rolledBack.length > 0 && { rolledBack }),
+        right: reads[0]?.sum ?? null,
+        points: pointsAt(records, upTo),
+      };
     }
     case 'log':
       return { is: subject.is, ...logAt(records, subject.region, at, subject.line, frame.peers) };
@@ -40,7 +48,7 @@ export function pictureOf(
     case 'gate':
       return { is: subject.is, ...gateAt(frame, records, changefeed) };
     case 'spans':
-      return { is: subject.is, ...spansAt(frame, changefeed) };
+      return { is: subject.is, ...spansAt(frame, changefeed, records) };
     case 'relay':
       return { is: subject.is, ...relayAt(frame) };
     case 'alerts':

@@ -1,8 +1,10 @@
 import { nameOfSpan, tablesAt } from '../../model/catalogue.ts';
 import type { CaptureSpanRow, Frame, ProcessHealth } from '../../model/frame.ts';
-import type { ChangefeedId, ProcessId } from '../../model/ids.ts';
+import { processOfCapture, type ChangefeedId, type ProcessId } from '../../model/ids.ts';
 import { encodeRawKey } from '../../model/key.ts';
 import { recordKey, tableOfKey } from '../../model/record-key.ts';
+import { US_PER_S, type SimTime } from '../../model/time.ts';
+import type { TraceRecord } from '../../model/trace.ts';
 import { maxTs, physicalMs, TS_ZERO } from '../../model/ts.ts';
 import { chosenChangefeed, deliveryOf } from '../base/lookup.ts';
 import { pdNowMs } from '../base/timestamps.ts';
@@ -18,6 +20,8 @@ export interface SpanColumn {
   readonly table?: string;
   /** For each capture, in their order; null where it does not have the span. */
   readonly holdings: readonly (Holding | null)[];
+  /** Likewise, the rows that the target has just refused as Fenced. Absent without any. */
+  readonly fenced?: readonly number[];
   /** How far the target is behind in this span; null where neither the owner nor a capture knows. */
   readonly lagUs: number | null;
   readonly isLate?: true;
@@ -33,9 +37,13 @@ export interface SpansPicture {
     readonly isDrained?: true;
     /** Rows that it has sent, and that the target has not acknowledged. */
     readonly inFlight: number;
+    /** The rows that it receives per second, of all changefeeds. Absent while there are none. */
+    readonly rowsPerS?: number;
   }[];
   readonly columns: readonly SpanColumn[];
 }
+
+const FENCED_SHOWN_US = 2 * US_PER_S;
 
 const HOLDINGS: Partial<Record<CaptureSpanRow['tableState'], Holding>> = {
   Preparing: 'prepares',
@@ -45,7 +53,11 @@ const HOLDINGS: Partial<Record<CaptureSpanRow['tableState'], Holding>> = {
 };
 
 /** Which capture has which span of a changefeed. Captures are asked too, because between two owners nobody else knows. */
-export function spansAt(frame: Frame, chosen: string | null = null): SpansPicture {
+export function spansAt(
+  frame: Frame,
+  chosen: string | null = null,
+  records: readonly TraceRecord[] = [],
+): SpansPicture {
   const row = chosenChangefeed(frame, chosen);
   const changefeed = row?.id ?? '';
   const held = frame.captures.map(({ health, spans }) =>
@@ -62,6 +74,7 @@ export function spansAt(frame: Frame, chosen: string | null = null): SpansPictur
         );
   const nowMs = pdNowMs(frame, frame.at);
   const changefeedWaits = (deliveryOf(frame, changefeed)?.cause ?? null) !== null;
+  const refused = fencedAt(records, frame.at).filter((sent) => sent.changefeed === changefeed);
   const columns = [...spans.values(), ...unheld].map(({ span, startWords, endWords }) => {
     const known = row?.spans.find((each) => each.span === span);
     const own = held.map((list) => list.find((each) => each.span === span));
@@ -76,6 +89,11 @@ export function spansAt(frame: Frame, chosen: string | null = null): SpansPictur
         : (HOLDINGS[own[index]?.tableState ?? 'Absent'] ?? null),
     );
     const lagUs = checkpointTs === TS_ZERO ? null : Math.round(nowMs - physicalMs(checkpointTs)) * 1_000;
+    const fenced = frame.captures.map(({ process }) =>
+      refused
+        .filter((sent) => sent.span === span && processOfCapture(sent.capture) === process)
+        .reduce((sum, { rows }) => sum + rows, 0),
+    );
     const table = nameOfSpan(catalogue, span);
     const isLateWithoutOwner = writer === undefined ? changefeedWaits : writer.isCheckpointLate;
     const isLate = known === undefined ? isLateWithoutOwner : known.isLate;
@@ -85,6 +103,7 @@ export function spansAt(frame: Frame, chosen: string | null = null): SpansPictur
       endWords,
       ...(table === null ? {} : { table }),
       holdings,
+      ...(fenced.some((rows) => rows > 0) && { fenced }),
       lagUs,
       ...(isLate === true && { isLate }),
     };
@@ -92,15 +111,32 @@ export function spansAt(frame: Frame, chosen: string | null = null): SpansPictur
   const startOf = ({ startWords }: SpanColumn) => (startWords === '−∞' ? '' : encodeRawKey(startWords));
   return {
     changefeed,
-    captures: frame.captures.map(({ process, health, owner, drained, sinkInFlight }) => ({
+    captures: frame.captures.map(({ process, health, owner, drained, sinkInFlight, eventsPerS }) => ({
       process,
       health,
       isOwner: owner && health !== 'down',
       ...(drained ? { isDrained: true } : {}),
       inFlight: health === 'down' ? 0 : sinkInFlight,
+      ...(health === 'up' && eventsPerS > 0 && { rowsPerS: eventsPerS }),
     })),
     columns: columns.sort((a, b) => (startOf(a) < startOf(b) ? -1 : 1)),
   };
+}
+
+/** The batches that were lately refused for their fencing token. */
+function fencedAt(records: readonly TraceRecord[], now: SimTime) {
+  const past = records.filter(({ at }) => at <= now);
+  const requests = new Set(
+    past.flatMap(({ at, event }) =>
+      event.kind === 'raw.refused' && event.error === 'Fenced' && at > now - FENCED_SHOWN_US
+        ? event.request
+        : [],
+    ),
+  );
+  const sent = past.flatMap(({ event }) =>
+    event.kind === 'sink.sent' && requests.has(event.request) ? event : [],
+  );
+  return [...requests].flatMap((request) => sent.findLast((each) => each.request === request) ?? []);
 }
 
 function spanOfTable(id: number) {

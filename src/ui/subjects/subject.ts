@@ -8,9 +8,11 @@ import { kindsFor } from './kinds.ts';
 
 /** A subject, with what its picture must be told. */
 export type Subject =
-  | { readonly is: Exclude<SubjectId, 'clocks' | 'log' | 'histories' | 'copies' | 'accounts'> }
+  | { readonly is: Exclude<SubjectId, 'clocks' | 'log' | 'histories' | 'copies' | 'accounts' | 'spans'> }
+  /** `isFenced`: the target refuses the writes of a span's former capture. */
+  | { readonly is: 'spans'; readonly isFenced?: true }
   /** Downstream's accounts are shown after a disaster, or with `isDownstream` throughout. */
-  | { readonly is: 'accounts'; readonly isDownstream?: true }
+  | { readonly is: 'accounts'; readonly isDownstream?: true; readonly lacksRollbackRecords?: true }
   | HistoriesSubject
   /** `isCounted`: every key is put twice, and must end with its second value. */
   | { readonly is: 'copies'; readonly isCounted: boolean }

@@ -40,6 +40,7 @@ export const breaking = {
     together: 'Total',
     inSecond: 'Downstream',
     decides: (change: string) => `primary: ${change}`,
+    rollbackRecord: 'rollback record',
     waitsFor: (change: string) => `locked: ${change}`,
     syncpoint: (moment: string) => `syncpoint at ${moment}`,
     redo: (moment: string) => `redo up to ${moment}`,

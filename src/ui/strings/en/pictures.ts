@@ -80,6 +80,11 @@ export const pictures = {
       },
       idle: 'no span',
       drained: 'drained',
+      load: (rows: string) => [`${rows} rows/s`, `${rows}/s`],
+      fenced: (rows: number) => [
+        `✕ Fenced: the target refused ${some(rows, 'stale row', 'stale rows')}`,
+        `✕ ${rows} fenced`,
+      ],
       twoWriters: 'two writers',
       move: (range: string) => `Move the span ${range}`,
       to: (capture: string) => `Move it to ${capture}`,

@@ -39,6 +39,7 @@ export const breaking: Said<typeof english> = {
     together: '总和',
     inSecond: '下游集群',
     decides: (change) => `主锁：${change}`,
+    rollbackRecord: '回滚记录',
     waitsFor: (change) => `已锁定：${change}`,
     syncpoint: (moment) => `syncpoint 在 ${moment}`,
     redo: (moment) => `redo 至 ${moment}`,

@@ -80,6 +80,8 @@ export const pictures: Said<typeof english> = {
       },
       idle: '没有 span',
       drained: '已排空',
+      load: (rows) => [`${rows} 行/秒`, `${rows}/s`],
+      fenced: (rows) => [`✕ Fenced：下游拒绝了 ${rows} 行过期数据`, `✕ ${rows} 行被拒绝`],
       twoWriters: '同时写入',
       move: (range) => `迁移 span（${range}）`,
       to: (capture) => `迁至 ${capture}`,
