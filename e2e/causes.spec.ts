@@ -129,3 +129,12 @@ test('a slow score is shown after a long stall, and not after a short one', asyn
   await expect(marks(page).filter({ hasText: 'disk stalls' })).toHaveCount(2);
   await expect(marks(page).filter({ hasText: 'slow score' })).toHaveCount(0);
 });
+
+test('an unapplied merge opens the Log and cuts the lane, until the stores go on', async ({ page }) => {
+  await openAt(page, 'merged-away', '2.35s');
+  await expect(entries(page, 1).locator('[data-unapplied]').last()).toContainText('CommitMerge');
+  await expect(entries(page, 3).locator('[data-change]:not([data-unapplied])')).toBeVisible();
+  await expect(page.locator('[data-subscription=ended]')).toContainText('EpochNotMatch');
+  await seek(page, '5s');
+  await expect(page.locator('[data-subscription], [data-unapplied]')).toHaveCount(0);
+});

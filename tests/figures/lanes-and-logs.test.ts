@@ -76,14 +76,11 @@ test.each([
   const pace = slowMotionOf(stepsFrom, steps, story.rate);
   const end = Math.max(...steps.map(({ at }) => at ?? 0)) + ms(200);
   const seenUs = { ended: 0, scanning: 0 };
-  let film = '';
   for (let at = from; at < end; at = playOn(pace, at, ms(20), story.rate)) {
     engine.advance(Math.floor(at));
     const states = new Set(gapsIn(engine.frame()).map((gap) => gap.state));
-    film += states.size > 1 ? 'b' : ([...states][0]?.[0] ?? '.');
     for (const state of states) seenUs[state] += ms(20);
   }
-  console.log(film, seenUs, steps);
   // The stage's words change every 200 ms.
   expect(Math.min(seenUs.ended, seenUs.scanning)).toBeGreaterThanOrEqual(ms(300));
   expect(gapsIn(engine.frame())).toEqual([]);

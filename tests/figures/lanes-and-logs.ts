@@ -22,8 +22,8 @@ function livesIn(records: readonly TraceRecord[]): Life[] {
     if (event.kind === 'cdc.subscribed')
       lives.set(event.requestId, { ...event, scannedAt: Infinity, endedAt: Infinity, hasFailed: false });
     if (event.kind === 'process.crashed')
-      for (const life of lives.values())
-        if (event.process.endsWith(`store-${life.store}`)) life.endedAt = Math.min(life.endedAt, at);
+      for (const life of [...lives.values()].filter(({ store }) => event.process.endsWith(`store-${store}`)))
+        life.endedAt = Math.min(life.endedAt, at);
     const life = 'requestId' in event ? lives.get(event.requestId) : undefined;
     if (life === undefined) continue;
     if (event.kind === 'cdc.initialized') life.scannedAt = at;

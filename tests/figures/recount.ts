@@ -7,7 +7,7 @@ import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 /** Counts figures from the plain records of a replay. It shares no code with the engine's table, and must not. */
 
 const KINDS =
-  /^(client\.|sink\.wrote|txn\.(commit|aborted)|raw\.proposed|changefeed\.(checkpoint|state-changed)|command\.applied|syncpoint\.written|puller\.resolved|stream\.(committed|passed|read)|stream\.(restarting|running|published|injected|answered)|raft\.(role-changed|transfer-started)|region\.|cdc\.initialized|etcd\.lease-expired|capture\.|span\.state-changed|(pd|owner)\.elected|recovery\.|ts\.synced|ts\.led)/;
+  /^(client\.|sink\.wrote|txn\.(commit|aborted)|raw\.proposed|changefeed\.(checkpoint|state-changed)|command\.applied|syncpoint\.written|puller\.resolved|stream\.(committed|passed|read)|stream\.(restarting|running|published|injected|answered)|raft\.(role-changed|transfer-started|app|committed|recovered|snapshot-applied)|region\.|cdc\.(subscribed|initialized|error|unsubscribed)|process\.crashed|etcd\.lease-expired|capture\.|span\.state-changed|(pd|owner)\.elected|recovery\.|ts\.synced|ts\.led)/;
 
 export function recordsOf(scenario: ScenarioDoc, until: SimTime): TraceRecord[] {
   const built = createEngine({ ...scenario, stopWhenDrained: false }, { history: false, checks: [] });

@@ -161,3 +161,23 @@ test('a race shows its Regions, whichever way of replication the hunt drew for i
   const relayed = races.filter(({ config }) => config.replication.mode !== 'leader');
   expect(new Set(relayed.map((race) => subjectFor(race).is))).toEqual(new Set(['cluster']));
 });
+
+test('a zombie’s rows are shown as fenced, and only where the target has a fence', async () => {
+  const fenced = async (seconds: number, change = {}) =>
+    (await pictured('spans', 'zombie-writer', seconds, change)).picture.columns[0]?.fenced;
+  expect(await fenced(8.51)).toBeUndefined();
+  // Capture A resumes with four batches.
+  expect(await fenced(8.6)).toEqual([2 + 6 + 1 + 3, 0]);
+  expect(await fenced(8.6, { rules: { off: [] } })).toBeUndefined();
+});
+
+test('a rollback record stands on the primary until its next write, and not without its rule', async () => {
+  const marked = async (seconds: number, off: string[] = []) =>
+    (await pictured('accounts', 'late-lock', seconds, { rules: { off } })).picture.rolledBack;
+  expect([await marked(4.3), await marked(4.744), await marked(4.75)]).toEqual([
+    undefined,
+    ['t1_r0'],
+    undefined,
+  ]);
+  expect(await marked(4.6, ['R-TXN-ROLLBACK-RECORD'])).toBeUndefined();
+});
