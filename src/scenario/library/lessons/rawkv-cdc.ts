@@ -77,6 +77,14 @@ export const RAWKV_CDC: readonly PathStep[] = [
         button: 'Split the Region',
       },
       {
+        id: 'split-entry',
+        on: at(3.3),
+        caption:
+          'The split is **one entry** in the Region’s log, after v1. So every store has seen v1 by the time it splits.',
+        points: 'entry:split',
+        panes: { hides: PICTURE_ALONE, showsLog: true },
+      },
+      {
         id: 'inherited',
         on: at(3.69),
         caption:
@@ -110,6 +118,14 @@ export const RAWKV_CDC: readonly PathStep[] = [
           'Store 1 leads Region 1, and has stamped v1. Store 2, whose clock runs late, leads the neighbour, **Region 2**.',
         points: 'region:2',
         button: 'Merge the Regions',
+      },
+      {
+        id: 'merge-entry',
+        on: at(3.154),
+        caption:
+          'A merge begins with **one entry** in the log of Region 1. No write may follow it, so its max ts is final.',
+        points: 'entry:prepare-merge',
+        panes: { hides: PICTURE_ALONE, showsLog: true },
       },
       {
         id: 'merged',

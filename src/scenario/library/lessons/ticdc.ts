@@ -1,16 +1,35 @@
+import { US_PER_MS } from '../../../model/time.ts';
 import { at, PICTURE_ALONE, WITH_REGIONS, type PathStep } from './step.ts';
 
 export const TICDC: readonly PathStep[] = [
   {
     story: 'resolved-ts',
+    adds: [{ at: 3_250 * US_PER_MS, do: 'splitRegion', region: 3 }],
     panes: { hides: WITH_REGIONS, conceals: ['timestamps'] },
     stops: [
       {
         id: 'regions',
-        on: at(4.2),
+        on: at(3.2),
         caption:
           'TiCDC streams a database’s changes to other systems. But there is no single log: each range of keys, a **Region**, has its own.',
         points: 'stage:regions',
+        button: 'Split Region 3',
+      },
+      {
+        id: 'unsubscribed',
+        on: at(3.2553),
+        caption:
+          'A capture, one of TiCDC’s processes, subscribes to each Region. A split **ends that subscription** with an error.',
+        points: 'subscription:ended',
+        panes: { hides: ['cluster', 'chart'] },
+      },
+      {
+        id: 'scan',
+        on: at(3.359),
+        caption:
+          'The capture subscribes to both halves. Each begins with **a scan** for the writes that it missed, so none is lost.',
+        points: 'subscription:scanning',
+        panes: { hides: ['cluster', 'chart'] },
       },
       {
         id: 'resolved-ts',

@@ -92,7 +92,7 @@ export const course = {
           third:
             'Three stores hold the data, but only a leader serves requests, and a split moves no leader.',
         },
-        task: 'PD has now moved one leader. Use the buttons below to split, move and merge. The chart shows what each costs.',
+        task: 'PD has now moved one leader. Select a Region, press Open log, then split or merge it: each step is an entry in the log.',
         breaks:
           'Another split, in a new run: a read waits on a slow store while its key moves to another Region.',
       },
@@ -132,7 +132,7 @@ export const course = {
           unanswered:
             'Something does wait, but not the client. Each Region commits by itself; only the copy needs all.',
         },
-        task: 'Stall Region 3 as well. The checkpoint does not fall further behind: only the slowest Region counts.',
+        task: 'Region 2’s striped entries wait to be applied. Stall Region 3 too: the checkpoint falls no further behind, as only the slowest counts.',
         breaks:
           'In a new run, a write stalls just after it got its timestamp. Only a lock keeps the resolved ts below it.',
       },

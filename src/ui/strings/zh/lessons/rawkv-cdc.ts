@@ -25,6 +25,7 @@ export const rawkvCdc = {
     '每个 store 都记住写入该 Region 的最大时间戳，即 **max ts**。store 2 的时钟虽然停了，也同样记得。',
     '分裂 Region',
   ],
+  'split-entry': ['分裂是 Region 日志中的**一条记录**，排在 v1 之后。所以每个 store 分裂时都已见过 v1。'],
   inherited: ['key a 现在属于新的 Region 3。它还没有任何写入，所以**继承了 max ts**。', '迁移 leader'],
   jump: ['store 2 接任 leader，**它的时钟跳到** max ts 之后，无需询问 PD。', '写入 v2 并读取'],
   ordered: ['这一次 v2 的时间戳晚于 v1，所以**读到的是 v2**。'],
@@ -32,6 +33,7 @@ export const rawkvCdc = {
     'Region 1 的 leader 是 store 1，它已写入 v1。相邻的 **Region 2**，leader 是时钟偏慢的 store 2。',
     '合并 Region',
   ],
+  'merge-entry': ['合并始于 Region 1 日志中的**一条记录**。此后不再接受写入，它的 max ts 也就确定了。'],
   merged: [
     '它们合并成了**一个 Region**，key a 改由 store 2 负责。这里我们关闭规则：合并时丢掉较大的 max ts。',
     '写入 v2',

@@ -1,7 +1,10 @@
 export const ticdc = {
   regions: [
     'TiCDC 把数据库的变更持续同步到其他系统。但并没有一份统一的日志：每个 key 区间，即 **Region**，各有一份。',
+    '分裂 Region 3',
   ],
+  unsubscribed: ['capture 是 TiCDC 的进程，它订阅每个 Region。分裂会以一个错误**中断订阅**。'],
+  scan: ['capture 重新订阅分裂出的两半。每个订阅先做**增量扫描**，补上错过的写入，所以不会丢数据。'],
   'resolved-ts': [
     '圆点是写入，越旧越靠下。每个 Region 会发布 **resolved ts**，也就是水面：不会再有写入落到它之下。',
   ],

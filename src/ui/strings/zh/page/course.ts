@@ -80,7 +80,7 @@ export const course: Said<typeof english> = {
           half: '现在确实有两个 Region 了。但分裂不会搬迁数据，两个 leader 仍在同一个 store 上。',
           third: '三个 store 都存有数据，但只有 leader 处理请求，而分裂不会迁移 leader。',
         },
-        task: 'PD 已迁走一个 leader。用下面的按钮分裂、迁移、合并，在图表中观察各自的影响。',
+        task: 'PD 已迁走一个 leader。选中一个 Region，点击“展开日志”，再分裂或合并：每一步都是一条日志。',
         breaks: '再看另一次分裂：读请求还在慢 store 上等待，要读的 key 已划入另一个 Region。',
       },
       clock: {
@@ -112,7 +112,7 @@ export const course: Said<typeof english> = {
           copied: 'Region 1 确实正常。但同步按时间戳顺序进行，而 Region 2 可能还有更早的写入。',
           unanswered: '客户端不用等。各 Region 独立提交，只有同步才需要等待所有 Region。',
         },
-        task: '让 Region 3 也卡住。checkpoint 不会落后更多，因为只取决于最慢的 Region。',
+        task: 'Region 2 带条纹的日志在等待应用。让 Region 3 也卡住，checkpoint 不会落后更多，因为只取决于最慢的 Region。',
         breaks: '再看一个场景：写入刚取得时间戳就卡住了，只有锁能阻止 resolved ts 越过它。',
       },
       capture: {
