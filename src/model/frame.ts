@@ -168,7 +168,7 @@ export interface PeerRow {
   readonly lead: PeerId;
   readonly commit: number;
   readonly applied: number;
-  /** It has committed entries to apply, and has applied none for 100 ms. */
+  /** It has committed entries on its disk to apply, and has applied none for 100 ms. */
   readonly isApplyLate?: true;
   readonly last: number;
   readonly persisted: number;

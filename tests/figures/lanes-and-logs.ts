@@ -104,12 +104,12 @@ function progressIn(records: readonly TraceRecord[]) {
 
 export function wrongStripes({ at, peers, stores }: Frame, records: readonly TraceRecord[]): string[] {
   const replicas = progressIn(records);
-  return peers.flatMap(({ region, store, isApplyLate = false }) => {
+  return peers.flatMap(({ region, store, persisted, isApplyLate = false }) => {
     const known = replicas.get(`${region}@${store}`);
     if (known === undefined || stores.find(({ id }) => id === store)?.health !== 'up') return [];
     const { applied, commit, since } = known;
     const wrong = `store ${store} has applied ${applied} of ${commit} in Region ${region} since ${since}`;
-    if (isApplyLate !== (commit > applied && at - since >= LATE_US)) return wrong;
+    if (isApplyLate !== (Math.min(commit, persisted) > applied && at - since >= LATE_US)) return wrong;
     if (!isApplyLate) return [];
     const row = logAt(records, region, at, null, peers).rows.find((each) => each.store === store);
     return row?.slots.every(

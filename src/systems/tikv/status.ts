@@ -128,7 +128,9 @@ function peerStatus(s: Store, peer: Peer, nowUs: number): PeerRow {
   const votes = campaigning ? raft.status().votes : [];
   const timeout = raft.randomizedElectionTimeout;
   const isApplyLate =
-    peer.initialized && peer.committed > peer.appliedIndex && nowUs - peer.applyDueUs >= LONG_WAIT_US;
+    peer.initialized &&
+    Math.min(peer.committed, peer.persisted) > peer.appliedIndex &&
+    nowUs - peer.applyDueUs >= LONG_WAIT_US;
   return {
     region: peer.region.id,
     store: s.storeId,

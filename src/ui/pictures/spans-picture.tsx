@@ -29,7 +29,7 @@ export function SpansPicture({ picture, sheet }: { picture: Picture; sheet: Shee
         const office = isOwner ? say.story.stage.owner : idle;
         const role = statusOf(
           health,
-          rowsPerS === undefined ? office : withLoad(office, rowsPerS, box.x, em),
+          rowsPerS === undefined || idle !== '' ? office : withLoad(office, rowsPerS, box.x, em),
         );
         return (
           <g key={process}>
