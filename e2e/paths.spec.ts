@@ -116,8 +116,9 @@ async function expectPlain(page: Page, caption: string): Promise<void> {
   const controls = page.locator(':is(a, button, input, select, summary):not(.term, [inert] *):visible');
   expect.soft(await controls.count(), caption).toBeLessThanOrEqual(16);
   if ((await page.locator('.streams, [data-side]').count()) > 0) return;
-  const words = (await page.locator('body').innerText()).match(/[A-Za-z][\w’]*/g) ?? [];
-  expect.soft(words.length, caption).toBeLessThanOrEqual(150);
+  const wordsIn = async (selector: string) =>
+    (await page.locator(selector).allInnerTexts()).join(' ').match(/[A-Za-z][\w’]*/g)?.length ?? 0;
+  expect.soft((await wordsIn('body')) - (await wordsIn('.sr-only')), caption).toBeLessThanOrEqual(150);
 }
 
 for (const design of DESIGN_IDS)
