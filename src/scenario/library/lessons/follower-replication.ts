@@ -16,7 +16,7 @@ export const FOLLOWER_REPLICATION: readonly PathStep[] = [
         id: 'roles',
         on: at(1.7),
         caption:
-          'Followers vote on each write. **Learners** have no vote: they only keep a copy, for example for analytics.',
+          'A write is safe once most voters, the leader and its followers, have stored it. **Learners** keep a copy, but do not vote.',
         points: 'role:learner',
       },
       {
@@ -61,7 +61,8 @@ export const FOLLOWER_REPLICATION: readonly PathStep[] = [
       {
         id: 'append',
         on: at(1.8034),
-        caption: 'The agent adds entry 503 to its own log, and builds **an ordinary append** from there.',
+        caption:
+          'The agent adds entry 503 to its log, and **forwards it**. Each store acknowledges directly to the leader.',
         points: 'relay:card',
         button: 'Restart store 5',
       },
@@ -69,7 +70,7 @@ export const FOLLOWER_REPLICATION: readonly PathStep[] = [
         id: 'behind',
         on: at(4.1517),
         caption:
-          'Store 5 was down for two seconds. The leader only **names the entries** that it lacks, so none crosses zones again.',
+          'Store 5 has missed two seconds of entries. The leader sends only **their numbers**, because the agent already has them.',
         points: 'relay:card',
       },
       {
@@ -123,7 +124,7 @@ export const FOLLOWER_REPLICATION: readonly PathStep[] = [
         id: 'logs',
         on: at(2.19),
         caption:
-          'A write is safe once three of these five logs have it. Links have failed, and the leader reaches only its agent, **store 3**.',
+          'A write needs three of these five logs. Links have failed: the leader reaches only its agent, **store 3**, which cannot reach store 4.',
         points: 'log:3',
         button: 'Write a new value',
       },
@@ -139,7 +140,7 @@ export const FOLLOWER_REPLICATION: readonly PathStep[] = [
         id: 'new-leader',
         on: at(4.99),
         caption:
-          'Stores 1 and 3 are down, with **the only copies**. The other three have elected a leader that never saw the write.',
+          '**The only copies** are offline. The other three stores begin a new term, under a leader that never saw the write.',
         points: 'entry:new',
         button: 'Read key a',
       },
@@ -147,7 +148,7 @@ export const FOLLOWER_REPLICATION: readonly PathStep[] = [
         id: 'lost',
         on: at(5.1),
         caption:
-          '**An acknowledged write is lost.** So each store must acknowledge for itself, directly to the leader.',
+          '**An acknowledged write is lost.** With the rule, each store acknowledges for itself: the client gets no early OK, and tries again.',
         points: 'run:receipt',
         pairOf: 'R-RELAY-OWN-ACK',
       },

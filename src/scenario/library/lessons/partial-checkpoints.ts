@@ -23,7 +23,7 @@ export const PARTIAL_CHECKPOINTS: readonly PathStep[] = [
         id: 'barriers',
         on: at(2.99),
         caption:
-          'A marker, the barrier, follows each epoch through the views. The epoch commits when it has passed them all, including **the join “alike”**.',
+          'A marker, the barrier, ends each epoch. The epoch commits once its barrier has passed every view, including **“alike”**, which joins two others.',
         points: 'card:alike',
         button: 'Slow the join',
       },
@@ -38,7 +38,7 @@ export const PARTIAL_CHECKPOINTS: readonly PathStep[] = [
         id: 'stale',
         on: at(8),
         caption:
-          'The view **“rich”** does not read the join, and has finished those epochs. Yet its readers get data that is just as old.',
+          '**“Rich”** reads only “accounts”, and has finished those epochs, shown in amber. Yet its readers get data that is just as old.',
         points: 'card:rich',
       },
     ],
@@ -51,7 +51,7 @@ export const PARTIAL_CHECKPOINTS: readonly PathStep[] = [
         id: 'partial',
         on: at(1.99),
         caption:
-          'With partial checkpoints, each view commits its epochs by itself. Here **“levels”** is computed from “accounts”, and “total” from “levels”.',
+          'With partial checkpoints, each view commits by itself. Here **“levels”** groups the accounts by balance, and “total” adds up their money.',
         points: 'card:levels',
         button: 'Slow “levels”',
       },
@@ -96,7 +96,7 @@ export const PARTIAL_CHECKPOINTS: readonly PathStep[] = [
         id: 'tempting',
         on: at(7.69),
         caption:
-          '“Accounts” has **much newer epochs** than the join has read. Why not take the newest of each view?',
+          '“Accounts” has **much newer epochs** than that query has read. Why not take the newest of each view?',
         points: 'epochs:accounts',
         button: 'Join the newest epochs',
       },
@@ -150,7 +150,7 @@ export const PARTIAL_CHECKPOINTS: readonly PathStep[] = [
         id: 'shipped',
         on: at(2.99),
         caption:
-          'Checkpoints per view stayed a proposal; RisingWave shipped them per database. Compare the proposal with a global checkpoint when **the join** turns slow.',
+          'Checkpoints per view stayed a proposal: RisingWave shipped one per database, a group of views. What if **the join** turns slow?',
         points: 'card:alike',
         button: 'Slow the join',
       },

@@ -72,7 +72,7 @@ export const RAWKV_CDC: readonly PathStep[] = [
         id: 'max-ts',
         on: at(3.09),
         caption:
-          'Every store remembers the largest timestamp written to the Region: its **max ts**. Store 2 does too, although its clock has stopped.',
+          'The leader copies each write to every store. So store 2 also knows the Region’s largest timestamp: its **max ts**.',
         points: 'clocks:max-ts',
         button: 'Split the Region',
       },
@@ -87,8 +87,7 @@ export const RAWKV_CDC: readonly PathStep[] = [
       {
         id: 'inherited',
         on: at(3.69),
-        caption:
-          'Key a is now in the new Region 3. That has had no write yet, so it **inherits the max ts**.',
+        caption: 'Key a is now in the new Region 3, which **inherits the max ts** of Region 1.',
         points: 'clocks:max-ts',
         button: 'Move the leader',
       },
@@ -131,7 +130,7 @@ export const RAWKV_CDC: readonly PathStep[] = [
         id: 'merged',
         on: at(3.44),
         caption:
-          'They are **one Region** now, so store 2 leads key a. Here we break the rule: the merge forgets the larger max ts.',
+          'They are **one Region** now, led by store 2. It should inherit the max ts, but we break that rule.',
         points: 'region:2',
         button: 'Write v2',
       },
@@ -160,7 +159,7 @@ export const RAWKV_CDC: readonly PathStep[] = [
         id: 'test',
         on: at(0.5),
         caption:
-          'The design’s own test writes a value v to every key, then v + 1, while leaders move among **the stores**.',
+          'RawKV CDC shipped with a simpler rule: a new leader waits for fresh timestamps from PD. Its test moves leaders among **the stores**.',
         points: 'stage:zones',
         button: 'Move the leaders',
       },
@@ -168,7 +167,7 @@ export const RAWKV_CDC: readonly PathStep[] = [
         id: 'capture',
         on: at(1.6),
         caption:
-          'Each square is a key. A process called a capture copies the writes to the second cluster, **downstream**, in timestamp order.',
+          'Each square is a key, set to v and then v + 1. A process called a capture copies them to another cluster, **downstream**.',
         points: 'copies:downstream',
       },
       {
@@ -181,7 +180,7 @@ export const RAWKV_CDC: readonly PathStep[] = [
         id: 'shipped',
         on: { kind: 'run.drained', nth: 1 },
         caption:
-          '**The copy is equal** too. RawKV CDC shipped, with a simpler rule that this run uses: a new leader asks PD for fresh timestamps.',
+          '**The copy is equal** too, because the capture sent each key’s writes in the order of their timestamps.',
         points: 'copies:downstream-figure',
       },
     ],
@@ -193,14 +192,14 @@ export const RAWKV_CDC: readonly PathStep[] = [
         id: 'tide',
         on: at(1.6),
         caption:
-          'The **water** shows up to which timestamp each Region’s writes are all known. The capture copies only what lies below its surface.',
+          'Dots are writes. Below **the water’s surface**, called the resolved ts, none is missing, so the capture can copy them.',
         points: 'stage:tide',
       },
       {
         id: 'cost',
         on: at(1.6),
         caption:
-          'The prototype aimed to slow writes by less than a tenth. Watch **their latency**: the same load also runs without the copy.',
+          'The price is more traffic, and a copy about a second behind. **Writes** are hardly slower; the prototype’s limit was a tenth.',
         points: 'stage:chart',
         button: 'Run the load',
       },

@@ -35,14 +35,14 @@ export const TICDC: readonly PathStep[] = [
         id: 'resolved-ts',
         on: at(4.6),
         caption:
-          'Dots are writes, and sink as they age. Each Region publishes a **resolved ts**, the water’s surface: no more writes will land below it.',
+          'Dots are writes, newest on top. The water’s surface is a timestamp, the **resolved ts**: the Region has reported every older write.',
         points: 'tide:resolved-ts',
       },
       {
         id: 'checkpoint',
         on: at(4.99),
         caption:
-          'TiCDC sends on what is under water in every Region. Everything below the **checkpoint** has arrived.',
+          'TiCDC forwards only the writes below the lowest surface. Everything below the **checkpoint** has reached its destination.',
         points: 'tide:checkpoint',
         button: 'Stall Region 2',
       },
@@ -63,7 +63,7 @@ export const TICDC: readonly PathStep[] = [
         id: 'transfer',
         on: at(2),
         caption:
-          'Why wait? A bank transfer changes **two rows**, in different Regions. They arrive separately at a capture, one of TiCDC’s processes.',
+          'Why wait? A bank transfer changes **two rows**, in different Regions. They reach the capture separately.',
         points: 'sorter:transfer',
       },
       {
@@ -106,7 +106,7 @@ export const TICDC: readonly PathStep[] = [
         caption:
           'Here is the same run with one rule broken: the sorter ignores **the watermark**. Region 2 is about to be late again.',
         points: 'sorter:watermark',
-        button: 'Send rows without waiting',
+        button: 'Ignore the watermark',
       },
       {
         id: 'early',
@@ -132,14 +132,14 @@ export const TICDC: readonly PathStep[] = [
         id: 'sinks',
         on: at(3.9),
         caption:
-          'TiCDC ships with TiDB, and writes to **three kinds of sink**: messages for a queue, files for a bucket, SQL for a database.',
+          'TiCDC ships with the database TiDB. It writes to **three kinds of sink**: messages for a queue, files for a bucket, and SQL.',
         points: 'sink:names',
       },
       {
         id: 'changefeeds',
         on: at(3.99),
         caption:
-          'Each is fed by a job called a changefeed. Waiting has a price, **the lag**: the age of its checkpoint.',
+          'Each sink has its own job, a changefeed. The price of waiting is **the lag**: how far that job’s checkpoint trails the present.',
         points: 'sink:lags',
         button: 'Kill MySQL',
       },
@@ -158,7 +158,8 @@ export const TICDC: readonly PathStep[] = [
       {
         id: 'owner',
         on: at(1.9),
-        caption: 'Captures share the tables. One of them, **the owner**, decides which capture gets which.',
+        caption:
+          'One capture copies all six tables. As **the owner**, it hands some of them over when more captures join.',
         points: 'process:capture-a',
         button: 'Add captures',
       },

@@ -45,7 +45,7 @@ export const UNDO: readonly PathStep[] = [
         id: 'threads',
         on: at(3.6),
         caption:
-          'Each pair of boxes is a transfer upstream. Threads lead its two rows to **downstream’s commits**, each with the sum after it.',
+          'Each pair of boxes is a transfer upstream. Curves lead its rows to **downstream’s commits**, and each commit shows the resulting sum.',
         points: 'histories:commits',
       },
       {
@@ -60,7 +60,7 @@ export const UNDO: readonly PathStep[] = [
         id: 'pair',
         on: { kind: 'syncpoint.written', nth: 2 },
         caption:
-          'Now downstream has exactly the earlier changes, and the sum is 1000. The TSO map records **both clusters’ timestamps** of this state.',
+          'At the line, both databases hold the same data. Their clocks differ, so a table, the TSO map, pairs **their timestamps**.',
         points: 'histories:syncpoint',
         button: 'Cut off capture B',
       },
@@ -68,7 +68,7 @@ export const UNDO: readonly PathStep[] = [
         id: 'safe',
         on: at(5.75),
         caption:
-          'Again transfers arrive in halves. But no thread crosses the syncpoint, so there is **a right state** to go back to.',
+          'Again transfers arrive in halves. But no curve crosses the syncpoint, so there is **a right state** to go back to.',
         points: 'histories:safe',
       },
     ],
@@ -142,7 +142,7 @@ export const UNDO: readonly PathStep[] = [
         id: 'later',
         on: at(4),
         caption:
-          'The other capture has already delivered **later changes**. A new owner will come to the same syncpoint again.',
+          'The owner is dead. Its successor will resume from older progress and repeat this syncpoint, although **later changes** have arrived.',
         points: 'histories:now',
         button: 'Overwrite the syncpoint',
       },
@@ -157,7 +157,7 @@ export const UNDO: readonly PathStep[] = [
         id: 'kept',
         on: { kind: 'syncpoint.written', nth: 2 },
         caption:
-          'Undo would return to **a wrong sum**. So the rule is that a syncpoint, once recorded, is never overwritten.',
+          'Undo returns to the solid line: 1000 with the rule, **1036** without it. So a syncpoint must never be overwritten.',
         points: 'histories:safe',
         pairOf: 'R-SYNCPOINT-KEEP',
       },
@@ -177,7 +177,7 @@ export const UNDO: readonly PathStep[] = [
         id: 'redo',
         on: at(5),
         caption:
-          'Undo was never built. TiCDC chose a redo log, **in grey**: it saves changes elsewhere first, and replays them after a disaster.',
+          'Undo was never built. The copying tool, TiCDC, chose a redo log, **the lower line**: it saves changes elsewhere, to replay after a disaster.',
         points: 'stage:chart',
         button: 'Run the disaster',
       },

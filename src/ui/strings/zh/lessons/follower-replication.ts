@@ -1,6 +1,6 @@
 export const followerReplication = {
   leader: ['TiKV 把数据的副本放在多台服务器上，称为 store。**leader** 接收每次写入，再发给其他所有 store。'],
-  roles: ['follower 对每次写入投票。**learner** 不投票，只保存一份副本，比如用于分析。'],
+  roles: ['leader 和 follower 都参与投票，其中多数保存了写入，它才算安全。**learner** 只保存副本，不投票。'],
   zones: [
     '这些 store 分布在三个数据中心，即可用区。跨可用区的流量要计费，而**每次写入都要两次进入每个远端可用区**。',
     '在可用区内转发',
@@ -16,8 +16,11 @@ export const followerReplication = {
     '每次写入都是各 store 日志中的一条。**一条消息**带上这条日志，并注明 agent 的每个邻居需要哪些日志。',
     '转发',
   ],
-  append: ['agent 把日志 503 写入自己的日志，再从中生成**一条普通的 append 消息**。', '重启 store 5'],
-  behind: ['store 5 宕机了两秒。leader 只需**指明它缺哪些日志**，这些日志不必再次跨可用区。'],
+  append: [
+    'agent 把日志 503 写入自己的日志，再**转发出去**。每个 store 都直接向 leader 确认。',
+    '重启 store 5',
+  ],
+  behind: ['store 5 错过了两秒的日志。leader 只需发送**它们的编号**，因为 agent 已经有这些日志。'],
   disk: ['这些旧日志已不在 agent 的内存中。它在后台**从磁盘读取**，新的写入无需等待。'],
   'caught-up': ['随后它通过可用区内**免费的链路**把这些日志全部发出。'],
   five: ['这是另一个集群，五个 store 都参与投票。store 4 依赖它的 agent，即 **store 3**。', '终止 agent'],
@@ -27,7 +30,7 @@ export const followerReplication = {
   ],
   'relayed-again': ['store 3 已经追上，并**重新开始转发**。一份计费的副本就够整个可用区使用。'],
   logs: [
-    '这五份日志中有三份保存了写入，它才算安全。现在链路出了故障，leader 只能连上它的 agent，即 **store 3**。',
+    '写入需要存入这五份日志中的三份。现在链路出了故障：leader 只能连上它的 agent，即 **store 3**，而后者连不上 store 4。',
     '写入新值',
   ],
   'two-copies': [
@@ -35,10 +38,10 @@ export const followerReplication = {
     '切断它们的电源',
   ],
   'new-leader': [
-    'store 1 和 3 宕机，**仅有的副本**都在它们上面。其余三个选出了新 leader，而它从未见过这次写入。',
+    '**仅有的副本**都已离线。其余三个 store 开始新的任期，而新 leader 从未见过这次写入。',
     '读取 key a',
   ],
-  lost: ['**一次已确认的写入丢失了。**所以每个 store 必须自己直接向 leader 确认。'],
+  lost: ['**一次已确认的写入丢失了。**遵守规则时，每个 store 各自确认：客户端不会过早收到成功，于是重试。'],
   price: [
     'agent 让**跨可用区流量**减少近一半。代价是多一跳，agent 后面的 store 会稍晚收到每次写入。',
     '同时运行两者',

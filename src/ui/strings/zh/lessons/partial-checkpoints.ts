@@ -2,15 +2,15 @@ export const partialCheckpoints = {
   views: ['RisingWave 这样的流式数据库会随着数据流入，持续更新查询结果。每个结果是一个视图，比如 **rich**。'],
   epochs: ['数据流被切分成每秒一个的 **epoch**。epoch 提交后（蓝色）才能被读到。'],
   barriers: [
-    '每个 epoch 后面跟着一个标记，称为 barrier。它经过所有视图（包括 **join 视图 alike**）之后，epoch 才提交。',
+    '每个 epoch 以一个标记结束，称为 barrier。它经过所有视图（包括 join 了另外两个视图的 **alike**）之后，epoch 才提交。',
     '让 join 变慢',
   ],
   queue: [
     'join 变慢了，**三个 epoch** 的 barrier 排起了队。一次提交称为 checkpoint，要同时涵盖所有视图，所以只能等待。',
   ],
-  stale: ['**rich** 并不依赖这个 join，也早已处理完各个 epoch，但读到的数据同样陈旧。'],
+  stale: ['**rich** 只依赖 accounts，也早已处理完这些 epoch（琥珀色），但读到的数据同样陈旧。'],
   partial: [
-    '使用部分 checkpoint 时，每个视图各自提交 epoch。这里 **levels** 由 accounts 算出，total 又由 levels 算出。',
+    '使用部分 checkpoint 时，每个视图各自提交。这里 **levels** 把账户按余额分组，total 再求出总额。',
     '让 levels 变慢',
   ],
   log: [
@@ -23,7 +23,7 @@ export const partialCheckpoints = {
   ],
   join: ['join 必须读**两个视图都有的 epoch**。总和是对的，但数据比上一次查询还旧。'],
   tempting: [
-    'accounts 有比这次 join 所读的**新得多的 epoch**。为什么不各取每个视图最新的呢？',
+    'accounts 有比这次查询所读的**新得多的 epoch**。为什么不各取每个视图最新的呢？',
     'join 各自最新的 epoch',
   ],
   mixed: ['这次 join 读了**两个不同的 epoch**，于是拿新的余额去匹配旧的余额。'],
@@ -39,7 +39,7 @@ export const partialCheckpoints = {
     '使用部分 checkpoint 时，**accounts 继续运行**，无关的视图也一样。停下的只有 levels 和依赖它的视图。',
   ],
   shipped: [
-    '按视图做 checkpoint 仍只是提案，RisingWave 发布的是按数据库做。让 **join** 变慢，比较提案与全局 checkpoint。',
+    '按视图做 checkpoint 仍只是提案，RisingWave 发布的是按数据库（一组视图）做。如果 **join** 变慢呢？',
     '让 join 变慢',
   ],
   result: [

@@ -22,11 +22,11 @@ export const rawkvCdc = {
     '写入 v1',
   ],
   'max-ts': [
-    '每个 store 都记住写入该 Region 的最大时间戳，即 **max ts**。store 2 的时钟虽然停了，也同样记得。',
+    'leader 把每次写入复制到所有 store，所以 store 2 也知道该 Region 的最大时间戳，即 **max ts**。',
     '分裂 Region',
   ],
   'split-entry': ['分裂是 Region 日志中的**一条记录**，排在 v1 之后。所以每个 store 分裂时都已见过 v1。'],
-  inherited: ['key a 现在属于新的 Region 3。它还没有任何写入，所以**继承了 max ts**。', '迁移 leader'],
+  inherited: ['key a 现在属于新的 Region 3，它**继承了 Region 1 的 max ts**。', '迁移 leader'],
   jump: ['store 2 接任 leader，**它的时钟跳到** max ts 之后，无需询问 PD。', '写入 v2 并读取'],
   ordered: ['这一次 v2 的时间戳晚于 v1，所以**读到的是 v2**。'],
   'two-regions': [
@@ -35,23 +35,20 @@ export const rawkvCdc = {
   ],
   'merge-entry': ['合并始于 Region 1 日志中的**一条记录**。此后不再接受写入，它的 max ts 也就确定了。'],
   merged: [
-    '它们合并成了**一个 Region**，key a 改由 store 2 负责。这里我们关闭规则：合并时丢掉较大的 max ts。',
+    '它们合并成了**一个 Region**，leader 是 store 2。它本应继承 max ts，但我们关闭了这条规则。',
     '写入 v2',
   ],
   inverted: ['store 2 的时钟没有被向前拨，所以 **v2** 的时间戳又早于 v1。', '读取 key a'],
   'lost-again': ['关闭规则时，**读到的是 v1**。遵守规则时，合并后的 Region 保留两者中较大的 max ts。'],
   test: [
-    '设计自带的测试先给每个 key 写入 v，再写入 v + 1，同时让 leader 在**各 store** 之间迁移。',
+    'RawKV CDC 发布时改用了更简单的规则：新 leader 先等 PD 发来新的时间戳。它的测试让 leader 在**各 store** 之间迁移。',
     '迁移各 leader',
   ],
-  capture: ['每个方块是一个 key。名为 capture 的进程按时间戳顺序把写入同步到第二个集群，即**下游**。'],
+  capture: [
+    '每个方块是一个 key，先写入 v，再写入 v + 1。名为 capture 的进程把它们同步到另一个集群，即**下游**。',
+  ],
   passed: ['**96 个 key 全部**是 v + 1，说明没有哪个 key 的第二次写入拿到了更早的时间戳。'],
-  shipped: [
-    '**下游也完全一致**。RawKV CDC 已经发布，但改用了本次运行中更简单的规则：新 leader 向 PD 申请新的时间戳。',
-  ],
-  tide: ['**水位**表示每个 Region 的写入在哪个时间戳之前已全部确定。capture 只同步水面以下的写入。'],
-  cost: [
-    '原型的目标是让写入变慢不超过一成。请留意**写入延迟**：同样的负载还会在不同步的情况下运行一次。',
-    '运行负载',
-  ],
+  shipped: ['**下游也完全一致**，因为 capture 按时间戳顺序发送了每个 key 的写入。'],
+  tide: ['圆点是写入。**水面**称为 resolved ts，它以下不缺任何写入，所以 capture 可以同步它们。'],
+  cost: ['代价是流量增加，下游落后约一秒。**写入**几乎没有变慢，而原型允许它慢一成。', '运行负载'],
 };
