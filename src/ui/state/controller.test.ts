@@ -66,6 +66,8 @@ describe('Controller', () => {
   it('asks the engine for nothing while the frame still holds', async () => {
     const { controller, host, store, engine } = await loaded();
     controller.play(0.01);
+    // The playhead waits until the next caption has been looked for.
+    await host.frame(20);
     engine.calls = [];
     await host.frame(20);
     await host.frame(20);
