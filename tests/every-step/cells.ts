@@ -53,8 +53,8 @@ export function cellsOf(operation: Operation, off: readonly string[]): { cells: 
     const { items, pending } = engine.spaceTime(step.at, step.at + 1);
     return [...items.flatMap(({ message }) => message ?? []), ...pending]
       .filter(
-        ({ from, sentAt, dueAt, doomed }) =>
-          !doomed && from === step.by && sentAt === step.at && dueAt > sentAt,
+        ({ from, sentAt, dueAt, dropped }) =>
+          !dropped && from === step.by && sentAt === step.at && dueAt > sentAt,
       )
       .filter(({ to }, i, all) => all.findIndex((each) => each.to === to) === i)
       .map(({ seq, to }) => ({ step, victim: to, fault: 'hold', message: seq }));

@@ -11,7 +11,7 @@ const SAMPLE_EVERY = 23;
 
 /** A clean pass means something only if a cell fails without a rule. The fault and the victim keep the search for it short. */
 const CONTROLS: readonly (readonly [rule: string, keyof typeof OPERATIONS, Fault, victim: string])[] = [
-  ['R-RMT-LEADER', 'hlc-transfer', 'stall-disk', 'pd-1'],
+  ['R-RMT-LEADER', 'hlc-transfer', 'stall-apply', 'store-2'],
   ['R-RMT-APPENDED', 'hlc-transfer', 'stall-apply', 'store-2'],
   ['R-RMT-MERGE', 'hlc-merge', 'stall-apply', 'store-1'],
   ['R-RMT-SPLIT', 'hlc-split-uncaptured', 'bounce', 'store-1'],
