@@ -2,7 +2,7 @@ import { afterEach, expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
 import { click } from '../../src/engine/free-play.ts';
 import { changed } from '../../src/engine/outcome/testing.ts';
-import { storyOf } from '../../src/engine/testing.ts';
+import { engineOf as checkedEngineOf, storyOf } from '../../src/engine/testing.ts';
 import { US_PER_S } from '../../src/model/time.ts';
 import { otherRecovery } from '../../src/scenario/document/baselines.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
@@ -11,8 +11,11 @@ import { stepRun } from '../../src/scenario/library/path-runs.ts';
 import { clickRows } from '../../src/ui/narration/click-table.ts';
 import { columnsOf, nameOfSide, rowsOf } from '../../src/ui/narration/design-table.ts';
 import { toldOf } from '../../src/ui/narration/testing.ts';
+import { layoutSorter } from '../../src/ui/pictures/layout-sorter.ts';
+import { keyAxisOf } from '../../src/ui/stage/key-axis.ts';
 import { caveatTitle } from '../../src/ui/state/outcome-words.ts';
 import { say, speak } from '../../src/ui/strings/index.ts';
+import { relayAt } from '../../src/ui/subjects/relay.ts';
 import { engineOf, measured, verbClicks } from './moment.ts';
 import { recordsOf } from './recount.ts';
 import { wrongCells } from './rows.ts';
@@ -154,3 +157,48 @@ test.each(['en', 'zh'] as const)(
       expect(words.match(/77/g), words).toHaveLength(1);
   },
 );
+
+test('a violation that the run had before a click is not told as its result', () => {
+  const story = must(stepRun({ design: 'ticdc', step: 3 }), 'a step');
+  const { doc, at: now } = runOf(story, 6.35, '4.46s kill process=store-2', '5.01s pause process=pd-1');
+  const engine = checkedEngineOf(doc);
+  engine.advance(now);
+  expect(engine.marks().some(({ kind, at }) => kind === 'violation' && at > 4_460_000)).toBe(true);
+  expect(toldOf(engine, story).plain).toMatch(/A guarantee was broken earlier\.$/);
+});
+
+test('no Region of the sorter is the lowest while one without a stream holds the watermark', () => {
+  const story = must(stepRun({ design: 'ticdc', step: 3 }), 'a step');
+  const box = { x: 200, y: 0, w: 700, h: 300 };
+  const lowestIn = (engine: ReturnType<typeof runOf>) => {
+    const axis = keyAxisOf(engine.frame().regions, { firstKeys: [], splitKeys: [] }, box, 1);
+    const { columns } = layoutSorter(engine.sorter('cf-1', ''), box, axis, box, true);
+    return columns.map(({ isLowest }) => isLowest);
+  };
+  expect(lowestIn(runOf(story, 4.4))).toEqual([false, true, false]);
+  expect(lowestIn(runOf(story, 5.2, '4.46s kill process=store-2'))).toEqual([false, false]);
+});
+
+test('views that commit together with a slow one are not said to go on', () => {
+  expect(stepsOf(storyOf('ckpt-whole-way'), 9, '3s slowView view=total rowUs=150ms')).toMatch(
+    /barriers queue in front of it$/,
+  );
+});
+
+test('the worst age names the view that it leaves out', () => {
+  const design = 'partial-checkpoints';
+  const own = measured(must(stepRun({ design, step: 5 }), 'a step'), 0, 4 * US_PER_S);
+  expect(rowsOf(design, columnsOf({ design, own, baseline: null }))[1]?.name).toBe('Worst age except alike');
+});
+
+test('a former leader’s copies are not counted beside the new one’s', () => {
+  const engine = runOf(storyOf('fr-three-az-learners'), 1.9, '1.5s transferLeader region=1 store=3');
+  const paid = relayAt(engine.frame()).copies.filter(({ isPaid }) => isPaid);
+  expect(paid.map(({ from, to }) => `${from}>${to}`).sort()).toEqual(['3>1', '3>2']);
+});
+
+test('the traffic without a click is not told as the traffic before it', () => {
+  expect(say.designs.effects.trafficChanged(3_700, 3_100)).toMatch(
+    /was 3\.1.kB a write, and would have been 3\.7/,
+  );
+});

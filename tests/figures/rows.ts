@@ -98,7 +98,7 @@ const EXEMPTIONS: readonly {
     reason: 'A recount would need a second model of what each method can recover.',
   },
   {
-    rows: ['Views that fell behind', 'Worst age', 'Worst age of the others'],
+    rows: ['Views that fell behind', 'Worst age'],
     reason: 'A view’s age is read from the state of its frontend.',
   },
 ];
@@ -110,7 +110,8 @@ export function wrongCells(cells: readonly Cell[], column: Column): string[] {
     const { value = 0, slack = 0 } = cell ?? {};
     if (name === 'Slowest write' && value + slack < writes.slowestCommitUs)
       return `${name}: ${printed}, but a commit took ${writes.slowestCommitUs}`;
-    if (EXEMPTIONS.some(({ rows, when }) => rows.includes(name) && (when?.(column.doc) ?? true))) return [];
+    const figure = name.replace(/ except .*/, '');
+    if (EXEMPTIONS.some(({ rows, when }) => rows.includes(figure) && (when?.(column.doc) ?? true))) return [];
     const right = RULES[name]?.(column);
     if (right === undefined) return `the row “${name}” has neither a rule nor an exemption`;
     // PD's clock is off by a millisecond or so, and a quantile by a bin of its sketch.

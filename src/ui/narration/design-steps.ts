@@ -23,14 +23,15 @@ export function slowViewSteps(action: ActionOf['slowView'], evidence: Evidence):
   const streams = evidence.frame.streams.filter(({ id }) => id === (action.stream ?? id));
   const queuedAt = Math.min(...streams.map(({ id }) => queuedSince(view, id, evidence)));
   if (queuedAt === Infinity) return [set];
-  const outcomes = streams.flatMap(({ id, params }) =>
-    params.scope === 'global'
-      ? expected(steps.globalCommitWaits, { at: queuedAt })
-      : ifFound(
-          steps.othersCommit,
-          commitOf((event) => event.stream === id && event.view !== view && event.at >= queuedAt),
-        ),
-  );
+  const outcomes = streams.flatMap(({ id, params }) => {
+    if (params.scope === 'global') return expected(steps.globalCommitWaits, { at: queuedAt });
+    // In the scopes between, another view's commit may have waited for the slow one.
+    if (params.scope !== 'view') return [];
+    return ifFound(
+      steps.othersCommit,
+      commitOf((event) => event.stream === id && event.view !== view && event.at >= queuedAt),
+    );
+  });
   const distinct = outcomes.filter(
     ({ words }, i) => outcomes.findIndex((other) => other.words === words) === i,
   );

@@ -1,6 +1,6 @@
 import type { DesignId } from '../../scenario/library/designs.ts';
 import { say } from '../strings/index.ts';
-import { hasTroubledView, sidesOf } from '../subjects/sides.ts';
+import { sidesOf } from '../subjects/sides.ts';
 import type { Compared, Side } from '../subjects/sides.ts';
 import type { FigureId } from '../../model/figure-table.ts';
 import { figureWords } from './figure-words.ts';
@@ -45,11 +45,7 @@ export function rowsOf(design: DesignId, sides: readonly Side[]): DesignRow[] {
     case 'undo':
       return [row(nameOfLoss(sides), 'atRiskMs'), row(words.rto, 'rtoMs'), medianLag];
     case 'partial-checkpoints':
-      return [
-        viewsRow(sides),
-        row(hasTroubledView(sides) ? words.othersAge : words.worstAge, 'othersAgeMs'),
-        row(words.logKept, 'logKeptBytes'),
-      ];
+      return [viewsRow(sides), row(nameOfAge(sides), 'othersAgeMs'), row(words.logKept, 'logKeptBytes')];
   }
 }
 
@@ -57,6 +53,15 @@ function nameOfLoss([own]: readonly Side[]): string {
   const words = say.designs.rows;
   if (own === undefined || own.frame.recovery === null) return words.atRisk;
   return own.figures.rpoMs === null ? words.wouldLose : words.rpo;
+}
+
+/** It names the views that are left out, which need not be those that the row above counts. */
+function nameOfAge(sides: readonly Side[]): string {
+  const words = say.designs.rows;
+  const troubled = sides.flatMap(({ stream }) => stream?.views ?? []).filter(({ isTroubled }) => isTroubled);
+  return troubled.length === 0
+    ? words.worstAge
+    : words.othersAge([...new Set(troubled.map(({ name }) => name))]);
 }
 
 function viewsRow(sides: readonly Side[]): DesignRow {

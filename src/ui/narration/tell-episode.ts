@@ -224,9 +224,7 @@ function sentenceOf(
   });
 
   // A script goes on after a promise was broken, but that stays the news. A visitor's later click gets its own answer.
-  const broken = marks.find(
-    ({ kind, at }) => kind === 'violation' && at <= now && (!episode.isMine || at >= episode.from),
-  );
+  const broken = newViolation(marks, episode.isMine ? episode.from : 0, now);
   if (broken !== undefined) {
     const words = say.story.broken(tell(broken.says));
     const tells = ['promise', ...PRESENT] as const;
@@ -253,6 +251,13 @@ function sentenceOf(
   if (lasting !== null) return then(evidence.at, lasting, PRESENT);
   const draft = meanwhile(last, recovery !== null);
   return { ...draft, words: joined(opening, draft.words) };
+}
+
+/** The first violation of a kind that the run did not have before `from`. A repeated one would read as the click's doing. */
+function newViolation(marks: readonly MarkRow[], from: SimTime, now: SimTime): MarkRow | undefined {
+  const violations = marks.filter(({ kind, at }) => kind === 'violation' && at <= now);
+  const known = new Set(violations.filter(({ at }) => at < from).map(({ says }) => says[0]));
+  return violations.find(({ says }) => !known.has(says[0]));
 }
 
 /** What goes on after the experiment has closed, and would outdate its figures at once. */

@@ -60,7 +60,8 @@ export function layoutSorter(
       resolved,
       isScanning,
       level,
-      isLowest: resolved === lowest,
+      // A Region without a stream has no column, but may be the one that holds the watermark.
+      isLowest: resolved === lowest && resolved <= view.watermark,
     };
   });
   return {

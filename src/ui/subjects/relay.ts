@@ -29,9 +29,14 @@ export function relayAt(frame: Frame): RelayPicture {
   const isUp = (store: StoreId) => stores.some(({ id, health }) => id === store && health !== 'down');
   // The rates are those of the last second, but without a leader nothing is sent now.
   const isLed = upstreamRegions(frame.regions).some(({ leader }) => leader !== 0);
-  const copies = (isLed ? all : [])
+  const recent = (isLed ? all : [])
     .filter(({ from, to, bytesPerS }) => bytesPerS >= most * SHARE_MIN && isUp(from) && isUp(to))
     .map((copy) => ({ ...copy, isPaid: zoneOf(copy.from) !== zoneOf(copy.to) }));
+  const leads = (store: StoreId) => frame.regions.some(({ leader }) => leader === store);
+  // A former leader's copies would be counted on top of those that have replaced them.
+  const isReplaced = (from: StoreId, to: StoreId) =>
+    !leads(from) && (leads(to) || recent.some((other) => other.to === to && other.from !== from));
+  const copies = recent.filter(({ from, to, isPaid }) => !(isPaid && isReplaced(from, to)));
   const roleOf = (store: StoreId): RelayStore['role'] => {
     const peer = frame.peers.find((each) => each.store === store && each.region === region?.id);
     if (store === region?.leader) return 'leader';

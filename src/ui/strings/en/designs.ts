@@ -76,7 +76,8 @@ export const designs = {
       restarted: 'Views restarted',
       fellBehind: 'Views that fell behind',
       worstAge: 'Worst age',
-      othersAge: 'Worst age of the others',
+      othersAge: (names: readonly string[]) =>
+        `Worst age except ${names.length > 1 ? `${names.length} views` : names.join()}`,
       logKept: 'Log kept',
       of: (some: number, all: number) => `${some} of ${all}`,
     },
@@ -97,8 +98,8 @@ export const designs = {
           ),
         ),
       lagStayed: (us: number) => `That added no lag, which was ${tenths(us)} at most.`,
-      trafficChanged: (before: number, after: number) =>
-        `Cross-zone traffic ${after > before ? 'rose' : 'fell'} from ${bytes(before)} to ${bytes(after)} a write.`,
+      trafficChanged: (without: number, size: number) =>
+        `Cross-zone traffic was ${bytes(size)} a write, and would have been ${bytes(without)}.`,
       trafficStayed: (size: number) => `Cross-zone traffic stayed at about ${bytes(size)} a write.`,
       trafficNear: (before: number, after: number) =>
         `Cross-zone traffic changed little: ${bytes(after)} a write, against ${bytes(before)}.`,

@@ -35,7 +35,7 @@ export const outcome = {
     noDelivery: 'No changefeed or view is running.',
     allJudged: 'Nothing was left out.',
     troubles: {
-      broken: 'A guarantee has been broken.',
+      broken: 'A guarantee was broken earlier.',
       clientStopped: (sinceMs: number) => `A client has been stopped since ${span(sinceMs)}.`,
       stalled: (sinceMs: number, isAll: boolean) =>
         `${isAll ? 'Writes' : 'Some writes'} have had no service since ${span(sinceMs)}.`,

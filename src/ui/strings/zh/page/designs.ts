@@ -59,7 +59,7 @@ export const designs: Said<typeof english> = {
       restarted: '重启的视图',
       fellBehind: '落后的视图',
       worstAge: '最大延迟',
-      othersAge: '其余视图的最大延迟',
+      othersAge: (names) => `最大延迟（不含 ${names.length > 1 ? `${names.length} 个视图` : names.join()}）`,
       logKept: '保留的日志',
       of: (some, all) => `${some} / ${all}`,
     },
@@ -69,8 +69,8 @@ export const designs: Said<typeof english> = {
         sentence(counts.map(({ name, count }) => `${name} 重启了 ${count} 个视图`)),
       heldBack: (counts) => sentence(counts.map(({ name, count }) => `${name} 拖慢了其余 ${count} 个视图`)),
       lagStayed: (us) => `同步延迟没有因此增加，最多 ${tenths(us)}。`,
-      trafficChanged: (before, after) =>
-        `每次写入的跨可用区流量从 ${bytes(before)} ${after > before ? '升' : '降'}到 ${bytes(after)}。`,
+      trafficChanged: (without, size) =>
+        `每次写入的跨可用区流量为 ${bytes(size)}，不做此操作则为 ${bytes(without)}。`,
       trafficStayed: (size) => `每次写入的跨可用区流量保持在约 ${bytes(size)}。`,
       trafficNear: (before, after) =>
         `每次写入的跨可用区流量变化不大：${bytes(after)}，原为 ${bytes(before)}。`,

@@ -32,7 +32,7 @@ export const outcome: Said<typeof english> = {
     noDelivery: '没有正在运行的 changefeed 或视图。',
     allJudged: '没有遗漏。',
     troubles: {
-      broken: '已违反保证。',
+      broken: '此前已违反了一项保证。',
       clientStopped: (sinceMs) => `一个客户端从 ${span(sinceMs)} 起已停止。`,
       stalled: (sinceMs, isAll) => `${isAll ? '写入' : '部分写入'}从 ${span(sinceMs)} 起中断。`,
       locked: (key, sinceMs) => `有写入从 ${span(sinceMs)} 起等待“${key}”上的锁。`,
