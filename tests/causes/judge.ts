@@ -122,8 +122,10 @@ function misprinted(frame: Frame): string[] {
   const isWhole =
     causes.some(({ says }) => sentence.endsWith(` ${tellOnStage(says, frame)}.`)) &&
     !/undefined|(cause|end|via)\.\w/.test(sentence);
+  // The steps of a recovery pass too quickly to be read. A harm must be told.
+  const isRightlySilent = sentence === '' && !causes.some(isBlame);
   return [
-    ...(isWhole ? [] : [`the sentence is: ${sentence}`]),
+    ...(isWhole || isRightlySilent ? [] : [`the sentence is: ${sentence}`]),
     ...(resultWords(frame.outcome).startsWith('OK') ? ['the badge says OK'] : []),
     ...(causes.every((cause) => holdOf(frame, cause).ends.join() === cause.who.join())
       ? []
