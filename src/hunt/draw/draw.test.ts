@@ -58,6 +58,7 @@ const LEFT_OUT: Readonly<Record<string, string>> = {
   '.cluster.azs.city': 'is a label of stores, which are drawn',
   '.cluster.pd.priorities': "moves PD's leader, as the nemesis does with resignPd",
   '.waitsUs': 'changes only what is reported',
+  '.basedOn': 'changes only what the page draws',
   '.cluster.regions': 'describes an imported cluster',
   '.cluster.stores.realId': 'describes an imported cluster',
   '.cluster.stores.down': 'describes an imported cluster',
