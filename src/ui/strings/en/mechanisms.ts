@@ -31,7 +31,7 @@ export const mechanisms = {
   sorter: {
     name: 'Sorter',
     open: 'Show its sorter',
-    title: 'A span’s sorter',
+    title: 'Span sorter',
     inside: (capture: string) => `in ${capture}`,
     nobody: 'no running capture has this span',
     described: (depth: number, watermark: string) =>
