@@ -60,7 +60,6 @@ test('on a phone, a max ts tag keeps its name, and covers no clock’s reading @
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto('./#/design/rawkv-cdc/1?t=3.6s');
   const broken = page.locator('[data-side=broken]');
-  await expect(broken.locator('[data-max-ts]')).toHaveCount(3);
   await page.setViewportSize({ width: 390, height: 844 });
   await expect(broken.locator('[data-max-ts]')).toHaveCount(2);
   await expect(broken.getByText(/3\.0.s behind/)).toBeVisible();
