@@ -1,14 +1,13 @@
 import { expect, test } from 'vitest';
 import { engineOf, storyOf } from '../../src/engine/testing.ts';
 import { orThrow } from '../../src/model/arguments.ts';
-import type { Outcome } from '../../src/model/outcome.ts';
 import { US_PER_S } from '../../src/model/time.ts';
 import type { TraceKind, TraceRecord } from '../../src/model/trace.ts';
 import { NO_CHANGES, withChanges } from '../../src/scenario/document/variant.ts';
 
-/** Settings that the manuals of TiKV, PD and RisingWave tell operators to tune, and which way each should move a figure. */
+/** Settings that the manual tells operators to tune, and which way each should move a figure. Each names its page in github.com/pingcap/docs. */
 
-type Measure = (records: readonly TraceRecord[], outcome: Outcome) => number;
+type Measure = (records: readonly TraceRecord[]) => number;
 
 interface Tuning {
   /** The real name, and what a greater value does. */
@@ -36,9 +35,13 @@ const timeOf =
   (records) =>
     ofKind(records, kind)[nth - 1]?.at ?? NaN;
 const repairedAt = timeOf('pd.operator-finished', 2);
+const MERGING = 'at=2.5s pdScheduler name=merge-checker state=on';
+/** Each merge destroys the three replicas of its source. */
+const mergedAt = timeOf('region.destroyed', 2 * 3);
 
 const TUNINGS: readonly Tuning[] = [
   {
+    // best-practices/pd-scheduling-best-practices.md#troubleshoot-tikv-node
     expected: 'max-store-down-time delays a repair',
     story: 'store-lost',
     seconds: 7,
@@ -48,6 +51,7 @@ const TUNINGS: readonly Tuning[] = [
     direction: 'rises',
   },
   {
+    // best-practices/pd-scheduling-best-practices.md#taking-nodes-offline-is-slow
     expected: 'replica-schedule-limit speeds a repair up',
     story: 'store-lost',
     seconds: 7,
@@ -57,6 +61,7 @@ const TUNINGS: readonly Tuning[] = [
     direction: 'falls',
   },
   {
+    // tidb-performance-tuning-config.md#tikv-configurations
     expected: 'snap-io-max-bytes-per-sec speeds a repair up',
     story: 'store-lost',
     seconds: 8,
@@ -66,17 +71,18 @@ const TUNINGS: readonly Tuning[] = [
     direction: 'falls',
   },
   {
-    expected: 'raft-log-gc-count-limit spares a restarted store its snapshots',
+    // best-practices/massive-regions-best-practices.md, “Adjust raft-base-tick-interval”
+    expected: 'raft-base-tick-interval delays the election after a leader fails',
     story: 'store-lost',
-    seconds: 4,
-    script: ['at=0.6s kill process=store-3', 'at=3s restart process=store-3'],
-    set: ['cluster.leaderAz=az-1'],
-    setting: 'config.raft.logGcCountLimit',
-    values: ['10', '1000'],
-    measure: count('raft.snapshot-sent'),
-    direction: 'falls',
+    seconds: 5,
+    script: ['at=1s kill process=store-1'],
+    setting: 'config.raft.tickUs',
+    values: ['100ms', '200ms'],
+    measure: (records) => ofKind(records, 'raft.voted').find(({ at }) => at > US_PER_S)?.at ?? NaN,
+    direction: 'rises',
   },
   {
+    // tune-region-performance.md#overview
     expected: 'region-split-size makes fewer Regions',
     story: 'store-lost',
     seconds: 4,
@@ -87,6 +93,7 @@ const TUNINGS: readonly Tuning[] = [
     direction: 'falls',
   },
   {
+    // configure-load-base-split.md#usage
     expected: 'split.qps-threshold makes fewer splits by load',
     story: 'store-lost',
     seconds: 3,
@@ -98,25 +105,28 @@ const TUNINGS: readonly Tuning[] = [
     direction: 'falls',
   },
   {
-    expected: 'tolerant-size-ratio moves fewer replicas',
+    // best-practices/pd-scheduling-best-practices.md#leadersregions-are-not-evenly-distributed
+    expected: 'region-schedule-limit speeds balancing up',
     story: 'balance',
-    seconds: 5,
-    setting: 'config.pd.tolerantSizeRatio',
-    values: ['1', '2', '5'],
-    measure: count('region.destroyed'),
+    seconds: 6,
+    setting: 'config.pd.regionScheduleLimit',
+    values: ['1', '2048'],
+    measure: timeOf('region.destroyed', 3),
     direction: 'falls',
   },
   {
-    expected: 'PD’s lease delays its failover',
-    story: 'pd-leader-paused',
-    seconds: 8,
-    script: ['at=1s kill process=pd-1'],
-    setting: 'config.pd.leaderLeaseUs',
-    values: ['1s', '2s', '4s'],
-    measure: timeOf('pd.elected', 2),
-    direction: 'rises',
+    // best-practices/pd-scheduling-best-practices.md#region-merge-is-slow
+    expected: 'merge-schedule-limit speeds merging up',
+    story: 'a-store-dies',
+    seconds: 4,
+    script: [MERGING],
+    setting: 'config.pd.mergeScheduleLimit',
+    values: ['1', '8'],
+    measure: mergedAt,
+    direction: 'falls',
   },
   {
+    // stale-read.md#reduce-stale-read-latency
     expected: 'advance-ts-interval lets a follower serve fewer stale reads',
     story: 'reads-three-ways',
     seconds: 6,
@@ -130,13 +140,14 @@ const TUNINGS: readonly Tuning[] = [
     direction: 'falls',
   },
   {
-    expected: 'checkpoint_frequency makes views older',
-    story: 'ckpt-whole-way',
-    seconds: 7.9,
-    script: [],
-    setting: 'cluster.streaming.checkpointFrequency',
-    values: ['1', '2', '4'],
-    measure: (_, { delivery }) => delivery.find(({ kind }) => kind === 'view')?.lagMs ?? NaN,
+    // best-practices/pd-scheduling-best-practices.md#region-merge-is-slow
+    expected: 'patrol-region-interval slows merging down',
+    story: 'a-store-dies',
+    seconds: 4,
+    script: [MERGING],
+    setting: 'config.pd.patrolUs',
+    values: ['10ms', '700ms'],
+    measure: mergedAt,
     direction: 'rises',
   },
 ];
@@ -149,7 +160,7 @@ function measured({ story, seconds, set = [], script, setting, measure }: Tuning
   engine.onRecord = (record) => records.push(record);
   engine.advance(seconds * US_PER_S);
   expect(engine.violations).toEqual([]);
-  return measure(records, engine.frame().outcome);
+  return measure(records);
 }
 
 test.each(TUNINGS.map((tuning) => [tuning.expected, tuning] as const))('raising %s', (_, tuning) => {
