@@ -54,7 +54,7 @@ const ACKNOWLEDGEMENT = /^You asked to [^.]+\.$/;
 const NUMBER = /\b(\d[\d.,]*(\s(µs|ms|s)\b)?|one|two|three|four|five|six|seven|eight|nine|ten)/gi;
 const withoutFigures = (words: string) => words.replaceAll(NUMBER, '#');
 
-/** The sentences after a verb, until its result has stood. One that only grows, or whose figures change, still stands. */
+/** The sentences after a verb, until its result has stood. One whose figures change still stands. */
 async function sentencesAfter(story: string, seconds: number, place: number) {
   const { store, controller, frame } = await pageAt(story, seconds);
   const verb = must(verbsIn(store.getState(), undefined).shown[place], 'a verb');
@@ -67,7 +67,7 @@ async function sentencesAfter(story: string, seconds: number, place: number) {
     const state = store.getState();
     const words = plainOf(narrate(state, state.frame, state.cursor).words);
     const last = told.at(-1);
-    if (last !== undefined && withoutFigures(words).startsWith(withoutFigures(last.words)))
+    if (last !== undefined && withoutFigures(words) === withoutFigures(last.words))
       Object.assign(last, { words, ms: last.ms + FRAME_MS });
     else told.push({ words, ms: FRAME_MS });
     if (state.cursor >= (state.experiment?.closedAt ?? Infinity)) endMs = Math.min(endMs, ms + 2 * LEAST_MS);
@@ -91,9 +91,11 @@ describe.each([
     'no sentence after verb %i is replaced within 2 s',
     async (place, seconds) => {
       const told = await sentencesAfter(story, seconds, place);
-      expect(
-        told.slice(0, -1).filter(({ ms, words }) => ms < LEAST_MS && !ACKNOWLEDGEMENT.test(words)),
-      ).toEqual([]);
+      // A sentence that grows still stands, but the words that it gains need their own time.
+      const replaced = told.filter(
+        ({ words }, i) => !withoutFigures(told[i + 1]?.words ?? words).startsWith(withoutFigures(words)),
+      );
+      expect(replaced.filter(({ ms, words }) => ms < LEAST_MS && !ACKNOWLEDGEMENT.test(words))).toEqual([]);
       expect(told.at(-1)?.words).not.toMatch(/\b([\d.]+\s\w+), not \1/);
     },
     180_000,

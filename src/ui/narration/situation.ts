@@ -2,6 +2,7 @@ import { isDeadEnd, linkOf, tellWait, waitsOf } from '../../model/cause.ts';
 import type { Cause, Wait } from '../../model/cause.ts';
 import type { Action } from '../../model/command.ts';
 import type { Frame } from '../../model/frame.ts';
+import type { Delivery } from '../../model/outcome.ts';
 import type { WaitStatement } from '../../model/words/causes.ts';
 import { tellOnStage } from '../base/cause-words.ts';
 import { upstreamRegions } from '../base/lookup.ts';
@@ -48,6 +49,11 @@ export function overdueTrouble(frame: Frame, told: Action): string | null {
 function isPassing({ end, says, fault }: Cause, told: Action | undefined): boolean {
   if (says[0] === 'cause.view-slow') return told?.do === 'slowView' && told.view === says[1];
   return says[0] === 'cause.backoff' || (end === 'step' && fault === null);
+}
+
+/** It is behind, but waits only for an ordinary step of its recovery. */
+export function isCatchingUp({ state, wrong, cause }: Delivery): boolean {
+  return state === 'behind' && wrong === 0 && cause !== null && isPassing(cause, undefined);
 }
 
 /** A wait that the told action has caused comes first, and needs no second mention of its root. */

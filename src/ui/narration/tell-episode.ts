@@ -24,7 +24,7 @@ import { messageNews } from './message-steps.ts';
 import { narrationOf } from './narration.ts';
 import { electionOf, ledBy } from './outage-steps.ts';
 import { cancellationOf } from './region-steps.ts';
-import { lastingTrouble, overdueTrouble, presentTrouble, recoveryWords } from './situation.ts';
+import { isCatchingUp, lastingTrouble, overdueTrouble, presentTrouble, recoveryWords } from './situation.ts';
 import { letsPdBalance, storeNews } from './spare-store.ts';
 import { troubleOf, withReadsTrouble } from './trouble.ts';
 import type { Topic } from './trouble.ts';
@@ -104,7 +104,7 @@ export function tellEpisode(
   const draft = sentenceOf(episode, told, lead, moment, isClosed);
   return {
     at: draft.at,
-    words: withTrouble(draft, episode.isMine ? draft.words : lead, moment.frame, last.command),
+    words: withTrouble(draft, episode.isMine ? draft.words : lead, moment.frame, last.command, isClosed),
     opening,
     steps: last.steps.filter((step) => step.at !== null || !(isClosed || isBlocked || isCancelled)),
     highlights: Object.assign({}, ...told.map(({ command, evidence }) => highlightsOf(command, evidence))),
@@ -141,9 +141,12 @@ function withTrouble(
   lead: string,
   frame: Frame,
   command: ScenarioCommand,
+  isClosed: boolean,
 ): string {
   const { outcome } = frame;
-  const trouble = troubleOf(outcome);
+  // A lag peaks just before it is made up, too briefly to be read. The closing sentence tells how far it went.
+  const delivery = outcome.delivery.filter((each) => isClosed || !isCatchingUp(each));
+  const trouble = troubleOf({ ...outcome, delivery });
   const waiting = tells === PRESENT || trouble?.topic === 'promise' ? null : presentTrouble(frame, command);
   if (waiting !== null && !isElection) return joined(lead, waiting);
   const isTold = trouble === null || trouble.topic === 'reads' || tells.includes(trouble.topic);
