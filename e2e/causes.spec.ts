@@ -15,7 +15,7 @@ test('an election shows its timers, then its count, and the stage is calm again'
   await expect(cell(page, 6, 1)).toHaveAccessibleDescription('election in 0.25 s');
   await expect(cell(page, 6, 1).locator('[data-first]')).toBeVisible();
   await expect(cell(page, 6, 2).locator('[data-mark=timer]:not([data-first])')).toBeVisible();
-  await expect(page.locator('.stage-target')).toContainText('because store 3 is down');
+  await expect(page.locator('.stage-target')).toContainText('; store 3 is down');
   await seek(page, '4.85s');
   await expect(cell(page, 6, 1)).toHaveAccessibleDescription('leader, term 7: 2 of 3');
   await expect(cell(page, 6, 1).locator('[data-dot=yes]')).toHaveCount(2);
@@ -62,7 +62,7 @@ test('the mouse opens and closes the log of any Region', async ({ page }) => {
 test('the line of a stuck tide ends at a lock in another Region', async ({ page }) => {
   await open(page, '#/one-lock-holds-all?t=6s');
   await expect(cell(page, 4, 1)).toHaveAccessibleDescription('lock of “x”: held for 3.8 s');
-  await expect(page.locator('.stage-target')).toContainText('because the apply worker of store 1 is stalled');
+  await expect(page.locator('.stage-target')).toContainText('; the apply worker of store 1 is stalled');
 });
 
 test('of the views that are late, one is marked as the cause', async ({ page }) => {
@@ -78,7 +78,7 @@ test('the session timer of a dead capture stands in its lane, and the bar names 
   const middle = (timer?.y ?? 0) + (timer?.height ?? 0) / 2 - (lane?.y ?? Infinity);
   expect(middle).toBeGreaterThan(0);
   expect(middle).toBeLessThan(lane?.height ?? 0);
-  await expect(page.locator('.stage-target')).toContainText('because capture B is down');
+  await expect(page.locator('.stage-target')).toContainText('; capture B is down');
 });
 
 test('views keep their names on a crowded board', async ({ page }) => {

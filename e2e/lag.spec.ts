@@ -60,7 +60,7 @@ for (const [process, root] of [
     await seek(page, '4s');
     await expect(page.locator('#tab-checks')).toHaveText('A changefeed waits');
     await expect(page.locator('#tab-checks')).toHaveAttribute('data-result', 'ok');
-    await expect(page.locator('.stage-target')).toContainText(`behind, because ${root}`);
+    await expect(page.locator('.stage-target')).toContainText(`behind; ${root}`);
     await askWhy(page);
     await expect(page.locator('[data-blame]')).toContainText(`${root} (since 3.0 s`);
   });

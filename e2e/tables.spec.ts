@@ -4,7 +4,7 @@ import { expect, frameOf, open, seek, test } from './helpers.ts';
 test('a schema change is a gate that names the lag, and opens', async ({ page }) => {
   await open(page, '#/ddl-index-stops-checkpoint?t=5s&look=story');
   await expect(page.getByRole('figure', { name: 'ADD INDEX bank.journal: running' })).toBeVisible();
-  await expect(page.locator('.stage-target')).toContainText('because ADD INDEX on bank.journal is running');
+  await expect(page.locator('.stage-target')).toContainText('; ADD INDEX on bank.journal is running');
   expect((await axeOn(page).analyze()).violations.map(({ id }) => id)).toEqual([]);
   await seek(page, '18s');
   await expect(page.getByRole('figure', { name: 'ADD INDEX bank.journal: running' })).toBeHidden();

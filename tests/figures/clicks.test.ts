@@ -16,6 +16,7 @@ import { keyAxisOf } from '../../src/ui/stage/key-axis.ts';
 import { caveatTitle } from '../../src/ui/state/outcome-words.ts';
 import { say, speak } from '../../src/ui/strings/index.ts';
 import { relayAt } from '../../src/ui/subjects/relay.ts';
+import { cellsOf } from '../stories/cells.ts';
 import { engineOf, measured, verbClicks } from './moment.ts';
 import { recordsOf } from './recount.ts';
 import { wrongCells } from './rows.ts';
@@ -141,7 +142,10 @@ test.each(['en', 'zh'] as const)(
     await speak(language);
     const [{ effects }, { results }] = [say.story, say.designs];
     const [a, b] = [77_010_000, 77_020_000];
+    const sides = ['a', 'b'].map((name) => ({ name, count: 77 }));
     for (const words of [
+      say.designs.effects.restarted(sides),
+      say.designs.effects.heldBack(sides),
       effects.waited(77, 1_000, 77),
       effects.failed(77, 77),
       effects.caughtUp(a, b),
@@ -201,4 +205,23 @@ test('the traffic without a click is not told as the traffic before it', () => {
   expect(say.designs.effects.trafficChanged(3_700, 3_100)).toMatch(
     /was 3\.1.kB a write, and would have been 3\.7/,
   );
+});
+
+test('a candidate that has voted for the winner no longer shows its own pre-vote', () => {
+  const cells = cellsOf(runOf(FIRST, 15.02, '13.36s pause process=store-2').frame());
+  expect(cells['5@3']).toContain('voted for store 1');
+});
+
+test('a paused PD leader blocks no verb once another member leads', () => {
+  const clicks = verbClicks(runOf(FIRST, 9, '2s pause process=pd-1'));
+  expect(clicks.flat().map((action) => action.do)).toContain('splitRegion');
+});
+
+test('every follower has one ribbon after the leader has moved', () => {
+  const engine = runOf(storyOf('fr-three-az-learners'), 1.9, '1.5s transferLeader region=1 store=3');
+  expect(
+    relayAt(engine.frame())
+      .copies.map(({ to }) => to)
+      .sort((a, b) => a - b),
+  ).toEqual([1, 2, 4, 5, 6]);
 });

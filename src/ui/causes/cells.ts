@@ -43,7 +43,14 @@ export function cellMarkOf(
     return answer !== undefined && isCurrent ? (answerOf(round, answer) ?? []) : [];
   });
   const lost = rounds.find(({ asker, ended }) => asker === store && ended?.isWon === false);
-  const count = asked ?? (peer.role === 'leader' ? undefined : lost);
+  // A candidate that has since voted for the winner shows that vote.
+  const hasYielded = rounds.some(
+    (round) =>
+      round.ended?.isWon === true &&
+      round.term >= (lost?.term ?? Infinity) &&
+      round.answers.some((each) => each.store === store && each.refusal === null),
+  );
+  const count = asked ?? (peer.role === 'leader' || hasYielded ? undefined : lost);
   const lock = locks.find((each) => each.region === region && each.store === store)?.mark;
   const mark = (count === undefined ? undefined : countOf(count, peer.term, role)) ?? answers[0] ?? lock;
   if (mark === undefined || timer?.bar === undefined) return mark ?? timer;

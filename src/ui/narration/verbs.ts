@@ -142,9 +142,10 @@ export function verbsOf(
 function obstacleOf(frame: Frame, { id, leader }: RegionRow): string | null {
   const { why } = say.story.verbs;
   if (leader === 0) return why.noLeader(id);
-  const pd = frame.pd.find((row) => row.cluster === 'upstream' && row.leader);
-  if (pd === undefined || frame.processes.some((row) => row.id === pd.process && row.health !== 'up'))
-    return why.noPd;
+  // A paused member still believes that it leads, after another has taken over.
+  const isUp = (process: string) => frame.processes.some((row) => row.id === process && row.health === 'up');
+  const pd = frame.pd.find((row) => row.cluster === 'upstream' && row.leader && isUp(row.process));
+  if (pd === undefined) return why.noPd;
   if (pd.unheard?.includes(id) === true) return why.unheard(id);
   return pd.operators.some((operator) => blocksRequests(operator, id)) ? why.busy(id) : null;
 }

@@ -17,7 +17,10 @@ export const OVERHEAD_GOAL_PERCENT = 10;
 
 const side = (short: string, inSentence = short) => ({ short, inSentence });
 const views = (count: number) => `${count === 0 ? 'no' : spelled(count)} ${count === 1 ? 'view' : 'views'}`;
-const many = (count: number) => (count === 0 ? 'none' : spelled(count));
+const many = (count: number, before: Counted | undefined) => {
+  if (count === before?.count) return count === 0 ? 'none either' : 'as many';
+  return count === 0 ? 'none' : spelled(count);
+};
 const sentence = (clauses: readonly string[]) => `${sentenceCase(clauses.join('; '))}.`;
 /** The second of two figures. Two that print alike are not set against each other. */
 const second = (print: (value: number) => string, own: number, other: number) =>
@@ -87,14 +90,14 @@ export const designs = {
           counts.map(({ name, count }, i) =>
             i === 0
               ? `${isFirstOfSeveral ? 'at the first failure, ' : ''}${name} restarted ${views(count)}`
-              : `${name} restarted ${many(count)}`,
+              : `${name} restarted ${many(count, counts[i - 1])}`,
           ),
         ),
       heldBack: (counts: readonly Counted[]) =>
         sentence(
           counts.map(
             ({ name, count }, i) =>
-              `${name} ${hold(name)} back ${i === 0 ? views(count).replace(' ', ' other ') : many(count)}`,
+              `${name} ${hold(name)} back ${i === 0 ? views(count).replace(' ', ' other ') : many(count, counts[i - 1])}`,
           ),
         ),
       lagStayed: (us: number) => `That added no lag, which was ${tenths(us)} at most.`,

@@ -77,7 +77,7 @@ export const stage = {
     },
     span: {
       copies: (range: string) => `copies ${range}`,
-      waits: (range: string) => `waiting: ${range}`,
+      waits: (range: string) => `behind: ${range}`,
       prepares: (range: string) => `scans ${range}`,
       stops: (range: string) => `stops ${range}`,
       tookOver: (range: string) => `took over ${range}`,
@@ -91,7 +91,8 @@ export const stage = {
     rawKvAdds: (cachedUs: number, safeUs: number) =>
       `: RawKV adds ${tenths(cachedUs)} of cached timestamps and a safe interval of ${tenths(safeUs)}`,
     behindMeans: ': it has every write up to the checkpoint',
-    because: (cause: string) => `, because ${cause}`,
+    /** What holds the checkpoint now need not have caused the lag so far. */
+    heldBy: (cause: string) => `; ${cause}`,
     starting: 'starting',
     startingMeans: ': the changefeed has no checkpoint yet',
     finished: 'finished',

@@ -7,6 +7,10 @@ const side = (short: string, inSentence = short) => ({ short, inSentence });
 const second = (print: (value: number) => string, own: number, other: number) =>
   print(own) === print(other) ? '也一样' : `为 ${print(other)}`;
 const sentence = (clauses: readonly string[]) => `${clauses.join('；')}。`;
+const bySide = (counts: readonly { name: string; count: number }[], did: (count: number) => string) =>
+  sentence(
+    counts.map(({ name, count }, i) => `${name} ${count === counts[i - 1]?.count ? '也一样' : did(count)}`),
+  );
 
 export const designs: Said<typeof english> = {
   designs: {
@@ -65,9 +69,8 @@ export const designs: Said<typeof english> = {
     },
     effects: {
       restarted: (counts, isFirstOfSeveral = false) =>
-        (isFirstOfSeveral ? '第一次故障时，' : '') +
-        sentence(counts.map(({ name, count }) => `${name} 重启了 ${count} 个视图`)),
-      heldBack: (counts) => sentence(counts.map(({ name, count }) => `${name} 拖慢了其余 ${count} 个视图`)),
+        (isFirstOfSeveral ? '第一次故障时，' : '') + bySide(counts, (count) => `重启了 ${count} 个视图`),
+      heldBack: (counts) => bySide(counts, (count) => `拖慢了其余 ${count} 个视图`),
       lagStayed: (us) => `同步延迟没有因此增加，最多 ${tenths(us)}。`,
       trafficChanged: (without, size) =>
         `每次写入的跨可用区流量为 ${bytes(size)}，不做此操作则为 ${bytes(without)}。`,

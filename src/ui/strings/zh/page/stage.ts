@@ -76,7 +76,7 @@ export const stage: Said<typeof english> = {
     range: (from, to) => `${from === '−∞' ? '(' : '['}${from},${to})`,
     span: {
       copies: (range) => `同步 ${range}`,
-      waits: (range) => `等待 ${range}`,
+      waits: (range) => `落后：${range}`,
       prepares: (range) => `扫描 ${range}`,
       stops: (range) => `停止 ${range}`,
       tookOver: (range) => `接管 ${range}`,
@@ -90,7 +90,7 @@ export const stage: Said<typeof english> = {
     rawKvAdds: (cachedUs, safeUs) =>
       `：含 RawKV 的时间戳缓存 ${tenths(cachedUs)} 和安全间隔 ${tenths(safeUs)}`,
     behindMeans: '：checkpoint 前的写入均已同步',
-    because: (cause) => `，因为 ${cause}`,
+    heldBy: (cause) => `；${cause}`,
     starting: '正在启动',
     startingMeans: '：changefeed 还没有 checkpoint',
     finished: '已完成',
