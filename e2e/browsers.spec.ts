@@ -84,6 +84,17 @@ for (const browser of BROWSERS)
         const at = () => tab.evaluate(async () => (await window.raftide.frame())?.at ?? 0);
         await expect.poll(at).toBeGreaterThan(await at());
 
+        // The first link needs a script that is not yet fetched, and WebKit allows copying only during the click.
+        await tab.click('Copy link');
+        let answer: string | undefined;
+        await expect
+          .poll(async () => {
+            const text = await tab.evaluate(() => document.body.innerText);
+            return (answer = /Link copied|does not allow copying/.exec(text)?.[0]);
+          })
+          .toBeDefined();
+        expect(answer).toBe('Link copied');
+
         await seek(tab, '3s');
         expect(await tab.evaluate(async () => (await window.raftide.do('kill process=store-1')).ok)).toBe(
           true,

@@ -66,6 +66,22 @@ test('a picture of the story has its sentence and steps, but no verbs @full', as
   expect(written).not.toContain('Kill capture');
 });
 
+for (const [screen, link, key, parts] of [
+  ['a curve', '#/fr-vs-leader?vary', null, '.trade-off-mark, .trade-off th button'],
+  ['Now break it', '#/ack-before-disk?t=1s', 'b', '.receipt, .breaking-verdict'],
+] as const)
+  test(`a picture of ${screen} has all of its marks, and no film is offered @full`, async ({ page }) => {
+    await open(page, link);
+    if (key !== null) await page.keyboard.press(key);
+    await expect(page.locator(parts).first()).toBeVisible();
+    const copied = await watchCopies(page);
+    await page.getByRole('button', { name: /^Share/ }).click();
+    await save(page, 'Save Story as PNG');
+    expect(await copied(parts)).toEqual([await page.locator(parts).allTextContents()]);
+    expect((await save(page, 'Save Story as SVG')).toString()).toContain('>Simulated · ');
+    await expect(page.getByRole('button', { name: 'Record' })).toHaveCount(0);
+  });
+
 test('each picture of a film tells its own moment, also when the engine answers late @full', async ({
   page,
 }) => {
@@ -98,6 +114,7 @@ test('an embedded story fits its frame and answers a verb', async ({ page }) => 
   await page.setViewportSize({ width: 900, height: 600 });
   await page.goto('./?embed=v1&view=story#/a-store-dies?t=10s');
   await expect(page.locator('[data-caption]')).toContainText('Your turn');
+  await expect(page.getByText('Simulated', { exact: true })).toBeVisible();
   await page.getByRole('button', { name: /^Kill capture/ }).click();
   await expect(page.locator('[data-caption]')).toContainText('You killed');
   await pause(page);

@@ -79,15 +79,20 @@ const page: Page = {
       ? makeLink(engine, store, base)
       : withBase(await fragmentFor({ kind: 'path', ...step }));
   },
+  linkTo: async (wanted) => withBase(await fragmentFor(wanted)),
   async copyLink(wanted) {
-    const given = wanted ?? chapterAddress();
-    const link = given === null ? await page.link() : withBase(await fragmentFor(given));
+    const given = wanted ?? chapterAddress() ?? page.link();
+    const making = 'kind' in given ? page.linkTo(given) : given;
+    const copied = copyText(
+      making.then((made) => (made.ok ? made.value : Promise.reject(new Error(made.error)))),
+    );
+    const link = await making;
     if (!link.ok) {
       controller.toast('problem', link.error);
       return;
     }
-    if (given === null) await address.remember();
-    if (await copyText(link.value))
+    if (!('kind' in given)) await address.remember();
+    if (await copied)
       controller.toast('info', isLocal(link.value) ? say.header.copiedLocal : say.header.copied);
     else controller.toast('problem', `${say.errors.clipboard} ${link.value}`);
   },
@@ -103,8 +108,8 @@ const page: Page = {
     await opener.openAnother(run.value);
     return { ok: true, value: true };
   },
-  async oneFile() {
-    const link = await page.link();
+  async oneFile(making) {
+    const link = await making;
     if (!link.ok) return link;
     try {
       const { oneFile } = await import('./one-file/one-file.ts');

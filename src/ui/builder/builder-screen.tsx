@@ -154,7 +154,7 @@ function Header() {
           <button
             type="button"
             className="btn btn-ink"
-            onClick={() => void session.settled().then(() => page.copyLink())}
+            onClick={() => void page.copyLink(session.settled().then(() => page.link()))}
           >
             {say.header.copyLink}
           </button>

@@ -1,5 +1,6 @@
 import type { SimTime } from '../../model/time.ts';
-import { imageOf } from './picture.ts';
+import { drawPane } from './picture.ts';
+import { SOURCE_H, type Source } from './source.ts';
 
 export interface FilmPlan {
   readonly from: SimTime;
@@ -19,19 +20,19 @@ export function framesOf({ from, to, rate }: FilmPlan): number {
 
 /**
  * A WebM film of one view: for each of its pictures the run is taken to that very moment, so the film is the same
- * on a slow machine. `show` goes to a moment and resolves when it is drawn; `progress` is told shares of 1, and for how many seconds it will go on.
+ * on a slow machine. `show` goes to a moment and resolves with its source line when it is drawn; `progress` is told shares of 1, and for how many seconds it will go on.
  * Null when it was cancelled.
  */
 export async function filmOf(
   pane: HTMLElement,
   plan: FilmPlan,
-  show: (at: SimTime) => Promise<void>,
+  show: (at: SimTime) => Promise<Source>,
   progress: (share: number, leftS: number) => void,
   signal: AbortSignal,
 ): Promise<Blob | null> {
   const [{ getFontEmbedCSS }, media] = await Promise.all([import('html-to-image'), import('mediabunny')]);
   const { width, height } = evenSize(pane);
-  const canvas = new OffscreenCanvas(width, height);
+  const canvas = new OffscreenCanvas(width, height + SOURCE_H);
   const ctx = canvas.getContext('2d');
   if (ctx === null) throw new Error('the browser gives no canvas');
   const target = new media.BufferTarget();
@@ -49,15 +50,14 @@ export async function filmOf(
       await output.cancel();
       return null;
     }
-    await show(Math.round(plan.from + ((plan.to - plan.from) * i) / Math.max(1, frames - 1)));
+    const line = await show(Math.round(plan.from + ((plan.to - plan.from) * i) / Math.max(1, frames - 1)));
     // Things change their looks on the way.
     if (i % 10 === 0) for (const name of usedProperties(pane)) properties.add(name);
-    const picture = await imageOf(pane, {
+    await drawPane(ctx, pane, height, line, {
       fontEmbedCSS: fonts,
       includeStyleProperties: [...properties],
       filter: isSeen,
     });
-    ctx.drawImage(picture, 0, 0, width, height);
     await source.add(i / FRAMES_PER_S, 1 / FRAMES_PER_S);
     const each = (performance.now() - began) / (i + 1);
     progress((i + 1) / frames, Math.ceil((each * (frames - i - 1)) / 1_000));

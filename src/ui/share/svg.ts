@@ -1,5 +1,6 @@
 import { must } from '../../base/assert.ts';
 import { printable } from '../../base/text.ts';
+import { SOURCE_FONT, SOURCE_H, type Source } from './source.ts';
 
 const SVG = 'http://www.w3.org/2000/svg';
 const FONT = ['font-family', 'font-size', 'font-style', 'font-weight', 'letter-spacing'];
@@ -13,15 +14,9 @@ const PAINT = [
   'text-anchor',
   'dominant-baseline',
   'visibility',
+  'display',
+  'filter',
 ];
-
-/** The line below a picture that says which run and moment it shows. */
-export interface Source {
-  readonly words: string;
-  readonly link: string;
-}
-export const SOURCE_H = 24;
-export const SOURCE_FONT = '11px sans-serif';
 
 /**
  * A pane as SVG that other programs than browsers show: they draw no HTML in a `foreignObject`, so boxes become rectangles and each
@@ -58,7 +53,9 @@ function draw(element: Element, parent: Element, filter: (node: Node) => boolean
     into.append(set(painted(element), { ...box, opacity: 1, overflow: style.overflow }));
     return;
   }
-  drawBox(box, style, into);
+  // A highlighted phrase has a box on each of its lines.
+  for (const each of element.getClientRects()) drawBox(each, style, into);
+  if (element.matches('.lesson-ring')) drawOutline(element.getBoundingClientRect(), style, into);
   if (element instanceof HTMLCanvasElement)
     add(into, 'image', box).setAttributeNS('http://www.w3.org/1999/xlink', 'xlink:href', element.toDataURL());
   // An inner `svg` clips what it holds.
@@ -76,12 +73,22 @@ function layerOf(node: Node): number {
   return position === 'static' ? 0 : (Number(zIndex) || 0) + 0.5;
 }
 
-function drawBox(
-  box: Record<'x' | 'y' | 'width' | 'height', number>,
-  style: CSSStyleDeclaration,
-  into: Element,
-): void {
-  const { x, y, width, height } = box;
+function drawOutline({ x, y, width, height }: DOMRect, style: CSSStyleDeclaration, into: Element): void {
+  const thick = parseFloat(style.outlineWidth);
+  add(into, 'rect', {
+    x: x - thick / 2,
+    y: y - thick / 2,
+    width: width + thick,
+    height: height + thick,
+    rx: parseFloat(style.borderTopLeftRadius) + thick / 2,
+    fill: 'none',
+    stroke: rgba(style.outlineColor),
+    'stroke-width': thick,
+  });
+}
+
+function drawBox({ x, y, width, height }: DOMRect, style: CSSStyleDeclaration, into: Element): void {
+  const box = { x, y, width, height };
   const rx = Math.min(parseFloat(style.borderTopLeftRadius), width / 2, height / 2);
   const fill = rgba(style.backgroundColor);
   if (fill !== 'none') add(into, 'rect', { ...box, rx, fill });
@@ -130,6 +137,7 @@ function drawText(node: Text, style: CSSStyleDeclaration, into: Element): void {
       y: box.y + ascent,
       fill: rgba(style.color),
       ...valuesOf(FONT, style),
+      ...(style.textDecorationLine === 'line-through' && { 'text-decoration': 'line-through' }),
     });
     drawn.textContent = style.textTransform === 'uppercase' ? text.toUpperCase() : text;
   }
@@ -141,17 +149,33 @@ function painted(element: Element): Element {
   const copy = element.cloneNode() as Element;
   copy.removeAttribute('class');
   copy.removeAttribute('style');
-  set(copy, valuesOf(element instanceof SVGTextContentElement ? [...PAINT, ...FONT] : PAINT, style));
+  set(copy, valuesOf(paintOf(element), style));
   for (const name of COLOURS) copy.setAttribute(name, rgba(style.getPropertyValue(name)));
   for (const child of element.childNodes)
     copy.append(child instanceof Element ? painted(child) : child.cloneNode());
   return copy;
 }
 
-/** Writes the paint of each shape in a subject's picture into its attributes, for a copier that loses the style sheet. On the page, the sheet still wins. */
-export function stampPaint(pane: HTMLElement): void {
-  for (const shape of pane.querySelectorAll('.drawing :is(rect, path, circle, polygon, text)'))
-    set(shape, valuesOf(['fill', 'stroke', ...STROKE, 'dominant-baseline'], getComputedStyle(shape)));
+/** Writes the paint of each SVG shape into its attributes, for a copier that loses the style sheet. The result takes that back. */
+export function stampPaint(pane: HTMLElement): () => void {
+  const stamps = [...pane.querySelectorAll('svg *')].flatMap((shape) =>
+    Object.entries(valuesOf([...COLOURS, ...paintOf(shape)], getComputedStyle(shape))).map(
+      ([name, value]) => ({ shape, name, value, before: shape.getAttribute(name) }),
+    ),
+  );
+  for (const { shape, name, value } of stamps) shape.setAttribute(name, value);
+  return () => {
+    for (const { shape, name, value, before } of stamps) {
+      // A run that plays may have changed it meanwhile.
+      if (shape.getAttribute(name) !== value) continue;
+      if (before === null) shape.removeAttribute(name);
+      else shape.setAttribute(name, before);
+    }
+  };
+}
+
+function paintOf(element: Element): readonly string[] {
+  return element instanceof SVGTextContentElement ? [...PAINT, ...FONT] : PAINT;
 }
 
 function valuesOf(names: readonly string[], style: CSSStyleDeclaration): Record<string, string> {

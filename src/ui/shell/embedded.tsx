@@ -69,9 +69,10 @@ function EmbedHeader({ isFramed }: { isFramed: boolean }) {
       <span className="embedded-extra shrink-0">
         <Logo size={18} />
       </span>
-      <h1 className="mr-auto min-w-0 truncate text-sm font-semibold" title={title}>
+      <h1 className="min-w-0 truncate text-sm font-semibold" title={title}>
         {title}
       </h1>
+      <span className="mr-auto shrink-0 text-2xs text-ink-2">{say.sharing.simulated}</span>
       <div className="embedded-extra" hidden={isFramed}>
         <ClockSwitch />
       </div>

@@ -42,15 +42,16 @@ export interface Page {
   openDocument(scenario: ScenarioDoc, viewpoint?: Viewpoint, play?: boolean): Promise<void>;
   /** The link to this run at this moment with this selection. */
   link(): Promise<Result<string>>;
-  /** Copies the link to this run, or to `address`. */
-  copyLink(address?: Address): Promise<void>;
+  linkTo(address: Address): Promise<Result<string>>;
+  /** Copies the link to this run, or to an address, or one that is still being made. Call it during the click, or WebKit refuses. */
+  copyLink(wanted?: Address | Promise<Result<string>>): Promise<void>;
   /** Opens the present address in the site's newest release. */
   openInNewest(): void;
 
   /** A scenario document from a file of the person's; what is wrong with it is said in one line. */
   openFile(file: File): Promise<Result<true>>;
-  /** The page and this run at this moment as one document that opens without a server. */
-  oneFile(): Promise<Result<Blob>>;
+  /** The page and the run of a link as one document that opens without a server. */
+  oneFile(link: Promise<Result<string>>): Promise<Result<Blob>>;
 
   setTheme(choice: ThemeChoice): void;
   /** Resolves when every word of the page is in that language. */

@@ -2,8 +2,15 @@
 export const sharing = {
   sharing: {
     embedView: 'What the frame shows',
-    views: { story: 'The whole story', map: 'Zones and captures', tide: 'The tide', latency: 'The chart' },
+    views: {
+      story: 'The whole story',
+      map: 'Zones and captures',
+      tide: 'The tide',
+      sorter: 'The sorter',
+      latency: 'The chart',
+    },
     title: 'Share',
+    simulated: 'Simulated',
     intro: (release: string) =>
       `A link names its release, ${release}, which replays the run exactly. Any other release says that the run may differ.`,
     link: 'Link',

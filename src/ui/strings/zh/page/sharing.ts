@@ -4,8 +4,9 @@ import type { Said } from '../../said.ts';
 export const sharing: Said<typeof english> = {
   sharing: {
     embedView: '嵌入框显示的内容',
-    views: { story: '整个故事', map: '可用区与 capture', tide: '水位图', latency: '图表' },
+    views: { story: '整个故事', map: '可用区与 capture', tide: '水位图', sorter: 'Sorter', latency: '图表' },
     title: '分享',
+    simulated: '模拟结果',
     intro: (release) => `链接带有版本号 ${release}，用该版本打开可原样重放。其他版本会提示结果可能不同。`,
     link: '链接',
     linkWords: '包含这次运行、当前时刻和选中的对象。',
