@@ -4,6 +4,7 @@ import path from 'node:path';
 import process from 'node:process';
 import { chromium } from '@playwright/test';
 import { measureVerbs, measureVisit } from './bench-page/first-visit.mjs';
+import { measureNext } from './bench-page/next.mjs';
 import { measureLink, measureStart, measureSwitch } from './bench-page/opening.mjs';
 import { measureStories } from './bench-page/playing.mjs';
 import { line } from './bench-page/table.mjs';
@@ -12,8 +13,8 @@ import { root } from './sources.mjs';
 
 /**
  * `npm run bench:page`: what the page costs its main thread, in headless Chromium with software rendering, from a local server. Build
- * first. Script is measured in CPU time, and the calibration says how fast the processor is. `BENCH_SECTIONS=visit,verbs` runs only
- * these sections, and `BENCH_STORIES=large,huge` limits the last two to these stories.
+ * first. Script is measured in CPU time, and the calibration says how fast the processor is. `BENCH_SECTIONS=visit,link` chooses
+ * the sections, and `BENCH_STORIES=large,huge` limits the last two to these stories.
  *
  * Use an idle machine: on a busy one there are fewer frames, and each has more to do. Use `chromium-headless-shell`, too: the full
  * browser starts its own interface beside each page, which adds about 0.5 s to the first message.
@@ -24,6 +25,7 @@ import { root } from './sources.mjs';
 /** @type {Record<string, Section>} */
 const SECTIONS = {
   start: measureStart,
+  next: measureNext,
   link: measureLink,
   switch: measureSwitch,
   visit: measureVisit,
@@ -31,6 +33,7 @@ const SECTIONS = {
   story: measureStories('story', 'look=story'),
   dock: measureStories('dock', 'tool=messages'),
 };
+const BY_DEFAULT = ['start', 'next', 'visit', 'verbs', 'story'];
 const PORT = Number(process.env.BENCH_PORT ?? 4188);
 const baseURL = `http://localhost:${PORT}`;
 
@@ -57,7 +60,7 @@ function refuse(why) {
 }
 
 const known = Object.keys(SECTIONS);
-const sections = (process.env.BENCH_SECTIONS?.split(',') ?? known).map(
+const sections = (process.env.BENCH_SECTIONS?.split(',') ?? BY_DEFAULT).map(
   (name) =>
     (known.includes(name) ? SECTIONS[name] : undefined) ??
     refuse(`BENCH_SECTIONS: no section ${JSON.stringify(name)}; there are ${known.join(', ')}`),

@@ -47,7 +47,7 @@ async function measure(page, name, during) {
   });
   const { pictures, withMessage, compared } = await counter.jsonValue();
   assert.ok(compared > 0, `${name}: the page never compared the run with a second one`);
-  traceLines(name, found, 8);
+  traceLines(name, found);
   line(`${name}: pictures with a Raft message`, (100 * withMessage) / pictures, '%', { min: 90 });
 }
 

@@ -7,11 +7,11 @@ import { quantile } from './trace.mjs';
 
 /** How long the page takes to open with an empty cache. These are wall-clock times. */
 
+const VISITS = 5;
 const LINK = { story: 'a-store-dies', at: '60s', pairs: 5, ratioMax: 1.2 };
 
-/** A first visit, until a Raft message has moved: that is the frame after the first picture that has one. @type {import('../bench-page.mjs').Section} */
-export async function measureStart(newPage) {
-  const page = await newPage();
+/** A first visit, until a Raft message has moved: that is the frame after the first picture that has one. @param {import('@playwright/test').Page} page */
+async function firstMessageMs(page) {
   await page.addInitScript(() => {
     // Asking `window.raftide` would fetch script of its own, so this watches the stage.
     const observer = new MutationObserver(() => {
@@ -23,8 +23,16 @@ export async function measureStart(newPage) {
   });
   await page.goto('/');
   const moved = await page.waitForFunction(() => performance.getEntriesByName('moved')[0]?.startTime);
-  line('first moving message', Number(await moved.jsonValue()), 'ms', { max: 1_500 });
+  const ms = Number(await moved.jsonValue());
   await page.close();
+  return ms;
+}
+
+/** @type {import('../bench-page.mjs').Section} */
+export async function measureStart(newPage) {
+  const times = [];
+  for (let i = 0; i < VISITS; i++) times.push(await firstMessageMs(await newPage()));
+  line(`first moving message, median of ${VISITS}`, quantile(times, 0.5), 'ms', { max: 1_500 });
 }
 
 /** Runs the link's story on the command line, start-up included. @param {string} until */

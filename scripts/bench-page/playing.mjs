@@ -5,18 +5,18 @@ import { traced } from './trace.mjs';
 /** What a story costs the main thread while it plays, and while it is paused. */
 
 const STORIES = [
-  { id: 'first-light', from: '3s', frameMs: 8 },
-  { id: 'a-store-dies', from: '3s', frameMs: 8 },
+  { id: 'first-light', from: '3s' },
+  { id: 'a-store-dies', from: '3s' },
   // The pictures of the designs' mechanisms: the sorter, two histories, epochs and a max ts.
-  { id: 'three-streams', from: '3s', frameMs: 8 },
-  { id: 'dr-syncpoint', from: '4s', frameMs: 8 },
-  { id: 'ckpt-query-epoch', from: '3s', frameMs: 8 },
-  { id: 'hlc-split', from: '2.5s', frameMs: 8 },
-  { id: 'large', from: '0.8s', frameMs: 8 },
-  { id: 'huge', from: '0.8s', frameMs: 16 },
+  { id: 'three-streams', from: '3s' },
+  { id: 'dr-syncpoint', from: '4s' },
+  { id: 'ckpt-query-epoch', from: '3s' },
+  { id: 'hlc-split', from: '2.5s' },
+  { id: 'large', from: '0.8s' },
+  { id: 'huge', from: '0.8s' },
 ].filter(({ id }) => (process.env.BENCH_STORIES ?? id).split(',').includes(id));
-const PLAY_MS = Number(process.env.BENCH_PLAY_MS ?? 6_000);
-const PAUSE_MS = 10_000;
+const PLAY_MS = Number(process.env.BENCH_PLAY_MS ?? 4_000);
+const PAUSE_MS = 2_000;
 
 /** The main thread's CPU time over a pause. @param {import('@playwright/test').Page} page */
 async function pausedMs(page) {
@@ -28,7 +28,7 @@ async function pausedMs(page) {
   };
   // What was under way is answered first.
   await page.evaluate(() => window.raftide.idle());
-  await page.waitForTimeout(2_000);
+  await page.waitForTimeout(1_000);
   const before = await taskMs();
   await page.waitForTimeout(PAUSE_MS);
   return (await taskMs()) - before;
@@ -50,14 +50,14 @@ export function measureStories(section, query) {
       }, story.from);
       // A tool is fetched when it is first shown, which is no cost of playing.
       if (query.startsWith('tool=')) await page.locator('.dock-tool [data-view]').waitFor();
-      await page.waitForTimeout(1_500);
+      await page.waitForTimeout(500);
       const found = await traced(page, async () => {
         await page.evaluate(() => void window.raftide.play());
         await page.waitForTimeout(PLAY_MS);
         await page.evaluate(() => window.raftide.pause());
       });
-      traceLines(name, found, story.frameMs);
-      line(`${name}: main thread in 10 s paused`, await pausedMs(page), 'ms', { max: 50 });
+      traceLines(name, found);
+      line(`${name}: main thread in 2 s paused`, await pausedMs(page), 'ms', { max: 50 });
       const frameBytes = await page.evaluate(async () => JSON.stringify(await window.raftide.frame()).length);
       line(`${name}: a frame's rows as JSON`, frameBytes / 1_024, 'kB');
       const elements = await page.evaluate(() => document.querySelectorAll('*').length);

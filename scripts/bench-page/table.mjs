@@ -1,5 +1,8 @@
 import process from 'node:process';
 
+/** One frame at 60 Hz. Over 5 % of frames have a render, so p95 is such a frame. */
+const FRAME_MS = 16;
+
 /** Prints one figure, and makes the exit code 1 if it misses its goal. @param {string} what @param {number} value @param {string} unit @param {{ max?: number, min?: number }} [goal] */
 export function line(what, value, unit, { max, min } = {}) {
   const isMissed = Number.isNaN(value) || value > (max ?? Infinity) || value < (min ?? -Infinity);
@@ -13,11 +16,12 @@ export function line(what, value, unit, { max, min } = {}) {
   );
 }
 
-/** @param {string} name @param {Awaited<ReturnType<typeof import('./trace.mjs').traced>>} found @param {number} frameMs */
-export function traceLines(name, found, frameMs) {
+/** @param {string} name @param {Awaited<ReturnType<typeof import('./trace.mjs').traced>>} found */
+export function traceLines(name, found) {
   line(`${name}: script per frame, p50`, found.p50, 'ms');
-  line(`${name}: script per frame, p95`, found.p95, 'ms', { max: frameMs });
+  line(`${name}: script per frame, p95`, found.p95, 'ms', { max: FRAME_MS });
   line(`${name}: tasks over 50 ms`, found.longTasks, '', { max: 0 });
   line(`${name}: longest task`, found.longestTaskMs, 'ms');
-  line(`${name}: frames drawn per second`, found.framesPerS, '');
+  line(`${name}: frames painted per second`, found.paintedPerS, '');
+  line(`${name}: frames that paint`, (100 * found.painted) / found.frames, '%');
 }

@@ -63,6 +63,21 @@ function readTrace(events) {
   };
 }
 
+/** Runs in the page. Counts the frames that paint the stage, until the returned function is called. */
+function watchPaints() {
+  const { prototype } = CanvasRenderingContext2D;
+  const clear = Reflect.get(prototype, 'clearRect');
+  const frames = new Set();
+  prototype.clearRect = function (...box) {
+    if (this.canvas.matches('.stage-canvas')) frames.add(document.timeline.currentTime);
+    clear.apply(this, box);
+  };
+  return () => {
+    prototype.clearRect = clear;
+    return frames.size;
+  };
+}
+
 /** Script per frame and the longest tasks while `during` runs. @param {import('@playwright/test').Page} page @param {() => Promise<void>} during */
 export async function traced(page, during) {
   const cdp = await page.context().newCDPSession(page);
@@ -76,14 +91,16 @@ export async function traced(page, during) {
       excludedCategories: ['*'],
     },
   });
+  const paints = await page.evaluateHandle(watchPaints);
   const from = performance.now();
   await during();
   const seconds = (performance.now() - from) / 1_000;
+  const painted = await paints.evaluate((stop) => stop());
   const done = new Promise((resolve) => cdp.once('Tracing.tracingComplete', resolve));
   await cdp.send('Tracing.end');
   const { dataLossOccurred } = await done;
   if (dataLossOccurred) throw new Error('the trace did not fit into its buffer');
   await cdp.detach();
   const found = readTrace(events);
-  return { ...found, framesPerS: found.frames / seconds };
+  return { ...found, painted, paintedPerS: painted / seconds };
 }
