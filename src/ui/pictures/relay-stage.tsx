@@ -2,7 +2,6 @@ import { useMemo } from 'react';
 import { usd } from '../strings/format.ts';
 import { actAlone } from '../state/act-alone.ts';
 import { usePage, useUi } from '../state/context.ts';
-import { comparedNow } from '../state/baseline.ts';
 import { say } from '../strings/index.ts';
 import { relayAt } from '../subjects/relay.ts';
 import type { RelayPicture as Picture } from '../subjects/relay.ts';
@@ -13,13 +12,13 @@ import { Sized } from './subject-picture.tsx';
 import type { Frame } from '../../model/frame.ts';
 import type { Panes } from '../../scenario/library/staging.ts';
 import { RelayDetails } from './relay-details.tsx';
+import type { Compared } from '../subjects/sides.ts';
 
 /** This run beside the same run with the other way of replication. The leader can be dragged to another voter, and both follow. */
-export function RelayStage({ picture: alone }: { picture: Picture }) {
+export function RelayStage({ picture: alone, compared }: { picture: Picture; compared: Compared | null }) {
   const { controller } = usePage();
   const { isPhone } = useVenue();
   const isRelayed = useUi((state) => state.scenario?.config.replication.mode !== 'leader');
-  const compared = useUi(comparedNow);
   // Both halves show the same moment, or the saving would depend on the machine.
   const [picture, other] = useMemo(() => {
     const baseline = compared?.baseline ?? null;
@@ -74,13 +73,14 @@ export function RelayStage({ picture: alone }: { picture: Picture }) {
 export function LessonRibbons({
   picture,
   frame,
+  baseline,
   ribbons,
 }: {
   picture: Picture;
   frame: Frame;
+  baseline: Frame | undefined;
   ribbons: NonNullable<Panes['ribbons']>;
 }) {
-  const baseline = useUi(comparedNow)?.baseline?.frame;
   const words = say.pictures.relay;
   if (ribbons === 'zones' || ribbons === 'messages')
     return (

@@ -4,7 +4,6 @@ import type { Ts } from '../../model/ts.ts';
 import { rect, type Rect } from '../base/geometry.ts';
 import { fit } from '../base/text-width.ts';
 import type { RowProps } from '../stage/spot.tsx';
-import { useUi } from '../state/context.ts';
 import { count, shortTs, withoutPadding } from '../strings/format.ts';
 import { say, tell } from '../strings/index.ts';
 import { CaptureHandles } from './capture-handles.tsx';
@@ -18,8 +17,8 @@ interface Props {
 }
 
 /** The tide from inside one capture: each Region's water, and the commits that sink through the watermark and leave. */
-export function SorterStage({ axis, layout: stage, frame, changefeed, staging }: RowProps) {
-  const view = useUi(({ sorter }) => sorter);
+export function SorterStage({ axis, layout: stage, frame, changefeed, staging, state }: RowProps) {
+  const view = state.sorter;
   if (view === null) return null;
   const balances = frame.targets.find((target) => target.changefeed === changefeed)?.balances ?? null;
   return (

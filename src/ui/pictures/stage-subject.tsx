@@ -11,6 +11,7 @@ import { Sized, SubjectPicture } from './subject-picture.tsx';
 import { ReceiptMark } from '../causes/receipt-mark.tsx';
 import { receiptAt } from '../causes/receipt.ts';
 import type { RowProps } from '../stage/spot.tsx';
+import { comparedNow } from '../state/baseline.ts';
 
 /** The picture of a story's subject on the stage, with whatever can be dragged in it. */
 export function StageSubject({ subject, changefeed, frame, layout, state, staging: { ribbons } }: RowProps) {
@@ -23,8 +24,13 @@ export function StageSubject({ subject, changefeed, frame, layout, state, stagin
     () => (subject.is === 'accounts' && subject.isDownstream !== true ? receiptAt(frame, records) : null),
     [subject, frame, records],
   );
-  if (picture.is === 'relay' && ribbons !== undefined)
-    return <LessonRibbons picture={picture} frame={frame} ribbons={ribbons} />;
+  const compared = comparedNow(state);
+  if (picture.is === 'relay')
+    return ribbons === undefined ? (
+      <RelayStage picture={picture} compared={compared} />
+    ) : (
+      <LessonRibbons picture={picture} frame={frame} baseline={compared?.baseline?.frame} ribbons={ribbons} />
+    );
   if (picture.is === 'histories')
     return (
       <Sized>{(sheet) => <HistoriesPicture picture={picture} sheet={sheet} left={layout.header.x} />}</Sized>
@@ -43,8 +49,6 @@ function WithHandles({ picture, frame }: { picture: ReturnType<typeof pictureOf>
       return <SpansStage picture={picture} frame={frame} />;
     case 'gate':
       return <GateStage picture={picture} frame={frame} />;
-    case 'relay':
-      return <RelayStage picture={picture} />;
     case 'sink':
       return (
         <Sized>

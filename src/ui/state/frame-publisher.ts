@@ -4,9 +4,14 @@ import type { Moved } from '../../worker/protocol.ts';
 import { messageOf, txnOf } from '../base/refs.ts';
 import type { Host } from './page-host.ts';
 import type { RunStore } from './run-store.ts';
+import type { UiState } from './store.ts';
+import { rateAt, SLOW_MOTION_RATE } from '../narration/pace.ts';
+import { framedLesson } from './lesson.ts';
 
 /** Words and figures of React: quick enough to follow, slow enough to read. */
 const SHOWN_EVERY_MS = 200;
+/** Every fourth frame at 60 Hz, while the eye follows what React draws. */
+export const FOLLOWED_EVERY_MS = 60;
 /** A speed is told over this much of the viewer's time. */
 const RATE_OVER_MS = 1_000;
 
@@ -14,7 +19,7 @@ const RATE_OVER_MS = 1_000;
  * What the engine answered, put where the page sees it:
  *
  *                       ┌ store ─────────────────────────────┐
- *     moved ───take───▶ │ frame, cursor, newest   (canvases) │──show, at most five times a second──▶ shown … (React)
+ *     moved ───take───▶ │ frame, cursor, newest   (canvases) │──show, a few times a second──▶ shown … (React)
  *                       └────────────────────────────────────┘
  */
 export class FramePublisher {
@@ -47,7 +52,7 @@ export class FramePublisher {
   /** Lets React see what the canvases see; unless it has to be now, not too often. */
   show(now: boolean): void {
     const wall = this.host.now();
-    if (!now && wall - this.lastShown < SHOWN_EVERY_MS) return;
+    if (!now && wall - this.lastShown < gapMsOf(this.store.getState())) return;
     this.lastShown = wall;
     this.store.setState(({ frame, cursor, newest }) => ({
       shown: frame,
@@ -71,6 +76,12 @@ export class FramePublisher {
   forgetRate(): void {
     this.rateSince = null;
   }
+}
+
+/** Most pictures of lessons are React's. In slow motion, each event is what the visitor waits for. */
+function gapMsOf({ lesson, frame, shown, pace, cursor, rate }: UiState): number {
+  const isAwaited = frame !== shown && rateAt(pace, cursor, rate) < Math.min(rate, SLOW_MOTION_RATE);
+  return isAwaited || framedLesson({ lesson }) !== null ? FOLLOWED_EVERY_MS : SHOWN_EVERY_MS;
 }
 
 /** A message comes and goes, and a transaction has no place, so Log and Messages stay with what was selected before. */

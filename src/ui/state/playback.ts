@@ -1,7 +1,8 @@
 import type { RunCondition } from '../../model/condition.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { Moved } from '../../worker/protocol.ts';
-import { playOn, rateAt, SLOW_MOTION_RATE } from '../narration/pace.ts';
+import { flushPaints } from '../base/paint-queue.ts';
+import { playOn } from '../narration/pace.ts';
 import type { FramePublisher } from './frame-publisher.ts';
 import type { Questions } from './questions.ts';
 import type { RunStore } from './run-store.ts';
@@ -71,7 +72,7 @@ export class Playback {
   }
 
   private readonly onFrame = (): void => {
-    const { store, host, turns, publisher, story } = this.parts;
+    const { store, host, turns } = this.parts;
     this.frameRequest = host.requestFrame(this.onFrame);
     const { frame, cursor, rate, pace, untilUs } = store.getState();
     // While the engine works, time adds up: the next answer catches up with it.
@@ -87,16 +88,25 @@ export class Playback {
     this.lastTick = now;
     const target = Math.min(untilUs, playOn(pace, cursor, elapsed * 1_000, rate));
     if (target < frame.validUntil && target < untilUs) {
+      // Otherwise this move and the last would share one picture, and the next frame would have none.
+      flushPaints();
       store.setState({ cursor: target });
-      publisher.show(false);
-      story.refreshSometimes();
+      this.follow();
     } else {
       void this.advanceTo(target, isRecording);
     }
   };
 
+  /** React and the queries follow the playhead, each at its own pace. */
+  private follow(): void {
+    const { publisher, story, questions } = this.parts;
+    publisher.show(false);
+    story.refreshSometimes();
+    questions.refreshSometimes();
+  }
+
   private async advanceTo(target: SimTime, isRecording: boolean): Promise<void> {
-    const { engine, store, turns, publisher, story, questions, crashed } = this.parts;
+    const { engine, store, turns, publisher, crashed } = this.parts;
     this.isAdvancing = true;
     try {
       const { watch } = this;
@@ -112,11 +122,7 @@ export class Playback {
       if (watch !== null) watch.met = met;
       publisher.take(moved, met === null ? target : null);
       publisher.measureRate();
-      // In slow motion events are rare, and each is what the visitor is waiting for.
-      const { pace, rate } = store.getState();
-      publisher.show(rateAt(pace, target, rate) < Math.min(rate, SLOW_MOTION_RATE));
-      story.refreshSometimes();
-      questions.refreshSometimes();
+      this.follow();
       if (met !== null || isAtEnd(store.getState())) store.setState(PAUSED);
     } catch (error) {
       crashed(error);

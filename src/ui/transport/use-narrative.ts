@@ -30,6 +30,7 @@ export function useShown(): UiState {
     state.playing ? null : state.journal,
     state.playing ? null : state.comparison,
     state.playing ? null : state.subjectRecords,
+    state.playing ? null : state.sorter,
     state.followedTxn,
     state.playing ? null : state.txnLives,
     // While the run plays, its records can wait for the next moment.

@@ -6,24 +6,10 @@ import { readPalette } from '../theme/palette.ts';
 import type { Palette } from '../theme/palette.ts';
 import { forgetWidths } from '../base/text-width.ts';
 import type { Size } from '../base/geometry.ts';
+import { cancelPaint, queuePaint, type Painter } from '../base/paint-queue.ts';
 
-type Painter = () => void;
-
-/** Everything that wants to be painted next, once, whoever asked how often. No request, no frame. */
-const dirty = new Set<Painter>();
 /** Asks of each canvas to be painted anew. */
 const everyone = new Set<Painter>();
-let request: number | null = null;
-
-function invalidate(painter: Painter): void {
-  dirty.add(painter);
-  request ??= requestAnimationFrame(() => {
-    request = null;
-    const painters = [...dirty];
-    dirty.clear();
-    for (const paint of painters) paint();
-  });
-}
 
 let palette: { theme: string; colours: Palette } | null = null;
 
@@ -130,27 +116,27 @@ export function Layer({
       ctx.clearRect(0, 0, w, h);
       paint(ctx, state, coloursFor(state.theme), { w, h });
     };
-    const redraw = () => invalidate(draw);
+    const redraw = () => queuePaint(draw);
     let seen: readonly unknown[] = [];
     const look = (state: UiState) => {
       const now = [state.theme, ...depends(state)];
       if (now.length === seen.length && now.every((value, index) => Object.is(value, seen[index]))) return;
       seen = now;
-      invalidate(draw);
+      queuePaint(draw);
     };
     everyone.add(redraw);
     askForFonts();
     look(store.getState());
     // A resized canvas is empty until painted: do it before the browser shows it.
     if (isResized) {
-      dirty.delete(draw);
+      cancelPaint(draw);
       draw();
     }
     const stop = store.subscribe(look);
     return () => {
       stop();
       everyone.delete(redraw);
-      dirty.delete(draw);
+      cancelPaint(draw);
     };
   }, [store, w, h, paint, depends]);
   return <canvas ref={canvas} aria-hidden="true" className={className} style={{ width: w, height: h }} />;

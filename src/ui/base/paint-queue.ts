@@ -1,0 +1,22 @@
+export type Painter = () => void;
+
+/** Each paints once in the next animation frame, however often it was asked for. An empty queue requests no frame. */
+const queued = new Set<Painter>();
+let request: number | null = null;
+
+export function queuePaint(painter: Painter): void {
+  queued.add(painter);
+  request ??= requestAnimationFrame(flushPaints);
+}
+
+export function cancelPaint(painter: Painter): void {
+  queued.delete(painter);
+}
+
+export function flushPaints(): void {
+  if (request !== null) cancelAnimationFrame(request);
+  request = null;
+  const painters = [...queued];
+  queued.clear();
+  for (const paint of painters) paint();
+}
