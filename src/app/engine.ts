@@ -1,5 +1,6 @@
 import type { EngineClient } from '../worker/client.ts';
 import { createEngineClient } from '../worker/client.ts';
+import { Spares } from '../worker/spares.ts';
 
 declare global {
   interface Window {
@@ -13,13 +14,8 @@ export function startEngine(onCrash: (error: string) => void): EngineClient {
   return createEngineClient({ startWorker: () => takeEarlyWorker() ?? startWorker(), onCrash });
 }
 
-/** An engine that does not outlive its owner. Its caller learns of a crash from the call that fails. */
-export function startSpareEngine(owner: AbortSignal): EngineClient {
-  const engine = startEngine(() => undefined);
-  if (owner.aborted) engine.close();
-  else owner.addEventListener('abort', () => engine.close());
-  return engine;
-}
+/** A spare's borrower learns of a crash from the call that fails. */
+export const startSpareEngine = new Spares(() => startEngine(() => undefined)).lend;
 
 function startWorker(): Worker {
   return new Worker(new URL('../worker/worker.ts', import.meta.url), { type: 'module', name: 'engine' });

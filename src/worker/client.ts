@@ -13,6 +13,7 @@ import type { Changed, EngineCalls, Loaded, Moved, Refused, TraceFormat } from '
 /** What is said of a worker that could not say anything itself. */
 export const NOT_STARTED = 'the worker could not be started';
 export const ENDED = 'the worker ended without a word';
+export const CLOSED = 'the engine is closed';
 
 /** The worker failed: a bug of ours. `message` is the first line of what it said. */
 export class EngineCrash extends Error {
@@ -24,6 +25,8 @@ export interface EngineClient extends EngineCalls {
   restart(): Promise<Result<Loaded>>;
   /** Ends the worker; every call from then on fails. */
   close(): void;
+  /** It is busy while a call is under way. */
+  readonly status: 'idle' | 'busy' | 'failed';
 }
 
 /** The part of a `Worker` that is used. */
@@ -79,6 +82,8 @@ class Client implements EngineClient {
     });
   }
 
+  prepare: Calls['prepare'] = (...args) => this.call(async () => this.remote.prepare(...args));
+  unload: Calls['unload'] = () => this.call(async () => this.remote.unload());
   advance: Calls['advance'] = (...args) => this.show(async () => this.remote.advance(...args));
   seek: Calls['seek'] = (...args) => this.show(async () => this.remote.seek(...args));
   runUntil: Calls['runUntil'] = (...args) => this.show(async () => this.remote.runUntil(...args));
@@ -138,9 +143,14 @@ class Client implements EngineClient {
     return scenario === null ? Promise.resolve(fail('there is no run to load again')) : this.load(scenario);
   }
 
+  get status(): EngineClient['status'] {
+    if (this.crash !== null) return 'failed';
+    return this.pending.size === 0 ? 'idle' : 'busy';
+  }
+
   close(): void {
     this.worker.terminate();
-    this.fail(new EngineCrash('the engine is closed'));
+    this.fail(new EngineCrash(CLOSED));
   }
 
   private change(

@@ -1,6 +1,7 @@
 import { must } from '../base/assert.ts';
 import type { Result } from '../base/result.ts';
 import { ok } from '../base/result.ts';
+import { samePlain } from '../base/same.ts';
 import type { TraceFilter } from '../engine/api.ts';
 import { createCore } from '../engine/core.ts';
 import type { EngineCore } from '../engine/core.ts';
@@ -47,16 +48,24 @@ export interface Carrier<F, M> {
   marks(marks: readonly MarkRow[]): M;
 }
 
+/** The work that continues from call to call. Each piece holds copies of a run. */
+function noWork() {
+  return {
+    drills: new Latest<Drills>(),
+    experiments: new Latest<ReturnType<EngineCore['experiment']>>(),
+    ownWrites: new Latest<ReturnType<EngineCore['followCommand']>>(),
+    captionFinders: new Latest<ReturnType<EngineCore['findCaptions']>>(),
+    followers: new Latest<ReturnType<EngineCore['followWrite']>>(),
+    comparisons: new Latest<Result<Comparison>>(),
+  };
+}
+
 /** Serves the page's calls to the engine. It enforces their time budgets, because the engine may not read a clock. */
 export class EngineHost<F, M> implements EngineCalls<F, M> {
   private loaded: EngineCore | null = null;
-  private readonly former = new FormerRun();
-  private readonly drills = new Latest<Drills>();
-  private readonly experiments = new Latest<ReturnType<EngineCore['experiment']>>();
-  private readonly ownWrites = new Latest<ReturnType<EngineCore['followCommand']>>();
-  private readonly captionFinders = new Latest<ReturnType<EngineCore['findCaptions']>>();
-  private readonly followers = new Latest<ReturnType<EngineCore['followWrite']>>();
-  private readonly comparisons = new Latest<Result<Comparison>>();
+  private former = new FormerRun();
+  private prepared: { readonly key: unknown; readonly built: Result<EngineCore> } | null = null;
+  private work = noWork();
   /** The fingerprints that came with a link, to which this run is compared. */
   private compared: RunPrint | null = null;
 
@@ -69,10 +78,11 @@ export class EngineHost<F, M> implements EngineCalls<F, M> {
     wantedAt = 0,
   ): Promise<Result<Loaded<F>>> {
     const known = print === null ? this.former.take(scenario, wantedAt) : null;
-    const built =
-      known === null ? createCore(scenario, { history: true, keptKinds, isOpenEnded: true }) : ok(known);
+    const built = known === null ? this.build(scenario, keptKinds, wantedAt) : ok(known);
+    this.prepared = null;
     if (!built.ok) return built;
     this.former.keep(this.loaded, built.value);
+    this.work = noWork();
     this.compared = print;
     this.loaded = built.value;
     const frame = this.carrier.frame(built.value.frame());
@@ -84,16 +94,28 @@ export class EngineHost<F, M> implements EngineCalls<F, M> {
     });
   }
 
+  async prepare(
+    scenario: ScenarioDoc,
+    keptKinds: readonly TraceKind[],
+    at: SimTime,
+    budgetMs: number,
+  ): Promise<boolean> {
+    const built = this.build(scenario, keptKinds, at);
+    // A document that cannot be built is reported when it is loaded.
+    if (!built.ok) return true;
+    advanceWithin(budgetMs, built.value, at);
+    return built.value.ended || built.value.at >= at;
+  }
+
+  async unload(): Promise<void> {
+    this.loaded = null;
+    this.prepared = null;
+    this.former = new FormerRun();
+    this.work = noWork();
+  }
+
   async advance(cursor: SimTime, budgetMs: number): Promise<Moved<F, M>> {
-    const { engine } = this;
-    const until = Math.floor(cursor);
-    const endMs = performance.now() + budgetMs;
-    while (engine.at < until && !engine.ended) {
-      engine.advance(until, SLICE_ITEMS, until - engine.at > NEAR_US);
-      if (performance.now() >= endMs) break;
-    }
-    // Items that are due at exactly this time belong to the frame.
-    if (engine.at === until) engine.advance(until);
+    advanceWithin(budgetMs, this.engine, Math.floor(cursor));
     return this.moved();
   }
 
@@ -138,7 +160,7 @@ export class EngineHost<F, M> implements EngineCalls<F, M> {
   ): Promise<ExperimentState | null> {
     const { engine } = this;
     if (spec.commands.some((index) => engine.doc.commands[index] === undefined)) return null;
-    const experiment = this.experiments.get(engine.doc, spec, () => engine.experiment(spec));
+    const experiment = this.work.experiments.get(engine.doc, spec, () => engine.experiment(spec));
     within(
       budgetMs,
       () => experiment.follow(now, followsUs, SLICE_ITEMS) && experiment.advance(until, SLICE_ITEMS),
@@ -151,7 +173,7 @@ export class EngineHost<F, M> implements EngineCalls<F, M> {
     b: ComparedRun,
     budgetMs: number,
   ): Promise<Result<readonly Effect[]> | 'pending'> {
-    const made = this.comparisons.get(null, [a, b], () => Comparison.of(a, b));
+    const made = this.work.comparisons.get(null, [a, b], () => Comparison.of(a, b));
     if (!made.ok) return made;
     within(budgetMs, () => made.value.advance(SLICE_ITEMS));
     return made.value.effects === null ? 'pending' : ok(made.value.effects);
@@ -163,20 +185,22 @@ export class EngineHost<F, M> implements EngineCalls<F, M> {
     budgetMs: number,
   ): Promise<FollowedWrite | null | 'pending'> {
     const { engine } = this;
-    const follower = this.followers.get(engine.doc, [from, region], () => engine.followWrite(from, region));
+    const follower = this.work.followers.get(engine.doc, [from, region], () =>
+      engine.followWrite(from, region),
+    );
     return within(budgetMs, () => follower.advance(SLICE_ITEMS)) ? follower.followed : 'pending';
   }
 
   async followCommand(write: OwnWrite['write'], until: SimTime, budgetMs: number): Promise<OwnWrite> {
     const { engine } = this;
-    const follower = this.ownWrites.get(engine.doc, write, () => engine.followCommand(write));
+    const follower = this.work.ownWrites.get(engine.doc, write, () => engine.followCommand(write));
     within(budgetMs, () => follower.advance(until, SLICE_ITEMS));
     return follower.followed;
   }
 
   async findCaptions(until: SimTime, budgetMs: number): Promise<CaptionTimes> {
     const { engine } = this;
-    const finder = this.captionFinders.get(engine.doc, [], () => engine.findCaptions());
+    const finder = this.work.captionFinders.get(engine.doc, [], () => engine.findCaptions());
     within(budgetMs, () => finder.advance(engine.at, until, SLICE_ITEMS).reached >= until);
     return finder.advance(engine.at, until, 0);
   }
@@ -241,10 +265,18 @@ export class EngineHost<F, M> implements EngineCalls<F, M> {
     return must(this.loaded, 'loaded scenario');
   }
 
+  /** The prepared run if it is this one, else a new one in its place. */
+  private build(scenario: ScenarioDoc, keptKinds: readonly TraceKind[], at: SimTime): Result<EngineCore> {
+    const key = [scenario, keptKinds, at];
+    if (this.prepared === null || !samePlain(this.prepared.key, key))
+      this.prepared = { key, built: createCore(scenario, { history: true, keptKinds, isOpenEnded: true }) };
+    return this.prepared.built;
+  }
+
   private async drilling(): Promise<Drills> {
     const { Drills } = await import('./drills.ts');
     const { doc: scenario } = this.engine;
-    return this.drills.get(
+    return this.work.drills.get(
       scenario,
       [],
       () =>
@@ -288,6 +320,16 @@ function withoutBytes(record: TraceRecord, keepsCells: boolean): TraceRecord {
     return { ...record, event: { ...event, messageKeys: [], messageValues: [] } };
   if (event.kind === 'sql.committed') return { ...record, event: { ...event, texts: [] } };
   return event.kind === 'storage.put' ? { ...record, event: { ...event, body: '' } } : record;
+}
+
+function advanceWithin(budgetMs: number, engine: EngineCore, until: SimTime): void {
+  const endMs = performance.now() + budgetMs;
+  while (engine.at < until && !engine.ended) {
+    engine.advance(until, SLICE_ITEMS, until - engine.at > NEAR_US);
+    if (performance.now() >= endMs) break;
+  }
+  // Items that are due at exactly this time belong to the frame.
+  if (engine.at === until) engine.advance(until);
 }
 
 /** Repeats `step` until it returns true, or the budget is spent; says which. */

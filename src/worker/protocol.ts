@@ -45,7 +45,7 @@ export type { TraceFilter, TraceWindow, WrittenFile };
 export interface EngineCalls<F = Frame, M = readonly MarkRow[]> {
   /**
    * Builds the cluster and stands at time 0. `print`: of the run that the sender of a link saw; this one is compared with it.
-   * `keptKinds`: see `EngineOptions`. If this is the run that the last load replaced, it may stand at `wantedAt` or before it.
+   * `keptKinds`: see `EngineOptions`. If this run was prepared, or the last load replaced it, it may stand at `wantedAt` or before it.
    */
   load(
     scenario: ScenarioDoc,
@@ -53,6 +53,15 @@ export interface EngineCalls<F = Frame, M = readonly MarkRow[]> {
     keptKinds?: readonly TraceKind[],
     wantedAt?: SimTime,
   ): Promise<Result<Loaded<F>>>;
+  /** Computes a portion of a run that may be loaded next with the same arguments; true once it is at `at`. Any other load drops it. */
+  prepare(
+    scenario: ScenarioDoc,
+    keptKinds: readonly TraceKind[],
+    at: SimTime,
+    budgetMs: number,
+  ): Promise<boolean>;
+  /** Frees every run, and all that was computed from one. */
+  unload(): Promise<void>;
   /**
    * Runs until simulated time `until` or until about `budgetMs` of the worker's time is spent. `seekable` past
    * stays: when the cursor is behind the newest computed moment, this replays and compares.
@@ -189,3 +198,11 @@ export interface Met<F = Frame, M = readonly MarkRow[]> extends Moved<F, M> {
   /** What made the condition true, in words; null while it is not. */
   readonly met: string | null;
 }
+
+/** An engine on loan, for another run than the open one. */
+export type SpareEngine = Pick<
+  EngineCalls,
+  'load' | 'advance' | 'seek' | 'rewrite' | 'series' | 'summary' | 'report' | 'trace' | 'compare'
+> & {
+  close(): void;
+};

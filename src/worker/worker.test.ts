@@ -10,6 +10,7 @@ import { FramePacker } from './frame-packer.ts';
 import type { FramePacket, PackedMarks } from './frame-packet.ts';
 import { EngineHost } from './host.ts';
 import type { Carrier } from './host.ts';
+import { Spares } from './spares.ts';
 
 const S = 1_000_000;
 
@@ -240,5 +241,71 @@ describe('a worker that fails', () => {
     await expect(engine.seek(5, 10)).rejects.toThrow('replay differs from the recorded run');
     expect(crashes).toEqual(['replay differs from the recorded run']);
     engine.close();
+  });
+});
+
+describe('a prepared run', () => {
+  test('is loaded at its moment, and goes on like one that was not prepared', async () => {
+    const [host, plain] = [new EngineHost(WHOLE), new EngineHost(WHOLE)];
+    await host.load({ ...story(), seed: 9 });
+    expect(await host.prepare(story(), [], S / 2, 0)).toBe(false);
+    expect(await host.prepare(story(), [], S / 2, Infinity)).toBe(true);
+    expect(await host.document()).toMatchObject({ seed: 9 });
+    expect(await host.load(story(), null, [], S / 2)).toMatchObject({ value: { frame: { at: S / 2 } } });
+    await plain.load(story());
+    expect((await host.seek(S, Infinity)).frame).toEqual((await plain.seek(S, Infinity)).frame);
+  });
+
+  test('is not taken for another document or moment', async () => {
+    for (const [scenario, at] of [
+      [{ ...story(), seed: 9 }, 1_000],
+      [story(), 10],
+    ] as const) {
+      const host = new EngineHost(WHOLE);
+      await host.prepare(story(), [], 1_000, Infinity);
+      expect(await host.load(scenario, null, [], at)).toMatchObject({ value: { frame: { at: 0 } } });
+    }
+  });
+});
+
+describe('spare engines', () => {
+  const { signal } = new AbortController();
+  const alive = () => workers.map(({ terminated }) => !terminated);
+
+  test('share one worker in turn, with the same results, and out of reach of the last borrower', async () => {
+    const { lend } = new Spares(client);
+    const owner = new AbortController();
+    const first = lend(owner.signal);
+    await first.load(story());
+    const cold = await first.seek(S / 2, Infinity);
+    owner.abort();
+    const second = lend(signal);
+    await second.load(story());
+    await expect(first.seek(S, Infinity)).rejects.toThrow('closed');
+    first.close();
+    expect(await second.seek(S / 2, Infinity)).toEqual(cold);
+    expect(alive()).toEqual([true]);
+  });
+
+  test('rest two at a time, without their runs', async () => {
+    const { lend } = new Spares(client);
+    for (const spare of [lend(signal), lend(signal), lend(signal)]) {
+      await spare.load(story());
+      spare.close();
+    }
+    expect(alive()).toEqual([true, true, false]);
+    await expect(lend(signal).report()).rejects.toThrow('loaded scenario');
+  });
+
+  test('are not lent again if they are busy or have crashed, even at rest', async () => {
+    const { lend } = new Spares(client);
+    const spares = [lend(signal), lend(signal), lend(signal)] as const;
+    const loading = spares[0].load(story());
+    workers[1]?.break('on loan');
+    for (const spare of spares) spare.close();
+    workers[2]?.break('at rest');
+    expect(await loading).toMatchObject({ ok: false });
+    expect(await lend(signal).load(story())).toMatchObject({ ok: true });
+    expect(alive()).toEqual([false, false, false, true]);
   });
 });

@@ -9,7 +9,7 @@ import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { firstTrue } from '../base/first-true.ts';
 import { bytes, count, ms, unbrokenTs } from '../strings/format.ts';
 import { upstreamRegions } from '../base/lookup.ts';
-import type { SpareEngine } from '../state/page.ts';
+import type { SpareEngine } from '../../worker/protocol.ts';
 import { say } from '../strings/index.ts';
 import { accountsAt } from '../subjects/accounts.ts';
 import { kindsFor } from '../subjects/kinds.ts';

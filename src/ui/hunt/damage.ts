@@ -5,7 +5,7 @@ import type { ViolationStatement } from '../../model/words/violations/index.ts';
 import { causeOf } from '../breaking/cause.ts';
 import { advanceTo, findDamage, kindsToBreak, receiptIn } from '../breaking/run-both.ts';
 import type { Receipt } from '../causes/receipt-data.ts';
-import type { SpareEngine } from '../state/page.ts';
+import type { SpareEngine } from '../../worker/protocol.ts';
 import { subjectFor } from '../subjects/for-story.ts';
 import { pictureOf } from '../subjects/picture.ts';
 import type { Picture } from '../subjects/picture.ts';

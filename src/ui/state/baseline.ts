@@ -4,7 +4,7 @@ import type { DesignId } from '../../scenario/library/designs.ts';
 import { baselineOf, designOf } from '../../scenario/library/design-of.ts';
 import type { Compared } from '../subjects/sides.ts';
 import { markedUntil, seriesWindowOf } from './chart-window.ts';
-import type { SpareEngine } from './page.ts';
+import type { SpareEngine } from '../../worker/protocol.ts';
 import type { RunStore } from './run-store.ts';
 import type { RunParts } from './run.ts';
 import type { UiState } from './store.ts';

@@ -7,7 +7,7 @@ import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
 import { testFrame } from '../base/testing.ts';
 import { compareRuns } from './comparison.ts';
-import type { SpareEngine } from './page.ts';
+import type { SpareEngine } from '../../worker/protocol.ts';
 import { NO_SERIES } from './testing.ts';
 
 const scenario = must(libraryDoc('first-light'), 'story');

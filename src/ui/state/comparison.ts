@@ -7,7 +7,7 @@ import type { Report } from '../../model/report.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { effectsBetween } from './effects.ts';
-import type { SpareEngine } from './page.ts';
+import type { SpareEngine } from '../../worker/protocol.ts';
 
 /** One of two runs on the same arrivals, up to the same moment. */
 export interface Side {

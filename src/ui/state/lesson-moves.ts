@@ -2,7 +2,7 @@ import { US_PER_S, type SimTime } from '../../model/time.ts';
 import { clamp } from '../base/geometry.ts';
 import { stagingOn } from './composition.ts';
 import type { Controller } from './controller.ts';
-import { changeLesson, isUntouched, showEverything, stopsOf, type Lesson } from './lesson.ts';
+import { changeLesson, framedLesson, isUntouched, showEverything, stopsOf, type Lesson } from './lesson.ts';
 import { withoutBrokenRule } from './screen.ts';
 import type { UiState, UiStore } from './store.ts';
 
@@ -37,11 +37,21 @@ export async function goToStop(
   await controller.seek(at);
   // Where the lesson ends early, even the number of its stops depends on their moments.
   if (lesson.until < Infinity) await findStop(controller, Infinity, isWanted);
-  // The new sentence comes with its finished picture.
-  await controller.idle();
+  // The new sentence comes with its finished picture. The instrument's baseline may follow later.
+  if (!lesson.keepsInstrument) await controller.idle();
   if (!isWanted()) return;
   changeLesson(store, { index, move: null, pace: [] });
-  void findStop(controller, index + 1, () => store.getState().lesson?.move === null);
+  void workAhead(controller, index + 1, lesson.next);
+}
+
+/** While the reader reads, finds the next stop, and then computes the next lesson up to its first picture. */
+async function workAhead(controller: Controller, stop: number, next: Lesson | undefined): Promise<void> {
+  const { store, run } = controller;
+  const isResting = () => framedLesson(store.getState())?.move === null;
+  await findStop(controller, stop, () => store.getState().lesson?.move === null);
+  if (next === undefined) return;
+  await controller.idle();
+  await run.prepare(next.run, stopsOf(next)[0]?.at ?? 0, isResting);
 }
 
 /** Opens the lesson at the stop of this moment. If there is none, it shows everything there. */

@@ -28,6 +28,8 @@ export interface Lesson {
   /** The stop that it is on its way to; null at rest. Each move has an object of its own. */
   readonly move: { readonly to: number } | null;
   readonly pace: readonly Stretch[];
+  /** The lesson that follows. Its run is computed while this one rests. */
+  readonly next?: Lesson;
 }
 
 /** `at` is the earliest moment at which the stop can come, unless it `isKnown`. */

@@ -38,6 +38,13 @@ const REQUESTS = {
     rerun(controller, ({ rules }) => ({ rules: { ...rules, off: [...rules.off, `R-${n}`] } })),
   load: ({ controller, scenario }, n) =>
     controller.load({ ...scenario, seed: n }, { ...START, at: n * S, play: n % 2 === 0 }),
+  prepare: ({ controller, scenario }, n) =>
+    controller.run.prepare({ ...scenario, seed: n }, n * S, () => true),
+  next: ({ controller, scenario }, n) =>
+    Promise.all([
+      controller.run.prepare({ ...scenario, seed: n }, n * S, () => true),
+      controller.load({ ...scenario, seed: n }, { ...START, at: n * S }),
+    ]),
   // A pause cuts the last seek short by design, so here it follows a request that is none.
   actAndPause: ({ controller }) =>
     Promise.all([controller.act(put('p')), Promise.resolve(controller.pause())]),
@@ -108,6 +115,15 @@ it('a refused rebuild finishes the seek that it has overtaken', async () => {
   const { controller, store } = await slowPage();
   await Promise.all([controller.seek(9 * S), controller.reopen(async () => ({ ok: false, error: 'no' }))]);
   expect(store.getState()).toMatchObject({ cursor: 9 * S, pendingSeek: null });
+});
+
+it('a prepared run does not outlast the run that asked for it', async () => {
+  const { controller, engine, scenario } = await slowPage();
+  await Promise.all([
+    controller.run.prepare(scenario, 100 * S, () => true),
+    controller.load(scenario, START),
+  ]);
+  expect(engine.prepared).toBeNull();
 });
 
 it('a late answer about a run that was left is dropped', async () => {

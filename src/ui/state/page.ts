@@ -7,7 +7,7 @@ import { fail } from '../../base/result.ts';
 import type { Database } from '../../database/client.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import type { EngineCalls } from '../../worker/protocol.ts';
+import type { EngineCalls, SpareEngine } from '../../worker/protocol.ts';
 import { say, speak, storeLanguage } from '../strings/index.ts';
 import type { Language } from '../strings/index.ts';
 import type { ThemeChoice } from '../theme/theme.ts';
@@ -17,13 +17,6 @@ import { fetchOriginal } from './original.ts';
 import type { UiStore } from './store.ts';
 import { isToolOpen } from './tools.ts';
 import { framedLesson } from './lesson.ts';
-
-export type SpareEngine = Pick<
-  EngineCalls,
-  'load' | 'advance' | 'seek' | 'rewrite' | 'series' | 'summary' | 'report' | 'trace' | 'compare'
-> & {
-  close(): void;
-};
 
 /** What panes are given: the state, who moves it, and the actions that need both and the browser. */
 export interface Page {

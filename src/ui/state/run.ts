@@ -13,11 +13,15 @@ import type { UiState } from './store.ts';
 import { StoryTracker } from './story-tracker.ts';
 import type { Turn, Turns } from './turns.ts';
 import type { CaptionTimes } from '../../model/experiment.ts';
+import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import { kindsToKeep } from '../subjects/for-story.ts';
 
 /** Worker time for the first portion of a seek, which is all that most seeks need. */
 const BUDGET_SEEK_MS = 30;
 /** Worker time for each further portion. */
 export const BUDGET_TRAVEL_MS = 100;
+/** Worker time for a portion of the next run: no request of this one waits longer. */
+const BUDGET_PREPARE_MS = 15;
 
 /** When one of these changes, the page shows something that the engine has not been asked for yet. */
 const QUERY_INPUTS = [
@@ -47,6 +51,8 @@ export class Run {
   private readonly story: StoryTracker;
   /** The target of a seek that has not arrived. */
   private destination: SimTime | null = null;
+  /** The worker keeps one prepared run, so only the newest request goes on. */
+  private preparations = 0;
 
   constructor(
     private readonly parts: RunParts,
@@ -115,6 +121,19 @@ export class Run {
       this.parts.crashed(error);
       return null;
     });
+  }
+
+  /** Computes the run that is likely to be opened next, up to `at`, while this one is open and `isWanted`. */
+  async prepare(scenario: ScenarioDoc, at: SimTime, isWanted: () => boolean): Promise<void> {
+    const { engine, crashed } = this.parts;
+    const mine = ++this.preparations;
+    const isOpen = () => !this.store.signal.aborted && this.store.getState().opening === null;
+    try {
+      while (mine === this.preparations && isOpen() && isWanted())
+        if (await engine.prepare(scenario, kindsToKeep(scenario), at, BUDGET_PREPARE_MS)) return;
+    } catch (error) {
+      crashed(error);
+    }
   }
 
   /** Shows an intermediate frame of a search. React and the queries follow only a few times a second. */

@@ -1,5 +1,6 @@
 import { must } from '../../base/assert.ts';
 import { ok } from '../../base/result.ts';
+import { samePlain } from '../../base/same.ts';
 import type { OwnWrite } from '../../model/experiment.ts';
 import { firstDifference, inOrder } from '../../scenario/document/commands.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
@@ -56,6 +57,7 @@ class FakeEngine implements EngineCalls {
   portion = Infinity;
   differsFrom: number | null = null;
   isClosed = false;
+  prepared: { scenario: ScenarioDoc; at: number; reached: number } | null = null;
 
   close() {
     this.isClosed = true;
@@ -87,9 +89,25 @@ class FakeEngine implements EngineCalls {
     return { ...this.moved(), commands: this.commands, untilUs: UNTIL_US };
   }
 
-  load(scenario: ScenarioDoc) {
-    this.at = 0;
-    this.newest = 0;
+  private reachedIn(scenario: ScenarioDoc, at: number): number {
+    return this.prepared?.at === at && samePlain(this.prepared.scenario, scenario)
+      ? this.prepared.reached
+      : 0;
+  }
+
+  prepare: EngineCalls['prepare'] = async (scenario, _kinds, at) => {
+    this.prepared = { scenario, at, reached: Math.min(at, this.reachedIn(scenario, at) + this.portion) };
+    return this.prepared.reached === at;
+  };
+
+  unload() {
+    return Promise.reject(new Error('not asked for'));
+  }
+
+  load(scenario: ScenarioDoc, _print?: unknown, _kinds?: unknown, at = 0) {
+    this.at = this.reachedIn(scenario, at);
+    this.newest = this.at;
+    this.prepared = null;
     this.commands = scenario.commands;
     return Promise.resolve({
       ok: true as const,

@@ -1,0 +1,52 @@
+import { fail } from '../base/result.ts';
+import { CLOSED, EngineCrash, type EngineClient } from './client.ts';
+import type { SpareEngine } from './protocol.ts';
+
+/** Enough for the two runs of a broken rule. */
+const RESTING_MAX = 2;
+
+/** Lends engines for other runs than the open one. A returned worker is kept, because a new one must compile the engine again. */
+export class Spares {
+  private resting: EngineClient[] = [];
+
+  constructor(private readonly start: () => EngineClient) {}
+
+  /** The loan ends with `close`, or when `owner` is aborted. Later calls fail, so they cannot reach the next borrower's run. */
+  readonly lend = (owner: AbortSignal): SpareEngine => {
+    let engine = owner.aborted ? null : this.take();
+    const close = () => {
+      if (engine !== null) this.takeBack(engine);
+      engine = null;
+    };
+    const lent = () => {
+      if (engine === null) throw new EngineCrash(CLOSED);
+      return engine;
+    };
+    owner.addEventListener('abort', close);
+    return {
+      close,
+      load: async (...args) => engine?.load(...args) ?? fail(CLOSED),
+      rewrite: async (...args) => engine?.rewrite(...args) ?? fail(CLOSED),
+      advance: async (...args) => lent().advance(...args),
+      seek: async (...args) => lent().seek(...args),
+      series: async (...args) => lent().series(...args),
+      summary: async (...args) => lent().summary(...args),
+      report: async () => lent().report(),
+      trace: async (...args) => lent().trace(...args),
+      compare: async (...args) => lent().compare(...args),
+    };
+  };
+
+  private take(): EngineClient {
+    // The browser may have ended a worker while it rested.
+    this.resting = this.resting.filter(({ status }) => status !== 'failed');
+    return this.resting.pop() ?? this.start();
+  }
+
+  /** A busy worker is ended, since its call may take minutes. */
+  private takeBack(engine: EngineClient): void {
+    if (engine.status !== 'idle' || this.resting.length === RESTING_MAX) return engine.close();
+    engine.unload().catch(() => engine.close());
+    this.resting.push(engine);
+  }
+}
