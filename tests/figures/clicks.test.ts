@@ -14,6 +14,7 @@ import { toldOf } from '../../src/ui/narration/testing.ts';
 import { layoutSorter } from '../../src/ui/pictures/layout-sorter.ts';
 import { keyAxisOf } from '../../src/ui/stage/key-axis.ts';
 import { caveatTitle } from '../../src/ui/state/outcome-words.ts';
+import { labelOfOldest } from '../../src/ui/story/view-age-plots.ts';
 import { say, speak } from '../../src/ui/strings/index.ts';
 import { relayAt } from '../../src/ui/subjects/relay.ts';
 import { cellsOf } from '../stories/cells.ts';
@@ -217,11 +218,17 @@ test('a paused PD leader blocks no verb once another member leads', () => {
   expect(clicks.flat().map((action) => action.do)).toContain('splitRegion');
 });
 
-test('every follower has one ribbon after the leader has moved', () => {
-  const engine = runOf(storyOf('fr-three-az-learners'), 1.9, '1.5s transferLeader region=1 store=3');
+test('without agents, every follower has one ribbon after the leader has moved', () => {
+  const story = must(baselineOf('follower-replication', storyOf('fr-vs-leader')), 'a baseline');
+  const engine = runOf(story, 1.9, '1.5s transferLeader region=1 store=3');
   expect(
     relayAt(engine.frame())
       .copies.map(({ to }) => to)
       .sort((a, b) => a - b),
   ).toEqual([1, 2, 4, 5, 6]);
+});
+
+test('the age of the oldest slowed view is not given as that of each', () => {
+  expect(labelOfOldest([{ name: 'levels' }, { name: 'total' }])).toBe('oldest of 2');
+  expect(labelOfOldest([{ name: 'total' }])).toBe('total');
 });

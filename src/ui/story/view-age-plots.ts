@@ -110,14 +110,13 @@ function curvesOf(context: PaintContext, { window }: TimeAxis, cluster: Cluster)
   ];
   const whole = stream.params.scope === 'global' || others.length === 1 ? words.all : words.oldest;
   const meaning = troubled.length === 0 ? whole(others.length) : words.others(others.length);
-  const [only] = troubled;
   return [
     ...curve(others, colourOf(context, cluster), meaning, true),
-    ...curve(
-      troubled,
-      isBaseline ? colours.ink3 : colours.accent,
-      troubled.length === 1 ? (only?.name ?? '') : words.some(troubled.length),
-      false,
-    ),
+    ...curve(troubled, isBaseline ? colours.ink3 : colours.accent, labelOfOldest(troubled), false),
   ];
+}
+
+/** Views that commit apart differ in age, so a curve's figure is not that of them all. */
+export function labelOfOldest(views: readonly Pick<ViewRow, 'name'>[]): string {
+  return views.length > 1 ? say.designs.charts['view-age'].oldest(views.length) : (views[0]?.name ?? '');
 }

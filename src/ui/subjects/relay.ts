@@ -36,10 +36,8 @@ export function relayAt(frame: Frame): RelayPicture {
   // A former leader's copies would be counted on top of those that have replaced them.
   const isReplaced = (from: StoreId, to: StoreId) =>
     !leads(from) && (leads(to) || recent.some((other) => other.to === to && other.from !== from));
-  const current = recent.filter(({ from, to, isPaid }) => !(isPaid && isReplaced(from, to)));
-  // Within its zone, a follower passes on only what it gets from another zone.
-  const isFed = (store: StoreId) => current.some(({ to, isPaid }) => isPaid && to === store);
-  const copies = current.filter(({ from, isPaid }) => isPaid || leads(from) || isFed(from));
+  const relays = (id: StoreId) => frame.peers.some(({ store, note }) => store === id && note === 'relaying');
+  const copies = recent.filter(({ from, to, isPaid }) => (!isPaid && relays(from)) || !isReplaced(from, to));
   const roleOf = (store: StoreId): RelayStore['role'] => {
     const peer = frame.peers.find((each) => each.store === store && each.region === region?.id);
     if (store === region?.leader) return 'leader';

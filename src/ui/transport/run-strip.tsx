@@ -3,7 +3,7 @@ import { withStageNames } from '../../model/log.ts';
 import type { MarkRow } from '../../model/series.ts';
 import { formatMoment } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
-import { openEndOf } from '../../scenario/document/continuation.ts';
+import { isContinuation, openEndOf } from '../../scenario/document/continuation.ts';
 import { textWidth } from '../base/text-width.ts';
 import { pastShownUs, windowOf } from '../state/chart-window.ts';
 import { flagsOf } from '../state/timeline-flags.ts';
@@ -76,7 +76,8 @@ export function RunStrip() {
   const axis = useMemo(() => stripAxis(w, horizonUs), [w, horizonUs]);
   const flags = useMemo(() => {
     const all = flagsOf({
-      marks,
+      // A run that is continued writes on, so “all writes replicated” no longer holds.
+      marks: commands.some(isContinuation) ? marks.filter(({ kind }) => kind !== 'drained') : marks,
       commands,
       draft,
       wordsOf: (command) => stepWords(command, commands),

@@ -58,7 +58,6 @@ export const designs = {
         all: (count: number) => (count === 1 ? 'its view' : `all ${count} views`),
         oldest: (count: number) => `oldest of ${count}`,
         others: (count: number) => (count === 1 ? 'the other' : 'oldest other'),
-        some: (count: number) => `${count} views`,
       },
     },
     grey: (baseline: string) => `grey: ${baseline}`,

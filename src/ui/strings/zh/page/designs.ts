@@ -42,7 +42,6 @@ export const designs: Said<typeof english> = {
         all: (count) => `全部 ${count} 个`,
         oldest: (count) => `${count} 个中最慢`,
         others: (count) => (count === 1 ? '另一个视图' : '其余的最大值'),
-        some: (count) => `${count} 个视图`,
       },
     },
     grey: (baseline) => `灰色：${baseline}`,
