@@ -53,8 +53,8 @@ export function paintSafeTide(context: PaintContext, depthUs: number, ease: Ease
   const causes = stuck.filter(
     ({ hold }, i) => stuck.findIndex((other) => other.hold.names[0] === hold.names[0]) === i,
   );
-  for (const [i, start] of causes.slice(0, LINES_MAX).entries())
-    paintLine(context, box, [start], start.hold, i);
+  const tags: Rect[] = [];
+  for (const start of causes.slice(0, LINES_MAX)) paintLine(context, box, [start], start.hold, tags);
   const askedUs = askedAgeUs(reader);
   if (askedUs !== null) paintStaleReads(context, box, reader, waters, yOf(askedUs), askedUs);
   paintNames(context, box, reader, waters, askedUs === null ? null : yOf(askedUs));

@@ -2,10 +2,10 @@ import type { StoreRow } from '../../model/frame.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import { SECOND_CLUSTER } from '../../model/outcome.ts';
 import { roundRect } from '../base/canvas.ts';
-import { clamp } from '../base/geometry.ts';
+import { clamp, overlaps, rect } from '../base/geometry.ts';
 import type { Point, Rect } from '../base/geometry.ts';
 import { deliveryOf } from '../base/lookup.ts';
-import { dot, stroke, widthOf, write } from '../base/pen.ts';
+import { dot, stroke, widthOf, write, type Lettering } from '../base/pen.ts';
 import type { Hold } from '../causes/line.ts';
 import { cellsOf } from '../stage/key-axis.ts';
 import type { Column } from '../stage/key-axis.ts';
@@ -22,13 +22,16 @@ interface Start {
   readonly y: number;
 }
 
-/** The Line: from each stuck surface to the root of its cause, and to the lock on the way. The tag of the `nth` cause keeps clear of the others. */
+/**
+ * The Line: from each stuck surface to the root of its cause, and to the lock on the way.
+ * Its tag keeps clear of the labels in `taken`, and is added to them.
+ */
 export function paintLine(
   context: PaintContext,
   tide: Rect,
   starts: readonly Start[],
   hold: Hold,
-  nth = 0,
+  taken: Rect[],
 ): void {
   const colour = context.colours.accent;
   // A second Line across all zones to PD would only hide them.
@@ -57,7 +60,22 @@ export function paintLine(
     ? Math.min(tide.y + tide.h - 11, first.y + (goesDown ? 34 : 16))
     : Math.min(tide.y + 12, first.y - 30);
   const inset = context.layout.isCompact ? 0 : STAMP_PX * Math.max(0.9, context.unit);
-  tag(context, hold.names, { x: first.x, y: y + 22 * nth }, { x: tide.x + inset, w: tide.w - inset });
+  const tag = tagOf(context, hold.names, { x: first.x, y }, { x: tide.x + inset, w: tide.w - inset });
+  if (tag === null) return;
+  const box = clearOf(taken, tag.box, tide);
+  taken.push(box);
+  paintTag(context, { ...tag, box });
+}
+
+/** Moves a box up or down to the nearest free place, inside the tide if there is one. */
+function clearOf(taken: readonly Rect[], box: Rect, tide: Rect): Rect {
+  const isOutside = (y: number) => y < Math.min(box.y, tide.y) || y + box.h > tide.y + tide.h;
+  const costOf = (y: number) => Math.abs(y - box.y) + (isOutside(y) ? tide.h : 0);
+  const beside = taken
+    .flatMap(({ y, h }) => [y + h + 5, y - box.h - 1])
+    .sort((a, b) => costOf(a) - costOf(b));
+  const places = [box, ...beside.map((y) => ({ ...box, y }))];
+  return places.find((place) => !taken.some((label) => overlaps(place, label))) ?? box;
 }
 
 /** From the tide at `x` to the place of a process; empty for one that the stage does not show. */
@@ -109,27 +127,39 @@ function paintLockLeg(context: PaintContext, { lock }: Hold, line: Line, from: n
   dot(context, { x: to, y: bottom }, 3.5, colour);
   // Faults have their words in this strip too, at its left end and below the lock.
   const between = { x: Math.min(from, to) + 8, w: Math.abs(to - from) - 16 };
-  if (y - bottom >= 11) tag(context, [say.causes.line.storeLock], { x: (from + to) / 2, y }, between);
+  const tag = tagOf(context, [say.causes.line.storeLock], { x: (from + to) / 2, y }, between);
+  if (tag !== null && y - bottom >= 11) paintTag(context, tag);
+}
+
+interface Tag {
+  readonly words: string;
+  readonly lettering: Lettering;
+  readonly box: Rect;
 }
 
 /** The longest of `names` that fits `within`, on a pill around `at`. */
-function tag(
+function tagOf(
   context: PaintContext,
   names: readonly string[],
   at: Point,
   within: Pick<Rect, 'x' | 'w'>,
-): void {
-  const { ctx, colours, unit } = context;
+): Tag | null {
+  const { colours, unit } = context;
   const lettering = { colour: colours.accent, weight: 600, size: 12.5, align: 'center' } as const;
   const words = names.find((each) => widthOf(context, each, lettering) + 12 <= within.w);
-  if (words === undefined) return;
+  if (words === undefined) return null;
   const [w, h] = [Math.min(within.w, widthOf(context, words, lettering) + 16), Math.max(17, 20 * unit)];
   const left = Math.max(within.x, Math.min(at.x - w / 2, within.x + within.w - w));
-  roundRect(ctx, { x: left, y: at.y - h / 2, w, h }, h);
+  return { words, lettering, box: rect(left, at.y - h / 2, w, h) };
+}
+
+function paintTag(context: PaintContext, { words, lettering, box }: Tag): void {
+  const { ctx, colours } = context;
+  roundRect(ctx, box, box.h);
   ctx.fillStyle = colours.panel;
   ctx.fill();
   ctx.lineWidth = 1.3;
   ctx.strokeStyle = colours.accent;
   ctx.stroke();
-  write(context, words, left + w / 2, at.y, lettering);
+  write(context, words, box.x + box.w / 2, box.y + box.h / 2, lettering);
 }

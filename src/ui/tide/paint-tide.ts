@@ -69,12 +69,12 @@ export function paintTide(
   paintCheckpoints(context, box, yOf, checkpointY);
   // Where a transaction's locks lie on the surface, they say for how long.
   const held = context.txns?.drawn.flatMap(({ holds }) => holds) ?? [];
-  for (const water of stuck)
-    if (!water.column.regions.some((id) => held.includes(id)))
-      nameStuck(context, box, water, yOf(water.ageUs));
+  const labels = stuck
+    .filter(({ column }) => !column.regions.some((id) => held.includes(id)))
+    .flatMap((water) => nameStuck(context, box, water, yOf(water.ageUs)) ?? []);
   const first = waters.find(({ ts }) => ts !== TS_ZERO);
   paintNames(context, box, first === undefined ? null : { ts: first.ts, y: yOf(first.ageUs) }, checkpoint);
-  paintLines(context, box, stuck, yOf, checkpointY);
+  paintLines(context, box, stuck, yOf, checkpointY, labels);
   // A fault or a countdown stands in the same strip.
   if (
     context.narrative.followed !== null &&
@@ -94,6 +94,7 @@ function paintLines(
   stuck: readonly Water[],
   yOf: (us: number) => number,
   checkpointY: number | null,
+  labels: Rect[],
 ): void {
   // A Line leads to a server.
   if (context.hidden.has('cluster')) return;
@@ -117,7 +118,7 @@ function paintLines(
     .map(({ column, ageUs }) => ({ column, y: yOf(ageUs) }));
   const column = columnOfCause(cause, context);
   if (starts.length === 0 && column !== undefined) starts.push({ column, y: checkpointY ?? box.y + box.h });
-  paintLine(context, box, starts, holdOf(frame, cause));
+  paintLine(context, box, starts, holdOf(frame, cause), labels);
 }
 
 /** That of the Region in its chain, or the last one that ends within its span. */
@@ -257,7 +258,8 @@ function paintHolders(context: PaintContext, { column, ts }: Water, yOf: (us: nu
       ctx.fillRect(clamp(xOfWrite(held, axis), left, right) - 2.5, yOf(ageOf(held.ts, context)) - 2.5, 5, 5);
 }
 
-function nameStuck(context: PaintContext, box: Rect, { column, ageUs }: Water, y: number): void {
+/** Returns the label's box, or null if it has no room. */
+function nameStuck(context: PaintContext, box: Rect, { column, ageUs }: Water, y: number): Rect | null {
   const lettering = {
     colour: context.colours.accent,
     size: 14,
@@ -267,13 +269,15 @@ function nameStuck(context: PaintContext, box: Rect, { column, ageUs }: Water, y
   const words = [say.story.stage.stuck(ageUs), brief(ageUs)].find(
     (each) => widthOf(context, each, lettering) < column.w - 2,
   );
-  if (words === undefined || y < box.y + 20) return;
+  if (words === undefined || y < box.y + 20) return null;
   // Writes pile up above a stuck surface, so the words get a ground of their own.
   const w = widthOf(context, words, lettering) + 4;
   context.ctx.fillStyle = context.colours.paper;
   const h = 16 * Math.max(1, context.unit);
-  context.ctx.fillRect(column.x + (column.w - w) / 2, y - 3 - h, w, h);
+  const ground = rect(column.x + (column.w - w) / 2, y - 3 - h, w, h);
+  context.ctx.fillRect(ground.x, ground.y, w, h);
   write(context, words, column.x + column.w / 2, y - 3 - h / 2, lettering);
+  return ground;
 }
 
 type Mark = { readonly ts: Ts; readonly y: number } | null;
