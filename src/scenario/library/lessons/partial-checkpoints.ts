@@ -49,11 +49,10 @@ export const PARTIAL_CHECKPOINTS: readonly PathStep[] = [
     stops: [
       {
         id: 'partial',
-        on: at(1.99),
+        on: at(5.3),
         caption:
-          'With partial checkpoints, each view commits by itself. Here **“levels”** groups the accounts by balance, and “total” adds up their money.',
+          'With partial checkpoints, each view commits by itself. Here the slow view **“levels”** groups the accounts by balance, and “total” adds up their money.',
         points: 'card:levels',
-        button: 'Slow “levels”',
       },
       {
         id: 'log',

@@ -157,7 +157,7 @@ export const RAWKV_CDC: readonly PathStep[] = [
     stops: [
       {
         id: 'test',
-        on: at(0.5),
+        on: at(1.1),
         caption:
           'RawKV CDC shipped with a simpler rule: a new leader waits for fresh timestamps from PD. Its test moves leaders among **the stores**.',
         points: 'stage:zones',

@@ -10,8 +10,7 @@ export const partialCheckpoints = {
   ],
   stale: ['**rich** 只依赖 accounts，也早已处理完这些 epoch（琥珀色），但读到的数据同样陈旧。'],
   partial: [
-    '使用部分 checkpoint 时，每个视图各自提交。这里 **levels** 把账户按余额分组，total 再求出总额。',
-    '让 levels 变慢',
+    '使用部分 checkpoint 时，每个视图各自提交。这里较慢的视图 **levels** 把账户按余额分组，total 再求出总额。',
   ],
   log: [
     '**accounts** 保持最新。代价是一份日志：每个 epoch 的变更都要保留到 levels 读完为止。',
