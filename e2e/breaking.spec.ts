@@ -20,7 +20,6 @@ test('a rule’s story ends with the same run without the rule, stopped at the d
   await expect(safe.getByRole('figure')).toHaveAccessibleName('Total: 200');
   await expect(broken.getByRole('group', { name: 'Receipt: wrong' })).toContainText(/200.*≠.*203/);
   await expect(safe.getByRole('group', { name: 'Receipt: right' })).toContainText(/200.*=.*200/);
-  await broken.getByText('Steps', { exact: true }).click();
   await expect(broken.getByRole('listitem').last()).toContainText('203');
 
   await page.getByRole('button', { name: 'Look around in the broken run' }).click();

@@ -4,6 +4,7 @@ import type { ReactNode } from 'react';
 import type { Both, Drawn } from './run-both.ts';
 import type { SimTime } from '../../model/time.ts';
 import { say, tell } from '../strings/index.ts';
+import { CARDS_MAX } from '../pictures/accounts-picture.tsx';
 import { Sized, SubjectPicture } from '../pictures/subject-picture.tsx';
 import { OutcomeBadge } from '../widgets/outcome-badge.tsx';
 import { ReceiptMark } from '../causes/receipt-mark.tsx';
@@ -16,7 +17,7 @@ import './breaking.css';
 
 /** `share`: how much has been played, from 0 to 1. The verdicts appear at 1. */
 export function BothRuns({ both, share }: { both: Both; share: number }) {
-  const [isOpen, setOpen] = useState(both.broken.cause.is === 'steps');
+  const [isOpen, setOpen] = useState(leavesRoom(both.broken.cause));
   return (
     <>
       <div className="breaking-sides" data-playing={share < 1 || undefined}>
@@ -32,6 +33,16 @@ export function BothRuns({ both, share }: { both: Both; share: number }) {
       )}
     </>
   );
+}
+
+const FEW_KEYS = 3;
+
+/** A picture of only a few keys leaves room for the steps. */
+function leavesRoom(cause: Drawn): boolean {
+  if (cause.is === 'lost-rows') return cause.rows.dots.length <= FEW_KEYS;
+  if (cause.is !== 'picture') return cause.is === 'steps';
+  const last = cause.pictures.at(-1);
+  return last?.is === 'accounts' && last.accounts.length <= CARDS_MAX;
 }
 
 interface SideProps {

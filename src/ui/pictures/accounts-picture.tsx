@@ -7,7 +7,7 @@ import type { PictureOf } from '../subjects/picture.ts';
 import { say } from '../strings/index.ts';
 
 /** More cards than these do not fit beside the sum. */
-const CARDS_MAX = 2;
+export const CARDS_MAX = 2;
 /** So many bars have room for their figures. */
 const FIGURES_MAX = 14;
 
