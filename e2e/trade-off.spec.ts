@@ -56,6 +56,23 @@ test('one click shows a dial, the sentence follows a drag, and Back restores the
   await expect.poll(async () => (await openRun(page)).config.raft.tickUs).toBe(100_000);
 });
 
+freshTest(
+  'choosing the chosen point again keeps its curve open, and whole at 200 % zoom',
+  async ({ page }) => {
+    await page.setViewportSize({ width: 960, height: 470 });
+    const demo = await openDemo('#/fr-vs-leader?vary', { page, url: './', pace: 0 });
+    await expect(sentence(page)).toContainText('agents cut');
+    expect(await demo.point('2')).toContain('agents cut');
+    const dot = button(page, '2 · by agents · Median replica lag · 1.7 ms');
+    for (const control of [dot, button(page, 'by agents')]) {
+      await control.press('Enter');
+      await page.evaluate(() => window.raftide.idle());
+      await expect(dot).toHaveAttribute('aria-pressed', 'true');
+    }
+    await expectWholeLabels(page, 'the curve');
+  },
+);
+
 test('after Kill capture the card proposes the lease, and a link restores the curve', async ({ page }) => {
   test.slow();
   await openAt(page, 'a-store-dies', '3s');

@@ -6,7 +6,7 @@ import type { Answer } from './answers.ts';
 import { CHAPTERS, type Chapter } from '../../scenario/library/chapters.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
-import { keepFocus } from '../lesson/buttons.tsx';
+import { keepFocus } from '../base/keep-focus.ts';
 import { LessonView } from '../lesson/lesson-view.tsx';
 import { Sentence } from '../widgets/sentence.tsx';
 import { openChapterLesson } from './chapter-lessons.ts';

@@ -1,16 +1,7 @@
 import { ArrowRight, ChevronLeft } from 'lucide-react';
+import { keepFocus } from '../base/keep-focus.ts';
 import { say } from '../strings/index.ts';
 import type { Turns } from './use-turns.ts';
-
-/** A button that replaces the focused one takes over its focus. An embed that nobody has touched must not take its host's. */
-export function keepFocus(button: HTMLElement | null): void {
-  if (
-    document.activeElement === document.body &&
-    document.hasFocus() &&
-    navigator.userActivation?.hasBeenActive
-  )
-    button?.focus({ preventScroll: true });
-}
 
 export function GoButton({ turns: { label, go, isOver } }: { turns: Turns }) {
   return (

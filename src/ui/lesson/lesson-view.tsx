@@ -1,5 +1,6 @@
 import { ArrowLeft, Maximize2 } from 'lucide-react';
 import type { ReactNode } from 'react';
+import { keepFocus } from '../base/keep-focus.ts';
 import { markCaption } from '../narration/markup.ts';
 import { compose } from '../state/composition.ts';
 import { usePage, useUi } from '../state/context.ts';
@@ -11,7 +12,7 @@ import { StoryView } from '../story/story-view.tsx';
 import { say, tellStory } from '../strings/index.ts';
 import { useNarrative, useShown } from '../transport/use-narrative.ts';
 import { unitStyle, useVenue, type Venue } from '../widgets/use-venue.ts';
-import { BackButton, GoButton, keepFocus } from './buttons.tsx';
+import { BackButton, GoButton } from './buttons.tsx';
 import { LessonSentence } from './lesson-sentence.tsx';
 import { Pair } from './pair.tsx';
 import { Pointer } from './pointer.tsx';

@@ -149,7 +149,7 @@ export class TradeOffRunner {
   /** By Play, a verb, another screen, or a run that is none of the points. */
   private isLeft({ playing, screen, scenario, commands }: UiState, before: UiState): boolean {
     if (playing || screen.kind !== 'run' || scenario === null) return true;
-    return scenario === before.scenario ? commands !== before.commands : !this.staged.has(scenario);
+    return scenario === before.scenario ? !samePlain(commands, before.commands) : !this.staged.has(scenario);
   }
 
   /** The same as before, else the one with the run's own value. */

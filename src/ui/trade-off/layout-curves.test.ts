@@ -2,12 +2,12 @@ import { expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
 import { orThrow } from '../../model/arguments.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
-import type { DialId } from '../../scenario/trade-off/dials.ts';
+import { DIAL_IDS, type DialId } from '../../scenario/trade-off/dials.ts';
 import { nameOfPoint, planVary } from '../../scenario/trade-off/plan.ts';
 import { rect } from '../base/geometry.ts';
 import { runsOf } from '../chart/samples.ts';
 import { plainOf } from '../narration/markup.ts';
-import { noteOnTradeOff, tellTradeOff, type Curves } from '../narration/trade-off.ts';
+import { nameOfLine, noteOnTradeOff, tellTradeOff, type Curves } from '../narration/trade-off.ts';
 import { RECORDING } from '../subjects/recorded.ts';
 import type { Palette } from '../theme/palette.ts';
 import { layoutCurves } from './layout-curves.ts';
@@ -69,6 +69,29 @@ test.each([100, 105, 110, 120, 140])('no label lies on a flat curve in a plot of
     each.is === 'text' && each.words === 'redo log' ? each.y : [],
   );
   expect(Math.abs(y - curve.y)).toBeGreaterThan(7);
+});
+
+// The plots of a narrow window, of phones from 340 px, and of a desk.
+const PLOTS = [rect(0, 0, 235, 88), rect(0, 0, 274, 100), rect(0, 0, 324, 140), rect(0, 0, 420, 280)];
+
+test.each(DIAL_IDS)('the labels of %s keep the vertical order of their points', (dial) => {
+  const plan = orThrow(planVary(must(libraryDoc(dial), 'a story'), [], { over: [] }));
+  const cases = plan.figures.flatMap((id) => PLOTS.map((box) => ({ id, box })));
+  for (const chosen of plan.points.filter(({ line }) => line === 'own'))
+    for (const { id, box } of cases) {
+      const curves = { plan, answers: RECORDING.dials[dial].answers, chosen };
+      const { marks, shapes } = layoutCurves(curves, id, box, 24, {} as Palette);
+      const texts = shapes.filter((shape) => shape.is === 'text');
+      // A label is a figure, followed by the name of its line.
+      const figureBefore = (name: string) => texts[texts.findLastIndex(({ words }) => words === name) - 1];
+      const heights = marks
+        .filter(({ point, result }) => point.value === chosen.value && result?.status === 'ok')
+        .sort((a, b) => a.y - b.y)
+        .map(({ point }) => Math.round(must(figureBefore(nameOfLine(plan, point)), 'a label').y));
+      expect(heights, `${id} at ${nameOfPoint(chosen)}, ${box.w} px`).toEqual(
+        heights.toSorted((a, b) => a - b),
+      );
+    }
 });
 
 test('a dial says which of its values TiCDC does not accept', () => {

@@ -1,6 +1,6 @@
 import { FIGURES } from '../../model/figure-table.ts';
 import { isLowerBound, type PlottedId, type PointLine } from '../../model/trade-off.ts';
-import { centre, clamp, overlaps, rect, type Point, type Rect } from '../base/geometry.ts';
+import { centre, type Point, type Rect } from '../base/geometry.ts';
 import { textWidth } from '../base/text-width.ts';
 import type { Plot, PlotLayer, Sample, TimeAxis } from '../chart/chart.ts';
 import { plotShapes, yOf } from '../chart/plot.ts';
@@ -19,6 +19,7 @@ import {
 import { tickMs } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 import type { Palette } from '../theme/palette.ts';
+import { placeLabels } from './place-labels.ts';
 
 /** A point in one plot. */
 export interface PointMark extends ShownPoint, Point {
@@ -28,7 +29,6 @@ export interface PointMark extends ShownPoint, Point {
 
 const LINES = ['own', 'baseline', 'hlc'] as const;
 const ROW_PX = 17;
-const LABEL_PX = 18;
 
 /** One figure over the values of a setting. The chart's axis counts the values, so they are evenly spaced. */
 export function layoutCurves(curves: Curves, id: PlottedId, box: Rect, titlePx: number, colours: Palette) {
@@ -50,7 +50,7 @@ export function layoutCurves(curves: Curves, id: PlottedId, box: Rect, titlePx: 
     box,
     hasPanel: true,
     scale: scaleFor(values, FIGURES[id].unit === 'count'),
-    padding: { top: titlePx + 10 + rows.length * ROW_PX, bottom: 12 },
+    padding: { top: titlePx + 16 + rows.length * ROW_PX, bottom: 12 },
     ...(values.length > 0 && { grid: { tickPx: 36, label: (value: number) => tickWords(id, value) } }),
     layers: [
       ...between(samplesOf('own'), samplesOf('baseline'), colours),
@@ -139,7 +139,7 @@ function between(own: readonly Sample[], other: readonly Sample[], colours: Pale
   });
 }
 
-/** Each figure of the chosen value takes the nearest place that is free of curves, marks and other labels. */
+/** The figures of the chosen value, each with the name of its line. */
 function labelsOf(
   { plan, chosen }: Curves,
   id: PlottedId,
@@ -147,59 +147,45 @@ function labelsOf(
   area: Rect,
   colours: Palette,
 ): Shape[] {
-  const taken: Rect[] = [];
-  const ink = marks.flatMap((mark, i) =>
-    traceOf(
-      mark,
-      marks.slice(i + 1).find(({ point }) => point.line === mark.point.line),
-    ),
-  );
-  return marks.flatMap(({ point, result, x, y }) => {
+  const labels = marks.flatMap(({ point, result, x, y }) => {
     if (point.value !== chosen.value || result === null) return [];
     const figure = result.figures[id] === null ? '' : pointFigureWords(id, result);
     const name = say.tradeOff.statuses[result.status] || (figure && nameOfLine(plan, point));
     const size = area.h > 190 && point.line !== 'hlc' ? 19 : 14;
     const figureW = textWidth(figure, { px: size, weight: 700 }) + 5;
-    const w = figureW + textWidth(name, { px: 12, weight: 400 });
-    const costOf = (place: Rect) =>
-      Math.abs(place.y + place.h / 2 - y) +
-      ink.reduce((sum, spot) => sum + costOfCovering(place, spot), 0) +
-      1_000 *
-        (taken.filter((other) => overlaps(place, other)).length +
-          Number(place.x < area.x || place.x + w > area.x + area.w));
-    const places = [x + 12, x - 12 - w].flatMap((left) =>
-      [1, -1, 0, 2.1, -2.1, 3.2, -3.2].map((step) =>
-        rect(
-          left,
-          clamp(y + step * LABEL_PX - LABEL_PX / 2, area.y, area.y + area.h - LABEL_PX),
-          w,
-          LABEL_PX,
-        ),
-      ),
-    );
-    const place = places.reduce((best, each) => (costOf(each) < costOf(best) - 0.01 ? each : best));
-    const lettering = {
-      colour: result.status === 'ok' ? colourOfLine(point.line, colours) : colours.warn,
-      halo: colours.panel,
+    const colour = result.status === 'ok' ? colourOfLine(point.line, colours) : colours.warn;
+    return {
+      x,
+      y,
+      w: figureW + textWidth(name, { px: 12, weight: 400 }),
+      figure,
+      figureW,
+      name,
+      size,
+      colour,
     };
-    taken.push(place);
+  });
+  const curves = marks.flatMap((mark, i) =>
+    traceOf(
+      mark,
+      marks.slice(i + 1).find(({ point }) => point.line === mark.point.line),
+    ),
+  );
+  return placeLabels(labels, { dots: marks, curves }, area).flatMap(({ label, box }) => {
+    const { figure, figureW, name, size, colour } = label;
+    const { y } = centre(box);
     return [
-      text(figure, place.x, place.y + LABEL_PX / 2, { ...lettering, size, weight: 700 }),
-      text(name, place.x + figureW, place.y + LABEL_PX / 2 + (size - 12) / 3, { ...lettering, size: 12 }),
+      text(figure, box.x, y, { colour, halo: colours.panel, size, weight: 700 }),
+      text(name, box.x + figureW, y + (size - 12) / 3, { colour, halo: colours.panel, size: 12 }),
     ];
   });
 }
 
-/** A low plot may have no free place. A label then grazes a curve rather than lie on it. */
-function costOfCovering(place: Rect, spot: Rect): number {
-  if (!overlaps(place, spot)) return 0;
-  return Math.abs(centre(place).y - centre(spot).y) < LABEL_PX / 2 ? 40 : 20;
-}
-
-/** Spots along the curve from one mark to the next. */
-function traceOf(from: PointMark, next: PointMark | undefined): Rect[] {
-  const to = next?.result?.status === 'ok' && from.result?.status === 'ok' ? next : from;
-  return [0, 0.2, 0.4, 0.6, 0.8].map((share) =>
-    rect(from.x + (to.x - from.x) * share - 4, from.y + (to.y - from.y) * share - 4, 8, 8),
-  );
+/** Points along the curve from one mark to the next. */
+function traceOf(from: PointMark, to: PointMark | undefined): Point[] {
+  if (to?.result?.status !== 'ok' || from.result?.status !== 'ok') return [];
+  return [0.2, 0.4, 0.6, 0.8].map((share) => ({
+    x: from.x + (to.x - from.x) * share,
+    y: from.y + (to.y - from.y) * share,
+  }));
 }

@@ -4,6 +4,7 @@ import type { PlottedId, PointStatus } from '../../model/trade-off.ts';
 import { timersOf } from '../../scenario/document/timers.ts';
 import { nameOfPoint } from '../../scenario/trade-off/plan.ts';
 import { rect, type Rect } from '../base/geometry.ts';
+import { keepFocus } from '../base/keep-focus.ts';
 import { textWidth } from '../base/text-width.ts';
 import { ShapesSvg } from '../chart/chart-svg.tsx';
 import { useColours } from '../chart/use-colours.ts';
@@ -110,6 +111,7 @@ function Figure({ curves, runner, id, box, titlePx }: Shown & { id: PlottedId; b
         const name = [
           valueWords(plan, point.value),
           nameOfLine(plan, point),
+          say.tradeOff.figures[id],
           pointFigureWords(id, result),
           result && tellStatus(result),
         ]
@@ -154,6 +156,8 @@ function Slider({ curves: { plan, chosen }, runner, box }: Shown & { box: Rect }
     const points = plan.points.filter(({ value }) => value === plan.values[step]);
     return points.find(({ line }) => line === chosen.line) ?? points[0] ?? chosen;
   };
+  // A lesson's button is gone once it has opened the curve.
+  useEffect(() => keepFocus(input.current), []);
   // React's onChange fires during a drag. The browser's own event waits for the release.
   useEffect(() => {
     const element = input.current;
