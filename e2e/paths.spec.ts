@@ -1,10 +1,11 @@
 import type { Page } from '@playwright/test';
+import { must } from '../src/base/assert.ts';
 import { openDemo } from '../src/playwright/index.ts';
-import { DESIGN_IDS } from '../src/scenario/library/designs.ts';
+import { DESIGN_IDS, type DesignId } from '../src/scenario/library/designs.ts';
 import { PATH_STEPS, stepHref } from '../src/scenario/library/paths.ts';
 import { expect, frameOf, freshTest, open, openAt, test } from './helpers.ts';
 import { expectWholeLabels, watchCanvases } from './labels.ts';
-import { PATHS } from '../src/scenario/library/path-runs.ts';
+import { PATHS, stepAt } from '../src/scenario/library/path-runs.ts';
 import { expectStop, goButton } from './lessons.ts';
 
 const panel = (page: Page) => page.locator('[data-path]');
@@ -38,6 +39,8 @@ test('the sorter opens from a capture of the first screen', async ({ page }) => 
   await page.getByRole('button', { name: 'Sorter' }).click();
   const { gateTs } = (await frameOf(page)).captures[0] ?? {};
   await expect(page.locator('[data-picture=sorter]')).toHaveAttribute('data-watermark', String(gateTs));
+  await page.setViewportSize({ width: 960, height: 470 });
+  await expectWholeLabels(page, 'the sorter at 200 % zoom');
   await page.getByRole('button', { name: 'Tide' }).click();
   await expect(page.locator('[data-view=tide]')).toBeVisible();
 });
@@ -150,9 +153,42 @@ for (const design of DESIGN_IDS)
           }
         await expect.poll(() => moment(page)).toMatchObject({ playing: true });
         await page.keyboard.press('Enter');
-        await expect(page.locator('[data-view=trade-off]')).toBeVisible();
+        await expect(page.locator('[data-view=trade-off]').getByRole('slider')).toBeFocused();
       },
     );
+
+/** Visits the stops of a step that is embedded in an article's column. */
+async function expectSubjectsInColumn(page: Page, design: DesignId, step: number): Promise<void> {
+  await page.setViewportSize({ width: 700, height: 700 });
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto(`./?embed=v1&view=story${stepHref({ design, step })}`);
+  await expect(panel(page)).toHaveAttribute('data-path-step', String(step));
+  for (const [index, { id }] of must(stepAt({ design, step }), 'a step').stops.entries()) {
+    if (index > 0) await goButton(page).click();
+    await expectStop(page, index + 1);
+    await expectInView(page, id);
+    await expect(page.locator('[data-pointed]').last(), id).toBeInViewport({ ratio: 0.9 });
+    await expect(page.locator('[data-parts~="histories:commits"]', { hasNotText: /\d/ }), id).toHaveCount(0);
+    await expect(page.locator('.streams-picture:not(:has(.streams-pipe))'), id).toHaveCount(0);
+    await expect(page.getByText(/no data yet|Nothing to compare/), id).toHaveCount(0);
+  }
+}
+
+freshTest(
+  'in a column, undo’s Result keeps its chart and its sums, and leads to the slider',
+  async ({ page }) => {
+    await expectSubjectsInColumn(page, 'undo', PATH_STEPS);
+    await page.locator('[data-path-vary]').press('Enter');
+    await expect(page.locator('[data-view=trade-off]').getByRole('slider')).toBeFocused();
+  },
+);
+
+for (const design of DESIGN_IDS)
+  freshTest(`in a column, every stop of ${design} draws what it names @full`, async ({ page }) => {
+    test.slow();
+    await watchCanvases(page);
+    for (let step = 1; step <= PATH_STEPS; step++) await expectSubjectsInColumn(page, design, step);
+  });
 
 /** Leaves the second stop, and comes back to the same picture. */
 async function expectRestored(page: Page): Promise<void> {

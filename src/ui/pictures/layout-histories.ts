@@ -10,7 +10,7 @@ const WIDE_PX = 640;
 
 /** Two rows in a band that the syncpoint divides, and after a disaster the tool's cards below it. `axisX` is where the stage's key axis begins. */
 export function layoutHistories(
-  { txns, commits, pairs, isLost }: Histories,
+  { txns, commits, pairs, isLost, rightSum }: Histories,
   { w, h, hasLabels }: Sheet,
   axisX: number,
 ) {
@@ -34,6 +34,9 @@ export function layoutHistories(
     spread(all.slice(-slots).toReversed(), lineX - pad / 2, band.x + pad / 2, slots);
   const foldW = (hidden: number) => (hidden > 0 && hasLabels ? widthOf(`+ ${hidden}`, em) + pad : 0);
 
+  // There are only as many earlier commits as have room for their sums.
+  const sumW = hasLabels ? widthOf(String(rightSum ?? 1_000), em) + 6 : 1;
+  const earlier = isNarrow ? 1 : clamp(Math.floor((share * band.w - pad) / sumW), 1, 4);
   const boxH = clamp(band.h / 11, 0.6 * em, 1.1 * em);
   const commitH = clamp(band.h / 4, 1.7 * em, 3.3 * em);
   const commitY = band.y + band.h - pad - commitH;
@@ -53,7 +56,7 @@ export function layoutHistories(
       ...spread(txns.after, lineX + pad + foldW(txns.hidden), right - pad, Math.max(16, txns.after.length)),
     ].map(({ item, x, step }) => ({ ...item, x, w: Math.min(1.35 * em, 0.76 * Math.abs(step)) })),
     commits: [
-      ...before(commits.before, isNarrow ? 1 : 4),
+      ...before(commits.before, earlier),
       ...spread(commits.after, lineX + pad + foldW(commits.hidden), right - pad, 4),
     ].map(({ item, x, step }) => ({
       ...item,

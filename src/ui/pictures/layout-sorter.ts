@@ -26,6 +26,7 @@ export function layoutSorter(
   // The watermark's name and timestamp must fit into the column of labels.
   const em = clamp(Math.min(w / 72, h / 16, left / 13.5), 11, EM_MAX);
   const isNarrow = axisW < 40 * em;
+  const hasShortLabels = isNarrow || left < 13 * em;
   // A narrow picture has one commit's statements below each other.
   const sentH = (isNarrow ? 3.2 : 1.75) * em;
   const sentLines = isNarrow || h < 21 * em ? 1 : 2;
@@ -67,6 +68,7 @@ export function layoutSorter(
   return {
     em,
     isNarrow,
+    hasShortLabels,
     hasStamps,
     left,
     axisW,
@@ -77,7 +79,7 @@ export function layoutSorter(
     lines,
     newer: { count: view.linesTotal - lines.length, y: yOf(lines.length) },
     /** Of the heading of the timestamps; null while a line stands there. */
-    headingY: lines.length < slots && !isNarrow ? yOf(slots - 1) : null,
+    headingY: lines.length < slots && !hasShortLabels ? yOf(slots - 1) : null,
     sent: Array.from({ length: sentLines }, (_, i) =>
       rect(isNarrow ? 1 : left + 2, sentY + i * (sentH + 3), isNarrow ? w - 3 : axisW - 4, sentH),
     ),

@@ -69,7 +69,7 @@ export function SorterStage({ axis, layout: stage, frame, changefeed, staging, s
             {frame.captures.length === 1 && (
               <CaptureHandles
                 frame={frame}
-                boxOf={() => rect(2, 0, left - (layout.isNarrow ? 4 : 6) * em, 3.4 * em)}
+                boxOf={() => rect(2, 0, left - (layout.hasShortLabels ? 4 : 6) * em, 3.4 * em)}
                 mendOf={() => rect(left + em, em, 0, 24)}
               />
             )}
@@ -82,18 +82,18 @@ export function SorterStage({ axis, layout: stage, frame, changefeed, staging, s
 
 function Labels({
   view,
-  layout: { em, left, markY, headingY, sent, isNarrow, hasStamps },
+  layout: { em, left, markY, headingY, sent, isNarrow, hasShortLabels, hasStamps },
   balances,
 }: Props & { balances: TargetRow['balances'] }) {
   const words = say.sorter;
-  const x = isNarrow ? 4 : 0.9 * em;
+  const x = hasShortLabels ? 4 : 0.9 * em;
   const sentY = (sent[0]?.y ?? 0) + (sent.length > 1 ? 0.9 : -0.1) * em;
   return (
     <>
       <Text parts="sorter:name" x={x} y={em} tone="ink" size={1.1} isBold>
-        {isNarrow ? words.name : words.title}
+        {hasShortLabels ? words.name : words.title}
       </Text>
-      {view.process !== null && !isNarrow && (
+      {view.process !== null && !hasShortLabels && (
         <Text parts="sorter:name" x={x} y={2.35 * em}>
           {words.inside(say.story.process(view.process))}
         </Text>
@@ -103,10 +103,10 @@ function Labels({
           {hasStamps ? 'commit ts' : words.newerUp}
         </Text>
       )}
-      <Text parts="sorter:watermark" x={x} y={markY + (isNarrow ? 0.6 * em : 0)} tone="water" isBold>
+      <Text parts="sorter:watermark" x={x} y={markY + (hasShortLabels ? 0.6 * em : 0)} tone="water" isBold>
         {words.watermark}
       </Text>
-      {!isNarrow && (
+      {!hasShortLabels && (
         <>
           <Text x={left - 0.6 * em} y={markY + 0.2 * em} align="end" tone="water" isBold>
             {hasStamps && shortTs(view.watermark)}
@@ -116,6 +116,10 @@ function Labels({
               {words.complete}
             </Text>
           )}
+        </>
+      )}
+      {!isNarrow && (
+        <>
           <Text x={x} y={sentY} tone="ink" isBold>
             {view.isSql ? words.sentAsSql : words.sent}
           </Text>
@@ -133,15 +137,15 @@ function Labels({
 /** How many rows wait. A wrong sum in the target matters more. */
 function Figure({
   view: { depth },
-  layout: { em, markY, isNarrow, hasStamps },
+  layout: { em, markY, hasShortLabels, hasStamps },
   balances,
 }: Props & { balances: TargetRow['balances'] }) {
   const words = say.sorter;
-  const x = isNarrow ? 4 : 0.9 * em;
-  if (markY <= 8.6 * em || (isNarrow && hasStamps))
+  const x = hasShortLabels ? 4 : 0.9 * em;
+  if (markY <= 8.6 * em || (hasShortLabels && hasStamps))
     return (
       markY > 5 * em && (
-        <Text x={x} y={(isNarrow ? 2.35 : 3.7) * em} tone="ink">
+        <Text x={x} y={(hasShortLabels ? 2.35 : 3.7) * em} tone="ink">
           {words.rows(depth)}
         </Text>
       )
@@ -207,12 +211,12 @@ function Stream({
 
 /** A commit keeps its element when it leaves, so it glides down through the watermark. */
 function Lines({ view: { sent, held }, layout }: Props) {
-  const { em, left, isNarrow, chipH, hasStamps } = layout;
+  const { em, left, hasShortLabels, chipH, hasStamps } = layout;
   const [first] = layout.sent;
   const stamp = (ts: Ts) =>
     hasStamps && (
       <Text x={left - 0.6 * em} y={0} align="end">
-        {isNarrow ? shortTs(ts).split(' · ')[0] : shortTs(ts)}
+        {hasShortLabels ? shortTs(ts).split(' · ')[0] : shortTs(ts)}
       </Text>
     );
   const gone = layout.sent.slice(held === null ? 0 : 1).flatMap((box, i) => {
@@ -224,7 +228,7 @@ function Lines({ view: { sent, held }, layout }: Props) {
       y: box.y + box.h / 2,
       body: (
         <>
-          {!isNarrow && stamp(line.ts)}
+          {!hasShortLabels && stamp(line.ts)}
           <Sent line={line} box={{ ...box, y: -box.h / 2 }} layout={layout} />
         </>
       ),

@@ -9,6 +9,8 @@ const STORES_MAX = 12;
 const CHART_SHARE = 0.32;
 const TIDE_LEAST_PX = 46;
 const SUBJECT_LEAST_PX = { usual: 190, tight: 104 };
+/** The two histories, with the cards of a recovery below them. */
+const RECOVERY_LEAST_PX = 270;
 /** A head and three rows, with the space above them. */
 const TABLE_LEAST_PX = 76;
 /** A chart below the stage, with the space above it. */
@@ -42,6 +44,8 @@ export interface Parts {
   readonly chart?: ChartId;
   /** A board takes the place of all rows. */
   readonly hasBoard?: boolean;
+  /** It has several clusters. */
+  readonly hasTallBoard?: boolean;
   readonly openZone: string | null;
   /** The story has a subject, so a switch between its picture and the tide needs a row. */
   readonly hasSwitch: boolean;
@@ -173,13 +177,18 @@ export function layoutStage<S extends Placed>(
   if (isPhone && parts.chart === 'rpo' && parts.hidesSink !== true && layout.height > size.h)
     return layoutStage(cluster, size, isPhone, unit, { ...parts, hidesSink: true });
   for (const fewer of parts.shrinks === true ? fewerParts(parts, isPhone) : [])
-    if (layout.height > size.h) layout = layoutParts(cluster, size, isPhone, unit, fewer);
+    if (layout.height > size.h || isRecoverySqueezed(layout))
+      layout = layoutParts(cluster, size, isPhone, unit, fewer);
   return layout;
 }
 
 /** A picture that stands alone takes its scale from its own room. */
 function unitOf({ w, h }: Size, pageUnit: number, { hidesCluster, only }: Parts): number {
   return hidesCluster === true && only !== null ? Math.max(pageUnit, Math.min(w / 1_000, h / 330)) : pageUnit;
+}
+
+function isRecoverySqueezed({ lost, subject, isStacked, hasChart }: StageLayout<unknown>): boolean {
+  return lost !== null && isStacked && hasChart && subject !== null && subject.h < RECOVERY_LEAST_PX;
 }
 
 function isTideSqueezed({ txnStrip, tide, unit }: StageLayout<unknown>): boolean {
@@ -193,7 +202,9 @@ function layoutBoard<S extends Placed>(
   unit: number,
   parts: Parts,
 ): StageLayout<S> {
-  const isLow = isPhone && size.h < 2 * CHART_LEAST_PX + 40;
+  const leastH =
+    parts.shrinks === true && parts.hasTallBoard === true ? PHONE_BOARD_PX : 2 * CHART_LEAST_PX + 40;
+  const isLow = isPhone && size.h < leastH;
   const bare = {
     hasChangefeed: false,
     hasPd: false,
@@ -256,7 +267,7 @@ function layoutParts<S extends Placed>(
     leastChartH === 0
       ? 0
       : clamp(
-          Math.round(h * (parts.hasBoard === true ? 0.3 : 0.25)),
+          Math.round(h * chartShareBelow(parts)),
           leastChartH - 10,
           h - leastHeight(unsized, groups, parts) - 10,
         );
@@ -276,6 +287,12 @@ function layoutParts<S extends Placed>(
     ...present.rows,
     ...layoutPast(room, present, parts),
   };
+}
+
+/** The share of the height for a chart below the stage. */
+function chartShareBelow({ hasBoard, hidesCluster }: Parts): number {
+  if (hasBoard === true) return 0.3;
+  return hidesCluster === true ? 0.5 : 0.25;
 }
 
 function layoutPast(room: Room, present: Present, parts: Parts): ChartLayout {

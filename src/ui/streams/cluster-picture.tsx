@@ -11,8 +11,12 @@ import { ViewCard } from './view-card.tsx';
 
 /** Between cells, px. The changefeed comes in through a gap of its own on the left. */
 const GAP_X = 72;
-const GAP_Y = 26;
-const FLAGS_MAX = 5;
+/** In a column of text the pipes are short, and have no labels. */
+const SHORT_GAP_X = 36;
+const GAP_Y = 18;
+const FLAGS_MAX = { long: 5, short: 2 };
+/** A pipe with flags above it and a label below. */
+const LABELLED_PIPE_PX = 31;
 /** A narrower card has no room for why it is late. */
 const CARD_MIN = 140;
 /** From this height on, a card stacks its epochs. */
@@ -37,12 +41,13 @@ export function ClusterPicture({
   const columns = Math.max(2, ...places.map(({ column }) => column + 1));
   const rows = Math.max(1, ...places.map(({ row }) => row + 1));
   const step = { x: w / columns, y: (h + GAP_Y) / rows };
-  const wide = step.x >= CARD_MIN + GAP_X;
+  const gap = step.x >= CARD_MIN + GAP_X || columns < 3 ? GAP_X : SHORT_GAP_X;
+  const wide = step.x >= CARD_MIN + gap;
   const isTall = wide && step.y - GAP_Y >= TALL_EM * em.h;
   const grid = {
     gridTemplateColumns: `repeat(${columns}, minmax(0, 1fr))`,
-    gap: `${GAP_Y}px ${GAP_X}px`,
-    paddingLeft: GAP_X,
+    gap: `${GAP_Y}px ${gap}px`,
+    paddingLeft: gap,
   };
   return (
     <div ref={area} className="streams-picture" data-wide={wide || undefined}>
@@ -90,6 +95,7 @@ export function ClusterPicture({
                   to={to}
                   share={(i + 0.5) / to.view.inputs.length}
                   step={step}
+                  gap={gap}
                 />
               )),
           )}
@@ -117,34 +123,41 @@ function Pipe({
   to,
   share,
   step,
+  gap,
 }: {
   pipe: PipeRow;
   from: Place | undefined;
   to: Place;
   share: number;
   step: { x: number; y: number };
+  gap: number;
 }) {
+  const isLong = gap === GAP_X;
   const height = step.y - GAP_Y;
-  const x = to.column * step.x + GAP_X;
+  const x = to.column * step.x + gap;
   const y = to.row * step.y + height * share;
-  let way = `M${x - GAP_X} ${y}`;
+  // On a low card, the flags of a join's lower pipe stand where the upper one has its label.
+  const hasLabel = isLong && (share >= 0.5 || height / to.view.inputs.length >= LABELLED_PIPE_PX);
+  let way = `M${x - gap} ${y}`;
   if (from !== undefined) {
     const bend = 15 + (from.row % 2) * 4;
     const gutter = Math.max(1, to.row) * step.y - GAP_Y / 2;
-    const around = to.column > from.column + 1 ? `V${gutter}H${x - GAP_X + 9}` : '';
+    const around = to.column > from.column + 1 ? `V${gutter}H${x - gap + 9}` : '';
     way = `M${(from.column + 1) * step.x} ${from.row * step.y + height / 2}h${bend}${around}V${y}`;
   }
   return (
     <g data-kind={pipe.kind}>
       <path className="streams-pipe" d={`${way}H${x}`} />
       <path d={`M${x} ${y}l-7 -4v8z`} />
-      {Array.from({ length: Math.min(FLAGS_MAX, pipe.barriers) }, (_, i) => (
+      {Array.from({ length: Math.min(FLAGS_MAX[isLong ? 'long' : 'short'], pipe.barriers) }, (_, i) => (
         <path key={i} className="streams-flag" d={`M${x - 18 - i * 9} ${y}v-14l6 3.5l-6 3.5`} />
       ))}
-      <text x={x - 9} y={y + 15} textAnchor="end">
-        {pipe.rows > 0 && say.streams.rows(pipe.rows)}
-        {pipe.rows === 0 && pipe.kind !== 'channel' && say.streams.pipes[pipe.kind]}
-      </text>
+      {hasLabel && (
+        <text x={x - 9} y={y + 15} textAnchor="end">
+          {pipe.rows > 0 && say.streams.rows(pipe.rows)}
+          {pipe.rows === 0 && pipe.kind !== 'channel' && say.streams.pipes[pipe.kind]}
+        </text>
+      )}
     </g>
   );
 }
