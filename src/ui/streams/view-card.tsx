@@ -33,7 +33,7 @@ export function ViewCard({
   const ref = refTo.view(stream.id, name);
   // A reader that keeps up is owed some log for a moment of every epoch.
   const owes = stream.views.some((reader) => logFor.includes(reader.name) && reader.cause !== undefined);
-  const readers = logFor.length > 1 ? say.designs.charts['view-age'].some(logFor.length) : logFor.join();
+  const readers = logFor.length > 1 ? say.streams.someViews(logFor.length) : logFor.join();
   const calm = owes ? say.streams.log((logBytes / 1_000).toFixed(1), readers) : say.streams.upToDate;
   const chain = cause === undefined ? [] : viewChain(cause);
   // The view that is waited for tells the rest on its own card.

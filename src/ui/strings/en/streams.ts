@@ -47,6 +47,7 @@ export const streams = {
     creating: 'being created',
     ready: (count: number) => `${count} ${count === 1 ? 'barrier' : 'barriers'} passed; `,
     log: (kB: string, readers: string) => `${kB} kB of log for ${readers}`,
+    someViews: (count: number) => `${count} views`,
     cost: (time: string) => `${time} a row`,
     age: (view: string) => `The age of the data that a query of ${view} would read`,
     query: 'query it',

@@ -43,6 +43,7 @@ export const streams: Pick<Strings, 'streams'> = {
     creating: '正在创建',
     ready: (count) => `已通过 ${count} 个 barrier；`,
     log: (kB, readers) => `为 ${readers} 保留 ${kB} kB 日志`,
+    someViews: (count) => `${count} 个视图`,
     cost: (time) => `每行 ${time}`,
     age: (view) => `查询 ${view} 时的数据延迟`,
     query: '查询',
