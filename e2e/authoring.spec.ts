@@ -60,9 +60,6 @@ test('a story is told by keyboard alone, and saved as a file', async ({ page }) 
   await expect(script).toBeVisible();
   const reach = (name: string, role: 'textbox' | 'button') =>
     tabTo(page, script.getByRole(role, { name, exact: true }));
-  await reach('Title', 'textbox');
-  await page.keyboard.press('ControlOrMeta+a');
-  await page.keyboard.type('By keys alone');
   await reach('New caption', 'textbox');
   await page.keyboard.type('Half a second.');
   await reach('Add caption', 'button');
@@ -70,6 +67,9 @@ test('a story is told by keyboard alone, and saved as a file', async ({ page }) 
   await expect(
     script.getByRole('textbox', { name: /^Caption \d/ }).filter({ hasText: 'Half a second.' }),
   ).toHaveCount(1);
+  await reach('Title', 'textbox');
+  await page.keyboard.press('ControlOrMeta+a');
+  await page.keyboard.type('By keys alone');
   const saving = page.waitForEvent('download');
   await reach('Save as file', 'button');
   await page.keyboard.press('Enter');

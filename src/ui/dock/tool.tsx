@@ -20,7 +20,7 @@ const COMPONENTS: Readonly<Record<ToolId, ComponentType>> = {
 };
 
 /** These show what the document says. They stay while it is run again, and keep their search and their focus. */
-const OF_DOCUMENT: readonly ToolId[] = ['rules', 'inspector'];
+const OF_DOCUMENT: readonly ToolId[] = ['rules', 'script', 'inspector'];
 
 /** One tool, which fills its parent. It is fetched when it is first shown. */
 export const Tool = memo(function Tool({ id }: { id: ToolId }) {

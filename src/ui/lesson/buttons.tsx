@@ -13,7 +13,7 @@ export function GoButton({ turns: { label, go, isOver } }: { turns: Turns }) {
       data-path-vary={isOver ? '' : undefined}
       onClick={go}
     >
-      <span className="truncate">{label}</span>
+      <span className="line-clamp-2 leading-tight wrap-anywhere whitespace-normal">{label}</span>
       <ArrowRight aria-hidden="true" />
     </button>
   );

@@ -19,6 +19,7 @@ export function Pointer({ at }: { at: string | undefined }) {
     const point = (all: Element[]) => {
       for (const each of pointed) each.removeAttribute('data-pointed');
       for (const each of all) each.setAttribute('data-pointed', '');
+      if (pointed.length === 0 && all[0] !== undefined) reveal(all[0]);
       pointed = all;
     };
     const update = () => {
@@ -65,6 +66,15 @@ function named(screen: Element, ref: string): Element[] {
       (each.getAttribute('data-ref') === ref ||
         each.getAttribute('data-parts')?.split(' ').includes(ref) === true),
   );
+}
+
+/** In a low window the picture scrolls. `scrollIntoView` would also scroll the page around an embed. */
+function reveal(element: Element): void {
+  const picture = element.closest('.lesson-picture');
+  if (picture === null) return;
+  const { y, h } = grown(boxOf(element), RING_PX);
+  const { top, bottom } = picture.getBoundingClientRect();
+  picture.scrollTop += Math.min(y - top, Math.max(0, y + h - bottom));
 }
 
 function boxOf(element: Element): Rect {

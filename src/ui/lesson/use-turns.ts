@@ -1,8 +1,11 @@
 import { useEffect, useEffectEvent } from 'react';
+import { asLine } from '../base/server-name.ts';
+import { buttonWords } from '../state/command-words.ts';
 import { usePage } from '../state/context.ts';
 import { goToStop } from '../state/lesson-moves.ts';
 import { changeLesson, showEverything, stopsOf, type Lesson } from '../state/lesson.ts';
 import { say, tellStory } from '../strings/index.ts';
+import { useRealIds } from '../widgets/use-ids.ts';
 
 /** What lies beyond a lesson's ends. Without `onward`, its last button starts it again; with null, there is no way on yet. */
 export interface Neighbours {
@@ -15,6 +18,7 @@ export type Turns = ReturnType<typeof useTurns>;
 /** What a lesson's two buttons do. The arrow keys and a presenter's remote do the same. */
 export function useTurns(shown: Lesson, { onward, openPrevious }: Neighbours) {
   const { controller, store } = usePage();
+  const withIds = useRealIds();
   const leave = (to: number, open: () => void) => {
     changeLesson(store, { move: { to } });
     open();
@@ -47,7 +51,7 @@ export function useTurns(shown: Lesson, { onward, openPrevious }: Neighbours) {
     back,
     canGoBack,
     isOver: !shown.isOpen,
-    label: labelOf(shown, onward?.label ?? say.lesson.again),
+    label: labelOf(shown, onward?.label ?? say.lesson.again, withIds),
   };
 }
 
@@ -56,12 +60,15 @@ function isChanging({ move }: Lesson, isOpening: boolean): boolean {
   return isOpening || !Number.isFinite(move?.to ?? 0);
 }
 
-function labelOf(lesson: Lesson, last: string): string {
+function labelOf(lesson: Lesson, last: string, withIds: (words: string) => string): string {
   if (!lesson.isOpen) return last;
   const [stop, next] = stopsOf(lesson).slice(lesson.index);
   const button = stop?.button?.trim() ?? '';
   if (button !== '') return tellStory(lesson.run.id, button);
-  return next === undefined ? last : say.lesson.go;
+  if (stop === undefined || next === undefined) return last;
+  return lesson.namesCommands
+    ? asLine(withIds(buttonWords(lesson.run.commands, stop.at, next.at)))
+    : say.lesson.go;
 }
 
 const KEYS: Readonly<Record<string, 1 | -1>> = {

@@ -31,20 +31,23 @@ export function plainOf(text: string): string {
     .join('');
 }
 
-/** Marks the `**phrase**` of a caption that points at something. Any other caption has its names marked. */
+/** Marks the `**phrase**` of a caption that points at something, or else that thing's name. Any other caption has all names marked. */
 export function markCaption(words: string, points: EntityRef | undefined): string {
-  return points === undefined ? markNames(words) : words.replaceAll(/\*\*([^*\]]+)\*\*/g, `[[${points}|$1]]`);
+  if (points === undefined) return markNames(words);
+  const marked = words.replaceAll(/\*\*([^*\]]+)\*\*/g, `[[${points}|$1]]`);
+  return marked === words ? markNames(words, points) : marked;
 }
 
 /** Marks the stores, Regions and captures that a plain text names. Their names are the same in every language of the page. */
-export function markNames(words: string): string {
+export function markNames(words: string, only?: EntityRef): string {
+  const mark = (ref: EntityRef, name: string) => ((only ?? ref) === ref ? `[[${ref}|${name}]]` : name);
   return words.replaceAll(
     /(?<![\w-])(store|Region|capture) ?-?(\d+|[a-z])\b/gi,
     (name, kind: string, id: string) => {
       const ref = kind.toLowerCase();
-      if (ref !== 'capture') return /\d/.test(id) ? `[[${ref}:${id}|${name}]]` : name;
+      if (ref !== 'capture') return /\d/.test(id) ? mark(`${ref}:${id}`, name) : name;
       // "Capture a write" names no capture.
-      return /^\w+(-[a-z]| [A-Z])$/.test(name) ? `[[process:capture-${id.toLowerCase()}|${name}]]` : name;
+      return /^\w+(-[a-z]| [A-Z])$/.test(name) ? mark(`process:capture-${id.toLowerCase()}`, name) : name;
     },
   );
 }

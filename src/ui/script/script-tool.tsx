@@ -24,7 +24,7 @@ export function ScriptTool() {
   const scenario = useUi((state) => state.scenario);
   if (scenario === null) return null;
   return (
-    <div className="h-full overflow-y-auto pb-3 text-xs" data-view="script">
+    <div className="h-full scroll-pb-12 overflow-y-auto pb-3 text-xs" data-view="script">
       {isPhone && (
         <div className="px-[14px]">
           <RunStrip />
@@ -36,7 +36,7 @@ export function ScriptTool() {
         <Branches />
         <h3 className="mt-4 text-sm font-semibold">{say.author.title}</h3>
         <p className="mb-2 text-ink-2">{say.author.intro}</p>
-        <CaptionsForm scenario={scenario} />
+        <CaptionsForm key={scenario.id} scenario={scenario} />
       </div>
     </div>
   );

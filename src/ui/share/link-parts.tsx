@@ -1,56 +1,86 @@
-import { useEffect, useState } from 'react';
+import { useState } from 'react';
 import { isTool } from '../../scenario/link/viewpoint.ts';
 import { copyText } from '../base/clipboard.ts';
 import { saveFile } from '../base/file.ts';
+import { captionsOf } from '../state/authoring.ts';
 import { usePage, useUi } from '../state/context.ts';
 import type { EmbedView } from '../state/tools.ts';
 import { say } from '../strings/index.ts';
 import { embedSnippet } from './embed-snippet.ts';
 import { Part } from './part.tsx';
+import type { SharedLink } from './use-link.ts';
 
-function useLink(): string {
-  const page = usePage();
-  const [link, setLink] = useState('');
-  useEffect(() => {
-    let open = true;
-    void page.link().then((made) => {
-      if (open && made.ok) setLink(made.value);
-    });
-    return () => {
-      open = false;
-    };
-  }, [page]);
-  return link;
+/** Offered for a plain run. An open lesson is shared as one anyway. */
+export function LessonChoice({
+  link,
+  onChange,
+}: {
+  link: SharedLink;
+  onChange: (isLesson: boolean) => void;
+}) {
+  const isOffered = useUi(
+    ({ screen, lesson, tradeOff }) => screen.kind === 'run' && lesson?.isOpen !== true && tradeOff === null,
+  );
+  const hasCaptions = useUi((state) => captionsOf(state).length > 0);
+  if (!isOffered) return null;
+  return (
+    <div className="mb-4 flex flex-wrap items-center gap-x-3 rounded-xl border border-line bg-sea px-3 py-1">
+      <label className="flex min-h-[30px] items-center gap-2 text-sm font-semibold">
+        <input
+          type="checkbox"
+          className="accent-[var(--accent)]"
+          checked={link.isLesson}
+          disabled={!hasCaptions}
+          onChange={({ target }) => onChange(target.checked)}
+        />
+        {say.sharing.asLesson}
+      </label>
+      <p className="mr-auto text-2xs text-ink-2">
+        {hasCaptions ? say.sharing.asLessonWords : say.sharing.needsCaptions}
+      </p>
+      {link.isLesson && link.text !== '' && (
+        <a className="btn" href={link.text} target="_blank" rel="noopener">
+          {say.sharing.preview}
+        </a>
+      )}
+    </div>
+  );
 }
 
-export function LinkPart() {
+export function LinkPart({ link }: { link: SharedLink }) {
   const page = usePage();
-  const link = useLink();
   return (
-    <Part title={say.sharing.link} words={say.sharing.linkWords}>
+    <Part
+      title={say.sharing.link}
+      words={link.isLesson ? say.sharing.lessonLinkWords : say.sharing.linkWords}
+    >
       <div className="flex gap-2">
         <input
           readOnly
-          value={link}
+          value={link.text}
           aria-label={say.sharing.link}
           onFocus={(event) => event.target.select()}
           className="num h-[30px] min-w-0 flex-1 rounded-md border border-line bg-paper px-2 text-2xs"
         />
-        <button type="button" className="btn btn-ink" onClick={() => void page.copyLink()}>
+        <button
+          type="button"
+          className="btn btn-ink"
+          onClick={() => void page.copyLink(link.isLesson ? link.make() : undefined)}
+        >
           {say.header.copyLink}
         </button>
       </div>
-      <p className="num mt-1 text-2xs text-ink-3">{say.sharing.length(link.length)}</p>
+      <p className="num mt-1 text-2xs text-ink-3">{say.sharing.length(link.text.length)}</p>
     </Part>
   );
 }
 
-export function OneFilePart() {
+export function OneFilePart({ link }: { link: SharedLink }) {
   const page = usePage();
   const [busy, setBusy] = useState(false);
   const save = async () => {
     setBusy(true);
-    const made = await page.oneFile(page.link());
+    const made = await page.oneFile(link.make());
     setBusy(false);
     if (made.ok) saveFile(`raftide-${page.store.getState().scenario?.id ?? 'run'}.html`, made.value);
     else page.controller.toast('problem', say.sharing.failed(made.error));
@@ -77,17 +107,20 @@ const EMBEDDED = [
   'recovery',
 ] as const;
 
-export function EmbedPart() {
+export function EmbedPart({ link }: { link: SharedLink }) {
   const { controller } = usePage();
-  const link = useLink();
   const title = useUi((state) => state.title);
   const [pane, setPane] = useState<EmbedView>('story');
-  const snippet = link === '' ? '' : embedSnippet(link, pane, title);
+  const snippet = link.text === '' ? '' : embedSnippet(link.text, link.isLesson ? 'story' : pane, title);
   return (
-    <Part title={say.sharing.embed} words={say.sharing.embedWords}>
+    <Part
+      title={say.sharing.embed}
+      words={link.isLesson ? say.sharing.lessonEmbedWords : say.sharing.embedWords}
+    >
       <select
         className="field mb-1"
         aria-label={say.sharing.embedView}
+        hidden={link.isLesson}
         value={pane}
         onChange={({ target }) => setPane(EMBEDDED.find((id) => id === target.value) ?? 'story')}
       >
@@ -108,6 +141,7 @@ export function EmbedPart() {
       <button
         type="button"
         className="btn mt-1"
+        disabled={snippet === ''}
         onClick={() =>
           void copyText(snippet).then((copied) =>
             copied

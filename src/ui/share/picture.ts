@@ -6,9 +6,9 @@ import { stampPaint, svgOf } from './svg.ts';
 /** How a pane leaves the page as a picture. */
 export type PictureFormat = 'png' | 'svg';
 
-/** Buttons and groups that also say something: terms, the chart's title, a story's steps, its timers, timestamps and changefeed, lines of the log, a curve's dots and column heads, and the verdicts and receipts of two runs. */
+/** Buttons and fieldsets that are part of what a pane shows, such as a story's steps or a curve's dots. */
 const LABELS =
-  '[data-ref], .term, .chart-title, .story-steps *, .timers *, .stage .switch, .stage .switch *, [role=log] *, .trade-off *, .breaking-verdict *, .receipt';
+  '[data-ref], .term, .chart-title, .story-steps *, .timers *, .stage .switch, .stage .switch *, [role=log] *, .trade-off *, .breaking-verdict *, .receipt, .txn-strip, .txn-strip *, .imported-regions';
 /** A picture ends above a story's verbs, or a lesson's buttons. */
 const FOOT = '.story-foot, .lesson-foot';
 /** What belongs to handling a pane and not to what it shows. */

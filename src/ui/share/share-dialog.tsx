@@ -1,3 +1,4 @@
+import { useState } from 'react';
 import { RELEASE } from '../../model/release.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { hidesRun } from '../state/screen.ts';
@@ -5,14 +6,17 @@ import { say } from '../strings/index.ts';
 import { Sheet } from '../widgets/dialog.tsx';
 import { DocumentPart, TracePart } from './data-parts.tsx';
 import { canFilm, FilmPart } from './film-part.tsx';
-import { EmbedPart, LinkPart, OneFilePart } from './link-parts.tsx';
+import { EmbedPart, LessonChoice, LinkPart, OneFilePart } from './link-parts.tsx';
 import { PicturePart } from './picture-part.tsx';
+import { useLink } from './use-link.ts';
 
 /** Everything that leaves the page: the link, a frame for another page, pictures, a film, the document. */
 export function ShareDialog() {
   const { store } = usePage();
   const hasPicture = useUi(({ screen }) => !hidesRun(screen));
   const hasFilm = useUi(canFilm);
+  const [isLesson, setLesson] = useState(false);
+  const link = useLink(isLesson);
   return (
     <Sheet
       title={say.sharing.title}
@@ -20,10 +24,11 @@ export function ShareDialog() {
       wide
       onClose={() => store.setState({ dialog: null })}
     >
+      <LessonChoice link={link} onChange={setLesson} />
       <div className="gap-x-8 md:columns-2">
-        <LinkPart />
-        <OneFilePart />
-        <EmbedPart />
+        <LinkPart link={link} />
+        <OneFilePart link={link} />
+        <EmbedPart link={link} />
         <DocumentPart />
         <TracePart />
         {hasPicture && <PicturePart />}

@@ -3,7 +3,7 @@ import type { TraceRecord } from '../../model/trace.ts';
 import { decodeLink, encodeLink } from '../../scenario/link/codec.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
 import type { TraceFilter, TraceWindow } from '../../worker/protocol.ts';
-import { lastEventOf, retold, withCaption } from './authoring.ts';
+import { aheadOfClicks, captionsOf, lastEventOf, retold, withCaption } from './authoring.ts';
 
 const RECORDS: readonly TraceRecord[] = [2, 3, 2, 3, 2].map((region, n) => ({
   n,
@@ -56,10 +56,25 @@ describe('captions', () => {
 
   it('stand in the order of their moments, with ids of their own', () => {
     const marks = [{ at: 5_000, kind: 'caption', says: 'bound', command: null } as const];
-    const told = withCaption([early, bound], 'between', { at: 3_000 }, 3_000, marks);
+    const told = withCaption([early, bound], { caption: 'between', on: { at: 3_000 } }, 3_000, marks);
     expect(told.map(({ caption }) => caption)).toEqual(['early', 'between', 'bound']);
-    const more = withCaption([early, late], 'last', { at: 9_500 }, 9_500, marks);
+    const more = withCaption([early, late], { caption: 'last', on: { at: 9_500 } }, 9_500, marks);
     expect(more.map(({ id }) => id)).toEqual(['a', 'caption-3', 'caption-4']);
+  });
+
+  it('of a library story are dropped from the first click on, and an author’s are kept', () => {
+    const story = libraryDoc('first-light');
+    if (story === null) throw new Error('no story');
+    const scenario = { ...story, beats: [...story.beats, late] };
+    const state = { scenario, original: scenario, commands: story.commands, marks: [] };
+    expect(captionsOf(state)).toEqual(scenario.beats);
+    const commands = [{ at: 9_000, do: 'kill', process: 'store-1' } as const];
+    expect(captionsOf({ ...state, commands })).toEqual([story.beats[0], late]);
+    const after = { ...late, id: 'written-after-the-click' };
+    expect(aheadOfClicks([late, after], { ...state, commands })).toEqual([
+      { ...late, on: { at: 8_999 } },
+      after,
+    ]);
   });
 
   it('survive in a link, with the library’s story they were written over', async () => {

@@ -1,13 +1,20 @@
 import type { Result } from '../../base/result.ts';
 import { fail, ok } from '../../base/result.ts';
+import { samePlain } from '../../base/same.ts';
+import type { EntityRef } from '../../model/inspection.ts';
 import type { MarkRow } from '../../model/series.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceEvent, TraceRecord } from '../../model/trace.ts';
+import { isAddedCaption, newCaptionId } from '../../scenario/document/captions.ts';
+import { isAddedTo } from '../../scenario/document/commands.ts';
 import type { Beat, ScenarioDoc } from '../../scenario/document/document.ts';
 import { parseEdited } from '../../scenario/document/parse.ts';
 import { toSparse } from '../../scenario/document/sparse.ts';
+import { libraryDoc } from '../../scenario/library/index.ts';
+import { SELECTION } from '../../scenario/link/viewpoint.ts';
 import type { EngineCalls } from '../../worker/protocol.ts';
-import { processOf, regionOf } from '../base/refs.ts';
+import { messageOf, processOf, regionOf } from '../base/refs.ts';
+import { tracedFrom } from '../narration/script.ts';
 import type { UiState } from './store.ts';
 
 /** What a run is told with. None of it changes what happens. */
@@ -70,16 +77,51 @@ export function momentOf(beat: Beat, marks: readonly MarkRow[]): SimTime | null 
 /** A new caption in its place: before the first one that is known to come later. */
 export function withCaption(
   beats: readonly Beat[],
-  caption: string,
-  on: Beat['on'],
+  added: Omit<Beat, 'id'>,
   at: SimTime,
   marks: readonly MarkRow[],
 ): readonly Beat[] {
-  const ids = new Set(beats.map((beat) => beat.id));
-  let number = beats.length + 1;
-  while (ids.has(`caption-${number}`)) number++;
   const later = beats.findIndex((beat) => (momentOf(beat, marks) ?? -1) > at);
-  return beats.toSpliced(later < 0 ? beats.length : later, 0, { id: `caption-${number}`, caption, on });
+  return beats.toSpliced(later < 0 ? beats.length : later, 0, { id: newCaptionId(beats), ...added });
+}
+
+/** What a caption points at while this is selected. A message is gone too soon. */
+export function pointsOf(selection: EntityRef | null): EntityRef | undefined {
+  if (selection === null || messageOf(selection) !== null || !SELECTION.test(selection)) return undefined;
+  // The stage knows a capture by its process.
+  return selection.replace(/^capture:/, 'process:');
+}
+
+/** The captions that an author starts from. Those of a library story count only as far as the page shows them. */
+export function captionsOf({
+  scenario,
+  original,
+  commands,
+  marks,
+}: Pick<UiState, 'scenario' | 'original' | 'commands' | 'marks'>): readonly Beat[] {
+  if (scenario === null || original === null) return scenario?.beats ?? [];
+  const until = tracedFrom(original, scenario, commands);
+  if (until === Infinity) return scenario.beats;
+  const borrowed = new Set(libraryDoc(scenario.id)?.beats.map(({ caption }) => caption));
+  return scenario.beats.filter(
+    (beat) =>
+      isAddedCaption(beat) || !borrowed.has(beat.caption) || (momentOf(beat, marks) ?? Infinity) < until,
+  );
+}
+
+/** A caption that was written before a click at the same moment moves a microsecond ahead of it, and so keeps its picture. */
+export function aheadOfClicks(
+  beats: readonly Beat[],
+  { original, commands }: Pick<UiState, 'original' | 'commands'>,
+): readonly Beat[] {
+  const clicked = new Set(commands.filter(isAddedTo(original)).map(({ at }) => at));
+  return beats.map((beat) => {
+    const { id, on } = beat;
+    const isOlder = original?.beats.some((old) => old.id === id && samePlain(old.on, on)) === true;
+    return isOlder && 'at' in on && on.at > 0 && clicked.has(on.at)
+      ? { ...beat, on: { at: on.at - 1 } }
+      : beat;
+  });
 }
 
 /** The document told otherwise; one line when a document cannot carry these words. */

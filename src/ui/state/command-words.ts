@@ -1,6 +1,7 @@
 import { findFault } from '../../faults/index.ts';
 import { statementOf } from '../../model/actions/index.ts';
-import { formatMoment } from '../../model/time.ts';
+import { formatMoment, type SimTime } from '../../model/time.ts';
+import { isContinuation } from '../../scenario/document/continuation.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
 import { say, tell } from '../strings/index.ts';
 import type { Branch, Commands } from './versions.ts';
@@ -24,6 +25,12 @@ export function stepWords(command: ScenarioCommand, all: Commands): string {
   if (!kind.ok) return wordsOf(command);
   const params = kind.value.check(command.with);
   return params.ok ? tell(kind.value.says(params.value)) : wordsOf(command);
+}
+
+/** The label of a button that plays from one moment to another: the first command on its way, if there is one. */
+export function buttonWords(commands: Commands, from: SimTime, to: SimTime): string {
+  const next = commands.find((command) => command.at > from && command.at <= to && !isContinuation(command));
+  return next === undefined ? say.lesson.go : stepWords(next, commands);
 }
 
 /** What a branch does that the present run does not. */

@@ -147,7 +147,8 @@ async function search(
 async function playTo(controller: Controller, to: SimTime, isWanted: () => boolean): Promise<void> {
   const { store } = controller;
   const { cursor: from, scenario } = store.getState();
-  if (to <= from || scenario === null) return;
+  // Captions on both sides of a click are a microsecond apart, with nothing to watch between them.
+  if (to <= from + 1 || scenario === null) return;
   const rate = (to - from) / clamp((to - from) / scenario.rate, MOTION_US.least, MOTION_US.most);
   changeLesson(store, {
     pace: [

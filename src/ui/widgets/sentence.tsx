@@ -8,7 +8,13 @@ export function Sentence({ words, children }: { words: string; children?: ReactN
   const letters = lettersOf(plainOf(words));
   const length = firstTrue({ longest: letters > 210, long: letters > 108, middling: letters > 84 }, 'short');
   return (
-    <p className="story-caption chart-voice" data-caption="" data-length={length} aria-live="polite">
+    <p
+      className="story-caption chart-voice"
+      data-caption=""
+      data-length={length}
+      data-scrolls={letters > 400 || undefined}
+      aria-live="polite"
+    >
       <span>
         {children ??
           piecesOf(words).map((piece, index) =>

@@ -13,6 +13,12 @@ export const sharing = {
     simulated: 'Simulated',
     intro: (release: string) =>
       `A link names its release, ${release}, which replays the run exactly. Any other release says that the run may differ.`,
+    asLesson: 'As a lesson',
+    asLessonWords: 'The link, the HTML file and the embed wait for the reader at each caption.',
+    needsCaptions: 'First add captions in the Script tool.',
+    preview: 'Preview',
+    lessonLinkWords: 'This run as a lesson, from its first caption.',
+    lessonEmbedWords: 'The lesson, with its buttons.',
     link: 'Link',
     linkWords: 'This run, at this moment, with this selection.',
     length: (count: number) => `${count} characters`,

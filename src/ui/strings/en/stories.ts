@@ -89,7 +89,7 @@ export const stories = {
   author: {
     title: 'Tell this run',
     intro:
-      'What you did is part of the run already. Say what it shows, put captions at its moments, and share it: link and file carry all of it.',
+      'Go to a moment, select something on the stage, and write a sentence. Share can turn your captions into a lesson.',
     name: 'Title',
     shows: 'What it shows and what to look at',
     captions: 'Captions',
@@ -101,6 +101,11 @@ export const stories = {
     ofProcess: (process: string) => ` on ${process}`,
     notYet: 'not reached yet',
     remove: (number: number) => `Remove caption ${number}`,
+    removeAll: 'Remove all',
+    points: 'Points at',
+    nothing: 'Nothing',
+    button: 'Button',
+    hint: 'Put **two asterisks** around the words for what it points at.',
     add: 'Add a caption here',
     newCaption: 'New caption',
     atMoment: (words: string) => `at ${words}`,

@@ -1,0 +1,124 @@
+import { writeFileSync } from 'node:fs';
+import { pathToFileURL } from 'node:url';
+import type { FrameLocator, Locator, Page } from '@playwright/test';
+import { encodeLink } from '../src/scenario/link/codec.ts';
+import { aStoreDies } from '../src/scenario/library/a-store-dies.ts';
+import { copiedBy, expect, freshTest, momentOf, open, openTool, test } from './helpers.ts';
+import { expectStop, goButton } from './lessons.ts';
+
+const PHONE = { width: 390, height: 700 };
+
+const lineOf = (script: Locator, index: number) =>
+  script.getByRole('region', { name: 'Captions' }).getByRole('listitem').nth(index);
+
+freshTest(
+  'a lesson made with the mouse on the first screen is the same in a link, an embed and a file',
+  async ({ page, browser }, info) => {
+    freshTest.slow();
+    await open(page, '');
+    const playPause = page.locator('.story-play');
+    const playPast = (at: number) => expect.poll(async () => (await momentOf(page)).at).toBeGreaterThan(at);
+    const capture = 'process:capture-a';
+    const stops = [
+      { words: 'This capture copies <b>half</b> of the keys.', points: capture, button: 'Kill capture A' },
+      { words: 'Now capture A is dead.', points: capture, button: 'And the <i>stores</i>?' },
+      { words: '写入不受影响，store 2 照常工作。', points: 'store:2', button: 'Start again' },
+    ] as const;
+    await playPause.click();
+    await page.locator(`.stage [data-ref="${capture}"]`).first().click();
+    const script = await openTool(page, 'Script');
+    const add = async (words: string) => {
+      await script.getByLabel('New caption').fill(words);
+      await script.getByRole('button', { name: 'Add caption' }).click();
+      await expect(page.locator('[data-caption]')).toHaveText(words.replaceAll('**', ''));
+      await expect(script.getByLabel('New caption')).toBeFocused();
+    };
+    // The first two captions and the click between them are made at one moment.
+    await add(stops[0].words.replace('This capture', '**$&**'));
+    await page
+      .getByRole('button', { name: /^Kill capture/ })
+      .first()
+      .click();
+    await expect(page.locator('[data-caption]')).toContainText('You killed');
+    await add(stops[1].words);
+    const { at } = await momentOf(page);
+    await playPause.click();
+    await playPast(at + 100_000);
+    await page.locator('.stage [data-ref="store:2"]').first().click();
+    await add(stops[2].words);
+    await lineOf(script, 1).getByLabel('Button').fill(stops[1].button);
+    await script.getByRole('button', { name: 'Apply' }).click();
+    await expect(page.getByText('Your captions are applied.')).toBeVisible();
+
+    await page.getByRole('button', { name: 'Share', exact: true }).click();
+    const share = page.getByRole('dialog', { name: 'Share' });
+    await share.getByLabel('As a lesson').check();
+    const link = await copiedBy(page, share.getByRole('button', { name: 'Copy link' }));
+    const [article, file] = [info.outputPath('article.html'), info.outputPath('lesson.html')];
+    writeFileSync(article, await copiedBy(page, share.getByRole('button', { name: 'Copy the snippet' })));
+    const saving = page.waitForEvent('download');
+    await share.getByRole('button', { name: 'Save as one HTML file' }).click();
+    await (await saving).saveAs(file);
+
+    const profile = await browser.newContext({ viewport: PHONE, reducedMotion: 'reduce' });
+    const reader = await profile.newPage();
+    const read = async (lesson: Page | FrameLocator) => {
+      const fingerprints = [];
+      for (const [index, { words, points, button }] of stops.entries()) {
+        const screen = lesson.locator(`[data-stops="3"][data-stop="${index + 1}"]`);
+        await expect(screen.locator('[data-caption]')).toHaveText(words);
+        await expect(screen.locator('[data-caption] mark')).toHaveCount(1);
+        await expect(screen.locator(`[data-pointed][data-ref="${points}"]`).first()).toBeInViewport();
+        const frame = await screen.evaluate(() => window.raftide.frame());
+        expect(frame?.captures[0]?.health === 'up').toBe(index === 0);
+        fingerprints.push(frame?.fingerprint);
+        await screen.getByRole('button', { name: button, exact: true }).click();
+      }
+      return fingerprints;
+    };
+    await reader.goto(link);
+    const fingerprints = await read(reader);
+    expect(fingerprints.at(-1)).toBe((await momentOf(page)).fingerprint);
+    await reader.setViewportSize({ width: 716, height: 720 });
+    await reader.goto(pathToFileURL(article).href);
+    expect(await read(reader.frameLocator('iframe'))).toEqual(fingerprints);
+    await profile.setOffline(true);
+    await reader.goto(pathToFileURL(file).href);
+    expect(await read(reader)).toEqual(fingerprints);
+    await profile.close();
+  },
+);
+
+test('a lesson is edited under Show everything, and a long caption leaves its button in view', async ({
+  page,
+}) => {
+  const beats = ['One.', 'Two.', 'Three.'].map((caption, i) => ({
+    id: `caption-${i}`,
+    caption,
+    points: 'process:capture-b',
+    on: { at: 500_000 },
+  }));
+  const link = await encodeLink({ ...aStoreDies, beats }, { at: null, selection: null, look: 'lesson' });
+  await open(page, link.ok ? link.value : '');
+  await page.getByRole('button', { name: 'Show everything' }).click();
+  const script = await openTool(page, 'Script');
+  await script.getByRole('button', { name: 'Remove all' }).click();
+  await script.getByRole('button', { name: 'Cancel' }).click();
+  await script.getByRole('button', { name: 'Remove caption 2' }).click();
+  const long = `${'x'.repeat(200)}${' and so on'.repeat(170)}`;
+  await script.getByLabel('Caption 1', { exact: true }).fill(long);
+  await lineOf(script, 0).getByLabel('Button').fill('Go on '.repeat(20));
+  await script.getByRole('button', { name: 'Apply' }).click();
+  await expect(page.getByText('Your captions are applied.')).toBeVisible();
+  await page.getByRole('button', { name: 'Back to the lesson' }).click();
+  await expectStop(page, 1);
+  await expect(page.locator('[data-caption]')).toHaveText(long);
+  for (const size of [PHONE, { width: 960, height: 400 }]) {
+    await page.setViewportSize(size);
+    await expect(goButton(page)).toBeInViewport({ ratio: 1 });
+  }
+  await page.keyboard.press('ArrowRight');
+  await expectStop(page, 2);
+  await expect(page.locator('[data-caption]')).toHaveText('Three.');
+  await expect(page.locator('[data-pointed]').first()).toBeInViewport();
+});

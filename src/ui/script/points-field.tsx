@@ -1,0 +1,44 @@
+import type { EntityRef } from '../../model/inspection.ts';
+import { asLine } from '../base/server-name.ts';
+import { pointsOf } from '../state/authoring.ts';
+import { useUi } from '../state/context.ts';
+import { say } from '../strings/index.ts';
+import { useRealIds } from '../widgets/use-ids.ts';
+
+interface Props {
+  readonly points: EntityRef | undefined;
+  readonly onChange: (points: EntityRef | undefined) => void;
+}
+
+/** Chooses what a caption points at: what it does now, the selection, or nothing. */
+export function PointsField({ points, onChange }: Props) {
+  const selected = useUi(({ selection }) => pointsOf(selection));
+  const withIds = useRealIds();
+  const choices = [...new Set([points, selected])].filter((ref) => ref !== undefined);
+  return (
+    <label className="flex items-center gap-2 text-2xs whitespace-nowrap text-ink-2">
+      {say.author.points}
+      <select
+        className="field max-w-[190px] text-2xs"
+        value={points ?? ''}
+        onChange={({ target }) => onChange(choices.find((ref) => ref === target.value))}
+      >
+        <option value="">{say.author.nothing}</option>
+        {choices.map((ref) => (
+          <option key={ref} value={ref}>
+            {asLine(withIds(nameOf(ref)))}
+          </option>
+        ))}
+      </select>
+    </label>
+  );
+}
+
+/** The thing may not exist at the playhead, so its reference alone names it. */
+function nameOf(ref: EntityRef): string {
+  return ref
+    .replace(/^peer:(\d+)@/, 'Region $1 · store ')
+    .replace(/^region:/, 'Region ')
+    .replace(/^(process|az):/, '')
+    .replace(':', ' ');
+}
