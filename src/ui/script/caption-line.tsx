@@ -40,10 +40,9 @@ export function CaptionLine({
   const commands = useUi((state) => state.commands);
   const marks = useUi((state) => state.marks);
   const known = momentOf(beat, marks);
-  const usualButton =
-    next === undefined
-      ? say.lesson.again
-      : asLine(withIds(buttonWords(commands, known ?? Infinity, momentOf(next, marks) ?? 0)));
+  const nextAt = next === undefined ? null : momentOf(next, marks);
+  const toNext =
+    known === null || nextAt === null ? '' : asLine(withIds(buttonWords(commands, known, nextAt)));
   return (
     <li className="flex items-start gap-3 border-t border-hairline py-2 max-sm:flex-wrap max-sm:justify-between max-sm:gap-1">
       <div className="flex w-[168px] shrink-0 flex-col gap-1 max-sm:w-[240px]">
@@ -89,7 +88,7 @@ export function CaptionLine({
           {say.author.button}
           <input
             value={beat.button ?? ''}
-            placeholder={usualButton}
+            placeholder={next === undefined ? say.lesson.again : toNext}
             maxLength={LIMITS.nameChars}
             onChange={({ target }) => change({ ...line, beat: { ...beat, button: target.value } })}
             className="field w-0 flex-1 text-2xs"

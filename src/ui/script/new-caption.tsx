@@ -39,6 +39,7 @@ export function NewCaption({ add }: { add: (added: Omit<Beat, 'id'>, at: SimTime
       bound?.at ?? cursor,
     );
     setCaption('');
+    setToEvent(false);
     // The button is disabled now, and would drop the focus.
     field.current?.focus();
   };
