@@ -66,7 +66,7 @@ function labelOf(lesson: Lesson, last: string, withIds: (words: string) => strin
   const button = stop?.button?.trim() ?? '';
   if (button !== '') return tellStory(lesson.run.id, button);
   if (stop === undefined || next === undefined) return last;
-  return lesson.namesCommands
+  return lesson.isFromCaptions
     ? asLine(withIds(buttonWords(lesson.run.commands, stop.at, next.at)))
     : say.lesson.go;
 }

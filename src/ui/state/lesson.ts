@@ -21,8 +21,8 @@ export interface Lesson {
   readonly panes: Panes;
   /** Its sentence and button stand in the whole story view, as in a path's last step. */
   readonly keepsInstrument: boolean;
-  /** A button without a label is named after the next command. Paths and chapters choose which acts to name. */
-  readonly namesCommands: boolean;
+  /** It is made from a run's captions alone. Paths and chapters also choose their panes, and which acts their buttons name. */
+  readonly isFromCaptions: boolean;
   /** False under Show everything. */
   readonly isOpen: boolean;
   /** The stop whose sentence is shown, from 0. */
@@ -58,7 +58,7 @@ export function lessonOf(
     times: writtenTimesOf(run),
     panes,
     keepsInstrument,
-    namesCommands: given.stops === undefined,
+    isFromCaptions: given.stops === undefined,
     isOpen: true,
     index: 0,
     move: { to: 0 },
