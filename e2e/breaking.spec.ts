@@ -113,6 +113,9 @@ for (const [width, height] of partOf([
         }),
       );
       expect(outside).toEqual([]);
+      // The buttons stay at the bottom, also under cards that hold only words.
+      const next = await page.getByRole('button', { name: 'Next rule' }).boundingBox();
+      expect(next?.y).toBeGreaterThan(0.85 * height);
       // A phone scrolls through the halves.
       if (width > 700) expect(await badLabels(page)).toEqual([]);
     });

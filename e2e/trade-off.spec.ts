@@ -60,8 +60,9 @@ freshTest(
   'choosing the chosen point again keeps its curve open, and whole at 200 % zoom',
   async ({ page }) => {
     await page.setViewportSize({ width: 960, height: 470 });
-    const demo = await openDemo('#/fr-vs-leader?vary', { page, url: './', pace: 0 });
+    const demo = await openDemo('#/fr-vs-leader?t=0.2s&vary', { page, url: './', pace: 0 });
     await expect(sentence(page)).toContainText('agents cut');
+    await expectWholeLabels(page, 'the curve');
     expect(await demo.point('2')).toContain('agents cut');
     const dot = button(page, '2 · by agents · Median replica lag · 1.7 ms');
     for (const control of [dot, button(page, 'by agents')]) {
@@ -69,7 +70,6 @@ freshTest(
       await page.evaluate(() => window.raftide.idle());
       await expect(dot).toHaveAttribute('aria-pressed', 'true');
     }
-    await expectWholeLabels(page, 'the curve');
   },
 );
 
