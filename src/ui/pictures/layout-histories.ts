@@ -34,9 +34,6 @@ export function layoutHistories(
     spread(all.slice(-slots).toReversed(), lineX - pad / 2, band.x + pad / 2, slots);
   const foldW = (hidden: number) => (hidden > 0 && hasLabels ? widthOf(`+ ${hidden}`, em) + pad : 0);
 
-  // There are only as many earlier commits as have room for their sums.
-  const sumW = hasLabels ? widthOf(String(rightSum ?? 1_000), em) + 6 : 1;
-  const earlier = isNarrow ? 1 : clamp(Math.floor((share * band.w - pad) / sumW), 1, 4);
   const boxH = clamp(band.h / 11, 0.6 * em, 1.1 * em);
   const commitH = clamp(band.h / 4, 1.7 * em, 3.3 * em);
   const commitY = band.y + band.h - pad - commitH;
@@ -56,7 +53,7 @@ export function layoutHistories(
       ...spread(txns.after, lineX + pad + foldW(txns.hidden), right - pad, Math.max(16, txns.after.length)),
     ].map(({ item, x, step }) => ({ ...item, x, w: Math.min(1.35 * em, 0.76 * Math.abs(step)) })),
     commits: [
-      ...before(commits.before, earlier),
+      ...before(commits.before, isNarrow ? 1 : boxesIn(share * band.w - pad, rightSum, em)),
       ...spread(commits.after, lineX + pad + foldW(commits.hidden), right - pad, 4),
     ].map(({ item, x, step }) => ({
       ...item,
@@ -67,4 +64,9 @@ export function layoutHistories(
     })),
     tool: hasTool ? rect(band.x, upperH + 0.5 * em, band.w, h - upperH - 0.5 * em) : null,
   };
+}
+
+/** How many commits have room for their sums in `w` pixels. A box that is too narrow would be blank. */
+function boxesIn(w: number, sum: number | null, em: number): number {
+  return clamp(Math.floor(w / (widthOf(String(sum ?? 1_000), em) + 6)), 1, 4);
 }
