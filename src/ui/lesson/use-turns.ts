@@ -6,6 +6,7 @@ import { goToStop } from '../state/lesson-moves.ts';
 import { changeLesson, showEverything, stopsOf, type Lesson } from '../state/lesson.ts';
 import { say, tellStory } from '../strings/index.ts';
 import { useRealIds } from '../widgets/use-ids.ts';
+import { isFullScreen } from '../base/full-screen.ts';
 
 /** What lies beyond a lesson's ends. Without `onward`, its last button starts it again; with null, there is no way on yet. */
 export interface Neighbours {
@@ -87,15 +88,16 @@ function useKeys({ isOpen }: Lesson, go: () => void, back: () => void): void {
     const by = KEYS[key];
     const taken = key === ' ' ? `${HAS_OWN_KEYS}, button` : HAS_OWN_KEYS;
     if (by === undefined || event.defaultPrevented || altKey || ctrlKey || metaKey) return;
-    if (target instanceof Element && target.closest(taken) !== null) return;
+    // A speaker cannot move the focus, and needs the remote after a path's last stop too.
+    const isRemote = key.startsWith('Page') && isFullScreen();
+    if (!isRemote && (!isOpen || (target instanceof Element && target.closest(taken) !== null))) return;
     event.preventDefault();
     event.stopImmediatePropagation();
     (by === 1 ? go : back)();
   });
   useEffect(() => {
-    if (!isOpen) return undefined;
     const listener = (event: KeyboardEvent) => press(event);
     window.addEventListener('keydown', listener, { capture: true });
     return () => window.removeEventListener('keydown', listener, { capture: true });
-  }, [isOpen]);
+  }, []);
 }

@@ -3,6 +3,8 @@ import { showBroken } from '../state/navigate.ts';
 import { goToCaption, playToCaption } from '../state/next-caption.ts';
 import type { Page } from '../state/page.ts';
 import { brokenRuleOf, hidesRun } from '../state/screen.ts';
+import type { UiState } from '../state/store.ts';
+import type { TradeOff } from '../state/trade-off.ts';
 
 const TAKES_TEXT = 'input:not([type=range], [type=checkbox], [type=radio]), textarea, [contenteditable=true]';
 
@@ -35,10 +37,8 @@ export function installRemote({ store, controller }: Page): () => void {
     const { key, target } = event;
     const by = key === 'PageDown' ? 1 : -1;
     const isPeriod = key === '.' && !(target instanceof Element && target.matches(TAKES_TEXT));
-    const { screen, lesson } = store.getState();
-    // A lesson has these keys itself.
-    const turns =
-      key.startsWith('Page') && (blank.isConnected || !(hidesRun(screen) || lesson?.isOpen === true));
+    const { screen, tradeOff } = store.getState();
+    const turns = key.startsWith('Page') && (blank.isConnected || !hasOwnKeys(store.getState()));
     if (!isFullScreen() || !(isPeriod || turns)) return;
     event.preventDefault();
     event.stopPropagation();
@@ -46,7 +46,8 @@ export function installRemote({ store, controller }: Page): () => void {
     else if (isPeriod) {
       controller.pause();
       document.body.append(blank);
-    } else if (brokenRuleOf(store.getState().screen) !== null) showBroken(store, null);
+    } else if (brokenRuleOf(screen) !== null) showBroken(store, null);
+    else if (tradeOff !== null) turnCurve(tradeOff, by);
     else turn(by);
   };
   window.addEventListener('keydown', press, { capture: true });
@@ -56,4 +57,18 @@ export function installRemote({ store, controller }: Page): () => void {
     document.removeEventListener('fullscreenchange', unblank);
     unblank();
   };
+}
+
+/** A lesson takes these keys wherever it shows its two buttons. */
+function hasOwnKeys({ screen, lesson }: UiState): boolean {
+  const hasButtons = lesson !== null && (lesson.isOpen || lesson.keepsInstrument);
+  return hidesRun(screen) || (hasButtons && brokenRuleOf(screen) === null);
+}
+
+/** Goes to the neighbouring point of the same line. Playing would close the curve. */
+function turnCurve({ runner, plan, chosen }: TradeOff, by: 1 | -1): void {
+  if (plan === null || chosen === null) return;
+  const next = plan.values[plan.values.indexOf(chosen.value) + by];
+  const point = plan.points.find(({ line, value }) => line === chosen.line && value === next);
+  if (point !== undefined) void runner?.stage(point);
 }
