@@ -1,7 +1,7 @@
-import { execFileSync, spawnSync } from 'node:child_process';
+import { execFileSync } from 'node:child_process';
 import process from 'node:process';
 import { openDemo } from '../src/playwright/index.ts';
-import { expect, inspector, freshTest as test } from './helpers.ts';
+import { expect, inspector, freshTest as test, lacksFfmpeg } from './helpers.ts';
 import { TOOLS } from '../src/scenario/link/viewpoint.ts';
 
 /** The driver on a page that it is given. `scripts/pack.test.mjs` has it start its own browser and server, and record. */
@@ -143,10 +143,7 @@ test("the driver opens one's own document with any tool @full", async ({ page })
 test('two simulated seconds at rate 1 are two seconds of video, however slow the machine is @full', async ({
   page,
 }, info) => {
-  test.skip(
-    spawnSync('ffmpeg', ['-version']).status !== 0 && process.env['NEEDS_PROGRAMS'] !== '1',
-    'no ffmpeg',
-  );
+  test.skip(lacksFfmpeg(), 'no ffmpeg');
   const size = { width: 720, height: 480 };
   const demo = await openDemo('first-light', { ...QUICKLY, page, at: '0.5s', rate: 1, pace: 1, size });
   const session = await page.context().newCDPSession(page);

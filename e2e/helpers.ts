@@ -1,3 +1,5 @@
+import { spawnSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
 import { expect } from '@playwright/test';
 import type { Locator, Page } from '@playwright/test';
 // For the type of `window.raftide`.
@@ -213,4 +215,16 @@ export function scrollOf(page: Page): Promise<number> {
   return page
     .locator('.story, .story-body, .streams, .streams-clusters')
     .evaluateAll((all) => Math.max(...all.map((each) => each.scrollHeight - each.clientHeight)));
+}
+
+/** The file that a button saves. */
+export async function save(page: Page, button: string): Promise<Buffer> {
+  const saving = page.waitForEvent('download', { timeout: 90_000 });
+  await page.getByRole('button', { name: button }).click();
+  return readFileSync(await (await saving).path());
+}
+
+/** Whether a test of a video may be skipped. */
+export function lacksFfmpeg(): boolean {
+  return process.env['NEEDS_PROGRAMS'] !== '1' && spawnSync('ffmpeg', ['-version']).status !== 0;
 }

@@ -1,18 +1,8 @@
-import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
-import { expect, open, pause, seek, freshTest as test } from './helpers.ts';
+import { expect, open, pause, seek, freshTest as test, save } from './helpers.ts';
 import { badLabels } from './labels.ts';
 
 const SENTENCE = '[data-caption], .story-steps button';
-
-async function save(page: Page, button: string): Promise<Buffer> {
-  const saving = page.waitForEvent('download', { timeout: 90_000 });
-  await page.getByRole('button', { name: button }).click();
-  const download = await saving;
-  const path = test.info().outputPath(download.suggestedFilename());
-  await download.saveAs(path);
-  return readFileSync(path);
-}
 
 /** A PNG and each picture of a film are drawn from a copy of the pane. The result gives the texts of `selector` in each copy so far. */
 async function watchCopies(page: Page): Promise<(selector: string) => Promise<string[][]>> {

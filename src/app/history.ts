@@ -1,8 +1,10 @@
 import type { Result } from '../base/result.ts';
 import type { Address } from '../scenario/link/address.ts';
 import type { Viewpoint } from '../scenario/link/viewpoint.ts';
-import type { Screen } from '../ui/state/screen.ts';
+import { brokenRuleOf, partOfChapter, type Screen } from '../ui/state/screen.ts';
 import type { UiState, UiStore } from '../ui/state/store.ts';
+import { chapterAddress, stepAddress } from '../ui/state/viewpoint.ts';
+import { samePlain } from '../base/same.ts';
 
 /** A seek by dragging moves the playhead many times a second, and browsers limit how often the address may change. */
 const SETTLE_MS = 250;
@@ -45,7 +47,7 @@ export class AddressBar {
       } else if (before.tradeOff === null && state.tradeOff !== null)
         history.pushState(null, '', location.href);
       else if (isEdited(state, before) || hasOtherRequest(state.screen, before.screen)) void this.remember();
-      else if (this.isTouched && hasMoved(state, before)) this.rememberSoon();
+      else if ((this.isTouched || keepsMoment(state)) && hasMoved(state, before)) this.rememberSoon();
     });
   }
 
@@ -79,8 +81,9 @@ export class AddressBar {
   }
 
   /** Null where the address stays as it is. */
-  private async addressOf({ screen, opening }: UiState): Promise<string | null> {
-    const address = await addressOfScreen(screen);
+  private async addressOf(state: UiState): Promise<string | null> {
+    const { screen, opening } = state;
+    const address = stepAddress(state) ?? chapterAddress(state) ?? (await addressOfScreen(screen));
     if (address === null && (screen.kind === 'layouts' || screen.kind === 'course' || opening !== null))
       return null;
     const link = await (address === null ? this.linkOf(OPENS[screen.kind] ?? {}) : fragmentFor(address));
@@ -96,8 +99,6 @@ export async function fragmentFor(address: Address): Promise<Result<string>> {
 /** The address of a screen that does not depend on the open run. */
 async function addressOfScreen(screen: Screen): Promise<Address | null> {
   const { kind } = screen;
-  if (kind === 'chapter') return { kind, number: screen.number };
-  if (kind === 'path') return { kind, design: screen.design, step: screen.step };
   if (kind === 'hunt' && !('scenario' in screen.request))
     return { kind, rule: 'rule' in screen.request ? screen.request.rule : null };
   if (kind !== 'layouts' || screen.request === 'address') return null;
@@ -116,8 +117,19 @@ function isEdited(state: UiState, before: UiState): boolean {
     state.commands !== before.commands ||
     state.tool !== before.tool ||
     state.tradeOff?.runner !== before.tradeOff?.runner ||
-    state.compared !== before.compared
+    state.compared !== before.compared ||
+    !samePlain(choicesIn(state), choicesIn(before))
   );
+}
+
+function choicesIn({ screen, lesson, stageView, changefeed, pinnedLog }: UiState): readonly unknown[] {
+  const stop = lesson?.isOpen === false ? null : (lesson?.index ?? 0);
+  return [brokenRuleOf(screen), partOfChapter(screen), stop, stageView, changefeed, pinnedLog];
+}
+
+/** Unlike an untouched story, these do not start again on a reload. */
+function keepsMoment({ tradeOff, lesson }: UiState): boolean {
+  return tradeOff !== null || lesson?.isOpen === false;
 }
 
 /** While the run plays, the address keeps the moment of the last click. */

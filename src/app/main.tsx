@@ -3,9 +3,7 @@ import { createRoot } from 'react-dom/client';
 import { must } from '../base/assert.ts';
 import { ok } from '../base/result.ts';
 import type { Result } from '../base/result.ts';
-import { samePlain } from '../base/same.ts';
 import { RELEASE } from '../model/release.ts';
-import type { Address } from '../scenario/link/address.ts';
 import { NO_VIEWPOINT } from '../scenario/link/viewpoint.ts';
 import { AppShell } from '../ui/shell/app-shell.tsx';
 import { copyText } from '../ui/base/clipboard.ts';
@@ -14,7 +12,7 @@ import { Controller } from '../ui/state/controller.ts';
 import { storedDockHeight } from '../ui/state/dock-height.ts';
 import { applyLanguage, applyTheme, makeLink } from '../ui/state/page.ts';
 import type { Page } from '../ui/state/page.ts';
-import { untouchedStep } from '../ui/state/path.ts';
+import { sharedChapter, stepAddress } from '../ui/state/viewpoint.ts';
 import { createUiStore, INITIAL } from '../ui/state/store.ts';
 import type { UiState } from '../ui/state/store.ts';
 import { stageViewOf, type EmbedView, toolOfView, withTool } from '../ui/state/tools.ts';
@@ -74,14 +72,12 @@ const page: Page = {
   openStory: (id) => void opener.openStory(id),
   openStep: (place, stop) => void opener.openStep(place, stop),
   async link() {
-    const step = untouchedStep(store.getState());
-    return step === null
-      ? makeLink(engine, store, base)
-      : withBase(await fragmentFor({ kind: 'path', ...step }));
+    const step = stepAddress(store.getState());
+    return step === null ? makeLink(engine, store, base) : page.linkTo(step);
   },
   linkTo: async (wanted) => withBase(await fragmentFor(wanted)),
   async copyLink(wanted) {
-    const given = wanted ?? chapterAddress() ?? page.link();
+    const given = wanted ?? sharedChapter(store.getState()) ?? page.link();
     const making = 'kind' in given ? page.linkTo(given) : given;
     const copied = copyText(
       making.then((made) => (made.ok ? made.value : Promise.reject(new Error(made.error)))),
@@ -124,11 +120,11 @@ const page: Page = {
   crashed: (error) => void crashed(error),
 };
 
-/** A chapter in which nothing was done is shared as the chapter, not as its run. */
-function chapterAddress(): Address | null {
-  const { screen, commands, scenario, tool } = store.getState();
-  if (screen.kind !== 'chapter' || tool !== null) return null;
-  return samePlain(commands, scenario?.commands) ? { kind: 'chapter', number: screen.number } : null;
+/** A step borrows its run from a story, whose title would say nothing of the design. */
+function titleOf({ screen, scenario, title }: UiState): string {
+  if (screen.kind !== 'path') return tellStory(scenario?.id, title);
+  const { design, step } = screen;
+  return `${say.stories.designs[design].name} · ${Object.values(say.paths.steps[design])[step - 1]}`;
 }
 
 function isLocal(link: string): boolean {
@@ -195,8 +191,8 @@ function reset(): void {
 
 watchSystemTheme(() => applyTheme(store, store.getState().themeChoice, false));
 watchReducedMotion((reducedMotion) => store.setState({ reducedMotion }));
-store.subscribe(({ scenario, title }, before) => {
-  if (scenario !== before.scenario) document.title = say.app.pageTitle(tellStory(scenario?.id, title));
+store.subscribe((state, before) => {
+  if (state.scenario !== before.scenario) document.title = say.app.pageTitle(titleOf(state));
 });
 if (embedded === null) address.follow();
 window.addEventListener(

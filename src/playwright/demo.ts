@@ -77,7 +77,10 @@ export class Demo {
     }
     valueOf('open', loaded);
     const route = typeof run === 'string' ? routeOf(run) : null;
-    if (route?.kind === 'design' && paramOf(route.params, 't') === undefined)
+    if (
+      route?.kind === 'design' &&
+      ['t', 'look', 'break'].every((name) => paramOf(route.params, name) === undefined)
+    )
       await this.raftide.show({ look: 'lesson' });
     await this.controls.settle();
   }

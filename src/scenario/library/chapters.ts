@@ -152,6 +152,9 @@ export const CHAPTERS: readonly Chapter[] = [
   },
 ];
 
+export const CHAPTER_PARTS = ['watch', 'predict', 'do', 'break'] as const;
+export type ChapterPart = (typeof CHAPTER_PARTS)[number];
+
 /** How far the reader has come. Predict is `guessing`, and then `guessed`. */
 export type ChapterPhase = 'watching' | 'guessing' | 'guessed' | 'doing';
 

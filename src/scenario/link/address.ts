@@ -6,7 +6,7 @@ import { LIMITS } from '../document/limits.ts';
 import { parseScenario } from '../document/parse.ts';
 import { toSparse } from '../document/sparse.ts';
 import type { LayoutsRequest } from '../layouts/presets.ts';
-import { CHAPTERS } from '../library/chapters.ts';
+import { CHAPTER_PARTS, CHAPTERS, type ChapterPart } from '../library/chapters.ts';
 import { DESIGN_IDS } from '../library/designs.ts';
 import { libraryDoc } from '../library/index.ts';
 import { stepRun } from '../library/path-runs.ts';
@@ -20,15 +20,15 @@ import type { Route } from './route.ts';
 import type { RunPrint } from './run-print.ts';
 import { NO_ORIGIN, NO_VIEWPOINT } from './viewpoint.ts';
 import type { Viewpoint } from './viewpoint.ts';
-import type { SimTime } from '../../model/time.ts';
 
 /** The one reader and the one writer of addresses, for the page and the command line (docs/reference/links.md). */
 
 export type Address =
   | RunAddress
   | { readonly kind: 'home' | 'course' | 'new' }
-  | { readonly kind: 'chapter'; readonly number: number }
-  | ({ readonly kind: 'path'; readonly at?: SimTime } & PathPlace)
+  /** `stop` is one of Watch, from 1. */
+  | { readonly kind: 'chapter'; readonly number: number; readonly part?: ChapterPart; readonly stop?: number }
+  | ({ readonly kind: 'path'; readonly viewpoint: Viewpoint } & PathPlace)
   | { readonly kind: 'layouts'; readonly request: LayoutsRequest }
   /** Without a rule, it hunts in random scenarios. */
   | { readonly kind: 'hunt'; readonly rule: string | null };
@@ -64,14 +64,18 @@ export async function writeAddress(
     if (!parsed.ok) return fail(`a link to this run would not open: ${parsed.error}`);
     return encodeLink(scenario, viewpoint, print, { ...options, release: true });
   }
-  const params =
-    address.kind === 'layouts'
-      ? await layoutsParams(address.request)
-      : ok(viewpointParams({ ...NO_VIEWPOINT, at: (address.kind === 'path' ? address.at : null) ?? null }));
+  const params = address.kind === 'layouts' ? await layoutsParams(address.request) : ok(paramsOf(address));
   if (!params.ok) return params;
   const link = `#/${pathOf(address)}${query([...params.value, `r=${RELEASE}`])}`;
   if (link.length <= LIMITS.linkChars) return ok(link);
   return fail(`these layouts do not fit into a link (${LIMITS.linkChars} characters); compare fewer`);
+}
+
+function paramsOf(address: Address): string[] {
+  if (address.kind === 'path') return viewpointParams(address.viewpoint);
+  if (address.kind !== 'chapter') return [];
+  const { part, stop } = address;
+  return [...(part === undefined ? [] : [`part=${part}`]), ...(stop === undefined ? [] : [`stop=${stop}`])];
 }
 
 function pathOf(address: Exclude<Address, RunAddress>): string {
@@ -110,13 +114,7 @@ async function readLink(route: Route): Promise<Result<Link>> {
 }
 
 async function readScreen({ kind, path, params }: Route): Promise<Result<Address>> {
-  if (kind === 'course')
-    return path === ''
-      ? ok({ kind })
-      : withStory(
-          { kind: 'chapter', number: Number(path) },
-          `a chapter from 1 to ${CHAPTERS.length} after #/course/`,
-        );
+  if (kind === 'course') return path === '' ? ok({ kind }) : readChapter(path, params);
   if (kind === 'hunt')
     return path === ''
       ? ok({ kind, rule: null })
@@ -128,16 +126,32 @@ async function readScreen({ kind, path, params }: Route): Promise<Result<Address
   return request.ok ? ok({ kind, request: request.value }) : request;
 }
 
+function readChapter(path: string, params: Route['params']): Result<Address> {
+  const part = CHAPTER_PARTS.find((each) => each === paramOf(params, 'part'));
+  const stop = Number(paramOf(params, 'stop'));
+  return withStory(
+    {
+      kind: 'chapter',
+      number: Number(path),
+      ...(part && { part }),
+      ...(Number.isInteger(stop) && stop > 0 && { stop }),
+    },
+    `a chapter from 1 to ${CHAPTERS.length} after #/course/`,
+  );
+}
+
+/** A step's run is fixed, so its link only says how that is shown. */
+const STEP_PARAMS = new Set(['t', 'sel', 'look', 'tool', 'stop', 'stage', 'changefeed', 'log', 'break']);
+
 function readStep(path: string, params: Route['params']): Result<Address> {
   const [id, ...rest] = path.split('/');
   const design = DESIGN_IDS.find((each) => each === id);
   if (design === undefined) return fail(`link: expected one of ${DESIGN_IDS.join(', ')} after #/design/`);
   const step = rest.length === 0 ? 1 : Number(rest.join('/'));
-  const moment = readParams(params.filter(([name]) => name === 't'));
-  if (!moment.ok) return moment;
-  const { at } = moment.value.viewpoint;
+  const shown = readParams(params.filter(([name]) => STEP_PARAMS.has(name)));
+  if (!shown.ok) return shown;
   return withStory(
-    { kind: 'path', design, step, ...(at !== null && { at }) },
+    { kind: 'path', design, step, viewpoint: shown.value.viewpoint },
     `a step from 1 to ${PATH_STEPS} after #/design/${design}/`,
   );
 }

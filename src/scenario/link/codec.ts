@@ -24,6 +24,8 @@ import { parseScenario } from '../document/parse.ts';
 import { dropSecrets } from '../document/secrets.ts';
 import { sameScenario, toSparse } from '../document/sparse.ts';
 import { DOCUMENT_VERSION } from '../document/upgrades.ts';
+import { STAGE_VIEWS } from '../library/staging.ts';
+import { BREAKABLE_RULES } from '../rules/index.ts';
 
 /**
  * The links of runs. A run and the viewpoint on it are kept apart:
@@ -287,7 +289,7 @@ export function readParams(params: readonly Param[]): Result<Params> {
     } else if (name === 'fp') {
       fp = value;
     } else if (name !== 'r' || !isReleaseName(value)) {
-      const shown = readShown(name, value);
+      const shown = readShown(name, value) ?? readChoice(name, value);
       if (shown === null) ignored.push(name);
       else rest = { ...rest, ...shown };
     }
@@ -306,6 +308,24 @@ function readShown(name: string, value: string): Partial<Viewpoint> | null {
   return null;
 }
 
+/** Likewise for what its sender had chosen on the page. */
+function readChoice(name: string, value: string): Partial<Viewpoint> | null {
+  const stageView = STAGE_VIEWS.find((each) => each === value);
+  const isCount = /^[1-9]\d{0,8}$/.test(value);
+  if (name === 'stop' && isCount) return { stop: Number(value) };
+  if (name === 'stage' && stageView !== undefined) return { stageView };
+  if (name === 'changefeed' && SELECTION.test(`changefeed:${value}`)) return { changefeed: value };
+  if (name === 'log' && isCount) return { pinnedLog: Number(value) };
+  if (name === 'break' && BREAKABLE_RULES.some(({ id }) => id === value)) return { brokenRule: value };
+  return null;
+}
+
+function choiceParams({ stop, stageView, changefeed, pinnedLog, brokenRule }: Viewpoint): string[] {
+  return Object.entries({ stop, stage: stageView, changefeed, log: pinnedLog, break: brokenRule }).flatMap(
+    ([name, value]) => (value === undefined ? [] : `${name}=${escapeParam(String(value))}`),
+  );
+}
+
 export function viewpointParams(viewpoint: Viewpoint): string[] {
   return [
     ...(viewpoint.at === null ? [] : [`t=${formatSeconds(viewpoint.at)}`]),
@@ -313,6 +333,7 @@ export function viewpointParams(viewpoint: Viewpoint): string[] {
     ...(viewpoint.versus === undefined ? [] : [`vs=${escapeParam(withoutSecretsInText(viewpoint.versus))}`]),
     ...(viewpoint.look === undefined ? [] : [`look=${viewpoint.look}`]),
     ...(viewpoint.tool === undefined ? [] : [`tool=${viewpoint.tool}`]),
+    ...choiceParams(viewpoint),
     ...varyParams(viewpoint),
     ...clicksParam(viewpoint),
     ...(viewpoint.opens === undefined ? [] : [viewpoint.opens]),

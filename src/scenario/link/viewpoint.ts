@@ -1,6 +1,7 @@
 import type { EntityRef } from '../../model/inspection.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { RunPrint } from './run-print.ts';
+import type { StageView } from '../library/staging.ts';
 
 /** What `look=` says: the dock is closed (`story`) or open (`instruments`), or the run waits at each caption (`lesson`). */
 export const LOOKS = ['story', 'instruments', 'lesson'] as const;
@@ -45,6 +46,14 @@ export interface Viewpoint {
   /** Absent: the dock is closed, unless `tool` or `versus` opens it. */
   readonly look?: Look;
   readonly tool?: ToolId;
+  /** The stop of its lesson, from 1. */
+  readonly stop?: number;
+  /** Where the stage's switch stands, the chosen changefeed, and the Region whose log is open. */
+  readonly stageView?: StageView;
+  readonly changefeed?: string;
+  readonly pinnedLog?: number;
+  /** The run is shown with this rule and without it, side by side. */
+  readonly brokenRule?: string;
   /** The run opens in the builder, or in a hunt. */
   readonly opens?: 'edit' | 'hunt';
   /** The indexes of the commands that the sender added. Absent: they are inferred from the story's script. */

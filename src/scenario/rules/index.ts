@@ -199,3 +199,8 @@ export function withRule(rules: RuleSet, id: string, wanted: boolean): RuleSet {
 export function stagesRace(story: string): boolean {
   return story !== '' && RULES.some((entry) => entry.story === story);
 }
+
+/** Rules that a story can show broken. */
+export const BREAKABLE_RULES: readonly RuleSpec[] = RULES.filter(
+  ({ story, guards }) => story !== '' && guards.length > 0,
+);

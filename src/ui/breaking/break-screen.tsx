@@ -41,6 +41,7 @@ export function BreakScreen({ rule: id, story: other, header, onward }: BreakPro
   const both = 'both' in state ? state.both : null;
   const { share, again } = usePlayed(both);
   const open = useUi((all) => all.scenario);
+  const ownCaption = useUi((all) => all.ownCaption);
   const venue = useVenue();
   if (rule === null) return null;
   const story = isAbout(open, rule) ? open : libraryDoc(rule.story);
@@ -61,7 +62,7 @@ export function BreakScreen({ rule: id, story: other, header, onward }: BreakPro
         data-view="breaking"
         aria-label={say.breaking.screen}
       >
-        <Sentence words={captionOf(state, story, share)} />
+        <Sentence words={ownCaption ?? captionOf(state, story, share)} />
         {'share' in state && (
           <progress value={state.share} aria-label={say.breaking.working} className="breaking-progress" />
         )}

@@ -41,8 +41,14 @@ export function useBoth(rule: RuleSpec | null): BothState {
       );
       if (!signal.aborted) setState(done.ok ? { both: done.value } : { error: tell(done.error) });
     };
-    void compute();
+    compute().catch(page.crashed);
     return () => work.abort();
   }, [page, rule]);
+  const isDone = !('share' in state);
+  useEffect(() => {
+    if (rule === null || !isDone) return undefined;
+    page.store.setState({ pairedRule: rule.id });
+    return () => page.store.setState({ pairedRule: null });
+  }, [page, rule, isDone]);
   return state;
 }

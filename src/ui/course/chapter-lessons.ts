@@ -15,6 +15,7 @@ export function openChapterLesson(
   number: number,
   phase: Phase,
   how: 'play' | 'jump',
+  stop = 0,
 ): void {
   const holdAt = phase === 'guessed' ? null : (CHAPTERS[number - 1]?.askedAt ?? null);
   controller.store.setState(({ screen }) => ({
@@ -23,7 +24,7 @@ export function openChapterLesson(
     lesson: lessonFor(number, phase),
     holdAt,
   }));
-  void goToStop(controller, 0, how);
+  void goToStop(controller, stop, how);
 }
 
 /** Watch stops at the introduction, and at the story's captions before the question. The question and its answer are one stop each. */

@@ -2,9 +2,9 @@ import { useEffect, useLayoutEffect, useState } from 'react';
 import { must } from '../../base/assert.ts';
 import { samePlain } from '../../base/same.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
-import { brokenRuleOf, withBrokenRule, withPhase } from '../state/screen.ts';
-import { CHAPTERS } from '../../scenario/library/chapters.ts';
-import type { Chapter as ChapterSpec } from '../../scenario/library/chapters.ts';
+import { brokenRuleOf, partOfChapter, withBrokenRule, withPhase } from '../state/screen.ts';
+import { CHAPTER_PARTS, CHAPTERS } from '../../scenario/library/chapters.ts';
+import type { Chapter as ChapterSpec, ChapterPart } from '../../scenario/library/chapters.ts';
 import { Parts, PartsHeader, useRoomInHeader } from './parts-header.tsx';
 import { finishChapter } from './progress.ts';
 import { actAlone } from '../state/act-alone.ts';
@@ -19,24 +19,27 @@ import { LessonView } from '../lesson/lesson-view.tsx';
 import { openChapterLesson } from './chapter-lessons.ts';
 import './course.css';
 
-const PARTS = ['watch', 'predict', 'do', 'break'] as const;
-type Part = (typeof PARTS)[number];
-const PART_OF = { watching: 'watch', guessing: 'predict', guessed: 'predict', doing: 'do' } as const;
-
 /** A chapter of the course. Watch and Predict are lessons, and Do is the story view under a panel with its task. */
 export function Chapter({ number }: { number: number }) {
   const { controller, store } = usePage();
   const chapter = must(CHAPTERS[number - 1], 'a chapter');
-  const { phase, breaking } = useUi(({ screen }) => ({
-    phase: screen.kind === 'chapter' ? screen.phase : 'watching',
+  const { part, breaking } = useUi(({ screen }) => ({
+    part: partOfChapter(screen),
     breaking: brokenRuleOf(screen),
   }));
   const [entered, setEntered] = useState(0);
-  const part = breaking !== null ? 'break' : PART_OF[phase];
   const scene = chapter.id === 'write' && <WriteScene isYours={part === 'do'} />;
   const words = say.course;
   useLayoutEffect(() => {
-    openChapterLesson(controller, number, 'watching', 'jump');
+    const { screen } = store.getState();
+    if (screen.kind === 'chapter' && screen.phase !== 'doing')
+      openChapterLesson(
+        controller,
+        number,
+        screen.phase === 'watching' ? 'watching' : 'guessing',
+        'jump',
+        screen.linkedStop,
+      );
     return () => store.setState({ holdAt: null });
   }, [controller, store, number]);
   useEffect(() => {
@@ -44,7 +47,7 @@ export function Chapter({ number }: { number: number }) {
   }, [part, chapter]);
 
   /** Every part begins from the story as it was written, whatever the reader has done to it. */
-  const enter = async (next: Part, how: 'play' | 'jump' = 'jump') => {
+  const enter = async (next: ChapterPart, how: 'play' | 'jump' = 'jump') => {
     setEntered(entered + 1);
     if (next === 'watch' || next === 'predict') {
       openChapterLesson(controller, number, next === 'watch' ? 'watching' : 'guessing', how);
@@ -139,17 +142,17 @@ function ChapterHeader({
   onEnter,
 }: {
   title: string;
-  part: Part;
-  onEnter: (part: Part) => void;
+  part: ChapterPart;
+  onEnter: (part: ChapterPart) => void;
 }) {
   const isWide = useRoomInHeader();
   const words = say.course;
   const parts = (
     <Parts
       label={words.parts}
-      names={PARTS.map((each) => words.names[each])}
-      current={PARTS.indexOf(part)}
-      onEnter={(index) => onEnter(PARTS[index] ?? 'watch')}
+      names={CHAPTER_PARTS.map((each) => words.names[each])}
+      current={CHAPTER_PARTS.indexOf(part)}
+      onEnter={(index) => onEnter(CHAPTER_PARTS[index] ?? 'watch')}
     />
   );
   return (

@@ -56,7 +56,7 @@ function Frame({ lesson, scene = false, sentence, options, ...neighbours }: Prop
       aria-label={say.lesson.screen}
       {...attributesOf(lesson)}
     >
-      {sentence ?? <LessonSentence words={ownCaption ?? wordsOf(lesson)} />}
+      {(ownCaption === null && sentence) || <LessonSentence words={ownCaption ?? wordsOf(lesson)} />}
       <Picture lesson={lesson} scene={scene} venue={venue} />
       <footer className="lesson-foot">
         <button type="button" className="btn" data-lesson-explore="" onClick={() => showEverything(store)}>

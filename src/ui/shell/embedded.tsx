@@ -14,9 +14,13 @@ import { Crash, Toasts } from './notices.tsx';
 import { StoryView } from '../story/story-view.tsx';
 import { RunBadge } from '../widgets/outcome-badge.tsx';
 import { framedLesson } from '../state/lesson.ts';
+import { brokenRuleOf } from '../state/screen.ts';
 import './embedded.css';
 
 const LessonView = lazy(async () => ({ default: (await import('../lesson/lesson-view.tsx')).LessonView }));
+const BreakScreen = lazy(async () => ({
+  default: (await import('../breaking/break-screen.tsx')).BreakScreen,
+}));
 const Path = lazy(async () => ({ default: (await import('../course/path.tsx')).Path }));
 
 /** The story, or one part of it or one tool, inside another page. */
@@ -24,9 +28,12 @@ export function Embedded({ view }: { view: EmbedView }) {
   const page = usePage();
   const tool = toolOfView(view);
   const screen = useUi((state) => state.screen);
+  const rule = view === 'story' ? brokenRuleOf(screen) : null;
   const hasLesson = useUi(({ lesson }) => lesson !== null);
-  const isFramed = useUi((state) => framedLesson(state) !== null);
-  const lesson = screen.kind === 'path' ? <Path screen={screen} /> : <LessonView />;
+  const isFramed = useUi((state) => framedLesson(state) !== null) || rule !== null;
+  const alone =
+    rule === null ? <LessonView /> : <BreakScreen key={rule} rule={rule} header={false} onward={false} />;
+  const own = screen.kind === 'path' ? <Path screen={screen} /> : alone;
   const isDocked = useUi((state) => hasDock(state) && state.tool !== null);
   return (
     <>
@@ -34,8 +41,8 @@ export function Embedded({ view }: { view: EmbedView }) {
         <EmbedHeader isFramed={isFramed} />
         <Notes hasRun />
         <Guard page={page}>
-          {hasLesson ? (
-            lesson
+          {hasLesson || rule !== null ? (
+            own
           ) : (
             <StoryView>
               {tool !== null && (
@@ -45,7 +52,7 @@ export function Embedded({ view }: { view: EmbedView }) {
               )}
             </StoryView>
           )}
-          {isDocked ? (
+          {isDocked && rule === null ? (
             <Dock />
           ) : (
             <div className="embedded-strip" hidden={isFramed}>

@@ -11,7 +11,7 @@ import { LIVES_FILTER } from '../../model/txn-lives.ts';
 import { openEndOf } from '../../scenario/document/continuation.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { DesignId } from '../../scenario/library/designs.ts';
-import type { LinkOrigin, Viewpoint } from '../../scenario/link/viewpoint.ts';
+import type { LinkOrigin } from '../../scenario/link/viewpoint.ts';
 import { NO_ORIGIN } from '../../scenario/link/viewpoint.ts';
 import type { Changed, EngineCalls, Loaded, Refused } from '../../worker/protocol.ts';
 import { messageOf, processOf, refTo, regionOf, txnOf } from '../base/refs.ts';
@@ -19,7 +19,7 @@ import { say, tell } from '../strings/index.ts';
 import { kindsToKeep } from '../subjects/for-story.ts';
 import { continuesIn } from './continuation.ts';
 import { withRun } from './opening.ts';
-import type { Opening } from './opening.ts';
+import type { Opening, RunViewpoint } from './opening.ts';
 import { fetchOriginal } from './original.ts';
 import { focusOf } from './frame-publisher.ts';
 import { isAtEnd, isMoving, PAUSED } from './playback.ts';
@@ -33,6 +33,7 @@ import { Turns } from './turns.ts';
 import type { Turn } from './turns.ts';
 import { stepped } from './versions.ts';
 import type { Commands, Step } from './versions.ts';
+import { awaitsPair } from './pair.ts';
 
 /** A link's first portion is long, so that the worker does not wait while the page mounts its panes. */
 const BUDGET_OPENING_MS = 600;
@@ -69,7 +70,7 @@ export class Controller {
   /** Opens another run at its beginning, or at `at`. */
   load(
     scenario: ScenarioDoc,
-    viewpoint: Pick<Viewpoint, 'at' | 'selection' | 'clicks'> & { play?: boolean },
+    viewpoint: RunViewpoint & { play?: boolean },
     origin: LinkOrigin = NO_ORIGIN,
   ): Promise<Result<Loaded>> {
     this.stop();
@@ -392,7 +393,7 @@ export class Controller {
     const patientUntil = host.now() + IDLE_WAIT_MS;
     for (;;) {
       while (this.turns.length > 0) await this.turns.settled();
-      const isBusy = this.run.isBusy || isVarying(this.store.getState());
+      const isBusy = this.run.isBusy || isVarying(this.store.getState()) || awaitsPair(this.store.getState());
       if (!isBusy || (isMoving(this.store.getState()) && host.now() > patientUntil)) return;
       await new Promise((resolve) => setTimeout(resolve, 10));
     }

@@ -2,7 +2,7 @@ import { US_PER_S, type SimTime } from '../../model/time.ts';
 import { clamp } from '../base/geometry.ts';
 import { stagingOn } from './composition.ts';
 import type { Controller } from './controller.ts';
-import { changeLesson, framedLesson, isUntouched, showEverything, stopsOf, type Lesson } from './lesson.ts';
+import { changeLesson, closedAt, framedLesson, isUntouched, stopsOf, type Lesson } from './lesson.ts';
 import { withoutBrokenRule } from './screen.ts';
 import type { UiState, UiStore } from './store.ts';
 
@@ -62,18 +62,9 @@ export async function goToMoment(controller: Controller, at: SimTime): Promise<v
   await search(controller, at, ({ times }) => isWanted() && times.reached < at);
   const { lesson } = store.getState();
   if (lesson === null || !isWanted()) return;
-  const stops = stopsOf(lesson);
-  const index = stops.findIndex((stop) => stop.at === at);
+  const index = stopsOf(lesson).findIndex((stop) => stop.at === at);
   if (index >= 0) await goToStop(controller, index);
-  else {
-    changeLesson(store, {
-      index: Math.max(
-        0,
-        stops.findLastIndex((stop) => stop.at < at),
-      ),
-    });
-    showEverything(store);
-  }
+  else store.setState({ lesson: closedAt(lesson, at) });
 }
 
 /** Shows a place on the slider, where stops are the whole numbers. The caller settles on a stop afterwards. */

@@ -90,6 +90,15 @@ export function changeLesson(store: Pick<RunStore, 'setState'>, change: Partial<
   store.setState(({ lesson }) => ({ lesson: lesson && { ...lesson, ...change } }));
 }
 
+/** The lesson under Show everything at `at`. The way back leads to the stop before that. */
+export function closedAt(lesson: Lesson, at: SimTime): Lesson {
+  const index = Math.max(
+    0,
+    stopsOf(lesson).findLastIndex((stop) => stop.isKnown && stop.at <= at),
+  );
+  return { ...lesson, isOpen: false, move: null, index };
+}
+
 /** A lesson that was playing to its next stop pauses where it is. */
 export function showEverything(store: Pick<RunStore, 'getState' | 'setState'>): void {
   const { lesson, playing } = store.getState();

@@ -5,12 +5,12 @@ import type { TradeOff, TradeOffParts } from './trade-off.ts';
 /** Resolves when its first point is on the stage. */
 export async function openTradeOff(
   parts: TradeOffParts,
-  { vary = '', point }: Pick<Viewpoint, 'vary' | 'point'> = {},
+  { vary = '', point, at = null }: Partial<Viewpoint> = {},
 ): Promise<void> {
   const { store, controller, engine } = parts;
   const asked: TradeOff = { runner: null, plan: null, answers: [], chosen: null, sentence: '' };
   store.setState({ ...PAUSED, tradeOff: asked });
   const [{ TradeOffRunner }] = await Promise.all([import('./trade-off-runner.ts'), controller.settled()]);
   const scenario = await engine.document();
-  if (store.getState().tradeOff === asked) await new TradeOffRunner(parts, scenario).begin(vary, point);
+  if (store.getState().tradeOff === asked) await new TradeOffRunner(parts, scenario).begin(vary, point, at);
 }

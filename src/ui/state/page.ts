@@ -15,8 +15,7 @@ import { resolveTheme, storeChoice } from '../theme/theme.ts';
 import type { Controller } from './controller.ts';
 import { fetchOriginal } from './original.ts';
 import type { UiStore } from './store.ts';
-import { isToolOpen } from './tools.ts';
-import { framedLesson } from './lesson.ts';
+import { viewpointOf } from './viewpoint.ts';
 
 /** What panes are given: the state, who moves it, and the actions that need both and the browser. */
 export interface Page {
@@ -54,20 +53,6 @@ export interface Page {
   crashed(error: unknown): void;
 }
 
-/** The viewpoint that a link carries. A selected message does not last, so only the link of a crash has it: it may be the cause. */
-export function viewpointOf(store: UiStore): Viewpoint {
-  const state = store.getState();
-  const { cursor, selection, tool, compared, crash } = state;
-  return {
-    at: cursor === 0 ? null : Math.round(cursor),
-    selection: crash === null && selection?.startsWith('message:') === true ? null : selection,
-    ...(isToolOpen(state, 'variant') && compared !== '' ? { versus: compared } : {}),
-    ...(tool === null
-      ? { look: framedLesson(state) === null ? 'story' : 'lesson' }
-      : { look: 'instruments', tool }),
-  };
-}
-
 export async function makeLink(
   engine: EngineCalls,
   store: UiStore,
@@ -75,7 +60,7 @@ export async function makeLink(
   more: Partial<Viewpoint> = {},
 ): Promise<Result<string>> {
   if (store.getState().scenario === null) return fail(say.errors.notReady);
-  const viewpoint = { ...viewpointOf(store), ...more };
+  const viewpoint = { ...viewpointOf(store.getState()), ...more };
   const { runAddress, writeAddress } = await import('../../scenario/link/address.ts');
   const runner = store.getState().tradeOff?.runner;
   const scenario = runner?.scenario ?? (await engine.document());

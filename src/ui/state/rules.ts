@@ -1,13 +1,10 @@
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { RULES } from '../../scenario/rules/index.ts';
+import { BREAKABLE_RULES } from '../../scenario/rules/index.ts';
 import type { RuleSpec } from '../../scenario/rules/index.ts';
-
-/** Rules that a story can show broken. */
-const SHOWN: readonly RuleSpec[] = RULES.filter(({ story, guards }) => story !== '' && guards.length > 0);
 
 /** The first rule that this story is about; null: it is about none. */
 export function ruleOf(story: string): RuleSpec | null {
-  return SHOWN.find((rule) => rule.story === story) ?? null;
+  return BREAKABLE_RULES.find((rule) => rule.story === story) ?? null;
 }
 
 /** The rule to break in the open run: one that has been switched off in it, as in the find of a hunt, or else its story's. */
@@ -23,12 +20,12 @@ export function ruleFor({
 }
 
 export function ruleById(id: string): RuleSpec | null {
-  return SHOWN.find((rule) => rule.id === id) ?? null;
+  return BREAKABLE_RULES.find((rule) => rule.id === id) ?? null;
 }
 
 /** The next one of the same story, else of the next story; behind the last comes the first. */
 export function ruleAfter(rule: RuleSpec): RuleSpec {
-  const stories = [...new Set(SHOWN.map(({ story }) => story))];
-  const order = stories.flatMap((story) => SHOWN.filter((each) => each.story === story));
+  const stories = [...new Set(BREAKABLE_RULES.map(({ story }) => story))];
+  const order = stories.flatMap((story) => BREAKABLE_RULES.filter((each) => each.story === story));
   return order[order.findIndex(({ id }) => id === rule.id) + 1] ?? order[0] ?? rule;
 }

@@ -1,7 +1,7 @@
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { LayoutsRequest } from '../../scenario/layouts/presets.ts';
 import type { PathPlace } from '../../scenario/library/paths.ts';
-import type { ChapterPhase } from '../../scenario/library/chapters.ts';
+import type { ChapterPart, ChapterPhase } from '../../scenario/library/chapters.ts';
 
 /** Where a hunt searches: with one rule off, in one scenario, or in drawn scenarios and races. */
 export type HuntRequest =
@@ -25,6 +25,8 @@ export type Screen =
       readonly kind: 'chapter';
       readonly number: number;
       readonly phase: ChapterPhase;
+      /** The stop of Watch that its link names, from 0. */
+      readonly linkedStop?: number;
       readonly brokenRule: string | null;
     }
   /** A step of How it works. */
@@ -68,4 +70,11 @@ export function withoutBrokenRule(screen: Screen): Screen {
 
 export function withPhase(screen: Screen, phase: ChapterPhase): Screen {
   return screen.kind === 'chapter' ? { ...screen, phase } : screen;
+}
+
+const PART_OF = { watching: 'watch', guessing: 'predict', guessed: 'predict', doing: 'do' } as const;
+
+export function partOfChapter(screen: Screen): ChapterPart {
+  if (screen.kind !== 'chapter') return 'watch';
+  return screen.brokenRule === null ? PART_OF[screen.phase] : 'break';
 }

@@ -63,6 +63,8 @@ export interface UiState extends RunState {
   readonly dockPx: number | null;
   readonly screen: Screen;
   readonly lesson: Lesson | null;
+  /** The rule whose two runs have been computed for the screen. */
+  readonly pairedRule: string | null;
   readonly tradeOff: TradeOff | null;
   /** The hunt that the open run came from. */
   readonly huntLeft: HuntRequest | null;
@@ -117,6 +119,7 @@ export const INITIAL: UiState = {
   lastTool: 'log',
   dockPx: null,
   screen: RUN,
+  pairedRule: null,
   tradeOff: null,
   huntLeft: null,
   holdAt: null,

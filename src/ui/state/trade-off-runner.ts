@@ -17,6 +17,7 @@ import { Pool, workersFor, type JobWorker } from './pool.ts';
 import type { UiState } from './store.ts';
 import { leaveTradeOff, offersTradeOff, type TradeOff, type TradeOffParts } from './trade-off.ts';
 import { NO_VERSIONS } from './versions.ts';
+import type { SimTime } from '../../model/time.ts';
 
 /** Computes the points of a trade-off and puts one on the stage, from the click on Trade-off until the visitor leaves. */
 export class TradeOffRunner {
@@ -42,7 +43,7 @@ export class TradeOffRunner {
   }
 
   /** A link's bad flags leave its run open, with a warning. */
-  async begin(flags: string, point: string | undefined): Promise<void> {
+  async begin(flags: string, point: string | undefined, at: SimTime | null): Promise<void> {
     const { store } = this.parts;
     store.setState({
       tradeOff: { runner: this, plan: null, answers: [], chosen: null, sentence: say.tradeOff.choose },
@@ -62,7 +63,7 @@ export class TradeOffRunner {
     if (!plan.ok) return store.setState({ tradeOff: null, banner: say.tradeOff.badLink(plan.error) });
     const named = plan.value.points.find((each) => nameOfPoint(each) === point);
     if (point !== undefined && named === undefined) store.setState({ banner: say.errors.ignored('point') });
-    await this.run(plan.value, named);
+    await this.run(plan.value, named, at);
   }
 
   /** The story's recorded dial applies only without clicks, since its runs do not contain them. */
@@ -85,7 +86,7 @@ export class TradeOffRunner {
   }
 
   /** Computes the runs that are not known yet, those of the chosen value first. */
-  run(plan: VaryPlan, chosen = this.firstPointOf(plan)): Promise<void> {
+  run(plan: VaryPlan, chosen = this.firstPointOf(plan), at: SimTime | null = null): Promise<void> {
     let answers = plan.runs.map((run) => this.answerTo(run));
     const first = plan.points.flatMap(({ value, run }) => (value === chosen.value ? run : []));
     const jobs = [...new Set([...first, ...plan.runs])].filter(
@@ -102,7 +103,7 @@ export class TradeOffRunner {
         return true;
       })
       .finally(() => pool.close());
-    return this.stage(chosen);
+    return this.stage(chosen, at);
   }
 
   /** The sentence and the table follow the slider at once. */
@@ -110,15 +111,16 @@ export class TradeOffRunner {
     this.update({ chosen });
   }
 
-  /** Opens a point's run at the same moment. */
-  async stage(point: PlannedPoint): Promise<void> {
+  /** Opens a point's run at the same moment. A link's moment may lie beyond the end of the run that is varied. */
+  async stage(point: PlannedPoint, linkedAt: SimTime | null = null): Promise<void> {
     const { controller } = this.parts;
     const { run: scenario, clicks } = point;
     const dial = this.state?.plan?.dial;
     const usualAt = dial ? DIALS[dial].showsAt : Math.floor(scenario.untilUs / 2);
     this.choose(point);
     this.staged.add(scenario);
-    const loaded = await controller.reopen(async ({ selection, rate, commands, versions }, now) => {
+    const loaded = await controller.reopen(async ({ selection, rate, commands, versions }, moment) => {
+      const now = linkedAt ?? moment;
       // At either end of a run there is nothing to see.
       const at = now > 0 && now < scenario.untilUs ? now : usualAt;
       return ok({

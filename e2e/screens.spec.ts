@@ -1,0 +1,122 @@
+import { statSync } from 'node:fs';
+import type { Page } from '@playwright/test';
+import { openDemo } from '../src/playwright/index.ts';
+import type { Screen } from '../src/ui/state/screen.ts';
+import {
+  act,
+  copiedBy,
+  copyLink,
+  endVisit,
+  expect,
+  freshTest as test,
+  lacksFfmpeg,
+  linkOf,
+  open,
+  openMenu,
+  painted,
+  save,
+  seek,
+} from './helpers.ts';
+import { expectStop, goButton } from './lessons.ts';
+
+/** A state of the page: the link from which its sender starts, what they do there, and a selector of what they then see. */
+type Sent = readonly [name: string, link: string, reach: (page: Page) => Promise<unknown>, shows: string];
+
+const click = (name: string) => (page: Page) => page.getByRole('button', { name }).first().click();
+const toStop = (stop: number) => (page: Page) =>
+  goButton(page)
+    .click()
+    .then(() => expectStop(page, stop));
+const explore = click('Show everything');
+const [SORTER, PAIR] = ['[data-picture=sorter]', '[data-side=broken]'];
+
+/** A new kind of screen needs its rows here, or the reason why it has none. */
+const SCREENS: Record<Screen['kind'], readonly Sent[] | string> = {
+  run: [
+    ['another view @full', '#/dr-undo?t=3s', click('Sorter'), SORTER],
+    [
+      'a curve beyond its story’s end @full',
+      '#/dr-undo?vary',
+      (page) => seek(page, '15.5s'),
+      '.trade-off-mark',
+    ],
+    ['a run as a lesson @full', '#/ack-before-disk?look=lesson', toStop(2), '[data-stop="2"]'],
+  ],
+  break: [['a broken rule @full', '#/ack-before-disk?t=1s', (page) => page.keyboard.press('b'), PAIR]],
+  path: [
+    ['the second of two stops at one moment', '#/design/ticdc/2', toStop(2), `[data-stop="2"] ${SORTER}`],
+    ['a stop with two runs @full', '#/design/rawkv-cdc/3?stop=4', toStop(5), PAIR],
+    ['everything at a stop @full', '#/design/ticdc/2', explore, '[data-verb]'],
+    ['a step between its stops @full', '#/design/ticdc/2', (page) => seek(page, '4.5s'), SORTER],
+    [
+      'a click in a step @full',
+      '#/design/ticdc/2',
+      (page) => act(page, 'splitRegion region=2').then(() => seek(page, '2.3s')),
+      SORTER,
+    ],
+  ],
+  chapter: [
+    [
+      'a chapter’s stop @full',
+      '#/course/2',
+      (page) => expectStop(page, 1).then(() => toStop(2)(page)),
+      '[data-stop="2"]',
+    ],
+    ['a chapter’s question @full', '#/course/2', click('Predict'), '[data-stops="1"][data-stop]'],
+    ['a chapter’s broken rule @full', '#/course/2', click('Break'), PAIR],
+  ],
+  course: 'a list',
+  builder: 'a form, whose run is shared once it is opened',
+  layouts: 'a table, whose cells open as runs',
+  hunt: 'a search, whose find opens as a run',
+};
+
+async function seen(page: Page, shows: string) {
+  await expect(page.locator(shows).first()).toBeVisible();
+  await painted(page);
+  return page.evaluate(async () => ({
+    ...(await window.raftide.moment()),
+    sentence: await window.raftide.sentence(),
+  }));
+}
+
+test.use({ reducedMotion: 'reduce', viewport: { width: 1280, height: 720 } });
+
+for (const [name, link, reach, shows] of Object.values(SCREENS)
+  .filter((rows) => typeof rows !== 'string')
+  .flat())
+  test(`a reload, a link, a picture and a video show ${name}`, async ({ page }, testInfo) => {
+    await open(page, link);
+    await reach(page);
+    const sent = await seen(page, shows);
+    // Copy link writes the address too, so the address must be there before.
+    await expect(page).toHaveURL(link.startsWith('#/course') ? /\?(stop|part)=/ : await linkOf(page));
+    const address = page.url();
+    const copied = await copiedBy(page, copyLink(page));
+    expect(copied).toBe(address);
+    await page.reload();
+    expect(await seen(page, shows)).toEqual(sent);
+
+    const share = page.getByRole('button', { name: /^Share/ });
+    if (!(await share.isVisible())) await openMenu(page);
+    await share.click();
+    const svg = (await save(page, 'Save Story as SVG')).toString();
+    expect(svg).toContain('>Simulated · ');
+    expect(svg.replaceAll(/<[^>]*>|&\w+;|\W/g, '')).toContain(sent.sentence.replaceAll(/\W/g, ''));
+
+    const demo = await openDemo(copied, { page, url: './', pace: 0.3 });
+    // A script opens only the run of a chapter, so it goes there as a visitor does.
+    if (link.startsWith('#/course'))
+      await endVisit(page)
+        .then(() => open(page, copied))
+        .then(() => seen(page, shows));
+    expect(await page.locator(shows).count()).toBeGreaterThan(0);
+    expect(await demo.sentence()).toBe(sent.sentence);
+    test.skip(lacksFfmpeg(), 'no ffmpeg');
+    const video = testInfo.outputPath('screen.mp4');
+    await demo.record(video, { fps: 3 });
+    await demo.caption('My own words');
+    expect(await demo.sentence()).toBe('My own words');
+    await demo.stopRecording();
+    expect(statSync(video).size).toBeGreaterThan(10_000);
+  });

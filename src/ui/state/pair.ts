@@ -1,0 +1,13 @@
+import { framedLesson, stopsOf } from './lesson.ts';
+import { brokenRuleOf, hidesRun } from './screen.ts';
+import type { UiState } from './store.ts';
+
+/** The screen shows a rule's two runs side by side, and they are not computed yet. */
+export function awaitsPair(state: UiState): boolean {
+  const { phase, screen, embed, pairedRule } = state;
+  if (phase !== 'ready' || hidesRun(screen) || (embed ?? 'story') !== 'story') return false;
+  const lesson = framedLesson(state);
+  const rule =
+    brokenRuleOf(screen) ?? (lesson?.move === null ? stopsOf(lesson)[lesson.index]?.pairOf : undefined);
+  return rule !== undefined && rule !== pairedRule;
+}

@@ -1,0 +1,79 @@
+import { samePlain } from '../../base/same.ts';
+import { stagingOf } from '../../scenario/library/staging.ts';
+import type { Address } from '../../scenario/link/address.ts';
+import { NO_VIEWPOINT, type Viewpoint } from '../../scenario/link/viewpoint.ts';
+import { stagingOn } from './composition.ts';
+import { framedLesson, isUntouched, stopsOf, type Lesson } from './lesson.ts';
+import { brokenRuleOf, partOfChapter } from './screen.ts';
+import type { UiState } from './store.ts';
+import { hasOwnView, isToolOpen } from './tools.ts';
+
+/** What the link of a run says of the page. `usualView` is the one that its recipient would get anyway. */
+export function viewpointOf(
+  state: UiState,
+  usualView = state.scenario && stagingOf(state.scenario).view,
+): Viewpoint {
+  const { cursor, selection, tool, compared, crash, screen } = state;
+  const lesson = framedLesson(state);
+  return {
+    at: cursor === 0 ? null : Math.round(cursor),
+    // A selected message does not last, so only the link of a crash has it: it may be the cause.
+    selection: crash === null && selection?.startsWith('message:') === true ? null : selection,
+    ...(isToolOpen(state, 'variant') && compared !== '' && { versus: compared }),
+    ...(tool === null ? { look: lesson === null ? 'story' : 'lesson' } : { look: 'instruments', tool }),
+    // A chapter has other stops than its run.
+    ...(lesson !== null && screen.kind !== 'chapter' && stopOf(lesson)),
+    ...choicesOf(state, usualView ?? 'own'),
+  };
+}
+
+function choicesOf(
+  { stageView, changefeed, pinnedLog, screen, embed }: UiState,
+  usualView: string,
+): Partial<Viewpoint> {
+  const brokenRule = brokenRuleOf(screen);
+  return {
+    ...(stageView !== usualView && !hasOwnView(embed) && { stageView }),
+    ...(changefeed !== null && { changefeed }),
+    ...(pinnedLog !== null && { pinnedLog }),
+    ...(brokenRule !== null && { brokenRule }),
+  };
+}
+
+/** The stop whose sentence is shown. Two stops can have one moment, and the first needs neither. */
+function stopOf(lesson: Lesson): Pick<Viewpoint, 'at' | 'stop'> {
+  return lesson.index === 0
+    ? { at: null }
+    : { at: stopsOf(lesson)[lesson.index]?.at ?? null, stop: lesson.index + 1 };
+}
+
+/** The address of the open step; null once its run has been changed, or is compared with another. */
+export function stepAddress(state: UiState): Address | null {
+  const { screen, lesson } = state;
+  if (
+    screen.kind !== 'path' ||
+    lesson === null ||
+    !isUntouched(lesson.run, state) ||
+    isToolOpen(state, 'variant')
+  )
+    return null;
+  const viewpoint = lesson.isOpen
+    ? { ...NO_VIEWPOINT, ...stopOf(lesson) }
+    : viewpointOf(state, stagingOn(state, lesson.run).view);
+  return { kind: 'path', design: screen.design, step: screen.step, viewpoint };
+}
+
+/** The address of the open chapter's part. It has no guess, since that is for the recipient to make. */
+export function chapterAddress({ screen, lesson }: UiState): Address | null {
+  if (screen.kind !== 'chapter') return null;
+  const part = partOfChapter(screen);
+  const stop = (lesson?.index ?? 0) + 1;
+  return { kind: 'chapter', number: screen.number, ...(part === 'watch' ? stop > 1 && { stop } : { part }) };
+}
+
+/** A chapter in which nothing was done is shared as the chapter, not as its run. */
+export function sharedChapter(state: UiState): Address | null {
+  return state.tool === null && samePlain(state.commands, state.scenario?.commands)
+    ? chapterAddress(state)
+    : null;
+}
