@@ -232,3 +232,25 @@ test('the age of the oldest slowed view is not given as that of each', () => {
   expect(labelOfOldest([{ name: 'levels' }, { name: 'total' }])).toBe('oldest of 2');
   expect(labelOfOldest([{ name: 'total' }])).toBe('total');
 });
+
+test('a client that the script has killed does not hide what a click did', () => {
+  const story = storyOf('stuck-lock');
+  const engine = runOf(story, 7.82, '4.99s killAz az=az-2', '6.17s splitRegion region=2');
+  expect(toldOf(engine, story).plain).toMatch(/capture A is down\.$/);
+});
+
+test('“caught up” waits for a target that lacks a change below the checkpoint', () => {
+  const { doc } = runOf(FIRST, 8.4, '7.92s transferLeader region=4 store=3', '8.32s kill process=capture-b');
+  const engine = checkedEngineOf(doc);
+  const lastStepAt = (at: number) => {
+    engine.advance(at);
+    return toldOf(engine, FIRST).steps.at(-1);
+  };
+  expect(lastStepAt(11_760_000)).toMatchObject({ words: 'caught up', at: null });
+  expect(lastStepAt(13_000_000)).toMatchObject({ words: 'caught up', at: expect.any(Number) });
+});
+
+test('the leader of another Region is not drawn as a follower that sends copies', () => {
+  const { copies } = relayAt(runOf(storyOf('fr-trouble'), 3).frame());
+  expect(copies.map(({ from, to }) => `${from}>${to}`).sort()).toEqual(['1>2', '1>3', '1>5', '3>4', '3>6']);
+});

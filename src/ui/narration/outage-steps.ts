@@ -105,7 +105,12 @@ export function aftermath(known: Evidence, stopped: readonly ProcessId[] = []): 
         ]),
   ].sort((a, b) => (a.at ?? Number.MAX_VALUE) - (b.at ?? Number.MAX_VALUE));
   const caughtUpAt = evidence.experiment?.caughtUpAt ?? 0;
-  const caughtUp = { at: caughtUpAt > evidence.at ? caughtUpAt : null };
+  // A raw scan sends only a key's newest version, so the target can catch up later than the checkpoint.
+  const { frame } = evidence;
+  const stillLags =
+    caughtUpAt < frame.at &&
+    frame.outcome.delivery.some(({ cause }) => cause?.says[0] === 'cause.catching-up');
+  const caughtUp = { at: caughtUpAt > evidence.at && !stillLags ? caughtUpAt : null };
   if (lostSpans > 0) found.push(expected(steps.caughtUp, caughtUp));
   else if (evidence.targets === null) found.push(...ifFound(steps.caughtUp, caughtUp));
   return found.slice(0, STEPS_MAX);

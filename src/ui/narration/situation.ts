@@ -62,7 +62,8 @@ function gravest(waits: readonly Wait[], frame: Frame, told: Action | undefined)
   const refusal = waits.find(({ refused }) => refused);
   if (refusal !== undefined) return markNames(tellOnStage(tellWait(refusal), frame));
   const own = told && waits.find(({ cause }) => isRootOf(told, cause));
-  const wait = own ?? waits[0];
+  // A client that something else has stopped would read as the action's doing, and hide what that did.
+  const wait = own ?? (told && waits.find((each) => !isClientStopped(each))) ?? waits[0];
   if (wait === undefined) return null;
   return (
     clientWords(wait, frame, own !== undefined) ??
@@ -87,14 +88,14 @@ function tellEnd(wait: Wait): WaitStatement {
   return isNews || end === 'step' ? tellWait(wait) : ['wait.for', wait.what, [`end.${end}`]];
 }
 
+function isClientStopped({ what, cause: { chain, end } }: Wait): boolean {
+  return what[0] === 'waiter.writes' && chain.length === 0 && (end === 'restart' || end === 'resume');
+}
+
 /** Readers are counted where their root needs no mention. A client that is stopped has no write that could wait. */
 function clientWords({ what, cause }: Wait, frame: Frame, isRootTold: boolean): string | null {
   if (what[0] === 'waiter.reader') return isRootTold ? readsTrouble(frame.outcome) : null;
-  const isStopped =
-    what[0] === 'waiter.writes' &&
-    cause.chain.length === 0 &&
-    (cause.end === 'restart' || cause.end === 'resume');
-  if (!isStopped) return null;
+  if (!isClientStopped({ what, cause })) return null;
   const words = say.story.situations;
   return isRootTold ? words.sendsNothing : words.noClient(tellOnStage(cause.says, frame));
 }

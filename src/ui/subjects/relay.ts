@@ -32,15 +32,16 @@ export function relayAt(frame: Frame): RelayPicture {
   const recent = (isLed ? all : [])
     .filter(({ from, to, bytesPerS }) => bytesPerS >= most * SHARE_MIN && isUp(from) && isUp(to))
     .map((copy) => ({ ...copy, isPaid: zoneOf(copy.from) !== zoneOf(copy.to) }));
-  const leads = (store: StoreId) => frame.regions.some(({ leader }) => leader === store);
-  // A former leader's copies would be counted on top of those that have replaced them.
+  const leads = (store: StoreId) => store === region?.leader;
+  // The copies of a former leader, or of another Region's, would be counted on top and drawn as a follower's.
   const isReplaced = (from: StoreId, to: StoreId) =>
     !leads(from) && (leads(to) || recent.some((other) => other.to === to && other.from !== from));
-  const relays = (id: StoreId) => frame.peers.some(({ store, note }) => store === id && note === 'relaying');
+  const relays = (id: StoreId) =>
+    frame.peers.some((peer) => peer.store === id && peer.region === region?.id && peer.note === 'relaying');
   const copies = recent.filter(({ from, to, isPaid }) => (!isPaid && relays(from)) || !isReplaced(from, to));
   const roleOf = (store: StoreId): RelayStore['role'] => {
     const peer = frame.peers.find((each) => each.store === store && each.region === region?.id);
-    if (store === region?.leader) return 'leader';
+    if (leads(store)) return 'leader';
     if (peer === undefined) return 'empty';
     if (peer.learner) return 'learner';
     return peer.note === 'relaying' ? 'relay' : 'follower';
