@@ -37,7 +37,7 @@ const SCREENS: Record<Screen['kind'], readonly Sent[] | string> = {
     [
       'a curve beyond its story’s end @full',
       '#/dr-undo?vary',
-      (page) => seek(page, '15.5s'),
+      (page) => seek(page, '15s'),
       '.trade-off-mark',
     ],
     ['a run as a lesson @full', '#/ack-before-disk?look=lesson', toStop(2), '[data-stop="2"]'],

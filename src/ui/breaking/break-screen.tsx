@@ -16,6 +16,7 @@ import './breaking.css';
 import { PAGE_HOST } from '../state/page-host.ts';
 import { BothRuns } from './both-runs.tsx';
 import { isAbout, useBoth, type BothState } from './use-both.ts';
+import { PAUSED } from '../state/playback.ts';
 
 /** What a viewer needs to take both runs in, and not longer. */
 const PLAYS_MS = 5_000;
@@ -36,7 +37,8 @@ export function BreakScreen({ rule: id, story: other, header, onward }: BreakPro
     const known = ruleById(id);
     return known === null || other === undefined ? known : { ...known, story: other };
   }, [id, other]);
-  useEffect(() => page.controller.pause(), [page, rule]);
+  // A seek goes on, so that Back finds the run where it was sent.
+  useEffect(() => page.store.setState(PAUSED), [page, rule]);
   const state = useBoth(rule);
   const both = 'both' in state ? state.both : null;
   const { share, again } = usePlayed(both);
