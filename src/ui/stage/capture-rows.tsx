@@ -297,7 +297,7 @@ function lagWords({
     return isDue ? [words.starting, words.startingMeans] : [words.noChangefeed, ''];
   }
   if (delivery.cause !== null)
-    return [words.behind(lagUs), words.heldBy(tellOnStage(delivery.cause.says, frame))];
+    return [words.behind(lagUs), words.waitsFor(tellOnStage(delivery.cause.says, frame))];
   if (isStarting(delivery)) return [words.starting, words.startingMeans];
   if (typeof txns?.atTarget === 'string') return [words.behind(lagUs), txns.atTarget];
   const { cachedUs, safeIntervalUs } = rawDelaysUs(scenario);

@@ -92,7 +92,7 @@ export const stage = {
       `: RawKV adds ${tenths(cachedUs)} of cached timestamps and a safe interval of ${tenths(safeUs)}`,
     behindMeans: ': it has every write up to the checkpoint',
     /** What holds the checkpoint now need not have caused the lag so far. */
-    heldBy: (cause: string) => `; ${cause}`,
+    waitsFor: (cause: string) => `; ${cause}`,
     starting: 'starting',
     startingMeans: ': the changefeed has no checkpoint yet',
     finished: 'finished',
