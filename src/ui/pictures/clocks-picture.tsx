@@ -23,7 +23,8 @@ export function ClocksPicture({ picture, sheet }: { picture: Picture; sheet: She
   const top = hasLabels ? 1.7 * em : 0.4 * em;
   const underKey = hasLabels ? 3.9 : 0.8;
   const axisY = h - (key === null ? 0.5 : underKey) * em;
-  const rowH = (axisY - top - (key === null ? 0 : 3.6 * em)) / clocks.length;
+  // In a lesson the frame is very low at first, until this drawing replaces the receipt.
+  const rowH = Math.max(0, axisY - top - (key === null ? 0 : 3.6 * em)) / clocks.length;
   // A tag lies left of its timestamp, which may be the smallest of all.
   const needsRoom = clocks.some(({ tag }) => tag !== undefined && tag.ts < pastTs) && hasLabels;
   const tagEm = w > 36 * em ? 11 : 6;
