@@ -5,13 +5,14 @@ import { usePage, useUi } from '../state/context.ts';
 import { say } from '../strings/index.ts';
 import { PathLink } from '../widgets/path-link.tsx';
 
+/** They stand beside the stage, since the first click's toast would hide the captures' lanes just as they break. */
 export function Toasts() {
   const { controller } = usePage();
   const toasts = useUi((state) => state.toasts);
   return (
     <output
       aria-live="polite"
-      className="pointer-events-none fixed bottom-[126px] max-[700px]:top-1 max-[700px]:bottom-auto left-1/2 z-50 flex w-[min(560px,calc(100vw-24px))] -translate-x-1/2 flex-col items-center gap-2"
+      className="pointer-events-none fixed right-3 bottom-[126px] z-50 flex w-[max(300px,28vw)] flex-col items-center gap-2 max-[700px]:top-1 max-[700px]:bottom-auto max-[700px]:left-3 max-[700px]:w-auto"
     >
       {toasts.map((toast) => (
         <div
