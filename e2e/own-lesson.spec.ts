@@ -12,7 +12,7 @@ const lineOf = (script: Locator, index: number) =>
   script.getByRole('region', { name: 'Captions' }).getByRole('listitem').nth(index);
 
 freshTest(
-  'a lesson made with the mouse on the first screen is the same in a link, an embed and a file',
+  'a lesson made with the mouse on the first screen is the same in a link, an embed and a file @full',
   async ({ page, browser }, info) => {
     freshTest.slow();
     await open(page, '');

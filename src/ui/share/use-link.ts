@@ -5,6 +5,7 @@ import { NO_VIEWPOINT } from '../../scenario/link/viewpoint.ts';
 import { aheadOfClicks, captionsOf } from '../state/authoring.ts';
 import { usePage } from '../state/context.ts';
 import type { Page } from '../state/page.ts';
+import { viewpointOf } from '../state/viewpoint.ts';
 
 export interface SharedLink {
   readonly isLesson: boolean;
@@ -35,5 +36,8 @@ async function linkOf(page: Page, isLesson: boolean): Promise<Result<string>> {
   const state = page.store.getState();
   const run = { ...(await page.engine.document()), beats: aheadOfClicks(captionsOf(state), state) };
   const print = await page.engine.print(state.newest);
-  return page.linkTo(runAddress(run, { ...NO_VIEWPOINT, look: 'lesson' }, print));
+  const { stageView } = viewpointOf(state);
+  return page.linkTo(
+    runAddress(run, { ...NO_VIEWPOINT, look: 'lesson', ...(stageView && { stageView }) }, print),
+  );
 }
