@@ -1,5 +1,4 @@
 import { execFileSync } from 'node:child_process';
-import process from 'node:process';
 import { openDemo } from '../src/playwright/index.ts';
 import { expect, inspector, freshTest as test, lacksFfmpeg } from './helpers.ts';
 import { TOOLS } from '../src/scenario/link/viewpoint.ts';

@@ -5,7 +5,7 @@ import { US_PER_S } from '../../src/model/time.ts';
 import type { TraceKind, TraceRecord } from '../../src/model/trace.ts';
 import { NO_CHANGES, withChanges } from '../../src/scenario/document/variant.ts';
 
-/** Settings that the manual tells operators to tune, and which way each should move a figure. Each names its page in github.com/pingcap/docs. */
+/** Settings that the manual tells operators to tune, and which way each should move a figure. */
 
 type Measure = (records: readonly TraceRecord[]) => number;
 
@@ -41,7 +41,7 @@ const mergedAt = timeOf('region.destroyed', 2 * 3);
 
 const TUNINGS: readonly Tuning[] = [
   {
-    // best-practices/pd-scheduling-best-practices.md#troubleshoot-tikv-node
+    // https://github.com/pingcap/docs/blob/master/best-practices/pd-scheduling-best-practices.md
     expected: 'max-store-down-time delays a repair',
     story: 'store-lost',
     seconds: 7,
@@ -51,7 +51,7 @@ const TUNINGS: readonly Tuning[] = [
     direction: 'rises',
   },
   {
-    // best-practices/pd-scheduling-best-practices.md#taking-nodes-offline-is-slow
+    // https://github.com/pingcap/docs/blob/master/best-practices/pd-scheduling-best-practices.md
     expected: 'replica-schedule-limit speeds a repair up',
     story: 'store-lost',
     seconds: 7,
@@ -61,7 +61,7 @@ const TUNINGS: readonly Tuning[] = [
     direction: 'falls',
   },
   {
-    // tidb-performance-tuning-config.md#tikv-configurations
+    // https://github.com/pingcap/docs/blob/master/tidb-performance-tuning-config.md
     expected: 'snap-io-max-bytes-per-sec speeds a repair up',
     story: 'store-lost',
     seconds: 8,
@@ -71,7 +71,7 @@ const TUNINGS: readonly Tuning[] = [
     direction: 'falls',
   },
   {
-    // best-practices/massive-regions-best-practices.md, “Adjust raft-base-tick-interval”
+    // https://github.com/pingcap/docs/blob/master/best-practices/massive-regions-best-practices.md, “Adjust raft-base-tick-interval”
     expected: 'raft-base-tick-interval delays the election after a leader fails',
     story: 'store-lost',
     seconds: 5,
@@ -82,7 +82,7 @@ const TUNINGS: readonly Tuning[] = [
     direction: 'rises',
   },
   {
-    // tune-region-performance.md#overview
+    // https://github.com/pingcap/docs/blob/master/tune-region-performance.md
     expected: 'region-split-size makes fewer Regions',
     story: 'store-lost',
     seconds: 4,
@@ -93,7 +93,7 @@ const TUNINGS: readonly Tuning[] = [
     direction: 'falls',
   },
   {
-    // configure-load-base-split.md#usage
+    // https://github.com/pingcap/docs/blob/master/configure-load-base-split.md
     expected: 'split.qps-threshold makes fewer splits by load',
     story: 'store-lost',
     seconds: 3,
@@ -105,7 +105,7 @@ const TUNINGS: readonly Tuning[] = [
     direction: 'falls',
   },
   {
-    // best-practices/pd-scheduling-best-practices.md#leadersregions-are-not-evenly-distributed
+    // https://github.com/pingcap/docs/blob/master/best-practices/pd-scheduling-best-practices.md
     expected: 'region-schedule-limit speeds balancing up',
     story: 'balance',
     seconds: 6,
@@ -115,7 +115,7 @@ const TUNINGS: readonly Tuning[] = [
     direction: 'falls',
   },
   {
-    // best-practices/pd-scheduling-best-practices.md#region-merge-is-slow
+    // https://github.com/pingcap/docs/blob/master/best-practices/pd-scheduling-best-practices.md
     expected: 'merge-schedule-limit speeds merging up',
     story: 'a-store-dies',
     seconds: 4,
@@ -126,7 +126,7 @@ const TUNINGS: readonly Tuning[] = [
     direction: 'falls',
   },
   {
-    // stale-read.md#reduce-stale-read-latency
+    // https://github.com/pingcap/docs/blob/master/stale-read.md
     expected: 'advance-ts-interval lets a follower serve fewer stale reads',
     story: 'reads-three-ways',
     seconds: 6,
@@ -140,7 +140,7 @@ const TUNINGS: readonly Tuning[] = [
     direction: 'falls',
   },
   {
-    // best-practices/pd-scheduling-best-practices.md#region-merge-is-slow
+    // https://github.com/pingcap/docs/blob/master/best-practices/pd-scheduling-best-practices.md
     expected: 'patrol-region-interval slows merging down',
     story: 'a-store-dies',
     seconds: 4,
