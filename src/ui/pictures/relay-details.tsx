@@ -41,6 +41,8 @@ export function RelayDetails({ picture: measured, frame, sheet, detail }: Props)
   const lines = note?.lines ?? [];
   const cardW = Math.max(0, ...lines.map((line) => widthOf(line, em))) + 1.6 * em;
   const cardH = (0.8 + 1.35 * lines.length) * em;
+  // The zone's name stands at the right edge.
+  const envelopeMaxX = w - 3.6 * sheet.em - em;
   const corners = {
     zones: { x: (areas[0]?.w ?? 0) + 2 * em, y: h - 3 * em - cardH },
     messages: { x: (areas[1]?.x ?? w) - cardW - em, y: 3.9 * em },
@@ -59,7 +61,7 @@ export function RelayDetails({ picture: measured, frame, sheet, detail }: Props)
               data-dashed=""
             />
           )}
-          {note.isMessage && <Envelope {...note.at} em={em} />}
+          {note.isMessage && <Envelope x={Math.min(note.at.x, envelopeMaxX)} y={note.at.y} em={em} />}
           <g data-parts="relay:card">
             <Box x={x} y={y} w={cardW} h={cardH} tone="card" round={8} />
             {lines.map((line, i) => (
