@@ -10,7 +10,7 @@ import { root } from './sources.mjs';
  * `npm run demos [-- --story id[,id…]] [--screens] [--video] [--headed] [--out folder]`: plays each story of the library in a real
  * browser by its captions, checks that they come in order and that the verdict is as told, and takes a picture per
  * caption with the dock open; with `--video` also a film of each. `--screens` closes the dock, and takes three sizes in both themes.
- * `--pictures` records those of the docs instead, and `--readme` only the README's animation.
+ * `--pictures` records those of the docs instead, and `--readme` only the README's animations.
  */
 const HOUR_MS = 3_600_000;
 

@@ -17,6 +17,7 @@ function start(page: Page, run: string | object, options: DemoOptions) {
 
 /** With a palette, a picture takes a third of the room in the package. */
 async function keep(page: Page, name: string, part: Pick<Locator, 'screenshot'> = page): Promise<void> {
+  await expect(page.locator('[data-toast]')).toHaveCount(0);
   await painted(page);
   const input = await part.screenshot({ animations: 'disabled' });
   const filter =
@@ -46,6 +47,15 @@ test("the README's animation", async ({ page }) => {
   await demo.killCapture();
   await demo.close();
   expect(statSync(file).size).toBeLessThan(2_000_000);
+});
+
+test("the README's lesson", async ({ page }) => {
+  test.setTimeout(1_200_000);
+  const demo = await start(page, '#/design/undo/3', { size: { width: 1100, height: 600 }, pace: 1 });
+  await demo.record('docs/pictures/lesson.gif');
+  await demo.hold('6s');
+  for (let stop = 2; stop <= 6; stop++) await demo.next();
+  await demo.close();
 });
 
 /** The parts of the first screen, in the order in which `docs/guides/reading-the-page.md` lists them. */
