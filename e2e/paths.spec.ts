@@ -18,6 +18,7 @@ test('a card leads along its path, and the browser’s Back returns a step', asy
   await page.locator('[data-path-next]').click();
   await expect(page.locator('[data-picture=sorter]')).toBeVisible();
   await expectStop(page, 1);
+  await expect(page).toHaveTitle('TiCDC event streaming · Sorter · Raftide');
   await page.goBack();
   await expect(panel(page)).toHaveAttribute('data-path-step', '1');
 });

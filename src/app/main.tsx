@@ -18,7 +18,7 @@ import type { UiState } from '../ui/state/store.ts';
 import { stageViewOf, type EmbedView, toolOfView, withTool } from '../ui/state/tools.ts';
 import { openTradeOff } from '../ui/state/open-trade-off.ts';
 import { leaveTradeOff } from '../ui/state/trade-off.ts';
-import { say, storedLanguage, tellStory } from '../ui/strings/index.ts';
+import { say, storedLanguage } from '../ui/strings/index.ts';
 import {
   prefersReducedMotion,
   resolveTheme,
@@ -37,6 +37,7 @@ import { AddressBar, fragmentFor } from './history.ts';
 import { Opener } from './opener.ts';
 import { Site } from './site.ts';
 import { keptRelease, keptRun, troubleOf } from './troubles.ts';
+import { titleOf } from '../ui/state/title.ts';
 
 const OFFLINE_DELAY_MS = 2_000;
 
@@ -119,13 +120,6 @@ const page: Page = {
   restart: () => void restart(engine, store, opener, address),
   crashed: (error) => void crashed(error),
 };
-
-/** A step borrows its run from a story, whose title would say nothing of the design. */
-function titleOf({ screen, scenario, title }: UiState): string {
-  if (screen.kind !== 'path') return tellStory(scenario?.id, title);
-  const { design, step } = screen;
-  return `${say.stories.designs[design].name} · ${Object.values(say.paths.steps[design])[step - 1]}`;
-}
 
 function isLocal(link: string): boolean {
   const { protocol, hostname } = new URL(link);

@@ -15,6 +15,7 @@ import { StoryView } from '../story/story-view.tsx';
 import { RunBadge } from '../widgets/outcome-badge.tsx';
 import { framedLesson } from '../state/lesson.ts';
 import { brokenRuleOf } from '../state/screen.ts';
+import { titleOf } from '../state/title.ts';
 import './embedded.css';
 
 const LessonView = lazy(async () => ({ default: (await import('../lesson/lesson-view.tsx')).LessonView }));
@@ -70,16 +71,18 @@ export function Embedded({ view }: { view: EmbedView }) {
 /** An embed has no Menu, so the choice of timestamps stands here. */
 function EmbedHeader({ isFramed }: { isFramed: boolean }) {
   const page = usePage();
-  const title = useUi((state) => state.opening?.scenario.title ?? state.title);
+  const title = useUi(titleOf);
   return (
     <header className="flex h-[36px] shrink-0 items-center gap-2 border-b border-line bg-panel px-[14px]">
       <span className="embedded-extra shrink-0">
         <Logo size={18} />
       </span>
-      <h1 className="min-w-0 truncate text-sm font-semibold" title={title}>
-        {title}
-      </h1>
-      <span className="mr-auto shrink-0 text-2xs text-ink-2">{say.sharing.simulated}</span>
+      <div className="embedded-title text-sm">
+        <h1 className="min-w-0 truncate font-semibold" title={title}>
+          {title}
+        </h1>
+        <span className="shrink-0 text-[11px] text-ink-2">{say.sharing.simulated}</span>
+      </div>
       <div className="embedded-extra" hidden={isFramed}>
         <ClockSwitch />
       </div>

@@ -1,0 +1,10 @@
+import { say, tellStory } from '../strings/index.ts';
+import type { UiState } from './store.ts';
+
+/** The title of the tab or the embed. A step borrows its run from a story, whose title would say nothing of the design. */
+export function titleOf({ screen, scenario, opening }: UiState): string {
+  const run = opening?.scenario ?? scenario;
+  if (screen.kind !== 'path') return tellStory(run?.id, run?.title ?? '');
+  const { design, step } = screen;
+  return `${say.stories.designs[design].name} · ${Object.values(say.paths.steps[design])[step - 1]}`;
+}
