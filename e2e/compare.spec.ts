@@ -1,5 +1,5 @@
 import { axeOn } from './axe.ts';
-import { expect, linkOf, open, openAt, openTool, test } from './helpers.ts';
+import { expect, expectWorkersAtRest, linkOf, open, openAt, openTool, test } from './helpers.ts';
 
 test('a run is compared with itself without a rule: verdicts, one time axis, differences first, by keys alone @full', async ({
   page,
@@ -53,11 +53,10 @@ test('what cannot be is said at once, and closing ends the work', async ({ page 
   await expect(variant.getByRole('alert')).toContainText('config.nonsense');
   await variant.getByLabel('What the variant does differently').selectOption('off');
   await variant.getByRole('button', { name: 'Add' }).click();
-  const before = page.workers().length;
   await variant.getByRole('button', { name: 'Compare', exact: true }).click();
   await expect(variant.getByRole('button', { name: 'Stop' })).toBeVisible();
-  await expect.poll(() => page.workers().length).toBe(before + 2);
+  await expect.poll(() => page.workers().length).toBe(3);
   await page.keyboard.press('Escape');
   await expect(variant).toHaveCount(0);
-  await expect.poll(() => page.workers().length).toBe(before);
+  await expectWorkersAtRest(page);
 });

@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { expect } from '@playwright/test';
-import type { Locator, Page } from '@playwright/test';
+import type { Locator, Page, Worker } from '@playwright/test';
 // For the type of `window.raftide`.
 import type {} from '../src/app/api.ts';
 import type { WordedFrame } from '../src/model/page-api.ts';
@@ -227,4 +227,21 @@ export async function save(page: Page, button: string): Promise<Buffer> {
 /** Whether a test of a video may be skipped. */
 export function lacksFfmpeg(): boolean {
   return process.env['NEEDS_PROGRAMS'] !== '1' && spawnSync('ffmpeg', ['-version']).status !== 0;
+}
+
+/** Waits until only the page's worker and up to two spares are left, and no spare is called for half a second. */
+export async function expectWorkersAtRest(page: Page): Promise<void> {
+  const isCalled = (worker: Worker) =>
+    worker
+      .evaluate(
+        () =>
+          new Promise((resolve) => {
+            self.addEventListener('message', () => resolve(true), { once: true });
+            setTimeout(() => resolve(false), 500);
+          }),
+      )
+      // It was ended meanwhile.
+      .catch(() => true);
+  await expect.poll(() => page.workers().length).toBeLessThanOrEqual(3);
+  await expect.poll(() => Promise.all(page.workers().slice(1).map(isCalled))).not.toContain(true);
 }

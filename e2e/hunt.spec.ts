@@ -4,7 +4,7 @@ import type { HuntReport } from '../src/cli/hunt/report.ts';
 import { SOMETIMES_IDS } from '../src/model/sometimes.ts';
 import { decodeLink } from '../src/scenario/link/codec.ts';
 import { axeOn } from './axe.ts';
-import { expect, freshTest as test, open, openMenu, openTool, seek } from './helpers.ts';
+import { expect, expectWorkersAtRest, freshTest as test, open, openMenu, openTool, seek } from './helpers.ts';
 
 const RULE = 'R-VOTE-LOG-CHECK';
 const LONG = { timeout: 150_000 };
@@ -55,7 +55,7 @@ test('a hunt finds the same failure with one worker and with three, and its runs
   await page.keyboard.press('Escape');
   await expect(screen(page)).toHaveAttribute('data-phase', 'done');
   expect((await axeOn(page).analyze()).violations.map(({ id }) => id)).toEqual([]);
-  await expect.poll(() => page.workers().length).toBe(1);
+  await expectWorkersAtRest(page);
 
   await future.click();
   await button(page, 'Back to the hunt').click();
@@ -114,7 +114,7 @@ test('a hunt in the open scenario can be stopped, says that it proves nothing, a
   expect(await screen(page).evaluate((main) => main.scrollWidth - main.clientWidth)).toBe(0);
   await button(page, 'Back to the story').click();
   await expect(screen(page)).toHaveCount(0);
-  await expect.poll(() => page.workers().length).toBe(1);
+  await expectWorkersAtRest(page);
 });
 
 test('a hunt in random scenarios runs races, counts its marks across a stop, and keeps its place @full', async ({

@@ -131,13 +131,13 @@ test('a resting lesson asks for no frame, and Next finds its run computed', asyn
   expect(await momentOf(page)).toEqual(prepared);
 });
 
-test('stories with baselines share one spare worker @full', async ({ page }) => {
+test('stories with baselines share one spare worker', async ({ page }) => {
   const workers = new Set();
   page.on('worker', (worker) => workers.add(worker));
   await open(page, '#/first-light?t=0.1s');
   const tables = [];
   for (const story of ['dr-undo', 'fr-vs-leader', 'dr-undo']) {
-    await page.evaluate((link) => window.raftide.load(link), `#/${story}?t=2s`);
+    await page.evaluate((link) => window.raftide.load(link), `#/${story}?t=0.8s`);
     await painted(page);
     tables.push(await page.locator('.stage-table').textContent());
   }

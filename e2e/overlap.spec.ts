@@ -63,10 +63,3 @@ test('calls that nobody awaits take effect in their order, from any screen', asy
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('My own run');
   await expect(page).not.toHaveURL(/course/);
 });
-
-test('a design that is left ends the worker of its baseline', async ({ page }) => {
-  await openAt(page, 'dr-undo', '0.5s');
-  await expect.poll(() => page.workers().length).toBe(2);
-  await page.evaluate(() => window.raftide.load('one-write'));
-  await expect.poll(() => page.workers().length).toBe(1);
-});

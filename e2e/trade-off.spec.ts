@@ -102,8 +102,9 @@ test('dragging to and fro, then leaving in mid-computation, leaves the last run 
   await page.getByRole('combobox', { name: 'Vary' }).fill('value size');
   await page.keyboard.press('Enter');
   await page.getByLabel('Values').fill('100,200,300,400');
+  const workers = page.workers().length;
   await button(page, 'Run').click();
-  await expect.poll(() => page.workers().length).toBeGreaterThan(1);
+  await expect.poll(() => page.workers().length).toBeGreaterThan(workers);
   for (const to of [0.9, 0.1, 0.9, 0.6]) {
     await drag(page, [0.4, to]);
     await page.mouse.up();
@@ -111,7 +112,7 @@ test('dragging to and fro, then leaving in mid-computation, leaves the last run 
   await expect(page.locator('[data-status=waiting]').first()).toBeVisible();
   await button(page, 'Over time').click();
   expect((await openRun(page)).workload[0]).toMatchObject({ valueBytes: 300 });
-  await expect.poll(() => page.workers().length).toBe(1);
+  await expect.poll(() => page.workers().length).toBe(workers);
 });
 
 test('a flat line offers the figure that moves, and the card warns of a doubtful list', async ({ page }) => {
