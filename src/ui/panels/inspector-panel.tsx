@@ -45,7 +45,7 @@ export function InspectorPanel() {
     ({ id }) => id === target?.changefeed || refTo.changefeed(id) === selection,
   );
   return (
-    <div className="flex h-full flex-col overflow-y-auto" data-view="inspector">
+    <div className="relative flex h-full flex-col overflow-y-auto" data-view="inspector">
       <div className="sticky top-0 z-10 flex items-baseline gap-2 bg-panel px-[14px] py-[6px]">
         <h3 className="max-w-[55%] shrink-0 text-[14px] font-semibold break-words">
           {asLine(withIds(now.title))}

@@ -126,7 +126,9 @@ function wordsOf(props: CellProps, words: string, w: number): ReactNode {
     return <Detail peer={peer} words={isPlain ? '' : words} room={room} unit={layout.unit} />;
   const fits = room > widthOf(words, layout.unit) + 4;
   const shift = threadX === null ? 0 : ((threadX > column.w / 2 ? -1 : 1) * (column.w - room - 4)) / 2;
-  return fits && (!isPlain || props.isFirst) && <span style={{ left: shift }}>{words}</span>;
+  // An open Log narrows the columns, and arrows or a Line would cross the word.
+  const namesFollower = props.isFirst && props.state.openLog === null;
+  return fits && (!isPlain || namesFollower) && <span style={{ left: shift }}>{words}</span>;
 }
 
 /** Only its fill shows that a cell leads while it says what it does, such as "asleep". A screen reader needs the word. */
