@@ -80,7 +80,7 @@ freshTest('a chapter waits at its question, has a link, and is remembered @full'
   await page.keyboard.press('ArrowRight');
   expect((await frameOf(page)).at).toBe(3_000_000);
   expect(await copiedBy(page, page.getByRole('button', { name: 'Copy link' }))).toMatch(
-    /#\/course\/9\?r=[\w.-]+$/,
+    /#\/course\/9\?part=predict&r=[\w.-]+$/,
   );
   await page.keyboard.press('g');
   await page.getByRole('link', { name: 'Continue with chapter 3' }).click();

@@ -1,5 +1,6 @@
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { expect } from '@playwright/test';
 import type { Locator, Page, Worker } from '@playwright/test';
 // For the type of `window.raftide`.
@@ -243,5 +244,9 @@ export async function expectWorkersAtRest(page: Page): Promise<void> {
       // It was ended meanwhile.
       .catch(() => true);
   await expect.poll(() => page.workers().length).toBeLessThanOrEqual(3);
-  await expect.poll(() => Promise.all(page.workers().slice(1).map(isCalled))).not.toContain(true);
+  // A worker that is ended while it starts never answers.
+  const unanswered = () => sleep(3_000, [true]);
+  await expect
+    .poll(() => Promise.race([Promise.all(page.workers().slice(1).map(isCalled)), unanswered()]))
+    .not.toContain(true);
 }
