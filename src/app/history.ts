@@ -68,11 +68,14 @@ export class AddressBar {
   /** Resolves when the address is written. Making a link takes a moment. */
   async remember(): Promise<void> {
     const mine = ++this.version;
+    const { href } = location;
     this.isTouched = true;
     clearTimeout(this.timer);
     // A crash is reported by itself, with its own link.
     const address = await this.addressOf(this.store.getState()).catch(() => null);
-    if (address !== null && mine === this.version) history.replaceState(null, '', address);
+    // A link may have been followed meanwhile, whose `hashchange` is still to come.
+    if (address !== null && mine === this.version && href === location.href)
+      history.replaceState(null, '', address);
   }
 
   private rememberSoon(): void {
