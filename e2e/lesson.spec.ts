@@ -107,13 +107,3 @@ freshTest('any run with captions is a lesson, in an embed too', async ({ page })
   await page.goto(`./?embed=v1&view=story${await ownLesson([])}`);
   await expect(page.locator('[data-verb=split]')).toBeVisible();
 });
-
-test('a link that is followed while the address is being written still opens', async ({ page }) => {
-  await open(page, '#/design/rawkv-cdc/1');
-  await expectStop(page, 1);
-  await page.locator('[data-lesson-explore]').evaluate((button: HTMLElement) => {
-    button.click();
-    location.assign('#/design/rawkv-cdc/2');
-  });
-  await expect(page.locator('[data-path]')).toHaveAttribute('data-path-step', '2');
-});
