@@ -24,7 +24,7 @@ export function layoutHistories(
   // Without a column of labels, a tall picture names its rows above and below.
   const headingH = hasLabels && left === 0 && h > 40 * em ? 1.7 * em : 0;
   const top = hasLabels ? headingH + margin + (isLost ? 4 : 0) : 0;
-  const band = rect(left, top, w - left - (left === 0 ? 0 : 0.7 * em), upperH - top - margin);
+  const band = rect(left, top, w - left - (left === 0 ? 0 : 0.7 * em), Math.max(0, upperH - top - margin));
   const share = isNarrow ? 0.17 : 0.265;
   const lineX = band.x + (pairs.length === 0 ? 0 : share * band.w);
   const [pad, right] = [0.55 * em, band.x + band.w];
