@@ -71,6 +71,7 @@ const page: Page = {
   startJobWorker: () => startEngine(() => undefined),
   openDatabase: async (process) => (await import('./database.ts')).openServer(engine, process),
   openStory: (id) => void opener.openStory(id),
+  openFragment: (fragment) => void opener.openFragment(fragment),
   openStep: (place, stop) => void opener.openStep(place, stop),
   async link() {
     const step = stepAddress(store.getState());

@@ -29,7 +29,7 @@ export function Path({
     following === undefined
       ? { label: words.nextDesign, open: () => page.openStep({ design: nextDesign, step: 1 }) }
       : { label: words.nextStep(following), open: () => page.openStep({ design, step: step + 1 }) };
-  const toTradeOff = { label: say.tradeOff.fromPath, open: () => location.assign(`#/${story}?vary`) };
+  const toTradeOff = { label: say.tradeOff.fromPath, open: () => page.openFragment(`#/${story}?vary`) };
   const steps = (
     <div
       className="course-steps"

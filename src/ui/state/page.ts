@@ -30,6 +30,8 @@ export interface Page {
   openDatabase(process: ProcessId): Promise<Database>;
   openStep(place: PathPlace, stop?: number): void;
   openStory(id: string): void;
+  /** Opens an address of this page. Unlike a followed link, it leaves the history of an embed's host alone. */
+  openFragment(fragment: string): void;
   /** Plays from the start, or stands at the moment of `viewpoint` unless `play` is set. */
   openDocument(scenario: ScenarioDoc, viewpoint?: Viewpoint, play?: boolean): Promise<void>;
   /** The link to this run at this moment with this selection. */
