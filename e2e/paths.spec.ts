@@ -94,6 +94,8 @@ const [LAPTOP, PHONE] = [
   { width: 1366, height: 650 },
   { width: 390, height: 844 },
 ];
+/** What the bars of its browser leave of that phone. */
+const LOW_PHONE = { ...PHONE, height: 664 };
 /** The bank's right sum, which a sentence may set against the picture's. */
 const RIGHT_SUM = '1000';
 /** Numbers that are not part of a name, such as "store 2" or "v + 1". */
@@ -138,14 +140,14 @@ for (const design of DESIGN_IDS)
         await watchCanvases(page);
         await page.goto(`./${stepHref({ design, step: 1 })}`);
         await goButton(page).focus();
-        const sizes = [LAPTOP, PHONE];
+        const sizes = [LAPTOP, PHONE, LOW_PHONE];
         for (const [step, { stops }] of PATHS[design].entries())
           for (const [index, { id, caption }] of stops.entries()) {
             await expect(panel(page)).toHaveAttribute('data-path-step', String(step + 1));
             await expectStop(page, index + 1);
             for (const size of sizes.reverse()) {
               await page.setViewportSize(size);
-              await expectInView(page, `${id} at ${size.width}`);
+              await expectInView(page, `${id} at ${size.width} × ${size.height}`);
               if (size === LAPTOP && step + 1 < PATH_STEPS) await expectPlain(page, caption);
             }
             if (index === 1 && stops.length > 2 && step + 1 < PATH_STEPS) await expectRestored(page);
@@ -179,10 +181,36 @@ freshTest(
   'in a column, undo’s Result keeps its chart and its sums, and leads to the slider',
   async ({ page }) => {
     await expectSubjectsInColumn(page, 'undo', PATH_STEPS);
+    const entries = await page.evaluate(() => history.length);
     await page.locator('[data-path-vary]').press('Enter');
     await expect(page.locator('[data-view=trade-off]').getByRole('slider')).toBeFocused();
+    expect(await page.evaluate(() => history.length), 'the host’s history').toBe(entries);
   },
 );
+
+test('after a double click on Trade-off, Back returns to the Result @full', async ({ page }) => {
+  await open(page, '#/design/undo/5');
+  await page.locator('[data-path-vary]').evaluate((button: HTMLElement) => {
+    button.click();
+    button.click();
+  });
+  await expect(page.locator('[data-view=trade-off]').getByRole('slider')).toBeVisible();
+  await page.goBack();
+  await expect(panel(page)).toHaveAttribute('data-path-step', '5');
+});
+
+test('on a low phone, a Result scrolls to what it points at, and no ring lies on the verbs @full', async ({
+  page,
+}) => {
+  await page.setViewportSize({ ...PHONE, height: 610 });
+  await open(page, '#/design/partial-checkpoints/5?stop=9');
+  const pointed = page.locator('[data-pointed]');
+  await expect(pointed).toBeInViewport({ ratio: 0.9 });
+  await expect(page.locator('.lesson-ring')).toHaveCount(1);
+  await page.locator('main *').evaluateAll((all) => all.forEach((each) => each.scrollTo(0, 0)));
+  await expect(page.locator('.lesson-ring')).toHaveCount(0);
+  await expect(pointed).not.toBeInViewport();
+});
 
 for (const design of DESIGN_IDS)
   freshTest(`in a column, every stop of ${design} draws what it names @full`, async ({ page }) => {

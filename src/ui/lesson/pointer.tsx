@@ -7,6 +7,8 @@ import { place } from '../stage/spot.tsx';
 const GAP_PX = 2;
 /** The ring's width, as in `lesson.css`. */
 const RING_PX = 5;
+/** The style sheet highlights these without a ring: a curve along its shape, and a name because the next one is so close. */
+const HIGHLIGHTED = 'path, .stage-zone, .stage-store, .stage-capture';
 
 /** Draws a ring around whatever a reference names: an entity by its `data-ref`, or a part of a picture by one of its `data-parts`. */
 export function Pointer({ at }: { at: string | undefined }) {
@@ -16,18 +18,22 @@ export function Pointer({ at }: { at: string | undefined }) {
     const screen = anchor.current?.closest('main');
     if (!screen) return undefined;
     let pointed: Element[] = [];
+    let heights: number[] = [];
     const point = (all: Element[]) => {
       for (const each of pointed) each.removeAttribute('data-pointed');
       for (const each of all) each.setAttribute('data-pointed', '');
-      if (pointed.length === 0 && all[0] !== undefined) reveal(all[0]);
       pointed = all;
+      // Only a change of the layout scrolls again, so that the reader can scroll away.
+      const before = heights;
+      heights = scrollersOf(all[0]).flatMap(({ clientHeight, scrollHeight }) => [clientHeight, scrollHeight]);
+      if (all[0] !== undefined && !samePlain(heights, before)) reveal(all[0]);
     };
     const update = () => {
       point(at === undefined ? [] : named(screen, at));
-      // A curve is highlighted along its own shape, by the style sheet.
       const next = pointed
-        .filter(({ tagName }) => tagName !== 'path')
-        .map(boxOf)
+        .filter((each) => !each.matches(HIGHLIGHTED))
+        .map(visibleBoxOf)
+        .filter(({ h }) => h > 0)
         .reduce(merged, []);
       setRings((last) => (samePlain(last, next) ? last : next));
     };
@@ -68,13 +74,29 @@ function named(screen: Element, ref: string): Element[] {
   );
 }
 
-/** In a low window the picture scrolls. `scrollIntoView` would also scroll the page around an embed. */
+/** In a low window the picture scrolls. These are the boxes that do, the innermost first. */
+function scrollersOf(element: Element | undefined): Element[] {
+  const parent = element?.parentElement;
+  if (!parent) return [];
+  const scrolls = parent.scrollHeight > parent.clientHeight && getComputedStyle(parent).overflowY === 'auto';
+  return scrolls ? [parent, ...scrollersOf(parent)] : scrollersOf(parent);
+}
+
+/** `scrollIntoView` would also scroll the sentence away, and the page around an embed. */
 function reveal(element: Element): void {
-  const picture = element.closest('.lesson-picture');
-  if (picture === null) return;
-  const { y, h } = grown(boxOf(element), RING_PX);
-  const { top, bottom } = picture.getBoundingClientRect();
-  picture.scrollTop += Math.min(y - top, Math.max(0, y + h - bottom));
+  for (const scroller of scrollersOf(element).filter((each) => each.matches('main *'))) {
+    const { y, h } = grown(boxOf(element), RING_PX);
+    const { top, bottom } = scroller.getBoundingClientRect();
+    scroller.scrollTop += Math.min(y - top, Math.max(0, y + h - bottom));
+  }
+}
+
+/** A ring around what has scrolled away would lie on the buttons or the sentence. */
+function visibleBoxOf(element: Element): Rect {
+  const box = boxOf(element);
+  const limits = [box, ...scrollersOf(element).map(boxOf)];
+  const top = Math.max(...limits.map(({ y }) => y));
+  return rect(box.x, top, box.w, Math.min(...limits.map(({ y, h }) => y + h)) - top);
 }
 
 function boxOf(element: Element): Rect {

@@ -4,7 +4,7 @@ import { rect } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
 import { say } from '../strings/index.ts';
 import type { SinkPicture as Picture, SinkTarget, Tape, Tile } from '../subjects/sink.ts';
-import { Arrow, Box, Drawing, nameOf, Text } from './drawing.tsx';
+import { Arrow, Box, Drawing, nameOf, Text, widthOf } from './drawing.tsx';
 import type { Sheet } from '../base/sheet.ts';
 import type { Tone } from './drawing.tsx';
 import { statusOf } from './status.ts';
@@ -195,6 +195,7 @@ function TileMark({
   const tone = isFollowed ? 'accent' : TONES[tile.is];
   if (isFiles) {
     const hasCount = box.h > 4 * em;
+    const rows = say.pictures.sink.rows(count(tile.rows));
     const stripes = Math.max(2, Math.min(STRIPES_MAX, Math.floor(box.h / 9)));
     const gap = (box.h - (hasCount ? 1.8 * em : 0)) / (stripes + 1);
     const again = Math.ceil((stripes * tile.repeated) / tile.rows);
@@ -210,7 +211,7 @@ function TileMark({
         ))}
         {hasCount && (
           <Text x={box.x + box.w / 2} y={box.y + box.h - 1.1 * em} align="middle" size={0.85} tone="ink">
-            {say.pictures.sink.rows(count(tile.rows))}
+            {widthOf(rows, 0.85 * em) < box.w ? rows : count(tile.rows)}
           </Text>
         )}
       </>

@@ -164,7 +164,9 @@ function partsOf({
 }: Scene): PaintContext['parts'] {
   const [top, last] = [header.y + header.h, bands.at(-1)?.box];
   const zones = last === undefined ? null : grown({ ...header, y: top, h: last.y + last.h - top }, 4);
-  const boxes = { regions: header, zones, tide, chart: hasChart ? (panels[0] ?? latency) : null };
+  // The chart has labels along its edges inside too.
+  const chart = hasChart ? grown(panels[0] ?? latency, 4) : null;
+  const boxes = { regions: header, zones, tide, chart };
   return Object.entries(boxes).flatMap(([name, box]) =>
     box === null || box.h === 0 ? [] : [[`stage:${name}`, grown(box, -7)]],
   );
