@@ -40,6 +40,12 @@ const SCREENS: Record<Screen['kind'], readonly Sent[] | string> = {
       (page) => seek(page, '15s'),
       '.trade-off-mark',
     ],
+    [
+      'an open log @full',
+      '#/a-store-dies?t=3s&sel=region:2',
+      (page) => page.locator('.stage-log-button').click(),
+      '.log-entries',
+    ],
     ['a run as a lesson @full', '#/ack-before-disk?look=lesson', toStop(2), '[data-stop="2"]'],
   ],
   break: [['a broken rule @full', '#/ack-before-disk?t=1s', (page) => page.keyboard.press('b'), PAIR]],
@@ -100,6 +106,7 @@ for (const [name, link, reach, shows] of Object.values(SCREENS)
     const share = page.getByRole('button', { name: /^Share/ });
     if (!(await share.isVisible())) await openMenu(page);
     await share.click();
+    await expect(page.getByRole('textbox', { name: 'Link', exact: true })).toHaveValue(copied);
     const svg = (await save(page, 'Save Story as SVG')).toString();
     expect(svg).toContain('>Simulated · ');
     expect(svg.replaceAll(/<[^>]*>|&\w+;|\W/g, '')).toContain(sent.sentence.replaceAll(/\W/g, ''));
