@@ -72,6 +72,54 @@ for (const [screen, link, key, parts] of [
     await expect(page.getByRole('button', { name: 'Record' })).toHaveCount(0);
   });
 
+test('an SVG keeps a log’s commit lines, and the hatching of a dead store @full', async ({ page }) => {
+  await open(page, '#/a-store-dies?t=4s&log=6');
+  await expect(page.locator('.log-entries [data-commit]')).toHaveCount(3);
+  await page.getByRole('button', { name: /^Share/ }).click();
+  const svg = (await save(page, 'Save Story as SVG')).toString();
+  expect(svg.match(/<rect [^>]* width="2\.5"/g)).toHaveLength(3);
+  expect(svg).toContain('fill="url(#hatching-');
+  expect(svg).not.toContain('"NaN"');
+});
+
+test('a picture shows the scope that each cluster has @full', async ({ page }) => {
+  await open(page, '#/design/partial-checkpoints/5');
+  await expect(page.locator('.streams-head > label select')).toHaveCount(2);
+  const copied = await watchCopies(page);
+  await page.getByRole('button', { name: /^Share/ }).click();
+  await save(page, 'Save Story as PNG');
+  expect(await copied('.streams-head > label option[selected]')).toEqual([['global', 'view']]);
+  const svg = (await save(page, 'Save Story as SVG')).toString();
+  expect(svg.replaceAll(/<[^>]*>/g, ' ').match(/(?<=scope +)\w+/g)).toEqual(['global', 'view']);
+});
+
+test('a PNG shows the lines to which the log has scrolled @full', async ({ page }) => {
+  await open(page, '#/a-store-dies?t=8s&tool=log');
+  await expect(page.getByRole('log').getByText('The script: restart store 3')).toBeInViewport();
+  await page.getByRole('button', { name: /^Share/ }).click();
+  // That line is magenta, unlike any at the top of the log.
+  const magenta = await page.evaluate(
+    async (png) => {
+      const image = await createImageBitmap(
+        new Blob([Uint8Array.from(atob(png), (byte) => byte.charCodeAt(0))]),
+      );
+      const pen = new OffscreenCanvas(image.width, image.height).getContext('2d');
+      pen?.drawImage(image, 0, 0);
+      const left = pen?.getImageData(0, 0, image.width / 2, image.height).data ?? new Uint8ClampedArray();
+      return left.filter((red, i) => i % 4 === 0 && red > (left[i + 1] ?? 0) + 100).length;
+    },
+    (await save(page, 'Save Tools as PNG')).toString('base64'),
+  );
+  expect(magenta).toBeGreaterThan(500);
+});
+
+test('in an article’s column, both runs of Now break it are in view @full', async ({ page }) => {
+  await page.setViewportSize({ width: 700, height: 700 });
+  await page.goto('./?embed=v1&view=story#/ack-before-disk?break=R-ACK-AFTER-PERSIST');
+  for (const side of ['safe', 'broken'])
+    await expect(page.locator(`[data-side=${side}]`)).toBeInViewport({ ratio: 0.99 });
+});
+
 test('each picture of a film tells its own moment, also when the engine answers late @full', async ({
   page,
 }) => {

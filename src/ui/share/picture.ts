@@ -1,6 +1,7 @@
 import type { toCanvas } from 'html-to-image';
 import { must } from '../../base/assert.ts';
 import { SOURCE_FONT, SOURCE_H, type Source } from './source.ts';
+import { stampLayout } from './stamp-layout.ts';
 import { stampPaint, svgOf } from './svg.ts';
 
 /** How a pane leaves the page as a picture. */
@@ -16,6 +17,7 @@ const CONTROLS = `:is(button, [role=tablist], fieldset, .breaking-side details:n
 
 /** What may not stand in XML, as it stands in a URL. */
 const UNWRITABLE = /%0[0-8BCEF]|%1[\dA-F]|%EF%BF%B[EF]/g;
+const LAST_TAG = /%3C%2Fsvg%3E$/;
 
 /** The style properties that are copied. `html-to-image` keeps the first list that it is given, so this one is refilled. */
 const copied: string[] = [];
@@ -36,7 +38,7 @@ export async function pictureOf(pane: HTMLElement, format: PictureFormat, source
 
 function heightOf(pane: HTMLElement): number {
   const { top, bottom } = pane.getBoundingClientRect();
-  return Math.round((pane.querySelector(FOOT)?.getBoundingClientRect().top ?? bottom) - top);
+  return Math.round(Math.min(pane.querySelector(FOOT)?.getBoundingClientRect().top ?? bottom, bottom) - top);
 }
 
 /** Draws a pane as the browser does, down to `height`, with its source below it. */
@@ -56,6 +58,7 @@ export async function drawPane(
     ...(options?.includeStyleProperties ?? getComputedStyle(document.documentElement)),
   );
   const unstamp = stampPaint(pane);
+  const layout = stampLayout(pane);
   // The copy keeps its place in the window, because a lesson's rings are positioned in that.
   const copy = await toSvg(pane, {
     ...options,
@@ -64,10 +67,15 @@ export async function drawPane(
     width: Math.ceil(box.right),
     height: Math.ceil(box.bottom),
     style: { margin: `${box.y}px 0 0 ${box.x}px`, width: `${box.width}px`, height: `${box.height}px` },
-  }).finally(unstamp);
+  }).finally(() => {
+    unstamp();
+    layout.unstamp();
+  });
   const image = new Image();
   // One control character in somebody's text would spoil the image.
-  image.src = copy.replaceAll(UNWRITABLE, '%20');
+  image.src = copy
+    .replaceAll(UNWRITABLE, '%20')
+    .replace(LAST_TAG, encodeURIComponent(`<style>${layout.css}</style></svg>`));
   await image.decode();
   ctx.drawImage(image, -box.x, -box.y);
   ctx.fillStyle = backgroundColor;

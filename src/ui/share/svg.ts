@@ -20,7 +20,7 @@ const PAINT = [
 
 /**
  * A pane as SVG that other programs than browsers show: they draw no HTML in a `foreignObject`, so boxes become rectangles and each
- * line of text a `text`. What the page paints on a canvas stays an image. Shadows and gradients are left out.
+ * line of text a `text`. What the page paints on a canvas stays an image. Shadows are left out, and all gradients except hatching.
  */
 export function svgOf(
   pane: HTMLElement,
@@ -35,7 +35,10 @@ export function svgOf(
   const svg = add(null, 'svg', { width, height, viewBox: `${x} ${y} ${width} ${height}` });
   add(svg, 'style', {}).textContent = fonts;
   add(svg, 'rect', { x, y, width, height, fill: rgba(getComputedStyle(document.body).backgroundColor) });
-  draw(pane, svg, filter);
+  // A lesson's rings lie above everything, wherever they stand in the document.
+  const rings = [...pane.querySelectorAll('.lesson-ring')];
+  draw(pane, svg, (node) => filter(node) && rings.every((ring) => ring !== node));
+  for (const ring of rings) draw(ring, svg, filter);
   const link = add(svg, 'a', { href: source.link });
   const fill = rgba(getComputedStyle(document.body).color);
   add(link, 'text', { x: x + 12, y: bottom + 15, fill, style: `font: ${SOURCE_FONT}` }).textContent =
@@ -55,16 +58,55 @@ function draw(element: Element, parent: Element, filter: (node: Node) => boolean
   }
   // A highlighted phrase has a box on each of its lines.
   for (const each of element.getClientRects()) drawBox(each, style, into);
-  if (element.matches('.lesson-ring')) drawOutline(element.getBoundingClientRect(), style, into);
+  if (style.outlineStyle !== 'none') drawOutline(element.getBoundingClientRect(), style, into);
+  if (element instanceof HTMLSelectElement) {
+    drawChoice(element, style, into);
+    return;
+  }
   if (element instanceof HTMLCanvasElement)
     add(into, 'image', box).setAttributeNS('http://www.w3.org/1999/xlink', 'xlink:href', element.toDataURL());
   // An inner `svg` clips what it holds.
   if (style.overflow !== 'visible')
     into = add(into, 'svg', { ...box, viewBox: `${x} ${y} ${width} ${height}` });
+  drawMark(element, '::before', into);
   for (const child of [...element.childNodes].filter(filter).toSorted((a, b) => layerOf(a) - layerOf(b))) {
     if (child instanceof Element) draw(child, into, filter);
     else if (child instanceof Text) drawText(child, style, into);
   }
+  drawMark(element, '::after', into);
+}
+
+/** A shape that the style sheet adds, such as a log's commit line. Its place is known only if it is positioned in its own element. */
+function drawMark(element: Element, which: '::before' | '::after', into: Element): void {
+  if (getComputedStyle(element).position === 'static') return;
+  const style = getComputedStyle(element, which);
+  const { content, position, display, transform, translate, opacity } = style;
+  const isPlain = display !== 'none' && transform === 'none' && translate === 'none';
+  if (content !== '""' || position !== 'absolute' || !isPlain) return;
+  const { x, y } = element.getBoundingClientRect();
+  const box = new DOMRect(...[style.left, style.top, style.width, style.height].map(parseFloat));
+  box.x += x + element.clientLeft;
+  box.y += y + element.clientTop;
+  drawBox(box, style, add(into, 'g', { opacity }));
+}
+
+let hatchings = 0;
+
+/** Hatching is what shows that something is dead. All of it on the page has one angle, and its stops in pixels. */
+function hatchingOf({ backgroundImage }: CSSStyleDeclaration, into: Element): string {
+  if (!backgroundImage.startsWith('repeating-linear-gradient(135deg')) return 'none';
+  const stops = [...backgroundImage.matchAll(/(\w+\([^()]*\)) ([\d.]+)px/g)];
+  const period = Number(stops.at(-1)?.[2]);
+  const id = `hatching-${++hatchings}`;
+  const end = period * Math.SQRT1_2;
+  const repeated = { gradientUnits: 'userSpaceOnUse', spreadMethod: 'repeat' };
+  const gradient = add(into, 'linearGradient', { id, x2: end, y2: end, ...repeated });
+  for (const [, colour = '', at] of stops)
+    add(gradient, 'stop', {
+      offset: Number(at) / period,
+      'stop-color': rgba(colour).replace('none', 'transparent'),
+    });
+  return `url(#${id})`;
 }
 
 function layerOf(node: Node): number {
@@ -75,12 +117,13 @@ function layerOf(node: Node): number {
 
 function drawOutline({ x, y, width, height }: DOMRect, style: CSSStyleDeclaration, into: Element): void {
   const thick = parseFloat(style.outlineWidth);
+  const out = parseFloat(style.outlineOffset) + thick / 2;
   add(into, 'rect', {
-    x: x - thick / 2,
-    y: y - thick / 2,
-    width: width + thick,
-    height: height + thick,
-    rx: parseFloat(style.borderTopLeftRadius) + thick / 2,
+    x: x - out,
+    y: y - out,
+    width: width + 2 * out,
+    height: height + 2 * out,
+    rx: Math.max(0, Math.min(parseFloat(style.borderTopLeftRadius), width / 2, height / 2) + out),
     fill: 'none',
     stroke: rgba(style.outlineColor),
     'stroke-width': thick,
@@ -90,8 +133,8 @@ function drawOutline({ x, y, width, height }: DOMRect, style: CSSStyleDeclaratio
 function drawBox({ x, y, width, height }: DOMRect, style: CSSStyleDeclaration, into: Element): void {
   const box = { x, y, width, height };
   const rx = Math.min(parseFloat(style.borderTopLeftRadius), width / 2, height / 2);
-  const fill = rgba(style.backgroundColor);
-  if (fill !== 'none') add(into, 'rect', { ...box, rx, fill });
+  for (const fill of [rgba(style.backgroundColor), hatchingOf(style, into)])
+    if (fill !== 'none') add(into, 'rect', { ...box, rx, fill });
   const sides = {
     top: `M${x} ${y}h${width}`,
     bottom: `M${x} ${y + height}h${width}`,
@@ -108,6 +151,9 @@ function drawBox({ x, y, width, height }: DOMRect, style: CSSStyleDeclaration, i
               fill: 'none',
               stroke: rgba(style.getPropertyValue(`border-${side}-color`)),
               'stroke-width': thick,
+              ...(/dashed|dotted/.test(style.getPropertyValue(`border-${side}-style`)) && {
+                'stroke-dasharray': 3,
+              }),
             },
           },
         ]
@@ -115,6 +161,18 @@ function drawBox({ x, y, width, height }: DOMRect, style: CSSStyleDeclaration, i
   });
   if (borders.length === 4) add(into, 'rect', { ...box, rx, ...borders[0]?.line });
   else for (const { path, line } of borders) add(into, 'path', { d: path, ...line });
+}
+
+/** The options of a closed list have no boxes to measure. */
+function drawChoice(list: HTMLSelectElement, style: CSSStyleDeclaration, into: Element): void {
+  const { x, y, height } = list.getBoundingClientRect();
+  add(into, 'text', {
+    x: x + list.clientLeft + parseFloat(style.paddingLeft),
+    y: y + height / 2,
+    dy: '0.35em',
+    fill: rgba(style.color),
+    ...valuesOf(FONT, style),
+  }).textContent = list.selectedOptions[0]?.text ?? '';
 }
 
 function drawText(node: Text, style: CSSStyleDeclaration, into: Element): void {

@@ -27,7 +27,10 @@ export function ClusterHead({
         onChange={(event) => act({ do: 'sql', text: statement(event.target.value), stream: id })}
       >
         {[...new Set([...all, value])].map((each) => (
-          <option key={each}>{each}</option>
+          // A saved PNG finds the chosen option by its `value`.
+          <option key={each} value={each}>
+            {each}
+          </option>
         ))}
       </select>
     </label>
