@@ -74,7 +74,7 @@ function named(screen: Element, ref: string): Element[] {
   );
 }
 
-/** In a low window the picture scrolls. These are the boxes that do, the innermost first. */
+/** The ancestors that scroll, innermost first. In a short window, the picture is one. */
 function scrollersOf(element: Element | undefined): Element[] {
   const parent = element?.parentElement;
   if (!parent) return [];

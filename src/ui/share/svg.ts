@@ -20,7 +20,7 @@ const PAINT = [
 
 /**
  * A pane as SVG that other programs than browsers show: they draw no HTML in a `foreignObject`, so boxes become rectangles and each
- * line of text a `text`. What the page paints on a canvas stays an image. Shadows are left out, and all gradients except hatching.
+ * line of text a `text`. What the page paints on a canvas stays an image. Shadows and gradients are left out, except for hatching.
  */
 export function svgOf(
   pane: HTMLElement,
@@ -60,7 +60,7 @@ function draw(element: Element, parent: Element, filter: (node: Node) => boolean
   for (const each of element.getClientRects()) drawBox(each, style, into);
   if (style.outlineStyle !== 'none') drawOutline(element.getBoundingClientRect(), style, into);
   if (element instanceof HTMLSelectElement) {
-    drawChoice(element, style, into);
+    drawSelect(element, style, into);
     return;
   }
   if (element instanceof HTMLCanvasElement)
@@ -68,16 +68,16 @@ function draw(element: Element, parent: Element, filter: (node: Node) => boolean
   // An inner `svg` clips what it holds.
   if (style.overflow !== 'visible')
     into = add(into, 'svg', { ...box, viewBox: `${x} ${y} ${width} ${height}` });
-  drawMark(element, '::before', into);
+  drawPseudoElement(element, '::before', into);
   for (const child of [...element.childNodes].filter(filter).toSorted((a, b) => layerOf(a) - layerOf(b))) {
     if (child instanceof Element) draw(child, into, filter);
     else if (child instanceof Text) drawText(child, style, into);
   }
-  drawMark(element, '::after', into);
+  drawPseudoElement(element, '::after', into);
 }
 
 /** A shape that the style sheet adds, such as a log's commit line. Its place is known only if it is positioned in its own element. */
-function drawMark(element: Element, which: '::before' | '::after', into: Element): void {
+function drawPseudoElement(element: Element, which: '::before' | '::after', into: Element): void {
   if (getComputedStyle(element).position === 'static') return;
   const style = getComputedStyle(element, which);
   const { content, position, display, transform, translate, opacity } = style;
@@ -92,7 +92,7 @@ function drawMark(element: Element, which: '::before' | '::after', into: Element
 
 let hatchings = 0;
 
-/** Hatching is what shows that something is dead. All of it on the page has one angle, and its stops in pixels. */
+/** Hatching marks what is dead. The page always draws it at 135°, with colour stops in pixels. */
 function hatchingOf({ backgroundImage }: CSSStyleDeclaration, into: Element): string {
   if (!backgroundImage.startsWith('repeating-linear-gradient(135deg')) return 'none';
   const stops = [...backgroundImage.matchAll(/(\w+\([^()]*\)) ([\d.]+)px/g)];
@@ -164,7 +164,7 @@ function drawBox({ x, y, width, height }: DOMRect, style: CSSStyleDeclaration, i
 }
 
 /** The options of a closed list have no boxes to measure. */
-function drawChoice(list: HTMLSelectElement, style: CSSStyleDeclaration, into: Element): void {
+function drawSelect(list: HTMLSelectElement, style: CSSStyleDeclaration, into: Element): void {
   const { x, y, height } = list.getBoundingClientRect();
   add(into, 'text', {
     x: x + list.clientLeft + parseFloat(style.paddingLeft),
