@@ -1,6 +1,6 @@
 import type { Page, ViewportSize } from '@playwright/test';
 import { TOOLS } from '../src/scenario/link/viewpoint.ts';
-import { partOf, TEST_ALL } from '../tests/matrix.ts';
+import { partOf } from '../tests/matrix.ts';
 import {
   expect,
   inspector,
@@ -15,7 +15,6 @@ import {
 } from './helpers.ts';
 import { badLabels } from './labels.ts';
 
-const SHOTS = '.reports/shots';
 /** The tools' tables shorten their cells. */
 const DOCK = '.dock';
 const SIZES = [
@@ -38,7 +37,6 @@ test('all text can be read, at every size @full', async ({ page }) => {
   for (const { size, theme } of LOOKS) {
     const expectReadable = async (what: string) => {
       const name = `${size.width}-${theme}-${what.toLowerCase()}`;
-      if (TEST_ALL) await page.screenshot({ path: `${SHOTS}/${name}.png` });
       expect.soft(await badLabels(page, DOCK), name).toEqual([]);
     };
     await page.emulateMedia({ colorScheme: theme });
@@ -66,7 +64,6 @@ test('all Chinese can be read, at every size @full', async ({ page }) => {
   for (const size of partOf(SIZES, 2)) {
     await showStory(page, size, 'region:4');
     await expect(page.locator('[data-caption]')).toContainText('分裂');
-    if (TEST_ALL) await page.screenshot({ path: `${SHOTS}/${size.width}-zh.png` });
     expect.soft(await badLabels(page, DOCK), `${size.width}`).toEqual([]);
     for (const view of TOOLS) {
       await page.evaluate((id) => window.raftide.show({ view: id }), view);

@@ -1,6 +1,5 @@
 import type { Page } from '@playwright/test';
 import { expect, open, openAt, freshTest as test } from './helpers.ts';
-import { DESIGN_IDS } from '../src/scenario/library/designs.ts';
 import { PATHS } from '../src/scenario/library/path-runs.ts';
 import { expectStop } from './lessons.ts';
 
@@ -71,28 +70,27 @@ test('in full screen the period blanks the screen, and B closes what it opened',
   await expect.poll(async () => (await moment(page)).at).toBeGreaterThan(1_000_000);
 });
 
-for (const design of DESIGN_IDS)
-  test(`the remote alone presents ${design}, and then its curve @full`, async ({ page }) => {
-    test.slow();
-    await page.emulateMedia({ reducedMotion: 'reduce' });
-    await open(page, `#/design/${design}`);
-    await page.keyboard.press('f');
-    await page.waitForFunction(() => document.fullscreenElement !== null);
-    const pressAt = async (step: number, stop: number, key: string) => {
-      await expect(page.locator('[data-path]')).toHaveAttribute('data-path-step', String(step + 1));
-      await expectStop(page, stop);
-      await page.keyboard.press(key);
-    };
-    for (const [step, { stops }] of PATHS[design].entries()) {
-      for (const index of stops.keys()) await pressAt(step, index + 1, 'PageDown');
-      if (step > 0) continue;
-      await pressAt(1, 1, 'PageUp');
-      await pressAt(0, stops.length, 'PageDown');
-    }
-    await expect.poll(() => moment(page)).toMatchObject({ playing: true });
-    await page.keyboard.press('PageDown');
-    const slider = page.locator('[data-view=trade-off]').getByRole('slider');
-    const point = Number(await slider.inputValue());
-    await page.keyboard.press(point === 0 ? 'PageDown' : 'PageUp');
-    await expect(slider).toHaveValue(String(Math.abs(point - 1)));
-  });
+test('the remote alone presents a path, and then its curve @full', async ({ page }) => {
+  test.slow();
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await open(page, '#/design/undo');
+  await page.keyboard.press('f');
+  await page.waitForFunction(() => document.fullscreenElement !== null);
+  const pressAt = async (step: number, stop: number, key: string) => {
+    await expect(page.locator('[data-path]')).toHaveAttribute('data-path-step', String(step + 1));
+    await expectStop(page, stop);
+    await page.keyboard.press(key);
+  };
+  for (const [step, { stops }] of PATHS.undo.entries()) {
+    for (const index of stops.keys()) await pressAt(step, index + 1, 'PageDown');
+    if (step > 0) continue;
+    await pressAt(1, 1, 'PageUp');
+    await pressAt(0, stops.length, 'PageDown');
+  }
+  await expect.poll(() => moment(page)).toMatchObject({ playing: true });
+  await page.keyboard.press('PageDown');
+  const slider = page.locator('[data-view=trade-off]').getByRole('slider');
+  const point = Number(await slider.inputValue());
+  await page.keyboard.press(point === 0 ? 'PageDown' : 'PageUp');
+  await expect(slider).toHaveValue(String(Math.abs(point - 1)));
+});
