@@ -2,6 +2,7 @@ import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import process from 'node:process';
 import { budgetLines, FULL } from './test-budget.mjs';
+import { affectedUnitFiles, readChange } from './test-changes.mjs';
 import { NOT_FULL, readShard, rerunCommands } from './test-selection.mjs';
 import { ensureInstalled } from './install.mjs';
 import { runNode } from './run.mjs';
@@ -22,26 +23,23 @@ import {
  * installs what is missing first. The closing line is summed from the runners' own reports. A step that is not a test counts
  * only when it fails, as one failure.
  *
+ * `--changed REV` adds to the quick tier the long tests that a change can affect. `--built` keeps the page that is in `dist/`.
+ *
  * @typedef {import('./tally.mjs').Tally} Tally
+ * @typedef {'quick' | 'long'} Tier
  */
 
 const MINUTE_MS = 60_000;
 /** Each test has its own timeout. This one only ends a runner that hangs, so it leaves room for a slow machine. */
 const RUNNER_MS = 150 * MINUTE_MS;
-const isLong = process.argv.includes('--long');
+const TIER = process.argv.includes('--long') ? 'long' : 'quick';
 const isAll = process.env.TEST_ALL === '1';
-const shard = readShard(process.env.TEST_SHARD);
-if ('error' in shard) {
-  process.stderr.write(`${shard.error}\n`);
-  process.exit(2);
-}
+const shard = orExit(readShard(process.env.TEST_SHARD));
+const change = process.argv[2] === '--changed' ? orExit(await readChange(process.argv.slice(3))) : null;
 const isSharded = shard.count > 1;
 const shardFlags = isSharded ? [`--shard=${shard.index}/${shard.count}`] : [];
 /** The first shard has the static checks. The others only build the page for their browser tests. */
 const hasStaticChecks = shard.index === 1;
-const REPORTS = `.reports/${isLong ? 'long' : 'quick'}`;
-
-const E2E_REPORT = `${REPORTS}/e2e.json`;
 
 /** @type {Tally} */
 const total = { passed: 0, failed: 0, skipped: 0 };
@@ -52,10 +50,25 @@ const details = [];
 /** @type {import('./tally.mjs').Duration[]} */
 const durations = [];
 
+/** @template {object} Value @param {Value | { error: string }} read @returns {Value} */
+function orExit(read) {
+  if (!('error' in read)) return read;
+  process.stderr.write(`${read.error}\n`);
+  return process.exit(2);
+}
+
+/** An earlier report is removed, or it would count for a runner that crashed. @param {Tier} tier @param {string} runner */
+function newReport(tier, runner) {
+  const file = path.join(root, `.reports/${tier}/${runner}.json`);
+  rmSync(file, { force: true });
+  mkdirSync(path.dirname(file), { recursive: true });
+  return file;
+}
+
 /** @param {string} file @returns {unknown} null when there is no readable report */
 function readReport(file) {
   try {
-    return JSON.parse(readFileSync(path.join(root, file), 'utf8'));
+    return JSON.parse(readFileSync(file, 'utf8'));
   } catch {
     return null;
   }
@@ -105,21 +118,22 @@ const tested = (ended, tally) => ({
 
 async function main() {
   const from = Date.now();
-  rmSync(path.join(root, REPORTS), { recursive: true, force: true });
-  mkdirSync(path.join(root, REPORTS), { recursive: true });
-
   const installed = await section('packages', async () => ({ ok: await ensureInstalled() }));
   if (installed) {
-    const steps = isLong ? slowSteps : quickSteps;
+    const steps = TIER === 'long' ? slowSteps : quickSteps;
     // The other steps take one core each, so they run beside the unit tests.
-    const [, isBuilt] = await Promise.all([section('unit', unit), hasStaticChecks ? steps() : build()]);
-    if (isBuilt) await section('end to end', endToEnd);
+    const [, isBuilt] = await Promise.all([
+      section('unit', () => unit(TIER)),
+      hasStaticChecks ? steps() : build(),
+    ]);
+    if (isBuilt) await section('end to end', () => endToEnd(TIER));
+    if (change !== null) await affectedTests(change, isBuilt);
   }
 
   const seconds = ((Date.now() - from) / 1000).toFixed(0);
   process.stdout.write(`\n── slowest files\n${slowestFiles(durations, 10).join('\n')}\n`);
-  if (!isAll && !isSharded)
-    process.stdout.write(`\n── budget\n${budgetLines(isLong ? 'long' : 'quick', durations).join('\n')}\n`);
+  if (!isAll && !isSharded && change === null)
+    process.stdout.write(`\n── budget\n${budgetLines(TIER, durations).join('\n')}\n`);
   for (const { file, why } of details) process.stdout.write(`\n${file} failed: ${why}`);
   const files = details.map(({ file }) => file);
   for (const command of rerunCommands(files, isAll)) process.stdout.write(`\nrun again: ${command}`);
@@ -128,6 +142,14 @@ async function main() {
   );
   process.stdout.write(`${closingLine(total)}\n`);
   return failures.length === 0 ? 0 : 1;
+}
+
+/** @param {import('./test-changes.mjs').Change} changed @param {boolean} isBuilt */
+async function affectedTests({ specs, ...changed }, isBuilt) {
+  const files = await affectedUnitFiles(changed);
+  process.stdout.write(`\nlong unit files affected since ${changed.revision}: ${files.length}\n`);
+  if (files.length > 0) await section('long unit', () => unit('long', files));
+  if (isBuilt && specs.length > 0) await section('long end to end', () => endToEnd('long', specs));
 }
 
 /** A section that is no test. @param {string} name @param {readonly string[]} args */
@@ -182,17 +204,19 @@ function types(project) {
 }
 
 function build() {
+  if (process.argv.includes('--built')) return true;
   return step('build', 'node_modules/vite/bin/vite.js', 'build', '--logLevel', 'warn');
 }
 
-async function unit() {
-  const file = `${REPORTS}/unit.json`;
+/** @param {Tier} tier @param {readonly string[]} files by default, all of the tier */
+async function unit(tier, files = []) {
+  const file = newReport(tier, 'unit');
   const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${file}`];
-  const tier = `--project=${isLong ? '!quick' : 'quick'}`;
+  const project = `--project=${tier === 'long' ? '!quick' : 'quick'}`;
   const names = isAll ? [] : [`--testNamePattern=${NOT_FULL}`];
   const part = isSharded ? [...shardFlags, '--passWithNoTests'] : [];
   const ended = await node(
-    ['node_modules/vitest/vitest.mjs', 'run', tier, ...names, ...part, ...reporters],
+    ['node_modules/vitest/vitest.mjs', 'run', ...files, project, ...names, ...part, ...reporters],
     {},
     RUNNER_MS,
   );
@@ -204,28 +228,33 @@ async function unit() {
   return tested(ended, fromVitest(report));
 }
 
-async function endToEnd() {
+/** @param {Tier} tier @param {readonly string[]} files by default, all of the tier */
+async function endToEnd(tier, files = []) {
+  const isLong = tier === 'long';
+  const hasFull = isAll || files.length > 0;
+  const reportFile = newReport(tier, 'e2e');
   const { ensureBrowser } = await import('./browser.mjs');
   const browser = await ensureBrowser();
   if ('error' in browser) return { ok: false, words: browser.error };
   process.stdout.write(`browser: ${browser.path ?? "Playwright's own"}\n`);
   const env = {
-    PLAYWRIGHT_JSON_OUTPUT_NAME: path.join(root, E2E_REPORT),
+    PLAYWRIGHT_JSON_OUTPUT_NAME: reportFile,
     ...(browser.path === undefined ? {} : { CHROMIUM_PATH: browser.path }),
   };
   const ended = await node(
     [
       'node_modules/@playwright/test/cli.js',
       'test',
+      ...files,
       '--reporter=list,json',
       ...shardFlags,
       isLong ? '--grep-invert' : '--grep',
-      isLong && !isAll ? `@quick|${FULL}` : '@quick',
+      isLong && !hasFull ? `@quick|${FULL}` : '@quick',
     ],
     env,
     RUNNER_MS,
   );
-  const report = readReport(E2E_REPORT);
+  const report = readReport(reportFile);
   for (const { file, why } of failedSpecs(report)) details.push({ file: `e2e/${file}`, why });
   for (const { file, ms } of playwrightDurations(report)) durations.push({ file: `e2e/${file}`, ms });
   return tested(ended, fromPlaywright(report));
