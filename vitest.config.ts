@@ -13,7 +13,7 @@ const QUICK = [
   'src/engine/sweep/nemesis/{ending,fairness}.test.ts',
   'src/cli/{brought,exhibit,help,import-pd,inspect,pictures,report,secrets,typed}.test.ts',
   'tests/package/*.test.ts',
-  'scripts/{limits-and-marks,planted,references,site,tools}.test.mjs',
+  'scripts/{limits-and-marks,planted,references,site,test-changes,tools}.test.mjs',
   'scripts/reference/*.test.ts',
 ];
 

@@ -61,7 +61,7 @@ export async function affectedUnitFiles({ revision, files }, list = listLongFile
 
 /** @param {string} file */
 function readsDocs(file) {
-  return /\.md['`]/.test(readFileSync(path.join(root, file), 'utf8'));
+  return /docs\/[\w./-]+'|\.md'/.test(readFileSync(path.join(root, file), 'utf8'));
 }
 
 /**

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { affectedUnitFiles, readChange } from './test-changes.mjs';
 
 const IMPORTS_PAGE = 'tests/stories/staging.test.ts';
-const READS_DOCS = 'tests/published/published.test.ts';
+const READS_DOCS = 'src/engine/metrics/alerts.test.ts';
 const ALL = ['src/raft/fuzz.test.ts', IMPORTS_PAGE, READS_DOCS];
 
 /** @param {string} [revision] */
