@@ -98,6 +98,26 @@ test('Back leaves the builder for its story, Forward returns with the edits, and
   await expect.poll(() => regionsOf(page)).toBe(regions + 1);
 });
 
+test('Back always changes something, however often a place was opened', async ({ page }) => {
+  await open(page, '#/a-store-dies?t=1s');
+  const expectCurves = async (count: number) => {
+    await expect(page.locator('[data-view=trade-off]').getByRole('slider')).toHaveCount(count);
+    await expect(page).toHaveURL(count === 1 ? /\bvary\b/ : /^(?!.*\bvary\b)/);
+  };
+  for (const count of [1, 0, 1, 0]) {
+    await page.getByRole('button', { name: count === 1 ? 'Trade-off' : 'Over time', exact: true }).click();
+    await expectCurves(count);
+  }
+  for (const count of [1, 0]) {
+    await page.goBack();
+    await expectCurves(count);
+  }
+  // That is the dial's run, which is shorter than the story.
+  await expect(page).toHaveURL(/#\/run\//);
+  await page.goBack();
+  await expect(page).toHaveURL(/#\/a-store-dies\?t=1s/);
+});
+
 test('a hunt and another story are one step of Back each @full', async ({ page }) => {
   await open(page, '#/a-store-dies?t=9s');
   await split(page);

@@ -16,8 +16,14 @@ const OPENS: Partial<Record<Screen['kind'], Partial<Viewpoint>>> = {
 };
 
 /** The screens that Back and Forward move between. A broken rule is shown within its run or chapter. */
-function placeOf({ kind }: Screen): Screen['kind'] {
+function kindOf({ kind }: Screen): Screen['kind'] {
   return kind === 'break' ? 'run' : kind;
+}
+
+/** Two addresses are the same place if they differ only in their moment, or in what the page adds to every link. */
+function placeOf(address: string): string {
+  const parts = address.replace(/^[^#]*#?\/?/, '').split(/[?&]/);
+  return parts.filter((part) => !/^(t|r|fp|look(?==story|=instruments))=/.test(part)).join('&');
 }
 
 /**
@@ -29,31 +35,34 @@ export class AddressBar {
   private version = 0;
   private openings = 0;
   private isTouched = false;
+  /** Another screen or run has opened, and its address is still to be written. */
+  private needsEntry = false;
   private timer = 0;
 
   constructor(
     private readonly store: UiStore,
     private readonly linkOf: (more: Partial<Viewpoint>) => Promise<Result<string>>,
+    private readonly isEmbedded: boolean,
   ) {}
 
   follow(): void {
     this.store.subscribe((state, before) => {
       if (this.openings > 0) return;
-      const [place, left] = [placeOf(state.screen), placeOf(before.screen)];
+      const [kind, left] = [kindOf(state.screen), kindOf(before.screen)];
       // The list of the course stays in the history when a story is chosen from it.
-      if (place !== left && place !== 'course' && !(left === 'course' && place === 'run')) {
-        if (left !== 'hunt') history.pushState(null, '', location.href);
+      if (kind !== left && kind !== 'course' && !(left === 'course' && kind === 'run')) {
+        this.needsEntry ||= left !== 'hunt';
         void this.remember();
-      } else if (before.tradeOff === null && state.tradeOff !== null)
-        history.pushState(null, '', location.href);
+      } else if (before.tradeOff === null && state.tradeOff !== null) this.needsEntry = true;
       else if (isEdited(state, before) || hasOtherRequest(state.screen, before.screen)) void this.remember();
       else if ((this.isTouched || keepsMoment(state)) && hasMoved(state, before)) this.rememberSoon();
     });
   }
 
-  /** Opens what the address already says, or will say once `fragment` is pushed. */
+  /** Opens what the address already says, or will say once `fragment` is written. If that is the present address, the next one gets the new entry. */
   async open<T>(opening: () => Promise<T>, fragment: string | null = null): Promise<T> {
-    if (fragment !== null) history.pushState(null, '', fragment);
+    this.needsEntry = fragment !== null;
+    if (fragment !== null) this.write(fragment);
     this.version++;
     this.openings++;
     this.isTouched = false;
@@ -74,8 +83,19 @@ export class AddressBar {
     // A crash is reported by itself, with its own link.
     const address = await this.addressOf(this.store.getState()).catch(() => null);
     // A link may have been followed meanwhile, whose `hashchange` is still to come.
-    if (address !== null && mine === this.version && href === location.href)
-      history.replaceState(null, '', address);
+    if (address !== null && mine === this.version && href === location.href) this.write(address);
+  }
+
+  /**
+   * The page's only write to the history. Back must always change something, so neighbouring entries are never the same place: an entry's
+   * state is the place before it, and a return to that place adds an entry. An embed must not add to the history of its host.
+   */
+  write(address: string): void {
+    const [from, to] = [placeOf(location.href), placeOf(address)];
+    if (to !== from && (this.needsEntry || to === history.state) && !this.isEmbedded) {
+      history.pushState(from, '', address);
+      this.needsEntry = false;
+    } else history.replaceState(history.state, '', address);
   }
 
   private rememberSoon(): void {

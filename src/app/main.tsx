@@ -56,7 +56,7 @@ const controller = new Controller({
   crashed: (error) => void crashed(error),
 });
 
-const address = new AddressBar(store, (more) => makeLink(engine, store, '', more));
+const address = new AddressBar(store, (more) => makeLink(engine, store, '', more), embedded !== null);
 const opener = new Opener(store, controller, address, embedded !== null, (viewpoint) =>
   openTradeOff(page, viewpoint),
 );
