@@ -9,7 +9,7 @@ import { chosenRegion, nameOfVerb, verbsOf } from '../narration/verbs.ts';
 import type { Verb, VerbId } from '../narration/verbs.ts';
 import { say } from '../strings/index.ts';
 import { actTogether } from '../state/act-alone.ts';
-import { shownDesign } from '../state/baseline.ts';
+import { shownDesign } from '../state/composition.ts';
 import type { Controller } from '../state/controller.ts';
 import type { UiState } from '../state/store.ts';
 import { txnVerbs } from '../narration/txn-verbs.ts';

@@ -76,7 +76,7 @@ function Picture({ lesson, scene, venue }: { lesson: Lesson; scene: ReactNode; v
   const state = useShown();
   const narrative = useNarrative(state);
   const { scenario, frame } = visibleRun(state);
-  const composed = scenario && compose(scenario, frame, state);
+  const composed = scenario && compose(scenario, frame, state, venue.isPhone);
   const stops = stopsOf(lesson);
   const [stop, next] = stops.slice(lesson.index);
   const showsPair = stop?.pairOf !== undefined && stops[lesson.move?.to ?? -1] === undefined;

@@ -8,18 +8,14 @@ import type { SpareEngine } from '../../worker/protocol.ts';
 import type { RunStore } from './run-store.ts';
 import type { RunParts } from './run.ts';
 import type { UiState } from './store.ts';
-import { framedLesson, type Lesson } from './lesson.ts';
+import { stagingOn } from './composition.ts';
+import { framedLesson } from './lesson.ts';
 
 const BUDGET_MS = 150;
 /** With fewer cores, a long seek needs the processor for itself: the page, its compiler and its collector want some too. */
 const CORES_FOR_BOTH = 4;
 /** While the run plays, its baseline is always a little behind. Beyond this, as after a seek, the two are not compared. */
 const IN_STEP_US = 1_000_000;
-
-/** The design whose verbs, chart and table the page shows. A chapter has its own task, and must not give its answer away. */
-export function shownDesign({ screen, scenario, opening }: UiState): DesignId | null {
-  return screen.kind === 'chapter' ? null : designOf(opening?.scenario ?? scenario);
-}
 
 /** Null while the baseline is catching up. */
 export function comparedNow({ comparison, shown, rate }: UiState): Compared | null {
@@ -37,9 +33,10 @@ type Wanted = Pick<UiState, 'commands' | 'shown'> & {
 };
 
 /** Of a lesson's pictures, only ribbons can show the baseline. */
-function drawsBaseline(lesson: Lesson | null, design: DesignId): boolean {
+function drawsBaseline(state: UiState, design: DesignId): boolean {
+  const lesson = framedLesson(state);
   if (lesson === null) return true;
-  const { ribbons = 'both', showsLog = false } = lesson.panes;
+  const { ribbons = 'both', showsLog = false } = stagingOn(state, lesson.run);
   return design === 'follower-replication' && !showsLog && (ribbons === 'direct' || ribbons === 'both');
 }
 
@@ -50,7 +47,7 @@ function wantedBy(state: UiState): Wanted | null {
   // Only the picture of follower replication needs a baseline in a chapter or a trade-off.
   if ((screen.kind === 'chapter' || state.tradeOff !== null) && design !== 'follower-replication')
     return null;
-  if (!drawsBaseline(framedLesson(state), design)) return null;
+  if (!drawsBaseline(state, design)) return null;
   // What a disaster costs does not count from a click.
   const isSinceClick = design !== 'undo' && episode?.isMine === true && cursor < markedUntil(state);
   const from = isSinceClick ? episode.from : 0;

@@ -3,15 +3,15 @@ import type { ChangefeedId } from '../../model/ids.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { isImported } from '../../scenario/document/imported.ts';
 import { panesOfChapter } from '../../scenario/library/chapters.ts';
+import { designOf } from '../../scenario/library/design-of.ts';
 import type { DesignId } from '../../scenario/library/designs.ts';
 import { stagingOf } from '../../scenario/library/staging.ts';
-import type { Pane, Panes, Staging } from '../../scenario/library/staging.ts';
+import type { Pane, Panes, StageView, Staging } from '../../scenario/library/staging.ts';
 import { hasReaders } from '../../scenario/workloads/traits.ts';
 import { shownChangefeed } from '../base/lookup.ts';
 import { isUpstreamLost } from '../base/playable.ts';
 import { hasTrait, isPictured, subjectFor } from '../subjects/for-story.ts';
 import type { Subject } from '../subjects/subject.ts';
-import { shownDesign } from './baseline.ts';
 import type { UiState } from './store.ts';
 import { partOfView } from './tools.ts';
 import { txnStripOf, type TxnStrip } from './txn-strip.ts';
@@ -44,6 +44,14 @@ export function stagingOn(state: Pick<UiState, 'screen' | 'lesson'>, scenario: S
   return { ...stagingOf(scenario), ...panesOf(state) };
 }
 
+/** Where the stage's switch stands at first: in the story by itself, or in the lesson or chapter of `state`. */
+export function firstViewOf(
+  scenario: ScenarioDoc | null,
+  state?: Pick<UiState, 'screen' | 'lesson'>,
+): StageView {
+  return (state && panesOf(state))?.view ?? (scenario && stagingOf(scenario).view) ?? 'own';
+}
+
 function panesOf({ screen, lesson }: Pick<UiState, 'screen' | 'lesson'>): Panes | undefined {
   if (lesson === null || framedLesson({ lesson }) === null)
     return screen.kind === 'chapter'
@@ -55,8 +63,13 @@ function panesOf({ screen, lesson }: Pick<UiState, 'screen' | 'lesson'>): Panes 
   return { ...panes, hides: ['switch', ...(panes.hides ?? [])] };
 }
 
-/** Before there is a frame, the document alone decides. */
-export function compose(scenario: ScenarioDoc, frame: Frame | null, state: UiState): Composition {
+/** Before there is a frame, the document alone decides. `isPhone` changes only `hidden`. */
+export function compose(
+  scenario: ScenarioDoc,
+  frame: Frame | null,
+  state: UiState,
+  isPhone = false,
+): Composition {
   const staging = stagingOn(state, scenario);
   const subject = subjectFor(scenario, staging);
   const hasChangefeed =
@@ -70,7 +83,11 @@ export function compose(scenario: ScenarioDoc, frame: Frame | null, state: UiSta
     : null;
   const usual = (state.stageView === 'own' ? own : null) ?? 'plain';
   const shown = isSorter ? 'sorter' : usual;
-  const hidden = new Set([...(staging.hides ?? []), ...hiddenByEmbed(state, shown, subject)]);
+  const hidden = new Set([
+    ...(staging.hides ?? []),
+    ...hiddenByEmbed(state, shown, subject),
+    ...(isPhone ? hiddenOnPhone(state) : []),
+  ]);
   const knowsSorter = isWhole && hasChangefeed && !txns.hasLedger && hasSeenSorter(staging, state);
   return {
     staging,
@@ -108,6 +125,11 @@ function showsDisaster({ is }: Subject, frame: Frame | null): boolean {
   return is === 'histories' && frame !== null && isUpstreamLost(frame);
 }
 
+/** The design whose verbs, chart and table the page shows. A chapter has its own task, and must not give its answer away. */
+export function shownDesign({ screen, scenario, opening }: UiState): DesignId | null {
+  return screen.kind === 'chapter' ? null : designOf(opening?.scenario ?? scenario);
+}
+
 /** TiCDC's chart and table have the worst lag of all changefeeds. With several, the usual chart shows the chosen one. */
 function chartedDesign(state: UiState, frame: Frame | null): DesignId | null {
   const design = shownDesign(state);
@@ -121,6 +143,14 @@ function hiddenByEmbed({ embed }: UiState, shown: Composition['shown'], { is }: 
   if (shown === 'picture') return [...around, 'cluster', 'sink', 'regions'];
   // The other subjects are drawn in the cluster's own rows.
   return shown === 'sorter' || (shown === 'plain' && is === 'tide') ? [...around, 'cluster', 'sink'] : around;
+}
+
+/** A tool or a trade-off takes the chart's place. While a lesson points at the chart, the servers make room for it. */
+function hiddenOnPhone({ tool, tradeOff, lesson }: UiState): readonly Pane[] {
+  if (tool !== null) return ['chart', 'verbs'];
+  if (tradeOff !== null) return ['chart'];
+  const stop = lesson?.isOpen === true ? stopsOf(lesson)[lesson.index] : undefined;
+  return stop?.points === 'stage:chart' ? ['cluster', 'regions', 'sink'] : [];
 }
 
 function txnsOf(scenario: ScenarioDoc, staging: Staging, state: UiState, hasRoom: boolean) {

@@ -1,6 +1,6 @@
 import { US_PER_S, type SimTime } from '../../model/time.ts';
 import { clamp } from '../base/geometry.ts';
-import { stagingOn } from './composition.ts';
+import { firstViewOf } from './composition.ts';
 import type { Controller } from './controller.ts';
 import { changeLesson, closedAt, framedLesson, isUntouched, stopsOf, type Lesson } from './lesson.ts';
 import { withoutBrokenRule } from './screen.ts';
@@ -37,7 +37,7 @@ export async function goToStop(
   await controller.seek(at);
   // Where the lesson ends early, even the number of its stops depends on their moments.
   if (lesson.until < Infinity) await findStop(controller, Infinity, isWanted);
-  // The new sentence comes with its finished picture. The instrument's baseline may follow later.
+  // The new sentence comes with its finished picture. The story view's baseline may follow later.
   if (!lesson.keepsInstrument) await controller.idle();
   if (!isWanted()) return;
   changeLesson(store, { index, move: null, pace: [] });
@@ -90,7 +90,7 @@ async function enter(controller: Controller, move: NonNullable<Lesson['move']>):
   store.setState({
     lesson: { ...lesson, isOpen: true, move, pace: [] },
     screen: withoutBrokenRule(screen),
-    stageView: stagingOn({ screen, lesson }, lesson.run).view ?? 'own',
+    stageView: firstViewOf(lesson.run, { screen, lesson }),
     tool: null,
     tradeOff: null,
     selection: null,

@@ -1,18 +1,14 @@
 import { samePlain } from '../../base/same.ts';
-import { stagingOf } from '../../scenario/library/staging.ts';
 import type { Address } from '../../scenario/link/address.ts';
 import { NO_VIEWPOINT, type Viewpoint } from '../../scenario/link/viewpoint.ts';
-import { stagingOn } from './composition.ts';
+import { firstViewOf } from './composition.ts';
 import { framedLesson, isUntouched, stopsOf, type Lesson } from './lesson.ts';
 import { brokenRuleOf, partOfChapter } from './screen.ts';
 import type { UiState } from './store.ts';
 import { hasOwnView, isToolOpen } from './tools.ts';
 
 /** What the link of a run says of the page. `usualView` is the one that its recipient would get anyway. */
-export function viewpointOf(
-  state: UiState,
-  usualView = state.scenario && stagingOf(state.scenario).view,
-): Viewpoint {
+export function viewpointOf(state: UiState, usualView = firstViewOf(state.scenario)): Viewpoint {
   const { cursor, selection, tool, compared, crash, screen } = state;
   const lesson = framedLesson(state);
   return {
@@ -23,7 +19,7 @@ export function viewpointOf(
     ...(tool === null ? { look: lesson === null ? 'story' : 'lesson' } : { look: 'instruments', tool }),
     // A chapter has other stops than its run.
     ...(lesson !== null && screen.kind !== 'chapter' && stopOf(lesson)),
-    ...choicesOf(state, usualView ?? 'own'),
+    ...choicesOf(state, usualView),
   };
 }
 
@@ -59,7 +55,7 @@ export function stepAddress(state: UiState): Address | null {
     return null;
   const viewpoint = lesson.isOpen
     ? { ...NO_VIEWPOINT, ...stopOf(lesson) }
-    : viewpointOf(state, stagingOn(state, lesson.run).view);
+    : viewpointOf(state, firstViewOf(lesson.run, state));
   return { kind: 'path', design: screen.design, step: screen.step, viewpoint };
 }
 

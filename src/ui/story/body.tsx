@@ -3,7 +3,7 @@ import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { isImported } from '../../scenario/document/imported.ts';
 import { late } from '../widgets/late.ts';
 import { RunTimers } from '../widgets/timers-switch.tsx';
-import { visibleRun, withRoomForChart } from './parts.ts';
+import { visibleRun } from './parts.ts';
 import { Stage, StreamsBoard, type StageProps } from './stage.tsx';
 import { ViewSwitch } from './view-switch.tsx';
 import { type Composition } from '../state/composition.ts';
@@ -35,12 +35,11 @@ export function Body({
         </div>
       )}
       <div className="story-body">
-        {isOnBoard && (composed.design === null || composed.hidden.has('chart')) ? (
+        {isOnBoard &&
+        (composed.design === null || (composed.hidden.has('chart') && props.state.tradeOff === null)) ? (
           <Board scenario={scenario} isWaiting={frame === null} />
         ) : (
-          composed && (
-            <Stage {...props} composed={withRoomForChart(composed, props.state, props.venue.isPhone)} />
-          )
+          composed && <Stage {...props} composed={composed} />
         )}
       </div>
     </>

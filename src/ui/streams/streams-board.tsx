@@ -1,6 +1,6 @@
 import type { EntityRef } from '../../model/inspection.ts';
 import { viewOf } from '../base/refs.ts';
-import { shownDesign } from '../state/baseline.ts';
+import { shownDesign } from '../state/composition.ts';
 import { useUi } from '../state/context.ts';
 import { say } from '../strings/index.ts';
 import { ClusterHead } from './cluster-head.tsx';
