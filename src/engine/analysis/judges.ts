@@ -25,7 +25,7 @@ const VIOLATIONS_KEPT_MAX = 50;
 const WRITE = 1;
 const TXN_STEP = 2;
 
-/** Who is shown a record of some kind, by what took effect with it. */
+/** The checks that read one kind of record, indexed by the bits above. */
 type Readers = readonly (readonly Check[])[];
 
 /** What one check found after one action had forfeited its guarantee. */

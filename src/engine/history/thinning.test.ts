@@ -23,7 +23,7 @@ test.each([10, 20, 40])('%i copies cover a whole run, nearest together at its en
   expect(Math.max(...last)).toBeLessThan(Math.max(...gaps) * 0.8);
 });
 
-test('neither the first nor the last is ever the one', () => {
+test('the first and the last keyframe are never chosen', () => {
   for (const places of [
     [0, 1, 1_000],
     [0, 999, 1_000],

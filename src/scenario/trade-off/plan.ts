@@ -179,7 +179,7 @@ function withValues(
   return ok({ over, values, runs, shortensLease, warnings: lists.flatMap(({ warning }) => warning ?? []) });
 }
 
-/** A click stays one when one of its fields is varied. */
+/** Tells the visitor's commands from the script's. A command still counts as the visitor's when the trade-off varies one of its fields. */
 function clickTest({ commands }: ScenarioDoc, clicks: readonly number[], own: ScenarioDoc) {
   const clicked = commands.filter((_, i) => clicks.includes(i));
   const changed = clicked.some(isNotIn(own.commands)) ? own.commands.filter(isNotIn(commands)) : [];

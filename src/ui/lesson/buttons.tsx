@@ -1,9 +1,9 @@
 import { ArrowRight, ChevronLeft } from 'lucide-react';
 import { keepFocus } from '../base/keep-focus.ts';
 import { say } from '../strings/index.ts';
-import type { Turns } from './use-turns.ts';
+import type { Navigation } from './use-navigation.ts';
 
-export function GoButton({ turns: { label, go, isOver } }: { turns: Turns }) {
+export function GoButton({ navigation: { label, go, isOver } }: { navigation: Navigation }) {
   return (
     <button
       ref={keepFocus}
@@ -20,7 +20,7 @@ export function GoButton({ turns: { label, go, isOver } }: { turns: Turns }) {
 }
 
 /** A disabled button would drop the focus at the first stop. */
-export function BackButton({ turns: { back, canGoBack } }: { turns: Turns }) {
+export function BackButton({ navigation: { back, canGoBack } }: { navigation: Navigation }) {
   return (
     <button
       type="button"

@@ -17,7 +17,7 @@ import { LessonSentence } from './lesson-sentence.tsx';
 import { Pair } from './pair.tsx';
 import { Pointer } from './pointer.tsx';
 import { Track } from './track.tsx';
-import { useTurns, type Neighbours } from './use-turns.ts';
+import { useNavigation, type Neighbours } from './use-navigation.ts';
 import './lesson.css';
 
 interface Props extends Neighbours {
@@ -32,7 +32,7 @@ interface Props extends Neighbours {
 export function LessonView(props: Props) {
   const lesson = useUi((state) => state.lesson);
   if (lesson === null) return <StoryView />;
-  if (lesson.keepsInstrument) return <InInstrument {...props} lesson={lesson} />;
+  if (lesson.keepsStoryView) return <InStoryView {...props} lesson={lesson} />;
   return lesson.isOpen ? (
     <Frame {...props} lesson={lesson} />
   ) : (
@@ -47,7 +47,7 @@ function Frame({ lesson, scene = false, sentence, options, ...neighbours }: Prop
   const { store } = usePage();
   const ownCaption = useUi((state) => state.ownCaption);
   const venue = useVenue();
-  const turns = useTurns(lesson, neighbours);
+  const navigation = useNavigation(lesson, neighbours);
   return (
     <main
       className="story lesson"
@@ -64,8 +64,8 @@ function Frame({ lesson, scene = false, sentence, options, ...neighbours }: Prop
           {say.lesson.everything}
         </button>
         {options ?? <Track lesson={lesson} />}
-        <BackButton turns={turns} />
-        {neighbours.onward !== null && <GoButton turns={turns} />}
+        <BackButton navigation={navigation} />
+        {neighbours.onward !== null && <GoButton navigation={navigation} />}
       </footer>
       {lesson.move === null && <Pointer at={stopsOf(lesson)[lesson.index]?.points} />}
     </main>
@@ -99,8 +99,8 @@ function Picture({ lesson, scene, venue }: { lesson: Lesson; scene: ReactNode; v
 }
 
 /** The story view waits at the stops, and after the last one plays as usual. Its button then leads to the trade-off. */
-function InInstrument({ lesson, ...neighbours }: Props & { lesson: Lesson }) {
-  const turns = useTurns(lesson, neighbours);
+function InStoryView({ lesson, ...neighbours }: Props & { lesson: Lesson }) {
+  const navigation = useNavigation(lesson, neighbours);
   const ownCaption = useUi((state) => state.ownCaption);
   const isAtStop = lesson.isOpen && lesson.move === null;
   return (
@@ -119,8 +119,8 @@ function InInstrument({ lesson, ...neighbours }: Props & { lesson: Lesson }) {
                 {say.tradeOff.name}
               </button>
             )}
-            <BackButton turns={turns} />
-            <GoButton turns={turns} />
+            <BackButton navigation={navigation} />
+            <GoButton navigation={navigation} />
             {isAtStop && <Pointer at={stopsOf(lesson)[lesson.index]?.points} />}
           </span>
         }

@@ -38,7 +38,7 @@ export async function goToStop(
   // Where the lesson ends early, even the number of its stops depends on their moments.
   if (lesson.until < Infinity) await findStop(controller, Infinity, isWanted);
   // The new sentence comes with its finished picture. The story view's baseline may follow later.
-  if (!lesson.keepsInstrument) await controller.idle();
+  if (!lesson.keepsStoryView) await controller.idle();
   if (!isWanted()) return;
   changeLesson(store, { index, move: null, pace: [] });
   void workAhead(controller, index + 1, lesson.next);

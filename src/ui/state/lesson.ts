@@ -20,7 +20,7 @@ export interface Lesson {
   readonly times: CaptionTimes;
   readonly panes: Panes;
   /** Its sentence and button stand in the whole story view, as in a path's last step. */
-  readonly keepsInstrument: boolean;
+  readonly keepsStoryView: boolean;
   /** It is made from a run's captions alone. Paths and chapters also choose their panes, and which acts their buttons name. */
   readonly isFromCaptions: boolean;
   /** False under Show everything. */
@@ -43,21 +43,16 @@ export interface TimedStop extends Stop {
 /** A lesson on its way to its first stop. By default the stops are the run's captions. */
 export function lessonOf(
   run: ScenarioDoc,
-  given: Partial<Pick<Lesson, 'stops' | 'until' | 'panes' | 'keepsInstrument'>> = {},
+  given: Partial<Pick<Lesson, 'stops' | 'until' | 'panes' | 'keepsStoryView'>> = {},
 ): Lesson {
-  const {
-    stops = run.beats,
-    until = Infinity,
-    panes = { hides: ['chart'] },
-    keepsInstrument = false,
-  } = given;
+  const { stops = run.beats, until = Infinity, panes = { hides: ['chart'] }, keepsStoryView = false } = given;
   return {
     run,
     stops,
     until,
     times: writtenTimesOf(run),
     panes,
-    keepsInstrument,
+    keepsStoryView,
     isFromCaptions: given.stops === undefined,
     isOpen: true,
     index: 0,
@@ -83,7 +78,7 @@ export function stopsOf({ run, stops, until, times }: Lesson): TimedStop[] {
 
 /** The lesson whose frame fills the screen; null where the story view does. */
 export function framedLesson({ lesson }: Pick<UiState, 'lesson'>): Lesson | null {
-  return lesson?.isOpen === true && !lesson.keepsInstrument ? lesson : null;
+  return lesson?.isOpen === true && !lesson.keepsStoryView ? lesson : null;
 }
 
 export function changeLesson(store: Pick<RunStore, 'setState'>, change: Partial<Lesson>): void {

@@ -14,10 +14,10 @@ export interface Neighbours {
   readonly openPrevious?: (() => void) | undefined;
 }
 
-export type Turns = ReturnType<typeof useTurns>;
+export type Navigation = ReturnType<typeof useNavigation>;
 
 /** What a lesson's two buttons do. The arrow keys and a presenter's remote do the same. */
-export function useTurns(shown: Lesson, { onward, openPrevious }: Neighbours) {
+export function useNavigation(shown: Lesson, { onward, openPrevious }: Neighbours) {
   const { controller, store } = usePage();
   const withIds = useRealIds();
   const leave = (to: number, open: () => void) => {
@@ -26,13 +26,13 @@ export function useTurns(shown: Lesson, { onward, openPrevious }: Neighbours) {
   };
   const go = () => {
     const lesson = store.getState().lesson ?? shown;
-    const { index, move, isOpen, keepsInstrument } = lesson;
+    const { index, move, isOpen, keepsStoryView } = lesson;
     if (isChanging(lesson, store.getState().opening !== null)) return;
     if (!isOpen) onward?.open();
-    // A second press arrives at once.
+    // A second press skips the animation.
     else if (move !== null) void goToStop(controller, move.to);
     else if (index + 1 < stopsOf(lesson).length) void goToStop(controller, index + 1, 'play');
-    else if (keepsInstrument) {
+    else if (keepsStoryView) {
       showEverything(store);
       controller.play();
     } else if (onward === undefined) void goToStop(controller, 0);

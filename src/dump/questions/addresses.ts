@@ -1,0 +1,20 @@
+import type { ImportedCluster } from '../cluster.ts';
+import type { Fact } from './fact.ts';
+
+const NAMED_MAX = 3;
+
+/** A running number means nothing to the reader, so the address follows it. */
+export function withAddresses(about: Fact, imported: ImportedCluster): Fact {
+  const numbered = about.stores
+    .flatMap((id) => imported.stores.get(id) ?? [])
+    .filter(({ lacks }) => lacks?.id);
+  const isNamed =
+    /^(?:store\.(?:state|full)|offline\.|all\.pairs|loss\.(?:store|fragile)|leaders\.(?:uneven|rests))/.test(
+      about.says[0],
+    );
+  if (!isNamed || numbered.length === 0 || numbered.length > NAMED_MAX) return about;
+  return {
+    ...about,
+    more: [...about.more, ...numbered.map(({ id, address }) => ['store.address', id, address] as const)],
+  };
+}
