@@ -32,7 +32,7 @@ export const READ_ACTIONS = {
     source: 'client-go: internal/locate/replica_selector.go',
   }),
   read: action({
-    words: 'Read one record through a reader, in its way.',
+    words: 'Read one record with a reader’s current read policy.',
     params: {
       reader: READER,
       key: param('key', 'a record such as t1_r3'),
