@@ -141,10 +141,14 @@ test('bad links one after another, of every kind, never blank the page @full', a
   const links = (await badLinks(Rng.fromSeed(11), 66)).filter(({ link }) => link.length < 40_000);
   expect(links.length).toBeGreaterThan(55);
   for (const { kind, link } of oneOfEach(links, (each) => each.kind)) {
-    const shown = await page.evaluate(async (address) => {
-      location.hash = address.replace(/^#?/, '#');
-      await new Promise((opened) => setTimeout(opened, 60));
+    // No link has this title, so it goes only when the link has been opened or refused.
+    await page.evaluate(() => window.raftide.load({ v: 1, id: 'before', title: 'The run before' }));
+    await expect(page).toHaveTitle(/The run before/);
+    await page.evaluate((address) => (location.hash = address.replace(/^#?/, '#')), link);
+    await expect(page).not.toHaveTitle(/The run before/);
+    const shown = await page.evaluate(async () => {
       await window.raftide.pause();
+      await window.raftide.idle();
       const frame = await window.raftide.frame();
       return {
         stores: frame?.stores.length ?? 0,
@@ -152,7 +156,7 @@ test('bad links one after another, of every kind, never blank the page @full', a
         banner: document.querySelector('[role=alert]')?.textContent ?? '',
         crash: document.querySelector('[role=alertdialog]')?.textContent ?? '',
       };
-    }, link);
+    });
     const what = `${kind}: ${link.slice(0, 120)}`;
     expect(shown.stores, what).toBeGreaterThan(0);
     expect(shown.title, what).not.toBe('');
