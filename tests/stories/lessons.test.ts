@@ -1,7 +1,11 @@
 import { describe, expect, test } from 'vitest';
+import { must } from '../../src/base/assert.ts';
+import { engineOf } from '../../src/engine/testing.ts';
 import { DESIGN_IDS } from '../../src/scenario/library/designs.ts';
-import { PATHS } from '../../src/scenario/library/path-runs.ts';
+import { PATHS, stepAt, stepRun } from '../../src/scenario/library/path-runs.ts';
+import { closedAt, lessonOf } from '../../src/ui/state/lesson.ts';
 import { LESSONS_ZH } from '../../src/ui/strings/zh/lessons/index.ts';
+import { hurriedCaptions } from './standing.ts';
 
 const numbersIn = (text: string) => new Set(text.match(/\d+(\.\d+)?/g));
 
@@ -29,4 +33,12 @@ describe.each(DESIGN_IDS)('the lessons of %s', (design) => {
       ]);
     }
   });
+});
+
+test('a caption that began before a lesson’s last stop gets its whole reading time after it', async () => {
+  const result = { design: 'undo', step: 5 } as const;
+  const run = must(stepRun(result), 'a step');
+  const engine = engineOf(run, false);
+  engine.advance(run.untilUs);
+  expect(await hurriedCaptions(engine, closedAt(lessonOf(run, stepAt(result)), Infinity))).toEqual([]);
 });

@@ -2,35 +2,47 @@ import type { Engine } from '../../src/engine/index.ts';
 import { plainOf } from '../../src/ui/narration/markup.ts';
 import { writtenCaptions } from '../../src/ui/narration/narrate.ts';
 import { playOn } from '../../src/ui/narration/pace.ts';
-import { progressOf, quietStretchOf, readingPaceOf } from '../../src/ui/narration/reading.ts';
+import { stopsOf, type Lesson } from '../../src/ui/state/lesson.ts';
+import { INITIAL } from '../../src/ui/state/store.ts';
+import { paceOf } from '../../src/ui/state/story-pace.ts';
 import { speak } from '../../src/ui/strings/index.ts';
 
 /** A slow machine's frame, in which a playhead could jump over a caption. */
 const FRAME_S = 0.2;
 
-/** Plays a finished run at the page's pace, in both languages. Returns the captions that go before they can be read. */
-export async function hurriedCaptions(engine: Engine): Promise<string[]> {
+/**
+ * Plays a finished run at the page's pace, in both languages: from its start, or from the stop at which `lesson` was left.
+ * Returns the captions that go before they can be read.
+ */
+export async function hurriedCaptions(engine: Engine, lesson: Lesson | null = null): Promise<string[]> {
   await speak('zh');
-  const chinese = hurried(engine);
+  const chinese = hurried(engine, lesson);
   await speak('en');
-  return [...hurried(engine), ...chinese];
+  return [...hurried(engine, lesson), ...chinese];
 }
 
-function hurried(engine: Engine): string[] {
+function hurried(engine: Engine, lesson: Lesson | null): string[] {
   const { doc } = engine;
   const marks = engine.marks();
   const captions = writtenCaptions(doc, marks, engine.at, Infinity);
-  const times = { at: captions.map(({ at }) => at), reached: Infinity };
+  const captionTimes = { at: captions.map(({ at }) => at), reached: Infinity };
+  const state = {
+    ...INITIAL,
+    scenario: doc,
+    rate: doc.rate,
+    marks,
+    captionTimes,
+    lesson,
+    tracedFrom: Infinity,
+  };
+  const from = (lesson && stopsOf(lesson)[lesson.index]?.at) ?? 0;
   const frames: number[] = [];
-  for (let now = 0; now < (captions.at(-1)?.at ?? 0);) {
+  for (let now = from; now < (captions.at(-1)?.at ?? 0);) {
     frames.push(captions.findLastIndex(({ at }) => at <= now));
-    const pace = [
-      ...readingPaceOf(doc, marks, times, now, doc.rate),
-      ...quietStretchOf(doc, progressOf(doc, marks, now)),
-    ];
-    now = playOn(pace, now, FRAME_S * 1e6, doc.rate);
+    now = playOn(paceOf({ ...state, cursor: now }, []), now, FRAME_S * 1e6, doc.rate);
   }
   return captions.slice(0, -1).flatMap(({ words }, index) => {
+    if (lesson !== null && (captions[index + 1]?.at ?? 0) <= from) return [];
     const stands = frames.filter((shown) => shown === index).length * FRAME_S;
     // Twenty letters or ten Chinese characters a second.
     const needs = Math.max(3, plainOf(words).replaceAll(/\p{Script=Han}/gu, '..').length / 20);

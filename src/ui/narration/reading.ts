@@ -32,7 +32,8 @@ export function writtenTimesOf({ beats }: ScenarioDoc): CaptionTimes {
 
 /**
  * Gives the caption at `now` its reading time, by slowing the stretch up to the next one. No frame goes beyond that caption. Where the
- * search for captions has got to counts as one, so the playhead is never too fast for a caption that is found later.
+ * search for captions has got to counts as one, so the playhead is never too fast for a caption that is found later. A caption from before
+ * `shownFrom` is read from then on.
  */
 export function readingPaceOf(
   scenario: ScenarioDoc,
@@ -40,6 +41,7 @@ export function readingPaceOf(
   times: CaptionTimes,
   now: SimTime,
   rate: number,
+  shownFrom: SimTime = 0,
 ): Stretch[] {
   if (times.reached <= now) return [{ from: 0, to: Number.MAX_SAFE_INTEGER, rate: 0 }];
   const to = Math.min(times.reached, ...times.at.flatMap((at) => (at !== null && at > now ? at : [])));
@@ -47,8 +49,9 @@ export function readingPaceOf(
   const caption = writtenCaptions(scenario, marks, now, Infinity).at(-1);
   const stop = { from: to, to, rate };
   if (caption === undefined) return [stop];
-  const slower = (to - caption.at) / readingUs(caption.words);
-  return [slower < rate ? { from: caption.at, to, rate: slower } : stop];
+  const from = Math.max(caption.at, shownFrom);
+  const slower = (to - from) / readingUs(caption.words);
+  return [slower < rate ? { from, to, rate: slower } : stop];
 }
 
 /** Where a story's own script stands. */
@@ -60,7 +63,12 @@ export interface Progress {
   readonly awaitsEvent: boolean;
 }
 
-export function progressOf(scenario: ScenarioDoc, marks: readonly MarkRow[], now: SimTime): Progress {
+export function progressOf(
+  scenario: ScenarioDoc,
+  marks: readonly MarkRow[],
+  now: SimTime,
+  shownFrom: SimTime = 0,
+): Progress {
   const captions = writtenCaptions(scenario, marks, now, Infinity);
   const { at = 0, words = '' } = captions.at(-1) ?? {};
   const done = scenario.commands.findLast((command) => command.at <= now)?.at ?? 0;
@@ -69,7 +77,10 @@ export function progressOf(scenario: ScenarioDoc, marks: readonly MarkRow[], now
     (moment) => moment > now,
   );
   return {
-    seenAt: Math.max(at + readingUs(words) * scenario.rate, done + AFTER_US * scenario.rate),
+    seenAt: Math.max(
+      Math.max(at, shownFrom) + readingUs(words) * scenario.rate,
+      done + AFTER_US * scenario.rate,
+    ),
     nextAt: ahead.length === 0 ? null : Math.min(...ahead),
     awaitsEvent: captions.length + timed.filter((moment) => moment > now).length < scenario.beats.length,
   };

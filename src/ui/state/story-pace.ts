@@ -1,0 +1,74 @@
+import type { SimTime } from '../../model/time.ts';
+import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import { isImported } from '../../scenario/document/imported.ts';
+import { clicksIn, type Episode } from '../narration/episode.ts';
+import { narrate } from '../narration/narrate.ts';
+import { slowMotionOf, STEP_US, undoPace, type Stretch } from '../narration/pace.ts';
+import { progressOf, quietStretchOf, readingPaceOf } from '../narration/reading.ts';
+import { stopsOf } from './lesson.ts';
+import { brokenRuleOf } from './screen.ts';
+import type { UiState } from './store.ts';
+
+/** The stretches in which the playhead slows down, speeds up or waits. */
+export function paceOf(state: UiState, episodes: readonly Episode[]): readonly Stretch[] {
+  const { holdAt, lesson, slowMotion } = state;
+  if (lesson?.isOpen === true) return [...lesson.pace, ...slowMotion];
+  const hold = holdAt === null ? [] : [{ from: holdAt, to: Number.MAX_SAFE_INTEGER, rate: 0 }];
+  return [...hold, ...captionPace(state), ...stepPace(state, episodes)];
+}
+
+function stepPace(state: UiState, episodes: readonly Episode[]): readonly Stretch[] {
+  const { scenario, rate, skipped, episode, experiment, followed, frame, cursor } = state;
+  if (scenario === null || !isPaced(state, scenario)) return [];
+  // A scene has no steps to wait for.
+  if (state.tracedFrom === Infinity || state.slowMotion.length > 0) return writtenPace(state, scenario);
+  // The playhead stops at the next episode for one frame, so that it does not run past its first steps.
+  const next = episodes.find(({ from }) => from > cursor)?.from;
+  const stop = next === undefined ? [] : [{ from: next, to: next, rate }];
+  if (skipped) return stop;
+  const undo = undoPace(frame?.undo);
+  const told = narrate(state, frame, episode === null ? (followed?.write.at ?? 0) : cursor);
+  if (clicksIn(episode) > 1 && told.followed === null) return [...stop, ...undo];
+  const slow = [...slowMotionOf(told.stepsFrom, told.steps, rate), ...undo];
+  if (episode === null || (experiment?.closedAt ?? null) !== null) return [...stop, ...slow];
+  const known = Math.max(episode.lastAt, (experiment?.reached ?? 0) - STEP_US * rate);
+  return [...stop, ...slow, { from: known, to: Number.MAX_SAFE_INTEGER, rate: 0 }];
+}
+
+/** A lesson shows its own sentences, so the run's caption appears only at the stop where the reader left it. */
+function captionsFrom({ lesson, cursor }: UiState): SimTime {
+  const at = (lesson && stopsOf(lesson)[lesson.index]?.at) ?? 0;
+  return at <= cursor ? at : 0;
+}
+
+/** Written captions are shown, and nobody has asked for another speed. Reduced motion is no wish to read faster. */
+export function isReading({ scenario, cursor, tracedFrom: until, rate, skipped, lesson }: UiState): boolean {
+  if (lesson?.isOpen === true) return false;
+  return (
+    scenario !== null && !isImported(scenario) && cursor < (until ?? -1) && rate <= scenario.rate && !skipped
+  );
+}
+
+function captionPace(state: UiState): readonly Stretch[] {
+  const { scenario, marks, captionTimes, cursor, rate } = state;
+  if (scenario === null || captionTimes === null || !isReading(state)) return [];
+  return readingPaceOf(scenario, marks, captionTimes, cursor, rate, captionsFrom(state));
+}
+
+/** The pace that needs no episode: a scene's slow motion, and fast-forward between a story's written captions. */
+function writtenPace(state: UiState, scenario: ScenarioDoc): readonly Stretch[] {
+  const { skipped, slowMotion, marks, cursor } = state;
+  if (skipped) return [];
+  const quiet =
+    state.tracedFrom === Infinity
+      ? quietStretchOf(scenario, progressOf(scenario, marks, cursor, captionsFrom(state)))
+      : [];
+  return [...slowMotion, ...quiet, ...undoPace(state.frame?.undo)];
+}
+
+function isPaced({ rate, reducedMotion, screen }: UiState, scenario: ScenarioDoc): boolean {
+  // A visitor who speeds the run up wants no slow motion.
+  if (rate > scenario.rate || reducedMotion || brokenRuleOf(screen) !== null) return false;
+  // An imported cluster has no steps, and its sentence promises one speed.
+  return !isImported(scenario);
+}
