@@ -4,7 +4,7 @@ import { expect, freshTest, open, openAt, test } from './helpers.ts';
 
 for (const [design, chart, result] of partOf([
   ['rawkv-cdc', 'latency', /meets the goal of under 10\s%/],
-  ['ticdc', 'lag', /The lag reached .* with no CDC fault/],
+  ['ticdc', 'lag', /The lag reached .* with no fault/],
   ['undo', 'rpo', /Undo lost the last .* with a redo log/],
   ['partial-checkpoints', 'view-age', /with a global checkpoint, and .* with partial checkpoints/],
   ['follower-replication', 'cross-zone-traffic', /With agents, .* from the leader alone/],

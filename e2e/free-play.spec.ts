@@ -48,6 +48,15 @@ for (const [story, verb] of partOf(
     expect((await frameOf(page)).run).toBe('ended');
   });
 
+test('a click stops the script’s repair too, and a button offers it', async ({ page }) => {
+  await openAt(page, 'a-store-dies', '6s');
+  await page.locator('[data-verb=split]').click();
+  await skip(page, 2);
+  await page.locator('[data-way-out]', { hasText: 'Restart store 3' }).click();
+  await expect(sentence(page)).toContainText('restarted store 3');
+  await expect(page.locator('.story-caveat')).toHaveCount(0);
+});
+
 test('Keep running plays on, and is no change of the visitor’s', async ({ page }) => {
   await openAt(page, 'hlc-split', '5s');
   await page.getByRole('button', { name: 'Keep running' }).click();

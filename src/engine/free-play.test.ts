@@ -10,7 +10,7 @@ import { changed } from './outcome/testing.ts';
 import { storyOf } from './testing.ts';
 
 const CONTINUE: Action = { do: 'continueRun' };
-const ALONE = { keeps: 'repairs', continues: 'always' } as const;
+const ALONE = { keeps: 'nothing', continues: 'always' } as const;
 const DRAINS = changed(storyOf('full-hands', { commands: [] }), [], ['workload[0].endAtUs=1s', 'untilUs=6s']);
 
 function openAt(scenario: ScenarioDoc, at: number, history = true): Engine {
@@ -96,16 +96,10 @@ describe('a click stops the script', () => {
   ]);
   const PAST = ['0.2 kill', '0.2 fault', '0.5 continueRun'];
 
-  test.each([0.5, 6])('but for the repairs of faults that have begun, after playing to %s s', (seconds) => {
+  test.each([0.5, 6])('with its repairs, after playing to %s s', (seconds) => {
     const engine = openAt(scenario, seconds * US_PER_S);
     engine.seek(US_PER_S / 2);
     click(engine, { do: 'pause', process: 'store-1' }, ALONE);
-    expect(scriptOf(engine)).toEqual([...PAST, '0.5 pause', '3 restart', '3.5 heal']);
-  });
-
-  test('and a repair that the click has made itself', () => {
-    const engine = openAt(scenario, US_PER_S / 2);
-    click(engine, { do: 'restart', process: 'store-3' }, ALONE);
-    expect(scriptOf(engine)).toEqual([...PAST, '0.5 restart', '3.5 heal']);
+    expect(scriptOf(engine)).toEqual([...PAST, '0.5 pause']);
   });
 });

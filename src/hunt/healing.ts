@@ -1,15 +1,7 @@
 import { samePlain } from '../base/same.ts';
-import { undoing } from '../scenario/actions/undoing.ts';
+import { REPAIRS, undoing } from '../scenario/actions/undoing.ts';
 import type { ScenarioCommand } from '../scenario/document/document.ts';
 import { DEFAULT_VIEW } from '../model/streaming/spec.ts';
-
-const HEALING: readonly ScenarioCommand['do'][] = [
-  'heal',
-  'restart',
-  'restartAz',
-  'resume',
-  'resumeChangefeed',
-];
 
 /** Whether a command is one of the nemesis's repairs. Deleting a store is one only if `earlier` has lost its disk. */
 export function isHealing(command: ScenarioCommand, earlier: readonly ScenarioCommand[]): boolean {
@@ -17,7 +9,7 @@ export function isHealing(command: ScenarioCommand, earlier: readonly ScenarioCo
   if (command.do === 'slowView') return command.rowUs <= DEFAULT_VIEW.rowUs;
   if (command.do === 'deleteStore')
     return earlier.some((each) => each.do === 'loseDisk' && each.store === command.store);
-  return HEALING.includes(command.do);
+  return REPAIRS.includes(command.do);
 }
 
 /** For each command, the later one that ends the trouble it began, if there is one. */

@@ -1,6 +1,6 @@
 /** How a visitor's click changes a run, besides by its action. */
 export interface ClickMode {
-  /** Of the commands ahead: all, or only the repairs of faults that have begun. */
-  readonly keeps: 'script' | 'repairs';
+  /** Of the commands ahead. An action in the past discards them either way. */
+  readonly keeps: 'script' | 'nothing';
   readonly continues: 'always' | 'if-ended';
 }

@@ -30,7 +30,7 @@ function runOf(story: ScenarioDoc, seconds: number, ...clicks: string[]) {
   const engine = engineOf(story);
   for (const { at, ...action } of changed({ ...story, commands: [] }, clicks).commands) {
     engine.advance(at, Infinity, true);
-    click(engine, action, { keeps: 'repairs', continues: 'always' });
+    click(engine, action, { keeps: 'nothing', continues: 'always' });
   }
   engine.advance(Math.round(seconds * US_PER_S), Infinity, true);
   return engine;
@@ -117,7 +117,7 @@ test('views that were already down count as restarted', () => {
     verbClicks(engine).find(([first]) => first?.do === 'kill'),
     'Kill node',
   ))
-    click(engine, action, { keeps: 'repairs', continues: 'always' });
+    click(engine, action, { keeps: 'nothing', continues: 'always' });
   const other = baselineOf(design, engine.doc);
   const measure = (doc: ScenarioDoc) => measured(doc, engine.at, 7_570_000);
   const [row] = rowsOf(

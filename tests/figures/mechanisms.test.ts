@@ -131,7 +131,7 @@ test.each(
     const from = seconds * (name.includes('production') ? 5 : 1);
     for (const actions of partOf(verbClicks(engineAt(run, from)), 2)) {
       const engine = engineAt(run, from);
-      for (const action of actions) click(engine, action, { keeps: 'repairs', continues: 'always' });
+      for (const action of actions) click(engine, action, { keeps: 'nothing', continues: 'always' });
       const at = engine.at + 430_000;
       const seen = async () => [await pictureAt(engine), engine.sorter('cf-1', ''), engine.frame().streams];
       engine.advance(at, Infinity, true);

@@ -95,13 +95,13 @@ export function drawMoment(seed: number, mayTouch = true, id?: string) {
     refused.push(...verbs.flat().filter((action) => engine.impossible(action) !== null));
     const offered = isVerb && verbs.length > 0 ? verbs : likely;
     for (const action of offered[which % offered.length] ?? [])
-      click(engine, action, { keeps: 'repairs', continues: 'always' });
+      click(engine, action, { keeps: 'nothing', continues: 'always' });
   }
   const touch = mayTouch ? drawn : null;
   if (touch !== null) wait(lookAfterMs % 700);
   for (const action of touchOf(touch, engine)) {
     if (engine.impossible(action) !== null) refused.push(action);
-    click(engine, action, { keeps: 'repairs', continues: 'always' });
+    click(engine, action, { keeps: 'nothing', continues: 'always' });
   }
   wait(lookAfterMs);
   return { story, engine, refused };

@@ -144,8 +144,11 @@ test.each([
   const slowed = changed(story, [`${extraAt}s fault id=f fault=slow-disk process=store-1 addUs=1us`]);
   const engine = engineOf(changed(slowed, [click]));
   engine.advance(seconds * US_PER_S);
-  const [plain = [], clicked = []] = [slowed, story].map((original) => {
-    const { steps, stepsFrom } = toldOf(engine, original, 0);
+  // A later fault of the script would take over the sentence, so it is left out.
+  const alone = extraAt < 1 ? engine : engineOf(changed(story, [click]));
+  alone.advance(engine.at);
+  const told = [toldOf(alone, slowed, 0), toldOf(engine, story, 0)];
+  const [plain = [], clicked = []] = told.map(({ steps, stepsFrom }) => {
     return steps.flatMap(({ words, at }) =>
       at === null || at > engine.at ? [] : `${words} +${at - stepsFrom}`,
     );

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
 import { click } from '../../src/engine/free-play.ts';
+import { changed } from '../../src/engine/outcome/testing.ts';
 import { engineAt, storyOf } from '../../src/engine/testing.ts';
 import type { Engine } from '../../src/engine/api.ts';
 import type { Action } from '../../src/model/command.ts';
@@ -41,7 +42,7 @@ test.each<[DesignId, RegExp]>([
   ],
   [
     'ticdc',
-    /^The lag reached [34]\.\d s, and was back to normal after .* with no CDC fault, it reaches [01]\.\d s\.$/,
+    /^The lag reached [34]\.\d s, and was back to normal after .* with no fault, it reaches [01]\.\d s\.$/,
   ],
   ['undo', /^Undo lost the last 1\.\d s \(RPO\).* with a redo log, 0\.\d s and /],
   ['partial-checkpoints', /9\.\d s old with a global checkpoint, and 2\.\d s with partial checkpoints\.$/],
@@ -52,6 +53,26 @@ test.each<[DesignId, RegExp]>([
 ])('%s ends with its result beside the baseline @full', (design, words) => {
   expect(designOf(openerOf(design))).toBe(design);
   expect(designResult(atEnd(design))).toMatch(words);
+});
+
+test('TiCDC’s baseline has no stopped process and no fault, but the added capture', () => {
+  const actions = [
+    'addCapture az=az-2',
+    'pauseChangefeed changefeed=cf-1',
+    'fault id=f fault=partition-az az=az-3',
+    'pause process=capture-a',
+    'loseDisk store=1',
+    'kill process=store-2',
+    'killAz az=az-3',
+  ];
+  const story = changed(
+    storyOf('capture-joins', { commands: [] }),
+    actions.map((each) => `0.5s ${each}`),
+  );
+  const frame = engineAt(must(baselineOf('ticdc', story), 'a baseline'), US_PER_S).frame();
+  expect([frame.faults, frame.processes.filter(({ health }) => health !== 'up')]).toEqual([[], []]);
+  expect(frame.changefeeds).toMatchObject([{ state: 'normal' }]);
+  expect(frame.captures).toHaveLength(story.cluster.captures.length + 1);
 });
 
 test('the ending of two databases counts the first failure, when they were still isolated', () => {
@@ -109,7 +130,7 @@ function press(engine: Engine, id: VerbId): boolean {
   );
   if (verb.action === null) return false;
   for (const action of [verb.action, ...(verb.also ?? [])])
-    expect(click(engine, action, { keeps: 'repairs', continues: 'always' })).toEqual({
+    expect(click(engine, action, { keeps: 'nothing', continues: 'always' })).toEqual({
       ok: true,
       value: null,
     });

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
+import { click } from '../../src/engine/free-play.ts';
 import { changed } from '../../src/engine/outcome/testing.ts';
 import { engineAt, storyOf } from '../../src/engine/testing.ts';
 import type { Frame } from '../../src/model/frame.ts';
@@ -7,7 +8,7 @@ import { US_PER_S } from '../../src/model/time.ts';
 import { toldOf } from '../../src/ui/narration/testing.ts';
 import { chosenRegion, verbsOf } from '../../src/ui/narration/verbs.ts';
 import type { VerbId } from '../../src/ui/narration/verbs.ts';
-import { waysOutOf } from '../../src/ui/narration/ways-out.ts';
+import { repairsLeft, waysOutOf } from '../../src/ui/narration/ways-out.ts';
 import { quickButtons } from '../offers.ts';
 
 const FIRST = storyOf('a-store-dies', { commands: [] });
@@ -47,6 +48,46 @@ test('no Split that is offered is refused for want of keys', () => {
     engine.advance(engine.at + 200_000);
   }
   expect(engine.frame().regions.filter(({ cluster }) => cluster === 'upstream')).toHaveLength(18);
+});
+
+const ALONE = { keeps: 'nothing', continues: 'always' } as const;
+
+test.each([
+  ['kill process=store-3', 'restart process=store-3', 'Restart store 3'],
+  ['pause process=pd-1', 'resume process=pd-1', 'Resume pd-1'],
+  ['killAz az=az-3', 'restartAz az=az-3', 'Bring zone 3 up again'],
+  ['fault id=f fault=stall-disk process=store-2', 'heal id=f', 'Heal: the disk of store 2 stalls'],
+  ['pauseChangefeed changefeed=cf-1', 'resumeChangefeed changefeed=cf-1', 'Resume changefeed cf-1'],
+  ['evictLeader store=2', 'evictLeader store=2 state=off', 'Let store 2 lead again'],
+])('after “%s” and a click, a button replaces the script’s “%s”', (fault, repair, label) => {
+  const story = changed(FIRST, [`0.5s ${fault}`, `1.2s ${repair}`]);
+  const engine = engineAt(story, US_PER_S);
+  const left = () => repairsLeft(engine.frame(), engine.doc.commands, story);
+  expect(left()).toEqual([]);
+  click(engine, { do: 'kill', process: 'capture-b' }, ALONE);
+  engine.advance(1.5 * US_PER_S);
+  expect(left().map(({ words }) => words)).toEqual([label]);
+  const { action } = must(left()[0], 'a repair');
+  expect(story.commands[1]).toMatchObject(action);
+  expect(click(engine, action, ALONE).ok).toBe(true);
+  engine.advance(2 * US_PER_S);
+  expect(left()).toEqual([]);
+});
+
+test('a view that the script has slowed in two clusters gets one button', () => {
+  const story = storyOf('ckpt-global-vs-partial');
+  const engine = engineAt(story, 3.1 * US_PER_S);
+  const left = () => repairsLeft(engine.frame(), engine.doc.commands, story);
+  click(engine, { do: 'sql', text: 'SELECT * FROM alike' }, ALONE);
+  expect(left()).toMatchObject([{ words: 'Restore the speed of alike' }]);
+  click(engine, must(left()[0], 'a repair').action, ALONE);
+  expect(left()).toEqual([]);
+});
+
+test('a repair that the script makes just after a click is told', () => {
+  const story = changed(FIRST, ['0.5s kill process=store-3', '1.2s restart process=store-3']);
+  const engine = engineAt(changed(story, ['1s kill process=store-1']), 1.5 * US_PER_S);
+  expect(toldOf(engine, story).plain).toMatch(/^Store 3 is back/);
 });
 
 test.each(['Restart store 3', 'Cancel the operator'])('“%s” ends the wait of a merge', (words) => {

@@ -6,7 +6,15 @@ export function undoing(action: Action): Action | null {
   if (action.do === 'kill') return { do: 'restart', process: action.process };
   if (action.do === 'pause') return { do: 'resume', process: action.process };
   if (action.do === 'killAz') return { do: 'restartAz', az: action.az };
-  if (action.do === 'evictLeader') return { ...action, state: 'off' };
+  if (action.do === 'evictLeader') return { do: 'evictLeader', store: action.store, state: 'off' };
   if (action.do === 'pauseChangefeed') return { do: 'resumeChangefeed', changefeed: action.changefeed };
   return null;
+}
+
+export const REPAIRS = ['heal', 'restart', 'resume', 'restartAz', 'resumeChangefeed', 'slowView'];
+const ONE_OFF = ['loseDisk', 'removeFailedStores', 'disaster', 'recover', 'rollingRestart'];
+
+/** It begins or ends a fault of a process, a disk, the network, a changefeed or a view. */
+export function isFaultOrRepair(action: Action): boolean {
+  return undoing(action) !== null || 'message' in action || [...REPAIRS, ...ONE_OFF].includes(action.do);
 }

@@ -4,7 +4,7 @@ import {
   otherRecovery,
   otherReplication,
   otherScope,
-  withoutCaptureFailures,
+  withoutFaults,
   withoutCdc,
   withoutTimestampCache,
 } from '../document/baselines.ts';
@@ -31,7 +31,7 @@ export function designOf(scenario: ScenarioDoc | null): DesignId | null {
 
 const BASELINES: Readonly<Record<DesignId, (scenario: ScenarioDoc) => ScenarioDoc | null>> = {
   'rawkv-cdc': withoutCdc,
-  ticdc: withoutCaptureFailures,
+  ticdc: withoutFaults,
   undo: otherRecovery,
   'partial-checkpoints': otherScope,
   'follower-replication': otherReplication,

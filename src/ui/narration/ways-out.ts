@@ -1,13 +1,19 @@
+import { samePlain } from '../../base/same.ts';
+import { endsOf } from '../../hunt/healing.ts';
 import { isDeadEnd, needsAction, waitsOf } from '../../model/cause.ts';
 import type { Cause } from '../../model/cause.ts';
 import type { Action } from '../../model/command.ts';
 import type { Frame } from '../../model/frame.ts';
 import { blocksRequests } from '../../model/operator-priority.ts';
 import type { NotCarriedOut } from '../../model/outcome.ts';
+import { undoing } from '../../scenario/actions/undoing.ts';
+import { isAddedTo, type Original } from '../../scenario/document/commands.ts';
+import { tellOnStage } from '../base/cause-words.ts';
+import { zoneInSentence } from '../base/zone-name.ts';
 import { say } from '../strings/index.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
 import { endingsOf } from '../offers/txn-offers.ts';
-import { moveOf } from './design-verbs/views.ts';
+import { moveOf, viewVerbs } from './design-verbs/views.ts';
 
 /** A button that ends a wait. */
 export interface WayOut {
@@ -25,13 +31,42 @@ export function repairOf(cause: Cause | null): WayOut[] {
     fault,
     who: [process],
   } = cause;
-  const words = say.story.waysOut;
   if ((end === 'restart' || end === 'resume') && process !== undefined)
-    return [{ action: { do: end, process }, words: words[end](say.story.process(process)) }];
+    return [{ action: { do: end, process }, words: say.offers[end](say.story.process(process)) }];
   if (end === 'commit' && cause.says[0] === 'cause.txn-idle') return endingsOf(cause.says[1]);
   return needsAction(cause) && fault !== null
-    ? [{ action: { do: 'heal', id: fault }, words: words.heal }]
+    ? [{ action: { do: 'heal', id: fault }, words: say.story.waysOut.heal }]
     : [];
+}
+
+/** The repairs of what the script has left broken, and of any stopped changefeed, once a visitor has acted. */
+export function repairsLeft(frame: Frame, commands: readonly ScenarioCommand[], original: Original | null) {
+  const mine = commands.filter(isAddedTo(original));
+  if (mine.length === 0) return [];
+  const ends = endsOf(commands);
+  const due = commands.filter((each, i) => !mine.includes(each) && ends[i] === undefined).map(undoing);
+  const ways = new Map<string, WayOut>();
+  const offer = (action: Action, words: string, isDue = due.some((each) => samePlain(each, action))) => {
+    if (isDue) ways.set(words, { action, words });
+  };
+  const words = say.offers;
+  for (const { id, az, health } of frame.processes.filter((row) => row.health !== 'up' && !row.isGone)) {
+    const signal = health === 'down' ? 'restart' : 'resume';
+    offer({ do: signal, process: id }, words[signal](say.story.process(id)));
+    if (health === 'down') offer({ do: 'restartAz', az }, words.restartAz(zoneInSentence(frame, az)));
+  }
+  const isGone = (name: unknown) => frame.processes.some((row) => row.id === name && row.isGone);
+  for (const { id, says } of frame.faults)
+    if (!says.some(isGone)) offer({ do: 'heal', id }, words.heal(tellOnStage(says, frame)));
+  for (const { id, state } of frame.recovery === null ? frame.changefeeds : [])
+    if (state === 'stopped' || state === 'failed')
+      offer({ do: 'resumeChangefeed', changefeed: id }, words.resumeChangefeed(id), true);
+  for (const { id } of frame.stores) offer({ do: 'evictLeader', store: id, state: 'off' }, words.letLead(id));
+  const [slow] = viewVerbs({ frame, selection: null });
+  const slowedByMe = mine.flatMap((each) => (each.do === 'slowView' ? each.view : []));
+  if (slow?.name === 'restore-speed' && slow.action !== null)
+    offer(slow.action, say.story.waysOut.speedUp(slow.target), !slowedByMe.includes(slow.target));
+  return [...ways.values()];
 }
 
 /** For a command that waits: repair its obstacle, or cancel PD's operator. */

@@ -32,7 +32,7 @@ interface Placed {
 }
 
 /** They work on the selected view, else on one that is slow, else on the last. Clusters side by side are there to be compared, so all get the same. */
-export function viewVerbs({ frame, selection }: VerbContext): Verb[] {
+export function viewVerbs({ frame, selection }: Pick<VerbContext, 'frame' | 'selection'>): Verb[] {
   const all = frame.streams.flatMap((stream) => stream.views.map((view) => ({ stream, view })));
   const chosen = viewOf(selection, frame) ?? all.find(({ view }) => isSlow(view)) ?? all.at(-1);
   const { why } = say.story.verbs;
