@@ -1,36 +1,61 @@
 import { expect, test } from 'vitest';
+import { must } from '../../src/base/assert.ts';
 import { Rng } from '../../src/base/rng.ts';
-import type { Engine } from '../../src/engine/index.ts';
-import { engineOf, storyOf } from '../../src/engine/testing.ts';
+import { click } from '../../src/engine/free-play.ts';
+import { createEngine, type Engine } from '../../src/engine/index.ts';
+import { storyOf } from '../../src/engine/testing.ts';
 import { US_PER_MS, US_PER_S } from '../../src/model/time.ts';
 import { parseAction } from '../../src/scenario/actions/parse-action.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { CATALOGUE } from '../../src/scenario/library/catalogue.ts';
+import { wayBackOf } from '../../src/ui/base/playable.ts';
 import { holdsUntil } from '../../src/ui/narration/script.ts';
 import { toldOf } from '../../src/ui/narration/testing.ts';
+import { chosenRegion, verbsOf } from '../../src/ui/narration/verbs.ts';
 import { GOLDEN_MS, readGolden, runDigestOf, THOROUGH } from '../goldens.ts';
 import { partOf } from '../matrix.ts';
 
-/** A story is played once with history, as on the page: a visitor acts, undoes that, and seeks. The fingerprint must not change. */
+/** A story is played once with history, as on the page: a visitor acts, undoes that, and seeks. The fingerprint must not change. Then the visitor plays on. */
 
 const GOLDEN_US = GOLDEN_MS * US_PER_MS;
 const TOO_LARGE_TO_ACT_IN = ['large', 'huge'];
 
+/** Their upstream cluster is lost for good, so the verb goes back to before the disaster. */
+const CANNOT_GO_ON = [
+  'ddl-no-way-back',
+  'dr-nothing',
+  'dr-syncpoint',
+  'dr-undo',
+  'dr-redo',
+  'dr-flashback',
+  'dr-gc-too-short',
+];
+
+/** At their end PD cannot give an order: it is cut off from a leader, or has just restarted. The page offers the way out. */
+const NEED_A_WAY_OUT = ['hlc-transfer', 'hlc-unapplied', 'write-without-pd'];
+
+const playedOn = partOf(CATALOGUE, 48).map(({ id }): string => id);
 const stories = new Set([...partOf([...THOROUGH]), ...partOf(CATALOGUE, 24).map(({ id }) => id)]);
 
-test.each([...stories])('%s is the same after undone actions and random seeks', (id) => {
-  const scenario = storyOf(id);
-  const engine = engineOf({ ...scenario, stopOnViolation: false });
-  if (!TOO_LARGE_TO_ACT_IN.includes(id)) {
-    const { commands } = engine.doc;
-    expectKillToBeTold(engine, scenario);
-    engine.rewrite(commands);
-    expectSuggestionsToBePossible(engine);
-  }
-  seekAtRandom(engine, THOROUGH.includes(id) ? 4 : 1);
-  engine.advance(GOLDEN_US);
-  expect(runDigestOf(engine)).toEqual(runDigestOf(readGolden(id)));
-});
+test.each([...stories])(
+  '%s is the same after undone actions and random seeks',
+  (id) => {
+    const scenario = storyOf(id);
+    const built = createEngine({ ...scenario, stopOnViolation: false }, { history: true, isOpenEnded: true });
+    const engine = must(built.ok ? built.value : null, 'an engine');
+    if (!TOO_LARGE_TO_ACT_IN.includes(id)) {
+      const { commands } = engine.doc;
+      expectKillToBeTold(engine, scenario);
+      engine.rewrite(commands);
+      expectSuggestionsToBePossible(engine);
+    }
+    seekAtRandom(engine, THOROUGH.includes(id) ? 4 : 1);
+    engine.advance(GOLDEN_US);
+    expect(runDigestOf(engine)).toEqual(runDigestOf(readGolden(id)));
+    if (playedOn.includes(id)) expectVerbAtEndToBeMeasured(engine, scenario);
+  },
+  300_000,
+);
 
 /** Kills the store with the most leaders. The captions must give way to a sentence that is true of this run. */
 function expectKillToBeTold(engine: Engine, scenario: ScenarioDoc): void {
@@ -42,7 +67,11 @@ function expectKillToBeTold(engine: Engine, scenario: ScenarioDoc): void {
     .filter(({ cluster, health }) => cluster === 'upstream' && health === 'up')
     .sort((a, b) => led(b.id) - led(a.id))[0];
   if (victim === undefined || engine.ended) return;
-  const done = engine.act({ do: 'kill', process: victim.process });
+  const done = click(
+    engine,
+    { do: 'kill', process: victim.process },
+    { keeps: 'nothing', continues: 'if-ended' },
+  );
   expect(done.ok).toBe(true);
   const until = holdsUntil(scenario, engine.doc, engine.doc.commands);
   expect(until).toBe(engine.at);
@@ -69,7 +98,7 @@ function expectSuggestionsToBePossible(engine: Engine): void {
     engine.seek(at);
     const { tryNext } = engine.caption();
     const action = parseAction(tryNext);
-    // Only an open-ended engine goes on after the end; `free-play.test.ts` clicks there.
+    // After the end, only a click goes on.
     if (engine.ended || !action.ok || engine.impossible(action.value) !== null) continue;
     expect(engine.act(action.value), `${tryNext} at ${at} µs`).toEqual({ ok: true, value: null });
     engine.rewrite(commands);
@@ -84,4 +113,40 @@ function seekAtRandom(engine: Engine, seeks: number): void {
     while (!engine.ended && engine.at < goal) engine.advance(goal, rng.between(1, 3_000));
     engine.seek(rng.below(engine.newest + 1));
   }
+}
+
+/** A verb at the story's end continues the run, and is measured under load. */
+function expectVerbAtEndToBeMeasured(engine: Engine, story: ScenarioDoc): void {
+  const { id } = story;
+  const nth = CATALOGUE.findIndex((each) => each.id === id);
+  engine.advance(story.untilUs);
+  const wayBack = wayBackOf(engine.frame());
+  expect(wayBack?.why).toBe(CANNOT_GO_ON.includes(id) ? 'disaster' : undefined);
+  if (wayBack !== null) engine.seek(wayBack.to);
+  if (NEED_A_WAY_OUT.includes(id)) {
+    engine.act({ do: 'continueRun' });
+    for (const fault of engine.frame().faults) engine.act({ do: 'heal', id: fault.id });
+    engine.advance(engine.at + story.config.store.regionHeartbeatUs);
+  }
+
+  const frame = engine.frame();
+  const past = engine.print(frame.at - 1);
+  const actions = verbsOf(frame, chosenRegion(frame, null, null), null, undefined).flatMap(
+    ({ action }) => action ?? [],
+  );
+  const action = must(actions[nth % actions.length], 'a verb that is possible');
+  expect(click(engine, action, { keeps: 'nothing', continues: 'always' })).toEqual({ ok: true, value: null });
+  engine.advance(must(toldOf(engine, story, Infinity).experiment?.closedAt, 'a close'));
+
+  const { plain, opening, experiment } = toldOf(engine, story);
+  expect(opening).toMatch(/^You (split|merged|moved|killed|cut off|reconnected) /);
+  expect(plain).not.toMatch(/too soon|did not settle|no write was there|keep the run/i);
+  expect(experiment?.pair.without.writes).toBeGreaterThan(0);
+  expect([engine.state, engine.violations]).toEqual(['running', []]);
+  expect(engine.print(frame.at - 1)).toEqual(past);
+  // A replay throws where it differs from the first pass.
+  const { at, fingerprint } = engine;
+  engine.seek(frame.at - 1);
+  engine.advance(at);
+  expect(engine.fingerprint).toBe(fingerprint);
 }
