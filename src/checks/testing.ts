@@ -64,7 +64,7 @@ export class TraceBuilder {
 
   /** `entries` are `term:digest` pairs, e.g. `'5:1 5:2'`. */
   appended(region: number, store: number, from: number, entries: string): this {
-    return this.add({ kind: 'raft.appended', region, store, from, ...split(entries) });
+    return this.add({ kind: 'raft.appended', region, store, from, kinds: [], ...split(entries) });
   }
 
   applied(region: number, store: number, from: number, entries: string): this {

@@ -24,7 +24,15 @@ const SENTENCES: readonly (readonly [TraceEvent, string])[] = [
     'Region 3: store 1 asks for votes in term 6',
   ],
   [
-    { kind: 'raft.appended', region: 3, store: 1, from: 7, terms: [5, 5], digests: [1, 2] },
+    {
+      kind: 'raft.appended',
+      region: 3,
+      store: 1,
+      from: 7,
+      terms: [5, 5],
+      digests: [1, 2],
+      kinds: ['empty', 'write'],
+    },
     'Region 3: store 1 appends entries 7 to 8 to its log',
   ],
   [

@@ -16,6 +16,8 @@ export const EXPLANATIONS: {
   'gc.rows-collected': 'record',
   'quorum.answered': 'record',
   'raft.agent-changed': 'record',
+  'raft.appended': ['kinds'],
   'txn.committed': ['protocol'],
+  'txn.rollback-record-proposed': 'record',
   'workload.loaded': 'record',
 };

@@ -50,7 +50,7 @@ test('a merge that two stores have not applied is named and striped, and cuts th
   const { rows, indexes } = logAt(records, 2, frame.at, null, frame.peers);
   expect(indexes.slice(0, 2)).toEqual([85, 80]);
   expect(rows.map(({ appliedTo }) => appliedTo)).toEqual([80, 80, undefined]);
-  expect(rows[0]?.slots[0]?.entry?.change).toBe('commit-merge');
+  expect(rows[0]?.slots[0]?.entry?.kind).toBe('commit-merge');
   expect(gapsIn(frame)).toMatchObject([{ startKey: '', state: 'ended', error: 'EpochNotMatch' }]);
 
   const captures = frame.captures.map((each) => ({

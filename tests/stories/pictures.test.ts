@@ -171,12 +171,12 @@ test('a zombie’s rows are shown as fenced, and only where the target has a fen
   expect(await fenced(8.6, { rules: { off: [] } })).toBeUndefined();
 });
 
-test('a rollback record stands on the primary until its next write, and not without its rule', async () => {
+test('a rollback record stands on its key until its next write, and not without its rule', async () => {
   const marked = async (seconds: number, off: string[] = []) =>
     (await pictured('accounts', 'late-lock', seconds, { rules: { off } })).picture.rolledBack;
   expect([await marked(4.3), await marked(4.744), await marked(4.75)]).toEqual([
     undefined,
-    ['t1_r0'],
+    ['t1_r0', 't1_r1'],
     undefined,
   ]);
   expect(await marked(4.6, ['R-TXN-ROLLBACK-RECORD'])).toBeUndefined();

@@ -3,6 +3,19 @@ import type { Refusal, RoundKind } from '../waits.ts';
 
 export type RaftRole = 'follower' | 'pre-candidate' | 'candidate' | 'leader';
 
+export const REGION_CHANGES = [
+  'split',
+  'prepare-merge',
+  'commit-merge',
+  'rollback-merge',
+  'conf-change',
+] as const;
+type TxnEntryKind =
+  'prewrite' | 'commit' | 'rollback' | 'lock' | 'unlock' | 'heart-beat' | 'check-txn-status';
+/** What a log entry does. A leader begins its term with an `empty` one. */
+export type EntryKind =
+  'empty' | 'write' | 'compact-log' | 'flashback' | TxnEntryKind | (typeof REGION_CHANGES)[number];
+
 /** Raft on one store: roles, the log, snapshots, reads under a lease. */
 export type RaftEvent =
   | {
@@ -37,7 +50,7 @@ export type RaftEvent =
   | { kind: 'raft.agent-changed'; region: RegionId; store: StoreId; to: StoreId; agent: StoreId }
   /**
    * Entries entered this peer's log (in memory) at `from`, replacing whatever was there from that index on.
-   * `terms[i]` and `digests[i]` belong to index `from + i`. Emitted before any effect of the entries.
+   * `terms[i]`, `digests[i]` and `kinds[i]` belong to index `from + i`. Emitted before any effect of the entries.
    */
   | {
       kind: 'raft.appended';
@@ -46,6 +59,7 @@ export type RaftEvent =
       from: number;
       terms: readonly number[];
       digests: readonly number[];
+      kinds: readonly EntryKind[];
     }
   /** The log up to `index` (whose term is `term`) is durable on this peer. */
   | { kind: 'raft.persisted'; region: RegionId; store: StoreId; index: number; term: number }

@@ -89,6 +89,8 @@ export type TxnEvent =
   /** A pessimistic lock goes through Raft. */
   | ({ kind: 'txn.lock-proposed' } & TxnProposal)
   | ({ kind: 'txn.rollback-proposed' } & TxnProposal)
+  /** The rollback leaves a record that keeps a late prewrite out, whether or not the key was locked. */
+  | ({ kind: 'txn.rollback-record-proposed' } & TxnProposal)
   /** The client says that it is alive: its locks are left alone for `ttlMs` after its start ts. `key` is its primary. */
   | ({ kind: 'txn.heart-beat-proposed'; ttlMs: number } & TxnProposal)
   /** A leader grants a pessimistic lock. */

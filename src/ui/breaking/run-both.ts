@@ -16,7 +16,7 @@ import type { Receipt } from '../causes/receipt-data.ts';
 import { isCounted, isOfProgress } from '../causes/receipt-promises.ts';
 import { questionOf, RECEIPT_KINDS, receiptKindsFor, receiptOf } from '../causes/receipt.ts';
 import type { Question } from '../causes/receipt.ts';
-import { inRun, kindsToKeep, subjectFor } from '../subjects/for-story.ts';
+import { kindsToKeep, subjectFor } from '../subjects/for-story.ts';
 import { kindsFor } from '../subjects/kinds.ts';
 import { pictureOf } from '../subjects/picture.ts';
 import type { Picture } from '../subjects/picture.ts';
@@ -148,7 +148,7 @@ async function compared(
     const late = cause.subject.is === 'log' ? GRACE_US : 0;
     drawn = await Promise.all([
       picturesOf(with_, cause.subject, played, cause.at + GRACE_US),
-      picturesOf(without, inRun(cause.subject, broken), played, cause.at + late),
+      picturesOf(without, cause.subject, played, cause.at + late),
     ]);
   } else if (cause.is === 'timeline') {
     const records = await recordsIn(without, damage.at, TIMELINE_KINDS);

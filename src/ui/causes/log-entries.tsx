@@ -1,9 +1,8 @@
 import { short } from '../base/short.ts';
-import { textWidth } from '../base/text-width.ts';
-import type { Font } from '../base/text-width.ts';
+import { fit, textWidth } from '../base/text-width.ts';
 import { say } from '../strings/index.ts';
 import { isUnapplied, type LogPicture, type LogRow, type Slot } from '../subjects/log.ts';
-import type { Entry, Write } from '../subjects/replicas.ts';
+import { changeOf, type Entry, type Write } from '../subjects/replicas.ts';
 import './log.css';
 
 /** An entry needs this width for a short write. */
@@ -13,7 +12,7 @@ const TWO_LINES_PX = 34;
 
 /** How many slots wide an entry is: a name such as CommitMerge is longer than a write. */
 export function slotsOf({ rows }: LogPicture, index: number): number {
-  return rows.some(({ slots }) => slots.some(({ entry }) => entry?.index === index && entry.change))
+  return rows.some(({ slots }) => slots.some(({ entry }) => entry?.index === index && changeOf(entry)))
     ? 1.7
     : 1;
 }
@@ -100,18 +99,18 @@ interface BoxProps {
 function EntryBox({ slot: { index, entry, lost }, state, isCommitted, waits, w, h }: BoxProps) {
   const words = say.causes.log;
   const shown = entry ?? lost;
-  const overwritten = entry === null || lost === null ? undefined : namesOf(lost)[0];
-  const names = shown === null ? [words.states.missing] : namesOf(shown);
-  const fitting = (choices: readonly (string | null | undefined)[], font: Font) =>
-    choices.find((each) => typeof each === 'string' && textWidth(each, font) + 2 <= w);
-  const write = shown?.write;
+  const overwritten = entry === null || lost === null ? undefined : labelOf(lost).text;
+  const label = labelOf(shown, w);
   const below = state === 'memory' || state === 'lost' ? words.states[state] : null;
-  const spoken = words.entry(index, names[0] ?? '', words.states[state], isCommitted, waits);
+  const term = shown === null || shown.kind === 'empty' ? null : words.term(shown.term);
+  const notes = overwritten === undefined ? [below, term] : [overwritten];
+  const spoken = words.entry(index, labelOf(shown).text, words.states[state], isCommitted, waits);
   return (
     <span
       className="log-entry"
       data-parts={`entry:${partOf(shown) ?? state}`}
-      {...marksOf(shown, waits)}
+      data-change={changeOf(shown)}
+      data-unapplied={waits || undefined}
       data-state={state}
       data-term={shown === null ? undefined : shown.term % 4}
     >
@@ -119,18 +118,13 @@ function EntryBox({ slot: { index, entry, lost }, state, isCommitted, waits, w, 
         {overwritten === undefined ? spoken : `${spoken}, ${words.overwrote(overwritten)}`}
       </span>
       {h >= 13 && (
-        <b aria-hidden="true" data-write={write ? true : undefined}>
-          {fitting(names, { px: 12, weight: 500, mono: Boolean(write) })}
+        <b aria-hidden="true" data-write={label.isWrite || undefined}>
+          {label.text}
         </b>
       )}
       {h >= TWO_LINES_PX && shown !== null && (
         <small aria-hidden="true" data-struck={overwritten !== undefined || undefined}>
-          {fitting(
-            overwritten === undefined
-              ? [below, shown.beginsTerm ? null : words.term(shown.term)]
-              : [overwritten],
-            { px: 11 },
-          )}
+          {notes.find((note) => note !== null && textWidth(note, { px: 11 }) + 2 <= w)}
         </small>
       )}
     </span>
@@ -138,19 +132,26 @@ function EntryBox({ slot: { index, entry, lost }, state, isCommitted, waits, w, 
 }
 
 function partOf(entry: Entry | null): string | undefined {
-  return entry?.write ? String(entry.write.value) : entry?.change;
+  return entry?.write ? String(entry.write.value) : changeOf(entry);
 }
 
-function marksOf(entry: Entry | null, waits: boolean) {
-  return { 'data-change': entry?.change, 'data-unapplied': waits || undefined };
+/** An entry's write if that fits into `w`, or else its kind. */
+export function labelOf(entry: Entry | null, w = Infinity): { text: string; isWrite: boolean } {
+  const font = { px: 12, weight: 500 };
+  const write = entry?.write;
+  const values = write ? [writeWords(write), write.value === null ? '∅' : short(write.value)] : [];
+  const value = values.find((each) => each !== '' && textWidth(each, { ...font, mono: true }) <= w - 2);
+  const names = namesOf(entry);
+  const name = names.find((each) => textWidth(each, font) <= w - 2);
+  return { text: value ?? name ?? fit(names.at(-1) ?? '', font, w - 2), isWrite: value !== undefined };
 }
 
 /** From the longest to the shortest. */
-function namesOf({ write, change, beginsTerm, term }: Entry): readonly string[] {
+function namesOf(entry: Entry | null): readonly string[] {
   const words = say.causes.log;
-  if (write !== null) return [writeWords(write), write.value === null ? '∅' : short(write.value)];
-  if (change !== undefined) return words.changes[change];
-  return beginsTerm ? [words.termBegins(term), words.term(term), `t${term}`] : [words.admin, '·'];
+  if (entry === null) return [words.states.missing];
+  const { kind, term } = entry;
+  return kind === 'empty' ? [words.termBegins(term), words.term(term), `t${term}`] : words.kinds[kind];
 }
 
 /** What hollow, filled, the line and stripes mean. */

@@ -2,7 +2,7 @@ import type { ClusterName } from '../../model/ids.ts';
 import { balanceOf } from '../../model/short-sql.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceEvent, TraceRecord } from '../../model/trace.ts';
-import { TS_ZERO, type Ts } from '../../model/ts.ts';
+import type { Ts } from '../../model/ts.ts';
 
 export interface AccountRow {
   readonly key: string;
@@ -114,19 +114,15 @@ export function accountsAt(
   return { accounts: shown, sum: sumOf(shown.map(({ balance }) => balance)), reads: sums, cluster };
 }
 
-/** The primaries on which another client has left a rollback record, until they are written again. */
+/** The upstream keys that have a rollback record, until they are written again. */
 export function rollbackRecordsAt(records: readonly TraceRecord[], now: SimTime): string[] {
-  const primaries = new Map<Ts, string>();
   const marked = new Set<string>();
   for (const { at, event } of records) {
     if (at > now) break;
-    if (event.kind === 'txn.prewrite-proposed' && event.cluster === 'upstream') {
-      primaries.set(event.startTs, event.primary);
+    if (!('cluster' in event) || event.cluster !== 'upstream') continue;
+    if (event.kind === 'txn.rollback-record-proposed') marked.add(event.key);
+    if (event.kind === 'txn.prewrite-proposed' || event.kind === 'txn.commit-proposed')
       marked.delete(event.key);
-    } else if (event.kind === 'txn.resolved' && event.commitTs === TS_ZERO) {
-      const primary = primaries.get(event.lockTs);
-      if (primary !== undefined) marked.add(primary);
-    }
   }
   return [...marked];
 }

@@ -5,6 +5,7 @@ import { logAt } from './log.ts';
 
 const appended = (store: number, from: number, ...terms: number[]): TraceEvent => ({
   ...{ kind: 'raft.appended', region: 1, store, from, terms, digests: terms },
+  kinds: terms.map((_, i) => (from + i === 1 ? 'empty' : 'write')),
 });
 const persisted = (store: number, index: number, term: number): TraceEvent => ({
   kind: 'raft.persisted',
@@ -57,9 +58,9 @@ const WRITTEN = [
 
 test('an entry is in memory until its disk has it', () => {
   expect(rowsOf(WRITTEN)).toEqual(['6d 6d', '6d 6m']);
-  expect(logOf(WRITTEN).rows[0]?.slots.map(({ entry }) => [entry?.beginsTerm, entry?.write])).toEqual([
-    [false, { key: 'a', value: '1' }],
-    [true, null],
+  expect(logOf(WRITTEN).rows[0]?.slots.map(({ entry }) => [entry?.kind, entry?.write])).toEqual([
+    ['write', { key: 'a', value: '1' }],
+    ['empty', null],
   ]);
 });
 

@@ -2,7 +2,7 @@ import type { PeerRow } from '../../model/frame.ts';
 import type { RegionId, StoreId } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceRecord } from '../../model/trace.ts';
-import { replicasAt } from './replicas.ts';
+import { changeOf, replicasAt } from './replicas.ts';
 import type { Entry, Replica, Told } from './replicas.ts';
 
 const INDEXES_MAX = 6;
@@ -80,7 +80,7 @@ function withChanges(
   late: readonly PeerRow[],
 ): number[] {
   const changes = replicas
-    .flatMap(({ entries }) => [...entries.values()].flatMap(({ index, change }) => (change ? index : [])))
+    .flatMap(({ entries }) => [...entries.values()].flatMap((entry) => (changeOf(entry) ? entry.index : [])))
     .sort((a, b) => a - b);
   const usual = indexes.toSpliced(2, 0, ...changes.slice(-1));
   if (late.length === 0) return usual;

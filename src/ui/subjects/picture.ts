@@ -29,8 +29,7 @@ export function pictureOf(
       // Between two records nothing changes, and a reader's answer stands until the next one.
       const upTo = records.findLast((record) => record.at <= at)?.at ?? 0;
       const { reads, ...accounts } = accountsAt(records, upTo, subject.isDownstream);
-      const rolledBack =
-        subject.lacksRollbackRecords || accounts.cluster !== 'upstream' ? [] : rollbackRecordsAt(records, at);
+      const rolledBack = accounts.cluster === 'upstream' ? rollbackRecordsAt(records, at) : [];
       return {
         is: subject.is,
         ...accounts,

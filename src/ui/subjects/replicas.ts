@@ -1,3 +1,5 @@
+import { must } from '../../base/assert.ts';
+import { REGION_CHANGES, type EntryKind } from '../../model/events/raft.ts';
 import type { RegionId, StoreId } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { EventOf, RaftRole, TraceEvent, TraceRecord } from '../../model/trace.ts';
@@ -9,18 +11,12 @@ export interface Write {
   readonly value: string | null;
 }
 
-const CHANGES = ['split', 'prepare-merge', 'commit-merge', 'rollback-merge', 'conf-change'] as const;
-type Change = (typeof CHANGES)[number];
-
 export interface Entry {
   readonly index: number;
   readonly term: number;
-  /** The first write that it carries; null for an entry of Raft's or the Region's own. */
+  readonly kind: EntryKind;
+  /** The first write that it carries; null if it has none, or the records begin after its proposal. */
   readonly write: Write | null;
-  /** What it does to its Region. The trace says so once any store has applied it. */
-  readonly change?: Change;
-  /** The empty entry with which a leader begins its term. */
-  readonly beginsTerm: boolean;
   readonly appendedAt: SimTime;
   /** Null while it is only in memory. */
   readonly onDiskAt: SimTime | null;
@@ -54,7 +50,6 @@ export function replicasAt(records: readonly TraceRecord[], region: RegionId, at
   );
   // Reversed, so that the first write of a batch stands for its entry.
   const writes = new Map(proposals.toReversed().map((each) => [`${each.index}/${each.term}`, each]));
-  const changes = changesIn(past, region);
   const replicas = new Map<StoreId, Replica>();
   for (const record of past) {
     const { event } = record;
@@ -69,30 +64,22 @@ export function replicasAt(records: readonly TraceRecord[], region: RegionId, at
     ) {
       const replica = replicas.get(event.store) ?? emptyReplica();
       replicas.set(event.store, replica);
-      if (event.kind === 'raft.appended') append(replica, event, record.at, writes, changes);
+      if (event.kind === 'raft.appended') append(replica, event, record.at, writes);
       else note(replica, record);
     }
   }
   return { replicas, told: toldIn(past, proposals) };
 }
 
-/** By index and term. A store reports a change right after the entry that made it. */
-function changesIn(records: readonly TraceRecord[], region: RegionId): Map<string, Change> {
-  const changes = new Map<string, Change>();
-  let term: number | undefined;
-  for (const { event } of records) {
-    if (event.kind === 'raft.applied' && event.region === region) term = event.terms.at(-1);
-    if (event.kind !== 'region.updated' || event.region !== region) continue;
-    const change = CHANGES.find((each) => each === event.reason);
-    if (change !== undefined) changes.set(`${event.index}/${term}`, change);
-  }
-  return changes;
+/** What an entry does to its Region's range or peers, if anything. */
+export function changeOf(entry: Entry | null | undefined) {
+  return REGION_CHANGES.find((change) => change === entry?.kind);
 }
 
 function isProposal(event: TraceEvent): event is Proposal {
   return (
     event.kind === 'raw.proposed' ||
-    event.kind === 'txn.prewrite-proposed' ||
+    (event.kind === 'txn.prewrite-proposed' && event.op !== 'lock') ||
     event.kind === 'txn.commit-proposed'
   );
 }
@@ -119,28 +106,17 @@ function truncate(replica: Replica, from: number): void {
 
 function append(
   replica: Replica,
-  { from, terms }: EventOf<'raft.appended'>,
+  { from, terms, kinds }: EventOf<'raft.appended'>,
   at: SimTime,
   writes: ReadonlyMap<string, Proposal>,
-  changes: ReadonlyMap<string, Change>,
 ): void {
   truncate(replica, from);
   for (const [offset, term] of terms.entries()) {
     const index = from + offset;
     const proposal = writes.get(`${index}/${term}`);
     const write = proposal === undefined ? null : { key: proposal.key, value: proposal.value };
-    const change = changes.get(`${index}/${term}`);
-    const beginsTerm =
-      write === null && change === undefined && replica.entries.get(index - 1)?.term !== term;
-    replica.entries.set(index, {
-      index,
-      term,
-      write,
-      beginsTerm,
-      appendedAt: at,
-      onDiskAt: null,
-      ...(change && { change }),
-    });
+    const kind = must(kinds[offset], 'the kind of an entry');
+    replica.entries.set(index, { index, term, kind, write, appendedAt: at, onDiskAt: null });
     // An entry that comes back from the leader was not lost.
     if (replica.lost.get(index)?.term === term) replica.lost.delete(index);
   }

@@ -12,7 +12,7 @@ export type Subject =
   /** `isFenced`: the target refuses the writes of a span's former capture. */
   | { readonly is: 'spans'; readonly isFenced?: true }
   /** Downstream's accounts are shown after a disaster, or with `isDownstream` throughout. */
-  | { readonly is: 'accounts'; readonly isDownstream?: true; readonly lacksRollbackRecords?: true }
+  | { readonly is: 'accounts'; readonly isDownstream?: true }
   | HistoriesSubject
   /** `isCounted`: every key is put twice, and must end with its second value. */
   | { readonly is: 'copies'; readonly isCounted: boolean }

@@ -24,6 +24,8 @@ export const txnLines: LinesFor<TxnEvent['kind']> = {
     `Region ${region}: store ${store} proposes the commit of ${key} at ${formatTs(ts)}`,
   'txn.rollback-proposed': ({ region, store, key, startTs }) =>
     `Region ${region}: store ${store} proposes the rollback of ${key} for transaction ${formatTs(startTs)}`,
+  'txn.rollback-record-proposed': ({ region, store, key, startTs }) =>
+    `Region ${region}: store ${store} proposes a rollback record on ${key} for transaction ${formatTs(startTs)}`,
   'txn.heart-beat-proposed': ({ region, store, startTs, ttlMs }) =>
     `Region ${region}: store ${store} proposes that the locks of transaction ${formatTs(startTs)} last ${ttlMs} ms from its start`,
   'txn.statement': ({ client, txn, statement }) =>

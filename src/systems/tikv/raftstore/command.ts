@@ -1,4 +1,5 @@
 import { hash32 } from '../../../base/hash.ts';
+import type { EntryKind } from '../../../model/events/raft.ts';
 import type { PeerId, RegionId, StoreId } from '../../../model/ids.ts';
 import type { Region, RegionEpoch } from '../../../model/region.ts';
 import { maxTs, TS_ZERO } from '../../../model/ts.ts';
@@ -283,6 +284,21 @@ export function compactLogCommand(version: number, upTo: number): CompactLogComm
 export function commandOf(entry: Entry): Command | null {
   const command = entry.data ?? entry.conf?.context ?? null;
   return command === null ? null : (command as Command);
+}
+
+export function kindOf(entry: Entry): EntryKind {
+  const command = commandOf(entry);
+  if (entry.conf !== null || command?.type === 'change-peers') return 'conf-change';
+  return command?.type === 'txn' ? txnKindOf(command) : (command?.type ?? 'empty');
+}
+
+/** Named by its effect, so a request that resolves a lock is a commit or a rollback. */
+export function txnKindOf({ changes, modifies, inFlashback }: TxnCommand): EntryKind {
+  if (inFlashback !== undefined) return 'flashback';
+  for (const { type } of changes) if (type !== 'unlock') return type;
+  // A rollback that finds no lock writes only its record. A status check only raises a lock's min commit ts.
+  if (modifies.some(({ cf }) => cf === 'write')) return 'rollback';
+  return changes.length > 0 ? 'unlock' : 'check-txn-status';
 }
 
 /** What the trace says of an entry's content. */

@@ -7,7 +7,7 @@ import type { Entry, Message as RaftMessage, Ready } from '../../../raft/index.t
 import { APPEND_THREAD, APPLY_THREAD, entriesSize } from '../../../raft/index.ts';
 import type { RaftBatch, RegionRaftMessage } from '../msg.ts';
 import { closeBallot, countVote, openBallot } from './ballots.ts';
-import { digestOf } from './command.ts';
+import { digestOf, kindOf } from './command.ts';
 import { wake } from './hibernate.ts';
 import { loseLocks } from './memory-locks.ts';
 import { traceForced } from './metadata.ts';
@@ -147,6 +147,7 @@ function traceAppended(s: Store, peer: Peer, ready: Ready, ctx: Context): void {
     from: entries[0]?.index ?? 0,
     terms: entries.map((entry) => entry.term),
     digests: entries.map(digestOf),
+    kinds: entries.map(kindOf),
   });
 }
 

@@ -1,7 +1,8 @@
 import { decodeRawKey } from '../../../model/key.ts';
 import { readableValue } from '../../../model/table-row.ts';
 import type { Context } from '../../../sim/actor.ts';
-import type { TxnCommand } from './command.ts';
+import { splitVersion } from '../txn-records.ts';
+import { txnKindOf, type TxnCommand } from './command.ts';
 import type { Peer } from './peer.ts';
 import type { Store } from './state.ts';
 
@@ -65,5 +66,10 @@ export function traceTxn(
       ...(change.onePc && { onePc: change.onePc }),
     };
     ctx.trace({ kind: 'txn.commit-proposed', ...where, key, value, startTs, ts, sourceTs, ...marks });
+  }
+  if (txnKindOf(command) !== 'rollback') return;
+  for (const { key } of command.modifies.filter(({ cf }) => cf === 'write')) {
+    const { encodedKey, ts } = splitVersion(key);
+    ctx.trace({ kind: 'txn.rollback-record-proposed', ...where, key: decodeRawKey(encodedKey), startTs: ts });
   }
 }

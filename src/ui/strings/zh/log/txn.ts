@@ -23,6 +23,8 @@ export const txnLines: LinesFor<TxnEvent['kind']> = {
     `Region ${region}：store ${store} 提议在 ${formatTs(ts)} 提交 ${key}`,
   'txn.rollback-proposed': ({ region, store, key, startTs }) =>
     `Region ${region}：store ${store} 提议为事务 ${formatTs(startTs)} 回滚 ${key}`,
+  'txn.rollback-record-proposed': ({ region, store, key, startTs }) =>
+    `Region ${region}：store ${store} 提议为事务 ${formatTs(startTs)} 在 ${key} 上写入回滚记录`,
   'txn.heart-beat-proposed': ({ region, store, startTs, ttlMs }) =>
     `Region ${region}：store ${store} 提议把事务 ${formatTs(startTs)} 的锁的 TTL 延长到 ${ttlMs} ms`,
   'txn.statement': ({ client, txn, statement }) => `${client}：事务 ${txn} 执行 ${statement.toUpperCase()}`,
