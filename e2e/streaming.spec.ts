@@ -21,7 +21,7 @@ freshTest(
     await pause(page);
     await seek(page, '10.5s');
     await expect(card('global', 'rich')).toHaveAccessibleName(/[5-9]\.\d s old .*waits for alike$/);
-    await expect(card('partial', 'rich')).toHaveAccessibleName(/ [01]\.\d s old up to date$/);
+    await expect(card('partial', 'rich')).toHaveAccessibleName(/ [01]\.\d s old$/);
     const shows = page.locator('.story-board-head').getByRole('group').first().getByRole('button');
     await shows.last().click();
     await page.getByRole('button', { name: 'Write latency' }).click();
@@ -33,7 +33,7 @@ freshTest(
     expect((await axeOn(page).include('.streams').analyze()).violations).toEqual([]);
     await page.getByRole('button', { name: /^Restore speed/ }).click();
     await seek(page, '12.5s');
-    await expect(card('global', 'rich')).toHaveAccessibleName(/ [01]\.\d s old up to date$/);
+    await expect(card('global', 'rich')).toHaveAccessibleName(/ [01]\.\d s old$/);
 
     await page.locator('[data-verb=query]').click();
     const line = page.getByRole('textbox', { name: 'SQL statement' });

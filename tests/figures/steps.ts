@@ -35,7 +35,7 @@ const RULES: readonly (readonly [RegExp, Rule])[] = [
   [/^cut(?: on store (\d+))?$/, updates('split-new')],
   [/^Region \d+ is frozen$/, updates('prepare-merge')],
   [/^ranges joined$/, is('region.merge-committed')],
-  [/^captures follow it$| scans? .* rows?$/, is('cdc.initialized')],
+  [/^captures follow it$| scans? the rows$/, is('cdc.initialized')],
   [/^its lease runs out$/, is('etcd.lease-expired', 'capture.gone')],
   [/ spans? runs? again$/, (event) => event.kind === 'span.state-changed' && event.to === 'Replicating'],
   [/^it registers$/, is('capture.registered')],

@@ -27,7 +27,7 @@ export function cellMarkOf(
   if (frame.rounds.length + frame.timers.length + locks.length === 0) return null;
   const { region, store } = peer;
   const rounds = frame.rounds.filter((round) => round.region === region).sort((a, b) => b.since - a.since);
-  const timers = frame.timers.filter((timer) => timer.region === region);
+  const timers = frame.timers.filter((timer) => timer.region === region && timer.leftUs > 0);
   const process = storesById(frame.stores).get(store)?.process;
   const owned = timers.filter(({ owner }) => owner === process);
   // A ban or a lease is the reason why the election timer does not help.

@@ -177,11 +177,12 @@ function pairNear(order: Order, moment: SimTime, records: readonly TraceRecord[]
 }
 
 function waitOf({ at, outcome }: Frame): Pick<ValueReceipt, 'told' | 'found' | 'waitUs'> {
-  const waitUs = (furthestBehind(outcome.delivery, 'changefeed')?.lagMs ?? 0) * US_PER_MS;
+  const lagMs = furthestBehind(outcome.delivery, 'changefeed')?.lagMs ?? null;
   const seconds = (us: number) => `${(us / 1e6).toFixed(1)} s`;
+  const copiedUpTo = lagMs === null ? '–' : seconds(Math.max(0, at - lagMs * US_PER_MS));
   return {
     told: { label: 'now', at: null, value: seconds(at) },
-    found: { label: 'copiedUpTo', at: null, value: seconds(Math.max(0, at - waitUs)) },
-    waitUs,
+    found: { label: 'copiedUpTo', at: null, value: copiedUpTo },
+    ...(lagMs !== null && { waitUs: lagMs * US_PER_MS }),
   };
 }

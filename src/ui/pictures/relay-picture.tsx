@@ -46,7 +46,7 @@ interface Props {
   readonly picture: Picture;
   readonly sheet: Sheet;
   readonly title?: string;
-  readonly against?: number;
+  readonly against?: number | null;
   /** The room above the zones. */
   readonly headEm?: number;
   readonly hasBill?: boolean;
@@ -60,8 +60,7 @@ export function RelayPicture({ picture, sheet, title, against, headEm, hasBill =
   const words = say.pictures.relay;
   const { areas, stores } = layoutRelay(picture, sheet, headEm);
   const paid = copies.filter(({ isPaid }) => isPaid);
-  const saved =
-    against === undefined || against <= usdPerMonth || usdPerMonth === 0 ? 0 : 1 - usdPerMonth / against;
+  const saved = against && usdPerMonth ? 1 - usdPerMonth / against : 0;
   const ribbons = copies.flatMap((copy) => {
     const [from, to] = [stores.get(copy.from), stores.get(copy.to)];
     if (from === undefined || to === undefined) return [];
@@ -75,7 +74,10 @@ export function RelayPicture({ picture, sheet, title, against, headEm, hasBill =
     ];
   });
   return (
-    <Drawing sheet={sheet} name={words.name(paid.length, usd(usdPerMonth))}>
+    <Drawing
+      sheet={sheet}
+      name={usdPerMonth === null ? (title ?? '') : words.name(paid.length, usd(usdPerMonth))}
+    >
       <Text x={0} y={0.7 * em} tone="ink" size={1.1} isBold>
         {title}
       </Text>
@@ -112,7 +114,7 @@ export function RelayPicture({ picture, sheet, title, against, headEm, hasBill =
         .map((store) => (
           <Store key={store.id} store={store} box={stores.get(store.id) ?? rect(0, 0, 0, 0)} em={em} />
         ))}
-      {hasBill && (
+      {hasBill && usdPerMonth !== null && (
         <Text x={0} y={h - 1.2 * em} tone="accent" size={2.2} isBold isKept>
           ${usd(usdPerMonth)}
           {sheet.hasLabels && (
@@ -133,7 +135,7 @@ export function RelayPicture({ picture, sheet, title, against, headEm, hasBill =
         tone="accent"
         isBold
       >
-        {words.paid(paid.length)}
+        {usdPerMonth !== null && words.paid(paid.length)}
       </Text>
       {children}
     </Drawing>

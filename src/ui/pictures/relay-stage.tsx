@@ -30,6 +30,7 @@ export function RelayStage({ picture: alone, compared }: { picture: Picture; com
   const [title, otherTitle] = isRelayed ? [words.relayed, words.direct] : [words.direct, words.relayed];
   const stores = picture.zones.flatMap((zone) => zone.stores);
   const leader = stores.find(({ role }) => role === 'leader');
+  const against = other?.usdPerMonth ?? null;
   const own = (
     <Sized key="own">
       {(sheet) => {
@@ -45,9 +46,8 @@ export function RelayStage({ picture: alone, compared }: { picture: Picture; com
         return (
           <>
             <RelayPicture
-              {...{ picture, sheet }}
-              title={isPhone && other !== null ? words.against(title, usd(other.usdPerMonth)) : title}
-              against={other?.usdPerMonth ?? 0}
+              {...{ picture, sheet, against }}
+              title={isPhone && against !== null ? words.against(title, usd(against)) : title}
             />
             {box !== undefined && <DragHandle {...{ box, destinations }} name={words.move} />}
           </>

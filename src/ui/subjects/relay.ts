@@ -17,7 +17,7 @@ export interface RelayPicture {
   /** The leader's zone comes first. */
   readonly zones: readonly { readonly zone: ZoneRow; readonly stores: readonly RelayStore[] }[];
   readonly copies: readonly (ReplicationRow['copies'][number] & { readonly isPaid: boolean })[];
-  readonly usdPerMonth: number;
+  readonly usdPerMonth: number | null;
 }
 
 export function relayAt(frame: Frame): RelayPicture {
@@ -56,5 +56,5 @@ export function relayAt(frame: Frame): RelayPicture {
         .filter(({ az }) => az === zone.id)
         .map(({ id, health }) => ({ id, health, role: roleOf(id) })),
     }));
-  return { region: region?.id ?? 0, zones, copies, usdPerMonth: frame.replication?.usdPerMonth ?? 0 };
+  return { region: region?.id ?? 0, zones, copies, usdPerMonth: frame.replication?.usdPerMonth ?? null };
 }

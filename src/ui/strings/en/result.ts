@@ -50,8 +50,8 @@ export const result = {
     withCaveat: 'no check was violated, but see the warning above',
     violated: (checks: number) => `${plural(checks, 'check')} ${checks === 1 ? 'was' : 'were'} violated`,
     stamped: (key: string, ts: string) => `the only acknowledged write to ${key} was stamped ${ts}`,
-    counter: (holding: number, keys: number, copied: number) =>
-      `${holding} of ${keys} keys hold v + 1, and ${copied} have the same value in the downstream cluster`,
+    counter: (holding: number, keys: number, copied: number | null) =>
+      `${holding} of ${keys} keys hold v + 1${copied === null ? '' : `, and ${copied} have the same value in the downstream cluster`}`,
     clocks: (key: string, former: string, last: string) =>
       `the last two writes to ${key} were stamped ${former} and then ${last}`,
     sink: (targets: number, rows: string, twice: string) =>

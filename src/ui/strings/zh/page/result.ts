@@ -19,7 +19,7 @@ export const result: Said<typeof english> = {
     violated: (checks) => `${checks} 项检查未通过`,
     stamped: (key, ts) => `${key} 只有一次写入得到确认，时间戳为 ${ts}`,
     counter: (holding, keys, copied) =>
-      `${keys} 个 key 中有 ${holding} 个的值为 v + 1，${copied} 个与下游一致`,
+      `${keys} 个 key 中有 ${holding} 个的值为 v + 1${copied === null ? '' : `，${copied} 个与下游一致`}`,
     clocks: (key, former, last) => `对 ${key} 的最后两次写入，时间戳依次为 ${former} 和 ${last}`,
     sink: (targets, rows, twice) =>
       `${targets === 1 ? '' : `${targets} 个`}下游收到 ${rows} 行，其中 ${twice} 行重复`,

@@ -1,0 +1,68 @@
+import { createElement } from 'react';
+import { renderToStaticMarkup } from 'react-dom/server';
+import { expect, test } from 'vitest';
+import { must } from '../../src/base/assert.ts';
+import { changed } from '../../src/engine/outcome/testing.ts';
+import { engineOf, storyOf } from '../../src/engine/testing.ts';
+import { sheetOf } from '../../src/ui/base/sheet.ts';
+import { notesOf } from '../../src/ui/causes/notes.ts';
+import { promiseReceipt } from '../../src/ui/causes/receipt-promises.ts';
+import { effectWords } from '../../src/ui/narration/effect.ts';
+import { resultOf } from '../../src/ui/narration/result.ts';
+import { toldOf } from '../../src/ui/narration/testing.ts';
+import { CopiesPicture } from '../../src/ui/pictures/copies-picture.tsx';
+import { RelayPicture } from '../../src/ui/pictures/relay-picture.tsx';
+import { relayAt } from '../../src/ui/subjects/relay.ts';
+import { cellsOf } from '../stories/cells.ts';
+import { measured } from './moment.ts';
+
+/** What the page does not know stays blank. */
+
+const sheet = sheetOf({ w: 900, h: 400 }, true);
+const scripted = (story: string, ...lines: string[]) => changed({ ...storyOf(story), commands: [] }, lines);
+
+test('keys that were not compared are not counted', async () => {
+  const run = measured(storyOf('rawkv-case-1'), 0, 2e6);
+  const picture = { is: 'copies', keys: run.frame.downstream } as const;
+  expect(picture.keys).toBeNull();
+  expect(renderToStaticMarkup(createElement(CopiesPicture, { picture, sheet }))).not.toMatch(/\d keys/);
+  const engine = engineOf(run.scenario, true);
+  engine.advance(2e6);
+  const result = await resultOf(run, null, (filter) => Promise.resolve(engine.trace(filter)));
+  expect(result).toMatch(/keys hold v.\+.1/);
+  expect(result).not.toContain('same value');
+});
+
+test('traffic that was not measured has no bill', () => {
+  const { frame } = measured(storyOf('fr-vs-leader'), 0, 1e6);
+  const [known, unknown] = [frame, { ...frame, replication: null }].map((each) =>
+    renderToStaticMarkup(createElement(RelayPicture, { picture: relayAt(each), sheet })),
+  );
+  expect(known).toMatch(/paid copies, \$\d/);
+  expect(unknown).not.toMatch(/\$|paid cop/);
+});
+
+test.each([
+  ['session', 'lost-lease', 5.5e6],
+  ['lock', 'stuck-lock', 5e6],
+])('a %s that is overdue has no countdown', (what, story, at) => {
+  const engine = engineOf(storyOf(story), false);
+  engine.advance(at);
+  expect(engine.frame().timers).toContainEqual(expect.objectContaining({ what, leftUs: 0 }));
+  expect(JSON.stringify([notesOf(engine.frame()), cellsOf(engine.frame())])).not.toMatch(/\b0\.00.s/);
+});
+
+test('a changefeed that was removed has not caught up', () => {
+  const story = { ...scripted('a-store-dies', '1s pauseChangefeed changefeed=cf-1'), beats: [] };
+  const engine = engineOf(story, true);
+  engine.advance(4e6);
+  engine.act({ do: 'removeChangefeed', changefeed: 'cf-1' });
+  engine.advance(8e6);
+  const experiment = must(toldOf(engine, story).experiment, 'an experiment');
+  // Where another click keeps the experiment open, the lag of the other run grows into an effect.
+  const effects = [{ figure: 'lag', subject: 'cf-1', a: 7_000, b: 3_000 }] as const;
+  const circumstances = { tookUs: null, clientZone: null, isMine: true, design: null };
+  expect(effectWords({ ...experiment, effects }, engine.frame(), circumstances)).toBe('');
+  const receipt = promiseReceipt(['resolved-ts-progress.stands-still', 1, 1, 0], 4e6, engine.frame(), []);
+  expect([receipt.found.value, receipt.waitUs]).toEqual(['–', undefined]);
+});
