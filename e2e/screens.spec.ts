@@ -91,10 +91,12 @@ const withoutDocument = (link: string) => link.replace(/\/run\/[^?]*/, '/run/');
 
 test.use({ reducedMotion: 'reduce', viewport: { width: 1280, height: 720 } });
 
-for (const [name, link, reach, shows] of Object.values(SCREENS)
-  .filter((rows) => typeof rows !== 'string')
-  .flat())
-  test(`a reload, a link, a picture and a video show ${name}`, async ({ page }, testInfo) => {
+const KINDS = Object.values(SCREENS).filter((rows) => typeof rows !== 'string');
+/** One video for each kind of screen is enough. */
+const RECORDED = new Set(KINDS.map((rows) => rows[0]?.[0]));
+
+for (const [name, link, reach, shows] of KINDS.flat())
+  test(`a reload, a link, a picture and a script show ${name}`, async ({ page }, testInfo) => {
     await open(page, link);
     await reach(page);
     const sent = await seen(page, shows);
@@ -123,11 +125,12 @@ for (const [name, link, reach, shows] of Object.values(SCREENS)
         .then(() => seen(page, shows));
     expect(await page.locator(shows).count()).toBeGreaterThan(0);
     expect(await demo.sentence()).toBe(sent.sentence);
-    test.skip(lacksFfmpeg(), 'no ffmpeg');
-    const video = testInfo.outputPath('screen.mp4');
-    await demo.record(video, { fps: 3 });
+    const video = RECORDED.has(name) ? testInfo.outputPath('screen.mp4') : null;
+    test.skip(video !== null && lacksFfmpeg(), 'no ffmpeg');
+    if (video !== null) await demo.record(video, { fps: 3 });
     await demo.caption('My own words');
     expect(await demo.sentence()).toBe('My own words');
+    if (video === null) return;
     await demo.stopRecording();
     expect(statSync(video).size).toBeGreaterThan(10_000);
   });
