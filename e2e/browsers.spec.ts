@@ -53,6 +53,38 @@ const seek = (tab: Tab, at: string) =>
     return { fingerprint, events };
   }, at);
 
+/** Saves the story as a PNG, and tells where it has the dark theme's light ink. The Share dialog must be open. */
+const savedPng = (tab: Tab) =>
+  tab.evaluate(async () => {
+    const png = await new Promise<Blob>((resolve) => {
+      HTMLAnchorElement.prototype.click = () => undefined;
+      URL.createObjectURL = (blob) => {
+        resolve(blob as Blob);
+        return '';
+      };
+      document.querySelector<HTMLElement>('[aria-label$=PNG]')?.click();
+    });
+    const image = await createImageBitmap(png);
+    const pen = new OffscreenCanvas(image.width, image.height).getContext('2d');
+    const pane = document.querySelector('[data-view=story]')?.getBoundingClientRect();
+    if (pen === null || pane === undefined) throw new Error('no canvas, or no story');
+    pen.drawImage(image, 0, 0);
+    const hasInk = ({ x, y, width, height }: DOMRect) =>
+      pen
+        .getImageData(2 * (x - pane.x), 2 * (y - pane.y), 2 * width, 2 * height)
+        .data.some((value, i) => i % 4 === 0 && value > 120);
+    const inkIn = (selector: string) => [
+      ...new Set(
+        [...document.querySelectorAll(selector)].map((each) => hasInk(each.getBoundingClientRect())),
+      ),
+    ];
+    return {
+      rings: inkIn('.stage-detail svg'),
+      sentence: inkIn('[data-caption]'),
+      topEdge: hasInk(new DOMRect(pane.x, pane.y, pane.width, 1)),
+    };
+  });
+
 function fingerprintInNode(link: string, until: string): string {
   const args = ['scripts/raftide.mjs', 'open', link, '--until', until, '--json'];
   return JSON.parse(execFileSync(process.execPath, args, { encoding: 'utf8' })).fingerprint;
@@ -136,6 +168,23 @@ for (const browser of BROWSERS)
         await expect.poll(() => dock(tab)).toEqual({ tool: 'Messages', isFilled: true, coversStory: false });
         await expect.poll(() => caption(tab)).toContain('Store 3 has died');
         expect(await trouble(tab)).toBe('');
+      },
+    );
+
+    inTab(
+      'a dark PNG in Chinese has its timer rings, and its sentence is not cut off @full',
+      async ({ tab, baseURL }) => {
+        await tab.evaluate(() => {
+          localStorage.setItem('raftide.theme', 'dark');
+          localStorage.setItem('raftide.language', 'zh');
+        });
+        await visit(tab, `${baseURL}#/txn-follow?t=1s&tool=log`);
+        const has = (selector: string) =>
+          tab.evaluate((wanted) => document.querySelector(wanted) !== null, selector);
+        await expect.poll(() => has('.stage-detail svg')).toBe(true);
+        await tab.click('分享');
+        await expect.poll(() => has('[aria-label$=PNG]')).toBe(true);
+        expect(await savedPng(tab)).toEqual({ rings: [true], sentence: [true], topEdge: false });
       },
     );
 

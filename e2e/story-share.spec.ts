@@ -1,32 +1,79 @@
 import type { Page } from '@playwright/test';
-import { expect, open, pause, seek, freshTest as test, save } from './helpers.ts';
-import { badLabels } from './labels.ts';
+import { expect, open, openMenu, painted, pause, seek, freshTest as test, save } from './helpers.ts';
+import { badLabels, fetched } from './labels.ts';
 
 const SENTENCE = '[data-caption], .story-steps button';
 
-/** A PNG and each picture of a film are drawn from a copy of the pane. The result gives the texts of `selector` in each copy so far. */
-async function watchCopies(page: Page): Promise<(selector: string) => Promise<string[][]>> {
+const squeezed = (text: string) => text.replaceAll(/\s/g, '');
+
+/** A PNG and each frame of a film are drawn from an SVG. The result gives the text of each SVG so far, without spaces. */
+async function watchCopies(page: Page): Promise<() => Promise<string[]>> {
   const copies = await page.evaluateHandle(() => {
-    const seen: Document[] = [];
+    const seen: string[] = [];
     const decode = Reflect.get(HTMLImageElement.prototype, 'decode');
     HTMLImageElement.prototype.decode = function (this: HTMLImageElement) {
       const [type, svg = ''] = this.src.split(/,(.*)/s);
-      if (type?.startsWith('data:image/svg') === true) {
+      if (type === 'data:image/svg+xml') {
         const copy = new DOMParser().parseFromString(decodeURIComponent(svg), 'image/svg+xml');
-        for (const style of copy.querySelectorAll('style')) style.remove();
-        seen.push(copy);
+        seen.push([...copy.querySelectorAll('text')].map(({ textContent }) => textContent).join(''));
       }
       return decode.call(this);
     };
     return seen;
   });
-  return (selector) =>
-    copies.evaluate(
-      (seen, wanted) =>
-        seen.map((copy) => [...copy.querySelectorAll(wanted)].map(({ textContent }) => textContent ?? '')),
-      selector,
-    );
+  return async () => (await copies.jsonValue()).map(squeezed);
 }
+
+/** How far the saved PNG is from a screenshot within `part`: the largest difference in the mean green (0 to 255) of an 8 px square. */
+async function differenceOf(page: Page, pane: 'Story' | 'Tools', part: string): Promise<number> {
+  await expect(page.locator(part)).toBeVisible();
+  await fetched(page);
+  await painted(page);
+  const view = pane === 'Tools' ? '[data-view=details]' : '[data-view=story], [data-view=breaking]';
+  const screen = await page.screenshot();
+  const share = page.getByRole('button', { name: /^Share/ });
+  if (!(await share.isVisible())) await openMenu(page);
+  await share.click();
+  const png = await save(page, `Save ${pane} as PNG`);
+  return page.locator(part).evaluate(
+    async (element, given) => {
+      const box = element.getBoundingClientRect();
+      const origin = element.closest(given.view)?.getBoundingClientRect() ?? box;
+      const [columns, rows] = [box.width >> 3, box.height >> 3];
+      const squaresOf = async (file: string, x: number, y: number, scale: number) => {
+        const blob = new Blob([Uint8Array.from(atob(file), (byte) => byte.charCodeAt(0))]);
+        const side = 8 * scale;
+        const pen = new OffscreenCanvas(columns * side, rows * side).getContext('2d', {
+          willReadFrequently: true,
+        });
+        if (pen === null) throw new Error('no canvas');
+        pen.drawImage(await createImageBitmap(blob), -x * scale, -y * scale);
+        return Array.from({ length: columns * rows }, (_, n) => {
+          const { data } = pen.getImageData((n % columns) * side, Math.floor(n / columns) * side, side, side);
+          return data.reduce((green, value, i) => (i % 4 === 1 ? green + value : green), 0) / side ** 2;
+        });
+      };
+      const [x, y] = [Math.round(box.x), Math.round(box.y)];
+      const seen = await squaresOf(given.screen, x, y, 1);
+      const saved = await squaresOf(given.png, x - origin.x, y - origin.y, 2);
+      return Math.max(...seen.map((green, i) => Math.abs(green - (saved[i] ?? 0))));
+    },
+    { view, screen: screen.toString('base64'), png: png.toString('base64') },
+  );
+}
+
+for (const [name, link, pane, part] of [
+  ['an election', '#/a-store-dies?t=4.4s&tool=log', 'Story', '.story-body'],
+  ['transactions @full', '#/txn-bank?t=4.5s', 'Story', '.story-body'],
+  ['a lesson @full', '#/course/1?stop=4', 'Story', '.write-scene'],
+  ['a scrolled log @full', '#/a-store-dies?t=8s&tool=log', 'Tools', '[role=log]'],
+] as const)
+  test(`a PNG looks like the screen of ${name}`, async ({ page }) => {
+    await page.emulateMedia({ reducedMotion: 'reduce' });
+    await open(page, link);
+    // Antialiasing alone makes a difference of about 20.
+    expect(await differenceOf(page, pane, part)).toBeLessThan(40);
+  });
 
 test('a picture of the story has its sentence and steps, but no verbs @full', async ({ page }) => {
   await open(page, '#/a-store-dies?t=10s&look=story');
@@ -41,33 +88,24 @@ test('a picture of the story has its sentence and steps, but no verbs @full', as
   await page.getByRole('button', { name: /^Share/ }).click();
 
   expect((await save(page, 'Save Story as PNG')).subarray(1, 4).toString()).toBe('PNG');
-  expect(await copied(SENTENCE)).toEqual([told]);
-  expect(await copied('.story-foot')).toEqual([[]]);
-
-  const written = await page.evaluate(
-    (svg) =>
-      [...new DOMParser().parseFromString(svg, 'image/svg+xml').querySelectorAll('text')]
-        .map(({ textContent }) => textContent)
-        .join(''),
-    (await save(page, 'Save Story as SVG')).toString(),
-  );
-  const squeezed = (text: string) => text.replaceAll(/\s/g, '');
-  for (const words of [...told, 'Zone 1']) expect(squeezed(written)).toContain(squeezed(words));
-  expect(written).not.toContain('Kill capture');
+  const [written] = await copied();
+  for (const words of [...told, 'Zone 1']) expect(written).toContain(squeezed(words));
+  expect(written).not.toContain(squeezed('Kill capture'));
 });
 
 for (const [screen, link, key, parts] of [
   ['a curve', '#/fr-vs-leader?vary', null, '.trade-off-mark, .trade-off th button'],
   ['Now break it', '#/ack-before-disk?t=1s', 'b', '.receipt, .breaking-verdict'],
 ] as const)
-  test(`a picture of ${screen} has all of its marks, and no film is offered @full`, async ({ page }) => {
+  test(`a picture of ${screen} has its labels, and no film is offered @full`, async ({ page }) => {
     await open(page, link);
     if (key !== null) await page.keyboard.press(key);
     await expect(page.locator(parts).first()).toBeVisible();
     const copied = await watchCopies(page);
     await page.getByRole('button', { name: /^Share/ }).click();
     await save(page, 'Save Story as PNG');
-    expect(await copied(parts)).toEqual([await page.locator(parts).allTextContents()]);
+    const [written] = await copied();
+    for (const words of await page.locator(parts).allInnerTexts()) expect(written).toContain(squeezed(words));
     expect((await save(page, 'Save Story as SVG')).toString()).toContain('>Simulated · ');
     await expect(page.getByRole('button', { name: 'Record' })).toHaveCount(0);
   });
@@ -85,32 +123,9 @@ test('an SVG keeps a log’s commit lines, and the hatching of a dead store @ful
 test('a picture shows the scope that each cluster has @full', async ({ page }) => {
   await open(page, '#/design/partial-checkpoints/5');
   await expect(page.locator('.streams-head > label select')).toHaveCount(2);
-  const copied = await watchCopies(page);
   await page.getByRole('button', { name: /^Share/ }).click();
-  await save(page, 'Save Story as PNG');
-  expect(await copied('.streams-head > label option[selected]')).toEqual([['global', 'view']]);
   const svg = (await save(page, 'Save Story as SVG')).toString();
   expect(svg.replaceAll(/<[^>]*>/g, ' ').match(/(?<=scope +)\w+/g)).toEqual(['global', 'view']);
-});
-
-test('a PNG shows the lines to which the log has scrolled @full', async ({ page }) => {
-  await open(page, '#/a-store-dies?t=8s&tool=log');
-  await expect(page.getByRole('log').getByText('The script: restart store 3')).toBeInViewport();
-  await page.getByRole('button', { name: /^Share/ }).click();
-  // That line is magenta, unlike any at the top of the log.
-  const magenta = await page.evaluate(
-    async (png) => {
-      const image = await createImageBitmap(
-        new Blob([Uint8Array.from(atob(png), (byte) => byte.charCodeAt(0))]),
-      );
-      const pen = new OffscreenCanvas(image.width, image.height).getContext('2d');
-      pen?.drawImage(image, 0, 0);
-      const left = pen?.getImageData(0, 0, image.width / 2, image.height).data ?? new Uint8ClampedArray();
-      return left.filter((red, i) => i % 4 === 0 && red > (left[i + 1] ?? 0) + 100).length;
-    },
-    (await save(page, 'Save Tools as PNG')).toString('base64'),
-  );
-  expect(magenta).toBeGreaterThan(500);
 });
 
 test('in an article’s column, both runs of Now break it are in view @full', async ({ page }) => {
@@ -140,12 +155,25 @@ test('each picture of a film tells its own moment, also when the engine answers 
   expect(new Set(told.map((words) => words.join())).size).toBeGreaterThan(2);
 
   const copied = await watchCopies(page);
+  // Messages are painted on a canvas, so their count is read from the page as each frame is copied.
+  const messages = await page.locator('[data-messages]').evaluateHandle((stage) => {
+    const counts: number[] = [];
+    const serialize = Reflect.get(XMLSerializer.prototype, 'serializeToString');
+    XMLSerializer.prototype.serializeToString = function (this: XMLSerializer, root: Node) {
+      counts.push(Number(stage.dataset['messages']));
+      return serialize.call(this, root);
+    };
+    return counts;
+  });
   await page.getByRole('button', { name: /^Share/ }).click();
   await page.getByLabel('from', { exact: true }).fill('3.5s');
   await page.getByLabel('to', { exact: true }).fill('6.5s');
   expect((await save(page, 'Record')).includes('webm')).toBe(true);
-  expect(await copied(SENTENCE)).toEqual(told);
-  expect((await copied('[data-messages]:not([data-messages="0"])')).flat()).toHaveLength(told.length);
+  const frames = await copied();
+  expect(frames).toHaveLength(told.length);
+  for (const [i, texts] of told.entries())
+    for (const words of texts) expect(frames[i]).toContain(squeezed(words));
+  expect((await messages.jsonValue()).filter((count) => count > 0)).toHaveLength(told.length);
 });
 
 test('an embedded story fits its frame and answers a verb', async ({ page }) => {

@@ -84,7 +84,6 @@ const UI_PACKAGES = [
   'd3-array',
   'd3-scale',
   'fflate',
-  'html-to-image',
   'lucide-react',
   'mediabunny',
   'radix-ui',

@@ -4,7 +4,7 @@ import { brokenRuleOf } from '../state/screen.ts';
 import type { UiState } from '../state/store.ts';
 import { say } from '../strings/index.ts';
 import { Part } from './part.tsx';
-import { paneElement, pictureOf, type PictureFormat } from './picture.ts';
+import { paneElement, exportImage, type PictureFormat } from './picture.ts';
 import { sourceOf } from './source.ts';
 
 /** What a picture can be taken of: whatever fills the screen, and the open dock. */
@@ -28,7 +28,7 @@ export function PicturePart() {
     if (pane === null) return;
     const source = sourceOf(store.getState(), pane, link.ok ? link.value : '');
     try {
-      saveFile(`raftide-${name}.${format}`, await pictureOf(pane, format, source));
+      saveFile(`raftide-${name}.${format}`, await exportImage(pane, format, source));
     } catch (error) {
       controller.toast('problem', say.sharing.failed(error instanceof Error ? error.message : String(error)));
     }

@@ -10,7 +10,6 @@ export interface Source {
   readonly link: string;
 }
 export const SOURCE_H = 24;
-export const SOURCE_FONT = '11px sans-serif';
 
 /** Nobody types a longer link from a picture. */
 const LINK_SHOWN_MAX = 90;

@@ -146,7 +146,16 @@ function Detail({ peer, words, room, unit }: { peer: PeerRow; words: string; roo
   return (
     <span className="stage-detail">
       {hasTimer && (
-        <i style={{ background: `conic-gradient(currentcolor ${peer.electionLeft}turn, var(--line) 0)` }} />
+        <svg viewBox="-5 -5 10 10" fill="none" strokeWidth={2.2} aria-hidden="true">
+          <circle r={3.9} stroke="var(--line)" />
+          <circle
+            r={3.9}
+            stroke="currentcolor"
+            pathLength={1}
+            strokeDasharray={`${peer.electionLeft} 1`}
+            transform="rotate(-90)"
+          />
+        </svg>
       )}
       {words}
       {needed <= room && <small className="num">{figures}</small>}

@@ -27,10 +27,7 @@ export function ClusterHead({
         onChange={(event) => act({ do: 'sql', text: statement(event.target.value), stream: id })}
       >
         {[...new Set([...all, value])].map((each) => (
-          // A saved PNG finds the chosen option by its `value`.
-          <option key={each} value={each}>
-            {each}
-          </option>
+          <option key={each}>{each}</option>
         ))}
       </select>
     </label>
