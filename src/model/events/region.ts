@@ -1,14 +1,11 @@
 import type { ClusterName, ProcessId, RegionId, StoreId } from '../ids.ts';
 import type { PeerGone } from '../words/servers.ts';
+import type { REGION_CHANGES } from './raft.ts';
 
 export type RegionChange =
   | 'bootstrap'
-  | 'split'
+  | (typeof REGION_CHANGES)[number]
   | 'split-new'
-  | 'prepare-merge'
-  | 'commit-merge'
-  | 'rollback-merge'
-  | 'conf-change'
   /** By unsafe recovery, empty, where no replica was left. */
   | 'created'
   | 'snapshot'
