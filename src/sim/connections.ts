@@ -48,7 +48,7 @@ function stall(world: World, from: Process, to: Process): void {
 
 /** The machine of `to` answers with a reset, which has to cross the network like any packet. */
 function reset(world: World, from: Process, to: Process): void {
-  if (isCut(world, to, from)) stall(world, from, to);
+  if (to.isPoweredOff || isCut(world, to, from)) stall(world, from, to);
   else scheduleBreak(world, from, to, baseLatencyUs(world.config, to, from));
 }
 
@@ -102,10 +102,10 @@ function peersOf(world: World, process: Process): Process[] {
   );
 }
 
-/** The process died: each peer that is up sees its connection reset, unless the link to it is cut. */
+/** The process died: each peer that is up sees its connection reset, unless its power or the link is cut. */
 export function resetConnections(world: World, died: Process): void {
   for (const other of peersOf(world, died)) {
-    if (isCut(world, died, other)) {
+    if (died.isPoweredOff || isCut(world, died, other)) {
       stall(world, other, died);
       continue;
     }

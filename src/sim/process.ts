@@ -130,6 +130,8 @@ export class Process {
   health: ProcessHealth = 'up';
   /** When it was last paused, or crashed. */
   stoppedAt: SimTime = 0;
+  /** Its machine is down too, so nothing resets its connections. */
+  isPoweredOff = false;
   /** Raised at every restart: what was meant for the former process is ignored. */
   incarnation = 1;
   /** It is gone for good, and this process listens at its address. */
@@ -168,6 +170,7 @@ export class Process {
     copy.durable = this.durable?.clone() ?? null;
     copy.health = this.health;
     copy.stoppedAt = this.stoppedAt;
+    copy.isPoweredOff = this.isPoweredOff;
     copy.incarnation = this.incarnation;
     copy.successor = this.successor;
     copy.disk = this.disk.clone();

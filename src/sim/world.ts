@@ -340,6 +340,11 @@ export class World {
     this.crash(process, { kind: 'process.crashed', process: id });
   }
 
+  powerOff(id: ProcessId): void {
+    this.process(id).isPoweredOff = true;
+    this.kill(id);
+  }
+
   private crash(process: Process, event: TraceEvent): void {
     process.health = 'down';
     process.stoppedAt = this.now;
@@ -357,6 +362,7 @@ export class World {
     const process = this.process(id);
     assert(process.health === 'down', `${id} is not down`);
     process.health = 'up';
+    process.isPoweredOff = false;
     process.incarnation++;
     for (const direction of process.out.values()) direction.end();
     try {

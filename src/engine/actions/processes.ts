@@ -48,7 +48,7 @@ export const PROCESS_HANDLERS = {
       whyNoZone(zone, zoneIds(at.scenario, at.world)) ??
       (processesToKill(zone, at.world).length === 0 ? ['no.zone-all-down', zone] : null),
     perform: ({ az: zone }, { world }) => {
-      for (const { id } of processesToKill(zone, world)) world.kill(id);
+      for (const { id } of processesToKill(zone, world)) world.powerOff(id);
     },
   },
   restartAz: {

@@ -85,18 +85,45 @@ test('a backup keeps its rate limit, and holds garbage collection for its gcttl'
   expect(run.all('changefeed.state-changed').at(-1)?.reason[0]).toBe('feed.start-collected');
 });
 
-test('a write that a short safe interval misses is damage from the backup', () => {
-  const backup = 'at=1.5s backup storage=s3://b/1 safeInterval=1000';
+const HASTY_BACKUP = 'at=1.5s backup storage=s3://b/1 safeInterval=1000';
+
+function restoredAndFollowed(script: readonly string[]) {
+  const rest = ['at=2s restore storage=s3://b/1', 'at=2.5s createChangefeed changefeed=cf-1 startTs=backup'];
+  return new Played(variantOf(STORY, [...script, ...rest], ['workload[0].endAtUs=1s']), 7).engine.report();
+}
+
+test('a write after a backup arrives, however short the safe interval', () => {
+  expect(restoredAndFollowed([HASTY_BACKUP, 'at=1.6s put key=late value=1'])).toMatchObject({
+    drained: true,
+    damage: [],
+    downstream: { equal: true },
+  });
+});
+
+test('a write in flight for longer than the safe interval is damage from the backup', () => {
+  const stores = [1, 2, 3];
   const script = [
-    backup,
-    'at=1.6s put key=late value=1',
-    'at=2s restore storage=s3://b/1',
-    'at=2.5s createChangefeed changefeed=cf-1 startTs=backup',
+    ...stores.map((n) => `at=1.4s fault id=f${n} fault=stall-lane process=store-${n} lane=apply`),
+    'at=1.45s put key=stalled value=1',
+    HASTY_BACKUP,
+    ...stores.map((n) => `at=1.9s heal id=f${n}`),
   ];
-  const run = new Played(variantOf('br-restore-then-follow', script, ['workload[0].endAtUs=1s']), 7);
-  expect(run.engine.report()).toMatchObject({
+  expect(restoredAndFollowed(script)).toMatchObject({
     ok: true,
     drained: true,
-    damage: [{ check: 'downstream-equality', cause: backup, size: 1 }],
+    damage: [{ check: 'downstream-equality', cause: HASTY_BACKUP, size: 1 }],
   });
+});
+
+test('a backup fails if a store cannot flush its timestamps', () => {
+  const run = new Played(
+    variantOf(
+      STORY,
+      ['at=0.9s fault id=f fault=cut-link from=store-1 to=pd-1'],
+      ['config.client.rpcTimeoutUs=10s'],
+    ),
+    1,
+  );
+  expect(run.type('backup storage=s3://b/1', 6)).toContain('fail to flush causal ts');
+  expect(run.all('backup.ended')).toEqual([]);
 });

@@ -4,8 +4,8 @@ import { rhythm, whole } from './setting.ts';
 /** Timeouts and retries of whoever calls the cluster: workloads, captures and tools. */
 export const CLIENT = {
   /**
-   * How long a client waits for the answer to a request, and at most 3 s for PD's. Modelled: real clients give an operation some
-   * 10 to 20 s.
+   * How long a client waits for the answer to a request, and at most 3 s for PD's. Modelled: client-go waits for 30 s, unless
+   * its keepalive breaks the connection first.
    */
   rpcTimeoutUs: rhythm(10 * US_PER_S, 1 * US_PER_S),
   /**

@@ -49,7 +49,7 @@ export const RAFT = {
   /** Has no effect, as in TiKV: nothing has read `raftstore.raft-reject-transfer-leader-duration` since tikv#6539. */
   rejectTransferUs: time(3 * US_PER_S, 300 * US_PER_MS),
   /**
-   * Whether idle Regions stop ticking. TiKV: `raftstore.hibernate-regions`. It is off on fast timers, because a Region that
+   * Whether idle Regions stop ticking, and followers between their leader's messages. TiKV: `raftstore.hibernate-regions`. It is off on fast timers, because a Region that
    * stands still looks broken to whoever watches its clocks.
    */
   hibernate: flag(true, false),

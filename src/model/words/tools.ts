@@ -1,5 +1,6 @@
 import type { Ts } from '../ts.ts';
 import { formatTs } from '../ts.ts';
+import type { BusyReason } from './clients.ts';
 import type { StatementOf, WordsFor } from './statement.ts';
 
 /** Why a tool of disaster recovery gives up; in the words of the real tool, where there is one. */
@@ -21,6 +22,7 @@ export type ToolSentences = {
   'tool.backup-locked': [storage: string];
   'tool.no-backupmeta': [storage: string];
   'tool.not-backed-up': [];
+  'tool.flush': [reason: BusyReason];
   'tool.checksum': [inFiles: number, inCluster: number];
 };
 
@@ -50,6 +52,7 @@ export const toolWords: WordsFor<ToolSentences> = {
   'tool.backup-locked': (storage) => `backup lock file and sst file exist in ${storage}: name another folder`,
   'tool.no-backupmeta': (storage) => `load backupmeta failed: there is no finished backup in ${storage}`,
   'tool.not-backed-up': 'the backup does not cover the range to be restored',
+  'tool.flush': (reason) => `fail to flush causal ts: ${reason}`,
   'tool.checksum': (inFiles, inCluster) =>
     `checksum mismatch: ${inFiles} of the files, ${inCluster} of the cluster`,
 };

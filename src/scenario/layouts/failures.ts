@@ -114,7 +114,7 @@ export function actionsOf(
     case 'zone':
     case 'city':
       if (isDisaster(layout, failure)) return [{ do: 'disaster' }];
-      // A killed process closes its connections. A zone that has lost its power says nothing.
+      // The cut also loses what the zone has sent and is still on its way.
       return [
         ...here.map((az): Action => ({ do: 'fault', id: `dark-${az}`, fault: 'partition-az', with: { az } })),
         ...here.map((az): Action => ({ do: 'killAz', az })),

@@ -63,11 +63,7 @@ export class Backup extends Br<BackupOptions, BackupState> {
         this.put(LOCK_FILE, process, [], context);
         return;
       case 'call':
-        this.update({
-          rows: (reply.answer as RawScanResponse).rows as readonly BackupRow[],
-          next: this.behind(reply.bounds),
-        });
-        this.pace(this.state.rows, context);
+        this.onScanned(reply.answer as RawScanResponse, this.behind(reply.bounds), context);
         return;
       case 'sleep': {
         const file = `${meta.files.length + 1}_default.sst`;
@@ -100,6 +96,16 @@ export class Backup extends Br<BackupOptions, BackupState> {
     else if (has(LOCK_FILE) && paths.some((path) => path.endsWith('.sst')))
       this.giveUp('refused', ['tool.backup-locked', this.storage], context);
     else this.transact([], [], context);
+  }
+
+  private onScanned(
+    { rows, flushError }: RawScanResponse,
+    next: string | null,
+    context: CaptureContext,
+  ): void {
+    if (flushError !== undefined) return this.giveUp('failed', ['tool.flush', flushError], context);
+    this.update({ rows: rows as readonly BackupRow[], next });
+    this.pace(rows, context);
   }
 
   private copyNext(context: CaptureContext): void {

@@ -83,6 +83,8 @@ export abstract class Br<Options extends BrOptions, State extends BrState> exten
       reverse: false,
       keyOnly: false,
       versions: true,
+      // A checksum only reads.
+      flushes: this.state.clusterSum === null,
     };
     this.call([startKey], { ...body, bytes: REQUEST_BYTES }, context);
   }

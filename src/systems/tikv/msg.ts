@@ -283,6 +283,8 @@ export interface RawScan extends Message {
   readonly keyOnly: boolean;
   /** For a backup: each row comes with its timestamp and the end of its life. */
   readonly versions?: true;
+  /** For a backup: the store first flushes its cached timestamps, so that later writes are stamped above the backup ts. */
+  readonly flushes?: boolean;
 }
 
 export interface RawScanResponse extends Message {
@@ -291,6 +293,8 @@ export interface RawScanResponse extends Message {
   readonly call: number;
   /** In the order of the scan; `value` '' when only keys were asked for. */
   readonly rows: readonly ScannedRow[];
+  /** Why the flush before a backup failed. There are no rows then. */
+  readonly flushError?: BusyReason;
   readonly error: RegionError | null;
   readonly never?: Failure;
 }

@@ -4,6 +4,7 @@ import type { TimerRow } from '../../model/waits.ts';
 import { LONG_WAIT_US } from '../../model/waits.ts';
 import { lockOf } from './mvcc.ts';
 import { isStarting } from './raftstore/ballots.ts';
+import { isTicking } from './raftstore/hibernate.ts';
 import type { Peer } from './raftstore/peer.ts';
 import { INIT_TERM } from './raftstore/state.ts';
 import type { Store } from './raftstore/state.ts';
@@ -28,7 +29,7 @@ export function storeTimers(s: Store, nowUs: number): TimerRow[] {
       if (isLeaseAtRisk(s, peer, nowUs)) add('lease', peer, peer.leaseUntilUs - nowUs, leaderLeaseUs);
       continue;
     }
-    if (missesLeader(s, peer, nowUs) && votes(peer))
+    if (isTicking(peer) && missesLeader(s, peer, nowUs) && votes(peer))
       add('election', peer, electionLeftUs(s, peer, nowUs), 2 * timeoutUs);
     if (nowUs < s.noVotesUntilUs && votes(peer)) add('vote-ban', peer, s.noVotesUntilUs - nowUs, timeoutUs);
   }

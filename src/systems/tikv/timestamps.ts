@@ -8,13 +8,15 @@ import type { Context } from '../../sim/actor.ts';
 import type { PdMembers, TsoRequest, TsoResponse } from '../pd/msg.ts';
 import type { RenewOutcome, TsoCall } from '../timestamps/index.ts';
 import { BatchTsoProvider, HybridClock } from '../timestamps/index.ts';
-import type { RawCas, ReceivedWrite } from './msg.ts';
+import type { RawCas, RawScan, ReceivedWrite } from './msg.ts';
 import type { ProposalWork } from './raftstore/command.ts';
 
 /** Who waits for timestamps. */
 export type TsWaiter =
   /** A leader that may not stamp before its flush. */
   | { readonly type: 'flush'; readonly region: RegionId; readonly term: number; readonly version: number }
+  /** A backup that may not read before its flush. */
+  | { readonly type: 'backup'; readonly from: ProcessId; readonly message: RawScan }
   /** A round of resolved ts, in a store whose cache is empty, or that has none. */
   | { readonly type: 'round' }
   | (WaitingWrite & { readonly attempts: number });
@@ -44,7 +46,7 @@ export const PD_TIMEOUT_US = 2_000_000;
 
 /**
  * The store's causal timestamp provider and its line to PD: one call under way at a time, renewed in the
- * background, flushed on leadership and merge. In the first generation (`clock` is not null) the timer only
+ * background, flushed on leadership, merge and backup. In the first generation (`clock` is not null) the timer only
  * refreshes a hybrid clock and nothing is ever flushed. A store without raw keys, or with `causalTs.cache` off, caches nothing, and asks PD
  * for each timestamp that it needs.
  */
@@ -116,7 +118,7 @@ export class StoreTimestamps {
   }
 
   get hasWaitingWrite(): boolean {
-    return [...this.waiters.values()].some(({ type }) => type !== 'flush' && type !== 'round');
+    return [...this.waiters.values()].some((waiter) => 'attempts' in waiter);
   }
 
   get isEmpty(): boolean {
@@ -144,6 +146,10 @@ export class StoreTimestamps {
 
   requestFlush(region: RegionId, term: number, version: number, ctx: Context): void {
     this.request(true, { type: 'flush', region, term, version }, ctx);
+  }
+
+  flushForBackup(from: ProcessId, message: RawScan, ctx: Context): void {
+    this.request(true, { type: 'backup', from, message }, ctx);
   }
 
   /** False when the write has waited often enough (TsoBatchUsedUp). */

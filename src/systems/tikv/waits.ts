@@ -2,6 +2,7 @@ import type { ProcessId, RegionId } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { CdcEndpoint } from './cdc/endpoint.ts';
 import { unappliedWrites } from './raftstore/propose.ts';
+import { isTicking } from './raftstore/hibernate.ts';
 import type { Peer } from './raftstore/peer.ts';
 import type { Store } from './raftstore/state.ts';
 import type { RoundWaits } from './resolved-ts/rounds.ts';
@@ -18,7 +19,7 @@ export interface ReplicaWaits {
   readonly lacksTimestamps: boolean;
   /** Its cache is empty and PD has failed it, so it refuses raw writes. */
   readonly isOutOfTimestamps: boolean;
-  /** Null for a leader, and while it hibernates. */
+  /** Null for a leader, and for a follower that has stopped ticking. */
   readonly electionLeftUs: number | null;
   /** The Region that it is being merged into, or that it is about to absorb; else 0. */
   readonly mergesWith: RegionId;
@@ -45,7 +46,7 @@ export function replicaWaits(s: Store, peer: Peer, nowUs: number): ReplicaWaits 
     pd: s.pd.current,
     lacksTimestamps: s.timestamps.hasWaitingWrite || (peer.isLeader && !peer.sync.synced),
     isOutOfTimestamps: s.timestamps.provider.isExhausted,
-    electionLeftUs: peer.isLeader || peer.asleep ? null : electionLeftUs(s, peer, nowUs),
+    electionLeftUs: peer.isLeader || !isTicking(peer) ? null : electionLeftUs(s, peer, nowUs),
     mergesWith: peer.mergeState?.target.id ?? peer.waitsFor,
     isApplying,
     waitsForDisk: isApplying && peer.applying.length === 0 && peer.persisted <= peer.appliedIndex,

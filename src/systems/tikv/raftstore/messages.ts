@@ -36,7 +36,7 @@ export function onRaftMessage(s: Store, item: RegionRaftMessage, ctx: Context): 
     sendGc(s, item.region, item.fromPeer, item.fromStore, ctx);
     return;
   }
-  if (peer.asleep) hearWhileAsleep(peer, item, ctx);
+  if (s.options.config.raft.hibernate) wakeOnMessage(peer, item, ctx);
   // Whoever this peer does not know yet gets its answers all the same (TiKV's peer cache).
   if (peer.peerById(item.fromPeer) === null) (peer.contacts ??= new Map()).set(item.fromPeer, item.fromStore);
   if (item.targets !== undefined) learnTargets(peer, item, item.targets);
@@ -108,12 +108,12 @@ function refuseRead(
   );
 }
 
-/** Only its leader can talk to a hibernating peer without waking it, and not about an election. */
-function hearWhileAsleep(peer: Peer, { message: { type }, fromPeer }: RegionRaftMessage, ctx: Context): void {
+/** A message of its leader reassures a follower, unless it is about an election. */
+function wakeOnMessage(peer: Peer, { message: { type }, fromPeer }: RegionRaftMessage, ctx: Context): void {
   const vote = type === 'MsgVote' || type === 'MsgPreVote' || type === 'MsgTimeoutNow';
-  ctx.sometimes('raft.vote-wakes-sleeping-peer', vote, peer.region.id);
+  ctx.sometimes('raft.vote-wakes-sleeping-peer', vote && peer.asleep, peer.region.id);
   if (!vote && fromPeer === peer.raft.lead) hearLeader(peer);
-  else wake(peer);
+  else if (vote || peer.asleep) wake(peer);
 }
 
 /** An outdated snapshot needs no admission: Raft ignores it. */

@@ -121,8 +121,10 @@ export class Peer {
   /** It is among those that the next poll looks at. */
   dirty = false;
   role: RaftRole = 'follower';
-  /** Its clock stands still (hibernate Regions). */
+  /** Its Region has agreed to hibernate. */
   asleep = false;
+  /** Whether a follower relies on its leader or doubts it, in TiKV's terms. See `hibernate.ts`. */
+  groupState: 'ordered' | 'idle' | 'pre-chaos' | 'chaos' = 'ordered';
   /** Ticks that this follower slept through. */
   missedTicks = 0;
   raft: RawNode;
@@ -353,6 +355,7 @@ export class Peer {
     copy.memoryLocks = this.memoryLocks && new Map(this.memoryLocks);
     copy.locksLoggedUntil = this.locksLoggedUntil;
     copy.asleep = this.asleep;
+    copy.groupState = this.groupState;
     copy.missedTicks = this.missedTicks;
     copy.quietTicks = this.quietTicks;
     copy.sleepers = sliced(this.sleepers);

@@ -3,7 +3,7 @@ import type { Context } from '../../../sim/actor.ts';
 import type { CheckStalePeer } from '../msg.ts';
 import { destroyPeer, owesMerge } from './destroy.ts';
 import { ANY_PEER, sendGc, wasRemovedBeforeMerge } from './gc-peers.ts';
-import { wake } from './hibernate.ts';
+import { doubtSilentLeader, wake } from './hibernate.ts';
 import type { Peer } from './peer.ts';
 import type { Store } from './state.ts';
 
@@ -17,6 +17,7 @@ import type { Store } from './state.ts';
  */
 export function checkStale(s: Store, peer: Peer, ctx: Context): void {
   const { abnormalLeaderMissingUs, maxLeaderMissingUs } = s.options.config.store;
+  doubtSilentLeader(s, peer);
   if (hasLeader(peer)) {
     peer.leaderMissingUs = null;
     return;

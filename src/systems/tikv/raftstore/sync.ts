@@ -56,10 +56,15 @@ export function onCampaign(s: Store, peer: Peer, ctx: Context): void {
   s.timestamps.requestFlush(peer.region.id, peer.raft.term, peer.region.epoch.version, ctx);
 }
 
-/** A leader applied CommitMerge: part of its data was stamped by another store. */
+/** A peer applied CommitMerge: part of its data was stamped by another store. */
 export function onAbsorbed(s: Store, peer: Peer, ctx: Context): void {
-  leadClock(s, peer, s.rules.rmtMerge, ctx);
-  requireFlush(s, peer, s.rules.flushMerge, ctx);
+  if (peer.isLeader) {
+    leadClock(s, peer, s.rules.rmtMerge, ctx);
+    requireFlush(s, peer, s.rules.flushMerge, ctx);
+  } else if (s.rules.flushMerge && s.timestamps.clock === null) {
+    // A follower flushes too, though no write waits for it (tikv: components/raftstore/src/store/fsm/peer.rs, on_ready_commit_merge).
+    s.timestamps.requestFlush(peer.region.id, peer.raft.term, peer.region.epoch.version, ctx);
+  }
 }
 
 /**

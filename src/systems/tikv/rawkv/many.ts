@@ -8,6 +8,7 @@ import {
 } from '../../../model/key.ts';
 import { TS_ZERO } from '../../../model/ts.ts';
 import { sizeOf } from '../../../model/value.ts';
+import type { BusyReason } from '../../../model/words/clients.ts';
 import type { Context } from '../../../sim/actor.ts';
 import { epochNotMatch, NEVER_BYTES } from '../errors.ts';
 import type { RawBatchGet, RawFound, RawScan, RegionError, ScannedRow } from '../msg.ts';
@@ -42,7 +43,21 @@ export class ReadsOfMany {
         ctx.send(from, { ...answer, ...{ request, call, error: null, never } });
         return;
       }
+    } else if (message.flushes === true && this.s.timestamps.clock === null) {
+      this.s.timestamps.flushForBackup(from, message, ctx);
+      return;
     }
+    this.read(from, message, ctx);
+  }
+
+  /** Without its flush a backup fails (tikv: components/backup/src/endpoint.rs). */
+  onFlushed(from: ProcessId, message: RawScan, flushError: BusyReason | null, ctx: Context): void {
+    if (flushError === null) return this.read(from, message, ctx);
+    const answer = { request: message.request, call: message.call, rows: [], error: null, flushError };
+    ctx.send(from, { kind: 'raw.scan-response', bytes: ANSWER_BYTES, ...answer });
+  }
+
+  private read(from: ProcessId, message: ReadOfMany, ctx: Context): void {
     const peer = this.raw.check(message, keysOf(message));
     if ('type' in peer) this.refuse(from, message, peer, ctx);
     else if (leaseHolds(peer, ctx)) this.onReady(peer, from, message, ctx);

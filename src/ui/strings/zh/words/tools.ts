@@ -25,5 +25,6 @@ export const toolsZh: WordsFor<ToolSentences> = {
   'tool.backup-locked': (storage) => `${storage} 中已有 backup.lock 与 sst 文件：请换一个目录`,
   'tool.no-backupmeta': (storage) => `无法加载 backupmeta：${storage} 中没有已完成的备份`,
   'tool.not-backed-up': '备份没有覆盖要恢复的范围',
+  'tool.flush': (reason) => `无法刷新缓存的时间戳：${reason}`,
   'tool.checksum': (inFiles, inCluster) => `校验和不符：文件为 ${inFiles}，集群为 ${inCluster}`,
 };
