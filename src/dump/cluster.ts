@@ -128,6 +128,11 @@ export function importCluster(pasted: readonly Reading[], chosenLabel: string | 
       ({ id, checkpointMs }) => (id === '?' ? checkpointMs : id),
       (changefeed) => 2 * changefeed.checkpointMs + Number(changefeed.resolvedMs !== null),
     ),
+    unstarted: bestOfEach(
+      all((each) => each.unstarted),
+      ({ id }) => id,
+      () => 0,
+    ),
     heat: bestOfEach(
       all((each) => each.heat),
       (each) => `${each.of} ${each.store} ${each.regions === null}`,

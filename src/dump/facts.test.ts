@@ -122,17 +122,17 @@ const CASES: (readonly [name: string, text: string, ...answers: string[]])[] = [
   ],
   [
     'leaders 10 apart',
-    storesWith({ leader_count: 30 }, { leader_count: 20 }),
+    storesWith({ leader_count: 455 }, { leader_count: 445 }),
     'PD leaves the leaders where they are',
   ],
   [
     'leaders 11 apart',
-    storesWith({ leader_count: 31 }, { leader_count: 20 }),
+    storesWith({ leader_count: 456 }, { leader_count: 445 }),
     'more uneven than PD tolerates',
   ],
   [
     'leaders by weight',
-    storesWith({ leader_count: 200, leader_weight: 2 }, { leader_count: 100 }),
+    storesWith({ leader_count: 600, leader_weight: 2 }, { leader_count: 300 }),
     'The difference is 0',
   ],
   [

@@ -3,6 +3,7 @@ import { inventedRegions } from './invent.ts';
 import { emptyReading, isTiflash } from './read/reading.ts';
 import type { Extent, Kind, Reading, Region, RegionDetail, Server, Store } from './read/reading.ts';
 import { someVoter } from './read/regions.ts';
+import { countTooFewLeaders } from './unreported.ts';
 
 /** Texts that each hold a part of a store or a Region are put together here: by id, and servers by address. */
 
@@ -199,7 +200,7 @@ function areAll(regions: readonly Region[], stores: readonly Store[]): Extent {
   const tikv = stores.filter((store) => store.state !== 'Tombstone' && !isTiflash(store));
   const agrees = (listed: number, counted: number) =>
     listed >= (1 - COUNT_SLACK) * counted ? 'all' : 'part';
-  if (tikv.every(({ leaders }) => leaders !== null))
+  if (tikv.every(({ leaders }) => leaders !== null) && !countTooFewLeaders(tikv))
     return agrees(
       regions.length,
       sum(knowing(tikv, 'leaders'), ({ leaders }) => leaders),

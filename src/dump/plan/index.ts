@@ -15,6 +15,7 @@ import type { Bound } from './pace.ts';
 import { type Refusal, refusalOf } from './refusal.ts';
 import { repair } from './repair.ts';
 import { firstLayout } from './start.ts';
+import { isEveryStoreUp, lacksManyLeaders } from '../unreported.ts';
 
 /** Where the texts lack `used_size`, the figures are those of the fullest disks that they allow. `published` withholds what is not sure. */
 export interface Plan extends Figures, Setup {
@@ -69,6 +70,7 @@ function whyNoPlan(imported: ImportedCluster): Sentence | null {
   if (!imported.whole.has('store') || !imported.whole.has('region')) return ['plan.needs-all'];
   if (!imported.regions.some(({ voters }) => voters.some((id) => imported.stores.has(id))))
     return ['run.other-cluster'];
+  if (isEveryStoreUp(imported) && lacksManyLeaders(imported)) return ['plan.unreported'];
   // Under PD's default rule alone, the plan would take the replicas of other rules for surplus.
   return doubtOf(imported) || null;
 }

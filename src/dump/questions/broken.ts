@@ -11,6 +11,7 @@ import { fact, holding } from './fact.ts';
 import type { Fact, Maybe } from './fact.ts';
 import { isFull } from '../room.ts';
 import { commits, hasMajority, silentOf, standingOf } from '../voting.ts';
+import { isEveryStoreUp, lacksManyLeaders } from '../unreported.ts';
 
 /** What is wrong at the time of the dump. */
 export function broken(imported: ImportedCluster): Maybe<Fact> {
@@ -25,6 +26,10 @@ export function broken(imported: ImportedCluster): Maybe<Fact> {
   return [
     ...ofRegions,
     ...ofStores,
+    allUp &&
+      regions.every(({ leader }) => leader !== 0) &&
+      lacksManyLeaders(imported) &&
+      fact('risk', ['pd.few-leaders'], [['pd.restarted']]),
     leaderless(imported),
     imported.settings.isHalted && fact('risk', ['all.halted']),
     allUp && fact('fine', ['store.up', stores.length], [], { stores: idsOf(stores) }),
@@ -58,6 +63,7 @@ function brokenRegions(imported: ImportedCluster): Maybe<Fact> {
   const lost = idsOf(imported.regions.filter((region) => !hasMajority(region, imported)));
   const others = imported.regions.filter((region) => hasMajority(region, imported));
   const unled = idsOf(others.filter(({ leader }) => leader === 0));
+  const mayBeUnreported = isEveryStoreUp(imported) || lacksManyLeaders(imported);
   const holes = imported.whole.has('region')
     ? idsOf(imported.holes.filter(({ start }) => start !== null))
     : [];
@@ -74,7 +80,15 @@ function brokenRegions(imported: ImportedCluster): Maybe<Fact> {
   return [
     lost.length > 0 &&
       fact('broken', ['region.no-majority', lost], [['region.recover']], { regions: lost, symptom: 'down' }),
-    unled.length > 0 && fact('broken', ['region.no-leader', unled], [], { regions: unled }),
+    unled.length > 0 &&
+      fact(
+        isEveryStoreUp(imported) ? 'risk' : 'broken',
+        ['region.no-leader', unled],
+        [mayBeUnreported && ['pd.restarted']],
+        {
+          regions: unled,
+        },
+      ),
     waiting.length > 0 && fact('risk', ['region.waits', waiting], [], { regions: waiting }),
     holes.length > 0 && fact('risk', ['all.holes', holes], [], { regions: holes }),
     ...fewVoters(others, imported),

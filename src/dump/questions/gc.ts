@@ -44,7 +44,9 @@ function safePoints(
     .sort((a, b) => a.atMs - b.atMs || compareText(a.tso, b.tso));
   const [lowest] = points;
   const holders = points.filter(({ tso, service }) => tso === lowest?.tso && service !== TIDB);
-  const ageMs = (latestMs ?? 0) - (lowest?.atMs || Infinity);
+  // A safe point of 0 was never set, so it has no age and no distance from others.
+  const lowestMs = lowest?.atMs ?? 0;
+  const ageMs = (latestMs ?? 0) - (lowestMs || Infinity);
   return [
     ...holders.map(({ service, atMs, expiresMs }) =>
       fact('risk', ['gc.holder', service, atMs], [expiry(expiresMs)], { symptom: 'gc' }),
@@ -57,18 +59,16 @@ function safePoints(
           ageMs > USUAL_AGE_MS ? 'unknown' : 'fine',
           ['gc.tidb', lowest.atMs],
           [
-            ageMs > USUAL_AGE_MS ? ['gc.old', ageMs] : ['gc.life-time'],
+            ageMs > USUAL_AGE_MS ? ['gc.old', ageMs] : [lowestMs === 0 ? 'gc.unset' : 'gc.life-time'],
             gcSafePoint === '0' && ['gc.not-run'],
           ],
         ),
     ...points
       .filter(({ tso }) => tso !== lowest?.tso)
       .map(({ service, atMs, expiresMs }) =>
-        fact(
-          'fine',
-          ['gc.later', service, atMs - (lowest?.atMs ?? 0)],
-          [service !== TIDB && expiry(expiresMs)],
-        ),
+        fact('fine', lowestMs === 0 ? ['gc.point', service, atMs] : ['gc.later', service, atMs - lowestMs], [
+          service !== TIDB && expiry(expiresMs),
+        ]),
       ),
     ...expired.map(({ service, expiresMs }) => fact('note', ['gc.expired', service, expiresMs ?? 0])),
     Number(gcSafePoint) !== 0 &&

@@ -39,6 +39,7 @@ export function lag(imported: ImportedCluster): Maybe<Fact> {
     }),
     ...gaps.map((line) => dated(gap(line), line.atMs, imported)),
     ...imported.changefeeds.map((changefeed) => changefeedFact(changefeed, imported.latestMs)),
+    ...unstartedFacts(imported),
     imported.whole.has('changefeed') && imported.changefeeds.length === 0 && fact('fine', ['feed.none']),
   ];
 }
@@ -182,10 +183,9 @@ function gap({ message, fields }: LogLine): Fact | false {
 export const hasRecovered = ({ state, checkpointMs, errorMs }: Changefeed): boolean =>
   (state === 'warning' || state === 'normal') && checkpointMs > (errorMs ?? Infinity);
 
-function urgencyOf(listed: Changefeed, isSlow: boolean): Fact['state'] {
-  const { state } = listed;
+function urgencyOf(state: string, isRecovered = false, isSlow = false): Fact['state'] {
   if (state === 'failed' || state === 'error') return 'broken';
-  const isHeld = ['stopped', 'warning', 'pending'].includes(state) && !hasRecovered(listed);
+  const isHeld = ['stopped', 'warning', 'pending'].includes(state) && !isRecovered;
   return isSlow || isHeld ? 'risk' : 'note';
 }
 
@@ -195,7 +195,7 @@ function changefeedFact(changefeed: Changefeed, nowMs: number | null): Fact {
   const sinkMs = resolvedMs === null ? null : resolvedMs - checkpointMs;
   const isSlow = !['finished', 'removed'].includes(state) && Math.max(ms ?? 0, sinkMs ?? 0) > SLOW_MS;
   return fact(
-    urgencyOf(changefeed, isSlow),
+    urgencyOf(state, hasRecovered(changefeed), isSlow),
     ['feed.state', id, state, checkpointMs],
     [
       ms !== null && ['feed.lag', ms],
@@ -209,4 +209,13 @@ function changefeedFact(changefeed: Changefeed, nowMs: number | null): Fact {
       ? { symptom: 2 * sinkMs > (ms ?? 0) ? 'sink' : 'unresolved' }
       : {},
   );
+}
+
+/** A text in which the same changefeed has a checkpoint is the newer one. */
+function unstartedFacts({ unstarted, changefeeds }: ImportedCluster): Fact[] {
+  return unstarted
+    .filter(({ id }) => id === '?' || changefeeds.every((other) => other.id !== id))
+    .map(({ id, state, error }) =>
+      fact(urgencyOf(state), ['feed.no-checkpoint', id, state], [error !== '' && ['feed.error', error]]),
+    );
 }

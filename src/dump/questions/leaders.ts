@@ -10,6 +10,7 @@ import type { Sentence } from '../words/index.ts';
 import { fact, holding } from './fact.ts';
 import type { Fact, Maybe } from './fact.ts';
 import { SLOW_SCORE } from './slow.ts';
+import { lacksManyLeaders } from '../unreported.ts';
 
 const BALANCE_LEADER = 'balance-leader-scheduler';
 /** Leaders that one store may have too many, and the other too few. */
@@ -23,8 +24,9 @@ export function leaders(imported: ImportedCluster): Maybe<Fact> {
   const ordered = holding(orders(imported));
   return [
     ...ordered,
-    ...byRules(imported),
-    largeRegions(imported),
+    ...(lacksManyLeaders(imported)
+      ? [fact('unknown', ['leaders.unreported'])]
+      : [...byRules(imported), largeRegions(imported)]),
     imported.whole.has('scheduler') && ordered.length === 0 && fact('fine', ['leaders.schedulers']),
   ];
 }

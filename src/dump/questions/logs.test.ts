@@ -298,3 +298,32 @@ test.each([
   expect(answerTo(log)).not.toContain('under way');
   expect(answerTo(log + line('operator finish', '18:00:09'))).toContain('has finished for Region 42');
 });
+
+test.each([
+  ['gc_worker', 'gc_worker has not set a safe point yet.'],
+  ['br', 'br holds all garbage collection back'],
+])('a safe point of 0 has no date or distance: %s', (service, words) => {
+  const text = safePointText([service, '0'], ['ticdc', tso(60)]);
+  expect(answerTo(text)).toContain(words);
+  expect(answerTo(text)).toContain('ticdc has a safe point at 2025-03-04 09:59:00 UTC.');
+  expect(answerTo(text) + answerTo(text.replace(']}', ''))).not.toMatch(/1970|ahead/);
+});
+
+test('a failed changefeed is reported although its checkpoint is 0', () => {
+  expect(answerTo(changefeed('failed', 0, 'CDC:ErrSinkURIInvalid').replace(tso(0), '0'))).toContain(
+    'Changefeed orders is in the state failed, and has no checkpoint yet. Its last error is CDC:ErrSinkURIInvalid.',
+  );
+});
+
+test.each([
+  ['CDC:ErrOwnerUnknown', 'CDC:ErrPDEtcdAPIError'],
+  ['CDC:ErrSnapshotLostByGC', 'CDC:ErrSnapshotLostByGC'],
+])('a changefeed without a name, with the code %s, reports %s', (code, cause) => {
+  const error = { code, message: '[CDC:ErrReachMaxTry]gave up: [CDC:ErrPDEtcdAPIError]no answer' };
+  const answer = answerTo(
+    JSON.stringify({ info: { state: 'error', error }, status: { 'checkpoint-ts': tso(9) } }),
+  );
+  expect(answer).toContain('The changefeed is in the state error');
+  expect(answer).toContain(`Its last error is ${cause}.`);
+  expect(answer).not.toContain('?');
+});

@@ -66,11 +66,13 @@ function zoneLoss(
   if (!imported.whole.has('region') || !imported.whole.has('store'))
     return regions.length > 0 && fact('risk', ['loss.zone', zone, regions.length], [], { regions, stores });
   const moving = working.filter((region) => dies(region.leader) && hasMajority(region, imported, dies));
+  const isAssumed = working.some(({ lacks }) => lacks?.leader);
+  const isUnknown = working.some(({ leader, voters }) => leader === 0 && voters.some(dies));
   const stopped = imported.regions.length - working.length;
   return fact(
     regions.length > 0 ? 'risk' : 'fine',
-    ['all.zone', zone, regions.length, working.some(({ lacks }) => lacks?.leader) ? null : moving.length],
-    [stopped > 0 && ['loss.besides', stopped]],
+    ['all.zone', zone, regions.length, isAssumed || isUnknown ? null : moving.length],
+    [stopped > 0 && ['loss.besides', stopped], isUnknown && ['loss.moves-unknown']],
     {
       regions,
       stores,

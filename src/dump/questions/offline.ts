@@ -11,7 +11,7 @@ import { fact } from './fact.ts';
 import type { Fact, Maybe } from './fact.ts';
 import { leastTime, likelyTargets, movesOf, ruleThatNeeds } from './offline-targets.ts';
 import type { Move } from './offline-targets.ts';
-import { isServing } from '../voting.ts';
+import { hasMajority, isServing } from '../voting.ts';
 import { settingAgainst } from '../settings.ts';
 import { isTarget } from '../room.ts';
 
@@ -66,11 +66,17 @@ function blockage(departure: Departure, imported: ImportedCluster): Fact | null 
   const { store, held, replicas, knowsTargets, moves, stuck, isGuessed, about } = departure;
   const { id } = store;
   const unled = idsOf(held.filter((region) => !isServing(region, imported)));
+  const canElect = held.every((region) => hasMajority(region, imported));
   if (unled.length > 0)
-    return fact('broken', ['offline.no-leader', id, unled], [['region.recover']], {
-      ...about,
-      regions: unled,
-    });
+    return fact(
+      'broken',
+      ['offline.no-leader', id, unled],
+      [canElect && ['pd.restarted'], (!canElect || !imported.whole.has('store')) && ['region.recover']],
+      {
+        ...about,
+        regions: unled,
+      },
+    );
   const obstacle = knowsTargets && (replicas > 0 || !isTiflash(store)) && obstacleOf(store, imported);
   if (obstacle !== false) return fact('broken', obstacle, [], about);
   if (stuck.length > (isGuessed ? MOVING_SHARE * moves.length : 0)) {

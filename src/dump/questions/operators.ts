@@ -9,14 +9,9 @@ const STATE = { timeout: 'broken', 'given-up': 'note', running: 'note', finished
 
 /** PD's operators, grouped by what they do and the step that they have reached. */
 export function operators(imported: ImportedCluster): Maybe<Fact> {
-  // A log tells of an operator when it begins and again when it ends. Of several attempts, the last ending counts.
-  const all = bestOfEach(
-    imported.operators,
-    ({ region, steps }) => `${region} ${steps.join()}`,
-    ({ end, atMs }) => (end === 'running' ? 0 : (atMs ?? 1)),
-  );
+  const all = withMergesPaired(lastAttempts(imported.operators));
   const isMerging = (each: Operator): boolean =>
-    each.end === 'running' && stepOf(each, -1).startsWith('merge region');
+    isMerge(each) && (each.end === 'running' || mayHaveMerged(each));
   const finished = new Map(
     all.filter(({ end }) => end === 'finished').map(({ name, region, atMs }) => [`${name} ${region}`, atMs]),
   );
@@ -45,6 +40,54 @@ export function operators(imported: ImportedCluster): Maybe<Fact> {
     ...merges.map((each) => dated(ofMerge(each), each.atMs, imported)),
     all.length === 0 && imported.whole.has('operator') && fact('fine', ['operator.none']),
   ];
+}
+
+/** A log tells of an operator when it begins and again when it ends, so the newest line counts. */
+function lastAttempts(lines: readonly Operator[]): Operator[] {
+  const newest = (some: readonly Operator[]) =>
+    bestOfEach(some, ({ region, steps }) => `${region} ${steps.join()}`, timeOf);
+  // PD retries at once after a timeout, which must not hide that the operator keeps failing.
+  const timeouts = newest(lines.filter(({ end }) => end !== 'running')).filter(
+    ({ end }) => end === 'timeout',
+  );
+  return unique([...newest(lines), ...timeouts]);
+}
+
+/** Without times, an ending is taken to follow a start. */
+const timeOf = ({ end, atMs }: Operator): number => atMs ?? Number(end !== 'running');
+
+const isMerge = (operator: Operator): boolean => stepOf(operator, -1).startsWith('merge region');
+
+function mergedRegions(operator: Operator): { source: number; target: number } {
+  const [source = 0, target = 0] = stepOf(operator, -1).match(/\d+/g)?.map(Number) ?? [];
+  return { source, target };
+}
+
+/** Only the target's operator can finish, so PD cancels the source's in every successful merge (pd: pkg/schedule/operator/step.go, MergeRegion.IsFinish). */
+function mayHaveMerged(operator: Operator): boolean {
+  const { end, region, step, steps, cancelReason } = operator;
+  return (
+    end === 'given-up' &&
+    region === mergedRegions(operator).source &&
+    step >= steps.length - 1 &&
+    (cancelReason === undefined || /related merge|not found/.test(cancelReason))
+  );
+}
+
+/** Of the operators of each merge, keeps those that tell how it stands. */
+function withMergesPaired(all: readonly Operator[]): Operator[] {
+  const merges = [...groupBy(all.filter(isMerge), (each) => stepOf(each, -1)).values()].flatMap((group) => {
+    const ended = group.filter(({ end }) => end !== 'running');
+    const running = group.filter(
+      (each) => each.end === 'running' && ended.every((other) => timeOf(other) <= timeOf(each)),
+    );
+    const finished = ended.findLast(({ end }) => end === 'finished');
+    if (finished !== undefined && running.length === 0) return [finished];
+    const open = [...ended.filter(({ end }) => end === 'timeout'), ...running];
+    if (open.length > 0) return open;
+    return ended.every(mayHaveMerged) ? ended : ended.filter((each) => !mayHaveMerged(each));
+  });
+  return [...all.filter((each) => !isMerge(each)), ...merges];
 }
 
 /** Without the ids of peers, which no two operators share. */
@@ -77,7 +120,9 @@ function ofGroup(group: readonly [Operator, ...Operator[]]): Fact {
 }
 
 function ofMerge(operator: Operator): Fact {
-  const [source = 0, target = 0] = stepOf(operator, -1).match(/\d+/g)?.map(Number) ?? [];
+  const { source, target } = mergedRegions(operator);
+  if (operator.end !== 'running')
+    return fact('unknown', ['merge.source-ended', source, target], [], { regions: [source, target] });
   const moves = operator.steps.filter((step) => step.startsWith('add ')).length;
   return fact('note', ['merge.operator', source, target, moves], [], {
     regions: [source, target],

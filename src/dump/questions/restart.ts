@@ -4,6 +4,7 @@ import { highest, idsOf, knowing } from '../lists.ts';
 import { durationMs, SECOND } from '../time.ts';
 import { fact } from './fact.ts';
 import type { Fact, Maybe } from './fact.ts';
+import { lacksManyLeaders } from '../unreported.ts';
 
 /** TiKV's cdc.incremental-scan-concurrency and -speed-limit. */
 const SCANS = 6;
@@ -35,6 +36,7 @@ export function restart(imported: ImportedCluster): Maybe<Fact> {
         'note',
         ['restart.rounds', store.id, store.leaders, Math.ceil(store.leaders / SCANS) * SECOND],
         [
+          lacksManyLeaders(imported) && ['pd.undercounted'],
           slowest === undefined && ['restart.queue', SCANS],
           store.leaderMib !== null && [
             'restart.bytes',

@@ -5,6 +5,7 @@ import { add, idsOf, sum } from '../lists.ts';
 import type { Sentence } from '../words/index.ts';
 import { fact } from './fact.ts';
 import type { Fact, Maybe } from './fact.ts';
+import { lacksManyLeaders } from '../unreported.ts';
 
 /** The price that runs are billed at. */
 export const USD_PER_GB = DEFAULT_CONFIG.replication.centsPerGb / 100;
@@ -41,6 +42,7 @@ export function traffic(imported: ImportedCluster, usdPerGb: number): Maybe<Fact
         ['traffic.price', (crossing / 1e9) * MINUTES_A_MONTH * usdPerGb, usdPerGb],
         ...senders.slice(0, SENDERS_MAX).map((sender): Sentence => ['traffic.from', ...sender]),
         ['traffic.logical'],
+        lacksManyLeaders(imported) && ['pd.undercounted'],
       ],
       { regions: idsOf(written), symptom: 'traffic' },
     ),

@@ -24,6 +24,8 @@ export interface Source {
 const SETTING =
   /^(?:max-replicas|location-labels|isolation-level|max-store-down-time|max-merge-region-\w+|[a-z-]+-schedule-limit)$/;
 
+const CHECKPOINT_FIELDS = ['tso', 'checkpoint_tso', 'checkpoint_ts', 'checkpoint-ts'];
+
 const HEAT_FORMS = formsOf({ id: 'region_id', number: 'store_bytes total_flow_bytes flow_bytes' });
 const SAFE_POINT_FORMS = formsOf({ count: 'expired_at' });
 
@@ -162,19 +164,33 @@ function readChangefeed(fields: Fields, { into, command }: Source): void {
     if (tsoMs(tso) === null && !/^0?$/.test(tso)) misreadCell(into, null, name, 'timestamp', all[name]);
     return tsoMs(tso);
   };
-  const checkpointMs = timeIn('tso', 'checkpoint_tso', 'checkpoint_ts', 'checkpoint-ts');
-  if (checkpointMs === null) return;
+  const checkpointMs = timeIn(...CHECKPOINT_FIELDS);
+  const hasNotBegun = CHECKPOINT_FIELDS.some((name) => textOf(all[name]) === '0');
+  if (checkpointMs === null && !hasNotBegun) return;
   const id = textOf(all['id']) || (/\s(?:-c|--changefeed-id)[ =]["']?([\w-]+)/.exec(command)?.[1] ?? '?');
   const namespace = textOf(all['namespace']);
-  into.kinds.add('changefeed');
-  into.changefeeds.push({
+  const error = fieldsOf(all['error'] ?? all['warning']);
+  const status = {
     id: namespace === '' || namespace === 'default' ? id : `${namespace}/${id}`,
     state: textOf(all['state']) || '?',
-    checkpointMs,
-    resolvedMs: timeIn('resolved_ts', 'resolved-ts'),
-    error: textOf(fieldsOf(all['error'] ?? all['warning'])['code']),
-    errorMs: momentMs(textOf(fieldsOf(all['error'] ?? all['warning'])['time'])),
-  });
+    error: errorCode(error),
+  };
+  into.kinds.add('changefeed');
+  if (checkpointMs === null) into.unstarted.push(status);
+  else
+    into.changefeeds.push({
+      ...status,
+      checkpointMs,
+      resolvedMs: timeIn('resolved_ts', 'resolved-ts'),
+      errorMs: momentMs(textOf(error['time'])),
+    });
+}
+
+/** Some codes only wrap another error. The cause is then the innermost code in the message. */
+function errorCode(error: Fields): string {
+  const code = textOf(error['code']);
+  if (!/^$|(?:Unknown|ReachMaxTry|Unretryable)$/.test(code)) return code;
+  return [...textOf(error['message']).matchAll(/\[((?:\w+:)+Err\w+)\]/g)].at(-1)?.[1] ?? code;
 }
 
 /** `hot store`. */

@@ -96,8 +96,9 @@ function take(time: string, level: string, message: string, given: readonly Fiel
   else if (kind === 'operator') {
     const end = operatorEnd(message);
     const takesMs = durationMs(fields['takes']);
+    const cancelReason = /cancel-reason\\?":\\?"([\w ]+)/.exec(fields['additionalinfo'] ?? '')?.[1];
     const hasFailed = end === 'timeout' || end === 'given-up';
-    if (!readOperator(fields['operator'] ?? '', into, { end, takesMs, atMs }))
+    if (!readOperator(fields['operator'] ?? '', into, { end, takesMs, atMs, cancelReason }))
       countWarning({ level: hasFailed ? 'WARN' : level, message, said, atMs, fields }, into.warnings);
   } else if (kind === 'subscriptions') {
     // Its list of the slowest says of each what a line of its own would.

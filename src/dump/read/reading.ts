@@ -131,6 +131,8 @@ export interface Operator {
   readonly steps: readonly string[];
   readonly end: 'running' | 'finished' | 'timeout' | 'given-up';
   readonly takesMs: number | null;
+  /** Only newer releases of PD log it. */
+  readonly cancelReason?: string | undefined;
   /** Of its log line. */
   readonly atMs: number | null;
 }
@@ -209,6 +211,8 @@ export interface Reading {
   readonly operators: Operator[];
   readonly safePoints: SafePoint[];
   readonly changefeeds: Changefeed[];
+  /** Changefeeds whose checkpoint is 0. */
+  readonly unstarted: Pick<Changefeed, 'id' | 'state' | 'error'>[];
   readonly heat: Heat[];
   readonly logs: LogLine[];
   readonly warnings: Map<string, Warning>;
@@ -227,6 +231,7 @@ export function emptyReading(name: string): Reading {
     ...{ safePoints: [], changefeeds: [], heat: [], logs: [], warnings: new Map(), actors: [] },
     placement: { rules: [], groups: [], policies: [], limits: new Map(), mode: new Map() },
     ...{ likelyWhole: new Set(), assumed: [], serverLists: [], details: [], plannedConfig: new Map() },
+    unstarted: [],
     ...{ gcSafePoint: '', loggedMs: null, version: '', instances: [], unreadFields: new Set() },
   };
 }

@@ -3,6 +3,8 @@ import { size, span } from './figures.ts';
 import type { Ids } from './figures.ts';
 import { n, regions } from './grammar.ts';
 
+const changefeed = (id: string): string => (id === '?' ? 'The changefeed' : `Changefeed \`${id}\``);
+
 /** Who holds checkpoints, garbage collection and barriers back. */
 export const captureWords = {
   'lag.stage': (table: string, ms: number, stage: string, addsMs: number) =>
@@ -18,7 +20,7 @@ export const captureWords = {
     'Changes have arrived and wait in the sorter: its disk is slow, or the sink does not take them.',
   'lag.sink':
     'Changes have arrived and are not written: the downstream is slow, an error is retried, or a DDL or syncpoint holds them.',
-  'lag.of': (changefeed: string) => `Changefeed: \`${changefeed}\`.`,
+  'lag.of': (id: string) => `Changefeed: \`${id}\`.`,
   'lag.unresolved': (region: number, ms: number) => `The resolved ts of Region ${region} is ${span(ms)} old.`,
   'lag.silent': (region: number, ms: number) =>
     `Region ${region} has sent nothing for ${span(ms)}: its subscription is dead. A lock would not stop its events.`,
@@ -34,24 +36,34 @@ export const captureWords = {
   'lag.lock-gone': 'The lock is gone now, so the Region will catch up.',
   'feed.none': 'There is no changefeed.',
   'feed.state': (id: string, state: string, ms: number) =>
-    `Changefeed \`${id}\` is in the state \`${state}\`, with its checkpoint at ${utc(ms)}.`,
+    `${changefeed(id)} is in the state \`${state}\`, with its checkpoint at ${utc(ms)}.`,
+  'feed.no-checkpoint': (id: string, state: string) =>
+    `${changefeed(id)} is in the state \`${state}\`, and has no checkpoint yet.`,
   'feed.lag': (ms: number) => `That is ${span(ms)} before the newest time in the texts.`,
   'feed.sink': (ms: number) => `The sink adds ${span(ms)}.`,
   'feed.normal': '`normal` means that no error has stopped it, not that it keeps up.',
   'feed.error': (code: string) => `Its last error is \`${code}\`.`,
   'feed.hidden-error': 'It retries an error that this text does not print. The log of the owner has it.',
   'gc.feed': (id: string, ms: number, untilMs: number) =>
-    `Changefeed \`${id}\` holds garbage collection at ${utc(ms)}. It must go on before ${utc(untilMs)}.`,
+    `${changefeed(id)} holds garbage collection at ${utc(ms)}. It must go on before ${utc(untilMs)}.`,
   'gc.feed-late': (id: string, untilMs: number) =>
-    `Changefeed \`${id}\` had to go on before ${utc(untilMs)}: the versions that it needs may be collected.`,
+    `${changefeed(id)} had to go on before ${utc(untilMs)}: the versions that it needs may be collected.`,
   'gc.ttl': 'That assumes the default `gc-ttl` of 24 h. Afterwards it can only be created anew.',
-  'gc.tidb': (ms: number) => `Only TiDB itself (\`gc_worker\`) holds garbage collection, at ${utc(ms)}.`,
+  'gc.tidb': (ms: number) =>
+    ms === 0
+      ? '`gc_worker` has not set a safe point yet.'
+      : `Only TiDB itself (\`gc_worker\`) holds garbage collection, at ${utc(ms)}.`,
   'gc.life-time':
     'That is normal unless it is much older than `tidb_gc_life_time`. Then look for a long transaction.',
-  'gc.holder': (service: string, ms: number) => `\`${service}\` holds garbage collection at ${utc(ms)}.`,
+  'gc.unset': 'That is normal in a new cluster, or in one without TiDB. Otherwise check `tidb_gc_enable`.',
+  'gc.holder': (service: string, ms: number) =>
+    ms === 0
+      ? `\`${service}\` holds all garbage collection back: its safe point is 0.`
+      : `\`${service}\` holds garbage collection at ${utc(ms)}.`,
   'gc.later': (service: string, ms: number) =>
     `\`${service}\` is ${ms === 0 ? 'less than 1 ms' : span(ms)} ahead of that, and holds nothing back.`,
-  'gc.point': (service: string, ms: number) => `\`${service}\` has a safe point at ${utc(ms)}.`,
+  'gc.point': (service: string, ms: number) =>
+    ms === 0 ? `\`${service}\` has a safe point of 0.` : `\`${service}\` has a safe point at ${utc(ms)}.`,
   'gc.part': 'The list is incomplete: another service may have an older one.',
   'gc.nobody': 'No service holds garbage collection back.',
   'gc.expires': (ms: number) => `Unless it is renewed, it expires at ${utc(ms)}.`,

@@ -19,6 +19,11 @@ export const clusterWords = {
   'all.holes': (ids: Ids) => `PD knows no Region for the keys next to ${regions(ids)}.`,
   'region.no-majority': (ids: Ids) => `${have(ids)} lost the majority of voters: reads and writes stop.`,
   'region.no-leader': (ids: Ids) => `${have(ids)} no leader that PD knows of.`,
+  'pd.few-leaders': 'PD counts far fewer leaders than there are Regions.',
+  'pd.undercounted':
+    'The real figure may be higher: many Regions have no leader that PD knows of, and are not counted.',
+  'pd.restarted':
+    'PD may have restarted: it then knows a leader only once that leader reports, while writes can go on. Paste again in a minute. If leaders are still missing, look at TiKV’s log.',
   'region.few-voters': (ids: Ids, wanted: number) => `${have(ids)} fewer than ${wanted} voters.`,
   'region.down': (ids: Ids, on: Ids) => `${have(ids)} a silent replica, on ${stores(on)}.`,
   'region.pending': (ids: Ids, on: Ids) => `${have(ids)} a replica that lags, on ${stores(on)}.`,
@@ -77,6 +82,7 @@ export const clusterWords = {
   'loss.lagging': (ids: Ids, on: Ids) =>
     `${have(ids)} no voter to spare until a replica that lags has caught up. Keep ${stores(on)} running.`,
   'loss.waits': (ids: Ids) => `But writes to ${regions(ids)} then wait for a replica that lags.`,
+  'loss.moves-unknown': 'How many leaders move is unknown.',
   'loss.besides': (count: number) => `That is besides ${n(count, 'Region')} without a majority now.`,
   'loss.zone-bounds': (zone: string, least: number, most: number, all: number) =>
     `If ${zone} dies, ${least === most ? '' : `${num(least)} to `}${num(most)} of about ${n(all, 'Region')} stop.`,

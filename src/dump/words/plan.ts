@@ -30,6 +30,8 @@ export const planWords = {
   'plan.restart-alone': 'restart: expected no other step, since a rolling restart is planned by itself',
   'plan.no-default-rule':
     'replicas: the placement rules have no rule `pd/default` for all keys, so `max-replicas` has no effect; paste the rules with the new counts instead',
+  'plan.unreported':
+    'A plan needs the leaders and sizes of the Regions, and PD lacks many. It may have restarted: paste again in a minute.',
   'plan.needs-all': 'A plan needs all stores and all Regions: paste `pd-ctl store` and `pd-ctl region`.',
 
   'plan.refused': (ids: Ids) =>

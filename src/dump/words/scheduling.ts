@@ -16,6 +16,7 @@ export const schedulingWords = {
   'leaders.paused': (name: string) => `\`${name}\` is paused or disabled.`,
   'leaders.no-limit': 'PD moves no leaders: `leader-schedule-limit` is 0.',
   'leaders.schedulers': 'The balancing schedulers run, and nobody has ordered leaders off a store.',
+  'leaders.unreported': 'PD knows too few of the leaders to tell whether they are balanced.',
   'leaders.rests': (most: number, count: number, least: number, others: number) =>
     `PD leaves the leaders where they are: store ${most} has ${num(count)}, store ${least} has ${num(others)}.`,
   'leaders.uneven': (most: number, count: number, least: number, others: number) =>
@@ -56,6 +57,8 @@ export const schedulingWords = {
     `A leader moves in milliseconds. If the list is the same seconds later, store ${id} does not answer.`,
   'merge.operator': (source: number, target: number, moves: number) =>
     `PD merges Region ${source} into Region ${target}${moves === 0 ? '' : `, and first moves ${n(moves, 'replica')} to the stores of the target`}.`,
+  'merge.source-ended': (source: number, target: number) =>
+    `PD cancelled the operator that merges Region ${source} into Region ${target}, as it also does when a merge succeeds. Paste the lines of Region ${target} for the result.`,
   'merge.log-gap': (region: number) =>
     `TiKV puts off the merge of Region ${region}: a replica is too far behind. The merge goes on when it has caught up.`,
   'merge.matched': (matched: number, last: number) =>
@@ -72,7 +75,7 @@ export const schedulingWords = {
   'merge.may': (ids: Ids) => `PD may merge ${regions(ids)}.`,
   'merge.into': (source: number, target: number) => `Region ${source} would go into Region ${target}.`,
   'merge.neighbour': 'The reason lies with the neighbour.',
-  'why.no-leader': 'There is no leader.',
+  'why.no-leader': 'PD knows of no leader.',
   'why.too-large': 'There are more keys than `max-merge-region-keys`.',
   'why.joint-state': 'A change of voters is under way.',
   'why.unhealthy': 'A replica is down or lags.',

@@ -3,6 +3,8 @@ import { num, size, span } from '../../../../dump/words/figures.ts';
 import type { captureWords } from '../../../../dump/words/capture.ts';
 import { regions } from './grammar.ts';
 
+const changefeed = (id: string): string => (id === '?' ? '该 changefeed' : `changefeed \`${id}\``);
+
 export const captureZh: typeof captureWords = {
   'lag.stage': (table, ms, stage, addsMs) =>
     `表 ${table} 落后 ${span(ms)}，其中 ${stage} 占 ${span(addsMs)}。`,
@@ -15,7 +17,7 @@ export const captureZh: typeof captureWords = {
     '至少有一个 Region 的 resolved ts 不推进，其余 Region 正常。可通过含 `slow region` 的日志定位；v7.5 之前请查找 `region not receiving`。',
   'lag.sorter': '变更已到达，但积压在 sorter 中：sorter 磁盘慢，或 sink 未及时消费。',
   'lag.sink': '变更已到达，但尚未写入下游：下游慢、出错后正在重试，或被 DDL、syncpoint 阻塞。',
-  'lag.of': (changefeed) => `changefeed：\`${changefeed}\`。`,
+  'lag.of': (id) => `changefeed：\`${id}\`。`,
   'lag.unresolved': (region, ms) => `Region ${region} 的 resolved ts 已落后 ${span(ms)}。`,
   'lag.silent': (region, ms) =>
     `Region ${region} 已 ${span(ms)} 没有任何事件：订阅已失效。锁不会导致事件中断。`,
@@ -30,23 +32,32 @@ export const captureZh: typeof captureWords = {
   'lag.lock': (key) => `上一次推进被 \`${key}\` 上的锁阻塞。`,
   'lag.lock-gone': '锁已释放，该 Region 的进度会自行追上。',
   'feed.none': '没有 changefeed。',
-  'feed.state': (id, state, ms) => `changefeed \`${id}\` 状态为 \`${state}\`，checkpoint 在 ${utc(ms)}。`,
+  'feed.state': (id, state, ms) => `${changefeed(id)} 状态为 \`${state}\`，checkpoint 在 ${utc(ms)}。`,
+  'feed.no-checkpoint': (id, state) => `${changefeed(id)} 状态为 \`${state}\`，尚无 checkpoint。`,
   'feed.lag': (ms) => `比文本中最新的时间早 ${span(ms)}。`,
   'feed.sink': (ms) => `sink 占 ${span(ms)}。`,
   'feed.normal': '`normal` 只表示未因错误中止，不代表没有同步延迟。',
   'feed.error': (code) => `最近的错误是 \`${code}\`。`,
   'feed.hidden-error': '该 changefeed 出错后正在重试。文本中没有错误详情，请查看 owner 的日志。',
   'gc.feed': (id, ms, untilMs) =>
-    `changefeed \`${id}\` 将 GC 阻塞在 ${utc(ms)}，必须在 ${utc(untilMs)} 之前恢复推进。`,
+    `${changefeed(id)} 将 GC 阻塞在 ${utc(ms)}，必须在 ${utc(untilMs)} 之前恢复推进。`,
   'gc.feed-late': (id, untilMs) =>
-    `changefeed \`${id}\` 本应在 ${utc(untilMs)} 之前恢复推进，所需的历史版本可能已被回收。`,
+    `${changefeed(id)} 本应在 ${utc(untilMs)} 之前恢复推进，所需的历史版本可能已被回收。`,
   'gc.ttl': '这里按默认的 `gc-ttl` 24 小时计算。过期后只能重新创建。',
-  'gc.tidb': (ms) => `GC 仅受 TiDB 自身（\`gc_worker\`）限制，safe point 为 ${utc(ms)}。`,
+  'gc.tidb': (ms) =>
+    ms === 0
+      ? '`gc_worker` 尚未设置 safe point。'
+      : `GC 仅受 TiDB 自身（\`gc_worker\`）限制，safe point 为 ${utc(ms)}。`,
   'gc.life-time': '这通常是正常的。若落后时长远超 `tidb_gc_life_time`，请查找长事务。',
-  'gc.holder': (service, ms) => `\`${service}\` 将 GC 阻塞在 ${utc(ms)}。`,
+  'gc.unset': '对新集群或没有 TiDB 的集群，这是正常的；否则请检查 `tidb_gc_enable`。',
+  'gc.holder': (service, ms) =>
+    ms === 0
+      ? `\`${service}\` 的 safe point 为 0，GC 被完全阻塞。`
+      : `\`${service}\` 将 GC 阻塞在 ${utc(ms)}。`,
   'gc.later': (service, ms) =>
     `\`${service}\` 的 safe point 比该时间晚${ms === 0 ? '不到 1 ms' : ` ${span(ms)}`}，未阻塞 GC。`,
-  'gc.point': (service, ms) => `\`${service}\` 的 safe point 在 ${utc(ms)}。`,
+  'gc.point': (service, ms) =>
+    ms === 0 ? `\`${service}\` 的 safe point 为 0。` : `\`${service}\` 的 safe point 在 ${utc(ms)}。`,
   'gc.part': '列表不完整，其他服务可能有更早的 safe point。',
   'gc.nobody': '没有服务阻塞 GC。',
   'gc.expires': (ms) => `若不续期，将于 ${utc(ms)} 过期。`,

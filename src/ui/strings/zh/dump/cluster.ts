@@ -17,6 +17,10 @@ export const clusterZh: typeof clusterWords = {
   'all.holes': (ids) => `${regions(ids)} 附近的 key 范围存在空洞，PD 中没有对应的 Region。`,
   'region.no-majority': (ids) => `${regions(ids)} 的 voter 已不足多数派，无法读写。`,
   'region.no-leader': (ids) => `${regions(ids)} 在 PD 中没有 leader 记录。`,
+  'pd.few-leaders': 'PD 统计到的 leader 数远少于 Region 数。',
+  'pd.undercounted': '实际值可能更高：许多 Region 在 PD 中没有 leader 记录，未被计入。',
+  'pd.restarted':
+    'PD 可能刚重启：leader 上报之前 PD 没有其记录，但写入仍可能正常。请一分钟后重新粘贴；若仍缺少 leader，请查看 TiKV 日志。',
   'region.few-voters': (ids, wanted) => `${regions(ids)} 的 voter 少于 ${wanted} 个。`,
   'region.down': (ids, on) => `${regions(ids)} 有副本失联，位于 store ${some(on)}。`,
   'region.pending': (ids, on) => `${regions(ids)} 有副本落后，位于 store ${some(on)}。`,
@@ -70,6 +74,7 @@ export const clusterZh: typeof clusterWords = {
   'loss.lagging': (ids, on) =>
     `在落后的副本追上之前，${regions(ids)} 没有冗余的 voter。请保持 store ${some(on)} 运行。`,
   'loss.waits': (ids) => `但届时 ${regions(ids)} 的写入要等落后的副本追上。`,
+  'loss.moves-unknown': '无法确定有多少 leader 会迁移。',
   'loss.besides': (count) => `不含现已失去多数派的 ${num(count)} 个 Region。`,
   'loss.zone-bounds': (zone, least, most, all) =>
     `若 ${zone} 宕机，约 ${num(all)} 个 Region 中有 ${least === most ? '' : `${num(least)} 到 `}${num(most)} 个停止服务。`,

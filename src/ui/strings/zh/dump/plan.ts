@@ -27,6 +27,8 @@ export const planZh: typeof planWords = {
   'plan.restart-alone': 'restart：滚动重启需要单独计划，不能与其他步骤同时给出',
   'plan.no-default-rule':
     'replicas：placement rules 中没有覆盖全部 key 的 `pd/default`，`max-replicas` 不起作用；请改为粘贴修改后的规则',
+  'plan.unreported':
+    '制定计划需要各 Region 的 leader 和大小，但 PD 缺少大量记录。PD 可能刚重启，请一分钟后重新粘贴。',
   'plan.needs-all': '计划需要全部 store 和全部 Region：请粘贴 `pd-ctl store` 和 `pd-ctl region`。',
 
   'plan.refused': (ids) =>

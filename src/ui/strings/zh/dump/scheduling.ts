@@ -15,6 +15,7 @@ export const schedulingZh: typeof schedulingWords = {
   'leaders.paused': (name) => `\`${name}\` 已暂停或停用。`,
   'leaders.no-limit': 'PD 不迁移 leader：`leader-schedule-limit` 为 0。',
   'leaders.schedulers': '均衡调度器正在运行，且没有针对任何 store 的 leader 驱逐调度。',
+  'leaders.unreported': 'PD 已知的 leader 太少，无法判断分布是否均衡。',
   'leaders.rests': (most, count, least, others) =>
     `PD 不会迁移 leader：store ${most} 有 ${num(count)} 个，store ${least} 有 ${num(others)} 个。`,
   'leaders.uneven': (most, count, least, others) =>
@@ -48,6 +49,8 @@ export const schedulingZh: typeof schedulingWords = {
   'operator.transfer': (id) => `leader 迁移只需几毫秒。若几秒后列表不变，说明 store ${id} 无响应。`,
   'merge.operator': (source, target, moves) =>
     `PD 正把 Region ${source} 并入 Region ${target}${moves === 0 ? '' : `，并先把 ${moves} 个副本迁到目标所在的 store`}。`,
+  'merge.source-ended': (source, target) =>
+    `PD 取消了将 Region ${source} 并入 Region ${target} 的 operator，但合并成功时也会如此。请粘贴 Region ${target} 的日志以确认结果。`,
   'merge.log-gap': (region) => `TiKV 推迟了 Region ${region} 的合并：有副本落后太多。追上之后合并会继续。`,
   'merge.matched': (matched, last) => `该副本已确认的日志索引为 ${matched}，最新索引为 ${last}。`,
   'merge.off': (setting) => `PD 不做合并：\`${setting}\` 为 0。`,
@@ -61,7 +64,7 @@ export const schedulingZh: typeof schedulingWords = {
   'merge.may': (ids) => `PD 可以合并 ${regions(ids)}。`,
   'merge.into': (source, target) => `Region ${source} 将并入 Region ${target}。`,
   'merge.neighbour': '原因在于相邻的 Region。',
-  'why.no-leader': '没有 leader。',
+  'why.no-leader': 'PD 中没有 leader 记录。',
   'why.too-large': 'key 数量超过 `max-merge-region-keys`。',
   'why.joint-state': 'voter 变更正在进行。',
   'why.unhealthy': '有副本失联或落后。',
