@@ -4,6 +4,7 @@ import { printable } from '../base/text.ts';
 import { checkedPlan, englishReport } from '../headless/vary.ts';
 import {
   flatnessOf,
+  hiddenBounds,
   isLowerBound,
   PLOTTED_IDS,
   type PlottedId,
@@ -156,10 +157,14 @@ function text(plan: VaryPlan, { points }: VaryReport): string {
     const value = figures[id];
     return value === null ? '—' : `${isLowerBound(id, status) ? '≥ ' : ''}${amount(value)}`;
   };
+  const notes = notesOn(plan);
+  const added =
+    plan.request.figures === undefined ? points.flatMap((point) => hiddenBounds(point, plan.figures)) : [];
+  const columns = [...plan.figures, ...new Set(added)];
   const rows = points.map((point) => [
     printable(point.value),
     point.line,
-    ...plan.figures.map((id) => cell(point, id)),
+    ...columns.map((id) => cell(point, id)),
     point.status,
     point.why ?? '',
   ]);
@@ -168,10 +173,13 @@ function text(plan: VaryPlan, { points }: VaryReport): string {
     `value: ${plan.dial === 'fr-vs-leader' ? 'replicas in each zone' : plan.over.join(', with ')}`,
     ...(baseline === undefined ? [] : [`baseline: ${baseline}`]),
     '',
-    table([['value', 'line', ...plan.figures, 'status'], ...rows], [2, 3]),
+    table(
+      [['value', 'line', ...columns, 'status'], ...rows],
+      columns.map((_, i) => i + 2),
+    ),
     '',
     'each point is one run on one seed',
-    ...flatLines(plan, points),
-    ...notesOn(plan).map(({ is, about }) => pointWords[is](about)),
+    ...(notes.some(({ is }) => is === 'ignored') ? [] : flatLines(plan, points)),
+    ...notes.map(({ is, about }) => pointWords[is](about)),
   ].join('\n');
 }

@@ -40,15 +40,18 @@ const READ: Readonly<Record<SinkKind, string>> = {
     'safe-mode batch-dml-enable write-timeout',
 };
 
+const CONCURRENCY_HINT = 'the concurrency of a tikv sink is set by config.ticdc.sinkWorkers';
+
 /** The URI with one parameter set. Fails for a parameter that would have no effect. */
 export function withSinkParameter(uri: string, name: string, value: string): Result<string> {
   const spec = parseSinkUri(uri);
   if (!spec.ok) return spec;
   const { kind } = spec.value;
   const names = READ[kind].split(' ').filter(Boolean);
+  if (kind === 'tikv' && name === 'concurrency') return fail(CONCURRENCY_HINT);
   if (!names.includes(name))
     return fail(
-      `there is no parameter ${JSON.stringify(name)}; a ${kind} sink has ${names.join(', ') || 'none'}`,
+      `there is no parameter ${JSON.stringify(name)}; a ${kind} sink has ${names.join(', ') || 'none'} in Raftide`,
     );
   if (!/^[^&=#]+$/.test(value)) return fail(`${name}: expected one value, got ${JSON.stringify(value)}`);
   const [, address = '', query = ''] = /^([^?]*)\??(.*)$/s.exec(uri) ?? [];
@@ -73,8 +76,25 @@ export function ignoredParameters(uri: string): string | null {
   const remarks = [
     ...(ignored.length === 0 ? [] : [`not modelled, and so ignored: ${ignored.join(', ')}`]),
     ...(given.includes(idle) ? [`${idle} has no effect with this format`] : []),
+    ...(target.kind === 'tikv' && given.includes('concurrency') ? [CONCURRENCY_HINT] : []),
   ];
   return remarks.length === 0 ? null : remarks.join('; ');
+}
+
+/** The parameters in which these URIs differ, although none of their sinks acts on them. */
+export function ignoredDifferences(uris: readonly string[]): string[] {
+  const given = uris.map(parametersOf);
+  const acting = new Set(
+    uris.flatMap((uri) => {
+      const spec = parseSinkUri(uri);
+      return spec.ok
+        ? READ[spec.value.kind].split(' ').filter((name) => name !== idleParameter(spec.value))
+        : [];
+    }),
+  );
+  return [...new Set(given.flatMap((each) => [...each.keys()]))].filter(
+    (name) => !acting.has(name) && new Set(given.map((each) => each.get(name))).size > 1,
+  );
 }
 
 /** The parameter that this kind of sink reads, but not with its format or server; empty for none. */

@@ -78,6 +78,13 @@ export function isLowerBound(id: PlottedId, status: PointStatus): boolean {
   return status === 'unfinished' && PLOTTED[id].grows;
 }
 
+/** The figures that say how long an unfinished point has waited, other than those that are `shown` anyway. */
+export function hiddenBounds({ status, figures }: Omit<PointResult, 'why'>, shown: FigurePair): PlottedId[] {
+  return (['worstLagMs', 'withoutServiceMs', 'othersAgeMs'] as const).filter(
+    (id) => isLowerBound(id, status) && (figures[id] ?? 0) > 0 && !shown.includes(id),
+  );
+}
+
 interface FigureRange {
   readonly id: PlottedId;
   readonly least: number;

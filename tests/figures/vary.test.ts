@@ -148,3 +148,38 @@ test.each([
     lines: [expect.stringContaining(error)],
   });
 });
+
+test('a point that is behind shows its lag, although the usual figures lack it', async () => {
+  const far = {
+    v: 1,
+    id: 'far',
+    seed: 1,
+    untilUs: '20s',
+    cluster: {
+      stores: [{ az: 'az-1' }],
+      replicas: 1,
+      captures: [{ az: 'az-1' }],
+      recovery: { az: 'az-2' },
+      changefeeds: [{ id: 'cf-1', sink: 'tikv://r-pd-1:2379/' }],
+    },
+    config: { net: { crossClusterUs: '100ms' } },
+    workload: [{ kind: 'mixed', id: 'app', threads: 1, thinkUs: '50ms', readPercent: 0, deletePercent: 50 }],
+  };
+  const { out } = await cli(['vary', 'far.json', '--over', 'config.ticdc.sinkWorkers=1,8'], {
+    real: true,
+    files: { 'far.json': JSON.stringify(far) },
+  });
+  expect(out).toMatch(/medianLagMs +worstLagMs +status/);
+  expect(out).toMatch(/^1 .* ≥ \d+ +unfinished/m);
+});
+
+test('a curve over an ignored parameter says so, and does not blame the seed', async () => {
+  const over = (name: string) =>
+    run(
+      `vary sql-sink --until 3s --over 'cluster.changefeeds.0.sink=mysql://db/?${name}=1,mysql://db/?${name}=16'`,
+    );
+  const { out, err } = await over('workers');
+  expect(err.match(/not modelled, and so ignored: workers/g)).toHaveLength(1);
+  expect(out).toMatch(/on one seed\nThe simulated sink ignores workers/);
+  expect((await over('worker-count')).out).not.toContain('ignores');
+});

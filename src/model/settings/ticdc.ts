@@ -36,6 +36,7 @@ export const TICDC = {
   /**
    * By how much a resolved ts is lowered before use (R-SAFE-INTERVAL). TiKV-CDC lowers each by as much as the cache of
    * timestamps is ahead (`causalTs.allocAheadUs`). It applies to tables only if a document sets another value.
+   * TiKV-CDC: `resolved-ts-safe-interval`.
    */
   safeIntervalUs: time(3 * US_PER_S, 300 * US_PER_MS),
   /**
@@ -45,7 +46,7 @@ export const TICDC = {
   sorterFlushUs: rhythm(200 * US_PER_MS, 50 * US_PER_MS),
   /** How often a sink flushes what it has gathered. TiKV-CDC: the sink's tick. */
   sinkTickUs: rhythm(500 * US_PER_MS, 100 * US_PER_MS),
-  /** Workers that write raw keys to the downstream cluster at once. TiKV-CDC: the `concurrency` of the TiKV sink. */
+  /** Workers that write raw keys to the downstream cluster at once. TiKV-CDC: `concurrency`, in the sink's URI. */
   sinkWorkers: whole(1, 256, 4),
   /** The most entries in one batch to the downstream cluster or to a queue. TiKV-CDC: a bound of the TiKV sink. */
   sinkBatchEntries: count(4_096),

@@ -20,6 +20,9 @@ export const pointWords = {
     `Only some of the times have a unit. The list was read as ${values}.`,
   mixedCommas: (values: string): string =>
     `Every comma separates two values. The list was read as ${values}.`,
+  runWarning: (warning: string): string => `${warning.replace(/^the /, 'The ')}.`,
+  ignored: (names: string): string =>
+    `The simulated sink ignores ${names}, so these runs say nothing about the real effect.`,
   throttled: (opsPerS: string): string =>
     `targetOpsPerS throttles all threads together to ${opsPerS} operations a second; 0 lifts the limit.`,
   rpoMoment: (): string => 'RPO depends on the moment of the disaster; the median data at risk is fairer.',

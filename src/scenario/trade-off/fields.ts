@@ -145,6 +145,10 @@ export function searchFields(
   return fields.filter((field) => rankOf(field) >= 0).sort((a, b) => rankOf(a) - rankOf(b));
 }
 
+/** In a meaning: a word with a hyphen, dot or underscore in it, or a single word after its product, as in "PD: lease." */
+const REAL_NAMES =
+  /\w[\w.]*[-_.][\w.-]*\w|(?<=(?:TiKV|PD|CDC|TiDB|client-go|RisingWave|YCSB): )\w+(?=[.,]| \()/g;
+
 /** Adds the right path to an error about a field that was given by its real name, or without the beginning of its path. */
 export function withPathHint(scenario: ScenarioDoc, assignments: readonly string[], error: string): string {
   const [, before, field] = /^(|.*: )(\S+): there is no such field/s.exec(error) ?? [];
@@ -156,9 +160,7 @@ export function withPathHint(scenario: ScenarioDoc, assignments: readonly string
   const name = typed?.split('=')[0]?.trim() ?? '';
   const endsWithName = (text: string) => `.${text}`.endsWith(`.${name.replace(/^config\./, '')}`);
   const paths = fieldsOf(scenario)
-    .filter(({ path, meaning }) =>
-      [path, ...(meaning.match(/\w[\w.]*[-_.][\w.-]*\w/g) ?? [])].some(endsWithName),
-    )
+    .filter(({ path, meaning }) => [path, ...(meaning.match(REAL_NAMES) ?? [])].some(endsWithName))
     .map(({ path }) => path);
   return paths.length === 0
     ? error

@@ -1,3 +1,4 @@
+import { ignoredDifferences } from '../../model/sink-advice.ts';
 import { US_PER_S } from '../../model/time.ts';
 import type { PointNote } from '../../model/words/point.ts';
 import type { ScenarioDoc } from '../document/document.ts';
@@ -18,6 +19,8 @@ export function notesOn(plan: VaryPlan): PointNote[] {
   const throttle = throttleOf(plan);
   const notes: PointNote[] = [];
   const add = (is: PointNote['is'], about = '') => notes.push({ is, about });
+  const ignored = ignoredIn(runs);
+  if (ignored.length > 0) add('ignored', ignored.join(', '));
   if (throttle !== null) add('throttled', String(throttle));
   if (
     plan.figures.includes('rpoMs') &&
@@ -29,6 +32,16 @@ export function notesOn(plan: VaryPlan): PointNote[] {
     add('shortSession');
   if (plan.shortensLease) add('leaseShortened');
   return notes;
+}
+
+/** The parameters of sink URIs that are varied in vain. */
+function ignoredIn(runs: readonly ScenarioDoc[]): string[] {
+  const sinks = runs.map(({ cluster, commands }) =>
+    [...cluster.changefeeds, ...commands].flatMap((each) => ('sink' in each ? (each.sink ?? []) : [])),
+  );
+  return [
+    ...new Set(sinks[0]?.flatMap((_, i) => ignoredDifferences(sinks.flatMap((uris) => uris[i] ?? [])))),
+  ];
 }
 
 /** The fixed throttle of a workload whose threads are varied; null if there is none. */

@@ -123,3 +123,15 @@ test.each(['dr-undo', 'ckpt-global-vs-partial'])(
     expect(problems).toEqual([]);
   },
 );
+
+test.each([
+  ['concurrency', 'config.ticdc.sinkWorkers'],
+  ['lease', 'config.pd.leaderLeaseUs'],
+  ['ManagedLockTTL', 'config.txn.managedTtlUs'],
+  ['resolved-ts-safe-interval', 'config.ticdc.safeIntervalUs'],
+  ['threadcount', 'workload.0.threads'],
+])('the real name %s leads to %s', (name, path) => {
+  expect(() => orThrow(planVary(story('ycsb-a'), [], { over: [`${name}=1,4`] }))).toThrow(
+    `did you mean ${path}?`,
+  );
+});

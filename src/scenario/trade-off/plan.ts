@@ -10,7 +10,9 @@ import { isOfCapture } from '../document/baselines.ts';
 import { inOrder, isNotIn } from '../document/commands.ts';
 import { batchEndOf, isContinuation } from '../document/continuation.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../document/document.ts';
+import { filterWarnings } from '../document/filters.ts';
 import { setPaths } from '../document/set.ts';
+import { sinkWarnings } from '../document/sinks.ts';
 import { parseChanges, withChanges } from '../document/variant.ts';
 import { baselineOf, designOf } from '../library/design-of.ts';
 import { DESIGNS } from '../library/designs.ts';
@@ -27,7 +29,7 @@ export interface VaryPlan {
   readonly over: readonly string[];
   /** For the chart's axis: numbers ascend, however they were given. */
   readonly values: readonly string[];
-  /** About lists that may have been misread. */
+  /** About lists that may have been misread, and about the sinks and filters of the runs. */
   readonly warnings: readonly PointNote[];
   /** Whether the leader lease of some run had to follow a shorter election timeout. */
   readonly shortensLease: boolean;
@@ -110,13 +112,22 @@ function planOf(scenario: ScenarioDoc, clicks: readonly number[], request: VaryR
     dial: id,
     over,
     values: ascending(values),
-    warnings,
+    warnings: [...warnings, ...runWarnings(runs)],
     shortensLease,
     figures: figures.value,
     against,
     points,
     runs,
   });
+}
+
+/** What `raftide run` would say of these documents, each once. */
+function runWarnings(runs: readonly ScenarioDoc[]): PointNote[] {
+  const all = runs.flatMap((run) => {
+    const executed = run.commands.filter(({ at }) => at <= run.untilUs).length;
+    return [...sinkWarnings(run, executed), ...filterWarnings(run, executed)];
+  });
+  return [...new Set(all)].map((about) => ({ is: 'runWarning', about }));
 }
 
 /** Values that are not all numbers, times or sizes keep their order. */

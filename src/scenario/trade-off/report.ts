@@ -18,7 +18,7 @@ export interface VaryReport {
   readonly scenario: string;
   readonly over: readonly string[];
   readonly points: readonly VaryPoint[];
-  /** How a list was read that may have been meant otherwise. Absent if there is none. */
+  /** About a doubtful list, sink or filter. Absent if there is none. */
   readonly warnings?: readonly string[];
 }
 

@@ -15,21 +15,21 @@ export interface YcsbWorkload {
    * reads, and inserts. `f`: 50 % reads, and read-modify-writes.
    */
   readonly mix: 'a' | 'b' | 'c' | 'd' | 'f';
-  /** Threads that work at once, each on one operation at a time. */
+  /** Threads that work at once, each on one operation at a time. YCSB: `threadcount`. */
   readonly threads: number;
-  /** Records loaded before the mix begins. */
+  /** Records loaded before the mix begins. YCSB: `recordcount`. */
   readonly records: number;
-  /** Fields in each record. */
+  /** Fields in each record. YCSB: `fieldcount`. */
   readonly fields: number;
-  /** The size of each field. */
+  /** The size of each field. YCSB: `fieldlength`. */
   readonly fieldBytes: number;
   /** When it begins. */
   readonly startAtUs: number;
-  /** Operations of all threads together, after the records are loaded; 0: no end. */
+  /** Operations of all threads together, after the records are loaded; 0: no end. YCSB: `operationcount`. */
   readonly operations: number;
   /** No operation begins after this time; 0: no end. */
   readonly endAtUs: number;
-  /** Operations per second of all threads together; 0: each thread goes as fast as it is answered. */
+  /** Operations per second of all threads together; 0: each thread goes as fast as it is answered. YCSB: `target`. */
   readonly targetOpsPerS: number;
   /**
    * How operations are spaced. `even`: by YCSB's throttle. `random`: an open loop of random arrivals, which needs

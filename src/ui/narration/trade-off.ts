@@ -2,6 +2,7 @@ import { samePlain } from '../../base/same.ts';
 import { withStageNames } from '../../model/log.ts';
 import {
   flatnessOf,
+  hiddenBounds,
   isBeyondChance,
   isLowerBound,
   type PlottedId,
@@ -113,8 +114,13 @@ export function tellTradeOff(curves: Curves): string {
     : words.opening(nameOfSetting(plan), value);
   const result = all.find(({ point }) => point === chosen)?.result ?? null;
   if (result === null) return words.running(opening);
-  if (result.status !== 'ok')
-    return words.bad(opening, words.endings[result.status], result.why.slice(0, 2).map(tellReason).join(' '));
+  if (result.status !== 'ok') {
+    const bounds = hiddenBounds(result, plan.figures).map((id) =>
+      words.bound(words.figures[id], pointFigureWords(id, result)),
+    );
+    const reasons = [...result.why.slice(0, 2).map(tellReason), ...bounds];
+    return words.bad(opening, words.endings[result.status], reasons.slice(0, 3).join(' '));
+  }
 
   const fine = all.filter((each) => each.result?.status === 'ok');
   const [upper, lower] = plan.figures.map((id) => contrastOf(plan, id, fine));
@@ -158,15 +164,17 @@ export function noteOnTradeOff(curves: Curves): Note {
   if (answers.includes(null))
     return { words: words.progress(answers.filter((each) => each !== null).length, answers.length) };
   const all = shownPoints(curves);
-  const cautions = [...plan.warnings, ...notesOn(plan)];
+  // The warnings of runs are too long for this line. The setting's card has them.
+  const cautions = [...plan.warnings.filter(({ is }) => is !== 'runWarning'), ...notesOn(plan)];
   const has = (kind: PointNote['is']) => cautions.some(({ is }) => is === kind);
   const offer =
     has('rpoMoment') && !plan.figures.includes('medianAtRiskMs')
       ? { label: words.showMedian, change: { figures: 'medianAtRiskMs,rpoMs' } }
       : undefined;
-  // Either of these cautions explains a flat line by itself.
+  // Each of these cautions explains a flat line by itself.
   const note =
-    noteOnPoints(plan, all) ?? (has('throttled') || has('rpoMoment') ? null : noteOnFlatness(plan, all));
+    noteOnPoints(plan, all) ??
+    (has('ignored') || has('throttled') || has('rpoMoment') ? null : noteOnFlatness(plan, all));
   const sentences = [note?.words ?? [], cautions.map(tellReason)].flat();
   return { ...note, words: sentences.join(' ') || words.hint(chosen.run.seed), offer: note?.offer ?? offer };
 }

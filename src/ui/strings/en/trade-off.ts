@@ -52,6 +52,7 @@ export const tradeOff = {
     opening: (setting: string, value: string) => `With ${setting} at ${value}`,
     running: (opening: string) => `${opening}, the run is being computed …`,
     bad: (opening: string, ending: string, why: string) => `${opening}, the run ${ending}. ${why}`,
+    bound: (name: string, amount: string): string => `${name}: ${amount}.`,
     badAt: (values: readonly string[], ending: string) =>
       `At ${values.join(', ')}, a run ${ending}. Click its mark to see why.`,
     says: (opening: string, figures: readonly Contrast[]) =>

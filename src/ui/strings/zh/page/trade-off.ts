@@ -42,6 +42,7 @@ export const tradeOff: Said<typeof english> = {
     opening: (setting, value) => `${setting} 为 ${value} 时`,
     running: (opening) => `正在计算 ${opening}的结果……`,
     bad: (opening, ending, why) => `${opening}，运行${ending}。${why}`,
+    bound: (name, amount) => `${name}：${amount}。`,
     badAt: (values, ending) => `取值为 ${values.join('、')} 时，有运行${ending}。点击标记查看原因。`,
     says: (opening, figures) => `${opening}，${figures.map(clause).join('；') || '两项指标都没有数据'}。`,
     endings: {
@@ -59,6 +60,8 @@ export const tradeOff: Said<typeof english> = {
       earlyDisaster: (id) => `灾难发生时，${progressOf(id)}还没走完一个周期。请推迟灾难发生的时间。`,
       mixedUnits: (values) => `只有部分时间带单位。列表被解析为 ${values}。`,
       mixedCommas: (values) => `每个逗号都是分隔符。列表被解析为 ${values}。`,
+      runWarning: (warning) => `警告：${warning}`,
+      ignored: (names) => `模拟的 sink 会忽略 ${names}，因此这些运行无法反映其真实影响。`,
       throttled: (opsPerS) =>
         `targetOpsPerS 将所有线程的总速率限制为每秒 ${opsPerS} 次操作；设为 0 则不限速。`,
       rpoMoment: () => 'RPO 取决于灾难发生的时刻，可能丢失数据的中位数更有代表性。',
