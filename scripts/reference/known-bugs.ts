@@ -1,11 +1,52 @@
 import { KNOWN_BUGS } from '../../src/scenario/library/known-bugs.ts';
 import { codes, page, prose, table } from './markdown.ts';
 
+const SLOW_MERGE = [
+  '## A slow merge loses changes',
+  'The leader of a Region that was merged away can go on publishing a resolved ts for it. A changefeed then skips writes to that range, without an error. ' +
+    'Raftide predicted this, and it was reproduced on TiKV 8.5.5 with TiKV-CDC ([the cluster and its limits](../validation.md#measured-beside-simulated)). ' +
+    'The story is `merge-resolved-ts`, which behaves as TiKV does with `--off R-RTS-HONOUR-DISCARD`.',
+  '### Conditions',
+  [
+    '- The source Region’s leader and one of its two followers are slow to apply a committed PrepareMerge. They keep the old epoch, so CheckLeader still finds a majority.',
+    '- The third store leads the target Region. It completes the merge, and takes writes to the source’s range.',
+    '- The changefeed covers the source, but not the target.',
+    '- The stall is long enough for the checkpoint to pass those writes.',
+  ].join('\n'),
+  'When PrepareMerge commits, the leader stops its safe ts with `read_progress.discard()` (`tikv: components/raftstore/src/store/peer.rs`). ' +
+    'The check of leadership for a resolved ts does not read that flag (`tikv: components/resolved_ts/src/advance.rs`).',
+  '### Steps on a real cluster',
+  [
+    '1. Build TiKV with failpoints. Start three stores with API V2, TiKV-CDC and a downstream cluster. Turn PD’s balancing, merging and eviction of slow stores off.',
+    '2. Split the raw keys at `i`, `k` and `m`. Let store 1 lead `[i, k)`, and store 3 lead `[k, m)`.',
+    '3. Create a changefeed over `[i, k)`.',
+    '4. On stores 1 and 2, set the failpoint `apply_before_prepare_merge` to `pause`. It only delays. The status port takes `PUT /fail/apply_before_prepare_merge` with that word as the body.',
+    '5. Have PD merge the first Region into the second.',
+    '6. With a new client, which has no old route, write one key a second into `[i, k)` for 14 s.',
+    '7. Remove the failpoint, with `DELETE` on the same path. Once the checkpoint has passed the writes, read the keys from both clusters.',
+  ].join('\n'),
+  '### Results',
+  table(
+    ['case', 'keys lost, as predicted', 'keys lost in each of three real passes'],
+    [
+      ['The stall lasts 14 s', 'the first 11 of 14', '**the first 11 of 14**'],
+      ['The stall lasts 4 s', 'none', 'none'],
+      ['Control: the changefeed covers both Regions', 'none', 'none'],
+      ['Control: only the leader stalls', 'none', 'none'],
+    ],
+  ),
+  'Every write was acknowledged and could be read upstream. The changefeed stayed `normal`, its checkpoint passed the lost keys, and later keys arrived. ' +
+    'Store 1 went on publishing a resolved ts for the absorbed Region. `src/engine/incidents/slow-merge.test.ts` plays the four cases.',
+  'It is not known how often such a stall happens by itself, whether TiCDC or a later TiKV loses rows, or whether R-RTS-HONOUR-DISCARD would fix the real one. ' +
+    'One search found no report of this bug, and this project has filed none.',
+];
+
 export function knownBugsPage(): string {
   return page(
     'Known bugs',
     'Each of these bugs of the real systems has a story. Most of the stories pass as they are, and fail when the rule that prevents the bug is ' +
-      'switched off; `raftide rules` says which. More reports are replayed as tests, in `src/engine/incidents`.',
+      'switched off; `raftide rules` says which. More reports are replayed as tests, in `src/engine/incidents`. ' +
+      'One bug has no report: [a slow merge loses changes](#a-slow-merge-loses-changes).',
     [
       'In the page, **Stories** lists them under **Real bugs**. A search for a report, such as `raftide list tikv#12573`, finds its story.',
       table(
@@ -16,6 +57,7 @@ export function knownBugsPage(): string {
           codes(stories),
         ]),
       ),
+      ...SLOW_MERGE,
     ],
   );
 }

@@ -2,12 +2,13 @@ import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { BARE_CONFIG, CAPTURED } from './captured.ts';
 import { story } from './story.ts';
 
-/** Conjectured from the code (tikv: components/resolved_ts/src/advance.rs); no issue is known. */
+/** Reproduced on TiKV 8.5.5: docs/protocols/known-bugs.md#a-slow-merge-loses-changes. */
 export const mergeResolvedTs = story({
   id: 'merge-resolved-ts',
-  title: 'Conjecture: a resolved ts for a merged-away Region',
+  title: 'A resolved ts for a merged-away Region',
   shows:
-    'A hazard that was found by reading TiKV’s code; it has no issue number. The leader of Region 1 commits PrepareMerge but applies it slowly, while ' +
+    'This loss was reproduced on TiKV 8.5.5 with TiKV-CDC, by delaying two stores with a failpoint. It has no issue number. ' +
+    'The leader of Region 1 commits PrepareMerge but applies it slowly, while ' +
     'Region 2 absorbs the range and takes a write. With R-RTS-HONOUR-DISCARD off, as in the real code, store 1 still finds a quorum and publishes a ' +
     'resolved ts above that write. A changefeed that ends at the old boundary then loses the row. With the rule on, nothing is published after PrepareMerge ' +
     'commits. A changefeed over both Regions loses nothing either way, because it resubscribes from the older of their two checkpoints.',

@@ -284,10 +284,10 @@ export const CAPTURE = {
     },
   },
   'merge-resolved-ts': {
-    english: '56dcadee',
-    title: '推测：已被合并的 Region 仍发布 resolved ts',
+    english: 'e3d05cf0',
+    title: '已被合并的 Region 仍发布 resolved ts',
     shows:
-      '这是阅读 TiKV 代码时发现的隐患，没有对应的 issue。Region 1 的 leader 提交 PrepareMerge 后 apply 很慢，而 Region 2 已接管范围并接受写入。关闭 R-RTS-HONOUR-DISCARD（即真实代码的行为）时，store 1 仍能获得多数派确认，发布越过该写入的 resolved ts，只同步到原边界的 changefeed 就会丢掉这一行。开启后，PrepareMerge 提交即停止发布。覆盖两个 Region 的 changefeed 会从较小的 checkpoint 重新订阅，因此不受影响。',
+      '通过 failpoint 延迟两个 store，已在 TiKV 8.5.5 和 TiKV-CDC 上复现这一数据丢失，目前没有对应的 issue。Region 1 的 leader 提交 PrepareMerge 后 apply 很慢，而 Region 2 已接管范围并接受写入。关闭 R-RTS-HONOUR-DISCARD（即真实代码的行为）时，store 1 仍能获得多数派确认，发布越过该写入的 resolved ts，只同步到原边界的 changefeed 就会丢掉这一行。开启后，PrepareMerge 提交即停止发布。覆盖两个 Region 的 changefeed 会从较小的 checkpoint 重新订阅，因此不受影响。',
     beats: {
       start: 'Region 1 的 leader 在 store 1，Region 2 的在 store 2。changefeed 只覆盖 Region 1。',
       stalled: 'store 1 和 3 停止 apply Region 1，各节点的日志仍在增长。',

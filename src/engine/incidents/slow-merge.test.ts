@@ -1,0 +1,29 @@
+import { expect, test } from 'vitest';
+import { CAPTURED } from '../../scenario/library/captured.ts';
+import { replay } from './testing.ts';
+
+/** The lost keys are those of TiKV 8.5.5: docs/protocols/known-bugs.md#a-slow-merge-loses-changes. Here store 2 leads the target. */
+test.each([
+  { name: 'a stall of 14 s', writes: 14, stalled: [1, 3], endKey: 'm', lost: 11 },
+  { name: 'a stall of 4 s', writes: 4, stalled: [1, 3], endKey: 'm', lost: 0 },
+  { name: 'a changefeed over both Regions', writes: 14, stalled: [1, 3], endKey: '', lost: 0 },
+  { name: 'a stall of the leader alone', writes: 14, stalled: [1], endKey: 'm', lost: 0 },
+])('a slow merge with $name loses the same keys as TiKV @full', ({ writes, stalled, endKey, lost }) => {
+  const keys = Array.from({ length: writes }, (_, i) => `c${i}`);
+  const { all, first } = replay({
+    seconds: 40,
+    realClocks: true,
+    cluster: { ...CAPTURED, splitKeys: ['m'], changefeeds: [{ id: 'cf-1', endKey, spans: 1 }] },
+    script: [
+      ...stalled.map((n) => `11s fault id=f${n} fault=stall-lane process=store-${n} lane=apply region=1`),
+      '11.5s mergeRegion region=1 target=2',
+      ...keys.map((key, i) => `${12 + i}.5s put key=${key} value=v`),
+      ...stalled.map((n) => `${12 + writes}.4s heal id=f${n}`),
+    ],
+  });
+  expect(first('region.merge-committed').s).toBeLessThan(12.5);
+  expect(all('client.acked', 0, 12 + writes)).toHaveLength(writes);
+  expect(new Set(all('changefeed.persisted').map(({ state }) => state))).toEqual(new Set(['normal']));
+  const arrived = new Set(all('sink.wrote').map(({ key }) => key));
+  expect(keys.filter((key) => !arrived.has(key))).toEqual(keys.slice(0, lost));
+});
