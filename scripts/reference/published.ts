@@ -1,30 +1,72 @@
 import { assert } from '../../src/base/assert.ts';
 import { ok } from '../../src/base/result.ts';
 import { DEFAULT_BASE } from '../../src/headless/link-base.ts';
+import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { sameScenario } from '../../src/scenario/document/sparse.ts';
 import { decodeLink, encodeLink } from '../../src/scenario/link/codec.ts';
 import { documentOf } from '../../src/scenario/published/documents.ts';
+import {
+  agreesWithReal,
+  MEASURED,
+  MEASURED_IDS,
+  MEASURED_SEEDS,
+  measuredDocumentOf,
+} from '../../src/scenario/published/measured.ts';
+import type { MeasuredId } from '../../src/scenario/published/measured.ts';
 import { PUBLISHED, PUBLISHED_IDS } from '../../src/scenario/published/rows.ts';
 import type { PublishedId } from '../../src/scenario/published/rows.ts';
-import { simulatedText } from '../../src/scenario/published/simulated.ts';
+import SIMULATED from '../../src/scenario/published/simulated.json' with { type: 'json' };
+import { rangeText, simulatedText } from '../../src/scenario/published/simulated.ts';
 import { readSource } from '../sources.mjs';
 import { table } from './markdown.ts';
 
-const GENERATED = /(?<=<!-- npm run docs: begin -->\n).*(?=<!-- npm run docs: end -->)/s;
-
-/** docs/validation.md, with its table of published results written anew. */
+/** docs/validation.md, with its tables of measured and published results written anew. */
 export async function validationPage(): Promise<string> {
   const text = readSource('docs/validation.md');
-  assert(GENERATED.test(text), 'docs/validation.md marks its generated section');
-  const rows = table(
-    ['experiment', 'source', 'published', 'simulated', 'verdict'],
-    PUBLISHED_IDS.map(cellsOf),
+  const withMeasured = withSection(
+    text,
+    'measured',
+    table(
+      ['experiment', 'real', 'predicted by 0.4.0', 'simulated today', 'verdict'],
+      MEASURED_IDS.map(measuredCellsOf),
+    ),
+    await Promise.all(
+      MEASURED_IDS.map((id) => runLinkOf(id, measuredDocumentOf(id, MEASURED_SEEDS[0]), text)),
+    ),
   );
-  const links = await Promise.all(PUBLISHED_IDS.map((id) => linksOf(id, text)));
-  return text.replace(GENERATED, () => `\n${rows}\n\n${links.flat().join('\n')}\n\n`);
+  return withSection(
+    withMeasured,
+    'published',
+    table(['experiment', 'source', 'published', 'simulated', 'verdict'], PUBLISHED_IDS.map(publishedCellsOf)),
+    (await Promise.all(PUBLISHED_IDS.map((id) => publishedLinksOf(id, text)))).flat(),
+  );
 }
 
-function cellsOf(id: PublishedId): string[] {
+function withSection(page: string, name: string, rows: string, links: readonly string[]): string {
+  const section = new RegExp(
+    `(?<=<!-- npm run docs: begin ${name} -->\n).*?(?=<!-- npm run docs: end -->)`,
+    's',
+  );
+  assert(section.test(page), `docs/validation.md marks its generated section "${name}"`);
+  return page.replace(section, () => `\n${rows}\n\n${links.join('\n')}\n\n`);
+}
+
+function measuredCellsOf(id: MeasuredId): string[] {
+  const row = MEASURED[id];
+  const { title, figure, real, predicted, corrected, differs } = row;
+  const judged = (values: readonly number[]) =>
+    agreesWithReal(row, values) ? rangeText(values, figure) : `**${rangeText(values, figure)}**`;
+  const agreement = corrected === undefined ? 'Agrees.' : `**Corrected afterwards.** ${corrected}`;
+  return [
+    `[${title}][${id}]`,
+    rangeText(real, figure),
+    judged(predicted),
+    judged(SIMULATED[id]),
+    differs === undefined ? agreement : `**Differs.** ${differs}`,
+  ];
+}
+
+function publishedCellsOf(id: PublishedId): string[] {
   const { title, sources, release, kind, published, differs } = PUBLISHED[id];
   return [
     `[${title}][${id}]`,
@@ -35,17 +77,20 @@ function cellsOf(id: PublishedId): string[] {
   ];
 }
 
-async function linksOf(id: PublishedId, page: string): Promise<string[]> {
+async function publishedLinksOf(id: PublishedId, page: string): Promise<string[]> {
   const row = PUBLISHED[id];
-  const scenario = documentOf(id, row.title, row);
+  return [
+    await runLinkOf(id, documentOf(id, row.title, row), page),
+    ...row.sources.map(([, url], i) => `[${id}-${i + 1}]: ${url}`),
+  ];
+}
+
+async function runLinkOf(id: string, scenario: ScenarioDoc, page: string): Promise<string> {
   // Releases of zlib compress differently, so a link that still opens this document is kept.
   const written = new RegExp(`^\\[${id}\\]: [^#]*(.*)`, 'm').exec(page)?.[1] ?? '';
   const opened = await decodeLink(written);
   const link =
     opened.ok && sameScenario(opened.value.doc, scenario) ? ok(written) : await encodeLink(scenario);
   assert(link.ok, `a link to ${id}`);
-  return [
-    `[${id}]: ${DEFAULT_BASE}${link.value}`,
-    ...row.sources.map(([, url], i) => `[${id}-${i + 1}]: ${url}`),
-  ];
+  return `[${id}]: ${DEFAULT_BASE}${link.value}`;
 }

@@ -1,7 +1,15 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { medianOf } from '../../src/scenario/layouts/cells.ts';
-import { documentOf } from '../../src/scenario/published/documents.ts';
+import { documentOf, FAULT_AT } from '../../src/scenario/published/documents.ts';
+import {
+  agreesWithReal,
+  faultAtOf,
+  MEASURED,
+  MEASURED_IDS,
+  MEASURED_SEEDS,
+  measuredDocumentOf,
+} from '../../src/scenario/published/measured.ts';
 import { PUBLISHED, PUBLISHED_IDS, PUBLISHED_SEEDS } from '../../src/scenario/published/rows.ts';
 import { partOf } from '../matrix.ts';
 import { measure } from './figures.ts';
@@ -16,18 +24,37 @@ function record(id: string, figures: number[]): void {
   writeFileSync(FILE, `{\n${lines.join(',\n')}\n}\n`);
 }
 
+/** A row's recorded figures, after checking that its first seed still gives the same. With TEST_ALL, every seed. */
+function checkedFigures(id: string, seeds: readonly number[], figureOf: (seed: number) => number): number[] {
+  if (process.env['UPDATE_GOLDEN'] === '1') record(id, seeds.map(figureOf));
+  const figures = recorded()[id] ?? [];
+  expect(
+    partOf(seeds, seeds.length).map(figureOf),
+    'UPDATE_GOLDEN=1 records them; then run `npm run docs`',
+  ).toEqual(partOf(figures, seeds.length));
+  return figures;
+}
+
 test.each(PUBLISHED_IDS)('%s agrees with its source, unless the row says why not @full', (id) => {
   const row = PUBLISHED[id];
   const scenario = documentOf(id, row.title, row);
-  const figureOf = (seed: number) => measure({ ...scenario, seed }, row.figure);
-  if (process.env['UPDATE_GOLDEN'] === '1') record(id, PUBLISHED_SEEDS.map(figureOf));
-  const figures = recorded()[id] ?? [];
-  expect(
-    partOf(PUBLISHED_SEEDS).map(figureOf),
-    'UPDATE_GOLDEN=1 records them; then run `npm run docs`',
-  ).toEqual(partOf(figures));
+  const figures = checkedFigures(id, PUBLISHED_SEEDS, (seed) =>
+    measure({ ...scenario, seed }, row.figure, FAULT_AT),
+  );
   const [min, max] = row.range;
   const judged = row.kind === 'measurement' ? [medianOf(figures) ?? NaN] : figures;
   const agrees = judged.every((figure) => figure >= min && figure <= max);
   expect(agrees, `${figures.join(', ')} against ${min} to ${max}`).toBe(row.differs === undefined);
+});
+
+test.each(MEASURED_IDS)('%s agrees with the real cluster, unless the row says why not @full', (id) => {
+  const row = MEASURED[id];
+  const figures = checkedFigures(id, MEASURED_SEEDS, (seed) =>
+    measure(measuredDocumentOf(id, seed), row.figure, faultAtOf(seed)),
+  );
+  const agrees = agreesWithReal(row, figures);
+  expect(agrees, `${figures.join(', ')} against ${row.real.join(', ')}`).toBe(row.differs === undefined);
+  expect(row.corrected !== undefined, 'a row that agrees only since a correction says so').toBe(
+    agrees && !agreesWithReal(row, row.predicted),
+  );
 });

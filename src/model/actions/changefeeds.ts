@@ -129,7 +129,8 @@ export const CHANGEFEED_ACTIONS = {
     source: SOURCE,
   }),
   drainCapture: action({
-    words: 'Move every span away from a capture, as before an upgrade.',
+    words:
+      'Move every span away from a capture, as before an upgrade of TiCDC. TiKV-CDC does not do this on SIGTERM.',
     params: { process: param('process', 'for example capture-a') },
     says: ({ process }) => ['do.drain-capture', process],
     example: 'drainCapture process=capture-a',

@@ -221,7 +221,7 @@ export interface ChangefeedSpec extends Precautions {
   readonly startKey: string;
   /** The user key before which its range ends; `""`: the end of the key space. */
   readonly endKey: string;
-  /** Into how many spans its range is divided. Each is replicated by one capture at a time. */
+  /** Into how many spans its range is divided. Each is replicated by one capture at a time. A real TiKV-CDC makes only one. */
   readonly spans: number;
   /**
    * Counts `atUs` from a moment of the workload, so that a story means the same at any size. `first-puts`: when every thread of

@@ -14,8 +14,9 @@ export interface Setup {
 
 export interface Experiment {
   readonly setup: Setup;
-  /** Actions, as for `--do`. All come at {@link FAULT_AT}. */
+  /** Actions, as for `--do`. All come at the same moment. */
   readonly faults: readonly string[];
+  readonly recovery?: readonly [secondsLater: number, action: string];
   readonly seconds: number;
 }
 
@@ -86,14 +87,24 @@ export const FOLLOWER_REPLICATION: Setup = {
   config: { replication: { mode: 'broadcast' } },
 };
 
-export function documentOf(id: string, title: string, { setup, faults, seconds }: Experiment): ScenarioDoc {
-  const commands = faults.map((line) => {
-    const parsed = parseTimed(`at=${FAULT_AT / US_PER_S}s ${line}`);
-    assert(parsed.ok, `the action ${line}`);
-    return { at: FAULT_AT, ...parsed.value.action };
-  });
+function commandOf(at: number, line: string) {
+  const parsed = parseTimed(`at=${at / US_PER_S}s ${line}`);
+  assert(parsed.ok, `the action ${line}`);
+  return { at, ...parsed.value.action };
+}
+
+export function scenarioOf(id: string, title: string, experiment: Experiment, faultAt: number): ScenarioDoc {
+  const { setup, faults, recovery, seconds } = experiment;
+  const commands = faults.map((line) => commandOf(faultAt, line));
+  if (recovery) commands.push(commandOf(faultAt + recovery[0] * US_PER_S, recovery[1]));
   const run = { untilUs: seconds * US_PER_S, waitsUs: '2s', rate: Math.ceil(seconds / 30) };
-  const parsed = parseScenario({ v: 1, id: `published-${id}`, title, ...run, ...setup, commands });
-  assert(parsed.ok, `the document of ${id}: ${parsed.ok ? '' : parsed.error}`);
-  return { ...parsed.value, config: withSlowStoreEviction(parsed.value.config) };
+  const parsed = parseScenario({ v: 1, id, title, ...run, ...setup, commands });
+  assert(parsed.ok, `the document ${id}: ${parsed.ok ? '' : parsed.error}`);
+  return parsed.value;
+}
+
+/** The document of a published row. Its PD evicts slow stores, as a stock one does. */
+export function documentOf(id: string, title: string, experiment: Experiment): ScenarioDoc {
+  const scenario = scenarioOf(`published-${id}`, title, experiment, FAULT_AT);
+  return { ...scenario, config: withSlowStoreEviction(scenario.config) };
 }

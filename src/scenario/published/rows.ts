@@ -27,7 +27,23 @@ export const UNITS = {
   timeouts: '×',
   /** From the fault to the first read on the new replica. */
   return: 'min',
+  /** The median age of a change's timestamp when its store sends it. */
+  timestampAge: 's',
+  /** The median age of the checkpoint. */
+  medianLag: 's',
+  /** The longest time in which the checkpoint does not advance. */
+  stall: 's',
+  /** From a restart until the checkpoint is less than 10 s old. */
+  catchUp: 's',
+  /** From the fault to a new leader, as the mean of the Regions that elect one. */
+  newLeaders: 's',
+  newOwner: 's',
+  newPdLeader: 's',
+  /** The writes that store 1 acknowledges after the fault. */
+  writes: 'writes',
 } as const;
+
+export type Figure = keyof typeof UNITS;
 
 export interface PublishedRow extends Experiment {
   readonly title: string;
@@ -37,7 +53,7 @@ export interface PublishedRow extends Experiment {
   /** Somebody saw the figure; a test met it or a vendor states it; or it follows from the behaviour that the source describes. */
   readonly kind: 'measurement' | 'bound' | 'behaviour';
   readonly published: string;
-  readonly figure: keyof typeof UNITS;
+  readonly figure: Figure;
   /** What agrees with the source. It holds for the median seed of a measurement, and else for every seed. */
   readonly range: readonly [min: number, max: number];
   /** Why the runs are outside the range; absent if they are within. */

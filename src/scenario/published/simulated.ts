@@ -1,9 +1,15 @@
 import { PUBLISHED, UNITS } from './rows.ts';
-import type { PublishedId } from './rows.ts';
+import type { Figure, PublishedId } from './rows.ts';
 import SIMULATED from './simulated.json' with { type: 'json' };
 
-/** A row's recorded figure over the seeds: `11.2–17.9 s`. */
+export const toTenth = (value: number): number => Math.round(10 * value) / 10;
+
+/** A figure over seeds or passes: `11.2–17.9 s`. */
+export function rangeText(values: readonly number[], figure: Figure): string {
+  const ends = new Set([Math.min(...values), Math.max(...values)].map(toTenth));
+  return `${[...ends].join('–')} ${UNITS[figure]}`;
+}
+
 export function simulatedText(id: PublishedId): string {
-  const ends = new Set([Math.min(...SIMULATED[id]), Math.max(...SIMULATED[id])]);
-  return `${[...ends].join('–')} ${UNITS[PUBLISHED[id].figure]}`;
+  return rangeText(SIMULATED[id], PUBLISHED[id].figure);
 }

@@ -52,6 +52,10 @@ export const fidelity = {
         'Capture cluster',
         'A hybrid: rows, sink and timings follow TiKV-CDC, while scheduling and transactions follow the classic TiCDC, not its new architecture. It has leases, owner election, two-phase scheduling of spans, a puller, a sorter that waits for the resolved ts, sink workers with key affinity, checkpoints, and failover when a capture crashes.',
       ],
+      realCluster: [
+        'Compared with a real cluster',
+        'A real TiKV-CDC fared worse than the captures here. It ran a whole changefeed on one capture, drained nothing on SIGTERM, and lagged about 1 s more. When PD’s leader failed, captures lost their sessions, and some exited. After a restart of all its members, the real PD still knew few Region leaders 28 s later. TiDB and TiCDC were not run.',
+      ],
       targets: [
         'Queues, object storage, SQL databases',
         'Messages, files and statements match those of the real sinks: Canal-JSON, Open Protocol and CSV, with watermarks, index files and schema files; INSERT, UPDATE, DELETE and REPLACE in transactions. The queue is one broker without replicas, and the object store and the database are one server each. A schema change is one transaction, without TiDB’s intermediate states or metadata lock. No Avro or large-message handling.',

@@ -53,6 +53,10 @@ export const fidelity: Pick<Strings, 'fidelityNotes'> = {
         'capture 集群',
         '结合了两种实现：行数据、sink 和各项时间参数参照 TiKV-CDC，调度和事务参照 TiCDC 老架构，不涉及新架构。包含租约、owner 选举、span 的两阶段调度、puller、按 resolved ts 输出的 sorter、按 key 分发的 sink worker、checkpoint，以及 capture 宕机后的故障转移。',
       ],
+      realCluster: [
+        '与真实集群的对比',
+        '实测中 TiKV-CDC 的表现不如这里的 capture：整个 changefeed 只由一个 capture 同步，收到 SIGTERM 时不会先迁走任务，延迟也高约 1 秒。PD leader 故障时，capture 会丢失会话，有时进程还会退出。PD 全部成员重启 28 秒后，仍不知道大多数 Region 的 leader。TiDB 和 TiCDC 未做实测。',
+      ],
       targets: [
         '消息队列、对象存储和 SQL 数据库',
         '消息、文件和语句与真实 sink 的输出一致：Canal-JSON、Open Protocol 和 CSV（含 watermark、索引文件和 schema 文件），以及事务中的 INSERT、UPDATE、DELETE 和 REPLACE。消息队列只有一个 broker，没有副本；对象存储和数据库各只有一个节点。一条 DDL 就是一个事务，没有 TiDB 的中间状态和元数据锁。不支持 Avro 和大消息处理。',
