@@ -100,9 +100,10 @@ test("a new writer that reuses the newest file's number is caught, although the 
   expect(checkOf(run)?.first?.words).toMatch(/^s3 lacks \d+ of .* overwrote b\/csv\/.*CDC0+1\.csv at /);
 });
 
-test('statements of a former writer that land late are reported with the money lost, also after a seek (ticdc#1882)', () => {
+test('a former writer’s COMMIT that lands late is reported with the money lost, also after a seek (ticdc#1882)', () => {
   const trouble = [
-    'at=1.5s fault id=far fault=slow-link from=capture-a to=mysql-1 addUs=7s',
+    // The statements have left by now, and their COMMIT has not.
+    'at=1.45s fault id=far fault=slow-link from=capture-a to=mysql-1 ways=one addUs=7s',
     'at=2s fault id=cut fault=cut-link from=capture-a to=etcd-1',
   ];
   const set = ['untilUs=11s', 'stopWhenDrained=false', 'workload[0].endAtUs=4s'];

@@ -91,7 +91,8 @@ describe('a former writer leaves wrong rows in a database', () => {
     'stopWhenDrained=false',
   ];
   const faults = [
-    '3s fault id=f fault=slow-link from=capture-a to=mysql-1 addUs=7s',
+    // The statements have left by now, and their COMMIT has not.
+    '2.85s fault id=f fault=slow-link from=capture-a to=mysql-1 ways=one addUs=7s',
     '3.5s fault id=g fault=cut-link from=capture-a to=etcd-1',
   ];
 

@@ -13,7 +13,7 @@ const WRITES: readonly string[] = [
   'kv.prewrite',
   'kv.commit',
   'kv.resolve-lock',
-  'sql.execute',
+  'sql.commit',
 ];
 
 /**

@@ -120,10 +120,10 @@ export const txnLargeSink = story({
     },
     {
       id: 'pieces',
-      on: { at: seconds(2.22) },
+      on: { at: seconds(2.28) },
       caption: 'mysql-1 gets it in pieces of 256 KiB, and mysql-2 as one transaction.',
     },
-    { id: 'arrived', on: { at: seconds(2.238) }, caption: 'The last piece has arrived.' },
+    { id: 'arrived', on: { at: seconds(2.298) }, caption: 'The last piece has arrived.' },
     {
       id: 'drained',
       on: { kind: 'run.drained', nth: 1 },

@@ -60,7 +60,7 @@ export const txnFollow = story({
     },
     {
       id: 'arrived',
-      on: { at: seconds(2.425) },
+      on: { at: seconds(2.485) },
       caption: 'The tide has passed, and MySQL has “pay” and “rent”.',
     },
     { id: 'tip', on: { at: seconds(4) }, caption: 'A third transfer, “tip”, locks accounts 0 and 1.' },

@@ -11,12 +11,12 @@ import { TS_ZERO } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { SinkError } from '../../model/words/servers.ts';
 import type { Context, Message } from '../../sim/actor.ts';
-import type { ExecuteTxn, ExecuteTxnResponse } from '../sql-server/msg.ts';
+import type { ExecuteTxnResponse } from '../sql-server/msg.ts';
 import { requestNumber } from '../ticdc/capture-context.ts';
 import type { CaptureContext } from '../ticdc/capture-context.ts';
 import { SqlDdl } from '../ticdc/ddl/sql-ddl.ts';
-import { REQUEST_BYTES } from '../ticdc/redo/store.ts';
 import { databaseRequest } from '../ticdc/sinks/sql/index.ts';
+import { transactionSteps } from '../ticdc/sinks/sql/transaction.ts';
 import { RedoApply } from './redo-apply.ts';
 import type { RedoApplyOptions } from './redo-apply.ts';
 
@@ -49,13 +49,10 @@ export class SqlRedoApply extends RedoApply<SqlOptions> {
     const { database, rules } = this.options;
     const safeMode = ruleOn(rules, 'R-REDO-SAFE-MODE');
     const statements = statementsOf(txnsOf(batch), { ...database, safeMode }, TS_ZERO);
-    const message: ExecuteTxn = {
-      ...{ kind: 'sql.execute', id: requestNumber(context), changefeed: this.changefeed, statements },
-      bytes: statements.reduce((sum, { text }) => sum + text.length + 1, REQUEST_BYTES),
-      changes: batch.map(({ key, commitTs: ts }) => ({ key, ts })),
-    };
+    const changes = batch.map(({ key, commitTs: ts }) => ({ key, ts }));
+    const content = { changefeed: this.changefeed, statements, changes };
     this.request = databaseRequest(database);
-    this.request.send(message, context);
+    this.request.sendSteps(transactionSteps(requestNumber(context), content, database), context);
   }
 
   protected override execute(job: DoneJob, context: CaptureContext): void {
@@ -70,6 +67,7 @@ export class SqlRedoApply extends RedoApply<SqlOptions> {
       this.writeNext(context);
       return true;
     }
+    if (this.request.proceeds(from, message, context)) return true;
     if (!this.request.takes(from, message)) return super.take(from, message, context);
     const { error } = message as ExecuteTxnResponse;
     if (error === null) this.writeNext(context);

@@ -11,9 +11,9 @@ import type { Table } from '../../model/table-row.ts';
 import { TS_ZERO } from '../../model/ts.ts';
 import type { Actor, Context, Message, Timer, Work } from '../../sim/actor.ts';
 import { refuse } from '../../sim/refusal.ts';
-import type { ExecuteDdl, ExecuteTxn, ExecuteTxnResponse, SqlError, SqlRequest } from './msg.ts';
+import type { ExecuteDdl, ExecuteTxn, ExecuteTxnResponse, SqlError, SqlRequest, TxnRequest } from './msg.ts';
 import { isIgnorable } from './msg.ts';
-import { afterDdl, afterStatements, emptyTable } from './tables.ts';
+import { afterDdl, afterStatements, emptyTable, errorOfStatements } from './tables.ts';
 import type { SqlTables } from './tables.ts';
 
 const RESPONSE_BYTES = 40;
@@ -21,6 +21,13 @@ const RESPONSE_BYTES = 40;
 const INDEX_US_PER_ROW = 10;
 /** An index is built in steps of this length. After a restart TiDB repeats only the last one. */
 const STEP_US = 1_000_000;
+
+/** A transaction between BEGIN and COMMIT. */
+interface OpenTxn {
+  readonly from: ProcessId;
+  readonly txn: number;
+  readonly executed: ExecuteTxn | null;
+}
 
 interface Commit extends Work {
   readonly kind: 'sql.commit';
@@ -52,12 +59,13 @@ export interface CommittedTxn {
 }
 
 /**
- * An SQL database: it executes a transaction and answers once that is on disk. What it executed is kept in order, so that a real database
+ * An SQL database: a transaction takes effect once its COMMIT is on disk. What it executed is kept in order, so that a real database
  * can be brought to the same state.
  */
 export class SqlServerActor implements Actor {
   readonly groupCommit = true;
   private tables: SqlTables;
+  private open: readonly OpenTxn[] = [];
   /** Schema changes in the order of their arrival. Each waits for the earlier ones of its table; rows do not. */
   private jobs: readonly Job[] = [];
   private committed: SharedLog<CommittedTxn> = SharedLog.empty<CommittedTxn>();
@@ -79,21 +87,17 @@ export class SqlServerActor implements Actor {
     const request = message as SqlRequest;
     const { tidb } = this;
     if ((request.tidb ?? tidb) !== tidb) return answer(from, request, { tidb }, ctx);
-    if (request.kind !== 'sql.show-ddl-jobs') {
-      const error = refuse(
-        'sql-server',
-        { ...request, is: request.kind === 'sql.ddl' ? 'schema-changes' : 'rows' },
-        ctx,
-      );
-      if (error !== null) return answer(from, request, { error }, ctx);
-    }
     switch (request.kind) {
-      case 'sql.execute': {
-        const work: Commit = { kind: 'sql.commit', from, request };
-        return ctx.write(work, request.bytes);
-      }
-      case 'sql.ddl':
+      case 'sql.begin':
+      case 'sql.set-write-source':
+      case 'sql.execute':
+      case 'sql.commit':
+        return this.transact(from, request, ctx);
+      case 'sql.ddl': {
+        const error = refuse('sql-server', { ...request, is: 'schema-changes' }, ctx);
+        if (error !== null) return answer(from, request, { error }, ctx);
         return this.queue({ from, request, leftUs: null }, ctx);
+      }
       case 'sql.show-ddl-jobs':
         return answer(from, request, { building: request.tables.some((table) => this.builds(table)) }, ctx);
       default:
@@ -127,8 +131,9 @@ export class SqlServerActor implements Actor {
     // It has no lanes.
   }
 
-  disconnected(): void {
-    // Requests are answered or sent again.
+  /** Open transactions are rolled back. One whose COMMIT has arrived goes on. */
+  disconnected(peer: ProcessId): void {
+    this.open = this.open.filter(({ from }) => from !== peer);
   }
 
   /** What an operator does before a changefeed takes more tables: CREATE TABLE IF NOT EXISTS. */
@@ -167,6 +172,7 @@ export class SqlServerActor implements Actor {
   clone(): SqlServerActor {
     const copy = new SqlServerActor(this.initial, this.tidb);
     copy.tables = this.tables;
+    copy.open = this.open;
     copy.jobs = this.jobs;
     copy.committed = this.committed.clone();
     return copy;
@@ -175,8 +181,31 @@ export class SqlServerActor implements Actor {
   /** Only what was on disk had taken effect. TiDB stores its schema changes as jobs, and goes on with them; MySQL forgets them. */
   afterCrash(): SqlServerActor {
     const next = this.clone();
+    next.open = [];
     next.jobs = this.tidb ? this.jobs.map((job) => ({ ...job, from: null })) : [];
     return next;
+  }
+
+  /** An error rolls the transaction back. So does the BEGIN of its next try, which means that the sender has closed the old connection. */
+  private transact(from: ProcessId, request: TxnRequest, ctx: Context): void {
+    const { kind, txn } = request;
+    const open = this.open.find((each) => each.from === from && each.txn === txn);
+    if (open === undefined && kind !== 'sql.begin')
+      return answer(from, request, { error: '2013 (lost connection)' }, ctx);
+    this.open = this.open.filter((each) => each !== open);
+    if (kind === 'sql.commit') {
+      const work: Commit = { kind, from, request: must(open?.executed, 'statements before COMMIT') };
+      return ctx.write(work, work.request.bytes);
+    }
+    const executed = kind === 'sql.execute' ? request : null;
+    const error = executed && this.errorOf(executed, ctx);
+    if (error === null) this.open = [...this.open, { from, txn, executed }];
+    answer(from, request, { error }, ctx);
+  }
+
+  private errorOf(request: ExecuteTxn, ctx: Context): SqlError | null {
+    const refusal = refuse('sql-server', { ...request, is: 'rows' }, ctx);
+    return refusal ?? errorOfStatements(this.tables, request.statements);
   }
 
   private commit(

@@ -13,8 +13,18 @@ interface Request extends Message {
   readonly tidb?: boolean;
 }
 
-/** BEGIN, the statements, COMMIT. */
-export interface ExecuteTxn extends Request {
+interface InTxn extends Request {
+  /** The sender's number for the transaction. Unlike `id`, it is the same in every try. */
+  readonly txn: number;
+}
+
+/** BEGIN, TiDB's `SET SESSION tidb_cdc_write_source`, or COMMIT. */
+export interface TxnControl extends InTxn {
+  readonly kind: 'sql.begin' | 'sql.set-write-source' | 'sql.commit';
+}
+
+/** All statements of an open transaction, as one multi-statement query. */
+export interface ExecuteTxn extends InTxn {
   readonly kind: 'sql.execute';
   readonly changefeed: ChangefeedId;
   readonly statements: readonly SqlStatement[];
@@ -46,7 +56,8 @@ export type SqlError =
   | '1061 (duplicate index)'
   | '1072 (no such key column)'
   | '1091 (cannot drop)'
-  | '1146 (no such table)';
+  | '1146 (no such table)'
+  | '2013 (lost connection)';
 
 const IGNORABLE: readonly SqlError[] = [
   '1050 (table exists)',
@@ -65,7 +76,7 @@ export function isIgnorable(error: SqlError): boolean {
 export interface ExecuteTxnResponse extends Message {
   readonly kind: 'sql.execute-response';
   readonly id: number;
-  /** Null: committed. */
+  /** Null: it succeeded. */
   readonly error: SqlError | null;
   /** Nothing was executed, since the sender took the server for the other kind. It stands for a sink's `select tidb_version()`. */
   readonly tidb?: boolean;
@@ -73,4 +84,6 @@ export interface ExecuteTxnResponse extends Message {
   readonly building?: boolean;
 }
 
-export type SqlRequest = ExecuteTxn | ExecuteDdl | ShowDdlJobs;
+export type TxnRequest = TxnControl | ExecuteTxn;
+
+export type SqlRequest = TxnRequest | ExecuteDdl | ShowDdlJobs;

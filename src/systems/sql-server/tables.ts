@@ -59,6 +59,23 @@ export function afterStatements(
   return ok(new Map([...tables, ...after]));
 }
 
+/** The error that the statements would meet. It copies only the rows that they name. */
+export function errorOfStatements(tables: SqlTables, statements: readonly SqlStatement[]): SqlError | null {
+  const named = new Map<string, SqlTable & { readonly rows: Map<string, SqlRow['cells']> }>();
+  for (const { table: name, rows } of statements) {
+    const whole = tables.get(name);
+    if (whole === undefined) continue;
+    const part = named.get(name) ?? { ...whole, rows: new Map<string, SqlRow['cells']>() };
+    named.set(name, part);
+    for (const { id } of rows) {
+      const cells = whole.rows.get(id);
+      if (cells !== undefined) part.rows.set(id, cells);
+    }
+  }
+  const after = afterStatements(named, statements);
+  return after.ok ? null : after.error;
+}
+
 /** It goes by names alone, as the statement would. */
 export function afterDdl(tables: SqlTables, job: DdlJob): Result<SqlTables, SqlError> {
   const { op, before, after } = job;

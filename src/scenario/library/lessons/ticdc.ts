@@ -74,7 +74,7 @@ export const TICDC: readonly PathStep[] = [
       },
       {
         id: 'watermark',
-        on: at(2.24),
+        on: at(2.3),
         caption:
           'The lowest resolved ts is the watermark. Below it nothing is missing, so transfers can leave **whole, as SQL**.',
         points: 'sorter:sent',

@@ -16,7 +16,7 @@ export interface Patience {
   /** The wait doubles with each try, up to this. */
   readonly backoffMaxUs: number;
   readonly timeoutUs: number;
-  /** For a database. Each try of a schema change has a connection of its own, so the answer to an earlier one is lost. */
+  /** For a database. Each try has a connection of its own, so the answer to an earlier one is lost. */
   readonly statement?: Statement;
 }
 
@@ -33,8 +33,18 @@ export function rebuildWaitUs({ ctx, env }: CaptureContext): number {
   return Math.ceil(env.config.ticdc.changefeedBackoffUs / 10) * (5 + ctx.rng('sink-rebuild').below(25));
 }
 
+type Numbered = Message & { readonly id: number };
+type Reply = Message & { readonly id?: number; readonly error?: ServerError | null };
+
+/** Messages with one id. Each is sent once the one before has succeeded, and every try begins with the first. */
+type Steps = readonly [Numbered, ...Numbered[]];
+
 interface Asked {
-  readonly message: Message & { readonly id: number };
+  readonly steps: Steps;
+  /** The index of the step that was sent last. */
+  readonly step: number;
+  /** The id of this try. */
+  readonly id: number;
   readonly tries: number;
   readonly triesMax: number;
   /** When it was sent; when it may be sent again, once it is broken. */
@@ -95,20 +105,44 @@ export class ServerRequest {
     ];
   }
 
-  send(message: Message & { readonly id: number }, { ctx }: CaptureContext): void {
+  send(message: Numbered, context: CaptureContext): void {
+    this.sendSteps([message], context);
+  }
+
+  /** The caller must offer each message that it receives to `proceeds`, and then to `takes`. */
+  sendSteps(steps: Steps, { ctx }: CaptureContext): void {
+    const [message] = steps;
     const { tries } = this.patience;
     const triesMax = typeof tries === 'number' ? tries : ctx.limit(tries);
-    this.asked = { message, tries: 1, triesMax, atUs: ctx.monotonicUs(), broken: false };
+    this.asked = {
+      steps,
+      step: 0,
+      id: message.id,
+      tries: 1,
+      triesMax,
+      atUs: ctx.monotonicUs(),
+      broken: false,
+    };
     ctx.send(this.server, message);
   }
 
-  /** Whether the message is the answer: a success, or a database's error that is not retried. `tick` deals with all other errors. */
-  takes(
-    from: ProcessId,
-    message: Message & { readonly id?: number; readonly error?: ServerError | null },
-  ): boolean {
+  /** Whether the message is the success of a step before the last. If so, the next one is sent, unless this try is over. */
+  proceeds(from: ProcessId, message: Reply, { ctx }: CaptureContext): boolean {
     const { asked } = this;
-    if (from !== this.server || asked === null || message.id !== asked.message.id) return false;
+    if (from !== this.server || asked === null || message.id !== asked.id) return false;
+    const step = asked.step + 1;
+    const next = asked.steps[step];
+    if (next === undefined || message.error !== null) return false;
+    if (asked.broken) return true;
+    this.asked = { ...asked, step, atUs: ctx.monotonicUs() };
+    ctx.send(this.server, { ...next, id: asked.id } as Numbered);
+    return true;
+  }
+
+  /** Whether the message is the answer: a success, or a database's error that is not retried. `tick` deals with all other errors. */
+  takes(from: ProcessId, message: Reply): boolean {
+    const { asked } = this;
+    if (from !== this.server || asked === null || message.id !== asked.id) return false;
     const { error = null } = message;
     const { statement } = this.patience;
     const isAnswer = error === null || (statement !== undefined && !isRetried(error, statement));
@@ -126,7 +160,7 @@ export class ServerRequest {
     const { asked } = this;
     if (asked === null) return true;
     const { statement, timeoutUs } = this.patience;
-    const { triesMax } = asked;
+    const { steps, triesMax } = asked;
     if (this.refusal !== null) return this.giveUp(asked, ctx);
     if (asked.error !== undefined && !asked.broken) {
       this.backOff(asked, context);
@@ -135,10 +169,12 @@ export class ServerRequest {
     const nowUs = ctx.monotonicUs();
     if (nowUs < asked.atUs + (asked.broken ? 0 : timeoutUs)) return true;
     if (asked.tries === triesMax) return this.giveUp(asked, ctx);
-    const message = statement === 'ddl' ? { ...asked.message, id: requestNumber(context) } : asked.message;
+    const message = statement === undefined ? steps[0] : { ...steps[0], id: requestNumber(context) };
     ctx.sometimes('sink.unanswered-request-repeated', asked.error === undefined);
     this.asked = {
-      message,
+      steps,
+      step: 0,
+      id: message.id,
       tries: asked.tries + 1,
       triesMax,
       atUs: nowUs,

@@ -11,7 +11,7 @@ import type { Ts } from '../../../../model/ts.ts';
 import type { SinkError } from '../../../../model/words/servers.ts';
 import type { Message } from '../../../../sim/actor.ts';
 import type { TsoRequest, TsoResponse } from '../../../pd/msg.ts';
-import type { ExecuteTxn, ExecuteTxnResponse } from '../../../sql-server/msg.ts';
+import type { ExecuteTxnResponse, TxnControl } from '../../../sql-server/msg.ts';
 import { pdTimeoutUs } from '../../../tikv-client/pd-link.ts';
 import { requestNumber } from '../../capture-context.ts';
 import type { CaptureContext } from '../../capture-context.ts';
@@ -22,9 +22,8 @@ import type { SpanScope, SpanSink } from '../span-sink.ts';
 import { R_CKPT_AFTER_FLUSH } from '../tikv/raw-sink.ts';
 import { Dispatch } from './dispatch.ts';
 import type { RowTxn } from './dispatch.ts';
+import { transactionSteps } from './transaction.ts';
 
-/** BEGIN, COMMIT and what belongs to the protocol. */
-const REQUEST_BYTES = 80;
 /** What the network may take on top of the time that the database is given. */
 export const DRIFT_US = 5_000_000;
 
@@ -160,9 +159,12 @@ export class SqlSink implements SpanSink {
 
   receive(from: ProcessId, message: Message, context: CaptureContext): boolean {
     if (message.kind === 'pd.tso-response') return this.onTso(message as TsoResponse, context);
+    if (message.kind !== 'sql.execute-response') return false;
+    const { error, tidb } = message as ExecuteTxnResponse;
+    if (tidb === undefined && this.lanes.some(({ request }) => request.proceeds(from, message, context)))
+      return true;
     const lane = this.lanes.find(({ request }) => request.takes(from, message));
     if (lane === undefined) return false;
-    const { error, tidb } = message as ExecuteTxnResponse;
     if (tidb !== undefined) {
       this.target = { ...this.target, tidb };
       lane.queue = [...lane.underWay, ...lane.queue];
@@ -230,13 +232,11 @@ export class SqlSink implements SpanSink {
     const id = requestNumber(context);
     const { ctx, env } = context;
     const { changefeed, span } = this.scope;
-    const message: ExecuteTxn = {
-      ...{ kind: 'sql.execute', id, changefeed, statements, tidb: this.target.tidb },
-      bytes: statements.reduce((sum, { text }) => sum + text.length + 1, REQUEST_BYTES),
-      changes: lane.underWay.flatMap(({ rows }) => rows.map(({ key, ts }) => ({ key, ts }))),
-    };
-    lane.request.send(message, context);
-    const rows = message.changes.length;
+    const changes = lane.underWay.flatMap(({ rows }) => rows.map(({ key, ts }) => ({ key, ts })));
+    const [begin, ...rest] = transactionSteps(id, { changefeed, statements, changes }, this.target);
+    const first: TxnControl = { ...begin, tidb: this.target.tidb };
+    lane.request.sendSteps([first, ...rest], context);
+    const rows = changes.length;
     ctx.trace({ kind: 'sink.sent', capture: env.capture, changefeed, span, request: id, rows });
   }
 
