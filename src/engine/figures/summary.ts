@@ -95,7 +95,12 @@ function streamsOf({ run, meter }: Recorded, stretch: Stretch, from: SimTime, to
   });
 }
 
-function peakOf(meter: Meter, { medianUs, worstUs }: Age, from: SimTime, to: SimTime): LagPeak | null {
+function peakOf(
+  meter: Meter,
+  { presentUs, medianUs, worstUs }: Age,
+  from: SimTime,
+  to: SimTime,
+): LagPeak | null {
   if (medianUs === null || worstUs === null) return null;
   // A healthy lag is a sawtooth, whose teeth reach up to twice its median. A long stall raises the median, but is only one tooth.
   const logs = [...meter.measuredLags(from, to).values()];
@@ -109,6 +114,8 @@ function peakOf(meter: Meter, { medianUs, worstUs }: Age, from: SimTime, to: Sim
   const beganAt =
     samples.findLast(({ at, us }, i) => at < peak.at && us <= Math.min(medianUs, samples[i - 1]?.us ?? us))
       ?.at ?? from;
-  const end = samples.find(({ at, us }) => at > peak.at && us <= medianUs + LAG_MIN_US);
+  // A run may drain with the very step that ends the stall, after its last sample.
+  const last = { at: to, us: presentUs ?? Infinity };
+  const end = [...samples, last].find(({ at, us }) => at > peak.at && us <= medianUs + LAG_MIN_US);
   return { recoveredInUs: end === undefined ? null : end.at - beganAt };
 }
