@@ -5,6 +5,7 @@ import { changed } from '../../src/engine/outcome/testing.ts';
 import { engineAt, storyOf } from '../../src/engine/testing.ts';
 import type { Frame } from '../../src/model/frame.ts';
 import { US_PER_S } from '../../src/model/time.ts';
+import { withTimers } from '../../src/scenario/document/with-timers.ts';
 import { toldOf } from '../../src/ui/narration/testing.ts';
 import { chosenRegion, verbsOf } from '../../src/ui/narration/verbs.ts';
 import type { VerbId } from '../../src/ui/narration/verbs.ts';
@@ -161,4 +162,11 @@ test.each([
   expect(toldOf(engineAt(changed(FIRST, clicks), 3 * US_PER_S), FIRST).plain).toContain(
     `You ${begun} and ${ended}.`,
   );
+});
+
+test('the checkpoint’s jump and pause after a merge are not told as a cost', () => {
+  const story = withTimers(FIRST, 'real');
+  const engine = engineAt(changed(story, ['12.2s mergeRegion region=4 target=5']), 16 * US_PER_S);
+  expect(toldOf(engine, story).plain).toMatch(/^You merged Region 4 into 5\. (?!.*(lag|behind|stuck))/);
+  expect(engine.frame().outcome.result).toBe('ok');
 });

@@ -47,6 +47,7 @@ test('a merged Region has no gap, although a store that is cut off still holds i
   // With this seed, Region 2 is last seen stopped, and is merged before the next look.
   const scenario = parseScenario({
     ...{ v: 1, id: 'merged', seed: 868_316, untilUs: '40s', cluster: { splitKeys: ['h', 'p'] } },
+    config: { raft: { hibernate: false } },
     workload: [{ kind: 'mixed', id: 'load', threads: 1, thinkUs: '200ms' }],
   });
   if (!scenario.ok) throw new Error(scenario.error);

@@ -157,7 +157,7 @@ describe('a one-off operation', () => {
     expect(b.ctx.tracedOf('client.acked')).toMatchObject([{ ts: 9 }]);
   });
 
-  it('ends unknown after 20 s when an attempt may have been carried out', () => {
+  it('ends unknown after 40 s when an attempt may have been carried out', () => {
     const b = putSent();
     b.client.disconnected('store-1', b.ctx);
     for (let i = 0; i < 200 && b.client.totals().inFlight > 0; i++) {
@@ -165,8 +165,8 @@ describe('a one-off operation', () => {
       const attempt = b.sent();
       b.refuse(attempt?.store ?? 1, 1, { type: 'MaxTimestampNotSynced' });
     }
-    expect(b.ctx.nowUs).toBeGreaterThan(19_000 * MS);
-    expect(b.ctx.nowUs).toBeLessThan(20_000 * MS);
+    expect(b.ctx.nowUs).toBeGreaterThan(39_000 * MS);
+    expect(b.ctx.nowUs).toBeLessThan(40_000 * MS);
     expect(b.ctx.tracedOf('client.unknown')).toMatchObject([
       { request: 1, op: 'put', error: ['failure.error', 'MaxTimestampNotSynced'] },
     ]);
@@ -200,11 +200,11 @@ describe('a one-off operation', () => {
     expect(b.ctx.takeSent('pd-1')).toHaveLength(1);
   });
 
-  it('fails after 20 s when no route was ever found', () => {
+  it('fails after 40 s when no route was ever found', () => {
     const b = new Bench();
     b.put();
     b.ctx.takeSent();
-    b.run(21_000 * MS);
+    b.run(41_000 * MS);
     expect(b.ctx.tracedOf('client.failed')).toMatchObject([{ error: ['failure.no-route'] }]);
   });
 });
