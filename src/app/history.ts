@@ -3,7 +3,7 @@ import type { Address } from '../scenario/link/address.ts';
 import type { Viewpoint } from '../scenario/link/viewpoint.ts';
 import { brokenRuleOf, partOfChapter, type Screen } from '../ui/state/screen.ts';
 import type { UiState, UiStore } from '../ui/state/store.ts';
-import { chapterAddress, stepAddress } from '../ui/state/viewpoint.ts';
+import { chapterAddress, lessonAddress } from '../ui/state/viewpoint.ts';
 import { samePlain } from '../base/same.ts';
 
 /** A seek by dragging moves the playhead many times a second, and browsers limit how often the address may change. */
@@ -106,7 +106,7 @@ export class AddressBar {
   /** Null where the address stays as it is. */
   private async addressOf(state: UiState): Promise<string | null> {
     const { screen, opening } = state;
-    const address = stepAddress(state) ?? chapterAddress(state) ?? (await addressOfScreen(screen));
+    const address = lessonAddress(state) ?? chapterAddress(state) ?? (await addressOfScreen(screen));
     if (address === null && (screen.kind === 'layouts' || screen.kind === 'course' || opening !== null))
       return null;
     const link = await (address === null ? this.linkOf(OPENS[screen.kind] ?? {}) : fragmentFor(address));

@@ -12,7 +12,7 @@ import { Controller } from '../ui/state/controller.ts';
 import { storedDockHeight } from '../ui/state/dock-height.ts';
 import { applyLanguage, applyTheme, makeLink } from '../ui/state/page.ts';
 import type { Page } from '../ui/state/page.ts';
-import { sharedChapter, stepAddress } from '../ui/state/viewpoint.ts';
+import { sharedChapter, lessonAddress } from '../ui/state/viewpoint.ts';
 import { createUiStore, INITIAL } from '../ui/state/store.ts';
 import type { UiState } from '../ui/state/store.ts';
 import { stageViewOf, type EmbedView, toolOfView, withTool } from '../ui/state/tools.ts';
@@ -71,10 +71,11 @@ const page: Page = {
   startJobWorker: () => startEngine(() => undefined),
   openDatabase: async (process) => (await import('./database.ts')).openServer(engine, process),
   openStory: (id) => void opener.openStory(id),
+  explainScreen: () => void opener.explainScreen(),
   openFragment: (fragment) => void opener.openFragment(fragment),
   openStep: (place, stop) => void opener.openStep(place, stop),
   async link() {
-    const step = stepAddress(store.getState());
+    const step = lessonAddress(store.getState());
     return step === null ? makeLink(engine, store, base) : page.linkTo(step);
   },
   linkTo: async (wanted) => withBase(await fragmentFor(wanted)),

@@ -7,7 +7,7 @@ import { libraryDoc } from './index.ts';
 import { FOLLOWER_REPLICATION } from './lessons/follower-replication.ts';
 import { PARTIAL_CHECKPOINTS } from './lessons/partial-checkpoints.ts';
 import { RAWKV_CDC } from './lessons/rawkv-cdc.ts';
-import type { PathStep } from './lessons/step.ts';
+import { beatOf, type PathStep } from './lessons/step.ts';
 import { TICDC } from './lessons/ticdc.ts';
 import { UNDO } from './lessons/undo.ts';
 import { PATH_STEPS, type PathPlace } from './paths.ts';
@@ -29,8 +29,7 @@ export function stepRun(place: PathPlace): ScenarioDoc | null {
   const step = stepAt(place);
   if (step === undefined) return null;
   const run = runOf(step);
-  const beats = step.stops.map(({ panes: _panes, pairOf: _pairOf, ...beat }) => beat);
-  return place.step === PATH_STEPS ? run : { ...run, beats };
+  return place.step === PATH_STEPS ? run : { ...run, beats: step.stops.map(beatOf) };
 }
 
 function runOf(step: PathStep): ScenarioDoc {

@@ -9,6 +9,7 @@ import type { LayoutsRequest } from '../layouts/presets.ts';
 import { CHAPTER_PARTS, CHAPTERS, type ChapterPart } from '../library/chapters.ts';
 import { DESIGN_IDS } from '../library/designs.ts';
 import { libraryDoc } from '../library/index.ts';
+import { THIS_SCREEN } from '../library/lessons/this-screen.ts';
 import { stepRun } from '../library/path-runs.ts';
 import { PATH_STEPS, stepHref, type PathPlace } from '../library/paths.ts';
 import { RULES } from '../rules/index.ts';
@@ -29,6 +30,7 @@ export type Address =
   /** `stop` is one of Watch, from 1. */
   | { readonly kind: 'chapter'; readonly number: number; readonly part?: ChapterPart; readonly stop?: number }
   | ({ readonly kind: 'path'; readonly viewpoint: Viewpoint } & PathPlace)
+  | { readonly kind: 'explain'; readonly viewpoint: Viewpoint }
   | { readonly kind: 'layouts'; readonly request: LayoutsRequest }
   /** Without a rule, it hunts in random scenarios. */
   | { readonly kind: 'hunt'; readonly rule: string | null };
@@ -72,7 +74,7 @@ export async function writeAddress(
 }
 
 function paramsOf(address: Address): string[] {
-  if (address.kind === 'path') return viewpointParams(address.viewpoint);
+  if ('viewpoint' in address) return viewpointParams(address.viewpoint);
   if (address.kind !== 'chapter') return [];
   const { part, stop } = address;
   return [...(part === undefined ? [] : [`part=${part}`]), ...(stop === undefined ? [] : [`stop=${stop}`])];
@@ -121,6 +123,10 @@ async function readScreen({ kind, path, params }: Route): Promise<Result<Address
       : withStory({ kind, rule: path }, 'a rule such as R-VOTE-LOG-CHECK after #/hunt/');
   if (kind === 'design') return readStep(path, params);
   if (path !== '') return fail(`link: expected nothing after #/${kind}/`);
+  if (kind === 'explain') {
+    const shown = readLessonParams(params);
+    return shown.ok ? ok({ kind, viewpoint: shown.value.viewpoint }) : shown;
+  }
   if (kind !== 'layouts') return ok({ kind: kind === 'new' ? kind : 'home' });
   const request = await readLayouts(params);
   return request.ok ? ok({ kind, request: request.value }) : request;
@@ -140,15 +146,19 @@ function readChapter(path: string, params: Route['params']): Result<Address> {
   );
 }
 
-/** A step's run is fixed, so its link only says how that is shown. */
-const STEP_PARAMS = new Set(['t', 'sel', 'look', 'tool', 'stop', 'stage', 'changefeed', 'log', 'break']);
+/** A built-in lesson's run is fixed, so its link only says how that is shown. */
+const LESSON_PARAMS = new Set(['t', 'sel', 'look', 'tool', 'stop', 'stage', 'changefeed', 'log', 'break']);
+
+function readLessonParams(params: Route['params']) {
+  return readParams(params.filter(([name]) => LESSON_PARAMS.has(name)));
+}
 
 function readStep(path: string, params: Route['params']): Result<Address> {
   const [id, ...rest] = path.split('/');
   const design = DESIGN_IDS.find((each) => each === id);
   if (design === undefined) return fail(`link: expected one of ${DESIGN_IDS.join(', ')} after #/design/`);
   const step = rest.length === 0 ? 1 : Number(rest.join('/'));
-  const shown = readParams(params.filter(([name]) => STEP_PARAMS.has(name)));
+  const shown = readLessonParams(params);
   if (!shown.ok) return shown;
   return withStory(
     { kind: 'path', design, step, viewpoint: shown.value.viewpoint },
@@ -160,11 +170,12 @@ function withStory(address: Address, expected: string): Result<Address> {
   return scenarioAt(address) === null ? fail(`link: expected ${expected}`) : ok(address);
 }
 
-/** The scenario of a run or of a design's step, or the story of a chapter or of a hunt's rule. Null for any other address. */
+/** The scenario of a run or of a built-in lesson, or the story of a chapter or of a hunt's rule. Null for any other address. */
 export function scenarioAt(address: Address): ScenarioDoc | null {
   if (address.kind === 'run') return address.scenario;
   if (address.kind === 'chapter') return libraryDoc(CHAPTERS[address.number - 1]?.story ?? '');
   if (address.kind === 'path') return stepRun(address);
+  if (address.kind === 'explain') return THIS_SCREEN.run;
   if (address.kind !== 'hunt') return null;
   return libraryDoc(RULES.find(({ id, guards }) => id === address.rule && guards.length > 0)?.story ?? '');
 }

@@ -2,7 +2,7 @@ import { isReleaseName } from '../../model/release.ts';
 import { fragmentOf } from './pasted.ts';
 
 /** The first word of an address that is not a run's. No story may have one of these as its id. */
-export const SCREEN_WORDS = ['course', 'new', 'layouts', 'hunt', 'design'] as const;
+export const SCREEN_WORDS = ['course', 'new', 'layouts', 'hunt', 'design', 'explain'] as const;
 
 /** An address split into its parts. That takes neither the library nor the codec, so the page knows it at once. */
 export interface Route {

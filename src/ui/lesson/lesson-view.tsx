@@ -1,4 +1,4 @@
-import { ArrowLeft, Maximize2 } from 'lucide-react';
+import { ArrowLeft, Maximize2, X } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { keepFocus } from '../base/keep-focus.ts';
 import { markCaption } from '../narration/markup.ts';
@@ -44,7 +44,6 @@ const NOTHING_LIT = new Set<never>();
 
 /** One sentence, one picture and one button. */
 function Frame({ lesson, scene = false, sentence, options, ...neighbours }: Props & { lesson: Lesson }) {
-  const { store } = usePage();
   const ownCaption = useUi((state) => state.ownCaption);
   const venue = useVenue();
   const navigation = useNavigation(lesson, neighbours);
@@ -59,10 +58,7 @@ function Frame({ lesson, scene = false, sentence, options, ...neighbours }: Prop
       {(ownCaption === null && sentence) || <LessonSentence words={ownCaption ?? wordsOf(lesson)} />}
       <Picture lesson={lesson} scene={scene} venue={venue} />
       <footer className="lesson-foot">
-        <button type="button" className="btn" data-lesson-explore="" onClick={() => showEverything(store)}>
-          <Maximize2 aria-hidden="true" />
-          {say.lesson.everything}
-        </button>
+        <WayOut returnToRun={lesson.returnToRun} />
         {options ?? <Track lesson={lesson} />}
         <BackButton navigation={navigation} />
         {neighbours.onward !== null && <GoButton navigation={navigation} />}
@@ -126,6 +122,21 @@ function InStoryView({ lesson, ...neighbours }: Props & { lesson: Lesson }) {
         }
       />
     </div>
+  );
+}
+
+function WayOut({ returnToRun }: { returnToRun: Lesson['returnToRun'] }) {
+  const { store } = usePage();
+  return returnToRun === undefined ? (
+    <button type="button" className="btn" data-lesson-explore="" onClick={() => showEverything(store)}>
+      <Maximize2 aria-hidden="true" />
+      {say.lesson.everything}
+    </button>
+  ) : (
+    <button type="button" className="btn" data-lesson-leave="" onClick={returnToRun}>
+      <X aria-hidden="true" />
+      {say.lesson.leave}
+    </button>
   );
 }
 

@@ -35,6 +35,9 @@ export function useNavigation(shown: Lesson, { onward, openPrevious }: Neighbour
     else if (keepsStoryView) {
       showEverything(store);
       controller.play();
+    } else if (lesson.explainsScreen === true) {
+      store.setState({ lesson: null });
+      controller.play();
     } else if (onward === undefined) void goToStop(controller, 0);
     else if (onward !== null) leave(Infinity, onward.open);
   };

@@ -10,6 +10,7 @@ import type { RunParts } from './run.ts';
 import type { UiState } from './store.ts';
 import { stagingOn } from './composition.ts';
 import { framedLesson } from './lesson.ts';
+import { pointedPane } from './pointed-pane.ts';
 
 const BUDGET_MS = 150;
 /** With fewer cores, a long seek needs the processor for itself: the page, its compiler and its collector want some too. */
@@ -32,10 +33,10 @@ type Wanted = Pick<UiState, 'commands' | 'shown'> & {
   readonly headsFor: SimTime | null;
 };
 
-/** Of a lesson's pictures, only ribbons can show the baseline. */
+/** In a lesson, only the chart and ribbons can show the baseline. */
 function drawsBaseline(state: UiState, design: DesignId): boolean {
   const lesson = framedLesson(state);
-  if (lesson === null) return true;
+  if (lesson === null || pointedPane(state) === 'chart') return true;
   const { ribbons = 'both', showsLog = false } = stagingOn(state, lesson.run);
   return design === 'follower-replication' && !showsLog && (ribbons === 'direct' || ribbons === 'both');
 }

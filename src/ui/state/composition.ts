@@ -12,10 +12,11 @@ import { shownChangefeed } from '../base/lookup.ts';
 import { isUpstreamLost } from '../base/playable.ts';
 import { hasTrait, isPictured, subjectFor } from '../subjects/for-story.ts';
 import type { Subject } from '../subjects/subject.ts';
+import { pointedPane } from './pointed-pane.ts';
 import type { UiState } from './store.ts';
 import { partOfView } from './tools.ts';
 import { txnStripOf, type TxnStrip } from './txn-strip.ts';
-import { framedLesson, stopsOf } from './lesson.ts';
+import { framedLesson, stagedStop } from './lesson.ts';
 
 /** What the story view shows now. Nothing else chooses a pane, a subject or a changefeed. */
 export interface Composition {
@@ -57,9 +58,7 @@ function panesOf({ screen, lesson }: Pick<UiState, 'screen' | 'lesson'>): Panes 
     return screen.kind === 'chapter'
       ? panesOfChapter(screen.number, screen.phase)
       : lesson?.panes.view && { view: lesson.panes.view };
-  // What a press reveals is there during its motion.
-  const stops = stopsOf(lesson);
-  const panes = { ...lesson.panes, ...(stops[lesson.move?.to ?? -1] ?? stops[lesson.index])?.panes };
+  const panes = { ...lesson.panes, ...stagedStop(lesson)?.panes };
   return { ...panes, hides: ['switch', ...(panes.hides ?? [])] };
 }
 
@@ -81,10 +80,10 @@ export function compose(
   const own = isWhole
     ? ownOf(scenario, subject, txns.hasLedger || !drawsChosen(subject, frame, state))
     : null;
-  const usual = (state.stageView === 'own' ? own : null) ?? 'plain';
+  const usual = (state.stageView === 'own' && pointedPane(state) !== 'tide' ? own : null) ?? 'plain';
   const shown = isSorter ? 'sorter' : usual;
   const hidden = new Set([
-    ...(staging.hides ?? []),
+    ...hiddenByStaging(staging, state, shown),
     ...hiddenByEmbed(state, shown, subject),
     ...(isPhone ? hiddenOnPhone(state) : []),
   ]);
@@ -136,6 +135,16 @@ function chartedDesign(state: UiState, frame: Frame | null): DesignId | null {
   return design === 'ticdc' && (frame?.changefeeds.length ?? 0) > 1 ? null : design;
 }
 
+/** A stop shows what it points at. Pictures draw their own servers and Regions, but no chart. */
+function hiddenByStaging(
+  { hides = [] }: Staging,
+  state: UiState,
+  shown: Composition['shown'],
+): readonly Pane[] {
+  const pointed = pointedPane(state);
+  return pointed === 'chart' || shown === 'plain' ? hides.filter((pane) => pane !== pointed) : hides;
+}
+
 function hiddenByEmbed({ embed }: UiState, shown: Composition['shown'], { is }: Subject): readonly Pane[] {
   if (embed === null || embed === 'story') return [];
   if (embed !== 'picture') return ['verbs'];
@@ -146,11 +155,10 @@ function hiddenByEmbed({ embed }: UiState, shown: Composition['shown'], { is }: 
 }
 
 /** A tool or a trade-off takes the chart's place. While a lesson points at the chart, the servers make room for it. */
-function hiddenOnPhone({ tool, tradeOff, lesson }: UiState): readonly Pane[] {
-  if (tool !== null) return ['chart', 'verbs'];
-  if (tradeOff !== null) return ['chart'];
-  const stop = lesson?.isOpen === true ? stopsOf(lesson)[lesson.index] : undefined;
-  return stop?.points === 'stage:chart' ? ['cluster', 'regions', 'sink'] : [];
+function hiddenOnPhone(state: UiState): readonly Pane[] {
+  if (state.tool !== null) return ['chart', 'verbs'];
+  if (state.tradeOff !== null) return ['chart'];
+  return pointedPane(state) === 'chart' ? ['cluster', 'regions', 'sink'] : [];
 }
 
 function txnsOf(scenario: ScenarioDoc, staging: Staging, state: UiState, hasRoom: boolean) {

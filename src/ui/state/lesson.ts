@@ -32,6 +32,10 @@ export interface Lesson {
   readonly pace: readonly Stretch[];
   /** The lesson that follows. Its run is computed while this one rests. */
   readonly next?: Lesson;
+  /** It is Explain this screen, which has an address of its own, and ends by handing its run to the reader. */
+  readonly explainsScreen?: boolean;
+  /** Reopens the run that the reader left for this lesson. */
+  readonly returnToRun?: () => void;
 }
 
 /** `at` is the earliest moment at which the stop can come, unless it `isKnown`. */
@@ -74,6 +78,12 @@ export function stopsOf({ run, stops, until, times }: Lesson): TimedStop[] {
     })
     .filter(({ at }) => at < until)
     .sort((a, b) => a.at - b.at);
+}
+
+/** The stop that decides the picture. What a press reveals is there during its motion. */
+export function stagedStop(lesson: Lesson): TimedStop | undefined {
+  const stops = stopsOf(lesson);
+  return stops[lesson.move?.to ?? -1] ?? stops[lesson.index];
 }
 
 /** The lesson whose frame fills the screen; null where the story view does. */

@@ -29,6 +29,8 @@ export interface Page {
   /** SQLite with the rows of a simulated database: fetched when it is asked for. Whoever opens it closes it. */
   openDatabase(process: ProcessId): Promise<Database>;
   openStep(place: PathPlace, stop?: number): void;
+  /** Opens the lesson about the first screen. */
+  explainScreen(): void;
   openStory(id: string): void;
   /** Opens an address of this page. Unlike a followed link, it leaves the history of an embed's host alone. */
   openFragment(fragment: string): void;

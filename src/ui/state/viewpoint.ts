@@ -43,20 +43,16 @@ function stopOf(lesson: Lesson): Pick<Viewpoint, 'at' | 'stop'> {
     : { at: stopsOf(lesson)[lesson.index]?.at ?? null, stop: lesson.index + 1 };
 }
 
-/** The address of the open step; null once its run has been changed, or is compared with another. */
-export function stepAddress(state: UiState): Address | null {
+/** The address of the open step, or of Explain this screen; null once its run has been changed, or is compared with another. */
+export function lessonAddress(state: UiState): Address | null {
   const { screen, lesson } = state;
-  if (
-    screen.kind !== 'path' ||
-    lesson === null ||
-    !isUntouched(lesson.run, state) ||
-    isToolOpen(state, 'variant')
-  )
-    return null;
+  if (lesson === null || !isUntouched(lesson.run, state) || isToolOpen(state, 'variant')) return null;
   const viewpoint = lesson.isOpen
     ? { ...NO_VIEWPOINT, ...stopOf(lesson) }
     : viewpointOf(state, firstViewOf(lesson.run, state));
-  return { kind: 'path', design: screen.design, step: screen.step, viewpoint };
+  if (screen.kind === 'path') return { kind: 'path', design: screen.design, step: screen.step, viewpoint };
+  const isExplaining = lesson.explainsScreen === true && screen.kind === 'run' && state.tradeOff === null;
+  return isExplaining ? { kind: 'explain', viewpoint } : null;
 }
 
 /** The address of the open chapter's part. It has no guess, since that is for the recipient to make. */

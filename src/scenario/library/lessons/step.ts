@@ -25,6 +25,10 @@ export type PathStep = { readonly panes?: Panes; readonly stops: readonly Stop[]
 export const PICTURE_ALONE: readonly Pane[] = ['cluster', 'regions', 'sink', 'chart'];
 export const WITH_REGIONS: readonly Pane[] = ['cluster', 'sink', 'chart'];
 
+export function beatOf({ panes: _panes, pairOf: _pairOf, ...beat }: Stop): Beat {
+  return beat;
+}
+
 export function at(seconds: number): Beat['on'] {
   return { at: Math.round(seconds * US_PER_S) };
 }

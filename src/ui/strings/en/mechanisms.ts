@@ -25,6 +25,7 @@ export const mechanisms = {
     back: 'Previous stop',
     everything: 'Show everything',
     backTo: 'Back to the lesson',
+    leave: 'Back to your run',
     stops: 'Stops',
     stop: (number: number, count: number) => `${number} of ${count}`,
   },

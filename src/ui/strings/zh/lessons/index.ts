@@ -1,13 +1,18 @@
 import { DESIGN_IDS, type DesignId } from '../../../../scenario/library/designs.ts';
+import type { Stop } from '../../../../scenario/library/lessons/step.ts';
+import { THIS_SCREEN } from '../../../../scenario/library/lessons/this-screen.ts';
 import { PATHS } from '../../../../scenario/library/path-runs.ts';
 import { followerReplication } from './follower-replication.ts';
 import { partialCheckpoints } from './partial-checkpoints.ts';
 import { rawkvCdc } from './rawkv-cdc.ts';
+import { thisScreen } from './this-screen.ts';
 import { ticdc } from './ticdc.ts';
 import { undo } from './undo.ts';
 
 /** Each stop's caption and its button, by the stop's id. */
-const STOPS: Readonly<Record<DesignId, Readonly<Record<string, readonly string[]>>>> = {
+type Translated = Readonly<Record<string, readonly string[]>>;
+
+const STOPS: Readonly<Record<DesignId, Translated>> = {
   'rawkv-cdc': rawkvCdc,
   ticdc,
   undo,
@@ -15,13 +20,16 @@ const STOPS: Readonly<Record<DesignId, Readonly<Record<string, readonly string[]
   'follower-replication': followerReplication,
 };
 
-/** The Chinese of each English caption and button. */
-export const LESSONS_ZH: ReadonlyMap<string | undefined, string | undefined> = new Map(
-  DESIGN_IDS.flatMap((design) =>
-    PATHS[design]
-      .flatMap(({ stops }) => stops)
-      .flatMap(({ id, caption, button }) =>
-        [caption, button].map((text, i) => [text, STOPS[design][id]?.[i]] as const),
-      ),
-  ),
-);
+function pairsOf(stops: readonly Stop[], chinese: Translated) {
+  return stops.flatMap(({ id, caption, button }) =>
+    [caption, button].map((text, i) => [text, chinese[id]?.[i]] as const),
+  );
+}
+
+/** The Chinese of each English text of a built-in lesson. */
+export const LESSONS_ZH: ReadonlyMap<string | undefined, string | undefined> = new Map([
+  ...DESIGN_IDS.flatMap((design) => PATHS[design].flatMap(({ stops }) => pairsOf(stops, STOPS[design]))),
+  ...pairsOf(THIS_SCREEN.stops, thisScreen.stops),
+  [THIS_SCREEN.run.title, thisScreen.title],
+  [THIS_SCREEN.run.shows, thisScreen.shows],
+]);

@@ -26,6 +26,7 @@ export const mechanisms: Said<typeof english> = {
     back: '上一步',
     everything: '显示完整界面',
     backTo: '返回讲解',
+    leave: '返回你的运行',
     stops: '讲解进度',
     stop: (number, count) => `第 ${number} 步，共 ${count} 步`,
   },

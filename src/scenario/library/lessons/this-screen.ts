@@ -1,0 +1,110 @@
+import { US_PER_MS } from '../../../model/time.ts';
+import type { ScenarioDoc } from '../../document/document.ts';
+import { aStoreDies } from '../a-store-dies.ts';
+import type { Panes } from '../staging.ts';
+import { at, beatOf, type Stop } from './step.ts';
+
+const UPSTREAM: Panes = { hides: ['sink', 'chart'] };
+const DOWNSTREAM: Panes = { hides: ['cluster', 'chart'] };
+
+const stops: readonly Stop[] = [
+  {
+    id: 'zones',
+    on: at(2),
+    caption:
+      'TiKV is a key-value database. **Each row** is one of its servers, called a store, in an availability zone of its own.',
+    points: 'stage:zones',
+    panes: UPSTREAM,
+  },
+  {
+    id: 'region',
+    on: at(2.2),
+    caption:
+      'The keys are cut into ranges. Each column is one range, called **a Region**. Every store here holds a replica of it.',
+    points: 'region:4',
+    panes: UPSTREAM,
+  },
+  {
+    id: 'raft',
+    on: at(2.4),
+    caption:
+      'One replica, **the leader**, takes the writes. The arrows are Raft messages: a write is safe once two replicas have it.',
+    points: 'peer:4@1',
+    panes: UPSTREAM,
+  },
+  {
+    id: 'hlc',
+    on: at(2.6),
+    caption:
+      '**Its store** timestamps each write with milliseconds from PD, the time service, and its own counter: a hybrid logical clock, or HLC.',
+    points: 'store:1',
+    panes: UPSTREAM,
+  },
+  {
+    id: 'cached',
+    on: at(2.7),
+    caption:
+      'The HLC was the prototype’s clock. TiKV shipped another design: each store caches timestamps from **PD**.',
+    points: 'process:pd-1',
+    panes: UPSTREAM,
+  },
+  {
+    id: 'watermark',
+    on: at(2.9),
+    caption:
+      '**The resolved ts** is a watermark: no new write can appear below it. Each dot is a write, and sinks as it ages.',
+    points: 'tide:resolved-ts',
+    panes: DOWNSTREAM,
+  },
+  {
+    id: 'captures',
+    on: at(3.4),
+    caption:
+      '**A capture** copies the writes of its keys to a second cluster, downstream. Below the checkpoint, all have arrived.',
+    points: 'process:capture-b',
+    button: 'Split Region 4',
+    panes: DOWNSTREAM,
+  },
+  {
+    id: 'split',
+    on: at(4.5),
+    caption: '**The chart** shows what that cost: a test write, sent during the split, had to try again.',
+    points: 'stage:chart',
+    button: 'Kill capture B',
+  },
+  {
+    id: 'kill',
+    on: at(6.3),
+    caption:
+      'Writes are as fast as before. But nobody copies capture B’s keys, so **the second cluster** falls behind.',
+    points: 'changefeed:cf-1',
+    panes: { hides: ['cluster'] },
+  },
+  {
+    id: 'yours',
+    on: at(8.5),
+    caption:
+      '**Capture A** has taken over, and no write was lost. Capture B has been restarted. Now the cluster is yours.',
+    points: 'process:capture-a',
+    button: 'Try it yourself',
+  },
+];
+
+const { config } = aStoreDies;
+
+const run: ScenarioDoc = {
+  ...aStoreDies,
+  title: 'This screen, explained',
+  shows: 'What each part of the first screen is, and what two of its buttons do.',
+  config: { ...config, causalTs: { ...config.causalTs, generation: 'hlc' } },
+  commands: [
+    { at: 3_500 * US_PER_MS, do: 'splitRegion', region: 4 },
+    { at: 3_501 * US_PER_MS, do: 'put', key: 'ma', value: 'x' },
+    { at: 4_600 * US_PER_MS, do: 'kill', process: 'capture-b' },
+    { at: 8_400 * US_PER_MS, do: 'restart', process: 'capture-b' },
+  ],
+  beats: stops.map(beatOf),
+};
+
+/** The lesson behind Explain this screen. It plays on the first story's cluster. */
+export const THIS_SCREEN = { run, stops };

@@ -1,0 +1,18 @@
+import type { Pane } from '../../scenario/library/staging.ts';
+import { stagedStop } from './lesson.ts';
+import type { UiState } from './store.ts';
+
+/** Where the plain stage draws what a reference names. The first match counts. */
+const PANES: readonly (readonly [RegExp, Pane | 'tide'])[] = [
+  [/^stage:chart$/, 'chart'],
+  [/^(stage:tide|tide:)/, 'tide'],
+  [/^(stage:regions|region:)/, 'regions'],
+  [/^(stage:zones|az:|store:|peer:|process:(pd|client|store)-)/, 'cluster'],
+  [/^(process|changefeed|table):/, 'sink'],
+];
+
+/** The part of the stage that the open lesson's stop points at; null for a part of a picture. */
+export function pointedPane({ lesson }: Pick<UiState, 'lesson'>): Pane | 'tide' | null {
+  const points = lesson?.isOpen === true ? (stagedStop(lesson)?.points ?? '') : '';
+  return PANES.find(([pattern]) => pattern.test(points))?.[1] ?? null;
+}
