@@ -1,11 +1,13 @@
 import type { Page } from '@playwright/test';
 import {
+  chooseInMenu,
   copiedBy,
   expect,
   freshTest as test,
   open,
   openMenu,
   openTool,
+  openTradeOff,
   painted,
   pause,
   seek,
@@ -66,7 +68,7 @@ test('a story that nobody has touched keeps its short address', async ({ page })
   await pause(page);
   await seek(page, '2s');
   await painted(page);
-  await page.getByRole('button', { name: 'Find an action' }).click();
+  await chooseInMenu(page, 'Find an action');
   await expect(page.getByRole('combobox').first()).toBeVisible();
   await expect(page).toHaveURL(/#\/first-light$/);
 });
@@ -76,7 +78,7 @@ test('Back leaves the builder for its story, Forward returns with the edits, and
 }) => {
   await open(page, '#/hlc-transfer?t=1s');
   const regions = (await regionsOf(page)) ?? 0;
-  await page.getByRole('button', { name: 'Edit', exact: true }).click();
+  await chooseInMenu(page, 'Edit');
   await expect(builder(page)).toBeVisible();
   await expect(page).toHaveURL(/[?&]edit\b/);
   const unedited = page.url();
@@ -105,7 +107,7 @@ test('Back always changes something, however often a place was opened', async ({
     await expect(page).toHaveURL(count === 1 ? /\bvary\b/ : /^(?!.*\bvary\b)/);
   };
   for (const count of [1, 0, 1, 0]) {
-    await page.getByRole('button', { name: count === 1 ? 'Trade-off' : 'Over time', exact: true }).click();
+    await (count === 1 ? openTradeOff(page) : page.getByRole('button', { name: 'Over time' }).click());
     await expectCurves(count);
   }
   for (const count of [1, 0]) {

@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import process from 'node:process';
 import type { Page } from '@playwright/test';
 import { axeOn } from './axe.ts';
-import { copiedBy, expect, frameOf, momentOf, open, test } from './helpers.ts';
+import { chooseInMenu, copiedBy, expect, frameOf, momentOf, open, openMenu, test } from './helpers.ts';
 
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true });
 const sentence = (page: Page) => page.locator('[data-view=builder] [data-caption]');
@@ -89,6 +89,7 @@ test('a story is edited by keyboard, what cannot work says why, and undo gives t
   page,
 }) => {
   await open(page, '#/a-store-dies?t=9s&look=story');
+  await openMenu(page);
   await button(page, 'Edit').press('Enter');
   await ran(page);
   const story = await momentOf(page);
@@ -211,7 +212,7 @@ test('a standby’s first city is lost, and writes stop until a person switches 
 test('a story of reads opens with its readers and commands, and runs the same', async ({ page }) => {
   await open(page, '#/reads-too-old?t=9s&look=story');
   const story = await momentOf(page);
-  await click(page, 'Edit');
+  await chooseInMenu(page, 'Edit');
   await ran(page);
   expect(await momentOf(page)).toEqual(story);
   await expect(button(page, 'reader far asks the nearest replica, 1.5 s ago')).toBeVisible();

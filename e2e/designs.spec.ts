@@ -11,7 +11,7 @@ for (const [design, chart, result] of partOf([
 ] as const))
   test(`two clicks open ${design}, which ends beside its baseline`, async ({ page }) => {
     await open(page, '#/a-store-dies?t=1s');
-    await page.getByRole('button', { name: 'Stories', exact: true }).click();
+    await page.getByRole('button', { name: 'Lessons and stories', exact: true }).click();
     await page.locator(`li[data-design=${design}] .design-opener`).click();
     await expect(page.locator(`[data-chart=${chart}]`)).toBeVisible();
     await expect(page).not.toHaveURL(/a-store-dies/);

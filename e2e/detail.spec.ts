@@ -1,6 +1,7 @@
 import type { Locator, Page } from '@playwright/test';
 import {
   choose,
+  chooseInTimers,
   expect,
   frameOf,
   inspector,
@@ -147,7 +148,7 @@ test('the first tab is the verdict with the number of alerts, and Checks lists t
 
 test('the inspector lists every setting that differs from production', async ({ page }) => {
   await openAt(page, 'first-light', '0.5s');
-  await page.getByRole('button', { name: 'Timers', exact: true }).click();
+  await chooseInTimers(page, 'What the timers are');
   await inspector(page)
     .getByText(/^All \d+ settings that differ/)
     .click();

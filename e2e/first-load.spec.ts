@@ -19,8 +19,8 @@ test(
 );
 
 for (const [locale, sentence] of [
-  ['en-GB', 'Three zones, one database.'],
-  ['zh-CN', '三个可用区，一个数据库。'],
+  ['en-GB', 'A TiKV database in three zones, copied live to a second cluster.'],
+  ['zh-CN', '一个 TiKV 数据库，分布在三个可用区，实时同步到第二个集群。'],
 ] as const) {
   test.describe(locale, () => {
     test.use({ locale });

@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 import { partOf } from '../tests/matrix.ts';
-import { expect, frameOf, linkOf, momentOf, openAt, pause, seek, test } from './helpers.ts';
+import { chooseInTimers, expect, frameOf, linkOf, momentOf, openAt, pause, seek, test } from './helpers.ts';
 
 const sentence = (page: Page) => page.locator('[data-caption]');
 
@@ -109,10 +109,10 @@ test('Production stops where the last command has shown its cost, and Fast comes
 }) => {
   await openAt(page, 'a-store-dies', '20s');
   const fast = await momentOf(page);
-  await page.getByRole('button', { name: 'Production' }).click();
+  await chooseInTimers(page, 'Production');
   await expect(page.locator('.stage-target')).toContainText('RawKV adds 3.0 s', { timeout: 60_000 });
   expect((await momentOf(page)).at).toBe(100_000_000);
-  await page.getByRole('button', { name: 'Fast' }).click();
+  await chooseInTimers(page, 'Fast');
   await expect(page.locator('.stage-target')).toContainText('it has every write');
   expect(await momentOf(page)).toEqual(fast);
 });

@@ -1,6 +1,6 @@
 import { DESIGN_IDS, DESIGNS } from '../src/scenario/library/designs.ts';
 import { axeOn } from './axe.ts';
-import { expect, inspector, openAt, test } from './helpers.ts';
+import { chooseInTimers, expect, inspector, openAt, test } from './helpers.ts';
 
 test('the gallery opens on its search, which gives one ranked list', async ({ page }) => {
   await openAt(page, 'first-light', '0.1s');
@@ -48,7 +48,7 @@ test('two clicks open each design, and the header names its source @full', async
   await page.setViewportSize({ width: 1440, height: 900 });
   await openAt(page, 'first-light', '0.1s');
   for (const design of DESIGN_IDS) {
-    await page.getByRole('banner').getByRole('button', { name: 'Stories' }).click();
+    await page.getByRole('banner').getByRole('button', { name: 'Lessons' }).click();
     await page.locator(`[data-design="${design}"]`).click();
     await expect(page).toHaveURL(new RegExp(`#/${DESIGNS[design].stories[0]}`));
     await expect(page.getByRole('banner')).toContainText(DESIGNS[design].source.name);
@@ -58,7 +58,7 @@ test('two clicks open each design, and the header names its source @full', async
 test('on a phone the header has Stories, and the search is in view above the cards', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await openAt(page, 'first-light', '0.1s');
-  await page.getByRole('banner').getByRole('button', { name: 'Stories' }).click();
+  await page.getByRole('banner').getByRole('button', { name: 'Lessons' }).click();
   await expect(page.getByRole('searchbox')).toBeInViewport({ ratio: 1 });
   await expect(page.getByRole('searchbox')).toHaveAttribute('placeholder', /^Search \d+ stories$/);
   const cards = page.locator('[data-design]');
@@ -78,8 +78,8 @@ test('the palette finds stories as the gallery does', async ({ page }) => {
 
 test('the timers switch leads to the settings that differ from production', async ({ page }) => {
   await openAt(page, 'first-light', '0.1s');
-  await expect(page.getByRole('button', { name: /^Fast/, pressed: true })).toBeVisible();
-  await page.getByRole('button', { name: 'Timers', exact: true }).click();
+  await expect(page.getByRole('button', { name: 'Fast timers' })).toBeVisible();
+  await chooseInTimers(page, 'What the timers are');
   await inspector(page)
     .getByText(/^All \d+ settings that differ from production$/)
     .click();

@@ -132,6 +132,8 @@ export async function openTool(page: Page, name: string): Promise<Locator> {
   const dock = page.getByRole('region', { name: 'Tools', exact: true });
   const panel = dock.getByRole('tabpanel', { name });
   await expect(dock.getByRole('tab').first()).toBeVisible();
+  // The first screen names its tools only once the dock is open.
+  if ((await dock.locator('.dock-designs').count()) > 0) await dock.locator('.dock-toggle').click();
   const tab = dock.getByRole('tab', { name: new RegExp(`^${name}`) });
   // It has a tab only where there is something to recover.
   if (name === 'Recovery' && (await tab.count()) === 0)
@@ -156,6 +158,22 @@ export function inspector(page: Page): Locator {
 export async function openMenu(page: Page): Promise<Locator> {
   await page.getByRole('banner').getByRole('button', { name: 'Menu' }).click();
   return page.getByRole('dialog', { name: 'Menu' });
+}
+
+export async function chooseInMenu(page: Page, name: string): Promise<void> {
+  await (await openMenu(page)).getByRole('button', { name, exact: true }).click();
+}
+
+/** Presses a button in the card of the run's timers. */
+export async function chooseInTimers(page: Page, name: string): Promise<void> {
+  await page.locator('button[data-timers]:visible').click();
+  await page.getByRole('dialog', { name: 'Timers' }).getByRole('button', { name }).click();
+}
+
+/** For a story that is no design, which has the switch in the card of the chart's title. */
+export async function openTradeOff(page: Page): Promise<void> {
+  await page.locator('[data-chart] .chart-title').click();
+  await page.getByRole('dialog').getByRole('button', { name: 'Trade-off' }).click();
 }
 
 /** Right-clicks a thing and chooses from its menu. */

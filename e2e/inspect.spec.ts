@@ -5,16 +5,17 @@ import { changefeedText, QUESTIONS, slowTableLine } from '../src/dump/testing.ts
 import { decodeLink } from '../src/scenario/link/codec.ts';
 import { axeOn } from './axe.ts';
 import {
+  chooseInMenu,
   copiedBy,
   copyLink,
   expect,
   frameOf,
+  freshTest as test,
   inspector,
   open,
   openTool,
   pause,
   seek,
-  freshTest as test,
   thing,
 } from './helpers.ts';
 
@@ -31,7 +32,7 @@ test('each of ten questions is answered from a pasted text, and answers lead to 
   page,
 }) => {
   await open(page, '');
-  await press(page, 'Your cluster');
+  await chooseInMenu(page, 'Your cluster');
   for (const [question, text, answer] of QUESTIONS)
     await test.step(question, async () => {
       await expect(page.getByRole('region', { name: 'I see …' })).toBeVisible();
@@ -50,7 +51,7 @@ test('each of ten questions is answered from a pasted text, and answers lead to 
 
 test('a change is planned from menus, and its rehearsal runs to its end @full', async ({ page }) => {
   await open(page, '');
-  await press(page, 'Your cluster');
+  await chooseInMenu(page, 'Your cluster');
   await press(page, 'Try an example');
   const plan = page.getByRole('region', { name: 'Plan a change' });
   await plan.getByLabel('Take a store out…').selectOption('remove 1');
@@ -113,7 +114,7 @@ test('the run of a cluster shows what stands still, with the dock closed and ope
   page,
 }) => {
   await open(page, '');
-  await press(page, 'Your cluster');
+  await chooseInMenu(page, 'Your cluster');
   await paste(page, storeText(EXAMPLE) + regionText(EXAMPLE));
   const north = page.getByRole('listitem').filter({ hasText: 'If north dies' });
   await north.getByRole('button', { name: 'Watch it happen' }).click();

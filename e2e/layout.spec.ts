@@ -87,7 +87,7 @@ async function showStory(page: Page, size: ViewportSize, selection: string | nul
 
 /** Dialogs by what the palette calls them. */
 const DIALOGS = [
-  ['Stories', 'Stories'],
+  ['Lessons and stories', 'Lessons and stories'],
   ['The picture and the keys', 'The picture and the keys'],
   ['Glossary', 'Glossary'],
   ['Share and save', 'Share'],

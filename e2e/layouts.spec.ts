@@ -1,5 +1,14 @@
 import type { Page } from '@playwright/test';
-import { copiedBy, copyLink, expect, frameOf, open, seek, freshTest as test } from './helpers.ts';
+import {
+  chooseInMenu,
+  copiedBy,
+  copyLink,
+  expect,
+  frameOf,
+  freshTest as test,
+  open,
+  seek,
+} from './helpers.ts';
 
 const cell = (page: Page, column: number, failure: string) =>
   page.locator(`[data-column="${column}"] [data-failure="${failure}"]`);
@@ -64,7 +73,7 @@ test('the menu leads there, columns are changed, and a phone shows one failure a
 
 test('a pasted cluster is asked for its cities @full', async ({ page }) => {
   await open(page, '');
-  await page.getByRole('button', { name: 'Your cluster' }).click();
+  await chooseInMenu(page, 'Your cluster');
   await page.getByRole('button', { name: 'Try an example' }).click();
   await page.getByRole('button', { name: 'Watch it happen' }).first().click();
   await page.getByRole('button', { name: 'Try every failure' }).click();

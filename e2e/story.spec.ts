@@ -24,9 +24,7 @@ freshTest('a first visit sees a store die, and what that cost', { tag: '@quick' 
   await open(page, '');
   await pause(page);
   await seek(page, '3.01s');
-  await expect(caption(page)).toHaveText(
-    'Three zones, one database. Follow one write down to the downstream cluster.',
-  );
+  await expect(caption(page)).toHaveText('Follow one write down to the second cluster.');
   await expect(page.getByText(/^put “ok…” at ts 2\s564 · \d+$/)).toBeVisible();
   await expect(page.locator('.stage-clock')).toHaveText([/^2\s\d{3} · \d+$/, /·/, /·/]);
   await expect(page.locator('[data-messages]')).not.toHaveAttribute('data-messages', '0');

@@ -1,33 +1,30 @@
-import { expect, inspector, momentOf, open, test } from './helpers.ts';
+import { chooseInTimers, expect, inspector, momentOf, open, test } from './helpers.ts';
 
-test('one click runs the story again on production timers, and another brings it back', async ({ page }) => {
+test('the switch runs the story again on production timers, and brings it back', async ({ page }) => {
   await open(page, '#/a-store-dies?t=6.3s');
   const sentence = page.locator('[data-caption]');
   await expect(sentence).toHaveText(/^Store 3 has died\. .* the slowest 1\.3 s/);
   const fast = await momentOf(page);
 
-  await page.getByRole('button', { name: 'Production' }).click();
+  await chooseInTimers(page, 'Production');
   await expect(sentence).toHaveText(/^Store 3 has died\. .* the slowest 10\.6 s/, { timeout: 60_000 });
   expect((await momentOf(page)).at).toBe(63_000_000);
   await expect(page.locator('.stage-span')).toHaveText([/^copies/, /^copies/, /^copies/, /^copies/]);
   await expect(page.getByRole('button', { name: 'Production' })).toBeFocused();
-  await page.getByRole('button', { name: 'Timers', exact: true }).click();
+  await chooseInTimers(page, 'What the timers are');
   await expect(inspector(page).getByRole('row', { name: /Election timeout/ })).toHaveText(
     /1 to 2 s\s*10 to 20 s/,
   );
 
-  await page.getByRole('button', { name: 'Fast' }).click();
+  await chooseInTimers(page, 'Fast');
   await expect(sentence).toHaveText(/the slowest 1\.3 s/);
   expect(await momentOf(page)).toEqual(fast);
 });
 
 test('a story that stages a race says that it may not happen', async ({ page }) => {
   await open(page, '#/hlc-transfer?t=0.1s');
-  await expect(page.getByRole('button', { name: /^Fast and \d changes?$/ })).toHaveAttribute(
-    'aria-pressed',
-    'true',
-  );
-  await page.getByRole('button', { name: 'Production' }).click();
+  await expect(page.getByRole('button', { name: /^Fast timers \+\d$/ })).toBeVisible();
+  await chooseInTimers(page, 'Production');
   await expect(page.locator('[data-toast]')).toContainText('may not happen');
 });
 
@@ -54,7 +51,7 @@ for (const [screen, address, width] of [
     await page.goto(`./${address}`);
     if (screen === 'a chapter') await page.locator('[data-lesson-explore]').click();
     const timers = page.locator('main [data-timers]:visible');
-    await expect(timers).toHaveText([/^Timers:? ?Fast/]);
+    await expect(timers).toHaveText([/^(Timers: Fast|Fast timers)/]);
     await expect(timers).toBeInViewport({ ratio: 1 });
   });
 

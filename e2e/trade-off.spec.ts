@@ -14,6 +14,7 @@ import {
   momentOf,
   open,
   openAt,
+  openTradeOff,
   painted,
   scrollOf,
   seek,
@@ -39,11 +40,11 @@ async function drag(page: Page, shares: readonly number[]): Promise<void> {
   }
 }
 
-test('one click shows a dial, the sentence follows a drag, and Back restores the original', async ({
+test('Trade-off shows a dial, the sentence follows a drag, and Back restores the original', async ({
   page,
 }) => {
   await openAt(page, 'a-store-dies', '4.5s');
-  await button(page, 'Trade-off').click();
+  await openTradeOff(page);
   await expect(sentence(page)).toContainText('timeout of 1 s, a store’s death stops service for 1.4 s');
   await drag(page, [0.5, 0.1, 0.7]);
   await expect(sentence(page)).toContainText('timeout of 2 s');
@@ -77,7 +78,7 @@ test('after Kill capture the card proposes the lease, and a link restores the cu
   test.slow();
   await openAt(page, 'a-store-dies', '3s');
   await page.locator('[data-verb=kill]').click();
-  await button(page, 'Trade-off').click();
+  await openTradeOff(page);
   await expect(page.getByRole('combobox', { name: 'Vary' })).toHaveValue('config.ticdc.sessionTtlUs');
   await page.getByLabel('Values').fill('3s, 3s');
   await expect(page.getByRole('alert')).toContainText('3s is given twice');
@@ -98,7 +99,7 @@ test('dragging to and fro, then leaving in mid-computation, leaves the last run 
   page,
 }) => {
   await openAt(page, 'first-light', '1s');
-  await button(page, 'Trade-off').click();
+  await openTradeOff(page);
   await page.getByRole('combobox', { name: 'Vary' }).fill('value size');
   await page.keyboard.press('Enter');
   await page.getByLabel('Values').fill('100,200,300,400');
@@ -169,6 +170,7 @@ for (const language of ['en', 'zh'])
     await page.waitForFunction(() => 'raftide' in window);
     for (const story of DIAL_IDS) {
       await page.evaluate((id) => window.raftide.load(id), story);
+      if (story === 'a-store-dies') await page.locator('.chart-title').click();
       await page.locator('[data-axis-switch] [aria-pressed=false]').click();
       await expect(chart(page).getByRole('slider')).toBeAttached();
       expect(await page.locator('[data-status=waiting]').count(), story).toBe(0);

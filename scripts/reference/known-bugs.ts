@@ -48,7 +48,7 @@ export function knownBugsPage(): string {
       'switched off; `raftide rules` says which. More reports are replayed as tests, in `src/engine/incidents`. ' +
       'One bug has no report: [a slow merge loses changes](#a-slow-merge-loses-changes).',
     [
-      'In the page, **Stories** lists them under **Real bugs**. A search for a report, such as `raftide list tikv#12573`, finds its story.',
+      'In the page, **Lessons and stories** lists them under **Real bugs**. A search for a report, such as `raftide list tikv#12573`, finds its story.',
       table(
         ['bug', 'what happened', 'story'],
         KNOWN_BUGS.map(({ reports, happened, stories }) => [

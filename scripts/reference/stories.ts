@@ -9,7 +9,7 @@ export function storiesPage(): string {
   const topics = GROUPS.map((group) => linkTo('', groups[group].replaceAll(' ', '-'), groups[group]));
   return page(
     'Stories',
-    'A story is a built-in scenario. Find one with **Stories** in the page or with `raftide list WORDS`, run it with `raftide run ID`, or print its document with `raftide show ID`.',
+    'A story is a built-in scenario. Find one with **Lessons and stories** in the page or with `raftide list WORDS`, run it with `raftide run ID`, or print its document with `raftide show ID`.',
     [
       `Topics: ${topics.join(', ')}.`,
       ...GROUPS.flatMap((topic) => [

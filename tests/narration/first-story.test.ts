@@ -35,7 +35,7 @@ function visit(story: ScenarioDoc, ...clicks: readonly (readonly [seconds: numbe
 describe('the first story', () => {
   it('tells a death, a vote, what they cost, and then invites the visitor', () => {
     const at = visit(SCENARIO);
-    expect(at(2.1).plain).toBe('Three zones, one database.');
+    expect(at(2.1).plain).toBe('A TiKV database in three zones, copied live to a second cluster.');
     expect(at(4.4).plain).toBe('Store 3 has died. Regions 3 and 6 have no leader: their writes must wait.');
     expect(at(4.751).plain).toBe('Store 3 has died. Store 1 needs two votes of three to lead Region 6.');
     expect(at(4.8).plain).toBe('Store 3 has died. Store 1 got two votes of three to lead Region 6.');

@@ -149,7 +149,7 @@ function CourseScreen() {
       if (dialog === null && screen.kind === 'course') store.setState({ screen: RUN });
     });
   }, [store]);
-  return <HeaderBar title={say.header.stories} hasLink={false} />;
+  return <HeaderBar title={say.stories.title} hasLink={false} />;
 }
 
 /** The builder's cards and chart as empty shapes, until its scenario and its scripts are there. */

@@ -5,20 +5,20 @@ import { usePage, useUi } from '../state/context.ts';
 import { say } from '../strings/index.ts';
 import { PathLink } from '../widgets/path-link.tsx';
 
-/** They stand beside the stage, since the first click's toast would hide the captures' lanes just as they break. */
+/** They stand on the header. Anywhere lower, they would hide the result of the click that they answer. */
 export function Toasts() {
   const { controller } = usePage();
   const toasts = useUi((state) => state.toasts);
   return (
     <output
       aria-live="polite"
-      className="pointer-events-none fixed right-3 bottom-[126px] z-50 flex w-[max(300px,28vw)] flex-col items-center gap-2 max-[700px]:top-1 max-[700px]:bottom-auto max-[700px]:left-3 max-[700px]:w-auto"
+      className="pointer-events-none fixed inset-x-[20vw] top-1 z-50 flex flex-col items-center gap-1 max-[700px]:inset-x-3"
     >
       {toasts.map((toast) => (
         <div
           key={toast.id}
           data-toast={toast.id}
-          className={`pointer-events-auto flex max-w-full items-center gap-2 rounded-xl border bg-raised py-2 pr-2 pl-3 text-xs shadow-float ${toast.tone === 'problem' ? 'border-bad' : 'border-line'}`}
+          className={`pointer-events-auto flex max-w-full items-center gap-2 rounded-xl border bg-raised py-1.5 pr-2 pl-3 text-xs shadow-float ${toast.tone === 'problem' ? 'border-bad' : 'border-line'}`}
         >
           {toast.tone === 'problem' ? (
             <TriangleAlert size={14} className="shrink-0 text-bad" aria-hidden="true" />

@@ -1,6 +1,8 @@
 import { isImported } from '../../scenario/document/imported.ts';
+import { designOf } from '../../scenario/library/design-of.ts';
 import type { PlannedPoint, VaryPlan } from '../../scenario/trade-off/plan.ts';
 import type { PointAnswers } from '../../scenario/trade-off/report.ts';
+import { framedLesson } from './lesson.ts';
 import type { Page } from './page.ts';
 import type { UiState, UiStore } from './store.ts';
 import type { TradeOffRunner } from './trade-off-runner.ts';
@@ -32,6 +34,12 @@ export function offersTradeOff({ screen, scenario, embed }: UiState): boolean {
     !isImported(scenario) &&
     (embed === null || embed === 'story' || embed === 'latency')
   );
+}
+
+/** A design has the switch to Trade-off in view. Elsewhere it is in the card of the chart's title, if there is one. */
+export function showsAxisSwitch(state: UiState, hasCard: boolean): boolean {
+  if (!offersTradeOff(state) || framedLesson(state) !== null) return false;
+  return !hasCard || state.tradeOff !== null || designOf(state.scenario) !== null;
 }
 
 export function isVarying({ tradeOff }: UiState): boolean {

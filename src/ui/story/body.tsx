@@ -2,7 +2,7 @@ import { lazy, Suspense } from 'react';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { isImported } from '../../scenario/document/imported.ts';
 import { late } from '../widgets/late.ts';
-import { RunTimers } from '../widgets/timers-switch.tsx';
+import { RunTimers } from '../widgets/run-timers.tsx';
 import { visibleRun } from './parts.ts';
 import { Stage, StreamsBoard, type StageProps } from './stage.tsx';
 import { ViewSwitch } from './view-switch.tsx';

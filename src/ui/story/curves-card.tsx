@@ -5,10 +5,12 @@ import { curvesOnOffer, isAge } from '../chart/series-style.ts';
 import { valueAt } from '../chart/series.ts';
 import { useColours } from '../chart/use-colours.ts';
 import { usePage, useUi } from '../state/context.ts';
+import { offersTradeOff, showsAxisSwitch } from '../state/trade-off.ts';
 import { ms } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 import type { CardPlace } from '../widgets/card-button.tsx';
 import { FloatingCard } from '../widgets/floating-card.tsx';
+import { AxisSwitch } from './axis-switch.tsx';
 
 /** What can be added to the chart, each with its value at the playhead. */
 export function CurvesCard(place: CardPlace) {
@@ -20,6 +22,7 @@ export function CurvesCard(place: CardPlace) {
     showsWholeRun: state.showsWholeRun,
     at: state.shownAt,
   }));
+  const hasTradeOff = useUi((state) => offersTradeOff(state) && !showsAxisSwitch(state, true));
   const figure = (id: LineId, format: (value: number) => string) => {
     const value = series === null ? Number.NaN : valueAt(series, id, at);
     return Number.isNaN(value) ? say.latency.none : format(value);
@@ -37,6 +40,11 @@ export function CurvesCard(place: CardPlace) {
       align="start"
       className="max-h-(--radix-popover-content-available-height) w-[270px] overflow-y-auto px-3 py-2 text-xs"
     >
+      {hasTradeOff && (
+        <div className="mt-1 mb-2.5 flex">
+          <AxisSwitch isTradeOff={false} />
+        </div>
+      )}
       {curvesOnOffer(series, colours).map(({ id, name, stroke }) => (
         <label key={id} className={row} title={isAge(id) ? say.streams.age(name) : say.seriesLong[id]}>
           <input type="checkbox" checked={seriesOn.includes(id)} onChange={() => toggle(id)} />

@@ -13,7 +13,7 @@ import { rateAt } from '../narration/pace.ts';
 import { showTool } from '../state/tools.ts';
 import { say } from '../strings/index.ts';
 import { late } from '../widgets/late.ts';
-import { RunTimers } from '../widgets/timers-switch.tsx';
+import { RunTimers } from '../widgets/run-timers.tsx';
 import { useHasOpened } from './use-has-opened.ts';
 
 const BreakOffer = late(async () => (await import('./break-offer.tsx')).BreakOffer);

@@ -27,7 +27,7 @@ export function HeaderMenu({
   }));
   const words = say.header;
   const rows: readonly Omit<HeaderControl, keyof Fitted>[] = [
-    { id: 'stories', words: words.stories, hint: 'G', run: () => store.setState({ dialog: 'stories' }) },
+    { id: 'stories', words: say.stories.title, hint: 'G', run: () => store.setState({ dialog: 'stories' }) },
     ...controls,
     { id: 'layouts', words: words.layouts, hint: words.hints.layouts, run: () => openLayouts(store) },
     { id: 'full', words: say.story.fullScreen, hint: 'F', run: () => void toggleFullScreen() },

@@ -29,12 +29,13 @@ export const dock = {
   timers: {
     title: 'Timers',
     names: { watchable: 'Fast', real: 'Production' },
+    buttons: { watchable: 'Fast timers', real: 'Production timers' },
     changes: (changes: number) => `and ${changes} ${changes === 1 ? 'change' : 'changes'}`,
     label: (name: string) => `Timers: ${name}`,
     about: 'What the timers are',
     hints: {
       watchable:
-        'Elections, leases and heartbeats run about ten times as fast as in production. Do not quote these durations.',
+        'On fast timers, elections, leases and heartbeats run about ten times as fast as in production. Do not quote their durations.',
       real: 'Runs it again on the timers that TiKV, PD and TiCDC have by default.',
     },
     race: 'This story stages a race, which may not happen on these timers.',

@@ -13,7 +13,9 @@ export const shell = {
     edit: 'Edit',
     share: 'Share',
     menu: 'Menu',
-    stories: 'Stories and the course',
+    lessons: 'Lessons',
+    explain: 'Explain this screen',
+    explainTakes: '1 min',
     hints: {
       edit: 'zones, load, faults',
       inspect: 'paste pd-ctl output',

@@ -3,7 +3,7 @@ import { GROUP_NAMES } from '../../../scenario/library/catalogue.ts';
 /** The gallery, and telling a run as a story. */
 export const stories = {
   stories: {
-    title: 'Stories',
+    title: 'Lessons and stories',
     current: 'open',
     search: 'Find a story',
     variations: 'Variations',

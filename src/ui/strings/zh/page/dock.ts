@@ -29,11 +29,12 @@ export const dock: Said<typeof english> = {
   timers: {
     title: '定时器',
     names: { watchable: '快速', real: '生产环境' },
+    buttons: { watchable: '快速定时器', real: '生产环境定时器' },
     changes: (changes) => `另改 ${changes} 项`,
     label: (name) => `定时器：${name}`,
     about: '定时器的取值',
     hints: {
-      watchable: '选举、租约和心跳约为生产环境的十倍快。请勿引用这些时长。',
+      watchable: '使用快速定时器时，选举、租约和心跳约为生产环境的十倍快。请勿引用这些时长。',
       real: '用 TiKV、PD 和 TiCDC 的默认定时器重新运行。',
     },
     race: '这个故事演示一次竞态，换用这些定时器后可能不会出现。',

@@ -15,7 +15,9 @@ export const shell: Said<typeof english> = {
     edit: '编辑',
     share: '分享',
     menu: '菜单',
-    stories: '故事与课程',
+    lessons: '讲解',
+    explain: '讲解这个界面',
+    explainTakes: '1 分钟',
     hints: {
       edit: '可用区、负载、故障',
       inspect: '粘贴 pd-ctl 的输出',

@@ -3,7 +3,7 @@ import type { Said } from '../../said.ts';
 
 export const stories: Said<typeof english> = {
   stories: {
-    title: '故事',
+    title: '讲解与故事',
     current: '当前',
     search: '查找故事',
     variations: '变体',

@@ -1,0 +1,17 @@
+import { DESIGN_IDS } from '../../scenario/library/designs.ts';
+import { say } from '../strings/index.ts';
+import { PathLink } from '../widgets/path-link.tsx';
+
+export function DesignLinks() {
+  const { fiveDesigns, designs } = say.stories;
+  return (
+    <nav className="dock-designs" aria-label={fiveDesigns}>
+      <span aria-hidden="true">{fiveDesigns}</span>
+      {DESIGN_IDS.map((design) => (
+        <PathLink key={design} design={design} className="dock-design">
+          {design === 'ticdc' ? 'TiCDC' : designs[design].name}
+        </PathLink>
+      ))}
+    </nav>
+  );
+}

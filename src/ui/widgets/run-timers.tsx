@@ -1,0 +1,32 @@
+import { ChevronDown } from 'lucide-react';
+import { memo, useState } from 'react';
+import { timersOf } from '../../scenario/document/timers.ts';
+import { useUi } from '../state/context.ts';
+import { say } from '../strings/index.ts';
+import { CardButton } from './card-button.tsx';
+import { late } from './late.ts';
+import { TimersLabel } from './timers-switch.tsx';
+
+const TimersCard = late(async () => (await import('./timers-card.tsx')).TimersCard);
+
+/** Names the timers of the open run, and opens their switch. */
+export const RunTimers = memo(function RunTimers() {
+  const scenario = useUi((state) => state.opening?.scenario ?? state.scenario);
+  const [isOpen, setOpen] = useState(false);
+  if (scenario === null) return null;
+  const { timers, changes, canSwitch } = timersOf(scenario);
+  if (!canSwitch) return <TimersLabel scenario={scenario} />;
+  return (
+    <CardButton
+      open={isOpen}
+      setOpen={setOpen}
+      card={(place) => <TimersCard {...place} scenario={scenario} />}
+      className="timers"
+      data-timers={timers}
+    >
+      {say.timers.buttons[timers]}
+      {changes.length > 0 && ` +${changes.length}`}
+      <ChevronDown size={13} aria-hidden="true" />
+    </CardButton>
+  );
+});

@@ -1,0 +1,44 @@
+import type { Timers } from '../../model/timers.ts';
+import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import { usePage, useUi } from '../state/context.ts';
+import { switchTimers } from '../state/rerun.ts';
+import { hasDock, showTool } from '../state/tools.ts';
+import { say } from '../strings/index.ts';
+import type { CardPlace } from './card-button.tsx';
+import { FloatingCard } from './floating-card.tsx';
+import { TimersSwitch } from './timers-switch.tsx';
+
+/** Switches the timers of the open run. It closes then, because it lies on the chart. */
+export function TimersCard({ scenario, ...place }: CardPlace & { scenario: ScenarioDoc }) {
+  const { controller } = usePage();
+  const hasInspector = useUi(hasDock);
+  const words = say.timers;
+  const choose = async (timers: Timers) => {
+    place.onClose();
+    await switchTimers(controller, timers);
+    const { stagesRace } = await import('../../scenario/rules/index.ts');
+    if (timers === 'real' && stagesRace(scenario.id)) controller.toast('info', words.race);
+  };
+  const showValues = () => {
+    place.onClose();
+    controller.select(null);
+    showTool(controller, 'inspector');
+  };
+  return (
+    <FloatingCard
+      {...place}
+      label={words.title}
+      side="bottom"
+      align="start"
+      className="grid w-[330px] justify-items-start gap-2 p-3 text-xs"
+    >
+      <TimersSwitch scenario={scenario} onSwitch={(timers) => void choose(timers)} />
+      <p className="text-ink-2">{words.hints.watchable}</p>
+      {hasInspector && (
+        <button type="button" className="btn" onClick={showValues}>
+          {words.about}
+        </button>
+      )}
+    </FloatingCard>
+  );
+}
