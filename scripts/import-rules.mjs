@@ -203,7 +203,11 @@ const plainServers = readdirSync(path.join(root, 'src/systems'), { withFileTypes
 const folders = [...listed, ...plainServers];
 
 /** A test in `tests/` checks several layers against each other, so it may import all of them. @type {Folder} */
-const crossLayerTests = { path: 'tests/', may: ['src/'], packages: ['sql.js', 'ajv'] };
+const crossLayerTests = {
+  path: 'tests/',
+  may: ['src/'],
+  packages: ['sql.js', 'ajv', 'react', 'react-dom/server'],
+};
 
 /** What a test may import on top of what its folder may: shared benches, the helpers directly in `tests/`, and the oracles to judge by. */
 const tests = {

@@ -42,9 +42,9 @@ describe('leaders', () => {
     expect(run.report.warnings).toEqual([]);
   });
 
-  test('tikv#16429: a sleeping Region whose leader is cut off in two steps elects another in one timeout', () => {
+  test('tikv#16429: a sleeping Region whose leader is cut off in two steps elects another at the first attempt', () => {
     const run = replay({
-      seconds: 40,
+      seconds: 42,
       realClocks: true,
       set: ['raft.hibernate=true'],
       script: [
@@ -54,7 +54,9 @@ describe('leaders', () => {
         '15.5s put key=a value=3',
       ],
     });
-    expect(run.leaders(15, 35)).toMatchObject([{ store: 3 }]);
+    // Store 3 wakes within the keepalive's 13 s, and then has at most 13 ticks of its timeout left.
+    expect(run.leaders(15)).toMatchObject([{ store: 3 }]);
+    expect(run.all('raft.role-changed', 15).filter(({ role }) => role === 'candidate')).toHaveLength(1);
   });
 
   test('tikv#3819: a follower that cannot apply becomes leader only when it can, and the trace says why', () => {

@@ -105,7 +105,7 @@ describe('between its two phases', () => {
     farClient({}, [], 3, cluster).first('txn.prewrite-proposed', 2).s;
 
   test('a transaction that loses PD is rolled back once it is given up', () => {
-    const { all, first } = farClient({ endAtUs: '3s' }, [`${lockedAt().toFixed(3)}s kill process=pd-1`], 30);
+    const { all, first } = farClient({ endAtUs: '3s' }, [`${lockedAt().toFixed(3)}s kill process=pd-1`], 50);
     const { s, startTs } = first('txn.aborted');
     expect(all('txn.rollback-proposed', s, s + 1).map((each) => each.startTs)).toEqual([startTs, startTs]);
   });

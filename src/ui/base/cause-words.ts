@@ -4,6 +4,7 @@ import type { Frame } from '../../model/frame.ts';
 import { withStageNames } from '../../model/log.ts';
 import { parseRecordKey } from '../../model/record-key.ts';
 import { ACCOUNTS } from '../../model/table-row.ts';
+import type { CauseStatement, ChainLink } from '../../model/words/causes.ts';
 import type { Statement } from '../../model/words/index.ts';
 import { say, tell } from '../strings/index.ts';
 import { withZoneNames } from './zone-name.ts';
@@ -29,7 +30,7 @@ export function withNodeNames(words: string): string {
 }
 
 /** A view's chain within its cluster, and a root that lies outside the views. Any other root would repeat the last link. */
-export function viewChain({ chain, says }: Cause): readonly Statement[] {
+export function viewChain({ chain, says }: Cause): readonly (ChainLink | CauseStatement)[] {
   const own = chain.filter(([kind]) => kind.startsWith('late.'));
   return own.length > 0 && says[0].startsWith('cause.view-') ? own : [...own, says];
 }
