@@ -3,7 +3,7 @@ import { DESIGN_IDS } from '../src/scenario/library/designs.ts';
 import { THIS_SCREEN } from '../src/scenario/library/lessons/this-screen.ts';
 import { packed } from '../src/scenario/testing.ts';
 import { expect, frameOf, freshTest, momentOf, open, openAt, pause, test } from './helpers.ts';
-import { expectWholeLabels } from './labels.ts';
+import { expectWholeLabels, watchCanvases } from './labels.ts';
 import { expectStop, goButton } from './lessons.ts';
 
 const SIZES = [
@@ -68,6 +68,7 @@ for (const [language, colorScheme, letters] of [
       test.slow();
       await page.addInitScript((id) => localStorage.setItem('raftide.language', id), language);
       await page.emulateMedia({ reducedMotion: 'reduce', colorScheme });
+      await watchCanvases(page);
       await open(page, '#/explain');
       for (const [index, { id }] of THIS_SCREEN.stops.entries()) {
         await expectStop(page, index + 1);

@@ -478,7 +478,7 @@ function chartBeside(room: Room, present: Present, parts: Parts): ChartLayout {
   // Beside a tide the lag has the tide's place and scale, so the checkpoint line draws its curve.
   const [latencyH, trackH, tableH] =
     tide === null ? [null, px(28, 22), ownTableH] : [present.zonesH, present.gap, present.footH];
-  const above = rect(stageW + px(24, 16), -px(9, 6), w - stageW - px(24, 16), client.h + px(6, 4));
+  const above = rect(x, -px(9, 6), w - x, client.h + px(6, 4));
   const table = rect(x, h - tableH + px(10, 6), w - x, tableH - px(10, 6));
   return {
     ...plotsIn(rect(x, top, w - x, h - top - tableH), trackH, parts, latencyH),
