@@ -69,7 +69,7 @@ for (const [language, colorScheme, letters] of [
       await page.addInitScript((id) => localStorage.setItem('raftide.language', id), language);
       await page.emulateMedia({ reducedMotion: 'reduce', colorScheme });
       await watchCanvases(page);
-      await open(page, '#/explain');
+      await page.goto('./#/explain');
       for (const [index, { id }] of THIS_SCREEN.stops.entries()) {
         await expectStop(page, index + 1);
         await expect(page.locator('[data-caption]')).toHaveText(letters);
