@@ -55,7 +55,12 @@ export type Sentences = HeldSentences &
   StreamSentences &
   WorkloadSentences &
   ViolationSentences;
-export type Statement = StatementOf<Sentences>;
+type Parameterless = {
+  [K in keyof Sentences]: Sentences[K] extends readonly [] ? K : never;
+}[keyof Sentences];
+
+/** Those without parameters share one member of the union, because the compiler cannot reduce a union of over 1,000. */
+export type Statement = readonly [Parameterless] | StatementOf<Omit<Sentences, Parameterless>>;
 /** A statement, or a text that is the same in every language. */
 export type Phrase = string | Statement;
 

@@ -12,9 +12,8 @@ import { withZoneNames } from './zone-name.ts';
 /** A statement about a cause, with servers, zones and accounts named as on the stage. */
 export function tellOnStage(says: Statement, frame: Pick<Frame, 'azs' | 'tables'>): string {
   const table = says[0] === 'via.span' ? nameOfSpan(frame.tables?.catalogue, says[1]) : null;
-  // A conditional over the statements themselves is too large a union for the compiler.
-  const told = says[0] === 'via.span' && table !== null ? tell([says[0], table, says[2]]) : tell(says);
-  const words = withStageNames(withNodeNames(told));
+  const named: Statement = says[0] === 'via.span' && table !== null ? [says[0], table, says[2]] : says;
+  const words = withStageNames(withNodeNames(tell(named)));
   return withZoneNames(withAccountNames(words), frame);
 }
 
