@@ -59,7 +59,7 @@ test('a reload keeps every click, the moment and the open tool', async ({ page }
   expect(await commandsOf(page)).toEqual(['kill', 'restart', 'splitRegion']);
   await expect(
     page.getByRole('list', { name: 'Commands' }).getByRole('listitem').filter({ hasText: 'yours' }),
-  ).toHaveText([/Split/]);
+  ).toHaveText([/Split/, /test-of-region-4/]);
   await expect(page.locator('.story-time')).toContainText('9.500 s');
 });
 

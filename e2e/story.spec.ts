@@ -33,6 +33,7 @@ freshTest('a first visit sees a store die, and what that cost', { tag: '@quick' 
   await expect(button(page, /^Region \d, store 1, no leader$/)).toHaveCount(2);
   await expect(page.getByText(/^\d writes? waits?$/)).toHaveCount(2);
   await seek(page, '6.5s');
+  await expect(page.locator('.stage-pill')).toHaveCount(0);
   await expect(caption(page)).toContainText('Six writes waited, the slowest 1.3 s.');
   await expect(page.getByRole('row', { name: /^Writes that waited 6 none$/ })).toBeVisible();
   await page.keyboard.press('ArrowLeft');
@@ -45,7 +46,7 @@ test('each verb is answered with its steps and a measured sentence @full', async
     [
       /^Split Region 4/,
       /cut on store 1 \+[\d.]+ ms/,
-      /^You split Region 4 in two\. It took [\d.]+ ms, and no write noticed\.$/,
+      /^You split Region 4\. A test write, sent just then, had to try again: \d+ ms, not the usual [\d.]+\.$/,
     ],
     [
       /^Merge 4 into 5/,
@@ -55,7 +56,7 @@ test('each verb is answered with its steps and a measured sentence @full', async
     [
       /^Move leader 4 to store 3/,
       /it leads \+[\d.]+ ms/,
-      /^You moved the leader of Region 4 to store 3\. Region 4’s writes now take [\d.]+ ms longer/,
+      /^You moved the leader of Region 4 to store 3\. A test write, sent just then, took .* Region 4’s writes now take [\d.]+ ms longer/,
     ],
     [
       /^Kill capture B/,
@@ -78,7 +79,8 @@ test('a click ends the script, and one Undo takes quick clicks back together', a
   const script = await page.evaluate(() => window.raftide.commands());
   await clickAndSeek(page, /^Kill capture/, '3.3s');
   await clickAndSeek(page, /^Split/, '8s');
-  await expect(caption(page)).toContainText('You killed capture B and split Region 4 in two.');
+  await expect(caption(page)).toContainText('You killed capture B and split Region 4.');
+  expect(await page.evaluate(() => window.raftide.commands())).toHaveLength(2);
   expect((await frameOf(page)).stores.map(({ health }) => health)).not.toContain('down');
   await button(page, 'Undo').click();
   await expect.poll(() => page.evaluate(() => window.raftide.commands())).toEqual(script);
@@ -87,9 +89,7 @@ test('a click ends the script, and one Undo takes quick clicks back together', a
 test('clicks during slow motion all act, and get one answer', async ({ page }) => {
   await openFirst(page, '10s');
   for (const verb of [/^Move leader/, /^Split/, /^Merge/]) await button(page, verb).click();
-  await expect(caption(page)).toContainText(
-    /^You moved the leader of Region 4 to store 3, split Region 4 in two and merged Region 4 into 5\./,
-  );
+  await expect(caption(page)).toContainText(/^You merged Region 4 into 5\./);
   await pause(page);
   await seek(page, '13s');
   await expect(page.getByRole('columnheader', { name: 'Since your 3 clicks' })).toBeVisible();

@@ -5,6 +5,7 @@ import type { Moment, RaftideApi, TimedText } from '../model/page-api.ts';
 import { RELEASE } from '../model/release.ts';
 import { parseDuration } from '../model/time.ts';
 import { isContinuation } from '../scenario/document/continuation.ts';
+import { isTestWrite } from '../scenario/document/test-write.ts';
 import { say } from '../ui/strings/index.ts';
 import { parseCondition } from '../ui/state/conditions.ts';
 import { editCommand, openBranch, redo, removeCommand, undo } from '../ui/state/command-edits.ts';
@@ -251,9 +252,9 @@ function readTime(at: string | number): Result<number> {
     : { ok: true, value: us };
 }
 
-/** The page adds `continueRun` by itself. A program counts on the places of its own commands, so it does not see that one. */
+/** The page adds `continueRun` and test writes by itself. A program counts on the places of its own commands, so it does not see those. */
 function listedOf(commands: Commands): Commands {
-  return commands.filter((command) => !isContinuation(command));
+  return commands.filter((command) => !isContinuation(command) && !isTestWrite(command, commands));
 }
 
 async function timedTexts(commands: Commands): Promise<TimedText[]> {

@@ -3,4 +3,6 @@ export interface ClickMode {
   /** Of the commands ahead. An action in the past discards them either way. */
   readonly keeps: 'script' | 'nothing';
   readonly continues: 'always' | 'if-ended';
+  /** A split or a leader transfer is followed by a test write (`scenario/document/test-write.ts`). */
+  readonly sendsTestWrite?: boolean;
 }

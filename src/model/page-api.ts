@@ -51,7 +51,7 @@ export interface RaftideApi {
   /** Takes the last command back, or forward again. */
   undo(): Promise<Result<Moment>>;
   redo(): Promise<Result<Moment>>;
-  /** What is done to the run, in order, as text. `continueRun` is left out. */
+  /** What is done to the run, in order, as text. `continueRun` and the verbs' test writes are left out. */
   commands(): Promise<readonly TimedText[]>;
   /** Changes, moves or (with null) removes the command at a place of `commands()`. `at` is as for `seek`. */
   edit(

@@ -159,9 +159,10 @@ test.each([
   ],
 ])('the fault %s and its end have verbs of their own', (fault, begun, ended) => {
   const clicks = [`2s fault id=f fault=${fault}`, '2.5s heal id=f'];
-  expect(toldOf(engineAt(changed(FIRST, clicks), 3 * US_PER_S), FIRST).plain).toContain(
-    `You ${begun} and ${ended}.`,
-  );
+  const engine = engineAt(changed(FIRST, clicks), 2.1 * US_PER_S);
+  expect(toldOf(engine, FIRST).plain).toContain(`You ${begun}.`);
+  engine.advance(3 * US_PER_S);
+  expect(toldOf(engine, FIRST).plain).toContain(`${ended}.`);
 });
 
 test('the checkpoint’s jump and pause after a merge are not told as a cost', () => {

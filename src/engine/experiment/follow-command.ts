@@ -8,30 +8,18 @@ import { firstChangefeedOf, WriteSteps } from './write-steps.ts';
 /** A write may wait for a restart that never comes. */
 const FOLLOWED_US = 120 * US_PER_S;
 
-/** Runs a copy ahead, and follows the write of a `put` or `delete` command through whatever happens to it. */
-export class CommandFollower {
+/** Follows the write of a `put` or `delete` command through whatever happens to it, in the records that it is given. */
+export class CommandWatcher {
   private request: number | null = null;
   private readonly attempts: WriteSteps[] = [];
   private failedAt: SimTime | null = null;
-  private endedAt: SimTime | null = null;
+  protected endedAt: SimTime | null = null;
 
   /** `run` stands before the command. */
   constructor(
-    private readonly run: Run,
-    private readonly write: OwnWrite['write'],
-  ) {
-    run.listener = (record) => this.note(record);
-  }
-
-  /** Runs at most `itemsMax` items towards `until`; true once it is there, or has nothing more to find out. */
-  advance(until: SimTime, itemsMax: number): boolean {
-    const { run } = this;
-    if (this.endedAt !== null || run.world.now >= until) return true;
-    const end = this.write.at + FOLLOWED_US;
-    const isThere = run.advance(Math.min(until, end), itemsMax) < itemsMax;
-    if (run.state !== 'running' || run.world.now >= end) this.endedAt ??= run.world.now;
-    return isThere;
-  }
+    protected readonly run: Run,
+    protected readonly write: OwnWrite['write'],
+  ) {}
 
   get followed(): OwnWrite {
     const { write, failedAt, endedAt } = this;
@@ -44,7 +32,7 @@ export class CommandFollower {
     };
   }
 
-  private note(record: TraceRecord): void {
+  note(record: TraceRecord): void {
     if (record.at < this.write.at || this.endedAt !== null) return;
     this.noteRequest(record);
     const attempt = this.attempts.at(-1);
@@ -62,5 +50,23 @@ export class CommandFollower {
     if (event.kind === 'raw.stamped')
       this.attempts.push(new WriteSteps(event, at, key, firstChangefeedOf(this.run)));
     if (event.kind === 'client.failed' || event.kind === 'client.unknown') this.failedAt = at;
+  }
+}
+
+/** Runs a copy ahead to follow the write. */
+export class CommandFollower extends CommandWatcher {
+  constructor(run: Run, write: OwnWrite['write']) {
+    super(run, write);
+    run.listener = (record) => this.note(record);
+  }
+
+  /** Runs at most `itemsMax` items towards `until`; true once it is there, or has nothing more to find out. */
+  advance(until: SimTime, itemsMax: number): boolean {
+    const { run } = this;
+    if (this.endedAt !== null || run.world.now >= until) return true;
+    const end = this.write.at + FOLLOWED_US;
+    const isThere = run.advance(Math.min(until, end), itemsMax) < itemsMax;
+    if (run.state !== 'running' || run.world.now >= end) this.endedAt ??= run.world.now;
+    return isThere;
   }
 }

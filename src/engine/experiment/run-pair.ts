@@ -1,19 +1,26 @@
-import type { Pair } from '../../model/experiment.ts';
+import type { Figures, Pair, Twins } from '../../model/experiment.ts';
 import type { Effect } from '../../model/outcome.ts';
 import type { KeyRange } from '../../model/region.ts';
+import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceRecord } from '../../model/trace.ts';
+import { testWriteOf } from '../../scenario/document/test-write.ts';
 import type { Journal } from '../journal/journal.ts';
 import { differencesOf } from '../outcome/effects.ts';
 import type { Run } from '../run/run.ts';
 import { Branch } from './branch.ts';
 import { twinsOf } from './twins.ts';
+import type { TestWrites } from './twins.ts';
+
+/** The usual latency is the median over this long. */
+const USUAL_OVER_US = 3 * US_PER_S;
 
 /** Two copies of a run that advance in step, one with some commands and one without. */
 export class RunPair {
   readonly with: Branch;
   readonly without: Branch;
   reached: SimTime;
+  private readonly tests: TestWrites;
 
   /** `run` stands just before `from`, the moment of the first of the commands. These are given by their places in its document. */
   constructor(
@@ -24,6 +31,14 @@ export class RunPair {
     onRecord?: (record: TraceRecord, side: 'with' | 'without') => void,
   ) {
     const { scenario } = run;
+    const keys = commands.flatMap(
+      (index) => testWriteOf(scenario.commands[index], scenario.commands)?.key ?? [],
+    );
+    const medianMs =
+      keys.length === 0 || from === 0
+        ? null
+        : journal.window(run, Math.max(0, from - USUAL_OVER_US), from - 1).figures.writeP50Ms;
+    this.tests = { keys, medianUs: medianMs === null ? null : medianMs * US_PER_MS };
     const ghost = run.clone();
     // Without the commands it may drain sooner, and must still go on.
     ghost.scenario = {
@@ -55,14 +70,33 @@ export class RunPair {
   upTo(to: SimTime, ranges: readonly KeyRange[]): Pair {
     const figures = { with: this.with.figuresAt(to), without: this.without.figuresAt(to) };
     const writesOf = ({ journal }: Branch) =>
-      ranges.length === 0 ? [] : journal.writes.between(this.from + 1, to);
+      ranges.length + this.tests.keys.length === 0 ? [] : journal.writes.between(this.from + 1, to);
     // Any click may move traffic a little. Only under follower replication is that what the visitor asks about.
     const isNews = ({ figure }: Effect) =>
       figure !== 'crossZoneBytes' || this.with.run.scenario.config.replication.mode !== 'leader';
+    const twins = twinsOf(writesOf(this.with), writesOf(this.without), ranges, this.tests);
+    const { waitsUs } = this.with.journal;
+    const ofLoad = withoutDelays(
+      figures.with,
+      twins.testWrites.filter(({ withUs }) => withUs <= waitsUs),
+    );
     return {
       ...figures,
-      ...twinsOf(writesOf(this.with), writesOf(this.without), ranges),
-      differences: differencesOf(figures.without, figures.with, this.with.journal.waitsUs).filter(isNews),
+      ...twins,
+      differences: differencesOf(figures.without, ofLoad, waitsUs).filter(isNews),
     };
   }
+}
+
+/** Under a light load, the delay of one test write raises the mean enough to suggest that all writes were slower. */
+function withoutDelays(figures: Figures, testWrites: readonly Twins[]): Figures {
+  const { writes, waitedWrites, meanWriteMs, quickWriteMs } = figures;
+  const delayMs = testWrites.reduce((sum, { withUs, withoutUs }) => sum + withUs - withoutUs, 0) / US_PER_MS;
+  const lowered = (meanMs: number | null, count: number) =>
+    meanMs === null ? null : meanMs - delayMs / Math.max(1, count);
+  return {
+    ...figures,
+    meanWriteMs: lowered(meanWriteMs, writes),
+    quickWriteMs: lowered(quickWriteMs, writes - waitedWrites),
+  };
 }

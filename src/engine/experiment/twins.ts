@@ -1,4 +1,4 @@
-import type { Pair, Twins } from '../../model/experiment.ts';
+import type { Pair, SlowedTestWrite, Twins } from '../../model/experiment.ts';
 import type { WriteRow } from '../../model/journal.ts';
 import { encodeRawKey } from '../../model/key.ts';
 import type { KeyRange } from '../../model/region.ts';
@@ -6,24 +6,42 @@ import { rangeContains } from '../../model/region.ts';
 import { hasFailed } from '../../model/journal.ts';
 
 const TWINS_MAX = 400;
+/** A test write counts as slowed from this multiple of its twin's latency, and of the usual one. Jitter alone stays below it. */
+const SLOWED_FACTOR = 1.5;
+
+export interface TestWrites {
+  readonly keys: readonly string[];
+  /** Of the writes before the commands; null without any. */
+  readonly medianUs: number | null;
+}
 
 /** Matches the writes to some ranges of keys in the run with the commands and in the other, by key and start. */
 export function twinsOf(
   writes: readonly WriteRow[],
   others: readonly WriteRow[],
   ranges: readonly KeyRange[],
-): Pick<Pair, 'retries' | 'twins'> {
+  { keys: testKeys, medianUs }: TestWrites,
+): Pick<Pair, 'retries' | 'twins' | 'testWrites'> {
   const nameOf = ({ at, key }: WriteRow): string => `${at} ${key}`;
-  const isNamed = ({ key }: WriteRow) => ranges.some((range) => rangeContains(range, encodeRawKey(key)));
+  const isNamed = ({ key }: WriteRow) =>
+    testKeys.includes(key) || ranges.some((range) => rangeContains(range, encodeRawKey(key)));
   const byName = new Map(others.filter(isNamed).map((write) => [nameOf(write), write]));
   const retries: Twins[] = [];
   const twins: Twins[] = [];
+  const testWrites: SlowedTestWrite[] = [];
   for (const write of writes) {
     const twin = byName.get(nameOf(write));
     if (write.until === null || twin === undefined || twin.until === null || twin.retries > 0) continue;
     if (hasFailed(write) || hasFailed(twin)) continue;
     const both = { at: write.until, withUs: write.until - write.at, withoutUs: twin.until - twin.at };
-    (write.retries > 0 ? retries : twins).push(both);
+    const usualUs = medianUs ?? both.withoutUs;
+    if (testKeys.includes(write.key) && both.withUs >= SLOWED_FACTOR * Math.max(usualUs, both.withoutUs))
+      testWrites.push({ ...both, key: write.key, isRetried: write.retries > 0, usualUs });
+    else (write.retries > 0 ? retries : twins).push(both);
   }
-  return { retries: retries.sort((a, b) => b.withUs - a.withUs), twins: twins.slice(0, TWINS_MAX) };
+  return {
+    retries: retries.sort((a, b) => b.withUs - a.withUs),
+    twins: twins.slice(0, TWINS_MAX),
+    testWrites,
+  };
 }

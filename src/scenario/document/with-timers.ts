@@ -9,10 +9,12 @@ import type { Timers } from '../../model/timers.ts';
 import { TIMERS_FACTOR } from '../../model/timers.ts';
 import { TTL_MAX_S } from '../actions/shapes.ts';
 import { rowOf } from '../library/catalogue.ts';
+import { inOrder } from './commands.ts';
 import type { ClusterSpec, ScenarioCommand, ScenarioDoc } from './document.ts';
 import { LIMITS } from './limits.ts';
 import type { TimerSetting } from './timers.ts';
 import { TIMER_SETTINGS, timersOf, valueIn } from './timers.ts';
+import { operationOf, TEST_WRITE_DELAY_US } from './test-write.ts';
 
 /**
  * The same scenario on the other timers. No factor converts the figures of a run, so it has to be run again.
@@ -29,7 +31,7 @@ export function withTimers(scenario: ScenarioDoc, timers: Timers): ScenarioDoc {
     workload: scenario.workload.map((spec) =>
       withScaled(spec, ['startAtUs', 'endAtUs', 'pauseBetweenUs', 'stalenessUs'], timers),
     ),
-    commands: scenario.commands.map((command) => commandOn(command, timers)),
+    commands: commandsOn(scenario.commands, timers),
     churn: scenario.churn.map((spec) => ({
       ...spec,
       startAtUs: scaled(spec.startAtUs, timers),
@@ -126,6 +128,17 @@ function limitsOn(limits: StoreLimits, timers: Timers): StoreLimits {
     return Math.min(max, Math.max(min, rate));
   };
   return Object.fromEntries(Object.entries<number>({ ...limits }).map(([kind, limit]) => [kind, on(limit)]));
+}
+
+/** A test write keeps its distance from its operation, which takes no longer on other timers. */
+function commandsOn(commands: readonly ScenarioCommand[], timers: Timers): ScenarioCommand[] {
+  return inOrder(
+    commands.map((command) => {
+      const operation = operationOf(command, commands);
+      if (operation === undefined) return commandOn(command, timers);
+      return { ...command, at: Math.min(RUN.max, scaled(operation.at, timers) + TEST_WRITE_DELAY_US) };
+    }),
+  );
 }
 
 function commandOn(command: ScenarioCommand, timers: Timers): ScenarioCommand {

@@ -20,6 +20,7 @@ import { libraryDoc } from '../library/index.ts';
 import { dialOf, DIALS, type Dial, type DialId } from './dials.ts';
 import { setWithLease, withPathHint } from './fields.ts';
 import { readFigures, readLists, type ValueList, type VaryRequest } from './request.ts';
+import { isTestWrite } from '../document/test-write.ts';
 
 /** The runs of a trade-off, all of them checked. */
 export interface VaryPlan {
@@ -224,10 +225,15 @@ function othersOf(
       return { baseline: designBaseline(own) };
     case 'scopes':
       return { baseline: own };
-    // The load goes on just as long.
+    // The load goes on just as long, and has the same test writes.
     case 'clicks':
       return {
-        baseline: { ...own, commands: own.commands.filter((each) => isContinuation(each) || !isClick(each)) },
+        baseline: {
+          ...own,
+          commands: own.commands.filter(
+            (each) => isContinuation(each) || isTestWrite(each, own.commands) || !isClick(each),
+          ),
+        },
       };
     case null:
       return {};

@@ -1,4 +1,5 @@
 import { isImported } from '../../scenario/document/imported.ts';
+import { tellingOf } from '../../scenario/library/staging.ts';
 import { refTo } from '../base/refs.ts';
 import { clientVerb } from '../narration/client-verb.ts';
 import { verbsFor } from '../narration/design-verbs/table.ts';
@@ -101,6 +102,6 @@ async function takeHere(controller: Controller, id: VerbId): Promise<void> {
   store.setState({ clicked: action });
   if (id === 'transfer' && action.do === 'txnBegin')
     controller.select(refTo.txn({ name: action.txn, startTs: 0 }));
-  await actTogether(controller, action, verb.also);
+  await actTogether(controller, action, verb.also, tellingOf(store.getState().scenario).sendsTestWrites);
   if (store.getState().clicked === action) store.setState({ clicked: null });
 }

@@ -35,6 +35,8 @@ function writeRows(experiment: ExperimentState): ClickRow[] {
   if (hasWaits) return [slowest, row(words.waited, 'waitedWrites')];
   const latency = effectOn(experiment, 'latency');
   const retried = row(words.retried, 'retriedWrites');
+  // A slowed test write would raise the mean, as if the others were slower.
+  if (experiment.pair.testWrites.length > 0) return [slowest, retried];
   if (latency === undefined || a.meanWriteMs === null || b.meanWriteMs === null) return [slowest, retried];
   // The effect may be one Region's, and ends at the close. Like every row, this one is of all writes up to the playhead.
   const cells = [`${a.meanWriteMs.toFixed(2)} ms`, `${b.meanWriteMs.toFixed(2)} ms`] as const;

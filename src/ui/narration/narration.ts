@@ -23,7 +23,7 @@ import {
 import { storeIdOf } from '../base/server-name.ts';
 import { statementOpening, statementSteps } from './txn-steps.ts';
 import { joinSteps, moveOf, moveSteps } from './span-steps.ts';
-import { writeReply } from './write-steps.ts';
+import { slowedTestWrite, writeReply } from './write-steps.ts';
 
 /** How one kind of action is told. */
 interface Narration<A> {
@@ -132,10 +132,10 @@ function ddlSteps({ op }: ActionOf['ddl'], evidence: Evidence): Step[] {
 /** Every kind of action has words: a kind without an entry does not compile. */
 const NARRATIONS: { readonly [K in ActionKind]: Narration<ActionOf[K]> } = {
   splitRegion: {
-    opening: (action, evidence) =>
-      actions()[hasHappened(splitOf(action, evidence).cut, evidence) ? 'split' : 'askedToSplit'](
-        action.region,
-      ),
+    opening(action, evidence) {
+      if (!hasHappened(splitOf(action, evidence).cut, evidence)) return actions().askedToSplit(action.region);
+      return actions().split(action.region, slowedTestWrite(evidence) !== undefined);
+    },
     steps: splitSteps,
     doneAt: (action, evidence) => splitOf(action, evidence).ready?.at,
   },

@@ -1,5 +1,5 @@
 import { linkOf, type Cause } from '../../model/cause.ts';
-import type { OwnWrite, WriteAttempt } from '../../model/experiment.ts';
+import type { ExperimentState, OwnWrite, SlowedTestWrite, WriteAttempt } from '../../model/experiment.ts';
 import type { Frame, RegionRow } from '../../model/frame.ts';
 import { processOfCapture } from '../../model/ids.ts';
 import { encodeRawKey } from '../../model/key.ts';
@@ -15,6 +15,8 @@ import type { Evidence, Step } from './evidence.ts';
 /** What the stage draws of a followed write. Before it has a timestamp, `stampedAt` is Infinity. */
 export interface DrawnWrite extends WriteAttempt {
   readonly write: OwnWrite['write'];
+  /** A test write, which leaves the steps to its operation. */
+  readonly isTest?: true;
 }
 
 const UNSTAMPED = {
@@ -82,6 +84,28 @@ export function followOwnWrite(
       { words: say.ownWrite.waits(tellOnStage(cause.says, frame)), at: null, isObstacle: true },
     ],
   };
+}
+
+/** The last click's test write is drawn until the experiment closes. */
+export function followTestWrite(
+  experiment: ExperimentState | null,
+  episode: Episode,
+  frame: Frame,
+  now: SimTime,
+): DrawnWrite | null {
+  if (now >= (experiment?.closedAt ?? Infinity)) return null;
+  const told = followOwnWrite(experiment?.testWrite, episode, frame, now);
+  return told && { ...told.followed, isTest: true };
+}
+
+/** The last click's test write, once it is answered, if the click has slowed it. */
+export function slowedTestWrite({
+  experiment,
+  now,
+}: Pick<Evidence, 'experiment' | 'now'>): SlowedTestWrite | undefined {
+  return experiment?.pair.testWrites.find(
+    ({ key, at }) => key === experiment.testWrite?.write.key && at <= now,
+  );
 }
 
 /** The answer to the followed write, with its timestamp as the stage prints it, and its arrival downstream. */

@@ -82,7 +82,8 @@ function paintSunk(context: PaintContext, at: Point, isResolved: boolean): void 
   dot(context, at, 10, accentSoft);
   if (isResolved) dot(context, at, 5, accent, panel);
   else dot(context, at, 5, panel, accent);
-  if (!context.layout.isCompact)
+  // Beside a test write, the words would cross the line of the split.
+  if (!context.layout.isCompact && context.narrative.followed?.isTest !== true)
     write(context, say.story.stage.hereNow, at.x + 15, at.y + 8, { colour: accent, weight: 600 });
 }
 

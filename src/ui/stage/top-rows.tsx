@@ -1,4 +1,3 @@
-import type { WriteRow } from '../../model/journal.ts';
 import { decodeRawKey, describeBoundary } from '../../model/key.ts';
 import { TS_ZERO } from '../../model/ts.ts';
 import { labelFont, textWidth } from '../base/text-width.ts';
@@ -21,9 +20,6 @@ import { cellsOf } from './key-axis.ts';
 import { usePage } from '../state/context.ts';
 import { isImported } from '../../scenario/document/imported.ts';
 import { shortKey } from '../base/short.ts';
-
-/** The write that shows its timestamp stays for this much of the viewer's time, in µs. */
-const NAMED_US = 2_400_000;
 
 /** PD's members, the client with its writes, and the names of the Regions. */
 export function TopRows(props: RowProps) {
@@ -176,8 +172,8 @@ function Boundary({ before, after, header }: { before: Column | undefined; after
   );
 }
 
-/** Above each Region the writes that wait for it, and where there is room, one write with its timestamp. */
-function Pills({ state, layout, axis, narrative, chosen, scenario }: RowProps) {
+/** Above each Region the writes that wait for it, and where there is room, the followed write with its timestamp. */
+function Pills({ state, layout, axis, narrative }: RowProps) {
   const { journal, cursor } = state;
   const { client, isCompact, unit } = layout;
   const widthOf = (label: string) => textWidth(label, labelFont(13, unit, 600)) + 24;
@@ -203,17 +199,10 @@ function Pills({ state, layout, axis, narrative, chosen, scenario }: RowProps) {
     else groups.push({ x, count: 1 });
   }
   const { followed } = narrative;
-  const isFollowed = followed !== null && followed.write.at <= cursor;
-  const period = NAMED_US * scenario.rate;
-  const stamped = (journal?.writes ?? []).filter(
-    ({ ts, at, key }) => ts !== TS_ZERO && key !== '' && at <= Math.floor(cursor / period) * period,
-  );
-  const column = axis.columnOf(chosen?.id ?? 0);
-  const isInChosen = (write: WriteRow) =>
-    column !== undefined && Math.abs(xOfWrite(write, axis) - column.x - column.w / 2) < column.w / 2;
-  const named = isFollowed
-    ? { ...followed.write, ts: followed.stampedAt <= cursor ? followed.ts : TS_ZERO }
-    : (stamped.slice(-12).findLast(isInChosen) ?? stamped.at(-1));
+  const named =
+    followed !== null && followed.write.at <= cursor
+      ? { ...followed.write, ts: followed.stampedAt <= cursor ? followed.ts : TS_ZERO }
+      : undefined;
   const text =
     named === undefined
       ? ''
@@ -232,7 +221,7 @@ function Pills({ state, layout, axis, narrative, chosen, scenario }: RowProps) {
       ))}
       {box !== null &&
         groups.every(({ x }) => Math.abs(x - box.x - box.w / 2) > (waitingW + box.w) / 2 + 6) && (
-          <span className="stage-pill" data-write="" data-lit={isFollowed || undefined} style={place(box)}>
+          <span className="stage-pill" data-write="" data-lit="" style={place(box)}>
             {text}
           </span>
         )}

@@ -34,6 +34,18 @@ describe('commands of a run', () => {
     expect(await openBranch(controller, branch)).toMatchObject({ ok: false });
   });
 
+  it('a test write is moved and removed with its operation', async () => {
+    const { controller, store } = await loaded();
+    await controller.seek(S);
+    await controller.act({ do: 'splitRegion', region: 4 });
+    await controller.seek(S + 2_000);
+    await controller.act({ do: 'put', key: 'm-test999', value: 'test-of-region-4' });
+    await moveCommand(controller, 0, 3 * S);
+    expect(store.getState().commands.map(({ at }) => at)).toEqual([3 * S, 3 * S + 2_000]);
+    await removeCommand(controller, 0);
+    expect(store.getState().commands).toEqual([]);
+  });
+
   it('undo and redo go through every change, and a new one ends the redo', async () => {
     const { controller, store } = await loaded();
     const moments = () => store.getState().commands.map((command) => command.at / S);

@@ -4,6 +4,7 @@ import { samePlain } from '../../base/same.ts';
 import type { SimTime } from '../../model/time.ts';
 import { inOrder, isNotIn, sameCommand } from '../../scenario/document/commands.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
+import { isTestWrite, TEST_WRITE_DELAY_US, testWriteOf } from '../../scenario/document/test-write.ts';
 import type { Refused } from '../../worker/protocol.ts';
 import type { Episode } from '../narration/episode.ts';
 import { say } from '../strings/index.ts';
@@ -21,10 +22,11 @@ export function undo(controller: Controller): Promise<Result<true, Refused>> {
 /** Takes back a group of clicks as one. Where they replaced a story's script, that comes back too. */
 export function undoEpisode(
   controller: Controller,
-  { commands: group }: Episode,
+  { commands: clicked }: Episode,
 ): Promise<Result<true, Refused>> {
-  const isOther = isNotIn(group);
   return controller.rewrite('edit', ({ commands, versions }) => {
+    const group = inOrder([...clicked, ...clicked.flatMap((each) => testWriteOf(each, commands) ?? [])]);
+    const isOther = isNotIn(group);
     if (commands.every(isOther)) return fail(say.timeline.noCommand);
     const before = versions.undo.findLast((version) => version.every(isOther));
     const isAdded = isNotIn(before ?? []);
@@ -92,11 +94,17 @@ async function replaceCommand(
   const shown = controller.store.getState().commands;
   const command = shown[index];
   if (command === undefined) return fail(say.timeline.noCommand);
-  return controller.rewrite('edit', ({ commands }) => {
+  return controller.rewrite('edit', ({ commands, untilUs }) => {
     const place = commands === shown ? index : commands.findIndex((each) => sameCommand(each, command));
-    return place < 0
-      ? fail(say.timeline.noCommand)
-      : ok(inOrder(commands.toSpliced(place, 1, ...replace(command))));
+    if (place < 0) return fail(say.timeline.noCommand);
+    const replaced = replace(command);
+    const write = testWriteOf(command, commands);
+    const edited = commands.toSpliced(place, 1, ...replaced).filter((each) => each !== write);
+    // A test write moves with its operation, and is removed if that is gone or names another Region.
+    const moved = replaced
+      .flatMap(({ at }) => (write === undefined ? [] : { ...write, at: at + TEST_WRITE_DELAY_US }))
+      .filter((each) => each.at <= untilUs && isTestWrite(each, replaced));
+    return ok(inOrder([...edited, ...moved]));
   });
 }
 

@@ -28,7 +28,7 @@ function stepPace(state: UiState, episodes: readonly Episode[]): readonly Stretc
   if (skipped) return stop;
   const undo = undoPace(frame?.undo);
   const told = narrate(state, frame, episode === null ? (followed?.write.at ?? 0) : cursor);
-  if (clicksIn(episode) > 1 && told.followed === null) return [...stop, ...undo];
+  if (clicksIn(episode) > 1 && (told.followed === null || told.followed.isTest)) return [...stop, ...undo];
   const slow = [...slowMotionOf(told.stepsFrom, told.steps, rate), ...undo];
   if (episode === null || (experiment?.closedAt ?? null) !== null) return [...stop, ...slow];
   const known = Math.max(episode.lastAt, (experiment?.reached ?? 0) - STEP_US * rate);

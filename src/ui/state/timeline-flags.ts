@@ -2,6 +2,7 @@ import type { MarkRow } from '../../model/series.ts';
 import type { SimTime } from '../../model/time.ts';
 import { isContinuation } from '../../scenario/document/continuation.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
+import { isTestWrite } from '../../scenario/document/test-write.ts';
 import { tell } from '../strings/index.ts';
 import { firstViolations } from '../base/violations.ts';
 
@@ -30,7 +31,7 @@ export interface FlagInput {
   readonly refusedWords: (reason: string) => string;
 }
 
-/** Every command but a continuation, in order, as what it did or as what it will do; then what happened by itself. */
+/** Every command but a continuation or a test write, in order, as what it did or as what it will do; then what happened by itself. */
 export function flagsOf({ marks, commands, draft, wordsOf, refusedWords }: FlagInput): readonly Flag[] {
   const done = new Map<number, MarkRow>();
   for (const mark of marks)
@@ -50,5 +51,8 @@ export function flagsOf({ marks, commands, draft, wordsOf, refusedWords }: FlagI
   ];
   for (const { at, kind, says, command } of alone)
     if (command === null) flags.push({ at, kind, words: tell(says), command, pending: false });
-  return flags.filter(({ command }) => !isContinuation(commands[command ?? -1]));
+  return flags.filter(({ command }) => {
+    const own = commands[command ?? -1];
+    return !isContinuation(own) && !isTestWrite(own, commands);
+  });
 }

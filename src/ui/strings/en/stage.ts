@@ -117,10 +117,10 @@ export const stage = {
     failed: 'failed',
     now: 'now',
     noWrites: 'no writes',
+    testWrite: (us: number) => `test write: ${brief(us)}`,
     thisWrite: (us: number) => `this write: ${brief(us)}`,
     /** The first words of an action are enough beside its line. */
-    mark: (opening: string, count: number) =>
-      count > 1 ? `${count} actions` : opening.replace(/( in two| of Region .*)?\.$/, ''),
+    mark: (opening: string) => opening.replace(/( in two| of Region .*)?\.$/, ''),
     ghost: (isMine: boolean, clicks: number, isDeath: boolean) => {
       if (isMine) return `without your ${clicks === 1 ? 'click' : `${clicks} clicks`}`;
       return isDeath ? 'without the crash' : 'without it';

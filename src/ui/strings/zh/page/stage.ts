@@ -114,8 +114,9 @@ export const stage: Said<typeof english> = {
     failed: '失败',
     now: '现在',
     noWrites: '没有写入',
+    testWrite: (us) => `测试写入：${brief(us)}`,
     thisWrite: (us) => `这次写入：${brief(us)}`,
-    mark: (opening, count) => (count > 1 ? `${count} 个操作` : opening.replace(/。$/, '')),
+    mark: (opening) => opening.replace(/。$/, ''),
     ghost: (isMine, clicks, isDeath) => {
       if (isMine) return `不做你的${clicks === 1 ? '' : ` ${clicks} 次`}操作时`;
       return isDeath ? '不宕机时' : '未发生时';

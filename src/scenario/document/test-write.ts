@@ -1,0 +1,61 @@
+import { decodeRawKey, encodeRawKey } from '../../model/key.ts';
+import { rangeContains } from '../../model/region.ts';
+import type { KeyRange } from '../../model/region.ts';
+import type { ScenarioCommand } from './document.ts';
+import { LIMITS } from './limits.ts';
+
+/**
+ * A split or a leader transfer lasts a few milliseconds, so under a light load hardly any write meets it. A test write is an ordinary
+ * `put` that is timed to do so. Its moment and its value tie it to the operation, so documents and links need no field for it.
+ */
+
+/** By then PD's request has reached the leader. That depends on the network, so it is the same on all timers. */
+export const TEST_WRITE_DELAY_US = 2_000;
+
+const VALUE_PREFIX = 'test-of-region-';
+
+type Commands = readonly ScenarioCommand[];
+type Put = Extract<ScenarioCommand, { do: 'put' }>;
+type Operation = Extract<ScenarioCommand, { do: 'splitRegion' | 'transferLeader' }>;
+
+export function takesTestWrite(command: ScenarioCommand | undefined): command is Operation {
+  return command?.do === 'splitRegion' || command?.do === 'transferLeader';
+}
+
+/**
+ * A write to an unused key at the start of the Region, which is the half that a split gives to the new one. The keys count down, so
+ * that each sorts before the earlier ones. Undefined if the range has no such key.
+ */
+export function newTestWrite(
+  { at, region }: Operation,
+  range: KeyRange,
+  commands: Commands,
+): Put | undefined {
+  const used = new Set(commands.flatMap((each) => ('key' in each ? [each.key] : [])));
+  for (let n = 999; n >= 100; n--) {
+    const key = `${decodeRawKey(range.startKey)}-test${n}`;
+    if (key.length <= LIMITS.typedKeyChars && !used.has(key) && rangeContains(range, encodeRawKey(key)))
+      return { at: at + TEST_WRITE_DELAY_US, do: 'put', key, value: `${VALUE_PREFIX}${region}` };
+  }
+  return undefined;
+}
+
+export function testWriteOf(operation: ScenarioCommand | undefined, commands: Commands): Put | undefined {
+  return takesTestWrite(operation) ? commands.find((each) => isSentInto(operation, each)) : undefined;
+}
+
+/** The operation that a test write belongs to; undefined for any other command. */
+export function operationOf(write: ScenarioCommand | undefined, commands: Commands): Operation | undefined {
+  if (write?.do !== 'put' || !write.value.startsWith(VALUE_PREFIX)) return undefined;
+  return commands.filter(takesTestWrite).find((each) => isSentInto(each, write));
+}
+
+export function isTestWrite(command: ScenarioCommand | undefined, commands: Commands): boolean {
+  return operationOf(command, commands) !== undefined;
+}
+
+function isSentInto({ at, region }: Operation, write: ScenarioCommand): write is Put {
+  return (
+    write.do === 'put' && write.at === at + TEST_WRITE_DELAY_US && write.value === `${VALUE_PREFIX}${region}`
+  );
+}

@@ -1,0 +1,123 @@
+import { expect, test } from 'vitest';
+import { must } from '../../src/base/assert.ts';
+import { click } from '../../src/engine/free-play.ts';
+import { createEngine } from '../../src/engine/index.ts';
+import type { Engine } from '../../src/engine/index.ts';
+import type { Action } from '../../src/model/command.ts';
+import { US_PER_MS as MS, US_PER_S as S } from '../../src/model/time.ts';
+import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
+import { withTimers } from '../../src/scenario/document/with-timers.ts';
+import { aStoreDies } from '../../src/scenario/library/a-store-dies.ts';
+import { toldOf } from '../../src/ui/narration/testing.ts';
+
+const STORY: ScenarioDoc = { ...aStoreDies, commands: [] };
+const { config } = STORY;
+const HLC: ScenarioDoc = {
+  ...STORY,
+  config: { ...config, causalTs: { ...config.causalTs, generation: 'hlc' } },
+};
+const SPLIT: Action = { do: 'splitRegion', region: 4 };
+
+function engineAt(scenario: ScenarioDoc, at: number): Engine {
+  const built = createEngine(scenario, { history: true });
+  if (!built.ok) throw new Error(built.error);
+  built.value.advance(at);
+  return built.value;
+}
+
+function press(engine: Engine, action: Action): void {
+  expect(click(engine, action, { keeps: 'nothing', continues: 'if-ended', sendsTestWrite: true }).ok).toBe(
+    true,
+  );
+}
+
+function acknowledgedPuts(engine: Engine) {
+  const filter = { before: engine.at, limit: 1_000, region: null, process: null, text: '' };
+  const { records } = engine.trace({ ...filter, kinds: ['client.acked'] });
+  return records.flatMap(({ event }) => (event.kind === 'client.acked' && event.op === 'put' ? event : []));
+}
+
+test.each([
+  ['timestamps from PD', STORY],
+  ['HLC', HLC],
+  ['production timers', withTimers(STORY, 'real')],
+])(
+  'with %s, Split and Move leader make a labelled spike in 8 of 10 tries, across the Regions',
+  (_, story) => {
+    const engine = engineAt(story, 2 * S);
+    const usual = acknowledgedPuts(engine)
+      .map(({ latencyUs }) => latencyUs)
+      .sort((a, b) => a - b);
+    const medianUs = must(usual[usual.length >> 1], 'a write');
+    const spikes = { split: 0, move: 0 };
+    for (let i = 0; i < 10; i++)
+      for (const verb of ['split', 'move'] as const) {
+        const at = 2 * S + (i + 1) * 27_300;
+        engine.rewrite([]);
+        engine.seek(at);
+        const { id: region, leader } = must(engine.frame().regions[i % 6], 'a Region');
+        const store = ((leader + (i % 2)) % 3) + 1;
+        press(engine, verb === 'split' ? { ...SPLIT, region } : { do: 'transferLeader', region, store });
+        engine.advance(at + 30 * MS);
+        const { latencyUs } = must(
+          acknowledgedPuts(engine).find(({ key }) => key.includes('-test')),
+          'a test write',
+        );
+        const { plain, experiment } = toldOf(engine, story, 0);
+        const told = /A test write.* ([\d.]+) ms, not the usual ([\d.]+)\.$/.exec(plain);
+        if (told === null) continue;
+        spikes[verb]++;
+        expect(latencyUs).toBeGreaterThan(1.5 * medianUs);
+        expect(Math.abs(Number(told[1]) * MS - latencyUs)).toBeLessThanOrEqual(500);
+        expect(Math.abs(Number(told[2]) * MS - medianUs)).toBeLessThanOrEqual(200);
+        // The chart's label.
+        expect(experiment?.pair.testWrites).toMatchObject([{ withUs: latencyUs }]);
+      }
+    expect(spikes.split).toBeGreaterThanOrEqual(8);
+    expect(spikes.move).toBeGreaterThanOrEqual(8);
+  },
+);
+
+test('a test write goes to the new Region, leaves the split its steps, and is in both runs', () => {
+  const engine = engineAt(STORY, 2.5 * S);
+  press(engine, SPLIT);
+  engine.advance(2.6 * S);
+  const { followed, steps, experiment } = toldOf(engine, STORY, 0);
+  expect(followed?.region).toBe(7);
+  expect(steps[0]?.words).toBe('proposed');
+  expect(experiment?.without.writes.map(({ key }) => key)).toContain(followed?.write.key);
+});
+
+test('a second click keeps an unsent test write, and other timers keep its delay', () => {
+  const engine = engineAt(STORY, 2 * S);
+  press(engine, SPLIT);
+  engine.advance(2_001 * MS);
+  press(engine, { ...SPLIT, region: 2 });
+  const moments = ({ commands }: ScenarioDoc) => commands.map(({ at }) => at / MS);
+  expect(moments(engine.doc)).toEqual([2_000, 2_001, 2_002, 2_003]);
+  const real = withTimers(engine.doc, 'real');
+  expect(moments(real)).toEqual([20_000, 20_002, 20_010, 20_012]);
+  expect(withTimers(real, 'watchable').commands).toEqual(engine.doc.commands);
+});
+
+test('a read sent during a test write is told its own answer', () => {
+  const engine = engineAt(STORY, 2 * S);
+  press(engine, SPLIT);
+  engine.advance(2.1 * S);
+  const { at } = must(toldOf(engine, STORY, 0).experiment?.pair.testWrites[0], 'a test write');
+  engine.seek(at - 1);
+  press(engine, { do: 'get', key: 'm-test999' });
+  engine.advance(2.1 * S);
+  expect(toldOf(engine, STORY, 0).plain).toMatch(/The answer: .*test-of-region-4/);
+});
+
+test('quick splits are told by the last one, and their test writes are not blamed on the load', () => {
+  const engine = engineAt(STORY, 2.5 * S);
+  for (const region of [4, 4, 2, 3]) {
+    press(engine, { ...SPLIT, region });
+    engine.advance(engine.at + 50 * MS);
+  }
+  expect(toldOf(engine, STORY, 0).plain).toMatch(/^You split Region 3\. A test write/);
+  engine.advance(4.5 * S);
+  expect(toldOf(engine, STORY).experiment?.effects).toEqual([]);
+});
