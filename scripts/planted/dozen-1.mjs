@@ -170,7 +170,7 @@ export const DOZEN_1 = [
       '--do',
       'at=2s moveSpan changefeed=cf-1 key=t1_r0 to=capture-a',
       '--do',
-      'at=4s fault id=s fault=slow-link from=capture-a to=mysql-1 addUs=4000000',
+      'at=4.25s fault id=s fault=slow-link from=capture-a to=mysql-1 addUs=4000000',
       '--do',
       'at=4.5s moveSpan changefeed=cf-1 key=t1_r0 to=capture-b',
       '--do',

@@ -182,7 +182,7 @@ export const DOZEN_2 = [
       '--do',
       'at=2s moveSpan changefeed=cf-1 key=t3_r0 to=capture-b',
       '--do',
-      'at=4s fault id=c fault=cut-link from=mysql-1 to=capture-b ways=one',
+      'at=4.07s fault id=c fault=cut-link from=mysql-1 to=capture-b ways=one',
       '--do',
       'at=5s heal id=c',
       '--do',
