@@ -2,7 +2,7 @@ import type { SimTime } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { isImported } from '../../scenario/document/imported.ts';
 import { clicksIn, type Episode } from '../narration/episode.ts';
-import { narrate } from '../narration/narrate.ts';
+import { narrate, type Narrative } from '../narration/narrate.ts';
 import { slowMotionOf, STEP_US, undoPace, type Stretch } from '../narration/pace.ts';
 import { progressOf, quietStretchOf, readingPaceOf } from '../narration/reading.ts';
 import { stopsOf } from './lesson.ts';
@@ -28,11 +28,15 @@ function stepPace(state: UiState, episodes: readonly Episode[]): readonly Stretc
   if (skipped) return stop;
   const undo = undoPace(frame?.undo);
   const told = narrate(state, frame, episode === null ? (followed?.write.at ?? 0) : cursor);
-  if (clicksIn(episode) > 1 && (told.followed === null || told.followed.isTest)) return [...stop, ...undo];
+  if (clicksIn(episode) > 1 && !hasStepsOfWrite(told)) return [...stop, ...undo];
   const slow = [...slowMotionOf(told.stepsFrom, told.steps, rate), ...undo];
   if (episode === null || (experiment?.closedAt ?? null) !== null) return [...stop, ...slow];
   const known = Math.max(episode.lastAt, (experiment?.reached ?? 0) - STEP_US * rate);
   return [...stop, ...slow, { from: known, to: Number.MAX_SAFE_INTEGER, rate: 0 }];
+}
+
+function hasStepsOfWrite({ followed }: Narrative): boolean {
+  return followed !== null && followed.isTest !== true;
 }
 
 /** A lesson shows its own sentences, so the run's caption appears only at the stop where the reader left it. */
