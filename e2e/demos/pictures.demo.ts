@@ -61,7 +61,7 @@ test("the README's lesson", async ({ page }) => {
 /** The parts of the first screen, in the order in which `docs/guides/reading-the-page.md` lists them. */
 const PARTS = [
   '[data-caption] > span',
-  '.stage-pd',
+  '[data-ref="process:client-1"]',
   '.stage-band',
   '.stage-water',
   '.stage-span',

@@ -1,5 +1,5 @@
 import { isImported } from '../../scenario/document/imported.ts';
-import { tellingOf } from '../../scenario/library/staging.ts';
+import { aStoreDies } from '../../scenario/library/a-store-dies.ts';
 import { refTo } from '../base/refs.ts';
 import { clientVerb } from '../narration/client-verb.ts';
 import { verbsFor } from '../narration/design-verbs/table.ts';
@@ -102,6 +102,8 @@ async function takeHere(controller: Controller, id: VerbId): Promise<void> {
   store.setState({ clicked: action });
   if (id === 'transfer' && action.do === 'txnBegin')
     controller.select(refTo.txn({ name: action.txn, startTs: 0 }));
-  await actTogether(controller, action, verb.also, tellingOf(store.getState().scenario).sendsTestWrites);
+  // The first story's load is too light to show what Split and Move leader cost.
+  const sendsTestWrite = store.getState().scenario?.id === aStoreDies.id;
+  await actTogether(controller, action, verb.also, sendsTestWrite);
   if (store.getState().clicked === action) store.setState({ clicked: null });
 }

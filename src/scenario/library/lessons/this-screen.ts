@@ -99,7 +99,7 @@ const run: ScenarioDoc = {
   config: { ...config, causalTs: { ...config.causalTs, generation: 'hlc' } },
   commands: [
     { at: 3_500 * US_PER_MS, do: 'splitRegion', region: 4 },
-    { at: 3_501 * US_PER_MS, do: 'put', key: 'ma', value: 'x' },
+    { at: 3_502 * US_PER_MS, do: 'put', key: 'ma', value: 'test-of-region-4' },
     { at: 4_600 * US_PER_MS, do: 'kill', process: 'capture-b' },
     { at: 8_400 * US_PER_MS, do: 'restart', process: 'capture-b' },
   ],
