@@ -7,7 +7,6 @@ export const mechanisms = {
   paths: {
     title: 'How it works',
     of: (design: string) => `${design}: how it works`,
-    fromEnding: 'How TiCDC works',
     nextStep: (name: string) => `Next: ${name}`,
     nextDesign: 'Next design',
     steps: {

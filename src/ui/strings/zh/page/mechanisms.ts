@@ -8,7 +8,6 @@ export const mechanisms: Said<typeof english> = {
   paths: {
     title: '工作原理',
     of: (design) => `${design}：工作原理`,
-    fromEnding: 'TiCDC 的工作原理',
     nextStep: (name) => `下一步：${name}`,
     nextDesign: '下一个设计',
     steps: {
