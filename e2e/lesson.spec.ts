@@ -107,3 +107,30 @@ freshTest('any run with captions is a lesson, in an embed too', async ({ page })
   await page.goto(`./?embed=v1&view=story${await ownLesson([])}`);
   await expect(page.locator('[data-verb=split]')).toBeVisible();
 });
+
+for (const link of ['#/design/undo/3?stop=3', '#/course/1?stop=3', '#/one-write?look=lesson&stop=3'])
+  test(`${link} shows no other stop’s sentence first`, async ({ page }) => {
+    await open(page, '#/one-write?t=0.1s');
+    const sentences = await page.evaluate(
+      (hash) =>
+        new Promise<string[]>((resolve) => {
+          const seen = new Set<string>();
+          const observer = new MutationObserver(() => {
+            for (const each of document.querySelectorAll('[data-lesson] [data-caption]'))
+              seen.add(each.textContent);
+            if (document.querySelector('[data-stop="3"]') === null) return;
+            observer.disconnect();
+            resolve([...seen]);
+          });
+          observer.observe(document.body, {
+            subtree: true,
+            childList: true,
+            attributes: true,
+            characterData: true,
+          });
+          location.hash = hash;
+        }),
+      link,
+    );
+    expect(sentences).toHaveLength(1);
+  });

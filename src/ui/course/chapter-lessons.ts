@@ -3,7 +3,7 @@ import { CHAPTERS, panesOfChapter, type ChapterPhase } from '../../scenario/libr
 import { libraryDoc } from '../../scenario/library/index.ts';
 import type { Controller } from '../state/controller.ts';
 import { goToStop } from '../state/lesson-moves.ts';
-import { lessonOf, type Lesson } from '../state/lesson.ts';
+import { headingFor, lessonOf, type Lesson } from '../state/lesson.ts';
 import { withoutBrokenRule, withPhase } from '../state/screen.ts';
 import { say } from '../strings/index.ts';
 
@@ -21,7 +21,7 @@ export function openChapterLesson(
   controller.store.setState(({ screen }) => ({
     screen: withPhase(withoutBrokenRule(screen), phase),
     tool: null,
-    lesson: lessonFor(number, phase),
+    lesson: headingFor(lessonFor(number, phase), stop),
     holdAt,
   }));
   void goToStop(controller, stop, how);

@@ -65,6 +65,12 @@ export function lessonOf(
   };
 }
 
+/** The lesson on its way to the stop that a link names, so that no other stop's sentence is shown first. */
+export function headingFor(lesson: Lesson, stop: number): Lesson {
+  const index = Math.max(0, Math.min(stop, stopsOf(lesson).length - 1));
+  return { ...lesson, index, move: { to: index } };
+}
+
 /** The stops in the order of time. One whose event never happens is left out, once that is known. */
 export function stopsOf({ run, stops, until, times }: Lesson): TimedStop[] {
   let before = 0;
