@@ -58,7 +58,8 @@ test.each<[DesignId, string, Change, Range, Range]>([
         ticdc: { ...config.ticdc, sessionTtlUs: config.ticdc.sessionTtlUs + 2 * US_PER_S },
       },
     }),
-    [1_300, 2_700],
+    // A lease of 3 s has at least 2 s left when its capture dies, and one of 5 s at most 5 s.
+    [1_300, 3_000],
     [-300, 300],
   ],
   [

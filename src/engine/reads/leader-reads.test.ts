@@ -40,7 +40,7 @@ describe('a reader at the leaders', () => {
 
   test('that never got an answer has no latency', () => {
     const script = [CUT.replace('1s', '0s')];
-    const { reader, report } = playReaders({ far: {} }, { seconds: 22, script, bank: { endAtUs: '1s' } });
+    const { reader, report } = playReaders({ far: {} }, { seconds: 42, script, bank: { endAtUs: '1s' } });
     expect(reader('far')).toMatchObject({
       issued: 2,
       answered: 0,
@@ -48,7 +48,7 @@ describe('a reader at the leaders', () => {
       latency: null,
       staleness: null,
     });
-    expect(reader('far').longestGapMs).toBe(21_700);
+    expect(reader('far').longestGapMs).toBe(41_700);
     expect(report.warnings).toContain('reader far in az-3 gave up 1 read of 2; the last one: no timestamp');
   });
 

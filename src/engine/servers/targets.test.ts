@@ -181,7 +181,7 @@ test('a second cluster that is away for long makes the changefeed say so, and wa
   const story = storyOf('ycsb-a', {
     commands: [
       { at: 2 * S, do: 'kill', process: 'r-store-101' },
-      { at: 40 * S, do: 'restart', process: 'r-store-101' },
+      { at: 55 * S, do: 'restart', process: 'r-store-101' },
     ],
   });
   const engine = engineOf({ ...story, untilUs: 90 * S, stopWhenDrained: false }, false);
@@ -190,7 +190,7 @@ test('a second cluster that is away for long makes the changefeed say so, and wa
     if (event.kind === 'changefeed.state-changed') states.push([Math.round(at / S), event.state]);
   };
   engine.advance(90 * S);
-  expect(states[1]).toEqual([expect.closeTo(23, -0.5), 'pending']);
+  expect(states[1]).toEqual([expect.closeTo(43, -0.5), 'pending']);
   expect(states.at(-1)?.[1]).toBe('normal');
   expect(engine.violations).toEqual([]);
   const { downstream } = engine.frame();

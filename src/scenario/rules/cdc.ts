@@ -43,7 +43,7 @@ export const CDC_RULES: readonly RuleSpec[] = [
     'R-RTS-HONOUR-DISCARD',
     'No resolved ts is published for a Region whose PrepareMerge is committed.',
     [CHECKPOINT, RESOLVED],
-    'Raftide’s own; missing from tikv: components/resolved_ts/src/advance.rs',
+    'Raftide’s own, missing from tikv: components/resolved_ts/src/advance.rs',
     'merge-resolved-ts',
   ),
   rule(
