@@ -86,7 +86,7 @@ type Press = (target: Locator) => Promise<void>;
 async function dropAVote(page: Page, press: Press): Promise<void> {
   await openAt(page, 'a-store-dies', '2s');
   await act(page, 'kill process=store-1');
-  await seek(page, 4);
+  await seek(page, 3.7);
   await press(page.locator('.story-steps button', { hasText: 'it asks for votes' }));
   await press(button(page, /: vote request from store \d to store [23]/));
   await expect(page.getByRole('toolbar')).toContainText('Vote for me in term');
