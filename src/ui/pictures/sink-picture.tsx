@@ -153,7 +153,9 @@ function TapeRow({ target, tape, box, sheet: { em }, followed, rise }: TapeProps
   const [from, to] = [middleOf('original'), middleOf('repeat')];
   return (
     <>
-      <Box {...box} tone={target.health === 'down' ? 'dead' : 'band'} round={8} />
+      <g data-parts="sink:tapes">
+        <Box {...box} tone={target.health === 'down' ? 'dead' : 'band'} round={8} />
+      </g>
       {isCut && <path d={`M${cut + step / 2 - 1} ${box.y}v${box.h}`} />}
       {placed.map(({ tile, x }) => (
         <TileMark
@@ -265,7 +267,7 @@ function Balances({
           />
         );
       })}
-      <Text x={x} y={y - 0.5 * sheet.em} align="middle" size={1.8} tone={tone} isBold isKept>
+      <Text parts="sink:sum" x={x} y={y - 0.5 * sheet.em} align="middle" size={1.8} tone={tone} isBold isKept>
         {count(sum)}
       </Text>
       <Text x={x} y={y + 1.1 * sheet.em} align="middle" tone={tone}>

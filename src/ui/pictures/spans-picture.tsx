@@ -152,7 +152,15 @@ function SpanColumn({ span, column, captures, layout: { lane, cell, target }, em
         tone={isLate || isShared ? 'pale' : 'shallow'}
         round={6}
       />
-      <Text x={middle} y={target.y + target.h / 2} align="middle" tone="ink" isBold={isLate} size={0.95}>
+      <Text
+        parts={isLate ? 'spans:lags spans:late' : 'spans:lags'}
+        x={middle}
+        y={target.y + target.h / 2}
+        align="middle"
+        tone="ink"
+        isBold={isLate}
+        size={0.95}
+      >
         {isShared ? words.twoWriters : lagWords(lagUs, head.w > 7 * em)}
       </Text>
     </g>
@@ -189,7 +197,7 @@ function Held({ holding, box, isShared, isFrozen, em }: HeldProps) {
   const solid = firstTrue({ accent: isShared, quiet: holding === 'stops' || isFrozen }, 'ink');
   const outlined = holding === 'orphan' ? 'pale' : 'hollow';
   return (
-    <g>
+    <g data-parts="spans:held">
       <Box {...box} tone={isSolid ? solid : outlined} round={6} />
       {box.w > 4.5 * em && (
         <Text
