@@ -41,7 +41,7 @@ for (const number of partOf([6, 1, 2, 3, 4, 5, 7, 8, 9, 10], 10))
     await open(page, `#/course/${number}`);
     for (const [index, part] of [
       '[data-stop] .lesson-track',
-      '[data-stop] .course-options',
+      '[data-stop] .lesson-options',
       '[data-part=do]',
     ].entries()) {
       await page.locator('.course-parts button').nth(index).click();

@@ -118,7 +118,9 @@ async function expectPlain(page: Page, caption: string): Promise<void> {
   const pointed = (await page.locator('[data-pointed]').allTextContents()).join(' ');
   for (const figure of caption.split('**')[1]?.match(FIGURES) ?? [])
     expect.soft(pointed, caption).toContain(figure);
-  const controls = page.locator(':is(a, button, input, select, summary):not(.term, [inert] *):visible');
+  const controls = page.locator(
+    ':is(a, button, input, select, summary):not(.term, [inert] *, [data-lesson-try]):visible',
+  );
   expect.soft(await controls.count(), caption).toBeLessThanOrEqual(16);
   if ((await page.locator('.streams, [data-side]').count()) > 0) return;
   const wordsIn = async (selector: string) =>
@@ -148,9 +150,9 @@ for (const design of DESIGN_IDS)
             for (const size of sizes.reverse()) {
               await page.setViewportSize(size);
               await expectInView(page, `${id} at ${size.width} × ${size.height}`);
-              if (size === LAPTOP && step + 1 < PATH_STEPS) await expectPlain(page, caption);
+              if (size === LAPTOP) await expectPlain(page, caption);
             }
-            if (index === 1 && stops.length > 2 && step + 1 < PATH_STEPS) await expectRestored(page);
+            if (index === 1 && stops.length > 2) await expectRestored(page);
             await expect(goButton(page)).toBeFocused();
             await page.keyboard.press('Enter');
           }
@@ -182,6 +184,7 @@ freshTest(
   async ({ page }) => {
     await expectSubjectsInColumn(page, 'undo', PATH_STEPS);
     const entries = await page.evaluate(() => history.length);
+    await goButton(page).click();
     await page.locator('[data-path-vary]').press('Enter');
     await expect(page.locator('[data-view=trade-off]').getByRole('slider')).toBeFocused();
     expect(await page.evaluate(() => history.length), 'the host’s history').toBe(entries);
@@ -189,7 +192,7 @@ freshTest(
 );
 
 test('after a double click on Trade-off, Back returns to the Result @full', async ({ page }) => {
-  await open(page, '#/design/undo/5');
+  await open(page, '#/design/undo/5?look=story');
   await page.locator('[data-path-vary]').evaluate((button: HTMLElement) => {
     button.click();
     button.click();

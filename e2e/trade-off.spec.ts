@@ -157,6 +157,7 @@ freshTest(
 
 freshTest('the last step of a path leads to its dial, in an embed too @full', async ({ page }) => {
   await page.goto('./?embed=v1&view=story#/design/follower-replication/5');
+  await page.locator('[data-lesson-explore]').click();
   await page.locator('[data-path-vary]').click();
   await expect(page.locator('[data-point]')).toHaveCount(20);
 });

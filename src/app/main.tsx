@@ -12,6 +12,7 @@ import { Controller } from '../ui/state/controller.ts';
 import { storedDockHeight } from '../ui/state/dock-height.ts';
 import { applyLanguage, applyTheme, makeLink } from '../ui/state/page.ts';
 import type { Page } from '../ui/state/page.ts';
+import { isReadersTurn } from '../ui/state/lesson.ts';
 import { sharedChapter, lessonAddress } from '../ui/state/viewpoint.ts';
 import { createUiStore, INITIAL } from '../ui/state/store.ts';
 import type { UiState } from '../ui/state/store.ts';
@@ -75,7 +76,8 @@ const page: Page = {
   openFragment: (fragment) => void opener.openFragment(fragment),
   openStep: (place, stop) => void opener.openStep(place, stop),
   async link() {
-    const step = lessonAddress(store.getState());
+    // A reload returns to the Your turn stop, but a link has the reader's commands.
+    const step = isReadersTurn(store.getState()) ? null : lessonAddress(store.getState());
     return step === null ? makeLink(engine, store, base) : page.linkTo(step);
   },
   linkTo: async (wanted) => withBase(await fragmentFor(wanted)),

@@ -12,8 +12,8 @@ const numbersIn = (text: string) => new Set(text.match(/\d+(\.\d+)?/g));
 describe.each(DESIGN_IDS)('the lessons of %s', (design) => {
   const stops = PATHS[design].flatMap((step) => step.stops);
 
-  test('have two to six stops, each a short sentence that points at something', () => {
-    const counts = PATHS[design].slice(0, -1).map((step) => step.stops.length);
+  test('have two to six stops before Your turn, each a short sentence that points at something', () => {
+    const counts = PATHS[design].map((step) => step.stops.filter(({ switches }) => !switches).length);
     expect(counts.filter((count) => count < 2 || count > 6)).toEqual([]);
     expect(new Set(stops.map(({ id }) => id)).size).toBe(stops.length);
     expect(stops.filter(({ caption }) => caption.split(' ').length > 24)).toEqual([]);
@@ -23,7 +23,9 @@ describe.each(DESIGN_IDS)('the lessons of %s', (design) => {
   });
 
   test('are translated, with the same figures and one marked phrase', () => {
-    for (const english of stops.flatMap(({ caption, button }) => [caption, button ?? []].flat())) {
+    for (const english of stops.flatMap(({ caption, button = [], switches = [] }) =>
+      [caption, button, switches.map(({ label }) => label)].flat(),
+    )) {
       const chinese = LESSONS_ZH.get(english) ?? english;
       expect(chinese).toMatch(/\p{Script=Han}/u);
       expect([english, numbersIn(chinese), chinese.split('**').length]).toEqual([

@@ -29,7 +29,8 @@ export function stepRun(place: PathPlace): ScenarioDoc | null {
   const step = stepAt(place);
   if (step === undefined) return null;
   const run = runOf(step);
-  return place.step === PATH_STEPS ? run : { ...run, beats: step.stops.map(beatOf) };
+  const beats = step.stops.filter(({ switches }) => switches === undefined).map(beatOf);
+  return place.step === PATH_STEPS ? run : { ...run, beats };
 }
 
 function runOf(step: PathStep): ScenarioDoc {
@@ -42,9 +43,10 @@ function runOf(step: PathStep): ScenarioDoc {
     return must(both.ok ? both.value.broken : null, 'the run without a rule');
   }
   const story = must(libraryDoc(step.story), 'the story of a step');
-  const { off, drops, adds = [] } = step;
+  const { off, load, drops, adds = [] } = step;
   return {
     ...story,
+    workload: story.workload.map((each) => ({ ...each, ...load })),
     rules: off === undefined ? story.rules : withRule(story.rules, off, false),
     commands: [...story.commands.filter((command) => command.do !== drops), ...adds].sort(
       (a, b) => a.at - b.at,

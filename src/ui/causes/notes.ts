@@ -3,6 +3,7 @@ import type { ProcessId, RegionId } from '../../model/ids.ts';
 import { withStageNames } from '../../model/log.ts';
 import type { TimerRow } from '../../model/waits.ts';
 import type { FaultStatement } from '../../model/words/faults.ts';
+import { isUpstreamLost } from '../base/playable.ts';
 import { withZoneNames } from '../base/zone-name.ts';
 import { brief } from '../strings/format.ts';
 import { say, tell } from '../strings/index.ts';
@@ -46,6 +47,31 @@ export function notesOf(frame: Frame): Note[] {
       icon: 'leaves',
     }));
   return [...timers, ...faults, ...states, ...drained, ...stoppedOf(frame)];
+}
+
+/** A note's words with its ends, for a place that does not show them. */
+export function namedNote(
+  { ends, isOneWay, words }: Pick<Note, 'ends' | 'words'> & Partial<Note>,
+  nameOf: (end: ProcessId) => string,
+): string {
+  return `${ends.map(nameOf).join(isOneWay === true ? ' → ' : ' ↔ ')}: ${words}`;
+}
+
+/** Every active fault and stopped process in a few words. A disaster stands for all that it has stopped. */
+export function faultTagsOf(frame: Frame): string[] {
+  if (isUpstreamLost(frame)) return [say.lesson.upstreamLost];
+  const nameOf = (end: string) => endName(end, frame);
+  const faults = summed(frame.faults.map(({ says }) => says)).map((says) => {
+    const drawn = drawnAs(says);
+    if (drawn === null) return nameOf(tell(says));
+    const { region = 0 } = drawn;
+    return namedNote(drawn, region === 0 ? nameOf : (end) => say.lesson.replica(region, nameOf(end)));
+  });
+  const stopped = (['down', 'paused'] as const).flatMap((state) => {
+    const names = frame.processes.filter(({ health }) => health === state).map(({ id }) => nameOf(id));
+    return names.length === 0 ? [] : `${names.join(', ')}: ${say.story.stage.health[state]}`;
+  });
+  return [...new Set(faults), ...stopped];
 }
 
 function timerNote(timer: TimerRow, frame: Frame): Note {

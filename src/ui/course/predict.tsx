@@ -46,7 +46,7 @@ export function Predict({ chapter, scene, back, onward }: Props) {
     </Sentence>
   );
   const choices = (
-    <fieldset aria-label={words.guess} className="course-options" disabled={guess !== null}>
+    <fieldset aria-label={words.guess} className="lesson-options" disabled={guess !== null}>
       {Object.entries<string>(options).map(([id, text], index) => (
         <button
           key={id}

@@ -13,12 +13,15 @@ import { say, tellStory } from '../strings/index.ts';
 import { useNarrative, useShown } from '../transport/use-narrative.ts';
 import { unitStyle, useVenue, type Venue } from '../widgets/use-venue.ts';
 import { BackButton, GoButton } from './buttons.tsx';
+import { FaultTags } from './fault-tags.tsx';
 import { LessonSentence } from './lesson-sentence.tsx';
 import { Pair } from './pair.tsx';
 import { Pointer } from './pointer.tsx';
+import { Switches } from './switches.tsx';
 import { Track } from './track.tsx';
 import { useNavigation, type Neighbours } from './use-navigation.ts';
 import './lesson.css';
+import './options.css';
 
 interface Props extends Neighbours {
   /** Replaces the stage. */
@@ -32,12 +35,13 @@ interface Props extends Neighbours {
 export function LessonView(props: Props) {
   const lesson = useUi((state) => state.lesson);
   if (lesson === null) return <StoryView />;
-  if (lesson.keepsStoryView) return <InStoryView {...props} lesson={lesson} />;
-  return lesson.isOpen ? (
-    <Frame {...props} lesson={lesson} />
-  ) : (
-    <StoryView aside={<WayBack to={lesson.index} />}>{props.scene}</StoryView>
+  if (lesson.isOpen) return <Frame {...props} lesson={lesson} />;
+  const aside = (
+    <span className="lesson-aside">
+      {lesson.endsPath === true ? <AfterPath {...props} lesson={lesson} /> : <WayBack to={lesson.index} />}
+    </span>
   );
+  return <StoryView aside={aside}>{props.scene}</StoryView>;
 }
 
 const NOTHING_LIT = new Set<never>();
@@ -47,23 +51,32 @@ function Frame({ lesson, scene = false, sentence, options, ...neighbours }: Prop
   const ownCaption = useUi((state) => state.ownCaption);
   const venue = useVenue();
   const navigation = useNavigation(lesson, neighbours);
+  const stops = stopsOf(lesson);
+  const { switches, points } = stops[lesson.index] ?? {};
   return (
     <main
       className="story lesson"
       style={unitStyle(venue)}
       data-view="story"
       aria-label={say.lesson.screen}
-      {...attributesOf(lesson)}
+      data-lesson=""
+      data-stops={stops.length}
+      data-stop={lesson.move === null ? lesson.index + 1 : undefined}
     >
       {(ownCaption === null && sentence) || <LessonSentence words={ownCaption ?? wordsOf(lesson)} />}
       <Picture lesson={lesson} scene={scene} venue={venue} />
       <footer className="lesson-foot">
         <WayOut returnToRun={lesson.returnToRun} />
-        {options ?? <Track lesson={lesson} />}
+        {options ??
+          (switches === undefined ? (
+            <Track lesson={lesson} />
+          ) : (
+            <Switches switches={switches} story={lesson.run.id} />
+          ))}
         <BackButton navigation={navigation} />
         {neighbours.onward !== null && <GoButton navigation={navigation} />}
       </footer>
-      {lesson.move === null && <Pointer at={stopsOf(lesson)[lesson.index]?.points} />}
+      {lesson.move === null && lesson.press === null && <Pointer at={points} />}
     </main>
   );
 }
@@ -84,44 +97,37 @@ function Picture({ lesson, scene, venue }: { lesson: Lesson; scene: ReactNode; v
     ) : (
       <div className="story-body">{scene}</div>
     );
+  const hidesCluster = composed?.hidden.has('cluster') === true || composed?.shown === 'board';
   return (
-    <div className="lesson-picture" data-conceals={composed?.staging.conceals?.join(' ')}>
-      <div inert>
-        {pairOf !== undefined && <Pair key={pairOf} rule={pairOf} isShown={showsPair} />}
-        {!showsPair && stage}
+    <>
+      {hidesCluster && scene === false && <FaultTags frame={frame} />}
+      <div className="lesson-picture" data-conceals={composed?.staging.conceals?.join(' ')}>
+        <div inert>
+          {pairOf !== undefined && <Pair key={pairOf} rule={pairOf} isShown={showsPair} />}
+          {!showsPair && stage}
+        </div>
       </div>
-    </div>
+    </>
   );
 }
 
-/** The story view waits at the stops, and after the last one plays as usual. Its button then leads to the trade-off. */
-function InStoryView({ lesson, ...neighbours }: Props & { lesson: Lesson }) {
+/** Beside the way back, a path's last step leads on to the trade-off. */
+function AfterPath({ lesson, ...neighbours }: Neighbours & { lesson: Lesson }) {
   const navigation = useNavigation(lesson, neighbours);
-  const ownCaption = useUi((state) => state.ownCaption);
-  const isAtStop = lesson.isOpen && lesson.move === null;
   return (
-    <div className="contents" {...attributesOf(lesson)}>
-      <StoryView
-        sentence={lesson.isOpen ? <LessonSentence words={ownCaption ?? wordsOf(lesson)} /> : undefined}
-        aside={
-          <span className="lesson-aside">
-            {lesson.isOpen && (
-              <button
-                type="button"
-                className="btn btn-ghost"
-                data-path-vary=""
-                onClick={neighbours.onward?.open}
-              >
-                {say.tradeOff.name}
-              </button>
-            )}
-            <BackButton navigation={navigation} />
-            <GoButton navigation={navigation} />
-            {isAtStop && <Pointer at={stopsOf(lesson)[lesson.index]?.points} />}
-          </span>
-        }
-      />
-    </div>
+    <>
+      <button
+        type="button"
+        className="btn"
+        data-lesson-explore=""
+        data-lesson-back=""
+        onClick={navigation.back}
+      >
+        <ArrowLeft aria-hidden="true" />
+        {say.lesson.backTo}
+      </button>
+      <GoButton navigation={navigation} />
+    </>
   );
 }
 
@@ -143,28 +149,17 @@ function WayOut({ returnToRun }: { returnToRun: Lesson['returnToRun'] }) {
 function WayBack({ to }: { to: number }) {
   const { controller } = usePage();
   return (
-    <span className="lesson-aside">
-      <button
-        ref={keepFocus}
-        type="button"
-        className="btn btn-ink"
-        data-lesson-explore=""
-        onClick={() => void goToStop(controller, to)}
-      >
-        <ArrowLeft aria-hidden="true" />
-        {say.lesson.backTo}
-      </button>
-    </span>
+    <button
+      ref={keepFocus}
+      type="button"
+      className="btn btn-ink"
+      data-lesson-explore=""
+      onClick={() => void goToStop(controller, to)}
+    >
+      <ArrowLeft aria-hidden="true" />
+      {say.lesson.backTo}
+    </button>
   );
-}
-
-function attributesOf(lesson: Lesson) {
-  if (!lesson.isOpen) return {};
-  return {
-    'data-lesson': '',
-    'data-stops': stopsOf(lesson).length,
-    'data-stop': lesson.move === null ? lesson.index + 1 : undefined,
-  };
 }
 
 function wordsOf(lesson: Lesson): string {

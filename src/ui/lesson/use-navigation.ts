@@ -26,13 +26,13 @@ export function useNavigation(shown: Lesson, { onward, openPrevious }: Neighbour
   };
   const go = () => {
     const lesson = store.getState().lesson ?? shown;
-    const { index, move, isOpen, keepsStoryView } = lesson;
+    const { index, move, isOpen, endsPath = false } = lesson;
     if (isChanging(lesson, store.getState().opening !== null)) return;
     if (!isOpen) onward?.open();
     // A second press skips the animation.
     else if (move !== null) void goToStop(controller, move.to);
     else if (index + 1 < stopsOf(lesson).length) void goToStop(controller, index + 1, 'play');
-    else if (keepsStoryView) {
+    else if (endsPath) {
       showEverything(store);
       controller.play();
     } else if (lesson.explainsScreen === true) {
@@ -44,12 +44,12 @@ export function useNavigation(shown: Lesson, { onward, openPrevious }: Neighbour
   const back = () => {
     const lesson = store.getState().lesson ?? shown;
     if (isChanging(lesson, store.getState().opening !== null)) return;
-    const to = lesson.isOpen ? (lesson.move?.to ?? lesson.index) - 1 : lesson.index;
+    const to = lesson.isOpen && lesson.press === null ? (lesson.move?.to ?? lesson.index) - 1 : lesson.index;
     if (to >= 0) void goToStop(controller, to);
     else if (openPrevious !== undefined) leave(-Infinity, openPrevious);
   };
   useKeys(shown, go, back);
-  const canGoBack = shown.index > 0 || shown.move !== null || openPrevious !== undefined;
+  const canGoBack = shown.index > 0 || (shown.move ?? shown.press) !== null || openPrevious !== undefined;
   return {
     go,
     back,
@@ -69,7 +69,7 @@ function labelOf(lesson: Lesson, last: string, withIds: (words: string) => strin
   const [stop, next] = stopsOf(lesson).slice(lesson.index);
   const button = stop?.button?.trim() ?? '';
   if (button !== '') return tellStory(lesson.run.id, button);
-  if (stop === undefined || next === undefined) return last;
+  if (stop === undefined || next === undefined) return lesson.endsPath === true ? say.lesson.openPage : last;
   return lesson.isFromCaptions
     ? asLine(withIds(buttonWords(lesson.run.commands, stop.at, next.at)))
     : say.lesson.go;

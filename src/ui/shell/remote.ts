@@ -61,7 +61,7 @@ export function installRemote({ store, controller }: Page): () => void {
 
 /** A lesson takes these keys wherever it shows its two buttons. */
 function hasOwnKeys({ screen, lesson }: UiState): boolean {
-  const hasButtons = lesson !== null && (lesson.isOpen || lesson.keepsStoryView);
+  const hasButtons = lesson !== null && (lesson.isOpen || lesson.endsPath === true);
   return hidesRun(screen) || (hasButtons && brokenRuleOf(screen) === null);
 }
 

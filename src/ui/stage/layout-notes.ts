@@ -2,7 +2,7 @@ import type { ProcessId } from '../../model/ids.ts';
 import { clamp, overlaps, rect } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
 import { labelFont, textWidth } from '../base/text-width.ts';
-import type { Note } from '../causes/notes.ts';
+import { namedNote, type Note } from '../causes/notes.ts';
 import type { KeyAxis } from './key-axis.ts';
 import type { Line, StageLayout } from './layout.ts';
 
@@ -53,7 +53,7 @@ export function layoutNotes(
   return notes
     .toSorted((a, b) => spanOf(b) - spanOf(a))
     .flatMap((note) => {
-      const named = `${note.ends.map(nameOf).join(note.isOneWay ? ' → ' : ' ↔ ')}: ${note.words}`;
+      const named = namedNote(note, nameOf);
       const [lane] = [note.holder, ...note.ends].flatMap((end) =>
         lanes.filter(({ process }) => process === end),
       );

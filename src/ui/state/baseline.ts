@@ -37,7 +37,8 @@ type Wanted = Pick<UiState, 'commands' | 'shown'> & {
 function drawsBaseline(state: UiState, design: DesignId): boolean {
   const lesson = framedLesson(state);
   if (lesson === null || pointedPane(state) === 'chart') return true;
-  const { ribbons = 'both', showsLog = false } = stagingOn(state, lesson.run);
+  const { ribbons = 'both', showsLog = false, hides = [] } = stagingOn(state, lesson.run);
+  if (!hides.includes('chart')) return true;
   return design === 'follower-replication' && !showsLog && (ribbons === 'direct' || ribbons === 'both');
 }
 

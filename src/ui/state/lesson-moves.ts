@@ -1,5 +1,6 @@
 import { US_PER_S, type SimTime } from '../../model/time.ts';
 import { clamp } from '../base/geometry.ts';
+import type { Stretch } from '../narration/pace.ts';
 import { firstViewOf } from './composition.ts';
 import type { Controller } from './controller.ts';
 import { changeLesson, closedAt, framedLesson, isUntouched, stopsOf, type Lesson } from './lesson.ts';
@@ -37,8 +38,8 @@ export async function goToStop(
   await controller.seek(at);
   // Where the lesson ends early, even the number of its stops depends on their moments.
   if (lesson.until < Infinity) await findStop(controller, Infinity, isWanted);
-  // The new sentence comes with its finished picture. The story view's baseline may follow later.
-  if (!lesson.keepsStoryView) await controller.idle();
+  // The new sentence comes with its finished picture.
+  await controller.idle();
   if (!isWanted()) return;
   changeLesson(store, { index, move: null, pace: [] });
   void workAhead(controller, index + 1, lesson.next);
@@ -88,7 +89,7 @@ async function enter(controller: Controller, move: NonNullable<Lesson['move']>):
   if (lesson === null) return;
   controller.pause();
   store.setState({
-    lesson: { ...lesson, isOpen: true, move, pace: [] },
+    lesson: { ...lesson, isOpen: true, move, press: null, pace: [] },
     screen: withoutBrokenRule(screen),
     stageView: firstViewOf(lesson.run, { screen, lesson }),
     tool: null,
@@ -141,14 +142,20 @@ async function playTo(controller: Controller, to: SimTime, isWanted: () => boole
   // Captions on both sides of a click are a microsecond apart, with nothing to watch between them.
   if (to <= from + 1 || scenario === null) return;
   const rate = (to - from) / clamp((to - from) / scenario.rate, MOTION_US.least, MOTION_US.most);
-  changeLesson(store, {
-    pace: [
-      { from, to, rate },
-      { from: to, to: Number.MAX_SAFE_INTEGER, rate: 0 },
-    ],
-  });
+  await playStretch(controller, { from, to, rate }, isWanted);
+}
+
+/** Plays a stretch in the frame, and pauses at its end. */
+export async function playStretch(
+  controller: Controller,
+  stretch: Stretch,
+  isWanted: () => boolean,
+): Promise<void> {
+  const { store } = controller;
+  changeLesson(store, { pace: [stretch, { from: stretch.to, to: Number.MAX_SAFE_INTEGER, rate: 0 }] });
   controller.play();
-  await once(store, ({ cursor, playing }) => cursor >= to || !playing || !isWanted());
+  await once(store, ({ cursor, playing }) => cursor >= stretch.to || !playing || !isWanted());
+  if (isWanted()) controller.pause();
 }
 
 function once(store: UiStore, isMet: (state: UiState) => boolean): Promise<void> {

@@ -19,8 +19,6 @@ export interface Lesson {
   readonly until: SimTime;
   readonly times: CaptionTimes;
   readonly panes: Panes;
-  /** Its sentence and button stand in the whole story view, as in a path's last step. */
-  readonly keepsStoryView: boolean;
   /** It is made from a run's captions alone. Paths and chapters also choose their panes, and which acts their buttons name. */
   readonly isFromCaptions: boolean;
   /** False under Show everything. */
@@ -29,7 +27,11 @@ export interface Lesson {
   readonly index: number;
   /** The stop that it is on its way to; null at rest. Each move has an object of its own. */
   readonly move: { readonly to: number } | null;
+  /** The newest press of a Your turn switch, each with an object of its own; null while the run rests at its stop. */
+  readonly press: object | null;
   readonly pace: readonly Stretch[];
+  /** It is a path's last step, whose last button opens the whole page. */
+  readonly endsPath?: boolean;
   /** The lesson that follows. Its run is computed while this one rests. */
   readonly next?: Lesson;
   /** It is Explain this screen, which has an address of its own, and ends by handing its run to the reader. */
@@ -47,20 +49,20 @@ export interface TimedStop extends Stop {
 /** A lesson on its way to its first stop. By default the stops are the run's captions. */
 export function lessonOf(
   run: ScenarioDoc,
-  given: Partial<Pick<Lesson, 'stops' | 'until' | 'panes' | 'keepsStoryView'>> = {},
+  given: Partial<Pick<Lesson, 'stops' | 'until' | 'panes'>> = {},
 ): Lesson {
-  const { stops = run.beats, until = Infinity, panes = { hides: ['chart'] }, keepsStoryView = false } = given;
+  const { stops = run.beats, until = Infinity, panes = { hides: ['chart'] } } = given;
   return {
     run,
     stops,
     until,
     times: writtenTimesOf(run),
     panes,
-    keepsStoryView,
     isFromCaptions: given.stops === undefined,
     isOpen: true,
     index: 0,
     move: { to: 0 },
+    press: null,
     pace: [],
   };
 }
@@ -94,7 +96,12 @@ export function stagedStop(lesson: Lesson): TimedStop | undefined {
 
 /** The lesson whose frame fills the screen; null where the story view does. */
 export function framedLesson({ lesson }: Pick<UiState, 'lesson'>): Lesson | null {
-  return lesson?.isOpen === true && !lesson.keepsStoryView ? lesson : null;
+  return lesson?.isOpen === true ? lesson : null;
+}
+
+/** The reader has pressed a switch, and the run plays on in the frame. */
+export function isReadersTurn({ lesson }: Pick<UiState, 'lesson'>): boolean {
+  return lesson !== null && lesson.press !== null;
 }
 
 export function changeLesson(store: Pick<RunStore, 'setState'>, change: Partial<Lesson>): void {
@@ -115,7 +122,7 @@ export function showEverything(store: Pick<RunStore, 'getState' | 'setState'>): 
   const { lesson, playing } = store.getState();
   if (lesson?.isOpen !== true) return;
   store.setState({
-    lesson: { ...lesson, isOpen: false, move: null, pace: [] },
+    lesson: { ...lesson, isOpen: false, move: null, press: null, pace: [] },
     playing: playing && lesson.move === null,
   });
 }
@@ -131,6 +138,7 @@ export function leaveLessonIfMoved(store: RunStore, before: UiState): void {
   if (lesson?.isOpen !== true) return;
   const needsView = state.tool !== null || state.tradeOff !== null || brokenRuleOf(state.screen) !== null;
   const hasActed = state.opening === null && state.commands !== before.commands;
-  const hasMoved = state.playing || state.cursor !== before.cursor || state.opening !== null;
-  if (needsView || hasActed || (lesson.move === null && hasMoved)) showEverything(store);
+  const hasMoved = lesson.move === null && (state.playing || state.cursor !== before.cursor);
+  const isReplaced = lesson.move === null && state.opening !== null;
+  if (needsView || isReplaced || ((hasActed || hasMoved) && !isReadersTurn(state))) showEverything(store);
 }

@@ -2,7 +2,7 @@ import { samePlain } from '../../base/same.ts';
 import type { Address } from '../../scenario/link/address.ts';
 import { NO_VIEWPOINT, type Viewpoint } from '../../scenario/link/viewpoint.ts';
 import { firstViewOf } from './composition.ts';
-import { framedLesson, isUntouched, stopsOf, type Lesson } from './lesson.ts';
+import { framedLesson, isReadersTurn, isUntouched, stopsOf, type Lesson } from './lesson.ts';
 import { brokenRuleOf, partOfChapter } from './screen.ts';
 import type { UiState } from './store.ts';
 import { hasOwnView, isToolOpen } from './tools.ts';
@@ -10,7 +10,8 @@ import { hasOwnView, isToolOpen } from './tools.ts';
 /** What the link of a run says of the page. `usualView` is the one that its recipient would get anyway. */
 export function viewpointOf(state: UiState, usualView = firstViewOf(state.scenario)): Viewpoint {
   const { cursor, selection, tool, compared, crash, screen } = state;
-  const lesson = framedLesson(state);
+  // A run that the reader has played is no longer at a stop.
+  const lesson = isReadersTurn(state) ? null : framedLesson(state);
   return {
     at: cursor === 0 ? null : Math.round(cursor),
     // A selected message does not last, so only the link of a crash has it: it may be the cause.
@@ -43,10 +44,11 @@ function stopOf(lesson: Lesson): Pick<Viewpoint, 'at' | 'stop'> {
     : { at: stopsOf(lesson)[lesson.index]?.at ?? null, stop: lesson.index + 1 };
 }
 
-/** The address of the open step, or of Explain this screen; null once its run has been changed, or is compared with another. */
+/** The address of the open step, or of Explain this screen; null once its run has been changed outside the frame, or is compared with another. */
 export function lessonAddress(state: UiState): Address | null {
   const { screen, lesson } = state;
-  if (lesson === null || !isUntouched(lesson.run, state) || isToolOpen(state, 'variant')) return null;
+  if (lesson === null || isToolOpen(state, 'variant')) return null;
+  if (!lesson.isOpen && !isUntouched(lesson.run, state)) return null;
   const viewpoint = lesson.isOpen
     ? { ...NO_VIEWPOINT, ...stopOf(lesson) }
     : viewpointOf(state, firstViewOf(lesson.run, state));

@@ -1,8 +1,13 @@
 import { at, PICTURE_ALONE, type PathStep } from './step.ts';
+import { killSwitch } from './switches.ts';
+
+/** Few writes keep a step quick to open, and large ones keep its ribbons wide. */
+const LIGHT = { threads: 1, thinkUs: 50_000, valueBytes: 20_000 };
 
 export const FOLLOWER_REPLICATION: readonly PathStep[] = [
   {
     story: 'fr-three-az-learners',
+    load: LIGHT,
     panes: { hides: PICTURE_ALONE, ribbons: 'direct' },
     stops: [
       {
@@ -90,6 +95,7 @@ export const FOLLOWER_REPLICATION: readonly PathStep[] = [
   },
   {
     story: 'fr-agent-crash',
+    load: { ...LIGHT, endAtUs: 0 },
     panes: { hides: PICTURE_ALONE, ribbons: 'own' },
     stops: [
       {
@@ -113,6 +119,13 @@ export const FOLLOWER_REPLICATION: readonly PathStep[] = [
         on: at(7),
         caption: 'Store 3 has caught up, and **relays again**. One paid copy serves its whole zone.',
         points: 'ribbon:3-4',
+      },
+      {
+        id: 'your-turn',
+        on: at(7),
+        caption: 'Your turn: switch any stores off and on. Who relays when **the leader** is gone?',
+        points: 'role:leader',
+        switches: [1, 2, 3, 4, 5].map((store) => killSwitch(`Store ${store} off`, `store-${store}`)),
       },
     ],
   },

@@ -2,6 +2,7 @@ import { US_PER_S } from '../../../model/time.ts';
 import type { Beat, ScenarioCommand } from '../../document/document.ts';
 import type { StoryId } from '../catalogue.ts';
 import type { Pane, Panes } from '../staging.ts';
+import type { Switch } from './switches.ts';
 
 /** A caption at which a lesson waits, with what its step shows there. */
 export interface Stop extends Beat {
@@ -9,12 +10,18 @@ export interface Stop extends Beat {
   readonly panes?: Panes;
   /** The runs with and without this rule stand side by side, in the picture's place. */
   readonly pairOf?: string;
+  /** They make it a Your turn stop, which has a fixed moment and is the last of its step. */
+  readonly switches?: readonly Switch[];
 }
+
+/** Replaces fields of each of a story's workloads. A picture needs fewer writes than a measurement. */
+type Load = Partial<Record<'threads' | 'thinkUs' | 'valueBytes' | 'endAtUs', number>>;
 
 export type PathStep = { readonly panes?: Panes; readonly stops: readonly Stop[] } & (
   | {
       readonly story: StoryId;
       readonly off?: string;
+      readonly load?: Load;
       readonly adds?: readonly ScenarioCommand[];
       readonly drops?: ScenarioCommand['do'];
     }

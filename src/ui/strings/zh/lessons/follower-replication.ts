@@ -29,6 +29,10 @@ export const followerReplication = {
     '重启 store 3',
   ],
   'relayed-again': ['store 3 已经追上，并**重新开始转发**。一份计费的副本就够整个可用区使用。'],
+  'your-turn': [
+    '轮到你了：任意关闭、重启各个 store。**leader** 不在时，由谁转发？',
+    ...[1, 2, 3, 4, 5].map((store) => `关闭 store ${store}`),
+  ],
   logs: [
     '写入需要存入这五份日志中的三份。现在链路出了故障：leader 只能连上它的 agent，即 **store 3**，而后者连不上 store 4。',
     '写入新值',

@@ -9,7 +9,7 @@ import { thisScreen } from './this-screen.ts';
 import { ticdc } from './ticdc.ts';
 import { undo } from './undo.ts';
 
-/** Each stop's caption and its button, by the stop's id. */
+/** Each stop's caption, and then its switches or its button, by the stop's id. */
 type Translated = Readonly<Record<string, readonly string[]>>;
 
 const STOPS: Readonly<Record<DesignId, Translated>> = {
@@ -21,8 +21,10 @@ const STOPS: Readonly<Record<DesignId, Translated>> = {
 };
 
 function pairsOf(stops: readonly Stop[], chinese: Translated) {
-  return stops.flatMap(({ id, caption, button }) =>
-    [caption, button].map((text, i) => [text, chinese[id]?.[i]] as const),
+  return stops.flatMap(({ id, caption, switches = [], button }) =>
+    [caption, ...switches.map(({ label }) => label), button].map(
+      (text, i) => [text, chinese[id]?.[i]] as const,
+    ),
   );
 }
 

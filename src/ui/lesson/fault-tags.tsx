@@ -1,0 +1,17 @@
+import type { Frame } from '../../model/frame.ts';
+import { faultTagsOf } from '../causes/notes.ts';
+import { useRealIds } from '../widgets/use-ids.ts';
+
+/** Names the active faults while the cluster, on which they are drawn, is hidden. */
+export function FaultTags({ frame }: { frame: Frame | null }) {
+  const withIds = useRealIds();
+  return (
+    <p className="lesson-faults">
+      {(frame === null ? [] : faultTagsOf(frame)).map((words) => (
+        <span key={words} data-mark="fault">
+          {withIds(words)}
+        </span>
+      ))}
+    </p>
+  );
+}
