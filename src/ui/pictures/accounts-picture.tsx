@@ -1,10 +1,12 @@
-import { Ban, Lock } from 'lucide-react';
+import { ArrowDown, Ban, Lock } from 'lucide-react';
 import { Fragment } from 'react';
 import { physicalMs } from '../../model/ts.ts';
 import { age } from '../strings/format.ts';
 import { accountNumber } from '../subjects/accounts.ts';
 import type { PictureOf } from '../subjects/picture.ts';
 import { say } from '../strings/index.ts';
+import { refTo } from '../base/refs.ts';
+import { nameOf } from './drawing.tsx';
 
 /** More cards than these do not fit beside the sum. */
 export const CARDS_MAX = 2;
@@ -22,6 +24,7 @@ export function AccountsPicture({ picture }: { picture: PictureOf<'accounts'> })
   const most = Math.max(1, ...accounts.map(({ balance }) => balance));
   return (
     <figure className="subject subject-accounts" aria-label={`${together}: ${sum}`}>
+      <Source picture={picture} />
       {accounts.length > CARDS_MAX ? (
         <ol className="subject-bars" data-many={accounts.length > FIGURES_MAX || undefined}>
           {accounts.map(({ key, balance, pending }) => (
@@ -71,5 +74,27 @@ export function AccountsPicture({ picture }: { picture: PictureOf<'accounts'> })
         </small>
       </span>
     </figure>
+  );
+}
+
+/** Upstream, and each capture right above the accounts that it copies. */
+function Source({ picture: { source, accounts } }: { picture: PictureOf<'accounts'> }) {
+  if (source === undefined) return null;
+  return (
+    <div className="subject-source" style={{ gridTemplateColumns: `repeat(${accounts.length}, 1fr)` }}>
+      <p data-wrong={source.isLost || undefined}>
+        <b>{say.histories[source.isLost ? 'lost' : 'upstream']}</b>
+      </p>
+      {source.spans.map(({ process, first, count }) => (
+        <span
+          key={`${process} ${first}`}
+          data-parts={refTo.process(process)}
+          style={{ gridColumn: `${first + 1} / span ${count}` }}
+        >
+          <ArrowDown aria-hidden="true" size="1.1em" />
+          {nameOf(process)}
+        </span>
+      ))}
+    </div>
   );
 }

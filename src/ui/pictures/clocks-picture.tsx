@@ -9,14 +9,21 @@ import { Arrow, Box, Drawing, firstFitting, nameOf, Text, widthOf } from './draw
 import type { Sheet } from '../base/sheet.ts';
 import { short } from '../base/short.ts';
 import { isInView, layoutTag, MaxTsTag } from './max-ts-tag.tsx';
+import { scaleOf } from './clocks-scale.ts';
 import { statusOf } from './status.ts';
+import { useConcealed } from './use-concealed.ts';
 
 /** A dial's hand goes round once in this time. */
 const TURN_MS = 4_000;
 
 /** Each clock and each version of a key at its place in timestamp order. Nothing new may be stamped in the shaded past. */
 export function ClocksPicture({ picture, sheet }: { picture: Picture; sheet: Sheet }) {
-  const { clocks, key, pastTs } = picture;
+  const { key, pastTs } = picture;
+  const hidesTags = useConcealed('max-ts');
+  // Before the first write, a missing max ts is no fault.
+  const clocks = picture.clocks.map(({ tag, ...clock }): Clock =>
+    tag === undefined || hidesTags || (tag.ts === TS_ZERO && pastTs === TS_ZERO) ? clock : { ...clock, tag },
+  );
   const { w, h, em, hasLabels } = sheet;
   const words = say.pictures.clocks;
   const left = hasLabels ? 5.6 * em : 0;
@@ -28,11 +35,26 @@ export function ClocksPicture({ picture, sheet }: { picture: Picture; sheet: She
   // A tag lies left of its timestamp, which may be the smallest of all.
   const needsRoom = clocks.some(({ tag }) => tag !== undefined && tag.ts < pastTs) && hasLabels;
   const tagEm = w > 36 * em ? 11 : 6;
-  const x = scaleOf(picture, left + (needsRoom ? tagEm : 2.2) * em, w - (hasLabels ? 9.2 : 2.4) * em);
+  const x = scaleOf(
+    { ...picture, clocks },
+    left + (needsRoom ? tagEm : 2.2) * em,
+    w - (hasLabels ? 9.2 : 2.4) * em,
+  );
   const edge = pastTs === TS_ZERO ? left : x(pastTs);
 
   return (
     <Drawing sheet={sheet} name={words.name}>
+      {hasLabels &&
+        clocks.map(({ process }, index) => (
+          <Box
+            key={process}
+            x={left}
+            y={top + (index + 0.04) * rowH}
+            w={w - left}
+            h={0.92 * rowH}
+            tone="band"
+          />
+        ))}
       <rect className="drawing-past" x={left} y={0} width={edge - left} height={axisY} />
       {pastTs !== TS_ZERO && <path d={`M${edge} 0V${axisY}`} data-tone="water" />}
       {edge - left > 7 * em && (
@@ -111,7 +133,7 @@ function Versions({ picture: { key, versions, read }, sheet: { w, h, em }, x, ax
         </Text>
       )}
       {former !== undefined && (
-        <Text x={w} y={h - em} align="end" tone={isInverted ? 'accent' : 'water'} isBold>
+        <Text parts="clocks:order" x={w} y={h - em} align="end" tone={isInverted ? 'accent' : 'water'} isBold>
           {isInverted ? words.stampedEarlier : words.stampedLater}
         </Text>
       )}
@@ -242,24 +264,4 @@ function Dial({ x, y, r, ts, tone }: { x: number; y: number; r: number; ts: Ts; 
       <path d={`M0 0V${-0.68 * r}`} transform={`rotate(${(physicalMs(ts) / TURN_MS) * 360})`} />
     </g>
   );
-}
-
-/** Keeps the order of all timestamps. A gap grows with the logarithm of its time, so that one logical tick shows beside seconds. */
-function scaleOf({ clocks, versions, pastTs }: Picture, from: number, to: number): (ts: Ts) => number {
-  const written = new Set(versions.map(({ ts }) => ts));
-  const marks = clocks.flatMap(({ ts, jumpedFrom, boundTs, health, tag }) =>
-    health === 'down' ? [] : [ts, jumpedFrom ?? TS_ZERO, boundTs ?? TS_ZERO, tag?.ts ?? TS_ZERO],
-  );
-  const points = [...new Set([...marks, ...written, pastTs])]
-    .filter((ts) => ts !== TS_ZERO)
-    .sort((a, b) => a - b);
-  const places = [0];
-  for (const [index, ts] of points.slice(1).entries()) {
-    const before = points[index] ?? ts;
-    const gap = Math.log10(1 + (physicalMs(ts) - physicalMs(before)) / 20) ** 2;
-    places.push((places[index] ?? 0) + Math.max(gap, written.has(ts) && written.has(before) ? 1.6 : 0.25));
-  }
-  const whole = Math.max(5, places.at(-1) ?? 0);
-  const spare = (whole - (places.at(-1) ?? 0)) / 2;
-  return (ts) => from + (((places[points.indexOf(ts)] ?? 0) + spare) / whole) * (to - from);
 }

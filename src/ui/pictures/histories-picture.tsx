@@ -8,10 +8,14 @@ import { crosses, type Histories } from '../subjects/histories.ts';
 import { Box, Drawing, firstFitting, Text, widthOf } from './drawing.tsx';
 import { layoutHistories, type HistoriesLayout } from './layout-histories.ts';
 import { RecoveryCards } from './recovery-cards.tsx';
+import { useConcealed } from './use-concealed.ts';
+import { useGlide } from './use-glide.ts';
 
 interface Props {
   readonly picture: Histories;
   readonly layout: HistoriesLayout;
+  /** False leaves out the TSO map and the commits' timestamps. */
+  readonly hasTimestamps: boolean;
 }
 
 /** Upstream's transactions above downstream's commits, joined row by row. The syncpoint is a line that no thread crosses. */
@@ -24,11 +28,12 @@ export function HistoriesPicture({
   sheet: Sheet;
   left?: number;
 }) {
-  const layout = layoutHistories(picture, sheet, left);
+  const pair = picture.pairs.at(-1);
+  const layout = useGlide(layoutHistories(picture, sheet, left), pair?.primaryTs ?? TS_ZERO);
+  const hasTimestamps = !useConcealed('timestamps');
   const { band, lineX, em, tool } = layout;
   const { torn, missing } = picture.counts;
-  const pair = picture.pairs.at(-1);
-  const props = { picture, layout };
+  const props = { picture, layout, hasTimestamps };
   return (
     <Drawing
       sheet={{ ...sheet, em }}
@@ -43,6 +48,11 @@ export function HistoriesPicture({
       <rect className="drawing-past" x={band.x} y={band.y} width={lineX - band.x} height={band.h} rx={4} />
       {pair !== undefined && (
         <path className="drawing-line" d={`M${lineX} ${band.y - 3}v${band.h + 6}`} data-tone="deep" />
+      )}
+      {picture.isLost && (
+        <g data-dashed="">
+          <Box {...band} h={2 * (layout.txnY - band.y + layout.boxH + 1)} tone="pale" />
+        </g>
       )}
       <NextSyncpoint {...props} />
       {layout.txns.map((txn) => (
@@ -110,13 +120,14 @@ function Commit({
   commit,
   picture,
   layout: { commitY: y, commitH: h, em },
+  hasTimestamps,
 }: Props & { commit: HistoriesLayout['commits'][number] }) {
   const { ts, x, w, sum, rows, isUndone, isLater } = commit;
   const words = say.histories;
   const isNow = isLater && picture.commits.after.findLast((each) => !each.isUndone)?.ts === ts;
   const isFilled = isNow || picture.commits.before.at(-1)?.ts === ts;
   const isWrong = sum !== null && sum !== picture.rightSum;
-  const hasNote = isLater && h >= 2.5 * em;
+  const hasNote = isLater && h >= 2.5 * em && (hasTimestamps || isNow || isUndone);
   const notes = { undone: words.undone, now: words.now, ts: shortTs(ts) };
   const size = isLater && w > 4 * em ? 1.25 : 1;
   return (
@@ -172,7 +183,8 @@ function NextSyncpoint({
       />
       {endX > lineX + roomPx && (
         <Text x={endX} y={bottom + em} align="end" tone="water">
-          {say.histories.due}
+          {firstFitting([say.histories.dueSyncpoint], em, endX - lineX - roomPx + 3 * em) ||
+            say.histories.due}
         </Text>
       )}
     </>
@@ -180,7 +192,7 @@ function NextSyncpoint({
 }
 
 /** The syncpoint's two timestamps at the ends of its line, and what is folded. */
-function Stamps({ picture: { pairs, crossing, txns, commits }, layout }: Props) {
+function Stamps({ picture: { pairs, crossing, txns, commits }, layout, hasTimestamps }: Props) {
   const { band, lineX, em, isNarrow, txnY, boxH, commitY, commitH } = layout;
   const words = say.histories;
   const pair = pairs.at(-1);
@@ -195,7 +207,7 @@ function Stamps({ picture: { pairs, crossing, txns, commits }, layout }: Props) 
         ];
   return (
     <>
-      {pair === undefined && (
+      {pair === undefined && hasTimestamps && (
         <Text x={band.x} y={below} tone="water" isBold>
           {words.none}
         </Text>
@@ -266,12 +278,12 @@ function Counts({ picture: { counts, isLost }, layout: { band, em, isNarrow } }:
 }
 
 /** What a narrow picture has in place of its labels. After a disaster, the sum stands below the cards. */
-function Headings({ picture: { sum, rightSum }, layout: { band, em, tool } }: Props) {
+function Headings({ picture: { sum, rightSum, isLost }, layout: { band, em, tool } }: Props) {
   const words = say.histories;
   const y = tool === null ? band.y + band.h + 3.2 * em : tool.y + tool.h - 2 * em;
   return (
     <>
-      <Text x={0} y={0.8 * em} tone="ink" size={1.15}>
+      <Text x={0} y={0.8 * em} tone={isLost ? 'accent' : 'ink'} size={1.15}>
         <tspan fontWeight={650}>{words.upstream}</tspan> · {words.txns}
       </Text>
       {tool === null || sum === null ? (
@@ -295,7 +307,7 @@ function Headings({ picture: { sum, rightSum }, layout: { band, em, tool } }: Pr
 }
 
 /** The names of both rows, and between them the TSO map, with as many of its rows as have room. */
-function Labels({ picture: { pairs, rightSum }, layout: { band, left, em } }: Props) {
+function Labels({ picture: { pairs, rightSum, isLost }, layout: { band, left, em }, hasTimestamps }: Props) {
   const words = say.histories;
   const isTall = band.h > 9.5 * em;
   const shown = pairs.slice(band.h > 5.4 * em ? -2 : -1);
@@ -315,7 +327,13 @@ function Labels({ picture: { pairs, rightSum }, layout: { band, left, em } }: Pr
     <>
       {names.map((row) => (
         <g key={row.name}>
-          <Text x={x} y={row.y} tone="ink" size={1.1} isBold>
+          <Text
+            x={x}
+            y={row.y}
+            tone={isLost && row.name === words.upstream ? 'accent' : 'ink'}
+            size={1.1}
+            isBold
+          >
             {row.name}
           </Text>
           {isTall && (
@@ -325,32 +343,38 @@ function Labels({ picture: { pairs, rightSum }, layout: { band, left, em } }: Pr
           )}
         </g>
       ))}
-      <Box x={x / 2} {...{ y, w, h }} tone="card" round={8} />
-      <Text x={x} y={y + em} tone="water" isBold>
-        {words.map}
-      </Text>
-      {heads > 0 && (
+      {hasTimestamps && (
         <>
-          <Text x={x} y={y + 2.3 * em}>
-            {words.upstream.toLowerCase()}
+          <Box x={x / 2} {...{ y, w, h }} tone="card" round={8} />
+          <Text x={x} y={y + em} tone="water" isBold>
+            {words.map}
           </Text>
-          <Text x={w} y={y + 2.3 * em} align="end">
-            {words.downstream.toLowerCase()}
-          </Text>
+          {heads > 0 && (
+            <>
+              <Text x={x} y={y + 2.3 * em}>
+                {words.upstream.toLowerCase()}
+              </Text>
+              <Text x={w} y={y + 2.3 * em} align="end">
+                {words.downstream.toLowerCase()}
+              </Text>
+            </>
+          )}
+          {shown.map(({ primaryTs, secondaryTs }, i) => {
+            const rowY = y + (2.45 + heads + 1.5 * i) * em;
+            const tone = i === shown.length - 1 ? 'on' : 'quiet';
+            return (
+              <g key={primaryTs}>
+                {tone === 'on' && (
+                  <Box x={x / 2 + 3} y={rowY - 0.72 * em} w={w - 6} h={1.44 * em} tone="deep" />
+                )}
+                <Text x={(x + w) / 2} y={rowY} align="middle" tone={tone} isBold={tone === 'on'}>
+                  {shortTs(primaryTs)} ↔ {shortTs(secondaryTs)}
+                </Text>
+              </g>
+            );
+          })}
         </>
       )}
-      {shown.map(({ primaryTs, secondaryTs }, i) => {
-        const rowY = y + (2.45 + heads + 1.5 * i) * em;
-        const tone = i === shown.length - 1 ? 'on' : 'quiet';
-        return (
-          <g key={primaryTs}>
-            {tone === 'on' && <Box x={x / 2 + 3} y={rowY - 0.72 * em} w={w - 6} h={1.44 * em} tone="deep" />}
-            <Text x={(x + w) / 2} y={rowY} align="middle" tone={tone} isBold={tone === 'on'}>
-              {shortTs(primaryTs)} ↔ {shortTs(secondaryTs)}
-            </Text>
-          </g>
-        );
-      })}
     </>
   );
 }

@@ -66,6 +66,23 @@ export function layoutHistories(
   };
 }
 
+/** A new syncpoint begins behind the last commit of `from`, and moves to its place with the boxes around it. `share` goes from 0 to 1. */
+export function layoutBetween(from: HistoriesLayout, to: HistoriesLayout, share: number): HistoriesLayout {
+  const mix = (start: number, end: number) => start + (end - start) * share;
+  const right = to.band.x + to.band.w - to.em;
+  const moved = <T extends Record<'ts' | 'x' | 'w', number>>(before: readonly T[], after: readonly T[]) =>
+    after.map((box) => {
+      const { x = right, w = 0 } = before.find(({ ts }) => ts === box.ts) ?? {};
+      return { ...box, x: mix(x, box.x), w: mix(w, box.w) };
+    });
+  return {
+    ...to,
+    lineX: mix(Math.max(from.lineX, ...from.commits.map(({ x, w }) => x + w / 2)), to.lineX),
+    txns: moved(from.txns, to.txns),
+    commits: moved(from.commits, to.commits),
+  };
+}
+
 /** How many commits have room for their sums in `w` pixels. A box that is too narrow would be blank. */
 function boxesIn(w: number, sum: number | null, em: number): number {
   return clamp(Math.floor(w / (widthOf(String(sum ?? 1_000), em) + 6)), 1, 4);

@@ -3,6 +3,7 @@ import { sentenceCase } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 import type { LogPicture as Picture } from '../subjects/log.ts';
 import type { Sheet } from '../base/sheet.ts';
+import { useConcealed } from './use-concealed.ts';
 
 const KEY_PX = 20;
 const ROW_MAX_PX = 92;
@@ -10,13 +11,17 @@ const ROW_MAX_PX = 92;
 /** The Log by itself: a row for each store of a Region. */
 export function LogPicture({ picture, sheet }: { picture: Picture; sheet: Sheet }) {
   const { hasLabels } = sheet;
+  const hidesTerms = useConcealed('terms');
+  const hasKey = hasLabels && !hidesTerms;
   // Entries have one size of letter, so a wide picture is enlarged as a whole.
   const scale = Math.max(1, Math.min(sheet.w / 700, sheet.em / 12));
   const [w, h] = [sheet.w / scale, sheet.h / scale];
-  const rowH = Math.min(ROW_MAX_PX, (h - (hasLabels ? KEY_PX : 0)) / Math.max(1, picture.rows.length) - 3);
+  const rowH = Math.min(ROW_MAX_PX, (h - (hasKey ? KEY_PX : 0)) / Math.max(1, picture.rows.length) - 3);
   const pad = Math.round(rowH / 8);
   const nameW = hasLabels ? Math.min(140, Math.max(64, w / 4.5)) : 0;
-  const indexes = indexesIn(picture, w - nameW, hasLabels ? undefined : 44);
+  const indexes = indexesIn(picture, w - nameW, hasLabels ? undefined : 44).filter(
+    (index) => !hidesTerms || !beginsTerm(picture, index),
+  );
   const roles = { ...say.roles, down: say.story.stage.health.down };
   return (
     <figure
@@ -41,7 +46,13 @@ export function LogPicture({ picture, sheet }: { picture: Picture; sheet: Sheet 
           <LogEntries log={picture} row={row} indexes={indexes} w={w - nameW} h={rowH - 2 * pad} />
         </div>
       ))}
-      {hasLabels && <LogKey hasUnapplied={picture.rows.some((row) => row.appliedTo !== undefined)} />}
+      {hasKey && <LogKey hasUnapplied={picture.rows.some((row) => row.appliedTo !== undefined)} />}
     </figure>
+  );
+}
+
+function beginsTerm({ rows }: Picture, index: number): boolean {
+  return rows.some(({ slots }) =>
+    slots.some(({ entry }) => entry?.index === index && entry.kind === 'empty'),
   );
 }

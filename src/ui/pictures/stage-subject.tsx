@@ -4,6 +4,7 @@ import { pictureOf } from '../subjects/picture.ts';
 import { CaptureHandles } from './capture-handles.tsx';
 import { GateStage } from './gate-stage.tsx';
 import { HistoriesPicture } from './histories-picture.tsx';
+import { CaptureList, RegionList } from './lists.tsx';
 import { LessonRibbons, RelayStage } from './relay-stage.tsx';
 import { layoutSink, SinkPicture } from './sink-picture.tsx';
 import { SpansStage } from './spans-stage.tsx';
@@ -14,7 +15,14 @@ import type { RowProps } from '../stage/spot.tsx';
 import { comparedNow } from '../state/baseline.ts';
 
 /** The picture of a story's subject on the stage, with whatever can be dragged in it. */
-export function StageSubject({ subject, changefeed, frame, layout, state, staging: { ribbons } }: RowProps) {
+export function StageSubject({
+  subject,
+  changefeed,
+  frame,
+  layout,
+  state,
+  staging: { ribbons, lists },
+}: RowProps) {
   const records = state.subjectRecords;
   const picture = useMemo(
     () => pictureOf(subject, frame, records, changefeed),
@@ -31,14 +39,20 @@ export function StageSubject({ subject, changefeed, frame, layout, state, stagin
     ) : (
       <LessonRibbons picture={picture} frame={frame} baseline={compared?.baseline?.frame} ribbons={ribbons} />
     );
-  if (picture.is === 'histories')
-    return (
-      <Sized>{(sheet) => <HistoriesPicture picture={picture} sheet={sheet} left={layout.header.x} />}</Sized>
-    );
   return (
     <>
       {receipt !== null && <ReceiptMark receipt={receipt} />}
-      <WithHandles picture={picture} frame={frame} />
+      {lists === 'regions' && picture.is !== 'log' && (
+        <RegionList frame={frame} followed={picture.is === 'clocks' ? picture.key : null} />
+      )}
+      {lists === 'captures' && <CaptureList frame={frame} />}
+      {picture.is === 'histories' ? (
+        <Sized>
+          {(sheet) => <HistoriesPicture picture={picture} sheet={sheet} left={layout.header.x} />}
+        </Sized>
+      ) : (
+        <WithHandles picture={picture} frame={frame} />
+      )}
     </>
   );
 }

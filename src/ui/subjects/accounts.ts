@@ -1,8 +1,11 @@
+import type { Frame } from '../../model/frame.ts';
 import type { ClusterName } from '../../model/ids.ts';
+import { encodeRawKey } from '../../model/key.ts';
 import { balanceOf } from '../../model/short-sql.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceEvent, TraceRecord } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
+import { isUpstreamLost } from '../base/playable.ts';
 
 export interface AccountRow {
   readonly key: string;
@@ -112,6 +115,21 @@ export function accountsAt(
       ? accounts.map((row) => ({ ...row, balance: last.balances.get(row.key) ?? row.balance }))
       : accounts;
   return { accounts: shown, sum: sumOf(shown.map(({ balance }) => balance)), reads: sums, cluster };
+}
+
+/** Where downstream's accounts come from: for each span its capture, the index of its first account, and how many it has. */
+export function sourceOf(frame: Frame, accounts: readonly AccountRow[]) {
+  const before = (boundary: string) =>
+    accounts.filter(({ key }) => encodeRawKey(key) < encodeRawKey(boundary)).length;
+  const spans = frame.captures
+    .filter(({ health }) => health !== 'down')
+    .flatMap(({ process, spans: own }) =>
+      own.map(({ startWords, endWords }) => {
+        const first = startWords === '−∞' ? 0 : before(startWords);
+        return { process, first, count: (endWords === '+∞' ? accounts.length : before(endWords)) - first };
+      }),
+    );
+  return { isLost: isUpstreamLost(frame), spans: spans.filter(({ count }) => count > 0) };
 }
 
 /** The upstream keys that have a rollback record, until they are written again. */

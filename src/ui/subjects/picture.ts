@@ -1,6 +1,6 @@
 import type { Frame } from '../../model/frame.ts';
 import type { TraceRecord } from '../../model/trace.ts';
-import { accountsAt, pointsAt, rollbackRecordsAt } from './accounts.ts';
+import { accountsAt, pointsAt, rollbackRecordsAt, sourceOf } from './accounts.ts';
 import { clocksAt } from './clocks.ts';
 import { counterAt } from './copies.ts';
 import { gateAt } from './gate.ts';
@@ -34,6 +34,7 @@ export function pictureOf(
         is: subject.is,
         ...accounts,
         ...(rolledBack.length > 0 && { rolledBack }),
+        ...(subject.isDownstream && { source: sourceOf(frame, accounts.accounts) }),
         right: reads[0]?.sum ?? null,
         points: pointsAt(records, upTo),
       };

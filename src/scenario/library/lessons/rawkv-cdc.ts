@@ -1,4 +1,4 @@
-import { at, PICTURE_ALONE, WITH_REGIONS, type PathStep } from './step.ts';
+import { at, PICTURE_ALONE, type PathStep } from './step.ts';
 
 export const RAWKV_CDC: readonly PathStep[] = [
   {
@@ -9,7 +9,7 @@ export const RAWKV_CDC: readonly PathStep[] = [
         id: 'stores',
         on: at(0.45),
         caption:
-          'TiKV keeps keys on servers called **stores**. To copy writes to another cluster in order, RawKV CDC gives each write a timestamp.',
+          'TiKV keeps keys on servers called **stores**. Their clocks stamp raw, non-transactional writes, so that change data capture (CDC) can copy them in order.',
         points: 'clocks:stores',
         button: 'Cut off store 2',
       },
@@ -17,7 +17,7 @@ export const RAWKV_CDC: readonly PathStep[] = [
         id: 'clocks',
         on: at(2.99),
         caption:
-          'Each store’s clock is set by PD, the cluster’s time service. Store 2 cannot reach PD, so **its clock** stands still.',
+          'Each is a hybrid logical clock (HLC): milliseconds from the time service, PD, plus a counter. Cut off, **store 2’s clock** stands still.',
         points: 'clock:store-2',
         button: 'Write v1',
       },
@@ -51,13 +51,12 @@ export const RAWKV_CDC: readonly PathStep[] = [
           '**The read returns v1**: the newer write is lost. So the design has a rule: a new leader’s clock jumps forward.',
         points: 'clocks:read',
         pairOf: 'R-RMT-LEADER',
-        panes: { conceals: [] },
       },
     ],
   },
   {
     story: 'hlc-split',
-    panes: { hides: WITH_REGIONS },
+    panes: { hides: PICTURE_ALONE, lists: 'regions' },
     stops: [
       {
         id: 'regions',
@@ -66,13 +65,12 @@ export const RAWKV_CDC: readonly PathStep[] = [
           'How far must it jump? Keys are divided into ranges called Regions, each with its own leader. Key a is in **Region 1**.',
         points: 'region:1',
         button: 'Write v1',
-        panes: { conceals: ['max-ts'] },
       },
       {
         id: 'max-ts',
         on: at(3.09),
         caption:
-          'The leader copies each write to every store. So store 2 also knows the Region’s largest timestamp: its **max ts**.',
+          'The leader copies each write into every store’s log. So store 2 also knows the Region’s largest timestamp: its **max ts**.',
         points: 'clocks:max-ts',
         button: 'Split the Region',
       },
@@ -80,9 +78,9 @@ export const RAWKV_CDC: readonly PathStep[] = [
         id: 'split-entry',
         on: at(3.3),
         caption:
-          'The split is **one entry** in the Region’s log, after v1. So every store has seen v1 by the time it splits.',
+          'The Raft protocol keeps the followers’ logs equal to the leader’s. The split is **one entry**, so every store sees v1 before it.',
         points: 'entry:split',
-        panes: { hides: PICTURE_ALONE, showsLog: true },
+        panes: { showsLog: true, conceals: ['terms'] },
       },
       {
         id: 'inherited',
@@ -108,7 +106,7 @@ export const RAWKV_CDC: readonly PathStep[] = [
   },
   {
     rule: 'R-RMT-MERGE',
-    panes: { hides: WITH_REGIONS },
+    panes: { hides: PICTURE_ALONE, lists: 'regions' },
     stops: [
       {
         id: 'two-regions',
@@ -124,7 +122,7 @@ export const RAWKV_CDC: readonly PathStep[] = [
         caption:
           'A merge begins with **one entry** in the log of Region 1. No write may follow it, so its max ts is final.',
         points: 'entry:prepare-merge',
-        panes: { hides: PICTURE_ALONE, showsLog: true },
+        panes: { showsLog: true, conceals: ['terms'] },
       },
       {
         id: 'merged',
@@ -136,7 +134,7 @@ export const RAWKV_CDC: readonly PathStep[] = [
       },
       {
         id: 'inverted',
-        on: at(3.6),
+        on: at(3.49),
         caption: 'Store 2’s clock has not jumped, so **v2** is stamped before v1 again.',
         points: 'version:v2',
         button: 'Read key a',
@@ -153,22 +151,21 @@ export const RAWKV_CDC: readonly PathStep[] = [
   },
   {
     story: 'rawkv-case-3-3-transfer',
-    panes: { hides: ['sink', 'chart'] },
+    panes: { hides: PICTURE_ALONE, lists: 'regions' },
     stops: [
       {
         id: 'test',
         on: at(1.1),
         caption:
-          'RawKV CDC shipped with a simpler rule: a new leader waits for fresh timestamps from PD. Its test moves leaders among **the stores**.',
-        points: 'stage:zones',
-        button: 'Move the leaders',
+          'As shipped, a new leader simply asks PD for fresh timestamps. The test writes v, then v + 1, while **leaders keep moving**.',
+        points: 'list:regions',
       },
       {
         id: 'capture',
         on: at(1.6),
         caption:
-          'Each square is a key, set to v and then v + 1. A process called a capture copies them to another cluster, **downstream**.',
-        points: 'copies:downstream',
+          'Each square is a key. A process called **a capture** copies them from this cluster, upstream, to another, downstream. It is still catching up.',
+        points: 'copies:capture',
       },
       {
         id: 'passed',

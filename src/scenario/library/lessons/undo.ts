@@ -3,20 +3,20 @@ import { at, PICTURE_ALONE, type PathStep } from './step.ts';
 export const UNDO: readonly PathStep[] = [
   {
     story: 'dr-nothing',
-    panes: { hides: ['cluster', 'regions', 'chart'], conceals: ['upstream'] },
+    panes: { hides: PICTURE_ALONE, conceals: ['upstream'] },
     stops: [
       {
         id: 'standby',
         on: at(4.6),
         caption:
-          'To survive a disaster, a bank keeps a copy of its database, downstream. Money only moves between accounts, so **the sum** must stay 1000.',
+          'A bank copies its database, upstream, to a standby, downstream. Money only moves between these ten accounts, so **the sum** must stay 1000.',
         points: 'accounts:sum',
       },
       {
         id: 'captures',
         on: at(5.1),
         caption:
-          'Two processes, called captures, each copy half of the accounts. Capture A does not wait for **capture B**.',
+          'Two processes, called captures, do the copying. **Capture B** has accounts 0 to 4, and capture A does not wait for it.',
         points: 'process:capture-b',
         button: 'Cut off capture B',
       },
@@ -32,7 +32,7 @@ export const UNDO: readonly PathStep[] = [
         id: 'lost',
         on: at(7.2),
         caption:
-          'But the original database, upstream, is gone for good. The copy is left with **969**, and cannot tell which transfers are incomplete.',
+          'But a disaster destroys upstream and its captures. The copy is left with **969**, and cannot tell which transfers are incomplete.',
         points: 'accounts:sum',
       },
     ],
@@ -43,24 +43,26 @@ export const UNDO: readonly PathStep[] = [
     stops: [
       {
         id: 'threads',
-        on: at(3.6),
+        on: at(1.99),
         caption:
-          'Each pair of boxes is a transfer upstream. Curves lead its rows to **downstream’s commits**, and each commit shows the resulting sum.',
+          'Each pair of boxes is a transfer upstream. Its rows may reach **different commits downstream**, so even a healthy copy is briefly wrong.',
         points: 'histories:commits',
+        panes: { conceals: ['timestamps'] },
       },
       {
         id: 'due',
-        on: at(4.5),
+        on: at(2.55),
         caption:
           'The cure is a regular syncpoint. Changes after **this line** are held back until all earlier ones have arrived.',
         points: 'histories:due',
         button: 'Write the syncpoint',
+        panes: { conceals: ['timestamps'] },
       },
       {
         id: 'pair',
-        on: { kind: 'syncpoint.written', nth: 2 },
+        on: { kind: 'syncpoint.written', nth: 1 },
         caption:
-          'At the line, both databases hold the same data. Their clocks differ, so a table, the TSO map, pairs **their timestamps**.',
+          'At the line, both databases hold the same data. Each has its own timestamp oracle (TSO), so the TSO map pairs **their timestamps**.',
         points: 'histories:syncpoint',
         button: 'Cut off capture B',
       },
@@ -68,7 +70,7 @@ export const UNDO: readonly PathStep[] = [
         id: 'safe',
         on: at(5.75),
         caption:
-          'Again transfers arrive in halves. But no curve crosses the syncpoint, so there is **a right state** to go back to.',
+          'One syncpoint later, transfers arrive in halves again. But no curve crosses the line, so there is **a right state** to go back to.',
         points: 'histories:safe',
       },
     ],
@@ -76,7 +78,7 @@ export const UNDO: readonly PathStep[] = [
   {
     story: 'dr-syncpoint',
     adds: [{ at: 7_000_000, do: 'recover', way: 'undo', mode: 'reverse' }],
-    panes: { hides: PICTURE_ALONE },
+    panes: { hides: PICTURE_ALONE, conceals: ['timestamps'] },
     stops: [
       {
         id: 'disaster',
@@ -128,21 +130,21 @@ export const UNDO: readonly PathStep[] = [
   },
   {
     rule: 'R-SYNCPOINT-KEEP',
-    panes: { hides: PICTURE_ALONE },
+    panes: { hides: PICTURE_ALONE, lists: 'captures' },
     stops: [
       {
         id: 'owner',
         on: at(3.14),
         caption:
-          'One capture, the owner, records the syncpoints. It has just written **this one**, but has not saved its progress yet.',
-        points: 'histories:syncpoint',
+          'One capture, **the owner**, records the syncpoints. It has let later changes pass, but its saved progress is still at this syncpoint.',
+        points: 'process:capture-b',
         button: 'Kill the owner',
       },
       {
         id: 'later',
         on: at(4),
         caption:
-          'The owner is dead. Its successor will resume from older progress and repeat this syncpoint, although **later changes** have arrived.',
+          'The owner is down. Capture A will take over from the saved progress and repeat this syncpoint, although **later changes** have arrived.',
         points: 'histories:now',
         button: 'Overwrite the syncpoint',
       },
@@ -150,16 +152,17 @@ export const UNDO: readonly PathStep[] = [
         id: 'crossed',
         on: { kind: 'syncpoint.written', nth: 2 },
         caption:
-          'We let it record the syncpoint anew. Now **later rows cross the line**, and undo would keep them.',
+          'We let it record the syncpoint anew. Now **later rows cross the solid line**, and undo would keep them.',
         points: 'histories:crossing',
       },
       {
         id: 'kept',
         on: { kind: 'syncpoint.written', nth: 2 },
         caption:
-          'Undo returns to the solid line: 1000 with the rule, **1036** without it. So a syncpoint must never be overwritten.',
+          'Both copies now hold 1036. Undo returns to the solid line: to 1000 if the syncpoint was kept, to **1036** if overwritten.',
         points: 'histories:safe',
         pairOf: 'R-SYNCPOINT-KEEP',
+        panes: { conceals: ['timestamps'] },
       },
     ],
   },

@@ -71,6 +71,7 @@ export const mechanisms = {
     none: 'no syncpoint yet',
     equal: 'both are equal here',
     due: 'next',
+    dueSyncpoint: 'next syncpoint',
     cross: (count: number) => `${rows(count)} ${count === 1 ? 'crosses' : 'cross'} the line`,
     counts: { whole: 'whole', torn: 'incomplete', missing: 'missing', coming: 'not there yet' },
     now: 'now',

@@ -124,7 +124,17 @@ export const pictures = {
       pending: (heldS: number, forS: number) => `${heldS} of ${forS} s`,
       firing: 'firing',
     },
+    lists: {
+      keys: (start: string, end: string) => {
+        if (start === '') return end === '' ? 'all keys' : `keys before ${end}`;
+        return end === '' ? `keys from ${start}` : `keys ${start} to ${end}`;
+      },
+      ledBy: (store: string) => `led by ${store}`,
+      noLeader: 'no leader',
+      saved: 'Saved progress',
+    },
     copies: {
+      capture: 'capture',
       upstream: 'Upstream',
       keys: (keys: string) => `${keys} keys`,
       compared: (equal: number, stale: number, missing: number, extra: number) =>

@@ -1,10 +1,10 @@
 export const rawkvCdc = {
   stores: [
-    'TiKV 把 key 存放在称为 **store** 的服务器上。为了按顺序把写入同步到另一个集群，RawKV CDC 给每次写入打上时间戳。',
+    'TiKV 把 key 存放在称为 **store** 的服务器上。它们的时钟给不带事务的 raw 写入打上时间戳，变更数据捕获（CDC）才能按顺序同步。',
     '断开 store 2 的链路',
   ],
   clocks: [
-    '每个 store 的时钟由集群的授时服务 PD 校准。store 2 连不上 PD，所以**它的时钟**停住了。',
+    '这是混合逻辑时钟（HLC）：毫秒数来自授时服务 PD，再加一个计数。链路断开后，**store 2 的时钟**停住了。',
     '写入 v1',
   ],
   'first-write': [
@@ -22,10 +22,12 @@ export const rawkvCdc = {
     '写入 v1',
   ],
   'max-ts': [
-    'leader 把每次写入复制到所有 store，所以 store 2 也知道该 Region 的最大时间戳，即 **max ts**。',
+    'leader 把每次写入复制到所有 store 的日志中，所以 store 2 也知道该 Region 的最大时间戳，即 **max ts**。',
     '分裂 Region',
   ],
-  'split-entry': ['分裂是 Region 日志中的**一条记录**，排在 v1 之后。所以每个 store 分裂时都已见过 v1。'],
+  'split-entry': [
+    'Raft 协议让各 follower 的日志与 leader 保持一致。分裂是其中的**一条记录**，所以每个 store 都先见到 v1。',
+  ],
   inherited: ['key a 现在属于新的 Region 3，它**继承了 Region 1 的 max ts**。', '迁移 leader'],
   jump: ['store 2 接任 leader，**它的时钟跳到** max ts 之后，无需询问 PD。', '写入 v2 并读取'],
   ordered: ['这一次 v2 的时间戳晚于 v1，所以**读到的是 v2**。'],
@@ -41,11 +43,10 @@ export const rawkvCdc = {
   inverted: ['store 2 的时钟没有被向前拨，所以 **v2** 的时间戳又早于 v1。', '读取 key a'],
   'lost-again': ['关闭规则时，**读到的是 v1**。遵守规则时，合并后的 Region 保留两者中较大的 max ts。'],
   test: [
-    'RawKV CDC 发布时改用了更简单的规则：新 leader 先等 PD 发来新的时间戳。它的测试让 leader 在**各 store** 之间迁移。',
-    '迁移各 leader',
+    '正式发布的版本更简单：新 leader 直接向 PD 申请新的时间戳。测试先写入 v，再写入 v + 1，同时**不断迁移 leader**。',
   ],
   capture: [
-    '每个方块是一个 key，先写入 v，再写入 v + 1。名为 capture 的进程把它们同步到另一个集群，即**下游**。',
+    '每个方块是一个 key。名为 **capture** 的进程把它们从本集群（上游）同步到另一个集群（下游），目前还没追上。',
   ],
   passed: ['**96 个 key 全部**是 v + 1，说明没有哪个 key 的第二次写入拿到了更早的时间戳。'],
   shipped: ['**下游也完全一致**，因为 capture 按时间戳顺序发送了每个 key 的写入。'],

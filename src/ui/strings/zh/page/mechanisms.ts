@@ -71,6 +71,7 @@ export const mechanisms: Said<typeof english> = {
     none: '还没有 syncpoint',
     equal: '此处数据一致',
     due: '下一个',
+    dueSyncpoint: '下一个 syncpoint',
     cross: (count) => `${rows(count)}越过分界线`,
     counts: { whole: '完整', torn: '不完整', missing: '缺失', coming: '未到达' },
     now: '当前',

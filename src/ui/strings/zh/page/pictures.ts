@@ -115,7 +115,17 @@ export const pictures: Said<typeof english> = {
       pending: (heldS, forS) => `已持续 ${heldS}/${forS} 秒`,
       firing: '告警中',
     },
+    lists: {
+      keys: (start, end) => {
+        if (start === '') return end === '' ? '所有键' : `${end} 之前的键`;
+        return end === '' ? `从 ${start} 起的键` : `键 ${start} 到 ${end}`;
+      },
+      ledBy: (store) => `leader：${store}`,
+      noLeader: '没有 leader',
+      saved: '已保存的进度',
+    },
     copies: {
+      capture: 'capture',
       upstream: '上游',
       keys: (keys) => `${keys} 个键`,
       compared: (equal, stale, missing, extra) =>

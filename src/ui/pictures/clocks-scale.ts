@@ -1,0 +1,28 @@
+import { physicalMs, TS_ZERO, type Ts } from '../../model/ts.ts';
+import type { ClocksPicture } from '../subjects/clocks.ts';
+
+/** Keeps the order of all timestamps. A gap grows with the logarithm of its time, so that one logical tick shows beside seconds. */
+export function scaleOf(
+  { clocks, versions, pastTs, key }: ClocksPicture,
+  from: number,
+  to: number,
+): (ts: Ts) => number {
+  const written = new Set(versions.map(({ ts }) => ts));
+  const marks = clocks.flatMap(({ ts, jumpedFrom, boundTs, health, tag }) =>
+    health === 'down' ? [] : [ts, jumpedFrom ?? TS_ZERO, boundTs ?? TS_ZERO, tag?.ts ?? TS_ZERO],
+  );
+  const points = [...new Set([...marks, ...written, pastTs])]
+    .filter((ts) => ts !== TS_ZERO)
+    .sort((a, b) => a - b);
+  const places = [0];
+  for (const [index, ts] of points.slice(1).entries()) {
+    const before = points[index] ?? ts;
+    const gap = Math.log10(1 + (physicalMs(ts) - physicalMs(before)) / 20) ** 2;
+    places.push((places[index] ?? 0) + Math.max(gap, written.has(ts) && written.has(before) ? 1.6 : 0.25));
+  }
+  const whole = Math.max(5, places.at(-1) ?? 0);
+  // Centring would slide a stopped clock to the left while the others run on.
+  const isAnchored = key !== null && (versions.length === 0 || clocks.some(({ isBehind }) => isBehind));
+  const spare = isAnchored ? 0 : (whole - (places.at(-1) ?? 0)) / 2;
+  return (ts) => from + (((places[points.indexOf(ts)] ?? 0) + spare) / whole) * (to - from);
+}

@@ -1,0 +1,35 @@
+import { useLayoutEffect, useRef, useState } from 'react';
+import type { Ts } from '../../model/ts.ts';
+import { useUi } from '../state/context.ts';
+import { framedLesson } from '../state/lesson.ts';
+import { PAGE_HOST } from '../state/page-host.ts';
+import { layoutBetween, type HistoriesLayout } from './layout-histories.ts';
+
+const GLIDE_MS = 800;
+
+/** Each syncpoint rearranges the histories. In a lesson they glide there, so that the reader can follow the line. */
+export function useGlide(layout: HistoriesLayout, syncpoint: Ts): HistoriesLayout {
+  const isWanted = useUi((state) => !state.reducedMotion && framedLesson(state) !== null);
+  const last = useRef({ layout, syncpoint });
+  const [glide, setGlide] = useState<{ from: HistoriesLayout; share: number } | null>(null);
+  useLayoutEffect(() => {
+    if (!isWanted || syncpoint <= last.current.syncpoint) return undefined;
+    const from = last.current.layout;
+    const start = PAGE_HOST.now();
+    let request = 0;
+    const step = () => {
+      const part = (PAGE_HOST.now() - start) / GLIDE_MS;
+      setGlide(part < 1 ? { from, share: part * part * (3 - 2 * part) } : null);
+      if (part < 1) request = PAGE_HOST.requestFrame(step);
+    };
+    step();
+    return () => {
+      PAGE_HOST.cancelFrame(request);
+      setGlide(null);
+    };
+  }, [isWanted, syncpoint]);
+  useLayoutEffect(() => {
+    last.current = { layout, syncpoint };
+  });
+  return glide === null ? layout : layoutBetween(glide.from, layout, glide.share);
+}
