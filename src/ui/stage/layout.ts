@@ -473,11 +473,14 @@ function chartBeside(room: Room, present: Present, parts: Parts): ChartLayout {
   const { w, h, stageW, px } = room;
   const { client, header, tide } = present.rows;
   const x = stageW + px(68, 50);
-  const top = parts.hasBoard === true ? header.h - px(6, 2) : Math.max(header.y, client.h) + header.h;
+  const titleH = px(32, 22);
+  const top = parts.hasBoard === true ? titleH - px(6, 2) : Math.max(header.y, client.h) + titleH;
   const ownTableH = h >= (parts.hasTable === true ? 260 : 440) ? px(112, TABLE_LEAST_PX) : 0;
-  // Beside a tide the lag has the tide's place and scale, so the checkpoint line draws its curve.
+  // Beside a tide the lag has the tide's place and scale, so the checkpoint line draws its curve. The latency then needs the zones' height.
   const [latencyH, trackH, tableH] =
-    tide === null ? [null, px(28, 22), ownTableH] : [present.zonesH, present.gap, present.footH];
+    tide === null || parts.hidesCluster === true
+      ? [null, px(28, 22), ownTableH]
+      : [present.zonesH, present.gap, present.footH];
   const above = rect(x, -px(9, 6), w - x, client.h + px(6, 4));
   const table = rect(x, h - tableH + px(10, 6), w - x, tableH - px(10, 6));
   return {
@@ -498,7 +501,8 @@ function plotsIn(area: Rect, trackH: number, parts: Parts, fixedH: number | null
     latency: hasTide(parts) ? 0.54 : 1,
     'view-age': 0.5,
     lag: 0.6,
-    rpo: 0.6,
+    // Without the cluster no write is seen, and the data at risk has the whole chart.
+    rpo: parts.hidesCluster === true ? 1 : 0.6,
     'cross-zone-traffic': 0.6,
   }[chart];
   const upperH = (hasTide(parts) ? fixedH : null) ?? Math.round(plotsH * share);
@@ -575,6 +579,11 @@ function bandsOf<S>(
       }),
     };
   });
+}
+
+/** How far above a chart beside the stage its title is centred: on the line of the Regions' names, even where those are hidden. */
+export function titleRiseOf({ unit }: StageLayout): number {
+  return Math.round(Math.max(22, 32 * unit)) / 2;
 }
 
 /** Each member's share of PD's row; empty without that row. */

@@ -4,7 +4,7 @@ import type { UiState } from './store.ts';
 
 /** Where the plain stage draws what a reference names. The first match counts. */
 const PANES: readonly (readonly [RegExp, Pane | 'tide'])[] = [
-  [/^stage:chart$/, 'chart'],
+  [/^(stage:chart$|chart:)/, 'chart'],
   [/^(stage:tide|tide:)/, 'tide'],
   [/^(stage:regions|region:)/, 'regions'],
   [/^(stage:zones|az:|store:|peer:|process:(pd|client|store)-)/, 'cluster'],

@@ -6,7 +6,7 @@ import type { Plot, PlotLayer, TimeAxis } from '../chart/chart.ts';
 import { yOf } from '../chart/plot.ts';
 import type { Shape, Text } from '../chart/shapes.ts';
 import { xOf } from '../chart/time-scale.ts';
-import type { StageLayout } from '../stage/layout.ts';
+import { titleRiseOf, type StageLayout } from '../stage/layout.ts';
 import { say } from '../strings/index.ts';
 
 /** Keeps the titles, keys and figures of the stage's chart apart. */
@@ -17,12 +17,13 @@ const LETTER_H = 10;
 const GAP_PX = 6;
 
 /** The chart's title is a button: above the first plot, or on a phone inside it. */
-export function titleOf({ chart, panels, latency, header, isStacked }: StageLayout) {
+export function titleOf(layout: StageLayout) {
+  const { chart, panels, latency, isStacked } = layout;
   const { x, y } = panels[0] ?? latency;
   return {
     words: chart === 'latency' ? say.story.chart.latency : say.designs.charts[chart].title,
     left: isStacked ? x + 6 : x,
-    top: isStacked ? y : y - header.h / 2 - 10,
+    top: isStacked ? y : y - titleRiseOf(layout) - 10,
     height: TITLE_H,
   };
 }
@@ -68,7 +69,7 @@ function titleBox(pen: Pen, layout: StageLayout): Rect {
   return rect(left, top + (height - LETTER_H) / 2, widthOf(pen, words, lettering) + CHEVRON_PX, LETTER_H);
 }
 
-function boxOf(pen: Pen, note: Text): Rect {
+export function boxOf(pen: Pen, note: Text): Rect {
   const w = widthOf(pen, note.words, note);
   const before = { left: 0, center: w / 2, right: w }[note.align ?? 'left'];
   return rect(note.x - before, note.y - LETTER_H / 2, w, LETTER_H);

@@ -11,6 +11,7 @@ import { text } from '../chart/shapes.ts';
 import type { Shape } from '../chart/shapes.ts';
 import { figureNotes } from '../chart/stage-notes.ts';
 import { roundUp } from '../chart/ticks.ts';
+import { titleRiseOf } from '../stage/layout.ts';
 import type { PaintContext } from '../stage/scene.ts';
 
 /** What the plots of all designs share: a curve for each side, with its figure beside the playhead. */
@@ -121,5 +122,5 @@ export function keyNote(context: PaintContext, box: Rect, words: string): Shape[
   const lettering = { colour: colours.ink2, size: 12, align: 'right', halo: colours.paper } as const;
   if (layout.isStacked || widthOf(context, words, lettering) > box.w - TITLE_PX * Math.max(0.9, unit))
     return [];
-  return [text(words, box.x + box.w, box.y - layout.header.h / 2 + 2, lettering)];
+  return [text(words, box.x + box.w, box.y - titleRiseOf(layout) + 2, lettering)];
 }

@@ -18,6 +18,7 @@ import { bytes, seconds, tenths } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 import { sidesOf } from '../subjects/sides.ts';
 import type { Side } from '../subjects/sides.ts';
+import { boxOf } from './chart-notes.ts';
 import { columnOf, curveFigures, curveLayers, keyNote, valuesOf } from './design-curves.ts';
 import type { DesignCurve } from './design-curves.ts';
 import type { FigureId } from '../../model/figure-table.ts';
@@ -77,6 +78,8 @@ export function designPlot(context: PaintContext, axis: TimeAxis, chart: Chart, 
   const box = must(layout.panels[0], 'the panel of a design');
   const padding = { top: layout.isStacked ? TITLE_LINE_PX : 0, bottom: 0 };
   const values = { ...valuesOf(context, box, curves, quantity, ease), padding };
+  const figures = curveFigures(context, axis, values, curves);
+  nameBaseline(context, figures, curves[1]);
   return {
     ...values,
     hasPanel: true,
@@ -88,9 +91,26 @@ export function designPlot(context: PaintContext, axis: TimeAxis, chart: Chart, 
     notes: [
       ...keyNote(context, box, say.designs.charts[chart].key),
       ...(layout.isStacked && baseline !== undefined ? [baselineNote(context, box, baseline)] : []),
-      ...curveFigures(context, axis, values, curves),
+      ...figures,
     ],
   };
+}
+
+/** Lets a lesson point at the figure that ends the baseline's curve. */
+function nameBaseline(
+  context: PaintContext,
+  notes: readonly Shape[],
+  baseline: DesignCurve | undefined,
+): void {
+  const { words, meaning } = baseline?.figure ?? {};
+  const [top, bottom = top] = notes.flatMap((note) =>
+    note.is === 'text' && (note.words === words || note.words === meaning) ? boxOf(context, note) : [],
+  );
+  if (top !== undefined && bottom !== undefined)
+    context.parts.push([
+      'chart:baseline',
+      { ...top, w: Math.max(top.w, bottom.w), h: bottom.y + bottom.h - top.y },
+    ]);
 }
 
 /** A side's samples up to the playhead, and the value that stands at their end. */

@@ -188,7 +188,8 @@ function writePlots(context: PaintContext, axis: TimeAxis, depth: Scale, ease: E
   const { lag, chart } = context.layout;
   if (chart === 'view-age') return viewAgePlots(context, axis, ease);
   const latency = latencyPlot(context, axis, ease);
-  if (chart !== 'latency') return [designPlot(context, axis, chart, ease), latency];
+  if (chart !== 'latency')
+    return [designPlot(context, axis, chart, ease), latency].filter(({ box }) => box.h >= 1);
   return [latency, ...(lag === null ? [] : [lagPlot(context, axis, lag, depth)])];
 }
 

@@ -153,7 +153,7 @@ function paintCheckpoints(
   level(context, box.x, right, ownY, { colour, width: 2 });
   // The pen of the tide gauge: this line draws the lag curve.
   const { lag } = layout;
-  if (lag !== null && layout.hasChart && !layout.isStacked)
+  if (lag !== null && layout.hasChart && !layout.isStacked && !context.hidden.has('cluster'))
     faded(context, 0.4, () => level(context, right, lag.x, ownY, { colour }));
 }
 
