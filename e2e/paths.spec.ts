@@ -60,12 +60,49 @@ freshTest('a demo opens a step, and undo shows each of its inverses in turn', as
   }
 });
 
+test('a new syncpoint glides in from behind the last commit @full', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
+  await open(page, '#/design/undo/2?stop=2');
+  await expectStop(page, 2);
+  const places = await page.evaluateHandle(() => {
+    const seen: number[] = [];
+    new MutationObserver(() => {
+      const line = document.querySelector('.drawing-line');
+      if (line !== null) seen.push(line.getBoundingClientRect().x / innerWidth);
+    }).observe(document.body, { subtree: true, childList: true, attributeFilter: ['d'] });
+    return seen;
+  });
+  await goButton(page).click();
+  await expect.poll(async () => (await places.jsonValue()).at(-1)).toBeLessThan(0.5);
+  expect((await places.jsonValue())[0]).toBeGreaterThan(0.8);
+});
+
+test('a wrong sum has one colour with the rule and without it @full', async ({ page }) => {
+  await open(page, '#/design/undo/4?stop=4');
+  const sums = page
+    .locator('[data-side] [data-parts~="histories:commits"]', { hasText: '1036' })
+    .locator('rect');
+  await expect(sums).toHaveCount(2);
+  await expect(sums.first()).toHaveCSS(
+    'fill',
+    await sums.last().evaluate((box) => getComputedStyle(box).fill),
+  );
+});
+
+test('key a is listed in its new Region, aside from the time axis @full', async ({ page }) => {
+  await open(page, '#/design/rawkv-cdc/2?stop=4');
+  const home = page.locator('.subject-list li', { hasText: 'Key a' });
+  await expect(home).toContainText('Region 3');
+  const { x, width } = must(await home.boundingBox(), 'the Region');
+  expect((await page.locator('.drawing').boundingBox())?.x).toBeGreaterThan(x + width);
+});
+
 test('on a phone, a max ts tag keeps its name, and covers no clock’s reading @full', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto('./#/design/rawkv-cdc/1?t=3.6s');
   const broken = page.locator('[data-side=broken]');
   await page.setViewportSize({ width: 390, height: 844 });
-  await expect(broken.locator('[data-max-ts]')).toHaveCount(2);
+  await expect(broken.locator('[data-max-ts]')).toHaveCount(0);
   await expect(broken.getByText(/3\.0.s behind/)).toBeVisible();
   await page.goto('./#/design/rawkv-cdc/3?t=4.6s');
   await expect(broken.locator('[data-max-ts]')).toHaveText([/max ts/, /max ts/, /max ts/]);

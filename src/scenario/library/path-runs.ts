@@ -47,6 +47,7 @@ function runOf(step: PathStep): ScenarioDoc {
   return {
     ...story,
     workload: story.workload.map((each) => ({ ...each, ...load })),
+    ...step.sets,
     rules: off === undefined ? story.rules : withRule(story.rules, off, false),
     commands: [...story.commands.filter((command) => command.do !== drops), ...adds].sort(
       (a, b) => a.at - b.at,

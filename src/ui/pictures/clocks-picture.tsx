@@ -1,3 +1,4 @@
+import { greatest } from 'd3-array';
 import type { Ts } from '../../model/ts.ts';
 import { LOGICAL_PER_TICK, physicalMs, TS_ZERO } from '../../model/ts.ts';
 import { firstTrue } from '../base/first-true.ts';
@@ -9,7 +10,7 @@ import { Arrow, Box, Drawing, firstFitting, nameOf, Text, widthOf } from './draw
 import type { Sheet } from '../base/sheet.ts';
 import { short } from '../base/short.ts';
 import { isInView, layoutTag, MaxTsTag } from './max-ts-tag.tsx';
-import { scaleOf } from './clocks-scale.ts';
+import { scaleOf, spacedOut } from './clocks-scale.ts';
 import { statusOf } from './status.ts';
 import { useConcealed } from './use-concealed.ts';
 
@@ -39,6 +40,7 @@ export function ClocksPicture({ picture, sheet }: { picture: Picture; sheet: She
     { ...picture, clocks },
     left + (needsRoom ? tagEm : 2.2) * em,
     w - (hasLabels ? 9.2 : 2.4) * em,
+    3.2 * em,
   );
   const edge = pastTs === TS_ZERO ? left : x(pastTs);
 
@@ -82,11 +84,21 @@ interface VersionsProps {
 }
 
 /** The versions of the key pinned to the axis, and what a reader gets. */
-function Versions({ picture: { key, versions, read }, sheet: { w, h, em }, x, axisY }: VersionsProps) {
+function Versions({
+  picture: { key, versions, read, pastTs },
+  sheet: { w, h, em },
+  x,
+  axisY,
+}: VersionsProps) {
   const words = say.pictures.clocks;
-  const [former, last] = [versions.at(-2), versions.at(-1)];
+  const [former, last] = [greatest(versions.slice(0, -1), ({ ts }) => ts), versions.at(-1)];
   const isInverted = former !== undefined && last !== undefined && last.ts <= former.ts;
   const isLost = read !== null && last !== undefined && read.value !== last.value;
+  const labelled = spacedOut(
+    versions.toReversed(),
+    x,
+    widthOf(shortTs(pastTs), Math.max(11, 0.85 * em)) + em,
+  );
   const pinY = axisY - 2.4 * em;
   return (
     <>
@@ -110,8 +122,7 @@ function Versions({ picture: { key, versions, read }, sheet: { w, h, em }, x, ax
             <Text x={0} y={pinY + 0.9 * em} align="middle" tone="on" size={1.1} isBold isKept>
               {label}
             </Text>
-            {(index === versions.length - 1 ||
-              Math.abs(x(version.ts) - x(last?.ts ?? TS_ZERO)) > 4.4 * em) && (
+            {labelled.includes(version) && (
               <Text x={0} y={axisY + 0.9 * em} align="middle" size={Math.max(0.85, 11 / em)}>
                 {shortTs(version.ts)}
               </Text>
@@ -133,7 +144,7 @@ function Versions({ picture: { key, versions, read }, sheet: { w, h, em }, x, ax
         </Text>
       )}
       {former !== undefined && (
-        <Text parts="clocks:order" x={w} y={h - em} align="end" tone={isInverted ? 'accent' : 'water'} isBold>
+        <Text x={w} y={h - em} align="end" tone={isInverted ? 'accent' : 'water'} isBold>
           {isInverted ? words.stampedEarlier : words.stampedLater}
         </Text>
       )}
@@ -209,7 +220,7 @@ function ClockRow({ clock, sheet, x, y, rowH, pastTs }: RowProps) {
         <Jump
           {...{ clock, y, radius, em }}
           from={x(jumpedFrom)}
-          to={tag !== null && tag.ts > jumpedFrom ? tag.x : dialX - radius}
+          to={tag !== null && tag.ts > jumpedFrom && tag.ts <= ts ? tag.x : dialX - radius}
         />
       )}
       <g transform={`translate(${dialX} 0)`} className="drawing-moves" data-parts={`clock:${clock.process}`}>

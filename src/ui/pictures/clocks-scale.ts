@@ -1,3 +1,4 @@
+import { pairs } from 'd3-array';
 import { physicalMs, TS_ZERO, type Ts } from '../../model/ts.ts';
 import type { ClocksPicture } from '../subjects/clocks.ts';
 
@@ -6,6 +7,7 @@ export function scaleOf(
   { clocks, versions, pastTs, key }: ClocksPicture,
   from: number,
   to: number,
+  versionW: number,
 ): (ts: Ts) => number {
   const written = new Set(versions.map(({ ts }) => ts));
   const marks = clocks.flatMap(({ ts, jumpedFrom, boundTs, health, tag }) =>
@@ -24,5 +26,23 @@ export function scaleOf(
   // Centring would slide a stopped clock to the left while the others run on.
   const isAnchored = key !== null && (versions.length === 0 || clocks.some(({ isBehind }) => isBehind));
   const spare = isAnchored ? 0 : (whole - (places.at(-1) ?? 0)) / 2;
-  return (ts) => from + (((places[points.indexOf(ts)] ?? 0) + spare) / whole) * (to - from);
+  const shareOf = (ts: Ts) => ((places[points.indexOf(ts)] ?? 0) + spare) / whole;
+  // Long waits squeeze everything else, so versions that would touch get their width first.
+  const ordered = [...written].sort((a, b) => a - b);
+  const isCrowded = pairs(ordered).some(([a, b]) => (shareOf(b) - shareOf(a)) * (to - from) < versionW);
+  const later = ordered.slice(1);
+  const gap = isCrowded ? Math.min(versionW, (to - from) / later.length) : 0;
+  return (ts) =>
+    from + shareOf(ts) * (to - from - gap * later.length) + gap * later.filter((each) => each <= ts).length;
+}
+
+/** Leaves out each item that lies within `px` of an earlier one. */
+export function spacedOut<T extends { readonly ts: Ts }>(
+  items: readonly T[],
+  x: (ts: Ts) => number,
+  px: number,
+): T[] {
+  const kept: T[] = [];
+  for (const item of items) if (kept.every(({ ts }) => Math.abs(x(ts) - x(item.ts)) >= px)) kept.push(item);
+  return kept;
 }

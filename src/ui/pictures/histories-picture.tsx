@@ -29,7 +29,8 @@ export function HistoriesPicture({
   left?: number;
 }) {
   const pair = picture.pairs.at(-1);
-  const layout = useGlide(layoutHistories(picture, sheet, left), pair?.primaryTs ?? TS_ZERO);
+  const settled = layoutHistories(picture, sheet, left);
+  const layout = useGlide(settled, pair?.primaryTs ?? TS_ZERO);
   const hasTimestamps = !useConcealed('timestamps');
   const { band, lineX, em, tool } = layout;
   const { torn, missing } = picture.counts;
@@ -58,14 +59,14 @@ export function HistoriesPicture({
       {layout.txns.map((txn) => (
         <Txn key={txn.ts} txn={txn} {...props} />
       ))}
-      {tool !== null && <RecoveryCards {...props} box={tool} />}
+      {tool !== null && <RecoveryCards picture={picture} layout={settled} box={tool} />}
       {layout.commits.map((commit) => (
         <Commit key={commit.ts} commit={commit} {...props} />
       ))}
       {sheet.hasLabels && (
         <>
           <Stamps {...props} />
-          <Counts {...props} />
+          {layout === settled && <Counts {...props} />}
         </>
       )}
       {layout.headingH > 0 && <Headings {...props} />}
@@ -104,13 +105,15 @@ function Txn({
             opacity={isUndone ? 0.5 : 1}
           />
         )}
-        <Box
-          x={x - w / 2}
-          y={txnY + row * (boxH + 2)}
-          w={w}
-          h={boxH}
-          tone={firstTrue({ hollow: at === null || state === 'missing', accent: isWrong }, 'ink')}
-        />
+        <g data-parts={x > layout.lineX ? 'histories:at-risk' : undefined}>
+          <Box
+            x={x - w / 2}
+            y={txnY + row * (boxH + 2)}
+            w={w}
+            h={boxH}
+            tone={firstTrue({ hollow: at === null || state === 'missing', accent: isWrong }, 'ink')}
+          />
+        </g>
       </g>
     );
   });
@@ -263,7 +266,7 @@ function Counts({ picture: { counts, isLost }, layout: { band, em, isNarrow } }:
   });
   return entries.map(({ state, name }, i) => {
     const x = entries.slice(0, i + 1).reduce((from, { w }) => from - w, band.x + band.w + em);
-    const isLit = state === 'torn' && counts.torn > 0;
+    const isLit = counts[state] > 0 && (state === 'torn' || (state === 'missing' && isLost));
     return (
       <g key={state} data-edge={state === 'torn' ? 'accent' : undefined}>
         {GLYPHS[state].map((tone, row) => (

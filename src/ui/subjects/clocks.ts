@@ -43,7 +43,7 @@ export interface ClocksPicture {
   readonly key: string | null;
   /** Timestamps up to here are used: by the key's versions, or by PD's grants. */
   readonly pastTs: Ts;
-  /** In the order in which they were written. */
+  /** The last few and the one that a read returns, in the order in which they were written. */
   readonly versions: readonly { readonly value: string | null; readonly ts: Ts }[];
   /** What a read after the last write returned. */
   readonly read: { readonly value: string | null } | null;
@@ -80,7 +80,9 @@ export function clocksAt(frame: Frame, records: readonly TraceRecord[], key: str
       isBehind: key !== null && clockTs < pastTs - (id === leader ? 0 : CACHED_MAX),
       jumpedFrom: jumps.get(id) ?? null,
       boundTs: null,
+      // A jump says nothing about versions that were stamped long after it.
       ...(lifted &&
+        pastTs - lifted.to <= JUMP_MIN &&
         lifted.to - lifted.from > JUMP_MIN && {
           jumpedFrom: lifted.from,
           jumpMs: physicalMs(lifted.to) - physicalMs(lifted.from),
@@ -92,7 +94,9 @@ export function clocksAt(frame: Frame, records: readonly TraceRecord[], key: str
     clocks: [...pd, ...stores],
     key,
     pastTs,
-    versions: written.slice(-VERSIONS_MAX).map(({ value, ts }) => ({ value, ts })),
+    versions: written
+      .filter(({ ts }, index) => ts === pastTs || index >= written.length - VERSIONS_MAX)
+      .map(({ value, ts }) => ({ value, ts })),
     read: read === undefined || read.since < (written.at(-1)?.at ?? 0) ? null : { value: read.value },
   };
 }

@@ -1,4 +1,5 @@
-import { at, PICTURE_ALONE, type PathStep } from './step.ts';
+import { BEFORE_TURN, QUIET_LOAD, TIMESTAMP_SWITCHES } from './rawkv-turn.ts';
+import { at, PICTURE_ALONE, WITH_REGIONS, type PathStep } from './step.ts';
 
 export const RAWKV_CDC: readonly PathStep[] = [
   {
@@ -105,7 +106,10 @@ export const RAWKV_CDC: readonly PathStep[] = [
     ],
   },
   {
-    rule: 'R-RMT-MERGE',
+    story: 'hlc-merge',
+    off: 'R-RMT-MERGE',
+    sets: { untilUs: 10_000_000, workload: [QUIET_LOAD] },
+    adds: BEFORE_TURN,
     panes: { hides: PICTURE_ALONE, lists: 'regions' },
     stops: [
       {
@@ -146,6 +150,15 @@ export const RAWKV_CDC: readonly PathStep[] = [
           'Without the rule, **the read returns v1**. With it, a merged Region keeps the larger max ts of the two.',
         points: 'clocks:read',
         pairOf: 'R-RMT-MERGE',
+        button: 'Split it again',
+      },
+      {
+        id: 'your-turn',
+        on: at(9.2),
+        caption:
+          'Your turn: only the merge rule is broken, and a cut stops **store 2’s clock**. Can you make a write’s timestamp go back?',
+        points: 'clock:store-2',
+        switches: TIMESTAMP_SWITCHES,
       },
     ],
   },
@@ -184,19 +197,20 @@ export const RAWKV_CDC: readonly PathStep[] = [
   },
   {
     story: 'ycsb-a',
+    panes: { hides: WITH_REGIONS, conceals: ['timestamps'] },
     stops: [
       {
         id: 'tide',
         on: at(1.6),
         caption:
-          'Dots are writes. Below **the water’s surface**, called the resolved ts, none is missing, so the capture can copy them.',
-        points: 'stage:tide',
+          'Dots are writes. The surface is the **resolved ts**: no older write can still come. Copying follows it, and has reached the checkpoint.',
+        points: 'tide:resolved-ts',
       },
       {
         id: 'cost',
         on: at(1.6),
         caption:
-          'The price is more traffic, and a copy about a second behind. **Writes** are hardly slower; the prototype’s limit was a tenth.',
+          'The price is more traffic, and a copy about a second behind. **Writes** are hardly slower than without CDC; the design allowed ten percent.',
         points: 'stage:chart',
         button: 'Run the load',
       },

@@ -1,5 +1,5 @@
 import { US_PER_S } from '../../../model/time.ts';
-import type { Beat, ScenarioCommand } from '../../document/document.ts';
+import type { Beat, ScenarioCommand, ScenarioDoc } from '../../document/document.ts';
 import type { StoryId } from '../catalogue.ts';
 import type { Pane, Panes } from '../staging.ts';
 import type { Switch } from './switches.ts';
@@ -22,6 +22,7 @@ export type PathStep = { readonly panes?: Panes; readonly stops: readonly Stop[]
       readonly story: StoryId;
       readonly off?: string;
       readonly load?: Load;
+      readonly sets?: Partial<Pick<ScenarioDoc, 'untilUs' | 'workload'>>;
       readonly adds?: readonly ScenarioCommand[];
       readonly drops?: ScenarioCommand['do'];
     }

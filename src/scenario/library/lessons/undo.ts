@@ -1,4 +1,20 @@
+import { US_PER_MS, US_PER_S } from '../../../model/time.ts';
 import { at, PICTURE_ALONE, type PathStep } from './step.ts';
+import type { Switch } from './switches.ts';
+
+/** Long enough to see the damage before undo repairs it. */
+const UNDO_AFTER_US = 800 * US_PER_MS;
+
+function disasterAt(seconds: number): Switch {
+  const lostAt = Math.round(seconds * US_PER_S);
+  return {
+    label: `Lose it at ${seconds} s`,
+    replays: [
+      { at: lostAt, do: 'disaster' },
+      { at: lostAt + UNDO_AFTER_US, do: 'recover', way: 'undo' },
+    ],
+  };
+}
 
 export const UNDO: readonly PathStep[] = [
   {
@@ -168,21 +184,29 @@ export const UNDO: readonly PathStep[] = [
   },
   {
     story: 'dr-undo',
+    panes: { hides: ['cluster', 'regions', 'sink'], conceals: ['timestamps'] },
     stops: [
       {
         id: 'risk',
-        on: at(5),
+        on: at(3.6),
         caption:
-          'Undo needs no log of its own, but risks everything since the last syncpoint. **The chart** shows how many seconds that is.',
+          'Undo would lose everything since the last syncpoint. **The chart** shows how many seconds that is: the recovery point objective, or RPO.',
         points: 'stage:chart',
       },
       {
         id: 'redo',
-        on: at(5),
+        on: at(3.6),
         caption:
-          'Undo was never built. The copying tool, TiCDC, chose a redo log, **the lower line**: it saves changes elsewhere, to replay after a disaster.',
-        points: 'stage:chart',
-        button: 'Run the disaster',
+          'Undo was never built. The copying tool, TiCDC, chose **a redo log**, which risks less: it saves changes elsewhere, to replay after a disaster.',
+        points: 'chart:baseline',
+      },
+      {
+        id: 'your-turn',
+        on: at(3.6),
+        caption:
+          'Your turn: choose when upstream is lost. The downtime until undo ends is the RTO. Does a later disaster always lose more **transfers**?',
+        points: 'histories:at-risk',
+        switches: [3.8, 4.7, 5.3].map(disasterAt),
       },
     ],
   },
