@@ -2,6 +2,8 @@ import { Fragment, useEffect, useRef, type RefObject } from 'react';
 import type { StreamRow, ViewRow } from '../../model/streaming/rows.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import { say } from '../strings/index.ts';
+import { useSize } from '../widgets/layer.tsx';
+import { fitEpochs } from './fit-epochs.ts';
 import './epochs.css';
 
 /** A view's epochs: stacked with their states in a tall card, and otherwise a strip. They are numbered by barrier. */
@@ -16,9 +18,14 @@ export function EpochCells({
 }) {
   const read = stream.answer?.read?.find(([name]) => name === view.name)?.[1];
   const words = say.epochs.states;
+  const strip = useRef<HTMLSpanElement>(null);
+  const size = useSize(strip);
+  const numberOf = (epoch: number) => Math.round((epoch * US_PER_MS) / stream.params.barrierIntervalUs);
+  const digits = String(numberOf(view.epochs.at(-1)?.epoch ?? 0)).length;
+  const cells = isStacked || size.w === 0 ? view.epochs : fitEpochs(view.epochs, read, digits, size);
   return (
-    <span className="epochs" data-stacked={isStacked || undefined} aria-hidden="true">
-      {view.epochs.map(({ epoch, state, followsGap }) => (
+    <span ref={strip} className="epochs" data-stacked={isStacked || undefined} aria-hidden="true">
+      {cells.map(({ epoch, state, followsGap }) => (
         <Fragment key={epoch}>
           {followsGap && <span>…</span>}
           <span
@@ -29,7 +36,7 @@ export function EpochCells({
             data-read={epoch === read || undefined}
             title={`${epoch} ${words[state]}`}
           >
-            <b>{Math.round((epoch * US_PER_MS) / stream.params.barrierIntervalUs) % 100}</b>
+            <b>{numberOf(epoch)}</b>
             {isStacked && <span>{words[state]}</span>}
           </span>
         </Fragment>

@@ -1,0 +1,29 @@
+import type { EpochCell } from '../../model/streaming/rows.ts';
+import type { Size } from '../base/geometry.ts';
+
+/** The measures of a strip, as in `epochs.css`. */
+const HEIGHT_EM = 1.35;
+const DIGIT_EM = 0.66;
+const GAP_PX = 2;
+const EDGES_PX = 4;
+
+/** The cells that a strip has room for. The oldest go first, but the view's newest commit and the epoch that a query has read go last. */
+export function fitEpochs(
+  cells: readonly EpochCell[],
+  read: number | undefined,
+  digits: number,
+  { w, h }: Size,
+): readonly EpochCell[] {
+  const em = h / HEIGHT_EM;
+  const widthOf = ({ followsGap }: EpochCell) =>
+    digits * DIGIT_EM * em + EDGES_PX + GAP_PX + (followsGap ? em + GAP_PX : 0);
+  const committed = cells.findLast(({ state }) => state === 'committed' || state === 'logged');
+  const isPinned = (cell: EpochCell) => cell === committed || cell.epoch === read;
+  let shown = cells;
+  for (const { epoch } of cells.toSorted((a, b) => Number(isPinned(a)) - Number(isPinned(b)))) {
+    if (shown.reduce((sum, cell) => sum + widthOf(cell), -GAP_PX) <= w) break;
+    const index = shown.findIndex((cell) => cell.epoch === epoch);
+    shown = shown.toSpliced(index, 1).map((cell, i) => (i === index ? { ...cell, followsGap: i > 0 } : cell));
+  }
+  return shown;
+}
