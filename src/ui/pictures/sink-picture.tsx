@@ -4,7 +4,7 @@ import { rect } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
 import { say } from '../strings/index.ts';
 import type { SinkPicture as Picture, SinkTarget, Tape, Tile } from '../subjects/sink.ts';
-import { Arrow, Box, Drawing, nameOf, Text, widthOf } from './drawing.tsx';
+import { Arrow, Box, Drawing, firstFitting, nameOf, Text, widthOf } from './drawing.tsx';
 import type { Sheet } from '../base/sheet.ts';
 import type { Tone } from './drawing.tsx';
 import { statusOf } from './status.ts';
@@ -18,7 +18,7 @@ const STRIPES_MAX = 7;
 /** The tapes' extent, and the captures' boxes above them. */
 export function layoutSink({ senders, targets }: Picture, { w, em, hasLabels }: Sheet) {
   const isWide = w > 40 * em;
-  const left = !hasLabels ? 0 : (isWide ? 7.2 : 3.4) * em;
+  const left = !hasLabels ? 0 : (isWide ? 7.2 : 4) * em;
   const margin = isWide || !hasLabels ? 7 : 5.4;
   const right = targets.length === 1 || hasLabels ? w - margin * em : w;
   const senderW = (w - left + 6) / Math.max(1, senders.length);
@@ -39,7 +39,7 @@ export function SinkPicture({ picture, sheet }: { picture: Picture; sheet: Sheet
   const [only] = targets.length === 1 ? targets : [];
   const balances = only?.balances ?? null;
   const { isWide, left, right, sender: senderBox } = layoutSink(picture, sheet);
-  const top = 2.7 * em;
+  const top = senders.length === 0 ? 0 : 2.7 * em;
   const bottom = h - (hasLabels ? 1.6 : 0) * em;
   const tapes = targets.flatMap((target) => target.tapes.map((tape) => ({ target, tape })));
   const tapesH = balances === null ? bottom - top : Math.min(4.6 * em, (bottom - top) * 0.42);
@@ -67,13 +67,13 @@ export function SinkPicture({ picture, sheet }: { picture: Picture; sheet: Sheet
             </Text>
             {isWide && (
               <Text parts="sink:names" x={0} y={middle + 0.65 * em} size={0.85}>
-                {words.rows(count(tape.rows))}
+                {statusOf(target.health, words.rows(count(tape.rows)))}
               </Text>
             )}
             <TapeRow {...{ target, tape, box, sheet, followed }} rise={Math.min(0.8 * em, rowH * 0.12)} />
             {only === undefined && (
               <g data-parts={`sink:lags lag:${target.process}`}>
-                <Lag target={target} x={right + 0.6 * em} y={middle} />
+                <Lag target={target} x={right + 0.6 * em} y={middle} room={w - right - 0.6 * em} em={em} />
               </g>
             )}
           </g>
@@ -310,10 +310,22 @@ function Figure({
   );
 }
 
-function Lag({ target: { lagUs, health }, x, y }: { target: SinkTarget; x: number; y: number }) {
+function Lag({
+  target: { lagUs, health },
+  x,
+  y,
+  room,
+  em,
+}: {
+  target: SinkTarget;
+  x: number;
+  y: number;
+  room: number;
+  em: number;
+}) {
   return (
     <Text {...{ x, y }} tone={health === 'up' ? 'ink' : 'accent'} isBold size={0.9}>
-      {lagUs === null ? '' : `−${tenths(lagUs)}`}
+      {lagUs !== null && firstFitting(say.pictures.sink.lag(tenths(lagUs)), 0.9 * em, room)}
     </Text>
   );
 }

@@ -20,17 +20,13 @@ interface Props {
 export function SorterStage({ axis, layout: stage, frame, changefeed, staging, state }: RowProps) {
   const view = state.sorter;
   if (view === null) return null;
-  const balances = frame.targets.find((target) => target.changefeed === changefeed)?.balances ?? null;
+  const { conceals = [] } = staging;
+  const target = frame.targets.find((each) => each.changefeed === changefeed);
+  const balances = conceals.includes('sum') ? null : (target?.balances ?? null);
   return (
     <Sized>
       {(sheet) => {
-        const layout = layoutSorter(
-          view,
-          sheet,
-          axis,
-          stage.header,
-          staging.conceals?.includes('timestamps') !== true,
-        );
+        const layout = layoutSorter(view, sheet, axis, stage.header, !conceals.includes('timestamps'));
         const { em, left, axisW, markY, floorY, newer } = layout;
         const props = { view, layout };
         return (
@@ -87,11 +83,11 @@ function Labels({
 }: Props & { balances: TargetRow['balances'] }) {
   const words = say.sorter;
   const x = hasShortLabels ? 4 : 0.9 * em;
-  const sentY = (sent[0]?.y ?? 0) + (sent.length > 1 ? 0.9 : -0.1) * em;
+  const sentY = (sent[0]?.y ?? 0) + (sent.length > 1 || balances === null ? 0.9 : -0.1) * em;
   return (
     <>
       <Text parts="sorter:name" x={x} y={em} tone="ink" size={1.1} isBold>
-        {hasShortLabels ? words.name : words.title}
+        {hasShortLabels || !hasStamps ? words.name : words.title}
       </Text>
       {view.process !== null && !hasShortLabels && (
         <Text parts="sorter:name" x={x} y={2.35 * em}>
@@ -234,7 +230,10 @@ function Lines({ view: { sent, held }, layout }: Props) {
       ),
     };
   });
-  const example = layout.lines.find(({ chips }) => new Set(chips.map(({ region }) => region)).size > 1)?.ts;
+  // Of the commits that leave together, the newest is the one whose SQL is shown.
+  const example = layout.lines.findLast(
+    ({ chips }) => new Set(chips.map(({ region }) => region)).size > 1,
+  )?.ts;
   const waiting = layout.lines.map(({ ts, y, chips, isTxn }) => {
     const isHalf = chips.some(({ state }) => state === 'coming');
     const body = (

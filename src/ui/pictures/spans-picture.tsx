@@ -48,7 +48,7 @@ export function SpansPicture({ picture, sheet }: { picture: Picture; sheet: Shee
           </g>
         );
       })}
-      <Text x={0} y={target.y + target.h / 2} tone="ink" isBold>
+      <Text parts="spans:target" x={0} y={target.y + target.h / 2} tone="ink" isBold>
         {words.target}
       </Text>
       {columns.map((span, column) => (
@@ -76,7 +76,7 @@ interface ColumnProps {
 
 /** One span: who holds it, the rows on their way down, and its lag at the target. */
 function SpanColumn({ span, column, captures, layout: { lane, cell, target }, em }: ColumnProps) {
-  const { startWords, endWords, table, holdings, lagUs, isLate = false } = span;
+  const { startWords, endWords, table, holdings, isLate = false } = span;
   const words = say.pictures.spans;
   const floor = lane(captures.length).y;
   const writers = holdings.flatMap((holding, row) => (canWrite(holding) ? [row] : []));
@@ -161,7 +161,7 @@ function SpanColumn({ span, column, captures, layout: { lane, cell, target }, em
         isBold={isLate}
         size={0.95}
       >
-        {isShared ? words.twoWriters : lagWords(lagUs, head.w > 7 * em)}
+        {isShared ? words.twoWriters : lagWords(span, head.w > 7 * em)}
       </Text>
     </g>
   );
@@ -178,8 +178,8 @@ function Fenced({ rows, box, em }: { rows: number; box: Rect; em: number }) {
   );
 }
 
-function lagWords(lagUs: number | null, hasRoom: boolean): string {
-  if (lagUs === null) return '';
+function lagWords({ lagUs, isLate }: ColumnProps['span'], hasRoom: boolean): string {
+  if (lagUs === null) return isLate ? say.pictures.spans.waits : '';
   return hasRoom ? say.story.stage.behind(lagUs) : tenths(lagUs);
 }
 
@@ -197,7 +197,7 @@ function Held({ holding, box, isShared, isFrozen, em }: HeldProps) {
   const solid = firstTrue({ accent: isShared, quiet: holding === 'stops' || isFrozen }, 'ink');
   const outlined = holding === 'orphan' ? 'pale' : 'hollow';
   return (
-    <g data-parts="spans:held">
+    <g data-parts={`spans:held spans:${holding}`}>
       <Box {...box} tone={isSolid ? solid : outlined} round={6} />
       {box.w > 4.5 * em && (
         <Text

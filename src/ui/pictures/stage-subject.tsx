@@ -1,6 +1,8 @@
 import { useMemo } from 'react';
 import type { Frame } from '../../model/frame.ts';
+import type { Spoiler } from '../../scenario/library/staging.ts';
 import { pictureOf } from '../subjects/picture.ts';
+import { withoutThroughput } from '../subjects/spans.ts';
 import { CaptureHandles } from './capture-handles.tsx';
 import { GateStage } from './gate-stage.tsx';
 import { HistoriesPicture } from './histories-picture.tsx';
@@ -21,7 +23,7 @@ export function StageSubject({
   frame,
   layout,
   state,
-  staging: { ribbons, lists },
+  staging: { ribbons, lists, conceals = [] },
 }: RowProps) {
   const records = state.subjectRecords;
   const picture = useMemo(
@@ -51,19 +53,33 @@ export function StageSubject({
           {(sheet) => <HistoriesPicture picture={picture} sheet={sheet} left={layout.header.x} />}
         </Sized>
       ) : (
-        <WithHandles picture={picture} frame={frame} />
+        <WithHandles picture={picture} frame={frame} conceals={conceals} />
       )}
     </>
   );
 }
 
-function WithHandles({ picture, frame }: { picture: ReturnType<typeof pictureOf>; frame: Frame }) {
+function WithHandles({
+  picture,
+  frame,
+  conceals,
+}: {
+  picture: ReturnType<typeof pictureOf>;
+  frame: Frame;
+  conceals: readonly Spoiler[];
+}) {
   switch (picture.is) {
     case 'spans':
-      return <SpansStage picture={picture} frame={frame} />;
+      return (
+        <SpansStage
+          picture={conceals.includes('throughput') ? withoutThroughput(picture) : picture}
+          frame={frame}
+        />
+      );
     case 'gate':
       return <GateStage picture={picture} frame={frame} />;
     case 'sink':
+      if (conceals.includes('captures')) return <SubjectPicture picture={{ ...picture, senders: [] }} />;
       return (
         <Sized>
           {(sheet) => {

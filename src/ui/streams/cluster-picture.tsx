@@ -149,9 +149,11 @@ function Pipe({
     <g data-kind={pipe.kind}>
       <path className="streams-pipe" d={`${way}H${x}`} />
       <path d={`M${x} ${y}l-7 -4v8z`} />
-      {Array.from({ length: Math.min(FLAGS_MAX[isLong ? 'long' : 'short'], pipe.barriers) }, (_, i) => (
-        <path key={i} className="streams-flag" d={`M${x - 18 - i * 9} ${y}v-14l6 3.5l-6 3.5`} />
-      ))}
+      <g data-parts={`waits:${to.view.name}`}>
+        {Array.from({ length: Math.min(FLAGS_MAX[isLong ? 'long' : 'short'], pipe.barriers) }, (_, i) => (
+          <path key={i} className="streams-flag" d={`M${x - 18 - i * 9} ${y}v-14l6 3.5l-6 3.5`} />
+        ))}
+      </g>
       {hasLabel && (
         <text x={x - 9} y={y + 15} textAnchor="end">
           {pipe.rows > 0 && say.streams.rows(pipe.rows)}

@@ -101,7 +101,9 @@ function tapesOf(records: readonly TraceRecord[], partitions: readonly (number |
       if (partition !== null && last?.is !== 'watermark') tiles.push({ ...blank, is: 'watermark' });
     }
     for (const changes of groupsOf(event)) {
-      const key = event.kind === 'queue.appended' ? accountNumber(changes[0]?.[0] ?? '') : '';
+      // An account's number explains its partition, so a tape of the whole topic has none.
+      const key =
+        event.kind === 'queue.appended' && partition !== null ? accountNumber(changes[0]?.[0] ?? '') : '';
       const tile: Placed = { ...blank, is: 'new', key, rows: changes.length };
       for (const change of changes) noteChange(firsts, change.join(), tile);
       tiles.push(tile);

@@ -123,6 +123,14 @@ export function spansAt(
   };
 }
 
+export function withoutThroughput(picture: SpansPicture): SpansPicture {
+  const captures = picture.captures.map(({ rowsPerS: _rowsPerS, ...capture }) => ({
+    ...capture,
+    inFlight: 0,
+  }));
+  return { ...picture, captures };
+}
+
 /** The batches that were lately refused for their fencing token. */
 function fencedAt(records: readonly TraceRecord[], now: SimTime) {
   const past = records.filter(({ at }) => at <= now);

@@ -21,7 +21,8 @@ export const pictures = {
     },
     sink: {
       name: (twice: number) => `What the sink has written; ${some(twice, 'row')} arrived twice`,
-      kinds: { broker: 'Kafka', 'object-store': 'S3', 'sql-server': 'SQL' },
+      kinds: { broker: 'Kafka', 'object-store': 'S3', 'sql-server': 'MySQL' },
+      lag: (time: string) => [`lag ${time}`, time],
       partition: (number: number, isWide: boolean) => (isWide ? `Partition ${number}` : `P${number}`),
       rows: (rows: string) => `${rows} ${rows === '1' ? 'row' : 'rows'}`,
       waiting: (rows: string) => `${rows} waiting`,
@@ -78,7 +79,8 @@ export const pictures = {
         frozen: 'frozen',
         orphan: 'no writer',
       },
-      idle: 'no span',
+      idle: 'idle',
+      waits: 'waits',
       drained: 'drained',
       load: (rows: string) => [`${rows} rows/s`, `${rows}/s`],
       fenced: (rows: number) => [
