@@ -38,11 +38,11 @@ freshTest('a lesson waits, plays to its next stop, and takes a press in mid-moti
 });
 
 test('Show everything opens the same moment, and the way back takes back what was done', async ({ page }) => {
-  await open(page, '#/design/ticdc/2?t=2.3s');
+  await open(page, '#/design/ticdc/2?t=2.14s');
   await expectStop(page, 3);
   const picture = page.locator('[data-picture=sorter]');
   const [before, drawn] = [await momentOf(page), await picture.textContent()];
-  expect(await linkOf(page)).toContain('#/design/ticdc/2?t=2.3s');
+  expect(await linkOf(page)).toContain('#/design/ticdc/2?t=2.14s');
   expect((await axeOn(page).analyze()).violations).toEqual([]);
   await explore(page);
   expect(await momentOf(page)).toEqual(before);

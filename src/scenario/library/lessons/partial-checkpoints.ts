@@ -1,29 +1,43 @@
+import { DEFAULT_VIEW } from '../../../model/streaming/spec.ts';
+import { US_PER_MS } from '../../../model/time.ts';
 import { at, PICTURE_ALONE, type PathStep } from './step.ts';
+import type { Switch } from './switches.ts';
+
+/** Slower than in the story, so that a press shows within an epoch or two. */
+const SLOW_ROW_US = 500 * US_PER_MS;
+
+function slowSwitch(view: string): Switch {
+  return {
+    label: `Slow “${view}”`,
+    on: [{ do: 'slowView', view, rowUs: SLOW_ROW_US }],
+    off: [{ do: 'slowView', view, rowUs: DEFAULT_VIEW.rowUs }],
+  };
+}
 
 export const PARTIAL_CHECKPOINTS: readonly PathStep[] = [
   {
     story: 'ckpt-slow-view',
-    panes: { hides: PICTURE_ALONE },
+    panes: { hides: PICTURE_ALONE, conceals: ['nodes'] },
     stops: [
       {
         id: 'views',
         on: at(2.3),
         caption:
-          'A streaming database, such as RisingWave, keeps query results up to date as data flows in. Each result, like **“rich”**, is a view.',
+          'A streaming database, such as RisingWave, updates query results as data flows in. Each card is one result, a view: **“rich”** selects wealthy accounts.',
         points: 'card:rich',
       },
       {
         id: 'epochs',
         on: at(2.6),
         caption:
-          'The stream is cut into **epochs** of one second each. Readers see an epoch only once it is committed, shown in blue.',
+          'The stream is cut into **epochs** of one second. Readers see only committed ones, shown in blue, so their data is always slightly old.',
         points: 'epochs:rich',
       },
       {
         id: 'barriers',
         on: at(2.99),
         caption:
-          'A marker, the barrier, ends each epoch. The epoch commits once its barrier has passed every view, including **“alike”**, which joins two others.',
+          'All views commit an epoch together, in one checkpoint. What if **“alike”**, which joins two others, turns slow?',
         points: 'card:alike',
         button: 'Slow the join',
       },
@@ -31,7 +45,7 @@ export const PARTIAL_CHECKPOINTS: readonly PathStep[] = [
         id: 'queue',
         on: at(8),
         caption:
-          'The join is slow, so the barriers of **three epochs** queue up. A commit, called a checkpoint, covers all views, so it waits.',
+          'A marker, the barrier, ends each epoch. **Three barriers** queue at each input of the slow join, and the checkpoint waits for them.',
         points: 'waits:alike',
       },
       {
@@ -45,7 +59,7 @@ export const PARTIAL_CHECKPOINTS: readonly PathStep[] = [
   },
   {
     story: 'ckpt-query-epoch',
-    panes: { hides: PICTURE_ALONE },
+    panes: { hides: PICTURE_ALONE, conceals: ['nodes'] },
     stops: [
       {
         id: 'partial',
@@ -89,14 +103,14 @@ export const PARTIAL_CHECKPOINTS: readonly PathStep[] = [
         text: 'SELECT sum(a.balance) FROM accounts a JOIN levels l ON a.balance = l.balance',
       },
     ],
-    panes: { hides: PICTURE_ALONE },
+    panes: { hides: PICTURE_ALONE, conceals: ['nodes'] },
     stops: [
       {
         id: 'tempting',
         on: at(7.69),
         caption:
           '“Accounts” has **much newer epochs** than that query has read. Why not take the newest of each view?',
-        points: 'epochs:accounts',
+        points: 'logged:accounts',
         button: 'Join the newest epochs',
       },
       {
@@ -114,42 +128,47 @@ export const PARTIAL_CHECKPOINTS: readonly PathStep[] = [
     ],
   },
   {
-    story: 'ckpt-view-fails',
-    drops: 'failActor',
+    story: 'ckpt-global-vs-partial',
+    drops: 'slowView',
+    adds: [
+      { at: 5_500_000, do: 'kill', process: 'global-compute-2' },
+      { at: 5_500_000, do: 'kill', process: 'partial-compute-2' },
+    ],
     panes: { hides: PICTURE_ALONE },
     stops: [
       {
         id: 'both',
         on: at(5.49),
         caption:
-          'The same views run twice: with one global checkpoint, and with partial ones. In both, **“levels”** runs on a machine called node 2.',
-        points: 'card:levels',
+          'The same views run twice: with one global checkpoint, and with partial ones. In both, **“levels” and “alike”** share a machine, node 2.',
+        points: 'node:2',
         button: 'Kill node 2',
       },
       {
         id: 'global',
-        on: at(7.4),
+        on: at(8.4),
         caption:
           'Views that commit together also restart together. With a global checkpoint, **even “accounts” stops**, although its own node is healthy.',
         points: 'view:global/accounts',
       },
       {
         id: 'contained',
-        on: at(7.4),
+        on: at(8.4),
         caption:
-          'With partial checkpoints, **“accounts” goes on**, as would any unrelated view. Only “levels” and the views that read it stop.',
+          'With partial checkpoints, **“accounts” goes on**, and so does “rich”. Only the views that need node 2 stop.',
         points: 'view:partial/accounts',
       },
     ],
   },
   {
     story: 'ckpt-global-vs-partial',
+    panes: { hides: PICTURE_ALONE, conceals: ['nodes'] },
     stops: [
       {
         id: 'shipped',
         on: at(2.99),
         caption:
-          'Checkpoints per view stayed a proposal: RisingWave shipped one per database, a group of views. What if **the join** turns slow?',
+          'Partial checkpoints stayed a proposal: RisingWave shipped one checkpoint per database. What would they gain when **the join “alike”** turns slow?',
         points: 'card:alike',
         button: 'Slow the join',
       },
@@ -160,6 +179,14 @@ export const PARTIAL_CHECKPOINTS: readonly PathStep[] = [
           'With a global checkpoint, every view is stale. With partial ones only the join is, and inputs like **“accounts”** keep a growing log.',
         points: 'view:partial/accounts',
         button: 'Let the join catch up',
+      },
+      {
+        id: 'your-turn',
+        on: at(16.5),
+        caption:
+          'Your turn: slow any view, and release it again. Which ones can make **“rich”** stale, even with partial checkpoints?',
+        points: 'view:partial/rich',
+        switches: ['accounts', 'levels', 'rich', 'alike'].map(slowSwitch),
       },
     ],
   },

@@ -1,5 +1,6 @@
 import { US_PER_MS } from '../../../model/time.ts';
 import { at, PICTURE_ALONE, WITH_REGIONS, type PathStep } from './step.ts';
+import { killSwitch } from './switches.ts';
 
 export const TICDC: readonly PathStep[] = [
   {
@@ -9,17 +10,32 @@ export const TICDC: readonly PathStep[] = [
     stops: [
       {
         id: 'regions',
+        on: at(2.8),
+        caption:
+          'TiCDC streams a database’s changes to other systems. Each column is a range of keys, a **Region**. Dots are its writes, newest on top.',
+        points: 'stage:regions',
+      },
+      {
+        id: 'resolved-ts',
+        on: at(3),
+        caption:
+          'Each Region reports its own writes. The water’s surface is a timestamp, its **resolved ts**: every older write has been reported.',
+        points: 'tide:resolved-ts',
+      },
+      {
+        id: 'checkpoint',
         on: at(3.2),
         caption:
-          'TiCDC streams a database’s changes to other systems. But there is no single log: each range of keys, a **Region**, has its own.',
-        points: 'stage:regions',
+          'A TiCDC process, the capture, forwards only writes under water. Everything below the **checkpoint** has reached the destination, downstream.',
+        points: 'tide:checkpoint',
         button: 'Split Region 3',
+        panes: { hides: ['cluster', 'chart'] },
       },
       {
         id: 'unsubscribed',
         on: at(3.2553),
         caption:
-          'A capture, one of TiCDC’s processes, subscribes to each Region. A split **ends that subscription** with an error.',
+          'The capture subscribes to each Region. A split **ends that subscription** with the error EpochNotMatch, which means that the Region has changed.',
         points: 'subscription:ended',
         panes: { hides: ['cluster', 'chart'] },
       },
@@ -27,70 +43,51 @@ export const TICDC: readonly PathStep[] = [
         id: 'scan',
         on: at(3.359),
         caption:
-          'The capture subscribes to both halves. Each begins with **a scan** for the writes that it missed, so none is lost.',
+          'The capture subscribes to both halves. One still waits for **its scan**, which fetches the writes missed in between, so none is lost.',
         points: 'subscription:scanning',
-        panes: { hides: ['cluster', 'chart'] },
-      },
-      {
-        id: 'resolved-ts',
-        on: at(4.6),
-        caption:
-          'Dots are writes, newest on top. The water’s surface is a timestamp, the **resolved ts**: the Region has reported every older write.',
-        points: 'tide:resolved-ts',
-      },
-      {
-        id: 'checkpoint',
-        on: at(4.99),
-        caption:
-          'TiCDC forwards only the writes below the lowest surface. Everything below the **checkpoint** has reached its destination.',
-        points: 'tide:checkpoint',
         button: 'Stall Region 2',
+        panes: { hides: ['cluster', 'chart'] },
       },
       {
         id: 'stuck',
         on: at(7),
         caption:
-          'Region 2 cannot finish its writes, so **its resolved ts** stands still. The other Regions move on, but the checkpoint must wait.',
+          'Region 2’s server, store 2, stops applying its writes, so **its resolved ts** stands still. The others move on, but the checkpoint must wait.',
         points: 'tide:2',
       },
     ],
   },
   {
     story: 'three-streams',
-    panes: { hides: WITH_REGIONS, conceals: ['timestamps'] },
+    panes: { hides: WITH_REGIONS, conceals: ['timestamps', 'sum'] },
     stops: [
       {
         id: 'transfer',
-        on: at(2),
+        on: at(1.93),
         caption:
-          'Why wait? A bank transfer changes **two rows**, in different Regions. They reach the capture separately.',
+          'Why wait? A bank transfer changes **two rows, ids 0 and 8**. They lie in different Regions, and reach the capture separately.',
         points: 'sorter:transfer',
       },
       {
         id: 'sorter',
-        on: at(2),
-        caption: 'There they wait in the **sorter**, which lines them up by the time of their commit.',
+        on: at(1.93),
+        caption:
+          'There the **sorter** lines them up by commit time. They wait until the lowest resolved ts, called the watermark, has passed them.',
         points: 'sorter:name',
       },
       {
         id: 'watermark',
-        on: at(2.3),
+        on: at(2.14),
         caption:
-          'The lowest resolved ts is the watermark. Below it nothing is missing, so transfers can leave **whole, as SQL**.',
+          'The watermark has passed our transfer, so **ids 0 and 8** left together, decoded into SQL. Newer transfers wait.',
         points: 'sorter:sent',
-      },
-      {
-        id: 'keeping-up',
-        on: at(2.93),
-        caption: 'So far all three Regions keep up. What if **one** is late?',
-        points: 'region:2',
         button: 'Slow Region 2',
       },
       {
         id: 'halves',
         on: at(5.35),
         caption:
-          'Region 2 is late, so the watermark waits for it. It must: three transfers still lack **their other half**.',
+          'Region 2, on store 2, is late and holds the watermark down. It must: three transfers still lack **their other half**.',
         points: 'sorter:coming',
       },
     ],
@@ -98,13 +95,13 @@ export const TICDC: readonly PathStep[] = [
   {
     story: 'three-streams',
     off: 'R-SORT-GATE',
-    panes: { hides: WITH_REGIONS, conceals: ['timestamps'] },
+    panes: { hides: WITH_REGIONS, conceals: ['timestamps', 'sum'] },
     stops: [
       {
         id: 'no-gate',
-        on: at(2.93),
+        on: at(2.14),
         caption:
-          'Here is the same run with one rule broken: the sorter ignores **the watermark**. Region 2 is about to be late again.',
+          'Once more, two transfers are above **the watermark**. What if the sorter does not wait for it, and Region 2 is late again?',
         points: 'sorter:watermark',
         button: 'Ignore the watermark',
       },
@@ -112,7 +109,7 @@ export const TICDC: readonly PathStep[] = [
         id: 'early',
         on: at(5.35),
         caption:
-          '**These rows** have left before the watermark reached them, three of them without their other half.',
+          '**These rows** should still be waiting here, but were sent early, three of them without their other half.',
         points: 'sorter:early',
       },
       {
@@ -121,18 +118,20 @@ export const TICDC: readonly PathStep[] = [
         caption:
           'A transfer never changes the total of 1000. But the copy adds up to **994**: a state that never existed.',
         points: 'sorter:sum',
+        panes: { conceals: ['timestamps'] },
       },
     ],
   },
   {
     story: 'many-changefeeds',
-    panes: { hides: PICTURE_ALONE, conceals: ['repeats'] },
+    load: { threads: 1, thinkUs: 600 * US_PER_MS },
+    panes: { hides: PICTURE_ALONE, conceals: ['repeats', 'captures'] },
     stops: [
       {
         id: 'sinks',
         on: at(3.9),
         caption:
-          'TiCDC ships with the database TiDB. It writes to **three kinds of sink**: messages for a queue, files for a bucket, and SQL.',
+          'A destination is called a sink. TiCDC writes to **three kinds**: messages for Kafka, files for S3, and SQL transactions for MySQL.',
         points: 'sink:names',
       },
       {
@@ -145,31 +144,73 @@ export const TICDC: readonly PathStep[] = [
       },
       {
         id: 'isolated',
-        on: at(6.5),
+        on: at(7.9),
         caption:
-          'The database is down, and **its lag grows**. The other two changefeeds have their own checkpoints, and go on.',
+          'MySQL is down, and **its lag grows**. The other two changefeeds have their own checkpoints, and go on.',
         points: 'lag:mysql-1',
       },
     ],
   },
   {
     story: 'capture-joins',
+    panes: { hides: PICTURE_ALONE, conceals: ['throughput'] },
     stops: [
       {
         id: 'owner',
         on: at(1.9),
         caption:
-          'One capture copies all six tables. As **the owner**, it hands some of them over when more captures join.',
+          'Six tables are copied to a target. One capture is elected **the owner**, and decides who copies which. So far it is alone.',
         points: 'process:capture-a',
-        button: 'Add captures',
+        button: 'Add capture B',
+      },
+      {
+        id: 'move',
+        on: at(3.9),
+        caption:
+          'A table moves in two phases. Capture B first **prepares** while capture A still writes, and then takes over. The target hardly waits.',
+        points: 'spans:prepares',
+        button: 'Add capture C',
       },
       {
         id: 'lease',
         on: at(7.9),
         caption:
-          'Each capture keeps renewing a lease, its sign of life. If **capture B** dies, its tables wait until that lease expires.',
+          'Three captures now share the tables, and the target is no further behind. What if **capture B** dies?',
         points: 'process:capture-b',
         button: 'Kill capture B',
+      },
+      {
+        id: 'orphans',
+        on: at(9.5),
+        caption:
+          'Each live capture keeps renewing a lease in etcd, a coordination service. Capture B is dead, so **its tables** wait until that lease expires.',
+        points: 'spans:orphan',
+        button: 'Let the lease expire',
+      },
+      {
+        id: 'reassigned',
+        on: at(12.5),
+        caption:
+          '**The owner** has reassigned both tables, one to itself. They resume at the last checkpoint, so some rows may arrive twice.',
+        points: 'process:capture-a',
+        button: 'Kill the owner',
+      },
+      {
+        id: 'elected',
+        on: at(18.5),
+        caption:
+          'The owner died too. Once its lease had expired, **capture C** won the election in etcd, and took over every table.',
+        points: 'process:capture-c',
+      },
+      {
+        id: 'your-turn',
+        on: at(18.5),
+        caption:
+          'Your turn: switch the captures on again, or off. Does **the target** catch up, even after all three were down?',
+        points: 'spans:target',
+        switches: ['A', 'B', 'C'].map((name) =>
+          killSwitch(`Capture ${name} off`, `capture-${name.toLowerCase()}`),
+        ),
       },
     ],
   },

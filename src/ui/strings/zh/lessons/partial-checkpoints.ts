@@ -1,12 +1,16 @@
 export const partialCheckpoints = {
-  views: ['RisingWave 这样的流式数据库会随着数据流入，持续更新查询结果。每个结果是一个视图，比如 **rich**。'],
-  epochs: ['数据流被切分成每秒一个的 **epoch**。epoch 提交后（蓝色）才能被读到。'],
+  views: [
+    'RisingWave 这样的流式数据库会随着数据流入更新查询结果。每张卡片是一个结果，称为视图：**rich** 选出余额高的账户。',
+  ],
+  epochs: [
+    '数据流被切分成每秒一个的 **epoch**。只有已提交的（蓝色）才能被读到，所以读到的数据总是略旧一些。',
+  ],
   barriers: [
-    '每个 epoch 以一个标记结束，称为 barrier。它经过所有视图（包括 join 了另外两个视图的 **alike**）之后，epoch 才提交。',
+    '所有视图一起提交一个 epoch，这称为一次 checkpoint。如果 join 了另外两个视图的 **alike** 变慢呢？',
     '让 join 变慢',
   ],
   queue: [
-    'join 变慢了，**三个 epoch** 的 barrier 排起了队。一次提交称为 checkpoint，要同时涵盖所有视图，所以只能等待。',
+    '每个 epoch 以一个标记结束，称为 barrier。变慢的 join 的每个输入前都排着**三个 barrier**，checkpoint 只能等它们。',
   ],
   stale: ['**rich** 只依赖 accounts，也早已处理完这些 epoch（琥珀色），但读到的数据同样陈旧。'],
   partial: [
@@ -28,21 +32,26 @@ export const partialCheckpoints = {
   mixed: ['这次 join 读了**两个不同的 epoch**，于是拿新的余额去匹配旧的余额。'],
   wrong: ['总和是 **108**，而正确值是 1000。查询读到了一个从未存在过的状态。'],
   both: [
-    '同样的视图分别使用一个全局 checkpoint 和部分 checkpoint。在两个集群中，**levels** 都在名为节点 2 的机器上计算。',
+    '同样的视图分别使用一个全局 checkpoint 和部分 checkpoint。在两个集群中，**levels 和 alike** 都在同一台机器上，即节点 2。',
     '终止节点 2',
   ],
   global: [
     '一起提交的视图也会一起重启。使用全局 checkpoint 时，**连 accounts 也停了**，尽管它所在的节点是正常的。',
   ],
-  contained: [
-    '使用部分 checkpoint 时，**accounts 继续运行**，无关的视图也一样。停下的只有 levels 和依赖它的视图。',
-  ],
+  contained: ['使用部分 checkpoint 时，**accounts 继续运行**，rich 也一样。停下的只有依赖节点 2 的视图。'],
   shipped: [
-    '按视图做 checkpoint 仍只是提案，RisingWave 发布的是按数据库（一组视图）做。如果 **join** 变慢呢？',
+    '部分 checkpoint 仍只是提案，RisingWave 发布的是每个数据库一个 checkpoint。当做 join 的 **alike** 变慢时，这个提案能带来什么？',
     '让 join 变慢',
   ],
   result: [
     '使用全局 checkpoint 时所有视图都变旧；使用部分 checkpoint 时只有 join 变旧，代价是 **accounts** 等输入要保留越来越多的日志。',
     '让 join 追上',
+  ],
+  'your-turn': [
+    '轮到你了：让任意视图变慢，再恢复。即使使用部分 checkpoint，哪些视图仍会让 **rich** 变旧？',
+    '放慢 accounts',
+    '放慢 levels',
+    '放慢 rich',
+    '放慢 alike',
   ],
 };
