@@ -108,7 +108,12 @@ freshTest('any run with captions is a lesson, in an embed too', async ({ page })
   await expect(page.locator('[data-verb=split]')).toBeVisible();
 });
 
-for (const link of ['#/design/undo/3?stop=3', '#/course/1?stop=3', '#/one-write?look=lesson&stop=3'])
+for (const link of [
+  '#/design/undo/3?stop=3',
+  '#/design/undo/2?t=4.959179s',
+  '#/course/1?stop=3',
+  '#/one-write?look=lesson&stop=3',
+])
   test(`${link} shows no other stop’s sentence first`, async ({ page }) => {
     await open(page, '#/one-write?t=0.1s');
     const sentences = await page.evaluate(
@@ -117,7 +122,7 @@ for (const link of ['#/design/undo/3?stop=3', '#/course/1?stop=3', '#/one-write?
           const seen = new Set<string>();
           const observer = new MutationObserver(() => {
             for (const each of document.querySelectorAll('[data-lesson] [data-caption]'))
-              seen.add(each.textContent);
+              if (each.textContent !== '') seen.add(each.textContent);
             if (document.querySelector('[data-stop="3"]') === null) return;
             observer.disconnect();
             resolve([...seen]);

@@ -3,7 +3,7 @@ import { must } from '../../src/base/assert.ts';
 import { engineOf } from '../../src/engine/testing.ts';
 import { DESIGN_IDS } from '../../src/scenario/library/designs.ts';
 import { PATHS, stepAt, stepRun } from '../../src/scenario/library/path-runs.ts';
-import { closedAt, lessonOf } from '../../src/ui/state/lesson.ts';
+import { closedAt, lessonOf, stopsOf } from '../../src/ui/state/lesson.ts';
 import { LESSONS_ZH } from '../../src/ui/strings/zh/lessons/index.ts';
 import { hurriedCaptions } from './standing.ts';
 
@@ -20,6 +20,18 @@ describe.each(DESIGN_IDS)('the lessons of %s', (design) => {
     expect(
       stops.filter(({ caption, points }) => points === undefined || caption.split('**').length !== 3),
     ).toEqual([]);
+  });
+
+  test('compute at most 15,000 events before a step’s last stop', () => {
+    for (const [index, step] of PATHS[design].entries()) {
+      const run = must(stepRun({ design, step: index + 1 }), 'a step');
+      const engine = engineOf(run);
+      const times = engine
+        .findCaptions()
+        .advance(0, step.stops.every(({ on }) => 'at' in on) ? 0 : run.untilUs, Infinity);
+      engine.advance(must(stopsOf({ ...lessonOf(run, step), times }).at(-1), 'a stop').at);
+      expect.soft(engine.events, `step ${index + 1}`).toBeLessThanOrEqual(15_000);
+    }
   });
 
   test('are translated, with the same figures and one marked phrase', () => {

@@ -5,7 +5,7 @@ import { markCaption } from '../narration/markup.ts';
 import { compose } from '../state/composition.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { goToStop } from '../state/lesson-moves.ts';
-import { showEverything, stopsOf, type Lesson } from '../state/lesson.ts';
+import { showEverything, stopsOf, toldStop, type Lesson } from '../state/lesson.ts';
 import { Body } from '../story/body.tsx';
 import { visibleRun } from '../story/parts.ts';
 import { StoryView } from '../story/story-view.tsx';
@@ -163,7 +163,7 @@ function WayBack({ to }: { to: number }) {
 }
 
 function wordsOf(lesson: Lesson): string {
-  const { caption = '', points } = stopsOf(lesson)[lesson.index] ?? {};
+  const { caption = '', points } = toldStop(lesson) ?? {};
   const words = tellStory(lesson.run.id, caption);
   return points === undefined ? words : markCaption(words, points);
 }

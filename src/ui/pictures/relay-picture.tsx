@@ -59,6 +59,8 @@ export function RelayPicture({ picture, sheet, title, against, headEm, hasBill =
   const { w, h, em } = sheet;
   const words = say.pictures.relay;
   const { areas, stores } = layoutRelay(picture, sheet, headEm);
+  const all = zones.flatMap((zone) => zone.stores);
+  const isAgent = (store: number) => all.some(({ id, role }) => id === store && role === 'relay');
   const paid = copies.filter(({ isPaid }) => isPaid);
   const saved = against && usdPerMonth ? 1 - usdPerMonth / against : 0;
   const ribbons = copies.flatMap((copy) => {
@@ -103,19 +105,17 @@ export function RelayPicture({ picture, sheet, title, against, headEm, hasBill =
           <path
             d={path}
             className="drawing-ribbon"
-            data-parts={`ribbon:${copy.from}-${copy.to} ribbons:${copy.isPaid ? 'paid' : 'free'}`}
+            data-parts={`ribbon:${copy.from}-${copy.to} ribbons:${copy.isPaid ? 'paid' : 'free'}${isAgent(copy.from) ? ' ribbons:relayed' : ''}`}
             style={{ strokeWidth: width }}
           />
           {width > 6 && <path d={path} className="drawing-flow" />}
         </g>
       ))}
-      {zones
-        .flatMap((zone) => zone.stores)
-        .map((store) => (
-          <Store key={store.id} store={store} box={stores.get(store.id) ?? rect(0, 0, 0, 0)} em={em} />
-        ))}
+      {all.map((store) => (
+        <Store key={store.id} store={store} box={stores.get(store.id) ?? rect(0, 0, 0, 0)} em={em} />
+      ))}
       {hasBill && usdPerMonth !== null && (
-        <Text x={0} y={h - 1.2 * em} tone="accent" size={2.2} isBold isKept>
+        <Text x={0} y={h - 1.2 * em} tone="accent" size={2.2} parts="relay:bill" isBold isKept>
           ${usd(usdPerMonth)}
           {sheet.hasLabels && (
             <tspan fontSize="0.45em" fontWeight={500}>
@@ -135,7 +135,7 @@ export function RelayPicture({ picture, sheet, title, against, headEm, hasBill =
         tone="accent"
         isBold
       >
-        {usdPerMonth !== null && words.paid(paid.length)}
+        {picture.state === 'led' ? usdPerMonth !== null && words.paid(paid.length) : words[picture.state]}
       </Text>
       {children}
     </Drawing>

@@ -3,7 +3,15 @@ import { clamp } from '../base/geometry.ts';
 import type { Stretch } from '../narration/pace.ts';
 import { firstViewOf } from './composition.ts';
 import type { Controller } from './controller.ts';
-import { changeLesson, closedAt, framedLesson, isUntouched, stopsOf, type Lesson } from './lesson.ts';
+import {
+  changeLesson,
+  closedAt,
+  framedLesson,
+  headingFor,
+  isUntouched,
+  stopsOf,
+  type Lesson,
+} from './lesson.ts';
 import { withoutBrokenRule } from './screen.ts';
 import type { UiState, UiStore } from './store.ts';
 
@@ -64,8 +72,8 @@ export async function goToMoment(controller: Controller, at: SimTime): Promise<v
   const { lesson } = store.getState();
   if (lesson === null || !isWanted()) return;
   const index = stopsOf(lesson).findIndex((stop) => stop.at === at);
+  store.setState({ lesson: index < 0 ? closedAt(lesson, at) : headingFor(lesson, index) });
   if (index >= 0) await goToStop(controller, index);
-  else store.setState({ lesson: closedAt(lesson, at) });
 }
 
 /** Shows a place on the slider, where stops are the whole numbers. The caller settles on a stop afterwards. */

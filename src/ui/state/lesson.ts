@@ -25,8 +25,8 @@ export interface Lesson {
   readonly isOpen: boolean;
   /** The stop whose sentence is shown, from 0. */
   readonly index: number;
-  /** The stop that it is on its way to; null at rest. Each move has an object of its own. */
-  readonly move: { readonly to: number } | null;
+  /** The stop that it is on its way to; null at rest. Each move has an object of its own. It `isUnsure` while the stop of a link's moment is looked for. */
+  readonly move: { readonly to: number; readonly isUnsure?: true } | null;
   /** The newest press of a Your turn switch, each with an object of its own; null while the run rests at its stop. */
   readonly press: object | null;
   readonly pace: readonly Stretch[];
@@ -86,6 +86,12 @@ export function stopsOf({ run, stops, until, times }: Lesson): TimedStop[] {
     })
     .filter(({ at }) => at < until)
     .sort((a, b) => a.at - b.at);
+}
+
+/** The stop whose sentence is shown. There is none while an event may still change which stop a link means. */
+export function toldStop(lesson: Lesson): TimedStop | undefined {
+  const stops = stopsOf(lesson).slice(0, lesson.index + 1);
+  return lesson.move?.isUnsure === true || stops.some(({ isKnown }) => !isKnown) ? undefined : stops.at(-1);
 }
 
 /** The stop that decides the picture. What a press reveals is there during its motion. */

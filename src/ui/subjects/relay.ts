@@ -1,5 +1,6 @@
 import type { ZoneRow, Frame, ProcessHealth, ReplicationRow } from '../../model/frame.ts';
 import type { RegionId, StoreId } from '../../model/ids.ts';
+import { firstTrue } from '../base/first-true.ts';
 import { storeZones, upstreamRegions } from '../base/lookup.ts';
 
 /** A stream with less than this share of the largest one is a remnant of the last second. */
@@ -18,6 +19,7 @@ export interface RelayPicture {
   readonly zones: readonly { readonly zone: ZoneRow; readonly stores: readonly RelayStore[] }[];
   readonly copies: readonly (ReplicationRow['copies'][number] & { readonly isPaid: boolean })[];
   readonly usdPerMonth: number | null;
+  readonly state: 'led' | 'noMajority' | 'noLeader';
 }
 
 export function relayAt(frame: Frame): RelayPicture {
@@ -56,5 +58,14 @@ export function relayAt(frame: Frame): RelayPicture {
         .filter(({ az }) => az === zone.id)
         .map(({ id, health }) => ({ id, health, role: roleOf(id) })),
     }));
-  return { region: region?.id ?? 0, zones, copies, usdPerMonth: frame.replication?.usdPerMonth ?? null };
+  const voters = (region?.stores.length ?? 0) - (region?.learners ?? 0);
+  const votersUp = region?.stores.filter((store) => isUp(store) && roleOf(store) !== 'learner') ?? [];
+  const state = firstTrue({ noMajority: 2 * votersUp.length <= voters, noLeader: !isLed }, 'led');
+  return {
+    region: region?.id ?? 0,
+    zones,
+    copies,
+    state,
+    usdPerMonth: frame.replication?.usdPerMonth ?? null,
+  };
 }

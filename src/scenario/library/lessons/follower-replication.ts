@@ -21,7 +21,7 @@ export const FOLLOWER_REPLICATION: readonly PathStep[] = [
         id: 'roles',
         on: at(1.7),
         caption:
-          'A write is safe once most voters, the leader and its followers, have stored it. **Learners** keep a copy, but do not vote.',
+          'Under the Raft protocol, a write is safe once the leader and one of its two followers have it. **Learners** only keep a copy.',
         points: 'role:learner',
       },
       {
@@ -44,11 +44,12 @@ export const FOLLOWER_REPLICATION: readonly PathStep[] = [
   },
   {
     story: 'fr-async-fetch',
+    load: LIGHT,
     panes: { hides: PICTURE_ALONE, ribbons: 'messages' },
     stops: [
       {
         id: 'table',
-        on: at(1.8022),
+        on: at(1.8362),
         caption:
           'The leader keeps **a table** of each store’s zone. From it, the leader chooses one agent in each other zone.',
         points: 'relay:card',
@@ -57,7 +58,7 @@ export const FOLLOWER_REPLICATION: readonly PathStep[] = [
       },
       {
         id: 'broadcast',
-        on: at(1.8027),
+        on: at(1.8367),
         caption:
           'A write becomes an entry in every store’s log. **One message** carries the entry, and says which entries each of the agent’s neighbours needs.',
         points: 'relay:card',
@@ -65,9 +66,8 @@ export const FOLLOWER_REPLICATION: readonly PathStep[] = [
       },
       {
         id: 'append',
-        on: at(1.8034),
-        caption:
-          'The agent adds entry 503 to its log, and **forwards it**. Each store acknowledges directly to the leader.',
+        on: at(1.8373),
+        caption: 'The agent adds entry 32 to its own log, and **forwards it** to store 5.',
         points: 'relay:card',
         button: 'Restart store 5',
       },
@@ -102,7 +102,7 @@ export const FOLLOWER_REPLICATION: readonly PathStep[] = [
         id: 'five',
         on: at(2.99),
         caption:
-          'This is another cluster, with five stores that all vote. Store 4 depends on its agent, **store 3**.',
+          'This cluster has five stores and no learners, so a write needs three of them. Store 4 depends on its agent, **store 3**.',
         points: 'relay:3',
         button: 'Kill the agent',
       },
@@ -137,7 +137,7 @@ export const FOLLOWER_REPLICATION: readonly PathStep[] = [
         id: 'logs',
         on: at(2.19),
         caption:
-          'A write needs three of these five logs. Links have failed: the leader reaches only its agent, **store 3**, which cannot reach store 4.',
+          'A write needs three of these five logs. But the leader cannot reach two followers, and **store 3** cannot relay to store 4.',
         points: 'log:3',
         button: 'Write a new value',
       },
@@ -145,7 +145,7 @@ export const FOLLOWER_REPLICATION: readonly PathStep[] = [
         id: 'two-copies',
         on: at(2.24),
         caption:
-          'We break a rule: the agent acknowledges for store 4 too. The leader counts three copies and reports success, but there are **only two**.',
+          'We break a rule: the agent also acknowledges for store 4. So the client is told OK, although **only two** logs have the write.',
         points: 'entry:new',
         button: 'Cut their power',
       },
@@ -153,7 +153,7 @@ export const FOLLOWER_REPLICATION: readonly PathStep[] = [
         id: 'new-leader',
         on: at(4.99),
         caption:
-          '**The only copies** are offline. The other three stores begin a new term, under a leader that never saw the write.',
+          '**The only copies** are offline. The other three stores elect a leader that never saw the write.',
         points: 'entry:new',
         button: 'Read key a',
       },
@@ -169,14 +169,20 @@ export const FOLLOWER_REPLICATION: readonly PathStep[] = [
   },
   {
     story: 'fr-vs-leader',
+    panes: { hides: PICTURE_ALONE },
     stops: [
+      {
+        id: 'saving',
+        on: at(2),
+        caption:
+          'The same load runs without agents and with them. Two paid copies instead of four nearly halve **the bill**.',
+        points: 'relay:bill',
+      },
       {
         id: 'price',
         on: at(2),
-        caption:
-          'Agents nearly halve **the traffic between zones**. The price is one more hop, so the stores behind them get each write slightly later.',
-        points: 'stage:chart',
-        button: 'Run both',
+        caption: 'The price is **one more hop**: the stores behind an agent get each write slightly later.',
+        points: 'ribbons:relayed',
       },
     ],
   },

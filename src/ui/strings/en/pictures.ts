@@ -104,6 +104,8 @@ export const pictures = {
         empty: 'no replica',
       },
       paid: (copies: number) => some(copies, 'paid copy', 'paid copies'),
+      noLeader: 'no leader',
+      noMajority: 'no majority',
       table: 'The leader’s table of zones',
       zoneRow: (zone: string, stores: readonly number[], agent: number | null) =>
         `${zone}: stores ${stores.join(', ')}${agent === null ? '' : ` → agent ${agent}`}`,
@@ -114,7 +116,7 @@ export const pictures = {
       carries: (entries: string) => `carries ${entries}`,
       passOn: (store: number, entries: string) => `for store ${store}: ${entries}`,
       fromLog: (store: number) => `from store ${store}’s own log`,
-      reads: (store: number) => `Store ${store} waits for its disk`,
+      reads: (store: number) => `Store ${store} reads from its disk`,
       aMonth: 'a month',
       move: 'Move the leader to another voter',
       to: (store: number) => `Make store ${store} the leader`,

@@ -1,6 +1,8 @@
 export const followerReplication = {
   leader: ['TiKV 把数据的副本放在多台服务器上，称为 store。**leader** 接收每次写入，再发给其他所有 store。'],
-  roles: ['leader 和 follower 都参与投票，其中多数保存了写入，它才算安全。**learner** 只保存副本，不投票。'],
+  roles: [
+    '按照 Raft 协议，只要 leader 和两个 follower 之一保存了写入，它就是安全的。**learner** 只保存副本。',
+  ],
   zones: [
     '这些 store 分布在三个数据中心，即可用区。跨可用区的流量要计费，而**每次写入都要两次进入每个远端可用区**。',
     '在可用区内转发',
@@ -16,14 +18,14 @@ export const followerReplication = {
     '每次写入都是各 store 日志中的一条。**一条消息**带上这条日志，并注明 agent 的每个邻居需要哪些日志。',
     '转发',
   ],
-  append: [
-    'agent 把日志 503 写入自己的日志，再**转发出去**。每个 store 都直接向 leader 确认。',
-    '重启 store 5',
-  ],
+  append: ['agent 把日志 32 写入自己的日志，再**转发**给 store 5。', '重启 store 5'],
   behind: ['store 5 错过了两秒的日志。leader 只需发送**它们的编号**，因为 agent 已经有这些日志。'],
   disk: ['这些旧日志已不在 agent 的内存中。它在后台**从磁盘读取**，新的写入无需等待。'],
   'caught-up': ['随后它通过可用区内**免费的链路**把这些日志全部发出。'],
-  five: ['这是另一个集群，五个 store 都参与投票。store 4 依赖它的 agent，即 **store 3**。', '终止 agent'],
+  five: [
+    '这个集群有五个 store，没有 learner，所以写入需要其中三个。store 4 依赖它的 agent，即 **store 3**。',
+    '终止 agent',
+  ],
   direct: [
     'leader 仍然掌握每个 store 的进度，所以它**直接发给 store 4**，直到该可用区重新有了 agent。',
     '重启 store 3',
@@ -34,20 +36,18 @@ export const followerReplication = {
     ...[1, 2, 3, 4, 5].map((store) => `关闭 store ${store}`),
   ],
   logs: [
-    '写入需要存入这五份日志中的三份。现在链路出了故障：leader 只能连上它的 agent，即 **store 3**，而后者连不上 store 4。',
+    '写入需要存入这五份日志中的三份。但 leader 连不上两个 follower，而 **store 3** 无法转发给 store 4。',
     '写入新值',
   ],
   'two-copies': [
-    '我们关闭一条规则：agent 替 store 4 一并确认。leader 数到三份副本并返回成功，实际上却**只有两份**。',
+    '我们关闭一条规则：agent 替 store 4 一并确认。于是客户端收到了成功，实际上却**只有两份**日志有这次写入。',
     '切断它们的电源',
   ],
   'new-leader': [
-    '**仅有的副本**都已离线。其余三个 store 开始新的任期，而新 leader 从未见过这次写入。',
+    '**仅有的副本**都已离线。其余三个 store 选出新的 leader，而它 从未见过这次写入。',
     '读取 key a',
   ],
   lost: ['**一次已确认的写入丢失了。**遵守规则时，每个 store 各自确认：客户端不会过早收到成功，于是重试。'],
-  price: [
-    'agent 让**跨可用区流量**减少近一半。代价是多一跳，agent 后面的 store 会稍晚收到每次写入。',
-    '同时运行两者',
-  ],
+  saving: ['同样的负载运行两次，一次不用 agent，一次使用。跨区流量从四份减到两份，**账单**几乎减半。'],
+  price: ['代价是**多一跳**：agent 后面的 store 会稍晚收到每次写入。'],
 };

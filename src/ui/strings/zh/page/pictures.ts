@@ -95,6 +95,8 @@ export const pictures: Said<typeof english> = {
       against: (title, usd) => `${title}（否则为 $${usd}）`,
       roles: { leader: 'leader', relay: 'agent', follower: 'follower', learner: 'learner', empty: '无副本' },
       paid: (copies) => `${copies} 份跨区流量`,
+      noLeader: '没有 leader',
+      noMajority: '不足多数',
       table: 'leader 的可用区表',
       zoneRow: (zone, stores, agent) =>
         `${zone}：store ${stores.join('、')}${agent === null ? '' : ` → agent ${agent}`}`,
@@ -105,7 +107,7 @@ export const pictures: Said<typeof english> = {
       carries: (entries) => `携带：${entries}`,
       passOn: (store, entries) => `转给 store ${store}：${entries}`,
       fromLog: (store) => `取自 store ${store} 自己的日志`,
-      reads: (store) => `store ${store} 正在等待磁盘`,
+      reads: (store) => `store ${store} 正在从磁盘读取`,
       aMonth: '每月',
       move: '把 leader 迁移到另一个 voter',
       to: (store) => `让 store ${store} 成为 leader`,

@@ -1,0 +1,88 @@
+import type { Page } from '@playwright/test';
+import fc from 'fast-check';
+import { DESIGN_IDS, type DesignId } from '../src/scenario/library/designs.ts';
+import { stepHref } from '../src/scenario/library/paths.ts';
+import { yourTurnOf } from '../tests/stories/your-turn.ts';
+import { axeOn } from './axe.ts';
+import { expect, frameOf, freshTest, linkOf, momentOf, open, test } from './helpers.ts';
+import { expectWholeLabels } from './labels.ts';
+import { expectStop } from './lessons.ts';
+
+const switchAt = (page: Page, index: number) => page.locator('[data-lesson-try]').nth(index);
+const back = (page: Page) => page.locator('[data-lesson-back]').click();
+
+async function openTurn(page: Page, design: DesignId) {
+  const turn = yourTurnOf(design);
+  await open(page, `${stepHref(turn)}?stop=${turn.stop}`);
+  await expectStop(page, turn.stop);
+  return turn;
+}
+
+test('a switch acts in the frame; Back restores the run, and the whole page and a link keep it', async ({
+  page,
+}) => {
+  const { stop } = await openTurn(page, 'follower-replication');
+  const before = await momentOf(page);
+  const leader = page.locator('[data-parts~="role:leader"]');
+  await switchAt(page, 0).press('Space');
+  await expect(switchAt(page, 0)).toHaveAttribute('aria-pressed', 'true');
+  await expect(page.locator('.lesson-faults')).toHaveText('store 1: down');
+  await expect(leader).toContainText(/Store [2-5]/);
+  expect((await axeOn(page).analyze()).violations).toEqual([]);
+  const link = await linkOf(page);
+
+  await page.keyboard.press('ArrowLeft');
+  await expect(leader).toContainText('Store 1');
+  await expectStop(page, stop);
+  expect(await momentOf(page)).toEqual(before);
+
+  const down = async () =>
+    (await frameOf(page)).stores.filter(({ health }) => health === 'down').map(({ id }) => id);
+  await switchAt(page, 4).dblclick();
+  for (const index of [1, 2, 3]) await switchAt(page, index).click();
+  await expect(page.locator('.lesson-picture')).toContainText('no majority');
+  await page.locator('[data-lesson-explore]').click();
+  expect(await down()).toEqual([2, 3, 4]);
+  await open(page, link.slice(link.indexOf('#')));
+  await expect.poll(down).toEqual([1]);
+});
+
+for (const design of DESIGN_IDS)
+  freshTest(
+    `the switches of ${design} give different answers, and take any order @full`,
+    async ({ page }) => {
+      test.slow();
+      await page.setViewportSize({ width: 1366, height: 650 });
+      const { stop, switches } = await openTurn(page, design);
+      const before = await momentOf(page);
+      const pass = (ms: number) => page.evaluate((span) => window.raftide.stepClock(span), ms);
+      const press = async (index: number, seconds: number) => {
+        await switchAt(page, index).click();
+        await pass(0);
+        for (let i = 0; i < seconds; i++) await pass(1_000);
+      };
+      const restore = async () => {
+        await back(page);
+        await expectStop(page, stop);
+        expect(await momentOf(page)).toEqual(before);
+      };
+      await pass(0);
+      const answers = new Set<string>();
+      for (const index of switches.keys()) {
+        await press(index, 4);
+        answers.add(await page.locator('.lesson-picture').innerText());
+        await restore();
+      }
+      expect(answers.size).toBe(switches.length);
+
+      const presses = fc.tuple(fc.nat(switches.length - 1), fc.nat(2));
+      for (const [index, seconds] of fc.sample(presses, { seed: 1, numRuns: 14, unbiased: true }))
+        await press(index, seconds);
+      await expectStop(page, stop);
+      await expectWholeLabels(page, 'on a laptop');
+      await page.setViewportSize({ width: 390, height: 844 });
+      await pass(100);
+      await expectWholeLabels(page, 'on a phone');
+      await restore();
+    },
+  );
