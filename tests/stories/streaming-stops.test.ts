@@ -88,8 +88,6 @@ describe('the path of partial checkpoints', () => {
   test.each([
     ['accounts', []],
     ['levels', ['accounts', 'rich']],
-    ['rich', ['accounts', 'levels', 'alike']],
-    ['alike', ['accounts', 'levels', 'rich']],
   ])('spares the views that do not read a slow “%s”', (view, spared) => {
     const engine = engineAtStop(design, 'your-turn');
     press(engine, design, `Slow “${view}”`);

@@ -7,7 +7,7 @@ export function layoutSpans(captures: number, columns: number, { w, h, em, hasLa
   const left = hasLabels ? 6.2 * em : 0;
   const top = hasLabels ? 1.6 * em : 0;
   const target = rect(left, h - 2.2 * em, w - left, 2.2 * em);
-  const laneH = Math.min(4.6 * em, ((target.y - top) * 0.72) / Math.max(1, captures));
+  const laneH = Math.min(Math.max(4.6 * em, h / 5), ((target.y - top) * 0.72) / Math.max(1, captures));
   const columnW = (w - left) / Math.max(1, columns);
   const lane = (row: number): Rect =>
     rect(left, top + row * laneH, w - left, laneH - Math.max(3, laneH * 0.12));

@@ -79,7 +79,7 @@ export const TICDC: readonly PathStep[] = [
         id: 'watermark',
         on: at(2.14),
         caption:
-          'The watermark has passed our transfer, so **ids 0 and 8** left together, decoded into SQL. Newer transfers wait.',
+          'The watermark has passed our transfer, so it left whole, decoded into **SQL for ids 0 and 8**. Two newer transfers now wait.',
         points: 'sorter:sent',
         button: 'Slow Region 2',
       },

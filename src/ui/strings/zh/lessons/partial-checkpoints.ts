@@ -40,7 +40,7 @@ export const partialCheckpoints = {
   ],
   contained: ['使用部分 checkpoint 时，**accounts 继续运行**，rich 也一样。停下的只有依赖节点 2 的视图。'],
   shipped: [
-    '部分 checkpoint 仍只是提案，RisingWave 发布的是每个数据库一个 checkpoint。当做 join 的 **alike** 变慢时，这个提案能带来什么？',
+    '部分 checkpoint 仍只是提案，RisingWave 发布的是每个数据库一个 checkpoint。如果 **join 视图 alike** 变慢，这个提案能带来什么？',
     '让 join 变慢',
   ],
   result: [
@@ -48,7 +48,7 @@ export const partialCheckpoints = {
     '让 join 追上',
   ],
   'your-turn': [
-    '轮到你了：让任意视图变慢，再恢复。即使使用部分 checkpoint，哪些视图仍会让 **rich** 变旧？',
+    '轮到你了：让任意视图变慢，再恢复。即使采用部分 checkpoint，哪些视图仍会让 **rich** 变旧？',
     '放慢 accounts',
     '放慢 levels',
     '放慢 rich',

@@ -22,7 +22,7 @@ export const ticdc = {
   transfer: ['为什么要等？一笔转账修改**两行，id 为 0 和 8**。它们分属不同的 Region，分别到达 capture。'],
   sorter: ['capture 的 **sorter** 把它们按提交时间排好。它们要等最低的 resolved ts（称为水位）越过自己。'],
   watermark: [
-    '水位已越过这笔转账，于是 **id 0 和 8** 被解码成 SQL，一起发出。后来的转账还在等待。',
+    '水位已越过这笔转账，于是它被解码成**修改 id 0 和 8 的 SQL**，完整地发出。现在等待的是后来的两笔。',
     '让 Region 2 变慢',
   ],
   halves: ['store 2 上的 Region 2 迟到了，拖住了水位。必须如此：有三笔转账还缺**另一半**。'],
@@ -39,14 +39,14 @@ export const ticdc = {
   ],
   isolated: ['MySQL 宕机，**它的同步延迟不断增长**。另外两个 changefeed 各有自己的 checkpoint，不受影响。'],
   owner: [
-    '有六张表要同步到目标端。一个 capture 被选为 **owner**，由它决定谁同步哪张表。目前只有它自己。',
+    '有六张表要同步到下游。一个 capture 被选为 **owner**，由它决定谁同步哪张表。目前只有它自己。',
     '增加 capture B',
   ],
   move: [
-    '表的迁移分两个阶段：capture B 先**做准备**，此时 capture A 仍在写入；然后才交接。目标端几乎不用等待。',
+    '表的迁移分两个阶段：capture B 先**做准备**，此时 capture A 仍在写入；然后才交接。下游几乎不用等待。',
     '增加 capture C',
   ],
-  lease: ['现在三个 capture 分担这些表，目标端的延迟没有增加。如果 **capture B** 宕机呢？', '终止 capture B'],
+  lease: ['现在三个 capture 分担这些表，下游的延迟没有增加。如果 **capture B** 宕机呢？', '终止 capture B'],
   orphans: [
     '每个存活的 capture 都在协调服务 etcd 中不断续约。capture B 宕机了，**它的表**要等到租约过期。',
     '等待租约过期',
@@ -57,7 +57,7 @@ export const ticdc = {
   ],
   elected: ['owner 也宕机了。它的租约过期后，**capture C** 在 etcd 中赢得选举，接管了所有的表。'],
   'your-turn': [
-    '轮到你了：任意重启、关闭各个 capture。即使三个都宕机过，**目标端**还能追上吗？',
+    '轮到你了：任意重启、关闭各个 capture。即使三个都宕机过，**下游**还能追上吗？',
     '关闭 capture A',
     '关闭 capture B',
     '关闭 capture C',
