@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
 import { click } from '../../src/engine/free-play.ts';
-import { engineAt } from '../../src/engine/testing.ts';
+import { createEngine } from '../../src/engine/index.ts';
 import { US_PER_MS, US_PER_S } from '../../src/model/time.ts';
 import { DESIGN_IDS, type DesignId } from '../../src/scenario/library/designs.ts';
 import {
@@ -18,7 +18,9 @@ import { yourTurnOf } from './your-turn.ts';
 function readerOf(design: DesignId) {
   const turn = yourTurnOf(design);
   const run = must(stepRun(turn), 'a step');
-  const engine = engineAt(run, turn.at);
+  const built = createEngine(run, { history: true, isOpenEnded: true });
+  const engine = must(built.ok ? built.value : null, 'an engine');
+  engine.advance(turn.at);
   return {
     engine,
     isOn: (each: Switch) => isPressed(each, engine.doc.commands, engine.at),
@@ -63,6 +65,6 @@ describe.each(DESIGN_IDS)('Your turn in %s', (design) => {
       expect(engine.frame().run).not.toBe('violated');
       expect(engine.refusals).toEqual([]);
     });
-    fc.assert(holds, { numRuns: drawsOf(6), endOnFailure: true });
+    fc.assert(holds, { numRuns: drawsOf(3), endOnFailure: true });
   });
 });

@@ -1,7 +1,8 @@
-import { indexesIn, LogEntries, LogKey } from '../causes/log-entries.tsx';
+import { formatMoment } from '../../model/time.ts';
+import { indexesIn, LogEntries, LogKey, writeWords } from '../causes/log-entries.tsx';
 import { sentenceCase } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
-import type { LogPicture as Picture } from '../subjects/log.ts';
+import { toldTooEarly, type LogPicture as Picture } from '../subjects/log.ts';
 import type { Sheet } from '../base/sheet.ts';
 import { useConcealed } from './use-concealed.ts';
 
@@ -13,10 +14,14 @@ export function LogPicture({ picture, sheet }: { picture: Picture; sheet: Sheet 
   const { hasLabels } = sheet;
   const hidesTerms = useConcealed('terms');
   const hasKey = hasLabels && !hidesTerms;
+  const told = hidesTerms ? toldTooEarly(picture) : undefined;
   // Entries have one size of letter, so a wide picture is enlarged as a whole.
   const scale = Math.max(1, Math.min(sheet.w / 700, sheet.em / 12));
   const [w, h] = [sheet.w / scale, sheet.h / scale];
-  const rowH = Math.min(ROW_MAX_PX, (h - (hasKey ? KEY_PX : 0)) / Math.max(1, picture.rows.length) - 3);
+  const rowH = Math.min(
+    ROW_MAX_PX,
+    (h - (hasKey || told ? KEY_PX : 0)) / Math.max(1, picture.rows.length) - 3,
+  );
   const pad = Math.round(rowH / 8);
   const nameW = hasLabels ? Math.min(140, Math.max(64, w / 4.5)) : 0;
   const indexes = indexesIn(picture, w - nameW, hasLabels ? undefined : 44).filter(
@@ -40,19 +45,25 @@ export function LogPicture({ picture, sheet }: { picture: Picture; sheet: Sheet 
           {hasLabels && (
             <p style={{ width: nameW }}>
               <b>{sentenceCase(say.map.storeName(row.store))}</b>{' '}
-              {(nameW >= 140 || rowH >= 32) && roles[row.role]}
+              {(nameW >= 140 || rowH >= 32) &&
+                (row.isAgent ? say.pictures.relay.roles.relay : roles[row.role])}
             </p>
           )}
           <LogEntries log={picture} row={row} indexes={indexes} w={w - nameW} h={rowH - 2 * pad} />
         </div>
       ))}
       {hasKey && <LogKey hasUnapplied={picture.rows.some((row) => row.appliedTo !== undefined)} />}
+      {told && (
+        <figcaption className="log-told">
+          {say.causes.log.toldAt(writeWords(told), formatMoment(told.at))}
+        </figcaption>
+      )}
     </figure>
   );
 }
 
 function beginsTerm({ rows }: Picture, index: number): boolean {
-  return rows.some(({ slots }) =>
-    slots.some(({ entry }) => entry?.index === index && entry.kind === 'empty'),
+  return rows.every(({ slots }) =>
+    slots.every(({ entry }) => entry?.index !== index || entry.kind === 'empty'),
   );
 }

@@ -17,6 +17,8 @@ export interface Slot {
 export interface LogRow {
   readonly store: StoreId;
   readonly role: Replica['role'];
+  /** It has just passed entries on to its zone. */
+  readonly isAgent?: true;
   readonly last: number;
   readonly commit: number;
   /** The last entry that it has applied, only while it is late with the next. */
@@ -34,7 +36,7 @@ export interface LogPicture {
   readonly told: readonly Told[];
 }
 
-/** `line` is the entry that matters. It fixes the indexes, so that two runs show the same ones. `peers` say who applies late. */
+/** `line` is the entry that matters. It fixes the indexes, so that two runs show the same ones. `peers` say who applies late, and who relays. */
 export function logAt(
   records: readonly TraceRecord[],
   region: RegionId,
@@ -48,6 +50,7 @@ export function logAt(
   const [oldest, newest] = [Math.min(...known), Math.max(0, ...known)];
   const late = peers.filter((peer) => peer.region === region && peer.isApplyLate);
   const lateness = new Map(late.map(({ store, applied }) => [store, { appliedTo: applied }]));
+  const agents = peers.filter((peer) => peer.region === region && peer.note === 'relaying');
   const wanted = line === null ? withChanges(telling(all, oldest, newest), all, late) : around(line);
   const indexes = [...new Set(wanted)]
     .filter((index) => index >= oldest && (line !== null || index <= newest))
@@ -60,6 +63,7 @@ export function logAt(
       last,
       commit,
       ...lateness.get(store),
+      ...(agents.some((peer) => peer.store === store) && { isAgent: true as const }),
       slots: indexes.map((index) => ({
         index,
         entry: entries.get(index) ?? null,
@@ -104,6 +108,16 @@ function differs(replicas: readonly Replica[], index: number): boolean {
     return [`${entry.term} ${entry.onDiskAt === null} ${lost.get(index)?.write?.key}`];
   });
   return new Set(states).size > 1;
+}
+
+/** A write that was acknowledged although no majority of the logs has it. */
+export function toldTooEarly({ told, rows }: LogPicture): Told | undefined {
+  return told.find(({ index, term }) => {
+    const holders = rows.filter(({ slots }) =>
+      slots.some(({ entry }) => entry?.index === index && entry.term === term),
+    );
+    return 2 * holders.length <= rows.length;
+  });
 }
 
 export function isUnapplied({ appliedTo = Infinity, commit }: LogRow, index: number): boolean {

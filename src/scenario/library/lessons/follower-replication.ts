@@ -131,7 +131,7 @@ export const FOLLOWER_REPLICATION: readonly PathStep[] = [
   },
   {
     rule: 'R-RELAY-OWN-ACK',
-    panes: { hides: PICTURE_ALONE, showsLog: true },
+    panes: { hides: PICTURE_ALONE, showsLog: true, conceals: ['terms'] },
     stops: [
       {
         id: 'logs',
@@ -153,7 +153,7 @@ export const FOLLOWER_REPLICATION: readonly PathStep[] = [
         id: 'new-leader',
         on: at(4.99),
         caption:
-          '**The only copies** are offline. The other three stores elect a leader that never saw the write.',
+          '**The only copies** are offline. The other three stores elect a leader, whose term of office begins without that write.',
         points: 'entry:new',
         button: 'Read key a',
       },
