@@ -97,13 +97,13 @@ test('key a is listed in its new Region, aside from the time axis @full', async 
   expect((await page.locator('.drawing').boundingBox())?.x).toBeGreaterThan(x + width);
 });
 
-test('on a phone, a max ts tag keeps its name, and covers no clock’s reading @full', async ({ page }) => {
+test('on a phone, a max ts tag appears once it is explained, and keeps its name @full', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto('./#/design/rawkv-cdc/1?t=3.6s');
   const broken = page.locator('[data-side=broken]');
   await page.setViewportSize({ width: 390, height: 844 });
-  await expect(broken.locator('[data-max-ts]')).toHaveCount(0);
   await expect(broken.getByText(/3\.0.s behind/)).toBeVisible();
+  await expect(broken.locator('[data-max-ts]')).toHaveCount(0);
   await page.goto('./#/design/rawkv-cdc/3?t=4.6s');
   await expect(broken.locator('[data-max-ts]')).toHaveText([/max ts/, /max ts/, /max ts/]);
 });

@@ -9,6 +9,8 @@ export function scaleOf(
   to: number,
   versionW: number,
 ): (ts: Ts) => number {
+  // While the window is resized, a picture can be narrower than its margins.
+  const w = Math.max(0, to - from);
   const written = new Set(versions.map(({ ts }) => ts));
   const marks = clocks.flatMap(({ ts, jumpedFrom, boundTs, health, tag }) =>
     health === 'down' ? [] : [ts, jumpedFrom ?? TS_ZERO, boundTs ?? TS_ZERO, tag?.ts ?? TS_ZERO],
@@ -29,11 +31,11 @@ export function scaleOf(
   const shareOf = (ts: Ts) => ((places[points.indexOf(ts)] ?? 0) + spare) / whole;
   // Long waits squeeze everything else, so versions that would touch get their width first.
   const ordered = [...written].sort((a, b) => a - b);
-  const isCrowded = pairs(ordered).some(([a, b]) => (shareOf(b) - shareOf(a)) * (to - from) < versionW);
+  const isCrowded = pairs(ordered).some(([a, b]) => (shareOf(b) - shareOf(a)) * w < versionW);
   const later = ordered.slice(1);
-  const gap = isCrowded ? Math.min(versionW, (to - from) / later.length) : 0;
+  const gap = isCrowded ? Math.min(versionW, w / later.length) : 0;
   return (ts) =>
-    from + shareOf(ts) * (to - from - gap * later.length) + gap * later.filter((each) => each <= ts).length;
+    from + shareOf(ts) * (w - gap * later.length) + gap * later.filter((each) => each <= ts).length;
 }
 
 /** Leaves out each item that lies within `px` of an earlier one. */

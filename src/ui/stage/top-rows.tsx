@@ -27,7 +27,7 @@ export function TopRows(props: RowProps) {
   return (
     <>
       {!props.hidden.has('cluster') && <AboveZones {...props} />}
-      {(!props.hidden.has('cluster') || isKeyBar(props)) && (
+      {!props.hidden.has('cluster') && (
         <div className="stage-label" style={place({ ...header, x: 0, w: header.x })}>
           <AxisName {...props} />
         </div>
@@ -36,11 +36,6 @@ export function TopRows(props: RowProps) {
         headsOf(props).map((head) => <Head key={head.region.id} {...props} head={head} />)}
     </>
   );
-}
-
-/** Right above a picture that has another axis, the Regions are drawn as a bar of their own. */
-function isKeyBar({ hidden, shown }: Pick<RowProps, 'hidden' | 'shown'>): boolean {
-  return hidden.has('cluster') && !hidden.has('regions') && shown === 'picture';
 }
 
 function AboveZones(props: RowProps) {
@@ -116,7 +111,6 @@ function Head({
   previewed,
   txns,
   hidden,
-  shown,
 }: RowProps & { head: ReturnType<typeof headsOf>[number] }) {
   const { column, index, region, id, isChosen, shift } = head;
   const { header, unit } = layout;
@@ -136,7 +130,7 @@ function Head({
           describeBoundary(region.startKey, 'start'),
           describeBoundary(region.endKey, 'end'),
         )}
-        className={isKeyBar({ hidden, shown }) ? 'stage-head stage-key-bar' : 'stage-head'}
+        className="stage-head"
         box={{ ...header, ...cellsOf(column) }}
         state={isChosen ? 'chosen' : undefined}
         isLit={head.isNamed || region.leader === 0}

@@ -154,7 +154,7 @@ export const RAWKV_CDC: readonly PathStep[] = [
       },
       {
         id: 'your-turn',
-        on: at(9.2),
+        on: at(9.6),
         caption:
           'Your turn: only the merge rule is broken, and a cut stops **store 2’s clock**. Can you make a write’s timestamp go back?',
         points: 'clock:store-2',

@@ -31,7 +31,7 @@ export const QUIET_LOAD: WorkloadSpec = {
   kind: 'ranges',
   id: 'reader',
   threads: 1,
-  startAtUs: ms(9_500),
+  startAtUs: ms(9_700),
   endAtUs: 0,
   thinkUs: ms(5_000),
   ranges: [{ from: 'x', puts: 0, gets: 1 }],
