@@ -1,8 +1,10 @@
 import type { Page } from '@playwright/test';
-import { CHAPTERS } from '../src/scenario/library/chapters.ts';
+import { CHAPTERS, type ChapterId } from '../src/scenario/library/chapters.ts';
+import { CHAPTER_STOPS } from '../src/scenario/library/lessons/chapters.ts';
 import { partOf } from '../tests/matrix.ts';
 import { axeOn } from './axe.ts';
 import { copiedBy, expect, frameOf, freshTest, open, test } from './helpers.ts';
+import { expectWholeLabels, SCREENS } from './labels.ts';
 import { expectStop, goButton } from './lessons.ts';
 
 /** For each chapter: the right option, a wrong one, and words from the reply to it. */
@@ -150,11 +152,11 @@ test('in chapter 1 a write waits for two stalled disks, and not for one', async 
   await expect(page.getByRole('region', { name: 'Without it' })).toContainText('a=4', { timeout: 60_000 });
 });
 
-test('a chapter waits at its introduction, and its button leads to the question', async ({ page }) => {
+test('a chapter waits at its first stop, and its button leads to the question', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await open(page, '#/course/1');
   await expectStop(page, 1);
-  await expect(page.locator('[data-caption]')).toContainText('Follow a write');
+  await expect(page.locator('[data-caption]')).toContainText('Three servers');
   for (let stop = 2; (await goButton(page).textContent()) !== 'To the question'; stop++) {
     await goButton(page).click();
     await expectStop(page, stop);
@@ -175,4 +177,71 @@ test('the chapter on zones leads on to the stories of reads', async ({ page }) =
   await page.getByRole('link', { name: 'Three ways to read from far away' }).click();
   await expect(page.getByRole('heading', { level: 1 })).toContainText('Three ways to read from far away');
   await expect(page.locator('.course-panel')).toHaveCount(0);
+});
+
+/** The figure of each answer that its picture prints as well. The other answers are read from shapes. */
+const PRINTED: Partial<Record<ChapterId, RegExp>> = {
+  write: /[\d.]+ ms/,
+  clock: /(?<=v2 has )[^.]+/,
+  capture: /[\d.]+ s behind/,
+  sink: /(?<=the sum )[\d,]+/,
+  disaster: /(?<=add up to )\d+/,
+  zones: /\d+ %/,
+  views: /[\d.]+ kB of log/,
+};
+
+for (const [index, { id }] of partOf([...CHAPTERS.entries()], 6))
+  test(`chapter ${id} draws what its stops and its answer say`, async ({ page }) => {
+    await page.emulateMedia({ reducedMotion: 'reduce' });
+    await open(page, `#/course/${index + 1}`);
+    const pointed = page.locator('[data-pointed]').first();
+    for (const [stop, { caption }] of CHAPTER_STOPS[id].entries()) {
+      await expectStop(page, stop + 1);
+      for (const size of SCREENS.slice(1).reverse()) {
+        await page.setViewportSize(size);
+        await expect(pointed, caption).toBeInViewport({ ratio: 0.9 });
+        await expectWholeLabels(page, `${caption} at ${size.width}`);
+      }
+      const figure = caption.split('**')[1]?.match(/\d[\d.,]*/)?.[0];
+      if (figure !== undefined) await expect(pointed, caption).toContainText(figure);
+      await goButton(page).click();
+    }
+    const printed = PRINTED[id];
+    if (printed === undefined) return;
+    await page.getByRole('group', { name: 'Your guess' }).getByRole('button').first().click();
+    const answer = (await page.locator('[data-verdict]').innerText()).replaceAll(/\s/g, ' ');
+    await expect(page.locator('.lesson-picture')).toContainText(printed.exec(answer)?.[0] ?? answer);
+  });
+
+for (const [link, sentence] of partOf([
+  ['7?stop=3', /^MySQL’s disk has become slow/],
+  ['4?part=predict', /^Store 2 is about to lead/],
+  ['3?stop=9', /^The bar shows/],
+] as const))
+  freshTest(`a cold link to chapter ${link} shows no other sentence first`, async ({ page }) => {
+    const seen = new Set<string>();
+    await page.exposeFunction('noteSentence', (words: string) => seen.add(words));
+    await page.addInitScript(`new MutationObserver(() => {
+      const words = document.querySelector('[data-caption]')?.textContent;
+      if (words) noteSentence(words);
+    }).observe(document, { subtree: true, childList: true, characterData: true })`);
+    await open(page, `#/course/${link}`);
+    await expect(page.locator('[data-stop]')).toBeVisible();
+    seen.delete('Building the cluster …');
+    expect([...seen]).toEqual([expect.stringMatching(sentence)]);
+  });
+
+test('Predict asks again after a guess, and Show everything then waits at the question @full', async ({
+  page,
+}) => {
+  await enter(page, 3, 'Predict');
+  await press(page, 'Half');
+  await expect(page.locator('[data-verdict]')).toBeVisible();
+  await page.getByRole('button', { name: 'Predict' }).click();
+  await expect(page.getByRole('button', { name: 'Half', pressed: false })).toBeEnabled();
+  await open(page, '#/course/4?stop=2');
+  await expectStop(page, 2);
+  await press(page, 'Show everything');
+  await page.evaluate(() => window.raftide.play());
+  await expect.poll(async () => (await frameOf(page)).at).toBe(3_040_000);
 });

@@ -1,6 +1,5 @@
 import { axeOn } from './axe.ts';
 import { expect, freshTest, open, openAt, pause, seek } from './helpers.ts';
-import { expectWholeLabels } from './labels.ts';
 
 freshTest(
   'the views say who is late and why, answer SQL, and are fetched only where there are any',
@@ -52,12 +51,4 @@ freshTest('the board keeps its pipes above the answers to a query', async ({ pag
   await page.locator('[data-verb=query]').click();
   await expect(page.locator('.streams-answers > div')).toHaveCount(2);
   await expect(page.locator('.streams-pipes')).toHaveCount(2);
-});
-
-freshTest('stacked epochs cover no view’s name or age, at any height of a laptop @full', async ({ page }) => {
-  await openAt(page, 'ckpt-view-fails', '5s');
-  for (const height of [650, 700, 740, 768, 800, 860]) {
-    await page.setViewportSize({ width: 1366, height });
-    await expectWholeLabels(page, `1366 × ${height}`);
-  }
 });

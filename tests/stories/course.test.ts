@@ -8,6 +8,7 @@ import { ruleById } from '../../src/ui/state/rules.ts';
 import { answerOf } from '../../src/ui/course/answers.ts';
 import { CHAPTERS, stallDisk } from '../../src/scenario/library/chapters.ts';
 import type { ChapterId } from '../../src/scenario/library/chapters.ts';
+import { CHAPTER_STOPS } from '../../src/scenario/library/lessons/chapters.ts';
 import { slowWrites, writesAt } from '../../src/ui/course/writes.ts';
 import { en } from '../../src/ui/strings/en/index.ts';
 import { course as zh } from '../../src/ui/strings/zh/page/course.ts';
@@ -110,6 +111,24 @@ test('the right option is in every place, and in none for more than four chapter
   }
 });
 
+test.each(CHAPTERS)(
+  'chapter $id has two to four stops, each at a later moment, up to its question',
+  ({ id, askedAt }) => {
+    const moments = CHAPTER_STOPS[id].map(({ on }) => ('at' in on ? on.at : Infinity));
+    expect([2, 3, 4]).toContain(moments.length);
+    expect(moments.filter((at, i) => at > askedAt || at <= (moments[i - 1] ?? 0))).toEqual([]);
+  },
+);
+
+test('the answer of chapter sink names the sum at the moment that is shown, not the worst one @full', async () => {
+  const answeredAt = 11_500_000;
+  const engine = engineOf('sink');
+  engine.advance(answeredAt);
+  const sum = must(engine.frame().targets[0]?.balances?.sum, 'a sum');
+  const { words } = await answerOf({ ...chapterOf('sink'), answeredAt }, storyOf('sink'), newEngine());
+  expect(words.replaceAll(',', '')).toContain(`sum ${sum} instead of 4000`);
+});
+
 /** Words that would give each chapter's answer away. */
 const TELLTALE: Readonly<Record<ChapterId, RegExp>> = {
   write: /any two|own disk|leader’s disk/i,
@@ -133,9 +152,11 @@ function engineOf(id: ChapterId) {
 test.each(CHAPTERS)('chapter $id: nothing before the question states its answer', ({ id, askedAt }) => {
   const engine = engineOf(id);
   engine.advance(askedAt);
+  // Show everything has the story's own captions.
   const captions = writtenCaptions(storyOf(id), engine.marks(), askedAt, Infinity);
-  const { title, teaser, intro, replies } = textsOf(id);
-  const before = [title, teaser, intro, ...captions.map(({ words }) => plainOf(words))];
+  const { title, teaser, replies } = textsOf(id);
+  const stops = CHAPTER_STOPS[id].map(({ caption }) => caption.replaceAll('**', ''));
+  const before = [title, teaser, ...stops, ...captions.map(({ words }) => plainOf(words))];
   expect(before.filter((words) => TELLTALE[id].test(words))).toEqual([]);
   // A pattern that matched nothing at all would prove nothing.
   const later = [...storyOf(id).beats.map(({ caption }) => caption), ...Object.values<string>(replies)];

@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
 import { engineOf } from '../../src/engine/testing.ts';
 import { DESIGN_IDS } from '../../src/scenario/library/designs.ts';
+import { CHAPTER_STOPS } from '../../src/scenario/library/lessons/chapters.ts';
 import { PATHS, stepAt, stepRun } from '../../src/scenario/library/path-runs.ts';
 import { closedAt, lessonOf, stopsOf } from '../../src/ui/state/lesson.ts';
 import { LESSONS_ZH } from '../../src/ui/strings/zh/lessons/index.ts';
@@ -10,16 +11,9 @@ import { hurriedCaptions } from './standing.ts';
 const numbersIn = (text: string) => new Set(text.match(/\d+(\.\d+)?/g));
 
 describe.each(DESIGN_IDS)('the lessons of %s', (design) => {
-  const stops = PATHS[design].flatMap((step) => step.stops);
-
-  test('have two to six stops before Your turn, each a short sentence that points at something', () => {
+  test('have two to six stops before Your turn', () => {
     const counts = PATHS[design].map((step) => step.stops.filter(({ switches }) => !switches).length);
     expect(counts.filter((count) => count < 2 || count > 6)).toEqual([]);
-    expect(new Set(stops.map(({ id }) => id)).size).toBe(stops.length);
-    expect(stops.filter(({ caption }) => caption.split(' ').length > 24)).toEqual([]);
-    expect(
-      stops.filter(({ caption, points }) => points === undefined || caption.split('**').length !== 3),
-    ).toEqual([]);
   });
 
   test('compute at most 15,000 events before a step’s last stop', () => {
@@ -32,6 +26,19 @@ describe.each(DESIGN_IDS)('the lessons of %s', (design) => {
       engine.advance(must(stopsOf({ ...lessonOf(run, step), times }).at(-1), 'a stop').at);
       expect.soft(engine.events, `step ${index + 1}`).toBeLessThanOrEqual(15_000);
     }
+  });
+});
+
+describe.each([
+  ...DESIGN_IDS.map((design) => [design, PATHS[design].flatMap((step) => step.stops)] as const),
+  ...Object.entries(CHAPTER_STOPS),
+])('the stops of %s', (_, stops) => {
+  test('are short sentences that point at something', () => {
+    expect(new Set(stops.map(({ id }) => id)).size).toBe(stops.length);
+    expect(stops.filter(({ caption }) => caption.split(' ').length > 24)).toEqual([]);
+    expect(
+      stops.filter(({ caption, points }) => points === undefined || caption.split('**').length !== 3),
+    ).toEqual([]);
   });
 
   test('are translated, with the same figures and one marked phrase', () => {

@@ -18,8 +18,6 @@ export interface Chapter {
   /** What Watch and Predict hide as well. They have no chart, unless the answer is read from it. */
   readonly lessonHides?: readonly Pane[];
   readonly answerNeedsChart?: true;
-  /** Watch begins here, where the picture has something to show. */
-  readonly opensAt: SimTime;
   /** The story waits for the reader's guess here, and has shown the answer by `answeredAt`. */
   readonly askedAt: SimTime;
   readonly answeredAt: SimTime;
@@ -48,7 +46,6 @@ export const CHAPTERS: readonly Chapter[] = [
   {
     id: 'write',
     story: 'one-write',
-    opensAt: ms(200),
     panes: { hides: ['steps', 'verbs'] },
     ...{ askedAt: ms(2_050), answeredAt: ms(2_130), taskAt: ms(2_500) },
     task: { act: [stallDisk(2), stallDisk(3), { do: 'put', key: 'a', value: '4' }] },
@@ -59,8 +56,7 @@ export const CHAPTERS: readonly Chapter[] = [
   {
     id: 'leader',
     story: 'a-store-dies',
-    lessonHides: ['sink'],
-    opensAt: ms(2_000),
+    lessonHides: ['tide'],
     answerNeedsChart: true,
     ...{ askedAt: ms(3_740), answeredAt: ms(5_600), taskAt: ms(5_600) },
     task: { act: [{ do: 'kill', process: 'store-2' }] },
@@ -69,7 +65,6 @@ export const CHAPTERS: readonly Chapter[] = [
   {
     id: 'split',
     story: 'hot-region',
-    opensAt: ms(1_000),
     ...{ askedAt: ms(2_000), answeredAt: ms(2_490), taskAt: ms(3_500) },
     task: { act: [{ do: 'splitRegion', region: 1 }] },
     rule: 'R-READ-EPOCH-RECHECK',
@@ -77,9 +72,8 @@ export const CHAPTERS: readonly Chapter[] = [
   {
     id: 'clock',
     story: 'hlc-transfer',
-    opensAt: ms(450),
     lessonHides: ['cluster', 'regions'],
-    panes: { conceals: ['clock-switch'] },
+    panes: { conceals: ['clock-switch', 'max-ts'] },
     ...{ askedAt: ms(3_040), answeredAt: ms(3_600), taskAt: ms(3_600) },
     task: { move: 'fault', to: ms(2_000) },
     rule: 'R-RMT-LEADER',
@@ -87,8 +81,8 @@ export const CHAPTERS: readonly Chapter[] = [
   {
     id: 'resolved',
     story: 'resolved-ts',
-    opensAt: ms(1_500),
     lessonHides: ['cluster'],
+    panes: { conceals: ['timestamps'] },
     ...{ askedAt: ms(4_990), answeredAt: ms(7_200), taskAt: ms(7_200) },
     task: {
       act: [
@@ -105,7 +99,6 @@ export const CHAPTERS: readonly Chapter[] = [
   {
     id: 'capture',
     story: 'full-hands',
-    opensAt: ms(1_800),
     lessonHides: ['cluster', 'regions', 'sink'],
     ...{ askedAt: ms(3_490), answeredAt: ms(7_400), taskAt: ms(1_900) },
     task: { act: [{ do: 'moveSpan', changefeed: 'cf-1', key: '', to: 'capture-b' }] },
@@ -114,7 +107,6 @@ export const CHAPTERS: readonly Chapter[] = [
   {
     id: 'sink',
     story: 'sql-sink',
-    opensAt: ms(1_800),
     lessonHides: ['cluster', 'regions'],
     panes: { conceals: ['repeats'] },
     ...{ askedAt: ms(6_490), answeredAt: ms(11_000), taskAt: ms(11_000) },
@@ -124,7 +116,6 @@ export const CHAPTERS: readonly Chapter[] = [
   {
     id: 'disaster',
     story: 'dr-undo',
-    opensAt: ms(1_800),
     lessonHides: ['cluster', 'regions'],
     panes: { conceals: ['histories'] },
     ...{ askedAt: ms(5_890), answeredAt: ms(7_000), taskAt: ms(7_000) },
@@ -134,7 +125,7 @@ export const CHAPTERS: readonly Chapter[] = [
   {
     id: 'zones',
     story: 'fr-vs-leader',
-    opensAt: ms(1_500),
+    lessonHides: ['cluster', 'regions'],
     answerNeedsChart: true,
     ...{ askedAt: ms(3_000), answeredAt: ms(3_500), taskAt: ms(3_500) },
     task: { act: [{ do: 'kill', process: 'store-2' }] },
@@ -144,7 +135,6 @@ export const CHAPTERS: readonly Chapter[] = [
   {
     id: 'views',
     story: 'ckpt-global-vs-partial',
-    opensAt: ms(2_300),
     panes: { conceals: ['commits'] },
     ...{ askedAt: ms(2_990), answeredAt: ms(9_000), taskAt: ms(9_000) },
     task: { act: [{ do: 'sql', text: 'ALTER SYSTEM SET scope = view', stream: 'global' }] },

@@ -27,6 +27,8 @@ interface Trial {
   readonly scenario: ScenarioDoc;
   readonly frames: readonly Frame[];
   readonly first: Frame;
+  /** The frame that the reader sees under the answer. */
+  readonly shown: Frame;
   readonly last: Frame;
   readonly records: readonly TraceRecord[];
 }
@@ -51,12 +53,16 @@ export function answerOf(chapter: Chapter, story: ScenarioDoc, engine: Engine): 
     const scenario = vary?.(story) ?? story;
     const loaded = await engine.load(scenario, null, kinds);
     if (!loaded.ok) throw new Error(loaded.error);
-    const end = chapter.answeredAt + furtherUs;
+    const { askedAt, answeredAt } = chapter;
     const frames: Frame[] = [];
-    for (let at = chapter.askedAt; at < end; at += STEP_US) frames.push(await frameAt(engine, at));
-    const last = await frameAt(engine, end);
+    const play = async (from: SimTime, to: SimTime) => {
+      for (let at = from; at < to; at += STEP_US) frames.push(await frameAt(engine, at));
+      return frameAt(engine, to);
+    };
+    const shown = await play(askedAt, answeredAt);
+    const last = await play(answeredAt, answeredAt + furtherUs);
     const records = await recordsOf((filter) => engine.trace(filter), last.at, kinds, null);
-    return { scenario, frames, first: frames[0] ?? last, last, records };
+    return { scenario, frames, first: frames[0] ?? last, shown, last, records };
   });
 }
 
@@ -142,7 +148,7 @@ const ANSWERS: Readonly<Record<ChapterId, (run: Try) => Promise<Answer>>> = {
     };
   },
   async capture(run) {
-    const { first, records } = await run({ kinds: ['span.table-state', 'raw.proposed'] });
+    const { first, last, records } = await run({ kinds: ['span.table-state', 'raw.proposed'] });
     const {
       span,
       startWords = '',
@@ -156,23 +162,29 @@ const ANSWERS: Readonly<Record<ChapterId, (run: Try) => Promise<Answer>>> = {
       if (event.kind === 'raw.proposed' && event.key >= startWords) arrived = maxTs(arrived, event.sourceTs);
       if (event.kind === 'span.table-state' && at > first.at && event.span === span) start = event.checkpoint;
     }
+    const [startUs = 0, arrivedUs = 0, receivedUs = 0] = [start, arrived, resolvedTs].map(
+      (ts) => physicalMs(ts) * US_PER_MS,
+    );
     return {
       right: firstTrue({ checkpoint: start <= checkpointTs, arrived: start <= arrived }, 'received'),
-      words: say.course.answers.capture(unbrokenTs(start), unbrokenTs(arrived), unbrokenTs(resolvedTs)),
+      words: say.course.answers.capture(last.at - startUs, arrivedUs - startUs, receivedUs - arrivedUs),
     };
   },
   async sink(run) {
     // The reader is shown the wrong sum. Whether it stays wrong is known only later.
-    const { frames, last } = await run({ furtherUs: 3 * US_PER_S });
+    const { frames, shown, last } = await run({ furtherUs: 3 * US_PER_S });
     const { sum, expected = 0 } = last.targets[0]?.balances ?? {};
     const wrong = frames
       .map(({ targets }) => targets[0]?.balances?.sum ?? expected)
       .filter((each) => each !== expected);
-    const [worst] = wrong.toSorted((a, b) => Math.abs(b - expected) - Math.abs(a - expected));
-    if (worst === undefined) return { right: 'atomic', words: say.course.answers.rightSum(count(expected)) };
+    if (wrong.length === 0) return { right: 'atomic', words: say.course.answers.rightSum(count(expected)) };
     return {
       right: sum === expected ? 'passing' : 'forever',
-      words: say.course.answers.sink(count(worst), count(expected), wrong.length * STEP_US),
+      words: say.course.answers.sink(
+        count(shown.targets[0]?.balances?.sum ?? expected),
+        count(expected),
+        wrong.length * STEP_US,
+      ),
     };
   },
   async disaster(run) {
@@ -182,7 +194,7 @@ const ANSWERS: Readonly<Record<ChapterId, (run: Try) => Promise<Answer>>> = {
     const right = firstTrue({ wrong: after !== before, older: lostTxns > 0 }, 'same');
     return {
       right,
-      words: say.course.answers.disaster(count(after), count(before), lostTxns, tornTxns),
+      words: say.course.answers.disaster(String(after), String(before), lostTxns, tornTxns),
     };
   },
   async zones(run) {

@@ -1,4 +1,4 @@
-import { useEffect, useLayoutEffect, useState } from 'react';
+import { useEffect, useLayoutEffect } from 'react';
 import { must } from '../../base/assert.ts';
 import { samePlain } from '../../base/same.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
@@ -23,41 +23,30 @@ import './course.css';
 export function Chapter({ number }: { number: number }) {
   const { controller, store } = usePage();
   const chapter = must(CHAPTERS[number - 1], 'a chapter');
-  const { part, breaking } = useUi(({ screen }) => ({
-    part: partOfChapter(screen),
-    breaking: brokenRuleOf(screen),
-  }));
-  const [entered, setEntered] = useState(0);
+  const screen = useUi((state) => state.screen);
+  const [part, breaking] = [partOfChapter(screen), brokenRuleOf(screen)];
   const scene = chapter.id === 'write' && <WriteScene isYours={part === 'do'} />;
   const words = say.course;
+  // Until the guess, Show everything does not play beyond the question either.
   useLayoutEffect(() => {
-    const { screen } = store.getState();
-    if (screen.kind === 'chapter' && screen.phase !== 'doing')
-      openChapterLesson(
-        controller,
-        number,
-        screen.phase === 'watching' ? 'watching' : 'guessing',
-        'jump',
-        screen.linkedStop,
-      );
+    if (screen.kind === 'chapter' && (screen.phase === 'watching' || screen.phase === 'guessing'))
+      store.setState({ holdAt: chapter.askedAt });
     return () => store.setState({ holdAt: null });
-  }, [controller, store, number]);
+  }, [store, screen, chapter]);
   useEffect(() => {
     if (part === 'break') finishChapter(chapter.id);
   }, [part, chapter]);
 
   /** Every part begins from the story as it was written, whatever the reader has done to it. */
   const enter = async (next: ChapterPart, how: 'play' | 'jump' = 'jump') => {
-    setEntered(entered + 1);
     if (next === 'watch' || next === 'predict') {
       openChapterLesson(controller, number, next === 'watch' ? 'watching' : 'guessing', how);
       return;
     }
-    store.setState(({ screen }) => ({
+    store.setState({
       screen: withPhase(withBrokenRule(screen, next === 'break' ? chapter.rule : null), 'doing'),
       lesson: null,
-      holdAt: null,
-    }));
+    });
     controller.pause();
     void restoreScript(controller);
     await controller.seek(chapter.taskAt);
@@ -96,7 +85,6 @@ export function Chapter({ number }: { number: number }) {
       )}
       {part === 'predict' && (
         <Predict
-          key={entered}
           chapter={chapter}
           scene={scene}
           back={() => void enter('watch')}

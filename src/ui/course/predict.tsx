@@ -22,7 +22,9 @@ interface Props {
 export function Predict({ chapter, scene, back, onward }: Props) {
   const { controller } = usePage();
   const answer = useAnswer(chapter);
-  const [guess, setGuess] = useState<string | null>(null);
+  const [picked, setPicked] = useState<string | null>(null);
+  const hasGuessed = useUi(({ screen }) => screen.kind === 'chapter' && screen.phase === 'guessed');
+  const guess = hasGuessed ? picked : null;
   const isAtRest = useUi(({ lesson }) => lesson?.move === null);
   const words = say.course;
   const { question, options, replies } = words.chapters[chapter.id];
@@ -30,7 +32,7 @@ export function Predict({ chapter, scene, back, onward }: Props) {
   const isRight = shown?.right === guess;
   const reply = new Map<string | null, string>(Object.entries(replies)).get(guess);
   const pick = (id: string) => {
-    setGuess(id);
+    setPicked(id);
     // The options are about to be disabled, and the lesson's button takes the focus.
     if (document.activeElement instanceof HTMLElement) document.activeElement.blur();
     openChapterLesson(controller, CHAPTERS.indexOf(chapter) + 1, 'guessed', 'play');

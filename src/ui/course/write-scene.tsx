@@ -87,7 +87,12 @@ function Request({
   const words = say.course.scene;
   const { answeredUs } = put;
   return (
-    <p className="write-request" style={placed({ slot })} data-newest={isNewest || undefined}>
+    <p
+      className="write-request"
+      data-parts="write:request"
+      style={placed({ slot })}
+      data-newest={isNewest || undefined}
+    >
       <b>put {writeWords(put)}</b>{' '}
       <span data-ok={answeredUs !== null || undefined}>
         {answeredUs === null ? <Hourglass aria-hidden="true" /> : <CircleCheck aria-hidden="true" />}
@@ -122,6 +127,7 @@ function Store({ frame, store, row, role, puts, act }: StoreProps) {
       className="write-store"
       style={placed({ row })}
       data-role={role}
+      data-parts={`write:${role}`}
       aria-label={words.store(store.id)}
     >
       <p className="write-name">
@@ -149,6 +155,7 @@ function Store({ frame, store, row, role, puts, act }: StoreProps) {
             className="log-entry"
             style={placed({ slot })}
             data-state={copy.state}
+            data-parts={`write:${copy.state}`}
             data-term={copy.term % 4}
           >
             <b data-write="">{writeWords(write)}</b> <small>{say.causes.log.states[copy.state]}</small>

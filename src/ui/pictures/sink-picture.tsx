@@ -270,7 +270,7 @@ function Balances({
       <Text parts="sink:sum" x={x} y={y - 0.5 * sheet.em} align="middle" size={1.8} tone={tone} isBold isKept>
         {count(sum)}
       </Text>
-      <Text x={x} y={y + 1.1 * sheet.em} align="middle" tone={tone}>
+      <Text parts="sink:sum" x={x} y={y + 1.1 * sheet.em} align="middle" tone={tone}>
         {sum === expected ? say.pictures.sink.sum : say.pictures.sink.offBy(count(Math.abs(sum - expected)))}
       </Text>
     </>

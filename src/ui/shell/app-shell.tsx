@@ -128,7 +128,8 @@ function CurrentScreen() {
   );
   return (
     <>
-      {screen.kind === 'chapter' && guarded(<Chapter key={screen.number} number={screen.number} />, run)}
+      {screen.kind === 'chapter' &&
+        guarded(<Chapter key={screen.number} number={screen.number} />, hasLesson ? <HeaderBar /> : run)}
       {screen.kind === 'path' && guarded(<Path screen={screen} />, <HeaderBar />)}
       {screen.kind === 'run' && run}
       {rule === null && !isFramed && (

@@ -3,7 +3,7 @@ import { stagedStop } from './lesson.ts';
 import type { UiState } from './store.ts';
 
 /** Where the plain stage draws what a reference names. The first match counts. */
-const PANES: readonly (readonly [RegExp, Pane | 'tide'])[] = [
+const PANES: readonly (readonly [RegExp, Pane])[] = [
   [/^(stage:chart$|chart:)/, 'chart'],
   [/^(stage:tide|tide:)/, 'tide'],
   [/^(stage:regions|region:)/, 'regions'],
@@ -12,7 +12,7 @@ const PANES: readonly (readonly [RegExp, Pane | 'tide'])[] = [
 ];
 
 /** The part of the stage that the open lesson's stop points at; null for a part of a picture. */
-export function pointedPane({ lesson }: Pick<UiState, 'lesson'>): Pane | 'tide' | null {
+export function pointedPane({ lesson }: Pick<UiState, 'lesson'>): Pane | null {
   const points = lesson?.isOpen === true ? (stagedStop(lesson)?.points ?? '') : '';
   return PANES.find(([pattern]) => pattern.test(points))?.[1] ?? null;
 }

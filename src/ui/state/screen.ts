@@ -25,8 +25,6 @@ export type Screen =
       readonly kind: 'chapter';
       readonly number: number;
       readonly phase: ChapterPhase;
-      /** The stop of Watch that its link names, from 0. */
-      readonly linkedStop?: number;
       readonly brokenRule: string | null;
     }
   /** A step of How it works. */

@@ -44,7 +44,6 @@ export const course = {
       write: {
         title: 'One write, three copies',
         teaser: 'When is a write safe?',
-        intro: 'Follow a write in slow motion: into memory, onto disk, and back to the client.',
         question: 'Now the leader’s own disk stalls. What happens to the next write?',
         options: {
           disk: 'It waits for the leader’s disk',
@@ -63,8 +62,6 @@ export const course = {
       leader: {
         title: 'The leader dies',
         teaser: 'What does a dead store cost?',
-        intro:
-          'Six Regions share three stores. Each column is a Region with a log of its own, and the dark cell is its leader.',
         question: 'Store 3 leads Region 6, and is about to die. How long will that Region’s writes wait?',
         options: {
           trip: 'One round trip',
@@ -84,7 +81,6 @@ export const course = {
       split: {
         title: 'Regions split and merge',
         teaser: 'What does a split change?',
-        intro: 'All requests go to one Region. A store splits a Region that stays too busy.',
         question: 'Store 1 is about to split its hot Region. How much of the load does it have right after?',
         options: { all: 'All of it', half: 'Half', third: 'A third' },
         replies: {
@@ -99,8 +95,6 @@ export const course = {
       clock: {
         title: 'What time is it?',
         teaser: 'Whose clock stamps a write?',
-        intro:
-          'A read returns the version with the largest timestamp. Each store stamps writes with its own hybrid logical clock (HLC).',
         question: 'Store 2 is about to lead, and its clock stands 3 s behind. What does it stamp on v2?',
         options: {
           own: 'The time on its clock',
@@ -119,7 +113,6 @@ export const course = {
       resolved: {
         title: 'What is complete?',
         teaser: 'One Region stalls. Who waits?',
-        intro: 'A changefeed copies the writes of three Regions to a downstream cluster.',
         question: 'Region 2 is about to stall. What happens to a write to Region 1?',
         options: {
           copied: 'It is copied as usual',
@@ -139,8 +132,6 @@ export const course = {
       capture: {
         title: 'A capture dies',
         teaser: 'Where does the next one begin?',
-        intro:
-          'Captures divide the keys into spans. Each receives the rows of its span, and sends them to the downstream cluster.',
         question: 'Capture B is about to die with rows unsent. Where will capture A begin?',
         options: {
           checkpoint: 'At the checkpoint',
@@ -159,7 +150,6 @@ export const course = {
       sink: {
         title: 'A copy in MySQL',
         teaser: 'What does a reader see after a crash?',
-        intro: 'This changefeed writes a bank’s transfers to MySQL, where a reader adds up all accounts.',
         question: 'Each transfer is one SQL transaction. Capture A is about to crash. Can the sum be wrong?',
         options: {
           atomic: 'No: they are atomic',
@@ -181,7 +171,6 @@ export const course = {
       disaster: {
         title: 'The data centre burns',
         teaser: 'What is left?',
-        intro: 'Transfers move money between ten accounts. A changefeed copies them to a downstream cluster.',
         question: 'The upstream cluster is about to be lost. What does the downstream one hold?',
         options: { same: 'Everything', older: 'An older state, with the right sum', wrong: 'A wrong sum' },
         replies: {
@@ -196,8 +185,6 @@ export const course = {
       zones: {
         title: 'Paying for zones',
         teaser: 'What does a smaller bill cost?',
-        intro:
-          'Cloud providers bill every byte between zones. Here each zone holds two replicas of one Region.',
         question: 'An agent in each zone saves copies, but adds a hop. How much slower is a write?',
         options: { none: 'Not at all', hop: 'By that hop', twice: 'Twice as slow' },
         replies: {
@@ -212,8 +199,6 @@ export const course = {
       views: {
         title: 'Views that stay fresh',
         teaser: 'Who pays for a slow view?',
-        intro:
-          'Two streaming databases compute the same materialized views. The join “alike” reads two others.',
         question:
           'In the second database each view commits by itself. The join turns slow. And the views it reads?',
         options: {
@@ -244,10 +229,10 @@ export const course = {
         `v1 has timestamp ${former}, and v2 has ${later}. A new leader must stamp above every earlier write of its Region.`,
       resolved: (answered: number, copied: number) =>
         `Region 1 answered ${answered} writes, and ${copied} of them were copied. A changefeed cannot pass its lowest resolved ts.`,
-      capture: (start: string, arrived: string, received: string) =>
-        `A begins at timestamp ${start}, although rows up to ${arrived} had arrived, and B had received all up to ${received}.`,
-      sink: (worst: string, expected: string, wrongUs: number) =>
-        `The replay made the sum ${worst} instead of ${expected}. It was wrong for ${tenths(wrongUs)}.`,
+      capture: (startUs: number, arrivedUs: number, unsentUs: number) =>
+        `A begins ${tenths(startUs)} behind. It repeats ${tenths(arrivedUs)} of rows that had arrived, and fetches ${tenths(unsentUs)} more that B had already received.`,
+      sink: (sum: string, expected: string, wrongUs: number) =>
+        `The replay has made the sum ${sum} instead of ${expected}. It is wrong for ${tenths(wrongUs)} in all.`,
       rightSum: (sum: string) => `The sum was ${sum} throughout.`,
       disaster: (after: string, before: string, lost: number, torn: number) =>
         `The accounts add up to ${after} instead of ${before}: ${lost} transfers are lost, and ${torn} arrived in part.`,

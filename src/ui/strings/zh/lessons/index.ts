@@ -1,7 +1,10 @@
+import { CHAPTERS } from '../../../../scenario/library/chapters.ts';
 import { DESIGN_IDS, type DesignId } from '../../../../scenario/library/designs.ts';
+import { CHAPTER_STOPS } from '../../../../scenario/library/lessons/chapters.ts';
 import type { Stop } from '../../../../scenario/library/lessons/step.ts';
 import { THIS_SCREEN } from '../../../../scenario/library/lessons/this-screen.ts';
 import { PATHS } from '../../../../scenario/library/path-runs.ts';
+import { chapters } from './chapters.ts';
 import { followerReplication } from './follower-replication.ts';
 import { partialCheckpoints } from './partial-checkpoints.ts';
 import { rawkvCdc } from './rawkv-cdc.ts';
@@ -31,6 +34,7 @@ function pairsOf(stops: readonly Stop[], chinese: Translated) {
 /** The Chinese of each English text of a built-in lesson. */
 export const LESSONS_ZH: ReadonlyMap<string | undefined, string | undefined> = new Map([
   ...DESIGN_IDS.flatMap((design) => PATHS[design].flatMap(({ stops }) => pairsOf(stops, STOPS[design]))),
+  ...CHAPTERS.flatMap(({ id }) => pairsOf(CHAPTER_STOPS[id], chapters[id])),
   ...pairsOf(THIS_SCREEN.stops, thisScreen.stops),
   [THIS_SCREEN.run.title, thisScreen.title],
   [THIS_SCREEN.run.shows, thisScreen.shows],

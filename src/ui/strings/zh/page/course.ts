@@ -45,7 +45,6 @@ export const course: Said<typeof english> = {
       write: {
         title: '一次写入，三份副本',
         teaser: '写入何时才安全？',
-        intro: '放慢观察一次写入：先进入内存，再落盘，最后向客户端返回。',
         question: '现在 leader 自己的磁盘卡住了。下一次写入会怎样？',
         options: { disk: '等 leader 的磁盘', election: '等新 leader 选出', answered: '照常返回成功' },
         replies: {
@@ -59,7 +58,6 @@ export const course: Said<typeof english> = {
       leader: {
         title: 'leader 宕机',
         teaser: 'store 宕机的影响有多大？',
-        intro: '6 个 Region 分布在 3 个 store 上。每一列是一个 Region，各有独立的日志，深色格子是 leader。',
         question: 'store 3 是 Region 6 的 leader，即将宕机。这个 Region 的写入要等多久？',
         options: { trip: '一次往返', heartbeat: '一次心跳', timeout: '大约一秒', back: '等到 store 3 恢复' },
         replies: {
@@ -73,7 +71,6 @@ export const course: Said<typeof english> = {
       split: {
         title: 'Region 的分裂与合并',
         teaser: '分裂改变了什么？',
-        intro: '所有请求都发往一个 Region。store 会分裂持续高负载的 Region。',
         question: 'store 1 即将分裂热点 Region。刚分裂完时，store 1 承担多少负载？',
         options: { all: '全部', half: '一半', third: '三分之一' },
         replies: {
@@ -86,7 +83,6 @@ export const course: Said<typeof english> = {
       clock: {
         title: '现在几点？',
         teaser: '写入的时间戳以谁为准？',
-        intro: '读请求返回时间戳最大的版本。各 store 用本地的混合逻辑时钟（HLC）为写入分配时间戳。',
         question: 'store 2 即将成为 leader，但时钟慢了 3 秒。v2 会得到什么时间戳？',
         options: {
           own: '本地时钟的时间',
@@ -105,7 +101,6 @@ export const course: Said<typeof english> = {
       resolved: {
         title: '数据何时才完整？',
         teaser: '一个 Region 卡住，会影响谁？',
-        intro: 'changefeed 把三个 Region 的写入同步到下游集群。',
         question: 'Region 2 即将卡住。对 Region 1 的写入会怎样？',
         options: { copied: '照常同步', held: '暂时无法同步', unanswered: '无法返回' },
         replies: {
@@ -118,7 +113,6 @@ export const course: Said<typeof english> = {
       capture: {
         title: 'capture 宕机',
         teaser: '接管后从哪里继续？',
-        intro: 'key 范围被划分为多个 span。各 capture 接收所负责 span 的变更，再发往下游集群。',
         question: 'capture B 即将宕机，还有变更没有发出。capture A 会从哪里继续同步？',
         options: {
           checkpoint: '从 checkpoint',
@@ -135,7 +129,6 @@ export const course: Said<typeof english> = {
       sink: {
         title: '同步到 MySQL',
         teaser: '宕机后，下游会读到什么？',
-        intro: 'changefeed 把银行转账同步到 MySQL，一个客户端在下游不断查询账户总额。',
         question: '每笔转账是一个 SQL 事务。capture A 即将宕机。总额会出错吗？',
         options: {
           atomic: '不会：事务是原子的',
@@ -154,7 +147,6 @@ export const course: Said<typeof english> = {
       disaster: {
         title: '数据中心起火',
         teaser: '还剩下什么？',
-        intro: '10 个账户互相转账，changefeed 把这些事务同步到下游集群。',
         question: '上游集群即将被毁。下游集群里有什么？',
         options: { same: '全部数据', older: '较旧的状态，总额正确', wrong: '错误的总额' },
         replies: {
@@ -167,7 +159,6 @@ export const course: Said<typeof english> = {
       zones: {
         title: '跨可用区成本',
         teaser: '节省流量，代价是什么？',
-        intro: '云厂商对可用区之间的每个字节计费。这里每个可用区有同一个 Region 的两个副本。',
         question: '每个可用区的 agent 省下了流量，却多了一跳。写入会慢多少？',
         options: { none: '不会变慢', hop: '慢一跳', twice: '慢一倍' },
         replies: {
@@ -181,7 +172,6 @@ export const course: Said<typeof english> = {
       views: {
         title: '视图的实时性',
         teaser: '慢视图会拖累谁？',
-        intro: '两个流式数据库计算同样的物化视图。join 视图“alike”读取另外两个视图。',
         question: '第二个数据库里每个视图各自提交。join 变慢后，其上游视图会怎样？',
         options: { stale: '同样出现延迟', log: '保留越来越长的日志', nothing: '不受影响' },
         replies: {
@@ -203,10 +193,10 @@ export const course: Said<typeof english> = {
         `v1 的时间戳是 ${former}，v2 的是 ${later}。新 leader 分配的时间戳必须大于本 Region 之前的所有写入。`,
       resolved: (answered, copied) =>
         `Region 1 完成了 ${answered} 次写入，其中 ${copied} 次已同步。changefeed 不能越过最小的 resolved ts。`,
-      capture: (start, arrived, received) =>
-        `虽然 ${arrived} 之前的行已送达，B 也已收到 ${received} 之前的所有行，A 仍从时间戳 ${start} 开始。`,
-      sink: (worst, expected, wrongUs) =>
-        `重放使总额变成 ${worst}，而不是 ${expected}，持续了 ${tenths(wrongUs)}。`,
+      capture: (startUs, arrivedUs, unsentUs) =>
+        `A 从落后 ${tenths(startUs)} 的位置开始：重发已送达的 ${tenths(arrivedUs)} 的变更，并重新拉取其后 B 已收到的 ${tenths(unsentUs)} 的变更。`,
+      sink: (sum, expected, wrongUs) =>
+        `重放使总额变成 ${sum}，而不是 ${expected}。总额出错的时间共计 ${tenths(wrongUs)}。`,
       rightSum: (sum) => `总额始终是 ${sum}。`,
       disaster: (after, before, lost, torn) =>
         `账户总额是 ${after}，而不是 ${before}：丢失 ${lost} 笔转账，${torn} 笔只同步了一部分。`,
