@@ -1,9 +1,11 @@
 import type { Page } from '@playwright/test';
 import { must } from '../src/base/assert.ts';
+import { openDemo } from '../src/playwright/index.ts';
+import type { ScenarioDoc } from '../src/scenario/document/document.ts';
 import { libraryDoc } from '../src/scenario/library/index.ts';
 import { encodeLink } from '../src/scenario/link/codec.ts';
 import { axeOn } from './axe.ts';
-import { expect, freshTest, linkOf, momentOf, open, test } from './helpers.ts';
+import { copiedBy, expect, freshTest, linkOf, momentOf, open, test } from './helpers.ts';
 import { expectStop, goButton } from './lessons.ts';
 
 const moment = (page: Page) => page.evaluate(() => window.raftide.moment());
@@ -76,11 +78,14 @@ test('the slider settles on the nearest stop, and a link between stops shows eve
   expect(await moment(page)).toMatchObject({ at: 3_500_000 });
 });
 
-async function ownLesson(beats: NonNullable<ReturnType<typeof libraryDoc>>['beats']): Promise<string> {
+async function ownLesson(
+  beats: ScenarioDoc['beats'],
+  commands: ScenarioDoc['commands'] = [],
+): Promise<string> {
   const scenario = {
     ...must(libraryDoc('ack-before-disk'), 'a story'),
     id: 'mine',
-    commands: [],
+    commands,
     untilUs: 1_000_000,
     beats,
   };
@@ -107,6 +112,64 @@ freshTest('any run with captions is a lesson, in an embed too', async ({ page })
   await page.goto(`./?embed=v1&view=story${await ownLesson([])}`);
   await expect(page.locator('[data-verb=split]')).toBeVisible();
 });
+
+freshTest(
+  'a reader keeps a lesson through stray keys and a reload, with its author’s changefeed',
+  async ({ page }) => {
+    await open(page, '#/two-feeds?t=1s&look=story&changefeed=cf-2&log=1');
+    await page.getByRole('button', { name: 'Share', exact: true }).click();
+    const share = page.getByRole('dialog', { name: 'Share' });
+    await share.getByLabel('As a lesson').check();
+    await page.goto(`${await copiedBy(page, share.getByRole('button', { name: 'Copy link' }))}&stop=2`);
+    const expectAsAuthored = async () => {
+      await expectStop(page, 2);
+      await expect(page.locator('.stage [data-ref="changefeed:cf-2"]').first()).toBeVisible();
+      await expect(page.locator('.log-entries').first()).toBeVisible();
+    };
+    await expectAsAuthored();
+    const before = await momentOf(page);
+    for (const key of ['m', 'd', 'l', 'Home', '2']) await page.keyboard.press(key);
+    expect(await momentOf(page)).toEqual(before);
+    await expectStop(page, 2);
+    await explore(page);
+    await expect(page).toHaveURL(/look=story/);
+    await page.reload();
+    await page.getByRole('button', { name: 'Back to the lesson' }).click();
+    await expectAsAuthored();
+  },
+);
+
+freshTest('letters can be switched off, which is remembered', async ({ page }) => {
+  await open(page, '#/one-write?t=0.1s');
+  await page.keyboard.press('?');
+  await page.getByLabel('Use letters').uncheck();
+  await page.reload();
+  await page.waitForFunction(() => 'raftide' in window);
+  const before = await momentOf(page);
+  for (const key of ['m', 'Shift+D', '.', '?']) await page.keyboard.press(key);
+  expect(await momentOf(page)).toEqual(before);
+  await page.keyboard.press('Home');
+  await expect.poll(() => moment(page)).toMatchObject({ at: 0 });
+});
+
+freshTest(
+  'a script finds the last stop, although a caption waits for an event that never comes',
+  async ({ page }) => {
+    const link = await ownLesson(
+      [
+        { id: 'a', on: { at: 200_000 }, caption: 'Keys **[a, m]** are here.', points: 'region:1' },
+        { id: 'b', on: { at: 500_000 }, caption: 'It is **over**.' },
+        { id: 'never', on: { kind: 'process.paused', nth: 1 }, caption: 'Never.' },
+      ],
+      [{ at: 100_000, do: 'continueRun' }],
+    );
+    const demo = await openDemo(link, { page, url: './', pace: 0 });
+    await expect(page.locator('[data-caption] mark')).toHaveText('[a, m]');
+    const sentences = [];
+    while (!(await demo.isAtLastStop())) sentences.push(await demo.next());
+    expect(sentences).toEqual(['It is over.']);
+  },
+);
 
 for (const link of [
   '#/design/undo/3?stop=3',

@@ -147,6 +147,14 @@ async function expectInView(page: Page, where: string): Promise<void> {
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(page.viewportSize()?.width);
 }
 
+/** At 200 % zoom, a laptop's window has half its pixels each way. */
+async function expectRingAtZoom(page: Page, where: string): Promise<void> {
+  await page.setViewportSize({ width: LAPTOP.width / 2, height: LAPTOP.height / 2 });
+  await expect(page.locator('[data-pointed]').first(), where).toBeInViewport({ ratio: 0.4 });
+  await expect(goButton(page), where).toBeInViewport({ ratio: 0.9 });
+  expect((await page.locator('.lesson-picture').boundingBox())?.height, where).toBeGreaterThanOrEqual(130);
+}
+
 /** The picture is drawn from the frame, so it judges the figures of the written sentence. */
 async function expectPlain(page: Page, caption: string): Promise<void> {
   const figures = caption.match(FIGURES) ?? [];
@@ -190,6 +198,7 @@ for (const design of DESIGN_IDS)
               if (size === LAPTOP) await expectPlain(page, caption);
             }
             if (index === 1 && stops.length > 2) await expectRestored(page);
+            await expectRingAtZoom(page, id);
             await expect(goButton(page)).toBeFocused();
             await page.keyboard.press('Enter');
           }

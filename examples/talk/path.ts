@@ -11,8 +11,7 @@ try {
   await demo.record('path.mp4', { fps: isRehearsal ? 2 : 30 });
   console.log(await demo.sentence());
   await demo.hold('6s');
-  // After the path's last stop, its run plays on.
-  while (!(await demo.raftide.moment()).playing) console.log(await demo.next());
+  while (!(await demo.isAtLastStop())) console.log(await demo.next());
 } finally {
   await demo.close();
 }

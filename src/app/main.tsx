@@ -10,6 +10,7 @@ import { copyText } from '../ui/base/clipboard.ts';
 import { PAGE_HOST } from '../ui/state/page-host.ts';
 import { Controller } from '../ui/state/controller.ts';
 import { storedDockHeight } from '../ui/state/dock-height.ts';
+import { storedLetterKeys } from '../ui/state/letter-keys.ts';
 import { applyLanguage, applyTheme, makeLink } from '../ui/state/page.ts';
 import type { Page } from '../ui/state/page.ts';
 import { isReadersTurn } from '../ui/state/lesson.ts';
@@ -142,6 +143,7 @@ function initialState(): Partial<UiState> {
     theme: resolveTheme(choice),
     reducedMotion: prefersReducedMotion(),
     dockPx: storedDockHeight(),
+    hasLetterKeys: storedLetterKeys(),
   };
 }
 

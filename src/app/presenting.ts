@@ -15,7 +15,8 @@ import { THEME_CHOICES } from '../ui/theme/theme.ts';
 import { stepPageClock } from '../ui/state/page-host.ts';
 import type { Controller } from '../ui/state/controller.ts';
 import { goToStop } from '../ui/state/lesson-moves.ts';
-import { lessonOf, showEverything } from '../ui/state/lesson.ts';
+import { authoredLesson, showEverything } from '../ui/state/lesson.ts';
+import { choicesOf } from '../ui/state/viewpoint.ts';
 
 /** The calls of `window.raftide` that only demos and embedding pages need. They are fetched on first use. */
 
@@ -47,14 +48,16 @@ export async function show({ store, controller }: Page, wanted: Showing): Promis
 /** A run without captions has no lesson, and stays as it is. */
 async function showLook(controller: Controller, look: Look): Promise<void> {
   const { store } = controller;
-  const { lesson, scenario, commands, tool } = store.getState();
+  const { lesson, scenario, commands, tool, newest } = store.getState();
   if (look !== 'lesson') {
     showEverything(store);
     if ((look === 'story') !== (tool === null)) toggleDock(controller);
     return;
   }
   if (lesson === null && scenario !== null && scenario.beats.length > 0)
-    store.setState({ lesson: lessonOf({ ...scenario, commands }) });
+    store.setState({
+      lesson: authoredLesson({ ...scenario, commands }, choicesOf(store.getState()), newest),
+    });
   await goToStop(controller, lesson?.index ?? 0);
 }
 

@@ -205,13 +205,22 @@ export class Demo {
     await this.controls.select('select', ref);
   }
 
-  /* ---- lessons: each answers with the page's sentence -- */
+  /* ---- lessons: a move answers with the page's sentence -- */
 
   /** Presses a lesson's button, and waits at the next stop, which may be the first of the next step. */
   async next(): Promise<string> {
     await this.caption(null);
     await this.controls.turn('next');
     return this.readSentence();
+  }
+
+  /** Whether no stop follows, in this lesson or in a later step of its path. */
+  async isAtLastStop(): Promise<boolean> {
+    // The page may still be looking for the event of the next caption.
+    await this.page
+      .locator('[data-lesson]:not([data-last-stop])')
+      .waitFor({ timeout: this.timeoutMs, state: 'detached' });
+    return (await this.page.locator('[data-last-stop=false]').count()) === 0;
   }
 
   /** Goes to a lesson's previous stop. */

@@ -1,7 +1,8 @@
 import type { ReactNode } from 'react';
 import { splitTerms } from '../glossary/split.ts';
 import type { TermId } from '../strings/terms.ts';
-import { usePage } from '../state/context.ts';
+import { usePage, useUi } from '../state/context.ts';
+import { switchLetterKeys } from '../state/letter-keys.ts';
 import { say } from '../strings/index.ts';
 import type { Strings } from '../strings/en/index.ts';
 import { Sheet } from '../widgets/dialog.tsx';
@@ -10,6 +11,7 @@ import { KEYS } from './key-list.ts';
 
 export function HelpDialog() {
   const { store } = usePage();
+  const hasLetterKeys = useUi((state) => state.hasLetterKeys);
   const seen = new Set<TermId>();
   return (
     <Sheet
@@ -42,20 +44,31 @@ export function HelpDialog() {
             </button>
           </div>
         </section>
-        <dl className="grid grid-cols-[auto_1fr] content-start gap-x-4 gap-y-[6px]">
-          {KEYS.map(([keys, words]) => (
-            <div key={words} className="contents text-xs">
-              <dt className="flex gap-1">
-                {keys.map((key) => (
-                  <kbd key={key} className="kbd">
-                    {key}
-                  </kbd>
-                ))}
-              </dt>
-              <dd className="text-ink-2">{say.guide.keys[words]}</dd>
-            </div>
-          ))}
-        </dl>
+        <section>
+          <label className="mb-3 flex min-h-6 items-center gap-2 text-xs font-semibold">
+            <input
+              type="checkbox"
+              className="accent-[var(--accent)]"
+              checked={hasLetterKeys}
+              onChange={({ target }) => switchLetterKeys(store, target.checked)}
+            />
+            {say.help.letterKeys}
+          </label>
+          <dl className="grid grid-cols-[auto_1fr] content-start gap-x-4 gap-y-[6px]">
+            {KEYS.map(([keys, words]) => (
+              <div key={words} className="contents text-xs">
+                <dt className="flex gap-1">
+                  {keys.map((key) => (
+                    <kbd key={key} className="kbd">
+                      {key}
+                    </kbd>
+                  ))}
+                </dt>
+                <dd className="text-ink-2">{say.guide.keys[words]}</dd>
+              </div>
+            ))}
+          </dl>
+        </section>
       </div>
     </Sheet>
   );

@@ -53,6 +53,7 @@ function Frame({ lesson, scene = false, sentence, options, ...neighbours }: Prop
   const navigation = useNavigation(lesson, neighbours);
   const stops = stopsOf(lesson);
   const { switches, points } = stops[lesson.index] ?? {};
+  const isLast = lesson.index === stops.length - 1 && (lesson.endsPath === true || !neighbours.onward);
   return (
     <main
       className="story lesson"
@@ -60,6 +61,7 @@ function Frame({ lesson, scene = false, sentence, options, ...neighbours }: Prop
       data-view="story"
       aria-label={say.lesson.screen}
       data-lesson=""
+      data-last-stop={stops[lesson.index + 1]?.isKnown === false ? undefined : isLast}
       data-stops={stops.length}
       data-stop={lesson.move === null ? lesson.index + 1 : undefined}
     >

@@ -8,14 +8,14 @@ export interface Piece {
   readonly marked: boolean;
 }
 
-/** Several things may share their words: `[[region:3 region:6|Regions 3 and 6]]`. `[[|lost]]` only stresses a word. */
+/** Several things may share their words: `[[region:3 region:6|Regions 3 and 6]]`. `[[|lost]]` only stresses a word, as does an author's `**lost**`. */
 export function piecesOf(text: string): readonly Piece[] {
   const pieces: Piece[] = [];
   let end = 0;
-  for (const match of text.matchAll(/\[\[([^|\]]*)\|([^\]]+)\]\]/g)) {
+  for (const match of text.matchAll(/\[\[([^|\]]*)\|([^]+?)\]\](?!\])|\*\*(.+?)\*\*/g)) {
     if (match.index > end) pieces.push({ words: text.slice(end, match.index), refs: [], marked: false });
     pieces.push({
-      words: match[2] ?? '',
+      words: match[2] ?? match[3] ?? '',
       refs: (match[1] ?? '').split(' ').filter((ref) => ref !== ''),
       marked: true,
     });
@@ -31,11 +31,10 @@ export function plainOf(text: string): string {
     .join('');
 }
 
-/** Marks the `**phrase**` of a caption that points at something, or else that thing's name. Any other caption has all names marked. */
+/** Binds a caption's `**phrase**` to what it points at. Without a phrase, it marks that thing's name, or else all names. */
 export function markCaption(words: string, points: EntityRef | undefined): string {
-  if (points === undefined) return markNames(words);
-  const marked = words.replaceAll(/\*\*([^*\]]+)\*\*/g, `[[${points}|$1]]`);
-  return marked === words ? markNames(words, points) : marked;
+  if (!/\*\*.+\*\*/.test(words)) return markNames(words, points);
+  return points === undefined ? words : words.replaceAll(/\*\*(.+?)\*\*/g, `[[${points}|$1]]`);
 }
 
 /** Marks the stores, Regions and captures that a plain text names. Their names are the same in every language of the page. */

@@ -5,7 +5,7 @@ import { NO_VIEWPOINT } from '../../scenario/link/viewpoint.ts';
 import { aheadOfClicks, captionsOf } from '../state/authoring.ts';
 import { usePage } from '../state/context.ts';
 import type { Page } from '../state/page.ts';
-import { sharedChapter, viewpointOf } from '../state/viewpoint.ts';
+import { choicesOf, sharedChapter } from '../state/viewpoint.ts';
 
 export interface SharedLink {
   readonly isLesson: boolean;
@@ -44,8 +44,5 @@ async function linkOf(page: Page, isLesson: boolean): Promise<Result<string>> {
   if (!isLesson) return page.link();
   const run = { ...(await page.engine.document()), beats: aheadOfClicks(captionsOf(state), state) };
   const print = await page.engine.print(state.newest);
-  const { stageView } = viewpointOf(state);
-  return page.linkTo(
-    runAddress(run, { ...NO_VIEWPOINT, look: 'lesson', ...(stageView && { stageView }) }, print),
-  );
+  return page.linkTo(runAddress(run, { ...NO_VIEWPOINT, look: 'lesson', ...choicesOf(state) }, print));
 }

@@ -1,5 +1,6 @@
 import { tinykeys } from 'tinykeys';
 import type { ToolId } from '../../scenario/link/viewpoint.ts';
+import { framedLesson } from '../state/lesson.ts';
 import { showBroken } from '../state/navigate.ts';
 import { brokenRuleOf, hidesRun } from '../state/screen.ts';
 import type { Page } from '../state/page.ts';
@@ -15,10 +16,15 @@ export function installKeys(page: Page): () => void {
   const { store, controller } = page;
   const share = (part: number) => controller.seekBy(horizonOf(store.getState()) * part);
   const tool = (id: ToolId) => showTool(controller, id);
-  const free = (action: (event: KeyboardEvent) => void) => (event: KeyboardEvent) => {
-    if (busy(event) || hidesRun(store.getState().screen)) return;
+  const always = (action: () => void) => (event: KeyboardEvent) => {
+    const { screen, hasLetterKeys } = store.getState();
+    if (busy(event) || hidesRun(screen) || (!hasLetterKeys && isLetter(event))) return;
     event.preventDefault();
-    action(event);
+    action();
+  };
+  // In a lesson, a stray key must not open the whole page.
+  const free = (action: () => void) => (event: KeyboardEvent) => {
+    if (framedLesson(store.getState()) === null) always(action)(event);
   };
   return tinykeys(window, {
     Space: free(() => controller.toggle()),
@@ -54,15 +60,15 @@ export function installKeys(page: Page): () => void {
     KeyC: free(() => tool('checks')),
     KeyP: free(() => toggleDock(controller)),
     KeyB: free(() => void breakIt(page)),
-    KeyF: free(() => void toggleFullScreen()),
-    KeyG: free(() => store.setState({ dialog: 'stories' })),
+    KeyF: always(() => void toggleFullScreen()),
+    KeyG: always(() => store.setState({ dialog: 'stories' })),
     KeyE: free(() => tool('script')),
-    KeyH: free(() => store.setState({ dialog: 'glossary' })),
+    KeyH: always(() => store.setState({ dialog: 'glossary' })),
     KeyV: free(() => tool('variant')),
-    KeyN: free(() => page.setTheme(store.getState().theme === 'dark' ? 'light' : 'dark')),
-    KeyY: free(() => void page.copyLink()),
-    'Shift+?': free(() => store.setState({ dialog: 'help' })),
-    '?': free(() => store.setState({ dialog: 'help' })),
+    KeyN: always(() => page.setTheme(store.getState().theme === 'dark' ? 'light' : 'dark')),
+    KeyY: always(() => void page.copyLink()),
+    'Shift+?': always(() => store.setState({ dialog: 'help' })),
+    '?': always(() => store.setState({ dialog: 'help' })),
     '$mod+KeyK': (event) => {
       event.preventDefault();
       store.setState((state) => ({ paletteOpen: !state.paletteOpen, paletteText: '' }));
@@ -84,6 +90,11 @@ async function breakIt({ store, controller }: Page): Promise<void> {
   const rule = ruleFor(store.getState());
   if (rule === null) controller.toast('info', say.breaking.noRule);
   else showBroken(store, rule.id);
+}
+
+/** A letter, digit or sign by itself, which speech input may type by accident (WCAG 2.1.4). */
+function isLetter({ code, key, ctrlKey, metaKey }: KeyboardEvent): boolean {
+  return !ctrlKey && !metaKey && (/^(Key|Digit|Bracket)/.test(code) || /^\S$/.test(key));
 }
 
 const KEEPS_KEYS =

@@ -1,4 +1,5 @@
 import { US_PER_S, type SimTime } from '../../model/time.ts';
+import { batchEndOf } from '../../scenario/document/continuation.ts';
 import { clamp } from '../base/geometry.ts';
 import type { Stretch } from '../narration/pace.ts';
 import { firstViewOf } from './composition.ts';
@@ -44,8 +45,6 @@ export async function goToStop(
   if (!isWanted()) return;
   controller.pause();
   await controller.seek(at);
-  // Where the lesson ends early, even the number of its stops depends on their moments.
-  if (lesson.until < Infinity) await findStop(controller, Infinity, isWanted);
   // The new sentence comes with its finished picture.
   await controller.idle();
   if (!isWanted()) return;
@@ -106,10 +105,15 @@ async function enter(controller: Controller, move: NonNullable<Lesson['move']>):
     changefeed: null,
     pinnedLog: null,
     followedTxn: null,
+    ...lesson.chosen,
   });
   await controller.settled();
   if (store.getState().lesson?.move === move && !isUntouched(lesson.run, store.getState()))
-    await controller.load(lesson.run, { at: stopsOf(lesson)[move.to]?.at ?? 0, selection: null });
+    await controller.load(lesson.run, {
+      at: stopsOf(lesson)[move.to]?.at ?? 0,
+      selection: null,
+      ...lesson.chosen,
+    });
 }
 
 /** Looks ahead until the moments of all stops up to this one are known. */
@@ -140,8 +144,15 @@ async function search(
     const times = await run.findCaptions(until, SEARCH_MS);
     if (times === null) return;
     if (store.getState().lesson?.run === lesson.run && isUntouched(lesson.run, store.getState()))
-      changeLesson(store, { times });
+      changeLesson(store, {
+        times: times.reached < searchEndOf({ ...lesson, times }) ? times : { ...times, reached: Infinity },
+      });
   }
+}
+
+/** A run that was clicked in lasts an hour, so an event is given up soon after the last command or stop. */
+function searchEndOf({ run, times, seenUntil = 0 }: Lesson): SimTime {
+  return batchEndOf(run, Math.max(seenUntil, ...times.at.map((at) => at ?? 0)));
 }
 
 async function playTo(controller: Controller, to: SimTime, isWanted: () => boolean): Promise<void> {

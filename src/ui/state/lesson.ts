@@ -4,6 +4,7 @@ import type { SimTime } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { Stop } from '../../scenario/library/lessons/step.ts';
 import type { Panes } from '../../scenario/library/staging.ts';
+import type { Viewpoint } from '../../scenario/link/viewpoint.ts';
 import type { Stretch } from '../narration/pace.ts';
 import { writtenTimesOf } from '../narration/reading.ts';
 import type { RunStore } from './run-store.ts';
@@ -15,8 +16,6 @@ export interface Lesson {
   readonly run: ScenarioDoc;
   /** A stop that waits for an event is one of the run's captions. */
   readonly stops: readonly Stop[];
-  /** Stops from this moment on are left out. */
-  readonly until: SimTime;
   readonly times: CaptionTimes;
   readonly panes: Panes;
   /** It is made from a run's captions alone. Paths and chapters also choose their panes, and which acts their buttons name. */
@@ -30,6 +29,10 @@ export interface Lesson {
   /** The newest press of a Your turn switch, each with an object of its own; null while the run rests at its stop. */
   readonly press: object | null;
   readonly pace: readonly Stretch[];
+  /** The changefeed and the log that its author had chosen. */
+  readonly chosen?: Pick<Viewpoint, 'changefeed' | 'pinnedLog'>;
+  /** How far its author has played the run. A caption may wait for any event up to there. */
+  readonly seenUntil?: SimTime;
   /** It is a path's last step, whose last button opens the whole page. */
   readonly endsPath?: boolean;
   /** The lesson that follows. Its run is computed while this one rests. */
@@ -47,15 +50,11 @@ export interface TimedStop extends Stop {
 }
 
 /** A lesson on its way to its first stop. By default the stops are the run's captions. */
-export function lessonOf(
-  run: ScenarioDoc,
-  given: Partial<Pick<Lesson, 'stops' | 'until' | 'panes'>> = {},
-): Lesson {
-  const { stops = run.beats, until = Infinity, panes = { hides: ['chart'] } } = given;
+export function lessonOf(run: ScenarioDoc, given: Partial<Pick<Lesson, 'stops' | 'panes'>> = {}): Lesson {
+  const { stops = run.beats, panes = { hides: ['chart'] } } = given;
   return {
     run,
     stops,
-    until,
     times: writtenTimesOf(run),
     panes,
     isFromCaptions: given.stops === undefined,
@@ -67,6 +66,24 @@ export function lessonOf(
   };
 }
 
+/** The lesson of a run's captions, with what its author was looking at. */
+export function authoredLesson(
+  run: ScenarioDoc,
+  { stageView: view, changefeed, pinnedLog }: Partial<Viewpoint>,
+  seenUntil: SimTime,
+): Lesson {
+  const lesson = lessonOf(run);
+  return {
+    ...lesson,
+    panes: { ...lesson.panes, ...(view && { view }) },
+    chosen: {
+      ...(changefeed !== undefined && { changefeed }),
+      ...(pinnedLog !== undefined && { pinnedLog }),
+    },
+    seenUntil,
+  };
+}
+
 /** The lesson on its way to the stop that a link names, so that no other stop's sentence is shown first. */
 export function headingFor(lesson: Lesson, stop: number): Lesson {
   const index = Math.max(0, Math.min(stop, stopsOf(lesson).length - 1));
@@ -74,7 +91,7 @@ export function headingFor(lesson: Lesson, stop: number): Lesson {
 }
 
 /** The stops in the order of time. One whose event never happens is left out, once that is known. */
-export function stopsOf({ run, stops, until, times }: Lesson): TimedStop[] {
+export function stopsOf({ run, stops, times }: Lesson): TimedStop[] {
   let before = 0;
   return stops
     .flatMap((stop) => {
@@ -84,7 +101,6 @@ export function stopsOf({ run, stops, until, times }: Lesson): TimedStop[] {
       before = known ?? Math.max(before, times.reached + 1);
       return { ...stop, at: before, isKnown: known !== null };
     })
-    .filter(({ at }) => at < until)
     .sort((a, b) => a.at - b.at);
 }
 

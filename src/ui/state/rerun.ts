@@ -8,10 +8,11 @@ import { expectedAnswerAt } from '../narration/episode.ts';
 import { say } from '../strings/index.ts';
 import type { Telling } from './authoring.ts';
 import type { Controller } from './controller.ts';
-import { lessonOf } from './lesson.ts';
+import { authoredLesson } from './lesson.ts';
 import { clicksOf } from './original.ts';
 import type { Page } from './page.ts';
 import { RUN } from './screen.ts';
+import { choicesOf } from './viewpoint.ts';
 
 /** Builds the open run again with other settings or rules, and goes on from the same moment. All that was done to it stays. */
 export async function rerun(
@@ -33,18 +34,24 @@ export async function retell(
   { controller, engine, store }: Page,
   telling: Telling,
 ): Promise<Result<unknown>> {
+  const { newest } = store.getState();
   const done = await controller.reopen(async (state, at) => {
     const { selection, versions, rate } = state;
     const { aheadOfClicks, retold } = await import('./authoring.ts');
     const next = retold(await engine.document(), { ...telling, beats: aheadOfClicks(telling.beats, state) });
-    return next.ok ? ok({ scenario: next.value, at, selection, kept: { versions, rate } }) : next;
+    return next.ok
+      ? ok({ scenario: next.value, at, selection, ...choicesOf(state), kept: { versions, rate } })
+      : next;
   });
   const { lesson, scenario, screen } = store.getState();
   // Back to the lesson would otherwise restore the former captions.
   if (done.ok && lesson !== null && scenario !== null && (screen.kind === 'run' || screen.kind === 'path'))
     store.setState({
       screen: RUN,
-      lesson: scenario.beats.length === 0 ? null : { ...lessonOf(scenario), isOpen: false, move: null },
+      lesson:
+        scenario.beats.length === 0
+          ? null
+          : { ...authoredLesson(scenario, choicesOf(store.getState()), newest), isOpen: false, move: null },
     });
   return done;
 }

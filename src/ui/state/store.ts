@@ -61,6 +61,8 @@ export interface UiState extends RunState {
   readonly lastTool: ToolId;
   /** The height that the dock was dragged to. */
   readonly dockPx: number | null;
+  /** Single letters, digits and signs are shortcuts. */
+  readonly hasLetterKeys: boolean;
   readonly screen: Screen;
   readonly lesson: Lesson | null;
   /** The rule whose two runs have been computed for the screen. */
@@ -118,6 +120,7 @@ export const INITIAL: UiState = {
   tool: null,
   lastTool: 'log',
   dockPx: null,
+  hasLetterKeys: true,
   screen: RUN,
   pairedRule: null,
   tradeOff: null,

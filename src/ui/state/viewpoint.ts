@@ -10,6 +10,7 @@ import { hasOwnView, isToolOpen } from './tools.ts';
 /** What the link of a run says of the page. `usualView` is the one that its recipient would get anyway. */
 export function viewpointOf(state: UiState, usualView = firstViewOf(state.scenario)): Viewpoint {
   const { cursor, selection, tool, compared, crash, screen } = state;
+  const brokenRule = brokenRuleOf(screen);
   // A run that the reader has played is no longer at a stop.
   const lesson = isReadersTurn(state) ? null : framedLesson(state);
   return {
@@ -20,20 +21,28 @@ export function viewpointOf(state: UiState, usualView = firstViewOf(state.scenar
     ...(tool === null ? { look: lesson === null ? 'story' : 'lesson' } : { look: 'instruments', tool }),
     // A chapter has other stops than its run.
     ...(lesson !== null && screen.kind !== 'chapter' && stopOf(lesson)),
+    ...wayBackOf(state),
     ...choicesOf(state, usualView),
+    ...(brokenRule !== null && { brokenRule }),
   };
 }
 
-function choicesOf(
-  { stageView, changefeed, pinnedLog, screen, embed }: UiState,
-  usualView: string,
-): Partial<Viewpoint> {
-  const brokenRule = brokenRuleOf(screen);
+/** Under Show everything, an author's lesson keeps its stop, so that a reload keeps the way back. */
+function wayBackOf(state: UiState): Pick<Viewpoint, 'stop'> {
+  const { lesson } = state;
+  const isLeft = lesson?.isFromCaptions === true && !lesson.isOpen && isUntouched(lesson.run, state);
+  return isLeft ? { stop: lesson.index + 1 } : {};
+}
+
+/** What the stage was switched to. */
+export function choicesOf(
+  { stageView, changefeed, pinnedLog, scenario, embed }: UiState,
+  usualView = firstViewOf(scenario),
+): Pick<Viewpoint, 'stageView' | 'changefeed' | 'pinnedLog'> {
   return {
     ...(stageView !== usualView && !hasOwnView(embed) && { stageView }),
     ...(changefeed !== null && { changefeed }),
     ...(pinnedLog !== null && { pinnedLog }),
-    ...(brokenRule !== null && { brokenRule }),
   };
 }
 

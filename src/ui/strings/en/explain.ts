@@ -71,5 +71,6 @@ export const explain = {
   help: {
     title: 'The picture and the keys',
     legend: 'How to read the picture',
+    letterKeys: 'Use letters, digits and signs as shortcuts',
   },
 } as const;

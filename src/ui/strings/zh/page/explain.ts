@@ -70,5 +70,6 @@ export const explain: Said<typeof english> = {
   help: {
     title: '图例与快捷键',
     legend: '图例',
+    letterKeys: '将字母、数字和符号用作快捷键',
   },
 };
