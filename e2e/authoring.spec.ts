@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { axeOn } from './axe.ts';
-import { act, copiedBy, expect, momentOf, open, openAt, openTool, seek, test } from './helpers.ts';
+import { act, copiedBy, expect, freshTest, momentOf, open, openAt, openTool, seek, test } from './helpers.ts';
 import { tabTo } from './keys.ts';
 
 test('what was done is told with captions, shared, and told again by whoever opens the link @full', async ({
@@ -24,7 +24,7 @@ test('what was done is told with captions, shared, and told again by whoever ope
   // The story's own welcome is said otherwise, and its second caption goes.
   await script.getByLabel('Caption 1', { exact: true }).fill('Watch Region 2.');
   await script.getByRole('button', { name: 'Remove caption 2' }).click();
-  const link = await copiedBy(page, script.getByRole('button', { name: 'Copy link' }));
+  const link = await copiedBy(page, page.getByRole('button', { name: 'Copy link' }));
   await expect(page.getByRole('heading', { name: 'A split of mine' })).toBeVisible();
   await expect(page.locator('[data-caption]')).toContainText(
     /Two seconds and a bit|The last thing of Region 2/,
@@ -71,8 +71,8 @@ test('a story is told by keyboard alone, and saved as a file', async ({ page }) 
   await page.keyboard.press('ControlOrMeta+a');
   await page.keyboard.type('By keys alone');
   const saving = page.waitForEvent('download');
-  await reach('Save as file', 'button');
-  await page.keyboard.press('Enter');
+  await page.getByRole('button', { name: 'Share', exact: true }).press('Enter');
+  await page.getByRole('button', { name: 'Save as file' }).press('Enter');
   const file: unknown = JSON.parse(readFileSync(await (await saving).path(), 'utf8'));
   expect(file).toMatchObject({ title: 'By keys alone' });
   expect(JSON.stringify(file)).toContain('"caption":"Half a second."');
@@ -83,7 +83,48 @@ test('a moment outside of the run is refused in one line', async ({ page }) => {
   await page.keyboard.press('e');
   const script = page.getByRole('tabpanel', { name: 'Script' });
   await script.getByLabel('Moment of caption 1').fill('soon');
-  await script.getByRole('button', { name: 'Apply' }).click();
+  await script.getByLabel('Title').fill('Still applied');
+  await page.keyboard.press('Enter');
+  await expect(page.getByRole('heading', { name: 'Still applied' })).toBeVisible();
   await expect(script.getByRole('alert')).toContainText('soon is not a moment');
   await expect(script.getByLabel('Moment of caption 1')).toHaveValue('soon');
+});
+
+freshTest('no way of leaving the form loses typed words', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 768 });
+  await open(page, '#/first-light?t=1s');
+  const script = await openTool(page, 'Script');
+  const [first, unfinished] = [
+    script.getByLabel('Caption 1', { exact: true }),
+    script.getByLabel('New caption'),
+  ];
+  await expect(unfinished).toBeInViewport({ ratio: 1 });
+  await unfinished.fill('Half a');
+  const ways = {
+    'another tool': async () => {
+      await openTool(page, 'Log');
+      await openTool(page, 'Script');
+    },
+    'a slow click on the stage': async () => {
+      await page.locator('.stage [data-ref="store:2"]').first().click({ delay: 100 });
+      await expect(script.getByLabel('Points at').first()).toHaveValue('store:2');
+    },
+    'a reload': () => page.reload(),
+    'another story': async () => {
+      await page.goto('./#/one-write?t=0.1s');
+      await expect(script).toBeHidden();
+      await page.goBack();
+    },
+  };
+  for (const [way, leave] of Object.entries(ways)) {
+    await first.fill(`Before ${way}.`);
+    await leave();
+    await expect(page.locator('[data-caption]')).toHaveText(`Before ${way}.`);
+    await expect(unfinished, way).toHaveValue('Half a');
+  }
+  await first.fill('In the link.');
+  const link = await copiedBy(page, page.getByRole('button', { name: 'Copy link' }));
+  await page.goto('about:blank');
+  await open(page, link.replace(/&tool=\w+/, ''));
+  await expect(page.locator('[data-caption]')).toHaveText('In the link.');
 });

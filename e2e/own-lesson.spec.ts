@@ -47,8 +47,6 @@ freshTest(
     await page.locator('.stage [data-ref="store:2"]').first().click();
     await add(stops[2].words);
     await lineOf(script, 1).getByLabel('Button').fill(stops[1].button);
-    await script.getByRole('button', { name: 'Apply' }).click();
-    await expect(page.getByText('Your captions are applied.')).toBeVisible();
 
     await page.getByRole('button', { name: 'Share', exact: true }).click();
     const share = page.getByRole('dialog', { name: 'Share' });
@@ -103,13 +101,11 @@ test('a lesson is edited under Show everything, and a long caption leaves its bu
   await page.getByRole('button', { name: 'Show everything' }).click();
   const script = await openTool(page, 'Script');
   await script.getByRole('button', { name: 'Remove all' }).click();
-  await script.getByRole('button', { name: 'Cancel' }).click();
+  await script.getByRole('button', { name: 'Undo removal' }).click();
   await script.getByRole('button', { name: 'Remove caption 2' }).click();
   const long = `${'x'.repeat(200)}${' and so on'.repeat(170)}`;
   await script.getByLabel('Caption 1', { exact: true }).fill(long);
   await lineOf(script, 0).getByLabel('Button').fill('Go on '.repeat(20));
-  await script.getByRole('button', { name: 'Apply' }).click();
-  await expect(page.getByText('Your captions are applied.')).toBeVisible();
   await page.getByRole('button', { name: 'Back to the lesson' }).click();
   await expectStop(page, 1);
   await expect(page.locator('[data-caption]')).toHaveText(long);

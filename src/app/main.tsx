@@ -77,6 +77,7 @@ const page: Page = {
   openFragment: (fragment) => void opener.openFragment(fragment),
   openStep: (place, stop) => void opener.openStep(place, stop),
   async link() {
+    await controller.retelling;
     // A reload returns to the Your turn stop, but a link has the reader's commands.
     const step = isReadersTurn(store.getState()) ? null : lessonAddress(store.getState());
     return step === null ? makeLink(engine, store, base) : page.linkTo(step);

@@ -156,7 +156,7 @@ function WayBack({ to }: { to: number }) {
       type="button"
       className="btn btn-ink"
       data-lesson-explore=""
-      onClick={() => void goToStop(controller, to)}
+      onClick={() => void controller.retelling.then(() => goToStop(controller, to))}
     >
       <ArrowLeft aria-hidden="true" />
       {say.lesson.backTo}

@@ -1,41 +1,36 @@
 import { Trash2 } from 'lucide-react';
+import { fail, ok } from '../../base/result.ts';
 import { formatMoment, parseDuration } from '../../model/time.ts';
 import type { Beat } from '../../scenario/document/document.ts';
 import { LIMITS } from '../../scenario/document/limits.ts';
 import { asLine } from '../base/server-name.ts';
-import { momentOf } from '../state/authoring.ts';
+import { momentOf, withEditedCaption, type Telling } from '../state/authoring.ts';
 import { buttonWords } from '../state/command-words.ts';
-import { useUi } from '../state/context.ts';
+import { usePage, useUi } from '../state/context.ts';
+import { retell } from '../state/rerun.ts';
 import { say } from '../strings/index.ts';
 import { useRealIds } from '../widgets/use-ids.ts';
 import { PointsField } from './points-field.tsx';
+import { TextField } from './text-field.tsx';
 
-/** A caption being written: its moment is text until it is applied. */
-export interface Line {
+interface Props {
   readonly beat: Beat;
-  readonly moment: string;
+  /** The caption that its button leads to. */
+  readonly next: Beat | undefined;
+  readonly number: number;
+  readonly remove: () => void;
 }
 
-const compact = (us: number): string => formatMoment(us).replace(/\s/g, '');
-export const lineOf = (beat: Beat): Line => ({ beat, moment: 'at' in beat.on ? compact(beat.on.at) : '' });
-
-/** Edits one caption. `next` is the one that its button leads to. */
-export function CaptionLine({
-  line,
-  next,
-  number,
-  change,
-  remove,
-}: {
-  line: Line;
-  next: Beat | undefined;
-  number: number;
-  change: (line: Line) => void;
-  remove: () => void;
-}) {
-  const { beat, moment } = line;
-  const { on } = beat;
-  const { points, ...unpointed } = beat;
+/** Edits one caption. */
+export function CaptionLine({ beat, next, number, remove }: Props) {
+  const page = usePage();
+  const { id, on } = beat;
+  const untilUs = useUi((state) => state.untilUs);
+  const editMoment = (telling: Telling, text: string) => {
+    const at = parseDuration(text.replace(/\s/g, ''));
+    if (at === null || at > untilUs) return fail(say.author.badMoment(text, formatMoment(untilUs)));
+    return ok(withEditedCaption(telling, id, { on: { at } }));
+  };
   const withIds = useRealIds();
   const commands = useUi((state) => state.commands);
   const marks = useUi((state) => state.marks);
@@ -47,13 +42,12 @@ export function CaptionLine({
     <li className="flex items-start gap-3 border-t border-hairline py-2 max-sm:flex-wrap max-sm:justify-between max-sm:gap-1">
       <div className="flex w-[168px] shrink-0 flex-col gap-1 max-sm:w-[240px]">
         {'at' in on ? (
-          <input
-            value={moment}
+          <TextField
+            name={`${id}/moment`}
+            value={formatMoment(on.at).replace(/\s/g, '')}
+            edit={editMoment}
             aria-label={say.author.at(number)}
-            onChange={(event) => change({ ...line, moment: event.target.value })}
             className="field num w-[110px] text-2xs"
-            spellCheck={false}
-            autoComplete="off"
           />
         ) : (
           <>
@@ -71,28 +65,32 @@ export function CaptionLine({
         )}
       </div>
       <div className="flex min-w-0 flex-1 flex-wrap gap-x-4 gap-y-1 max-sm:order-last max-sm:w-full max-sm:flex-none">
-        <textarea
+        <TextField
+          name={`${id}/caption`}
           value={beat.caption}
           rows={2}
           aria-label={say.author.caption(number)}
-          onChange={(event) => change({ ...line, beat: { ...beat, caption: event.target.value } })}
+          edit={(telling, caption) =>
+            caption === '' ? fail(say.author.emptyCaption) : ok(withEditedCaption(telling, id, { caption }))
+          }
           className="field h-auto field-sizing-content min-h-[48px] w-full resize-y py-[6px] text-xs leading-[17px]"
         />
         <PointsField
-          points={points}
-          onChange={(ref) =>
-            change({ ...line, beat: ref === undefined ? unpointed : { ...beat, points: ref } })
+          points={beat.points}
+          onChange={(points = '') =>
+            void retell(page, (telling) => ok(withEditedCaption(telling, id, { points })))
           }
         />
         <label className="flex flex-1 basis-[200px] items-center gap-2 text-2xs whitespace-nowrap text-ink-2">
           {say.author.button}
-          <input
+          <TextField
+            name={`${id}/button`}
+            aria-label={say.author.button}
             value={beat.button ?? ''}
             placeholder={next === undefined ? say.lesson.again : toNext}
             maxLength={LIMITS.nameChars}
-            onChange={({ target }) => change({ ...line, beat: { ...beat, button: target.value } })}
+            edit={(telling, button) => ok(withEditedCaption(telling, id, { button }))}
             className="field w-0 flex-1 text-2xs"
-            autoComplete="off"
           />
         </label>
       </div>
@@ -107,31 +105,4 @@ export function CaptionLine({
       </button>
     </li>
   );
-}
-
-/** The captions as the document has them, or what is wrong in one line. */
-export function beatsOf(lines: readonly Line[], untilUs: number): readonly Beat[] | string {
-  const beats: Beat[] = [];
-  for (const { beat, moment } of lines) {
-    if (beat.caption.trim() === '') return say.author.emptyCaption;
-    const { button = '', ...rest } = beat;
-    const told = {
-      ...rest,
-      caption: beat.caption.trim(),
-      ...(button.trim() !== '' && { button: button.trim() }),
-    };
-    // An unchanged moment keeps its microseconds, of which the field shows milliseconds.
-    if (!('at' in beat.on) || moment === compact(beat.on.at)) {
-      beats.push(told);
-      continue;
-    }
-    const at = parseDuration(moment.replace(/\s/g, ''));
-    if (at === null || at > untilUs) return say.author.badMoment(moment, formatMoment(untilUs));
-    beats.push({ ...told, on: { at } });
-  }
-  // A changed moment moves its caption. Those that wait for an event keep their places.
-  const timed = beats
-    .filter(({ on }) => 'at' in on)
-    .sort((a, b) => (momentOf(a, []) ?? 0) - (momentOf(b, []) ?? 0));
-  return beats.map((beat) => ('at' in beat.on ? (timed.shift() ?? beat) : beat));
 }

@@ -1,47 +1,52 @@
 import { useEffect, useRef, useState } from 'react';
-import { formatMoment, type SimTime } from '../../model/time.ts';
-import type { Beat } from '../../scenario/document/document.ts';
-import { lastEventOf, pointsOf, type Anchor } from '../state/authoring.ts';
+import { ok } from '../../base/result.ts';
+import type { EntityRef } from '../../model/inspection.ts';
+import { formatMoment } from '../../model/time.ts';
+import { lastEventOf, pointsOf, withCaption, type Anchor } from '../state/authoring.ts';
 import { usePage, useUi } from '../state/context.ts';
+import { retell } from '../state/rerun.ts';
 import { say, tellEvent } from '../strings/index.ts';
 import { PointsField } from './points-field.tsx';
+import { draftAt, setDraft, useDraft } from './use-draft.ts';
 
 /** Writes a caption for the playhead's moment and the selection. */
-export function NewCaption({ add }: { add: (added: Omit<Beat, 'id'>, at: SimTime) => void }) {
-  const { controller, engine, store } = usePage();
+export function NewCaption({ story }: { story: string }) {
+  const page = usePage();
+  const { controller, store } = page;
   const field = useRef<HTMLTextAreaElement>(null);
   const isOpening = useUi(({ opening }) => opening !== null);
-  const [caption, setCaption] = useState('');
+  const draftKey = `${story}/new`;
+  const caption = useDraft(draftKey) ?? '';
   const [toEvent, setToEvent] = useState(false);
-  const [anchor, setAnchor] = useState<Anchor | null>(null);
   const { cursor, playing, selection } = useUi((state) => ({
     cursor: Math.floor(state.shownAt),
     playing: state.playing,
     selection: state.selection,
   }));
-  const [declined, decline] = useState<string | null>(null);
-  const points = selection === declined ? undefined : pointsOf(selection);
-  useEffect(() => {
-    if (playing || isOpening) return undefined;
-    let open = true;
-    void lastEventOf(engine, store.getState()).then((found) => {
-      if (open) setAnchor(found);
-    });
-    return () => {
-      open = false;
-    };
-  }, [engine, store, cursor, playing, isOpening, selection]);
-  const submit = () => {
-    if (caption.trim() === '') return;
+  // A choice from the list holds until something else is selected.
+  const [chosen, choose] = useState<{ selection: EntityRef | null; points: EntityRef | undefined } | null>(
+    null,
+  );
+  const points = chosen?.selection === selection ? chosen.points : pointsOf(selection);
+  const anchor = useAnchor(cursor, selection, playing || isOpening);
+  const submit = async () => {
     const bound = toEvent ? anchor : null;
-    add(
-      { caption: caption.trim(), on: bound?.on ?? { at: cursor }, ...(points !== undefined && { points }) },
-      bound?.at ?? cursor,
-    );
-    setCaption('');
+    const added = {
+      caption: caption.trim(),
+      on: bound?.on ?? { at: cursor },
+      ...(points !== undefined && { points }),
+    };
+    const { marks } = store.getState();
+    setDraft(draftKey, null);
     setToEvent(false);
     // The button is disabled now, and would drop the focus.
     field.current?.focus();
+    const done = await retell(page, (telling) =>
+      ok({ ...telling, beats: withCaption(telling.beats, added, bound?.at ?? cursor, marks) }),
+    );
+    if (done.ok) return;
+    setDraft(draftKey, caption + (draftAt(draftKey) ?? ''));
+    controller.toast('problem', done.error);
   };
   const choice = (event: boolean, words: string) => (
     <label className="flex items-baseline gap-2 text-xs">
@@ -68,7 +73,7 @@ export function NewCaption({ add }: { add: (added: Omit<Beat, 'id'>, at: SimTime
           onFocus={() => {
             if (playing) controller.pause();
           }}
-          onChange={(event) => setCaption(event.target.value)}
+          onChange={(event) => setDraft(draftKey, event.target.value)}
           className="field h-auto resize-y py-[6px] text-xs leading-[17px]"
         />
       </label>
@@ -85,11 +90,33 @@ export function NewCaption({ add }: { add: (added: Omit<Beat, 'id'>, at: SimTime
             choice(true, say.author.atEvent(tellEvent(anchor.event)))
           )}
         </div>
-        <PointsField points={points} onChange={(ref) => decline(ref === undefined ? selection : null)} />
-        <button type="button" className="btn" disabled={isOpening || caption.trim() === ''} onClick={submit}>
+        <PointsField points={points} onChange={(ref) => choose({ selection, points: ref })} />
+        <button
+          type="button"
+          className="btn"
+          disabled={isOpening || caption.trim() === ''}
+          onClick={() => void submit()}
+        >
           {say.author.addButton}
         </button>
       </div>
     </fieldset>
   );
+}
+
+/** The last event of the selection, looked up while the run rests. */
+function useAnchor(cursor: number, selection: EntityRef | null, isMoving: boolean): Anchor | null {
+  const { engine, store } = usePage();
+  const [anchor, setAnchor] = useState<Anchor | null>(null);
+  useEffect(() => {
+    if (isMoving) return undefined;
+    let open = true;
+    void lastEventOf(engine, store.getState()).then((found) => {
+      if (open) setAnchor(found);
+    });
+    return () => {
+      open = false;
+    };
+  }, [engine, store, cursor, isMoving, selection]);
+  return anchor;
 }

@@ -10,11 +10,14 @@ interface Props {
   readonly onChange: (points: EntityRef | undefined) => void;
 }
 
-/** Chooses what a caption points at: what it does now, the selection, or nothing. */
+/** Chooses what a caption points at: what it does now, the selection, a part that cannot be selected, or nothing. */
 export function PointsField({ points, onChange }: Props) {
   const selected = useUi(({ selection }) => pointsOf(selection));
   const withIds = useRealIds();
-  const choices = [...new Set([points, selected])].filter((ref) => ref !== undefined);
+  const hasTide = useUi(({ shown }) => (shown?.changefeeds.length ?? 0) > 0);
+  const parts = new Map<string, string>(Object.entries(say.author.parts));
+  const offered = [...parts.keys()].filter((ref) => hasTide || !ref.startsWith('tide:'));
+  const choices = [...new Set([points, selected, ...offered])].filter((ref) => ref !== undefined);
   return (
     <label className="flex items-center gap-2 text-2xs whitespace-nowrap text-ink-2">
       {say.author.points}
@@ -26,7 +29,7 @@ export function PointsField({ points, onChange }: Props) {
         <option value="">{say.author.nothing}</option>
         {choices.map((ref) => (
           <option key={ref} value={ref}>
-            {asLine(withIds(nameOf(ref)))}
+            {parts.get(ref) ?? asLine(withIds(nameOf(ref)))}
           </option>
         ))}
       </select>

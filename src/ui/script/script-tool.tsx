@@ -24,19 +24,23 @@ export function ScriptTool() {
   const scenario = useUi((state) => state.scenario);
   if (scenario === null) return null;
   return (
-    <div className="h-full scroll-pb-12 overflow-y-auto pb-3 text-xs" data-view="script">
+    <div className="@container h-full overflow-y-auto pb-3 text-xs" data-view="script">
       {isPhone && (
         <div className="px-[14px]">
           <RunStrip />
         </div>
       )}
-      <Head />
-      <div className="px-[14px]">
-        <CommandList />
-        <Branches />
-        <h3 className="mt-4 text-sm font-semibold">{say.author.title}</h3>
-        <p className="mb-2 text-ink-2">{say.author.intro}</p>
-        <CaptionsForm key={scenario.id} scenario={scenario} />
+      <div className="grid grid-cols-1 @3xl:grid-cols-[minmax(0,2fr)_minmax(0,3fr)]">
+        <div>
+          <Head />
+          <div className="px-[14px]">
+            <CommandList />
+            <Branches />
+          </div>
+        </div>
+        <section className="px-[14px]" aria-label={say.author.title}>
+          <CaptionsForm key={scenario.id} scenario={scenario} />
+        </section>
       </div>
     </div>
   );

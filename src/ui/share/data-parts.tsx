@@ -50,6 +50,7 @@ export function DocumentPart() {
   const { controller, engine } = page;
   const input = useRef<HTMLInputElement>(null);
   const save = async () => {
+    await controller.retelling;
     const scenario = await engine.document();
     saveFile(`${scenario.id}.raftide.json`, `${JSON.stringify(toSparse(scenario), null, 2)}\n`);
   };

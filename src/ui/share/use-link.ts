@@ -38,6 +38,7 @@ export function useLink(isLesson: boolean): SharedLink {
 }
 
 async function linkOf(page: Page, isLesson: boolean): Promise<Result<string>> {
+  await page.controller.retelling;
   const state = page.store.getState();
   const chapter = sharedChapter(state);
   if (chapter !== null) return page.linkTo(chapter);

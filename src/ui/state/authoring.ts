@@ -74,15 +74,30 @@ export function momentOf(beat: Beat, marks: readonly MarkRow[]): SimTime | null 
   return marks.find((mark) => mark.kind === 'caption' && mark.says === beat.caption)?.at ?? null;
 }
 
-/** A new caption in its place: before the first one that is known to come later. */
+/** A new or restored caption in its place: before the first one that is known to come later. */
 export function withCaption(
   beats: readonly Beat[],
-  added: Omit<Beat, 'id'>,
+  added: Omit<Beat, 'id'> & { readonly id?: string },
   at: SimTime,
   marks: readonly MarkRow[],
 ): readonly Beat[] {
   const later = beats.findIndex((beat) => (momentOf(beat, marks) ?? -1) > at);
-  return beats.toSpliced(later < 0 ? beats.length : later, 0, { id: newCaptionId(beats), ...added });
+  const id =
+    added.id === undefined || beats.some((beat) => beat.id === added.id) ? newCaptionId(beats) : added.id;
+  return beats.toSpliced(later < 0 ? beats.length : later, 0, { ...added, id });
+}
+
+/** An empty `points` or `button` is left out. A changed moment moves its caption, and those that wait for an event keep their places. */
+export function withEditedCaption(telling: Telling, id: string, change: Partial<Beat>): Telling {
+  const beats = telling.beats.map((beat): Beat => {
+    if (beat.id !== id) return beat;
+    const { points = '', button = '', ...rest } = { ...beat, ...change };
+    return { ...rest, ...(points !== '' && { points }), ...(button !== '' && { button }) };
+  });
+  const timed = beats
+    .filter(({ on }) => 'at' in on)
+    .sort((a, b) => (momentOf(a, []) ?? 0) - (momentOf(b, []) ?? 0));
+  return { ...telling, beats: beats.map((beat) => ('at' in beat.on ? (timed.shift() ?? beat) : beat)) };
 }
 
 /** What a caption points at while this is selected. A message is gone too soon. */

@@ -51,6 +51,8 @@ export class Controller {
   readonly store: UiStore;
   /** Replaced whenever a run is opened or rebuilt. Work of several steps keeps the one that it began with. */
   run: Run;
+  /** The newest edit of the run's words. Whatever shares the run, or reopens its lesson, waits for it. */
+  retelling: Promise<unknown> = Promise.resolve();
 
   private readonly engine: EngineCalls;
   private readonly turns: Turns;

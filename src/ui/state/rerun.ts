@@ -32,20 +32,30 @@ export async function rerun(
 /** The same run with another title and other captions. They are written for all its commands, so none counts as a click any more. */
 export async function retell(
   { controller, engine, store }: Page,
-  telling: Telling,
+  edit: (telling: Telling) => Result<Telling>,
 ): Promise<Result<unknown>> {
-  const { newest } = store.getState();
-  const done = await controller.reopen(async (state, at) => {
+  const { newest, lesson: former } = store.getState();
+  const retelling = controller.reopen(async (_, at) => {
+    const [{ aheadOfClicks, captionsOf, retold }, open] = await Promise.all([
+      import('./authoring.ts'),
+      engine.document(),
+    ]);
+    // The click that has ended the edit may have selected something since.
+    const state = store.getState();
     const { selection, versions, rate } = state;
-    const { aheadOfClicks, retold } = await import('./authoring.ts');
-    const next = retold(await engine.document(), { ...telling, beats: aheadOfClicks(telling.beats, state) });
+    const telling = edit({ title: open.title, shows: open.shows, beats: captionsOf(state) });
+    if (!telling.ok) return telling;
+    const next = retold(open, { ...telling.value, beats: aheadOfClicks(telling.value.beats, state) });
     return next.ok
       ? ok({ scenario: next.value, at, selection, ...choicesOf(state), kept: { versions, rate } })
       : next;
   });
+  controller.retelling = retelling;
+  const done = await retelling;
   const { lesson, scenario, screen } = store.getState();
   // Back to the lesson would otherwise restore the former captions.
-  if (done.ok && lesson !== null && scenario !== null && (screen.kind === 'run' || screen.kind === 'path'))
+  const isOwn = done.ok && scenario !== null && lesson?.run.id === former?.run.id;
+  if (isOwn && lesson !== null && (screen.kind === 'run' || screen.kind === 'path'))
     store.setState({
       screen: RUN,
       lesson:

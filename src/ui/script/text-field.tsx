@@ -1,0 +1,90 @@
+import { useEffect, useEffectEvent, useState, type ChangeEvent, type KeyboardEvent } from 'react';
+import { fail, type Result } from '../../base/result.ts';
+import type { Telling } from '../state/authoring.ts';
+import { usePage, useUi } from '../state/context.ts';
+import { retell } from '../state/rerun.ts';
+import { draftAt, setDraft, useDraft } from './use-draft.ts';
+
+/** Where the focus leaves without a click or a key, an edit applies after this long. */
+const RELEASE_MS = 300;
+
+interface Props {
+  /** Unique within the run. */
+  readonly name: string;
+  readonly value: string;
+  /** Puts the trimmed text into the run, or says what is wrong with it. */
+  readonly edit: (telling: Telling, text: string) => Result<Telling>;
+  /** With rows it has several lines. */
+  readonly rows?: number;
+  readonly className: string;
+  readonly 'aria-label': string;
+  readonly placeholder?: string;
+  readonly maxLength?: number;
+}
+
+/** Edits one text of the run, and applies it when the field is left. A refused text stays in the field, above the reason. */
+export function TextField({ name, value, edit, rows, ...attributes }: Props) {
+  const page = usePage();
+  const story = useUi(({ scenario }) => scenario?.id);
+  // Many runs share a story's id, so a draft also belongs to the words that it replaces.
+  const keyOf = (replaced: string) => `${story}/${name}/${replaced}`;
+  const key = keyOf(value);
+  const draft = useDraft(key);
+  const [problem, setProblem] = useState('');
+  const apply = async () => {
+    const text = draftAt(key);
+    const isOpen = () => {
+      const { opening, scenario } = page.store.getState();
+      return (opening?.scenario ?? scenario)?.id === story;
+    };
+    if (text === null || !isOpen()) return;
+    const done = await retell(page, (telling) => (isOpen() ? edit(telling, text.trim()) : fail('')));
+    setProblem(done.ok ? '' : done.error);
+    if (!done.ok || !isOpen()) return;
+    // The author may have typed on meanwhile.
+    const newest = draftAt(key);
+    setDraft(key, null);
+    if (newest !== null && newest !== text) setDraft(keyOf(text.trim()), newest);
+  };
+  // A field can go without losing the focus first, and come back with a draft.
+  const applyNewest = useEffectEvent(apply);
+  useEffect(() => {
+    queueMicrotask(() => void applyNewest());
+    return () => void applyNewest();
+  }, []);
+  const field = {
+    ...attributes,
+    value: draft ?? value,
+    autoComplete: 'off',
+    onChange: ({ target }: ChangeEvent<HTMLInputElement | HTMLTextAreaElement>) =>
+      setDraft(key, target.value === value ? null : target.value),
+    onBlur: () => onRelease(() => void apply()),
+  };
+  const applyOnEnter = (event: KeyboardEvent) => {
+    if (event.key === 'Enter' && !event.nativeEvent.isComposing) void apply();
+  };
+  return (
+    <>
+      {rows === undefined ? (
+        <input {...field} onKeyDown={applyOnEnter} />
+      ) : (
+        <textarea {...field} rows={rows} />
+      )}
+      {draft !== null && problem !== '' && (
+        <span className="w-full text-2xs whitespace-normal text-warn" role="alert">
+          {problem}
+        </span>
+      )}
+    </>
+  );
+}
+
+/** An edit rebuilds the stage, which would swallow the click that has taken the focus. */
+function onRelease(act: () => void): void {
+  const waiting = new AbortController();
+  const { signal } = waiting;
+  signal.addEventListener('abort', act);
+  for (const type of ['mouseup', 'keyup'])
+    window.addEventListener(type, () => waiting.abort(), { capture: true, signal });
+  setTimeout(() => waiting.abort(), RELEASE_MS);
+}
