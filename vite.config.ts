@@ -2,6 +2,7 @@ import tailwindcss from '@tailwindcss/vite';
 import react from '@vitejs/plugin-react';
 import { defineConfig } from 'vite';
 import type { Plugin } from 'vite';
+import { classicWorker } from './scripts/classic-worker.mjs';
 import { earlyWorker } from './scripts/early-worker.mjs';
 import { offline } from './scripts/offline.mjs';
 import { RELEASE } from './src/model/release.ts';
@@ -39,7 +40,16 @@ export default defineConfig({
   base: './',
   // A missing file is a 404, as on any static host, and not the page.
   appType: 'mpa',
-  plugins: [react(), tailwindcss(), earlyWorker(), offline(), escapedLinks, documentSchema, releaseTag],
+  plugins: [
+    react(),
+    tailwindcss(),
+    earlyWorker(),
+    classicWorker(),
+    offline(),
+    escapedLinks,
+    documentSchema,
+    releaseTag,
+  ],
   build: {
     target: 'es2023',
     sourcemap: true,

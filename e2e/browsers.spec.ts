@@ -1,5 +1,6 @@
 import { execFileSync } from 'node:child_process';
 import process from 'node:process';
+import { pathToFileURL } from 'node:url';
 import { test as base } from '@playwright/test';
 import { TOOLS } from '../src/scenario/link/viewpoint.ts';
 import type { ToolId } from '../src/scenario/link/viewpoint.ts';
@@ -108,6 +109,26 @@ for (const browser of BROWSERS)
       },
     });
 
+    inTab('a lesson that was saved as one file plays from disk', async ({ tab, page }, info) => {
+      inTab.slow();
+      await open(page, '#/design/undo/3');
+      await page.getByRole('button', { name: 'Menu' }).click();
+      await page.getByRole('menuitem', { name: /^Share/ }).click();
+      const saving = page.waitForEvent('download');
+      await page.getByRole('button', { name: 'Save as one HTML file' }).click();
+      const file = info.outputPath('lesson.html');
+      await (await saving).saveAs(file);
+      await visit(tab, pathToFileURL(file).href);
+      await expect
+        .poll(() => tab.evaluate(() => document.querySelector('[data-stop="1"]') !== null))
+        .toBe(true);
+      await tab.click('Read the changes');
+      await expect.poll(() => caption(tab)).toContain('the inverse');
+      // The report is in a module that the engine loads on demand.
+      expect((await seek(tab, '7s')).fingerprint).toBe(fingerprintInNode('#/design/undo/3', '7s'));
+      expect(await trouble(tab)).toBe('');
+    });
+
     inTab(
       'a first visit plays, takes an action, and shares a link that opens as in Node',
       async ({ tab }) => {
@@ -214,4 +235,10 @@ test('the page does without what an iPhone or a page over plain http lacks @full
   await page.getByRole('button', { name: 'Copy the snippet' }).click();
   await expect(page.getByText('select the text and copy it')).toBeVisible();
   await expect(page.getByRole('alertdialog')).toHaveCount(0);
+});
+
+test('a browser that refuses workers gets an error, not an empty stage', async ({ page }) => {
+  await page.addInitScript(() => Reflect.deleteProperty(window, 'Worker'));
+  await page.goto('./#/design/undo/3');
+  await expect(page.getByRole('alertdialog')).toContainText('the worker could not be started');
 });

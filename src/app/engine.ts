@@ -1,4 +1,4 @@
-import type { EngineClient } from '../worker/client.ts';
+import type { EngineClient, WorkerPort } from '../worker/client.ts';
 import { createEngineClient } from '../worker/client.ts';
 import { Spares } from '../worker/spares.ts';
 
@@ -17,8 +17,15 @@ export function startEngine(onCrash: (error: string) => void): EngineClient {
 /** A spare's borrower learns of a crash from the call that fails. */
 export const startSpareEngine = new Spares(() => startEngine(() => undefined)).lend;
 
-function startWorker(): Worker {
-  return new Worker(new URL('../worker/worker.ts', import.meta.url), { type: 'module', name: 'engine' });
+function startWorker(): WorkerPort {
+  try {
+    return new Worker(new URL('../worker/worker.ts', import.meta.url), { type: 'module', name: 'engine' });
+  } catch {
+    // A browser may refuse a worker at once. The client hears of it as of one whose script did not load.
+    const { port1: refused } = new MessageChannel();
+    setTimeout(() => refused.dispatchEvent(new Event('error')));
+    return Object.assign(refused, { terminate: () => refused.close() });
+  }
 }
 
 function takeEarlyWorker(): Worker | null {

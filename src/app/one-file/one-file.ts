@@ -19,16 +19,17 @@ export async function oneFile(link: string, title: string, folder: string): Prom
   const html = await (await get(`${folder}index.html`)).text();
   const entry = /src="\.\/assets\/([\w.-]+\.js)"/.exec(html)?.[1] ?? '';
   const worker = /["'`](worker-[\w-]+\.js)["'`]/.exec(texts.get(entry) ?? '')?.[1] ?? '';
+  // See `scripts/classic-worker.mjs`.
+  const classic = `classic-${worker}`;
   const engine = modulesOf(worker, texts);
   // The bundler's own helpers are in a module that both use.
   const isShared = (name: string) => texts.get(entry)?.includes(`./${name}`) === true;
   const page = [...texts].filter(
-    ([name]) => name.endsWith('.js') && (engine[name] === undefined || isShared(name)),
+    ([name]) => name.endsWith('.js') && name !== classic && (engine[name] === undefined || isShared(name)),
   );
   const files = {
     entry,
-    worker,
-    engine,
+    engine: texts.get(classic),
     page: Object.fromEntries(page.map(([name, code]) => [name, standalone(code, worker)])),
     run: link.slice(link.indexOf('#')),
   };
