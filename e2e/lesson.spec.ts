@@ -123,7 +123,7 @@ freshTest(
     await page.goto(`${await copiedBy(page, share.getByRole('button', { name: 'Copy link' }))}&stop=2`);
     const expectAsAuthored = async () => {
       await expectStop(page, 2);
-      await expect(page.locator('.stage [data-ref="changefeed:cf-2"]').first()).toBeVisible();
+      await expect(page.locator('.stage [aria-pressed=true]', { hasText: 'cf-2' })).toBeVisible();
       await expect(page.locator('.log-entries').first()).toBeVisible();
     };
     await expectAsAuthored();

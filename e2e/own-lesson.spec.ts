@@ -1,6 +1,8 @@
 import { writeFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import type { FrameLocator, Locator, Page } from '@playwright/test';
+import { must } from '../src/base/assert.ts';
+import { libraryDoc } from '../src/scenario/library/index.ts';
 import { encodeLink } from '../src/scenario/link/codec.ts';
 import { aStoreDies } from '../src/scenario/library/a-store-dies.ts';
 import { copiedBy, expect, freshTest, momentOf, open, openTool, test } from './helpers.ts';
@@ -118,3 +120,80 @@ test('a lesson is edited under Show everything, and a long caption leaves its bu
   await expect(page.locator('[data-caption]')).toHaveText('Three.');
   await expect(page.locator('[data-pointed]').first()).toBeInViewport();
 });
+
+const POINTED = {
+  'two-feeds': [
+    'region:1',
+    'store:2',
+    'process:store-1',
+    'peer:1@2',
+    'process:pd-1',
+    'capture:capture-a',
+    'changefeed:cf-2',
+    'changefeed:cf-1',
+    'az:az-1',
+    'link:az-1/az-2',
+    'stage:chart',
+    'stage:tide',
+    'tide:checkpoint',
+  ],
+  'capture-joins': [
+    'table:bank.journal',
+    'changefeed:cf-1',
+    'process:mysql-1',
+    'capture:capture-a',
+    'tide:resolved-ts',
+  ],
+  'ckpt-global-vs-partial': ['view:partial/rich', 'stage:chart'],
+  'txn-follow': ['txn:pay'],
+};
+
+for (const [story, refs] of Object.entries(POINTED))
+  test(`in ${story}, each kind of reference highlights something`, async ({ page }) => {
+    const beats = refs.map((points, i) => ({
+      id: `caption-${i}`,
+      caption: `**${i}**`,
+      points,
+      on: { at: 2_205_000 },
+    }));
+    const link = await encodeLink(
+      { ...must(libraryDoc(story), story), beats },
+      { at: null, selection: null, look: 'lesson' },
+    );
+    await open(page, link.ok ? link.value : '');
+    for (const [index, ref] of refs.entries()) {
+      await expectStop(page, index + 1);
+      await expect(page.locator('[data-pointed]').first(), ref).toBeInViewport();
+      await goButton(page).click();
+    }
+  });
+
+freshTest(
+  'a lesson shows the lag chart of a second changefeed, and a message in flight',
+  async ({ page }) => {
+    await open(page, '#/two-feeds?t=3s');
+    await page.getByRole('button', { name: 'cf-2', exact: true }).click();
+    const script = await openTool(page, 'Script');
+    await script.getByRole('button', { name: 'Remove all' }).click();
+    await script.getByLabel('New caption').fill('See **the lag**.');
+    await script.getByLabel('Points at').first().selectOption('The chart');
+    await script.getByRole('button', { name: 'Add caption' }).click();
+    await page.getByRole('button', { name: 'Share', exact: true }).click();
+    const share = page.getByRole('dialog', { name: 'Share' });
+    await share.getByLabel('As a lesson').check();
+    await page.goto(await copiedBy(page, share.getByRole('button', { name: 'Copy link' })));
+    await expectStop(page, 1);
+    await expect(page.locator('[data-pointed]')).toHaveAttribute('data-parts', 'stage:chart');
+    await expect(page.locator('.stage [aria-pressed=true]', { hasText: 'cf-2' })).toBeVisible();
+    await page.screenshot({ path: '/tmp/m3.png' });
+
+    const points = must(await page.locator('.stage-arrow').first().getAttribute('data-ref'), 'an arrow');
+    const beats = [{ id: 'arrow', caption: '**This**', points, on: { at: 3_000_000 } }];
+    const link = await encodeLink(
+      { ...must(libraryDoc('two-feeds'), 'a story'), beats },
+      { at: null, selection: null, look: 'lesson' },
+    );
+    await open(page, link.ok ? link.value : '');
+    await expect(page.locator('.stage-arrow[data-pointed]').first()).toBeVisible();
+  },
+);

@@ -212,6 +212,16 @@ describe('run', () => {
     ]);
   });
 
+  test('names an author’s caption that never came, and no other', async () => {
+    const beats = ['crashed', 'paused'].map((id) => ({ id, caption: id, on: { kind: `process.${id}` } }));
+    const commands = [{ at: '0.1s', do: 'kill', process: 'store-1' }];
+    const files = {
+      'x.json': JSON.stringify({ v: 1, id: 'x', title: 'X', untilUs: '0.2s', commands, beats }),
+    };
+    const { err } = await cli(['run', 'x.json'], { files, parts: { createEngine } });
+    expect(err).toMatch(/^note: the caption "paused" never came: it waits for process.paused no. 1, .*\n$/);
+  });
+
   test('says with a link how to reproduce a bug of its own', async () => {
     const { code, err } = await cli(['run', 'first-light', '--seed', '5'], { script: { throws: true } });
     expect(code).toBe(1);

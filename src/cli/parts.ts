@@ -17,6 +17,7 @@ export type HeadlessEngine = Pick<
   | 'refusals'
   | 'onRecord'
   | 'advance'
+  | 'marks'
   | 'inspect'
   | 'report'
   | 'spaceTime'

@@ -1,6 +1,9 @@
 import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
 import { DEFAULT_BASE } from '../headless/link-base.ts';
+import { formatMoment } from '../model/time.ts';
+import type { ScenarioDoc } from '../scenario/document/document.ts';
+import { libraryDoc } from '../scenario/library/index.ts';
 import { fragmentOf } from '../scenario/link/pasted.ts';
 import type { Args, FlagSpec } from './args.ts';
 import type { Command } from './command.ts';
@@ -10,7 +13,7 @@ import type { Io } from './io.ts';
 import { readChecks } from './judged-by.ts';
 import { MetricsOut } from './metrics-out.ts';
 import { exitCodeOf } from './outcome-text.ts';
-import type { Parts } from './parts.ts';
+import type { HeadlessEngine, Parts } from './parts.ts';
 import { reportText } from './report-text.ts';
 import { prepareOut, writeOut } from './sink-out.ts';
 import { loadRun, ONE_RUN_FLAGS, ONE_SCENARIO } from './source.ts';
@@ -76,6 +79,7 @@ async function run(args: Args, io: Io, parts: Parts): Promise<Result<number>> {
     isTrial,
     ...(metrics === null ? {} : { eachSecond: metrics.read }),
     atEnd: async (engine) => {
+      for (const note of missedCaptions(scenario, engine)) io.err(`note: ${note}\n`);
       unwritten.push(await writeOut(folder, engine, io), (await metrics?.write()) ?? null);
     },
   }).finally(() => metrics?.close());
@@ -85,6 +89,16 @@ async function run(args: Args, io: Io, parts: Parts): Promise<Result<number>> {
   const problems = unwritten.filter((problem) => problem !== null);
   if (problems.length > 0) return fail(problems.join('; '));
   return ok(exitCodeOf([report.value.outcome], args.has('--strict')));
+}
+
+/** An author's captions whose events did not happen. A story's own are left out, since any change to its run may silence them. */
+function missedCaptions(scenario: ScenarioDoc, engine: HeadlessEngine): string[] {
+  const borrowed = new Set(libraryDoc(scenario.basedOn ?? scenario.id)?.beats.map(({ caption }) => caption));
+  return scenario.beats.flatMap(({ id, on, caption }) =>
+    'at' in on || borrowed.has(caption) || engine.marks().some(({ says }) => says === caption)
+      ? []
+      : `the caption ${JSON.stringify(id)} never came: it waits for ${on.kind} no. ${on.nth}, and the run ended at ${formatMoment(engine.at)}`,
+  );
 }
 
 function open(args: Args, io: Io, parts: Parts): Promise<Result<number>> | Result<number> {

@@ -84,6 +84,10 @@ class FakeEngine implements HeadlessEngine {
     return { steps: 0, digits: [] };
   }
 
+  marks() {
+    return [];
+  }
+
   differsFrom() {
     return null;
   }

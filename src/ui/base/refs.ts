@@ -21,6 +21,22 @@ export const refTo = {
   link: (a: string, b: string): EntityRef => `link:${a}/${b}`,
 };
 
+/** The references under which the page may draw a thing. A changefeed is drawn as its target, and a link as its zones. */
+export function drawnRefs(ref: EntityRef, frame: Pick<Frame, 'targets'> | null): EntityRef[] {
+  if (ref.startsWith('link:')) return ref.slice('link:'.length).split('/').map(refTo.zone);
+  const targets = frame?.targets.filter(({ changefeed }) => refTo.changefeed(changefeed) === ref) ?? [];
+  return [
+    ref.replace(/^capture:/, 'process:').replace(/^process:store-/, 'store:'),
+    ...targets.map(({ process }) => refTo.process(process)),
+  ];
+}
+
+/** The changefeed that a reference names, by its id or by its target; null for other things. */
+export function changefeedOf(ref: EntityRef, frame: Pick<Frame, 'targets'> | null): string | null {
+  const target = frame?.targets.find(({ process }) => refTo.process(process) === ref);
+  return /^changefeed:(.+)$/.exec(ref)?.[1] ?? target?.changefeed ?? null;
+}
+
 /** The Region a reference is about, null for other things. */
 export function regionOf(ref: EntityRef | null): RegionId | null {
   const match = /^(?:region:(\d+)|peer:(\d+)@\d+)$/.exec(ref ?? '');

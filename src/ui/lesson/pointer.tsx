@@ -1,7 +1,9 @@
 import { useEffect, useRef, useState } from 'react';
 import { samePlain } from '../../base/same.ts';
 import { grown, overlaps, rect, type Rect } from '../base/geometry.ts';
+import { drawnRefs } from '../base/refs.ts';
 import { place } from '../stage/spot.tsx';
+import { useUi } from '../state/context.ts';
 
 /** Between an object and its ring. */
 const GAP_PX = 2;
@@ -13,6 +15,7 @@ const HIGHLIGHTED = 'path, .stage-zone, .stage-store, .stage-capture';
 /** Draws a ring around whatever a reference names: an entity by its `data-ref`, or a part of a picture by one of its `data-parts`. */
 export function Pointer({ at }: { at: string | undefined }) {
   const anchor = useRef<HTMLSpanElement>(null);
+  const refs = useUi(({ shown }) => (at === undefined ? [] : drawnRefs(at, shown)));
   const [rings, setRings] = useState<readonly Rect[]>([]);
   useEffect(() => {
     const screen = anchor.current?.closest('main');
@@ -29,7 +32,7 @@ export function Pointer({ at }: { at: string | undefined }) {
       if (all[0] !== undefined && !samePlain(heights, before)) reveal(all[0]);
     };
     const update = () => {
-      point(at === undefined ? [] : named(screen, at));
+      point(refs.flatMap((ref) => named(screen, ref)));
       const next = pointed
         .filter((each) => !each.matches(HIGHLIGHTED))
         .map(visibleBoxOf)
@@ -53,7 +56,7 @@ export function Pointer({ at }: { at: string | undefined }) {
       work.abort();
       point([]);
     };
-  }, [at]);
+  }, [refs]);
   return (
     <span ref={anchor} className="contents">
       {rings.map((ring, index) => (

@@ -2,6 +2,7 @@ import { firstTrue } from '../base/first-true.ts';
 import { count, tenths } from '../strings/format.ts';
 import { rect } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
+import { refTo } from '../base/refs.ts';
 import { say } from '../strings/index.ts';
 import { canWrite } from '../subjects/spans.ts';
 import type { SpansPicture as Picture } from '../subjects/spans.ts';
@@ -87,7 +88,7 @@ function SpanColumn({ span, column, captures, layout: { lane, cell, target }, em
   const middle = head.x + head.w / 2;
   const [first = 0, last = first] = [writers[0], writers.at(-1)];
   return (
-    <g>
+    <g data-parts={table === undefined ? undefined : refTo.table(table)}>
       {head.w + (table === undefined ? 0 : 14) > widthOf(range, em) && (
         <Text x={middle} y={0.7 * em} align="middle">
           {range}

@@ -1,6 +1,7 @@
 import { US_PER_S, type SimTime } from '../../model/time.ts';
 import { batchEndOf } from '../../scenario/document/continuation.ts';
 import { clamp } from '../base/geometry.ts';
+import { changefeedOf } from '../base/refs.ts';
 import type { Stretch } from '../narration/pace.ts';
 import { firstViewOf } from './composition.ts';
 import type { Controller } from './controller.ts';
@@ -45,6 +46,8 @@ export async function goToStop(
   if (!isWanted()) return;
   controller.pause();
   await controller.seek(at);
+  const changefeed = changefeedOf(stops[index]?.points ?? '', store.getState().frame);
+  if (changefeed !== null && lesson.isFromCaptions && isWanted()) store.setState({ changefeed });
   // The new sentence comes with its finished picture.
   await controller.idle();
   if (!isWanted()) return;

@@ -7,8 +7,8 @@ const PANES: readonly (readonly [RegExp, Pane])[] = [
   [/^(stage:chart$|chart:)/, 'chart'],
   [/^(stage:tide|tide:)/, 'tide'],
   [/^(stage:regions|region:)/, 'regions'],
-  [/^(stage:zones|az:|store:|peer:|process:(pd|client|store)-)/, 'cluster'],
-  [/^(process|changefeed|table):/, 'sink'],
+  [/^(stage:zones|az:|link:|message:|store:|peer:|process:(pd|client|store)-)/, 'cluster'],
+  [/^(process|capture|changefeed|table):/, 'sink'],
 ];
 
 /** The part of the stage that the open lesson's stop points at; null for a part of a picture. */

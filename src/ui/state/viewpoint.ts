@@ -22,7 +22,8 @@ export function viewpointOf(state: UiState, usualView = firstViewOf(state.scenar
     // A chapter has other stops than its run.
     ...(lesson !== null && screen.kind !== 'chapter' && stopOf(lesson)),
     ...wayBackOf(state),
-    ...choicesOf(state, usualView),
+    // A stop may have switched to the changefeed that it points at.
+    ...choicesOf(lesson === null ? state : { ...state, changefeed: null, ...lesson.chosen }, usualView),
     ...(brokenRule !== null && { brokenRule }),
   };
 }
