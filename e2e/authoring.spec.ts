@@ -94,8 +94,8 @@ freshTest('no way of leaving the form loses typed words', async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 768 });
   await open(page, '#/first-light?t=1s');
   const script = await openTool(page, 'Script');
-  const [first, unfinished] = [
-    script.getByLabel('Caption 1', { exact: true }),
+  const [shown, unfinished] = [
+    script.getByLabel('Caption 2', { exact: true }),
     script.getByLabel('New caption'),
   ];
   await expect(unfinished).toBeInViewport({ ratio: 1 });
@@ -117,12 +117,12 @@ freshTest('no way of leaving the form loses typed words', async ({ page }) => {
     },
   };
   for (const [way, leave] of Object.entries(ways)) {
-    await first.fill(`Before ${way}.`);
+    await shown.fill(`Before ${way}.`);
     await leave();
     await expect(page.locator('[data-caption]')).toHaveText(`Before ${way}.`);
     await expect(unfinished, way).toHaveValue('Half a');
   }
-  await first.fill('In the link.');
+  await shown.fill('In the link.');
   const link = await copiedBy(page, page.getByRole('button', { name: 'Copy link' }));
   await page.goto('about:blank');
   await open(page, link.replace(/&tool=\w+/, ''));

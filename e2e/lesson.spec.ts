@@ -173,7 +173,7 @@ freshTest(
 
 for (const link of [
   '#/design/undo/3?stop=3',
-  '#/design/undo/2?t=4.959179s',
+  '#/design/rawkv-cdc/4?t=2.605105s',
   '#/course/1?stop=3',
   '#/one-write?look=lesson&stop=3',
 ])

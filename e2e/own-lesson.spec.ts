@@ -176,16 +176,15 @@ freshTest(
     const script = await openTool(page, 'Script');
     await script.getByRole('button', { name: 'Remove all' }).click();
     await script.getByLabel('New caption').fill('See **the lag**.');
-    await script.getByLabel('Points at').first().selectOption('The chart');
+    await script.getByLabel('Points at').first().selectOption('The lag');
     await script.getByRole('button', { name: 'Add caption' }).click();
     await page.getByRole('button', { name: 'Share', exact: true }).click();
     const share = page.getByRole('dialog', { name: 'Share' });
     await share.getByLabel('As a lesson').check();
     await page.goto(await copiedBy(page, share.getByRole('button', { name: 'Copy link' })));
     await expectStop(page, 1);
-    await expect(page.locator('[data-pointed]')).toHaveAttribute('data-parts', 'stage:chart');
+    await expect(page.locator('[data-pointed]')).toHaveAttribute('data-parts', 'stage:lag');
     await expect(page.locator('.stage [aria-pressed=true]', { hasText: 'cf-2' })).toBeVisible();
-    await page.screenshot({ path: '/tmp/m3.png' });
 
     const points = must(await page.locator('.stage-arrow').first().getAttribute('data-ref'), 'an arrow');
     const beats = [{ id: 'arrow', caption: '**This**', points, on: { at: 3_000_000 } }];

@@ -218,7 +218,7 @@ describe('run', () => {
     const files = {
       'x.json': JSON.stringify({ v: 1, id: 'x', title: 'X', untilUs: '0.2s', commands, beats }),
     };
-    const { err } = await cli(['run', 'x.json'], { files, parts: { createEngine } });
+    const { err } = await cli(['run', 'x.json'], { files, real: true });
     expect(err).toMatch(/^note: the caption "paused" never came: it waits for process.paused no. 1, .*\n$/);
   });
 

@@ -34,7 +34,7 @@ interface Props extends Neighbours {
 /** The open lesson: in its own frame, or in the whole story view with the way back to it. */
 export function LessonView(props: Props) {
   const lesson = useUi((state) => state.lesson);
-  if (lesson === null) return <StoryView />;
+  if (lesson === null || lesson.stops.length === 0) return <StoryView />;
   if (lesson.isOpen) return <Frame {...props} lesson={lesson} />;
   const aside = (
     <span className="lesson-aside">

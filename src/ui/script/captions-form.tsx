@@ -23,7 +23,9 @@ export function AuthorDialog() {
       wide
       onClose={() => store.setState({ dialog: null })}
     >
-      <CaptionsForm scenario={scenario} />
+      <div className="flex flex-col gap-4">
+        <CaptionsForm scenario={scenario} />
+      </div>
     </Sheet>
   );
 }
@@ -31,7 +33,7 @@ export function AuthorDialog() {
 /** The captions, the title and the summary of the open run. Every edit applies by itself. */
 export function CaptionsForm({ scenario }: { scenario: ScenarioDoc }) {
   return (
-    <div className="flex flex-col gap-4">
+    <>
       <NewCaption story={scenario.id} />
       <Captions />
       <label className="flex flex-col gap-1 text-2xs text-ink-2">
@@ -55,7 +57,7 @@ export function CaptionsForm({ scenario }: { scenario: ScenarioDoc }) {
           className="field h-auto field-sizing-content resize-y py-2 text-xs leading-[17px]"
         />
       </label>
-    </div>
+    </>
   );
 }
 

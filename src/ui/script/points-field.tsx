@@ -16,7 +16,7 @@ export function PointsField({ points, onChange }: Props) {
   const withIds = useRealIds();
   const hasTide = useUi(({ shown }) => (shown?.changefeeds.length ?? 0) > 0);
   const parts = new Map<string, string>(Object.entries(say.author.parts));
-  const offered = [...parts.keys()].filter((ref) => hasTide || !ref.startsWith('tide:'));
+  const offered = [...parts.keys()].filter((ref) => hasTide || ref === 'stage:chart');
   const choices = [...new Set([points, selected, ...offered])].filter((ref) => ref !== undefined);
   return (
     <label className="flex items-center gap-2 text-2xs whitespace-nowrap text-ink-2">

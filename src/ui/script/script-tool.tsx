@@ -30,7 +30,7 @@ export function ScriptTool() {
           <RunStrip />
         </div>
       )}
-      <div className="grid grid-cols-1 @3xl:grid-cols-[minmax(0,2fr)_minmax(0,3fr)]">
+      <div className="grid grid-cols-1 @3xl:grid-cols-2">
         <div>
           <Head />
           <div className="px-[14px]">
@@ -38,9 +38,9 @@ export function ScriptTool() {
             <Branches />
           </div>
         </div>
-        <section className="px-[14px]" aria-label={say.author.title}>
+        <div className="contents *:mx-[14px] *:mb-4 *:self-start *:not-first:col-span-full">
           <CaptionsForm key={scenario.id} scenario={scenario} />
-        </section>
+        </div>
       </div>
     </div>
   );

@@ -94,9 +94,9 @@ export class Controller {
   }
 
   private async open(turn: Turn, opening: Opening): Promise<Result<Loaded>> {
-    const { scenario, at, clicks, origin = NO_ORIGIN } = opening;
+    const { scenario, at, clicks, isRetold, origin = NO_ORIGIN } = opening;
     const to = Math.min(at ?? 0, openEndOf(scenario));
-    this.store.setState({ opening: { scenario, to } });
+    this.store.setState({ opening: { scenario, to, ...(isRetold && { isRetold }) } });
     const loaded = await this.engine.load(scenario, origin.print, kindsToKeep(scenario), at ?? 0);
     if (!loaded.ok) {
       this.store.setState({ opening: null });

@@ -4,7 +4,7 @@ import type { UiState } from './store.ts';
 
 /** Where the plain stage draws what a reference names. The first match counts. */
 const PANES: readonly (readonly [RegExp, Pane])[] = [
-  [/^(stage:chart$|chart:)/, 'chart'],
+  [/^(stage:(chart|lag)$|chart:)/, 'chart'],
   [/^(stage:tide|tide:)/, 'tide'],
   [/^(stage:regions|region:)/, 'regions'],
   [/^(stage:zones|az:|link:|message:|store:|peer:|process:(pd|client|store)-)/, 'cluster'],

@@ -47,7 +47,14 @@ export async function retell(
     if (!telling.ok) return telling;
     const next = retold(open, { ...telling.value, beats: aheadOfClicks(telling.value.beats, state) });
     return next.ok
-      ? ok({ scenario: next.value, at, selection, ...choicesOf(state), kept: { versions, rate } })
+      ? ok({
+          scenario: next.value,
+          isRetold: true,
+          at,
+          selection,
+          ...choicesOf(state),
+          kept: { versions, rate },
+        })
       : next;
   });
   controller.retelling = retelling;
@@ -58,10 +65,7 @@ export async function retell(
   if (isOwn && lesson !== null && (screen.kind === 'run' || screen.kind === 'path'))
     store.setState({
       screen: RUN,
-      lesson:
-        scenario.beats.length === 0
-          ? null
-          : { ...authoredLesson(scenario, choicesOf(store.getState()), newest), isOpen: false, move: null },
+      lesson: { ...authoredLesson(scenario, choicesOf(store.getState()), newest), isOpen: false, move: null },
     });
   return done;
 }

@@ -40,7 +40,7 @@ export interface DiagramState {
 export interface UiState extends RunState {
   readonly phase: 'loading' | 'ready' | 'crashed';
   /** The run that is being built and computed up to its moment. Meanwhile the page shows only what this document says. */
-  readonly opening: { readonly scenario: ScenarioDoc; readonly to: SimTime } | null;
+  readonly opening: { readonly scenario: ScenarioDoc; readonly to: SimTime; readonly isRetold?: true } | null;
   /** The wish to play, which lasts through any seek or rebuild. */
   readonly playing: boolean;
   /** The engine has been at one thing for a while, and nothing else moves. */

@@ -160,13 +160,14 @@ export class StagePainter {
 
 /** Their rings lie inside them, clear of the labels around. */
 function partsOf({
-  layout: { header, bands, tide, hasChart, isStacked, panels, latency },
+  layout: { header, bands, tide, hasChart, isStacked, panels, latency, lag: lagPlotBox, chart: kind },
 }: Scene): PaintContext['parts'] {
   const [top, last] = [header.y + header.h, bands.at(-1)?.box];
   const zones = last === undefined ? null : grown({ ...header, y: top, h: last.y + last.h - top }, 4);
   // Below the stage, the chart has its title and labels inside its edges.
   const chart = hasChart ? grown(panels[0] ?? latency, isStacked ? 4 : 0) : null;
-  const boxes = { regions: header, zones, tide, chart };
+  const lag = kind === 'latency' && hasChart ? lagPlotBox : chart;
+  const boxes = { regions: header, zones, tide, chart, lag };
   return Object.entries(boxes).flatMap(([name, box]) =>
     box === null || box.h === 0 ? [] : [[`stage:${name}`, grown(box, -7)]],
   );

@@ -106,6 +106,7 @@ export const stories = {
     nothing: 'Nothing',
     parts: {
       'stage:chart': 'The chart',
+      'stage:lag': 'The lag',
       'tide:resolved-ts': 'The resolved ts',
       'tide:checkpoint': 'The checkpoint',
     },

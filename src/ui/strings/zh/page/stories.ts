@@ -115,6 +115,7 @@ export const stories: Said<typeof english> = {
     nothing: '无',
     parts: {
       'stage:chart': '图表',
+      'stage:lag': '同步延迟',
       'tide:resolved-ts': 'resolved ts 水位',
       'tide:checkpoint': 'checkpoint 位置',
     },
