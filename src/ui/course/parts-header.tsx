@@ -36,7 +36,7 @@ export function Parts({ label, names, current, onEnter }: PartsProps) {
 
 /** Otherwise the parts need a row of their own. */
 export function useRoomInHeader(): boolean {
-  return useWindowSize().w >= 2.3 * PARTS_PX;
+  return useWindowSize().w >= 2.5 * PARTS_PX;
 }
 
 export function PartsHeader({ title, children }: { title: string; children: ReactNode }) {

@@ -7,6 +7,8 @@ import type { StagePart } from '../state/tools.ts';
 const STORES_MAX = 12;
 /** The chart's share of the width, beside the stage. `story.css` has the same figure. */
 const CHART_SHARE = 0.32;
+/** What a chart beside the stage needs for its axis, its last figure and the table or legend below it. */
+const CHART_LEAST_WIDTH_PX = 248;
 const TIDE_LEAST_PX = 46;
 const SUBJECT_LEAST_PX = { usual: 190, tight: 104 };
 /** The two histories, with the cards of a recovery below them. */
@@ -224,7 +226,7 @@ function layoutBoard<S extends Placed>(
     ...bare,
   });
   const chartY = layout.hasChart ? (layout.panels[0]?.y ?? 0) - 8 : size.h;
-  const board = isPhone ? rect(0, 0, size.w, chartY) : rect(0, 0, size.w * (1 - CHART_SHARE), layout.height);
+  const board = isPhone ? rect(0, 0, size.w, chartY) : rect(0, 0, widthBesideChart(size.w), layout.height);
   return { ...layout, hasPresent: false, aboveChart: null, board };
 }
 
@@ -250,7 +252,7 @@ function layoutParts<S extends Placed>(
       ? []
       : groupsOf(cluster.zones, cluster.stores, parts);
   const isStacked = isPhone && only !== 'latency';
-  const stageW = isPhone || only !== null ? w : w * (1 - CHART_SHARE);
+  const stageW = isPhone || only !== null ? w : widthBesideChart(w);
   const traits = {
     isStacked,
     isCompact: stageW < 640,
@@ -287,6 +289,10 @@ function layoutParts<S extends Placed>(
     ...present.rows,
     ...layoutPast(room, present, parts),
   };
+}
+
+function widthBesideChart(w: number): number {
+  return Math.min(w * (1 - CHART_SHARE), w - CHART_LEAST_WIDTH_PX);
 }
 
 /** The share of the height for a chart below the stage. */
