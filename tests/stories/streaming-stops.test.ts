@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
-import type { Engine } from '../../src/engine/api.ts';
-import { engineAt } from '../../src/engine/testing.ts';
+import type { EngineCore } from '../../src/engine/core.ts';
 import { US_PER_S } from '../../src/model/time.ts';
 import type { DesignId } from '../../src/scenario/library/designs.ts';
 import { actionsOf } from '../../src/scenario/library/lessons/switches.ts';
 import { PATHS, stepRun } from '../../src/scenario/library/path-runs.ts';
 import { spansAt } from '../../src/ui/subjects/spans.ts';
+import { engineOf } from '../figures/moment.ts';
 
 function stopOf(design: DesignId, id: string) {
   const { on, switches = [] } = must(
@@ -16,14 +16,16 @@ function stopOf(design: DesignId, id: string) {
   return { at: must('at' in on ? on.at : null, 'a fixed moment'), switches };
 }
 
-function engineAtStop(design: DesignId, id: string): Engine {
+function engineAtStop(design: DesignId, id: string): EngineCore {
   const step = 1 + PATHS[design].findIndex(({ stops }) => stops.some((stop) => stop.id === id));
   const run = must(stepRun({ design, step }), 'a step');
-  return engineAt({ ...run, stopWhenDrained: false, untilUs: 60 * US_PER_S }, stopOf(design, id).at);
+  const engine = engineOf({ ...run, stopWhenDrained: false, untilUs: 60 * US_PER_S });
+  engine.advance(stopOf(design, id).at);
+  return engine;
 }
 
 /** Presses a switch for the first time, and plays four seconds. */
-function press(engine: Engine, design: DesignId, label: string): void {
+function press(engine: EngineCore, design: DesignId, label: string): void {
   const pressed = stopOf(design, 'your-turn').switches.find((each) => each.label === label);
   if (pressed === undefined || 'replays' in pressed) throw new Error(`no switch ${label}`);
   for (const action of actionsOf(pressed, engine.frame(), engine.doc.commands))
@@ -70,7 +72,7 @@ describe('the TiCDC path', () => {
 
 describe('the path of partial checkpoints', () => {
   const design = 'partial-checkpoints';
-  const freshViews = (engine: Engine) =>
+  const freshViews = (engine: EngineCore) =>
     engine
       .frame()
       .streams.map(({ views }) =>
