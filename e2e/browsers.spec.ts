@@ -113,7 +113,7 @@ for (const browser of BROWSERS)
       inTab.slow();
       await open(page, '#/design/undo/3');
       await page.getByRole('button', { name: 'Menu' }).click();
-      await page.getByRole('menuitem', { name: /^Share/ }).click();
+      await page.getByRole('button', { name: /^Share/ }).click();
       const saving = page.waitForEvent('download');
       await page.getByRole('button', { name: 'Save as one HTML file' }).click();
       const file = info.outputPath('lesson.html');

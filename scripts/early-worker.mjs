@@ -13,12 +13,13 @@ export function earlyWorker() {
       handler(_, { bundle = {} }) {
         const file = Object.keys(bundle).find((name) => /^assets\/worker-[\w-]+\.js$/.test(name));
         if (file === undefined) throw new Error("the engine's worker is not in the bundle");
-        const children = `{
+        // If the browser refuses, the page tries again and says so.
+        const children = `try {
           const worker = new Worker('./${file}', { type: 'module', name: 'engine' });
           const events = [];
           worker.onmessage = worker.onerror = (event) => void events.push(event);
           window.raftideEarlyWorker = { worker, events };
-        }`;
+        } catch {}`;
         // Before the stylesheet, which a script would wait for.
         return [{ tag: 'script', attrs: { id: 'early-worker' }, children, injectTo: 'head-prepend' }];
       },

@@ -47,7 +47,8 @@ export class AddressBar {
 
   follow(): void {
     this.store.subscribe((state, before) => {
-      if (this.openings > 0) return;
+      // A draft that was left in this run is applied while it still opens.
+      if (this.openings > 0 && before.opening?.isRetold !== true) return;
       const [kind, left] = [kindOf(state.screen), kindOf(before.screen)];
       // The list of the course stays in the history when a story is chosen from it.
       if (kind !== left && kind !== 'course' && !(left === 'course' && kind === 'run')) {

@@ -61,8 +61,9 @@ export async function retell(
   const done = await retelling;
   const { lesson, scenario, screen } = store.getState();
   // Back to the lesson would otherwise restore the former captions.
-  const isOwn = done.ok && scenario !== null && lesson?.run.id === former?.run.id;
-  if (isOwn && lesson !== null && (screen.kind === 'run' || screen.kind === 'path'))
+  const isOutdated =
+    done.ok && scenario !== null && lesson?.run !== scenario && lesson?.run.id === former?.run.id;
+  if (isOutdated && lesson !== null && (screen.kind === 'run' || screen.kind === 'path'))
     store.setState({
       screen: RUN,
       lesson: { ...authoredLesson(scenario, choicesOf(store.getState()), newest), isOpen: false, move: null },
