@@ -251,7 +251,7 @@ test('after a double click on Trade-off, Back returns to the Result @full', asyn
 test('on a low phone, a Result scrolls to what it points at, and no ring lies on the verbs @full', async ({
   page,
 }) => {
-  await page.setViewportSize({ ...PHONE, height: 610 });
+  await page.setViewportSize({ ...PHONE, height: 500 });
   await open(page, '#/design/partial-checkpoints/5?stop=9');
   const pointed = page.locator('[data-pointed]');
   await expect(pointed).toBeInViewport({ ratio: 0.9 });

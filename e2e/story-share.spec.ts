@@ -121,7 +121,7 @@ test('an SVG keeps a log’s commit lines, and the hatching of a dead store @ful
 });
 
 test('a picture shows the scope that each cluster has @full', async ({ page }) => {
-  await open(page, '#/design/partial-checkpoints/5');
+  await open(page, '#/ckpt-global-vs-partial?t=2.99s');
   await expect(page.locator('.streams-head > label select')).toHaveCount(2);
   await page.getByRole('button', { name: /^Share/ }).click();
   const svg = (await save(page, 'Save Story as SVG')).toString();
