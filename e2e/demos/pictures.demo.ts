@@ -111,7 +111,7 @@ test('an election', async ({ page }) => {
 
 for (const [design, step, stop] of [
   ['rawkv-cdc', 2, 4],
-  ['ticdc', 2, 5],
+  ['ticdc', 2, 4],
   ['undo', 3, 4],
   ['partial-checkpoints', 2, 4],
   ['follower-replication', 2, 2],

@@ -68,7 +68,7 @@ export function JsonSheet({ onClose }: { onClose: () => void }) {
         className="field num mb-3 block w-full py-2"
       />
       <button type="button" className="btn btn-ink" onClick={() => saveFile(file, json)}>
-        {say.author.file}
+        {say.sharing.saveDocument}
       </button>
     </Sheet>
   );

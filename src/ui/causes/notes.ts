@@ -5,6 +5,7 @@ import type { TimerRow } from '../../model/waits.ts';
 import type { FaultStatement } from '../../model/words/faults.ts';
 import { isUpstreamLost } from '../base/playable.ts';
 import { withZoneNames } from '../base/zone-name.ts';
+import { nodeNumberOf } from '../narration/design-verbs/views.ts';
 import { brief } from '../strings/format.ts';
 import { say, tell } from '../strings/index.ts';
 import { statesOf, timersOfProcesses } from './standing.ts';
@@ -60,7 +61,10 @@ export function namedNote(
 /** Every active fault and stopped process in a few words. A disaster stands for all that it has stopped. */
 export function faultTagsOf(frame: Frame): string[] {
   if (isUpstreamLost(frame)) return [say.lesson.upstreamLost];
-  const nameOf = (end: string) => endName(end, frame);
+  const nameOf = (end: string) => {
+    const node = nodeNumberOf(end);
+    return node === undefined ? endName(end, frame) : say.streams.node(node);
+  };
   const faults = summed(frame.faults.map(({ says }) => says)).map((says) => {
     const drawn = drawnAs(says);
     if (drawn === null) return nameOf(tell(says));
@@ -69,7 +73,7 @@ export function faultTagsOf(frame: Frame): string[] {
   });
   const stopped = (['down', 'paused'] as const).flatMap((state) => {
     const names = frame.processes.filter(({ health }) => health === state).map(({ id }) => nameOf(id));
-    return names.length === 0 ? [] : `${names.join(', ')}: ${say.story.stage.health[state]}`;
+    return names.length === 0 ? [] : `${[...new Set(names)].join(', ')}: ${say.story.stage.health[state]}`;
   });
   return [...new Set(faults), ...stopped];
 }
