@@ -57,6 +57,7 @@ export const CHAPTERS: readonly Chapter[] = [
     id: 'leader',
     story: 'a-store-dies',
     lessonHides: ['tide'],
+    panes: { conceals: ['timestamps'] },
     answerNeedsChart: true,
     ...{ askedAt: ms(3_740), answeredAt: ms(5_600), taskAt: ms(5_600) },
     task: { act: [{ do: 'kill', process: 'store-2' }] },
@@ -65,6 +66,7 @@ export const CHAPTERS: readonly Chapter[] = [
   {
     id: 'split',
     story: 'hot-region',
+    panes: { conceals: ['timestamps'] },
     ...{ askedAt: ms(2_000), answeredAt: ms(2_490), taskAt: ms(3_500) },
     task: { act: [{ do: 'splitRegion', region: 1 }] },
     rule: 'R-READ-EPOCH-RECHECK',
@@ -116,7 +118,7 @@ export const CHAPTERS: readonly Chapter[] = [
   {
     id: 'disaster',
     story: 'dr-undo',
-    lessonHides: ['cluster', 'regions'],
+    lessonHides: ['cluster', 'regions', 'sink'],
     panes: { conceals: ['histories'] },
     ...{ askedAt: ms(5_890), answeredAt: ms(7_000), taskAt: ms(7_000) },
     task: { move: 'disaster', to: ms(4_500) },
@@ -135,7 +137,7 @@ export const CHAPTERS: readonly Chapter[] = [
   {
     id: 'views',
     story: 'ckpt-global-vs-partial',
-    panes: { conceals: ['commits'] },
+    panes: { conceals: ['commits', 'nodes'] },
     ...{ askedAt: ms(2_990), answeredAt: ms(9_000), taskAt: ms(9_000) },
     task: { act: [{ do: 'sql', text: 'ALTER SYSTEM SET scope = view', stream: 'global' }] },
     rule: 'R-STREAM-ALIGN',

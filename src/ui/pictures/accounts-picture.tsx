@@ -1,4 +1,4 @@
-import { ArrowDown, Ban, Lock } from 'lucide-react';
+import { ArrowDown, Ban, Lock, Unplug } from 'lucide-react';
 import { Fragment } from 'react';
 import { physicalMs } from '../../model/ts.ts';
 import { age } from '../strings/format.ts';
@@ -88,10 +88,15 @@ function Source({ picture: { source, accounts } }: { picture: PictureOf<'account
       {source.spans.map(({ process, first, count }) => (
         <span
           key={`${process} ${first}`}
+          data-wrong={source.cutOff.includes(process) || undefined}
           data-parts={refTo.process(process)}
           style={{ gridColumn: `${first + 1} / span ${count}` }}
         >
-          <ArrowDown aria-hidden="true" size="1.1em" />
+          {source.cutOff.includes(process) ? (
+            <Unplug aria-label={say.story.stage.cutOff} size="1.1em" />
+          ) : (
+            <ArrowDown aria-hidden="true" size="1.1em" />
+          )}
           {nameOf(process)}
         </span>
       ))}

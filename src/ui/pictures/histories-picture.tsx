@@ -260,10 +260,13 @@ const GLYPHS = { whole: ['ink', 'ink'], torn: ['hollow', 'accent'], missing: ['h
 /** The legend, which also counts. */
 function Counts({ picture: { counts, isLost }, layout: { band, em, isNarrow } }: Props) {
   const y = band.y - 0.95 * em;
-  const entries = (['missing', 'torn', 'whole'] as const).slice(0, isNarrow ? 2 : 3).map((state) => {
-    const name = say.histories.counts[state === 'missing' && !isLost ? 'coming' : state];
-    return { state, name, w: widthOf(`${Math.max(10, counts[state])} ${name}`, em) + 2.2 * em };
-  });
+  // It counts since the syncpoint, so "0 whole" would stand above the whole transfers before it.
+  const entries = (['missing', 'torn', 'whole'] as const)
+    .slice(0, isNarrow || counts.whole === 0 ? 2 : 3)
+    .map((state) => {
+      const name = say.histories.counts[state === 'missing' && !isLost ? 'coming' : state];
+      return { state, name, w: widthOf(`${Math.max(10, counts[state])} ${name}`, em) + 2.2 * em };
+    });
   return entries.map(({ state, name }, i) => {
     const x = entries.slice(0, i + 1).reduce((from, { w }) => from - w, band.x + band.w + em);
     const isLit = counts[state] > 0 && (state === 'torn' || (state === 'missing' && isLost));

@@ -166,7 +166,7 @@ function partsOf({
   const zones = last === undefined ? null : grown({ ...header, y: top, h: last.y + last.h - top }, 4);
   // Below the stage, the chart has its title and labels inside its edges.
   const chart = hasChart ? grown(panels[0] ?? latency, isStacked ? 4 : 0) : null;
-  const lag = kind === 'latency' && hasChart ? lagPlotBox : chart;
+  const lag = kind === 'latency' && hasChart ? lagPlotBox && grown(lagPlotBox, isStacked ? 8 : 0) : chart;
   const boxes = { regions: header, zones, tide, chart, lag };
   return Object.entries(boxes).flatMap(([name, box]) =>
     box === null || box.h === 0 ? [] : [[`stage:${name}`, grown(box, -7)]],

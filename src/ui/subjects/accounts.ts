@@ -129,7 +129,8 @@ export function sourceOf(frame: Frame, accounts: readonly AccountRow[]) {
         return { process, first, count: (endWords === '+∞' ? accounts.length : before(endWords)) - first };
       }),
     );
-  return { isLost: isUpstreamLost(frame), spans: spans.filter(({ count }) => count > 0) };
+  const cutOff = frame.faults.flatMap(({ says }) => (says[0] === 'fault.link-cut' ? [says[1], says[2]] : []));
+  return { isLost: isUpstreamLost(frame), cutOff, spans: spans.filter(({ count }) => count > 0) };
 }
 
 /** The upstream keys that have a rollback record, until they are written again. */

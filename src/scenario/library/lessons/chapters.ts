@@ -1,5 +1,8 @@
 import type { ChapterId } from '../chapters.ts';
+import type { Panes } from '../staging.ts';
 import { at, type Stop } from './step.ts';
+
+const DOWNSTREAM: Panes = { conceals: ['histories', 'upstream'] };
 
 /** The stops of each chapter's Watch. They lead up to its question, and must not give the answer away. */
 export const CHAPTER_STOPS: Readonly<Record<ChapterId, readonly Stop[]>> = {
@@ -46,7 +49,7 @@ export const CHAPTER_STOPS: Readonly<Record<ChapterId, readonly Stop[]>> = {
       id: 'raft',
       on: at(2.4),
       caption:
-        'Each Region has its own **leader**. The arrows are Raft messages: leaders send new writes to their followers, and regular heartbeats.',
+        'Each Region has its own **leader**. Under the Raft protocol, it sends writes and regular heartbeats to its followers, and they reply.',
       points: 'peer:6@3',
     },
     {
@@ -148,7 +151,7 @@ export const CHAPTER_STOPS: Readonly<Record<ChapterId, readonly Stop[]>> = {
       id: 'transfers',
       on: at(1.8),
       caption:
-        'This changefeed copies a bank’s database to MySQL. **Each tile** is a transfer that has arrived there, and changed two accounts.',
+        'This changefeed copies a bank’s database to MySQL. **Each tile** is a transaction that has arrived there, with one or more whole transfers.',
       points: 'sink:tapes',
     },
     {
@@ -177,17 +180,19 @@ export const CHAPTER_STOPS: Readonly<Record<ChapterId, readonly Stop[]>> = {
     },
     {
       id: 'copy',
-      on: at(4.8),
+      on: at(4.6),
       caption:
         'Two captures copy five accounts each to **downstream**. At regular moments, called syncpoints, the copy matches an earlier state of upstream.',
-      points: 'changefeed:cf-1',
+      points: 'accounts:sum',
       button: 'Cut off capture B',
+      panes: DOWNSTREAM,
     },
     {
       id: 'cut',
-      on: at(5.8),
+      on: at(5.201),
       caption: '**Capture B** has lost its link to downstream. Upstream, the bank carries on as usual.',
       points: 'process:capture-b',
+      panes: DOWNSTREAM,
     },
   ],
   zones: [
@@ -222,7 +227,7 @@ export const CHAPTER_STOPS: Readonly<Record<ChapterId, readonly Stop[]>> = {
       id: 'view',
       on: at(2.3),
       caption:
-        'Two streaming databases keep the same query results up to date. Each result is a materialized view, such as **rich**.',
+        'Two streaming databases update the same query results as data flows in. Each result is a materialized view: **rich** selects wealthy accounts.',
       points: 'card:rich',
     },
     {

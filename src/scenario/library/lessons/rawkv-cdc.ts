@@ -209,8 +209,14 @@ export const RAWKV_CDC: readonly PathStep[] = [
       {
         id: 'cost',
         on: at(1.6),
+        caption: 'The price is more traffic between zones, and **a lag**: the copy is about a second behind.',
+        points: 'stage:lag',
+      },
+      {
+        id: 'overhead',
+        on: at(1.6),
         caption:
-          'The price is more traffic, and a copy about a second behind. **Writes** are hardly slower than without CDC; the design allowed ten percent.',
+          'The design allowed ten percent slower writes. But **the dots**, writes with CDC, still centre on the lower line, the median without it.',
         points: 'stage:chart',
         button: 'Run the load',
       },

@@ -138,7 +138,7 @@ export const TICDC: readonly PathStep[] = [
         id: 'changefeeds',
         on: at(3.99),
         caption:
-          'Each sink has its own job, a changefeed. The price of waiting is **the lag**: how far that job’s checkpoint trails the present.',
+          'A file or transaction bundles many rows. Each sink has its own job, a changefeed, whose **lag** is the age of its checkpoint.',
         points: 'sink:lags',
         button: 'Kill MySQL',
       },

@@ -69,7 +69,7 @@ export const mechanisms = {
     map: 'TSO map',
     syncpoint: 'Syncpoint',
     none: 'no syncpoint yet',
-    equal: 'both are equal here',
+    equal: 'same data here',
     due: 'next',
     dueSyncpoint: 'next syncpoint',
     cross: (count: number) => `${rows(count)} ${count === 1 ? 'crosses' : 'cross'} the line`,

@@ -13,7 +13,7 @@ export const chapters = {
   leader: {
     regions: ['所有 key 被切成六个范围。每一列是一个范围，称为 **Region**，它在每个 store 上都有一个副本。'],
     raft: [
-      '每个 Region 都有自己的 **leader**。箭头是 Raft 消息：leader 向 follower 发送新的写入，并定期发送心跳。',
+      '每个 Region 都有自己的 **leader**。按照 Raft 协议，它向 follower 发送写入和定期心跳，follower 则作出回复。',
     ],
     spread: ['leader 均匀分布，每个 store 上有两个。**store 3** 接收 Region 3 和 Region 6 的全部写入。'],
   },
@@ -45,7 +45,9 @@ export const chapters = {
     late: ['capture B 仍在接收新的行，但它到下游的链路很慢。它的 span 已经**落后 2.0 s**。'],
   },
   sink: {
-    transfers: ['这个 changefeed 把银行的数据库同步到 MySQL。**每个方块**是一笔已到达的转账，涉及两个账户。'],
+    transfers: [
+      '这个 changefeed 把银行的数据库同步到 MySQL。**每个方块**是一个已到达的事务，包含一笔或多笔完整的转账。',
+    ],
     sum: [
       '柱子是 MySQL 中各账户的余额。转账只是转移资金，所以把它们加起来会得到 **4,000**。',
       '让 MySQL 的磁盘变慢',
@@ -71,7 +73,7 @@ export const chapters = {
     agents: ['使用 Follower 复制后，只有两份需要付费。在每个远端可用区，由 **agent** 免费转发写入。'],
   },
   views: {
-    view: ['两个流式数据库持续更新同样的查询结果。每个结果是一个物化视图，比如 **rich**。'],
+    view: ['两个流式数据库持续更新同样的查询结果。每个结果是一个物化视图：**rich** 筛选出余额较高的账户。'],
     age: [
       '读到的是视图上一次提交（称为 checkpoint）时的数据。所以即使是最先收到变更的 **accounts**，也略有延迟。',
     ],

@@ -34,7 +34,7 @@ export const ticdc = {
   'wrong-sum': ['转账不会改变 1000 的总额，下游的总额却是 **994**：这个状态从未存在过。'],
   sinks: ['目的地称为 sink。TiCDC 可以写入**三类 sink**：消息写入 Kafka，文件写入 S3，SQL 事务写入 MySQL。'],
   changefeeds: [
-    '每个 sink 由一个称为 changefeed 的任务负责。等待的代价是**同步延迟**，即该任务的 checkpoint 落后了多久。',
+    '一个文件或事务包含多行。每个 sink 由一个称为 changefeed 的任务负责，**同步延迟**即该任务的 checkpoint 落后了多久。',
     '终止 MySQL',
   ],
   isolated: ['MySQL 宕机，**它的同步延迟不断增长**。另外两个 changefeed 各有自己的 checkpoint，不受影响。'],
