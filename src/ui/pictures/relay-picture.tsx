@@ -6,7 +6,7 @@ import type { Rect } from '../base/geometry.ts';
 import { zoneName } from '../base/zone-name.ts';
 import { say } from '../strings/index.ts';
 import type { RelayPicture as Picture, RelayStore } from '../subjects/relay.ts';
-import { Box, Drawing, nameOf, Text } from './drawing.tsx';
+import { Box, Drawing, nameOf, Text, widthOf } from './drawing.tsx';
 import type { Sheet } from '../base/sheet.ts';
 import { statusOf } from './status.ts';
 
@@ -16,7 +16,7 @@ const BYTES_PER_EM = 160_000;
 /** The leader's zone stands on the left. In the others, whoever relays or votes stands in front. */
 export function layoutRelay({ zones }: Picture, { w, h, em, hasLabels }: Sheet, headEm = 1.7) {
   const [top, bottom] = hasLabels ? [headEm * em, h - 3 * em] : [0, h - 2.6 * em];
-  const storeW = Math.min(5.6 * em, w * 0.17);
+  const storeW = Math.min(5.6 * em, Math.max(w * 0.17, Math.min(3.8 * em, w * 0.2)));
   const farH = (bottom - top + 4) / Math.max(1, zones.length - 1);
   const stores = new Map<number, Rect>();
   const areas = zones.map(({ stores: own }, index) => {
@@ -26,12 +26,14 @@ export function layoutRelay({ zones }: Picture, { w, h, em, hasLabels }: Sheet, 
         : rect(w - storeW * 2.8, top + (index - 1) * farH, storeW * 2.8, farH - 4);
     const sorted = own.toSorted((a, b) => RANKS.indexOf(a.role) - RANKS.indexOf(b.role));
     const storeH = Math.min(2.7 * em, (area.h - 8) / Math.max(2, own.length) - 3);
+    // In a low picture, the leader makes room for the store below it.
+    const leaderH = clamp(area.h * 0.8 - storeH - 8, area.h * 0.2, area.h * 0.36);
     for (const [place, { id }] of sorted.entries()) {
       const down = (area.h - storeH - 10) * (own.length === 1 ? 0.5 : place / (own.length - 1));
       const far = rect(area.x + storeW * (place === 0 ? 0.15 : 1.65), area.y + 5 + down, storeW, storeH);
       const home =
         place === 0
-          ? rect(storeW * 0.2, area.y + area.h * 0.2, storeW, area.h * 0.36)
+          ? rect(storeW * 0.2, area.y + area.h * 0.2, storeW, leaderH)
           : rect(storeW * 0.2, area.y + area.h - place * (storeH + 6), storeW, storeH);
       stores.set(id, index === 0 ? home : far);
     }
@@ -63,6 +65,9 @@ export function RelayPicture({ picture, sheet, title, against, headEm, hasBill =
   const isAgent = (store: number) => all.some(({ id, role }) => id === store && role === 'relay');
   const paid = copies.filter(({ isPaid }) => isPaid);
   const saved = against && usdPerMonth ? 1 - usdPerMonth / against : 0;
+  const terms = saved > 0.02 ? ` ${words.aMonth} · −${Math.round(saved * 100)} %` : ` ${words.aMonth}`;
+  const billW = hasBill ? widthOf(`$${usd(usdPerMonth ?? 0)}`, 2.2 * em) + widthOf(terms, em) : 0;
+  const showsCount = usdPerMonth !== null && billW + widthOf(words.paid(paid.length), em) < w;
   const ribbons = copies.flatMap((copy) => {
     const [from, to] = [stores.get(copy.from), stores.get(copy.to)];
     if (from === undefined || to === undefined) return [];
@@ -85,6 +90,8 @@ export function RelayPicture({ picture, sheet, title, against, headEm, hasBill =
       </Text>
       {zones.map(({ zone }, index) => {
         const area = areas[index] ?? rect(0, 0, 0, 0);
+        // In a small zone, the agent's ribbon runs through the place of the name.
+        const hasName = index === 0 || area.w > 12 * em || area.h > 6 * em;
         return (
           <g key={zone.id}>
             <Box {...area} tone="band" round={9} />
@@ -95,7 +102,7 @@ export function RelayPicture({ picture, sheet, title, against, headEm, hasBill =
               size={0.85}
               parts="relay:zones"
             >
-              {zoneName(zone)}
+              {hasName && zoneName(zone)}
             </Text>
           </g>
         );
@@ -119,9 +126,7 @@ export function RelayPicture({ picture, sheet, title, against, headEm, hasBill =
           ${usd(usdPerMonth)}
           {sheet.hasLabels && (
             <tspan fontSize="0.45em" fontWeight={500}>
-              {' '}
-              {words.aMonth}
-              {saved > 0.02 && ` · −${Math.round(saved * 100)} %`}
+              {terms}
             </tspan>
           )}
         </Text>
@@ -135,7 +140,7 @@ export function RelayPicture({ picture, sheet, title, against, headEm, hasBill =
         tone="accent"
         isBold
       >
-        {picture.state === 'led' ? usdPerMonth !== null && words.paid(paid.length) : words[picture.state]}
+        {picture.state === 'led' ? showsCount && words.paid(paid.length) : words[picture.state]}
       </Text>
       {children}
     </Drawing>

@@ -250,6 +250,7 @@ function Balances({
   const most = Math.max(1, ...each);
   const x = (box.x + box.w + sheet.w) / 2 + 0.3 * sheet.em;
   const y = box.y + box.h / 2;
+  const size = Math.min(1.8, (2 * (sheet.w - x) - 0.4 * sheet.em) / widthOf(count(sum), sheet.em));
   const tone = sum === expected ? 'ink' : 'accent';
   return (
     <>
@@ -267,7 +268,16 @@ function Balances({
           />
         );
       })}
-      <Text parts="sink:sum" x={x} y={y - 0.5 * sheet.em} align="middle" size={1.8} tone={tone} isBold isKept>
+      <Text
+        parts="sink:sum"
+        x={x}
+        y={y - 0.5 * sheet.em}
+        align="middle"
+        size={size}
+        tone={tone}
+        isBold
+        isKept
+      >
         {count(sum)}
       </Text>
       <Text parts="sink:sum" x={x} y={y + 1.1 * sheet.em} align="middle" tone={tone}>

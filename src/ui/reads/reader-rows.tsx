@@ -115,7 +115,7 @@ function Costs({ placed, box, unit }: { placed: readonly PlacedReader[]; box: Re
             )}
           </div>,
           <div key={`bill ${reader.id}`} className="reads-bill" style={place({ ...bill, ...across })}>
-            <Bill reader={reader} isRoomy={across.w > 200 * unit} />
+            <Bill reader={reader} isRoomy={across.w > Math.max(180, 200 * unit)} />
           </div>,
         ];
       })}

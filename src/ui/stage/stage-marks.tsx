@@ -5,6 +5,7 @@ import { Bar } from '../causes/cell-mark.tsx';
 import { LogKey } from '../causes/log-entries.tsx';
 import { endName, notesOf } from '../causes/notes.ts';
 import { useRealIds } from '../widgets/use-ids.ts';
+import { distanceTagOf } from './distance-tag.ts';
 import { layoutNotes, spareStrip } from './layout-notes.ts';
 import type { Link, PlacedNote } from './layout-notes.ts';
 import { noteLanesOf } from './note-lanes.ts';
@@ -44,7 +45,8 @@ export function StageMarks(props: RowProps) {
   const buttons = layout.bands.flatMap(({ zone, box }) =>
     cutOf(frame.faults, zone.id) === undefined ? [] : { x: layout.header.x, y: box.y - 2, ...RECONNECT_PX },
   );
-  const taken = [...key, ...buttons, ...backlogs.map(({ box }) => box)];
+  const tags = layout.bands.flatMap((band) => distanceTagOf(props.scenario, layout, band)?.box ?? []);
+  const taken = [...key, ...buttons, ...tags, ...backlogs.map(({ box }) => box)];
   const placed = layoutNotes(notesOf(frame), layout, axis, nameOf, taken, noteLanesOf(props));
   return (
     <>

@@ -1,0 +1,16 @@
+import { FAR_US, roundTripUs } from '../../scenario/document/distances.ts';
+import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import { rect, type Rect } from '../base/geometry.ts';
+import type { StageLayout } from './layout.ts';
+
+/** The tag on a zone's upper edge with its round trip from the client; null for a near zone. */
+export function distanceTagOf(
+  scenario: ScenarioDoc,
+  { header, isCompact }: StageLayout,
+  { zone, box }: StageLayout['bands'][number],
+): { us: number; box: Rect } | null {
+  const { distances, clientAz } = scenario.cluster;
+  const us = distances === undefined ? 0 : roundTripUs(scenario, clientAz, zone.id);
+  // On a compact stage the zones' names fill their column, so the tag stands between the rows of cells.
+  return us < FAR_US ? null : { us, box: rect(header.x - (isCompact ? 4 : 52), box.y - 7, 48, 14) };
+}
