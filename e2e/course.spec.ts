@@ -243,5 +243,5 @@ test('Predict asks again after a guess, and Show everything then waits at the qu
   await expectStop(page, 2);
   await press(page, 'Show everything');
   await page.evaluate(() => window.raftide.play());
-  await expect.poll(async () => (await frameOf(page)).at).toBe(3_040_000);
+  await expect.poll(() => page.evaluate(() => window.raftide.moment())).toMatchObject({ at: 3_040_000 });
 });

@@ -1,6 +1,6 @@
 import { partOf } from '../tests/matrix.ts';
-import { expect, open, freshTest, painted, test as base } from './helpers.ts';
-import { badLabels, expectWholeLabels, fetched, watchCanvases } from './labels.ts';
+import { expect, open, freshTest, painted } from './helpers.ts';
+import { badLabels, canvasTest as test, expectWholeLabels, fetched, watchCanvases } from './labels.ts';
 
 /** A story of every subject at a busy moment, and the dock with the two tools that paint. */
 const LINKS = [
@@ -43,17 +43,6 @@ const SIZES = [
   [390, 664],
   [844, 390],
 ] as const;
-
-/** Playwright gives these tests a worker of their own, so no other test gets the patched canvases. */
-const test = base.extend({
-  sharedPage: [
-    async ({ sharedPage }, provide) => {
-      await watchCanvases(sharedPage.context());
-      await provide(sharedPage);
-    },
-    { scope: 'worker' },
-  ],
-});
 
 for (const [index, link] of partOf([...LINKS.entries()], 6))
   test(`no label collides or is cut in ${link}`, async ({ page }) => {

@@ -1,5 +1,5 @@
 import type { BrowserContext, Page } from '@playwright/test';
-import { expect, painted } from './helpers.ts';
+import { expect, painted, test } from './helpers.ts';
 
 /** A desk, a laptop under its browser's bars, and a phone. */
 export const SCREENS = [
@@ -44,6 +44,17 @@ export async function watchCanvases(page: Page | BrowserContext): Promise<void> 
     };
   });
 }
+
+/** A test with `watchCanvases`. Playwright gives these tests a worker of their own, so no other test gets the patched canvases. */
+export const canvasTest = test.extend({
+  sharedPage: [
+    async ({ sharedPage }, provide) => {
+      await watchCanvases(sharedPage.context());
+      await provide(sharedPage);
+    },
+    { scope: 'worker' },
+  ],
+});
 
 /** Marks and pictures are fetched when they are first needed. Playwright's `networkidle` comes only once for a document. */
 export async function fetched(page: Page): Promise<void> {
