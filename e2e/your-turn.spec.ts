@@ -18,7 +18,7 @@ async function openTurn(page: Page, design: DesignId) {
   return turn;
 }
 
-test('a switch acts in the frame; Back restores the run, and the whole page and a link keep it', async ({
+test('a switch acts in the frame; Back restores the run, the whole page and a link keep it, and a refusal says why', async ({
   page,
 }) => {
   const { stop } = await openTurn(page, 'follower-replication');
@@ -45,6 +45,14 @@ test('a switch acts in the frame; Back restores the run, and the whole page and 
   expect(await down()).toEqual([2, 3, 4]);
   await open(page, link.slice(link.indexOf('#')));
   await expect.poll(down).toEqual([1]);
+
+  const refusing = await openTurn(page, 'rawkv-cdc');
+  const split = page.getByRole('button', { name: 'Split' });
+  await split.click();
+  await expect(page.locator('.subject-list li')).toHaveCount(3);
+  await split.click();
+  await expect(page.locator('[data-toast]')).toContainText(/Region.4/);
+  await expectStop(page, refusing.stop);
 });
 
 for (const design of DESIGN_IDS)

@@ -29,7 +29,9 @@ export async function pressSwitch(controller: Controller, pressed: Switch): Prom
           controller.act(action, { keeps: 'nothing', continues: 'always' }),
         ),
   );
-  if (!isWanted() || isUntouched(lesson.run, store.getState())) return;
+  if (!isWanted()) return;
+  // A first press that was refused leaves the lesson at its stop.
+  if (isUntouched(lesson.run, store.getState())) return changeLesson(store, { press: null });
   const from = store.getState().cursor;
   void playStretch(controller, { from, to: from + PLAYS_US, rate: 1 }, isWanted);
 }
