@@ -17,12 +17,7 @@ export function AuthorDialog() {
   useEffect(() => controller.pause(), [controller]);
   if (scenario === null) return null;
   return (
-    <Sheet
-      title={say.author.title}
-      intro={say.author.intro}
-      wide
-      onClose={() => store.setState({ dialog: null })}
-    >
+    <Sheet title={say.author.title} wide onClose={() => store.setState({ dialog: null })}>
       <div className="flex flex-col gap-4">
         <CaptionsForm scenario={scenario} />
       </div>

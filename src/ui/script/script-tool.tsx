@@ -24,7 +24,7 @@ export function ScriptTool() {
   const scenario = useUi((state) => state.scenario);
   if (scenario === null) return null;
   return (
-    <div className="@container h-full overflow-y-auto pb-3 text-xs" data-view="script">
+    <div className="@container h-full scroll-pb-12 overflow-y-auto pb-3 text-xs" data-view="script">
       {isPhone && (
         <div className="px-[14px]">
           <RunStrip />
