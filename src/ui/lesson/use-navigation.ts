@@ -27,7 +27,7 @@ export function useNavigation(shown: Lesson, { onward, openPrevious }: Neighbour
   const go = () => {
     const lesson = store.getState().lesson ?? shown;
     const { index, move, isOpen, endsPath = false } = lesson;
-    if (isChanging(lesson, store.getState().opening !== null)) return;
+    if (isOpen && isChanging(lesson, store.getState().opening !== null)) return;
     if (!isOpen) onward?.open();
     // A second press skips the animation.
     else if (move !== null) void goToStop(controller, move.to);
