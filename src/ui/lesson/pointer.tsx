@@ -21,15 +21,15 @@ export function Pointer({ at }: { at: string | undefined }) {
     const screen = anchor.current?.closest('main');
     if (!screen) return undefined;
     let pointed: Element[] = [];
-    let heights: number[] = [];
+    let layout: number[] = [];
     const point = (all: Element[]) => {
       for (const each of pointed) each.removeAttribute('data-pointed');
       for (const each of all) each.setAttribute('data-pointed', '');
       pointed = all;
       // Only a change of the layout scrolls again, so that the reader can scroll away.
-      const before = heights;
-      heights = scrollersOf(all[0]).flatMap(({ clientHeight, scrollHeight }) => [clientHeight, scrollHeight]);
-      if (all[0] !== undefined && !samePlain(heights, before)) reveal(all[0]);
+      const before = layout;
+      layout = all[0] === undefined ? [] : layoutAround(all[0]);
+      if (all[0] !== undefined && !samePlain(layout, before)) reveal(all[0]);
     };
     const update = () => {
       point(refs.flatMap((ref) => named(screen, ref)));
@@ -83,6 +83,16 @@ function scrollersOf(element: Element | undefined): Element[] {
   if (!parent) return [];
   const scrolls = parent.scrollHeight > parent.clientHeight && getComputedStyle(parent).overflowY === 'auto';
   return scrolls ? [parent, ...scrollersOf(parent)] : scrollersOf(parent);
+}
+
+/** What scrolling does not change: an element's place in its scrollers, and their heights. */
+function layoutAround(element: Element): number[] {
+  const scrollers = scrollersOf(element);
+  const y = scrollers.reduce((sum, { scrollTop }) => sum + scrollTop, boxOf(element).y);
+  return [
+    Math.round(y),
+    ...scrollers.flatMap(({ clientHeight, scrollHeight }) => [clientHeight, scrollHeight]),
+  ];
 }
 
 /** `scrollIntoView` would also scroll the sentence away, and the page around an embed. */
