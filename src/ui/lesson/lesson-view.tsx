@@ -6,6 +6,7 @@ import { compose } from '../state/composition.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { goToStop } from '../state/lesson-moves.ts';
 import { showEverything, stopsOf, toldStop, type Lesson } from '../state/lesson.ts';
+import { pointedPane } from '../state/pointed-pane.ts';
 import { Body } from '../story/body.tsx';
 import { visibleRun } from '../story/parts.ts';
 import { StoryView } from '../story/story-view.tsx';
@@ -103,7 +104,11 @@ function Picture({ lesson, scene, venue }: { lesson: Lesson; scene: ReactNode; v
   return (
     <>
       {hidesCluster && scene === false && <FaultTags frame={frame} />}
-      <div className="lesson-picture" data-conceals={composed?.staging.conceals?.join(' ')}>
+      <div
+        data-pane={pointedPane(state)}
+        className="lesson-picture"
+        data-conceals={composed?.staging.conceals?.join(' ')}
+      >
         <div inert>
           {pairOf !== undefined && <Pair key={pairOf} rule={pairOf} isShown={showsPair} />}
           {!showsPair && stage}
