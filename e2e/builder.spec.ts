@@ -136,7 +136,8 @@ test('on a phone a cluster grows from nothing, with the chart in sight', async (
 
   await click(page, 'Add a caption');
   await page.getByRole('textbox', { name: 'Title' }).fill('Two sites');
-  await page.getByRole('textbox', { name: 'Title' }).press('Enter');
+  await page.getByRole('textbox', { name: 'Title' }).press('Escape');
+  await expect(page.getByRole('heading', { name: 'Two sites' })).toBeVisible();
   await expect(page.getByRole('dialog')).toBeHidden();
   await click(page, 'More Regions', 'Show the JSON');
   await expect(page.getByRole('textbox')).toHaveValue(/"title": "Two sites"[^]*"roundTripUs": 25000/);

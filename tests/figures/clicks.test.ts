@@ -112,7 +112,11 @@ test('slowness that outlasts the experiment is told', () => {
 
 test('views that were already down count as restarted', () => {
   const design = 'partial-checkpoints';
-  const engine = runOf(must(stepRun({ design, step: 4 }), 'a step'), 6.65);
+  const story = storyOf('ckpt-view-fails');
+  const engine = runOf(
+    { ...story, commands: story.commands.filter((each) => each.do !== 'failActor') },
+    6.65,
+  );
   for (const action of must(
     verbClicks(engine).find(([first]) => first?.do === 'kill'),
     'Kill node',
