@@ -228,7 +228,7 @@ describe('installed from a tarball', { timeout: BUILD_MS }, () => {
 
   test.skipIf(lacksFfmpeg)('one script records every stop of a path @full', () => {
     const stops = UNDO.flatMap((step) => step.stops).map(({ caption }) => caption.replaceAll('**', ''));
-    expect(node('talk/path.js', '--rehearse').replaceAll('\u00a0', ' ').split('\n').slice(0, -2)).toEqual(
+    expect(node('talk/path.js', '--rehearse').replaceAll('\u00a0', ' ').split('\n').slice(0, -1)).toEqual(
       stops,
     );
   });
