@@ -193,7 +193,7 @@ function lookingCalls(page: Page, order: CallOrder) {
     sentence: () =>
       order.next(async (release) => {
         release();
-        return (await import('./presenting.ts')).sentence();
+        return (await import('./presenting.ts')).sentence(page);
       }),
     stepClock: (ms) =>
       order.next(async (release) => {

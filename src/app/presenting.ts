@@ -14,6 +14,7 @@ import { say } from '../ui/strings/index.ts';
 import { THEME_CHOICES } from '../ui/theme/theme.ts';
 import { stepPageClock } from '../ui/state/page-host.ts';
 import type { Controller } from '../ui/state/controller.ts';
+import { hidesRun } from '../ui/state/screen.ts';
 import { goToStop } from '../ui/state/lesson-moves.ts';
 import { authoredLesson, showEverything } from '../ui/state/lesson.ts';
 import { choicesOf } from '../ui/state/viewpoint.ts';
@@ -102,8 +103,14 @@ export async function playUntil(
 }
 
 /** The sentence as it stands on the page, whichever screen is open. */
-export async function sentence(): Promise<string> {
-  await nextFrame();
+export async function sentence({ store }: Page): Promise<string> {
+  // A lesson's view is fetched on demand, and may come after its run.
+  const awaitsLesson = () => {
+    const { lesson, screen, crash } = store.getState();
+    return lesson !== null && crash === null && !hidesRun(screen) && document.querySelector('main') === null;
+  };
+  do await nextFrame();
+  while (awaitsLesson());
   return document.querySelector('[data-caption]')?.textContent ?? '';
 }
 
