@@ -1,9 +1,9 @@
+import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
 import { hash32 } from '../../src/base/hash.ts';
 import { playPoint } from '../../src/engine/figures/play-point.ts';
 import { storyOf } from '../../src/engine/testing.ts';
-import { GOLDEN_DIGEST } from '../../src/model/release.ts';
 import { parseDuration } from '../../src/model/time.ts';
 import { figuresBy, type PlottedId, type PointLine } from '../../src/model/trade-off.ts';
 import { DIAL_IDS, type DialId } from '../../src/scenario/trade-off/dials.ts';
@@ -18,8 +18,13 @@ function planOf(id: DialId, seed = storyOf(id).seed): VaryPlan {
   return plan.value;
 }
 
-const hashOf = ({ runs }: VaryPlan) =>
-  hash32(JSON.stringify([GOLDEN_DIGEST, runs.map((run) => ({ ...run, title: '', shows: '', beats: [] }))]));
+/** A recording is outdated when its documents change, or the golden run of its own story. */
+function hashOf(id: DialId): number {
+  const file = new URL(`../../src/engine/golden/${id}.json`, import.meta.url);
+  const golden: unknown = JSON.parse(readFileSync(file, 'utf8'));
+  const documents = planOf(id).runs.map((run) => ({ ...run, title: '', shows: '', beats: [] }));
+  return hash32(JSON.stringify([golden, documents]));
+}
 
 type Bounds = readonly (readonly [PointLine, PlottedId, least: number, most: number])[];
 
@@ -70,15 +75,14 @@ function missesOf(id: DialId, plan: VaryPlan, answers: PointAnswers): string[] {
 }
 
 test.each(DIAL_IDS)('the dial of %s shows what its runs measure @full', { timeout: 240_000 }, (id) => {
-  const plan = planOf(id);
-  expectRecorded('dials', id, { of: hashOf(plan), answers: plan.runs.map(playPoint) });
+  expectRecorded('dials', id, { of: hashOf(id), answers: planOf(id).runs.map(playPoint) });
 });
 
 test.each(DIAL_IDS)(
   'the recording of %s is of today’s model and documents, and agrees with arithmetic',
   (id) => {
     const { of, answers } = readRecording().dials[id];
-    expect(of, RECORD_AGAIN).toBe(hashOf(planOf(id)));
+    expect(of, RECORD_AGAIN).toBe(hashOf(id));
     expect(missesOf(id, planOf(id), answers)).toEqual([]);
   },
 );
