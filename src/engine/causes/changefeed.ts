@@ -13,9 +13,10 @@ import type { Condition } from '../outcome/positions.ts';
 import { captures } from '../servers/captures.ts';
 import { infoOfChangefeed, sinkOfChangefeed } from '../servers/changefeeds.ts';
 import { RECOVERY_PD } from '../servers/members.ts';
+import { sqlServerActor } from '../servers/targets.ts';
 import { ofAwaited, ofServer } from './awaited.ts';
 import { captureWaits, ofItsEtcd, ofSession, ownership } from './captures.ts';
-import { causeOf, finding, heaviest, ifStopOr, isStop, via, WEIGHT_US, work } from './finding.ts';
+import { causeOf, endedBy, finding, heaviest, ifStopOr, isStop, via, WEIGHT_US, work } from './finding.ts';
 import type { Found } from './finding.ts';
 import { checkpointLateUs } from './lateness.ts';
 import { between } from './obstacles.ts';
@@ -77,8 +78,22 @@ export function ofChangefeed(id: ChangefeedId, at: Present): Found {
     const error =
       condition !== undefined && isInError(condition.state) ? ofError(id, owner, condition, at) : null;
     const running = condition?.state === 'pending' ? null : ofOwner(id, owner, at);
-    return heaviest(running, error, ofItsEtcd(owner, id, at));
+    return heaviest(running, ofRowLocks(id, at), error, ofItsEtcd(owner, id, at));
   });
+}
+
+/** What keeps another writer from ending a transaction whose rows this changefeed needs. That writer may have no span any more. */
+function ofRowLocks(id: ChangefeedId, at: Present): Found {
+  const [server] = serversOf(id, at);
+  if (server === undefined || !at.world.hasProcess(server)) return null;
+  const database = at.world.process(server);
+  if (database.kind !== 'sql-server' || database.health === 'down') return null;
+  const ofHolder = (holder: ProcessId) => {
+    const found = via(['via.row-locks', holder, server], between(server, holder, at));
+    // A frozen process keeps its connection. Every other stop breaks it in the end.
+    return found?.says[0] === 'cause.paused' ? found : endedBy('timeout', found);
+  };
+  return via(['via.sink'], heaviest(...sqlServerActor(database).blockersOf(id).map(ofHolder)));
 }
 
 /** An error stays the cause during the backoff, and through the next start for as long as the target has not recovered. */

@@ -15,12 +15,22 @@ const TIDB = 'tidb://tidb-1/';
 const ALL = [CANAL, OPEN, CSV, JSON_FILES, MYSQL, TIDB];
 
 /** A slow bank that ends after three seconds, with one changefeed for each sink. */
-function bank(sinks: readonly string[], commands: readonly string[] = [], set: readonly string[] = []) {
+function bank(
+  sinks: readonly string[],
+  commands: readonly string[] = [],
+  set: readonly string[] = [],
+  off: readonly string[] = [],
+) {
   const changefeeds = sinks.map((sink, i) => ({ id: `cf-${i + 1}`, sink }));
-  return variantOf('mq-consumer', commands, [
-    ...[`cluster.changefeeds=${JSON.stringify(changefeeds)}`, 'untilUs=60s', 'workload[0].threads=1'],
-    ...['workload[0].thinkUs=200ms', 'workload[0].endAtUs=3s', ...set],
-  ]);
+  return variantOf(
+    'mq-consumer',
+    commands,
+    [
+      ...[`cluster.changefeeds=${JSON.stringify(changefeeds)}`, 'untilUs=60s', 'workload[0].threads=1'],
+      ...['workload[0].thinkUs=200ms', 'workload[0].endAtUs=3s', ...set],
+    ],
+    off,
+  );
 }
 
 const checkOf = (run: Played) => run.engine.report().checks.find(({ id }) => id === 'target-contents');
@@ -100,14 +110,17 @@ test("a new writer that reuses the newest file's number is caught, although the 
   expect(checkOf(run)?.first?.words).toMatch(/^s3 lacks \d+ of .* overwrote b\/csv\/.*CDC0+1\.csv at /);
 });
 
-test('a former writer’s COMMIT that lands late is reported with the money lost, also after a seek (ticdc#1882)', () => {
+test('a former writer’s transaction that lands late is reported with the money lost, also after a seek (ticdc#1882)', () => {
   const trouble = [
-    // The statements have left by now, and their COMMIT has not.
-    'at=1.45s fault id=far fault=slow-link from=capture-a to=mysql-1 ways=one addUs=7s',
+    // BEGIN is delayed, so the former writer has no row locks that would make its successor wait.
+    'at=1.8s fault id=far fault=slow-link from=capture-a to=mysql-1 ways=one addUs=7s',
+    'at=3s heal id=far',
+    ...[1, 2, 3].map((n) => `at=2.5s fault id=s${n} fault=cut-link from=store-${n} to=capture-a`),
     'at=2s fault id=cut fault=cut-link from=capture-a to=etcd-1',
   ];
   const set = ['untilUs=11s', 'stopWhenDrained=false', 'workload[0].endAtUs=4s'];
-  const engine = engineOf(bank([MYSQL], trouble, set), true);
+  // A capture that notices the loss of its session sends no more statements.
+  const engine = engineOf(bank([MYSQL], trouble, set, ['R-SUICIDE']), true);
   engine.advance(11 * S);
   const { ok, checks, incidents } = engine.report();
   const balances = engine.frame().targets[0]?.balances;

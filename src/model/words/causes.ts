@@ -88,6 +88,7 @@ type LinkSentences = {
   'via.pd': [];
   'via.span': [span: string, capture: ProcessId | null];
   'via.sink': [];
+  'via.row-locks': [holder: ProcessId, database: ProcessId];
   'via.redo': [];
   'via.syncpoint': [];
   'via.schemas': [];
@@ -199,6 +200,7 @@ export const rootWords: WordsFor<CauseSentences> = {
   'via.pd': 'PD',
   'via.span': (id, capture) => `span ${id}${capture === null ? '' : ` on ${capture}`}`,
   'via.sink': 'the sink',
+  'via.row-locks': (holder, database) => `the row locks that ${holder} holds in ${database}`,
   'via.redo': 'the redo log',
   'via.syncpoint': 'a syncpoint',
   'via.schemas': 'the table of DDL jobs',

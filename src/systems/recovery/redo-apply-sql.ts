@@ -16,7 +16,7 @@ import { requestNumber } from '../ticdc/capture-context.ts';
 import type { CaptureContext } from '../ticdc/capture-context.ts';
 import { SqlDdl } from '../ticdc/ddl/sql-ddl.ts';
 import { databaseRequest } from '../ticdc/sinks/sql/index.ts';
-import { transactionSteps } from '../ticdc/sinks/sql/transaction.ts';
+import { rollBack, transactionSteps } from '../ticdc/sinks/sql/transaction.ts';
 import { RedoApply } from './redo-apply.ts';
 import type { RedoApplyOptions } from './redo-apply.ts';
 
@@ -85,6 +85,7 @@ export class SqlRedoApply extends RedoApply<SqlOptions> {
   }
 
   private fail([, error]: SinkError, context: CaptureContext): void {
+    rollBack(this.request, context.ctx);
     if (error === undefined)
       this.giveUp('failed', ['tool.no-database', this.options.database.server], context);
     else if (error === 'ErrMySQLDuplicateEntry')

@@ -5,12 +5,14 @@ import { createStatements, ddlStatement } from '../../formats/ddl.ts';
 import type { SqlRow } from '../../formats/sql.ts';
 import { carriedJob, nameOfJob } from '../../model/catalogue.ts';
 import type { SqlTableRow, TargetPart } from '../../model/frame.ts';
-import type { ProcessId } from '../../model/ids.ts';
+import type { ChangefeedId, ProcessId } from '../../model/ids.ts';
 import { ACCOUNTS } from '../../model/table-row.ts';
 import type { Table } from '../../model/table-row.ts';
 import { TS_ZERO } from '../../model/ts.ts';
 import type { Actor, Context, Message, Timer, Work } from '../../sim/actor.ts';
 import { refuse } from '../../sim/refusal.ts';
+import { enqueued, nextToGrant } from './locks.ts';
+import type { LockQueue, RowLocks } from './locks.ts';
 import type { ExecuteDdl, ExecuteTxn, ExecuteTxnResponse, SqlError, SqlRequest, TxnRequest } from './msg.ts';
 import { isIgnorable } from './msg.ts';
 import { afterDdl, afterStatements, emptyTable, errorOfStatements } from './tables.ts';
@@ -21,12 +23,19 @@ const RESPONSE_BYTES = 40;
 const INDEX_US_PER_ROW = 10;
 /** An index is built in steps of this length. After a restart TiDB repeats only the last one. */
 const STEP_US = 1_000_000;
+/** The default of `innodb_lock_wait_timeout`. */
+const LOCK_WAIT_US = 50_000_000;
 
 /** A transaction between BEGIN and COMMIT. */
 interface OpenTxn {
   readonly from: ProcessId;
   readonly txn: number;
-  readonly executed: ExecuteTxn | null;
+}
+
+interface LockTimeout extends Timer {
+  readonly kind: 'sql.lock-timeout';
+  readonly from: ProcessId;
+  readonly id: number;
 }
 
 interface Commit extends Work {
@@ -66,6 +75,7 @@ export class SqlServerActor implements Actor {
   readonly groupCommit = true;
   private tables: SqlTables;
   private open: readonly OpenTxn[] = [];
+  private locks: LockQueue = [];
   /** Schema changes in the order of their arrival. Each waits for the earlier ones of its table; rows do not. */
   private jobs: readonly Job[] = [];
   private committed: SharedLog<CommittedTxn> = SharedLog.empty<CommittedTxn>();
@@ -92,7 +102,9 @@ export class SqlServerActor implements Actor {
       case 'sql.set-write-source':
       case 'sql.execute':
       case 'sql.commit':
-        return this.transact(from, request, ctx);
+      case 'sql.rollback':
+        this.transact(from, request, ctx);
+        return this.grant(ctx);
       case 'sql.ddl': {
         const error = refuse('sql-server', { ...request, is: 'schema-changes' }, ctx);
         if (error !== null) return answer(from, request, { error }, ctx);
@@ -106,6 +118,7 @@ export class SqlServerActor implements Actor {
   }
 
   timer(timer: Timer, ctx: Context): void {
+    if (timer.kind === 'sql.lock-timeout') return this.timeOut(timer as LockTimeout, ctx);
     const step = timer as Step;
     const job = must(this.firstOf(step.table), 'running job');
     const leftUs = Math.max(0, (job.leftUs ?? 0) - STEP_US);
@@ -118,7 +131,9 @@ export class SqlServerActor implements Actor {
     const done = work as Commit | Step;
     if (done.kind === 'sql.commit') {
       answer(done.from, done.request, { error: this.commit(done.from, done.request, ctx) }, ctx);
-      return;
+      const released = this.locksOf(done.from, done.request.id);
+      this.locks = this.locks.filter((each) => each !== released);
+      return this.grant(ctx);
     }
     const job = must(this.firstOf(done.table), 'running job');
     this.jobs = this.jobs.filter((each) => each !== job);
@@ -132,8 +147,16 @@ export class SqlServerActor implements Actor {
   }
 
   /** Open transactions are rolled back. One whose COMMIT has arrived goes on. */
-  disconnected(peer: ProcessId): void {
-    this.open = this.open.filter(({ from }) => from !== peer);
+  disconnected(peer: ProcessId, ctx: Context): void {
+    for (const { from, txn } of this.open) if (from === peer) this.rollBack(from, txn);
+    this.grant(ctx);
+  }
+
+  /** The senders of the open transactions whose row locks keep a changefeed waiting. */
+  blockersOf(changefeed: ChangefeedId): readonly ProcessId[] {
+    return this.locks
+      .filter(({ state, blocks }) => state === 'held' && blocks.includes(changefeed))
+      .map(({ from }) => from);
   }
 
   /** What an operator does before a changefeed takes more tables: CREATE TABLE IF NOT EXISTS. */
@@ -173,6 +196,7 @@ export class SqlServerActor implements Actor {
     const copy = new SqlServerActor(this.initial, this.tidb);
     copy.tables = this.tables;
     copy.open = this.open;
+    copy.locks = this.locks;
     copy.jobs = this.jobs;
     copy.committed = this.committed.clone();
     return copy;
@@ -182,25 +206,67 @@ export class SqlServerActor implements Actor {
   afterCrash(): SqlServerActor {
     const next = this.clone();
     next.open = [];
+    next.locks = [];
     next.jobs = this.tidb ? this.jobs.map((job) => ({ ...job, from: null })) : [];
     return next;
   }
 
-  /** An error rolls the transaction back. So does the BEGIN of its next try, which means that the sender has closed the old connection. */
   private transact(from: ProcessId, request: TxnRequest, ctx: Context): void {
-    const { kind, txn } = request;
-    const open = this.open.find((each) => each.from === from && each.txn === txn);
-    if (open === undefined && kind !== 'sql.begin')
-      return answer(from, request, { error: '2013 (lost connection)' }, ctx);
-    this.open = this.open.filter((each) => each !== open);
-    if (kind === 'sql.commit') {
-      const work: Commit = { kind, from, request: must(open?.executed, 'statements before COMMIT') };
-      return ctx.write(work, work.request.bytes);
+    const { kind, id, txn } = request;
+    if (kind === 'sql.rollback') return this.rollBack(from, txn);
+    if (kind === 'sql.begin') {
+      // Another try means that the sender has closed the connection of the last one.
+      this.rollBack(from, txn);
+      this.open = [...this.open, { from, txn }];
     }
-    const executed = kind === 'sql.execute' ? request : null;
-    const error = executed && this.errorOf(executed, ctx);
-    if (error === null) this.open = [...this.open, { from, txn, executed }];
-    answer(from, request, { error }, ctx);
+    const open = this.open.find((each) => each.from === from && each.txn === txn);
+    if (open === undefined) return answer(from, request, { error: '2013 (lost connection)' }, ctx);
+    if (kind === 'sql.execute') {
+      this.locks = enqueued(this.locks, from, request);
+      const timeout: LockTimeout = { kind: 'sql.lock-timeout', from, id };
+      if (nextToGrant(this.locks) === undefined) ctx.setTimer(LOCK_WAIT_US, timeout);
+    } else if (kind === 'sql.commit') {
+      const held = must(this.locksOf(from, id), 'statements before COMMIT');
+      this.open = this.open.filter((each) => each !== open);
+      this.setState(held, 'committing');
+      const work: Commit = { kind, from, request: held.request };
+      ctx.write(work, work.request.bytes);
+    } else answer(from, request, {}, ctx);
+  }
+
+  /** Executes the statements whose rows are free. Only now can they meet an error, such as a row that the last holder inserted. */
+  private grant(ctx: Context): void {
+    for (let next = nextToGrant(this.locks); next !== undefined; next = nextToGrant(this.locks)) {
+      const { from, request } = next;
+      const error = this.errorOf(request, ctx);
+      if (error === null) this.setState(next, 'held');
+      else this.rollBack(from, request.txn);
+      answer(from, request, { error }, ctx);
+    }
+  }
+
+  private timeOut({ from, id }: LockTimeout, ctx: Context): void {
+    const locks = this.locksOf(from, id);
+    if (locks?.state !== 'waiting') return;
+    this.rollBack(from, locks.request.txn);
+    answer(from, locks.request, { error: '1205 (lock wait timeout)' }, ctx);
+    this.grant(ctx);
+  }
+
+  private rollBack(from: ProcessId, txn: number): void {
+    this.open = this.open.filter((each) => each.from !== from || each.txn !== txn);
+    this.locks = this.locks.filter(
+      (each) => each.from !== from || each.request.txn !== txn || each.state === 'committing',
+    );
+  }
+
+  /** By the id of a try, since an earlier try of the same transaction may still be committing. */
+  private locksOf(from: ProcessId, id: number): RowLocks | undefined {
+    return this.locks.find((each) => each.from === from && each.request.id === id);
+  }
+
+  private setState(locks: RowLocks, state: RowLocks['state']): void {
+    this.locks = this.locks.map((each) => (each === locks ? { ...locks, state } : each));
   }
 
   private errorOf(request: ExecuteTxn, ctx: Context): SqlError | null {

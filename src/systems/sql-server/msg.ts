@@ -18,9 +18,9 @@ interface InTxn extends Request {
   readonly txn: number;
 }
 
-/** BEGIN, TiDB's `SET SESSION tidb_cdc_write_source`, or COMMIT. */
+/** BEGIN, TiDB's `SET SESSION tidb_cdc_write_source`, COMMIT, or ROLLBACK, which gets no answer. */
 export interface TxnControl extends InTxn {
-  readonly kind: 'sql.begin' | 'sql.set-write-source' | 'sql.commit';
+  readonly kind: 'sql.begin' | 'sql.set-write-source' | 'sql.commit' | 'sql.rollback';
 }
 
 /** All statements of an open transaction, as one multi-statement query. */

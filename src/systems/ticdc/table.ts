@@ -266,6 +266,7 @@ export class Table {
   abandon(context: CaptureContext): void {
     if (this.stateNow !== 'Stopping' && this.stateNow !== 'Stopped') this.kv.close(context);
     context.ctx.sometimes('ticdc.span-abandoned-with-writes', this.sinkInFlight > 0);
+    this.sink?.abandon?.(context);
     this.sink = null;
     this.become('Absent', context);
   }

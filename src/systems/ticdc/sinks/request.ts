@@ -61,7 +61,7 @@ export class ServerRequest {
   private asked: Asked | null = null;
 
   constructor(
-    private readonly server: ProcessId,
+    readonly server: ProcessId,
     private readonly patience: Patience = PRODUCER,
   ) {}
 
@@ -72,6 +72,11 @@ export class ServerRequest {
   /** What was asked may still take effect. */
   get unanswered(): boolean {
     return this.asked !== null && this.asked.error === undefined;
+  }
+
+  /** The step that was sent last, unless the server has refused it. */
+  get unansweredStep(): Message | undefined {
+    return this.unanswered ? this.asked?.steps[this.asked.step] : undefined;
   }
 
   /** The server's error, if no try is to follow it. */

@@ -37,6 +37,8 @@ export interface SpanSink {
   disconnected(peer: ProcessId, context: CaptureContext): void;
   /** Nothing is begun or tried again; what was sent is waited for. */
   close(context: CaptureContext): void;
+  /** It is dropped without waiting for answers, and releases what it holds at its target. */
+  abandon?(context: CaptureContext): void;
   checkpoint(context: CaptureContext): Ts;
   /** Rows taken from the queue and not acknowledged. */
   readonly inFlight: number;

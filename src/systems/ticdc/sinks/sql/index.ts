@@ -22,7 +22,7 @@ import type { SpanScope, SpanSink } from '../span-sink.ts';
 import { R_CKPT_AFTER_FLUSH } from '../tikv/raw-sink.ts';
 import { Dispatch } from './dispatch.ts';
 import type { RowTxn } from './dispatch.ts';
-import { transactionSteps } from './transaction.ts';
+import { rollBack, transactionSteps } from './transaction.ts';
 
 /** What the network may take on top of the time that the database is given. */
 export const DRIFT_US = 5_000_000;
@@ -186,6 +186,10 @@ export class SqlSink implements SpanSink {
 
   close(): void {
     this.closed = true;
+  }
+
+  abandon({ ctx }: CaptureContext): void {
+    for (const { request } of this.lanes) rollBack(request, ctx);
   }
 
   clone(): SqlSink {

@@ -1,5 +1,7 @@
 import type { SqlTarget } from '../../../../model/sql-target.ts';
+import type { Context } from '../../../../sim/actor.ts';
 import type { ExecuteTxn, TxnControl, TxnRequest } from '../../../sql-server/msg.ts';
+import type { ServerRequest } from '../request.ts';
 
 /** A short statement, or the protocol's overhead for a long one. */
 const REQUEST_BYTES = 80;
@@ -21,4 +23,12 @@ export function transactionSteps(
     { kind: 'sql.execute', bytes, id, txn: id, ...content },
     control('sql.commit'),
   ];
+}
+
+/** A writer that gives up between its statements and COMMIT must release their locks. Before that it has none, and after it is too late. */
+export function rollBack({ server, unansweredStep }: ServerRequest, ctx: Context): void {
+  if (unansweredStep?.kind !== 'sql.execute') return;
+  const { id, txn } = unansweredStep as ExecuteTxn;
+  const rollback: TxnControl = { kind: 'sql.rollback', bytes: REQUEST_BYTES, id, txn };
+  ctx.send(server, rollback);
 }

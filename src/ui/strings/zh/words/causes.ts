@@ -75,6 +75,7 @@ export const causesZh: WordsFor<CauseSentences> = {
   'via.pd': 'PD 的响应',
   'via.span': (id, capture) => (capture === null ? `尚未分配的 span ${id}` : `${capture} 上的 span ${id}`),
   'via.sink': 'sink 的写入',
+  'via.row-locks': (holder, database) => `${holder} 在 ${database} 中持有的行锁`,
   'via.redo': 'redo log 的写入',
   'via.syncpoint': '一个 syncpoint',
   'via.schemas': 'DDL 任务表',

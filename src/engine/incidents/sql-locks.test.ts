@@ -1,0 +1,87 @@
+import { expect, test } from 'vitest';
+import { US_PER_S } from '../../model/time.ts';
+import { engineOf } from '../testing.ts';
+import { replay } from './testing.ts';
+
+function bank(seconds: number, script: readonly string[], parameters = '') {
+  return replay({
+    ...{ seconds, script, realClocks: true, set: ['net.crossClusterUs=20ms'] },
+    cluster: {
+      stores: [{ az: 'az-1' }],
+      replicas: 1,
+      captures: [{ az: 'az-1' }, { az: 'az-2' }],
+      changefeeds: [{ id: 'cf-1', sink: `mysql://mysql-1:3306/${parameters}` }],
+    },
+    workload: [
+      { kind: 'bank', id: 'bank', threads: 1, accounts: 2, thinkUs: '700ms', sumPercent: 0, endAtUs: '12s' },
+    ],
+  });
+}
+
+/** capture-a freezes after it has sent its statements, and before their answer lets it send COMMIT. */
+function frozen(seconds: number, script: readonly string[], parameters = '') {
+  const atMs = Math.round(bank(8, []).first('sink.sent', 5).s * 1_000) + 60;
+  return bank(seconds, [`${atMs}ms pause process=capture-a`, ...script], parameters);
+}
+
+test.each([
+  ['resume', 30, ''],
+  ['kill', 30, ''],
+  ['resume', 80, ''],
+  ['resume', 30, '?write-timeout=1s'],
+])('a frozen capture’s row locks stall its successor until its %s at %i s %s', (end, second, parameters) => {
+  const { engine, report, first } = frozen(second + 6, [`${second}s ${end} process=capture-a`], parameters);
+  expect(first('sink.sent', 8).s).toBeLessThan(20);
+  expect(first('sql.committed', 8).s).toBeCloseTo(second, 0);
+  expect(report).toMatchObject({ ok: true, damage: [], outcome: { result: 'ok' } });
+
+  // The steps are shorter than the backoff after error 1205, in which the cause must stay the same.
+  const again = engineOf(engine.doc, true);
+  for (let at = 20 * US_PER_S; at < second * US_PER_S; at += 400_000) {
+    again.advance(at);
+    expect(again.frame().outcome.delivery[0]?.cause).toMatchObject({
+      says: ['cause.paused', 'capture-a'],
+      chain: [['via.sink'], ['via.row-locks', 'capture-a', 'mysql-1']],
+      end: 'resume',
+    });
+  }
+  again.seek(25 * US_PER_S);
+  again.advance(engine.doc.untilUs);
+  expect(again.frame().fingerprint).toBe(engine.frame().fingerprint);
+});
+
+test('the changefeed starts over with error 1205 after eight waits of 50 s', () => {
+  const { first } = frozen(490, []);
+  const { s, ...change } = first('changefeed.state-changed', 8);
+  expect(JSON.stringify(change)).toContain('1205 (lock wait timeout)');
+  const backoffsS = 63.5;
+  expect(s - first('sink.sent', 8).s).toBeCloseTo(8 * 50 + backoffsS, -1);
+});
+
+test('a crash of the database releases the locks', () => {
+  const { report, first } = frozen(36, ['25s kill process=mysql-1', '26s restart process=mysql-1']);
+  expect(first('sql.committed', 8).s).toBeGreaterThan(26);
+  expect(report).toMatchObject({ ok: true, damage: [] });
+});
+
+test('a sink that is dropped while it waits leaves no locks behind', () => {
+  const { first } = frozen(36, [
+    '20s pauseChangefeed changefeed=cf-1',
+    '22s resumeChangefeed changefeed=cf-1',
+    '30s kill process=capture-a',
+  ]);
+  expect(first('sql.committed', 8).s).toBeCloseTo(30, 0);
+});
+
+test('locks are held until the commit is on disk', () => {
+  const { all, report } = frozen(40, [
+    '29s fault id=f fault=stall-disk process=mysql-1',
+    '30s resume process=capture-a',
+    '33s heal id=f',
+  ]);
+  const [former, successor] = all('sql.committed', 8);
+  expect([former?.from, successor?.from]).toEqual(['capture-a', 'capture-b']);
+  // The successor can send its COMMIT only then, which takes a round trip.
+  expect(successor?.s).toBeGreaterThan(33.04);
+  expect(report.ok).toBe(true);
+});

@@ -1,0 +1,40 @@
+import type { ChangefeedId, ProcessId } from '../../model/ids.ts';
+import type { ExecuteTxn } from './msg.ts';
+
+/** The row locks that one transaction holds or waits for. It gets all of them at once, so there are no deadlocks. */
+export interface RowLocks {
+  readonly from: ProcessId;
+  readonly request: ExecuteTxn;
+  readonly rows: ReadonlySet<string>;
+  readonly state: 'waiting' | 'held' | 'committing';
+  /** Who has queued behind it. A timeout removes nobody, since the next try needs the same rows. */
+  readonly blocks: readonly ChangefeedId[];
+}
+
+/** In the order of arrival. Frozen. */
+export type LockQueue = readonly RowLocks[];
+
+export function enqueued(queue: LockQueue, from: ProcessId, request: ExecuteTxn): LockQueue {
+  const { statements, changefeed } = request;
+  const rows = new Set(statements.flatMap((each) => each.rows.map(({ id }) => `${each.table} ${id}`)));
+  const last: RowLocks = { from, request, rows, state: 'waiting', blocks: [] };
+  // Behind a waiter, it also waits for whatever that one waits for.
+  const chain = [last];
+  for (const each of queue.toReversed()) if (chain.some((later) => conflict(each, later))) chain.push(each);
+  const marked = queue.map((each) =>
+    chain.includes(each) ? { ...each, blocks: [...new Set([...each.blocks, changefeed])] } : each,
+  );
+  return [...marked, last];
+}
+
+/** The first waiter that shares no row with anybody ahead of it. */
+export function nextToGrant(queue: LockQueue): RowLocks | undefined {
+  return queue.find(
+    (each, i) => each.state === 'waiting' && !queue.slice(0, i).some((earlier) => conflict(earlier, each)),
+  );
+}
+
+function conflict(a: RowLocks, b: RowLocks): boolean {
+  for (const row of a.rows) if (b.rows.has(row)) return true;
+  return false;
+}
