@@ -1,6 +1,6 @@
 import { linesByRegion, linesOf, newestLines } from '../cluster.ts';
 import type { ImportedCluster } from '../cluster.ts';
-import { decoded, describeKey, tableKey } from '../keys.ts';
+import { decoded, tableKey } from '../keys.ts';
 import { bestOfEach, highest } from '../lists.ts';
 import type { Changefeed, LogLine } from '../read/reading.ts';
 import { ageOf, durationMs, tsoMs } from '../time.ts';
@@ -8,6 +8,7 @@ import type { Sentence } from '../words/index.ts';
 import { dated, datedByCheckpoints } from './dated.ts';
 import { fact } from './fact.ts';
 import type { Fact, Maybe } from './fact.ts';
+import { locksOfGap } from './lag-locks.ts';
 import { changefeedOf, SLOW_MS, tableFinder, waits } from './lag-waits.ts';
 
 /** `mDDLJob`: the keys that every changefeed follows. */
@@ -164,19 +165,15 @@ function scans(imported: ImportedCluster): Maybe<Fact> {
 }
 
 /** TiKV names the one Region that is furthest behind. */
-function gap({ message, fields }: LogLine): Fact | false {
+function gap(line: LogLine): Fact | false {
+  const { message, fields } = line;
   const ms = durationMs(fields['gap']);
   const region = Number(fields['regionid']);
   if (ms === null || Number.isNaN(region)) return false;
-  const lock = /lock: Some\(([\da-f]+)\)/i.exec(fields['lastresolveattempt'] ?? '')?.[1]?.toLowerCase();
-  return fact(
-    'risk',
-    ['lag.gap', region, ms, !message.includes('follower')],
-    lock === undefined
-      ? []
-      : [['lag.lock', describeKey(lock)], fields['locknum'] === '0' && ['lag.lock-gone']],
-    { regions: [region], symptom: 'unresolved' },
-  );
+  return fact('risk', ['lag.gap', region, ms, !message.includes('follower')], locksOfGap(line), {
+    regions: [region],
+    symptom: 'unresolved',
+  });
 }
 
 /** The error stays in the answer for a while after the retry has worked. */

@@ -254,7 +254,7 @@ const CASES: readonly (readonly [name: string, text: string, states: string, ...
     'note',
     '1 warning: sink: cannot reach … now.',
   ],
-  ['a log without trouble', NOW, '', 'no warning and no error'],
+  ['a log without trouble', NOW, '', 'No log line is marked as a warning'],
 ];
 
 test.each(CASES)('%s', (_, text, states, ...says) => {

@@ -23,9 +23,20 @@ const FIELD = new RegExp(
 );
 const WRAPPED = /(?<=\.(?:go|rs):[^\]\n]{1,8}\])\r?\n(?=\[")|(?<=\])\r?\n(?=\[[\w-]+=)/g;
 
-/** People put the fields of a long line on lines of their own. */
-export const unwrapLogLines = (text: string): string =>
-  HEAD.test(text) ? text.replaceAll(WRAPPED, ' ') : text;
+/**
+ * TiDB Dashboard's log search shows a time and a server before the file's name, and no level. A copy may join these columns or put each
+ * on a line (tidb-dashboard: SearchLogs/components/SearchResult.tsx).
+ */
+const DASHBOARD_HEAD =
+  /(\d{4})-(\d\d)-(\d\d [\d:.]{8,12}) \(UTC([+-]\d\d:\d\d)\)\s{0,8}[A-Za-z]{2,12} \S{1,260}?\s{0,8}(?=\[\[?[\w.-]{1,80}:\d)/g;
+
+/** Restores lines as the server wrote them. People also put the fields of a long line on lines of their own. */
+export function unwrapLogLines(pasted: string): string {
+  const text = pasted.includes('(UTC')
+    ? pasted.replaceAll(DASHBOARD_HEAD, '[$1/$2/$3 $4] [UNKNOWN] ')
+    : pasted;
+  return HEAD.test(text) ? text.replaceAll(WRAPPED, ' ') : text;
+}
 
 /** False when it is no line of a log. */
 export function readLogLine(line: string, into: Reading): boolean {

@@ -33,6 +33,12 @@ export const captureWords = {
   'lag.gap': (region: number, ms: number, leads: boolean) =>
     `Of the Regions that this store ${leads ? 'leads' : 'follows'}, Region ${region} is furthest behind: ${span(ms)}.`,
   'lag.lock': (key: string) => `The last attempt stopped at a lock on \`${key}\`.`,
+  'lag.memory-lock': (key: string) =>
+    `The last attempt stopped at a memory lock on \`${key}\`, which holds back every Region that this store leads.`,
+  'lag.oldest-lock': (key: string) => `The Region’s oldest lock is on \`${key}\`.`,
+  'lag.oldest-memory-lock': (key: string) => `The store’s oldest memory lock is on \`${key}\`.`,
+  'lag.lock-ts': (ts: string, ms: number) => `Its transaction has start ts \`${ts}\` (${utc(ms)}).`,
+  'lag.lock-count': (count: number) => `It holds ${n(count, 'lock')} in this Region.`,
   'lag.lock-gone': 'The lock is gone now, so the Region will catch up.',
   'feed.none': 'There is no changefeed.',
   'feed.state': (id: string, state: string, ms: number) =>

@@ -21,7 +21,7 @@ export const logWords = {
   'log.over': (ms: number) => `This is over, as newer figures show. At ${utc(ms)} the log said:`,
   'log.earlier': (ms: number, ageMs: number) =>
     `This may be over: its last line is ${span(ageMs)} old. At ${utc(ms)} the log said:`,
-  'log.quiet': 'The log lines hold no warning and no error.',
+  'log.quiet': 'No log line is marked as a warning or an error.',
   'log.leaderless': (ids: Ids) => `${have(ids)} a replica that knows no leader.`,
   'log.leaderless-why':
     'Either most voters are gone, or the replica is cut off or was removed. `pd-ctl region ID` tells which.',

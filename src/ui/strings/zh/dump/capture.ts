@@ -30,6 +30,12 @@ export const captureZh: typeof captureWords = {
   'lag.gap': (region, ms, leads) =>
     `此 store 作为 ${leads ? 'leader' : 'follower'} 的 Region 中，Region ${region} 落后最多：${span(ms)}。`,
   'lag.lock': (key) => `上一次推进被 \`${key}\` 上的锁阻塞。`,
+  'lag.memory-lock': (key) =>
+    `上一次推进被 \`${key}\` 上的内存锁阻塞，此 store 作为 leader 的所有 Region 都受其影响。`,
+  'lag.oldest-lock': (key) => `该 Region 最早的锁在 \`${key}\` 上。`,
+  'lag.oldest-memory-lock': (key) => `此 store 最早的内存锁在 \`${key}\` 上。`,
+  'lag.lock-ts': (ts, ms) => `所属事务的 start ts 为 \`${ts}\`（${utc(ms)}）。`,
+  'lag.lock-count': (count) => `该事务在此 Region 中持有 ${num(count)} 个锁。`,
   'lag.lock-gone': '锁已释放，该 Region 的进度会自行追上。',
   'feed.none': '没有 changefeed。',
   'feed.state': (id, state, ms) => `${changefeed(id)} 状态为 \`${state}\`，checkpoint 在 ${utc(ms)}。`,

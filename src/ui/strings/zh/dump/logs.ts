@@ -19,7 +19,7 @@ export const logsZh: typeof logWords = {
   'log.over': (ms) => `较新的数据表明该问题已恢复。${utc(ms)} 的日志显示：`,
   'log.earlier': (ms, ageMs) =>
     `该问题可能已恢复：最后一条相关日志在 ${span(ageMs)} 之前。${utc(ms)} 的日志显示：`,
-  'log.quiet': '这些日志行中没有警告或错误。',
+  'log.quiet': '没有日志行被标记为警告或错误。',
   'log.leaderless': (ids) => `${regions(ids)} 有副本找不到 leader。`,
   'log.leaderless-why':
     '可能是多数 voter 已丢失，也可能是该副本被隔离或已被移除。可用 `pd-ctl region ID` 确认。',

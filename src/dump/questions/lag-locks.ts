@@ -1,0 +1,49 @@
+import { describeKey } from '../keys.ts';
+import type { LogLine } from '../read/reading.ts';
+import { tsoMs } from '../time.ts';
+import type { Sentence } from '../words/index.ts';
+import type { Maybe } from './fact.ts';
+
+/** The locks in a leader's `the max gap of`. A follower's line has none (tikv: components/resolved_ts/src/endpoint.rs, resolver.rs). */
+export function locksOfGap({ fields }: LogLine): Maybe<Sentence> {
+  const { lastresolveattempt: attempt = '', minlock = '', minmemorylock = '', locknum } = fields;
+  const reason = /reason(?:=|: \W*)(\w+)\W/.exec(attempt)?.[1];
+  const stopped = lockIn(attempt);
+  if (reason === 'rts_cm_min_lock') return [['lag.memory-lock', stopped.key], startOf(stopped)];
+  const oldest = lockIn(minlock);
+  const count = /lock_count: (\d{1,15}),/.exec(minlock)?.[1] ?? (fields['txnnum'] === '1' ? locknum : '');
+  const holds: Sentence | false = Number(count) > 0 && ['lag.lock-count', Number(count)];
+  if (reason === 'lock')
+    return [
+      ['lag.lock', stopped.key],
+      startOf(stopped),
+      // The Region's locks are read after the attempt, and may be another transaction's by then.
+      oldest.ts === stopped.ts && holds,
+      locknum === '0' && ['lag.lock-gone'],
+    ];
+  // A busy store always has some lock. Without the attempt's word, these are named and not blamed.
+  const inMemory = lockIn(minmemorylock);
+  const ofRegion: Maybe<Sentence> = [['lag.oldest-lock', oldest.key], startOf(oldest), holds];
+  const ofStore: Maybe<Sentence> = [['lag.oldest-memory-lock', inMemory.key], startOf(inMemory)];
+  return [...(oldest.ts === undefined ? [] : ofRegion), ...(inMemory.ts === undefined ? [] : ofStore)];
+}
+
+interface Lock {
+  /** `?` where the log redacts it, or the line is cut. */
+  readonly key: string;
+  readonly ts: string | undefined;
+}
+
+/** Reads `ts=1, …, key=Some(74…)`, `(TimeStamp(1), 74…)` and `(TimeStamp(1), TxnLocks { …, sample_lock: Some(74…) })`. */
+function lockIn(text: string): Lock {
+  const hex = /(?:Some\(|\), )([\da-f]+)\)/i.exec(text)?.[1];
+  return {
+    key: hex === undefined ? '?' : describeKey(hex.toLowerCase()),
+    ts: /(?:\bts=|TimeStamp\()(\d+)[,)]/.exec(text)?.[1],
+  };
+}
+
+function startOf({ ts = '' }: Lock): Sentence | false {
+  const ms = tsoMs(ts);
+  return ms !== null && ['lag.lock-ts', ts, ms];
+}
