@@ -621,7 +621,7 @@ export class EngineCore implements Omit<
       this.onSometimes?.(id, process, region, at);
     };
     if (history !== null) {
-      run.world.onDelivered = (batch, isDropped) => history.delivered.note(batch, isDropped, run.world);
+      run.world.onDelivered = (batch, prospect) => history.delivered.note(batch, prospect, run.world);
       history.journal.follow(run);
     }
     run.onSampled = () => {

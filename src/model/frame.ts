@@ -54,6 +54,8 @@ export interface Frame {
   readonly flights: readonly FlightRow[];
   /** The total number of messages in flight. `flights` may be capped. */
   readonly flightsTotal: number;
+  /** The connections on which messages wait. */
+  readonly backlogs: readonly BacklogRow[];
   readonly pd: readonly PdRow[];
   /** Why the upstream PD serves nobody; null while it does. */
   readonly pdCause: Cause | null;
@@ -261,10 +263,21 @@ export interface FlightRow {
   readonly sentAt: SimTime;
   readonly dueAt: SimTime;
   readonly bytes: number;
-  /** When set it will not arrive: the link is cut or the receiver is down. */
+  /** When set it will not arrive: its connection is broken or the receiver is down. */
   readonly doomed: boolean;
+  /** It waits behind a cut or for a handshake, and may still arrive. */
+  readonly waits?: true;
   /** A Raft message that is a rejection, or that its receiver would turn away: its sender was removed, or there is no such replica. */
   readonly refused?: true;
+}
+
+/** What waits on one direction of a connection, behind a cut or for a handshake. */
+export interface BacklogRow {
+  readonly from: ProcessId;
+  readonly to: ProcessId;
+  readonly messages: number;
+  /** The link works again, but the new connection is not open yet. */
+  readonly isReconnecting: boolean;
 }
 
 export interface PdRow {

@@ -105,6 +105,8 @@ export interface RaftMessageRow {
   readonly sentAt: SimTime;
   readonly dueAt: SimTime;
   readonly doomed: boolean;
+  /** It waits behind a cut or for a handshake, and may still arrive. */
+  readonly waits?: true;
   /** As in a frame's flights. */
   readonly refused?: true;
 }

@@ -49,6 +49,8 @@ export interface SpaceTimeMessage {
   readonly bytes: number;
   /** It died on the way. */
   readonly dropped: boolean;
+  /** It waits behind a cut or for a handshake, and may still arrive. */
+  readonly waits?: true;
 }
 
 /** Something observed that a reader of the diagram wants to see as a mark on a process's line. */

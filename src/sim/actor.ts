@@ -47,8 +47,8 @@ export interface Actor {
   /** A `ctx.enqueue` on a lane was worked off. */
   worked(lane: string, work: Work, ctx: Context): void;
   /**
-   * The connection to `peer` broke (it crashed, refused, was cut off or lost a packet for good). Everything
-   * in flight on it, both ways, is lost. The next send opens a new connection.
+   * The connection to `peer` broke or did not open (it crashed, refused, was silent too long or lost a packet for good). Everything
+   * that waits or is in flight on it is lost. The next send opens a new connection.
    */
   disconnected(peer: ProcessId, ctx: Context): void;
   /** A cheap copy for a keyframe: mutating either must not show in the other. */

@@ -1,6 +1,9 @@
+import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { SETTLE } from '../base/settle.ts';
-import { runTo, sendNumbers, toy, toyWorld } from './toy-actor.ts';
+import type { NetConfig } from '../model/config.ts';
+import type { Prospect } from './prospects.ts';
+import { runTo, sendNumbers, toy, toyWorld, type Numbered } from './toy-actor.ts';
 import type { World } from './world.ts';
 
 const MS = 1_000;
@@ -11,44 +14,159 @@ function lossesBy(world: World, ms: number): number {
   return toy(world, 'a').happened.filter((line) => line === 'lost b').length;
 }
 
-test('a cut link kills the connection; after the keepalive both ends are told, and the next send opens a new one', () => {
-  const world = toyWorld(2);
+/** `a` and `b` at 10 ms, with an open connection and empty logs. A handshake is tried every 4 ms, for 20 ms. */
+function connected(net: Partial<NetConfig> = {}): World {
+  const world = toyWorld(2, 1, net);
   runTo(world, 0);
-  world.external(() => world.beginFault('cut', [{ type: 'link-cut', from: 'a', to: 'b' }]));
-  sendNumbers(world, 'a', 'b', 1, 2);
+  sendNumbers(world, 'a', 'b', 0);
   runTo(world, 10 * MS);
-  expect(toy(world, 'b').happened).toEqual(['start with nothing']);
-  // Healed, but this connection has a hole: nothing passes until it broke.
-  world.external(() => expect(world.healFault('cut')).toBe(true));
+  for (const id of ['a', 'b']) toy(world, id).log = [];
+  return world;
+}
+
+const cut = (world: World, from = 'a', to = 'b') => world.beginFault(from, [{ type: 'link-cut', from, to }]);
+
+function logBy(world: World, id: string, ms: number): string[] {
+  runTo(world, ms * MS);
+  return toy(world, id).happened;
+}
+
+test('messages wait behind a cut, and arrive in order when it heals', () => {
+  const world = connected();
+  cut(world);
+  sendNumbers(world, 'a', 'b', 1, 2);
+  expect(logBy(world, 'b', 55)).toEqual([]);
+  const copy = world.clone();
   sendNumbers(world, 'a', 'b', 3);
-  runTo(world, 20 * MS);
-  expect(toy(world, 'b').happened).toEqual(['start with nothing']);
-  runTo(world, 100 * MS);
-  expect(toy(world, 'a').happened.filter((line) => line === 'lost b')).toHaveLength(1);
-  expect(toy(world, 'b').happened.filter((line) => line === 'lost a')).toHaveLength(1);
+  world.healFault('a');
   sendNumbers(world, 'a', 'b', 4);
-  runTo(world, 200 * MS);
-  expect(toy(world, 'b').happened.slice(-1)).toEqual(['4 from a']);
+  expect(logBy(world, 'b', 200)).toEqual([1, 2, 3, 4].map((n) => `${n} from a`));
+  expect(copy.backlogs()).toHaveLength(2);
 });
 
-test('a one-way cut lets the other direction pass until the connection breaks', () => {
-  const world = toyWorld(2);
-  runTo(world, 0);
-  world.external(() => world.beginFault('cut', [{ type: 'link-cut', from: 'a', to: 'b' }]));
+test('the keepalive ends the wait for both ends, and a handshake that fails only for the sender', () => {
+  const world = connected();
+  cut(world);
+  sendNumbers(world, 'a', 'b', 1);
+  expect([lossesBy(world, 60), lossesBy(world, 70)]).toEqual([0, 1]);
+  sendNumbers(world, 'a', 'b', 2);
+  expect([lossesBy(world, 90), lossesBy(world, 100)]).toEqual([1, 2]);
+  sendNumbers(world, 'a', 'b', 3);
+  runTo(world, 102.5 * MS);
+  world.healFault('a');
+  expect(logBy(world, 'b', 105)).toEqual(['lost a']);
+  expect(logBy(world, 'b', 108)).toEqual(['lost a', '3 from a']);
+});
+
+test('a one-way cut lets the other direction pass, but no handshake', () => {
+  const world = connected();
+  cut(world);
   sendNumbers(world, 'a', 'b', 1);
   sendNumbers(world, 'b', 'a', 2);
-  runTo(world, 20 * MS);
-  expect(toy(world, 'a').happened).toContain('2 from b');
-  expect(toy(world, 'b').happened).not.toContain('1 from a');
+  runTo(world, 70 * MS);
+  sendNumbers(world, 'b', 'a', 3);
+  expect(logBy(world, 'a', 200)).toEqual(['2 from b', 'lost b']);
+});
+
+test('a backlog that overflows is lost, and its connection is reset at the healing', () => {
+  const world = connected({ backlogMessages: 2 });
+  cut(world);
+  sendNumbers(world, 'a', 'b', 1, 2, 3, 4);
+  expect([lossesBy(world, 20), world.backlogs()]).toEqual([0, []]);
+  world.healFault('a');
+  expect(logBy(world, 'b', 22)).toEqual(['lost a']);
+});
+
+test.each([
+  ['a packet that it had sent before', () => undefined, true, ['lost b']],
+  ['its next packet', (world: World) => sendNumbers(world, 'a', 'b', 2), false, ['lost b']],
+  [
+    'the new process’s first message',
+    (world: World) => sendNumbers(world, 'b', 'a', 3),
+    false,
+    ['lost b', '3 from b'],
+  ],
+  ['nothing, while both are silent', () => undefined, false, []],
+])('a peer learns that a machine has restarted from %s', (_, act, hasSent, log) => {
+  const world = connected();
+  world.powerOff('b');
+  if (hasSent) sendNumbers(world, 'a', 'b', 1);
+  expect(lossesBy(world, 20)).toBe(0);
+  world.restart('b');
+  act(world);
+  expect(logBy(world, 'a', 25)).toEqual(log);
+  expect([lossesBy(world, 200), toy(world, 'b').happened]).toEqual([1, ['start with nothing']]);
+});
+
+test('under any faults, messages keep their order, are never lost unnoticed, and never reach a later process', () => {
+  const acts = [
+    'send',
+    'send',
+    'send',
+    'cut',
+    'heal',
+    'heal',
+    'kill',
+    'powerOff',
+    'pause',
+    'back',
+    'back',
+  ] as const;
+  const step = fc.tuple(fc.constantFrom(...acts), fc.boolean(), fc.constantFrom(0, 0.5, 3, 3, 15, 40));
+  fc.assert(
+    fc.property(fc.array(step, { minLength: 30, maxLength: 60 }), (steps) => {
+      const world = connected({ backlogMessages: 4 });
+      const b = world.process('b');
+      const sent: { life: number | null; breaks: number }[] = [];
+      const fates = new Map<number, Prospect>();
+      const received: number[] = [];
+      let breaks = 0;
+      world.onDelivered = ({ to, message }, prospect) => {
+        const { n } = message as Numbered;
+        if (to !== 'b') return;
+        fates.set(n, prospect);
+        if (prospect !== 'arrives' || b.health !== 'up') return;
+        expect(sent[n]?.life ?? b.incarnation).toBe(b.incarnation);
+        received.push(n);
+      };
+      world.onRecord = ({ by, event: { kind } }) => {
+        if (by === 'a' && (kind === 'net.connection-lost' || kind === 'process.started')) breaks++;
+      };
+      const act = (what: (typeof acts)[number], id: string, peer: string) => {
+        const { health } = world.process(id);
+        if (what === 'cut') return cut(world, id, peer);
+        if (what === 'heal') return void world.healFault(id);
+        if (what === 'back')
+          return health === 'up' ? undefined : world[health === 'down' ? 'restart' : 'resume'](id);
+        if (health !== 'up') return;
+        if (what !== 'send') return world[what](id);
+        sendNumbers(world, id, peer, sent.length);
+        if (id === 'a') sent.push({ life: b.health === 'down' ? null : b.incarnation, breaks });
+      };
+      const mends = (['heal', 'back'] as const).flatMap((what) =>
+        [true, false].map((isA) => [what, isA, 200] as const),
+      );
+      for (const [what, isA, ms] of [...steps, ...mends]) {
+        act(what, isA ? 'a' : 'b', isA ? 'b' : 'a');
+        runTo(world, world.now + ms * MS);
+      }
+      expect(received).toEqual([...new Set(received)].sort((x, y) => x - y));
+      expect(sent.filter((_, n) => (fates.get(n) ?? 'waits') === 'waits')).toEqual([]);
+      expect(
+        sent.filter((each, n) => !received.includes(n) && each.breaks === breaks),
+        'lost unnoticed',
+      ).toEqual([]);
+    }),
+    { numRuns: 500 },
+  );
 });
 
 test('a lost packet breaks the connection at once, and what follows on it is lost too', () => {
-  const world = toyWorld(2);
+  const world = connected();
   const reasons: unknown[] = [];
   world.onRecord = ({ event }) => {
     if (event.kind === 'net.dropped' && event.to !== '') reasons.push(...event.reason);
   };
-  runTo(world, 0);
   world.external(() =>
     world.beginFault('loss', [{ type: 'link-lossy', from: 'a', to: 'b', lossPpm: 1_000_000 }]),
   );
@@ -84,10 +202,10 @@ test.each([
   world.external(() => world.kill('b'));
   expect([lossesBy(world, 59), lossesBy(world, 61)]).toEqual([0, 1]);
   sendNumbers(world, 'a', 'b', 2);
-  expect([lossesBy(world, 110), lossesBy(world, 120)]).toEqual([1, 2]);
+  expect([lossesBy(world, 81), lossesBy(world, 85)]).toEqual([1, 2]);
 });
 
-test('a pause beyond the keepalive breaks an idle connection, and each new one', () => {
+test('a pause beyond the keepalive breaks an idle connection, and answers no handshake', () => {
   const world = toyWorld(2);
   runTo(world, 0);
   sendNumbers(world, 'b', 'a', 1);
@@ -95,19 +213,18 @@ test('a pause beyond the keepalive breaks an idle connection, and each new one',
   world.external(() => world.pause('b'));
   expect([lossesBy(world, 59), lossesBy(world, 61)]).toEqual([0, 1]);
   sendNumbers(world, 'a', 'b', 2);
-  expect([lossesBy(world, 110), lossesBy(world, 120)]).toEqual([1, 2]);
+  expect([lossesBy(world, 81), lossesBy(world, 120)]).toEqual([1, 2]);
   sendNumbers(world, 'a', 'b', 3);
   runTo(world, 130 * MS);
   world.external(() => world.resume('b'));
   sendNumbers(world, 'b', 'a', 4);
   expect(lossesBy(world, 300)).toBe(2);
-  expect(toy(world, 'b').happened.slice(1)).toEqual(['lost a', 'lost a', '3 from a']);
+  expect(toy(world, 'b').happened.slice(1)).toEqual(['lost a', '3 from a']);
   expect(toy(world, 'a').happened).not.toContain('4 from b');
 });
 
 test('each pause has the whole keepalive timeout, and a short one loses nothing', () => {
-  const world = toyWorld(2);
-  runTo(world, 0);
+  const world = connected();
   world.external(() => world.pause('b'));
   sendNumbers(world, 'a', 'b', 1);
   runTo(world, 30 * MS);
@@ -125,7 +242,7 @@ test('flights are listed in sending order, and one whose receiver died is doomed
   sendNumbers(world, 'a', 'c', 3);
   expect(world.flights().map((flight) => (flight.message as { n?: number }).n)).toEqual([1, 2, 3]);
   world.external(() => world.kill('b'));
-  expect(world.flights().map((flight) => world.doomed(flight))).toEqual([true, true, false]);
+  expect(world.flights().map((flight) => world.prospect(flight) === 'arrives')).toEqual([false, false, true]);
 });
 
 test('traffic is counted by ordered pair of zones and by kind', () => {

@@ -1,71 +1,119 @@
 import type { ProcessId } from '../model/ids.ts';
-import { serverKind } from '../model/servers.ts';
 import type { SimTime } from '../model/time.ts';
 import type { Loss } from '../model/words/servers.ts';
 import type { Context, Message, Misdirected } from './actor.ts';
-import { baseLatencyUs } from './network.ts';
-import type { Direction } from './network.ts';
 import type { Delivery } from './item.ts';
+import { baseLatencyUs, type Direction } from './network.ts';
 import type { Process } from './process.ts';
+import { hasKeepalive, isBlocked, isCut } from './prospects.ts';
 import type { World } from './world.ts';
 
-/** Why the message does not arrive (and what that does to its connection), or null. */
-export function lossReason(
-  world: World,
-  item: Delivery,
-  from: Process,
-  to: Process,
-  direction: Direction,
-): Loss | null {
-  if (direction.epoch !== item.epoch) return ['loss.connection-broken'];
-  if (direction.dead) return ['loss.connection-stalled'];
-  if (item.fate === 'discarded') return ['loss.discarded'];
-  if (isCut(world, from, to)) {
-    stall(world, from, to);
-    return ['loss.link-cut'];
-  }
-  if (to.health === 'down') {
-    reset(world, from, to);
-    return ['loss.receiver-down'];
-  }
-  if (item.fate === 'lost') {
-    direction.dead = true;
-    reset(world, from, to);
-    return ['loss.on-the-way'];
-  }
-  return null;
+/* How connections open, stall and end. `Direction` has a diagram of their states. */
+
+/** A handshake succeeds. A receiver that still holds an older connection to `from` first learns that it has ended. */
+export function open(world: World, from: Process, to: Process, ctx: Context): void {
+  const back = world.direction(to, from);
+  const isReplaced = back.state === 'half-open' || back.state === 'dead';
+  if (isReplaced) close(world, back);
+  world.direction(from, to).state = back.state = 'open';
+  if (back.backlog.length > 0) scheduleRetransmit(world, to, from, 0);
+  if (isReplaced) onDisconnected(world, to, from.id, ctx);
 }
 
-function isCut(world: World, from: Process, to: Process): boolean {
-  return world.conditions.link(from.id, from.zone, to.id, to.zone).cut;
+/** The sender keeps a message that cannot pass, until it can or the connection times out. */
+export function wait(world: World, item: Delivery, from: Process, to: Process): void {
+  const direction = world.direction(from, to);
+  if (direction.backlog.length === 0) scheduleBreak(world, from, to, timeoutUs(world, from, direction));
+  direction.backlog.push(item);
+  world.trace('', { kind: 'net.waiting', from: from.id, to: to.id, message: item.message.kind });
 }
 
-/** Nothing tells `from` that the connection is dead, until its keepalive times out. */
-function stall(world: World, from: Process, to: Process): void {
-  world.direction(from, to).dead = true;
-  scheduleBreak(world, from, to, world.config.net.keepaliveTimeoutUs);
+/** A stream cannot go on behind a hole, so a loss ends its connection. Only what a server itself discards is missing alone. */
+export function lose(world: World, item: Delivery, from: Process, to: Process, reason: Loss): void {
+  world.trace('', { kind: 'net.dropped', from: from.id, to: to.id, message: item.message.kind, reason });
+  if (reason[0] !== 'loss.connection-broken' && reason[0] !== 'loss.discarded') fail(world, from, to);
 }
 
-/** The machine of `to` answers with a reset, which has to cross the network like any packet. */
-function reset(world: World, from: Process, to: Process): void {
-  if (to.isPoweredOff || isCut(world, to, from)) stall(world, from, to);
-  else scheduleBreak(world, from, to, baseLatencyUs(world.config, to, from));
+/** The machine of `to` answers with a reset. If none can come, the sender learns of the failure only by its timeout. */
+function fail(world: World, from: Process, to: Process): void {
+  const direction = world.direction(from, to);
+  const isSilent = to.isPoweredOff || isCut(world, from, to) || isCut(world, to, from);
+  const delayUs = isSilent ? timeoutUs(world, from, direction) : baseLatencyUs(world.config, to, from);
+  scheduleBreak(world, from, to, delayUs);
+  direction.state = 'dead';
+  flush(world, direction);
 }
 
+function timeoutUs({ config: { net } }: World, from: Process, { state }: Direction): number {
+  if (state !== 'closed') return net.keepaliveTimeoutUs;
+  return from.kind === 'capture' ? net.captureConnectTimeoutUs : net.connectTimeoutUs;
+}
+
+/** A fault has changed, or a process is back. Senders retransmit: what waits goes on, and a dead connection gets its reset. */
+export function retryConnections(world: World, resumed?: Process): void {
+  const { connectRetryUs } = world.config.net;
+  for (const from of world.allProcesses())
+    for (const [id, direction] of from.out) {
+      const to = world.process(id);
+      if (direction.state === 'dead') fail(world, from, to);
+      const [first] = direction.backlog;
+      if (first === undefined || isBlocked(world, from, to, direction)) continue;
+      // The machine of a paused process has accepted the connection, so there is no SYN to repeat.
+      const needsSyn = direction.state === 'closed' && to !== resumed;
+      const delayUs = needsSyn ? connectRetryUs - ((world.now - first.dueAt) % connectRetryUs) : 0;
+      scheduleRetransmit(world, from, to, delayUs);
+    }
+}
+
+function scheduleRetransmit(world: World, from: Process, to: Process, delayUs: number): void {
+  const { addUs } = world.conditions.link(from.id, from.zone, to.id, to.zone);
+  const at = world.now + delayUs + baseLatencyUs(world.config, from, to) + addUs;
+  world.pushLocal('retransmit', from, at, to.id, null, world.direction(from, to).epoch);
+}
+
+/** The backlog has crossed the link, unless that was cut again. */
+export function onRetransmit(world: World, from: Process, to: Process, epoch: number): void {
+  const direction = world.direction(from, to);
+  const messages = direction.backlog.length;
+  if (direction.epoch !== epoch || messages === 0 || isBlocked(world, from, to, direction)) return;
+  direction.breaksAt = null;
+  world.trace('', { kind: 'net.resumed', from: from.id, to: to.id, messages });
+  flush(world, direction);
+}
+
+/** The backlog is due now, in order. Each message then arrives or is lost like any other. */
+function flush(world: World, direction: Direction): void {
+  for (const item of direction.backlog.splice(0)) world.requeue(item);
+}
+
+/** What waits or is in flight on it is lost. The next message needs a handshake. */
+export function close(world: World, direction: Direction): void {
+  direction.end();
+  flush(world, direction);
+}
+
+/** Of two deadlines the earlier one counts. */
 function scheduleBreak(world: World, from: Process, to: Process, delayUs: number): void {
   const direction = world.direction(from, to);
-  if (direction.breaking) return;
-  direction.breaking = true;
-  world.pushLocal('break', from, world.now + delayUs, to.id, null, direction.epoch);
+  const at = world.now + delayUs;
+  if (direction.breaksAt !== null && direction.breaksAt <= at) return;
+  direction.breaksAt = at;
+  world.pushLocal('break', from, at, to.id, null);
 }
 
-/** Both directions end; both ends are told. */
-export function breakConnection(world: World, from: Process, to: Process, epoch: number): void {
-  const direction = world.direction(from, to);
-  if (direction.epoch !== epoch) return;
-  direction.end();
-  world.direction(to, from).end();
+/** Queue items cannot be cancelled, so this one may be for a deadline that no longer holds. */
+export function onBreak(world: World, from: Process, to: Process): void {
+  const { breaksAt } = world.direction(from, to);
+  if (breaksAt !== null && breaksAt <= world.now) breakConnection(world, from, to);
+}
+
+/** Both ends are told, unless the receiver does not know this connection: it has restarted since, or never saw the handshake. */
+function breakConnection(world: World, from: Process, to: Process): void {
+  close(world, world.direction(from, to));
   world.pushLocal('disconnected', from, world.now, to.id, null);
+  const back = world.direction(to, from);
+  if (back.state === 'closed' && to.health !== 'down') return;
+  close(world, back);
   if (to.health === 'down') return;
   world.pushLocal(to.health === 'paused' ? 'closed-in-pause' : 'disconnected', to, world.now, from.id, null);
 }
@@ -77,9 +125,9 @@ export function pingPaused(world: World, paused: Process): void {
 
 /** `from` breaks the connection, unless `paused` resumes within the keepalive timeout after `since`. */
 export function ping(world: World, from: Process, paused: Process, since: SimTime): void {
-  if ([from, paused].some(({ kind }) => serverKind(kind).noKeepalive === true)) return;
+  if (!hasKeepalive(from, paused)) return;
   const direction = world.direction(from, paused);
-  if (direction.pinging) return;
+  if (direction.pinging || direction.state === 'closed') return;
   direction.pinging = true;
   const at = since + world.config.net.keepaliveTimeoutUs;
   world.pushLocal('ping-timeout', from, at, paused.id, null, direction.epoch);
@@ -92,7 +140,7 @@ export function onPingTimeout(world: World, from: Process, to: Process, epoch: n
   if (to.health !== 'paused') return;
   const ranMeanwhile = world.now - to.stoppedAt < world.config.net.keepaliveTimeoutUs;
   if (ranMeanwhile) ping(world, from, to, to.stoppedAt);
-  else breakConnection(world, from, to, epoch);
+  else breakConnection(world, from, to);
 }
 
 /** The processes that it has a connection with. */
@@ -105,23 +153,32 @@ function peersOf(world: World, process: Process): Process[] {
 /** The process died: each peer that is up sees its connection reset, unless its power or the link is cut. */
 export function resetConnections(world: World, died: Process): void {
   for (const other of peersOf(world, died)) {
+    const out = world.direction(died, other);
+    flush(world, out);
     if (died.isPoweredOff || isCut(world, died, other)) {
-      stall(world, other, died);
+      vanish(world, died, other);
       continue;
     }
-    const out = died.out.get(other.id);
-    const back = other.out.get(died.id);
     // What it sent before it died still arrives; the reset comes behind it.
-    const resetAt = Math.max(out?.lastDueAt ?? 0, world.now + baseLatencyUs(world.config, died, other));
-    back?.end();
+    const resetAt = Math.max(out.lastDueAt, world.now + baseLatencyUs(world.config, died, other));
+    close(world, world.direction(other, died));
     if (other.health !== 'down') world.pushLocal('disconnected', other, resetAt, died.id, null);
   }
 }
 
+/**
+ * `peer` cannot hear that a process has died. Behind a cut, that one's machine keeps trying to tell it. A machine without power forgets
+ * the connection, and resets it at the peer's next packet once it is back.
+ */
+function vanish(world: World, died: Process, peer: Process): void {
+  const direction = world.direction(peer, died);
+  const isIdle = direction.state === 'open' && direction.backlog.length === 0;
+  fail(world, peer, died);
+  if (isIdle && died.isPoweredOff) direction.state = 'half-open';
+}
+
 /** A process learns that its connection to `peer` broke. Connections are per address: it may know that one by a former name. */
 export function onDisconnected(world: World, process: Process, peer: ProcessId, ctx: Context): void {
-  const direction = process.out.get(peer);
-  if (direction !== undefined) direction.breaking = false;
   world.trace(process.id, { kind: 'net.connection-lost', from: process.id, to: peer });
   for (const { id, successor } of world.allProcesses())
     if (id === peer || successor === peer) process.actor.disconnected(id, ctx);

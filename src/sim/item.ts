@@ -7,9 +7,10 @@ export type Item = Delivery | LocalItem;
 
 /**
  * What becomes of a message when nothing else stops it. `lost`: like a packet that is never sent again, it breaks its
- * connection and takes with it what follows there. `discarded`: it alone is missing.
+ * connection and takes with it what follows there. `discarded`: it alone is missing. `buffered`: it has reached the machine of a
+ * paused process, where no cut can stop it.
  */
-export type Fate = 'arrives' | 'lost' | 'discarded';
+export type Fate = 'arrives' | 'lost' | 'discarded' | 'buffered';
 
 export interface Delivery {
   readonly type: 'deliver';
@@ -29,7 +30,15 @@ export interface Delivery {
 
 export interface LocalItem {
   readonly type:
-    'start' | 'timer' | 'disk' | 'lane' | 'disconnected' | 'closed-in-pause' | 'break' | 'ping-timeout';
+    | 'start'
+    | 'timer'
+    | 'disk'
+    | 'lane'
+    | 'disconnected'
+    | 'closed-in-pause'
+    | 'break'
+    | 'ping-timeout'
+    | 'retransmit';
   readonly seq: number;
   readonly cause: number;
   readonly to: ProcessId;

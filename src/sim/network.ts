@@ -4,22 +4,26 @@ import type { ZoneId } from '../model/ids.ts';
 import type { SimTime } from '../model/time.ts';
 import { exponential } from './draw.ts';
 import type { LinkCondition } from './condition.ts';
+import type { Delivery } from './item.ts';
 import type { Process } from './process.ts';
 
 /**
- * One direction of the connection between two processes: ordered and lossless until it breaks. A message that
- * cannot arrive kills the connection (that is how loss looks on a TCP stream): everything after it on this
- * direction is lost too, both ends learn of it by `disconnected`, and the next send opens a new connection.
+ * One direction of the connection between two processes: ordered and lossless until it breaks.
  *
- *     open ──lost or cut──▶ dead ──keepalive timeout, reset, or peer down──▶ (both ends told) ──▶ open
+ *     closed ──handshake──▶ open ──a message is lost──────────────────────────────────▶ dead
+ *                             └───the receiver loses power──▶ half-open ──next message──┘
+ *
+ * While it is closed or open, a message that cannot pass waits in the backlog. On a dead one all messages are lost.
+ * A reset or a timeout closes it from any state, and the actors learn of that by `disconnected`.
  */
 export class Direction {
   /** Raised when the connection breaks; a message of an older epoch is lost. */
   epoch = 0;
-  /** A message was lost: the rest of this epoch is too. */
-  dead = false;
-  /** A `disconnected` for the sender is already on its way. */
-  breaking = false;
+  state: 'closed' | 'open' | 'half-open' | 'dead' = 'closed';
+  /** What waits behind a cut or for the handshake, oldest first. */
+  backlog: Delivery[] = [];
+  /** When a reset arrives or the sender gives up; null while nothing is wrong. */
+  breaksAt: SimTime | null = null;
   /** The sender's keepalive waits for a paused receiver. */
   pinging = false;
   lastDueAt: SimTime = 0;
@@ -34,8 +38,8 @@ export class Direction {
   /** The connection is over: what is still on its way belongs to no connection any more. */
   end(): void {
     this.epoch++;
-    this.dead = false;
-    this.breaking = false;
+    this.state = 'closed';
+    this.breaksAt = null;
     this.pinging = false;
   }
 
@@ -48,8 +52,9 @@ export class Direction {
   clone(): Direction {
     const copy = new Direction(this.rng.clone());
     copy.epoch = this.epoch;
-    copy.dead = this.dead;
-    copy.breaking = this.breaking;
+    copy.state = this.state;
+    copy.backlog = this.backlog.slice();
+    copy.breaksAt = this.breaksAt;
     copy.pinging = this.pinging;
     copy.lastDueAt = this.lastDueAt;
     copy.freeAt = this.freeAt;

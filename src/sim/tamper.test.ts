@@ -38,7 +38,12 @@ function arrivalOf(world: World, by: string, n: number): number {
 test('a discarded message alone is missing; a lost one takes the rest of its connection with it', () => {
   const discarded = onTheirWay();
   discarded.external(() => dropMessage(discarded, seqOf(discarded, 2), 'discarded'));
-  expect(discarded.flights().map((flight) => discarded.doomed(flight))).toEqual([false, true, false, false]);
+  expect(discarded.flights().map((flight) => discarded.prospect(flight))).toEqual([
+    'arrives',
+    ['loss.discarded'],
+    'arrives',
+    'arrives',
+  ]);
   expect(received(discarded, 'b')).toEqual(['1 from a', '3 from a']);
 
   const lost = onTheirWay();

@@ -104,6 +104,10 @@ const NET: NetConfig = {
   crossClusterUs: 10_000,
   bandwidthBytesPerS: 1_000_000_000,
   keepaliveTimeoutUs: 50_000,
+  connectTimeoutUs: 20_000,
+  captureConnectTimeoutUs: 10_000,
+  connectRetryUs: 4_000,
+  backlogMessages: 100,
 };
 
 /** A world of toy actors `a`, `b`, `c` … in zones z1, z2, z3, round and round. Tests only. */

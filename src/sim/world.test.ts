@@ -196,7 +196,7 @@ describe('determinism', () => {
 
 describe('processes', () => {
   test('a paused process handles nothing; on resume everything comes in its order', () => {
-    const world = toyWorld(2, 2);
+    const world = toyWorld(2, 2, { connectTimeoutUs: 50 * MS });
     runTo(world, 0);
     world.external(() => {
       world.setTimer(world.process('b'), 5 * MS, numbered(7));

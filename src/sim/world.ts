@@ -15,13 +15,18 @@ import type { Message, Timer, Work } from './actor.ts';
 import { Conditions } from './condition.ts';
 import {
   asReceived,
-  breakConnection,
-  lossReason,
+  close,
+  lose,
+  onBreak,
   onDisconnected,
   onPingTimeout,
+  onRetransmit,
+  open,
   ping,
   pingPaused,
   resetConnections,
+  retryConnections,
+  wait,
 } from './connections.ts';
 import type { Delivery, Item, LocalItem } from './item.ts';
 import { onDiskDone, onLaneDone, recallAside, serve } from './mailboxes.ts';
@@ -29,6 +34,7 @@ import { mixRecord } from './mix-record.ts';
 import { arrivalAt, baseLatencyUs, Direction, type ZoneLatencies } from './network.ts';
 import { Process } from './process.ts';
 import type { ProcessSpec } from './process.ts';
+import { prospectOf, type Prospect } from './prospects.ts';
 import { Traffic } from './traffic.ts';
 import { WorldContext } from './world-context.ts';
 
@@ -61,8 +67,8 @@ export class World {
   onSometimes: SometimesListener | null = null;
   /** Told after each item. Not part of the state. */
   onHandled: (() => void) | null = null;
-  /** Told of each message at the end of its way. Not part of the state. */
-  onDelivered: ((delivery: Delivery, isDropped: boolean) => void) | null = null;
+  /** Told of each message at the end of its way, and when it begins to wait. Not part of the state. */
+  onDelivered: ((delivery: Delivery, prospect: Prospect) => void) | null = null;
   conditions = new Conditions();
   traffic = new Traffic();
   fingerprint = new Fingerprint();
@@ -130,6 +136,14 @@ export class World {
     return found.sort((a, b) => a.seq - b.seq);
   }
 
+  /** Messages that wait behind a cut or for a handshake. */
+  backlogs(): Delivery[] {
+    const found: Delivery[] = [];
+    for (const { out } of this.processes.values())
+      for (const { backlog } of out.values()) for (const item of backlog) found.push(item);
+    return found;
+  }
+
   /** Everything that is still to be handled; a message counts as its parts. */
   countWaiting(partsOf: (message: Message) => number): number {
     let count = 0;
@@ -137,6 +151,7 @@ export class World {
       count += item.type === 'deliver' ? partsOf(item.message) : 1;
     };
     this.queue.forEach(add);
+    this.backlogs().forEach(add);
     for (const { held, disk, lanes } of this.processes.values()) {
       held.forEach(add);
       count += disk.depth;
@@ -171,17 +186,10 @@ export class World {
     this.queue.push(dueAt, seq, { ...flight, seq, sentAt: this.now, dueAt, fate: 'arrives' });
   }
 
-  /** True when a message in flight will not arrive as things stand. */
-  doomed(flight: Delivery): boolean {
-    const to = this.process(flight.to);
-    const from = this.process(flight.from);
-    const direction = from.out.get(flight.to);
-    return (
-      flight.fate !== 'arrives' ||
-      to.health === 'down' ||
-      (direction !== undefined && (direction.dead || direction.epoch !== flight.epoch)) ||
-      this.conditions.link(from.id, from.zone, to.id, to.zone).cut
-    );
+  /** What becomes of a message in flight, as things stand. */
+  prospect(flight: Delivery): Prospect {
+    const [from, to] = [this.process(flight.from), this.process(flight.to)];
+    return prospectOf(this, flight, from, to, this.direction(from, to));
   }
 
   wallOffsetUs(process: Process): number {
@@ -257,30 +265,24 @@ export class World {
     const to = this.process(item.to);
     const from = this.process(item.from);
     const direction = must(from.out.get(item.to), 'connection of a message in flight');
-    const reason = lossReason(this, item, from, to, direction);
-    this.onDelivered?.(item, reason !== null);
-    if (reason !== null) {
-      this.trace('', {
-        kind: 'net.dropped',
-        from: item.from,
-        to: item.to,
-        message: item.message.kind,
-        reason,
-      });
-      return;
-    }
+    const prospect = prospectOf(this, item, from, to, direction);
+    this.onDelivered?.(item, prospect);
+    if (prospect === 'waits') return wait(this, item, from, to);
+    if (prospect !== 'arrives') return lose(this, item, from, to, prospect);
     if (to.health === 'paused') {
-      to.held.push(item);
+      to.held.push({ ...item, fate: 'buffered' });
       ping(this, from, to, this.now);
       return;
     }
+    if (direction.state === 'closed' && from.health !== 'down') open(this, from, to, this.context.as(to));
     to.actor.receive(item.from, asReceived(item), this.context.as(to));
   }
 
   private onLocal(item: LocalItem): void {
     const process = this.process(item.to);
     if (item.incarnation !== process.incarnation || process.health === 'down') return;
-    if (process.health === 'paused') {
+    // It is the machine that retransmits, also for a paused process.
+    if (process.health === 'paused' && item.type !== 'retransmit') {
       // A process that resumes finds its sockets closed before its overdue timers run, which then open new ones.
       if (item.type === 'closed-in-pause') process.held.unshift(item);
       else process.held.push(item);
@@ -306,14 +308,17 @@ export class World {
         onLaneDone(this, process, item, ctx);
         return;
       case 'break':
-        breakConnection(this, process, this.process(item.name), item.epoch);
+        onBreak(this, process, this.process(item.name));
+        return;
+      case 'retransmit':
+        onRetransmit(this, process, this.process(item.name), item.epoch);
         return;
       case 'ping-timeout':
         onPingTimeout(this, process, this.process(item.name), item.epoch);
         return;
       case 'closed-in-pause':
         // What it has sent since it resumed went into the old connection.
-        process.out.get(item.name)?.end();
+        close(this, this.direction(process, this.process(item.name)));
         onDisconnected(this, process, item.name, ctx);
         return;
       case 'disconnected':
@@ -321,7 +326,7 @@ export class World {
     }
   }
 
-  /** The way from one process to another, opened when it is first used. For `connections.ts` only. */
+  /** The way from one process to another, created when it is first used. For `connections.ts` only. */
   direction(from: Process, to: Process): Direction {
     let direction = from.out.get(to.id);
     if (direction === undefined) {
@@ -364,7 +369,8 @@ export class World {
     process.health = 'up';
     process.isPoweredOff = false;
     process.incarnation++;
-    for (const direction of process.out.values()) direction.end();
+    for (const direction of process.out.values()) close(this, direction);
+    retryConnections(this);
     try {
       process.actor = process.actor.afterCrash();
       this.pushLocal('start', process, this.now, '', null);
@@ -391,6 +397,7 @@ export class World {
     process.health = 'up';
     this.trace('', { kind: 'process.resumed', process: id });
     this.releaseHeld(process);
+    retryConnections(this, process);
   }
 
   beginFault(id: string, effects: readonly Effect[]): void {
@@ -411,6 +418,7 @@ export class World {
         : null;
       this.releaseHeld(process);
     }
+    retryConnections(this);
   }
 
   /** Held items are due now, in the order they were held; those still blocked are held again. */
@@ -511,6 +519,11 @@ export class World {
   countSometimes(id: SometimesId, by: ProcessId, region: RegionId | null): void {
     this.sometimesTotal++;
     this.onSometimes?.(id, by, region, this.now);
+  }
+
+  /** A message of a backlog is due now. Its old number puts it before all that was sent after it. For the kernel's own files only. */
+  requeue(item: Delivery): void {
+    this.queue.push(this.now, item.seq, { ...item, dueAt: this.now });
   }
 
   /** Enqueues what a process is to handle later. For the kernel's own files only. */

@@ -45,6 +45,7 @@ export const TABLES: { readonly [N in TableName]: (row: RowsOf<N>) => Key } = {
   stores: byId,
   regions: ({ cluster, id }) => `${cluster}/${id}`,
   flights: byId,
+  backlogs: ({ from, to }) => `${from}>${to}`,
   pd: byProcess,
   captures: byProcess,
   changefeeds: byId,

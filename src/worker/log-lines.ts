@@ -6,6 +6,8 @@ import type { TraceEvent, TraceKind, TraceRecord } from '../model/trace.ts';
 /** Besides the turning points: what went wrong, and what was decided. Single writes, entries and timestamps are routine. */
 const NOTABLE: readonly TraceKind[] = [
   'command.refused',
+  'net.waiting',
+  'net.resumed',
   'net.dropped',
   'net.connection-lost',
   'client.retried',
@@ -99,6 +101,8 @@ export function folded(records: readonly TraceRecord[]): LogLine[] {
 /** What two events of one kind share if one repeats the other. */
 function subjectOf(event: TraceEvent): string {
   switch (event.kind) {
+    case 'net.waiting':
+    case 'net.resumed':
     case 'net.dropped':
     case 'net.connection-lost':
       return event.to;

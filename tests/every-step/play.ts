@@ -9,6 +9,8 @@ import { actionOf, KEYS, scenarioOf } from './scenario.ts';
 const BOUNCE = { downUs: 50 * MS, watchedUs: 1_500 * MS };
 /** The load outlasts the fault by this much. */
 const AFTER_US = 300 * MS;
+/** What is sent this soon after a step must be lost in an isolation, and not only delayed. */
+const STEP_US = 500 * MS;
 const RECOVERY_TRIES = 3;
 
 export interface Played {
@@ -45,8 +47,11 @@ function troubleOf(engine: Engine, operation: Operation, cell: Cell, end: SimTim
   const { at } = cell.step;
   const act = (text: string) => engine.act(actionOf(text)).ok;
   const tool = { hasGivenUp: false };
+  const cut = { hasHeld: false, hasBroken: false };
   engine.onRecord = ({ event: { kind } }) => {
     tool.hasGivenUp ||= /^recovery\.(refused|failed)/.test(kind);
+    cut.hasHeld ||= kind === 'net.waiting' && engine.at < at + STEP_US;
+    cut.hasBroken ||= kind === 'net.connection-lost';
   };
   engine.expectCommands(true);
   engine.advance(at);
@@ -62,6 +67,8 @@ function troubleOf(engine: Engine, operation: Operation, cell: Cell, end: SimTim
     act(text);
   }
   engine.advance(end + AFTER_US);
+  if (cell.fault === 'isolate' && cut.hasHeld && !cut.hasBroken)
+    return 'the cut was too short to break a connection';
   engine.expectCommands(false);
   for (let tries = 0; tries < RECOVERY_TRIES; tries++) {
     // An operator starts a tool again that the fault has made give up.

@@ -54,7 +54,9 @@ test.each(MEASURED_IDS)('%s agrees with the real cluster, unless the row says wh
   );
   const agrees = agreesWithReal(row, figures);
   expect(agrees, `${figures.join(', ')} against ${row.real.join(', ')}`).toBe(row.differs === undefined);
+  // A prediction that agreed only through an outlier may have been corrected too.
+  const predicted = row.corrected === undefined ? row.predicted : [medianOf(row.predicted) ?? NaN];
   expect(row.corrected !== undefined, 'a row that agrees only since a correction says so').toBe(
-    agrees && !agreesWithReal(row, row.predicted),
+    agrees && !agreesWithReal(row, predicted),
   );
 });

@@ -45,6 +45,7 @@ const INFO = {
     'cdc.error',
     'cdc.unsubscribed',
     'quorum.answered',
+    'net.waiting',
     'net.dropped',
   ],
 } as const satisfies CheckInfo;
@@ -129,8 +130,9 @@ class ResolvedTsProgress extends CheckBase {
       case 'quorum.answered':
         this.silent.onAnswer(event);
         return;
+      case 'net.waiting':
       case 'net.dropped':
-        this.silent.onDropped(event, at);
+        this.silent.onUndelivered(event, at);
         return;
       case 'region.updated': {
         this.silent.onRegion(event);

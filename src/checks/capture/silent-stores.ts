@@ -13,7 +13,7 @@ export class SilentStores {
   private readonly voters: ByPeer<readonly StoreId[]>;
   /** By Region and the store that asks: who refused it last time. */
   private readonly refusers: ByPeer<readonly StoreId[]>;
-  /** When a question or its answer was last lost, by `ASKER>ASKED`. */
+  /** When a question or its answer was last lost or held up, by `ASKER>ASKED`. */
   private lostAt = new Map<string, SimTime>();
   private paused: readonly ProcessId[] = [];
 
@@ -37,7 +37,7 @@ export class SilentStores {
     this.refusers.set(region, asker, reason === null ? others : [...others, store]);
   }
 
-  onDropped({ message, ...ends }: EventOf<'net.dropped'>, at: SimTime): void {
+  onUndelivered({ message, ...ends }: EventOf<'net.waiting' | 'net.dropped'>, at: SimTime): void {
     const [from, to] = [storeName(ends.from), storeName(ends.to)];
     if (message === 'cdc.check-leader') this.lostAt.set(`${from}>${to}`, at);
     else if (message === 'cdc.check-leader-response') this.lostAt.set(`${to}>${from}`, at);

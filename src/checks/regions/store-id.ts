@@ -20,6 +20,7 @@ const INFO = {
     'raft.role-changed',
     'region.destroyed',
     'process.crashed',
+    'net.waiting',
     'net.dropped',
     'fault.began',
     'fault.healed',
@@ -57,6 +58,7 @@ class StoreIdCheck extends CheckBase {
       case 'process.crashed':
         this.unheardAt.set(event.process, at);
         return;
+      case 'net.waiting':
       case 'net.dropped':
         if (event.message === 'pd.region-heartbeat') this.unheardAt.set(event.from, at);
         return;

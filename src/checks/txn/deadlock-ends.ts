@@ -26,6 +26,7 @@ const INFO = {
     'process.paused',
     'process.resumed',
     'raft.role-changed',
+    'net.waiting',
     'net.dropped',
   ],
 } as const satisfies CheckInfo;
@@ -88,7 +89,8 @@ class DeadlockEnds extends CheckBase {
       case 'raft.role-changed':
         this.waitsOf.clear();
         return;
-      // A connection stays stalled for a while after its link is back.
+      // A new connection opens only a while after its link is back.
+      case 'net.waiting':
       case 'net.dropped':
         this.onTrouble('', false, at);
         return;

@@ -1,6 +1,7 @@
 import type { MessageStatement } from '../../model/actions/messages.ts';
 import type { RefusalStatement } from '../../model/words/refusals.ts';
 import type { Delivery } from '../../sim/item.ts';
+import { isLoss } from '../../sim/prospects.ts';
 import { delayMessage, dropMessage, duplicateMessage } from '../../sim/tamper.ts';
 import type { World } from '../../sim/world.ts';
 import { labelOf } from '../servers/flights.ts';
@@ -45,7 +46,7 @@ function whyNoFlight(
 ): RefusalStatement | null {
   const flight = world.flight(message);
   if (flight === null) return ['no.message', message];
-  return world.doomed(flight) ? ['no.message-arrives', message] : (judge?.(flight) ?? null);
+  return isLoss(world.prospect(flight)) ? ['no.message-arrives', message] : (judge?.(flight) ?? null);
 }
 
 function isRaft(flight: Delivery): boolean {

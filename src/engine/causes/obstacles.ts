@@ -4,6 +4,7 @@ import type { ProcessId, RegionId } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { CauseStatement } from '../../model/words/causes.ts';
 import { matches } from '../../sim/condition.ts';
+import { isReconnecting } from '../../sim/prospects.ts';
 import { hasDisk } from '../servers/stores.ts';
 import { finding, heaviest, isStop, WEIGHT_US, work } from './finding.ts';
 import type { Finding, Found } from './finding.ts';
@@ -59,15 +60,17 @@ export function ofLink(from: ProcessId, to: ProcessId, at: Present): Found {
     return [['cause.zone-cut-off', says[1], sender.zone === says[1] ? from : to], WEIGHT_US.stop];
   });
   if (broken?.says[0] === 'cause.zone-cut-off') return { ...broken, who: [broken.says[2]] };
-  const { dead = false, lastDueAt = 0 } = sender.out.get(to) ?? {};
-  const isDelayed = lastDueAt - at.world.now > at.run.watch.patience.waitsUs;
-  if (!dead || broken?.says[0] === 'cause.link-lossy')
-    return broken ?? (isDelayed ? work(['cause.in-transit', from, to], [from, to]) : null);
-  // A connection stays dead after its link is back, until a keepalive fails.
-  return heaviest(
-    broken,
-    finding(['cause.connection', from, to], [from, to], { weightUs: WEIGHT_US.stop, end: 'timeout' }),
-  );
+  const direction = sender.out.get(to);
+  if (direction === undefined || broken?.says[0] === 'cause.link-lossy') return broken;
+  const stop = (says: CauseStatement, end: Finding['end']) =>
+    heaviest(broken, finding(says, [from, to], { weightUs: WEIGHT_US.stop, end }));
+  if (isReconnecting(at.world, sender, receiver, direction))
+    return stop(['cause.reconnecting', from, to], 'retry');
+  if (direction.state === 'dead' || direction.state === 'half-open')
+    return stop(['cause.connection', from, to], 'timeout');
+  const isDelayed =
+    direction.backlog.length > 0 || direction.lastDueAt - at.world.now > at.run.watch.patience.waitsUs;
+  return broken ?? (isDelayed ? work(['cause.in-transit', from, to], [from, to]) : null);
 }
 
 export function ofDisk(process: ProcessId, at: Present): Found {

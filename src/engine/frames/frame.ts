@@ -25,7 +25,7 @@ import type { Ts } from '../../model/ts.ts';
 import type { World } from '../../sim/world.ts';
 import type { CaptureStatus } from '../../systems/ticdc/index.ts';
 import type { LedRegion, StoreStatus } from '../../systems/tikv/index.ts';
-import { flightRows } from '../servers/flights.ts';
+import { backlogRows, flightRows } from '../servers/flights.ts';
 import type { Run } from '../run/run.ts';
 import { captureActor, captureClusters, captureRows, captures } from '../servers/captures.ts';
 import { clients } from '../servers/clients.ts';
@@ -76,6 +76,7 @@ export function frameOf(run: Run): Frame {
     regions:
       waiting.size === 0 ? regions : markRegions(regions, (row) => causeOver(row, waiting, run), present),
     ...flightRows(world),
+    backlogs: backlogRows(world),
     pd: pdRows(world),
     pdCause: pdCause(present),
     etcd: etcdRow(world),

@@ -194,8 +194,10 @@ function inspectMessage(id: number, run: Run): Inspection | null {
 }
 
 function arrives(flight: Delivery, world: World): Phrase {
-  if (flight.fate !== 'arrives') return label('getsLost');
-  return world.doomed(flight) ? label('cannotArrive') : label('yes');
+  if (flight.fate === 'lost' || flight.fate === 'discarded') return label('getsLost');
+  const prospect = world.prospect(flight);
+  if (prospect === 'waits') return label('hasToWait');
+  return label(prospect === 'arrives' ? 'yes' : 'cannotArrive');
 }
 
 const CONTENT_CHARS_MAX = 200;

@@ -3,6 +3,7 @@ import type { SpaceTime, SpaceTimeItem, SpaceTimeMessage, SpaceTimeNote } from '
 import type { SimTime } from '../../model/time.ts';
 import type { TraceKind, TraceRecord } from '../../model/trace.ts';
 import type { Delivery, Item } from '../../sim/item.ts';
+import { isLoss, type Prospect } from '../../sim/prospects.ts';
 import type { World } from '../../sim/world.ts';
 import { familyOf, labelOf, partFor, regionOf, shapeOf } from '../servers/flights.ts';
 import type { Run } from '../run/run.ts';
@@ -71,10 +72,12 @@ export function spaceTimeOf(
   while (run.nextAt <= until && items.length < SPACETIME_ITEMS_MAX) {
     const { world } = run;
     const next = world.nextAt === run.nextAt ? world.nextItem() : null;
-    const dropped = next?.type === 'deliver' && world.doomed(next);
+    const prospect = next?.type === 'deliver' ? world.prospect(next) : 'arrives';
     const { handled } = world;
     if (!run.step()) break;
-    if (next !== null && world.handled > handled) items.push(itemOf(next, world, dropped, region));
+    // A message that waits is handled again when it arrives or is lost.
+    if (next !== null && world.handled > handled && prospect !== 'waits')
+      items.push(itemOf(next, world, prospect, region));
   }
   const cut = items.length >= SPACETIME_ITEMS_MAX;
   const { world } = run;
@@ -82,17 +85,23 @@ export function spaceTimeOf(
     from,
     to: cut ? world.now : to,
     items,
-    pending: world.flights().map((flight) => messageOf(flight, world, world.doomed(flight), region)),
+    pending: [
+      ...world
+        .backlogs()
+        .filter(({ dueAt }) => dueAt >= from)
+        .map((waiting) => messageOf(waiting, world, 'waits', region)),
+      ...world.flights().map((flight) => messageOf(flight, world, world.prospect(flight), region)),
+    ],
     notes,
     cut,
   };
 }
 
-function itemOf(item: Item, world: World, dropped: boolean, region: RegionId): SpaceTimeItem {
+function itemOf(item: Item, world: World, prospect: Prospect, region: RegionId): SpaceTimeItem {
   const { seq, cause } = item;
   const common = { seq, cause, at: world.now, process: item.to };
   if (item.type === 'deliver')
-    return { ...common, type: 'message', label: '', message: messageOf(item, world, dropped, region) };
+    return { ...common, type: 'message', label: '', message: messageOf(item, world, prospect, region) };
   switch (item.type) {
     case 'timer':
       return { ...common, type: 'timer', label: item.timer?.kind ?? '', message: null };
@@ -105,7 +114,7 @@ function itemOf(item: Item, world: World, dropped: boolean, region: RegionId): S
   }
 }
 
-function messageOf(flight: Delivery, world: World, dropped: boolean, region: RegionId): SpaceTimeMessage {
+function messageOf(flight: Delivery, world: World, prospect: Prospect, region: RegionId): SpaceTimeMessage {
   const { seq, cause, from, to, sentAt, dueAt } = flight;
   const message = partFor(flight.message, region);
   return {
@@ -120,7 +129,8 @@ function messageOf(flight: Delivery, world: World, dropped: boolean, region: Reg
     shape: shapeOf(message),
     region: regionOf(message),
     bytes: message.bytes,
-    dropped,
+    dropped: isLoss(prospect),
+    ...(prospect === 'waits' && { waits: true }),
   };
 }
 

@@ -3,28 +3,29 @@ import type { RegionId } from '../../model/ids.ts';
 import type { MessageName, RaftMessageContent, RaftMessageRow } from '../../model/journal.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { Delivery } from '../../sim/item.ts';
+import type { Prospect } from '../../sim/prospects.ts';
 import type { World } from '../../sim/world.ts';
 import type { RaftBatch, RegionRaftMessage } from '../../systems/tikv/msg.ts';
-import { isRefused, raftLabel } from '../servers/flights.ts';
+import { isRefused, marksOf, raftLabel } from '../servers/flights.ts';
 
 const BATCHES_KEPT = 512;
 /** A column shows one exchange at a time, so a few of each Region are enough to choose from. */
 const ROWS_PER_REGION = 24;
 const ROWS_MAX = 400;
 
-/** The Raft batches that were delivered or dropped last. A message flies for a millisecond, so pictures alone would miss most. */
+/** The Raft batches that were delivered, held up or dropped last. A message flies for a millisecond, so pictures alone would miss most. */
 export class Delivered {
   private readonly batches: Delivery[] = [];
-  private readonly dropped: boolean[] = [];
+  private readonly prospects: Prospect[] = [];
   private readonly refused: (readonly RegionRaftMessage[])[] = [];
   private count = 0;
 
   /** Called before the receiver has it. */
-  note(delivery: Delivery, isDropped: boolean, world: World): void {
+  note(delivery: Delivery, prospect: Prospect, world: World): void {
     if (delivery.message.kind !== 'raft.batch') return;
     const slot = this.count++ % BATCHES_KEPT;
     this.batches[slot] = delivery;
-    this.dropped[slot] = isDropped;
+    this.prospects[slot] = prospect;
     let refused: readonly RegionRaftMessage[] = EMPTY;
     for (const item of (delivery.message as RaftBatch).items)
       if (isRefused(item, delivery.to, world)) refused = pushed(refused, item);
@@ -62,7 +63,7 @@ export class Delivered {
     for (let i = this.count - 1; i >= Math.max(0, this.count - BATCHES_KEPT); i--) {
       const { seq, from, to, sentAt, dueAt, message } = this.batches[i % BATCHES_KEPT] as Delivery;
       if (dueAt <= after) break;
-      const doomed = this.dropped[i % BATCHES_KEPT] === true;
+      const marks = marksOf(this.prospects[i % BATCHES_KEPT] as Prospect);
       const refused = new Set(this.refused[i % BATCHES_KEPT]);
       for (const item of (message as RaftBatch).items) {
         const { region, message: raft } = item;
@@ -77,7 +78,7 @@ export class Delivered {
           label: raftLabel(raft),
           sentAt,
           dueAt,
-          doomed,
+          ...marks,
           ...(refused.has(item) && { refused: true }),
         });
       }

@@ -26,7 +26,7 @@ export function isAnythingUnderWay(world: World, waitsUs: number): boolean {
     return true;
 
   const running = [...world.allProcesses()].filter(({ health }) => health !== 'down');
-  const items = [...world.flights(), ...running.flatMap(({ held }) => held)];
+  const items = [...world.flights(), ...world.backlogs(), ...running.flatMap(({ held }) => held)];
   if (items.some((item) => isWriteOnLink(item, world, waitsUs))) return true;
 
   // A cluster without clients gets only what sinks write, and their checkpoints tell when that is done.
@@ -42,7 +42,7 @@ export function isAnythingUnderWay(world: World, waitsUs: number): boolean {
 
 /** Sinks write syncpoints for ever, so one of their writes counts only when it is late. */
 function isWriteOnLink(item: Item, world: World, waitsUs: number): boolean {
-  if (item.type !== 'deliver' || item.fate !== 'arrives' || !WRITES.includes(item.message.kind)) return false;
+  if (item.type !== 'deliver' || item.fate === 'lost' || !WRITES.includes(item.message.kind)) return false;
   return world.process(item.from).kind === 'client' || world.now - item.sentAt > waitsUs;
 }
 

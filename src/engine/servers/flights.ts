@@ -1,9 +1,10 @@
 import { must } from '../../base/assert.ts';
-import type { FlightRow, FlightShape } from '../../model/frame.ts';
+import type { BacklogRow, FlightRow, FlightShape } from '../../model/frame.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import { SERVERS } from '../../model/servers.ts';
 import type { Message } from '../../sim/actor.ts';
 import type { Delivery } from '../../sim/item.ts';
+import { isLoss, isReconnecting, type Prospect } from '../../sim/prospects.ts';
 import type { World } from '../../sim/world.ts';
 import type { Message as RaftMessage } from '../../raft/index.ts';
 import type { RaftBatch, RegionRaftMessage } from '../../systems/tikv/msg.ts';
@@ -23,12 +24,32 @@ export function flightRows(world: World): { readonly flights: FlightRow[]; reado
   const flights: FlightRow[] = [];
   for (const delivery of all) {
     if (flights.length >= FLIGHTS_SHOWN_MAX) break;
-    const doomed = world.doomed(delivery);
     if (delivery.message.kind === 'raft.batch')
-      pushBatch(flights, delivery, delivery.message as RaftBatch, world, doomed);
-    else flights.push(rowOf(delivery, world, doomed));
+      pushBatch(flights, delivery, delivery.message as RaftBatch, world);
+    else flights.push(rowOf(delivery, world));
   }
   return { flights: flights.slice(0, FLIGHTS_SHOWN_MAX), flightsTotal: all.length };
+}
+
+export function backlogRows(world: World): BacklogRow[] {
+  const rows: BacklogRow[] = [];
+  for (const from of world.allProcesses())
+    for (const [to, direction] of from.out) {
+      const messages = direction.backlog.length;
+      if (messages === 0) continue;
+      rows.push({
+        from: from.id,
+        to,
+        messages,
+        isReconnecting: isReconnecting(world, from, world.process(to), direction),
+      });
+    }
+  return rows;
+}
+
+/** How a row says that its message is lost, or has to wait. */
+export function marksOf(prospect: Prospect): Pick<FlightRow, 'doomed' | 'waits'> {
+  return { doomed: isLoss(prospect), ...(prospect === 'waits' && { waits: true }) };
 }
 
 /** The queue number that a flight's id or a `message:` reference stands for. */
@@ -65,14 +86,8 @@ export function familyOf({ from, to, message }: Delivery, world: World): Family 
   return isCapture(from) || isCapture(to) ? 'sink' : 'client';
 }
 
-function pushBatch(
-  rows: FlightRow[],
-  delivery: Delivery,
-  batch: RaftBatch,
-  world: World,
-  doomed: boolean,
-): void {
-  const base = rowOf(delivery, world, doomed);
+function pushBatch(rows: FlightRow[], delivery: Delivery, batch: RaftBatch, world: World): void {
+  const base = rowOf(delivery, world);
   const groups = new Map<number, RegionRaftMessage[]>();
   for (const item of batch.items) {
     const group = groups.get(item.region);
@@ -103,7 +118,7 @@ export function isRefused(item: RegionRaftMessage, to: ProcessId, world: World):
   return item.message.reject || storeActor(world.process(to)).turnsAway(item);
 }
 
-function rowOf(delivery: Delivery, world: World, doomed: boolean): FlightRow {
+function rowOf(delivery: Delivery, world: World): FlightRow {
   const { seq, from, to, message, sentAt, dueAt } = delivery;
   return {
     id: seq,
@@ -117,7 +132,7 @@ function rowOf(delivery: Delivery, world: World, doomed: boolean): FlightRow {
     sentAt,
     dueAt,
     bytes: message.bytes,
-    doomed,
+    ...marksOf(world.prospect(delivery)),
   };
 }
 

@@ -79,6 +79,8 @@ const FEATURES: readonly (readonly [oneIn: number, draw: (rng: Rng) => Groups<un
   ],
   // Few timestamps in the cache.
   [8, (rng) => ({ causalTs: { batchMin: pick([1, 7], rng), batchMax: pick([7, 100], rng) } })],
+  // Even a short cut breaks its connections.
+  [2, (rng) => ({ net: { backlogMessages: pick([0, 0, 2], rng) } })],
 ];
 
 /** Every setting takes part by its kind, so a new one needs no edit here. */

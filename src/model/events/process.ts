@@ -13,6 +13,9 @@ export type ProcessEvent =
   | { kind: 'process.paused'; process: ProcessId }
   | { kind: 'process.resumed'; process: ProcessId }
   | { kind: 'net.dropped'; from: ProcessId; to: ProcessId; message: string; reason: Loss }
+  /** It cannot pass now. It arrives with `net.resumed`, or is dropped when its connection ends. */
+  | { kind: 'net.waiting'; from: ProcessId; to: ProcessId; message: string }
+  | { kind: 'net.resumed'; from: ProcessId; to: ProcessId; messages: number }
   | { kind: 'net.connection-lost'; from: ProcessId; to: ProcessId }
   | { kind: 'fault.began'; id: string; fault: string; says: FaultStatement }
   | { kind: 'fault.healed'; id: string; fault: string; says: FaultStatement }

@@ -30,6 +30,7 @@ type RootSentences = {
   'cause.disaster': [];
   // Regions, PD and clients recover.
   'cause.connection': [from: ProcessId, to: ProcessId];
+  'cause.reconnecting': [from: ProcessId, to: ProcessId];
   'cause.in-transit': [from: ProcessId, to: ProcessId];
   'cause.no-leader': [region: RegionId];
   'cause.former-leader': [process: ProcessId, region: RegionId];
@@ -147,6 +148,7 @@ export const rootWords: WordsFor<CauseSentences> = {
   'cause.refused': (process, error) => `${process} has answered with error ${error}`,
   'cause.disaster': 'the upstream cluster is lost',
   'cause.connection': (from, to) => `${from} still uses a dead connection to ${to}`,
+  'cause.reconnecting': (from, to) => `${from} is reconnecting to ${to}`,
   'cause.in-transit': (from, to) => `delayed messages from ${from} to ${to} are still on their way`,
   'cause.no-leader': (region) => `Region ${region} has no leader`,
   'cause.former-leader': (process, region) => `${process} no longer leads Region ${region}`,

@@ -6,7 +6,9 @@ import type { StatementOf, WordsFor } from './statement.ts';
 
 /** Why a message did not arrive. */
 export type LossSentences = {
-  'loss.link-cut': [];
+  'loss.backlog-full': [];
+  'loss.sender-down': [];
+  'loss.receiver-restarted': [];
   'loss.receiver-down': [];
   /** An earlier message of the connection was lost: nothing behind it arrives. */
   'loss.connection-stalled': [];
@@ -89,7 +91,9 @@ export type ServerSentences = LossSentences &
   ChangefeedStateSentences;
 
 export const serverWords: WordsFor<ServerSentences> = {
-  'loss.link-cut': 'the link is cut',
+  'loss.backlog-full': 'no more messages can wait',
+  'loss.sender-down': 'the sender died before it got through',
+  'loss.receiver-restarted': 'the receiver has restarted, and resets the old connection',
   'loss.receiver-down': 'the receiver is down',
   'loss.connection-stalled': 'the connection has stalled',
   'loss.connection-broken': 'the connection is broken',

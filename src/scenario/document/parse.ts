@@ -7,6 +7,7 @@ import { LIMIT_IDS } from '../../model/server-limits.ts';
 import { parseJson } from './json.ts';
 import { inOrder } from './commands.ts';
 import type { ScenarioDoc } from './document.ts';
+import { withHandshakes } from './handshakes.ts';
 import { inOwnZones } from './own-zones.ts';
 import { issueLine } from './schema-parts.ts';
 import { SCENARIO_SCHEMA } from './schema.ts';
@@ -32,7 +33,8 @@ export function parseScenario(json: unknown): ParsedScenario {
   if (!parsed.success) return fail(issueLine(parsed.issues[0], 'scenario', fieldNames()));
   const { $schema: _, ...fields } = parsed.output;
   const cluster = inOwnZones(parsed.output.cluster, upgraded.value['cluster']);
-  const scenario: ScenarioDoc = { ...fields, cluster, commands: inOrder(parsed.output.commands) };
+  const config = withHandshakes(parsed.output.config, upgraded.value['config']);
+  const scenario: ScenarioDoc = { ...fields, cluster, config, commands: inOrder(parsed.output.commands) };
   const problem = validate(scenario);
   if (problem !== null) return fail(problem);
   return dropped.length === 0 ? ok(scenario) : { ...ok(scenario), droppedSecrets: dropped };

@@ -7,6 +7,7 @@ import {
   DEFAULT_RUN,
 } from './defaults.ts';
 import type { ScenarioDoc } from './document.ts';
+import { defaultHandshakes } from './handshakes.ts';
 import { workloadDefaults } from '../workloads/index.ts';
 import { DEFAULT_STREAMING, DEFAULT_VIEW } from '../../model/streaming/spec.ts';
 
@@ -16,6 +17,7 @@ export type JsonObject = { readonly [name: string]: Json };
 /** The document as it is written: only what differs from the defaults. `parseScenario` is the inverse. */
 export function toSparse(scenario: ScenarioDoc): JsonObject {
   const { v, id, cluster, config, rules, workload, commands, churn, beats, ...run } = scenario;
+  const net = { ...DEFAULT_CONFIG.net, ...defaultHandshakes(config.net) };
   return {
     v,
     id,
@@ -34,7 +36,7 @@ export function toSparse(scenario: ScenarioDoc): JsonObject {
         })),
       ),
     }),
-    ...unlessEmpty('config', without(plain(config), plain(DEFAULT_CONFIG))),
+    ...unlessEmpty('config', without(plain(config), plain({ ...DEFAULT_CONFIG, net }))),
     ...unlessEmpty('rules', {
       ...listUnlessEmpty('off', rules.off),
       ...listUnlessEmpty('on', rules.on ?? []),

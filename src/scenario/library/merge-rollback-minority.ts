@@ -16,7 +16,8 @@ export const mergeRollbackMinority = drill({
     { at: at(1.4), do: 'fault', id: 'cut', fault: 'cut-link', with: { from: 'store-1', to: 'store-2' } },
     release(1.5, 'slow-1'),
     { at: at(1.8), do: 'removePeer', region: 1, store: 2 },
-    release(2, 'cut'),
+    // The cut outlasts the keepalive, so the CommitMerge that waits for store 2 is lost.
+    release(3, 'cut'),
     release(5, 'slow-3'),
   ],
   workload: [],

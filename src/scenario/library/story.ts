@@ -1,5 +1,6 @@
 import type { ClusterSpec, ScenarioDoc } from '../document/document.ts';
 import { DEFAULT_CLUSTER, DEFAULT_CONFIG, DEFAULT_RUN } from '../document/defaults.ts';
+import { defaultHandshakes } from '../document/handshakes.ts';
 import type { StoryId } from './catalogue.ts';
 
 /** A scenario whose id the compiler knows: by default, one with a row in the catalogue. */
@@ -14,7 +15,8 @@ export const FOUR_ZONES: ClusterSpec['azs'] = [...DEFAULT_CLUSTER.azs, { id: 'dr
 
 /** For a story whose point needs connections that outlast a pause: fast timers would break them after 1.3 s. */
 export function withProductionKeepalive(config: ScenarioDoc['config']): ScenarioDoc['config'] {
-  return { ...config, net: { ...config.net, keepaliveTimeoutUs: DEFAULT_CONFIG.net.keepaliveTimeoutUs } };
+  const net = { ...config.net, keepaliveTimeoutUs: DEFAULT_CONFIG.net.keepaliveTimeoutUs };
+  return { ...config, net: { ...net, ...defaultHandshakes(net) } };
 }
 
 /** A story of the library. An id without a row does not compile. */

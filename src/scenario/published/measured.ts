@@ -137,6 +137,14 @@ const ROWS = {
     corrected: 'Followers stop ticking between their leader’s messages.',
     ...STORE_FROZEN,
   },
+  'store-frozen-stall': {
+    title: 'A store freezes: longest stall of the checkpoint',
+    figure: 'stall',
+    real: [18, 22.02, 25.39],
+    predicted: [27, 26.98, 27, 14, 27],
+    corrected: 'A capture gives up a handshake after 3 s. The prediction agreed only through one seed.',
+    ...STORE_FROZEN,
+  },
   'downstream-back': {
     title: 'The downstream cluster returns after 30 s: time until the lag is under 10 s',
     figure: 'catchUp',
@@ -186,15 +194,6 @@ const ROWS = {
     setup: STEADY,
     faults: ['resignOwner'],
     seconds: 25,
-  },
-  'store-frozen-stall': {
-    title: 'A store freezes: longest stall of the checkpoint',
-    figure: 'stall',
-    real: [18, 22.02, 25.39],
-    predicted: [27, 26.98, 27, 14, 27],
-    differs:
-      'Harsher here: the capture subscribes to the new leaders only after 26 s, twice the keepalive. Why the real one is faster is not established. The prediction agreed only through one seed.',
-    ...STORE_FROZEN,
   },
 } satisfies Record<string, MeasuredRow>;
 

@@ -21,6 +21,10 @@ const NET = {
   crossClusterUs: 5_000,
   bandwidthBytesPerS: 1_000_000_000,
   keepaliveTimeoutUs: 13_000_000,
+  connectTimeoutUs: 5_000_000,
+  captureConnectTimeoutUs: 3_000_000,
+  connectRetryUs: 1_000_000,
+  backlogMessages: 8_192,
 };
 const DISK = { fsyncUs: 500, fsyncJitterUs: 200, bytesPerS: 200_000_000 };
 const CONFIG = {

@@ -99,6 +99,7 @@ export function testFrame(zones = 3, keys: readonly string[] = ['e', 'm', 'u'], 
     regions,
     flights: [],
     flightsTotal: 0,
+    backlogs: [],
     pd: [
       {
         process: 'pd-1',

@@ -8,6 +8,7 @@ import { withZoneNames } from '../base/zone-name.ts';
 import { nodeNumberOf } from '../narration/design-verbs/views.ts';
 import { brief } from '../strings/format.ts';
 import { say, tell } from '../strings/index.ts';
+import { reconnectingLinks, waitingBehind } from './backlogs.ts';
 import { statesOf, timersOfProcesses } from './standing.ts';
 import type { StoreState } from './standing.ts';
 import { shareLeft, timeLeft } from './timer.ts';
@@ -32,9 +33,14 @@ export interface Note {
 
 export function notesOf(frame: Frame): Note[] {
   const faults = summed(frame.faults.map(({ says }) => says)).flatMap((says): Note[] => {
-    const drawn = drawnAs(says);
+    const drawn = drawnAs(says, waitingBehind(says, frame));
     const sentence = endName(tell(says), frame);
     return drawn === null ? [] : [{ id: sentence, isOneWay: false, region: 0, sentence, ...drawn }];
+  });
+  const reconnecting = reconnectingLinks(frame).map((ends): Note => {
+    const words = say.causes.reconnecting;
+    const sentence = namedNote({ ends, words }, (end) => endName(end, frame));
+    return { id: sentence, icon: 'timer', ends, isOneWay: false, region: 0, words, sentence };
   });
   const timers = timersOfProcesses(frame).map((timer) => timerNote(timer, frame));
   const states = frame.stores.flatMap((store) =>
@@ -47,7 +53,7 @@ export function notesOf(frame: Frame): Note[] {
       id: `${process}/drained`,
       icon: 'leaves',
     }));
-  return [...timers, ...faults, ...states, ...drained, ...stoppedOf(frame)];
+  return [...timers, ...faults, ...reconnecting, ...states, ...drained, ...stoppedOf(frame)];
 }
 
 /** A note's words with its ends, for a place that does not show them. */
@@ -148,14 +154,22 @@ function withoutIo(says: FaultStatement): FaultStatement {
   return says[0] === 'fault.disk-stalled' ? [says[0], says[1]] : says;
 }
 
-/** Null for a zone that is cut off, which its band shows. */
-function drawnAs(says: FaultStatement): (Pick<Note, 'icon' | 'ends' | 'words'> & Partial<Note>) | null {
+/** Null for a zone that is cut off, which its band shows, unless messages wait for it. */
+function drawnAs(
+  says: FaultStatement,
+  waiting = 0,
+): (Pick<Note, 'icon' | 'ends' | 'words'> & Partial<Note>) | null {
   const words = say.causes.faults;
   switch (says[0]) {
     case 'fault.zone-cut-off':
-      return null;
+      return waiting === 0 ? null : { icon: 'stall', ends: [`az:${says[1]}`], words: words.waiting(waiting) };
     case 'fault.link-cut':
-      return { icon: 'cut', ends: [says[1], says[2]], isOneWay: says[3] === 'one', words: words.cut };
+      return {
+        icon: 'cut',
+        ends: [says[1], says[2]],
+        isOneWay: says[3] === 'one',
+        words: words.cut(waiting),
+      };
     case 'fault.link-slow':
       return {
         icon: 'slow',

@@ -114,6 +114,7 @@ const SIGNS: readonly { readonly sign: ReactNode; readonly words: keyof Strings[
     words: 'vote',
   },
   { sign: <path d="m13 7 8 8m0-8-8 8" stroke="var(--accent)" strokeWidth="1.7" />, words: 'dropped' },
+  { sign: <path d="M14.5 7v8m5-8v8" stroke="var(--accent)" strokeWidth="2.2" />, words: 'waiting' },
   { sign: <path d="M4 9h26v10H4z" fill="var(--water)" opacity="0.6" />, words: 'tide' },
   {
     sign: <circle cx="17" cy="11" r="3" fill="none" stroke="var(--deep)" strokeWidth="1.5" />,

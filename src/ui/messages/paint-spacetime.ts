@@ -193,13 +193,14 @@ function paintArrow(ctx: Brush, arrow: Arrow, weight: Weight, colours: Palette):
   ctx.strokeStyle = colour;
   ctx.fillStyle = colour;
   ctx.lineWidth = weight.width;
-  ctx.setLineDash(message.dropped ? [3, 3] : []);
+  ctx.setLineDash(message.dropped || message.waits === true ? [3, 3] : []);
   ctx.beginPath();
   ctx.moveTo(from.x, from.y);
   ctx.lineTo(to.x, to.y);
   ctx.stroke();
   ctx.setLineDash([]);
   if (message.dropped) paintCross(ctx, to.x, to.y);
+  else if (message.waits === true) for (const dx of [-3.5, 1.5]) ctx.fillRect(to.x + dx, to.y - 4, 2, 8);
   else paintHead(ctx, arrow, weight.width, message.shape !== 'accepted' && message.shape !== 'rejected');
   ctx.globalAlpha = 1;
 }

@@ -95,13 +95,16 @@ function under(layout: SpaceTimeLayout, point: Point): Hover | null {
   const arrow = arrowAt(layout, point);
   if (arrow === null) return null;
   const { message } = arrow;
+  const fate = message.dropped
+    ? say.spacetime.dropped
+    : say.spacetime.took(formatDuration(message.dueAt - message.sentAt));
   return {
     point,
     title: messageName(message),
     seq: message.seq,
     lines: [
       withStageNames(`${message.from} → ${message.to}`),
-      `${formatMoment(message.sentAt)} · ${message.dropped ? say.spacetime.dropped : say.spacetime.took(formatDuration(message.dueAt - message.sentAt))}`,
+      `${formatMoment(message.sentAt)} · ${message.waits === true ? say.spacetime.waits : fate}`,
       bytes(message.bytes),
     ],
   };

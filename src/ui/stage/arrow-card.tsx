@@ -41,6 +41,7 @@ export function ArrowCard({ spot: { key, box, message }, name }: { spot: ArrowSp
           <small>{name}</small>
           <p aria-live="polite">{content && words.content(message.label, content)}</p>
           {message.doomed && <small>{words.doomed}</small>}
+          {message.waits === true && <small>{words.waits}</small>}
           {content !== null && content.others > 0 && <small>{words.batch(content.others)}</small>}
           {offers
             .filter(({ impossible }) => impossible === '')

@@ -135,20 +135,10 @@ function paintArrow(
   ctx.rotate(Math.atan2(head.y - behind.y, head.x - behind.x));
   paintHead(context, arrow, size, colour);
   ctx.restore();
-  if (arrow.doomed) {
+  if (arrow.doomed || arrow.waits === true) {
     const { x, y } = at(1);
-    const below = y + Math.sign(y - start.y) * 2.2 * size;
-    for (const lean of [-1, 1])
-      stroke(
-        context,
-        [
-          { x: x - size * 0.7, y: below - lean * size * 0.7 },
-          { x: x + size * 0.7, y: below + lean * size * 0.7 },
-        ],
-        { colour: colours.accent, width: 1.6 },
-      );
-  }
-  if (arrow.refused === true && !arrow.doomed) {
+    paintStop(context, { x, y: y + Math.sign(y - start.y) * 2.2 * size }, size * 0.7, arrow.doomed);
+  } else if (arrow.refused === true) {
     // It runs into a bar: it arrives, and is turned away.
     const { x, y } = at(1);
     level(context, x - 1.6 * usual, x + 1.6 * usual, y, { colour, width: 3 });
@@ -160,6 +150,18 @@ function paintArrow(
     ...lettering,
     align: fits ? 'left' : 'right',
   });
+}
+
+/** A cross for a message that is lost, and a pause sign for one that waits. */
+function paintStop(context: PaintContext, { x, y }: Point, radius: number, isLost: boolean): void {
+  for (const side of [-radius, radius]) {
+    const [top, bottom] = isLost ? [side, -side] : [side / 2, side / 2];
+    const line = [
+      { x: x + top, y: y - radius },
+      { x: x + bottom, y: y + radius },
+    ];
+    stroke(context, line, { colour: context.colours.accent, width: isLost ? 1.6 : 2 });
+  }
 }
 
 /** Its tip is at the origin, and it points along x. */

@@ -55,6 +55,13 @@ test.each(['nemesis-tikv', 'both-directions', 'fr-trouble'])(
   },
 );
 
+test('on about half of the seeds nothing waits behind a cut, so that short cuts break connections too', () => {
+  const seeds = drawn(storyOf('nemesis-tikv'), 40).filter(
+    ({ scenario }) => scenario.config.net.backlogMessages === 0,
+  );
+  expect(seeds.length).toSatisfy((count: number) => count > 12 && count < 28);
+});
+
 test('a setting that the document has chosen stays, and on request everything does', () => {
   const story = storyOf('nemesis-tikv');
   const chosen = {

@@ -14,8 +14,11 @@ type Choices = {
   };
 };
 
-/** A seed takes each variation in one of three cases, and these in one of two: without them an outage leaves no snapshot and no late answer. */
-const FREQUENT: readonly string[] = ['short logs', 'patient clients'];
+/**
+ * A seed takes each variation in one of three cases, and these in one of two: without them an outage leaves no snapshot and no late answer,
+ * and a short cut loses nothing.
+ */
+const FREQUENT: readonly string[] = ['short logs', 'patient clients', 'no backlogs'];
 
 /** What an operator could set or a machine could be like, without giving up any guarantee. Each widens a window or opens a rare path. */
 function variationsOf({ client, cdc }: SystemConfig): Readonly<Record<string, Choices>> {
@@ -43,6 +46,7 @@ function variationsOf({ client, cdc }: SystemConfig): Readonly<Record<string, Ch
     },
     hibernation: { raft: { hibernate: [true] } },
     'no timestamp cache': cdc.checkLeader === 'beforeMinTs' ? {} : { causalTs: { cache: [true, false] } },
+    'no backlogs': { net: { backlogMessages: [0] } },
   };
 }
 

@@ -1,4 +1,5 @@
 import type { ProcessEvent } from '../../events/process.ts';
+import { counted } from '../amounts.ts';
 import type { LinesFor } from './lines.ts';
 
 export const processLines: LinesFor<ProcessEvent['kind']> = {
@@ -12,6 +13,9 @@ export const processLines: LinesFor<ProcessEvent['kind']> = {
     `${process} freezes: it does nothing, but the others still take it for running`,
   'process.resumed': ({ process }) => `${process} goes on where it was frozen`,
   'net.dropped': ({ message, from, to, reason }) => `${message} from ${from} to ${to} is lost: ${reason}`,
+  'net.waiting': ({ message, from, to }) => `${message} from ${from} waits: ${to} cannot be reached`,
+  'net.resumed': ({ from, to, messages }) =>
+    `${from} reaches ${to} again, and delivers ${counted(messages, 'waiting message')}`,
   'net.connection-lost': ({ from, to }) => `The connection from ${from} to ${to} breaks`,
   'fault.began': ({ id, words }) => `Fault “${id}” begins: ${words}`,
   'fault.healed': ({ id, words }) => `Fault “${id}” is healed: ${words}`,

@@ -112,8 +112,10 @@ export const causes = {
       oldestOf: (locks: number) => `oldest of ${locks} locks`,
       heldFor: (time: string) => `held for ${time}`,
     },
+    reconnecting: 'reconnecting',
     faults: {
-      cut: 'link cut',
+      cut: (waiting: number) => (waiting === 0 ? 'link cut' : `link cut · ${waiting} waiting`),
+      waiting: (messages: number) => (messages === 1 ? '1 message waits' : `${messages} messages wait`),
       lossy: 'lossy link',
       slowLink: (delay: string) => `slow link +${delay}`,
       slowDisk: (delay: string) => `slow disk +${delay}`,

@@ -31,6 +31,7 @@ export const diagrams = {
     cut: 'More happened than one diagram holds: it ends early.',
     took: (words: string) => `${words} on the way`,
     dropped: 'lost in flight',
+    waits: 'waits for its connection',
     message: (label: string, from: string, to: string) => `${label}, ${from} → ${to}`,
     work: { timer: 'timer', disk: 'written to disk', work: 'processed', other: '' },
   },

@@ -64,6 +64,7 @@ export const guide = {
       term: 't6: in term 6',
       commit: '#102: committed up to entry 102 of its log',
       dropped: 'dropped: lost in flight',
+      waiting: 'waits behind a cut',
     },
   },
 } as const;

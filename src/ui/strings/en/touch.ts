@@ -52,6 +52,7 @@ export const touch = {
       `“${CONTENTS[label]?.(message) ?? `I am in term ${message.term}.`}”`,
     batch: (others: number) => `It travels in one batch with ${others} more, and they share its fate.`,
     doomed: 'It does not arrive.',
+    waits: 'It waits, and arrives if the link is back before the connection times out.',
     drop: 'Drop',
     delay: (time: string) => `Delay ${time}`,
     dropped: (name: string) => `dropped the ${name}`,

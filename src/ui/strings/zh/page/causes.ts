@@ -95,8 +95,10 @@ export const causes: Pick<Strings, 'causes'> = {
       oldestOf: (locks) => `${locks} 把锁中最旧的`,
       heldFor: (time) => `已持有 ${time}`,
     },
+    reconnecting: '正在重连',
     faults: {
-      cut: '链路中断',
+      cut: (waiting) => (waiting === 0 ? '链路中断' : `链路中断 · ${waiting} 条等待`),
+      waiting: (messages) => `${messages} 条消息在等待`,
       lossy: '链路丢包',
       slowLink: (delay) => `链路变慢 +${delay}`,
       slowDisk: (delay) => `磁盘变慢 +${delay}`,

@@ -33,6 +33,7 @@ export const diagrams: Said<typeof english> = {
     cut: '事件过多，图中只显示前一部分。',
     took: (words) => `途中 ${words}`,
     dropped: '传输中丢失',
+    waits: '等待连接恢复',
     message: (label, from, to) => `${label}，${from} → ${to}`,
     work: { timer: '定时器', disk: '写入磁盘', work: '处理完成', other: '' },
   },

@@ -65,6 +65,7 @@ export const guide: Said<typeof english> = {
       term: 't6：任期 6',
       commit: '#102：日志已提交到第 102 条',
       dropped: '丢弃：消息在传输中丢失',
+      waiting: '等待：链路中断，消息暂未送达',
     },
   },
 };

@@ -50,6 +50,7 @@ export const touch: Said<typeof english> = {
     content: (label, message) => `“${CONTENTS[label]?.(message) ?? `我处于任期 ${message.term}。`}”`,
     batch: (others) => `同一批还有 ${others} 条消息，会一起被丢弃或延迟。`,
     doomed: '这条消息不会送达。',
+    waits: '这条消息在等待；若链路在连接超时前恢复，它仍会送达。',
     drop: '丢弃',
     delay: (time) => `延迟 ${time}`,
     dropped: (name) => `丢弃了 ${name}`,

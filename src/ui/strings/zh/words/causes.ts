@@ -23,6 +23,7 @@ export const causesZh: WordsFor<CauseSentences> = {
   'cause.refused': (process, error) => `${process} 返回了错误 ${error}`,
   'cause.disaster': '上游集群已丢失',
   'cause.connection': (from, to) => `${from} 仍在使用到 ${to} 的失效连接`,
+  'cause.reconnecting': (from, to) => `${from} 正在重新连接 ${to}`,
   'cause.in-transit': (from, to) => `${from} 发往 ${to} 的消息被延迟，仍在途中`,
   'cause.no-leader': (region) => `Region ${region} 没有 leader`,
   'cause.former-leader': (process, region) => `${process} 已不再是 Region ${region} 的 leader`,

@@ -5,7 +5,9 @@ import type { WordsFor } from '../../../../model/words/statement.ts';
 
 /** Why something happened inside a server or between two. */
 export const serversZh: WordsFor<ServerSentences> = {
-  'loss.link-cut': '链路已断开',
+  'loss.backlog-full': '等待队列已满',
+  'loss.sender-down': '发送方在送达前宕机',
+  'loss.receiver-restarted': '接收方已重启，旧连接被重置',
   'loss.receiver-down': '接收方宕机',
   'loss.connection-stalled': '连接已停滞',
   'loss.connection-broken': '连接已断开',

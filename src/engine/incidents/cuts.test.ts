@@ -1,0 +1,94 @@
+import { expect, test } from 'vitest';
+import { partOf } from '../../../tests/matrix.ts';
+import { replay, THREE_PDS, WRITERS } from './testing.ts';
+
+/** Zone 1 has PD's leader, the Region's leader and the owner. The client is in zone 2. All is on production timers. */
+function played(seconds: number, ...script: string[]) {
+  const cluster = {
+    ...THREE_PDS,
+    clientAz: 'az-2',
+    captures: [{ az: 'az-1' }, { az: 'az-2' }],
+    changefeeds: [{ id: 'cf-1', sink: 'blackhole://' }],
+  };
+  return replay({ seconds, realClocks: true, cluster, workload: [WRITERS], script });
+}
+
+const cut = (fromMs: number, toMs: number, what = 'partition-az az=az-1') => [
+  `${fromMs}ms fault id=x fault=${what}`,
+  `${toMs}ms heal id=x`,
+];
+
+/** The starts cover a renewal of each lease and a heartbeat of each Raft group. */
+const SHORT_CUTS = [200, 1_000, 2_000].flatMap((ms) =>
+  Array.from({ length: 12 }, (_, i) => [ms, 5_000 + 290 * i] as const),
+);
+
+test.each(partOf(SHORT_CUTS, 5))(
+  'a cut of %i ms at %i ms only delays writes, by no more than its length',
+  (ms, fromMs) => {
+    const { all, leaders } = played(25, ...cut(fromMs, fromMs + ms));
+    const harms = ['net.dropped', 'net.connection-lost', 'pd.stepped-down', 'capture.session-lost'] as const;
+    expect([...leaders(2), ...harms.flatMap((kind) => all(kind, 2))]).toEqual([]);
+    expect(all('net.resumed').reduce((sum, { messages }) => sum + messages, 0)).toBe(
+      all('net.waiting').length,
+    );
+    const slowestMs = Math.max(...all('client.acked', 2).map(({ latencyUs }) => latencyUs / 1_000));
+    expect(slowestMs).toSatisfy((slowest: number) => slowest > ms - 300 && slowest < ms + 10);
+  },
+);
+
+test.each([14_500, 17_300, 30_000])('writes resume within 2 s after a cut of %i ms', (ms) => {
+  const { first } = played(45, ...cut(5_000, 5_000 + ms, 'cut-link from=client-1 to=store-1'));
+  expect(first('net.connection-lost').s).toBeCloseTo(18, 0);
+  expect(first('client.acked', 5.1).s - 5 - ms / 1_000).toSatisfy((s: number) => s > 0 && s < 2);
+});
+
+/** The simulated column of docs/validation.md#etcd-behind-a-cut. */
+test.each([
+  [300, 'both', null],
+  [1_100, 'both', null],
+  [2_000, 'both', null],
+  [14_000, 'both', [2.5, 6]],
+  [14_000, 'one', [5.5, 12]],
+] as const)('etcd’s leader is cut off for %i ms (ways=%s), and replaced after %j s', (ms, ways, range) => {
+  const script = ['pd-2', 'pd-3'].flatMap((id) => [
+    `5s fault id=${id} fault=cut-link from=${id} to=pd-1 ways=${ways}`,
+    `${5_000 + ms}ms heal id=${id}`,
+  ]);
+  const isReplacedAfter = (s: number) =>
+    replay({ seconds: 5 + s, realClocks: true, cluster: THREE_PDS, script }).engine.frame().etcd?.process !==
+    'pd-1';
+  expect((range ?? [2.5, 20]).map(isReplacedAfter)).toEqual([false, range !== null]);
+});
+
+test('a zone that has power again resets its old connections, long before their keepalive', () => {
+  const { all } = played(16, '2s killAz az=az-1', '5s restartAz az=az-1');
+  const [learned] = all('net.connection-lost').filter(
+    ({ from, to }) => from === 'client-1' && to === 'store-1',
+  );
+  expect(learned?.s).toBeCloseTo(5, 2);
+  expect(all('net.connection-lost', 0, 5)).toEqual([]);
+});
+
+test('a capture gives a handshake 3 s, and a store 5 s', () => {
+  const { all } = played(45, '5s fault id=x fault=partition-az az=az-2');
+  const handshakeOf = (from: string, to: string) => {
+    const next = (kind: 'net.waiting' | 'net.connection-lost', after: number) =>
+      all(kind, after).find((each) => each.from === from && each.to === to)?.s ?? NaN;
+    const began = next('net.waiting', next('net.connection-lost', 5));
+    return next('net.connection-lost', began) - began;
+  };
+  expect(handshakeOf('capture-b', 'pd-1')).toBeCloseTo(3);
+  expect(handshakeOf('store-1', 'store-2')).toBeCloseTo(5);
+});
+
+test('a frame tells a link that reconnects from one that is cut', () => {
+  const script = cut(5_000, 21_000, 'cut-link from=client-1 to=store-1');
+  const at = (seconds: number) =>
+    played(seconds, ...script.slice(0, seconds < 21 ? 1 : 2)).engine.frame().backlogs;
+  expect([20.99, 21.001, 22.1].map(at)).toMatchObject([
+    [{ isReconnecting: false }],
+    [{ isReconnecting: true }],
+    [],
+  ]);
+});

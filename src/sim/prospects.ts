@@ -1,0 +1,53 @@
+import { serverKind } from '../model/servers.ts';
+import type { Loss } from '../model/words/servers.ts';
+import type { Delivery } from './item.ts';
+import type { Direction } from './network.ts';
+import type { Process } from './process.ts';
+import type { World } from './world.ts';
+
+/* What the network would do with a message now. Nothing here changes the world, so frames may ask too. */
+
+/** A message arrives, waits in its connection's backlog, or is lost for a reason. */
+export type Prospect = 'arrives' | 'waits' | Loss;
+
+export const isLoss = (prospect: Prospect): prospect is Loss => typeof prospect !== 'string';
+
+export function prospectOf(
+  world: World,
+  { epoch, fate }: Delivery,
+  from: Process,
+  to: Process,
+  direction: Direction,
+): Prospect {
+  const { state, backlog } = direction;
+  if (direction.epoch !== epoch) return ['loss.connection-broken'];
+  if (fate === 'buffered') return 'arrives';
+  if (fate === 'discarded') return ['loss.discarded'];
+  if (to.health === 'down') return ['loss.receiver-down'];
+  if (state === 'half-open') return ['loss.receiver-restarted'];
+  if (state === 'dead') return ['loss.connection-stalled'];
+  if (backlog.length === 0 && !isBlocked(world, from, to, direction))
+    return fate === 'lost' ? ['loss.on-the-way'] : 'arrives';
+  if (from.health === 'down') return ['loss.sender-down'];
+  return backlog.length < world.config.net.backlogMessages ? 'waits' : ['loss.backlog-full'];
+}
+
+/** An open connection needs only its own way. A handshake also needs the way back, and with gRPC a process that answers. */
+export function isBlocked(world: World, from: Process, to: Process, { state }: Direction): boolean {
+  if (isCut(world, from, to)) return true;
+  return state === 'closed' && (isCut(world, to, from) || (to.health === 'paused' && hasKeepalive(from, to)));
+}
+
+export function isCut(world: World, from: Process, to: Process): boolean {
+  return world.conditions.link(from.id, from.zone, to.id, to.zone).cut;
+}
+
+export function hasKeepalive(a: Process, b: Process): boolean {
+  return serverKind(a.kind).noKeepalive !== true && serverKind(b.kind).noKeepalive !== true;
+}
+
+/** Nothing is in the way any more, but messages wait for the next try of the handshake. */
+export function isReconnecting(world: World, from: Process, to: Process, direction: Direction): boolean {
+  const { state, backlog } = direction;
+  return state === 'closed' && backlog.length > 0 && !isBlocked(world, from, to, direction);
+}

@@ -1,0 +1,35 @@
+import { expect, test } from 'vitest';
+import type { FaultStatement } from '../../model/words/faults.ts';
+import { testFrame } from '../base/testing.ts';
+import { notesOf } from './notes.ts';
+
+function notes(faults: readonly FaultStatement[], isReconnecting: boolean) {
+  const links = [
+    ['store-1', 'store-2'],
+    ['store-2', 'store-1'],
+    ['store-1', 'store-3'],
+    ['store-3', 'pd-1'],
+  ] as const;
+  return notesOf({
+    ...testFrame(),
+    faults: faults.map((says, i) => ({ id: `${i}`, fault: '', since: 0, says })),
+    backlogs: links.map(([from, to], i) => ({ from, to, messages: 1 << i, isReconnecting })),
+  }).map(({ ends, words }) => `${ends.join(' ')}: ${words}`);
+}
+
+test('each cut counts the messages that wait behind it', () => {
+  const cuts: FaultStatement[] = [
+    ['fault.link-cut', 'store-1', 'store-2', 'one'],
+    ['fault.link-cut', 'store-2', 'store-3', 'both'],
+    ['fault.zone-cut-off', 'az-3'],
+  ];
+  expect(notes(cuts, false)).toEqual([
+    'store-1 store-2: link cut · 3 waiting',
+    'store-2 store-3: link cut',
+    'az:az-3: 12 messages wait',
+  ]);
+});
+
+test('links that reconnect have one note for each pair of zones', () => {
+  expect(notes([], true)).toEqual(['store-1 store-2: reconnecting', 'az:az-1 az:az-3: reconnecting']);
+});

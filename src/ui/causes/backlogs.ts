@@ -1,0 +1,39 @@
+import type { BacklogRow, Frame } from '../../model/frame.ts';
+import type { ProcessId } from '../../model/ids.ts';
+import type { FaultStatement } from '../../model/words/faults.ts';
+
+type Network = Pick<Frame, 'backlogs' | 'processes'>;
+type Ends = readonly [ProcessId, ProcessId];
+
+/** A process's zone, written as the end of a link. */
+function zonesOf({ processes }: Network): (process: ProcessId) => string {
+  const zones = new Map(processes.map(({ id, az }) => [id, `az:${az}`]));
+  return (process) => zones.get(process) ?? process;
+}
+
+/** How many messages wait behind a cut. A cut of one way also holds up the handshakes of the other. */
+export function waitingBehind(says: FaultStatement, network: Network): number {
+  if (says[0] !== 'fault.zone-cut-off' && says[0] !== 'fault.link-cut') return 0;
+  const zoneOf = zonesOf(network);
+  const isAt = (process: ProcessId, end: string) => end === process || end === zoneOf(process);
+  const crosses = ({ from, to }: BacklogRow) =>
+    says[0] === 'fault.zone-cut-off'
+      ? isAt(from, `az:${says[1]}`) !== isAt(to, `az:${says[1]}`)
+      : (isAt(from, says[1]) && isAt(to, says[2])) || (isAt(from, says[2]) && isAt(to, says[1]));
+  return network.backlogs.filter(crosses).reduce((sum, { messages }) => sum + messages, 0);
+}
+
+/** The links that work again but have no connection yet. Several between the same two zones count as one link of those zones. */
+export function reconnectingLinks(network: Network): Ends[] {
+  const rows = network.backlogs.filter(({ isReconnecting }) => isReconnecting);
+  if (rows.length === 0) return [];
+  const zoneOf = zonesOf(network);
+  const ordered = (a: string, b: string): Ends => (a < b ? [a, b] : [b, a]);
+  const links = new Map<string, Ends>();
+  for (const { from, to } of rows) {
+    const [ends, zones] = [ordered(from, to), ordered(zoneOf(from), zoneOf(to))];
+    const key = (zones[0] === zones[1] ? ends : zones).join();
+    links.set(key, (links.get(key) ?? ends).join() === ends.join() ? ends : zones);
+  }
+  return [...links.values()];
+}
