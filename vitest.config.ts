@@ -12,7 +12,7 @@ const QUICK = [
   'src/engine/{export/safe-path,frames/inspect-rows,run/progress,servers/build,servers/layout}.test.ts',
   'src/engine/sweep/nemesis/{ending,fairness}.test.ts',
   'src/cli/{brought,exhibit,help,import-pd,inspect,pictures,report,secrets,typed}.test.ts',
-  'tests/package/*.test.ts',
+  'tests/{package,page}/*.test.ts',
   'scripts/{limits-and-marks,planted,references,site,test-changes,tools}.test.mjs',
   'scripts/reference/*.test.ts',
 ];

@@ -8,7 +8,6 @@ import {
   openMenu,
   openTool,
   openTradeOff,
-  painted,
   pause,
   seek,
 } from './helpers.ts';
@@ -61,16 +60,6 @@ test('a reload keeps every click, the moment and the open tool', async ({ page }
     page.getByRole('list', { name: 'Commands' }).getByRole('listitem').filter({ hasText: 'yours' }),
   ).toHaveText([/Split/, /test-of-region-4/]);
   await expect(page.locator('.story-time')).toContainText('9.500 s');
-});
-
-test('a story that nobody has touched keeps its short address', async ({ page }) => {
-  await open(page, '#/first-light');
-  await pause(page);
-  await seek(page, '2s');
-  await painted(page);
-  await chooseInMenu(page, 'Find an action');
-  await expect(page.getByRole('combobox').first()).toBeVisible();
-  await expect(page).toHaveURL(/#\/first-light$/);
 });
 
 test('Back leaves the builder for its story, Forward returns with the edits, and a reload keeps both @full', async ({

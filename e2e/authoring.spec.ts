@@ -1,16 +1,13 @@
 import { readFileSync } from 'node:fs';
 import { axeOn } from './axe.ts';
-import { act, copiedBy, expect, freshTest, momentOf, open, openAt, openTool, seek, test } from './helpers.ts';
+import { act, copiedBy, expect, freshTest, open, openAt, openTool, seek, test } from './helpers.ts';
 import { tabTo } from './keys.ts';
 
-test('what was done is told with captions, shared, and told again by whoever opens the link @full', async ({
-  page,
-}) => {
+test('what was done is told with captions, at a moment and at an event @full', async ({ page }) => {
   await openAt(page, 'first-light', '2s');
   expect(await act(page, 'splitRegion region=2 key=g')).toBe('');
   await seek(page, '2.4s');
   await page.evaluate(() => window.raftide.select('region:2'));
-  const { fingerprint } = await momentOf(page);
 
   const script = await openTool(page, 'Script');
   const { violations } = await axeOn(page).analyze();
@@ -24,21 +21,10 @@ test('what was done is told with captions, shared, and told again by whoever ope
   // The story's own welcome is said otherwise, and its second caption goes.
   await script.getByLabel('Caption 1', { exact: true }).fill('Watch Region 2.');
   await script.getByRole('button', { name: 'Remove caption 2' }).click();
-  const link = await copiedBy(page, page.getByRole('button', { name: 'Copy link' }));
   await expect(page.getByRole('heading', { name: 'A split of mine' })).toBeVisible();
   await expect(page.locator('[data-caption]')).toContainText(
     /Two seconds and a bit|The last thing of Region 2/,
   );
-  // Words change nothing of what happens, and what was done can still be taken back.
-  expect((await momentOf(page)).fingerprint).toBe(fingerprint);
-
-  expect(link).toContain('#/run/v1.');
-  const commands = await page.evaluate(() => window.raftide.commands());
-  await page.goto('about:blank');
-  await open(page, link);
-  await expect(page.getByRole('heading', { name: 'A split of mine' })).toBeVisible();
-  expect(await page.evaluate(() => window.raftide.commands())).toEqual(commands);
-  expect((await momentOf(page)).fingerprint).toBe(fingerprint);
   const told = await page.evaluate(async () => {
     await window.raftide.pause();
     await window.raftide.seek(0);

@@ -58,9 +58,7 @@ test('Show everything opens the same moment, and the way back takes back what wa
   await expect(picture).toHaveText(drawn ?? '');
 });
 
-test('the slider settles on the nearest stop, and a link between stops shows everything', async ({
-  page,
-}) => {
+test('the slider settles on the nearest stop', async ({ page }) => {
   await open(page, '#/design/rawkv-cdc/2');
   await expectStop(page, 1);
   const { x, y, width, height } = must(await page.getByRole('slider').boundingBox(), 'the slider');
@@ -72,10 +70,6 @@ test('the slider settles on the nearest stop, and a link between stops shows eve
   await expectStop(page, 3);
   await page.keyboard.press('ArrowLeft');
   await expectStop(page, 2);
-
-  await page.goto('./#/design/rawkv-cdc/2?t=3.5s');
-  await expect(page.locator('[data-verb=split]')).toBeVisible();
-  expect(await moment(page)).toMatchObject({ at: 3_500_000 });
 });
 
 async function ownLesson(

@@ -1,4 +1,5 @@
 import { RELEASE } from '../model/release.ts';
+import { chosenIn } from '../scenario/link/choices.ts';
 import { clicksOf } from '../ui/state/original.ts';
 import type { Page } from '../ui/state/page.ts';
 import type { UiStore } from '../ui/state/store.ts';
@@ -39,17 +40,20 @@ export async function restart(
   const scenario = opener.isAddressLoaded && state.scenario !== null ? { ...state.scenario, commands } : null;
   // A browser does not fetch a module again that has failed once.
   if (crash?.trouble === 'unfetched' || !(await engine.restart()).ok) {
-    reloadWith(scenario && { scenario, at: Math.floor(cursor), ...clicksOf(state) });
+    reloadWith(scenario && { scenario, at: Math.floor(cursor), ...chosenIn(state), ...clicksOf(state) });
     return;
   }
   const run = fresh(await engine.document().catch(() => scenario ?? defaultRun().scenario));
   const viewpoint = {
     at: crash?.keyframeAt ?? 0,
-    selection,
+    selection: null,
     ...clicksOf({ ...state, commands: run.scenario.commands }),
   };
   store.setState({ crash: null });
-  // The screen or the selection may be what crashed, and would do so again.
-  if (crash?.trouble === 'bug') await opener.open({ ...run, viewpoint: { ...viewpoint, selection: null } });
-  else await address.open(() => opener.openAddress(scenario && { ...run, viewpoint }));
+  // The screen, the selection or a choice may be what crashed, and would do so again.
+  if (crash?.trouble === 'bug') await opener.open({ ...run, viewpoint });
+  else
+    await address.open(() =>
+      opener.openAddress(scenario && { ...run, viewpoint: { ...viewpoint, selection, ...chosenIn(state) } }),
+    );
 }

@@ -1,9 +1,7 @@
-import { afterEach, expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { ok } from '../base/result.ts';
 import { createUiStore } from '../ui/state/store.ts';
 import { AddressBar } from './history.ts';
-
-afterEach(() => vi.unstubAllGlobals());
 
 /** An address bar in a tab that has opened `#/one-write`. */
 function openTab(isEmbedded = false) {
@@ -20,9 +18,10 @@ function openTab(isEmbedded = false) {
       history.replaceState(state, title, href);
     },
   };
-  vi.stubGlobal('location', location);
-  vi.stubGlobal('history', history);
-  const bar = new AddressBar(createUiStore(), () => Promise.resolve(ok('#/one-write?t=1s')), isEmbedded);
+  const bar = new AddressBar(createUiStore(), () => Promise.resolve(ok('#/one-write?t=1s')), isEmbedded, {
+    location,
+    history,
+  });
   const open = (fragment: string) => bar.open(() => Promise.resolve(), fragment);
   return { bar, open, location, earlier };
 }

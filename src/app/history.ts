@@ -1,5 +1,6 @@
 import type { Result } from '../base/result.ts';
 import type { Address } from '../scenario/link/address.ts';
+import { CHOICE_KEYS } from '../scenario/link/choices.ts';
 import type { Viewpoint } from '../scenario/link/viewpoint.ts';
 import { brokenRuleOf, partOfChapter, type Screen } from '../ui/state/screen.ts';
 import type { UiState, UiStore } from '../ui/state/store.ts';
@@ -26,6 +27,12 @@ function placeOf(address: string): string {
   return parts.filter((part) => !/^(t|r|fp|look(?==story|=instruments))=/.test(part)).join('&');
 }
 
+/** The window, or a test's stand-in for it. */
+export interface Tab {
+  readonly location: Pick<Location, 'href'>;
+  readonly history: Pick<History, 'state' | 'pushState' | 'replaceState'>;
+}
+
 /**
  * Keeps the address in step with the page, so that a reload keeps the run. Another story, the builder, the layouts, a hunt and a trade-off each get a history
  * entry; everything else replaces the present one. A story that nobody has touched keeps its short address, and starts again.
@@ -37,18 +44,25 @@ export class AddressBar {
   private isTouched = false;
   /** Another screen or run has opened, and its address is still to be written. */
   private needsEntry = false;
-  private timer = 0;
+  private timer: ReturnType<typeof setTimeout> | undefined;
 
   constructor(
     private readonly store: UiStore,
     private readonly linkOf: (more: Partial<Viewpoint>) => Promise<Result<string>>,
     private readonly isEmbedded: boolean,
+    private readonly tab: Tab,
   ) {}
+
+  get href(): string {
+    return this.tab.location.href;
+  }
 
   follow(): void {
     this.store.subscribe((state, before) => {
       // A draft that was left in this run is applied while it still opens.
-      if (this.openings > 0 && before.opening?.isRetold !== true) return;
+      const isRetold =
+        state.opening === null && state.scenario !== null && state.scenario !== before.scenario;
+      if (this.openings > 0 && !isRetold) return;
       const [kind, left] = [kindOf(state.screen), kindOf(before.screen)];
       // The list of the course stays in the history when a story is chosen from it.
       if (kind !== left && kind !== 'course' && !(left === 'course' && kind === 'run')) {
@@ -78,13 +92,13 @@ export class AddressBar {
   /** Resolves when the address is written. Making a link takes a moment. */
   async remember(): Promise<void> {
     const mine = ++this.version;
-    const { href } = location;
+    const { href } = this;
     this.isTouched = true;
     clearTimeout(this.timer);
     // A crash is reported by itself, with its own link.
     const address = await this.addressOf(this.store.getState()).catch(() => null);
     // A link may have been followed meanwhile, whose `hashchange` is still to come.
-    if (address !== null && mine === this.version && href === location.href) this.write(address);
+    if (address !== null && mine === this.version && href === this.href) this.write(address);
   }
 
   /**
@@ -92,7 +106,8 @@ export class AddressBar {
    * state is the place before it, and a return to that place adds an entry. An embed must not add to the history of its host.
    */
   write(address: string): void {
-    const [from, to] = [placeOf(location.href), placeOf(address)];
+    const { history } = this.tab;
+    const [from, to] = [placeOf(this.href), placeOf(address)];
     if (to !== from && (this.needsEntry || to === history.state) && !this.isEmbedded) {
       history.pushState(from, '', address);
       this.needsEntry = false;
@@ -101,7 +116,7 @@ export class AddressBar {
 
   private rememberSoon(): void {
     clearTimeout(this.timer);
-    this.timer = window.setTimeout(() => void this.remember(), SETTLE_MS);
+    this.timer = setTimeout(() => void this.remember(), SETTLE_MS);
   }
 
   /** Null where the address stays as it is. */
@@ -146,9 +161,10 @@ function isEdited(state: UiState, before: UiState): boolean {
   );
 }
 
-function choicesIn({ screen, lesson, stageView, changefeed, pinnedLog }: UiState): readonly unknown[] {
+function choicesIn(state: UiState): readonly unknown[] {
+  const { screen, lesson } = state;
   const stop = lesson?.isOpen === false ? null : (lesson?.index ?? 0);
-  return [brokenRuleOf(screen), partOfChapter(screen), stop, stageView, changefeed, pinnedLog];
+  return [brokenRuleOf(screen), partOfChapter(screen), stop, ...CHOICE_KEYS.map((key) => state[key])];
 }
 
 /** Unlike an untouched story, these do not start again on a reload. */

@@ -11,10 +11,9 @@ import { PAGE_HOST } from '../ui/state/page-host.ts';
 import { Controller } from '../ui/state/controller.ts';
 import { storedDockHeight } from '../ui/state/dock-height.ts';
 import { storedLetterKeys } from '../ui/state/letter-keys.ts';
-import { applyLanguage, applyTheme, makeLink } from '../ui/state/page.ts';
+import { applyLanguage, applyTheme, copiedLink, makeLink } from '../ui/state/page.ts';
 import type { Page } from '../ui/state/page.ts';
-import { isReadersTurn } from '../ui/state/lesson.ts';
-import { sharedChapter, lessonAddress } from '../ui/state/viewpoint.ts';
+import { sharedChapter } from '../ui/state/viewpoint.ts';
 import { createUiStore, INITIAL } from '../ui/state/store.ts';
 import type { UiState } from '../ui/state/store.ts';
 import { stageViewOf, type EmbedView, toolOfView, withTool } from '../ui/state/tools.ts';
@@ -58,7 +57,7 @@ const controller = new Controller({
   crashed: (error) => void crashed(error),
 });
 
-const address = new AddressBar(store, (more) => makeLink(engine, store, '', more), embedded !== null);
+const address = new AddressBar(store, (more) => makeLink(engine, store, more), embedded !== null, window);
 const opener = new Opener(store, controller, address, embedded !== null, (viewpoint) =>
   openTradeOff(page, viewpoint),
 );
@@ -76,12 +75,7 @@ const page: Page = {
   explainScreen: () => void opener.explainScreen(),
   openFragment: (fragment) => void opener.openFragment(fragment),
   openStep: (place, stop) => void opener.openStep(place, stop),
-  async link() {
-    await controller.retelling;
-    // A reload returns to the Your turn stop, but a link has the reader's commands.
-    const step = isReadersTurn(store.getState()) ? null : lessonAddress(store.getState());
-    return step === null ? makeLink(engine, store, base) : page.linkTo(step);
-  },
+  link: async () => withBase(await copiedLink(page)),
   linkTo: async (wanted) => withBase(await fragmentFor(wanted)),
   async copyLink(wanted) {
     const given = wanted ?? sharedChapter(store.getState()) ?? page.link();

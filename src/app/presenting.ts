@@ -49,7 +49,7 @@ export async function show({ store, controller }: Page, wanted: Showing): Promis
 /** A run without captions has no lesson, and stays as it is. */
 async function showLook(controller: Controller, look: Look): Promise<void> {
   const { store } = controller;
-  const { lesson, scenario, commands, tool, newest } = store.getState();
+  const { lesson, scenario, commands, tool } = store.getState();
   if (look !== 'lesson') {
     showEverything(store);
     if ((look === 'story') !== (tool === null)) toggleDock(controller);
@@ -57,7 +57,7 @@ async function showLook(controller: Controller, look: Look): Promise<void> {
   }
   if (lesson === null && scenario !== null && scenario.beats.length > 0)
     store.setState({
-      lesson: authoredLesson({ ...scenario, commands }, choicesOf(store.getState()), newest),
+      lesson: authoredLesson({ ...scenario, commands }, choicesOf(store.getState())),
     });
   await goToStop(controller, lesson?.index ?? 0);
 }

@@ -47,6 +47,7 @@ import { ReplaySelfTest } from './history/replay-self-test.ts';
 import type { Analysis } from './analysis/analysis.ts';
 import { RESTLESS } from './outcome/rest.ts';
 import { readerSamples, ReadHistory } from './reads/index.ts';
+import { withCaptionWords } from './run/beats.ts';
 import type { Run } from './run/run.ts';
 import { unequalRegions } from './servers/replicas.ts';
 import type { Scrape } from './metrics/families.ts';
@@ -93,7 +94,9 @@ export class EngineCore implements Omit<
   /** As of the newest moment. */
   private rest = RESTLESS;
   private readonly prints = new PrintLog();
-  private readonly given: ScenarioDoc;
+  private given: ScenarioDoc;
+  /** The page is sent the marks only when they are another array. */
+  private wordedMarks = new WeakMap<readonly MarkRow[], readonly MarkRow[]>();
   /** What the run is played up to just now. */
   private waiting: Waiting | null = null;
   onRecord: ((record: TraceRecord) => void) | null = null;
@@ -242,15 +245,14 @@ export class EngineCore implements Omit<
     until: SimTime,
     itemsMax = Infinity,
   ): Advanced & { readonly met: string | null } {
-    const { beats } = this.run.watch;
-    const waiting = new Waiting(condition, beats, describe);
+    const waiting = new Waiting(condition, this.run, describe);
     this.waiting = waiting;
     // A caption at a fixed time happens by itself: nothing in the trace tells of it.
-    const timed = condition.on === 'caption' ? beats.nextTimed(this.at) : null;
+    const beats = condition.on === 'caption' ? this.document.beats : [];
+    const timedAt = Math.min(...beats.flatMap(({ on }) => ('at' in on && on.at > this.at ? on.at : [])));
     try {
-      const advanced = this.advance(Math.min(until, timed?.at ?? until), itemsMax);
-      const reached = timed !== null && this.at === timed.at;
-      return { ...advanced, met: waiting.met ?? (reached ? beats.caption(this.at).caption : null) };
+      const advanced = this.advance(Math.min(until, timedAt), itemsMax);
+      return { ...advanced, met: waiting.met ?? (this.at === timedAt ? this.caption().caption : null) };
     } finally {
       this.waiting = null;
     }
@@ -343,6 +345,15 @@ export class EngineCore implements Omit<
     return ok(null);
   }
 
+  /** Takes another title and other captions. False if one waits for a new event, which only a new run can count. */
+  retell({ title, shows, beats }: ScenarioDoc): boolean {
+    if (!this.run.watch.beats.follows(beats)) return false;
+    this.given = { ...this.given, title, shows, beats };
+    this.wordedMarks = new WeakMap();
+    this.setCommands(this.document.commands);
+    return true;
+  }
+
   /** A violation and the memory budget end a run for good. */
   private revives(action: Action): boolean {
     return (
@@ -382,19 +393,22 @@ export class EngineCore implements Omit<
   }
 
   marks(): readonly MarkRow[] {
-    return this.analysisHistory.analysis.marks;
+    const { marks } = this.analysisHistory.analysis;
+    const worded = this.wordedMarks.get(marks) ?? withCaptionWords(marks, this.document.beats);
+    this.wordedMarks.set(marks, worded);
+    return worded;
   }
 
   caption(): Caption {
-    return this.run.watch.beats.caption(this.at);
+    return this.run.watch.beats.caption(this.document.beats, this.at);
   }
 
   series(from: SimTime, to: SimTime, points: number): SeriesWindow {
-    const { counter, marks, series } = this.analysisHistory.analysis;
+    const { counter, series } = this.analysisHistory.analysis;
     return {
       ...series.window(from, to, points),
       ...(counter === null ? {} : { census: counter.curve(2 * points) }),
-      marks: marks.filter((mark) => mark.at >= from && mark.at <= to),
+      marks: this.marks().filter((mark) => mark.at >= from && mark.at <= to),
     };
   }
 

@@ -42,4 +42,6 @@ export interface MarkRow {
   readonly says: string | MarkStatement;
   /** The index of its command in the document; null if no command caused it. */
   readonly command: number | null;
+  /** The id of a caption. */
+  readonly beat?: string;
 }

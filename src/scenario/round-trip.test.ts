@@ -354,11 +354,12 @@ describe('kept links', () => {
       run: Record<string, unknown>;
       at: number | null;
       selection: string | null;
+      view?: object;
     };
     const decoded = await decodeLink(kept.link);
     if (!decoded.ok) throw new Error(decoded.error);
     // Captions and titles may be reworded; what happens may not change.
     expect({ ...toSparse(decoded.value.doc), title: '', shows: '', beats: [] }).toMatchObject(kept.run);
-    expect(decoded.value.view).toEqual({ at: kept.at, selection: kept.selection });
+    expect(decoded.value.view).toEqual({ at: kept.at, selection: kept.selection, ...kept.view });
   });
 });

@@ -82,6 +82,11 @@ class Client implements EngineClient {
     });
   }
 
+  retell(scenario: ScenarioDoc, keptKinds: readonly TraceKind[]): Promise<void> {
+    this.scenario = scenario;
+    return this.call(async () => this.remote.retell(scenario, keptKinds));
+  }
+
   prepare: Calls['prepare'] = (...args) => this.call(async () => this.remote.prepare(...args));
   unload: Calls['unload'] = () => this.call(async () => this.remote.unload());
   advance: Calls['advance'] = (...args) => this.show(async () => this.remote.advance(...args));

@@ -1,4 +1,4 @@
-import { must } from '../base/assert.ts';
+import { assert, must } from '../base/assert.ts';
 import type { Result } from '../base/result.ts';
 import { ok } from '../base/result.ts';
 import { samePlain } from '../base/same.ts';
@@ -151,6 +151,16 @@ export class EngineHost<F, M> implements EngineCalls<F, M> {
     return done.ok ? ok(this.changed()) : done;
   }
 
+  async retell(scenario: ScenarioDoc, keptKinds: readonly TraceKind[]): Promise<void> {
+    if (this.engine.retell(scenario)) return;
+    const built = this.build(scenario, keptKinds, 0);
+    assert(built.ok, 'a cluster that was built before cannot be built again');
+    this.loaded = built.value;
+    this.prepared = null;
+    this.compared = null;
+    this.work = noWork();
+  }
+
   async experiment(
     spec: ExperimentSpec,
     now: SimTime,
@@ -160,7 +170,7 @@ export class EngineHost<F, M> implements EngineCalls<F, M> {
   ): Promise<ExperimentState | null> {
     const { engine } = this;
     if (spec.commands.some((index) => engine.doc.commands[index] === undefined)) return null;
-    const experiment = this.work.experiments.get(engine.doc, spec, () => engine.experiment(spec));
+    const experiment = this.work.experiments.get(engine.doc.commands, spec, () => engine.experiment(spec));
     within(
       budgetMs,
       () => experiment.follow(now, followsUs, SLICE_ITEMS) && experiment.advance(until, SLICE_ITEMS),
@@ -185,7 +195,7 @@ export class EngineHost<F, M> implements EngineCalls<F, M> {
     budgetMs: number,
   ): Promise<FollowedWrite | null | 'pending'> {
     const { engine } = this;
-    const follower = this.work.followers.get(engine.doc, [from, region], () =>
+    const follower = this.work.followers.get(engine.doc.commands, [from, region], () =>
       engine.followWrite(from, region),
     );
     return within(budgetMs, () => follower.advance(SLICE_ITEMS)) ? follower.followed : 'pending';
@@ -193,7 +203,7 @@ export class EngineHost<F, M> implements EngineCalls<F, M> {
 
   async followCommand(write: OwnWrite['write'], until: SimTime, budgetMs: number): Promise<OwnWrite> {
     const { engine } = this;
-    const follower = this.work.ownWrites.get(engine.doc, write, () => engine.followCommand(write));
+    const follower = this.work.ownWrites.get(engine.doc.commands, write, () => engine.followCommand(write));
     within(budgetMs, () => follower.advance(until, SLICE_ITEMS));
     return follower.followed;
   }
@@ -300,7 +310,7 @@ export class EngineHost<F, M> implements EngineCalls<F, M> {
       newest: engine.newest,
       keyframeAt: engine.keyframeAt,
       marks: this.carrier.marks(engine.marks()),
-      ...engine.caption(),
+      tryNext: engine.caption().tryNext,
       differsFrom: this.compared === null ? null : engine.differsFrom(this.compared),
     };
   }

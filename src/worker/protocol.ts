@@ -90,6 +90,8 @@ export interface EngineCalls<F = Frame, M = readonly MarkRow[]> {
    * stands before that difference when it was behind it. Fails when a command is outside of the run.
    */
   rewrite(commands: readonly ScenarioCommand[]): Promise<Result<Changed<F, M>, Refused>>;
+  /** Changes the run's words. If a caption now waits for a new event, the run starts again from time 0. */
+  retell(scenario: ScenarioDoc, keptKinds: readonly TraceKind[]): Promise<void>;
   /** Why each action would be refused at the cursor; null where it would not. */
   impossible(actions: readonly Action[]): Promise<readonly (RefusalStatement | null)[]>;
   inspect(ref: EntityRef): Promise<Inspection | null>;
@@ -181,8 +183,7 @@ export interface Moved<F = Frame, M = readonly MarkRow[]> {
   readonly keyframeAt: SimTime;
   /** Commands, faults, violations, captions so far, for the timeline. */
   readonly marks: M;
-  /** Caption of the newest beat that has happened, '' before the first. */
-  readonly caption: string;
+  /** The action that the newest caption suggests; '' if there is none. */
   readonly tryNext: string;
   /** From here on the run is another one than the sender of its link saw; null: not that we know. */
   readonly differsFrom: SimTime | null;

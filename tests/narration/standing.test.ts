@@ -1,54 +1,12 @@
 import { describe, expect, test } from 'vitest';
-import { storyOf } from '../../src/engine/testing.ts';
-import type { Frame } from '../../src/model/frame.ts';
-import type { MarkRow } from '../../src/model/series.ts';
 import { takeVerb, verbsIn } from '../../src/ui/actions/take-verb.ts';
 import { plainOf } from '../../src/ui/narration/markup.ts';
 import { narrate } from '../../src/ui/narration/narrate.ts';
-import { Controller } from '../../src/ui/state/controller.ts';
-import { createUiStore } from '../../src/ui/state/store.ts';
-import { EngineHost } from '../../src/worker/host.ts';
+import { FRAME_MS, openTab } from '../page/tab.ts';
 import { must } from '../../src/base/assert.ts';
 
-/** Frames reach the page unpacked. */
-const WHOLE = { frame: (frame: Frame) => frame, marks: (marks: readonly MarkRow[]) => marks };
-
-const FRAME_MS = 200;
 const LEAST_MS = 2_000;
 const WATCHED_MS = 40_000;
-
-/** The page's controller on a real engine, with a clock that the test steps. */
-async function pageAt(story: string, seconds: number) {
-  let now = 0;
-  let onFrame: (() => void) | null = null;
-  const store = createUiStore();
-  const controller = new Controller({
-    store,
-    engine: new EngineHost(WHOLE),
-    startSpareEngine: () => Object.assign(new EngineHost(WHOLE), { close: () => undefined }),
-    crashed: (error) => expect.soft(error).toBeNull(),
-    host: {
-      cores: () => 2,
-      now: () => now,
-      isHeld: () => true,
-      requestFrame(callback) {
-        onFrame = callback;
-        return 1;
-      },
-      cancelFrame() {
-        onFrame = null;
-      },
-    },
-  });
-  await controller.load(storyOf(story), { at: seconds * 1e6, selection: null });
-  await controller.idle();
-  const frame = async () => {
-    now += FRAME_MS;
-    onFrame?.();
-    await controller.idle();
-  };
-  return { store, controller, frame };
-}
 
 const ACKNOWLEDGEMENT = /^You asked to [^.]+\.$/;
 const NUMBER = /\b(\d[\d.,]*(\s(µs|ms|s)\b)?|one|two|three|four|five|six|seven|eight|nine|ten)/gi;
@@ -56,7 +14,7 @@ const withoutFigures = (words: string) => words.replaceAll(NUMBER, '#');
 
 /** The sentences after a verb, until its result has stood. One whose figures change still stands. */
 async function sentencesAfter(story: string, seconds: number, place: number) {
-  const { store, controller, frame } = await pageAt(story, seconds);
+  const { store, controller, frame } = await openTab(`#/${story}?t=${seconds}s`);
   const verb = must(verbsIn(store.getState(), undefined).shown[place], 'a verb');
   await takeVerb(controller, verb.id);
   await controller.idle();
@@ -73,7 +31,6 @@ async function sentencesAfter(story: string, seconds: number, place: number) {
     if (state.cursor >= (state.experiment?.closedAt ?? Infinity)) endMs = Math.min(endMs, ms + 2 * LEAST_MS);
     await frame();
   }
-  controller.run.close();
   return told;
 }
 

@@ -134,7 +134,7 @@ export class Analysis {
     this.transactions = from?.transactions.clone() ?? new TransactionMeter();
     if (from === null) {
       this.streams = scenario.cluster.streaming === undefined ? null : new StreamStats(scenario);
-      this.beats = new Beats(scenario.beats);
+      this.beats = Beats.of(scenario.beats);
       this.series = new Series();
       this.heat = new Heat();
       this.totals = new Totals();
@@ -182,8 +182,8 @@ export class Analysis {
       this.writes.observe(event, (write) => this.onEffective(write, at));
       this.losses.observe(at, event);
     } else if (this.losses.acked.database !== null) this.losses.observe(at, event);
-    for (const happened of this.beats.observe(record))
-      this.mark(happened.at, 'caption', happened.beat.caption);
+    // A caption's words may change, so the engine looks them up by this id.
+    for (const { id } of this.beats.observe(record)) this.mark(at, 'caption', id);
     this.measure(at, event);
     return this.judges.takeNews();
   }

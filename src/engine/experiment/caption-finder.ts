@@ -17,10 +17,8 @@ export class CaptionFinder {
   }
 }
 
-function timesOf({ state, world, watch: { beats } }: Run): CaptionTimes {
+function timesOf({ scenario, state, world, watch: { beats } }: Run): CaptionTimes {
+  const at = beats.moments(scenario.beats);
   // Further items may be due at the present moment.
-  return {
-    at: beats.moments(),
-    reached: state === 'running' && beats.awaitsEvent ? world.now - 1 : Infinity,
-  };
+  return { at, reached: state === 'running' && at.includes(null) ? world.now - 1 : Infinity };
 }

@@ -1,7 +1,7 @@
 import type { RunCondition } from '../../model/condition.ts';
 import { formatMoment, US_PER_MS } from '../../model/time.ts';
 import type { TraceRecord } from '../../model/trace.ts';
-import type { Beats } from '../run/beats.ts';
+import type { Run } from '../run/run.ts';
 import { concerns, involves, says } from './trace-store.ts';
 import type { Describe } from './trace-store.ts';
 import type { Lags } from '../run/watch.ts';
@@ -14,16 +14,16 @@ export class Waiting {
   private readonly words: string;
   private readonly describe: Describe;
 
-  private readonly beats: Beats;
+  private readonly run: Run;
   /** Captions that had happened when the waiting began. */
   private readonly told: number;
 
-  /** `beats`: of the run that is waited for; they have seen a record before this is told of it. */
-  constructor(condition: RunCondition, beats: Beats, describe: Describe) {
+  /** The run has seen each record before this is told of it. */
+  constructor(condition: RunCondition, run: Run, describe: Describe) {
     this.describe = describe;
     this.condition = condition;
-    this.beats = beats;
-    this.told = beats.happened;
+    this.run = run;
+    this.told = this.captions().length;
     this.words = condition.on === 'log' ? condition.words.trim().toLowerCase() : '';
   }
 
@@ -31,7 +31,9 @@ export class Waiting {
   onRecord(record: TraceRecord): boolean {
     if (this.met !== null || !this.matches(record)) return false;
     this.met =
-      this.condition.on === 'caption' ? this.beats.caption(record.at).caption : this.describe(record.event);
+      this.condition.on === 'caption'
+        ? (this.captions().at(-1)?.beat.caption ?? '')
+        : this.describe(record.event);
     return true;
   }
 
@@ -43,6 +45,10 @@ export class Waiting {
     if (lagUs <= condition.aboveMs * US_PER_MS) return false;
     this.met = `${condition.of} lag ${Math.round(lagUs / US_PER_MS)} ms at ${formatMoment(at)}`;
     return true;
+  }
+
+  private captions() {
+    return this.run.watch.beats.happened(this.run.scenario.beats);
   }
 
   private matches(record: TraceRecord): boolean {
@@ -58,7 +64,7 @@ export class Waiting {
       case 'violation':
         return event.kind === 'check.violated';
       case 'caption':
-        return this.beats.happened > this.told;
+        return this.captions().length > this.told;
       case 'lag':
         return (
           condition.of === 'write' &&

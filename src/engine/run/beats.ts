@@ -1,99 +1,109 @@
+import { samePlain } from '../../base/same.ts';
+import type { MarkRow } from '../../model/series.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceKind, TraceRecord } from '../../model/trace.ts';
 import type { Beat } from '../../scenario/document/document.ts';
 import type { Caption } from '../api.ts';
 
-export interface HappenedBeat {
-  readonly at: SimTime;
-  readonly beat: Beat;
+/** The event that a caption waits for. */
+interface Cue {
+  readonly id: string;
+  readonly on: Extract<Beat['on'], { kind: unknown }>;
 }
 
-/** Follows the trace and knows which captions have happened. Beats at a time happen by themselves. */
-export class Beats {
-  private readonly beats: readonly Beat[];
-  private readonly kinds: ReadonlySet<TraceKind>;
-  /** Matches so far, per beat; −1 when it happened. */
-  private matches: Int32Array;
-  private seen: HappenedBeat[] = [];
+interface Seen {
+  readonly id: string;
+  readonly at: SimTime;
+}
 
-  constructor(beats: readonly Beat[]) {
-    this.beats = beats;
-    this.kinds = new Set(beats.flatMap(({ on }) => ('kind' in on ? [on.kind] : [])));
-    this.matches = new Int32Array(beats.length);
+const NONE: readonly Seen[] = [];
+
+const cuesOf = (beats: readonly Beat[]): Cue[] =>
+  beats.flatMap(({ id, on }) => ('kind' in on ? { id, on } : []));
+
+/** Empty if that caption has been removed, or moved to a fixed time. */
+const cuedBy = (id: unknown, written: readonly Beat[]) =>
+  written.filter((beat) => beat.id === id && 'kind' in beat.on);
+
+/** In a run, a caption's mark says only its id. */
+export function withCaptionWords(marks: readonly MarkRow[], written: readonly Beat[]): MarkRow[] {
+  return marks.flatMap((mark) =>
+    mark.kind === 'caption'
+      ? cuedBy(mark.says, written).map(({ id, caption }) => ({ ...mark, says: caption, beat: id }))
+      : mark,
+  );
+}
+
+/**
+ * Follows the trace, and knows when the events of captions have happened. It keeps no words, so those can change without a new run:
+ * `written` is always the captions of the present document.
+ */
+export class Beats {
+  private readonly kinds: ReadonlySet<TraceKind>;
+  /** Matches so far, per cue. */
+  private matches: Int32Array;
+  private seen = NONE;
+
+  private constructor(private readonly cues: readonly Cue[]) {
+    this.kinds = new Set(cues.map(({ on }) => on.kind));
+    this.matches = new Int32Array(cues.length);
   }
 
-  /** Returns the beats that happen with this record. */
-  observe(record: TraceRecord): readonly HappenedBeat[] {
-    const { event } = record;
+  static of(written: readonly Beat[]): Beats {
+    return new Beats(cuesOf(written));
+  }
+
+  /** Whether it has counted every event that these captions wait for. */
+  follows(written: readonly Beat[]): boolean {
+    return cuesOf(written).every((cue) => this.cues.some((own) => samePlain(own, cue)));
+  }
+
+  /** Returns the captions whose event this record is. */
+  observe({ at, by, event }: TraceRecord): readonly Seen[] {
     if (this.kinds.size === 0 || !this.kinds.has(event.kind)) return NONE;
-    let happened: HappenedBeat[] = NONE;
-    for (let i = 0; i < this.beats.length; i++) {
-      const beat = this.beats[i] as Beat;
-      const { on } = beat;
+    const known = this.seen.length;
+    for (let i = 0; i < this.cues.length; i++) {
+      const { id, on } = this.cues[i] as Cue;
       const count = this.matches[i] as number;
-      if (count < 0 || !('kind' in on) || on.kind !== event.kind) continue;
+      if (count === on.nth || on.kind !== event.kind) continue;
       if (on.region !== undefined && !('region' in event && event.region === on.region)) continue;
       if (
         on.process !== undefined &&
-        record.by !== on.process &&
+        by !== on.process &&
         !('process' in event && event.process === on.process)
       )
         continue;
-      if (count + 1 < on.nth) {
-        this.matches[i] = count + 1;
-        continue;
-      }
-      this.matches[i] = -1;
-      const entry = { at: record.at, beat };
-      this.seen = [...this.seen, entry];
-      happened = [...happened, entry];
+      this.matches[i] = count + 1;
+      if (count + 1 === on.nth) this.seen = [...this.seen, { id, at }];
     }
-    return happened;
+    return this.seen.length === known ? NONE : this.seen.slice(known);
   }
 
-  /** Beats at a fixed time, in their order. */
-  timed(): HappenedBeat[] {
-    return this.beats
-      .flatMap((beat) => ('at' in beat.on ? [{ at: beat.on.at, beat }] : []))
-      .sort((a, b) => a.at - b.at);
-  }
-
-  /** Beats bound to trace events that have happened so far. */
-  get happened(): number {
-    return this.seen.length;
-  }
-
-  get awaitsEvent(): boolean {
-    return this.moments().includes(null);
-  }
-
-  /** When each beat comes; null for one whose event has not happened. */
-  moments(): (SimTime | null)[] {
-    return this.beats.map(({ id, on }) =>
-      'at' in on ? on.at : (this.seen.find(({ beat }) => beat.id === id)?.at ?? null),
+  /** When each caption comes; null for one whose event has not happened. */
+  moments(written: readonly Beat[]): (SimTime | null)[] {
+    return written.map(({ id, on }) =>
+      'at' in on ? on.at : (this.seen.find((each) => each.id === id)?.at ?? null),
     );
   }
 
-  /** The next beat at a fixed time behind `now`; null when there is none. */
-  nextTimed(now: SimTime): HappenedBeat | null {
-    return this.timed().find(({ at }) => at > now) ?? null;
+  /** The captions whose event has happened, in that order. */
+  happened(written: readonly Beat[]): { readonly at: SimTime; readonly beat: Beat }[] {
+    return this.seen.flatMap(({ id, at }) => cuedBy(id, written).map((beat) => ({ at, beat })));
   }
 
-  /** The newest beat at or before `now`; of several at one moment the later in the document. */
-  caption(now: SimTime): Caption {
-    let newest: HappenedBeat | null = null;
-    for (const entry of [...this.timed(), ...this.seen]) {
-      if (entry.at <= now && (newest === null || entry.at >= newest.at)) newest = entry;
-    }
-    return { caption: newest?.beat.caption ?? '', tryNext: newest?.beat.tryNext ?? '' };
+  /** The newest caption at or before `now`; of several at one moment, the later in the document. */
+  caption(written: readonly Beat[], now: SimTime): Caption {
+    const timed = written.flatMap((beat) => ('at' in beat.on ? { at: beat.on.at, beat } : []));
+    const newest = [...timed, ...this.happened(written)]
+      .sort((a, b) => a.at - b.at)
+      .findLast(({ at }) => at <= now)?.beat;
+    return { caption: newest?.caption ?? '', tryNext: newest?.tryNext ?? '' };
   }
 
   clone(): Beats {
-    const copy = new Beats(this.beats);
+    const copy = new Beats(this.cues);
     copy.matches = this.matches.slice();
     copy.seen = this.seen;
     return copy;
   }
 }
-
-const NONE: HappenedBeat[] = [];

@@ -69,7 +69,7 @@ export class Watch {
     this.published = new Published(from?.published);
     if (from === null) {
       this.progress = new Progress(scenario);
-      this.beats = new Beats(scenario.beats);
+      this.beats = Beats.of(scenario.beats);
       this.rates = new Rates();
       this.memory = new Memory(scenario, memoryBytes);
       this.rehearsal = scenario.rehearsal === undefined ? null : REHEARSAL_START;

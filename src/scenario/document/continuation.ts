@@ -40,6 +40,6 @@ export function momentForEnd({ commands, untilUs, config }: ScenarioDoc): SimTim
   return commands.some(isContinuation) ? Math.max(0, untilUs - aftermathUs(config)) : null;
 }
 
-function aftermathUs({ raft }: ScenarioDoc['config']): number {
+export function aftermathUs({ raft }: ScenarioDoc['config']): number {
   return Math.max(AFTERMATH_MIN_US, AFTERMATH_ELECTIONS * raft.electionTicks * raft.tickUs);
 }

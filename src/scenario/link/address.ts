@@ -13,6 +13,7 @@ import { THIS_SCREEN } from '../library/lessons/this-screen.ts';
 import { stepRun } from '../library/path-runs.ts';
 import { PATH_STEPS, stepHref, type PathPlace } from '../library/paths.ts';
 import { RULES } from '../rules/index.ts';
+import { CHOICE_PARAMS } from './choices.ts';
 import { decodeRoute, encodeLink, readParams, readRoute, viewpointParams } from './codec.ts';
 import type { DecodedLink, LinkOptions } from './codec.ts';
 import { layoutsParams, readLayouts } from './layouts.ts';
@@ -147,7 +148,7 @@ function readChapter(path: string, params: Route['params']): Result<Address> {
 }
 
 /** A built-in lesson's run is fixed, so its link only says how that is shown. */
-const LESSON_PARAMS = new Set(['t', 'sel', 'look', 'tool', 'stop', 'stage', 'changefeed', 'log', 'break']);
+const LESSON_PARAMS = new Set(['t', 'sel', 'look', 'tool', 'stop', 'break', ...CHOICE_PARAMS]);
 
 function readLessonParams(params: Route['params']) {
   return readParams(params.filter(([name]) => LESSON_PARAMS.has(name)));

@@ -8,6 +8,7 @@ import type { SimTime } from '../../model/time.ts';
 import { formatSeconds } from '../actions/index.ts';
 import { decodeBase64Url, encodeBase64Url } from './base64url.ts';
 import { checksum } from './checksum.ts';
+import { choiceParams, readChoice } from './choices.ts';
 import { deflateAscii, inflateAscii } from './deflate.ts';
 import type { ScenarioDoc } from '../document/document.ts';
 import { libraryDoc, libraryList } from '../library/index.ts';
@@ -24,7 +25,6 @@ import { parseScenario } from '../document/parse.ts';
 import { dropSecrets } from '../document/secrets.ts';
 import { sameScenario, toSparse } from '../document/sparse.ts';
 import { DOCUMENT_VERSION } from '../document/upgrades.ts';
-import { STAGE_VIEWS } from '../library/staging.ts';
 import { BREAKABLE_RULES } from '../rules/index.ts';
 
 /**
@@ -301,29 +301,13 @@ export function readParams(params: readonly Param[]): Result<Params> {
 function readShown(name: string, value: string): Partial<Viewpoint> | null {
   if (name === 'look' && isLook(value)) return { look: value };
   if (name === 'tool' && isTool(value)) return { tool: value };
+  if (name === 'stop' && /^[1-9]\d{0,8}$/.test(value)) return { stop: Number(value) };
+  if (name === 'break' && BREAKABLE_RULES.some(({ id }) => id === value)) return { brokenRule: value };
   if (name === 'vary' || name === 'point') return { [name]: withoutSecretsInText(value) };
   if (name === 'edit' || name === 'hunt') return { opens: name };
   if (name === 'clicks' && /^\d{1,6}(-\d{1,6})*$/.test(value))
     return { clicks: value.split('-').map(Number) };
   return null;
-}
-
-/** Likewise for what its sender had chosen on the page. */
-function readChoice(name: string, value: string): Partial<Viewpoint> | null {
-  const stageView = STAGE_VIEWS.find((each) => each === value);
-  const isCount = /^[1-9]\d{0,8}$/.test(value);
-  if (name === 'stop' && isCount) return { stop: Number(value) };
-  if (name === 'stage' && stageView !== undefined) return { stageView };
-  if (name === 'changefeed' && SELECTION.test(`changefeed:${value}`)) return { changefeed: value };
-  if (name === 'log' && isCount) return { pinnedLog: Number(value) };
-  if (name === 'break' && BREAKABLE_RULES.some(({ id }) => id === value)) return { brokenRule: value };
-  return null;
-}
-
-function choiceParams({ stop, stageView, changefeed, pinnedLog, brokenRule }: Viewpoint): string[] {
-  return Object.entries({ stop, stage: stageView, changefeed, log: pinnedLog, break: brokenRule }).flatMap(
-    ([name, value]) => (value === undefined ? [] : `${name}=${escapeParam(String(value))}`),
-  );
 }
 
 export function viewpointParams(viewpoint: Viewpoint): string[] {
@@ -333,7 +317,9 @@ export function viewpointParams(viewpoint: Viewpoint): string[] {
     ...(viewpoint.versus === undefined ? [] : [`vs=${escapeParam(withoutSecretsInText(viewpoint.versus))}`]),
     ...(viewpoint.look === undefined ? [] : [`look=${viewpoint.look}`]),
     ...(viewpoint.tool === undefined ? [] : [`tool=${viewpoint.tool}`]),
-    ...choiceParams(viewpoint),
+    ...(viewpoint.stop === undefined ? [] : [`stop=${viewpoint.stop}`]),
+    ...choiceParams(viewpoint).map(([name, text]) => `${name}=${escapeParam(text)}`),
+    ...(viewpoint.brokenRule === undefined ? [] : [`break=${escapeParam(viewpoint.brokenRule)}`]),
     ...varyParams(viewpoint),
     ...clicksParam(viewpoint),
     ...(viewpoint.opens === undefined ? [] : [viewpoint.opens]),

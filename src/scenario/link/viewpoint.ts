@@ -1,7 +1,7 @@
 import type { EntityRef } from '../../model/inspection.ts';
 import type { SimTime } from '../../model/time.ts';
+import type { Chosen } from './choices.ts';
 import type { RunPrint } from './run-print.ts';
-import type { StageView } from '../library/staging.ts';
 
 /** What `look=` says: the dock is closed (`story`) or open (`instruments`), or the run waits at each caption (`lesson`). */
 export const LOOKS = ['story', 'instruments', 'lesson'] as const;
@@ -32,7 +32,7 @@ export function isTool(text: string | null): text is ToolId {
 }
 
 /** What of the view a link carries, beside the run. */
-export interface Viewpoint {
+export interface Viewpoint extends Chosen {
   /** The moment; null: the beginning. */
   readonly at: SimTime | null;
   /** What is selected; null: nothing. */
@@ -48,10 +48,6 @@ export interface Viewpoint {
   readonly tool?: ToolId;
   /** The stop of its lesson, from 1. */
   readonly stop?: number;
-  /** Where the stage's switch stands, the chosen changefeed, and the Region whose log is open. */
-  readonly stageView?: StageView;
-  readonly changefeed?: string;
-  readonly pinnedLog?: number;
   /** The run is shown with this rule and without it, side by side. */
   readonly brokenRule?: string;
   /** The run opens in the builder, or in a hunt. */

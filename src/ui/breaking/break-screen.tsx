@@ -4,6 +4,7 @@ import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
 import { openHunt, showBroken } from '../state/navigate.ts';
 import { ruleAfter, ruleById } from '../state/rules.ts';
+import { keptFor } from '../state/viewpoint.ts';
 import { HeaderBar } from '../widgets/header-bar.tsx';
 import { Sentence } from '../widgets/sentence.tsx';
 import { TimersLabel } from '../widgets/timers-switch.tsx';
@@ -50,8 +51,15 @@ export function BreakScreen({ rule: id, story: other, header, onward }: BreakPro
   const leave = () => showBroken(page.store, null);
   const lookAround = async () => {
     if (both === null) return;
+    const viewpoint = {
+      at: both.damage.at,
+      selection: null,
+      ...keptFor(both.scenario, page.store.getState()),
+    };
+    // Another story gets an entry in the history, so that Back finds the visitor's own run.
+    if (both.scenario.id !== open?.id) return page.openDocument(both.scenario, viewpoint);
     leave();
-    const loaded = await page.controller.load(both.scenario, { at: both.damage.at, selection: null });
+    const loaded = await page.controller.load(both.scenario, viewpoint);
     if (!loaded.ok) page.controller.toast('problem', loaded.error);
   };
 

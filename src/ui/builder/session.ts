@@ -16,6 +16,7 @@ import { effectsBetween } from '../state/effects.ts';
 import type { ComparedRun } from '../state/effects.ts';
 import type { Page } from '../state/page.ts';
 import { NO_VERSIONS, UNDO_MAX } from '../state/versions.ts';
+import { keptFor } from '../state/viewpoint.ts';
 import type { Commands } from '../state/versions.ts';
 import { say } from '../strings/index.ts';
 import { withSubjectKept } from '../../scenario/library/subject-of.ts';
@@ -209,7 +210,11 @@ export class BuilderSession {
     const { controller, engine } = this.page;
     const { scenario, moment } = this.store.getState();
     this.given = scenario;
-    const loaded = await controller.load(scenario, { at: moment, selection: null });
+    const loaded = await controller.load(scenario, {
+      at: moment,
+      selection: null,
+      ...keptFor(scenario, this.page.store.getState()),
+    });
     const { frame, cursor } = this.page.store.getState();
     const journal = loaded.ok ? await engine.journal(0, Math.floor(cursor)) : null;
     const report = loaded.ok ? await engine.report() : null;

@@ -1,16 +1,17 @@
 import { Trash2 } from 'lucide-react';
 import { fail, ok } from '../../base/result.ts';
 import { formatMoment, parseDuration } from '../../model/time.ts';
+import { momentOf } from '../../scenario/document/captions.ts';
 import type { Beat } from '../../scenario/document/document.ts';
 import { LIMITS } from '../../scenario/document/limits.ts';
 import { asLine } from '../base/server-name.ts';
-import { momentOf, withEditedCaption, type Telling } from '../state/authoring.ts';
+import { withEditedCaption, type Telling } from '../state/authoring.ts';
 import { buttonWords } from '../state/command-words.ts';
 import { usePage, useUi } from '../state/context.ts';
-import { retell } from '../state/rerun.ts';
 import { say } from '../strings/index.ts';
 import { useRealIds } from '../widgets/use-ids.ts';
 import { PointsField } from './points-field.tsx';
+import { retell } from './retell.ts';
 import { TextField } from './text-field.tsx';
 
 interface Props {

@@ -1,14 +1,15 @@
-import { useEffect, useState } from 'react';
+import { useEffect } from 'react';
 import { fail, ok } from '../../base/result.ts';
 import type { Beat, ScenarioDoc } from '../../scenario/document/document.ts';
-import { captionsOf, momentOf, withCaption } from '../state/authoring.ts';
+import { captionsOf } from '../state/authoring.ts';
 import { usePage, useUi } from '../state/context.ts';
-import { retell } from '../state/rerun.ts';
 import { say } from '../strings/index.ts';
 import { Sheet } from '../widgets/dialog.tsx';
 import { CaptionLine } from './caption-line.tsx';
 import { NewCaption } from './new-caption.tsx';
+import { removalsKey, removeCaptions, undoRemoval } from './retell.ts';
 import { TextField } from './text-field.tsx';
+import { useDraft } from './use-draft.ts';
 
 /** Makes a story of what was done: its title, what it shows, and captions at its moments. */
 export function AuthorDialog() {
@@ -30,7 +31,7 @@ export function CaptionsForm({ scenario }: { scenario: ScenarioDoc }) {
   return (
     <>
       <NewCaption story={scenario.id} />
-      <Captions />
+      <Captions scenario={scenario} />
       <label className="flex flex-col gap-1 text-2xs text-ink-2">
         {say.author.name}
         <TextField
@@ -56,30 +57,17 @@ export function CaptionsForm({ scenario }: { scenario: ScenarioDoc }) {
   );
 }
 
-function Captions() {
+function Captions({ scenario }: { scenario: ScenarioDoc }) {
   const page = usePage();
   const captions = useUi(captionsOf);
-  const [removals, setRemovals] = useState<readonly (readonly Beat[])[]>([]);
-  const remove = (isMeant: (beat: Beat) => boolean) =>
-    void retell(page, ({ beats, ...rest }) => {
-      setRemovals((earlier) => [...earlier, beats.filter(isMeant)]);
-      return ok({ ...rest, beats: beats.filter((beat) => !isMeant(beat)) });
-    });
-  const restore = () => {
-    setRemovals(removals.slice(0, -1));
-    const { marks } = page.store.getState();
-    const withRestored = (beats: readonly Beat[], beat: Beat) =>
-      withCaption(beats, beat, momentOf(beat, marks) ?? Infinity, marks);
-    void retell(page, (telling) =>
-      ok({ ...telling, beats: (removals.at(-1) ?? []).reduce(withRestored, telling.beats) }),
-    );
-  };
+  const hasRemovals = useDraft(removalsKey(scenario)) !== null;
+  const remove = (isMeant: (beat: Beat) => boolean) => void removeCaptions(page, isMeant);
   return (
     <section aria-label={say.author.captions}>
       <div className="flex items-center">
         <h3 className="mr-auto text-sm font-semibold">{say.author.captions}</h3>
-        {removals.length > 0 && (
-          <button type="button" className="btn" onClick={restore}>
+        {hasRemovals && (
+          <button type="button" className="btn" onClick={() => void undoRemoval(page)}>
             {say.author.restore}
           </button>
         )}

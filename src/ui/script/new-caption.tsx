@@ -1,12 +1,12 @@
 import { useEffect, useRef, useState } from 'react';
-import { ok } from '../../base/result.ts';
+import { fail, ok, type Result } from '../../base/result.ts';
 import type { EntityRef } from '../../model/inspection.ts';
 import { formatMoment } from '../../model/time.ts';
-import { lastEventOf, pointsOf, withCaption, type Anchor } from '../state/authoring.ts';
+import { lastEventOf, pointsOf, withCaption, type Anchor, type NoAnchor } from '../state/authoring.ts';
 import { usePage, useUi } from '../state/context.ts';
-import { retell } from '../state/rerun.ts';
 import { say, tellEvent } from '../strings/index.ts';
 import { PointsField } from './points-field.tsx';
+import { retell } from './retell.ts';
 import { draftAt, setDraft, useDraft } from './use-draft.ts';
 
 /** Writes a caption for the playhead's moment and the selection. */
@@ -30,7 +30,7 @@ export function NewCaption({ story }: { story: string }) {
   const points = chosen?.selection === selection ? chosen.points : pointsOf(selection);
   const anchor = useAnchor(cursor, selection, playing || isOpening);
   const submit = async () => {
-    const bound = toEvent ? anchor : null;
+    const bound = toEvent && anchor.ok ? anchor.value : null;
     const added = {
       caption: caption.trim(),
       on: bound?.on ?? { at: cursor },
@@ -53,7 +53,7 @@ export function NewCaption({ story }: { story: string }) {
       <input
         type="radio"
         name="bound"
-        checked={(toEvent && anchor !== null) === event}
+        checked={(toEvent && anchor.ok) === event}
         onChange={() => setToEvent(event)}
         className="accent-[var(--accent)]"
       />
@@ -84,10 +84,10 @@ export function NewCaption({ story }: { story: string }) {
           className="flex min-w-0 flex-1 basis-[220px] flex-col gap-1"
         >
           {choice(false, say.author.atMoment(formatMoment(cursor)))}
-          {anchor === null ? (
-            <p className="text-2xs text-ink-2">{say.author.selectFirst}</p>
+          {!anchor.ok ? (
+            <p className="text-2xs text-ink-2">{say.author.noAnchor[anchor.error]}</p>
           ) : (
-            choice(true, say.author.atEvent(tellEvent(anchor.event)))
+            choice(true, say.author.atEvent(tellEvent(anchor.value.event)))
           )}
         </div>
         <PointsField points={points} onChange={(ref) => choose({ selection, points: ref })} />
@@ -105,9 +105,9 @@ export function NewCaption({ story }: { story: string }) {
 }
 
 /** The last event of the selection, looked up while the run rests. */
-function useAnchor(cursor: number, selection: EntityRef | null, isMoving: boolean): Anchor | null {
+function useAnchor(cursor: number, selection: EntityRef | null, isMoving: boolean): Result<Anchor, NoAnchor> {
   const { engine, store } = usePage();
-  const [anchor, setAnchor] = useState<Anchor | null>(null);
+  const [anchor, setAnchor] = useState<Result<Anchor, NoAnchor>>(fail('unselected'));
   useEffect(() => {
     if (isMoving) return undefined;
     let open = true;

@@ -2,11 +2,8 @@ import { useEffect, useEffectEvent, useState, type ChangeEvent, type KeyboardEve
 import { fail, type Result } from '../../base/result.ts';
 import type { Telling } from '../state/authoring.ts';
 import { usePage, useUi } from '../state/context.ts';
-import { retell } from '../state/rerun.ts';
+import { retell } from './retell.ts';
 import { draftAt, setDraft, useDraft } from './use-draft.ts';
-
-/** Where the focus leaves without a click or a key, an edit applies after this long. */
-const RELEASE_MS = 300;
 
 interface Props {
   /** Unique within the run. */
@@ -58,7 +55,7 @@ export function TextField({ name, value, edit, rows, ...attributes }: Props) {
     autoComplete: 'off',
     onChange: ({ target }: ChangeEvent<HTMLInputElement | HTMLTextAreaElement>) =>
       setDraft(key, target.value === value ? null : target.value),
-    onBlur: () => onRelease(() => void apply()),
+    onBlur: () => void apply(),
   };
   const applyOnEnter = (event: KeyboardEvent) => {
     if (event.key === 'Enter' && !event.nativeEvent.isComposing) void apply();
@@ -77,14 +74,4 @@ export function TextField({ name, value, edit, rows, ...attributes }: Props) {
       )}
     </>
   );
-}
-
-/** An edit rebuilds the stage, which would swallow the click that has taken the focus. */
-function onRelease(act: () => void): void {
-  const waiting = new AbortController();
-  const { signal } = waiting;
-  signal.addEventListener('abort', act);
-  for (const type of ['mouseup', 'keyup'])
-    window.addEventListener(type, () => waiting.abort(), { capture: true, signal });
-  setTimeout(() => waiting.abort(), RELEASE_MS);
 }

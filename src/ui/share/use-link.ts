@@ -1,11 +1,9 @@
 import { useEffect, useState } from 'react';
 import type { Result } from '../../base/result.ts';
-import { runAddress } from '../../scenario/link/address.ts';
-import { NO_VIEWPOINT } from '../../scenario/link/viewpoint.ts';
-import { aheadOfClicks, captionsOf } from '../state/authoring.ts';
 import { usePage } from '../state/context.ts';
 import type { Page } from '../state/page.ts';
-import { choicesOf, sharedChapter } from '../state/viewpoint.ts';
+import { sharedChapter } from '../state/viewpoint.ts';
+import { addressAsLesson } from './lesson-address.ts';
 
 export interface SharedLink {
   readonly isLesson: boolean;
@@ -42,8 +40,5 @@ async function linkOf(page: Page, isLesson: boolean): Promise<Result<string>> {
   const state = page.store.getState();
   const chapter = sharedChapter(state);
   if (chapter !== null) return page.linkTo(chapter);
-  if (!isLesson) return page.link();
-  const run = { ...(await page.engine.document()), beats: aheadOfClicks(captionsOf(state), state) };
-  const print = await page.engine.print(state.newest);
-  return page.linkTo(runAddress(run, { ...NO_VIEWPOINT, look: 'lesson', ...choicesOf(state) }, print));
+  return isLesson ? page.linkTo(await addressAsLesson(page)) : page.link();
 }

@@ -65,7 +65,9 @@ function AboveZones(props: RowProps) {
 }
 
 /** What the axis is; or, once a Region is selected, the button that opens and closes its log. */
-function AxisName({ layout, frame, axis, state: { selection, pinnedLog, openLog }, scenario }: RowProps) {
+function AxisName({ layout, frame, axis, state, scenario }: RowProps) {
+  const { selection, openLog } = state;
+  const pinnedLog = frame.regions.some(({ id }) => id === state.pinnedLog) ? state.pinnedLog : null;
   const { store } = usePage();
   const words = say.story.stage;
   const region = pinnedLog ?? regionOf(selection);

@@ -1,9 +1,11 @@
 import { describe, expect, it } from 'vitest';
+import { fail, ok } from '../../base/result.ts';
 import type { TraceRecord } from '../../model/trace.ts';
 import { decodeLink, encodeLink } from '../../scenario/link/codec.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
 import type { TraceFilter, TraceWindow } from '../../worker/protocol.ts';
 import { aheadOfClicks, captionsOf, lastEventOf, retold, withCaption } from './authoring.ts';
+import { INITIAL } from './store.ts';
 
 const RECORDS: readonly TraceRecord[] = [2, 3, 2, 3, 2].map((region, n) => ({
   n,
@@ -30,22 +32,31 @@ function engine(oldestKept = 0) {
   };
 }
 
-const at = (selection: string | null, cursor: number) => ({ selection, frame: null, cursor });
+const at = (selection: string | null, cursor: number) => ({
+  ...INITIAL,
+  scenario: libraryDoc('first-light'),
+  selection,
+  cursor,
+});
 
 describe('binding a caption to an event', () => {
   it('counts which one it was of those that concern the selection', async () => {
-    expect(await lastEventOf(engine(), at('region:2', 3_500))).toEqual({
-      on: { kind: 'region.split-proposed', nth: 2, region: 2 },
-      at: 3_000,
-      event: RECORDS[2]?.event,
-    });
-    expect(await lastEventOf(engine(), at('region:3', 9_000))).toMatchObject({ on: { nth: 2, region: 3 } });
+    expect(await lastEventOf(engine(), at('region:2', 3_500))).toEqual(
+      ok({
+        on: { kind: 'region.split-proposed', nth: 2, region: 2 },
+        at: 3_000,
+        event: RECORDS[2]?.event,
+      }),
+    );
+    expect(await lastEventOf(engine(), at('region:3', 9_000))).toMatchObject(
+      ok({ on: { nth: 2, region: 3 } }),
+    );
   });
 
   it('is not offered without a selection, before anything happened, or when the beginning was forgotten', async () => {
-    expect(await lastEventOf(engine(), at(null, 9_000))).toBeNull();
-    expect(await lastEventOf(engine(), at('region:2', 500))).toBeNull();
-    expect(await lastEventOf(engine(7), at('region:2', 9_000))).toBeNull();
+    expect(await lastEventOf(engine(), at(null, 9_000))).toEqual(fail('unselected'));
+    expect(await lastEventOf(engine(), at('region:2', 500))).toEqual(fail('eventless'));
+    expect(await lastEventOf(engine(7), at('region:2', 9_000))).toEqual(fail('forgotten'));
   });
 });
 
@@ -55,7 +66,7 @@ describe('captions', () => {
   const late = { id: 'caption-3', caption: 'late', on: { at: 9_000 } };
 
   it('stand in the order of their moments, with ids of their own', () => {
-    const marks = [{ at: 5_000, kind: 'caption', says: 'bound', command: null } as const];
+    const marks = [{ at: 5_000, kind: 'caption', says: 'bound', beat: 'b', command: null } as const];
     const told = withCaption([early, bound], { caption: 'between', on: { at: 3_000 } }, 3_000, marks);
     expect(told.map(({ caption }) => caption)).toEqual(['early', 'between', 'bound']);
     const more = withCaption([early, late], { caption: 'last', on: { at: 9_500 } }, 9_500, marks);

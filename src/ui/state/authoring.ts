@@ -5,7 +5,7 @@ import type { EntityRef } from '../../model/inspection.ts';
 import type { MarkRow } from '../../model/series.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceEvent, TraceRecord } from '../../model/trace.ts';
-import { isAddedCaption, newCaptionId } from '../../scenario/document/captions.ts';
+import { captionHorizon, isAddedCaption, momentOf, newCaptionId } from '../../scenario/document/captions.ts';
 import { isAddedTo } from '../../scenario/document/commands.ts';
 import type { Beat, ScenarioDoc } from '../../scenario/document/document.ts';
 import { parseEdited } from '../../scenario/document/parse.ts';
@@ -30,17 +30,22 @@ export interface Anchor {
 /** Events of one kind that are counted to say which one is meant; rarer ones make better captions anyway. */
 const COUNTED_MAX = 5_000;
 
-/** The last thing that happened to the selection at or before the cursor; null when nothing did, or nobody can count it. */
+/** Why no caption can be bound to an event now. */
+export type NoAnchor = 'unselected' | 'eventless' | 'forgotten' | 'late';
+
+/** The last thing that happened to the selection at or before the cursor. */
 export async function lastEventOf(
   engine: Pick<EngineCalls, 'trace'>,
-  { selection, frame, cursor }: Pick<UiState, 'selection' | 'frame' | 'cursor'>,
-): Promise<Anchor | null> {
+  { selection, frame, cursor, scenario, commands, marks }: UiState,
+): Promise<Result<Anchor, NoAnchor>> {
   const region = regionOf(selection);
   const process = processOf(selection, frame);
-  if (region === null && process === null) return null;
+  if (scenario === null || (region === null && process === null)) return fail('unselected');
   const about = { before: cursor, region, process, text: '' };
   const [record] = (await engine.trace({ ...about, limit: 1, kinds: null })).records;
-  if (record === undefined) return null;
+  if (record === undefined) return fail('eventless');
+  const moments = scenario.beats.map((beat) => momentOf(beat, marks));
+  if (record.at > captionHorizon({ ...scenario, commands }, moments)) return fail('late');
   const { kind } = record.event;
   const ofProcess = process !== null && isOf(record, { process }) ? { process } : {};
   const narrow = region !== null && isOf(record, { region }) ? { region } : ofProcess;
@@ -53,9 +58,11 @@ export async function lastEventOf(
     kinds: [kind],
   });
   // What was forgotten cannot be counted.
-  if (all.oldestKept > 0 || all.matched > all.records.length) return null;
+  if (all.oldestKept > 0 || all.matched > all.records.length) return fail('forgotten');
   const nth = all.records.filter((each) => each.n <= record.n && isOf(each, narrow)).length;
-  return nth === 0 ? null : { on: { kind, nth, ...narrow }, at: record.at, event: record.event };
+  return nth === 0
+    ? fail('eventless')
+    : ok({ on: { kind, nth, ...narrow }, at: record.at, event: record.event });
 }
 
 /** As a beat chooses: narrower than the log, which also shows what merely touches a Region. */
@@ -66,12 +73,6 @@ function isOf({ by, event }: TraceRecord, want: { region?: number; process?: str
     by === want.process ||
     ('process' in event && event.process === want.process)
   );
-}
-
-/** When a caption was shown; null while that is not known. */
-export function momentOf(beat: Beat, marks: readonly MarkRow[]): SimTime | null {
-  if ('at' in beat.on) return beat.on.at;
-  return marks.find((mark) => mark.kind === 'caption' && mark.says === beat.caption)?.at ?? null;
 }
 
 /** A new or restored caption in its place: before the first one that is known to come later. */

@@ -32,7 +32,7 @@ class FakeEngine implements SpareEngine {
     if (this.closed > 0) throw new Error('closed');
     this.at = Math.min(until, this.at + 1_000_000);
     const frame = { ...testFrame(), at: this.at };
-    return { frame, newest: this.at, keyframeAt: 0, marks: [], caption: '', tryNext: '', differsFrom: null };
+    return { frame, newest: this.at, keyframeAt: 0, marks: [], tryNext: '', differsFrom: null };
   }
 
   seek(at: number): ReturnType<SpareEngine['seek']> {

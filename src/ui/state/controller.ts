@@ -11,14 +11,15 @@ import { LIVES_FILTER } from '../../model/txn-lives.ts';
 import { openEndOf } from '../../scenario/document/continuation.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { DesignId } from '../../scenario/library/designs.ts';
+import { chosenIn } from '../../scenario/link/choices.ts';
 import type { LinkOrigin } from '../../scenario/link/viewpoint.ts';
 import { NO_ORIGIN } from '../../scenario/link/viewpoint.ts';
 import type { Changed, EngineCalls, Loaded, Refused } from '../../worker/protocol.ts';
 import { messageOf, processOf, refTo, regionOf, txnOf } from '../base/refs.ts';
 import { say, tell } from '../strings/index.ts';
 import { kindsToKeep } from '../subjects/for-story.ts';
-import { continuesIn } from './continuation.ts';
-import { withRun } from './opening.ts';
+import { continuesIn, hasAuthoredFuture } from './continuation.ts';
+import { withRun, withWords } from './opening.ts';
 import type { Opening, RunViewpoint } from './opening.ts';
 import { fetchOriginal } from './original.ts';
 import { focusOf } from './frame-publisher.ts';
@@ -76,12 +77,25 @@ export class Controller {
     origin: LinkOrigin = NO_ORIGIN,
   ): Promise<Result<Loaded>> {
     this.stop();
-    const loaded = this.reopen(async () => ok({ ...viewpoint, scenario, origin }));
+    const loaded = this.replace(async () => ok({ ...viewpoint, scenario, origin }));
     return viewpoint.play === true ? this.playAfter(loaded) : loaded;
   }
 
+  /** Builds the open run again as `plan` says. The selection and all choices stay. */
+  reopen(
+    plan: (state: UiState, at: SimTime) => Promise<Result<Omit<Opening, 'selection'>>>,
+  ): Promise<Result<Loaded>> {
+    return this.replace(async (before, at) => {
+      const planned = await plan(before, at);
+      const state = this.store.getState();
+      return planned.ok ? ok({ ...planned.value, ...chosenIn(state), selection: state.selection }) : planned;
+    });
+  }
+
   /** Replaces the run with the one that `plan` makes from it and its moment. If that fails, the run stays. */
-  async reopen(plan: (state: UiState, at: SimTime) => Promise<Result<Opening>>): Promise<Result<Loaded>> {
+  private async replace(
+    plan: (state: UiState, at: SimTime) => Promise<Result<Opening>>,
+  ): Promise<Result<Loaded>> {
     const request = async (turn: Turn) => {
       const { run } = this;
       const planned = await plan(this.store.getState(), run.moment);
@@ -94,9 +108,9 @@ export class Controller {
   }
 
   private async open(turn: Turn, opening: Opening): Promise<Result<Loaded>> {
-    const { scenario, at, clicks, isRetold, origin = NO_ORIGIN } = opening;
+    const { scenario, at, clicks, origin = NO_ORIGIN } = opening;
     const to = Math.min(at ?? 0, openEndOf(scenario));
-    this.store.setState({ opening: { scenario, to, ...(isRetold && { isRetold }) } });
+    this.store.setState({ opening: { scenario, to } });
     const loaded = await this.engine.load(scenario, origin.print, kindsToKeep(scenario), at ?? 0);
     if (!loaded.ok) {
       this.store.setState({ opening: null });
@@ -277,7 +291,9 @@ export class Controller {
   /** Carries out an action at the cursor; a refusal is said in one line and changes nothing. With `click`, it is a visitor's. */
   async act(action: Action, click?: ClickMode): Promise<Result<true, Refused>> {
     return orStopped(
-      await this.turns.take(async () => this.apply('edit', await this.engine.act(action, click))),
+      await this.turns.take(async () =>
+        this.apply('edit', await this.engine.act(action, click && this.protecting(click))),
+      ),
     );
   }
 
@@ -286,9 +302,16 @@ export class Controller {
     const request = async () => {
       const action = (await import('../../scenario/actions/parse-action.ts')).parseAction(text);
       const click: ClickMode = { keeps: 'script', continues: continuesIn(this.store.getState()) };
-      return this.apply('edit', action.ok ? await this.engine.act(action.value, click) : action);
+      return this.apply(
+        'edit',
+        action.ok ? await this.engine.act(action.value, this.protecting(click)) : action,
+      );
     };
     return orStopped(await this.turns.take(request));
+  }
+
+  private protecting(click: ClickMode): ClickMode {
+    return hasAuthoredFuture(this.store.getState()) ? { ...click, keeps: 'everything' } : click;
   }
 
   /** Gives the run the commands that `edit` makes in its turn, and returns to the same moment. */
@@ -302,6 +325,22 @@ export class Controller {
       return done;
     };
     return orStopped(await this.turns.take(request));
+  }
+
+  /** Gives the run the words of the document that `edit` makes in its turn. */
+  async retell(edit: () => Promise<Result<ScenarioDoc>>): Promise<Result<unknown>> {
+    const retelling = this.turns.take(async (turn) => {
+      const edited = await edit();
+      if (!edited.ok) return edited;
+      const { value: scenario } = edited;
+      const original = await fetchOriginal(scenario);
+      await this.engine.retell(scenario, kindsToKeep(scenario));
+      this.store.setState((state) => withWords(state, scenario, original));
+      await this.run.travel(turn, this.run.moment);
+      return edited;
+    });
+    this.retelling = retelling;
+    return orStopped(await retelling);
   }
 
   private apply(step: Step, changed: Result<Changed, Refused>): Result<true, Refused> {

@@ -33,7 +33,7 @@ export class FramePublisher {
 
   /** `target` is the wished display moment inside the frame's validity; null: where the frame stands. */
   take(moved: Moved, target: SimTime | null): void {
-    const { frame, newest, keyframeAt, marks, caption, tryNext, differsFrom } = moved;
+    const { frame, newest, keyframeAt, marks, tryNext, differsFrom } = moved;
     const cursor =
       target === null ? frame.at : Math.min(Math.max(target, frame.at), Math.max(frame.at, frame.validUntil));
     this.store.setState(({ untilUs, differsFrom: known }) => ({
@@ -42,7 +42,6 @@ export class FramePublisher {
       newest,
       keyframeAt,
       marks,
-      caption,
       tryNext,
       // Whoever has read it is not told again.
       ...(differsFrom === known ? {} : { differsFrom, linkNote: differsFrom }),

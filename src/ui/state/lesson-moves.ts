@@ -1,8 +1,11 @@
 import { US_PER_S, type SimTime } from '../../model/time.ts';
-import { batchEndOf } from '../../scenario/document/continuation.ts';
+import { withinHorizon } from '../../scenario/document/captions.ts';
+import { NO_CHOICES } from '../../scenario/link/choices.ts';
 import { clamp } from '../base/geometry.ts';
 import { changefeedOf } from '../base/refs.ts';
+import { plainOf } from '../narration/markup.ts';
 import type { Stretch } from '../narration/pace.ts';
+import { say, tellStory } from '../strings/index.ts';
 import { firstViewOf } from './composition.ts';
 import type { Controller } from './controller.ts';
 import {
@@ -11,11 +14,13 @@ import {
   framedLesson,
   headingFor,
   isUntouched,
+  missedStops,
   stopsOf,
   type Lesson,
 } from './lesson.ts';
 import { withoutBrokenRule } from './screen.ts';
 import type { UiState, UiStore } from './store.ts';
+import { NO_VERSIONS } from './versions.ts';
 
 /** The viewer's time from one stop to the next. */
 const MOTION_US = { least: 1.5 * US_PER_S, most: 4 * US_PER_S };
@@ -101,22 +106,25 @@ async function enter(controller: Controller, move: NonNullable<Lesson['move']>):
   store.setState({
     lesson: { ...lesson, isOpen: true, move, press: null, pace: [] },
     screen: withoutBrokenRule(screen),
+    ...NO_CHOICES,
     stageView: firstViewOf(lesson.run, { screen, lesson }),
     tool: null,
     tradeOff: null,
     selection: null,
-    changefeed: null,
-    pinnedLog: null,
     followedTxn: null,
     ...lesson.chosen,
   });
   await controller.settled();
-  if (store.getState().lesson?.move === move && !isUntouched(lesson.run, store.getState()))
-    await controller.load(lesson.run, {
-      at: stopsOf(lesson)[move.to]?.at ?? 0,
-      selection: null,
-      ...lesson.chosen,
-    });
+  const left = store.getState();
+  if (left.lesson?.move !== move || isUntouched(lesson.run, left)) return;
+  await controller.load(lesson.run, {
+    at: stopsOf(lesson)[move.to]?.at ?? 0,
+    selection: null,
+    ...lesson.chosen,
+  });
+  // The reader may be its author, so Undo brings back the commands that this has taken away.
+  if (lesson.isFromCaptions && left.scenario === lesson.run && isUntouched(lesson.run, store.getState()))
+    store.setState({ versions: { ...NO_VERSIONS, undo: [left.commands] } });
 }
 
 /** Looks ahead until the moments of all stops up to this one are known. */
@@ -146,16 +154,18 @@ async function search(
   ) {
     const times = await run.findCaptions(until, SEARCH_MS);
     if (times === null) return;
-    if (store.getState().lesson?.run === lesson.run && isUntouched(lesson.run, store.getState()))
-      changeLesson(store, {
-        times: times.reached < searchEndOf({ ...lesson, times }) ? times : { ...times, reached: Infinity },
-      });
+    const known = store.getState().lesson;
+    // Another search may have ended meanwhile.
+    if (
+      known?.run !== lesson.run ||
+      known.times.reached === Infinity ||
+      !isUntouched(lesson.run, store.getState())
+    )
+      continue;
+    const found = { ...known, times: withinHorizon(lesson.run, times) };
+    const missed = missedStops(found).map(({ caption }) => plainOf(tellStory(found.run.id, caption)));
+    store.setState({ lesson: found, ...(missed.length > 0 && { banner: say.lesson.missed(missed) }) });
   }
-}
-
-/** A run that was clicked in lasts an hour, so an event is given up soon after the last command or stop. */
-function searchEndOf({ run, times, seenUntil = 0 }: Lesson): SimTime {
-  return batchEndOf(run, Math.max(seenUntil, ...times.at.map((at) => at ?? 0)));
 }
 
 async function playTo(controller: Controller, to: SimTime, isWanted: () => boolean): Promise<void> {

@@ -4,7 +4,7 @@ import type { SimTime } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { Stop } from '../../scenario/library/lessons/step.ts';
 import type { Panes } from '../../scenario/library/staging.ts';
-import type { Viewpoint } from '../../scenario/link/viewpoint.ts';
+import { chosenIn, type Chosen } from '../../scenario/link/choices.ts';
 import type { Stretch } from '../narration/pace.ts';
 import { writtenTimesOf } from '../narration/reading.ts';
 import type { RunStore } from './run-store.ts';
@@ -29,10 +29,8 @@ export interface Lesson {
   /** The newest press of a Your turn switch, each with an object of its own; null while the run rests at its stop. */
   readonly press: object | null;
   readonly pace: readonly Stretch[];
-  /** The changefeed and the log that its author had chosen. */
-  readonly chosen?: Pick<Viewpoint, 'changefeed' | 'pinnedLog'>;
-  /** How far its author has played the run. A caption may wait for any event up to there. */
-  readonly seenUntil?: SimTime;
+  /** What its author had chosen. */
+  readonly chosen?: Chosen;
   /** It is a path's last step, whose last button opens the whole page. */
   readonly endsPath?: boolean;
   /** The lesson that follows. Its run is computed while this one rests. */
@@ -67,21 +65,10 @@ export function lessonOf(run: ScenarioDoc, given: Partial<Pick<Lesson, 'stops' |
 }
 
 /** The lesson of a run's captions, with what its author was looking at. */
-export function authoredLesson(
-  run: ScenarioDoc,
-  { stageView: view, changefeed, pinnedLog }: Partial<Viewpoint>,
-  seenUntil: SimTime,
-): Lesson {
+export function authoredLesson(run: ScenarioDoc, chosen: Chosen): Lesson {
   const lesson = lessonOf(run);
-  return {
-    ...lesson,
-    panes: { ...lesson.panes, ...(view && { view }) },
-    chosen: {
-      ...(changefeed !== undefined && { changefeed }),
-      ...(pinnedLog !== undefined && { pinnedLog }),
-    },
-    seenUntil,
-  };
+  const { stageView: view } = chosen;
+  return { ...lesson, panes: { ...lesson.panes, ...(view && { view }) }, chosen: chosenIn(chosen) };
 }
 
 /** The lesson on its way to the stop that a link names, so that no other stop's sentence is shown first. */
@@ -102,6 +89,12 @@ export function stopsOf({ run, stops, times }: Lesson): TimedStop[] {
       return { ...stop, at: before, isKnown: known !== null };
     })
     .sort((a, b) => a.at - b.at);
+}
+
+/** The captions that are known to be no stops, since their events do not come. */
+export function missedStops(lesson: Lesson): Stop[] {
+  const found = new Set(stopsOf(lesson).map(({ id }) => id));
+  return lesson.stops.filter(({ id }) => !found.has(id));
 }
 
 /** The stop whose sentence is shown. There is none while an event may still change which stop a link means. */

@@ -13,9 +13,10 @@ import type { Language } from '../strings/index.ts';
 import type { ThemeChoice } from '../theme/theme.ts';
 import { resolveTheme, storeChoice } from '../theme/theme.ts';
 import type { Controller } from './controller.ts';
+import { isReadersTurn } from './lesson.ts';
 import { fetchOriginal } from './original.ts';
 import type { UiStore } from './store.ts';
-import { viewpointOf } from './viewpoint.ts';
+import { lessonAddress, viewpointOf } from './viewpoint.ts';
 
 /** What panes are given: the state, who moves it, and the actions that need both and the browser. */
 export interface Page {
@@ -57,10 +58,23 @@ export interface Page {
   crashed(error: unknown): void;
 }
 
+/** What Copy link gives, from `#` on. */
+export async function copiedLink({
+  controller,
+  engine,
+  store,
+}: Pick<Page, 'controller' | 'engine' | 'store'>): Promise<Result<string>> {
+  await controller.retelling;
+  // A reload returns to the Your turn stop, but a link has the reader's commands.
+  const step = isReadersTurn(store.getState()) ? null : lessonAddress(store.getState());
+  return step === null
+    ? makeLink(engine, store)
+    : (await import('../../scenario/link/address.ts')).writeAddress(step);
+}
+
 export async function makeLink(
   engine: EngineCalls,
   store: UiStore,
-  base: string,
   more: Partial<Viewpoint> = {},
 ): Promise<Result<string>> {
   if (store.getState().scenario === null) return fail(say.errors.notReady);
@@ -74,10 +88,7 @@ export async function makeLink(
   );
   // A crashed engine has none, and in a trade-off it is that of another run.
   const print = runner ? null : await engine.print(viewpoint.at ?? store.getState().newest).catch(() => null);
-  const encoded = await writeAddress(
-    runAddress(scenario, { ...viewpoint, clicks, ...runner?.viewpoint }, print),
-  );
-  return encoded.ok ? { ok: true, value: `${base}${encoded.value}` } : encoded;
+  return writeAddress(runAddress(scenario, { ...viewpoint, clicks, ...runner?.viewpoint }, print));
 }
 
 /** Everything is drawn anew with the theme; the choice is kept for the next visit when `keep`. */

@@ -6,7 +6,6 @@ import type { MarkRow, SeriesWindow } from '../../model/series.ts';
 import type { CaptionTimes, ExperimentState, FollowedWrite, OwnWrite } from '../../model/experiment.ts';
 import type { JournalWindow, RaftMessageRow } from '../../model/journal.ts';
 import type { HeatWindow } from '../../model/heat.ts';
-import type { RegionId } from '../../model/ids.ts';
 import type { SorterView } from '../../model/sorter-view.ts';
 import type { SpaceTime } from '../../model/spacetime.ts';
 import type { RunCondition } from '../../model/condition.ts';
@@ -15,13 +14,13 @@ import type { TraceRecord } from '../../model/trace.ts';
 import type { Original } from '../../scenario/document/commands.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { DesignId } from '../../scenario/library/designs.ts';
+import { NO_CHOICES, type Choices } from '../../scenario/link/choices.ts';
 import type { TraceWindow } from '../../worker/protocol.ts';
 import type { ArrowSpot } from './messages.ts';
 import type { Draft } from './timeline-flags.ts';
 import type { TimeWindow } from './chart-window.ts';
 import type { Episode } from '../narration/episode.ts';
 import type { Stretch } from '../narration/pace.ts';
-import type { StageView } from '../../scenario/library/staging.ts';
 import { NO_VERSIONS } from './versions.ts';
 import type { Commands, Versions } from './versions.ts';
 import type { OpenLog } from '../subjects/open-log.ts';
@@ -40,7 +39,7 @@ export interface Notice {
  * What the page knows of its open run. It is replaced whole when another run opens. `frame`, `cursor` and `newest` change on every
  * animation frame and are drawn by canvases that subscribe; `shown`, `shownAt` and `shownNewest` are the same a few times a second, for React.
  */
-export interface RunState {
+export interface RunState extends Choices {
   readonly scenario: ScenarioDoc | null;
   readonly title: string;
   readonly untilUs: SimTime;
@@ -62,7 +61,6 @@ export interface RunState {
   readonly editing: number | null;
   /** Newest keyframe at or before the cursor: where a crashed engine is restarted. */
   readonly keyframeAt: SimTime;
-  readonly caption: string;
   readonly tryNext: string;
   /** A seek that is still being computed, and how far it has come. The picture stays where it was meanwhile. */
   readonly pendingSeek: { readonly from: SimTime; readonly to: SimTime; readonly at: SimTime } | null;
@@ -90,7 +88,6 @@ export interface RunState {
   readonly log: LogWindow | null;
   /** What the console was answered. */
   readonly console: TraceWindow | null;
-  readonly stageView: StageView;
   /** Null until it is open and has been asked for. */
   readonly sorter: SorterView | null;
   /** The run that the captions were written for; null until it is known. */
@@ -98,8 +95,6 @@ export interface RunState {
   /** The trace records from which the story's subject is drawn. */
   readonly subjectRecords: readonly TraceRecord[];
   readonly openLog: OpenLog | null;
-  /** The Region whose log the visitor has opened. */
-  readonly pinnedLog: RegionId | null;
   /** From here on the story view tells the run from its trace; null until `original` is known. */
   readonly tracedFrom: SimTime | null;
   /** When the written captions come; null until the engine has been asked. */
@@ -129,12 +124,6 @@ export interface RunState {
   readonly skipped: boolean;
   /** The Region that was selected last. The verbs keep it while a store or a capture is selected. */
   readonly lastRegion: RegionRow | null;
-  /** The changefeed that the stage shows; null: the first. */
-  readonly changefeed: string | null;
-  /** The reader whose zone the tide shows; null: the first that reads the past. */
-  readonly reader: string | null;
-  /** The zone whose stores are listed, where there are too many to list all. */
-  readonly openZone: string | null;
   /** The chart stands still while its timeline is dragged. */
   readonly heldWindow: TimeWindow | null;
   /** From here on the run is another one than the sender of its link saw, as far as the engine knows; null: it is the same. */
@@ -145,6 +134,7 @@ export interface RunState {
 }
 
 export const NO_RUN: RunState = {
+  ...NO_CHOICES,
   scenario: null,
   title: '',
   untilUs: 0,
@@ -161,7 +151,6 @@ export const NO_RUN: RunState = {
   draft: null,
   editing: null,
   keyframeAt: 0,
-  caption: '',
   tryNext: '',
   pendingSeek: null,
   isScrubbing: false,
@@ -179,12 +168,10 @@ export const NO_RUN: RunState = {
   spaceTime: null,
   log: null,
   console: null,
-  stageView: 'own',
   sorter: null,
   original: null,
   subjectRecords: [],
   openLog: null,
-  pinnedLog: null,
   tracedFrom: null,
   captionTimes: null,
   episode: null,
@@ -203,9 +190,6 @@ export const NO_RUN: RunState = {
   pace: [],
   skipped: false,
   lastRegion: null,
-  changefeed: null,
-  reader: null,
-  openZone: null,
   heldWindow: null,
   differsFrom: null,
   linkNote: null,

@@ -14,6 +14,7 @@ import { StoryTracker } from './story-tracker.ts';
 import type { Turn, Turns } from './turns.ts';
 import type { CaptionTimes } from '../../model/experiment.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import { CHOICE_KEYS } from '../../scenario/link/choices.ts';
 import { kindsToKeep } from '../subjects/for-story.ts';
 
 /** Worker time for the first portion of a seek, which is all that most seeks need. */
@@ -30,10 +31,7 @@ const QUERY_INPUTS = [
   'tool',
   'isFocused',
   'logFilter',
-  'showsWholeRun',
-  'stageView',
-  'changefeed',
-  'pinnedLog',
+  ...CHOICE_KEYS,
 ] as const satisfies readonly (keyof UiState)[];
 
 /** What the page lends to each of its runs. */

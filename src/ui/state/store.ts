@@ -1,7 +1,6 @@
 import { createStore } from 'zustand/vanilla';
 import type { StoreApi } from 'zustand/vanilla';
 import type { FlightFamily } from '../../model/frame.ts';
-import type { LineId } from '../../model/series.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
@@ -40,15 +39,12 @@ export interface DiagramState {
 export interface UiState extends RunState {
   readonly phase: 'loading' | 'ready' | 'crashed';
   /** The run that is being built and computed up to its moment. Meanwhile the page shows only what this document says. */
-  readonly opening: { readonly scenario: ScenarioDoc; readonly to: SimTime; readonly isRetold?: true } | null;
+  readonly opening: { readonly scenario: ScenarioDoc; readonly to: SimTime } | null;
   /** The wish to play, which lasts through any seek or rebuild. */
   readonly playing: boolean;
   /** The engine has been at one thing for a while, and nothing else moves. */
   readonly working: boolean;
   readonly isFocused: boolean;
-  /** The curves that were added to the chart. */
-  readonly seriesOn: readonly LineId[];
-  readonly showsWholeRun: boolean;
   /** The story's ending is shown, and with it the whole run. */
   readonly showsEnding: boolean;
   readonly familiesOff: readonly FlightFamily[];
@@ -113,8 +109,6 @@ export const INITIAL: UiState = {
   playing: false,
   working: false,
   isFocused: true,
-  seriesOn: [],
-  showsWholeRun: false,
   showsEnding: false,
   familiesOff: [],
   tool: null,

@@ -79,7 +79,6 @@ class FakeEngine implements EngineCalls {
       newest: this.newest,
       keyframeAt: 0,
       marks: [],
-      caption: 'a caption',
       tryNext: '',
       differsFrom: this.differsFrom,
     };
@@ -149,6 +148,8 @@ class FakeEngine implements EngineCalls {
     this.newest = this.at;
     return Promise.resolve({ ok: true as const, value: this.changed() });
   }
+
+  retell = () => Promise.resolve();
 
   rewrite(commands: Commands) {
     this.calls.push(`rewrite ${commands.length}`);

@@ -119,14 +119,13 @@ export class TradeOffRunner {
     const usualAt = dial ? DIALS[dial].showsAt : Math.floor(scenario.untilUs / 2);
     this.choose(point);
     this.staged.add(scenario);
-    const loaded = await controller.reopen(async ({ selection, rate, commands, versions }, moment) => {
+    const loaded = await controller.reopen(async ({ rate, commands, versions }, moment) => {
       const now = linkedAt ?? moment;
       // At either end of a run there is nothing to see.
       const at = now > 0 && now < scenario.untilUs ? now : usualAt;
       return ok({
         scenario,
         at,
-        selection,
         clicks,
         kept: { rate, versions: samePlain(commands, scenario.commands) ? versions : NO_VERSIONS },
       });

@@ -1,5 +1,7 @@
 import { samePlain } from '../../base/same.ts';
+import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { Address } from '../../scenario/link/address.ts';
+import { chosenIn, type Chosen } from '../../scenario/link/choices.ts';
 import { NO_VIEWPOINT, type Viewpoint } from '../../scenario/link/viewpoint.ts';
 import { firstViewOf } from './composition.ts';
 import { framedLesson, isReadersTurn, isUntouched, stopsOf, type Lesson } from './lesson.ts';
@@ -35,16 +37,14 @@ function wayBackOf(state: UiState): Pick<Viewpoint, 'stop'> {
   return isLeft ? { stop: lesson.index + 1 } : {};
 }
 
-/** What the stage was switched to. */
-export function choicesOf(
-  { stageView, changefeed, pinnedLog, scenario, embed }: UiState,
-  usualView = firstViewOf(scenario),
-): Pick<Viewpoint, 'stageView' | 'changefeed' | 'pinnedLog'> {
-  return {
-    ...(stageView !== usualView && !hasOwnView(embed) && { stageView }),
-    ...(changefeed !== null && { changefeed }),
-    ...(pinnedLog !== null && { pinnedLog }),
-  };
+/** The choices that a recipient would not get anyway. The view of an embedded part is its host's choice. */
+export function choicesOf(state: UiState, usualView = firstViewOf(state.scenario)): Chosen {
+  return chosenIn(state, hasOwnView(state.embed) ? state.stageView : usualView);
+}
+
+/** The choices that go on in `next`: all of them if it is a variant of the open run. */
+export function keptFor(next: ScenarioDoc, state: UiState): Chosen {
+  return next.id === state.scenario?.id ? chosenIn(state) : {};
 }
 
 /** The stop whose sentence is shown. Two stops can have one moment, and the first needs neither. */

@@ -1,4 +1,5 @@
 import { useMemo } from 'react';
+import { CHOICE_KEYS } from '../../scenario/link/choices.ts';
 import { expectedAnswerAt } from '../narration/episode.ts';
 import { usePage, useUi } from '../state/context.ts';
 import type { UiState } from '../state/store.ts';
@@ -36,14 +37,11 @@ export function useShown(): UiState {
     // While the run plays, its records can wait for the next moment.
     state.playing ? state.openLog?.region : state.openLog,
     state.selection,
-    state.pinnedLog,
-    state.changefeed,
-    state.openZone,
     state.tool,
     state.opening,
-    state.stageView,
+    ...CHOICE_KEYS.map((key) => state[key]),
+    state.scenario,
     state.tradeOff,
-    state.showsWholeRun,
     state.rate,
     state.skipped,
     state.screen,

@@ -24,6 +24,8 @@ export const mechanisms = {
     back: 'Previous stop',
     everything: 'Show everything',
     backTo: 'Back to the lesson',
+    missed: (captions: readonly string[]) =>
+      `This lesson leaves out ${captions.length === 1 ? 'a caption whose event does' : 'captions whose events do'} not come: “${captions.join('”, “')}”`,
     leave: 'Back to your run',
     openPage: 'Open the whole page',
     yourTurn: 'Your turn',

@@ -117,7 +117,13 @@ export const stories = {
     atMoment: (words: string) => `at ${words}`,
     atEvent: (words: string) => `when this happens: ${words}`,
     bind: 'Bound to',
-    selectFirst: 'Select a Region or a process to bind a caption to what happens to it.',
+    noAnchor: {
+      unselected: 'Select a Region or a process to bind a caption to what happens to it.',
+      eventless: 'The log has no event of the selection to bind a caption to.',
+      forgotten:
+        'No caption can be bound to an event here: the run no longer keeps the earlier events, so it cannot count them.',
+      late: 'No caption can be bound to an event here: a lesson does not wait this long after its last command or caption.',
+    },
     addButton: 'Add caption',
     badMoment: (words: string, until: string) => `${words} is not a moment between 0 and ${until}`,
     emptyCaption: 'A caption needs words.',

@@ -25,6 +25,7 @@ export const mechanisms: Said<typeof english> = {
     back: '上一步',
     everything: '显示完整界面',
     backTo: '返回讲解',
+    missed: (captions) => `以下字幕绑定的事件没有发生，本课已将其略过：“${captions.join('”、“')}”`,
     leave: '返回你的运行',
     openPage: '打开完整页面',
     yourTurn: '轮到你了',

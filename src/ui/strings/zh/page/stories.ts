@@ -126,7 +126,12 @@ export const stories: Said<typeof english> = {
     atMoment: (words) => `在 ${words}`,
     atEvent: (words) => `事件发生时：${words}`,
     bind: '绑定到',
-    selectFirst: '选中 Region 或进程后，可以把字幕绑定到相关事件。',
+    noAnchor: {
+      unselected: '选中 Region 或进程后，可以把字幕绑定到相关事件。',
+      eventless: '日志中没有与所选对象相关的事件可供绑定。',
+      forgotten: '此处无法把字幕绑定到事件：较早的事件已清理，无法确定它是第几次发生。',
+      late: '此处无法把字幕绑定到事件：距上一条命令或字幕太久，课程不会等待这么长时间。',
+    },
     addButton: '添加字幕',
     badMoment: (words, until) => `${words} 不是 0 到 ${until} 之间的时刻`,
     emptyCaption: '字幕不能为空。',

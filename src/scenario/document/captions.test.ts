@@ -1,0 +1,19 @@
+import { expect, test } from 'vitest';
+import { US_PER_S } from '../../model/time.ts';
+import { aStoreDies } from '../library/a-store-dies.ts';
+import { withinHorizon } from './captions.ts';
+
+const clicked = { ...aStoreDies, beats: [], commands: [{ at: US_PER_S, do: 'continueRun' } as const] };
+const times = (at: readonly (number | null)[], reached: number) => ({
+  at: at.map((s) => s && s * US_PER_S),
+  reached: reached * US_PER_S,
+});
+
+test.each([
+  ['goes on before the horizon', times([null], 64), times([null], 64)],
+  ['ends at the horizon', times([null], 65), times([null], Infinity)],
+  ['goes further after each stop', times([120, 65, null], 183), times([120, 65, null], 183)],
+  ['ignores what a seek has seen beyond it', times([10, 75], Infinity), times([10, null], Infinity)],
+])('the search for captions %s', (_, found, counted) => {
+  expect(withinHorizon(clicked, found)).toEqual(counted);
+});

@@ -1,0 +1,85 @@
+import { samePlain } from '../../base/same.ts';
+import type { RegionId } from '../../model/ids.ts';
+import type { LineId } from '../../model/series.ts';
+import { STAGE_VIEWS, type StageView } from '../library/staging.ts';
+
+/**
+ * What a visitor has chosen to see of a run. Links, the history, lessons and every rebuild keep all of these, and another story starts
+ * without them. A choice may name something that the run lacks, so whoever draws it falls back to the default.
+ */
+export interface Choices {
+  /** Where the stage's switch stands. A story or a lesson may have a default of its own. */
+  readonly stageView: StageView;
+  /** The changefeed that the stage shows; null: the first. */
+  readonly changefeed: string | null;
+  /** The Region whose log the visitor has opened. */
+  readonly pinnedLog: RegionId | null;
+  /** The reader whose zone the tide shows; null: the first that reads the past. */
+  readonly reader: string | null;
+  /** The zone whose stores are listed, where there are too many to list all. */
+  readonly openZone: string | null;
+  /** The curves that were added to the chart. */
+  readonly seriesOn: readonly LineId[];
+  readonly showsWholeRun: boolean;
+}
+
+/** Some choices, as a link or a lesson has them. The others keep their defaults. */
+export type Chosen = { readonly [K in keyof Choices]?: NonNullable<Choices[K]> };
+
+interface Choice<T> {
+  readonly usual: T;
+  /** Its name in a link, where its value is written with `String`. */
+  readonly param: string;
+  /** Undefined for a malformed value. */
+  readonly read: (text: string) => T | undefined;
+}
+
+const NAME = /^[\w@./-]{1,128}$/;
+const readName = (text: string) => (NAME.test(text) ? text : undefined);
+
+const CHOICES: { readonly [K in keyof Choices]: Choice<Choices[K]> } = {
+  stageView: { usual: 'own', param: 'stage', read: (text) => STAGE_VIEWS.find((view) => view === text) },
+  changefeed: { usual: null, param: 'changefeed', read: readName },
+  pinnedLog: {
+    usual: null,
+    param: 'log',
+    read: (text) => (/^[1-9]\d{0,8}$/.test(text) ? Number(text) : undefined),
+  },
+  reader: { usual: null, param: 'reader', read: readName },
+  openZone: { usual: null, param: 'zone', read: readName },
+  seriesOn: {
+    usual: [],
+    param: 'curves',
+    read: (text) => (/^[\w:,./-]{1,4096}$/.test(text) ? (text.split(',') as LineId[]) : undefined),
+  },
+  showsWholeRun: { usual: false, param: 'whole', read: (text) => text === 'true' || undefined },
+};
+
+export const CHOICE_KEYS = Object.keys(CHOICES) as readonly (keyof Choices)[];
+export const CHOICE_PARAMS = CHOICE_KEYS.map((key) => CHOICES[key].param);
+
+const pick = (keys: readonly (keyof Choices)[], valueOf: (key: keyof Choices) => unknown): Chosen =>
+  Object.fromEntries(keys.map((key) => [key, valueOf(key)]));
+
+export const NO_CHOICES = pick(CHOICE_KEYS, (key) => CHOICES[key].usual) as Choices;
+
+/** The choices of a viewpoint or of the page's state, without the defaults. Unless `usualView` is given, every view counts as chosen. */
+export function chosenIn(source: Partial<Choices>, usualView?: StageView): Chosen {
+  const usual = { ...NO_CHOICES, stageView: usualView };
+  return pick(
+    CHOICE_KEYS.filter((key) => source[key] !== undefined && !samePlain(source[key], usual[key])),
+    (key) => source[key],
+  );
+}
+
+/** Null if the parameter is no choice, or its value is malformed. */
+export function readChoice(param: string, text: string): Chosen | null {
+  const key = CHOICE_KEYS.find((each) => CHOICES[each].param === param);
+  const value = key && CHOICES[key].read(text);
+  return key === undefined || value === undefined ? null : { [key]: value };
+}
+
+export function choiceParams(source: Chosen): (readonly [param: string, text: string])[] {
+  const chosen = chosenIn(source);
+  return CHOICE_KEYS.filter((key) => key in chosen).map((key) => [CHOICES[key].param, String(chosen[key])]);
+}

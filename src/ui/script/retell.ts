@@ -1,0 +1,67 @@
+import { hash32 } from '../../base/hash.ts';
+import { ok, type Result } from '../../base/result.ts';
+import type { SimTime } from '../../model/time.ts';
+import { momentOf } from '../../scenario/document/captions.ts';
+import type { Beat, ScenarioDoc } from '../../scenario/document/document.ts';
+import { aheadOfClicks, captionsOf, retold, withCaption, type Telling } from '../state/authoring.ts';
+import type { Page } from '../state/page.ts';
+import { draftAt, setDraft } from './use-draft.ts';
+
+type Author = Pick<Page, 'controller' | 'engine' | 'store'>;
+
+/** Captions that were removed together, with their moments if those were known. */
+type Removal = readonly { readonly beat: Beat; readonly at: SimTime | null }[];
+
+/** What an edit makes of the run's words, and of the removals that can still be undone. */
+type Edit = (
+  telling: Telling,
+  removals: readonly Removal[],
+) => Result<Telling & { readonly removals?: readonly Removal[] }>;
+
+/**
+ * Removals are kept with the drafts, so that they outlast a reload. Many lessons share a story's id, so the key also has the words
+ * that are left, and the pace to which the removed moments belong.
+ */
+export function removalsKey({ id, title, beats, config }: ScenarioDoc): string {
+  return `${id}/removed/${hash32(JSON.stringify([title, config.raft.tickUs, beats.map(({ caption }) => caption)]))}`;
+}
+
+const removalsOf = (scenario: ScenarioDoc) => JSON.parse(draftAt(removalsKey(scenario)) ?? '[]') as Removal[];
+
+/** Gives the run another title and other captions. They are written for all its commands, so none counts as a click any more. */
+export function retell({ controller, engine, store }: Author, edit: Edit): Promise<Result<unknown>> {
+  return controller.retell(async () => {
+    const open = await engine.document();
+    const state = store.getState();
+    const edited = edit({ title: open.title, shows: open.shows, beats: captionsOf(state) }, removalsOf(open));
+    if (!edited.ok) return edited;
+    const { removals = removalsOf(open), ...telling } = edited.value;
+    const next = retold(open, { ...telling, beats: aheadOfClicks(telling.beats, state) });
+    if (!next.ok) return next;
+    setDraft(removalsKey(open), null);
+    // Two lessons that were both emptied have one key, and neither may lose its captions.
+    const all = [...removalsOf(next.value), ...removals];
+    if (all.length > 0) setDraft(removalsKey(next.value), JSON.stringify(all));
+    return next;
+  });
+}
+
+export function removeCaptions(page: Author, isMeant: (beat: Beat) => boolean): Promise<Result<unknown>> {
+  return retell(page, ({ beats, ...rest }, earlier) => {
+    const { marks } = page.store.getState();
+    const removal = beats.filter(isMeant).map((beat) => ({ beat, at: momentOf(beat, marks) }));
+    const removals = removal.length === 0 ? earlier : [...earlier, removal];
+    return ok({ ...rest, beats: beats.filter((beat) => !isMeant(beat)), removals });
+  });
+}
+
+export function undoRemoval(page: Author): Promise<Result<unknown>> {
+  return retell(page, (telling, removals) => {
+    const { marks } = page.store.getState();
+    const beats = (removals.at(-1) ?? []).reduce(
+      (all, { beat, at }) => withCaption(all, beat, at ?? Infinity, marks),
+      telling.beats,
+    );
+    return ok({ ...telling, beats, removals: removals.slice(0, -1) });
+  });
+}

@@ -1,0 +1,16 @@
+import { runAddress, type Address } from '../../scenario/link/address.ts';
+import { NO_VIEWPOINT } from '../../scenario/link/viewpoint.ts';
+import { aheadOfClicks, captionsOf } from '../state/authoring.ts';
+import type { Page } from '../state/page.ts';
+import { choicesOf } from '../state/viewpoint.ts';
+
+/** The open run as a lesson of its captions, with what its author has chosen to see. */
+export async function addressAsLesson({ store, engine }: Pick<Page, 'store' | 'engine'>): Promise<Address> {
+  const state = store.getState();
+  const run = { ...(await engine.document()), beats: aheadOfClicks(captionsOf(state), state) };
+  return runAddress(
+    run,
+    { ...NO_VIEWPOINT, look: 'lesson', ...choicesOf(state) },
+    await engine.print(state.newest),
+  );
+}

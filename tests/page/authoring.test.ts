@@ -1,0 +1,119 @@
+import { readFileSync } from 'node:fs';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { ok } from '../../src/base/result.ts';
+import { momentOf } from '../../src/scenario/document/captions.ts';
+import type { Beat } from '../../src/scenario/document/document.ts';
+import { World } from '../../src/sim/world.ts';
+import { removeCaptions, retell, undoRemoval } from '../../src/ui/script/retell.ts';
+import { actAlone } from '../../src/ui/state/act-alone.ts';
+import { withCaption } from '../../src/ui/state/authoring.ts';
+import { undo } from '../../src/ui/state/command-edits.ts';
+import { goToStop } from '../../src/ui/state/lesson-moves.ts';
+import { stopsOf } from '../../src/ui/state/lesson.ts';
+import { openTab, type TestTab } from './tab.ts';
+
+const KILL = { do: 'kill', process: 'store-3' } as const;
+const PUT = { do: 'put', key: 'z', value: '1' } as const;
+
+const addCaption = (tab: TestTab, caption: string, on: Beat['on'] = { at: tab.state.cursor }) =>
+  retell(tab, (telling) =>
+    ok({ ...telling, beats: withCaption(telling.beats, { caption, on }, Infinity, []) }),
+  );
+
+const captionsIn = ({ state }: TestTab) => state.scenario?.beats.map(({ caption }) => caption);
+
+async function allStops(tab: TestTab): Promise<number[]> {
+  await goToStop(tab.controller, 99);
+  return tab.state.lesson === null ? [] : stopsOf(tab.state.lesson).map(({ at }) => at);
+}
+
+test('editing or removing words computes no event, and the stage stands', async () => {
+  const tab = await openTab('#/h5-merge-without-flush?t=3.5s&tool=script');
+  const step = vi.spyOn(World.prototype, 'step');
+  onTestFinished(() => step.mockRestore());
+  const stands: boolean[] = [];
+  tab.store.subscribe(({ shown, opening, pendingSeek }) =>
+    stands.push(shown?.at === 3.5e6 && (opening ?? pendingSeek) === null),
+  );
+  const moments = () => tab.state.scenario?.beats.map((beat) => momentOf(beat, tab.state.marks));
+  const before = moments();
+  await retell(tab, ({ beats }) =>
+    ok({ title: 'Mine', shows: '', beats: beats.map((beat) => ({ ...beat, caption: 'Same.' })) }),
+  );
+  await removeCaptions(tab, ({ on }) => 'kind' in on);
+  expect(tab.state.marks.map(({ kind }) => kind)).not.toContain('caption');
+  await undoRemoval(tab);
+  await tab.controller.idle();
+  expect([step.mock.calls.length, new Set(stands), tab.state.title]).toEqual([0, new Set([true]), 'Mine']);
+  expect(moments()).toEqual(before);
+  expect(tab.state.marks.findLast(({ kind }) => kind === 'caption')?.says).toBe('Same.');
+
+  await addCaption(tab, 'A new event is counted from the start.', { kind: 'process.started', nth: 1 });
+  expect([step.mock.calls.length > 0, moments()?.at(-1), tab.state.cursor]).toEqual([true, 0, 3.5e6]);
+});
+
+test.each(['', '&tool=script'])('a click in the past keeps the commands of an author%s', async (tool) => {
+  const tab = await openTab(`#/a-store-dies?t=0.5s${tool}`);
+  await actAlone(tab.controller, KILL);
+  await addCaption(tab, 'It is dead.');
+  await tab.controller.seek(300_000);
+  await actAlone(tab.controller, PUT);
+  expect(tab.state.commands.slice(0, 3)).toMatchObject([
+    { do: 'continueRun' },
+    PUT,
+    { ...KILL, at: 500_000 },
+  ]);
+});
+
+test.each([
+  [100_000, false],
+  [3_500_000, true],
+])('with a caption at %i µs, a first click keeps the story’s script: %s', async (at, isKept) => {
+  const tab = await openTab('#/h5-merge-without-flush?t=0.2s');
+  await addCaption(tab, 'Look.', { at });
+  await actAlone(tab.controller, PUT);
+  expect(tab.state.commands.some((command) => command.do === 'mergeRegion')).toBe(isKept);
+});
+
+test('Undo brings back what Back to the lesson has taken away', async () => {
+  const tab = await openTab('#/h5-merge-without-flush?look=lesson&stop=2');
+  await actAlone(tab.controller, KILL);
+  const { commands } = tab.state;
+  await goToStop(tab.controller, 1);
+  expect(tab.state.commands).not.toEqual(commands);
+  await undo(tab.controller);
+  expect(tab.state.commands).toEqual(commands);
+});
+
+test('a removal can be undone after other edits and a reload, but not in another lesson of that story', async () => {
+  const [tab, other] = [await openTab('#/hlc-split?t=0.2s'), await openTab('#/hlc-split?t=0.2s')];
+  const written = captionsIn(tab);
+  await removeCaptions(tab, () => true);
+  await retell(tab, (telling) => ok({ ...telling, title: 'Emptied' }));
+  const reloaded = await openTab(await tab.link());
+  expect(captionsIn(reloaded)).toEqual([]);
+  for (const each of [other, reloaded, reloaded]) {
+    await undoRemoval(each);
+    expect(captionsIn(each)).toEqual(written);
+  }
+});
+
+test('a caption whose event never comes is named', async () => {
+  const author = await openTab('#/hlc-split?t=0.2s');
+  await actAlone(author.controller, PUT);
+  await addCaption(author, 'A **store** dies.', { kind: 'process.crashed', nth: 1 });
+  const reader = await openTab(await author.lessonLink());
+  expect(await allStops(reader)).toEqual([0]);
+  expect(reader.state.banner).toContain('“A store dies.”');
+});
+
+test.each([
+  ['v1-lesson-edited', 3],
+  ['v1-lesson-late', 2],
+])('%s has its %i stops, also in a link that is copied at the first', async (name, count) => {
+  const file = new URL(`../../src/scenario/testdata/links/${name}.json`, import.meta.url);
+  const reader = await openTab((JSON.parse(readFileSync(file, 'utf8')) as { link: string }).link);
+  const next = await openTab(await reader.link());
+  const stops = await allStops(reader);
+  expect([stops.length, await allStops(next), next.state.banner]).toEqual([count, stops, '']);
+});

@@ -1,0 +1,145 @@
+import { expect, test, vi } from 'vitest';
+import { firstScreen, openedAt, releaseAt } from '../../src/app/address.ts';
+import { actAlone } from '../../src/ui/state/act-alone.ts';
+import { goToStop, scrubTo } from '../../src/ui/state/lesson-moves.ts';
+import { showEverything } from '../../src/ui/state/lesson.ts';
+import { openBuilder, openHunt, showBroken } from '../../src/ui/state/navigate.ts';
+import { showTool } from '../../src/ui/state/tools.ts';
+import { openTab, valueOf, type TestTab } from './tab.ts';
+
+const LESSON = '#/hlc-split?look=lesson';
+const PUT = { do: 'put', key: 'z', value: '1' } as const;
+const atStop = (index: number) => ({ lesson: { isOpen: true, move: null, index }, playing: false });
+const addressOf = (tab: TestTab) => expect.poll(() => tab.address.href, { interval: 5, timeout: 30_000 });
+
+test.each<[string, object]>([
+  ['', { scenario: { id: 'a-store-dies' }, playing: true }],
+  ['#/one-write', { playing: true, cursor: 0, lesson: null, tool: null, dialog: null }],
+  [
+    '#/one-write?t=0.3s&sel=store:1&tool=rules',
+    { playing: false, cursor: 300_000, selection: 'store:1', tool: 'rules' },
+  ],
+  ['#/one-write?t=0&look=instruments', { tool: 'log', lesson: null }],
+  ['#/one-write?t=0&r=0.4.0', { sender: { release: '0.4.0' }, linkNote: 'may-differ' }],
+  ['#/one-write?edit', { screen: { kind: 'builder' } }],
+  ['#/one-write?hunt', { screen: { kind: 'hunt' } }],
+  ['#/hunt/R-PREVOTE', { screen: { kind: 'hunt', request: { rule: 'R-PREVOTE' } }, cursor: 0 }],
+  ['#/layouts', { screen: { kind: 'layouts' }, playing: false }],
+  ['#/course', { screen: { kind: 'course' }, dialog: 'stories', playing: false }],
+  ['#/course/1', { screen: { kind: 'chapter' }, ...atStop(0) }],
+  ['#/no-such-story', { scenario: { id: 'a-store-dies' }, banner: expect.stringContaining('no-such-story') }],
+  [LESSON, atStop(0)],
+  [`${LESSON}&stop=2`, atStop(1)],
+  [`${LESSON}&stop=99`, atStop(4)],
+  [`${LESSON}&t=3.5s`, { lesson: { isOpen: false, index: 2 }, cursor: 3_500_000 }],
+  ['#/hlc-split?look=story&t=1s&stop=4', { lesson: { isOpen: false, index: 3 }, cursor: 1_000_000 }],
+  ['#/design/rawkv-cdc/3?stop=2', { screen: { kind: 'path', step: 3 }, ...atStop(1) }],
+  ['#/design/rawkv-cdc/3?tool=log', { screen: { kind: 'path' }, lesson: { isOpen: false }, tool: 'log' }],
+])('%s opens as %j', async (link, expected) => {
+  const { state, address, earlier } = await openTab(link);
+  expect(state).toMatchObject({
+    screen: { kind: 'run' },
+    banner: '',
+    sender: null,
+    opening: null,
+    ...expected,
+  });
+  expect([new URL(address.href).hash, earlier]).toEqual([link, []]);
+});
+
+test('an address alone tells its first screen and its release', async () => {
+  const links = ['#/course', '#/course/1', '#/layouts', '#/new', '#/one-write?edit', '#/one-write', ''];
+  expect(links.map((link) => firstScreen(link).kind)).toEqual([
+    'course',
+    'run',
+    'layouts',
+    'builder',
+    'builder',
+    'run',
+    'run',
+  ]);
+  expect(await Promise.all(['#/unknown?r=9.0.0', '#/one-write'].map(releaseAt))).toEqual([
+    '9.0.0',
+    undefined,
+  ]);
+});
+
+test('an embedded tool has no lesson, and keeps the view that its host chose', async () => {
+  const tab = await openTab(`${LESSON}&tool=rules&stage=sorter`, { embed: 'log', tool: 'log' });
+  expect(tab.state).toMatchObject({ lesson: null, tool: 'log', stageView: 'own' });
+});
+
+test.each([
+  ['#/design/rawkv-cdc/1', { lesson: { isOpen: false } }],
+  ['#/design/rawkv-cdc/1?stop=2', atStop(1)],
+  ['#/one-write?edit', { screen: { kind: 'run' }, playing: false }],
+])('a script that loads %s gets %j', async (link, expected) => {
+  const tab = await openTab('#/hlc-split');
+  await tab.opener.openForScript(valueOf(await openedAt(link)));
+  expect([tab.state, tab.earlier]).toMatchObject([expected, []]);
+  expect(tab.address.href).toContain(link.split('?')[0]);
+});
+
+test('a story keeps its short address until it is touched, and then a reload keeps the clicks, the moment and the tool', async () => {
+  const tab = await openTab('#/hlc-split');
+  await tab.frame();
+  tab.controller.pause();
+  await tab.controller.seek(500_000);
+  // A moment is written into the address only after 250 ms.
+  await new Promise((resolve) => setTimeout(resolve, 300));
+  expect(tab.address.href).toMatch(/#\/hlc-split$/);
+  showTool(tab.controller, 'log');
+  await addressOf(tab).toContain('tool=log');
+  await actAlone(tab.controller, PUT);
+  await addressOf(tab).toContain('#/run/');
+  await tab.controller.seek(700_000);
+  await addressOf(tab).toContain('t=0.7s');
+  expect((await openTab(tab.address.href)).state).toMatchObject({
+    commands: tab.state.commands,
+    cursor: 700_000,
+    tool: 'log',
+  });
+  expect(tab.earlier).toEqual([]);
+});
+
+test.each<[string, (tab: TestTab) => unknown, entries: number]>([
+  ['edit', ({ store }) => openBuilder(store, 'open-run'), 1],
+  ['#/hunt/R-SORT', ({ store }) => openHunt(store, { rule: 'R-SORT' }), 1],
+  ['#/one-write', ({ opener }) => opener.openStory('one-write'), 1],
+  ['#/design/rawkv-cdc/1?t=', ({ opener }) => opener.openStep({ design: 'rawkv-cdc', step: 1 }, 1), 1],
+  ['break=R-RMT-SPLIT', ({ store }) => showBroken(store, 'R-RMT-SPLIT'), 0],
+])('going to %s changes the address and the history', async (part, go, entries) => {
+  const tab = await openTab('#/hlc-split?t=0.1s');
+  await go(tab);
+  await addressOf(tab).toContain(part);
+  expect(tab.earlier).toHaveLength(entries);
+});
+
+test('a lesson plays to its next stop, and its address follows', async () => {
+  const tab = await openTab(LESSON);
+  const moving = goToStop(tab.controller, 1, 'play');
+  await vi.waitUntil(() => tab.state.playing, { interval: 1, timeout: 30_000 });
+  let frames = 0;
+  for (; tab.state.playing; frames++) await tab.frame();
+  await moving;
+  expect(frames, 'a motion of about 4 s').toSatisfy((count: number) => count > 15 && count < 50);
+  expect(tab.state).toMatchObject(atStop(1));
+  await addressOf(tab).toContain('look=lesson&stop=2');
+  const { cursor } = tab.state;
+  expect((await openTab(`${LESSON}&t=${cursor}us`)).state).toMatchObject(atStop(1));
+  await scrubTo(tab.controller, 0.5);
+  expect(tab.state).toMatchObject({ cursor: Math.round(cursor / 2), lesson: { isOpen: true } });
+  showEverything(tab.store);
+  await addressOf(tab).toContain('look=story&stop=2');
+});
+
+test('leaving Explain early returns to the visitor’s run', async () => {
+  const tab = await openTab('#/a-store-dies?t=0.3s&tool=log&whole=true');
+  await actAlone(tab.controller, PUT);
+  const { commands, versions } = tab.state;
+  await tab.opener.explainScreen();
+  expect(tab.state).toMatchObject({ ...atStop(0), tool: null, showsWholeRun: false });
+  tab.state.lesson?.returnToRun?.();
+  await vi.waitUntil(() => tab.state.tool === 'log', { interval: 5, timeout: 30_000 });
+  expect(tab.state).toMatchObject({ commands, versions, lesson: null, cursor: 300_000, showsWholeRun: true });
+});

@@ -1,0 +1,12 @@
+import type { Chosen } from '../../src/scenario/link/choices.ts';
+
+/** For each choice, a value that is not its default. A new choice does not compile without one. */
+export const OTHER_CHOICES: Required<Chosen> = {
+  stageView: 'sorter',
+  changefeed: 'cf-sql',
+  pinnedLog: 2,
+  reader: 'stale',
+  openZone: 'az-2',
+  seriesOn: ['write-p99', 'age:mv/total'],
+  showsWholeRun: true,
+};
