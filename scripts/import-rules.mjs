@@ -48,6 +48,7 @@ const SERVER = [
  * The folders of the page, lowest first. Each may import those of earlier rows; the folders of one row do not know each other.
  */
 const UI_ROWS = [
+  ['storage'],
   ['strings', 'theme'],
   ['base'],
   ['subjects', 'offers'],

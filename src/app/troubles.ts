@@ -3,6 +3,7 @@ import { RELEASE } from '../model/release.ts';
 import { NO_ORIGIN } from '../scenario/link/viewpoint.ts';
 import type { Viewpoint } from '../scenario/link/viewpoint.ts';
 import type { Trouble } from '../ui/state/store.ts';
+import { tabStorage } from '../ui/storage/storage.ts';
 import { ENDED, NOT_STARTED } from '../worker/client.ts';
 import type { Opened } from './address.ts';
 import { readDocument } from './address.ts';
@@ -24,11 +25,8 @@ interface Kept extends Pick<Viewpoint, 'at' | 'clicks'> {
 
 /** Loads the page anew with the same run. It is not put into a link, since what makes links may be the missing part. */
 export function reloadWith(run: Omit<Kept, 'release'> | null): void {
-  try {
-    if (run !== null) sessionStorage.setItem(KEPT, JSON.stringify({ ...run, release: RELEASE }));
-  } finally {
-    location.reload();
-  }
+  if (run !== null) tabStorage.set(KEPT, JSON.stringify({ ...run, release: RELEASE }));
+  location.reload();
 }
 
 export function keptRelease(): string | undefined {
@@ -41,16 +39,16 @@ export async function keptRun(): Promise<Opened | null> {
   if (kept === null) return null;
   const { scenario, release, ...viewpoint } = kept;
   const run = await readDocument(scenario);
-  sessionStorage.removeItem(KEPT);
+  tabStorage.set(KEPT, null);
   const origin = release === undefined ? { ...NO_ORIGIN, mayDiffer: true } : { ...NO_ORIGIN, release };
   return run.ok ? { ...run.value, viewpoint: { ...viewpoint, selection: null }, origin } : null;
 }
 
 function readKept(): Kept | null {
   try {
-    return JSON.parse(sessionStorage.getItem(KEPT) ?? 'null') as Kept | null;
+    return JSON.parse(tabStorage.get(KEPT) ?? 'null') as Kept | null;
   } catch {
-    // An embedded page may have no storage.
+    // A damaged value must not keep the page from starting.
     return null;
   }
 }

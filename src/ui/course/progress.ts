@@ -1,24 +1,16 @@
 import { CHAPTERS } from '../../scenario/library/chapters.ts';
 import type { ChapterId } from '../../scenario/library/chapters.ts';
+import { browserStorage } from '../storage/storage.ts';
 
 const KEY = 'raftide.course';
 
 /** The chapters that the reader has finished in this browser. */
 export function finishedChapters(): ReadonlySet<string> {
-  try {
-    return new Set(localStorage.getItem(KEY)?.split(' '));
-  } catch {
-    // Storage may be forbidden. The course then works without remembering.
-    return new Set();
-  }
+  return new Set(browserStorage.get(KEY)?.split(' '));
 }
 
 export function finishChapter(id: ChapterId): void {
-  try {
-    localStorage.setItem(KEY, [...new Set([...finishedChapters(), id])].join(' '));
-  } catch {
-    // As above.
-  }
+  browserStorage.set(KEY, [...new Set([...finishedChapters(), id])].join(' '));
 }
 
 /** The number of the first chapter that is not finished; null after the last. */

@@ -1,5 +1,6 @@
 import { clamp, PHONE_PX } from '../base/geometry.ts';
 import type { Size } from '../base/geometry.ts';
+import { browserStorage } from '../storage/storage.ts';
 import type { UiStore } from './store.ts';
 
 /** The closed dock, and the row of tabs of an open one. */
@@ -19,21 +20,12 @@ export function dockHeights(wished: number | null, { w, h }: Size) {
 }
 
 export function storedDockHeight(): number | null {
-  try {
-    const px = Number(localStorage.getItem(KEY));
-    return px > 0 ? px : null;
-  } catch {
-    // Storage may be forbidden, as in an embed. The height then lasts as long as the page.
-    return null;
-  }
+  const px = Number(browserStorage.get(KEY));
+  return px > 0 ? px : null;
 }
 
 /** Null gives the dock its usual height again. */
 export function resizeDock(store: UiStore, px: number | null): void {
   store.setState({ dockPx: px });
-  try {
-    localStorage.setItem(KEY, String(px ?? ''));
-  } catch {
-    // As above.
-  }
+  browserStorage.set(KEY, String(px ?? ''));
 }

@@ -6,6 +6,7 @@ import { lineOf } from '../../model/words/log/lines.ts';
 import type { LinesFor } from '../../model/words/log/lines.ts';
 import { isStatement, put, putChain } from '../../model/words/statement.ts';
 import type { Vocabulary } from '../../model/words/statement.ts';
+import { browserStorage } from '../storage/storage.ts';
 import { en } from './en/index.ts';
 import type { Strings } from './en/index.ts';
 
@@ -99,19 +100,11 @@ const KEY = 'raftide.language';
 
 /** What the person chose before, else what the browser prefers. */
 export function storedLanguage(): Language {
-  try {
-    const value = localStorage.getItem(KEY);
-    if (value === 'en' || value === 'zh') return value;
-  } catch {
-    // Storage may be forbidden (an embedded page): then the choice lasts as long as the page.
-  }
+  const value = browserStorage.get(KEY);
+  if (value === 'en' || value === 'zh') return value;
   return navigator.language.toLowerCase().startsWith('zh') ? 'zh' : 'en';
 }
 
 export function storeLanguage(language: Language): void {
-  try {
-    localStorage.setItem(KEY, language);
-  } catch {
-    // As above.
-  }
+  browserStorage.set(KEY, language);
 }

@@ -1,3 +1,5 @@
+import { browserStorage } from '../storage/storage.ts';
+
 /** `contrast`: black on white, every line strong. */
 export const THEMES = ['light', 'dark', 'contrast'] as const;
 export type Theme = (typeof THEMES)[number];
@@ -12,21 +14,11 @@ const DARK = '(prefers-color-scheme: dark)';
 const CONTRAST = '(prefers-contrast: more)';
 
 export function storedChoice(): ThemeChoice {
-  try {
-    return themeNamed(localStorage.getItem(KEY)) ?? 'system';
-  } catch {
-    // Storage may be forbidden (an embedded page): then the choice lasts as long as the page.
-    return 'system';
-  }
+  return themeNamed(browserStorage.get(KEY)) ?? 'system';
 }
 
 export function storeChoice(choice: ThemeChoice): void {
-  try {
-    if (choice === 'system') localStorage.removeItem(KEY);
-    else localStorage.setItem(KEY, choice);
-  } catch {
-    // As above.
-  }
+  browserStorage.set(KEY, choice === 'system' ? null : choice);
 }
 
 export function resolveTheme(choice: ThemeChoice): Theme {
