@@ -152,6 +152,25 @@ describe('no way of stopping the system reads as ok', () => {
   });
 });
 
+test('short gaps within a long one count once, also when there are too many to keep', () => {
+  const scenario = parseScenario({
+    ...{ v: 1, id: 'nested', seed: 1, untilUs: '5s', cluster: { clients: 2 } },
+    workload: [1, 2].map((n) => ({
+      kind: 'mixed',
+      id: `load-${n}`,
+      threads: 1,
+      thinkUs: '1s',
+    })),
+  });
+  if (!scenario.ok) throw new Error(scenario.error);
+  const pauses = Array.from({ length: 300 }, (_, i) => [
+    `${1_500 + 10 * i}ms pause process=client-2`,
+    `${1_505 + 10 * i}ms resume process=client-2`,
+  ]);
+  const { service } = outcomeOf(scenario.value, ['1s kill process=client-1', ...pauses.flat()]);
+  expect(service.withoutServiceMs).toBe(4_000);
+});
+
 test('the time without service is the length of the union of the gaps', () => {
   const gaps = fc.array(fc.record({ after: fc.nat(20), length: fc.integer({ min: 1, max: 30 }) }), {
     maxLength: 600,

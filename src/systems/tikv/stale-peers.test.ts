@@ -74,6 +74,23 @@ describe('a peer that nobody leads any more', () => {
     expect(c.store(3).detail(1, 1, 0, c.world.now)?.status.lead).toBe(c.leaderOf(1));
   });
 
+  it('stays where it missed a whole merge, until the target on its store has absorbed it', () => {
+    const c = watched({ config: IMPATIENT, splitKeys: ['h'] });
+    c.run(1);
+    c.world.external(() =>
+      c.world.beginFault('f', [{ type: 'lane-stalled', process: 'store-3', lane: 'apply' }]),
+    );
+    c.admin(1, { type: 'merge', target: must(c.regionOn(1, 2), 'region 2') });
+    // Long enough for it to ask the other stores, which have only a tombstone.
+    c.run(12);
+    expect(c.regionOn(1, 1)).toBeNull();
+    expect(reasonOf(c, 3, 1)).toBe('');
+    c.world.external(() => c.world.healFault('f'));
+    c.run(3);
+    expect(reasonOf(c, 3, 1)).toContain('merged');
+    expect(c.regionOn(3, 2)?.startKey).toBe('');
+  });
+
   it('is destroyed where its Region was merged away and the target has left its store', () => {
     const c = watched({ config: IMPATIENT, stores: 4, replicas: 3, splitKeys: ['h'] });
     c.run(1);
