@@ -108,7 +108,7 @@ test('a story is edited by keyboard, what cannot work says why, and undo gives t
   await ran(page);
   expect((await axeOn(page).analyze()).violations).toEqual([]);
 
-  for (let i = 0; i < 4; i++) await page.keyboard.press('Control+z');
+  for (let i = 0; i < 4; i++) await page.keyboard.press('ControlOrMeta+z');
   await ran(page);
   expect(await momentOf(page)).toEqual(story);
   await click(page, 'Watch it');

@@ -24,9 +24,9 @@ test('two quick removals remove two commands, and two quick undos bring both bac
   await expect(removes.nth(1)).toBeAttached();
   await removes.evaluateAll((all: HTMLElement[]) => all.slice(0, 2).forEach((each) => each.click()));
   expect(await actions(page)).toEqual(before.slice(2));
-  await page.keyboard.down('Control');
+  await page.keyboard.down('ControlOrMeta');
   await Promise.all([page.keyboard.press('z'), page.keyboard.press('z')]);
-  await page.keyboard.up('Control');
+  await page.keyboard.up('ControlOrMeta');
   expect(await actions(page)).toEqual(before);
 });
 

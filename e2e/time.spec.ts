@@ -73,9 +73,9 @@ test('undo and redo by keyboard and by click', async ({ page }) => {
   await act(page, 'kill process=store-1');
   await seek(page, '3s');
   const after = await momentOf(page);
-  await page.keyboard.press('Control+z');
+  await page.keyboard.press('ControlOrMeta+z');
   await expect.poll(() => commands(page)).toEqual([]);
-  await page.keyboard.press('Control+Shift+z');
+  await page.keyboard.press('ControlOrMeta+Shift+z');
   await expect.poll(() => commands(page)).toHaveLength(1);
   expect(await momentOf(page)).toEqual(after);
   await page.getByRole('tabpanel').getByRole('button', { name: 'Undo' }).click();
@@ -138,7 +138,7 @@ test('flags by keyboard: arrows move, Enter edits, Delete removes', async ({ pag
   await flag(page, /pause/i).focus();
   await page.keyboard.press('Delete');
   await expect.poll(() => commands(page)).toEqual([]);
-  await page.keyboard.press('Control+z');
+  await page.keyboard.press('ControlOrMeta+z');
   await expect.poll(() => commands(page)).toHaveLength(1);
 });
 

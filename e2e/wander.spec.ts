@@ -20,7 +20,16 @@ const STORIES = CATALOGUE.map(({ id }) => readGolden(id))
   .map(({ scenario }) => scenario);
 
 const CONTROLS = ['button', 'menuitem', 'tab', 'option', 'radio', 'switch', 'checkbox'];
-const KEYS = ['Space', 'Control+z', 'Control+Shift+z', 'ArrowLeft', 'ArrowRight', 'Home', 'End', 'b'];
+const KEYS = [
+  'Space',
+  'ControlOrMeta+z',
+  'ControlOrMeta+Shift+z',
+  'ArrowLeft',
+  'ArrowRight',
+  'Home',
+  'End',
+  'b',
+];
 const DOCK_KEYS = ['p', 'p', 'i', 'l', 'c', 'v', 'e', 'u', '1', '2', '3', '4'];
 
 /** One thing that a visitor does. It returns what it did, for the report of a failure. */

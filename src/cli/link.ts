@@ -22,6 +22,7 @@ export async function readLink(word: string, io: Io, kind?: Route['kind']): Prom
 
 function releaseNote(release: string): string {
   const tag = tagOf(release);
-  const way = tag === null ? 'ask for that build' : `use the git tag ${tag}`;
+  const way =
+    tag === null ? 'ask for that build' : `use the git tag ${tag} or the commit listed in CONTRIBUTING.md`;
   return `this link was made with Raftide ${release}, and in ${RELEASE} the run may differ; for the sender's run, ${way}`;
 }
