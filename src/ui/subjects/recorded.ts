@@ -7,7 +7,7 @@ import text from './recorded.json?raw';
 export interface Recording {
   /** Each design's headline figure and its alternative's. */
   readonly cards: Readonly<Record<DesignId, Readonly<Record<'own' | 'baseline', number>>>>;
-  /** `of` is a hash of the golden runs and the dial's documents. */
+  /** `of` is a hash of the dial's documents and its story's golden run. */
   readonly dials: Readonly<Record<DialId, { readonly of: number; readonly answers: readonly PointAnswer[] }>>;
 }
 
