@@ -37,7 +37,7 @@ describe('run', () => {
   });
 
   test.each([
-    [[], 'ok: 17 checks held, every write was answered, but reader “nearest” had no answer for 8.2 s'],
+    [[], 'ok: 17 checks held, every write was answered, but reader “nearest” had no answer for 6.1 s'],
     [['--until', '9s'], 'but 2 reads still wait, and reader “nearest” has had no answer for 3.0 s'],
     [['--until', '300ms'], 'no read has been answered'],
   ])('ends with the longest gap of its readers: %j', async (flags, words) => {

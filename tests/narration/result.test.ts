@@ -44,7 +44,7 @@ test.each(['first-light', 'txn-bank'])('the end of %s does not hide that writes 
 test.each([
   [
     'reads-zone-cut',
-    /Reader “nearest” had no answer for 8\.2 s, from 6\.0 s on\. All \d+ checks that apply held/,
+    /Reader “nearest” had no answer for 6\.1 s, from 6\.0 s on\. All \d+ checks that apply held/,
   ],
   ['reads-too-old', /Reader “far” has had no answer for 3\.0 s\. 59 reads failed\..* degraded\.$/],
 ])('the end of %s does not hide what readers lacked', async (id, words) => {

@@ -48,10 +48,10 @@ describe('a Region without a majority for CheckLeader, on production timers', ()
     expect(run(['2.5s pause process=store-4', '2.5s pause process=store-5']).longestGap).toBeCloseTo(6, 1);
   });
 
-  test('also where the questions were lost just before the links were healed', () => {
+  test('also where the questions were lost before the links were healed', () => {
     const script = [4, 5].flatMap((n) => [
       `2.9s fault id=n${n} fault=cut-link from=store-1 to=store-${n}`,
-      `3.1s heal id=n${n}`,
+      `4.4s heal id=n${n}`,
     ]);
     expect(run(script).longestGap).toBeCloseTo(6, 1);
   });

@@ -130,7 +130,7 @@ describe('with hybrid clocks a resolved ts holds', () => {
     const { first } = run([
       ...cut('1s', 'store-2', 'pd-1', 'store-1', 'store-3'),
       ...['4s kill process=store-1', '4s kill process=store-3', '4s kill process=capture-a'],
-      ...['4.1s restart process=store-3', '4.1s heal id=store-3', '8s put key=a value=1 store=2'],
+      ...['5s restart process=store-3', '5s heal id=store-3', '8s put key=a value=1 store=2'],
     ]);
     expect(first('raw.stamped', 8).store).toBe(2);
   });

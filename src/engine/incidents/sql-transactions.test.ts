@@ -20,6 +20,8 @@ function distant(script: readonly string[], { server = 'mysql-1', az = 'az-1', e
       changefeeds: [{ id: 'cf-1', sink: `mysql://${server}/?worker-count=1` }],
     },
     workload: [{ ...BANK, endAtUs }],
+    // A cut of a few round trips must lose the message that it meets.
+    set: ['net.backlogMessages=0'],
     script,
   });
 }

@@ -144,7 +144,8 @@ test('a database that commits and cannot say so has the rows already: the change
   while (!committed) engine.step('event');
   const cut = { do: 'fault', id: 'cut', fault: 'cut-link', with: { from: writer, to: 'mysql-1' } } as const;
   expect(engine.act(cut)).toEqual({ ok: true, value: null });
-  engine.advance(engine.at + S);
+  // Beyond the keepalive, so that the answer is lost.
+  engine.advance(engine.at + 2 * S);
   engine.act({ do: 'heal', id: 'cut' });
   engine.advance(60 * S);
   expect(reasons).toEqual([

@@ -118,7 +118,8 @@ export const CONFIG: SystemConfig = {
     connectTimeoutUs: 1_000_000,
     captureConnectTimeoutUs: 700_000,
     connectRetryUs: 200_000,
-    backlogMessages: 8_192,
+    // These tests cut links in order to lose messages.
+    backlogMessages: 0,
   },
   disk: { fsyncUs: 500, fsyncJitterUs: 0, bytesPerS: 200_000_000 },
   reads: { advanceTsIntervalUs: 500_000, pollUs: 200_000, gcNoticeUs: 10_000_000 },

@@ -67,7 +67,7 @@ const FOUND: Readonly<Record<string, readonly [string, readonly string[], number
       '0.7s transferLeader region=1 store=2',
       '0.8s fault id=cut fault=cut-link from=store-1 to=store-2',
       ...puts('1s', 'a'),
-      '2s heal id=cut',
+      '2.3s heal id=cut',
       '3s kill process=store-1',
       '3s heal id=disk',
       '3.1s restart process=store-1',
