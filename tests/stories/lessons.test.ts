@@ -5,11 +5,12 @@ import { DESIGN_IDS } from '../../src/scenario/library/designs.ts';
 import { CHAPTER_STOPS } from '../../src/scenario/library/lessons/chapters.ts';
 import { PATHS, stepAt, stepRun } from '../../src/scenario/library/path-runs.ts';
 import { closedAt, lessonOf, stopsOf } from '../../src/ui/state/lesson.ts';
+import { labelsOf } from '../../src/scenario/library/lessons/switches.ts';
 import { LESSONS_ZH } from '../../src/ui/strings/zh/lessons/index.ts';
 import { engineOf as coreOf } from '../figures/moment.ts';
 import { hurriedCaptions } from './standing.ts';
 
-const numbersIn = (text: string) => new Set(text.match(/\d+(\.\d+)?/g));
+const numbersIn = (text: string) => new Set(text.match(/\d+(\.\d+)?|\{\w+\}/g));
 
 describe.each(DESIGN_IDS)('the lessons of %s', (design) => {
   test('have two to six stops before Your turn', () => {
@@ -45,8 +46,8 @@ describe.each([
   });
 
   test('are translated, with the same figures and one marked phrase', () => {
-    for (const english of stops.flatMap(({ caption, button = [], switches = [] }) =>
-      [caption, button, switches.map(({ label }) => label)].flat(),
+    for (const english of stops.flatMap(({ caption, button = [], switches = [], answers }) =>
+      [caption, button, switches.flatMap(labelsOf), Object.values(answers?.sentences ?? {})].flat(),
     )) {
       const chinese = LESSONS_ZH.get(english) ?? english;
       expect(chinese).toMatch(/\p{Script=Han}/u);

@@ -20,6 +20,7 @@ import { Pair } from './pair.tsx';
 import { Pointer } from './pointer.tsx';
 import { Switches } from './switches.tsx';
 import { Track } from './track.tsx';
+import { useAnswer } from './use-answer.ts';
 import { useNavigation, type Neighbours } from './use-navigation.ts';
 import './lesson.css';
 import './options.css';
@@ -54,6 +55,7 @@ function Frame({ lesson, scene = false, sentence, options, ...neighbours }: Prop
   const navigation = useNavigation(lesson, neighbours);
   const stops = stopsOf(lesson);
   const { switches, points } = stops[lesson.index] ?? {};
+  const answer = useAnswer(lesson);
   const isLast = lesson.index === stops.length - 1 && (lesson.endsPath === true || !neighbours.onward);
   return (
     <main
@@ -63,10 +65,13 @@ function Frame({ lesson, scene = false, sentence, options, ...neighbours }: Prop
       aria-label={say.lesson.screen}
       data-lesson=""
       data-last-stop={stops[lesson.index + 1]?.isKnown === false ? undefined : isLast}
+      data-answer={answer?.kind}
       data-stops={stops.length}
       data-stop={lesson.move === null ? lesson.index + 1 : undefined}
     >
-      {(ownCaption === null && sentence) || <LessonSentence words={ownCaption ?? wordsOf(lesson)} />}
+      {(ownCaption === null && sentence) || (
+        <LessonSentence words={ownCaption ?? answer?.words ?? wordsOf(lesson)} />
+      )}
       <Picture lesson={lesson} scene={scene} venue={venue} />
       <footer className="lesson-foot">
         <WayOut returnToRun={lesson.returnToRun} />
@@ -79,7 +84,7 @@ function Frame({ lesson, scene = false, sentence, options, ...neighbours }: Prop
         <BackButton navigation={navigation} />
         {neighbours.onward !== null && <GoButton navigation={navigation} />}
       </footer>
-      {lesson.move === null && lesson.press === null && <Pointer at={points} />}
+      {lesson.move === null && <Pointer at={answer?.points ?? points} />}
     </main>
   );
 }

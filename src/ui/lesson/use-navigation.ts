@@ -44,12 +44,12 @@ export function useNavigation(shown: Lesson, { onward, openPrevious }: Neighbour
   const back = () => {
     const lesson = store.getState().lesson ?? shown;
     if (isChanging(lesson, store.getState().opening !== null)) return;
-    const to = lesson.isOpen && lesson.press === null ? (lesson.move?.to ?? lesson.index) - 1 : lesson.index;
+    const to = lesson.isOpen ? (lesson.move?.to ?? lesson.index) - 1 : lesson.index;
     if (to >= 0) void goToStop(controller, to);
     else if (openPrevious !== undefined) leave(-Infinity, openPrevious);
   };
   useKeys(shown, go, back);
-  const canGoBack = shown.index > 0 || (shown.move ?? shown.press) !== null || openPrevious !== undefined;
+  const canGoBack = shown.index > 0 || shown.move !== null || openPrevious !== undefined;
   return {
     go,
     back,

@@ -1,12 +1,29 @@
 import { ok } from '../../base/result.ts';
 import { US_PER_S } from '../../model/time.ts';
-import { actionsOf, replayedCommands, type Switch } from '../../scenario/library/lessons/switches.ts';
+import type { Answer } from '../../scenario/library/lessons/answer.ts';
+import { actionsOf, replayedCommands, upTo, type Switch } from '../../scenario/library/lessons/switches.ts';
 import type { Controller } from './controller.ts';
 import { playStretch } from './lesson-moves.ts';
-import { changeLesson, framedLesson, isUntouched, stopsOf } from './lesson.ts';
+import { changeLesson, framedLesson, isUntouched, stopsOf, toldStop } from './lesson.ts';
+import type { Page } from './page.ts';
+import type { UiState } from './store.ts';
 
 /** The run pauses this long after the last press, so that a forgotten tab does not compute for an hour. */
 const PLAYS_US = 20 * US_PER_S;
+
+/** The answer that is true of the frame shown; null before the first press. */
+export function answerIn({ lesson, shown, commands }: UiState): Answer | null {
+  if (lesson === null || lesson.press === null || shown === null) return null;
+  return toldStop(lesson)?.answers?.of(shown, upTo(shown.at, commands)) ?? null;
+}
+
+export async function canAct({ engine, store }: Page, each: Switch): Promise<boolean> {
+  const { frame, commands, phase } = store.getState();
+  if (frame === null || phase !== 'ready') return false;
+  if ('replays' in each) return true;
+  const actions = actionsOf(each, frame, commands);
+  return actions.length > 0 && (await engine.impossible(actions)).every((why) => why === null);
+}
 
 /** Gives a switch's commands in place of the script's later ones, and plays on in real time. The controller reports a refusal. */
 export async function pressSwitch(controller: Controller, pressed: Switch): Promise<void> {

@@ -125,7 +125,7 @@ export const FOLLOWER_REPLICATION: readonly PathStep[] = [
         on: at(7),
         caption: 'Your turn: switch any stores off and on. Who relays when **the leader** is gone?',
         points: 'role:leader',
-        switches: [1, 2, 3, 4, 5].map((store) => killSwitch(`Store ${store} off`, `store-${store}`)),
+        switches: [1, 2, 3, 4, 5].map((store) => killSwitch(`store ${store}`, `store-${store}`)),
       },
     ],
   },

@@ -9,6 +9,7 @@ const SLOW_ROW_US = 500 * US_PER_MS;
 function slowSwitch(view: string): Switch {
   return {
     label: `Slow “${view}”`,
+    offLabel: `Release “${view}”`,
     on: [{ do: 'slowView', view, rowUs: SLOW_ROW_US }],
     off: [{ do: 'slowView', view, rowUs: DEFAULT_VIEW.rowUs }],
   };

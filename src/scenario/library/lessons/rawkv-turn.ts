@@ -57,7 +57,7 @@ export const TIMESTAMP_SWITCHES: readonly Switch[] = [
     key: regions.length === 1 ? 'm' : 'g',
   })),
   operator('Merge', ({ id }) => ({ do: 'mergeRegion', region: id })),
-  { label: 'Cut off store 2', on: [CUT], off: [HEAL] },
+  { label: 'Cut off store 2', offLabel: 'Reconnect store 2', on: [CUT], off: [HEAL] },
 ];
 
 /** Acts on the key's Region. PD sends its operators to the leader, so a leader that is cut off is reconnected first. */

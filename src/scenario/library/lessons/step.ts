@@ -2,6 +2,7 @@ import { US_PER_S } from '../../../model/time.ts';
 import type { Beat, ScenarioCommand, ScenarioDoc } from '../../document/document.ts';
 import type { StoryId } from '../catalogue.ts';
 import type { Pane, Panes } from '../staging.ts';
+import type { Answers } from './answer.ts';
 import type { Switch } from './switches.ts';
 
 /** A caption at which a lesson waits, with what its step shows there. */
@@ -12,6 +13,8 @@ export interface Stop extends Beat {
   readonly pairOf?: string;
   /** They make it a Your turn stop, which has a fixed moment and is the last of its step. */
   readonly switches?: readonly Switch[];
+  /** After a press, an answer replaces the caption for as long as it is true. */
+  readonly answers?: Answers;
 }
 
 /** Replaces fields of each of a story's workloads. A picture needs fewer writes than a measurement. */

@@ -7,16 +7,18 @@ import type { ScenarioCommand } from '../../document/document.ts';
 
 type Commands = readonly ScenarioCommand[];
 
-/** A button of a Your turn stop. */
+/** A button of a Your turn stop. Its label names its next act. */
 export type Switch = { readonly label: string } & (Toggle | Push | Replay);
 
 /** Stays pressed until it is pressed again. */
 interface Toggle {
+  /** Its label while it is pressed. */
+  readonly offLabel: string;
   readonly on: readonly Action[];
   readonly off: readonly Action[];
 }
 
-/** Acts at each press. `past` has the commands so far. */
+/** Acts at each press. `past` has the commands so far. It is disabled while it has no actions. */
 interface Push {
   readonly does: (frame: Frame, past: Commands) => readonly Action[];
 }
@@ -26,8 +28,17 @@ interface Replay {
   readonly replays: Commands;
 }
 
-export function killSwitch(label: string, process: ProcessId): Switch {
-  return { label, on: [{ do: 'kill', process }], off: [{ do: 'restart', process }] };
+export function killSwitch(name: string, process: ProcessId): Switch {
+  return {
+    label: `Kill ${name}`,
+    offLabel: `Restart ${name}`,
+    on: [{ do: 'kill', process }],
+    off: [{ do: 'restart', process }],
+  };
+}
+
+export function labelsOf(each: Switch): string[] {
+  return 'on' in each ? [each.label, each.offLabel] : [each.label];
 }
 
 /** The run's commands say whether a switch is pressed, so the two cannot disagree. Undefined for one that never stays pressed. */
@@ -54,6 +65,6 @@ export function replayedCommands({ replays }: Replay, script: Commands, stopAt: 
   return [...upTo(stopAt, script), ...replays];
 }
 
-function upTo(moment: SimTime, commands: Commands): Commands {
+export function upTo(moment: SimTime, commands: Commands): Commands {
   return commands.filter(({ at }) => at <= moment);
 }

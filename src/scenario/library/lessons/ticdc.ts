@@ -209,7 +209,7 @@ export const TICDC: readonly PathStep[] = [
           'Your turn: switch the captures on again, or off. Does **the target** catch up, even after all three were down?',
         points: 'spans:target',
         switches: ['A', 'B', 'C'].map((name) =>
-          killSwitch(`Capture ${name} off`, `capture-${name.toLowerCase()}`),
+          killSwitch(`capture ${name}`, `capture-${name.toLowerCase()}`),
         ),
       },
     ],

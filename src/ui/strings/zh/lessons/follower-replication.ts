@@ -33,7 +33,7 @@ export const followerReplication = {
   'relayed-again': ['store 3 已经追上，并**重新开始转发**。一份计费的副本就够整个可用区使用。'],
   'your-turn': [
     '轮到你了：任意关闭、重启各个 store。**leader** 不在时，由谁转发？',
-    ...[1, 2, 3, 4, 5].map((store) => `关闭 store ${store}`),
+    ...[1, 2, 3, 4, 5].flatMap((store) => [`终止 store ${store}`, `重启 store ${store}`]),
   ],
   logs: [
     '写入需要存入这五份日志中的三份。但 leader 连不上两个 follower，而 **store 3** 无法转发给 store 4。',

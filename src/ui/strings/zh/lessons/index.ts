@@ -2,6 +2,7 @@ import { CHAPTERS } from '../../../../scenario/library/chapters.ts';
 import { DESIGN_IDS, type DesignId } from '../../../../scenario/library/designs.ts';
 import { CHAPTER_STOPS } from '../../../../scenario/library/lessons/chapters.ts';
 import type { Stop } from '../../../../scenario/library/lessons/step.ts';
+import { labelsOf } from '../../../../scenario/library/lessons/switches.ts';
 import { THIS_SCREEN } from '../../../../scenario/library/lessons/this-screen.ts';
 import { PATHS } from '../../../../scenario/library/path-runs.ts';
 import { chapters } from './chapters.ts';
@@ -12,7 +13,7 @@ import { thisScreen } from './this-screen.ts';
 import { ticdc } from './ticdc.ts';
 import { undo } from './undo.ts';
 
-/** Each stop's caption, and then its switches or its button, by the stop's id. */
+/** Each stop's caption, and then its switches' labels or its button, by the stop's id. An answer has the key `<id>/<kind>`. */
 type Translated = Readonly<Record<string, readonly string[]>>;
 
 const STOPS: Readonly<Record<DesignId, Translated>> = {
@@ -24,11 +25,12 @@ const STOPS: Readonly<Record<DesignId, Translated>> = {
 };
 
 function pairsOf(stops: readonly Stop[], chinese: Translated) {
-  return stops.flatMap(({ id, caption, switches = [], button }) =>
-    [caption, ...switches.map(({ label }) => label), button].map(
-      (text, i) => [text, chinese[id]?.[i]] as const,
+  return stops.flatMap(({ id, caption, switches = [], button, answers }) => [
+    ...[caption, ...switches.flatMap(labelsOf), button].map((text, i) => [text, chinese[id]?.[i]] as const),
+    ...Object.entries(answers?.sentences ?? {}).map(
+      ([kind, text]) => [text, chinese[`${id}/${kind}`]?.[0]] as const,
     ),
-  );
+  ]);
 }
 
 /** The Chinese of each English text of a built-in lesson. */

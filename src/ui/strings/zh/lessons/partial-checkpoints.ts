@@ -49,9 +49,6 @@ export const partialCheckpoints = {
   ],
   'your-turn': [
     '轮到你了：让任意视图变慢，再恢复。即使采用部分 checkpoint，哪些视图仍会让 **rich** 变旧？',
-    '放慢 accounts',
-    '放慢 levels',
-    '放慢 rich',
-    '放慢 alike',
+    ...['accounts', 'levels', 'rich', 'alike'].flatMap((view) => [`拖慢“${view}”`, `恢复“${view}”`]),
   ],
 };

@@ -51,7 +51,8 @@ export const rawkvCdc = {
     '迁移 leader',
     '分裂',
     '合并',
-    '断开 store 2 的链路',
+    '隔离 store 2',
+    '恢复 store 2',
   ],
   test: [
     '正式发布的版本更简单：新 leader 直接向 PD 申请新的时间戳。测试先写入 v，再写入 v + 1，同时**不断迁移 leader**。',

@@ -58,8 +58,6 @@ export const ticdc = {
   elected: ['owner 也宕机了。它的租约过期后，**capture C** 在 etcd 中赢得选举，接管了所有的表。'],
   'your-turn': [
     '轮到你了：任意重启、关闭各个 capture。即使三个都宕机过，**下游**还能追上吗？',
-    '关闭 capture A',
-    '关闭 capture B',
-    '关闭 capture C',
+    ...['A', 'B', 'C'].flatMap((name) => [`终止 capture ${name}`, `重启 capture ${name}`]),
   ],
 };
