@@ -1,4 +1,4 @@
-import { BEFORE_TURN, QUIET_LOAD, TIMESTAMP_SWITCHES } from './rawkv-turn.ts';
+import { BEFORE_TURN, TIMESTAMP_SWITCHES, TURN_SETUP } from './rawkv-turn.ts';
 import { at, PICTURE_ALONE, WITH_REGIONS, type PathStep } from './step.ts';
 
 export const RAWKV_CDC: readonly PathStep[] = [
@@ -108,7 +108,7 @@ export const RAWKV_CDC: readonly PathStep[] = [
   {
     story: 'hlc-merge',
     off: 'R-RMT-MERGE',
-    sets: { untilUs: 10_000_000, workload: [QUIET_LOAD] },
+    sets: TURN_SETUP,
     adds: BEFORE_TURN,
     panes: { hides: PICTURE_ALONE, lists: 'regions' },
     stops: [

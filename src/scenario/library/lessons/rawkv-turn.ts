@@ -1,9 +1,10 @@
 import type { Action } from '../../../model/command.ts';
 import type { Frame, RegionRow } from '../../../model/frame.ts';
 import { encodeRawKey } from '../../../model/key.ts';
+import { US_PER_S } from '../../../model/time.ts';
 import type { ScenarioCommand } from '../../document/document.ts';
 import type { WorkloadSpec } from '../../workloads/index.ts';
-import { ms } from '../timestamps-setup.ts';
+import { HLC_CONFIG, ms } from '../timestamps-setup.ts';
 import type { Switch } from './switches.ts';
 
 const KEY = 'a';
@@ -27,7 +28,7 @@ export const BEFORE_TURN: readonly ScenarioCommand[] = [
 ];
 
 /** A continued run without a load would get writers, which move the clocks and the max ts. One slow reader keeps them away. */
-export const QUIET_LOAD: WorkloadSpec = {
+const QUIET_LOAD: WorkloadSpec = {
   kind: 'ranges',
   id: 'reader',
   threads: 1,
@@ -36,6 +37,13 @@ export const QUIET_LOAD: WorkloadSpec = {
   thinkUs: ms(5_000),
   ranges: [{ from: 'x', puts: 0, gets: 1 }],
   valueBytes: 32,
+};
+
+/** A broken connection would keep store 2's reports from PD too, so the keepalive outlasts the reader's turn. */
+export const TURN_SETUP = {
+  untilUs: 10 * US_PER_S,
+  workload: [QUIET_LOAD],
+  config: { ...HLC_CONFIG, net: { ...HLC_CONFIG.net, keepaliveTimeoutUs: 600 * US_PER_S } },
 };
 
 export const TIMESTAMP_SWITCHES: readonly Switch[] = [
@@ -60,7 +68,7 @@ export const TIMESTAMP_SWITCHES: readonly Switch[] = [
   { label: 'Cut off store 2', offLabel: 'Reconnect store 2', on: [CUT], off: [HEAL] },
 ];
 
-/** Acts on the key's Region. PD sends its operators to the leader, so a leader that is cut off is reconnected first. */
+/** Acts on the key's Region. PD sends its operators to the leader, so one that is cut off takes none. */
 function operator(label: string, actionOn: (region: RegionRow, frame: Frame) => Action): Switch {
   return {
     label,
@@ -68,7 +76,7 @@ function operator(label: string, actionOn: (region: RegionRow, frame: Frame) => 
       const region = frame.regions.findLast(({ startKey }) => startKey <= encodeRawKey(KEY));
       if (region === undefined) return [];
       const isCutOff = region.leader === 2 && frame.faults.some(({ id }) => id === CUT.id);
-      return [...(isCutOff ? [HEAL] : []), actionOn(region, frame)];
+      return isCutOff ? [] : [actionOn(region, frame)];
     },
   };
 }
