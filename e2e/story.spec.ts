@@ -51,7 +51,7 @@ test('each verb is answered with its steps and a measured sentence @full', async
     [
       /^Merge 4 into 5/,
       /ranges joined \+\d+ ms/,
-      /^You merged Region 4 into 5\. One write tried again: [\d.]+ ms, not [\d.]+ ms\.$/,
+      /^You merged Region 4 into 5\. A test write, sent just then, had to try again: [\d.]+ ms, not the usual [\d.]+\./,
     ],
     [
       /^Move leader 4 to store 3/,

@@ -172,6 +172,8 @@ export interface Engine {
   expectCommands(expects: boolean): void;
   /** Why `action` is impossible now, null when it is possible. */
   impossible(action: Action): RefusalStatement | null;
+  /** When a merge that was just asked for will freeze its Region; null if not soon. Needs `history`. */
+  freezesAt(region: RegionId): SimTime | null;
 
   frame(): Frame;
   /** The marks of the timeline up to `newest`, even when the cursor is earlier. */

@@ -58,6 +58,7 @@ import { Waiting } from './history/run-until.ts';
 import { LIFE_KINDS } from '../model/txn-lives.ts';
 import { Meter } from './figures/meter.ts';
 import { summaryOf } from './figures/summary.ts';
+import { findFreeze } from './experiment/find-freeze.ts';
 import { CaptionFinder } from './experiment/caption-finder.ts';
 
 /** Items that one `step` to the next message or tick may take: more means that there is none. */
@@ -457,6 +458,10 @@ export class EngineCore implements Omit<
 
   findCaptions(): CaptionFinder {
     return new CaptionFinder((at) => this.copyAt(at));
+  }
+
+  freezesAt(region: RegionId): SimTime | null {
+    return findFreeze(this.copyAt(this.at), region);
   }
 
   followCommand(write: OwnWrite['write']): CommandFollower {

@@ -3,6 +3,6 @@ export interface ClickMode {
   /** Of the commands ahead. An action in the past also discards the `script`. */
   readonly keeps: 'everything' | 'script' | 'nothing';
   readonly continues: 'always' | 'if-ended';
-  /** A split or a leader transfer is followed by a test write (`scenario/document/test-write.ts`). */
+  /** A split, a merge or a leader transfer is followed by a test write (`scenario/document/test-write.ts`). */
   readonly sendsTestWrite?: boolean;
 }

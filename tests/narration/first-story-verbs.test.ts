@@ -8,6 +8,7 @@ import { US_PER_MS as MS, US_PER_S as S } from '../../src/model/time.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { withTimers } from '../../src/scenario/document/with-timers.ts';
 import { aStoreDies } from '../../src/scenario/library/a-store-dies.ts';
+import { THIS_SCREEN } from '../../src/scenario/library/lessons/this-screen.ts';
 import { toldOf } from '../../src/ui/narration/testing.ts';
 
 const STORY: ScenarioDoc = { ...aStoreDies, commands: [] };
@@ -31,6 +32,8 @@ function press(engine: Engine, action: Action): void {
   );
 }
 
+const lastAt = ({ doc }: Engine) => must(doc.commands.at(-1), 'a command').at;
+
 function acknowledgedPuts(engine: Engine) {
   const filter = { before: engine.at, limit: 1_000, region: null, process: null, text: '' };
   const { records } = engine.trace({ ...filter, kinds: ['client.acked'] });
@@ -42,23 +45,28 @@ test.each([
   ['HLC', HLC],
   ['production timers', withTimers(STORY, 'real')],
 ])(
-  'with %s, Split and Move leader make a labelled spike in 8 of 10 tries, across the Regions',
+  'with %s, Split, Merge and Move leader make a labelled spike in 8 of 10 tries, across the Regions',
   (_, story) => {
     const engine = engineAt(story, 2 * S);
     const usual = acknowledgedPuts(engine)
       .map(({ latencyUs }) => latencyUs)
       .sort((a, b) => a - b);
     const medianUs = must(usual[usual.length >> 1], 'a write');
-    const spikes = { split: 0, move: 0 };
+    const spikes = { split: 0, merge: 0, move: 0 };
     for (let i = 0; i < 10; i++)
-      for (const verb of ['split', 'move'] as const) {
+      for (const verb of ['split', 'merge', 'move'] as const) {
         const at = 2 * S + (i + 1) * 27_300;
         engine.rewrite([]);
         engine.seek(at);
         const { id: region, leader } = must(engine.frame().regions[i % 6], 'a Region');
         const store = ((leader + (i % 2)) % 3) + 1;
-        press(engine, verb === 'split' ? { ...SPLIT, region } : { do: 'transferLeader', region, store });
-        engine.advance(at + 30 * MS);
+        const actions = {
+          split: { ...SPLIT, region },
+          merge: { do: 'mergeRegion', region, target: region === 6 ? 5 : region + 1 },
+          move: { do: 'transferLeader', region, store },
+        } as const;
+        press(engine, actions[verb]);
+        engine.advance(lastAt(engine) + (verb === 'merge' ? 100 : 28) * MS);
         const { latencyUs } = must(
           acknowledgedPuts(engine).find(({ key }) => key.includes('-test')),
           'a test write',
@@ -74,9 +82,22 @@ test.each([
         expect(experiment?.pair.testWrites).toMatchObject([{ withUs: latencyUs }]);
       }
     expect(spikes.split).toBeGreaterThanOrEqual(8);
+    expect(spikes.merge).toBeGreaterThanOrEqual(8);
     expect(spikes.move).toBeGreaterThanOrEqual(8);
   },
 );
+
+test('after Explain and a split, a merge of the small Region has a cost, and keeps its write on other timers', () => {
+  const engine = engineAt(THIS_SCREEN.run, 10 * S);
+  press(engine, { ...SPLIT, region: 7 });
+  engine.advance(12 * S);
+  press(engine, { do: 'mergeRegion', region: 7 });
+  engine.advance(14 * S);
+  const { plain, experiment } = toldOf(engine, THIS_SCREEN.run);
+  expect(plain).toMatch(/^You merged Region 7 into 4\. A test write, sent just then, had to try again/);
+  expect(experiment?.pair.testWrites).toHaveLength(1);
+  expect(withTimers(engine.doc, 'real').commands.at(-1)?.at).toBe(lastAt(engine) + 108 * S);
+});
 
 test('a test write goes to the new Region, leaves the split its steps, and is in both runs', () => {
   const engine = engineAt(STORY, 2.5 * S);

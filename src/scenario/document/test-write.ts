@@ -1,25 +1,26 @@
 import { decodeRawKey, encodeRawKey } from '../../model/key.ts';
 import { rangeContains } from '../../model/region.ts';
 import type { KeyRange } from '../../model/region.ts';
+import type { SimTime } from '../../model/time.ts';
 import type { ScenarioCommand } from './document.ts';
 import { LIMITS } from './limits.ts';
 
 /**
- * A split or a leader transfer lasts a few milliseconds, so under a light load hardly any write meets it. A test write is an ordinary
+ * A split, a merge or a leader transfer stops writes for a few milliseconds, so under a light load hardly any write meets it. A test write is an ordinary
  * `put` that is timed to do so. Its moment and its value tie it to the operation, so documents and links need no field for it.
  */
 
-/** By then PD's request has reached the leader. That depends on the network, so it is the same on all timers. */
+/** By then PD's request has reached the leader. That depends on the network, so it is the same on all timers. A merge begins later, so its write is sent when the Region freezes. */
 export const TEST_WRITE_DELAY_US = 2_000;
 
-const VALUE_PREFIX = 'test-of-region-';
+const VALUE_PREFIX = 'test-of-';
 
 type Commands = readonly ScenarioCommand[];
 type Put = Extract<ScenarioCommand, { do: 'put' }>;
-type Operation = Extract<ScenarioCommand, { do: 'splitRegion' | 'transferLeader' }>;
+type Operation = Extract<ScenarioCommand, { do: 'splitRegion' | 'mergeRegion' | 'transferLeader' }>;
 
 export function takesTestWrite(command: ScenarioCommand | undefined): command is Operation {
-  return command?.do === 'splitRegion' || command?.do === 'transferLeader';
+  return command?.do === 'splitRegion' || command?.do === 'mergeRegion' || command?.do === 'transferLeader';
 }
 
 /**
@@ -27,7 +28,8 @@ export function takesTestWrite(command: ScenarioCommand | undefined): command is
  * that each sorts before the earlier ones. Undefined if the range has no such key.
  */
 export function newTestWrite(
-  { at, region }: Operation,
+  operation: Operation,
+  at: SimTime,
   range: KeyRange,
   commands: Commands,
 ): Put | undefined {
@@ -35,27 +37,35 @@ export function newTestWrite(
   for (let n = 999; n >= 100; n--) {
     const key = `${decodeRawKey(range.startKey)}-test${n}`;
     if (key.length <= LIMITS.typedKeyChars && !used.has(key) && rangeContains(range, encodeRawKey(key)))
-      return { at: at + TEST_WRITE_DELAY_US, do: 'put', key, value: `${VALUE_PREFIX}${region}` };
+      return { at, do: 'put', key, value: valueFor(operation) };
   }
   return undefined;
 }
 
 export function testWriteOf(operation: ScenarioCommand | undefined, commands: Commands): Put | undefined {
-  return takesTestWrite(operation) ? commands.find((each) => isSentInto(operation, each)) : undefined;
+  if (!takesTestWrite(operation)) return undefined;
+  // After a merge that failed, the write may be that of a second try.
+  return commands.find(
+    (each): each is Put => isSentInto(operation, each) && operationOf(each, commands)?.at === operation.at,
+  );
 }
 
 /** The operation that a test write belongs to; undefined for any other command. */
 export function operationOf(write: ScenarioCommand | undefined, commands: Commands): Operation | undefined {
   if (write?.do !== 'put' || !write.value.startsWith(VALUE_PREFIX)) return undefined;
-  return commands.filter(takesTestWrite).find((each) => isSentInto(each, write));
+  return commands.filter(takesTestWrite).findLast((each) => isSentInto(each, write));
 }
 
 export function isTestWrite(command: ScenarioCommand | undefined, commands: Commands): boolean {
   return operationOf(command, commands) !== undefined;
 }
 
-function isSentInto({ at, region }: Operation, write: ScenarioCommand): write is Put {
-  return (
-    write.do === 'put' && write.at === at + TEST_WRITE_DELAY_US && write.value === `${VALUE_PREFIX}${region}`
-  );
+function isSentInto(operation: Operation, write: ScenarioCommand): boolean {
+  const delayUs = write.at - operation.at;
+  const isTimed = operation.do === 'mergeRegion' ? delayUs > 0 : delayUs === TEST_WRITE_DELAY_US;
+  return isTimed && write.do === 'put' && write.value === valueFor(operation);
+}
+
+function valueFor(operation: Operation): string {
+  return `${VALUE_PREFIX}${operation.do === 'mergeRegion' ? 'merge' : 'region'}-${operation.region}`;
 }

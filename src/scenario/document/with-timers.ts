@@ -14,7 +14,7 @@ import type { ClusterSpec, ScenarioCommand, ScenarioDoc } from './document.ts';
 import { LIMITS } from './limits.ts';
 import type { TimerSetting } from './timers.ts';
 import { TIMER_SETTINGS, timersOf, valueIn } from './timers.ts';
-import { operationOf, TEST_WRITE_DELAY_US } from './test-write.ts';
+import { operationOf } from './test-write.ts';
 
 /**
  * The same scenario on the other timers. No factor converts the figures of a run, so it has to be run again.
@@ -130,13 +130,13 @@ function limitsOn(limits: StoreLimits, timers: Timers): StoreLimits {
   return Object.fromEntries(Object.entries<number>({ ...limits }).map(([kind, limit]) => [kind, on(limit)]));
 }
 
-/** A test write keeps its distance from its operation, which takes no longer on other timers. */
+/** A test write keeps its distance from its operation, since a split or a transfer takes no longer on other timers. */
 function commandsOn(commands: readonly ScenarioCommand[], timers: Timers): ScenarioCommand[] {
   return inOrder(
     commands.map((command) => {
       const operation = operationOf(command, commands);
       if (operation === undefined) return commandOn(command, timers);
-      return { ...command, at: Math.min(RUN.max, scaled(operation.at, timers) + TEST_WRITE_DELAY_US) };
+      return { ...command, at: Math.min(RUN.max, scaled(operation.at, timers) + command.at - operation.at) };
     }),
   );
 }

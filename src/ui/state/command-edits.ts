@@ -4,7 +4,7 @@ import { samePlain } from '../../base/same.ts';
 import type { SimTime } from '../../model/time.ts';
 import { inOrder, isNotIn, sameCommand } from '../../scenario/document/commands.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
-import { isTestWrite, TEST_WRITE_DELAY_US, testWriteOf } from '../../scenario/document/test-write.ts';
+import { isTestWrite, testWriteOf } from '../../scenario/document/test-write.ts';
 import type { Refused } from '../../worker/protocol.ts';
 import type { Episode } from '../narration/episode.ts';
 import { say } from '../strings/index.ts';
@@ -102,7 +102,7 @@ async function replaceCommand(
     const edited = commands.toSpliced(place, 1, ...replaced).filter((each) => each !== write);
     // A test write moves with its operation, and is removed if that is gone or names another Region.
     const moved = replaced
-      .flatMap(({ at }) => (write === undefined ? [] : { ...write, at: at + TEST_WRITE_DELAY_US }))
+      .flatMap(({ at }) => (write === undefined ? [] : { ...write, at: at + write.at - command.at }))
       .filter((each) => each.at <= untilUs && isTestWrite(each, replaced));
     return ok(inOrder([...edited, ...moved]));
   });

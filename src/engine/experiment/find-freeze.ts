@@ -1,0 +1,15 @@
+import type { RegionId } from '../../model/ids.ts';
+import type { SimTime } from '../../model/time.ts';
+import type { Run } from '../run/run.ts';
+
+/** Runs a copy ahead until a merge freezes the Region. Null if that takes longer than an election timeout. */
+export function findFreeze(copy: Run, region: RegionId): SimTime | null {
+  const { electionTicks, tickUs } = copy.scenario.config.raft;
+  const end = copy.world.now + electionTicks * tickUs;
+  const found: SimTime[] = [];
+  copy.listener = ({ at, event }) => {
+    if (event.kind === 'region.merge-prepared' && event.region === region) found.push(at);
+  };
+  while (found.length === 0 && copy.world.now < end) if (!copy.step()) break;
+  return found[0] ?? null;
+}
