@@ -164,7 +164,7 @@ async function expectPlain(page: Page, caption: string): Promise<void> {
   for (const figure of caption.split('**')[1]?.match(FIGURES) ?? [])
     expect.soft(pointed, caption).toContain(figure);
   const controls = page.locator(
-    ':is(a, button, input, select, summary):not(.term, [inert] *, [data-lesson-try]):visible',
+    ':is(a, button, input, select, summary):not(.term, [inert] *, [data-lesson-try], [data-lesson-again]):visible',
   );
   expect.soft(await controls.count(), caption).toBeLessThanOrEqual(16);
   if ((await page.locator('.streams, [data-side]').count()) > 0) return;

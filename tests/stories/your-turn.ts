@@ -1,17 +1,24 @@
 import { must } from '../../src/base/assert.ts';
-import type { DesignId } from '../../src/scenario/library/designs.ts';
 import { PATHS } from '../../src/scenario/library/path-runs.ts';
 
-/** A path's Your turn stop. `step` and `stop` count from 1. */
-export function yourTurnOf(design: DesignId) {
-  const step = PATHS[design].findIndex(({ stops }) => stops.at(-1)?.switches !== undefined) + 1;
-  const { stops } = must(PATHS[design][step - 1], `a Your turn in ${design}`);
-  const { on, switches = [] } = must(stops.at(-1), 'a stop');
-  return {
-    design,
-    step,
-    stop: stops.length,
-    at: must('at' in on ? on.at : null, 'a fixed moment'),
-    switches,
-  };
+type PathId = keyof typeof PATHS;
+
+/** Every Your turn stop of every path. `step` and `stop` count from 1. */
+export const YOUR_TURNS = (Object.keys(PATHS) as PathId[]).flatMap((design) =>
+  PATHS[design].flatMap(({ stops }, step) =>
+    stops.flatMap(({ id, on, switches, answers }, stop) => {
+      if (switches === undefined) return [];
+      const at = must('at' in on ? on.at : null, 'a fixed moment');
+      return { name: `${design}/${id}`, design, step: step + 1, stop: stop + 1, at, switches, answers };
+    }),
+  ),
+);
+
+export type YourTurn = (typeof YOUR_TURNS)[number];
+
+export function yourTurnOf(path: PathId): YourTurn {
+  return must(
+    YOUR_TURNS.find(({ design }) => design === path),
+    `a Your turn in ${path}`,
+  );
 }

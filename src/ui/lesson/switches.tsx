@@ -15,7 +15,7 @@ export function Switches({ switches, story }: { switches: readonly Switch[]; sto
   const pressed = useUi(({ commands, shownAt }) =>
     switches.map((each) => isPressed(each, commands, shownAt)),
   );
-  const able = useAble(switches);
+  const { able, isBusy } = useAble(switches);
   const hasBegun = useUi(isReadersTurn);
   const stop = useUi(({ lesson }) => lesson?.index ?? 0);
   // What a press does depends on the one before it.
@@ -26,7 +26,7 @@ export function Switches({ switches, story }: { switches: readonly Switch[]; sto
     );
   };
   return (
-    <fieldset className="lesson-options lesson-switches" aria-label={say.lesson.yourTurn}>
+    <fieldset className="lesson-options lesson-switches" aria-label={say.lesson.yourTurn} aria-busy={isBusy}>
       {switches.map((each, index) => {
         const isOn = 'on' in each && pressed[index] === true;
         const labels = labelsOf(each).map((label) => tellStory(story, label));
@@ -59,17 +59,27 @@ export function Switches({ switches, story }: { switches: readonly Switch[]; sto
   );
 }
 
-/** Which switches can act. The engine is asked again for each frame shown, and answers in order. */
-function useAble(switches: readonly Switch[]): readonly boolean[] {
+/** Which switches can act. The engine is asked again for each frame shown, and answers in order. A script waits while a paused run `isBusy`. */
+function useAble(switches: readonly Switch[]) {
   const page = usePage();
   const [able, setAble] = useState<readonly boolean[]>([]);
+  const [isBusy, setBusy] = useState(true);
   useEffect(() => {
-    const take = (next: boolean[]) => setAble((last) => (samePlain(last, next) ? last : next));
-    const ask = () => void Promise.all(switches.map((each) => canAct(page, each))).then(take, page.crashed);
+    let open = 0;
+    const take = (next: boolean[]) => {
+      setAble((last) => (samePlain(last, next) ? last : next));
+      if (--open === 0) setBusy(false);
+    };
+    const ask = () => {
+      open++;
+      setBusy(!page.store.getState().playing);
+      Promise.all(switches.map((each) => canAct(page, each))).then(take, page.crashed);
+    };
     ask();
-    return page.store.subscribe(({ shown, commands, phase }, before) => {
-      if (shown !== before.shown || commands !== before.commands || phase !== before.phase) ask();
+    return page.store.subscribe((state, before) => {
+      if ((['shown', 'commands', 'phase', 'playing'] as const).some((key) => state[key] !== before[key]))
+        ask();
     });
   }, [page, switches]);
-  return able;
+  return { able, isBusy };
 }

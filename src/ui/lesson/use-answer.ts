@@ -1,17 +1,39 @@
+import { useState } from 'react';
+import { samePlain } from '../../base/same.ts';
+import { US_PER_MS } from '../../model/time.ts';
 import { withFigures } from '../../scenario/library/lessons/answer.ts';
 import { markCaption } from '../narration/markup.ts';
-import { useUi } from '../state/context.ts';
+import { usePage, useUi } from '../state/context.ts';
 import { toldStop, type Lesson } from '../state/lesson.ts';
 import { answerIn } from '../state/your-turn.ts';
 import { tellStory } from '../strings/index.ts';
 
-/** What replaces the question of a Your turn; null while the question stands. */
-export function useAnswer(lesson: Lesson): { kind: string; words: string; points: string } | null {
+/** A state is told once it has lasted this much of the viewer's time. The question waits longer, since it mostly lies between two answers. */
+const SETTLES_US = { answer: 300 * US_PER_MS, question: 1_000 * US_PER_MS };
+
+type Told = ReturnType<typeof useTrueAnswer>;
+
+/** What replaces the question of a Your turn; null while the question stands. An answer that has `passed` fades, and keeps its room. */
+export function useAnswer(lesson: Lesson): Told {
+  const answer = useTrueAnswer(lesson);
+  const { store } = usePage();
+  const [told, setTold] = useState(answer);
+  const [state, setState] = useState({ kind: answer?.kind, since: 0 });
+  const settlesUs = answer === null ? SETTLES_US.question : SETTLES_US.answer * answer.rate;
+  // A replay goes back in time.
+  const hasLasted = useUi(({ playing, shownAt }) => !playing || Math.abs(shownAt - state.since) >= settlesUs);
+  if (state.kind !== answer?.kind) setState({ kind: answer?.kind, since: store.getState().shownAt });
+  else if (!samePlain(told, answer) && (hasLasted || lesson.press === null || told?.kind === answer?.kind))
+    setTold(answer);
+  return told === null || told.kind === answer?.kind ? told : { ...told, kind: 'passed', points: '' };
+}
+
+function useTrueAnswer(lesson: Lesson) {
   return useUi((state) => {
     const answer = answerIn(state);
     if (answer === null) return null;
-    const { kind, points } = answer;
+    const { kind, points, rate = 1 } = answer;
     const sentence = tellStory(lesson.run.id, toldStop(lesson)?.answers?.sentences[kind] ?? '');
-    return { kind, points, words: markCaption(withFigures(sentence, answer), points) };
+    return { kind, points, rate, words: markCaption(withFigures(sentence, answer), points) };
   });
 }

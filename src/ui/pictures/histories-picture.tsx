@@ -29,7 +29,8 @@ export function HistoriesPicture({
   left?: number;
 }) {
   const pair = picture.pairs.at(-1);
-  const settled = layoutHistories(picture, sheet, left);
+  const showsTool = !useConcealed('recovery-tool');
+  const settled = layoutHistories({ ...picture, isLost: picture.isLost && showsTool }, sheet, left);
   const layout = useGlide(settled, pair?.primaryTs ?? TS_ZERO);
   const hasTimestamps = !useConcealed('timestamps');
   const { band, lineX, em, tool } = layout;
@@ -271,7 +272,7 @@ function Counts({ picture: { counts, isLost }, layout: { band, em, isNarrow } }:
     const x = entries.slice(0, i + 1).reduce((from, { w }) => from - w, band.x + band.w + em);
     const isLit = counts[state] > 0 && (state === 'torn' || (state === 'missing' && isLost));
     return (
-      <g key={state} data-edge={state === 'torn' ? 'accent' : undefined}>
+      <g key={state} data-parts={`histories:${state}`} data-edge={state === 'torn' ? 'accent' : undefined}>
         {GLYPHS[state].map((tone, row) => (
           <Box key={row} x={x} y={y + (row - 1) * 0.62 * em} w={0.7 * em} h={0.52 * em} tone={tone} />
         ))}

@@ -167,7 +167,7 @@ function Store({ store: { id, health, role }, box, em }: { store: RelayStore; bo
   const [x, y] = [box.x + box.w / 2, box.y + box.h / 2];
   const hasTwoLines = box.h > 2.1 * em;
   return (
-    <g data-parts={`relay:${id} role:${role}`}>
+    <g data-parts={`relay:${id} relay:${health} role:${role}`}>
       <Box
         {...box}
         tone={firstTrue(

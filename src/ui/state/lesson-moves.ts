@@ -178,11 +178,7 @@ async function playTo(controller: Controller, to: SimTime, isWanted: () => boole
 }
 
 /** Plays a stretch in the frame, and pauses at its end. */
-export async function playStretch(
-  controller: Controller,
-  stretch: Stretch,
-  isWanted: () => boolean,
-): Promise<void> {
+async function playStretch(controller: Controller, stretch: Stretch, isWanted: () => boolean): Promise<void> {
   const { store } = controller;
   changeLesson(store, { pace: [stretch, { from: stretch.to, to: Number.MAX_SAFE_INTEGER, rate: 0 }] });
   controller.play();

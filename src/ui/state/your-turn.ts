@@ -3,7 +3,6 @@ import { US_PER_S } from '../../model/time.ts';
 import type { Answer } from '../../scenario/library/lessons/answer.ts';
 import { actionsOf, replayedCommands, upTo, type Switch } from '../../scenario/library/lessons/switches.ts';
 import type { Controller } from './controller.ts';
-import { playStretch } from './lesson-moves.ts';
 import { changeLesson, framedLesson, isUntouched, stopsOf, toldStop } from './lesson.ts';
 import type { Page } from './page.ts';
 import type { UiState } from './store.ts';
@@ -12,9 +11,9 @@ import type { UiState } from './store.ts';
 const PLAYS_US = 20 * US_PER_S;
 
 /** The answer that is true of the frame shown; null before the first press. */
-export function answerIn({ lesson, shown, commands }: UiState): Answer | null {
+export function answerIn({ lesson, shown, commands, subjectRecords }: UiState): Answer | null {
   if (lesson === null || lesson.press === null || shown === null) return null;
-  return toldStop(lesson)?.answers?.of(shown, upTo(shown.at, commands)) ?? null;
+  return toldStop(lesson)?.answers?.of(shown, upTo(shown.at, commands), subjectRecords) ?? null;
 }
 
 export async function canAct({ engine, store }: Page, each: Switch): Promise<boolean> {
@@ -25,7 +24,7 @@ export async function canAct({ engine, store }: Page, each: Switch): Promise<boo
   return actions.length > 0 && (await engine.impossible(actions)).every((why) => why === null);
 }
 
-/** Gives a switch's commands in place of the script's later ones, and plays on in real time. The controller reports a refusal. */
+/** Gives a switch's commands in place of the script's later ones, and plays on. The controller reports a refusal. */
 export async function pressSwitch(controller: Controller, pressed: Switch): Promise<void> {
   const { store } = controller;
   const { frame, commands } = store.getState();
@@ -36,7 +35,7 @@ export async function pressSwitch(controller: Controller, pressed: Switch): Prom
   const isWanted = () => framedLesson(store.getState())?.press === press;
   changeLesson(store, { press });
   // All requests are queued at once, so that they come at one moment.
-  await Promise.all(
+  const given = Promise.all(
     'replays' in pressed
       ? [
           controller.seek(stop.at),
@@ -46,9 +45,28 @@ export async function pressSwitch(controller: Controller, pressed: Switch): Prom
           controller.act(action, { keeps: 'nothing', continues: 'always' }),
         ),
   );
+  controller.play();
+  await given;
   if (!isWanted()) return;
   // A first press that was refused leaves the lesson at its stop.
-  if (isUntouched(lesson.run, store.getState())) return changeLesson(store, { press: null });
-  const from = store.getState().cursor;
-  void playStretch(controller, { from, to: from + PLAYS_US, rate: 1 }, isWanted);
+  if (!isUntouched(lesson.run, store.getState())) return paceTurn(controller, isWanted);
+  controller.pause();
+  changeLesson(store, { press: null });
+}
+
+/** Keeps the speed that the answer asks for, until the next press. A script that has paused the run may play it for any time. */
+function paceTurn(controller: Controller, isWanted: () => boolean): void {
+  const { store } = controller;
+  let pausesAt = store.getState().cursor + PLAYS_US;
+  const pace = () => {
+    if (!isWanted()) return stop();
+    const state = store.getState();
+    const rate = answerIn(state)?.rate ?? 1;
+    if (!state.playing) pausesAt = Infinity;
+    if (state.cursor >= pausesAt) controller.pause();
+    else if (rate !== state.lesson?.pace[0]?.rate)
+      changeLesson(store, { pace: [{ from: 0, to: Number.MAX_SAFE_INTEGER, rate }] });
+  };
+  const stop: () => void = store.subscribe(pace);
+  pace();
 }

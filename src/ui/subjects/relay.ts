@@ -46,7 +46,11 @@ export function relayAt(frame: Frame): RelayPicture {
     if (leads(store)) return 'leader';
     if (peer === undefined) return 'empty';
     if (peer.learner) return 'learner';
-    return peer.note === 'relaying' ? 'relay' : 'follower';
+    // The note outlasts the leader and the neighbours by a second.
+    const hasTarget =
+      recent.some(({ from }) => from === store) ||
+      stores.some(({ id, az }) => id !== store && az === zoneOf(store) && isUp(id));
+    return peer.note === 'relaying' && isLed && hasTarget ? 'relay' : 'follower';
   };
   // Without a leader the zones keep their places.
   const home = zoneOf(region?.leader) ?? zoneOf(all.toSorted((a, b) => b.bytesPerS - a.bytesPerS)[0]?.from);

@@ -1,8 +1,44 @@
+import { answers } from './answer.ts';
 import { at, PICTURE_ALONE, type PathStep } from './step.ts';
 import { killSwitch } from './switches.ts';
 
 /** Few writes keep a step quick to open, and large ones keep its ribbons wide. */
 const LIGHT = { threads: 1, thinkUs: 50_000, valueBytes: 20_000 };
+
+const AGENTS = answers(
+  {
+    'no-majority':
+      'With **{down} of 5 stores** down, no write can reach a majority. Agents only pass copies on, so they cannot help.',
+    electing: 'Nobody relays: only a leader chooses agents, so **the running stores** must first elect one.',
+    direct:
+      'Nobody relays: no other zone has two running stores. So the leader, **store {leader}**, sends every copy itself.',
+    agent:
+      'Store {leader} leads, and **store {first}** relays. Whoever leads chooses an agent in each other zone that has two running stores.',
+    agents:
+      'Store {leader} leads, and has chosen **stores {first} and {second}** as agents: both other zones have two running stores.',
+  },
+  ({ stores, peers, regions: [region] }) => {
+    const running = stores.filter(({ health }) => health === 'up');
+    const down = stores.length - running.length;
+    if (down > running.length) return { kind: 'no-majority', figures: { down }, points: 'relay:down' };
+    const leader = running.find(({ id }) => id === region?.leader);
+    if (leader === undefined) return { kind: 'electing', points: 'relay:up', rate: 0.3 };
+    const paired = running.filter(
+      ({ id, az }) => az !== leader.az && running.some((other) => other.az === az && other.id !== id),
+    );
+    if (paired.length === 0) return { kind: 'direct', figures: { leader: leader.id }, points: 'role:leader' };
+    const agents = paired.filter(({ id }) =>
+      peers.some(({ store, note }) => store === id && note === 'relaying'),
+    );
+    const [first, second] = agents;
+    // A zone is still changing its agent.
+    if (first === undefined || first.az === second?.az || 2 * agents.length !== paired.length) return null;
+    const figures = { leader: leader.id, first: first.id };
+    return second === undefined
+      ? { kind: 'agent', figures, points: `relay:${first.id}` }
+      : { kind: 'agents', figures: { ...figures, second: second.id }, points: 'role:relay' };
+  },
+);
 
 export const FOLLOWER_REPLICATION: readonly PathStep[] = [
   {
@@ -123,8 +159,9 @@ export const FOLLOWER_REPLICATION: readonly PathStep[] = [
       {
         id: 'your-turn',
         on: at(7),
-        caption: 'Your turn: switch any stores off and on. Who relays when **the leader** is gone?',
+        caption: 'Your turn: kill and restart any stores. Who relays when **the leader** is gone?',
         points: 'role:leader',
+        answers: AGENTS,
         switches: [1, 2, 3, 4, 5].map((store) => killSwitch(`store ${store}`, `store-${store}`)),
       },
     ],

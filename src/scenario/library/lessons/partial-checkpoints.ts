@@ -1,5 +1,6 @@
 import { DEFAULT_VIEW } from '../../../model/streaming/spec.ts';
-import { US_PER_MS } from '../../../model/time.ts';
+import { US_PER_MS, US_PER_S } from '../../../model/time.ts';
+import { answers } from './answer.ts';
 import { at, PICTURE_ALONE, type PathStep } from './step.ts';
 import type { Switch } from './switches.ts';
 
@@ -14,6 +15,41 @@ function slowSwitch(view: string): Switch {
     off: [{ do: 'slowView', view, rowUs: DEFAULT_VIEW.rowUs }],
   };
 }
+
+/** A healthy view stays younger than this. */
+const STALE_S = 3;
+
+const STALENESS = answers(
+  {
+    slowed: 'Each row now takes {row} s in **“{view}”**. Watch the age of “rich”.',
+    input:
+      '“Accounts” can: **“rich”** is over {age} s old even with partial checkpoints, because no view can be newer than its input.',
+    itself:
+      '**“Rich”** is over {age} s old even with partial checkpoints: they cannot help a view that is slow itself.',
+    spared:
+      'Not “{view}”: **“rich”** does not read it, and stays fresh. Only the global checkpoint waits, and there “rich” is over {age} s old.',
+    fresh: 'No view is slow, so no checkpoint waits: **“rich”** is under {age} s old with either kind.',
+  },
+  ({ streams }) => {
+    const viewsOf = (stream: string) => streams.find(({ id }) => id === stream)?.views ?? [];
+    const isStale = (stream: string, view = 'rich') =>
+      viewsOf(stream).some(({ name, ageUs }) => name === view && (ageUs ?? 0) > STALE_S * US_PER_S);
+    const slow = viewsOf('partial')
+      .filter(({ rowUs }) => rowUs === SLOW_ROW_US)
+      .map(({ name }) => name);
+    const needed = ['accounts', 'rich'].find((name) => slow.includes(name));
+    const view = needed ?? slow[0] ?? '';
+    const told = {
+      figures: { view, age: STALE_S, row: SLOW_ROW_US / US_PER_S },
+      points: 'view:partial/rich',
+    };
+    if (needed === 'accounts' && isStale('partial', needed)) return { kind: 'input', ...told };
+    if (isStale('partial')) return slow.includes('rich') ? { kind: 'itself', ...told } : null;
+    if (slow.length === 0) return isStale('global') ? null : { kind: 'fresh', ...told };
+    if (needed === undefined && isStale('global')) return { kind: 'spared', ...told };
+    return { kind: 'slowed', ...told, points: `card:${view}`, rate: 0.7 };
+  },
+);
 
 export const PARTIAL_CHECKPOINTS: readonly PathStep[] = [
   {
@@ -188,6 +224,7 @@ export const PARTIAL_CHECKPOINTS: readonly PathStep[] = [
           'Your turn: slow any view, and release it again. Which ones can make **“rich”** stale, even with partial checkpoints?',
         points: 'view:partial/rich',
         switches: ['accounts', 'levels', 'rich', 'alike'].map(slowSwitch),
+        answers: STALENESS,
       },
     ],
   },

@@ -1,4 +1,4 @@
-import { BEFORE_TURN, TIMESTAMP_SWITCHES, TURN_SETUP } from './rawkv-turn.ts';
+import { BEFORE_TURN, TIMESTAMP_ANSWERS, TIMESTAMP_SWITCHES, TURN_SETUP } from './rawkv-turn.ts';
 import { at, PICTURE_ALONE, WITH_REGIONS, type PathStep } from './step.ts';
 
 export const RAWKV_CDC: readonly PathStep[] = [
@@ -159,6 +159,7 @@ export const RAWKV_CDC: readonly PathStep[] = [
           'Your turn: only the merge rule is broken, and a cut stops **store 2’s clock**. Can you make a write’s timestamp go back?',
         points: 'clock:store-2',
         switches: TIMESTAMP_SWITCHES,
+        answers: TIMESTAMP_ANSWERS,
       },
     ],
   },

@@ -2,9 +2,11 @@ import type { Action } from '../../../model/command.ts';
 import type { Frame, RegionRow } from '../../../model/frame.ts';
 import { encodeRawKey } from '../../../model/key.ts';
 import { US_PER_S } from '../../../model/time.ts';
+import { physicalMs, type Ts } from '../../../model/ts.ts';
 import type { ScenarioCommand } from '../../document/document.ts';
 import type { WorkloadSpec } from '../../workloads/index.ts';
 import { HLC_CONFIG, ms } from '../timestamps-setup.ts';
+import { answers } from './answer.ts';
 import type { Switch } from './switches.ts';
 
 const KEY = 'a';
@@ -49,9 +51,7 @@ export const TURN_SETUP = {
 export const TIMESTAMP_SWITCHES: readonly Switch[] = [
   {
     label: 'Write',
-    does: (_, past) => [
-      { do: 'put', key: KEY, value: `v${past.filter((each) => each.do === 'put').length + 1}` },
-    ],
+    does: (_, past) => [{ do: 'put', key: KEY, value: `v${writesIn(past) + 1}` }],
   },
   operator('Move leader', ({ id, leader }) => ({
     do: 'transferLeader',
@@ -73,10 +73,68 @@ function operator(label: string, actionOn: (region: RegionRow, frame: Frame) => 
   return {
     label,
     does: (frame) => {
-      const region = frame.regions.findLast(({ startKey }) => startKey <= encodeRawKey(KEY));
-      if (region === undefined) return [];
-      const isCutOff = region.leader === 2 && frame.faults.some(({ id }) => id === CUT.id);
-      return isCutOff ? [] : [actionOn(region, frame)];
+      const region = regionOfKey(frame);
+      return region === undefined || (region.leader === 2 && isCut(frame)) ? [] : [actionOn(region, frame)];
     },
   };
+}
+
+export const TIMESTAMP_ANSWERS = answers(
+  {
+    back: 'You did it: **{last}** is stamped {gap} before {top}. A merge dropped the max ts, so the leader’s clock did not jump.',
+    behind:
+      'A merge dropped the max ts. Store 2 leads key a, but **its clock** is {gap} behind {top}. Now write.',
+    ordered:
+      'Not yet: **{last}** is stamped after every earlier write, because the leader’s clock was ahead of them.',
+    jumped:
+      'Not yet: store 2 took over, but **its clock jumped** past the max ts. It gets no orders from PD until you reconnect it.',
+    ahead:
+      'Not yet: **store 2’s clock** has stopped, but it is not behind {top}. Reconnect it, so that PD can move the leader away.',
+    running:
+      'Store {store} leads key a. Store 2 hears PD again, so **its clock** runs. Stop it while store 1 leads, and write.',
+    led: 'Not yet: key a is in **Region {region}**, led by store 1, whose clock runs. Can a merge hand it to store 2?',
+  },
+  (frame, past, records) => {
+    const versions = records.flatMap(({ at, event }) =>
+      at <= frame.at && event.kind === 'client.acked' && event.op === 'put' ? event : [],
+    );
+    const last = versions.find(({ value }) => value === `v${writesIn(past)}`);
+    const top = versions.toSorted((a, b) => a.ts - b.ts).at(-1);
+    const region = regionOfKey(frame);
+    const leader = frame.stores.find(({ id }) => id === region?.leader);
+    if (!last || !top || !region || !leader) return null;
+    const figures = { last: last.value ?? '', top: top.value ?? '', region: region.id, store: leader.id };
+    const behindAt = (ts: Ts) => ({ ...figures, gap: gapWords(physicalMs(top.ts) - physicalMs(ts)) });
+    const [version, points] = [`version:${figures.last}`, 'clock:store-2'];
+    const hasWritten = past.at(-1)?.do === 'put';
+    // Two writes that are sent together may be stamped in either order.
+    if (hasWritten && last !== top)
+      return versions.indexOf(top) < versions.indexOf(last)
+        ? { kind: 'back', figures: behindAt(last.ts), points: version }
+        : null;
+    if (leader.id === 2 && isCut(frame)) {
+      if (leader.clockTs < top.ts) return { kind: 'behind', figures: behindAt(leader.clockTs), points };
+      return { kind: (leader.lifted?.to ?? 0) > top.ts ? 'jumped' : 'ahead', figures, points };
+    }
+    if (hasWritten) return { kind: 'ordered', figures, points: version };
+    return isCut(frame)
+      ? { kind: 'led', figures, points: `region:${region.id}` }
+      : { kind: 'running', figures, points };
+  },
+);
+
+function gapWords(gapMs: number): string {
+  return gapMs < 100 ? `${gapMs} ms` : `${(gapMs / 1_000).toFixed(1)} s`;
+}
+
+function writesIn(past: readonly ScenarioCommand[]): number {
+  return past.filter((each) => each.do === 'put').length;
+}
+
+function regionOfKey({ regions }: Frame): RegionRow | undefined {
+  return regions.findLast(({ startKey }) => startKey <= encodeRawKey(KEY));
+}
+
+function isCut({ faults }: Frame): boolean {
+  return faults.some(({ id }) => id === CUT.id);
 }

@@ -1,6 +1,7 @@
 import { US_PER_MS } from '../../../model/time.ts';
 import { at, PICTURE_ALONE, WITH_REGIONS, type PathStep } from './step.ts';
 import { killSwitch } from './switches.ts';
+import { CAPTURE_ANSWERS } from './ticdc-turn.ts';
 
 export const TICDC: readonly PathStep[] = [
   {
@@ -206,8 +207,9 @@ export const TICDC: readonly PathStep[] = [
         id: 'your-turn',
         on: at(18.5),
         caption:
-          'Your turn: switch the captures on again, or off. Does **the target** catch up, even after all three were down?',
+          'Your turn: kill and restart the captures. Does **the target** catch up, even after all three were down?',
         points: 'spans:target',
+        answers: CAPTURE_ANSWERS,
         switches: ['A', 'B', 'C'].map((name) =>
           killSwitch(`capture ${name}`, `capture-${name.toLowerCase()}`),
         ),

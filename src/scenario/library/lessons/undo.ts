@@ -1,4 +1,5 @@
 import { US_PER_MS, US_PER_S } from '../../../model/time.ts';
+import { answers } from './answer.ts';
 import { at, PICTURE_ALONE, type PathStep } from './step.ts';
 import type { Switch } from './switches.ts';
 
@@ -15,6 +16,34 @@ function disasterAt(seconds: number): Switch {
     ],
   };
 }
+
+const SYNCPOINT_EVERY_S = 2;
+
+const LOSSES = answers(
+  {
+    lost: 'Upstream is lost at {at} s. Undo will take back **everything since the last syncpoint**.',
+    undone:
+      'The disaster at {at} s cost **{lost} transfers**: all since the syncpoint at {since} s. Does a later one cost more?',
+    unrecorded:
+      'The disaster at {at} s cost **{lost} transfers**, all since {since} s: the syncpoint of {next} s was not yet recorded downstream.',
+    renewed:
+      'No: the disaster at {at} s cost only **{lost} transfers**. The syncpoint of {since} s was recorded by then, so undo stopped there.',
+  },
+  ({ recovery }) => {
+    if (recovery === null) return null;
+    const lostAt = recovery.disasterAtMs / 1_000;
+    if (recovery.rtoMs === null)
+      return { kind: 'lost', figures: { at: lostAt }, points: 'histories:at-risk', rate: 0.25 };
+    const since = (recovery.disasterAtMs - recovery.rpoMs) / 1_000;
+    const next = since + SYNCPOINT_EVERY_S;
+    const told = {
+      figures: { at: lostAt, lost: recovery.lostTxns, since, next },
+      points: 'histories:missing',
+    };
+    if (next < lostAt) return { kind: 'unrecorded', ...told };
+    return { kind: since > SYNCPOINT_EVERY_S ? 'renewed' : 'undone', ...told };
+  },
+);
 
 export const UNDO: readonly PathStep[] = [
   {
@@ -204,9 +233,11 @@ export const UNDO: readonly PathStep[] = [
         id: 'your-turn',
         on: at(3.6),
         caption:
-          'Your turn: choose when upstream is lost. The downtime until undo ends is the RTO. Does a later disaster always lose more **transfers**?',
+          'Your turn: choose when upstream is lost. Undo follows, and the downtime is the RTO. Does a later disaster always lose more **transfers**?',
         points: 'histories:at-risk',
         switches: [3.8, 4.7, 5.3].map(disasterAt),
+        answers: LOSSES,
+        panes: { conceals: ['timestamps', 'recovery-tool'] },
       },
     ],
   },

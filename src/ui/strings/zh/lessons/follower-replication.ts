@@ -32,8 +32,21 @@ export const followerReplication = {
   ],
   'relayed-again': ['store 3 已经追上，并**重新开始转发**。一份计费的副本就够整个可用区使用。'],
   'your-turn': [
-    '轮到你了：任意关闭、重启各个 store。**leader** 不在时，由谁转发？',
+    '轮到你了：任意终止、重启各个 store。**leader** 不在时，由谁转发？',
     ...[1, 2, 3, 4, 5].flatMap((store) => [`终止 store ${store}`, `重启 store ${store}`]),
+  ],
+  'your-turn/no-majority': [
+    '5 个 store 中有 **{down} 个宕机**，写入无法到达多数派。agent 只负责转发，解决不了这个问题。',
+  ],
+  'your-turn/electing': ['没有 store 转发：agent 由 leader 选择，所以**运行中的 store** 要先选出 leader。'],
+  'your-turn/direct': [
+    '没有 store 转发：其他可用区都没有两个运行中的 store，所以 leader **store {leader}** 自己发送每一份日志。',
+  ],
+  'your-turn/agent': [
+    'store {leader} 是 leader，由 **store {first}** 转发。其他可用区只要有两个运行中的 store，leader 就会从中选一个 agent。',
+  ],
+  'your-turn/agents': [
+    'store {leader} 是 leader，它选了 **store {first} 和 {second}** 作为 agent：另外两个可用区各有两个运行中的 store。',
   ],
   logs: [
     '写入需要存入这五份日志中的三份。但 leader 连不上两个 follower，而 **store 3** 无法转发给 store 4。',

@@ -49,6 +49,17 @@ export const partialCheckpoints = {
   ],
   'your-turn': [
     '轮到你了：让任意视图变慢，再恢复。即使采用部分 checkpoint，哪些视图仍会让 **rich** 变旧？',
-    ...['accounts', 'levels', 'rich', 'alike'].flatMap((view) => [`拖慢“${view}”`, `恢复“${view}”`]),
+    ...['accounts', 'levels', 'rich', 'alike'].flatMap((view) => [`放慢 ${view}`, `恢复 ${view}`]),
   ],
+  'your-turn/slowed': ['**{view}** 现在处理每行需要 {row} s。请留意 rich 的数据延迟。'],
+  'your-turn/input': [
+    'accounts 会：即使采用部分 checkpoint，**rich** 的延迟也超过了 {age} s，因为视图不可能比它的输入更新。',
+  ],
+  'your-turn/itself': [
+    '即使采用部分 checkpoint，**rich** 的延迟也超过了 {age} s：视图自身变慢时，部分 checkpoint 也无能为力。',
+  ],
+  'your-turn/spared': [
+    '{view} 不会：**rich** 不读取它，数据依然很新。只有全局 checkpoint 要等它，那边 rich 的延迟超过了 {age} s。',
+  ],
+  'your-turn/fresh': ['没有慢视图，checkpoint 就不必等待：两种方式下 **rich** 的延迟都不到 {age} s。'],
 };

@@ -54,6 +54,25 @@ export const rawkvCdc = {
     '隔离 store 2',
     '恢复 store 2',
   ],
+  'your-turn/back': [
+    '成功了：**{last}** 的时间戳比 {top} 早 {gap}。合并丢掉了 max ts，所以 leader 的时钟没有向前跳。',
+  ],
+  'your-turn/behind': [
+    '合并丢掉了 max ts。key a 的 leader 在 store 2 上，而**它的时钟**比 {top} 落后 {gap}。现在写入试试。',
+  ],
+  'your-turn/ordered': ['还没有：**{last}** 的时间戳晚于之前所有写入，因为 leader 的时钟走在它们前面。'],
+  'your-turn/jumped': [
+    '还没有：store 2 成为 leader，但**它的时钟跳过了** max ts。恢复链路之前，它收不到 PD 的调度指令。',
+  ],
+  'your-turn/ahead': [
+    '还没有：**store 2 的时钟**停了，但并不落后于 {top}。先恢复链路，PD 才能把 leader 迁走。',
+  ],
+  'your-turn/running': [
+    'key a 的 leader 在 store {store} 上。store 2 连上了 PD，**它的时钟**又走了。趁 leader 在 store 1 上时隔离它，再写入。',
+  ],
+  'your-turn/led': [
+    '还没有：key a 属于 **Region {region}**，leader 在时钟正常的 store 1 上。合并能把它交给 store 2 吗？',
+  ],
   test: [
     '正式发布的版本更简单：新 leader 直接向 PD 申请新的时间戳。测试先写入 v，再写入 v + 1，同时**不断迁移 leader**。',
   ],

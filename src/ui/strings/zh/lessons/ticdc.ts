@@ -57,7 +57,19 @@ export const ticdc = {
   ],
   elected: ['owner 也宕机了。它的租约过期后，**capture C** 在 etcd 中赢得选举，接管了所有的表。'],
   'your-turn': [
-    '轮到你了：任意重启、关闭各个 capture。即使三个都宕机过，**下游**还能追上吗？',
+    '轮到你了：任意终止、重启各个 capture。即使三个都宕机过，**下游**还能追上吗？',
     ...['A', 'B', 'C'].flatMap((name) => [`终止 capture ${name}`, `重启 capture ${name}`]),
+  ],
+  'your-turn/all-down': [
+    '没有 capture 在运行，**下游**越落越远。数据不会丢：TiKV 保留着变更，etcd 保留着 checkpoint。现在重启一个试试。',
+  ],
+  'your-turn/no-owner': ['还不行：**下游**在等新的 owner。宕机的 capture 租约过期后，才能选出新 owner。'],
+  'your-turn/orphans': ['还不行：**有些表**仍属于宕机的 capture。它的租约过期后，owner 才会重新分配。'],
+  'your-turn/resuming': ['owner **capture {owner}** 让等待中的表从 checkpoint 继续同步。'],
+  'your-turn/following': [
+    'owner capture {owner} 把表分给运行中的 capture，因此**下游**的延迟不到 {lag} s。如果全都宕机呢？',
+  ],
+  'your-turn/recovered': [
+    '能：三个都宕机过，但**下游**的延迟又回到 {lag} s 以内。新 owner 从 etcd 中的 checkpoint 继续同步。',
   ],
 };

@@ -41,9 +41,19 @@ export const undo = {
   risk: ['Undo 会丢掉上一个 syncpoint 之后的全部数据。**图表**显示这相当于多少秒，即恢复点目标（RPO）。'],
   redo: ['Undo 从未实现。同步工具 TiCDC 选择了风险更小的 **redo log**：先把变更存到别处，灾难之后再重放。'],
   'your-turn': [
-    '轮到你了：选择上游在何时丢失。到 undo 结束为止的停机时间称为 RTO。灾难来得越晚，丢失的**转账**就一定越多吗？',
+    '轮到你了：选择上游在何时丢失。随后会执行 undo，停机时间称为 RTO。灾难来得越晚，丢失的**转账**就一定越多吗？',
     '3.8 s 时丢失',
     '4.7 s 时丢失',
     '5.3 s 时丢失',
+  ],
+  'your-turn/lost': ['上游在 {at} s 时丢失。undo 将撤销**上一个 syncpoint 之后的所有变更**。'],
+  'your-turn/undone': [
+    '{at} s 时的灾难丢失了 **{lost} 笔转账**，即 {since} s 的 syncpoint 之后的全部转账。更晚的灾难会丢得更多吗？',
+  ],
+  'your-turn/unrecorded': [
+    '{at} s 时的灾难丢失了 {since} s 之后的全部 **{lost} 笔转账**：{next} s 的 syncpoint 还没有记录到下游。',
+  ],
+  'your-turn/renewed': [
+    '不一定：{at} s 时的灾难只丢失了 **{lost} 笔转账**。{since} s 的 syncpoint 此时已经记录，undo 只需退回到那里。',
   ],
 };

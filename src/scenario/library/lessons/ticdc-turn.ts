@@ -1,0 +1,49 @@
+import { processOfCapture } from '../../../model/ids.ts';
+import { US_PER_S } from '../../../model/time.ts';
+import type { ScenarioCommand } from '../../document/document.ts';
+import { answers } from './answer.ts';
+
+/** The usual lag stays below this. */
+const LAG_S = 2;
+
+export const CAPTURE_ANSWERS = answers(
+  {
+    'all-down':
+      'No capture runs, so **the target** falls behind. Nothing is lost: TiKV keeps the changes, and etcd the checkpoint. Now restart one.',
+    'no-owner':
+      'Not yet: **the target** waits for a new owner. None is elected until a dead capture’s lease has expired.',
+    orphans:
+      'Not yet: **some tables** belong to a capture that died. The owner reassigns them once its lease has expired.',
+    resuming: 'The owner, **capture {owner}**, resumes the waiting tables from their checkpoint.',
+    following:
+      'The owner, capture {owner}, gives the tables to whichever captures run, so **the target** is under {lag} s behind. What if none runs?',
+    recovered:
+      'Yes: all three were down, yet **the target** is under {lag} s behind again. A new owner resumed from the checkpoint in etcd.',
+  },
+  ({ captures, changefeeds: [changefeed], etcd }, past) => {
+    const points = 'spans:lags';
+    const running = captures.filter(({ health }) => health === 'up');
+    if (running.length === 0) return { kind: 'all-down', points };
+    const owner = etcd?.owner ?? null;
+    if (etcd === null || owner === null || changefeed === undefined) return null;
+    const isDead = (id: string | null) => id !== null && running.every(({ capture }) => capture !== id);
+    if (isDead(owner)) return { kind: 'no-owner', points, rate: 0.5 };
+    const isLeaseLeft = etcd.leases > running.length;
+    if (isLeaseLeft && changefeed.spans.some(({ primary }) => isDead(primary)))
+      return { kind: 'orphans', points: 'spans:orphan', rate: 0.5 };
+    const process = processOfCapture(owner);
+    const figures = { owner: process.slice(-1).toUpperCase(), lag: LAG_S };
+    if ((changefeed.checkpointLagUs ?? Infinity) >= LAG_S * US_PER_S)
+      return { kind: 'resuming', figures, points: `process:${process}`, rate: 0.3 };
+    return { kind: mostDown(past) === captures.length ? 'recovered' : 'following', figures, points };
+  },
+);
+
+function mostDown(past: readonly ScenarioCommand[]): number {
+  let [down, most] = [0, 0];
+  for (const command of past) {
+    if (command.do === 'kill') most = Math.max(most, ++down);
+    if (command.do === 'restart') down--;
+  }
+  return most;
+}

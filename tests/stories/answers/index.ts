@@ -1,0 +1,15 @@
+import { followerReplication } from './follower-replication.ts';
+import type { Oracle } from './oracle.ts';
+import { partialCheckpoints } from './partial-checkpoints.ts';
+import { rawkvCdc } from './rawkv-cdc.ts';
+import { ticdc } from './ticdc.ts';
+import { undo } from './undo.ts';
+
+/** By `<path>/<stop's id>`. */
+export const ORACLES: Readonly<Record<string, Oracle>> = {
+  'rawkv-cdc/your-turn': rawkvCdc,
+  'ticdc/your-turn': ticdc,
+  'undo/your-turn': undo,
+  'partial-checkpoints/your-turn': partialCheckpoints,
+  'follower-replication/your-turn': followerReplication,
+};
