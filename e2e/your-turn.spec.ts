@@ -1,15 +1,16 @@
 import type { Page } from '@playwright/test';
 import fc from 'fast-check';
+import { openDemo } from '../src/playwright/index.ts';
 import { DESIGN_IDS, type DesignId } from '../src/scenario/library/designs.ts';
 import { stepHref } from '../src/scenario/library/paths.ts';
-import { yourTurnOf } from '../tests/stories/your-turn.ts';
+import { YOUR_TURNS, yourTurnOf } from '../tests/stories/your-turn.ts';
 import { axeOn } from './axe.ts';
 import { expect, frameOf, freshTest, linkOf, momentOf, open, test } from './helpers.ts';
 import { expectWholeLabels } from './labels.ts';
 import { expectStop } from './lessons.ts';
 
 const switchAt = (page: Page, index: number) => page.locator('[data-lesson-try]').nth(index);
-const back = (page: Page) => page.locator('[data-lesson-back]').click();
+const startAgain = (page: Page) => page.locator('[data-lesson-again]').click();
 
 async function openTurn(page: Page, design: DesignId) {
   const turn = yourTurnOf(design);
@@ -18,20 +19,22 @@ async function openTurn(page: Page, design: DesignId) {
   return turn;
 }
 
-test('a switch acts in the frame; Back restores the run, the whole page and a link keep it, and a refusal says why', async ({
+test('a switch acts in the frame and is answered; Start again restores the run, the whole page and a link keep it, and one that cannot act is disabled', async ({
   page,
 }) => {
   const { stop } = await openTurn(page, 'follower-replication');
   const before = await momentOf(page);
   const leader = page.locator('[data-parts~="role:leader"]');
   await switchAt(page, 0).press('Space');
-  await expect(switchAt(page, 0)).toHaveAttribute('aria-pressed', 'true');
+  await expect(switchAt(page, 0)).toHaveText('Restart store 1');
   await expect(page.locator('.lesson-faults')).toHaveText('store 1: down');
   await expect(leader).toContainText(/Store [2-5]/);
+  await expect(page.locator('[data-caption]')).toContainText(/leads, and store.3 relays/);
+  await expect(page.locator('[data-pointed]')).toContainText('Store 3');
   expect((await axeOn(page).analyze()).violations).toEqual([]);
   const link = await linkOf(page);
 
-  await page.keyboard.press('ArrowLeft');
+  await startAgain(page);
   await expect(leader).toContainText('Store 1');
   await expectStop(page, stop);
   expect(await momentOf(page)).toEqual(before);
@@ -50,8 +53,7 @@ test('a switch acts in the frame; Back restores the run, the whole page and a li
   const split = page.getByRole('button', { name: 'Split' });
   await split.click();
   await expect(page.locator('.subject-list li')).toHaveCount(3);
-  await split.click();
-  await expect(page.locator('[data-toast]')).toContainText(/Region.4/);
+  await expect(split).toBeDisabled();
   await expectStop(page, refusing.stop);
 });
 
@@ -65,12 +67,13 @@ for (const design of DESIGN_IDS)
       const before = await momentOf(page);
       const pass = (ms: number) => page.evaluate((span) => window.raftide.stepClock(span), ms);
       const press = async (index: number, seconds: number) => {
-        await switchAt(page, index).click();
+        // It may be disabled.
+        await switchAt(page, index).click({ force: true });
         await pass(0);
         for (let i = 0; i < seconds; i++) await pass(1_000);
       };
       const restore = async () => {
-        await back(page);
+        await startAgain(page);
         await expectStop(page, stop);
         expect(await momentOf(page)).toEqual(before);
       };
@@ -92,5 +95,31 @@ for (const design of DESIGN_IDS)
       await pass(100);
       await expectWholeLabels(page, 'on a phone');
       await restore();
+    },
+  );
+
+for (const turn of YOUR_TURNS)
+  freshTest(
+    `a demo plays ${turn.name} in the frame, with the same run twice${turn.design === 'rawkv-cdc' ? '' : ' @full'}`,
+    async ({ page }) => {
+      test.slow();
+      const demo = await openDemo(`${stepHref(turn)}?stop=${turn.stop}`, { url: './', pace: 0, page });
+      await expect(demo.press('Explode')).rejects.toThrow(/the switches are: .+; Start again$/);
+      await expect(demo.press('Start again')).rejects.toThrow('it cannot act now');
+      const question = await demo.sentence();
+      const pressAt = async (index: number) => demo.press(await switchAt(page, index).innerText());
+      const play = async () => {
+        await pressAt(1);
+        expect(await demo.raftide.moment()).toMatchObject({ at: turn.at, playing: false });
+        await demo.play('400ms');
+        await pressAt(0);
+        await demo.waitFor('log commit');
+        await demo.play('500ms');
+        await expectStop(page, turn.stop);
+        return [await demo.raftide.moment(), await demo.raftide.commands(), await demo.sentence()];
+      };
+      const first = await play();
+      expect(await demo.press('Start again')).toBe(question);
+      expect(await play()).toEqual(first);
     },
   );

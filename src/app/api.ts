@@ -18,7 +18,7 @@ import type { Opened } from './address.ts';
 import { CallOrder } from './call-order.ts';
 import { checkedApi } from './checked-api.ts';
 import type { Opener } from './opener.ts';
-import { showEverything } from '../ui/state/lesson.ts';
+import { isReadersTurn, showEverything } from '../ui/state/lesson.ts';
 
 declare global {
   interface Window {
@@ -76,7 +76,7 @@ function playingCalls(page: Page, order: CallOrder, opener: Opener) {
       }),
     play: (rate) =>
       order.next(() => {
-        showEverything(store);
+        if (rate !== undefined || !isReadersTurn(store.getState())) showEverything(store);
         controller.play(rate);
         return true as const;
       }),
@@ -107,7 +107,8 @@ function playingCalls(page: Page, order: CallOrder, opener: Opener) {
         if (!read.ok) return read;
         const { playUntil } = await import('./presenting.ts');
         release();
-        showEverything(store);
+        // A Your turn plays in its frame, but measures no outcome.
+        if (read.value === 'outcome' || !isReadersTurn(store.getState())) showEverything(store);
         const met = await playUntil(page, read.value);
         if (!met.ok) return met;
         const effects = read.value === 'outcome' ? (store.getState().experiment?.effects ?? null) : null;

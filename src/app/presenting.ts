@@ -16,7 +16,7 @@ import { stepPageClock } from '../ui/state/page-host.ts';
 import type { Controller } from '../ui/state/controller.ts';
 import { hidesRun } from '../ui/state/screen.ts';
 import { goToStop } from '../ui/state/lesson-moves.ts';
-import { authoredLesson, showEverything } from '../ui/state/lesson.ts';
+import { authoredLesson, isReadersTurn, showEverything } from '../ui/state/lesson.ts';
 import { choicesOf } from '../ui/state/viewpoint.ts';
 
 /** The calls of `window.raftide` that only demos and embedding pages need. They are fetched on first use. */
@@ -99,7 +99,9 @@ export async function playUntil(
   if (!isThere && (goal !== 'outcome' || !controller.atEnd())) return whyNot(page);
   await controller.idle();
   const state = store.getState();
-  return ok(plainOf(narrate(state, state.frame, state.cursor).words));
+  return ok(
+    isReadersTurn(state) ? await sentence(page) : plainOf(narrate(state, state.frame, state.cursor).words),
+  );
 }
 
 /** The sentence as it stands on the page, whichever screen is open. */

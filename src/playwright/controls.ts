@@ -51,6 +51,34 @@ export class Controls {
       );
     if (await button.isDisabled()) throw new DemoError(`${step}: this is the first stop`);
     await this.click(step, button);
+    await this.rest();
+  }
+
+  /** The buttons of a Your turn, once the engine has judged which can act. */
+  async switches(step: string): Promise<Pick<Offer, 'element' | 'words'>[]> {
+    await this.raftide.sentence();
+    await this.rest();
+    await this.settle();
+    const buttons = this.page.locator('[data-lesson-try], [data-lesson-again]');
+    if ((await buttons.count()) === 0)
+      throw new DemoError(`${step}: no Your turn is shown; call next until one is`);
+    await this.page.locator('[aria-busy=false] > [data-lesson-again]').waitFor({ timeout: this.timeoutMs });
+    return (await buttons.allTextContents()).map((words, i) => ({ words, element: buttons.nth(i) }));
+  }
+
+  /** The page has taken a press once its run plays. */
+  async pressSwitch(step: string, button: Locator): Promise<void> {
+    const startsAgain = (await button.getAttribute('data-lesson-again')) !== null;
+    await this.click(step, button);
+    if (startsAgain) return this.rest();
+    const end = performance.now() + this.timeoutMs;
+    while (!(await this.raftide.moment()).playing)
+      if (performance.now() > end)
+        throw new DemoError(`${step}: the page did not answer within ${this.timeoutMs / 1_000} s`);
+    await this.raftide.pause();
+  }
+
+  private async rest(): Promise<void> {
     const unfinished = this.page.locator('[data-lesson]:not([data-stop]), [data-lesson] progress');
     await unfinished.first().waitFor({ state: 'detached', timeout: this.timeoutMs });
   }

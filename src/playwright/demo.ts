@@ -113,12 +113,12 @@ export class Demo {
 
   /** Without a Region, these three take the one that the button names. */
   split({ region, ...options }: ActionOptions & { readonly region?: number } = {}): Promise<string> {
-    return this.press('split', 'split', refs('region', region), { do: 'splitRegion', region }, options);
+    return this.clickVerb('split', 'split', refs('region', region), { do: 'splitRegion', region }, options);
   }
 
   /** Into its right neighbour; the last Region goes into its left one. */
   merge({ region, ...options }: ActionOptions & { readonly region?: number } = {}): Promise<string> {
-    return this.press('merge', 'merge', refs('region', region), { do: 'mergeRegion', region }, options);
+    return this.clickVerb('merge', 'merge', refs('region', region), { do: 'mergeRegion', region }, options);
   }
 
   moveLeader({
@@ -130,12 +130,12 @@ export class Demo {
       region === undefined || store === undefined
         ? [...refs('region', region), ...refs('store', store)]
         : [`peer:${region}@${store}`];
-    return this.press('moveLeader', 'move', things, { do: 'transferLeader', region, store }, options);
+    return this.clickVerb('moveLeader', 'move', things, { do: 'transferLeader', region, store }, options);
   }
 
   /** A capture is named like `capture-a`. */
   killCapture({ capture, ...options }: ActionOptions & { readonly capture?: string } = {}): Promise<string> {
-    return this.press(
+    return this.clickVerb(
       'killCapture',
       'kill',
       refs('capture', capture),
@@ -155,12 +155,12 @@ export class Demo {
     if (typeof id !== 'string')
       throw new DemoError(`verb: expected an id such as "split", got ${JSON.stringify(id)}`);
     const step = `verb ${id}`;
-    if (typeof second === 'string') return this.press(step, id, [second], null, options);
+    if (typeof second === 'string') return this.clickVerb(step, id, [second], null, options);
     if (typeof second !== 'object')
       throw new DemoError(
         `${step}: expected a reference such as "region:3", or options, got ${JSON.stringify(second)}`,
       );
-    return this.press(step, id, [], null, { ...second, ...options });
+    return this.clickVerb(step, id, [], null, { ...second, ...options });
   }
 
   /** The Raft messages that the paused stage draws. Each `ref` can be given to `select` and `choose`. */
@@ -212,6 +212,31 @@ export class Demo {
     await this.caption(null);
     await this.controls.turn('next');
     return this.readSentence();
+  }
+
+  /** Presses the switch of a Your turn that has these words, or Start again, and pauses there. `play` and `waitFor` then stay in the lesson. */
+  async press(words: string | RegExp): Promise<string> {
+    if (typeof words !== 'string' && !(words instanceof RegExp))
+      throw new DemoError(`press: expected words such as "Kill store 1", got ${JSON.stringify(words)}`);
+    const step = `press ${quoted(words)}`;
+    await this.raftide.pause();
+    await this.caption(null);
+    const switches = await this.controls.switches(step);
+    const found = switches.find((each) => contains(each.words, words));
+    if (found === undefined)
+      throw new DemoError(`${step}: the switches are: ${switches.map((each) => each.words).join('; ')}`);
+    if (await found.element.isDisabled()) throw new DemoError(`${step}: it cannot act now`);
+    const camera = this.recording?.camera ?? { isStandingBy: false };
+    camera.isStandingBy = true;
+    try {
+      // A press starts the run, which gets nowhere while the page's clock stands.
+      await this.raftide.stepClock(0);
+      await this.controls.pressSwitch(step, found.element);
+    } finally {
+      camera.isStandingBy = false;
+      if (this.recording === null) await this.raftide.stepClock(null);
+    }
+    return this.sentence();
   }
 
   /** Whether no stop follows, in this lesson or in a later step of its path. */
@@ -333,7 +358,7 @@ export class Demo {
   }
 
   /** Clicks the verb's button, or its item under More. Where that is not what is `wanted`, the thing's menu has the action. */
-  private async press(
+  private async clickVerb(
     step: string,
     id: string,
     things: readonly EntityRef[],
